@@ -36,6 +36,7 @@ mod key_changes;
 mod legacy;
 mod migration;
 mod recover;
+mod save_guard;
 
 use backup::BackupJobs;
 pub use event_sender::EventSender;

@@ -13,10 +13,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use tortalk_client::doctor::{self, Value};
 use tortalk_client::strings::first_name;
 use tortalk_client::strings::safety::{SafetySummary, summary};
-use tortalk_node::RelayUrl;
 use tortalk_node::control::protocol::{
     ContactRelay, DirectLink, ErrorKind, MessageLine, NetworkLine, ProblemKind, RelayLine,
-    RelayOperator, Request, RequestedLine, Safety, SettingsLine, Status, Visible,
+    RelayOperator, Request, RequestedLine, Safety, SettingsLine, Status,
 };
 use tortalk_node::profile::Salvaged;
 use zeroize::Zeroizing;
@@ -41,6 +40,7 @@ mod person;
 mod phones;
 mod platform;
 mod problems;
+mod reachability;
 mod recovery;
 mod reminders;
 mod responses;
@@ -109,6 +109,8 @@ pub struct State {
     pub files: files::Files,
     /// The gateway for phones, as of the last time that a page needed it.
     pub phones: tortalk_node::control::protocol::PhonesLine,
+    /// The request that switches the gateway on as the user has chosen, while it is on.
+    phones_request: Option<Request>,
     /// The page shown next to the sidebar.
     pub page: Page,
     /// The back stack for settings and similar pages, most recent last.
@@ -675,13 +677,6 @@ impl State {
         self.problems.get(id).copied()
     }
 
-    /// True if the node may connect to a relay without Tor, the user's own or a contact's.
-    pub fn may_reveal_address(&self) -> bool {
-        let is_onion = |url: &str| url.parse::<RelayUrl>().is_ok_and(|url| url.is_onion());
-        self.relays().iter().any(|relay| !is_onion(&relay.url))
-            || self.people.values().any(|person| person.relays > 0)
-    }
-
     /// True if the host has no interface other than loopback, not even a tunnel.
     pub fn is_offline(&self) -> bool {
         let interfaces = self.settings.as_ref().map(|settings| &settings.interfaces_here[..]);
@@ -701,13 +696,6 @@ impl State {
     /// Returns the Safety status, never overstating it.
     pub fn safety_status(&self) -> SafetySummary {
         summary(&self.safety)
-    }
-
-    /// True if strangers on the local network can find the user.
-    pub fn is_visible_to_strangers(&self) -> bool {
-        let is_shown = |settings: &SettingsLine| settings.visibility == Visible::Everyone;
-        self.settings.as_deref().is_none_or(is_shown)
-            && (!self.safety.on || self.safety.networks.iter().any(|network| network.trusted))
     }
 
     /// Returns the untrusted networks, on which discovery is disabled.

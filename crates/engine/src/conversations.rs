@@ -9,7 +9,7 @@ use tortalk_api::protocol::{
 };
 use tortalk_keys::card::Card;
 use tortalk_mesh::{
-    ActionSupport, Command, Conversation, NOTE_TO_SELF, Party, Placement, Read as _,
+    ActionSupport, Command, Conversation, DeliveryState, NOTE_TO_SELF, Party, Placement, Read as _,
     changeable_until,
 };
 use tortalk_model::{IdentityKey, MessageId};
@@ -241,6 +241,18 @@ impl<D: Driver> Engine<D> {
         Ok(item)
     }
 
+    fn has_request_ended(&self, party: &IdentityKey) -> Result<bool, StoreError> {
+        let contact = self.core.mesh.contact(party);
+        let asked = contact.filter(|contact| contact.card.is_none() && contact.asking.is_none());
+        let Some(id) = asked.and_then(|contact| contact.requested) else { return Ok(false) };
+        Ok(self.core.store.outgoing(&id)?.is_none_or(|request| {
+            matches!(
+                DeliveryState::of(&request),
+                DeliveryState::Cancelled | DeliveryState::NotConfirmed
+            )
+        }))
+    }
+
     fn render_conversation(
         &mut self,
         party: &IdentityKey,
@@ -260,6 +272,7 @@ impl<D: Driver> Engine<D> {
         line.timer_s = settings.lifetime().unwrap_or(0);
         let support = self.core.mesh.action_support(party);
         line.web = self.uses_web_page(party);
+        line.request_ended = self.has_request_ended(party)?;
         // The stored card, because a blocked contact's name can be imitated too.
         let card = self.core.mesh.contact(party).and_then(|contact| contact.card.as_deref());
         line.own_name = match self.card_of(party) {

@@ -42,6 +42,10 @@ pub struct ConversationLine {
     /// The name that the contact has chosen, which `name` need not be. Unverified.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub own_name: Option<String>,
+    /// True if the contact has not accepted us, and our request was cancelled, has expired or was
+    /// deleted. No other is sent until the contact is added again.
+    #[serde(default, skip_serializing_if = "core::ops::Not::not")]
+    pub request_ended: bool,
 }
 
 /// The availability of message actions in a conversation.

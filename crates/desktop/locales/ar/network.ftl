@@ -1,7 +1,7 @@
 # Routes and network problems. Translated by a language model.
 
 settings-way-none = لا يُسمح بأي مسار
-settings-relay-private-address = على شبكة محلية لا يصل إليها Tor. ثق بتلك الشبكة، أو استخدم مرحّلًا على الإنترنت.
+settings-relay-private-address = على شبكة محلية لا يصل إليها Tor. ثق بتلك الشبكة، أو استخدم مرحّلًا على الإنترنت. على الشبكة الموثوقة، حدّده بعنوان IP.
 settings-relay-captive-portal = يبدو أن هذه الشبكة تتطلب تسجيل الدخول. سجّل الدخول من المتصفح.
 doctor-captive-portal =
     تعيد هذه الشبكة توجيه حركة الويب إلى { $page }، وهي على الأرجح صفحة تسجيل الدخول

@@ -2,6 +2,7 @@
 
 people-add-reconnect = إعادة الاتصال
 people-add-reconnect-text = استخدم هذا إذا لم تعد رسائلكما تصل. يرسل طلب إضافة جديدًا بهذه الدعوة.
+people-add-reconnect-pending = لم يُقبل طلبك بعد. يحفظ الزر هذه الدعوة. ولتضمن إرسال طلب جديد أيضًا، اكتب رسالة.
 people-add-reconnected = حُفظت الدعوة. يحاول torTalk الآن الوصول إلى جهة الاتصال بها.
 
 doctor-contact-key-disowned =

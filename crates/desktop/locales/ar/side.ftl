@@ -69,6 +69,7 @@ side-remove = إزالة من جهات الاتصال…
 
 side-safety = الأمان
 side-safety-off = متوقف · المرحّلات ترى عنوان IP
+side-safety-others = متوقف · قد ترى مرحّلات أخرى IP
 side-safety-idle = متوقف · دون Tor
 side-safety-onion = متوقف · مرحّلات onion وحدها تستخدم Tor
 side-safety-starting = الإرسال معلّق · Tor { $percent } %

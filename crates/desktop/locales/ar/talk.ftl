@@ -12,6 +12,8 @@ talk-relay-plain-allow = اطلب من { $name } استخدام مرحّل https
 talk-relay-failed = يتعذّر استخدام مرحّل { $name } ({ $address }). { $why }. يواصل torTalk المحاولة.
 talk-no-mailbox = طلبك قيد الانتظار لأن أي مرحّل لم يقبلك، ولن يصل رد { $name }. أضف مرحّلًا آخر في الإعدادات، أو اتصلا بالشبكة نفسها.
 talk-not-accepted = طلب الإضافة قيد الانتظار
+talk-request-ended = لم يقبلك
+talk-request-ended-remedy = لا يُرسَل أي طلب اتصال إلى { $name }. لتطلب مجددًا، الصق الدعوة في «إضافة جهة اتصال» أو أعد إرسال طلب متوقف.
 talk-not-their-contact = لست ضمن جهات اتصاله
 talk-moved = تغيّر رقم الأمان: تحقق منه مجددًا
 talk-claimed = شخص آخر يدّعي أنه هو أيضًا: اتصل به واسأله
@@ -31,6 +33,7 @@ talk-too-much = يكتب { $name } كثيرًا حتى إن الباقي ينت�
 talk-given-up = أبطل { $name } مفتاحه. من ما زال يستخدمه شخص آخر.
 
 talk-safety-off = الأمان متوقف · المرحّلات ترى عنوان IP
+talk-safety-others = الأمان متوقف · قد ترى مرحّلات جهات اتصالك عنوان IP
 talk-safety-idle = الأمان متوقف
 talk-safety-starting = الأمان يعمل · الإرسال معلّق حتى يجهز Tor
 talk-safety-starting-local = الأمان مفعّل · الشبكة المحلية فقط حتى يجهز Tor

@@ -59,6 +59,7 @@ chat-delete-title = { $count ->
 }
 chat-delete-me-means = „Für mich löschen“ löscht nur auf diesem Computer. Das lässt sich nicht rückgängig machen.
 chat-delete-undelivered = Nicht zugestellte Nachrichten werden nicht gesendet. Was ein Relay oder Kontakt schon hat, kann noch ankommen.
+chat-delete-timer-pending = Eine Timer-Änderung kann erst gelöscht werden, wenn sie zugestellt ist.
 chat-delete-files = Dateien, die { $name } noch nicht heruntergeladen hat, werden ohne Hinweis zurückgezogen. Eine Datei, die schon beim Relay liegt, bleibt verfügbar, wenn torTalk es nicht erreicht.
 chat-delete-everyone-means = „Für alle löschen“ hinterlässt hier einen Hinweis und bittet das torTalk von { $name }, dasselbe zu tun. Das lässt sich nicht rückgängig machen.
 chat-delete-copies = Empfänger und Sicherungen können Kopien behalten.
@@ -108,6 +109,7 @@ chat-clear-menu = Chat leeren…
 chat-clear-title = Den Chat „{ $name }“ leeren?
 chat-clear-means = Alle Nachrichten dieses Chats werden von diesem Computer gelöscht. Das lässt sich nicht rückgängig machen.
 chat-clear-kept = Auf dem Gerät von { $name } und in deinen Sicherungen wird nichts gelöscht.
+chat-clear-still-sent = Ausnahme: Nicht zugestellte Kontaktanfragen, Timer-Änderungen und Löschungen für alle bleiben erhalten und werden noch gesendet.
 chat-clear-go = Chat leeren
 chat-delete-menu = Chat löschen…
 chat-delete-chat-title = Den Chat „{ $name }“ löschen?

@@ -178,7 +178,7 @@ doctor-network-not-trusted =
     Vertrau diesem Netz, wenn es deins ist oder das von Freunden.
 doctor-local-relay =
     { $url } liegt in einem lokalen Netzwerk, das Tor nicht erreicht
-    Vertraue diesem Netzwerk oder verwende ein Relay im Internet.
+    Vertraue diesem Netzwerk oder verwende ein Relay im Internet. In einem vertrauten Netzwerk muss es mit seiner IP-Adresse angegeben sein.
 doctor-tor-missing =
     Tor ist nicht installiert
     Installier es: { $command }

@@ -33,7 +33,7 @@ error-version = Eine andere Version von torTalk verwendet dieses Profil. Aktuali
 error-stopping = torTalk wird beendet.
 error-busy = Zu viele Programme sind mit torTalk verbunden. Beende eines und versuche es erneut.
 error-recovery-other-code = Das ist nicht der aktuelle Wiederherstellungscode dieses Profils. Prüfe, ob du das richtige Blatt hast. Eine Sicherung, die älter als das Blatt ist, kennt seinen Code nicht.
-error-recovery-itself = Das ist die Einladung dieses Profils. Gib die Einladung des verlorenen Geräts ein.
+error-recovery-itself = Dieses Profil hat diese Identität bereits. Wenn du es aus einer Sicherung wiederhergestellt hast und jemand das verlorene Gerät haben könnte, wähle „Mein Schlüssel wurde gestohlen“.
 error-recovery-taken = Dieses Profil hat bereits eine andere Identität wiederhergestellt. Erstelle für diese ein neues Profil.
 error-recovery-unfinished = Der Schlüsselwechsel wurde unterbrochen. Bewahre beide Wiederherstellungsblätter auf, bis du weißt, welches gültig ist.
 error-recovery-unchanged = Dein Schlüssel wurde nicht geändert. Behalte das alte Wiederherstellungsblatt und vernichte das neue.
@@ -44,5 +44,7 @@ error-open-folder = Der Ordner konnte nicht geöffnet werden.
 error-autostart = Die Einstellung „Bei der Anmeldung öffnen“ konnte nicht geändert werden.
 
 error-not-allowed = Das geht bei dieser Nachricht nicht. Eine Nachricht lässt sich 7 Tage lang bearbeiten oder für alle löschen.
+error-profile-change = Deine Änderung des Passworts, des Schlüssels oder des Wiederherstellungscodes wurde nicht abgeschlossen.
+error-save-cancelled = Ein Export oder eine Datei wurde nicht gespeichert, weil das Profil inzwischen gesperrt oder neu geöffnet wurde. Speichere erneut.
 error-unsupported = Es ist nicht bekannt, dass das torTalk des Kontakts das unterstützt. Sind verschwindende Nachrichten an, schalte sie zum Senden aus.
 error-erase = Das Profil wurde nicht vollständig gelöscht.

@@ -2,6 +2,7 @@
 
 people-add-reconnect = Neu verbinden
 people-add-reconnect-text = Nutze das, wenn eure Nachrichten nicht mehr ankommen. Es sendet mit dieser Einladung eine neue Kontaktanfrage.
+people-add-reconnect-pending = Deine Anfrage wurde noch nicht angenommen. Die Schaltfläche speichert diese Einladung. Schreibe eine Nachricht, damit sicher auch eine neue Anfrage gesendet wird.
 people-add-reconnected = Die Einladung ist gespeichert. torTalk versucht jetzt, die Person damit zu erreichen.
 
 doctor-contact-key-disowned =

@@ -30,6 +30,7 @@ settings-visible-everyone-means = Alle mit torTalk in diesem Netzwerk sehen dein
 settings-visible-contacts-means = Nur Kontakte sehen, wer du bist. Andere können sehen, dass torTalk auf diesem Computer läuft.
 settings-visible-nobody-means = Niemand in diesem Netzwerk findet dich, und du findest niemanden. Bereits verbundene Kontakte bleiben verbunden.
 settings-visible-untrusted = Der Schutz ist an und kein Netz hier ist vertrauenswürdig, daher sieht dich gerade niemand in der Nähe.
+settings-visible-no-tor = Deine Sichtbarkeit ist „Niemand“. Das schaltet auch Verbindungen mit Kontakten über Tor ab. Nachrichten brauchen ein Relay.
 settings-carry = Nachrichten für Kontakte weiterleiten
 settings-carry-means = Verschlüsselte Nachrichten speichern und weiterleiten, wenn der Empfänger auch dein Kontakt ist. Du kannst sie nicht lesen. { $count ->
     [0] Derzeit ist keine gespeichert.
@@ -183,7 +184,7 @@ settings-relay-expired = Das Zertifikat ist abgelaufen. Wenn die Systemuhr stimm
 settings-relay-not-yet-valid = Sein Zertifikat gilt noch nicht. Frag den Betreiber, ob dessen Uhr stimmt.
 settings-relay-other-name = Sein Zertifikat ist für einen anderen Namen. Schreib die Adresse genau so, wie du sie bekommen hast.
 settings-relay-unknown-issuer = Das Zertifikat stammt von keiner vertrauenswürdigen Stelle. Bitte den Betreiber um ein vertrauenswürdiges Zertifikat oder eine Onion-Adresse.
-settings-relay-no-tls = Es unterstützt keine verschlüsselten Verbindungen. Prüfe die Adresse oder bitte den Betreiber um eine Onion-Adresse. Um es unverschlüsselt zu nutzen, füge es mit einer http://-Adresse erneut hinzu.
+settings-relay-no-tls = Es unterstützt keine verschlüsselten Verbindungen. Prüfe die Adresse oder bitte den Betreiber um eine Onion-Adresse. Um es unverschlüsselt zu nutzen, entferne es und füge es mit einer http://-Adresse erneut hinzu.
 settings-relay-other-tls = Die TLS-Version ist zu alt. Bitte den Betreiber um ein Update.
 settings-relay-in-the-clear = Nicht verwendet, weil http:// unverschlüsselt ist. Verwende https://, wenn das Relay ein Zertifikat hat.
 settings-relay-no-authorities = Dieser Computer vertraut gar keinen Zertifikaten. Installier sie, oft als Paket ca-certificates.

@@ -58,6 +58,7 @@ side-remove = Aus Kontakten entfernen…
 
 side-safety = Schutz
 side-safety-off = Aus · Relays sehen deine IP
+side-safety-others = Aus · andere Relays sehen ggf. IP
 side-safety-idle = Aus · Tor wird nicht genutzt
 side-safety-onion = Aus · nur Onion-Relays nutzen Tor
 side-safety-starting = Senden pausiert · Tor { $percent } %

@@ -12,6 +12,8 @@ talk-relay-plain-allow = Bitte { $name }, ein https://- oder Onion-Relay zu nutz
 talk-relay-failed = Das Relay von { $name } ({ $address }) ist nicht nutzbar. { $why }. torTalk versucht es weiter.
 talk-no-mailbox = Deine Anfrage wartet, weil dich kein Relay angenommen hat und { $name } nicht antworten könnte. Füge in den Einstellungen ein anderes Relay hinzu, oder trefft euch im selben Netzwerk.
 talk-not-accepted = Kontaktanfrage ausstehend
+talk-request-ended = Hat dich nicht angenommen
+talk-request-ended-remedy = An { $name } wird keine Kontaktanfrage gesendet. Um erneut zu fragen, füge die Einladung unter „Kontakt hinzufügen“ ein oder sende eine gestoppte Anfrage erneut.
 talk-not-their-contact = Hat dich nicht als Kontakt
 talk-moved = Sicherheitsnummer geändert: bitte erneut überprüfen
 talk-claimed = Noch jemand gibt sich für diese Person aus: Ruf sie an und frag
@@ -27,6 +29,7 @@ talk-too-much = { $name } schreibt so viel, dass der Rest warten muss, sonst wä
 talk-given-up = { $name } hat den eigenen Schlüssel widerrufen. Wer ihn noch verwendet, ist jemand anderes.
 
 talk-safety-off = Schutz ist aus · Relays sehen deine IP-Adresse
+talk-safety-others = Schutz ist aus · Relays deiner Kontakte sehen ggf. deine IP-Adresse
 talk-safety-idle = Schutz ist aus
 talk-safety-starting = Schutz ist an · Senden pausiert, bis Tor bereit ist
 talk-safety-starting-local = Schutz ist an · nur lokales Netz, bis Tor bereit ist

@@ -64,6 +64,7 @@ chat-delete-title = { $count ->
 }
 chat-delete-me-means = “Delete for me” deletes from this computer only. It cannot be undone.
 chat-delete-undelivered = Undelivered messages are not sent. One that a relay or a contact already has may still arrive.
+chat-delete-timer-pending = A timer change can be deleted only after it has been delivered.
 chat-delete-files = Files that { $name } has not downloaded yet are withdrawn, without a notice to them. One that is already at their relay stays available if torTalk cannot reach that relay.
 chat-delete-everyone-means = “Delete for everyone” leaves a marker here, and asks { $name }'s torTalk to do the same. It cannot be undone.
 chat-delete-copies = Recipients and backups may keep copies.
@@ -115,6 +116,7 @@ chat-clear-menu = Clear chat…
 chat-clear-title = Clear the chat “{ $name }”?
 chat-clear-means = All messages in this chat are deleted from this computer. This cannot be undone.
 chat-clear-kept = Nothing is deleted on { $name }'s device or in your backups.
+chat-clear-still-sent = Exception: an undelivered contact request, timer change or deletion for everyone is kept and still sent.
 chat-clear-go = Clear chat
 chat-delete-menu = Delete chat…
 chat-delete-chat-title = Delete the chat “{ $name }”?

@@ -182,7 +182,7 @@ doctor-network-not-trusted =
     Trust this network if it is yours or a friend's.
 doctor-local-relay =
     { $url } is on a local network, which Tor cannot reach
-    Trust that network, or use a relay on the internet.
+    Trust that network, or use a relay on the internet. On a trusted network, name it by its IP address.
 doctor-tor-missing =
     Tor is not installed
     Install it: { $command }

@@ -52,7 +52,7 @@ error-busy = Too many programs are connected to torTalk. Quit one and try again.
 ## Recovery
 
 error-recovery-other-code = This is not the current recovery code of this profile. Check that you have the right recovery sheet. A backup that is older than the sheet does not know its code.
-error-recovery-itself = This is the invite of this profile. Enter the invite of the lost device.
+error-recovery-itself = This profile already has that identity. If you restored it from a backup and someone may have the lost device, choose “My key was stolen”.
 error-recovery-taken = This profile has already recovered another identity. Create a new profile for this one.
 error-recovery-unfinished = The key change was interrupted. Keep both recovery sheets until you know which one is valid.
 error-recovery-unchanged = Your key was not changed. Keep the old recovery sheet and discard the new one.
@@ -66,5 +66,7 @@ error-open-folder = The folder could not be opened.
 error-autostart = The “Open at login” setting could not be changed.
 
 error-not-allowed = This is not possible for this message. A message can be edited or deleted for everyone for 7 days.
+error-profile-change = Your change of the passphrase, key or recovery code did not finish.
+error-save-cancelled = An export or a file was not saved, because the profile was locked or reopened meanwhile. Save it again.
 error-unsupported = The contact's torTalk is not known to support this. If disappearing messages are on, turn them off to send.
 error-erase = The profile was not completely deleted.

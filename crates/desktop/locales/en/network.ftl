@@ -1,7 +1,7 @@
 # Routes and network problems.
 
 settings-way-none = No route is allowed
-settings-relay-private-address = This relay is on a local network, which Tor cannot reach. Trust that network, or use a relay on the internet.
+settings-relay-private-address = This relay is on a local network, which Tor cannot reach. Trust that network, or use a relay on the internet. On a trusted network, name it by its IP address.
 settings-relay-captive-portal = This network seems to require a login. Log in with a web browser.
 doctor-captive-portal =
     This network redirects web traffic to { $page }, probably its login page

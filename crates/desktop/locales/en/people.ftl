@@ -56,6 +56,7 @@ people-add-mine-near = Anyone who scans this can send you a contact request whil
 people-add-mine-hidden = Nobody can use this invite right now: you have no working relay, and strangers nearby cannot see you.
 people-add-mine-forbidden = Nobody can use this invite right now: Safety does not allow a connection to your relay, and strangers nearby cannot see you.
 people-add-mine-plain = Your relay is not encrypted. People on other networks must add it themselves to reach you.
+people-add-mine-down = Your relay is not working now, so requests from other networks arrive later or not at all.
 people-add-theirs-text = Paste or scan the invite you received.
 # Screen reader label of the QR code.
 people-code-name = Your invite as a QR code
@@ -92,6 +93,7 @@ people-add-words-hint = Message (optional)
 people-add-words-long = This message is too long for a contact request. Send the rest after they accept.
 people-add-learn = They will see your name and how to reach you.
 people-add-relay = You have no relay, so torTalk will try to receive messages through the one in this invite. Without Tor, it sees your IP address.
+people-add-relay-onion = This invite's relay can be reached only through Tor, so turn Safety on. If you have no relay, torTalk may use it as yours.
 people-add-relay-adopted = The invite's relay was added to your relays. Settings shows whether it works, and lets you remove it.
 people-add-go = Say hello
 people-add-open = Message { $name }
@@ -188,6 +190,7 @@ people-block-title = Block { $name }?
 people-block-in = You will not receive messages from { $name }, and you cannot message { $name }.
 people-block-told = They will not be notified, but may notice that their messages are not delivered.
 people-block-sent = Messages already sent are not recalled. They may still reach { $name }, who may also still carry your encrypted messages to others, but cannot read those.
+people-block-waiting = Your undelivered messages and deletions for everyone wait until you unblock them.
 people-block-kept = The chat history is kept. You can unblock { $name } at any time; messages sent while blocked may then still arrive.
 people-block-go = Block { $name }
 

@@ -33,6 +33,7 @@ settings-visible-everyone-means = Everybody using torTalk on this network can se
 settings-visible-contacts-means = Only contacts can see who you are. Others can see that this computer runs torTalk.
 settings-visible-nobody-means = Nobody on this network can find you, and you cannot find them. Contacts who are already connected stay connected.
 settings-visible-untrusted = Safety is on and you are not on a trusted network, so nobody nearby can see you now.
+settings-visible-no-tor = Your visibility is Nobody, which also turns off connections with contacts through Tor. Messages need a relay.
 settings-carry = Carry messages for contacts
 settings-carry-means = Store encrypted messages and forward them to recipients who are your contacts too. You cannot read them. { $count ->
     [0] None are stored now.
@@ -191,7 +192,7 @@ settings-relay-expired = Its certificate has expired. If this computer's clock i
 settings-relay-not-yet-valid = Its certificate is not valid yet. Ask the operator to check the relay's clock.
 settings-relay-other-name = Its certificate is for a different host name. Enter the address exactly as the operator gave it.
 settings-relay-unknown-issuer = Its certificate is not from a trusted authority. Ask the operator for a trusted certificate or an onion address.
-settings-relay-no-tls = It does not support encrypted connections. Check the address, or ask the operator for an onion address. To use it unencrypted, add it again with an http:// address.
+settings-relay-no-tls = It does not support encrypted connections. Check the address, or ask the operator for an onion address. To use it unencrypted, remove it and add it again with an http:// address.
 settings-relay-other-tls = Its TLS version is too old. Ask the operator to update it.
 settings-relay-in-the-clear = Not used, because http:// is not encrypted. Use https:// if the relay has a certificate.
 settings-relay-no-authorities = This computer has no trusted root certificates. Install them (usually the ca-certificates package).

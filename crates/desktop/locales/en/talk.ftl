@@ -15,6 +15,8 @@ talk-relay-plain-allow = Ask { $name } to use an https:// or onion relay, or add
 talk-relay-failed = { $name }'s relay ({ $address }) cannot be used. { $why }. torTalk keeps trying.
 talk-no-mailbox = Your request waits, because no relay has accepted you and { $name } could not answer. Add another relay in Settings, or meet on the same network.
 talk-not-accepted = Contact request pending
+talk-request-ended = Has not accepted you
+talk-request-ended-remedy = No contact request is being sent to { $name }. To ask again, paste their invite under “Add contact”, or choose “Send again” on a stopped request.
 talk-not-their-contact = Does not have you as a contact
 talk-moved = Safety number changed: verify it again
 talk-claimed = Someone else also claims this identity: call your contact to check
@@ -31,6 +33,7 @@ talk-given-up = { $name } has revoked their key. Anyone who still uses it is som
 
 # Safety status, shown when the sidebar is hidden and as the heading of the Safety page.
 talk-safety-off = Safety is off · relays see your IP address
+talk-safety-others = Safety is off · your contacts' relays may see your IP address
 talk-safety-idle = Safety is off
 talk-safety-starting = Safety is on · sending paused until Tor is ready
 talk-safety-starting-local = Safety is on · local network only until Tor is ready

@@ -59,6 +59,7 @@ chat-delete-title = { $count ->
 }
 chat-delete-me-means = «Eliminar para mí» solo elimina en este ordenador. No se puede deshacer.
 chat-delete-undelivered = Los mensajes no entregados no se envían. Los que ya tenga un relé o un contacto aún pueden llegar.
+chat-delete-timer-pending = Un cambio de temporizador solo se puede eliminar después de entregarse.
 chat-delete-files = Los archivos que { $name } aún no ha descargado se retiran sin avisarle. Uno que ya esté en su relé sigue disponible si torTalk no puede llegar a ese relé.
 chat-delete-everyone-means = «Eliminar para todos» deja aquí un aviso y pide al torTalk de { $name } que haga lo mismo. No se puede deshacer.
 chat-delete-copies = Los destinatarios y las copias de seguridad pueden conservar copias.
@@ -108,6 +109,7 @@ chat-clear-menu = Vaciar chat…
 chat-clear-title = ¿Vaciar el chat «{ $name }»?
 chat-clear-means = Todos los mensajes de este chat se eliminan de este ordenador. No se puede deshacer.
 chat-clear-kept = No se elimina nada en el dispositivo de { $name } ni en tus copias de seguridad.
+chat-clear-still-sent = Excepción: una solicitud de contacto, un cambio de temporizador o una eliminación para todos sin entregar se conserva y se envía.
 chat-clear-go = Vaciar chat
 chat-delete-menu = Eliminar chat…
 chat-delete-chat-title = ¿Eliminar el chat «{ $name }»?

@@ -178,7 +178,7 @@ doctor-network-not-trusted =
     Confía en esta red si es tuya o de amigos.
 doctor-local-relay =
     { $url } está en alguna red local, adonde Tor no llega
-    Confía en la red en la que está, o usa un relé de internet.
+    Confía en la red en la que está, o usa un relé de internet. En una red de confianza, indícalo por su dirección IP.
 doctor-tor-missing =
     Tor no está instalado
     Instálalo: { $command }

@@ -33,7 +33,7 @@ error-version = Otra versión de torTalk está usando este perfil. Actualiza la 
 error-stopping = torTalk se está cerrando.
 error-busy = Hay demasiados programas conectados a torTalk. Cierra uno e inténtalo de nuevo.
 error-recovery-other-code = Este no es el código de recuperación actual de este perfil. Comprueba que tienes la hoja correcta. Una copia de seguridad anterior a la hoja no conoce su código.
-error-recovery-itself = Esta es la invitación de este perfil. Introduce la del dispositivo perdido.
+error-recovery-itself = Este perfil ya tiene esa identidad. Si lo restauraste de una copia y alguien puede tener el dispositivo perdido, elige «Me han robado la clave».
 error-recovery-taken = Este perfil ya ha recuperado otra identidad. Crea un perfil nuevo para esta.
 error-recovery-unfinished = El cambio de clave se interrumpió. Conserva ambas hojas de recuperación hasta saber cuál es válida.
 error-recovery-unchanged = Tu clave no ha cambiado. Conserva la hoja de recuperación anterior y desecha la nueva.
@@ -44,5 +44,7 @@ error-open-folder = No se pudo abrir la carpeta.
 error-autostart = No se pudo cambiar el ajuste «Abrir al iniciar sesión».
 
 error-not-allowed = No es posible con este mensaje. Un mensaje se puede editar o eliminar para todos durante 7 días.
+error-profile-change = Tu cambio de contraseña, clave o código de recuperación no se completó.
+error-save-cancelled = No se guardó una exportación o un archivo porque el perfil se bloqueó o se volvió a abrir mientras tanto. Guárdalo de nuevo.
 error-unsupported = No consta que el torTalk del contacto lo admita. Si los mensajes temporales están activados, desactívalos para enviar.
 error-erase = El perfil no se eliminó por completo.

@@ -1,7 +1,7 @@
 # Routes and network problems. Translated by a language model.
 
 settings-way-none = No se permite ninguna ruta
-settings-relay-private-address = Está en una red local, adonde Tor no llega. Confía en esa red o usa un relé de internet.
+settings-relay-private-address = Está en una red local, adonde Tor no llega. Confía en esa red o usa un relé de internet. En una red de confianza, indícalo por su dirección IP.
 settings-relay-captive-portal = Parece que esta red exige iniciar sesión. Hazlo desde un navegador.
 doctor-captive-portal =
     Esta red redirige el tráfico web a { $page }, probablemente su página de acceso

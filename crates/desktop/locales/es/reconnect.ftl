@@ -2,6 +2,7 @@
 
 people-add-reconnect = Volver a conectar
 people-add-reconnect-text = Úsalo si los mensajes ya no llegan. Envía una nueva solicitud de contacto con esta invitación.
+people-add-reconnect-pending = Tu solicitud aún no se ha aceptado. El botón guarda esta invitación. Para asegurarte de que también envía una solicitud nueva, escribe un mensaje.
 people-add-reconnected = Invitación guardada. torTalk la usará ahora para intentar contactar con esta persona.
 
 doctor-contact-key-disowned =

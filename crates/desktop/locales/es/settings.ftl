@@ -30,6 +30,7 @@ settings-visible-everyone-means = Todos los que tienen torTalk en esta red ven t
 settings-visible-contacts-means = Solo tus contactos ven quién eres. Los demás pueden ver que torTalk funciona en este equipo.
 settings-visible-nobody-means = Nadie en esta red te encuentra, y tú no encuentras a nadie. Los contactos que ya están conectados siguen conectados.
 settings-visible-untrusted = Seguridad está activada y aquí no hay redes de confianza, así que ahora nadie cercano te ve.
+settings-visible-no-tor = Tu visibilidad es «Nadie», lo que también desactiva las conexiones con contactos por Tor. Los mensajes necesitan un relé.
 settings-carry = Llevar mensajes de contactos
 settings-carry-means = Guarda mensajes cifrados y los reenvía si el destinatario también es tu contacto. No puedes leerlos. { $count ->
     [0] Ahora no hay ninguno guardado.
@@ -183,7 +184,7 @@ settings-relay-expired = Su certificado ha caducado. Comprueba si el reloj de es
 settings-relay-not-yet-valid = Su certificado aún no es válido. Pregunta al operador si su reloj está bien.
 settings-relay-other-name = Su certificado es para otro nombre. Escribe la dirección tal como te la dieron.
 settings-relay-unknown-issuer = Su certificado no es de una autoridad de confianza. Pide al operador un certificado de confianza o una dirección onion.
-settings-relay-no-tls = No admite conexiones cifradas. Comprueba la dirección o pide al operador una dirección onion. Para usarlo sin cifrar, añádelo de nuevo con una dirección http://.
+settings-relay-no-tls = No admite conexiones cifradas. Comprueba la dirección o pide al operador una dirección onion. Para usarlo sin cifrar, quítalo y añádelo de nuevo con una dirección http://.
 settings-relay-other-tls = Su versión de TLS es demasiado antigua. Pide al operador que la actualice.
 settings-relay-in-the-clear = No se usa porque http:// no está cifrado. Usa https:// si el relé tiene certificado.
 settings-relay-no-authorities = Este equipo no confía en ningún certificado. Instálalos, a menudo con el paquete ca-certificates.

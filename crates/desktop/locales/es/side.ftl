@@ -58,6 +58,7 @@ side-remove = Quitar de los contactos…
 
 side-safety = Seguridad
 side-safety-off = Apagada · los relés ven tu IP
+side-safety-others = Apagada · otros relés pueden ver tu IP
 side-safety-idle = Apagada · no se usa Tor
 side-safety-onion = Apagada · solo los relés onion usan Tor
 side-safety-starting = Envío en pausa · Tor { $percent } %

@@ -12,6 +12,8 @@ talk-relay-plain-allow = Pide a { $name } que use un relé https:// u onion, o a
 talk-relay-failed = El relé de { $name } ({ $address }) no se puede usar. { $why }. torTalk sigue intentándolo.
 talk-no-mailbox = Tu solicitud está en espera porque ningún relé te ha aceptado y { $name } no podría responder. Añade otro relé en Ajustes o conectaos a la misma red.
 talk-not-accepted = Solicitud de contacto pendiente
+talk-request-ended = No te ha aceptado
+talk-request-ended-remedy = No se está enviando ninguna solicitud de contacto a { $name }. Para pedirlo de nuevo, pega su invitación en «Añadir contacto» o vuelve a enviar una solicitud detenida.
 talk-not-their-contact = No te tiene como contacto
 talk-moved = El número de seguridad ha cambiado: verifícalo de nuevo
 talk-claimed = Alguien más dice ser esta persona: llámala y pregunta
@@ -27,6 +29,7 @@ talk-too-much = { $name } escribe tanto que el resto tiene que esperar, o llenar
 talk-given-up = { $name } ha revocado su clave. Quien la siga usando es otra persona.
 
 talk-safety-off = Seguridad apagada · los relés ven tu dirección IP
+talk-safety-others = Seguridad apagada · los relés de tus contactos pueden ver tu IP
 talk-safety-idle = Seguridad apagada
 talk-safety-starting = Seguridad activada · envío en pausa hasta que Tor esté listo
 talk-safety-starting-local = Seguridad activada · solo red local hasta que Tor esté listo

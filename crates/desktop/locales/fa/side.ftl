@@ -56,6 +56,7 @@ side-remove = حذف از مخاطبان…
 
 side-safety = ایمنی
 side-safety-off = خاموش · رله‌ها IP شما را می‌بینند
+side-safety-others = خاموش · رله‌های دیگر شاید IP را ببینند
 side-safety-idle = خاموش · بدون Tor
 side-safety-onion = خاموش · فقط رله‌های onion از Tor استفاده می‌کنند
 side-safety-starting = ارسال متوقف · Tor { $percent } %

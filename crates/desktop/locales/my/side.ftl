@@ -55,6 +55,7 @@ side-remove = အဆက်အသွယ်မှ ဖယ်ရှားရန်�
 
 side-safety = လုံခြုံရေး
 side-safety-off = ပိတ် · ရီလေးက IP မြင်ရ
+side-safety-others = ပိတ် · အခြားရီလေး IP မြင်နိုင်
 side-safety-idle = ပိတ် · Tor မသုံးပါ
 side-safety-onion = ပိတ် · onion ရီလေးများသာ Tor ကို သုံးသည်
 side-safety-starting = ပို့ခြင်း ရပ်ထား · Tor { $percent } %

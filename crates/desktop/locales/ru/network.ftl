@@ -1,7 +1,7 @@
 # Routes and network problems. Translated by a language model.
 
 settings-way-none = Нет разрешённого маршрута
-settings-relay-private-address = Находится в локальной сети, недоступной через Tor. Отметьте эту сеть как доверенную или используйте релей в интернете.
+settings-relay-private-address = Находится в локальной сети, недоступной через Tor. Отметьте эту сеть как доверенную или используйте релей в интернете. В доверенной сети указывайте его по IP-адресу.
 settings-relay-captive-portal = Похоже, эта сеть требует входа. Войдите через браузер.
 doctor-captive-portal =
     Эта сеть перенаправляет веб-трафик на { $page } — вероятно, это страница входа

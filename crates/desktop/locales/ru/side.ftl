@@ -64,6 +64,7 @@ side-remove = Удалить из контактов…
 
 side-safety = Защита
 side-safety-off = Выкл. · релеи видят ваш IP
+side-safety-others = Выкл. · чужие релеи могут видеть IP
 side-safety-idle = Выкл. · Tor не используется
 side-safety-onion = Выкл. · Tor только для onion-релеев
 side-safety-starting = Отправка ждёт Tor · { $percent } %

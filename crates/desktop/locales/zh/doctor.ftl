@@ -178,7 +178,7 @@ doctor-network-not-trusted =
     如果这是你自己或朋友的网络，可以信任它。
 doctor-local-relay =
     { $url } 在某个本地网络里，Tor 到不了那里
-    请信任它所在的网络，或使用互联网上的中继。
+    请信任它所在的网络，或使用互联网上的中继。在受信任的网络中，请使用其 IP 地址。
 doctor-tor-missing =
     未安装 Tor
     请安装：{ $command }

@@ -33,7 +33,7 @@ error-version = 另一版本的 torTalk 正在使用此个人资料。请更新�
 error-stopping = torTalk 正在退出。
 error-busy = 连接到 torTalk 的程序过多。请退出一个后重试。
 error-recovery-other-code = 这不是此个人资料当前的恢复码。请确认恢复单是否正确。早于恢复单的备份无法识别该恢复码。
-error-recovery-itself = 这是当前个人资料的邀请码。请输入丢失设备的邀请码。
+error-recovery-itself = 当前个人资料已经是该身份。如果你是从备份恢复的，且丢失的设备可能在他人手中，请选择“我的密钥被盗”。
 error-recovery-taken = 此个人资料已恢复过另一个身份。请为这个身份新建个人资料。
 error-recovery-unfinished = 密钥更换被中断。在确定哪张有效之前，请保留两张恢复单。
 error-recovery-unchanged = 密钥未更改。请保留旧恢复单，销毁新恢复单。
@@ -44,5 +44,7 @@ error-open-folder = 无法打开文件夹。
 error-autostart = 无法更改“登录时打开”设置。
 
 error-not-allowed = 无法对此消息执行该操作。消息只能在 7 天内编辑或为所有人删除。
+error-profile-change = 密码、密钥或恢复码的更改未完成。
+error-save-cancelled = 导出或文件未保存，因为其间个人资料被锁定或重新打开。请重新保存。
 error-unsupported = 尚不确定对方的 torTalk 支持此功能。如果已开启限时消息，请关闭后再发送。
 error-erase = 个人资料未被完全删除。

@@ -30,6 +30,7 @@ settings-visible-everyone-means = 此网络上用 torTalk 的人都能看到你�
 settings-visible-contacts-means = 只有联系人能看到你是谁。其他人能看到这台电脑在运行 torTalk。
 settings-visible-nobody-means = 此网络上没有人能找到你，你也找不到别人。已连接的联系人会保持连接。
 settings-visible-untrusted = 防护已开启且这里没有受信任的网络，所以现在附近没有人能看到你。
+settings-visible-no-tor = 你的可见性为“无人”，这也会关闭通过 Tor 与联系人的连接。消息需要中继。
 settings-carry = 为联系人转发消息
 settings-carry-means = 存储加密消息，并转发给同样是你联系人的收件人。你无法阅读这些消息。{ $count ->
     [0] 当前没有存储。
@@ -180,7 +181,7 @@ settings-relay-expired = 它的证书已过期。先看看这台电脑的时钟�
 settings-relay-not-yet-valid = 它的证书还没有生效。问问运营者，那边的时钟对不对。
 settings-relay-other-name = 它的证书属于另一个名称。请完全照对方给你的写法填写地址。
 settings-relay-unknown-issuer = 这台电脑信任的机构都没有为它的证书担保。请运营者换一个证书，或索取它的 onion 地址。
-settings-relay-no-tls = 不支持加密连接。请检查地址，或向运营者索取 onion 地址。如需不加密使用，请用 http:// 地址重新添加。
+settings-relay-no-tls = 不支持加密连接。请检查地址，或向运营者索取 onion 地址。如需不加密使用，请先移除它，再用 http:// 地址重新添加。
 settings-relay-other-tls = 其 TLS 版本过旧。请运营者更新。
 settings-relay-in-the-clear = http:// 未加密，因此未使用。如果中继有证书，请使用 https://。
 settings-relay-no-authorities = 这台电脑不信任任何证书。请安装证书，通常是软件包 ca-certificates。

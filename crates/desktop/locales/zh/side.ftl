@@ -55,6 +55,7 @@ side-remove = 从联系人中删除…
 
 side-safety = 防护
 side-safety-off = 已关闭 · 中继能看到你的 IP 地址
+side-safety-others = 已关闭 · 其他中继可能看到你的 IP
 side-safety-idle = 已关闭 · 未使用 Tor
 side-safety-onion = 已关闭 · 仅 onion 中继使用 Tor
 side-safety-starting = 发送已暂停 · Tor { $percent } %

@@ -12,6 +12,8 @@ talk-relay-plain-allow = 请让 { $name } 改用 https:// 或 onion 中继，或
 talk-relay-failed = 无法使用 { $name } 的中继（{ $address }）。{ $why }。torTalk 会继续尝试。
 talk-no-mailbox = 你的请求正在等待，因为没有中继接受你，{ $name } 将无法回复。请在设置中添加其他中继，或连接到同一网络。
 talk-not-accepted = 联系人请求待接受
+talk-request-ended = 对方尚未接受你
+talk-request-ended-remedy = 目前没有向 { $name } 发送联系人请求。要再次请求，请在“添加联系人”中粘贴对方的邀请，或重新发送已停止的请求。
 talk-not-their-contact = 对方未将你添加为联系人
 talk-moved = 安全码已更改：请重新验证
 talk-claimed = 还有别人自称是这个人：打电话问问
@@ -26,6 +28,7 @@ talk-too-much = { $name } 写得太多，其余的要等一等，不然会占满
 talk-given-up = { $name } 已撤销其密钥。仍在使用该密钥的是其他人。
 
 talk-safety-off = 防护已关闭 · 中继能看到你的 IP 地址
+talk-safety-others = 防护已关闭 · 联系人的中继可能看到你的 IP 地址
 talk-safety-idle = 防护已关闭
 talk-safety-starting = 防护已开启 · Tor 就绪前暂停发送
 talk-safety-starting-local = 防护已开启 · Tor 就绪前仅限本地网络

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use tortalk_client::export::{self, Existing, Format};
 
 use super::BackendLoop;
+use super::save_guard::SaveGuard;
 use crate::notice_text::{ExportSummary, NoticeText};
 use crate::state::{BackendEvent, ExportFormat, ExportJob, NoticeScope};
 
@@ -12,7 +13,7 @@ impl BackendLoop {
     /// Starts an export. Closing the profile cancels it, which leaves no file.
     pub(super) fn start_export(&mut self, job: ExportJob) {
         let Some(open) = &mut self.open else { return };
-        let (session, sender) = (Arc::clone(&open.session), self.sender.clone());
+        let (session, guard) = (Arc::clone(&open.session), SaveGuard::new(&self.sender));
         let format = match job.format {
             ExportFormat::Html => Format::Html,
             ExportFormat::Text => Format::Text,
@@ -22,7 +23,7 @@ impl BackendLoop {
             // The file dialog has asked before an existing file was chosen.
             let who = job.who.selector();
             let done = export::to_file(&session, &who, format, &job.file, Existing::Replace).await;
-            sender.send(match done {
+            guard.finish(match done {
                 Ok(done) => BackendEvent::Exported(ExportSummary {
                     file: job.file,
                     omitted: done.omitted,

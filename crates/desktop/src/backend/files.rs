@@ -11,6 +11,7 @@ use tortalk_media::{INPUT_BYTES_MAX, PictureError, Worker};
 use tortalk_node::control::protocol::{FileLine, Request, Response};
 use tortalk_node::{ExtraSettings, SETTINGS_FILE};
 
+use super::save_guard::SaveGuard;
 use super::{BackendLoop, EventSender, request_and_report, send_request};
 use crate::notice_text::NoticeText;
 use crate::picture::Shared;
@@ -73,8 +74,9 @@ impl JobContext {
                 self.report(FileEvent::VoiceRead(who, id, content));
             }
             FileJob::Save(id, folder) => {
+                let guard = SaveGuard::new(&self.sender);
                 let saved = self.save(&id, folder).await;
-                self.report(FileEvent::Saved(id, saved));
+                guard.finish(BackendEvent::File(FileEvent::Saved(id, saved)));
             }
             FileJob::CheckCopies(mut paths) => {
                 let missing = move |_: &Worker| {

@@ -5,7 +5,7 @@ use std::path::Path;
 use tortalk_client::profiles::{self, KeyChangeProgress, Passphrase};
 use tortalk_node::entropy::OsEntropy;
 use tortalk_node::invite::Invite;
-use tortalk_node::profile::{self, PreparedSuccessor};
+use tortalk_node::profile::{self, PreparedSuccessor, RecoveryError};
 use tortalk_node::recovery::Code;
 
 use crate::notice_text::NoticeText;
@@ -45,6 +45,11 @@ impl PendingRecovery {
             RecoveryOp::Lost { address, code } => {
                 let earlier =
                     Invite::find(address).map_err(|_| NoticeText::Message("people-invite-none"))?;
+                // Checked now, because `commit` stores a new recovery code before it claims.
+                let bare = Invite::Bare { identity: earlier.identity() };
+                if bare.to_text() == profile.bare_address() {
+                    return Err(RecoveryError::Itself.into());
+                }
                 let code = parse_code(code)?;
                 let own = (!profile.has_recovery()).then(|| profile::generate_code(&mut OsEntropy));
                 let sheet = own.as_ref().map(|own| sheet(own, profile.bare_address()));
@@ -90,4 +95,19 @@ fn sheet(code: &Code, address: String) -> RecoverySheet {
 
 fn parse_code(code: &Secret) -> Result<Code, NoticeText> {
     Code::find(code.as_str()).map_err(|_| NoticeText::Message("settings-recovery-wrong"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_restored_profile_is_not_offered_a_sheet_for_succeeding_itself() {
+        let home = tempfile::tempdir().expect("a folder");
+        let dir = home.path().join("alice");
+        let address = profiles::create(&dir, "Alice", None).expect("a profile").bare_address();
+        let code = Secret::new(profile::generate_code(&mut OsEntropy).to_text().to_string());
+        let prepared = PendingRecovery::prepare(&dir, None, &RecoveryOp::Lost { address, code });
+        assert_eq!(prepared.err(), Some(NoticeText::Message("error-recovery-itself")));
+    }
 }

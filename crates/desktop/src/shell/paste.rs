@@ -12,14 +12,11 @@ use std::sync::Arc;
 use std::sync::mpsc::{self, RecvTimeoutError};
 
 use eframe::egui::{ColorImage, Context, Event, Key, ViewportCommand};
-use tortalk_media::{INPUT_BYTES_MAX, Worker};
 use wl_clipboard_rs::paste::{ClipboardType, MimeType, Seat, get_contents};
 
 use crate::system::selection::{ANSWER_TIMEOUT, NoAnswer, Selection};
 use crate::system::spawn_named;
 
-/// In order of preference.
-const IMAGE_FORMATS: [&str; 4] = ["image/png", "image/jpeg", "image/webp", "image/gif"];
 const TEXT_FORMATS: [&str; 6] = [
     "UTF8_STRING",
     "text/plain;charset=utf-8",
@@ -28,8 +25,6 @@ const TEXT_FORMATS: [&str; 6] = [
     "STRING",
     "TEXT",
 ];
-/// A larger image is scaled down, which sending it would do anyway.
-const PASTED_SIDE_MAX: u32 = 8192;
 /// Far more than any field accepts, so that a longer text is still refused.
 const TEXT_BYTES_MAX: u64 = 16 << 20;
 
@@ -109,7 +104,7 @@ fn read_x11() -> Option<Paste> {
     if offered.is_empty() || TEXT_FORMATS.iter().any(is_offered) {
         return None;
     }
-    let Some(format) = IMAGE_FORMATS.into_iter().find(is_offered) else {
+    let Some(format) = clipboard.image_format(&offered) else {
         return Some(Paste::EMPTY);
     };
     let warn = |error: &_| tracing::warn!("cannot paste an image: {error}");
@@ -117,8 +112,7 @@ fn read_x11() -> Option<Paste> {
 }
 
 fn read_image(clipboard: &Selection, format: &str) -> Result<Event, Box<dyn Error>> {
-    let bytes = clipboard.read(format, INPUT_BYTES_MAX)?;
-    let image = Worker::new().decode_picture(&bytes, PASTED_SIDE_MAX, PASTED_SIDE_MAX)?;
+    let image = clipboard.read_image(format)?;
     let size = [image.width as usize, image.height as usize];
     Ok(Event::PasteImage(Arc::new(ColorImage::from_rgba_unmultiplied(size, &image.pixels))))
 }

@@ -6,7 +6,7 @@ use serde_json::Value;
 use tortalk_node::control::protocol::{Request, Safety, Visible};
 
 use super::files::{FileAction, FileJob, StorageQuery};
-use super::message_actions::send;
+use super::message_actions::{send, send_as_reply};
 use super::thread::PageDirection;
 use super::timeline::request_evidence;
 use super::{
@@ -66,7 +66,9 @@ pub enum Action {
     /// Stop trying to deliver a message.
     Cancel(String),
     /// Send a message's text again, as a new message.
-    Resend(PersonId, String),
+    ///
+    /// The last field is the id of the message that it replies to.
+    Resend(PersonId, String, Option<String>),
     /// Load another page of a conversation.
     LoadPage(PersonId, PageDirection),
     /// Jump to the newest message of a conversation, which is not loaded.
@@ -84,7 +86,12 @@ pub enum Action {
     /// Open an invite found in a text.
     Invite(String),
     /// Add a contact's invite again.
-    Reconnect(String),
+    Reconnect {
+        /// The contact's invite, or their identity.
+        invite: String,
+        /// The greeting, with which a pending request is replaced. It may be empty.
+        text: String,
+    },
     /// Add a contact by invite, with an optional name.
     Add {
         /// `mesh:…`
@@ -256,7 +263,7 @@ impl State {
                 }
                 let mut orders = self.request_status_and_settings();
                 orders.extend(open.map(Effect::WithdrawNotification));
-                orders.extend(self.files.check_saved_copies());
+                orders.extend(self.check_copies());
                 // The user may have left to fix a problem, or the window was closed meanwhile.
                 if self.page == Page::Network && !self.findings.busy {
                     orders.extend(self.handle_action(Action::RunDoctor));
@@ -304,9 +311,9 @@ impl State {
 
     fn handle_chat_action(&mut self, action: Action) -> Vec<Effect> {
         match action {
-            Action::Resend(to, text) => {
+            Action::Resend(to, text, reply_to) => {
                 self.announce(NoticeText::Message("talk-stop-late"));
-                vec![send(to, text)]
+                vec![send_as_reply(to, text, reply_to)]
             }
             Action::Send(to, text) => {
                 self.set_draft(&to, String::new());
@@ -358,9 +365,13 @@ impl State {
                 let tag = if is_draft { RequestTag::Greeted } else { RequestTag::Added };
                 vec![Effect::Request(Request::Add { address: invite, name, text }, tag)]
             }
-            Action::Reconnect(address) => {
-                let request = Request::Add { address, name: String::new(), text: String::new() };
-                vec![Effect::Request(request, RequestTag::Reconnected)]
+            Action::Reconnect { invite, text } => {
+                let is_in_dialog = self.dialog == Some(Dialog::Add);
+                let tag = if is_in_dialog { RequestTag::Reconnected } else { RequestTag::Added };
+                vec![Effect::Request(
+                    Request::Add { address: invite, name: String::new(), text },
+                    tag,
+                )]
             }
             Action::Accept(who) => {
                 let request = Request::Accept { who: who.as_str().to_owned(), name: String::new() };
@@ -506,6 +517,7 @@ impl State {
         orders.extend(self.request_problems());
         orders.extend(self.request_open_conversation());
         orders.extend(self.follow_page_with_files());
+        orders.extend(self.check_copies());
         orders
     }
 
@@ -693,7 +705,7 @@ impl State {
         self.drop_notice(&NoticeScope::Start);
         self.findings = Findings::default();
         *self.safety = Safety::default();
-        self.phones = Default::default();
+        let resume_phones = self.reset_phones();
         self.direct_links.clear();
         self.node_predates_safety = false;
         self.pending_lookups.clear();
@@ -703,6 +715,7 @@ impl State {
         self.threads.clear();
         let mut orders = vec![self.load_notes()];
         orders.extend(self.refresh_all());
+        orders.extend(resume_phones);
         orders
     }
 

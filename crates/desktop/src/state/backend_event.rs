@@ -53,6 +53,8 @@ pub enum BackendEvent {
     ExportFileChosen(ExportJob),
     /// A conversation was exported.
     Exported(crate::notice_text::ExportSummary),
+    /// The profile was closed during an export or while a file was being saved.
+    SaveCancelled,
     /// The progress or result of a backup or restore.
     Backup(BackupEvent),
     /// The result of work on files.

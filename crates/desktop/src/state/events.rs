@@ -7,7 +7,7 @@ use super::timeline::request_conversation;
 use super::{
     Action, BackendEvent, Backup, CameraState, ContactNotice, Dialog, Effect, Findings, NearbyPeer,
     Notice, NoticeKind, NoticeScope, Page, Person, PersonId, PlatformCommand, ProfileStage,
-    RequestTag, State, direct_links,
+    Reminder, RequestTag, State, direct_links,
 };
 use crate::notice_text::NoticeText;
 
@@ -64,6 +64,12 @@ impl State {
             }
             BackendEvent::Exported(summary) => {
                 self.announce(NoticeText::Exported(summary));
+                Vec::new()
+            }
+            // There is nothing left to save.
+            BackendEvent::SaveCancelled if self.stage == ProfileStage::Erasing => Vec::new(),
+            BackendEvent::SaveCancelled => {
+                self.remind(Reminder::SaveCancelled);
                 Vec::new()
             }
             BackendEvent::KeyChange(percent) => {
@@ -123,10 +129,17 @@ impl State {
             }
             BackendEvent::Failed(about, line) => {
                 self.findings.busy = false;
+                // The error of a page is not seen after the user has left it or locked the app.
+                let is_unseen = self.is_changing_profile()
+                    && (self.page != Page::Settings || self.lock_is_pending);
                 if about == NoticeScope::Page {
                     self.end_profile_change();
                 }
-                self.show_error(about, line);
+                if about == NoticeScope::Page && is_unseen {
+                    self.remind(Reminder::ProfileChangeFailed(line));
+                } else {
+                    self.show_error(about, line);
+                }
                 Vec::new()
             }
             BackendEvent::Scanned(texts) => self.on_scanned(texts),
@@ -231,6 +244,7 @@ impl State {
 
     /// Reports the success of a passphrase change or a recovery operation.
     fn report_profile_change(&mut self) {
+        self.reminders.retain(|shown| !matches!(shown, Reminder::ProfileChangeFailed(_)));
         // The backup that was saved earlier lacks the new key or code.
         if self.recovery.on_success.is_some() {
             self.backup = Backup::default();
@@ -257,7 +271,7 @@ impl State {
     fn on_node_event(&mut self, line: EventLine) -> Vec<Effect> {
         // req: REQ-29
         if matches!(line.event, NodeEvent::RelayAdopted { .. }) {
-            self.remind(super::Reminder::RelayAdopted);
+            self.remind(Reminder::RelayAdopted);
         }
         match line.event {
             NodeEvent::Received { message } => self.on_message_received(*message),
@@ -276,6 +290,9 @@ impl State {
                 let who = PersonId::new(&identity);
                 let mut orders = self.fetch_if_unknown(&who, &message_id);
                 orders.extend(self.on_delivery_state(&who, &message_id, &state, peers));
+                // The contact request may have ended, or a new one may have begun.
+                let is_pending = self.people.get(&who).is_some_and(|person| !person.has_card);
+                orders.extend(is_pending.then(|| request_conversation(&who)));
                 orders
             }
             NodeEvent::PeerUp { identity, contact } => {
@@ -296,7 +313,11 @@ impl State {
                 }
                 Vec::new()
             }
-            NodeEvent::NameTaken { identity, wanted, .. } => {
+            NodeEvent::NameTaken { identity, name, wanted } => {
+                // The contact line with this name follows, and must not count as a renaming.
+                if let Some(person) = self.people.get_mut(&PersonId::new(&identity)) {
+                    person.name = name;
+                }
                 self.add_contact_notice(&identity, ContactNotice::NameTaken(wanted))
             }
             NodeEvent::WantsContact { .. } => {

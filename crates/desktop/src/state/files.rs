@@ -14,6 +14,7 @@ use super::{
 use crate::notice_text::NoticeText;
 use crate::picture::Shared;
 
+mod copies;
 mod kept;
 mod media;
 mod outbox;
@@ -274,12 +275,6 @@ impl Files {
         self.forwards.remove(to).inspect(|flag| flag.store(true, Ordering::Relaxed));
     }
 
-    /// Returns the job that looks for the saved copies, which other programs may have deleted.
-    pub(super) fn check_saved_copies(&self) -> Option<Effect> {
-        let paths: Vec<_> = self.saved.values().filter_map(|saved| saved.path.clone()).collect();
-        (!paths.is_empty()).then_some(Effect::File(FileJob::CheckCopies(paths)))
-    }
-
     /// Drops everything about a deleted message.
     pub(super) fn forget_message(&mut self, id: &str) {
         self.media.retain(|key| key.id != id);
@@ -311,6 +306,9 @@ impl Files {
             new.adding += old.adding;
             new.take_over_batches(&mut old);
             (new.as_files, new.limits) = (old.as_files, old.limits.take());
+        }
+        if let Some(flag) = self.forwards.remove(from) {
+            self.forwards.insert(to.clone(), flag);
         }
         if let Some(recording) = self.recording.as_mut().filter(|one| one.who == *from) {
             recording.who = to.clone();
@@ -363,7 +361,10 @@ impl State {
                 return vec![Effect::File(FileJob::Save(id, folder))];
             }
             FileAction::Start(id, folder) => {
-                Request::StartFile { id, to: folder.map(|folder| folder.display().to_string()) }
+                let forget = self.forget_displaced(&who, &id);
+                let to = folder.map(|folder| folder.display().to_string());
+                let requests = forget.into_iter().chain([Request::StartFile { id, to }]);
+                return requests.map(|request| Effect::Request(request, tag.clone())).collect();
             }
             FileAction::Pause(id) => Request::PauseFile { id },
             FileAction::Cancel(id) => Request::CancelFile { id },
@@ -436,11 +437,7 @@ impl State {
             FileEvent::AutoDownload(is_on) => self.files.auto_download = Some(is_on),
             FileEvent::Located(id) => self.files.located = Some(id),
             FileEvent::NotCopied(who, error) => self.show_file_error(who, error),
-            FileEvent::CopiesGone(paths) => {
-                let is_gone =
-                    |saved: &Saved| saved.path.as_ref().is_some_and(|at| paths.contains(at));
-                self.files.saved.retain(|_, saved| !is_gone(saved));
-            }
+            FileEvent::CopiesGone(paths) => self.on_copies_gone(&paths),
             FileEvent::Saved(id, Ok(path)) => {
                 if let Some(saved) = self.files.saved.get_mut(&id) {
                     saved.path = Some(path);

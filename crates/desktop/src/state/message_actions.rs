@@ -4,7 +4,9 @@
 
 use std::collections::BTreeSet;
 
-use tortalk_node::control::protocol::{ErrorKind, Quote, Request, TimelineItem};
+use tortalk_node::control::protocol::{
+    ContentKind, DeliveryState, ErrorKind, Quote, Request, TimelineItem,
+};
 
 use super::{
     Effect, LoadState, Notice, NoticeKind, NoticeScope, PersonId, RequestFailure, RequestTag, State,
@@ -155,7 +157,8 @@ impl State {
             MessageAction::Forward(ids, recipients) => return self.forward(&ids, &recipients),
             MessageAction::Delete(ids) => {
                 (self.dialog, self.selection) = (None, None);
-                return ids.into_iter().map(|id| tagged(Request::Delete { id })).collect();
+                let requests = ids.into_iter().flat_map(|id| self.deletion_requests(&who, id));
+                return requests.map(tagged).collect();
             }
             MessageAction::DeleteForEveryone(ids) => {
                 (self.dialog, self.selection) = (None, None);
@@ -166,6 +169,26 @@ impl State {
             }
         }
         Vec::new()
+    }
+
+    /// Returns the requests that delete a message here. The node refuses to delete a contact
+    /// request or a timer change that it is still sending.
+    fn deletion_requests(&mut self, who: &PersonId, id: String) -> Vec<Request> {
+        use DeliveryState::{AtRelay, Handed, Queued, WaitingForKey};
+        let undelivered = self.loaded(who, &id).filter(|item| {
+            matches!(item.message.delivery_state(), Some(Queued | WaitingForKey | Handed | AtRelay))
+        });
+        match undelivered {
+            Some(item) if item.message.request => {
+                vec![Request::Cancel { id: id.clone() }, Request::Delete { id }]
+            }
+            Some(item) if item.kind == ContentKind::Timer => {
+                let line = NoticeText::Message("chat-delete-timer-pending");
+                self.show_error(NoticeScope::Chat(who.clone()), line);
+                Vec::new()
+            }
+            _ => vec![Request::Delete { id }],
+        }
     }
 
     /// Copies the targets of the replies in progress to the notes.
@@ -194,13 +217,8 @@ impl State {
     /// Returns the request that sends the composer's text, as a reply if it is one.
     pub(super) fn send_draft(&mut self, to: PersonId, text: String) -> Effect {
         self.texts_in_flight += 1;
-        match self.composing.get_mut(&to).and_then(|composing| composing.reply.take()) {
-            Some(reply) => {
-                let request = Request::Reply { id: reply.message_id, text: text.clone() };
-                Effect::Request(request, RequestTag::Sent(to, text))
-            }
-            None => send(to, text),
-        }
+        let reply = self.composing.get_mut(&to).and_then(|composing| composing.reply.take());
+        send_as_reply(to, text, reply.map(|reply| reply.message_id))
     }
 
     /// True if a message that the user has sent may not be in the loaded conversation yet.
@@ -302,6 +320,12 @@ impl State {
 pub(super) fn send(to: PersonId, text: String) -> Effect {
     let request = Request::Send { to: to.selector(), text: text.clone() };
     Effect::Request(request, RequestTag::Sent(to, text))
+}
+
+/// Like [`send`], as a reply if there is the id of a `target`.
+pub(super) fn send_as_reply(to: PersonId, text: String, target: Option<String>) -> Effect {
+    let Some(id) = target else { return send(to, text) };
+    Effect::Request(Request::Reply { id, text: text.clone() }, RequestTag::Sent(to, text))
 }
 
 /// Returns the quote that a reply to `item` shows.

@@ -97,6 +97,8 @@ pub struct Conversation {
     pub is_web: bool,
     /// The name that the contact has chosen.
     pub own_name: Option<String>,
+    /// True if the contact has not accepted the user, and no request is being sent any more.
+    pub request_ended: bool,
     /// The storage time of a deleted `last`. It holds the conversation's place in the list until
     /// the node has named the message before it.
     pub(super) placeholder_at: Option<u64>,
@@ -142,6 +144,7 @@ impl From<ConversationLine> for Conversation {
             actions: line.actions,
             is_web: line.web,
             own_name: line.own_name,
+            request_ended: line.request_ended,
             placeholder_at: None,
         }
     }
@@ -185,6 +188,11 @@ impl Person {
     /// True if the contact is blocked.
     pub const fn is_blocked(&self) -> bool {
         self.blocked
+    }
+
+    /// True if messages wait for an acceptance that no request asks for any more.
+    pub const fn is_unasked(&self) -> bool {
+        self.chat.request_ended && !self.has_card && !self.blocked
     }
 
     /// True if the contact is linked and has accepted us, so that a message arrives immediately.

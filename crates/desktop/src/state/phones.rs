@@ -1,6 +1,6 @@
 //! The gateway for phones.
 
-use tortalk_node::control::protocol::Request;
+use tortalk_node::control::protocol::{PhonesState, Request};
 
 use super::{Effect, NoticeScope, RequestTag, State};
 
@@ -20,6 +20,16 @@ pub(super) fn request() -> Effect {
 }
 
 impl State {
+    /// Forgets the previous node's gateway. Returns the request that switches it on again if that
+    /// node was closed only to change the passphrase or the recovery code.
+    pub(super) fn reset_phones(&mut self) -> Option<Effect> {
+        let was_on = std::mem::take(&mut self.phones).state != PhonesState::Off;
+        if !(was_on && self.is_changing_profile()) {
+            self.phones_request = None;
+        }
+        self.phones_request.clone().map(|again| Effect::Request(again, RequestTag::PhonesChanged))
+    }
+
     pub(super) fn change_phones(&mut self, action: PhonesAction) -> Vec<Effect> {
         self.drop_notice(&NoticeScope::Page);
         let current = self.phones.interface.clone();
@@ -28,6 +38,8 @@ impl State {
             PhonesAction::Renew => (true, current, true),
             PhonesAction::UseInterface(name) => (true, Some(name), false),
         };
+        self.phones_request =
+            on.then(|| Request::SetPhones { on, interface: interface.clone(), renew: false });
         vec![Effect::Request(
             Request::SetPhones { on, interface, renew },
             RequestTag::PhonesChanged,

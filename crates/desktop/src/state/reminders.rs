@@ -1,5 +1,7 @@
 //! Notices that stay until the user dismisses them, whatever else is reported, and across a lock.
 
+use std::mem::discriminant;
+
 use super::State;
 use crate::notice_text::NoticeText;
 
@@ -12,6 +14,10 @@ pub enum Reminder {
     RelayAdopted,
     /// Locking has cancelled a backup.
     BackupCancelled,
+    /// Closing the profile has cancelled an export or the saving of a file.
+    SaveCancelled,
+    /// A passphrase change or a recovery operation has failed, with this error.
+    ProfileChangeFailed(NoticeText),
 }
 
 impl Reminder {
@@ -21,13 +27,23 @@ impl Reminder {
             Self::Restored(text) => text.clone(),
             Self::RelayAdopted => NoticeText::Message("people-add-relay-adopted"),
             Self::BackupCancelled => NoticeText::Message("backup-cancelled-by-lock"),
+            Self::SaveCancelled => NoticeText::Message("error-save-cancelled"),
+            Self::ProfileChangeFailed(error) => NoticeText::Several(vec![
+                NoticeText::Message("error-profile-change"),
+                error.clone(),
+            ]),
         }
+    }
+
+    /// True if it reports that something has gone wrong.
+    pub const fn is_problem(&self) -> bool {
+        !matches!(self, Self::Restored(_) | Self::RelayAdopted)
     }
 }
 
 impl State {
     pub(super) fn remind(&mut self, reminder: Reminder) {
-        self.dismiss_reminder(&reminder);
+        self.reminders.retain(|other| discriminant(other) != discriminant(&reminder));
         self.reminders.push(reminder);
     }
 

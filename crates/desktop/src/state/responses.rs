@@ -128,7 +128,8 @@ impl State {
             (RequestTag::Page(who, toward, asked, _), Response::Timeline { items }) => {
                 self.drop_error_of(Operation::LoadMessages);
                 self.threads.entry(who.clone()).or_default().finish_jump();
-                return self.on_page(&who, toward, asked, items);
+                let effects = self.on_page(&who, toward, asked, items);
+                return effects.into_iter().chain(self.check_copies()).collect();
             }
             (RequestTag::UnreadPage(who, left), Response::Timeline { items }) => {
                 return self.on_unread_page(&who, left, &items);
@@ -188,9 +189,7 @@ impl State {
                 let in_view = self.threads.contains_key(&to).then(|| self.catch_up(&to));
                 return in_view.into_iter().flatten().chain([request_conversation(&to)]).collect();
             }
-            (RequestTag::Edited(who, _) | RequestTag::MessageAction(who), _) => {
-                self.drop_notice(&NoticeScope::Chat(who));
-            }
+            (RequestTag::Edited(who, _), _) => self.drop_notice(&NoticeScope::Chat(who)),
             (RequestTag::ConversationCleared(who), _) => {
                 self.notes.discard_unsent_to(&who);
                 return self.write_notes().into_iter().collect();

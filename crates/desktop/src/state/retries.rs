@@ -79,9 +79,15 @@ fn reports_in(action: &Action, scope: &NoticeScope) -> bool {
         | Action::Platform(
             PlatformCommand::Prefs(_) | PlatformCommand::Autostart(_) | PlatformCommand::Show(_),
         ) => *scope == NoticeScope::Page,
-        Action::Add { .. } | Action::Reconnect(_) | Action::Accept(_) => {
+        Action::Add { .. } | Action::Reconnect { .. } | Action::Accept(_) => {
             matches!(scope, NoticeScope::Page | NoticeScope::Dialog)
         }
+        Action::Message(
+            who,
+            MessageAction::React { .. }
+            | MessageAction::Delete(_)
+            | MessageAction::DeleteForEveryone(_),
+        ) => *scope == NoticeScope::Chat(who.clone()),
         Action::Rename(who, _)
         | Action::Verify(who, _)
         | Action::Block(who)

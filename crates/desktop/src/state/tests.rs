@@ -535,7 +535,7 @@ fn the_page_of_somebody_nearby_becomes_their_request() {
 fn sending_an_old_message_again_keeps_the_draft() {
     let mut state = open();
     state.handle_action(Action::Draft(bob(), "half a thought".into()));
-    state.handle_action(Action::Resend(bob(), "old".into()));
+    state.handle_action(Action::Resend(bob(), "old".into(), None));
     assert_eq!(state.notes.draft(&bob()), "half a thought");
 }
 
@@ -569,6 +569,7 @@ fn a_name_conflict_is_shown_until_the_conversation_is_left() {
     let taken =
         NodeEvent::NameTaken { identity: BOB.into(), name: "Bob (2)".into(), wanted: "Bob".into() };
     state.handle_event(event(taken));
+    state.handle_event(event(NodeEvent::Contact { contact: contact(BOB, "Bob (2)", 0) }));
     // It may have arrived while another page was open.
     state.handle_action(Action::Navigate(Page::Settings));
     state.handle_action(Action::Navigate(Page::Chat(bob())));
@@ -781,7 +782,7 @@ fn a_saved_backup_ends_the_advice_to_make_one() {
 #[test]
 fn sending_again_says_that_the_first_copy_may_still_arrive() {
     let mut state = open();
-    state.handle_action(Action::Resend(bob(), "noon".into()));
+    state.handle_action(Action::Resend(bob(), "noon".into(), None));
     assert_eq!(state.notice.map(|notice| notice.line), Some(NoticeText::Message("talk-stop-late")));
 }
 

@@ -9,7 +9,7 @@ use crate::design::LayoutDirection;
 use crate::design::icons::{Icon, icon};
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{self, ButtonKind};
-use crate::state::{Action, NoticeKind, NoticeScope, RecoveryOutcome, Reminder};
+use crate::state::{Action, NoticeKind, NoticeScope, RecoveryOutcome};
 use crate::window::ViewContext;
 
 /// The minimum time for which a confirmation is shown, in seconds.
@@ -83,8 +83,7 @@ pub(super) fn notices(
         ui.push_id("outcome", bar).inner
     });
     let all = scene.state.reminders.iter().fold(all, |all, reminder| {
-        let is_problem = *reminder == Reminder::BackupCancelled;
-        let tone = if is_problem { NoticeKind::Problem } else { NoticeKind::Info };
+        let tone = if reminder.is_problem() { NoticeKind::Problem } else { NoticeKind::Info };
         let (line, dismiss) =
             (reminder.text().localize(scene.words), Action::DismissReminder(reminder.clone()));
         let bar = |ui: &mut Ui| closable_bar(ui, all, (tone, &line), scene, dismiss, out);

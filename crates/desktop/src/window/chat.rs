@@ -125,11 +125,22 @@ impl<'a> ChatContext<'a> {
     /// Returns the action that sends a message's text or file again, if that is still here.
     fn resend(&self, message: &MessageLine) -> Option<Action> {
         let (who, id) = (self.who.clone(), &message.message_id);
-        match self.scene.state.find_item(self.who, id).and_then(|item| item.file.as_ref()) {
+        let item = self.scene.state.find_item(self.who, id);
+        match item.and_then(|item| item.file.as_ref()) {
             Some(file) => file
                 .readable
                 .then(|| self.action(MessageAction::Forward(vec![id.clone()], vec![who]))),
-            None => Some(Action::Resend(who, message.text.clone()?)),
+            // An ordinary text would wait for an acceptance that nothing asks for.
+            None if message.request && !self.person.has_card => {
+                let (invite, text) = (who.as_str().to_owned(), message.text.clone()?);
+                self.person.is_unasked().then_some(Action::Reconnect { invite, text })
+            }
+            None => {
+                let text = message.text.clone().filter(|text| !text.is_empty())?;
+                let quote = item.and_then(|item| item.reply_to.as_ref());
+                let quote = quote.filter(|quote| quote.text.is_some() || quote.file_name.is_some());
+                Some(Action::Resend(who, text, quote.map(|quote| quote.message_id.clone())))
+            }
         }
     }
 

@@ -80,6 +80,7 @@ pub(super) fn status(words: &Translator, item: &TimelineItem, name: &str) -> Opt
         (FileState::Cancelled, true) => "files-withdrawn",
         (FileState::Gone, true) => "files-gone-theirs",
         (FileState::Gone, false) => "files-gone",
+        (FileState::Removed, true) if file.path.is_some() => "files-displaced",
         (FileState::Removed, _) => "files-removed",
         _ => "files-unknown",
     };

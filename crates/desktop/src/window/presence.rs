@@ -60,6 +60,8 @@ fn presence(t: &Tokens, scene: ViewContext<'_>, person: &Person) -> (&'static st
         ("talk-revoked", t.bad)
     } else if person.is_blocked() {
         ("talk-blocked", t.bad)
+    } else if person.is_unasked() {
+        ("talk-request-ended", t.warn)
     } else if !person.has_card {
         ("talk-not-accepted", t.soft)
     } else if person.linked && scene.state.problem_of(&person.id) == Some(ProblemKind::NotAccepted)
@@ -100,12 +102,26 @@ fn presence(t: &Tokens, scene: ViewContext<'_>, person: &Person) -> (&'static st
 
 /// Explains why messages may not reach a contact, and what would help.
 pub(super) fn explain_delay(scene: ViewContext<'_>, person: &Person) -> Option<String> {
+    if person.is_unasked() {
+        let name = scene.state.short_name(person);
+        return Some(tr!(scene.words, "talk-request-ended-remedy", name = name));
+    }
+    if scene.state.hides_onion_service()
+        && person.has_card
+        && person.relays == 0
+        && !(person.linked || person.is_blocked() || person.id.is_note_to_self())
+        && scene.state.problem_of(&person.id).is_none()
+    {
+        return Some(scene.words.tr("settings-visible-no-tor").into_owned());
+    }
     // No relay is to blame without a network.
     let is_online = !scene.state.is_offline() && !is_closing_connections(scene);
     let failure = explain_relay_failure(scene, person).filter(|_| is_online);
     let Some(problem) = scene.state.problem_of(&person.id) else {
         return failure.or_else(|| explain_missing_mailbox(scene, person));
     };
+    let relay = failed_relay(scene.state.relays_of(&person.id));
+    let is_private = relay.is_some_and(|relay| relay.reason == Some(Unreached::PrivateAddress));
     let id = match problem {
         ProblemKind::KeyDisowned => "doctor-contact-key-disowned",
         // The header says so.
@@ -115,6 +131,8 @@ pub(super) fn explain_delay(scene: ViewContext<'_>, person: &Person) -> Option<S
         ProblemKind::RelaysUnreachable if !is_online || is_waiting_for_tor(scene, person) => {
             return None;
         }
+        // Fresh invites would name the same address.
+        ProblemKind::RelaysUnreachable if is_private && failure.is_some() => return failure,
         ProblemKind::RelaysUnreachable => "doctor-contact-no-relay",
         ProblemKind::NoOnionAddress => "doctor-contact-no-onion",
         ProblemKind::NewKeyUnconfirmed => "doctor-contact-unconfirmed",

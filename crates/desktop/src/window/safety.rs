@@ -25,10 +25,12 @@ impl SafetyIndicator {
             SafetySummary::TurningOn if scene.state.node_predates_safety => {
                 ("later", Icon::ShieldAlert, t.warn)
             }
-            SafetySummary::Off if scene.state.may_reveal_address() => ("off", Icon::Shield, t.soft),
-            SafetySummary::Off if !scene.state.relays().is_empty() => {
-                ("onion", Icon::Shield, t.soft)
+            SafetySummary::Off if scene.state.may_reveal_address() => {
+                // The app does not know which of the contacts' relays are onion services.
+                let id = if scene.state.has_only_onion_relays() { "others" } else { "off" };
+                (id, Icon::Shield, t.soft)
             }
+            SafetySummary::Off if scene.state.has_onion_relay() => ("onion", Icon::Shield, t.soft),
             SafetySummary::Off => ("idle", Icon::Shield, t.soft),
             SafetySummary::TurningOn => ("turning-on", Icon::Shield, t.accent),
             SafetySummary::TurningOff => ("turning-off", Icon::Shield, t.accent),
@@ -77,7 +79,7 @@ impl SafetyIndicator {
             };
         }
         let id = match self.id {
-            "idle" | "onion" => "off",
+            "idle" | "onion" | "others" => "off",
             "starting-local" => "starting",
             id => id,
         };

@@ -283,6 +283,29 @@ fn a_file_is_downloaded_on_request_saved_forwarded_and_removed() {
 }
 
 #[test]
+fn a_download_that_has_left_its_folder_can_be_downloaded_again() {
+    let home = tempfile::tempdir().expect("a folder");
+    let (mut alice, bob) = chat(home.path());
+    let who = bob_id(&alice);
+    let id = send_file(&bob, &write(home.path().join("map.pdf"), 17 << 20), FileKind::File, "");
+    alice.wait_for("Download: map.pdf");
+    let folder = home.path().join("maps");
+    fs::create_dir(&folder).expect("a folder");
+    alice.act(Action::File(who.clone(), FileAction::Start(id, Some(folder.clone()))));
+    alice.wait_for("Show in folder: map.pdf");
+    alice.act(Action::Navigate(Page::Storage));
+    alice.click("Files that take space: 1");
+    alice.wait_for("Kept outside the profile");
+
+    fs::remove_file(folder.join("map.pdf")).expect("the file is deleted");
+    alice.act(Action::Navigate(Page::Chat(who)));
+    alice.wait_for("No longer in the folder");
+    assert!(!alice.shows("Show in folder"));
+    alice.click("Download: map.pdf");
+    alice.wait_for("Save to Downloads: map.pdf");
+}
+
+#[test]
 fn removing_all_files_cancels_a_download_that_has_not_begun() {
     use tortalk_desktop::state::files::Removal;
     let home = tempfile::tempdir().expect("a folder");

@@ -270,3 +270,23 @@ fn actions_are_disabled_with_the_reason_until_the_contact_accepts() {
     alice.wait_for_absence("sent as plain text");
     assert!(alice.shows("Replying to yourself"));
 }
+
+#[test]
+fn a_reply_that_is_sent_again_keeps_its_quote() {
+    let home = tempfile::tempdir().expect("a folder");
+    let (mut alice, bob) = chat(home.path());
+    let question = bob.send("Tea or coffee?");
+    alice.choose("Bob: Tea or coffee?", "Reply");
+    drop(bob);
+    alice.wait_for("Not connected");
+    alice.type_text("Yes");
+    alice.press(Modifiers::NONE, Key::Enter);
+    alice.choose("You: Yes", "Cancel sending");
+    alice.wait_for("Stopped");
+    alice.choose("You: Yes", "Send again");
+    alice.until("two replies", |alice| {
+        let items = alice.app().state().threads.values().flat_map(|thread| &thread.messages);
+        let quotes = items.filter_map(|item| item.reply_to.as_ref());
+        quotes.filter(|quote| quote.message_id == question).count() == 2
+    });
+}

@@ -1,5 +1,11 @@
 //! The clipboard, the primary selection and links, checked from the other side.
 
+use std::io::Cursor;
+
+use image::{DynamicImage, ImageFormat, RgbaImage};
+use tortalk_desktop::system::qr::Code;
+use tortalk_node::control::protocol::{Request, Response};
+
 use crate::harness::{Button, Desktop, Selection, wait_eq, wait_for};
 
 const COMPOSER: &str = "Message Bob";
@@ -27,6 +33,35 @@ fn an_invite_is_exchanged_as_text() {
     app.wait_for("Select all");
     app.click("Paste");
     app.wait_for_value("Their invite", &invite);
+    app.wait_for("This is your own invite");
+}
+
+#[test]
+#[ignore = "slow: real windows"]
+fn an_invite_is_scanned_from_a_copied_jpeg_or_file() {
+    let desktop = Desktop::new();
+    let alice = desktop.profile("Alice");
+    let app = desktop.launch(&alice);
+    app.key("ctrl+n");
+    app.wait_for("Enlarge QR code");
+    let Response::Address(own) = alice.ask(Request::Address) else { panic!("no invite") };
+    let picture = Code::new(&own.address).expect("it fits").picture(6);
+    let side = u32::try_from(picture.size[0]).expect("it is small");
+    let rgba = RgbaImage::from_raw(side, side, picture.rgba).expect("it is square");
+    let mut jpeg = Cursor::new(Vec::new());
+    DynamicImage::from(rgba).into_rgb8().write_to(&mut jpeg, ImageFormat::Jpeg).expect("a JPEG");
+    desktop.copy_data("image/jpeg", jpeg.get_ref());
+    app.click("Paste image");
+    app.wait_for("This is your own invite");
+
+    app.key("Escape");
+    app.wait_for_absence("Their invite");
+    let file = desktop.home().join("invite.jpg");
+    std::fs::write(&file, jpeg.get_ref()).expect("a file");
+    desktop.copy_data("text/uri-list", format!("file://{}\r\n", file.display()).as_bytes());
+    app.key("ctrl+n");
+    app.wait_for_focus("Their invite");
+    app.key("ctrl+v");
     app.wait_for("This is your own invite");
 }
 

@@ -188,3 +188,20 @@ fn the_settings_say_when_no_notification_service_runs() {
     app.wait_for("Read receipts");
     app.wait_for_absence("No notifications can be shown");
 }
+
+#[test]
+#[ignore = "slow: real windows"]
+fn quitting_withdraws_every_notification() {
+    let desktop = Desktop::new();
+    let notifications = desktop.notifications();
+    let alice = desktop.profile("Alice");
+    let senders = ["Bob", "Carol", "Dave"].map(|name| (name, alice.add_contact(name)));
+    let app = desktop.launch(&alice);
+    app.wait_for("Dave");
+    for (name, sender) in &senders {
+        sender.send("Private");
+        notifications.wait_for(name);
+    }
+    app.quit();
+    assert!(notifications.all().iter().all(|one| one.closed));
+}

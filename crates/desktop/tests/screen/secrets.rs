@@ -25,6 +25,9 @@ fn a_passphrase_leaves_no_undo_history_and_locks_the_app() {
     assert!(!app.shows("Lock now"));
     app.click("Set…");
     app.wait_for_focus("New passphrase");
+    app.type_text("tin kettle moon");
+    // In an ordinary field, replacing the selection records an undo step.
+    app.key("ctrl+a");
     app.type_text("tin kettle moon\ttin kettle moon\n");
     app.wait_for("Set: your chats are protected");
     app.wait_for_absence("New passphrase");
@@ -37,7 +40,8 @@ fn a_passphrase_leaves_no_undo_history_and_locks_the_app() {
     app.key("Tab Tab Tab Return");
     app.wait_for("Hide");
     app.click("New passphrase");
-    app.key("ctrl+z ctrl+z");
+    // A second undo would empty the field again.
+    app.key("ctrl+z");
     app.type_text("x");
     app.wait_for_value("New passphrase", "x");
 

@@ -12,10 +12,14 @@ fn undo_does_not_cross_between_contacts_with_one_first_name() {
     app.click("Anna Weber");
     app.wait_for_focus("Message Anna Weber");
     app.type_text("private");
-    app.wait_for_value("Message Anna Weber", "private");
+    // Replacing the selection records an undo step without a pause.
+    app.key("ctrl+a");
+    app.type_text("private too");
+    app.wait_for_value("Message Anna Weber", "private too");
     app.click("Anna Schmidt");
     app.wait_for_focus("Message Anna Schmidt");
-    app.key("ctrl+z ctrl+z");
+    // A second undo would empty the field again.
+    app.key("ctrl+z");
     app.type_text("hello\n");
     wait_eq(|| schmidt.received(), ["hello"]);
     assert!(weber.received().is_empty());

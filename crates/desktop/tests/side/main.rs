@@ -13,6 +13,8 @@ mod phones;
 mod repeated_input;
 mod retries;
 mod safety;
+mod secrets;
+mod setting_states;
 mod settings;
 mod status;
 mod view;

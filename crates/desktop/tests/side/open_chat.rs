@@ -1,5 +1,6 @@
 //! The chat that is open, and so receives what the user types next.
 
+use eframe::egui::{Event, Key, Modifiers};
 use tortalk_desktop::state::files::{FileAction, FileEvent, OutboxAction};
 use tortalk_desktop::state::{
     Action, BackendEvent, ConversationAction, Dialog, Effect, ExportFormat, MessageAction, Page,
@@ -7,8 +8,8 @@ use tortalk_desktop::state::{
 };
 use tortalk_node::control::protocol::{ErrorKind, Response};
 
-use crate::fixtures::{BOB, CAROL, contact, id, populated_state, put_contacts};
-use crate::view::{open, shows_text, type_into};
+use crate::fixtures::{BOB, CAROL, contact, empty, id, populated_state, put_contacts};
+use crate::view::{Window, open, shows_text, type_into};
 
 fn chat_with_bob() -> State {
     let mut state = populated_state();
@@ -120,5 +121,33 @@ fn enter_in_the_forward_dialog_takes_the_best_match_or_nothing() {
         window.key_press(eframe::egui::Key::Enter);
         window.run();
         assert!(shows_text(&window, "To: Ann"), "{typed}");
+    }
+}
+
+#[test]
+fn undo_does_not_cross_between_contacts_with_one_name() {
+    let mut state = empty();
+    let [first, second] = ["11aa22bb", "33cc44dd"];
+    let contacts = [first, second].map(|digits| contact(digits, "Anna"));
+    put_contacts(&mut state, contacts.into());
+    let mut window = open(state);
+    let go_to = |window: &mut Window, who| {
+        window.state_mut().state.handle_action(Action::Navigate(Page::Chat(id(who))));
+        window.run();
+    };
+    go_to(&mut window, first);
+    for text in ["private", "private too"] {
+        // Replacing the selection records an undo step without a pause.
+        window.key_press_modifiers(Modifiers::COMMAND, Key::A);
+        window.run();
+        window.event(Event::Text(text.to_owned()));
+        window.run();
+    }
+    assert_eq!(window.state().state.notes.draft(&id(first)), "private too");
+    go_to(&mut window, second);
+    for _ in 0..3 {
+        window.key_press_modifiers(Modifiers::COMMAND, Key::Z);
+        window.run();
+        assert_eq!(window.state().state.notes.draft(&id(second)), "");
     }
 }

@@ -2,8 +2,8 @@
 
 use eframe::egui::vec2;
 use serde_json::json;
-use tortalk_desktop::state::{Action, BackendEvent, Effect, Page, RequestTag};
-use tortalk_node::control::protocol::{Request, Response};
+use tortalk_desktop::state::{Action, BackendEvent, Effect, Page, PhonesAction, RequestTag};
+use tortalk_node::control::protocol::{PhonesState, Request, Response};
 
 use crate::fixtures::populated_state;
 use crate::view::{Window, click, names, shows_text, sized};
@@ -62,4 +62,21 @@ fn the_code_is_not_shown_after_the_node_has_restarted() {
     window.state_mut().state.handle_event(BackendEvent::Opened { shared: false });
     window.run();
     assert!(!shows_text(&window, "Phones connected"));
+}
+
+#[test]
+fn sharing_outlasts_a_passphrase_change_but_not_a_lock() {
+    let change = Action::ChangePassphrase { old: None, new: None };
+    for (action, is_resumed) in [(change, true), (Action::Lock, false)] {
+        let mut state = populated_state();
+        state.handle_action(Action::Phones(PhonesAction::UseInterface("eth0".into())));
+        state.phones.state = PhonesState::NoNetwork;
+        state.handle_action(action);
+        let effects = state.handle_event(BackendEvent::Opened { shared: false });
+        let again = Request::SetPhones { on: true, interface: Some("eth0".into()), renew: false };
+        assert_eq!(
+            effects.contains(&Effect::Request(again, RequestTag::PhonesChanged)),
+            is_resumed
+        );
+    }
 }

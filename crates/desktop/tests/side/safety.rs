@@ -1,13 +1,17 @@
 use tortalk_desktop::state::{
-    Action, BackendEvent, Effect, Page, RequestFailure, RequestTag, State,
+    Action, BackendEvent, Dialog, Effect, Page, RequestFailure, RequestTag, State, Verdict,
 };
 use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::protocol::{
-    ErrorKind, HeldUp, MissingTor, NetworkLine, Request, Response, Safety, SettingsLine, TorLine,
-    TorState, Way, WayLine, WayTo, WhichTor,
+    ContactLine, ErrorKind, HeldUp, MissingTor, NetworkLine, RelayLine, RelayState, Request,
+    Response, Safety, SettingsLine, Status, TorLine, TorState, Visible, Way, WayLine, WayTo,
+    WhichTor,
 };
 
-use crate::fixtures::{NOW, empty, populated_state, put_settings, settings};
+use crate::fixtures::{
+    BOB, NOW, contact, empty, finding, id, populated_state, put_contacts, put_settings, put_status,
+    settings, status,
+};
 use crate::view::{Window, click, names, open, open_in, shows_text, sized, type_into};
 
 fn send_safety_event(state: &mut State, safety: Safety) -> Vec<Effect> {
@@ -324,4 +328,79 @@ fn bridges_are_pasted_and_removed() {
     assert_eq!(last(&window), Some(&set(both)));
     click(&mut window, &format!("Remove {LINE}"));
     assert_eq!(last(&window), Some(&set(serde_json::Value::Null)));
+}
+
+fn with_relay(url: &str, state: RelayState, adopted: bool, mut app: State) -> State {
+    let relays = vec![RelayLine { url: url.into(), state, reason: None, adopted }];
+    put_status(&mut app, Status { relays, ..status() });
+    app
+}
+
+#[test]
+fn the_footer_distinguishes_own_adopted_and_other_relays() {
+    const ONION: &str =
+        "http://pg6mmjiyjmcrsslvykfwnntlaru7p5svn6y2ymmju6nubxndf4pscryd.onion:8443";
+    let mut with_contact = empty();
+    put_contacts(&mut with_contact, vec![ContactLine { relays: 1, ..contact(BOB, "Bob") }]);
+    for (state, adopted, line) in [
+        (empty(), false, "Off · only onion relays use Tor"),
+        (empty(), true, "Off · Tor is not used"),
+        (with_contact, false, "Off · other relays may see your IP"),
+    ] {
+        assert!(
+            shows_text(&open(with_relay(ONION, RelayState::Up, adopted, state)), line),
+            "{line}"
+        );
+    }
+}
+
+#[test]
+fn the_invite_is_not_said_to_work_everywhere_while_the_relay_is_down() {
+    for width in [1280.0, 600.0] {
+        for (relay, is_down) in [(RelayState::Up, false), (RelayState::Unreachable, true)] {
+            let mut state = with_relay("https://relay.example:8443", relay, false, empty());
+            state.dialog = Some(Dialog::Add);
+            let window = sized(state, eframe::egui::vec2(width, 860.0));
+            assert_eq!(shows_text(&window, "Anyone who scans this"), !is_down);
+            assert_eq!(shows_text(&window, "Your relay is not working now"), is_down);
+        }
+    }
+}
+
+#[test]
+fn people_are_said_to_appear_automatically_only_if_they_do() {
+    for (visibility, safety, appear) in [
+        (Visible::Everyone, Safety::default(), true),
+        (Visible::Everyone, on(TorState::Working), false),
+        (Visible::Contacts, Safety::default(), false),
+        (Visible::Nobody, Safety::default(), false),
+    ] {
+        let mut state = empty();
+        put_settings(&mut state, SettingsLine { visibility, ..settings() });
+        send_safety_event(&mut state, safety);
+        let mut window = open(state);
+        assert_eq!(shows_text(&window, "appear automatically"), appear, "{visibility:?}");
+        if visibility == Visible::Contacts {
+            let state = &mut window.state_mut().state;
+            state.handle_action(Action::Navigate(Page::Network));
+            let all = vec![finding(Verdict::Good, "network", "fine")];
+            state.handle_event(BackendEvent::DoctorFindings(all));
+            window.run();
+            assert!(!shows_text(&window, "appear automatically"));
+        }
+    }
+}
+
+#[test]
+fn visibility_nobody_is_said_to_turn_off_links_through_tor() {
+    for page in [Page::Settings, Page::Safety, Page::Chat(id(BOB))] {
+        for (visibility, is_said) in [(Visible::Nobody, true), (Visible::Contacts, false)] {
+            let mut state = populated_state();
+            put_settings(&mut state, SettingsLine { visibility, ..settings() });
+            send_safety_event(&mut state, on(TorState::Working));
+            state.page = page.clone();
+            let window = sized(state, eframe::egui::vec2(1280.0, 3000.0));
+            assert_eq!(shows_text(&window, "also turns off connections"), is_said, "{page:?}");
+        }
+    }
 }

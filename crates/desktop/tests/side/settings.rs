@@ -97,6 +97,14 @@ fn the_backup_and_restore_forms_can_show_the_passphrase() {
 }
 
 #[test]
+fn replacing_a_profile_with_a_backup_also_asks_to_quit_the_other_computer() {
+    let mut window = settings(populated_state());
+    click(&mut window, "Restore…");
+    assert!(shows_text(&window, "The present profile is not deleted"));
+    assert!(shows_text(&window, "Quit torTalk on your other computer first"));
+}
+
+#[test]
 fn the_own_id_is_shown_as_others_see_it() {
     let mut state = populated_state();
     state.me.id = id("39f17105");

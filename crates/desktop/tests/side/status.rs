@@ -299,7 +299,7 @@ fn the_state_of_a_relay_from_an_invite_ends_with_one_full_stop() {
     let mut window = sized(state, vec2(1280.0, 4000.0));
     window.get_by_label_contains("Relays store messages").click();
     window.run();
-    assert!(shows_text(&window, "on the internet. Added automatically"));
+    assert!(shows_text(&window, "by its IP address. Added automatically"));
 }
 
 #[test]
@@ -312,6 +312,19 @@ fn a_linked_contact_who_has_removed_the_user_is_not_shown_as_connected() {
     let response = Ok(Response::Problems { problems });
     state.handle_event(BackendEvent::Response(RequestTag::Problems, response));
     assert!(shows_text(&open(state), "Does not have you as a contact"));
+}
+
+#[test]
+fn fresh_invites_are_not_advised_for_a_relay_that_safety_forbids() {
+    let relay =
+        json!({ "address": "10.0.0.1:8443", "state": "unreachable", "reason": "private_address" });
+    let mut window = chat_with_relay(relay);
+    let kind = ProblemKind::RelaysUnreachable;
+    let problems = vec![ContactProblem::new(id(BOB).as_str().into(), "Bob".into(), kind)];
+    let response = Ok(Response::Problems { problems });
+    window.state_mut().state.handle_event(BackendEvent::Response(RequestTag::Problems, response));
+    window.run();
+    assert!(shows_text(&window, "which Tor cannot reach") && !shows_text(&window, "fresh invites"));
 }
 
 #[test]

@@ -102,7 +102,10 @@ pub fn menu_row(
         &shortcut_label(keys),
         80.0,
     );
-    let room = rect.width() - 44.0 - 16.0 - keys.width();
+    let (around, whole) = (44.0 + 16.0 + keys.width(), f32::INFINITY);
+    let text_width = galley(ui, Typography::Body, ink, words, whole, 1).size().x;
+    super::surface::request_menu_width(ui, around + text_width + 1.0);
+    let room = rect.width() - around;
     line(ui, side.start(rect, 44.0), Anchor::Start, Typography::Body, ink, words, room);
     focus_ring(ui, &response, rect, R_CONTROL);
     if response.gained_focus() {

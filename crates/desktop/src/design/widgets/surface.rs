@@ -1,8 +1,8 @@
 //! Surfaces that float above the page.
 
 use eframe::egui::{
-    Align2, Area, Frame, Id, Key, Margin, Modal, Modifiers, Order, Rect, Role, ScrollArea, Shadow,
-    Stroke, Ui, vec2,
+    Align2, Area, Frame, Id, Key, LayerId, Margin, Modal, Modifiers, Order, Rect, Role, ScrollArea,
+    Shadow, Stroke, Ui, vec2,
 };
 
 use super::{icon_button, menu_keys};
@@ -78,10 +78,25 @@ pub fn popup<R>(
 pub fn menu<R>(ui: &Ui, name: &str, from: Rect, content: impl FnOnce(&mut Ui) -> R) -> bool {
     let most = ui.ctx().content_rect().height() - 36.0;
     let column = LayoutDirection::of(ui).column();
-    floating(ui, name, from, 256.0, 8, |ui| {
+    // The rows have reported their widths in the last pass, so that no translation is cut off.
+    let key = menu_width_key(LayerId::new(Order::Foreground, Id::unique(name)));
+    let rows: f32 = ui.data_mut(|data| data.remove_temp(key)).unwrap_or_default();
+    floating(ui, name, from, (rows.ceil() + 16.0).clamp(256.0, 384.0), 8, |ui| {
         let area = ScrollArea::vertical().max_height(most).min_scrolled_height(most);
         area.show(ui, |ui| ui.with_layout(column, |ui| menu_keys::navigate(ui, content)))
     })
+}
+
+/// Asks the [`menu`] around `ui` to leave `width` for a row.
+pub(super) fn request_menu_width(ui: &Ui, width: f32) {
+    ui.data_mut(|data| {
+        let widest = data.get_temp_mut_or_default::<f32>(menu_width_key(ui.layer_id()));
+        *widest = widest.max(width);
+    });
+}
+
+fn menu_width_key(layer: LayerId) -> Id {
+    layer.id.with("menu width")
 }
 
 /// Shows a [`popup`] with a narrow margin, for one row of buttons.

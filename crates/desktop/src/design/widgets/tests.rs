@@ -237,3 +237,18 @@ fn every_icon_has_a_glyph() {
     });
     harness.run();
 }
+
+#[test]
+fn a_menu_widens_for_a_long_row() {
+    let width = |words: &'static str| {
+        let mut harness = window(LayoutDirection::Ltr, (), move |ui, ()| {
+            let from = Rect::from_min_size(pos2(10.0, 10.0), vec2(60.0, 30.0));
+            let row = |ui: &mut Ui| menu_row(ui, MenuIcon::Icon(Icon::X), words, "", false);
+            let _close = menu(ui, "Menu", from, row);
+        });
+        harness.run();
+        harness.get_by_label(words).rect().width()
+    };
+    assert!((width("Mute") - 240.0).abs() < 1.0);
+    assert!(width("Verschwindende Nachrichten einstellen…") > 280.0);
+}

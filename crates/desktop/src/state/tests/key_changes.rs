@@ -62,3 +62,13 @@ fn notes_follow_key_changes_that_the_app_has_missed() {
     assert!(state.knows_muted() && state.notes.is_muted(&bob()));
     assert_eq!(state.notes.draft(&bob()), "See you");
 }
+
+#[test]
+fn clearing_the_chat_stops_a_forward_that_began_before_a_key_change() {
+    let mut state = open();
+    let job = state.files.start_forward(&["a".to_owned()], &bob());
+    let Effect::File(FileJob::Forward(.., is_cancelled)) = job else { panic!("{job:?}") };
+    change_key(&mut state);
+    state.handle_action(Action::Conversation(PersonId::new(NOW), ConversationAction::Clear));
+    assert!(is_cancelled.load(std::sync::atomic::Ordering::Relaxed));
+}

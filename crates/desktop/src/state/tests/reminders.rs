@@ -48,3 +48,36 @@ fn a_backup_that_locking_cancels_is_reported_until_one_is_saved() {
     state.handle_event(BackendEvent::Backup(BackupEvent::Status(BackupStatus::Saved("b".into()))));
     assert_eq!(state.reminders, []);
 }
+
+#[test]
+fn a_save_that_locking_cancels_is_reported_after_unlocking() {
+    let mut state = open();
+    state.handle_action(Action::Lock);
+    state.handle_event(BackendEvent::SaveCancelled);
+    state.handle_event(BackendEvent::Opened { shared: false });
+    assert_eq!(state.reminders, [Reminder::SaveCancelled]);
+    state.handle_event(BackendEvent::Stage(ProfileStage::Erasing));
+    state.handle_event(BackendEvent::SaveCancelled);
+    assert_eq!(state.reminders, []);
+}
+
+#[test]
+fn a_failed_passphrase_change_is_reported_wherever_the_user_has_gone() {
+    let error = NoticeText::Message("backup-wrong-passphrase");
+    let change = || Action::ChangePassphrase { old: Some(Secret::new("a".into())), new: None };
+    for next in [None, Some(Action::Navigate(Page::Chat(bob()))), Some(Action::Lock)] {
+        let mut state = open();
+        state.handle_event(BackendEvent::HasPassphrase(true));
+        state.handle_action(Action::Navigate(Page::Settings));
+        state.handle_action(change());
+        let has_left = next.map(|action| state.handle_action(action)).is_some();
+        state.handle_event(BackendEvent::Failed(NoticeScope::Page, error.clone()));
+        let expected = has_left.then(|| Reminder::ProfileChangeFailed(error.clone()));
+        assert_eq!(state.reminders, Vec::from_iter(expected));
+
+        state.handle_event(BackendEvent::Opened { shared: false });
+        state.handle_action(change());
+        state.handle_event(BackendEvent::Done(NoticeScope::Page));
+        assert_eq!(state.reminders, []);
+    }
+}

@@ -27,6 +27,7 @@ const EXPIRED: u32 = 1;
 /// Shows this app's notifications, and withdraws them when dropped.
 pub struct Notifier {
     commands: Sender<NotifierCommand>,
+    _thread: super::WorkerThread,
 }
 
 impl Notifier {
@@ -34,8 +35,7 @@ impl Notifier {
     pub fn start(on_click: impl Fn(Click) + Send + 'static) -> Self {
         let (orders, received) = mpsc::channel();
         let worker = Worker::new(orders.clone(), on_click);
-        spawn_named("notifications", move || worker.run(received));
-        Self { commands: orders }
+        Self { commands: orders, _thread: super::WorkerThread::spawn(move || worker.run(received)) }
     }
 
     /// Shows `note`, replacing the notification for `chat`.

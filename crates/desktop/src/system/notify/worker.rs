@@ -5,8 +5,8 @@ use std::sync::Arc;
 use std::sync::mpsc::{self, Receiver, Sender};
 
 use super::center::Center;
-use super::{Click, Notification, line, truncate};
-use crate::system::{APP_NAME, spawn_named};
+use super::{Click, Notification, WorkerThread, line, truncate};
+use crate::system::APP_NAME;
 
 /// The receiver of clicks.
 pub(super) type OnClick = Arc<dyn Fn(Click) + Send + Sync>;
@@ -22,14 +22,15 @@ pub(super) enum Alert {
 pub struct Notifier {
     /// Each chat's new notification, or `None` to withdraw it.
     changes: Sender<(String, Option<(Notification, Alert)>)>,
+    /// Dropped after `changes`, whose end stops it.
+    _thread: WorkerThread,
 }
 
 impl Notifier {
     /// Starts the worker. `on_click` is called on another thread.
     pub fn start(on_click: impl Fn(Click) + Send + Sync + 'static) -> Self {
         let (changes, received) = mpsc::channel();
-        spawn_named("notifications", move || run(received, Arc::new(on_click)));
-        Self { changes }
+        Self { changes, _thread: WorkerThread::spawn(move || run(received, Arc::new(on_click))) }
     }
 
     /// Shows `note`, replacing the notification for `chat`.

@@ -34,6 +34,10 @@ pub(super) fn copy(picture: Picture) -> Result<(), Unsupported> {
 
 /// Scans the clipboard's image, or else its first file, for QR codes.
 pub(super) fn read() -> Result<Vec<String>, ReadError> {
+    #[cfg(target_os = "linux")]
+    if let Some(found) = scan_x11_image() {
+        return found;
+    }
     if let Ok(copied) = with_clipboard(Clipboard::get_image) {
         let size = [copied.width, copied.height];
         return Ok(find(Gray::of_rgba(size, &copied.bytes)));
@@ -57,15 +61,29 @@ pub(super) fn files() -> Vec<PathBuf> {
     paths.into_iter().map(without_host).collect()
 }
 
+#[cfg(target_os = "linux")]
+fn x11_clipboard() -> Option<crate::system::selection::Selection> {
+    let is_x11 = std::env::var_os("WAYLAND_DISPLAY").is_none();
+    is_x11.then(crate::system::selection::Selection::clipboard)?.ok()
+}
+
+/// Scans an image that is not offered as a PNG, which is the only format that arboard reads.
+#[cfg(target_os = "linux")]
+fn scan_x11_image() -> Option<Result<Vec<String>, ReadError>> {
+    let clipboard = x11_clipboard()?;
+    let format = clipboard.image_format(&clipboard.formats().ok()?)?;
+    (format != "image/png").then(|| {
+        let image = clipboard.read_image(format).map_err(|_| ReadError::NotAPicture)?;
+        Ok(find(Gray::of_rgba([image.width as usize, image.height as usize], &image.pixels)))
+    })
+}
+
 /// Reads the list without arboard, which leaves out the names that are not UTF-8.
 #[cfg(target_os = "linux")]
 fn x11_files() -> Option<Vec<PathBuf>> {
     const FORMAT: &str = "text/uri-list";
     const BYTES_MAX: usize = 16 << 20;
-    if std::env::var_os("WAYLAND_DISPLAY").is_some() {
-        return None;
-    }
-    let clipboard = crate::system::selection::Selection::clipboard().ok()?;
+    let clipboard = x11_clipboard()?;
     clipboard.formats().ok()?.contains(&clipboard.atom(FORMAT).ok()?).then_some(())?;
     let list = String::from_utf8(clipboard.read(FORMAT, BYTES_MAX).ok()?).ok()?;
     Some(list.lines().filter(|uri| uri.starts_with("file://")).filter_map(file_of).collect())

@@ -20,7 +20,9 @@ pub(super) fn show(ui: &mut Ui, rect: Rect, scene: ViewContext<'_>, out: &mut Ve
     let (title, hint) = match (first, has_requests, has_nearby) {
         (true, true, _) => ("talk-empty-request", "talk-empty-request-hint"),
         (true, false, true) => ("talk-empty-nearby", "talk-empty-nearby-hint"),
-        (true, false, false) => ("talk-empty", "talk-empty-hint"),
+        (true, false, false) => {
+            ("talk-empty", scene.state.reason_for_hiding().unwrap_or("talk-empty-hint"))
+        }
         (false, _, true) => ("talk-choose", "talk-choose-hint"),
         (false, _, false) => ("talk-choose", "talk-choose-alone"),
     };

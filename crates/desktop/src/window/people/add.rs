@@ -1,6 +1,8 @@
 //! The "Add contact" dialog: shows the user's invite and accepts another user's.
 
-use eframe::egui::{Align, Event, Layout, Rect, Sense, Stroke, Ui, UiBuilder, pos2, vec2};
+use eframe::egui::{
+    Align, Event, Layout, Rect, Response, Sense, Stroke, Ui, UiBuilder, pos2, vec2,
+};
 use tortalk_node::control::protocol::{RelaySetting, Way, WayTo};
 use tortalk_node::{RelayUrl, Scheme};
 
@@ -16,7 +18,7 @@ use crate::design::{
         ButtonKind, Field, button, close_button, dialog, enter_pressed, label, segmented_control,
     },
 };
-use crate::state::{Action, CameraState, NoticeKind, NoticeScope, Page, PlatformCommand};
+use crate::state::{Action, CameraState, NoticeKind, NoticeScope, Page, Person, PlatformCommand};
 use crate::tr;
 use crate::window::ViewContext;
 
@@ -132,7 +134,12 @@ pub(super) fn show(
         } else {
             tabs(ui, scene, memory);
             match memory.half {
-                Half::Mine => own_invite_pane(ui, scene, memory, out),
+                Half::Mine => {
+                    own_invite_pane(ui, scene, memory, out);
+                    ui.add_space(8.0);
+                    let reach = scene.words.tr(own_invite_reach(scene));
+                    paragraph(ui, Typography::Small, true, &reach, 0.0);
+                }
                 Half::Theirs => enter_invite_pane(ui, scene, memory, out),
             }
         }
@@ -176,16 +183,7 @@ fn halves(ui: &mut Ui, scene: ViewContext<'_>, memory: &mut AddDialogState, out:
         paragraph(ui, Typography::Body, true, &scene.words.tr(text), 16.0);
     };
     let one = part(ui, 0.0, &mut |ui| {
-        let text = match (scene.state.me.invite_is_lan_only, scene.state.is_visible_to_strangers())
-        {
-            (false, true) if has_only_forbidden_relays(scene) => "people-add-mine-near",
-            (false, false) if has_only_forbidden_relays(scene) => "people-add-mine-forbidden",
-            (false, _) if has_only_plain_relays(scene) => "people-add-mine-plain",
-            (false, _) => "people-add-mine-text",
-            (true, true) => "people-add-mine-near",
-            (true, false) => "people-add-mine-hidden",
-        };
-        heading(ui, "people-add-mine", text);
+        heading(ui, "people-add-mine", own_invite_reach(scene));
         own_invite_pane(ui, scene, memory, out);
     });
     let other = part(ui, half + 48.0, &mut |ui| {
@@ -195,6 +193,25 @@ fn halves(ui: &mut Ui, scene: ViewContext<'_>, memory: &mut AddDialogState, out:
     let middle = side.start(all, half + 24.0).x;
     let line = Stroke::new(1.0, theme::of(ui).line);
     ui.painter().vline(middle, all.top()..=one.max(other), line);
+}
+
+/// Returns the id of the text that says who can use the user's invite.
+fn own_invite_reach(scene: ViewContext<'_>) -> &'static str {
+    let state = scene.state;
+    let is_forbidden = !state.me.invite_is_lan_only && has_only_forbidden_relays(scene);
+    if !(state.me.invite_is_lan_only || is_forbidden) {
+        match (state.are_relays_down(), has_only_plain_relays(scene)) {
+            (true, _) => "people-add-mine-down",
+            (false, true) => "people-add-mine-plain",
+            (false, false) => "people-add-mine-text",
+        }
+    } else if state.is_visible_to_strangers() {
+        "people-add-mine-near"
+    } else if is_forbidden {
+        "people-add-mine-forbidden"
+    } else {
+        "people-add-mine-hidden"
+    }
 }
 
 /// True if Safety allows no connection to any of the user's relays.
@@ -309,7 +326,11 @@ fn enter_invite_pane(
         field.request_focus();
         memory.has_focused = true;
     }
-    let is_picture = |event: &Event| matches!(event, Event::PasteImage(_));
+    // A paste without text may be a copied file.
+    let is_picture = |event: &Event| match event {
+        Event::Paste(text) => text.is_empty(),
+        event => matches!(event, Event::PasteImage(_)),
+    };
     if ui.input(|input| input.events.iter().any(is_picture)) {
         out.push(Action::Platform(PlatformCommand::ReadClipboard));
     }
@@ -427,13 +448,7 @@ fn invite_form(
             out.extend([Action::CloseDialog, Action::Navigate(Page::Chat(found.who.clone()))]);
         }
         ui.add_space(8.0);
-        let reconnect = tr("people-add-reconnect");
-        if buttons(ui, &[(ButtonKind::Secondary, None, &reconnect)]).is_some() {
-            out.push(Action::Reconnect(found.text.clone()));
-        }
-        ui.add_space(8.0);
-        label(ui, Typography::Small, t.soft, &tr("people-add-reconnect-text"));
-        relay_hint(ui, found, scene);
+        reconnect_form(ui, found, scene, memory, out);
         return;
     }
     if is_unusable {
@@ -444,11 +459,7 @@ fn invite_form(
     let field = Field::new(&mut memory.name, &name).hint(&hint).error(name_fault.as_deref());
     let name_field = field.show(ui);
     ui.add_space(8.0);
-    let long = memory.greeting.trim().len() > GREETING_BYTES_MAX;
-    let words_fault = long.then(|| tr("people-add-words-long"));
-    let (name, hint) = (tr("people-add-words"), tr("people-add-words-hint"));
-    let field = Field::new(&mut memory.greeting, &name).hint(&hint).rows(2, 5).enter_submits();
-    let words_field = field.error(words_fault.as_deref()).show(ui);
+    let (words_field, long) = greeting_field(ui, scene, &mut memory.greeting);
     ui.add_space(12.0);
     let can = name_fault.is_none() && !long && !memory.submitted;
     let pressed = ui.add_enabled_ui(can, |ui| {
@@ -468,10 +479,65 @@ fn invite_form(
     }
 }
 
-/// Says beforehand that the node will adopt the invite's relay (REQ-29).
+/// Renders the way to send another request to a contact.
+fn reconnect_form(
+    ui: &mut Ui,
+    found: &ParsedInvite,
+    scene: ViewContext<'_>,
+    memory: &mut AddDialogState,
+    out: &mut Vec<Action>,
+) {
+    let person = scene.state.person(&found.who);
+    // Only a greeting replaces a request that the contact may have ignored (REQ-02).
+    let is_pending = person.is_some_and(|person| !person.has_card);
+    let (mut is_entered, mut is_long) = (false, false);
+    if is_pending {
+        let (field, long) = greeting_field(ui, scene, &mut memory.greeting);
+        (is_entered, is_long) = (enter_pressed(ui, &field), long);
+        ui.add_space(8.0);
+    }
+    let name = scene.words.tr("people-add-reconnect");
+    let can = !is_long && !memory.submitted;
+    let button = |ui: &mut Ui| buttons(ui, &[(ButtonKind::Secondary, None, &name)]).is_some();
+    if (ui.add_enabled_ui(can, button).inner || is_entered) && can {
+        memory.submitted = true;
+        let text = if is_pending { memory.greeting.trim() } else { "" }.to_owned();
+        out.push(Action::Reconnect { invite: found.text.clone(), text });
+    }
+    ui.add_space(8.0);
+    let id = if is_pending && !person.is_some_and(Person::is_unasked) {
+        "people-add-reconnect-pending"
+    } else {
+        "people-add-reconnect-text"
+    };
+    label(ui, Typography::Small, theme::of(ui).soft, &scene.words.tr(id));
+    relay_hint(ui, found, scene);
+}
+
+/// Renders the field for a request's greeting. Also returns true if the greeting is too long.
+fn greeting_field(ui: &mut Ui, scene: ViewContext<'_>, text: &mut String) -> (Response, bool) {
+    let tr = |id| scene.words.tr(id);
+    let is_long = text.trim().len() > GREETING_BYTES_MAX;
+    let error = is_long.then(|| tr("people-add-words-long"));
+    let (name, hint) = (tr("people-add-words"), tr("people-add-words-hint"));
+    let field = Field::new(text, &name).hint(&hint).rows(2, 5).enter_submits();
+    (field.error(error.as_deref()).show(ui), is_long)
+}
+
+/// Says beforehand that the invite's relay needs Tor, or that the node will adopt it (REQ-29).
 fn relay_hint(ui: &mut Ui, found: &ParsedInvite, scene: ViewContext<'_>) {
-    if found.has_relay && scene.state.relays().is_empty() {
+    let state = scene.state;
+    // Adding a user who has already added us sends no request, and so adopts nothing.
+    let has_added_us = state.requests.iter().any(|one| one.identity == found.who.as_str())
+        || state.nearby.get(&found.who).is_some_and(|near| near.wants_contact);
+    let hint = if found.needs_tor && !state.safety.on && !state.has_onion_relay() {
+        Some("people-add-relay-onion")
+    } else {
+        let adopts = found.has_relay && state.relays().is_empty() && !has_added_us;
+        adopts.then_some("people-add-relay")
+    };
+    if let Some(id) = hint {
         ui.add_space(4.0);
-        label(ui, Typography::Small, theme::of(ui).soft, &scene.words.tr("people-add-relay"));
+        label(ui, Typography::Small, theme::of(ui).soft, &scene.words.tr(id));
     }
 }

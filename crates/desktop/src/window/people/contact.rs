@@ -272,6 +272,7 @@ pub(super) fn block(ui: &Ui, who: &PersonId, scene: ViewContext<'_>, out: &mut V
         (Icon::MessageSquare, tr!(words, "people-block-in", name = name)),
         (Icon::BellOff, words.tr("people-block-told").into_owned()),
         (Icon::Lock, tr!(words, "people-block-sent", name = name)),
+        (Icon::Clock, words.tr("people-block-waiting").into_owned()),
         (Icon::History, tr!(words, "people-block-kept", name = name)),
     ];
     let title = tr!(words, "people-block-title", name = name);

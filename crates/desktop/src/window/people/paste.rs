@@ -1,5 +1,6 @@
 //! Finds an invite in pasted text, classifies its owner and explains parse errors.
 
+use tortalk_node::RelayHost;
 use tortalk_node::invite::{Invite, InviteError};
 
 use crate::state::{PersonId, State};
@@ -26,6 +27,8 @@ pub(super) struct ParsedInvite {
     pub(super) near_only: bool,
     /// True if it names a relay.
     pub(super) has_relay: bool,
+    /// True if it names relays, and all are onion services.
+    pub(super) needs_tor: bool,
 }
 
 /// The relation of an invite's owner to the user, which determines the available actions.
@@ -69,6 +72,8 @@ pub(super) fn find(text: &str) -> Pasted {
             who: PersonId::new(&invite.identity().to_string()),
             near_only: matches!(invite, Invite::Bare { .. }),
             has_relay: matches!(&invite, Invite::Full { relays, .. } if !relays.is_empty()),
+            needs_tor: matches!(&invite, Invite::Full { relays, .. } if !relays.is_empty()
+                && relays.iter().all(|relay| matches!(relay.host(), RelayHost::Onion(_)))),
         }),
         Err(error) => Pasted::Invalid(advice(error)),
     }
@@ -113,8 +118,13 @@ mod tests {
     #[test]
     fn owner_and_reach_of_an_invite_are_recognised() {
         let who = PersonId::new(WHO);
-        let near =
-            ParsedInvite { text: BARE.into(), who: who.clone(), near_only: true, has_relay: false };
+        let near = ParsedInvite {
+            text: BARE.into(),
+            who: who.clone(),
+            near_only: true,
+            has_relay: false,
+            needs_tor: false,
+        };
         assert_eq!(find(BARE), Pasted::Invite(near.clone()));
         let mut state = State::default();
         assert_eq!(near.owner(&state), InviteOwner::Stranger);

@@ -44,16 +44,17 @@ pub(super) fn show(
     out: &mut Vec<Action>,
 ) {
     let tr = |id| scene.words.tr(id);
-    let (existing, text) = match scene.state.stage {
-        ProfileStage::Welcome { .. } => (Existing::Keep, "backup-restore-text"),
-        _ => (Existing::Replace, "backup-restore-aside"),
-    };
+    let is_first_start = matches!(scene.state.stage, ProfileStage::Welcome { .. });
+    let existing = if is_first_start { Existing::Keep } else { Existing::Replace };
     paragraph(ui, Typography::Title, false, &tr("backup-restore"), 8.0);
     // The key history of a profile that does not open cannot be checked.
     if matches!(scene.state.stage, ProfileStage::Locked { .. } | ProfileStage::Broken(_)) {
         paragraph(ui, Typography::Body, true, &tr("backup-restore-key"), 8.0);
     }
-    paragraph(ui, Typography::Body, true, &tr(text), 28.0);
+    if !is_first_start {
+        paragraph(ui, Typography::Body, true, &tr("backup-restore-aside"), 8.0);
+    }
+    paragraph(ui, Typography::Body, true, &tr("backup-restore-text"), 28.0);
     if scene.state.backup.is_running() {
         return backup::progress(ui, scene, out);
     }

@@ -306,7 +306,10 @@ fn reconnect_adds_the_invite_of_a_contact_again_without_renaming_them() {
     let mut window = window(with_invite_of_contact(), "en", USUAL);
     window.run();
     click(&mut window, "Reconnect");
-    assert_eq!(window.state().actions, [Action::Reconnect(INVITE.to_owned())]);
+    assert_eq!(
+        window.state().actions,
+        [Action::Reconnect { invite: INVITE.into(), text: String::new() }]
+    );
     let added = Ok(Response::Contact { contact: contact(INVITED, "Bob") });
     window.state_mut().state.handle_event(BackendEvent::Response(RequestTag::Reconnected, added));
     window.run();
@@ -348,6 +351,20 @@ fn adopting_a_relay_is_announced_before_and_after() {
     let added = Ok(Response::Contact { contact: contact(INVITED, "Bob") });
     state.handle_event(BackendEvent::Response(RequestTag::Added, added));
     assert!(shows_text(&window(state, "en", USUAL), "relay was added to your relays"));
+}
+
+#[test]
+fn no_relay_is_promised_from_the_invite_of_somebody_who_has_added_us() {
+    let mut state = with(Dialog::Add);
+    state.status = None;
+    let id = PersonId::new(INVITED);
+    let peer = crate::state::NearbyPeer { id: id.clone(), name: "Bob".into(), wants_contact: true };
+    state.nearby.insert(id, peer);
+    state.handle_event(BackendEvent::Invite(INVITE_WITH_RELAY.into()));
+    let mut window = window(state, "en", USUAL);
+    window.run();
+    assert!(shows_text(&window, "This is a torTalk invite"));
+    assert!(!shows_text(&window, "so torTalk will try to receive"));
 }
 
 #[test]

@@ -99,6 +99,8 @@ fn main_finding(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, first: Option<&
     let settings = state.settings.as_ref();
     let untrusted = state.untrusted();
     let hidden = settings.is_some_and(|settings| settings.visibility == Visible::Nobody);
+    let is_contacts_only =
+        settings.is_some_and(|settings| settings.visibility == Visible::Contacts);
     let (ink, glyph, title, more) = match first {
         Some(finding) => {
             let (is, to_do) = finding_text::answer(words, finding);
@@ -121,6 +123,10 @@ fn main_finding(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, first: Option<&
             let title = words.tr("side-untrusted").into_owned();
             (t.warn, Icon::ShieldCheck, title, words.tr("settings-networks-means").into_owned())
         }
+        None if people == 0 && is_contacts_only => {
+            let title = words.tr("settings-network-nobody").into_owned();
+            (t.soft, Icon::EyeOff, title, words.tr("side-contacts-only").into_owned())
+        }
         None if people > 0 => {
             let title = tr!(words, "settings-network-people", count = people);
             (t.good, Icon::Wifi, title, words.tr("settings-network-fine").into_owned())
@@ -141,7 +147,7 @@ fn main_finding(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, first: Option<&
                 desk.out.push(Action::RunDoctor);
             }
         });
-        if hidden
+        if (hidden || is_contacts_only)
             && widgets::button(ui, ButtonKind::Secondary, None, &words.tr("side-change"), None)
                 .clicked()
         {

@@ -43,6 +43,11 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
             } else {
                 words.tr(&format!("settings-visible-{means}-means"))
             };
+            let means = if desk.scene.state.hides_onion_service() {
+                format!("{means} {}", words.tr("settings-visible-no-tor"))
+            } else {
+                means.into_owned()
+            };
             if let Some(now) = choice_row(ui, desk, SettingId::Visible, &means, &options, chosen) {
                 desk.change(SettingId::Visible, Action::SetVisible(VISIBLE[now]));
             }

@@ -1,6 +1,6 @@
 //! Recovery settings: the recovery code, and the forms for a lost device or stolen key.
 
-use eframe::egui::Ui;
+use eframe::egui::{Ui, vec2};
 use tortalk_node::invite::Invite;
 use tortalk_node::recovery::{Code, CodeError};
 use zeroize::Zeroizing;
@@ -12,7 +12,7 @@ use crate::design::widgets::{self, ButtonKind, Field, group, row};
 use crate::i18n::Translator;
 use crate::state::{Action, RecoveryOp, Secret};
 use crate::tr;
-use crate::window::form::keep_focus;
+use crate::window::form::{escape_pressed, keep_focus};
 
 /// The number of characters in a recovery code.
 const CODE_LETTERS: usize = 32;
@@ -26,6 +26,7 @@ pub(super) struct RecoveryForm {
     has_focused: bool,
     /// True once the form was submitted.
     submitted: bool,
+    cancelled: bool,
 }
 
 pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
@@ -121,7 +122,8 @@ fn form(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, part: SettingId) {
         form.submitted = true;
         desk.change(part, Action::Recover(what));
     }
-    desk.memory.recovery = Some((part, form));
+    let is_closed = form.cancelled || (!busy && escape_pressed(ui, state));
+    desk.memory.recovery = (!is_closed).then_some((part, form));
 }
 
 /// Renders the fields. Returns true if the form was submitted.
@@ -164,7 +166,13 @@ fn form_fields(ui: &mut Ui, words: &Translator, part: SettingId, form: &mut Reco
     let ready = code.is_ok() && (part != SettingId::Lost || Invite::find(&form.address).is_ok());
     let button =
         |ui: &mut Ui| widgets::button(ui, ButtonKind::Primary, None, &words.tr(does), None);
-    let clicked = ui.add_enabled_ui(ready, button).inner.clicked();
+    let mut clicked = false;
+    ui.horizontal_wrapped(|ui| {
+        ui.spacing_mut().item_spacing = vec2(8.0, 8.0);
+        clicked = ui.add_enabled_ui(ready, button).inner.clicked();
+        let cancel = words.tr("cancel");
+        form.cancelled = widgets::button(ui, ButtonKind::Secondary, None, &cancel, None).clicked();
+    });
     clicked || (enter && ready)
 }
 

@@ -93,6 +93,7 @@ fn tor(ui: &mut Ui, desk: &SettingsContext<'_, '_>) {
     row(ui, "Tor", &does, 0.0);
     let service = match safety.onion_service {
         _ if safety.tor.state != TorState::Working => None,
+        _ if desk.scene.state.hides_onion_service() => Some("settings-visible-no-tor"),
         OnionServiceState::Up => Some("settings-service-up"),
         OnionServiceState::Announcing => Some("settings-service-soon"),
         _ if safety.on && safety.tor.control == Some(false) => Some("settings-service-relays"),

@@ -94,7 +94,11 @@ fn file_row(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, who: &PersonId, ite
     let mut means = format!("{} · {time}", file_text::size(words, file.size));
     // Of a file that has a path, the profile holds only a little.
     if !files::is_erasable(file) {
-        let why = if file.inline { "files-storage-inline" } else { "files-storage-none" };
+        let why = match (file.inline, &file.path) {
+            (true, _) => "files-storage-inline",
+            (false, Some(_)) => "files-storage-outside",
+            (false, None) => "files-storage-none",
+        };
         means = format!("{means} · {}", words.tr(why));
         row(ui, &title, &means, 0.0);
     } else if button_row(ui, &title, &means, &words.tr("files-remove-go")) {

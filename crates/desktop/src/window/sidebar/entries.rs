@@ -1,9 +1,7 @@
 //! The sidebar's entries, in order, and their heights.
 
 use eframe::egui::Ui;
-use tortalk_node::control::protocol::{
-    RelayLine, RelayState, RequestedLine, TimelineItem, Unreached, Visible,
-};
+use tortalk_node::control::protocol::{RequestedLine, TimelineItem, Visible};
 
 use super::{SidebarState, ViewContext};
 use crate::design::theme::{self, Typography};
@@ -161,12 +159,7 @@ fn people<'a>(
         }
     }
     // Last, so that no row moves when it comes and goes.
-    let is_down =
-        |relay: &RelayLine| !matches!(relay.state, RelayState::Up | RelayState::Connecting);
-    let is_standby = |relay: &&RelayLine| relay.reason == Some(Unreached::Standby);
-    if !state.relays().is_empty()
-        && state.relays().iter().filter(|one| !is_standby(one)).all(is_down)
-    {
+    if state.are_relays_down() {
         all.extend([
             quiet("side-relays-down"),
             SidebarEntry::SettingLink("side-safety-details", SettingId::Relays),

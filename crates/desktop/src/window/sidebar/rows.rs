@@ -298,7 +298,11 @@ impl ChatPreview {
             return Self { lead, text: one_line(&unsent.text), state };
         }
         let Some(last) = person.chat.preview() else {
-            let id = if person.has_card { "side-nothing-yet" } else { "side-not-accepted" };
+            let id = match (person.has_card, person.is_unasked()) {
+                (true, _) => "side-nothing-yet",
+                (false, true) => "talk-request-ended",
+                (false, false) => "side-not-accepted",
+            };
             return Self { lead: None, text: tr(id), state: None };
         };
         let text = match last.kind {

@@ -121,3 +121,13 @@ fn a_double_click_on_cancel_does_not_send_again() {
     assert!(place(&window, "Send again").is_some_and(|button| button.contains(pos)));
     assert_eq!(window.state().node.messages.len(), 1);
 }
+
+#[test]
+fn a_message_that_the_recipient_took_does_not_wait_at_the_relay() {
+    let mut taken = evidence("handed", None, 2);
+    taken.peer = Some(node::BOB.into());
+    let mut window = sent("at relay", vec![taken, evidence("at_relay", None, 1)]);
+    click(&mut window, "At the relay");
+    assert_shows(&window, &["device took it", "has not confirmed it yet"]);
+    assert_eq!(place(&window, "to pick it up"), None);
+}

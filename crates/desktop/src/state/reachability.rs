@@ -1,0 +1,60 @@
+//! The ways in which others can find and reach the user.
+
+use tortalk_node::RelayUrl;
+use tortalk_node::control::protocol::{RelayLine, RelayState, Unreached, Visible};
+
+use super::State;
+
+impl State {
+    /// True if the node may connect to a relay without Tor, the user's own or a contact's.
+    pub fn may_reveal_address(&self) -> bool {
+        self.relays().iter().any(|relay| !is_onion(relay))
+            || self.people.values().any(|person| person.relays > 0)
+    }
+
+    /// True if the user has configured an onion relay, for which Tor runs even with Safety off.
+    pub fn has_onion_relay(&self) -> bool {
+        self.relays().iter().any(|relay| is_onion(relay) && !relay.adopted)
+    }
+
+    /// True if the user has relays, and all are onion services.
+    pub fn has_only_onion_relays(&self) -> bool {
+        !self.relays().is_empty() && self.relays().iter().all(is_onion)
+    }
+
+    /// True if the user has relays, and none of them works.
+    pub fn are_relays_down(&self) -> bool {
+        let is_down =
+            |relay: &RelayLine| !matches!(relay.state, RelayState::Up | RelayState::Connecting);
+        let is_standby = |relay: &&RelayLine| relay.reason == Some(Unreached::Standby);
+        !self.relays().is_empty()
+            && self.relays().iter().filter(|one| !is_standby(one)).all(is_down)
+    }
+
+    /// True if strangers on the local network can find the user.
+    pub fn is_visible_to_strangers(&self) -> bool {
+        self.reason_for_hiding().is_none()
+    }
+
+    /// Returns the id of the text that says why strangers nearby are not shown, if they are not.
+    pub fn reason_for_hiding(&self) -> Option<&'static str> {
+        match self.settings.as_ref().map_or(Visible::Everyone, |settings| settings.visibility) {
+            Visible::Nobody => Some("side-hidden"),
+            Visible::Contacts => Some("side-contacts-only"),
+            Visible::Everyone => {
+                let has_trusted = self.safety.networks.iter().any(|network| network.trusted);
+                (self.safety.on && !has_trusted).then_some("side-untrusted")
+            }
+        }
+    }
+
+    /// True if the visibility setting turns off the links through Tor that Safety would provide.
+    pub fn hides_onion_service(&self) -> bool {
+        self.safety.on
+            && self.settings.as_ref().is_some_and(|settings| settings.visibility == Visible::Nobody)
+    }
+}
+
+fn is_onion(relay: &RelayLine) -> bool {
+    relay.url.parse::<RelayUrl>().is_ok_and(|url| url.is_onion())
+}

@@ -1,0 +1,71 @@
+//! Secret fields keep no undo history, and are empty when their form is opened again.
+
+use eframe::egui::{Event, Key, Modifiers, vec2};
+use egui_kittest::kittest::Queryable as _;
+use tortalk_desktop::state::{Action, BackendEvent, Page};
+use tortalk_node::control::protocol::Status;
+
+use crate::fixtures::{self, populated_state, put_status};
+use crate::view::{Window, click, names, sized, type_into};
+
+const SECRET: &str = "tin kettle moon";
+
+fn settings() -> Window {
+    let mut state = populated_state();
+    state.handle_event(BackendEvent::HasPassphrase(true));
+    put_status(&mut state, Status { recovery: Some(true), ..fixtures::status() });
+    state.handle_action(Action::Navigate(Page::Settings));
+    sized(state, vec2(1280.0, 3000.0))
+}
+
+fn press(window: &mut Window, modifiers: Modifiers, key: Key) {
+    window.key_press_modifiers(modifiers, key);
+    window.run();
+}
+
+fn shows_value(window: &Window, text: &str) -> bool {
+    window.query_all_by_value(text).count() > 0
+}
+
+/// Opens a form, with its secrets shown.
+fn open_form(window: &mut Window, opener: &str) {
+    window.get_all_by_label(opener).next().expect("the button is shown").click();
+    window.run();
+    if names(window, "Show").iter().any(|name| name == "Show") {
+        click(window, "Show");
+    }
+}
+
+#[test]
+fn no_secret_returns_by_undo_or_in_a_reopened_form() {
+    let fields = [
+        ("Change…", "Current passphrase"),
+        ("Change…", "New passphrase"),
+        ("Change…", "Confirm passphrase"),
+        ("Back up…", "Backup passphrase"),
+        ("Recover…", "Recovery code"),
+    ];
+    for (opener, field) in fields {
+        let mut window = settings();
+        open_form(&mut window, opener);
+        type_into(&mut window, field, SECRET);
+        assert!(shows_value(&window, SECRET), "{field}");
+        // In an ordinary field, replacing the selection records an undo step.
+        press(&mut window, Modifiers::COMMAND, Key::A);
+        window.event(Event::Text("other".to_owned()));
+        window.run();
+        press(&mut window, Modifiers::COMMAND, Key::Z);
+        assert!(shows_value(&window, "other") && !shows_value(&window, SECRET), "{field}");
+
+        press(&mut window, Modifiers::COMMAND, Key::A);
+        window.event(Event::Text(SECRET.to_owned()));
+        window.run();
+        click(&mut window, "Cancel");
+        open_form(&mut window, opener);
+        type_into(&mut window, field, "x");
+        for _ in 0..3 {
+            assert!(shows_value(&window, "x"), "{field}");
+            press(&mut window, Modifiers::COMMAND, Key::Z);
+        }
+    }
+}
