@@ -458,6 +458,7 @@ impl App {
             return;
         };
         self.visibility.is_asking = false;
+        self.view_state.on_prompt_closed();
         match answer {
             CloseChoice::KeepRunning => self.visibility.close(ui.ctx()),
             CloseChoice::Quit => self.visibility.quit(ui.ctx()),

@@ -83,6 +83,13 @@ pub struct ViewState {
     had_dialog: bool,
 }
 
+impl ViewState {
+    /// Returns the focus to the composer after a prompt that the app has shown above the views.
+    pub(crate) const fn on_prompt_closed(&mut self) {
+        self.had_dialog = true;
+    }
+}
+
 /// Renders the window and appends the user's actions to `out`.
 pub fn show(
     ui: &mut Ui,

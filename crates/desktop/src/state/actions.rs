@@ -457,8 +457,10 @@ impl State {
 
     /// Dismisses the notice above the open conversation.
     fn dismiss_contact_notice(&mut self) {
-        if let Page::Chat(who) = &self.page {
-            self.contact_notices.remove(who);
+        if let Page::Chat(who) = &self.page
+            && let Some(super::ContactNotice::ResendRequested(_)) = self.contact_notices.remove(who)
+        {
+            self.notes.changed |= self.notes.resend_warnings.remove(who.as_str()).is_some();
         }
     }
 

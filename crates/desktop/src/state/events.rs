@@ -325,12 +325,17 @@ impl State {
             }
             NodeEvent::ContactRequest { request } => {
                 let who = PersonId::new(&request.identity);
+                // The sender's node repeats a request by itself when its card changes.
+                let is_repeated = self.requests.iter().any(|other| {
+                    (&other.identity, &other.text) == (&request.identity, &request.text)
+                        && other.stored_at < request.stored_at
+                });
                 self.requests.retain(|other| other.identity != request.identity);
                 self.requests.push(request);
                 if self.page == Page::Hello(who.clone()) {
                     self.page = Page::Request(who.clone());
                 }
-                vec![Effect::notify_of_request(who)]
+                Vec::from_iter((!is_repeated).then(|| Effect::notify_of_request(who)))
             }
             NodeEvent::RequestRemoved { identity } => {
                 let who = PersonId::new(&identity);
@@ -361,6 +366,8 @@ impl State {
                 self.request_contact_relays().into_iter().collect()
             }
             NodeEvent::SentAgain { identity, count, .. } => {
+                self.notes.resend_warnings.insert(identity.clone(), count);
+                self.notes.changed = true;
                 self.add_contact_notice(&identity, ContactNotice::ResendRequested(count))
             }
             NodeEvent::TooMuch { identity, .. } => {
@@ -524,6 +531,7 @@ impl State {
         self.people.remove(who);
         self.direct_links.remove(who);
         self.contact_notices.remove(who);
+        self.notes.changed |= self.notes.resend_warnings.remove(who.as_str()).is_some();
         self.threads.remove(who);
         self.files.forget_conversation(who);
         self.composing.remove(who);

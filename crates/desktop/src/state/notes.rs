@@ -26,6 +26,9 @@ pub struct Notes {
     pub muted: BTreeSet<String>,
     /// The self-chosen names of blocked strangers, by identity. The node stores no name for them.
     pub blocked_names: BTreeMap<String, String>,
+    /// The number of delivered messages that each contact has requested again, until the user
+    /// dismisses the warning. It can be the only sign of a stolen key.
+    pub resend_warnings: BTreeMap<String, u64>,
     /// Messages that the node rejected.
     pub unsent: Vec<Unsent>,
     /// The attachments that wait in the composers.
@@ -122,6 +125,7 @@ impl Notes {
         self.unsent.extend(later.unsent);
         self.muted.extend(later.muted);
         self.blocked_names.extend(later.blocked_names);
+        self.resend_warnings.extend(later.resend_warnings);
         self.changed = *self != before;
     }
 

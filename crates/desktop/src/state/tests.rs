@@ -13,6 +13,7 @@ mod key_changes;
 mod outdated;
 mod read_marks;
 mod reminders;
+mod requests;
 mod search;
 mod timeline;
 

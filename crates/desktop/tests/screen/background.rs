@@ -198,7 +198,7 @@ fn closing_without_a_tray_asks() {
     app.click("Cancel");
     app.wait_for_absence(QUESTION);
 
-    app.click("Message Bob");
+    app.wait_for_focus("Message Bob");
     app.type_text("unfinished");
     app.wait_for_value("Message Bob", "unfinished");
     app.close_window();

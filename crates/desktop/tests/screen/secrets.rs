@@ -40,8 +40,8 @@ fn a_passphrase_leaves_no_undo_history_and_locks_the_app() {
     app.key("Tab Tab Tab Return");
     app.wait_for("Hide");
     app.click("New passphrase");
-    // A second undo would empty the field again.
-    app.key("ctrl+z");
+    // A second undo would empty the field again, and typing would replace a restored selection.
+    app.key("ctrl+z End");
     app.type_text("x");
     app.wait_for_value("New passphrase", "x");
 

@@ -18,8 +18,8 @@ fn undo_does_not_cross_between_contacts_with_one_first_name() {
     app.wait_for_value("Message Anna Weber", "private too");
     app.click("Anna Schmidt");
     app.wait_for_focus("Message Anna Schmidt");
-    // A second undo would empty the field again.
-    app.key("ctrl+z");
+    // A second undo would empty the field again, and typing would replace a restored selection.
+    app.key("ctrl+z End");
     app.type_text("hello\n");
     wait_eq(|| schmidt.received(), ["hello"]);
     assert!(weber.received().is_empty());

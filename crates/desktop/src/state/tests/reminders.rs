@@ -81,3 +81,23 @@ fn a_failed_passphrase_change_is_reported_wherever_the_user_has_gone() {
         assert_eq!(state.reminders, []);
     }
 }
+
+#[test]
+fn the_warning_about_resent_messages_outlasts_a_restart_until_it_is_dismissed() {
+    let restart = |state: &State| {
+        let (mut next, text) = (open_without_notes(), Some(state.notes.to_text()));
+        next.handle_event(BackendEvent::Response(
+            RequestTag::LoadNotes,
+            Ok(Response::Kept { text }),
+        ));
+        next
+    };
+    let mut state = open();
+    let (identity, name) = (BOB.into(), "Bob".into());
+    state.handle_event(event(NodeEvent::SentAgain { identity, name, count: 3 }));
+    let mut state = restart(&state);
+    assert_eq!(state.contact_notices.get(&bob()), Some(&ContactNotice::ResendRequested(3)));
+    state.handle_action(Action::Navigate(Page::Chat(bob())));
+    state.handle_action(Action::DismissContactNotice);
+    assert!(restart(&state).contact_notices.is_empty());
+}

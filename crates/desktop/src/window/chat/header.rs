@@ -126,7 +126,8 @@ pub(super) fn show(
         let name = tr!(tr, "talk-is-it", name = talk.short_name);
         let verify = click_area(ui, line.rect, "key warning", &name);
         widgets::focus_ring(ui, &verify, line.rect, 4);
-        if verify.on_hover_cursor(CursorIcon::PointingHand).clicked() {
+        // This area hides the label's own tooltip, and the line is often cut off.
+        if tooltip(verify, &status).on_hover_cursor(CursorIcon::PointingHand).clicked() {
             out.push(Action::OpenDialog(Dialog::Verify(person.id.clone())));
         }
     }
