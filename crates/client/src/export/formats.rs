@@ -6,8 +6,8 @@
 
 use serde_json::json;
 use tortalk_node::control::protocol::{
-    ContentKind, ConversationLine, DeliveryState, NOTE_TO_SELF_IDENTITY, Quote, ReactionLine,
-    TimelineItem,
+    ContentKind, ConversationLine, DeliveryState, FileState, NOTE_TO_SELF_IDENTITY, Quote,
+    ReactionLine, TimelineItem,
 };
 
 use super::{Exported, Format};
@@ -186,10 +186,16 @@ impl<'a> Document<'a> {
             }
             _ => Some("This message needs a newer version of torTalk".to_owned()),
         };
-        let is_unconfirmed = |state: DeliveryState| {
-            !state.is_delivered() && state != DeliveryState::Saved && item.message.text.is_some()
-        };
-        let unconfirmed = item.message.delivery_state().is_some_and(is_unconfirmed);
+        let is_unconfirmed =
+            |state: DeliveryState| !state.is_delivered() && state != DeliveryState::Saved;
+        let is_deleted = item.kind == ContentKind::Deleted;
+        let unconfirmed = !is_deleted && item.message.delivery_state().is_some_and(is_unconfirmed);
+        let action = if is_deleted { "Deletion not confirmed" } else { "Change not confirmed" };
+        let action = item.action_state.is_some_and(is_unconfirmed).then(|| action.to_owned());
+        let file = item.file.as_ref().filter(|_| !unconfirmed && !is_incoming(item));
+        let is_unreceived = file.is_some_and(|file| {
+            file.state != FileState::Complete && item.message.state.as_deref() != Some("saved")
+        });
         let reaction = |reaction: &ReactionLine| {
             let whose = if reaction.direction == "in" { "Their" } else { "Your" };
             format!("{whose} reaction: {}", self.inline(&reaction.emoji))
@@ -197,6 +203,8 @@ impl<'a> Document<'a> {
         kind.into_iter()
             .chain(item.edited.then(|| "Edited".to_owned()))
             .chain(unconfirmed.then(|| "Delivery not confirmed".to_owned()))
+            .chain(is_unreceived.then(|| "Download not confirmed".to_owned()))
+            .chain(action)
             .chain(item.reactions.iter().map(reaction))
             .collect()
     }
@@ -238,4 +246,45 @@ fn escape(words: &str) -> String {
         }
     }
     escaped
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::{Value, json};
+    use tortalk_node::control::protocol::{FileLine, MessageLine};
+
+    use super::*;
+
+    fn own(kind: ContentKind, state: &str, text: Value) -> TimelineItem {
+        let line = json!({"row": 1, "message_id": "a", "direction": "out", "identity": "b",
+            "name": "Bob", "request": false, "text": text, "sent_at": 1, "stored_at": 1,
+            "late": false, "state": state, "evidence": []});
+        let line: MessageLine = serde_json::from_value(line).expect("a valid line");
+        let mut item = TimelineItem::from(line);
+        item.kind = kind;
+        item
+    }
+
+    #[test]
+    fn nothing_undelivered_reads_as_delivered() {
+        let mut edited = own(ContentKind::Text, "delivered", json!("hi"));
+        edited.action_state = Some(DeliveryState::Cancelled);
+        let mut deleted = own(ContentKind::Deleted, "cancelled", Value::Null);
+        deleted.action_state = Some(DeliveryState::Queued);
+        let (mut declined, mut file) =
+            (own(ContentKind::File, "delivered", json!("")), FileLine::default());
+        file.state = FileState::Declined;
+        declined.file = Some(Box::new(file));
+        let conversation = ConversationLine::default();
+        for (item, last) in [
+            (own(ContentKind::Text, "delivered", json!("hi")), None),
+            (own(ContentKind::Timer, "queued", Value::Null), Some("Delivery not confirmed")),
+            (edited, Some("Change not confirmed")),
+            (deleted, Some("Deletion not confirmed")),
+            (declined, Some("Download not confirmed")),
+        ] {
+            let notes = Document::new(Format::Text, &conversation).notes(&item, None);
+            assert_eq!(notes.last().map(String::as_str), last);
+        }
+    }
 }
