@@ -267,7 +267,7 @@ impl PlatformServices {
             }
             PlatformCommand::File(command) => attachments::execute(command, words, &self.sender),
             PlatformCommand::OpenPicture => self.open_picture(words),
-            PlatformCommand::ReadPictures(paths) => scan_dropped_images(paths, words, &self.sender),
+            PlatformCommand::ReadPictures(paths) => scan_images(paths, words, &self.sender),
             PlatformCommand::ReadClipboard => scan_image(Source::Clipboard, words, &self.sender),
             PlatformCommand::Camera(on) => self.set_camera(words, on),
             PlatformCommand::ResumeNotifications => self.paused = false,
@@ -375,11 +375,11 @@ impl PlatformServices {
     fn open_picture(&self, words: &Arc<Translator>) {
         let (sender, words) = (self.sender.clone(), Arc::clone(words));
         let dialog = titled(&words, "people-add-picture");
-        files::open(dialog.add_filter("PNG, JPEG, WebP", IMAGE_EXTENSIONS), move |picked| {
+        files::open_many(dialog.add_filter("PNG, JPEG, WebP", IMAGE_EXTENSIONS), move |picked| {
             match picked {
-                Picked::File(path) => scan_image(Source::File(path), &words, &sender),
-                Picked::Cancelled => sender.send(BackendEvent::ScanFinished),
-                Picked::Unsupported => {
+                Ok(paths) if paths.is_empty() => sender.send(BackendEvent::ScanFinished),
+                Ok(paths) => scan_images(paths, &words, &sender),
+                Err(_) => {
                     sender.send(BackendEvent::ScanFinished);
                     let line = tr!(words, "machine-no-dialog").into_owned();
                     sender.send(BackendEvent::Failed(NoticeScope::Dialog, line.into()));
@@ -433,8 +433,8 @@ fn scan_image(source: Source, words: &Arc<Translator>, sender: &EventSender) {
     });
 }
 
-/// Scans dropped images. If there are several, each is reported separately.
-fn scan_dropped_images(paths: Vec<PathBuf>, words: &Arc<Translator>, sender: &EventSender) {
+/// Scans dropped or chosen images. If there are several, each is reported separately.
+fn scan_images(paths: Vec<PathBuf>, words: &Arc<Translator>, sender: &EventSender) {
     if let [path] = &paths[..] {
         return scan_image(Source::File(path.clone()), words, sender);
     }

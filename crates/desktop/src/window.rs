@@ -152,6 +152,7 @@ fn show_profile(
 ) {
     let ViewContext { state, narrow, .. } = scene;
     memory.people.opened();
+    memory.file_input.note_paste(ui);
     memory.sidebar.order.update(ui.ctx(), state);
     if std::mem::replace(&mut memory.had_dialog, state.dialog.is_some()) && state.dialog.is_none() {
         memory.chat.restore_focus();
@@ -264,9 +265,16 @@ fn handle_shortcuts(
     let dialogs =
         [(Key::K, Dialog::Palette), (Key::N, Dialog::Add), (Key::Slash, Dialog::Shortcuts)];
     for (key, dialog) in dialogs {
-        if pressed(Modifiers::COMMAND, key) {
-            let open = scene.state.dialog.as_ref() == Some(&dialog);
-            out.push(if open { Action::CloseDialog } else { Action::OpenDialog(dialog) });
+        if !pressed(Modifiers::COMMAND, key) {
+            continue;
+        }
+        match &scene.state.dialog {
+            Some(open) if *open == dialog => out.push(Action::CloseDialog),
+            None | Some(Dialog::Palette | Dialog::Shortcuts) => {
+                out.push(Action::OpenDialog(dialog));
+            }
+            // Replacing it would discard its input.
+            Some(_) => {}
         }
     }
     // Any other dialog acts on the page behind it, which therefore must not change.

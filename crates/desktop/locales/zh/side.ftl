@@ -102,7 +102,7 @@ side-keys-close = 关闭或返回
 side-keys-size = 放大、缩小、重置缩放
 side-keys-this = 显示快捷键
 
-side-elsewhere = 此个人资料也在另一台电脑上使用。每条消息只会送达其中一台：请在一台上退出 torTalk。如果那台电脑不是你的，请在设置中选择“我的密钥被盗”。
+side-elsewhere = 此个人资料也在另一台电脑上使用。每条消息只会送达其中一台：请在一台上退出 torTalk。如果那台电脑不是你的，请在设置中选择“我的密钥被盗”。请让留下的那台保持运行，直到此警告消失。
 side-elsewhere-before = 此个人资料曾在另一台电脑上使用，或是从较旧的副本恢复的。请只在一台电脑上使用：每条消息只会送达一台。
 side-drafts-unsaved = 草稿太长，无法保存，退出后会丢失。请发送或缩短其中一些。
 side-drafts-failed = 目前无法保存草稿和未发送的消息。退出或锁定 torTalk 后它们将丢失。

@@ -7,7 +7,7 @@ use super::*;
 /// Returns the events from scanning these files with a German UI.
 fn scan_events(paths: Vec<PathBuf>) -> Vec<BackendEvent> {
     let (sender, heard): (EventSender, Receiver<BackendEvent>) = EventSender::new();
-    scan_dropped_images(paths, &Arc::new(Translator::for_language("de")), &sender);
+    scan_images(paths, &Arc::new(Translator::for_language("de")), &sender);
     drop(sender);
     std::iter::from_fn(|| heard.recv_timeout(Duration::from_secs(10)).ok()).collect()
 }

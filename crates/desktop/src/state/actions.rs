@@ -406,6 +406,11 @@ impl State {
                 self.remember_stranger_name(&who);
                 contact_change_effects(Action::Block(who))
             }
+            Action::Verify(ref who, true) => {
+                // A claim can come after an earlier verification, which then does not change.
+                self.claimed.remove(who);
+                contact_change_effects(action)
+            }
             Action::Rename(..) | Action::Verify(..) | Action::Unblock(_) | Action::Remove(_) => {
                 contact_change_effects(action)
             }

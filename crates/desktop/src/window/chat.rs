@@ -243,7 +243,7 @@ pub fn show(
     let searching = memory.find.open;
     let search = |ui: &Ui| ui.input_mut(|input| input.consume_key(Modifiers::COMMAND, Key::F));
     if scene.state.dialog.is_none() && search(ui) {
-        memory.find.toggle(&talk, out);
+        memory.find.start();
     }
     let (head, mut middle) = rect.split_top_bottom_at_y(rect.top() + HEAD);
     header::show(ui, head, &talk, memory, out);

@@ -19,6 +19,19 @@ pub(super) struct FileInput {
     has_seen_press: bool,
 }
 
+impl FileInput {
+    /// Records a paste before a field can refuse and remove it, which would look like an empty one.
+    pub(super) fn note_paste(&mut self, ui: &Ui) {
+        let is_paste = |event: &Event| matches!(event, Event::Paste(_));
+        self.has_seen_press |= ui.input(|input| input.events.iter().any(is_paste));
+    }
+}
+
+/// True if a pasted text may stand for copied files: it is empty, or each line is a path.
+pub(super) fn may_be_files(text: &str) -> bool {
+    text.lines().all(|line| line.starts_with("file://") || Path::new(line).is_absolute())
+}
+
 /// Attaches dropped and pasted files to the open conversation. Returns true if the composer should
 /// take the focus.
 pub(super) fn handle(
@@ -67,7 +80,6 @@ pub(super) fn target<'a>(scene: ViewContext<'a>) -> Option<&'a PersonId> {
 }
 
 fn read_paste(ui: &Ui, memory: &mut FileInput) -> Option<Pasted> {
-    let is_path = |line: &str| line.starts_with("file://") || Path::new(line).is_absolute();
     let mut pasted = None;
     ui.input(|input| {
         for event in &input.events {
@@ -78,7 +90,7 @@ fn read_paste(ui: &Ui, memory: &mut FileInput) -> Option<Pasted> {
                 }
                 Event::Paste(text) => {
                     memory.has_seen_press = true;
-                    pasted = text.lines().all(is_path).then(|| Pasted::MaybeFiles(text.clone()));
+                    pasted = may_be_files(text).then(|| Pasted::MaybeFiles(text.clone()));
                 }
                 Event::Key { key: Key::V, pressed: true, .. } => memory.has_seen_press = true,
                 // egui swallows the press of Ctrl+V if the clipboard has no text or picture.

@@ -51,6 +51,10 @@ fn reopens_empty_and_focused_after_a_shortcut_closed_it() {
         write(&mut window, "bob");
         window.key_press_modifiers(Modifiers::COMMAND, key);
         window.run();
+        // A shortcut does not replace this dialog, which may have input.
+        if window.state().state.dialog == Some(Dialog::Add) {
+            press(&mut window, Key::Escape);
+        }
         open_palette(&mut window);
         // No click on the field: it must have the focus already.
         window.event(Event::Text("caro".into()));

@@ -252,3 +252,19 @@ fn a_menu_widens_for_a_long_row() {
     assert!((width("Mute") - 240.0).abs() < 1.0);
     assert!(width("Verschwindende Nachrichten einstellen…") > 280.0);
 }
+
+#[test]
+fn the_padding_of_a_field_takes_clicks() {
+    let mut harness = window(LayoutDirection::Ltr, String::new(), |ui, text| {
+        let frame = Rect::from_min_size(pos2(10.0, 100.0), vec2(300.0, 44.0));
+        Field::new(text, "Message").show_in(ui, frame);
+    });
+    click(&mut harness, 100.0, 101.0);
+    assert!(harness.get_by_label("Message").is_focused());
+    click(&mut harness, 100.0, 250.0);
+    let pos = pos2(100.0, 143.0);
+    harness.hover_at(pos);
+    harness.event(Event::MiddleClickPaste { pos, text: "pasted".into() });
+    harness.run();
+    assert_eq!(harness.state(), "pasted");
+}

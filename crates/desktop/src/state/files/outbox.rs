@@ -314,10 +314,18 @@ impl State {
         text: &str,
         paths: Vec<PathBuf>,
     ) -> Vec<Effect> {
-        let mut draft = self.notes.draft(&who).to_owned();
-        if let Some(start) = draft.rfind(text).filter(|_| !self.is_editing(&who)) {
-            draft.replace_range(start..start + text.len(), "");
-            self.set_draft(&who, draft);
+        let remove_paths = |typed: &mut String| {
+            if let Some(start) = typed.rfind(text) {
+                typed.replace_range(start..start + text.len(), "");
+            }
+        };
+        match self.composing.get_mut(&who).and_then(|composing| composing.edit.as_mut()) {
+            Some(edit) => remove_paths(&mut edit.text),
+            None => {
+                let mut draft = self.notes.draft(&who).to_owned();
+                remove_paths(&mut draft);
+                self.set_draft(&who, draft);
+            }
         }
         self.handle_outbox_action(who, OutboxAction::Add(paths))
     }

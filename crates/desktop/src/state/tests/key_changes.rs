@@ -72,3 +72,12 @@ fn clearing_the_chat_stops_a_forward_that_began_before_a_key_change() {
     state.handle_action(Action::Conversation(PersonId::new(NOW), ConversationAction::Clear));
     assert!(is_cancelled.load(std::sync::atomic::Ordering::Relaxed));
 }
+
+#[test]
+fn verifying_again_settles_a_claim_on_a_verified_contact() {
+    let mut state = open();
+    state.people.get_mut(&bob()).expect("a contact").verified = true;
+    state.claimed.insert(bob());
+    state.handle_action(Action::Verify(bob(), true));
+    assert!(state.claimed.is_empty());
+}

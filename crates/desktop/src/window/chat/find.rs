@@ -7,7 +7,7 @@ use super::ChatContext;
 use crate::design::LayoutDirection;
 use crate::design::icons::Icon;
 use crate::design::theme::{self, Typography};
-use crate::design::widgets::{Anchor, Field, icon_button, line_label};
+use crate::design::widgets::{Anchor, Field, icon_button, line_label, select_all};
 use crate::state::{Action, Search};
 use crate::tr;
 
@@ -21,6 +21,8 @@ pub(super) struct FindBarState {
     pub(super) open: bool,
     /// True if the field should take the focus.
     focus: bool,
+    /// True if the query should be selected, so that typing replaces it.
+    selects_all: bool,
     /// True if the field had the focus in the last frame.
     has_focus: bool,
     at: Option<ShownResult>,
@@ -49,9 +51,13 @@ impl FindBarState {
         if self.open {
             self.close(talk, out);
         } else {
-            self.open = true;
-            self.focus = true;
+            self.start();
         }
+    }
+
+    /// Opens the bar, or returns to it for a new query.
+    pub(super) const fn start(&mut self) {
+        (self.open, self.focus, self.selects_all) = (true, true, true);
     }
 
     /// Returns the bar for the same conversation under another identity, with a new field.
@@ -97,6 +103,9 @@ pub(super) fn show(
     if std::mem::take(&mut memory.focus) {
         field.request_focus();
     }
+    if std::mem::take(&mut memory.selects_all) {
+        select_all(ui, &field, &text);
+    }
     if field.changed() {
         out.push(Action::Search(text.clone(), Some(talk.who.clone())));
         memory.at = None;
@@ -128,6 +137,8 @@ pub(super) fn show(
             go = Some(at.saturating_sub(1));
         }
     }
+    // Otherwise the next letters of the query would go to the composer.
+    memory.focus |= above || below;
     if typing && (older || newer) {
         field.request_focus();
     }

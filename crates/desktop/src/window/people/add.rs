@@ -21,6 +21,7 @@ use crate::design::{
 use crate::state::{Action, CameraState, NoticeKind, NoticeScope, Page, Person, PlatformCommand};
 use crate::tr;
 use crate::window::ViewContext;
+use crate::window::file_input::may_be_files;
 
 /// Maximum size of the greeting in a contact request.
 const GREETING_BYTES_MAX: usize = 1_024;
@@ -326,9 +327,8 @@ fn enter_invite_pane(
         field.request_focus();
         memory.has_focused = true;
     }
-    // A paste without text may be a copied file.
     let is_picture = |event: &Event| match event {
-        Event::Paste(text) => text.is_empty(),
+        Event::Paste(text) => may_be_files(text),
         event => matches!(event, Event::PasteImage(_)),
     };
     if ui.input(|input| input.events.iter().any(is_picture)) {

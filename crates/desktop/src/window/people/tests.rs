@@ -279,6 +279,16 @@ fn an_invalid_invite_is_reported_before_sending() {
     assert_eq!(window.state().actions, []);
 }
 
+#[test]
+fn the_pasted_path_of_a_copied_file_is_scanned() {
+    let mut window = window(with(Dialog::Add), "en", USUAL);
+    window.run();
+    window.event(Event::Paste("file:///tmp/invite.png".to_owned()));
+    window.run();
+    let scan = Action::Platform(crate::state::PlatformCommand::ReadClipboard);
+    assert_eq!(window.state().actions, [scan]);
+}
+
 /// Returns a state in which the dialog holds the invite of a contact.
 fn with_invite_of_contact() -> State {
     let mut state = populated_state();

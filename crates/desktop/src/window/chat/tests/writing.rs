@@ -259,3 +259,45 @@ fn a_key_change_leaves_typing_in_the_search_bar() {
     let state = &window.state().state;
     assert_eq!((&*state.search.query, state.notes.draft(&now)), ("Number", ""));
 }
+
+#[test]
+fn a_new_search_term_never_goes_to_the_composer() {
+    let mut window = open_chat(numbers(3, 0));
+    for query in ["Number", "other"] {
+        press(&mut window, Modifiers::COMMAND, Key::F);
+        write(&mut window, query);
+        assert_eq!(window.state().state.search.query, query);
+    }
+    click(&mut window, "Previous result");
+    write(&mut window, "s");
+    assert_eq!((window.state().state.search.query.as_str(), draft(&window)), ("others", ""));
+}
+
+#[test]
+fn a_refused_paste_is_not_taken_for_an_empty_clipboard() {
+    let mut window = open_chat(numbers(1, 0));
+    window.run();
+    window.event(Event::Paste("a".repeat(100_000)));
+    window.step();
+    window.key_up(Key::V);
+    window.run();
+    assert!(place(&window, "Nothing was inserted").is_some());
+    assert!(!window.state().done.iter().any(|action| matches!(action, Action::Platform(_))));
+}
+
+#[test]
+fn the_path_of_a_file_that_is_pasted_into_an_edit_is_removed() {
+    use crate::state::{BackendEvent, MessageAction, files::FileEvent};
+    let mut window = open_chat(numbers(1, 0));
+    let id = window.state().node.messages[0].message_id.clone();
+    let edit =
+        [MessageAction::StartEdit(id), MessageAction::SetEditText("hello/tmp/a.png".into())];
+    for action in edit {
+        window.state_mut().state.handle_action(Action::Message(bob_id(), action));
+    }
+    let pasted = FileEvent::Pasted(bob_id(), "/tmp/a.png".into(), vec!["/tmp/a.png".into()]);
+    let state = &mut window.state_mut().state;
+    state.handle_event(BackendEvent::File(pasted));
+    let edit = state.composing[&bob_id()].edit.as_ref().expect("the edit goes on");
+    assert_eq!(edit.text, "hello");
+}
