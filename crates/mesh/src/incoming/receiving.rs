@@ -217,7 +217,7 @@ impl Mesh {
             let waited = self.may_confirm_again(step.now.wall, &known);
             // req: DLV-41
             let same = known.signed_hash == opened.signed_hash()
-                || has_same_text(&known.body, opened.body());
+                || has_same_content(&known.body, opened.body());
             self.record_in_chain(step, opened)?;
             if let Body::ContactRequest { card, .. } = opened.body() {
                 self.handle_refreshed_request(step, opened, card)?;
@@ -367,13 +367,14 @@ impl Mesh {
     }
 }
 
-/// Returns true for equal bodies, and for two requests with the same text. A sender who signs a
-/// message again changes only its position in a chain, or the card in it.
-fn has_same_text(one: &Body, other: &Body) -> bool {
+/// Returns true for equal bodies, two requests with the same text, and two deletions of one
+/// message. A sender who signs a message again changes only a position in a chain, or its card.
+fn has_same_content(one: &Body, other: &Body) -> bool {
     match (one, other) {
         (Body::ContactRequest { text: one, .. }, Body::ContactRequest { text: other, .. }) => {
             one == other
         }
+        (Body::Delete { nonce: one, .. }, Body::Delete { nonce: other, .. }) => one == other,
         _ => one == other,
     }
 }

@@ -41,6 +41,20 @@ fn may_resend(now: Now, message: &OutgoingMessage) -> bool {
     now.wall <= until
 }
 
+/// Tells the user that `count` confirmed messages were resent, with one event for a whole answer.
+// req: DLV-34
+pub(super) fn report_resent<R: Read>(step: &mut Step<'_, R>, contact: &IdentityKey, count: u64) {
+    let earlier = step.ready.events.iter_mut().find_map(|event| match event {
+        Event::SentAgain { contact: to, count } if to == contact => Some(count),
+        _ => None,
+    });
+    match earlier {
+        Some(total) => *total += count,
+        None if count > 0 => step.ready.events.push(Event::SentAgain { contact: *contact, count }),
+        None => {}
+    }
+}
+
 /// Returns the first counters in a range of our current chain whose messages were deleted.
 // req: ACT-14
 fn deleted_counters<R: Read>(
@@ -260,11 +274,7 @@ impl Mesh {
             cancelled.sort_unstable();
             self.send_cancellation(step, contact, cancelled);
         }
-        // req: DLV-34
-        if had_come > 0 {
-            let (contact, count) = (*contact, had_come);
-            step.ready.events.push(Event::SentAgain { contact, count });
-        }
+        report_resent(step, contact, had_come);
         Ok(last)
     }
 

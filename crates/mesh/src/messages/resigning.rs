@@ -18,10 +18,10 @@ use tortalk_seal::{
     Body, Content, Draft, OpenedMessage, ReceiptEntry, ResendRequest, SignedMessage, stored_fields,
 };
 
+use super::resending::report_resent;
 use crate::contact_book::ActionSupport;
 use crate::delivery::{DeliveryState, RetryCause};
 use crate::mesh::Mesh;
-use crate::ready::Event;
 use crate::step::Step;
 use crate::store_read::Read;
 use crate::store_write::{Evidence, OutgoingMessage, Write};
@@ -257,9 +257,7 @@ impl Mesh {
             // The answer of DLV-17 has reported those of the requested chain.
             count += u64::from(chain_id != requested);
         }
-        if count > 0 {
-            step.ready.events.push(Event::SentAgain { contact: *contact, count });
-        }
+        report_resent(step, contact, count);
         Ok(last)
     }
 

@@ -374,3 +374,56 @@ fn a_note_to_self_is_never_sealed_or_scheduled() {
     assert_eq!(shown(&world.people[ALICE]), ["noon", "oat milk (edited)"]);
     assert_eq!(shown(&world.people[BOB]), ["noon"]);
 }
+
+fn resend_warnings(world: &World) -> Vec<u64> {
+    let counts = world.people[ALICE].events.iter().filter_map(|event| match event {
+        Event::SentAgain { count, .. } => Some(*count),
+        _ => None,
+    });
+    counts.collect()
+}
+
+// req: DLV-40, DLV-41
+#[test]
+fn a_resend_that_ends_with_a_waiting_deletion_is_not_repeated_for_a_new_key() {
+    let mut world = World::pair();
+    world.cut_all();
+    let message_id = world.send(ALICE, BOB, "never arrives");
+    run(&mut world, ALICE, Command::DeleteForEveryone { message_id });
+    world.connect(ALICE, BOB);
+    world.run();
+    let backup = world.people[BOB].copy_store();
+    world.send(ALICE, BOB, "lost in the restore");
+    world.run();
+    world.cut_all();
+    world.advance(Duration::from_secs(3_600));
+    world.restore(BOB, backup);
+    for _ in 0..2 {
+        world.connect(ALICE, BOB);
+        world.run();
+        world.advance(SOON);
+        assert_eq!(resend_warnings(&world), [1]);
+        world.change_key(BOB);
+    }
+}
+
+// req: DLV-34
+#[test]
+fn a_resend_from_two_chains_is_reported_once_with_its_total() {
+    let mut world = World::pair();
+    let backup = world.people[BOB].copy_store();
+    for text in ["in the first chain", "in the second chain"] {
+        world.cut_all();
+        let own = world.people[ALICE].copy_store();
+        world.restore(ALICE, own);
+        world.connect(ALICE, BOB);
+        world.send(ALICE, BOB, text);
+        world.run();
+    }
+    world.cut_all();
+    world.restore(BOB, backup);
+    world.connect(ALICE, BOB);
+    world.run();
+    world.advance(SOON);
+    assert_eq!(resend_warnings(&world), [2]);
+}

@@ -290,8 +290,7 @@ fn the_path_of_a_file_that_is_pasted_into_an_edit_is_removed() {
     use crate::state::{BackendEvent, MessageAction, files::FileEvent};
     let mut window = open_chat(numbers(1, 0));
     let id = window.state().node.messages[0].message_id.clone();
-    let edit =
-        [MessageAction::StartEdit(id), MessageAction::SetEditText("hello/tmp/a.png".into())];
+    let edit = [MessageAction::StartEdit(id), MessageAction::SetEditText("hello/tmp/a.png".into())];
     for action in edit {
         window.state_mut().state.handle_action(Action::Message(bob_id(), action));
     }
