@@ -110,7 +110,7 @@ pub enum Nat {
     Symmetric,
     /// No STUN server responded, so UDP is probably blocked.
     NoResponse,
-    /// The host knows no STUN server.
+    /// The host knows no STUN server, or those that responded saw only a private address.
     NoServer,
     /// There is a NAT of an undetermined kind, or the value is unknown to this version.
     #[serde(other)]

@@ -104,10 +104,12 @@ fn a_failure_is_explained() {
     alice.run(&["connect", "Bob", "--yes"]).fails(
         1,
         "Bob: no direct link, so relays are used: the routers allowed no connection (your side: no \
-         STUN server; their side: no STUN server)",
+         STUN server, or one that sees only a private address; their side: no STUN server, or one \
+         that sees only a private address)",
     );
     assert_eq!(alice.json(&["status"])[0]["direct_links"][0]["reason"], "no_path");
-    assert!(alice.run(&["doctor"]).stdout.contains("none of your relays offers STUN"));
+    let doctor = alice.run(&["doctor"]).stdout;
+    assert!(doctor.contains("no STUN server has seen a public address of yours"), "{doctor}");
     alice.run(&["send", "Bob", "by relay", "--wait", "60"]).ok();
 
     drop(relay);

@@ -24,8 +24,9 @@ fn explain(link: &DirectLink, name: String) -> FindingText {
     match (link.own_nat, link.their_nat) {
         (Some(Nat::NoServer), _) => says!(
             "direct-no-server",
-            "no direct link to {name}, because none of your relays offers STUN: ask the operator \
-             to enable it, or set `network.stun`",
+            "no direct link to {name}, because no STUN server has seen a public address of yours: \
+             ask your relay's operator to enable STUN, or set `network.stun` to a server outside \
+             your private network",
             name = name,
         ),
         (Some(Nat::NoResponse), _) => says!(
@@ -36,7 +37,8 @@ fn explain(link: &DirectLink, name: String) -> FindingText {
         ),
         (_, Some(Nat::NoServer | Nat::NoResponse)) => says!(
             "direct-peer-no-address",
-            "no direct link to {name}, because their side has no STUN server or cannot use UDP",
+            "no direct link to {name}, because no STUN server has seen a public address of \
+             theirs, or they cannot use UDP",
             name = name,
         ),
         (Some(Nat::Symmetric), _) => says!(

@@ -95,7 +95,7 @@ pub const fn nat(nat: Option<Nat>) -> &'static str {
         Some(Nat::Cone) => "cone NAT",
         Some(Nat::Symmetric) => "symmetric NAT",
         Some(Nat::NoResponse) => "no reply to STUN, so UDP may be blocked",
-        Some(Nat::NoServer) => "no STUN server",
+        Some(Nat::NoServer) => "no STUN server, or one that sees only a private address",
         Some(_) => "NAT of an unknown kind",
         None => "not known",
     }

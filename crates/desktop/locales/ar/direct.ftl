@@ -49,7 +49,7 @@ direct-nat-none = عنوان عام، دون NAT
 direct-nat-cone = نوع NAT مخروطي، يسمح عادةً بالاتصال المباشر
 direct-nat-symmetric = نوع NAT متماثل، يمنع غالبًا الاتصال المباشر
 direct-nat-no-response = لم يرد أي خادم STUN، فالأرجح أن UDP محجوب
-direct-nat-no-server = غير معروفة، إذ لا يوفّر أي مرحّل خدمة STUN
+direct-nat-no-server = غير معروفة، لأنه لا يوجد خادم STUN أو لم يرَ إلا عنوانًا خاصًا
 direct-nat-unknown = نوع NAT غير معروف
 
 ## The line below the contact's name
@@ -70,13 +70,13 @@ direct-asks-anonymous = تطلب جهة اتصال اتصالًا مباشرًا
 doctor-direct-up = يوجد اتصال مباشر مع { $name }
 doctor-direct-no-server =
     لا يوجد اتصال مباشر مع { $name }
-    لا يوفّر أي من مرحّلاتك خدمة STUN. اطلب من المشغّل تفعيلها، أو اضبط network.stun في settings.toml.
+    لم يرَ أي خادم STUN عنوانًا عامًا لك. اطلب من مشغّل مرحّلك تفعيل STUN، أو اضبط network.stun في settings.toml. لا يفيد خادم في شبكتك الخاصة.
 doctor-direct-udp-blocked =
     لا يوجد اتصال مباشر مع { $name }
     لم يرد أي خادم STUN. هذه الشبكة أو جدار حماية الخادم يحجب UDP.
 doctor-direct-peer-no-address =
     لا يوجد اتصال مباشر مع { $name }
-    ليس لدى الطرف الآخر خادم STUN أو لا يمكنه استخدام UDP.
+    لم يرَ أي خادم STUN عنوانًا عامًا للطرف الآخر، أو لا يمكنه استخدام UDP.
 doctor-direct-symmetric =
     لا يوجد اتصال مباشر مع { $name }
     أنت خلف NAT متماثل، وهذا شائع في شبكات الجوال والشركات. جرّب شبكة أخرى.

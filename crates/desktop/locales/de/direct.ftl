@@ -49,7 +49,7 @@ direct-nat-none = öffentliche Adresse, kein NAT
 direct-nat-cone = Cone-NAT, das Direktverbindungen meist zulässt
 direct-nat-symmetric = symmetrisches NAT, das Direktverbindungen oft verhindert
 direct-nat-no-response = kein STUN-Server hat geantwortet, UDP ist also wohl gesperrt
-direct-nat-no-server = unbekannt, weil kein Relay STUN anbietet
+direct-nat-no-server = unbekannt, weil kein STUN-Server eingerichtet ist oder er nur eine private Adresse sah
 direct-nat-unknown = NAT unbekannter Art
 
 ## The line below the contact's name
@@ -70,13 +70,13 @@ direct-asks-anonymous = Ein Kontakt bittet um eine Direktverbindung
 doctor-direct-up = Eine Direktverbindung zu { $name } besteht
 doctor-direct-no-server =
     Keine Direktverbindung zu { $name }
-    Keines deiner Relays bietet STUN an. Bitte den Betreiber, es einzuschalten, oder setze network.stun in settings.toml.
+    Kein STUN-Server hat eine öffentliche Adresse von dir gesehen. Bitte den Betreiber deines Relays, STUN einzuschalten, oder setze network.stun in settings.toml. Ein Server in deinem privaten Netzwerk hilft nicht.
 doctor-direct-udp-blocked =
     Keine Direktverbindung zu { $name }
     Kein STUN-Server hat geantwortet. Dieses Netzwerk oder die Firewall des Servers sperrt UDP.
 doctor-direct-peer-no-address =
     Keine Direktverbindung zu { $name }
-    Die Gegenseite hat keinen STUN-Server oder kann UDP nicht nutzen.
+    Kein STUN-Server hat eine öffentliche Adresse der Gegenseite gesehen, oder sie kann UDP nicht nutzen.
 doctor-direct-symmetric =
     Keine Direktverbindung zu { $name }
     Du bist hinter einem symmetrischen NAT, wie es in Mobilfunk- und Firmennetzen üblich ist. Versuche ein anderes Netzwerk.

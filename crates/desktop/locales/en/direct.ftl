@@ -49,7 +49,7 @@ direct-nat-none = public address, no NAT
 direct-nat-cone = cone NAT, which usually allows direct links
 direct-nat-symmetric = symmetric NAT, which often prevents direct links
 direct-nat-no-response = no STUN server responded, so UDP is probably blocked
-direct-nat-no-server = unknown, because no relay offers STUN
+direct-nat-no-server = unknown, because no STUN server is set, or it saw only a private address
 direct-nat-unknown = NAT of an unknown kind
 
 ## The line below the contact's name
@@ -70,13 +70,13 @@ direct-asks-anonymous = A contact asks for a direct link
 doctor-direct-up = A direct link to { $name } is up
 doctor-direct-no-server =
     No direct link to { $name }
-    None of your relays offers STUN. Ask the operator to enable it, or set network.stun in settings.toml.
+    No STUN server has seen a public address of yours. Ask your relay's operator to enable STUN, or set network.stun in settings.toml. A server in your own private network does not help.
 doctor-direct-udp-blocked =
     No direct link to { $name }
     No STUN server replied. This network, or the server's firewall, blocks UDP.
 doctor-direct-peer-no-address =
     No direct link to { $name }
-    Their side has no STUN server or cannot use UDP.
+    No STUN server has seen a public address of theirs, or they cannot use UDP.
 doctor-direct-symmetric =
     No direct link to { $name }
     You are behind a symmetric NAT, as is common on mobile and company networks. Try another network.

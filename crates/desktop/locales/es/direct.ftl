@@ -49,7 +49,7 @@ direct-nat-none = dirección pública, sin NAT
 direct-nat-cone = NAT de cono, que suele permitir enlaces directos
 direct-nat-symmetric = NAT simétrico, que a menudo impide los enlaces directos
 direct-nat-no-response = ningún servidor STUN respondió, así que UDP probablemente está bloqueado
-direct-nat-no-server = desconocida, porque ningún relé ofrece STUN
+direct-nat-no-server = desconocida, porque no hay servidor STUN o solo vio una dirección privada
 direct-nat-unknown = NAT de tipo desconocido
 
 ## The line below the contact's name
@@ -70,13 +70,13 @@ direct-asks-anonymous = Un contacto pide un enlace directo
 doctor-direct-up = Hay un enlace directo con { $name }
 doctor-direct-no-server =
     No hay enlace directo con { $name }
-    Ninguno de tus relés ofrece STUN. Pide al operador que lo active o define network.stun en settings.toml.
+    Ningún servidor STUN ha visto una dirección pública tuya. Pide al operador de tu relé que active STUN o define network.stun en settings.toml. Un servidor de tu red privada no sirve.
 doctor-direct-udp-blocked =
     No hay enlace directo con { $name }
     Ningún servidor STUN respondió. Esta red, o el cortafuegos del servidor, bloquea UDP.
 doctor-direct-peer-no-address =
     No hay enlace directo con { $name }
-    Su lado no tiene servidor STUN o no puede usar UDP.
+    Ningún servidor STUN ha visto una dirección pública suya, o no puede usar UDP.
 doctor-direct-symmetric =
     No hay enlace directo con { $name }
     Estás detrás de un NAT simétrico, algo habitual en redes móviles y de empresa. Prueba con otra red.

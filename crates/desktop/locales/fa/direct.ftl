@@ -49,7 +49,7 @@ direct-nat-none = نشانی عمومی، بدون NAT
 direct-nat-cone = نوع NAT مخروطی، که معمولاً پیوند مستقیم را ممکن می‌کند
 direct-nat-symmetric = نوع NAT متقارن، که اغلب مانع پیوند مستقیم می‌شود
 direct-nat-no-response = هیچ سرور STUN پاسخ نداد، پس احتمالاً UDP مسدود است
-direct-nat-no-server = نامشخص، چون هیچ رله‌ای STUN ارائه نمی‌دهد
+direct-nat-no-server = نامعلوم، چون سرور STUN نیست یا فقط نشانی خصوصی دیده است
 direct-nat-unknown = نوع NAT نامشخص
 
 ## The line below the contact's name
@@ -70,13 +70,13 @@ direct-asks-anonymous = یک مخاطب درخواست پیوند مستقیم �
 doctor-direct-up = پیوند مستقیم با { $name } برقرار است
 doctor-direct-no-server =
     پیوند مستقیم با { $name } برقرار نشد
-    هیچ‌یک از رله‌های شما STUN ارائه نمی‌دهد. از گرداننده بخواهید آن را فعال کند، یا network.stun را در settings.toml تنظیم کنید.
+    هیچ سرور STUN نشانی عمومی شما را ندیده است. از گردانندهٔ رله بخواهید STUN را فعال کند، یا network.stun را در settings.toml تنظیم کنید. سروری در شبکهٔ خصوصی خودتان کمکی نمی‌کند.
 doctor-direct-udp-blocked =
     پیوند مستقیم با { $name } برقرار نشد
     هیچ سرور STUN پاسخ نداد. این شبکه یا دیوار آتش سرور UDP را مسدود می‌کند.
 doctor-direct-peer-no-address =
     پیوند مستقیم با { $name } برقرار نشد
-    طرف مقابل سرور STUN ندارد یا نمی‌تواند از UDP استفاده کند.
+    هیچ سرور STUN نشانی عمومی طرف مقابل را ندیده است، یا او نمی‌تواند از UDP استفاده کند.
 doctor-direct-symmetric =
     پیوند مستقیم با { $name } برقرار نشد
     شما پشت NAT متقارن هستید که در شبکه‌های همراه و سازمانی رایج است. شبکهٔ دیگری را امتحان کنید.

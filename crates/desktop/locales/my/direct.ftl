@@ -49,7 +49,7 @@ direct-nat-none = အများသုံးလိပ်စာ၊ NAT မရှ
 direct-nat-cone = cone NAT၊ များသောအားဖြင့် တိုက်ရိုက်လင့်ခ် ရသည်
 direct-nat-symmetric = symmetric NAT၊ တိုက်ရိုက်လင့်ခ်ကို မကြာခဏ တားဆီးသည်
 direct-nat-no-response = STUN ဆာဗာ မဖြေသဖြင့် UDP ပိတ်ထားပုံရသည်
-direct-nat-no-server = STUN ပေးသော ရီလေးမရှိသဖြင့် မသိပါ
+direct-nat-no-server = မသိရပါ၊ STUN ဆာဗာ မရှိ သို့မဟုတ် သီးသန့်လိပ်စာကိုသာ မြင်သောကြောင့်
 direct-nat-unknown = အမျိုးအစားမသိသော NAT
 
 ## The line below the contact's name
@@ -70,13 +70,13 @@ direct-asks-anonymous = အဆက်အသွယ်တစ်ဦးက တို�
 doctor-direct-up = { $name } နှင့် တိုက်ရိုက်လင့်ခ် ရှိနေသည်
 doctor-direct-no-server =
     { $name } နှင့် တိုက်ရိုက်လင့်ခ် မရပါ
-    သင့်ရီလေးများက STUN မပေးပါ။ လည်ပတ်သူကို ဖွင့်ပေးရန် တောင်းဆိုပါ သို့မဟုတ် settings.toml တွင် network.stun ကို သတ်မှတ်ပါ။
+    မည်သည့် STUN ဆာဗာကမျှ သင့်အများသုံးလိပ်စာကို မမြင်ပါ။ ရီလေးလည်ပတ်သူကို STUN ဖွင့်ပေးရန် တောင်းဆိုပါ သို့မဟုတ် settings.toml တွင် network.stun ကို သတ်မှတ်ပါ။ သင့်သီးသန့်ကွန်ရက်ရှိ ဆာဗာက မကူညီနိုင်ပါ။
 doctor-direct-udp-blocked =
     { $name } နှင့် တိုက်ရိုက်လင့်ခ် မရပါ
     STUN ဆာဗာ မဖြေပါ။ ဤကွန်ရက် သို့မဟုတ် ဆာဗာ၏ firewall က UDP ကို ပိတ်ထားသည်။
 doctor-direct-peer-no-address =
     { $name } နှင့် တိုက်ရိုက်လင့်ခ် မရပါ
-    တစ်ဖက်တွင် STUN ဆာဗာ မရှိပါ သို့မဟုတ် UDP သုံး၍မရပါ။
+    မည်သည့် STUN ဆာဗာကမျှ ၎င်း၏ အများသုံးလိပ်စာကို မမြင်ပါ သို့မဟုတ် UDP မသုံးနိုင်ပါ။
 doctor-direct-symmetric =
     { $name } နှင့် တိုက်ရိုက်လင့်ခ် မရပါ
     သင်သည် မိုဘိုင်းနှင့် ကုမ္ပဏီကွန်ရက်များတွင် တွေ့ရလေ့ရှိသော symmetric NAT နောက်တွင် ရှိနေသည်။ အခြားကွန်ရက်ကို စမ်းကြည့်ပါ။

@@ -49,7 +49,7 @@ direct-nat-none = 公网地址，无 NAT
 direct-nat-cone = 锥形 NAT，通常允许直连
 direct-nat-symmetric = 对称型 NAT，常会阻止直连
 direct-nat-no-response = 没有 STUN 服务器回应，UDP 可能被屏蔽
-direct-nat-no-server = 未知，因为没有中继提供 STUN
+direct-nat-no-server = 未知，因为没有 STUN 服务器，或它只看到了私有地址
 direct-nat-unknown = 类型未知的 NAT
 
 ## The line below the contact's name
@@ -70,13 +70,13 @@ direct-asks-anonymous = 有联系人请求直连
 doctor-direct-up = 已与 { $name } 建立直连
 doctor-direct-no-server =
     无法与 { $name } 直连
-    你的中继都不提供 STUN。请让运营者启用，或在 settings.toml 中设置 network.stun。
+    没有 STUN 服务器看到你的公网地址。请让中继运营者启用 STUN，或在 settings.toml 中设置 network.stun。位于你私有网络内的服务器不起作用。
 doctor-direct-udp-blocked =
     无法与 { $name } 直连
     没有 STUN 服务器回应。此网络或服务器的防火墙屏蔽了 UDP。
 doctor-direct-peer-no-address =
     无法与 { $name } 直连
-    对方没有 STUN 服务器，或无法使用 UDP。
+    没有 STUN 服务器看到对方的公网地址，或对方无法使用 UDP。
 doctor-direct-symmetric =
     无法与 { $name } 直连
     你位于对称型 NAT 之后，这在移动网络和公司网络中很常见。请换一个网络试试。
