@@ -269,11 +269,13 @@ fn handle_shortcuts(
             continue;
         }
         match &scene.state.dialog {
-            Some(open) if *open == dialog => out.push(Action::CloseDialog),
+            Some(open @ (Dialog::Palette | Dialog::Shortcuts)) if *open == dialog => {
+                out.push(Action::CloseDialog);
+            }
             None | Some(Dialog::Palette | Dialog::Shortcuts) => {
                 out.push(Action::OpenDialog(dialog));
             }
-            // Replacing it would discard its input.
+            // Closing or replacing it would discard its input.
             Some(_) => {}
         }
     }

@@ -157,7 +157,7 @@ fn a_shortcut_does_not_replace_a_dialog_that_has_input() {
     let mut state = chat_with_bob();
     state.handle_action(Action::OpenDialog(Dialog::Add));
     let mut window = open(state);
-    for key in [Key::K, Key::Slash] {
+    for key in [Key::K, Key::N, Key::Slash] {
         window.key_press_modifiers(Modifiers::COMMAND, key);
         window.run();
         assert_eq!(window.state().state.dialog, Some(Dialog::Add));
