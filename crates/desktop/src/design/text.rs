@@ -13,6 +13,7 @@ pub mod field;
 pub mod hit_test;
 mod insertion;
 mod masked;
+mod padding;
 pub(crate) mod paste_request;
 pub mod registry;
 mod replacement;

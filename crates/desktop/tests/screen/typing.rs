@@ -186,3 +186,31 @@ fn a_draft_is_corrected_after_a_click_on_the_background() {
     app.key("Return");
     bob.wait_for_message("noon");
 }
+
+#[test]
+#[ignore = "slow: real windows"]
+fn a_click_on_the_icon_or_edge_of_a_search_field_keeps_the_query_out_of_the_chat() {
+    let desktop = Desktop::new();
+    let alice = desktop.profile("Alice");
+    let _bob = alice.add_contact("Bob");
+    let app = desktop.launch(&alice);
+    app.click("Bob");
+    app.wait_for_focus("Message Bob");
+    app.key("ctrl+f");
+    app.wait_for_focus("Search in chat");
+    desktop.set_selection(Selection::Primary, "p");
+    let (button, sidebar) = (app.bounds("Previous result").center(), app.bounds("Search"));
+    let (counter, top_edge) = ((button.0 - 70, button.1), (button.0 - 250, button.1 - 18));
+    let (icon, edge) = ((sidebar.x - 18, sidebar.center().1), (sidebar.x + 40, sidebar.y - 6));
+    for (name, beside, above) in [("Search in chat", counter, top_edge), ("Search", icon, edge)] {
+        let clicks = [(Button::Left, beside), (Button::Left, above), (Button::Middle, above)];
+        for ((button, at), query) in clicks.into_iter().zip(["q", "qq", "qqpq"]) {
+            app.click("Message Bob");
+            app.wait_for_focus("Message Bob");
+            app.click_at(button, at);
+            app.type_text("q");
+            app.wait_for_value(name, query);
+        }
+        assert_eq!(app.value("Message Bob"), "");
+    }
+}

@@ -12,7 +12,7 @@ use std::sync::Arc;
 
 use eframe::egui::{
     Align2, Color32, Event, Frame, Galley, Id, Key, KeyboardShortcut, Modifiers, OutputCommand,
-    Pos2, Rect, Response, ScrollArea, Shape, TextBuffer, TextEdit, Ui, UiBuilder,
+    Rect, Response, ScrollArea, Shape, TextBuffer, TextEdit, Ui, UiBuilder,
     epaint::text::{cursor::CCursor, has_emoji_presentation},
     text::CCursorRange,
     text_edit::{TextEditOutput, TextEditState},
@@ -26,6 +26,7 @@ use super::{
     hit_test,
     insertion::{self, InsertionRules},
     masked::Masked,
+    padding,
     registry::{self, Popup},
     replacement,
     selection::selection,
@@ -67,10 +68,7 @@ impl TextEditor<'_> {
         let inside = UiBuilder::new().max_rect(rect).id_salt(self.key);
         let mut ui = ui.new_child(inside);
         let menu = ContextMenu::before_edit(&ui, id, text);
-        let is_padding_clicked = take_padding_click(&ui, self.frame, rect);
-        if is_padding_clicked {
-            ui.memory_mut(|memory| memory.request_focus(id));
-        }
+        padding::take_clicks(&ui, id, self.frame, rect);
         self.filter_input(&ui, id, text);
         if self.secret {
             // Growing the string would leave an unwiped copy behind.
@@ -85,10 +83,6 @@ impl TextEditor<'_> {
         } else {
             self.show(&mut ui, id, text, height)
         };
-        // egui takes the focus away at a click outside the editor.
-        if is_padding_clicked {
-            response.request_focus();
-        }
         menu.after_edit(&ui, self.frame, self.masked);
         if self.secret {
             discard_copies(&ui, id);
@@ -149,30 +143,6 @@ impl TextEditor<'_> {
         let lines = TextEditParams { edit: self, width, height, align };
         show(ui, id, text, &lines, lay).response.response
     }
-}
-
-/// Returns true after a click in the padding above or below the `editor`, which egui does not count
-/// as the field. A middle click there becomes a paste at the caret.
-fn take_padding_click(ui: &Ui, frame: Rect, editor: Rect) -> bool {
-    let column = Rect::from_x_y_ranges(editor.x_range(), frame.y_range());
-    let is_padding = |at: Pos2| column.contains(at) && !editor.contains(at);
-    // The clip rectangle and the layers above decide whether the field is under the pointer.
-    if !ui.is_enabled() || !ui.rect_contains_pointer(column) {
-        return false;
-    }
-    ui.input_mut(|input| {
-        let pointer = &input.pointer;
-        let mut is_clicked =
-            pointer.primary_clicked() && pointer.interact_pos().is_some_and(is_padding);
-        for event in &mut input.events {
-            if let Event::MiddleClickPaste { pos, text } = event
-                && is_padding(*pos)
-            {
-                (*event, is_clicked) = (Event::Paste(std::mem::take(text)), true);
-            }
-        }
-        is_clicked
-    })
 }
 
 /// Keeps a secret out of the undo history and out of the primary selection.
