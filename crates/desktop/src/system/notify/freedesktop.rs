@@ -235,7 +235,7 @@ impl<F: Fn(Click)> Worker<F> {
         ]);
         let replaces = self.shown.get(chat).copied().unwrap_or(0);
         let title = line(&note.title);
-        let text = body(&note.text, able("body-markup"));
+        let text = body(&note.text, able);
         // Let the desktop choose the timeout.
         let stands = -1_i32;
         let whole = (APP_NAME, replaces, APP_ID, title, text, actions, hints, stands);
@@ -304,12 +304,16 @@ fn parse_signal(signal: &Message) -> Option<NotifierCommand> {
 }
 
 /// Truncates a text and escapes it so that the service shows it literally.
-fn body(text: &str, markup: bool) -> String {
+fn body(text: &str, has_capability: impl Fn(&str) -> bool) -> String {
     let text = truncate(text);
-    if !markup {
-        return text;
+    if has_capability("body-markup") {
+        text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;")
+    } else if has_capability("body-hyperlinks") || has_capability("body-images") {
+        // dunst advertises this both when it parses tags and when it shows entities literally.
+        text.replace('<', "‹").replace('>', "›")
+    } else {
+        text
     }
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;")
 }
 
 #[cfg(test)]

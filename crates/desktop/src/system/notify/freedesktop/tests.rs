@@ -176,7 +176,17 @@ fn the_ids_of_an_earlier_service_are_not_used() {
 
 #[test]
 fn long_texts_are_cut_between_letters() {
-    let cut = body(&"ü".repeat(TEXT_CHARS_MAX + 1), true);
+    let cut = body(&"ü".repeat(TEXT_CHARS_MAX + 1), |_| true);
     assert_eq!(cut, "ü".repeat(TEXT_CHARS_MAX) + "…");
-    assert_eq!(body(&"ü".repeat(TEXT_CHARS_MAX), true), "ü".repeat(TEXT_CHARS_MAX));
+    assert_eq!(body(&"ü".repeat(TEXT_CHARS_MAX), |_| true), "ü".repeat(TEXT_CHARS_MAX));
+}
+
+#[test]
+fn a_service_that_may_parse_tags_gets_none() {
+    let text = "<a href=\"https://example.org\">bank</a>";
+    for (capability, expected) in
+        [("body", text), ("body-hyperlinks", "‹a href=\"https://example.org\"›bank‹/a›")]
+    {
+        assert_eq!(body(text, |wanted| wanted == capability), expected);
+    }
 }
