@@ -358,6 +358,8 @@ impl State {
                     .into_iter()
                     .chain(chat.into_iter().flatten())
                     .chain(self.request_contact_relays())
+                    // The card names the relays that can store a file.
+                    .chain(self.request_file_limits(&who))
                     .chain(is_blocked.then_some(Effect::WithdrawNotification(who)))
                     .collect()
             }

@@ -88,7 +88,7 @@ fn a_backup_from_the_settings_is_restored_at_a_first_start() {
     alice.press(Modifiers::NONE, Key::Enter);
     alice.wait_for("Your backup was restored.");
     alice.wait_for("Later changes are undone");
-    alice.wait_for("in the last 7 days. Your own later messages are not restored.");
+    alice.wait_for("unless they have deleted them. Your own later messages are not restored.");
     alice.wait_for("The ferry is late");
     alice.click("The ferry is late");
     alice.wait_for("The lighthouse is open");

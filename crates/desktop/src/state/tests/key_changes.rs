@@ -81,3 +81,15 @@ fn verifying_again_settles_a_claim_on_a_verified_contact() {
     state.handle_action(Action::Verify(bob(), true));
     assert!(state.claimed.is_empty());
 }
+
+#[test]
+fn the_limits_for_waiting_attachments_follow_a_new_card() {
+    let mut state = open();
+    let add = FileAction::Outbox(OutboxAction::Add(vec!["/a".into()]));
+    state.handle_action(Action::File(bob(), add));
+    change_key(&mut state);
+    let contact = ContactLine { relays: 1, ..contact(NOW, "Bob", 0) };
+    let effects = state.handle_event(event(NodeEvent::Contact { contact }));
+    assert!(effects.iter().any(|effect| matches!(effect,
+        Effect::Request(Request::FileLimits { who }, _) if who == NOW)));
+}
