@@ -16,6 +16,7 @@ files-detach = { $file } entfernen
 files-detach-all = Alle Anhänge entfernen
 files-as-file = Als Datei senden
 files-as-file-off = Große Bilder werden verkleinert. Standort und andere Metadaten werden entfernt.
+files-as-file-mixed = Unverändert, mit allen Metadaten gesendet: { $count } der Dateien, zuerst { $file }. Die übrigen Bilder werden bei Bedarf verkleinert und verlieren ihre Metadaten.
 files-as-file-on = Originale werden mit ihren Metadaten gesendet, die den Aufnahmeort enthalten können.
 files-has-location = { $file } enthält Standortdaten, die mitgesendet werden.
 files-has-invite = Den Kontakt hinzufügen, dessen Einladung in diesem Bild ist

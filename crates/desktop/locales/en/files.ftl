@@ -21,6 +21,7 @@ files-detach = Remove { $file }
 files-detach-all = Remove all attachments
 files-as-file = Send as file
 files-as-file-off = Large pictures are scaled down. Location and other metadata are removed.
+files-as-file-mixed = Sent unchanged, with any metadata: { $count } of the files, starting with { $file }. The other pictures are scaled down if large, and lose their metadata.
 files-as-file-on = Originals are sent with their metadata, which can include where they were taken.
 files-has-location = { $file } contains location data, which is sent with it.
 files-has-invite = Add the contact whose invite is in this picture

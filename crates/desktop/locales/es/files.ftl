@@ -16,6 +16,7 @@ files-detach = Quitar { $file }
 files-detach-all = Quitar todos los adjuntos
 files-as-file = Enviar como archivo
 files-as-file-off = Las imágenes grandes se reducen. Se eliminan la ubicación y otros metadatos.
+files-as-file-mixed = Se envían sin cambios, con sus metadatos: { $count } de los archivos, empezando por { $file }. Las demás imágenes se reducen si son grandes y pierden sus metadatos.
 files-as-file-on = Los originales se envían con sus metadatos, que pueden incluir dónde se tomaron.
 files-has-location = { $file } contiene datos de ubicación, que se envían con él.
 files-has-invite = Añadir el contacto cuya invitación está en esta imagen

@@ -16,6 +16,7 @@ files-detach = 移除 { $file }
 files-detach-all = 移除所有附件
 files-as-file = 作为文件发送
 files-as-file-off = 大图片会被缩小。位置和其他元数据会被移除。
+files-as-file-mixed = { $count } 个文件（从 { $file } 起）将连同元数据原样发送。其余图片过大时会缩小，并移除元数据。
 files-as-file-on = 原图会连同元数据一起发送，其中可能包含拍摄地点。
 files-has-location = { $file } 包含位置数据，将随文件一起发送。
 files-has-invite = 添加这张图片中的邀请对应的联系人

@@ -140,6 +140,17 @@ fn a_picture_loses_its_location_unless_it_is_sent_as_a_file() {
 }
 
 #[test]
+fn metadata_is_not_said_to_be_removed_from_a_file_that_is_sent_unchanged() {
+    let home = tempfile::tempdir().expect("a folder");
+    let (mut alice, _bob) = chat(home.path());
+    attach(&mut alice, &photo(home.path().join("IMG_1.jpg")));
+    alice.wait_for("Location and other metadata are removed");
+    attach(&mut alice, &write(home.path().join("scan.tiff"), 1_000));
+    alice.wait_for("with any metadata: 1 of the files, starting with scan.tiff");
+    assert!(!alice.shows("Location and other metadata are removed"));
+}
+
+#[test]
 fn a_picture_that_cannot_be_converted_returns_to_the_composer_with_its_caption() {
     let home = tempfile::tempdir().expect("a folder");
     let (mut alice, bob) = chat(home.path());

@@ -268,7 +268,16 @@ fn notes(
     }
     match (has_pictures, outbox.as_files) {
         (true, true) => add(Icon::TriangleAlert, t.warn, words.tr("files-as-file-on").into_owned()),
-        (true, false) => add(Icon::Info, t.soft, words.tr("files-as-file-off").into_owned()),
+        (true, false) => {
+            let text = match outbox.unchanged().next() {
+                Some(item) => {
+                    let count = outbox.unchanged().count();
+                    tr!(words, "files-as-file-mixed", count = count, file = &item.name)
+                }
+                None => words.tr("files-as-file-off").into_owned(),
+            };
+            add(Icon::Info, t.soft, text);
+        }
         (false, _) => {}
     }
     let has_failed = |item: &&Attachment| {
