@@ -434,9 +434,14 @@ impl App {
     pub fn paint(&mut self, ui: &mut Ui) {
         self.idle.record_input(ui.ctx());
         // Before the views, so that Esc reaches the question first.
+        let was_asking = self.visibility.is_asking;
         self.show_close_prompt(ui);
         let mut out = Vec::new();
         window::show(ui, &self.state, &self.words, now(), &mut self.view_state, &mut out);
+        // After the views: the prompt still blocks the focus in the frame that answers it.
+        if was_asking && !self.visibility.is_asking {
+            self.view_state.on_prompt_closed();
+        }
         let ctx = ui.ctx().clone();
         #[cfg(target_os = "linux")]
         self.primary_selection.track(&ctx, &self.state);
@@ -458,7 +463,6 @@ impl App {
             return;
         };
         self.visibility.is_asking = false;
-        self.view_state.on_prompt_closed();
         match answer {
             CloseChoice::KeepRunning => self.visibility.close(ui.ctx()),
             CloseChoice::Quit => self.visibility.quit(ui.ctx()),
