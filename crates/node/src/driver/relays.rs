@@ -76,8 +76,8 @@ impl NodeDriver {
         let state = self.context.relay_states.get(&relay.key());
         let state =
             state.map(|&state| if state == RelayState::Full { RelayState::Up } else { state });
-        let state =
-            state.or(self.is_beyond_tor(&relay.authority()).then_some(RelayState::Unreachable));
+        let state = state
+            .or_else(|| self.is_beyond_tor(&relay.authority()).then_some(RelayState::Unreachable));
         let failed = state.is_some_and(|state| state != RelayState::Up);
         // The attempt may have gone to another address of that relay, such as our own for it.
         let tried = self.context.relays.as_ref().and_then(|all| all.address_in_use(&relay.key()));
