@@ -59,6 +59,7 @@ impl Shared {
             (Complete, Complete | Removed | Cancelled | Gone)
             | (Cancelled, Cancelled | Declined)
             | (Gone, Gone)
+            | (Removed, Gone | Declined)
             | (Declined, Declined)
             | (Paused, Available | Paused | Waiting)
             | (AtRelay, Available) => true,
