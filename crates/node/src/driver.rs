@@ -154,7 +154,10 @@ impl EventLoop {
         config: MeshConfig,
         context: EngineContext,
     ) -> Result<Self, StoreError> {
-        context.transfers.erase_orphans(|| store.file_names())?;
+        // The files of messages that a repair has lost can still be recovered with the old database.
+        if !profile.keeps_damaged_store() {
+            context.transfers.erase_orphans(|| store.file_names())?;
+        }
         let mut driver = NodeDriver {
             context,
             active_settings: profile.settings().clone(),

@@ -8,6 +8,7 @@
 //! store.sqlite.damaged      the damaged database afterwards; kept until the profile is deleted
 //! ```
 
+use std::collections::BTreeSet;
 use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
@@ -21,7 +22,7 @@ use crate::entropy::OsEntropy;
 
 pub(crate) const REPAIRED_SUFFIX: &str = ".repaired";
 pub(crate) const READING_SUFFIX: &str = ".reading";
-pub(crate) const DAMAGED_SUFFIX: &str = ".damaged";
+const DAMAGED_SUFFIX: &str = ".damaged";
 
 /// An error repairing a profile. No existing data is lost.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -70,9 +71,18 @@ impl Profile {
             self.key().clone(),
             Box::new(OsEntropy),
         )?;
-        // An intact backup file does not count, because the database itself is missing.
-        salvage.found.is_sound &= source.is_some_and(|source| source == store);
+        // An earlier database, even an intact one, cannot tell what the missing one had.
+        if source.is_none_or(|source| source != store) {
+            let found = &mut salvage.found;
+            (found.is_sound, found.contacts.lost, found.messages.lost) = (false, None, None);
+        }
         Ok(salvage)
+    }
+
+    /// True while a database that a repair has replaced is kept. It may hold the keys of
+    /// attachments that the current database does not know.
+    pub fn keeps_damaged_store(&self) -> bool {
+        damaged_copies(self.store_path()).iter().any(|path| path.exists())
     }
 }
 
@@ -123,6 +133,18 @@ impl Drop for Salvage<'_> {
 fn damaged_paths(store: &Path) -> impl Iterator<Item = PathBuf> {
     let further = (2..).map(|count: u32| format!("{DAMAGED_SUFFIX}-{count}"));
     std::iter::once(DAMAGED_SUFFIX.to_owned()).chain(further).map(|end| with_suffix(store, &end))
+}
+
+/// Returns the databases that repairs have moved aside, even if only their logs remain.
+pub(crate) fn damaged_copies(store: &Path) -> BTreeSet<PathBuf> {
+    let first = with_suffix(store, DAMAGED_SUFFIX);
+    let siblings = store.parent().and_then(|folder| files::names_in(folder).ok());
+    let numbered = |name: &String| {
+        let rest = name.strip_prefix(first.file_name()?.to_str()?)?.strip_prefix('-')?;
+        let number: u32 = rest.split(['-', '.']).next()?.parse().ok()?;
+        Some(with_suffix(&first, &format!("-{number}")))
+    };
+    siblings.iter().flatten().filter_map(numbered).chain([first.clone()]).collect()
 }
 
 fn remove(database: &Path) {

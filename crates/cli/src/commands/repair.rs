@@ -22,11 +22,15 @@ pub(crate) fn repair(context: &Context, args: &Repair) -> Result<(), Failure> {
         };
     }
     if !out.is_json() {
-        out.line(
-            &out.paint(Style::Strong, "The database of your contacts and messages is damaged."),
-        )?;
+        out.line(&out.paint(
+            Style::Strong,
+            "The database of your contacts and messages is damaged or missing.",
+        ))?;
         out.line(&saved(&found))?;
         out.line(&lost(&found))?;
+        out.line(
+            "Attachments, contact requests and chat settings, such as timers, may be lost too.",
+        )?;
         out.line("If you have a backup, you can run `tortalk restore FILE --replace` instead.")?;
     }
     if !args.yes && yes_or_no(out, "Continue with the recoverable data?")? != Some(true) {
@@ -46,8 +50,8 @@ pub(crate) fn repair(context: &Context, args: &Repair) -> Result<(), Failure> {
         out.line(&format!("The damaged file was kept as {aside}"))?;
     }
     out.line(
-        "Repaired. When torTalk next runs, it will ask your contacts to resend their lost \
-         messages of the last 7 days.",
+        "Repaired. When torTalk next runs, it will ask the recovered contacts to resend lost \
+         messages of the last 7 days, except those older than a deleted one.",
     )
 }
 
@@ -68,7 +72,7 @@ fn lost(found: &Salvaged) -> String {
     let lost = [contacts, of(found.messages, "message")];
     let lost: Vec<String> = lost.into_iter().flatten().collect();
     if lost.is_empty() {
-        return "Lost: only the delivery details of some messages.".to_owned();
+        return "Lost: no contacts and no messages.".to_owned();
     }
     let again = if found.contacts.lost == Some(0) {
         ""

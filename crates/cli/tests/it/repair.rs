@@ -103,6 +103,7 @@ fn a_profile_without_its_database_goes_on() {
     assert!(complaint(&alice).contains("continue without it with `tortalk repair`"));
     let found = alice.json(&["repair", "--yes"]).remove(0);
     assert_eq!((&found["state"], &found["contacts"]["saved"]), (&json!("repaired"), &json!(1)));
+    assert_eq!(found["messages"]["lost"], Value::Null, "newer messages cannot be counted");
     assert_eq!(alice.json(&["history"])[0]["text"], "before");
 
     for name in ["store.sqlite", "store.sqlite.damaged"] {

@@ -11,7 +11,7 @@ use std::path::{Path, PathBuf};
 use super::{Deleted, file_name};
 use crate::create::STORE_SUFFIXES;
 use crate::files::{self, FileError, NEW_SUFFIX, STAGED_SUFFIX};
-use crate::repair::{DAMAGED_SUFFIX, READING_SUFFIX, REPAIRED_SUFFIX};
+use crate::repair::{READING_SUFFIX, REPAIRED_SUFFIX, damaged_copies};
 use crate::reserved::locate;
 use crate::secure_delete::{self, ERASING_SUFFIX};
 use crate::{identity_file, key_files, notes};
@@ -253,18 +253,6 @@ pub(super) fn follow_links(path: &Path) -> PathBuf {
     let next = |link: &PathBuf| Some(link.parent()?.join(fs::read_link(link).ok()?));
     let chain = std::iter::successors(Some(path.to_owned()), next);
     chain.take(LINKS_MAX).last().unwrap_or_default()
-}
-
-/// The databases that repairs have moved aside, even if only their logs remain.
-fn damaged_copies(store: &Path) -> BTreeSet<PathBuf> {
-    let first = files::with_suffix(store, DAMAGED_SUFFIX);
-    let siblings = store.parent().and_then(|folder| entries(folder).ok()).unwrap_or_default();
-    let numbered = |path: &PathBuf| {
-        let rest = file_name(path)?.strip_prefix(file_name(&first)?)?.strip_prefix('-')?;
-        let number: u32 = rest.split(['-', '.']).next()?.parse().ok()?;
-        Some(files::with_suffix(&first, &format!("-{number}")))
-    };
-    siblings.iter().filter_map(numbered).chain([first.clone()]).collect()
 }
 
 #[cfg(unix)]

@@ -43,6 +43,12 @@ async fn a_start_removes_orphans_and_nothing_else() {
     let [orphan, foreign] =
         [&format!("{}.sealed", "ab".repeat(16)), "notes.txt"].map(|n| folder.join(n));
     [&orphan, &foreign].iter().for_each(|path| std::fs::write(path, "x").unwrap());
+    // It may belong to a message that only the database from before a repair has.
+    let damaged = pair.people[1].dir.join("store.sqlite.damaged-2");
+    std::fs::write(&damaged, "x").unwrap();
+    let pair = pair.restart_bob().await;
+    assert!(orphan.exists());
+    std::fs::remove_file(damaged).unwrap();
     let pair = pair.restart_bob().await;
     assert_eq!((orphan.exists(), foreign.exists()), (false, true));
     assert!(pair.bob.content(&id).await == bytes);
