@@ -147,7 +147,13 @@ fn build(
     work.done = true;
     files::remove_quietly(&dir.join(CREATING_FILE));
     files::remove_quietly(&dir.join(DELETED_FILE));
-    Ok(Profile { dir: dir.to_owned(), settings, protection: protection.into(), keys, _lock: lock })
+    Ok(Profile {
+        dir: dir.to_owned(),
+        settings,
+        protection: protection.into(),
+        keys,
+        _lock: Some(lock),
+    })
 }
 
 /// Rejects a directory that contains unrelated files.

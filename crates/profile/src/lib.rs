@@ -133,7 +133,8 @@ pub struct Profile {
     /// Behind a mutex because `set_passphrase` takes `&self`.
     protection: Mutex<Protection>,
     keys: KeySet,
-    _lock: DirLock,
+    /// `None` in a restore, whose working folder holds the lock.
+    _lock: Option<DirLock>,
 }
 
 /// Opens the profile in `dir`.
@@ -187,8 +188,13 @@ pub fn open(dir: &Path, passphrase: Option<&Passphrase>) -> Result<Profile, Open
     keys.remove_leftovers();
     backup::remove_stale(dir, &settings.storage.path);
     Notes::in_profile(dir).finish_erasing();
-    let mut profile =
-        Profile { dir: dir.to_owned(), settings, protection: protection.into(), keys, _lock: lock };
+    let mut profile = Profile {
+        dir: dir.to_owned(),
+        settings,
+        protection: protection.into(),
+        keys,
+        _lock: Some(lock),
+    };
     profile.change_key_if_due()?;
     Ok(profile)
 }

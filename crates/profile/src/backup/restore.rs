@@ -26,8 +26,8 @@ use crate::files::{self, Created};
 use crate::identity_file::{self, IdentityFile, Protection};
 use crate::key_files::KeyFiles;
 use crate::{
-    CREATING_FILE, CreateError, FileError, KeySet, Passphrase, STORE_FILE, attachments, create,
-    key_files, notes, recovery,
+    CREATING_FILE, CreateError, FileError, KeySet, OpenError, Passphrase, Profile, STORE_FILE,
+    attachments, create, key_change, key_files, notes, recovery,
 };
 
 /// The recorded location of a restored profile. It matches no real one, so the next node start
@@ -83,8 +83,8 @@ pub fn name_before_restore(name: &str) -> Option<&str> {
 impl<R: Read> BackupReader<R> {
     /// Restores the backup into `dir`, completely or not at all. Nothing that is there is deleted.
     ///
-    /// The profile gets `passphrase`. Without one, it gets the backup's passphrase if it had a
-    /// passphrase before, or if the profile that it replaces has one.
+    /// The profile gets a new profile key, and `passphrase`. Without one, it gets the backup's
+    /// passphrase if it had a passphrase before, or if the profile that it replaces has one.
     ///
     /// [`Existing::Replace`] refuses to replace a successor of the backup's identity. That is
     /// detected if the existing profile has no passphrase, or opens with the one from
@@ -172,6 +172,13 @@ impl<R: Read> BackupReader<R> {
         let path = staged.join(identity_file::NAME);
         let written = files::write_new(&path, &identity.to_bytes());
         written.and_then(|()| files::sync_folder_of(&path)).map_err(unwritable)?;
+        change_profile_key(staged, keys, protection).map_err(|error| match error {
+            OpenError::Store(error) => store_error(error, &backup, dir),
+            OpenError::File(FileError::Unwritable { fault, .. }) => {
+                FileError::Unwritable { path: dir.to_owned(), fault }.into()
+            }
+            error => error.into(),
+        })?;
         // The last chance to cancel.
         report(observer, Step::Checking, 0, summary.bytes)?;
         Ok(Restored { summary, aside: None, has_passphrase, paths_reset, safety_kept })
@@ -226,6 +233,26 @@ fn existing_identity(dir: &Path) -> Option<IdentityFile> {
     let settings = Settings::load(&dir.join(SETTINGS_FILE));
     let path = settings.map_or_else(|_| dir.join(identity_file::NAME), |found| found.identity.path);
     IdentityFile::parse(&files::read(&path, identity_file::BYTES_MAX).ok()??).ok()
+}
+
+/// Re-encrypts the staged profile. The backup's profile key may be known to someone whom a later
+/// change of passphrase or key was meant to lock out.
+fn change_profile_key(
+    staged: &Path,
+    keys: KeySet,
+    protection: Protection,
+) -> Result<(), OpenError> {
+    let files = KeyFiles::in_profile(staged);
+    key_change::mark_due(&files, &keys.key, &mut OsEntropy)?;
+    let mut profile = Profile {
+        dir: staged.to_owned(),
+        settings: Settings::load(&staged.join(SETTINGS_FILE))?,
+        protection: protection.into(),
+        keys: KeySet::load(files, keys.key, keys.secrets)?,
+        _lock: None,
+    };
+    // A damaged row or a full disk only postpones the change, so that the backup stays usable.
+    profile.change_key_if_due()
 }
 
 /// Checks and migrates the database, and makes the next node start treat it as an outdated copy.

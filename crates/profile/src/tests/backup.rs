@@ -120,6 +120,20 @@ fn a_profile_in_use_is_restored_with_everything_but_its_seeds() {
 }
 
 #[test]
+fn the_key_in_a_backup_opens_nothing_of_the_restored_profile() {
+    let (parent, dir) = place();
+    let old = filled(&dir, None).key().clone();
+    back_up(&dir).expect("a backup");
+    for (dir, existing) in [(parent.path().join("new"), Existing::Keep), (dir, Existing::Replace)] {
+        restore(&parent.path().join("saved"), &dir, existing).expect("a restore");
+        let store = Store::open(&dir.join(STORE_FILE), old.clone(), Box::new(OsEntropy));
+        assert!(matches!(store, Err(tortalk_store::StoreError::WrongKey { .. })));
+        assert!(!key_files::KeyFiles::in_profile(&dir).opens(key_files::INTRO, &old));
+        assert!(files_of(&dir).values().all(|bytes| !contains_bytes(bytes, old.as_bytes())));
+    }
+}
+
+#[test]
 fn a_protected_profile_is_restored_under_the_passphrase_of_the_backup() {
     let ((parent, dir), own) = (place(), passphrase("own"));
     made(&dir, Some(&own));
