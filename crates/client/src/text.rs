@@ -1,9 +1,27 @@
 //! Sanitises untrusted text for display.
 
+/// The flags of England, Scotland and Wales. They are the only emoji with tag characters, which can
+/// hide text anywhere else.
+const TAGGED_FLAGS: [&str; 3] = [
+    "\u{1f3f4}\u{e0067}\u{e0062}\u{e0065}\u{e006e}\u{e0067}\u{e007f}",
+    "\u{1f3f4}\u{e0067}\u{e0062}\u{e0073}\u{e0063}\u{e0074}\u{e007f}",
+    "\u{1f3f4}\u{e0067}\u{e0062}\u{e0077}\u{e006c}\u{e0073}\u{e007f}",
+];
+
 /// Sanitises text for one line. Characters that would break the line, move a terminal's cursor,
 /// change the text direction or hide content become U+FFFD.
 pub fn one_line(text: &str) -> String {
-    text.chars().map(|c| if is_harmless(c) { c } else { char::REPLACEMENT_CHARACTER }).collect()
+    let (mut safe, mut rest) = (String::with_capacity(text.len()), text);
+    while let Some(c) = rest.chars().next() {
+        if let Some(flag) = TAGGED_FLAGS.iter().find(|flag| rest.starts_with(**flag)) {
+            safe.push_str(flag);
+            rest = &rest[flag.len()..];
+        } else {
+            safe.push(if is_harmless(c) { c } else { char::REPLACEMENT_CHARACTER });
+            rest = &rest[c.len_utf8()..];
+        }
+    }
+    safe
 }
 
 /// Splits a message at its newlines and sanitises each line as in [`one_line`].
@@ -42,6 +60,17 @@ fn is_harmless(c: char) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn tag_characters_stay_only_in_flags() {
+        let tag = |c| char::from_u32(0xe0000 + u32::from(c)).expect("a tag character");
+        let flag =
+            |code: &str| format!("a🏴{}\u{e007f}b", String::from_iter(code.bytes().map(tag)));
+        for code in ["gbeng", "gbsct", "gbwls"] {
+            assert_eq!(one_line(&flag(code)), flag(code));
+        }
+        assert_eq!(one_line(&flag("hi")), "a🏴\u{fffd}\u{fffd}\u{fffd}b");
+    }
 
     #[test]
     fn no_text_of_others_moves_the_cursor() {
