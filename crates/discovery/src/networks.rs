@@ -111,8 +111,8 @@ pub enum TrustError {
     },
     /// The gateway's link-layer address is not known.
     #[error(
-        "cannot identify the network on `{interface}` yet: its router has not responded; try again \
-         after connecting to something on the internet"
+        "cannot identify the network on `{interface}` yet: this computer does not know its \
+         router's MAC address; ping the router or open its web page, then try again"
     )]
     NotKnownYet {
         /// The interface.

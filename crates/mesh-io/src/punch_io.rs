@@ -117,7 +117,7 @@ pub enum DirectObstacle {
     #[error("this contact uses an older torTalk or the web app, which have no direct links")]
     OldVersion,
     /// We have no relay at which their signals could arrive.
-    #[error("a direct link is arranged through relays, and you have none")]
+    #[error("a direct link is arranged through relays, and you have no working one")]
     NoOwnRelay,
     /// They have none for ours.
     #[error("a direct link is arranged through relays, and this contact has none")]

@@ -227,7 +227,8 @@ impl NeighbourCheck<'_> {
 
     fn report_summary(&self, settings: &Settings, found: &mut Findings) {
         let heard = |n: &&NeighbourLine| n.heard_ms_ago <= RECENTLY_SEEN_MS;
-        let heard = self.diagnosis.neighbours.iter().filter(heard).count();
+        let heard = self.diagnosis.neighbours.iter().filter(heard);
+        let heard = count_devices(heard.map(|peer| &peer.addresses[..]));
         let links = self.diagnosis.links.len();
         let dialled = self.diagnosis.links.iter().filter(|link| link.dialled).count();
         if heard == 0 && links == 0 && settings.network.beacons {
@@ -296,9 +297,26 @@ fn format_addresses(addresses: &[SocketAddr]) -> String {
     if rest.is_empty() { first } else { format!("{first} and {} more", rest.len()) }
 }
 
+/// Counts peers by their addresses, because one that restarts is listed once more.
+fn count_devices<'a>(peers: impl Iterator<Item = &'a [String]>) -> usize {
+    let mut known = BTreeSet::new();
+    let is_new = |addresses: &&'a [String]| {
+        let is_new = addresses.iter().all(|address| !known.contains(address));
+        known.extend(*addresses);
+        is_new
+    };
+    peers.filter(is_new).count()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_restarted_peer_is_counted_once() {
+        let peers = ["192.0.2.1:1", "192.0.2.1:2", "192.0.2.1:1"].map(|at| [at.to_owned()]);
+        assert_eq!(count_devices(peers.iter().map(|addresses| &addresses[..])), 2);
+    }
 
     #[test]
     fn an_address_is_listed_once() {

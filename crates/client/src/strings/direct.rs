@@ -73,7 +73,9 @@ fn reason(link: &DirectLink) -> String {
         Some(DirectReason::Never) => "your setting for this contact is `never`",
         Some(DirectReason::NotAccepted) => "you have not both accepted each other",
         Some(DirectReason::OldVersion) => "they use an older torTalk or the web app",
-        Some(DirectReason::NoOwnRelay) => "it is arranged through relays, and you have none",
+        Some(DirectReason::NoOwnRelay) => {
+            "it is arranged through relays, and you have no working one"
+        }
         Some(DirectReason::NoPeerRelay) => "it is arranged through relays, and they have none",
         Some(DirectReason::NoAnswer) => "they are offline or have not agreed",
         Some(DirectReason::Busy) => "too many other attempts were running",

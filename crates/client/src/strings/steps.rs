@@ -46,10 +46,13 @@ pub fn steps<'a>(message: &'a MessageLine, name: &'a str, accepted: bool) -> Vec
     let has_reached = |step: &Step<'_>| matches!(step.said, Sentence::Reached(_));
     let next = match message.delivery_state() {
         Some(DeliveryState::Queued) => Some(Sentence::NobodyYet),
-        Some(DeliveryState::WaitingForKey) if accepted => Some(Sentence::NeedsDevice(name)),
+        Some(DeliveryState::WaitingForKey) if accepted || message.request => {
+            Some(Sentence::NeedsDevice(name))
+        }
         Some(DeliveryState::WaitingForKey) => Some(Sentence::NeedsYes(name)),
         Some(DeliveryState::Handed) => Some(next_of_carriers(message, &carriers, name)),
-        Some(DeliveryState::AtRelay) if steps.iter().any(has_reached) => {
+        // A request gets no receipt until it is accepted, so it may have been picked up.
+        Some(DeliveryState::AtRelay) if message.request || steps.iter().any(has_reached) => {
             Some(Sentence::NotConfirmed(name))
         }
         Some(DeliveryState::AtRelay) => Some(Sentence::NotPickedUp(name)),

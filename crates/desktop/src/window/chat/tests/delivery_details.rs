@@ -131,3 +131,15 @@ fn a_message_that_the_recipient_took_does_not_wait_at_the_relay() {
     assert_shows(&window, &["device took it", "has not confirmed it yet"]);
     assert_eq!(place(&window, "to pick it up"), None);
 }
+
+#[test]
+fn a_request_does_not_wait_for_its_own_acceptance_or_to_be_picked_up() {
+    for (state, next) in [("waiting for key", "is reachable again"), ("at relay", "not confirmed")]
+    {
+        let mut request = message_line("out", "Hello", 0);
+        (request.request, request.state) = (true, Some(state.into()));
+        let steps = tortalk_client::strings::steps(&request, "Bob", false);
+        let said = steps.last().expect("a step").said.to_string();
+        assert!(said.contains(next), "{said}");
+    }
+}
