@@ -15,7 +15,7 @@ fn a_double_click_does_not_pass_through_a_confirmation() {
     // The confirmation takes the place of the button that asks for it.
     let mut window = builder.build_ui_state(
         |ui, (clicks, place): &mut (usize, Rect)| {
-            let kind = if *clicks == 0 { ButtonKind::Secondary } else { ButtonKind::Danger };
+            let kind = if *clicks == 0 { ButtonKind::Secondary } else { ButtonKind::Primary };
             let response = button(ui, kind, None, "Delete", None);
             (*clicks, *place) = (*clicks + usize::from(response.clicked()), response.rect);
         },

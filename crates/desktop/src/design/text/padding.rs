@@ -7,8 +7,8 @@ use eframe::egui::{Event, Id, Rect, Sense, Ui};
 /// a paste. Call it before the editor and any buttons are added, so that those are on top.
 pub(super) fn take_clicks(ui: &Ui, field: Id, frame: Rect, editor: Rect) {
     let id = field.with("padding");
-    let area = ui.interact(frame, id, Sense::CLICK);
-    let mut is_clicked = area.clicked() || area.middle_clicked();
+    let area = ui.interact(frame, id, Sense::CLICK | Sense::DRAG);
+    let mut is_clicked = area.clicked() || area.middle_clicked() || area.drag_started();
     if ui.is_enabled() && area.contains_pointer() {
         ui.input_mut(|input| {
             for event in &mut input.events {

@@ -43,8 +43,8 @@ pub fn button(
     let cut = words.elided;
     let size = vec2(width.unwrap_or_else(|| words.size().x + lead + 32.0), 36.0);
     let (rect, mut response) = ui.allocate_exact_size(size, Sense::click());
-    // The first click may have opened this confirmation under the pointer.
-    if kind == ButtonKind::Danger && (response.double_clicked() || response.triple_clicked()) {
+    // The first click may have brought this button under the pointer.
+    if !is_first_click(&response) {
         response.flags.remove(Flags::CLICKED);
     }
     response.widget_info(|| WidgetInfo::labeled(Role::Button, ui.is_enabled(), text));
@@ -60,6 +60,11 @@ pub fn button(
     paint(ui, place.center() - words.size() / 2.0, words);
     focus_ring(ui, &response, rect.expand(3.0), R_CONTROL + 3);
     if cut { tooltip(response, text) } else { response }
+}
+
+/// True for a click that does not continue a double or triple click.
+pub fn is_first_click(response: &Response) -> bool {
+    response.clicked() && !response.double_clicked() && !response.triple_clicked()
 }
 
 /// Shows a 20 px icon in a 36 px square, with `name` as its tooltip.

@@ -53,6 +53,12 @@ pub fn dialog<R>(ui: &Ui, name: &str, width: f32, content: impl FnOnce(&mut Ui) 
     modal.should_close()
 }
 
+/// True if a [`dialog`] that asks to close must stay open: a click beside it is often a slip, and
+/// must not discard the user's input.
+pub fn is_stray_click(ui: &Ui, has_input: bool) -> bool {
+    has_input && ui.input(|input| input.pointer.any_click())
+}
+
 /// Shows the close button in the top corner of a [`dialog`] that has no Cancel. Returns true if it
 /// was clicked.
 pub fn close_button(ui: &Ui, name: &str) -> bool {

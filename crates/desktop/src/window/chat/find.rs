@@ -46,15 +46,6 @@ impl ShownResult {
 }
 
 impl FindBarState {
-    /// Opens or closes the bar.
-    pub(super) fn toggle(&mut self, talk: &ChatContext<'_>, out: &mut Vec<Action>) {
-        if self.open {
-            self.close(talk, out);
-        } else {
-            self.start();
-        }
-    }
-
     /// Opens the bar, or returns to it for a new query.
     pub(super) const fn start(&mut self) {
         (self.open, self.focus, self.selects_all) = (true, true, true);

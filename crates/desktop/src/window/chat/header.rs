@@ -67,7 +67,7 @@ pub(super) fn show(
     } else {
         let search = icon_button(ui, side.end(rect, end), Icon::Search, &tr.tr("talk-search"));
         if search.clicked() {
-            memory.find.toggle(talk, out);
+            memory.find.start();
         }
     }
 
@@ -215,6 +215,6 @@ fn menu(
     out.extend(chosen);
     memory.menu = !(close || search || out.len() > before);
     if search {
-        memory.find.toggle(talk, out);
+        memory.find.start();
     }
 }

@@ -114,9 +114,10 @@ impl<'a> Panel<'a> {
         };
         let act = |action| talk.file_action(FileAction::Outbox(action));
         let mut bar = |row: Rect, text: &str, button: &str, action| {
-            let (at, room) = (side.start(row, INSET), row.width() - INSET - 44.0);
+            let (at, room) = (side.start(row, INSET), row.width() - INSET - 84.0);
             line_label(ui, at, Anchor::Start, Typography::Label, t.soft, text, room);
-            if plain_button(ui, side.end(row, 24.0), button, Icon::X, &words.tr(button)).clicked() {
+            // Not above the rows' buttons: removing a row would move this one under the pointer.
+            if plain_button(ui, side.end(row, 64.0), button, Icon::X, &words.tr(button)).clicked() {
                 out.push(act(action));
             }
         };

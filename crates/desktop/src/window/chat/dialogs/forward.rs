@@ -8,8 +8,8 @@ use crate::design::LayoutDirection;
 use crate::design::icons::Icon;
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{
-    AvatarSeed, ButtonKind, Field, MenuIcon, check_mark, dialog, enter_pressed, galley, label,
-    menu_row, wrapped_label,
+    AvatarSeed, ButtonKind, Field, MenuIcon, check_mark, dialog, enter_pressed, galley,
+    is_stray_click, label, menu_row, wrapped_label,
 };
 use crate::state::{Action, MessageAction, PersonId, State};
 use crate::tr;
@@ -113,7 +113,7 @@ pub(super) fn show(
         let all = [(ButtonKind::Secondary, None, &*cancel), (kind, Some(Icon::Forward), &*go)];
         pressed = buttons(ui, &all).or(pressed);
     });
-    if close || pressed == Some(0) {
+    if close && !is_stray_click(ui, !memory.recipients.is_empty()) || pressed == Some(0) {
         out.push(Action::CloseDialog);
     } else if pressed.is_some() && !memory.recipients.is_empty() {
         let action = MessageAction::Forward(ids.to_vec(), memory.recipients.clone());

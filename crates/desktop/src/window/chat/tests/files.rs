@@ -139,6 +139,27 @@ fn obstacles_are_announced_before_sending() {
 }
 
 #[test]
+fn a_second_click_on_the_top_attachment_does_not_remove_all() {
+    let mut window = open_chat(numbers(1, 0));
+    let item = |name: &str| Attachment::new(name.into(), MIB, Source::Path(name.into()), false);
+    let state = &mut window.state_mut().state;
+    state.handle_action(Action::File(bob_id(), FileAction::Outbox(OutboxAction::Add(Vec::new()))));
+    let items = ["a.txt", "b.txt", "c.txt"].map(item).into();
+    state.handle_event(BackendEvent::File(FileEvent::Added(bob_id(), items, None)));
+    window.run();
+    let buttons = window.query_all_by_label_contains("Remove").map(|node| node.rect());
+    let at = buttons.filter(|rect| rect.width() < 40.0).nth(1).expect("the first row").center();
+    for _ in 0..2 {
+        window.hover_at(at);
+        for pressed in [true, false] {
+            button(&window, at, pressed);
+        }
+        window.run();
+        assert_eq!(window.state().state.files.attached(&bob_id()), 2);
+    }
+}
+
+#[test]
 fn a_long_name_keeps_its_extension() {
     let name = format!("invoice.pdf{}.exe", "_".repeat(200));
     let mut window = Harness::builder().with_context_setup(theme::install).build_ui(move |ui| {
