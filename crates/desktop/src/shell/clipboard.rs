@@ -4,8 +4,15 @@
 //! protocol serves it from this process instead, without a window.
 
 use std::hash::{BuildHasher as _, RandomState};
+use std::sync::mpsc;
+use std::time::Duration;
 
 use eframe::egui::{Context, OutputCommand};
+
+use crate::system::spawn_named;
+
+/// The time for the clipboard's owner to deliver its text. The window cannot close meanwhile.
+const READ_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// Recognises the text that was last copied in a window. It keeps only a hash, because the text may
 /// be a recovery code.
@@ -30,8 +37,17 @@ impl CopiedText {
     /// Takes over the clipboard if it still holds that text.
     pub(super) fn hand_over(&self) -> Result<(), arboard::Error> {
         let Some(hash) = self.hash else { return Ok(()) };
-        let mut clipboard = arboard::Clipboard::new()?;
-        let text = clipboard.get_text()?;
-        if self.hasher.hash_one(&text) == hash { clipboard.set_text(text) } else { Ok(()) }
+        // Reading has no timeout, and the clipboard may now belong to a frozen program.
+        let (sender, answer) = mpsc::channel();
+        spawn_named("clipboard", move || {
+            let text = arboard::Clipboard::new().and_then(|mut clipboard| clipboard.get_text());
+            let _timed_out = sender.send(text);
+        });
+        let answer = answer.recv_timeout(READ_TIMEOUT);
+        let text = answer.unwrap_or(Err(arboard::Error::ContentNotAvailable))?;
+        if self.hasher.hash_one(&text) != hash {
+            return Ok(());
+        }
+        arboard::Clipboard::new()?.set_text(text)
     }
 }

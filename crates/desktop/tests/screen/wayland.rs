@@ -154,6 +154,17 @@ fn copied_text_outlives_the_window() {
     swaymsg(&desktop, &["kill"]);
     wait_eq(|| window(&desktop), None);
     wait_until("the text to be handed over", || pasted().contains("kept"));
+
+    // A frozen program that has taken the clipboard since does not keep the window from closing.
+    tray.activate();
+    app.wait_for("Bob");
+    wait_until("the text to be copied", || {
+        press(&desktop, &keys.replace("kept", "again"));
+        pasted().contains("again")
+    });
+    let _owner = desktop.copy_and_freeze();
+    swaymsg(&desktop, &["kill"]);
+    wait_eq(|| window(&desktop), None);
 }
 
 #[test]
