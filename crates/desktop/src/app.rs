@@ -348,7 +348,10 @@ impl App {
         self.state.notifications_paused = self.platform.is_paused();
         self.state.tray_missing = !self.platform.has_tray();
         self.state.drop_unsupported = self.visibility.is_on_wayland();
-        let (keep_running, has_tray) = (self.state.prefs.background, self.platform.has_tray());
+        // The list of profiles has nothing to run, and one of them may be running already.
+        let is_choosing = matches!(self.state.stage, ProfileStage::Choosing(_));
+        let keep_running = self.state.prefs.background && !is_choosing;
+        let has_tray = self.platform.has_tray();
         let went_to_tray = self.visibility.update(ctx, keep_running, has_tray);
         self.is_in_background = went_to_tray || self.is_in_background && !self.state.is_attended;
         if self.is_in_background && self.state.stage.waits_for_user() {

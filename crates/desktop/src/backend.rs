@@ -27,6 +27,7 @@ use crate::state::{
     BackendEvent, Effect, Finding, ProfileEntry, ProfileStage, RequestFailure, RequestTag, Secret,
 };
 
+mod abort_guard;
 mod backup;
 mod erase;
 mod event_sender;
@@ -36,7 +37,6 @@ mod key_changes;
 mod legacy;
 mod migration;
 mod recover;
-mod save_guard;
 
 use backup::BackupJobs;
 pub use event_sender::EventSender;
@@ -449,7 +449,14 @@ impl BackendLoop {
     }
 
     fn submit_request(&mut self, request: Request, why: RequestTag) {
-        let Some(open) = &mut self.open else { return };
+        let Some(open) = &mut self.open else {
+            // The profile has failed to reopen. The error puts the user's text back on screen.
+            if matches!(why, RequestTag::Sent(..) | RequestTag::Edited(..)) {
+                let refusal = RequestFailure { kind: ErrorKind::Stopping, line: String::new() };
+                self.sender.send(BackendEvent::Response(why, Err(refusal)));
+            }
+            return;
+        };
         // Reap finished tasks.
         while open.tasks.try_join_next().is_some() {}
         if is_mutation(&request) {
@@ -488,8 +495,8 @@ impl BackendLoop {
             Ok(()) if self.is_deleted_elsewhere() => self.follow_deletion().await,
             // Another process was running the node; take over.
             Ok(()) => self.open().await,
-            // Reopening reports the repair options.
-            Err(error) if is_damage(&error) => self.open().await,
+            // Opening would succeed if the damage is in a row that only a query reads.
+            Err(error) if is_damage(&error) => self.salvage_profile(DamageAction::Show).await,
             Err(error) => self.send_stage(ProfileStage::Broken(error.into())),
         }
     }

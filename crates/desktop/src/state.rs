@@ -143,8 +143,11 @@ pub struct State {
     pub settings: Option<Box<SettingsLine>>,
     /// The profile's passphrase status.
     pub passphrase: PassphraseStatus,
-    /// True if the user locked the app during a passphrase change or a recovery operation.
+    /// True if the user locked the app during a restart, a passphrase change or a recovery
+    /// operation.
     pub lock_is_pending: bool,
+    /// True from "Restart torTalk" until the profile is open again, or has failed to open.
+    is_restarting: bool,
     /// The percentage done, while the profile is re-encrypted under a new key.
     pub key_change: Option<u8>,
     /// The recovery sheet for a lost or stolen device.
@@ -181,7 +184,8 @@ pub struct State {
     attempts: retries::Attempts,
     /// The number of texts from the composer that the node has not answered for.
     texts_in_flight: usize,
-    /// Per-contact notices, each shown above the conversation until the user leaves it.
+    /// Per-contact notices, each shown above the conversation until the user leaves it. Views read
+    /// them with [`Self::contact_notice`].
     pub contact_notices: BTreeMap<PersonId, ContactNotice>,
     /// State of scanning an invite from an image or camera.
     pub scan: Scan,
@@ -670,6 +674,13 @@ impl State {
         let asks =
             |near: &NearbyPeer| self.requests.iter().any(|one| one.identity == near.id.as_str());
         self.nearby.values().filter(move |near| !asks(near))
+    }
+
+    /// Returns the notice to show in a contact's conversation. The warning about resent messages
+    /// comes first, because it can be the only sign of a stolen key.
+    pub fn contact_notice(&self, id: &PersonId) -> Option<ContactNotice> {
+        let resent = self.notes.resend_warnings.get(id.as_str()).copied();
+        resent.map(ContactNotice::ResendRequested).or_else(|| self.contact_notices.get(id).cloned())
     }
 
     /// Returns the reason why messages may not reach a contact, if the node knows one.

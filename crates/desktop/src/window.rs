@@ -110,7 +110,7 @@ pub fn show(
     if ui.input_mut(|input| input.consume_shortcut(&QUIT)) && state.dialog != Some(Dialog::Sheet) {
         out.push(Action::Platform(PlatformCommand::Quit));
     }
-    if state.stage == ProfileStage::Open {
+    if state.stage == ProfileStage::Open && !state.lock_is_pending {
         show_profile(ui, all, scene, memory, out);
     } else {
         // Nothing that was typed or selected survives locking.
@@ -159,7 +159,7 @@ fn show_profile(
     }
     // An unconfirmed recovery sheet must not be replaced by another dialog.
     if state.dialog != Some(Dialog::Sheet) {
-        handle_shortcuts(ui, scene, &memory.sidebar.order, out);
+        handle_shortcuts(ui, scene, &memory.sidebar, out);
     } else if state.can_lock() && ui.input_mut(|input| input.consume_shortcut(&LOCK)) {
         out.push(Action::Lock);
     }
@@ -256,7 +256,7 @@ const QUIT: KeyboardShortcut = KeyboardShortcut::new(Modifiers::COMMAND, Key::Q)
 fn handle_shortcuts(
     ui: &Ui,
     scene: ViewContext<'_>,
-    order: &list_order::ListOrder,
+    sidebar: &sidebar::SidebarState,
     out: &mut Vec<Action>,
 ) {
     let pressed = |modifiers, key| {
@@ -291,7 +291,8 @@ fn handle_shortcuts(
         navigate(Page::Settings, out);
     }
     if pressed(LOCK.modifiers, LOCK.logical_key) {
-        if scene.state.can_lock() {
+        // The first passphrase may be about to take effect.
+        if scene.state.can_lock() || scene.state.passphrase.is_changing {
             out.push(Action::Lock);
         } else {
             // Staying in the chat could send a passphrase that is typed next as a message.
@@ -299,7 +300,8 @@ fn handle_shortcuts(
             out.extend([Action::CloseDialog, Action::Navigate(Page::Settings)]);
         }
     }
-    let chats = order.chats(scene.state);
+    let (order, is_in_archive) = (&sidebar.order, sidebar.shows_archive);
+    let chats = if is_in_archive { order.archived(scene.state) } else { order.chats(scene.state) };
     let chosen = chats.iter().position(|person| Some(&person.id) == scene.state.open_chat());
     let step = if pressed(Modifiers::ALT, Key::ArrowDown) {
         Some(chosen.map_or(0, |at| at + 1))
@@ -320,8 +322,8 @@ fn handle_shortcuts(
         digits.into_iter().position(|key| pressed(Modifiers::COMMAND, key))
     };
     // An empty "Note to self" is the row after the last chat.
-    let notes =
-        (!chats.iter().any(|person| person.id.is_note_to_self())).then(PersonId::note_to_self);
+    let is_listed = is_in_archive || chats.iter().any(|person| person.id.is_note_to_self());
+    let notes = (!is_listed).then(PersonId::note_to_self);
     let mut rows = chats.iter().map(|person| person.id.clone()).chain(notes);
     if let Some(who) = step.and_then(|at| rows.nth(at)) {
         navigate(Page::Chat(who), out);

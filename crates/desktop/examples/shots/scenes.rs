@@ -255,6 +255,7 @@ const RELAY: &str = "https://relay.example:8443";
 /// Returns all scenes.
 pub(crate) fn all() -> Vec<Scene> {
     let unsent = Unsent {
+        reply_to: None,
         to: people::BOB.into(),
         text: "Here is the whole list for tonight".into(),
         at: people::NOW - 19 * 60_000,

@@ -76,7 +76,7 @@ doctor-interfaces-unknown =
 doctor-interface-missing =
     واجهة الشبكة { $name } غير متاحة
     صِلها، أو اختر غيرها في الإعدادات.
-doctor-interfaces-used = واجهات الشبكة المستخدمة: { $names }
+doctor-interfaces-used = واجهات الشبكة المحددة: { $names }
 doctor-interfaces-none =
     هذا الحاسوب غير متصل بأي شبكة
     صِله بواحدة.
@@ -95,7 +95,7 @@ doctor-firewall-keeps-in =
     اسمح بخروج TCP.
 doctor-hidden = إعداد الظهور لديك «لا أحد»
 doctor-discovery-off = الاكتشاف متوقف: يتصل torTalk بالعناوين الموجودة في الإعدادات فقط
-doctor-multicast-works = لا شيء على هذا الحاسوب يحجب الاكتشاف
+doctor-multicast-works = يستقبل هذا الحاسوب إشاراته التجريبية
 doctor-multicast-partial = يعمل الاكتشاف التلقائي على { $interface }، لكن ليس من العنوان { $address }
 doctor-multicast-blocked =
     جدار الحماية في هذا الحاسوب يحجب اكتشاف القريبين
@@ -120,7 +120,7 @@ doctor-neighbours-apart =
     هذه الشبكة تعزل الأجهزة بعضها عن بعض، أو أن جدران حمايتها تحجب كل الاتصالات
     أجهزة مكتشفة يتعذّر الوصول إليها: { $addresses }. استخدم شبكة أخرى، مثل نقطة اتصال هاتف، أو مرحّلًا.
 doctor-neighbours-none =
-    لم يُعثر على أجهزة: إما أنه لا أحد بالقرب منك أو أن هذه الشبكة تحجب الاكتشاف
+    لم يُعثر على أجهزة: إما أنه لا أحد بالقرب منك، أو أنهم مخفيون أو فعّلوا الأمان، أو أن هذه الشبكة تحجب الاكتشاف
     يمكنك إدخال عنوان IP لجهاز في الإعدادات.
 doctor-neighbours-here = المكتشفة: { $heard } · المتصلة: { $linked }
 doctor-relays-unknown = حالة مرحّلاتك غير معروفة

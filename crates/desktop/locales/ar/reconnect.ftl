@@ -1,9 +1,9 @@
 # Contacts whom messages may not reach. The first line is the cause, the second the remedy.
 
 people-add-reconnect = إعادة الاتصال
-people-add-reconnect-text = استخدم هذا إذا لم تعد رسائلكما تصل. يرسل طلب إضافة جديدًا بهذه الدعوة.
+people-add-reconnect-text = استخدم هذا إذا لم تعد رسائلكما تصل. يرسل عند الحاجة طلب إضافة جديدًا بهذه الدعوة.
 people-add-reconnect-pending = لم يُقبل طلبك بعد. يحفظ الزر هذه الدعوة. ولتضمن إرسال طلب جديد أيضًا، اكتب رسالة.
-people-add-reconnected = حُفظت الدعوة. يحاول torTalk الآن الوصول إلى جهة الاتصال بها.
+people-add-reconnected = حُفظت الدعوة. يستخدمها torTalk عند الحاجة للوصول إلى جهة الاتصال.
 
 doctor-contact-key-disowned =
     أُبلغ عن سرقة مفتاح { $name }، ولم يثبت له مفتاح جديد.

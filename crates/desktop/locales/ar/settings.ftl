@@ -30,7 +30,7 @@ settings-visible-everyone-means = كل من لديه torTalk على هذه ال�
 settings-visible-contacts-means = جهات الاتصال وحدها ترى من أنت. يمكن للآخرين رؤية أن torTalk يعمل على هذا الحاسوب.
 settings-visible-nobody-means = لا يجدك أحد على هذه الشبكة، ولا تجد أنت أحدًا. تبقى جهات الاتصال المتصلة حاليًا متصلة.
 settings-visible-untrusted = الأمان مفعّل ولا توجد هنا شبكة موثوقة، لذا لا يراك أحد من القريبين الآن. ما زالت الملفات الشخصية الأخرى على هذا الحاسوب تراك.
-settings-visible-no-tor = ظهورك مضبوط على «لا أحد»، وهذا يوقف أيضًا الاتصال بجهات الاتصال عبر Tor. تحتاج الرسائل إلى مرحّل.
+settings-visible-no-tor = ظهورك مضبوط على «لا أحد»، وهذا يوقف أيضًا الاتصال بجهات الاتصال عبر Tor. من دون اتصال تحتاج الرسائل إلى مرحّل أو جهة اتصال مشتركة تنقلها.
 settings-carry = تمرير رسائل جهات الاتصال
 settings-carry-means = تخزين الرسائل المشفّرة وتمريرها إذا كان المستلم من جهات اتصالك أيضًا. لا يمكنك قراءتها. { $count ->
     [0] لا رسائل مخزّنة الآن.
@@ -219,7 +219,8 @@ settings-service-relays = تصل إليك جهات الاتصال عبر الم�
 settings-last-error = آخر خطأ
 settings-networks = الشبكات الحالية
 settings-networks-means = ما دام الأمان يعمل، لا تجد القريبين منك ولا يجدونك إلا على الشبكات التي تثق بها. يظهر تحت كل شبكة عنوان MAC لجهاز التوجيه فيها أو نطاق عناوين IP الخاص بها.
-settings-networks-earlier = تبقى الشبكة التي لها موجّه موثوقة، وتظهر هنا عندما تتصل بها من جديد. أما الشبكة بلا موجّه، المعروضة بنطاق IP، فتبقى موثوقة حتى تنقطع أو يتوقف torTalk فقط.
+settings-networks-earlier = تبقى الشبكة التي لها موجّه موثوقة، وتظهر هنا عندما تتصل بها من جديد. أما الشبكة بلا موجّه، المعروضة بنطاق IP، فتبقى موثوقة حتى تنقطع أو يتوقف torTalk أو يُقفل أو يغيّر مفاتيحه فقط.
+settings-trust-unknown = عنوان الموجّه غير معروف بعد
 settings-trust = الثقة بالشبكة على { $name }
 settings-bridges = الجسور
 settings-bridges-means = تصلك الجسور بـ Tor في الشبكات التي تحجبه. احصل عليها من { $page } والصقها هنا.
@@ -269,8 +270,8 @@ settings-network-people = { $count ->
    *[other] متصل بـ { $count } شخص
 }
 settings-network-fine = لم يُعثر على مشكلات في هذا الحاسوب أو شبكته.
-settings-network-nobody = لم يُعثر على أحد بالقرب منك
-settings-network-alone = لم يُعثر على مشكلات. من يفتح torTalk على هذه الشبكة يظهر تلقائيًا.
+settings-network-nobody = لا أحد متصل بالقرب منك
+settings-network-alone = لم يُعثر على مشكلات. من يفتح torTalk على هذه الشبكة يظهر تلقائيًا، ما لم يكن مخفيًا أو محظورًا.
 settings-network-now = الحالة الآن
 settings-network-friends = جهات الاتصال المتصلة
 settings-network-no-friend = لا أحد حاليًا

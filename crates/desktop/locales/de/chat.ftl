@@ -13,7 +13,7 @@ chat-selected = { $count } ausgewählt
 chat-select-end = Auswahl aufheben
 
 chat-needs-update = { $name } braucht eine neuere Version von torTalk für Reaktionen, Bearbeiten, Löschen für alle und verschwindende Nachrichten.
-chat-needs-accept = Reaktionen, Bearbeiten, Löschen für alle und verschwindende Nachrichten gibt es erst, wenn { $name } deine Anfrage annimmt.
+chat-needs-accept = Reaktionen, Bearbeiten, Löschen für alle und das Ändern des Timers gibt es erst, wenn { $name } deine Anfrage annimmt.
 chat-needs-contact = Nicht verfügbar, solange diese Person blockiert oder kein Kontakt ist.
 chat-needs-node = Nicht verfügbar. Möglicherweise läuft auf diesem Profil eine andere Version von torTalk.
 

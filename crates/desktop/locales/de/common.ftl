@@ -14,7 +14,7 @@ edit-cut = Ausschneiden
 edit-copy = Kopieren
 edit-paste = Einfügen
 edit-select-all = Alles auswählen
-edit-too-long = Nichts wurde eingefügt: Dieses Feld fasst höchstens { $limit } KB Text. Füge einen kürzeren Teil ein.
+edit-too-long = Nichts wurde eingefügt: Dieses Feld fasst höchstens { $limit } KiB Text. Füge einen kürzeren Teil ein.
 
 title-unread = ({ $count }) torTalk
 notify-new = Neue Nachricht

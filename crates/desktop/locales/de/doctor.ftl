@@ -76,7 +76,7 @@ doctor-interfaces-unknown =
 doctor-interface-missing =
     Die Netzwerkschnittstelle { $name } ist nicht verfügbar
     Verbinde sie oder wähle in den Einstellungen eine andere.
-doctor-interfaces-used = Verwendete Netzwerkschnittstellen: { $names }
+doctor-interfaces-used = Gewählte Netzwerkschnittstellen: { $names }
 doctor-interfaces-none =
     Dieser Computer ist in keinem Netz
     Verbinde ihn mit einem.
@@ -95,7 +95,7 @@ doctor-firewall-keeps-in =
     Erlaube ausgehende TCP-Verbindungen.
 doctor-hidden = Deine Sichtbarkeit steht auf „Niemand“
 doctor-discovery-off = Die Erkennung ist aus: torTalk verbindet sich nur mit den Adressen aus den Einstellungen
-doctor-multicast-works = Nichts auf diesem Computer blockiert die Erkennung
+doctor-multicast-works = Dieser Computer empfängt seine eigenen Test-Beacons
 doctor-multicast-partial = Die automatische Suche funktioniert auf { $interface }, aber nicht von der Adresse { $address } aus
 doctor-multicast-blocked =
     Die Firewall dieses Computers blockiert die Erkennung von Personen in der Nähe
@@ -120,7 +120,7 @@ doctor-neighbours-apart =
     Dieses Netzwerk isoliert Geräte voneinander, oder ihre Firewalls blockieren alle Verbindungen
     Erkannt, aber nicht erreichbar: { $addresses }. Verwende ein anderes Netzwerk, etwa einen Handy-Hotspot, oder ein Relay.
 doctor-neighbours-none =
-    Keine Geräte gefunden: Entweder ist niemand in der Nähe, oder dieses Netzwerk blockiert die Erkennung
+    Keine Geräte gefunden: Niemand ist in der Nähe, die anderen sind verborgen oder haben Schutz an, oder dieses Netzwerk blockiert die Erkennung
     Du kannst die IP-Adresse eines Geräts in den Einstellungen eintragen.
 doctor-neighbours-here = Erkannt: { $heard } · verbunden: { $linked }
 doctor-relays-unknown = Der Status deiner Relays ist unbekannt

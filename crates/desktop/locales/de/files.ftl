@@ -79,6 +79,7 @@ files-advice-deleted = Sie kommt nicht an, falls { $name } die Nachricht gelösc
 files-advice-connect = Öffne in den Kontaktdetails eine Direktverbindung, oder nutzt dasselbe lokale Netzwerk.
 files-advice-never = Direktverbindungen mit { $name } stehen auf „Nie“. Ändere das in den Kontaktdetails, oder nutzt dasselbe lokale Netzwerk.
 files-advice-safety = Der Schutz ist an, daher gibt es keine Direktverbindungen. Ihr könnt euch über Tor verbinden, wenn er bei beiden an ist, oder in einem vertrauenswürdigen Netzwerk.
+files-advice-invisible = Deine Sichtbarkeit ist „Niemand“, daher können sich Kontakte weder im lokalen Netzwerk noch über Tor verbinden. Du kannst das in den Einstellungen ändern.
 files-advice-no-link = Keine Direktverbindung: { $reason }
 
 files-download = Herunterladen
@@ -131,6 +132,7 @@ files-error-file = Es gab ein Problem mit einer Datei.
 files-error-no-file = Diese Datei ist nicht auf diesem Gerät, oder sie wurde verschoben oder geändert.
 files-error-too-large = Die Datei ist zu groß.
 files-error-too-many = Höchstens 10.000 Dateien lassen sich auf einmal anhängen. Packe sie in ein Archiv.
+files-error-not-attached = Die Dateien wurden nicht angehängt, weil torTalk neu gestartet wurde. Hänge sie erneut an.
 files-error-timer = Die Zeit für verschwindende Nachrichten wurde geändert, deshalb wurde der Rest nicht gesendet. Prüfe die Einstellung und sende ihn erneut.
 files-error-skipped = Verknüpfungen und Spezialdateien im Ordner wurden ausgelassen.
 files-error-empty-folder = Dieser Ordner enthält keine Dateien.

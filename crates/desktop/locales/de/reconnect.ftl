@@ -1,9 +1,9 @@
 # Contacts whom messages may not reach. The first line is the cause, the second the remedy.
 
 people-add-reconnect = Neu verbinden
-people-add-reconnect-text = Nutze das, wenn eure Nachrichten nicht mehr ankommen. Es sendet mit dieser Einladung eine neue Kontaktanfrage.
+people-add-reconnect-text = Nutze das, wenn eure Nachrichten nicht mehr ankommen. Bei Bedarf sendet es mit dieser Einladung eine neue Kontaktanfrage.
 people-add-reconnect-pending = Deine Anfrage wurde noch nicht angenommen. Die Schaltfläche speichert diese Einladung. Schreibe eine Nachricht, damit sicher auch eine neue Anfrage gesendet wird.
-people-add-reconnected = Die Einladung ist gespeichert. torTalk versucht jetzt, die Person damit zu erreichen.
+people-add-reconnected = Die Einladung ist gespeichert. Bei Bedarf nutzt torTalk sie, um die Person zu erreichen.
 
 doctor-contact-key-disowned =
     Der Schlüssel von { $name } wurde als gestohlen gemeldet, und kein neuer Schlüssel ist nachgewiesen.

@@ -30,7 +30,7 @@ settings-visible-everyone-means = Alle mit torTalk in diesem Netzwerk sehen dein
 settings-visible-contacts-means = Nur Kontakte sehen, wer du bist. Andere können sehen, dass torTalk auf diesem Computer läuft.
 settings-visible-nobody-means = Niemand in diesem Netzwerk findet dich, und du findest niemanden. Bereits verbundene Kontakte bleiben verbunden.
 settings-visible-untrusted = Der Schutz ist an und kein Netz hier ist vertrauenswürdig, daher sieht dich gerade niemand in der Nähe. Andere Profile auf diesem Computer sehen dich weiterhin.
-settings-visible-no-tor = Deine Sichtbarkeit ist „Niemand“. Das schaltet auch Verbindungen mit Kontakten über Tor ab. Nachrichten brauchen ein Relay.
+settings-visible-no-tor = Deine Sichtbarkeit ist „Niemand“. Das schaltet auch Verbindungen mit Kontakten über Tor ab. Ohne Verbindung brauchen Nachrichten ein Relay oder einen gemeinsamen Kontakt, der sie weiterleitet.
 settings-carry = Nachrichten für Kontakte weiterleiten
 settings-carry-means = Verschlüsselte Nachrichten speichern und weiterleiten, wenn der Empfänger auch dein Kontakt ist. Du kannst sie nicht lesen. { $count ->
     [0] Derzeit ist keine gespeichert.
@@ -218,7 +218,8 @@ settings-service-relays = Kontakte erreichen dich nur über Relays: Diese Tor-In
 settings-last-error = Letzter Fehler
 settings-networks = Aktuelle Netzwerke
 settings-networks-means = Solange der Schutz an ist, findet ihr euch in der Nähe nur in Netzwerken, denen du vertraust. Unter jedem Netzwerk steht die MAC-Adresse seines Routers oder sein IP-Bereich.
-settings-networks-earlier = Ein Netzwerk mit Router bleibt vertrauenswürdig und erscheint hier, wenn du wieder damit verbunden bist. Eines ohne Router, erkennbar am IP-Bereich, bleibt es nur, bis es getrennt oder torTalk beendet wird.
+settings-networks-earlier = Ein Netzwerk mit Router bleibt vertrauenswürdig und erscheint hier, wenn du wieder damit verbunden bist. Eines ohne Router, erkennbar am IP-Bereich, bleibt es nur, bis es getrennt oder torTalk beendet oder gesperrt wird oder seine Schlüssel ändert.
+settings-trust-unknown = Die Adresse des Routers ist noch nicht bekannt
 settings-trust = Netzwerk an { $name } vertrauen
 settings-bridges = Brücken
 settings-bridges-means = Brücken verbinden dich mit Tor, wenn ein Netzwerk es sperrt. Hol dir Brücken bei { $page } und füge sie hier ein.
@@ -265,8 +266,8 @@ settings-network-people = { $count ->
    *[other] Mit { $count } Personen verbunden
 }
 settings-network-fine = Auf diesem Computer und in seinem Netzwerk wurden keine Probleme gefunden.
-settings-network-nobody = Niemand in der Nähe gefunden
-settings-network-alone = Keine Probleme gefunden. Wer torTalk in diesem Netzwerk öffnet, erscheint automatisch.
+settings-network-nobody = Niemand in der Nähe verbunden
+settings-network-alone = Keine Probleme gefunden. Wer torTalk in diesem Netzwerk öffnet, erscheint automatisch, sofern nicht verborgen oder blockiert.
 settings-network-now = Aktueller Status
 settings-network-friends = Verbundene Kontakte
 settings-network-no-friend = Im Moment niemand

@@ -105,7 +105,7 @@ side-keys-close = Schließen oder zurück
 side-keys-size = Vergrößern, verkleinern, zurücksetzen
 side-keys-this = Tastenkürzel anzeigen
 
-side-elsewhere = Dieses Profil wird auch auf einem anderen Computer verwendet. Jede Nachricht erreicht nur einen davon: Beende torTalk auf einem. Wenn dieser Computer nicht dir gehört, wähle in den Einstellungen „Mein Schlüssel wurde gestohlen“. Lass den verbleibenden laufen, bis diese Warnung verschwindet.
+side-elsewhere = Dieses Profil wird auch auf einem anderen Computer verwendet. Jede Nachricht erreicht nur einen davon: Beende torTalk auf einem. Lass den verbleibenden laufen, bis diese Warnung verschwindet. Wenn dieser Computer nicht dir gehört, wähle in den Einstellungen „Mein Schlüssel wurde gestohlen“.
 side-elsewhere-before = Dieses Profil wurde auf einem anderen Computer verwendet oder aus einer älteren Kopie wiederhergestellt. Nutze es nur auf einem Computer: Jede Nachricht erreicht nur einen.
 side-drafts-unsaved = Deine Entwürfe sind zu lang zum Speichern und gehen beim Beenden verloren. Sende oder kürze einige.
 side-drafts-failed = Entwürfe und nicht gesendete Nachrichten können gerade nicht gespeichert werden. Sie gehen verloren, wenn du torTalk beendest oder sperrst.

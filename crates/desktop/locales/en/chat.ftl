@@ -15,7 +15,7 @@ chat-select-end = Cancel selection
 
 # The reasons why actions are disabled.
 chat-needs-update = { $name } needs a newer version of torTalk for reactions, edits, deleting for everyone and disappearing messages.
-chat-needs-accept = Reactions, edits, deleting for everyone and disappearing messages are not available until { $name } accepts your request.
+chat-needs-accept = Reactions, edits, deleting for everyone and changing the timer are not available until { $name } accepts your request.
 chat-needs-contact = Not available while this person is blocked or is not a contact.
 chat-needs-node = Not available. Another version of torTalk may be running on this profile.
 

@@ -16,7 +16,7 @@ edit-cut = Cut
 edit-copy = Copy
 edit-paste = Paste
 edit-select-all = Select all
-edit-too-long = Nothing was inserted: this field holds at most { $limit } KB of text. Paste a shorter part.
+edit-too-long = Nothing was inserted: this field holds at most { $limit } KiB of text. Paste a shorter part.
 
 # Window title while there are unread messages.
 title-unread = ({ $count }) torTalk

@@ -80,7 +80,7 @@ doctor-interfaces-unknown =
 doctor-interface-missing =
     The network interface { $name } is not available
     Connect it, or choose a different one in Settings.
-doctor-interfaces-used = Network interfaces in use: { $names }
+doctor-interfaces-used = Selected network interfaces: { $names }
 doctor-interfaces-none =
     This computer is not connected to a network
     Connect to a network.
@@ -99,7 +99,7 @@ doctor-firewall-keeps-in =
     Allow outgoing TCP connections.
 doctor-hidden = Your visibility is set to Nobody
 doctor-discovery-off = Discovery is off: torTalk connects only to the addresses in Settings
-doctor-multicast-works = Nothing on this computer blocks discovery
+doctor-multicast-works = This computer receives its own test beacons
 doctor-multicast-partial = Automatic discovery works on { $interface }, but not from the address { $address }
 doctor-multicast-blocked =
     This computer's firewall blocks discovery of people nearby
@@ -124,7 +124,7 @@ doctor-neighbours-apart =
     This network isolates devices from each other, or their firewalls block all connections
     torTalk was found at { $addresses } but does not respond. Use another network, such as a phone hotspot, or a relay.
 doctor-neighbours-none =
-    No devices found: either nobody is nearby, or this network blocks discovery
+    No devices found: nobody is nearby, they are hidden or have Safety on, or this network blocks discovery
     You can enter a device's IP address in Settings.
 doctor-neighbours-here = Discovered: { $heard } · connected: { $linked }
 doctor-relays-unknown = The status of your relays is unknown

@@ -88,6 +88,7 @@ files-advice-deleted = It will not arrive if { $name } has deleted the message.
 files-advice-connect = Open a direct link on the contact's page, or join the same local network.
 files-advice-never = Direct links with { $name } are set to “Never”. Change that on the contact's page, or join the same local network.
 files-advice-safety = Safety is on, so there are no direct links. You can connect through Tor if you both have Safety on, or on a trusted network.
+files-advice-invisible = Your visibility is Nobody, so contacts cannot connect on the local network or through Tor. You can change it in Settings.
 files-advice-no-link = No direct link: { $reason }
 
 ## Actions
@@ -148,6 +149,7 @@ files-error-file = There was a problem with a file.
 files-error-no-file = This file is not on this device, or it was moved or changed.
 files-error-too-large = The file is too large.
 files-error-too-many = At most 10,000 files can be attached at once. Put them into an archive.
+files-error-not-attached = The files were not attached, because torTalk restarted. Attach them again.
 files-error-timer = The timer for disappearing messages has changed, so the rest was not sent. Check the timer and send it again.
 files-error-skipped = Links and special files in the folder were left out.
 files-error-empty-folder = This folder contains no files.

@@ -18,6 +18,7 @@ people-choose-text = There are several profiles on this computer.
 
 people-lock-title = Enter your passphrase
 people-lock-text = It unlocks your messages on this computer.
+people-lock-profile = Profile: { $name }
 people-lock-elsewhere = Another program has this profile open, so your messages can be read without the passphrase until it stops.
 people-lock-field = Passphrase
 people-lock-show = Show passphrase
@@ -25,15 +26,16 @@ people-lock-hide = Hide passphrase
 people-lock-go = Unlock
 people-lock-forgot = I forgot my passphrase
 people-lock-busy = Unlocking…
+people-locking = Locking…
 people-lock-wrong = Wrong passphrase. Check Caps Lock and try again.
 
 people-opening = Opening…
 
 people-damaged-title = Your database is damaged
-people-damaged-text = Part of the file that stores your contacts and messages cannot be read. Your identity key is intact.
+people-damaged-text = The file that stores your contacts and messages is partly unreadable or missing. If you moved it, put it back and try again. Your identity key is intact.
 people-damaged-contacts = Contacts: { $saved } recoverable, { $lost } lost
 people-damaged-messages = Messages: { $saved } recoverable, { $lost } lost
-people-damaged-after = After the repair, torTalk asks your contacts to resend their lost messages of the last 7 days. The damaged file is kept next to the new one.
+people-damaged-after = Attachments, contact requests and chat settings, such as timers, may be lost too. After the repair, torTalk asks the recovered contacts to resend lost messages of the last 7 days, except those older than a deleted one. A damaged file is kept next to the new one.
 people-damaged-add = A lost contact’s chat stays hidden until you add that contact again.
 people-damaged-go = Repair and continue
 people-damaged-busy = Repairing…
@@ -55,7 +57,8 @@ people-add-mine-text = Anyone who scans this can send you a contact request.
 people-add-mine-near = Anyone who scans this can send you a contact request while you are on the same network.
 people-add-mine-hidden = Nobody can use this invite right now: you have no working relay, and strangers nearby cannot see you.
 people-add-mine-forbidden = Nobody can use this invite right now: Safety does not allow a connection to your relay, and strangers nearby cannot see you.
-people-add-mine-plain = Your relay is not encrypted. People on other networks must add it themselves to reach you.
+people-add-mine-plain = Your relay is not encrypted. People on other networks can reach you only if they can connect to it and add it themselves.
+people-add-mine-local = This invite works only on this computer: your relay has a loopback address, and strangers nearby cannot see you.
 people-add-mine-down = Your relay is not working now, so requests from other networks arrive later or not at all.
 people-add-theirs-text = Paste or scan the invite you received.
 # Screen reader label of the QR code.
@@ -128,7 +131,7 @@ people-request-wordless = No message was included.
 people-request-accept = Accept
 people-request-ignore = Ignore
 people-request-block = Block
-people-request-learn = They will not know you have seen this request until you accept. If you accept, they will see how to reach you, and you can message each other.
+people-request-learn = They will not know you have seen this request until you accept. If you accept, they will see how to reach you and can message you.
 people-request-gone = This request is no longer available
 people-request-gone-text = It was answered, or it has expired.
 people-request-blocked = Blocked
@@ -150,6 +153,7 @@ people-hello-learn = They will see your name and how to reach you, and can choos
 people-hello-accept-learn = They will see how to reach you, and you can message each other.
 people-hello-gone = They are no longer nearby
 people-hello-gone-text = They will appear in the chat list when they return.
+people-hello-hidden = They are no longer shown
 
 ## Verifying a safety number
 
@@ -180,7 +184,8 @@ people-remove-title = Remove { $name }?
 people-remove-talk = You will not be able to message each other unless you add { $name } again. They can send you a new contact request.
 people-remove-unblocks = This also unblocks { $name }. To keep them blocked, cancel.
 people-remove-waiting = Undelivered messages are cancelled. This includes deletions for everyone. One that a relay or a contact already has may still arrive.
-people-remove-told = Their torTalk can tell them that you have removed them. The details they use to reach you will stop working.
+people-remove-told = Their torTalk can tell them that you have removed them.
+people-remove-forgets = Your name for them and their verification are not kept.
 people-remove-kept = The chat history stays on both devices and reappears if you add { $name } again. It does not reappear here if they change their key meanwhile.
 people-remove-revoked = The chat leaves the list for good, because a revoked key cannot be added again. Its messages stay on this computer. To keep reading them, archive the chat instead.
 people-remove-draft = Your unsent draft is deleted.

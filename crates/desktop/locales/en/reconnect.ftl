@@ -1,9 +1,9 @@
 # Contacts whom messages may not reach. The first line is the cause, the second the remedy.
 
 people-add-reconnect = Reconnect
-people-add-reconnect-text = Use this if your messages no longer reach each other. It sends a new contact request with this invite.
+people-add-reconnect-text = Use this if your messages no longer reach each other. If needed, it sends a new contact request with this invite.
 people-add-reconnect-pending = Your request has not been accepted yet. Reconnect saves this invite. To be sure that it also sends a new request, write a message.
-people-add-reconnected = The invite was saved. torTalk now tries to reach them with it.
+people-add-reconnected = The invite was saved. If needed, torTalk uses it to reach them.
 
 doctor-contact-key-disowned =
     { $name }’s key was reported stolen, and no new key is proved to be theirs.

@@ -33,7 +33,7 @@ settings-visible-everyone-means = Everybody using torTalk on this network can se
 settings-visible-contacts-means = Only contacts can see who you are. Others can see that this computer runs torTalk.
 settings-visible-nobody-means = Nobody on this network can find you, and you cannot find them. Contacts who are already connected stay connected.
 settings-visible-untrusted = Safety is on and you are not on a trusted network, so nobody on another computer can see you now. Other profiles on this computer may.
-settings-visible-no-tor = Your visibility is Nobody, which also turns off connections with contacts through Tor. Messages need a relay.
+settings-visible-no-tor = Your visibility is Nobody, which also turns off connections with contacts through Tor. Without a connection, messages need a relay or a mutual contact who forwards them.
 settings-carry = Carry messages for contacts
 settings-carry-means = Store encrypted messages and forward them to recipients who are your contacts too. You cannot read them. { $count ->
     [0] None are stored now.
@@ -231,7 +231,8 @@ settings-service-relays = Contacts can reach you only through relays, because th
 settings-last-error = Last error
 settings-networks = Current networks
 settings-networks-means = With Safety on, you and people nearby can find each other only on networks that you trust. The address below each network is its router's MAC address or its IP range.
-settings-networks-earlier = A network with a router stays trusted, and is listed here when you are on it again. One without a router, shown by its IP range, is trusted only until it is disconnected or torTalk stops.
+settings-networks-earlier = A network with a router stays trusted, and is listed here when you are on it again. One without a router, shown by its IP range, is trusted only until it is disconnected or torTalk stops, is locked or changes its keys.
+settings-trust-unknown = The router's address is not known yet
 # $name is a network interface, such as wlan0.
 settings-trust = Trust the network on { $name }
 # Bridges are unlisted entry points to the Tor network. Use Tor Browser's term.
@@ -284,8 +285,8 @@ settings-network-people = { $count ->
    *[other] Connected to { $count } people
 }
 settings-network-fine = No problems were found on this computer or its network.
-settings-network-nobody = Nobody found nearby
-settings-network-alone = No problems were found. People who open torTalk on this network appear automatically.
+settings-network-nobody = Nobody connected nearby
+settings-network-alone = No problems were found. People who open torTalk on this network appear automatically, unless they are hidden or blocked.
 settings-network-now = Current status
 settings-network-friends = Connected contacts
 settings-network-no-friend = None

@@ -127,7 +127,7 @@ side-keys-size = Zoom in, zoom out, reset zoom
 side-keys-this = Show keyboard shortcuts
 
 # Banners at the top of the window.
-side-elsewhere = This profile is also in use on another computer. Each message reaches only one of them, so quit torTalk on one. If that computer is not yours, choose “My key was stolen” in Settings. Leave the remaining one running until this warning is gone.
+side-elsewhere = This profile is also in use on another computer. Each message reaches only one of them, so quit torTalk on one. Leave the remaining one running until this warning is gone. If that computer is not yours, choose “My key was stolen” in Settings.
 side-elsewhere-before = This profile was used on another computer, or restored from an older copy. Use it on one computer only: each message reaches just one.
 side-drafts-unsaved = Your drafts are too long to be saved and will be lost when you quit. Send or shorten some of them.
 side-drafts-failed = Drafts and messages marked “Not sent” cannot be saved right now. They will be lost if you quit or lock torTalk.

@@ -13,7 +13,7 @@ chat-selected = Seleccionados: { $count }
 chat-select-end = Cancelar la selección
 
 chat-needs-update = { $name } necesita una versión más reciente de torTalk para reacciones, ediciones, eliminar para todos y mensajes temporales.
-chat-needs-accept = Las reacciones, las ediciones, eliminar para todos y los mensajes temporales no están disponibles hasta que { $name } acepte tu solicitud.
+chat-needs-accept = Las reacciones, las ediciones, eliminar para todos y cambiar el temporizador no están disponibles hasta que { $name } acepte tu solicitud.
 chat-needs-contact = No disponible mientras esta persona esté bloqueada o no sea un contacto.
 chat-needs-node = No disponible. Puede que otra versión de torTalk esté usando este perfil.
 

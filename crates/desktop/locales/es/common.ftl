@@ -14,7 +14,7 @@ edit-cut = Cortar
 edit-copy = Copiar
 edit-paste = Pegar
 edit-select-all = Seleccionar todo
-edit-too-long = No se insertó nada: este campo admite como máximo { $limit } KB de texto. Pega una parte más corta.
+edit-too-long = No se insertó nada: este campo admite como máximo { $limit } KiB de texto. Pega una parte más corta.
 
 title-unread = ({ $count }) torTalk
 notify-new = Mensaje nuevo

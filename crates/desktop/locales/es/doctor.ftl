@@ -76,7 +76,7 @@ doctor-interfaces-unknown =
 doctor-interface-missing =
     La interfaz de red { $name } no está disponible
     Conéctala o elige otra en los ajustes.
-doctor-interfaces-used = Interfaces de red en uso: { $names }
+doctor-interfaces-used = Interfaces de red seleccionadas: { $names }
 doctor-interfaces-none =
     Este equipo no está en ninguna red
     Conéctalo a una.
@@ -95,7 +95,7 @@ doctor-firewall-keeps-in =
     Permite las conexiones TCP salientes.
 doctor-hidden = Tu visibilidad está en «Nadie»
 doctor-discovery-off = La detección está desactivada: torTalk solo se conecta a las direcciones de los ajustes
-doctor-multicast-works = Nada en este equipo bloquea la detección
+doctor-multicast-works = Este equipo recibe sus propias balizas de prueba
 doctor-multicast-partial = La detección automática funciona en { $interface }, pero no desde la dirección { $address }
 doctor-multicast-blocked =
     El cortafuegos de este equipo bloquea la detección de personas cercanas
@@ -120,7 +120,7 @@ doctor-neighbours-apart =
     Esta red aísla los dispositivos entre sí, o sus cortafuegos bloquean todas las conexiones
     Detectados pero inaccesibles: { $addresses }. Usa otra red, como el punto de acceso de un teléfono, o un relé.
 doctor-neighbours-none =
-    No se encontraron dispositivos: no hay nadie cerca o esta red bloquea la detección
+    No se encontraron dispositivos: no hay nadie cerca, están ocultos o tienen Seguridad activada, o esta red bloquea la detección
     Puedes introducir la dirección IP de un dispositivo en los ajustes.
 doctor-neighbours-here = Detectados: { $heard } · conectados: { $linked }
 doctor-relays-unknown = Se desconoce el estado de tus relés

@@ -79,6 +79,7 @@ files-advice-deleted = No llegará si { $name } ha eliminado el mensaje.
 files-advice-connect = Abre un enlace directo en los datos del contacto, o conéctate a su misma red local.
 files-advice-never = Los enlaces directos con { $name } están en «Nunca». Cámbialo en los datos del contacto, o conéctate a su misma red local.
 files-advice-safety = Seguridad está activada, así que no hay enlaces directos. La conexión es posible por Tor si ambos tienen Seguridad activada, o en una red de confianza.
+files-advice-invisible = Tu visibilidad es «Nadie», así que tus contactos no pueden conectarse por la red local ni por Tor. Puedes cambiarla en los ajustes.
 files-advice-no-link = Sin enlace directo: { $reason }
 
 files-download = Descargar
@@ -131,6 +132,7 @@ files-error-file = Hubo un problema con un archivo.
 files-error-no-file = Este archivo no está en este dispositivo, o se ha movido o modificado.
 files-error-too-large = El archivo es demasiado grande.
 files-error-too-many = Se pueden adjuntar como máximo 10 000 archivos a la vez. Comprímelos en uno.
+files-error-not-attached = Los archivos no se adjuntaron porque torTalk se reinició. Vuelve a adjuntarlos.
 files-error-timer = La duración de los mensajes temporales ha cambiado, así que el resto no se ha enviado. Compruébala y vuelve a enviarlo.
 files-error-skipped = Se omitieron los enlaces y archivos especiales de la carpeta.
 files-error-empty-folder = Esta carpeta no contiene archivos.

@@ -1,9 +1,9 @@
 # Contacts whom messages may not reach. The first line is the cause, the second the remedy.
 
 people-add-reconnect = Volver a conectar
-people-add-reconnect-text = Úsalo si los mensajes ya no llegan. Envía una nueva solicitud de contacto con esta invitación.
+people-add-reconnect-text = Úsalo si los mensajes ya no llegan. Si hace falta, envía una nueva solicitud de contacto con esta invitación.
 people-add-reconnect-pending = Tu solicitud aún no se ha aceptado. El botón guarda esta invitación. Para asegurarte de que también envía una solicitud nueva, escribe un mensaje.
-people-add-reconnected = Invitación guardada. torTalk la usará ahora para intentar contactar con esta persona.
+people-add-reconnected = Invitación guardada. Si hace falta, torTalk la usará para contactar con esta persona.
 
 doctor-contact-key-disowned =
     La clave de { $name } se ha declarado robada y no se ha demostrado ninguna clave nueva.

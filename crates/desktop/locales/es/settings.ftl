@@ -30,7 +30,7 @@ settings-visible-everyone-means = Todos los que tienen torTalk en esta red ven t
 settings-visible-contacts-means = Solo tus contactos ven quién eres. Los demás pueden ver que torTalk funciona en este equipo.
 settings-visible-nobody-means = Nadie en esta red te encuentra, y tú no encuentras a nadie. Los contactos que ya están conectados siguen conectados.
 settings-visible-untrusted = Seguridad está activada y aquí no hay redes de confianza, así que ahora nadie cercano te ve. Otros perfiles de este ordenador sí te ven.
-settings-visible-no-tor = Tu visibilidad es «Nadie», lo que también desactiva las conexiones con contactos por Tor. Los mensajes necesitan un relé.
+settings-visible-no-tor = Tu visibilidad es «Nadie», lo que también desactiva las conexiones con contactos por Tor. Sin conexión, los mensajes necesitan un relé o un contacto común que los reenvíe.
 settings-carry = Llevar mensajes de contactos
 settings-carry-means = Guarda mensajes cifrados y los reenvía si el destinatario también es tu contacto. No puedes leerlos. { $count ->
     [0] Ahora no hay ninguno guardado.
@@ -218,7 +218,8 @@ settings-service-relays = Tus contactos solo pueden contactarte por relés: esta
 settings-last-error = Último error
 settings-networks = Redes actuales
 settings-networks-means = Con la seguridad activada, tú y las personas cercanas solo se encuentran en redes de tu confianza. Debajo de cada red aparece la dirección MAC de su router o su rango de IP.
-settings-networks-earlier = Una red con router sigue siendo de confianza y aparece aquí cuando vuelves a estar en ella. Una sin router, indicada por su rango de IP, solo lo es hasta que se desconecta o torTalk se detiene.
+settings-networks-earlier = Una red con router sigue siendo de confianza y aparece aquí cuando vuelves a estar en ella. Una sin router, indicada por su rango de IP, solo lo es hasta que se desconecta o torTalk se detiene, se bloquea o cambia sus claves.
+settings-trust-unknown = Aún no se conoce la dirección del router
 settings-trust = Confiar en la red de { $name }
 settings-bridges = Puentes
 settings-bridges-means = Los puentes te conectan a Tor en redes que lo bloquean. Consíguelos en { $page } y pégalos aquí.
@@ -265,8 +266,8 @@ settings-network-people = { $count ->
    *[other] Conexión con { $count } personas
 }
 settings-network-fine = No se encontraron problemas en este equipo ni en su red.
-settings-network-nobody = No se encontró a nadie cerca
-settings-network-alone = No se encontraron problemas. Quien abra torTalk en esta red aparecerá automáticamente.
+settings-network-nobody = Nadie conectado cerca
+settings-network-alone = No se encontraron problemas. Quien abra torTalk en esta red aparecerá automáticamente, salvo que esté oculto o bloqueado.
 settings-network-now = Estado actual
 settings-network-friends = Contactos conectados
 settings-network-no-friend = Nadie por ahora

@@ -105,7 +105,7 @@ side-keys-close = Cerrar o volver
 side-keys-size = Ampliar, reducir, restablecer el zoom
 side-keys-this = Mostrar atajos de teclado
 
-side-elsewhere = Este perfil también está en uso en otro equipo. Cada mensaje llega solo a uno de los dos: cierra torTalk en uno. Si ese equipo no es tuyo, elige «Me han robado la clave» en los ajustes. Deja el que quede en marcha hasta que desaparezca este aviso.
+side-elsewhere = Este perfil también está en uso en otro equipo. Cada mensaje llega solo a uno de los dos: cierra torTalk en uno. Deja el que quede en marcha hasta que desaparezca este aviso. Si ese equipo no es tuyo, elige «Me han robado la clave» en los ajustes.
 side-elsewhere-before = Este perfil se usó en otro equipo o se restauró de una copia antigua. Úsalo en un solo equipo: cada mensaje llega solo a uno.
 side-drafts-unsaved = Tus borradores son demasiado largos para guardarse y se perderán al salir. Envía o acorta algunos.
 side-drafts-failed = Ahora no se pueden guardar los borradores ni los mensajes sin enviar. Se perderán si cierras o bloqueas torTalk.

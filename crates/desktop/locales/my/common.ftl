@@ -14,7 +14,7 @@ edit-cut = ဖြတ်ရန်
 edit-copy = ကူးရန်
 edit-paste = ကူးထည့်ရန်
 edit-select-all = အားလုံးရွေးရန်
-edit-too-long = ဘာမှ မထည့်ရသေးပါ။ ဤအကွက်တွင် စာ { $limit } KB အထိသာ ဆံ့သည်။ ပိုတိုသောအပိုင်းကို ကူးထည့်ပါ။
+edit-too-long = ဘာမှ မထည့်ရသေးပါ။ ဤအကွက်တွင် စာ { $limit } KiB အထိသာ ဆံ့သည်။ ပိုတိုသောအပိုင်းကို ကူးထည့်ပါ။
 
 title-unread = ({ $count }) torTalk
 notify-new = စာအသစ်

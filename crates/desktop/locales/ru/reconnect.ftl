@@ -1,9 +1,9 @@
 # Contacts whom messages may not reach. The first line is the cause, the second the remedy.
 
 people-add-reconnect = Восстановить связь
-people-add-reconnect-text = Нажмите, если сообщения перестали доходить. По этому приглашению будет отправлен новый запрос.
+people-add-reconnect-text = Нажмите, если сообщения перестали доходить. При необходимости по этому приглашению будет отправлен новый запрос.
 people-add-reconnect-pending = Ваш запрос ещё не принят. Кнопка сохраняет это приглашение. Чтобы точно отправить и новый запрос, напишите сообщение.
-people-add-reconnected = Приглашение сохранено. torTalk пытается связаться по нему с контактом.
+people-add-reconnected = Приглашение сохранено. При необходимости torTalk свяжется по нему с контактом.
 
 doctor-contact-key-disowned =
     Ключ контакта { $name } объявлен украденным, а новый ключ не подтверждён.

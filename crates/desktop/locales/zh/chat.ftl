@@ -13,7 +13,7 @@ chat-selected = 已选择 { $count } 条
 chat-select-end = 取消选择
 
 chat-needs-update = { $name } 需要更新版本的 torTalk 才能使用回应、编辑、为所有人删除和限时消息。
-chat-needs-accept = 在 { $name } 接受你的请求之前，无法使用回应、编辑、为所有人删除和限时消息。
+chat-needs-accept = 在 { $name } 接受你的请求之前，无法使用回应、编辑、为所有人删除和更改定时器。
 chat-needs-contact = 此人已被屏蔽或不是联系人时不可用。
 chat-needs-node = 不可用。可能有其他版本的 torTalk 正在使用此个人资料。
 

@@ -14,7 +14,7 @@ edit-cut = 剪切
 edit-copy = 复制
 edit-paste = 粘贴
 edit-select-all = 全选
-edit-too-long = 未插入任何内容：此输入框最多容纳 { $limit } KB 文本。请粘贴较短的一部分。
+edit-too-long = 未插入任何内容：此输入框最多容纳 { $limit } KiB 文本。请粘贴较短的一部分。
 
 title-unread = ({ $count }) torTalk
 notify-new = 新消息

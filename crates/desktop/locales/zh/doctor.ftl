@@ -76,7 +76,7 @@ doctor-interfaces-unknown =
 doctor-interface-missing =
     网络接口 { $name } 不可用
     请连接它，或在设置中选择其他接口。
-doctor-interfaces-used = 正在使用的网络接口：{ $names }
+doctor-interfaces-used = 已选的网络接口：{ $names }
 doctor-interfaces-none =
     这台电脑没有连上任何网络
     请连上一个。
@@ -95,7 +95,7 @@ doctor-firewall-keeps-in =
     请允许出站 TCP 连接。
 doctor-hidden = 你的可见性设为“没有人”
 doctor-discovery-off = 自动发现已关闭：torTalk 只连接设置中的地址
-doctor-multicast-works = 这台电脑没有阻止自动发现
+doctor-multicast-works = 这台电脑能收到自己的测试信标
 doctor-multicast-partial = 自动发现在 { $interface } 上可用，但地址 { $address } 除外
 doctor-multicast-blocked =
     这台电脑的防火墙阻止了发现附近的人
@@ -120,7 +120,7 @@ doctor-neighbours-apart =
     此网络隔离了各设备，或它们的防火墙阻止了所有连接
     已发现但无法连接：{ $addresses }。请使用其他网络（如手机热点）或中继。
 doctor-neighbours-none =
-    未发现设备：附近没有人，或此网络阻止了自动发现
+    未发现设备：附近没有人，对方已隐身或开启了 防护，或此网络阻止了自动发现
     你可以在设置中输入设备的 IP 地址。
 doctor-neighbours-here = 已发现：{ $heard } · 已连接：{ $linked }
 doctor-relays-unknown = 中继状态未知

@@ -79,6 +79,7 @@ files-advice-deleted = 如果 { $name } 已删除这条消息，文件将不会�
 files-advice-connect = 请在联系人页面发起直连，或加入同一局域网。
 files-advice-never = 与 { $name } 的直连已设为“从不”。请在联系人页面更改，或加入同一局域网。
 files-advice-safety = 防护已开启，因此没有直连。双方都开启防护时可以通过 Tor 连接，也可以在受信任的网络中连接。
+files-advice-invisible = 你的可见性为“无人”，因此联系人无法通过本地网络或 Tor 连接。你可以在设置中更改。
 files-advice-no-link = 没有直连：{ $reason }
 
 files-download = 下载
@@ -131,6 +132,7 @@ files-error-file = 处理文件时出现问题。
 files-error-no-file = 此文件不在本设备上，或已被移动或修改。
 files-error-too-large = 文件太大。
 files-error-too-many = 一次最多可添加 10,000 个文件。请将它们打包成压缩文件。
+files-error-not-attached = torTalk 已重启，文件未能附加。请重新附加。
 files-error-timer = 限时消息的时长已更改，因此其余内容未发送。请检查时长后重新发送。
 files-error-skipped = 文件夹中的链接和特殊文件已被略过。
 files-error-empty-folder = 此文件夹中没有文件。

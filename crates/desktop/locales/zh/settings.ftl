@@ -30,7 +30,7 @@ settings-visible-everyone-means = 此网络上用 torTalk 的人都能看到你�
 settings-visible-contacts-means = 只有联系人能看到你是谁。其他人能看到这台电脑在运行 torTalk。
 settings-visible-nobody-means = 此网络上没有人能找到你，你也找不到别人。已连接的联系人会保持连接。
 settings-visible-untrusted = 防护已开启且这里没有受信任的网络，所以现在附近没有人能看到你。这台电脑上的其他个人资料仍能看到你。
-settings-visible-no-tor = 你的可见性为“无人”，这也会关闭通过 Tor 与联系人的连接。消息需要中继。
+settings-visible-no-tor = 你的可见性为“无人”，这也会关闭通过 Tor 与联系人的连接。没有连接时，消息需要中继或共同联系人转发。
 settings-carry = 为联系人转发消息
 settings-carry-means = 存储加密消息，并转发给同样是你联系人的收件人。你无法阅读这些消息。{ $count ->
     [0] 当前没有存储。
@@ -215,7 +215,8 @@ settings-service-relays = 联系人只能通过中继联系你：此 Tor 实例�
 settings-last-error = 上次错误
 settings-networks = 当前网络
 settings-networks-means = 防护开启时，你和附近的人只能在你信任的网络上互相发现。每个网络下方显示的是其路由器的 MAC 地址或其 IP 范围。
-settings-networks-earlier = 有路由器的网络会一直受信任，再次连接到它时会显示在这里。没有路由器的网络（以 IP 范围显示）只在断开连接或 torTalk 停止之前受信任。
+settings-networks-earlier = 有路由器的网络会一直受信任，再次连接到它时会显示在这里。没有路由器的网络（以 IP 范围显示）只在断开连接或 torTalk 停止、锁定或更换密钥之前受信任。
+settings-trust-unknown = 尚不知道路由器的地址
 settings-trust = 信任 { $name } 所连的网络
 settings-bridges = 网桥
 settings-bridges-means = 网桥可在封锁 Tor 的网络上连接 Tor。请到 { $page } 获取，然后粘贴到这里。
@@ -261,8 +262,8 @@ settings-network-people = { $count ->
    *[other] 已与 { $count } 人连接
 }
 settings-network-fine = 未发现这台电脑或其网络有问题。
-settings-network-nobody = 附近未发现任何人
-settings-network-alone = 未发现问题。在此网络上打开 torTalk 的人会自动出现。
+settings-network-nobody = 附近没有已连接的人
+settings-network-alone = 未发现问题。在此网络上打开 torTalk 的人会自动出现，除非对方已隐身或被屏蔽。
 settings-network-now = 当前状态
 settings-network-friends = 已连接的联系人
 settings-network-no-friend = 暂时没有人

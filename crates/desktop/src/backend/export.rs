@@ -5,7 +5,7 @@ use std::sync::Arc;
 use tortalk_client::export::{self, Existing, Format};
 
 use super::BackendLoop;
-use super::save_guard::SaveGuard;
+use super::abort_guard::AbortGuard;
 use crate::notice_text::{ExportSummary, NoticeText};
 use crate::state::{BackendEvent, ExportFormat, ExportJob, NoticeScope};
 
@@ -13,7 +13,8 @@ impl BackendLoop {
     /// Starts an export. Closing the profile cancels it, which leaves no file.
     pub(super) fn start_export(&mut self, job: ExportJob) {
         let Some(open) = &mut self.open else { return };
-        let (session, guard) = (Arc::clone(&open.session), SaveGuard::new(&self.sender));
+        let (session, guard) =
+            (Arc::clone(&open.session), AbortGuard::new(&self.sender, BackendEvent::SaveCancelled));
         let format = match job.format {
             ExportFormat::Html => Format::Html,
             ExportFormat::Text => Format::Text,

@@ -11,7 +11,7 @@ use tortalk_media::{INPUT_BYTES_MAX, PictureError, Worker};
 use tortalk_node::control::protocol::{FileLine, Request, Response};
 use tortalk_node::{ExtraSettings, SETTINGS_FILE};
 
-use super::save_guard::SaveGuard;
+use super::abort_guard::AbortGuard;
 use super::{BackendLoop, EventSender, request_and_report, send_request};
 use crate::notice_text::NoticeText;
 use crate::picture::Shared;
@@ -39,9 +39,19 @@ struct JobContext {
 
 impl BackendLoop {
     pub(super) fn start_file_job(&mut self, job: FileJob) {
+        // The composer waits for the list, even if the profile closes first.
+        let listing = |who: &PersonId| {
+            let error = Some(NoticeText::Message("files-error-not-attached"));
+            let unlisted = FileEvent::Added(who.clone(), Vec::new(), error);
+            AbortGuard::new(&self.sender, BackendEvent::File(unlisted))
+        };
         let Some(open) = &mut self.open else {
-            if let FileJob::Send(batch) = job {
-                self.sender.send(BackendEvent::File(FileEvent::BatchEnded(batch, None)));
+            match job {
+                FileJob::Send(batch) => {
+                    self.sender.send(BackendEvent::File(FileEvent::BatchEnded(batch, None)));
+                }
+                FileJob::Add(who, _) => drop(listing(&who)),
+                _ => {}
             }
             return;
         };
@@ -50,6 +60,10 @@ impl BackendLoop {
         let job_context = JobContext { session, sender, worker: self.config.worker.clone() };
         match job {
             FileJob::Send(batch) => open.batches.push(job_context, batch),
+            FileJob::Add(who, paths) => {
+                let guard = listing(&who);
+                open.tasks.spawn(outgoing::add(job_context, guard, who, paths));
+            }
             job => drop(open.tasks.spawn(job_context.run(job))),
         }
     }
@@ -58,9 +72,8 @@ impl BackendLoop {
 impl JobContext {
     async fn run(self, job: FileJob) {
         match job {
-            FileJob::Add(who, paths) => outgoing::add(&self, who, paths).await,
-            // It has a queue of its own.
-            FileJob::Send(_) => {}
+            // `start_file_job` starts these itself.
+            FileJob::Add(..) | FileJob::Send(_) => {}
             FileJob::Load(key, size, source) => {
                 let media = decode::load(&self, &key, size, source).await;
                 self.report(FileEvent::Loaded(key, media.unwrap_or(Media::Failed)));
@@ -74,7 +87,7 @@ impl JobContext {
                 self.report(FileEvent::VoiceRead(who, id, content));
             }
             FileJob::Save(id, folder) => {
-                let guard = SaveGuard::new(&self.sender);
+                let guard = AbortGuard::new(&self.sender, BackendEvent::SaveCancelled);
                 let saved = self.save(&id, folder).await;
                 guard.finish(BackendEvent::File(FileEvent::Saved(id, saved)));
             }

@@ -6,7 +6,7 @@ use serde_json::Value;
 use tortalk_node::control::protocol::{Request, Safety, Visible};
 
 use super::files::{FileAction, FileJob, StorageQuery};
-use super::message_actions::{send, send_as_reply};
+use super::message_actions::send;
 use super::thread::PageDirection;
 use super::timeline::request_evidence;
 use super::{
@@ -274,8 +274,11 @@ impl State {
                 self.findings.busy = true;
                 vec![Effect::RunDoctor]
             }
-            Action::Restart => self.after_saving_notes(Effect::Restart),
-            Action::Lock if self.is_changing_profile() => {
+            Action::Restart => {
+                self.is_restarting = true;
+                self.after_saving_notes(Effect::Restart)
+            }
+            Action::Lock if self.is_reopening() => {
                 self.lock_is_pending = true;
                 Vec::new()
             }
@@ -313,7 +316,7 @@ impl State {
         match action {
             Action::Resend(to, text, reply_to) => {
                 self.announce(NoticeText::Message("talk-stop-late"));
-                vec![send_as_reply(to, text, reply_to)]
+                vec![send(to, text, reply_to)]
             }
             Action::Send(to, text) => {
                 self.set_draft(&to, String::new());
@@ -327,7 +330,7 @@ impl State {
             }
             Action::RetryUnsent(unsent, text) => {
                 self.discard_unsent(&unsent);
-                self.after_saving_notes(send(PersonId::new(&unsent.to), text))
+                self.after_saving_notes(send(PersonId::new(&unsent.to), text, unsent.reply_to))
             }
             Action::DiscardUnsent(unsent) => {
                 self.discard_unsent(&unsent);
@@ -462,10 +465,11 @@ impl State {
 
     /// Dismisses the notice above the open conversation.
     fn dismiss_contact_notice(&mut self) {
-        if let Page::Chat(who) = &self.page
-            && let Some(super::ContactNotice::ResendRequested(_)) = self.contact_notices.remove(who)
-        {
-            self.notes.changed |= self.notes.resend_warnings.remove(who.as_str()).is_some();
+        let Page::Chat(who) = &self.page else { return };
+        if self.notes.resend_warnings.remove(who.as_str()).is_some() {
+            self.notes.changed = true;
+        } else {
+            self.contact_notices.remove(who);
         }
     }
 
@@ -500,10 +504,11 @@ impl State {
     pub(super) fn enter_page(&mut self, page: Page) -> Vec<Effect> {
         self.drop_notice(&NoticeScope::Page);
         if self.page != page {
-            // A warning about a possibly stolen key must not be lost in passing.
-            let notice = self.open_chat().and_then(|who| self.contact_notices.get(who));
-            if !matches!(notice, Some(super::ContactNotice::ResendRequested(_))) {
-                self.dismiss_contact_notice();
+            // A warning about a possibly stolen key stays, and so does a notice that it has covered.
+            if let Page::Chat(who) = &self.page
+                && !self.notes.resend_warnings.contains_key(who.as_str())
+            {
+                self.contact_notices.remove(who);
             }
             self.selection = None;
             // The backup form closes with its page.
@@ -543,7 +548,6 @@ impl State {
     }
 
     fn lock(&mut self) -> Vec<Effect> {
-        let recovery = self.recovery.after_lock();
         if self.backup.is_running() {
             self.remind(Reminder::BackupCancelled);
         }
@@ -555,19 +559,19 @@ impl State {
         let is_covered = !matches!(self.page, Page::Chat(_));
         let locked = ProfileStage::Locked { busy: false, wrong: false };
         let effects = self.close_profile(Effect::Lock, locked);
-        (self.recovery, self.chat_before_lock, self.was_chat_covered) =
-            (recovery, chat, is_covered);
+        (self.chat_before_lock, self.was_chat_covered) = (chat, is_covered);
         effects
     }
 
-    /// Saves the notes and closes the profile with `close`. Only the reminders and the fact that it
-    /// has a passphrase are remembered.
+    /// Saves the notes and closes the profile with `close`. Only the reminders, the result of a
+    /// recovery operation and the fact that it has a passphrase are remembered.
     pub(super) fn close_profile(&mut self, close: Effect, stage: ProfileStage) -> Vec<Effect> {
         let mut effects = self.after_saving_notes(close);
         self.release_batches();
-        let kept = (self.passphrase, std::mem::take(&mut self.reminders));
+        let kept =
+            (self.passphrase, std::mem::take(&mut self.reminders), self.recovery.after_lock());
         effects.extend(self.forget_profile(stage));
-        (self.passphrase, self.reminders) = kept;
+        (self.passphrase, self.reminders, self.recovery) = kept;
         effects
     }
 
@@ -708,7 +712,8 @@ impl State {
 
     /// Resets the state for a newly opened profile and requests everything that the UI shows.
     pub(super) fn on_profile_opened(&mut self) -> Vec<Effect> {
-        (self.stage, self.is_open_elsewhere) = (ProfileStage::Open, false);
+        (self.stage, self.is_open_elsewhere, self.is_restarting) =
+            (ProfileStage::Open, false, false);
         self.drop_notice(&NoticeScope::Start);
         self.findings = Findings::default();
         *self.safety = Safety::default();
@@ -718,7 +723,6 @@ impl State {
         self.pending_lookups.clear();
         self.successors.asked.clear();
         self.texts_in_flight = 0;
-        self.files.outboxes.values_mut().for_each(|outbox| outbox.adding = 0);
         self.threads.clear();
         let mut orders = vec![self.load_notes()];
         orders.extend(self.refresh_all());

@@ -137,8 +137,8 @@ pub enum RequestTag {
     /// A page of a conversation, with the number of messages requested and the generation of the
     /// loaded range.
     Page(PersonId, PageDirection, usize, u32),
-    /// A text was sent.
-    Sent(PersonId, String),
+    /// A text was sent, as a reply if there is the id of a target.
+    Sent(PersonId, String, Option<String>),
     /// A message was edited.
     Edited(PersonId, Edit),
     /// A message was forwarded to this recipient.

@@ -143,7 +143,7 @@ impl State {
 
     /// True if the open profile can be closed for a restore.
     pub const fn can_close_for_restore(&self) -> bool {
-        !self.node_is_shared && !self.is_changing_profile() && !self.backup.is_running()
+        !self.node_is_shared && !self.is_reopening() && !self.backup.is_running()
     }
 
     fn open_restore_form(&mut self) -> Vec<Effect> {

@@ -17,7 +17,7 @@ impl State {
         let mut effects = self.apply_event(news);
         self.record_replies();
         self.record_unsent_files();
-        if std::mem::take(&mut self.lock_is_pending) && self.can_lock() {
+        if !self.is_reopening() && std::mem::take(&mut self.lock_is_pending) && self.can_lock() {
             effects.extend(self.handle_action(Action::Lock));
         }
         effects
@@ -38,7 +38,7 @@ impl State {
                 // A shared node has stopped. The state stays, because it may have unsaved drafts.
                 let is_locked = matches!(stage, ProfileStage::Locked { .. });
                 self.passphrase.is_set |= is_locked;
-                (self.stage, self.migration) = (stage, None);
+                (self.stage, self.migration, self.is_restarting) = (stage, None, false);
                 if is_locked { self.withdraw_notifications() } else { Vec::new() }
             }
             BackendEvent::ProfileGone => {
@@ -242,6 +242,12 @@ impl State {
         self.passphrase.is_changing || (self.recovery.busy && self.recovery.sheet.is_none())
     }
 
+    /// Returns true while the backend closes and reopens the profile. Another such operation has to
+    /// wait, because their results cannot be told apart.
+    pub const fn is_reopening(&self) -> bool {
+        self.is_restarting || self.is_changing_profile()
+    }
+
     /// Reports the success of a passphrase change or a recovery operation.
     fn report_profile_change(&mut self) {
         self.reminders.retain(|shown| !matches!(shown, Reminder::ProfileChangeFailed(_)));
@@ -368,9 +374,9 @@ impl State {
                 self.request_contact_relays().into_iter().collect()
             }
             NodeEvent::SentAgain { identity, count, .. } => {
-                self.notes.resend_warnings.insert(identity.clone(), count);
+                self.notes.resend_warnings.insert(identity, count);
                 self.notes.changed = true;
-                self.add_contact_notice(&identity, ContactNotice::ResendRequested(count))
+                Vec::new()
             }
             NodeEvent::TooMuch { identity, .. } => {
                 self.add_contact_notice(&identity, ContactNotice::Throttled)

@@ -403,8 +403,9 @@ impl State {
 
     pub(super) fn on_file_event(&mut self, mut event: FileEvent) -> Vec<Effect> {
         // The work began before the profile was locked or erased. If a shared node has stopped, the
-        // state is kept, and its recording has to end.
-        if self.stage != ProfileStage::Open && !matches!(event, FileEvent::Recorded(_)) {
+        // state is kept, and its recording and its listing of files have to end.
+        let is_end = matches!(event, FileEvent::Recorded(_) | FileEvent::Added(..));
+        if self.stage != ProfileStage::Open && !is_end {
             return Vec::new();
         }
         if let Some(who) = event.contact_mut() {

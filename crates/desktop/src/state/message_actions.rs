@@ -218,7 +218,7 @@ impl State {
     pub(super) fn send_draft(&mut self, to: PersonId, text: String) -> Effect {
         self.texts_in_flight += 1;
         let reply = self.composing.get_mut(&to).and_then(|composing| composing.reply.take());
-        send_as_reply(to, text, reply.map(|reply| reply.message_id))
+        send(to, text, reply.map(|reply| reply.message_id))
     }
 
     /// True if a message that the user has sent may not be in the loaded conversation yet.
@@ -316,16 +316,13 @@ impl State {
     }
 }
 
-/// Returns the request that sends a text.
-pub(super) fn send(to: PersonId, text: String) -> Effect {
-    let request = Request::Send { to: to.selector(), text: text.clone() };
-    Effect::Request(request, RequestTag::Sent(to, text))
-}
-
-/// Like [`send`], as a reply if there is the id of a `target`.
-pub(super) fn send_as_reply(to: PersonId, text: String, target: Option<String>) -> Effect {
-    let Some(id) = target else { return send(to, text) };
-    Effect::Request(Request::Reply { id, text: text.clone() }, RequestTag::Sent(to, text))
+/// Returns the request that sends a text, as a reply if there is the id of a `target`.
+pub(super) fn send(to: PersonId, text: String, target: Option<String>) -> Effect {
+    let request = match target.clone() {
+        Some(id) => Request::Reply { id, text: text.clone() },
+        None => Request::Send { to: to.selector(), text: text.clone() },
+    };
+    Effect::Request(request, RequestTag::Sent(to, text, target))
 }
 
 /// Returns the quote that a reply to `item` shows.

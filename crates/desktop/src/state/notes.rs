@@ -61,6 +61,9 @@ pub struct Unsent {
     pub to: String,
     /// The text.
     pub text: String,
+    /// The id of the message that it replies to.
+    #[serde(default)]
+    pub reply_to: Option<String>,
     /// The time of the attempt.
     pub at: u64,
     /// The cause and the remedy.

@@ -3,7 +3,7 @@
 use tortalk_node::control::protocol::{ErrorKind, Request};
 
 use super::notes::{KEY, Notes};
-use super::{ContactNotice, Effect, PersonId, ProfileStage, RequestFailure, RequestTag, State};
+use super::{Effect, ProfileStage, RequestFailure, RequestTag, State};
 
 /// The failed attempts after which the user is offered to discard the stored notes. The node
 /// reports a passing read error like a damaged note, so the app never discards them by itself.
@@ -70,10 +70,6 @@ impl State {
         } else {
             // The previous node may have stopped before it saved them.
             self.notes.changed |= self.notes != stored;
-        }
-        for (who, count) in &self.notes.resend_warnings {
-            let notice = self.contact_notices.entry(PersonId::new(who));
-            notice.or_insert(ContactNotice::ResendRequested(*count));
         }
         let lookups = self.follow_key_changes();
         self.report_interrupted_forwards();

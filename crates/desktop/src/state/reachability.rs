@@ -22,6 +22,15 @@ impl State {
         !self.relays().is_empty() && self.relays().iter().all(is_onion)
     }
 
+    /// True if the user has relays, and all have a loopback address.
+    pub fn has_only_loopback_relays(&self) -> bool {
+        let is_loopback = |relay: &RelayLine| {
+            let url = relay.url.parse::<RelayUrl>();
+            url.is_ok_and(|url| url.is_loopback_or_onion() && !url.is_onion())
+        };
+        !self.relays().is_empty() && self.relays().iter().all(is_loopback)
+    }
+
     /// True if the user has relays, and none of them works.
     pub fn are_relays_down(&self) -> bool {
         let is_down =
@@ -50,8 +59,12 @@ impl State {
 
     /// True if the visibility setting turns off the links through Tor that Safety would provide.
     pub fn hides_onion_service(&self) -> bool {
-        self.safety.on
-            && self.settings.as_ref().is_some_and(|settings| settings.visibility == Visible::Nobody)
+        self.safety.on && self.is_invisible()
+    }
+
+    /// True if the visibility is Nobody.
+    pub fn is_invisible(&self) -> bool {
+        self.settings.as_ref().is_some_and(|settings| settings.visibility == Visible::Nobody)
     }
 }
 

@@ -179,7 +179,7 @@ impl State {
                     Effect::Request(Request::Status, RequestTag::Status),
                 ];
             }
-            (RequestTag::Sent(to, _), Response::Queued(_)) => {
+            (RequestTag::Sent(to, ..), Response::Queued(_)) => {
                 self.texts_in_flight = self.texts_in_flight.saturating_sub(1);
                 self.drop_notice(&NoticeScope::Chat(to.clone()));
                 return self.catch_up(&to).into_iter().chain(self.refresh_search(&to)).collect();
@@ -299,12 +299,14 @@ impl State {
     ) -> Vec<Effect> {
         match why {
             RequestTag::Successor(who) => self.on_successor(&who, None),
-            RequestTag::Sent(mut to, text) => {
+            RequestTag::Sent(mut to, text, reply_to) => {
                 self.texts_in_flight = self.texts_in_flight.saturating_sub(1);
                 self.follow_successor(&mut to);
                 let (to, at) = (to.as_str().to_owned(), now());
                 let (why, kind) = (refusal.line, Some(refusal.kind));
-                self.notes.unsent.push(Unsent { to, text, at, why, kind });
+                // A retry could never quote a message that is gone.
+                let reply_to = reply_to.filter(|_| refusal.kind != ErrorKind::NoSuchMessage);
+                self.notes.unsent.push(Unsent { to, text, reply_to, at, why, kind });
                 self.notes.changed = true;
             }
             RequestTag::Page(who, toward, ..) => {

@@ -201,7 +201,9 @@ fn a_rejected_message_is_kept_with_the_reason() {
     assert_eq!(saved.unsent[0].reason(), NoticeText::detailed("error-text-too-long", "too long"));
     let again = state.handle_action(Action::RetryUnsent(unsent[0].clone(), "short".into()));
     let sent = again.last();
-    assert!(matches!(sent, Some(Effect::Request(_, RequestTag::Sent(_, text))) if text == "short"));
+    assert!(
+        matches!(sent, Some(Effect::Request(_, RequestTag::Sent(_, text, _))) if text == "short")
+    );
     assert_eq!(state.notes.unsent_to(&bob()).count(), 0);
 }
 
@@ -475,7 +477,7 @@ fn the_list_knows_the_newest_message() {
     ));
     assert_eq!(state.chats()[0].name, "Carol");
     let queued = Queued { message_id: "1".into(), state: "queued".into() };
-    let why = RequestTag::Sent(bob(), "hi".into());
+    let why = RequestTag::Sent(bob(), "hi".into(), None);
     let orders = state.handle_event(BackendEvent::Response(why, Ok(Response::Queued(queued))));
     assert_eq!(pages(&orders), ["newest"]);
 }
@@ -606,9 +608,10 @@ fn contact_notices_are_shown_in_their_conversation() {
     for page in [Page::Settings, Page::Chat(bob())] {
         state.handle_action(Action::Navigate(page));
     }
-    assert_eq!(state.contact_notices.get(&bob()), Some(&ContactNotice::ResendRequested(3)));
     state.handle_event(event(NodeEvent::TooMuch { identity, name }));
-    assert_eq!(state.contact_notices.get(&bob()), Some(&ContactNotice::Throttled));
+    assert_eq!(state.contact_notice(&bob()), Some(ContactNotice::ResendRequested(3)));
+    state.handle_action(Action::DismissContactNotice);
+    assert_eq!(state.contact_notice(&bob()), Some(ContactNotice::Throttled));
     state.handle_action(Action::DismissNotice);
     assert!(state.contact_notices.contains_key(&bob()), "closing another notice leaves it");
     state.handle_action(Action::DismissContactNotice);

@@ -189,7 +189,7 @@ impl<'a> ChatContext<'a> {
         if let Some(notice) = self.error() {
             return Some(notice.line.localize(self.scene.words).into());
         }
-        let remark = state.contact_notices.get(self.who)?;
+        let remark = &state.contact_notice(self.who)?;
         let (words, name) = (self.scene.words, &self.person.name);
         let line = match remark {
             ContactNotice::NameTaken(wanted) => {

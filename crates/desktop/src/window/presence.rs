@@ -5,7 +5,7 @@ use std::net::{IpAddr, SocketAddr};
 use eframe::egui::Color32;
 use tortalk_client::strings::safety::{Reach, SafetySummary};
 use tortalk_node::control::protocol::{
-    ContactRelay, DeliveryState, DirectState, ProblemKind, RelayState, Unreached, Visible,
+    ContactRelay, DeliveryState, DirectState, ProblemKind, RelayState, Unreached,
 };
 
 use super::{ViewContext, relay_status};
@@ -45,8 +45,7 @@ pub(super) fn key_warning(
 /// Returns the message id and colour that say whether and how messages reach the contact.
 fn presence(t: &Tokens, scene: ViewContext<'_>, person: &Person) -> (&'static str, Color32) {
     let relays = scene.state.relays_of(&person.id);
-    let is_invisible =
-        scene.state.settings.as_ref().is_some_and(|set| set.visibility == Visible::Nobody);
+    let is_invisible = scene.state.is_invisible();
     let waits_for_tor = is_waiting_for_tor(scene, person);
     let has_trusted_network = scene.state.safety.networks.iter().any(|network| network.trusted);
     // A contact in the same room with Safety off is not away, but out of reach.
@@ -87,9 +86,9 @@ fn presence(t: &Tokens, scene: ViewContext<'_>, person: &Person) -> (&'static st
         ("talk-away-relay-untried", t.warn)
     } else if relays.iter().any(|relay| relay.state == Some(RelayState::Up)) {
         let id = match direct {
+            _ if has_stuck_message(scene, person) => "talk-away-relay-untried",
             Some(DirectState::Waiting | DirectState::Connecting) => "direct-presence-pending",
             Some(DirectState::Failed) => "direct-presence-failed",
-            _ if has_stuck_message(scene, person) => "talk-away-relay-untried",
             _ => "talk-away-relay",
         };
         (id, t.soft)
@@ -204,7 +203,7 @@ fn is_closing_connections(scene: ViewContext<'_>) -> bool {
 }
 
 /// True if Safety is on, Tor is not connected, and the contact has no relay that works without it.
-fn is_waiting_for_tor(scene: ViewContext<'_>, person: &Person) -> bool {
+pub(super) fn is_waiting_for_tor(scene: ViewContext<'_>, person: &Person) -> bool {
     let (SafetySummary::GettingReady { reach, .. } | SafetySummary::CutOff(reach)) =
         scene.state.safety_status()
     else {

@@ -85,6 +85,12 @@ impl SettingsContext<'_, '_> {
         self.out.push(action);
     }
 
+    /// Emits an action whose error belongs to the page, and not to the setting last changed.
+    fn act(&mut self, action: Action) {
+        self.memory.changed = None;
+        self.out.push(action);
+    }
+
     /// Returns the error of the last change, if it was to `part`.
     fn error_for(&self, part: SettingId) -> Option<String> {
         if let Some((_, id)) = self.memory.validation_error.filter(|(of, _)| *of == part) {

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use eframe::egui::{Key, Rect, ScrollArea, Stroke, Ui, UiBuilder, pos2, vec2};
+use eframe::egui::{Event, Id, Key, Rect, ScrollArea, Stroke, Ui, UiBuilder, pos2, vec2};
 
 use super::ViewContext;
 use super::list_order::ListOrder;
@@ -39,7 +39,7 @@ pub struct SidebarState {
     /// True if all contact requests are shown.
     requests_expanded: bool,
     /// True if the list shows the archived conversations instead of the others.
-    shows_archive: bool,
+    pub(super) shows_archive: bool,
     /// The open context menu of a conversation.
     menu: Option<menu::RowMenu>,
     safety: safety::SafetyFooterState,
@@ -48,6 +48,12 @@ pub struct SidebarState {
     near: Option<BTreeSet<PersonId>>,
     /// Peers that have appeared since then.
     newly_nearby: BTreeSet<PersonId>,
+    /// The widget id of the search field.
+    search_field: Option<Id>,
+    /// True if the search field should take the focus.
+    focus_search: bool,
+    /// True while the user has moved from the search field to its results with the arrow keys.
+    is_in_results: bool,
     /// True if the first row should take the focus.
     focus_first_row: bool,
     /// The pending scroll offset.
@@ -101,14 +107,17 @@ fn head(
     let place = Rect::from_center_size(place.center(), vec2(place.width(), 36.0));
     let words = scene.words.tr("search");
     let room = if memory.typed.is_empty() { 0.0 } else { 24.0 };
+    return_to_search(ui, memory);
     let before = memory.typed.clone();
     let field =
         Field::new(&mut memory.typed, &words).icon(Icon::Search).end_space(room).show_in(ui, place);
+    memory.search_field = Some(field.id);
     if room > 0.0 {
         let clear =
             widgets::icon_button(ui, side.end(place, 18.0), Icon::X, &scene.words.tr("close"));
         if clear.clicked() {
             memory.typed.clear();
+            memory.focus_search = true;
         }
     }
     let pressed = |key| ui.input(|input| input.key_pressed(key));
@@ -116,13 +125,18 @@ fn head(
         memory.typed.clear();
     }
     if field.has_focus() && pressed(Key::ArrowDown) {
-        memory.focus_first_row = true;
+        (memory.focus_first_row, memory.is_in_results) = (true, true);
     }
-    if widgets::enter_pressed(ui, &field)
-        && let Some(action) = entries::best_result_action(scene, memory)
-    {
-        out.push(action);
-        memory.typed.clear();
+    if widgets::enter_pressed(ui, &field) {
+        if let Some(action) = entries::best_result_action(scene, memory) {
+            out.push(action);
+            memory.typed.clear();
+        } else {
+            memory.focus_search = true;
+        }
+    }
+    if memory.focus_search {
+        ui.ctx().request_repaint();
     }
     // There is one search at a time, and the chat's search bar has taken it over.
     if scene.state.search.with.is_some() && memory.typed == before && !field.has_focus() {
@@ -142,6 +156,23 @@ fn head(
     let settings = scene.words.tr("settings");
     if widgets::icon_button(ui, side.end(rect, 28.0), Icon::Settings, &settings).clicked() {
         out.push(Action::Navigate(Page::Settings));
+    }
+}
+
+/// Gives the focus back to the search field, because the composer would take the rest of the query.
+fn return_to_search(ui: &Ui, memory: &mut SidebarState) {
+    let has_left = ui.ctx().text_edit_focused() || ui.input(|input| input.pointer.any_pressed());
+    memory.is_in_results &= !has_left && !memory.typed.is_empty();
+    // Space opens the focused result.
+    let writes = |event: &Event| match event {
+        Event::Text(text) => text != " ",
+        Event::Key { key: Key::Backspace, pressed: true, .. } | Event::Paste(_) => true,
+        _ => false,
+    };
+    let continues = memory.is_in_results && ui.input(|input| input.events.iter().any(writes));
+    let is_wanted = std::mem::take(&mut memory.focus_search) || continues;
+    if let Some(field) = memory.search_field.filter(|_| is_wanted) {
+        ui.memory_mut(|all| all.request_focus(field));
     }
 }
 

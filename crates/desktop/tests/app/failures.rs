@@ -8,6 +8,7 @@ use std::process::{Command, Stdio};
 use eframe::egui::{Key, Modifiers};
 use tortalk_client::profiles::{self, Passphrase};
 use tortalk_client::session::{Reach, Session};
+use tortalk_desktop::state::Action;
 use tortalk_node::control::protocol::Request;
 
 use crate::support::{TestPeer, Window, settings};
@@ -170,6 +171,39 @@ fn a_damaged_database_continues_with_salvaged_data() {
     alice.wait_for("No contacts yet");
     alice.close();
     assert_eq!(fs::read(store.with_extension("sqlite.damaged")).ok(), Some(damaged));
+}
+
+#[test]
+fn a_text_that_is_sent_during_a_failing_restart_is_kept() {
+    let home = tempfile::tempdir().expect("a folder");
+    let (mut alice, _bob) = friends(home.path(), "alice");
+    let bob = alice.app().state().chats()[0].id.clone();
+    fs::write(home.path().join("alice/settings.toml"), "not = [toml").expect("a disk");
+    alice.act(Action::Restart);
+    alice.act(Action::Send(bob.clone(), "noon".into()));
+    alice.until("the text to be kept", |alice| {
+        alice.app().state().notes.unsent_to(&bob).any(|unsent| unsent.text == "noon")
+    });
+    alice.close();
+}
+
+#[test]
+fn a_damaged_message_leads_to_the_repair() {
+    let home = tempfile::tempdir().expect("a folder");
+    let (mut alice, bob) = friends(home.path(), "alice");
+    bob.send("The lighthouse is open");
+    alice.wait_for("The lighthouse is open");
+    alice.close();
+    drop(bob);
+    let store = rusqlite::Connection::open(home.path().join("alice/store.sqlite"));
+    let damage = "UPDATE message SET sealed = zeroblob(length(sealed))
+                  WHERE id = (SELECT max(id) FROM message WHERE shown = 1)";
+    assert_eq!(store.expect("it opens").execute(damage, []), Ok(1));
+    let mut alice = Window::open(home.path(), "alice");
+    alice.click("Repair and continue");
+    alice.click("Bob");
+    alice.wait_for("Message Bob");
+    alice.close();
 }
 
 #[test]

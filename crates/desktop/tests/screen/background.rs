@@ -223,11 +223,23 @@ fn the_background_setting_describes_what_closing_does() {
     let app = desktop.launch(&desktop.profile("Alice"));
     app.wait_for("Add contact");
     app.key("ctrl+comma");
-    app.wait_for("This desktop has no tray");
+    app.wait_for("This desktop has no StatusNotifier tray");
     let _tray = desktop.tray();
     app.wait_for("Keep receiving");
     app.click(SWITCH);
     app.wait_for("Closing the window quits torTalk");
+    app.close_window();
+    assert!(app.wait_for_exit().success());
+}
+
+#[test]
+#[ignore = "slow: real windows"]
+fn closing_the_list_of_profiles_quits() {
+    let desktop = Desktop::new();
+    let (tray, _profiles) = (desktop.tray(), [desktop.profile("Work"), desktop.profile("Home")]);
+    let app = desktop.spawn(&mut desktop.command(env!("CARGO_BIN_EXE_tortalk-desktop")));
+    app.wait_for("work");
+    tray.wait_for_icon();
     app.close_window();
     assert!(app.wait_for_exit().success());
 }

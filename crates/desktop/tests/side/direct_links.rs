@@ -273,7 +273,10 @@ fn a_file_that_waits_for_a_connection_says_what_would_help() {
         let mut window = chat_with_waiting_file(direction, reason);
         for (link, text) in [
             (unavailable("never"), "Direct links with Bob are set to “Never”"),
-            (unavailable("no_own_relay"), "you have none. Add one in the settings."),
+            (
+                unavailable("no_own_relay"),
+                "you have no working one. Add or check a relay in the settings.",
+            ),
             (json!({ "state": "failed", "reason": "no_path" }), "No path was found"),
             (json!({ "state": "idle" }), "Open a direct link on the contact's page"),
         ] {

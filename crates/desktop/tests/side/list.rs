@@ -40,6 +40,7 @@ fn the_list_shows_the_time_of_arrival_only_for_a_late_message() {
 fn an_unsent_message_does_not_hide_an_unread_one() {
     let mut state = populated_state();
     state.notes.unsent.extend([BOB, CAROL].map(|who| tortalk_desktop::state::Unsent {
+        reply_to: None,
         to: id(who).as_str().into(),
         text: "stuck".into(),
         at: fixtures::NOW - 3 * 3_600_000,

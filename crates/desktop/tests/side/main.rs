@@ -3,6 +3,7 @@
 
 mod direct_links;
 mod fixtures;
+mod focus;
 mod layout;
 mod list;
 mod network;
@@ -10,6 +11,7 @@ mod notices;
 mod open_chat;
 mod palette;
 mod phones;
+mod reopening;
 mod repeated_input;
 mod retries;
 mod safety;

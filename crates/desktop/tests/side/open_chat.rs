@@ -163,3 +163,33 @@ fn a_shortcut_does_not_replace_a_dialog_that_has_input() {
         assert_eq!(window.state().state.dialog, Some(Dialog::Add));
     }
 }
+
+#[test]
+fn the_chat_shortcuts_follow_the_archive_while_it_is_shown() {
+    let mut state = populated_state();
+    state.people.get_mut(&id(CAROL)).expect("a contact").chat.archived = true;
+    let mut window = open(state);
+    let archive = crate::view::names(&window, "Archived").remove(0);
+    crate::view::click(&mut window, &archive);
+    window.key_press_modifiers(Modifiers::COMMAND, Key::Num1);
+    window.run();
+    assert_eq!(window.state().state.page, Page::Chat(id(CAROL)));
+}
+
+#[test]
+fn a_blocked_contact_without_messages_is_found_and_promised_nothing() {
+    let mut state = empty();
+    let mut bob = contact(BOB, "Bob");
+    (bob.standing, bob.has_card) = ("blocked".into(), false);
+    put_contacts(&mut state, vec![bob]);
+    let mut window = open(state);
+    assert!(!shows_text(&window, "No contacts yet"));
+    type_into(&mut window, "Search", "Bob");
+    window.key_press(Key::Enter);
+    window.run();
+    let state = &mut window.state_mut().state;
+    let thread = state.threads.get_mut(&id(BOB)).expect("the chat is open");
+    thread.newer = tortalk_desktop::state::LoadState::Complete;
+    window.run();
+    assert!(!shows_text(&window, "will be sent"));
+}

@@ -1,3 +1,4 @@
+use egui_kittest::kittest::Queryable as _;
 use tortalk_desktop::state::{
     Action, BackendEvent, Dialog, Effect, Page, RequestFailure, RequestTag, State, Verdict,
 };
@@ -328,6 +329,25 @@ fn bridges_are_pasted_and_removed() {
     assert_eq!(last(&window), Some(&set(both)));
     click(&mut window, &format!("Remove {LINE}"));
     assert_eq!(last(&window), Some(&set(serde_json::Value::Null)));
+}
+
+#[test]
+fn a_refused_trust_is_not_blamed_on_the_bridges() {
+    let mut state = populated_state();
+    let network = NetworkLine { interface: "eth0".into(), identity: String::new(), trusted: false };
+    send_safety_event(&mut state, Safety { networks: vec![network], ..on(TorState::Working) });
+    state.handle_action(Action::Navigate(Page::Safety));
+    let mut window = sized(state, eframe::egui::vec2(1280.0, 2000.0));
+    assert!(shows_text(&window, "not known yet"));
+    type_into(&mut window, "Bridges", "192.0.2.8:443 A5A1B2C3");
+    click(&mut window, "Add");
+    click(&mut window, "Trust the network on eth0");
+    let refusal = RequestFailure { kind: ErrorKind::NoSuchNetwork, line: "unknown".into() };
+    let event = BackendEvent::Response(RequestTag::RoutesChanged, Err(refusal));
+    window.state_mut().state.handle_event(event);
+    window.run();
+    let top = |text| window.get_all_by_label_contains(text).next().expect(text).rect().top();
+    assert!(top("This network cannot be used") < top("Trust the network on"));
 }
 
 fn with_relay(url: &str, state: RelayState, adopted: bool, mut app: State) -> State {

@@ -446,3 +446,64 @@ fn deleting_a_chat_warns_of_attachments_without_a_caption() {
         assert!(shows_text(&open(state), "Your unsent draft is deleted"));
     }
 }
+
+#[test]
+fn a_stuck_message_is_not_said_to_go_to_a_relay_after_a_direct_link_has_failed() {
+    let mut window = chat_with_relay(json!({ "address": "relay.example:8443", "state": "up" }));
+    let link = json!({
+        "identity": id(BOB).as_str(), "name": "Bob", "consent": "ask", "state": "failed",
+    });
+    let link = serde_json::from_value(link).expect("a valid line");
+    let response = Ok(Response::DirectLink { link });
+    window
+        .state_mut()
+        .state
+        .handle_event(BackendEvent::Response(RequestTag::DirectLinks, response));
+    window.run();
+    assert!(shows_text(&window, "go to their relay"));
+    let stuck = fixtures::message(BOB, 91, "Hello", 10, Some("queued"));
+    let bob = window.state_mut().state.people.get_mut(&id(BOB)).expect("a contact");
+    bob.chat.last = Some(Box::new(stuck.into()));
+    window.run();
+    assert!(!shows_text(&window, "go to their relay"));
+}
+
+#[test]
+fn a_blocked_contact_is_not_said_to_be_reachable_or_offered_for_blocking() {
+    for blocked in [false, true] {
+        let mut state = populated_state();
+        state.people.get_mut(&id(BOB)).expect("a contact").blocked = blocked;
+        state.handle_action(Action::Navigate(Page::Contact(id(BOB))));
+        let mut window = open(state);
+        assert_eq!(shows_text(&window, "Messages arrive directly"), !blocked);
+        window.state_mut().state.handle_action(Action::Navigate(Page::Empty));
+        type_into(&mut window, "Search", "Bob");
+        window.get_all_by_label_contains("north entrance").next().expect("a row").click_secondary();
+        window.run();
+        assert_eq!(
+            [shows_text(&window, "Unblock"), shows_text(&window, "Block…")],
+            [blocked, !blocked]
+        );
+    }
+}
+
+#[test]
+fn a_hidden_stranger_is_not_said_to_have_left() {
+    let mut state = populated_state();
+    *state.safety = Safety { on: true, ..Safety::default() };
+    state.handle_action(Action::Navigate(Page::Hello(id("0badf00d"))));
+    let window = open(state);
+    assert!(shows_text(&window, "no longer shown") && !shows_text(&window, "no longer nearby"));
+}
+
+#[test]
+fn an_invite_with_a_loopback_relay_is_not_said_to_work_everywhere() {
+    let mut state = populated_state();
+    let mut status = fixtures::status();
+    status.relays.truncate(1);
+    status.relays[0].url = "http://127.0.0.1:8443".into();
+    fixtures::put_status(&mut state, status);
+    state.me.invite_is_lan_only = false;
+    state.handle_action(Action::OpenDialog(tortalk_desktop::state::Dialog::Add));
+    assert!(shows_text(&open(state), "while you are on the same network"));
+}

@@ -10,10 +10,11 @@ use tortalk_qr::Gray;
 
 use super::queue::Unsent;
 use super::{JobContext, decode, explain};
+use crate::backend::abort_guard::AbortGuard;
 use crate::backend::send_request;
 use crate::notice_text::NoticeText;
-use crate::state::PersonId;
 use crate::state::files::{ATTACHMENTS_MAX, Attachment, Batch, FileEvent, Inspection, Source};
+use crate::state::{BackendEvent, PersonId};
 
 /// The number of files of one drop that are read for location data.
 const INSPECTED_MAX: usize = 200;
@@ -22,11 +23,11 @@ const SCANNED_MAX: usize = 4;
 const SCAN_SIDE: u32 = 1600;
 
 /// Reports the files at `paths` at once, and then what their content reveals.
-pub(super) async fn add(job: &JobContext, who: PersonId, paths: Vec<PathBuf>) {
+pub(super) async fn add(job: JobContext, guard: AbortGuard, who: PersonId, paths: Vec<PathBuf>) {
     let listed = job.blocking(move |_| list(&paths)).await;
     let (items, error) = listed.unwrap_or_else(|error| (Vec::new(), Some(error)));
     let inspected: Vec<_> = items.iter().take(INSPECTED_MAX).cloned().collect();
-    job.report(FileEvent::Added(who.clone(), items, error));
+    guard.finish(BackendEvent::File(FileEvent::Added(who.clone(), items, error)));
     let scans = inspected.len() <= SCANNED_MAX;
     for item in inspected {
         let Source::Path(path) = item.source else { continue };

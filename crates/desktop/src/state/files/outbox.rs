@@ -162,9 +162,10 @@ impl Outbox {
         self.batches.append(&mut other.batches);
     }
 
-    /// Returns the attachments that the recipient gets byte for byte.
+    /// Returns the files that the recipient gets byte for byte. A recording is not one of them.
     pub fn unchanged(&self) -> impl Iterator<Item = &Attachment> {
-        self.items.iter().filter(|item| self.as_files || !item.is_picture)
+        let files = self.items.iter().filter(|item| !matches!(item.source, Source::Voice(_)));
+        files.filter(|item| self.as_files || !item.is_picture)
     }
 
     /// Returns the attachments that the node would read from their paths instead of copying them.

@@ -317,3 +317,17 @@ fn stopped_batches_return_in_order_and_as_a_reply() {
     assert_eq!(state.notes.draft(&bob()), "first\nsecond\nthird\ntyped");
     assert_eq!(state.composing[&bob()].reply.as_ref().map(|reply| &*reply.message_id), Some("q"));
 }
+
+#[test]
+fn a_rejected_reply_is_retried_as_a_reply_unless_its_target_is_gone() {
+    for (kind, is_reply) in [(ErrorKind::StoreFailed, true), (ErrorKind::NoSuchMessage, false)] {
+        let mut state = open();
+        let tag = RequestTag::Sent(bob(), "yes".into(), Some("7".into()));
+        let refusal = RequestFailure { kind, line: String::new() };
+        state.handle_event(BackendEvent::Response(tag, Err(refusal)));
+        let unsent = Notes::parse(&state.notes.to_text()).unsent.remove(0);
+        let effects = state.handle_action(Action::RetryUnsent(unsent, "yes".into()));
+        let Some(Effect::Request(request, _)) = effects.last() else { panic!("{effects:?}") };
+        assert_eq!(matches!(request, Request::Reply { id, .. } if id == "7"), is_reply);
+    }
+}

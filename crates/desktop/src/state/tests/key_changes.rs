@@ -41,7 +41,7 @@ fn a_confirmation_a_search_and_a_rejected_text_follow_a_key_change() {
             if *with == now.selector())));
 
     let refusal = Err(RequestFailure { kind: ErrorKind::Blocked, line: String::new() });
-    state.handle_event(BackendEvent::Response(RequestTag::Sent(bob(), "hi".into()), refusal));
+    state.handle_event(BackendEvent::Response(RequestTag::Sent(bob(), "hi".into(), None), refusal));
     assert_eq!(state.notes.unsent_to(&now).count(), 1);
 }
 

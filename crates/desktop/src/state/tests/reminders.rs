@@ -96,8 +96,8 @@ fn the_warning_about_resent_messages_outlasts_a_restart_until_it_is_dismissed() 
     let (identity, name) = (BOB.into(), "Bob".into());
     state.handle_event(event(NodeEvent::SentAgain { identity, name, count: 3 }));
     let mut state = restart(&state);
-    assert_eq!(state.contact_notices.get(&bob()), Some(&ContactNotice::ResendRequested(3)));
+    assert_eq!(state.contact_notice(&bob()), Some(ContactNotice::ResendRequested(3)));
     state.handle_action(Action::Navigate(Page::Chat(bob())));
     state.handle_action(Action::DismissContactNotice);
-    assert!(restart(&state).contact_notices.is_empty());
+    assert_eq!(restart(&state).contact_notice(&bob()), None);
 }

@@ -260,7 +260,12 @@ fn request(talk: &ChatContext<'_>, entry: ChatEntry<'_>) -> Option<String> {
         let thread = talk.scene.state.threads.get(talk.who).into_iter();
         let mut above = (thread.flat_map(|thread| &thread.messages))
             .take_while(|item| item.message.message_id != message.message_id);
-        let id = match (above.any(|item| !item.message.request), entry.is_mine()) {
+        // Texts that waited for the first request can be above it too.
+        let has_talked = above.any(|item| {
+            let earlier = &item.message;
+            !earlier.request && earlier.direction == "in" && earlier.row < message.row
+        });
+        let id = match (has_talked, entry.is_mine()) {
             (true, true) => "talk-reconnect-them",
             (true, false) => "talk-reconnect-me",
             (false, true) => "talk-asked-them",

@@ -19,7 +19,7 @@ use crate::design::text::selection::{select, selection};
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{
     Anchor, ButtonKind, Field, button, click_area, enter_pressed, focus_ring, galley, hover,
-    icon_button, line_label, mix, tooltip, wrapped_label,
+    icon_button, is_first_click, line_label, mix, tooltip, wrapped_label,
 };
 use crate::state::files::{FileAction, OutboxAction};
 use crate::state::{Action, ConversationAction, LoadState, MessageAction, PlatformCommand, Unsent};
@@ -70,6 +70,8 @@ impl ComposerState {
             format!("{}\n{begun}", unsent.text)
         };
         out.push(Action::DiscardUnsent(unsent.clone()));
+        let reply = unsent.reply_to.clone().filter(|_| talk.reply().is_none());
+        out.extend(reply.map(|id| talk.action(MessageAction::StartReply(id))));
         out.push(Action::Draft(talk.who.clone(), text));
         (self.focus, self.to_end) = (true, true);
     }
@@ -228,7 +230,8 @@ pub(super) fn show(
     let ready =
         outbox::is_ready(talk, &text).unwrap_or_else(|| !text.trim().is_empty() && over == 0);
     let button = send_button(ui, pos2(side.end(place, 24.0).x, place.bottom() - 22.0), talk, ready);
-    if (enter || button.clicked()) && ready {
+    // The first click may have saved an edit, which brings back the draft that it has hidden.
+    if (enter || is_first_click(&button)) && ready {
         response.request_focus();
         if talk.edit().is_some() {
             out.push(talk.action(MessageAction::SaveEdit(text)));

@@ -20,11 +20,11 @@ pub(super) fn show(ui: &mut Ui, rect: Rect, scene: ViewContext<'_>, out: &mut Ve
     let (title, hint) = match (first, has_requests, has_nearby) {
         (true, true, _) => ("talk-empty-request", "talk-empty-request-hint"),
         (true, false, true) => ("talk-empty-nearby", "talk-empty-nearby-hint"),
-        (true, false, false) => {
+        (true, false, false) if scene.state.people.is_empty() => {
             ("talk-empty", scene.state.reason_for_hiding().unwrap_or("talk-empty-hint"))
         }
         (false, _, true) => ("talk-choose", "talk-choose-hint"),
-        (false, _, false) => ("talk-choose", "talk-choose-alone"),
+        (_, _, false) => ("talk-choose", "talk-choose-alone"),
     };
     let width = rect.width().min(440.0) - 32.0;
     // Prompt new users while there is still time to write the code down.

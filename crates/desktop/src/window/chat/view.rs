@@ -362,7 +362,8 @@ fn mark_visible_as_read(
 
 /// Renders the placeholder for an empty conversation.
 fn empty_placeholder(ui: &mut Ui, rect: Rect, talk: &ChatContext<'_>, thread: &Thread) {
-    if thread.newer != LoadState::Complete {
+    // A banner or the composer's place says why nothing can be sent.
+    if thread.newer != LoadState::Complete || talk.person.is_unasked() || talk.person.is_blocked() {
         return;
     }
     let t = theme::of(ui);

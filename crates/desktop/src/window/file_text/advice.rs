@@ -54,6 +54,9 @@ pub(in crate::window) fn for_connection(
     name: &str,
 ) -> Option<String> {
     let words = scene.words;
+    if scene.state.is_invisible() {
+        return Some(words.tr("files-advice-invisible").into_owned());
+    }
     if scene.state.safety.on {
         return Some(words.tr("files-advice-safety").into_owned());
     }

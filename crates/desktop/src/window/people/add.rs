@@ -15,7 +15,8 @@ use crate::design::{
     icons::Icon,
     theme::{self, Typography},
     widgets::{
-        ButtonKind, Field, button, close_button, dialog, enter_pressed, label, segmented_control,
+        ButtonKind, Field, button, close_button, dialog, enter_pressed, is_stray_click, label,
+        segmented_control,
     },
 };
 use crate::state::{Action, CameraState, NoticeKind, NoticeScope, Page, Person, PlatformCommand};
@@ -148,9 +149,8 @@ pub(super) fn show(
             out.push(Action::CloseDialog);
         }
     });
-    // A click beside the dialog is often a slip, and must not discard what was typed.
     let has_text = !memory.invite.is_empty() || !memory.greeting.is_empty();
-    if close && !(has_text && ui.input(|input| input.pointer.any_click())) {
+    if close && !is_stray_click(ui, has_text) {
         out.push(Action::CloseDialog);
     }
 }
@@ -200,7 +200,8 @@ fn halves(ui: &mut Ui, scene: ViewContext<'_>, memory: &mut AddDialogState, out:
 fn own_invite_reach(scene: ViewContext<'_>) -> &'static str {
     let state = scene.state;
     let is_forbidden = !state.me.invite_is_lan_only && has_only_forbidden_relays(scene);
-    if !(state.me.invite_is_lan_only || is_forbidden) {
+    let is_local = !state.me.invite_is_lan_only && state.has_only_loopback_relays();
+    if !(state.me.invite_is_lan_only || is_forbidden || is_local) {
         match (state.are_relays_down(), has_only_plain_relays(scene)) {
             (true, _) => "people-add-mine-down",
             (false, true) => "people-add-mine-plain",
@@ -210,6 +211,8 @@ fn own_invite_reach(scene: ViewContext<'_>) -> &'static str {
         "people-add-mine-near"
     } else if is_forbidden {
         "people-add-mine-forbidden"
+    } else if is_local {
+        "people-add-mine-local"
     } else {
         "people-add-mine-hidden"
     }

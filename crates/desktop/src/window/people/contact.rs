@@ -9,7 +9,7 @@ use crate::design::{
     theme::{self, Typography},
     widgets::{
         Anchor, AvatarSeed, ButtonKind, Field, avatar, choice_row, close_button, dialog,
-        enter_pressed, label, line, select_all,
+        enter_pressed, is_stray_click, label, line, select_all,
     },
 };
 use crate::state::{Action, ConversationAction, NoticeScope, PersonId, PlatformCommand};
@@ -211,7 +211,7 @@ pub(super) fn rename(
             out.push(if same { Action::CloseDialog } else { rename });
         }
     });
-    if close {
+    if close && !is_stray_click(ui, memory.name.as_ref().is_some_and(|name| name != old)) {
         out.push(Action::CloseDialog);
     }
 }
@@ -236,6 +236,7 @@ pub(super) fn remove(
             (Icon::MessageSquare, tr!(words, "people-remove-talk", name = name)),
             (Icon::Clock, words.tr("people-remove-waiting").into_owned()),
             (Icon::BellOff, words.tr("people-remove-told").into_owned()),
+            (Icon::BadgeCheck, words.tr("people-remove-forgets").into_owned()),
         ]);
     }
     says.push(if memory.deletes_history {

@@ -1,5 +1,7 @@
 //! The screens shown until a profile is open.
 
+use std::path::Path;
+
 use eframe::egui::{Rect, Sense, Ui, vec2};
 use tortalk_node::profile::{Count, Salvaged};
 use zeroize::{Zeroize as _, Zeroizing};
@@ -57,6 +59,9 @@ pub(super) fn show(
         logo(ui);
         if let Some(percent) = scene.state.migration {
             return migration(ui, percent, scene);
+        }
+        if scene.state.lock_is_pending {
+            return paragraph(ui, Typography::Body, true, &scene.words.tr("people-locking"), 0.0);
         }
         if shows_restore {
             return restore::show(ui, scene, &mut memory.restore, out);
@@ -169,6 +174,12 @@ fn locked(
 ) {
     let tr = |id| scene.words.tr(id);
     paragraph(ui, Typography::Title, false, &tr("people-lock-title"), 8.0);
+    // Most users have only the default profile, whose name would mean nothing to them.
+    let profile = scene.state.folder.as_deref().and_then(Path::file_name);
+    if let Some(name) = profile.filter(|name| *name != crate::backend::DEFAULT_PROFILE) {
+        let line = tr!(scene.words, "people-lock-profile", name = &*name.to_string_lossy());
+        paragraph(ui, Typography::Body, false, &line, 4.0);
+    }
     paragraph(ui, Typography::Body, true, &tr("people-lock-text"), 28.0);
     if scene.state.is_open_elsewhere {
         inline_notice(ui, NoticeKind::Problem, &tr("people-lock-elsewhere"));

@@ -76,7 +76,10 @@ pub(super) fn hello(
             return blocked(ui, who, scene, out);
         }
         let Some(near) = scene.state.nearby.get(who) else {
-            unavailable(ui, "people-hello-gone", "people-hello-gone-text", scene);
+            match scene.state.reason_for_hiding() {
+                Some(reason) => unavailable(ui, "people-hello-hidden", reason, scene),
+                None => unavailable(ui, "people-hello-gone", "people-hello-gone-text", scene),
+            }
             return;
         };
         let name = near.name.trim();

@@ -183,6 +183,17 @@ fn a_passphrase_is_hidden_until_asked_and_gone_when_it_was_tried() {
 }
 
 #[test]
+fn the_lock_screen_and_its_erase_dialog_name_the_profile() {
+    let mut state = at(ProfileStage::Locked { busy: false, wrong: false });
+    state.handle_event(BackendEvent::Opening("/profiles/office".into()));
+    let mut window = window(state, "en", USUAL);
+    window.run();
+    assert!(shows_text(&window, "office") && !shows_text(&window, "/profiles/office"));
+    click(&mut window, "I forgot my passphrase");
+    assert!(shows_text(&window, "/profiles/office"));
+}
+
+#[test]
 fn a_broken_profile_offers_retry_and_copy() {
     let mut state = at(ProfileStage::Broken("Another torTalk uses this profile.".into()));
     state.handle_event(BackendEvent::Opening("/profiles/alice".into()));

@@ -64,7 +64,12 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, person: &Per
                 button(ui, &tr("contact-copy-relay"), "", Action::Platform(copy));
             }
             if relays.is_empty() {
-                row(ui, &tr("contact-no-relay"), &tr("contact-no-relay-means"), 0.0);
+                // In the other cases the heading says why no messages arrive.
+                let is_reachable = person.has_card
+                    && !person.is_blocked()
+                    && !presence::is_waiting_for_tor(scene, person);
+                let means = is_reachable.then(|| tr("contact-no-relay-means"));
+                row(ui, &tr("contact-no-relay"), &means.unwrap_or_default(), 0.0);
             }
         });
     }

@@ -23,6 +23,10 @@ pub fn confirm_erase(ui: &Ui, scene: ViewContext<'_>, out: &mut Vec<Action>) {
         let lost = words.tr("settings-lost");
         says.insert(0, (Icon::Info, tr!(words, "settings-erase-forgot", lost = &*lost)));
     }
+    if let Some(folder) = &state.folder {
+        let name = folder.display().to_string();
+        says.insert(0, (Icon::Folder, tr!(words, "people-lock-profile", name = &name)));
+    }
     for copy in &state.replaced_profiles {
         let folder = copy.display().to_string();
         says.push((Icon::Folder, tr!(words, "settings-erase-copy", folder = &folder)));

@@ -158,7 +158,7 @@ fn main_finding(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, first: Option<&
             && widgets::button(ui, ButtonKind::Secondary, None, &words.tr("side-trust"), None)
                 .clicked()
         {
-            desk.out.push(trust);
+            desk.act(trust);
         }
         let add = words.tr("settings-network-add");
         if widgets::button(ui, ButtonKind::Secondary, None, &add, None).clicked() {

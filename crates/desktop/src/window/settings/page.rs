@@ -104,8 +104,9 @@ pub(super) fn restart_bar(ui: &mut Ui, rect: Rect, desk: &mut SettingsContext<'_
         if !shared {
             ui.add_space(8.0);
             let again = desk.scene.words.tr("settings-restart-now");
-            if widgets::button(ui, ButtonKind::Primary, None, &again, None).clicked() {
-                desk.out.push(Action::Restart);
+            let button = |ui: &mut Ui| widgets::button(ui, ButtonKind::Primary, None, &again, None);
+            if ui.add_enabled_ui(!desk.scene.state.is_reopening(), button).inner.clicked() {
+                desk.act(Action::Restart);
             }
         }
     });

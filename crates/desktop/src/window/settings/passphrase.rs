@@ -69,7 +69,7 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     }
     let mut done = false;
     group_content(ui, |ui| {
-        ui.add_enabled_ui(!busy, |ui| {
+        ui.add_enabled_ui(!state.is_reopening(), |ui| {
             done = form_fields(ui, desk, &mut form, set, wrong.as_deref())
         });
     });

@@ -38,7 +38,8 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
             let chosen = VISIBLE.iter().position(|who| *who == settings.visibility).unwrap_or(0);
             let means = ["everyone", "contacts", "nobody"][chosen];
             let safety = &desk.scene.state.safety;
-            let means = if safety.on && !safety.networks.iter().any(|network| network.trusted) {
+            let is_untrusted = safety.on && !safety.networks.iter().any(|network| network.trusted);
+            let means = if is_untrusted && !desk.scene.state.is_invisible() {
                 words.tr("settings-visible-untrusted")
             } else {
                 words.tr(&format!("settings-visible-{means}-means"))

@@ -34,7 +34,7 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     let mut is_on = phones.state != PhonesState::Off;
     group(ui, "", |ui| {
         if switch_row(ui, &words.tr("phones-switch"), &words.tr("phones-means"), &mut is_on) {
-            desk.out.push(Action::Phones(PhonesAction::Switch(is_on)));
+            desk.act(Action::Phones(PhonesAction::Switch(is_on)));
         }
         let obstacle = match phones.state {
             PhonesState::Off | PhonesState::On => return,
@@ -51,12 +51,12 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
         group(ui, "", |ui| {
             for name in &phones.other_interfaces {
                 if row_button(ui, &tr!(words, "phones-interface", name = name), "").clicked() {
-                    desk.out.push(Action::Phones(PhonesAction::UseInterface(name.clone())));
+                    desk.act(Action::Phones(PhonesAction::UseInterface(name.clone())));
                 }
             }
             if row_button(ui, &words.tr("phones-renew"), &words.tr("phones-renew-means")).clicked()
             {
-                desk.out.push(Action::Phones(PhonesAction::Renew));
+                desk.act(Action::Phones(PhonesAction::Renew));
             }
         });
     }

@@ -86,7 +86,7 @@ fn recovery_code_row(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, has_one: b
             desk.toggle_expanded(SettingId::Recovery);
         }
     }
-    if make && !state.recovery.busy {
+    if make && !state.recovery.busy && !state.is_reopening() {
         desk.change(SettingId::Recovery, Action::Recover(RecoveryOp::Make));
     }
 }
@@ -109,7 +109,9 @@ fn form(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, part: SettingId) {
     }
     let mut done = false;
     group_content(ui, |ui| {
-        ui.add_enabled_ui(!busy, |ui| done = form_fields(ui, words, part, &mut form));
+        ui.add_enabled_ui(!busy && !state.is_reopening(), |ui| {
+            done = form_fields(ui, words, part, &mut form)
+        });
     });
     if done {
         let code = Secret::new(String::clone(&form.code));

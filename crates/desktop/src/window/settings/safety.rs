@@ -52,13 +52,13 @@ fn buttons(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
             (ButtonKind::Secondary, "side-safety-turn-off")
         };
         if widgets::button(ui, kind, None, &words.tr(id), None).clicked() {
-            desk.out.push(Action::Safety(off));
+            desk.act(Action::Safety(off));
         }
         let other = words.tr("settings-other-ways");
         if stand == SafetySummary::On
             && widgets::button(ui, ButtonKind::Secondary, None, &other, None).clicked()
         {
-            desk.out.push(Action::NewCircuits);
+            desk.act(Action::NewCircuits);
         }
     });
 }
@@ -144,8 +144,10 @@ fn networks(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
         for network in networks {
             let mut trusted = network.trusted;
             let name = tr!(words, "settings-trust", name = &network.interface);
-            if switch_row(ui, &name, &network.identity, &mut trusted) {
-                desk.out.push(Action::Trust(network.interface.clone(), trusted));
+            let unknown = words.tr("settings-trust-unknown");
+            let identity = if network.identity.is_empty() { &*unknown } else { &network.identity };
+            if switch_row(ui, &name, identity, &mut trusted) {
+                desk.act(Action::Trust(network.interface.clone(), trusted));
             }
         }
         group_content(ui, |ui| {

@@ -183,8 +183,7 @@ fn search_results<'a>(
     };
     // A blocked contact is not in the list, but their history can still be read.
     let blocked = state.people.values().filter(|person| state.is_blocked_by_user(person));
-    for person in state.all_chats().into_iter().chain(blocked.filter(|one| one.chat.last.is_some()))
-    {
+    for person in state.all_chats().into_iter().chain(blocked) {
         note(&scene.title_of(&person.id), SidebarEntry::Chat(person));
     }
     state.requests.iter().for_each(|line| note(&line.own_name, SidebarEntry::Request(line)));

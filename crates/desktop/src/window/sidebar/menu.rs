@@ -87,7 +87,11 @@ fn rows(ui: &mut Ui, who: &PersonId, scene: ViewContext<'_>, take_keys: bool) ->
     let organize = organize_rows(ui, person, scene.words);
     menu_separator(ui);
     let delete = delete_rows(ui, person, scene.words);
-    row(ui, MenuIcon::Danger(Icon::Ban), &tr("side-block"), ask(Dialog::Block));
+    if scene.state.is_blocked_by_user(person) {
+        row(ui, MenuIcon::Icon(Icon::Ban), &tr("talk-unblock"), Action::Unblock(who.clone()));
+    } else if !person.is_blocked() {
+        row(ui, MenuIcon::Danger(Icon::Ban), &tr("side-block"), ask(Dialog::Block));
+    }
     row(ui, MenuIcon::Danger(Icon::UserRoundMinus), &tr("side-remove"), ask(Dialog::Remove));
     done.or(read).or(organize).or(delete)
 }

@@ -113,8 +113,8 @@ fn consequences(who: &PersonId, scene: ViewContext<'_>) -> Vec<(Icon, String)> {
     if !who.is_note_to_self() {
         says.push((Icon::Users, tr!(words, "chat-clear-kept", name = scene.state.name_of(who))));
         says.push((Icon::Clock, words.tr("chat-delete-undelivered").into_owned()));
-        says.push((Icon::File, tr!(words, "chat-delete-files", name = scene.state.name_of(who))));
         says.push((Icon::Hand, words.tr("chat-clear-still-sent").into_owned()));
+        says.push((Icon::File, tr!(words, "chat-delete-files", name = scene.state.name_of(who))));
     }
     says
 }

@@ -1,6 +1,7 @@
 //! The dialogs that choose the timer for disappearing messages and the format of an export.
 
 use eframe::egui::{Role, Ui};
+use tortalk_node::control::protocol::ActionSupport;
 
 use crate::design::icons::Icon;
 use crate::design::theme::{self, Typography};
@@ -22,6 +23,8 @@ pub(super) fn timer(ui: &Ui, who: &PersonId, scene: ViewContext<'_>, out: &mut V
     }
     let reason = unavailable_reason(scene, person);
     let title = words.tr("chat-timer");
+    let is_outdated =
+        scene.state.person(who).is_some_and(|one| one.chat.actions == ActionSupport::OldVersion);
     let close = dialog(ui, &title, 420.0, |ui| {
         paragraph(ui, Typography::Title, false, &title, 4.0);
         paragraph(ui, Typography::Strong, false, &scene.title_of(who), 4.0);
@@ -38,7 +41,7 @@ pub(super) fn timer(ui: &Ui, who: &PersonId, scene: ViewContext<'_>, out: &mut V
                 _ => duration(words, seconds),
             };
             // A timer that the contact does not support blocks sending until it is turned off.
-            let is_enabled = reason.is_none() || seconds == 0;
+            let is_enabled = reason.is_none() || seconds == 0 && is_outdated;
             let row = |ui: &mut Ui| choice_row(ui, Role::RadioButton, &name, seconds == current);
             if ui.add_enabled_ui(is_enabled, row).inner.clicked() {
                 let set = Action::Conversation(who.clone(), ConversationAction::SetTimer(seconds));

@@ -337,14 +337,15 @@ fn a_request_is_a_contact_request_only_at_the_start_of_a_chat() {
         line.request = true;
         line
     };
-    let window = open_chat(FakeNode::with([request(), message_line("out", "hi", 0), request()]));
+    let window = open_chat(FakeNode::with([request(), message_line("in", "hi", 0), request()]));
     let captions = ["sent you a contact request", "to reconnect"];
     let [first, later] = captions.map(|words| place(&window, words).expect(words).top());
     assert!(first < later);
 
     let mut own = request();
     own.direction = "out".into();
-    assert!(place(&open_chat(FakeNode::with([own])), "Contact request to").is_some());
+    let waiting = message_line("out", "hi", 0);
+    assert!(place(&open_chat(FakeNode::with([waiting, own])), "Contact request to").is_some());
 }
 
 #[test]

@@ -84,8 +84,14 @@ fn an_unsent_message_returns_to_the_composer() {
     assert_eq!(texts(&window).last(), Some(&"lost?"));
     assert_eq!(place(&window, "Not sent"), None);
 
-    let unsent =
-        Unsent { to: node::BOB.into(), text: "old".into(), at: NOW, why: "no".into(), kind: None };
+    let unsent = Unsent {
+        reply_to: None,
+        to: node::BOB.into(),
+        text: "old".into(),
+        at: NOW,
+        why: "no".into(),
+        kind: None,
+    };
     window.state_mut().state.notes.unsent.push(unsent);
     press(&mut window, Modifiers::NONE, Key::ArrowUp);
     assert_eq!(draft(&window), "old");
@@ -98,8 +104,14 @@ fn an_unsent_message_returns_to_the_composer() {
 fn a_text_over_the_limit_is_shortened_in_the_field() {
     let mut window = open_chat_with(FakeNode::default(), |state| {
         let text = "y".repeat(TEXT_BYTES_MAX + 1);
-        let unsent =
-            Unsent { to: node::BOB.into(), text, at: NOW, why: "too long".into(), kind: None };
+        let unsent = Unsent {
+            reply_to: None,
+            to: node::BOB.into(),
+            text,
+            at: NOW,
+            why: "too long".into(),
+            kind: None,
+        };
         state.notes.unsent.push(unsent);
     });
     click(&mut window, "Too long to send");
@@ -114,7 +126,7 @@ fn a_text_over_the_limit_is_shortened_in_the_field() {
 #[test]
 fn a_long_warning_is_shown_whole() {
     let window = open_chat_with(numbers(1, 0), |state| {
-        state.contact_notices.insert(bob_id(), crate::state::ContactNotice::ResendRequested(1));
+        state.notes.resend_warnings.insert(node::BOB.into(), 1);
     });
     let warning = place(&window, "may have their key").expect("shown");
     assert!(place(&window, "normal after either of you").is_some());
@@ -299,4 +311,24 @@ fn the_path_of_a_file_that_is_pasted_into_an_edit_is_removed() {
     state.handle_event(BackendEvent::File(pasted));
     let edit = state.composing[&bob_id()].edit.as_ref().expect("the edit goes on");
     assert_eq!(edit.text, "hello");
+}
+
+#[test]
+fn a_double_click_on_send_edit_does_not_send_the_draft() {
+    let mut window = open_chat(numbers(1, 0));
+    let state = &mut window.state_mut().state;
+    state.handle_action(Action::Draft(bob_id(), "half".into()));
+    let edit =
+        crate::state::Edit { message_id: "1".into(), original: "a".into(), text: "a".into() };
+    state.composing.entry(bob_id()).or_default().edit = Some(edit);
+    window.run();
+    let at = place(&window, "Send edit").expect("the button").center();
+    window.hover_at(at);
+    for pressed in [true, false, true, false] {
+        button(&window, at, pressed);
+        window.step();
+    }
+    window.run();
+    let state = &window.state().state;
+    assert_eq!((&state.composing[&bob_id()].edit, state.notes.draft(&bob_id())), (&None, "half"));
 }

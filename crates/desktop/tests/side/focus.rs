@@ -1,0 +1,94 @@
+//! Text that is meant for a search field or a dialog must not go to the composer.
+
+use eframe::egui::{Event, Key, Modifiers, PointerButton, Pos2, vec2};
+use egui_kittest::kittest::Queryable as _;
+use tortalk_desktop::state::{Action, Dialog, Page};
+
+use crate::fixtures::{BOB, id, populated_state};
+use crate::view::{Window, click, open, type_into};
+
+fn chat_with_bob() -> Window {
+    let mut state = populated_state();
+    state.handle_action(Action::Navigate(Page::Chat(id(BOB))));
+    open(state)
+}
+
+fn press(window: &mut Window, key: Key) {
+    window.key_press(key);
+    window.run();
+}
+
+/// Presses the primary button at `from` and releases it at `to`.
+fn drag(window: &mut Window, from: Pos2, to: Pos2) {
+    for (pos, pressed) in [(from, true), (to, false)] {
+        window.event(Event::PointerMoved(pos));
+        window.step();
+        let (button, modifiers) = (PointerButton::Primary, Modifiers::NONE);
+        window.event(Event::PointerButton { pos, button, pressed, modifiers });
+        window.step();
+    }
+    window.run();
+}
+
+/// Types a letter, and returns the search query and Bob's draft.
+fn type_letter(window: &mut Window) -> (&str, &str) {
+    window.event(Event::Text("o".into()));
+    window.run();
+    let state = &window.state().state;
+    (&state.search.query, state.notes.draft(&id(BOB)))
+}
+
+#[test]
+fn a_query_continues_after_the_clear_button() {
+    let mut window = chat_with_bob();
+    type_into(&mut window, "Search", "Car");
+    click(&mut window, "Close");
+    assert_eq!(type_letter(&mut window), ("o", ""));
+}
+
+#[test]
+fn a_query_continues_after_enter_without_a_result() {
+    let mut window = chat_with_bob();
+    type_into(&mut window, "Search", "zzz");
+    press(&mut window, Key::Enter);
+    assert_eq!(type_letter(&mut window), ("zzzo", ""));
+}
+
+#[test]
+fn a_query_continues_from_its_results() {
+    let mut window = chat_with_bob();
+    type_into(&mut window, "Search", "Car");
+    press(&mut window, Key::ArrowDown);
+    assert_eq!(type_letter(&mut window), ("Caro", ""));
+}
+
+#[test]
+fn a_drag_from_the_search_icon_focuses_the_field() {
+    let mut window = chat_with_bob();
+    let icon = window.get_by_label("Search").rect().left_center() - vec2(18.0, 0.0);
+    drag(&mut window, icon, icon + vec2(60.0, 0.0));
+    assert_eq!(type_letter(&mut window), ("o", ""));
+}
+
+#[test]
+fn the_search_button_does_not_close_the_search_in_a_chat() {
+    let mut window = chat_with_bob();
+    let button = window.get_by_label("Search in chat").rect().center();
+    for _ in 0..2 {
+        drag(&mut window, button, button);
+    }
+    assert_eq!(type_letter(&mut window), ("o", ""));
+}
+
+#[test]
+fn a_click_beside_the_rename_dialog_keeps_the_new_name() {
+    let mut window = chat_with_bob();
+    let (rename, corner) = (Dialog::Rename(id(BOB)), Pos2::new(4.0, 4.0));
+    window.state_mut().state.handle_action(Action::OpenDialog(rename.clone()));
+    window.run();
+    type_into(&mut window, "Name", "Robert");
+    drag(&mut window, corner, corner);
+    assert_eq!(window.state().state.dialog, Some(rename));
+    press(&mut window, Key::Escape);
+    assert_eq!(window.state().state.dialog, None);
+}
