@@ -154,7 +154,7 @@ impl EventLoop {
         config: MeshConfig,
         context: EngineContext,
     ) -> Result<Self, StoreError> {
-        // The files of messages that a repair has lost can still be recovered with the old database.
+        // The files of messages that a repair has lost can be recovered with the old database.
         if !profile.keeps_damaged_store() {
             context.transfers.erase_orphans(|| store.file_names())?;
         }

@@ -504,7 +504,7 @@ impl State {
     pub(super) fn enter_page(&mut self, page: Page) -> Vec<Effect> {
         self.drop_notice(&NoticeScope::Page);
         if self.page != page {
-            // A warning about a possibly stolen key stays, and so does a notice that it has covered.
+            // A warning about a possibly stolen key stays, and so does a notice that it covers.
             if let Page::Chat(who) = &self.page
                 && !self.notes.resend_warnings.contains_key(who.as_str())
             {
