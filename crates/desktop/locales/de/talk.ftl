@@ -2,6 +2,8 @@
 
 talk-here = Verbunden
 talk-away-friends = Nicht verbunden · Nachrichten warten auf sie oder einen gemeinsamen Kontakt
+talk-away-new-key = Nicht verbunden
+talk-new-key-wait = { $name } hat den Schlüssel gewechselt. Neue Nachrichten warten, bis das Gerät erreichbar ist. War die Person online, tauscht neue Einladungen aus.
 talk-away-onion = Nicht verbunden · ohne Relay braucht auch dein Kontakt den Schutz
 talk-away-relay = Nicht verbunden · Nachrichten gehen an das Relay
 talk-away-relay-untried = Nicht verbunden · torTalk versucht es über ihr Relay

@@ -4,6 +4,8 @@
 # The contact may well be online at a relay, so do not say "away" or "offline".
 talk-here = Connected
 talk-away-friends = Not connected · messages wait for them or a mutual contact
+talk-away-new-key = Not connected
+talk-new-key-wait = { $name } has changed their key. New messages wait until their device is reachable. If they have been online, exchange fresh invites.
 talk-away-onion = Not connected · without a relay, they need Safety on too
 # A relay is a server that stores messages until the recipient is online.
 talk-away-relay = Not connected · messages go to their relay

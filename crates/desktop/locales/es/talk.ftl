@@ -2,6 +2,8 @@
 
 talk-here = Conectado
 talk-away-friends = Sin conexión · los mensajes esperan a esta persona o a un contacto común
+talk-away-new-key = Sin conexión
+talk-new-key-wait = { $name } ha cambiado su clave. Los mensajes nuevos esperan a que su dispositivo esté disponible. Si ha estado en línea, intercambien invitaciones nuevas.
 talk-away-onion = Sin conexión · sin relé, también necesita activar Seguridad
 talk-away-relay = Sin conexión · los mensajes van a su relé
 talk-away-relay-untried = Sin conexión · torTalk probará su relé

@@ -2,6 +2,8 @@
 
 talk-here = 已连接
 talk-away-friends = 未连接 · 消息会等待对方或共同联系人出现
+talk-away-new-key = 未连接
+talk-new-key-wait = { $name } 已更换密钥。新消息会等到对方设备可连接时再发送。如果对方曾上线，请交换新的邀请码。
 talk-away-onion = 未连接 · 没有中继时，对方也需要开启防护
 talk-away-relay = 未连接 · 消息将发往对方的中继
 talk-away-relay-untried = 未连接 · torTalk 会尝试对方的中继

@@ -195,6 +195,12 @@ impl Person {
         self.chat.request_ended && !self.has_card && !self.blocked
     }
 
+    /// True if the contact has changed their key, and the new key's card has not arrived. The user
+    /// has sent them no request.
+    pub const fn awaits_new_card(&self) -> bool {
+        self.moved && !(self.has_card || self.linked || self.blocked)
+    }
+
     /// True if the contact is linked and has accepted us, so that a message arrives immediately.
     pub const fn is_online(&self) -> bool {
         self.linked && self.has_card && !self.blocked

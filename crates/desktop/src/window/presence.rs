@@ -61,6 +61,8 @@ fn presence(t: &Tokens, scene: ViewContext<'_>, person: &Person) -> (&'static st
         ("talk-blocked", t.bad)
     } else if person.is_unasked() {
         ("talk-request-ended", t.warn)
+    } else if person.awaits_new_card() {
+        ("talk-away-new-key", t.soft)
     } else if !person.has_card {
         ("talk-not-accepted", t.soft)
     } else if person.linked && scene.state.problem_of(&person.id) == Some(ProblemKind::NotAccepted)
@@ -135,6 +137,10 @@ pub(super) fn explain_delay(scene: ViewContext<'_>, person: &Person) -> Option<S
         ProblemKind::RelaysUnreachable => "doctor-contact-no-relay",
         ProblemKind::NoOnionAddress => "doctor-contact-no-onion",
         ProblemKind::NewKeyUnconfirmed => "doctor-contact-unconfirmed",
+        ProblemKind::NoKey if person.awaits_new_card() => {
+            let name = scene.state.short_name(person);
+            return Some(tr!(scene.words, "talk-new-key-wait", name = name));
+        }
         ProblemKind::NoKey => "doctor-contact-no-key",
         _ => "doctor-contact-unanswered",
     };

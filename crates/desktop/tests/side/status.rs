@@ -507,3 +507,20 @@ fn an_invite_with_a_loopback_relay_is_not_said_to_work_everywhere() {
     state.handle_action(Action::OpenDialog(tortalk_desktop::state::Dialog::Add));
     assert!(shows_text(&open(state), "while you are on the same network"));
 }
+
+#[test]
+fn a_contact_whose_new_card_is_missing_is_not_shown_as_a_pending_request() {
+    for moved in [false, true] {
+        let mut state = populated_state();
+        let bob = state.people.get_mut(&id(BOB)).expect("a contact");
+        (bob.moved, bob.has_card) = (moved, false);
+        state.handle_action(Action::Navigate(Page::Chat(id(BOB))));
+        let problem =
+            ContactProblem::new(id(BOB).as_str().into(), "Bob".into(), ProblemKind::NoKey);
+        let response = Ok(Response::Problems { problems: vec![problem] });
+        state.handle_event(BackendEvent::Response(RequestTag::Problems, response));
+        let window = open(state);
+        assert_eq!(shows_text(&window, "Contact request pending"), !moved);
+        assert_eq!(shows_text(&window, "Check this computer's clock"), !moved);
+    }
+}
