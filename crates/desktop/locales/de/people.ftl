@@ -194,7 +194,7 @@ contact-no-relay-means = Nachrichten kommen direkt oder über einen gemeinsamen 
 contact-relay-untried = Noch nicht versucht
 contact-relay-reached = Beim letzten Versuch erreicht
 contact-relay-private = Es liegt in einem lokalen Netzwerk, das Tor nicht erreicht. Vertraue diesem Netzwerk, wenn du darin bist, oder bitte deinen Kontakt, ein Relay im Internet hinzuzufügen.
-contact-relay-other-key = Sein Schlüssel ist nicht der, den dein Kontakt dir gegeben hat. Wurde das Relay neu eingerichtet, muss dein Kontakt es entfernen und wieder hinzufügen.
+contact-relay-other-key = Sein Schlüssel ist nicht der, den dein Kontakt dir gegeben hat. Wurde das Relay neu eingerichtet, muss dein Kontakt es entfernen und wieder hinzufügen. Tauscht danach neue Einladungen aus.
 contact-added = Hinzugefügt: { $date }
 
 people-migrating = Dein Chatverlauf wird aktualisiert

@@ -220,7 +220,7 @@ contact-no-relay-means = Messages arrive directly, or through a mutual contact.
 contact-relay-untried = Not tried yet
 contact-relay-reached = Reached at the last attempt
 contact-relay-private = It is on a local network, which Tor cannot reach. Trust that network if you are on it, or ask your contact to add a relay on the internet.
-contact-relay-other-key = Its key is not the one that your contact has given you. If the relay was set up again, they must remove it and add it again.
+contact-relay-other-key = Its key is not the one that your contact has given you. If the relay was set up again, they must remove it and add it again. Then exchange fresh invites.
 contact-added = Added: { $date }
 
 people-migrating = Updating your chat history

@@ -194,7 +194,7 @@ contact-no-relay-means = Los mensajes llegan directamente o por un contacto com�
 contact-relay-untried = Aún sin probar
 contact-relay-reached = Respondió en el último intento
 contact-relay-private = Está en una red local a la que Tor no llega. Confía en esa red si estás en ella, o pide a tu contacto que añada un relé en internet.
-contact-relay-other-key = Su clave no es la que te dio tu contacto. Si el relé se volvió a instalar, tu contacto debe quitarlo y añadirlo de nuevo.
+contact-relay-other-key = Su clave no es la que te dio tu contacto. Si el relé se volvió a instalar, tu contacto debe quitarlo y añadirlo de nuevo. Después, intercambien invitaciones nuevas.
 contact-added = Añadido: { $date }
 
 people-migrating = Actualizando tu historial

@@ -194,7 +194,7 @@ contact-no-relay-means = 消息会直接送达，或经共同联系人转交。
 contact-relay-untried = 尚未尝试
 contact-relay-reached = 上次尝试时可以连接
 contact-relay-private = 它位于 Tor 无法访问的本地网络。如果你在该网络中，请信任它；否则请让联系人添加互联网上的中继。
-contact-relay-other-key = 它的密钥与联系人提供给你的不一致。如果该中继已重新搭建，对方需要将其移除后重新添加。
+contact-relay-other-key = 它的密钥与联系人提供给你的不一致。如果该中继已重新搭建，对方需要将其移除后重新添加。然后交换新的邀请码。
 contact-added = 添加时间：{ $date }
 
 people-migrating = 正在更新聊天记录
