@@ -11,26 +11,28 @@ use crate::view::open;
 
 #[test]
 fn a_double_click_does_not_pass_through_a_confirmation() {
-    let builder = Harness::builder().with_step_dt(0.02).with_context_setup(theme::install);
-    // The confirmation takes the place of the button that asks for it.
-    let mut window = builder.build_ui_state(
-        |ui, (clicks, place): &mut (usize, Rect)| {
-            let kind = if *clicks == 0 { ButtonKind::Secondary } else { ButtonKind::Primary };
-            let response = button(ui, kind, None, "Delete", None);
-            (*clicks, *place) = (*clicks + usize::from(response.clicked()), response.rect);
-        },
-        (0, Rect::ZERO),
-    );
-    let (pos, button, modifiers) =
-        (window.state().1.center(), PointerButton::Primary, Modifiers::NONE);
-    window.event(Event::PointerMoved(pos));
-    for (pause, expected) in [(1, 1), (1, 1), (50, 2)] {
-        window.run_steps(pause);
-        for pressed in [true, false] {
-            window.event(Event::PointerButton { pos, button, pressed, modifiers });
+    for confirmation in [ButtonKind::Danger, ButtonKind::Primary] {
+        let builder = Harness::builder().with_step_dt(0.02).with_context_setup(theme::install);
+        // The confirmation takes the place of the button that asks for it.
+        let mut window = builder.build_ui_state(
+            move |ui, (clicks, place): &mut (usize, Rect)| {
+                let kind = if *clicks == 0 { ButtonKind::Secondary } else { confirmation };
+                let response = button(ui, kind, None, "Delete", None);
+                (*clicks, *place) = (*clicks + usize::from(response.clicked()), response.rect);
+            },
+            (0, Rect::ZERO),
+        );
+        let (pos, button, modifiers) =
+            (window.state().1.center(), PointerButton::Primary, Modifiers::NONE);
+        window.event(Event::PointerMoved(pos));
+        for (pause, expected) in [(1, 1), (1, 1), (50, 2)] {
+            window.run_steps(pause);
+            for pressed in [true, false] {
+                window.event(Event::PointerButton { pos, button, pressed, modifiers });
+            }
+            window.step();
+            assert_eq!(window.state().0, expected);
         }
-        window.step();
-        assert_eq!(window.state().0, expected);
     }
 }
 
