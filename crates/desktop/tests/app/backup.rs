@@ -17,7 +17,7 @@ use tortalk_node::profile::{self, Argon2Cost};
 use tortalk_node::recovery::Code;
 
 use crate::failures::friends;
-use crate::support::{Window, settings};
+use crate::support::{Window, protect, settings};
 
 /// Opens a setting through the command palette, which scrolls to it.
 fn go_to(window: &mut Window, setting: &str) {
@@ -39,6 +39,14 @@ fn fill_backup_form(window: &mut Window, file: &Path) {
     window.write("Backup passphrase", "tin kettle moon");
     window.write("Confirm passphrase", "tin kettle moon");
     window.press(Modifiers::NONE, Key::Enter);
+}
+
+/// Writes a backup with the lowest Argon2 cost.
+fn write_cheap_backup(dir: &Path, own: Option<&Passphrase>, file: &Path, passphrase: &str) {
+    let passphrase = Passphrase::new(passphrase.to_owned()).expect("not empty");
+    let source = BackupSource::open(dir, own).expect("a profile");
+    let (key, carry_on) = ((&passphrase, Argon2Cost::MIN), &mut |_| ControlFlow::Continue(()));
+    source.write(file, Existing::Replace, key, UnixMillis(1), carry_on).expect("a backup");
 }
 
 /// True if this process holds a POSIX lock on the file.
@@ -158,9 +166,7 @@ fn a_damaged_profile_with_a_passphrase_is_replaced_by_its_backup() {
     settings(&dir, None);
     let own = Passphrase::new("own".to_owned());
     let profile = profiles::create(&dir, "Alice", None).expect("a profile");
-    let cheaply =
-        profile.replace_passphrase(own.as_ref(), Argon2Cost::MIN, &mut OsEntropy, &mut |_| {});
-    cheaply.expect("a disk");
+    protect(profile, own.as_ref());
     let unlocked = || {
         let mut alice = Window::open(home.path(), "alice");
         alice.write("Passphrase", "own");
@@ -177,6 +183,8 @@ fn a_damaged_profile_with_a_passphrase_is_replaced_by_its_backup() {
     alice.wait_for("Backup saved and verified");
     alice.close();
 
+    // A restored profile inherits the backup's Argon2 cost, and this test goes on to unlock it.
+    write_cheap_backup(&dir, own.as_ref(), &file, "tin kettle moon");
     fs::write(dir.join("store.sqlite"), "damaged").expect("a file");
     let mut alice = unlocked();
     alice.wait_for("Your database is damaged");
@@ -223,20 +231,14 @@ fn a_damaged_profile_with_a_passphrase_is_replaced_by_its_backup() {
 fn a_backup_with_a_replaced_key_is_restored_only_after_a_warning() {
     let home = tempfile::tempdir().expect("a folder");
     let (dir, file) = (home.path().join("alice"), home.path().join("saved"));
-    let (own, secret) = (Passphrase::new("own".into()), Passphrase::new("tin kettle".into()));
+    let own = Passphrase::new("own".into());
     settings(&dir, None);
     let mut profile = profiles::create(&dir, "Alice", None).expect("a profile");
     let code = profile.make_recovery(&mut OsEntropy).expect("a disk");
-    let key = (&secret.expect("not empty"), Argon2Cost::MIN);
-    let source = BackupSource::open(&dir, None).expect("a profile");
-    let carry_on = &mut |_| ControlFlow::Continue(());
-    source.write(&file, Existing::Keep, key, UnixMillis(1), carry_on).expect("a backup");
-    drop(source);
+    write_cheap_backup(&dir, None, &file, "tin kettle");
     let next = profile.prepare_successor(&code, "", &mut OsEntropy).expect("its code");
     profile.rotate_identity(next, &mut OsEntropy, &mut |_| {}).expect("a disk");
-    let cheaply =
-        profile.replace_passphrase(own.as_ref(), Argon2Cost::MIN, &mut OsEntropy, &mut |_| {});
-    cheaply.expect("a disk");
+    protect(profile, own.as_ref());
     fs::write(dir.join("store.sqlite"), "damaged").expect("a file");
 
     // While the profile is locked, its former keys are unknown.

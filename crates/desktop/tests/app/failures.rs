@@ -11,7 +11,7 @@ use tortalk_client::session::{Reach, Session};
 use tortalk_desktop::state::Action;
 use tortalk_node::control::protocol::Request;
 
-use crate::support::{TestPeer, Window, settings};
+use crate::support::{TestPeer, Window, protect, settings};
 
 /// Returns Alice's window, with Bob as a contact, and Bob's node.
 pub(crate) fn friends(home: &Path, profile: &str) -> (Window, TestPeer) {
@@ -75,7 +75,7 @@ fn a_profile_whose_passphrase_is_forgotten_is_deleted_only_after_a_confirmation(
     let dir = home.path().join("alice");
     settings(&dir, None);
     let passphrase = Passphrase::new("right".to_owned());
-    drop(profiles::create(&dir, "Alice", passphrase.as_ref()).expect("a new profile"));
+    protect(profiles::create(&dir, "Alice", None).expect("a new profile"), passphrase.as_ref());
     let mut alice = Window::open(home.path(), "alice");
     alice.click("I forgot my passphrase");
     alice.wait_for("If you have a backup, cancel and restore it");
@@ -95,7 +95,7 @@ fn the_lock_screen_checks_the_passphrase_although_another_program_has_opened_the
     let dir = home.path().join("alice");
     settings(&dir, None);
     let passphrase = Passphrase::new("right".to_owned());
-    drop(profiles::create(&dir, "Alice", passphrase.as_ref()).expect("a new profile"));
+    protect(profiles::create(&dir, "Alice", None).expect("a new profile"), passphrase.as_ref());
     let mut alice = Window::open(home.path(), "alice");
     alice.wait_for("Enter your passphrase");
 
@@ -118,7 +118,7 @@ fn a_passphrase_that_was_removed_while_the_app_was_locked_is_not_said_to_be_set(
     let dir = home.path().join("alice");
     settings(&dir, None);
     let passphrase = Passphrase::new("right".to_owned());
-    drop(profiles::create(&dir, "Alice", passphrase.as_ref()).expect("a new profile"));
+    protect(profiles::create(&dir, "Alice", None).expect("a new profile"), passphrase.as_ref());
     let mut alice = Window::open(home.path(), "alice");
     alice.wait_for("Enter your passphrase");
     let entropy = &mut tortalk_node::entropy::OsEntropy;
@@ -138,7 +138,7 @@ fn a_locked_app_notices_that_its_profile_was_deleted() {
     let dir = home.path().join("alice");
     settings(&dir, None);
     let passphrase = Passphrase::new("right".to_owned());
-    drop(profiles::create(&dir, "Alice", passphrase.as_ref()).expect("a new profile"));
+    protect(profiles::create(&dir, "Alice", None).expect("a new profile"), passphrase.as_ref());
     let mut alice = Window::open(home.path(), "alice");
     alice.wait_for("Enter your passphrase");
     let runtime = tokio::runtime::Runtime::new().expect("a runtime");

@@ -15,6 +15,8 @@ use tortalk_desktop::app::{App, Options};
 use tortalk_desktop::backend::EventSender;
 use tortalk_desktop::state::{Action, BackendEvent, Unsent};
 use tortalk_node::control::protocol::{Request, Response, TimelineItem};
+use tortalk_node::entropy::OsEntropy;
+use tortalk_node::profile::{Argon2Cost, Passphrase, Profile};
 
 /// Timeout for waits; long enough for a busy host.
 const TIMEOUT: Duration = Duration::from_secs(30);
@@ -29,6 +31,13 @@ pub(crate) fn settings(dir: &Path, peer: Option<u16>) {
     fs::create_dir_all(dir).expect("a folder");
     let peers = peer.map(|port| format!("peers = [\"127.0.0.1:{port}\"]\n")).unwrap_or_default();
     fs::write(dir.join("settings.toml"), format!("{ISOLATED_SETTINGS}{peers}")).expect("a file");
+}
+
+/// Sets a passphrase with the lowest Argon2 cost. With the default, parallel tests that unlock
+/// several times in one wait come close to the timeout.
+pub(crate) fn protect(profile: Profile, passphrase: Option<&Passphrase>) {
+    let done = profile.replace_passphrase(passphrase, Argon2Cost::MIN, &mut OsEntropy, &mut |_| {});
+    done.expect("a disk");
 }
 
 /// A test window. Its node stops with it.
