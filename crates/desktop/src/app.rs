@@ -374,6 +374,10 @@ impl App {
         if self.status_polled_at.elapsed() >= STATUS_POLL_INTERVAL {
             self.status_polled_at = Instant::now();
             self.execute(ctx, requests);
+            // The system's own settings can disable the entry.
+            if self.state.page == Page::Settings {
+                self.platform.report_autostart();
+            }
         }
         ctx.request_repaint_after(STATUS_POLL_INTERVAL);
     }

@@ -128,6 +128,11 @@ impl PlatformServices {
     /// Makes "Open at login" refer to a profile that the user chose after the start.
     pub fn set_autostart_profile(&mut self, dir: &Path) {
         self.autostart = ProfileAutostart::new(Some(dir));
+        self.report_autostart();
+    }
+
+    /// Reads and reports whether the profile opens at login.
+    pub fn report_autostart(&self) {
         self.sender.send(BackendEvent::Autostart(self.autostart.is_on()));
     }
 
@@ -312,7 +317,7 @@ impl PlatformServices {
             let line = NoticeText::detailed("error-autostart", error);
             self.sender.send(BackendEvent::Failed(scope, line));
         }
-        self.sender.send(BackendEvent::Autostart(self.autostart.is_on()));
+        self.report_autostart();
     }
 
     fn copy_code(&self, words: &Translator, invite: &str) {

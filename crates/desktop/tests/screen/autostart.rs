@@ -68,3 +68,19 @@ fn a_profile_has_one_entry_whether_or_not_the_start_names_it() {
     app.click(SWITCH);
     wait_eq(|| commands(&desktop).len(), 0);
 }
+
+#[test]
+#[ignore = "slow: real windows"]
+fn the_switch_follows_an_entry_that_the_desktop_disables() {
+    let desktop = Desktop::new();
+    let alice = desktop.profile("Alice");
+    let app = open_settings(&desktop, &alice);
+    app.click(SWITCH);
+    wait_eq(|| app.wait_for(SWITCH).is_on(), true);
+    for file in fs::read_dir(desktop.home().join(".config/autostart")).expect("a folder") {
+        let path = file.expect("an entry").path();
+        let entry = fs::read_to_string(&path).expect("a file");
+        fs::write(path, entry + "Hidden=true\n").expect("a disk");
+    }
+    wait_eq(|| app.wait_for(SWITCH).is_on(), false);
+}
