@@ -4,7 +4,7 @@ use eframe::egui::{Event, Key, Modifiers, PointerButton, Pos2, vec2};
 use egui_kittest::kittest::Queryable as _;
 use tortalk_desktop::state::{Action, Dialog, Page};
 
-use crate::fixtures::{BOB, id, populated_state};
+use crate::fixtures::{self, BOB, id, populated_state};
 use crate::view::{Window, click, open, type_into};
 
 fn chat_with_bob() -> Window {
@@ -63,6 +63,19 @@ fn a_query_continues_from_its_results() {
 }
 
 #[test]
+fn a_reply_follows_a_result_in_the_open_chat() {
+    let mut window = chat_with_bob();
+    type_into(&mut window, "Search", "lighthouse");
+    let hit = fixtures::message(BOB, 12, "The lighthouse", 90, None);
+    window.state_mut().state.search.hits = Some(vec![hit.into()]);
+    window.run();
+    press(&mut window, Key::ArrowDown);
+    press(&mut window, Key::Enter);
+    assert!(window.state().actions.contains(&Action::Jump(id(BOB), 12)));
+    assert_eq!(type_letter(&mut window).1, "o");
+}
+
+#[test]
 fn a_drag_from_the_search_icon_focuses_the_field() {
     let mut window = chat_with_bob();
     let icon = window.get_by_label("Search").rect().left_center() - vec2(18.0, 0.0);
@@ -78,6 +91,19 @@ fn the_search_button_does_not_close_the_search_in_a_chat() {
         drag(&mut window, button, button);
     }
     assert_eq!(type_letter(&mut window), ("o", ""));
+}
+
+#[test]
+fn an_empty_name_can_be_corrected_after_enter() {
+    let mut window = chat_with_bob();
+    window.state_mut().state.handle_action(Action::OpenDialog(Dialog::Rename(id(BOB))));
+    window.run();
+    press(&mut window, Key::Backspace);
+    press(&mut window, Key::Enter);
+    window.event(Event::Text("Robert".into()));
+    window.run();
+    press(&mut window, Key::Enter);
+    assert!(window.state().actions.contains(&Action::Rename(id(BOB), "Robert".into())));
 }
 
 #[test]

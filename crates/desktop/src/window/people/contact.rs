@@ -209,6 +209,8 @@ pub(super) fn rename(
             let same = name == old;
             let rename = Action::Rename(who.clone(), name.to_owned());
             out.push(if same { Action::CloseDialog } else { rename });
+        } else if enter_pressed(ui, &field) {
+            field.request_focus();
         }
     });
     if close && !is_stray_click(ui, memory.name.as_ref().is_some_and(|name| name != old)) {

@@ -82,6 +82,7 @@ pub(super) fn show(
         memory.menu = Some(RowMenu { who: person.id.clone(), from, fresh: true, by_key });
     }
     if response.clicked() {
+        memory.is_in_results = false;
         match entry {
             SidebarEntry::MoreRequests(_) => memory.requests_expanded = true,
             SidebarEntry::Archive(_) | SidebarEntry::LeaveArchive => {
