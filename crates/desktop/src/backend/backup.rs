@@ -33,6 +33,10 @@ impl BackupJobs {
         self.cancelled.store(true, Ordering::Relaxed);
     }
 
+    pub(super) fn is_busy(&self) -> bool {
+        self.threads.iter().any(|thread| !thread.is_finished())
+    }
+
     /// Cancels the running job and waits for it. Drop the result after the node has stopped.
     pub(super) async fn finish(&mut self) -> Vec<BackupSource> {
         self.cancel();

@@ -28,7 +28,9 @@ impl BackendLoop {
     /// field, because a passphrase that is typed into the welcome screen would become the user's
     /// public name.
     pub(super) async fn watch_locked_profile(&mut self) {
-        if self.open.is_some() || !self.is_locked.load(Ordering::Relaxed) {
+        // A restore from the lock screen moves the profile's folder away for a moment.
+        if self.open.is_some() || !self.is_locked.load(Ordering::Relaxed) || self.backups.is_busy()
+        {
             return;
         }
         if !profile::is_being_deleted(&self.dir) && self.is_deleted_elsewhere() {
