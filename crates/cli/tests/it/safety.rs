@@ -107,8 +107,8 @@ fn switching_on_reports_what_blocks_tor_and_the_remedy() {
         (
             blocked.clone(),
             "Tor cannot connect, possibly because this network blocks it: get bridges from \
-             https://bridges.torproject.org, add them to `bridges` under [tor] in settings.toml, \
-             and restart torTalk",
+             https://bridges.torproject.org (other ones, if you use some already), add them to \
+             `bridges` under [tor] in settings.toml, and restart torTalk",
         ),
         (
             json!({"state": "starting", "percent": 14, "held_up": "clock",

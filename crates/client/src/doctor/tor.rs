@@ -66,7 +66,8 @@ fn stall_finding(tor: &TorLine, held_up: HeldUp) -> FindingText {
         HeldUp::Blocked => says!(
             "tor-blocked",
             "Tor cannot connect, possibly because this network blocks it: get bridges from \
-             {bridges}, add them to `bridges` under [tor] in settings.toml, and restart torTalk",
+             {bridges} (other ones, if you use some already), add them to `bridges` under [tor] in \
+             settings.toml, and restart torTalk",
             bridges = BRIDGES,
         ),
         HeldUp::Transport => match install::transport(&name) {

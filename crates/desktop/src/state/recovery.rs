@@ -61,6 +61,11 @@ pub enum RecoveryOp {
 }
 
 impl Recovery {
+    /// True while a confirmed recovery code is being written to the profile.
+    pub(crate) fn is_saving_code(&self) -> bool {
+        self.sheet.is_none() && self.on_success == Some(RecoveryOutcome::CodeCreated)
+    }
+
     /// The state after locking, which cancels an open sheet and so voids any copies of it.
     pub(super) fn after_lock(&self) -> Self {
         let is_void = self.sheet.is_some() && self.is_exported;

@@ -348,6 +348,7 @@ fn a_recovery_code_is_made_and_shown_until_it_is_on_paper() {
     );
     click(&mut window, "I have stored it safely");
     assert!(window.state().effects.contains(&Effect::FinishRecovery { confirmed: true }));
+    assert!(shows_text(&window, "Saving…") && !shows_text(&window, "Not created yet"));
     window.state_mut().state.handle_event(BackendEvent::Done(NoticeScope::Page));
     recovery(&mut window, true);
     assert!(!shows_text(&window, CODE));

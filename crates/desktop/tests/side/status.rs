@@ -363,7 +363,7 @@ fn a_changed_safety_number_does_not_hide_the_presence() {
         let bob = ContactLine { linked: true, identity_before, ..contact(BOB, "Bob") };
         put_contacts(&mut state, vec![bob]);
         state.handle_action(Action::Navigate(page));
-        assert!(shows_text(&open(state), "Safety number changed: verify it again · Connected"));
+        assert!(shows_text(&open(state), "Safety number changed: verify it · Connected"));
     }
 }
 

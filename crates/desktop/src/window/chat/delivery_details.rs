@@ -55,7 +55,9 @@ fn sent(
     out: &mut Vec<Action>,
 ) -> bool {
     let (tr, person) = (talk.scene.words, talk.person);
-    let steps = steps::steps(tr, message, talk.short_name, person.has_card);
+    let mut steps = steps::steps(tr, message, talk.short_name, person.has_card);
+    // No acceptance or receipt is expected from a blocked contact.
+    steps.retain(|step| step.at.is_some() || !person.is_blocked());
     let remedy = steps::available_action(message);
     let mut done = false;
     let close = popup(ui, "talk where", from, WIDTH, |ui| {

@@ -63,7 +63,9 @@ fn recovery_code_row(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, has_one: b
     };
     let title = words.tr(SettingId::Recovery.title());
     let mut means = words.tr(means).into_owned();
-    if !has_one && !state.people.is_empty() {
+    if state.recovery.is_saving_code() {
+        means = words.tr("files-saving").into_owned();
+    } else if !has_one && !state.people.is_empty() {
         means = format!("{means}\n{}", words.tr("settings-recovery-earlier"));
     }
     let mut make = false;

@@ -143,3 +143,14 @@ fn a_request_does_not_wait_for_its_own_acceptance_or_to_be_picked_up() {
         assert!(said.contains(next), "{said}");
     }
 }
+
+#[test]
+fn no_next_step_is_promised_for_a_blocked_contact() {
+    let mut window = sent("at relay", vec![evidence("at_relay", None, 1)]);
+    click(&mut window, "At the relay");
+    assert_shows(&window, &["to pick it up"]);
+    window.state_mut().state.people.get_mut(&bob_id()).expect("Bob").blocked = true;
+    window.run();
+    assert_shows(&window, &["Stored at the relay"]);
+    assert_eq!(place(&window, "to pick it up"), None);
+}
