@@ -411,7 +411,7 @@ impl State {
             }
             Action::Verify(ref who, true) => {
                 // A claim can come after an earlier verification, which then does not change.
-                self.claimed.remove(who);
+                self.settle_claim(who);
                 contact_change_effects(action)
             }
             Action::Rename(..) | Action::Verify(..) | Action::Unblock(_) | Action::Remove(_) => {

@@ -395,7 +395,7 @@ impl State {
                 self.on_contact_moved(&PersonId::new(&before), &PersonId::new(&identity))
             }
             NodeEvent::PlaceClaimed { identity, .. } => {
-                self.claimed.insert(PersonId::new(&identity));
+                self.on_claim(PersonId::new(&identity));
                 Vec::new()
             }
             NodeEvent::Gap { identity, missing, .. } => {
@@ -517,7 +517,7 @@ impl State {
             self.contact_notices.remove(&who);
         }
         if line.verified && before.as_ref().is_some_and(|person| !person.verified) {
-            self.claimed.remove(&who);
+            self.settle_claim(&who);
         }
         let chat = before.map(|person| person.chat).unwrap_or_default();
         self.people.insert(who.clone(), Person::from_line(line, chat));
@@ -539,7 +539,8 @@ impl State {
         self.people.remove(who);
         self.direct_links.remove(who);
         self.contact_notices.remove(who);
-        self.notes.changed |= self.notes.resend_warnings.remove(who.as_str()).is_some();
+        self.notes.resend_warnings.remove(who.as_str());
+        self.settle_claim(who);
         self.threads.remove(who);
         self.files.forget_conversation(who);
         self.composing.remove(who);

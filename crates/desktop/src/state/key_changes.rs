@@ -20,7 +20,8 @@ impl State {
     /// Moves the open page and all else to a contact's new identity.
     pub(super) fn on_contact_moved(&mut self, before: &PersonId, now: &PersonId) -> Vec<Effect> {
         self.follow_key_change(before, now);
-        if self.claimed.remove(before) {
+        if self.is_claimed(before) {
+            self.settle_claim(before);
             self.claimed.insert(now.clone());
         }
         let chats = Effect::Request(Request::Conversations, RequestTag::Chats);
@@ -31,6 +32,23 @@ impl State {
             orders.extend(self.handle_action(Action::Navigate(Page::Chat(now.clone()))));
         }
         orders
+    }
+
+    /// True if a second identity has claimed to succeed the contact since their last verification.
+    pub(crate) fn is_claimed(&self, who: &PersonId) -> bool {
+        self.claimed.contains(who) || self.notes.claimed_since_verified.contains(who.as_str())
+    }
+
+    pub(super) fn on_claim(&mut self, who: PersonId) {
+        if self.person(&who).is_some_and(|person| person.verified) {
+            self.notes.changed |= self.notes.claimed_since_verified.insert(who.as_str().to_owned());
+        }
+        self.claimed.insert(who);
+    }
+
+    pub(super) fn settle_claim(&mut self, who: &PersonId) {
+        self.claimed.remove(who);
+        self.notes.changed |= self.notes.claimed_since_verified.remove(who.as_str());
     }
 
     /// Updates the identity in the result of a request, a file dialog or background work, during

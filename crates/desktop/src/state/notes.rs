@@ -29,6 +29,9 @@ pub struct Notes {
     /// The number of delivered messages that each contact has requested again, until the user
     /// dismisses the warning. It can be the only sign of a stolen key.
     pub resend_warnings: BTreeMap<String, u64>,
+    /// The contacts whose identity was claimed after they were verified, until they are verified
+    /// again. The node's list of claims does not say which came first.
+    pub claimed_since_verified: BTreeSet<String>,
     /// Messages that the node rejected.
     pub unsent: Vec<Unsent>,
     /// The attachments that wait in the composers.
@@ -81,19 +84,20 @@ impl Unsent {
 }
 
 impl Notes {
-    /// Returns the identities that have a draft, a mute, or an unsent message or file.
+    /// Returns the identities that have a draft, a mute, a warning, or an unsent message or file.
     pub(super) fn identities(&self) -> impl Iterator<Item = PersonId> {
         let unsent = self.unsent.iter().map(|unsent| &unsent.to);
         let files = self.attached.iter().chain(&self.sending).map(|files| &files.to);
         self.drafts
             .keys()
             .chain(&self.muted)
+            .chain(self.resend_warnings.keys())
             .chain(unsent)
             .chain(files)
             .map(|who| PersonId::new(who))
     }
 
-    /// Moves a contact's draft, mute, attachments and unsent messages to their new identity.
+    /// Moves a contact's draft, mute, warning, attachments and unsent messages to a new identity.
     pub(super) fn transfer(&mut self, from: &PersonId, to: &PersonId) {
         let (from, to) = (from.as_str(), to.as_str());
         if let Some(draft) = self.drafts.remove(from) {
@@ -106,6 +110,10 @@ impl Notes {
         }
         if self.muted.remove(from) {
             self.muted.insert(to.to_owned());
+            self.changed = true;
+        }
+        if let Some(count) = self.resend_warnings.remove(from) {
+            self.resend_warnings.entry(to.to_owned()).or_insert(count);
             self.changed = true;
         }
         for kept in self.attached.iter_mut().chain(&mut self.sending).filter(|one| one.to == from) {
@@ -129,6 +137,7 @@ impl Notes {
         self.muted.extend(later.muted);
         self.blocked_names.extend(later.blocked_names);
         self.resend_warnings.extend(later.resend_warnings);
+        self.claimed_since_verified.extend(later.claimed_since_verified);
         self.changed = *self != before;
     }
 

@@ -35,7 +35,7 @@ pub(super) fn key_warning(
 ) -> Option<(&'static str, Color32)> {
     if person.is_blocked() {
         None
-    } else if scene.state.claimed.contains(&person.id) {
+    } else if scene.state.is_claimed(&person.id) {
         Some(("talk-claimed", t.bad))
     } else {
         person.moved.then_some(("talk-moved", t.warn))

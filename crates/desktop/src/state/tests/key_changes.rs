@@ -1,5 +1,6 @@
 //! Tests that what the app holds about a contact follows their key changes.
 
+use super::reminders::restart;
 use super::*;
 use crate::state::files::{FileAction, FileEvent, FileJob, OutboxAction};
 
@@ -74,12 +75,29 @@ fn clearing_the_chat_stops_a_forward_that_began_before_a_key_change() {
 }
 
 #[test]
-fn verifying_again_settles_a_claim_on_a_verified_contact() {
+fn a_claim_on_a_verified_contact_outlasts_a_restart_until_they_are_verified_again() {
     let mut state = open();
     state.people.get_mut(&bob()).expect("a contact").verified = true;
-    state.claimed.insert(bob());
+    let (identity, name, by) = (BOB.into(), "Bob".into(), NOW.into());
+    state.handle_event(event(NodeEvent::PlaceClaimed { identity, name, by }));
+    assert!(restart(&state).is_claimed(&bob()));
     state.handle_action(Action::Verify(bob(), true));
-    assert!(state.claimed.is_empty());
+    assert!(!state.is_claimed(&bob()) && !restart(&state).is_claimed(&bob()));
+}
+
+#[test]
+fn the_warning_about_resent_messages_follows_a_key_change() {
+    let mut state = open();
+    let (identity, name) = (BOB.into(), "Bob".into());
+    state.handle_event(event(NodeEvent::SentAgain { identity, name, count: 3 }));
+    // The key may also change while the app is closed.
+    let asks =
+        Effect::Request(Request::Successor { who: bob().selector() }, RequestTag::Successor(bob()));
+    let mut later = restart(&state);
+    later.people.clear();
+    assert!(later.follow_key_changes().contains(&asks));
+    change_key(&mut state);
+    assert_eq!(state.contact_notice(&PersonId::new(NOW)), Some(ContactNotice::ResendRequested(3)));
 }
 
 #[test]
