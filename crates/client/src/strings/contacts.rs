@@ -45,8 +45,9 @@ pub fn problem(problem: &ContactProblem) -> String {
         ),
         ProblemKind::RelaysUnreachable => {
             format!(
-                "no relay of {name} can be reached: it may be down for now, and an onion relay \
-                 needs Safety; if a relay is gone for good, {EXCHANGE}"
+                "no relay of {name} can be used: it may be down for now, an onion relay needs \
+                 Safety, and an unencrypted relay is used only if you add it yourself; if a relay \
+                 is gone for good, {EXCHANGE}"
             )
         }
         ProblemKind::NoOnionAddress => format!(

@@ -15,7 +15,7 @@ doctor-contact-not-accepted =
     { $name } ist online, hat dich aber nicht als Kontakt.
     Bitte darum, wieder hinzugefügt zu werden.
 doctor-contact-no-relay =
-    Kein Relay von { $name } ist erreichbar.
+    Kein Relay von { $name } ist nutzbar. Die Kontaktseite nennt den Grund.
     Wenn es dauerhaft weg ist, tauscht unter „Kontakt hinzufügen“ neue Einladungen aus.
 doctor-contact-no-onion =
     { $name } ist über Tor nicht erreichbar: Dir fehlt die Onion-Adresse, und es gibt kein nutzbares Relay.

@@ -15,7 +15,7 @@ doctor-contact-not-accepted =
     { $name } is online but does not have you as a contact.
     Ask them to add you again.
 doctor-contact-no-relay =
-    No relay of { $name } can be reached.
+    No relay of { $name } can be used. Their contact page shows why.
     If it is gone for good, exchange fresh invites under “Add contact”.
 doctor-contact-no-onion =
     { $name } cannot be reached through Tor: you do not have their onion address, and they have no usable relay.

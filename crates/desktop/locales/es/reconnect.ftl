@@ -15,7 +15,7 @@ doctor-contact-not-accepted =
     { $name } está en línea, pero no te tiene como contacto.
     Pídele que te vuelva a añadir.
 doctor-contact-no-relay =
-    No se puede conectar con ningún relé de { $name }.
+    No se puede usar ningún relé de { $name }. Su página de contacto indica el motivo.
     Si ya no existe, intercambien invitaciones nuevas en «Añadir contacto».
 doctor-contact-no-onion =
     No se puede contactar con { $name } por Tor: no tienes su dirección onion y no tiene ningún relé utilizable.

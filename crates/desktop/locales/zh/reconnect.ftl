@@ -15,7 +15,7 @@ doctor-contact-not-accepted =
     { $name } 在线，但联系人中没有你。
     请对方重新添加你。
 doctor-contact-no-relay =
-    { $name } 的中继都无法连接。
+    { $name } 的中继均无法使用。原因见联系人页面。
     如果中继已永久停用，请在“添加联系人”中交换新的邀请码。
 doctor-contact-no-onion =
     无法通过 Tor 联系 { $name }：你没有对方的 onion 地址，对方也没有可用的中继。
