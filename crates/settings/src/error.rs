@@ -127,7 +127,7 @@ pub enum SettingsError {
         max: u64,
     },
     /// The file does not exist.
-    #[error("{}: no such file; create an empty one to use the defaults", path.display())]
+    #[error("{}: no such file; create an empty one for the defaults (Safety off)", path.display())]
     Missing {
         /// The file.
         path: PathBuf,

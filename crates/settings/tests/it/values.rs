@@ -189,7 +189,10 @@ fn files_that_cannot_be_read() {
     assert_eq!(missing, SettingsError::Missing { path: file.clone() });
     assert_eq!(
         missing.to_string(),
-        format!("{}: no such file; create an empty one to use the defaults", file.display())
+        format!(
+            "{}: no such file; create an empty one for the defaults (Safety off)",
+            file.display()
+        )
     );
 
     std::fs::write(&file, b"[user]\nusername = \"\xff\"\n").unwrap();

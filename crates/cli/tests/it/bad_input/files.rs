@@ -95,7 +95,8 @@ fn settings() {
                 "missing",
                 Damage::Remove,
                 3,
-                "{dir}/settings.toml: no such file; create an empty one to use the defaults",
+                "{dir}/settings.toml: no such file; create an empty one for the defaults \
+                 (Safety off)",
             ),
         ],
     );
