@@ -54,6 +54,7 @@ side-people = الأشخاص
 side-messages = الرسائل
 side-searching = جارٍ البحث في رسائلك
 side-nothing-found = لم يُعثر على رسائل
+side-words-only = يجد البحث الكلمات والأرقام، لا الرموز التعبيرية أو العلامات.
 side-removed-found = النتائج في المحادثات مع جهات الاتصال المُزالة مخفية.
 side-more-found = تُعرض أحدث النتائج فقط.
 side-nobody-found = لم يُعثر على أشخاص

@@ -43,6 +43,7 @@ side-people = Personen
 side-messages = Nachrichten
 side-searching = Deine Nachrichten werden durchsucht
 side-nothing-found = Keine Nachrichten gefunden
+side-words-only = Die Suche findet Wörter und Zahlen, keine Emojis oder Symbole.
 side-removed-found = Treffer in Chats mit entfernten Kontakten sind ausgeblendet.
 side-more-found = Nur die neuesten Treffer werden angezeigt.
 side-nobody-found = Keine Personen gefunden

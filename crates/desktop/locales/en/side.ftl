@@ -57,6 +57,7 @@ side-people = People
 side-messages = Messages
 side-searching = Searching messages…
 side-nothing-found = No messages found
+side-words-only = Search finds words and numbers, not emoji or symbols.
 side-removed-found = Matches in chats with removed contacts are hidden.
 side-more-found = Only the newest matches are shown.
 side-nobody-found = No people found

@@ -43,6 +43,7 @@ side-people = Personas
 side-messages = Mensajes
 side-searching = Buscando en tus mensajes
 side-nothing-found = No se encontraron mensajes
+side-words-only = La búsqueda encuentra palabras y números, no emojis ni símbolos.
 side-removed-found = Las coincidencias en chats con contactos eliminados están ocultas.
 side-more-found = Solo se muestran las coincidencias más recientes.
 side-nobody-found = No se encontraron personas

@@ -41,6 +41,7 @@ side-people = افراد
 side-messages = پیام‌ها
 side-searching = در حال گشتن میان پیام‌هایتان
 side-nothing-found = پیامی پیدا نشد
+side-words-only = جستجو واژه‌ها و عددها را پیدا می‌کند، نه ایموجی یا نمادها را.
 side-removed-found = نتایج گفتگو با مخاطبان حذف‌شده پنهان است.
 side-more-found = فقط تازه‌ترین نتیجه‌ها نشان داده می‌شوند.
 side-nobody-found = کسی پیدا نشد

@@ -49,6 +49,7 @@ side-people = Люди
 side-messages = Сообщения
 side-searching = Поиск сообщений…
 side-nothing-found = Сообщения не найдены
+side-words-only = Поиск находит слова и числа, но не эмодзи и символы.
 side-removed-found = Совпадения в чатах с удалёнными контактами скрыты.
 side-more-found = Показаны только самые новые совпадения.
 side-nobody-found = Люди не найдены

@@ -40,6 +40,7 @@ side-people = 联系人
 side-messages = 消息
 side-searching = 正在查找你的消息
 side-nothing-found = 未找到消息
+side-words-only = 搜索只能找到文字和数字，不包括表情或符号。
 side-removed-found = 与已移除联系人的聊天中的匹配结果已隐藏。
 side-more-found = 仅显示最新的匹配项。
 side-nobody-found = 未找到用户

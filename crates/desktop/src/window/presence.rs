@@ -52,6 +52,9 @@ fn presence(t: &Tokens, scene: ViewContext<'_>, person: &Person) -> (&'static st
     let needs_onion_service = scene.state.safety.on
         && !has_trusted_network
         && scene.state.problem_of(&person.id) != Some(ProblemKind::NoOnionAddress);
+    // The user's own key change can leave an established contact without a card.
+    let awaits_confirmation = !(person.has_card || person.linked)
+        && scene.state.problem_of(&person.id) == Some(ProblemKind::NewKeyUnconfirmed);
     let direct = scene.state.direct_link(&person.id).map(|link| link.state);
     if person.id.is_note_to_self() {
         ("chat-notes-status", t.soft)
@@ -61,7 +64,7 @@ fn presence(t: &Tokens, scene: ViewContext<'_>, person: &Person) -> (&'static st
         ("talk-blocked", t.bad)
     } else if person.is_unasked() {
         ("talk-request-ended", t.warn)
-    } else if person.awaits_new_card() {
+    } else if person.awaits_new_card() || awaits_confirmation {
         ("talk-away-new-key", t.soft)
     } else if !person.has_card {
         ("talk-not-accepted", t.soft)

@@ -198,6 +198,17 @@ fn a_search_lists_no_message_of_a_removed_contact() {
 }
 
 #[test]
+fn a_search_for_a_symbol_does_not_deny_that_it_occurs() {
+    let mut window = open(populated_state());
+    type_into(&mut window, "Search", "€");
+    window.state_mut().state.search.hits = Some(Vec::new());
+    window.run();
+    assert!(
+        shows_text(&window, "not emoji or symbols") && !shows_text(&window, "No messages found")
+    );
+}
+
+#[test]
 fn a_search_in_a_chat_ends_the_search_of_the_list() {
     let mut window = open(populated_state());
     type_into(&mut window, "Search", "bob");

@@ -5,7 +5,8 @@ use egui_kittest::kittest::Queryable as _;
 use serde_json::json;
 use tortalk_desktop::state::{
     Action, BackendEvent, BackupFailure, BackupStatus, Dialog, Effect, FailureCause, NoticeScope,
-    Page, PersonId, ProfileStage, RecoveryOp, RecoverySheet, RequestTag, Secret, State,
+    Page, PersonId, PlatformCommand, ProfileStage, RecoveryOp, RecoverySheet, RequestTag, Secret,
+    State,
 };
 use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::protocol::{
@@ -522,5 +523,35 @@ fn a_contact_whose_new_card_is_missing_is_not_shown_as_a_pending_request() {
         let window = open(state);
         assert_eq!(shows_text(&window, "Contact request pending"), !moved);
         assert_eq!(shows_text(&window, "Check this computer's clock"), !moved);
+    }
+}
+
+#[test]
+fn an_unconfirmed_new_key_is_not_called_a_request() {
+    let mut state = populated_state();
+    put_contacts(&mut state, vec![ContactLine { has_card: false, ..contact(BOB, "Bob") }]);
+    state.handle_action(Action::Navigate(Page::Chat(id(BOB))));
+    let kind = ProblemKind::NewKeyUnconfirmed;
+    let problems = vec![ContactProblem::new(id(BOB).as_str().into(), "Bob".into(), kind)];
+    let response = Ok(Response::Problems { problems });
+    state.handle_event(BackendEvent::Response(RequestTag::Problems, response));
+    let window = open(state);
+    assert!(shows_text(&window, "has not confirmed your new key"));
+    assert!(!shows_text(&window, "Contact request pending"));
+}
+
+#[test]
+fn a_copied_relay_address_has_a_scheme() {
+    let address = "other.example:8443";
+    for (relay, scheme) in [
+        (json!({ "address": address, "state": "up" }), "https"),
+        (json!({ "address": address, "state": "not_private", "reason": "no_tls" }), "http"),
+    ] {
+        let mut window = chat_with_relay(relay);
+        window.state_mut().state.handle_action(Action::Navigate(Page::Contact(id(BOB))));
+        window.run();
+        click(&mut window, "Copy relay address");
+        let copy = Action::Platform(PlatformCommand::Copy(format!("{scheme}://{address}")));
+        assert_eq!(window.state().actions.last(), Some(&copy));
     }
 }

@@ -145,8 +145,10 @@ pub(super) fn name_galley(ui: &Ui, style: Typography, name: &str, width: f32) ->
 /// Keeps the extension at the right end of a name in a right-to-left script. At the left end, the
 /// name could show a harmless extension in its place.
 fn left_to_right(name: &str) -> String {
-    let has_rtl = unicode_bidi::ParagraphBidiInfo::new(name, None).has_rtl();
-    if has_rtl { format!("\u{2066}{name}\u{2069}") } else { name.to_owned() }
+    // The names of local files are not sanitised, and may contain directional overrides.
+    let name = name.replace(|c| matches!(c, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}'), "");
+    let has_rtl = unicode_bidi::ParagraphBidiInfo::new(&name, None).has_rtl();
+    if has_rtl { format!("\u{2066}{name}\u{2069}") } else { name }
 }
 
 /// Shows a filled round button. Its `id` stays while its meaning changes, and so does the focus.
@@ -185,5 +187,6 @@ mod tests {
         assert!(shown(name).starts_with("exe."));
         assert!(shown(&left_to_right(name)).ends_with(".exe"));
         assert_eq!(left_to_right("map.pdf"), "map.pdf");
+        assert_eq!(left_to_right("evil\u{202e}gpj.exe"), "evilgpj.exe");
     }
 }

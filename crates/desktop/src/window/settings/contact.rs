@@ -1,6 +1,7 @@
 //! The contact page: a contact's details, how messages reach them, and the available actions.
 
 use eframe::egui::{Sense, Ui, vec2};
+use tortalk_node::control::protocol::{ContactRelay, Unreached};
 
 use super::{SettingsContext, direct_link, page};
 use crate::design::LayoutDirection;
@@ -60,7 +61,7 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, person: &Per
         group(ui, &tr("settings-relays"), |ui| {
             for relay in relays {
                 row(ui, &relay.address, &presence::describe(scene, relay), 0.0);
-                let copy = PlatformCommand::Copy(relay.address.clone());
+                let copy = PlatformCommand::Copy(relay_url(scene, relay));
                 button(ui, &tr("contact-copy-relay"), "", Action::Platform(copy));
             }
             if relays.is_empty() {
@@ -103,4 +104,15 @@ fn heading(ui: &mut Ui, scene: ViewContext<'_>, person: &Person) {
         let room = rect.width() - 112.0;
         widgets::line_label(ui, side.at(rect, 96.0, y), Anchor::Start, ty, ink, text, room);
     }
+}
+
+/// Returns a relay's address as the relay settings accept it. A card names no scheme.
+fn relay_url(scene: ViewContext<'_>, relay: &ContactRelay) -> String {
+    let address = &relay.address;
+    let mut own = scene.state.relays().iter().map(|own| &own.url);
+    if let Some(url) = own.find(|url| url.ends_with(&format!("://{address}"))) {
+        return url.clone();
+    }
+    let is_plain = relay.reason == Some(Unreached::NoTls) || address.contains(".onion:");
+    format!("{}://{address}", if is_plain { "http" } else { "https" })
 }

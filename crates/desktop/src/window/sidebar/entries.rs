@@ -206,7 +206,8 @@ fn search_results<'a>(
         |hit: &&TimelineItem| state.person(&PersonId::new(&hit.message.identity)).is_some();
     all.extend(hits.iter().filter(can_open).map(SidebarEntry::Hit));
     if hits.is_empty() {
-        all.push(quiet("side-nothing-found"));
+        let has_word = memory.typed.chars().any(char::is_alphanumeric);
+        all.push(quiet(if has_word { "side-nothing-found" } else { "side-words-only" }));
     } else if !hits.iter().all(|hit| can_open(&hit)) {
         all.push(quiet("side-removed-found"));
     }
