@@ -177,7 +177,11 @@ fn show_profile(
     }
     if !narrow || !list_only {
         // Widget state, such as undo history, is keyed by page and so by conversation.
-        within(ui, &state.page, page, |ui| match &state.page {
+        let scope = match &state.page {
+            Page::Chat(who) => Page::Chat(memory.chat.id_scope(who, state)),
+            other => other.clone(),
+        };
+        within(ui, scope, page, |ui| match &state.page {
             Page::Empty => chat::show_empty_state(ui, page, scene, out),
             Page::Chat(who) => chat::show(ui, page, who, scene, &mut memory.chat, out),
             Page::Contact(who) => settings::contact(ui, page, who, scene, out),

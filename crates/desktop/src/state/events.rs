@@ -352,12 +352,16 @@ impl State {
                 vec![Effect::WithdrawNotification(who)]
             }
             NodeEvent::Contact { contact } => {
+                let is_new = !self.people.contains_key(&PersonId::new(&contact.identity));
                 let who = self.upsert_contact(&contact);
+                // The draft has moved, so the chat cannot wait for the event about the key change.
+                let has_moved =
+                    is_new && self.open_chat().is_some_and(|open| self.is_succeeded_by(open, &who));
                 // Standing and card decide which actions are available.
                 let is_blocked =
                     self.people.get(&who).is_some_and(|one| self.is_blocked_by_user(one));
                 // Another client can add the stranger whose page is open.
-                let chat = (self.page == Page::Hello(who.clone())).then(|| {
+                let chat = (has_moved || self.page == Page::Hello(who.clone())).then(|| {
                     self.navigate(if is_blocked { Page::Empty } else { Page::Chat(who.clone()) })
                 });
                 [request_conversation(&who)]

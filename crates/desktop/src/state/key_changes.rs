@@ -51,6 +51,13 @@ impl State {
         self.notes.changed |= self.notes.claimed_since_verified.remove(who.as_str());
     }
 
+    /// True if the contact who had the identity `before` has changed it to `now`.
+    pub(crate) fn is_succeeded_by(&self, before: &PersonId, now: &PersonId) -> bool {
+        let mut latest = before.clone();
+        self.follow_successor(&mut latest);
+        latest == *now
+    }
+
     /// Updates the identity in the result of a request, a file dialog or background work, during
     /// which the contact's key may have changed.
     pub(super) fn follow_successor(&self, who: &mut PersonId) {

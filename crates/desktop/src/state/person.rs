@@ -58,8 +58,6 @@ pub struct Person {
     /// True if the contact replaced their key after a loss or theft, and the safety numbers have
     /// not been compared since.
     pub moved: bool,
-    /// The identity that the contact replaced, while `moved` is true.
-    pub previous_id: Option<PersonId>,
     /// True if the contact has accepted us too.
     pub has_card: bool,
     /// Number of relays through which the contact is reachable.
@@ -174,7 +172,6 @@ impl Person {
             blocked: line.standing == "blocked",
             verified: line.verified,
             moved: line.identity_before.is_some(),
-            previous_id: line.identity_before.as_deref().map(PersonId::new),
             has_card: line.has_card,
             relays: line.relays,
             linked: line.linked,

@@ -13,7 +13,7 @@ use super::{ViewContext, banners, presence};
 use crate::state::files::{FileAction, VoiceAction};
 use crate::state::{
     Action, ContactNotice, Dialog, Edit, LoadState, MessageAction, Notice, NoticeScope, Person,
-    PersonId,
+    PersonId, State,
 };
 use crate::tr;
 use list::ChatEntry;
@@ -57,6 +57,8 @@ const HEAD: f32 = 64.0;
 pub struct ChatViewState {
     /// The contact that this state belongs to.
     who: Option<PersonId>,
+    /// The contact's identity when the chat was opened.
+    opened_as: PersonId,
     /// True if the header's menu is open.
     menu: bool,
     find: find::FindBarState,
@@ -65,6 +67,16 @@ pub struct ChatViewState {
 }
 
 impl ChatViewState {
+    /// Returns the identity that scopes a chat's widget ids. It outlasts a key change, so that the
+    /// field in use keeps its focus and caret and loses no keystroke.
+    pub(super) fn id_scope(&self, who: &PersonId, state: &State) -> PersonId {
+        if self.belongs_to(who, state) { &self.opened_as } else { who }.clone()
+    }
+
+    fn belongs_to(&self, who: &PersonId, state: &State) -> bool {
+        self.who.as_ref().is_some_and(|own| own == who || state.is_succeeded_by(own, who))
+    }
+
     /// Gives the composer the keyboard focus when it is next shown.
     pub const fn focus_composer(&mut self) {
         self.compose.focus = true;
@@ -229,16 +241,16 @@ pub fn show(
     let short_name = if who.is_note_to_self() { &title } else { scene.state.short_name(person) };
     let talk = ChatContext { scene, who, person, short_name };
     if memory.who.as_ref() != Some(who) {
-        let before = std::mem::take(memory);
-        memory.who = Some(who.clone());
-        // A key change must not move the user's typing from a search field to the composer.
-        if before.who.is_some() && before.who == person.previous_id {
-            memory.find = before.find.reopened();
-            if before.view.reaction_picker.is_some() || before.compose.has_picker() {
+        let mut before = std::mem::take(memory);
+        (memory.who, memory.opened_as) = (Some(who.clone()), before.id_scope(who, scene.state));
+        if before.belongs_to(who, scene.state) {
+            if before.compose.close_picker() || before.view.reaction_picker.is_some() {
                 out.push(Action::OpenDialog(Dialog::Interrupted("chat-interrupted-key")));
             }
+            (memory.find, memory.compose) = (before.find, before.compose);
+        } else {
+            memory.focus_composer();
         }
-        memory.compose.focus = !memory.find.is_in_use();
     }
     let searching = memory.find.open;
     let search = |ui: &Ui| ui.input_mut(|input| input.consume_key(Modifiers::COMMAND, Key::F));

@@ -2,7 +2,8 @@
 
 use eframe::egui::{Event, Key, Modifiers, PointerButton, Pos2, vec2};
 use egui_kittest::kittest::Queryable as _;
-use tortalk_desktop::state::{Action, Dialog, Page};
+use tortalk_desktop::state::{Action, BackendEvent, Dialog, Page};
+use tortalk_node::control::event::{EventLine, NodeEvent};
 
 use crate::fixtures::{self, BOB, id, populated_state};
 use crate::view::{Window, click, open, type_into};
@@ -117,4 +118,30 @@ fn a_click_beside_the_rename_dialog_keeps_the_new_name() {
     assert_eq!(window.state().state.dialog, Some(rename));
     press(&mut window, Key::Escape);
     assert_eq!(window.state().state.dialog, None);
+}
+
+#[test]
+fn a_key_change_neither_drops_nor_redirects_a_keystroke() {
+    for (is_searching, expected) in [(false, ("", "aoooz")), (true, ("aoooz", ""))] {
+        let (mut window, now) = (chat_with_bob(), id("b1b1b1b1"));
+        if is_searching {
+            type_into(&mut window, "Search", "");
+        }
+        window.event(Event::Text("az".into()));
+        press(&mut window, Key::ArrowLeft);
+        let (identity, before) = (now.as_str().to_owned(), id(BOB).as_str().to_owned());
+        let mut contact = fixtures::contact("b1b1b1b1", "Bob");
+        contact.identity_before = Some(before.clone());
+        for event in [
+            NodeEvent::Contact { contact },
+            NodeEvent::ContactMoved { identity, name: "Bob".into(), before: before.clone() },
+            NodeEvent::ContactRemoved { identity: before },
+        ] {
+            window.state_mut().state.handle_event(BackendEvent::Node(EventLine { at: 0, event }));
+            window.event(Event::Text("o".into()));
+            window.step();
+        }
+        let state = &window.state().state;
+        assert_eq!((&*state.search.query, state.notes.draft(&now)), expected);
+    }
 }

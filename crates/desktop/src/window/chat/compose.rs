@@ -76,9 +76,9 @@ impl ComposerState {
         (self.focus, self.to_end) = (true, true);
     }
 
-    /// True while the emoji picker is open.
-    pub(super) const fn has_picker(&self) -> bool {
-        self.picker.is_some()
+    /// Closes the emoji picker. Returns true if it was open.
+    pub(super) fn close_picker(&mut self) -> bool {
+        self.picker.take().is_some()
     }
 
     /// Takes the focus when an edit or a reply begins or ends.
@@ -202,7 +202,7 @@ pub(super) fn show(
         None => tr!(tr, "talk-write-to", name = talk.short_name),
     };
     // An edit has its own undo history, which ends with it.
-    let key = talk.edit().map_or_else(|| talk.who.as_str(), |edit| &edit.message_id);
+    let key = talk.edit().map_or("draft", |edit| &edit.message_id);
     let mut text = begun.to_owned();
     let response = field(talk, &mut text, &name).key(key).show_in(ui, place);
     memory.id = Some(response.id);

@@ -23,8 +23,6 @@ pub(super) struct FindBarState {
     focus: bool,
     /// True if the query should be selected, so that typing replaces it.
     selects_all: bool,
-    /// True if the field had the focus in the last frame.
-    has_focus: bool,
     at: Option<ShownResult>,
 }
 
@@ -49,16 +47,6 @@ impl FindBarState {
     /// Opens the bar, or returns to it for a new query.
     pub(super) const fn start(&mut self) {
         (self.open, self.focus, self.selects_all) = (true, true, true);
-    }
-
-    /// Returns the bar for the same conversation under another identity, with a new field.
-    pub(super) fn reopened(self) -> Self {
-        Self { focus: self.is_in_use(), ..self }
-    }
-
-    /// True if the bar is open and the user is typing into it.
-    pub(super) const fn is_in_use(&self) -> bool {
-        self.open && self.has_focus
     }
 
     /// Closes the bar and clears the search.
@@ -119,7 +107,6 @@ pub(super) fn show(
         (enter && !input.modifiers.shift, enter && input.modifiers.shift)
     });
     let typing = field.has_focus() || field.lost_focus();
-    memory.has_focus = typing;
     if let Some(at) = known {
         // Results are ordered newest first.
         if above || typing && older {

@@ -260,7 +260,7 @@ fn a_key_change_leaves_typing_in_the_search_bar() {
 
     let (now, state) = (crate::state::PersonId::new("b1b1b1b1"), &mut window.state_mut().state);
     let mut bob = state.people[&bob_id()].clone();
-    (bob.id, bob.previous_id) = (now.clone(), Some(bob_id()));
+    bob.id = now.clone();
     state.people.insert(now.clone(), bob);
     let (identity, before) = (now.as_str().into(), bob_id().as_str().into());
     let event = NodeEvent::ContactMoved { identity, name: "Bob".into(), before };
