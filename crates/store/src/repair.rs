@@ -15,6 +15,7 @@ use crate::conversations;
 use crate::db::Db;
 use crate::error::{StoreError, sql};
 use crate::evidence::Proofs;
+use crate::ids::NO_ROW;
 use crate::messages::{Direction, Fixed};
 use crate::put_messages::is_receipt;
 use crate::rows::{self, IncomingState, OutgoingState};
@@ -102,6 +103,9 @@ pub fn salvage(
             return Ok(());
         }
         store.recount_unread()?;
+        // The effect of an action is lost with its target, so a resent action must not count as a
+        // duplicate. Applying one twice changes nothing.
+        store.db.execute("DELETE FROM message_id WHERE message = ?1", [NO_ROW])?;
         store.record_lost_messages(&came)
     })?;
     store.put_location(REPAIRED)?;

@@ -8,6 +8,7 @@ use tortalk_records::{Read as _, Write};
 use tortalk_seal::{Body, Content};
 use tortalk_store::{Change, Rows, Store};
 
+use crate::damage::{flip, salvaged};
 use crate::world::{World, action, delete, edit, incoming, message_id, outgoing, person, react};
 
 const TARGET: u8 = 1;
@@ -185,4 +186,18 @@ fn search_finds_the_latest_text_before_and_after_indexing_and_after_a_rollback()
     assert_eq!(observed(&world.store), expected("second"));
     world.finish_work();
     assert_eq!(observed(&world.store), expected("second"));
+}
+
+#[test]
+fn a_message_that_is_resent_after_a_repair_gets_its_edit_and_reaction_back() {
+    let mut writes = on_target(vec![edit(1, "first"), react(1, "👍")]);
+    writes.rotate_right(1);
+    let mut world = World::new();
+    world.write(&writes);
+    let before = observed(&world.store);
+    assert!(before.starts_with("first edited=true Some"), "{before}");
+    let (_, mut world) = salvaged(world, |connection| flip(connection, "message", "id = 1"));
+    assert!(!observed(&world.store).contains("edited"), "the message is lost");
+    world.write(&writes);
+    assert_eq!(observed(&world.store), before);
 }
