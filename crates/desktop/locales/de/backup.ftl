@@ -39,6 +39,7 @@ backup-newer = Diese Sicherung braucht eine neuere Version von torTalk. Aktualis
 backup-truncated = Diese Sicherung ist unvollständig. Kopiere die Datei noch einmal oder nimm eine andere Sicherung.
 backup-damaged = Diese Sicherung ist beschädigt. Kopiere die Datei noch einmal oder nimm eine andere Sicherung.
 backup-old-key = Diese Sicherung enthält einen Schlüssel, den du inzwischen ersetzt hast. Deine Kontakte lehnen ihn ab, ihr könntet euch also nicht schreiben. Nimm eine neuere Sicherung.
+backup-restored-old-key = Deine Sicherung wurde wiederhergestellt, aber deine Kontakte lehnen ihren Schlüssel ab. Ihr könnt euch also nicht schreiben. Nimm eine neuere Sicherung.
 backup-cancelled = Die Sicherung oder Wiederherstellung wurde abgebrochen. Nichts wurde geändert.
 backup-cancelled-by-lock = Das Sperren von torTalk hat deine Sicherung abgebrochen, bevor sie gespeichert war.
 backup-failed = Die Sicherung oder Wiederherstellung ist fehlgeschlagen. Nichts wurde geändert.

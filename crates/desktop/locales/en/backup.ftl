@@ -40,6 +40,7 @@ backup-newer = This backup needs a newer version of torTalk. Update torTalk.
 backup-truncated = This backup is incomplete. Copy the file again, or use another backup.
 backup-damaged = This backup is damaged. Copy the file again, or use another backup.
 backup-old-key = This backup holds a key that you have since replaced. Your contacts refuse that key, so you could not message each other. Use a newer backup.
+backup-restored-old-key = Your backup was restored, but your contacts refuse its key, so you cannot message each other. Use a newer backup.
 backup-cancelled = The backup or restore was cancelled. Nothing has changed.
 backup-cancelled-by-lock = Locking torTalk cancelled your backup before it was saved.
 backup-failed = The backup or restore failed. Nothing has changed.

@@ -39,6 +39,7 @@ backup-newer = Esta copia necesita una versión más reciente de torTalk. Actual
 backup-truncated = Esta copia está incompleta. Vuelve a copiar el archivo o usa otra copia.
 backup-damaged = Esta copia está dañada. Vuelve a copiar el archivo o usa otra copia.
 backup-old-key = Esta copia contiene una clave que ya has reemplazado. Tus contactos la rechazan, así que no podríais escribiros. Usa una copia más reciente.
+backup-restored-old-key = Tu copia se ha restaurado, pero tus contactos rechazan su clave, así que no podéis escribiros. Usa una copia más reciente.
 backup-cancelled = La copia o restauración se ha cancelado. No ha cambiado nada.
 backup-cancelled-by-lock = Al bloquear torTalk se canceló tu copia de seguridad antes de guardarse.
 backup-failed = La copia o restauración ha fallado. No ha cambiado nada.

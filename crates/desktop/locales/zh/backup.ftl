@@ -39,6 +39,7 @@ backup-newer = 此备份需要更新版本的 torTalk。请更新 torTalk。
 backup-truncated = 此备份不完整。请重新复制文件，或使用其他备份。
 backup-damaged = 此备份已损坏。请重新复制文件，或使用其他备份。
 backup-old-key = 此备份中的密钥已被你更换。联系人会拒绝该密钥，你们将无法互发消息。请使用较新的备份。
+backup-restored-old-key = 备份已恢复，但联系人会拒绝其中的密钥，你们无法互发消息。请使用较新的备份。
 backup-cancelled = 备份或恢复已取消。没有任何改动。
 backup-cancelled-by-lock = 锁定 torTalk 时取消了尚未保存的备份。
 backup-failed = 备份或恢复失败。没有任何改动。

@@ -256,6 +256,8 @@ fn a_backup_with_a_replaced_key_is_restored_only_after_a_warning() {
     alice.wait_for("This backup holds a key that you have since replaced.");
     assert!(!home.path().join("alice.before-restore").exists());
     alice.click("Restore anyway");
+    alice.wait_for("restored, but your contacts refuse its key");
+    assert!(!alice.shows("will resend"));
     // The backup is from before the passphrase was set.
     alice.wait_for("From now on, torTalk unlocks with the backup's passphrase.");
     alice.until("the profile", |alice| alice.app().state().can_lock());
