@@ -145,3 +145,18 @@ fn a_key_change_neither_drops_nor_redirects_a_keystroke() {
         assert_eq!((&*state.search.query, state.notes.draft(&now)), expected);
     }
 }
+
+#[test]
+fn the_composer_takes_no_key_in_the_first_frame_of_a_dialog() {
+    let (key, modifiers) = (Key::Enter, Modifiers::NONE);
+    let enter = Event::Key { key, physical_key: None, pressed: true, repeat: false, modifiers };
+    for event in [Event::Text("x".into()), enter] {
+        let mut window = chat_with_bob();
+        type_letter(&mut window);
+        let dialog = Dialog::Interrupted("chat-interrupted-message");
+        window.state_mut().state.handle_action(Action::OpenDialog(dialog));
+        window.event(event);
+        window.run();
+        assert_eq!(window.state().state.notes.draft(&id(BOB)), "o");
+    }
+}

@@ -193,6 +193,11 @@ pub(super) fn show(
         return if recorder::bar(ui, place, talk, recording, out) { Sent::Yes } else { Sent::No };
     }
     let has_files = outbox::has_items(talk);
+    // A dialog blocks the keyboard only once it has been shown, and an event can open one.
+    let is_covered = talk.scene.state.dialog.is_some();
+    if let Some(id) = memory.id.filter(|_| is_covered) {
+        ui.memory_mut(|memory| memory.surrender_focus(id));
+    }
     type_anywhere(ui, talk, memory);
     memory.follow_targets(talk);
     let name = match talk.edit() {
@@ -207,7 +212,7 @@ pub(super) fn show(
     let response = field(talk, &mut text, &name).key(key).show_in(ui, place);
     memory.id = Some(response.id);
     // Read before the focus can move here: Enter in another field must not send the draft.
-    let enter = enter_pressed(ui, &response);
+    let enter = !is_covered && enter_pressed(ui, &response);
     if std::mem::take(&mut memory.focus) {
         response.request_focus();
     }

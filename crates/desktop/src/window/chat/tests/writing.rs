@@ -314,6 +314,26 @@ fn the_path_of_a_file_that_is_pasted_into_an_edit_is_removed() {
 }
 
 #[test]
+fn no_key_reaches_the_draft_when_the_edited_message_vanishes() {
+    use crate::state::{BackendEvent, MessageAction};
+    use tortalk_node::control::event::{EventLine, NodeEvent};
+    let mut window = open_chat(numbers(1, 0));
+    let message_id = window.state().node.messages[0].message_id.clone();
+    write(&mut window, "half");
+    let edit = Action::Message(bob_id(), MessageAction::StartEdit(message_id.clone()));
+    window.state_mut().state.handle_action(edit);
+    window.run();
+    let event = NodeEvent::MessageDeleted { identity: bob_id().as_str().into(), message_id };
+    window.state_mut().state.handle_event(BackendEvent::Node(EventLine { at: 0, event }));
+    for _ in 0..4 {
+        window.event(Event::Text("q".into()));
+        window.step();
+    }
+    assert!(window.state().state.dialog.is_some());
+    assert_eq!(draft(&window), "half");
+}
+
+#[test]
 fn a_double_click_on_send_edit_does_not_send_the_draft() {
     let mut window = open_chat(numbers(1, 0));
     let state = &mut window.state_mut().state;
