@@ -90,10 +90,12 @@ impl Store {
         for id in ids {
             let params = (conversation, self.db.ids.message(id));
             for waiting in self.db.rows(WAITING_FOR, params, MessageRow::from_row)? {
-                let body = self.db.incoming_of(&waiting)?.body;
+                let IncomingMessage { message_id, body, .. } = self.db.incoming_of(&waiting)?;
                 let target = self.db.visible_message(row)?;
                 has_changed |= self.annotate(&target, &body, Party::Them, now)?.is_some();
                 self.delete_row(&waiting)?;
+                // It is applied, not deleted, so a repair must accept it again.
+                self.db.put_id(&message_id, Direction::Incoming as i64, NO_ROW)?;
             }
         }
         Ok(has_changed)

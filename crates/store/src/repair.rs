@@ -267,17 +267,16 @@ impl Store {
                     self.drop_damaged_rows(|store| {
                         store.db.evidence_for(id, Proofs::Whole).map(drop)
                     })?;
-                    if self.db.outgoing_state(id).is_err() {
-                        // Its progress is unknown, so retry it. The recipient ignores duplicates.
+                    let receipted = self.db.evidence_for(id, Proofs::Whole)?.iter().any(is_receipt);
+                    let stored = self.db.outgoing_state(id);
+                    if !stored.is_ok_and(|stored| receipted || !stored.receipted) {
+                        // Its progress or its receipt is lost, so retry it. The recipient confirms
+                        // a duplicate and does not show it.
                         let state = OutgoingState {
                             envelope_id: None,
                             attempts: 0,
                             next_try: Some(UnixMillis(1)),
-                            receipted: self
-                                .db
-                                .evidence_for(id, Proofs::Whole)?
-                                .iter()
-                                .any(is_receipt),
+                            receipted,
                         };
                         self.db.execute("DELETE FROM delivery WHERE message = ?1", [id])?;
                         self.put_outgoing_state(id, row.conversation, &state)?;

@@ -190,14 +190,17 @@ fn search_finds_the_latest_text_before_and_after_indexing_and_after_a_rollback()
 
 #[test]
 fn a_message_that_is_resent_after_a_repair_gets_its_edit_and_reaction_back() {
-    let mut writes = on_target(vec![edit(1, "first"), react(1, "👍")]);
-    writes.rotate_right(1);
-    let mut world = World::new();
-    world.write(&writes);
-    let before = observed(&world.store);
-    assert!(before.starts_with("first edited=true Some"), "{before}");
-    let (_, mut world) = salvaged(world, |connection| flip(connection, "message", "id = 1"));
-    assert!(!observed(&world.store).contains("edited"), "the message is lost");
-    world.write(&writes);
-    assert_eq!(observed(&world.store), before);
+    // The target arrives last, between the actions, or first.
+    for shift in [0, 2, 1] {
+        let mut writes = on_target(vec![edit(1, "first"), react(1, "👍")]);
+        writes.rotate_right(shift);
+        let mut world = World::new();
+        world.write(&writes);
+        let before = observed(&world.store);
+        assert!(before.starts_with("first edited=true Some"), "{before}");
+        let (_, mut world) = salvaged(world, |connection| flip(connection, "message", "shown = 1"));
+        assert!(!observed(&world.store).contains("edited"), "the message is lost");
+        world.write(&writes);
+        assert_eq!(observed(&world.store), before, "{shift}");
+    }
 }

@@ -295,4 +295,6 @@ fn repair_drops_damaged_proofs_and_recounts_unread() {
     let message = world.store.outgoing(&message_id(1)).expect("a read").expect("a message");
     assert!(matches!(message.evidence[..], [Evidence::Handed { .. }]), "{:?}", message.evidence);
     assert_eq!(world.store.unread_from(&person(2)), Ok(0));
+    let unfinished = world.store.unfinished(None).expect("a read");
+    assert!(unfinished.contains(&message_id(1)), "a retry gets a new receipt");
 }
