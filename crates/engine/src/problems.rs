@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use tortalk_api::protocol::{ContactProblem, ProblemKind};
 use tortalk_keys::card::Card;
-use tortalk_mesh::{Contact, ContactStatus, Problem, Read as _};
+use tortalk_mesh::{Contact, ContactStatus, Problem, Read as _, Retirement};
 use tortalk_model::IdentityKey;
 use tortalk_store::StoreError;
 
@@ -48,7 +48,15 @@ impl<D: Driver> Engine<D> {
                 accepted.clone().filter_map(|one| Card::parse_trusted(one.card.as_ref()?).ok());
             cards.any(|card| succeeds(&card, old))
         };
+        let applicants: Vec<_> = self.core.mesh.applicant_cards().collect();
         for Contact { identity, standing, recovery, .. } in &contacts {
+            // Removing the contact must not remove the warning from a request in their name.
+            if recovery.ended == Some(Retirement::Revoked)
+                && *standing == ContactStatus::Unwanted
+                && applicants.iter().any(|card| succeeds(card, *identity))
+            {
+                problems.insert(*identity, ProblemKind::KeyDisowned);
+            }
             if recovery.ended.is_some()
                 && *standing == ContactStatus::Blocked
                 && (!problems.contains_key(identity) || is_succeeded(*identity))

@@ -247,8 +247,8 @@ pub fn stranger_name(identity: &IdentityKey) -> String {
     identity.to_string()[..16].to_owned()
 }
 
-fn relays_in_card(contact: &Contact) -> Vec<RelayAddress> {
-    let card = contact.card.as_deref().and_then(|bytes| Card::parse_trusted(bytes).ok());
+fn relays_in_card(card: Option<&[u8]>) -> Vec<RelayAddress> {
+    let card = card.and_then(|bytes| Card::parse_trusted(bytes).ok());
     card.as_ref().and_then(Card::contact).map(|part| part.relays.clone()).unwrap_or_default()
 }
 
@@ -257,7 +257,8 @@ pub(crate) fn relays_of(contact: &Contact) -> Vec<RelayAddress> {
     let invite = contact.invite.as_deref().filter(|_| contact.card.is_none());
     match invite.map(Invite::parse) {
         Some(Ok(Invite::Full { relays, .. })) => relays,
-        _ => relays_in_card(contact),
+        // After our key change, their last card waits here until they confirm the new key.
+        _ => relays_in_card(contact.card.as_deref().or(contact.recovery.ask_by.as_deref())),
     }
 }
 
@@ -278,7 +279,7 @@ fn render_contact(contact: &Contact, around: &ContactContext) -> ContactLine {
         .to_owned(),
         verified: contact.verified,
         has_card: contact.card.is_some(),
-        relays: relays_in_card(contact).len(),
+        relays: relays_in_card(contact.card.as_deref()).len(),
         linked: around.linked.contains(&contact.identity),
         unread: around.unread.get(&contact.identity).copied().unwrap_or(0),
         missing: contact

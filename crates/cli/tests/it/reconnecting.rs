@@ -203,3 +203,34 @@ fn a_stolen_key_is_refused_after_the_recovery_code_was_replaced() {
     friends.bob.run(&["contacts", "remove", "Alice"]).ok();
     assert_eq!(friends.bob.json(&["contacts"]).len(), 1, "{}", listed());
 }
+
+// req: REQ-55
+#[test]
+fn a_request_in_the_name_of_a_revoked_key_keeps_its_warning_after_the_removal() {
+    let (home, relay) = (Home::new(), TestRelay::start());
+    let mut friends = Friends::at(&home, &relay);
+    friends.of_alice.stop();
+    let replaced = friends.alice.json(&["recovery", "new", "--replace"]);
+    let code = replaced[0]["recovery_code"].as_str().unwrap();
+    friends.alice.run_with_input(&["recovery", "stolen"], code.as_bytes()).ok();
+    let _of_alice = friends.alice.start();
+    wait_for_problem(&friends.bob, "key_disowned");
+    wait_until("the request", || !friends.bob.json(&["requests"]).is_empty());
+    friends.bob.run(&["contacts", "remove", "Alice"]).ok();
+    let problem = &friends.bob.json(&["status"])[0]["problems"][0];
+    assert_eq!(problem["kind"], "key_disowned");
+    assert_eq!(problem["claimed_by"][0], friends.alice.identity());
+}
+
+// req: REQ-55
+#[test]
+fn a_failed_relay_does_not_hide_an_unconfirmed_new_key() {
+    let (home, relay) = (Home::new(), TestRelay::start());
+    let mut friends = Friends::at(&home, &relay);
+    friends.of_bob.stop();
+    drop(relay);
+    friends.report_stolen();
+    let status = || friends.alice.json(&["status"]).remove(0);
+    wait_until("the failure", || status()["relays"][0]["state"] == "unreachable");
+    assert_eq!(status()["problems"][0]["kind"], "new_key_unconfirmed");
+}

@@ -17,7 +17,7 @@ const EXAMINED_MAX: usize = 32;
 /// Time without a receipt after which the user is told.
 const UNANSWERED_AFTER: Duration = Duration::from_secs(24 * 3600);
 
-/// A reason why messages to a contact may not arrive, most specific first.
+/// A reason why messages to a contact may not arrive.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Problem {
@@ -87,13 +87,14 @@ impl Mesh {
         if known.card.is_some() && self.links.intro_card_shown_by(identity).is_some() {
             return Ok(Some(Problem::NotAccepted));
         }
+        // This comes first, because they may still write to a stolen key.
+        if known.ask_by.is_some() {
+            return Ok(Some(Problem::NewKeyUnconfirmed));
+        }
         let relays = self.relay_keys_of(identity);
         let are_down = !relays.is_empty() && relays.iter().all(|key| self.relays.has_failed(key));
         if are_down && self.links.open_ids_for(identity).is_empty() {
             return Ok(Some(Problem::RelaysUnreachable));
-        }
-        if known.ask_by.is_some() {
-            return Ok(Some(Problem::NewKeyUnconfirmed));
         }
         let pending = store.oldest_unfinished(identity, EXAMINED_MAX)?;
         if pending.is_empty() {
