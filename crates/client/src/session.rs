@@ -243,8 +243,8 @@ impl Session {
         }
     }
 
-    /// Lists the contacts whom a second identity has claimed to succeed, until the user has
-    /// verified their safety number.
+    /// Lists the contacts whom a second identity has claimed to succeed, until the user next
+    /// verifies their safety number.
     ///
     /// # Errors
     ///
@@ -257,7 +257,7 @@ impl Session {
         let Response::Contacts { mut contacts } = self.request(Request::Contacts).await? else {
             return Err(ClientError::Answer.into());
         };
-        contacts.retain(|contact| !contact.verified && claimed.contains(&contact.identity));
+        contacts.retain(|contact| claimed.contains(&contact.identity));
         Ok(contacts)
     }
 

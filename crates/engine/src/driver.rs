@@ -11,7 +11,7 @@ use tortalk_mesh::{
     RelayInput, Transport,
 };
 use tortalk_model::entropy::Entropy;
-use tortalk_model::{InstanceId, Now};
+use tortalk_model::{IdentityKey, InstanceId, Now};
 use tortalk_profile::KeySet;
 use tortalk_store::{Store, StoreError};
 use tortalk_wire::Frame;
@@ -90,6 +90,10 @@ pub trait Driver: Host {
     /// Executes an action of NAT traversal. Attempts start only on a host that allows them
     /// ([`Host::direct_link_obstacle`]).
     fn punch(&mut self, _action: PunchAction) {}
+
+    /// Reports that the user has compared a contact's safety number, perhaps not for the first
+    /// time, and found it to match.
+    fn on_verified(&mut self, _contact: &IdentityKey) {}
 
     /// Publishes an event to subscribers.
     fn emit(&mut self, event: EventLine);

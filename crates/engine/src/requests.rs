@@ -38,6 +38,8 @@ pub(crate) enum PostCommit<C> {
     Cleared(IdentityKey),
     /// Answer with the state of direct links with this contact.
     DirectLink(IdentityKey),
+    /// Tell the driver that this contact was verified.
+    Verified(IdentityKey),
 }
 
 /// A command and its follow-up actions.
@@ -155,7 +157,9 @@ impl<D: Driver> Engine<D> {
                 Command::SetBlocked { identity: self.resolve_identity(who)?, blocked: false }
             }
             Request::Verify { who, yes } => {
-                Command::SetVerified { identity: self.resolve_identity(who)?, verified: *yes }
+                let identity = self.resolve_identity(who)?;
+                let then = if *yes { PostCommit::Verified(identity) } else { PostCommit::Answer };
+                return Ok(Some((Command::SetVerified { identity, verified: *yes }, then).into()));
             }
             Request::Send { to, text } => {
                 Command::SendText { to: self.resolve_conversation(to)?, text: message_text(text) }
@@ -262,6 +266,10 @@ impl<D: Driver> Engine<D> {
                 let link = self.direct_link(&contact);
                 let link = link.map_err(|error| self.unreadable_result(error))?;
                 return Ok(Response::DirectLink { link });
+            }
+            PostCommit::Verified(contact) => {
+                self.driver.on_verified(&contact);
+                Ok(())
             }
             PostCommit::Named(name) => {
                 self.core.config.name.clone_from(&name);

@@ -87,8 +87,7 @@ impl Chat<'_, '_> {
         if self.contact.identity_before.is_some() {
             self.sink.notice(&strings::contacts::key_changed(&self.contact.name))?;
         }
-        if !self.contact.verified
-            && let Ok(response) = self.link.request(claims::request()).await
+        if let Ok(response) = self.link.request(claims::request()).await
             && claims::identities(&response).contains(&self.contact.identity)
         {
             self.sink.notice(&strings::contacts::claimed(&self.contact.name))?;

@@ -201,7 +201,7 @@ struct Recipient {
     has_card: bool,
     /// Their previous identity, until the new one is verified.
     identity_before: Option<String>,
-    /// True if a second identity has used their recovery code, until they are verified.
+    /// True if a second identity has used their recovery code, until they are next verified.
     is_claimed: bool,
     problem: Option<ContactProblem>,
 }

@@ -129,8 +129,8 @@ fn a_contact_who_admits_only_contacts_recognises_the_new_device() {
 #[test]
 fn a_code_that_is_used_twice_is_reported_until_the_contact_is_verified() {
     let home = Home::new();
-    let [alice, bob, first, second] =
-        ["alice", "bob", "first", "second"].map(|name| home.folder(name));
+    let [alice, bob, first, second, third] =
+        ["alice", "bob", "first", "second", "third"].map(|name| home.folder(name));
     let (code, _) = (create_profile(&alice, "Alice"), create_profile(&bob, "Bob"));
     alice.add(&bob, "Bob");
     bob.add(&alice, "Alice");
@@ -144,6 +144,8 @@ fn a_code_that_is_used_twice_is_reported_until_the_contact_is_verified() {
         serde_json::from_str::<Value>(&made.ok().stdout).unwrap()["recovery_code"].clone()
     };
     let next_code = claim(&first, "contact_moved");
+    // A verification does not cover a later claim.
+    bob.run(&["contacts", "verify", "Alice", "--yes"]).ok();
     claim(&second, "place_claimed");
     let warns = |expected| {
         let send = ["send", "Alice", "hello", "--wait", "0"];
@@ -152,6 +154,11 @@ fn a_code_that_is_used_twice_is_reported_until_the_contact_is_verified() {
             assert_eq!(shown.contains("also claims to be Alice"), expected, "{command:?}: {shown}");
         }
     };
+    warns(true);
+    bob.run(&["contacts", "verify", "Alice", "--yes"]).ok();
+    together(&second, &bob).1.event("place_claimed");
+    warns(false);
+    claim(&third, "place_claimed");
     warns(true);
 
     // Whoever came first cannot get rid of the warning with another key change.

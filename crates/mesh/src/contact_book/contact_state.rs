@@ -18,6 +18,9 @@ use crate::store_write::{Contact, Write};
 const DAY: Duration = Duration::from_secs(24 * 3600);
 /// Resynchronisations per hour that a contact can cause. Each reseals all unconfirmed messages.
 const RESYNCS_PER_HOUR: u64 = 16;
+/// The further claimants that are reported in one run. A holder of the recovery code can make any
+/// number of them.
+const CLAIMANTS_MAX: usize = 8;
 
 /// A stored contact, plus parsed and transient state.
 pub(crate) struct ContactState {
@@ -64,13 +67,20 @@ pub(crate) struct ContactState {
     pub(crate) storage_quota: TokenBucket,
     /// True if the user was told that the quota is exhausted.
     pub(crate) over_quota_reported: bool,
-    /// True if a second identity has also claimed to succeed this one.
-    pub(crate) claimed_again: bool,
+    /// The further identities that have claimed to succeed this one.
+    claimants: Vec<IdentityKey>,
     /// Rate limit on identity changes in this run. A successor inherits it.
     pub(crate) identity_changes: TokenBucket,
 }
 
 impl ContactState {
+    /// Records a further claimant. Returns true if it is to be reported.
+    pub(crate) fn add_claimant(&mut self, claimant: IdentityKey) -> bool {
+        let is_new = self.claimants.len() < CLAIMANTS_MAX && !self.claimants.contains(&claimant);
+        self.claimants.extend(is_new.then_some(claimant));
+        is_new
+    }
+
     pub(crate) fn load(contact: Contact) -> (IdentityKey, Self) {
         let identity = contact.identity;
         (identity, Self::new(contact))
@@ -103,7 +113,7 @@ impl ContactState {
             store_is_new: false,
             storage_quota: TokenBucket::per(DAY, CONTACT_BYTES_PER_DAY),
             over_quota_reported: false,
-            claimed_again: false,
+            claimants: Vec::new(),
             identity_changes: TokenBucket::per(
                 PLACE_TAKEN_AGAIN_AFTER * IDENTITY_CHANGES_BURST,
                 IDENTITY_CHANGES_BURST.into(),

@@ -78,7 +78,7 @@ impl Mesh {
             // Someone else also has the recovery code. The first claimant wins.
             let identity = if let Retirement::Moved(heir) = ended { heir } else { from };
             // req: REQ-43
-            if !core::mem::replace(&mut known.claimed_again, true) {
+            if known.add_claimant(heir) {
                 step.ready.events.push(Event::PlaceClaimed { identity, by: heir });
             }
             return Ok(());

@@ -326,23 +326,26 @@ fn later_card_or_second_claim_does_not_change_the_successor() {
     world.run();
     let now = world.identity(0);
     assert_eq!(contact(&world, 1, &now).name, "person 0");
-    let mut finder = TestNode::new("alice", 4);
-    finder.rekey(|keys, _| {
-        keys.recovery = own_recovery(4);
-        keys.recovery.earlier = vec![succession_statement(1, before, keys)];
-    });
-    let by = finder.identity();
-    world.people.push(finder);
-    world.feed(3, vec![Input::Started, Input::AddressUp]);
-    for _ in 0..2 {
-        world.connect(3, 1);
-        world.run();
-        world.cut_all();
+    // Each finder is reported once.
+    for (index, seed) in [(3, 4), (4, 5)] {
+        let mut finder = TestNode::new("alice", u64::from(seed));
+        finder.rekey(|keys, _| {
+            keys.recovery = own_recovery(seed);
+            keys.recovery.earlier = vec![succession_statement(1, before, keys)];
+        });
+        let by = finder.identity();
+        world.people.push(finder);
+        world.feed(index, vec![Input::Started, Input::AddressUp]);
+        for _ in 0..2 {
+            world.connect(index, 1);
+            world.run();
+            world.cut_all();
+        }
+        let claimed = Event::PlaceClaimed { identity: now, by };
+        assert_eq!(count_events(&world, 1, |event| *event == claimed), 1);
+        assert_eq!(contact(&world, 1, &now).standing, ContactStatus::Accepted);
+        assert!(world.people[1].mesh.contact(&by).is_none());
     }
-    let claimed = Event::PlaceClaimed { identity: now, by };
-    assert_eq!(count_events(&world, 1, |event| *event == claimed), 1);
-    assert_eq!(contact(&world, 1, &now).standing, ContactStatus::Accepted);
-    assert!(world.people[1].mesh.contact(&by).is_none());
 }
 
 // req: REQ-44

@@ -1,7 +1,8 @@
 //! The note in which a node lists the contacts whose recovery code was used twice.
 //!
 //! [`NodeEvent::PlaceClaimed`] reaches only the clients that are connected at that moment. The note
-//! lets later ones warn too. It has one identity per line.
+//! lets later ones warn too, until the user next verifies the contact. It has one identity per
+//! line.
 
 use std::collections::BTreeSet;
 
@@ -11,6 +12,9 @@ use crate::entropy::OsEntropy;
 use crate::profile::{NoteError, Profile};
 
 const NOTE: &str = "tortalk.claimed";
+/// The claimants that were reported. They repeat their claim after each restart, which must not
+/// bring back a warning that the user has settled.
+const CLAIMANTS_NOTE: &str = "tortalk.claimants";
 
 /// Returns the request that reads the note.
 pub fn request() -> Request {
@@ -28,18 +32,46 @@ pub fn identities(response: &Response) -> BTreeSet<String> {
 /// Updates the note for an event. An entry follows its contact to a new key, so that a thief who
 /// claimed first cannot clear it with another key change.
 pub(crate) fn record(profile: &Profile, event: &NodeEvent) -> Result<(), NoteError> {
-    let (old, new) = match event {
-        NodeEvent::PlaceClaimed { identity, .. } => (None, Some(identity)),
-        NodeEvent::ContactMoved { before, identity, .. } => (Some(before), Some(identity)),
-        NodeEvent::ContactRemoved { identity } => (Some(identity), None),
-        _ => return Ok(()),
-    };
+    match event {
+        NodeEvent::PlaceClaimed { identity, by, .. } => {
+            let mut claimants = parse(profile.note(CLAIMANTS_NOTE).ok().flatten().as_deref());
+            if !claimants.insert(by.clone()) {
+                return Ok(());
+            }
+            replace(profile, None, Some(identity))?;
+            write(profile, CLAIMANTS_NOTE, claimants)
+        }
+        NodeEvent::ContactMoved { before, identity, .. } => {
+            replace(profile, Some(before), Some(identity))
+        }
+        // This settles nothing, so the claim counts again if the contact is added again.
+        NodeEvent::ContactRemoved { identity }
+            if parse(profile.note(NOTE)?.as_deref()).contains(identity) =>
+        {
+            settle(profile, identity)?;
+            write(profile, CLAIMANTS_NOTE, BTreeSet::new())
+        }
+        _ => Ok(()),
+    }
+}
+
+/// Removes a contact from the note.
+pub(crate) fn settle(profile: &Profile, identity: &str) -> Result<(), NoteError> {
+    replace(profile, Some(identity), None)
+}
+
+/// Lists `new` instead of `old`. Changes nothing if `old` is given and is not listed.
+fn replace(profile: &Profile, old: Option<&str>, new: Option<&str>) -> Result<(), NoteError> {
     let mut claimed = parse(profile.note(NOTE)?.as_deref());
     if old.is_some_and(|old| !claimed.remove(old)) {
         return Ok(());
     }
-    claimed.extend(new.cloned());
-    profile.keep_note(NOTE, &Vec::from_iter(claimed).join("\n"), &mut OsEntropy)
+    claimed.extend(new.map(str::to_owned));
+    write(profile, NOTE, claimed)
+}
+
+fn write(profile: &Profile, note: &str, identities: BTreeSet<String>) -> Result<(), NoteError> {
+    profile.keep_note(note, &Vec::from_iter(identities).join("\n"), &mut OsEntropy)
 }
 
 fn parse(text: Option<&str>) -> BTreeSet<String> {

@@ -6,8 +6,8 @@ use tortalk_engine::files::TransferUpdate;
 use tortalk_engine::{Core, Driver, EngineInput, Responder};
 use tortalk_keys::acquaintance::Acquaintances;
 use tortalk_mesh::{Access, Dial, Input, LinkAction, OnionDial, RelayAction, Transport};
-use tortalk_model::Now;
 use tortalk_model::entropy::Entropy;
+use tortalk_model::{IdentityKey, Now};
 use tortalk_net::event::NetEvent;
 use tortalk_net::links::onion::Onion;
 use tortalk_net::links::{DialError, LinkCommand};
@@ -125,6 +125,12 @@ impl Driver for NodeDriver {
 
     fn punch(&mut self, action: tortalk_mesh::PunchAction) {
         self.apply_punch(action);
+    }
+
+    fn on_verified(&mut self, contact: &IdentityKey) {
+        if let Err(error) = claims::settle(&self.profile, &contact.to_string()) {
+            tracing::warn!("cannot update the list of contacts with a second claimant: {error}");
+        }
     }
 
     fn emit(&mut self, event: EventLine) {
