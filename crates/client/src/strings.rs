@@ -363,8 +363,8 @@ const fn not_private(reason: Option<Unreached>) -> &'static str {
 pub fn sent_again(name: &str, count: u64) -> String {
     format!(
         "{name} requested {count} already delivered messages again, and they were resent: this is \
-         normal after either of you has changed keys or devices, or restored a backup; otherwise \
-         their key may be stolen, so ask them through another channel"
+         normal after either of you has changed keys or devices, restored a backup or repaired a \
+         database; otherwise their key may be stolen, so ask them through another channel"
     )
 }
 

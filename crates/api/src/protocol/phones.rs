@@ -28,8 +28,8 @@ pub struct PhonesLine {
     pub previous_address: Option<String>,
     /// The number of connected phones.
     pub phones: usize,
-    /// True if another device has connected to this address, which shows that the network and the
-    /// firewall allow it.
+    /// True if another device has connected to this address since the code was made, which shows
+    /// that the network and the firewall allow it.
     pub reached: bool,
 }
 

@@ -149,11 +149,14 @@ fn print_restored(
          address --new` if you had replaced your invite. A newer recovery sheet does not match \
          this profile, but keep it: your contacts will not accept a new one in its place.",
     )?;
-    out.line(
+    out.line(if restored.is_identity_replaced {
+        "Your contacts refuse the restored key, so you cannot message each other. Use a newer \
+         backup."
+    } else {
         "When torTalk next runs, it will ask your contacts to resend newer messages that were \
-         delivered in the last 7 days. Your own later messages are not restored. Do not run \
-         another copy of this profile.",
-    )
+         delivered in the last 7 days."
+    })?;
+    out.line("Your own later messages are not restored. Do not run another copy of this profile.")
 }
 
 /// Unlocks the profile, and returns its passphrase if it has one.

@@ -77,7 +77,8 @@ fn lost(found: &Salvaged) -> String {
     let again = if found.contacts.lost == Some(0) {
         ""
     } else {
-        " You will need to add the lost contacts again."
+        " You will need to add the lost contacts again. Their blocks and revoked keys are \
+         forgotten too."
     };
     format!("Lost: {}.{again}", lost.join(" and "))
 }

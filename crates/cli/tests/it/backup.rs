@@ -162,6 +162,8 @@ fn a_backup_with_a_replaced_key_replaces_the_profile_only_with_force() {
 
         let forced = with_secret(profile, &["restore", "saved", "--replace", "--force"]).ok();
         assert!(forced.stdout.contains("Later changes are undone"), "{forced:?}");
+        assert!(forced.stdout.contains("refuse the restored key"), "{forced:?}");
+        assert!(!forced.stdout.contains("resend"), "{forced:?}");
         // The backup is from before the passphrase was set.
         assert!(forced.stdout.contains("now opens with the backup's passphrase"), "{forced:?}");
         let (own, file) = (["address", "--json", "--passphrase-file", "-"], b"secret");

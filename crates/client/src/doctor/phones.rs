@@ -31,9 +31,10 @@ pub(super) fn check(line: &PhonesLine, found: &mut Findings) {
     }
     let said = says!(
         "phones-unreached",
-        "no phone has reached {address} yet: if the page does not load, join the same Wi-Fi and \
-         allow TCP port {port} in the firewall. Guest and public Wi-Fi often isolates devices; \
-         then start a hotspot on this computer or on a phone, and join that with all of them",
+        "no phone has reached {address} with this code yet: if the page does not load, join the \
+         same Wi-Fi and allow TCP port {port} in the firewall. Guest and public Wi-Fi often \
+         isolates devices; then start a hotspot on this computer or on a phone, and join that with \
+         all of them",
         port = address.port(),
         address = address.to_string(),
     );

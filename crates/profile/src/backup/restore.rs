@@ -49,6 +49,9 @@ pub struct Restored {
     /// True if Safety was off in the backup, and is on because the replaced settings had it on or
     /// could not be read.
     pub safety_kept: bool,
+    /// True if the replaced profile had succeeded the backup's identity, which contacts therefore
+    /// refuse. That needs [`Existing::Force`].
+    pub is_identity_replaced: bool,
 }
 
 /// Checks that [`BackupReader::restore`] may use `dir`. A client calls this before it asks for the
@@ -109,10 +112,9 @@ impl<R: Read> BackupReader<R> {
             let known = self.existing_passphrase.take();
             let mut restored = self.build(key, (scratch.path(), dir), passphrase, observer)?;
             let candidates = [known.as_ref(), passphrase, Some(&key.passphrase)];
-            if is_occupied
-                && existing != Existing::Force
-                && former_identities(dir, &candidates).contains(&restored.summary.identity)
-            {
+            restored.is_identity_replaced = is_occupied
+                && former_identities(dir, &candidates).contains(&restored.summary.identity);
+            if restored.is_identity_replaced && existing != Existing::Force {
                 return Err(BackupError::IdentityReplaced);
             }
             let installed =
@@ -181,7 +183,14 @@ impl<R: Read> BackupReader<R> {
         })?;
         // The last chance to cancel.
         report(observer, Step::Checking, 0, summary.bytes)?;
-        Ok(Restored { summary, aside: None, has_passphrase, paths_reset, safety_kept })
+        Ok(Restored {
+            summary,
+            aside: None,
+            has_passphrase,
+            paths_reset,
+            safety_kept,
+            is_identity_replaced: false,
+        })
     }
 }
 

@@ -209,7 +209,8 @@ test("the command runs a node itself, and explains what is missing", async (t) =
   const child = network.spawn([...hana.host.enter, TORTALK, "--profile", hana.profile, "--json", "phones"]);
   const [line] = await once(createInterface(child.stdout), "line");
   const doctor = () => hana.output("doctor").catch(({ stdout }) => stdout);
-  assert.match(await doctor(), /no phone has reached 10\.77\.0\.2:45480 yet.*hotspot/);
+  const advice = /no phone has reached 10\.77\.0\.2:45480 with this code yet.*hotspot/;
+  assert.match(await doctor(), advice);
   assert.equal((await request(JSON.parse(line).url)).status, 200);
   await until("the visit", async () => (await doctor()).includes("a phone has reached"));
 });
