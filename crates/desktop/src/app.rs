@@ -354,7 +354,7 @@ impl App {
         let has_tray = self.platform.has_tray();
         let went_to_tray = self.visibility.update(ctx, keep_running, has_tray);
         self.is_in_background = went_to_tray || self.is_in_background && !self.state.is_attended;
-        if self.is_in_background && self.state.stage.waits_for_user() {
+        if self.is_in_background && self.state.is_not_receiving() {
             self.is_in_background = false;
             self.platform.notify_not_receiving(&self.words);
         }

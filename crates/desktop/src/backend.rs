@@ -375,11 +375,14 @@ impl BackendLoop {
             if damage == DamageAction::Repair {
                 salvage.adopt()?;
             }
-            Ok::<_, NoticeText>(found)
+            Ok::<_, NoticeText>((found, profile.keeps_damaged_store()))
         });
         match looking.await.unwrap_or_else(|error| Err(error.into())) {
-            Ok(_) if damage == DamageAction::Repair => Box::pin(self.open()).await,
-            Ok(found) => self.send_stage(ProfileStage::Damaged { busy: false, found }),
+            Ok((_, keeps_copy)) if damage == DamageAction::Repair => {
+                self.sender.send(BackendEvent::Repaired { keeps_copy });
+                Box::pin(self.open()).await;
+            }
+            Ok((found, _)) => self.send_stage(ProfileStage::Damaged { busy: false, found }),
             Err(line) => self.send_stage(ProfileStage::Broken(line)),
         }
     }
@@ -560,7 +563,7 @@ async fn request_and_report(
     why: RequestTag,
     sender: &EventSender,
 ) {
-    if is_snapshot_query(&request) {
+    if is_snapshot_query(&request) || why == RequestTag::Claimed {
         let ask = || {
             let (request, why) = (request.clone(), why.clone());
             async move { BackendEvent::Response(why, send_request(session, request).await) }

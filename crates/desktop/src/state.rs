@@ -81,6 +81,9 @@ pub struct State {
     pub stage: ProfileStage,
     /// True if another program has the profile open while the app is locked.
     pub is_open_elsewhere: bool,
+    /// True if the lock screen has replaced the chats because another program's node has stopped,
+    /// until the user tries to unlock.
+    pub has_lost_shared_node: bool,
     /// The percentage done, while a slow migration of the database delays opening.
     pub migration: Option<u8>,
     /// Directory of the profile that was last opened or tried.
@@ -184,6 +187,8 @@ pub struct State {
     attempts: retries::Attempts,
     /// The number of texts from the composer that the node has not answered for.
     texts_in_flight: usize,
+    /// The number of forwards of large files that wait for the profile to reopen.
+    queued_forwards: u32,
     /// Per-contact notices, each shown above the conversation until the user leaves it. Views read
     /// them with [`Self::contact_notice`].
     pub contact_notices: BTreeMap<PersonId, ContactNotice>,
@@ -255,7 +260,7 @@ pub enum ProfileStage {
 }
 
 impl ProfileStage {
-    /// True if no messages can arrive until the user does something.
+    /// True if the profile does not open until the user does something.
     pub const fn waits_for_user(&self) -> bool {
         !matches!(self, Self::Searching | Self::Opening | Self::Open)
     }

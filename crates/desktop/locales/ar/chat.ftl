@@ -50,6 +50,7 @@ chat-forward-go = إعادة توجيه
 chat-interrupted-message = حُذفت الرسالة أو اختفت للتو.
 chat-interrupted-contact = أُزيلت جهة الاتصال هذه أو أصبح لها مفتاح جديد، فلم يُغيَّر اسمها.
 chat-interrupted-key = غيّرت جهة الاتصال هذه مفتاحها للتو.
+chat-interrupted-removed = أُزيلت جهة الاتصال هذه للتو.
 chat-forward-unchanged = تُعاد الملفات دون تغيير، مع أي بيانات موقع فيها.
 chat-forward-location = يحتوي أحد الملفات على بيانات موقع، وستُرسل معه.
 chat-forwarded = أُعيد التوجيه إلى { $names }

@@ -48,6 +48,7 @@ chat-forward-go = Weiterleiten
 chat-interrupted-message = Die Nachricht wurde soeben gelöscht oder ist verschwunden.
 chat-interrupted-contact = Dieser Kontakt wurde entfernt oder hat einen neuen Schlüssel und wurde daher nicht umbenannt.
 chat-interrupted-key = Dieser Kontakt hat gerade seinen Schlüssel gewechselt.
+chat-interrupted-removed = Dieser Kontakt wurde gerade entfernt.
 chat-forward-unchanged = Dateien werden unverändert weitergeleitet, samt etwaigen Standortdaten.
 chat-forward-location = Eine Datei enthält Standortdaten, die mit weitergeleitet werden.
 chat-forwarded = Weitergeleitet an { $names }

@@ -22,5 +22,5 @@ doctor-phones-waiting =
     { $error }
 doctor-phones-reached = Ein Telefon hat { $address } erreicht
 doctor-phones-unreached =
-    Noch kein Telefon hat { $address } erreicht
+    Noch kein Telefon hat { $address } mit diesem Code erreicht
     Lädt die Seite nicht, nutze dasselbe WLAN und erlaube TCP-Port { $port } in der Firewall. Gast- und öffentliche WLANs trennen Geräte oft. Starte dann einen Hotspot auf diesem Computer oder einem Telefon und verbinde alle damit.

@@ -24,8 +24,8 @@ talk-revoked = Schlüssel widerrufen · ihr könnt euch nicht schreiben
 talk-verified = { $name } ist überprüft
 talk-other-name = { $wanted } gibt es schon in deiner Liste, darum steht hier { $name }
 talk-asked-again = { $count ->
-    [one] { $name } hat eine Nachricht noch einmal angefordert, die schon angekommen war. Das ist normal, wenn jemand von euch den Schlüssel oder das Gerät gewechselt oder eine Sicherung wiederhergestellt hat. Andernfalls frag { $name } selbst: Jemand anderes könnte den Schlüssel haben.
-   *[other] { $name } hat { $count } Nachrichten noch einmal angefordert, die schon angekommen waren. Das ist normal, wenn jemand von euch den Schlüssel oder das Gerät gewechselt oder eine Sicherung wiederhergestellt hat. Andernfalls frag { $name } selbst: Jemand anderes könnte den Schlüssel haben.
+    [one] { $name } hat eine Nachricht noch einmal angefordert, die schon angekommen war. Das ist normal, wenn jemand von euch den Schlüssel oder das Gerät gewechselt, eine Sicherung wiederhergestellt oder die Datenbank repariert hat. Andernfalls frag { $name } selbst: Jemand anderes könnte den Schlüssel haben.
+   *[other] { $name } hat { $count } Nachrichten noch einmal angefordert, die schon angekommen waren. Das ist normal, wenn jemand von euch den Schlüssel oder das Gerät gewechselt, eine Sicherung wiederhergestellt oder die Datenbank repariert hat. Andernfalls frag { $name } selbst: Jemand anderes könnte den Schlüssel haben.
 }
 talk-too-much = { $name } schreibt so viel, dass der Rest warten muss, sonst wäre dieser Speicher bald voll. Blockieren beendet das.
 talk-given-up = { $name } hat den eigenen Schlüssel widerrufen. Wer ihn noch verwendet, ist jemand anderes.
@@ -50,6 +50,7 @@ talk-search-below = Nächster Treffer
 talk-search-close = Suche beenden
 talk-hits = { $at } von { $count }
 talk-no-hits = Keine Ergebnisse
+talk-words-only = Nur Wörter
 
 talk-is-it = { $name } überprüfen
 talk-rename = Umbenennen
@@ -177,3 +178,5 @@ talk-empty-nearby = Es sind Personen in der Nähe
 talk-empty-nearby-hint = Wähle jemanden aus der Liste und sag Hallo.
 talk-empty-request = Du hast eine Kontaktanfrage
 talk-empty-request-hint = Öffne sie oben in der Liste.
+talk-empty-requests = Du hast Kontaktanfragen
+talk-empty-requests-hint = Öffne sie oben in der Liste.

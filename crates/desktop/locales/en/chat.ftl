@@ -53,6 +53,7 @@ chat-forward-go = Forward
 chat-interrupted-message = The message has just been deleted or has disappeared.
 chat-interrupted-contact = This contact was removed or has a new key, so they were not renamed.
 chat-interrupted-key = This contact has just changed their key.
+chat-interrupted-removed = This contact has just been removed.
 chat-forward-unchanged = Files are forwarded unchanged, with any location data in them.
 chat-forward-location = A file contains location data, which is forwarded with it.
 chat-forwarded = Forwarded to { $names }

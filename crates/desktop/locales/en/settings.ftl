@@ -139,7 +139,7 @@ settings-stolen-text = You get a new key, invite and recovery code, and keep you
 settings-stolen-now = Replace my key
 # Sent to contacts; older versions of torTalk display it as a message.
 settings-stolen-greeting = My old key was stolen. This is my new one.
-settings-stolen-sends = Each contact gets this message from you, without a timer: “{ $text }”
+settings-stolen-sends = Blocked contacts are not told, and may keep trusting the old key. Every other contact gets this message from you, without a timer: “{ $text }”
 settings-lost = I lost my previous device
 settings-lost-means = Use the lost device's recovery code to prove to your contacts that this is still you.
 settings-lost-text = Enter the details from the lost device's recovery sheet. Then add your contacts again, with their invites or from the Nearby list.

@@ -27,8 +27,8 @@ talk-revoked = Key revoked · you cannot write to each other
 talk-verified = { $name } is verified
 talk-other-name = You already have a contact named { $wanted }, so this one is shown as { $name }
 talk-asked-again = { $count ->
-    [one] { $name } requested a message that was already delivered, and it was sent again. This is normal after either of you has changed keys or devices, or restored a backup. Otherwise, check in person: someone else may have their key.
-   *[other] { $name } requested { $count } messages that were already delivered, and they were sent again. This is normal after either of you has changed keys or devices, or restored a backup. Otherwise, check in person: someone else may have their key.
+    [one] { $name } requested a message that was already delivered, and it was sent again. This is normal after either of you has changed keys or devices, restored a backup or repaired a database. Otherwise, check in person: someone else may have their key.
+   *[other] { $name } requested { $count } messages that were already delivered, and they were sent again. This is normal after either of you has changed keys or devices, restored a backup or repaired a database. Otherwise, check in person: someone else may have their key.
 }
 talk-too-much = { $name } is sending so much that further messages are delayed to keep your disk from filling up. Block them to stop this.
 talk-given-up = { $name } has revoked their key. Anyone who still uses it is someone else.
@@ -55,6 +55,7 @@ talk-search-below = Next result
 talk-search-close = Close search
 talk-hits = { $at } of { $count }
 talk-no-hits = No results
+talk-words-only = Words only
 
 # The chat menu.
 talk-is-it = Verify { $name }
@@ -198,3 +199,5 @@ talk-empty-nearby = People are nearby
 talk-empty-nearby-hint = Select someone under “Nearby” and say hello.
 talk-empty-request = You have a contact request
 talk-empty-request-hint = Open it at the top of the list.
+talk-empty-requests = You have contact requests
+talk-empty-requests-hint = Open them at the top of the list.

@@ -48,6 +48,7 @@ chat-forward-go = Reenviar
 chat-interrupted-message = El mensaje acaba de borrarse o ha desaparecido.
 chat-interrupted-contact = Este contacto se ha eliminado o tiene una clave nueva, así que no se ha cambiado su nombre.
 chat-interrupted-key = Este contacto acaba de cambiar su clave.
+chat-interrupted-removed = Este contacto acaba de eliminarse.
 chat-forward-unchanged = Los archivos se reenvían sin cambios, con los datos de ubicación que tengan.
 chat-forward-location = Un archivo contiene datos de ubicación, que se reenvían con él.
 chat-forwarded = Reenviado a { $names }

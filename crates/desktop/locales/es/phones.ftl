@@ -22,5 +22,5 @@ doctor-phones-waiting =
     { $error }
 doctor-phones-reached = Un teléfono ha llegado a { $address }
 doctor-phones-unreached =
-    Ningún teléfono ha llegado aún a { $address }
+    Ningún teléfono ha llegado aún a { $address } con este código
     Si la página no carga, usa la misma wifi y permite el puerto TCP { $port } en el cortafuegos. Las wifis públicas y de invitados suelen aislar los dispositivos. En ese caso, crea un punto de acceso en este ordenador o en un teléfono y conéctalos todos a él.

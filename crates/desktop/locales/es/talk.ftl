@@ -24,8 +24,8 @@ talk-revoked = Clave revocada · no podéis escribiros
 talk-verified = Has verificado a { $name }
 talk-other-name = Ya hay { $wanted } en tu lista, así que aquí pone { $name }
 talk-asked-again = { $count ->
-    [one] { $name } ha vuelto a pedir un mensaje que ya había llegado, y lo ha recibido. Es normal si alguno de los dos ha cambiado de clave o de dispositivo, o ha restaurado una copia. Si no es el caso, pregúntale en persona: alguien podría tener su clave.
-   *[other] { $name } ha vuelto a pedir { $count } mensajes que ya habían llegado, y los ha recibido. Es normal si alguno de los dos ha cambiado de clave o de dispositivo, o ha restaurado una copia. Si no es el caso, pregúntale en persona: alguien podría tener su clave.
+    [one] { $name } ha vuelto a pedir un mensaje que ya había llegado, y lo ha recibido. Es normal si alguno de los dos ha cambiado de clave o de dispositivo, ha restaurado una copia o ha reparado su base de datos. Si no es el caso, pregúntale en persona: alguien podría tener su clave.
+   *[other] { $name } ha vuelto a pedir { $count } mensajes que ya habían llegado, y los ha recibido. Es normal si alguno de los dos ha cambiado de clave o de dispositivo, ha restaurado una copia o ha reparado su base de datos. Si no es el caso, pregúntale en persona: alguien podría tener su clave.
 }
 talk-too-much = { $name } escribe tanto que el resto tiene que esperar, o llenaría este disco. Si lo bloqueas, termina.
 talk-given-up = { $name } ha revocado su clave. Quien la siga usando es otra persona.
@@ -50,6 +50,7 @@ talk-search-below = Resultado siguiente
 talk-search-close = Cerrar búsqueda
 talk-hits = { $at } de { $count }
 talk-no-hits = Sin resultados
+talk-words-only = Solo palabras
 
 talk-is-it = Verificar a { $name }
 talk-rename = Cambiar nombre
@@ -177,3 +178,5 @@ talk-empty-nearby = Hay gente cerca
 talk-empty-nearby-hint = Elige a alguien de la lista y saluda.
 talk-empty-request = Tienes una solicitud de contacto
 talk-empty-request-hint = Ábrela al principio de la lista.
+talk-empty-requests = Tienes solicitudes de contacto
+talk-empty-requests-hint = Ábrelas al principio de la lista.

@@ -45,6 +45,7 @@ chat-forward-go = بازارسال
 chat-interrupted-message = پیام همین حالا حذف یا ناپدید شد.
 chat-interrupted-contact = این مخاطب حذف شده یا کلید تازه‌ای دارد، پس نامش تغییر نکرد.
 chat-interrupted-key = این مخاطب همین حالا کلیدش را عوض کرد.
+chat-interrupted-removed = این مخاطب همین حالا حذف شد.
 chat-forward-unchanged = پرونده‌ها بدون تغییر و با هر دادهٔ مکانی که دارند بازفرستاده می‌شوند.
 chat-forward-location = یکی از پرونده‌ها دادهٔ مکانی دارد که همراهش فرستاده می‌شود.
 chat-forwarded = به { $names } بازارسال شد

@@ -49,6 +49,7 @@ chat-forward-go = Переслать
 chat-interrupted-message = Сообщение только что было удалено или исчезло.
 chat-interrupted-contact = Этот контакт удалён или сменил ключ, поэтому он не переименован.
 chat-interrupted-key = Этот контакт только что сменил ключ.
+chat-interrupted-removed = Этот контакт только что удалён.
 chat-forward-unchanged = Файлы пересылаются без изменений, включая данные о месте, если они есть.
 chat-forward-location = Файл содержит данные о месте, и они будут пересланы вместе с ним.
 chat-forwarded = Переслано: { $names }

@@ -45,6 +45,7 @@ chat-forward-go = 转发
 chat-interrupted-message = 该消息刚刚被删除或已消失。
 chat-interrupted-contact = 此联系人已被移除或更换了密钥，因此未重命名。
 chat-interrupted-key = 此联系人刚刚更换了密钥。
+chat-interrupted-removed = 该联系人刚刚已被移除。
 chat-forward-unchanged = 文件将原样转发，包括其中可能含有的位置数据。
 chat-forward-location = 有文件含有位置数据，将随文件一起转发。
 chat-forwarded = 已转发给 { $names }

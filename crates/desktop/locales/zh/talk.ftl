@@ -24,7 +24,7 @@ talk-revoked = 密钥已撤销 · 无法互发消息
 talk-verified = { $name } 已验证
 talk-other-name = 你的列表里已经有 { $wanted }，所以这里叫 { $name }
 talk-asked-again = { $count ->
-   *[other] { $name } 又要了 { $count } 条早已收到的消息，已经重新发出。你们任何一方更换密钥或设备、或恢复备份后都会这样。否则，请当面问一问：密钥可能在别人手里。
+   *[other] { $name } 又要了 { $count } 条早已收到的消息，已经重新发出。你们任何一方更换密钥或设备、恢复备份或修复数据库后都会这样。否则，请当面问一问：密钥可能在别人手里。
 }
 talk-too-much = { $name } 写得太多，其余的要等一等，不然会占满这块磁盘。屏蔽对方就不会再这样。
 talk-given-up = { $name } 已撤销其密钥。仍在使用该密钥的是其他人。
@@ -49,6 +49,7 @@ talk-search-below = 下一个
 talk-search-close = 结束搜索
 talk-hits = 第 { $at } 个，共 { $count } 个
 talk-no-hits = 无结果
+talk-words-only = 仅限文字
 
 talk-is-it = 验证 { $name }
 talk-rename = 重命名
@@ -170,3 +171,5 @@ talk-empty-nearby = 附近有人
 talk-empty-nearby-hint = 从列表中选一个人打个招呼。
 talk-empty-request = 你有一个联系人请求
 talk-empty-request-hint = 请在列表顶部打开。
+talk-empty-requests = 你有多个联系人请求
+talk-empty-requests-hint = 请在列表顶部打开。

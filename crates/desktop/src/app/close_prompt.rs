@@ -18,6 +18,7 @@ pub(super) fn show(ui: &Ui, words: &Translator, state: &State) -> Option<CloseCh
     let text = match state.stage {
         ProfileStage::Open if state.node_is_shared => "system-close-shared",
         ProfileStage::Open => "system-close-text",
+        _ if state.is_open_elsewhere => "system-close-shared",
         _ => "system-close-locked",
     };
     let title = words.tr("system-close-title");

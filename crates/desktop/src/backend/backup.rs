@@ -8,7 +8,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use tokio::task::JoinHandle;
 use tortalk_client::profiles::{OpenProfileError, Passphrase};
 use tortalk_node::profile::backup::{
-    BackupError, BackupReader, BackupSource, Existing, FormatError, Observer, Progress, Restored,
+    BackupError, BackupReader, BackupSource, FormatError, Observer, Progress, Restored,
 };
 use tortalk_node::profile::{Argon2Cost, FileError};
 use tortalk_node::{Clock, SqliteError};
@@ -67,10 +67,10 @@ impl BackendLoop {
                     .map_err(failed)
                     .ok()?;
                 let is_protected = restored.has_passphrase;
-                // The form forces a restore only after the warning about a replaced key.
-                let is_old_key = job.existing == Existing::Force;
+                let is_old_key = restored.is_identity_replaced;
                 let ids = [
                     Some(if is_old_key { "backup-restored-old-key" } else { "backup-restored" }),
+                    Some("backup-restored-undone"),
                     is_protected.then_some("backup-restored-passphrase"),
                     restored.safety_kept.then_some("backup-safety-on"),
                 ];

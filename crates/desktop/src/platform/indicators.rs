@@ -21,7 +21,7 @@ impl Indicators {
         Self {
             unread: state.unread(),
             has_request: state.stage == ProfileStage::Open && !state.requests.is_empty(),
-            is_waiting_for_user: state.stage.waits_for_user(),
+            is_waiting_for_user: state.is_not_receiving(),
             is_paused: state.notifications_paused,
         }
     }

@@ -199,6 +199,7 @@ impl State {
                 vec![Effect::Create { name: name.trim().to_owned() }]
             }
             Action::Unlock(passphrase) => {
+                self.has_lost_shared_node = false;
                 self.stage = ProfileStage::Locked { busy: true, wrong: false };
                 vec![Effect::Open(PathBuf::new(), Some(passphrase))]
             }
@@ -409,11 +410,6 @@ impl State {
                 self.remember_stranger_name(&who);
                 contact_change_effects(Action::Block(who))
             }
-            Action::Verify(ref who, true) => {
-                // A claim can come after an earlier verification, which then does not change.
-                self.settle_claim(who);
-                contact_change_effects(action)
-            }
             Action::Rename(..) | Action::Verify(..) | Action::Unblock(_) | Action::Remove(_) => {
                 contact_change_effects(action)
             }
@@ -510,7 +506,12 @@ impl State {
             {
                 self.contact_notices.remove(who);
             }
-            self.selection = None;
+            let is_same_chat = matches!((&self.page, &page), (Page::Chat(before), Page::Chat(now))
+                if self.is_succeeded_by(before, now));
+            // The chat reloads after a key change, and the composer replaces the selection's bar.
+            if self.selection.take().is_some() && is_same_chat {
+                self.dialog.get_or_insert(Dialog::Interrupted("chat-interrupted-key"));
+            }
             // The backup form closes with its page.
             if self.page == Page::Settings && self.backup.failure().is_some() {
                 self.backup = Backup::default();

@@ -45,6 +45,11 @@ pub enum BackendEvent {
     },
     /// The profile was erased. Holds a warning about what remains, if anything does.
     Erased(Option<NoticeText>),
+    /// The database was repaired.
+    Repaired {
+        /// True if the damaged database stays next to the new one.
+        keeps_copy: bool,
+    },
     /// The profile was deleted or moved while the app was locked.
     ProfileGone,
     /// Whether another program has the locked profile open.

@@ -3,6 +3,7 @@
 use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::protocol::{ContactLine, ErrorKind, Request};
 
+use super::key_changes::request_claims;
 use super::timeline::request_conversation;
 use super::{
     Action, BackendEvent, Backup, CameraState, ContactNotice, Dialog, Effect, Findings, NearbyPeer,
@@ -38,6 +39,10 @@ impl State {
                 // A shared node has stopped. The state stays, because it may have unsaved drafts.
                 let is_locked = matches!(stage, ProfileStage::Locked { .. });
                 self.passphrase.is_set |= is_locked;
+                // The profile has not reopened, so they were dropped.
+                self.queued_forwards = 0;
+                self.has_lost_shared_node =
+                    is_locked && self.node_is_shared && self.stage == ProfileStage::Open;
                 (self.stage, self.migration, self.is_restarting) = (stage, None, false);
                 if is_locked { self.withdraw_notifications() } else { Vec::new() }
             }
@@ -55,6 +60,10 @@ impl State {
             }
             BackendEvent::ReplacedProfiles { all, unprotected } => {
                 (self.replaced_profiles, self.unprotected_profiles) = (all, unprotected);
+                Vec::new()
+            }
+            BackendEvent::Repaired { keeps_copy } => {
+                self.remind(Reminder::Repaired { keeps_copy });
                 Vec::new()
             }
             BackendEvent::Erased(remains) => self.on_erased(remains),
@@ -370,6 +379,8 @@ impl State {
                     .chain(self.request_contact_relays())
                     // The card names the relays that can store a file.
                     .chain(self.request_file_limits(&who))
+                    // A repeated verification settles a claim, but does not change the contact.
+                    .chain(self.claimed.contains(&who).then(request_claims))
                     .chain(is_blocked.then_some(Effect::WithdrawNotification(who)))
                     .collect()
             }
@@ -399,8 +410,10 @@ impl State {
                 self.on_contact_moved(&PersonId::new(&before), &PersonId::new(&identity))
             }
             NodeEvent::PlaceClaimed { identity, .. } => {
-                self.on_claim(PersonId::new(&identity));
-                Vec::new()
+                // Only the node knows if a verification has settled this claim before.
+                let who = PersonId::new(&identity);
+                self.claimed.extend((!self.has_verified(&who)).then_some(who));
+                vec![request_claims()]
             }
             NodeEvent::Gap { identity, missing, .. } => {
                 if let Some(person) = self.people.get_mut(&PersonId::new(&identity)) {
@@ -520,9 +533,6 @@ impl State {
         {
             self.contact_notices.remove(&who);
         }
-        if line.verified && before.as_ref().is_some_and(|person| !person.verified) {
-            self.settle_claim(&who);
-        }
         let chat = before.map(|person| person.chat).unwrap_or_default();
         self.people.insert(who.clone(), Person::from_line(line, chat));
         // The event that reports the change can be later than the first message, or be missed.
@@ -544,7 +554,7 @@ impl State {
         self.direct_links.remove(who);
         self.contact_notices.remove(who);
         self.notes.resend_warnings.remove(who.as_str());
-        self.settle_claim(who);
+        self.claimed.remove(who);
         self.threads.remove(who);
         self.files.forget_conversation(who);
         self.composing.remove(who);
@@ -566,8 +576,14 @@ impl State {
         ) = &self.dialog
             && of == who
         {
-            let was_typing = matches!(self.dialog, Some(Dialog::Rename(_)));
-            self.dialog = was_typing.then_some(Dialog::Interrupted("chat-interrupted-contact"));
+            let reason = match self.dialog {
+                Some(Dialog::Rename(_)) => Some("chat-interrupted-contact"),
+                _ if self.has_successor(who) => Some("chat-interrupted-key"),
+                // The event can precede the response to the user's own removal.
+                Some(Dialog::Remove(_)) => None,
+                _ => Some("chat-interrupted-removed"),
+            };
+            self.dialog = reason.map(Dialog::Interrupted);
         }
         if is_theirs(&self.page) {
             self.page = Page::Empty;

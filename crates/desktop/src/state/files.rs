@@ -517,10 +517,12 @@ impl State {
 
     /// Closes the dialogs that show a message which is gone.
     pub(super) fn close_file_dialog(&mut self, id: &str) {
-        self.dialog.take_if(|dialog| match dialog {
-            Dialog::Picture(_, of) | Dialog::RemoveFiles(_, Removal::One(of)) => of == id,
-            _ => false,
-        });
+        if let Some(Dialog::Picture(_, of) | Dialog::RemoveFiles(_, Removal::One(of))) =
+            &self.dialog
+            && of == id
+        {
+            self.dialog = Some(Dialog::Interrupted("chat-interrupted-message"));
+        }
     }
 
     /// Shows an error in its conversation, or at the top of the window if that is not in view.

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use tortalk_node::control::claims;
 use tortalk_node::control::protocol::Request;
 
 use super::timeline::request_unread;
@@ -16,12 +17,16 @@ pub(super) struct Successors {
     pub(super) asked: BTreeSet<PersonId>,
 }
 
+/// Requests the contacts whom a second identity has claimed to succeed.
+pub(super) fn request_claims() -> Effect {
+    Effect::Request(claims::request(), RequestTag::Claimed)
+}
+
 impl State {
     /// Moves the open page and all else to a contact's new identity.
     pub(super) fn on_contact_moved(&mut self, before: &PersonId, now: &PersonId) -> Vec<Effect> {
         self.follow_key_change(before, now);
-        if self.is_claimed(before) {
-            self.settle_claim(before);
+        if self.claimed.remove(before) {
             self.claimed.insert(now.clone());
         }
         let chats = Effect::Request(Request::Conversations, RequestTag::Chats);
@@ -34,21 +39,21 @@ impl State {
         orders
     }
 
-    /// True if a second identity has claimed to succeed the contact since their last verification.
-    pub(crate) fn is_claimed(&self, who: &PersonId) -> bool {
-        self.claimed.contains(who) || self.notes.claimed_since_verified.contains(who.as_str())
+    /// Applies the node's list of claims. An older node has none, so only a verification ends one.
+    pub(super) fn on_claims(&mut self, listed: &BTreeSet<String>) {
+        let mut claimed = std::mem::take(&mut self.claimed);
+        claimed.retain(|who| !self.has_verified(who));
+        claimed.extend(listed.iter().map(|identity| PersonId::new(identity)));
+        self.claimed = claimed;
     }
 
-    pub(super) fn on_claim(&mut self, who: PersonId) {
-        if self.person(&who).is_some_and(|person| person.verified) {
-            self.notes.changed |= self.notes.claimed_since_verified.insert(who.as_str().to_owned());
-        }
-        self.claimed.insert(who);
+    pub(super) fn has_verified(&self, who: &PersonId) -> bool {
+        self.people.get(who).is_some_and(|person| person.verified)
     }
 
-    pub(super) fn settle_claim(&mut self, who: &PersonId) {
-        self.claimed.remove(who);
-        self.notes.changed |= self.notes.claimed_since_verified.remove(who.as_str());
+    /// True if `who` is a former identity of a contact.
+    pub(super) fn has_successor(&self, who: &PersonId) -> bool {
+        self.successors.known.contains_key(who)
     }
 
     /// True if the contact who had the identity `before` has changed it to `now`.
@@ -60,7 +65,7 @@ impl State {
 
     /// Updates the identity in the result of a request, a file dialog or background work, during
     /// which the contact's key may have changed.
-    pub(super) fn follow_successor(&self, who: &mut PersonId) {
+    pub(crate) fn follow_successor(&self, who: &mut PersonId) {
         let known = &self.successors.known;
         let later = std::iter::successors(known.get(who), |who| known.get(who));
         if let Some(latest) = later.take(known.len()).last() {

@@ -252,6 +252,9 @@ impl State {
         if is_slow {
             let count = u32::try_from(recipients.len()).unwrap_or(u32::MAX);
             self.notes.forwarding = self.notes.forwarding.saturating_add(count);
+            if self.is_reopening() {
+                self.queued_forwards = self.queued_forwards.saturating_add(count);
+            }
             self.notes.changed = true;
             let save = self.write_notes();
             let jobs = recipients.iter().map(|to| self.files.start_forward(ids, to));
@@ -268,6 +271,7 @@ impl State {
     }
 
     pub(super) fn on_slow_forward_ended(&mut self) -> Vec<Effect> {
+        self.queued_forwards = self.queued_forwards.saturating_sub(1);
         (self.notes.forwarding, self.notes.changed) =
             (self.notes.forwarding.saturating_sub(1), true);
         self.write_notes().into_iter().collect()
@@ -275,7 +279,9 @@ impl State {
 
     /// Reports the forwards that the closing of the profile has cut short.
     pub(super) fn report_interrupted_forwards(&mut self) {
-        if std::mem::take(&mut self.notes.forwarding) > 0 {
+        let queued = std::mem::take(&mut self.queued_forwards);
+        if self.notes.forwarding > queued {
+            self.notes.forwarding = queued;
             self.notes.changed = true;
             self.report_at_start(
                 NoticeText::Message("chat-forward-interrupted"),

@@ -29,9 +29,6 @@ pub struct Notes {
     /// The number of delivered messages that each contact has requested again, until the user
     /// dismisses the warning. It can be the only sign of a stolen key.
     pub resend_warnings: BTreeMap<String, u64>,
-    /// The contacts whose identity was claimed after they were verified, until they are verified
-    /// again. The node's list of claims does not say which came first.
-    pub claimed_since_verified: BTreeSet<String>,
     /// Messages that the node rejected.
     pub unsent: Vec<Unsent>,
     /// The attachments that wait in the composers.
@@ -137,7 +134,6 @@ impl Notes {
         self.muted.extend(later.muted);
         self.blocked_names.extend(later.blocked_names);
         self.resend_warnings.extend(later.resend_warnings);
-        self.claimed_since_verified.extend(later.claimed_since_verified);
         self.changed = *self != before;
     }
 

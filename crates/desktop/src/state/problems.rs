@@ -20,6 +20,18 @@ impl State {
         person.is_blocked() && !self.is_revoked(person)
     }
 
+    /// True if only a key change on either side keeps a contact's card from the user. No request
+    /// has to be accepted.
+    pub fn awaits_card_after_key_change(&self, person: &Person) -> bool {
+        let is_unconfirmed = self.problem_of(&person.id) == Some(ProblemKind::NewKeyUnconfirmed);
+        person.awaits_new_card() || is_unconfirmed && !(person.has_card || person.linked)
+    }
+
+    /// True unless messages wait for the contact to accept a request.
+    pub fn has_accepted(&self, person: &Person) -> bool {
+        person.has_card || self.awaits_card_after_key_change(person)
+    }
+
     /// Returns the contacts whom the stranger `id` claims to succeed, or who have the same name.
     /// The UI must point them out.
     pub fn namesakes(&self, id: &PersonId) -> Vec<&Person> {

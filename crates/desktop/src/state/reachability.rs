@@ -62,6 +62,11 @@ impl State {
         self.safety.on && self.is_invisible()
     }
 
+    /// True if no messages can arrive until the user does something.
+    pub const fn is_not_receiving(&self) -> bool {
+        self.stage.waits_for_user() && !self.is_open_elsewhere
+    }
+
     /// True if the visibility is Nobody.
     pub fn is_invisible(&self) -> bool {
         self.settings.as_ref().is_some_and(|settings| settings.visibility == Visible::Nobody)

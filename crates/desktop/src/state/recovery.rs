@@ -13,6 +13,8 @@ pub struct Recovery {
     pub outcome: Option<RecoveryOutcome>,
     /// The sheet on screen was printed, saved or copied.
     pub(super) is_exported: bool,
+    /// The user has confirmed the sheet of the operation under way.
+    is_confirmed: bool,
     /// The result to report if the operation under way succeeds.
     pub(super) on_success: Option<RecoveryOutcome>,
 }
@@ -63,7 +65,7 @@ pub enum RecoveryOp {
 impl Recovery {
     /// True while a confirmed recovery code is being written to the profile.
     pub(crate) fn is_saving_code(&self) -> bool {
-        self.sheet.is_none() && self.on_success == Some(RecoveryOutcome::CodeCreated)
+        self.is_confirmed && self.on_success == Some(RecoveryOutcome::CodeCreated)
     }
 
     /// The state after locking, which cancels an open sheet and so voids any copies of it.
@@ -98,6 +100,7 @@ impl State {
     pub(super) fn finish_recovery(&mut self, confirmed: bool) -> Vec<Effect> {
         self.drop_notice(&NoticeScope::Dialog);
         (self.recovery.sheet, self.dialog) = (None, None);
+        self.recovery.is_confirmed = confirmed;
         if !confirmed {
             self.recovery.on_success = None;
             self.recovery.outcome = self.recovery.is_exported.then_some(RecoveryOutcome::SheetVoid);

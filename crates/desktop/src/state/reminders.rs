@@ -10,6 +10,11 @@ use crate::notice_text::NoticeText;
 pub enum Reminder {
     /// A backup was restored, with these consequences.
     Restored(NoticeText),
+    /// The database was repaired.
+    Repaired {
+        /// True if the damaged database stays next to the new one.
+        keeps_copy: bool,
+    },
     /// The relay in an invite was added to the user's relays.
     RelayAdopted,
     /// Locking has cancelled a backup.
@@ -25,6 +30,10 @@ impl Reminder {
     pub fn text(&self) -> NoticeText {
         match self {
             Self::Restored(text) => text.clone(),
+            Self::Repaired { keeps_copy: false } => NoticeText::Message("people-repaired"),
+            Self::Repaired { keeps_copy: true } => NoticeText::Several(
+                ["people-repaired", "people-repaired-aside"].map(NoticeText::Message).into(),
+            ),
             Self::RelayAdopted => NoticeText::Message("people-add-relay-adopted"),
             Self::BackupCancelled => NoticeText::Message("backup-cancelled-by-lock"),
             Self::SaveCancelled => NoticeText::Message("error-save-cancelled"),
@@ -37,7 +46,7 @@ impl Reminder {
 
     /// True if it reports that something has gone wrong.
     pub const fn is_problem(&self) -> bool {
-        !matches!(self, Self::Restored(_) | Self::RelayAdopted)
+        !matches!(self, Self::Restored(_) | Self::Repaired { .. } | Self::RelayAdopted)
     }
 }
 

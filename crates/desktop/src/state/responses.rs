@@ -8,6 +8,7 @@ use tortalk_node::control::protocol::{
 };
 
 use super::actions::set_setting;
+use super::key_changes::request_claims;
 use super::retries::Operation;
 use super::timeline::{request_conversation, request_evidence, request_unread};
 use super::{
@@ -53,12 +54,12 @@ impl State {
                 self.people.retain(|who, _| here.contains(who));
                 // Only now, because the preview of a contact who is not known yet is dropped.
                 let chats = Effect::Request(Request::Conversations, RequestTag::Chats);
-                let claimed = Effect::Request(claims::request(), RequestTag::Claimed);
                 let in_view = self
                     .request_contact_relays()
                     .into_iter()
                     .chain(self.request_open_conversation());
-                let mut effects: Vec<_> = [chats, claimed].into_iter().chain(in_view).collect();
+                let mut effects: Vec<_> =
+                    [chats, request_claims()].into_iter().chain(in_view).collect();
                 effects.extend(self.follow_key_changes());
                 effects.extend(self.reopen_chat_after_unlock());
                 return effects;
@@ -67,10 +68,7 @@ impl State {
                 self.on_successor(&before, Some(PersonId::new(&contact.identity)));
             }
             (RequestTag::Claimed, response) => {
-                let claimed = claims::identities(&response);
-                let unverified = self.people.values().filter(|person| !person.verified);
-                let found = unverified.filter(|person| claimed.contains(person.id.as_str()));
-                self.claimed.extend(found.map(|person| person.id.clone()));
+                self.on_claims(&claims::identities(&response));
             }
             (RequestTag::ContactRelays(who), Response::ContactRelays { relays }) => {
                 self.contact_relays = Some((who, relays));

@@ -646,7 +646,8 @@ fn a_contact_with_a_new_key_keeps_page_composer_and_mute() {
     assert_eq!(state.files.outboxes[&now].items.len(), 1);
     assert!(state.composing[&now].edit.is_some());
     assert!(!state.people.contains_key(&bob()));
-    assert_eq!(state.dialog, None, "the old safety number is not left on screen");
+    let notice = Some(Dialog::Interrupted("chat-interrupted-key"));
+    assert_eq!(state.dialog, notice, "the old safety number is not left on screen");
 }
 
 #[test]

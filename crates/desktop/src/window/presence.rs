@@ -35,7 +35,7 @@ pub(super) fn key_warning(
 ) -> Option<(&'static str, Color32)> {
     if person.is_blocked() {
         None
-    } else if scene.state.is_claimed(&person.id) {
+    } else if scene.state.claimed.contains(&person.id) {
         Some(("talk-claimed", t.bad))
     } else {
         person.moved.then_some(("talk-moved", t.warn))
@@ -52,9 +52,8 @@ fn presence(t: &Tokens, scene: ViewContext<'_>, person: &Person) -> (&'static st
     let needs_onion_service = scene.state.safety.on
         && !has_trusted_network
         && scene.state.problem_of(&person.id) != Some(ProblemKind::NoOnionAddress);
-    // The user's own key change can leave an established contact without a card.
-    let awaits_confirmation = !(person.has_card || person.linked)
-        && scene.state.problem_of(&person.id) == Some(ProblemKind::NewKeyUnconfirmed);
+    // Visibility "Nobody" also turns off links through Tor, which leaves only a relay.
+    let needs_tor = if is_invisible { person.relays > 0 } else { !has_trusted_network };
     let direct = scene.state.direct_link(&person.id).map(|link| link.state);
     if person.id.is_note_to_self() {
         ("chat-notes-status", t.soft)
@@ -64,7 +63,7 @@ fn presence(t: &Tokens, scene: ViewContext<'_>, person: &Person) -> (&'static st
         ("talk-blocked", t.bad)
     } else if person.is_unasked() {
         ("talk-request-ended", t.warn)
-    } else if person.awaits_new_card() || awaits_confirmation {
+    } else if scene.state.awaits_card_after_key_change(person) {
         ("talk-away-new-key", t.soft)
     } else if !person.has_card {
         ("talk-not-accepted", t.soft)
@@ -77,10 +76,14 @@ fn presence(t: &Tokens, scene: ViewContext<'_>, person: &Person) -> (&'static st
         ("talk-here", t.good)
     } else if scene.state.is_offline() && !relays.iter().any(is_up_on_this_host) {
         ("talk-offline", t.warn)
-    } else if waits_for_tor && (!has_trusted_network || is_invisible) {
+    } else if waits_for_tor && needs_tor {
         // req: TOR-53
         ("talk-away-no-tor", t.warn)
     } else if is_invisible && (person.relays == 0 || failed_relay(relays).is_some()) {
+        // Links from before the change stay, and can carry messages.
+        if scene.state.people.values().any(Person::is_online) {
+            return ("talk-away-friends", t.soft);
+        }
         ("talk-invisible", t.warn)
     } else if person.relays == 0 && needs_onion_service {
         ("talk-away-onion", t.soft)
@@ -158,7 +161,7 @@ pub(super) fn explain_delay(scene: ViewContext<'_>, person: &Person) -> Option<S
 fn explain_missing_mailbox(scene: ViewContext<'_>, person: &Person) -> Option<String> {
     let own = scene.state.relays();
     let is_refused = !own.is_empty() && own.iter().all(|relay| relay.state == RelayState::Full);
-    let is_pending = !person.has_card && !person.linked && !person.is_blocked();
+    let is_pending = !scene.state.has_accepted(person) && !person.linked && !person.is_blocked();
     (is_refused && is_pending)
         .then(|| tr!(scene.words, "talk-no-mailbox", name = scene.state.short_name(person)))
 }

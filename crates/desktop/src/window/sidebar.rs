@@ -225,7 +225,7 @@ fn list(
     if let Some((top, _)) = below
         && memory.typed.is_empty()
     {
-        let count = scene.state.nearby.len();
+        let count = scene.state.nearby_without_request().count();
         let words = crate::tr!(scene.words, "side-near-below", count = count);
         if scroll_hint(ui, rect.with_min_y(rect.bottom() - SCROLL_HINT_HEIGHT), &words) {
             memory.scroll_to = Some((top - rect.height() / 2.0).max(0.0));

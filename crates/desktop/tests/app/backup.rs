@@ -96,7 +96,7 @@ fn a_backup_from_the_settings_is_restored_at_a_first_start() {
     alice.press(Modifiers::NONE, Key::Enter);
     alice.wait_for("Your backup was restored.");
     alice.wait_for("Later changes are undone");
-    alice.wait_for("unless they have deleted them. Your own later messages are not restored.");
+    alice.wait_for("that they have not deleted. Your own later messages are not restored.");
     alice.wait_for("The ferry is late");
     alice.click("The ferry is late");
     alice.wait_for("The lighthouse is open");
@@ -257,7 +257,7 @@ fn a_backup_with_a_replaced_key_is_restored_only_after_a_warning() {
     assert!(!home.path().join("alice.before-restore").exists());
     alice.click("Restore anyway");
     alice.wait_for("restored, but your contacts refuse its key");
-    assert!(!alice.shows("will resend"));
+    assert!(!alice.shows("resend") && alice.shows("Later changes are undone"));
     // The backup is from before the passphrase was set.
     alice.wait_for("From now on, torTalk unlocks with the backup's passphrase.");
     alice.until("the profile", |alice| alice.app().state().can_lock());

@@ -167,8 +167,10 @@ fn a_damaged_database_continues_with_salvaged_data() {
     let mut alice = Window::open(home.path(), "alice");
     alice.wait_for("Your database is damaged");
     assert_eq!(fs::read(&store).ok().as_ref(), Some(&damaged), "nobody has agreed yet");
+    alice.wait_for("forgets whether they were blocked or their key was revoked");
     alice.click("Repair and continue");
     alice.wait_for("No contacts yet");
+    alice.wait_for("was repaired. Deleting a message does not remove it from the damaged copy.");
     alice.close();
     assert_eq!(fs::read(store.with_extension("sqlite.damaged")).ok(), Some(damaged));
 }

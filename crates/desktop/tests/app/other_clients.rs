@@ -89,15 +89,19 @@ fn a_chat_is_marked_as_read_from_the_list_without_opening_it() {
 }
 
 #[test]
-fn a_second_claim_to_a_contact_is_shown_after_a_restart() {
+fn a_second_claim_to_a_contact_is_shown_after_a_restart_until_the_next_verification() {
     let home = tempfile::tempdir().expect("a folder");
-    let (alice, _bob) = friends(home.path(), "alice");
+    let ((alice, _bob), dir) = (friends(home.path(), "alice"), home.path().join("alice"));
+    let verify = || request(&dir, Request::Verify { who: "Bob".into(), yes: true });
+    verify();
     let text = alice.app().state().chats()[0].id.as_str().to_owned();
-    request(&home.path().join("alice"), Request::Keep { key: "tortalk.claimed".into(), text });
+    request(&dir, Request::Keep { key: "tortalk.claimed".into(), text });
     alice.close();
     let mut alice = Window::open(home.path(), "alice");
     alice.click("Bob");
     alice.wait_for("Someone else also claims this identity");
+    verify();
+    alice.wait_for_absence("Someone else also claims this identity");
 }
 
 #[cfg(unix)]

@@ -2,8 +2,9 @@
 
 use eframe::egui::{Event, Key, Modifiers, PointerButton, Pos2, vec2};
 use egui_kittest::kittest::Queryable as _;
-use tortalk_desktop::state::{Action, BackendEvent, Dialog, Page};
+use tortalk_desktop::state::{Action, BackendEvent, Dialog, MessageAction, Page};
 use tortalk_node::control::event::{EventLine, NodeEvent};
+use tortalk_node::control::protocol::Quote;
 
 use crate::fixtures::{self, BOB, id, populated_state};
 use crate::view::{Window, click, open, type_into};
@@ -159,4 +160,64 @@ fn the_composer_takes_no_key_in_the_first_frame_of_a_dialog() {
         window.run();
         assert_eq!(window.state().state.notes.draft(&id(BOB)), "o");
     }
+}
+
+#[test]
+fn a_query_continues_when_the_target_of_a_reply_is_deleted() {
+    let mut window = chat_with_bob();
+    window.state_mut().state.composing.entry(id(BOB)).or_default().reply = Some(Quote::default());
+    window.run();
+    type_into(&mut window, "Search", "Car");
+    window.state_mut().state.composing.clear();
+    window.run();
+    assert_eq!(type_letter(&mut window), ("Caro", ""));
+}
+
+#[test]
+fn a_greeting_continues_when_a_link_returns() {
+    let mut state = populated_state();
+    let near = state.nearby.values().find(|near| !near.wants_contact).expect("someone").clone();
+    state.handle_action(Action::Navigate(Page::Hello(near.id.clone())));
+    let mut window = open(state);
+    window.state_mut().state.nearby.remove(&near.id);
+    window.run_steps(4);
+    window.state_mut().state.nearby.insert(near.id.clone(), near.clone());
+    window.run();
+    type_letter(&mut window);
+    assert_eq!(window.state().state.notes.draft(&near.id), "o");
+}
+
+#[test]
+fn a_dialog_that_loses_its_subject_keeps_keys_from_the_composer() {
+    let (identity, message_id) = (id(BOB).as_str().to_owned(), "0a".to_owned());
+    let other = fixtures::contact("c0c0", "Cora");
+    for (dialog, event) in [
+        (Dialog::Picture(id(BOB), "0a".into()), NodeEvent::MessageDeleted { identity, message_id }),
+        (Dialog::Block(id("c0c0")), NodeEvent::ContactRemoved { identity: other.identity }),
+    ] {
+        let mut window = chat_with_bob();
+        let state = &mut window.state_mut().state;
+        state.dialog = Some(dialog);
+        state.handle_event(BackendEvent::Node(EventLine { at: 0, event }));
+        window.run();
+        assert_eq!(type_letter(&mut window), ("", ""));
+    }
+}
+
+#[test]
+fn a_key_change_keeps_the_recipients_of_a_forward() {
+    let (mut window, ids) = (chat_with_bob(), vec!["0a".to_owned()]);
+    window.state_mut().state.handle_action(Action::OpenDialog(Dialog::Forward(ids.clone())));
+    window.run();
+    type_into(&mut window, "Search contacts", "Bob");
+    press(&mut window, Key::Enter);
+    let (before, mut contact) = (id(BOB).as_str().to_owned(), fixtures::contact("b1b1", "Bob"));
+    contact.identity_before = Some(before.clone());
+    for event in [NodeEvent::Contact { contact }, NodeEvent::ContactRemoved { identity: before }] {
+        window.state_mut().state.handle_event(BackendEvent::Node(EventLine { at: 0, event }));
+    }
+    window.run();
+    press(&mut window, Key::Enter);
+    let forward = MessageAction::Forward(ids, vec![id("b1b1")]);
+    assert!(window.state().actions.contains(&Action::Message(id("b1b1"), forward)));
 }

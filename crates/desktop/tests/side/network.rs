@@ -1,6 +1,6 @@
 use tortalk_client::doctor::Value;
 use tortalk_desktop::state::{Action, BackendEvent, Effect, Finding, Page, State, Verdict};
-use tortalk_node::control::protocol::{RelayState, SettingsLine, Status, Visible};
+use tortalk_node::control::protocol::{HeldUp, RelayState, SettingsLine, Status, Visible};
 
 use crate::fixtures::{finding, populated_state, put_settings, put_status, settings, status};
 use crate::view::{click, open, open_in, shows_text};
@@ -93,6 +93,12 @@ fn checks_rerun_once_per_change() {
     window.run();
     window.run();
     assert_eq!(looks(&window), 1);
+    // Tor's state stays the same when it stalls.
+    let state = &mut window.state_mut().state;
+    state.findings.busy = false;
+    state.safety.tor.held_up = Some(HeldUp::Clock);
+    window.run();
+    assert_eq!(looks(&window), 2);
 }
 
 #[test]

@@ -3,7 +3,9 @@
 use eframe::egui::{Event, Key, Modifiers, vec2};
 use egui_kittest::kittest::Queryable as _;
 use tortalk_desktop::state::{Action, BackendEvent, Page};
+use tortalk_desktop::system::sheet;
 use tortalk_node::control::protocol::Status;
+use tortalk_node::recovery::Code;
 
 use crate::fixtures::{self, populated_state, put_status};
 use crate::view::{Window, click, names, sized, type_into};
@@ -68,4 +70,16 @@ fn no_secret_returns_by_undo_or_in_a_reopened_form() {
             press(&mut window, Modifiers::COMMAND, Key::Z);
         }
     }
+}
+
+#[test]
+fn a_whole_sheet_in_the_invite_field_moves_its_code_to_the_code_field() {
+    const INVITE: &str = "mesh:acfiry65oqe7dfp5klns2pf2lvzmuzyjx4ozieq36n2iqanub5xvzngwmwda";
+    let (mut window, code) = (settings(), Code::from_bytes([7; 16]).to_text());
+    window.get_all_by_label("Recover…").last().expect("the button is shown").click();
+    window.run();
+    type_into(&mut window, "Invite on the sheet (mesh:…)", &sheet::text(&code, INVITE));
+    assert!(shows_value(&window, INVITE) && shows_value(&window, &code));
+    press(&mut window, Modifiers::COMMAND, Key::Z);
+    assert!(shows_value(&window, INVITE));
 }

@@ -338,6 +338,7 @@ fn a_recovery_code_is_made_and_shown_until_it_is_on_paper() {
     click(&mut window, "Create");
     assert_eq!(window.state().effects.last(), Some(&Effect::Recover(RecoveryOp::Make)));
     let sheet = RecoverySheet { code: Secret::new(CODE.into()), address: "mesh:abc".into() };
+    assert!(!shows_text(&window, "Saving…"), "nothing is saved before the sheet is confirmed");
     window.state_mut().state.handle_event(BackendEvent::Sheet(sheet));
     window.run();
     window.key_press(Key::Escape);

@@ -537,7 +537,7 @@ fn an_unconfirmed_new_key_is_not_called_a_request() {
     state.handle_event(BackendEvent::Response(RequestTag::Problems, response));
     let window = open(state);
     assert!(shows_text(&window, "has not confirmed your new key"));
-    assert!(!shows_text(&window, "Contact request pending"));
+    assert!(!shows_text(&window, "equest pending") && !shows_text(&window, "not accepted"));
 }
 
 #[test]
@@ -554,4 +554,54 @@ fn a_copied_relay_address_has_a_scheme() {
         let copy = Action::Platform(PlatformCommand::Copy(format!("{scheme}://{address}")));
         assert_eq!(window.state().actions.last(), Some(&copy));
     }
+}
+
+#[test]
+fn two_contact_requests_are_not_called_one() {
+    let mut state = fixtures::empty();
+    state.requests = vec![fixtures::requested("a1", "Anna"), fixtures::requested("a2", "Ben")];
+    assert!(shows_text(&open(state), "You have contact requests"));
+}
+
+#[test]
+fn the_search_in_a_chat_does_not_deny_that_a_symbol_occurs() {
+    let mut state = populated_state();
+    state.handle_action(Action::Navigate(Page::Chat(id(BOB))));
+    let mut window = open(state);
+    click(&mut window, "Search in chat");
+    type_into(&mut window, "Search in chat", "€");
+    window.state_mut().state.search.hits = Some(Vec::new());
+    window.run();
+    assert!(shows_text(&window, "Words only") && !shows_text(&window, "No results"));
+}
+
+#[test]
+fn the_contact_page_lists_the_relay_of_an_invite() {
+    let mut state = populated_state();
+    put_contacts(&mut state, vec![ContactLine { has_card: false, ..contact(BOB, "Bob") }]);
+    state.handle_action(Action::Navigate(Page::Contact(id(BOB))));
+    let relay = json!({ "address": "relay.example:8443", "state": "unreachable" });
+    let relays = vec![serde_json::from_value(relay).expect("a relay line")];
+    let response = Ok(Response::ContactRelays { relays });
+    state.handle_event(BackendEvent::Response(RequestTag::ContactRelays(id(BOB)), response));
+    assert!(shows_text(&sized(state, vec2(1280.0, 2000.0)), "relay.example:8443"));
+}
+
+#[test]
+fn an_invisible_user_with_a_link_is_not_told_that_nothing_arrives() {
+    let mut state = populated_state();
+    let carrier = ContactLine { linked: true, ..contact("c0c0", "Carol") };
+    put_contacts(&mut state, vec![contact(BOB, "Bob"), carrier]);
+    put_settings(&mut state, SettingsLine { visibility: Visible::Nobody, ..fixtures::settings() });
+    state.handle_action(Action::Navigate(Page::Chat(id(BOB))));
+    assert!(shows_text(&open(state), "wait for them or a mutual contact"));
+}
+
+#[test]
+fn a_locked_app_does_not_deny_that_another_program_receives_messages() {
+    let mut state = State::default();
+    state.handle_event(BackendEvent::Stage(ProfileStage::Locked { busy: false, wrong: false }));
+    assert!(state.is_not_receiving());
+    state.handle_event(BackendEvent::OpenElsewhere(true));
+    assert!(!state.is_not_receiving());
 }

@@ -75,14 +75,22 @@ fn clearing_the_chat_stops_a_forward_that_began_before_a_key_change() {
 }
 
 #[test]
-fn a_claim_on_a_verified_contact_outlasts_a_restart_until_they_are_verified_again() {
+fn a_dialog_about_the_old_key_says_why_it_has_closed() {
+    for dialog in [Dialog::Verify, Dialog::Remove, Dialog::Block, Dialog::Timer] {
+        let mut state = open();
+        state.handle_action(Action::OpenDialog(dialog(bob())));
+        change_key(&mut state);
+        assert_eq!(state.dialog, Some(Dialog::Interrupted("chat-interrupted-key")));
+    }
+}
+
+#[test]
+fn a_selection_that_a_key_change_ends_keeps_keys_from_the_composer() {
     let mut state = open();
-    state.people.get_mut(&bob()).expect("a contact").verified = true;
-    let (identity, name, by) = (BOB.into(), "Bob".into(), NOW.into());
-    state.handle_event(event(NodeEvent::PlaceClaimed { identity, name, by }));
-    assert!(restart(&state).is_claimed(&bob()));
-    state.handle_action(Action::Verify(bob(), true));
-    assert!(!state.is_claimed(&bob()) && !restart(&state).is_claimed(&bob()));
+    state.handle_action(Action::Navigate(Page::Chat(bob())));
+    state.handle_action(Action::Message(bob(), MessageAction::Select(vec!["0a".into()])));
+    change_key(&mut state);
+    assert_eq!(state.dialog, Some(Dialog::Interrupted("chat-interrupted-key")));
 }
 
 #[test]

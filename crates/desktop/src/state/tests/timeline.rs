@@ -198,3 +198,20 @@ fn a_forward_of_a_large_file_keeps_its_order_and_is_reported_if_interrupted() {
     state.handle_event(BackendEvent::File(files::FileEvent::ForwardEnded));
     assert_eq!((state.notes.forwarding, restarted.notes.forwarding), (0, 0));
 }
+
+#[test]
+fn a_forward_that_waits_for_a_restart_is_not_reported_as_interrupted() {
+    let mut state = open();
+    state.handle_action(Action::Navigate(Page::Chat(bob())));
+    let (mut large, mut file) = (target(), FileLine::default());
+    file.size = 1 << 30;
+    large.file = Some(Box::new(file));
+    state.threads.entry(bob()).or_default().messages.push_back(large);
+    state.handle_action(Action::Restart);
+    let forward = MessageAction::Forward(vec![ID.to_owned()], vec![bob()]);
+    state.handle_action(Action::Message(bob(), forward));
+    state.handle_event(BackendEvent::Opened { shared: false });
+    let kept = Ok(Response::Kept { text: None });
+    state.handle_event(BackendEvent::Response(RequestTag::LoadNotes, kept));
+    assert_eq!((state.notice, state.notes.forwarding), (None, 1));
+}

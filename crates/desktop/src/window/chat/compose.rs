@@ -82,11 +82,15 @@ impl ComposerState {
     }
 
     /// Takes the focus when an edit or a reply begins or ends.
-    fn follow_targets(&mut self, talk: &ChatContext<'_>) {
+    fn follow_targets(&mut self, ui: &Ui, talk: &ChatContext<'_>) {
         let edited = talk.edit().map(|edit| edit.message_id.clone());
         let targets = (edited, talk.reply().map(|reply| reply.message_id.clone()));
         self.to_end |= targets.0 != self.targets.0;
-        self.focus |= targets != self.targets && talk.scene.state.dialog.is_none();
+        // A reply also ends when its target is deleted, perhaps while the user types elsewhere.
+        let has_only_lost_reply = targets.0 == self.targets.0 && targets.1.is_none();
+        let is_busy = talk.scene.state.dialog.is_some()
+            || has_only_lost_reply && ui.ctx().text_edit_focused();
+        self.focus |= targets != self.targets && !is_busy;
         self.targets = targets;
     }
 }
@@ -199,7 +203,7 @@ pub(super) fn show(
         ui.memory_mut(|memory| memory.surrender_focus(id));
     }
     type_anywhere(ui, talk, memory);
-    memory.follow_targets(talk);
+    memory.follow_targets(ui, talk);
     let name = match talk.edit() {
         Some(_) => tr.tr("chat-editing").into_owned(),
         None if has_files => tr.tr("files-caption").into_owned(),

@@ -55,7 +55,8 @@ fn sent(
     out: &mut Vec<Action>,
 ) -> bool {
     let (tr, person) = (talk.scene.words, talk.person);
-    let mut steps = steps::steps(tr, message, talk.short_name, person.has_card);
+    let mut steps =
+        steps::steps(tr, message, talk.short_name, talk.scene.state.has_accepted(person));
     // No acceptance or receipt is expected from a blocked contact.
     steps.retain(|step| step.at.is_some() || !person.is_blocked());
     let remedy = steps::available_action(message);

@@ -18,6 +18,9 @@ pub(super) fn show(ui: &mut Ui, rect: Rect, scene: ViewContext<'_>, out: &mut Ve
     let (has_requests, has_nearby) =
         (!scene.state.requests.is_empty(), scene.state.nearby_without_request().next().is_some());
     let (title, hint) = match (first, has_requests, has_nearby) {
+        (true, _, _) if scene.state.requests.len() > 1 => {
+            ("talk-empty-requests", "talk-empty-requests-hint")
+        }
         (true, true, _) => ("talk-empty-request", "talk-empty-request-hint"),
         (true, false, true) => ("talk-empty-nearby", "talk-empty-nearby-hint"),
         (true, false, false) if scene.state.people.is_empty() => {

@@ -130,7 +130,8 @@ pub(super) fn show(
     if !text.trim().is_empty() && search.is_some_and(|search| search.hits.is_some()) {
         let at = memory.at.as_ref().map_or(0, |at| at.index) + 1;
         let found = if hits.is_empty() {
-            tr.tr("talk-no-hits").into_owned()
+            let has_word = text.chars().any(char::is_alphanumeric);
+            tr.tr(if has_word { "talk-no-hits" } else { "talk-words-only" }).into_owned()
         } else {
             let more = if search.is_some_and(|search| search.is_truncated) { "+" } else { "" };
             tr!(tr, "talk-hits", at = at, count = &format!("{}{more}", hits.len()))

@@ -2,7 +2,9 @@
 
 use std::ops::Range;
 
+use eframe::egui::epaint::text::has_emoji_presentation;
 use linkify::{LinkFinder, LinkKind};
+use unicode_segmentation::UnicodeSegmentation as _;
 
 /// A link in a text.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -32,7 +34,8 @@ pub(super) fn find(text: &str) -> Vec<Link> {
             ["http://", "https://", WWW].iter().any(|start| starts_with(link.as_str(), start))
         });
         links.extend(web.map(|link| {
-            let len = link.as_str().find(is_invisible).unwrap_or(link.as_str().len());
+            let visible = link.as_str().split(is_invisible).next().unwrap_or_default();
+            let len = trim_emoji(visible).len();
             Link { range: link.start()..link.start() + len, invite: false }
         }));
     }
@@ -55,6 +58,18 @@ pub(super) fn find(text: &str) -> Vec<Link> {
 /// Returns the URL that a web link opens: `www.` links get a scheme.
 pub(super) fn url(link: &str) -> String {
     if starts_with(link, WWW) { format!("https://{link}") } else { link.to_owned() }
+}
+
+/// Removes the emoji that follow a link without a space, unless they are a part of its path or
+/// query on their own.
+fn trim_emoji(link: &str) -> &str {
+    let last = link.grapheme_indices(true).rfind(|(_, one)| !has_emoji_presentation(one));
+    match last {
+        Some((at, one)) if at + one.len() < link.len() && !matches!(one, "/" | "=") => {
+            link[..at + one.len()].trim_end_matches(['.', ',', '!', '?', ':', ';'])
+        }
+        _ => link,
+    }
 }
 
 /// True if a character is invisible or reorders text. A link ends at one, because it would not lead
@@ -131,6 +146,13 @@ mod tests {
             [("https://example.org/a_(b)", false), ("HTTP://example.net", false)]
         );
         assert_eq!(found("file:///etc/passwd javascript://x%0aalert(1) a.b c:d"), []);
+    }
+
+    #[test]
+    fn links_exclude_an_adjoining_emoji() {
+        let text = "https://example.org/a1!😀👍🏽 https://example.org/wiki/😀";
+        let expected = [("https://example.org/a1", false), ("https://example.org/wiki/😀", false)];
+        assert_eq!(found(text), expected);
     }
 
     #[test]

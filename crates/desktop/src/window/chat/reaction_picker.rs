@@ -78,12 +78,7 @@ pub(super) fn show(
     let item =
         list.get(list.find(open.key)).filter(|_| list.has(open.key)).and_then(|entry| entry.item());
     let Some(item) = item.filter(|item| super::has_content(item)) else {
-        // The full picker has a search field.
-        if open.all.is_some() {
-            out.push(Action::OpenDialog(Dialog::Interrupted("chat-interrupted-message")));
-        }
-        memory.reaction_picker = None;
-        return;
+        return interrupt(memory, out);
     };
     let outcome = match &mut open.all {
         Some(picker) => picker.show(ui, open.anchor, talk, out),
@@ -96,6 +91,14 @@ pub(super) fn show(
     }
     (memory.reaction_picker, memory.focus_composer) = (None, true);
     ui.ctx().request_repaint();
+}
+
+/// Closes the choice because its message is gone.
+pub(super) fn interrupt(memory: &mut MessageViewState, out: &mut Vec<Action>) {
+    // The full picker has a search field.
+    if memory.reaction_picker.take().is_some_and(|open| open.all.is_some()) {
+        out.push(Action::OpenDialog(Dialog::Interrupted("chat-interrupted-message")));
+    }
 }
 
 /// Returns the action that sets this reaction, or removes it if it is already the user's.

@@ -55,7 +55,8 @@ pub(super) fn show(
         let unsent = talk.scene.state.notes.unsent_to(talk.who);
         let list = MessageList::new(thread, unsent, talk.person.missing, memory.has_newest);
         if list.len() == 0 {
-            (memory.menu, memory.reaction_picker, memory.selection) = (None, None, None);
+            (memory.menu, memory.selection) = (None, None);
+            reaction_picker::interrupt(memory, out);
             empty_placeholder(ui, rect, talk, thread);
             return;
         }
@@ -367,7 +368,7 @@ fn empty_placeholder(ui: &mut Ui, rect: Rect, talk: &ChatContext<'_>, thread: &T
         return;
     }
     let t = theme::of(ui);
-    let id = match (talk.who.is_note_to_self(), talk.person.has_card) {
+    let id = match (talk.who.is_note_to_self(), talk.scene.state.has_accepted(talk.person)) {
         (true, _) => "chat-notes-empty",
         (false, true) => "talk-nothing",
         (false, false) => "talk-nothing-accepted",

@@ -19,7 +19,9 @@ use crate::design::{
         segmented_control,
     },
 };
-use crate::state::{Action, CameraState, NoticeKind, NoticeScope, Page, Person, PlatformCommand};
+use crate::state::{
+    Action, CameraState, NoticeKind, NoticeScope, Page, Person, PersonId, PlatformCommand,
+};
 use crate::tr;
 use crate::window::ViewContext;
 use crate::window::file_input::may_be_files;
@@ -39,6 +41,8 @@ pub(super) struct AddDialogState {
     invite: String,
     name: String,
     greeting: String,
+    /// The contact for whose pending request `greeting` is being written.
+    pending: Option<PersonId>,
     /// The value of `invite` from which `pasted` was parsed.
     parsed_from: String,
     pasted: Option<Pasted>,
@@ -90,6 +94,7 @@ impl AddDialogState {
                     self.offered = Some(invite);
                 }
             }
+            _ if has_text => self.offered = Some(invite),
             _ => self.set_invite(invite),
         }
     }
@@ -434,6 +439,9 @@ fn invite_form(
     let whose = found.owner(scene.state);
     let is = match whose {
         InviteOwner::Me => tr("people-add-found-mine").into_owned(),
+        InviteOwner::Contact(name) if is_pending(found, scene) => {
+            tr!(scene.words, "people-add-found-added", name = name)
+        }
         InviteOwner::Contact(name) => tr!(scene.words, "people-add-found-friend", name = name),
         InviteOwner::Revoked(name) => tr!(scene.words, "talk-given-up", name = name),
         InviteOwner::Blocked => tr("people-add-found-blocked").into_owned(),
@@ -482,6 +490,11 @@ fn invite_form(
     }
 }
 
+/// True if the user has added the invite's owner, whose acceptance has not arrived.
+fn is_pending(found: &ParsedInvite, scene: ViewContext<'_>) -> bool {
+    scene.state.person(&found.who).is_some_and(|person| !scene.state.has_accepted(person))
+}
+
 /// Renders the way to send another request to a contact.
 fn reconnect_form(
     ui: &mut Ui,
@@ -492,7 +505,15 @@ fn reconnect_form(
 ) {
     let person = scene.state.person(&found.who);
     // Only a greeting replaces a request that the contact may have ignored (REQ-02).
-    let is_pending = person.is_some_and(|person| !person.has_card);
+    let is_pending = is_pending(found, scene);
+    let before = std::mem::replace(&mut memory.pending, is_pending.then(|| found.who.clone()));
+    // They have accepted meanwhile, which removes the field.
+    if !is_pending && before.as_ref() == Some(&found.who) && !memory.submitted {
+        let greeting = std::mem::take(&mut memory.greeting);
+        let draft = [scene.state.notes.draft(&found.who), &greeting].join("\n");
+        let keep = Action::Draft(found.who.clone(), draft.trim_start_matches('\n').to_owned());
+        out.extend((!greeting.is_empty()).then_some(keep));
+    }
     let (mut is_entered, mut is_long) = (false, false);
     if is_pending {
         let (field, long) = greeting_field(ui, scene, &mut memory.greeting);

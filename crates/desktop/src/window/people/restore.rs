@@ -47,10 +47,8 @@ pub(super) fn show(
     let is_first_start = matches!(scene.state.stage, ProfileStage::Welcome { .. });
     let existing = if is_first_start { Existing::Keep } else { Existing::Replace };
     paragraph(ui, Typography::Title, false, &tr("backup-restore"), 8.0);
-    // The key history of a profile that does not open cannot be checked.
-    if matches!(scene.state.stage, ProfileStage::Locked { .. } | ProfileStage::Broken(_)) {
-        paragraph(ui, Typography::Body, true, &tr("backup-restore-key"), 8.0);
-    }
+    // Only the unlocked profile that has replaced the key can confirm this.
+    paragraph(ui, Typography::Body, true, &tr("backup-restore-key"), 8.0);
     if !is_first_start {
         paragraph(ui, Typography::Body, true, &tr("backup-restore-aside"), 8.0);
     }

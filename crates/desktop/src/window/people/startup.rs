@@ -184,6 +184,9 @@ fn locked(
     if scene.state.is_open_elsewhere {
         inline_notice(ui, NoticeKind::Problem, &tr("people-lock-elsewhere"));
         ui.add_space(16.0);
+    } else if scene.state.has_lost_shared_node {
+        inline_notice(ui, NoticeKind::Info, &tr("people-lock-node-stopped"));
+        ui.add_space(16.0);
     }
     let (rect, _) = ui.allocate_exact_size(vec2(ui.available_width(), 40.0), Sense::hover());
     let name = tr("people-lock-field");
@@ -192,7 +195,8 @@ fn locked(
     let field = Field::new(&mut memory.passphrase, &name).end_space(32.0).error(wrong.as_deref());
     let field =
         if memory.passphrase_visible { field.secret() } else { field.password() }.show_in(ui, rect);
-    if ui.memory(|all| all.focused().is_none()) {
+    // The user may still be typing a message.
+    if !scene.state.has_lost_shared_node && ui.memory(|all| all.focused().is_none()) {
         field.request_focus();
     }
     let (glyph, eye) = if memory.passphrase_visible {
@@ -241,8 +245,9 @@ fn damaged(
     let tr = |id| scene.words.tr(id);
     paragraph(ui, Typography::Title, false, &tr("people-damaged-title"), 8.0);
     paragraph(ui, Typography::Body, true, &tr("people-damaged-text"), 16.0);
+    let unknown = || tr("people-damaged-unknown").into_owned();
     let numbers = |count: Count| {
-        let lost = count.lost.map_or_else(|| "?".to_owned(), |lost| lost.to_string());
+        let lost = count.lost.map_or_else(unknown, |lost| lost.to_string());
         (count.saved.to_string(), lost)
     };
     let (saved, lost) = numbers(found.contacts);

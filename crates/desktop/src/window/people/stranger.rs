@@ -76,6 +76,8 @@ pub(super) fn hello(
             return blocked(ui, who, scene, out);
         }
         let Some(near) = scene.state.nearby.get(who) else {
+            // The field takes the focus again when they return.
+            memory.leave();
             match scene.state.reason_for_hiding() {
                 Some(reason) => unavailable(ui, "people-hello-hidden", reason, scene),
                 None => unavailable(ui, "people-hello-gone", "people-hello-gone-text", scene),

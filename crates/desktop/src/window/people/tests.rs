@@ -130,6 +130,26 @@ fn ctrl_q_quits_with_and_without_an_open_profile() {
 }
 
 #[test]
+fn a_message_does_not_become_a_passphrase_when_a_shared_node_stops() {
+    let mut state = on(Page::Chat(bob()));
+    state.node_is_shared = true;
+    let mut window = window(state, "en", USUAL);
+    window.run();
+    let locked = ProfileStage::Locked { busy: false, wrong: false };
+    window.state_mut().state.handle_event(BackendEvent::Stage(locked));
+    window.run();
+    assert!(shows_text(&window, "The program that ran this profile has stopped"));
+    write(&mut window, "see you");
+    press(&mut window, Key::Enter);
+    tab_to(&mut window, "Passphrase");
+    write(&mut window, "right");
+    press(&mut window, Key::Enter);
+    let is_unlock = |action: &&Action| matches!(action, Action::Unlock(_));
+    let attempts: Vec<_> = window.state().actions.iter().filter(is_unlock).collect();
+    assert_eq!(attempts, [&Action::Unlock(Secret::new("right".into()))]);
+}
+
+#[test]
 fn the_first_start_takes_a_name_and_enter() {
     let mut window = window(at(ProfileStage::Welcome { busy: false, trouble: None }), "en", USUAL);
     window.run();
@@ -228,7 +248,7 @@ fn salvage_counts_are_shown_before_the_repair() {
     ));
     assert!(shows_text(
         &window,
-        "Messages: \u{2068}3402\u{2069} recoverable, \u{2068}?\u{2069} lost"
+        "Messages: \u{2068}3402\u{2069} recoverable, \u{2068}an unknown number\u{2069} lost"
     ));
     click(&mut window, "Open profile folder");
     click(&mut window, "Repair and continue");
@@ -320,6 +340,23 @@ fn the_invite_of_a_revoked_key_is_not_said_to_be_blocked() {
     assert!(
         shows_text(&window, "Anyone who still uses it") && !shows_text(&window, "have blocked")
     );
+}
+
+#[test]
+fn someone_who_has_not_accepted_is_not_called_a_contact() {
+    let mut state = with_invite_of_contact();
+    state.people.get_mut(&PersonId::new(INVITED)).expect("the contact").has_card = false;
+    let mut window = window(state, "en", USUAL);
+    window.run();
+    assert!(shows_text(&window, "already added") && !shows_text(&window, "already a contact"));
+
+    // Their acceptance removes the field for a greeting, but not its text.
+    tab_to(&mut window, "Message");
+    write(&mut window, "It is Ann");
+    let who = PersonId::new(INVITED);
+    window.state_mut().state.people.get_mut(&who).expect("the contact").has_card = true;
+    window.run();
+    assert_eq!(window.state().state.notes.draft(&who), "It is Ann");
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! The contact page: a contact's details, how messages reach them, and the available actions.
 
 use eframe::egui::{Sense, Ui, vec2};
-use tortalk_node::control::protocol::{ContactRelay, Unreached};
+use tortalk_node::control::protocol::{ContactRelay, ProblemKind, Unreached};
 
 use super::{SettingsContext, direct_link, page};
 use crate::design::LayoutDirection;
@@ -56,8 +56,8 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, person: &Per
     group(ui, "", |ui| toggled = switch_row(ui, &tr("contact-mute"), "", &mut muted));
     direct_link::show(ui, desk, person);
     let relays = scene.state.relays_of(&person.id);
-    // Older nodes report only the number of relays.
-    if relays.len() == person.relays {
+    // Older nodes report only the number of relays, which does not count those of an invite.
+    if relays.len() >= person.relays {
         group(ui, &tr("settings-relays"), |ui| {
             for relay in relays {
                 row(ui, &relay.address, &presence::describe(scene, relay), 0.0);
@@ -68,6 +68,8 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, person: &Per
                 // In the other cases the heading says why no messages arrive.
                 let is_reachable = person.has_card
                     && !person.is_blocked()
+                    && !scene.state.is_offline()
+                    && scene.state.problem_of(&person.id) != Some(ProblemKind::NotAccepted)
                     && !presence::is_waiting_for_tor(scene, person);
                 let means = is_reachable.then(|| tr("contact-no-relay-means"));
                 row(ui, &tr("contact-no-relay"), &means.unwrap_or_default(), 0.0);

@@ -31,6 +31,9 @@ struct NetworkSnapshot {
     linked: usize,
     interfaces: Option<Vec<String>>,
     safety: (bool, TorState),
+    is_tor_held_up: bool,
+    is_used_elsewhere: bool,
+    is_store_failing: bool,
     relays: Vec<RelayState>,
     visible: Option<Visible>,
     port: u16,
@@ -39,13 +42,17 @@ struct NetworkSnapshot {
 
 impl NetworkSnapshot {
     fn of(state: &State) -> Self {
+        let status = state.status.as_ref();
         Self {
             linked: linked_count(state),
             interfaces: state.settings.as_ref().map(|settings| settings.interfaces_here.clone()),
             safety: (state.safety.on, state.safety.tor.state),
+            is_tor_held_up: state.safety.tor.held_up.is_some(),
+            is_used_elsewhere: status.is_some_and(|status| status.elsewhere.is_some()),
+            is_store_failing: status.is_some_and(|status| status.store_failed.is_some()),
             relays: state.relays().iter().map(|relay| relay.state).collect(),
             visible: state.settings.as_ref().map(|settings| settings.visibility),
-            port: state.status.as_ref().map_or(0, |status| status.port),
+            port: status.map_or(0, |status| status.port),
             untrusted: state.untrusted().len(),
         }
     }

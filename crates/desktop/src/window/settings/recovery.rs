@@ -20,7 +20,8 @@ const CODE_LETTERS: usize = 32;
 /// Input copied from a recovery sheet, while the form is open.
 #[derive(Default)]
 pub(super) struct RecoveryForm {
-    address: String,
+    /// A secret too, because the whole sheet may be pasted here.
+    address: Zeroizing<String>,
     code: Zeroizing<String>,
     /// True once the first field has had the focus. Disabling the form takes it away again.
     has_focused: bool,
@@ -118,7 +119,7 @@ fn form(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, part: SettingId) {
     if done {
         let code = Secret::new(String::clone(&form.code));
         let what = if part == SettingId::Lost {
-            RecoveryOp::Lost { address: form.address.clone(), code }
+            RecoveryOp::Lost { address: String::clone(&form.address), code }
         } else {
             let greeting = words.tr("settings-stolen-greeting").into_owned();
             RecoveryOp::Stolen { code, greeting }
@@ -149,7 +150,11 @@ fn form_fields(ui: &mut Ui, words: &Translator, part: SettingId, form: &mut Reco
     let starts_at_address = part == SettingId::Lost && !form.submitted;
     let mut enter = false;
     if part == SettingId::Lost {
-        let field = Field::new(&mut form.address, &words.tr("settings-lost-address")).show(ui);
+        let name = words.tr("settings-lost-address");
+        let field = Field::new(&mut form.address, &name).secret().show(ui);
+        if let (Ok(code), Ok(invite)) = (Code::find(&form.address), Invite::find(&form.address)) {
+            (form.code, form.address) = (code.to_text(), invite.to_text().into());
+        }
         enter |= keep_focus(ui, &field, fresh && starts_at_address);
         ui.add_space(8.0);
     }
@@ -164,7 +169,7 @@ fn form_fields(ui: &mut Ui, words: &Translator, part: SettingId, form: &mut Reco
         // A whole sheet was pasted.
         form.code = code.to_text();
         if form.address.trim().is_empty() {
-            form.address = invite.to_text();
+            form.address = invite.to_text().into();
         }
     }
     let ready = code.is_ok() && (part != SettingId::Lost || Invite::find(&form.address).is_ok());

@@ -187,7 +187,7 @@ fn search_results<'a>(
         note(&scene.title_of(&person.id), SidebarEntry::Chat(person));
     }
     state.requests.iter().for_each(|line| note(&line.own_name, SidebarEntry::Request(line)));
-    state.nearby.values().for_each(|near| note(&near.name, SidebarEntry::Nearby(near)));
+    state.nearby_without_request().for_each(|near| note(&near.name, SidebarEntry::Nearby(near)));
     people.sort_by_key(|(fit, _)| *fit);
 
     let mut all = vec![SidebarEntry::Heading("side-people")];

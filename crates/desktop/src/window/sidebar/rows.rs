@@ -299,9 +299,9 @@ impl ChatPreview {
             return Self { lead, text: one_line(&unsent.text), state };
         }
         let Some(last) = person.chat.preview() else {
-            let id = match (person.has_card, person.is_unasked()) {
-                (true, _) => "side-nothing-yet",
-                (false, true) => "talk-request-ended",
+            let id = match (scene.state.has_accepted(person), person.is_unasked()) {
+                (_, true) => "talk-request-ended",
+                (true, false) => "side-nothing-yet",
                 (false, false) => "side-not-accepted",
             };
             return Self { lead: None, text: tr(id), state: None };

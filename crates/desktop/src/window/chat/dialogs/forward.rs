@@ -58,6 +58,15 @@ impl ForwardState {
     }
 }
 
+/// Replaces former identities with their successors, which may be listed already.
+fn follow_key_changes(state: &State, chats: &mut Vec<PersonId>) {
+    let mut seen = BTreeSet::new();
+    chats.retain_mut(|who| {
+        state.follow_successor(who);
+        seen.insert(who.clone())
+    });
+}
+
 pub(super) fn show(
     ui: &Ui,
     ids: &[String],
@@ -68,6 +77,8 @@ pub(super) fn show(
     let (state, words) = (scene.state, scene.words);
     let Some(from) = state.open_chat() else { return out.push(Action::CloseDialog) };
     memory.names.update(state);
+    follow_key_changes(state, &mut memory.order);
+    follow_key_changes(state, &mut memory.recipients);
     memory.update_order(state);
     memory.recipients.retain(|who| is_available(state, who));
     let title = tr!(words, "chat-forward-title", count = ids.len());
