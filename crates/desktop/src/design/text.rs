@@ -15,6 +15,7 @@ mod insertion;
 mod masked;
 mod padding;
 pub(crate) mod paste_request;
+mod redo;
 pub mod registry;
 mod replacement;
 pub mod selection;

@@ -26,7 +26,7 @@ use super::{
     hit_test,
     insertion::{self, InsertionRules},
     masked::Masked,
-    padding,
+    padding, redo,
     registry::{self, Popup},
     replacement,
     selection::selection,
@@ -75,14 +75,16 @@ impl TextEditor<'_> {
             text.reserve(self.limit.saturating_sub(text.len()));
         }
         let height = rect.height();
-        let response = if self.multiline {
-            let area = ScrollArea::vertical().max_height(height);
-            area.show(&mut ui, |ui| self.show(ui, id, text, height)).inner
-        } else if self.masked {
-            self.show(&mut ui, id, &mut Masked::new(text), height)
-        } else {
-            self.show(&mut ui, id, text, height)
-        };
+        let response = redo::preserve(&mut ui, id, text, |ui, text| {
+            if self.multiline {
+                let area = ScrollArea::vertical().max_height(height);
+                area.show(ui, |ui| self.show(ui, id, text, height)).inner
+            } else if self.masked {
+                self.show(ui, id, &mut Masked::new(text), height)
+            } else {
+                self.show(ui, id, text, height)
+            }
+        });
         menu.after_edit(&ui, self.frame, self.masked);
         if self.secret {
             discard_copies(&ui, id);

@@ -352,3 +352,28 @@ fn a_double_click_on_send_edit_does_not_send_the_draft() {
     let state = &window.state().state;
     assert_eq!((&state.composing[&bob_id()].edit, state.notes.draft(&bob_id())), (&None, "half"));
 }
+
+#[test]
+fn redo_outlasts_a_move_of_the_caret_but_not_an_edit() {
+    let press = |window: &mut Window, modifiers, key| {
+        window.key_press_modifiers(modifiers, key);
+        window.run();
+        // Long enough for egui to record an undo step.
+        window.run_steps(8);
+    };
+    for (modifiers, key, expected) in [
+        (Modifiers::NONE, Key::ArrowLeft, "Dear Carol, see you"),
+        (Modifiers::COMMAND, Key::A, "Dear Carol, see you"),
+        (Modifiers::NONE, Key::Backspace, "Dear Carol,"),
+    ] {
+        let mut window = open_chat(numbers(1, 0));
+        write(&mut window, "Dear Carol, ");
+        window.run_steps(8);
+        write(&mut window, "see you");
+        press(&mut window, Modifiers::COMMAND, Key::Z);
+        assert_eq!(draft(&window), "Dear Carol, ");
+        press(&mut window, modifiers, key);
+        press(&mut window, Modifiers::COMMAND, Key::Y);
+        assert_eq!(draft(&window), expected, "{key:?}");
+    }
+}
