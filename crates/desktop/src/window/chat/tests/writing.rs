@@ -355,11 +355,12 @@ fn a_double_click_on_send_edit_does_not_send_the_draft() {
 
 #[test]
 fn redo_outlasts_a_move_of_the_caret_but_not_an_edit() {
+    // egui records an undo step after a second without change, which is twenty frames here.
+    let pause = |window: &mut Window| window.run_steps(25);
     let press = |window: &mut Window, modifiers, key| {
         window.key_press_modifiers(modifiers, key);
         window.run();
-        // Long enough for egui to record an undo step.
-        window.run_steps(8);
+        pause(window);
     };
     for (modifiers, key, expected) in [
         (Modifiers::NONE, Key::ArrowLeft, "Dear Carol, see you"),
@@ -368,7 +369,7 @@ fn redo_outlasts_a_move_of_the_caret_but_not_an_edit() {
     ] {
         let mut window = open_chat(numbers(1, 0));
         write(&mut window, "Dear Carol, ");
-        window.run_steps(8);
+        pause(&mut window);
         write(&mut window, "see you");
         press(&mut window, Modifiers::COMMAND, Key::Z);
         assert_eq!(draft(&window), "Dear Carol, ");
