@@ -283,6 +283,8 @@ fn a_file_is_downloaded_on_request_saved_forwarded_and_removed() {
 
     alice.act(Action::Navigate(Page::Storage));
     alice.click("Files that take space: 2");
+    // Until the files are listed, the only match for "Remove" is "Remove all".
+    alice.wait_for("map.pdf. 292\u{a0}KiB");
     alice.click("Remove");
     alice.click("Remove from this device");
     alice.wait_for("Files that take space: 1");
