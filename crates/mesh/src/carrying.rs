@@ -49,6 +49,8 @@ pub(crate) struct Carrying {
     /// Envelopes that a peer may be waiting for, to be served when the batch is settled.
     to_serve: BTreeSet<EnvelopeId>,
     wants: Wants,
+    /// True if some of the peers' remembered offers may have become acceptable.
+    is_review_due: bool,
 }
 
 /// Store-and-forward state of one link.
@@ -227,9 +229,10 @@ impl Mesh {
         self.queue_backlogs(step)
     }
 
-    /// Second half of the per-batch work: serves requested envelopes and sends the queued offers
-    /// and purge keys.
+    /// Second half of the per-batch work: requests and serves envelopes, and sends the queued
+    /// offers and purge keys.
     pub(crate) fn spread<R: Read>(&mut self, step: &mut Step<'_, R>) -> Result<(), R::Error> {
+        self.reconsider_offers(step)?;
         self.serve_wants(step)?;
         self.send_bundles(step)
     }

@@ -337,6 +337,7 @@ impl Mesh {
             }
             Command::SetCarry(carry) => {
                 self.config.carry = carry;
+                self.carrying.review_peer_offers();
                 Ok(Outcome::Done)
             }
             Command::RemoveAdoptedRelay(relay) => {

@@ -16,6 +16,8 @@ use crate::store_read::Read;
 
 /// Number of stale queue entries tolerated before compaction.
 const QUEUE_SLACK: usize = 1024;
+/// The offers remembered on a link to someone who is not accepted yet.
+const STRANGER_OFFERS_MAX: usize = SPREAD_ENTRIES_MAX;
 
 /// Envelopes that we requested and have not received yet.
 #[derive(Default)]
@@ -96,6 +98,14 @@ impl Carrying {
     /// Ends the request for an envelope that has arrived from any source.
     pub(crate) fn on_envelope_arrived(&mut self, id: &EnvelopeId) {
         self.wants.end(id);
+        for spread in self.per_link.values_mut() {
+            spread.peer_offers.remove(id);
+        }
+    }
+
+    /// Schedules a review of the offers not requested so far, because the user now allows more.
+    pub(crate) const fn review_peer_offers(&mut self) {
+        self.is_review_due = true;
     }
 }
 
@@ -107,23 +117,52 @@ impl Mesh {
         id: LinkId,
         ids: &EnvelopeIds,
     ) -> Result<(), R::Error> {
-        let Some(link) = self.links.get(&id) else { return Ok(()) };
-        let peer = link.peer.identity;
         let spread = self.carrying.per_link.get_mut(&id);
         let in_budget = spread.is_some_and(|spread| spread.rate_limit.take(step.now.mono));
         // req: CAR-33
         if !in_budget {
             return Ok(());
         }
+        self.consider_offers(step, id, ids.as_slice())
+    }
+
+    /// Considers the remembered offers again, if that is due.
+    pub(super) fn reconsider_offers<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+    ) -> Result<(), R::Error> {
+        if !core::mem::take(&mut self.carrying.is_review_due) {
+            return Ok(());
+        }
+        for id in self.link_ids() {
+            let Some(spread) = self.carrying.per_link.get_mut(&id) else { continue };
+            let ids = Vec::from_iter(core::mem::take(&mut spread.peer_offers));
+            self.consider_offers(step, id, &ids)?;
+        }
+        Ok(())
+    }
+
+    /// Requests the offered envelopes that can be carried now, and remembers those that have to
+    /// wait, because the peer does not repeat an offer.
+    fn consider_offers<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        id: LinkId,
+        ids: &[EnvelopeId],
+    ) -> Result<(), R::Error> {
         // If this is a duplicate link, the surviving one repeats the offer.
-        if !self.contact_book.is_accepted(&peer)
-            || self.links.get(&id).is_none_or(|l| !l.exchanges_offers())
-        {
+        let link = self.links.get(&id).filter(|link| link.exchanges_offers());
+        let Some(peer) = link.map(|link| link.peer.identity) else { return Ok(()) };
+        if !self.contact_book.is_accepted(&peer) {
+            if let Some(spread) = self.carrying.per_link.get_mut(&id) {
+                let free = STRANGER_OFFERS_MAX.saturating_sub(spread.peer_offers.len());
+                spread.peer_offers.extend(ids.iter().take(free));
+            }
             return Ok(());
         }
         let room = self.carrying.usage.fits(&peer, 0);
         let mut wanted = Vec::new();
-        for envelope_id in ids.as_slice() {
+        for envelope_id in ids {
             // req: CAR-26
             if let Some(key) = step.store.purge_key(envelope_id)? {
                 self.queue_purge(id, *envelope_id, key);
@@ -138,13 +177,14 @@ impl Mesh {
             let remembered = spread.peer_offers.len() + self.carrying.wants.count_for_link(id);
             // req: CAR-34
             if remembered >= OFFERS_MAX {
-                break;
+                continue;
             }
             if !room {
                 continue;
             }
             // req: CAR-37
             if !self.config.carry {
+                spread.peer_offers.insert(*envelope_id);
                 continue;
             }
             // req: CAR-13
@@ -179,9 +219,11 @@ impl Mesh {
             return;
         }
         let mut wanted: BTreeMap<LinkId, Vec<EnvelopeId>> = BTreeMap::new();
+        let may_ask = |link: &Link| {
+            link.exchanges_offers() && self.contact_book.is_accepted(&link.peer.identity)
+        };
         for id in ids {
-            let exchanges =
-                |link: &LinkId| self.links.get(link).is_some_and(Link::exchanges_offers);
+            let exchanges = |link: &LinkId| self.links.get(link).is_some_and(may_ask);
             let spreads = self.carrying.per_link.iter_mut().filter(|(link, _)| exchanges(link));
             // An offer is used once.
             let offered = spreads.map(|(link, spread)| (*link, spread.peer_offers.remove(id)));

@@ -189,6 +189,7 @@ impl Mesh {
         }
         // They can now carry for others, and others for them.
         self.carrying.rescan_offers();
+        self.carrying.review_peer_offers();
     }
 
     pub(crate) fn import_card<R: Read>(

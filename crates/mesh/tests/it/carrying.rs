@@ -558,3 +558,39 @@ fn offers_go_in_bundles() {
     }
     assert_eq!((frames, ids.len()), (4, 600));
 }
+
+/// Alice writes to Bob, who is away, while Carol is linked and takes nothing until `allow`.
+fn assert_carried_once_allowed(mut world: World, allow: Command) {
+    world.connect(0, 1);
+    world.run();
+    world.send(0, 2, "hello");
+    world.advance(30 * SECOND);
+    assert_eq!(carried(&world, 1), 0);
+    world.command(1, allow).expect("a valid command");
+    world.advance(2 * SECOND);
+    assert_eq!((carried(&world, 1), world.connections_made()), (1, 1));
+}
+
+// req: CAR-37
+#[test]
+fn a_waiting_message_is_carried_once_carrying_is_enabled() {
+    let mut world = three();
+    world.command(1, Command::SetCarry(false)).expect("always possible");
+    assert_carried_once_allowed(world, Command::SetCarry(true));
+}
+
+// req: CAR-01
+#[test]
+fn a_waiting_message_is_carried_once_its_sender_is_accepted() {
+    let mut world = World::new(&["alice", "carol", "bob"]);
+    world.introduce(0, 2);
+    let add = |identity| Command::AddContact {
+        identity,
+        name: "friend".to_owned(),
+        invite: None,
+        text: String::new(),
+    };
+    let (add_alice, add_carol) = (add(world.identity(0)), add(world.identity(1)));
+    world.command(0, add_carol).expect("a new contact");
+    assert_carried_once_allowed(world, add_alice);
+}

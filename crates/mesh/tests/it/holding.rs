@@ -217,6 +217,18 @@ fn envelope_is_requested_from_one_peer_at_a_time() {
     assert!(wanted(&actions, links[0]).is_empty(), "it has come");
 }
 
+// req: CAR-14
+#[test]
+fn a_timed_out_request_does_not_move_to_a_stranger() {
+    let (mut stage, contact) = Harness::with_contact(&Puppet::new(1));
+    let stranger = stage.introduce(&Puppet::new(2));
+    let id = foreign(1, START_MS + WEEK_MS).0.id();
+    assert_eq!(wanted(&stage.frame(contact, have(&[id])), contact), [id]);
+    assert!(wanted(&stage.frame(stranger, have(&[id])), stranger).is_empty());
+    stage.wait(9 * SECOND);
+    assert!(wanted(&stage.wait(SECOND), stranger).is_empty());
+}
+
 // req: CAR-34
 #[test]
 fn offers_that_never_come_cost_bounded_memory_and_block_nobody() {
