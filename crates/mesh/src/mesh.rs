@@ -271,6 +271,7 @@ impl Mesh {
         self.refresh_own_cards(step);
         self.apply_request_statements(step)?;
         self.start_relays(step)?;
+        self.resume_owed_receipts(step)?;
         self.retry_all_unopened(step)?;
         self.send_deferred_requests(step)?;
         self.queue_review_of_all();

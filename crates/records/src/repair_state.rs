@@ -25,6 +25,8 @@ pub struct RepairState {
     pub open_resend: Option<ResendRequest>,
     /// The end of that answer; `None` while we have no key to seal it to.
     pub last_resent: Option<ResentMessage>,
+    /// Their messages whose receipts wait for a valid key, oldest first and at most 255.
+    pub owed_receipts: Vec<MessageId>,
 }
 
 /// A message that was resent on request, with the destination of its envelope.

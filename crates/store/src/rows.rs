@@ -489,7 +489,8 @@ pub(crate) fn read_adopted_relays(bytes: &[u8]) -> Result<Vec<RelayAddress>, Mal
 }
 
 /// `reintroducing u8 ‖ unchecked u8 ‖ disowned u8 ‖ count u8 ‖ [former card bytes]*
-/// ‖ maybe (chain_id ‖ from u64 ‖ to u64) ‖ maybe (message_id ‖ mailbox ‖ key_id)`.
+/// ‖ maybe (chain_id ‖ from u64 ‖ to u64) ‖ maybe (message_id ‖ mailbox ‖ key_id)
+/// ‖ [message_id of an owed receipt]*`.
 ///
 /// # Errors
 ///
@@ -497,16 +498,18 @@ pub(crate) fn read_adopted_relays(bytes: &[u8]) -> Result<Vec<RelayAddress>, Mal
 pub(crate) fn repair_state(state: &RepairState) -> Result<Plaintext, StoreError> {
     let cards = &state.former_cards;
     let count = u8::try_from(cards.len()).map_err(|_| StoreError::Unstorable(cards.len()))?;
-    let writer = start_row(cards.iter().map(Vec::len).sum()).u8(state.reintroducing.into());
+    let size = cards.iter().map(Vec::len).sum::<usize>() + size_of_val(&*state.owed_receipts);
+    let writer = start_row(size).u8(state.reintroducing.into());
     let writer = writer.u8(state.unchecked.into()).u8(state.disowned.into()).u8(count);
     let writer = cards.iter().fold(writer, |writer, card| writer.bytes32(card));
     let writer = maybe(writer, state.open_resend, |writer, request| {
         writer.raw(request.chain_id.as_bytes()).u64(request.from).u64(request.to)
     });
-    Ok(finish(maybe(writer, state.last_resent, |writer, last| {
+    let writer = maybe(writer, state.last_resent, |writer, last| {
         let writer = writer.raw(last.message_id.as_bytes()).raw(last.mailbox.as_bytes());
         writer.raw(last.key_id.as_bytes())
-    })))
+    });
+    Ok(finish(state.owed_receipts.iter().fold(writer, |writer, id| writer.raw(id.as_bytes()))))
 }
 
 pub(crate) fn read_repair_state(bytes: &[u8]) -> Result<RepairState, MalformedRow> {
@@ -527,6 +530,9 @@ pub(crate) fn read_repair_state(bytes: &[u8]) -> Result<RepairState, MalformedRo
             let mailbox = MailboxKey::from_bytes(reader.array("mailbox")?);
             Ok(ResentMessage::new(message_id, mailbox, KeyId::from_bytes(reader.array("key_id")?)))
         })?;
+        while !reader.rest().is_empty() {
+            state.owed_receipts.push(MessageId::from_bytes(reader.array("message_id")?));
+        }
         Ok(state)
     })
 }

@@ -24,6 +24,8 @@ use crate::store_write::{Evidence, Purpose, Write};
 /// Maximum receipts queued while waiting for a contact's key. Dropped ones are regenerated when a
 /// duplicate arrives.
 const WAITING_MAX: usize = 4096;
+/// How many of those are also stored, to outlast a restart.
+const STORED_MAX: usize = 255;
 /// Polling interval for key validity. Keys become valid by their owner's clock, which no event
 /// signals.
 const KEY_POLL_INTERVAL: Duration = Duration::from_secs(10);
@@ -97,17 +99,46 @@ impl Mesh {
             // req: DLV-07
             if !self.contact_book.is_accepted(&contact) {
                 self.messages.receipts.forget(&contact);
-                continue;
             }
             // Leave them queued until there is a key, instead of signing them for nothing.
-            if !self.can_seal(&contact, step.now) {
-                continue;
+            if self.can_seal(&contact, step.now) {
+                let entries = self.messages.receipts.due.remove(&contact).unwrap_or_default();
+                for chunk in entries.chunks(RECEIPT_IDS_MAX) {
+                    self.make_receipt(step, &contact, chunk);
+                }
             }
-            let entries = self.messages.receipts.due.remove(&contact).unwrap_or_default();
-            for chunk in entries.chunks(RECEIPT_IDS_MAX) {
-                self.make_receipt(step, &contact, chunk);
+            self.store_owed_receipts(step, &contact);
+        }
+    }
+
+    /// Stores which messages still lack their delivery receipt. A sender whose message is at a
+    /// relay has no reason to send a duplicate soon.
+    fn store_owed_receipts<R: Read>(&mut self, step: &mut Step<'_, R>, contact: &IdentityKey) {
+        let due = self.messages.receipts.due.get(contact).into_iter().flatten();
+        let delivered = due.filter(|entry| entry.kind == ReceiptKind::Delivered);
+        let owed = Vec::from_iter(delivered.map(|entry| entry.message_id).take(STORED_MAX));
+        if let Some(known) = self.contact_book.get_mut(contact)
+            && known.repair.owed_receipts != owed
+        {
+            known.update_repair(step, |repair| repair.owed_receipts = owed);
+        }
+    }
+
+    /// Queues the receipts that were owed when the node stopped.
+    pub(crate) fn resume_owed_receipts<R: Read>(
+        &mut self,
+        step: &Step<'_, R>,
+    ) -> Result<(), R::Error> {
+        for contact in self.contact_book.ids() {
+            let Some(known) = self.contact_book.get(&contact) else { continue };
+            for &message_id in &known.repair.owed_receipts {
+                // A backup or a repair may have left the message out.
+                let Some(message) = step.incoming(&message_id)? else { continue };
+                let (signed_hash, kind) = (message.signed_hash, ReceiptKind::Delivered);
+                self.messages.receipts.add(contact, ReceiptEntry { message_id, signed_hash, kind });
             }
         }
+        Ok(())
     }
 
     /// Sends a delivery receipt for a contact request.

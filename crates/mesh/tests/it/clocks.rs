@@ -3,11 +3,12 @@
 use core::time::Duration;
 
 use tortalk_keys::link_auth::Role;
-use tortalk_mesh::{Command, DeliveryState, Input, Outcome};
+use tortalk_mesh::{Command, DeliveryState, Input, Outcome, Read};
 use tortalk_model::{MessageId, UnixMillis};
 use tortalk_wire::{AckResult, Frame};
 
 use crate::puppet::{Harness, Puppet, ack, handed};
+use crate::relay_net::RelayNet;
 use crate::test_node::{START_MS, TestNode, WEEK_MS};
 use crate::world::World;
 
@@ -148,4 +149,23 @@ fn a_clock_that_is_wrong_for_a_moment_gives_nothing_up() {
     stage.wait(Duration::from_secs(3600));
     stage.wait(Duration::from_secs(60));
     assert_eq!(state(&stage), DeliveryState::NotConfirmed, "it has said so for an hour");
+}
+
+// req: DLV-11
+#[test]
+fn a_receipt_that_waits_for_the_clock_outlasts_a_restart() {
+    let mut net = RelayNet::pair([&[0], &[0]], 1);
+    net.world.people[1].clock_offset_ms = -3 * 3_600_000;
+    net.restart(1);
+    let id = net.world.send(0, 1, "hello");
+    net.run();
+    assert_eq!(net.world.people[1].received(), ["hello"]);
+    assert_eq!(net.world.state(0, &id), DeliveryState::AtRelay, "no key of Alice is valid yet");
+
+    net.world.people[1].clock_offset_ms = 0;
+    net.restart(1);
+    net.advance(Duration::from_secs(10));
+    assert_eq!(net.world.state(0, &id), DeliveryState::Delivered);
+    let states = net.world.people[1].store.repair_states().expect("readable");
+    assert!(states.iter().all(|(_, state)| state.owed_receipts.is_empty()));
 }

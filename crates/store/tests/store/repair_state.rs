@@ -22,6 +22,7 @@ fn repair_state_is_stored_until_it_is_the_default() {
     let chain_id = ChainId::from_bytes([4; 8]);
     state.open_resend = Some(ResendRequest { chain_id, from: 5, to: u64::MAX });
     state.last_resent = Some(ResentMessage::new(message_id(6), mailbox, key_id(&[7])));
+    state.owed_receipts = vec![message_id(9), message_id(10)];
     let put = |state| Write::PutRepairState { contact: person(1), state };
     let restored = Write::RestoredAt(UnixMillis(8));
     world.write(&[put(state.clone()), Write::MailboxExposed(mailbox), restored]);
