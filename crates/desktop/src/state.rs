@@ -130,10 +130,12 @@ pub struct State {
     pub dialog: Option<Dialog>,
     /// Drafts, muted contacts and unsent messages. The node stores them encrypted.
     pub notes: Notes,
-    /// True once the notes were read from the profile. From then on, those in memory are the newer.
+    /// True once the notes were read from the profile.
     has_loaded_notes: bool,
     /// The failed attempts to read them.
     notes_retries: notes_storage::Retries,
+    /// The attempts to save them.
+    notes_writes: notes_storage::Writes,
     /// The error of the last attempt to save the drafts, which would be lost on exit.
     pub drafts_unsaved: Option<ErrorKind>,
     /// The contacts' former identities.

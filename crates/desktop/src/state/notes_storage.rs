@@ -16,10 +16,19 @@ pub(super) struct Retries {
     is_due: bool,
 }
 
+/// Tracks whether the profile is known to have received the notes that are in memory.
+#[derive(Debug, Default)]
+pub(super) struct Writes {
+    unconfirmed: u32,
+    /// True if all were confirmed before the profile was opened, and none has followed.
+    is_settled: bool,
+}
+
 impl State {
     /// Returns the first request for the notes of a profile that was just opened.
     pub(super) fn load_notes(&mut self) -> Effect {
         self.notes_retries = Retries::default();
+        self.notes_writes.is_settled = self.notes_writes.unconfirmed == 0;
         request_notes()
     }
 
@@ -36,8 +45,15 @@ impl State {
         if self.stage != ProfileStage::Open || !std::mem::take(&mut self.notes.changed) {
             return None;
         }
+        let unconfirmed = self.notes_writes.unconfirmed.saturating_add(1);
+        self.notes_writes = Writes { unconfirmed, is_settled: false };
         let (key, text) = (KEY.to_owned(), self.notes.to_text());
         Some(Effect::Request(Request::Keep { key, text }, RequestTag::SaveNotes))
+    }
+
+    pub(super) const fn on_notes_saved(&mut self) {
+        self.notes_writes.unconfirmed = self.notes_writes.unconfirmed.saturating_sub(1);
+        self.drafts_unsaved = None;
     }
 
     /// True once the muted chats are known, or have failed to load. Notifications wait for that.
@@ -62,11 +78,15 @@ impl State {
 
     pub(super) fn on_notes_loaded(&mut self, stored: Notes) -> Vec<Effect> {
         let is_first = !std::mem::replace(&mut self.has_loaded_notes, true);
+        let is_saved = std::mem::take(&mut self.notes_writes).is_settled && !self.notes.changed;
         if is_first {
             // The user may have typed while loading failed.
             let meanwhile = std::mem::replace(&mut self.notes, stored);
             self.notes.merge(meanwhile);
             self.drafts_unsaved = None;
+        } else if is_saved && stored != Notes::default() {
+            // Another program may have restored a backup while the app had no node.
+            self.notes = stored;
         } else {
             // The previous node may have stopped before it saved them.
             self.notes.changed |= self.notes != stored;

@@ -119,7 +119,7 @@ impl State {
                     return self.handle_action(Action::OpenDialog(Dialog::Add));
                 }
             }
-            (RequestTag::SaveNotes, _) => self.drafts_unsaved = None,
+            (RequestTag::SaveNotes, _) => self.on_notes_saved(),
             (RequestTag::LoadNotes, Response::Kept { text }) => {
                 return self.on_notes_loaded(text.as_deref().map(Notes::parse).unwrap_or_default());
             }

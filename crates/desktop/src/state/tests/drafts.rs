@@ -163,6 +163,25 @@ fn a_restore_brings_the_notes_of_the_backup() {
 }
 
 #[test]
+fn a_restore_by_another_program_replaces_only_notes_that_were_saved() {
+    for (is_confirmed, expected) in [(true, "from the backup"), (false, "typed here")] {
+        let mut state = open();
+        state.handle_action(Action::Draft(bob(), "typed here".into()));
+        assert!(state.write_notes().is_some());
+        if is_confirmed {
+            state
+                .handle_event(BackendEvent::Response(RequestTag::SaveNotes, Ok(Response::Done {})));
+        }
+        state.handle_event(BackendEvent::Opened { shared: false });
+        let mut restored = Notes::default();
+        restored.drafts.insert(BOB.into(), "from the backup".into());
+        load(&mut state, &restored);
+        assert_eq!(state.notes.draft(&bob()), expected);
+        assert_eq!(state.write_notes().is_none(), is_confirmed);
+    }
+}
+
+#[test]
 fn a_batch_that_a_key_change_stops_returns_to_the_composer() {
     const NOW: &str = "b1b1b1b1b1b1b1b1";
     let outbox = |action| Action::File(bob(), files::FileAction::Outbox(action));
