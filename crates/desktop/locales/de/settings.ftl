@@ -38,6 +38,7 @@ settings-carry-means = Verschlüsselte Nachrichten speichern und weiterleiten, w
    *[other] Derzeit sind { $count } gespeichert.
 }
 settings-carry-count = Die Zahl enthält auch Bestätigungen und Schlüsselaktualisierungen.
+settings-carry-off = Gespeicherte Nachrichten werden noch weitergeleitet, neue werden nicht angenommen.
 settings-read = Lesebestätigungen
 settings-read-on = Kontakte sehen, wenn du ihre Nachrichten gelesen hast.
 settings-read-off = Kontakte sehen, dass eine Nachricht ankam, aber nicht, ob du sie gelesen hast.

@@ -41,6 +41,7 @@ settings-carry-means = Store encrypted messages and forward them to recipients w
    *[other] { $count } are stored now.
 }
 settings-carry-count = The count includes receipts and key updates.
+settings-carry-off = Stored messages are still forwarded, but no new ones are accepted.
 settings-read = Read receipts
 settings-read-on = Contacts see when you have read their messages.
 settings-read-off = Contacts see that a message arrived, but not that you read it.

@@ -38,6 +38,7 @@ settings-carry-means = Guarda mensajes cifrados y los reenvía si el destinatari
    *[other] Ahora hay { $count } guardados.
 }
 settings-carry-count = El recuento incluye confirmaciones y actualizaciones de claves.
+settings-carry-off = Los mensajes guardados se siguen reenviando, pero no se aceptan nuevos.
 settings-read = Confirmaciones de lectura
 settings-read-on = Tus contactos ven cuándo has leído sus mensajes.
 settings-read-off = Tus contactos ven que un mensaje llegó, pero no que lo leíste.

@@ -37,6 +37,7 @@ settings-carry-means = 存储加密消息，并转发给同样是你联系人的
    *[other] 当前存有 { $count } 条。
 }
 settings-carry-count = 此数量包括回执和密钥更新。
+settings-carry-off = 已存储的消息仍会转发，但不再接收新的消息。
 settings-read = 已读回执
 settings-read-on = 联系人能看到你已读他们的消息。
 settings-read-off = 联系人能看到消息已送达，但看不到你是否已读。

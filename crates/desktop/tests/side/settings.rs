@@ -555,3 +555,12 @@ fn the_passphrase_row_names_every_earlier_copy() {
     state.unprotected_profiles = vec!["a.before-restore".into()];
     assert!(shows_text(&settings(state), "a.before-restore, a.before-restore-2"));
 }
+
+#[test]
+fn turning_carrying_off_says_that_stored_messages_are_still_forwarded() {
+    for carry in [true, false] {
+        let mut state = populated_state();
+        put_settings(&mut state, SettingsLine { carry, ..fixtures::settings() });
+        assert_eq!(shows_text(&settings(state), "Stored messages are still forwarded"), !carry);
+    }
+}

@@ -58,6 +58,9 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
         let mut means = tr!(desk.scene.words, "settings-carry-means", count = carried);
         if carried > 0 {
             means = format!("{means} {}", desk.scene.words.tr("settings-carry-count"));
+            if !settings.carry {
+                means = format!("{means} {}", desk.scene.words.tr("settings-carry-off"));
+            }
         }
         switch(ui, desk, SettingId::Carry, &means, settings.carry, "network.carry");
         let on = settings.read_receipts;
