@@ -4,12 +4,13 @@
 use std::borrow::Cow;
 use std::fmt::Debug;
 use std::hash::Hash;
+use std::time::Duration;
 
 use eframe::egui::{Key, KeyboardShortcut, Modifiers, Rect, Ui, UiBuilder};
 
 use crate::design::text::registry;
 use crate::design::{LayoutDirection, theme};
-use crate::i18n::Translator;
+use crate::i18n::{Translator, time_format};
 use crate::prefs::Prefs;
 use crate::state::{Action, Dialog, Page, PersonId, PlatformCommand, ProfileStage, State};
 
@@ -112,6 +113,10 @@ pub fn show(
     }
     if state.stage == ProfileStage::Open && !state.lock_is_pending {
         show_profile(ui, all, scene, memory, out);
+        // "Today" must change in an idle window too. egui wakes slightly early.
+        if let Some(left) = time_format::until_tomorrow(now) {
+            ui.ctx().request_repaint_after(left + Duration::from_secs(1));
+        }
     } else {
         // Nothing that was typed or selected survives locking.
         *memory = ViewState {

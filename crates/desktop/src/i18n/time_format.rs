@@ -1,6 +1,7 @@
 //! Times and dates in the user's locale: `15:57` or `3:57 PM`, then Yesterday, Thu, 12 Mar.
 
 use std::env;
+use std::time::Duration;
 
 use icu_datetime::fieldsets::{E, MD, MDE, T, YMD, YMDE};
 use icu_datetime::input::{Date as IcuDate, Time};
@@ -117,6 +118,13 @@ pub fn full(words: &Translator, unix_ms: u64, now: u64) -> String {
 /// True if two timestamps are on the same local day.
 pub fn same_day(one: u64, other: u64) -> bool {
     days(one, other).is_some_and(|(one, other)| one == other)
+}
+
+/// Returns the time until the next local day begins.
+pub(crate) fn until_tomorrow(now: u64) -> Option<Duration> {
+    let now = local(now)?;
+    let tomorrow = now.date().tomorrow().ok()?.to_zoned(now.time_zone().clone()).ok()?;
+    now.duration_until(&tomorrow).try_into().ok()
 }
 
 /// Parses `de_AT.UTF-8@euro` or `de-AT`. `C` and `POSIX` are not languages.

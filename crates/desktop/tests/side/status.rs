@@ -605,3 +605,12 @@ fn a_locked_app_does_not_deny_that_another_program_receives_messages() {
     state.handle_event(BackendEvent::OpenElsewhere(true));
     assert!(!state.is_not_receiving());
 }
+
+#[test]
+fn an_idle_window_is_redrawn_when_the_day_changes() {
+    use tortalk_desktop::i18n::time_format::same_day;
+    let window = open(populated_state());
+    let delay = window.output().viewport_output[&eframe::egui::ViewportId::ROOT].repaint_delay;
+    let at = fixtures::NOW + u64::try_from(delay.as_millis()).expect("a redraw is scheduled");
+    assert!(same_day(fixtures::NOW, at - 2000) && !same_day(fixtures::NOW, at), "{delay:?}");
+}
