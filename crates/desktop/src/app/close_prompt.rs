@@ -3,7 +3,7 @@
 use eframe::egui::Ui;
 
 use crate::design::theme::{self, Typography};
-use crate::design::widgets::{ButtonKind, button, dialog, label};
+use crate::design::widgets::{ButtonKind, button, dialog, focus_by_default, label};
 use crate::i18n::Translator;
 use crate::state::{ProfileStage, State};
 
@@ -36,8 +36,8 @@ pub(super) fn show(ui: &Ui, words: &Translator, state: &State) -> Option<CloseCh
         ] {
             ui.add_space(8.0);
             let response = button(ui, kind, None, &text, Some(ui.available_width()));
-            if kind == ButtonKind::Primary && ui.memory(|memory| memory.focused().is_none()) {
-                response.request_focus();
+            if kind == ButtonKind::Primary {
+                focus_by_default(&response);
             }
             if response.clicked() {
                 answer = Some(meaning);

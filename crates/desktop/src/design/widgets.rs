@@ -39,6 +39,17 @@ pub fn click_area(
     response
 }
 
+/// Focuses the widget if nothing has the focus. Behind a dialog it does nothing, because it would
+/// take the focus from the dialog in every frame.
+pub(crate) fn focus_by_default(response: &Response) {
+    let is_free = response.ctx.memory(|memory| {
+        memory.focused().is_none() && memory.is_above_modal_layer(response.layer_id)
+    });
+    if is_free {
+        response.request_focus();
+    }
+}
+
 /// Paints a 2 px accent ring if the widget has keyboard focus.
 pub fn focus_ring(ui: &Ui, response: &Response, rect: Rect, radius: u8) {
     if response.has_focus() {

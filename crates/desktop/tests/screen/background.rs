@@ -218,6 +218,23 @@ fn closing_without_a_tray_asks() {
 
 #[test]
 #[ignore = "slow: real windows"]
+fn the_question_takes_the_focus_during_a_recording() {
+    let mut desktop = Desktop::new();
+    desktop.start_sound_server();
+    let alice = desktop.profile("Alice");
+    let _bob = alice.add_contact("Bob");
+    let app = desktop.launch(&alice);
+    app.click("Bob");
+    app.click("Record a voice message");
+    app.wait_for_focus("Stop recording");
+    app.close_window();
+    app.wait_for_focus("Keep running");
+    app.key("Return");
+    wait_eq(|| app.window(), None);
+}
+
+#[test]
+#[ignore = "slow: real windows"]
 fn the_background_setting_describes_what_closing_does() {
     let desktop = Desktop::new();
     let app = desktop.launch(&desktop.profile("Alice"));

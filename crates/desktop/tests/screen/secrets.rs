@@ -49,6 +49,10 @@ fn a_passphrase_leaves_no_undo_history_and_locks_the_app() {
     app.wait_for_focus("Passphrase");
     assert!(!app.shows("Bob"));
     wait_until("the node to stop", || alice.try_ask(Request::Status).is_none());
+    app.close_window();
+    app.wait_for_focus("Keep running");
+    app.key("Escape");
+    app.wait_for_focus("Passphrase");
     // A password manager may copy the line break too.
     desktop.set_selection(Selection::Clipboard, "tin kettle moon\r\n");
     app.key("ctrl+v Return");

@@ -221,3 +221,16 @@ fn a_key_change_keeps_the_recipients_of_a_forward() {
     let forward = MessageAction::Forward(ids, vec![id("b1b1")]);
     assert!(window.state().actions.contains(&Action::Message(id("b1b1"), forward)));
 }
+
+#[test]
+fn a_pasted_picture_focuses_the_composer_so_that_enter_sends_it() {
+    use eframe::egui::{Color32, ColorImage};
+    let mut window = chat_with_bob();
+    window.ctx.memory_mut(eframe::egui::Memory::stop_text_input);
+    window.run();
+    assert!(!window.ctx.text_edit_focused());
+    window.event(Event::PasteImage(ColorImage::filled([2, 2], Color32::RED).into()));
+    window.run_steps(2);
+    assert!(window.ctx.text_edit_focused());
+    assert_eq!(type_letter(&mut window), ("", "o"));
+}

@@ -328,7 +328,7 @@ fn type_anywhere(ui: &Ui, talk: &ChatContext<'_>, memory: &ComposerState) {
         Event::Text(text) => text != " " || continues,
         // Not Enter: it may just have ended another field, and would send the draft.
         Event::Key { key: Press::Backspace, pressed: true, .. } => continues,
-        Event::Paste(_) => true,
+        Event::Paste(_) | Event::PasteImage(_) => true,
         _ => false,
     };
     if let Some(id) = memory.id

@@ -8,7 +8,9 @@ use crate::design::LayoutDirection;
 use crate::design::icons::Icon;
 use crate::design::text::emoji::FAMILY;
 use crate::design::theme::{self, R_CONTROL, Typography};
-use crate::design::widgets::{self, Field, click_area, enter_pressed, focus_ring, hover, tooltip};
+use crate::design::widgets::{
+    self, Field, click_area, enter_pressed, focus_by_default, focus_ring, hover, tooltip,
+};
 use crate::state::Action;
 
 const COLUMNS: usize = 9;
@@ -96,10 +98,10 @@ impl Picker {
         let is_entered = enter_pressed(ui, &field);
         // A popup is measured invisibly first, and cannot take the focus then. After a click or
         // Enter nothing has the focus, and typing would go to the composer.
-        if ui.is_visible() && (!self.has_focused || ui.memory(|memory| memory.focused().is_none()))
-        {
-            self.has_focused = true;
+        if ui.is_visible() && !std::mem::replace(&mut self.has_focused, true) {
             field.request_focus();
+        } else if ui.is_visible() {
+            focus_by_default(&field);
         }
         let hand = emojis::get("✋").map_or("", |hand| toned(hand).as_str());
         if cell(ui, tone_rect, hand, &words.tr("talk-emoji-tone"), false).clicked() {

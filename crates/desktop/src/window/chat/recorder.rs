@@ -7,7 +7,7 @@ use super::attachment::{paint_bars, plain_button, round_button};
 use crate::design::LayoutDirection;
 use crate::design::icons::Icon;
 use crate::design::theme::{self, Typography};
-use crate::design::widgets::{Anchor, icon_button, line_label};
+use crate::design::widgets::{Anchor, focus_by_default, icon_button, line_label};
 use crate::state::Action;
 use crate::state::files::{FileAction, FileCommand, Recording, RecordingEnd, VoiceAction};
 use crate::tr;
@@ -83,9 +83,9 @@ pub(super) fn bar(
     let stop = plain_button(ui, side.end(rect, 64.0), "stop", Icon::Square, &stop);
     let send = words.tr("files-record-send");
     let send = round_button(ui, side.end(rect, 24.0), "recording", Icon::ArrowUp, &send);
-    if has_keyboard && ui.memory(|memory| memory.focused().is_none()) {
+    if has_keyboard {
         // Not Send: a held Enter key that started the recording must not send it.
-        stop.request_focus();
+        focus_by_default(&stop);
     }
     let action = match (discard, stop.clicked(), send.clicked()) {
         (true, ..) => VoiceAction::Discard,

@@ -13,8 +13,8 @@ use crate::design::{
     icons::{self, Icon},
     theme::{self, Typography},
     widgets::{
-        ButtonKind, Field, button, enter_pressed, group, icon_button, label, mix, progress,
-        row_button,
+        ButtonKind, Field, button, enter_pressed, focus_by_default, group, icon_button, label, mix,
+        progress, row_button,
     },
 };
 use crate::notice_text::NoticeText;
@@ -126,9 +126,7 @@ fn welcome(
     let name = tr("people-start-name");
     let error = fault.as_deref().or(trouble);
     let field = in_column(ui, |ui| Field::new(&mut memory.name, &name).error(error).show(ui));
-    if ui.memory(|all| all.focused().is_none()) {
-        field.request_focus();
-    }
+    focus_by_default(&field);
     ui.add_space(12.0);
     let go = tr(if busy { "people-start-busy" } else { "people-start-go" });
     let pressed = ui.add_enabled_ui(!busy, |ui| {
@@ -153,9 +151,7 @@ fn choose(ui: &mut Ui, known: &[ProfileEntry], scene: ViewContext<'_>, out: &mut
         group(ui, "", |ui| {
             for profile in known {
                 let row = ui.push_id(&profile.dir, |ui| row_button(ui, &profile.name, "")).inner;
-                if ui.memory(|all| all.focused().is_none()) {
-                    row.request_focus();
-                }
+                focus_by_default(&row);
                 if row.clicked() {
                     out.push(Action::ChooseProfile(profile.dir.clone()));
                 }
@@ -196,8 +192,8 @@ fn locked(
     let field =
         if memory.passphrase_visible { field.secret() } else { field.password() }.show_in(ui, rect);
     // The user may still be typing a message.
-    if !scene.state.has_lost_shared_node && ui.memory(|all| all.focused().is_none()) {
-        field.request_focus();
+    if !scene.state.has_lost_shared_node {
+        focus_by_default(&field);
     }
     let (glyph, eye) = if memory.passphrase_visible {
         (Icon::EyeOff, "people-lock-hide")
