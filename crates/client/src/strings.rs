@@ -131,7 +131,9 @@ impl fmt::Display for Sentence<'_> {
             Self::NotConfirmed(name) => {
                 write!(f, "{}'s device has not confirmed it yet", safe(name))
             }
-            Self::NotPickedUp(name) => write!(f, "Waiting for {} to pick it up", safe(name)),
+            Self::NotPickedUp(name) => {
+                write!(f, "Waiting for {} to pick it up and confirm it", safe(name))
+            }
             Self::NotRead(name) => write!(f, "No read receipt from {} yet", safe(name)),
         }
     }

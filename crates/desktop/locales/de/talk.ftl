@@ -143,7 +143,8 @@ talk-next-accept = Sie geht los, sobald { $name } dich angenommen hat
 talk-next-met = Wartet darauf, dass { $carrier } sie an { $name } weitergibt, falls beide Kontakte sind
 talk-next-met-nobody = Wartet darauf, dass jemand davon sie an { $name } weitergibt, falls beide Kontakte sind
 talk-next-confirm = Das Gerät von { $name } hat sie noch nicht bestätigt
-talk-next-relay = Wartet darauf, dass { $name } sie abholt
+talk-next-relay = Wartet darauf, dass { $name } sie abholt und bestätigt
+talk-no-own-relay = Sie ist vielleicht schon angekommen. Du hast kein funktionierendes Relay, daher erreichen dich Bestätigungen und Antworten nur direkt oder über einen gemeinsamen Kontakt. Prüfe deine Relays in den Einstellungen.
 talk-next-read = Ob { $name } sie gelesen hat, ist noch nicht bekannt
 
 talk-stop = Senden abbrechen

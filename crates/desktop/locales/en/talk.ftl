@@ -159,7 +159,8 @@ talk-next-accept = Will be sent when { $name } accepts your request
 talk-next-met = Waiting for { $carrier } to pass it on to { $name }, if they are contacts
 talk-next-met-nobody = Waiting for one of them to pass it on to { $name }, if they are contacts
 talk-next-confirm = { $name }'s device has not confirmed it yet
-talk-next-relay = Waiting for { $name } to pick it up
+talk-next-relay = Waiting for { $name } to pick it up and confirm it
+talk-no-own-relay = It may have arrived already. You have no working relay, so receipts and replies reach you only directly or through a mutual contact. Check your relays in Settings.
 # The recipient may have turned read receipts off, so do not say "unread".
 talk-next-read = No read receipt from { $name } yet
 

@@ -143,7 +143,8 @@ talk-next-accept = Saldrá cuando { $name } te acepte
 talk-next-met = Esperando a que { $carrier } se lo entregue a { $name }, si son contactos
 talk-next-met-nobody = Esperando a que alguien se lo entregue a { $name }, si son contactos
 talk-next-confirm = El dispositivo de { $name } aún no lo ha confirmado
-talk-next-relay = Esperando a que { $name } lo recoja
+talk-next-relay = Esperando a que { $name } lo recoja y lo confirme
+talk-no-own-relay = Puede que ya haya llegado. No tienes ningún relé que funcione, así que las confirmaciones y respuestas solo te llegan directamente o por un contacto común. Revisa tus relés en Ajustes.
 talk-next-read = Aún no se sabe si { $name } lo ha leído
 
 talk-stop = Cancelar envío

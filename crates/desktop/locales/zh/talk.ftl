@@ -136,7 +136,8 @@ talk-next-accept = { $name } 接受你之后，它就会出发
 talk-next-met = 等待 { $carrier } 转交给 { $name }（需双方互为联系人）
 talk-next-met-nobody = 等待其中一人转交给 { $name }（需双方互为联系人）
 talk-next-confirm = { $name } 的设备还没有确认收到
-talk-next-relay = 等待 { $name } 接收
+talk-next-relay = 等待 { $name } 接收并确认
+talk-no-own-relay = 它可能已经送达。你没有可用的中继，因此回执和回复只能直接送达或经由共同联系人送达。请在设置中检查中继。
 talk-next-read = 还不知道 { $name } 有没有看
 
 talk-stop = 取消发送

@@ -614,3 +614,28 @@ fn an_idle_window_is_redrawn_when_the_day_changes() {
     let at = fixtures::NOW + u64::try_from(delay.as_millis()).expect("a redraw is scheduled");
     assert!(same_day(fixtures::NOW, at - 2000) && !same_day(fixtures::NOW, at), "{delay:?}");
 }
+
+#[test]
+fn delivery_details_say_that_a_receipt_needs_an_own_relay() {
+    use tortalk_node::control::protocol::{RelayLine, TimelineItem};
+    let own = |state| vec![RelayLine { state, ..fixtures::status().relays.remove(0) }];
+    let cases =
+        [(own(RelayState::Up), false), (own(RelayState::Unreachable), true), (Vec::new(), true)];
+    for (relays, is_said) in cases {
+        let mut state = populated_state();
+        put_status(&mut state, Status { relays, ..fixtures::status() });
+        let message = fixtures::message(BOB, 91, "Hello", 1, Some("at relay"));
+        for effect in state.handle_action(Action::Navigate(Page::Chat(id(BOB)))) {
+            let Effect::Request(Request::Timeline { .. }, tag) = effect else { continue };
+            let items = vec![TimelineItem::from(message.clone())];
+            state.handle_event(BackendEvent::Response(tag, Ok(Response::Timeline { items })));
+        }
+        let mut window = open(state);
+        window.get_by_label("At the relay").click();
+        window.run();
+        window.state_mut().state.evidence = Some(Box::new(message));
+        window.run();
+        assert!(shows_text(&window, "to pick it up and confirm it"));
+        assert_eq!(shows_text(&window, "It may have arrived already"), is_said);
+    }
+}

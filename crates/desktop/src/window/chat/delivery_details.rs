@@ -1,7 +1,7 @@
 //! The delivery details popup: a message's history and the available actions.
 
 use eframe::egui::{Rect, Role, Sense, Stroke, Ui, WidgetInfo, vec2};
-use tortalk_node::control::protocol::MessageLine;
+use tortalk_node::control::protocol::{DeliveryState, MessageLine};
 
 use super::steps::{self, DeliveryAction, Step};
 use super::view_state::MessageViewState;
@@ -60,9 +60,16 @@ fn sent(
     // No acceptance or receipt is expected from a blocked contact.
     steps.retain(|step| step.at.is_some() || !person.is_blocked());
     let remedy = steps::available_action(message);
+    let state = talk.scene.state;
+    let lacks_return_route = message.delivery_state() == Some(DeliveryState::AtRelay)
+        && !(person.linked || person.is_blocked())
+        && (state.relays().is_empty() || state.are_relays_down());
     let mut done = false;
     let close = popup(ui, "talk where", from, WIDTH, |ui| {
         timeline(ui, talk, &steps);
+        if lacks_return_route {
+            label(ui, Typography::Small, theme::of(ui).warn, &tr.tr("talk-no-own-relay"));
+        }
         match remedy {
             None => {}
             Some(DeliveryAction::Cancel) => {
