@@ -134,6 +134,7 @@ side-drafts-unsaved = Your drafts are too long to be saved and will be lost when
 side-drafts-failed = Drafts and messages marked “Not sent” cannot be saved right now. They will be lost if you quit or lock torTalk.
 side-drafts-unreadable = Your saved drafts, unsent messages and muted chats cannot be read. New ones are not saved until they can be read again or you discard them.
 side-drafts-discard = Discard saved drafts
+side-node-stalled = The program that runs this profile is not responding. Your latest messages and drafts are not saved yet, and may be lost if you quit. Resume or end that program.
 side-key-change = Encrypting your chats with a new key: { $percent } %
 side-key-replaced = You have a new key; contacts switch to it once they are reached. Now set a new passphrase, make a new backup and destroy the old recovery sheet.
 side-code-created = Your recovery code is ready. Earlier backups do not accept it, so make a new backup.

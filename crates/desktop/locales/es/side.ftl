@@ -112,6 +112,7 @@ side-drafts-unsaved = Tus borradores son demasiado largos para guardarse y se pe
 side-drafts-failed = Ahora no se pueden guardar los borradores ni los mensajes sin enviar. Se perderán si cierras o bloqueas torTalk.
 side-drafts-unreadable = No se pueden leer tus borradores, mensajes sin enviar y chats silenciados guardados. Los nuevos no se guardarán hasta que puedan leerse o los descartes.
 side-drafts-discard = Descartar borradores guardados
+side-node-stalled = El programa que ejecuta este perfil no responde. Tus últimos mensajes y borradores aún no se han guardado y pueden perderse si sales. Reanuda o cierra ese programa.
 side-key-change = Cifrando tus chats con una clave nueva: { $percent } %
 side-key-replaced = Tienes una clave nueva; tus contactos la usarán en cuanto se les localice. Ahora define una contraseña nueva, haz otra copia de seguridad y destruye la hoja de recuperación antigua.
 side-code-created = Tu código de recuperación está listo. Las copias anteriores no lo aceptan, así que haz otra copia de seguridad.
