@@ -40,6 +40,13 @@ fn a_message_of_unknown_age_does_not_hide_that_a_contact_is_silent() {
     assert_seed_passes(142);
 }
 
+/// The contact changes their key twice, and the request of the identity in between is pending.
+// req: REQ-55
+#[test]
+fn declining_an_unproved_successor_ends_the_warning_about_a_revoked_key() {
+    assert_seed_passes(24);
+}
+
 // req: ATT-13, ATT-14
 #[test]
 fn a_file_arrives_on_a_link_without_an_upload_and_otherwise_through_the_relay() {

@@ -112,7 +112,8 @@ fn a_deposit_that_crosses_a_change_of_relays_is_repeated() {
 /// Each of these seeds needs a rule that no pair of events needs.
 #[test]
 fn selected_seeds_pass() {
-    let seeds = [43, 59, 83, 84, 121, 138, 167, 186, 191, 360, 378, 437, 444, 472, 642, 745, 961];
+    let seeds =
+        [43, 59, 83, 84, 121, 138, 167, 186, 191, 360, 378, 437, 444, 472, 642, 745, 944, 961];
     assert_pass(seeds.map(|seed| (format!("--life --seed {seed}"), life::plan(seed))));
 }
 

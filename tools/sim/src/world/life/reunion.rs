@@ -248,9 +248,26 @@ impl World {
             }
             if self.entry(user, contact).is_some_and(|entry| entry.identity == identity) {
                 has_acted |= self.drop_old_identities(user, contact)?;
+                self.decline_old_requests(user, contact)?;
             }
         }
         Ok(has_acted)
+    }
+
+    /// Declines the requests of a contact's earlier identities. While an unproved successor's
+    /// request is pending, the node warns about the revoked key (REQ-55).
+    fn decline_old_requests(&mut self, user: usize, contact: usize) -> Result<(), Violation> {
+        let (current, identities) =
+            (self.identity_of(contact), &self.life.users[contact].identities);
+        let requests =
+            self.devices[user].core().into_iter().flat_map(|core| core.mesh().requests());
+        let senders = requests.map(|request| request.identity);
+        let old: Vec<_> =
+            senders.filter(|one| *one != current && identities.contains(one)).collect();
+        for identity in old {
+            self.command(user, Request::Decline { who: identity.to_string() })?;
+        }
+        Ok(())
     }
 
     /// Removes and blocks a contact's earlier identities that the node could not connect with the
