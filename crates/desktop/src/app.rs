@@ -2,6 +2,7 @@
 
 mod backlog;
 mod close_prompt;
+mod closing;
 mod idle;
 pub(crate) mod instance;
 #[cfg(target_os = "linux")]
@@ -31,7 +32,6 @@ use crate::system::single_instance::InstanceGuard;
 use crate::tr;
 use crate::window::{self, ViewState};
 use backlog::Backlog;
-use close_prompt::CloseChoice;
 use idle::Idle;
 use visibility::Visibility;
 pub(crate) use visibility::{RaiseStrategy, WindowRequest};
@@ -325,14 +325,14 @@ impl App {
                 self.save_prefs(ctx, &prefs);
                 self.apply_prefs(ctx, *prefs);
             }
-            PlatformCommand::Quit => self.visibility.quit(ctx),
+            PlatformCommand::Quit => self.request_quit(ctx),
             other => self.platform.execute(&self.words, other),
         }
     }
 
     /// Determines whether the user is looking at the window.
     fn update_attention(&mut self, ctx: &Context) {
-        let looking = !self.visibility.is_asking
+        let looking = self.visibility.question.is_none()
             && visibility::has_focus(ctx)
             && self.visibility.is_on_screen(ctx)
             && !self.idle.is_idle();
@@ -348,11 +348,8 @@ impl App {
         self.state.notifications_paused = self.platform.is_paused();
         self.state.tray_missing = !self.platform.has_tray();
         self.state.drop_unsupported = self.visibility.is_on_wayland();
-        // The list of profiles has nothing to run, and one of them may be running already.
-        let is_choosing = matches!(self.state.stage, ProfileStage::Choosing(_));
-        let keep_running = self.state.prefs.background && !is_choosing;
-        let has_tray = self.platform.has_tray();
-        let went_to_tray = self.visibility.update(ctx, keep_running, has_tray);
+        let went_to_tray = self.handle_close_button(ctx);
+        self.visibility.reopen_if_tray_is_missing(ctx, self.platform.has_tray());
         self.is_in_background = went_to_tray || self.is_in_background && !self.state.is_attended;
         if self.is_in_background && self.state.is_not_receiving() {
             self.is_in_background = false;
@@ -418,9 +415,10 @@ impl App {
                 }
                 BackendEvent::Tray(event) => {
                     if self.platform.on_tray_event(event) {
-                        self.visibility.quit(ctx);
+                        self.request_quit(ctx);
                     }
                 }
+                BackendEvent::Quit => self.visibility.quit(ctx),
                 news => {
                     let orders = self.state.handle_event(news);
                     self.execute(ctx, orders);
@@ -441,12 +439,12 @@ impl App {
     pub fn paint(&mut self, ui: &mut Ui) {
         self.idle.record_input(ui.ctx());
         // Before the views, so that Esc reaches the question first.
-        let was_asking = self.visibility.is_asking;
+        let was_asking = self.visibility.question.is_some();
         self.show_close_prompt(ui);
         let mut out = Vec::new();
         window::show(ui, &self.state, &self.words, now(), &mut self.view_state, &mut out);
         // After the views: the prompt still blocks the focus in the frame that answers it.
-        if was_asking && !self.visibility.is_asking {
+        if was_asking && self.visibility.question.is_none() {
             self.view_state.on_prompt_closed();
         }
         let ctx = ui.ctx().clone();
@@ -460,21 +458,6 @@ impl App {
         input::delay_up(&ctx, chat.is_some_and(|who| self.state.is_storing(who)));
         let orders = self.state.notify_of_unseen();
         self.execute(&ctx, orders);
-    }
-
-    fn show_close_prompt(&mut self, ui: &Ui) {
-        if !self.visibility.is_asking {
-            return;
-        }
-        let Some(answer) = close_prompt::show(ui, &self.words, &self.state) else {
-            return;
-        };
-        self.visibility.is_asking = false;
-        match answer {
-            CloseChoice::KeepRunning => self.visibility.close(ui.ctx()),
-            CloseChoice::Quit => self.visibility.quit(ui.ctx()),
-            CloseChoice::Cancel => ui.ctx().request_repaint(),
-        }
     }
 
     /// Reports that the clipboard's owner has answered a paste, or has not.

@@ -47,6 +47,8 @@ use recover::PendingRecovery;
 pub(crate) const DEFAULT_PROFILE: &str = "default";
 /// Time allowed for queued writes to finish when the profile is closed.
 const FLUSH_TIMEOUT: Duration = Duration::from_secs(5);
+/// The time after which a shared node that has not answered a write counts as stalled.
+const STALL_TIMEOUT: Duration = Duration::from_secs(5);
 /// Time allowed for another process's node to finish stopping, and the interval between attempts.
 const TAKEOVER_TIMEOUT: Duration = Duration::from_secs(5);
 const TAKEOVER_RETRY_INTERVAL: Duration = Duration::from_millis(50);
@@ -428,7 +430,12 @@ impl BackendLoop {
         let writer = tokio::spawn(async move {
             while let Some((request, why)) = to_write.recv().await {
                 let is_setting = matches!(request, Request::Set { .. });
-                request_and_report(&asked, request, why, &sender).await;
+                let write = request_and_report(&asked, request, why, &sender);
+                if shared {
+                    report_stall(write, &sender).await
+                } else {
+                    write.await
+                }
                 if is_setting {
                     files::report_settings(dir.clone(), sender.clone()).await;
                 }
@@ -555,6 +562,16 @@ fn is_damage(error: &SessionError) -> bool {
 fn is_node_stopping(error: &SessionError) -> bool {
     matches!(error, SessionError::Client(ClientError::Broken(_)))
         || error.kind() == Some(ErrorKind::Stopping)
+}
+
+/// Awaits a write, and reports for how long it is overdue, as with a suspended `tortalk run`.
+async fn report_stall(write: impl Future<Output = ()>, sender: &EventSender) {
+    tokio::pin!(write);
+    if tokio::time::timeout(STALL_TIMEOUT, &mut write).await.is_err() {
+        sender.send(BackendEvent::NodeStalled(true));
+        write.await;
+        sender.send(BackendEvent::NodeStalled(false));
+    }
 }
 
 async fn request_and_report(

@@ -40,6 +40,7 @@ mod person;
 mod phones;
 mod platform;
 mod problems;
+mod quitting;
 mod reachability;
 mod recovery;
 mod reminders;
@@ -212,6 +213,8 @@ pub struct State {
     pub drop_unsupported: bool,
     /// True if another process runs the node, which then outlives the window.
     pub node_is_shared: bool,
+    /// True while a shared node is overdue with the answer to a write.
+    pub(crate) node_is_stalled: bool,
     /// True if the user is looking at the window.
     pub is_attended: bool,
     /// New messages of the open conversation, which notify if they are out of view.

@@ -106,9 +106,7 @@ pub fn show(
     registry::forget_closed_fields(ui.ctx());
     edit_menu::close_on_key(ui);
     edit_menu::translate_insert_keys(ui);
-    // Quitting would void a recovery sheet that is not confirmed yet. The key is still consumed,
-    // or egui would close the window.
-    if ui.input_mut(|input| input.consume_shortcut(&QUIT)) && state.dialog != Some(Dialog::Sheet) {
+    if ui.input_mut(|input| input.consume_shortcut(&QUIT)) {
         out.push(Action::Platform(PlatformCommand::Quit));
     }
     if state.stage == ProfileStage::Open && !state.lock_is_pending {

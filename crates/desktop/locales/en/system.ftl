@@ -6,6 +6,9 @@ system-close-text = This desktop has no StatusNotifier tray, so no icon will sho
 system-close-locked = This desktop has no StatusNotifier tray, so no icon will show that torTalk is running. It receives no messages until you start it again and open your profile.
 system-close-shared = This desktop has no StatusNotifier tray, so no icon will show that the app is running. If you quit, another torTalk process still receives your messages, but you get no notifications.
 system-close-keep = Keep running
+system-close-sheet = Confirm or cancel this sheet before you close torTalk. Its code is not valid until you confirm it.
+system-unsaved-title = Quit without saving?
+system-unsaved-text = Your latest drafts and messages are not saved yet, and may be lost if you quit now. torTalk quits by itself if they are saved while this question is open.
 
 # Below the switch for running in the background.
 system-background-off = Closing the window quits torTalk.

@@ -1,7 +1,8 @@
-//! The prompt shown when the window is closed on a desktop without a tray.
+//! The questions that are asked before the window closes.
 
 use eframe::egui::Ui;
 
+use super::visibility::Question;
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{ButtonKind, button, dialog, focus_by_default, label};
 use crate::i18n::Translator;
@@ -14,14 +15,24 @@ pub(super) enum CloseChoice {
     Cancel,
 }
 
-pub(super) fn show(ui: &Ui, words: &Translator, state: &State) -> Option<CloseChoice> {
-    let text = match state.stage {
-        ProfileStage::Open if state.node_is_shared => "system-close-shared",
-        ProfileStage::Open => "system-close-text",
-        _ if state.is_open_elsewhere => "system-close-shared",
-        _ => "system-close-locked",
+pub(super) fn show(
+    ui: &Ui,
+    words: &Translator,
+    state: &State,
+    question: Question,
+) -> Option<CloseChoice> {
+    let (quit, cancel) = (("tray-quit", CloseChoice::Quit), ("cancel", CloseChoice::Cancel));
+    // The first choice is the default.
+    let (title, text, choices) = match question {
+        Question::KeepRunning => {
+            let keep = ("system-close-keep", CloseChoice::KeepRunning);
+            ("system-close-title", effect_of_closing(state), vec![keep, quit, cancel])
+        }
+        Question::QuitUnsaved => {
+            ("system-unsaved-title", "system-unsaved-text", vec![cancel, quit])
+        }
     };
-    let title = words.tr("system-close-title");
+    let title = words.tr(title);
     let mut answer = None;
     let dismissed = dialog(ui, &title, 420.0, |ui| {
         let colors = theme::of(ui);
@@ -29,13 +40,10 @@ pub(super) fn show(ui: &Ui, words: &Translator, state: &State) -> Option<CloseCh
         ui.add_space(8.0);
         label(ui, Typography::Body, colors.soft, &words.tr(text));
         ui.add_space(12.0);
-        for (kind, text, meaning) in [
-            (ButtonKind::Primary, words.tr("system-close-keep"), CloseChoice::KeepRunning),
-            (ButtonKind::Secondary, words.tr("tray-quit"), CloseChoice::Quit),
-            (ButtonKind::Secondary, words.tr("cancel"), CloseChoice::Cancel),
-        ] {
+        for (index, (text, meaning)) in choices.into_iter().enumerate() {
+            let kind = if index == 0 { ButtonKind::Primary } else { ButtonKind::Secondary };
             ui.add_space(8.0);
-            let response = button(ui, kind, None, &text, Some(ui.available_width()));
+            let response = button(ui, kind, None, &words.tr(text), Some(ui.available_width()));
             if kind == ButtonKind::Primary {
                 focus_by_default(&response);
             }
@@ -45,4 +53,13 @@ pub(super) fn show(ui: &Ui, words: &Translator, state: &State) -> Option<CloseCh
         }
     });
     answer.or_else(|| dismissed.then_some(CloseChoice::Cancel))
+}
+
+fn effect_of_closing(state: &State) -> &'static str {
+    match state.stage {
+        ProfileStage::Open if state.node_is_shared => "system-close-shared",
+        ProfileStage::Open => "system-close-text",
+        _ if state.is_open_elsewhere => "system-close-shared",
+        _ => "system-close-locked",
+    }
 }

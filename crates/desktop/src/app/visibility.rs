@@ -34,6 +34,15 @@ enum WindowState {
     Absent,
 }
 
+/// What the user is asked before the window closes.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Question {
+    /// Whether to keep running on a desktop without a tray.
+    KeepRunning,
+    /// Whether to quit although text is not saved.
+    QuitUnsaved,
+}
+
 /// Window state that outlives any single window.
 pub(super) struct Visibility {
     window: WindowState,
@@ -43,8 +52,7 @@ pub(super) struct Visibility {
     /// The app was hidden on the assumption that a tray icon shows it is running.
     relies_on_tray: bool,
     tray_missing_since: Option<Instant>,
-    /// The user closed the window on a desktop without a tray and is asked what to do.
-    pub(super) is_asking: bool,
+    pub(super) question: Option<Question>,
     pub(super) is_quitting: bool,
 }
 
@@ -57,7 +65,7 @@ impl Visibility {
             request: (!hidden).then(WindowRequest::default),
             relies_on_tray: hidden,
             tray_missing_since: None,
-            is_asking: false,
+            question: None,
             is_quitting: false,
         }
     }
@@ -138,27 +146,28 @@ impl Visibility {
         self.close(ctx);
     }
 
-    /// Handles the window's close button and a missing tray. Returns true if the button has sent
-    /// the app to the tray.
-    pub(super) fn update(&mut self, ctx: &Context, keep_running: bool, has_tray: bool) -> bool {
-        let is_closed = self.is_open() && ctx.input(|input| input.viewport().close_requested());
-        if is_closed {
-            self.is_asking = keep_running && !has_tray;
-            if self.is_asking {
-                ctx.send_viewport_cmd(ViewportCommand::CancelClose);
-                // It may have been closed from the taskbar while minimised.
-                self.raise(ctx, None);
-            } else {
-                self.window = WindowState::Closing;
-                self.is_quitting = !keep_running;
-                self.relies_on_tray = true;
-            }
-        }
-        self.reopen_if_tray_is_missing(ctx, has_tray);
-        is_closed && keep_running && has_tray
+    /// True if the user has used the window's close button.
+    pub(super) fn is_close_requested(&self, ctx: &Context) -> bool {
+        self.is_open() && ctx.input(|input| input.viewport().close_requested())
     }
 
-    fn reopen_if_tray_is_missing(&mut self, ctx: &Context, has_tray: bool) {
+    /// Shows the window to a user who has tried to close it or to quit.
+    pub(super) fn keep_open(&mut self, ctx: &Context, question: Option<Question>) {
+        self.question = question;
+        if self.is_close_requested(ctx) {
+            ctx.send_viewport_cmd(ViewportCommand::CancelClose);
+        }
+        // It may have been closed from the taskbar while minimised, or be in the tray.
+        self.raise(ctx, None);
+    }
+
+    /// Lets the close button send the app to the tray.
+    pub(super) const fn hide_in_tray(&mut self) {
+        (self.window, self.question) = (WindowState::Closing, None);
+        self.relies_on_tray = true;
+    }
+
+    pub(super) fn reopen_if_tray_is_missing(&mut self, ctx: &Context, has_tray: bool) {
         if has_tray || !self.relies_on_tray || !self.is_hidden() {
             self.tray_missing_since = None;
             return;

@@ -723,7 +723,7 @@ impl State {
         self.node_predates_safety = false;
         self.pending_lookups.clear();
         self.successors.asked.clear();
-        self.texts_in_flight = 0;
+        (self.texts_in_flight, self.node_is_stalled) = (0, false);
         self.threads.clear();
         let mut orders = vec![self.load_notes()];
         orders.extend(self.refresh_all());

@@ -90,8 +90,10 @@ pub enum BackendEvent {
     Raise(Option<String>),
     /// A request from a notification to show a conversation.
     ShowChat(PersonId),
-    /// A request to quit, including the background process.
+    /// A signal to quit, including the background process. The user is not asked.
     Quit,
+    /// True while a shared node is overdue with the answer to a write.
+    NodeStalled(bool),
     /// A `mesh:` address was opened from outside.
     Invite(String),
     /// True if torTalk starts at login.

@@ -159,9 +159,10 @@ impl State {
                 Vec::new()
             }
             // The app handles these itself.
-            BackendEvent::Raise(_) | BackendEvent::Tray(_) | BackendEvent::ReducedMotion(_) => {
-                Vec::new()
-            }
+            BackendEvent::Quit
+            | BackendEvent::Raise(_)
+            | BackendEvent::Tray(_)
+            | BackendEvent::ReducedMotion(_) => Vec::new(),
             BackendEvent::Dropped(file, found) => {
                 self.on_dropped_image(&file, found);
                 Vec::new()
@@ -174,6 +175,10 @@ impl State {
                 self.notifier_missing = !can_notify;
                 Vec::new()
             }
+            BackendEvent::NodeStalled(is_stalled) => {
+                self.node_is_stalled = is_stalled;
+                Vec::new()
+            }
             BackendEvent::ScanFinished => {
                 self.scan.busy = false;
                 Vec::new()
@@ -182,7 +187,6 @@ impl State {
                 self.scan.camera = CameraState::Off;
                 Vec::new()
             }
-            BackendEvent::Quit => self.handle_action(Action::Platform(PlatformCommand::Quit)),
             BackendEvent::ShowChat(who) => {
                 // An open chat keeps its position, so the message may be out of view.
                 let unread = self.people.get(&who).filter(|one| one.unread > 0);

@@ -221,11 +221,6 @@ impl State {
         send(to, text, reply.map(|reply| reply.message_id))
     }
 
-    /// True while another program's node has not answered for a text that the user has sent.
-    pub(crate) const fn awaits_shared_node(&self) -> bool {
-        self.node_is_shared && self.texts_in_flight > 0
-    }
-
     /// True if a message that the user has sent may not be in the loaded conversation yet.
     pub fn is_storing(&self, who: &PersonId) -> bool {
         self.texts_in_flight > 0

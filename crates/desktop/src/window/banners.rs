@@ -31,16 +31,11 @@ const BUTTON_STRIP_HEIGHT: f32 = 48.0;
 /// small write can succeed between two failures, and the bar would come and go.
 const STORE_ERROR_SECONDS: f64 = 15.0;
 
-/// The time after which a node that has not stored a sent text counts as stalled, in seconds.
-const STALL_SECONDS: f64 = 5.0;
-
 /// The texts on screen that go by themselves, each with the time at which it expires.
 #[derive(Default)]
 pub(super) struct Expiry {
     confirmation: Option<(String, f64)>,
     store_error: Option<(String, f64)>,
-    /// The time from which the node counts as stalled, unless it answers.
-    stalled_at: Option<f64>,
 }
 
 /// Renders the active bars and returns the rest of `all`.
@@ -58,7 +53,11 @@ pub(super) fn notices(
         Some(_) => warning_bar(ui, all, &scene.words.tr("side-elsewhere")).1,
     };
     let all = drafts_error(ui, all, scene, out);
-    let all = stalled_node(ui, all, scene, &mut expiry.stalled_at);
+    let all = if scene.state.node_is_stalled {
+        warning_bar(ui, all, &scene.words.tr("side-node-stalled")).1
+    } else {
+        all
+    };
     let all = scene.state.key_change.map_or(all, |percent| {
         let line = crate::tr!(scene.words, "side-key-change", percent = u64::from(percent));
         let (bar, rest) = notice_bar(ui, all, (theme::of(ui).accent, Icon::Info), &line);
@@ -140,21 +139,6 @@ fn drafts_error(ui: &mut Ui, all: Rect, scene: ViewContext<'_>, out: &mut Vec<Ac
         out.push(Action::DiscardUnreadableNotes);
     }
     rest.with_min_y(strip.bottom())
-}
-
-/// Renders the bar for a shared node that does not answer, such as a suspended `tortalk run`, and
-/// returns the rest of `all`.
-fn stalled_node(ui: &mut Ui, all: Rect, scene: ViewContext<'_>, at: &mut Option<f64>) -> Rect {
-    let now = ui.input(|input| input.time);
-    *at = scene.state.awaits_shared_node().then(|| at.unwrap_or(now + STALL_SECONDS));
-    match *at {
-        None => all,
-        Some(at) if now < at => {
-            ui.ctx().request_repaint_after(Duration::from_secs_f64(at - now));
-            all
-        }
-        Some(_) => warning_bar(ui, all, &scene.words.tr("side-node-stalled")).1,
-    }
 }
 
 /// Renders the bar for a storage error, and returns the rest of `all`.

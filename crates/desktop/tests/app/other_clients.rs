@@ -6,11 +6,11 @@ use eframe::egui::{Key, Modifiers};
 use serde_json::json;
 use tortalk_client::profiles;
 use tortalk_client::session::{Reach, Session};
-use tortalk_desktop::state::{Action, Page};
+use tortalk_desktop::state::{Action, Page, PlatformCommand};
 use tortalk_node::control::protocol::{Request, Response};
 
 use crate::failures::friends;
-use crate::support::{Window, settings};
+use crate::support::{TestPeer, Window, settings};
 
 /// Sends a request to the app's node through its control socket.
 fn request(dir: &Path, request: Request) -> Response {
@@ -118,4 +118,37 @@ fn the_app_takes_over_from_a_node_that_stops_as_the_app_connects() {
         std::fs::remove_file(socket)
     });
     Window::open(home.path(), "alice").wait_for("No contacts yet");
+}
+
+#[test]
+fn a_draft_for_a_suspended_node_is_reported_and_quitting_waits_for_it() {
+    const QUESTION: &str = "Quit without saving?";
+    let home = tempfile::tempdir().expect("a folder");
+    let node = TestPeer::start(home.path(), "alice", None);
+    let mut alice = Window::open(home.path(), "alice");
+    alice.wait_for("Note to self");
+    alice.click("Note to self");
+    alice.until("the chat", |alice| alice.app().state().open_chat().is_some());
+    let chat = alice.app().state().open_chat().expect("it is open").clone();
+    let kept = || match node.request(Request::Kept { key: "window".into() }) {
+        Response::Kept { text } => text.unwrap_or_default(),
+        other => panic!("not a note: {other:?}"),
+    };
+    alice.act(Action::Draft(chat.clone(), "half".into()));
+    alice.until("the saved draft", |_| kept().contains("half"));
+
+    let suspended = node.suspend();
+    alice.act(Action::Draft(chat, "half a thought".into()));
+    alice.wait_for("is not responding");
+    alice.act(Action::Platform(PlatformCommand::Quit));
+    alice.wait_for(QUESTION);
+    alice.click("Cancel");
+    alice.wait_for_absence(QUESTION);
+
+    alice.act(Action::Platform(PlatformCommand::Quit));
+    alice.wait_for(QUESTION);
+    drop(suspended);
+    alice.until("the window to close", Window::is_closing);
+    assert!(kept().contains("half a thought"));
+    alice.wait_for_absence("is not responding");
 }

@@ -6,7 +6,7 @@ use std::sync::mpsc;
 use std::thread;
 use std::time::{Duration, Instant};
 
-use eframe::egui::{Event, Key, Modifiers, Vec2};
+use eframe::egui::{Event, Key, Modifiers, Vec2, ViewportCommand};
 use egui_kittest::kittest::NodeT as _;
 use egui_kittest::{Harness, Node as Seen};
 use tortalk_client::profiles;
@@ -97,6 +97,12 @@ impl Window {
     }
 
     /// Returns all accessible names.
+    /// True if the last frame has asked the window system to close the window.
+    pub(crate) fn is_closing(&self) -> bool {
+        let mut viewports = self.0.output().viewport_output.values();
+        viewports.any(|viewport| viewport.commands.contains(&ViewportCommand::Close))
+    }
+
     fn labels(&self) -> Vec<String> {
         let all = self.0.root().children_recursive();
         all.map(|node| accessible_name(&node)).filter(|label| !label.is_empty()).collect()
@@ -325,6 +331,22 @@ impl TestPeer {
             Response::Queued(queued) => queued.message_id,
             other => panic!("not queued: {other:?}"),
         }
+    }
+
+    /// Stops the node from running until the result is dropped, as SIGSTOP does to a process.
+    pub(crate) fn suspend(&self) -> impl Sized + use<> {
+        let workers = self.runtime.metrics().num_workers();
+        let (blocked, wait) = mpsc::channel();
+        let block = |_| {
+            let ((resume, resumed), blocked) = (mpsc::channel::<()>(), blocked.clone());
+            self.runtime.spawn(async move {
+                blocked.send(()).expect("the test waits");
+                let _dropped = resumed.recv();
+            });
+            wait.recv_timeout(TIMEOUT).expect("a free worker");
+            resume
+        };
+        (0..workers).map(block).collect::<Vec<_>>()
     }
 
     /// Returns the port that the peer's node listens on.

@@ -138,3 +138,29 @@ fn highlighted_text_is_gone_after_a_deletion_and_after_locking() {
     app.key("ctrl+l");
     wait_eq(|| desktop.selection(Selection::Primary), "");
 }
+
+#[test]
+#[ignore = "slow: real windows"]
+fn an_unconfirmed_recovery_sheet_keeps_the_app_open() {
+    const ADVICE: &str = "Confirm or cancel this sheet";
+    let desktop = Desktop::new();
+    let tray = desktop.tray();
+    let app = desktop.launch(&desktop.profile("Alice"));
+    tray.wait_for_icon();
+    app.click("Settings");
+    let ways: [&dyn Fn(); 3] =
+        [&|| app.close_window(), &|| app.key("ctrl+q"), &|| tray.choose("Quit torTalk")];
+    for close in ways {
+        app.click("Create");
+        app.wait_for("Nothing changes until you confirm.");
+        assert!(!app.shows(ADVICE));
+        close();
+        app.wait_for(ADVICE);
+        app.click("Cancel");
+        app.wait_for_absence("Your recovery sheet");
+    }
+    // A signal does not ask, or the app would hold up a logout.
+    app.click("Create");
+    app.wait_for("Nothing changes until you confirm.");
+    app.quit();
+}

@@ -639,23 +639,3 @@ fn delivery_details_say_that_a_receipt_needs_an_own_relay() {
         assert_eq!(shows_text(&window, "It may have arrived already"), is_said);
     }
 }
-
-#[test]
-fn a_shared_node_that_does_not_store_a_sent_text_is_reported_until_it_answers() {
-    use tortalk_desktop::state::RequestFailure;
-    use tortalk_node::control::protocol::ErrorKind;
-    const WARNING: &str = "is not responding";
-    let mut state = populated_state();
-    state.handle_event(BackendEvent::Opened { shared: true });
-    let sent = state.handle_action(Action::Send(id(BOB), "Hello".into())).pop();
-    let Some(Effect::Request(_, tag)) = sent else { panic!("{sent:?}") };
-    let mut window = open(state);
-    assert!(!shows_text(&window, WARNING));
-    // A step takes a quarter of a second.
-    window.run_steps(24);
-    assert!(shows_text(&window, WARNING));
-    let failure = RequestFailure { kind: ErrorKind::Stopping, line: String::new() };
-    window.state_mut().state.handle_event(BackendEvent::Response(tag, Err(failure)));
-    window.run();
-    assert!(!shows_text(&window, WARNING));
-}

@@ -1,0 +1,60 @@
+//! The user's requests to close the window or to quit.
+
+use eframe::egui::{Context, Ui};
+
+use super::App;
+use super::close_prompt::{self, CloseChoice};
+use super::visibility::Question;
+use crate::state::ProfileStage;
+
+impl App {
+    /// Quits, unless that would lose something that the user may want to keep.
+    pub(super) fn request_quit(&mut self, ctx: &Context) {
+        if self.state.refuse_to_close() {
+            self.visibility.keep_open(ctx, None);
+        } else if self.state.has_unsaved_text() {
+            self.visibility.keep_open(ctx, Some(Question::QuitUnsaved));
+        } else {
+            self.visibility.quit(ctx);
+        }
+    }
+
+    /// Returns true if the close button has sent the app to the tray.
+    pub(super) fn handle_close_button(&mut self, ctx: &Context) -> bool {
+        if !self.visibility.is_close_requested(ctx) {
+            return false;
+        }
+        // The list of profiles has nothing to run, and one of them may be running already.
+        let is_choosing = matches!(self.state.stage, ProfileStage::Choosing(_));
+        if !self.state.prefs.background || is_choosing {
+            self.request_quit(ctx);
+        } else if self.state.refuse_to_close() {
+            self.visibility.keep_open(ctx, None);
+        } else if self.platform.has_tray() {
+            self.visibility.hide_in_tray();
+            return true;
+        } else {
+            self.visibility.keep_open(ctx, Some(Question::KeepRunning));
+        }
+        false
+    }
+
+    pub(super) fn show_close_prompt(&mut self, ui: &Ui) {
+        let Some(question) = self.visibility.question else { return };
+        let is_saved_now = self.state.stage == ProfileStage::Open && !self.state.has_unsaved_text();
+        let answer = if question == Question::QuitUnsaved && is_saved_now {
+            Some(CloseChoice::Quit)
+        } else {
+            close_prompt::show(ui, &self.words, &self.state, question)
+        };
+        let Some(answer) = answer else { return };
+        self.visibility.question = None;
+        match (answer, question) {
+            (CloseChoice::KeepRunning, _) => self.visibility.close(ui.ctx()),
+            (CloseChoice::Quit, Question::KeepRunning) => self.request_quit(ui.ctx()),
+            (CloseChoice::Quit, Question::QuitUnsaved) => self.visibility.quit(ui.ctx()),
+            (CloseChoice::Cancel, _) => {}
+        }
+        ui.ctx().request_repaint();
+    }
+}
