@@ -8,7 +8,9 @@
 use std::collections::VecDeque;
 use std::time::{Duration, Instant};
 
-use eframe::egui::{Context, Event, InputOptions, Key, Plugin, RawInput};
+use eframe::egui::{
+    Context, Event, FullOutput, InputOptions, Key, OutputCommand, Plugin, RawInput,
+};
 
 /// Frames without keyboard input after a command: one to show the new view, and one for the
 /// keyboard focus to arrive in it.
@@ -75,6 +77,10 @@ impl Plugin for InputQueue {
         ctx.options_mut(|options| options.input_options.max_click_duration = click_duration_max);
     }
 
+    fn output_hook(&mut self, _: &Context, output: &mut FullOutput) {
+        output.platform_output.commands.iter().for_each(|command| self.update_pastes(command));
+    }
+
     fn on_end_pass(&mut self, ui: &mut eframe::egui::Ui) {
         if !self.pending.is_empty() || self.settle_frames > 0 {
             ui.ctx().request_repaint();
@@ -99,6 +105,30 @@ impl InputQueue {
             && self.pending.back().is_some_and(has_alt);
         if !is_repeat && !is_shortcut {
             self.pending.push_back(event);
+        }
+    }
+
+    /// Gives the text that was just copied or highlighted to the pastes that are still queued. They
+    /// have read the clipboard when they arrived, before the copy took effect.
+    fn update_pastes(&mut self, command: &OutputCommand) {
+        // After the user has left the window, another program may have supplied the content.
+        let is_here = |event: &&mut Event| **event != Event::WindowFocused(false);
+        for event in self.pending.iter_mut().take_while(is_here) {
+            match (command, event) {
+                (
+                    OutputCommand::CopyText(new),
+                    paste @ (Event::Paste(_) | Event::PasteImage(_)),
+                ) => {
+                    *paste = Event::Paste(new.clone());
+                }
+                (
+                    OutputCommand::TextSelectionSettled(new),
+                    Event::MiddleClickPaste { text, .. },
+                ) => {
+                    text.clone_from(new);
+                }
+                _ => {}
+            }
         }
     }
 
@@ -222,6 +252,20 @@ mod tests {
             output.textures_delta.clear();
         }
         assert!(is_clicked);
+    }
+
+    #[test]
+    fn queued_pastes_follow_a_copy_until_the_user_leaves_the_window() {
+        let events = |clipboard: &str, primary: &str| {
+            let middle = Event::MiddleClickPaste { pos: pos2(0.0, 0.0), text: primary.into() };
+            let elsewhere = Event::Paste("elsewhere".into());
+            [Event::Paste(clipboard.into()), middle, Event::WindowFocused(false), elsewhere]
+        };
+        let pending = events("old", "old").into();
+        let mut queue = InputQueue { pending, ..InputQueue::default() };
+        queue.update_pastes(&OutputCommand::CopyText("copied".into()));
+        queue.update_pastes(&OutputCommand::TextSelectionSettled("highlighted".into()));
+        assert_eq!(queue.pending, events("copied", "highlighted"));
     }
 
     #[test]

@@ -12,7 +12,7 @@ use std::sync::Arc;
 use std::sync::mpsc::{self, RecvTimeoutError};
 
 use eframe::egui::{ColorImage, Context, Event, Key, ViewportCommand};
-use wl_clipboard_rs::paste::{ClipboardType, MimeType, Seat, get_contents};
+use wl_clipboard_rs::paste::{ClipboardType, Error as PasteError, MimeType, Seat, get_contents};
 
 use crate::system::selection::{ANSWER_TIMEOUT, NoAnswer, Selection};
 use crate::system::spawn_named;
@@ -37,7 +37,7 @@ pub(super) enum Paste {
 
 impl Paste {
     /// An empty text, which makes a chat look for copied files and otherwise say that there is
-    /// nothing to paste.
+    /// nothing to paste. Unlike egui's silence, it keeps its place behind a queued copy.
     const EMPTY: Self = Self::Content(Event::Paste(String::new()));
 }
 
@@ -96,6 +96,9 @@ pub(super) fn read(is_x11: bool) -> Option<Paste> {
 /// Leaves text to egui, once the owner has answered.
 fn read_x11() -> Option<Paste> {
     let clipboard = Selection::clipboard().ok()?;
+    if clipboard.is_empty().ok()? {
+        return Some(Paste::EMPTY);
+    }
     let offered = match clipboard.formats() {
         Ok(offered) => offered,
         Err(error) => return error.is::<NoAnswer>().then_some(Paste::Unanswered),
@@ -117,10 +120,14 @@ fn read_image(clipboard: &Selection, format: &str) -> Result<Event, Box<dyn Erro
     Ok(Event::PasteImage(Arc::new(ColorImage::from_rgba_unmultiplied(size, &image.pixels))))
 }
 
-/// Returns `None` if the clipboard has no text, or the compositor has no data-control protocol.
+/// Returns `None` if the clipboard has other content than text, or the
+/// compositor has no data-control protocol.
 fn read_wayland() -> Option<Paste> {
     let format = MimeType::Specific("text/plain;charset=utf-8");
-    let (pipe, _) = get_contents(ClipboardType::Regular, Seat::Unspecified, format).ok()?;
+    let pipe = match get_contents(ClipboardType::Regular, Seat::Unspecified, format) {
+        Ok((pipe, _)) => pipe,
+        Err(error) => return matches!(error, PasteError::ClipboardEmpty).then_some(Paste::EMPTY),
+    };
     let (sender, received) = mpsc::channel();
     spawn_named("paste", move || {
         let mut text = Vec::new();

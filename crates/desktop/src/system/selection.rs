@@ -50,6 +50,11 @@ impl Selection {
         Ok(self.x.intern_atom(false, name.as_bytes())?.reply()?.atom)
     }
 
+    /// True if no program owns the clipboard.
+    pub(crate) fn is_empty(&self) -> Outcome<bool> {
+        Ok(self.x.get_selection_owner(self.atom("CLIPBOARD")?)?.reply()?.owner == x11rb::NONE)
+    }
+
     /// Returns the formats that the owner offers.
     pub(crate) fn formats(&self) -> Outcome<Vec<Atom>> {
         let targets = self.atom("TARGETS")?;

@@ -179,3 +179,25 @@ fn a_paste_from_a_frozen_program_gives_up() {
     app.key("Return");
     bob.wait_for_message("still here");
 }
+
+#[test]
+#[ignore = "slow: real windows"]
+fn a_paste_behind_a_queued_cut_inserts_the_cut_text() {
+    let desktop = Desktop::new();
+    let alice = desktop.profile("Alice");
+    let bob = alice.add_contact("Bob");
+    let app = desktop.launch(&alice);
+    app.click("Bob");
+    app.wait_for_focus(COMPOSER);
+    let mut expected = Vec::new();
+    for (text, earlier) in [("empty", None), ("replaced", Some("a secret"))] {
+        if let Some(earlier) = earlier {
+            desktop.set_selection(Selection::Clipboard, earlier);
+        }
+        app.type_text(text);
+        app.wait_for_value(COMPOSER, text);
+        app.while_stopped(|| app.key("ctrl+a ctrl+x ctrl+v ctrl+v Return"));
+        expected.push(text.repeat(2));
+        wait_eq(|| bob.received(), expected.clone());
+    }
+}
