@@ -3,6 +3,7 @@
 mod backlog;
 mod close_prompt;
 mod closing;
+mod held;
 mod idle;
 pub(crate) mod instance;
 #[cfg(target_os = "linux")]
@@ -32,6 +33,7 @@ use crate::system::single_instance::InstanceGuard;
 use crate::tr;
 use crate::window::{self, ViewState};
 use backlog::Backlog;
+use held::HeldRequests;
 use idle::Idle;
 use visibility::Visibility;
 pub(crate) use visibility::{RaiseStrategy, WindowRequest};
@@ -55,6 +57,7 @@ pub struct App {
     notes_saved_at: Instant,
     status_polled_at: Instant,
     visibility: Visibility,
+    held: HeldRequests,
     idle: Idle,
     #[cfg(target_os = "linux")]
     primary_selection: primary_selection::PrimarySelection,
@@ -122,6 +125,7 @@ impl App {
             notes_saved_at: Instant::now(),
             status_polled_at: Instant::now(),
             visibility: Visibility::new(options.hidden),
+            held: HeldRequests::default(),
             idle: Idle::new(),
             #[cfg(target_os = "linux")]
             primary_selection: Default::default(),
@@ -400,7 +404,8 @@ impl App {
     pub fn process_events(&mut self, ctx: &Context) {
         // First, because it decides whether a new message notifies.
         self.update_attention(ctx);
-        while let Ok(news) = self.events.try_recv() {
+        let has_input = self.has_queued_input(ctx);
+        while let Some(news) = self.held.next_event(&self.events, has_input) {
             self.backlog.observe(&news, &self.state);
             match news {
                 BackendEvent::Raise(token) => {
@@ -433,6 +438,14 @@ impl App {
         self.sync_voice(ctx);
         self.save_notes_if_due(ctx);
         self.poll_status_if_due(ctx);
+        if !self.held.is_empty() {
+            ctx.request_repaint();
+        }
+    }
+
+    /// A window that is not on the screen has no frames, in which its input could be applied.
+    fn has_queued_input(&self, ctx: &Context) -> bool {
+        self.visibility.is_on_screen(ctx) && input::is_applying(ctx)
     }
 
     /// Renders the UI and applies the user's actions.

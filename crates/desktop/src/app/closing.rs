@@ -1,6 +1,6 @@
 //! The user's requests to close the window or to quit.
 
-use eframe::egui::{Context, Ui};
+use eframe::egui::{Context, Ui, ViewportCommand};
 
 use super::App;
 use super::close_prompt::{self, CloseChoice};
@@ -21,7 +21,16 @@ impl App {
 
     /// Returns true if the close button has sent the app to the tray.
     pub(super) fn handle_close_button(&mut self, ctx: &Context) -> bool {
-        if !self.visibility.is_close_requested(ctx) {
+        let is_requested = self.visibility.is_close_requested(ctx);
+        if self.has_queued_input(ctx) {
+            if is_requested {
+                ctx.send_viewport_cmd(ViewportCommand::CancelClose);
+                self.held.close = true;
+            }
+            return false;
+        }
+        let was_held = std::mem::take(&mut self.held.close) && self.visibility.is_open();
+        if !is_requested && !was_held {
             return false;
         }
         // The list of profiles has nothing to run, and one of them may be running already.
@@ -31,7 +40,7 @@ impl App {
         } else if self.state.refuse_to_close() {
             self.visibility.keep_open(ctx, None);
         } else if self.platform.has_tray() {
-            self.visibility.hide_in_tray();
+            self.visibility.hide_in_tray(ctx);
             return true;
         } else {
             self.visibility.keep_open(ctx, Some(Question::KeepRunning));

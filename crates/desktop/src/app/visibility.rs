@@ -161,10 +161,9 @@ impl Visibility {
         self.raise(ctx, None);
     }
 
-    /// Lets the close button send the app to the tray.
-    pub(super) const fn hide_in_tray(&mut self) {
-        (self.window, self.question) = (WindowState::Closing, None);
-        self.relies_on_tray = true;
+    pub(super) fn hide_in_tray(&mut self, ctx: &Context) {
+        (self.question, self.relies_on_tray) = (None, true);
+        self.close(ctx);
     }
 
     pub(super) fn reopen_if_tray_is_missing(&mut self, ctx: &Context, has_tray: bool) {

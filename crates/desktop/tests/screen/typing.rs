@@ -214,3 +214,43 @@ fn a_click_on_the_icon_or_edge_of_a_search_field_keeps_the_query_out_of_the_chat
         assert_eq!(app.value("Message Bob"), "");
     }
 }
+
+#[test]
+#[ignore = "slow: real windows"]
+fn closing_the_window_waits_for_a_backlog_of_input() {
+    let desktop = Desktop::new();
+    let alice = desktop.profile("Alice");
+    let bob = alice.add_contact("Bob");
+    let app = desktop.launch(&alice);
+    app.click("Bob");
+    app.wait_for_focus("Message Bob");
+    app.while_stopped(|| {
+        app.type_text("one\ntwo\nthree");
+        app.close_window();
+    });
+    app.wait_for_focus("Keep running");
+    app.click("Cancel");
+    wait_eq(|| bob.received(), ["one", "two"]);
+    app.wait_for_value("Message Bob", "three");
+}
+
+#[test]
+#[ignore = "slow: real windows"]
+fn a_click_on_a_notification_waits_for_a_backlog_of_input() {
+    let desktop = Desktop::new();
+    let notifications = desktop.notifications();
+    let alice = desktop.profile("Alice");
+    let (carol, bob) = (alice.add_contact("Carol"), alice.add_contact("Bob"));
+    let app = desktop.launch(&alice);
+    app.click("Bob");
+    app.wait_for_focus("Message Bob");
+    carol.send("Hello");
+    let notification = notifications.wait_for("Carol");
+    app.while_stopped(|| {
+        app.type_text("one\ntwo\nthree\n");
+        notifications.click(&notification, None);
+    });
+    wait_eq(|| bob.received(), ["one", "two", "three"]);
+    app.wait_for_focus("Message Carol");
+    assert_eq!(carol.received(), [""; 0]);
+}
