@@ -404,8 +404,8 @@ impl App {
     pub fn process_events(&mut self, ctx: &Context) {
         // First, because it decides whether a new message notifies.
         self.update_attention(ctx);
-        let has_input = self.has_queued_input(ctx);
-        while let Some(news) = self.held.next_event(&self.events, has_input) {
+        self.held.update(ctx, self.visibility.is_open());
+        while let Some(news) = self.held.next_event(&self.events) {
             self.backlog.observe(&news, &self.state);
             match news {
                 BackendEvent::Raise(token) => {
@@ -438,14 +438,6 @@ impl App {
         self.sync_voice(ctx);
         self.save_notes_if_due(ctx);
         self.poll_status_if_due(ctx);
-        if !self.held.is_empty() {
-            ctx.request_repaint();
-        }
-    }
-
-    /// A window that is not on the screen has no frames, in which its input could be applied.
-    fn has_queued_input(&self, ctx: &Context) -> bool {
-        self.visibility.is_on_screen(ctx) && input::is_applying(ctx)
     }
 
     /// Renders the UI and applies the user's actions.
@@ -512,6 +504,10 @@ impl Drop for App {
 }
 
 impl eframe::App for App {
+    fn raw_input_hook(&mut self, ctx: &Context, raw: &mut egui::RawInput) {
+        input::announce(ctx, &raw.events);
+    }
+
     fn logic(&mut self, ctx: &Context, _: &mut eframe::Frame) {
         self.process_events(ctx);
     }

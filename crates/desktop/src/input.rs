@@ -25,6 +25,8 @@ pub(crate) struct InputQueue {
     settle_frames: u8,
     /// True if the current frame delivers a key, text or a click.
     is_delivering: bool,
+    /// True if the window holds such events back, because it has had no frame since they arrived.
+    is_arriving: bool,
     /// Since when [`delay_up`] has been in effect.
     storing_since: Option<Instant>,
 }
@@ -36,10 +38,21 @@ pub(crate) fn delay_up(ctx: &Context, is_storing: bool) {
     });
 }
 
+/// Records the events that wait for the next frame, which a minimised window does not have.
+pub(crate) fn announce(ctx: &Context, events: &[Event]) {
+    ctx.with_plugin(|queue: &mut InputQueue| queue.is_arriving = has_action(events));
+}
+
 /// True while input is being applied that the user may have aimed at an earlier frame.
 pub(crate) fn is_applying(ctx: &Context) -> bool {
-    ctx.with_plugin(|queue: &mut InputQueue| queue.is_delivering || !queue.pending.is_empty())
-        .unwrap_or(false)
+    ctx.with_plugin(|queue: &mut InputQueue| {
+        queue.is_arriving || queue.is_delivering || !queue.pending.is_empty()
+    })
+    .unwrap_or(false)
+}
+
+fn has_action(events: &[Event]) -> bool {
+    events.iter().any(|event| class(event) != EventClass::Passive)
 }
 
 /// The batching rule for an event.
@@ -65,7 +78,9 @@ impl Plugin for InputQueue {
     fn input_hook(&mut self, ctx: &Context, input: &mut RawInput) {
         input.events.drain(..).for_each(|event| self.push(event));
         input.events = self.next_batch();
-        self.is_delivering = input.events.iter().any(|event| class(event) != EventClass::Passive);
+        (self.is_arriving, self.is_delivering) = (false, has_action(&input.events));
+        // No widget has the focus in an unfocused window, so a queued Enter would be ignored.
+        input.focused |= self.pending.contains(&Event::WindowFocused(false));
         // egui times a click from the frame of its press to that of its release, so one slow frame
         // would drop the click, and the text after it would go to the previous conversation.
         let is_release = |event: &Event| class(event) == EventClass::Button { pressed: false };
@@ -139,7 +154,9 @@ impl InputQueue {
         let mut has_text = false;
         while let Some(class) = self.pending.front().map(class) {
             let must_wait = match class {
-                EventClass::Passive => false,
+                EventClass::Passive => {
+                    self.pending[0] == Event::WindowFocused(false) && (is_settling || has_text)
+                }
                 EventClass::Text => is_settling,
                 EventClass::Edit | EventClass::Command => is_settling || has_text,
                 // A delay would turn a double click into two clicks.

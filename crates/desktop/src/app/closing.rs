@@ -22,7 +22,7 @@ impl App {
     /// Returns true if the close button has sent the app to the tray.
     pub(super) fn handle_close_button(&mut self, ctx: &Context) -> bool {
         let is_requested = self.visibility.is_close_requested(ctx);
-        if self.has_queued_input(ctx) {
+        if self.held.is_holding {
             if is_requested {
                 ctx.send_viewport_cmd(ViewportCommand::CancelClose);
                 self.held.close = true;

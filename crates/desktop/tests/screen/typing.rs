@@ -1,6 +1,6 @@
 //! Typed text reaches the right conversation, in the right order, at a bounded cost.
 
-use crate::harness::{Button, Desktop, Selection, wait_eq};
+use crate::harness::{Button, Desktop, Selection, wait_eq, wait_until};
 
 #[test]
 #[ignore = "slow: real windows"]
@@ -253,4 +253,29 @@ fn a_click_on_a_notification_waits_for_a_backlog_of_input() {
     wait_eq(|| bob.received(), ["one", "two", "three"]);
     app.wait_for_focus("Message Carol");
     assert_eq!(carol.received(), [""; 0]);
+}
+
+#[test]
+#[ignore = "slow: real windows"]
+fn a_backlog_of_input_is_applied_after_the_user_has_left_the_window() {
+    let desktop = Desktop::new();
+    let alice = desktop.profile("Alice");
+    let bob = alice.add_contact("Bob");
+    let app = desktop.launch(&alice);
+    app.click("Bob");
+    let window = app.window().expect("it is open");
+    let other_workspace = || drop(desktop.run("wmctrl", &["-s", "1"]).expect("wmctrl works"));
+    let ways: [&dyn Fn(); 2] = [&other_workspace, &|| app.xdotool(&["windowminimize", &window])];
+    let mut expected = Vec::new();
+    for leave in ways {
+        app.focus();
+        app.wait_for_focus("Message Bob");
+        app.while_stopped(|| {
+            app.type_text("one\ntwo\n");
+            leave();
+            wait_until("the window to be out of view", || !app.is_mapped());
+        });
+        expected.extend(["one", "two"]);
+        wait_eq(|| bob.received(), expected.clone());
+    }
 }
