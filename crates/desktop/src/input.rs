@@ -9,7 +9,8 @@ use std::collections::VecDeque;
 use std::time::{Duration, Instant};
 
 use eframe::egui::{
-    Context, Event, FullOutput, InputOptions, Key, OutputCommand, Plugin, RawInput,
+    Context, DroppedFileHandle, Event, FullOutput, InputOptions, Key, OutputCommand, Plugin,
+    RawInput,
 };
 
 /// Frames without keyboard input after a command: one to show the new view, and one for the
@@ -22,6 +23,8 @@ const UP_WAIT_MAX: Duration = Duration::from_secs(3);
 #[derive(Default)]
 pub(crate) struct InputQueue {
     pending: VecDeque<Event>,
+    /// Files that were dropped on the window. They follow the pending events.
+    dropped: Vec<DroppedFileHandle>,
     settle_frames: u8,
     /// True if the current frame delivers a key, text or a click.
     is_delivering: bool,
@@ -79,6 +82,10 @@ impl Plugin for InputQueue {
         input.events.drain(..).for_each(|event| self.push(event));
         input.events = self.next_batch();
         (self.is_arriving, self.is_delivering) = (false, has_action(&input.events));
+        self.dropped.append(&mut input.dropped_files);
+        if self.pending.is_empty() && self.settle_frames == 0 {
+            input.dropped_files = std::mem::take(&mut self.dropped);
+        }
         // No widget has the focus in an unfocused window, so a queued Enter would be ignored.
         input.focused |= self.pending.contains(&Event::WindowFocused(false));
         // egui times a click from the frame of its press to that of its release, so one slow frame

@@ -273,3 +273,27 @@ fn a_voice_message_is_discarded_or_sent_and_played() {
     app.wait_for("Position: 0:00");
     wait_eq(|| streams("sink-inputs"), 0);
 }
+
+#[test]
+#[ignore = "slow: real windows"]
+fn a_dropped_file_waits_for_a_backlog_of_input() {
+    let desktop = Desktop::new();
+    let alice = desktop.profile("Alice");
+    let (_carol, bob) = (alice.add_contact("Carol"), alice.add_contact("Bob"));
+    let app = desktop.launch(&alice);
+    app.click("Bob");
+    app.wait_for_focus("Message Bob");
+    let file = desktop.home().join("for Carol.txt");
+    fs::write(&file, "private").expect("a file");
+    let drag = Drag::start(&desktop, &app, &[&file]);
+    app.wait_for("Drop to attach for Bob");
+    app.while_stopped(|| {
+        app.type_text("bye\n");
+        app.key("alt+Down");
+        drag.release();
+    });
+    wait_eq(|| bob.received(), ["bye"]);
+    app.wait_for("Attachments: 1");
+    app.key("alt+Up");
+    app.wait_for("Carol, Draft: Attachments: 1");
+}

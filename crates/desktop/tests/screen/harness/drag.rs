@@ -48,10 +48,15 @@ impl Drag {
         drag
     }
 
+    /// Releases the files.
+    pub(crate) fn release(&self) {
+        self.send("XdndDrop", [0, CURRENT_TIME, 0, 0]);
+    }
+
     /// Releases the files, and waits until the app has accepted them.
     #[track_caller]
     pub(crate) fn drop_files(self) {
-        self.send("XdndDrop", [0, CURRENT_TIME, 0, 0]);
+        self.release();
         let finished = self.atom("XdndFinished");
         wait_until("the end of the drop", || match self.serve() {
             Some(Event::ClientMessage(message)) => message.type_ == finished,
