@@ -701,7 +701,7 @@ impl State {
     /// True if the host has no interface other than loopback, not even a tunnel.
     pub fn is_offline(&self) -> bool {
         let interfaces = self.settings.as_ref().map(|settings| &settings.interfaces_here[..]);
-        matches!(interfaces, Some([only]) if only == "lo" || only == "lo0")
+        matches!(interfaces, Some([only]) if reachability::is_loopback(only))
     }
 
     /// True if locking would protect the profile. It would not if another process has it open.

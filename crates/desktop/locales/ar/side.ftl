@@ -39,6 +39,7 @@ side-nobody-near = لا أحد آخر بالقرب منك
 side-looking = يظهر هنا من يفتح torTalk على شبكتك.
 side-hidden = إعداد الظهور لديك «لا أحد»، لذلك لا يُعرض القريبون منك.
 side-contacts-only = لا يراك إلا جهات اتصالك، لذا لا يظهر الآخرون القريبون.
+side-no-discovery = إعدادات الشبكة لديك توقف الاكتشاف على هذه الشبكة، لذلك لا يُعثر على الأشخاص القريبين.
 side-change = تغيير الظهور
 side-why-nobody = تشخيص الشبكة
 side-near-below = { $count ->

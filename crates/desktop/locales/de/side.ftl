@@ -32,6 +32,7 @@ side-nobody-near = Sonst niemand in der Nähe
 side-looking = Wer torTalk in deinem Netzwerk öffnet, erscheint hier.
 side-hidden = Deine Sichtbarkeit steht auf „Niemand“, daher werden keine Personen in der Nähe angezeigt.
 side-contacts-only = Du bist nur für Kontakte sichtbar, daher werden andere in der Nähe nicht angezeigt.
+side-no-discovery = Deine Netzwerkeinstellungen schalten die Suche in diesem Netzwerk ab, daher wird niemand in der Nähe gefunden.
 side-change = Sichtbarkeit ändern
 side-why-nobody = Netzwerkdiagnose
 side-near-below = { $count ->

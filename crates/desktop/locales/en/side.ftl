@@ -44,6 +44,7 @@ side-looking = People who open torTalk appear here if they are on your network.
 # Shown while visibility is set to "Nobody".
 side-hidden = Your visibility is set to Nobody, so people nearby are not shown.
 side-contacts-only = Your visibility is set to Contacts, so other people nearby are not shown.
+side-no-discovery = Your network settings turn off discovery on this network, so people nearby are not found.
 side-change = Change visibility
 side-why-nobody = Network diagnostics
 # Button at the bottom of a long chat list; scrolls to the people nearby.

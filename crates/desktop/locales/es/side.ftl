@@ -32,6 +32,7 @@ side-nobody-near = No hay nadie más cerca
 side-looking = Quien abra torTalk en tu red aparecerá aquí.
 side-hidden = Tu visibilidad está en «Nadie», así que no se muestran personas cercanas.
 side-contacts-only = Solo tus contactos pueden verte, así que no se muestran otras personas cercanas.
+side-no-discovery = Tus ajustes de red desactivan la detección en esta red, así que no se encuentra a nadie cerca.
 side-change = Cambiar visibilidad
 side-why-nobody = Diagnóstico de red
 side-near-below = { $count ->

@@ -30,6 +30,7 @@ side-nobody-near = 附近没有其他人
 side-looking = 在你的网络中打开 torTalk 的人会显示在这里。
 side-hidden = 你的可见性设为“没有人”，因此不显示附近的人。
 side-contacts-only = 你仅对联系人可见，因此不显示附近的其他人。
+side-no-discovery = 你的网络设置关闭了此网络上的发现功能，因此找不到附近的人。
 side-change = 更改可见性
 side-why-nobody = 网络诊断
 side-near-below = { $count ->

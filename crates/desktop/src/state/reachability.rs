@@ -50,11 +50,24 @@ impl State {
         match self.settings.as_ref().map_or(Visible::Everyone, |settings| settings.visibility) {
             Visible::Nobody => Some("side-hidden"),
             Visible::Contacts => Some("side-contacts-only"),
+            Visible::Everyone if self.is_discovery_off() => Some("side-no-discovery"),
             Visible::Everyone => {
                 let has_trusted = self.safety.networks.iter().any(|network| network.trusted);
                 (self.safety.on && !has_trusted).then_some("side-untrusted")
             }
         }
+    }
+
+    /// True if the network settings rule out discovery by other computers. While a restart is
+    /// pending, the node may still be using earlier ones.
+    pub(crate) fn is_discovery_off(&self) -> bool {
+        self.settings.as_ref().filter(|settings| !settings.restart).is_some_and(|settings| {
+            let is_usable =
+                |name: &String| !is_loopback(name) && settings.interfaces_here.contains(name);
+            let named = settings.interfaces.as_ref();
+            !(settings.beacons || settings.mdns)
+                || named.is_some_and(|named| !named.iter().any(is_usable))
+        })
     }
 
     /// True if the visibility setting turns off the links through Tor that Safety would provide.
@@ -71,6 +84,10 @@ impl State {
     pub fn is_invisible(&self) -> bool {
         self.settings.as_ref().is_some_and(|settings| settings.visibility == Visible::Nobody)
     }
+}
+
+pub(super) fn is_loopback(interface: &str) -> bool {
+    matches!(interface, "lo" | "lo0")
 }
 
 fn is_onion(relay: &RelayLine) -> bool {

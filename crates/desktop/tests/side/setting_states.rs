@@ -50,6 +50,22 @@ fn visibility() {
 }
 
 #[test]
+fn visibility_without_discovery() {
+    let only = |name: &str| Some(vec![name.to_owned()]);
+    for (window, is_off) in [
+        (with(|line| line.interfaces = only("lo")), true),
+        (with(|line| line.interfaces = only("unplugged0")), true),
+        (with(|line| (line.beacons, line.mdns) = (false, false)), true),
+        (with(|line| line.interfaces = only("eth0")), false),
+        (with(|line| line.beacons = false), false),
+        (with(|line| (line.interfaces, line.restart) = (only("lo"), true)), false),
+    ] {
+        assert_eq!(shows_text(&window, "are not found. This choice still applies"), is_off);
+        assert_eq!(shows_text(&window, "network can see your name"), !is_off);
+    }
+}
+
+#[test]
 fn request_receipts() {
     assert_exclusive([
         (with(|line| line.request_receipts = true), "Senders see that their request arrived"),

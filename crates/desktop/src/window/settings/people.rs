@@ -41,6 +41,8 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
             let is_untrusted = safety.on && !safety.networks.iter().any(|network| network.trusted);
             let means = if is_untrusted && !desk.scene.state.is_invisible() {
                 words.tr("settings-visible-untrusted")
+            } else if desk.scene.state.is_discovery_off() && !desk.scene.state.is_invisible() {
+                words.tr("settings-visible-no-discovery")
             } else {
                 words.tr(&format!("settings-visible-{means}-means"))
             };
