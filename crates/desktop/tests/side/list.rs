@@ -402,3 +402,17 @@ fn a_new_message_does_not_move_the_rows_of_an_open_menu() {
     }
     assert_eq!(places[0], places[1]);
 }
+
+#[test]
+fn a_request_shows_the_name_that_the_warning_about_a_namesake_checks() {
+    const REQUESTER: &str = "39f17105";
+    // The request was sent as "Bob".
+    for (name, is_namesake) in [("Bob", true), ("Mallory", false), ("Carol", true)] {
+        let mut state = populated_state();
+        put_near(&mut state, vec![near(REQUESTER, Some(name), true)]);
+        state.handle_action(Action::Navigate(Page::Request(id(REQUESTER))));
+        let window = open(state);
+        assert!(shows_text(&window, &format!("“{name}” wants to add you")), "{name}");
+        assert_eq!(shows_text(&window, "This may not be your contact"), is_namesake, "{name}");
+    }
+}

@@ -125,7 +125,8 @@ fn request_details(
     out: &mut Vec<Action>,
 ) {
     let tr = |id| scene.words.tr(id);
-    let name = asks.own_name.trim();
+    // The current name, which the warning checks and the contact gets, not the one in the request.
+    let name = scene.state.name_of(who).trim();
     stranger_avatar(ui, who, name, scene.state.nearby.contains_key(who));
     let title = if name.is_empty() {
         tr("people-request-title-nameless").into_owned()

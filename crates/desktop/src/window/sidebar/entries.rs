@@ -186,7 +186,9 @@ fn search_results<'a>(
     for person in state.all_chats().into_iter().chain(blocked) {
         note(&scene.title_of(&person.id), SidebarEntry::Chat(person));
     }
-    state.requests.iter().for_each(|line| note(&line.own_name, SidebarEntry::Request(line)));
+    for line in &state.requests {
+        note(state.name_of(&PersonId::new(&line.identity)), SidebarEntry::Request(line));
+    }
     state.nearby_without_request().for_each(|near| note(&near.name, SidebarEntry::Nearby(near)));
     people.sort_by_key(|(fit, _)| *fit);
 
