@@ -31,7 +31,7 @@ settings-visible-contacts-means = Nur Kontakte sehen, wer du bist. Andere könne
 settings-visible-nobody-means = Niemand in diesem Netzwerk findet dich, und du findest niemanden. Bereits verbundene Kontakte bleiben verbunden.
 settings-visible-untrusted = Der Schutz ist an und kein Netz hier ist vertrauenswürdig, daher sieht dich gerade niemand in der Nähe. Andere Profile auf diesem Computer sehen dich weiterhin.
 settings-visible-no-discovery = Deine Netzwerkeinstellungen schalten die Suche in diesem Netzwerk ab, daher wird niemand in der Nähe gefunden. Diese Auswahl gilt weiter für alle, die sich mit der Adresse dieses Computers verbinden.
-settings-visible-no-tor = Deine Sichtbarkeit ist „Niemand“. Das schaltet auch Verbindungen mit Kontakten über Tor ab. Ohne Verbindung brauchen Nachrichten ein Relay oder einen gemeinsamen Kontakt, der sie weiterleitet.
+settings-visible-no-tor = Deine Sichtbarkeit ist „Niemand“. Das verhindert auch neue Verbindungen mit Kontakten über Tor. Ohne Verbindung brauchen Nachrichten ein Relay oder einen gemeinsamen Kontakt, der sie weiterleitet.
 settings-carry = Nachrichten für Kontakte weiterleiten
 settings-carry-means = Verschlüsselte Nachrichten speichern und weiterleiten, wenn der Empfänger auch dein Kontakt ist. Du kannst sie nicht lesen. { $count ->
     [0] Derzeit ist keine gespeichert.

@@ -34,7 +34,7 @@ settings-visible-contacts-means = Only contacts can see who you are. Others can 
 settings-visible-nobody-means = Nobody on this network can find you, and you cannot find them. Contacts who are already connected stay connected.
 settings-visible-untrusted = Safety is on and you are not on a trusted network, so nobody on another computer can see you now. Other profiles on this computer may.
 settings-visible-no-discovery = Your network settings turn off discovery on this network, so people nearby are not found. This choice still applies to anyone who connects to this computer's address.
-settings-visible-no-tor = Your visibility is Nobody, which also turns off connections with contacts through Tor. Without a connection, messages need a relay or a mutual contact who forwards them.
+settings-visible-no-tor = Your visibility is Nobody, which also prevents new connections with contacts through Tor. Without a connection, messages need a relay or a mutual contact who forwards them.
 settings-carry = Carry messages for contacts
 settings-carry-means = Store encrypted messages and forward them to recipients who are your contacts too. You cannot read them. { $count ->
     [0] None are stored now.

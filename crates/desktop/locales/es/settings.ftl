@@ -31,7 +31,7 @@ settings-visible-contacts-means = Solo tus contactos ven quién eres. Los demás
 settings-visible-nobody-means = Nadie en esta red te encuentra, y tú no encuentras a nadie. Los contactos que ya están conectados siguen conectados.
 settings-visible-untrusted = Seguridad está activada y aquí no hay redes de confianza, así que ahora nadie cercano te ve. Otros perfiles de este ordenador sí te ven.
 settings-visible-no-discovery = Tus ajustes de red desactivan la detección en esta red, así que no se encuentra a nadie cerca. Esta opción sigue aplicándose a quien se conecte a la dirección de este equipo.
-settings-visible-no-tor = Tu visibilidad es «Nadie», lo que también desactiva las conexiones con contactos por Tor. Sin conexión, los mensajes necesitan un relé o un contacto común que los reenvíe.
+settings-visible-no-tor = Tu visibilidad es «Nadie», lo que también impide nuevas conexiones con contactos por Tor. Sin conexión, los mensajes necesitan un relé o un contacto común que los reenvíe.
 settings-carry = Llevar mensajes de contactos
 settings-carry-means = Guarda mensajes cifrados y los reenvía si el destinatario también es tu contacto. No puedes leerlos. { $count ->
     [0] Ahora no hay ninguno guardado.

@@ -31,7 +31,7 @@ settings-visible-contacts-means = 只有联系人能看到你是谁。其他人�
 settings-visible-nobody-means = 此网络上没有人能找到你，你也找不到别人。已连接的联系人会保持连接。
 settings-visible-untrusted = 防护已开启且这里没有受信任的网络，所以现在附近没有人能看到你。这台电脑上的其他个人资料仍能看到你。
 settings-visible-no-discovery = 你的网络设置关闭了此网络上的发现功能，因此找不到附近的人。此选项仍适用于连接到这台电脑地址的任何人。
-settings-visible-no-tor = 你的可见性为“无人”，这也会关闭通过 Tor 与联系人的连接。没有连接时，消息需要中继或共同联系人转发。
+settings-visible-no-tor = 你的可见性为“无人”，这也会阻止通过 Tor 与联系人建立新连接。没有连接时，消息需要中继或共同联系人转发。
 settings-carry = 为联系人转发消息
 settings-carry-means = 存储加密消息，并转发给同样是你联系人的收件人。你无法阅读这些消息。{ $count ->
     [0] 当前没有存储。

@@ -420,7 +420,7 @@ fn visibility_nobody_is_said_to_turn_off_links_through_tor() {
             send_safety_event(&mut state, on(TorState::Working));
             state.page = page.clone();
             let window = sized(state, eframe::egui::vec2(1280.0, 3000.0));
-            assert_eq!(shows_text(&window, "also turns off connections"), is_said, "{page:?}");
+            assert_eq!(shows_text(&window, "also prevents new connections"), is_said, "{page:?}");
         }
     }
 }
