@@ -1,6 +1,6 @@
 use eframe::egui::{Event, Key, Modifiers};
 use egui_kittest::kittest::Queryable as _;
-use tortalk_desktop::state::{Action, Dialog, Page};
+use tortalk_desktop::state::{Action, Dialog, Page, PersonId};
 
 use crate::fixtures::{BOB, CAROL, id, populated_state};
 use crate::view::{Window, names, open, shows_text};
@@ -133,4 +133,15 @@ fn the_label_of_a_button_finds_its_setting_first() {
         press(&mut window, Key::Enter);
         assert!(window.state().state.notes.used.contains_key(setting), "{typed}");
     }
+}
+
+#[test]
+fn a_contact_named_note_to_self_does_not_take_its_place() {
+    let mut state = populated_state();
+    state.people.get_mut(&id(BOB)).expect("a contact").name = "Note to self".into();
+    let mut window = open(state);
+    open_palette(&mut window);
+    write(&mut window, "note");
+    press(&mut window, Key::Enter);
+    assert!(window.state().state.open_chat().is_some_and(PersonId::is_note_to_self));
 }

@@ -83,8 +83,12 @@ pub(super) fn matching_items(
             Some((by_name.or_else(by_other)?, thing))
         })
         .collect();
-    fitting.sort_by_key(|(fit, thing)| {
-        (*fit, std::cmp::Reverse(used.get(&thing.key).copied().unwrap_or_default()))
+    // Anybody can call themselves "Note to self", in the hope of receiving the user's notes.
+    let notes = fold(&scene.words.tr("chat-note-to-self"));
+    fitting.sort_by_cached_key(|(fit, thing)| {
+        let imitates_notes =
+            matches!(thing.lead, Lead::Avatar(..)) && fold(&thing.label).contains(&notes);
+        (imitates_notes, *fit, std::cmp::Reverse(used.get(&thing.key).copied().unwrap_or_default()))
     });
     fitting.truncate(ROWS_MAX);
     fitting.into_iter().map(|(_, thing)| thing).collect()
