@@ -34,7 +34,7 @@ enum WindowState {
     Absent,
 }
 
-/// What the user is asked before the window closes.
+/// A question for the user before the window closes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Question {
     /// Whether to keep running on a desktop without a tray.

@@ -1,4 +1,4 @@
-//! What closing the window or quitting would lose.
+//! Checks for data that closing the window or quitting would lose.
 
 use super::{Dialog, NoticeScope, ProfileStage, State};
 use crate::notice_text::NoticeText;
