@@ -1,6 +1,6 @@
 //! Delivery state of an outgoing message, derived from its evidence (spec/delivery.md).
 
-use tortalk_seal::ReceiptKind;
+use tortalk_seal::{BodyType, ReceiptKind};
 
 use crate::NOTE_TO_SELF;
 use crate::store_write::{Evidence, OutgoingMessage};
@@ -54,7 +54,7 @@ impl DeliveryState {
             Self::Cancelled
         } else if message.evidence.iter().any(|e| matches!(e, Evidence::GaveUp { .. })) {
             Self::NotConfirmed
-        } else if message.envelope_id.is_none() {
+        } else if message.envelope_id.is_none() && !is_request_with_recipient(message) {
             Self::WaitingForKey
         } else if message.evidence.iter().any(|e| matches!(e, Evidence::AtRelay { .. })) {
             // req: DLV-15
@@ -88,4 +88,12 @@ impl DeliveryState {
             Self::Saved => "saved",
         }
     }
+}
+
+/// True for a request that the recipient has stored. It has no envelope while an updated version
+/// waits for our relay (REQ-30), but the recipient can answer the earlier one.
+fn is_request_with_recipient(message: &OutgoingMessage) -> bool {
+    let is_recipient =
+        |one: &Evidence| matches!(one, Evidence::Handed { peer, .. } if *peer == message.contact);
+    message.body_type == BodyType::CONTACT_REQUEST && message.evidence.iter().any(is_recipient)
 }

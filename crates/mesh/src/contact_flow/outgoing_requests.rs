@@ -126,7 +126,7 @@ impl Mesh {
         let asked = self.contact_book.all().filter(|known| known.card.is_none());
         for identity in asked.map(|known| known.contact.identity).collect::<Vec<_>>() {
             if let Some(request) = self.open_request(step, &identity)?
-                && DeliveryState::of(&request) == DeliveryState::WaitingForKey
+                && request.envelope_id.is_none()
             {
                 // Its time stays, so that the recipient shows it above the texts written since.
                 let written_at = request.written_at;

@@ -192,6 +192,29 @@ fn a_request_stays_handed_over_while_its_new_card_is_on_the_way() {
     assert_ne!(request(&net).expect("it is pending").card, first.card);
 }
 
+// req: DLV-02, REQ-30
+#[test]
+fn a_request_stays_handed_over_while_its_sender_awaits_a_new_relay() {
+    let mut net = RelayNet::new(&[("alice", &[]), ("bob", &[0])], 2);
+    net.world.connect(ALICE, BOB);
+    net.run();
+    let (identity, name, text) = (net.world.identity(ALICE), String::new(), "hello".into());
+    let add = Command::AddContact { identity, name, invite: None, text };
+    net.world.command(BOB, add).expect("a new contact");
+    net.run();
+    let request = |net: &RelayNet| net.world.people[ALICE].mesh.requests().next().cloned();
+    let first = request(&net).expect("it has arrived");
+    net.relays[1].behaviour.unreachable = true;
+    move_to_relay(&mut net, BOB, 1);
+    net.advance(SOON);
+    assert_eq!(net.world.state(BOB, &first.message_id), DeliveryState::Handed { peers: 1 });
+
+    net.relays[1].behaviour.unreachable = false;
+    net.world.connect(ALICE, BOB);
+    net.advance(Duration::from_secs(600));
+    assert_ne!(request(&net).expect("it is pending").card, first.card);
+}
+
 // req: REQ-48
 #[test]
 fn a_request_with_a_new_card_keeps_its_time_of_writing() {
