@@ -68,7 +68,7 @@ pub fn run() -> ExitCode {
     let token = env::var("XDG_ACTIVATION_TOKEN").ok();
     let first = folder
         .map(|folder| {
-            instance::claim(&folder, options.invite.clone(), token.as_deref(), tell.clone())
+            instance::claim(&folder, options.invite.clone(), hidden, token.as_deref(), tell.clone())
         })
         .transpose();
     let _guard = match first {

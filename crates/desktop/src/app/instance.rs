@@ -11,16 +11,21 @@ use crate::state::{BackendEvent, ProfileStage};
 use crate::system::single_instance::{self, InstanceError, InstanceRequest, InstanceRole};
 
 /// Becomes the primary instance for `dir`, or asks the existing one to show itself and the invite.
+/// A hidden start without an invite leaves the existing window as it is.
 pub(crate) fn claim(
     dir: &Path,
     invite: Option<String>,
+    is_hidden: bool,
     token: Option<&str>,
     sender: EventSender,
 ) -> Result<InstanceRole, InstanceError> {
-    let call = invite.map_or(InstanceRequest::Show, InstanceRequest::Link);
+    let plain = if is_hidden { InstanceRequest::Ping } else { InstanceRequest::Show };
+    let call = invite.map_or(plain, InstanceRequest::Link);
     single_instance::start(dir, &call, token, move |call, token| {
-        if let InstanceRequest::Link(invite) = call {
-            sender.send(BackendEvent::Invite(invite));
+        match call {
+            InstanceRequest::Ping => return,
+            InstanceRequest::Show => {}
+            InstanceRequest::Link(invite) => sender.send(BackendEvent::Invite(invite)),
         }
         sender.send(BackendEvent::Raise(token));
     })
@@ -31,7 +36,7 @@ impl App {
     /// one quits: two windows would overwrite each other's drafts.
     pub(super) fn claim_profile(&mut self, ctx: &Context, dir: &Path) -> bool {
         self.chosen_profile = None;
-        match claim(dir, self.state.scan.invite.clone(), None, self.sender.clone()) {
+        match claim(dir, self.state.scan.invite.clone(), false, None, self.sender.clone()) {
             Ok(InstanceRole::Primary(guard)) => self.chosen_profile = Some(guard),
             Ok(InstanceRole::Forwarded) => self.visibility.quit(ctx),
             Err(error) => {

@@ -32,6 +32,8 @@ pub enum InstanceRequest {
     Show,
     /// Show the window and open an invite link that the user clicked.
     Link(String),
+    /// Leave the window as it is.
+    Ping,
 }
 
 /// The role of this process.
@@ -113,7 +115,11 @@ pub struct InstanceGuard {
 fn parse_call(bytes: &[u8]) -> Option<(InstanceRequest, Option<String>)> {
     let mut lines = str::from_utf8(bytes).ok()?.split_inclusive('\n');
     let call = InstanceRequest::parse(lines.next()?)?;
-    let token = lines.next().and_then(|line| line.strip_prefix("token ")?.strip_suffix('\n'));
+    let second = lines.next();
+    if second == Some("hidden\n") {
+        return Some((InstanceRequest::Ping, None));
+    }
+    let token = second.and_then(|line| line.strip_prefix("token ")?.strip_suffix('\n'));
     Some((call, token.map(str::to_owned)))
 }
 
@@ -131,6 +137,8 @@ impl InstanceRequest {
     fn line(&self) -> String {
         match self {
             Self::Show => "show\n".to_owned(),
+            // Earlier versions would refuse a new first line.
+            Self::Ping => "show\nhidden\n".to_owned(),
             // An invite is one line, so any further lines are ignored.
             Self::Link(link) => format!("link {}\n", link.lines().next().unwrap_or_default()),
         }
