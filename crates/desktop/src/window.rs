@@ -106,6 +106,7 @@ pub fn show(
     registry::forget_closed_fields(ui.ctx());
     edit_menu::close_on_key(ui);
     edit_menu::translate_insert_keys(ui);
+    // Consumed, because egui would close the window on this shortcut.
     if ui.input_mut(|input| input.consume_shortcut(&QUIT)) {
         out.push(Action::Platform(PlatformCommand::Quit));
     }

@@ -96,13 +96,13 @@ impl Window {
         }
     }
 
-    /// Returns all accessible names.
     /// True if the last frame has asked the window system to close the window.
     pub(crate) fn is_closing(&self) -> bool {
         let mut viewports = self.0.output().viewport_output.values();
         viewports.any(|viewport| viewport.commands.contains(&ViewportCommand::Close))
     }
 
+    /// Returns all accessible names.
     fn labels(&self) -> Vec<String> {
         let all = self.0.root().children_recursive();
         all.map(|node| accessible_name(&node)).filter(|label| !label.is_empty()).collect()
