@@ -37,8 +37,9 @@ fn the_list_shows_the_time_of_arrival_only_for_a_late_message() {
 }
 
 #[test]
-fn an_unsent_message_does_not_hide_an_unread_one() {
+fn an_unsent_message_hides_a_draft_but_not_an_unread_message() {
     let mut state = populated_state();
+    state.handle_action(Action::Draft(id(BOB), "later".into()));
     state.notes.unsent.extend([BOB, CAROL].map(|who| tortalk_desktop::state::Unsent {
         reply_to: None,
         to: id(who).as_str().into(),

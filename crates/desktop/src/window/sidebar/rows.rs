@@ -281,14 +281,16 @@ impl ChatPreview {
             let lead = Some((tr("direct-preview-lead"), t.accent));
             return Self { lead, text: tr("direct-preview"), state: None };
         }
-        let open = scene.state.open_chat() == Some(&person.id);
+        // A draft does not hide a failure.
+        let shows_draft = scene.state.open_chat() != Some(&person.id)
+            && previewed_unsent(person, scene).is_none();
         let draft = scene.state.notes.draft(&person.id).trim();
-        if !draft.is_empty() && !open {
+        if !draft.is_empty() && shows_draft {
             let lead = Some((tr("side-draft"), t.accent));
             return Self { lead, text: one_line(draft), state: None };
         }
         let count = scene.state.files.attached(&person.id);
-        if count > 0 && !open {
+        if count > 0 && shows_draft {
             let lead = Some((tr("side-draft"), t.accent));
             let text = crate::tr!(scene.words, "files-attached", count = count);
             return Self { lead, text, state: None };
