@@ -1,12 +1,16 @@
 //! Unicode normalisation for comparing and searching text.
 //!
 //! [`name`] normalises names, to detect users with the same name. [`letters`] normalises text for
-//! search and is more lenient: it also ignores accents.
+//! search and is more lenient: it also ignores accents. [`Appearance`] detects names that differ
+//! but look alike.
 //!
 //! This crate never decides which names are valid and never stores text.
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
 
+mod appearance;
+
+pub use appearance::Appearance;
 use icu_casemap::{CaseMapper, CaseMapperBorrowed};
 use icu_normalizer::{ComposingNormalizerBorrowed, DecomposingNormalizerBorrowed};
 

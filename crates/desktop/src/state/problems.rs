@@ -2,7 +2,7 @@
 
 use tortalk_node::control::event::NodeEvent;
 use tortalk_node::control::protocol::{ContactProblem, DeliveryState, ProblemKind};
-use tortalk_node::textnorm;
+use tortalk_node::textnorm::Appearance;
 
 use super::{ContactNotice, Person, PersonId, State};
 
@@ -32,16 +32,16 @@ impl State {
         person.has_card || self.awaits_card_after_key_change(person)
     }
 
-    /// Returns the contacts whom the stranger `id` claims to succeed, or who have the same name.
+    /// Returns the contacts whom the stranger `id` claims to succeed, or whose name looks alike.
     /// The UI must point them out.
     pub fn namesakes(&self, id: &PersonId) -> Vec<&Person> {
-        let name = textnorm::name(self.name_of(id));
+        let name = Appearance::of(self.name_of(id));
         let is_claimed = |person: &Person| self.predecessors.get(id) == Some(&person.id);
         // An impostor knows the name that the contact has chosen, not the user's name for them.
         let has_name = |person: &Person| {
             let mut names =
                 [Some(&person.name), person.chat.own_name.as_ref()].into_iter().flatten();
-            !name.is_empty() && names.any(|known| textnorm::name(known) == name)
+            names.any(|known| Appearance::of(known).resembles(&name))
         };
         let others = self.people.values().filter(|person| person.id != *id);
         let (claimed, rest): (Vec<_>, Vec<_>) = others.partition(|person| is_claimed(person));

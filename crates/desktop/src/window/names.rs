@@ -1,9 +1,12 @@
-//! Disambiguates users with the same name. Avatars help, but identity digits are decisive.
+//! Disambiguates users whose names look alike. Avatars help, but identity digits are decisive.
 
+use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::matching::fold;
-use crate::state::State;
+use tortalk_node::textnorm::Appearance;
+
+use super::ViewContext;
+use crate::state::{PersonId, State};
 
 /// Number of digits shown.
 const DIGITS: usize = 4;
@@ -14,8 +17,12 @@ pub struct NameIndex {
     /// The names and identities at the last update. Comparing thousands per frame is cheaper than
     /// folding and sorting them.
     seen: Vec<(String, String)>,
-    /// The identities of each folded name.
-    by_name: BTreeMap<String, BTreeSet<String>>,
+    /// The appearance of each name in `seen`, which is too slow to compute per frame.
+    appearances: BTreeMap<String, Appearance>,
+    /// The title of "Note to self", which anybody can take as a name.
+    notes_title: String,
+    /// The identities under each key of an appearance.
+    by_key: BTreeMap<String, BTreeSet<String>>,
 }
 
 impl NameIndex {
@@ -29,17 +36,50 @@ impl NameIndex {
             return;
         }
         self.seen = everybody.map(|(name, id)| (name.clone(), id.to_owned())).collect();
-        self.by_name.clear();
-        for (name, id) in &self.seen {
-            self.by_name.entry(fold(name)).or_default().insert(id.clone());
+        self.rebuild();
+    }
+
+    /// Like [`Self::update`], and marks users who are named like "Note to self".
+    pub(super) fn update_for(&mut self, scene: ViewContext<'_>) {
+        let title = scene.words.tr("chat-note-to-self");
+        if self.notes_title != title {
+            self.notes_title = title.into_owned();
+            self.rebuild();
+        }
+        self.update(scene.state);
+    }
+
+    fn rebuild(&mut self) {
+        let mut known = std::mem::take(&mut self.appearances);
+        self.by_key.clear();
+        let notes = (self.notes_title.clone(), PersonId::note_to_self().as_str().to_owned());
+        for (name, id) in self.seen.iter().chain([&notes]) {
+            let appearance = self
+                .appearances
+                .entry(name.clone())
+                .or_insert_with(|| known.remove(name).unwrap_or_else(|| Appearance::of(name)));
+            for key in appearance.keys() {
+                self.by_key.entry(key.to_owned()).or_default().insert(id.clone());
+            }
         }
     }
 
-    /// Returns digits of an identity that no other user with this name has, or `None` if the name
-    /// is unique.
+    /// Returns a chat's title, followed by digits if it is ambiguous.
+    pub(super) fn title(&self, scene: ViewContext<'_>, who: &PersonId) -> String {
+        let name = scene.title_of(who);
+        match self.digits(&name, who.as_str()).filter(|_| !who.is_note_to_self()) {
+            Some(digits) => format!("{name} {digits}"),
+            None => name.into_owned(),
+        }
+    }
+
+    /// Returns digits of an identity that no other user with a similar name has, or `None` if the
+    /// name is unique.
     pub fn digits<'b>(&self, name: &str, id: &'b str) -> Option<&'b str> {
-        let same = self.by_name.get(&fold(name))?;
-        let others: Vec<&String> = same.iter().filter(|other| *other != id).collect();
+        let cached = self.appearances.get(name).map(Cow::Borrowed);
+        let appearance = cached.unwrap_or_else(|| Cow::Owned(Appearance::of(name)));
+        let similar = appearance.keys().filter_map(|key| self.by_key.get(key)).flatten();
+        let others: Vec<&String> = similar.filter(|other| *other != id).collect();
         if others.is_empty() {
             return None;
         }

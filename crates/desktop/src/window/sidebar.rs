@@ -186,7 +186,7 @@ fn list(
 ) {
     // Moved out so that rows can read it while they mutate the other state.
     let mut names = std::mem::take(&mut memory.names);
-    names.update(scene.state);
+    names.update_for(scene);
     memory.shows_archive = memory.shows_archive && !memory.order.archived(scene.state).is_empty();
     let near: BTreeSet<PersonId> = scene.state.nearby.keys().cloned().collect();
     let before = memory.near.replace(near.clone()).unwrap_or_else(|| near.clone());

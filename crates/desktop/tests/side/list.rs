@@ -97,6 +97,16 @@ fn namesakes_are_distinguished_by_differing_digits() {
 }
 
 #[test]
+fn the_chat_header_shows_digits_if_the_name_looks_like_another_chat() {
+    for (name, is_ambiguous) in [("B\u{43e}b", true), ("Note to se1f", true), ("Rob", false)] {
+        let mut state = populated_state();
+        put_contacts(&mut state, vec![contact("abcd1111", "Bob"), contact("ef012222", name)]);
+        state.handle_action(Action::Navigate(Page::Chat(id("ef012222"))));
+        assert_eq!(shows_text(&open(state), &format!("{name} ef01")), is_ambiguous, "{name}");
+    }
+}
+
+#[test]
 fn requests_and_nearby_peers_open_their_pages() {
     let mut window = open(populated_state());
     click(&mut window, "Bob, contact request");
@@ -408,7 +418,9 @@ fn a_new_message_does_not_move_the_rows_of_an_open_menu() {
 fn a_request_shows_the_name_that_the_warning_about_a_namesake_checks() {
     const REQUESTER: &str = "39f17105";
     // The request was sent as "Bob".
-    for (name, is_namesake) in [("Bob", true), ("Mallory", false), ("Carol", true)] {
+    for (name, is_namesake) in
+        [("Bob", true), ("Mallory", false), ("Carol", true), ("\u{421}arol", true)]
+    {
         let mut state = populated_state();
         put_near(&mut state, vec![near(REQUESTER, Some(name), true)]);
         state.handle_action(Action::Navigate(Page::Request(id(REQUESTER))));

@@ -137,11 +137,13 @@ fn the_label_of_a_button_finds_its_setting_first() {
 
 #[test]
 fn a_contact_named_note_to_self_does_not_take_its_place() {
-    let mut state = populated_state();
-    state.people.get_mut(&id(BOB)).expect("a contact").name = "Note to self".into();
-    let mut window = open(state);
-    open_palette(&mut window);
-    write(&mut window, "note");
-    press(&mut window, Key::Enter);
-    assert!(window.state().state.open_chat().is_some_and(PersonId::is_note_to_self));
+    for name in ["Note to self", "Note", "Notes", "Note t\u{43e} self"] {
+        let mut state = populated_state();
+        state.people.get_mut(&id(BOB)).expect("a contact").name = name.into();
+        let mut window = open(state);
+        open_palette(&mut window);
+        write(&mut window, "note");
+        press(&mut window, Key::Enter);
+        assert!(window.state().state.open_chat().is_some_and(PersonId::is_note_to_self), "{name}");
+    }
 }

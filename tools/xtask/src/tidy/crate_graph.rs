@@ -164,7 +164,7 @@ const SANS_IO_LIBRARIES: &[(&str, &[&str])] = &[
     ("mesh", &["thiserror", "zeroize"]),
     ("api", &["serde", "serde_json", "thiserror"]),
     ("engine", &["data-encoding", "thiserror", "tracing"]),
-    ("textnorm", &["icu_casemap", "icu_normalizer"]),
+    ("textnorm", &["icu_casemap", "icu_normalizer", "unicode-security"]),
 ];
 
 /// Libraries that only the listed crates may depend on outside tests. A trailing `*` matches any

@@ -90,7 +90,7 @@ pub(super) fn show(
         Anchor::Start,
         Typography::Heading,
         t.text,
-        &scene.title_of(talk.who),
+        &memory.names.title(scene, talk.who),
         room - sign,
     );
     if scene.state.is_verified(person) {

@@ -58,6 +58,9 @@ pub(super) enum PaletteCommand {
     OpenSetting(SettingId),
 }
 
+/// With this many characters of "Note to self", the user means it rather than a person.
+const NOTES_PREFIX_MIN: usize = 3;
+
 /// Returns the items that match the query, ordered by match quality and then by use count.
 pub(super) fn matching_items(
     scene: ViewContext<'_>,
@@ -85,10 +88,12 @@ pub(super) fn matching_items(
         .collect();
     // Anybody can call themselves "Note to self", in the hope of receiving the user's notes.
     let notes = fold(&scene.words.tr("chat-note-to-self"));
+    let asks_for_notes = typed.chars().count() >= NOTES_PREFIX_MIN && notes.starts_with(&typed);
     fitting.sort_by_cached_key(|(fit, thing)| {
-        let imitates_notes =
-            matches!(thing.lead, Lead::Avatar(..)) && fold(&thing.label).contains(&notes);
-        (imitates_notes, *fit, std::cmp::Reverse(used.get(&thing.key).copied().unwrap_or_default()))
+        let may_imitate_notes = matches!(thing.lead, Lead::Avatar(..))
+            && (asks_for_notes || fold(&thing.label).contains(&notes));
+        let uses = used.get(&thing.key).copied().unwrap_or_default();
+        (may_imitate_notes, *fit, std::cmp::Reverse(uses))
     });
     fitting.truncate(ROWS_MAX);
     fitting.into_iter().map(|(_, thing)| thing).collect()

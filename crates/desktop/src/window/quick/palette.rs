@@ -31,7 +31,7 @@ pub(super) fn show(
     out: &mut Vec<Action>,
 ) {
     let fresh = !std::mem::replace(&mut memory.open, true);
-    memory.names.update(scene.state);
+    memory.names.update_for(scene);
     let pressed = |key| ui.input_mut(|input| input.consume_key(Modifiers::NONE, key));
     let step = isize::from(pressed(Key::ArrowDown)) - isize::from(pressed(Key::ArrowUp));
     let enter = pressed(Key::Enter);

@@ -47,15 +47,6 @@ impl ForwardState {
             None => self.recipients.push(who.clone()),
         }
     }
-
-    /// Returns a chat's title, with digits if another user has the same name.
-    fn title(&self, scene: ViewContext<'_>, who: &PersonId) -> String {
-        let name = scene.title_of(who);
-        match self.names.digits(&name, who.as_str()).filter(|_| !who.is_note_to_self()) {
-            Some(digits) => format!("{name} {digits}"),
-            None => name.into_owned(),
-        }
-    }
 }
 
 /// Replaces former identities with their successors, which may be listed already.
@@ -76,7 +67,7 @@ pub(super) fn show(
 ) {
     let (state, words) = (scene.state, scene.words);
     let Some(from) = state.open_chat() else { return out.push(Action::CloseDialog) };
-    memory.names.update(state);
+    memory.names.update_for(scene);
     follow_key_changes(state, &mut memory.order);
     follow_key_changes(state, &mut memory.recipients);
     memory.update_order(state);
@@ -112,7 +103,8 @@ pub(super) fn show(
         list(ui, &chats, scene, memory);
         ui.add_space(8.0);
         // The search can hide recipients who were chosen before.
-        let names: Vec<_> = memory.recipients.iter().map(|who| memory.title(scene, who)).collect();
+        let names: Vec<_> =
+            memory.recipients.iter().map(|who| memory.names.title(scene, who)).collect();
         let summary = match &names[..] {
             [] => words.tr("chat-forward-nobody").into_owned(),
             _ => tr!(words, "chat-forward-to", names = &names.join(", ")),
@@ -168,7 +160,7 @@ fn list(ui: &mut Ui, chats: &[PersonId], scene: ViewContext<'_>, memory: &mut Fo
                 ui.add_space(ROW_HEIGHT);
                 continue;
             }
-            let (name, is_on) = (memory.title(scene, who), memory.recipients.contains(who));
+            let (name, is_on) = (memory.names.title(scene, who), memory.recipients.contains(who));
             let face = MenuIcon::Avatar(AvatarSeed { key: who.as_str().as_bytes(), name: &name });
             // Spaces in place of a shortcut keep a long name clear of the mark.
             let row = ui.push_id(who, |ui| menu_row(ui, face, &name, "       ", false)).inner;
