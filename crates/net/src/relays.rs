@@ -382,10 +382,11 @@ impl Relays {
         servers.filter(|server| matches!(server.host(), RelayHost::Name(_))).collect()
     }
 
-    /// Reconnects to the relays that have refused a mailbox, because an invite code may be new.
+    /// Reconnects to the relays that have refused a mailbox or have yet to judge an invite code,
+    /// because the code may be new.
     pub fn retry_refused(&self) {
         for wanted in self.wanted.values() {
-            if self.common.admissions.refusal(&wanted.address.authority()).is_some() {
+            if self.common.admissions.prepare_retry(&wanted.address.authority()) {
                 wanted.reconnect.notify_one();
             }
         }

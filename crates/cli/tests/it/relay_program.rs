@@ -82,6 +82,29 @@ fn a_user_is_told_why_a_relay_refuses_and_gets_in_with_a_code() {
 }
 
 #[test]
+#[ignore = "slow: needs the relay's binary"]
+fn a_code_that_is_corrected_before_the_relay_has_judged_it_is_tried() {
+    let home = Home::new();
+    let relay = RelayProcess::start(&home, &["--registration", "invite"]);
+    let invites = |action| Outcome::of(relay_command(&relay.data, &["invite", action])).ok().stdout;
+    let code = invites("create").split_whitespace().last().unwrap().to_owned();
+    let alice = home.profile("alice");
+    let _node = alice.start();
+    std::thread::scope(|scope| {
+        // The command waits for the relay's verdict.
+        scope.spawn(|| alice.run(&["relays", "add", &format!("{}#mistyped", relay.url)]));
+        wait_until("the relay's first answer", || {
+            let pinned = std::fs::read_to_string(alice.dir.join("settings.toml"));
+            pinned.is_ok_and(|settings| settings.contains("key = "))
+        });
+        let corrected = alice.run(&["relays", "add", &format!("{}#{code}", relay.url)]);
+        assert_eq!(corrected.code, Some(0), "{}", corrected.stderr);
+    });
+    wait_until("both mailboxes are counted", || invites("list").contains("  2  "));
+    wait_for_relay(&alice, "up", None);
+}
+
+#[test]
 #[ignore = "slow: needs the released commits"]
 fn clients_of_the_released_commits_use_both_stores() {
     let Some(programs) = std::env::var_os("TORTALK_RELEASED_CLIENTS") else {

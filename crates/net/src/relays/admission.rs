@@ -49,6 +49,14 @@ impl Admissions {
         self.lock().undecided.contains(relay)
     }
 
+    /// Discards the codes that were prepared from earlier settings. Returns true if the relay has
+    /// refused a mailbox or may yet do so.
+    pub(super) fn prepare_retry(&self, relay: &Authority) -> bool {
+        let Tables { refusals, codes, undecided, .. } = &mut *self.lock();
+        codes.retain(|(of, _), _| of != relay);
+        refusals.contains_key(relay) || undecided.contains(relay)
+    }
+
     pub(super) fn operator(&self, url: String, relay: &Authority) -> Option<RelayOperator> {
         let known = self.lock().operators.get(relay)?.clone();
         known.contact.as_ref().or(known.terms.as_ref())?;
@@ -75,9 +83,17 @@ impl Admissions {
 }
 
 impl Admission {
-    /// Prepares the invite code for the mailbox's next stream. Returns false if there is none.
-    pub(super) async fn want_code(&self, mailbox: MailboxKey) -> bool {
-        let Some(code) = self.invite_code().await else { return false };
+    /// Prepares the invite code for the mailbox's next stream. Returns false if the settings have
+    /// none, or only the one that the relay has just `refused`.
+    pub(super) async fn want_code(
+        &self,
+        mailbox: MailboxKey,
+        refused: Option<&InviteCode>,
+    ) -> bool {
+        // Before the settings are read, so that a later change to them causes a retry.
+        self.all.lock().undecided.insert(self.relay.clone());
+        let is_new = |code: &InviteCode| Some(code) != refused;
+        let Some(code) = self.invite_code().await.filter(is_new) else { return false };
         let mut tables = self.all.lock();
         tables.codes.insert((self.relay.clone(), mailbox), code);
         tables.undecided.insert(self.relay.clone());
@@ -145,8 +161,9 @@ mod tests {
         let is_undecided = || admission.all.is_undecided(&admission.relay);
         let mailbox = MailboxKey::from_bytes([1; 32]);
         for is_accepted in [false, true] {
-            assert!(admission.want_code(mailbox).await);
-            assert!(admission.take_code(mailbox).is_some());
+            assert!(admission.want_code(mailbox, None).await);
+            let code = admission.take_code(mailbox).expect("it is prepared");
+            assert!(!admission.want_code(mailbox, Some(&code)).await, "a code is tried once");
             assert!(is_undecided());
             if is_accepted {
                 admission.record_registration(mailbox);

@@ -163,9 +163,14 @@ impl PullTask {
     /// Handles a refused registration. The state machine signs one challenge per stream that it
     /// requests, so the invite code goes with the next stream.
     async fn on_refusal(&self, status: &Status) -> PullEnd {
-        let is_asked = RefusalReason::of(status) == Some(RefusalReason::InviteRequired);
+        let is_asked = match RefusalReason::of(status) {
+            Some(RefusalReason::InviteRequired) => true,
+            // The user may have corrected the code in the meantime.
+            Some(RefusalReason::InviteInvalid) => self.invite_code.is_some(),
+            _ => false,
+        };
         // req: RLY-90
-        if is_asked && self.invite_code.is_none() && self.admission.want_code(self.mailbox).await {
+        if is_asked && self.admission.want_code(self.mailbox, self.invite_code.as_ref()).await {
             return PullEnd::Again;
         }
         self.admission.record_refusal(self.mailbox, status);
