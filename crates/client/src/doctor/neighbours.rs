@@ -231,7 +231,15 @@ impl NeighbourCheck<'_> {
         let heard = count_devices(heard.map(|peer| &peer.addresses[..]));
         let links = self.diagnosis.links.len();
         let dialled = self.diagnosis.links.iter().filter(|link| link.dialled).count();
-        if heard == 0 && links == 0 && settings.network.beacons {
+        let is_loopback = |interface: &Interface| interface.kind == InterfaceKind::Loopback;
+        if heard == 0 && links == 0 && self.chosen.iter().all(is_loopback) {
+            let said = says!(
+                "neighbours-loopback",
+                "no beacons received: only the loopback interface is selected, so other computers \
+                 are not discovered; see `interfaces` in settings.toml"
+            );
+            found.note(Check::Neighbours, said);
+        } else if heard == 0 && links == 0 && settings.network.beacons {
             let said = says!(
                 "neighbours-none",
                 "no beacons received: either no one is nearby or this network drops multicast; you \

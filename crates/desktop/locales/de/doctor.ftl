@@ -123,6 +123,7 @@ doctor-neighbours-none =
     Keine Geräte gefunden: Niemand ist in der Nähe, die anderen sind verborgen oder haben Schutz an, oder dieses Netzwerk blockiert die Erkennung
     Du kannst die IP-Adresse eines Geräts in den Einstellungen eintragen.
 doctor-neighbours-here = Erkannt: { $heard } · verbunden: { $linked }
+doctor-neighbours-loopback = Deine Netzwerkeinstellungen schalten die Suche in diesem Netzwerk ab, daher wird niemand in der Nähe gefunden
 doctor-relays-unknown = Der Status deiner Relays ist unbekannt
 doctor-safety-on = Der Schutz ist an: Außerhalb des lokalen Netzwerks ist nichts erreichbar
 doctor-tor-clock-ahead =

@@ -127,6 +127,7 @@ doctor-neighbours-none =
     No devices found: nobody is nearby, they are hidden or have Safety on, or this network blocks discovery
     You can enter a device's IP address in Settings.
 doctor-neighbours-here = Discovered: { $heard } · connected: { $linked }
+doctor-neighbours-loopback = Your network settings turn off discovery on this network, so people nearby are not found
 doctor-relays-unknown = The status of your relays is unknown
 doctor-safety-on = Safety is on: nothing outside the local network can be reached
 doctor-tor-clock-ahead =

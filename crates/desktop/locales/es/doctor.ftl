@@ -123,6 +123,7 @@ doctor-neighbours-none =
     No se encontraron dispositivos: no hay nadie cerca, están ocultos o tienen Seguridad activada, o esta red bloquea la detección
     Puedes introducir la dirección IP de un dispositivo en los ajustes.
 doctor-neighbours-here = Detectados: { $heard } · conectados: { $linked }
+doctor-neighbours-loopback = Tus ajustes de red desactivan la detección en esta red, así que no se encuentra a nadie cerca
 doctor-relays-unknown = Se desconoce el estado de tus relés
 doctor-safety-on = La seguridad está activada: no hay acceso a nada fuera de la red local
 doctor-tor-clock-ahead =

@@ -123,6 +123,7 @@ doctor-neighbours-none =
     未发现设备：附近没有人，对方已隐身或开启了 防护，或此网络阻止了自动发现
     你可以在设置中输入设备的 IP 地址。
 doctor-neighbours-here = 已发现：{ $heard } · 已连接：{ $linked }
+doctor-neighbours-loopback = 你的网络设置关闭了此网络上的发现功能，因此找不到附近的人
 doctor-relays-unknown = 中继状态未知
 doctor-safety-on = 防护已开启：无法访问本地网络以外的地址
 doctor-tor-clock-ahead =

@@ -2,7 +2,9 @@ use tortalk_client::doctor::Value;
 use tortalk_desktop::state::{Action, BackendEvent, Effect, Finding, Page, State, Verdict};
 use tortalk_node::control::protocol::{HeldUp, RelayState, SettingsLine, Status, Visible};
 
-use crate::fixtures::{finding, populated_state, put_settings, put_status, settings, status};
+use crate::fixtures::{
+    empty, finding, populated_state, put_settings, put_status, settings, status,
+};
 use crate::view::{click, open, open_in, shows_text};
 
 fn examined() -> State {
@@ -117,6 +119,24 @@ fn a_hidden_user_is_led_to_the_visibility_setting() {
     assert!(shows_text(&window, "Disk") && shows_text(&window, "10 GiB are free"));
     click(&mut window, "Change visibility");
     assert_eq!(window.state().state.page, Page::Settings);
+}
+
+#[test]
+fn no_page_promises_discovery_if_the_settings_turn_it_off() {
+    for (beacons, mdns) in [(false, false), (true, false), (false, true)] {
+        let mut state = empty();
+        put_settings(&mut state, SettingsLine { beacons, mdns, ..settings() });
+        let good = finding(Verdict::Good, "disk", "10 GiB are free");
+        let mut window = open(state);
+        for page in [Page::Empty, Page::Network] {
+            let state = &mut window.state_mut().state;
+            state.handle_action(Action::Navigate(page));
+            state.handle_event(BackendEvent::DoctorFindings(vec![good.clone()]));
+            window.run();
+            assert_eq!(shows_text(&window, "turn off discovery"), !beacons && !mdns);
+            assert_eq!(shows_text(&window, "People who open torTalk"), beacons || mdns);
+        }
+    }
 }
 
 #[test]

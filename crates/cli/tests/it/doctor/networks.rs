@@ -118,3 +118,14 @@ fn a_healthy_network() {
     alice.is_healthy();
     bob.is_healthy();
 }
+
+#[test]
+fn only_the_loopback_interface_is_selected() {
+    let Some(lan) = Lan::new("only loopback selected") else { return };
+    let home = Home::new();
+    let alice = Person::new(&home, &lan, "alice", 1);
+    alice.settings("[network]\ninterfaces = [\"lo\"]\n");
+    let _node = alice.start();
+    let report = alice.doctor().stdout;
+    assert!(report.contains("only the loopback interface is selected"), "{report}");
+}

@@ -126,6 +126,10 @@ fn main_finding(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, first: Option<&
             let title = words.tr("settings-visible-nobody-means").into_owned();
             (t.warn, Icon::EyeOff, title, words.tr("side-hidden").into_owned())
         }
+        None if people == 0 && state.is_discovery_off() => {
+            let title = words.tr("settings-network-nobody").into_owned();
+            (t.warn, Icon::EyeOff, title, words.tr("side-no-discovery").into_owned())
+        }
         None if people == 0 && !untrusted.is_empty() => {
             let title = words.tr("side-untrusted").into_owned();
             (t.warn, Icon::ShieldCheck, title, words.tr("settings-networks-means").into_owned())

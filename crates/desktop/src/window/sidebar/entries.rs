@@ -145,6 +145,9 @@ fn people<'a>(
         all.extend(near.into_iter().map(SidebarEntry::Nearby));
     } else if let Some(why) = hidden {
         all.extend([quiet(why), SidebarEntry::SettingLink("side-change", SettingId::Visible)]);
+    } else if state.is_discovery_off() {
+        let diagnostics = SidebarEntry::Link("side-why-nobody", Action::Navigate(Page::Network));
+        all.extend([quiet("side-no-discovery"), diagnostics]);
     } else if let Some(trust) = trust_action(&state.untrusted()) {
         all.extend([quiet("side-untrusted"), SidebarEntry::Link("side-trust", trust)]);
     } else {
