@@ -480,6 +480,7 @@ impl State {
         }
         let mut effects = self.request_status_and_settings();
         effects.extend(self.refresh_routes());
+        effects.extend(self.request_relay_operators());
         // The settings ask the user to delete them.
         if !self.replaced_profiles.is_empty() {
             effects.push(Effect::ListReplacedProfiles);

@@ -211,6 +211,9 @@ fn an_adopted_relay_shows_its_refusal_and_its_operator_and_can_be_removed() {
     assert!(
         shows_text(&window, "needs an invite code") && shows_text(&window, "it@school.example")
     );
+    // The details of a new relay arrive without an event.
+    let is_query = |effect: &Effect| matches!(effect, Effect::Request(Request::RelayOperators, _));
+    assert!(window.state().state.status_poll().iter().any(is_query));
     assert!(shows_text(&window, "Contacts stop using it once"));
     click(&mut window, "Remove school.example:443");
     click(&mut window, "Remove relay");
@@ -447,6 +450,63 @@ fn port_interfaces_and_addresses_are_under_more() {
     window.key_press(Key::Enter);
     window.run();
     assert_eq!(last_request(&window), Some(&set("network.peers", json!(["192.168.1.7:45454"]))));
+}
+
+#[test]
+fn the_last_interface_cannot_be_turned_off() {
+    let mut state = populated_state();
+    let interfaces = Some(vec!["eth0".into()]);
+    put_settings(&mut state, SettingsLine { interfaces, ..fixtures::settings() });
+    let mut window = settings(state);
+    window.get_by_label_contains("Advanced").click();
+    window.run();
+    let before = window.state().effects.len();
+    click(&mut window, "eth0");
+    assert_eq!(window.state().effects.len(), before);
+    click(&mut window, "wlan0");
+    let both = Request::Set { key: "network.interfaces".into(), value: json!(["eth0", "wlan0"]) };
+    assert_eq!(last_request(&window), Some(&both));
+}
+
+#[test]
+fn manual_addresses_are_marked_as_unused_with_visibility_nobody() {
+    for visibility in [Visible::Contacts, Visible::Nobody] {
+        let mut state = populated_state();
+        put_settings(&mut state, SettingsLine { visibility, ..fixtures::settings() });
+        let mut window = settings(state);
+        window.get_by_label_contains("Advanced").click();
+        window.run();
+        assert_eq!(shows_text(&window, "addresses are not used"), visibility == Visible::Nobody);
+    }
+}
+
+#[test]
+fn the_visibility_row_says_that_a_manual_address_reveals_the_user() {
+    for peers in [vec![], vec!["192.0.2.7:45454".to_owned()]] {
+        let (mut state, has_peers) = (populated_state(), !peers.is_empty());
+        let visibility = Visible::Contacts;
+        put_settings(&mut state, SettingsLine { visibility, peers, ..fixtures::settings() });
+        assert_eq!(shows_text(&settings(state), "learns who you are"), has_peers);
+    }
+}
+
+#[test]
+fn a_manual_host_name_is_marked_as_unused_with_safety_on() {
+    for (peer, is_on, is_unused) in [
+        ("nas.example:1", true, true),
+        ("nas.example:1", false, false),
+        ("192.0.2.7:1", true, false),
+    ] {
+        let (mut state, peers) = (populated_state(), vec![peer.to_owned()]);
+        put_settings(&mut state, SettingsLine { peers, ..fixtures::settings() });
+        state.safety.on = is_on;
+        let mut window = sized(state, vec2(1280.0, 4000.0));
+        window.state_mut().state.handle_action(Action::Navigate(Page::Settings));
+        window.run_steps(4);
+        window.get_by_label_contains("Advanced").click();
+        window.run_steps(4);
+        assert_eq!(shows_text(&window, "would bypass Tor"), is_unused, "{peer}");
+    }
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! Advanced settings (port, interfaces, peer addresses), the profile directory and the version.
 
+use std::net::SocketAddr;
 use std::path::PathBuf;
 
 use eframe::egui::Ui;
@@ -111,7 +112,10 @@ fn interfaces(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, settings: &Settin
         let mut used = named.contains(name);
         let here = settings.interfaces_here.contains(name);
         let gone = words.tr("settings-interface-gone");
-        if switch_row(ui, name, if here { "" } else { &gone }, &mut used) {
+        // The list cannot be empty.
+        let is_last = used && named.len() == 1;
+        let row = |ui: &mut Ui| switch_row(ui, name, if here { "" } else { &gone }, &mut used);
+        if ui.add_enabled_ui(!is_last, row).inner {
             let mut now = named.clone();
             now.retain(|other| other != name);
             now.extend(used.then(|| name.clone()));
@@ -125,9 +129,17 @@ fn peers(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, settings: &SettingsLin
     const KEY: &str = "network.peers";
     let words = desk.scene.words;
     let title = words.tr(SettingId::Peers.title());
-    row(ui, &title, &words.tr("settings-peers-means"), 0.0);
+    let means = if desk.scene.state.is_invisible() {
+        words.tr("settings-peers-unused").into_owned()
+    } else {
+        format!("{} {}", words.tr("settings-peers-means"), words.tr("settings-peers-reveal"))
+    };
+    row(ui, &title, &means, 0.0);
     for address in &settings.peers {
-        let place = row(ui, address, "", 48.0);
+        let is_ip = address.starts_with('[') || address.parse::<SocketAddr>().is_ok();
+        let is_unused = desk.scene.state.safety.on && !is_ip;
+        let unused = words.tr("settings-peer-name-unused");
+        let place = row(ui, address, if is_unused { &unused } else { "" }, 48.0);
         let remove = tr!(words, "settings-peer-remove", address = address);
         let at = LayoutDirection::of(ui).end(place, 28.0);
         if widgets::icon_button(ui, at, Icon::Trash, &remove).clicked() {

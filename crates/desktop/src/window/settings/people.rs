@@ -48,6 +48,8 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
             };
             let means = if desk.scene.state.hides_onion_service() {
                 format!("{means} {}", words.tr("settings-visible-no-tor"))
+            } else if !settings.peers.is_empty() && !desk.scene.state.is_invisible() {
+                format!("{means} {}", words.tr("settings-peers-reveal"))
             } else {
                 means.into_owned()
             };
