@@ -50,7 +50,9 @@ impl Placement {
             // A size that the user chose is kept as long as it fits at all.
             let room = monitor.size() - TITLE_BAR;
             if stored.is_none() || size.x > room.x || size.y > room.y {
-                size = size.min(monitor.size() - RESERVED).max(MIN_SIZE);
+                // On the smallest screens, leave room for a title bar above the estimate.
+                let least = MIN_SIZE.min(room - TITLE_BAR);
+                size = size.min(monitor.size() - RESERVED).max(least);
             }
         }
         let position = home.map(|(position, monitor)| {
@@ -62,7 +64,7 @@ impl Placement {
     pub(super) fn apply(self, viewport: ViewportBuilder) -> ViewportBuilder {
         ViewportBuilder { position: self.position, ..viewport }
             .with_inner_size(self.size)
-            .with_min_inner_size(MIN_SIZE)
+            .with_min_inner_size(MIN_SIZE.min(self.size))
             .with_maximized(self.maximized)
     }
 

@@ -56,6 +56,13 @@ fn the_first_window_fits_a_small_screen() {
 
 #[test]
 #[ignore = "slow: real windows"]
+fn the_minimum_size_yields_to_a_smaller_screen() {
+    let desktop = Desktop::with_screen(640, 480);
+    assert_on_screen(frame(&desktop.launch(&desktop.profile("Alice"))), 640, 480);
+}
+
+#[test]
+#[ignore = "slow: real windows"]
 fn a_position_on_a_missing_monitor_is_not_restored() {
     let desktop = Desktop::with_screen(1366, 768);
     let alice = desktop.profile("Alice");

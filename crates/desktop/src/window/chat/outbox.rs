@@ -77,7 +77,11 @@ impl<'a> Panel<'a> {
             return None;
         }
         // Half a row shows that the list goes on.
-        let rows = if ui.ctx().content_rect().height() < 640.0 { 1.5 } else { 3.5 };
+        let rows = match ui.ctx().content_rect().height() {
+            ..560.0 => 1.5,
+            ..640.0 => 2.5,
+            _ => 3.5,
+        };
         let list_height = (outbox.items.len() as f32).min(rows) * ROW_HEIGHT;
         let room = width - NOTE_START - INSET;
         let lay_out = |(icon, ink, text, action): (_, _, String, _)| {
