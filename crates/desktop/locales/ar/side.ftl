@@ -5,6 +5,7 @@ side-profile = ملفك الشخصي
 side-somebody = شخص مجهول
 
 side-says-hello = طلب إضافة
+side-request-accepted = تم قبول الطلب
 side-ask-more = { $count ->
     [one] طلب آخر
     [two] طلبان آخران

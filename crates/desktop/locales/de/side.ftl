@@ -5,6 +5,7 @@ side-profile = Dein Profil
 side-somebody = Unbekannte Person
 
 side-says-hello = Kontaktanfrage
+side-request-accepted = Anfrage angenommen
 side-ask-more = { $count ->
     [one] { $count } weitere Anfrage
    *[other] { $count } weitere Anfragen

@@ -8,6 +8,7 @@ side-somebody = Unknown person
 
 # Subtitle of a contact request in the chat list.
 side-says-hello = Contact request
+side-request-accepted = Request accepted
 # Row that expands the remaining contact requests.
 side-ask-more = { $count ->
     [one] { $count } more request

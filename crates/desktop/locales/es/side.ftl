@@ -5,6 +5,7 @@ side-profile = Tu perfil
 side-somebody = Persona desconocida
 
 side-says-hello = Solicitud de contacto
+side-request-accepted = Solicitud aceptada
 side-ask-more = { $count ->
     [one] { $count } solicitud más
    *[other] { $count } solicitudes más

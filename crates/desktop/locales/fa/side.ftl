@@ -5,6 +5,7 @@ side-profile = نمایه شما
 side-somebody = فرد ناشناس
 
 side-says-hello = درخواست مخاطب
+side-request-accepted = درخواست پذیرفته شد
 side-ask-more = { $count ->
    *[other] { $count } درخواست دیگر
 }

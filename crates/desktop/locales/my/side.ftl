@@ -5,6 +5,7 @@ side-profile = သင့်ပရိုဖိုင်
 side-somebody = အမည်မသိသူ
 
 side-says-hello = အဆက်အသွယ် တောင်းဆိုချက်
+side-request-accepted = တောင်းဆိုချက်ကို လက်ခံပြီး
 side-ask-more = { $count ->
    *[other] နောက်ထပ် တောင်းဆိုချက် { $count } ခု
 }

@@ -5,6 +5,7 @@ side-profile = Ваш профиль
 side-somebody = Неизвестный
 
 side-says-hello = Запрос на добавление
+side-request-accepted = Запрос принят
 side-ask-more = { $count ->
     [one] Ещё { $count } запрос
     [few] Ещё { $count } запроса

@@ -5,6 +5,7 @@ side-profile = 你的个人资料
 side-somebody = 未知用户
 
 side-says-hello = 联系人请求
+side-request-accepted = 已接受请求
 side-ask-more = { $count ->
    *[other] 还有 { $count } 个请求
 }

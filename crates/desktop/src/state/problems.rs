@@ -6,6 +6,9 @@ use tortalk_node::textnorm::Appearance;
 
 use super::{ContactNotice, Person, PersonId, State};
 
+/// More warnings would bury the buttons of a request.
+const NAMESAKES_MAX: usize = 2;
+
 impl State {
     /// True for a contact whose key is revoked. The node reports them as blocked, but their chat
     /// stays listed, so that its warning is seen, and they cannot be unblocked.
@@ -37,15 +40,16 @@ impl State {
     pub fn namesakes(&self, id: &PersonId) -> Vec<&Person> {
         let name = Appearance::of(self.name_of(id));
         let is_claimed = |person: &Person| self.predecessors.get(id) == Some(&person.id);
-        // An impostor knows the name that the contact has chosen, not the user's name for them.
-        let has_name = |person: &Person| {
-            let mut names =
-                [Some(&person.name), person.chat.own_name.as_ref()].into_iter().flatten();
-            names.any(|known| Appearance::of(known).resembles(&name))
-        };
+        let is_alike = |known: &String| Appearance::of(known).resembles(&name);
         let others = self.people.values().filter(|person| person.id != *id);
         let (claimed, rest): (Vec<_>, Vec<_>) = others.partition(|person| is_claimed(person));
-        claimed.into_iter().chain(rest.into_iter().find(|person| has_name(person))).collect()
+        let (shown_alike, rest): (Vec<_>, Vec<_>) =
+            rest.into_iter().partition(|person| is_alike(&person.name));
+        // An impostor knows the name that the contact has chosen, not the user's name for them.
+        let renamed =
+            rest.into_iter().filter(|person| person.chat.own_name.as_ref().is_some_and(is_alike));
+        let alike = shown_alike.into_iter().chain(renamed).take(NAMESAKES_MAX);
+        claimed.into_iter().chain(alike).collect()
     }
 
     /// True if the stranger `id` claims to succeed a revoked key whose contact was removed.

@@ -37,6 +37,15 @@ fn the_list_shows_the_time_of_arrival_only_for_a_late_message() {
 }
 
 #[test]
+fn an_accepted_request_is_not_previewed_like_a_pending_one() {
+    let mut state = populated_state();
+    let last = state.people.get_mut(&id(CAROL)).and_then(|carol| carol.chat.last.as_mut());
+    let last = &mut last.expect("a message").message;
+    (last.request, last.text) = (true, Some(String::new()));
+    assert!(shows_text(&open(state), "Carol, Request accepted"));
+}
+
+#[test]
 fn an_unsent_message_hides_a_draft_but_not_an_unread_message() {
     let mut state = populated_state();
     state.handle_action(Action::Draft(id(BOB), "later".into()));
@@ -427,5 +436,16 @@ fn a_request_shows_the_name_that_the_warning_about_a_namesake_checks() {
         let window = open(state);
         assert!(shows_text(&window, &format!("“{name}” wants to add you")), "{name}");
         assert_eq!(shows_text(&window, "This may not be your contact"), is_namesake, "{name}");
+    }
+}
+
+#[test]
+fn a_request_warns_about_each_contact_with_its_name() {
+    let mut state = populated_state();
+    state.people.get_mut(&id(CAROL)).expect("a contact").chat.own_name = Some("Bob".into());
+    state.handle_action(Action::Navigate(Page::Request(id("39f17105"))));
+    let window = open(state);
+    for name in ["Bob", "Carol"] {
+        assert!(shows_text(&window, &format!("This may not be your contact {name}")), "{name}");
     }
 }

@@ -317,7 +317,9 @@ impl ChatPreview {
                 timer_change(scene.words, last, &person.name, Some(person.chat.timer_s))
             }
             _ if last.message.request && last.message.text.as_deref() == Some("") => {
-                tr("side-says-hello")
+                // A request that awaits the user's answer has a row of its own.
+                let is_accepted = last.message.direction == "in";
+                tr(if is_accepted { "side-request-accepted" } else { "side-says-hello" })
             }
             _ => last.message.text.as_deref().map_or_else(|| tr("side-needs-update"), one_line),
         };
