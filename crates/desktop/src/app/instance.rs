@@ -47,3 +47,26 @@ impl App {
         self.chosen_profile.is_some()
     }
 }
+
+#[cfg(all(test, unix))]
+mod tests {
+    use std::time::Duration;
+
+    use super::*;
+
+    #[test]
+    fn a_second_hidden_start_does_not_raise_the_window() {
+        let dir = tempfile::tempdir().expect("a folder");
+        let (sender, events) = EventSender::new();
+        let start = |invite: Option<&str>| {
+            let role = claim(dir.path(), invite.map(str::to_owned), true, None, sender.clone());
+            role.expect("the folder is usable")
+        };
+        let _primary = start(None);
+        assert!(matches!(start(None), InstanceRole::Forwarded));
+        // The first event is that of the next start.
+        start(Some("mesh:agfiry65oqe7"));
+        let first = events.recv_timeout(Duration::from_secs(30));
+        assert!(matches!(first, Ok(BackendEvent::Invite(_))));
+    }
+}

@@ -152,3 +152,24 @@ fn a_draft_for_a_suspended_node_is_reported_and_quitting_waits_for_it() {
     assert!(kept().contains("half a thought"));
     alice.wait_for_absence("is not responding");
 }
+
+#[test]
+fn quitting_waits_for_a_text_that_was_sent_to_a_suspended_node() {
+    let home = tempfile::tempdir().expect("a folder");
+    let node = TestPeer::start(home.path(), "alice", None);
+    let mut alice = Window::open(home.path(), "alice");
+    alice.wait_for("Note to self");
+    alice.click("Note to self");
+    alice.until("the chat", |alice| alice.app().state().open_chat().is_some());
+    let chat = alice.app().state().open_chat().expect("it is open").clone();
+
+    let suspended = node.suspend();
+    alice.act(Action::Send(chat, "buy milk".into()));
+    alice.act(Action::Platform(PlatformCommand::Quit));
+    alice.wait_for("Quit without saving?");
+    alice.click("Cancel");
+    alice.wait_for("is not responding");
+    drop(suspended);
+    alice.wait_for("buy milk");
+    alice.wait_for_absence("is not responding");
+}

@@ -31,7 +31,6 @@ fn hidden_with_a_tray_receives_without_a_window() {
     let bob = alice.add_contact("Bob");
     let app = spawn_hidden(&desktop, &alice);
     tray.wait_for_icon();
-    assert!(spawn_hidden(&desktop, &alice).wait_for_exit().success());
     bob.send("Are you there?");
     notifications.wait_for("Bob");
     assert_eq!(app.window(), None);

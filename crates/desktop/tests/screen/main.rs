@@ -7,6 +7,7 @@
 
 mod autostart;
 mod background;
+mod backlog;
 mod clipboard;
 mod features;
 mod files;
