@@ -237,6 +237,14 @@ async fn the_tor_of_a_killed_program_is_waited_for() {
     reaches_echo(&tor, network).await;
 }
 
+/// Waits for the old process to end and for the next one to work.
+async fn until_restarted(tor: &Tor, ended: impl Future<Output = ()>) {
+    // The state can still be that of the old process for a moment after it has ended.
+    let is_down = |state: &State| !matches!(state, State::Working { .. });
+    tokio::join!(ended, until(tor, is_down));
+    until_working(tor).await;
+}
+
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn one_whose_socket_is_unlinked_is_started_again() {
@@ -247,8 +255,7 @@ async fn one_whose_socket_is_unlinked_is_started_again() {
     let pid = place.pid().await;
     fs::remove_file(place.folder().join("socks")).expect("it listens there");
     tor.request(crate::supervisor::TorRequest::NotReached);
-    pid.gone(LONG).await;
-    until_working(&tor).await;
+    until_restarted(&tor, pid.gone(LONG)).await;
     reaches_echo(&tor, network).await;
 }
 
@@ -307,10 +314,7 @@ async fn one_that_hangs_is_ended_and_started_again() {
     until_working(&tor).await;
     let pid = place.pid().await;
     pid.signal("-STOP");
-    // The state can still be that of the old process for a moment after it has ended.
-    let is_down = |state: &State| !matches!(state, State::Working { .. });
-    tokio::join!(pid.gone(Duration::from_secs(25)), until(&tor, is_down));
-    until_working(&tor).await;
+    until_restarted(&tor, pid.gone(Duration::from_secs(25))).await;
     reaches_echo(&tor, network).await;
 }
 
