@@ -6,7 +6,7 @@ use eframe::egui::{Key, Modifiers};
 use serde_json::json;
 use tortalk_client::profiles;
 use tortalk_client::session::{Reach, Session};
-use tortalk_desktop::state::{Action, Page, PlatformCommand};
+use tortalk_desktop::state::{Action, Page, PersonId, PlatformCommand};
 use tortalk_node::control::protocol::{Request, Response};
 
 use crate::failures::friends;
@@ -120,16 +120,20 @@ fn the_app_takes_over_from_a_node_that_stops_as_the_app_connects() {
     Window::open(home.path(), "alice").wait_for("No contacts yet");
 }
 
+fn open_notes(window: &mut Window) -> PersonId {
+    window.wait_for("Note to self");
+    window.click("Note to self");
+    window.until("the chat", |window| window.app().state().open_chat().is_some());
+    window.app().state().open_chat().expect("it is open").clone()
+}
+
 #[test]
 fn a_draft_for_a_suspended_node_is_reported_and_quitting_waits_for_it() {
     const QUESTION: &str = "Quit without saving?";
     let home = tempfile::tempdir().expect("a folder");
     let node = TestPeer::start(home.path(), "alice", None);
     let mut alice = Window::open(home.path(), "alice");
-    alice.wait_for("Note to self");
-    alice.click("Note to self");
-    alice.until("the chat", |alice| alice.app().state().open_chat().is_some());
-    let chat = alice.app().state().open_chat().expect("it is open").clone();
+    let chat = open_notes(&mut alice);
     let kept = || match node.request(Request::Kept { key: "window".into() }) {
         Response::Kept { text } => text.unwrap_or_default(),
         other => panic!("not a note: {other:?}"),
@@ -158,10 +162,7 @@ fn quitting_waits_for_a_text_that_was_sent_to_a_suspended_node() {
     let home = tempfile::tempdir().expect("a folder");
     let node = TestPeer::start(home.path(), "alice", None);
     let mut alice = Window::open(home.path(), "alice");
-    alice.wait_for("Note to self");
-    alice.click("Note to self");
-    alice.until("the chat", |alice| alice.app().state().open_chat().is_some());
-    let chat = alice.app().state().open_chat().expect("it is open").clone();
+    let chat = open_notes(&mut alice);
 
     let suspended = node.suspend();
     alice.act(Action::Send(chat, "buy milk".into()));
