@@ -661,7 +661,7 @@ impl State {
     }
 
     /// Returns a contact's name for use in a sentence: the first name, unless another contact
-    /// shares it.
+    /// shares it or the user has given the contact another name, such as "My boss".
     pub fn short_name<'a>(&self, person: &'a Person) -> &'a str {
         let first = first_name(&person.name);
         let folded: String = first.chars().flat_map(char::to_lowercase).collect();
@@ -669,7 +669,8 @@ impl State {
             let other_first = first_name(&other.name).chars().flat_map(char::to_lowercase);
             other.id != person.id && other_first.eq(folded.chars())
         };
-        if self.people.values().any(shares) { &person.name } else { first }
+        let is_nickname = person.chat.own_name.as_ref().is_some_and(|own| first_name(own) != first);
+        if is_nickname || self.people.values().any(shares) { &person.name } else { first }
     }
 
     /// Returns the relays in a contact's card or invite; empty unless that contact is in view.

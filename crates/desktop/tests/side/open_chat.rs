@@ -193,3 +193,13 @@ fn a_blocked_contact_without_messages_is_found_and_promised_nothing() {
     window.run();
     assert!(!shows_text(&window, "will be sent"));
 }
+
+#[test]
+fn a_nickname_is_not_cut_to_its_first_word() {
+    for (name, short) in [("My boss", "My boss"), ("Bob Smith", "Bob")] {
+        let mut state = chat_with_bob();
+        let bob = state.people.get_mut(&id(BOB)).expect("a contact");
+        (bob.name, bob.chat.own_name) = (name.into(), Some("Bob".into()));
+        assert_eq!(state.short_name(&state.people[&id(BOB)]), short);
+    }
+}
