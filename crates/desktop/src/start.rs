@@ -47,6 +47,8 @@ pub fn run() -> ExitCode {
         .with_env_filter(tracing_subscriber::EnvFilter::new(LOG_FILTER))
         .with_writer(io::stderr)
         .init();
+    #[cfg(target_os = "linux")]
+    crate::system::charset::restart_if_not_utf8();
     let profile = match args.profile.as_deref().map(profiles::folder).transpose() {
         Ok(profile) => profile,
         Err(error) => return fail_visibly(64, &format!("--profile: {error}")),

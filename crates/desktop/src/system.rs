@@ -17,6 +17,8 @@ pub mod sheet;
 pub mod single_instance;
 pub mod tray;
 
+#[cfg(target_os = "linux")]
+pub(crate) mod charset;
 mod default_app;
 mod pdf;
 #[cfg(target_os = "linux")]

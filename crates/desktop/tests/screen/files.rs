@@ -297,3 +297,20 @@ fn a_dropped_file_waits_for_a_backlog_of_input() {
     app.key("alt+Up");
     app.wait_for("Carol, Draft: Attachments: 1");
 }
+
+#[test]
+#[ignore = "slow: real windows"]
+fn a_non_ascii_name_is_chosen_in_a_locale_that_is_not_installed() {
+    let desktop = Desktop::new();
+    desktop.install_file_dialog();
+    fs::write(desktop.home().join("ü.txt"), "umlaut").expect("a file");
+    let alice = desktop.profile("Alice");
+    let bob = alice.add_contact("Bob");
+    let app = desktop.spawn(desktop.app_command(&alice).env("LANG", "en_ZZ.UTF-8"));
+    app.click("Bob");
+    app.wait_for_focus("Message Bob");
+    app.key("ctrl+o");
+    app.wait_for_focus("Add a caption");
+    app.key("Return");
+    assert_eq!(bob.wait_for_file("ü.txt").1, b"umlaut");
+}

@@ -61,6 +61,13 @@ impl Desktop {
         Self { reader: session.start_accessibility(), session }
     }
 
+    /// Provides a file dialog in which the user chooses `ü.txt` in the home folder.
+    pub(crate) fn install_file_dialog(&self) {
+        let link = self.session.path("bin/zenity");
+        fs::remove_file(&link).expect("the placeholder exists");
+        symlink(Path::new(HARNESS_DIR).join("zenity"), link).expect("a symlink");
+    }
+
     /// The home folder.
     pub(crate) fn home(&self) -> PathBuf {
         self.session.path("home")
