@@ -9,6 +9,9 @@ use serde::{Deserialize, Serialize};
 /// Name of the preferences file in the profiles directory.
 pub const FILE: &str = "window.toml";
 
+/// Far more lines than the file has. Salvaging takes quadratic time.
+const SALVAGED_LINES_MAX: usize = 200;
+
 /// The user's UI preferences.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
@@ -112,7 +115,7 @@ impl Default for Prefs {
 impl Prefs {
     /// Reads the file. Missing or unreadable values fall back to the defaults.
     pub fn load(file: &Path) -> Self {
-        Self::read(file).unwrap_or_default()
+        Self::read(file).or_else(|| Self::salvage(file)).unwrap_or_default()
     }
 
     /// Replaces the file atomically.
@@ -131,12 +134,32 @@ impl Prefs {
     }
 
     fn read(file: &Path) -> Option<Self> {
-        let mut prefs: Self = toml::from_str(&fs::read_to_string(file).ok()?)
-            .inspect_err(|error| {
-                tracing::warn!("{}: {}: ignoring the file", file.display(), error.message());
-            })
-            .ok()?;
+        Self::parse(&fs::read_to_string(file).ok()?)
+            .inspect_err(|error| tracing::warn!("{}: {}", file.display(), error.message()))
+            .ok()
+    }
+
+    fn parse(text: &str) -> Result<Self, toml::de::Error> {
+        let mut prefs: Self = toml::from_str(text)?;
         prefs.scale = if prefs.scale.is_finite() { prefs.scale.clamp(0.5, 3.0) } else { 1.0 };
+        Ok(prefs)
+    }
+
+    /// Reads the valid lines of a damaged file.
+    fn salvage(file: &Path) -> Option<Self> {
+        let bytes = fs::read(file).ok()?;
+        let (mut prefs, mut least) = (Self::default(), Notifications::All);
+        let mut valid = String::new();
+        for line in String::from_utf8_lossy(&bytes).lines().take(SALVAGED_LINES_MAX) {
+            let longer = format!("{valid}{line}\n");
+            match Self::parse(&longer) {
+                Ok(parsed) => (prefs, valid) = (parsed, longer),
+                // A mistyped value must not make notifications show more.
+                Err(_) if line.contains("notifications") => least = Notifications::Hidden,
+                Err(_) => {}
+            }
+        }
+        prefs.notifications = prefs.notifications.max(least);
         Some(prefs)
     }
 
@@ -236,5 +259,23 @@ mod tests {
         assert_eq!(Prefs::load(&file), Prefs { theme: Theme::Dark, ..Prefs::default() });
         fs::write(&file, "theme = 7").expect("it can be written");
         assert_eq!(Prefs::load(&file), Prefs::default());
+    }
+
+    #[test]
+    fn a_bad_line_keeps_the_others_and_does_not_reveal_more_in_notifications() {
+        let dir = tempfile::tempdir().expect("a folder");
+        let file = dir.path().join(FILE);
+        let notifications = Notifications::Hidden;
+        let expected = Prefs { clock: Clock::Hours24, notifications, ..Prefs::default() };
+        for lines in [
+            &b"scale = \"big\"\nnotifications = \"hidden\""[..],
+            b"notifications = \"hidden\"\ntheme = dark",
+            b"# caf\xe9\nnotifications = \"hidden\"",
+            b"notifications = hiden",
+            b"notifications = \"all\"\nnotifications = \"hidden\"",
+        ] {
+            fs::write(&file, [lines, b"\nclock = \"hours24\"\n"].concat()).expect("a file");
+            assert_eq!(Prefs::load(&file), expected, "{}", lines.escape_ascii());
+        }
     }
 }
