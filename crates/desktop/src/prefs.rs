@@ -190,13 +190,24 @@ pub(crate) struct PrefsFile {
     path: PathBuf,
     /// This app's preferences when it last loaded or saved them.
     saved: Prefs,
+    /// The preferences whose saving has failed last.
+    unsaved: Option<Prefs>,
+}
+
+impl Drop for PrefsFile {
+    /// Retries a failed save, because the disk may have room again.
+    fn drop(&mut self) {
+        if let Some(Err(error)) = self.unsaved.take().map(|prefs| self.save(&prefs)) {
+            tracing::warn!(%error, "could not save the preferences");
+        }
+    }
 }
 
 impl PrefsFile {
     /// Loads the file.
     pub(crate) fn open(path: PathBuf) -> (Self, Prefs) {
         let prefs = Prefs::load(&path);
-        (Self { path, saved: prefs.clone() }, prefs)
+        (Self { path, saved: prefs.clone(), unsaved: None }, prefs)
     }
 
     pub(crate) fn path(&self) -> &Path {
@@ -206,7 +217,9 @@ impl PrefsFile {
     /// Writes only the values that this app has changed.
     pub(crate) fn save(&mut self, prefs: &Prefs) -> io::Result<()> {
         let stored = Prefs::read(&self.path).unwrap_or_else(|| self.saved.clone());
-        stored.with_changes(&self.saved, prefs).save(&self.path)?;
+        let outcome = stored.with_changes(&self.saved, prefs).save(&self.path);
+        self.unsaved = outcome.is_err().then(|| prefs.clone());
+        outcome?;
         self.saved.clone_from(prefs);
         Ok(())
     }
@@ -259,6 +272,19 @@ mod tests {
         assert_eq!(Prefs::load(&file), Prefs { theme: Theme::Dark, ..Prefs::default() });
         fs::write(&file, "theme = 7").expect("it can be written");
         assert_eq!(Prefs::load(&file), Prefs::default());
+    }
+
+    #[test]
+    fn a_failed_save_is_repeated_at_the_end() {
+        let dir = tempfile::tempdir().expect("a folder");
+        let path = dir.path().join(FILE);
+        let (mut file, mut prefs) = PrefsFile::open(path.clone());
+        prefs.notifications = Notifications::Hidden;
+        fs::create_dir(&path).expect("a folder in the file's place");
+        assert!(file.save(&prefs).is_err());
+        fs::remove_dir(&path).expect("it is empty");
+        drop(file);
+        assert_eq!(Prefs::load(&path), prefs);
     }
 
     #[test]
