@@ -275,8 +275,8 @@ pub fn relay(state: RelayState, reason: Option<Unreached>) -> String {
             );
         }
         RelayState::OtherKey => {
-            "has a different key from the one in settings.toml: ask its operator, and update the \
-             key there if it has changed"
+            "has a different key from the one on record: if its operator confirms the change, \
+             remove the relay and add it again"
         }
         RelayState::NotARelay => {
             "is not a compatible relay, or does not serve this host name: check its address, and \

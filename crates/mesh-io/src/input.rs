@@ -278,8 +278,8 @@ pub enum Command {
     },
     /// Turns carrying of other users' envelopes on or off.
     SetCarry(bool),
-    /// Stops using a relay that was adopted from an invite. The driver then rebuilds the state
-    /// machine, as it does when the configured relays change.
+    /// Stops using a relay that was adopted from an invite, under any key that invites gave for its
+    /// address. The driver then rebuilds the state machine, as when the configured relays change.
     RemoveAdoptedRelay(RelayKey),
     /// Marks a message as read, and sends a read receipt if enabled.
     MarkRead {

@@ -202,7 +202,11 @@ impl Host for PageDriver {
         let own = self.settings.relays.iter();
         status.relays = own.map(|own| line(own.url.to_string(), &own.authority, false)).collect();
         for relay in core.store().adopted_relays()? {
-            status.relays.push(line(format_relay_address(&relay), &relay.authority(), true));
+            // Invites can give several keys for one address.
+            let url = format_relay_address(&relay);
+            if status.relays.iter().all(|listed| listed.url != url) {
+                status.relays.push(line(url, &relay.authority(), true));
+            }
         }
         Ok(())
     }

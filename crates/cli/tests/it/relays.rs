@@ -147,8 +147,8 @@ fn doctor_and_status_report_each_relay() {
     let words = [
         format!("{url} is up"),
         format!(
-            "{other_key} has a different key from the one in settings.toml: ask its operator, and \
-             update the key there if it has changed"
+            "{other_key} has a different key from the one on record: if its operator confirms the \
+             change, remove the relay and add it again"
         ),
         format!(
             "{nobody} is unreachable (connection refused): check that it is running and that its \

@@ -129,19 +129,23 @@ impl Mesh {
         }
     }
 
-    /// Removes an adopted relay from the store.
+    /// Removes an adopted relay from the store, with every key that invites have given for its
+    /// address. The user sees one relay per address.
     pub(crate) fn remove_adopted_relay<R: Read>(&mut self, step: &mut Step<'_, R>, key: RelayKey) {
-        self.relays.adopted.retain(|relay| relay.key() != key);
-        step.write(Write::PutAdoptedRelays(self.relays.adopted.clone()));
+        let adopted = &mut self.relays.adopted;
+        let address = adopted.iter().find(|relay| relay.key() == key).map(RelayAddress::authority);
+        adopted.retain(|relay| Some(relay.authority()) != address);
+        step.write(Write::PutAdoptedRelays(adopted.clone()));
     }
 
     /// Forgets the adoption of relays that the user has since configured. It would keep them in use
     /// after the user removes them.
     pub(super) fn drop_configured_from_adopted<R: Read>(&mut self, step: &mut Step<'_, R>) {
-        let adopted = self.relays.adopted.iter().map(RelayAddress::key);
         let configured = &self.relays.own[..self.relays.configured_count];
-        for key in adopted.filter(|key| configured.contains(key)).collect::<Vec<_>>() {
-            self.remove_adopted_relay(step, key);
+        let before = self.relays.adopted.len();
+        self.relays.adopted.retain(|relay| !configured.contains(&relay.key()));
+        if self.relays.adopted.len() < before {
+            step.write(Write::PutAdoptedRelays(self.relays.adopted.clone()));
         }
     }
 

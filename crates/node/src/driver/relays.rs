@@ -168,11 +168,32 @@ impl NodeDriver {
 
     /// Returns the adopted relays that are not configured too. The state machine drops the others
     /// only once the configured relay has presented its key.
+    ///
+    /// Invites can give several keys for one address, as when the relay was set up again. The one
+    /// that the relay has not contradicted stands for the address.
     pub(super) fn adopted_relays(&self, core: &Core) -> Result<Vec<RelayAddress>, StoreError> {
         let mut adopted = core.store().adopted_relays()?;
         let configured = &self.context.own_relays;
         adopted.retain(|relay| configured.iter().all(|own| own.authority != relay.authority()));
-        Ok(adopted)
+        let rank = |relay: &RelayAddress| match self
+            .context
+            .relays
+            .as_ref()
+            .and_then(|relays| relays.condition(&relay.key()))
+        {
+            Some(RelayConnState::Up) => 0,
+            Some(RelayConnState::Down(RelayDown::OtherKey)) => 2,
+            _ => 1,
+        };
+        let mut distinct: Vec<RelayAddress> = Vec::new();
+        for relay in adopted {
+            match distinct.iter_mut().find(|other| other.authority() == relay.authority()) {
+                Some(other) if rank(&relay) < rank(other) => *other = relay,
+                Some(_) => {}
+                None => distinct.push(relay),
+            }
+        }
+        Ok(distinct)
     }
 
     /// Returns the published details of the configured and the adopted relays.

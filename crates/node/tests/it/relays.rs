@@ -297,6 +297,38 @@ async fn a_user_without_a_relay_adopts_the_one_in_an_invite() {
     bob.stop().await;
 }
 
+// req: REQ-48
+#[tokio::test(flavor = "multi_thread")]
+async fn an_adopted_relay_is_listed_once_whatever_keys_invites_give_for_it() {
+    let (address, _folder) = relay().await;
+    let bob = Person::new("bob");
+    let settings = format!("[[relays]]\nurl = \"http://{address}\"\n");
+    std::fs::write(bob.dir.join(SETTINGS_FILE), settings).unwrap();
+    let bob = bob.start_with(Room::new(), |_| {}).await;
+    let right = invite_with_a_relay(&bob).await;
+    let mut wrong = Invite::parse_text(&right).unwrap();
+    let Invite::Full { relays, .. } = &mut wrong else { panic!("a bare invite") };
+    let (at, key) = (relays[0].authority(), RelaySecret::from_seed([1; 32]).public());
+    *relays = vec![RelayAddress::new(at.host().clone(), at.port(), key).unwrap()];
+    let wrong = wrong.to_text();
+    for (invites, first_state) in
+        [([&wrong, &right], RelayState::OtherKey), ([&right, &wrong], RelayState::Up)]
+    {
+        let person = Person::new("alice");
+        let alice = person.start_with(Room::new(), |_| {}).await;
+        for (invite, state) in invites.into_iter().zip([first_state, RelayState::Up]) {
+            let (address, name, text) = (invite.clone(), "bob".into(), String::new());
+            alice.ask(Request::Add { address, name, text }).await.unwrap();
+            let relays = until(&alice, |relays| relays.iter().any(|r| r.state == state)).await;
+            assert_eq!(relays.len(), 1, "{relays:?}");
+        }
+        alice.ask(Request::RemoveRelay { url: address.to_string() }).await.unwrap();
+        assert!(alice.status().await.relays.is_empty());
+        alice.stop().await;
+    }
+    bob.stop().await;
+}
+
 /// Returns a node's contact card once it includes a relay, which can be later than in its invite.
 async fn card_with_a_relay(running: &Running) -> String {
     let named = async {
