@@ -13,6 +13,7 @@ talk-relay-plain-ask = Bitte { $name }, ein https://- oder Onion-Relay zu nutzen
 talk-relay-plain-allow = Bitte { $name }, ein https://- oder Onion-Relay zu nutzen, oder füge { $url } in den Einstellungen unter Relays hinzu und erlaube eine unverschlüsselte Verbindung.
 talk-relay-failed = Das Relay von { $name } ({ $address }) ist nicht nutzbar. { $why }. torTalk versucht es weiter.
 talk-no-mailbox = Deine Anfrage wartet, weil dich kein Relay angenommen hat und { $name } nicht antworten könnte. Füge in den Einstellungen ein anderes Relay hinzu, oder trefft euch im selben Netzwerk.
+talk-own-relay-needed = Für die Antwort brauchst du außerdem ein eigenes Relay, das funktioniert. Prüfe deine Relays in den Einstellungen.
 talk-not-accepted = Kontaktanfrage ausstehend
 talk-request-ended = Hat dich nicht angenommen
 talk-request-ended-remedy = An { $name } wird keine Kontaktanfrage gesendet. Um erneut zu fragen, füge die Einladung unter „Kontakt hinzufügen“ ein oder sende eine gestoppte Anfrage erneut.

@@ -16,6 +16,7 @@ talk-relay-plain-ask = Ask { $name } to use an https:// or onion relay.
 talk-relay-plain-allow = Ask { $name } to use an https:// or onion relay, or add { $url } under Relays in Settings and allow an unencrypted connection.
 talk-relay-failed = { $name }'s relay ({ $address }) cannot be used. { $why }. torTalk keeps trying.
 talk-no-mailbox = Your request waits, because no relay has accepted you and { $name } could not answer. Add another relay in Settings, or meet on the same network.
+talk-own-relay-needed = You also need a working relay of your own to receive their answer. Check your relays in Settings.
 talk-not-accepted = Contact request pending
 talk-request-ended = Has not accepted you
 talk-request-ended-remedy = No contact request is being sent to { $name }. To ask again, paste their invite under “Add contact”, or choose “Send again” on a stopped request.

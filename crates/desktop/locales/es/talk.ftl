@@ -13,6 +13,7 @@ talk-relay-plain-ask = Pide a { $name } que use un relé https:// u onion.
 talk-relay-plain-allow = Pide a { $name } que use un relé https:// u onion, o añade { $url } en Relés, en los ajustes, y permite una conexión sin cifrar.
 talk-relay-failed = El relé de { $name } ({ $address }) no se puede usar. { $why }. torTalk sigue intentándolo.
 talk-no-mailbox = Tu solicitud está en espera porque ningún relé te ha aceptado y { $name } no podría responder. Añade otro relé en Ajustes o conectaos a la misma red.
+talk-own-relay-needed = También necesitas un relé propio que funcione para recibir su respuesta. Revisa tus relés en Ajustes.
 talk-not-accepted = Solicitud de contacto pendiente
 talk-request-ended = No te ha aceptado
 talk-request-ended-remedy = No se está enviando ninguna solicitud de contacto a { $name }. Para pedirlo de nuevo, pega su invitación en «Añadir contacto» o vuelve a enviar una solicitud detenida.

@@ -13,6 +13,7 @@ talk-relay-plain-ask = 请让 { $name } 改用 https:// 或 onion 中继。
 talk-relay-plain-allow = 请让 { $name } 改用 https:// 或 onion 中继，或者在设置的“中继”中添加 { $url } 并允许未加密连接。
 talk-relay-failed = 无法使用 { $name } 的中继（{ $address }）。{ $why }。torTalk 会继续尝试。
 talk-no-mailbox = 你的请求正在等待，因为没有中继接受你，{ $name } 将无法回复。请在设置中添加其他中继，或连接到同一网络。
+talk-own-relay-needed = 你还需要一个可用的中继才能收到对方的回复。请在设置中检查你的中继。
 talk-not-accepted = 联系人请求待接受
 talk-request-ended = 对方尚未接受你
 talk-request-ended-remedy = 目前没有向 { $name } 发送联系人请求。要再次请求，请在“添加联系人”中粘贴对方的邀请，或重新发送已停止的请求。

@@ -186,7 +186,15 @@ fn explain_relay_failure(scene: ViewContext<'_>, person: &Person) -> Option<Stri
     } else {
         let why = describe(scene, relay);
         let why = relay_status::without_full_stop(&why);
-        tr!(scene.words, "talk-relay-failed", name = name, address = address, why = why)
+        let failure =
+            tr!(scene.words, "talk-relay-failed", name = name, address = address, why = why);
+        // A relay's new key arrives only in the answer to a fresh invite.
+        let has_no_relay = scene.state.relays().is_empty() || scene.state.are_relays_down();
+        if relay.state == Some(RelayState::OtherKey) && has_no_relay {
+            format!("{failure} {}", scene.words.tr("talk-own-relay-needed"))
+        } else {
+            failure
+        }
     })
 }
 

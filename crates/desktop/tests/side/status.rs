@@ -426,6 +426,21 @@ fn the_remedy_for_a_contacts_relay_is_addressed_to_the_contact() {
 }
 
 #[test]
+fn a_contacts_new_relay_key_is_said_to_need_a_working_relay_of_ones_own() {
+    const NEEDED: &str = "You also need a working relay of your own";
+    let mut window = chat_with_relay(json!({ "address": "a.example:443", "state": "other_key" }));
+    assert!(!shows_text(&window, NEEDED));
+    let (mut stale, mut none) = (crate::fixtures::status(), crate::fixtures::status());
+    stale.relays[0].state = tortalk_node::control::protocol::RelayState::OtherKey;
+    none.relays.clear();
+    for status in [stale, none] {
+        crate::fixtures::put_status(&mut window.state_mut().state, status);
+        window.run();
+        assert!(shows_text(&window, NEEDED));
+    }
+}
+
+#[test]
 fn removing_a_blocked_contact_is_said_to_unblock_them() {
     for (standing, unblocks) in [("blocked", true), ("accepted", false)] {
         let mut state = populated_state();
