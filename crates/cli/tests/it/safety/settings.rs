@@ -100,6 +100,28 @@ fn bridges_added_after_the_start_apply_when_safety_is_switched_on() {
     }
 }
 
+// req: TOR-64
+#[test]
+fn a_change_to_a_running_tor_needs_no_restart_once_that_tor_has_stopped() {
+    let home = Home::new();
+    let profile = home.profile("p");
+    let socks = SocksPort::new();
+    profile.settings(&socks.setting());
+    let mut node = profile.start();
+    node.request(json!({"do": "set_safety", "on": true}));
+    let mut connections = Vec::new();
+    wait_until("a connection to the SOCKS port", || {
+        connections.extend(socks.0.accept());
+        !connections.is_empty()
+    });
+    let set = json!({"do": "set", "key": "tor.bridges", "value": ["127.0.0.1:1"]});
+    assert_eq!(node.request(set)["ok"]["restart"], true);
+    node.request(json!({"do": "set_safety", "on": false}));
+    wait_until("no restart", || node.request(json!({"do": "settings"}))["ok"]["restart"] == false);
+    safety_on_is_refused(&profile);
+    assert_eq!(node.stop(), Some(0));
+}
+
 // req: TOR-65
 #[test]
 fn a_host_name_as_control_port_is_reported_at_start_and_by_doctor() -> io::Result<()> {
