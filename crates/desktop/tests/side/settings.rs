@@ -177,6 +177,19 @@ fn a_relay_error_is_shown_at_its_field() {
 }
 
 #[test]
+fn a_relay_address_without_a_scheme_is_added_with_tls() {
+    for typed in [" other.example:8443 ", "other.example", "192.0.2.7:8443#code", "[::1]:8443"] {
+        let mut window = settings(populated_state());
+        window.get_by_label_contains("Relays store").click();
+        window.run();
+        type_into(&mut window, "Relay address", typed);
+        click(&mut window, "Add");
+        let url = format!("https://{}", typed.trim());
+        assert_eq!(last_request(&window), Some(&Request::AddRelay { url, insecure: false }));
+    }
+}
+
+#[test]
 fn a_relay_is_removed_only_after_a_confirmation() {
     let mut window = settings(populated_state());
     window.get_by_label_contains("Relays store").click();

@@ -150,6 +150,18 @@ fn confirm_removal(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, url: &str) {
     });
 }
 
+/// Completes `relay.example:8443`, the form in which adopted and contacts' relays are shown.
+fn with_scheme(typed: &str) -> String {
+    let typed = typed.trim();
+    let (address, _) = RelayUrl::split_invite_code(typed);
+    let is_bare_host = address.contains(['.', ':']) && !address.contains("://");
+    if is_bare_host && address.parse::<RelayUrl>().is_err() {
+        format!("https://{typed}")
+    } else {
+        typed.to_owned()
+    }
+}
+
 /// Renders the form for adding a relay.
 fn add(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, relays: &[RelaySetting]) {
     let tr = |id| desk.scene.words.tr(id);
@@ -175,7 +187,8 @@ fn add(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, relays: &[RelaySetting])
         desk.memory.validation_error = None;
     }
     // Only a URL without TLS needs this switch.
-    let (address, code) = RelayUrl::split_invite_code(&form.url);
+    let typed = with_scheme(&form.url);
+    let (address, code) = RelayUrl::split_invite_code(&typed);
     let (url, has_code) = (address.parse::<RelayUrl>(), code.is_some());
     let plain =
         url.as_ref().is_ok_and(|url| url.scheme == Scheme::Http && !url.is_loopback_or_onion());
@@ -199,7 +212,7 @@ fn add(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, relays: &[RelaySetting])
         };
         if desk.memory.validation_error.is_none() {
             form.sent = Some(relays.len());
-            let (url, insecure) = (form.url.trim().to_owned(), form.insecure);
+            let (url, insecure) = (typed, form.insecure);
             desk.change(SettingId::Relays, Action::AddRelay { url, insecure });
             // A new invite code for a listed relay adds no row.
             if is_listed {
