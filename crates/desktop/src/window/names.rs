@@ -67,10 +67,19 @@ impl NameIndex {
     /// Returns a chat's title, followed by digits if it is ambiguous.
     pub(super) fn title(&self, scene: ViewContext<'_>, who: &PersonId) -> String {
         let name = scene.title_of(who);
-        match self.digits(&name, who.as_str()).filter(|_| !who.is_note_to_self()) {
+        match self.title_digits(scene, who) {
             Some(digits) => format!("{name} {digits}"),
             None => name.into_owned(),
         }
+    }
+
+    /// Returns the digits that follow a chat's title if it is ambiguous.
+    pub(super) fn title_digits<'b>(
+        &self,
+        scene: ViewContext<'_>,
+        who: &'b PersonId,
+    ) -> Option<&'b str> {
+        self.digits(&scene.title_of(who), who.as_str()).filter(|_| !who.is_note_to_self())
     }
 
     /// Returns digits of an identity that no other user with a similar name has, or `None` if the

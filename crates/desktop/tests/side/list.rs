@@ -111,8 +111,18 @@ fn the_chat_header_shows_digits_if_the_name_looks_like_another_chat() {
         let mut state = populated_state();
         put_contacts(&mut state, vec![contact("abcd1111", "Bob"), contact("ef012222", name)]);
         state.handle_action(Action::Navigate(Page::Chat(id("ef012222"))));
-        assert_eq!(shows_text(&open(state), &format!("{name} ef01")), is_ambiguous, "{name}");
+        assert_eq!(open(state).query_by_label("ef01").is_some(), is_ambiguous, "{name}");
     }
+}
+
+#[test]
+fn a_long_name_does_not_push_its_digits_out_of_the_chat_header() {
+    let (mut state, name) = (populated_state(), "W".repeat(64));
+    put_contacts(&mut state, vec![contact("abcd1111", &name), contact("ef012222", &name)]);
+    state.handle_action(Action::Navigate(Page::Chat(id("ef012222"))));
+    let window = sized(state, vec2(640.0, 480.0));
+    let (digits, menu) = (window.get_by_label("ef01").rect(), window.get_by_label("More").rect());
+    assert!(digits.width() > 24.0 && digits.right() < menu.left(), "{digits:?}");
 }
 
 #[test]

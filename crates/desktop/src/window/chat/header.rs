@@ -1,6 +1,6 @@
 //! The chat header: the contact's name, presence and menu.
 
-use eframe::egui::{CursorIcon, Rect, Stroke, Ui, vec2};
+use eframe::egui::{CursorIcon, Pos2, Rect, Stroke, Ui, vec2};
 
 use super::{ChatContext, ChatViewState};
 use crate::design::LayoutDirection;
@@ -13,8 +13,12 @@ use crate::design::widgets::{
 use crate::state::{Action, Dialog, Page};
 use crate::tr;
 use crate::window::conversation::{delete_rows, duration, mark_read_row, organize_rows};
+use crate::window::names::NameIndex;
 use crate::window::presence;
 use crate::window::safety::SafetyIndicator;
+
+/// The space between a name and its digits.
+const DIGITS_GAP: f32 = 6.0;
 
 /// Renders the header.
 pub(super) fn show(
@@ -84,17 +88,9 @@ pub(super) fn show(
     }
     let sign = if person.verified { 24.0 } else { 0.0 };
     let at = side.at(rect, from, rect.height() / 2.0 - 10.0);
-    let name = line_label(
-        ui,
-        at,
-        Anchor::Start,
-        Typography::Heading,
-        t.text,
-        &memory.names.title(scene, talk.who),
-        room - sign,
-    );
+    let width = name(ui, at, room - sign, talk, &memory.names);
     if scene.state.is_verified(person) {
-        let center = side.v(name.rect.width() + 14.0, 0.0) + at.to_vec2();
+        let center = side.v(width + 14.0, 0.0) + at.to_vec2();
         let center = center.to_pos2();
         icon(ui, center, 16.0, Icon::BadgeCheck, t.good);
         let means = tr!(tr, "talk-verified", name = talk.short_name);
@@ -131,6 +127,22 @@ pub(super) fn show(
             out.push(Action::OpenDialog(Dialog::Verify(person.id.clone())));
         }
     }
+}
+
+/// Renders the name, and the digits that tell it from a similar one. Only the name is truncated,
+/// or an impostor could push the digits out with a long one. Returns the width taken.
+fn name(ui: &Ui, at: Pos2, room: f32, talk: &ChatContext<'_>, names: &NameIndex) -> f32 {
+    let (t, side) = (theme::of(ui), LayoutDirection::of(ui));
+    let label = |at, ink, text: &str, room| {
+        line_label(ui, at, Anchor::Start, Typography::Heading, ink, text, room).rect.width()
+    };
+    let title = talk.scene.title_of(talk.who);
+    let Some(digits) = names.title_digits(talk.scene, talk.who) else {
+        return label(at, t.text, &title, room);
+    };
+    let tail = widgets::galley(ui, Typography::Heading, t.soft, digits, room / 2.0, 1).size().x;
+    let width = label(at, t.text, &title, room - tail - DIGITS_GAP) + DIGITS_GAP;
+    width + label(at + side.v(width, 0.0), t.soft, digits, room / 2.0)
 }
 
 /// Renders the current timer, if it is on, at the start of `row`. Returns the width taken.
