@@ -147,3 +147,15 @@ fn a_contact_named_note_to_self_does_not_take_its_place() {
         assert!(window.state().state.open_chat().is_some_and(PersonId::is_note_to_self), "{name}");
     }
 }
+
+#[test]
+fn a_contact_whose_name_begins_like_note_to_self_ranks_above_the_settings() {
+    let mut state = populated_state();
+    state.people.get_mut(&id(BOB)).expect("a contact").name = "Notburga".into();
+    let mut window = open(state);
+    open_palette(&mut window);
+    write(&mut window, "not");
+    press(&mut window, Key::ArrowDown);
+    press(&mut window, Key::Enter);
+    assert_eq!(window.state().state.open_chat(), Some(&id(BOB)));
+}

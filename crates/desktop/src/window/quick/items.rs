@@ -58,6 +58,8 @@ pub(super) enum PaletteCommand {
     OpenSetting(SettingId),
 }
 
+/// The message id of "Note to self", which is also the key of its item.
+const NOTES_ID: &str = "chat-note-to-self";
 /// With this many characters of "Note to self", the user means it rather than a person.
 const NOTES_PREFIX_MIN: usize = 3;
 
@@ -87,13 +89,14 @@ pub(super) fn matching_items(
         })
         .collect();
     // Anybody can call themselves "Note to self", in the hope of receiving the user's notes.
-    let notes = fold(&scene.words.tr("chat-note-to-self"));
+    let notes = fold(&scene.words.tr(NOTES_ID));
     let asks_for_notes = typed.chars().count() >= NOTES_PREFIX_MIN && notes.starts_with(&typed);
     fitting.sort_by_cached_key(|(fit, thing)| {
-        let may_imitate_notes = matches!(thing.lead, Lead::Avatar(..))
-            && (asks_for_notes || fold(&thing.label).contains(&notes));
+        let is_not_asked_for = !(asks_for_notes && thing.key == NOTES_ID);
+        let may_imitate_notes =
+            matches!(thing.lead, Lead::Avatar(..)) && fold(&thing.label).contains(&notes);
         let uses = used.get(&thing.key).copied().unwrap_or_default();
-        (may_imitate_notes, *fit, std::cmp::Reverse(uses))
+        (is_not_asked_for, may_imitate_notes, *fit, std::cmp::Reverse(uses))
     });
     fitting.truncate(ROWS_MAX);
     fitting.into_iter().map(|(_, thing)| thing).collect()
@@ -152,7 +155,7 @@ fn actions(scene: ViewContext<'_>) -> Vec<PaletteItem> {
         thing(Icon::Keyboard, "side-keys", "Ctrl /", Action::OpenDialog(Dialog::Shortcuts)),
         thing(
             Icon::NotebookPen,
-            "chat-note-to-self",
+            NOTES_ID,
             "",
             Action::Navigate(Page::Chat(PersonId::note_to_self())),
         ),
