@@ -96,8 +96,13 @@ pub(super) fn unread_above_button(
 
 /// Returns the number of unread messages above the view, and the row of the first.
 fn unread_above(talk: &ChatContext<'_>, view: &Viewport) -> (u64, Option<u64>) {
+    unread_ending_above(talk, view, LAST_LINE)
+}
+
+/// Returns the number of unread messages that end above `y`, and the row of the first.
+fn unread_ending_above(talk: &ChatContext<'_>, view: &Viewport, y: f32) -> (u64, Option<u64>) {
     let thread = talk.scene.state.threads.get(talk.who).map(|thread| thread.in_view().0);
-    let is_above = |spot: &&VisibleBubble| spot.bottom() < LAST_LINE;
+    let is_above = |spot: &&VisibleBubble| spot.bottom() < y;
     let first = view.spots.front().map_or(0, |spot| spot.index);
     let first = first + view.spots.iter().take_while(is_above).count();
     let above = thread.into_iter().flat_map(|thread| thread.messages.iter().take(first));
@@ -120,7 +125,9 @@ pub(super) fn jump_to_latest_button(
     }
     let row = column(rect).with_min_y(rect.bottom() - 60.0);
     let center = LayoutDirection::of(ui).at_end(row, 20.0, 30.0);
-    let unread = talk.person.unread.saturating_sub(unread_above(talk, view).0);
+    // Visible messages stay unread while the user is away.
+    let (not_below, _) = unread_ending_above(talk, view, rect.height() + 1.0);
+    let unread = talk.person.unread.saturating_sub(not_below);
     let name = tr!(talk.scene.words, "talk-down", count = unread);
     if round_button(ui, center, Icon::ArrowDown, &name, unread) {
         memory.scroll_to_latest(talk, out);

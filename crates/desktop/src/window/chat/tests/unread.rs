@@ -79,6 +79,26 @@ fn a_message_that_the_top_edge_cuts_off_is_not_counted_as_below() {
 }
 
 #[test]
+fn visible_unread_messages_are_not_counted_as_below() {
+    let mut node = numbers(100, 60);
+    let mut state =
+        node.open(tortalk_node::control::protocol::ContactLine { unread: 60, ..node::bob() });
+    state.handle_action(Action::SetAttended(false));
+    let orders = state.handle_action(Action::Navigate(Page::Chat(bob_id())));
+    node.execute(&mut state, orders);
+    let mut window = window(state, node);
+    let count = |window: &Window| {
+        let button = find(window, "new messages below").expect("a button");
+        button.accesskit_node().label().expect("a name")
+    };
+    let unattended = count(&window);
+    set_attended(&mut window, true);
+    window.run();
+    assert!(!marked(&window).is_empty());
+    assert_eq!(count(&window), unattended);
+}
+
+#[test]
 fn a_click_on_a_notification_shows_its_message_in_the_open_chat() {
     let mut window = open_chat(numbers(100, 0));
     turn_wheel(&mut window, 2000.0);
