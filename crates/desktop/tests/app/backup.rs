@@ -88,7 +88,10 @@ fn a_backup_from_the_settings_is_restored_at_a_first_start() {
     alice.click("Restore");
     alice.wait_for("This file is not a torTalk backup.");
     alice.inject_event(BackendEvent::Backup(BackupEvent::Picked(file)));
-    alice.write("Backup passphrase", "tin kettle");
+    alice.until("the error to go", |alice| !alice.shows("This file is not a torTalk backup."));
+    // Enter moves on from the file to the passphrase, which the failed attempt has wiped.
+    alice.press(Modifiers::NONE, Key::Enter);
+    alice.paste("tin kettle");
     alice.press(Modifiers::NONE, Key::Enter);
     alice.wait_for("This is not the passphrase of this backup.");
     assert!(!home.path().join("new").exists());

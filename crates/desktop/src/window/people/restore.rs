@@ -15,7 +15,7 @@ use crate::state::{
 };
 use crate::window::ViewContext;
 use crate::window::backup::{self, FileInput};
-use crate::window::form::{escape_pressed, keep_focus, reveal_button};
+use crate::window::form::{FieldSequence, escape_pressed, keep_focus, reveal_button};
 
 /// The input of the form.
 #[derive(Default)]
@@ -26,8 +26,8 @@ pub(super) struct RestoreForm {
     shown: bool,
     /// True once a field has had the focus since the form was opened or submitted.
     has_focused: bool,
-    /// The file of the last attempt.
-    submitted: PathBuf,
+    /// The file of the last attempt in this window.
+    submitted: Option<PathBuf>,
 }
 
 /// Renders the button that opens the form.
@@ -76,11 +76,16 @@ pub(super) fn show(
         let secret = Field::new(&mut form.passphrase, &name);
         let secret = if form.shown { secret.secret() } else { secret.password() }.show(ui);
         ui.add_space(12.0);
-        backup::failure(ui, scene);
-        keep_focus(ui, &file, fresh && !was_wrong) | keep_focus(ui, &secret, fresh && was_wrong)
+        if form.submitted.as_ref().is_none_or(|submitted| *submitted == form.file.path()) {
+            backup::failure(ui, scene);
+        }
+        let enter = keep_focus(ui, &file, fresh && !was_wrong);
+        let mut sequence = FieldSequence::new(fresh && was_wrong, enter);
+        sequence.add(ui, &secret, form.passphrase.is_empty());
+        sequence.enter
     });
     let ready = !form.file.text.trim().is_empty() && !form.passphrase.is_empty();
-    let is_warned = has_old_key && form.submitted == form.file.path();
+    let is_warned = has_old_key && form.submitted == Some(form.file.path());
     let (existing, kind, go) = if is_warned {
         (Existing::Force, ButtonKind::Danger, "backup-restore-anyway")
     } else {
@@ -88,7 +93,7 @@ pub(super) fn show(
     };
     let pressed = ui.add_enabled_ui(ready, |ui| buttons(ui, &[(kind, None, &tr(go))])).inner;
     if pressed.is_some() || enter && ready && !is_warned {
-        (form.has_focused, form.submitted) = (false, form.file.path());
+        (form.has_focused, form.submitted) = (false, Some(form.file.path()));
         let passphrase = Secret::new(String::clone(&form.passphrase));
         let job =
             BackupJob { kind: JobKind::Restore, file: form.file.path(), passphrase, existing };
