@@ -61,8 +61,8 @@ pub fn problem(problem: &ContactProblem) -> String {
              on, both need a relay or a network that you both trust"
         ),
         ProblemKind::NoKey => format!(
-            "no current key of {name} is known, so messages are waiting: check this computer's \
-             clock, and if they have been online, {EXCHANGE}"
+            "no current key of {name} is known, so messages are waiting for one: if they have been \
+             online, check this computer's clock, and if it is correct, {EXCHANGE}"
         ),
         ProblemKind::Unanswered => format!(
             "{name} has not answered for more than a day: if they have been online, {EXCHANGE}"
