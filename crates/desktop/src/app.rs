@@ -405,7 +405,7 @@ impl App {
         // First, because it decides whether a new message notifies.
         self.update_attention(ctx);
         self.held.update(ctx, self.visibility.is_open());
-        while let Some(news) = self.held.next_event(&self.events) {
+        while let Some(news) = self.held.next_event(ctx, &self.events) {
             self.backlog.observe(&news, &self.state);
             match news {
                 BackendEvent::Raise(token) => {
