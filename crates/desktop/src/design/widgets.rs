@@ -19,6 +19,7 @@ pub use rows::{
     MenuIcon, badge, choice_row, group, list_row, menu_row, menu_separator, progress, progress_of,
     row, row_button, segmented_control, shortcut_label, switch_row,
 };
+pub(crate) use surface::dialog_title;
 pub use surface::{card, close_button, dialog, is_stray_click, menu, popup, toolbar};
 
 use eframe::egui::{

@@ -138,3 +138,17 @@ fn a_language_without_a_font_is_listed_in_english() {
     assert!(shows_text(&window, "Chinese") && !shows_text(&window, "中文"));
     assert!(shows_text(&window, "Русский"));
 }
+
+#[test]
+fn the_title_of_a_dialog_stays_clear_of_its_close_button() {
+    for letters in 1..12 {
+        let (mut state, name) = (populated_state(), format!("Sam {}", "o".repeat(letters)));
+        state.people.get_mut(&id(BOB)).expect("a contact").name.clone_from(&name);
+        state.handle_action(Action::OpenDialog(Dialog::Verify(id(BOB))));
+        let window = sized(state, vec2(720.0, 430.0));
+        let titles = window.get_all_by_label_contains("Verify safety number with");
+        let title = titles.map(|node| node.rect()).find(|rect| rect.height() < 100.0);
+        let (title, close) = (title.expect("a title"), window.get_by_label("Close").rect());
+        assert!(title.right() <= close.left() + 0.5, "{name}: {title:?} and {close:?}");
+    }
+}

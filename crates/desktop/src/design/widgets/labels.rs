@@ -96,7 +96,18 @@ pub fn line_label(
 
 /// Shows wrapped text in the layout of `ui`.
 pub fn label(ui: &mut Ui, ty: Typography, color: Color32, text: &str) -> Response {
-    let galley = galley(ui, ty, color, text, ui.available_width(), usize::MAX);
+    label_within(ui, ty, color, text, ui.available_width())
+}
+
+/// Shows a [`label`] that wraps at `width`.
+pub(super) fn label_within(
+    ui: &mut Ui,
+    ty: Typography,
+    color: Color32,
+    text: &str,
+    width: f32,
+) -> Response {
+    let galley = galley(ui, ty, color, text, width, usize::MAX);
     let centred = ui.layout().horizontal_placement() == Align::Center;
     let galley = if centred { bidi::centred(&galley) } else { galley };
     let (rect, response) = ui.allocate_exact_size(galley.size(), Sense::hover());

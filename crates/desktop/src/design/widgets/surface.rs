@@ -1,16 +1,19 @@
 //! Surfaces that float above the page.
 
 use eframe::egui::{
-    Align2, Area, Frame, Id, Key, LayerId, Margin, Modal, Modifiers, Order, Rect, Role, ScrollArea,
-    Shadow, Stroke, Ui, vec2,
+    Align, Align2, Area, Frame, Id, Key, LayerId, Margin, Modal, Modifiers, Order, Rect, Role,
+    ScrollArea, Shadow, Stroke, Ui, vec2,
 };
 
+use super::labels::label_within;
 use super::{icon_button, menu_keys};
 use crate::design::{
     direction::LayoutDirection,
     icons::Icon,
-    theme::{self, R_CARD},
+    theme::{self, R_CARD, Typography},
 };
+
+const CLOSE_BUTTON_WIDTH: f32 = 36.0;
 
 /// Returns the frame for a small popup card.
 pub fn card(ui: &Ui) -> Frame {
@@ -62,8 +65,17 @@ pub fn is_stray_click(ui: &Ui, has_input: bool) -> bool {
 /// Shows the close button in the top corner of a [`dialog`] that has no Cancel. Returns true if it
 /// was clicked.
 pub fn close_button(ui: &Ui, name: &str) -> bool {
-    icon_button(ui, LayoutDirection::of(ui).at_end(ui.max_rect(), 18.0, 18.0), Icon::X, name)
+    let half = CLOSE_BUTTON_WIDTH / 2.0;
+    icon_button(ui, LayoutDirection::of(ui).at_end(ui.max_rect(), half, half), Icon::X, name)
         .clicked()
+}
+
+/// Shows the title of a [`dialog`], wrapped so that it stays clear of the [`close_button`].
+pub(crate) fn dialog_title(ui: &mut Ui, title: &str, below: f32) {
+    let sides = if ui.layout().horizontal_placement() == Align::Center { 2.0 } else { 1.0 };
+    let width = ui.available_width() - sides * CLOSE_BUTTON_WIDTH;
+    label_within(ui, Typography::Title, theme::of(ui).text, title, width);
+    ui.add_space(below);
 }
 
 /// Shows a card of `width` below or above `from`, the widget that opened it. Returns true if Esc,

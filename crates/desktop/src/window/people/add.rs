@@ -15,8 +15,8 @@ use crate::design::{
     icons::Icon,
     theme::{self, Typography},
     widgets::{
-        ButtonKind, Field, button, close_button, dialog, enter_pressed, is_stray_click, label,
-        segmented_control,
+        ButtonKind, Field, button, close_button, dialog, dialog_title, enter_pressed,
+        is_stray_click, label, segmented_control,
     },
 };
 use crate::state::{
@@ -135,7 +135,7 @@ pub(super) fn show(
     let title = scene.words.tr("people-add-title");
     let two = ui.ctx().content_rect().width() >= 720.0;
     let close = dialog(ui, &title, if two { 720.0 } else { 400.0 }, |ui| {
-        paragraph(ui, Typography::Title, false, &title, 20.0);
+        dialog_title(ui, &title, 20.0);
         if two {
             halves(ui, scene, memory, out);
         } else {

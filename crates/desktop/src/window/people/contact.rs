@@ -9,7 +9,7 @@ use crate::design::{
     theme::{self, Typography},
     widgets::{
         Anchor, AvatarSeed, ButtonKind, Field, avatar, choice_row, close_button, dialog,
-        enter_pressed, is_stray_click, label, line, select_all,
+        dialog_title, enter_pressed, is_stray_click, label, line, select_all,
     },
 };
 use crate::state::{Action, ConversationAction, NoticeScope, PersonId, PlatformCommand};
@@ -49,7 +49,7 @@ pub(super) fn verify(
                 return;
             }
             avatar_pair(ui, who, name, scene);
-            paragraph(ui, Typography::Title, false, &title, 4.0);
+            dialog_title(ui, &title, 4.0);
             paragraph(ui, Typography::Body, true, &scene.words.tr("people-verify-text"), 20.0);
             let number = scene.state.safety_number.as_ref().filter(|(of, _)| of == who);
             numbers(ui, number.map(|(_, number)| number.as_str()), scene);
@@ -145,7 +145,7 @@ fn mismatch_advice(
     memory: &mut ContactDialogState,
     out: &mut Vec<Action>,
 ) {
-    paragraph(ui, Typography::Title, false, &scene.words.tr("people-differ-title"), 4.0);
+    dialog_title(ui, &scene.words.tr("people-differ-title"), 4.0);
     paragraph(ui, Typography::Body, true, &scene.words.tr("people-differ-text"), 16.0);
     let then = tr!(scene.words, "people-differ-then", name = name);
     let do_this = scene.words.tr("people-differ-do").into_owned();

@@ -33,8 +33,7 @@ pub(super) fn show(ui: &Ui, scene: ViewContext<'_>, out: &mut Vec<Action>) {
     let t = theme::of(ui);
     let title = scene.words.tr("side-keys");
     let close = widgets::dialog(ui, &title, 464.0, |ui| {
-        widgets::label(ui, Typography::Title, t.text, &title);
-        ui.add_space(12.0);
+        widgets::dialog_title(ui, &title, 12.0);
         let side = LayoutDirection::of(ui);
         for (keys, does) in SHORTCUTS {
             let (keys, does) = (widgets::shortcut_label(keys), scene.words.tr(does));

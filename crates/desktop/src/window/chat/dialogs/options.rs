@@ -5,7 +5,7 @@ use tortalk_node::control::protocol::ActionSupport;
 
 use crate::design::icons::Icon;
 use crate::design::theme::{self, Typography};
-use crate::design::widgets::{ButtonKind, choice_row, close_button, dialog, label};
+use crate::design::widgets::{ButtonKind, choice_row, close_button, dialog, dialog_title, label};
 use crate::state::{Action, ConversationAction, ExportFormat, PersonId};
 use crate::window::ViewContext;
 use crate::window::conversation::{DAY, HOUR, MINUTE, WEEK, duration, unavailable_reason};
@@ -26,7 +26,7 @@ pub(super) fn timer(ui: &Ui, who: &PersonId, scene: ViewContext<'_>, out: &mut V
     let is_outdated =
         scene.state.person(who).is_some_and(|one| one.chat.actions == ActionSupport::OldVersion);
     let close = dialog(ui, &title, 420.0, |ui| {
-        paragraph(ui, Typography::Title, false, &title, 4.0);
+        dialog_title(ui, &title, 4.0);
         paragraph(ui, Typography::Strong, false, &scene.title_of(who), 4.0);
         let means =
             if who.is_note_to_self() { "chat-timer-means-notes" } else { "chat-timer-means" };
