@@ -94,7 +94,6 @@ people-add-relay = ليس لديك مرحّل، لذا سيحاول torTalk اس
 people-add-relay-onion = لا يمكن الوصول إلى مرحّل هذه الدعوة إلا عبر Tor، فشغّل الأمان. إن لم يكن لديك مرحّل فقد يستخدمه torTalk لك.
 people-add-relay-adopted = أُضيف مرحّل الدعوة إلى مرحّلاتك. يمكنك في الإعدادات معرفة ما إذا كان يعمل، وإزالته.
 people-add-go = إلقاء التحية
-people-add-open = مراسلة { $name }
 people-near-text = القريبون منك لا يحتاجون إلى دعوة. تجدهم في القائمة.
 people-dropped-invite = عُثر على دعوة
 people-dropped-friend = { $name }، من جهات اتصالك بالفعل

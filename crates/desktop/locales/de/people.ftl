@@ -94,7 +94,6 @@ people-add-relay = Du hast kein Relay, deshalb versucht torTalk, Nachrichten üb
 people-add-relay-onion = Das Relay dieser Einladung ist nur über Tor erreichbar, schalte also den Schutz ein. Wenn du kein Relay hast, nutzt torTalk es eventuell als deines.
 people-add-relay-adopted = Das Relay aus der Einladung wurde zu deinen Relays hinzugefügt. In den Einstellungen siehst du, ob es funktioniert, und kannst es entfernen.
 people-add-go = Hallo sagen
-people-add-open = Nachricht an { $name }
 people-near-text = Personen in der Nähe brauchen keine Einladung. Sie erscheinen in der Chatliste.
 people-dropped-invite = Einladung gefunden
 people-dropped-friend = { $name }, bereits ein Kontakt

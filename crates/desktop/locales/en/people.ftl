@@ -104,7 +104,6 @@ people-add-relay = You have no relay, so torTalk will try to receive messages th
 people-add-relay-onion = This invite's relay can be reached only through Tor, so turn Safety on. If you have no relay, torTalk may use it as yours.
 people-add-relay-adopted = The invite's relay was added to your relays. Settings shows whether it works, and lets you remove it.
 people-add-go = Say hello
-people-add-open = Message { $name }
 people-near-text = People nearby do not need an invite. They appear in the chat list.
 # The result for each of several dropped images, shown below its file name.
 people-dropped-invite = Invite found

@@ -94,7 +94,6 @@ people-add-relay = No tienes relé, así que torTalk intentará recibir los mens
 people-add-relay-onion = Al relé de esta invitación solo se llega por Tor, así que activa Seguridad. Si no tienes relé, torTalk puede usarlo como tuyo.
 people-add-relay-adopted = El relé de la invitación se ha añadido a tus relés. En Ajustes puedes ver si funciona y quitarlo.
 people-add-go = Saludar
-people-add-open = Mensaje para { $name }
 people-near-text = Quien está cerca no necesita invitación. Aparece en la lista.
 people-dropped-invite = Invitación encontrada
 people-dropped-friend = { $name }, ya es tu contacto

@@ -94,7 +94,6 @@ people-add-relay = شما رله ندارید، پس torTalk می‌کوشد پ�
 people-add-relay-onion = رلهٔ این دعوت‌نامه فقط از راه Tor در دسترس است، پس ایمنی را روشن کنید. اگر رله ندارید، torTalk ممکن است آن را برای شما به کار ببرد.
 people-add-relay-adopted = رلهٔ دعوت‌نامه به رله‌های شما افزوده شد. در تنظیمات می‌توانید ببینید کار می‌کند یا نه، و آن را حذف کنید.
 people-add-go = سلام کردن
-people-add-open = پیام به { $name }
 people-near-text = افراد نزدیک دعوت‌نامه لازم ندارند. آن‌ها را در فهرست می‌بینید.
 people-dropped-invite = دعوت‌نامه پیدا شد
 people-dropped-friend = { $name }، از قبل در مخاطبان

@@ -94,7 +94,6 @@ people-add-relay = 你没有中继，因此 torTalk 将尝试通过此邀请码�
 people-add-relay-onion = 此邀请的中继只能通过 Tor 访问，请开启防护。如果你没有中继，torTalk 可能会把它用作你的中继。
 people-add-relay-adopted = 邀请码中的中继已添加到你的中继。可以在设置中查看它是否可用，或将其移除。
 people-add-go = 打招呼
-people-add-open = 给 { $name } 发消息
 people-near-text = 附近的人不用邀请码，直接在列表里找。
 people-dropped-invite = 已找到邀请码
 people-dropped-friend = { $name }，已是联系人

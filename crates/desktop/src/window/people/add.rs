@@ -453,13 +453,8 @@ fn invite_form(
     let color = if is_unusable { t.warn } else { t.text };
     label(ui, Typography::Body, color, &is);
     ui.add_space(12.0);
-    if let InviteOwner::Contact(name) = whose {
-        let write = tr!(scene.words, "people-add-open", name = name);
-        if buttons(ui, &[(ButtonKind::Primary, None, &write)]).is_some() || entered_above {
-            out.extend([Action::CloseDialog, Action::Navigate(Page::Chat(found.who.clone()))]);
-        }
-        ui.add_space(8.0);
-        reconnect_form(ui, found, scene, memory, out);
+    if matches!(whose, InviteOwner::Contact(_)) {
+        reconnect_form(ui, found, entered_above, scene, memory, out);
         return;
     }
     if is_unusable {
@@ -495,10 +490,12 @@ fn is_pending(found: &ParsedInvite, scene: ViewContext<'_>) -> bool {
     scene.state.person(&found.who).is_some_and(|person| !scene.state.has_accepted(person))
 }
 
-/// Renders the way to send another request to a contact.
+/// Renders the choice between opening a contact's chat and sending them another request. The
+/// request is the default while an earlier one is pending.
 fn reconnect_form(
     ui: &mut Ui,
     found: &ParsedInvite,
+    entered_above: bool,
     scene: ViewContext<'_>,
     memory: &mut AddDialogState,
     out: &mut Vec<Action>,
@@ -507,22 +504,31 @@ fn reconnect_form(
     // Only a greeting replaces a request that the contact may have ignored (REQ-02).
     let is_pending = is_pending(found, scene);
     let before = std::mem::replace(&mut memory.pending, is_pending.then(|| found.who.clone()));
-    // They have accepted meanwhile, which removes the field.
-    if !is_pending && before.as_ref() == Some(&found.who) && !memory.submitted {
+    let kind = |is_default| if is_default { ButtonKind::Primary } else { ButtonKind::Secondary };
+    let open = scene.words.tr("contact-open-chat");
+    let opens =
+        buttons(ui, &[(kind(!is_pending), None, &open)]).is_some() || entered_above && !is_pending;
+    ui.add_space(8.0);
+    // The field also goes if they have accepted meanwhile.
+    let loses_field = (opens || !is_pending) && before.as_ref() == Some(&found.who);
+    if loses_field && !memory.submitted {
         let greeting = std::mem::take(&mut memory.greeting);
         let draft = [scene.state.notes.draft(&found.who), &greeting].join("\n");
         let keep = Action::Draft(found.who.clone(), draft.trim_start_matches('\n').to_owned());
         out.extend((!greeting.is_empty()).then_some(keep));
     }
+    if opens {
+        out.extend([Action::CloseDialog, Action::Navigate(Page::Chat(found.who.clone()))]);
+    }
     let (mut is_entered, mut is_long) = (false, false);
     if is_pending {
         let (field, long) = greeting_field(ui, scene, &mut memory.greeting);
-        (is_entered, is_long) = (enter_pressed(ui, &field), long);
+        (is_entered, is_long) = (entered_above || enter_pressed(ui, &field), long);
         ui.add_space(8.0);
     }
     let name = scene.words.tr("people-add-reconnect");
     let can = !is_long && !memory.submitted;
-    let button = |ui: &mut Ui| buttons(ui, &[(ButtonKind::Secondary, None, &name)]).is_some();
+    let button = |ui: &mut Ui| buttons(ui, &[(kind(is_pending), None, &name)]).is_some();
     if (ui.add_enabled_ui(can, button).inner || is_entered) && can {
         memory.submitted = true;
         let text = if is_pending { memory.greeting.trim() } else { "" }.to_owned();

@@ -18,6 +18,8 @@ use crate::state::{
 use crate::tr;
 use crate::window::accessibility::*;
 
+mod reconnect;
+
 const USUAL: [f32; 2] = [1280.0, 860.0];
 /// The smallest window.
 const SMALL: [f32; 2] = [360.0, 480.0];
@@ -343,38 +345,6 @@ fn the_invite_of_a_revoked_key_is_not_said_to_be_blocked() {
 }
 
 #[test]
-fn someone_who_has_not_accepted_is_not_called_a_contact() {
-    let mut state = with_invite_of_contact();
-    state.people.get_mut(&PersonId::new(INVITED)).expect("the contact").has_card = false;
-    let mut window = window(state, "en", USUAL);
-    window.run();
-    assert!(shows_text(&window, "already added") && !shows_text(&window, "already a contact"));
-
-    // Their acceptance removes the field for a greeting, but not its text.
-    tab_to(&mut window, "Message");
-    write(&mut window, "It is Ann");
-    let who = PersonId::new(INVITED);
-    window.state_mut().state.people.get_mut(&who).expect("the contact").has_card = true;
-    window.run();
-    assert_eq!(window.state().state.notes.draft(&who), "It is Ann");
-}
-
-#[test]
-fn reconnect_adds_the_invite_of_a_contact_again_without_renaming_them() {
-    let mut window = window(with_invite_of_contact(), "en", USUAL);
-    window.run();
-    click(&mut window, "Reconnect");
-    assert_eq!(
-        window.state().actions,
-        [Action::Reconnect { invite: INVITE.into(), text: String::new() }]
-    );
-    let added = Ok(Response::Contact { contact: contact(INVITED, "Bob") });
-    window.state_mut().state.handle_event(BackendEvent::Response(RequestTag::Reconnected, added));
-    window.run();
-    assert!(shows_text(&window, "The invite was saved"));
-}
-
-#[test]
 fn a_link_does_not_discard_what_was_typed_for_another_invite() {
     let mut state = with(Dialog::Add);
     state.handle_event(BackendEvent::Invite(INVITE.into()));
@@ -423,16 +393,6 @@ fn no_relay_is_promised_from_the_invite_of_somebody_who_has_added_us() {
     window.run();
     assert!(shows_text(&window, "This is a torTalk invite"));
     assert!(!shows_text(&window, "so torTalk will try to receive"));
-}
-
-#[test]
-fn an_invite_of_somebody_known_leads_to_the_conversation() {
-    let mut window = window(with_invite_of_contact(), "en", USUAL);
-    window.run();
-    let write = tr!(window.state().words, "people-add-open", name = "Bob");
-    click(&mut window, &write);
-    assert_eq!(window.state().state.page, Page::Chat(PersonId::new(INVITED)));
-    assert_eq!(window.state().state.dialog, None);
 }
 
 #[test]
