@@ -44,6 +44,8 @@ pub(super) struct ComposerState {
     pub(super) focus: bool,
     /// True if the text was set programmatically, so the caret moves to its end.
     to_end: bool,
+    /// The length of the text as the field left it in the last frame.
+    length: usize,
     /// The field's widget id.
     id: Option<Id>,
     /// The emoji picker, while it is open.
@@ -214,6 +216,8 @@ pub(super) fn show(
     let key = talk.edit().map_or("draft", |edit| &edit.message_id);
     let mut text = begun.to_owned();
     let response = field(talk, &mut text, &name).key(key).show_in(ui, place);
+    // Text that was moved here from elsewhere must not end up behind the caret.
+    memory.to_end |= memory.id == Some(response.id) && memory.length != begun.len();
     memory.id = Some(response.id);
     // Read before the focus can move here: Enter in another field must not send the draft.
     let enter = !is_covered && enter_pressed(ui, &response);
@@ -230,6 +234,7 @@ pub(super) fn show(
         text.insert_text_at(&mut caret, emoji, usize::MAX);
         select(ui, response.id, Some(CCursorRange::one(caret)));
     }
+    memory.length = text.len();
     let up = ui.input(|input| input.key_pressed(Press::ArrowUp) && input.modifiers.is_none());
     if text.is_empty() && begun.is_empty() && up && response.has_focus() {
         edit_last(talk, memory, out);

@@ -42,6 +42,18 @@ fn enter_sends_and_shift_enter_begins_a_line() {
 }
 
 #[test]
+fn the_caret_follows_text_that_is_moved_into_the_draft_and_otherwise_stays() {
+    let mut window = open_chat(numbers(3, 0));
+    window.state_mut().state.handle_action(Action::Draft(bob_id(), "Hello".into()));
+    window.run();
+    write(&mut window, "!");
+    press(&mut window, Modifiers::NONE, Key::ArrowLeft);
+    write(&mut window, " B");
+    write(&mut window, "ob");
+    assert_eq!(draft(&window), "Hello Bob!");
+}
+
+#[test]
 fn the_field_grows_to_six_lines() {
     let mut window = open_chat(numbers(3, 0));
     // The newest message stays above the field.
