@@ -28,7 +28,7 @@ pub use handle::{Events, Handle, Pending};
 pub use node::{Control, Network, Node, NodeError, NodeOptions, StartError};
 pub use tortalk_discovery as discovery;
 pub use tortalk_keys::relay::RelayHost;
-pub use tortalk_keys::{invite, name, recovery};
+pub use tortalk_keys::{card, invite, name, recovery};
 pub use tortalk_model::entropy::Entropy;
 /// The maximum text length that [`control::protocol::Request::Send`] accepts.
 pub use tortalk_model::limits::BODY_BYTES_MAX as TEXT_BYTES_MAX;

@@ -4,13 +4,16 @@ use std::cell::Cell;
 use std::io::{self, IsTerminal as _};
 use std::time::Duration;
 
+use data_encoding::BASE64;
 use tokio::time::{Instant, sleep};
 use tortalk_client::session::{Reach, Session};
 use tortalk_client::strings;
+use tortalk_node::card::Card;
 use tortalk_node::control::protocol::{
     Address, RelayLine, RelayState, Request, Response, Safety, TorState, Unreached, Visible, Way,
     WayLine,
 };
+use tortalk_node::invite::Invite;
 
 use crate::args;
 use crate::context::{Attempt, Context};
@@ -125,8 +128,18 @@ pub(super) async fn wait_for_invite(
     let mut may_explain = io::stderr().is_terminal();
     loop {
         let own = current_invite(session).await?;
-        if own.address.lacks.is_empty() || reach == Reach::Profile {
+        if reach == Reach::Profile {
             return Ok(own);
+        }
+        if own.address.lacks.is_empty() {
+            // The contact mailbox is registered separately. A node that stops with this command
+            // would leave the relay out of the contact card until it next runs.
+            let may_wait = !session.is_running() && ready_since.elapsed() < RELAY_TIMEOUT;
+            if !may_wait || has_card_caught_up(session, &own.address).await? {
+                return Ok(own);
+            }
+            sleep(POLL_INTERVAL).await;
+            continue;
         }
         let safety = session.safety().await?.unwrap_or_default();
         let is_coming = |relay: &RelayLine| match tor_for(relay, &safety) {
@@ -148,6 +161,19 @@ pub(super) async fn wait_for_invite(
         }
         sleep(POLL_INTERVAL).await;
     }
+}
+
+/// Returns true if the user's contact card names every relay that the invite names.
+async fn has_card_caught_up(session: &Session, invite: &Address) -> Result<bool, Failure> {
+    let Ok(Invite::Full { relays, .. }) = Invite::parse_text(&invite.address) else {
+        return Ok(true);
+    };
+    let Response::OwnCard(own) = session.request(Request::OwnCard).await? else {
+        return Err(Failure::unexpected_response());
+    };
+    let card = BASE64.decode(own.card.as_bytes()).ok().and_then(|bytes| Card::parse(&bytes).ok());
+    let contact = card.as_ref().and_then(Card::contact).ok_or_else(Failure::unexpected_response)?;
+    Ok(relays.iter().all(|relay| contact.relays.iter().any(|named| named.key() == relay.key())))
 }
 
 /// The part that Tor plays in reaching a relay.

@@ -2,7 +2,7 @@
 
 use std::fs;
 use std::io::{Read as _, Write as _};
-use std::net::{SocketAddr, TcpListener};
+use std::net::{SocketAddr, TcpListener, TcpStream};
 use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
@@ -34,22 +34,27 @@ impl TestRelay {
     }
 
     pub(crate) fn with_secret(secret: [u8; 32]) -> Self {
-        Self::with(secret, None)
+        Self::with(secret, None, |address| address)
     }
 
     /// Starts a relay that stores files of up to this many pieces of 64 KiB.
     pub(crate) fn with_blobs(blob_pieces: u32) -> Self {
         let mut quotas = BlobQuotas::default();
         quotas.blob_pieces = blob_pieces;
-        Self::with(SECRET, Some(quotas))
+        Self::with(SECRET, Some(quotas), |address| address)
     }
 
-    fn with(secret: [u8; 32], blobs: Option<BlobQuotas>) -> Self {
+    /// `front` returns the address at which clients reach the relay's listener.
+    fn with(
+        secret: [u8; 32],
+        blobs: Option<BlobQuotas>,
+        front: fn(SocketAddr) -> SocketAddr,
+    ) -> Self {
         let folder = tempfile::tempdir().unwrap();
         let runtime = Runtime::new().unwrap();
         let address = runtime.block_on(async {
             let listener = bind("127.0.0.1:0".parse().unwrap()).await.unwrap();
-            let address = listener.local_addr().unwrap();
+            let address = front(listener.local_addr().unwrap());
             let backend = SqliteBackend::open(folder.path(), &mut OsEntropy).unwrap();
             let environment =
                 Environment { clock: Clock::system(), entropy: SharedEntropy::new(OsEntropy) };
@@ -74,6 +79,35 @@ impl Drop for TestRelay {
     fn drop(&mut self) {
         self.runtime.take().unwrap().shutdown_background();
     }
+}
+
+/// Starts a proxy that delays each of a relay's HTTP/2 data frames, so that no two answers arrive
+/// together.
+fn slow_proxy(relay: SocketAddr) -> SocketAddr {
+    const DATA: u8 = 0;
+    let pace = |mut from: TcpStream, mut to: TcpStream| -> std::io::Result<()> {
+        loop {
+            let mut header = [0; 9];
+            from.read_exact(&mut header)?;
+            if header[3] == DATA {
+                std::thread::sleep(Duration::from_millis(200));
+            }
+            to.write_all(&header)?;
+            let length = u32::from_be_bytes([0, header[0], header[1], header[2]]);
+            std::io::copy(&mut (&from).take(length.into()), &mut to)?;
+        }
+    };
+    let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+    let address = listener.local_addr().unwrap();
+    std::thread::spawn(move || {
+        for mut client in listener.incoming().map_while(Result::ok) {
+            let mut server = TcpStream::connect(relay).unwrap();
+            let (from, to) = (server.try_clone().unwrap(), client.try_clone().unwrap());
+            std::thread::spawn(move || pace(from, to));
+            std::thread::spawn(move || std::io::copy(&mut client, &mut server));
+        }
+    });
+    address
 }
 
 /// Starts a server that answers but is not a relay.
@@ -253,6 +287,20 @@ fn a_relay_is_added_and_left_without_a_file_being_edited() {
     let plain = alice.run(&["relays", "add", "http://relay.example:8443"]);
     assert!(plain.stderr.contains("--insecure"), "{}", plain.stderr);
     assert_eq!(node.stop(), Some(0));
+}
+
+#[test]
+fn a_card_names_a_relay_that_was_added_without_a_running_node() {
+    let (home, relay) = (Home::new(), TestRelay::with(SECRET, None, slow_proxy));
+    // The two mailboxes are registered in either order.
+    for name in (0..4).map(|number| format!("p{number}")) {
+        let profile = home.profile(&name);
+        profile.run(&["relays", "add", &relay.url()]).ok();
+        let exported = profile.json(&["contacts", "export-card"]).remove(0);
+        let bytes = data_encoding::BASE64.decode(exported["card"].as_str().unwrap().as_bytes());
+        let card = tortalk_keys::card::Card::parse(&bytes.unwrap()).unwrap();
+        assert_eq!(card.contact().unwrap().relays.len(), 1, "{name}");
+    }
 }
 
 #[test]
