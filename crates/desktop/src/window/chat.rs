@@ -23,6 +23,7 @@ mod attachment;
 mod bubble;
 mod compose;
 mod compose_bar;
+mod compose_extras;
 mod delivery_details;
 pub(super) mod dialogs;
 mod direct_link_prompt;

@@ -7,19 +7,16 @@ use eframe::egui::{
 };
 use tortalk_node::TEXT_BYTES_MAX;
 
-use super::ChatContext;
-use super::compose_bar::ComposeBar;
 use super::emoji_picker::{Picker, PickerOutcome};
-use super::outbox::{self, Panel};
-use super::recorder;
 use super::view_state::column;
+use super::{ChatContext, compose_extras, outbox, recorder};
 use crate::design::LayoutDirection;
 use crate::design::icons::{Icon, icon};
 use crate::design::text::selection::{select, selection};
-use crate::design::theme::{self, Typography};
+use crate::design::theme;
 use crate::design::widgets::{
-    Anchor, ButtonKind, Field, button, click_area, enter_pressed, focus_ring, galley, hover,
-    icon_button, is_first_click, line_label, mix, tooltip, wrapped_label,
+    ButtonKind, Field, button, click_area, enter_pressed, focus_ring, hover, icon_button,
+    is_first_click, mix, tooltip,
 };
 use crate::state::files::{FileAction, OutboxAction};
 use crate::state::{Action, ConversationAction, LoadState, MessageAction, PlatformCommand, Unsent};
@@ -27,15 +24,11 @@ use crate::tr;
 
 /// Maximum number of visible lines. Longer text scrolls.
 const LINES_MAX: usize = 6;
-/// The width beside a notice, which holds its close button.
-const NOTICE_MARGINS: f32 = 44.0;
 /// The longest draft. It exceeds a message by enough to shorten a text in place. Layout time and
 /// memory grow with the text, so a longer paste is refused.
 const DRAFT_BYTES_MAX: usize = 80 * 1024;
 /// Padding around the field.
 const PADDING: f32 = 12.0;
-/// Height of a line above the field that reports a problem with the text or the conversation.
-const LINE: f32 = 28.0;
 
 /// The composer's state between frames.
 #[derive(Default)]
@@ -99,23 +92,13 @@ impl ComposerState {
 
 /// Returns the composer's height, including padding.
 pub(super) fn height(ui: &Ui, rect: Rect, talk: &ChatContext<'_>) -> f32 {
-    let notice = talk.notice().map_or(0.0, |notice| notice_height(ui, column(rect), &notice));
-    let lines = notice + if excess_chars(talk.draft()) > 0 { LINE } else { 0.0 };
-    if talk.person.is_blocked() {
-        return 44.0 + 2.0 * PADDING + lines;
-    }
-    let mut text = talk.draft().to_owned();
-    let high = field(talk, &mut text, "").height(ui, column(rect).width()).max(44.0);
-    let panel = Panel::new(ui, talk, column(rect).width()).map_or(0.0, |panel| panel.height());
-    let bar = ComposeBar::new(ui, talk, column(rect).width()).map_or(0.0, |bar| bar.height());
-    high + 2.0 * PADDING + lines + bar + panel
+    compose_extras::height(ui, column(rect), talk) + field_height(ui, column(rect), talk)
 }
 
-/// Returns the height of a notice. It wraps, because half of a warning can mislead.
-fn notice_height(ui: &Ui, column: Rect, notice: &str) -> f32 {
-    let (style, width) = (Typography::Small, column.width() - NOTICE_MARGINS);
-    let text = galley(ui, style, theme::of(ui).bad, notice, width, usize::MAX);
-    text.size().y + LINE - style.line_height()
+/// Returns the height of the field, including padding.
+fn field_height(ui: &Ui, column: Rect, talk: &ChatContext<'_>) -> f32 {
+    let mut text = if talk.person.is_blocked() { "" } else { talk.draft() }.to_owned();
+    field(talk, &mut text, "").height(ui, column.width()).max(44.0) + 2.0 * PADDING
 }
 
 fn field<'a>(talk: &ChatContext<'_>, text: &'a mut String, name: &'a str) -> Field<'a> {
@@ -145,46 +128,11 @@ pub(super) fn show(
     memory: &mut ComposerState,
     out: &mut Vec<Action>,
 ) -> Sent {
-    let (t, side, tr) = (theme::of(ui), LayoutDirection::of(ui), talk.scene.words);
+    let (side, tr) = (LayoutDirection::of(ui), talk.scene.words);
     let column = column(rect);
-    let mut top = rect.top();
-    if let Some(notice) = talk.notice() {
-        let row = Rect::from_x_y_ranges(column.x_range(), top..=top + LINE);
-        let text = side.between(row, 4.0, 4.0 + row.width() - NOTICE_MARGINS);
-        let text = text.translate(vec2(0.0, (LINE - Typography::Small.line_height()) / 2.0));
-        wrapped_label(ui, text, Typography::Small, t.bad, &notice);
-        if icon_button(ui, side.end(row, 18.0), Icon::X, &tr.tr("close")).clicked() {
-            out.push(talk.error().map_or(Action::DismissContactNotice, |_| Action::DismissNotice));
-        }
-        top += notice_height(ui, column, &notice);
-    }
+    let top = (rect.bottom() - field_height(ui, column, talk)).max(rect.top());
+    memory.focus |= compose_extras::show(ui, column.with_max_y(top), talk, out);
     let begun = talk.draft();
-    let over = excess_chars(begun);
-    if over > 0 {
-        let row = Rect::from_x_y_ranges(column.x_range(), top..=top + LINE);
-        let said = tr!(tr, "talk-too-long", count = over);
-        line_label(
-            ui,
-            side.start(row, 4.0),
-            Anchor::Start,
-            Typography::Small,
-            t.bad,
-            &said,
-            row.width(),
-        );
-        top += LINE;
-    }
-    if let Some(bar) = ComposeBar::new(ui, talk, column.width()) {
-        bar.show(ui, column.with_min_y(top), talk, out);
-        top += bar.height();
-    }
-    if let Some(panel) = Panel::new(ui, talk, column.width()) {
-        let actions = out.len();
-        panel.show(ui, column.with_min_y(top), talk, out);
-        // After a click there, Enter should send. A keyboard user keeps their place.
-        memory.focus |= out.len() > actions && ui.input(|input| input.pointer.any_click());
-        top += panel.height();
-    }
     let place = column.with_min_y(top + PADDING - 4.0).with_max_y(rect.bottom() - PADDING - 4.0);
     if talk.person.is_blocked() {
         blocked(ui, place, talk, out);
@@ -241,8 +189,8 @@ pub(super) fn show(
         return Sent::No;
     }
 
-    let ready =
-        outbox::is_ready(talk, &text).unwrap_or_else(|| !text.trim().is_empty() && over == 0);
+    let ready = outbox::is_ready(talk, &text)
+        .unwrap_or_else(|| !text.trim().is_empty() && excess_chars(begun) == 0);
     let button = send_button(ui, pos2(side.end(place, 24.0).x, place.bottom() - 22.0), talk, ready);
     // The first click may have saved an edit, which brings back the draft that it has hidden.
     if (enter || is_first_click(&button)) && ready {

@@ -160,6 +160,25 @@ fn a_second_click_on_the_top_attachment_does_not_remove_all() {
 }
 
 #[test]
+fn attachments_and_a_reply_leave_room_for_the_field_in_a_low_window() {
+    let mut window = open_chat(numbers(1, 0));
+    let item = |name: &str| Attachment::new(name.into(), MIB, Source::Path(name.into()), true);
+    let state = &mut window.state_mut().state;
+    state.handle_action(Action::File(bob_id(), FileAction::Outbox(OutboxAction::Add(Vec::new()))));
+    let items = ["a.jpg", "b.jpg", "c.jpg"].map(item).into();
+    state.handle_event(BackendEvent::File(FileEvent::Added(bob_id(), items, None)));
+    let reply = crate::state::MessageAction::StartReply("m1".into());
+    state.handle_action(Action::Message(bob_id(), reply));
+    window.set_size(vec2(500.0, 300.0));
+    window.run();
+    let (field, switch) =
+        (window.get_by_role(Role::MultilineTextInput), window.get_by_label("Send as file"));
+    let (field, switch) = (field.rect(), switch.rect());
+    assert!(field.height() >= 20.0 && field.bottom() <= 300.0, "{field:?}");
+    assert!(switch.top() >= 64.0 && switch.bottom() <= field.top(), "{switch:?} above {field:?}");
+}
+
+#[test]
 fn a_long_name_keeps_its_extension() {
     let name = format!("invoice.pdf{}.exe", "_".repeat(200));
     let mut window = Harness::builder().with_context_setup(theme::install).build_ui(move |ui| {
