@@ -5,7 +5,7 @@ use std::io::{self, ErrorKind};
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr, SocketAddrV6, TcpListener};
 use std::path::Path;
 
-use tortalk_node::control::protocol::{Safety, Status, Visible};
+use tortalk_node::control::protocol::{Safety, Visible};
 use tortalk_node::discovery::beacon::Groups;
 use tortalk_node::discovery::beacon::probe::{Outcome, Probed, probe};
 use tortalk_node::discovery::interfaces::{self, Interface, InterfaceChoice, InterfaceKind};
@@ -44,8 +44,13 @@ pub(super) async fn check(
             }
         }
     }
-    check_visibility(settings, status, found);
-    if settings.network.beacons && !chosen.is_empty() {
+    let is_hidden = match status {
+        Some(status) => status.visibility == Visible::Nobody,
+        None => settings.network.visibility == Visibility::Nobody,
+    };
+    check_visibility(settings, is_hidden, found);
+    // Joining the beacon groups would show the network that torTalk runs here.
+    if settings.network.beacons && !is_hidden && !chosen.is_empty() {
         report_multicast(&probe(chosen.clone(), Groups::PROTOCOL).await, found);
     }
     chosen
@@ -256,13 +261,9 @@ fn address_of(interface: &Interface, port: u16) -> SocketAddr {
     }
 }
 
-fn check_visibility(settings: &Settings, status: Option<&Status>, found: &mut Findings) {
+fn check_visibility(settings: &Settings, is_hidden: bool, found: &mut Findings) {
     let network = &settings.network;
-    let nobody = match status {
-        Some(status) => status.visibility == Visible::Nobody,
-        None => network.visibility == Visibility::Nobody,
-    };
-    if nobody {
+    if is_hidden {
         let said = says!(
             "hidden",
             "you are hidden: no one on this network can see you, and you cannot discover anyone"

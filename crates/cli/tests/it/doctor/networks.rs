@@ -22,6 +22,21 @@ fn multicast_dropped_on_this_machine() {
 }
 
 #[test]
+fn multicast_is_not_probed_by_a_hidden_user() {
+    let Some(lan) = Lan::new("hidden") else { return };
+    let home = Home::new();
+    let alice = Person::new(&home, &lan, "alice", 1);
+    // Only a probe can notice this filter.
+    alice.host.filter("input", "iifname lan0 udp dport 54545 drop");
+    let line = first_line("multicast dropped, on this machine", &[("interface", "lan0")]);
+    alice.wait_for_finding(&line);
+    alice.settings("[network]\nvisibility = \"nobody\"\n");
+    alice.is_healthy();
+    let _node = alice.start();
+    alice.is_healthy();
+}
+
+#[test]
 #[ignore = "slow: the doctor waits half a minute for beacons"]
 fn multicast_dropped_on_the_network() {
     let Some(lan) = Lan::new("multicast dropped on the network") else { return };
