@@ -249,7 +249,7 @@ settings-peer-wrong = أدخل عنوانًا مثل 192.168.1.7:45454
 settings-peer-add = إضافة
 settings-peer-remove = إزالة { $address }
 settings-hello = إيصالات تسليم طلبات الإضافة
-settings-hello-on = يرى المرسلون أن طلبهم وصل.
+settings-hello-on = يرى المرسلون المتصلون بك أن طلبهم وصل. لا يُرسَل إيصال عبر مرحّل حتى تقبل الطلب.
 settings-hello-off = لا يتلقى المرسلون إيصالًا حتى تقبل. لكنهم قد يرون أن جهازك استلم الطلب.
 
 settings-about = حول torTalk

@@ -248,7 +248,7 @@ settings-peer-wrong = Gib eine Adresse ein wie 192.168.1.7:45454
 settings-peer-add = Hinzufügen
 settings-peer-remove = { $address } entfernen
 settings-hello = Zustellbestätigungen für Kontaktanfragen
-settings-hello-on = Absender sehen, dass ihre Anfrage angekommen ist.
+settings-hello-on = Absender, die mit dir verbunden sind, sehen, dass ihre Anfrage angekommen ist. Über ein Relay wird erst eine Bestätigung gesendet, wenn du annimmst.
 settings-hello-off = Absender erhalten keine Bestätigung, bis du annimmst. Sie sehen aber womöglich, dass dein Gerät die Anfrage übernommen hat.
 
 settings-about = Über torTalk

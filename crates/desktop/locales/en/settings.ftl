@@ -265,7 +265,7 @@ settings-peer-wrong = Enter an address like 192.168.1.7:45454
 settings-peer-add = Add
 settings-peer-remove = Remove { $address }
 settings-hello = Delivery receipts for contact requests
-settings-hello-on = Senders see that their request arrived.
+settings-hello-on = Senders who are connected to you see that their request arrived. No receipt is sent through a relay until you accept.
 settings-hello-off = Senders get no receipt until you accept. They may still see that your device took the request.
 
 settings-about = About

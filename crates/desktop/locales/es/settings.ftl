@@ -248,7 +248,7 @@ settings-peer-wrong = Introduce una dirección como 192.168.1.7:45454
 settings-peer-add = Añadir
 settings-peer-remove = Quitar { $address }
 settings-hello = Confirmación de entrega de solicitudes
-settings-hello-on = Los remitentes ven que su solicitud llegó.
+settings-hello-on = Los remitentes conectados contigo ven que su solicitud llegó. No se envía ninguna confirmación por un relé hasta que aceptes.
 settings-hello-off = Los remitentes no reciben confirmación hasta que aceptes. Aun así, pueden ver que tu dispositivo recogió la solicitud.
 
 settings-about = Acerca de torTalk

@@ -245,7 +245,7 @@ settings-peer-wrong = 请输入地址，例如 192.168.1.7:45454
 settings-peer-add = 添加
 settings-peer-remove = 删除 { $address }
 settings-hello = 联系人请求的送达回执
-settings-hello-on = 发送者能看到请求已送达。
+settings-hello-on = 与你相连的发送者能看到请求已送达。在你接受之前，不会通过中继发送回执。
 settings-hello-off = 在你接受之前，发送者不会收到回执。但对方仍可能看到你的设备已收下请求。
 
 settings-about = 关于

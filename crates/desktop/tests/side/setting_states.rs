@@ -68,7 +68,7 @@ fn visibility_without_discovery() {
 #[test]
 fn request_receipts() {
     assert_exclusive([
-        (with(|line| line.request_receipts = true), "Senders see that their request arrived"),
+        (with(|line| line.request_receipts = true), "Senders who are connected to you see"),
         (with(|line| line.request_receipts = false), "Senders get no receipt until you accept"),
     ]);
 }
