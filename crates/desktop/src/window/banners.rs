@@ -2,7 +2,9 @@
 
 use std::time::Duration;
 
-use eframe::egui::{Area, Color32, Id, Order, Rect, Sense, Ui, UiBuilder, Vec2, pos2, vec2};
+use eframe::egui::{
+    Area, Color32, Id, Order, Rect, ScrollArea, Sense, Ui, UiBuilder, Vec2, pos2, vec2,
+};
 use tortalk_node::control::protocol::{Elsewhere, ErrorKind};
 
 use crate::design::LayoutDirection;
@@ -24,6 +26,8 @@ const TOAST_TOP: f32 = 72.0;
 const ICON_ROOM: f32 = 44.0;
 /// The room for the close button after it.
 const CLOSE_ROOM: f32 = 52.0;
+/// The largest share of the window's height that a bar takes. Longer text scrolls.
+const BAR_SHARE_MAX: f32 = 0.25;
 /// The height of a button below a notice's text, with its margin.
 const BUTTON_STRIP_HEIGHT: f32 = 48.0;
 
@@ -219,9 +223,20 @@ fn style(ui: &Ui, tone: NoticeKind) -> (Color32, Icon) {
 }
 
 fn notice_bar(ui: &mut Ui, all: Rect, (ink, glyph): (Color32, Icon), line: &str) -> (Rect, Rect) {
-    let bar = all.with_max_y(all.top() + bar_size(ui, all.width(), line).y);
+    let size = vec2(all.width(), bar_size(ui, all.width(), line).y);
+    // Some bars cannot be closed, and must leave room for the page in a small window.
+    let height = size.y.min(ui.ctx().content_rect().height() * BAR_SHARE_MAX);
+    let bar = all.with_max_y(all.top() + height);
     ui.painter().rect_filled(bar, 0, bar_fill(ui, ink));
-    bar_content(ui, bar, (ink, glyph), line);
+    if height < size.y {
+        let mut ui = ui.new_child(UiBuilder::new().id_salt(line).max_rect(bar));
+        ScrollArea::vertical().min_scrolled_height(0.0).auto_shrink(false).show(&mut ui, |ui| {
+            let (whole, _) = ui.allocate_exact_size(size, Sense::hover());
+            bar_content(ui, whole, (ink, glyph), line);
+        });
+    } else {
+        bar_content(ui, bar, (ink, glyph), line);
+    }
     (bar, all.with_min_y(bar.bottom()))
 }
 

@@ -32,6 +32,17 @@ fn chat_with_relay(relay: serde_json::Value) -> Window {
 }
 
 #[test]
+fn a_long_banner_leaves_room_for_the_composer_in_a_small_window() {
+    let plain = json!({ "address": "a.example:80", "state": "not_private", "reason": "no_tls" });
+    let mut window = chat_with_relay(plain);
+    window.set_size(vec2(288.0, 320.0));
+    window.run();
+    assert!(shows_text(&window, "is not encrypted"));
+    let field = window.get_by_role(eframe::egui::Role::MultilineTextInput).rect();
+    assert!(field.height() >= 20.0 && field.bottom() <= 320.0, "{field:?}");
+}
+
+#[test]
 fn a_relay_is_said_to_keep_messages_only_after_it_was_reached() {
     const KEEPS: &str = "messages go to their relay";
     let address = "relay.example:8443";
