@@ -1,4 +1,4 @@
-//! What is stacked above the composer's field: notices, the reply or edit bar, and attachments.
+//! The notices, the reply or edit bar, and the attachment panel above the composer's field.
 
 use eframe::egui::{Rect, ScrollArea, Sense, Ui, UiBuilder, vec2};
 
