@@ -50,6 +50,8 @@ pub struct ViewContext<'a> {
     pub state: &'a State,
     /// The UI strings in the user's language.
     pub words: &'a Translator,
+    /// The names that look alike.
+    names: &'a names::NameIndex,
     /// Unix time in milliseconds.
     pub now: u64,
     /// True if the window has one column.
@@ -65,11 +67,17 @@ impl<'a> ViewContext<'a> {
             self.state.name_of(who).into()
         }
     }
+
+    /// Returns the title of a conversation, followed by digits if it looks like another one.
+    fn distinct_title_of(&self, who: &PersonId) -> String {
+        self.names.disambiguate(&self.title_of(who), who)
+    }
 }
 
 /// View state that persists between frames.
 #[derive(Default)]
 pub struct ViewState {
+    names: names::NameIndex,
     sidebar: sidebar::SidebarState,
     chat: chat::ChatViewState,
     chat_dialogs: chat::dialogs::DialogState,
@@ -101,7 +109,9 @@ pub fn show(
     out: &mut Vec<Action>,
 ) {
     let all = ui.ctx().content_rect();
-    let scene = ViewContext { state, words, now, narrow: all.width() < ONE_COLUMN };
+    let mut names = std::mem::take(&mut memory.names);
+    names.update_for(state, words);
+    let scene = ViewContext { state, words, names: &names, now, narrow: all.width() < ONE_COLUMN };
     ui.painter().rect_filled(all, 0, theme::of(ui).page);
     registry::forget_closed_fields(ui.ctx());
     edit_menu::close_on_key(ui);
@@ -142,6 +152,7 @@ pub fn show(
             settings::confirm_erase(ui, scene, out);
         }
     }
+    memory.names = names;
     edit_menu::show(ui, words);
     textures::free_unused(ui.ctx());
 }

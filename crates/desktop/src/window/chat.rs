@@ -16,7 +16,6 @@ use crate::state::{
     PersonId, State,
 };
 use crate::tr;
-use crate::window::names::NameIndex;
 use list::ChatEntry;
 
 mod attachment;
@@ -63,7 +62,6 @@ pub struct ChatViewState {
     opened_as: PersonId,
     /// True if the header's menu is open.
     menu: bool,
-    names: NameIndex,
     find: find::FindBarState,
     view: view_state::MessageViewState,
     compose: compose::ComposerState,
@@ -246,7 +244,6 @@ pub fn show(
     if memory.who.as_ref() != Some(who) {
         let mut before = std::mem::take(memory);
         (memory.who, memory.opened_as) = (Some(who.clone()), before.id_scope(who, scene.state));
-        memory.names = std::mem::take(&mut before.names);
         if before.belongs_to(who, scene.state) {
             if before.compose.close_picker() || before.view.reaction_picker.is_some() {
                 out.push(Action::OpenDialog(Dialog::Interrupted("chat-interrupted-key")));
@@ -262,7 +259,6 @@ pub fn show(
         memory.find.start();
     }
     let (head, mut middle) = rect.split_top_bottom_at_y(rect.top() + HEAD);
-    memory.names.update_for(scene);
     header::show(ui, head, &talk, memory, out);
     if let Some(why) = presence::explain_delay(scene, person) {
         middle = banners::warning_bar(ui, middle, &why).1;

@@ -3,9 +3,10 @@
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
+use tortalk_node::control::protocol::NOTE_TO_SELF_IDENTITY;
 use tortalk_node::textnorm::Appearance;
 
-use super::ViewContext;
+use crate::i18n::Translator;
 use crate::state::{PersonId, State};
 
 /// Number of digits shown.
@@ -40,19 +41,19 @@ impl NameIndex {
     }
 
     /// Like [`Self::update`], and marks users who are named like "Note to self".
-    pub(super) fn update_for(&mut self, scene: ViewContext<'_>) {
-        let title = scene.words.tr("chat-note-to-self");
+    pub(super) fn update_for(&mut self, state: &State, words: &Translator) {
+        let title = words.tr("chat-note-to-self");
         if self.notes_title != title {
             self.notes_title = title.into_owned();
             self.rebuild();
         }
-        self.update(scene.state);
+        self.update(state);
     }
 
     fn rebuild(&mut self) {
         let mut known = std::mem::take(&mut self.appearances);
         self.by_key.clear();
-        let notes = (self.notes_title.clone(), PersonId::note_to_self().as_str().to_owned());
+        let notes = (self.notes_title.clone(), NOTE_TO_SELF_IDENTITY.to_owned());
         for (name, id) in self.seen.iter().chain([&notes]) {
             let appearance = self
                 .appearances
@@ -64,32 +65,22 @@ impl NameIndex {
         }
     }
 
-    /// Returns a chat's title, followed by digits if it is ambiguous.
-    pub(super) fn title(&self, scene: ViewContext<'_>, who: &PersonId) -> String {
-        let name = scene.title_of(who);
-        match self.title_digits(scene, who) {
+    /// Returns a name, followed by digits if it is ambiguous.
+    pub(super) fn disambiguate(&self, name: &str, who: &PersonId) -> String {
+        match self.digits(name, who.as_str()) {
             Some(digits) => format!("{name} {digits}"),
-            None => name.into_owned(),
+            None => name.to_owned(),
         }
     }
 
-    /// Returns the digits that follow a chat's title if it is ambiguous.
-    pub(super) fn title_digits<'b>(
-        &self,
-        scene: ViewContext<'_>,
-        who: &'b PersonId,
-    ) -> Option<&'b str> {
-        self.digits(&scene.title_of(who), who.as_str()).filter(|_| !who.is_note_to_self())
-    }
-
     /// Returns digits of an identity that no other user with a similar name has, or `None` if the
-    /// name is unique.
+    /// name is unique. "Note to self" has none.
     pub fn digits<'b>(&self, name: &str, id: &'b str) -> Option<&'b str> {
         let cached = self.appearances.get(name).map(Cow::Borrowed);
         let appearance = cached.unwrap_or_else(|| Cow::Owned(Appearance::of(name)));
         let similar = appearance.keys().filter_map(|key| self.by_key.get(key)).flatten();
         let others: Vec<&String> = similar.filter(|other| *other != id).collect();
-        if others.is_empty() {
+        if others.is_empty() || id == NOTE_TO_SELF_IDENTITY {
             return None;
         }
         // An attacker can generate keys with the same prefix, so take the digits where they differ.

@@ -6,7 +6,6 @@ use eframe::egui::{Event, Id, Key, Rect, ScrollArea, Stroke, Ui, UiBuilder, pos2
 
 use super::ViewContext;
 use super::list_order::ListOrder;
-use super::names::NameIndex;
 use crate::design::LayoutDirection;
 use crate::design::icons::{Icon, icon};
 use crate::design::theme::{self, Typography};
@@ -43,7 +42,6 @@ pub struct SidebarState {
     /// The open context menu of a conversation.
     menu: Option<menu::RowMenu>,
     safety: safety::SafetyFooterState,
-    names: NameIndex,
     /// The nearby peers in the last frame; `None` before the first frame.
     near: Option<BTreeSet<PersonId>>,
     /// Peers that have appeared since then.
@@ -185,8 +183,6 @@ fn list(
     out: &mut Vec<Action>,
 ) {
     // Moved out so that rows can read it while they mutate the other state.
-    let mut names = std::mem::take(&mut memory.names);
-    names.update_for(scene);
     memory.shows_archive = memory.shows_archive && !memory.order.archived(scene.state).is_empty();
     let near: BTreeSet<PersonId> = scene.state.nearby.keys().cloned().collect();
     let before = memory.near.replace(near.clone()).unwrap_or_else(|| near.clone());
@@ -216,11 +212,10 @@ fn list(
                 // A stable id, independent of the rows above.
                 let id = ui.scope_id().with(entry.key());
                 let row = UiBuilder::new().scope_id(id).max_rect(place);
-                ui.scope_builder(row, |ui| rows::show(ui, entry, scene, &names, memory, out));
+                ui.scope_builder(row, |ui| rows::show(ui, entry, scene, memory, out));
             }
         });
     });
-    memory.names = names;
     let below = near.map(|at| &all[at]).filter(|(top, _)| *top > seen_to - 24.0);
     if let Some((top, _)) = below
         && memory.typed.is_empty()

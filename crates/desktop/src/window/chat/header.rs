@@ -13,7 +13,6 @@ use crate::design::widgets::{
 use crate::state::{Action, Dialog, Page};
 use crate::tr;
 use crate::window::conversation::{delete_rows, duration, mark_read_row, organize_rows};
-use crate::window::names::NameIndex;
 use crate::window::presence;
 use crate::window::safety::SafetyIndicator;
 
@@ -88,7 +87,7 @@ pub(super) fn show(
     }
     let sign = if person.verified { 24.0 } else { 0.0 };
     let at = side.at(rect, from, rect.height() / 2.0 - 10.0);
-    let width = name(ui, at, room - sign, talk, &memory.names);
+    let width = name(ui, at, room - sign, talk);
     if scene.state.is_verified(person) {
         let center = side.v(width + 14.0, 0.0) + at.to_vec2();
         let center = center.to_pos2();
@@ -131,13 +130,13 @@ pub(super) fn show(
 
 /// Renders the name, and the digits that tell it from a similar one. Only the name is truncated,
 /// or an impostor could push the digits out with a long one. Returns the width taken.
-fn name(ui: &Ui, at: Pos2, room: f32, talk: &ChatContext<'_>, names: &NameIndex) -> f32 {
+fn name(ui: &Ui, at: Pos2, room: f32, talk: &ChatContext<'_>) -> f32 {
     let (t, side) = (theme::of(ui), LayoutDirection::of(ui));
     let label = |at, ink, text: &str, room| {
         line_label(ui, at, Anchor::Start, Typography::Heading, ink, text, room).rect.width()
     };
     let title = talk.scene.title_of(talk.who);
-    let Some(digits) = names.title_digits(talk.scene, talk.who) else {
+    let Some(digits) = talk.scene.names.digits(&title, talk.who.as_str()) else {
         return label(at, t.text, &title, room);
     };
     let tail = widgets::galley(ui, Typography::Heading, t.soft, digits, room / 2.0, 1).size().x;

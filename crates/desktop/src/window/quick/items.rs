@@ -64,13 +64,9 @@ const NOTES_ID: &str = "chat-note-to-self";
 const NOTES_PREFIX_MIN: usize = 3;
 
 /// Returns the items that match the query, ordered by match quality and then by use count.
-pub(super) fn matching_items(
-    scene: ViewContext<'_>,
-    names: &NameIndex,
-    typed: &str,
-) -> Vec<PaletteItem> {
+pub(super) fn matching_items(scene: ViewContext<'_>, typed: &str) -> Vec<PaletteItem> {
     let typed = fold(typed);
-    let mut all = people(scene, names, typed.is_empty());
+    let mut all = people(scene, typed.is_empty());
     all.extend(actions(scene));
     if !typed.is_empty() {
         all.extend(SettingId::ALL.iter().map(|part| setting(scene, *part)));
@@ -102,21 +98,21 @@ pub(super) fn matching_items(
     fitting.into_iter().map(|(_, thing)| thing).collect()
 }
 
-fn people(scene: ViewContext<'_>, names: &NameIndex, few: bool) -> Vec<PaletteItem> {
+fn people(scene: ViewContext<'_>, few: bool) -> Vec<PaletteItem> {
     let state = scene.state;
     let most = if few { PEOPLE } else { usize::MAX };
     let mut all: Vec<PaletteItem> = Vec::new();
     let chats = if few { state.chats() } else { state.all_chats() };
     // "Note to self" is among the commands, where it is always listed.
     for person in chats.into_iter().filter(|person| !person.id.is_note_to_self()).take(most) {
-        all.push(person_item(names, &person.id, &person.name, Page::Chat(person.id.clone())));
+        all.push(person_item(scene.names, &person.id, &person.name, Page::Chat(person.id.clone())));
     }
     if !few {
         let named = state.nearby.values().filter(|near| !near.name.is_empty());
         all.extend(named.map(|near| {
             let has_asked = state.requests.iter().any(|one| one.identity == near.id.as_str());
             let page = if has_asked { Page::Request } else { Page::Hello };
-            person_item(names, &near.id, &near.name, page(near.id.clone()))
+            person_item(scene.names, &near.id, &near.name, page(near.id.clone()))
         }));
     }
     all

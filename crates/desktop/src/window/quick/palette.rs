@@ -8,7 +8,6 @@ use crate::design::icons::Icon;
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{self, Anchor, Field, menu_row};
 use crate::state::Action;
-use crate::window::names::NameIndex;
 use crate::window::{ViewContext, settings};
 
 /// The palette's state while it is open.
@@ -19,7 +18,6 @@ pub(super) struct PaletteState {
     /// another row under the pointer or the selection.
     items: Vec<PaletteItem>,
     picked: usize,
-    names: NameIndex,
     /// True if it was shown in the last frame.
     open: bool,
 }
@@ -31,7 +29,6 @@ pub(super) fn show(
     out: &mut Vec<Action>,
 ) {
     let fresh = !std::mem::replace(&mut memory.open, true);
-    memory.names.update_for(scene);
     let pressed = |key| ui.input_mut(|input| input.consume_key(Modifiers::NONE, key));
     let step = isize::from(pressed(Key::ArrowDown)) - isize::from(pressed(Key::ArrowUp));
     let enter = pressed(Key::Enter);
@@ -47,7 +44,7 @@ pub(super) fn show(
         ui.set_width(width - 16.0);
         // The field comes first, because a last letter and Enter may arrive in one frame.
         if field(ui, scene, memory, fresh) || fresh {
-            memory.items = matching_items(scene, &memory.names, &memory.typed);
+            memory.items = matching_items(scene, &memory.typed);
             memory.picked = 0;
         }
         let count = memory.items.len().max(1);
@@ -63,7 +60,7 @@ pub(super) fn show(
     if let Some(at) = modal.inner {
         // The command may have changed since it was listed, such as the invite to copy.
         let listed = memory.items.swap_remove(at);
-        let mut current = matching_items(scene, &memory.names, &memory.typed).into_iter();
+        let mut current = matching_items(scene, &memory.typed).into_iter();
         let thing = current.find(|item| item.key == listed.key && item.label == listed.label);
         let thing = thing.unwrap_or(listed);
         *memory = PaletteState::default();

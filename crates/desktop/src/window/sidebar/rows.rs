@@ -7,7 +7,7 @@ use tortalk_node::control::protocol::{ContentKind, RequestedLine, TimelineItem};
 
 use super::entries::{SidebarEntry, click_action};
 use super::menu::RowMenu;
-use super::{NameIndex, SidebarState, ViewContext, face};
+use super::{SidebarState, ViewContext, face};
 use crate::design::LayoutDirection;
 use crate::design::icons::{self, Icon, icon};
 use crate::design::text::bidi::{self, RtlAlign};
@@ -29,14 +29,13 @@ pub(super) fn show(
     ui: &mut Ui,
     entry: &SidebarEntry<'_>,
     scene: ViewContext<'_>,
-    names: &NameIndex,
     memory: &mut SidebarState,
     out: &mut Vec<Action>,
 ) {
     let response = match entry {
-        SidebarEntry::Request(line) => request_row(ui, line, scene, names),
+        SidebarEntry::Request(line) => request_row(ui, line, scene),
         SidebarEntry::MoreRequests(count) => more_requests_row(ui, *count, scene),
-        SidebarEntry::Chat(person) => chat(ui, person, scene, names),
+        SidebarEntry::Chat(person) => chat(ui, person, scene),
         SidebarEntry::NoteToSelf => {
             icon_row(ui, Icon::NotebookPen, &scene.words.tr("chat-note-to-self"))
         }
@@ -55,7 +54,7 @@ pub(super) fn show(
         }
         SidebarEntry::Nearby(who) => {
             appear(ui, who, memory);
-            nearby_row(ui, who, scene, names)
+            nearby_row(ui, who, scene)
         }
         SidebarEntry::Hit(line) => search_result_row(ui, line, &memory.typed, scene),
         SidebarEntry::Link(id, _) | SidebarEntry::SettingLink(id, _) => {
@@ -189,7 +188,7 @@ fn name(
     (TEXT_OFFSET + width + taken, cut)
 }
 
-fn chat(ui: &mut Ui, person: &Person, scene: ViewContext<'_>, names: &NameIndex) -> Response {
+fn chat(ui: &mut Ui, person: &Person, scene: ViewContext<'_>) -> Response {
     let t = theme::of(ui);
     let side = LayoutDirection::of(ui);
     let muted = scene.state.notes.is_muted(&person.id);
@@ -218,10 +217,7 @@ fn chat(ui: &mut Ui, person: &Person, scene: ViewContext<'_>, names: &NameIndex)
     let is_verified = scene.state.is_verified(person);
     let marks = 20.0 * f32::from(u8::from(is_verified) + u8::from(muted) + u8::from(pinned));
     let room = row.width() - TEXT_OFFSET - 12.0 - time - marks;
-    let shown = (
-        &*title,
-        names.digits(&person.name, person.id.as_str()).filter(|_| !person.id.is_note_to_self()),
-    );
+    let shown = (&*title, scene.names.digits(&person.name, person.id.as_str()));
     let (mut x, cut) = name(ui, row, (top, room), Typography::Strong, shown);
     if is_verified {
         icon(ui, side.at(row, x + 12.0, top), 14.0, Icon::BadgeCheck, t.good);
@@ -359,12 +355,7 @@ fn one_line(text: &str) -> String {
     text.split_whitespace().take(40).collect::<Vec<_>>().join(" ").chars().take(200).collect()
 }
 
-fn request_row(
-    ui: &mut Ui,
-    line: &RequestedLine,
-    scene: ViewContext<'_>,
-    names: &NameIndex,
-) -> Response {
+fn request_row(ui: &mut Ui, line: &RequestedLine, scene: ViewContext<'_>) -> Response {
     let t = theme::of(ui);
     let side = LayoutDirection::of(ui);
     let id = PersonId::new(&line.identity);
@@ -380,7 +371,7 @@ fn request_row(
     let hand = at + side.v(13.0, 13.0);
     ui.painter().circle_filled(hand, 10.0, fill);
     icon(ui, hand, 14.0, Icon::Hand, t.accent);
-    let digits = names.digits(own_name, &line.identity);
+    let digits = scene.names.digits(own_name, &line.identity);
     let room = row.width() - TEXT_OFFSET - 40.0;
     let (_, cut) = name(ui, row, (19.0, room), Typography::Strong, (shown, digits));
     let at = side.at(row, TEXT_OFFSET, 38.0);
@@ -411,12 +402,7 @@ fn more_requests_row(ui: &mut Ui, count: usize, scene: ViewContext<'_>) -> Respo
     response
 }
 
-fn nearby_row(
-    ui: &mut Ui,
-    who: &NearbyPeer,
-    scene: ViewContext<'_>,
-    names: &NameIndex,
-) -> Response {
+fn nearby_row(ui: &mut Ui, who: &NearbyPeer, scene: ViewContext<'_>) -> Response {
     let t = theme::of(ui);
     let side = LayoutDirection::of(ui);
     let somebody = scene.words.tr("side-somebody");
@@ -431,7 +417,7 @@ fn nearby_row(
     let at = side.end(row, 12.0);
     let does = widgets::line(ui, at, Anchor::End, Typography::Label, t.accent, &does, 120.0);
     let room = row.width() - TEXT_OFFSET - does.width() - 24.0;
-    let digits = names.digits(&who.name, who.id.as_str());
+    let digits = scene.names.digits(&who.name, who.id.as_str());
     let (_, cut) = name(ui, row, (24.0, room), Typography::Body, (shown, digits));
     if cut { widgets::tooltip(response, shown) } else { response }
 }

@@ -15,7 +15,6 @@ use crate::state::{Action, MessageAction, PersonId, State};
 use crate::tr;
 use crate::window::ViewContext;
 use crate::window::matching::{fold, match_quality};
-use crate::window::names::NameIndex;
 use crate::window::people::{buttons, paragraph};
 
 const ROW_HEIGHT: f32 = 36.0;
@@ -28,7 +27,6 @@ pub(super) struct ForwardState {
     recipients: Vec<PersonId>,
     /// The chats in the order in which they were first listed, so that no row moves under a click.
     order: Vec<PersonId>,
-    names: NameIndex,
     has_focused: bool,
 }
 
@@ -67,7 +65,6 @@ pub(super) fn show(
 ) {
     let (state, words) = (scene.state, scene.words);
     let Some(from) = state.open_chat() else { return out.push(Action::CloseDialog) };
-    memory.names.update_for(scene);
     follow_key_changes(state, &mut memory.order);
     follow_key_changes(state, &mut memory.recipients);
     memory.update_order(state);
@@ -104,7 +101,7 @@ pub(super) fn show(
         ui.add_space(8.0);
         // The search can hide recipients who were chosen before.
         let names: Vec<_> =
-            memory.recipients.iter().map(|who| memory.names.title(scene, who)).collect();
+            memory.recipients.iter().map(|who| scene.distinct_title_of(who)).collect();
         let summary = match &names[..] {
             [] => words.tr("chat-forward-nobody").into_owned(),
             _ => tr!(words, "chat-forward-to", names = &names.join(", ")),
@@ -160,7 +157,7 @@ fn list(ui: &mut Ui, chats: &[PersonId], scene: ViewContext<'_>, memory: &mut Fo
                 ui.add_space(ROW_HEIGHT);
                 continue;
             }
-            let (name, is_on) = (memory.names.title(scene, who), memory.recipients.contains(who));
+            let (name, is_on) = (scene.distinct_title_of(who), memory.recipients.contains(who));
             let face = MenuIcon::Avatar(AvatarSeed { key: who.as_str().as_bytes(), name: &name });
             // Spaces in place of a shortcut keep a long name clear of the mark.
             let row = ui.push_id(who, |ui| menu_row(ui, face, &name, "       ", false)).inner;
