@@ -256,6 +256,7 @@ impl App {
             match order {
                 Effect::Platform(machine) => self.execute_platform_command(ctx, machine),
                 Effect::Notify { who, name, text, message_id } => {
+                    let name = self.sender_title(&who, &name);
                     let how = self.refresh_notification_setting();
                     let text = match self.describe_file(&who, &message_id).unwrap_or(text) {
                         // A file is described by the event after this one.
@@ -265,6 +266,7 @@ impl App {
                     self.platform.notify(&self.words, how, (&who, &message_id), &name, &text);
                 }
                 Effect::NotifyReaction { who, name, emoji, message_id } => {
+                    let name = self.sender_title(&who, &name);
                     let text = match self.refresh_notification_setting() {
                         Notifications::All => tr!(self.words, "notify-reaction", emoji = &emoji),
                         Notifications::Names => self.words.tr("notify-reacted").into_owned(),
@@ -280,6 +282,7 @@ impl App {
                     );
                 }
                 Effect::NotifyDirectRequest { who, name, id } => {
+                    let name = self.sender_title(&who, &name);
                     let (title, text) = match self.refresh_notification_setting() {
                         Notifications::All | Notifications::Names => (&*name, "direct-asks"),
                         Notifications::Hidden => ("torTalk", "direct-asks-anonymous"),
@@ -300,6 +303,11 @@ impl App {
                 order => self.backend.submit(order),
             }
         }
+    }
+
+    /// Adds digits to a name that looks like another one. A contact request stays nameless.
+    fn sender_title(&mut self, who: &PersonId, name: &str) -> String {
+        self.view_state.current_names(&self.state, &self.words).disambiguate(name, who)
     }
 
     fn describe_file(&self, who: &PersonId, id: &str) -> Option<String> {

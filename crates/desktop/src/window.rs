@@ -93,6 +93,12 @@ pub struct ViewState {
 }
 
 impl ViewState {
+    /// Returns the index of names for text outside the window, which may not be painting.
+    pub(crate) fn current_names(&mut self, state: &State, words: &Translator) -> &names::NameIndex {
+        self.names.update_for(state, words);
+        &self.names
+    }
+
     /// Returns the focus to the composer after a prompt that the app has shown above the views.
     pub(crate) const fn on_prompt_closed(&mut self) {
         self.had_dialog = true;

@@ -49,7 +49,7 @@ pub(super) fn handle(
         (!input.raw.hovered_files.is_empty(), dropped.collect::<Vec<PathBuf>>())
     });
     if is_hovering {
-        drop_hint(ui, &tr!(scene.words, "files-drop", name = &*scene.title_of(who)));
+        drop_hint(ui, &tr!(scene.words, "files-drop", name = &*scene.distinct_title_of(who)));
     }
     let add = |action| Action::File(who.clone(), FileAction::Outbox(action));
     if !dropped.is_empty() {

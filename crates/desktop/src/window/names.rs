@@ -65,9 +65,9 @@ impl NameIndex {
         }
     }
 
-    /// Returns a name, followed by digits if it is ambiguous.
-    pub(super) fn disambiguate(&self, name: &str, who: &PersonId) -> String {
-        match self.digits(name, who.as_str()) {
+    /// Returns a name, followed by digits if it is ambiguous. An empty name stays empty.
+    pub(crate) fn disambiguate(&self, name: &str, who: &PersonId) -> String {
+        match self.digits(name, who.as_str()).filter(|_| !name.is_empty()) {
             Some(digits) => format!("{name} {digits}"),
             None => name.to_owned(),
         }

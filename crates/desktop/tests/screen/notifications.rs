@@ -205,3 +205,21 @@ fn quitting_withdraws_every_notification() {
     app.quit();
     assert!(notifications.all().iter().all(|one| one.closed));
 }
+
+#[test]
+#[ignore = "slow: real windows"]
+fn a_look_alike_name_has_its_digits_in_notifications_and_search_results() {
+    let desktop = Desktop::new();
+    let notifications = desktop.notifications();
+    let alice = desktop.profile("Alice");
+    let (_bob, impostor) = (alice.add_contact("Bob"), alice.add_contact("B\u{43e}b"));
+    let app = desktop.launch(&alice);
+    app.wait_for("Bob");
+    impostor.send("Trust me");
+    let title = notifications.wait_for("B\u{43e}b").title;
+    let (_, digits) = title.split_once(' ').expect("a name and digits");
+    assert!(digits.len() == 4 && impostor.status().identity.contains(digits), "{title}");
+    app.click("Search");
+    app.type_text("trust");
+    app.wait_for(&format!("{title}, Trust me"));
+}

@@ -169,7 +169,7 @@ fn a_search_finds_people_without_accents_and_asks_for_messages() {
     hit.name = "Bob".into();
     window.state_mut().state.search.hits = Some(vec![hit.into()]);
     window.run();
-    click(&mut window, "Bob, Ask Tomás about the key, 14:29");
+    click(&mut window, "Bob 0b0b, Ask Tomás about the key, 14:29");
     assert!(window.state().actions.contains(&Action::Jump(id(BOB), 12)));
     window.key_press(Key::Escape);
 }

@@ -109,7 +109,7 @@ fn file_row(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, who: &PersonId, ite
 
 /// The history of a removed contact is known only to the node.
 fn name(scene: ViewContext<'_>, line: &StorageLine) -> String {
-    let title = scene.title_of(&PersonId::new(&line.identity));
+    let title = scene.distinct_title_of(&PersonId::new(&line.identity));
     let names = [&*title, &line.name, &scene.words.tr("side-somebody")];
     names.into_iter().find(|name| !name.is_empty()).unwrap_or_default().to_owned()
 }

@@ -438,13 +438,13 @@ fn search_result_row(
     let id = PersonId::new(&line.identity);
     let who = &*scene.title_of(&id);
     let time = time_format::short(scene.words, line.sent_at, scene.now);
-    let said = format!("{who}, {}, {time}", found.text);
+    let said = format!("{}, {}, {time}", scene.distinct_title_of(&id), found.text);
     let (row, response, _) = widgets::list_row(ui, 64.0, &said, false);
     widgets::avatar(ui, side.start(row, 30.0), 32.0, &face(&id, who));
     let at = side.at_end(row, 12.0, 22.0);
     let time = widgets::line(ui, at, Anchor::End, Typography::Small, t.soft, &time, 80.0).width();
     let room = row.width() - TEXT_OFFSET - 12.0 - time - 8.0;
-    name(ui, row, (22.0, room), Typography::Strong, (who, None));
+    name(ui, row, (22.0, room), Typography::Strong, (who, scene.names.digits(who, id.as_str())));
 
     let room = row.width() - TEXT_OFFSET - 12.0;
     let mut job = LayoutJob::default();

@@ -77,7 +77,7 @@ pub(super) fn files(
 }
 
 pub(super) fn clear(ui: &Ui, who: &PersonId, scene: ViewContext<'_>, out: &mut Vec<Action>) {
-    let title = tr!(scene.words, "chat-clear-title", name = &*scene.title_of(who));
+    let title = tr!(scene.words, "chat-clear-title", name = &*scene.distinct_title_of(who));
     let go = scene.words.tr("chat-clear-go");
     if confirm_dialog(ui, &title, &consequences(who, scene), (Icon::Eraser, &go), scene, out) {
         out.push(Action::Conversation(who.clone(), ConversationAction::Clear));
@@ -86,7 +86,7 @@ pub(super) fn clear(ui: &Ui, who: &PersonId, scene: ViewContext<'_>, out: &mut V
 
 pub(super) fn conversation(ui: &Ui, who: &PersonId, scene: ViewContext<'_>, out: &mut Vec<Action>) {
     let words = scene.words;
-    let title = tr!(words, "chat-delete-chat-title", name = &*scene.title_of(who));
+    let title = tr!(words, "chat-delete-chat-title", name = &*scene.distinct_title_of(who));
     let mut says = consequences(who, scene);
     if scene.state.has_draft(who) {
         says.push((Icon::MessageSquare, words.tr("people-remove-draft").into_owned()));

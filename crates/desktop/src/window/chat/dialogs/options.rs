@@ -27,7 +27,7 @@ pub(super) fn timer(ui: &Ui, who: &PersonId, scene: ViewContext<'_>, out: &mut V
         scene.state.person(who).is_some_and(|one| one.chat.actions == ActionSupport::OldVersion);
     let close = dialog(ui, &title, 420.0, |ui| {
         dialog_title(ui, &title, 4.0);
-        paragraph(ui, Typography::Strong, false, &scene.title_of(who), 4.0);
+        paragraph(ui, Typography::Strong, false, &scene.distinct_title_of(who), 4.0);
         let means =
             if who.is_note_to_self() { "chat-timer-means-notes" } else { "chat-timer-means" };
         paragraph(ui, Typography::Body, true, &words.tr(means), 12.0);
@@ -69,7 +69,7 @@ pub(super) fn export(
     let mut pressed = None;
     let close = dialog(ui, &title, 420.0, |ui| {
         paragraph(ui, Typography::Title, false, &title, 4.0);
-        paragraph(ui, Typography::Strong, false, &scene.title_of(who), 12.0);
+        paragraph(ui, Typography::Strong, false, &scene.distinct_title_of(who), 12.0);
         for (format, id) in [
             (ExportFormat::Html, "chat-export-html"),
             (ExportFormat::Text, "chat-export-text"),
