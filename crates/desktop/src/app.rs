@@ -3,6 +3,7 @@
 mod backlog;
 mod close_prompt;
 mod closing;
+mod focus;
 mod held;
 mod idle;
 pub(crate) mod instance;
@@ -33,6 +34,7 @@ use crate::system::single_instance::InstanceGuard;
 use crate::tr;
 use crate::window::{self, ViewState};
 use backlog::Backlog;
+use focus::Focus;
 use held::HeldRequests;
 use idle::Idle;
 use visibility::Visibility;
@@ -59,6 +61,7 @@ pub struct App {
     visibility: Visibility,
     held: HeldRequests,
     idle: Idle,
+    focus: Focus,
     #[cfg(target_os = "linux")]
     primary_selection: primary_selection::PrimarySelection,
     backlog: Backlog,
@@ -127,6 +130,7 @@ impl App {
             visibility: Visibility::new(options.hidden),
             held: HeldRequests::default(),
             idle: Idle::new(),
+            focus: Focus::default(),
             #[cfg(target_os = "linux")]
             primary_selection: Default::default(),
             backlog,
@@ -344,8 +348,9 @@ impl App {
 
     /// Determines whether the user is looking at the window.
     fn update_attention(&mut self, ctx: &Context) {
+        self.focus.update(ctx, visibility::has_focus(ctx));
         let looking = self.visibility.question.is_none()
-            && visibility::has_focus(ctx)
+            && self.focus == Focus::Settled
             && self.visibility.is_on_screen(ctx)
             && !self.idle.is_idle();
         if looking != self.state.is_attended {
@@ -451,6 +456,7 @@ impl App {
     /// Renders the UI and applies the user's actions.
     pub fn paint(&mut self, ui: &mut Ui) {
         self.idle.record_input(ui.ctx());
+        self.focus.record_input(ui.ctx());
         // Before the views, so that Esc reaches the question first.
         let was_asking = self.visibility.question.is_some();
         self.show_close_prompt(ui);

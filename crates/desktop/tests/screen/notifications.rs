@@ -223,3 +223,36 @@ fn a_look_alike_name_has_its_digits_in_notifications_and_search_results() {
     app.type_text("trust");
     app.wait_for(&format!("{title}, Trust me"));
 }
+
+#[test]
+#[ignore = "slow: real windows"]
+fn a_click_that_focuses_the_window_on_another_chat_reads_nothing_in_the_open_one() {
+    let desktop = Desktop::new();
+    let alice = desktop.profile("Alice");
+    let (bob, carol) = (alice.add_contact("Bob"), alice.add_contact("Carol"));
+    let app = desktop.launch(&alice);
+    app.click("Bob");
+    app.wait_for_focus("Message Bob");
+    app.wmctrl("-r", &["-b", "add,above"]);
+    let other = desktop.launch(&desktop.profile("Dave"));
+    let is_read = |text| alice.wait_for_message(text).read == Some(true);
+    for (sender, text) in [(&bob, "Left unread"), (&carol, "Clicked on")] {
+        sender.send(text);
+        app.wait_for(text);
+    }
+    app.move_pointer(app.bounds("Clicked on").center());
+    // The events of click-to-focus, which this window manager is not set up for.
+    app.while_stopped(|| {
+        app.wmctrl("-a", &[]);
+        wait_until("the focus", || app.is_active());
+        app.xdotool(&["click", "1"]);
+    });
+    wait_until("the clicked chat to be read", || is_read("Clicked on"));
+    assert!(!is_read("Left unread"));
+
+    other.focus();
+    carol.send("Without a click");
+    app.wait_for("Without a click");
+    app.focus();
+    wait_until("the open chat to be read", || is_read("Without a click"));
+}
