@@ -13,6 +13,9 @@ impl App {
         if self.state.refuse_to_close() {
             self.visibility.keep_open(ctx, None);
         } else if self.state.has_unsaved_text() {
+            // Now, because a node that responds ends the question.
+            let write = self.state.write_notes();
+            self.execute(ctx, write.into_iter().collect());
             self.visibility.keep_open(ctx, Some(Question::QuitUnsaved));
         } else {
             self.visibility.quit(ctx);

@@ -20,6 +20,8 @@ pub(super) struct Retries {
 #[derive(Debug, Default)]
 pub(super) struct Writes {
     unconfirmed: u32,
+    /// Those of them that the current node has not answered.
+    in_flight: u32,
     /// True if all were confirmed before the profile was opened, and none has followed.
     is_settled: bool,
 }
@@ -28,6 +30,7 @@ impl State {
     /// Returns the first request for the notes of a profile that was just opened.
     pub(super) fn load_notes(&mut self) -> Effect {
         self.notes_retries = Retries::default();
+        self.notes_writes.in_flight = 0;
         self.notes_writes.is_settled = self.notes_writes.unconfirmed == 0;
         request_notes()
     }
@@ -46,14 +49,28 @@ impl State {
             return None;
         }
         let unconfirmed = self.notes_writes.unconfirmed.saturating_add(1);
-        self.notes_writes = Writes { unconfirmed, is_settled: false };
+        let in_flight = self.notes_writes.in_flight.saturating_add(1);
+        self.notes_writes = Writes { unconfirmed, in_flight, is_settled: false };
         let (key, text) = (KEY.to_owned(), self.notes.to_text());
         Some(Effect::Request(Request::Keep { key, text }, RequestTag::SaveNotes))
     }
 
     pub(super) const fn on_notes_saved(&mut self) {
         self.notes_writes.unconfirmed = self.notes_writes.unconfirmed.saturating_sub(1);
+        self.notes_writes.in_flight = self.notes_writes.in_flight.saturating_sub(1);
         self.drafts_unsaved = None;
+    }
+
+    pub(super) fn on_notes_not_saved(&mut self, kind: ErrorKind) {
+        self.notes_writes.in_flight = self.notes_writes.in_flight.saturating_sub(1);
+        self.drafts_unsaved = Some(kind);
+        // If they are too long, trying again cannot help until one is shortened or sent.
+        self.notes.changed |= kind != ErrorKind::TextTooLong;
+    }
+
+    /// True until the node has answered for the latest change of the notes.
+    pub(super) const fn are_notes_pending(&self) -> bool {
+        self.notes.changed || self.notes_writes.in_flight > 0
     }
 
     /// True once the muted chats are known, or have failed to load. Notifications wait for that.

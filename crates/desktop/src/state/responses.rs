@@ -349,11 +349,7 @@ impl State {
                 self.unsaved_reads.entry(who).or_default().insert(id);
             }
             RequestTag::LoadNotes => return self.on_notes_not_loaded(refusal),
-            RequestTag::SaveNotes => {
-                self.drafts_unsaved = Some(refusal.kind);
-                // If they are too long, trying again cannot help until one is shortened or sent.
-                self.notes.changed |= refusal.kind != ErrorKind::TextTooLong;
-            }
+            RequestTag::SaveNotes => self.on_notes_not_saved(refusal.kind),
             RequestTag::Safety if refusal.kind == ErrorKind::BadRequest => {
                 self.node_predates_safety = true;
                 *self.safety = self.legacy_safety();

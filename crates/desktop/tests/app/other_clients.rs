@@ -143,11 +143,12 @@ fn a_draft_for_a_suspended_node_is_reported_and_quitting_waits_for_it() {
 
     let suspended = node.suspend();
     alice.act(Action::Draft(chat, "half a thought".into()));
-    alice.wait_for("is not responding");
+    // Before the node counts as overdue.
     alice.act(Action::Platform(PlatformCommand::Quit));
     alice.wait_for(QUESTION);
     alice.click("Cancel");
     alice.wait_for_absence(QUESTION);
+    alice.wait_for("is not responding");
 
     alice.act(Action::Platform(PlatformCommand::Quit));
     alice.wait_for(QUESTION);
