@@ -160,7 +160,8 @@ impl App {
         self.view_state = ViewState::default();
         self.switch_context(ctx);
         self.visibility.closed();
-        if self.visibility.is_hidden() && self.state.dialog.is_some() {
+        // A sheet is open only if a signal ends the app. The next start then reports it.
+        if self.visibility.is_hidden() && !matches!(self.state.dialog, None | Some(Dialog::Sheet)) {
             // A dialog may have the camera on.
             self.dispatch(ctx, Action::CloseDialog);
         }

@@ -120,3 +120,4 @@ side-key-replaced = Du hast einen neuen Schlüssel; Kontakte wechseln zu ihm, so
 side-code-created = Dein Wiederherstellungscode ist bereit. Frühere Sicherungen akzeptieren ihn nicht, erstelle also eine neue Sicherung.
 side-lost-claimed = Der Code ist gespeichert, aber nur deine Kontakte können ihn prüfen. Füge sie erneut hinzu: Stammt der Code nicht von deinem neuesten Blatt, erkennen sie dich nicht. Erstelle dann eine neue Sicherung.
 side-sheet-void = Das abgebrochene Wiederherstellungsblatt ist ungültig. Lösche oder vernichte deine Kopien davon.
+side-sheet-interrupted = torTalk wurde beendet, während ein neues Wiederherstellungsblatt geöffnet war. Wenn du es nicht bestätigt hast, ist es ungültig und nichts wurde geändert.

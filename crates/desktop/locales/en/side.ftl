@@ -142,3 +142,4 @@ side-key-replaced = You have a new key; contacts switch to it once they are reac
 side-code-created = Your recovery code is ready. Earlier backups do not accept it, so make a new backup.
 side-lost-claimed = The code is saved, but only your contacts can check it. Add them again: if the code is not from your latest sheet, they will not recognise you. Then make a new backup.
 side-sheet-void = The recovery sheet that you cancelled is not valid. Delete or destroy the copies that you made.
+side-sheet-interrupted = torTalk stopped while a new recovery sheet was open. Unless you had confirmed that sheet, it is not valid and nothing has changed.

@@ -120,3 +120,4 @@ side-key-replaced = Tienes una clave nueva; tus contactos la usarán en cuanto s
 side-code-created = Tu código de recuperación está listo. Las copias anteriores no lo aceptan, así que haz otra copia de seguridad.
 side-lost-claimed = El código está guardado, pero solo tus contactos pueden comprobarlo. Vuelve a añadirlos: si el código no es de tu hoja más reciente, no te reconocerán. Después haz otra copia de seguridad.
 side-sheet-void = La hoja de recuperación que cancelaste no es válida. Borra o destruye las copias que hiciste.
+side-sheet-interrupted = torTalk se detuvo con una nueva hoja de recuperación abierta. Si no la confirmaste, no es válida y no ha cambiado nada.

@@ -37,6 +37,8 @@ pub struct Notes {
     pub sending: Vec<KeptFiles>,
     /// The number of forwards of large files that have not ended.
     pub forwarding: u32,
+    /// True while a new recovery sheet waits for confirmation.
+    pub is_sheet_open: bool,
     /// Use counts of contacts and commands chosen by typing.
     pub used: BTreeMap<String, u32>,
     /// Recently picked emoji, newest first.

@@ -110,6 +110,7 @@ impl State {
         }
         let lookups = self.follow_key_changes();
         self.report_interrupted_forwards();
+        self.report_interrupted_sheet();
         let mut effects = if is_first { self.resume_unsent_files() } else { Vec::new() };
         effects.extend(self.resume_replies());
         effects.extend(lookups);

@@ -1,6 +1,7 @@
 //! The recovery sheet for a lost or stolen device.
 
-use super::{Dialog, Effect, NoticeScope, PlatformCommand, Secret, State};
+use super::{Dialog, Effect, NoticeKind, NoticeScope, PlatformCommand, Secret, State};
+use crate::notice_text::NoticeText;
 
 /// State of the recovery UI.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -94,12 +95,31 @@ impl State {
         self.drop_notice(&NoticeScope::Dialog);
         self.recovery.sheet = Some(sheet);
         self.dialog = Some(Dialog::Sheet);
+        self.record_open_sheet(true);
+    }
+
+    pub(super) const fn record_open_sheet(&mut self, is_open: bool) {
+        self.notes.changed |= self.notes.is_sheet_open != is_open;
+        self.notes.is_sheet_open = is_open;
+    }
+
+    /// Reports a sheet that was open at a crash or logout, of which the user may have copies. The
+    /// text does not call it void, because the note also stays if only its own update has failed.
+    pub(super) fn report_interrupted_sheet(&mut self) {
+        if self.notes.is_sheet_open && self.recovery.sheet.is_none() {
+            self.record_open_sheet(false);
+            self.report_at_start(
+                NoticeText::Message("side-sheet-interrupted"),
+                NoticeKind::Problem,
+            );
+        }
     }
 
     /// Closes the sheet and commits or discards its operation.
     pub(super) fn finish_recovery(&mut self, confirmed: bool) -> Vec<Effect> {
         self.drop_notice(&NoticeScope::Dialog);
         (self.recovery.sheet, self.dialog) = (None, None);
+        self.record_open_sheet(false);
         self.recovery.is_confirmed = confirmed;
         if !confirmed {
             self.recovery.on_success = None;

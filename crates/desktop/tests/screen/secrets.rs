@@ -10,6 +10,8 @@ use tortalk_node::recovery::Code;
 
 use crate::harness::{Desktop, Selection, wait_eq, wait_for, wait_until};
 
+const INTERRUPTED: &str = "stopped while a new recovery sheet was open";
+
 #[test]
 #[ignore = "slow: real windows"]
 fn a_passphrase_leaves_no_undo_history_and_locks_the_app() {
@@ -66,6 +68,8 @@ fn a_passphrase_leaves_no_undo_history_and_locks_the_app() {
     app.wait_for_focus("Passphrase");
     app.type_text("tin kettle moon\n");
     app.wait_for("The recovery sheet that you cancelled is not valid.");
+    app.wait_for_value("Message Bob", "half a thought");
+    assert!(!app.shows(INTERRUPTED));
     assert_eq!(alice.status().recovery, Some(false));
 }
 
@@ -106,6 +110,7 @@ fn a_recovery_code_counts_only_once_its_sheet_is_confirmed() {
     app.click("I have stored it safely");
     app.wait_for("Created. Keep");
     wait_eq(|| Path::new(&page).exists(), false);
+    assert!(!app.shows(INTERRUPTED));
     app.quit();
     let profile = profiles::open(alice.dir(), profiles::given(None)).expect("the profile opens");
     assert!(profile.is_own_code(&Code::parse(code).expect("a valid code")));
@@ -145,7 +150,8 @@ fn an_unconfirmed_recovery_sheet_keeps_the_app_open() {
     const ADVICE: &str = "Confirm or cancel this sheet";
     let desktop = Desktop::new();
     let tray = desktop.tray();
-    let app = desktop.launch(&desktop.profile("Alice"));
+    let alice = desktop.profile("Alice");
+    let app = desktop.launch(&alice);
     tray.wait_for_icon();
     app.click("Settings");
     let ways: [&dyn Fn(); 3] =
@@ -163,4 +169,5 @@ fn an_unconfirmed_recovery_sheet_keeps_the_app_open() {
     app.click("Create");
     app.wait_for("Nothing changes until you confirm.");
     app.quit();
+    desktop.launch(&alice).wait_for(INTERRUPTED);
 }
