@@ -359,7 +359,7 @@ pub enum Dialog {
     Rename(PersonId),
     /// Confirms removing a contact.
     Remove(PersonId),
-    /// Confirms blocking a contact.
+    /// Confirms blocking a contact or a stranger.
     Block(PersonId),
     /// The command palette (Ctrl K).
     Palette,

@@ -180,6 +180,8 @@ people-block-sent = Bereits gesendete Nachrichten werden nicht zurückgeholt und
 people-block-waiting = Deine nicht zugestellten Nachrichten und Löschungen für alle warten, bis du die Blockierung aufhebst.
 people-block-kept = Deine Nachrichten bleiben. Du kannst { $name } jederzeit wieder freigeben. Was bis dahin geschrieben wird, kann dann noch kommen.
 people-block-go = { $name } blockieren
+people-block-stranger = Diese Person blockieren?
+people-block-request = Die Kontaktanfrage wird gelöscht. Das Aufheben der Blockierung stellt sie nicht wieder her.
 
 people-sheet-title = Dein Wiederherstellungsblatt
 people-sheet-text = Drucke, speichere oder notiere es und bewahre es getrennt von diesem Computer auf. Wer es hat, kann deine Identität übernehmen. Es wird nicht noch einmal angezeigt.

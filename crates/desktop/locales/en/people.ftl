@@ -202,6 +202,8 @@ people-block-sent = Messages already sent are not recalled. They may still reach
 people-block-waiting = Your undelivered messages and deletions for everyone wait until you unblock them.
 people-block-kept = The chat history is kept. You can unblock { $name } at any time; messages sent while blocked may then still arrive.
 people-block-go = Block { $name }
+people-block-stranger = Block this person?
+people-block-request = Their contact request is deleted. Unblocking does not restore it.
 
 ## The recovery sheet
 

@@ -180,6 +180,8 @@ people-block-sent = Los mensajes ya enviados no se retiran. Aún pueden llegar a
 people-block-waiting = Tus mensajes y eliminaciones para todos sin entregar esperan hasta que quites el bloqueo.
 people-block-kept = Tus mensajes se quedan. Puedes desbloquear a { $name } cuando quieras; lo que escriba hasta entonces aún puede llegar.
 people-block-go = Bloquear a { $name }
+people-block-stranger = ¿Bloquear a esta persona?
+people-block-request = Su solicitud de contacto se elimina. Desbloquear no la restaura.
 
 people-sheet-title = Tu hoja de recuperación
 people-sheet-text = Imprímela, guárdala o anótala, y tenla lejos de este equipo. Quien la tenga puede suplantarte. No se volverá a mostrar.

@@ -180,6 +180,8 @@ people-block-sent = 已发出的消息不会被撤回，仍可能送达 { $name 
 people-block-waiting = 你未送达的消息和“为所有人删除”会等到你解除屏蔽后再发送。
 people-block-kept = 你的消息会保留。你随时可以取消屏蔽 { $name }，在那之前对方写的消息，之后仍可能送到。
 people-block-go = 屏蔽 { $name }
+people-block-stranger = 要屏蔽此人吗？
+people-block-request = 对方的联系人请求将被删除，取消屏蔽不会将其恢复。
 
 people-sheet-title = 你的恢复单
 people-sheet-text = 请打印、保存或抄写，并与这台电脑分开存放。任何拿到它的人都能冒充你。它不会再次显示。

@@ -114,6 +114,9 @@ pub fn dialog(
         Dialog::Verify(who) => contact::verify(ui, who, scene, &mut memory.contact, out),
         Dialog::Rename(who) => contact::rename(ui, who, scene, &mut memory.contact, out),
         Dialog::Remove(who) => contact::remove(ui, who, scene, &mut memory.contact, out),
+        Dialog::Block(who) if !scene.state.people.contains_key(who) => {
+            stranger::block(ui, who, scene, out)
+        }
         Dialog::Block(who) => contact::block(ui, who, scene, out),
         // Other modules render the rest.
         _ => {}

@@ -4,6 +4,7 @@
 use eframe::egui::{Rect, Role, Sense, Ui, WidgetInfo, vec2};
 use tortalk_node::control::protocol::RequestedLine;
 
+use super::contact::confirm_dialog;
 use super::parts::{buttons, column, digits, header, inline_notice, paragraph, warning};
 use crate::design::{
     LayoutDirection,
@@ -14,7 +15,7 @@ use crate::design::{
     },
 };
 use crate::i18n::time_format;
-use crate::state::{Action, NoticeScope, Person, PersonId};
+use crate::state::{Action, Dialog, NoticeScope, Person, PersonId};
 use crate::tr;
 use crate::window::ViewContext;
 
@@ -103,6 +104,22 @@ pub(super) fn hello(
     });
 }
 
+/// Renders the confirmation for blocking a stranger.
+pub(super) fn block(ui: &Ui, who: &PersonId, scene: ViewContext<'_>, out: &mut Vec<Action>) {
+    let tr = |id| scene.words.tr(id).into_owned();
+    let mut effects = vec![
+        (Icon::MessageSquare, tr("people-request-blocked-text")),
+        (Icon::BellOff, tr("people-block-told")),
+    ];
+    if scene.state.requests.iter().any(|request| request.identity == who.as_str()) {
+        effects.push((Icon::Trash, tr("people-block-request")));
+    }
+    let (title, button) = (tr("people-block-stranger"), tr("people-request-block"));
+    if confirm_dialog(ui, &title, &effects, (Icon::Ban, &button), scene, out) {
+        out.push(Action::Block(who.clone()));
+    }
+}
+
 fn is_blocked(who: &PersonId, scene: ViewContext<'_>) -> bool {
     scene.state.people.get(who).is_some_and(Person::is_blocked)
 }
@@ -160,7 +177,7 @@ fn request_details(
     match buttons(ui, &all) {
         Some(0) => out.push(Action::Accept(who.clone())),
         Some(1) => out.push(Action::Ignore(who.clone())),
-        Some(_) => out.push(Action::Block(who.clone())),
+        Some(_) => out.push(Action::OpenDialog(Dialog::Block(who.clone()))),
         None => {}
     }
     ui.add_space(16.0);
@@ -180,7 +197,7 @@ fn accept(
     let (accept, block) = (scene.words.tr("side-add-back"), scene.words.tr("people-request-block"));
     match buttons(ui, &[(kind, None, &accept), (ButtonKind::Danger, None, &block)]) {
         Some(0) => out.push(add(who, "")),
-        Some(_) => out.push(Action::Block(who.clone())),
+        Some(_) => out.push(Action::OpenDialog(Dialog::Block(who.clone()))),
         None => {}
     }
     ui.add_space(16.0);

@@ -725,8 +725,13 @@ fn a_blocked_peer_can_be_unblocked() {
     let mut window = window(on(Page::Request(stranger())), "en", USUAL);
     window.run();
     click(&mut window, "Block");
-    assert_eq!(window.state().actions, [Action::Block(stranger())]);
+    assert_eq!(window.state().actions, [Action::OpenDialog(Dialog::Block(stranger()))]);
+    window.get_by_label_contains("Their contact request is deleted");
+    window.get_all_by_label("Block").next_back().expect("the dialog's button").click();
+    window.run();
+    assert_eq!(window.state().actions.last(), Some(&Action::Block(stranger())));
     let shown = window.state_mut();
+    shown.state.dialog = None;
     let mut contact = shown.state.people[&bob()].clone();
     (contact.id, contact.blocked) = (stranger(), true);
     shown.state.people.insert(stranger(), contact);
