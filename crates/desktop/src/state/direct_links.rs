@@ -1,7 +1,9 @@
 //! Direct links through NATs: their state for each contact, and the user's consent.
 
 use tortalk_node::control::event::NodeEvent;
-use tortalk_node::control::protocol::{DirectConsent, DirectLink, DirectState, ErrorKind, Request};
+use tortalk_node::control::protocol::{
+    DirectConsent, DirectLink, DirectReason, DirectState, ErrorKind, Request,
+};
 
 use super::{Effect, NoticeScope, Page, PersonId, RequestFailure, RequestTag, State};
 use crate::notice_text::NoticeText;
@@ -23,13 +25,20 @@ pub enum DirectLinkAction {
 
 impl State {
     /// Returns the state of direct links with a contact. An older node reports none.
-    pub fn direct_link(&self, who: &PersonId) -> Option<&DirectLink> {
-        self.direct_links.get(who)
+    pub fn direct_link(&self, who: &PersonId) -> Option<DirectLink> {
+        let mut link = self.direct_links.get(who)?.clone();
+        // The node checks only that the user's card names a relay, where the answer would arrive.
+        let is_offered =
+            matches!(link.state, DirectState::Idle | DirectState::Suggested | DirectState::Failed);
+        if is_offered && self.are_relays_down() {
+            (link.state, link.reason) = (DirectState::Unavailable, Some(DirectReason::NoOwnRelay));
+        }
+        Some(link)
     }
 
     /// True if a contact's request for a direct link waits for the user's decision.
     pub fn asks_for_direct_link(&self, who: &PersonId) -> bool {
-        self.direct_link(who).is_some_and(|link| link.state == DirectState::Asked)
+        self.direct_links.get(who).is_some_and(|link| link.state == DirectState::Asked)
     }
 
     pub(super) fn handle_direct_link_action(

@@ -7,11 +7,11 @@ use tortalk_desktop::state::{
 };
 use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::protocol::{
-    ContentKind, DirectConsent, DirectLink, ErrorKind, FileLine, FileState, FileWait, Request,
-    Response, TimelineItem,
+    ContentKind, DirectConsent, DirectLink, ErrorKind, FileLine, FileState, FileWait, RelayState,
+    Request, Response, TimelineItem,
 };
 
-use crate::fixtures::{BOB, NOW, id, message, populated_state};
+use crate::fixtures::{BOB, NOW, id, message, populated_state, put_status, status};
 use crate::view::{Window, click, names, open, shows_text, sized};
 
 const WARNING: &str = "Bob will see your IP address and approximate location.";
@@ -300,4 +300,23 @@ fn an_open_chat_keeps_the_obstacle_to_a_link_up_to_date() {
     let query = Request::DirectLink { who: bob() };
     assert!(requests(state.handle_action(Action::Navigate(Page::Chat(id(BOB))))).contains(&query));
     assert!(requests(emit(&mut state, NodeEvent::Safety(Box::default()))).contains(&query));
+}
+
+#[test]
+fn no_link_is_offered_while_no_own_relay_works() {
+    for (page, offer) in [(Page::Chat(id(BOB)), "Allow once"), (Page::Contact(id(BOB)), "Connect")]
+    {
+        for (relay, is_offered) in [(RelayState::Up, true), (RelayState::Unreachable, false)] {
+            let (mut state, mut status) = (state_at(page.clone()), status());
+            status.relays.iter_mut().for_each(|line| line.state = relay);
+            put_status(&mut state, status);
+            enter(&mut state, "suggested");
+            let window = sized(state, vec2(1000.0, 1400.0));
+            assert_eq!(
+                names(&window, offer).iter().any(|name| name == offer),
+                is_offered,
+                "{page:?}"
+            );
+        }
+    }
 }

@@ -19,7 +19,9 @@ const CONSENTS: [(DirectConsent, &str); 3] = [
 
 pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, person: &Person) {
     let (state, words) = (desk.scene.state, desk.scene.words);
-    let Some(link) = state.direct_link(&person.id).filter(|_| !person.is_blocked()) else { return };
+    let Some(link) = &state.direct_link(&person.id).filter(|_| !person.is_blocked()) else {
+        return;
+    };
     let name = state.short_name(person);
     group(ui, &words.tr("direct-title"), |ui| {
         // The warning comes first, so that it is read before either control that gives consent.
