@@ -17,16 +17,13 @@ use wl_clipboard_rs::paste::{ClipboardType, Error as PasteError, MimeType, Seat,
 use crate::system::selection::{ANSWER_TIMEOUT, NoAnswer, Selection};
 use crate::system::spawn_named;
 
-const TEXT_FORMATS: [&str; 6] = [
-    "UTF8_STRING",
-    "text/plain;charset=utf-8",
-    "text/plain;charset=UTF-8",
-    "text/plain",
-    "STRING",
-    "TEXT",
-];
+/// The only text format that is left to egui. It gives up if an owner answers with another one.
+const USUAL_TEXT_FORMAT: &str = "UTF8_STRING";
+/// In order of preference. Programs use UTF-8 or Latin-1 for the last three.
+const OTHER_TEXT_FORMATS: [&str; 5] =
+    ["text/plain;charset=utf-8", "text/plain;charset=UTF-8", "text/plain", "STRING", "TEXT"];
 /// Far more than any field accepts, so that a longer text is still refused.
-const TEXT_BYTES_MAX: u64 = 16 << 20;
+const TEXT_BYTES_MAX: usize = 16 << 20;
 
 /// The result of reading the clipboard without egui.
 pub(super) enum Paste {
@@ -39,6 +36,13 @@ impl Paste {
     /// An empty text, which makes a chat look for copied files and otherwise say that there is
     /// nothing to paste. Unlike egui's silence, it keeps its place behind a queued copy.
     const EMPTY: Self = Self::Content(Event::Paste(String::new()));
+
+    /// Decodes UTF-8, or else Latin-1.
+    fn text(bytes: Vec<u8>) -> Self {
+        let text = String::from_utf8(bytes)
+            .unwrap_or_else(|error| error.into_bytes().into_iter().map(char::from).collect());
+        Self::Content(Event::Paste(text.replace("\r\n", "\n")))
+    }
 }
 
 /// The pastes for the next frame.
@@ -93,7 +97,7 @@ pub(super) fn read(is_x11: bool) -> Option<Paste> {
     if is_x11 { read_x11() } else { read_wayland() }
 }
 
-/// Leaves text to egui, once the owner has answered.
+/// Leaves text in the usual format to egui, once the owner has answered.
 fn read_x11() -> Option<Paste> {
     let clipboard = Selection::clipboard().ok()?;
     if clipboard.is_empty().ok()? {
@@ -104,8 +108,15 @@ fn read_x11() -> Option<Paste> {
         Err(error) => return error.is::<NoAnswer>().then_some(Paste::Unanswered),
     };
     let is_offered = |format: &&str| clipboard.atom(format).is_ok_and(|id| offered.contains(&id));
-    if offered.is_empty() || TEXT_FORMATS.iter().any(is_offered) {
+    if offered.is_empty() || is_offered(&USUAL_TEXT_FORMAT) {
         return None;
+    }
+    if let Some(format) = OTHER_TEXT_FORMATS.into_iter().find(is_offered) {
+        return Some(match clipboard.read(format, TEXT_BYTES_MAX) {
+            Ok(bytes) => Paste::text(bytes),
+            Err(error) if error.is::<NoAnswer>() => Paste::Unanswered,
+            Err(_) => Paste::EMPTY,
+        });
     }
     let Some(format) = clipboard.image_format(&offered) else {
         return Some(Paste::EMPTY);
@@ -132,7 +143,7 @@ fn read_wayland() -> Option<Paste> {
     spawn_named("paste", move || {
         let mut text = Vec::new();
         let _timed_out =
-            sender.send(pipe.take(TEXT_BYTES_MAX).read_to_end(&mut text).map(|_| text));
+            sender.send(pipe.take(TEXT_BYTES_MAX as u64).read_to_end(&mut text).map(|_| text));
     });
     Some(match received.recv_timeout(ANSWER_TIMEOUT) {
         Ok(Ok(text)) if !text.is_empty() => {

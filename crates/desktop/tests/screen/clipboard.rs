@@ -201,3 +201,22 @@ fn a_paste_behind_a_queued_cut_inserts_the_cut_text() {
         wait_eq(|| bob.received(), expected.clone());
     }
 }
+
+#[test]
+#[ignore = "slow: real windows"]
+fn text_is_pasted_from_a_program_that_offers_no_utf8_string() {
+    let desktop = Desktop::new();
+    let alice = desktop.profile("Alice");
+    let _bob = alice.add_contact("Bob");
+    let app = desktop.launch(&alice);
+    app.click("Bob");
+    app.wait_for_focus(COMPOSER);
+    for (format, bytes, expected) in [
+        ("STRING", &b"caf\xe9\r\nau lait"[..], "café\nau lait"),
+        ("text/plain", "чай".as_bytes(), "чай"),
+    ] {
+        desktop.copy_data(format, bytes);
+        app.key("ctrl+a ctrl+v");
+        app.wait_for_value(COMPOSER, expected);
+    }
+}
