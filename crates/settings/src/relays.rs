@@ -98,6 +98,19 @@ impl RelayUrl {
         (url.trim(), Some(code.trim()).filter(|code| !code.is_empty()))
     }
 
+    /// Adds `https://` to a typed `relay.example:8443`, the form in which adopted and contacts'
+    /// relays are shown. Any other text is only trimmed.
+    pub fn with_default_scheme(typed: &str) -> String {
+        let typed = typed.trim();
+        let (address, _) = Self::split_invite_code(typed);
+        let is_bare_host = address.contains(['.', ':']) && !address.contains("://");
+        if is_bare_host && address.parse::<Self>().is_err() {
+            format!("https://{typed}")
+        } else {
+            typed.to_owned()
+        }
+    }
+
     /// Returns true for an onion service.
     pub fn is_onion(&self) -> bool {
         is_onion(&self.at.host).is_some()

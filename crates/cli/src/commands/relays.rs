@@ -22,7 +22,9 @@ const STARTUP_GRACE: Duration = Duration::from_secs(3);
 pub(crate) async fn relays(context: &Context, command: Option<Relays>) -> Result<(), Failure> {
     match command.unwrap_or(Relays::List) {
         Relays::List => list(context).await,
-        Relays::Add { url, insecure } => add(context, url, insecure).await,
+        Relays::Add { url, insecure } => {
+            add(context, RelayUrl::with_default_scheme(&url), insecure).await
+        }
         Relays::Remove { url } => {
             context.request(Request::RemoveRelay { url }).await?;
             let out = context.out;

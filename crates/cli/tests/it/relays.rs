@@ -371,3 +371,15 @@ fn events_say_when_a_relay_comes_and_goes() {
     let rest = node.rest();
     assert!(!rest.iter().any(|line| line["event"] == "relay_down"), "{rest:?}");
 }
+
+#[test]
+fn a_relay_is_added_and_removed_without_its_scheme() {
+    let (home, relay) = (Home::new(), TestRelay::start());
+    let (alice, address) = (home.folder("alice"), relay.address.to_string());
+    alice.run(&["init", "--name", "Alice"]).ok();
+    let is_listed = || alice.run(&["relays"]).stdout.contains(&format!("https://{address}"));
+    alice.run(&["relays", "add", &address]);
+    assert!(is_listed());
+    alice.run(&["relays", "remove", &address]).ok();
+    assert!(!is_listed());
+}

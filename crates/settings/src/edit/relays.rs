@@ -95,7 +95,7 @@ pub(super) fn with_relay(old: &str, url: &str, insecure: bool) -> Result<String,
 /// Returns the text with a relay removed from both the list and `[server]`.
 pub(super) fn without_relay(old: &str, url: &str) -> Result<String, SetError> {
     let mut wanted = Settings::parse(old)?;
-    let url: RelayUrl = url.parse().map_err(|_| no_such(url))?;
+    let url: RelayUrl = RelayUrl::with_default_scheme(url).parse().map_err(|_| no_such(url))?;
     let in_server = server_url(&wanted).as_ref() == Some(&url);
     let index = wanted.relays.iter().position(|relay| relay.url == url);
     let mut new = match index {

@@ -150,18 +150,6 @@ fn confirm_removal(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, url: &str) {
     });
 }
 
-/// Completes `relay.example:8443`, the form in which adopted and contacts' relays are shown.
-fn with_scheme(typed: &str) -> String {
-    let typed = typed.trim();
-    let (address, _) = RelayUrl::split_invite_code(typed);
-    let is_bare_host = address.contains(['.', ':']) && !address.contains("://");
-    if is_bare_host && address.parse::<RelayUrl>().is_err() {
-        format!("https://{typed}")
-    } else {
-        typed.to_owned()
-    }
-}
-
 /// Renders the form for adding a relay.
 fn add(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, relays: &[RelaySetting]) {
     let tr = |id| desk.scene.words.tr(id);
@@ -187,7 +175,7 @@ fn add(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, relays: &[RelaySetting])
         desk.memory.validation_error = None;
     }
     // Only a URL without TLS needs this switch.
-    let typed = with_scheme(&form.url);
+    let typed = RelayUrl::with_default_scheme(&form.url);
     let (address, code) = RelayUrl::split_invite_code(&typed);
     let (url, has_code) = (address.parse::<RelayUrl>(), code.is_some());
     let plain =
