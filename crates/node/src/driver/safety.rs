@@ -139,6 +139,12 @@ impl NodeDriver {
     /// Emits a Safety event if the state has changed.
     pub(super) fn poll_safety(&mut self, core: &mut Core) {
         if self.context.safety.take_changed() {
+            // The Tor that held a change back may have stopped.
+            if self.tor_change_pending
+                && let Ok(settings) = Settings::load(&self.settings_file())
+            {
+                self.apply_tor_settings(&settings);
+            }
             self.emit_safety(core);
         }
     }

@@ -57,13 +57,9 @@ impl ChangeKind {
 
 impl NodeDriver {
     /// Returns the settings in the file, with the changes that could not be written to it.
-    pub(super) fn settings(&mut self) -> Result<Response, QueryError> {
+    pub(super) fn settings(&self) -> Result<Response, QueryError> {
         let settings = Settings::load(&self.settings_file());
         let settings = settings.map_err(|error| QueryError::Refused(refused(&error.into())))?;
-        // The Tor that held a change back may have stopped since.
-        if self.tor_change_pending {
-            self.apply_tor_settings(&settings);
-        }
         Ok(self.settings_line(&settings))
     }
 
