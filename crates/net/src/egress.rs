@@ -102,8 +102,8 @@ pub struct Egress {
     /// Notified after each change of the host's path to the internet.
     network_changes: watch::Sender<()>,
     routes: watch::Sender<RouteTable>,
-    /// The last error of a connection through Tor.
-    last_error: watch::Sender<Option<String>>,
+    /// The last error of a connection through Tor, and its relay.
+    last_error: watch::Sender<Option<(Authority, String)>>,
 }
 
 impl Egress {
@@ -310,8 +310,9 @@ impl Egress {
                 // Tor's own reason for a private address is misleading.
                 let private = is_private_host(authority)
                     .then(|| io::Error::other("Tor cannot reach an address in a private network"));
-                let error = connected.as_ref().err().map(|error| private.as_ref().unwrap_or(error));
-                self.record_relay_result(&to, error);
+                if let Err(error) = &connected {
+                    self.record_relay_error(relay, &to, private.as_ref().unwrap_or(error));
+                }
                 let stream: Stream = Box::new(connected?);
                 Ok(Box::new(Guarded::new(stream, self.record_open(relay, way))))
             }

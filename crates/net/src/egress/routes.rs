@@ -86,6 +86,7 @@ impl Egress {
 
     /// Records an open connection to a relay.
     pub(super) fn record_open(self: &Arc<Self>, relay: &Authority, way: Way) -> RouteEntry {
+        self.clear_relay_error(relay);
         self.routes.send_modify(|routes| routes.open.entry(relay.clone()).or_default().push(way));
         RouteEntry { egress: Arc::clone(self), relay: relay.clone(), way }
     }

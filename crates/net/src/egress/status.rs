@@ -8,7 +8,9 @@ use std::sync::Arc;
 use tokio::sync::watch;
 use tortalk_api::protocol::NetworkLine;
 use tortalk_discovery::networks::Network;
+use tortalk_keys::relay::Authority;
 use tortalk_tor::socks::Destination;
+use tortalk_tor::state::State;
 
 use super::{Egress, SafetyPhase};
 use crate::safety::{DesiredSafety, SafetyStatus};
@@ -25,7 +27,13 @@ impl Egress {
         let mut last_error = self.last_error.subscribe();
         let mut on = wanted.borrow().on;
         let mut switching: Pin<Box<dyn Future<Output = ()> + Send + '_>> = Box::pin(pending());
+        let mut did_tor_work = false;
         loop {
+            // An error from before Tor worked says nothing about the relay.
+            let works = matches!(tor.borrow().state, State::Working { .. });
+            if !core::mem::replace(&mut did_tor_work, works) && works {
+                self.last_error.send_replace(None);
+            }
             self.publish_status(&show);
             tokio::select! {
                 changed = wanted.changed() => {
@@ -72,7 +80,7 @@ impl Egress {
                 onion_service: tor.service,
                 networks: self.networks.borrow().clone(),
                 relays: routes.connected(),
-                last_error: self.last_error.borrow().clone(),
+                last_error: self.last_error.borrow().as_ref().map(|(_, line)| line.clone()),
             };
             let changed = *shown != now;
             *shown = now;
@@ -95,16 +103,20 @@ impl Egress {
         self.networks.subscribe()
     }
 
-    /// Records the result of a connection to a relay through Tor. A success clears that relay's
-    /// error. Dials to peers are left out, because a peer that is offline is not an error.
-    pub(super) fn record_relay_result(&self, to: &Destination, error: Option<&io::Error>) {
-        let subject = format!("relay {}:{}: ", to.host, to.port);
-        self.last_error.send_if_modified(|known| match error {
-            Some(error) => {
-                let line = Some(format!("{subject}{error}"));
-                core::mem::replace(known, line.clone()) != line
-            }
-            None => known.take_if(|line| line.starts_with(&subject)).is_some(),
-        });
+    /// Records a failed connection through Tor to a relay, which was dialled as `to`. Dials to
+    /// peers are left out, because a peer that is offline is not an error.
+    pub(super) fn record_relay_error(
+        &self,
+        relay: &Authority,
+        to: &Destination,
+        error: &io::Error,
+    ) {
+        let error = Some((relay.clone(), format!("relay {}:{}: {error}", to.host, to.port)));
+        self.last_error.send_if_modified(|known| core::mem::replace(known, error.clone()) != error);
+    }
+
+    /// Drops the last error if it is about this relay, which has connected or is not used any more.
+    pub fn clear_relay_error(&self, relay: &Authority) {
+        self.last_error.send_if_modified(|known| known.take_if(|(of, _)| of == relay).is_some());
     }
 }

@@ -280,7 +280,7 @@ fn a_connection_ends_with_the_trust_in_its_network() {
 #[tokio::test]
 async fn the_last_error_names_a_relay_and_ends_with_its_next_connection() {
     let egress = egress(true);
-    let last_error = || egress.last_error.borrow().clone();
+    let last_error = || egress.last_error.borrow().clone().map(|(_, line)| line);
     // Neither leaves this host: there is no Tor.
     assert!(egress.connect_link(([192, 0, 2, 1], 45454).into()).await.is_err());
     assert_eq!(last_error(), None);
@@ -288,8 +288,8 @@ async fn the_last_error_names_a_relay_and_ends_with_its_next_connection() {
     assert!(egress.connect(&relay, &relay, &Credentials::generate()).await.is_err());
     assert!(last_error().is_some_and(|line| line.starts_with("relay relay.example:")));
     for (host, remains) in [("other.example", true), ("relay.example", false)] {
-        let to = Destination { host: host.to_owned(), port: relay.port() };
-        egress.record_relay_result(&to, None);
+        // By any route, as after its network has been trusted.
+        drop(egress.record_open(&self::relay(host), Way::Network));
         assert_eq!(last_error().is_some(), remains);
     }
 }
@@ -299,6 +299,24 @@ async fn the_last_error_says_that_a_relay_has_a_private_address() {
     let (egress, relay) = (egress(true), relay("relay.internal"));
     // It does not leave this host: there is no Tor.
     assert!(egress.connect(&relay, &relay, &Credentials::generate()).await.is_err());
-    let line = egress.last_error.borrow().clone().expect("an error");
+    let (_, line) = egress.last_error.borrow().clone().expect("an error");
     assert!(line.ends_with("an address in a private network"), "{line}");
+}
+
+#[tokio::test]
+async fn the_last_error_ends_when_tor_begins_to_work() {
+    use tortalk_tor::state::{State, TorInstance};
+    let (egress, relay) = (egress(true), relay("relay.example"));
+    // It does not leave this host: there is no Tor.
+    assert!(egress.connect(&relay, &relay, &Credentials::generate()).await.is_err());
+    let (_wish, wanted) = watch::channel(crate::safety::DesiredSafety { on: true, circuits: 0 });
+    let (show, mut shown) = watch::channel(crate::safety::SafetyStatus::initial(true));
+    tokio::spawn(Arc::clone(&egress).serve(wanted, show));
+    for has_error in [true, false] {
+        let reached = shown.wait_for(|status| status.last_error.is_some() == has_error);
+        assert!(timeout(DEADLINE, reached).await.is_ok_and(|status| status.is_ok()));
+        egress
+            .tor_status
+            .send_modify(|tor| tor.state = State::Working { which: TorInstance::Private });
+    }
 }

@@ -104,6 +104,11 @@ impl NodeDriver {
         if let Some(links) = &self.context.links {
             let _runtime = self.context.runtime.enter();
             links.egress().set_has_onion_relay(has_onion(&self.context.own_relays));
+            let is_removed =
+                |old: &&OwnRelay| self.context.own_relays.iter().all(|own| own.url != old.url);
+            for relay in old.iter().filter(is_removed) {
+                links.egress().clear_relay_error(&relay.authority);
+            }
         }
         if let Some(relays) = &mut self.context.relays {
             relays.update_tls_policies(settings);
