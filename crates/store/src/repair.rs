@@ -7,7 +7,8 @@ use tortalk_model::entropy::{self, Entropy};
 use tortalk_model::limits::{CHAIN_GAPS_MAX, RESEND_MESSAGES_MAX};
 use tortalk_model::{EnvelopeId, StoreId, UnixMillis};
 use tortalk_records::{
-    Contact, ContactStatus, MissingRange, PeerChain, Read as _, Retirement, Write,
+    Contact, ContactStatus, DeliveryState, Evidence, MissingRange, PeerChain, Read as _,
+    Retirement, Write,
 };
 use tortalk_sqlite::{DamagedDb, SqliteError};
 
@@ -103,6 +104,7 @@ pub fn salvage(
             return Ok(());
         }
         store.recount_unread()?;
+        store.keep_deliveries_stopped()?;
         // The effect of an action is lost with its target, so a resent action must not count as a
         // duplicate. Applying one twice changes nothing.
         store.db.execute("DELETE FROM message_id WHERE message = ?1", [NO_ROW])?;
@@ -329,6 +331,24 @@ impl Store {
                 }
             }
         }
+    }
+
+    /// Cancels the unconfirmed messages that have no next attempt and have lost the reason. They
+    /// would be shown as waiting, and be sent if the contact asked for missing messages.
+    fn keep_deliveries_stopped(&mut self) -> Result<(), StoreError> {
+        for id in self.ids("SELECT message FROM delivery WHERE retry_at IS NULL")? {
+            if !self.db.outgoing_state(id).is_ok_and(|state| !state.receipted) {
+                continue;
+            }
+            let Some(row) = self.db.message_at(id)? else { continue };
+            let message_id = row.open(&self.db)?.id;
+            if let Some(message) = self.outgoing(&message_id)?
+                && !DeliveryState::of(&message).is_final()
+            {
+                self.add_evidence(&message_id, &Evidence::Cancelled { at: message.written_at })?;
+            }
+        }
+        Ok(())
     }
 
     /// Recomputes the unread counts, since unread messages may have been lost.

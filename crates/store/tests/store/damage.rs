@@ -3,8 +3,8 @@
 use rusqlite::Connection;
 use tortalk_model::{ChainId, UnixMillis};
 use tortalk_records::{
-    Contact, ContactStatus, Evidence, OwnCardBytes, PeerChain, Purpose, Read as _, Retirement,
-    Write,
+    Contact, ContactStatus, DeliveryState, Evidence, OwnCardBytes, PeerChain, Purpose, Read as _,
+    Retirement, Write,
 };
 use tortalk_seal::{Body, ReceiptKind};
 use tortalk_store::{Count, Rows, Salvaged, Store, StoreError, salvage};
@@ -297,4 +297,22 @@ fn repair_drops_damaged_proofs_and_recounts_unread() {
     assert_eq!(world.store.unread_from(&person(2)), Ok(0));
     let unfinished = world.store.unfinished(None).expect("a read");
     assert!(unfinished.contains(&message_id(1)), "a retry gets a new receipt");
+}
+
+#[test]
+fn a_cancelled_message_stays_cancelled_if_either_record_of_that_is_lost() {
+    for table in ["evidence", "delivery"] {
+        let (mut world, mut waiting) = (World::new(), outgoing(2, 1, "waiting"));
+        waiting.next_try = Some(UnixMillis(50));
+        let evidence = Evidence::Cancelled { at: UnixMillis(15) };
+        world.write(&[
+            Write::PutOutgoing(Box::new(outgoing(1, 1, "cancelled"))),
+            Write::AddEvidence { message_id: message_id(1), evidence },
+            Write::PutOutgoing(Box::new(waiting)),
+        ]);
+        let (_, world) = salvaged(world, |connection| flip(connection, table, "message = 1"));
+        let messages = [1, 2].map(|n| world.store.outgoing(&message_id(n)).expect("a read"));
+        let states = messages.map(|message| DeliveryState::of(&message.expect("it is saved")));
+        assert_eq!(states, [DeliveryState::Cancelled, DeliveryState::WaitingForKey], "{table}");
+    }
 }
