@@ -342,7 +342,7 @@ impl PlatformServices {
             let path = match picked {
                 Picked::Cancelled => return,
                 Picked::File(path) => path,
-                Picked::Unsupported => home().join(format!("{name}.png")),
+                Picked::Unsupported => unused_path(&name, "png"),
             };
             let saved = tr!(words, "machine-saved", file = &path.display().to_string());
             qr::save(code.picture(CODE_SCALE), path, move |done| {
@@ -360,7 +360,7 @@ impl PlatformServices {
     fn print_code(&self, words: &Translator, invite: &str) {
         let Some(code) = Code::new(invite) else { return };
         let name = tr!(words, "machine-invite-file").into_owned();
-        let file = home().join(format!("{name}.pdf"));
+        let file = unused_path(&name, "pdf");
         let saved = tr!(words, "machine-saved", file = &file.display().to_string());
         let sender = self.sender.clone();
         print::print(code.page(), name, file, move |printed| {
@@ -494,6 +494,17 @@ fn titled(words: &Translator, id: &str) -> Dialog {
 /// Returns the default directory for saved files.
 fn home() -> PathBuf {
     std::env::home_dir().unwrap_or_else(std::env::temp_dir)
+}
+
+/// Returns a free name in that directory, for a file whose place the user has not chosen.
+fn unused_path(stem: &str, extension: &str) -> PathBuf {
+    let mut file = home().join(format!("{stem}.{extension}"));
+    let mut number = 1;
+    while file.symlink_metadata().is_ok() {
+        number += 1;
+        file.set_file_name(format!("{stem} {number}.{extension}"));
+    }
+    file
 }
 
 /// Returns the path of the preferences file.

@@ -1,10 +1,8 @@
 //! The file dialog for exporting a conversation.
 
-use std::path::PathBuf;
-
 use tortalk_node::name::strip_invisible_but_joiners;
 
-use super::{home, titled};
+use super::{home, titled, unused_path};
 use crate::backend::EventSender;
 use crate::i18n::Translator;
 use crate::state::{BackendEvent, ExportFormat, ExportJob, PersonId};
@@ -46,16 +44,6 @@ fn file_stem(words: &Translator, name: &str) -> String {
     let name = name[..name.floor_char_boundary(NAME_BYTES_MAX)].trim_matches(['.', ' ']);
     let prefix = words.tr("machine-export-file");
     if name.is_empty() { prefix.into_owned() } else { format!("{prefix} - {name}") }
-}
-
-fn unused_path(stem: &str, extension: &str) -> PathBuf {
-    let mut file = home().join(format!("{stem}.{extension}"));
-    let mut number = 1;
-    while file.symlink_metadata().is_ok() {
-        number += 1;
-        file.set_file_name(format!("{stem} {number}.{extension}"));
-    }
-    file
 }
 
 #[cfg(test)]

@@ -74,3 +74,20 @@ fn a_crash_writes_no_core_dump() {
     let limit = limit.and_then(|line| line.split_whitespace().nth(4));
     assert!(matches!(limit, Some("0" | "1")), "a core dump would contain keys: {limit:?}");
 }
+
+#[test]
+#[ignore = "slow: real windows"]
+fn printing_or_saving_an_invite_replaces_no_file() {
+    let desktop = Desktop::new();
+    let app = desktop.launch(&desktop.profile("Alice"));
+    app.key("ctrl+n");
+    app.wait_for("Enlarge QR code");
+    for (button, extension) in [("Print", "pdf"), ("Save image", "png")] {
+        let file = |stem| desktop.home().join(format!("{stem}.{extension}"));
+        fs::write(file("torTalk invite"), "a friend's").expect("the folder is writable");
+        app.click(button);
+        app.wait_for(&format!(".{extension}"));
+        assert!(file("torTalk invite 2").exists());
+        assert_eq!(fs::read(file("torTalk invite")).expect("it stays"), b"a friend's");
+    }
+}
