@@ -1,6 +1,7 @@
 //! Behaviour that forms share.
 
 use eframe::egui::{Align, Key, Modifiers, Response, Ui};
+use zeroize::Zeroizing;
 
 use crate::design::icons::Icon;
 use crate::design::widgets::enter_pressed;
@@ -34,6 +35,32 @@ impl FieldSequence {
     pub(super) fn add(&mut self, ui: &Ui, field: &Response, is_empty: bool) {
         let is_next = self.enter && is_empty && !std::mem::replace(&mut self.has_moved, true);
         self.enter |= keep_focus(ui, field, std::mem::take(&mut self.focuses_next) || is_next);
+    }
+}
+
+/// The second entry of a new passphrase.
+#[derive(Default)]
+pub(super) struct Confirmation {
+    pub(super) text: Zeroizing<String>,
+    /// True from Enter or leaving the field until the next change.
+    is_finished: bool,
+}
+
+impl Confirmation {
+    /// True if the user should be told of a mismatch. A correct beginning is none while they type.
+    pub(super) fn differs_from(&self, passphrase: &str) -> bool {
+        let rest = passphrase.strip_prefix(self.text.as_str());
+        !self.text.is_empty() && rest.is_none_or(|rest| self.is_finished && !rest.is_empty())
+    }
+
+    /// Records the field's input in this frame.
+    pub(super) fn track(&mut self, ui: &Ui, field: &Response, is_submitted: bool) {
+        // The message would move the button that is being clicked.
+        let has_left = !field.has_focus() && !ui.input(|input| input.pointer.any_down());
+        let is_finished = is_submitted || has_left || self.is_finished && !field.changed();
+        if std::mem::replace(&mut self.is_finished, is_finished) != is_finished {
+            ui.ctx().request_repaint();
+        }
     }
 }
 

@@ -292,7 +292,13 @@ fn a_passphrase_is_typed_twice_and_then_set() {
     type_into(&mut window, "New passphrase", "otters borrow a piano");
     window.key_press(Key::Enter);
     window.run();
-    window.event(eframe::egui::Event::Text("otters borrow a pan".into()));
+    window.event(eframe::egui::Event::Text("otters borrow a p".into()));
+    window.run();
+    assert!(!shows_text(&window, "The passphrases do not match"), "not while typing");
+    window.key_press(Key::Enter);
+    window.run();
+    assert!(shows_text(&window, "The passphrases do not match"));
+    window.event(eframe::egui::Event::Text("an".into()));
     window.run();
     assert!(shows_text(&window, "The passphrases do not match"));
     click(&mut window, "Set passphrase");

@@ -15,7 +15,7 @@ use crate::state::{
 };
 use crate::tr;
 use crate::window::backup::{self, FileInput};
-use crate::window::form::{FieldSequence, escape_pressed, keep_focus, reveal_button};
+use crate::window::form::{Confirmation, FieldSequence, escape_pressed, keep_focus, reveal_button};
 
 /// The form while it is open.
 #[derive(Default)]
@@ -24,7 +24,7 @@ pub(super) struct BackupForm {
     /// The profile's passphrase.
     own: Zeroizing<String>,
     new: Zeroizing<String>,
-    again: Zeroizing<String>,
+    again: Confirmation,
     /// True once the profile has turned out to have a passphrase that the app did not need.
     needs_own: bool,
     /// The file of the last attempt.
@@ -125,14 +125,15 @@ fn form_fields(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, form: &mut Backu
         let field = if shown { field.secret() } else { field.password() }.show(ui);
         fields.add(ui, &field, text.is_empty());
         ui.add_space(8.0);
+        field
     };
     if form.needs_own {
         secret(ui, &mut form.own, "backup-profile-passphrase", None);
     }
     secret(ui, &mut form.new, "backup-passphrase", None);
-    let differs = !form.again.is_empty() && !form.new.starts_with(form.again.as_str());
-    let differs = differs.then(|| tr("settings-passphrase-differs"));
-    secret(ui, &mut form.again, "settings-passphrase-again", differs.as_deref());
+    let differs = form.again.differs_from(&form.new).then(|| tr("settings-passphrase-differs"));
+    let again = secret(ui, &mut form.again.text, "settings-passphrase-again", differs.as_deref());
+    form.again.track(ui, &again, fields.enter);
     passphrase::strength_meter(ui, scene.words, &form.new);
     widgets::label(ui, Typography::Small, theme::of(ui).soft, &tr("backup-keep"));
     ui.add_space(12.0);
@@ -144,7 +145,8 @@ fn form_fields(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, form: &mut Backu
     // The user has seen that the name is taken, either here or in the file dialog.
     let is_taken = cause == Some(FailureCause::NameTaken) && form.submitted.as_ref() == Some(&file);
     let replaces = is_taken || form.file.picked().is_some();
-    let ready = !form.file.text.trim().is_empty() && !form.new.is_empty() && form.new == form.again;
+    let ready =
+        !form.file.text.trim().is_empty() && !form.new.is_empty() && form.new == form.again.text;
     let (kind, id) = if is_taken {
         (ButtonKind::Danger, "backup-replace")
     } else {

@@ -11,14 +11,14 @@ use crate::design::theme::{self, Typography};
 use crate::design::widgets::{self, ButtonKind, Field, row};
 use crate::i18n::Translator;
 use crate::state::{Action, Secret};
-use crate::window::form::{FieldSequence, escape_pressed, reveal_button};
+use crate::window::form::{Confirmation, FieldSequence, escape_pressed, reveal_button};
 
 /// The form while it is open.
 #[derive(Default)]
 pub(super) struct PassphraseForm {
     old: Zeroizing<String>,
     new: Zeroizing<String>,
-    again: Zeroizing<String>,
+    again: Confirmation,
     /// True if the passphrases are shown in plain text.
     shown: bool,
     /// True if the form removes the passphrase.
@@ -117,6 +117,7 @@ fn form_fields(
         let response = if shown { field.secret() } else { field.password() }.show(ui);
         fields.add(ui, &response, text.is_empty());
         ui.add_space(8.0);
+        response
     };
     if set {
         field(ui, &mut form.old, &tr("settings-passphrase-old"), wrong);
@@ -125,10 +126,11 @@ fn form_fields(
     if !form.removes {
         let at_first = wrong.filter(|_| !set);
         field(ui, &mut form.new, &tr("settings-passphrase-new"), at_first);
-        let differs = !form.again.is_empty() && !form.new.starts_with(form.again.as_str());
-        let differs = differs.then(|| tr("settings-passphrase-differs"));
-        field(ui, &mut form.again, &tr("settings-passphrase-again"), differs.as_deref());
-        ready = !form.new.is_empty() && form.new == form.again;
+        let differs = form.again.differs_from(&form.new).then(|| tr("settings-passphrase-differs"));
+        let again =
+            field(ui, &mut form.again.text, &tr("settings-passphrase-again"), differs.as_deref());
+        form.again.track(ui, &again, fields.enter);
+        ready = !form.new.is_empty() && form.new == form.again.text;
         strength_meter(ui, desk.scene.words, &form.new);
     }
     let risk =
