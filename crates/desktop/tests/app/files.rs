@@ -393,3 +393,15 @@ fn a_file_that_is_not_copied_asks_for_its_original_until_it_is_received() {
     alice.wait_for("MiB, Bob has the file");
     assert!(!alice.shows("the original"));
 }
+
+#[test]
+fn the_storage_page_offers_no_removal_that_frees_nothing() {
+    let home = tempfile::tempdir().expect("a folder");
+    let (mut alice, bob) = chat(home.path());
+    send_file(&bob, &write(home.path().join("note.txt"), 100), FileKind::File, "");
+    alice.wait_for("Save to Downloads: note.txt");
+    alice.act(Action::Navigate(Page::Storage));
+    alice.click("Files that take space: 1");
+    alice.wait_for("Part of its message");
+    assert!(!alice.shows("Remove all"));
+}

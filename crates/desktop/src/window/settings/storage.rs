@@ -60,14 +60,14 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
         if row_button(ui, &words.tr("files-storage-all"), "").clicked() {
             desk.out.push(list(None, None));
         }
-        if let Some(line) = usage.iter().find(|line| line.identity == who.as_str())
-            && button_row(
-                ui,
-                &name(scene, line),
-                &amount(scene, line),
-                &words.tr("files-remove-all"),
-            )
-        {
+        let Some(line) = usage.iter().find(|line| line.identity == who.as_str()) else { return };
+        let (title, means) = (name(scene, line), amount(scene, line));
+        let is_whole_list =
+            storage.query.before.is_none() && storage.items.len() < STORAGE_PAGE_SIZE;
+        let mut listed = storage.items.iter().filter_map(|item| item.file.as_deref());
+        if is_whole_list && !listed.any(files::is_erasable) {
+            row(ui, &title, &means, 0.0);
+        } else if button_row(ui, &title, &means, &words.tr("files-remove-all")) {
             desk.out.push(Action::OpenDialog(Dialog::RemoveFiles(who.clone(), Removal::All)));
         }
     });
