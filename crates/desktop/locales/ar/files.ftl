@@ -129,6 +129,7 @@ files-export-missing = مرفقات غير موجودة على هذا الجها
 
 files-error-action = تعذّر تغيير النقل أو الملف.
 files-error-file = حدثت مشكلة في ملف.
+files-error-missing = تعذّر استخدام ملف أو مجلد لأنه نُقل أو حُذف.
 files-error-no-file = هذا الملف ليس على هذا الجهاز، أو أنه نُقل أو عُدّل.
 files-error-too-large = الملف كبير جدًا.
 files-error-too-many = يمكن إرفاق 10,000 ملف على الأكثر دفعة واحدة. ضعها في أرشيف.

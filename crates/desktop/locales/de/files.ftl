@@ -129,6 +129,7 @@ files-export-missing = Anhänge, die nicht auf diesem Gerät sind: { $count }
 
 files-error-action = Die Übertragung oder Datei konnte nicht geändert werden.
 files-error-file = Es gab ein Problem mit einer Datei.
+files-error-missing = Eine Datei oder ein Ordner wurde verschoben oder gelöscht und kann nicht verwendet werden.
 files-error-no-file = Diese Datei ist nicht auf diesem Gerät, oder sie wurde verschoben oder geändert.
 files-error-too-large = Die Datei ist zu groß.
 files-error-too-many = Höchstens 10.000 Dateien lassen sich auf einmal anhängen. Packe sie in ein Archiv.

@@ -146,6 +146,7 @@ files-export-missing = Attachments that are not on this device: { $count }
 
 files-error-action = The transfer or file could not be changed.
 files-error-file = There was a problem with a file.
+files-error-missing = A file or folder cannot be used, because it was moved or deleted.
 files-error-no-file = This file is not on this device, or it was moved or changed.
 files-error-too-large = The file is too large.
 files-error-too-many = At most 10,000 files can be attached at once. Put them into an archive.

@@ -129,6 +129,7 @@ files-export-missing = Adjuntos que no están en este dispositivo: { $count }
 
 files-error-action = No se pudo cambiar la transferencia o el archivo.
 files-error-file = Hubo un problema con un archivo.
+files-error-missing = No se puede usar un archivo o carpeta porque se movió o se eliminó.
 files-error-no-file = Este archivo no está en este dispositivo, o se ha movido o modificado.
 files-error-too-large = El archivo es demasiado grande.
 files-error-too-many = Se pueden adjuntar como máximo 10 000 archivos a la vez. Comprímelos en uno.

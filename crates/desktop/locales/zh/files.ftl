@@ -129,6 +129,7 @@ files-export-missing = 不在此设备上的附件：{ $count }
 
 files-error-action = 无法更改传输或文件。
 files-error-file = 处理文件时出现问题。
+files-error-missing = 文件或文件夹已被移动或删除，无法使用。
 files-error-no-file = 此文件不在本设备上，或已被移动或修改。
 files-error-too-large = 文件太大。
 files-error-too-many = 一次最多可添加 10,000 个文件。请将它们打包成压缩文件。

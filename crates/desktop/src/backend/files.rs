@@ -194,6 +194,9 @@ pub(super) async fn report_settings(profile: PathBuf, sender: EventSender) {
 fn explain(error: FileError) -> NoticeText {
     match error {
         FileError::Session(error) => error.into(),
+        FileError::Io { path, error } if error.kind() == std::io::ErrorKind::NotFound => {
+            NoticeText::detailed("files-error-missing", path.display())
+        }
         FileError::NoFile => NoticeText::Message("files-error-no-file"),
         FileError::TooManyFiles(_) => NoticeText::Message("files-error-too-many"),
         FileError::TooLarge { .. } => NoticeText::detailed("files-error-too-large", error),

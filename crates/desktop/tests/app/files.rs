@@ -405,3 +405,12 @@ fn the_storage_page_offers_no_removal_that_frees_nothing() {
     alice.wait_for("Part of its message");
     assert!(!alice.shows("Remove all"));
 }
+
+#[test]
+fn a_missing_attachment_is_said_to_be_moved_or_deleted() {
+    let home = tempfile::tempdir().expect("a folder");
+    let (mut alice, _bob) = chat(home.path());
+    attach(&mut alice, &home.path().join("gone.txt"));
+    alice.wait_for("it was moved or deleted");
+    assert!(alice.shows("gone.txt"));
+}
