@@ -71,6 +71,7 @@ impl BackendLoop {
                 let ids = [
                     Some(if is_old_key { "backup-restored-old-key" } else { "backup-restored" }),
                     Some("backup-restored-undone"),
+                    Some("backup-restored-sheet"),
                     is_protected.then_some("backup-restored-passphrase"),
                     restored.safety_kept.then_some("backup-safety-on"),
                 ];

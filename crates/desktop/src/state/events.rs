@@ -8,7 +8,7 @@ use super::timeline::request_conversation;
 use super::{
     Action, BackendEvent, Backup, CameraState, ContactNotice, Dialog, Effect, Findings, NearbyPeer,
     Notice, NoticeKind, NoticeScope, Page, Person, PersonId, PlatformCommand, ProfileStage,
-    Reminder, RequestTag, State, direct_links,
+    RecoveryOutcome, Reminder, RequestTag, State, direct_links,
 };
 use crate::notice_text::NoticeText;
 
@@ -268,9 +268,12 @@ impl State {
         if self.recovery.on_success.is_some() {
             self.backup = Backup::default();
         }
+        if self.recovery.on_success == Some(RecoveryOutcome::KeyReplaced) {
+            self.drop_restore_advice("backup-restored-sheet");
+        }
         self.recovery.outcome = self.recovery.on_success.or(self.recovery.outcome);
         if self.passphrase.is_changing {
-            self.forget_backup_passphrase();
+            self.drop_restore_advice("backup-restored-passphrase");
             let line = NoticeText::Message(if self.passphrase.is_set {
                 "settings-passphrase-saved"
             } else {

@@ -60,11 +60,11 @@ impl State {
         self.reminders.retain(|other| other != reminder);
     }
 
-    /// Stops saying that the backup's passphrase unlocks the profile.
-    pub(super) fn forget_backup_passphrase(&mut self) {
+    /// Removes an outdated sentence from the notice about a restore.
+    pub(super) fn drop_restore_advice(&mut self, id: &'static str) {
         for reminder in &mut self.reminders {
             if let Reminder::Restored(NoticeText::Several(parts)) = reminder {
-                parts.retain(|part| *part != NoticeText::Message("backup-restored-passphrase"));
+                parts.retain(|part| *part != NoticeText::Message(id));
             }
         }
     }

@@ -40,6 +40,16 @@ fn a_restore_notice_drops_the_backups_passphrase_when_it_is_changed() {
 }
 
 #[test]
+fn a_restore_notice_drops_its_advice_on_sheets_when_the_key_is_replaced() {
+    let mut state = open();
+    state.remind(Reminder::Restored(restored(&["backup-restored", "backup-restored-sheet"])));
+    let stolen = RecoveryOp::Stolen { code: Secret::new("a".into()), greeting: String::new() };
+    state.handle_action(Action::Recover(stolen));
+    state.handle_event(BackendEvent::Done(NoticeScope::Page));
+    assert_eq!(state.reminders, [Reminder::Restored(restored(&["backup-restored"]))]);
+}
+
+#[test]
 fn a_backup_that_locking_cancels_is_reported_until_one_is_saved() {
     let mut state = open();
     state.backup.status = BackupStatus::Running(None);
