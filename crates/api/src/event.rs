@@ -264,6 +264,10 @@ pub enum NodeEvent {
         /// The current state.
         link: DirectLink,
     },
+    /// A changed setting is in effect, but cannot be written. The node keeps trying.
+    SettingsUnsaved,
+    /// All such changes have been written.
+    SettingsSaved,
     /// An event unknown to this version.
     #[serde(other)]
     Other,

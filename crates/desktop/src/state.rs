@@ -147,6 +147,8 @@ pub struct State {
     pub status: Option<Box<Status>>,
     /// The profile's settings.
     pub settings: Option<Box<SettingsLine>>,
+    /// True while a setting is in effect that the node has not been able to write.
+    pub(crate) settings_unsaved: bool,
     /// The profile's passphrase status.
     pub passphrase: PassphraseStatus,
     /// True if the user locked the app during a restart, a passphrase change or a recovery

@@ -198,6 +198,7 @@ impl EventLoop {
             self.engine.driver_mut().room = None;
             self.maintain()?;
             self.answer(QUERY_SLICE)?;
+            self.engine.driver_mut().poll_unsaved_settings();
             match self.wait() {
                 WakeReason::Input => self.engine.run_batch()?,
                 WakeReason::Deadline => {
@@ -245,6 +246,8 @@ impl EventLoop {
         }
         let clock = &self.engine.driver().context.clock;
         let deadline = clock.instant(self.engine.next_deadline()).max(self.earliest_wake);
+        let deadline =
+            self.engine.driver().unsaved.retry_at.map_or(deadline, |at| at.min(deadline));
         if self.engine.has_queries() {
             return if deadline <= Instant::now() {
                 WakeReason::Deadline

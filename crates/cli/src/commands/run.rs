@@ -295,6 +295,9 @@ fn event_line(out: Output, line: &EventLine, carriers: &[EvidenceLine]) -> Optio
         }
         NodeEvent::Safety(safety) => out.paint(style_of(safety), &safety_line(safety)),
         NodeEvent::StoreFailed { message } => out.paint(Style::Bad, &text::one_line(message)),
+        NodeEvent::SettingsUnsaved => out
+            .paint(Style::Bad, "a changed setting cannot be saved, and is undone if torTalk stops"),
+        NodeEvent::SettingsSaved => out.paint(Style::Good, "the changed settings are saved"),
         NodeEvent::StoreWorks => out.paint(Style::Good, "messages can be saved to disk again"),
         NodeEvent::Missed { count } => {
             format!("{count} more events arrived too quickly to be shown")

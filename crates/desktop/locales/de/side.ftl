@@ -115,6 +115,7 @@ side-drafts-failed = Entwürfe und nicht gesendete Nachrichten können gerade ni
 side-drafts-unreadable = Deine gespeicherten Entwürfe, nicht gesendeten Nachrichten und stummgeschalteten Chats lassen sich nicht lesen. Neue werden erst gespeichert, wenn sie wieder lesbar sind oder du sie verwirfst.
 side-drafts-discard = Gespeicherte Entwürfe verwerfen
 side-node-stalled = Das Programm, das dieses Profil ausführt, antwortet nicht. Deine letzten Nachrichten und Entwürfe sind noch nicht gespeichert und können beim Beenden verloren gehen. Setze das Programm fort oder beende es.
+side-settings-unsaved = Eine geänderte Einstellung kann noch nicht gespeichert werden. Sie geht verloren, wenn torTalk vorher beendet oder gesperrt wird. Das gilt auch für den Schutz.
 side-key-change = Deine Chats werden mit einem neuen Schlüssel verschlüsselt: { $percent } %
 side-key-replaced = Du hast einen neuen Schlüssel; Kontakte wechseln zu ihm, sobald sie erreicht werden. Setze jetzt ein neues Passwort, erstelle eine neue Sicherung und vernichte das alte Wiederherstellungsblatt.
 side-code-created = Dein Wiederherstellungscode ist bereit. Frühere Sicherungen akzeptieren ihn nicht, erstelle also eine neue Sicherung.

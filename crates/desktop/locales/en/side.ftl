@@ -137,6 +137,7 @@ side-drafts-failed = Drafts and messages marked “Not sent” cannot be saved r
 side-drafts-unreadable = Your saved drafts, unsent messages and muted chats cannot be read. New ones are not saved until they can be read again or you discard them.
 side-drafts-discard = Discard saved drafts
 side-node-stalled = The program that runs this profile is not responding. Your latest messages and drafts are not saved yet, and may be lost if you quit. Resume or end that program.
+side-settings-unsaved = A changed setting cannot be saved yet. It is undone if torTalk stops or is locked before then, even if it is Safety.
 side-key-change = Encrypting your chats with a new key: { $percent } %
 side-key-replaced = You have a new key; contacts switch to it once they are reached. Now set a new passphrase, make a new backup and destroy the old recovery sheet.
 side-code-created = Your recovery code is ready. Earlier backups do not accept it, so make a new backup.

@@ -115,6 +115,7 @@ side-drafts-failed = Ahora no se pueden guardar los borradores ni los mensajes s
 side-drafts-unreadable = No se pueden leer tus borradores, mensajes sin enviar y chats silenciados guardados. Los nuevos no se guardarán hasta que puedan leerse o los descartes.
 side-drafts-discard = Descartar borradores guardados
 side-node-stalled = El programa que ejecuta este perfil no responde. Tus últimos mensajes y borradores aún no se han guardado y pueden perderse si sales. Reanuda o cierra ese programa.
+side-settings-unsaved = Un ajuste modificado aún no se puede guardar. Se deshará si torTalk se detiene o se bloquea antes, aunque se trate de Seguridad.
 side-key-change = Cifrando tus chats con una clave nueva: { $percent } %
 side-key-replaced = Tienes una clave nueva; tus contactos la usarán en cuanto se les localice. Ahora define una contraseña nueva, haz otra copia de seguridad y destruye la hoja de recuperación antigua.
 side-code-created = Tu código de recuperación está listo. Las copias anteriores no lo aceptan, así que haz otra copia de seguridad.

@@ -112,6 +112,7 @@ side-drafts-failed = 目前无法保存草稿和未发送的消息。退出或�
 side-drafts-unreadable = 无法读取已保存的草稿、未发送的消息和静音的聊天。在恢复读取或你将其丢弃之前，新内容不会保存。
 side-drafts-discard = 丢弃已保存的草稿
 side-node-stalled = 运行此个人资料的程序没有响应。你最新的消息和草稿尚未保存，退出时可能会丢失。请恢复或结束该程序。
+side-settings-unsaved = 有一项已更改的设置暂时无法保存。如果 torTalk 在此之前停止或被锁定，更改将被撤销，防护也不例外。
 side-key-change = 正在用新密钥加密你的聊天：{ $percent } %
 side-key-replaced = 你已有新密钥；联系人连上后会改用它。现在请设置新密码、重新备份，并销毁旧的恢复单。
 side-code-created = 恢复码已生效。以前的备份不接受此码，请重新备份。

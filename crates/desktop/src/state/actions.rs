@@ -721,7 +721,7 @@ impl State {
         *self.safety = Safety::default();
         let resume_phones = self.reset_phones();
         self.direct_links.clear();
-        self.node_predates_safety = false;
+        (self.node_predates_safety, self.settings_unsaved) = (false, false);
         self.pending_lookups.clear();
         self.successors.asked.clear();
         (self.texts_in_flight, self.node_is_stalled) = (0, false);

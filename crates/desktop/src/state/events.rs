@@ -461,6 +461,17 @@ impl State {
                 self.drop_notice(&NoticeScope::Store);
                 self.retry_reads()
             }
+            NodeEvent::SettingsUnsaved => {
+                self.settings_unsaved = true;
+                Vec::new()
+            }
+            NodeEvent::SettingsSaved => {
+                self.settings_unsaved = false;
+                self.notice.take_if(|notice| {
+                    matches!(notice.line, NoticeText::Detailed("error-settings-save", _))
+                });
+                Vec::new()
+            }
             NodeEvent::Phones {} => vec![super::phones::request()],
             NodeEvent::DirectLink { link } => self.on_direct_link(link),
             NodeEvent::Missed { .. } => self.refresh_all(),

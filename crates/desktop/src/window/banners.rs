@@ -57,11 +57,14 @@ pub(super) fn notices(
         Some(_) => warning_bar(ui, all, &scene.words.tr("side-elsewhere")).1,
     };
     let all = drafts_error(ui, all, scene, out);
-    let all = if scene.state.node_is_stalled {
-        warning_bar(ui, all, &scene.words.tr("side-node-stalled")).1
-    } else {
-        all
-    };
+    let warnings = [
+        scene.state.settings_unsaved.then_some("side-settings-unsaved"),
+        scene.state.node_is_stalled.then_some("side-node-stalled"),
+    ];
+    let all = warnings
+        .into_iter()
+        .flatten()
+        .fold(all, |all, id| warning_bar(ui, all, &scene.words.tr(id)).1);
     let all = scene.state.key_change.map_or(all, |percent| {
         let line = crate::tr!(scene.words, "side-key-change", percent = u64::from(percent));
         let (bar, rest) = notice_bar(ui, all, (theme::of(ui).accent, Icon::Info), &line);

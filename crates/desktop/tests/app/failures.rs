@@ -8,7 +8,7 @@ use std::process::{Command, Stdio};
 use eframe::egui::{Key, Modifiers};
 use tortalk_client::profiles::{self, Passphrase};
 use tortalk_client::session::{Reach, Session};
-use tortalk_desktop::state::Action;
+use tortalk_desktop::state::{Action, Page};
 use tortalk_node::control::protocol::Request;
 
 use crate::support::{TestPeer, Window, protect, settings};
@@ -258,4 +258,21 @@ fn mount(arguments: &[&str], dir: &Path) -> bool {
     let mut command = Command::new("mount");
     command.args(arguments).arg(dir).stderr(Stdio::null());
     command.status().is_ok_and(|status| status.success())
+}
+
+#[test]
+fn an_unsaved_setting_is_reported_on_every_page_until_it_is_saved() {
+    const WARNING: &str = "A changed setting cannot be saved yet";
+    let home = tempfile::tempdir().expect("a folder");
+    let (mut alice, _bob) = friends(home.path(), "alice");
+    let (file, aside) = (home.path().join("alice/settings.toml"), home.path().join("aside"));
+    fs::rename(&file, &aside).expect("it exists");
+    fs::write(&file, "not TOML").expect("the folder is writable");
+    alice.act(Action::SetName("Alicia".into()));
+    alice.wait_for(WARNING);
+    alice.act(Action::Navigate(Page::Empty));
+    alice.wait_for(WARNING);
+    fs::rename(&aside, &file).expect("it exists");
+    alice.wait_for_absence(WARNING);
+    assert!(fs::read_to_string(&file).expect("it exists").contains("Alicia"));
 }

@@ -5,6 +5,7 @@
 //! and discovery are built from it.
 
 use std::path::PathBuf;
+use std::time::Instant;
 
 use serde_json::Value as Json;
 use tortalk_engine::{Core, Host, QueryError};
@@ -208,6 +209,13 @@ impl NodeDriver {
         let change = Change::Set { section, key, value };
         let written = self.unsaved.write_or_keep(change, &self.settings_file());
         written.map(drop).map_err(|error| not_persisted(&error))
+    }
+
+    /// Saves the changes that a crash would otherwise undo, as soon as the file can be written.
+    pub(super) fn poll_unsaved_settings(&mut self) {
+        if let Some(event) = self.unsaved.poll(&self.settings_file(), Instant::now()) {
+            self.emit_event(event);
+        }
     }
 
     pub(super) fn settings_file(&self) -> PathBuf {

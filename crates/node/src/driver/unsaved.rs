@@ -1,16 +1,25 @@
 //! Settings that are in effect but could not be written, for example because the disk is full.
 
 use std::path::Path;
+use std::time::{Duration, Instant};
 
 use tortalk_settings::{Change, SetError, Settings};
 
+use crate::control::event::NodeEvent;
+
+const RETRY_INTERVAL: Duration = Duration::from_secs(2);
+
 /// The changes that `settings.toml` lacks: at most one per setting.
 #[derive(Default)]
-pub(super) struct UnsavedChanges(Vec<Change>);
+pub(super) struct UnsavedChanges {
+    changes: Vec<Change>,
+    /// The time of the next attempt, once the failure has been reported.
+    pub(super) retry_at: Option<Instant>,
+}
 
 impl UnsavedChanges {
     pub(super) const fn is_empty(&self) -> bool {
-        self.0.is_empty()
+        self.changes.is_empty()
     }
 
     /// Writes a change that applies only if it is saved, and then the unsaved ones.
@@ -28,15 +37,29 @@ impl UnsavedChanges {
     ) -> Result<Settings, SetError> {
         self.write(&change, file).inspect_err(|_| {
             self.forget(&change);
-            self.0.push(change.clone());
+            self.changes.push(change.clone());
         })
     }
 
     /// Writes the unsaved changes. Returns the file's new settings if any was written.
     pub(super) fn retry(&mut self, file: &Path) -> Option<Settings> {
         let mut written = None;
-        self.0.retain(|change| change.write(file).map(|new| written = Some(new)).is_err());
+        self.changes.retain(|change| change.write(file).map(|new| written = Some(new)).is_err());
         written
+    }
+
+    /// Retries if that is due. Returns an event when the failure has begun or ended.
+    pub(super) fn poll(&mut self, file: &Path, now: Instant) -> Option<NodeEvent> {
+        let was_reported = self.retry_at.is_some();
+        if self.retry_at.take_if(|at| *at <= now).is_some() {
+            self.retry(file);
+        }
+        if self.is_empty() {
+            self.retry_at = None;
+            return was_reported.then_some(NodeEvent::SettingsSaved);
+        }
+        self.retry_at.get_or_insert(now + RETRY_INTERVAL);
+        (!was_reported).then_some(NodeEvent::SettingsUnsaved)
     }
 
     /// Puts the values that are in effect but unsaved into `settings`, which are from the file.
@@ -47,7 +70,7 @@ impl UnsavedChanges {
         active: &Settings,
         newer: Option<&Change>,
     ) {
-        for change in &self.0 {
+        for change in &self.changes {
             let (Change::Set { section, key, .. } | Change::Reset { section, key }) = change else {
                 continue;
             };
@@ -68,7 +91,7 @@ impl UnsavedChanges {
     }
 
     fn forget(&mut self, newer: &Change) {
-        self.0.retain(|older| !is_same_setting(older, newer));
+        self.changes.retain(|older| !is_same_setting(older, newer));
     }
 }
 

@@ -184,3 +184,21 @@ fn safety_that_could_not_be_saved_is_reported_as_on_and_is_saved_at_the_stop() {
     assert_eq!(node.stop(), Some(0));
     assert_eq!(profile.json(&["safety"])[0]["on"], true);
 }
+
+#[test]
+fn safety_is_saved_as_soon_as_that_is_possible_and_survives_a_crash() {
+    let home = Home::new();
+    let profile = home.profile("p");
+    let socks = SocksPort::new();
+    profile.settings(&socks.setting());
+    let mut node = profile.start();
+    profile.settings("not TOML");
+    profile.run(&["safety", "on"]);
+    node.event("settings_unsaved");
+    profile.settings(&socks.setting());
+    drop(socks);
+    node.event("settings_saved");
+    node.signal(rustix::process::Signal::KILL);
+    node.wait();
+    assert_eq!(profile.json(&["safety"])[0]["on"], true);
+}
