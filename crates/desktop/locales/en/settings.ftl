@@ -174,12 +174,13 @@ settings-relay-open = Allow an unencrypted connection
 settings-relay-open-means = Others on the network can see that you use this relay, but cannot read your messages.
 # $how is one of the relay states below.
 settings-relay-adopted = { $how }. Added automatically from someone's invite.
+settings-relay-fill-in = Enter this address below
 settings-relay-superseded = Contacts stop using it once a relay that you added has accepted you.
 settings-relay-up = Connected
 settings-relay-connecting = Connecting…
 settings-relay-safety = Not used while Safety is on, because it has no valid certificate
 settings-relay-no-tor = Reachable only through Tor, which is not connected
-settings-relay-not-dialled = Reachable only through Tor. Turn Safety on, or add its address to your own relays
+settings-relay-not-dialled = Reachable only through Tor. Turn Safety on, or allow Tor for this relay by adding it manually in Settings
 settings-relay-refused = Connection refused: no relay is running at this address
 settings-relay-silent = Not responding
 settings-relay-no-way = Not reachable from this network

@@ -263,7 +263,7 @@ fn a_relay_behind_tor_says_why_it_is_not_used() {
     window.get_by_label_contains("Relays store").click();
     for (state, reason, words) in [
         (RelayState::NoTor, None, "only through Tor, which is not connected"),
-        (RelayState::Unreachable, Some(Unreached::NotDialled), "Turn Safety on, or add its"),
+        (RelayState::Unreachable, Some(Unreached::NotDialled), "Turn Safety on, or allow Tor"),
         (RelayState::Safety, None, "it has no valid certificate"),
         (RelayState::Safety, Some(Unreached::InTheClear), "Not used while Safety is on"),
         (RelayState::Safety, Some(Unreached::UnknownIssuer), "Not used while Safety is on"),
@@ -641,5 +641,29 @@ fn turning_carrying_off_says_that_stored_messages_are_still_forwarded() {
         let mut state = populated_state();
         put_settings(&mut state, SettingsLine { carry, ..fixtures::settings() });
         assert_eq!(shows_text(&settings(state), "Stored messages are still forwarded"), !carry);
+    }
+}
+
+#[test]
+fn an_adopted_relay_that_needs_consent_is_added_without_typing_its_address() {
+    let onion = &*format!("{}d.onion:80", "a".repeat(55));
+    for (address, reason, insecure) in
+        [(onion, Unreached::NotDialled, false), ("other.example:8443", Unreached::NoTls, true)]
+    {
+        let (mut state, mut status) = (populated_state(), fixtures::status());
+        let relay = &mut status.relays[0];
+        (relay.adopted, relay.state) = (true, RelayState::Unreachable);
+        (relay.url, relay.reason) = (address.to_owned(), Some(reason));
+        put_status(&mut state, status);
+        let mut window = settings(state);
+        window.get_by_label_contains("Relays store").click();
+        window.run();
+        click(&mut window, "Enter this address below");
+        if insecure {
+            click(&mut window, "Allow an unencrypted connection");
+        }
+        click(&mut window, "Add");
+        let url = format!("http://{address}");
+        assert_eq!(last_request(&window), Some(&Request::AddRelay { url, insecure }));
     }
 }

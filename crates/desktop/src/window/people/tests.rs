@@ -378,7 +378,7 @@ fn adopting_a_relay_is_announced_before_and_after() {
     state.handle_event(BackendEvent::Node(EventLine { at: 0, event }));
     let added = Ok(Response::Contact { contact: contact(INVITED, "Bob") });
     state.handle_event(BackendEvent::Response(RequestTag::Added, added));
-    assert!(shows_text(&window(state, "en", USUAL), "relay was added to your relays"));
+    assert!(shows_text(&window(state, "en", USUAL), "tries to use the invite's relay"));
 }
 
 #[test]

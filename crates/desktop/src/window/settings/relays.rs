@@ -67,7 +67,12 @@ fn relays(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
         if !settings.relays.is_empty() {
             lines.push(desk.scene.words.tr("settings-relay-superseded").into_owned());
         }
-        ui.push_id(&line.url, |ui| removable_row(ui, desk, &line.url, lines, glyph));
+        ui.push_id(&line.url, |ui| {
+            removable_row(ui, desk, &line.url, lines, glyph);
+            if settings.relays.len() < RELAYS_MAX {
+                offer_address(ui, desk, line);
+            }
+        });
     }
     // A code is entered by adding its relay again.
     let needs_code = |line: &RelayLine| {
@@ -82,6 +87,22 @@ fn relays(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
             widgets::label(ui, Typography::Small, theme::of(ui).soft, &words);
         });
     }
+}
+
+/// Offers to fill in the form for an adopted relay that needs Tor or an unencrypted connection. An
+/// invite cannot consent to either.
+fn offer_address(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, line: &RelayLine) {
+    if !matches!(line.reason, Some(Unreached::NotDialled | Unreached::NoTls)) {
+        return;
+    }
+    let label = desk.scene.words.tr("settings-relay-fill-in");
+    group_content(ui, |ui| {
+        if widgets::button(ui, ButtonKind::Secondary, None, &label, None).clicked() {
+            desk.memory.relay =
+                RelayForm { url: format!("http://{}", line.url), ..RelayForm::default() };
+            desk.memory.validation_error = None;
+        }
+    });
 }
 
 /// Renders a configured relay with its status.
