@@ -139,8 +139,10 @@ fn a_draft_is_corrected_after_a_click_on_the_background() {
     app.click_at(Button::Left, (app.geometry().width - 100, 120));
     app.key("BackSpace");
     app.wait_for_value("Message Bob", "noon");
-    app.key("Return");
-    bob.wait_for_message("noon");
+    app.click_at(Button::Left, (app.geometry().width - 100, 120));
+    app.key("ctrl+a");
+    app.type_text("dusk\n");
+    bob.wait_for_message("dusk");
 }
 
 #[test]

@@ -281,6 +281,9 @@ fn type_anywhere(ui: &Ui, talk: &ChatContext<'_>, memory: &ComposerState) {
         Event::Text(text) => text != " " || continues,
         // Not Enter: it may just have ended another field, and would send the draft.
         Event::Key { key: Press::Backspace, pressed: true, .. } => continues,
+        Event::Key { key: Press::A, pressed: true, modifiers, .. } => {
+            modifiers.command && continues
+        }
         Event::Paste(_) | Event::PasteImage(_) => true,
         _ => false,
     };
