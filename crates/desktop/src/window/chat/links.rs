@@ -24,13 +24,18 @@ const SHOWN_CHARS_MAX: usize = 256;
 /// The start of a web link without a scheme.
 const WWW: &str = "www.";
 
+/// Sentence marks, quotation marks and brackets outside ASCII. Browsers percent-encode them in a
+/// copied address, so in a message they belong to the sentence.
+const PUNCTUATION: &str = "…‘’‚“”„«»‹›¡¿،؛؟۔।॥၊။、。，．：；！？（）［］〈〉《》「」『』【】〔〕";
+
 /// Returns all links in a text, in order.
 pub(super) fn find(text: &str) -> Vec<Link> {
     let mut links: Vec<Link> = Vec::new();
     if text.contains("://") || find_ignoring_case(text, WWW).is_some() {
         let mut finder = LinkFinder::new();
         finder.kinds(&[LinkKind::Url]).url_must_have_scheme(false);
-        let web = finder.links(text).filter(|link| {
+        let masked = mask_punctuation(text);
+        let web = finder.links(&masked).filter(|link| {
             ["http://", "https://", WWW].iter().any(|start| starts_with(link.as_str(), start))
         });
         links.extend(web.map(|link| {
@@ -58,6 +63,22 @@ pub(super) fn find(text: &str) -> Vec<Link> {
 /// Returns the URL that a web link opens: `www.` links get a scheme.
 pub(super) fn url(link: &str) -> String {
     if starts_with(link, WWW) { format!("https://{link}") } else { link.to_owned() }
+}
+
+/// Replaces [`PUNCTUATION`] with spaces, keeping all byte offsets. linkify takes it for letters.
+fn mask_punctuation(text: &str) -> String {
+    let mut masked = String::with_capacity(text.len());
+    let mut chars = text.chars().peekable();
+    while let Some(c) = chars.next() {
+        let is_cased = |next: &char| next.is_lowercase() || next.is_uppercase();
+        let is_apostrophe = c == '’' && chars.peek().is_some_and(is_cased);
+        if c.is_ascii() || is_apostrophe || !PUNCTUATION.contains(c) {
+            masked.push(c);
+        } else {
+            masked.extend(std::iter::repeat_n(' ', c.len_utf8()));
+        }
+    }
+    masked
 }
 
 /// Removes the emoji that follow a link without a space, unless they are a part of its path or
@@ -146,6 +167,30 @@ mod tests {
             [("https://example.org/a_(b)", false), ("HTTP://example.net", false)]
         );
         assert_eq!(found("file:///etc/passwd javascript://x%0aalert(1) a.b c:d"), []);
+    }
+
+    #[test]
+    fn links_end_at_the_punctuation_of_other_scripts() {
+        let sentences = [
+            "看：_。好的",
+            "（_），好",
+            "„_“",
+            "“_.”",
+            "‘_’",
+            "«_»",
+            "_…",
+            "¿_?",
+            "_، خوب",
+            "_؟",
+            "_။",
+        ];
+        for link in ["www.example.org", "https://example.org/中文", "https://example.org/L’été"]
+        {
+            for text in sentences.map(|sentence| sentence.replace('_', link)) {
+                assert_eq!(found(&text), [(link, false)], "{text}");
+            }
+        }
+        assert_eq!(found("https://example.org/a，https://example.org/b").len(), 2);
     }
 
     #[test]
