@@ -19,6 +19,11 @@ fn an_invite_is_exchanged_as_text() {
     app.wait_for("Enlarge QR code");
     app.click("Copy image");
     app.wait_for("Copied");
+    // The notice moves the buttons a frame later, so the next click could hit another one.
+    app.key("Escape");
+    app.wait_for_absence("Enlarge QR code");
+    app.key("ctrl+n");
+    app.wait_for("Enlarge QR code");
     app.click("Copy invite");
     let copied = || Some(desktop.selection(Selection::Clipboard));
     let invite = wait_for("the invite", || copied().filter(|text| text.starts_with("mesh:")));
