@@ -79,7 +79,7 @@ side-remove = Remove from contacts…
 # The status lines below it have room for about 32 characters.
 side-safety = Safety
 side-safety-off = Off · relays see your IP address
-side-safety-others = Off · other relays may see your IP
+side-safety-others = Off · relays may see your IP
 side-safety-idle = Off · Tor is not used
 side-safety-onion = Off · only onion relays use Tor
 side-safety-starting = Sending paused · Tor { $percent } %

@@ -365,7 +365,7 @@ fn the_footer_distinguishes_own_adopted_and_other_relays() {
     for (state, adopted, line) in [
         (empty(), false, "Off · only onion relays use Tor"),
         (empty(), true, "Off · Tor is not used"),
-        (with_contact, false, "Off · other relays may see your IP"),
+        (with_contact, false, "Off · relays may see your IP"),
     ] {
         assert!(
             shows_text(&open(with_relay(ONION, RelayState::Up, adopted, state)), line),
