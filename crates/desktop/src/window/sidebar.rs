@@ -182,7 +182,6 @@ fn list(
     memory: &mut SidebarState,
     out: &mut Vec<Action>,
 ) {
-    // Moved out so that rows can read it while they mutate the other state.
     memory.shows_archive = memory.shows_archive && !memory.order.archived(scene.state).is_empty();
     let near: BTreeSet<PersonId> = scene.state.nearby.keys().cloned().collect();
     let before = memory.near.replace(near.clone()).unwrap_or_else(|| near.clone());
