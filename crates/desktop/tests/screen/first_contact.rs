@@ -80,14 +80,17 @@ fn a_crash_writes_no_core_dump() {
 fn printing_or_saving_an_invite_replaces_no_file() {
     let desktop = Desktop::new();
     let app = desktop.launch(&desktop.profile("Alice"));
-    app.key("ctrl+n");
-    app.wait_for("Enlarge QR code");
     for (button, extension) in [("Print", "pdf"), ("Save image", "png")] {
+        app.key("ctrl+n");
+        app.wait_for("Enlarge QR code");
         let file = |stem| desktop.home().join(format!("{stem}.{extension}"));
         fs::write(file("torTalk invite"), "a friend's").expect("the folder is writable");
         app.click(button);
         app.wait_for(&format!(".{extension}"));
         assert!(file("torTalk invite 2").exists());
         assert_eq!(fs::read(file("torTalk invite")).expect("it stays"), b"a friend's");
+        // The notice moves the buttons, so each click gets a fresh dialog.
+        app.key("Escape");
+        app.wait_for_absence("Enlarge QR code");
     }
 }
