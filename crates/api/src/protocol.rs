@@ -61,6 +61,8 @@ pub enum Request {
     LoginPage,
     /// Get the contact details and terms of the user's relays: [`Response::RelayOperators`].
     RelayOperators,
+    /// Ask if a changed setting still has to be written: [`Response::UnsavedSettings`].
+    UnsavedSettings,
     /// Get the local address to share with others: [`Address`].
     Address,
     /// Replace the local address, invalidating those already shared. Same response.

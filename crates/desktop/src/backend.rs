@@ -613,6 +613,7 @@ const fn is_snapshot_query(request: &Request) -> bool {
             | Request::DirectLinks
             | Request::DirectLink { .. }
             | Request::RelayOperators
+            | Request::UnsavedSettings
             | Request::Requests
             | Request::Nearby
             | Request::Conversations

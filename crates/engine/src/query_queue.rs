@@ -110,6 +110,7 @@ pub(crate) const fn is_query(request: &Request) -> bool {
             | Request::DirectLink { .. }
             | Request::Kept { .. }
             | Request::Settings
+            | Request::UnsavedSettings
             | Request::Safety
     )
 }

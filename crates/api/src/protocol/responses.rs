@@ -68,6 +68,11 @@ pub enum Response {
         #[serde(skip_serializing_if = "Option::is_none")]
         url: Option<String>,
     },
+    /// Response to `unsaved_settings`.
+    UnsavedSettings {
+        /// True if a changed setting is in effect but could not be written yet.
+        unsaved: bool,
+    },
     /// Response to `kept`.
     Kept {
         /// The note; absent where there is none.
@@ -474,6 +479,10 @@ impl Response {
             operators: Vec<RelayOperator>,
         }
         #[derive(Deserialize)]
+        struct UnsavedSettings {
+            unsaved: bool,
+        }
+        #[derive(Deserialize)]
         struct LoginPage {
             #[serde(default)]
             url: Option<String>,
@@ -601,6 +610,9 @@ impl Response {
             Request::Chats => Self::Chats { chats: from_value::<Chats>(ok)?.chats },
             Request::RelayOperators => {
                 Self::RelayOperators { operators: from_value::<RelayOperators>(ok)?.operators }
+            }
+            Request::UnsavedSettings => {
+                Self::UnsavedSettings { unsaved: from_value::<UnsavedSettings>(ok)?.unsaved }
             }
             Request::LoginPage => Self::LoginPage { url: from_value::<LoginPage>(ok)?.url },
             Request::Kept { .. } => Self::Kept { text: from_value::<Kept>(ok)?.text },

@@ -40,6 +40,8 @@ pub(super) struct NodeSnapshot {
     pub(super) safety: Option<Safety>,
     /// The settings file differs from the settings in use.
     pub(super) needs_restart: bool,
+    /// A changed setting is in effect but could not be written yet.
+    pub(super) has_unsaved_settings: bool,
     /// The login page of a captive portal that blocks a relay.
     pub(super) login_page: Option<String>,
     /// Off for an older node.
@@ -130,6 +132,8 @@ async fn query_node(session: &Session) -> Result<NodeSnapshot, SessionError> {
     // A file with an error is reported separately, and older nodes do not know the request.
     let settings = session.request(Request::Settings).await;
     let needs_restart = matches!(settings, Ok(Response::Settings(line)) if line.restart);
+    let unsaved = session.request(Request::UnsavedSettings).await;
+    let has_unsaved_settings = matches!(unsaved, Ok(Response::UnsavedSettings { unsaved: true }));
     let login_page = match session.request(Request::LoginPage).await {
         Ok(Response::LoginPage { url }) => url,
         _ => None,
@@ -139,7 +143,16 @@ async fn query_node(session: &Session) -> Result<NodeSnapshot, SessionError> {
         _ => PhonesLine::default(),
     };
     let (status, direct_links) = (*status, session.direct_links().await?);
-    Ok(NodeSnapshot { status, diagnosis, safety, needs_restart, login_page, phones, direct_links })
+    Ok(NodeSnapshot {
+        status,
+        diagnosis,
+        safety,
+        needs_restart,
+        has_unsaved_settings,
+        login_page,
+        phones,
+        direct_links,
+    })
 }
 
 fn report_node(running: &NodeSnapshot, found: &mut Findings) {
@@ -160,6 +173,13 @@ fn report_node(running: &NodeSnapshot, found: &mut Findings) {
             _ => says!("copies", "{line}"),
         };
         found.wrong(Check::Copies, said);
+    }
+    if running.has_unsaved_settings {
+        let said = says!(
+            "settings-unsaved",
+            "a changed setting cannot be saved yet, and is undone if torTalk stops before then"
+        );
+        found.wrong(Check::Node, said);
     }
     match &status.store_failed {
         Some(failed) => {

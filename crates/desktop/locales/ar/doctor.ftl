@@ -192,6 +192,9 @@ doctor-setting-unused =
 doctor-settings-restart =
     الإعدادات المعدّلة لم تُطبَّق بعد
     أعد تشغيل torTalk لتطبيقها.
+doctor-settings-unsaved =
+    يتعذّر حتى الآن حفظ إعداد غيّرته
+    سيُلغى التغيير إن توقف torTalk أو قُفل قبل ذلك، حتى لو كان إعداد الأمان.
 doctor-settings-wrong =
     في ملف الإعدادات خطأ
     { $error }

@@ -192,6 +192,9 @@ doctor-setting-unused =
 doctor-settings-restart =
     Geänderte Einstellungen gelten noch nicht
     Starte torTalk neu, um sie anzuwenden.
+doctor-settings-unsaved =
+    Eine geänderte Einstellung kann noch nicht gespeichert werden
+    Sie geht verloren, wenn torTalk vorher beendet oder gesperrt wird. Das gilt auch für den Schutz.
 doctor-settings-wrong =
     In der Datei mit den Einstellungen ist ein Fehler
     { $error }

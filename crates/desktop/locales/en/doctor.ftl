@@ -196,6 +196,9 @@ doctor-setting-unused =
 doctor-settings-restart =
     Changed settings are not in use yet
     Restart torTalk to apply them.
+doctor-settings-unsaved =
+    A changed setting cannot be saved yet
+    It is undone if torTalk stops or is locked before then, even if it is Safety.
 doctor-settings-wrong =
     The settings file contains an error
     { $error }

@@ -192,6 +192,9 @@ doctor-setting-unused =
 doctor-settings-restart =
     Los ajustes modificados aún no se aplican
     Reinicia torTalk para aplicarlos.
+doctor-settings-unsaved =
+    Un ajuste modificado aún no se puede guardar
+    Se deshará si torTalk se detiene o se bloquea antes, aunque se trate de Seguridad.
 doctor-settings-wrong =
     Hay un error en el archivo de los ajustes
     { $error }

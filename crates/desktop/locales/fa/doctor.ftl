@@ -192,6 +192,9 @@ doctor-setting-unused =
 doctor-settings-restart =
     تنظیمات تغییریافته هنوز اعمال نشده‌اند
     برای اعمال آن‌ها torTalk را دوباره راه‌اندازی کنید.
+doctor-settings-unsaved =
+    یک تنظیم تغییریافته هنوز ذخیره نمی‌شود
+    اگر torTalk پیش از آن متوقف یا قفل شود، تغییر از دست می‌رود، حتی اگر ایمنی باشد.
 doctor-settings-wrong =
     در فایل تنظیمات اشتباهی هست
     { $error }

@@ -192,6 +192,9 @@ doctor-setting-unused =
 doctor-settings-restart =
     更改的设置尚未生效
     请重启 torTalk 使其生效。
+doctor-settings-unsaved =
+    有一项已更改的设置暂时无法保存
+    如果 torTalk 在此之前停止或被锁定，更改将被撤销，防护也不例外。
 doctor-settings-wrong =
     设置文件里有错误
     { $error }

@@ -748,6 +748,7 @@ impl State {
             Effect::Request(Request::Requests, RequestTag::Requests),
             Effect::Request(Request::Nearby, RequestTag::Nearby),
             Effect::Request(Request::Settings, RequestTag::Settings),
+            Effect::Request(Request::UnsavedSettings, RequestTag::SettingsPoll),
             Effect::Request(Request::Safety, RequestTag::Safety),
             Effect::Request(Request::Address, RequestTag::Address),
         ];

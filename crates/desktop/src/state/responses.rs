@@ -167,6 +167,7 @@ impl State {
             }
             (_, Response::Phones(line)) => self.phones = *line,
             (_, Response::RelayOperators { operators }) => self.relay_operators = operators,
+            (_, Response::UnsavedSettings { unsaved }) => self.settings_unsaved = unsaved,
             (RequestTag::SafetyToggled(_), Response::Safety(safety)) => {
                 self.safety = safety;
                 return vec![Effect::Request(Request::Settings, RequestTag::Settings)];

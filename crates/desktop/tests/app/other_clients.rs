@@ -5,7 +5,7 @@ use std::path::Path;
 use eframe::egui::{Key, Modifiers};
 use serde_json::json;
 use tortalk_client::profiles;
-use tortalk_client::session::{Reach, Session};
+use tortalk_client::session::{Reach, Session, SessionError};
 use tortalk_desktop::state::{Action, Page, PersonId, PlatformCommand};
 use tortalk_node::control::protocol::{Request, Response};
 
@@ -14,9 +14,13 @@ use crate::support::{TestPeer, Window, settings};
 
 /// Sends a request to the app's node through its control socket.
 fn request(dir: &Path, request: Request) -> Response {
+    try_request(dir, request).expect("it is accepted")
+}
+
+fn try_request(dir: &Path, request: Request) -> Result<Response, SessionError> {
     tokio::runtime::Runtime::new().expect("a runtime").block_on(async {
         let session = Session::open(dir, Reach::Profile, profiles::given(None)).await;
-        session.expect("the app's node").request(request).await.expect("it is accepted")
+        session.expect("the app's node").request(request).await
     })
 }
 
@@ -174,4 +178,13 @@ fn quitting_waits_for_a_text_that_was_sent_to_a_suspended_node() {
     drop(suspended);
     alice.wait_for("buy milk");
     alice.wait_for_absence("is not responding");
+}
+
+#[test]
+fn a_setting_that_was_unsaved_before_the_app_connected_is_reported() {
+    let home = tempfile::tempdir().expect("a folder");
+    let (_node, dir) = (TestPeer::start(home.path(), "alice", None), home.path().join("alice"));
+    std::fs::write(dir.join("settings.toml"), "not TOML").expect("the folder is writable");
+    assert!(try_request(&dir, Request::SetName { name: "Alicia".into() }).is_err());
+    Window::open(home.path(), "alice").wait_for("A changed setting cannot be saved yet");
 }

@@ -65,6 +65,9 @@ impl Host for NodeDriver {
                 Ok(Response::Kept { text: self.profile.note(key).map_err(note_error)? })
             }
             Request::Settings => self.settings(),
+            Request::UnsavedSettings => {
+                Ok(Response::UnsavedSettings { unsaved: !self.unsaved.is_empty() })
+            }
             Request::Set { .. } | Request::AddRelay { .. } | Request::RemoveRelay { .. } => {
                 self.change_settings(core, request)
             }
