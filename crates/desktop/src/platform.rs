@@ -23,6 +23,7 @@ use crate::system::files::{self, Dialog, Picked};
 use crate::system::icon::{self, Badge};
 use crate::system::notify::{Notification, Notifier};
 use crate::system::print::{self, PrintOutcome};
+use crate::system::print_folder::PrintFolder;
 use crate::system::qr::{self, Code, ReadError, Source};
 use crate::system::tray::{self, Tray};
 use crate::tr;
@@ -66,7 +67,7 @@ pub struct PlatformServices {
     /// True if the notification service was probed for the settings page that is open.
     has_probed: bool,
     /// Holds the printable recovery sheet until its dialog closes.
-    sheet_folder: Option<tempfile::TempDir>,
+    sheet_folder: Option<PrintFolder>,
     /// The state last shown in the title and icons, so that they are only updated on change.
     shown: Option<(Indicators, &'static str)>,
 }

@@ -2,8 +2,6 @@
 
 use std::sync::Arc;
 
-use tempfile::TempDir;
-
 use super::{home, titled};
 use crate::backend::EventSender;
 use crate::i18n::Translator;
@@ -11,6 +9,7 @@ use crate::notice_text::NoticeText;
 use crate::state::{BackendEvent, NoticeScope, RecoverySheet};
 use crate::system::files::{self, Picked};
 use crate::system::print::{self, PrintOutcome};
+use crate::system::print_folder::PrintFolder;
 use crate::system::sheet;
 use crate::tr;
 
@@ -19,8 +18,8 @@ pub(super) fn print(
     sheet: &RecoverySheet,
     words: &Translator,
     sender: &EventSender,
-) -> Option<TempDir> {
-    let folder = sheet::print_folder();
+) -> Option<PrintFolder> {
+    let folder = PrintFolder::create();
     let folder = folder.map_err(|error| NoticeText::detailed("error-print", error));
     let folder =
         folder.map_err(|text| sender.send(BackendEvent::Failed(NoticeScope::Dialog, text))).ok()?;

@@ -5,7 +5,6 @@ use std::fs::OpenOptions;
 use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 
-use tempfile::TempDir;
 use zeroize::Zeroizing;
 
 use super::pdf::{Font, HEIGHT, Page};
@@ -59,22 +58,6 @@ pub fn save_new(text: &str, folder: &Path, stem: &str) -> io::Result<PathBuf> {
         }
     }
     Err(io::ErrorKind::AlreadyExists.into())
-}
-
-/// Creates a private directory for the page while it is printed, in memory if the session has a
-/// runtime directory.
-///
-/// # Errors
-///
-/// If the directory cannot be created.
-pub fn print_folder() -> io::Result<TempDir> {
-    let parent = std::env::var_os("XDG_RUNTIME_DIR").map(PathBuf::from).filter(|dir| dir.is_dir());
-    let mut builder = tempfile::Builder::new();
-    builder.prefix("tortalk-");
-    // On Windows the temporary directory is the user's own.
-    #[cfg(unix)]
-    builder.permissions(std::os::unix::fs::PermissionsExt::from_mode(0o700));
-    builder.tempdir_in(parent.unwrap_or_else(std::env::temp_dir))
 }
 
 fn write(text: &str, path: &Path, options: &mut OpenOptions) -> io::Result<()> {

@@ -171,3 +171,21 @@ fn an_unconfirmed_recovery_sheet_keeps_the_app_open() {
     app.quit();
     desktop.launch(&alice).wait_for(INTERRUPTED);
 }
+
+#[test]
+#[ignore = "slow: real windows"]
+fn a_sheet_that_was_printed_before_a_crash_is_deleted_at_the_next_start() {
+    let desktop = Desktop::new();
+    let alice = desktop.profile("Alice");
+    let app = desktop.launch(&alice);
+    app.click("Settings");
+    app.click("Create");
+    app.click("Print");
+    let page = wait_for("the PDF viewer", || desktop.opened().pop());
+    desktop.launch(&desktop.profile("Bob")).quit();
+    app.kill();
+    assert!(Path::new(&page).exists(), "another instance leaves an open sheet alone");
+    let app = desktop.launch(&alice);
+    app.wait_for(INTERRUPTED);
+    wait_eq(|| Path::new(&page).exists(), false);
+}

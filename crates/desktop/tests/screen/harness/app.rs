@@ -59,6 +59,13 @@ impl<'a> App<'a> {
         assert!(self.wait_for_exit().success());
     }
 
+    /// Ends the app as a crash would.
+    #[track_caller]
+    pub(crate) fn kill(self) {
+        self.process.borrow_mut().signal(Signal::KILL);
+        self.wait_for_exit();
+    }
+
     /// Runs `input` between SIGSTOP and SIGCONT, so the app receives its events all at once.
     /// Widgets cannot be read meanwhile.
     #[track_caller]
