@@ -178,7 +178,7 @@ fn a_request_is_listed_even_if_its_chat_is_archived() {
     state.people.get_mut(&id(BOB)).expect("a contact").chat.archived = true;
     let mut window = open(state);
     report(&mut window, json!({ "state": "asked" }));
-    assert!(shows_text(&window, "Bob, Request: direct link"));
+    assert!(shows_text(&window, "Bob 0b0b, Request: direct link"));
     report(&mut window, json!({ "state": "idle" }));
     assert!(window.state().state.chats().iter().all(|person| person.id != id(BOB)));
 }

@@ -22,7 +22,7 @@ fn conversations_show_their_last_message() {
     );
     let top = |name: &str| window.get_by_label_contains(name).rect().top();
     assert!(top("I'm at the north entrance") < top("Carol, I have"), "the newest stands first");
-    assert!(shows_text(&window, "Tomás, Request pending"));
+    assert!(shows_text(&window, "Tomás aa33, Request pending"));
 }
 
 #[test]
@@ -58,8 +58,8 @@ fn an_unsent_message_hides_a_draft_but_not_an_unread_message() {
         kind: None,
     }));
     let window = open(state);
-    assert!(shows_text(&window, "Bob, Not sent: stuck"));
-    assert!(names(&window, "Bob, Not sent")[0].contains("12:"));
+    assert!(shows_text(&window, "Bob 0b0b, Not sent: stuck"));
+    assert!(names(&window, "Bob 0b0b, Not sent")[0].contains("12:"));
     assert!(shows_text(&window, "Carol, I have your note"));
 }
 
@@ -71,7 +71,7 @@ fn a_click_opens_a_conversation_and_a_draft_is_shown_as_one() {
     assert_eq!(window.state().state.page, Page::Chat(id(CAROL)));
     window.state_mut().state.handle_action(Action::Draft(id(BOB), "half a\nsentence".into()));
     window.run();
-    assert!(shows_text(&window, "Bob, Draft: half a sentence"));
+    assert!(shows_text(&window, "Bob 0b0b, Draft: half a sentence"));
 }
 
 #[test]
@@ -106,6 +106,16 @@ fn namesakes_are_distinguished_by_differing_digits() {
 }
 
 #[test]
+fn a_screen_reader_hears_the_digits_of_namesakes() {
+    let mut state = populated_state();
+    put_contacts(&mut state, vec![contact("abcd1111", "Bob"), contact("ef012222", "Dana")]);
+    let window = open(state);
+    for row in ["Bob abcd, ", "Bob 39f1, contact request", "Dana 40de, connected"] {
+        assert!(shows_text(&window, row), "{row}");
+    }
+}
+
+#[test]
 fn the_chat_header_shows_digits_if_the_name_looks_like_another_chat() {
     for (name, is_ambiguous) in [("B\u{43e}b", true), ("Note to se1f", true), ("Rob", false)] {
         let mut state = populated_state();
@@ -128,7 +138,7 @@ fn a_long_name_does_not_push_its_digits_out_of_the_chat_header() {
 #[test]
 fn requests_and_nearby_peers_open_their_pages() {
     let mut window = open(populated_state());
-    click(&mut window, "Bob, contact request");
+    click(&mut window, "Bob 39f1, contact request");
     assert_eq!(window.state().state.page, Page::Request(id("39f17105")));
     click(&mut window, "Dana, connected, Add contact");
     assert_eq!(window.state().state.page, Page::Hello(id("40de1f6b")));
@@ -155,7 +165,7 @@ fn many_requests_do_not_hide_contacts() {
 fn a_search_finds_people_without_accents_and_asks_for_messages() {
     let mut window = open(populated_state());
     type_into(&mut window, "Search", "tomas");
-    assert_eq!(names(&window, "Tomás,").len(), 2, "a contact and somebody nearby");
+    assert_eq!(names(&window, "Tomás ").len(), 2, "a contact and somebody nearby");
     assert!(!shows_text(&window, "Carol,"));
     let asked = window.state().effects.last().cloned();
     let Some(Effect::Request(Request::Timeline { with: None, search: Some(words), .. }, why)) =

@@ -332,7 +332,7 @@ fn chat_accessible_name(
     scene: ViewContext<'_>,
 ) -> String {
     let tr = |id| scene.words.tr(id).into_owned();
-    let mut said = vec![scene.title_of(&person.id).into_owned()];
+    let mut said = vec![scene.distinct_title_of(&person.id)];
     let lead = last.lead.as_ref().map(|(lead, _)| format!("{lead} ")).unwrap_or_default();
     said.push(format!("{lead}{}", last.text));
     said.extend(time.map(str::to_owned));
@@ -341,7 +341,7 @@ fn chat_accessible_name(
     }
     for (so, id) in [
         (person.is_online(), "side-here"),
-        (person.verified, "side-verified"),
+        (scene.state.is_verified(person), "side-verified"),
         (muted, "side-muted"),
         (person.chat.pinned, "chat-pinned"),
     ] {
@@ -364,7 +364,8 @@ fn request_row(ui: &mut Ui, line: &RequestedLine, scene: ViewContext<'_>) -> Res
     let shown = name_or_placeholder(own_name, &somebody);
     let says = scene.words.tr("side-says-hello");
     let chosen = scene.state.page == Page::Request(id.clone());
-    let said = format!("{shown}, {}", scene.words.tr("side-asks"));
+    let distinct = scene.names.disambiguate(shown, &id);
+    let said = format!("{distinct}, {}", scene.words.tr("side-asks"));
     let (row, response, fill) = widgets::list_row(ui, 56.0, &said, chosen);
     let at = side.start(row, 30.0);
     widgets::avatar(ui, at, 36.0, &face(&id, own_name));
@@ -409,7 +410,8 @@ fn nearby_row(ui: &mut Ui, who: &NearbyPeer, scene: ViewContext<'_>) -> Response
     let shown = name_or_placeholder(&who.name, &somebody);
     let does = scene.words.tr(if who.wants_contact { "side-add-back" } else { "side-say-hello" });
     let chosen = scene.state.page == Page::Hello(who.id.clone());
-    let said = format!("{shown}, {}, {does}", scene.words.tr("side-here"));
+    let distinct = scene.names.disambiguate(shown, &who.id);
+    let said = format!("{distinct}, {}, {does}", scene.words.tr("side-here"));
     let (row, response, fill) = widgets::list_row(ui, 48.0, &said, chosen);
     let at = side.start(row, 30.0);
     widgets::avatar(ui, at, 32.0, &face(&who.id, &who.name));
