@@ -30,6 +30,7 @@
 mod direction;
 mod fonts;
 pub mod icons;
+pub(crate) mod keys;
 pub mod text;
 pub mod theme;
 pub mod widgets;

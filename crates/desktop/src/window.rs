@@ -120,7 +120,7 @@ pub fn show(
     let scene = ViewContext { state, words, names: &names, now, narrow: all.width() < ONE_COLUMN };
     ui.painter().rect_filled(all, 0, theme::of(ui).page);
     registry::forget_closed_fields(ui.ctx());
-    edit_menu::close_on_key(ui);
+    edit_menu::handle_keys(ui);
     edit_menu::translate_insert_keys(ui);
     // Consumed, because egui would close the window on this shortcut.
     if ui.input_mut(|input| input.consume_shortcut(&QUIT)) {

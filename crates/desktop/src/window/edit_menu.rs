@@ -17,10 +17,13 @@ const ENTRIES: [(EditCommand, Icon, &str, &str); 4] = [
     (EditCommand::SelectAll, Icon::Type, "edit-select-all", "Ctrl A"),
 ];
 
-/// Closes the popup on any key. Runs before the views, so that Esc does not also close a dialog.
-pub(super) fn close_on_key(ui: &Ui) {
-    if registry::popup(ui.ctx()).is_none() {
-        return;
+/// Operates the menu, and closes the popup on any other key. Runs before the views, so that Esc
+/// does not also close a dialog, and Enter sends nothing.
+pub(super) fn handle_keys(ui: &Ui) {
+    match registry::popup(ui.ctx()) {
+        None => return,
+        Some(Popup::Menu { can_copy, highlighted, .. }) => navigate(ui, can_copy, highlighted),
+        Some(Popup::TooLong { .. }) => {}
     }
     let is_key =
         |event: &Event| matches!(event, Event::Key { pressed: true, .. } | Event::Paste(_));
@@ -47,14 +50,13 @@ pub(super) fn show(ui: &Ui, words: &Translator) {
     let mut chosen = None;
     let close = match registry::popup(ui.ctx()) {
         None => return,
-        Some(Popup::Menu { at, can_copy, .. }) => {
+        Some(Popup::Menu { at, can_copy, highlighted, .. }) => {
             widgets::menu(ui, "edit menu", Rect::from_min_max(at, at), |ui| {
                 for (command, icon, label, keys) in ENTRIES {
-                    let enabled =
-                        can_copy || !matches!(command, EditCommand::Cut | EditCommand::Copy);
-                    let label = words.tr(label);
-                    let row = |ui: &mut Ui| menu_row(ui, MenuIcon::Icon(icon), &label, keys, false);
-                    if ui.add_enabled_ui(enabled, row).inner.clicked() {
+                    let (label, is_current) = (words.tr(label), highlighted == Some(command));
+                    let row =
+                        |ui: &mut Ui| menu_row(ui, MenuIcon::Icon(icon), &label, keys, is_current);
+                    if ui.add_enabled_ui(is_enabled(command, can_copy), row).inner.clicked() {
                         chosen = Some(command);
                     }
                 }
@@ -70,4 +72,27 @@ pub(super) fn show(ui: &Ui, words: &Translator) {
     if close || chosen.is_some() {
         registry::close_popup(ui.ctx(), chosen);
     }
+}
+
+/// Moves the highlight on the arrow keys, and executes its entry on Enter.
+fn navigate(ui: &Ui, can_copy: bool, highlighted: Option<EditCommand>) {
+    let pressed = |key| ui.input_mut(|input| input.consume_key(Modifiers::NONE, key));
+    if pressed(Key::Enter) {
+        return registry::close_popup(ui.ctx(), highlighted.or(Some(EditCommand::Dismiss)));
+    }
+    let mut order = ENTRIES.map(|(command, ..)| command);
+    if pressed(Key::ArrowUp) {
+        order.reverse();
+    } else if !pressed(Key::ArrowDown) {
+        return;
+    }
+    let later = order.into_iter().skip_while(|command| Some(*command) != highlighted).skip(1);
+    registry::highlight(
+        ui.ctx(),
+        later.chain(order).find(|command| is_enabled(*command, can_copy)),
+    );
+}
+
+const fn is_enabled(command: EditCommand, can_copy: bool) -> bool {
+    can_copy || !matches!(command, EditCommand::Cut | EditCommand::Copy)
 }

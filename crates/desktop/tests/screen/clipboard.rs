@@ -109,6 +109,33 @@ fn the_context_menu_and_the_middle_button_edit_text() {
 
 #[test]
 #[ignore = "slow: real windows"]
+fn the_context_menu_of_a_field_works_by_keyboard() {
+    let desktop = Desktop::new();
+    let alice = desktop.profile("Alice");
+    let bob = alice.add_contact("Bob");
+    let app = desktop.launch(&alice);
+    app.click("Bob");
+    app.wait_for_focus(COMPOSER);
+    app.type_text("first");
+    // No entry, "Select all", and "Cut".
+    for (open, choose) in [("Menu", "Return"), ("shift+F10", "Up Return"), ("Menu", "Down Return")]
+    {
+        app.key(open);
+        app.wait_for("Select all");
+        app.key(choose);
+        app.wait_for_absence("Select all");
+    }
+    wait_eq(|| desktop.selection(Selection::Clipboard), "first");
+    app.type_text("second ");
+    // Without a selection, "Paste" is the first enabled entry.
+    app.key("Menu Down Return");
+    app.wait_for_value(COMPOSER, "second first");
+    app.key("Return");
+    wait_eq(|| bob.received(), ["second first"]);
+}
+
+#[test]
+#[ignore = "slow: real windows"]
 fn the_insert_and_delete_keys_paste_copy_and_cut() {
     let desktop = Desktop::new();
     let alice = desktop.profile("Alice");

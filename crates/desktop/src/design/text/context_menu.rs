@@ -5,6 +5,7 @@ use eframe::egui::{Event, Id, PointerButton, Rect, Ui};
 
 use super::registry::{self, EditCommand, Popup};
 use super::selection::{select, selection};
+use crate::design::keys::is_menu_key_pressed;
 
 /// The menu state of one field during one frame.
 pub(super) struct ContextMenu {
@@ -53,13 +54,14 @@ impl ContextMenu {
         } else if self.is_open && !any_pressed {
             select(ui, self.field, self.selection);
         }
-        if is_aimed_at
-            && clicked
-            && let Some(at) = position
-        {
+        let by_key =
+            ui.memory(|memory| memory.has_focus(self.field)) && is_menu_key_pressed(ui.ctx());
+        let click = position.filter(|_| is_aimed_at && clicked);
+        if let Some(at) = click.or_else(|| by_key.then(|| frame.left_center())) {
             let can_copy = selected.is_some() && !is_masked;
             let selection = selection(ui, self.field);
-            registry::open_popup(ui.ctx(), self.field, Popup::Menu { at, selection, can_copy });
+            let menu = Popup::Menu { at, selection, can_copy, highlighted: None };
+            registry::open_popup(ui.ctx(), self.field, menu);
         }
     }
 }

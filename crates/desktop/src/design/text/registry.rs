@@ -18,6 +18,8 @@ pub enum Popup {
         selection: Option<CCursorRange>,
         /// Text is selected and is not masked.
         can_copy: bool,
+        /// The entry that Enter executes. The field keeps the focus.
+        highlighted: Option<EditCommand>,
     },
     /// An insertion was refused.
     TooLong {
@@ -83,6 +85,15 @@ pub fn close_popup(ctx: &Context, command: Option<EditCommand>) {
         None => registry.popup = None,
     });
     ctx.request_repaint();
+}
+
+/// Highlights an entry of the open context menu.
+pub(crate) fn highlight(ctx: &Context, entry: Option<EditCommand>) {
+    with(ctx, |registry| {
+        if let Some((_, Popup::Menu { highlighted, .. })) = &mut registry.popup {
+            *highlighted = entry;
+        }
+    });
 }
 
 pub(super) fn open_popup(ctx: &Context, field: Id, popup: Popup) {

@@ -13,6 +13,7 @@ use super::virtual_list::{self, ScrollAnchor, Viewport, VisibleBubble};
 use super::{
     ChatContext, hover_buttons, links, menu, multi_select, reaction_picker, scroll, steps,
 };
+use crate::design::keys::is_menu_key_pressed;
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{galley, wrapped_label};
 use crate::state::{Action, Dialog, LoadState, MessageAction, PageDirection, Thread};
@@ -273,7 +274,8 @@ fn handle_clicks(
         let emoji = done.reaction_clicked.as_deref().filter(|_| talk.person.chat.has_actions());
         out.extend(emoji.map(|emoji| reaction_picker::toggle(talk, item, emoji)));
     }
-    let by_key = done.bubble.clicked() && !done.bubble.clicked_by(PointerButton::Primary);
+    let by_key = done.bubble.clicked() && !done.bubble.clicked_by(PointerButton::Primary)
+        || done.bubble.has_focus() && is_menu_key_pressed(&done.bubble.ctx);
     // The quote, the links and the delivery state lie above the bubble and take its clicks.
     let by_pointer = done.bubble.contains_pointer()
         && done.bubble.ctx.input(|input| input.pointer.secondary_clicked());

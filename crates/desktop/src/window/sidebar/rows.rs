@@ -2,7 +2,7 @@
 
 use eframe::egui::style::ScrollAnimation;
 use eframe::egui::text::LayoutJob;
-use eframe::egui::{Color32, Key, Rect, Response, Ui, pos2, vec2};
+use eframe::egui::{Color32, Rect, Response, Ui, pos2, vec2};
 use tortalk_node::control::protocol::{ContentKind, RequestedLine, TimelineItem};
 
 use super::entries::{SidebarEntry, click_action};
@@ -10,6 +10,7 @@ use super::menu::RowMenu;
 use super::{SidebarState, ViewContext, face};
 use crate::design::LayoutDirection;
 use crate::design::icons::{self, Icon, icon};
+use crate::design::keys::is_menu_key_pressed;
 use crate::design::text::bidi::{self, RtlAlign};
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{self, Anchor};
@@ -113,10 +114,7 @@ fn menu_request(ui: &Ui, row: &Response) -> Option<(Rect, bool)> {
         let at = row.interact_pointer_pos().unwrap_or_else(|| row.rect.center());
         return Some((Rect::from_min_max(at, at), false));
     }
-    let asked = ui.input(|input| {
-        input.key_pressed(Key::Menu) || (input.modifiers.shift && input.key_pressed(Key::F10))
-    });
-    (row.has_focus() && asked).then_some((row.rect, true))
+    (row.has_focus() && is_menu_key_pressed(ui.ctx())).then_some((row.rect, true))
 }
 
 /// Renders non-interactive text.

@@ -290,6 +290,18 @@ fn a_message_has_a_menu() {
 }
 
 #[test]
+fn the_menu_key_opens_the_menu_of_the_focused_message() {
+    for (modifiers, key) in [(Modifiers::NONE, Key::Menu), (Modifiers::SHIFT, Key::F10)] {
+        let mut window = open_chat(FakeNode::with([message_line("in", "Take this", 3)]));
+        find(&window, "Take this").expect("it is there").focus();
+        window.run();
+        press(&mut window, modifiers, key);
+        click(&mut window, "Copy");
+        assert_eq!(copied(&window), Some("Take this"));
+    }
+}
+
+#[test]
 fn the_menu_copies_a_link() {
     let text = "The timetable has changed again, so look at https://example.org/ferry.";
     let mut window = open_chat(FakeNode::with([message_line("in", text, 3)]));
