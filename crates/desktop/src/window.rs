@@ -6,7 +6,7 @@ use std::fmt::Debug;
 use std::hash::Hash;
 use std::time::Duration;
 
-use eframe::egui::{Key, KeyboardShortcut, Modifiers, Rect, Ui, UiBuilder};
+use eframe::egui::{Key, KeyboardShortcut, Modifiers, Rect, Ui, UiBuilder, ViewportCommand};
 
 use crate::design::text::registry;
 use crate::design::{LayoutDirection, theme};
@@ -125,6 +125,9 @@ pub fn show(
     // Consumed, because egui would close the window on this shortcut.
     if ui.input_mut(|input| input.consume_shortcut(&QUIT)) {
         out.push(Action::Platform(PlatformCommand::Quit));
+    }
+    if ui.input_mut(|input| input.consume_shortcut(&CLOSE)) {
+        ui.ctx().send_viewport_cmd(ViewportCommand::Close);
     }
     if state.stage == ProfileStage::Open && !state.lock_is_pending {
         show_profile(ui, all, scene, memory, out);
@@ -276,6 +279,9 @@ const LOCK: KeyboardShortcut = KeyboardShortcut::new(Modifiers::COMMAND, Key::L)
 
 /// Shortcut for "Quit torTalk". It also works while no profile is open.
 const QUIT: KeyboardShortcut = KeyboardShortcut::new(Modifiers::COMMAND, Key::Q);
+
+/// Shortcut for the window's close button. egui would delete a word of the draft.
+const CLOSE: KeyboardShortcut = KeyboardShortcut::new(Modifiers::COMMAND, Key::W);
 
 /// Handles the global keyboard shortcuts.
 fn handle_shortcuts(

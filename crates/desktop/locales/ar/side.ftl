@@ -116,6 +116,7 @@ side-keys-line = بدء سطر جديد
 side-keys-again = تعديل رسالتك الأخيرة (في حقل فارغ)
 side-keys-through = العنصر التالي أو السابق
 side-keys-close = إغلاق أو رجوع
+side-keys-close-window = إغلاق النافذة
 side-keys-size = تكبير، تصغير، إعادة الضبط
 side-keys-this = عرض اختصارات لوحة المفاتيح
 

@@ -105,6 +105,7 @@ side-keys-line = Neue Zeile
 side-keys-again = Deine letzte Nachricht bearbeiten (im leeren Eingabefeld)
 side-keys-through = Nächstes oder vorheriges Element
 side-keys-close = Schließen oder zurück
+side-keys-close-window = Fenster schließen
 side-keys-size = Vergrößern, verkleinern, zurücksetzen
 side-keys-this = Tastenkürzel anzeigen
 

@@ -126,6 +126,7 @@ side-keys-line = New line
 side-keys-again = Edit your last message (in an empty message field)
 side-keys-through = Next or previous control
 side-keys-close = Close or go back
+side-keys-close-window = Close the window
 side-keys-size = Zoom in, zoom out, reset zoom
 side-keys-this = Show keyboard shortcuts
 

@@ -105,6 +105,7 @@ side-keys-line = Nueva línea
 side-keys-again = Editar tu último mensaje (con el campo vacío)
 side-keys-through = Control siguiente o anterior
 side-keys-close = Cerrar o volver
+side-keys-close-window = Cerrar la ventana
 side-keys-size = Ampliar, reducir, restablecer el zoom
 side-keys-this = Mostrar atajos de teclado
 

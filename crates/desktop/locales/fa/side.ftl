@@ -103,6 +103,7 @@ side-keys-line = رفتن به خط بعد
 side-keys-again = ویرایش آخرین پیام شما (در کادر خالی)
 side-keys-through = مورد بعدی یا قبلی
 side-keys-close = بستن یا بازگشت
+side-keys-close-window = بستن پنجره
 side-keys-size = بزرگ‌نمایی، کوچک‌نمایی، بازنشانی
 side-keys-this = نمایش میان‌برهای صفحه‌کلید
 

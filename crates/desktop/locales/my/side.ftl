@@ -102,6 +102,7 @@ side-keys-line = စာကြောင်းသစ် စရန်
 side-keys-again = သင့်နောက်ဆုံးစာကို ပြင်ရန် (အကွက်အလွတ်တွင်)
 side-keys-through = နောက် သို့မဟုတ် ယခင် ခလုတ်
 side-keys-close = ပိတ်ရန် သို့မဟုတ် နောက်ပြန်ရန်
+side-keys-close-window = ဝင်းဒိုးကို ပိတ်ရန်
 side-keys-size = ချဲ့ရန်၊ ချုံ့ရန်၊ မူလအရွယ်
 side-keys-this = ကီးဘုတ် ဖြတ်လမ်းများ ပြရန်
 

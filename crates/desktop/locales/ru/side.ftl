@@ -111,6 +111,7 @@ side-keys-line = Новая строка
 side-keys-again = Изменить последнее сообщение (в пустом поле)
 side-keys-through = Следующий или предыдущий элемент
 side-keys-close = Закрыть или вернуться
+side-keys-close-window = Закрыть окно
 side-keys-size = Увеличить, уменьшить, сбросить масштаб
 side-keys-this = Показать сочетания клавиш
 

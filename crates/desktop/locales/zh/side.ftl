@@ -102,6 +102,7 @@ side-keys-line = 换行
 side-keys-again = 编辑你的上一条消息（输入框为空时）
 side-keys-through = 下一个或上一个控件
 side-keys-close = 关闭或返回
+side-keys-close-window = 关闭窗口
 side-keys-size = 放大、缩小、重置缩放
 side-keys-this = 显示快捷键
 

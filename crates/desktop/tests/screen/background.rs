@@ -281,3 +281,21 @@ fn a_chosen_profile_has_only_one_window() {
     first.wait_for("Settings");
     assert!(choose_work().wait_for_exit().success());
 }
+
+#[test]
+#[ignore = "slow: real windows"]
+fn ctrl_w_closes_the_window_and_keeps_the_draft() {
+    let desktop = Desktop::new();
+    let tray = desktop.tray();
+    let alice = desktop.profile("Alice");
+    let _bob = alice.add_contact("Bob");
+    let app = desktop.launch(&alice);
+    wait_for_tray(&app);
+    app.click("Bob");
+    app.wait_for_focus("Message Bob");
+    app.type_text("half a thought");
+    app.key("ctrl+w");
+    wait_eq(|| app.window(), None);
+    tray.activate();
+    app.wait_for_value("Message Bob", "half a thought");
+}

@@ -154,8 +154,10 @@ fn an_unconfirmed_recovery_sheet_keeps_the_app_open() {
     let app = desktop.launch(&alice);
     tray.wait_for_icon();
     app.click("Settings");
-    let ways: [&dyn Fn(); 3] =
-        [&|| app.close_window(), &|| app.key("ctrl+q"), &|| tray.choose("Quit torTalk")];
+    let ways: [&dyn Fn(); 4] =
+        [&|| app.close_window(), &|| app.key("ctrl+w"), &|| app.key("ctrl+q"), &|| {
+            tray.choose("Quit torTalk")
+        }];
     for close in ways {
         app.click("Create");
         app.wait_for("Nothing changes until you confirm.");

@@ -17,6 +17,7 @@ const SHORTCUTS: &[(&str, &str)] = &[
     ("Ctrl E", "talk-emoji"),
     ("Ctrl O", "files-attach"),
     ("Ctrl L", "settings-lock-now"),
+    ("Ctrl W", "side-keys-close-window"),
     ("Ctrl Q", "side-palette-quit"),
     ("Alt ↑  Alt ↓", "side-keys-next"),
     ("Ctrl 1 – 9", "side-keys-first"),
