@@ -146,9 +146,7 @@ fn read_wayland() -> Option<Paste> {
             sender.send(pipe.take(TEXT_BYTES_MAX as u64).read_to_end(&mut text).map(|_| text));
     });
     Some(match received.recv_timeout(ANSWER_TIMEOUT) {
-        Ok(Ok(text)) if !text.is_empty() => {
-            Paste::Content(Event::Paste(String::from_utf8_lossy(&text).replace("\r\n", "\n")))
-        }
+        Ok(Ok(text)) => Paste::text(text),
         Err(RecvTimeoutError::Timeout) => Paste::Unanswered,
         _ => Paste::EMPTY,
     })
