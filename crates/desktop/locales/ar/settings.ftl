@@ -189,6 +189,7 @@ settings-relay-not-yet-valid = شهادته لم تصبح صالحة بعد. ا�
 settings-relay-other-name = شهادته لاسم آخر. اكتب العنوان تمامًا كما أُعطي لك.
 settings-relay-unknown-issuer = شهادته ليست من جهة موثوقة. اطلب من المشغّل شهادة موثوقة أو عنوان onion.
 settings-relay-no-tls = لا يدعم الاتصالات المشفّرة. تحقق من العنوان أو اطلب من المشغّل عنوان onion. لاستخدامه بلا تشفير، أزله ثم أضفه من جديد بعنوان يبدأ بـ http.
+settings-relay-adopted-no-tls = لا يدعم الاتصالات المشفّرة. تحقق من العنوان أو اطلب من المشغّل عنوان onion. لاستخدامه بلا تشفير، أضفه بعنوان يبدأ بـ http.
 settings-relay-other-tls = إصدار TLS لديه قديم جدًا. اطلب من المشغّل تحديثه.
 settings-relay-in-the-clear = غير مستخدم لأن http:// غير مشفّر. استخدم https:// إن كانت للمرحّل شهادة.
 settings-relay-no-authorities = لا يثق هذا الحاسوب بأي شهادة. ثبّت الشهادات، وغالبًا ما تكون في الحزمة ca-certificates.

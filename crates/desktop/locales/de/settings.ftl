@@ -188,6 +188,7 @@ settings-relay-not-yet-valid = Sein Zertifikat gilt noch nicht. Frag den Betreib
 settings-relay-other-name = Sein Zertifikat ist für einen anderen Namen. Schreib die Adresse genau so, wie du sie bekommen hast.
 settings-relay-unknown-issuer = Das Zertifikat stammt von keiner vertrauenswürdigen Stelle. Bitte den Betreiber um ein vertrauenswürdiges Zertifikat oder eine Onion-Adresse.
 settings-relay-no-tls = Es unterstützt keine verschlüsselten Verbindungen. Prüfe die Adresse oder bitte den Betreiber um eine Onion-Adresse. Um es unverschlüsselt zu nutzen, entferne es und füge es mit einer http://-Adresse erneut hinzu.
+settings-relay-adopted-no-tls = Es unterstützt keine verschlüsselten Verbindungen. Prüfe die Adresse oder bitte den Betreiber um eine Onion-Adresse. Um es unverschlüsselt zu nutzen, füge es mit einer http://-Adresse hinzu.
 settings-relay-other-tls = Die TLS-Version ist zu alt. Bitte den Betreiber um ein Update.
 settings-relay-in-the-clear = Nicht verwendet, weil http:// unverschlüsselt ist. Verwende https://, wenn das Relay ein Zertifikat hat.
 settings-relay-no-authorities = Dieser Computer vertraut gar keinen Zertifikaten. Installier sie, oft als Paket ca-certificates.

@@ -196,6 +196,7 @@ settings-relay-not-yet-valid = Its certificate is not valid yet. Ask the operato
 settings-relay-other-name = Its certificate is for a different host name. Enter the address exactly as the operator gave it.
 settings-relay-unknown-issuer = Its certificate is not from a trusted authority. Ask the operator for a trusted certificate or an onion address.
 settings-relay-no-tls = It does not support encrypted connections. Check the address, or ask the operator for an onion address. To use it unencrypted, remove it and add it again with an http:// address.
+settings-relay-adopted-no-tls = It does not support encrypted connections. Check the address, or ask the operator for an onion address. To use it unencrypted, add it with an http:// address.
 settings-relay-other-tls = Its TLS version is too old. Ask the operator to update it.
 settings-relay-in-the-clear = Not used, because http:// is not encrypted. Use https:// if the relay has a certificate.
 settings-relay-no-authorities = This computer has no trusted root certificates. Install them (usually the ca-certificates package).

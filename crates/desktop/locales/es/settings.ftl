@@ -188,6 +188,7 @@ settings-relay-not-yet-valid = Su certificado aún no es válido. Pregunta al op
 settings-relay-other-name = Su certificado es para otro nombre. Escribe la dirección tal como te la dieron.
 settings-relay-unknown-issuer = Su certificado no es de una autoridad de confianza. Pide al operador un certificado de confianza o una dirección onion.
 settings-relay-no-tls = No admite conexiones cifradas. Comprueba la dirección o pide al operador una dirección onion. Para usarlo sin cifrar, quítalo y añádelo de nuevo con una dirección http://.
+settings-relay-adopted-no-tls = No admite conexiones cifradas. Comprueba la dirección o pide al operador una dirección onion. Para usarlo sin cifrar, añádelo con una dirección http://.
 settings-relay-other-tls = Su versión de TLS es demasiado antigua. Pide al operador que la actualice.
 settings-relay-in-the-clear = No se usa porque http:// no está cifrado. Usa https:// si el relé tiene certificado.
 settings-relay-no-authorities = Este equipo no confía en ningún certificado. Instálalos, a menudo con el paquete ca-certificates.

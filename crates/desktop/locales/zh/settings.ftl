@@ -185,6 +185,7 @@ settings-relay-not-yet-valid = 它的证书还没有生效。问问运营者，�
 settings-relay-other-name = 它的证书属于另一个名称。请完全照对方给你的写法填写地址。
 settings-relay-unknown-issuer = 这台电脑信任的机构都没有为它的证书担保。请运营者换一个证书，或索取它的 onion 地址。
 settings-relay-no-tls = 不支持加密连接。请检查地址，或向运营者索取 onion 地址。如需不加密使用，请先移除它，再用 http:// 地址重新添加。
+settings-relay-adopted-no-tls = 不支持加密连接。请检查地址，或向运营者索取 onion 地址。如需不加密使用，请用 http:// 地址添加它。
 settings-relay-other-tls = 其 TLS 版本过旧。请运营者更新。
 settings-relay-in-the-clear = http:// 未加密，因此未使用。如果中继有证书，请使用 https://。
 settings-relay-no-authorities = 这台电脑不信任任何证书。请安装证书，通常是软件包 ca-certificates。

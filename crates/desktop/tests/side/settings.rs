@@ -667,3 +667,19 @@ fn an_adopted_relay_that_needs_consent_is_added_without_typing_its_address() {
         assert_eq!(last_request(&window), Some(&Request::AddRelay { url, insecure }));
     }
 }
+
+#[test]
+fn an_adopted_relay_without_tls_gets_advice_that_works() {
+    for (relay_state, can_be_added) in [(RelayState::NotPrivate, true), (RelayState::Safety, false)]
+    {
+        let (mut state, mut status) = (populated_state(), fixtures::status());
+        let relay = &mut status.relays[0];
+        (relay.adopted, relay.state) = (true, relay_state);
+        (relay.url, relay.reason) = ("other.example:8443".into(), Some(Unreached::NoTls));
+        put_status(&mut state, status);
+        let mut window = settings(state);
+        window.get_by_label_contains("Relays store").click();
+        window.run();
+        assert_eq!(shows_text(&window, "unencrypted, add it with"), can_be_added);
+    }
+}

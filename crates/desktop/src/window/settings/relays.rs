@@ -60,7 +60,11 @@ fn relays(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
         ui.push_id(&relay.url, |ui| relay_row(ui, desk, relay, line));
     }
     for line in state.relays().iter().filter(|line| line.adopted) {
-        let (how, glyph) = relay_status::describe(desk.scene, Some((line.state, line.reason)));
+        let (mut how, glyph) = relay_status::describe(desk.scene, Some((line.state, line.reason)));
+        // The usual advice to remove it first would also remove the button with its address.
+        if (line.state, line.reason) == (RelayState::NotPrivate, Some(Unreached::NoTls)) {
+            how = desk.scene.words.tr("settings-relay-adopted-no-tls").into_owned();
+        }
         let how = relay_status::without_full_stop(&how);
         let how = tr!(desk.scene.words, "settings-relay-adopted", how = how);
         let mut lines = vec![how];
