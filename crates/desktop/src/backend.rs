@@ -23,6 +23,7 @@ use tortalk_node::{NodeError, StartError};
 use tortalk_node::{SETTINGS_FILE, SettingsChange};
 
 use crate::notice_text::NoticeText;
+use crate::options::DEFAULT_PROFILE;
 use crate::state::{
     BackendEvent, Effect, Finding, ProfileEntry, ProfileStage, RequestFailure, RequestTag, Secret,
 };
@@ -43,8 +44,6 @@ pub use event_sender::EventSender;
 use files::{Closing, SendQueue};
 use recover::PendingRecovery;
 
-/// Name of the profile created on first start.
-pub(crate) const DEFAULT_PROFILE: &str = "default";
 /// Time allowed for queued writes to finish when the profile is closed.
 const FLUSH_TIMEOUT: Duration = Duration::from_secs(5);
 /// The time after which a shared node that has not answered a write counts as stalled.

@@ -2,6 +2,9 @@
 
 use std::path::PathBuf;
 
+/// The name of the profile that is used if none is named.
+pub(crate) const DEFAULT_PROFILE: &str = "default";
+
 /// Startup options.
 #[derive(Debug, Clone, Default)]
 pub struct Options {

@@ -207,7 +207,7 @@ impl PlatformServices {
     }
 
     /// Prepares for a new window, whose title and icon do not show the unread count yet.
-    pub const fn window_opened(&mut self) {
+    pub fn window_opened(&mut self) {
         self.shown = None;
     }
 
@@ -245,8 +245,8 @@ impl PlatformServices {
     /// Keeps the title and the icons in step with the state.
     pub fn show_indicators(&mut self, ctx: &Context, words: &Translator, state: &State) {
         let indicators = Indicators::of(state);
-        let now = (indicators, words.language.code);
-        let before = self.shown.replace(now);
+        let now = (indicators.clone(), words.language.code);
+        let before = self.shown.replace(now.clone());
         if before == Some(now) {
             return;
         }

@@ -10,8 +10,9 @@ use clap::Parser;
 use tortalk_client::profiles;
 
 use crate::app::{App, Options, instance};
-use crate::backend::{DEFAULT_PROFILE, EventSender, profiles_dir};
+use crate::backend::{EventSender, profiles_dir};
 use crate::i18n::Translator;
+use crate::options::DEFAULT_PROFILE;
 use crate::shell::{Shell, ShellError};
 use crate::system::notify;
 use crate::system::single_instance;

@@ -21,6 +21,7 @@ use tortalk_node::profile::Salvaged;
 use zeroize::Zeroizing;
 
 use crate::notice_text::NoticeText;
+use crate::options::DEFAULT_PROFILE;
 use crate::prefs::Prefs;
 
 mod actions;
@@ -628,6 +629,13 @@ impl std::fmt::Debug for Secret {
 }
 
 impl State {
+    /// Returns the profile's name. Most users have only the default profile, whose name would mean
+    /// nothing to them.
+    pub(crate) fn profile_name(&self) -> Option<String> {
+        let name = self.folder.as_deref()?.file_name()?;
+        (name != DEFAULT_PROFILE).then(|| name.to_string_lossy().into_owned())
+    }
+
     /// Returns the number of unread messages from unmuted contacts.
     pub fn unread(&self) -> u64 {
         self.count_unread(|_| true)

@@ -6,7 +6,7 @@ use std::path::Path;
 
 use tortalk_client::profiles;
 
-use crate::backend::DEFAULT_PROFILE;
+use crate::options::DEFAULT_PROFILE;
 use crate::system::autostart::Autostart;
 
 /// The entries that would open a profile at login. The first is the one to create.

@@ -8,12 +8,13 @@ use crate::system::tray::TrayAppearance;
 use crate::tr;
 
 /// The part of the state that is visible without looking into the window.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(super) struct Indicators {
     pub(super) unread: u64,
     has_request: bool,
     is_waiting_for_user: bool,
     is_paused: bool,
+    profile: Option<String>,
 }
 
 impl Indicators {
@@ -23,17 +24,23 @@ impl Indicators {
             has_request: state.stage == ProfileStage::Open && !state.requests.is_empty(),
             is_waiting_for_user: state.is_not_receiving(),
             is_paused: state.notifications_paused,
+            profile: state.profile_name(),
         }
     }
 
-    pub(super) fn title(self, words: &Translator) -> String {
+    pub(super) fn title(&self, words: &Translator) -> String {
         match self.unread {
-            0 => APP_NAME.to_owned(),
-            count => tr!(words, "title-unread", count = count),
+            0 => self.with_profile(APP_NAME),
+            count => self.with_profile(&tr!(words, "title-unread", count = count)),
         }
     }
 
-    pub(super) fn tray(self, words: &Translator) -> TrayAppearance {
+    /// Appends the profile's name, so that a user with two does not write as the wrong one.
+    fn with_profile(&self, title: &str) -> String {
+        self.profile.as_ref().map_or_else(|| title.to_owned(), |name| format!("{title} – {name}"))
+    }
+
+    pub(super) fn tray(&self, words: &Translator) -> TrayAppearance {
         let tr = |id| words.tr(id).into_owned();
         let status = if self.is_waiting_for_user {
             tr("system-not-receiving")
@@ -46,6 +53,7 @@ impl Indicators {
         };
         TrayAppearance {
             badge: if self.unread > 0 || self.has_request { Badge::Unread } else { Badge::Plain },
+            name: self.with_profile(APP_NAME),
             status,
             paused: self.is_paused,
             open: tr("tray-open"),

@@ -19,6 +19,8 @@ use super::icon::Badge;
 pub struct TrayAppearance {
     /// The unread badge.
     pub badge: Badge,
+    /// The title of the icon and its tooltip.
+    pub name: String,
     /// The line of the tooltip below the name; may be empty.
     pub status: String,
     /// True if notifications are paused, shown as a tick in the menu.

@@ -299,3 +299,16 @@ fn ctrl_w_closes_the_window_and_keeps_the_draft() {
     tray.activate();
     app.wait_for_value("Message Bob", "half a thought");
 }
+
+#[test]
+#[ignore = "slow: real windows"]
+fn the_title_and_the_tray_name_any_profile_but_the_default() {
+    for (profile, title) in [("Work", "torTalk – work"), ("Default", "torTalk")] {
+        let desktop = Desktop::new();
+        let tray = desktop.tray();
+        let app = desktop.launch(&desktop.profile(profile));
+        wait_for_tray(&app);
+        wait_eq(|| tray.title(), title);
+        wait_eq(|| app.window_property("_NET_WM_NAME"), format!("\"{title}\""));
+    }
+}

@@ -9,7 +9,6 @@ use tray_icon::menu::{CheckMenuItem, Menu, MenuEvent, MenuItem, PredefinedMenuIt
 use tray_icon::{Icon, MouseButton, MouseButtonState, TrayIcon, TrayIconBuilder, TrayIconEvent};
 
 use super::{Event, TrayAppearance};
-use crate::system::APP_NAME;
 use crate::system::icon::icon;
 
 /// The icon's size in pixels. Both systems scale it down.
@@ -86,7 +85,7 @@ fn update(tray: &TrayIcon, look: &TrayAppearance) -> Result<(), Box<dyn Error>> 
         &MenuItem::with_id(QUIT, label(&look.quit), true, None),
     ])?;
     tray.set_menu(Some(Box::new(menu)));
-    tray.set_tooltip(Some(format!("{APP_NAME}\n{}", look.status).trim_end()))?;
+    tray.set_tooltip(Some(format!("{}\n{}", look.name, look.status).trim_end()))?;
     let picture = Icon::from_rgba(icon(SIDE as usize, look.badge).rgba, SIDE, SIDE)?;
     Ok(tray.set_icon(Some(picture))?)
 }

@@ -16,7 +16,7 @@ use zbus::block_on;
 
 use super::{Event, TrayAppearance};
 use crate::system::icon::{Badge, icon};
-use crate::system::{APP_ID, APP_NAME, spawn_named};
+use crate::system::{APP_ID, spawn_named};
 
 /// Bus name of the tray's watcher service.
 const WATCHER_NAME: &str = "org.kde.StatusNotifierWatcher";
@@ -121,11 +121,11 @@ impl ksni::Tray for Item {
     }
 
     fn title(&self) -> String {
-        APP_NAME.into()
+        self.look.name.clone()
     }
 
     fn tool_tip(&self) -> ToolTip {
-        let (title, description) = (APP_NAME.into(), self.look.status.clone());
+        let (title, description) = (self.look.name.clone(), self.look.status.clone());
         ToolTip { title, description, ..ToolTip::default() }
     }
 

@@ -1,7 +1,5 @@
 //! The screens shown until a profile is open.
 
-use std::path::Path;
-
 use eframe::egui::{Rect, Sense, Ui, vec2};
 use tortalk_node::profile::{Count, Salvaged};
 use zeroize::{Zeroize as _, Zeroizing};
@@ -170,10 +168,8 @@ fn locked(
 ) {
     let tr = |id| scene.words.tr(id);
     paragraph(ui, Typography::Title, false, &tr("people-lock-title"), 8.0);
-    // Most users have only the default profile, whose name would mean nothing to them.
-    let profile = scene.state.folder.as_deref().and_then(Path::file_name);
-    if let Some(name) = profile.filter(|name| *name != crate::backend::DEFAULT_PROFILE) {
-        let line = tr!(scene.words, "people-lock-profile", name = &*name.to_string_lossy());
+    if let Some(name) = scene.state.profile_name() {
+        let line = tr!(scene.words, "people-lock-profile", name = &name);
         paragraph(ui, Typography::Body, false, &line, 4.0);
     }
     paragraph(ui, Typography::Body, true, &tr("people-lock-text"), 28.0);

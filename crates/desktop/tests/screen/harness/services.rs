@@ -136,14 +136,19 @@ impl TrayHost {
     #[track_caller]
     pub(crate) fn appearance(&self) -> (String, String) {
         type ToolTip = (String, Vec<(i32, i32, Vec<u8>)>, String, String);
+        let (.., text) = ToolTip::try_from(self.property("ToolTip")).expect("a tooltip");
+        (self.property("Status").try_into().expect("a text"), text)
+    }
+
+    pub(crate) fn title(&self) -> String {
+        self.property("Title").try_into().expect("a text")
+    }
+
+    fn property(&self, name: &str) -> OwnedValue {
         let item = object(&self.wait_for_icon(), "/StatusNotifierItem");
-        let get = |name: &str| -> OwnedValue {
-            let property = ("org.kde.StatusNotifierItem", name);
-            call(&self.bus, &item, "org.freedesktop.DBus.Properties.Get", &property)
-                .expect("the icon answers")
-        };
-        let (.., text) = ToolTip::try_from(get("ToolTip")).expect("a tooltip");
-        (get("Status").try_into().expect("a text"), text)
+        let property = ("org.kde.StatusNotifierItem", name);
+        call(&self.bus, &item, "org.freedesktop.DBus.Properties.Get", &property)
+            .expect("the icon answers")
     }
 
     /// Chooses an entry of the icon's menu.

@@ -41,6 +41,7 @@ fn appearance(mark: Badge) -> TrayAppearance {
     let words = |text: &str| text.to_owned();
     TrayAppearance {
         badge: mark,
+        name: words("torTalk"),
         status: String::new(),
         paused: false,
         open: words("Open"),
