@@ -172,3 +172,23 @@ fn a_click_on_the_icon_or_edge_of_a_search_field_keeps_the_query_out_of_the_chat
         assert_eq!(app.value("Message Bob"), "");
     }
 }
+
+#[test]
+#[ignore = "slow: real windows"]
+fn a_search_that_is_opened_with_the_mouse_takes_the_query() {
+    let desktop = Desktop::new();
+    let alice = desktop.profile("Alice");
+    let bob = alice.add_contact("Bob");
+    let app = desktop.launch(&alice);
+    app.click("Bob");
+    bob.send("An earlier text");
+    app.wait_for("Bob: An earlier text");
+    app.click("Search in chat");
+    app.wait_for_focus("Search in chat");
+    app.type_text("lawyer\n");
+    app.wait_for_value("Search in chat", "lawyer");
+    app.click("Close search");
+    app.wait_for_focus("Message Bob");
+    app.type_text("Hello\n");
+    wait_eq(|| bob.received(), ["Hello"]);
+}

@@ -1,17 +1,21 @@
 //! Text that is meant for a search field or a dialog must not go to the composer.
 
-use eframe::egui::{Event, Key, Modifiers, PointerButton, Pos2, vec2};
+use eframe::egui::{Event, Key, Modifiers, PointerButton, Pos2, Role, vec2};
 use egui_kittest::kittest::Queryable as _;
-use tortalk_desktop::state::{Action, BackendEvent, Dialog, MessageAction, Page};
+use tortalk_desktop::state::{Action, BackendEvent, Dialog, LoadState, MessageAction, Page};
 use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::protocol::Quote;
 
 use crate::fixtures::{self, BOB, id, populated_state};
 use crate::view::{Window, click, open, type_into};
 
+/// The chat has a message, because an empty one handles no input of its own.
 fn chat_with_bob() -> Window {
     let mut state = populated_state();
     state.handle_action(Action::Navigate(Page::Chat(id(BOB))));
+    let thread = state.threads.get_mut(&id(BOB)).expect("it is open");
+    (thread.older, thread.newer) = (LoadState::Complete, LoadState::Complete);
+    thread.messages.push_back(fixtures::message(BOB, 1, "An earlier text", 90, None).into());
     open(state)
 }
 
@@ -93,6 +97,22 @@ fn the_search_button_does_not_close_the_search_in_a_chat() {
         drag(&mut window, button, button);
     }
     assert_eq!(type_letter(&mut window), ("o", ""));
+}
+
+#[test]
+fn after_a_click_beside_both_fields_typing_continues_in_the_last_one() {
+    for (uses_composer, expected) in [(false, ("oo", "")), (true, ("", "oo"))] {
+        let mut window = chat_with_bob();
+        click(&mut window, "Search in chat");
+        if uses_composer {
+            window.get_by_role(Role::MultilineTextInput).click();
+            window.run();
+        }
+        type_letter(&mut window);
+        let beside = window.get_by_label("Close search").rect().center() + vec2(-200.0, 80.0);
+        drag(&mut window, beside, beside);
+        assert_eq!(type_letter(&mut window), expected);
+    }
 }
 
 #[test]

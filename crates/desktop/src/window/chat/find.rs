@@ -1,6 +1,6 @@
 //! Search within one conversation.
 
-use eframe::egui::{Key as Press, Rect, Stroke, Ui, vec2};
+use eframe::egui::{Event, Id, Key as Press, Rect, Stroke, Ui, vec2};
 use tortalk_node::control::protocol::TimelineItem;
 
 use super::ChatContext;
@@ -24,6 +24,8 @@ pub(super) struct FindBarState {
     /// True if the query should be selected, so that typing replaces it.
     selects_all: bool,
     at: Option<ShownResult>,
+    /// The field, if no other has had the focus since it had it.
+    last_focused: Option<Id>,
 }
 
 /// The result being shown.
@@ -78,12 +80,16 @@ pub(super) fn show(
     let name = tr.tr("talk-search");
     let edge = if rect.width() < 560.0 { 12.0 } else { 24.0 };
     let place = side.between(rect, edge, rect.width() - 136.0).shrink2(vec2(0.0, 8.0));
+    resume_typing(ui, talk, memory);
     let field = Field::new(&mut text, &name).icon(Icon::Search).end_space(88.0).show_in(ui, place);
     if std::mem::take(&mut memory.focus) {
         field.request_focus();
     }
     if std::mem::take(&mut memory.selects_all) {
         select_all(ui, &field, &text);
+    }
+    if ui.ctx().text_edit_focused() {
+        memory.last_focused = ui.memory(|all| all.focused()).filter(|id| *id == field.id);
     }
     if field.changed() {
         out.push(Action::Search(text.clone(), Some(talk.who.clone())));
@@ -141,5 +147,24 @@ pub(super) fn show(
     let closes = icon_button(ui, side.end(rect, 26.0), Icon::X, &tr.tr("talk-search-close"));
     if closes.clicked() {
         memory.close(talk, out);
+    }
+}
+
+/// Gives the focus back if the user types on after a click among the results. The composer would
+/// take the text otherwise, and Enter would send it.
+fn resume_typing(ui: &Ui, talk: &ChatContext<'_>, memory: &FindBarState) {
+    let is_idle = talk.scene.state.dialog.is_none() && !ui.ctx().text_edit_focused();
+    // Space activates the focused button instead.
+    let takes_space = ui.memory(|all| all.focused().is_none());
+    let writes = |event: &Event| match event {
+        Event::Text(text) => text != " " || takes_space,
+        Event::Key { key: Press::Backspace, pressed: true, .. } | Event::Paste(_) => true,
+        _ => false,
+    };
+    if let Some(field) = memory.last_focused
+        && is_idle
+        && ui.input(|input| input.events.iter().any(writes))
+    {
+        ui.memory_mut(|all| all.request_focus(field));
     }
 }

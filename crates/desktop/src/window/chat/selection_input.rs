@@ -99,7 +99,9 @@ fn keys(
     }
     let focused = ui.memory(|memory| memory.focused());
     let field = focused.and_then(|id| TextEditState::load(ui.ctx(), id));
-    let layer = focused.and_then(|id| ui.ctx().read_response(id)).map(|widget| widget.layer_id);
+    // Not `read_response`: in the frame of a click, it takes the focus from the field that the
+    // click has just opened.
+    let layer = ui.ctx().viewport(|view| Some(view.prev_pass.widgets.get(focused?)?.layer_id));
     let is_in_popup = layer.is_some_and(|layer| layer != ui.layer_id());
     let free = field.is_none()
         || !is_in_popup && talk.draft().is_empty() && talk.scene.state.search.query.is_empty();
