@@ -152,3 +152,22 @@ fn the_title_of_a_dialog_stays_clear_of_its_close_button() {
         assert!(title.right() <= close.left() + 0.5, "{name}: {title:?} and {close:?}");
     }
 }
+
+#[test]
+fn the_safety_page_reopens_at_its_status() {
+    let mut window = settings(1280.0, 300.0);
+    let visit = |window: &mut Window, page| {
+        window.state_mut().state.handle_action(Action::Navigate(page));
+        window.run_steps(3);
+    };
+    let top =
+        |window: &Window| window.get_by_role_and_label(Role::TextInput, "Bridges").rect().top();
+    visit(&mut window, Page::Safety);
+    let unscrolled = top(&window);
+    window.get_by_role_and_label(Role::TextInput, "Bridges").scroll_to_me();
+    window.run();
+    assert!(top(&window) < unscrolled - 1.0);
+    visit(&mut window, Page::Empty);
+    visit(&mut window, Page::Safety);
+    assert!((top(&window) - unscrolled).abs() < 1.0);
+}

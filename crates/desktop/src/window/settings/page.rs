@@ -7,7 +7,7 @@ use crate::design::LayoutDirection;
 use crate::design::icons::{Icon, icon};
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{self, Anchor, ButtonKind};
-use crate::state::{Action, NoticeScope};
+use crate::state::{Action, NoticeScope, Page};
 
 /// Maximum width of the column.
 const COLUMN: f32 = 560.0;
@@ -43,7 +43,12 @@ pub(super) fn show(
     let place = UiBuilder::new().id_salt("body").max_rect(body);
     ui.scope_builder(place, |ui| {
         ui.set_clip_rect(body);
-        ScrollArea::vertical().auto_shrink(false).show(ui, |ui| {
+        let mut area = ScrollArea::vertical().auto_shrink(false);
+        // The other pages begin with a status. The settings stay where a subpage was entered.
+        if is_newly_shown(ui) && desk.scene.state.page != Page::Settings {
+            area = area.vertical_scroll_offset(0.0);
+        }
+        area.show(ui, |ui| {
             let top = ui.cursor().top();
             let column = Rect::from_min_size(pos2(body.left() + edge, top), vec2(width, 0.0));
             let column = column.with_max_y(f32::INFINITY);
@@ -127,4 +132,11 @@ pub(super) fn notice(ui: &mut Ui, desk: &SettingsContext<'_, '_>) {
         );
         ui.add_space(16.0);
     }
+}
+
+/// True if the previous frame has not shown `ui`.
+fn is_newly_shown(ui: &Ui) -> bool {
+    let (key, now) = (ui.scope_id().with("shown in"), ui.ctx().cumulative_frame_nr());
+    let last = ui.data_mut(|data| std::mem::replace(data.get_temp_mut_or_default::<u64>(key), now));
+    last + 1 < now
 }
