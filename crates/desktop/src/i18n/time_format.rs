@@ -8,7 +8,7 @@ use icu_datetime::input::{Date as IcuDate, Time};
 use icu_datetime::preferences::HourCycle;
 use icu_datetime::{DateTimeFormatter, DateTimeFormatterPreferences, NoCalendarFormatter};
 use icu_locale_core::Locale;
-use jiff::civil::Date;
+use jiff::civil::{Date, DateTime};
 use jiff::tz::TimeZone;
 use jiff::{Timestamp, ToSpan as _, Zoned};
 
@@ -60,10 +60,9 @@ pub fn system_locale() -> String {
 
 /// Formats the time of day.
 pub fn time(words: &Translator, unix_ms: u64) -> String {
-    let time = local(unix_ms).and_then(|at| {
-        Time::try_new(at.hour().unsigned_abs(), at.minute().unsigned_abs(), 0, 0).ok()
-    });
-    time.map_or_else(|| "–".to_owned(), |time| words.formats.time.format(&time).to_string())
+    local(unix_ms)
+        .and_then(|at| time_of_day(words, at.datetime()))
+        .unwrap_or_else(|| "–".to_owned())
 }
 
 /// Formats a timestamp for a list: the time if today, the weekday within a week, otherwise the
@@ -115,6 +114,14 @@ pub fn full(words: &Translator, unix_ms: u64, now: u64) -> String {
     }
 }
 
+/// Rewrites a local time such as `2026-03-12 15:57`, keeping the whole date.
+pub(crate) fn localize(words: &Translator, iso: &str) -> Option<String> {
+    let at: DateTime = iso.parse().ok()?;
+    let day = words.formats.date_with_year.format(&to_icu(at.date())?).to_string();
+    let time = time_of_day(words, at)?;
+    Some(words.format("day-and-time", &[("day", (&day).into()), ("time", (&time).into())]))
+}
+
 /// True if two timestamps are on the same local day.
 pub fn same_day(one: u64, other: u64) -> bool {
     days(one, other).is_some_and(|(one, other)| one == other)
@@ -142,6 +149,11 @@ fn has_12_hours(locale: &Locale) -> bool {
         Some(formatter.format(&Time::try_new(15, 0, 0, 0).ok()?).to_string())
     };
     afternoon(None) != afternoon(Some(HourCycle::H23))
+}
+
+fn time_of_day(words: &Translator, at: DateTime) -> Option<String> {
+    let time = Time::try_new(at.hour().unsigned_abs(), at.minute().unsigned_abs(), 0, 0).ok()?;
+    Some(words.formats.time.format(&time).to_string())
 }
 
 fn to_icu(day: Date) -> Option<IcuDate<icu_calendar::Iso>> {

@@ -2,7 +2,7 @@
 
 use tortalk_client::doctor::Value;
 
-use crate::i18n::{self, Translator, sentence};
+use crate::i18n::{self, Translator, sentence, time_format};
 use crate::state::Finding;
 use crate::tr;
 
@@ -44,6 +44,9 @@ fn format_value(words: &Translator, name: &str, value: &Value) -> String {
         (_, Value::Span(ms)) => ms,
         ("whose", Value::Text(whose)) if whose.is_empty() => {
             return words.tr("doctor-relay").into_owned();
+        }
+        ("time", Value::Text(iso)) => {
+            return time_format::localize(words, iso).unwrap_or_else(|| iso.clone());
         }
         ("error", Value::Text(error)) => return sentence(error),
         _ => return value.to_string(),

@@ -59,12 +59,14 @@ fn findings_are_localised() {
             "clock-of-ahead",
             vec![("whose", "Bob".into()), ("off_ms", Value::Span(3 * 3_600_000))],
         ),
+        found(Verdict::Good, "clock-right", vec![("time", "2026-03-12 15:57".into())]),
         found(Verdict::Good, "of a newer version", Vec::new()),
     ]));
     let window = open_in("de", state);
     for words in [
         "Auf dieser Festplatte sind nur noch 3 MiB frei",
         "Schaff etwas Platz.",
+        "12.03.2026",
         "Die Systemuhr von Bob geht 3 Stunden vor",
         "https://a.example:1",
         "Unter dieser Adresse läuft kein Relay",
