@@ -19,8 +19,8 @@ pub use rows::{
     MenuIcon, badge, choice_row, group, list_row, menu_row, menu_separator, progress, progress_of,
     row, row_button, segmented_control, shortcut_label, switch_row,
 };
-pub(crate) use surface::dialog_title;
 pub use surface::{card, close_button, dialog, is_stray_click, menu, popup, toolbar};
+pub(crate) use surface::{dialog_title, is_menu_open};
 
 use eframe::egui::{
     Color32, CornerRadius, Rect, Response, Role, Sense, Stroke, StrokeKind, Ui, WidgetInfo,

@@ -10,6 +10,7 @@ use tortalk_node::control::protocol::{
 
 use super::form::escape_pressed;
 use super::{ViewContext, banners, presence};
+use crate::design::widgets::is_menu_open;
 use crate::state::files::{FileAction, VoiceAction};
 use crate::state::{
     Action, ContactNotice, Dialog, Edit, LoadState, MessageAction, Notice, NoticeScope, Person,
@@ -187,6 +188,11 @@ impl<'a> ChatContext<'a> {
             .flat_map(|thread| &thread.messages);
         all.rfind(|one| one.kind == ContentKind::Timer)
             .is_some_and(|latest| latest.message.row == item.message.row)
+    }
+
+    /// True if typed text is meant for no dialog, menu or field.
+    fn is_keyboard_free(&self, ui: &Ui) -> bool {
+        self.scene.state.dialog.is_none() && !is_menu_open(ui) && !ui.ctx().text_edit_focused()
     }
 
     /// Returns the error to show in this conversation, which covers a contact notice.

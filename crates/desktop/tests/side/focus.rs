@@ -254,3 +254,15 @@ fn a_pasted_picture_focuses_the_composer_so_that_enter_sends_it() {
     assert!(window.ctx.text_edit_focused());
     assert_eq!(type_letter(&mut window), ("", "o"));
 }
+
+#[test]
+fn letters_that_are_typed_at_a_menu_stay_out_of_the_draft() {
+    for owner in ["Carol,", "An earlier text"] {
+        let mut window = chat_with_bob();
+        window.get_by_label_contains(owner).click_secondary();
+        window.run();
+        assert_eq!(type_letter(&mut window), ("", ""), "{owner}");
+        press(&mut window, Key::Escape);
+        assert_eq!(type_letter(&mut window), ("", "o"), "{owner}");
+    }
+}

@@ -14,6 +14,7 @@ use crate::design::{
 };
 
 const CLOSE_BUTTON_WIDTH: f32 = 36.0;
+const OPEN_MENU_KEY: &str = "open menu";
 
 /// Returns the frame for a small popup card.
 pub fn card(ui: &Ui) -> Frame {
@@ -94,6 +95,7 @@ pub fn popup<R>(
 /// Shows a [`popup`] of [`super::menu_row`]s, which scroll in a short window.
 #[must_use]
 pub fn menu<R>(ui: &Ui, name: &str, from: Rect, content: impl FnOnce(&mut Ui) -> R) -> bool {
+    record_open_menu(ui);
     let most = ui.ctx().content_rect().height() - 36.0;
     let column = LayoutDirection::of(ui).column();
     // The rows have reported their widths in the last pass, so that no translation is cut off.
@@ -126,7 +128,19 @@ pub fn toolbar<R>(
     width: f32,
     content: impl FnOnce(&mut Ui) -> R,
 ) -> bool {
+    record_open_menu(ui);
     floating(ui, name, from, width + 12.0, 6, content)
+}
+
+/// True if this frame or the last has shown a [`menu`] or a [`toolbar`]. Keys are meant for it.
+pub(crate) fn is_menu_open(ui: &Ui) -> bool {
+    let shown_in = ui.data(|data| data.get_temp::<u64>(Id::unique(OPEN_MENU_KEY)));
+    shown_in.is_some_and(|frame| frame + 1 >= ui.ctx().cumulative_frame_nr())
+}
+
+fn record_open_menu(ui: &Ui) {
+    let frame = ui.ctx().cumulative_frame_nr();
+    ui.data_mut(|data| data.insert_temp(Id::unique(OPEN_MENU_KEY), frame));
 }
 
 fn floating<R>(

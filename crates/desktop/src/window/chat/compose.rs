@@ -274,7 +274,7 @@ pub(super) enum Sent {
 
 /// Focuses the composer when the user types while no field has the focus.
 fn type_anywhere(ui: &Ui, talk: &ChatContext<'_>, memory: &ComposerState) {
-    let idle = talk.scene.state.dialog.is_none() && !ui.ctx().text_edit_focused();
+    let idle = talk.is_keyboard_free(ui);
     // Space activates the focused button instead.
     let continues = !talk.draft().is_empty() && ui.memory(|memory| memory.focused().is_none());
     let writes = |event: &Event| match event {

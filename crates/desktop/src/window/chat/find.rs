@@ -153,7 +153,7 @@ pub(super) fn show(
 /// Gives the focus back if the user types on after a click among the results. The composer would
 /// take the text otherwise, and Enter would send it.
 fn resume_typing(ui: &Ui, talk: &ChatContext<'_>, memory: &FindBarState) {
-    let is_idle = talk.scene.state.dialog.is_none() && !ui.ctx().text_edit_focused();
+    let is_idle = talk.is_keyboard_free(ui);
     // Space activates the focused button instead.
     let takes_space = ui.memory(|all| all.focused().is_none());
     let writes = |event: &Event| match event {
