@@ -266,3 +266,15 @@ fn letters_that_are_typed_at_a_menu_stay_out_of_the_draft() {
         assert_eq!(type_letter(&mut window), ("", "o"), "{owner}");
     }
 }
+
+#[test]
+fn enter_forwards_after_a_click_on_the_recipient() {
+    let (mut window, ids) = (chat_with_bob(), vec!["1".to_owned()]);
+    window.state_mut().state.handle_action(Action::OpenDialog(Dialog::Forward(ids.clone())));
+    window.run();
+    window.get_by_role_and_label(Role::CheckBox, "Carol").click();
+    window.run();
+    press(&mut window, Key::Enter);
+    let forward = MessageAction::Forward(ids, vec![id(fixtures::CAROL)]);
+    assert!(window.state().actions.contains(&Action::Message(id(BOB), forward)));
+}

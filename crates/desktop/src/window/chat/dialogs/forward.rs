@@ -8,8 +8,8 @@ use crate::design::LayoutDirection;
 use crate::design::icons::Icon;
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{
-    AvatarSeed, ButtonKind, Field, MenuIcon, check_mark, dialog, enter_pressed, galley,
-    is_stray_click, label, menu_row, wrapped_label,
+    AvatarSeed, ButtonKind, Field, MenuIcon, check_mark, dialog, enter_pressed, focus_by_default,
+    galley, is_stray_click, label, menu_row, wrapped_label,
 };
 use crate::state::{Action, MessageAction, PersonId, State};
 use crate::tr;
@@ -78,6 +78,8 @@ pub(super) fn show(
         // A dialog is measured invisibly first, and cannot take the focus then.
         if ui.is_visible() && !std::mem::replace(&mut memory.has_focused, true) {
             field.request_focus();
+        } else if ui.is_visible() {
+            focus_by_default(&field);
         }
         let query = fold(&memory.query);
         let quality = |who: &PersonId| match_quality(&fold(&scene.title_of(who)), &query);
