@@ -171,3 +171,13 @@ fn the_safety_page_reopens_at_its_status() {
     visit(&mut window, Page::Safety);
     assert!((top(&window) - unscrolled).abs() < 1.0);
 }
+
+#[test]
+fn the_shield_of_a_narrow_chat_opens_the_safety_page() {
+    let mut state = populated_state();
+    state.handle_action(Action::Navigate(Page::Chat(id(BOB))));
+    let mut window = sized(state, vec2(480.0, 700.0));
+    window.get_by_label_contains("Safety is off").click();
+    window.run();
+    assert_eq!(window.state().state.page, Page::Safety);
+}

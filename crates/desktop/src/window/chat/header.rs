@@ -64,7 +64,7 @@ pub(super) fn show(
             click_area(ui, Rect::from_center_size(center, vec2(36.0, 36.0)), "safety", &name);
         icon(ui, center, 20.0, safety.glyph, safety.ink);
         if shield.clicked() {
-            out.push(Action::Navigate(Page::Empty));
+            out.push(Action::Navigate(Page::Safety));
         }
         tooltip(shield, &name);
     } else {
