@@ -270,7 +270,10 @@ fn a_tor_error_is_shown_once_even_with_safety_off() {
     safety["tor"] = missing.clone();
     let node = MockNode::on(&profile, &[safety]);
     let said = profile.run(&["safety"]).ok().stdout;
-    assert_eq!(said, format!("Safety      off: relays see your IP address\nTor         {line}"));
+    assert_eq!(
+        said,
+        format!("Safety      off: relays may see your IP address\nTor         {line}")
+    );
     drop(node);
     let _node = MockNode::on(&profile, &[on(missing)]);
     let said = profile.run(&["safety"]).ok().stdout;
@@ -287,7 +290,7 @@ fn switching_off_waits_until_it_is_off() {
     let said = profile.run(&["safety", "off"]).ok().stdout;
     assert_eq!(
         said,
-        "Safety is still on, and turning off\nSafety is off: relays see your IP address\n"
+        "Safety is still on, and turning off\nSafety is off: relays may see your IP address\n"
     );
 }
 

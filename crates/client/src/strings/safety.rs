@@ -75,7 +75,7 @@ pub fn summary(safety: &Safety) -> SafetySummary {
 impl fmt::Display for SafetySummary {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Off => f.write_str("off: relays see your IP address"),
+            Self::Off => f.write_str("off: relays may see your IP address"),
             Self::TurningOn => {
                 f.write_str("not on yet: closing connections that could reveal your IP address")
             }

@@ -26,7 +26,7 @@ fn a_real_tor_is_started_waited_for_and_ended() {
     let said = profile.run(&["safety"]).ok().stdout;
     assert!(said.contains("\nTor         working, started by torTalk\n"), "{said}");
     let said = profile.run(&["safety", "off"]).ok().stdout;
-    assert!(said.ends_with("Safety is off: relays see your IP address\n"), "{said}");
+    assert!(said.ends_with("Safety is off: relays may see your IP address\n"), "{said}");
     let safety = |what: &str, on: bool, tor: &str| {
         node.line(what, |line| {
             line["event"] == "safety" && line["on"] == on && line["tor"]["state"] == tor
