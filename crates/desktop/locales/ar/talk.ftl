@@ -44,6 +44,7 @@ talk-safety-on = الأمان مفعّل · عنوان IP مخفي خارج شب
 talk-safety-local = Tor غير متصل · الشبكة المحلية فقط
 talk-safety-failed = Tor غير متصل · لا تغادر أي رسالة هذا الحاسوب
 talk-away-no-tor = غير متصل · تنتظر الرسائل حتى يتصل Tor
+talk-away-no-route = غير متصل · لا اتصال بـ Tor ولا شبكة موثوقة
 talk-offline = أنت غير متصل · تنتظر الرسائل توفّر شبكة
 talk-invisible = إعداد الظهور لديك «لا أحد» · لا تصل الرسائل إلى القريبين منك
 talk-safety-turning-on = لم يعمل الأمان بعد

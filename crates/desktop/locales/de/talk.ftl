@@ -40,6 +40,7 @@ talk-safety-on = Schutz ist an · IP-Adresse außerhalb deines lokalen Netzes ve
 talk-safety-local = Tor ist nicht verbunden · nur lokales Netz
 talk-safety-failed = Tor ist nicht verbunden · keine Nachricht verlässt diesen Computer
 talk-away-no-tor = Nicht verbunden · Nachrichten warten, bis Tor verbunden ist
+talk-away-no-route = Nicht verbunden · keine Tor-Verbindung und kein vertrauenswürdiges Netzwerk
 talk-offline = Du bist offline · Nachrichten warten auf ein Netzwerk
 talk-invisible = Deine Sichtbarkeit ist „Niemand“ · Nachrichten erreichen niemanden in der Nähe
 talk-safety-turning-on = Schutz ist noch nicht an

@@ -45,6 +45,7 @@ talk-safety-local = Tor is not connected · local network only
 talk-safety-failed = Tor is not connected · no message leaves this computer
 # Status line of a contact who is not connected while Safety is on and Tor is not connected.
 talk-away-no-tor = Not connected · messages wait until Tor is connected
+talk-away-no-route = Not connected · no Tor connection and no trusted network
 talk-offline = You are offline · messages wait for a network
 talk-invisible = Your visibility is Nobody · messages cannot reach people nearby
 talk-safety-turning-on = Safety is not on yet

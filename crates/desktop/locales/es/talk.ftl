@@ -40,6 +40,7 @@ talk-safety-on = Seguridad activada · IP oculta fuera de tu red local
 talk-safety-local = Tor no está conectado · solo red local
 talk-safety-failed = Tor no está conectado · ningún mensaje sale de este equipo
 talk-away-no-tor = Sin conexión · los mensajes esperan a que Tor se conecte
+talk-away-no-route = Sin conexión · sin Tor y sin red de confianza
 talk-offline = No tienes conexión · los mensajes esperan a que haya red
 talk-invisible = Tu visibilidad es «Nadie» · los mensajes no llegan a las personas cercanas
 talk-safety-turning-on = La seguridad aún no está activada

@@ -39,6 +39,7 @@ talk-safety-on = 防护已开启 · IP 地址在本地网络之外已隐藏
 talk-safety-local = Tor 未连接 · 仅限本地网络
 talk-safety-failed = Tor 未连接 · 消息不会离开本机
 talk-away-no-tor = 未连接 · 消息将等待 Tor 连接
+talk-away-no-route = 未连接 · 没有 Tor 连接，也没有受信任的网络
 talk-offline = 你已离线 · 消息将等待网络连接
 talk-invisible = 你的可见性为“没有人” · 消息无法送达附近的人
 talk-safety-turning-on = 防护还没开启

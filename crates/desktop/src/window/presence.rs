@@ -77,8 +77,9 @@ fn presence(t: &Tokens, scene: ViewContext<'_>, person: &Person) -> (&'static st
     } else if scene.state.is_offline() && !relays.iter().any(is_up_on_this_host) {
         ("talk-offline", t.warn)
     } else if waits_for_tor && needs_tor {
+        // Without a relay, Tor helps only if the contact has an onion service.
         // req: TOR-53
-        ("talk-away-no-tor", t.warn)
+        (if person.relays == 0 { "talk-away-no-route" } else { "talk-away-no-tor" }, t.warn)
     } else if is_invisible && (person.relays == 0 || failed_relay(relays).is_some()) {
         // Links from before the change stay, and can carry messages.
         if scene.state.people.values().any(Person::is_online) {

@@ -380,6 +380,7 @@ fn the_header_shows_presence() {
     says(&mut window, "messages wait until Tor is connected", |state| {
         state.safety.networks.clear();
     });
+    says(&mut window, "no Tor connection and no trusted network", |state| bob(state).relays = 0);
     says(&mut window, "Connected", |state| bob(state).linked = true);
     says(&mut window, "Contact request pending", |state| {
         bob(state).has_card = false;
