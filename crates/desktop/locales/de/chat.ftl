@@ -64,6 +64,7 @@ chat-delete-timer-pending = Eine Timer-Änderung kann erst gelöscht werden, wen
 chat-delete-files = Dateien, die { $name } noch nicht heruntergeladen hat, werden ohne Hinweis zurückgezogen. Eine Datei, die schon beim Relay liegt, bleibt verfügbar, wenn torTalk es nicht erreicht.
 chat-delete-everyone-means = „Für alle löschen“ hinterlässt hier einen Hinweis und bittet das torTalk von { $name }, dasselbe zu tun. Das lässt sich nicht rückgängig machen.
 chat-delete-copies = Empfänger und Sicherungen können Kopien behalten.
+chat-delete-saved-files = Dateien, die du in einem Ordner gespeichert oder dorthin heruntergeladen hast, bleiben dort.
 
 chat-timer = Verschwindende Nachrichten
 chat-timer-menu = Verschwindende Nachrichten…

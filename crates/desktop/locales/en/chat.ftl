@@ -69,6 +69,7 @@ chat-delete-timer-pending = A timer change can be deleted only after it has been
 chat-delete-files = Files that { $name } has not downloaded yet are withdrawn, without a notice to them. One that is already at their relay stays available if torTalk cannot reach that relay.
 chat-delete-everyone-means = “Delete for everyone” leaves a marker here, and asks { $name }'s torTalk to do the same. It cannot be undone.
 chat-delete-copies = Recipients and backups may keep copies.
+chat-delete-saved-files = Files that you saved or downloaded to a folder stay there.
 
 # Disappearing messages.
 chat-timer = Disappearing messages

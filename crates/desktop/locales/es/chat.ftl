@@ -64,6 +64,7 @@ chat-delete-timer-pending = Un cambio de temporizador solo se puede eliminar des
 chat-delete-files = Los archivos que { $name } aún no ha descargado se retiran sin avisarle. Uno que ya esté en su relé sigue disponible si torTalk no puede llegar a ese relé.
 chat-delete-everyone-means = «Eliminar para todos» deja aquí un aviso y pide al torTalk de { $name } que haga lo mismo. No se puede deshacer.
 chat-delete-copies = Los destinatarios y las copias de seguridad pueden conservar copias.
+chat-delete-saved-files = Los archivos que guardaste o descargaste en una carpeta se quedan allí.
 
 chat-timer = Mensajes temporales
 chat-timer-menu = Mensajes temporales…

@@ -58,6 +58,7 @@ chat-delete-timer-pending = 定时器更改送达后才能删除。
 chat-delete-files = { $name } 尚未下载的文件会被撤回，且不会通知对方。如果 torTalk 无法连接对方的中继，已存到该中继的文件仍可下载。
 chat-delete-everyone-means = “为所有人删除”会在这里留下标记，并请求 { $name } 的 torTalk 同样处理，且无法撤销。
 chat-delete-copies = 收件人和备份可能仍保留副本。
+chat-delete-saved-files = 已保存或下载到文件夹的文件仍会保留。
 
 chat-timer = 限时消息
 chat-timer-menu = 限时消息…

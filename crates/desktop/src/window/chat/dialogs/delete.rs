@@ -24,9 +24,12 @@ pub(super) fn messages(
     let (mut says, mut choices) = (Vec::new(), Vec::new());
     if scope != DeleteScope::Everyone {
         says.push((Icon::Laptop, words.tr("chat-delete-me-means").into_owned()));
-        if !who.is_note_to_self() {
+        let may_be_outgoing = |id: &String| {
+            scene.state.find_item(who, id).is_none_or(|item| item.message.direction == "out")
+        };
+        if !who.is_note_to_self() && ids.iter().any(may_be_outgoing) {
             says.push((Icon::Clock, words.tr("chat-delete-undelivered").into_owned()));
-            if scene.state.with_files(ids).next().is_some() {
+            if scene.state.with_files(ids).any(may_be_outgoing) {
                 says.push((Icon::File, tr!(words, "chat-delete-files", name = name)));
             }
         }
@@ -39,6 +42,9 @@ pub(super) fn messages(
             words.tr("chat-delete-everyone"),
             MessageAction::DeleteForEveryone(ids.to_vec()),
         ));
+    }
+    if scene.state.with_files(ids).next().is_some() {
+        says.push((Icon::Folder, words.tr("chat-delete-saved-files").into_owned()));
     }
     let cancel = words.tr("cancel");
     let mut all = vec![(ButtonKind::Secondary, None, &*cancel)];
@@ -116,5 +122,6 @@ fn consequences(who: &PersonId, scene: ViewContext<'_>) -> Vec<(Icon, String)> {
         says.push((Icon::Hand, words.tr("chat-clear-still-sent").into_owned()));
         says.push((Icon::File, tr!(words, "chat-delete-files", name = scene.state.name_of(who))));
     }
+    says.push((Icon::Folder, words.tr("chat-delete-saved-files").into_owned()));
     says
 }

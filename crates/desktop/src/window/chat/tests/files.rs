@@ -188,3 +188,22 @@ fn a_long_name_keeps_its_extension() {
     });
     window.run();
 }
+
+#[test]
+fn deleting_a_file_names_only_the_consequences_that_apply() {
+    use crate::state::{DeleteScope, Dialog};
+    for (direction, is_withdrawn) in [("in", false), ("out", true)] {
+        let mut window = open_chat(numbers(1, 0));
+        set_file(&mut window, direction, &json!({ "state": "complete" }));
+        let state = &mut window.state_mut().state;
+        let ids = vec![state.threads[&bob_id()].messages[0].message.message_id.clone()];
+        let dialog = Dialog::DeleteMessages(bob_id(), ids, DeleteScope::Me);
+        state.handle_action(Action::OpenDialog(dialog));
+        window.run();
+        let text = names(&window).concat();
+        assert!(text.contains("to a folder stay there"), "{text}");
+        for sentence in ["are withdrawn", "are not sent"] {
+            assert_eq!(text.contains(sentence), is_withdrawn, "{text}");
+        }
+    }
+}
