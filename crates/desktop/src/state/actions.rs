@@ -567,7 +567,7 @@ impl State {
     /// Saves the notes and closes the profile with `close`. Only the reminders, the result of a
     /// recovery operation and the fact that it has a passphrase are remembered.
     pub(super) fn close_profile(&mut self, close: Effect, stage: ProfileStage) -> Vec<Effect> {
-        self.record_open_sheet(false);
+        self.record_open_sheet(self.recovery.has_unconfirmed_copies());
         let mut effects = self.after_saving_notes(close);
         self.release_batches();
         let kept =

@@ -69,11 +69,18 @@ impl Recovery {
         self.is_confirmed && self.on_success == Some(RecoveryOutcome::CodeCreated)
     }
 
+    /// True if the open sheet was printed, saved or copied.
+    pub(super) const fn has_unconfirmed_copies(&self) -> bool {
+        self.sheet.is_some() && self.is_exported
+    }
+
     /// The state after locking, which cancels an open sheet and so voids any copies of it.
     pub(super) fn after_lock(&self) -> Self {
-        let is_void = self.sheet.is_some() && self.is_exported;
         Self {
-            outcome: is_void.then_some(RecoveryOutcome::SheetVoid).or(self.outcome),
+            outcome: self
+                .has_unconfirmed_copies()
+                .then_some(RecoveryOutcome::SheetVoid)
+                .or(self.outcome),
             ..Self::default()
         }
     }
@@ -108,6 +115,10 @@ impl State {
     pub(super) fn report_interrupted_sheet(&mut self) {
         if self.notes.is_sheet_open && self.recovery.sheet.is_none() {
             self.record_open_sheet(false);
+            // After a lock, unless the app has quit since.
+            if self.recovery.outcome == Some(RecoveryOutcome::SheetVoid) {
+                return;
+            }
             self.report_at_start(
                 NoticeText::Message("side-sheet-interrupted"),
                 NoticeKind::Problem,

@@ -191,3 +191,26 @@ fn a_sheet_that_was_printed_before_a_crash_is_deleted_at_the_next_start() {
     app.wait_for(INTERRUPTED);
     wait_eq(|| Path::new(&page).exists(), false);
 }
+
+#[test]
+#[ignore = "slow: real windows"]
+fn a_copied_sheet_that_a_lock_has_cancelled_is_reported_after_a_restart() {
+    let desktop = Desktop::new();
+    let alice = desktop.empty_profile("Alice");
+    alice.create("Alice", Some("tin kettle moon"));
+    let start = || {
+        let app = desktop.launch(&alice);
+        app.wait_for_focus("Passphrase");
+        app.type_text("tin kettle moon\n");
+        app
+    };
+    let app = start();
+    app.click("Settings");
+    app.click("Create");
+    app.click("Copy");
+    app.wait_for("Copied.");
+    app.key("ctrl+l");
+    app.wait_for_focus("Passphrase");
+    app.quit();
+    start().wait_for(INTERRUPTED);
+}
