@@ -50,7 +50,7 @@ pub struct SidebarState {
     search_field: Option<Id>,
     /// True if the search field should take the focus.
     focus_search: bool,
-    /// True while the user has moved from the search field to its results with the arrow keys.
+    /// True while the user has moved from the search field to its results without opening one.
     is_in_results: bool,
     /// True if the first row should take the focus.
     focus_first_row: bool,
@@ -125,6 +125,10 @@ fn head(
     if field.has_focus() && pressed(Key::ArrowDown) {
         (memory.focus_first_row, memory.is_in_results) = (true, true);
     }
+    // A click that opens a result ends this again.
+    let is_click_here =
+        ui.input(|input| input.pointer.any_click()) && ui.rect_contains_pointer(ui.max_rect());
+    memory.is_in_results |= field.lost_focus() && is_click_here;
     if widgets::enter_pressed(ui, &field) {
         if let Some(action) = entries::best_result_action(scene, memory) {
             out.push(action);

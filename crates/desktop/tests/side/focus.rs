@@ -278,3 +278,12 @@ fn enter_forwards_after_a_click_on_the_recipient() {
     let forward = MessageAction::Forward(ids, vec![id(fixtures::CAROL)]);
     assert!(window.state().actions.contains(&Action::Message(id(BOB), forward)));
 }
+
+#[test]
+fn a_query_continues_after_a_click_below_its_results() {
+    let mut window = chat_with_bob();
+    type_into(&mut window, "Search", "Car");
+    let below = window.get_by_label("Search").rect().center() + vec2(0.0, 400.0);
+    drag(&mut window, below, below);
+    assert_eq!(type_letter(&mut window), ("Caro", ""));
+}
