@@ -98,6 +98,7 @@ fn head(
     widgets::avatar(ui, at, 32.0, &AvatarSeed { key: me.id.as_str().as_bytes(), name: &me.name });
     widgets::focus_ring(ui, &mine, face, 20);
     if widgets::tooltip(mine, &profile).clicked() {
+        super::settings::open_at(ui.ctx(), super::settings::SettingId::Name);
         out.push(Action::Navigate(Page::Settings));
     }
 

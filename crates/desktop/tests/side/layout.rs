@@ -181,3 +181,13 @@ fn the_shield_of_a_narrow_chat_opens_the_safety_page() {
     window.run();
     assert_eq!(window.state().state.page, Page::Safety);
 }
+
+#[test]
+fn the_avatar_scrolls_the_settings_to_the_profile() {
+    let mut window = settings(1280.0, 500.0);
+    window.get_by_label("100 %").scroll_to_me();
+    window.run();
+    window.get_by_role_and_label(Role::Button, "Your profile").click();
+    window.run();
+    assert!(window.get_by_label("100 %").rect().top() > 500.0);
+}
