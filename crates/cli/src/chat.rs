@@ -410,8 +410,8 @@ impl Chat<'_, '_> {
                     .notice(&format!("{name} has revoked their key, so nothing can be sent"))?;
                 self.show_key_notices().await?;
             }
-            NodeEvent::PlaceClaimed { identity, name, .. } => {
-                self.on_claim(identity, &name).await?
+            NodeEvent::PlaceClaimed { name, .. } => {
+                self.sink.notice(&strings::contacts::claimed(&name))?;
             }
             NodeEvent::ContactRequest { request } => {
                 self.sink.notice(&contact_request_line(&request))?

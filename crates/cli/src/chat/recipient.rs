@@ -81,35 +81,15 @@ impl Chat<'_, '_> {
         self.sink.notice(&line)
     }
 
-    /// Warns of a second claim to a contact, unless a verification has settled it. The claimant
-    /// repeats it after each restart.
-    pub(super) async fn on_claim(
-        &mut self,
-        identity: String,
-        name: &str,
-    ) -> Result<(), RequestFailure> {
-        let is_open = self.has_open_claim(&identity).await;
-        // An older node lists no claims.
-        let contact = self.link.request(Request::Contact { who: identity }).await;
-        let is_verified = matches!(contact, Ok(Response::Contact { contact }) if contact.verified);
-        if is_open || !is_verified {
-            self.sink.notice(&strings::contacts::claimed(name))?;
-        }
-        Ok(())
-    }
-
-    async fn has_open_claim(&self, identity: &str) -> bool {
-        let listed = self.link.request(claims::request()).await;
-        listed.is_ok_and(|listed| claims::identities(&listed).contains(identity))
-    }
-
     /// Shows a key change that the user has not verified, and any reason why messages may not
     /// arrive.
     pub(super) async fn show_key_notices(&mut self) -> Result<(), RequestFailure> {
         if self.contact.identity_before.is_some() {
             self.sink.notice(&strings::contacts::key_changed(&self.contact.name))?;
         }
-        if self.has_open_claim(&self.contact.identity).await {
+        if let Ok(response) = self.link.request(claims::request()).await
+            && claims::identities(&response).contains(&self.contact.identity)
+        {
             self.sink.notice(&strings::contacts::claimed(&self.contact.name))?;
         }
         // An older node does not know the request.

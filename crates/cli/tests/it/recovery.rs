@@ -4,7 +4,6 @@ use std::fs;
 
 use serde_json::Value;
 
-use crate::chat::Chat;
 use crate::common::{Home, Profile, RunningNode};
 
 /// Creates a profile and returns its recovery code.
@@ -157,23 +156,9 @@ fn a_code_that_is_used_twice_is_reported_until_the_contact_is_verified() {
     };
     warns(true);
     bob.run(&["contacts", "verify", "Alice", "--yes"]).ok();
-    let of_bob = bob.start();
-    let chat = Chat::start(bob.command(&["chat", "Alice"]));
-    let connect = |profile: &Profile<'_>| {
-        profile.dials(&of_bob);
-        profile.start()
-    };
-    let of_second = connect(&second);
-    of_bob.event("place_claimed");
-    first.add(&bob, "Bob");
-    let of_first = connect(&first);
-    first.run(&["send", "Bob", "after the claim"]).ok();
-    assert!(!chat.shows("after the claim").contains("also claims"));
+    together(&second, &bob).1.event("place_claimed");
     warns(false);
-    third.run_with_input(&init, code.as_bytes()).ok();
-    let of_third = connect(&third);
-    chat.shows("also claims to be Alice");
-    drop((chat, of_first, of_second, of_third, of_bob));
+    claim(&third, "place_claimed");
     warns(true);
 
     // Whoever came first cannot get rid of the warning with another key change.
