@@ -67,12 +67,25 @@ fn all_that_one_cargo_runs_have_one_network_and_it_ends_with_cargo() {
     }
 }
 
+/// Waits for a new consensus. The first one predates all traffic, so it shows no effect of it.
+fn next_consensus(network: &TorNetwork) -> String {
+    let path = network.folder().join("nodes/auth0/data/cached-consensus");
+    let read = || fs::read_to_string(&path).expect("a consensus");
+    let (current, deadline) = (read(), Instant::now() + Duration::from_secs(120));
+    while read() == current {
+        assert!(Instant::now() < deadline, "no new consensus");
+        thread::sleep(Duration::from_millis(200));
+    }
+    read()
+}
+
 fn assert_network_works(network: &TorNetwork) {
     assert!(is_in_use(&network.folder().display().to_string()));
     let established = network.open_control().command("GETINFO status/circuit-established");
     assert_eq!(established, ["status/circuit-established=1", "OK"]);
-    let consensus = fs::read_to_string(network.folder().join("nodes/auth0/data/cached-consensus"));
-    let consensus = consensus.expect("a consensus");
+    let consensus = next_consensus(network);
+    let weights = consensus.lines().filter(|line| line.starts_with("w Bandwidth=0 "));
+    assert_eq!(weights.count(), 5, "unequal weights stall onion services: {consensus}");
     let stable = consensus.lines().filter(|line| line.starts_with("s ") && line.contains("Stable"));
     assert_eq!(stable.count(), 5, "rendezvous circuits need every relay");
     assert!(fs::read_to_string(network.join_file()).expect("a file").contains("DirAuthority "));
