@@ -34,6 +34,7 @@ use tortalk_settings::Settings;
 use tortalk_store::{Store, StoreError};
 use tortalk_transfer::{EngineRequest, ResponseSender, Transfers};
 
+use crate::control::claims::Claims;
 use crate::control::event::EventLine;
 use crate::control::protocol::{RelayState, Request};
 use crate::discovery::networks::Networks;
@@ -115,6 +116,7 @@ pub(crate) struct NodeDriver {
     /// The settings in effect for this run, regardless of later changes to the file.
     active_settings: Settings,
     unsaved: unsaved::UnsavedChanges,
+    claims: Claims,
     /// The Tor settings have changed and apply to the next Tor instance.
     tor_change_pending: bool,
     table: LinkTable,
@@ -163,6 +165,7 @@ impl EventLoop {
             active_settings: profile.settings().clone(),
             profile,
             unsaved: unsaved::UnsavedChanges::default(),
+            claims: Claims::default(),
             tor_change_pending: false,
             table: LinkTable::default(),
             attempts: Default::default(),
@@ -181,6 +184,7 @@ impl EventLoop {
         let mut driver = self.engine.shut_down();
         // The disk may have room again, and the next start would otherwise undo these changes.
         driver.unsaved.retry(&driver.settings_file());
+        driver.update_claims(Claims::retry);
         (driver.profile, result)
     }
 

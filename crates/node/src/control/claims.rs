@@ -11,7 +11,7 @@ use super::protocol::{Request, Response};
 use crate::entropy::OsEntropy;
 use crate::profile::{NoteError, Profile};
 
-const NOTE: &str = "tortalk.claimed";
+pub(crate) const NOTE: &str = "tortalk.claimed";
 /// The claimants that were reported. They repeat their claim after each restart, which must not
 /// bring back a warning that the user has settled.
 const CLAIMANTS_NOTE: &str = "tortalk.claimants";
@@ -29,49 +29,92 @@ pub fn identities(response: &Response) -> BTreeSet<String> {
     }
 }
 
-/// Updates the note for an event. An entry follows its contact to a new key, so that a thief who
-/// claimed first cannot clear it with another key change.
-pub(crate) fn record(profile: &Profile, event: &NodeEvent) -> Result<(), NoteError> {
-    match event {
-        NodeEvent::PlaceClaimed { identity, by, .. } => {
-            let mut claimants = parse(profile.note(CLAIMANTS_NOTE).ok().flatten().as_deref());
-            if !claimants.insert(by.clone()) {
-                return Ok(());
+/// The node's access to the note.
+#[derive(Debug, Default)]
+pub(crate) struct Claims {
+    /// Entries that could not be written. Clients take a claim that is not listed for a settled
+    /// one, so these are listed all the same.
+    unsaved: BTreeSet<String>,
+}
+
+impl Claims {
+    /// Returns the note's text, including the unsaved entries.
+    pub(crate) fn text(&self, profile: &Profile) -> Result<Option<String>, NoteError> {
+        if self.unsaved.is_empty() {
+            return profile.note(NOTE);
+        }
+        Ok(Some(join(self.listed(profile))))
+    }
+
+    /// Updates the note for an event. An entry follows its contact to a new key, so that a thief
+    /// who claimed first cannot clear it with another key change.
+    pub(crate) fn record(&mut self, profile: &Profile, event: &NodeEvent) -> Result<(), NoteError> {
+        match event {
+            NodeEvent::PlaceClaimed { identity, by, .. } => {
+                let mut claimants = read(profile, CLAIMANTS_NOTE).unwrap_or_default();
+                if !claimants.insert(by.clone()) {
+                    return Ok(());
+                }
+                self.replace(profile, None, Some(identity))?;
+                write(profile, CLAIMANTS_NOTE, claimants)
             }
-            replace(profile, None, Some(identity))?;
-            write(profile, CLAIMANTS_NOTE, claimants)
+            NodeEvent::ContactMoved { before, identity, .. } => {
+                self.replace(profile, Some(before), Some(identity))
+            }
+            // This settles nothing, so the claim counts again if the contact is added again.
+            NodeEvent::ContactRemoved { identity } if self.listed(profile).contains(identity) => {
+                self.settle(profile, identity)?;
+                write(profile, CLAIMANTS_NOTE, BTreeSet::new())
+            }
+            _ => Ok(()),
         }
-        NodeEvent::ContactMoved { before, identity, .. } => {
-            replace(profile, Some(before), Some(identity))
+    }
+
+    /// Removes a contact from the note.
+    pub(crate) fn settle(&mut self, profile: &Profile, identity: &str) -> Result<(), NoteError> {
+        self.replace(profile, Some(identity), None)
+    }
+
+    /// Tries again to write the unsaved entries.
+    pub(crate) fn retry(&mut self, profile: &Profile) -> Result<(), NoteError> {
+        if self.unsaved.is_empty() { Ok(()) } else { self.replace(profile, None, None) }
+    }
+
+    fn listed(&self, profile: &Profile) -> BTreeSet<String> {
+        &read(profile, NOTE).unwrap_or_default() | &self.unsaved
+    }
+
+    /// Lists `new` instead of `old`. Changes nothing if `old` is given and is not listed.
+    fn replace(
+        &mut self,
+        profile: &Profile,
+        old: Option<&str>,
+        new: Option<&str>,
+    ) -> Result<(), NoteError> {
+        let mut stored = read(profile, NOTE);
+        if let Some(old) = old {
+            let was_stored = stored.as_mut().is_ok_and(|stored| stored.remove(old));
+            if !self.unsaved.remove(old) && !was_stored {
+                return stored.map(drop);
+            }
         }
-        // This settles nothing, so the claim counts again if the contact is added again.
-        NodeEvent::ContactRemoved { identity }
-            if parse(profile.note(NOTE)?.as_deref()).contains(identity) =>
-        {
-            settle(profile, identity)?;
-            write(profile, CLAIMANTS_NOTE, BTreeSet::new())
-        }
-        _ => Ok(()),
+        self.unsaved.extend(new.map(str::to_owned));
+        write(profile, NOTE, &stored? | &self.unsaved)?;
+        self.unsaved.clear();
+        Ok(())
     }
 }
 
-/// Removes a contact from the note.
-pub(crate) fn settle(profile: &Profile, identity: &str) -> Result<(), NoteError> {
-    replace(profile, Some(identity), None)
-}
-
-/// Lists `new` instead of `old`. Changes nothing if `old` is given and is not listed.
-fn replace(profile: &Profile, old: Option<&str>, new: Option<&str>) -> Result<(), NoteError> {
-    let mut claimed = parse(profile.note(NOTE)?.as_deref());
-    if old.is_some_and(|old| !claimed.remove(old)) {
-        return Ok(());
-    }
-    claimed.extend(new.map(str::to_owned));
-    write(profile, NOTE, claimed)
+fn read(profile: &Profile, note: &str) -> Result<BTreeSet<String>, NoteError> {
+    Ok(parse(profile.note(note)?.as_deref()))
 }
 
 fn write(profile: &Profile, note: &str, identities: BTreeSet<String>) -> Result<(), NoteError> {
-    profile.keep_note(note, &Vec::from_iter(identities).join("\n"), &mut OsEntropy)
+    profile.keep_note(note, &join(identities), &mut OsEntropy)
+}
+
+fn join(identities: BTreeSet<String>) -> String {
+    Vec::from_iter(identities).join("\n")
 }
 
 fn parse(text: Option<&str>) -> BTreeSet<String> {

@@ -16,11 +16,11 @@ use tortalk_net::relays::Relays;
 use tortalk_transfer::{LinkScope, ResponseSender};
 
 use super::{DriverEvent, NodeDriver};
-use crate::control::claims;
+use crate::control::claims::Claims;
 use crate::control::event::{EventLine, NodeEvent};
 use crate::control::protocol::{RequestError, Response};
 use crate::entropy::OsEntropy;
-use crate::profile::{FileError, KeySet};
+use crate::profile::{FileError, KeySet, NoteError, Profile};
 
 /// Sends a request's result to the task that waits for it.
 pub(crate) struct ChannelResponder(ResponseSender);
@@ -128,15 +128,11 @@ impl Driver for NodeDriver {
     }
 
     fn on_verified(&mut self, contact: &IdentityKey) {
-        if let Err(error) = claims::settle(&self.profile, &contact.to_string()) {
-            tracing::warn!("cannot update the list of contacts with a second claimant: {error}");
-        }
+        self.update_claims(|claims, profile| claims.settle(profile, &contact.to_string()));
     }
 
     fn emit(&mut self, event: EventLine) {
-        if let Err(error) = claims::record(&self.profile, &event.event) {
-            tracing::warn!("cannot update the list of contacts with a second claimant: {error}");
-        }
+        self.update_claims(|claims, profile| claims.record(profile, &event.event));
         if let (NodeEvent::DirectLink { link }, Some(links)) = (&event.event, &self.context.links) {
             self.attempts.observe(links, link);
         }
@@ -146,6 +142,15 @@ impl Driver for NodeDriver {
 }
 
 impl NodeDriver {
+    pub(super) fn update_claims(
+        &mut self,
+        update: impl FnOnce(&mut Claims, &Profile) -> Result<(), NoteError>,
+    ) {
+        if let Err(error) = update(&mut self.claims, &self.profile) {
+            tracing::warn!("cannot update the list of contacts with a second claimant: {error}");
+        }
+    }
+
     pub(super) fn emit_event(&mut self, event: NodeEvent) {
         self.emit(EventLine { at: self.context.clock.wall().0, event });
     }

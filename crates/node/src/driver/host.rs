@@ -10,6 +10,7 @@ use tortalk_tor::state::State;
 
 use super::NodeDriver;
 use super::settings::visibility_str;
+use crate::control::claims;
 use crate::control::event::NodeEvent;
 use crate::control::protocol::{
     ContactRelay, DirectReason, ErrorKind, RelayState, Request, RequestError, Response, Status,
@@ -60,6 +61,9 @@ impl Host for NodeDriver {
             Request::Keep { key, text } => {
                 self.profile.keep_note(key, text, &mut OsEntropy).map_err(note_error)?;
                 Ok(Response::Done {})
+            }
+            Request::Kept { key } if key == claims::NOTE => {
+                Ok(Response::Kept { text: self.claims.text(&self.profile).map_err(note_error)? })
             }
             Request::Kept { key } => {
                 Ok(Response::Kept { text: self.profile.note(key).map_err(note_error)? })
