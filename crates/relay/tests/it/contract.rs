@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use tempfile::TempDir;
 use tortalk_model::entropy::{self, Entropy};
@@ -14,7 +14,7 @@ use tortalk_relay::rules::quota::{Class, DepositKey, Mailbox};
 use tortalk_relay::rules::sync::{Incoming, Outcome};
 use tortalk_relay::store::postgres::{PostgresBackend, PostgresConfig};
 use tortalk_relay::store::sqlite::SqliteBackend;
-use tortalk_relay::store::{Backend, Reader, Totals, Wants, Writer};
+use tortalk_relay::store::{Backend, Reader, StoreError, Totals, Wants, Writer};
 use tortalk_relay_memory::MemoryBackend;
 use tortalk_testkit::Seeded;
 use tortalk_testkit::postgres::{PASSWORD, Postgres};
@@ -66,8 +66,16 @@ fn postgres_if_asked() -> Option<Postgres> {
 }
 
 pub(crate) fn postgres(server: &Postgres, database: &str, key: RelayKey) -> PostgresBackend {
-    let config = PostgresConfig::new(&server.url(database), None).expect("a URL");
-    PostgresBackend::open(config.with_password(PASSWORD).without_standby(), key).expect("a server")
+    // On a busy machine, a new server can miss the relay's connection timeout.
+    let deadline = Instant::now() + Duration::from_secs(60);
+    loop {
+        let config = PostgresConfig::new(&server.url(database), None).expect("a URL");
+        match PostgresBackend::open(config.with_password(PASSWORD).without_standby(), key) {
+            Err(StoreError::Unreachable(reason))
+                if reason == "it does not respond" && Instant::now() < deadline => {}
+            opened => return opened.expect("a server"),
+        }
+    }
 }
 
 /// Runs operations in one transaction, at a time that the test chooses.
