@@ -177,7 +177,7 @@ fn show_profile(
     let ViewContext { state, narrow, .. } = scene;
     memory.people.opened();
     memory.file_input.note_paste(ui);
-    memory.sidebar.order.update(ui.ctx(), state);
+    memory.sidebar.update_order(ui.ctx(), state);
     if std::mem::replace(&mut memory.had_dialog, state.dialog.is_some()) && state.dialog.is_none() {
         memory.chat.restore_focus();
     }

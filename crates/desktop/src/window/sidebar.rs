@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use eframe::egui::{Event, Id, Key, Rect, ScrollArea, Stroke, Ui, UiBuilder, pos2, vec2};
+use eframe::egui::{Context, Event, Id, Key, Rect, ScrollArea, Stroke, Ui, UiBuilder, pos2, vec2};
 
 use super::ViewContext;
 use super::list_order::ListOrder;
@@ -10,7 +10,7 @@ use crate::design::LayoutDirection;
 use crate::design::icons::{Icon, icon};
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{self, Anchor, AvatarSeed, Field};
-use crate::state::{Action, Dialog, Page, PersonId};
+use crate::state::{Action, Dialog, Page, PersonId, State};
 
 mod entries;
 mod menu;
@@ -56,6 +56,12 @@ pub struct SidebarState {
     focus_first_row: bool,
     /// The pending scroll offset.
     scroll_to: Option<f32>,
+}
+
+impl SidebarState {
+    pub(super) fn update_order(&mut self, ctx: &Context, state: &State) {
+        self.order.update(ctx, state, !self.typed.is_empty());
+    }
 }
 
 /// Renders the sidebar.

@@ -469,3 +469,24 @@ fn a_request_warns_about_each_contact_with_its_name() {
         assert!(shows_text(&window, &format!("This may not be your contact {name}")), "{name}");
     }
 }
+
+#[test]
+fn a_change_of_order_does_not_move_the_results_of_a_search() {
+    let mut state = populated_state();
+    for (who, name) in [(BOB, "Anna Weber"), (CAROL, "Anna Schmidt")] {
+        let person = state.people.get_mut(&id(who)).expect("a contact");
+        (person.name, person.chat.pinned) = (name.into(), who == BOB);
+    }
+    let mut window = open(state);
+    // The second search follows the order that changed during the first.
+    for (top, other) in [(BOB, CAROL), (CAROL, BOB)] {
+        type_into(&mut window, "Search", "anna");
+        for person in window.state_mut().state.people.values_mut() {
+            person.chat.pinned = person.id == id(other);
+        }
+        window.run();
+        window.key_press(Key::Enter);
+        window.run();
+        assert_eq!(window.state().state.page, Page::Chat(id(top)));
+    }
+}

@@ -186,7 +186,7 @@ fn search_results<'a>(
     };
     // A blocked contact is not in the list, but their history can still be read.
     let blocked = state.people.values().filter(|person| state.is_blocked_by_user(person));
-    for person in state.all_chats().into_iter().chain(blocked) {
+    for person in memory.order.searched(state).into_iter().chain(blocked) {
         note(&scene.title_of(&person.id), SidebarEntry::Chat(person));
     }
     for line in &state.requests {
