@@ -2,6 +2,7 @@
 
 use std::env::consts::ARCH;
 use std::fs;
+use std::time::Instant;
 
 use tortalk_desktop::prefs::Notifications;
 use tortalk_node::control::protocol::Request;
@@ -255,4 +256,28 @@ fn a_click_that_focuses_the_window_on_another_chat_reads_nothing_in_the_open_one
     app.wait_for("Without a click");
     app.focus();
     wait_until("the open chat to be read", || is_read("Without a click"));
+}
+
+#[test]
+#[ignore = "slow: real windows"]
+fn a_burst_of_messages_requests_one_sound_in_three_seconds() {
+    let desktop = Desktop::new();
+    let notifications = desktop.notifications();
+    let alice = desktop.profile("Alice");
+    let bob = alice.add_contact("Bob");
+    let app = desktop.launch(&alice);
+    app.wait_for("Bob");
+    let sounds =
+        || notifications.all().iter().filter(|one| one.hints.contains_key("sound-name")).count();
+    let notify = || {
+        let before = notifications.all().len();
+        bob.send("Hello");
+        wait_until("a notification", || notifications.all().len() > before);
+    };
+    let began = Instant::now();
+    wait_until("a second sound", || {
+        notify();
+        sounds() > 1
+    });
+    assert!(began.elapsed().as_secs() >= 3);
 }

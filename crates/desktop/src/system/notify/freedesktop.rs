@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, HashMap};
 use std::sync::mpsc::{self, Sender};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use futures_lite::StreamExt as _;
 use zbus::zvariant::Value;
@@ -18,6 +18,8 @@ const PATH: &str = "/org/freedesktop/Notifications";
 const CALL_TIMEOUT: Duration = Duration::from_secs(5);
 /// The sound for a new chat message in the freedesktop.org sound naming specification.
 const SOUND: &str = "message-new-instant";
+/// The shortest time between two sounds, because messages that were waiting arrive in a burst.
+const SOUND_INTERVAL: Duration = Duration::from_secs(3);
 /// The action key for a click on the notification's body.
 const BODY: &str = "default";
 /// Close reason for a notification that timed out. Many desktops keep these in a list, where they
@@ -116,6 +118,7 @@ struct Worker<F> {
     token: Option<(u32, String)>,
     /// True if the missing service has already been logged.
     error_logged: bool,
+    last_sound: Option<Instant>,
     on_click: F,
 }
 
@@ -128,8 +131,17 @@ impl<F: Fn(Click)> Worker<F> {
             issuer: None,
             token: None,
             error_logged: false,
+            last_sound: None,
             on_click,
         }
+    }
+
+    fn next_alert(&mut self) -> Alert {
+        if self.last_sound.is_some_and(|at| at.elapsed() < SOUND_INTERVAL) {
+            return Alert::Silent;
+        }
+        self.last_sound = Some(Instant::now());
+        Alert::Sound
     }
 
     fn run(mut self, orders: impl IntoIterator<Item = NotifierCommand>) {
@@ -137,7 +149,8 @@ impl<F: Fn(Click)> Worker<F> {
             self.forget_ids_of_earlier_service();
             match order {
                 NotifierCommand::Show { chat, note } => {
-                    match block_on(self.show(&chat, &note, Alert::Sound)) {
+                    let alert = self.next_alert();
+                    match block_on(self.show(&chat, &note, alert)) {
                         Ok(id) => {
                             // Otherwise the older text could not be withdrawn when it is deleted.
                             if let Some(old) = self.shown.insert(chat, id).filter(|old| *old != id)
