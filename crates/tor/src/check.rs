@@ -70,4 +70,4 @@ async fn resolve(
 }
 
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;

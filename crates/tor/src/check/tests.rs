@@ -12,7 +12,7 @@ const LOCALHOST: Ipv4Addr = Ipv4Addr::LOCALHOST;
 
 /// Binds a port without listening. A dropped listener could live on in a child that another test
 /// has just forked, and accept the connection.
-fn closed_port() -> (TcpSocket, SocketAddr) {
+pub(crate) fn closed_port() -> (TcpSocket, SocketAddr) {
     let socket = TcpSocket::new_v4().expect("a socket");
     socket.bind((LOCALHOST, 0).into()).expect("a port");
     let address = socket.local_addr().expect("it is bound");

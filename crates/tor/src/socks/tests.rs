@@ -202,9 +202,7 @@ fn every_code_has_its_meaning() {
 
 #[tokio::test]
 async fn a_closed_port_means_no_tor() {
-    let unused = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await.expect("a port");
-    let socks = unused.local_addr().expect("it is bound");
-    drop(unused);
+    let (_socket, socks) = crate::check::tests::closed_port();
     assert_eq!(fails(socks, &to("relay.example", 443)).await, ConnectError::NoTor);
 }
 

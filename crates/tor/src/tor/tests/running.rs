@@ -263,6 +263,13 @@ async fn a_closed_port_is_checked_again() {
     until(&tor, |state| matches!(state, State::Working { .. })).await;
     open.abort();
     assert!(open.await.expect_err("it was ended").is_cancelled());
+    // The listener stays open in a child that another test has just forked, until its `exec`.
+    let closed = async {
+        while tokio::net::TcpStream::connect(address).await.is_ok() {
+            tokio::time::sleep(Duration::from_millis(20)).await;
+        }
+    };
+    tokio::time::timeout(Duration::from_secs(30), closed).await.expect("the port closes");
     let refused = tor.connect(&tcp(network.echo()), &Credentials::generate()).await;
     assert_eq!(refused.expect_err("the door is shut"), ConnectError::NoTor);
     until(&tor, |state| *state == State::Missing(Missing::NotInstalled)).await;
