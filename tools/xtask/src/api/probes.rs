@@ -15,7 +15,7 @@ const UNCHECKED_TRAITS: [&str; 6] =
     ["Freeze", "RefUnwindSafe", "StructuralPartialEq", "TrivialClone", "UnsafeUnpin", "UnwindSafe"];
 
 /// One use of one item.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, serde::Serialize, serde::Deserialize)]
 pub(super) struct Probe {
     /// The folder name of the item's crate.
     pub(super) library: String,
@@ -93,7 +93,12 @@ impl Generator<'_> {
         for blocks in [&inner["impls"], &inner["implementations"]] {
             for block in syntax.library.items(blocks) {
                 if self.impls.insert(block["id"].to_string()) {
-                    self.impl_block(path, &block["inner"]["impl"]);
+                    let mut block = block["inner"]["impl"].clone();
+                    // rustdoc omits the type's own bounds from the `impl` of an auto trait.
+                    if block["is_synthetic"] == true {
+                        block["generics"]["params"] = inner["generics"]["params"].clone();
+                    }
+                    self.impl_block(path, &block);
                 }
             }
         }
@@ -251,7 +256,11 @@ fn value(syntax: Syntax<'_>, generics: &Generics, target: &str, ty: &Value) -> O
 fn alias(syntax: Syntax<'_>, target: &str, alias: &Value) -> Option<String> {
     let (generics, ty) = (syntax.generics(&alias["generics"])?, syntax.ty(&alias["type"])?);
     let (declaration, arguments) = (generics.declaration(), generics.arguments());
-    Some(format!("fn probe{declaration}(value: {target}{arguments}) -> {ty} {{ value }}"))
+    // The type may be unsized, and a reference to it would be coerced.
+    let marker = "::std::marker::PhantomData";
+    Some(format!(
+        "fn probe{declaration}(value: {marker}<{target}{arguments}>) -> {marker}<{ty}> {{ value }}"
+    ))
 }
 
 /// Requires the trait of an `impl` block, with its associated types, of the implementing type.

@@ -1,5 +1,7 @@
 //! Tests of the API check on a small crate, with the real rustdoc and compiler.
 
+use std::collections::BTreeSet;
+
 use super::*;
 
 /// Released code, its replacement, and the item that must be reported, if any.
@@ -62,9 +64,11 @@ fn breaking_changes_are_reported_and_compatible_ones_are_not() {
     let [released, current, work] = ["released", "current", "work"].map(|n| folder.path().join(n));
     workspace(&released, &CHANGES.iter().map(|change| change.0).collect::<String>());
     workspace(&current, &CHANGES.iter().map(|change| change.1).collect::<String>());
+    let record = Record::of_workspace(&released, &work).expect("it is documented");
+    assert_eq!(record.skipped, [""; 0]);
     let broken = |tree: &Path| -> BTreeSet<String> {
-        let (probes, breaks) = compare(&released, tree, &work).expect("both compile");
-        assert_eq!(probes.skipped, [""; 0]);
+        let libraries = Libraries::build(tree).expect("it compiles");
+        let breaks = compare(&record, &libraries, &work).expect("the compiler runs");
         breaks.into_iter().map(|(probe, _)| probe.item.replace("tortalk_a::", "")).collect()
     };
     assert_eq!(broken(&released), BTreeSet::new());
