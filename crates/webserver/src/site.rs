@@ -26,7 +26,7 @@ pub struct Site(BTreeMap<String, Bytes>);
 pub enum SiteError {
     /// No folder has it.
     #[error(
-        "the web app is not built: run `cargo xtask web` in the source tree, or set \
+        "the web app is not built: run `cargo xtask web --install` in the source tree, or set \
          {FOLDER_VARIABLE} to a folder that has it"
     )]
     Missing,

@@ -1,5 +1,7 @@
 //! `cargo xtask web`: builds the web app into `target/web`.
 
+mod install;
+
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitCode};
@@ -42,11 +44,18 @@ pub(crate) struct Options {
     /// Also lint the engine for WebAssembly, and lint and type-check the front end
     #[arg(long)]
     lint: bool,
+    /// Also install it for the programs of `cargo install`, or of `cargo install --root ROOT`
+    #[arg(long, value_name = "ROOT")]
+    install: Option<Option<PathBuf>>,
 }
 
 pub(crate) fn run(options: &Options) -> Outcome {
     let root = repo::root()?;
-    build(&root)?;
+    let built = build(&root)?;
+    if let Some(prefix) = &options.install {
+        let folder = install::copy(&built, prefix.as_deref())?;
+        println!("Installed the web app in {}", folder.display());
+    }
     if options.lint {
         let mut clippy = Toolchain::find()?.cargo(&root, "clippy");
         // On this target `File` has no destructor, so closing one would be reported.
