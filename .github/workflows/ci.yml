@@ -1,4 +1,4 @@
-# The quick checks on all three systems, and the packages of a release. `.ci/run` has the full checks.
+# The quick tests on all three systems, the gate, the weekly full checks, and a release's packages.
 name: CI
 
 on:
@@ -7,8 +7,9 @@ on:
     tags: ["v*"]
   pull_request:
   schedule:
-    # New advisories appear without a commit.
+    # New advisories appear without a commit, and the full checks take hours.
     - cron: "17 5 * * 1"
+  workflow_dispatch:
 
 permissions:
   contents: read
@@ -36,23 +37,59 @@ jobs:
       - run: target/debug/tortalk demo
       - name: Test all crates
         if: runner.os == 'Linux'
-        # Without CI, a test whose tools are missing is skipped instead of failing.
-        run: env -u CI cargo test --workspace --locked
+        run: cargo test --workspace --locked
       - name: Test the portable crates
         if: runner.os != 'Linux'
         run: sed 's/^/-ptortalk-/' .ci/portable | xargs cargo test --locked --no-fail-fast
+
+  plan:
+    runs-on: ubuntu-latest
+    outputs:
+      commands: ${{ steps.list.outputs.commands }}
+    steps:
+      - uses: actions/checkout@v4
+      - run: echo run >commands
+      - if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+        run: .ci/full --list | sed 's/^/full /' >>commands
+      - id: list
+        run: echo "commands=$(jq -Rnc '[inputs]' commands)" >>"$GITHUB_OUTPUT"
+
+  checks:
+    needs: plan
+    strategy:
+      fail-fast: false
+      matrix:
+        command: ${{ fromJSON(needs.plan.outputs.commands) }}
+    runs-on: ubuntu-latest
+    timeout-minutes: 360
+    # The checks install Debian packages, mount file systems and create namespaces.
+    container:
+      image: rust:1.95-bookworm
+      options: --privileged --init
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          # The released commits are built from the history.
+          fetch-depth: 0
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 20
+      - uses: mamba-org/setup-micromamba@v2
+      - run: rustup toolchain install
+      - run: .ci/${{ matrix.command }}
 
   advisories:
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v4
       - run: rustup toolchain install
-      - run: .ci/step install_cargo_deny
-      - run: cargo deny check advisories
+      - uses: mamba-org/setup-micromamba@v2
+      - run: .ci/step install_tools
+      - run: .ci/step cargo-deny check advisories
 
   package:
     if: github.ref_type == 'tag'
-    needs: [test, advisories]
+    needs: [test, checks, advisories]
     strategy:
       matrix:
         include:

@@ -235,6 +235,7 @@ mod tests {
     use super::*;
 
     #[test]
+    #[ignore = "needs network namespaces"]
     fn every_datagram_reaches_the_socket_of_its_network() {
         const SENT: usize = 30;
         if !namespace::is_inside() {

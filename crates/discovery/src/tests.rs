@@ -67,6 +67,7 @@ fn on_mdns() -> Vec<String> {
 // req: DSC-12, DSC-31
 #[cfg(target_os = "linux")]
 #[tokio::test]
+#[ignore = "needs network namespaces"]
 async fn mdns_is_used_on_chosen_networks_alone() {
     if !namespace::is_inside() {
         return namespace::run("tests::mdns_is_used_on_chosen_networks_alone");

@@ -170,6 +170,7 @@ fn history() -> Request {
 
 // req: GSP-01, GSP-02
 #[test]
+#[ignore = "needs strace"]
 fn a_full_disk_refuses_with_a_line_and_nothing_is_kept_shown_or_sent() {
     let mut bench = Bench::new();
     let peer = bench.add(7);
@@ -178,7 +179,7 @@ fn a_full_disk_refuses_with_a_line_and_nothing_is_kept_shown_or_sent() {
     while before.try_recv().is_ok() {}
     bench.drain_events();
 
-    let Some(disk) = inject_failure(DiskFailure::Full) else { return };
+    let disk = inject_failure(DiskFailure::Full);
     let refused = bench.ask(send("lost?")).unwrap_err();
     assert_eq!(refused.kind, ErrorKind::StoreFailed);
     assert_eq!(
@@ -213,10 +214,11 @@ fn a_full_disk_refuses_with_a_line_and_nothing_is_kept_shown_or_sent() {
 }
 
 #[test]
+#[ignore = "needs strace"]
 fn links_are_admitted_again_after_a_growing_backoff() {
     let mut bench = Bench::new();
     let peer = bench.add(7);
-    let Some(disk) = inject_failure(DiskFailure::Broken) else { return };
+    let disk = inject_failure(DiskFailure::Broken);
     bench.ask(send("x")).unwrap_err();
     let first = bench.skip_backoff();
     bench.ask(send("x")).unwrap_err();

@@ -13,7 +13,7 @@ mod tests {
     #[test]
     #[ignore = "slow: a Tor network"]
     fn the_tor_that_is_here_makes_the_same() {
-        let Some(network) = TorNetwork::shared() else { return };
+        let network = TorNetwork::shared();
         let file = network.folder().join("nodes/onion/hs/hs_ed25519_public_key");
         let file = fs::read(file).expect("Tor made it");
         let key = file.last_chunk().expect("a key at its end");

@@ -4,8 +4,6 @@
 use std::io::{BufRead as _, BufReader};
 use std::process::{Child, Command, Stdio};
 
-use crate::programs::skip_if_missing;
-
 /// The kind of disk failure.
 #[derive(Debug, Clone, Copy)]
 pub enum DiskFailure {
@@ -21,14 +19,14 @@ pub enum DiskFailure {
 #[derive(Debug)]
 pub struct FailureGuard(Child);
 
-/// Injects a disk failure. Returns `None` if `strace` is missing, as [`skip_if_missing`] does.
+/// Injects a disk failure.
 ///
 /// # Panics
 ///
-/// If this process cannot be traced.
+/// If `strace` is missing or this process cannot be traced.
 #[track_caller]
 #[must_use]
-pub fn inject_failure(fault: DiskFailure) -> Option<FailureGuard> {
+pub fn inject_failure(fault: DiskFailure) -> FailureGuard {
     let (call, how) = match fault {
         DiskFailure::Full => ("pwrite64", "ENOSPC".to_owned()),
         DiskFailure::Broken => ("pwrite64", "EIO".to_owned()),
@@ -41,12 +39,12 @@ pub fn inject_failure(fault: DiskFailure) -> Option<FailureGuard> {
             .stderr(Stdio::piped())
             .spawn()
     });
-    let mut failing = FailureGuard(skip_if_missing("strace", strace)?);
+    let mut failing = FailureGuard(strace.expect("strace is installed"));
     let mut said = String::new();
     let stderr = failing.0.stderr.as_mut().expect("it was asked for");
     BufReader::new(stderr).read_line(&mut said).expect("strace speaks");
     assert!(said.trim_end().ends_with("attached"), "{said}");
-    Some(failing)
+    failing
 }
 
 impl Drop for FailureGuard {

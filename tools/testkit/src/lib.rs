@@ -1,7 +1,7 @@
 //! Vectors, seeded randomness, crashes and a Tor network for the tests of the torTalk crates.
 //!
 //! This crate is a dev-dependency only. It never ends up in a program that
-//! people run: everything in it panics where a test should fail.
+//! people run: everything in it panics where a test should fail, also if a program is missing.
 //!
 //! - [`Seeded`]: repeatable randomness behind the model's `Entropy`
 //! - [`vectors`]: the files in `spec/vectors/`, written and checked
@@ -12,7 +12,8 @@
 //! - [`tor_network`]: a private Tor network of real Tor processes
 //! - `postgres`, `s3`: a PostgreSQL cluster and an S3 server
 //! - [`folder_in_memory`]: files whose syncs cost nothing
-//! - [`skip_if_missing`]: programs that not every machine has; [`resident_bytes`]: what one takes
+//! - [`proxy`]: a network path with latency and a limited rate
+//! - [`resident_bytes`]: the memory that a process uses
 //! - [`contains_bytes`]: whether some bytes are anywhere in others
 //! - [`secret_search`]: finds a secret in a directory, in any common encoding
 //! - [`hex`]: bytes as lower-case hexadecimal text and back
@@ -22,12 +23,14 @@
 pub mod crash;
 pub mod disk;
 pub mod executable;
+mod group;
 pub mod hex;
 mod memory;
 pub mod namespace;
 #[cfg(unix)]
 pub mod postgres;
 mod programs;
+pub mod proxy;
 #[cfg(unix)]
 pub mod s3;
 mod search;
@@ -37,6 +40,6 @@ pub mod tor_network;
 pub mod vectors;
 
 pub use memory::folder_in_memory;
-pub use programs::{resident_bytes, skip_if_missing};
+pub use programs::resident_bytes;
 pub use search::contains_bytes;
 pub use seeded::Seeded;

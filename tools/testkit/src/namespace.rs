@@ -1,6 +1,6 @@
 //! Runs a test in its own network namespace, so that it never sends on the host's networks.
 
-use std::io::{Read as _, Write as _};
+use std::io::Read as _;
 use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
 
@@ -22,8 +22,9 @@ pub fn is_inside() -> bool {
 
 /// Runs one test of this binary, given by its full name, in a new namespace.
 ///
-/// If no namespace can be created, the test is skipped with a notice that is visible even when all
-/// tests pass.
+/// # Panics
+///
+/// If the test fails, or no namespace can be created.
 pub fn run(test: &str) {
     let program = std::env::current_exe().expect("this test program");
     for flags in ["-n", "-rn"] {
@@ -46,9 +47,7 @@ pub fn run(test: &str) {
         assert!(text.contains("1 passed"), "no such test: {test}\n{text}\n{errors}");
         return;
     }
-    // The test harness would capture the output of the print macros.
-    writeln!(std::io::stderr(), "skipped 1 test: {test} (no network namespace can be made here)")
-        .expect("stderr is open");
+    panic!("cannot create a network namespace: install iproute2, or run as root");
 }
 
 /// Waits until both ends of the veth pair are up, which the kernel reports after a short delay.

@@ -13,8 +13,6 @@ use std::time::{Duration, Instant};
 use rustix::process::{Pid, Signal, kill_process};
 use tempfile::TempDir;
 
-use crate::programs::skip_test;
-
 /// The password of the unprivileged user `relay`.
 pub const PASSWORD: &str = "a test password";
 
@@ -37,12 +35,9 @@ struct Server {
 
 impl Postgres {
     /// Starts a cluster with the database `relay`, and with `settings` in `postgresql.conf`.
-    /// Returns `None`, and reports the test as skipped, if PostgreSQL is not installed.
-    pub fn start(standbys: usize, settings: &str) -> Option<Self> {
-        let Some(programs) = find_programs() else {
-            skip_test("postgres is missing: install it");
-            return None;
-        };
+    pub fn start(standbys: usize, settings: &str) -> Self {
+        crate::group::assert_member("postgres");
+        let programs = find_programs().expect("PostgreSQL is installed");
         let folder = tempfile::tempdir().expect("a folder");
         give_away(folder.path());
         let servers = vec![Server { port: free_port(), child: None }];
@@ -65,7 +60,7 @@ impl Postgres {
             }
             cluster.wait_for_standbys(0, standbys);
         }
-        Some(cluster)
+        cluster
     }
 
     /// Creates an empty database at server 0.
@@ -105,6 +100,13 @@ impl Postgres {
         let output = psql.args(["-c", sql]).output().expect("psql starts");
         let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).trim().to_owned();
         if output.status.success() { Ok(text(&output.stdout)) } else { Err(text(&output.stderr)) }
+    }
+
+    /// Loads the output of `pg_dump` into a database at server 0, as the user `relay`.
+    pub fn load_dump(&self, database: &str, dump: &str) {
+        self.write_private(0, "dump.sql", &format!("SET ROLE relay;\n{dump}"));
+        let server = format!("postgres://admin@127.0.0.1:{}/{database}", self.servers[0].port);
+        self.run("psql", &["-X", "-v", "ON_ERROR_STOP=1", "-f", "s0/dump.sql", &server]);
     }
 
     /// Waits until a query in the database `relay` returns true.

@@ -9,7 +9,6 @@ use std::time::{Duration, Instant};
 use tempfile::TempDir;
 
 use crate::postgres::free_port;
-use crate::skip_if_missing;
 
 /// The bucket that the server has.
 pub const BUCKET: &str = "blobs";
@@ -29,16 +28,16 @@ pub struct S3 {
 }
 
 impl S3 {
-    /// Starts a server. Returns `None`, and reports the test as skipped, if `weed` is missing.
-    pub fn start() -> Option<Self> {
+    /// Starts a server.
+    pub fn start() -> Self {
         let (folder, ports) =
             (tempfile::tempdir().expect("a folder"), [(); 8].map(|()| free_port()));
         fs::write(folder.path().join("s3.json"), IDENTITIES).expect("our own folder");
-        let child = skip_if_missing("weed", spawn(&folder, ports))?;
+        let child = spawn(&folder, ports).expect("weed is installed");
         let server = Self { child, ports, folder };
         server.wait_until_listening();
         server.shell(&format!("s3.bucket.create -name {BUCKET}"));
-        Some(server)
+        server
     }
 
     /// Returns the server's URL.

@@ -2,14 +2,14 @@
 //!
 //! ```no_run
 //! # use tortalk_testkit::tor_network::TorNetwork;
-//! let Some(network) = TorNetwork::shared() else { return };
+//! let network = TorNetwork::shared();
 //! let torrc = format!("DataDirectory …\nSocksPort auto\n{}", network.torrc());
 //! ```
 
 mod control;
 
 use std::fs::{self, File};
-use std::io::{self, ErrorKind, Read as _, Write as _};
+use std::io::{self, Read as _, Write as _};
 use std::net::{Ipv4Addr, SocketAddr, TcpListener};
 use std::path::{Path, PathBuf};
 use std::process::{self, Command};
@@ -17,7 +17,6 @@ use std::sync::OnceLock;
 use std::time::Duration;
 use std::{env, thread};
 
-use crate::programs::skip_test;
 pub use control::Control;
 
 /// Port range to allocate from, below the systems' ephemeral ports.
@@ -26,53 +25,41 @@ const FIRST_PORTS: std::ops::Range<u16> = 21_000..32_700;
 const PORTS: u16 = 100;
 /// Offset of the last port, which is held as a reservation until the others are bound.
 const GUARD: u16 = PORTS - 1;
-/// Port offset of [`TorNetwork::echo`], which also backs the onion service.
+/// The interval between attempts to bind a port.
+const RETRY: Duration = Duration::from_millis(20);
+/// Port offset of the echo server behind the onion service.
 const ECHO: u16 = 5;
 
 /// A Tor network of seven processes: authorities, relays, an exit that leads only to this host, a
-/// client and an onion service. All test binaries of one `cargo test` share it, and it stops when
-/// cargo exits. A binary started otherwise gets its own.
+/// client and an onion service. All test processes of one run of cargo or nextest share it, and it
+/// stops when that run ends. A binary started otherwise gets its own.
 #[derive(Debug)]
 pub struct TorNetwork {
     folder: PathBuf,
     first_port: u16,
     onion: String,
-}
-
-/// The reason no network is available.
-#[derive(Debug)]
-enum NoNetwork {
-    /// Tor is not installed.
-    TorMissing(String),
-    /// The network failed to start.
-    Failed(String),
+    echo: SocketAddr,
 }
 
 impl TorNetwork {
     /// Returns this test process's network. The first call starts it, which takes about 20 s; other
     /// callers block meanwhile.
     ///
-    /// If Tor is missing, reports the calling test as skipped and returns `None`; the test should
-    /// then return.
-    ///
     /// # Panics
     ///
-    /// If the network fails to start, or Tor is missing while `CI=true`.
+    /// If Tor is missing or the network fails to start.
     #[track_caller]
-    pub fn shared() -> Option<&'static Self> {
-        static SHARED: OnceLock<Result<TorNetwork, NoNetwork>> = OnceLock::new();
+    pub fn shared() -> &'static Self {
+        static SHARED: OnceLock<Result<TorNetwork, String>> = OnceLock::new();
+        crate::group::assert_member("tor");
         match SHARED.get_or_init(Self::start) {
-            Ok(network) => Some(network),
-            Err(NoNetwork::Failed(why)) => panic!("no Tor network: {why}"),
-            Err(NoNetwork::TorMissing(what)) => {
-                skip_test(what);
-                None
-            }
+            Ok(network) => network,
+            Err(why) => panic!("no Tor network: {why}"),
         }
     }
 
-    fn start() -> Result<Self, NoNetwork> {
-        let failed = |error: io::Error| NoNetwork::Failed(error.to_string());
+    fn start() -> Result<Self, String> {
+        let failed = |error: io::Error| error.to_string();
         let owner = owner();
         let folder = env::temp_dir().join(format!("tortalk-tornet-{owner}"));
         fs::create_dir_all(&folder).map_err(failed)?;
@@ -91,7 +78,7 @@ impl TorNetwork {
             Ok(first_port) => (first_port, None),
             Err(_) => free_ports().map(|(first_port, guard)| (first_port, Some(guard)))?,
         };
-        let started = match Command::new("bash")
+        let started = Command::new("bash")
             .arg(concat!(env!("CARGO_MANIFEST_DIR"), "/../tor-testnet"))
             .arg("start")
             .env("TORNET_DIR", &folder)
@@ -99,12 +86,7 @@ impl TorNetwork {
             .env("TORNET_TARGET", (first_port + ECHO).to_string())
             .env("TORNET_OWNER", owner.to_string())
             .output()
-        {
-            Err(error) if error.kind() == ErrorKind::NotFound => {
-                return Err(NoNetwork::TorMissing("bash is missing: install it".to_owned()));
-            }
-            started => started.map_err(failed)?,
-        };
+            .map_err(failed)?;
         let said = String::from_utf8_lossy(&started.stderr).trim().to_owned();
         match started.status.code() {
             Some(0) => {}
@@ -113,17 +95,17 @@ impl TorNetwork {
                 if matches!(code, Some(4 | 5)) && chosen.is_empty() {
                     fs::remove_dir_all(&folder).map_err(failed)?;
                 }
-                let why = if code == Some(5) { NoNetwork::TorMissing } else { NoNetwork::Failed };
-                return Err(why(said));
+                return Err(said);
             }
         }
         if chosen.is_empty() {
             write!(ports, "{first_port}").map_err(failed)?;
         }
         let onion = fs::read_to_string(folder.join("nodes/onion/hs/hostname")).map_err(failed)?;
-        let network = Self { folder, first_port, onion: onion.trim().to_owned() };
-        spawn_echo_server(network.echo());
-        Ok(network)
+        let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).map_err(failed)?;
+        let echo = listener.local_addr().map_err(failed)?;
+        spawn_echo_server(listener);
+        Ok(Self { folder, first_port, onion: onion.trim().to_owned(), echo })
     }
 
     /// Returns the torrc lines that make another Tor join this network and no other. That Tor can
@@ -173,14 +155,25 @@ impl TorNetwork {
         Control::open(self.control(), &self.cookie())
     }
 
-    /// Returns the address of an echo server, reachable through the exit and through
-    /// [`TorNetwork::onion`].
+    /// Returns the address of this process's echo server, reachable through the exit.
     pub fn echo(&self) -> SocketAddr {
-        self.port(ECHO)
+        self.echo
     }
 
-    /// Returns the host name and port of the onion service in front of [`TorNetwork::echo`].
+    /// Returns the host name and port of an onion service in front of an echo server.
+    ///
+    /// That server runs in one test process at a time, so this waits for any other to exit.
     pub fn onion(&self) -> (&str, u16) {
+        static TURN: OnceLock<File> = OnceLock::new();
+        TURN.get_or_init(|| {
+            let turn = File::create(self.folder.join("echo.lock")).expect("our own folder");
+            turn.lock().expect("a local file");
+            // An exiting process may release its lock before its port.
+            let bind =
+                |_| TcpListener::bind(self.port(ECHO)).inspect_err(|_| thread::sleep(RETRY)).ok();
+            spawn_echo_server((0..500).find_map(bind).expect("the onion service's port is free"));
+            turn
+        });
         (&self.onion, 80)
     }
 
@@ -205,7 +198,7 @@ fn owner() -> u32 {
 
 /// Finds [`PORTS`] consecutive free ports. Returns the first, and a listener that reserves the
 /// range against concurrent searches.
-fn free_ports() -> Result<(u16, TcpListener), NoNetwork> {
+fn free_ports() -> Result<(u16, TcpListener), String> {
     let bind = |port: u16| TcpListener::bind((Ipv4Addr::LOCALHOST, port)).ok();
     let ranges = FIRST_PORTS.len() / usize::from(PORTS);
     // Concurrent test processes start searching at different offsets.
@@ -215,21 +208,14 @@ fn free_ports() -> Result<(u16, TcpListener), NoNetwork> {
         let guard = bind(first + GUARD)?;
         (first..first + GUARD).all(|port| bind(port).is_some()).then_some((first, guard))
     };
-    firsts.find_map(free).ok_or_else(|| {
-        NoNetwork::Failed(format!("no {PORTS} free ports in a row in {FIRST_PORTS:?}"))
-    })
+    firsts
+        .find_map(free)
+        .ok_or_else(|| format!("no {PORTS} free ports in a row in {FIRST_PORTS:?}"))
 }
 
-/// Runs an echo server. If another test binary holds the port, waits for it to exit.
-fn spawn_echo_server(address: SocketAddr) {
-    let listen = move || TcpListener::bind(address).ok();
-    let mut listener = listen();
+fn spawn_echo_server(listener: TcpListener) {
     thread::spawn(move || {
-        while listener.is_none() {
-            thread::sleep(Duration::from_millis(20));
-            listener = listen();
-        }
-        for stream in listener.iter().flat_map(TcpListener::incoming).flatten() {
+        for stream in listener.incoming().flatten() {
             thread::spawn(move || -> io::Result<()> {
                 stream.set_nodelay(true)?;
                 io::copy(&mut &stream, &mut &stream)?;

@@ -1,8 +1,8 @@
 //! Benchmarks and demonstrations of torTalk's claims, one command each.
 //!
 //! They run the real program in real processes on real files. They are not tests with a time limit:
-//! each prints its measurements next to their limits, and fails if a guarantee is broken or a limit
-//! is missed.
+//! each prints its measurements next to their limits. The exit code is 1 if a guarantee is broken,
+//! 2 if the run fails, and 3 if only a performance target is missed.
 
 mod child;
 mod crashes;
@@ -29,6 +29,9 @@ use std::process::ExitCode;
 use clap::{Args, Subcommand};
 
 use crate::{repo, sim};
+
+/// The exit code for a missed performance target, which `.ci/full` reports without failing.
+const TARGET_MISSED: u8 = 3;
 
 /// A human-readable error message.
 type Problem = String;
@@ -98,7 +101,17 @@ pub(crate) fn run(show: &Show) -> Result<ExitCode, Problem> {
         Show::Transfer(options) => transfer::run(options)?,
         Show::Resume(options) => resume::run(options)?,
     };
-    Ok(if holds { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+    Ok(match show {
+        _ if holds => ExitCode::SUCCESS,
+        Show::Latency(_)
+        | Show::Weight(_)
+        | Show::Discovery(_)
+        | Show::Roaming(_)
+        | Show::Idle(_)
+        | Show::Transfer(_) => TARGET_MISSED.into(),
+        Show::Nat(options) if options.measures_only_speed() => TARGET_MISSED.into(),
+        _ => ExitCode::FAILURE,
+    })
 }
 
 /// Creates a temporary directory on the repository's disk. `/tmp` may be in memory, where syncs are
@@ -115,17 +128,17 @@ fn scratch(name: &str) -> Result<tempfile::TempDir, Problem> {
 impl Build {
     /// Builds the program in release mode, unless a binary was given.
     fn program(&self) -> Result<child::Program, Problem> {
-        let built = || build("tortalk-cli", "tortalk");
+        let built = || build("tortalk");
         Ok(child::Program { path: self.binary.clone().map_or_else(built, Ok)? })
     }
 }
 
 /// Builds a program in release mode and keeps a copy of it.
-fn build(package: &str, binary: &str) -> Result<PathBuf, Problem> {
+fn build(binary: &str) -> Result<PathBuf, Problem> {
     let root = repo::root()?;
     let mut cargo = repo::cargo();
     cargo.current_dir(&root);
-    cargo.args(["build", "--release", "--locked", "--package", package]);
+    cargo.args(["build", "--release", "--locked", "--bin", binary]);
     let status = cargo.status().map_err(|error| format!("cannot start cargo: {error}"))?;
     if !status.success() {
         return Err("the binary does not compile".to_owned());

@@ -8,10 +8,12 @@ mod api;
 mod benchmarks;
 mod drop_checks;
 mod fuzz;
-mod long_checks;
 mod mutants;
 mod numbers;
 mod package;
+#[path = "../../testkit/src/proxy.rs"]
+#[allow(dead_code, unreachable_pub, reason = "shared as a file, to depend on no torTalk crate")]
+mod proxy;
 mod repo;
 mod report;
 mod rust;
@@ -59,8 +61,6 @@ enum Command {
     Web(web::Options),
     /// Build a .deb for each program and an archive of all, with stripped binaries
     Package(package::Options),
-    /// Run the long-running checks and write a one-page summary
-    Proof(long_checks::Options),
     /// Run a benchmark or demonstration of one of torTalk's claims
     #[command(subcommand)]
     Show(benchmarks::Show),
@@ -80,7 +80,6 @@ fn main() -> ExitCode {
         Command::Shots(options) => screenshots::run(&options),
         Command::Web(options) => web::run(&options),
         Command::Package(options) => package::run(&options),
-        Command::Proof(options) => long_checks::run(&options),
         Command::Show(show) => benchmarks::run(&show),
     };
     match outcome {

@@ -217,8 +217,9 @@ fn each_kind_of_bad_file_has_its_own_error_and_changes_nothing() {
 }
 
 #[test]
+#[ignore = "needs root, to mount a file system"]
 fn a_full_disk_is_named_and_keeps_what_was_on_it() {
-    let Some(disk) = Disk::new("backup on a full disk", "size=4m") else { return };
+    let disk = Disk::new("size=4m");
     let home = Home::new();
     let (alice, on_disk) = (home.profile("alice"), disk.profile(&home));
     on_disk.run(&["init"]).ok();

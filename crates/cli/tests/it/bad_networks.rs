@@ -6,7 +6,6 @@ use std::process::Command;
 
 use serde_json::json;
 
-use crate::common::skip::skipped;
 use crate::common::{ChildGuard, Home};
 use crate::doctor::lan::{Host, Lan};
 use crate::doctor::people::Person;
@@ -37,8 +36,9 @@ fn user<'h>(home: &'h Home, lan: &Lan, name: &str, number: u8) -> Person<'h> {
 }
 
 #[test]
+#[ignore = "needs network namespaces"]
 fn messages_pass_a_path_that_silently_drops_large_packets() {
-    let Some(lan) = Lan::new("an MTU black hole") else { return };
+    let lan = Lan::new();
     let home = Home::new();
     let (router, _relay) = router(&lan);
     let (alice, bob) = (user(&home, &lan, "alice", 1), user(&home, &lan, "bob", 2));
@@ -74,13 +74,12 @@ fn start_portal(router: &Host, folder: &Path) -> Option<ChildGuard> {
 
 // req: TOR-01
 #[test]
+#[ignore = "needs network namespaces"]
 fn a_captive_portal_is_named_and_left_behind_after_the_login() {
-    let Some(lan) = Lan::new("a captive portal") else { return };
+    let lan = Lan::new();
     let home = Home::new();
     let (router, _relay) = router(&lan);
-    let Some(portal) = start_portal(&router, home.path()) else {
-        return skipped("a captive portal", "there is no nginx");
-    };
+    let portal = start_portal(&router, home.path()).expect("nginx is installed");
     router.filter("input", "tcp dport 8443 reject with tcp reset");
     let (alice, bob) = (user(&home, &lan, "alice", 1), user(&home, &lan, "bob", 2));
     bob.profile.run(&["safety", "on"]).ok();

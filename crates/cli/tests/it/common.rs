@@ -2,7 +2,6 @@
 
 pub(crate) mod disk;
 pub(crate) mod fake_clock;
-pub(crate) mod skip;
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -10,7 +9,7 @@ use std::io::{BufRead as _, BufReader, Write as _};
 use std::path::{Path, PathBuf};
 use std::process::{Child, ChildStdin, Command, Stdio};
 use std::sync::mpsc::{Receiver, RecvTimeoutError, channel};
-use std::time::{Duration, Instant};
+use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
 use serde_json::{Value, json};
 use tortalk_node::entropy::OsEntropy;
@@ -24,7 +23,11 @@ pub(crate) const ISOLATED_SETTINGS: &str =
     "[network]\ninterfaces = [\"lo\"]\nbeacons = false\nmdns = false\n";
 
 /// A temporary home directory.
-pub(crate) struct Home(tempfile::TempDir);
+pub(crate) struct Home {
+    folder: tempfile::TempDir,
+    /// The library that fakes the clock of its programs, and their offset in seconds.
+    clock: Option<(PathBuf, i64)>,
+}
 
 /// A command's exit code and output.
 #[derive(Debug, PartialEq, Eq)]
@@ -36,11 +39,19 @@ pub(crate) struct Outcome {
 
 impl Home {
     pub(crate) fn new() -> Self {
-        Self(tempfile::tempdir().unwrap())
+        Self { folder: tempfile::tempdir().unwrap(), clock: None }
+    }
+
+    /// Makes the clock of all its programs continue from this time.
+    pub(crate) fn at_time(self, time: SystemTime) -> Self {
+        let seconds =
+            |time: SystemTime| time.duration_since(UNIX_EPOCH).unwrap().as_secs().cast_signed();
+        let offset_s = seconds(time) - seconds(SystemTime::now());
+        Self { clock: Some((fake_clock::build_fake_clock(self.path()), offset_s)), ..self }
     }
 
     pub(crate) fn path(&self) -> &Path {
-        self.0.path()
+        self.folder.path()
     }
 
     /// Creates an initialised profile, isolated on loopback.
@@ -63,7 +74,7 @@ impl Home {
         self.command_of(Path::new(env!("CARGO_BIN_EXE_tortalk")), arguments)
     }
 
-    fn command_of(&self, program: &Path, arguments: &[&str]) -> Command {
+    pub(crate) fn command_of(&self, program: &Path, arguments: &[&str]) -> Command {
         let mut command = Command::new(program);
         for variable in [
             "TORTALK_PROFILE",
@@ -81,7 +92,10 @@ impl Home {
             .env("XDG_DATA_HOME", self.path().join("data"))
             .env("TZ", "UTC0")
             .stdin(Stdio::null());
-        command
+        match &self.clock {
+            Some((library, offset_s)) => fake_clock::with_fake_clock(command, library, *offset_s),
+            None => command,
+        }
     }
 
     pub(crate) fn run(&self, arguments: &[&str]) -> Outcome {

@@ -7,7 +7,6 @@ use std::process::Command;
 use serde_json::{Value, json};
 
 use crate::common::disk::Disk;
-use crate::common::skip::skipped;
 use crate::common::{Home, Outcome, Profile, linked};
 
 const NAME: &str = "</title><img src=x onerror=alert(1)>";
@@ -53,6 +52,7 @@ fn with_hostile_texts(home: &Home) -> Profile<'_> {
 }
 
 #[test]
+#[ignore = "needs Python"]
 fn hostile_text_stays_text_in_every_format() {
     let home = Home::new();
     let alice = with_hostile_texts(&home);
@@ -76,9 +76,6 @@ fn hostile_text_stays_text_in_every_format() {
     assert_eq!(items.map(|item| &item["message"]["text"]).collect::<Vec<_>>(), HOSTILE);
 
     fs::write(home.path().join("page.html"), export("html")).unwrap();
-    if Command::new("python3").arg("--version").output().is_err() {
-        return skipped("parsing an HTML export", "python3 is not installed");
-    }
     let mut parser = Command::new("python3");
     parser.args(["-c", PARSER]).arg(home.path().join("page.html"));
     let found: Value = serde_json::from_str(&Outcome::of(parser).ok().stdout).unwrap();
@@ -136,6 +133,7 @@ From Bob
 }
 
 #[test]
+#[ignore = "needs root, to mount a file system"]
 fn a_long_conversation_is_written_whole_to_a_private_file_or_not_at_all() {
     const NOTES: usize = 1_100;
     let home = Home::new();
@@ -161,7 +159,7 @@ fn a_long_conversation_is_written_whole_to_a_private_file_or_not_at_all() {
     );
     assert_eq!(fs::metadata(&file).unwrap().permissions().mode() & 0o777, 0o600);
 
-    let Some(disk) = Disk::new("an export to a full disk", "size=16k") else { return };
+    let disk = Disk::new("size=16k");
     let folder = disk.profile_beside(&home).dir;
     let full = alice.run(&["export", "@self", "-o", folder.join("notes.txt").to_str().unwrap()]);
     assert!(full.code == Some(1) && full.stderr.contains("cannot write the file"), "{full:?}");

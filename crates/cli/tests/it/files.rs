@@ -47,7 +47,7 @@ fn send_received(profile: &Profile<'_>, arguments: &[&str]) -> String {
     outcome.stdout[..8].to_owned()
 }
 
-fn read(home: &Home, name: &str) -> Vec<u8> {
+pub(crate) fn read(home: &Home, name: &str) -> Vec<u8> {
     fs::read(home.path().join(name)).unwrap()
 }
 

@@ -7,7 +7,6 @@ use std::process::{Command, Stdio};
 
 use serde_json::{Value, json};
 use tortalk_node::profile;
-use tortalk_testkit::skip_if_missing;
 
 use crate::common::disk::Disk;
 use crate::common::{Home, ISOLATED_SETTINGS, Outcome, Profile};
@@ -116,14 +115,13 @@ fn recovery_stolen_keeps_a_subfolder_of_the_keys_folder() {
     assert_whole(&alice, &[]);
 }
 
-/// Runs a command and kills it on entering its `nth` system call of a kind. Returns the
-/// outcome, or `None` without strace.
+/// Runs a command and kills it on entering its `nth` system call of a kind.
 pub(crate) fn run_killed(
     profile: &Profile<'_>,
     arguments: &[&str],
     input: &str,
     (call, nth): (&str, u32),
-) -> Option<Outcome> {
+) -> Outcome {
     let inner = profile.command(arguments);
     let mut strace = Command::new("strace");
     strace
@@ -131,14 +129,15 @@ pub(crate) fn run_killed(
         .arg(format!("--inject={call}:signal=KILL:when={nth}"))
         .arg(inner.get_program())
         .args(inner.get_args())
+        .envs(inner.get_envs().filter_map(|(name, value)| Some((name, value?))))
         .current_dir(inner.get_current_dir().unwrap_or_else(|| Path::new(".")))
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())
         .stderr(Stdio::piped());
-    let mut child = skip_if_missing("strace", strace.spawn())?;
+    let mut child = strace.spawn().expect("strace is installed");
     // A process that is killed early closes its end.
     let _unread = child.stdin.take().unwrap().write_all(input.as_bytes());
-    Some(Outcome::wait_for(child))
+    Outcome::wait_for(child)
 }
 
 /// Kills `arguments` before each sync, rename and unlink in turn. `has_changed` tells from the
@@ -155,7 +154,7 @@ fn kill_at_every_step(arguments: &[&str], has_changed: impl Fn(&Profile<'_>, &Va
         for nth in 1.. {
             assert!(nth < 200, "the command never finishes");
             let alice = copy(&home, &original, "alice");
-            let Some(outcome) = run_killed(&alice, &arguments, &code, (call, nth)) else { return };
+            let outcome = run_killed(&alice, &arguments, &code, (call, nth));
             assert_whole(&alice, &OLD);
             let changed = has_changed(&alice, &identity);
             if changed {
@@ -190,9 +189,10 @@ fn a_kill_at_any_step_of_recovery_stolen_loses_nothing() {
 }
 
 #[test]
+#[ignore = "needs root, to mount a file system"]
 fn a_disk_that_fills_up_at_any_step_changes_nothing() {
     const PAGE: u64 = 4096;
-    let Some(disk) = Disk::new("a key change on a full disk", "size=4m") else { return };
+    let disk = Disk::new("size=4m");
     let home = home_with_passphrase_files();
     let alice = disk.profile(&home);
     let code = fill(&home, &alice);

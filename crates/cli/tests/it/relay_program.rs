@@ -7,6 +7,8 @@ use std::process::{Child, Command, Stdio};
 use tortalk_testkit::postgres::{PASSWORD, Postgres};
 
 use crate::common::{Home, Outcome, Profile, wait_until};
+use crate::released::COMMITS;
+use crate::released_build::released_program;
 
 /// A relay process, killed on drop.
 pub(crate) struct RelayProcess {
@@ -17,9 +19,20 @@ pub(crate) struct RelayProcess {
 
 impl RelayProcess {
     pub(crate) fn start(home: &Home, options: &[&str]) -> Self {
+        Self::start_program(&relay_program(), home, options)
+    }
+
+    /// Like [`Self::start`], with another build.
+    pub(crate) fn start_program(program: &Path, home: &Home, options: &[&str]) -> Self {
+        Outcome::of(home.command_of(program, &["init", "--data", "relay"])).ok();
+        Self::run(program, home, options)
+    }
+
+    /// Runs a relay on the existing folder `relay`.
+    pub(crate) fn run(program: &Path, home: &Home, options: &[&str]) -> Self {
         let data = home.path().join("relay");
-        Outcome::of(relay_command(&data, &["init"])).ok();
-        let mut run = relay_command(&data, &["run", "--listen", "127.0.0.1:0"]);
+        let mut run =
+            home.command_of(program, &["run", "--listen", "127.0.0.1:0", "--data", "relay"]);
         let run = run.args(options).env("PGPASSWORD", PASSWORD).stdout(Stdio::piped());
         let mut child = run.spawn().unwrap();
         let mut lines = BufReader::new(child.stdout.take().unwrap()).lines().map(Result::unwrap);
@@ -34,9 +47,12 @@ impl Drop for RelayProcess {
     }
 }
 
+pub(crate) fn relay_program() -> PathBuf {
+    Path::new(env!("CARGO_BIN_EXE_tortalk")).with_file_name("tortalk-relay")
+}
+
 fn relay_command(data: &Path, arguments: &[&str]) -> Command {
-    let program = Path::new(env!("CARGO_BIN_EXE_tortalk")).with_file_name("tortalk-relay");
-    let mut command = Command::new(program);
+    let mut command = Command::new(relay_program());
     command.args(arguments).arg("--data").arg(data);
     command
 }
@@ -107,11 +123,9 @@ fn a_code_that_is_corrected_before_the_relay_has_judged_it_is_tried() {
 #[test]
 #[ignore = "slow: needs the released commits"]
 fn clients_of_the_released_commits_use_both_stores() {
-    let Some(programs) = std::env::var_os("TORTALK_RELEASED_CLIENTS") else {
-        return crate::released_build::report_not_run();
-    };
-    let Some(postgres) = Postgres::start(2, "") else { return };
-    for (number, program) in std::env::split_paths(&programs).enumerate() {
+    let programs = COMMITS.map(|commit| released_program(commit, "tortalk"));
+    let postgres = Postgres::start(2, "");
+    for (number, program) in programs.into_iter().enumerate() {
         postgres.create_database(&format!("relay{number}"));
         for store in ["sqlite".to_owned(), postgres.url(&format!("relay{number}"))] {
             let home = Home::new();

@@ -1,6 +1,13 @@
-//! Data stored by released builds opens intact. `released/0751eda.tar.gz` was created by the
-//! binaries of that commit and includes their output (store schema 1, relay schema 1).
-//! `released/b7452f4.tar.gz` adds recovery sheets and a note (store schema 4).
+//! Data stored by released builds opens intact. Each archive in `released/` was created by the
+//! programs of its commit, and includes their output.
+//!
+//! | commit | store schema | relay schema | adds |
+//! |---|---|---|---|
+//! | `0751eda` | 1 | 1 | |
+//! | `b7452f4` | 4 | 2 | recovery sheets and a note |
+//! | `41e3284e` | 7 | 3 | message actions, files, a backup and a PostgreSQL dump |
+
+mod newest;
 
 use std::fs;
 use std::path::Path;
@@ -16,11 +23,10 @@ use tortalk_relay::store::{Backend as _, Reader as _};
 use crate::common::{ChildGuard, Home, Outcome, Profile, TIMEOUT};
 use crate::key_change::run_killed;
 
-/// Unpacks the directories with their original modes.
-fn unpacked() -> Home {
-    unpack("0751eda")
-}
+pub(crate) const COMMITS: [&str; 3] = ["0751eda", "b7452f4", "41e3284e"];
 
+/// Unpacks the directories with their original modes. The programs run shortly after the archive
+/// was made, because its waiting messages expire after 14 days.
 fn unpack(commit: &str) -> Home {
     let home = Home::new();
     let archive = format!("{}/tests/it/released/{commit}.tar.gz", env!("CARGO_MANIFEST_DIR"));
@@ -28,7 +34,8 @@ fn unpack(commit: &str) -> Home {
     tar.args(["--same-permissions", "--no-same-owner", "--strip-components=1", "-xzf", &archive]);
     tar.arg("-C").arg(home.path());
     Outcome::of(tar).ok();
-    home
+    let made = fs::metadata(home.path().join("bob/store.sqlite")).unwrap().modified().unwrap();
+    home.at_time(made + Duration::from_secs(600))
 }
 
 /// Asserts that the output still contains everything that the released build printed.
@@ -39,37 +46,50 @@ fn assert_same_output(profile: &Profile<'_>, arguments: &[&str], released: &Path
     let then: Vec<Value> = then.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
     assert_eq!(now.len(), then.len(), "{arguments:?}");
     for (now, then) in now.iter().zip(&then) {
-        for (name, value) in then.as_object().unwrap() {
-            assert_eq!(now.get(name), Some(value), "{name} of {then}");
+        assert!(extends(now, then), "{now} lacks something of {then}");
+    }
+}
+
+/// True if `now` differs from `then` at most by added fields.
+fn extends(now: &Value, then: &Value) -> bool {
+    match (now, then) {
+        (Value::Object(now), Value::Object(then)) => {
+            then.iter().all(|(name, then)| now.get(name).is_some_and(|now| extends(now, then)))
         }
+        (Value::Array(now), Value::Array(then)) => {
+            now.len() == then.len() && now.iter().zip(then).all(|(now, then)| extends(now, then))
+        }
+        _ => now == then,
     }
 }
 
 #[test]
 fn profiles_have_the_same_texts_states_and_people() {
-    let home = unpacked();
-    let dir = |name: &str| home.path().join(name);
-    let alice = Profile::of(&home, dir("alice"));
-    assert_same_output(&alice, &["history"], &dir("alice.history"));
-    assert_same_output(&alice, &["contacts", "list"], &dir("alice.contacts"));
-    assert_same_output(&alice, &["requests", "list"], &dir("alice.requests"));
-    // Messages stored by another build are searchable under the current rules.
-    for word in ["grüße", "GRU\u{308}SSE"] {
-        assert_eq!(alice.json(&["history", "--search", word]).len(), 5, "{word}");
+    for commit in COMMITS {
+        let home = unpack(commit);
+        let dir = |name: &str| home.path().join(name);
+        let alice = Profile::of(&home, dir("alice"));
+        assert_same_output(&alice, &["history"], &dir("alice.history"));
+        assert_same_output(&alice, &["contacts", "list"], &dir("alice.contacts"));
+        assert_same_output(&alice, &["requests", "list"], &dir("alice.requests"));
+        // Messages stored by another build are searchable under the current rules.
+        for word in ["grüße", "GRU\u{308}SSE"] {
+            assert_eq!(alice.json(&["history", "--search", word]).len(), 5, "{word}");
+        }
+        let bob = Profile::of(&home, dir("bob"));
+        let passphrase = dir("passphrase.txt");
+        let unlocked = ["history", "--passphrase-file", passphrase.to_str().unwrap()];
+        assert_same_output(&bob, &unlocked, &dir("bob.history"));
+        // Again, now that the store has been migrated.
+        assert_same_output(&alice, &["history"], &dir("alice.history"));
+        let carol = Profile::of(&home, dir("carol"));
+        assert!(!carol.json(&["contacts", "list"]).is_empty());
     }
-    let bob = Profile::of(&home, dir("bob"));
-    let passphrase = dir("passphrase.txt");
-    let unlocked = ["history", "--passphrase-file", passphrase.to_str().unwrap()];
-    assert_same_output(&bob, &unlocked, &dir("bob.history"));
-    // Again, now that the store has been migrated.
-    assert_same_output(&alice, &["history"], &dir("alice.history"));
-    let carol = Profile::of(&home, dir("carol"));
-    assert!(!carol.json(&["contacts", "list"]).is_empty());
 }
 
 #[test]
 fn profiles_survive_a_change_of_the_storage_key() {
-    for commit in ["0751eda", "b7452f4"] {
+    for commit in COMMITS {
         let home = unpack(commit);
         let dir = |name: &str| home.path().join(name);
         let (alice, bob) = (Profile::of(&home, dir("alice")), Profile::of(&home, dir("bob")));
@@ -87,23 +107,26 @@ fn profiles_survive_a_change_of_the_storage_key() {
 
 #[test]
 fn a_released_profile_keeps_its_texts_and_note_through_recovery_stolen() {
-    let home = unpack("b7452f4");
-    let alice = Profile::of(&home, home.path().join("alice"));
-    let texts = || -> Vec<Value> {
-        alice.json(&["history"]).iter().map(|line| line["text"].clone()).collect()
-    };
-    let before = texts();
-    let sheet = fs::read_to_string(home.path().join("alice.sheet")).unwrap();
-    let code = sheet.lines().find_map(|line| line.trim().strip_prefix("recovery code  ")).unwrap();
-    alice.run_with_input(&["recovery", "stolen"], code.as_bytes()).ok();
-    assert!(before.len() > 10 && texts().starts_with(&before));
-    let note = tortalk_node::profile::open(&alice.dir, None).unwrap().note("fixture.note");
-    assert_eq!(note.unwrap().as_deref(), Some("half a thought"));
+    for commit in &COMMITS[1..] {
+        let home = unpack(commit);
+        let alice = Profile::of(&home, home.path().join("alice"));
+        let texts = || -> Vec<Value> {
+            alice.json(&["history"]).iter().map(|line| line["text"].clone()).collect()
+        };
+        let before = texts();
+        let sheet = fs::read_to_string(home.path().join("alice.sheet")).unwrap();
+        let code =
+            sheet.lines().find_map(|line| line.trim().strip_prefix("recovery code  ")).unwrap();
+        alice.run_with_input(&["recovery", "stolen"], code.as_bytes()).ok();
+        assert!(before.len() > 10 && texts().starts_with(&before));
+        let note = tortalk_node::profile::open(&alice.dir, None).unwrap().note("fixture.note");
+        assert_eq!(note.unwrap().as_deref(), Some("half a thought"));
+    }
 }
 
 #[test]
 fn a_relay_has_its_mailboxes_and_envelopes() {
-    let home = unpacked();
+    let home = unpack("0751eda");
     let backend = SqliteBackend::open(&home.path().join("relay"), &mut OsEntropy).unwrap();
     let totals = backend.reader().unwrap().totals().unwrap();
     // Two mailboxes for each of three users, and three envelopes waiting for Bob.
@@ -146,9 +169,7 @@ fn a_migration_that_is_killed_at_any_sync_loses_nothing() {
                 assert!(nth < 200, "the command never finishes");
                 let home = unpack(commit);
                 let profile = Profile::at(&home, name);
-                let Some(outcome) = run_killed(&profile, history, "", ("fdatasync", nth)) else {
-                    return;
-                };
+                let outcome = run_killed(&profile, history, "", ("fdatasync", nth));
                 killed_while_converting += u32::from(profile.dir.join(".migrating").exists());
                 assert_same_output(&profile, history, &home.path().join(format!("{name}.history")));
                 if outcome.code.is_some() {

@@ -1,8 +1,8 @@
-//! This build talks to a build of the released commit, which `TORTALK_RELEASED` names.
-//!
-//! Building that takes minutes, so `cargo xtask proof released-build` does it and runs these tests.
+//! This build talks to the programs of the released commits, which `.ci/step released_programs`
+//! builds. The tests in this file use `b7452f4`, which has neither actions nor files.
 
-use std::io::Write as _;
+mod newest;
+
 use std::path::PathBuf;
 
 use serde_json::json;
@@ -50,7 +50,7 @@ fn through_a_relay() {
 #[test]
 #[ignore = "slow: needs a build of the released commit"]
 fn commands_use_a_node_that_was_started_before_the_upgrade() {
-    let Some(released) = released_program() else { return };
+    let released = released_program("b7452f4", "tortalk");
     let home = Home::new();
     let (alice, bob) = (home.profile("alice"), home.folder("bob").run_by(&released));
     bob.run(&["init"]).ok();
@@ -75,7 +75,7 @@ fn commands_use_a_node_that_was_started_before_the_upgrade() {
 #[test]
 #[ignore = "slow: needs a build of the released commit"]
 fn a_contact_who_returns_to_the_released_build_gets_no_text_without_its_timer() {
-    let Some(released) = released_program() else { return };
+    let released = released_program("b7452f4", "tortalk");
     let home = Home::new();
     let (alice, old_bob) = (home.profile("alice"), home.folder("bob").run_by(&released));
     old_bob.run(&["init"]).ok();
@@ -114,7 +114,7 @@ fn a_contact_who_returns_to_the_released_build_gets_no_text_without_its_timer() 
 }
 
 fn talk_and_upgrade(route: Route) {
-    let Some(released) = released_program() else { return };
+    let released = released_program("b7452f4", "tortalk");
     let home = Home::new();
     let alice = home.profile("alice");
     let bob = home.folder("bob").run_by(&released);
@@ -214,15 +214,10 @@ pub(crate) fn import_cards(one: &Profile<'_>, other: &Profile<'_>) {
     }
 }
 
-fn released_program() -> Option<PathBuf> {
-    let program = std::env::var_os("TORTALK_RELEASED").map(PathBuf::from);
-    if program.is_none() {
-        report_not_run();
-    }
+/// Returns the path of a program of a released commit.
+pub(crate) fn released_program(commit: &str, name: &str) -> PathBuf {
+    let folder = std::env::var_os("TORTALK_RELEASED").expect("run this with `.ci/step slow_tests`");
+    let program = PathBuf::from(folder).join(commit).join(name);
+    assert!(program.exists(), "{program:?} is missing: run `.ci/step released_programs`");
     program
-}
-
-pub(crate) fn report_not_run() {
-    // The test harness would capture the output of the print macros.
-    std::io::stderr().write_all(b"NOT RUN: see `cargo xtask proof 'released-*'`\n").unwrap();
 }

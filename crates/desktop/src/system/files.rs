@@ -131,6 +131,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "needs D-Bus"]
     fn a_closed_dialog_is_not_a_missing_one() {
         if !test::has_bus(concat!(module_path!(), "::a_closed_dialog_is_not_a_missing_one")) {
             return;

@@ -100,6 +100,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "needs D-Bus"]
     fn the_desktop_says_it_and_says_when_it_changes() {
         if !test::has_bus(concat!(module_path!(), "::the_desktop_says_it_and_says_when_it_changes"))
         {

@@ -209,14 +209,12 @@ fn a_damaged_message_leads_to_the_repair() {
 }
 
 #[test]
+#[ignore = "needs root, to mount a file system"]
 fn on_a_full_disk_a_text_stays_with_the_reason_and_is_taken_later() {
     let home = tempfile::tempdir().expect("a folder");
     let disk = home.path().join("disk");
     fs::create_dir(&disk).expect("a folder");
-    if !mount(&["-t", "tmpfs", "-o", "size=3m", "tortalk-test"], &disk) {
-        assert_ne!(std::env::var("CI").as_deref(), Ok("true"), "a tmpfs cannot be mounted here");
-        return;
-    }
+    assert!(mount(&["-t", "tmpfs", "-o", "size=3m", "tortalk-test"], &disk), "mounting needs root");
     let _gone = Unmount(&disk);
     let (mut alice, _bob) = friends(home.path(), "disk/alice");
     let ballast = disk.join("ballast");

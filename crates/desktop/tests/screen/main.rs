@@ -1,7 +1,6 @@
 //! End-to-end tests: the real `tortalk-desktop` binary in a real window, observed from outside.
 //!
-//! Run them with `cargo test --workspace --test screen -- --include-ignored`. `.ci/steps` lists
-//! the Debian packages they need.
+//! Run them with `.ci/step slow_tests 'binary(screen)'`, which limits how many run at once.
 #![forbid(unsafe_code)]
 #![cfg(target_os = "linux")]
 

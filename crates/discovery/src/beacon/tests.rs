@@ -300,6 +300,7 @@ async fn rubbish_on_the_wire_changes_nothing() {
 
 // req: DSC-10, DSC-11, DSC-14, DSC-16
 #[tokio::test]
+#[ignore = "needs network namespaces"]
 async fn ipv6_beacons_cross_a_link_with_their_scope() {
     if !namespace::is_inside() {
         return namespace::run("beacon::tests::ipv6_beacons_cross_a_link_with_their_scope");
@@ -338,6 +339,7 @@ async fn ipv6_beacons_cross_a_link_with_their_scope() {
 
 // req: DSC-13
 #[tokio::test]
+#[ignore = "needs network namespaces"]
 async fn an_interface_that_is_plugged_in_later_is_used() {
     if !namespace::is_inside() {
         return namespace::run("beacon::tests::an_interface_that_is_plugged_in_later_is_used");

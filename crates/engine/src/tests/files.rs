@@ -41,10 +41,11 @@ impl Bench {
 }
 
 #[test]
+#[ignore = "needs strace"]
 fn a_file_that_cannot_be_stored_is_refused_and_gets_no_job() {
     let mut bench = Bench::new();
     let peer = bench.add(7);
-    let Some(disk) = inject_failure(DiskFailure::Full) else { return };
+    let disk = inject_failure(DiskFailure::Full);
     assert_eq!(bench.offer_file(peer).1.unwrap_err().kind, ErrorKind::StoreFailed);
     assert!(bench.drain_transfers().is_empty());
 
@@ -60,6 +61,7 @@ fn a_file_that_cannot_be_stored_is_refused_and_gets_no_job() {
 }
 
 #[test]
+#[ignore = "needs strace"]
 fn an_event_that_cannot_be_stored_has_no_effect_until_it_is_repeated() {
     let mut bench = Bench::new();
     let peer = bench.add(7);
@@ -68,7 +70,7 @@ fn an_event_that_cannot_be_stored_has_no_effect_until_it_is_repeated() {
     bench.drain_transfers();
     let event = |responder| FileInput::Event(name, TransferEvent::Unavailable, responder);
 
-    let Some(disk) = inject_failure(DiskFailure::Full) else { return };
+    let disk = inject_failure(DiskFailure::Full);
     assert_eq!(bench.submit(event).unwrap_err().kind, ErrorKind::StoreFailed);
     assert_eq!(bench.file_states(), [FileState::Waiting]);
     assert!(bench.drain_transfers().is_empty());

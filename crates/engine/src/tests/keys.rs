@@ -206,10 +206,11 @@ fn a_new_key_closes_no_link_and_is_shown_on_it() {
 }
 
 #[test]
+#[ignore = "needs strace"]
 fn a_rebuilt_state_machine_has_the_current_keys() {
     let mut bench = Bench::new();
     bench.add(7);
-    let Some(disk) = inject_failure(DiskFailure::Full) else { return };
+    let disk = inject_failure(DiskFailure::Full);
     bench.ask(send("x")).unwrap_err();
     bench.engine.driver.profile.renew_contact_secrets(START, &mut OsEntropy).unwrap();
     bench.engine.change_keyring().unwrap();

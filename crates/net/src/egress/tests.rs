@@ -219,6 +219,7 @@ async fn safety_is_on_only_when_the_resolver_has_ended() {
 
 // req: TOR-08
 #[test]
+#[ignore = "needs network namespaces"]
 fn what_is_open_is_cut_before_safety_is_on() {
     const NAME: &str = "egress::tests::what_is_open_is_cut_before_safety_is_on";
     if !namespace::is_inside() {
@@ -254,6 +255,7 @@ fn what_is_open_is_cut_before_safety_is_on() {
 
 // req: TOR-12
 #[test]
+#[ignore = "needs network namespaces"]
 fn a_connection_ends_with_the_trust_in_its_network() {
     const NAME: &str = "egress::tests::a_connection_ends_with_the_trust_in_its_network";
     if !namespace::is_inside() {

@@ -368,6 +368,7 @@ async fn link_up_reports_the_role() {
 // req: TOR-11
 #[cfg(target_os = "linux")]
 #[test]
+#[ignore = "needs network namespaces"]
 fn who_comes_by_an_untrusted_network_is_not_heard_at_a_trusted_address() {
     use tortalk_testkit::namespace::{self, Router};
 
@@ -411,6 +412,7 @@ fn who_comes_by_an_untrusted_network_is_not_heard_at_a_trusted_address() {
 }
 
 #[test]
+#[ignore = "needs network namespaces"]
 fn who_names_interfaces_is_listened_for_on_those_alone() {
     use tortalk_testkit::namespace;
 

@@ -55,6 +55,7 @@ async fn no_socket_can_be_opened_with_safety_on() {
 
 // req: NAT-12
 #[tokio::test]
+#[ignore = "needs network namespaces"]
 async fn private_and_on_link_candidates_get_no_probe() {
     if !namespace::is_inside() {
         return namespace::run("punch::tests::private_and_on_link_candidates_get_no_probe");

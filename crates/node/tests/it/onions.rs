@@ -152,7 +152,7 @@ async fn the_card_names_the_onion_service_before_tor_has_ever_run() {
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "slow: a Tor network"]
 async fn contacts_from_before_safety_reach_each_other_over_tor() {
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     let people = ["alice", "bob"].map(|name| person(name, network));
     meet_with_safety_off(&people).await;
     let (mut alice, mut bob) = (start(&people[0]).await, start(&people[1]).await);
@@ -169,7 +169,7 @@ async fn contacts_from_before_safety_reach_each_other_over_tor() {
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "slow: a Tor network"]
 async fn contacts_write_over_tor_without_a_relay() {
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     let people = ["alice", "bob"].map(|name| person(name, network));
     let (mut alice, mut bob) = (start(&people[0]).await, start(&people[1]).await);
     alice.onion().await;
@@ -205,7 +205,7 @@ async fn contacts_write_over_tor_without_a_relay() {
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "slow: a Tor network"]
 async fn a_removed_contact_is_shut_out_and_the_others_stay_linked() {
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     let people = ["alice", "bob", "carol"].map(|name| person(name, network));
     let mut alice = start(&people[0]).await;
     let (mut bob, mut carol) = (start(&people[1]).await, start(&people[2]).await);
@@ -254,7 +254,7 @@ async fn a_removed_contact_is_shut_out_and_the_others_stay_linked() {
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "slow: a Tor network"]
 async fn two_who_both_changed_their_contacts_while_apart_find_each_other() {
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     let people = ["alice", "bob", "carol", "dave"].map(|name| person(name, network));
     let (mut alice, mut bob) = (start(&people[0]).await, start(&people[1]).await);
     let (mut carol, mut dave) = (start(&people[2]).await, start(&people[3]).await);
@@ -288,7 +288,7 @@ async fn two_who_both_changed_their_contacts_while_apart_find_each_other() {
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "slow: a Tor network"]
 async fn a_new_key_reaches_a_contact_over_tor_without_a_relay() {
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     let people = ["alice", "bob"].map(|name| person(name, network));
     let open = || profile::open(&people[0].dir, None).unwrap();
     let code = open().make_recovery(&mut OsEntropy).unwrap();

@@ -80,6 +80,7 @@ fn each_passphrase_change_replaces_the_key_and_keeps_all_data() {
 }
 
 #[test]
+#[ignore = "needs strace"]
 fn a_failed_sync_at_any_step_leaves_the_old_passphrase_or_the_new_one() {
     let (old, new) = (passphrase("old"), passphrase("new"));
     let (mut unchanged, mut unfinished) = (0, 0);
@@ -87,7 +88,7 @@ fn a_failed_sync_at_any_step_leaves_the_old_passphrase_or_the_new_one() {
         let (_parent, dir) = place();
         let profile = filled(&dir, Some(&old));
         let (expected, files, old_key) = (state(&profile), names(&dir), profile.key().clone());
-        let Some(disk) = inject_failure(DiskFailure::SyncsLeft(syncs)) else { return };
+        let disk = inject_failure(DiskFailure::SyncsLeft(syncs));
         let outcome = change(profile, Some(&new));
         drop(disk);
         let applies = match &outcome {

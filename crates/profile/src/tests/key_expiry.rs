@@ -214,6 +214,7 @@ fn a_seed_is_overwritten_in_place_before_it_loses_its_name() {
 
 // req: SEA-44, SEA-50, SEA-51
 #[test]
+#[ignore = "needs strace"]
 fn a_crash_between_any_two_steps_is_finished_by_the_next_start() {
     let mut states = Vec::new();
     for steps in 0.. {
@@ -224,7 +225,7 @@ fn a_crash_between_any_two_steps_is_finished_by_the_next_start() {
         let path = dir.join("keys").join(format!("sealing-{key}.seed"));
         let marked = dir.join("keys").join(format!("sealing-{key}.seed.erasing"));
         let sealed = fs::read(&path).expect("a seed");
-        let Some(disk) = inject_failure(DiskFailure::SyncsLeft(steps)) else { return };
+        let disk = inject_failure(DiskFailure::SyncsLeft(steps));
         running.now.mono = running.now.mono + MINUTE;
         let erased = running.profile.erase_if_due(running.now, &mut OsEntropy);
         drop(disk);
@@ -264,13 +265,14 @@ fn running_seed(dir: &Path) -> zeroize::Zeroizing<[u8; 32]> {
 
 // req: SEA-51
 #[test]
+#[ignore = "needs strace"]
 fn a_failed_erasure_is_retried_at_the_next_check() {
     let (_parent, dir) = place();
     let key = one_key(&dir);
     let mut running = almost(&dir, MINUTE);
     running.now.mono = running.now.mono + MINUTE;
     // Two syncs for the counters, one for marking the file.
-    let Some(disk) = inject_failure(DiskFailure::SyncsLeft(3)) else { return };
+    let disk = inject_failure(DiskFailure::SyncsLeft(3));
     let erased = running.profile.erase_if_due(running.now, &mut OsEntropy);
     drop(disk);
     assert_eq!(erased.keys, [key], "in memory it is gone from the first step on");

@@ -90,6 +90,7 @@ fn identity_rotation_leaves_nothing_of_the_old_identity() {
 }
 
 #[test]
+#[ignore = "needs strace"]
 fn a_failed_sync_while_moving_leaves_the_old_identity_or_the_new_one() {
     let (mut unchanged, mut unfinished) = (0, 0);
     for syncs in 0..200 {
@@ -97,7 +98,7 @@ fn a_failed_sync_while_moving_leaves_the_old_identity_or_the_new_one() {
         let mut profile = make(&dir, None).expect("a new profile");
         let paper = profile.make_recovery(&mut OsEntropy).expect("a disk");
         let (old, old_key) = (who(&profile), profile.key().clone());
-        let Some(disk) = inject_failure(DiskFailure::SyncsLeft(syncs)) else { return };
+        let disk = inject_failure(DiskFailure::SyncsLeft(syncs));
         let moved = rotate(&mut profile, &paper, "");
         drop((disk, profile));
         assert!(!KeyFiles::in_profile(&dir).opens(key_files::ROTATION, &old_key));

@@ -95,7 +95,7 @@ fn main() -> Result<(), Failure> {
 }
 
 async fn compare(options: &Comparison) -> Result<(), Failure> {
-    let server = Postgres::start(0, postgres::SETTINGS).ok_or("install PostgreSQL")?;
+    let server = Postgres::start(0, postgres::SETTINGS);
     let items = workload::items(options.count, &workload::mailboxes());
     let is_chosen =
         |workload: &&Workload| options.only.is_empty() || options.only.contains(workload);

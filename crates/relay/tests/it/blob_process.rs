@@ -62,8 +62,9 @@ async fn acknowledged_pieces_and_drops_survive_kill_9() {
 
 // req: BLB-08
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs root, to mount a file system"]
 async fn a_full_disk_refuses_blobs_and_accepts_envelopes() {
-    let Some(disk) = Disk::new("blobs on a full disk", "size=32m") else { return };
+    let disk = Disk::new("size=32m");
     let (data, owner) = (disk.path().join("relay"), Owner::new(1));
     init(&data);
     let mut relay = Process::start(&data, &[]);

@@ -22,12 +22,12 @@ struct Cluster {
 }
 
 impl Cluster {
-    fn start(standbys: usize) -> Option<Self> {
-        let postgres = Postgres::start(standbys, "")?;
+    fn start(standbys: usize) -> Self {
+        let postgres = Postgres::start(standbys, "");
         let cluster = Self { postgres, folder: tempfile::tempdir().expect("a folder") };
         fs::write(cluster.folder.path().join("password"), format!("{PASSWORD}\n")).expect("ours");
         init(&cluster.folder.path().join("0"));
-        Some(cluster)
+        cluster
     }
 
     /// Writes a process's configuration and returns its data directory.
@@ -64,7 +64,7 @@ impl Cluster {
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "slow: needs PostgreSQL"]
 async fn streams_are_superseded_and_shares_are_enforced_across_processes() {
-    let Some(cluster) = Cluster::start(2) else { return };
+    let cluster = Cluster::start(2);
     let quotas = "mailbox_mib = 1\ntotal_mib = 8";
     let [a, b] = [0, 1].map(|process| cluster.relay(process, quotas));
     let (owners, mut maker) = ([1, 2].map(Owner::new), current_envelopes(1));
@@ -97,7 +97,7 @@ async fn streams_are_superseded_and_shares_are_enforced_across_processes() {
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "slow: needs PostgreSQL"]
 async fn a_relay_moves_to_postgres_and_back() {
-    let Some(cluster) = Cluster::start(0) else { return };
+    let cluster = Cluster::start(0);
     let (data, url) = (cluster.folder.path().join("0"), cluster.postgres.url("relay"));
     let (owner, mut maker) = (Owner::new(1), current_envelopes(1));
     let envelopes: Vec<_> = (0..200).map(|_| maker.envelope(owner.mailbox())).collect();
@@ -149,7 +149,7 @@ async fn a_relay_moves_to_postgres_and_back() {
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "slow: needs PostgreSQL"]
 async fn the_database_is_verified_and_mistakes_are_named() {
-    let Some(cluster) = Cluster::start(0) else { return };
+    let cluster = Cluster::start(0);
     let (data, url) = (cluster.configure(0, ""), cluster.postgres.url("relay"));
     fails(&data, &["status", "--store", &url.replace("relay@", "relay:secret@")], "PGPASSWORD");
     fails(&data, &["status", "--store-password-file", "Cargo.toml"], "authentication failed");

@@ -21,6 +21,9 @@ use tortalk_testkit::postgres::{PASSWORD, Postgres};
 
 use crate::support::{DAY, EnvelopeFactory, HOUR, Owner, START};
 
+/// Environment variable that adds PostgreSQL to the stores of [`on_each`].
+const WITH_POSTGRES: &str = "TORTALK_TEST_WITH_POSTGRES";
+
 /// A type-erased store.
 pub(crate) trait AnyBackend: Sync {
     fn writer(&self) -> Box<dyn Writer>;
@@ -59,10 +62,22 @@ pub(crate) fn on_each(test: impl Fn(&dyn AnyBackend)) {
     }
 }
 
-/// Starts PostgreSQL if the slow tests are included. The others must run without it.
+/// Starts PostgreSQL if this process was started by the test below.
 fn postgres_if_asked() -> Option<Postgres> {
-    let is_asked = std::env::args().any(|argument| argument == "--include-ignored");
-    is_asked.then(|| Postgres::start(0, "fsync = off\ndeadlock_timeout = 20ms"))?
+    std::env::var_os(WITH_POSTGRES)
+        .map(|_| Postgres::start(0, "fsync = off\ndeadlock_timeout = 20ms"))
+}
+
+#[test]
+#[ignore = "slow: needs PostgreSQL"]
+fn the_tests_of_each_store_pass_on_postgres() {
+    for module in ["contract::", "engine::", "shares::"] {
+        let mut again = std::process::Command::new(std::env::current_exe().expect("this program"));
+        again.args([module, "--show-output", "--test-threads=2"]).env(WITH_POSTGRES, "1");
+        let output = again.output().expect("it runs");
+        let report = String::from_utf8_lossy(&output.stdout);
+        assert!(output.status.success() && report.contains("\npostgres\n"), "{report}");
+    }
 }
 
 pub(crate) fn postgres(server: &Postgres, database: &str, key: RelayKey) -> PostgresBackend {

@@ -141,8 +141,9 @@ async fn fetch_and_acknowledge(test: &TestRelay, owner: &Owner, count: usize) {
 
 // req: RLY-77
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs root, to mount a file system"]
 async fn a_relay_that_has_filled_its_disk_frees_itself() {
-    let Some(disk) = Disk::new("a relay that fills its disk", "size=48m") else { return };
+    let disk = Disk::new("size=48m");
     let folder = Arc::new(tempfile::tempdir_in(disk.path()).expect("a folder"));
     let edit = |config: &mut tortalk_relay::rules::config::Config| {
         config.quotas.mailbox_bytes = 1024 * MIB;
@@ -172,8 +173,9 @@ async fn a_relay_that_has_filled_its_disk_frees_itself() {
 
 // req: RLY-77
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs root, to mount a file system"]
 async fn where_others_fill_the_disk_owners_are_served_and_nothing_new_is_taken() {
-    let Some(disk) = Disk::new("a disk that others fill", "size=32m") else { return };
+    let disk = Disk::new("size=32m");
     let folder = Arc::new(tempfile::tempdir_in(disk.path()).expect("a folder"));
     let test = TestRelay::with(Options { folder: Some(folder), ..Options::default() }).await;
     let (owner, mut maker) = (Owner::new(1), EnvelopeFactory::new(1));
@@ -237,7 +239,7 @@ fn a_file_that_is_as_large_as_it_may_be_takes_nothing_in() {
 #[tokio::test]
 #[ignore = "slow: it waits 10 s for fifty refusals"]
 async fn a_full_disk_is_one_line_in_the_log() {
-    let Some(disk) = Disk::new("the log of a full disk", "size=32m") else { return };
+    let disk = Disk::new("size=32m");
     let data = disk.path().join("relay");
     init(&data);
     let mut process = Process::start(&data, &[]);
@@ -265,8 +267,9 @@ async fn a_full_disk_is_one_line_in_the_log() {
 }
 
 #[test]
+#[ignore = "needs root, to mount a file system"]
 fn a_key_is_made_whole_or_not_at_all() {
-    let Some(disk) = Disk::new("a key on a full disk", "size=1m") else { return };
+    let disk = Disk::new("size=1m");
     let data = disk.path().join("relay");
     let ballast = disk.fill(0);
     let output = run(&["init", "--data", data.to_str().expect("UTF-8")]);

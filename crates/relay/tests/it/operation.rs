@@ -11,7 +11,6 @@ use rustix::process::Signal;
 use tonic::transport::Endpoint;
 use tonic_health::pb::health_client::HealthClient;
 use tonic_health::pb::{HealthCheckRequest, health_check_response::ServingStatus};
-use tortalk_testkit::skip_if_missing;
 
 use crate::process::{Process, current_envelopes, fails, init, program, text};
 use crate::support::disk::Disk;
@@ -157,8 +156,9 @@ async fn wait_for_health(relay: &Process, status: ServingStatus) {
 
 // req: RLY-77
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs root, to mount a file system"]
 async fn a_stopped_relay_starts_on_a_full_disk_and_is_not_ready() {
-    let Some(disk) = Disk::new("a start on a full disk", "size=32m") else { return };
+    let disk = Disk::new("size=32m");
     let (data, owner) = (disk.path().join("relay"), Owner::new(1));
     init(&data);
     let mut relay = Process::start(&data, &METRICS);
@@ -219,7 +219,7 @@ async fn the_metrics_and_the_rules_pass_promtool_and_fit_each_other() {
     let page = response.split_once("\r\n\r\n").expect("a body").1;
     let mut promtool = Command::new("promtool");
     let child = promtool.args(["check", "metrics"]).stdin(Stdio::piped()).spawn();
-    let Some(mut child) = skip_if_missing("promtool", child) else { return };
+    let mut child = child.expect("promtool is installed");
     child.stdin.take().expect("piped").write_all(page.as_bytes()).expect("it reads");
     assert!(child.wait().expect("it ends").success());
 

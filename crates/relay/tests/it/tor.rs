@@ -194,7 +194,7 @@ async fn info_of(client: &mut Client, authority: &Authority) -> Info {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "slow: a Tor network"]
 async fn a_relay_with_nothing_but_an_onion_service_keeps_messages_and_no_trace_of_who_came() {
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     let folder = folder(network);
     let relay = OnionRelay::start(folder.path(), &["--verbose", "--connections-per-source", "1"]);
     for pid in children_of(relay.process.pid()).into_iter().chain([relay.process.pid()]) {
@@ -252,7 +252,7 @@ async fn a_relay_with_nothing_but_an_onion_service_keeps_messages_and_no_trace_o
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "slow: a Tor network"]
 async fn address_survives_kills_and_no_tor_is_orphaned() {
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     let folder = folder(network);
     let relay = OnionRelay::start(folder.path(), &[]);
     let way = TorRoute::new(network, &relay);

@@ -337,6 +337,7 @@ fn a_missing_file_is_not_made() {
 /// Uses a read-only mount, because root ignores permission bits.
 #[cfg(target_os = "linux")]
 #[test]
+#[ignore = "needs root, to mount a file system"]
 fn a_disk_that_cannot_be_written_keeps_the_file() {
     use std::process::{Command, Stdio};
     let run = |program: &str, arguments: &[&str]| {
@@ -346,10 +347,10 @@ fn a_disk_that_cannot_be_written_keeps_the_file() {
     };
     let dir = tempfile::tempdir().unwrap();
     let at = dir.path().to_str().unwrap();
-    if !run("mount", &["-t", "tmpfs", "-o", "size=64k", "tortalk-test", at]) {
-        eprintln!("SKIPPED: settings on a full disk: mounting a tmpfs is not permitted here");
-        return;
-    }
+    assert!(
+        run("mount", &["-t", "tmpfs", "-o", "size=64k", "tortalk-test", at]),
+        "mounting needs root"
+    );
     let file = dir.path().join("settings.toml");
     std::fs::write(&file, TEMPLATE).unwrap();
     let ballast = dir.path().join("ballast");

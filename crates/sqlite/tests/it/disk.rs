@@ -1,5 +1,4 @@
-//! Full and read-only disks. These are real mounts, because root ignores permission bits. If
-//! mounting is not permitted, the tests report that on stderr.
+//! Full and read-only disks. These are real mounts, because root ignores permission bits.
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -12,14 +11,13 @@ use tortalk_sqlite::{DirLock, LockError, OpenError, Schema, SqliteError, open};
 struct Mount(tempfile::TempDir);
 
 impl Mount {
-    fn new(test: &str, options: &str) -> Option<Self> {
+    fn new(size: &str) -> Self {
         let dir = tempfile::tempdir().unwrap();
-        let done = mount(&["-t", "tmpfs", "-o", options, "tortalk-test"], dir.path());
-        if !done {
-            eprintln!("SKIPPED: {test}: mounting a tmpfs is not permitted here");
-            return None;
-        }
-        Some(Self(dir))
+        assert!(
+            mount(&["-t", "tmpfs", "-o", size, "tortalk-test"], dir.path()),
+            "mounting needs root"
+        );
+        Self(dir)
     }
 
     fn path(&self) -> &Path {
@@ -68,8 +66,9 @@ fn free(path: &Path) {
 }
 
 #[test]
+#[ignore = "needs root, to mount a file system"]
 fn a_full_disk_is_reported_and_loses_nothing() {
-    let Some(disk) = Mount::new("full disk", "size=1m") else { return };
+    let disk = Mount::new("size=1m");
     let ballast = disk.path().join("ballast");
     std::fs::write(&ballast, vec![1; 128 * 1024]).unwrap();
     let path = disk.path().join("a.sqlite");
@@ -93,7 +92,7 @@ fn a_full_disk_is_reported_and_loses_nothing() {
 }
 
 /// Returns a directory with a quota, on a disk that has free space.
-fn with_quota(test: &str) -> Option<(Mount, PathBuf)> {
+fn with_quota() -> (Mount, PathBuf) {
     let runs = |program: &str, arguments: &[&str]| {
         let mut command = Command::new(program);
         command.args(arguments).stdout(Stdio::null()).stderr(Stdio::null());
@@ -111,17 +110,15 @@ fn with_quota(test: &str) -> Option<(Mount, PathBuf)> {
         && runs("btrfs", &["quota", "enable", disk.path().to_str().unwrap()])
         && runs("btrfs", &["subvolume", "create", &name])
         && runs("btrfs", &["qgroup", "limit", "2M", &name]);
-    if !done {
-        eprintln!("SKIPPED: {test}: no btrfs with quotas can be mounted here");
-        return None;
-    }
-    Some((disk, folder))
+    assert!(done, "cannot mount a btrfs with quotas");
+    (disk, folder)
 }
 
 #[test]
+#[ignore = "needs root, to mount a file system"]
 fn a_used_up_quota_is_a_full_disk() {
     const SINGLE_CONNECTION: Schema = SCHEMA.for_one_connection();
-    let Some((_disk, folder)) = with_quota("quota") else { return };
+    let (_disk, folder) = with_quota();
     let path = folder.join("a.sqlite");
     let connection = open(&path, &SINGLE_CONNECTION).unwrap();
     let fault = (0..1_000).find_map(|_| {
@@ -138,8 +135,9 @@ fn a_used_up_quota_is_a_full_disk() {
 }
 
 #[test]
+#[ignore = "needs root, to mount a file system"]
 fn nothing_is_made_on_a_full_disk() {
-    let Some(disk) = Mount::new("nothing on a full disk", "size=256k") else { return };
+    let disk = Mount::new("size=256k");
     fill(&disk.path().join("ballast"));
     let path = disk.path().join("a.sqlite");
     let error = open(&path, &SCHEMA).unwrap_err();
@@ -149,8 +147,9 @@ fn nothing_is_made_on_a_full_disk() {
 }
 
 #[test]
+#[ignore = "needs root, to mount a file system"]
 fn intact_profile_on_a_full_disk_reports_full_and_is_unchanged() {
-    let Some(disk) = Mount::new("full disk at opening", "size=1m") else { return };
+    let disk = Mount::new("size=1m");
     let path = disk.path().join("a.sqlite");
     // Create it elsewhere, since its WAL's space might be freed only after the disk was filled (see
     // `free`).
@@ -177,8 +176,9 @@ fn intact_profile_on_a_full_disk_reports_full_and_is_unchanged() {
 }
 
 #[test]
+#[ignore = "needs root, to mount a file system"]
 fn a_read_only_disk_is_reported() {
-    let Some(disk) = Mount::new("read-only disk", "size=1m") else { return };
+    let disk = Mount::new("size=1m");
     let path = disk.path().join("a.sqlite");
     drop(open(&path, &SCHEMA).unwrap());
     disk.remount("ro");
@@ -203,10 +203,11 @@ fn a_read_only_disk_is_reported() {
 }
 
 #[test]
+#[ignore = "needs root, to mount a file system"]
 fn a_disk_that_becomes_read_only_is_reported() {
     // A remount fails while a file is open for writing, but a bind mount of the same disk can be
     // read-only.
-    let Some(disk) = Mount::new("disk that becomes read-only", "size=1m") else { return };
+    let disk = Mount::new("size=1m");
     let path = disk.path().join("a.sqlite");
     let connection = open(&path, &SCHEMA).unwrap();
     insert(&connection, 100).unwrap();

@@ -7,10 +7,8 @@ use tortalk_sqlite::{DirLock, LOCK_FILE, LockError};
 
 const CHILD_DIR: &str = "TORTALK_TEST_LOCK_DIR";
 
-/// Not a real test: the child process that holds the lock in the test below.
-#[test]
-fn hold_in_a_child() {
-    let Some(dir) = std::env::var_os(CHILD_DIR) else { return };
+/// Runs in the child process of the test below.
+fn hold_until_killed(dir: &std::ffi::OsStr) {
     let _lock = DirLock::acquire(dir.as_ref()).unwrap();
     println!("held");
     // Blocks until the parent kills this process or exits.
@@ -36,9 +34,12 @@ fn a_second_holder_is_told_who_has_it() {
 
 #[test]
 fn a_killed_process_leaves_no_lock_behind() {
+    if let Some(dir) = std::env::var_os(CHILD_DIR) {
+        return hold_until_killed(&dir);
+    }
     let dir = tempfile::tempdir().unwrap();
     let mut child = Command::new(std::env::current_exe().unwrap())
-        .args(["lock::hold_in_a_child", "--exact", "--nocapture"])
+        .args(["lock::a_killed_process_leaves_no_lock_behind", "--exact", "--nocapture"])
         .env(CHILD_DIR, dir.path())
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())

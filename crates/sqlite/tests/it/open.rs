@@ -236,24 +236,23 @@ fn a_missing_folder_is_reported() {
     assert_eq!(error, OpenError::Fault { path, fault: SqliteError::Io });
 }
 
-const CHILD_FILE: &str = "TORTALK_TEST_OPEN_FILE";
-
-/// Not a real test: the child process with a different umask in the test below.
-#[test]
-fn make_in_a_child() {
-    let Some(path) = std::env::var_os(CHILD_FILE) else { return };
-    insert(&open(path.as_ref(), &SCHEMA).unwrap(), 1).unwrap();
-}
-
 #[cfg(unix)]
 #[test]
 fn the_umask_changes_nothing() {
     use std::os::unix::fs::PermissionsExt as _;
+    const CHILD_FILE: &str = "TORTALK_TEST_OPEN_FILE";
+    if let Some(path) = std::env::var_os(CHILD_FILE) {
+        insert(&open(path.as_ref(), &SCHEMA).unwrap(), 1).unwrap();
+        return;
+    }
     for umask in ["000", "777"] {
         let dir = tempfile::tempdir().unwrap();
         let path = dir.path().join("a.sqlite");
         let done = std::process::Command::new("sh")
-            .args(["-c", &format!("umask {umask}; exec \"$0\" open::make_in_a_child --exact")])
+            .args([
+                "-c",
+                &format!("umask {umask}; exec \"$0\" open::the_umask_changes_nothing --exact"),
+            ])
             .arg(std::env::current_exe().unwrap())
             .env(CHILD_FILE, &path)
             .output()

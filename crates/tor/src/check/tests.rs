@@ -42,7 +42,7 @@ where
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn tor_is_tor_on_each_of_its_ports() {
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     assert_eq!(check(network.socks()).await, Ok(()));
     assert_eq!(check(network.socks_plain()).await, Ok(()));
     assert_eq!(is_tor(&PortAddress::Unix(network.socks_unix())).await, Ok(()));
@@ -97,6 +97,7 @@ impl Drop for Program {
 
 // req: TOR-24
 #[tokio::test]
+#[ignore = "needs microsocks"]
 async fn a_proxy_without_passwords_is_not_tor() {
     let unused = TcpListener::bind((LOCALHOST, 0)).await.expect("a port");
     let address = unused.local_addr().expect("it is bound");
@@ -104,9 +105,7 @@ async fn a_proxy_without_passwords_is_not_tor() {
     let mut microsocks = Command::new("microsocks");
     microsocks.args(["-i", "127.0.0.1", "-p", &address.port().to_string()]);
     microsocks.stdout(Stdio::null()).stderr(Stdio::null());
-    let Some(started) = tortalk_testkit::skip_if_missing("microsocks", microsocks.spawn()) else {
-        return;
-    };
+    let started = microsocks.spawn().expect("microsocks is installed");
     let _running = Program(started);
     while TcpStream::connect(address).await.is_err() {
         tokio::time::sleep(Duration::from_millis(5)).await;

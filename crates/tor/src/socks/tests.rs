@@ -94,7 +94,7 @@ async fn forward(
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn tor_selects_the_password_method_and_is_given_only_names() {
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     let (tapped, heard) = tap(network.socks()).await;
     let echo = network.echo();
     let credentials = Credentials::generate();
@@ -120,7 +120,7 @@ async fn tor_selects_the_password_method_and_is_given_only_names() {
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn a_stream_begins_behind_the_reply_however_long_that_is() {
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     let service = onion(network);
     // The replies are 10 and 22 bytes long.
     echoes(reach(&PortAddress::Tcp(network.socks()), &service).await).await;
@@ -130,7 +130,7 @@ async fn a_stream_begins_behind_the_reply_however_long_that_is() {
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn streams_with_other_credentials_are_on_other_circuits() {
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     let (socks, echo) = (PortAddress::Tcp(network.socks()), network.echo());
     let destination = to(echo.ip(), echo.port());
     let (one, other) = (Credentials::generate(), Credentials::generate());
@@ -149,7 +149,7 @@ async fn streams_with_other_credentials_are_on_other_circuits() {
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn errors_are_distinguished() {
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     let (socks, plain) = (network.socks(), network.socks_plain());
     let service = onion(network);
 

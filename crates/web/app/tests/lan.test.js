@@ -5,7 +5,7 @@ import { randomBytes } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { BROWSERS } from "./support/browsers.js";
+import { BROWSERS, IS_GATE } from "./support/browsers.js";
 import { Network, until } from "./support/network.js";
 import { PHOTO, Phone } from "./support/phone.js";
 
@@ -80,17 +80,19 @@ for (const [name, browser] of Object.entries(BROWSERS)) {
   });
 }
 
-test("a node on another computer talks to a phone", async (t) => {
-  const network = new Network(t);
-  const hana = await network.node("Hana");
-  // CI names the build of a released commit here.
-  const olga = await network.node("Olga", { program: process.env.TORTALK_RELEASED });
-  const ann = await Phone.start(network, "Ann", await hana.letPhonesJoin());
-  await ann.tap("Olga", "Say hello");
-  await olga.accept("Ann");
-  await ann.send("across the room");
-  await ann.hasState("across the room", /device/);
-  assert.deepEqual(await olga.texts("Ann"), ["across the room"]);
-  await olga.reaches(await olga.call("send", { to: "Ann", text: "and back" }), "delivered", "read");
-  await ann.sees("and back");
-});
+for (const commit of [undefined, "41e3284e", ...(IS_GATE ? [] : ["b7452f4"])]) {
+  const skip = commit && !process.env.TORTALK_RELEASED && "needs `.ci/step browser_tests`";
+  test(`a node of ${commit ?? "this build"} on another computer talks to a phone`, { skip }, async (t) => {
+    const network = new Network(t);
+    const hana = await network.node("Hana");
+    const olga = await network.node("Olga", { program: commit && join(process.env.TORTALK_RELEASED, commit, "tortalk") });
+    const ann = await Phone.start(network, "Ann", await hana.letPhonesJoin());
+    await ann.tap("Olga", "Say hello");
+    await olga.accept("Ann");
+    await ann.send("across the room");
+    await ann.hasState("across the room", /device/);
+    assert.deepEqual(await olga.texts("Ann"), ["across the room"]);
+    await olga.reaches(await olga.call("send", { to: "Ann", text: "and back" }), "delivered", "read");
+    await ann.sees("and back");
+  });
+}

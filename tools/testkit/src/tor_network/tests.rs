@@ -35,7 +35,7 @@ fn all_that_one_cargo_runs_have_one_network_and_it_ends_with_cargo() {
     match env::var(INSIDE).as_deref() {
         // Act as a test binary.
         Ok("test") => {
-            let Some(network) = TorNetwork::shared() else { return };
+            let network = TorNetwork::shared();
             let begun =
                 fs::metadata(network.join_file()).expect("a file").modified().expect("a time");
             println!("{FOUND}{}\nsince {begun:?}", network.folder().display());
@@ -56,7 +56,7 @@ fn all_that_one_cargo_runs_have_one_network_and_it_ends_with_cargo() {
         Err(_) => {
             let (passed, said) = rerun_in_subprocess(NAME, &[]);
             assert!(passed, "{said}");
-            let Some((_, folder)) = said.split_once(FOUND) else { return };
+            let (_, folder) = said.split_once(FOUND).expect("a network");
             let folder = folder.lines().next().expect("a path");
             let deadline = Instant::now() + Duration::from_secs(30);
             while Path::new(folder).exists() || is_in_use(folder) {
@@ -106,15 +106,13 @@ fn assert_network_works(network: &TorNetwork) {
 }
 
 #[test]
-fn a_missing_tor_is_a_fault_only_where_every_test_has_to_run() {
-    const NAME: &str = "a_missing_tor_is_a_fault_only_where_every_test_has_to_run";
+fn a_missing_tor_fails_the_test() {
+    const NAME: &str = "a_missing_tor_fails_the_test";
     if env::var_os(INSIDE).is_some() {
-        assert!(TorNetwork::shared().is_none());
+        TorNetwork::shared();
         return;
     }
-    let missing = ("TORNET_TOR", "no-such-tor");
-    let (passed, said) = rerun_in_subprocess(NAME, &[missing, ("CI", "true")]);
+    let settings = [("TORNET_TOR", "no-such-tor"), ("NEXTEST_TEST_GROUP", "tor")];
+    let (passed, said) = rerun_in_subprocess(NAME, &settings);
     assert!(!passed && said.contains("no-such-tor is missing: install it"), "{said}");
-    let (passed, said) = rerun_in_subprocess(NAME, &[missing, ("CI", "")]);
-    assert!(passed && said.contains(&format!("skipped tor_network::tests::{NAME}")), "{said}");
 }

@@ -23,7 +23,7 @@ impl RelayBuild {
     pub(crate) fn program(&self) -> Result<PathBuf, Problem> {
         match &self.relay_binary {
             Some(path) => Ok(path.clone()),
-            None => build("tortalk-relay", "tortalk-relay"),
+            None => build("tortalk-relay"),
         }
     }
 }

@@ -2,7 +2,6 @@
 //! change in the host's load affects all of them.
 
 mod copy;
-mod delay;
 mod pair;
 mod relayed;
 mod small;

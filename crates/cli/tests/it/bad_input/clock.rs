@@ -10,7 +10,7 @@ const YEAR_S: i64 = 365 * 24 * 3600;
 /// Alice's clock is wrong from some point on. One message goes each way, and both users are warned.
 fn both_ways(offset_s: i64, wrong_from_the_beginning: bool) {
     let home = Home::new();
-    let Some(liar) = build_fake_clock(home.path()) else { return };
+    let liar = build_fake_clock(home.path());
     let (alice, bob) = (home.folder("alice"), home.profile("bob"));
     let first = if wrong_from_the_beginning { offset_s } else { 0 };
     run(&alice, &liar, first, &["init", "--name", "alice"]).ok();
@@ -70,7 +70,7 @@ fn a_year_behind_from_the_beginning() {
 #[test]
 fn doctor_finds_a_clock_that_is_behind() {
     let home = Home::new();
-    let Some(liar) = build_fake_clock(home.path()) else { return };
+    let liar = build_fake_clock(home.path());
     let profile = home.profile("p");
     let looks = run(&profile, &liar, -YEAR_S, &["doctor"]);
     let first =

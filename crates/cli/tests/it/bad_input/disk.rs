@@ -7,8 +7,9 @@ use crate::common::Home;
 use crate::common::disk::Disk;
 
 #[test]
+#[ignore = "needs root, to mount a file system"]
 fn a_profile_that_cannot_be_written() {
-    let Some(disk) = Disk::new("read-only profile", "size=8m") else { return };
+    let disk = Disk::new("size=8m");
     let home = Home::new();
     let (profile, bob) = (disk.profile(&home), home.profile("bob"));
     profile.run(&["init"]).ok();
@@ -27,8 +28,9 @@ fn a_profile_that_cannot_be_written() {
 }
 
 #[test]
+#[ignore = "needs root, to mount a file system"]
 fn a_full_disk() {
-    let Some(disk) = Disk::new("full disk", "size=2m") else { return };
+    let disk = Disk::new("size=2m");
     let home = Home::new();
     let (profile, bob) = (disk.profile(&home), home.profile("bob"));
     profile.run(&["init"]).ok();
@@ -59,8 +61,9 @@ fn a_full_disk() {
 }
 
 #[test]
+#[ignore = "needs root, to mount a file system"]
 fn a_disk_that_fills_while_a_node_runs() {
-    let Some(disk) = Disk::new("disk that fills up", "size=3m") else { return };
+    let disk = Disk::new("size=3m");
     let home = Home::new();
     let (profile, bob) = (disk.profile(&home), home.profile("bob"));
     profile.run(&["init"]).ok();

@@ -309,8 +309,9 @@ fn a_port_in_use() {
 
 /// Runs on its own host, because other tests' nodes take and release that port here.
 #[test]
+#[ignore = "needs network namespaces"]
 fn a_taken_default_port_is_harmless_unless_configured() {
-    let Some(lan) = Lan::new("the usual port is taken") else { return };
+    let lan = Lan::new();
     let (home, host) = (Home::new(), lan.host(1));
     let [mut first, mut second] = ["a", "b"].map(|name| host.start(&home.profile(name)));
     assert_eq!(first.port, 45_454);

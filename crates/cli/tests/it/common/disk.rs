@@ -6,20 +6,19 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::Instant;
 
-use super::skip::skipped;
 use super::{Home, ISOLATED_SETTINGS, Profile};
 
 /// A small file system, unmounted on drop.
 pub(crate) struct Disk(tempfile::TempDir);
 
 impl Disk {
-    pub(crate) fn new(what: &str, size: &str) -> Option<Self> {
+    pub(crate) fn new(size: &str) -> Self {
         let dir = tempfile::tempdir().unwrap();
-        if mount(&["-t", "tmpfs", "-o", size, "tortalk-test"], dir.path()) {
-            return Some(Self(dir));
-        }
-        skipped(what, "a tmpfs cannot be mounted here");
-        None
+        assert!(
+            mount(&["-t", "tmpfs", "-o", size, "tortalk-test"], dir.path()),
+            "mounting needs root"
+        );
+        Self(dir)
     }
 
     pub(crate) fn profile<'h>(&self, home: &'h Home) -> Profile<'h> {

@@ -5,7 +5,6 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use super::skip::skipped;
 use super::{Outcome, Profile, RunningNode};
 
 const FAKE_CLOCK_SOURCE: &str = r#"
@@ -45,8 +44,8 @@ time_t time(time_t *now) {
 }
 "#;
 
-/// Builds the library. Returns `None` if the C library cannot be intercepted here.
-pub(crate) fn build_fake_clock(dir: &Path) -> Option<PathBuf> {
+/// Builds the library.
+pub(crate) fn build_fake_clock(dir: &Path) -> PathBuf {
     let (source, library) = (dir.join("liar.c"), dir.join("liar.so"));
     fs::write(&source, FAKE_CLOCK_SOURCE).unwrap();
     let compiled = Command::new("cc")
@@ -61,10 +60,8 @@ pub(crate) fn build_fake_clock(dir: &Path) -> Option<PathBuf> {
             date.output().ok().map(|output| String::from_utf8_lossy(&output.stdout).into_owned());
         year.and_then(|year| year.trim().parse::<u32>().ok()).is_some_and(|year| year < 2020)
     };
-    if !works {
-        skipped("clock a year off", "no library can be put in front of the C library here");
-    }
-    works.then_some(library)
+    assert!(works, "cannot preload a library");
+    library
 }
 
 pub(crate) fn with_fake_clock(mut command: Command, liar: &Path, offset_s: i64) -> Command {

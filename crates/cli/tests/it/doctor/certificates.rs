@@ -53,8 +53,9 @@ impl Signer {
 }
 
 #[test]
+#[ignore = "needs network namespaces"]
 fn each_fault_of_a_certificate_and_a_wrong_clock() {
-    let Some(lan) = Lan::new("faults of a certificate") else { return };
+    let lan = Lan::new();
     let home = Home::new();
     let alice = Person::new(&home, &lan, "alice", 1);
     let url = format!("https://{ADDRESS}");
@@ -87,14 +88,13 @@ fn each_fault_of_a_certificate_and_a_wrong_clock() {
         assert_eq!(node.stop(), Some(0));
     }
     let _relay = RelayProcess::start_with(&alice.host, 1, Some(&good));
-    if let Some(liar) = build_fake_clock(home.path()) {
-        let lied = |arguments: &[&str]| with_fake_clock(command(arguments), &liar, -100 * DAY_S);
-        let mut node = RunningNode::start(lied(&["run", "--json"]));
-        assert_eq!(node.event("relay_down")["reason"], "clock");
-        let line = first_line("clock wrong according to a certificate", &[("url", &url)]);
-        assert_first_line(&Outcome::of(lied(&["doctor"])), &line);
-        assert_eq!(node.stop(), Some(0));
-    }
+    let liar = build_fake_clock(home.path());
+    let lied = |arguments: &[&str]| with_fake_clock(command(arguments), &liar, -100 * DAY_S);
+    let mut node = RunningNode::start(lied(&["run", "--json"]));
+    assert_eq!(node.event("relay_down")["reason"], "clock");
+    let line = first_line("clock wrong according to a certificate", &[("url", &url)]);
+    assert_first_line(&Outcome::of(lied(&["doctor"])), &line);
+    assert_eq!(node.stop(), Some(0));
     let node = RunningNode::start(command(&["run", "--json"]));
     node.event("relay_up");
     alice.wait_for_finding(HEALTHY);

@@ -22,8 +22,9 @@ fn copy(from: &Path, to: &Path) {
 }
 
 #[test]
+#[ignore = "needs network namespaces"]
 fn profile_in_use_in_two_places() {
-    let Some(lan) = Lan::new("profile in use in two places") else { return };
+    let lan = Lan::new();
     let home = Home::new();
     let alice = Person::new(&home, &lan, "alice", 1);
     let dir = home.path().join("copy");

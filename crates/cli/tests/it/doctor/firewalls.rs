@@ -6,8 +6,9 @@ use super::table::first_line;
 use crate::common::Home;
 
 #[test]
+#[ignore = "needs network namespaces"]
 fn firewall_drop_into_this_machine() {
-    let Some(lan) = Lan::new("firewall drop into this machine") else { return };
+    let lan = Lan::new();
     let home = Home::new();
     let (alice, bob) = alice_and_bob(&home, &lan);
     meet_and_check_healthy(&alice, &bob);
@@ -22,8 +23,9 @@ fn firewall_drop_into_this_machine() {
 }
 
 #[test]
+#[ignore = "needs network namespaces"]
 fn firewall_drop_out_of_this_machine() {
-    let Some(lan) = Lan::new("firewall drop out of this machine") else { return };
+    let lan = Lan::new();
     let home = Home::new();
     let (alice, bob) = alice_and_bob(&home, &lan);
     meet_and_check_healthy(&alice, &bob);
@@ -37,8 +39,9 @@ fn firewall_drop_out_of_this_machine() {
 }
 
 #[test]
+#[ignore = "needs network namespaces"]
 fn firewall_drop_there_or_here() {
-    let Some(lan) = Lan::new("firewall drop there or here") else { return };
+    let lan = Lan::new();
     let home = Home::new();
     let (alice, bob) = alice_and_bob(&home, &lan);
     meet_and_check_healthy(&alice, &bob);

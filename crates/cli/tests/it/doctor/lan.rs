@@ -6,7 +6,6 @@
 use std::io::{BufRead as _, BufReader};
 use std::process::{Command, Stdio};
 
-use crate::common::skip::skipped;
 use crate::common::{ChildGuard, Outcome, Profile, RunningNode};
 
 /// The multicast groups of beacons and mDNS.
@@ -76,24 +75,14 @@ fn is_root() -> bool {
 }
 
 impl Lan {
-    /// Returns `None` and reports a skip if this host lacks namespaces or the required tools.
-    pub(crate) fn new(what: &str) -> Option<Self> {
-        for (program, option) in [("ip", "-V"), ("nft", "-v"), ("nsenter", "-V"), ("unshare", "-V")]
-        {
-            if Command::new(program).arg(option).output().is_err() {
-                skipped(what, &format!("the program {program} is not there"));
-                return None;
-            }
-        }
+    /// Needs iproute2, nftables and util-linux.
+    pub(crate) fn new() -> Self {
         let mut unshare = Command::new("unshare");
         // An unprivileged user also needs a user namespace.
         unshare.arg(if is_root() { "-n" } else { "-rn" });
-        let Some(keeper) = NamespaceHolder::start(unshare) else {
-            skipped(what, "no network namespace can be made here");
-            return None;
-        };
+        let keeper = NamespaceHolder::start(unshare).expect("a network namespace");
         keeper.shell("ip link add sw type bridge mcast_snooping 0; ip link set sw up");
-        Some(Self(keeper))
+        Self(keeper)
     }
 
     /// Adds a host with the address 10.77.0.`number` and a matching IPv6 address.

@@ -14,8 +14,9 @@ use crate::common::{Home, Outcome, RunningNode};
 const YEAR_S: i64 = 365 * 24 * 3600;
 
 #[test]
+#[ignore = "needs network namespaces"]
 fn port_taken() {
-    let Some(lan) = Lan::new("port in use") else { return };
+    let lan = Lan::new();
     let home = Home::new();
     let alice = Person::new(&home, &lan, "alice", 1);
     alice.settings("[network]\ntcp_port = 47777\n");
@@ -30,10 +31,11 @@ fn port_taken() {
 }
 
 #[test]
+#[ignore = "needs network namespaces"]
 fn a_year_off() {
-    let Some(lan) = Lan::new("clock skew") else { return };
+    let lan = Lan::new();
     let home = Home::new();
-    let Some(liar) = build_fake_clock(home.path()) else { return };
+    let liar = build_fake_clock(home.path());
     let (alice, bob) = alice_and_bob(&home, &lan);
     let carol = Person::new(&home, &lan, "carol", 3);
     alice.profile.add(&carol.profile, "Carol");
@@ -74,9 +76,10 @@ fn two_years(way: &str) -> String {
 }
 
 #[test]
+#[ignore = "needs root, to mount a file system"]
 fn full_disk() {
-    let Some(lan) = Lan::new("full disk") else { return };
-    let Some(disk) = Disk::new("full disk", "size=80m") else { return };
+    let lan = Lan::new();
+    let disk = Disk::new("size=80m");
     let home = Home::new();
     let host = lan.host(1);
     let profile = disk.profile(&home);
@@ -97,8 +100,9 @@ fn full_disk() {
 }
 
 #[test]
+#[ignore = "needs network namespaces"]
 fn second_process() {
-    let Some(lan) = Lan::new("second process") else { return };
+    let lan = Lan::new();
     let home = Home::new();
     let alice = Person::new(&home, &lan, "alice", 1);
     let mut node = alice.start();

@@ -6,8 +6,9 @@ use super::table::first_line;
 use crate::common::Home;
 
 #[test]
+#[ignore = "needs network namespaces"]
 fn multicast_dropped_on_this_machine() {
-    let Some(lan) = Lan::new("multicast dropped here") else { return };
+    let lan = Lan::new();
     let home = Home::new();
     let (alice, bob) = alice_and_bob(&home, &lan);
     meet_and_check_healthy(&alice, &bob);
@@ -22,8 +23,9 @@ fn multicast_dropped_on_this_machine() {
 }
 
 #[test]
+#[ignore = "needs network namespaces"]
 fn multicast_is_not_probed_by_a_hidden_user() {
-    let Some(lan) = Lan::new("hidden") else { return };
+    let lan = Lan::new();
     let home = Home::new();
     let alice = Person::new(&home, &lan, "alice", 1);
     // Only a probe can notice this filter.
@@ -39,7 +41,7 @@ fn multicast_is_not_probed_by_a_hidden_user() {
 #[test]
 #[ignore = "slow: the doctor waits half a minute for beacons"]
 fn multicast_dropped_on_the_network() {
-    let Some(lan) = Lan::new("multicast dropped on the network") else { return };
+    let lan = Lan::new();
     let home = Home::new();
     let (alice, bob) = alice_and_bob(&home, &lan);
     meet_and_check_healthy(&alice, &bob);
@@ -64,8 +66,9 @@ fn multicast_dropped_on_the_network() {
 }
 
 #[test]
+#[ignore = "needs network namespaces"]
 fn no_interface() {
-    let Some(lan) = Lan::new("no interface") else { return };
+    let lan = Lan::new();
     let home = Home::new();
     let alice = Person::new(&home, &lan, "alice", 1);
     alice.is_healthy();
@@ -89,8 +92,9 @@ fn no_interface() {
 }
 
 #[test]
+#[ignore = "needs network namespaces"]
 fn client_isolation() {
-    let Some(lan) = Lan::new("client isolation") else { return };
+    let lan = Lan::new();
     let home = Home::new();
     let (alice, bob) = alice_and_bob(&home, &lan);
     meet_and_check_healthy(&alice, &bob);
@@ -105,8 +109,9 @@ fn client_isolation() {
 
 /// Having no neighbours is not reported as a failure.
 #[test]
+#[ignore = "needs network namespaces"]
 fn nobody_is_there() {
-    let Some(lan) = Lan::new("nobody there") else { return };
+    let lan = Lan::new();
     let home = Home::new();
     let (alice, bob) = alice_and_bob(&home, &lan);
     let _node = alice.start();
@@ -124,8 +129,9 @@ fn nobody_is_there() {
 
 /// The baseline of the other tests: two hosts with nothing blocking them.
 #[test]
+#[ignore = "needs network namespaces"]
 fn a_healthy_network() {
-    let Some(lan) = Lan::new("a healthy network") else { return };
+    let lan = Lan::new();
     let home = Home::new();
     let (alice, bob) = alice_and_bob(&home, &lan);
     alice.is_healthy();
@@ -135,8 +141,9 @@ fn a_healthy_network() {
 }
 
 #[test]
+#[ignore = "needs network namespaces"]
 fn only_the_loopback_interface_is_selected() {
-    let Some(lan) = Lan::new("only loopback selected") else { return };
+    let lan = Lan::new();
     let home = Home::new();
     let alice = Person::new(&home, &lan, "alice", 1);
     alice.settings("[network]\ninterfaces = [\"lo\"]\n");

@@ -6,7 +6,6 @@ use std::process::Command;
 
 use tortalk_testkit::executable;
 
-use crate::common::skip::skipped;
 use crate::common::{Home, Outcome, Profile};
 
 const NOBODY: &str = "65534";
@@ -63,15 +62,13 @@ fn a_profile_with_a_passphrase() {
 }
 
 #[test]
+#[ignore = "needs root, to change the user"]
 fn a_profile_of_somebody_else() {
     let home = Home::new();
     let profile = home.profile("theirs");
     let user = ["--reuid", NOBODY, "--regid", NOBODY, "--clear-groups"];
     let can = Command::new("setpriv").args(user).arg("true").status();
-    if !can.is_ok_and(|status| status.success()) {
-        skipped("a profile of somebody else", "no other user can be taken on here");
-        return;
-    }
+    assert!(can.is_ok_and(|status| status.success()), "changing the user needs root");
     // The unprivileged user must be able to reach the binary.
     let program = home.path().join("tortalk");
     executable::copy(env!("CARGO_BIN_EXE_tortalk").as_ref(), &program);

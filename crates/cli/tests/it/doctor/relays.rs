@@ -30,10 +30,8 @@ const TLS: &str = "TORTALK_TEST_RELAY_TLS";
 /// Environment variable with the address to listen on.
 const LISTEN: &str = "TORTALK_TEST_RELAY_LISTEN";
 
-/// Not a real test: the entry point that [`RelayProcess`] starts.
-#[test]
-fn serves() {
-    let Some(number) = env::var(RELAY).ok().and_then(|number| number.parse().ok()) else { return };
+/// Runs in the process that [`RelayProcess`] starts.
+fn serve_forever(number: u8) {
     let folder = tempfile::tempdir().unwrap();
     let runtime = Runtime::new().unwrap();
     runtime.block_on(async {
@@ -73,7 +71,12 @@ impl RelayProcess {
     pub(crate) fn start_at(host: &Host, address: &str, number: u8, tls: Option<&Path>) -> Self {
         let mut command = Command::new(env::current_exe().unwrap());
         command
-            .args(["doctor::relays::serves", "--exact", "--nocapture"])
+            .args([
+                "doctor::relays::relay_down_and_relay_key_changed",
+                "--ignored",
+                "--exact",
+                "--nocapture",
+            ])
             .env(LISTEN, address)
             .env(RELAY, number.to_string());
         if let Some(folder) = tls {
@@ -88,8 +91,12 @@ impl RelayProcess {
 }
 
 #[test]
+#[ignore = "needs network namespaces"]
 fn relay_down_and_relay_key_changed() {
-    let Some(lan) = Lan::new("relay down, relay key changed") else { return };
+    if let Ok(number) = env::var(RELAY) {
+        return serve_forever(number.parse().unwrap());
+    }
+    let lan = Lan::new();
     let home = Home::new();
     let alice = Person::new(&home, &lan, "alice", 1);
     alice.settings(&format!("[[relays]]\nurl = \"{URL}\"\n"));

@@ -24,8 +24,9 @@ impl Person<'_> {
 }
 
 #[test]
+#[ignore = "needs network namespaces"]
 fn no_tor_and_another_program_in_its_place() {
-    let Some(lan) = Lan::new("no Tor") else { return };
+    let lan = Lan::new();
     let home = Home::new();
     let alice = Person::new(&home, &lan, "alice", 1);
     let mut node = alice.start_with_tor("/nowhere/tor");
@@ -55,8 +56,9 @@ fn no_tor_and_another_program_in_its_place() {
 }
 
 #[test]
+#[ignore = "needs network namespaces"]
 fn a_missing_tor_is_found_without_a_node() {
-    let Some(lan) = Lan::new("no Tor and no node") else { return };
+    let lan = Lan::new();
     let home = Home::new();
     let alice = Person::new(&home, &lan, "alice", 1);
     let first_line = |settings: &str, tor: &str| {
@@ -89,8 +91,9 @@ fn a_missing_tor_is_found_without_a_node() {
 }
 
 #[test]
+#[ignore = "needs network namespaces"]
 fn a_system_tor_that_is_not_running_is_not_called_uninstalled() {
-    let Some(lan) = Lan::new("no system Tor") else { return };
+    let lan = Lan::new();
     let home = Home::new();
     let alice = Person::new(&home, &lan, "alice", 1);
     alice.settings("[server]\nsafety_mode = true\n");
@@ -107,13 +110,11 @@ fn a_system_tor_that_is_not_running_is_not_called_uninstalled() {
 }
 
 #[test]
+#[ignore = "needs network namespaces"]
 fn tor_blocked() {
-    let Some(lan) = Lan::new("Tor blocked") else { return };
-    let Some(tor) =
-        ["/usr/sbin/tor", "/usr/bin/tor"].into_iter().find(|tor| fs::exists(tor).unwrap())
-    else {
-        return crate::common::skip::skipped("Tor blocked", "there is no Tor");
-    };
+    let lan = Lan::new();
+    let mut places = ["/usr/sbin/tor", "/usr/bin/tor"].into_iter();
+    let tor = places.find(|tor| fs::exists(tor).unwrap()).expect("Tor is installed");
     let home = Home::new();
     let alice = Person::new(&home, &lan, "alice", 1);
     fs::create_dir(alice.profile.dir.join("tor")).unwrap();

@@ -7,8 +7,9 @@ use crate::doctor::lan::Lan;
 use crate::doctor::people::Person;
 
 #[test]
+#[ignore = "needs network namespaces"]
 fn a_network_is_distrusted_without_a_node_and_without_a_packet() {
-    let Some(lan) = Lan::new("distrust without a node") else { return };
+    let lan = Lan::new();
     let home = Home::new();
     let alice = Person::new(&home, &lan, "alice", 1);
     alice.settings(

@@ -12,8 +12,9 @@ use crate::doctor::relays::RelayProcess;
 
 // req: TOR-68, TOR-69
 #[test]
+#[ignore = "needs network namespaces"]
 fn tor_is_not_shown_as_working_without_a_network_and_is_used_again_on_the_next() {
-    let Some(lan) = Lan::new("a network change with Safety on") else { return };
+    let lan = Lan::new();
     let home = Home::new();
     let alice = Person::new(&home, &lan, "alice", 1);
     let tor = MockTor::start(home.path(), Duration::ZERO);
@@ -42,8 +43,9 @@ fn tor_is_not_shown_as_working_without_a_network_and_is_used_again_on_the_next()
 
 // req: TOR-69
 #[test]
+#[ignore = "needs network namespaces"]
 fn a_direct_connection_is_replaced_when_the_address_changes() {
-    let Some(lan) = Lan::new("a network change with Safety off") else { return };
+    let lan = Lan::new();
     let home = Home::new();
     let (alice, server) = (Person::new(&home, &lan, "alice", 1), lan.host(2));
     let _relay = RelayProcess::start_at(&server, "10.77.0.2:8443", 1, None);

@@ -9,7 +9,7 @@ use crate::common::Home;
 #[test]
 #[ignore = "slow: a Tor network"]
 fn a_real_tor_is_started_waited_for_and_ended() {
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     let home = Home::new();
     let profile = home.profile("p");
     fs::create_dir(profile.dir.join("tor")).unwrap();

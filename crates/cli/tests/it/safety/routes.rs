@@ -26,8 +26,9 @@ fn wait_for_route(node: &mut RunningNode, way: &str, up: bool) {
 
 // req: TOR-66
 #[test]
+#[ignore = "needs network namespaces"]
 fn a_relay_at_a_private_address_is_never_shown_as_reached_through_tor() {
-    let Some(lan) = Lan::new("the route to a private relay") else { return };
+    let lan = Lan::new();
     let home = Home::new();
     let (alice, server) = (Person::new(&home, &lan, "alice", 1), lan.host(2));
     let _relay = RelayProcess::start_at(&server, "10.77.0.2:8443", 1, None);
@@ -62,8 +63,9 @@ fn a_relay_at_a_private_address_is_never_shown_as_reached_through_tor() {
 
 // req: TOR-66
 #[test]
+#[ignore = "needs network namespaces"]
 fn the_route_of_a_closed_connection_is_not_shown() {
-    let Some(lan) = Lan::new("the route after switching Safety") else { return };
+    let lan = Lan::new();
     let home = Home::new();
     let (alice, server) = (Person::new(&home, &lan, "alice", 1), lan.host(2));
     server.shell("ip addr add 198.51.100.7/32 dev lo");

@@ -30,22 +30,25 @@ fn turns_on(host: &Host, before: &[&str], reach: &str) {
 
 // req: TOR-08
 #[test]
+#[ignore = "needs network namespaces"]
 fn it_turns_on_in_a_trusted_network() {
-    let Some(lan) = Lan::new("Safety in a trusted network") else { return };
+    let lan = Lan::new();
     turns_on(&lan.host(1), &["safety", "trust", "lan0"], "no connection leaves this network");
 }
 
 #[test]
+#[ignore = "needs network namespaces"]
 fn it_turns_on_offline() {
-    let Some(lan) = Lan::new("Safety offline") else { return };
+    let lan = Lan::new();
     let host = lan.host(1);
     host.unplug();
     turns_on(&host, &["safety"], "no message leaves this computer");
 }
 
 #[test]
+#[ignore = "needs network namespaces"]
 fn it_turns_on_with_only_a_tunnel() {
-    let Some(lan) = Lan::new("Safety with only a tunnel") else { return };
+    let lan = Lan::new();
     let host = lan.host(1);
     host.unplug();
     // Tunnels are recognised by their names.

@@ -51,6 +51,7 @@ impl Printer {
 }
 
 #[test]
+#[ignore = "needs D-Bus"]
 fn the_portal_gets_the_page() {
     if !test::has_bus(concat!(module_path!(), "::the_portal_gets_the_page")) {
         return;
@@ -67,6 +68,7 @@ fn the_portal_gets_the_page() {
 }
 
 #[test]
+#[ignore = "needs D-Bus"]
 fn without_a_portal_another_program_shows_the_page() {
     if !test::has_bus(concat!(module_path!(), "::without_a_portal_another_program_shows_the_page"))
     {

@@ -137,6 +137,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "needs Xvfb and xclip"]
     fn pictures_and_files_can_be_copied() {
         if !test::has_display(concat!(module_path!(), "::pictures_and_files_can_be_copied")) {
             return;
@@ -161,7 +162,7 @@ mod tests {
         let mut other = Command::new("xclip");
         other.args(["-selection", "clipboard", "-t", "image/png", "-i"]).arg(&file);
         let copied = other.stdout(Stdio::null()).stderr(Stdio::null()).status();
-        let Some(copied) = test::unwrap_or_skip("xclip", copied) else { return };
+        let copied = copied.expect("xclip is installed");
         assert!(copied.success());
         // xclip continues in the background, and the clipboard is empty until it responds.
         let deadline = Instant::now() + Duration::from_secs(30);

@@ -2,7 +2,6 @@ use std::fs;
 use std::process::Command;
 
 use super::*;
-use crate::system::test;
 
 /// An invite with a relay, of typical length.
 const ADDRESS: &str = "mesh:agfiry65oqe7dfp5klns2pf2lvzmuzyjx4ozieq36n2iqanub5xvzajzo4hkq7ixl\
@@ -50,13 +49,14 @@ fn unreadable_images_fail_fast() {
 }
 
 #[test]
+#[ignore = "needs poppler"]
 fn a_printed_page_can_be_read() {
     let dir = tempfile::tempdir().expect("a folder");
     let (page, picture) = (dir.path().join("page.pdf"), dir.path().join("page"));
     fs::write(&page, Code::new(ADDRESS).expect("it fits").page()).expect("our own folder");
     let mut paper = Command::new("pdftoppm");
     paper.args(["-r", "100", "-png", "-singlefile"]).arg(&page).arg(&picture);
-    let Some(output) = test::unwrap_or_skip("pdftoppm", paper.output()) else { return };
+    let output = paper.output().expect("pdftoppm is installed");
     assert!(output.status.success() && output.stderr.is_empty(), "{output:?}");
     let text = read_file(&picture.with_extension("png"));
     assert_eq!(text, Ok(vec![ADDRESS.to_ascii_uppercase()]));

@@ -7,7 +7,6 @@ use std::os::unix::fs::{DirBuilderExt as _, chown, symlink};
 use std::os::unix::process::CommandExt as _;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
-use std::sync::{Condvar, Mutex, PoisonError};
 
 use tempfile::TempDir;
 use tortalk_desktop::prefs::Prefs;
@@ -17,8 +16,6 @@ use super::accessibility::ScreenReader;
 use super::process::{Process, output};
 use super::{App, Notifications, Profile, TIMEOUT, TrayHost, wait_eq, wait_until};
 
-/// Software rendering is expensive: more sessions than this starve each other on two cores.
-const SESSIONS_MAX: usize = 2;
 /// User and group id of `nobody`.
 const NOBODY: u32 = 65534;
 const HARNESS_DIR: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/screen/harness");
@@ -33,8 +30,6 @@ pub(crate) enum Selection {
 }
 
 /// A desktop session that shares nothing with the host or with other tests.
-///
-/// Create one per test: a second one could wait for a slot that never becomes free.
 pub(crate) struct Desktop {
     pub(super) reader: ScreenReader,
     session: Session,
@@ -231,12 +226,10 @@ struct Session {
     dir: TempDir,
     /// Separate from `dir`, because the compositor may run as another user.
     compositor_dir: Option<TempDir>,
-    _slot: Slot,
 }
 
 impl Session {
     fn new() -> Self {
-        let slot = Slot::acquire();
         let dir = tempfile::tempdir().expect("a temporary folder");
         let path = |name: &str| dir.path().join(name);
         for folder in ["home/.local/share/torTalk", "run", "bin"] {
@@ -260,7 +253,7 @@ impl Session {
             // Xvfb reports an arbitrary physical size, from which winit would derive a scale.
             ("WINIT_X11_SCALE_FACTOR", "1".into()),
         ]);
-        let mut session = Self { servers: Vec::new(), env, dir, compositor_dir: None, _slot: slot };
+        let mut session = Self { servers: Vec::new(), env, dir, compositor_dir: None };
         let mut bus = session.command("dbus-daemon");
         bus.arg(format!("--config-file={HARNESS_DIR}/session.conf"));
         let (bus, address) =
@@ -340,26 +333,4 @@ impl Drop for Session {
 pub(super) fn connect(address: &str) -> Connection {
     let builder = connection::Builder::address(address).expect("a bus address");
     block_on(builder.method_timeout(TIMEOUT / 6).build()).expect("the bus is running")
-}
-
-/// One of [`SESSIONS_MAX`] permits.
-struct Slot;
-
-static SLOTS_IN_USE: Mutex<usize> = Mutex::new(0);
-static SLOT_RELEASED: Condvar = Condvar::new();
-
-impl Slot {
-    fn acquire() -> Self {
-        let in_use = SLOTS_IN_USE.lock().unwrap_or_else(PoisonError::into_inner);
-        let in_use = SLOT_RELEASED.wait_while(in_use, |in_use| *in_use >= SESSIONS_MAX);
-        *in_use.unwrap_or_else(PoisonError::into_inner) += 1;
-        Self
-    }
-}
-
-impl Drop for Slot {
-    fn drop(&mut self) {
-        *SLOTS_IN_USE.lock().unwrap_or_else(PoisonError::into_inner) -= 1;
-        SLOT_RELEASED.notify_one();
-    }
 }

@@ -71,7 +71,7 @@ fn spawn(command: &mut Command) -> Child {
     match command.spawn() {
         Ok(child) => child,
         Err(error) => {
-            panic!("{:?} does not start ({error}): see .ci/steps", command.get_program())
+            panic!("{:?} does not start ({error}): see .ci/lib/install.sh", command.get_program())
         }
     }
 }

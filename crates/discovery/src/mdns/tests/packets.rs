@@ -123,6 +123,7 @@ async fn ask(resolver: &UdpSocket, id: u16, known: Option<Record>) {
 
 // req: DSC-43, DSC-44, DSC-45
 #[test]
+#[ignore = "needs network namespaces"]
 fn legacy_queries_get_unicast_replies() {
     in_namespace("legacy_queries_get_unicast_replies", async |observer| {
         namespace::ip(&["addr", "add", "10.99.0.1/32", "dev", "lo"]);
@@ -146,6 +147,7 @@ fn legacy_queries_get_unicast_replies() {
 
 // req: DSC-42, DSC-45
 #[test]
+#[ignore = "needs network namespaces"]
 fn a_flood_of_queries_is_rate_limited() {
     in_namespace("a_flood_of_queries_is_rate_limited", async |observer| {
         let started = Instant::now();
@@ -166,6 +168,7 @@ fn a_flood_of_queries_is_rate_limited() {
 
 // req: DSC-46
 #[test]
+#[ignore = "needs network namespaces"]
 fn shutting_down_sends_one_goodbye() {
     in_namespace("shutting_down_sends_one_goodbye", async |observer| {
         let discovery = start_discovery();
@@ -184,6 +187,7 @@ fn shutting_down_sends_one_goodbye() {
 
 // req: TOR-10
 #[test]
+#[ignore = "needs network namespaces"]
 fn no_goodbye_is_sent_on_a_network_that_safety_forbids() {
     in_namespace("no_goodbye_is_sent_on_a_network_that_safety_forbids", async |observer| {
         let (mdns, usable) = start();
@@ -200,6 +204,7 @@ fn no_goodbye_is_sent_on_a_network_that_safety_forbids() {
 
 // req: DSC-22
 #[test]
+#[ignore = "needs network namespaces"]
 fn hiding_sends_no_goodbye() {
     in_namespace("hiding_sends_no_goodbye", async |observer| {
         let mut discovery = start_discovery();
@@ -212,6 +217,7 @@ fn hiding_sends_no_goodbye() {
 
 // req: DSC-47
 #[test]
+#[ignore = "needs network namespaces"]
 fn the_old_peer_id_gets_no_goodbye_on_a_new_network() {
     in_namespace("the_old_peer_id_gets_no_goodbye_on_a_new_network", async |observer| {
         let attach = |discovery: &Discovery, last: u8| {

@@ -40,6 +40,7 @@ fn with_libp2p(tcp_port: u16) -> mpsc::Receiver<u16> {
 }
 
 #[tokio::test]
+#[ignore = "needs network namespaces"]
 async fn nodes_with_libp2p_and_ours_find_each_other() {
     if !namespace::is_inside() {
         return namespace::run("mdns::tests::peers::nodes_with_libp2p_and_ours_find_each_other");
@@ -58,6 +59,7 @@ async fn nodes_with_libp2p_and_ours_find_each_other() {
 
 // req: DSC-33
 #[tokio::test]
+#[ignore = "needs network namespaces"]
 async fn nodes_find_each_other_and_stop_at_once() {
     if !namespace::is_inside() {
         return namespace::run("mdns::tests::peers::nodes_find_each_other_and_stop_at_once");

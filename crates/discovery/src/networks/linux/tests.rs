@@ -45,6 +45,7 @@ fn ip(command: &str) {
 }
 
 #[test]
+#[ignore = "needs network namespaces"]
 fn the_kernel_says_who_the_gateway_is() {
     const NAME: &str = "networks::linux::tests::the_kernel_says_who_the_gateway_is";
     if !namespace::is_inside() {
@@ -82,6 +83,7 @@ fn the_kernel_says_who_the_gateway_is() {
 
 // req: TOR-14
 #[test]
+#[ignore = "needs network namespaces"]
 fn the_kernel_tells_of_changes() {
     const NAME: &str = "networks::linux::tests::the_kernel_tells_of_changes";
     if !namespace::is_inside() {

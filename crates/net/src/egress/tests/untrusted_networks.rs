@@ -134,6 +134,7 @@ async fn send_until_all_seen(capture: &Capture, beacons: &BeaconSender) -> Durat
 
 // req: TOR-10
 #[test]
+#[ignore = "needs network namespaces"]
 fn with_safety_on_nothing_leaves_for_an_untrusted_network() {
     with_router("with_safety_on_nothing_leaves_for_an_untrusted_network", async |_router| {
         let capture = Capture::start();
@@ -173,6 +174,7 @@ fn with_safety_on_nothing_leaves_for_an_untrusted_network() {
 
 // req: TOR-10, TOR-11, TOR-12, TOR-13
 #[test]
+#[ignore = "needs network namespaces"]
 fn another_gateway_with_the_same_address_ends_all_that_its_network_was_trusted_for() {
     const NAME: &str =
         "another_gateway_with_the_same_address_ends_all_that_its_network_was_trusted_for";

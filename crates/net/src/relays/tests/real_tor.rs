@@ -73,7 +73,7 @@ fn streams(control: &mut Control, targets: &[String]) -> Vec<(String, String, St
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "slow: a Tor network"]
 async fn each_mailbox_has_a_circuit_of_its_own_and_loses_it_alone() {
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     let free = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
     let socket: SocketAddr = free.local_addr().unwrap();
     drop(free);
@@ -144,7 +144,7 @@ async fn each_mailbox_has_a_circuit_of_its_own_and_loses_it_alone() {
 #[ignore = "slow: a Tor network"]
 async fn a_blob_travels_through_an_onion_service_on_circuits_of_its_own() {
     const COUNT: u32 = 200;
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     let socket = std::net::TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap();
     let announcing = tokio::task::spawn_blocking(move || {
         let mut control = network.open_control();

@@ -82,6 +82,7 @@ fn safety_is_on_when_every_connection_is_closed_and_not_when_it_is_wanted() {
 
 // req: TOR-09
 #[test]
+#[ignore = "needs strace"]
 fn nothing_that_fails_switches_safety_off() {
     let (mut bench, outlet) = Bench::with_egress(false);
     bench.safety(Request::SetSafety { on: true });
@@ -98,7 +99,7 @@ fn nothing_that_fails_switches_safety_off() {
             shown.last_error = Some("it failed".to_owned());
         });
         assert!(bench.safety_events().iter().all(|safety| safety.on && !safety.switching));
-        let Some(disk) = inject_failure(DiskFailure::Full) else { return };
+        let disk = inject_failure(DiskFailure::Full);
         bench.ask(Request::Send { to: "p7".to_owned(), text: "x".to_owned() }).unwrap_err();
         drop(disk);
         assert!(bench.safety(Request::Safety).on);

@@ -48,6 +48,7 @@ async fn next_beacon_instance(events: &mut mpsc::Receiver<DiscoveryEvent>) -> St
 
 // req: DSC-40
 #[test]
+#[ignore = "needs network namespaces"]
 fn nobody_knows_a_node_again_by_its_beacons_on_another_network() {
     const NAME: &str =
         "node::neighbourhood::tests::nobody_knows_a_node_again_by_its_beacons_on_another_network";

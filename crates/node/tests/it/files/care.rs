@@ -148,6 +148,7 @@ async fn what_cannot_be_sent_is_refused_with_the_reason() {
 
 #[cfg(target_os = "linux")]
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs mount namespaces"]
 async fn a_full_disk_pauses_the_download_until_there_is_room() {
     use super::Cable;
 
@@ -159,9 +160,9 @@ async fn a_full_disk_pauses_the_download_until_there_is_room() {
     let started =
         command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().and_then(|mut child| {
             let mounted = child.stdout.as_mut().unwrap().read_exact(&mut [0]);
-            mounted.map(|()| child).map_err(|_| std::io::ErrorKind::NotFound.into())
+            mounted.map(|()| child)
         });
-    let Some(mut holder) = tortalk_testkit::skip_if_missing("unshare", started) else { return };
+    let mut holder = started.expect("a mount namespace");
     let folder = format!("/proc/{}/root{}", holder.id(), pair.inbox.path().display());
 
     let (id, bytes) = pair.send(17 * MIB).await;

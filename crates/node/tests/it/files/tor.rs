@@ -10,7 +10,7 @@ use crate::onions::{meet_with_safety_off, person, start};
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "slow: a Tor network"]
 async fn a_file_is_fetched_over_tor_on_request() {
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     let people = ["alice", "bob"].map(|name| person(name, network));
     meet_with_safety_off(&people).await;
     let (mut alice, mut bob) = (start(&people[0]).await, start(&people[1]).await);

@@ -18,7 +18,7 @@ use crate::support::{Owner, eventually};
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "slow: needs PostgreSQL and an S3 server"]
 async fn any_process_serves_any_attachment() {
-    let (Some(cluster), Some(mut s3)) = (Cluster::start(0), S3::start()) else { return };
+    let (cluster, mut s3) = (Cluster::start(0), S3::start());
     fs::write(cluster.folder.path().join("s3"), CREDENTIALS).expect("our own folder");
     let access = format!("s3_endpoint = '{}'\ns3_credentials = '../s3'\n", s3.endpoint());
     let (owner, bucket) = (Owner::new(1), format!("s3://{BUCKET}/a prefix"));

@@ -33,7 +33,7 @@ async fn report(what: &str, since: Instant, load: &Load) {
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "slow: needs PostgreSQL"]
 async fn a_cancelled_commit_gets_no_receipt_and_failover_starts_a_new_epoch() {
-    let Some(mut cluster) = Cluster::start(2) else { return };
+    let mut cluster = Cluster::start(2);
     let [a, b] = [0, 1].map(|process| cluster.relay(process, ""));
     let (owner, mut maker) = (Owner::new(1), current_envelopes(1));
     let mut pull = b.pull(&owner).await.expect("opened");
@@ -74,7 +74,7 @@ async fn a_cancelled_commit_gets_no_receipt_and_failover_starts_a_new_epoch() {
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "slow: needs PostgreSQL"]
 async fn failover_with_a_lagging_standby_loses_nothing_and_the_deposed_primary_is_left() {
-    let Some(mut cluster) = Cluster::start(2) else { return };
+    let mut cluster = Cluster::start(2);
     let (relays, load) = cluster.under_load().await;
     let killed = Instant::now();
     cluster.postgres.kill(1);
@@ -103,7 +103,7 @@ async fn failover_with_a_lagging_standby_loses_nothing_and_the_deposed_primary_i
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "slow: needs PostgreSQL"]
 async fn killed_and_paused_processes_lose_nothing() {
-    let Some(mut cluster) = Cluster::start(2) else { return };
+    let mut cluster = Cluster::start(2);
     let (mut relays, load) = cluster.under_load().await;
     for process in [0, 1] {
         let killed = Instant::now();
@@ -160,7 +160,7 @@ fn register_after(
 #[test]
 #[ignore = "slow: needs PostgreSQL"]
 fn a_mailbox_that_is_removed_while_it_registers_reuses_no_number() {
-    let Some(cluster) = Cluster::start(0) else { return };
+    let cluster = Cluster::start(0);
     let key = tortalk_model::RelayKey::from_bytes([1; 32]);
     let [a, b] = [(); 2].map(|()| postgres(&cluster.postgres, "relay", key));
     let (owner, mut maker, late) = (Owner::new(1), EnvelopeFactory::new(1), DAY * 61);
@@ -182,7 +182,7 @@ fn a_mailbox_that_is_removed_while_it_registers_reuses_no_number() {
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "slow: needs PostgreSQL"]
 async fn point_in_time_recovery_starts_a_new_epoch() {
-    let Some(mut cluster) = Cluster::start(0) else { return };
+    let mut cluster = Cluster::start(0);
     let (owner, mut maker) = (Owner::new(1), current_envelopes(1));
     let before = cluster.relay(0, "");
     let epoch = before.pull(&owner).await.expect("opened").epoch;
@@ -207,8 +207,8 @@ async fn point_in_time_recovery_starts_a_new_epoch() {
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "slow: needs PostgreSQL"]
 async fn a_full_disk_at_the_primary_gives_busy_and_loses_nothing() {
-    let Some(disk) = Disk::new("a full primary", "size=16m") else { return };
-    let Some(cluster) = Cluster::start(0) else { return };
+    let disk = Disk::new("size=16m");
+    let cluster = Cluster::start(0);
     let space = disk.path().join("space");
     [disk.path(), &space].into_iter().for_each(|folder| cluster.postgres.own_folder(folder));
     for sql in [

@@ -1,28 +1,20 @@
-//! Small mounted file systems. If mounting is not permitted, the tests report a skip on stderr, or
-//! fail if `CI=true`.
+//! Small mounted file systems.
 
-use std::env;
 use std::fs::OpenOptions;
-use std::io::{self, Read as _, Write as _};
+use std::io::{self, Read as _};
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
+use std::process::Command;
 
 /// A small file system that is unmounted on drop.
 pub(crate) struct Disk(tempfile::TempDir);
 
 impl Disk {
-    pub(crate) fn new(test: &str, size: &str) -> Option<Self> {
+    pub(crate) fn new(size: &str) -> Self {
         let dir = tempfile::tempdir().expect("a folder");
         let mut mount = Command::new("mount");
         mount.args(["-t", "tmpfs", "-o", size, "tortalk-test"]).arg(dir.path());
-        if mount.stderr(Stdio::null()).status().is_ok_and(|status| status.success()) {
-            return Some(Self(dir));
-        }
-        let why = "mounting a tmpfs is not permitted here";
-        assert_ne!(env::var("CI").as_deref(), Ok("true"), "{test}: {why}");
-        // The test harness would capture the output of the print macros.
-        writeln!(io::stderr(), "SKIPPED: {test}: {why}").expect("stderr is open");
-        None
+        assert!(mount.status().is_ok_and(|status| status.success()), "mounting needs root");
+        Self(dir)
     }
 
     pub(crate) fn path(&self) -> &Path {

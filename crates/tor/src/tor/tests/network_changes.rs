@@ -16,7 +16,7 @@ fn has_no_network(tor: &Tor) -> bool {
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn a_private_tor_drops_its_connections_and_rests_without_a_network() {
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     let place = TorDir::new(network);
     let tor = place.start();
     until_working(&tor).await;
@@ -46,7 +46,7 @@ async fn a_private_tor_drops_its_connections_and_rests_without_a_network() {
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn a_shared_tor_keeps_its_streams_and_has_to_prove_itself_again() {
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     let (socks, control) = (PortAddress::Tcp(network.socks()), PortAddress::Tcp(network.control()));
     let options = Options { socks: Some(socks), control: Some(control), ..Options::default() };
     let tor = Tor::start_with(options, system(), Timeouts::DEFAULT);

@@ -22,7 +22,7 @@ fn mode(path: &Path) -> u32 {
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn it_works_behind_ports_that_nobody_else_can_open() {
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     let place = TorDir::new(network);
     fs::set_permissions(place.folder(), fs::Permissions::from_mode(0o755)).expect("it is ours");
     let tor = place.start();
@@ -49,7 +49,7 @@ async fn it_works_behind_ports_that_nobody_else_can_open() {
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn a_folder_too_deep_for_sockets_gets_a_short_one() {
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     let place = TorDir::new(network);
     let deep = place.folder().join("deep".repeat(30));
     fs::create_dir(&deep).expect("the folder above is there");
@@ -73,7 +73,7 @@ async fn a_folder_too_deep_for_sockets_gets_a_short_one() {
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn two_never_start_tor_in_one_folder() {
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     let place = TorDir::new(network);
     let first = place.start();
     until_working(&first).await;
@@ -92,7 +92,7 @@ async fn two_never_start_tor_in_one_folder() {
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn stale_files_of_an_earlier_tor_are_ignored() {
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     let place = TorDir::new(network);
     let stranger = TcpListener::bind("127.0.0.1:0").expect("a free port");
     stranger.set_nonblocking(true).expect("it is ours");
@@ -110,7 +110,7 @@ async fn stale_files_of_an_earlier_tor_are_ignored() {
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn a_port_that_moves_is_found_again() {
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     let place = TorDir::new(network);
     let tor = place.start_with(System { ports: Ports::Loopback, ..system() }, Timeouts::DEFAULT);
     reaches_echo(&tor, network).await;
@@ -135,7 +135,7 @@ async fn a_port_that_moves_is_found_again() {
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn it_ends_with_the_last_handle() {
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     let place = TorDir::new(network);
     let tor = place.start();
     until_working(&tor).await;
@@ -147,10 +147,8 @@ async fn it_ends_with_the_last_handle() {
     pid.gone(Duration::from_secs(5)).await;
 }
 
-/// Does nothing except in the child test process that gets killed.
-#[tokio::test]
-async fn victim() {
-    let Some(folder) = std::env::var_os(VICTIM).map(PathBuf::from) else { return };
+/// Runs in the child test process that gets killed.
+async fn victim(folder: PathBuf) {
     let is_early = folder.join("early").exists();
     let _tor = if is_early {
         let programs = Programs::of_system();
@@ -171,9 +169,10 @@ async fn victim() {
 
 fn victim_of(place: &TorDir) -> Child {
     let program = std::env::current_exe().expect("tests are a program");
-    let name = concat!(module_path!(), "::victim").split_once("::").expect("with its crate").1;
+    let name = concat!(module_path!(), "::it_ends_when_this_program_is_killed");
+    let name = name.split_once("::").expect("with its crate").1;
     let mut child = Command::new(program)
-        .args(["--exact", name, "--nocapture"])
+        .args(["--exact", name, "--ignored", "--nocapture"])
         .env(VICTIM, place.folder())
         .stdout(Stdio::piped())
         .spawn()
@@ -188,7 +187,10 @@ fn victim_of(place: &TorDir) -> Child {
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn it_ends_when_this_program_is_killed() {
-    let Some(network) = TorNetwork::shared() else { return };
+    if let Some(folder) = std::env::var_os(VICTIM) {
+        return victim(folder.into()).await;
+    }
+    let network = TorNetwork::shared();
     let place = TorDir::new(network);
     let mut child = victim_of(&place);
     let pid = place.pid().await;
@@ -202,7 +204,7 @@ async fn it_ends_when_this_program_is_killed() {
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn it_ends_when_this_program_is_killed_at_its_start() {
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     let place = TorDir::new(network);
     fs::write(place.folder().join("early"), "").expect("the folder is there");
     let mut child = victim_of(&place);
@@ -217,7 +219,7 @@ async fn it_ends_when_this_program_is_killed_at_its_start() {
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn the_tor_of_a_killed_program_is_waited_for() {
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     let place = TorDir::new(network);
     fs::write(place.folder().join("early"), "").expect("the folder is there");
     let mut child = victim_of(&place);
@@ -248,7 +250,7 @@ async fn until_restarted(tor: &Tor, ended: impl Future<Output = ()>) {
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn one_whose_socket_is_unlinked_is_started_again() {
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     let place = TorDir::new(network);
     let tor = place.start();
     until_working(&tor).await;
@@ -263,7 +265,7 @@ async fn one_whose_socket_is_unlinked_is_started_again() {
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn one_that_is_ending_is_waited_for() {
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     let place = TorDir::new(network);
     let tor = place.start();
     until_working(&tor).await;
@@ -289,7 +291,7 @@ async fn one_that_is_ending_is_waited_for() {
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn one_that_died_is_started_again() {
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     let place = TorDir::new(network);
     let tor = place.start();
     until_working(&tor).await;
@@ -306,7 +308,7 @@ async fn one_that_died_is_started_again() {
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn one_that_hangs_is_ended_and_started_again() {
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     let place = TorDir::new(network);
     // Long enough even for a busy host.
     let times = Timeouts { reply: Duration::from_secs(4), ..Timeouts::DEFAULT };
@@ -346,7 +348,7 @@ async fn a_failing_start_is_retried_with_backoff() {
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn a_machine_that_slept_goes_on_with_the_same_tor() {
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     let place = TorDir::new(network);
     let mut child = victim_of(&place);
     let program = Pid(child.id().to_string());

@@ -37,7 +37,7 @@ async fn stranger() -> SocketAddr {
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn one_that_runs_is_used_where_none_can_be_started() {
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     let other = stranger().await;
     let tor = with(machine(&[other, network.socks()], &[other, network.control()]));
     let socks = PortAddress::Tcp(network.socks());
@@ -64,7 +64,7 @@ async fn one_that_runs_is_used_where_none_can_be_started() {
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn a_tor_without_status_is_reported_as_unproved() {
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     let place = TorDir::with("");
     let times = Timeouts { stalled: Duration::from_millis(50), ..Timeouts::DEFAULT };
     let tor = Tor::start_with(place.options(), machine(&[network.socks()], &[]), times);
@@ -108,7 +108,7 @@ async fn filter(network: &'static TorNetwork, more: &'static [(&str, &str)]) -> 
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn a_filter_before_the_control_port_is_lived_with() {
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     let control = filter(network, &[]).await;
     let place = TorDir::with("");
     // The filter does not reveal its SOCKS port, so the control port must be configured.
@@ -129,7 +129,7 @@ async fn a_filter_that_rewrites_the_socks_listener_is_used() {
     const LISTENERS: (&str, &str) =
         ("GETINFO net/listeners/socks", "250-net/listeners/socks=\"127.0.0.1:9150\"\r\n250 OK");
     const PID: (&str, &str) = ("GETINFO process/pid", "250-process/pid=7\r\n250 OK");
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     let working = |control| State::Working {
         which: TorInstance::Running { socks: PortAddress::Tcp(network.socks()), control },
     };
@@ -151,7 +151,7 @@ async fn a_filter_that_rewrites_the_socks_listener_is_used() {
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn a_shared_tor_gets_no_disruptive_commands() {
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     let port = PortAddress::Tcp(network.control());
     let opened = Control::open(&port, TorOwnership::Shared, None, LONG).await;
     let (control, _events) = opened.expect("the cookie can be read");
@@ -165,7 +165,7 @@ async fn a_shared_tor_gets_no_disruptive_commands() {
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn a_configured_port_has_no_fallback() {
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     let place = TorDir::new(network);
     let named = |socks| {
         let options = Options { socks: Some(PortAddress::Tcp(socks)), ..place.options() };
@@ -248,7 +248,7 @@ async fn no_running_tor_is_used_in_place_of_one_with_bridges_or_a_proxy() {
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn a_closed_port_is_checked_again() {
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     let door = TcpListener::bind("127.0.0.1:0").await.expect("a free port");
     let address = door.local_addr().expect("it is bound");
     let socks = network.socks();

@@ -60,7 +60,7 @@ fn people() -> [Person; 3] {
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn authorised_clients_can_change_without_disrupting_others() {
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     let (place, away) = (TorDir::new(network), TorDir::new(network));
     let (tor, others) = (place.start(), away.start());
     let [ann, bob, eve] = people();
@@ -98,7 +98,7 @@ async fn authorised_clients_can_change_without_disrupting_others() {
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn a_shared_tor_keeps_no_client_key() {
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     let place = TorDir::new(network);
     let tor = place.start();
     let [ann, ..] = people();
@@ -124,7 +124,7 @@ async fn a_shared_tor_keeps_no_client_key() {
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn a_client_key_that_would_end_tor_is_left_out() {
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     let place = TorDir::new(network);
     let tor = place.start();
     until_working(&tor).await;
@@ -147,7 +147,7 @@ async fn until_announced(tor: &Tor) {
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn a_service_is_there_again_when_tor_is() {
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     let (place, away) = (TorDir::new(network), TorDir::new(network));
     let (tor, others) = (place.start(), away.start());
     let [ann, ..] = people();
@@ -165,7 +165,7 @@ async fn a_service_is_there_again_when_tor_is() {
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn the_key_of_a_service_is_nowhere_on_the_disk() {
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     let place = TorDir::new(network);
     let tor = place.start();
     let [ann, ..] = people();
@@ -207,7 +207,7 @@ fn files(folder: &Path) -> Vec<(PathBuf, Vec<u8>)> {
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn a_persistent_service_keeps_its_address_and_distinguishes_circuits() {
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     let (place, away) = (TorDir::new(network), TorDir::new(network));
     let listener = TcpListener::bind("127.0.0.1:0").await.expect("a free port");
     let target = PortAddress::Tcp(listener.local_addr().expect("it is bound"));

@@ -4,6 +4,7 @@ use std::net::SocketAddr;
 
 use tokio::net::tcp::{OwnedReadHalf, OwnedWriteHalf};
 use tokio::net::{TcpListener, TcpStream};
+use tortalk_testkit::proxy::NetworkPath;
 
 use super::*;
 use crate::state::{Missing, StallReason};
@@ -39,7 +40,7 @@ fn blocked_network(network: &TorNetwork) -> String {
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn a_blocked_network_is_reported_and_retried_indefinitely() {
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     let place = TorDir::with(&blocked_network(network));
     let stuck = Duration::from_secs(12);
     let times = Timeouts { stuck, ..Timeouts::DEFAULT };
@@ -58,7 +59,7 @@ async fn a_blocked_network_is_reported_and_retried_indefinitely() {
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn a_requested_retry_skips_the_backoff() {
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     let place = TorDir::with(&blocked_network(network));
     let tor = place.start();
     assert_eq!(held_up(&tor).await, StallReason::Blocked);
@@ -67,16 +68,17 @@ async fn a_requested_retry_skips_the_backoff() {
     until_working(&tor).await;
 }
 
-/// Returns true if this binary is installed. Otherwise reports the calling test as skipped.
-fn has(program: &str) -> bool {
+/// Fails the calling test unless this binary is installed.
+fn require(program: &str) {
     let output = std::process::Command::new(program).arg("--version").output();
-    tortalk_testkit::skip_if_missing(program, output).is_some()
+    assert!(output.is_ok(), "{program} is missing: install it");
 }
 
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn a_wrong_clock_is_named() {
-    let Some(network) = TorNetwork::shared().filter(|_| has("faketime")) else { return };
+    require("faketime");
+    let network = TorNetwork::shared();
     let named = async |days, expected| {
         let place = TorDir::new(network);
         let tor = Programs::of_system().tor().expect("the network has one");
@@ -102,7 +104,7 @@ async fn no_network_is_named() {
         let made = std::process::Command::new("unshare").args([flags, "true"]).status();
         made.is_ok_and(|made| made.success())
     });
-    let (Some(flags), Some(_)) = (can_be_made, TorNetwork::shared()) else { return };
+    let flags = can_be_made.expect("a network namespace");
     let place = TorDir::with("");
     let tor = Programs::of_system().tor().expect("the network has one");
     let text = format!("exec unshare {flags} {} \"$@\"", tor.display());
@@ -141,7 +143,8 @@ async fn bridge(network: &TorNetwork) -> (TorDir, Tor, String) {
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn a_bridge_leads_into_the_network() {
-    let Some(network) = TorNetwork::shared().filter(|_| has("obfs4proxy")) else { return };
+    require("obfs4proxy");
+    let network = TorNetwork::shared();
     let (_place, _bridge, line) = bridge(network).await;
     // With bridges, Tor uses only microdescriptors.
     let place = TorDir::with(&format!("%include {}\n", network.join_file().display()));
@@ -154,42 +157,15 @@ async fn a_bridge_leads_into_the_network() {
     assert_eq!(connected.lines().filter(|line| line.ends_with("CONNECTED")).count(), 1);
 }
 
-/// Starts a proxy that delays the bytes in each direction.
-async fn delaying_proxy(to: SocketAddr, delay: Duration) -> SocketAddr {
-    async fn forward(mut from: OwnedReadHalf, mut to: OwnedWriteHalf, delay: Duration) {
-        let (queue, mut queued) = mpsc::unbounded_channel::<(time::Instant, Vec<u8>)>();
-        tokio::spawn(async move {
-            while let Some((due, bytes)) = queued.recv().await {
-                time::sleep_until(due).await;
-                to.write_all(&bytes).await?;
-            }
-            std::io::Result::Ok(())
-        });
-        let mut buffer = vec![0; 16 * 1024];
-        while let Ok(read @ 1..) = from.read(&mut buffer).await
-            && queue.send((time::Instant::now() + delay, buffer[..read].to_vec())).is_ok()
-        {}
-    }
-    let listener = TcpListener::bind("127.0.0.1:0").await.expect("a free port");
-    let address = listener.local_addr().expect("it is bound");
-    tokio::spawn(async move {
-        while let Ok((client, _)) = listener.accept().await {
-            let server = TcpStream::connect(to).await.expect("the bridge listens");
-            let (client, server) = (client.into_split(), server.into_split());
-            tokio::spawn(forward(client.0, server.1, delay));
-            tokio::spawn(forward(server.0, client.1, delay));
-        }
-    });
-    address
-}
-
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn one_slow_bridge_of_three_is_not_a_blocked_network() {
-    let Some(network) = TorNetwork::shared().filter(|_| has("obfs4proxy")) else { return };
+    require("obfs4proxy");
+    let network = TorNetwork::shared();
     let (_place, _bridge, line) = bridge(network).await;
     let words: Vec<&str> = line.split(' ').collect();
-    let slow = delaying_proxy(words[1].parse().expect("an address"), Duration::from_secs(3)).await;
+    let slow = NetworkPath::with_round_trip(Duration::from_secs(6))
+        .proxy(words[1].parse().expect("an address"));
     // Nothing listens on local ports 1 and 2.
     let dead = |port: u8| {
         let print = port.to_string().repeat(40);
@@ -210,7 +186,8 @@ async fn one_slow_bridge_of_three_is_not_a_blocked_network() {
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn bridges_that_all_refuse_are_a_blocked_network() {
-    let Some(network) = TorNetwork::shared().filter(|_| has("obfs4proxy")) else { return };
+    require("obfs4proxy");
+    let network = TorNetwork::shared();
     let dead = |port| format!("obfs4 127.0.0.1:{port} cert={} iat-mode=0", "a".repeat(70));
     let place = TorDir::new(network);
     let options = Options { bridges: (1..=3).map(dead).collect(), ..place.options() };
@@ -221,7 +198,7 @@ async fn bridges_that_all_refuse_are_a_blocked_network() {
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn a_transport_without_program_is_named_until_there_is_one() {
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     let place = TorDir::new(network);
     let bridge = format!("obfs4 127.0.0.1:1 cert={} iat-mode=0", "a".repeat(70));
     let programs = Programs { folders: Vec::new(), tor: Programs::of_system().tor() };
@@ -291,7 +268,7 @@ async fn valve(is_open: watch::Receiver<bool>) -> SocketAddr {
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn an_uplink_that_goes_silent_is_noticed_and_so_is_its_return() {
-    let Some(network) = TorNetwork::shared() else { return };
+    let network = TorNetwork::shared();
     let (uplink, is_open) = watch::channel(true);
     let place =
         TorDir::with(&format!("{}\nHTTPSProxy {}\n", network.torrc(), valve(is_open).await));

@@ -120,4 +120,5 @@ export async function openWebKit(network, folder) {
   };
 }
 
-export const BROWSERS = { Chromium: openChromium, WebKitGTK: openWebKit };
+export const IS_GATE = process.env.TORTALK_CHECKS === "gate";
+export const BROWSERS = IS_GATE ? { Chromium: openChromium } : { Chromium: openChromium, WebKitGTK: openWebKit };

@@ -58,6 +58,12 @@ enum Part {
     Speed,
 }
 
+impl Options {
+    pub(crate) fn measures_only_speed(&self) -> bool {
+        matches!(self.parts[..], [Part::Speed])
+    }
+}
+
 pub(crate) fn run(options: &Options) -> Result<bool, Problem> {
     let (program, relay) = (options.build.program()?, options.relay.program()?);
     let mut again: Vec<String> = std::env::args().skip(1).collect();

@@ -84,11 +84,11 @@ pub(crate) fn run(options: &Options) -> Result<bool, Problem> {
     let is_quick = [outgoing, incoming].iter().all(|times| percentile(times, 50) <= STALL_MAX);
     println!("limit {STALL_MAX:?}   {}", if is_quick { "within" } else { "OVER" });
     if !is_truthful {
-        println!("Tor was shown as working without a network");
+        return Err("Tor was shown as working without a network".to_owned());
     }
     alice.stop()?;
     bob.stop()?;
-    Ok(is_quick && is_truthful)
+    Ok(is_quick)
 }
 
 fn join_network(host: &IsolatedHost, number: u8) -> Result<(), Problem> {

@@ -3,6 +3,7 @@
 //! The two hosts have no route to each other. Both servers are in this program's own namespace,
 //! behind a proxy that adds the delay.
 
+use std::net::TcpListener;
 use std::path::Path;
 use std::process::Command;
 use std::time::{Duration, Instant};
@@ -13,7 +14,8 @@ use super::super::relay::Relay;
 use super::super::system::{Server, locate, output, port_name, rate_limit, shell};
 use super::super::table::percentile;
 use super::super::{Problem, argument, files};
-use super::{Setup, Target, delay, in_turn};
+use super::{Setup, Target, in_turn};
+use crate::proxy::NetworkPath;
 
 const MBIT: u64 = 100;
 const ROUND_TRIP: Duration = Duration::from_millis(100);
@@ -34,8 +36,9 @@ pub(super) fn run(setup: &Setup, relay_program: &Path) -> Result<bool, Problem> 
     locate("curl", "curl")?;
     shell(&format!("ip addr add {PROXY_IP}/32 dev lo"))?;
     for port in [RELAY_PORT, HTTPS_PORT] {
-        let listener = delay::listen(&format!("{PROXY_IP}:{port}"))?;
-        delay::forward(listener, format!("127.0.0.1:{port}"), ROUND_TRIP / 2);
+        let listener = TcpListener::bind((PROXY_IP, port))
+            .map_err(|error| format!("cannot listen on {PROXY_IP}:{port}: {error}"))?;
+        NetworkPath::with_round_trip(ROUND_TRIP).forward(listener, ([127, 0, 0, 1], port).into());
     }
     let hosts = [remote_host(3)?, remote_host(4)?];
     let _nginx = start_nginx(&setup.path("nginx"))?;

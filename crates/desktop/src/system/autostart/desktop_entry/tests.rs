@@ -1,7 +1,6 @@
 use std::process::Command;
 
 use super::*;
-use crate::system::test;
 
 fn entry(folder: &Path, program: &str) -> Autostart {
     let arguments = ["--profile".into(), "a b%$\"\\".into()];
@@ -13,6 +12,7 @@ fn file(folder: &Path) -> PathBuf {
 }
 
 #[test]
+#[ignore = "needs desktop-file-utils"]
 fn it_is_on_after_it_was_turned_on() {
     let dir = tempfile::tempdir().expect("a folder");
     let folder = dir.path().join("autostart");
@@ -27,9 +27,8 @@ fn it_is_on_after_it_was_turned_on() {
         r#"Exec="/opt/tor talk/tortalk-desktop" "--hidden" "--profile" "a b%%\\$\\"\\\\""#;
     assert!(text.lines().any(|line| line == command), "{text}");
     let validated = Command::new("desktop-file-validate").arg(file(&folder)).output();
-    if let Some(output) = test::unwrap_or_skip("desktop-file-validate", validated) {
-        assert!(output.status.success() && output.stdout.is_empty(), "{output:?}");
-    }
+    let output = validated.expect("desktop-file-validate is installed");
+    assert!(output.status.success() && output.stdout.is_empty(), "{output:?}");
 
     here.turn_off().expect("our own file");
     assert!(!here.is_on() && fs::read_dir(folder).expect("there").next().is_none());

@@ -90,6 +90,7 @@ fn shown(replaces: u32, title: &str, text: &str) -> ServiceCall {
 }
 
 #[test]
+#[ignore = "needs D-Bus"]
 fn each_chat_has_one_and_a_click_tells_which() {
     if !test::has_bus(concat!(module_path!(), "::each_chat_has_one_and_a_click_tells_which")) {
         return;
@@ -138,6 +139,7 @@ fn each_chat_has_one_and_a_click_tells_which() {
 }
 
 #[test]
+#[ignore = "needs D-Bus"]
 fn a_service_that_comes_later_is_found() {
     if !test::has_bus(concat!(module_path!(), "::a_service_that_comes_later_is_found")) {
         return;
@@ -156,6 +158,7 @@ fn a_service_that_comes_later_is_found() {
 }
 
 #[test]
+#[ignore = "needs D-Bus"]
 fn the_ids_of_an_earlier_service_are_not_used() {
     if !test::has_bus(concat!(module_path!(), "::the_ids_of_an_earlier_service_are_not_used")) {
         return;

@@ -60,6 +60,7 @@ fn status(bus: &Connection, item: &str) -> String {
 }
 
 #[test]
+#[ignore = "needs D-Bus"]
 fn the_icon_comes_with_the_tray() {
     if !test::has_bus(concat!(module_path!(), "::the_icon_comes_with_the_tray")) {
         return;

@@ -1,0 +1,113 @@
+# The checks that take more than one short command.
+# shellcheck shell=bash
+
+# --- Builds
+#
+# Always build with `--workspace` and an example. Otherwise cargo resolves different features for
+# the dependencies and builds them again.
+
+build_debug() {
+    cargo build --workspace --bins --examples --tests --locked
+}
+
+build_release() {
+    cargo build --release --workspace --bins --example store_crashes --example relay_crashes --locked
+}
+
+# build_web [OPTION…]: without Rust for WebAssembly, the standard library is compiled from source.
+build_web() {
+    [ -d "$(rustc --print target-libdir --target wasm32-unknown-unknown)" ] || use_rust_sources
+    xtask web "$@"
+}
+
+xtask() {
+    target/debug/tortalk-xtask "$@"
+}
+
+# --- Lints
+
+lint_scripts() {
+    shellcheck --external-sources --check-sourced .ci/{run,full,step,self-test,doc-examples} \
+        crates/cli/tests/it/released/make-segments
+    actionlint .github/workflows/*.yml
+}
+
+lint_fuzz_targets() {
+    cargo clippy --workspace --locked --features tortalk-fuzz/inputs \
+        --lib --test regression --example seeds -- -D warnings --cfg fuzzing
+}
+
+api_docs() {
+    RUSTDOCFLAGS='-D warnings' cargo doc --workspace --no-deps --locked
+}
+
+# --- Tests
+
+# slow_tests [FILTERSET [OPTION…]]: runs the tests that `cargo test` ignores.
+slow_tests() {
+    cargo nextest run --workspace --locked --run-ignored only -E "${1:-all()}" "${@:2}"
+}
+
+# browser_tests [gate]: the gate leaves out WebKitGTK and the older releases.
+browser_tests() {
+    TORTALK_CHECKS=${1:-full} npm --prefix crates/web/app test
+}
+
+# show debug|release NAME [OPTION…]: `cargo xtask show` with the CLI and the relay of that build.
+show() {
+    xtask show "${@:2}" --binary "target/$1/tortalk" --relay-binary "target/$1/tortalk-relay"
+}
+
+# Runs a release without direct links as the contact and as the relay.
+nat_released() {
+    show release nat released --released "$TORTALK_RELEASED/b7452f4"
+}
+
+fuzz() {
+    local version=0.13.1
+    cached "cargo-fuzz-$version" cargo install "cargo-fuzz@$version" --locked --debug --root
+    PATH=$CACHE/cargo-fuzz-$version/bin:$PATH xtask fuzz "$@"
+}
+
+# --- The README
+
+# Runs its marked examples with the debug binaries, in an empty home and a network namespace.
+readme_examples() (
+    root=$PWD home=$(mktemp -d) flags=(--net)
+    trap 'rm -rf "$home"' EXIT
+    [ "$(id -u)" -eq 0 ] || flags+=(--map-root-user)
+    env -i -C "$home" HOME="$home" PATH="$root/target/debug:$PATH" unshare "${flags[@]}" sh -c \
+        'ip link set lo up && exec "$@"' sh "$root/.ci/doc-examples" "$root/README.md"
+)
+
+# readme_command 'FIRST WORDS' [ARGUMENT…]: runs its first command that starts with these words.
+readme_command() {
+    local line words
+    line=$(grep -m1 "^$1 " README.md)
+    read -ra words <<<"${line%%#*}"
+    "${words[@]}" "${@:2}"
+}
+
+readme_build() {
+    readme_command 'cargo run' -- --version
+    readme_command 'cargo build'
+    readme_command target/release/tortalk
+}
+
+# --- Conformance
+
+# conformance node|relay|node-shim|relay-shim [ARGUMENT…]: runs the suite against a debug binary.
+# The shim serves the cases that need a control channel.
+conformance() {
+    local spawn options=()
+    case $1 in
+    node) spawn='tortalk.sh {port} {dir} {cards} {settings}' ;;
+    relay) spawn='tortalk-relay.sh {port} {dir} {settings}' ;;
+    node-shim) spawn='shim.sh node {port} {dir} {cards} {settings} {control}' ;;
+    relay-shim) spawn='shim.sh relay {port} {dir} {settings} {control}' ;;
+    esac
+    [[ $1 != *-shim ]] || options=(--profile shim --only-profile)
+    TORTALK=target/debug/tortalk RELAY=target/debug/tortalk-relay SHIM=target/debug/tortalk-shim \
+        target/debug/conformance "${@:2}" --role "${1%-shim}" "${options[@]}" \
+        --spawn "conformance/targets/$spawn"
+}

@@ -1,0 +1,51 @@
+# Runs steps, and reports their results and times.
+# shellcheck shell=bash
+
+# The exit code of `cargo xtask show` for a missed performance target.
+TARGET_MISSED=3
+results=()
+failures=0
+
+# step NAME COMMAND…: runs the command through .ci/step. A failure is reported at the end.
+step() {
+    run_step FAILED "$@"
+}
+
+# Like `step`, but a missed target is not a failure.
+benchmark() {
+    run_step 'target missed' "$@"
+}
+
+# Like `step`, but a failure ends the run, because the later steps depend on this one.
+require() {
+    local before=$failures
+    step "$@"
+    [ "$failures" -eq "$before" ] || finish
+}
+
+# Prints the results, and exits with a failure if any step has failed.
+finish() {
+    printf '\n%-34s %7s %7s  %s\n' step 'wall s' 'CPU s' result
+    printf '%s\n' "${results[@]}"
+    printf '\n%d of %d steps failed, in %d s\n' "$failures" "${#results[@]}" "$SECONDS"
+    exit $((failures > 0))
+}
+
+run_step() {
+    local if_missed=$1 name=$2 code=0 result times wall user system TIMEFORMAT='%0R %0U %0S'
+    shift 2
+    printf '\n=== %s: %s\n' "$name" "$*"
+    times=$(mktemp)
+    # In a process of its own, `set -e` applies to the step although its status is tested here.
+    { time .ci/step "$@" </dev/null 2>&1; } 2>"$times" || code=$?
+    read -r wall user system < <(tail -1 "$times")
+    rm "$times"
+    case $code in
+    0) result=ok ;;
+    "$TARGET_MISSED") result=$if_missed ;;
+    *) result=FAILED ;;
+    esac
+    [ "$result" != FAILED ] || failures=$((failures + 1))
+    results+=("$(printf '%-34s %7d %7d  %s' "$name" "$wall" $((user + system)) "$result")")
+    printf '=== %s: %s, %d s, %d CPU s\n' "$name" "$result" "$wall" $((user + system))
+}

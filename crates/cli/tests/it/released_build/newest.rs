@@ -1,0 +1,123 @@
+//! Every kind of message passes both ways between this build and the newest release.
+
+use super::{import_cards, released_program};
+use crate::common::{Home, Profile, wait_until};
+use crate::files::{create, read};
+use crate::relay_program::RelayProcess;
+
+const COMMIT: &str = "41e3284e";
+/// The size of a file that travels inside its message, which is all that a carrier takes.
+const INLINE: usize = 100;
+const PIECES: usize = 200_000;
+
+#[test]
+#[ignore = "slow: needs a build of the released commit"]
+fn over_a_link() {
+    let home = Home::new();
+    let (alice, bob) = (home.profile("alice"), released_user(&home, "bob"));
+    let of_alice = alice.start();
+    bob.dials(&of_alice);
+    let _of_bob = bob.start();
+    introduce(&alice, &bob);
+    talk(&home, &alice, &bob, PIECES);
+}
+
+#[test]
+#[ignore = "slow: needs a build of the released commit"]
+fn commands_use_the_running_node_of_the_other_build() {
+    let home = Home::new();
+    let (alice, bob) = (home.profile("alice"), released_user(&home, "bob"));
+    let of_alice = alice.start();
+    bob.dials(&of_alice);
+    let _of_bob = bob.start();
+    let (alice, bob) =
+        (alice.run_by(&released_program(COMMIT, "tortalk")), Profile::of(&home, bob.dir));
+    introduce(&alice, &bob);
+    talk(&home, &alice, &bob, PIECES);
+}
+
+#[test]
+#[ignore = "slow: needs a build of the released commit"]
+fn through_a_carrier_of_either_build() {
+    for create_carrier in [Home::profile, released_user] {
+        let home = Home::new();
+        let (alice, bob) = (home.profile("alice"), released_user(&home, "bob"));
+        let carol = create_carrier(&home, "carol");
+        let of_carol = carol.start();
+        import_cards(&alice, &bob);
+        for side in [&alice, &bob] {
+            import_cards(side, &carol);
+            side.dials(&of_carol);
+        }
+        let _nodes = (alice.start(), bob.start());
+        talk(&home, &alice, &bob, INLINE);
+    }
+}
+
+#[test]
+#[ignore = "slow: needs a build of the released commit"]
+fn through_the_released_relay() {
+    let home = Home::new();
+    talk_through(
+        &home,
+        &RelayProcess::start_program(&released_program(COMMIT, "tortalk-relay"), &home, &[]),
+    );
+}
+
+#[test]
+#[ignore = "slow: needs a build of the released commit"]
+fn through_this_relay() {
+    let home = Home::new();
+    talk_through(&home, &RelayProcess::start(&home, &[]));
+}
+
+fn released_user<'h>(home: &'h Home, name: &str) -> Profile<'h> {
+    let profile = home.folder(name).run_by(&released_program(COMMIT, "tortalk"));
+    profile.run(&["init", "--name", name]).ok();
+    profile
+}
+
+fn talk_through(home: &Home, relay: &RelayProcess) {
+    let (alice, bob) = (home.profile("alice"), released_user(home, "bob"));
+    for side in [&alice, &bob] {
+        side.run(&["relays", "add", &relay.url]).ok();
+    }
+    let _nodes = (alice.start(), bob.start());
+    introduce(&bob, &alice);
+    talk(home, &alice, &bob, PIECES);
+}
+
+/// Makes two running users contacts, by an invite, a request and its acceptance.
+fn introduce(asker: &Profile<'_>, asked: &Profile<'_>) {
+    let name = |user: &Profile<'_>| user.dir.file_name().unwrap().display().to_string();
+    asker.run(&["add", &asked.address(), "--name", &name(asked)]).ok();
+    wait_until("the request", || !asked.json(&["requests"]).is_empty());
+    asked.run(&["requests", "accept", &asker.identity(), "--name", &name(asker)]).ok();
+    wait_until("the acceptance", || asker.json(&["contacts"])[0]["has_card"] == true);
+}
+
+fn talk(home: &Home, alice: &Profile<'_>, bob: &Profile<'_>, file_bytes: usize) {
+    for (from, to, name) in [(alice, bob, "bob"), (bob, alice, "alice")] {
+        let effect_of = |arguments: &[&str]| {
+            from.run(&[arguments, &["--wait", "60"]].concat()).ok();
+            to.json(&["history", "--limit", "1"]).remove(0)
+        };
+        assert_eq!(effect_of(&["send", name, "grüße"])["text"], "grüße");
+        let id = to.last_id();
+        assert_eq!(effect_of(&["edit", &id, "سلام"])["text"], "سلام");
+        assert_eq!(effect_of(&["react", &id, "👍"])["reactions"][0]["emoji"], "👍");
+        let reply = effect_of(&["send", name, "--reply-to", &id, "ok?"]);
+        assert_eq!(reply["reply_to"]["text"], "سلام");
+        assert_eq!(
+            effect_of(&["delete", &to.last_id(), "--for-everyone", "--yes"])["kind"],
+            "deleted"
+        );
+        let file = format!("for-{name}.bin");
+        let content = create(home, &file, file_bytes);
+        assert_eq!(effect_of(&["send", name, "--file", &file, "a caption"])["text"], "a caption");
+        to.run(&["files", "save", &to.last_id(), "--to", "saved"]).ok();
+        assert!(read(home, &format!("saved/{file}")) == content);
+        assert_eq!(effect_of(&["timer", name, "1h"])["timer_s"], 3_600);
+        effect_of(&["timer", name, "off"]);
+    }
+}

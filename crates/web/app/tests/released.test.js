@@ -1,0 +1,34 @@
+// What a released page has stored opens whole. `released/make.js` recorded it.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { gunzipSync } from "node:zlib";
+import { Network } from "./support/network.js";
+import { Phone } from "./support/phone.js";
+import { importStorage } from "./support/storage.js";
+
+test("a profile of 41e3284e has its chat, files and draft, and goes on working", async (t) => {
+  const network = new Network(t);
+  const olga = await network.node("Olga");
+  const [ann, url] = [await Phone.open(network, "Ann"), await olga.letPhonesJoin()];
+  await importStorage(ann, url, String(gunzipSync(readFileSync(join(import.meta.dirname, "released/41e3284e.json.gz")))));
+  await ann.driver.goto(url);
+  await ann.type("Passphrase", "correct horse");
+  await ann.tap("Unlock");
+  await ann.sees("Draft: half a thought");
+  await ann.tap("Hana");
+  await ann.seesPicture("a photo", "600x800");
+  assert.deepEqual(await ann.texts(), ["grüße, سلام, 你好", "at nine", "a reply", "a photo", "a file"]);
+  assert.match(await ann.screen(), /at nine.*👍.*at nine\s+a reply/su);
+  await ann.hasState("a reply", /device/);
+  await ann.save("a file");
+  await ann.download(/^notes\.bin$/, (bytes) => bytes.equals(Buffer.alloc(100_000, "torTalk")));
+
+  await ann.tap("Back");
+  await ann.sees("shares this page");
+  await ann.tap("Add contact");
+  await olga.accept("Ann");
+  await olga.reaches(await olga.call("send", { to: "Ann", text: "still there" }), "delivered", "read");
+});
