@@ -225,28 +225,39 @@ impl Sender {
         };
         let wanted: Vec<u32> =
             job.wanted_pieces().into_iter().flatten().filter(|i| !is_held(i)).collect();
-        let mut done = count - wanted.len() as u32;
+        let done = count - wanted.len() as u32;
         let (mut meter, first) = Meter::start(FileRoute::Relay, done);
         self.task.show(first).await;
-        for batch in wanted.chunks(BATCH_PIECES) {
-            let (store, cipher, batch) = (Arc::clone(&store), Arc::clone(&cipher), batch.to_vec());
-            let seal = move |index| {
-                let mut piece = store.read(index)?;
-                cipher.seal(index, &mut piece);
-                Ok::<_, DiskError>((index, piece))
-            };
-            let sealing = context
-                .blocking(move || batch.into_iter().map(seal).collect::<Result<Vec<_>, _>>());
-            for (index, piece) in sealing.await? {
-                uploader.send(index, piece.into()).await?;
-                (done, self.sent) = (done + 1, self.sent + 1);
-                if let Some(progress) = meter.update(done) {
+        let (expires, mut durable) = (uploader.expires(), uploader.progress());
+        let sending = async {
+            for batch in wanted.chunks(BATCH_PIECES) {
+                let (store, cipher, batch) =
+                    (Arc::clone(&store), Arc::clone(&cipher), batch.to_vec());
+                let seal = move |index| {
+                    let mut piece = store.read(index)?;
+                    cipher.seal(index, &mut piece);
+                    Ok::<_, DiskError>((index, piece))
+                };
+                let sealing = context
+                    .blocking(move || batch.into_iter().map(seal).collect::<Result<Vec<_>, _>>());
+                for (index, piece) in sealing.await? {
+                    uploader.send(index, piece.into()).await?;
+                    self.sent += 1;
+                }
+            }
+            Ok::<_, UploadError>(uploader.finish().await?)
+        };
+        // Megabytes of sent pieces can wait in buffers, so only acknowledged ones are progress.
+        let showing = async {
+            while durable.changed().await.is_ok() {
+                let stored = *durable.borrow_and_update();
+                if let Some(progress) = meter.update(done + stored) {
                     self.task.show(progress).await;
                 }
             }
-        }
-        let expires = uploader.expires();
-        uploader.finish().await?;
+            Ok(())
+        };
+        tokio::try_join!(sending, showing)?;
         let (relay, blob_id, answered) = (relay.key(), *blob_id.as_bytes(), job.want_revision());
         Ok(TransferEvent::Uploaded { relay, blob_id, answered, expires })
     }

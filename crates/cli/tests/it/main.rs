@@ -18,6 +18,7 @@ mod doctor;
 mod export;
 mod files;
 mod key_change;
+mod latency;
 mod moving;
 mod reconnecting;
 mod recovery;

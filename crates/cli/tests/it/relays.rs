@@ -16,6 +16,7 @@ use tortalk_relay::rules::config::Config;
 use tortalk_relay::server::{bind, serve};
 use tortalk_relay::service::{Environment, Relay};
 use tortalk_relay::store::sqlite::SqliteBackend;
+use tortalk_testkit::proxy::NetworkPath;
 
 use crate::common::{Home, ISOLATED_SETTINGS, Profile, TIMEOUT};
 
@@ -44,11 +45,16 @@ impl TestRelay {
         Self::with(SECRET, Some(quotas), |address| address)
     }
 
+    /// Starts a relay with files, at the far end of a network path.
+    pub(crate) fn behind(path: NetworkPath) -> Self {
+        Self::with(SECRET, Some(BlobQuotas::default()), |address| path.proxy(address))
+    }
+
     /// `front` returns the address at which clients reach the relay's listener.
     fn with(
         secret: [u8; 32],
         blobs: Option<BlobQuotas>,
-        front: fn(SocketAddr) -> SocketAddr,
+        front: impl FnOnce(SocketAddr) -> SocketAddr,
     ) -> Self {
         let folder = tempfile::tempdir().unwrap();
         let runtime = Runtime::new().unwrap();
@@ -83,7 +89,7 @@ impl Drop for TestRelay {
 
 /// Starts a proxy that delays each of a relay's HTTP/2 data frames, so that no two answers arrive
 /// together.
-fn slow_proxy(relay: SocketAddr) -> SocketAddr {
+fn frame_pacer(relay: SocketAddr) -> SocketAddr {
     const DATA: u8 = 0;
     let pace = |mut from: TcpStream, mut to: TcpStream| -> std::io::Result<()> {
         loop {
@@ -291,7 +297,7 @@ fn a_relay_is_added_and_left_without_a_file_being_edited() {
 
 #[test]
 fn a_card_names_a_relay_that_was_added_without_a_running_node() {
-    let (home, relay) = (Home::new(), TestRelay::with(SECRET, None, slow_proxy));
+    let (home, relay) = (Home::new(), TestRelay::with(SECRET, None, frame_pacer));
     // The two mailboxes are registered in either order.
     for name in (0..4).map(|number| format!("p{number}")) {
         let profile = home.profile(&name);

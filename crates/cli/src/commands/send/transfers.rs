@@ -24,7 +24,8 @@ use crate::output::{Output, Style, warn};
 use crate::text;
 use crate::transfer_bar::{REDRAW_INTERVAL, TransferBar};
 
-/// Added to the wait while a file is queued: a node looks for a link for 10 s before it uploads.
+/// The time in the queue that does not count as waiting: a node looks for a link for 10 s before it
+/// uploads.
 const UPLOAD_DELAY: Duration = Duration::from_secs(12);
 
 /// A file that this command has queued.
@@ -74,8 +75,14 @@ pub(super) async fn follow(
 ) -> Result<(), Failure> {
     let ids = queued.iter().enumerate().map(|(index, one)| (one.message_id.clone(), index));
     let pending = ids.collect();
-    let mut transfers =
-        Transfers { session, conversation, all: queued, pending, moved_at: Instant::now() };
+    let mut transfers = Transfers {
+        session,
+        conversation,
+        all: queued,
+        pending,
+        moved_at: Instant::now(),
+        queued_for: Duration::ZERO,
+    };
     transfers.wait(out, Duration::from_secs(wait)).await.map_err(|error| match error {
         SessionError::Client(_) => has_ended(),
         error => error.into(),
@@ -90,6 +97,8 @@ struct Transfers<'a> {
     /// The positions of the files that may still change, by message id.
     pending: BTreeMap<String, usize>,
     moved_at: Instant,
+    /// The part of the time since `moved_at` in which a file was queued.
+    queued_for: Duration,
 }
 
 impl Transfers<'_> {
@@ -103,7 +112,12 @@ impl Transfers<'_> {
             if bar.is_due() {
                 self.draw(&mut bar);
             }
-            let Ok(event) = timeout(REDRAW_INTERVAL, events.next()).await else { continue };
+            let began = Instant::now();
+            let next = timeout(REDRAW_INTERVAL, events.next()).await;
+            if self.pending_files().any(|file| file.waiting_for == Some(FileWait::Turn)) {
+                self.queued_for += began.elapsed();
+            }
+            let Ok(event) = next else { continue };
             let Some(event) = event else {
                 // The node is gone, which this request reports.
                 return self.refresh().await;
@@ -148,9 +162,7 @@ impl Transfers<'_> {
     }
 
     fn has_stalled(&self, wait: Duration) -> bool {
-        let is_queued = |file: &FileLine| file.waiting_for == Some(FileWait::Turn);
-        let idle = self.moved_at.elapsed();
-        idle >= wait && (idle >= wait + UPLOAD_DELAY || !self.pending_files().any(is_queued))
+        self.moved_at.elapsed().saturating_sub(self.queued_for.min(UPLOAD_DELAY)) >= wait
     }
 
     fn pending_files(&self) -> impl Iterator<Item = &FileLine> {
@@ -166,7 +178,7 @@ impl Transfers<'_> {
             self.pending.remove(&transfer.message_id);
         }
         if !transfer.is_pending() || transfer.file().is_some_and(|file| file.done != done_before) {
-            self.moved_at = Instant::now();
+            (self.moved_at, self.queued_for) = (Instant::now(), Duration::ZERO);
         }
     }
 
