@@ -228,7 +228,7 @@ pub enum NodeEvent {
     StoreWorks,
     /// The subscriber was too slow and missed events.
     Missed {
-        /// The number of resent messages.
+        /// The number of missed events.
         count: u64,
     },
     /// The node is stopping. This is the last event.
