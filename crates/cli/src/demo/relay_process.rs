@@ -96,7 +96,7 @@ fn beside_this_program() -> Result<PathBuf, Problem> {
         return Ok(program);
     }
     Err(format!(
-        "{} not found: build it with `cargo build --release -p tortalk-relay`, or run only the \
+        "{} not found: build it with `cargo build --release --bin tortalk-relay`, or run only the \
          first part with `tortalk demo --lan`",
         program.display()
     ))
