@@ -28,7 +28,7 @@ xtask() {
 
 lint_scripts() {
     shellcheck --external-sources --check-sourced .ci/{run,full,step,self-test,doc-examples} \
-        crates/cli/tests/it/released/make-segments
+        crates/cli/tests/it/released/make-segments packaging/fetch-tor
     actionlint .github/workflows/*.yml
 }
 
@@ -46,6 +46,10 @@ api_docs() {
 # slow_tests [FILTERSET [OPTION…]]: runs the tests that `cargo test` ignores.
 slow_tests() {
     cargo nextest run --workspace --locked --run-ignored only -E "${1:-all()}" "${@:2}"
+}
+
+archive_tests() {
+    TORTALK_ARCHIVE=$(realpath target/packages/tortalk-*.tar.gz) slow_tests 'test(far_apart)'
 }
 
 # browser_tests [gate]: the gate leaves out WebKitGTK and the older releases.

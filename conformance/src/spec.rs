@@ -22,6 +22,7 @@ pub const DOCUMENTS: &[(&str, &str)] = &[
     ("nat.md", include_str!("../../spec/nat.md")),
     ("limits.md", include_str!("../../spec/limits.md")),
     ("tor.md", include_str!("../../spec/tor.md")),
+    ("invites.md", include_str!("../../spec/invites.md")),
     ("versioning.md", include_str!("../../spec/versioning.md")),
 ];
 

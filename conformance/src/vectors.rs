@@ -19,6 +19,8 @@ pub const FILES: &[(&str, &str)] = &[
     ("drop", include_str!("../../spec/vectors/drop.json")),
     ("envelope", include_str!("../../spec/vectors/envelope.json")),
     ("file-frame", include_str!("../../spec/vectors/file-frame.json")),
+    ("drop-frame", include_str!("../../spec/vectors/drop-frame.json")),
+    ("tor-invite", include_str!("../../spec/vectors/tor-invite.json")),
     ("frame", include_str!("../../spec/vectors/frame.json")),
     ("invite", include_str!("../../spec/vectors/invite.json")),
     ("link", include_str!("../../spec/vectors/link.json")),

@@ -37,7 +37,7 @@ def read_manifest(reader: Reader, fields: dict[str, Any]) -> None:
     texts = (("name", 1, 255), ("media_type", 1, 255), ("caption", 2, CAPTION_MAX))
     for name, width, limit in texts:
         fields[name] = utf8(reader.counted(width, limit), "decode")  # ATT-04
-    preview = reader.counted(2, PREVIEW_MAX)  # ATT-04
+    preview = reader.counted(2, INLINE_MAX if fields["kind"] == 4 else PREVIEW_MAX)  # ATT-04
     size, key, count = reader.uint(8), reader.take(32), reader.uint(2)
     hashes, inline = reader.take(32 * count), reader.counted(2, INLINE_MAX)  # ATT-04
     reader.end()

@@ -56,6 +56,10 @@ def _each(rule: Rule, most: int) -> Rule:
     return lambda values: 1 <= len(values) <= most and all(rule(value) for value in values)
 
 
+def _drop(value: Any) -> bool:
+    return all(rule(getattr(value, name)) for name, rule in RULES["DropFound"].items())
+
+
 def _proof(value: Any) -> bool:
     return len(value.mailbox) == 32 and len(value.signature) == 64
 
@@ -88,6 +92,9 @@ RULES: dict[str, dict[str, Rule]] = {
     "FileWant": {"file_id": _length(32), "count": _number(1, 128)},
     "FilePiece": {"file_id": _length(32), "data": _length(65_536)},
     "FileStop": {"file_id": _length(32)},
+    "DropPut": {"drops": _each(_drop, 2)},
+    "DropWant": {"tokens": _each(_length(32), 64)},
+    "DropFound": {"token": _length(32), "blob": _length(1, 8192), "signature": _length(64)},
 }
 
 
@@ -236,6 +243,15 @@ def run_file_frame(given: Input) -> Output:
             frame["data_start"] = frame.pop("data")[:8]
         if frame.get("reason") == "UNSPECIFIED":
             frame["reason"] = "UNAVAILABLE"
+    return {"frames": frames}
+
+
+def run_drop_frame(given: Input) -> Output:
+    """drop-frame.json: spec/carrying.md, section 8."""
+    frames = []
+    for frame in run_file_frame(given)["frames"]:
+        tokens = frame.get("tokens") or [drop["token"] for drop in frame.get("drops", [frame])]
+        frames.append({"frame": frame["frame"], "tokens": tokens})
     return {"frames": frames}
 
 

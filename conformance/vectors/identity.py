@@ -162,17 +162,22 @@ def read_invite(data: bytes) -> dict[str, Any]:
         raise Refused("decode", "another checksum")
     reader = Reader(data[:-4])
     layout = reader.uint(1)
-    if layout not in (0, 1):  # IDN-19
+    if layout not in (0, 1, 3):  # IDN-19
         raise Refused("decode", f"layout {layout}")
     if len(data) > INVITE_MAX:  # IDN-20
         raise Refused("decode", f"{len(data)} bytes")
     invite: dict[str, Any] = {"identity": reader.take(32).hex()}
     keys = [invite["identity"]]
-    if layout == 1:
+    if layout != 0:
         invite["intro_mailbox"] = reader.take(32).hex()
         invite["read_key"] = reader.take(32).hex()
         invite["relays"] = read_relays(reader, 2)
         keys += [invite["intro_mailbox"], *(relay["key"] for relay in invite["relays"])]
+    if layout == 3:  # INV-01
+        invite.update(onion=reader.take(32).hex(), port=reader.uint(2))
+        invite.update(client_auth=reader.take(32).hex(), expires_at=reader.uint(8))
+        if invite["port"] == 0:
+            raise Refused("rule", "port 0")
     reader.end()
     for key in keys:
         check_key(bytes.fromhex(key))

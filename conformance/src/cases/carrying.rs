@@ -2,4 +2,5 @@
 //! envelopes for each other and for unknown mailboxes.
 
 pub mod accepting;
+pub mod drops;
 pub mod forwarding;

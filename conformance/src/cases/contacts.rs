@@ -2,6 +2,7 @@
 //! `eve` and `fay`, so that a run leaves no other requests open.
 
 pub mod answering;
+pub mod carried;
 pub mod outgoing_requests;
 pub mod succession;
 

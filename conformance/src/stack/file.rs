@@ -70,8 +70,9 @@ impl Manifest {
     /// `decode` or `rule`, according to SEA-28 and ATT-04 to ATT-06.
     pub fn read(bytes: &[u8]) -> StackResult<Self> {
         let reader = &mut Reader::new(bytes);
+        let kind = reader.u8()?;
         let manifest = Self {
-            kind: reader.u8()?,
+            kind,
             reply_to: reader.array()?,
             width: reader.u32()?,
             height: reader.u32()?,
@@ -79,7 +80,7 @@ impl Manifest {
             name: short_field(reader)?,
             media_type: short_field(reader)?,
             caption: field(reader, 4096)?,
-            preview: field(reader, 12_288)?,
+            preview: field(reader, if kind == 4 { 57_344 } else { 12_288 })?,
             size: reader.u64()?,
             file_key: reader.array()?,
             page_hashes: (0..reader.u16()?).map(|_| reader.array()).collect::<StackResult<_>>()?,

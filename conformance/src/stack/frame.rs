@@ -34,6 +34,9 @@ pub enum Frame {
     FileWant(v1::FileWant),
     FilePiece(v1::FilePiece),
     FileStop(v1::FileStop),
+    DropPut(v1::DropPut),
+    DropWant(v1::DropWant),
+    DropFound(v1::DropFound),
 }
 
 impl Frame {
@@ -59,6 +62,9 @@ impl Frame {
             Self::FileWant(_) => "FileWant",
             Self::FilePiece(_) => "FilePiece",
             Self::FileStop(_) => "FileStop",
+            Self::DropPut(_) => "DropPut",
+            Self::DropWant(_) => "DropWant",
+            Self::DropFound(_) => "DropFound",
         }
     }
 
@@ -84,6 +90,9 @@ impl Frame {
             Self::FileWant(m) => (FrameType::FileWant, m.encode_to_vec()),
             Self::FilePiece(m) => (FrameType::FilePiece, m.encode_to_vec()),
             Self::FileStop(m) => (FrameType::FileStop, m.encode_to_vec()),
+            Self::DropPut(m) => (FrameType::DropPut, m.encode_to_vec()),
+            Self::DropWant(m) => (FrameType::DropWant, m.encode_to_vec()),
+            Self::DropFound(m) => (FrameType::DropFound, m.encode_to_vec()),
         };
         raw(kind as u16, &body)
     }
@@ -170,6 +179,9 @@ pub fn parse(kind: FrameType, body: &[u8]) -> StackResult<Frame> {
     let ids = |list: &[Vec<u8>]| {
         fits((1..=256).contains(&list.len()) && list.iter().all(|id| id.len() == 32))
     };
+    let is_drop = |m: &v1::DropFound| {
+        m.token.len() == 32 && (1..=8192).contains(&m.blob.len()) && m.signature.len() == 64
+    };
     Ok(match kind {
         FrameType::Unspecified => return Err(decode("no type")),
         FrameType::Bye => Frame::Bye(message(body)?),
@@ -248,6 +260,21 @@ pub fn parse(kind: FrameType, body: &[u8]) -> StackResult<Frame> {
             let m: v1::FileStop = message(body)?;
             fits(m.file_id.len() == 32)?;
             Frame::FileStop(m)
+        }
+        FrameType::DropPut => {
+            let m: v1::DropPut = message(body)?;
+            fits((1..=2).contains(&m.drops.len()) && m.drops.iter().all(is_drop))?;
+            Frame::DropPut(m)
+        }
+        FrameType::DropWant => {
+            let m: v1::DropWant = message(body)?;
+            fits(m.tokens.len() <= 64 && ids(&m.tokens).is_ok())?;
+            Frame::DropWant(m)
+        }
+        FrameType::DropFound => {
+            let m: v1::DropFound = message(body)?;
+            fits(is_drop(&m))?;
+            Frame::DropFound(m)
         }
     })
 }

@@ -26,6 +26,19 @@ pub enum Invite {
         /// The relays that store the intro card.
         relays: Vec<RelayEntry>,
     },
+    /// Layout 3.
+    Tor {
+        /// The fields of layout 1.
+        full: Box<Self>,
+        /// The public key of the invite's onion service.
+        onion: [u8; 32],
+        /// Its port.
+        port: u16,
+        /// The inviter's client key.
+        client_auth: [u8; 32],
+        /// When the service ends.
+        expires_at: u64,
+    },
 }
 
 impl Invite {
@@ -33,6 +46,17 @@ impl Invite {
     #[must_use]
     pub fn bytes(&self) -> Vec<u8> {
         let bytes = match self {
+            Self::Tor { full, onion, port, client_auth, expires_at } => {
+                let full = full.bytes();
+                join(&[
+                    &[3],
+                    &full[1..full.len() - 4],
+                    onion,
+                    &port.to_be_bytes(),
+                    client_auth,
+                    &expires_at.to_be_bytes(),
+                ])
+            }
             Self::Bare { identity } => join(&[&[0], identity]),
             Self::Full { identity, intro_mailbox, read_key, relays } => {
                 let count = [relays.len() as u8];
@@ -84,7 +108,7 @@ impl Invite {
         }
         let mut reader = Reader::new(content);
         let layout = reader.u8()?;
-        if layout > 1 {
+        if layout > 1 && layout != 3 {
             return Err(decode("IDN-19: unknown layout"));
         }
         if bytes.len() > 250 {
@@ -106,7 +130,21 @@ impl Invite {
             relay.check_key()?;
             relays.push(relay);
         }
+        let mut invite = Self::Full { identity, intro_mailbox, read_key, relays };
+        if layout == 3 {
+            let (onion, port, client_auth) = (reader.array()?, reader.u16()?, reader.array()?);
+            if port == 0 {
+                return Err(super::rule("INV-01: port 0"));
+            }
+            invite = Self::Tor {
+                full: Box::new(invite),
+                onion,
+                port,
+                client_auth,
+                expires_at: reader.u64()?,
+            };
+        }
         reader.end()?;
-        Ok(Self::Full { identity, intro_mailbox, read_key, relays })
+        Ok(invite)
     }
 }

@@ -33,12 +33,12 @@ pub fn answer(object: &str, input: &Value) -> Answer {
         "card" => card(&input),
         "drop" => card_drop(&input),
         "envelope" => envelope(&input),
-        "file-frame" => frames::answer(&input.with_zeros("stream")),
+        "file-frame" | "drop-frame" => frames::answer(&input.with_zeros("stream")),
         "frame" => {
             let times = input.0.get("times").map_or(1, |_| input.number("times") as usize);
             frames::answer(&input.bytes("stream").repeat(times))
         }
-        "invite" => invite(&input),
+        "invite" | "tor-invite" => invite(&input),
         "link" => link(&input),
         "proof" => proof(&input),
         "recovery" => recovery(&input),
@@ -241,7 +241,19 @@ fn invite(input: &Input<'_>) -> StackResult<Value> {
     };
     let text = invite.text();
     let mut output = json!({"qr": text.to_uppercase(), "text": text});
-    match &invite {
+    describe_invite(&invite, &mut output);
+    Ok(output)
+}
+
+fn describe_invite(invite: &Invite, output: &mut Value) {
+    match invite {
+        Invite::Tor { full, onion, port, client_auth, expires_at } => {
+            describe_invite(full, output);
+            output["onion"] = hex(onion).into();
+            output["port"] = (*port).into();
+            output["client_auth"] = hex(client_auth).into();
+            output["expires_at"] = (*expires_at).into();
+        }
         Invite::Bare { identity } => output["identity"] = hex(identity).into(),
         Invite::Full { identity, intro_mailbox, read_key, relays } => {
             output["identity"] = hex(identity).into();
@@ -250,7 +262,6 @@ fn invite(input: &Input<'_>) -> StackResult<Value> {
             output["relays"] = relays.iter().map(relay_entry).collect();
         }
     }
-    Ok(output)
 }
 
 fn role(word: &str) -> Role {

@@ -9,6 +9,7 @@ mod messages;
 mod phones;
 mod problems;
 mod responses;
+mod routes;
 mod safety;
 mod settings;
 
@@ -35,6 +36,7 @@ pub use responses::{
     Address, CarriedLine, ContactLine, ContactRelay, Dialled, Elsewhere, NearbyLine, OwnCard,
     Queued, RelayLine, RelayOperator, RelayState, RequestedLine, Response, SafetyNumber, Status,
 };
+pub use routes::{NoRoute, NoRouteReason, Routes, TorConsent, TorInvite};
 pub use safety::{
     HeldUp, MissingTor, NetworkLine, OnionServiceState, Safety, TorLine, TorState, Way, WayLine,
     WayTo, WhichTor,
@@ -529,6 +531,25 @@ pub enum Request {
     Disconnect {
         /// The contact.
         who: String,
+    },
+    /// Get the routes to and from this node: [`Routes`].
+    Routes,
+    /// Open an invite with an onion service of its own: [`TorInvite`]. It needs consent to Tor.
+    OpenInvite,
+    /// Close a Tor invite.
+    CloseInvite {
+        /// The invite's id.
+        invite: String,
+    },
+    /// Add an address to `network.peers` and dial it: [`SettingsLine`].
+    AddPeer {
+        /// A host, with an optional port.
+        address: String,
+    },
+    /// Remove an address from `network.peers`: [`SettingsLine`].
+    RemovePeer {
+        /// A host, with an optional port.
+        address: String,
     },
 }
 

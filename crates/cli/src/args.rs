@@ -17,11 +17,13 @@ mod conversations;
 mod direct;
 mod files;
 mod phones;
+mod routes;
 
 pub(crate) use conversations::*;
 pub(crate) use direct::*;
 pub(crate) use files::*;
 pub(crate) use phones::*;
+pub(crate) use routes::*;
 
 /// End-to-end encrypted messaging over the local network, mutual contacts and relays
 #[derive(Debug, Parser)]
@@ -258,6 +260,9 @@ slash. A leading // sends a single slash."
     DirectLink(DirectCommand),
 
     Phones(Phones),
+    Tor(Tor),
+    Invites(Invites),
+    Peers(Peers),
 
     /// Diagnose problems
     ///
@@ -358,21 +363,6 @@ pub(crate) struct Init {
     /// recovery sheet; you are then prompted for the recovery code
     #[arg(long, value_name = "ADDRESS")]
     pub(crate) lost: Option<String>,
-}
-
-#[derive(Debug, Args)]
-pub(crate) struct Address {
-    /// Also show the invite as a QR code
-    #[arg(long)]
-    pub(crate) qr: bool,
-
-    /// Print a short invite without relays, which works only on the local network
-    #[arg(long)]
-    pub(crate) bare: bool,
-
-    /// Create a new invite first. Old invites stop working through relays; contacts are kept
-    #[arg(long)]
-    pub(crate) new: bool,
 }
 
 #[derive(Debug, Clone, Args)]

@@ -10,7 +10,7 @@ use tokio::time::{Instant, timeout_at};
 use tortalk_client::strings;
 use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::protocol::{
-    ContactLine, DirectState, MessageLine, Queued, Request, Response, TimelineItem,
+    ContactLine, DirectState, MessageLine, NoRoute, Queued, Request, Response, TimelineItem,
 };
 
 use crate::args;
@@ -67,6 +67,7 @@ async fn run_chat(
         link,
         contact,
         sink: ChatSink::new(out),
+        no_route: None,
         pending_outgoing: BTreeMap::new(),
         shown: BTreeSet::new(),
         held: Vec::new(),
@@ -89,6 +90,8 @@ struct Chat<'l, 'c> {
     link: &'l mut NodeConnection<'c>,
     contact: ContactLine,
     sink: ChatSink,
+    /// The missing route that the chat has last explained.
+    no_route: Option<NoRoute>,
     /// Outgoing messages whose state can still change.
     pending_outgoing: BTreeMap<String, TimelineItem>,
     /// Ids of the messages already shown.
@@ -285,6 +288,7 @@ impl Chat<'_, '_> {
             Err(RequestFailure::Disconnected) => {
                 self.sink.notice(&format!("Will be sent when torTalk is running again: {text}"))?;
                 self.held.push(QueuedText { text, line: self.lines.read, maybe_accepted: asked });
+
                 Ok(SendOutcome::Accepted)
             }
         }
@@ -326,6 +330,10 @@ impl Chat<'_, '_> {
         let mut item = TimelineItem::from(message);
         item.timer_s = Some(self.timer_s).filter(|seconds| *seconds > 0);
         self.show_message(item).await?;
+        // The text is queued whether or not this can be shown.
+        if !self.contact.linked {
+            let _shown = self.explain_route().await;
+        }
         Ok(SendOutcome::Accepted)
     }
 

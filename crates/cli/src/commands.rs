@@ -26,8 +26,10 @@ mod export;
 mod files;
 mod history;
 mod init;
+mod invites;
 mod nearby;
 mod passphrase;
+mod peers;
 mod phones;
 mod recovery;
 mod relays;
@@ -38,6 +40,7 @@ mod safety;
 mod send;
 mod setting_issues;
 mod status;
+mod tor;
 
 /// Maximum size of an input that is read whole. Larger ones are rejected without being read in
 /// full.
@@ -60,6 +63,9 @@ pub(crate) async fn run(context: &Context, command: Command) -> Result<(), Failu
         Command::Relays { command } => relays::relays(context, command).await,
         Command::Safety { command } => safety::safety(context, command).await,
         Command::DirectLink(command) => direct::run(context, command).await,
+        Command::Tor(args) => tor::tor(context, args.command).await,
+        Command::Invites(args) => invites::invites(context, args.command).await,
+        Command::Peers(args) => peers::peers(context, args.command).await,
         Command::Phones(args) => phones::phones(context, args).await,
         Command::Demo(args) => demo::run(context, &args).await,
         Command::Doctor => doctor::doctor(context).await,

@@ -8,7 +8,8 @@ use tortalk_node::control::claims;
 use tortalk_node::control::client::{Client, ClientError};
 use tortalk_node::control::event::EventLine;
 use tortalk_node::control::protocol::{
-    ContactLine, ContactProblem, DirectLink, ErrorKind, Request, RequestError, Response, Safety,
+    ContactLine, ContactProblem, DirectLink, ErrorKind, NoRoute, Request, RequestError, Response,
+    Routes, Safety,
 };
 use tortalk_node::profile::{OpenError, Profile, migration_progress};
 use tortalk_node::{Control, Events, LockError, Network, Node, NodeError, NodeOptions, StartError};
@@ -227,6 +228,25 @@ impl Session {
             Err(error) if error.kind() == Some(ErrorKind::BadRequest) => Ok(Vec::new()),
             Err(error) => Err(error),
         }
+    }
+
+    /// Returns the routes to and from the node, or `None` if it is too old to tell.
+    ///
+    /// # Errors
+    ///
+    /// As [`Session::request`].
+    pub async fn routes(&self) -> Result<Option<Routes>, SessionError> {
+        match self.request(Request::Routes).await {
+            Ok(Response::Routes(routes)) => Ok(Some(routes)),
+            Ok(_) => Err(ClientError::Answer.into()),
+            Err(error) if error.kind() == Some(ErrorKind::BadRequest) => Ok(None),
+            Err(error) => Err(error),
+        }
+    }
+
+    /// Returns why something waits for this contact without a route, if the node can tell.
+    pub async fn no_route(&self, identity: &str) -> Option<NoRoute> {
+        self.routes().await.ok()??.waiting.into_iter().find(|one| one.identity == identity)
     }
 
     /// Returns the state of direct links with each contact. Empty if the node is too old for them.

@@ -13,6 +13,7 @@ pub mod contacts;
 pub mod direct;
 pub mod files;
 pub mod phones;
+pub mod routes;
 pub mod safety;
 mod steps;
 
@@ -256,8 +257,7 @@ pub fn relay(state: RelayState, reason: Option<Unreached>) -> String {
             "is unreachable, and this network seems to require a login: log in with a web browser"
         }
         RelayState::Unreachable if reason == Some(Unreached::NotDialled) => {
-            "is reachable only through Tor, which is used only with Safety on or for your own \
-             relays"
+            "is reachable only through Tor, which `tortalk tor on` allows"
         }
         RelayState::Unreachable if reason == Some(Unreached::Standby) => {
             "is on standby: another address of the same relay is in use"

@@ -47,6 +47,7 @@ mod recovery;
 mod reminders;
 mod responses;
 mod retries;
+mod routes;
 mod search;
 mod thread;
 mod timeline;
@@ -73,6 +74,7 @@ pub use platform::{
 };
 pub use recovery::{Recovery, RecoveryOp, RecoveryOutcome, RecoverySheet};
 pub use reminders::Reminder;
+pub use routes::{RoutesAction, RoutesState};
 pub use search::Search;
 pub use thread::{LoadState, PageDirection, Thread};
 
@@ -116,6 +118,8 @@ pub struct State {
     pub phones: tortalk_node::control::protocol::PhonesLine,
     /// The request that switches the gateway on as the user has chosen, while it is on.
     phones_request: Option<Request>,
+    /// Tor invites, the consent to Tor, and the contacts without a route.
+    pub routes: RoutesState,
     /// The page shown next to the sidebar.
     pub page: Page,
     /// The back stack for settings and similar pages, most recent last.

@@ -30,6 +30,7 @@ pub mod people;
 mod presence;
 pub mod quick;
 mod relay_status;
+mod route_text;
 mod safety;
 pub mod settings;
 pub mod sidebar;
@@ -375,4 +376,10 @@ fn handle_escape(ui: &Ui, scene: ViewContext<'_>, memory: &mut ViewState, out: &
     if scene.state.dialog.is_none() && pressed() {
         out.push(to);
     }
+}
+
+/// Leaves a dialog for the list of relays.
+fn open_relay_settings(ui: &Ui, out: &mut Vec<Action>) {
+    settings::open_at(ui.ctx(), settings::SettingId::Relays);
+    out.extend([Action::CloseDialog, Action::Navigate(Page::Settings)]);
 }

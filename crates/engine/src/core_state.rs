@@ -69,7 +69,7 @@ impl Core {
 
     /// The links that are up.
     pub fn links(&self) -> impl Iterator<Item = &LinkPeer> {
-        self.links.values()
+        self.links.values().filter(|link| link.way != Transport::Invite)
     }
 
     /// The message of the last store failure, until a commit succeeds again.

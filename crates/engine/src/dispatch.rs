@@ -78,10 +78,7 @@ impl<D: Driver> Engine<D> {
         }
         let (mut missed, mut changed_contacts) = (0, BTreeSet::new());
         for event in ready.events {
-            if let Event::Punch(action) = event {
-                self.driver.punch(action);
-                continue;
-            }
+            let Some(event) = self.pass_to_driver(event) else { continue };
             // The holder of the old key has every secret that we shared with its owner.
             if matches!(event, Event::ContactMoved { .. } | Event::ContactRevoked { .. }) {
                 self.key_schedule.secrets_exposed();
@@ -120,6 +117,17 @@ impl<D: Driver> Engine<D> {
         }
     }
 
+    /// Executes an event that is an action for the driver, and returns any other.
+    fn pass_to_driver(&mut self, event: Event) -> Option<Event> {
+        match event {
+            Event::Punch(action) => self.driver.punch(action),
+            Event::ServeInvites(invites) => self.driver.serve_invites(invites),
+            Event::DialInvite(dial) => self.driver.dial_invite(dial),
+            event => return Some(event),
+        }
+        None
+    }
+
     /// Closes all links and relay connections before the state machine is rebuilt.
     pub(crate) fn reset_connections(&mut self, reason: ByeReason) {
         for person in self.core.nearby() {
@@ -131,6 +139,7 @@ impl<D: Driver> Engine<D> {
         }
         self.close_links(reason);
         self.driver.disconnect_relays();
+        self.driver.serve_invites(Vec::new());
         self.core.state.mark_stale();
         for contact in self.core.mesh.active_direct_links().collect::<Vec<_>>() {
             self.driver.punch(PunchAction::Stop(contact));

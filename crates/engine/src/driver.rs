@@ -7,8 +7,8 @@ use tortalk_api::protocol::{Request, RequestError, Response};
 use tortalk_keys::acquaintance::Acquaintances;
 use tortalk_keys::link_auth::Role;
 use tortalk_mesh::{
-    Access, Dial, Input, LinkAction, LinkId, OnionDial, PeerAuth, PunchAction, Ready, RelayAction,
-    RelayInput, Transport,
+    Access, Dial, Input, LinkAction, LinkId, OnionDial, OpenInvite, PeerAuth, PunchAction, Ready,
+    RelayAction, RelayInput, Transport,
 };
 use tortalk_model::entropy::Entropy;
 use tortalk_model::{IdentityKey, InstanceId, Now};
@@ -80,6 +80,12 @@ pub trait Driver: Host {
 
     /// Replaces the list of clients that may open this node's onion service.
     fn set_onion_access(&mut self, access: Access);
+
+    /// Runs the onion services of exactly these Tor invites.
+    fn serve_invites(&mut self, _invites: Vec<OpenInvite>) {}
+
+    /// Connects to the service of a Tor invite. The end comes back as [`Input::OnionDialled`].
+    fn dial_invite(&mut self, _dial: OnionDial) {}
 
     /// Announces this node on the local network.
     fn send_beacon(&mut self);

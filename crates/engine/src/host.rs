@@ -2,7 +2,7 @@
 
 use tortalk_api::event::NodeEvent;
 use tortalk_api::protocol::{
-    ContactRelay, DirectReason, RelayState, Request, RequestError, Response, Status,
+    ContactRelay, DirectReason, RelayState, Request, RequestError, Response, Status, TorConsent,
 };
 use tortalk_keys::relay::RelayAddress;
 use tortalk_mesh::{Command, Visibility};
@@ -105,6 +105,29 @@ pub trait Host {
     /// The reason that this host cannot set up direct links through NATs now, if any.
     fn direct_link_obstacle(&self) -> Option<DirectReason> {
         Some(DirectReason::Offline)
+    }
+
+    /// The user's consent to Tor for people who are far away.
+    fn tor_consent(&self) -> TorConsent {
+        TorConsent::Unavailable
+    }
+
+    /// Switches Tor on for people who are far away, and saves that.
+    ///
+    /// # Errors
+    /// If it could not be saved.
+    fn enable_tor_for_contacts(&mut self) -> Result<(), RequestError> {
+        Ok(())
+    }
+
+    /// True if the onion service of a Tor invite is published.
+    fn is_invite_online(&self, _service: &[u8; 32]) -> bool {
+        false
+    }
+
+    /// The addresses at which other hosts can dial this one.
+    fn own_addresses(&self) -> Vec<String> {
+        Vec::new()
     }
 
     /// True if the node runs in a web page, which its contacts are told.

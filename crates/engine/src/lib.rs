@@ -52,6 +52,7 @@ mod requests;
 mod resolve;
 mod restore;
 mod rotation;
+mod routes;
 mod searches;
 mod state;
 mod tor_status;

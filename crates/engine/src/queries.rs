@@ -122,6 +122,7 @@ impl<D: Driver> Engine<D> {
                 Ok(Response::ContactRelays { relays })
             }
             Request::Problems => Ok(Response::Problems { problems: self.problem_lines()? }),
+            Request::Routes => Ok(Response::Routes(self.routes()?)),
             Request::Nearby => Ok(self.people()),
             Request::Chats => self.chats(),
             Request::History { with, before, below, after, limit, search }
@@ -214,18 +215,9 @@ impl<D: Driver> Engine<D> {
 
     fn address(&self) -> Result<Response, StoreError> {
         let identity = self.me();
-        let relays = self
-            .core
-            .config
-            .relays_for_invite(self.core.keyring.intro_mailbox.public(), &self.core.store)?;
-        let named = relays.iter().map(crate::relays::format_relay_address).collect();
-        let lacks = self.driver.relays_missing_from_invite(&relays);
-        let invite = Invite::Full {
-            identity,
-            intro_mailbox: self.core.keyring.intro_mailbox.public(),
-            read_key: self.core.keyring.intro_read_key,
-            relays,
-        };
+        let invite = self.own_invite()?;
+        let named = invite.relays().iter().map(crate::relays::format_relay_address).collect();
+        let lacks = self.driver.relays_missing_from_invite(invite.relays());
         Ok(Response::Address(Address {
             address: invite.to_text(),
             bare: Invite::Bare { identity }.to_text(),

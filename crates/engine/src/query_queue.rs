@@ -96,6 +96,7 @@ pub(crate) const fn is_query(request: &Request) -> bool {
             | Request::ContactRelays { .. }
             | Request::Successor { .. }
             | Request::Problems
+            | Request::Routes
             | Request::Nearby
             | Request::Chats
             | Request::History { .. }

@@ -256,7 +256,7 @@ fn relays_in_card(card: Option<&[u8]>) -> Vec<RelayAddress> {
 pub(crate) fn relays_of(contact: &Contact) -> Vec<RelayAddress> {
     let invite = contact.invite.as_deref().filter(|_| contact.card.is_none());
     match invite.map(Invite::parse) {
-        Some(Ok(Invite::Full { relays, .. })) => relays,
+        Some(Ok(Invite::Full { relays, .. } | Invite::Tor { relays, .. })) => relays,
         // After our key change, their last card waits here until they confirm the new key.
         _ => relays_in_card(contact.card.as_deref().or(contact.recovery.ask_by.as_deref())),
     }
@@ -335,6 +335,8 @@ pub(crate) fn requested_line(request: &ContactRequest) -> RequestedLine {
         from: match request.source {
             RequestSource::Address(address) => address.to_string(),
             RequestSource::Relay(_) => "relay".to_owned(),
+            RequestSource::Invite => "invite".to_owned(),
+            RequestSource::Carrier(_) => "carrier".to_owned(),
         },
     }
 }

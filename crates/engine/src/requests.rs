@@ -6,6 +6,7 @@ use data_encoding::BASE64;
 use tortalk_api::protocol::{
     ContactLine, ErrorKind, Queued, Request, RequestError, Response, Visible,
 };
+use tortalk_keys::invite::Invite;
 use tortalk_mesh::{
     Command, CommandError, ContactStatus, Input, Outcome, Read as _, RequestId, Visibility,
 };
@@ -130,12 +131,17 @@ impl<D: Driver> Engine<D> {
         request: &Request,
     ) -> Result<Option<PlannedCommand<D::SettingsChange>>, PlanError> {
         let command = match request {
-            Request::Add { address, name, text } => Command::AddContact {
-                identity: self.try_resolve_identity(address)?.map_err(ResolveError::of_address)?,
-                name: name.clone(),
-                invite: resolve::full_invite(address),
-                text: text.clone(),
-            },
+            Request::Add { address, name, text } => {
+                let identity =
+                    self.try_resolve_identity(address)?.map_err(ResolveError::of_address)?;
+                if Invite::find(address).is_ok_and(|invite| invite.service().is_some()) {
+                    self.apply_implied_consent()?;
+                }
+                let invite = resolve::full_invite(address);
+                Command::AddContact { identity, name: name.clone(), invite, text: text.clone() }
+            }
+            Request::OpenInvite => self.plan_open_invite()?,
+            Request::CloseInvite { invite } => self.plan_close_invite(invite)?,
             Request::Accept { who, name } => {
                 Command::AcceptRequest { identity: self.resolve_identity(who)?, name: name.clone() }
             }
@@ -186,7 +192,11 @@ impl<D: Driver> Engine<D> {
                 let command = Command::RemoveAdoptedRelay(key);
                 return Ok(Some((command, PostCommit::RelayRemoved).into()));
             }
-            Request::Set { .. } | Request::AddRelay { .. } | Request::RemoveRelay { .. } => {
+            Request::Set { .. }
+            | Request::AddRelay { .. }
+            | Request::RemoveRelay { .. }
+            | Request::AddPeer { .. }
+            | Request::RemovePeer { .. } => {
                 let planned = self.driver.plan_change(request).map_err(PlanError::Refused)?;
                 return Ok(
                     planned.map(|(command, change)| (command, PostCommit::Changed(change)).into())
@@ -291,6 +301,9 @@ impl<D: Driver> Engine<D> {
         kept?;
         Ok(match outcome {
             Outcome::Done => Response::Done {},
+            Outcome::Invite(open) => Response::TorInvite(
+                self.tor_invite(&open).map_err(|error| self.unreadable_result(error))?,
+            ),
             Outcome::Queued { message_id, state } => Response::Queued(Queued {
                 message_id: message_id.to_string(),
                 state: api_state(state).to_string(),
@@ -369,6 +382,8 @@ pub(crate) fn command_error(error: &CommandError) -> RequestError {
         | CommandError::Cancelled
         | CommandError::UnderWay
         | CommandError::NoRecipient
+        | CommandError::TooManyInvites
+        | CommandError::Invisible
         | CommandError::TimerLocked => (ErrorKind::NotAllowed, ""),
         CommandError::OldVersion | CommandError::NotAccepted | CommandError::TimerNotSupported => {
             (ErrorKind::Unsupported, "")

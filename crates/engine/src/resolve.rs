@@ -92,7 +92,7 @@ pub(crate) fn resolve(
 /// Returns the bytes of the invite in `text`, if it is a full invite.
 pub(crate) fn full_invite(text: &str) -> Option<Vec<u8>> {
     let invite = Invite::find(text).ok()?;
-    matches!(invite, Invite::Full { .. }).then(|| invite.to_bytes())
+    (!matches!(invite, Invite::Bare { .. })).then(|| invite.to_bytes())
 }
 
 /// Returns true if `text` is meant as an address rather than a name. Whitespace is ignored (spec

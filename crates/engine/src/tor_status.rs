@@ -1,4 +1,4 @@
-//! The Tor status, which is replayed to a rebuilt state machine.
+//! The status of Tor and of the networks, which is replayed to a rebuilt state machine.
 
 use tortalk_keys::relay::OnionAddress;
 use tortalk_mesh::Input;
@@ -12,6 +12,7 @@ pub(crate) struct TorReplayState {
     works: bool,
     on_demand: bool,
     own: Option<OnionAddress>,
+    networks: Option<[u8; 32]>,
 }
 
 impl TorReplayState {
@@ -20,6 +21,7 @@ impl TorReplayState {
             Input::Tor { works } => self.works = *works,
             Input::OnionDialPolicy { on_demand } => self.on_demand = *on_demand,
             Input::OnionUp(own) => self.own = Some(own.clone()),
+            Input::Networks(networks) => self.networks = *networks,
             _ => {}
         }
     }
@@ -33,6 +35,9 @@ impl<D: Driver> Engine<D> {
         }
         if self.over_tor.on_demand {
             self.step(batch, Input::OnionDialPolicy { on_demand: true })?;
+        }
+        if self.over_tor.networks.is_some() {
+            self.step(batch, Input::Networks(self.over_tor.networks))?;
         }
         if self.over_tor.works {
             self.step(batch, Input::Tor { works: true })?;

@@ -4,7 +4,9 @@ use core::fmt;
 
 use tortalk_model::MessageId;
 use tortalk_model::bytes::{Reader, Writer};
-use tortalk_model::limits::files::{CAPTION_BYTES_MAX, FILE_NAME_BYTES_MAX, PREVIEW_BYTES_MAX};
+use tortalk_model::limits::files::{
+    CAPTION_BYTES_MAX, FILE_NAME_BYTES_MAX, INLINE_BYTES_MAX, PREVIEW_BYTES_MAX,
+};
 
 use crate::error::check_len;
 use crate::{Contents, FormatError};
@@ -24,6 +26,12 @@ impl FileKind {
     pub const ANIMATION: Self = Self(2);
     /// A voice message.
     pub const VOICE: Self = Self(3);
+    /// A still picture whose preview is a readable small version.
+    pub const CARRIED_PICTURE: Self = Self(4);
+
+    const fn preview_bytes_max(self) -> usize {
+        if self.0 == Self::CARRIED_PICTURE.0 { INLINE_BYTES_MAX } else { PREVIEW_BYTES_MAX }
+    }
 }
 
 /// The description of a file. No field of a received one is trustworthy.
@@ -48,8 +56,10 @@ pub struct Manifest {
     pub media_type: String,
     /// The text shown with the file, at most 4 KiB.
     pub caption: String,
-    /// A small picture or a waveform, at most 12 KiB.
+    /// A small picture or a waveform, at most 12 KiB, or 56 KiB for a carried picture.
     pub preview: Vec<u8>,
+    /// The preview to send if only carriers can reach the recipient. It is not encoded.
+    pub large_preview: Vec<u8>,
     /// The key and the hashes, or the content itself.
     pub contents: Contents,
 }
@@ -67,6 +77,7 @@ impl Manifest {
             media_type: String::new(),
             caption: String::new(),
             preview: Vec::new(),
+            large_preview: Vec::new(),
             contents,
         }
     }
@@ -78,8 +89,9 @@ impl Manifest {
     // req: ATT-04
     pub fn parse(bytes: &[u8]) -> Result<Self, FormatError> {
         let mut reader = Reader::new(bytes);
+        let kind = FileKind(reader.u8("kind")?);
         let manifest = Self {
-            kind: FileKind(reader.u8("kind")?),
+            kind,
             reply_to: Some(reader.array("reply_to")?)
                 .filter(|id| *id != NO_REPLY)
                 .map(MessageId::from_bytes),
@@ -89,7 +101,8 @@ impl Manifest {
             name: text("name", reader.bytes8("name", FILE_NAME_BYTES_MAX)?)?,
             media_type: text("media type", reader.bytes8("media_type", FILE_NAME_BYTES_MAX)?)?,
             caption: text("caption", reader.bytes16("caption", CAPTION_BYTES_MAX)?)?,
-            preview: reader.bytes16("preview", PREVIEW_BYTES_MAX)?.to_vec(),
+            preview: reader.bytes16("preview", kind.preview_bytes_max())?.to_vec(),
+            large_preview: Vec::new(),
             contents: Contents::read(&mut reader)?,
         };
         reader.finish()?;
@@ -104,7 +117,7 @@ impl Manifest {
         check_len("name", self.name.len(), FILE_NAME_BYTES_MAX)?;
         check_len("media_type", self.media_type.len(), FILE_NAME_BYTES_MAX)?;
         check_len("caption", self.caption.len(), CAPTION_BYTES_MAX)?;
-        check_len("preview", self.preview.len(), PREVIEW_BYTES_MAX)?;
+        check_len("preview", self.preview.len(), self.kind.preview_bytes_max())?;
         let writer = Writer::new()
             .u8(self.kind.0)
             .raw(&self.reply_to.map_or(NO_REPLY, |id| *id.as_bytes()))

@@ -3,6 +3,7 @@
 //! ```text
 //! full: layout u8 = 1 ‖ identity 32 ‖ intro_mailbox 32 ‖ read_key 32
 //!         ‖ relay_count u8 (0..=2) ‖ relays ‖ checksum 4
+//! Tor:  layout u8 = 3 ‖ the fields of a full invite ‖ service 74 ‖ checksum 4
 //! bare: layout u8 = 0 ‖ identity 32 ‖ checksum 4
 //! ```
 //!
@@ -21,10 +22,15 @@ use crate::relay::{RelayAddress, RelayError};
 use crate::{KeyError, identity_from_bytes, mailbox_from_bytes};
 
 mod pasted;
+mod service;
 mod text;
+
+pub use service::InviteService;
 
 const LAYOUT_BARE: u8 = 0;
 const LAYOUT_FULL: u8 = 1;
+/// Released test vectors require that layout 2 is refused.
+const LAYOUT_TOR: u8 = 3;
 const CHECKSUM_BYTES: usize = 4;
 
 /// Error from parsing an invite. Each message tells the user what to do.
@@ -88,13 +94,67 @@ pub enum Invite {
         /// The user's identity.
         identity: IdentityKey,
     },
+    /// A full invite that also names an onion service for contact requests.
+    #[non_exhaustive]
+    Tor {
+        /// The user's identity.
+        identity: IdentityKey,
+        /// The mailbox for contact requests from strangers.
+        intro_mailbox: MailboxKey,
+        /// Key that decrypts the intro card's drop.
+        read_key: [u8; 32],
+        /// Up to two relays that store the intro card, in order of preference.
+        relays: Vec<RelayAddress>,
+        /// The onion service.
+        service: InviteService,
+    },
 }
 
 impl Invite {
     /// Returns the identity of the invite's owner.
     pub const fn identity(&self) -> IdentityKey {
         match self {
-            Self::Full { identity, .. } | Self::Bare { identity } => *identity,
+            Self::Full { identity, .. } | Self::Tor { identity, .. } | Self::Bare { identity } => {
+                *identity
+            }
+        }
+    }
+
+    /// Returns the relays that the invite names.
+    pub fn relays(&self) -> &[RelayAddress] {
+        match self {
+            Self::Full { relays, .. } | Self::Tor { relays, .. } => relays,
+            Self::Bare { .. } => &[],
+        }
+    }
+
+    /// Returns the onion service of a Tor invite.
+    pub const fn service(&self) -> Option<&InviteService> {
+        match self {
+            Self::Tor { service, .. } => Some(service),
+            Self::Full { .. } | Self::Bare { .. } => None,
+        }
+    }
+
+    /// Makes a Tor invite of any but a bare one.
+    #[must_use]
+    pub fn with_service(self, service: InviteService) -> Self {
+        match self.without_service() {
+            Self::Full { identity, intro_mailbox, read_key, relays } => {
+                Self::Tor { identity, intro_mailbox, read_key, relays, service }
+            }
+            bare => bare,
+        }
+    }
+
+    /// Makes a full invite of a Tor invite, and leaves any other unchanged.
+    #[must_use]
+    pub fn without_service(self) -> Self {
+        match self {
+            Self::Tor { identity, intro_mailbox, read_key, relays, .. } => {
+                Self::Full { identity, intro_mailbox, read_key, relays }
+            }
+            other => other,
         }
     }
 
@@ -120,7 +180,7 @@ impl Invite {
     }
 
     const fn is_full(&self) -> bool {
-        matches!(self, Self::Full { .. })
+        !matches!(self, Self::Bare { .. })
     }
 
     /// Returns the text form, for copying or use as a URI.
@@ -164,15 +224,17 @@ impl Invite {
     /// second relay with a long host name.
     pub fn to_bytes(&self) -> Vec<u8> {
         let body = match self {
-            Self::Full { identity, intro_mailbox, read_key, relays } => {
-                let relays = relays_that_fit(relays);
+            Self::Full { identity, intro_mailbox, read_key, relays }
+            | Self::Tor { identity, intro_mailbox, read_key, relays, .. } => {
+                let service = self.service().map(InviteService::to_bytes).unwrap_or_default();
+                let relays = relays_that_fit(relays, service.len());
                 let head = Writer::with_capacity(INVITE_BYTES_MAX)
-                    .u8(LAYOUT_FULL)
+                    .u8(if service.is_empty() { LAYOUT_FULL } else { LAYOUT_TOR })
                     .raw(identity.as_bytes())
                     .raw(intro_mailbox.as_bytes())
                     .raw(read_key)
                     .u8(relays.len() as u8);
-                relays.iter().fold(head, |writer, relay| relay.write(writer))
+                relays.iter().fold(head, |writer, relay| relay.write(writer)).raw(&service)
             }
             Self::Bare { identity } => {
                 Writer::with_capacity(64).u8(LAYOUT_BARE).raw(identity.as_bytes())
@@ -185,7 +247,7 @@ impl Invite {
     fn read(reader: &mut Reader<'_>) -> Result<Self, InviteError> {
         let layout = reader.u8("layout")?;
         // req: IDN-19
-        if layout != LAYOUT_FULL && layout != LAYOUT_BARE {
+        if layout != LAYOUT_FULL && layout != LAYOUT_BARE && layout != LAYOUT_TOR {
             return Err(InviteError::NewerLayout(layout));
         }
         let identity = identity_from_bytes(reader.array("identity")?)?;
@@ -196,11 +258,12 @@ impl Invite {
         let read_key = reader.array("read_key")?;
         let count = reader.count8("relay_count", INVITE_RELAYS_MAX)?;
         let relays = (0..count).map(|_| RelayAddress::read(reader)).collect::<Result<_, _>>();
-        let relays = relays.map_err(|error| match error {
-            RelayError::Layout(error) => InviteError::Layout(error),
-            error => InviteError::Relay(error),
-        })?;
-        Ok(Self::Full { identity, intro_mailbox, read_key, relays })
+        let relays = relays.map_err(address_error)?;
+        let full = Self::Full { identity, intro_mailbox, read_key, relays };
+        if layout == LAYOUT_FULL {
+            return Ok(full);
+        }
+        Ok(full.with_service(InviteService::read(reader).map_err(address_error)?))
     }
 }
 
@@ -209,8 +272,16 @@ impl fmt::Debug for Invite {
         let name = match self {
             Self::Full { .. } => "Invite::Full",
             Self::Bare { .. } => "Invite::Bare",
+            Self::Tor { .. } => "Invite::Tor",
         };
         write!(f, "{name}({:?})", self.identity())
+    }
+}
+
+const fn address_error(error: RelayError) -> InviteError {
+    match error {
+        RelayError::Layout(error) => InviteError::Layout(error),
+        error => InviteError::Relay(error),
     }
 }
 
@@ -220,8 +291,8 @@ fn checksum_of(body: &[u8]) -> [u8; CHECKSUM_BYTES] {
 }
 
 /// Returns the longest prefix of `relays` that fits into an invite.
-fn relays_that_fit(relays: &[RelayAddress]) -> &[RelayAddress] {
-    let mut left = INVITE_BYTES_MAX - (1 + 3 * 32 + 1 + CHECKSUM_BYTES);
+fn relays_that_fit(relays: &[RelayAddress], service_bytes: usize) -> &[RelayAddress] {
+    let mut left = INVITE_BYTES_MAX - (1 + 3 * 32 + 1 + service_bytes + CHECKSUM_BYTES);
     let count = relays
         .iter()
         .take(INVITE_RELAYS_MAX)

@@ -4,10 +4,12 @@
 //! - [`receipt`]: a relay's confirmation that it stored envelopes
 //! - [`pull`]: an owner's proof of a mailbox key to one relay
 //! - [`card_drop`]: an owner's signature over the contents of its card drop
+//! - [`tls`]: a relay's signature over its TLS certificate
 //!
-//! Each module has a claim, `sign` and `verify`. None of them checks the time.
+//! Each module has `sign` and `verify`. None of them checks the time.
 
 pub mod card_drop;
 pub mod info;
 pub mod pull;
 pub mod receipt;
+pub mod tls;

@@ -32,6 +32,8 @@ pub const SENT_SIDE_MAX: u32 = 2560;
 pub const PREVIEW_SIDE_MAX: u32 = 320;
 /// The size of a prepared preview.
 pub const PREVIEW_BYTES_MAX: usize = 12 << 10;
+/// The size limit of a large preview, which is that of a file inside its message.
+const LARGE_PREVIEW_BYTES_MAX: usize = 56 << 10;
 /// The frames of an animation that are decoded.
 pub const FRAMES_MAX: usize = 2000;
 
@@ -59,6 +61,8 @@ pub struct Picture {
     pub animated: bool,
     /// A JPEG or PNG file within [`PREVIEW_SIDE_MAX`] and [`PREVIEW_BYTES_MAX`].
     pub preview: Vec<u8>,
+    /// A readable JPEG or PNG of at most 56 KiB. Empty for an animation or a small file.
+    pub large_preview: Vec<u8>,
 }
 
 /// Decoded pixels in sRGB.
@@ -224,7 +228,9 @@ impl Worker {
     }
 
     fn prepare(&self, request: Request<'_>) -> Result<Picture, PictureError> {
-        Ok(validate_picture(self.run(request, INPUT_BYTES_MAX + PREVIEW_BYTES_MAX)?)?)
+        Ok(validate_picture(
+            self.run(request, INPUT_BYTES_MAX + PREVIEW_BYTES_MAX + LARGE_PREVIEW_BYTES_MAX)?,
+        )?)
     }
 
     fn decode(&self, bytes: &[u8], bounds: Bounds) -> Result<Animation, PictureError> {
@@ -277,17 +283,29 @@ impl From<Refusal> for PictureError {
     }
 }
 
-pub(crate) fn validate_picture(parts: Vec<Part>) -> Result<Picture, WorkerError> {
+pub(crate) fn validate_picture(mut parts: Vec<Part>) -> Result<Picture, WorkerError> {
+    let large = if parts.len() == 3 { parts.pop() } else { None };
+    let is_preview = |part: &Part, limit| {
+        part.bytes.len() <= limit && matches!(sniff(&part.bytes), Some(Format::Jpeg | Format::Png))
+    };
     let [Part { numbers: [width, height, animated, _], bytes }, preview] = exactly(parts)?;
     let valid = check_size(width, height, SOURCE_SIDE_MAX).is_ok()
         // A long picture may exceed the side, but not the area.
         && u64::from(width) * u64::from(height) <= u64::from(SENT_SIDE_MAX).pow(2)
         && bytes.len() <= INPUT_BYTES_MAX
-        && preview.bytes.len() <= PREVIEW_BYTES_MAX
-        && matches!(sniff(&preview.bytes), Some(Format::Jpeg | Format::Png));
+        && is_preview(&preview, PREVIEW_BYTES_MAX)
+        && large.as_ref().is_none_or(|large| is_preview(large, LARGE_PREVIEW_BYTES_MAX));
     let format = sniff(&bytes).filter(|format| valid && *format != Format::Heic);
     let format = format.ok_or(WorkerError::InvalidReply)?;
-    Ok(Picture { bytes, format, width, height, animated: animated != 0, preview: preview.bytes })
+    Ok(Picture {
+        bytes,
+        format,
+        width,
+        height,
+        animated: animated != 0,
+        preview: preview.bytes,
+        large_preview: large.map(|part| part.bytes).unwrap_or_default(),
+    })
 }
 
 pub(crate) fn validate_frames(parts: Vec<Part>, bounds: Bounds) -> Result<Animation, WorkerError> {

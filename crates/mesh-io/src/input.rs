@@ -50,14 +50,18 @@ pub enum Transport {
     Onion,
     /// A QUIC stream on a UDP path through NATs, with the peer's address (spec/nat.md).
     Punched(SocketAddr),
+    /// The onion service of a Tor invite. The link carries one contact request (spec/invites.md).
+    Invite,
+    /// Inbound TCP on an interface that is not used for discovery, such as a VPN.
+    Tunnel(SocketAddr),
 }
 
 impl Transport {
     /// Returns the address to use for per-address limits. All onion peers share one address.
     pub const fn ip(self) -> IpAddr {
         match self {
-            Self::Address(address) | Self::Punched(address) => address.ip(),
-            Self::Onion => IpAddr::V4(Ipv4Addr::UNSPECIFIED),
+            Self::Address(address) | Self::Punched(address) | Self::Tunnel(address) => address.ip(),
+            Self::Onion | Self::Invite => IpAddr::V4(Ipv4Addr::UNSPECIFIED),
         }
     }
 }
@@ -189,6 +193,9 @@ pub enum Input {
     Command(RequestId, Command),
     /// An input about NAT traversal.
     Punch(PunchInput),
+    /// An opaque id of the networks to which the host is attached, or `None` if it has none on
+    /// which contacts' addresses may be remembered and dialled.
+    Networks(Option<[u8; 32]>),
 }
 
 /// A command from the user.
@@ -377,6 +384,17 @@ pub enum Command {
         /// The contact.
         contact: IdentityKey,
     },
+    /// Opens a Tor invite.
+    OpenInvite,
+    /// Closes the Tor invite whose service has this public key.
+    CloseInvite([u8; 32]),
+    /// Forgets which contact has answered at an address, which the user has entered or removed.
+    ForgetAddress {
+        /// The IP address; `None` for a host name, which can stand for any.
+        ip: Option<IpAddr>,
+        /// The port.
+        port: u16,
+    },
 }
 
 impl fmt::Debug for Command {
@@ -413,6 +431,9 @@ impl fmt::Debug for Command {
             Self::SetConsent { .. } => "SetConsent",
             Self::Connect { .. } => "Connect",
             Self::Disconnect { .. } => "Disconnect",
+            Self::OpenInvite => "OpenInvite",
+            Self::CloseInvite(_) => "CloseInvite",
+            Self::ForgetAddress { .. } => "ForgetAddress",
         })
     }
 }

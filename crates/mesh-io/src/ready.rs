@@ -8,7 +8,7 @@ use tortalk_keys::acquaintance::Acquaintances;
 use tortalk_keys::name::NameError;
 use tortalk_keys::relay::RelayAddress;
 use tortalk_model::{IdentityKey, MessageId, RelayKey, UnixMillis};
-use tortalk_records::{Contact, ContactRequest, DeliveryState, IncomingMessage, Write};
+use tortalk_records::{Contact, ContactRequest, DeliveryState, IncomingMessage, OpenInvite, Write};
 use tortalk_wire::{ByeReason, Frame};
 
 #[cfg(doc)]
@@ -137,6 +137,8 @@ pub enum Outcome {
         /// The requested name.
         wanted: String,
     },
+    /// The Tor invite that was opened.
+    Invite(OpenInvite),
 }
 
 /// Error from a command. Nothing was changed.
@@ -240,6 +242,15 @@ pub enum CommandError {
     /// The rate limit on attempts at a direct link is exhausted.
     #[error("too many attempts at a direct link with this contact: wait a minute")]
     TooManyAttempts,
+    /// The limit of open Tor invites is reached.
+    #[error("8 invites are open already: close one first, or share one of them again")]
+    TooManyInvites,
+    /// The node answers no one.
+    #[error("no one can use an invite while you are visible to nobody: change your visibility")]
+    Invisible,
+    /// The node has no keys for onion services.
+    #[error("the keys for Tor could not be saved: free some disk space and restart torTalk")]
+    NoOnionKeys,
 }
 
 /// An event for the user interface.
@@ -401,6 +412,10 @@ pub enum Event {
     /// An action for the driver. It travels here because the layout of [`Ready`] is public and
     /// fixed.
     Punch(PunchAction),
+    /// For the driver: run the onion services of exactly these Tor invites.
+    ServeInvites(Vec<OpenInvite>),
+    /// For the driver: dial the service of a contact's Tor invite, without a client key.
+    DialInvite(OnionDial),
 }
 
 /// The access list of our onion service.

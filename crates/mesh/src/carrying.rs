@@ -9,8 +9,10 @@
 //! - `wanting`: the taker's side, which answers `Have`
 //! - `admission`: admission of envelopes to carry
 //! - `purging`: deletion of delivered envelopes
+//! - `drops`: the card drops that contacts hold for each other
 
 mod admission;
+mod drops;
 mod offering;
 mod purging;
 mod wanting;
@@ -51,6 +53,7 @@ pub(crate) struct Carrying {
     wants: Wants,
     /// True if some of the peers' remembered offers may have become acceptable.
     is_review_due: bool,
+    pub(crate) drops: drops::Drops,
 }
 
 /// Store-and-forward state of one link.
@@ -282,6 +285,7 @@ impl Mesh {
     /// Cleans up after a closed link and reschedules the transfers that were in flight on it.
     pub(crate) fn remove_carrying_link<R: Read>(&mut self, step: &mut Step<'_, R>, gone: LinkId) {
         self.carrying.per_link.remove(&gone);
+        self.carrying.drops.remove_link(gone);
         let Carrying { spreading, to_serve, .. } = &mut self.carrying;
         spreading.retain(|id, link| {
             let stays = *link != gone;

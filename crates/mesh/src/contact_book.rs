@@ -62,6 +62,11 @@ impl ContactBook {
                 known.consent = consent;
             }
         }
+        for (identity, state) in store.off_grid_states()? {
+            if let Some(known) = book.get_mut(&identity) {
+                known.off_grid = state;
+            }
+        }
         Ok(book)
     }
 
@@ -108,6 +113,11 @@ impl ContactBook {
     /// Sets a contact's name.
     pub(crate) fn set_name(&mut self, identity: &IdentityKey, name: &str) {
         self.contacts.set_name(identity, name);
+    }
+
+    /// Returns an accepted contact.
+    pub(crate) fn accepted(&self, identity: &IdentityKey) -> Option<&ContactState> {
+        self.get(identity).filter(|_| self.is_accepted(identity))
     }
 
     pub(crate) fn is_accepted(&self, identity: &IdentityKey) -> bool {

@@ -4,6 +4,8 @@
 mod card_broadcast;
 mod clone_detection;
 mod contacts;
+mod key_updates;
+mod obstacles;
 mod outgoing_requests;
 mod own_cards;
 mod problems;
@@ -13,12 +15,13 @@ mod requests;
 mod succession;
 
 use tortalk_keys::card::CardKind;
-use tortalk_model::{IdentityKey, MailboxKey, UnixMillis};
+use tortalk_model::{IdentityKey, MailboxKey, MonoMillis, UnixMillis};
 
 use crate::contact_book::ContactBook;
 use crate::store_read::Read;
 use card_broadcast::CardBroadcast;
 use clone_detection::CloneDetector;
+pub use obstacles::Obstacle;
 use own_cards::CardSigning;
 pub use problems::Problem;
 
@@ -35,6 +38,8 @@ pub(crate) struct ContactFlow {
     are_requests_examined: bool,
     /// When this profile was last found to be a copy.
     restored_at: Option<UnixMillis>,
+    /// When to look for contacts who lack our newest sealing key.
+    next_key_check: MonoMillis,
 }
 
 impl ContactFlow {
@@ -56,6 +61,7 @@ impl ContactFlow {
             exposed_mailbox: store.exposed_mailbox()?,
             are_requests_examined: false,
             restored_at: store.restored_at()?,
+            next_key_check: MonoMillis(0),
         })
     }
 }

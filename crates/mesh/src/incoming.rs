@@ -6,6 +6,7 @@
 
 mod actions;
 mod fetched;
+mod from_invites;
 mod from_peers;
 mod from_relays;
 mod receiving;

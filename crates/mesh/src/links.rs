@@ -1,13 +1,17 @@
 //! Connected peers: link lifecycle, admission (`admission`), what peers report about themselves
 //! (`hello`, `sent_card_seqs`), discovery and dialling (`discovery`, `hints`, `onions`), and
-//! envelope handover (`handover`, `direct_first`).
+//! envelope handover (`handover`, `direct_first`). `addresses` remembers where contacts were
+//! reached, `crowd` handles the limit on strangers, and `invites` the services of Tor invites.
 
+mod addresses;
 mod admission;
+mod crowd;
 mod direct_first;
 pub(crate) mod discovery;
 pub(crate) mod handover;
 mod hello;
 pub(crate) mod hints;
+mod invites;
 pub(crate) mod onions;
 mod peer_info;
 
@@ -19,6 +23,7 @@ use tortalk_keys::relay::OnionAddress;
 use tortalk_model::entropy::Entropy;
 use tortalk_model::limits::{STRANGER_OPENS_PER_S, UNACKED_ENVELOPES_MAX};
 use tortalk_model::{EnvelopeId, IdentityKey, InstanceId, MailboxKey, MonoMillis, Now, StoreId};
+use tortalk_records::OpenInvite;
 use tortalk_wire::Frame;
 
 use crate::clocks::PeerClock;
@@ -44,10 +49,13 @@ pub(crate) struct Links {
     acquainted: AcquaintanceCache,
     onions: Onions,
     direct_first: DirectFirst,
+    addresses: addresses::Addresses,
+    pub(crate) crowd: crowd::Crowd,
+    pub(crate) invites: invites::Invites,
 }
 
 impl Links {
-    pub(crate) fn new(own: InstanceId, onions: Onions) -> Self {
+    pub(crate) fn new(own: InstanceId, onions: Onions, invites: Vec<OpenInvite>) -> Self {
         Self {
             open: BTreeMap::new(),
             dials: Dials::default(),
@@ -56,6 +64,9 @@ impl Links {
             acquainted: AcquaintanceCache::default(),
             onions,
             direct_first: DirectFirst::default(),
+            addresses: addresses::Addresses::default(),
+            crowd: crowd::Crowd::default(),
+            invites: invites::Invites::load(invites),
         }
     }
 
@@ -181,6 +192,8 @@ pub(crate) struct Link {
     pub(crate) malformed: u32,
     /// True if the link is closing because of a protocol error.
     pub(crate) protocol_error: bool,
+    /// True once the dialled address is stored for the contact.
+    is_remembered: bool,
     pub(crate) state: LinkState,
 }
 
@@ -222,6 +235,7 @@ impl Link {
             push_open: None,
             malformed: 0,
             protocol_error: false,
+            is_remembered: false,
             state: LinkState::Active,
         }
     }
@@ -308,7 +322,7 @@ impl Mesh {
         people.into_values().collect()
     }
 
-    /// Admits a link and greets its peer, or closes it. Returns true if admitted.
+    /// Admits a link and greets its peer, or closes or parks it. Returns true if it is now in use.
     pub(crate) fn admit<R: Read>(&mut self, step: &mut Step<'_, R>, link: Link) -> bool {
         let id = link.id;
         if let Some(refusal) = self.admission_refusal(&link) {
@@ -320,8 +334,19 @@ impl Mesh {
             (Role::Initiator, Transport::Address(at)) => {
                 self.links.dials.answered(at, link.peer.instance_id)
             }
-            (Role::Initiator, Transport::Onion | Transport::Punched(_)) => {}
+            (Role::Initiator, _) => {}
         }
+        if self.is_full_for(&link) {
+            self.links.crowd.park(link);
+            return false;
+        }
+        self.establish(step, link);
+        true
+    }
+
+    /// Takes an admitted link into use and greets its peer.
+    fn establish<R: Read>(&mut self, step: &mut Step<'_, R>, link: Link) {
+        let id = link.id;
         let (identity, is_near) = (link.peer.identity, link.may_be_near());
         let first = !self.links.values().any(|other| other.peer.identity == identity);
         self.links.open.insert(id, link);
@@ -339,7 +364,6 @@ impl Mesh {
         self.prove_mailboxes(step, id);
         self.send_hello(step, id);
         step.ready.links.push(LinkAction::Send(id, Frame::Pull));
-        true
     }
 
     /// Removes a closed link and returns its peer's identity.

@@ -15,7 +15,7 @@ use crate::carrying::Carrying;
 use crate::clocks::OwnClock;
 use crate::contact_book::ContactBook;
 use crate::contact_flow::ContactFlow;
-use crate::input::{Command, Input, RequestId, Visibility};
+use crate::input::{Command, Input, RequestId, Transport, Visibility};
 use crate::keyring::{Keyring, Predecessor};
 use crate::links::hints::AddressSource;
 use crate::links::onions::Onions;
@@ -34,6 +34,9 @@ const TICK_MAX_MS: u64 = 60_000;
 /// The same while another node's clock differs from ours by more than [`CLOCK_DIFFERENCE_MS`].
 const TICK_WITH_WRONG_CLOCK_MS: u64 = 5_000;
 const CLOCK_DIFFERENCE_MS: u64 = 3_600_000;
+/// This many fill half of our quota at a carrier, and leave the rest for texts.
+const LARGE_PREVIEWS_PER_WEEK: u64 = 64;
+const WEEK: Duration = Duration::from_secs(7 * 24 * 3600);
 
 /// Configuration of the state machine, from the user's settings.
 #[derive(Debug, Clone)]
@@ -67,6 +70,7 @@ pub struct Mesh {
     pub(crate) entropy: Box<dyn Entropy + Send>,
     pub(crate) clock: OwnClock,
     pub(crate) strangers_opens: TokenBucket,
+    pub(crate) large_previews: TokenBucket,
     pub(crate) next_tick: MonoMillis,
     pub(crate) next_expiry: MonoMillis,
     pub(crate) contact_book: ContactBook,
@@ -96,7 +100,7 @@ impl Mesh {
         let contact_flow = ContactFlow::load(store, &mut contact_book, keyring.identity.public())?;
         let relays = Relays::load(&config.relays, store)?;
         let onions = Onions::load(contact_book.own_card(CardKind::Contact));
-        let links = Links::new(config.instance_id, onions);
+        let links = Links::new(config.instance_id, onions, store.open_invites()?);
         let messages = Messages::new(contact_book.ids(), store.next_due()?, Timers::load(store)?);
         let mut mesh = Self {
             keyring,
@@ -106,6 +110,7 @@ impl Mesh {
             entropy,
             clock: OwnClock::default(),
             strangers_opens: TokenBucket::per_second(STRANGERS_OPENS_PER_S),
+            large_previews: TokenBucket::per(WEEK, LARGE_PREVIEWS_PER_WEEK),
             next_tick: MonoMillis(0),
             next_expiry: MonoMillis(0),
             contact_book,
@@ -150,8 +155,15 @@ impl Mesh {
         let is_woken = matches!(input, Input::Tick);
         match input {
             Input::Started => self.started(&mut step)?,
-            Input::Copied(keyring) => self.start_as_copy(&mut step, keyring)?,
+            Input::Copied(keyring) => {
+                // The user may have closed them since the copy was made.
+                self.links.invites.close(&mut step, |_| true);
+                self.start_as_copy(&mut step, keyring)?;
+            }
             Input::Tick => self.tick(&mut step)?,
+            Input::LinkUp { link, role, peer, way: Transport::Invite, .. } => {
+                self.on_invite_link_up(&mut step, link, role, peer.identity)
+            }
             Input::LinkUp { link, role, peer, handshake_hash, way } => {
                 let own = self.links.own_instance_id();
                 self.on_link_up(
@@ -203,6 +215,7 @@ impl Mesh {
             }
             Input::Command(request, command) => self.command(&mut step, request, command)?,
             Input::Punch(input) => self.on_punch_input(&mut step, input),
+            Input::Networks(network) => self.on_networks(&mut step, network)?,
         }
         // Do this before the driver settles, so that store queries there include what is sealed
         // here.
@@ -210,6 +223,7 @@ impl Mesh {
         self.advance_messages(&mut step)?;
         self.track_onion_writes(&step);
         self.track_acquaintance_writes(&step);
+        self.carrying.drops.track_writes(&step);
         Ok(step.ready)
     }
 
@@ -228,6 +242,9 @@ impl Mesh {
         self.queue_offers_and_purges(&mut step)?;
         self.hand_over_backlogs(&mut step)?;
         self.make_receipts(&mut step);
+        self.announce_keys(&mut step);
+        self.carrying.drops.track_writes(&step);
+        self.exchange_drops(&mut step)?;
         self.spread(&mut step)?;
         self.review_punching(&mut step);
         self.serve_relays(&mut step)?;
@@ -236,6 +253,10 @@ impl Mesh {
         }
         self.track_onion_writes(&step);
         self.serve_onions(&mut step, Self::can_seal)?;
+        self.serve_invites(&mut step);
+        self.send_invite_requests(&mut step)?;
+        self.remember_addresses(&mut step);
+        self.links.crowd.close_overdue(&mut step);
         self.links.close_retired_links(&mut step);
         self.links.close_silent_links(&mut step);
         self.emit_acquaintances(&mut step);
@@ -254,7 +275,8 @@ impl Mesh {
             Visibility::Nobody => MonoMillis(u64::MAX),
             Visibility::Everyone | Visibility::Contacts => self.links.next_beacon(),
         };
-        let links = self.links.values().filter_map(Link::deadline).min();
+        let links = self.links.values().filter_map(Link::deadline);
+        let links = links.chain(self.invites_deadline()).chain(self.links.crowd.deadline()).min();
         let links = links.unwrap_or(MonoMillis(u64::MAX));
         let others = self.carrying_deadline().min(self.relays.deadline(now.mono));
         let others = self.punching.deadline().map_or(others, |due| due.min(others));
@@ -288,6 +310,7 @@ impl Mesh {
         self.expire_messages(step)?;
         self.links.wake(step.now.mono);
         self.wake_carrying(step);
+        self.redial_remembered(step)?;
         self.wake_own_cards(step);
         self.refresh_old_cards(step);
         self.wake_clone_detection(step)?;
@@ -298,6 +321,7 @@ impl Mesh {
             step.write(Write::Expire { before });
             self.carrying.mark_usage_stale();
             self.drop_old_requests(step);
+            self.expire_drops(step);
         }
         self.check_chains(step)
     }
@@ -360,6 +384,15 @@ impl Mesh {
             Command::SetConsent { contact, consent } => self.set_consent(step, &contact, consent),
             Command::Connect { contact } => self.connect(step, &contact),
             Command::Disconnect { contact } => self.disconnect(step, &contact),
+            Command::OpenInvite => self.open_invite(step),
+            Command::CloseInvite(public) => {
+                self.links.invites.close(step, |invite| invite.public == public);
+                Ok(Outcome::Done)
+            }
+            Command::ForgetAddress { ip, port } => {
+                self.forget_address(step, ip, port);
+                Ok(Outcome::Done)
+            }
             Command::SetPlacement { contact, placement } => {
                 step.write(Write::SetPlacement { contact, placement });
                 Ok(Outcome::Done)

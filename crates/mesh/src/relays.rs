@@ -30,7 +30,7 @@ mod clock;
 mod connections;
 mod deposit;
 mod epochs;
-mod own;
+pub(crate) mod own;
 mod pull;
 mod purging;
 mod signals;

@@ -54,6 +54,10 @@ pub mod label {
     pub const SIGN_RELAY_PULL: &[u8] = b"tortalk/v1/sign/relay-pull\0";
     /// A mailbox key's signature over the contents of its card drop.
     pub const SIGN_CARD_DROP: &[u8] = b"tortalk/v1/sign/card-drop\0";
+    /// A relay's signature over its TLS certificate.
+    pub const SIGN_RELAY_TLS: &[u8] = b"tortalk/v1/sign/relay-tls\0";
+    /// The token under which a contact holds a card drop.
+    pub const DROP_TOKEN: &[u8] = b"tortalk/v1/drop-token\0";
 
     /// The checksum of a recovery code.
     pub const RECOVERY_SUM: &[u8] = b"tortalk/v1/recovery-sum\0";
@@ -107,6 +111,8 @@ pub mod label {
         SIGN_RELAY_RECEIPT,
         SIGN_RELAY_PULL,
         SIGN_CARD_DROP,
+        SIGN_RELAY_TLS,
+        DROP_TOKEN,
         RECOVERY_SUM,
         RECOVERY_SEED,
         RECOVERY_HASH,

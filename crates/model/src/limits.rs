@@ -6,6 +6,7 @@ use core::time::Duration;
 
 pub mod files;
 pub mod nat;
+pub mod reach;
 pub mod relay;
 
 /// Layout number of the only envelope layout.
@@ -263,6 +264,10 @@ pub const FEATURE_WEB: usize = 7;
 pub const FEATURE_ACTIONS: usize = 8;
 /// Feature bit: the node can set up direct links through NATs (spec/nat.md).
 pub const FEATURE_NAT: usize = 9;
+/// The feature bit of a node that holds its contacts' card drops.
+pub const FEATURE_DROPS: usize = 10;
+/// The feature bit of a node that reads manifests with a large preview.
+pub const FEATURE_LARGE_PREVIEW: usize = 11;
 /// Maximum size of a reaction's emoji.
 pub const EMOJI_BYTES_MAX: usize = 64;
 /// The shortest lifetime of a disappearing message.

@@ -94,6 +94,8 @@ pub struct Egress {
     options: watch::Sender<Options>,
     /// True if one of the user's own relays is an onion service.
     onion_relay: watch::Sender<bool>,
+    /// True if the user wants Tor for people who are far away.
+    far_contacts: watch::Sender<bool>,
     tor: watch::Sender<Option<Tor>>,
     tor_status: watch::Sender<TorStatus>,
     circuits: watch::Sender<u64>,
@@ -121,6 +123,7 @@ impl Egress {
             leases: Leases::default(),
             options: watch::channel(options).0,
             onion_relay: watch::channel(false).0,
+            far_contacts: watch::channel(false).0,
             tor: watch::channel(None).0,
             tor_status: watch::channel(TorStatus::default()).0,
             circuits: watch::channel(0).0,
@@ -255,8 +258,7 @@ impl Egress {
     /// Returns the route to a relay.
     pub(crate) fn route(&self, authority: &Authority) -> Route {
         if let RelayHost::Onion(_) = authority.host() {
-            let uses_tor = self.is_strict() || *self.onion_relay.borrow();
-            return if uses_tor { Route::Tor } else { Route::Nowhere };
+            return if self.may_use_tor() { Route::Tor } else { Route::Nowhere };
         }
         if !self.is_strict() || self.is_local_host(authority) { Route::Direct } else { Route::Tor }
     }
@@ -272,10 +274,12 @@ impl Egress {
     pub(crate) async fn route_changed(&self, relay: &Authority, through_tor: bool) {
         let (mut strict, mut onion_relay) = (self.strict(), self.onion_relay.subscribe());
         let mut usable = self.usable().unwrap_or_else(|| watch::channel(Usable::default()).1);
+        let mut far_contacts = self.far_contacts();
         while (self.route(relay) == Route::Tor) == through_tor {
             tokio::select! {
                 _ = strict.changed() => {}
                 _ = onion_relay.changed() => {}
+                _ = far_contacts.changed() => {}
                 Ok(()) = usable.changed() => {}
             }
         }
@@ -373,6 +377,17 @@ impl Egress {
         let tor = self.current_tor().ok_or(ConnectError::NoTor)?;
         let to = Destination { host: onion_name::of_key(public), port };
         tor.connect_as_any(&to, &Credentials::generate(), client_secrets).await
+    }
+
+    /// Connects to an onion service that needs no client key.
+    pub(crate) async fn connect_public_onion(
+        &self,
+        public: &[u8; 32],
+        port: u16,
+    ) -> Result<socks::Stream, ConnectError> {
+        let tor = self.current_tor().ok_or(ConnectError::NoTor)?;
+        let to = Destination { host: onion_name::of_key(public), port };
+        tor.connect(&to, &Credentials::generate()).await
     }
 
     /// Returns a lease for an inbound connection, or `None` if the rules forbid it.

@@ -20,10 +20,10 @@ use tortalk_api::protocol::NetworkLine;
 use tortalk_keys::IdentitySecret;
 use tortalk_keys::relay::OnionAddress;
 use tortalk_link::x25519_public;
-use tortalk_mesh::{Access, Input};
+use tortalk_mesh::{Access, Input, OpenInvite, Transport};
 use tortalk_profile::OnionKeys;
 use tortalk_tor::Tor;
-use tortalk_tor::service::{Service, ServiceState};
+use tortalk_tor::service::{PublicService, Service, ServiceState};
 use tortalk_tor::state::{State, TorInstance};
 
 use crate::clock::ClockOffset;
@@ -45,11 +45,16 @@ const SETUP_RETRY: Duration = Duration::from_secs(60);
 pub struct Onions {
     keys: watch::Sender<Option<OnionKeys>>,
     access: watch::Sender<Access>,
+    invites: watch::Sender<Vec<OpenInvite>>,
 }
 
 impl Default for Onions {
     fn default() -> Self {
-        Self { keys: watch::channel(None).0, access: watch::channel(Access::Nobody).0 }
+        Self {
+            keys: watch::channel(None).0,
+            access: watch::channel(Access::Nobody).0,
+            invites: watch::Sender::default(),
+        }
     }
 }
 
@@ -57,6 +62,11 @@ impl Onions {
     /// Sets the clients that are authorised for our service.
     pub fn set_access(&self, access: Access) {
         self.access.send_replace(access);
+    }
+
+    /// Sets the Tor invites whose services run.
+    pub fn set_invites(&self, invites: Vec<OpenInvite>) {
+        self.invites.send_replace(invites);
     }
 
     /// Supplies the profile's keys.
@@ -120,6 +130,8 @@ impl OnionServiceTask {
         let mut strict = self.links.egress().strict();
         let mut upheavals = Disruptions::since_now(&self.links);
         let mut save_data = self.links.save_data();
+        let mut far_contacts = self.links.egress().far_contacts();
+        let (mut invites, mut invite_door) = (self.onions.invites.subscribe(), None);
         let (mut worked, mut was_saving) = (false, None);
         let mut door: Option<(TorInstance, OnionListener)> = None;
         loop {
@@ -137,10 +149,9 @@ impl OnionServiceTask {
                     self.send_input(Input::Tor { works: true }).await;
                 }
             }
-            // With Safety off, Tor runs only for the user's relays. Every card names a service, so
-            // all contacts would be dialled otherwise.
-            let is_strict = *strict.borrow_and_update();
-            let works = can_link && keys.is_some() && is_strict;
+            // Tor may be running only for the user's relays.
+            let is_allowed = *strict.borrow_and_update() | *far_contacts.borrow_and_update();
+            let works = can_link && keys.is_some() && is_allowed;
             if core::mem::replace(&mut worked, works) != works {
                 self.send_input(Input::Tor { works }).await;
             }
@@ -148,21 +159,33 @@ impl OnionServiceTask {
                 && door.as_ref().is_none_or(|(of, _)| *of != which)
             {
                 // Close the old listener first, since both may use the same address.
-                drop(door.take());
-                door = self.open_listener(&which).await.map(|door| (which, door));
+                drop((door.take(), invite_door.take()));
+                door = self.open_listener(&which, Transport::Onion).await.map(|door| (which, door));
             }
             // req: TOR-70
-            let is_wanted = is_strict && !is_saving;
+            let is_wanted = is_allowed && !is_saving;
             let access = accesses.borrow_and_update().clone();
             if let (Some(keys), Some((_, door))) = (&keys, &door) {
                 tor.offer(service_for(keys, door, access).filter(|_| is_wanted));
             }
-            let lacks = can_link && (keys.is_none() || door.is_none());
+            let mut open = invites.borrow_and_update().clone();
+            open.retain(|_| is_allowed);
+            if let Some((which, _)) = &door
+                && invite_door.is_none()
+                && !open.is_empty()
+            {
+                invite_door = self.open_listener(which, Transport::Invite).await;
+            }
+            let lacks_door = door.is_none() || (invite_door.is_none() && !open.is_empty());
+            tor.offer_public(invite_services(open, invite_door.as_ref()));
+            let lacks = can_link && (keys.is_none() || lacks_door);
             tokio::select! {
                 Ok(()) = states.changed() => {}
                 Ok(()) = given.changed() => {}
                 Ok(()) = accesses.changed() => {}
                 Ok(()) = strict.changed() => {}
+                Ok(()) = far_contacts.changed() => {}
+                Ok(()) = invites.changed() => {}
                 Ok(()) = save_data.changed() => {}
                 () = upheavals.next() => {
                     tor.retry_now();
@@ -174,15 +197,25 @@ impl OnionServiceTask {
         }
     }
 
-    async fn open_listener(&self, which: &TorInstance) -> Option<OnionListener> {
+    async fn open_listener(&self, which: &TorInstance, way: Transport) -> Option<OnionListener> {
         let opened = match (which, self.listen) {
-            (TorInstance::Private, _) => OnionListener::in_folder(&self.links, &self.folder).await,
-            (TorInstance::Running { .. }, Some(address)) => {
-                OnionListener::bind_tcp(&self.links, address).await
+            (TorInstance::Private, _) => {
+                OnionListener::in_folder(&self.links, &self.folder, way).await
+            }
+            (TorInstance::Running { .. }, Some(mut address)) => {
+                // A fixed port can be allowed in a firewall.
+                if way == Transport::Invite {
+                    address.set_port(address.port().wrapping_add(1));
+                }
+                OnionListener::bind_tcp(&self.links, address, way).await
             }
             (TorInstance::Running { .. }, None) => {
-                OnionListener::bind_tcp(&self.links, SocketAddr::new(Ipv4Addr::LOCALHOST.into(), 0))
-                    .await
+                OnionListener::bind_tcp(
+                    &self.links,
+                    SocketAddr::new(Ipv4Addr::LOCALHOST.into(), 0),
+                    way,
+                )
+                .await
             }
         };
         opened
@@ -264,6 +297,13 @@ fn client_auth_capable(state: &State) -> Option<TorInstance> {
         State::Working { which } => Some(which.clone()),
         _ => None,
     }
+}
+
+fn invite_services(open: Vec<OpenInvite>, door: Option<&OnionListener>) -> Vec<PublicService> {
+    let service = |invite: OpenInvite| {
+        Some(PublicService::new(invite.seed, DEFAULT_PORT, door?.address.clone()))
+    };
+    open.into_iter().filter_map(service).collect()
 }
 
 /// Builds our service, authorised for the allowed contacts and for ourselves.

@@ -44,7 +44,7 @@ pub fn check(settings: &Settings, dir: &Path, tor: Option<&TorLine>) -> Vec<Issu
     let mut audit = Audit { settings, issues: Vec::new() };
     audit.tor_choice(dir, tor);
     audit.tor_ports(tor);
-    audit.tor_without_safety();
+    audit.tor_without_safety(dir);
     audit.save_data(dir);
     audit.relays();
     audit.peers();
@@ -55,7 +55,11 @@ pub fn check(settings: &Settings, dir: &Path, tor: Option<&TorLine>) -> Vec<Issu
 /// Returns the state in which a node would find Tor, if it needs Tor and none would be available.
 /// For use while no node is running.
 pub async fn missing_tor(settings: &Settings, dir: &Path) -> Option<TorLine> {
-    if !settings.server.safety_mode && !relays::has_onion(&relays::own_relays(settings)) {
+    let extra = ExtraSettings::load(&dir.join(SETTINGS_FILE)).unwrap_or_default();
+    if extra.far_contacts != Some(true)
+        && !settings.server.safety_mode
+        && !relays::has_onion(&relays::own_relays(settings))
+    {
         return None;
     }
     tor_options(settings, dir).find_obstacle().await.as_ref().map(crate::driver::tor_line)
@@ -153,12 +157,15 @@ impl Audit<'_> {
     }
 
     /// `tor_socks` and `bridges` look like protection, but do not switch Safety on.
-    fn tor_without_safety(&mut self) {
+    fn tor_without_safety(&mut self, dir: &Path) {
         let Settings { server, tor, .. } = self.settings;
         if server.safety_mode {
             return;
         }
-        let effect = if relays::has_onion(&relays::own_relays(self.settings)) {
+        let extra = ExtraSettings::load(&dir.join(SETTINGS_FILE)).unwrap_or_default();
+        let effect = if extra.far_contacts == Some(true) {
+            "applies only to onion services"
+        } else if relays::has_onion(&relays::own_relays(self.settings)) {
             "applies only to onion relays"
         } else {
             "has no effect"

@@ -8,6 +8,7 @@ mod direct_links;
 mod effects;
 mod host;
 mod links;
+mod peers;
 mod relays;
 mod safety;
 mod settings;
@@ -98,6 +99,8 @@ pub(crate) struct EngineContext {
     /// The host's networks; `None` without a network.
     pub(crate) networks: Option<Networks>,
     pub(crate) onions: Arc<Onions>,
+    /// Publishes the addresses in `network.peers`.
+    pub(crate) peers: watch::Sender<Vec<tortalk_settings::HostPort>>,
     pub(crate) transfers: Transfers,
     pub(crate) about: NodeInfo,
 }
@@ -119,6 +122,8 @@ pub(crate) struct NodeDriver {
     claims: Claims,
     /// The Tor settings have changed and apply to the next Tor instance.
     tor_change_pending: bool,
+    /// The setting `tor.far_contacts`.
+    far_contacts: Option<bool>,
     table: LinkTable,
     attempts: tortalk_net::punch::Attempts,
     /// The STUN servers in the settings.
@@ -167,6 +172,7 @@ impl EventLoop {
             unsaved: unsaved::UnsavedChanges::default(),
             claims: Claims::default(),
             tor_change_pending: false,
+            far_contacts: None,
             table: LinkTable::default(),
             attempts: Default::default(),
             stun_servers: Vec::new(),

@@ -203,7 +203,7 @@ impl Node {
                 listen: listen_address(&settings),
             };
             helpers.push(tokio::spawn(follower.run()));
-            let (peers, to_engine) = (settings.network.peers, context.to_self.clone());
+            let (peers, to_engine) = (context.peers.subscribe(), context.to_self.clone());
             helpers.push(tokio::spawn(neighbourhood::report_static_peers(peers, to_engine, links)));
         }
         let (clock, phase) = (context.clock.clone(), context.phase.clone());
@@ -344,6 +344,7 @@ impl Parts {
             safety,
             networks: None,
             onions: Arc::default(),
+            peers: watch::channel(settings.network.peers.clone()).0,
             transfers: transfers.clone(),
             about: NodeInfo { dir: profile.dir().to_owned(), port, started_at },
         };

@@ -3,6 +3,7 @@
 use core::fmt;
 use core::net::IpAddr;
 
+use tortalk_model::limits::reach::REQUESTS_PER_CARRIER_MAX;
 use tortalk_model::limits::{REQUESTS_PER_ADDRESS_MAX, REQUESTS_PER_RELAY_MAX};
 use tortalk_model::{IdentityKey, MessageId, RelayKey, SignedHash, UnixMillis};
 
@@ -47,6 +48,10 @@ pub enum RequestSource {
     Address(IpAddr),
     /// A relay.
     Relay(RelayKey),
+    /// The onion service of any of our Tor invites.
+    Invite,
+    /// A contact who carried it.
+    Carrier(IdentityKey),
 }
 
 impl RequestSource {
@@ -55,7 +60,8 @@ impl RequestSource {
         match self {
             // req: REQ-18
             Self::Address(_) => REQUESTS_PER_ADDRESS_MAX,
-            Self::Relay(_) => REQUESTS_PER_RELAY_MAX,
+            Self::Relay(_) | Self::Invite => REQUESTS_PER_RELAY_MAX,
+            Self::Carrier(_) => REQUESTS_PER_CARRIER_MAX,
         }
     }
 }

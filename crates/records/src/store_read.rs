@@ -307,6 +307,39 @@ pub trait Read {
         Ok(Vec::new())
     }
 
+    /// Returns the states for delivery without a relay that differ from the default.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn off_grid_states(&self) -> Result<Vec<(IdentityKey, crate::OffGridState)>, Self::Error> {
+        Ok(Vec::new())
+    }
+
+    /// Returns the open Tor invites, oldest first.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn open_invites(&self) -> Result<Vec<crate::OpenInvite>, Self::Error> {
+        Ok(Vec::new())
+    }
+
+    /// Like [`Self::to_spread`], for our own envelopes with `ttl` 0 that neither their recipient
+    /// nor a relay has stored.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn to_spread_late(
+        &self,
+        _peer: &IdentityKey,
+        _after: Option<EnvelopeId>,
+        _limit: usize,
+    ) -> Result<Vec<EnvelopeId>, Self::Error> {
+        Ok(Vec::new())
+    }
+
     /// Returns the value last written by [`crate::Write::MailboxExposed`].
     ///
     /// # Errors

@@ -262,6 +262,15 @@ pub enum Write {
         /// The new setting.
         consent: Consent,
     },
+    /// Sets a contact's state for delivery without a relay. [`Write::DropContact`] resets it.
+    PutOffGridState {
+        /// The contact.
+        contact: IdentityKey,
+        /// The new state.
+        state: crate::OffGridState,
+    },
+    /// Replaces the list of open Tor invites.
+    PutOpenInvites(Vec<crate::OpenInvite>),
 }
 
 /// Our own signed cards, encoded.
@@ -507,7 +516,7 @@ pub struct HeldEnvelope {
 }
 
 impl HeldEnvelope {
-    /// Returns true if the envelope is for an intro mailbox. Such envelopes are never carried.
+    /// Returns true if the envelope is for an intro mailbox. Such envelopes have `ttl` 0.
     pub const fn is_for_stranger(&self) -> bool {
         // Envelopes for contact mailboxes have a stamp. Carried ones are kept as received.
         self.stamp.is_empty() && !matches!(self.purpose, Purpose::Carried)

@@ -162,6 +162,7 @@ pub(crate) async fn serve_all(
         let connections = incoming::listen(listener, gate.clone());
         match tls {
             Some(tls) => {
+                relay.vouch_for(&tls);
                 let connections = incoming::encrypt(connections, tls);
                 servers.serve(connections, |stream| stream.get_ref().0.origin()).await
             }

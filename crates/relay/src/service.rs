@@ -7,8 +7,9 @@ use tokio::sync::Semaphore;
 use tonic::{Request, Response, Status, Streaming};
 use tortalk_keys::RelaySecret;
 use tortalk_keys::relay::Authority;
+use tortalk_keys::relay_proof::tls;
 use tortalk_model::limits::relay::{CARD_LIFE, PURGE_KEYS_MAX};
-use tortalk_rpc::admission::invite_code;
+use tortalk_rpc::admission::{invite_code, set_tls_proof};
 use tortalk_rpc::v1::relay_service_server::RelayService;
 use tortalk_rpc::{BodyError, CardDrop, InfoQuestion, PurgeKeys, PutCard, requested_mailbox, v1};
 use tortalk_webserver::Site;
@@ -24,6 +25,7 @@ use crate::rules::access::Access;
 use crate::rules::config::{Bounds, Config};
 use crate::rules::info;
 use crate::rules::limit::Limit;
+use crate::server::Tls;
 use crate::service::cluster::Follower;
 use crate::service::limits::RateLimiters;
 use crate::service::outbox::Outbox;
@@ -91,6 +93,7 @@ pub(crate) struct Shared {
     sending: Arc<Semaphore>,
     blobs: OnceLock<Arc<blobs::Blobs>>,
     web_app: OnceLock<Arc<Site>>,
+    tls: OnceLock<Tls>,
 }
 
 /// The writer thread. It exits when the last handle to the relay is dropped.
@@ -179,6 +182,7 @@ impl Relay {
             sending: semaphore(SENDING_BYTES),
             blobs: OnceLock::new(),
             web_app: OnceLock::new(),
+            tls: OnceLock::new(),
             bounds: bounds.clone(),
             config: RwLock::new(Arc::new(config)),
         };
@@ -208,6 +212,11 @@ impl Relay {
     /// Serves the web app on every listener. Call it once, before serving.
     pub fn serve_web_app(&self, site: Site) {
         self.shared.web_app.get_or_init(|| Arc::new(site));
+    }
+
+    /// Signs this acceptor's certificate in each answer to `GetInfo`.
+    pub(crate) fn vouch_for(&self, tls: &Tls) {
+        self.shared.tls.get_or_init(|| tls.clone());
     }
 
     pub(crate) fn web_app(&self) -> Option<Arc<Site>> {
@@ -284,6 +293,11 @@ impl RelayService for Relay {
             .map(|info| {
                 let mut response = Response::new(info.into());
                 shared.access.operator.write(response.metadata_mut());
+                // req: RLY-96
+                if let Some(certificate) = shared.tls.get().map(Tls::certificate) {
+                    let proof = tls::sign(&shared.secret, &question.nonce, &certificate);
+                    set_tls_proof(response.metadata_mut(), proof.as_bytes());
+                }
                 response
             })
             .map_err(|error| match error {

@@ -9,6 +9,7 @@ const INVITE_CODE_KEY: &str = "tortalk-invite";
 const CONTACT_KEY: &str = "tortalk-contact-bin";
 const TERMS_KEY: &str = "tortalk-terms-bin";
 const STUN_PORTS_KEY: &str = "tortalk-stun-ports";
+const TLS_PROOF_KEY: &str = "tortalk-tls-proof-bin";
 
 /// Maximum length of the operator's contact details, and of the terms.
 pub const OPERATOR_TEXT_BYTES_MAX: usize = 512;
@@ -126,6 +127,16 @@ impl Operator {
             }
         }
     }
+}
+
+/// Adds the relay's signature over its TLS certificate to the response to `GetInfo`.
+pub fn set_tls_proof(metadata: &mut MetadataMap, signature: &[u8; 64]) {
+    metadata.insert_bin(TLS_PROOF_KEY, BinaryMetadataValue::from_bytes(signature));
+}
+
+/// Returns the unverified signature that [`set_tls_proof`] has added.
+pub fn tls_proof(metadata: &MetadataMap) -> Option<[u8; 64]> {
+    metadata.get_bin(TLS_PROOF_KEY)?.to_bytes().ok()?[..].try_into().ok()
 }
 
 #[cfg(test)]

@@ -16,7 +16,7 @@ use tortalk_model::bytes::{LayoutError, Reader, Writer};
 use tortalk_model::entropy::{Entropy, array};
 use tortalk_model::hash::label::CARD_DROP;
 use tortalk_model::limits::relay::CARD_BLOB_SIZES;
-use tortalk_model::{IdentityKey, MailboxKey};
+use tortalk_model::{IdentityKey, MailboxKey, hash};
 use zeroize::Zeroizing;
 
 const LAYOUT: u8 = 1;
@@ -103,6 +103,13 @@ pub fn seal_forwarding(
     let card_seq = card.seq().min((1 << CARD_SEQ_BITS) - 1);
     let seq = FORWARDING | u64::from(changes) << CARD_SEQ_BITS | card_seq;
     (seq, seal_with_seq(card, seq, mailbox, read_key, entropy))
+}
+
+/// Returns the token under which the contact `holder` keeps a drop. Only those who have the read
+/// key can compute it, and it is of no use at any other holder.
+// req: CAR-41
+pub fn token(read_key: &[u8; 32], mailbox: &MailboxKey, holder: &IdentityKey) -> [u8; 32] {
+    hash::keyed(read_key, hash::label::DROP_TOKEN, &[mailbox.as_bytes(), holder.as_bytes()])
 }
 
 /// Returns true if a drop with this sequence holds a forwarding card.

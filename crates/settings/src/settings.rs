@@ -42,7 +42,7 @@ pub(crate) const SCHEMA: Schema = &[
         ],
     ),
     ("server", &["url", "safety_mode", "tor_socks"]),
-    ("tor", &["control", "listen", "bridges", "transports", "save_data"]),
+    ("tor", &["control", "listen", "bridges", "transports", "save_data", "far_contacts"]),
     ("user", &["username"]),
     ("messages", &["read_receipts", "request_receipts"]),
     ("files", &["auto_download"]),
@@ -75,6 +75,9 @@ pub struct Settings {
 pub struct ExtraSettings {
     /// `save_data` under `[tor]`: keep no idle links over Tor, and rely on a relay instead.
     pub save_data: bool,
+    /// `far_contacts` under `[tor]`: use Tor for people who are far away, even with Safety off.
+    /// `None` until the user has been asked.
+    pub far_contacts: Option<bool>,
     /// `auto_download` under `[files]`: fetch contacts' small files without being asked.
     pub auto_download: bool,
     /// `invite` under `[[relays]]`: the relays that have an invite code.
@@ -85,7 +88,13 @@ pub struct ExtraSettings {
 
 impl Default for ExtraSettings {
     fn default() -> Self {
-        Self { save_data: false, auto_download: true, invite_codes: Vec::new(), stun: Vec::new() }
+        Self {
+            save_data: false,
+            far_contacts: None,
+            auto_download: true,
+            invite_codes: Vec::new(),
+            stun: Vec::new(),
+        }
     }
 }
 
@@ -258,12 +267,13 @@ impl Settings {
         settings.read_person(&mut file);
         let invite_codes = settings.read_relays(&mut file);
         let save_data = file.read("tor", "save_data", FLAG, flag).unwrap_or_default();
+        let far_contacts = file.read("tor", "far_contacts", FLAG, flag);
         let auto_download = file.read("files", "auto_download", FLAG, flag).unwrap_or(true);
         const STUN: &str = "a list of at most 4 host:port such as [\"stun.example:3478\"]";
         let stun = file.read("network", "stun", STUN, |v| or_none(v, |v| list(v, 4, peer)));
         let stun = stun.unwrap_or_default();
         file.finish()?;
-        Ok((settings, ExtraSettings { save_data, auto_download, invite_codes, stun }))
+        Ok((settings, ExtraSettings { save_data, far_contacts, auto_download, invite_codes, stun }))
     }
 
     /// Resolves relative paths against `folder`.

@@ -32,6 +32,24 @@ pub struct HostPort {
 #[error("expected a host and a port, such as 192.168.1.7:45454 or [fe80::1]:45454")]
 pub struct HostPortError;
 
+impl HostPort {
+    /// Parses a peer's address as a user types it: the port is optional, and so are the brackets of
+    /// an IPv6 address without a port.
+    ///
+    /// # Errors
+    ///
+    /// If the text is no such address.
+    pub fn parse_peer(typed: &str, default_port: u16) -> Result<Self, HostPortError> {
+        let typed = typed.trim();
+        let forms = [
+            typed.to_owned(),
+            format!("{typed}:{default_port}"),
+            format!("[{typed}]:{default_port}"),
+        ];
+        forms.iter().find_map(|form| peer(form).ok()).ok_or(HostPortError)
+    }
+}
+
 impl FromStr for HostPort {
     type Err = HostPortError;
 

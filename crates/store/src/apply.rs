@@ -10,7 +10,7 @@ use crate::reads::column_of_limit;
 use crate::rows;
 use crate::sealed_column::{ColumnAad, Table};
 use crate::store::{
-    ADOPTED, CARD_OWED, CARDS, EXPOSED, KNOWN_UNTIL, RELAY_EPOCHS, RELAYS, RESTORED, Store,
+    ADOPTED, CARD_OWED, CARDS, EXPOSED, INVITES, KNOWN_UNTIL, RELAY_EPOCHS, RELAYS, RESTORED, Store,
 };
 
 impl Store {
@@ -87,6 +87,8 @@ impl Store {
             Write::ReplaceOutgoing(message) => self.replace_outgoing(message),
             Write::PutRepairState { contact, state } => self.put_contact_meta(contact, state),
             Write::PutConsent { contact, consent } => self.put_contact_meta(contact, consent),
+            Write::PutOffGridState { contact, state } => self.put_contact_meta(contact, state),
+            Write::PutOpenInvites(invites) => self.put_meta(INVITES, &rows::open_invites(invites)),
             Write::MailboxExposed(mailbox) => self.put_meta(EXPOSED, &rows::mailbox(mailbox)),
             Write::RestoredAt(at) => self.put_meta(RESTORED, &rows::time(*at)),
             Write::PutAction { action, targets } => self.put_action(action, targets),
@@ -125,6 +127,7 @@ impl Store {
     fn drop_contact(&mut self, identity: &IdentityKey) -> Result<(), StoreError> {
         self.put_contact_meta(identity, &RepairState::default())?;
         self.put_contact_meta(identity, &tortalk_records::Consent::default())?;
+        self.put_contact_meta(identity, &tortalk_records::OffGridState::default())?;
         let Some(person) = self.db.person(identity)? else { return Ok(()) };
         self.db.execute("DELETE FROM contact WHERE person = ?1", [person])?;
         Ok(())

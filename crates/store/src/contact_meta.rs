@@ -1,8 +1,8 @@
-//! Values that few contacts have: repair states, and consents to direct links. Each is a row of
-//! `meta` that is named after the contact's `person` id. Earlier versions ignore these rows.
+//! Optional values of a contact: the repair state, the consent to direct links and the off-grid
+//! state. Each is a row of `meta` that is named after the contact's `person` id.
 
 use tortalk_model::IdentityKey;
-use tortalk_records::{Consent, RepairState};
+use tortalk_records::{Consent, OffGridState, RepairState};
 
 use crate::error::StoreError;
 use crate::rows::{self, MalformedRow, Plaintext};
@@ -39,6 +39,18 @@ impl ContactMeta for Consent {
 
     fn decode(bytes: &[u8]) -> Result<Self, MalformedRow> {
         rows::read_consent(bytes)
+    }
+}
+
+impl ContactMeta for OffGridState {
+    const PREFIX: &str = "off-grid ";
+
+    fn encode(&self) -> Result<Plaintext, StoreError> {
+        Ok(rows::off_grid_state(self))
+    }
+
+    fn decode(bytes: &[u8]) -> Result<Self, MalformedRow> {
+        rows::read_off_grid_state(bytes)
     }
 }
 

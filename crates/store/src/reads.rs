@@ -19,8 +19,8 @@ use crate::evidence::Proofs;
 use crate::messages::{Direction, Fixed, MessageRow, message_columns, seen_aad, unopened_aad};
 use crate::sealed_column::{ColumnAad, Table};
 use crate::store::{
-    ADOPTED, CARD_OWED, CARDS, EXPOSED, KNOWN_UNTIL, RELAY_EPOCHS, RELAYS, RESTORED, Store, meta,
-    meta_aad,
+    ADOPTED, CARD_OWED, CARDS, EXPOSED, INVITES, KNOWN_UNTIL, RELAY_EPOCHS, RELAYS, RESTORED,
+    Store, meta, meta_aad,
 };
 use crate::{actions, rows, timers};
 
@@ -49,6 +49,10 @@ const PENDING: &str = "SELECT envelope_id FROM envelope
 
 const TO_SPREAD: &str = "SELECT envelope_id FROM envelope
     WHERE spreads = 1 AND id > ?1 AND person != ?2
+        AND NOT EXISTS (SELECT 1 FROM handed WHERE envelope = envelope.id AND peer = ?2)
+    ORDER BY id LIMIT ?3";
+const TO_SPREAD_LATE: &str = "SELECT envelope_id FROM envelope
+    WHERE carried = 0 AND spreads = 0 AND at_relay = 0 AND pending = 1 AND id > ?1 AND person != ?2
         AND NOT EXISTS (SELECT 1 FROM handed WHERE envelope = envelope.id AND peer = ?2)
     ORDER BY id LIMIT ?3";
 const CARRIED_FOR: &str = "SELECT envelope_id FROM envelope
@@ -401,6 +405,28 @@ impl Read for Store {
         self.read_contact_meta()
     }
 
+    fn off_grid_states(
+        &self,
+    ) -> Result<Vec<(IdentityKey, tortalk_records::OffGridState)>, StoreError> {
+        self.read_contact_meta()
+    }
+
+    fn open_invites(&self) -> Result<Vec<tortalk_records::OpenInvite>, StoreError> {
+        let Some(sealed) = meta(&self.db, INVITES)? else { return Ok(Vec::new()) };
+        meta_aad(INVITES).open(&self.db.key, &sealed, rows::read_open_invites)
+    }
+
+    fn to_spread_late(
+        &self,
+        peer: &IdentityKey,
+        after: Option<EnvelopeId>,
+        limit: usize,
+    ) -> Result<Vec<EnvelopeId>, StoreError> {
+        let peer = self.db.person(peer)?.unwrap_or(NO_PERSON);
+        let params = (self.row_after(after)?, peer, column_of_limit(limit));
+        self.db.rows(TO_SPREAD_LATE, params, |row| row.get(0).map(EnvelopeId::from_bytes))
+    }
+
     fn exposed_mailbox(&self) -> Result<Option<MailboxKey>, StoreError> {
         let Some(sealed) = meta(&self.db, EXPOSED)? else { return Ok(None) };
         meta_aad(EXPOSED).open(&self.db.key, &sealed, rows::read_mailbox).map(Some)
@@ -481,6 +507,7 @@ mod tests {
             (NEXT_DUE, "delivery_due"),
             (PENDING, "envelope_pending"),
             (TO_SPREAD, "envelope_spreads"),
+            (TO_SPREAD_LATE, "envelope_late"),
             (CARRIED_FOR, "envelope_mailbox"),
             (CARRIED, "envelope_carried"),
             (PURGED_BY, "envelope_purge"),

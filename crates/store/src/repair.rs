@@ -22,8 +22,8 @@ use crate::put_messages::is_receipt;
 use crate::rows::{self, IncomingState, OutgoingState};
 use crate::schema::SCHEMA;
 use crate::store::{
-    ADOPTED, CARD_OWED, CARDS, EXPOSED, ID_KEY, KNOWN_UNTIL, PROOFS_DELETED_UP_TO, RELAY_EPOCHS,
-    RELAYS, RESTORED, STORE, Store, meta, meta_aad,
+    ADOPTED, CARD_OWED, CARDS, EXPOSED, ID_KEY, INVITES, KNOWN_UNTIL, PROOFS_DELETED_UP_TO,
+    RELAY_EPOCHS, RELAYS, RESTORED, STORE, Store, meta, meta_aad,
 };
 use crate::timers;
 use crate::upgrade::{self, KeyCheck};
@@ -157,6 +157,7 @@ impl Store {
             KNOWN_UNTIL,
             CARD_OWED,
             EXPOSED,
+            INVITES,
             RESTORED,
             PROOFS_DELETED_UP_TO,
         ] {
@@ -189,6 +190,7 @@ impl Store {
         self.drop_damaged_rows(|store| store.contacts().map(drop))?;
         self.drop_damaged_contact_meta::<tortalk_records::RepairState>()?;
         self.drop_damaged_contact_meta::<tortalk_records::Consent>()?;
+        self.drop_damaged_contact_meta::<tortalk_records::OffGridState>()?;
         self.drop_damaged_rows(|store| store.requests().map(drop))?;
         let came = self.drop_damaged_messages()?;
         for message in self.ids("SELECT message FROM attachment")? {

@@ -7,6 +7,7 @@
 mod attachments;
 mod conversations;
 mod messages;
+mod reach;
 
 use core::net::IpAddr;
 
@@ -34,6 +35,7 @@ pub(crate) use messages::{
     incoming_type, outgoing, outgoing_state, read_incoming, read_incoming_state, read_outgoing,
     read_outgoing_state,
 };
+pub(crate) use reach::{off_grid_state, open_invites, read_off_grid_state, read_open_invites};
 
 /// The version of every layout in this file.
 const ROW_LAYOUT: u8 = 1;
@@ -238,6 +240,8 @@ pub(crate) fn request(request: &ContactRequest) -> Plaintext {
         RequestSource::Address(IpAddr::V4(address)) => writer.u8(4).raw(&address.octets()),
         RequestSource::Address(IpAddr::V6(address)) => writer.u8(6).raw(&address.octets()),
         RequestSource::Relay(relay) => writer.u8(8).raw(relay.as_bytes()),
+        RequestSource::Invite => writer.u8(9),
+        RequestSource::Carrier(carrier) => writer.u8(10).raw(carrier.as_bytes()),
     })
 }
 
@@ -259,6 +263,8 @@ pub(crate) fn read_request(
                 4 => RequestSource::Address(reader.array::<4>("address")?.into()),
                 6 => RequestSource::Address(reader.array::<16>("address")?.into()),
                 8 => RequestSource::Relay(RelayKey::from_bytes(reader.array("relay")?)),
+                9 => RequestSource::Invite,
+                10 => RequestSource::Carrier(IdentityKey::from_bytes(reader.array("carrier")?)),
                 _ => return Err(MalformedRow),
             },
         })

@@ -21,4 +21,5 @@ const MIGRATIONS: &[Migration] = &[
     Migration { number: 5, sql: include_str!("../migrations/0005_conversations.sql") },
     Migration { number: 6, sql: include_str!("../migrations/0006_conversations_finish.sql") },
     Migration { number: 7, sql: include_str!("../migrations/0007_attachments.sql") },
+    Migration { number: 8, sql: include_str!("../migrations/0008_reach.sql") },
 ];

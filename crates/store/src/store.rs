@@ -401,6 +401,8 @@ pub(crate) const KNOWN_UNTIL: &str = "key known until";
 pub(crate) const EXPOSED: &str = "exposed";
 /// The time at which the profile was last found to be a copy.
 pub(crate) const RESTORED: &str = "restored";
+/// The open Tor invites.
+pub(crate) const INVITES: &str = "invites";
 
 pub(crate) fn meta(db: &Db, name: &'static str) -> Result<Option<Vec<u8>>, StoreError> {
     db.row("SELECT sealed FROM meta WHERE name = ?1", [name], |row| row.get(0))

@@ -1,6 +1,7 @@
 //! Lifecycle of a private Tor process.
 
 pub(crate) mod bridges;
+mod bundled;
 pub(crate) mod folder;
 pub(crate) mod program;
 mod torrc;
@@ -12,7 +13,7 @@ use std::process::Stdio;
 use std::time::Duration;
 
 use tokio::io::{AsyncRead, AsyncReadExt as _};
-use tokio::process::{Child, Command};
+use tokio::process::Child;
 use tokio::sync::watch;
 use tokio::time::{self, Instant};
 
@@ -100,7 +101,7 @@ impl PrivateTor {
         fs::write(&torrc, torrc::torrc(&folder, bridges, kept)).map_err(at(&torrc))?;
         // Otherwise Tor reads the system's defaults, which are meant for another Tor.
         fs::write(&defaults, "").map_err(at(&defaults))?;
-        let mut command = Command::new(program);
+        let mut command = bundled::command(program);
         command
             .arg("-f")
             .arg(folder.path_for_tor(&torrc))
@@ -109,20 +110,12 @@ impl PrivateTor {
             // req: TOR-31
             .args(["__OwningControllerProcess", &std::process::id().to_string()])
             .current_dir(&root)
-            .stdin(Stdio::null())
             .stdout(Stdio::piped())
-            .stderr(Stdio::piped())
-            .kill_on_drop(true);
-        // Tor Browser's binary ships with its own libraries.
-        #[cfg(target_os = "linux")]
-        if let Some(bundle) = program.parent().filter(|folder| folder.ends_with("TorBrowser/Tor")) {
-            command.env("LD_LIBRARY_PATH", bundle);
-        }
+            .stderr(Stdio::piped());
         // Deliver Ctrl-C only to this process, which then stops Tor gracefully.
         #[cfg(unix)]
         command.process_group(0);
-        #[cfg(windows)]
-        command.creation_flags(CREATE_NO_WINDOW);
+
         let mut child = command.spawn().map_err(at(program))?;
         let (say, said) = watch::channel(String::new());
         if let Some(output) = child.stdout.take() {
@@ -200,9 +193,6 @@ impl PrivateTor {
         if said.is_empty() { "it exited without any output".into() } else { said }
     }
 }
-
-#[cfg(windows)]
-const CREATE_NO_WINDOW: u32 = 0x0800_0000;
 
 /// Links transport binaries whose path contains a space into Tor's working directory, because Tor
 /// splits the transport line at spaces.

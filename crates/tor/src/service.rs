@@ -1,6 +1,7 @@
 //! The onion service that an application offers.
 
 pub(crate) mod announce;
+pub(crate) mod public;
 
 use std::fmt;
 
@@ -30,6 +31,17 @@ pub struct Service {
 impl fmt::Debug for Service {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("Service").field("port", &self.port).finish_non_exhaustive()
+    }
+}
+
+/// An onion service without client authorisation, which anyone who knows its name can reach.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct PublicService(Service);
+
+impl PublicService {
+    /// Describes a service; the arguments are the fields of [`Service`].
+    pub const fn new(seed: Zeroizing<[u8; 32]>, port: u16, target: PortAddress) -> Self {
+        Self(Service { seed, port, target, clients: Vec::new() })
     }
 }
 

@@ -19,6 +19,7 @@ use crate::private::bridges::Bridges;
 use crate::progress::Progress;
 use crate::service::ServiceState;
 use crate::service::announce::PublishedService;
+use crate::service::public::PublicServices;
 use crate::state::{StallReason, State, TorInstance};
 use crate::supervisor::{HandleInputs, StatusPublisher, Timeouts, TorEndpoints, TorRequest};
 
@@ -63,8 +64,11 @@ pub(crate) struct Session<'a> {
     timeouts: &'a Timeouts,
     progress: Progress,
     service: PublishedService,
+    public: PublicServices,
     /// True if the desired service has yet to be sent to Tor.
     needs_offer: bool,
+    /// The same for the public services.
+    needs_public_offer: bool,
     /// Callers waiting for the result of a descriptor lookup.
     searches: Vec<oneshot::Sender<bool>>,
     /// True if a stream through this Tor has succeeded.
@@ -101,7 +105,9 @@ impl<'a> Session<'a> {
             timeouts: times,
             progress: Progress::default(),
             service,
+            public: PublicServices::default(),
             needs_offer: is_owed,
+            needs_public_offer: true,
             searches: Vec::new(),
             has_carried: false,
             is_filtered: false,
@@ -119,6 +125,7 @@ impl<'a> Session<'a> {
             SessionEnd::Gone
         });
         self.status.service(ServiceState::None);
+        self.status.public.send_replace(Vec::new());
         over
     }
 
@@ -131,6 +138,10 @@ impl<'a> Session<'a> {
             // req: TOR-46
             if self.needs_offer {
                 self.offer(wishes).await?;
+            }
+            if core::mem::take(&mut self.needs_public_offer) {
+                let wanted = wishes.public.borrow_and_update().clone();
+                self.public.offer(&self.control, &wanted).await?;
             }
             if until_look == 0 {
                 self.poll_status().await?;
@@ -170,6 +181,7 @@ impl<'a> Session<'a> {
                         Err(_) => future::pending().await,
                     }
                 }
+                Ok(()) = wishes.public.changed() => self.needs_public_offer = true,
                 wish = wishes.requests.recv() => {
                     if !self.handle_request(wish).await? {
                         return Ok(SessionEnd::Gone);
@@ -262,6 +274,7 @@ impl<'a> Session<'a> {
             return self.on_circuit_event(circuit);
         }
         if text.starts_with("HS_DESC ") {
+            self.public.on_event(event);
             if self.service.on_event(event) {
                 self.found(true);
             }
@@ -305,6 +318,7 @@ impl<'a> Session<'a> {
             }
         });
         self.status.service(self.service.state());
+        self.status.public.send_replace(self.public.up());
     }
 
     /// Nudges a stalled private Tor, which backs off after each failure and does not notice when
@@ -357,7 +371,11 @@ impl<'a> Session<'a> {
                     self.control.command("SIGNAL RELOAD".to_owned()).await?;
                 }
             }
-            Some(TorRequest::Announce) => self.needs_offer = !self.has_persistent_service(),
+            Some(TorRequest::Announce) => {
+                self.needs_offer = !self.has_persistent_service();
+                self.public.offer(&self.control, &[]).await?;
+                self.needs_public_offer = true;
+            }
             Some(TorRequest::Find(answer)) => {
                 self.searches.push(answer);
                 if !self.service.find(&self.control).await? {

@@ -19,7 +19,7 @@ use crate::private::bridges::{BridgeError, Bridges};
 use crate::private::folder::{Folder, FolderError, Ports};
 use crate::private::program::Programs;
 use crate::private::{PrivateTor, StartError};
-use crate::service::{Service, ServiceState};
+use crate::service::{PublicService, Service, ServiceState};
 use crate::session::{Session, SessionEnd, Tor, listeners};
 use crate::state::{Missing, NetworkState, StallReason, State, TorInstance};
 use crate::{Options, PortAddress};
@@ -181,6 +181,7 @@ pub(crate) enum TorRequest {
 pub(crate) struct StatusPublisher {
     pub(crate) state: watch::Sender<State>,
     pub(crate) service: watch::Sender<ServiceState>,
+    pub(crate) public: watch::Sender<Vec<[u8; 32]>>,
     pub(crate) endpoints: watch::Sender<TorEndpoints>,
 }
 
@@ -222,6 +223,7 @@ fn set<T: PartialEq>(channel: &watch::Sender<T>, value: T) {
 #[derive(Debug)]
 pub(crate) struct HandleInputs {
     pub(crate) service: watch::Receiver<Option<Service>>,
+    pub(crate) public: watch::Receiver<Vec<PublicService>>,
     pub(crate) requests: mpsc::Receiver<TorRequest>,
 }
 
@@ -361,6 +363,7 @@ impl TorSupervisor {
     ) -> Result<AttemptOutcome, Missing> {
         let program = self.system.programs.tor().filter(|_| self.system.may_start);
         let program = program.ok_or_else(|| self.system.missing())?;
+        let program = self.system.programs.prefer_newer(program).await;
         let Options { bridges, transports, folder, kept, .. } = &self.options;
         let mut bridges = match Bridges::new(bridges, transports, &self.system.programs) {
             Ok(bridges) => bridges,

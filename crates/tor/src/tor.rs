@@ -13,7 +13,7 @@ use zeroize::Zeroizing;
 use crate::control::Control;
 use crate::onion_name;
 use crate::private::PersistentService;
-use crate::service::{Service, ServiceState};
+use crate::service::{PublicService, Service, ServiceState};
 use crate::socks::{self, ConnectError, Credentials, Destination, Stream};
 use crate::state::{NetworkState, State};
 use crate::supervisor::{
@@ -63,6 +63,8 @@ pub struct Tor(Arc<Handle>);
 struct Handle {
     ended: watch::Sender<bool>,
     wanted: watch::Sender<Option<Service>>,
+    public: watch::Sender<Vec<PublicService>>,
+    public_up: watch::Receiver<Vec<[u8; 32]>>,
     requests: mpsc::Sender<TorRequest>,
     state: watch::Receiver<State>,
     service: watch::Receiver<ServiceState>,
@@ -92,17 +94,28 @@ impl Tor {
         let (state, now) = watch::channel(State::Looking);
         let (service, service_now) = watch::channel(ServiceState::None);
         let (way, way_now) = watch::channel(TorEndpoints::Pending);
-        let board = StatusPublisher { state, service, endpoints: way };
+        let (public, wants_public) = watch::channel(Vec::new());
+        let (published, public_up) = watch::channel(Vec::new());
+        let board = StatusPublisher { state, service, public: published, endpoints: way };
         let keeper = TorSupervisor {
             options,
             system,
             timeouts: times,
             status: board,
-            inputs: HandleInputs { service: wants, requests: asked },
+            inputs: HandleInputs { service: wants, public: wants_public, requests: asked },
         };
         tokio::spawn(keeper.run(ends));
         let (state, service, way) = (now, service_now, way_now);
-        Self(Arc::new(Handle { ended, wanted, requests: wishes, state, service, endpoints: way }))
+        Self(Arc::new(Handle {
+            ended,
+            wanted,
+            public,
+            public_up,
+            requests: wishes,
+            state,
+            service,
+            endpoints: way,
+        }))
     }
 
     /// Subscribes to the state of Tor.
@@ -198,6 +211,17 @@ impl Tor {
             *wanted = service;
             is_new
         });
+    }
+
+    /// Sets the onion services without client authorisation, replacing the previous ones.
+    pub fn offer_public(&self, services: Vec<PublicService>) {
+        self.0.public.send_replace(services);
+    }
+
+    /// Returns true if Tor works and has published the public service with this key.
+    pub fn is_published(&self, public: &[u8; 32]) -> bool {
+        matches!(*self.0.state.borrow(), State::Working { .. })
+            && self.0.public_up.borrow().contains(public)
     }
 
     /// Returns true if Tor can fetch our service's descriptor as a client would (TOR-52). That does

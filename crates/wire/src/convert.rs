@@ -5,6 +5,7 @@ use core::num::NonZeroU16;
 use prost::Message as _;
 use tortalk_model::UnixMillis;
 
+use crate::drops::DropFrame;
 use crate::files::FileFrame;
 use crate::frame::{Frame, FrameType};
 use crate::frames::{
@@ -106,6 +107,7 @@ pub(crate) fn encode_body(frame: &Frame, out: &mut Vec<u8>) {
         }
         .encode(out),
         Frame::File(frame) => frame.encode_body(out),
+        Frame::Drop(frame) => frame.encode_body(out),
     };
     done.expect("a vector grows as far as it must");
 }
@@ -157,6 +159,7 @@ pub(crate) fn decode_body(kind: FrameType, body: &[u8]) -> Option<Result<Frame, 
             read("Want", body, |p: proto::Want| envelope_ids("Want", &p.ids)).map(Frame::Want)
         }
         FrameType::PURGE => read("Purge", body, purge).map(Frame::Purge),
+        _ if let Some(frame) = DropFrame::decode_body(kind, body) => frame.map(Frame::Drop),
         _ => FileFrame::decode_body(kind, body)?.map(Frame::File),
     };
     Some(frame)

@@ -3,6 +3,7 @@
 use core::fmt;
 
 use crate::convert;
+use crate::drops::DropFrame;
 use crate::files::FileFrame;
 use crate::frames::{
     Ack, Auth, Bye, Card, EnvelopeIds, Hello, Mailboxes, Msg, Ping, Pong, PurgeKeys, Push,
@@ -49,6 +50,19 @@ impl FrameType {
     pub const FILE_PIECE: Self = Self(0x8061);
     /// Ends a request for pieces.
     pub const FILE_STOP: Self = Self(0x8062);
+    /// The sender's card drops, for the receiver to hold.
+    pub const DROP_PUT: Self = Self(0x0011);
+    /// Asks for card drops.
+    pub const DROP_WANT: Self = Self(0x0012);
+    /// One card drop that was asked for.
+    pub const DROP_FOUND: Self = Self(0x0013);
+
+    /// The types that need the feature bit for card drops, with their names.
+    pub const DROPS: [(Self, &'static str); 3] = [
+        (Self::DROP_PUT, "DropPut"),
+        (Self::DROP_WANT, "DropWant"),
+        (Self::DROP_FOUND, "DropFound"),
+    ];
 
     /// The types that need the feature bit for attachments, with their names.
     pub const FILES: [(Self, &'static str); 3] = [
@@ -86,6 +100,7 @@ impl FrameType {
         Self::ALL
             .into_iter()
             .chain(Self::FILES)
+            .chain(Self::DROPS)
             .find(|&(kind, _)| kind == self)
             .map(|(_, name)| name)
     }
@@ -141,6 +156,8 @@ pub enum Frame {
     Purge(PurgeKeys),
     /// Part of a file transfer.
     File(FileFrame),
+    /// About the card drops that contacts hold for each other.
+    Drop(DropFrame),
 }
 
 impl Frame {
@@ -163,6 +180,7 @@ impl Frame {
             Self::Want(_) => FrameType::WANT,
             Self::Purge(_) => FrameType::PURGE,
             Self::File(frame) => frame.frame_type(),
+            Self::Drop(frame) => frame.frame_type(),
         }
     }
 

@@ -14,6 +14,7 @@ pub mod call;
 mod compat;
 mod convert;
 mod decoder;
+mod drops;
 mod files;
 pub mod frame;
 mod frames;
@@ -23,6 +24,7 @@ pub use beacon::{BEACON_VERSION, Beacon, BeaconError};
 pub use bounded::{BoundedBytes, LengthError};
 pub use convert::{BodyError, FieldError};
 pub use decoder::{FrameDecoder, FrameError};
+pub use drops::{DropFrame, TokenDrop};
 pub use files::{FileFrame, FileStopReason, FileWant, PieceBytes};
 pub use frame::{Frame, FrameType};
 pub use frames::{

@@ -1,5 +1,7 @@
 //! `frame.json`, `file-frame.json` and `beacon.json` in `spec/vectors`.
 
+#[path = "vectors/drops.rs"]
+mod drops;
 #[path = "vectors/files.rs"]
 mod files;
 
@@ -145,6 +147,7 @@ fn describe(frame: &Frame) -> Value {
             json!({ "keys": keys.collect::<Vec<_>>() })
         }
         Frame::File(frame) => files::describe(frame),
+        Frame::Drop(frame) => drops::describe(frame),
         Frame::Pull | Frame::End => json!({}),
     };
     fields["frame"] = frame.frame_type().name().into();

@@ -68,8 +68,11 @@ pub(crate) fn check_gossip_ttl(
             continue;
         }
         let held = store.envelope(&envelope.id()).map_err(|e| internal_error(&e))?;
+        // An origin gives late copies (CAR-38).
+        let is_own =
+            held.as_ref().is_some_and(|held| held.purpose != tortalk_mesh::Purpose::Carried);
         let ttl = held.map_or(0, |held| held.ttl);
-        if ttl == 0 || msg.ttl != ttl - 1 {
+        if (ttl == 0 && !is_own) || msg.ttl != ttl.saturating_sub(1) {
             let seen = format!("spread with ttl {}, but stored with {ttl}", msg.ttl);
             return Err(CheckFailure::new(Invariant::NoSpreadAtZero, seen));
         }

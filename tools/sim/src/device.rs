@@ -103,6 +103,8 @@ pub(crate) struct Device {
     onion: Option<onions::OnionIdentity>,
     /// Clients authorised to connect to its onion service.
     pub(crate) access: Access,
+    /// The onion services of its open invites.
+    pub(crate) invites: Vec<[u8; 32]>,
 }
 
 /// The part of a user command that is needed to handle its response.
@@ -165,6 +167,7 @@ impl Device {
             tor: person.tor,
             onion: None,
             access: Access::Nobody,
+            invites: Vec::new(),
         })
     }
 
@@ -323,6 +326,7 @@ impl Device {
 
     /// Stops the process, losing uncommitted writes and pending input.
     pub(crate) fn stop(&mut self) {
+        self.invites.clear();
         self.running = None;
         self.asleep = false;
         self.linked.clear();

@@ -48,6 +48,7 @@ pub mod stalls;
 pub mod swarm;
 pub mod time;
 mod trace;
+pub mod travels;
 mod violation;
 mod world;
 

@@ -18,6 +18,7 @@ use std::time::Instant;
 use clap::{ArgGroup, Parser};
 use tortalk_sim::life::Case;
 use tortalk_sim::scenarios::Scenario;
+use tortalk_sim::travels::{Tally, Travels};
 use tortalk_sim::{Outcome, Plan, TraceRetention, measured, shrink, swarm};
 
 use life_report::Run;
@@ -29,7 +30,7 @@ use life_report::Run;
     // Options that a script appends override ours.
     args_override_self = true,
     group(ArgGroup::new("one").args(["seed", "case"])),
-    group(ArgGroup::new("mode").args(["table", "waits", "life", "pairs", "case"]))
+    group(ArgGroup::new("mode").args(["table", "waits", "life", "pairs", "case", "travels"]))
 )]
 struct Arguments {
     /// Number of seeds
@@ -57,6 +58,9 @@ struct Arguments {
     /// Sample life events from the seeds: changes of keys, backups, relays and contacts
     #[arg(long)]
     life: bool,
+    /// Run 90 days of people who move between networks without a relay
+    #[arg(long)]
+    travels: bool,
     /// Sample message actions from the seeds, mixed with life events and failures. With --pairs:
     /// run the pairs that have an action
     #[arg(long, conflicts_with_all = ["table", "waits", "life", "case"])]
@@ -113,6 +117,7 @@ fn main() -> ExitCode {
     let arguments = Arguments::parse();
     let held = match (arguments.life_run(), arguments.seed) {
         (Some(run), _) => run_one(&run.plan(), &run.options(), &arguments),
+        _ if arguments.travels => run_travels(&arguments),
         _ if arguments.table => print_metrics(arguments.seed.unwrap_or(1)),
         (None, Some(seed)) => run_one_seed(seed, &arguments),
         _ if arguments.waits.is_some() => stall_report::run_scenarios(&arguments),
@@ -293,6 +298,21 @@ fn print_plan(plan: &Plan) {
         println!("  {at} {incident:?}");
     }
     println!("  {} healed", plan.heal_at);
+}
+
+fn run_travels(arguments: &Arguments) -> bool {
+    let mut tally = Tally::default();
+    let seeds = arguments
+        .seed
+        .map_or(arguments.from..arguments.from + arguments.seeds, |seed| seed..seed + 1);
+    for seed in seeds {
+        if let Err(violation) = Travels::villages(seed).run(seed, &mut tally) {
+            println!("seed {seed}: {violation}");
+            return false;
+        }
+    }
+    println!("{tally}");
+    true
 }
 
 #[cfg(test)]

@@ -25,6 +25,8 @@ pub mod disk;
 pub mod executable;
 mod group;
 pub mod hex;
+#[cfg(target_os = "linux")]
+pub mod hosts;
 mod memory;
 pub mod namespace;
 #[cfg(unix)]

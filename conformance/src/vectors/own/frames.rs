@@ -88,6 +88,13 @@ fn written(frame: &Frame) -> Value {
         Frame::FilePiece(m) => {
             json!({"file_id": hex(&m.file_id), "index": m.index, "data_start": hex(&m.data[..4])})
         }
+        Frame::DropPut(m) => {
+            json!({"tokens": Vec::from_iter(m.drops.iter().map(|drop| hex(&drop.token)))})
+        }
+        Frame::DropWant(m) => {
+            json!({"tokens": Vec::from_iter(m.tokens.iter().map(|token| hex(token)))})
+        }
+        Frame::DropFound(m) => json!({"tokens": [hex(&m.token)]}),
         Frame::FileStop(m) => {
             let is_paused = m.reason() == FileStopReason::Paused;
             let reason = if is_paused { "PAUSED" } else { "UNAVAILABLE" };

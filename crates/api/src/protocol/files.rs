@@ -27,6 +27,10 @@ pub struct FileLine {
     pub duration_ms: u32,
     /// True if `read_file` returns a preview: a small picture or a waveform.
     pub has_preview: bool,
+    /// True if that preview is a readable version of a picture, sent because its pieces had no
+    /// route.
+    #[serde(default, skip_serializing_if = "core::ops::Not::not")]
+    pub large_preview: bool,
     /// True if the content is part of the message, so that it has no transfer of its own.
     #[serde(default)]
     pub inline: bool,
@@ -175,6 +179,10 @@ pub struct FileMedia {
     pub duration_ms: u32,
     /// In base64: a JPEG or PNG of at most 12 KiB, or a waveform with one byte per bar.
     pub preview: String,
+    /// In base64: a JPEG or PNG of at most 56 KiB, which replaces `preview` if only carriers can
+    /// reach the recipient.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub large_preview: String,
 }
 
 /// The limits that apply to a file for one recipient.

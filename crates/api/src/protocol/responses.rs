@@ -5,7 +5,8 @@ use serde_json::Value;
 
 use super::{
     ChatLine, ContactProblem, ConversationLine, Diagnosis, DirectLink, FileLimits, MessageLine,
-    PhonesLine, Request, Safety, SettingsLine, StorageLine, TimelineItem, Unreached, Visible,
+    PhonesLine, Request, Routes, Safety, SettingsLine, StorageLine, TimelineItem, TorInvite,
+    Unreached, Visible,
 };
 
 /// The response to a successful [`Request`].
@@ -154,6 +155,10 @@ pub enum Response {
         /// The current state.
         link: DirectLink,
     },
+    /// Response to `routes`.
+    Routes(Routes),
+    /// Response to `open_invite`.
+    TorInvite(TorInvite),
 }
 
 /// A node's status.
@@ -419,7 +424,7 @@ pub struct RequestedLine {
     pub sent_at: u64,
     /// The time it was stored locally.
     pub stored_at: u64,
-    /// The address that it came from, or `relay`.
+    /// The address that it came from, or `relay`, `invite` or `carrier`.
     pub from: String,
 }
 
@@ -554,6 +559,9 @@ impl Response {
                 Self::Storage { conversations: from_value::<Storage>(ok)?.conversations }
             }
             Request::Phones | Request::SetPhones { .. } => Self::Phones(from_value(ok)?),
+            Request::Routes => Self::Routes(from_value(ok)?),
+            Request::OpenInvite => Self::TorInvite(from_value(ok)?),
+            Request::CloseInvite { .. } => Self::Done {},
             Request::Status => Self::Status(from_value(ok)?),
             Request::Diagnose => Self::Diagnosis(from_value(ok)?),
             Request::Address | Request::RenewAddress => Self::Address(from_value(ok)?),
@@ -619,6 +627,8 @@ impl Response {
             Request::Settings
             | Request::Set { .. }
             | Request::AddRelay { .. }
+            | Request::AddPeer { .. }
+            | Request::RemovePeer { .. }
             | Request::RemoveRelay { .. } => Self::Settings(from_value(ok)?),
             Request::History { .. } => {
                 Self::History { messages: from_value::<History>(ok)?.messages }

@@ -87,6 +87,10 @@ pub(crate) struct Save {
     #[arg(long, value_name = "WHO", conflicts_with = "ids")]
     pub(crate) all: Option<String>,
 
+    /// Save the small version that came with a picture, without waiting for the full one
+    #[arg(long, conflicts_with = "all")]
+    pub(crate) preview: bool,
+
     /// The folder, which is created if needed [default: your download folder]
     #[arg(long, value_name = "DIR")]
     pub(crate) to: Option<PathBuf>,

@@ -98,6 +98,19 @@ impl Chat<'_, '_> {
         {
             self.sink.notice(&strings::contacts::problem(problem))?;
         }
+        Ok(self.explain_route().await?)
+    }
+
+    /// Says why messages have no route, unless the chat has just said so.
+    pub(super) async fn explain_route(&mut self) -> Result<(), Failure> {
+        let Ok(Response::Routes(routes)) = self.link.request(Request::Routes).await else {
+            return Ok(());
+        };
+        let now = routes.waiting.into_iter().find(|one| one.identity == self.contact.identity);
+        if let Some(why) = now.as_ref().filter(|_| now != self.no_route) {
+            self.sink.notice(&strings::routes::no_route(why))?;
+        }
+        self.no_route = now;
         Ok(())
     }
 

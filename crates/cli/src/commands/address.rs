@@ -33,6 +33,9 @@ const TOR_RETRY: Duration = Duration::from_secs(10);
 const POLL_INTERVAL: Duration = Duration::from_millis(50);
 
 pub(crate) async fn address(context: &Context, args: &args::Address) -> Result<(), Failure> {
+    if args.tor {
+        return super::invites::open(context, args).await;
+    }
     let renews = Cell::new(args.new);
     let asked = context.with_network_if_needed(async |session, reach| {
         // Renew only once, even if the closure runs twice.
@@ -92,7 +95,8 @@ impl OwnInvite {
             return Ok(());
         }
         let line = format!(
-            "{} To be reachable from elsewhere, add a relay: `tortalk relays --help`",
+            "{} For someone far away, use `tortalk address --tor`, or add a relay: `tortalk \
+             relays --help`",
             self.local_reach
         );
         out.line(&out.paint(Style::Faint, &line))

@@ -6,7 +6,10 @@ use tokio::time::{Instant, timeout_at};
 use tortalk_client::session::{EventStream, Reach, Session, SessionError};
 use tortalk_node::control::client::ClientError;
 use tortalk_node::control::event::NodeEvent;
-use tortalk_node::control::protocol::{ContactLine, DeliveryState, ErrorKind, Request, Response};
+use tortalk_node::control::protocol::{
+    ContactLine, DeliveryState, ErrorKind, NoRoute, NoRouteReason, Request, Response,
+};
+use tortalk_node::invite::Invite;
 
 use crate::args::Add;
 use crate::context::{Attempt, Context};
@@ -37,6 +40,8 @@ pub(super) struct Added {
     pub(super) request: RequestStatus,
     /// The URLs of the invite's relays that the node has adopted.
     pub(super) adopted: Vec<String>,
+    /// Why the request has no route, if the user can do something about it.
+    pub(super) no_route: Option<NoRoute>,
 }
 
 /// Adds a contact. One given by digits must be nearby, and is searched for.
@@ -54,6 +59,14 @@ pub(super) async fn add(context: &Context, add: &Add) -> Result<Added, Failure> 
             }
             contact => contact?,
         };
+        if Invite::find(&add.address).is_ok_and(|invite| invite.service().is_some())
+            && session
+                .no_route(&contact.identity)
+                .await
+                .is_some_and(|why| why.reason == NoRouteReason::NeedsTor)
+        {
+            super::tor::ask_once(session, context.out).await?;
+        }
         let asked = if contact.has_card && !has_pending_request(session, &contact).await? {
             RequestStatus::Unnecessary
         } else if session.is_running() {
@@ -65,7 +78,16 @@ pub(super) async fn add(context: &Context, add: &Add) -> Result<Added, Failure> 
         };
         let mut adopted = adopted_relays(session).await?;
         adopted.retain(|url| !earlier.contains(url));
-        Ok(Attempt::Complete(Ok(Added { contact, request: asked, adopted })))
+        let no_route = session.no_route(&contact.identity).await.filter(|why| {
+            matches!(
+                why.reason,
+                NoRouteReason::LocalInvite
+                    | NoRouteReason::InviteExpired
+                    | NoRouteReason::NeedsTor
+                    | NoRouteReason::Invisible
+            )
+        });
+        Ok(Attempt::Complete(Ok(Added { contact, request: asked, adopted, no_route })))
     });
     added.await?
 }

@@ -100,7 +100,8 @@ async fn remove(
 
 /// Adds a contact and explains what must happen before the two can talk.
 async fn add_contact(context: &Context, add: &Add) -> Result<(), Failure> {
-    let Added { contact, request: asked, adopted } = contact_request::add(context, add).await?;
+    let Added { contact, request: asked, adopted, no_route } =
+        contact_request::add(context, add).await?;
     let out = context.out;
     if out.is_json() {
         return out.object(&contact);
@@ -144,7 +145,10 @@ async fn add_contact(context: &Context, add: &Add) -> Result<(), Failure> {
                 .to_owned()
         }
     };
-    out.line(&out.paint(Style::Faint, &line))
+    out.line(&out.paint(Style::Faint, &line))?;
+    no_route.iter().try_for_each(|why| {
+        out.line(&out.paint(Style::Waiting, &format!("Note: {}", strings::routes::no_route(why))))
+    })
 }
 
 /// Explains why a contact got a different name than requested.

@@ -8,13 +8,16 @@ use tortalk_node::control::protocol::{NearbyLine, Request, Response};
 use crate::args;
 use crate::context::Context;
 use crate::exit::Failure;
-use crate::output::{Output, Style};
+use crate::output::{Output, Style, warn};
 use crate::text;
 
 pub(crate) async fn nearby(context: &Context, args: &args::Nearby) -> Result<(), Failure> {
     let answer = context.with_node(Reach::Network, async |session| {
         if !session.is_running() {
             tokio::time::sleep(Duration::from_secs(args.wait)).await;
+        }
+        if session.routes().await?.is_some_and(|routes| routes.nearby_incomplete) {
+            warn("this network is crowded, so some people may be missing: their invites work");
         }
         Ok(session.request(Request::Nearby).await?)
     });

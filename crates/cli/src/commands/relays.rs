@@ -19,6 +19,9 @@ use crate::text;
 /// Time to retry an unreachable relay, which may have only just been started.
 const STARTUP_GRACE: Duration = Duration::from_secs(3);
 
+const LAST_RELAY: &str = "That was your last relay: people who are far away now reach you only \
+                          through mutual contacts, or while both are online with `tortalk tor on`.";
+
 pub(crate) async fn relays(context: &Context, command: Option<Relays>) -> Result<(), Failure> {
     match command.unwrap_or(Relays::List) {
         Relays::List => list(context).await,
@@ -26,12 +29,20 @@ pub(crate) async fn relays(context: &Context, command: Option<Relays>) -> Result
             add(context, RelayUrl::with_default_scheme(&url), insecure).await
         }
         Relays::Remove { url } => {
-            context.request(Request::RemoveRelay { url }).await?;
+            let remove = async |session: &Session| {
+                session.request(Request::RemoveRelay { url }).await?;
+                Ok(session.routes().await?)
+            };
+            let left = context.with_node(Reach::Profile, remove).await?;
             let out = context.out;
             if out.is_json() {
                 return out.object(&json!({}));
             }
-            out.line("Relay removed. Messages still stored there will not be fetched.")
+            out.line("Relay removed. Messages still stored there will not be fetched.")?;
+            if left.is_some_and(|left| !left.has_relay) {
+                out.line(LAST_RELAY)?;
+            }
+            Ok(())
         }
     }
 }

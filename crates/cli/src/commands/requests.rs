@@ -70,7 +70,11 @@ fn lines(out: Output, request: &RequestedLine) -> Vec<String> {
             &format!(
                 "{}, from {}",
                 time_format::day_and_time(request.stored_at),
-                text::one_line(&request.from)
+                text::one_line(match &*request.from {
+                    "invite" => "your Tor invite",
+                    "carrier" => "a mutual contact",
+                    from => from,
+                })
             )
         ),
     )];

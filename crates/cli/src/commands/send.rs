@@ -13,8 +13,8 @@ use tortalk_client::strings;
 use tortalk_media::Worker;
 use tortalk_node::control::event::NodeEvent;
 use tortalk_node::control::protocol::{
-    ActionSupport, ContactProblem, DeliveryState, ErrorKind, MessageLine, NOTE_TO_SELF, Queued,
-    Request, RequestError, Response,
+    ActionSupport, ContactProblem, DeliveryState, ErrorKind, MessageLine, NOTE_TO_SELF, NoRoute,
+    Queued, Request, RequestError, Response,
 };
 
 use super::text_argument;
@@ -123,7 +123,12 @@ async fn report(
     let state = sent.delivery_state();
     let delivered = state.is_delivered() || state == DeliveryState::Saved;
     let problem = recipient.problem.as_ref().filter(|_| !delivered);
-    let remedy = problem.map(strings::contacts::problem);
+    // Without a wait, no route has been looked for.
+    let remedy = if wait == 0 || delivered {
+        problem.map(strings::contacts::problem)
+    } else {
+        recipient.remedy()
+    };
     recipient.warn(out)?;
     if let Some(reason) = plain_text.filter(|_| !out.is_json()) {
         let name = text::one_line(&recipient.name);
@@ -204,6 +209,7 @@ struct Recipient {
     /// True if a second identity has used their recovery code, until they are next verified.
     is_claimed: bool,
     problem: Option<ContactProblem>,
+    no_route: Option<NoRoute>,
 }
 
 impl Recipient {
@@ -218,7 +224,23 @@ impl Recipient {
         let problem = problems.into_iter().find(|problem| problem.identity == message.identity);
         let claimed = session.claimed_contacts().await.unwrap_or_default();
         let is_claimed = claimed.iter().any(|contact| contact.identity == message.identity);
-        Self { name: message.name.clone(), has_card, identity_before, is_claimed, problem }
+        Self {
+            name: message.name.clone(),
+            has_card,
+            identity_before,
+            is_claimed,
+            problem,
+            no_route: session.no_route(&message.identity).await,
+        }
+    }
+
+    /// Returns why messages may not arrive, and what would help.
+    fn remedy(&self) -> Option<String> {
+        let route = self.no_route.as_ref().map(strings::routes::no_route);
+        let lines = Vec::from_iter(
+            route.into_iter().chain(self.problem.as_ref().map(strings::contacts::problem)),
+        );
+        (!lines.is_empty()).then(|| lines.join("; "))
     }
 
     /// Prints the warnings about their key.

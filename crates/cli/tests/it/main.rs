@@ -28,6 +28,7 @@ mod relays;
 mod released;
 mod released_build;
 mod repair;
+mod routes;
 mod safety;
 mod talking;
 mod typed_secrets;

@@ -1,12 +1,13 @@
 //! Reports the contacts whom messages may not reach.
 
-use tortalk_node::control::protocol::ProblemKind;
+use tortalk_node::control::protocol::{NoRouteReason, ProblemKind};
 
 use super::{Check, Findings, says};
 use crate::session::Session;
 use crate::strings;
 
 pub(super) async fn check(session: &Session, found: &mut Findings) {
+    check_routes(session, found).await;
     // A store that cannot be read is reported by the check of the messages.
     for problem in session.problems().await.unwrap_or_default() {
         let (line, who) = (strings::contacts::problem(&problem), problem.name.as_str());
@@ -27,6 +28,31 @@ pub(super) async fn check(session: &Session, found: &mut Findings) {
             | ProblemKind::NoOnionAddress
             | ProblemKind::RelaysUnreachable => found.wrong(Check::Contacts, said),
             // The contact may only be offline, and any stranger can make a claim.
+            _ => found.note(Check::Contacts, said),
+        }
+    }
+}
+
+async fn check_routes(session: &Session, found: &mut Findings) {
+    for waiting in session.routes().await.ok().flatten().unwrap_or_default().waiting {
+        let (line, who) = (strings::routes::no_route(&waiting), waiting.name.as_str());
+        let said = match waiting.reason {
+            NoRouteReason::LocalInvite => says!("route-local-invite", "{line}", name = who),
+            NoRouteReason::InviteExpired => says!("route-invite-expired", "{line}", name = who),
+            NoRouteReason::NeedsTor => says!("route-needs-tor", "{line}", name = who),
+            NoRouteReason::NoRelay => says!("route-no-relay", "{line}", name = who),
+            NoRouteReason::TorNotReady => says!("route-tor-not-ready", "{line}", name = who),
+            NoRouteReason::InviteSilent => says!("route-invite-silent", "{line}", name = who),
+            NoRouteReason::Offline => says!("route-offline", "{line}", name = who),
+            NoRouteReason::NoWayBack => says!("route-no-way-back", "{line}", name = who),
+            NoRouteReason::Invisible => says!("route-invisible", "{line}", name = who),
+            _ => says!("route-no-address", "{line}", name = who),
+        };
+        match waiting.reason {
+            NoRouteReason::InviteExpired | NoRouteReason::NeedsTor => {
+                found.wrong(Check::Contacts, said)
+            }
+            // The contact may only be offline.
             _ => found.note(Check::Contacts, said),
         }
     }

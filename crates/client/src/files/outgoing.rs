@@ -76,6 +76,7 @@ impl Outgoing {
         media.media_type = picture.media_type().to_owned();
         (media.width, media.height) = (picture.width, picture.height);
         media.preview = BASE64.encode(&picture.preview);
+        media.large_preview = BASE64.encode(&picture.large_preview);
         let name = format!("picture.{}", picture.extension());
         Self { media: Some(Box::new(media)), ..Self::bytes(&name, picture.bytes) }
     }
@@ -149,6 +150,13 @@ pub async fn send(
         }
         Source::Memory(bytes) => (None, Some(stage(session, bytes).await?)),
     };
+    let mut media = file.media.clone();
+    // A released node knows neither that field nor this request.
+    if let Some(media) = media.as_mut().filter(|media| !media.large_preview.is_empty())
+        && session.routes().await?.is_none()
+    {
+        media.large_preview.clear();
+    }
     let request = Request::SendFile {
         to: to.to_owned(),
         path,
@@ -156,7 +164,7 @@ pub async fn send(
         name: Some(file.name.clone()),
         caption: caption.to_owned(),
         reply_to: reply_to.map(str::to_owned),
-        media: file.media.clone(),
+        media,
     };
     match session.request(request).await? {
         Response::Queued(queued) => Ok(queued),

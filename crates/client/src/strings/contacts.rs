@@ -46,14 +46,14 @@ pub fn problem(problem: &ContactProblem) -> String {
         ProblemKind::RelaysUnreachable => {
             format!(
                 "no relay of {name} can be used: it may be down for now, an onion relay needs \
-                 Safety, and an unencrypted relay is used only if you add it yourself; if a relay \
-                 is gone for good, {EXCHANGE}"
+                 `tortalk tor on`, and an unencrypted relay is used only if you add it yourself; \
+                 if a relay is gone for good, {EXCHANGE}"
             )
         }
         ProblemKind::NoOnionAddress => format!(
             "{name} cannot be reached through Tor, because you do not have their onion address and \
-             they have no usable relay: ask them to update torTalk, then connect once on a network \
-             that you both trust; or ask them to add a relay and send you a new invite"
+             they have no usable relay: ask them to update torTalk, and to send you an invite \
+             from `tortalk address --tor` or with a relay"
         ),
         ProblemKind::NewKeyUnconfirmed => format!(
             "{name} has not confirmed your new key yet and may still write to the old one: if \

@@ -159,7 +159,7 @@ pub fn service(safety: &Safety) -> Option<&'static str> {
     match safety.onion_service {
         _ if safety.tor.state != TorState::Working => None,
         OnionServiceState::Up => {
-            Some("who have Safety on and your onion address can reach you through Tor")
+            Some("who use Tor and have your onion address can reach you through Tor")
         }
         OnionServiceState::Announcing => {
             Some("will soon be able to reach you through Tor, without a relay")

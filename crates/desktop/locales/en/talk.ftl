@@ -6,7 +6,7 @@ talk-here = Connected
 talk-away-friends = Not connected · messages wait for them or a mutual contact
 talk-away-new-key = Not connected
 talk-new-key-wait = { $name } has changed their key. New messages wait until their device is reachable. If they have been online, exchange fresh invites.
-talk-away-onion = Not connected · without a relay, they need Safety on too
+talk-away-onion = Not connected · without a relay, they need Tor too
 # A relay is a server that stores messages until the recipient is online.
 talk-away-relay = Not connected · messages go to their relay
 talk-away-relay-untried = Not connected · torTalk will try their relay

@@ -19,7 +19,7 @@ pub(super) enum PendingRecovery {
     Stolen(Box<PreparedSuccessor>),
     /// Succeed the identity of a lost device.
     Lost {
-        earlier: Invite,
+        earlier: Box<Invite>,
         code: Code,
         /// This profile's own new code, if it has none.
         own: Option<Code>,
@@ -53,7 +53,7 @@ impl PendingRecovery {
                 let code = parse_code(code)?;
                 let own = (!profile.has_recovery()).then(|| profile::generate_code(&mut OsEntropy));
                 let sheet = own.as_ref().map(|own| sheet(own, profile.bare_address()));
-                (Self::Lost { earlier, code, own }, sheet)
+                (Self::Lost { earlier: Box::new(earlier), code, own }, sheet)
             }
         })
     }

@@ -57,6 +57,8 @@ pub enum Action {
     DirectLink(PersonId, super::DirectLinkAction),
     /// Changes the gateway for phones.
     Phones(super::PhonesAction),
+    /// Changes the use of Tor, a Tor invite or an entered address.
+    Routes(super::RoutesAction),
     /// Update the draft for a contact.
     Draft(PersonId, String),
     /// Retry a message that the node rejected, with its current text.
@@ -218,7 +220,10 @@ impl State {
                 self.back_stack = trail;
                 orders
             }
-            Action::OpenDialog(dialog) => self.open_dialog(dialog),
+            Action::OpenDialog(dialog) => {
+                self.routes.hide_invite();
+                self.open_dialog(dialog)
+            }
             Action::CloseDialog if self.dialog == Some(Dialog::Sheet) => {
                 self.finish_recovery(false)
             }
@@ -297,6 +302,7 @@ impl State {
                 effects
             }
             Action::DirectLink(who, action) => self.handle_direct_link_action(who, action),
+            Action::Routes(action) => self.change_routes(action),
             Action::Phones(action) => self.change_phones(action),
             Action::ListFiles(query) => self.show_stored_files(query),
             Action::Conversation(who, action) => self.handle_conversation_action(who, action),
@@ -528,6 +534,7 @@ impl State {
         orders.extend(self.request_direct_link_in_view());
         orders.extend(self.request_relay_operators());
         orders.extend(self.request_problems());
+        orders.extend(self.routes.refresh());
         orders.extend(self.request_open_conversation());
         orders.extend(self.follow_page_with_files());
         orders.extend(self.check_copies());
@@ -745,6 +752,7 @@ impl State {
             Effect::Request(Request::Contacts, RequestTag::Contacts),
             Effect::Request(Request::Problems, RequestTag::Problems),
             Effect::Request(Request::DirectLinks, RequestTag::DirectLinks),
+            super::routes::request(),
             Effect::Request(Request::Requests, RequestTag::Requests),
             Effect::Request(Request::Nearby, RequestTag::Nearby),
             Effect::Request(Request::Settings, RequestTag::Settings),

@@ -133,6 +133,8 @@ pub enum RequestTag {
     Phones,
     /// A change of that gateway.
     PhonesChanged,
+    /// One request of a [`super::RoutesAction`].
+    RouteStep,
     /// The state of direct links with one contact or with all.
     DirectLinks,
     /// A decision about direct links with this contact.

@@ -115,11 +115,16 @@ impl State {
             }
             BackendEvent::Node(line) => {
                 let may_change = self.may_change_problems(&line.event);
+                let affects_routes = self.may_change_routes(&line.event);
                 let affects_links = direct_links::may_change_availability(&line.event);
                 let mut orders = self.on_node_event(line);
                 orders.extend(self.request_direct_link_in_view().filter(|_| affects_links));
                 orders.extend(self.request_problems().filter(|_| may_change));
+                orders.extend(self.routes.refresh().filter(|_| affects_routes));
                 orders
+            }
+            BackendEvent::Response(RequestTag::RouteStep, Ok(response)) => {
+                self.on_route_step(response)
             }
             // Stale page: the user has since jumped to another part of the conversation.
             BackendEvent::Response(RequestTag::Page(who, .., part), _)

@@ -165,6 +165,7 @@ impl State {
             (RequestTag::DirectLinkChanged(who), _) => {
                 return vec![direct_links::request_one(&who)];
             }
+            (_, Response::Routes(line)) => self.routes.line = line,
             (_, Response::Phones(line)) => self.phones = *line,
             (_, Response::RelayOperators { operators }) => self.relay_operators = operators,
             (_, Response::UnsavedSettings { unsaved }) => self.settings_unsaved = unsaved,

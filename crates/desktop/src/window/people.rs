@@ -11,6 +11,7 @@ use crate::state::{Action, Dialog, PersonId, PlatformCommand};
 mod add;
 mod contact;
 mod dropped;
+mod far_away;
 mod parts;
 mod paste;
 mod qr_view;

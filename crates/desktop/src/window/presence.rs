@@ -125,8 +125,14 @@ pub(super) fn explain_delay(scene: ViewContext<'_>, person: &Person) -> Option<S
     // No relay is to blame without a network.
     let is_online = !scene.state.is_offline() && !is_closing_connections(scene);
     let failure = explain_relay_failure(scene, person).filter(|_| is_online);
-    let Some(problem) = scene.state.problem_of(&person.id) else {
-        return failure.or_else(|| explain_missing_mailbox(scene, person));
+    let no_route = super::route_text::explain(scene, person);
+    // A missing route is the cause of these two.
+    let is_explained = |problem: &_| {
+        no_route.is_some()
+            && matches!(problem, ProblemKind::Unanswered | ProblemKind::RelaysUnreachable)
+    };
+    let Some(problem) = scene.state.problem_of(&person.id).filter(|one| !is_explained(one)) else {
+        return no_route.or(failure).or_else(|| explain_missing_mailbox(scene, person));
     };
     let relay = failed_relay(scene.state.relays_of(&person.id));
     let is_private = relay.is_some_and(|relay| relay.reason == Some(Unreached::PrivateAddress));

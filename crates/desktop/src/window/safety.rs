@@ -30,7 +30,11 @@ impl SafetyIndicator {
                 let id = if scene.state.has_only_onion_relays() { "others" } else { "off" };
                 (id, Icon::Shield, t.soft)
             }
-            SafetySummary::Off if scene.state.has_onion_relay() => ("onion", Icon::Shield, t.soft),
+            SafetySummary::Off
+                if scene.state.has_onion_relay() || scene.state.routes.line.tor.is_given() =>
+            {
+                ("onion", Icon::Shield, t.soft)
+            }
             SafetySummary::Off => ("idle", Icon::Shield, t.soft),
             SafetySummary::TurningOn => ("turning-on", Icon::Shield, t.accent),
             SafetySummary::TurningOff => ("turning-off", Icon::Shield, t.accent),

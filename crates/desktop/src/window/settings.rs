@@ -16,6 +16,7 @@ mod controls;
 mod credits;
 mod direct_link;
 mod erase;
+mod far_away;
 mod finding;
 mod invite;
 mod network;

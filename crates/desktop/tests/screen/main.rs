@@ -8,6 +8,7 @@ mod autostart;
 mod background;
 mod backlog;
 mod clipboard;
+mod far_apart;
 mod features;
 mod files;
 mod first_contact;

@@ -363,7 +363,7 @@ fn the_footer_distinguishes_own_adopted_and_other_relays() {
     let mut with_contact = empty();
     put_contacts(&mut with_contact, vec![ContactLine { relays: 1, ..contact(BOB, "Bob") }]);
     for (state, adopted, line) in [
-        (empty(), false, "Off · only onion relays use Tor"),
+        (empty(), false, "Off · some connections use Tor"),
         (empty(), true, "Off · Tor is not used"),
         (with_contact, false, "Off · relays may see your IP"),
     ] {

@@ -263,7 +263,7 @@ fn a_relay_behind_tor_says_why_it_is_not_used() {
     window.get_by_label_contains("Relays store").click();
     for (state, reason, words) in [
         (RelayState::NoTor, None, "only through Tor, which is not connected"),
-        (RelayState::Unreachable, Some(Unreached::NotDialled), "Turn Safety on, or allow Tor"),
+        (RelayState::Unreachable, Some(Unreached::NotDialled), "Turn on “Use Tor for people"),
         (RelayState::Safety, None, "it has no valid certificate"),
         (RelayState::Safety, Some(Unreached::InTheClear), "Not used while Safety is on"),
         (RelayState::Safety, Some(Unreached::UnknownIssuer), "Not used while Safety is on"),
@@ -459,16 +459,19 @@ fn port_interfaces_and_addresses_are_under_more() {
         last_request(&window),
         Some(&set("network.interfaces", json!(["wlan0", "eth0", "lo"])))
     );
-    type_into(&mut window, "Address and port", "192.168.1.7");
+    type_into(&mut window, "Address and port", "192.168.1.7:");
     window.key_press(Key::Enter);
     window.run();
     assert!(shows_text(&window, "Enter an address like 192.168.1.7:45454"));
     // The field keeps the focus after an error.
-    window.event(eframe::egui::Event::Text(":45454".into()));
+    window.event(eframe::egui::Event::Text("45454".into()));
     window.run();
     window.key_press(Key::Enter);
     window.run();
-    assert_eq!(last_request(&window), Some(&set("network.peers", json!(["192.168.1.7:45454"]))));
+    assert_eq!(
+        last_request(&window),
+        Some(&Request::AddPeer { address: "192.168.1.7:45454".into() })
+    );
 }
 
 #[test]

@@ -141,7 +141,7 @@ fn safety_off_mentions_relays_only_when_one_is_used() {
     status.relays[0].url = format!("http://{}d.onion:80", "a".repeat(55));
     put_contacts(&mut state, Vec::new());
     put_status(&mut state, status);
-    assert!(shows_text(&open(state), "Off · only onion relays use Tor"));
+    assert!(shows_text(&open(state), "Off · some connections use Tor"));
 }
 
 #[test]
@@ -214,7 +214,7 @@ fn with_safety_on_a_chat_says_what_a_contact_without_a_relay_needs() {
     let effects = state.handle_event(BackendEvent::Node(EventLine { at: 0, event }));
     assert!(effects.iter().any(|effect| matches!(effect, Effect::Request(Request::Problems, _))));
     let mut window = open(state);
-    assert!(shows_text(&window, "they need Safety on too"));
+    assert!(shows_text(&window, "they need Tor too"));
 
     let problem =
         json!({ "identity": id(BOB).as_str(), "name": "Bob", "kind": "no_onion_address" });

@@ -5,7 +5,7 @@ use core::ops::Range;
 use data_encoding::BASE64;
 use tortalk_api::protocol::{self, ErrorKind, FileMedia, RequestError};
 use tortalk_files::{Contents, FileKey, FileKind, Manifest, ReportState, name};
-use tortalk_model::limits::files::CAPTION_BYTES_MAX;
+use tortalk_model::limits::files::{CAPTION_BYTES_MAX, INLINE_BYTES_MAX};
 
 use super::FileJob;
 
@@ -40,6 +40,10 @@ pub fn draft_manifest(
     (manifest.duration_ms, manifest.media_type) = (media.duration_ms, media.media_type);
     let preview = BASE64.decode(media.preview.as_bytes());
     manifest.preview = preview.map_err(|_| bad_request("`preview` is not base64".to_owned()))?;
+    let large = BASE64.decode(media.large_preview.as_bytes()).ok();
+    manifest.large_preview = large
+        .filter(|bytes| bytes.len() <= INLINE_BYTES_MAX)
+        .ok_or_else(|| bad_request("`large_preview` is not base64 of at most 56 KiB".to_owned()))?;
     manifest.caption = caption;
     manifest.to_bytes().map_err(|error| bad_request(format!("`media` is invalid: {error}")))?;
     Ok(manifest)

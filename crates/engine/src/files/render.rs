@@ -141,7 +141,7 @@ fn describe(manifest: &Manifest) -> FileLine {
     line.name = tortalk_files::name::sanitize(&manifest.name);
     line.size = manifest.contents.layout().size();
     line.kind = match manifest.kind {
-        FileKind::PICTURE => protocol::FileKind::Picture,
+        FileKind::PICTURE | FileKind::CARRIED_PICTURE => protocol::FileKind::Picture,
         FileKind::ANIMATION => protocol::FileKind::Animation,
         FileKind::VOICE => protocol::FileKind::Voice,
         _ => protocol::FileKind::File,
@@ -149,5 +149,6 @@ fn describe(manifest: &Manifest) -> FileLine {
     line.media_type = manifest.media_type.chars().filter(char::is_ascii_graphic).collect();
     (line.width, line.height) = (manifest.width, manifest.height);
     (line.duration_ms, line.has_preview) = (manifest.duration_ms, !manifest.preview.is_empty());
+    line.large_preview = line.has_preview && manifest.kind == FileKind::CARRIED_PICTURE;
     line
 }

@@ -25,6 +25,63 @@ fn invite_vectors() {
     check("invite.json", ABOUT, vectors(), run);
 }
 
+/// In a file of their own, because a reader without Tor may refuse this layout.
+#[test]
+fn tor_invite_vectors() {
+    let body = |relays: &[Vec<u8>], port: u16| {
+        [
+            &[3],
+            &full_body(relays)[1..],
+            &public(5),
+            &port.to_be_bytes(),
+            &[0xc1; 32],
+            &1_800_000_000_000_u64.to_be_bytes(),
+        ]
+        .concat()
+    };
+    let ok = |id, comment, body: &[u8]| {
+        with_output(Vector::ok(id, &["INV-01"], comment).hex("bytes", with_checksum(body)))
+    };
+    let refused = |id, req, comment, verdict, body: &[u8]| {
+        Vector::refused(id, &[req], comment, verdict).hex("bytes", with_checksum(body))
+    };
+    let plain = body(&[], 45_454);
+    let vectors = vec![
+        ok("no-relay", "only the service", &plain),
+        ok("relay", "a relay before it", &body(&[good_relay()], 1)),
+        refused(
+            "no-service",
+            "INV-01",
+            "the fields of layout 1 alone",
+            Verdict::Decode,
+            &plain[..98],
+        ),
+        refused(
+            "cut",
+            "INV-01",
+            "7 bytes of expires_at",
+            Verdict::Decode,
+            &plain[..plain.len() - 1],
+        ),
+        refused(
+            "trailing",
+            "INV-01",
+            "a byte behind expires_at",
+            Verdict::Decode,
+            &[&plain[..], &[0]].concat(),
+        ),
+        refused("port-0", "INV-01", "the service's port is 0", Verdict::Rule, &body(&[], 0)),
+        refused(
+            "too-long",
+            "IDN-20",
+            "two relays do not fit",
+            Verdict::Decode,
+            &body(&[good_relay(), good_relay()], 1),
+        ),
+    ];
+    check("tor-invite.json", ABOUT, vectors, run);
+}
+
 fn run(vector: &Vector) -> Outcome {
     let parsed = if vector.input.contains_key("text") {
         Invite::parse_text(vector.str("text"))
@@ -43,9 +100,18 @@ fn describe(invite: &Invite) -> Outcome {
         .hex("identity", invite.identity().as_bytes())
         .value("text", invite.to_text())
         .value("qr", invite.to_qr_text());
+    let outcome = match invite.service() {
+        Some(service) => outcome
+            .hex("onion", service.onion.public)
+            .value("port", service.onion.port)
+            .hex("client_auth", service.onion.client_auth)
+            .value("expires_at", service.expires_at.0),
+        None => outcome,
+    };
     match invite {
         Invite::Bare { .. } => outcome,
-        Invite::Full { intro_mailbox, read_key, relays, .. } => outcome
+        Invite::Full { intro_mailbox, read_key, relays, .. }
+        | Invite::Tor { intro_mailbox, read_key, relays, .. } => outcome
             .hex("intro_mailbox", intro_mailbox.as_bytes())
             .hex("read_key", read_key)
             .value("relays", relays.iter().map(describe_relay).collect::<Value>()),

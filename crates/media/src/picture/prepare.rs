@@ -5,14 +5,15 @@ use image::{ExtendedColorType, RgbaImage};
 
 use super::source::Source;
 use super::{
-    Format, INPUT_BYTES_MAX, PREVIEW_BYTES_MAX, PREVIEW_SIDE_MAX, SENT_SIDE_MAX, SOURCE_SIDE_MAX,
-    container, scale,
+    Format, INPUT_BYTES_MAX, LARGE_PREVIEW_BYTES_MAX, PREVIEW_BYTES_MAX, PREVIEW_SIDE_MAX,
+    SENT_SIDE_MAX, SOURCE_SIDE_MAX, container, scale,
 };
 use crate::worker::message::{Part, Refusal, Reply};
 
 const JPEG_QUALITY: u8 = 82;
 /// The qualities that are tried before a preview is made smaller.
 const PREVIEW_JPEG_QUALITIES: [u8; 3] = [70, 50, 35];
+const LARGE_PREVIEW_SIDE_MAX: u32 = 1024;
 /// Higher levels take several times as long on a photo, for a few per cent.
 const PNG_DEFLATE_LEVEL: u8 = 4;
 
@@ -63,25 +64,31 @@ fn reply(file: Vec<u8>, first: RgbaImage, frames: u32) -> Reply {
         return Err(Refusal::TooLarge);
     }
     let numbers = [first.width(), first.height(), (frames > 1).into(), 0];
-    Ok(vec![Part { numbers, bytes: file }, Part::from_bytes(encode_preview(first)?)])
+    let wants_large = frames == 1 && file.len() > LARGE_PREVIEW_BYTES_MAX;
+    let image = scale::fit(first, LARGE_PREVIEW_SIDE_MAX, LARGE_PREVIEW_SIDE_MAX);
+    let mut parts = vec![
+        Part { numbers, bytes: file },
+        encode_preview(&image, PREVIEW_SIDE_MAX, PREVIEW_BYTES_MAX)?,
+    ];
+    if wants_large {
+        parts.push(encode_preview(&image, LARGE_PREVIEW_SIDE_MAX, LARGE_PREVIEW_BYTES_MAX)?);
+    }
+    Ok(parts)
 }
 
-fn encode_preview(image: RgbaImage) -> Result<Vec<u8>, Refusal> {
-    let largest = scale::fit(image, PREVIEW_SIDE_MAX, PREVIEW_SIDE_MAX);
-    let mut side = PREVIEW_SIDE_MAX;
+fn encode_preview(source: &RgbaImage, mut side: u32, bytes_max: usize) -> Result<Part, Refusal> {
     // This ends at about 50 pixels at the latest, where even uncompressed pixels fit.
     loop {
-        let image = scale::fit(largest.clone(), side, side);
-        let mut candidates = Vec::new();
-        if is_opaque(&image) {
-            for quality in PREVIEW_JPEG_QUALITIES {
-                candidates.push(encode_jpeg(&image, quality)?);
+        let image = scale::fit(source.clone(), side, side);
+        let is_jpeg = is_opaque(&image);
+        for quality in PREVIEW_JPEG_QUALITIES {
+            let file = if is_jpeg { encode_jpeg(&image, quality)? } else { encode_png(&image)? };
+            if file.len() <= bytes_max {
+                return Ok(Part::from_bytes(file));
             }
-        } else {
-            candidates.push(encode_png(&image)?);
-        }
-        if let Some(file) = candidates.into_iter().find(|file| file.len() <= PREVIEW_BYTES_MAX) {
-            return Ok(file);
+            if !is_jpeg {
+                break;
+            }
         }
         side = side * 3 / 4;
     }

@@ -2,6 +2,7 @@
 
 use tortalk_model::entropy::{self, Entropy};
 use tortalk_model::limits::SPREAD_ENTRIES_MAX;
+use tortalk_model::limits::reach::LATE_CARRIERS_MAX;
 use tortalk_model::{EnvelopeId, IdentityKey, MonoMillis};
 use tortalk_wire::{EnvelopeIds, Frame, PurgeKeys};
 
@@ -108,7 +109,7 @@ impl Mesh {
             return false;
         }
         // req: CAR-03
-        if held.ttl == 0 {
+        if held.ttl == 0 && !self.gives_late_copy(held, link.id) {
             return false;
         }
         // `contact` is the recipient of our own envelopes and the giver of carried ones.
@@ -133,6 +134,17 @@ impl Mesh {
         true
     }
 
+    /// Returns true if we give out this envelope although its `ttl` is used up.
+    fn gives_late_copy(&self, held: &HeldEnvelope, link: LinkId) -> bool {
+        // Anyone who has seen the invite knows whose intro mailbox it is.
+        // req: CAR-45
+        if held.is_for_stranger() && !self.carrying.drops.has_found(link, &held.contact) {
+            return false;
+        }
+        // req: CAR-38
+        held.purpose != Purpose::Carried && !self.has_working_relay(&held.contact)
+    }
+
     /// Scans the store for envelopes not yet offered on each link.
     pub(super) fn queue_backlogs<R: Read>(
         &mut self,
@@ -152,13 +164,15 @@ impl Mesh {
             if !self.may_carry(&peer) {
                 continue;
             }
-            let mut after = None;
-            loop {
-                let page = step.store.to_spread(&peer, after, PAGE)?;
-                if !self.queue_page(step, id, &page)? || page.len() < PAGE {
-                    break;
+            for read in [R::to_spread, R::to_spread_late] {
+                let mut after = None;
+                loop {
+                    let page = read(step.store, &peer, after, PAGE)?;
+                    if !self.queue_page(step, id, &page)? || page.len() < PAGE {
+                        break;
+                    }
+                    after = page.last().copied();
                 }
-                after = page.last().copied();
             }
         }
         Ok(())
@@ -181,6 +195,7 @@ impl Mesh {
             }
             let Some(held) = step.envelope(envelope_id)? else { continue };
             if self.may_spread(&held, id, step.now.mono)
+                && has_copies_left(step, &held)?
                 && let Some(spread) = self.carrying.per_link.get_mut(&id)
             {
                 spread.queue.insert(*envelope_id);
@@ -250,6 +265,9 @@ impl Mesh {
                 continue;
             }
             let Some(held) = step.envelope(&envelope_id)? else { continue };
+            if !has_copies_left(step, &held)? {
+                continue;
+            }
             // req: CAR-36
             shuffle(&mut links, &mut *self.entropy);
             for id in links {
@@ -266,7 +284,7 @@ impl Mesh {
                     continue;
                 }
                 // req: CAR-04
-                let ttl = held.ttl - 1;
+                let ttl = held.ttl.saturating_sub(1);
                 link.hand_over(step, &held, HandoverKind::Spread { ttl });
                 spread.offered.insert(envelope_id, Offer::Done);
                 self.carrying.spreading.insert(envelope_id, id);
@@ -288,11 +306,16 @@ impl Link {
     }
 }
 
-fn shuffle(links: &mut [LinkId], entropy: &mut dyn Entropy) {
-    for last in (1..links.len()).rev() {
+// req: CAR-38
+fn has_copies_left<R: Read>(step: &Step<'_, R>, held: &HeldEnvelope) -> Result<bool, R::Error> {
+    Ok(held.ttl > 0 || step.store.handed_to(&held.envelope.id())?.len() < LATE_CARRIERS_MAX)
+}
+
+pub(super) fn shuffle<T>(items: &mut [T], entropy: &mut dyn Entropy) {
+    for last in (1..items.len()).rev() {
         let random = u64::from_be_bytes(entropy::array(entropy));
         // The modulo bias of a 64-bit value is negligible here.
         let other = usize::try_from(random % (last as u64 + 1)).unwrap_or(last);
-        links.swap(last, other);
+        items.swap(last, other);
     }
 }

@@ -7,7 +7,7 @@ use tortalk_model::limits::{
     CONTACT_BYTES_PER_DAY, IDENTITY_CHANGES_BURST, PLACE_TAKEN_AGAIN_AFTER,
 };
 use tortalk_model::{EnvelopeId, IdentityKey, MonoMillis, Now, UnixMillis};
-use tortalk_records::Consent;
+use tortalk_records::{Consent, OffGridState};
 
 use crate::rate_limit::TokenBucket;
 use crate::records::RepairState;
@@ -35,6 +35,11 @@ pub(crate) struct ContactState {
     pub(crate) repair: RepairState,
     /// The stored consent to direct links. Change it with [`Self::set_consent`].
     pub(crate) consent: Consent,
+    /// The stored off-grid state. Change it with [`Self::update_off_grid`].
+    pub(crate) off_grid: OffGridState,
+    /// True if a mutual contact or their Tor invite has shown a route for their answer to a
+    /// request.
+    pub(crate) can_answer_without_relay: bool,
     /// Rate limit on resealing all unconfirmed messages.
     pub(crate) resyncs: TokenBucket,
     /// Their intro card, used for contact requests.
@@ -100,6 +105,8 @@ impl ContactState {
             ask_by,
             repair: RepairState::default(),
             consent: Consent::default(),
+            off_grid: OffGridState::default(),
+            can_answer_without_relay: false,
             resyncs: TokenBucket::per(DAY / 24, RESYNCS_PER_HOUR),
             clock_offset_ms: None,
             heard_at: None,
@@ -131,6 +138,25 @@ impl ContactState {
     pub(crate) fn set_consent<R: Read>(&mut self, step: &mut Step<'_, R>, consent: Consent) {
         self.consent = consent;
         step.write(Write::PutConsent { contact: self.contact.identity, consent });
+    }
+
+    /// Changes the off-grid state, and stores it if it differs.
+    pub(crate) fn update_off_grid<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        change: impl FnOnce(&mut OffGridState),
+    ) {
+        let mut state = self.off_grid.clone();
+        change(&mut state);
+        if state != self.off_grid {
+            self.off_grid = state.clone();
+            step.write(Write::PutOffGridState { contact: self.contact.identity, state });
+        }
+    }
+
+    /// Returns true if their contact card has this feature bit.
+    pub(crate) fn has_feature(&self, bit: usize) -> bool {
+        self.card.as_ref().is_some_and(|card| card.has_feature(bit))
     }
 
     /// Returns the contact card if we have it, otherwise the intro card.

@@ -2,7 +2,7 @@
 //! which it is deposited.
 
 use tortalk_keys::card::{Card, MailboxKind};
-use tortalk_keys::invite::Invite;
+use tortalk_keys::invite::{Invite, InviteService};
 use tortalk_keys::relay::RelayAddress;
 use tortalk_records::ResentMessage;
 use tortalk_seal::{BodyType, ResendRequest};
@@ -76,9 +76,15 @@ impl ContactState {
         }
     }
 
-    /// Returns the invite by which they were last added.
+    /// Returns the invite by which they were last added, without its onion service.
     pub(crate) fn invite(&self) -> Option<Invite> {
-        Invite::parse(self.contact.invite.as_deref()?).ok()
+        Invite::parse(self.contact.invite.as_deref()?).ok().map(Invite::without_service)
+    }
+
+    /// Returns the onion service of their Tor invite, while requests go there.
+    pub(crate) fn invite_service(&self) -> Option<InviteService> {
+        let invite = self.contact.invite.as_deref().filter(|_| self.uses_invite())?;
+        Invite::parse(invite).ok()?.service().cloned()
     }
 
     fn invite_relays(&self) -> Vec<RelayAddress> {

@@ -86,7 +86,7 @@ impl Mesh {
         identity: &IdentityKey,
         text: String,
     ) {
-        let waits = self.waits_for_registration() && self.links.open_ids_for(identity).is_empty();
+        let waits = self.lacks_answer_route(identity);
         let Some(known) = self.contact_book.get_mut(identity) else { return };
         if waits {
             known.contact.asking = Some(text);
@@ -159,11 +159,12 @@ impl Mesh {
         if let Some(known) = self.contact_book.get_mut(identity) {
             known.contact.requested = Some(message_id);
         }
+        self.links.invites.dial_again(identity);
         self.contact_changed(step, identity);
     }
 
     /// Returns our request to a contact if it is still unanswered.
-    pub(super) fn open_request<R: Read>(
+    pub(crate) fn open_request<R: Read>(
         &self,
         step: &Step<'_, R>,
         identity: &IdentityKey,
@@ -215,6 +216,14 @@ impl Mesh {
         // A linked peer can answer over the link.
         // req: REQ-01
         self.send_deferred_request(step, identity);
+    }
+
+    /// Lets a request go without waiting for our relay, because the answer has another route.
+    pub(crate) fn record_answer_route(&mut self, identity: &IdentityKey) {
+        if let Some(known) = self.contact_book.get_mut(identity) {
+            known.can_answer_without_relay = true;
+            self.messages.queue_review(identity, RetryCause::Change);
+        }
     }
 
     /// Sends the text of a deferred request as an ordinary message, now that the contact card has

@@ -229,6 +229,8 @@ impl Mesh {
             added.map_or((None, None), |added| (added.contact.invite, added.intro_card));
         contact.invite = invite;
         step.write(Write::PutContact(Box::new(contact.clone())));
+        // The drops and the address may be those of a thief.
+        step.write(Write::PutOffGridState { contact: heir, state: Default::default() });
         let mut known = ContactState::new(contact);
         (known.intro_card, known.identity_changes) = (intro_card, old.identity_changes);
         // Until their own card arrives, the old drop is where the successor can be found.

@@ -32,6 +32,8 @@ impl Mesh {
     }
 
     pub(crate) fn on_link_down<R: Read>(&mut self, step: &mut Step<'_, R>, id: LinkId) {
+        self.links.invites.links.remove(&id);
+        self.links.crowd.take(id);
         let clock = self.links.get(&id).and_then(|link| link.clock);
         let Some(peer) = self.remove_link(step, id) else { return };
         self.remove_carrying_link(step, id);
@@ -51,6 +53,14 @@ impl Mesh {
         link: LinkId,
         frame: Frame,
     ) -> Result<(), R::Error> {
+        if self.links.invites.links.contains_key(&link) {
+            return self.on_invite_frame(step, link, frame);
+        }
+        if let Some(parked) = self.links.crowd.take(link)
+            && self.unpark(step, parked, &frame)
+        {
+            self.carrying.add_link(link);
+        }
         let Some(open) = self.links.get(&link) else {
             return Ok(()); // The link closed in the meantime.
         };
@@ -59,6 +69,7 @@ impl Mesh {
             return Ok(());
         }
         let identity = open.peer.identity;
+        let is_greeted = open.clock.is_some();
         self.record_peer_clock(&identity, step.now);
         match frame {
             Frame::Mailboxes(proofs) => self.on_mailboxes(step, link, &proofs),
@@ -72,9 +83,19 @@ impl Mesh {
             Frame::Have(ids) => self.on_have(step, link, &ids)?,
             Frame::Want(ids) => self.carrying.on_want(step, link, &ids),
             Frame::Purge(keys) => self.on_purge(step, link, &keys)?,
+            Frame::Drop(frame) => {
+                if let Some(card) = self.on_drop_frame(step, link, frame) {
+                    let owner = card.identity();
+                    self.record_answer_route(&owner);
+                    self.on_fetched_card(step, card, owner)?;
+                }
+            }
             // The link closes itself; `LinkDown` follows.
             Frame::Bye(bye) if bye.reason == ByeReason::Protocol => {
                 self.record_protocol_error(link, step.now.mono);
+            }
+            Frame::Bye(bye) if bye.reason == ByeReason::Policy && !is_greeted => {
+                self.links.crowd.record_refusal(step.now.mono)
             }
             Frame::Bye(_) => {}
             Frame::Auth(_) | Frame::Ping(_) | Frame::Pong(_) => {} // Handled by link.
@@ -152,6 +173,7 @@ impl Mesh {
     fn on_pull(&mut self, id: LinkId, now: MonoMillis) {
         let Some(peer) = self.links.record_pull(id, now) else { return };
         self.carrying.rescan_offers_on(id);
+        self.contact_flow.check_keys_soon();
         self.relays.on_link_readiness_changed(&peer);
     }
 }

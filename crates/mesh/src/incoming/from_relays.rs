@@ -31,6 +31,9 @@ impl Mesh {
                     self.on_relay_replaced(step, relay)?;
                 }
                 self.relays.on_relay_down(step, relay, why);
+                // Carriers take that relay's place.
+                self.carrying.rescan_offers();
+                self.carrying.drops.rescan();
             }
             RelayInput::Challenged { relay, mailbox, challenge, authority } => {
                 self.prove_to_relay(step, relay, mailbox, &challenge, &authority);
@@ -113,7 +116,7 @@ impl Mesh {
     }
 
     /// Handles a card fetched from a drop of `owner`, a contact's present or earlier identity.
-    fn on_fetched_card<R: Read>(
+    pub(super) fn on_fetched_card<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         card: Card,

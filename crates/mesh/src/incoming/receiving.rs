@@ -134,7 +134,13 @@ impl Mesh {
         // req: GSP-26
         if !self.contact_book.is_accepted(&opened.sender()) {
             let bringer = EnvelopeSource::Peer { identity: peer, address };
-            return self.handle_contact_request(step, bringer, envelope, &opened);
+            let verdict = self.handle_contact_request(step, bringer, envelope, &opened)?;
+            // This answer would make a carrier hold back its own messages to us as well.
+            // req: CAR-46
+            if accepted && verdict.result == AckResult::Refused(RefusalReason::Quota) {
+                return Ok(Verdict::refused(RefusalReason::NotForMe));
+            }
+            return Ok(verdict);
         }
         let verdict = self.deliver_and_mark_seen(step, envelope, &opened)?;
         if !matches!(verdict.result, AckResult::Refused(_)) {

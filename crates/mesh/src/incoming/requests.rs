@@ -30,6 +30,8 @@ pub(super) enum EnvelopeSource {
     Peer { identity: IdentityKey, address: IpAddr },
     /// A relay's queue.
     Relay(RelayKey),
+    /// Its sender, at the service of a Tor invite.
+    Invite,
 }
 
 impl Mesh {
@@ -67,6 +69,11 @@ impl Mesh {
             return Ok(Verdict::refused(RefusalReason::NotForMe));
         };
         let source = match bringer {
+            // req: CAR-46
+            EnvelopeSource::Peer { identity, .. } if self.contact_book.is_accepted(&identity) => {
+                RequestSource::Carrier(identity)
+            }
+            EnvelopeSource::Invite => RequestSource::Invite,
             EnvelopeSource::Peer { identity, address } => {
                 // req: REQ-12
                 if identity != sender {

@@ -4,9 +4,7 @@ use core::time::Duration;
 
 use tortalk_keys::link_auth::Role;
 use tortalk_model::MonoMillis;
-use tortalk_model::limits::{
-    LINK_YOUNG, LINK_YOUNG_OVER_TOR, LINKS_PER_PERSON_MAX, STRANGER_LINKS_MAX,
-};
+use tortalk_model::limits::{LINK_YOUNG, LINK_YOUNG_OVER_TOR, LINKS_PER_PERSON_MAX};
 use tortalk_wire::ByeReason;
 
 use super::{Link, LinkState, Links};
@@ -114,6 +112,8 @@ impl Mesh {
         }
         let answers = match self.config.visibility {
             _ if link.is_punched() => contact,
+            // req: DSC-48
+            _ if matches!(link.transport, Transport::Tunnel(_)) && !contact => false,
             Visibility::Everyone => true,
             Visibility::Contacts => contact || link.role == Role::Initiator,
             Visibility::Nobody => link.role == Role::Initiator,
@@ -122,13 +122,8 @@ impl Mesh {
         if !answers {
             return Some(by_policy);
         }
-        let strangers = self
-            .links
-            .values()
-            .filter(|link| !self.contact_book.is_accepted(&link.peer.identity))
-            .count();
         // req: LIM-05, LIM-11
-        if !contact && strangers >= STRANGER_LINKS_MAX {
+        if self.is_full_for(link) && !self.may_park(link.up_at) {
             return Some(by_policy);
         }
         // A link from the same device replaces the old one, so it does not count.
@@ -160,7 +155,7 @@ impl Mesh {
             match link.transport {
                 Transport::Address(address) => self.links.dials.back_off(address, up_at, now),
                 Transport::Onion => self.back_off_onion(&contact, now),
-                Transport::Punched(_) => {}
+                Transport::Punched(_) | Transport::Invite | Transport::Tunnel(_) => {}
             }
         }
     }

@@ -22,6 +22,8 @@ pub(crate) enum AddressSource {
     Hint,
     /// Entered by the user.
     User,
+    /// A contact has answered there before.
+    Memory,
 }
 
 impl Links {
@@ -87,6 +89,9 @@ impl Mesh {
         // req: DSC-39
         let audience = match (by, self.config.visibility) {
             (AddressSource::Hint, Visibility::Contacts) => Audience::Contacts,
+            // req: DSC-49
+            (AddressSource::Memory, _) => Audience::Contacts,
+            (AddressSource::User, _) if self.record_entered(address) => Audience::Contacts,
             _ => Audience::Anyone,
         };
         step.ready.dials.extend(dial.map(|dial| Dial { audience, ..dial }));

@@ -17,6 +17,7 @@ use tortalk_model::limits::{DIALS_IN_FLIGHT_MAX, ONION_CLIENTS_MAX};
 use tortalk_model::{IdentityKey, MonoMillis, Now};
 
 use super::{Link, Links};
+use crate::contact_book::ContactState;
 use crate::input::Visibility;
 use crate::mesh::Mesh;
 use crate::ready::{Access, OnionDial};
@@ -38,7 +39,7 @@ pub(crate) struct Onions {
     tor_works: bool,
     /// True if a contact is dialled only while something is pending for them.
     on_demand: bool,
-    dials: OnionDials,
+    pub(super) dials: OnionDials,
     /// Contacts' services, from their newest cards.
     services: BTreeMap<IdentityKey, Service>,
     /// Client keys of accepted contacts, each with the sequence of the card it came from.
@@ -105,12 +106,12 @@ impl Links {
         self.onions.access_changed = true;
     }
 
-    fn is_at_dial_limit(&self) -> bool {
+    pub(super) fn is_at_dial_limit(&self) -> bool {
         let all = self.dials.in_flight() + self.onions.dials_in_flight();
         self.onions.dials.is_full() || all >= DIALS_IN_FLIGHT_MAX
     }
 
-    fn is_linked(&self, identity: &IdentityKey) -> bool {
+    pub(super) fn is_linked(&self, identity: &IdentityKey) -> bool {
         self.values().any(|link| link.peer.identity == *identity)
     }
 }
@@ -131,6 +132,7 @@ impl Mesh {
         if works {
             self.links.onions.dials.reset_all_backoffs();
             self.links.onions.services.clear();
+            self.links.invites.restart_dials();
             for contact in self.contact_book.ids().collect::<Vec<_>>() {
                 self.update_contact_service(contact);
             }
@@ -140,11 +142,23 @@ impl Mesh {
     /// Handles the end of an onion dial. A resulting link has already been reported.
     pub(crate) fn on_onion_dialled<R: Read>(&mut self, step: &Step<'_, R>, dial: &OnionDial) {
         self.links.onions.dials.ended(&dial.public);
+        if self.links.invites.end_dial(dial) {
+            return;
+        }
         // An answer from any other identity counts as a failure.
         if !self.links.is_linked(&dial.contact) {
             self.links.onions.dials.failed(&dial.public, step.now.mono, &mut *self.entropy);
         }
         self.links.reschedule_service(&dial.public);
+    }
+
+    /// Dials a contact without further backoff, because they have shown that they are online.
+    pub(crate) fn dial_onion_soon(&mut self, contact: IdentityKey) {
+        if let Some(OnionAddress { public, .. }) = self.onion_of(&contact) {
+            self.links.onions.dials.reset_backoff(&public);
+            self.links.reschedule_service(&public);
+            self.queue_onion_dial(contact, IDLE_DIAL_ATTEMPTS);
+        }
     }
 
     /// Backs off after a link that we dialled over Tor closed with a protocol error.
@@ -175,6 +189,10 @@ impl Mesh {
                 Write::PutEnvelope(held) if held.purpose != Purpose::Carried => held.contact,
                 Write::PutOutgoing(message) => message.contact,
                 Write::HandOverAgain { peer, .. } => *peer,
+                Write::PutRepairState { contact, .. } => {
+                    self.update_onion_client(*contact);
+                    continue;
+                }
                 Write::PutContact(contact) => {
                     self.update_onion_client(contact.identity);
                     self.update_contact_service(contact.identity);
@@ -223,6 +241,12 @@ impl Mesh {
             // req: TOR-73
             known.contact_card().map_or_else(|| of(&known.former_cards().next()?), of)
         });
+        let invite = known.and_then(ContactState::invite_service);
+        // req: INV-08
+        let client = client.or_else(|| {
+            invite.as_ref().map(|invite| (invite.expires_at.0, invite.onion.client_auth))
+        });
+        self.links.invites.set_service_of(contact, invite);
         let before = match client {
             Some(client) => self.links.onions.clients.insert(contact, client),
             None => self.links.onions.clients.remove(&contact),
@@ -266,7 +290,7 @@ impl Mesh {
         self.links.onions.dial_queue.deadline()
     }
 
-    fn dials_over_tor(&self) -> bool {
+    pub(crate) fn dials_over_tor(&self) -> bool {
         self.links.onions.tor_works && self.config.visibility != Visibility::Nobody
     }
 

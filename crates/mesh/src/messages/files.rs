@@ -2,10 +2,11 @@
 
 use std::sync::Arc;
 
-use tortalk_files::{Manifest, Report};
+use tortalk_files::{FileKind, Manifest, Report};
 use tortalk_keys::card::{Card, CardKind};
-use tortalk_model::IdentityKey;
+use tortalk_model::limits::FEATURE_LARGE_PREVIEW;
 use tortalk_model::limits::files::CAPTION_BYTES_MAX;
+use tortalk_model::{IdentityKey, MonoMillis};
 use tortalk_seal::Body;
 
 use super::actions::Target;
@@ -50,9 +51,33 @@ impl Mesh {
             let Some(target) = target else { return Ok(Err(CommandError::NoSuchMessage)) };
             manifest.reply_to = Some(target.wire_id());
         }
+        self.choose_preview(&to, &mut manifest, step.now.mono);
         let (len, limit) = (manifest.caption.len(), CAPTION_BYTES_MAX);
         let too_long = CommandError::TextTooLong { len, limit };
         Ok(self.send_content(step, to, Body::File(Arc::new(manifest)), too_long))
+    }
+
+    /// Sends a readable version as the preview of a picture whose pieces have no route.
+    // req: ATT-23
+    fn choose_preview(&mut self, to: &IdentityKey, manifest: &mut Manifest, now: MonoMillis) {
+        let mut large = core::mem::take(&mut manifest.large_preview);
+        // A forwarded picture may have only the large one.
+        if manifest.kind == FileKind::CARRIED_PICTURE {
+            (manifest.kind, large) = (FileKind::PICTURE, core::mem::take(&mut manifest.preview));
+        }
+        let has_route = !self.links.open_ids_for(to).is_empty() || self.has_working_relay(to);
+        if manifest.kind == FileKind::PICTURE
+            && !large.is_empty()
+            && manifest.contents.inline().is_none()
+            && !has_route
+            && self
+                .contact_book
+                .get(to)
+                .is_some_and(|known| known.has_feature(FEATURE_LARGE_PREVIEW))
+            && self.large_previews.take(now)
+        {
+            (manifest.kind, manifest.preview) = (FileKind::CARRIED_PICTURE, large);
+        }
     }
 
     pub(crate) fn report_file<R: Read>(

@@ -3,7 +3,7 @@
 use core::time::Duration;
 use std::collections::BTreeSet;
 
-use tortalk_model::{IdentityKey, MonoMillis};
+use tortalk_model::{IdentityKey, MessageId, MonoMillis};
 use tortalk_seal::BodyType;
 use tortalk_wire::{Ack, AckResult, RefusalReason};
 
@@ -103,6 +103,16 @@ impl Mesh {
         if unacked.kind == HandoverKind::Direct {
             self.links.start_direct_first(envelope_id, step.now.mono);
         }
+        self.record_handover(step, peer, message_id)
+    }
+
+    /// Records that a peer has stored a message's envelope.
+    pub(crate) fn record_handover<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        peer: IdentityKey,
+        message_id: MessageId,
+    ) -> Result<(), R::Error> {
         let Some(mut message) = step.outgoing(&message_id)? else { return Ok(()) };
         if DeliveryState::of(&message).is_final() {
             return Ok(());

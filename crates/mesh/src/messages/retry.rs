@@ -2,6 +2,7 @@
 
 use core::time::Duration;
 
+use tortalk_model::limits::reach::TTL_OFF_GRID;
 use tortalk_model::limits::{ENVELOPE_LIFE_MAX, RECEIPT_AGAIN_AFTER, TTL_AGAIN};
 use tortalk_model::{IdentityKey, MessageId, Now, UnixMillis};
 use tortalk_seal::BodyType;
@@ -333,9 +334,10 @@ impl Mesh {
         if held.is_for_stranger() {
             return;
         }
+        let ttl = if self.has_working_relay(&held.contact) { TTL_AGAIN } else { TTL_OFF_GRID };
         // req: CAR-17
-        if held.ttl < TTL_AGAIN {
-            step.write(Write::SetTtl { envelope_id, ttl: TTL_AGAIN });
+        if held.ttl < ttl {
+            step.write(Write::SetTtl { envelope_id, ttl });
         }
         self.carrying.reoffer(envelope_id);
     }

@@ -7,7 +7,8 @@ use tortalk_keys::{Signature, stamp};
 use tortalk_model::entropy::{self, Entropy};
 use tortalk_model::envelope::key_id;
 use tortalk_model::limits::nat::REQUEST_LIFE;
-use tortalk_model::limits::{BODY_BYTES_MAX, ENVELOPE_LIFE_MAX, RESEAL_FOR_CLOCK_AFTER};
+use tortalk_model::limits::reach::TTL_OFF_GRID;
+use tortalk_model::limits::{BODY_BYTES_MAX, ENVELOPE_LIFE_MAX, RESEAL_FOR_CLOCK_AFTER, TTL_AGAIN};
 use tortalk_model::nat::Signal;
 use tortalk_model::{
     ChainId, EnvelopeId, IdentityKey, KeyId, MailboxKey, MessageId, Nonce, Now, UnixMillis,
@@ -145,6 +146,20 @@ impl Mesh {
         self.seal_to_contact(step, to, &signed, Purpose::Receipt)
     }
 
+    /// Sends a body like a receipt: until the contact has it or it expires, without retries.
+    pub(crate) fn send_once<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        to: &IdentityKey,
+        body: Body,
+    ) {
+        if let Some(signed) = self.sign_new(step, *to, (ChainId::from_bytes([0; 8]), 0), body)
+            && let Some(held) = self.seal_to_contact(step, to, &signed, Purpose::Receipt)
+        {
+            self.hold_and_dispatch(step, held);
+        }
+    }
+
     /// Creates a message to a contact and starts its delivery. Returns `None` if the contact is
     /// unknown or the body exceeds its limits.
     pub(crate) fn compose<R: Read>(
@@ -232,7 +247,12 @@ impl Mesh {
         if has_ended {
             self.relays.fetch_card_when_due(*to);
         }
-        held
+        let mut held = held?;
+        // req: GSP-53
+        if !held.is_for_stranger() && !self.has_working_relay(to) {
+            held.ttl += TTL_OFF_GRID - TTL_AGAIN;
+        }
+        Some(held)
     }
 
     /// Seals to the card of a user who is not a contact yet.
@@ -398,8 +418,7 @@ impl Mesh {
         let known = self.contact_book.get(to);
         body_type == BodyType::CONTACT_REQUEST
             && known.is_some_and(|known| known.card.is_none() || known.repair.reintroducing)
-            && self.waits_for_registration()
-            && self.links.open_ids_for(to).is_empty()
+            && self.lacks_answer_route(to)
     }
 }
 

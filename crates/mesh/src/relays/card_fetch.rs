@@ -275,7 +275,7 @@ impl Mesh {
     }
 
     /// Returns true if we have no card, all its keys expire within a week, or it is in doubt.
-    fn needs_newer_card(&self, contact: &IdentityKey, now: Now) -> bool {
+    pub(crate) fn needs_newer_card(&self, contact: &IdentityKey, now: Now) -> bool {
         let Some(known) = self.contact_book.get(contact) else { return false };
         if known.repair.unchecked || known.repair.reintroducing || known.ask_by.is_some() {
             return true;

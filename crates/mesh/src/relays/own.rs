@@ -8,7 +8,7 @@ use tortalk_keys::{MailboxSecret, relay_proof};
 use tortalk_model::entropy::Entropy;
 use tortalk_model::limits::INVITE_RELAYS_MAX;
 use tortalk_model::limits::relay::{OLD_AGAIN_AFTER, OWN_RELAYS_MAX};
-use tortalk_model::{MailboxKey, MonoMillis, Now, RelayKey, entropy};
+use tortalk_model::{IdentityKey, MailboxKey, MonoMillis, Now, RelayKey, entropy};
 use tortalk_seal::card_drop;
 
 use super::Relays;
@@ -108,7 +108,7 @@ impl Mesh {
     /// Adopts an invite's relays if we have none, so that the answer has somewhere to be deposited.
     // req: REQ-29
     pub(crate) fn adopt_relays<R: Read>(&mut self, step: &mut Step<'_, R>, invite: &Invite) {
-        let Invite::Full { relays, .. } = invite else { return };
+        let relays = invite.relays();
         let has_own = self.config.awaits_relays || !self.relays.own.is_empty();
         if has_own || relays.is_empty() {
             return;
@@ -120,8 +120,8 @@ impl Mesh {
     /// that were adopted earlier may be gone.
     // req: REQ-48
     pub(crate) fn adopt_more_relays<R: Read>(&mut self, step: &mut Step<'_, R>, invite: &Invite) {
-        if let Invite::Full { relays, .. } = invite
-            && !self.config.awaits_relays
+        let relays = invite.relays();
+        if !self.config.awaits_relays
             && self.relays.configured_count == 0
             && !relays.iter().all(|relay| self.relays.is_own(&relay.key()))
         {
@@ -180,6 +180,24 @@ impl Mesh {
     pub(crate) fn waits_for_registration(&self) -> bool {
         let has_own = self.config.awaits_relays || !self.relays.own.is_empty();
         has_own && self.relays_for_card().is_empty()
+    }
+
+    /// Returns true if a request to this person has to wait, because no answer could reach us.
+    // req: REQ-30
+    pub(crate) fn lacks_answer_route(&self, to: &IdentityKey) -> bool {
+        self.waits_for_registration()
+            && self.links.open_ids_for(to).is_empty()
+            && !self.contact_book.get(to).is_some_and(|known| known.can_answer_without_relay)
+    }
+
+    /// Returns true if our card names a relay that has not failed.
+    pub(crate) fn has_working_own_relay(&self) -> bool {
+        self.relays_for_card().iter().any(|relay| !self.relays.has_failed(&relay.key()))
+    }
+
+    /// Returns true if a contact has a relay that has not failed.
+    pub(crate) fn has_working_relay(&self, contact: &IdentityKey) -> bool {
+        self.relay_keys_of(contact).iter().any(|relay| !self.relays.has_failed(relay))
     }
 
     /// Returns the deadline, counted from `since`, for our relays to register the contact mailbox,
@@ -328,9 +346,7 @@ impl Mesh {
                     continue;
                 }
                 fetching.uploaded_card_seq = Some(card.seq());
-                let blob = card_drop::seal(card, &mailbox, read_key, &mut *self.entropy);
-                let signature = relay_proof::card_drop::sign(secret, card.seq(), &blob);
-                let drop = CardDrop { seq: card.seq(), blob, signature: *signature.as_bytes() };
+                let drop = seal_drop(secret, card, read_key, &mut *self.entropy);
                 step.ready.relays.push(RelayAction::PutCard { relay: *key, mailbox, drop });
                 if card.kind() == CardKind::Intro {
                     let drops = forwarding_drops(&self.predecessors, card, &mut *self.entropy);
@@ -340,6 +356,18 @@ impl Mesh {
             }
         }
     }
+}
+
+/// Seals and signs one of our cards for the drop of its mailbox.
+pub(crate) fn seal_drop(
+    secret: &MailboxSecret,
+    card: &Card,
+    read_key: &[u8; 32],
+    entropy: &mut dyn Entropy,
+) -> CardDrop {
+    let blob = card_drop::seal(card, &secret.public(), read_key, entropy);
+    let signature = relay_proof::card_drop::sign(secret, card.seq(), &blob);
+    CardDrop { seq: card.seq(), blob, signature: *signature.as_bytes() }
 }
 
 /// Returns our intro card sealed for the drop of each earlier identity, where contacts who have

@@ -205,6 +205,7 @@ fn copies_are_made_one_after_another_until_the_ttl_is_used_up() {
     let bob = Puppet::new(1);
     let carriers: Vec<_> = (2..8).map(Puppet::new).collect();
     let (mut stage, links) = with_carriers(&bob, &carriers);
+    bob.announce_relay(&mut stage.person, stage.now);
     let actions = stage.send_text(&bob, "copies");
     assert!(handed(&actions).is_empty(), "nothing before a Want");
     let id = offered(&actions, links[0])[0];
@@ -411,6 +412,7 @@ fn timed_retry_reoffers_to_contacts_without_a_copy() {
     let bob = Puppet::new(1);
     let carriers: Vec<_> = (2..9).map(Puppet::new).collect();
     let (mut stage, links) = with_carriers(&bob, &carriers[..5]);
+    bob.announce_relay(&mut stage.person, stage.now);
     let id = offered(&stage.send_text(&bob, "again"), links[0])[0];
     let mut actions = Vec::new();
     for link in &links {
@@ -437,10 +439,10 @@ fn timed_retry_reoffers_to_contacts_without_a_copy() {
 #[test]
 fn at_most_eight_hold_a_message_before_the_first_timed_try() {
     const CONTACTS: usize = 20;
-    let names = vec!["somebody"; CONTACTS + 2];
+    let names = vec!["somebody"; CONTACTS + 1];
     let mut world = World::new(&names);
-    let bob = CONTACTS + 1;
-    world.introduce(0, bob);
+    let bob = Puppet::new(100);
+    bob.announce_relay(&mut world.people[0], world.now);
     for a in 0..=CONTACTS {
         let others: Vec<usize> = if a == 0 { (1..=CONTACTS).collect() } else { vec![a + 1, a + 2] };
         for b in others.into_iter().filter(|b| *b <= CONTACTS) {
@@ -449,7 +451,8 @@ fn at_most_eight_hold_a_message_before_the_first_timed_try() {
         }
     }
     world.run();
-    let ids: Vec<_> = (0..6).map(|n| world.send(0, bob, &format!("{n}"))).collect();
+    let ids: Vec<_> =
+        (0..6).map(|n| world.send_to(0, bob.identity.public(), &format!("{n}"))).collect();
     world.pace = Duration::from_secs(5);
     world.advance(Duration::from_secs(120));
     let mut most = 0;

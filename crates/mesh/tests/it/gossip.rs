@@ -259,20 +259,22 @@ fn the_window_of_the_taker_holds_and_moves_with_its_acks() {
     assert_eq!(seen, 10, "every envelope, once");
 }
 
-// req: GSP-17, GSP-18
+// req: GSP-17, GSP-18, GSP-53
 #[test]
-fn an_origin_keeps_two_or_three_copies_and_gives_the_recipient_none() {
+fn an_origin_keeps_more_copies_without_a_relay_and_gives_the_recipient_none() {
     let puppet = Puppet::new(1);
     let (mut stage, _) = Harness::with_contact(&puppet);
-    let mut ttls = Vec::new();
-    for i in 0..40 {
-        let sent = handed(&stage.send_text(&puppet, &format!("{i}")));
-        assert_eq!((sent[0].0.ttl, sent[0].0.stamp.as_slice().len()), (0, 0));
-        let held = stage.person.store.envelope(&sent[0].1).expect("readable").expect("held");
-        ttls.push(held.ttl);
+    for expected in [[5, 6], [2, 3]] {
+        let mut ttls = std::collections::BTreeSet::new();
+        for i in 0..20 {
+            let sent = handed(&stage.send_text(&puppet, &format!("{i}")));
+            assert_eq!((sent[0].0.ttl, sent[0].0.stamp.as_slice().len()), (0, 0));
+            let held = stage.person.store.envelope(&sent[0].1).expect("readable").expect("held");
+            ttls.insert(held.ttl);
+        }
+        assert_eq!(ttls, expected.into());
+        puppet.announce_relay(&mut stage.person, stage.now);
     }
-    assert!(ttls.iter().all(|ttl| [2, 3].contains(ttl)), "{ttls:?}");
-    assert!(ttls.contains(&2) && ttls.contains(&3), "{ttls:?}");
 }
 
 // req: GSP-20

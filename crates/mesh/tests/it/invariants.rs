@@ -5,8 +5,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use tortalk_mesh::{
-    ContactStatus, DeliveryState, Event, Input, LinkAction, LinkId, Outcome, Read, Ready,
-    RelayAction,
+    ContactStatus, DeliveryState, Event, Input, LinkAction, LinkId, Outcome, Purpose, Read, Ready,
+    RelayAction, Transport,
 };
 use tortalk_model::envelope::Envelope;
 use tortalk_model::limits::nat::REQUEST_AGE_MAX;
@@ -37,6 +37,8 @@ impl Ledger {
     /// Records an input to the state machine.
     pub(crate) fn record_input(&mut self, input: &Input) {
         match input {
+            // Nothing is carried on these.
+            Input::LinkUp { way: Transport::Invite, .. } => {}
             Input::LinkUp { link, peer, .. } => {
                 let talk = LinkLedger {
                     peer: peer.identity,
@@ -85,7 +87,10 @@ impl Ledger {
                     for id in ids.as_slice() {
                         assert!(talk.offered.insert(*id), "offered twice on one link");
                         let held = store.envelope(id).expect("readable").expect("it is held");
-                        assert!(held.ttl > 0, "offered at ttl 0");
+                        assert!(
+                            held.ttl > 0 || held.purpose != Purpose::Carried,
+                            "offered at ttl 0"
+                        );
                     }
                 }
                 Frame::Want(ids) => {
@@ -123,7 +128,8 @@ impl Ledger {
         let accepted = contact.is_some_and(|contact| contact.standing == ContactStatus::Accepted);
         assert!(accepted, "spread to somebody who is no contact");
         assert!(talk.offered.contains(&id) && talk.wanted_by_peer.contains(&id), "not wanted");
-        assert_eq!(Some(msg.ttl), held.ttl.checked_sub(1), "the ttl goes down");
+        let late_copy = (held.purpose != Purpose::Carried).then_some(0);
+        assert_eq!(Some(msg.ttl), held.ttl.checked_sub(1).or(late_copy), "the ttl goes down");
         assert_eq!(msg.stamp.as_slice(), held.stamp, "the stamp goes with it");
         assert_ne!(held.contact, talk.peer, "back to whoever gave it");
         assert!(!store.handed_to(&id).expect("readable").contains(&talk.peer), "they have it");
@@ -155,7 +161,7 @@ pub(crate) fn check_ready(ready: &Ready, store: &Store, now: UnixMillis) {
                 let contacts = store.contacts().expect("readable");
                 assert!(contacts.iter().any(|contact| contact.identity == *identity));
             }
-            Ok(Outcome::Done) | Err(_) => {}
+            Ok(Outcome::Done | Outcome::Invite(_)) | Err(_) => {}
         }
     }
     for event in &ready.events {

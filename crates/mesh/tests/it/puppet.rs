@@ -8,8 +8,8 @@ use tortalk_keys::card::{
     Card, CardDraft, ContactPart, MailboxKind, MailboxSigner, SealingKeyEntry,
 };
 use tortalk_keys::link_auth::Role;
-use tortalk_keys::relay::{OnionAddress, RelayAddress};
-use tortalk_keys::{IdentitySecret, MailboxSecret, mailbox_proof};
+use tortalk_keys::relay::{OnionAddress, RelayAddress, RelayHost};
+use tortalk_keys::{IdentitySecret, MailboxSecret, RelaySecret, mailbox_proof};
 use tortalk_mesh::{Command, Input, LinkAction, LinkId, PeerAuth, Transport};
 use tortalk_model::entropy::Entropy;
 use tortalk_model::envelope::Envelope;
@@ -105,7 +105,7 @@ impl Harness {
         self.link_by(puppet, role, HASH, Transport::Onion)
     }
 
-    fn link_by(
+    pub(crate) fn link_by(
         &mut self,
         puppet: &Puppet,
         role: Role,
@@ -265,6 +265,17 @@ impl Puppet {
 
     pub(crate) fn card_frame(&self, seq: u64) -> Frame {
         as_frame(&self.card(seq, true))
+    }
+
+    /// Gives `node` a contact card that names a relay, which it has not tried yet.
+    pub(crate) fn announce_relay(&self, node: &mut TestNode, now: Now) {
+        let host = RelayHost::Name("relay.example".into());
+        let relay = RelayAddress::new(host, 443, RelaySecret::from_seed([9; 32]).public());
+        let card =
+            self.card_with_relays(now.wall.0 + 1, vec![relay.expect("an address")]).into_bytes();
+        node.command(Command::ImportCard { card, name: String::new() }, now)
+            .0
+            .expect("it is valid");
     }
 
     /// Returns a signed text from this puppet to the node under test.

@@ -207,7 +207,10 @@ impl World {
     }
 
     pub(crate) fn send(&mut self, from: usize, to: usize, text: &str) -> MessageId {
-        let to = self.people[to].identity();
+        self.send_to(from, self.identity(to), text)
+    }
+
+    pub(crate) fn send_to(&mut self, from: usize, to: IdentityKey, text: &str) -> MessageId {
         let command = Command::SendText { to, text: text.to_owned() };
         match self.command(from, command).expect("a text that can be sent") {
             Outcome::Queued { message_id, .. } => message_id,

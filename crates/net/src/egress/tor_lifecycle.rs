@@ -35,6 +35,45 @@ impl Egress {
         self.maintain_tor();
     }
 
+    /// Sets if Tor is used for people who are far away, even with Safety off.
+    ///
+    /// # Panics
+    ///
+    /// Outside a tokio runtime.
+    pub fn set_far_contacts(&self, on: bool) {
+        if self.far_contacts.send_if_modified(|known| core::mem::replace(known, on) != on) {
+            self.maintain_tor();
+        }
+    }
+
+    /// Returns true if the onion service of a Tor invite is published.
+    pub fn is_invite_online(&self, public: &[u8; 32]) -> bool {
+        self.current_tor().is_some_and(|tor| tor.is_published(public))
+    }
+
+    pub(crate) fn far_contacts(&self) -> watch::Receiver<bool> {
+        self.far_contacts.subscribe()
+    }
+
+    /// Waits until the user no longer wants links over Tor. A Tor that is shared, or that runs for
+    /// an onion relay, would keep them open.
+    pub(crate) async fn onion_links_withdrawn(&self) {
+        let (mut strict, mut far_contacts) = (self.strict(), self.far_contacts());
+        loop {
+            tokio::select! {
+                _ = strict.changed() => {}
+                _ = far_contacts.changed() => {}
+            }
+            if !*strict.borrow() && !*far_contacts.borrow() {
+                return;
+            }
+        }
+    }
+
+    pub(super) fn may_use_tor(&self) -> bool {
+        self.is_strict() || *self.onion_relay.borrow() || *self.far_contacts.borrow()
+    }
+
     /// Subscribes to the Tor in use.
     pub(crate) fn tor(&self) -> watch::Receiver<Option<Tor>> {
         self.tor.subscribe()
@@ -59,7 +98,7 @@ impl Egress {
             return;
         }
         // req: TOR-54
-        let wanted = self.is_strict() || *self.onion_relay.borrow();
+        let wanted = self.may_use_tor();
         let mut old = None;
         self.tor.send_if_modified(|tor| {
             if wanted && tor.is_none() {

@@ -8,11 +8,11 @@ use std::time::Duration;
 use tokio::sync::{mpsc, oneshot};
 use tokio::time::sleep_until;
 use tortalk_engine::connection::{CloseReason, Connection};
-use tortalk_link::{Link, LinkError, PeerAuth};
+use tortalk_link::{Link, LinkError, LinkSelf, PeerAuth};
 use tortalk_mesh::{Audience, Input, LinkId, Transport};
 use tortalk_model::limits::nat::LINK_IDLE_MAX;
 use tortalk_model::limits::{AUTH_TIMEOUT, AUTH_TIMEOUT_OVER_TOR};
-use tortalk_model::{InstanceId, MonoMillis};
+use tortalk_model::{InstanceId, MonoMillis, entropy};
 use tortalk_profile::entropy::OsEntropy;
 use tortalk_wire::ByeReason;
 
@@ -53,7 +53,7 @@ pub(super) fn respond(
 ) {
     let (me, within) = (links.me(), auth_timeout(connected.lease.as_ref()));
     let own = me.instance_id;
-    let link = Link::responder(me, within, links.clock.mono(), &mut OsEntropy)
+    let link = Link::responder(shown_on(way, me), within, links.clock.mono(), &mut OsEntropy)
         .known_to(&links.acquaintances(), &mut OsEntropy);
     start(links, connected, way, (own, link), ticket, None);
 }
@@ -69,12 +69,20 @@ pub(super) fn initiate(
     let connected = connected.into();
     let (me, within) = (links.me(), auth_timeout(connected.lease.as_ref()));
     let own = me.instance_id;
-    let mut link = Link::initiator(me, within, links.clock.mono(), &mut OsEntropy)
+    let mut link = Link::initiator(shown_on(way, me), within, links.clock.mono(), &mut OsEntropy)
         .with_succession(&links.acquaintances());
     if audience == Audience::Contacts {
         link = link.shown_to(links.acquaintances());
     }
     start(links, connected, way, (own, link), None, Some(up));
+}
+
+/// Keeps our instance id from the other side of an invite, who could find it in our beacons.
+fn shown_on(way: Transport, mut me: LinkSelf) -> LinkSelf {
+    if way == Transport::Invite {
+        me.instance_id = InstanceId::from_bytes(entropy::array(&mut OsEntropy));
+    }
+    me
 }
 
 /// Returns the handshake timeout, which is longer over Tor because circuits are slow.
@@ -194,6 +202,7 @@ impl Driver {
         up.map(|up| up.send(Ok(peer)));
         let mut network = self.links.egress().network_changes();
         let is_path_bound = lease.is_none() || matches!(self.way, Transport::Punched(_));
+        let (egress, is_over_tor) = (Arc::clone(self.links.egress()), lease.is_none());
         let end = tokio::select! {
             biased;
             () = revoked(lease) => CloseMode::Silent,
@@ -201,6 +210,7 @@ impl Driver {
             // notice a lost mapping only at its idle timeout.
             // req: TOR-69
             Ok(()) = network.changed(), if is_path_bound => CloseMode::Now,
+            () = egress.onion_links_withdrawn(), if is_over_tor => CloseMode::Now,
             end = self.run_established(&mut from_engine) => end,
         };
         // Transfers move to another route while the socket is flushed.
@@ -362,7 +372,7 @@ impl Driver {
         let idle_max = match self.way {
             Transport::Onion if *self.links.save_data.borrow() => ONION_IDLE_MAX,
             Transport::Punched(_) => LINK_IDLE_MAX,
-            Transport::Onion | Transport::Address(_) => return false,
+            _ => return false,
         };
         self.links.clock.mono().since(self.last_frame) >= idle_max
     }

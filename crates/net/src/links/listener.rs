@@ -155,8 +155,8 @@ impl Listeners {
         Ok(Self { sockets, port })
     }
 
-    /// Accepts connections until shutdown. Connections on an interface that was not chosen are
-    /// closed without sending anything.
+    /// Accepts connections until shutdown. On an interface that is not used for discovery, only
+    /// contacts are admitted, and nobody if the user has named the interfaces.
     pub fn start(self, links: &Arc<Links>, reach: ListenScope) -> io::Result<JoinHandle<()>> {
         let (links, tasks) = (Arc::clone(links), BTreeMap::new());
         let guard = links.guard.clone();
@@ -283,7 +283,8 @@ impl ListenerSet {
         if is_open && lease.is_none() {
             return; // Safety was just switched on; the next pass rebinds.
         }
-        let accepting = accept(listener, Arc::clone(&self.links), self.guard.clone(), lease);
+        let accepting =
+            accept(listener, Arc::clone(&self.links), self.guard.clone(), lease, self.reach);
         self.tasks.insert(place, tokio::spawn(accepting));
     }
 }
@@ -334,6 +335,7 @@ async fn accept(
     links: Arc<Links>,
     guard: HandshakeLimiter,
     lease: Option<Lease>,
+    scope: ListenScope,
 ) {
     // Drop order: the lease is released after the port.
     let (_lease, listener) = (lease, listener);
@@ -341,7 +343,7 @@ async fn accept(
     links.wait_until_accepting().await;
     loop {
         match listener.accept().await {
-            Ok((stream, from)) => admit(&links, &guard, stream, from),
+            Ok((stream, from)) => admit(&links, &guard, stream, from, scope),
             Err(error) => {
                 tracing::warn!(%error, "cannot accept a connection");
                 // Descriptor exhaustion is transient. Avoid a busy loop.
@@ -351,11 +353,20 @@ async fn accept(
     }
 }
 
-fn admit(links: &Arc<Links>, guard: &HandshakeLimiter, stream: TcpStream, from: SocketAddr) {
+fn admit(
+    links: &Arc<Links>,
+    guard: &HandshakeLimiter,
+    stream: TcpStream,
+    from: SocketAddr,
+    scope: ListenScope,
+) {
     let Some(usable) = links.egress().usable() else { return };
-    if !is_chosen(&stream, &usable.borrow()) {
-        return;
-    }
+    let way = match is_chosen(&stream, &usable.borrow()) {
+        true => Transport::Address(from),
+        // req: DSC-48
+        false if scope == ListenScope::Everywhere => Transport::Tunnel(from),
+        false => return,
+    };
     let Some(lease) = links.egress().admit(&stream, from) else { return };
     if !is_own(from.ip().to_canonical(), &usable.borrow()) {
         links.net_stats().record_accept();
@@ -365,7 +376,7 @@ fn admit(links: &Arc<Links>, guard: &HandshakeLimiter, stream: TcpStream, from: 
         tracing::debug!(%error, "cannot configure the socket");
     }
     let connected = Connected { stream: Stream::Tcp(stream), lease: Some(lease) };
-    connection::accept(links, connected, Transport::Address(from), guard.admit(from.ip()));
+    connection::accept(links, connected, way, guard.admit(from.ip()));
 }
 
 /// Returns true if the connection's local address belongs to a chosen interface.

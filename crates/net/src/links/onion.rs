@@ -25,9 +25,8 @@ use crate::egress::Connected;
 
 /// The placeholder source that all inbound onion connections share for handshake limits.
 const OVER_TOR: IpAddr = IpAddr::V4(Ipv4Addr::UNSPECIFIED);
-/// The socket's file name in the private Tor's directory.
-#[cfg(unix)]
-const SOCKET_FILE: &str = "links";
+/// The same for the services of invites, whose holders must not crowd out contacts.
+const AT_INVITES: IpAddr = IpAddr::V4(Ipv4Addr::BROADCAST);
 /// The portable maximum length of a Unix socket path.
 #[cfg(unix)]
 const SOCKET_PATH_MAX: usize = 103;
@@ -57,6 +56,21 @@ impl Links {
         let (up, answered) = oneshot::channel();
         let connected = Connected { stream, lease: None };
         connection::initiate(self, connected, Transport::Onion, Audience::Anyone, up);
+        answered.await.unwrap_or(Err(DialError::Stopping))
+    }
+
+    /// Like [`Self::dial_onion`], for the service of a Tor invite.
+    pub async fn dial_invite(self: &Arc<Self>, onion: Onion) -> Result<PeerAuth, DialError> {
+        let stream =
+            self.await_stream(self.egress.connect_public_onion(&onion.public, onion.port)).await?;
+        let (up, answered) = oneshot::channel();
+        connection::initiate(
+            self,
+            Connected { stream, lease: None },
+            Transport::Invite,
+            Audience::Anyone,
+            up,
+        );
         answered.await.unwrap_or(Err(DialError::Stopping))
     }
 
@@ -98,7 +112,13 @@ impl Links {
         onion: Onion,
         client_keys: &[Zeroizing<[u8; 32]>],
     ) -> Result<Stream, DialError> {
-        let connecting = self.egress.connect_onion(&onion.public, onion.port, client_keys);
+        self.await_stream(self.egress.connect_onion(&onion.public, onion.port, client_keys)).await
+    }
+
+    async fn await_stream(
+        &self,
+        connecting: impl Future<Output = Result<Stream, ConnectError>>,
+    ) -> Result<Stream, DialError> {
         let connected = tokio::select! {
             connected = connecting => connected,
             () = self.stopping() => return Err(DialError::Stopping),
@@ -124,22 +144,26 @@ pub(crate) struct OnionListener {
 impl OnionListener {
     /// Listens for a private Tor, on a Unix socket in its directory that other users cannot open.
     /// Falls back to a loopback port.
-    pub(crate) async fn in_folder(links: &Arc<Links>, folder: &Path) -> io::Result<Self> {
+    pub(crate) async fn in_folder(
+        links: &Arc<Links>,
+        folder: &Path,
+        way: Transport,
+    ) -> io::Result<Self> {
         #[cfg(unix)]
         {
-            let path = folder.join(SOCKET_FILE);
+            let path = folder.join(if way == Transport::Invite { "invite" } else { "links" });
             // Tor accepts only paths of printable ASCII without spaces.
             let is_plain = path.as_os_str().as_encoded_bytes().iter().all(u8::is_ascii_graphic);
             if is_plain && path.as_os_str().len() <= SOCKET_PATH_MAX {
-                return Self::bind_unix(links, &path);
+                return Self::bind_unix(links, &path, way);
             }
         }
         let _ = folder;
-        Self::bind_tcp(links, SocketAddr::new(Ipv4Addr::LOCALHOST.into(), 0)).await
+        Self::bind_tcp(links, SocketAddr::new(Ipv4Addr::LOCALHOST.into(), 0), way).await
     }
 
     #[cfg(unix)]
-    fn bind_unix(links: &Arc<Links>, path: &Path) -> io::Result<Self> {
+    fn bind_unix(links: &Arc<Links>, path: &Path, way: Transport) -> io::Result<Self> {
         // Remove a socket left by a crash.
         match std::fs::remove_file(path) {
             Err(error) if error.kind() != io::ErrorKind::NotFound => return Err(error),
@@ -150,14 +174,18 @@ impl OnionListener {
         let task = tokio::spawn(async move {
             loop {
                 let accepted = listener.accept().await;
-                handle_accept(&links, accepted.map(|(stream, _)| Stream::Unix(stream))).await;
+                handle_accept(&links, way, accepted.map(|(stream, _)| Stream::Unix(stream))).await;
             }
         });
         Ok(Self { address: PortAddress::Unix(path.to_owned()), task })
     }
 
     /// Listens for an external Tor, on an address that it can reach, usually on this host.
-    pub(crate) async fn bind_tcp(links: &Arc<Links>, address: SocketAddr) -> io::Result<Self> {
+    pub(crate) async fn bind_tcp(
+        links: &Arc<Links>,
+        address: SocketAddr,
+        way: Transport,
+    ) -> io::Result<Self> {
         let listener = TcpListener::bind(address).await?;
         let address = PortAddress::Tcp(listener.local_addr()?);
         let links = Arc::clone(links);
@@ -168,7 +196,7 @@ impl OnionListener {
                     stream.set_nodelay(true)?;
                     Ok(Stream::Tcp(stream))
                 });
-                handle_accept(&links, accepted).await;
+                handle_accept(&links, way, accepted).await;
             }
         });
         Ok(Self { address, task })
@@ -185,11 +213,12 @@ impl Drop for OnionListener {
     }
 }
 
-async fn handle_accept(links: &Arc<Links>, accepted: io::Result<Stream>) {
+async fn handle_accept(links: &Arc<Links>, way: Transport, accepted: io::Result<Stream>) {
     match accepted {
         Ok(stream) => {
-            let ticket = links.guard.admit(OVER_TOR);
-            connection::accept(links, Connected { stream, lease: None }, Transport::Onion, ticket);
+            let ticket =
+                links.guard.admit(if way == Transport::Invite { AT_INVITES } else { OVER_TOR });
+            connection::accept(links, Connected { stream, lease: None }, way, ticket);
         }
         Err(error) => {
             tracing::warn!(%error, "cannot accept a connection on the onion service");
@@ -233,9 +262,9 @@ mod tests {
         let loopback = SocketAddr::new(Ipv4Addr::LOCALHOST.into(), 0);
         let (a, mut b) = (Side::new(1), Side::new(2));
         let doors = [
-            OnionListener::in_folder(&b.links, folder.path()).await.unwrap(),
-            OnionListener::in_folder(&b.links, &deep).await.unwrap(),
-            OnionListener::bind_tcp(&b.links, loopback).await.unwrap(),
+            OnionListener::in_folder(&b.links, folder.path(), Transport::Onion).await.unwrap(),
+            OnionListener::in_folder(&b.links, &deep, Transport::Onion).await.unwrap(),
+            OnionListener::bind_tcp(&b.links, loopback, Transport::Onion).await.unwrap(),
         ];
         assert_eq!(matches!(doors[0].address, PortAddress::Unix(_)), cfg!(unix));
         for door in &doors {
@@ -264,7 +293,7 @@ mod tests {
     async fn the_probe_distinguishes_a_node_from_other_servers() {
         let side = Side::new(1);
         let loopback = SocketAddr::new(Ipv4Addr::LOCALHOST.into(), 0);
-        let door = OnionListener::bind_tcp(&side.links, loopback).await.unwrap();
+        let door = OnionListener::bind_tcp(&side.links, loopback, Transport::Onion).await.unwrap();
         assert!(side.links.is_node(connect(&door).await).await, "our own");
         let echo = TcpListener::bind(loopback).await.unwrap();
         let stream = TcpStream::connect(echo.local_addr().unwrap()).await.unwrap();

@@ -463,7 +463,8 @@ async fn the_handshake_timeout_is_longer_over_tor() {
 async fn an_idle_onion_link_is_closed_only_to_save_data() {
     let mut side = Side::new(2);
     let loopback = "127.0.0.1:0".parse().unwrap();
-    let listener = onion::OnionListener::bind_tcp(&side.links, loopback).await.unwrap();
+    let listener =
+        onion::OnionListener::bind_tcp(&side.links, loopback, Transport::Onion).await.unwrap();
     let tortalk_tor::PortAddress::Tcp(address) = listener.address else { panic!("not a port") };
     let mut puppet = Puppet::dial(address).await;
     let orders = side.up().await;

@@ -10,15 +10,15 @@ use tokio::sync::oneshot;
 use tokio::time::timeout;
 use tonic::transport::{Channel, Endpoint, Uri};
 use tortalk_api::protocol::Unreached;
-use tortalk_keys::Signature;
 use tortalk_keys::relay::{Authority, RelayHost};
 use tortalk_keys::relay_proof::info::{self, InfoClaim};
+use tortalk_keys::{Signature, relay_proof};
 use tortalk_mesh::relay_io::RelayDown;
 use tortalk_model::RelayKey;
 use tortalk_model::entropy::Entropy as _;
 use tortalk_model::limits::relay::NONCE_BYTES;
 use tortalk_profile::entropy::OsEntropy;
-use tortalk_rpc::admission::Operator;
+use tortalk_rpc::admission::{Operator, tls_proof};
 use tortalk_rpc::blobs::BLOB_WINDOW_BYTES;
 use tortalk_rpc::v1::relay_service_client::RelayServiceClient;
 use tortalk_rpc::{AuthorityBytes, Info, InfoQuestion, v1};
@@ -30,6 +30,7 @@ use super::dial::{DropNotifyingStream, Stream, watch_end};
 use super::error::classify_unauthenticated_status;
 use super::reasons;
 use super::slots::TorSlot;
+use super::tls::Untrusted;
 use super::tls_policy::TlsMode;
 use super::{RelayContext, Timeouts};
 use crate::egress::{Guarded, is_private_host};
@@ -136,7 +137,7 @@ pub(super) async fn open_for(
         common.failure_reasons.record(to.named, to.explain(Unreached::InTheClear));
     })?;
     let connecting = timeout(times.connect, connect(common, to, way));
-    let stream = connecting.await.map_err(|_| {
+    let (stream, untrusted) = connecting.await.map_err(|_| {
         common.failure_reasons.record(to.named, to.explain(Unreached::TimedOut));
         RelayDown::Unreachable
     })??;
@@ -151,11 +152,18 @@ pub(super) async fn open_for(
         }
     };
     let (stream, gone) = watch_end(stream, place);
-    let channel = channel(times, &endpoint, stream).await?;
-    let mut client = Client::new(channel.clone()).max_decoding_message_size(MESSAGE_BYTES_MAX);
-    let info = timeout(times.proof, prove(common, &mut client, to))
-        .await
-        .map_err(|_| RelayDown::Unreachable)??;
+    let proved = async {
+        let channel = channel(times, &endpoint, stream).await?;
+        let mut client = Client::new(channel.clone()).max_decoding_message_size(MESSAGE_BYTES_MAX);
+        let info = timeout(times.proof, prove(common, &mut client, to, untrusted.as_ref()))
+            .await
+            .map_err(|_| RelayDown::Unreachable)??;
+        Ok((channel, client, info))
+    };
+    // Nothing that was said under an untrusted certificate counts as the relay's answer.
+    let (channel, client, info) = proved.await.map_err(|why| {
+        untrusted.as_ref().map_or(why, |tls| tls_failure(common, to, way, &tls.error))
+    })?;
     common.portals.clear(to.named);
     let admission = Admission {
         all: std::sync::Arc::clone(&common.admissions),
@@ -169,7 +177,7 @@ async fn connect(
     common: &RelayContext,
     to: &DialParams<'_>,
     way: TlsMode,
-) -> Result<Stream, RelayOpenError> {
+) -> Result<(Stream, Option<Untrusted>), RelayOpenError> {
     let is_as_before = || common.dialler.is_through_tor(to.named) == to.through_tor;
     if !is_as_before() {
         return Err(RelayOpenError::RouteChanged);
@@ -189,21 +197,29 @@ async fn connect(
     let host = match authority.host() {
         RelayHost::Name(name) => name.as_str(),
         // An onion service needs no certificate, since its name is its key.
-        RelayHost::Onion(_) => return Ok(stream),
+        RelayHost::Onion(_) => return Ok((stream, None)),
     };
     let secured = match way {
-        TlsMode::Plain => return Ok(stream),
-        TlsMode::Verified | TlsMode::Enforced => common.tls.verified(host, stream).await,
-        TlsMode::Unverified => common.tls.unverified(host, stream).await,
+        TlsMode::Plain => return Ok((stream, None)),
+        TlsMode::Unverified => common.tls.unverified(host, stream).await.map(|tls| (tls, None)),
+        _ if to.pinned.is_some() => common.tls.provisional(host, stream).await,
+        TlsMode::Verified | TlsMode::Enforced => {
+            common.tls.verified(host, stream).await.map(|tls| (tls, None))
+        }
     };
-    secured.map_err(|error| {
-        let Some(cause) = reasons::from_tls_error(&error) else {
-            return RelayDown::Unreachable.into();
-        };
-        tracing::info!("a relay has no TLS, or no valid certificate for its name");
-        common.failure_reasons.record(to.named, cause);
-        if way == TlsMode::Enforced { RelayDown::Safety } else { RelayDown::NotPrivate }.into()
-    })
+    secured.map_err(|error| tls_failure(common, to, way, &error).into())
+}
+
+fn tls_failure(
+    common: &RelayContext,
+    to: &DialParams<'_>,
+    way: TlsMode,
+    error: &io::Error,
+) -> RelayDown {
+    let Some(cause) = reasons::from_tls_error(error) else { return RelayDown::Unreachable };
+    tracing::info!("a relay has no TLS, or no valid certificate for its name");
+    common.failure_reasons.record(to.named, cause);
+    if way == TlsMode::Enforced { RelayDown::Safety } else { RelayDown::NotPrivate }
 }
 
 /// Runs HTTP/2 on a single stream and never reconnects. When the stream ends all calls fail, so
@@ -260,6 +276,7 @@ async fn prove(
     common: &RelayContext,
     client: &mut Client,
     to: &DialParams<'_>,
+    untrusted: Option<&Untrusted>,
 ) -> Result<Info, RelayDown> {
     let (authority, pinned) = (to.dialled, to.pinned);
     let nonce: [u8; NONCE_BYTES] = OsEntropy.bytes();
@@ -273,6 +290,16 @@ async fn prove(
         }
         classify_unauthenticated_status(&status)
     })?;
+    let proof = tls_proof(answer.metadata()).map(Signature::from_bytes);
+    let is_signed = |tls: &Untrusted| {
+        pinned.zip(proof).is_some_and(|(key, proof)| {
+            relay_proof::tls::verify(key, &nonce, &tls.certificate, &proof).is_ok()
+        })
+    };
+    // req: RLY-68, RLY-95
+    if !untrusted.is_none_or(is_signed) {
+        return Err(RelayDown::NotPrivate);
+    }
     let operator = Operator::read(answer.metadata());
     let info = Info::try_from(answer.into_inner()).map_err(|_| RelayDown::Protocol)?;
     let pinned = *pinned.unwrap_or(&info.relay_key);

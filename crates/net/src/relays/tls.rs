@@ -5,6 +5,8 @@ use std::sync::Arc;
 
 use tokio::sync::OnceCell;
 use tokio_rustls::TlsConnector;
+use tokio_rustls::client::TlsStream;
+use tokio_rustls::rustls::client::WebPkiServerVerifier;
 use tokio_rustls::rustls::client::danger::{
     HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier,
 };
@@ -12,7 +14,8 @@ use tokio_rustls::rustls::crypto::{CryptoProvider, ring, verify_tls13_signature}
 use tokio_rustls::rustls::pki_types::{CertificateDer, ServerName, UnixTime};
 use tokio_rustls::rustls::version::TLS13;
 use tokio_rustls::rustls::{
-    ClientConfig, DigitallySignedStruct, Error as TlsError, RootCertStore, SignatureScheme,
+    CertificateError, ClientConfig, DigitallySignedStruct, Error as TlsError, RootCertStore,
+    SignatureScheme,
 };
 
 use super::dial::Stream;
@@ -42,7 +45,34 @@ impl Tls {
         let roots = Arc::clone(self.roots.get_or_try_init(load_roots).await?);
         // req: RLY-68
         let config = builder()?.with_root_certificates(roots).with_no_client_auth();
-        handshake(config, host, stream).await
+        Ok(Box::new(handshake(config, host, stream).await?))
+    }
+
+    /// Performs a handshake with a relay whose key is pinned. A self-signed certificate is
+    /// returned, and the relay has to sign it before the stream is used.
+    ///
+    /// # Errors
+    ///
+    /// As [`Tls::verified`].
+    pub(super) async fn provisional(
+        &self,
+        host: &str,
+        stream: Stream,
+    ) -> io::Result<(Stream, Option<Untrusted>)> {
+        let stream = handshake(accept_any()?, host, stream).await?;
+        let chain = stream.get_ref().1.peer_certificates().unwrap_or_default().to_vec();
+        let (own, others) = chain.split_first().ok_or(io::ErrorKind::InvalidData)?;
+        let roots = self.roots.get_or_try_init(load_roots).await;
+        let untrusted =
+            match roots.and_then(|roots| check_chain(Arc::clone(roots), host, own, others)) {
+                Ok(()) => None,
+                Err(error) if is_self_signed(host, own) => {
+                    Some(Untrusted { certificate: own.to_vec(), error })
+                }
+                // req: RLY-68
+                Err(error) => return Err(error),
+            };
+        Ok((Box::new(stream), untrusted))
     }
 
     /// Performs a handshake that accepts any certificate.
@@ -51,11 +81,49 @@ impl Tls {
     ///
     /// As [`Tls::verified`].
     pub(super) async fn unverified(&self, host: &str, stream: Stream) -> io::Result<Stream> {
-        let verifier = Arc::new(AnyCertificate(Arc::new(ring::default_provider())));
-        let config =
-            builder()?.dangerous().with_custom_certificate_verifier(verifier).with_no_client_auth();
-        handshake(config, host, stream).await
+        Ok(Box::new(handshake(accept_any()?, host, stream).await?))
     }
+}
+
+/// A certificate that is not valid for the host under this system's authorities.
+pub(super) struct Untrusted {
+    pub(super) certificate: Vec<u8>,
+    pub(super) error: io::Error,
+}
+
+fn check_chain(
+    roots: Arc<RootCertStore>,
+    host: &str,
+    own: &CertificateDer<'_>,
+    others: &[CertificateDer<'_>],
+) -> io::Result<()> {
+    let verifier =
+        WebPkiServerVerifier::builder_with_provider(roots, Arc::new(ring::default_provider()));
+    let name = server_name(host)?;
+    // Building fails only without roots.
+    let verifier = verifier.build().map_err(|_| CertificateError::UnknownIssuer.into());
+    let verified =
+        verifier.and_then(|by| by.verify_server_cert(own, others, &name, &[], UnixTime::now()));
+    verified.map(drop).map_err(|error| io::Error::new(io::ErrorKind::InvalidData, error))
+}
+
+/// Returns true if an unexpired certificate is its own authority, whatever host it names.
+fn is_self_signed(host: &str, own: &CertificateDer<'_>) -> bool {
+    let mut roots = RootCertStore::empty();
+    roots.add_parsable_certificates([own.clone()]);
+    let Err(error) = check_chain(Arc::new(roots), host, own, &[]) else { return true };
+    // `Other` stands for an authority's certificate, which `openssl req -x509` makes by default.
+    matches!(
+        error.get_ref().and_then(|inner| inner.downcast_ref()),
+        Some(TlsError::InvalidCertificate(
+            CertificateError::Other(_) | CertificateError::NotValidForNameContext { .. }
+        ))
+    )
+}
+
+fn accept_any() -> io::Result<ClientConfig> {
+    let verifier = Arc::new(AnyCertificate(Arc::new(ring::default_provider())));
+    Ok(builder()?.dangerous().with_custom_certificate_verifier(verifier).with_no_client_auth())
 }
 
 type Builder =
@@ -67,12 +135,17 @@ fn builder() -> io::Result<Builder> {
         .map_err(io::Error::other)
 }
 
-async fn handshake(mut config: ClientConfig, host: &str, stream: Stream) -> io::Result<Stream> {
+async fn handshake(
+    mut config: ClientConfig,
+    host: &str,
+    stream: Stream,
+) -> io::Result<TlsStream<Stream>> {
     config.alpn_protocols = vec![HTTP2.to_vec()];
-    let name = ServerName::try_from(host.to_owned())
-        .map_err(|_| io::Error::from(io::ErrorKind::InvalidInput))?;
-    let stream = TlsConnector::from(Arc::new(config)).connect(name, stream).await?;
-    Ok(Box::new(stream))
+    TlsConnector::from(Arc::new(config)).connect(server_name(host)?, stream).await
+}
+
+fn server_name(host: &str) -> io::Result<ServerName<'static>> {
+    ServerName::try_from(host.to_owned()).map_err(|_| io::ErrorKind::InvalidInput.into())
 }
 
 async fn load_roots() -> io::Result<Arc<RootCertStore>> {

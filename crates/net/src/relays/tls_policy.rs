@@ -2,7 +2,8 @@
 //!
 //! The relay proves its key inside the connection, which does not rule out a man in the middle who
 //! forwards the proof and reads what follows. TLS therefore requires a certificate from a CA that
-//! this host trusts. Only the user can waive that, and only for their own relays.
+//! this host trusts, or one that the pinned relay key signs. Only the user can waive that, and only
+//! for their own relays.
 
 use std::net::IpAddr;
 use std::sync::{Mutex, MutexGuard, PoisonError};

@@ -24,8 +24,10 @@ impl NodeDriver {
         let linked: BTreeSet<InstanceId> = core.links().map(|to| to.instance_id).collect();
         let links = core.links().map(|to| LinkLine {
             address: match to.way {
-                Transport::Address(address) | Transport::Punched(address) => address.to_string(),
-                Transport::Onion => OVER_TOR.to_owned(),
+                Transport::Address(address)
+                | Transport::Punched(address)
+                | Transport::Tunnel(address) => address.to_string(),
+                Transport::Onion | Transport::Invite => OVER_TOR.to_owned(),
             },
             instance: to.instance_id.to_string(),
             dialled: to.role == Role::Initiator,

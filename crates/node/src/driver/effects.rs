@@ -5,7 +5,9 @@ use std::sync::Arc;
 use tortalk_engine::files::TransferUpdate;
 use tortalk_engine::{Core, Driver, EngineInput, Responder};
 use tortalk_keys::acquaintance::Acquaintances;
-use tortalk_mesh::{Access, Dial, Input, LinkAction, OnionDial, RelayAction, Transport};
+use tortalk_mesh::{
+    Access, Dial, Input, LinkAction, OnionDial, OpenInvite, RelayAction, Transport,
+};
 use tortalk_model::entropy::Entropy;
 use tortalk_model::{IdentityKey, Now};
 use tortalk_net::event::NetEvent;
@@ -102,6 +104,19 @@ impl Driver for NodeDriver {
         });
     }
 
+    fn serve_invites(&mut self, invites: Vec<OpenInvite>) {
+        self.context.onions.set_invites(invites);
+    }
+
+    fn dial_invite(&mut self, dial: OnionDial) {
+        let Some(links) = self.context.links.clone() else { return };
+        let to_self = self.context.to_self.clone();
+        self.context.runtime.spawn(async move {
+            let _linked = links.dial_invite(Onion { public: dial.public, port: dial.port }).await;
+            let _ended = to_self.send(DriverEvent::Mesh(Input::OnionDialled(dial))).await;
+        });
+    }
+
     fn set_acquaintances(&mut self, acquaintances: Arc<Acquaintances>) {
         let Some(links) = self.context.links.clone() else { return };
         links.set_acquaintances(Arc::clone(&acquaintances));
@@ -177,9 +192,12 @@ impl NodeDriver {
                 handshake_hash,
                 way,
             }) => {
-                let port = self.context.transfers.connect(link, peer.identity, self.scope_of(way));
-                // The link may have just closed. Its LinkDown follows.
-                let _ended = orders.send(LinkCommand::Files(port));
+                if way != Transport::Invite {
+                    let port =
+                        self.context.transfers.connect(link, peer.identity, self.scope_of(way));
+                    // The link may have just closed. Its LinkDown follows.
+                    let _ended = orders.send(LinkCommand::Files(port));
+                }
                 self.table.insert(link, orders);
                 EngineInput::LinkUp { link, own, role, peer, handshake_hash, way }
             }

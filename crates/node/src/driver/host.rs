@@ -1,15 +1,17 @@
 //! The node's implementation of [`Host`]: routes requests to settings, notes, Safety and relays.
 
+use tortalk_api::protocol::TorConsent;
 use tortalk_engine::{Core, Host, QueryError};
 use tortalk_keys::relay::RelayAddress;
 use tortalk_mesh::{Command, Visibility};
 use tortalk_model::RelayKey;
-use tortalk_settings::{Change, Settings};
+use tortalk_net::relays::has_onion;
+use tortalk_settings::{Change, Settings, Value};
 use tortalk_store::StoreError;
 use tortalk_tor::state::State;
 
 use super::NodeDriver;
-use super::settings::visibility_str;
+use super::settings::{refused, visibility_str};
 use crate::control::claims;
 use crate::control::event::NodeEvent;
 use crate::control::protocol::{
@@ -123,6 +125,32 @@ impl Host for NodeDriver {
             None => Some(DirectReason::Offline),
             Some(links) => links.egress().is_strict().then_some(DirectReason::Safety),
         }
+    }
+
+    fn tor_consent(&self) -> TorConsent {
+        match self.far_contacts {
+            _ if self.context.safety.desired().on => TorConsent::On,
+            Some(true) => TorConsent::On,
+            Some(false) => TorConsent::Off,
+            None if has_onion(&self.context.own_relays) => TorConsent::Implied,
+            None => TorConsent::Unasked,
+        }
+    }
+
+    fn enable_tor_for_contacts(&mut self) -> Result<(), RequestError> {
+        let (section, key) = ("tor".to_owned(), "far_contacts".to_owned());
+        let change = Change::Set { section, key, value: Value::Flag(true) };
+        self.unsaved.write(&change, &self.settings_file()).map_err(|error| refused(&error))?;
+        self.apply_extra_settings();
+        Ok(())
+    }
+
+    fn is_invite_online(&self, service: &[u8; 32]) -> bool {
+        self.context.links.as_ref().is_some_and(|links| links.egress().is_invite_online(service))
+    }
+
+    fn own_addresses(&self) -> Vec<String> {
+        self.listening_addresses()
     }
 
     fn dials_onion_services(&self) -> bool {

@@ -207,9 +207,13 @@ impl NodeDriver {
 
     fn link_route(&self, link: &LinkPeer) -> Way {
         match (link.way, &self.context.links) {
-            (LinkWay::Onion, _) => Way::Onion,
-            (LinkWay::Address(at), Some(links)) => links.egress().link_route(&at),
-            (LinkWay::Address(_), None) | (LinkWay::Punched(_), _) => Way::Direct,
+            (LinkWay::Onion | LinkWay::Invite, _) => Way::Onion,
+            (LinkWay::Address(at) | LinkWay::Tunnel(at), Some(links)) => {
+                links.egress().link_route(&at)
+            }
+            (LinkWay::Address(_) | LinkWay::Tunnel(_), None) | (LinkWay::Punched(_), _) => {
+                Way::Direct
+            }
         }
     }
 }

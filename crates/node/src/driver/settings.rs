@@ -1,8 +1,8 @@
 //! Reads and changes `settings.toml`.
 //!
-//! Name, visibility, receipts, carrying, relays, downloads and Safety take effect immediately, as
-//! does the choice of Tor while none is in use. Everything else needs a restart, because sockets
-//! and discovery are built from it.
+//! Name, visibility, receipts, carrying, relays, peers, downloads, Safety and the use of Tor take
+//! effect immediately, as does the choice of Tor while none is in use. Everything else needs a
+//! restart, because sockets and discovery are built from it.
 
 use std::path::PathBuf;
 use std::time::Instant;
@@ -31,6 +31,7 @@ enum ChangeKind {
     Visibility,
     Receipts,
     Carrying,
+    Peers,
     Relays,
     Safety,
     /// A setting that takes effect after a restart.
@@ -48,6 +49,7 @@ impl ChangeKind {
             ("user", "username") => Self::Name,
             ("network", "visibility") => Self::Visibility,
             ("network", "carry") => Self::Carrying,
+            ("network", "peers") => Self::Peers,
             ("messages", _) => Self::Receipts,
             ("server", "url") => Self::Relays,
             ("server", "safety_mode") => Self::Safety,
@@ -70,7 +72,14 @@ impl NodeDriver {
         &self,
         request: &Request,
     ) -> Result<Option<(Command, <Self as Host>::SettingsChange)>, RequestError> {
-        let change = change_of(request)?;
+        let (change, forget) = match request {
+            Request::AddPeer { address } | Request::RemovePeer { address } => {
+                let (change, forget) =
+                    self.change_of_peers(address, matches!(request, Request::AddPeer { .. }))?;
+                (change, Some(forget))
+            }
+            _ => (change_of(request)?, None),
+        };
         let settings = change.check(&self.settings_file());
         let mut settings = settings.map_err(|error| refused(&error))?;
         self.unsaved.overlay(&mut settings, &self.active_settings, Some(&change));
@@ -94,7 +103,11 @@ impl NodeDriver {
                 read: settings.messages.read_receipts,
                 requests: settings.messages.request_receipts,
             },
-            ChangeKind::Relays | ChangeKind::Safety | ChangeKind::NeedsRestart => return Ok(None),
+            ChangeKind::Peers if let Some(forget) = forget => forget,
+            ChangeKind::Peers
+            | ChangeKind::Relays
+            | ChangeKind::Safety
+            | ChangeKind::NeedsRestart => return Ok(None),
         };
         Ok(Some((command, Box::new((change, settings)))))
     }
@@ -124,6 +137,7 @@ impl NodeDriver {
                 config.request_receipts = settings.messages.request_receipts;
                 self.active_settings.messages = settings.messages;
             }
+            ChangeKind::Peers => self.apply_peers(&settings),
             ChangeKind::Relays | ChangeKind::Safety | ChangeKind::NeedsRestart => {}
         }
         let written = self.unsaved.write_or_keep(change, &self.settings_file());
@@ -146,6 +160,7 @@ impl NodeDriver {
                 self.active_settings.relays.clone_from(&settings.relays);
                 self.active_settings.server.url.clone_from(&settings.server.url);
             }
+            ChangeKind::Peers => self.apply_peers(&settings),
             ChangeKind::Safety => self.request_safety(core, settings.server.safety_mode),
             _ => {}
         }
@@ -153,15 +168,18 @@ impl NodeDriver {
         Ok(self.settings_line(&settings))
     }
 
-    /// Applies `auto_download`, `stun` and `save_data`. Without a relay `save_data` is
-    /// ignored, because no contact could reach this node.
+    /// Applies `auto_download`, `stun`, `far_contacts` and `save_data`. Without a relay
+    /// `save_data` is ignored, because no contact could reach this node.
     pub(super) fn apply_extra_settings(&mut self) {
         let Ok(extra) = ExtraSettings::load(&self.settings_file()) else { return };
         let auto = if extra.auto_download { AutoDownload::default() } else { AutoDownload::OFF };
         self.context.transfers.set_auto_download(auto);
         self.stun_servers = extra.stun;
+        self.far_contacts = extra.far_contacts;
         if let Some(links) = &self.context.links {
             links.set_save_data(extra.save_data && !self.context.own_relays.is_empty());
+            let _runtime = self.context.runtime.enter();
+            links.egress().set_far_contacts(extra.far_contacts == Some(true));
         }
     }
 

@@ -71,6 +71,7 @@ impl Bench {
             visibility: watch::channel(Visibility::Everyone).0,
             safety: SafetySwitch::offline(&Settings::default()),
             networks: None,
+            peers: Default::default(),
             onions: Arc::default(),
             transfers,
             about: NodeInfo { dir: path, port: 0, started_at: unix_now() },

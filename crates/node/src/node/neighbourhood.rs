@@ -6,9 +6,11 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use tokio::sync::{Notify, broadcast, mpsc, watch};
+use tortalk_api::protocol::NetworkLine;
+use tortalk_discovery::networks::Network;
 use tortalk_gateway::LocalNode;
 use tortalk_mesh::{Input, MeshConfig, PunchInput, Visibility};
-use tortalk_model::{InstanceId, entropy};
+use tortalk_model::{InstanceId, entropy, hash};
 use tortalk_net::links::Links;
 use tortalk_settings::{HostPort, Settings};
 
@@ -102,8 +104,16 @@ impl Neighbourhood {
         let sender = self.discovery.sender();
         links.net_stats().set_beacon_source(sender.clone());
         self.apply_visibility();
+        let (mut strict, mut reported) = (links.egress().strict(), None);
         loop {
             links.egress().record_networks(&networks.borrow_and_update());
+            // With Safety on, a remembered address could be dialled through a Tor exit.
+            let id = networks_id(&networks.borrow()).filter(|_| !*strict.borrow_and_update());
+            if core::mem::replace(&mut reported, id) != id
+                && self.to_engine.send(DriverEvent::Mesh(Input::Networks(id))).await.is_err()
+            {
+                return;
+            }
             tokio::select! {
                 biased;
                 () = links.stopping() => return,
@@ -124,6 +134,7 @@ impl Neighbourhood {
                     }
                 }
                 Ok(()) = networks.changed() => {}
+                Ok(()) = strict.changed() => {}
                 changed = self.visibility.changed() => {
                     if changed.is_err() {
                         return; // The engine has stopped.
@@ -160,6 +171,14 @@ impl Neighbourhood {
     }
 }
 
+/// Returns a hash of the networks' identities, or `None` if none is known.
+fn networks_id(networks: &[Network]) -> Option<[u8; 32]> {
+    let known = networks.iter().map(NetworkLine::from).filter(|line| !line.identity.is_empty());
+    let names =
+        BTreeSet::from_iter(known.map(|line| format!("{} {}\n", line.interface, line.identity)));
+    (!names.is_empty()).then(|| hash::unlabelled(&[String::from_iter(names).as_bytes()]))
+}
+
 /// Converts the configured interfaces to discovery's type.
 pub(crate) fn interface_choice(network: &tortalk_settings::Network) -> InterfaceChoice {
     match &network.interfaces {
@@ -172,22 +191,20 @@ pub(crate) fn interface_choice(network: &tortalk_settings::Network) -> Interface
 /// linked. With Safety on, names are not resolved, because the DNS query would leave the network in
 /// cleartext.
 pub(super) async fn report_static_peers(
-    peers: Vec<HostPort>,
+    mut peers: watch::Receiver<Vec<HostPort>>,
     to_engine: mpsc::Sender<DriverEvent>,
     links: Arc<Links>,
 ) {
-    if peers.is_empty() {
-        return;
-    }
     let mut reported = BTreeSet::new();
     loop {
-        for peer in &peers {
+        let current = peers.borrow_and_update().clone();
+        for peer in &current {
             let addresses = tokio::select! {
                 addresses = addresses_of(peer, &links) => addresses,
                 () = links.stopping() => return,
             };
             // req: TOR-65
-            if addresses.is_empty() && reported.insert(peer) {
+            if addresses.is_empty() && reported.insert(peer.clone()) {
                 tracing::warn!("{peer} in `peers` has no usable address now and is not dialled");
             }
             for address in addresses {
@@ -198,7 +215,8 @@ pub(super) async fn report_static_peers(
             }
         }
         tokio::select! {
-            () = tokio::time::sleep(PEER_RETRY_INTERVAL) => {}
+            () = tokio::time::sleep(PEER_RETRY_INTERVAL), if !current.is_empty() => {}
+            Ok(()) = peers.changed() => {}
             () = links.stopping() => return,
         }
     }

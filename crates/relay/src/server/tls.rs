@@ -83,6 +83,12 @@ impl Tls {
         Ok(())
     }
 
+    /// Returns the relay's own current certificate, in DER.
+    pub(crate) fn certificate(&self) -> Vec<u8> {
+        let current = self.resolver.0.read().unwrap_or_else(PoisonError::into_inner);
+        current.cert.first().expect("`parse` refuses an empty chain").to_vec()
+    }
+
     /// Runs the handshake. Returns `None` on failure or timeout.
     pub(super) async fn accept<S>(&self, stream: S) -> Option<TlsStream<S>>
     where

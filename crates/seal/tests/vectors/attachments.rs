@@ -276,6 +276,8 @@ fn malformed() -> Vec<Row> {
             manifest(|raw| raw.caption = vec![0; 4097])),
         ("preview-12289", "ATT-04", "One byte too large.", MANIFEST,
             manifest(|raw| raw.preview = vec![0; 12_289])),
+        ("carried-preview-57345", "ATT-04", "One byte too large for a carried picture.", MANIFEST,
+            manifest(|raw| (raw.kind, raw.preview) = (4, vec![0; 57_345]))),
         ("inline-57345", "ATT-04", "One byte too large.", MANIFEST, sized(57_345, 0, &[0; 57_345])),
         ("timed-manifest-cut", "ACT-04", "The inner manifest lacks a byte.", TIMED,
             timed(MANIFEST, &cut(picture(), 1))),

@@ -185,6 +185,8 @@ impl Oracle {
             Write::ReplaceOutgoing(_)
             | Write::PutRepairState { .. }
             | Write::PutConsent { .. }
+            | Write::PutOffGridState { .. }
+            | Write::PutOpenInvites(_)
             | Write::MailboxExposed(_)
             | Write::RestoredAt(_) => {
                 unreachable!("`writes` does not generate it; other modules test it")

@@ -4,6 +4,8 @@ use std::env;
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 
+use super::bundled;
+
 /// The environment variable that overrides the `tor` binary.
 const TOR_BINARY: &str = "TOR_BINARY";
 
@@ -30,7 +32,8 @@ impl Programs {
         let set = |name: &str| env::var_os(name).filter(|value: &OsString| !value.is_empty());
         let path = set("PATH").unwrap_or_default();
         let home = set(if cfg!(windows) { "USERPROFILE" } else { "HOME" }).map(PathBuf::from);
-        let mut folders: Vec<PathBuf> = env::split_paths(&path).collect();
+        let mut folders = bundled::folders();
+        folders.extend(env::split_paths(&path));
         folders.extend(usual_folders(home.as_deref(), |name| set(name).map(PathBuf::from)));
         Self { tor: set(TOR_BINARY).map(PathBuf::from), folders }
     }
@@ -40,6 +43,19 @@ impl Programs {
         match &self.tor {
             Some(named) => Some(named.clone()).filter(|path| is_program(path)),
             None => self.find("tor"),
+        }
+    }
+
+    /// Returns the system's Tor in place of the packaged one if it is newer, since it then has
+    /// fixes that the package lacks.
+    pub(crate) async fn prefer_newer(&self, found: PathBuf) -> PathBuf {
+        if self.tor.is_some() || !bundled::contains(&found) {
+            return found;
+        }
+        let others = self.folders.iter().filter(|folder| found.parent() != Some(folder));
+        match (Self { tor: None, folders: others.cloned().collect() }).tor() {
+            Some(other) if bundled::version(&other).await > bundled::version(&found).await => other,
+            _ => found,
         }
     }
 
@@ -119,6 +135,26 @@ mod tests {
         assert_eq!(programs.tor(), Some(named));
         programs.tor = Some(root.path().join("gone"));
         assert_eq!(programs.tor(), None);
+    }
+
+    #[tokio::test]
+    async fn the_packaged_tor_yields_only_to_a_newer_one() {
+        let root = tempfile::tempdir().unwrap();
+        let folders = ["tortalk-tor", "bin"].map(|name| root.path().join(name));
+        let programs = Programs { tor: None, folders: folders.to_vec() };
+        for (system, chosen) in [("0.4.8.9", 0), ("0.4.8.16", 0), ("0.4.10.1-alpha", 1), ("", 0)] {
+            for (folder, version) in folders.iter().zip(["0.4.8.16", system]) {
+                // A script that this process wrote could still be open in another test's child.
+                let write = r#"mkdir -p "$0" && printf %s "$1" >"$0/tor" && chmod +x "$0/tor""#;
+                let script = format!("#!/bin/sh\necho Tor version {version}.");
+                let mut shell = std::process::Command::new("sh");
+                assert!(
+                    shell.args(["-c", write]).arg(folder).arg(script).status().unwrap().success()
+                );
+            }
+            let found = programs.prefer_newer(programs.tor().unwrap()).await;
+            assert_eq!(found, folders[chosen].join("tor"), "{system}");
+        }
     }
 
     #[test]

@@ -67,7 +67,17 @@ impl PublishedService {
         if clients.is_empty() {
             return Ok(());
         }
-        let answer = control.command(command(service, &clients)?).await?;
+        self.add(control, service, &clients).await
+    }
+
+    /// Adds a service, which is open to everyone if it has no clients.
+    pub(super) async fn add(
+        &mut self,
+        control: &Control,
+        service: &Service,
+        clients: &[&[u8; 32]],
+    ) -> Result<(), ControlError> {
+        let answer = control.command(command(service, clients)?).await?;
         self.name = answer.value("ServiceID").map(str::to_owned);
         Ok(())
     }
@@ -179,7 +189,8 @@ fn command(service: &Service, clients: &[&[u8; 32]]) -> Result<Zeroizing<String>
     command.push_str("ADD_ONION ED25519-V3:");
     // req: TOR-45
     BASE64.encode_append(&*key, &mut command);
-    write!(command, " Flags=V3Auth,DiscardPK Port={},{target}", service.port)
+    let auth = if clients.is_empty() { "" } else { "V3Auth," };
+    write!(command, " Flags={auth}DiscardPK Port={},{target}", service.port)
         .expect("a String takes everything");
     for client in clients {
         command.push_str(" ClientAuthV3=");

@@ -17,6 +17,7 @@ web-gateway-outdated = Auf dem Computer läuft eine andere Version von torTalk. 
 web-gateway-full = Der Computer hat keinen Platz für ein weiteres Telefon. torTalk versucht es weiter.
 web-no-relay = Noch ist niemand erreichbar. Füge ein Relay hinzu oder einen Kontakt, dessen Einladung eines nennt.
 web-no-route = Nicht erreichbar
+web-no-tor = Nachrichten warten, bis diese Person oder ein gemeinsamer Kontakt in der Nähe ist. Ein Browser kann Tor nicht nutzen, aus der Ferne braucht ihr also beide ein Relay.
 web-no-route-means = Dieser Kontakt hat kein Relay, und diese App kann das lokale Netz nicht nutzen. Bitte um eine Einladung mit Relay oder schicke deine.
 web-relays-down = Keines deiner Relays ist verbunden, daher kommen keine Nachrichten an.
 web-host-title = { $name } teilt diese Seite

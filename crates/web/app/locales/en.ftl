@@ -16,6 +16,7 @@ web-gateway-outdated = The computer runs another version of torTalk. Reload this
 web-gateway-full = The computer has no room for another phone. torTalk keeps trying.
 web-no-relay = Nobody can be reached yet. Add a relay, or a contact whose invite names one.
 web-no-route = Cannot be reached
+web-no-tor = Messages wait until this person or a mutual contact is nearby. A browser cannot use Tor, so from afar you both need a relay.
 web-no-route-means = This contact has no relay, and this app cannot use the local network. Ask for an invite that names a relay, or send them yours.
 web-relays-down = None of your relays is connected, so no messages arrive.
 web-host-title = { $name } shares this page

@@ -17,6 +17,7 @@ web-gateway-outdated = El ordenador usa otra versión de torTalk. Recarga esta p
 web-gateway-full = El ordenador no admite más teléfonos. torTalk sigue intentándolo.
 web-no-relay = Aún no se puede contactar con nadie. Añade un relé, o un contacto cuya invitación incluya uno.
 web-no-route = No se puede contactar
+web-no-tor = Los mensajes esperan a que esta persona o un contacto en común esté cerca. Un navegador no puede usar Tor, así que a distancia ambos necesitan un relé.
 web-no-route-means = Este contacto no tiene relé y esta app no puede usar la red local. Pide una invitación con relé o envía la tuya.
 web-relays-down = Ninguno de tus relés está conectado, así que no llegan mensajes.
 web-host-title = { $name } comparte esta página

@@ -17,6 +17,7 @@ web-gateway-outdated = 电脑运行的是其他版本的 torTalk。请刷新此�
 web-gateway-full = 电脑无法再接入更多手机。torTalk 会继续尝试。
 web-no-relay = 目前无法联系任何人。请添加中继，或添加邀请中包含中继的联系人。
 web-no-route = 无法联系
+web-no-tor = 消息会等到对方或共同联系人在附近时发送。浏览器无法使用 Tor，因此远程联系时双方都需要中继。
 web-no-route-means = 此联系人没有中继，而此应用无法使用本地网络。请索取带有中继的邀请，或发送你的邀请。
 web-relays-down = 你的中继均未连接，因此收不到消息。
 web-host-title = { $name } 共享了此页面

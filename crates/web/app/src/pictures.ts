@@ -5,6 +5,8 @@ import { type Outgoing, toBase64 } from "./files";
 const SENT_SIDE_MAX = 2560;
 const PREVIEW_SIDE_MAX = 320;
 const PREVIEW_BYTES_MAX = 12 * 1024;
+const LARGE_PREVIEW_SIDE_MAX = 1024;
+const LARGE_PREVIEW_BYTES_MAX = 56 * 1024;
 
 /** True for a still picture. A canvas would keep only the first frame of a GIF. */
 export function isPicture(file: File): boolean {
@@ -37,19 +39,21 @@ function encode(canvas: HTMLCanvasElement, type: string, quality: number): Promi
   return new Promise((resolve, reject) => canvas.toBlob((blob) => (blob ? resolve(blob) : reject(new Error("too large"))), type, quality));
 }
 
+/** Returns a JPEG of at most `bytesMax` bytes, in base64. */
+async function encodePreview(image: HTMLImageElement, side: number, bytesMax: number): Promise<string> {
+  const preview = await encode(draw(image, side), "image/jpeg", 0.6);
+  return preview.size > bytesMax ? encodePreview(image, side * 0.75, bytesMax) : toBase64(preview);
+}
+
 export async function preparePicture(file: File): Promise<Outgoing> {
   const image = await decode(file);
   // A screenshot stays sharp, and a drawing transparent.
   const [type, ending] = file.type === "image/png" ? ["image/png", "png"] : ["image/jpeg", "jpg"];
   const canvas = draw(image, SENT_SIDE_MAX, type === "image/jpeg");
   const content = await encode(canvas, type, 0.82);
-  let preview: Blob;
-  let side = PREVIEW_SIDE_MAX;
-  do {
-    preview = await encode(draw(image, side), "image/jpeg", 0.6);
-    side *= 0.75;
-  } while (preview.size > PREVIEW_BYTES_MAX);
-  const media = { kind: "picture", media_type: type, width: canvas.width, height: canvas.height, preview: await toBase64(preview) };
+  const preview = await encodePreview(image, PREVIEW_SIDE_MAX, PREVIEW_BYTES_MAX);
+  const large = content.size > LARGE_PREVIEW_BYTES_MAX ? await encodePreview(image, LARGE_PREVIEW_SIDE_MAX, LARGE_PREVIEW_BYTES_MAX) : "";
+  const media = { kind: "picture", media_type: type, width: canvas.width, height: canvas.height, preview, large_preview: large };
   // A camera's file name tells when the picture was taken.
   return { content, name: `picture.${ending}`, media };
 }

@@ -39,6 +39,7 @@ export interface Attachment {
   width?: number;
   height?: number;
   has_preview?: boolean;
+  large_preview?: boolean;
   state: string;
   waiting_for?: string | null;
   limit?: number | null;
@@ -104,6 +105,7 @@ export interface Media {
   width?: number;
   height?: number;
   preview?: string;
+  large_preview?: string;
 }
 
 type Who = { who: string };
@@ -132,6 +134,7 @@ export interface Requests extends WorkerRequests {
   requests: [object, { requests: ContactRequest[] }];
   nearby: [object, { people: Neighbour[] }];
   contact_relays: [Who, { relays: unknown[] }];
+  routes: [object, { waiting: { identity: string; reason: string }[]; nearby_incomplete: boolean }];
   problems: [object, { problems: { identity: string; kind: string }[] }];
   add: [{ address: string; name?: string; text?: string }, { contact: Contact }];
   accept: [Who, { contact: Contact }];

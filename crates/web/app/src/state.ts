@@ -11,6 +11,10 @@ export const requests = signal<ContactRequest[]>([]);
 export const nearby = signal<Neighbour[]>([]);
 /** The kind of each contact's problem, by identity. */
 export const problems = signal(new Map<string, string>());
+/** Why something waits for a contact without a route, by identity. */
+export const noRoutes = signal(new Map<string, string>());
+/** True if the nearby list may lack people. */
+export const isCrowded = signal(false);
 /** `none` if no gateway serves this page. */
 export const gateway = signal<"none" | "connecting" | "up" | "down" | "refused" | "outdated" | "full">("none");
 /** The identity of the gateway's owner. */
@@ -24,7 +28,7 @@ export function contactOf(identity: string): Contact | undefined {
 }
 
 export const refresh = coalesced(async () => {
-  const all = await Promise.all([call("status"), call("contacts"), call("conversations"), call("requests"), call("nearby"), call("problems")]);
+  const all = await Promise.all([call("status"), call("contacts"), call("conversations"), call("requests"), call("nearby"), call("problems"), call("routes")]);
   batch(() => {
     status.value = { relays: [], ...all[0] };
     contacts.value = all[1].contacts;
@@ -32,6 +36,8 @@ export const refresh = coalesced(async () => {
     requests.value = all[3].requests;
     nearby.value = all[4].people;
     problems.value = new Map(all[5].problems.map(({ identity, kind }) => [identity, kind]));
+    noRoutes.value = new Map(all[6].waiting.map(({ identity, reason }) => [identity, reason]));
+    isCrowded.value = all[6].nearby_incomplete;
   });
 });
 

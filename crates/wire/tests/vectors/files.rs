@@ -46,6 +46,15 @@ fn file_frames() {
         ("stop-id", "LNK-39", "no id", Rule, stop(0, 128)),
         ("next-type", "LNK-35", "the type behind FileStop", Rule, framed(STOP + 1, &[])),
     ];
+    check_table("file-frame.json", ABOUT, rows);
+}
+
+/// Checks a file whose rows are the id, the requirement, a comment, the verdict and the stream.
+pub(crate) fn check_table<const N: usize>(
+    file: &str,
+    about: &str,
+    rows: [(&str, &str, &str, Verdict, Vec<u8>); N],
+) {
     let vectors = rows.map(|(id, req, comment, expect, stream)| {
         let zeros = stream.iter().rev().take_while(|byte| **byte == 0).count();
         let vector = Vector { expect, ..Vector::ok(id, &[req], comment) }
@@ -54,7 +63,7 @@ fn file_frames() {
         let output = run(&vector).output;
         output.into_iter().fold(vector, |vector, (name, value)| vector.gives(&name, value))
     });
-    check("file-frame.json", ABOUT, vectors.into(), run);
+    check(file, about, vectors.into(), run);
 }
 
 pub(crate) fn describe(frame: &FileFrame) -> Value {

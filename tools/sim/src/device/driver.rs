@@ -7,7 +7,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use tortalk_api::event::EventLine;
-use tortalk_api::protocol::{DirectReason, RequestError, Response};
+use tortalk_api::protocol::{DirectReason, RequestError, Response, TorConsent};
 use tortalk_engine::files::TransferUpdate;
 use tortalk_engine::{Core, Driver, EngineInput, Host};
 use tortalk_keys::acquaintance::Acquaintances;
@@ -71,6 +71,11 @@ impl Host for SimDriver {
 
     fn direct_link_obstacle(&self) -> Option<DirectReason> {
         self.direct_link_obstacle
+    }
+
+    /// Only the users who have Tor are made to open invites.
+    fn tor_consent(&self) -> TorConsent {
+        TorConsent::On
     }
 
     fn is_web_page(&self) -> bool {
@@ -170,6 +175,15 @@ impl Driver for SimDriver {
 
     fn set_acquaintances(&mut self, acquaintances: Arc<Acquaintances>) {
         self.acquaintances = acquaintances;
+    }
+
+    fn dial_invite(&mut self, dial: OnionDial) {
+        self.outbox.borrow_mut().record(|round| round.invite_dials.push(dial));
+    }
+
+    fn serve_invites(&mut self, invites: Vec<tortalk_mesh::OpenInvite>) {
+        let services = invites.iter().map(|invite| invite.public).collect();
+        self.outbox.borrow_mut().record(|round| round.invites = Some(services));
     }
 
     fn set_onion_access(&mut self, access: Access) {

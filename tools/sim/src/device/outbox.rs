@@ -26,6 +26,8 @@ pub(crate) struct Round {
     pub(crate) punches: Vec<PunchAction>,
     pub(crate) dials: Vec<Dial>,
     pub(crate) onion_dials: Vec<OnionDial>,
+    pub(crate) invite_dials: Vec<OnionDial>,
+    pub(crate) invites: Option<Vec<[u8; 32]>>,
     pub(crate) access: Option<Access>,
     pub(crate) beacon: bool,
     /// The commit failed because the disk is full.

@@ -48,6 +48,12 @@ impl World {
         for dial in round.onion_dials {
             self.dial_over_tor(device, dial);
         }
+        for dial in round.invite_dials {
+            self.dial_invite(device, dial);
+        }
+        if let Some(invites) = round.invites {
+            self.devices[device].invites = invites;
+        }
         if let Some(access) = round.access {
             self.devices[device].access = access;
         }

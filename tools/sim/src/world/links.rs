@@ -50,6 +50,7 @@ enum DialTarget {
     Address(SocketAddr),
     /// A peer's onion service.
     Onion(OnionDial),
+    Invite(OnionDial),
     /// A path through NATs, with the peer's address as the initiator and the responder see it.
     Punched([SocketAddr; 2]),
 }
@@ -58,7 +59,7 @@ impl DialTarget {
     const fn auth_within(self) -> Duration {
         match self {
             Self::Address(_) | Self::Punched(_) => AUTH_TIMEOUT,
-            Self::Onion(_) => AUTH_TIMEOUT_OVER_TOR,
+            Self::Onion(_) | Self::Invite(_) => AUTH_TIMEOUT_OVER_TOR,
         }
     }
 
@@ -66,7 +67,7 @@ impl DialTarget {
     const fn dialled(self, reached: bool) -> Option<Input> {
         match self {
             Self::Address(address) => Some(Input::Dialled { address, reached }),
-            Self::Onion(dial) => Some(Input::OnionDialled(dial)),
+            Self::Onion(dial) | Self::Invite(dial) => Some(Input::OnionDialled(dial)),
             Self::Punched(_) => None,
         }
     }
@@ -133,6 +134,25 @@ impl World {
             self.devices[*other].serves(&dial.public, &self.devices[device])
                 && !self.is_offline(device, *other)
         });
+        self.finish_onion_dial(device, other, to, dial);
+    }
+
+    pub(super) fn dial_invite(&mut self, device: usize, dial: OnionDial) {
+        let other = self
+            .devices
+            .iter()
+            .position(|other| other.is_on() && other.invites.contains(&dial.public));
+        let other = other.filter(|other| !self.is_offline(device, *other));
+        self.finish_onion_dial(device, other, DialTarget::Invite(dial), dial);
+    }
+
+    fn finish_onion_dial(
+        &mut self,
+        device: usize,
+        other: Option<usize>,
+        to: DialTarget,
+        dial: OnionDial,
+    ) {
         match other {
             Some(other) => self.connect(device, other, to, Audience::Anyone),
             None => {
@@ -148,7 +168,7 @@ impl World {
     }
 
     /// Returns true if either device has no network.
-    fn is_offline(&self, a: usize, b: usize) -> bool {
+    pub(super) fn is_offline(&self, a: usize, b: usize) -> bool {
         [a, b].iter().any(|device| self.devices[*device].network().is_none())
     }
 
@@ -156,7 +176,9 @@ impl World {
     fn is_cut_off(&self, to: DialTarget, from: usize, other: usize) -> bool {
         match to {
             DialTarget::Address(_) => self.is_blocked(from, other),
-            DialTarget::Onion(_) | DialTarget::Punched(_) => self.is_offline(from, other),
+            DialTarget::Onion(_) | DialTarget::Invite(_) | DialTarget::Punched(_) => {
+                self.is_offline(from, other)
+            }
         }
     }
 
@@ -477,6 +499,7 @@ impl World {
         let role = if side == 0 { Role::Initiator } else { Role::Responder };
         let way = match (to, role) {
             (DialTarget::Onion(_), _) => LinkWay::Onion,
+            (DialTarget::Invite(_), _) => LinkWay::Invite,
             (DialTarget::Punched(seen_at), _) => LinkWay::Punched(seen_at[side]),
             (DialTarget::Address(address), Role::Initiator) => LinkWay::Address(address),
             (DialTarget::Address(address), Role::Responder) => {

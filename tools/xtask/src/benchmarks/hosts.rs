@@ -24,6 +24,7 @@ pub(crate) mod roaming;
 pub(crate) mod safety;
 pub(crate) mod store_and_forward;
 mod tor;
+mod tor_invite;
 
 /// A virtual switch for the subnet 10.77.`number`.0/24.
 pub(crate) struct Bridge {

@@ -12,6 +12,7 @@ pub(super) const LIMITS: &str = "crates/model/src/limits.rs";
 const RELAY_LIMITS: &str = "crates/model/src/limits/relay.rs";
 const FILE_LIMITS: &str = "crates/model/src/limits/files.rs";
 const NAT_LIMITS: &str = "crates/model/src/limits/nat.rs";
+const REACH_LIMITS: &str = "crates/model/src/limits/reach.rs";
 const LABELS: &str = "crates/model/src/hash.rs";
 
 /// Registry path prefixes, each with the crate in which to look for such constants.
@@ -58,6 +59,7 @@ impl Constants {
             ("relay::", RELAY_LIMITS),
             ("files::", FILE_LIMITS),
             ("nat::", NAT_LIMITS),
+            ("reach::", REACH_LIMITS),
             ("label::", LABELS),
         ] {
             if let Some(text) = tree.text(file) {

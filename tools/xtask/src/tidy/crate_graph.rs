@@ -159,7 +159,7 @@ const SANS_IO_LIBRARIES: &[(&str, &[&str])] = &[
     ("seal", &["orion", "subtle", "thiserror", "zeroize"]),
     ("wire", &["prost", "thiserror"]),
     ("link", &["blake2", "ring", "snow", "subtle", "thiserror", "x25519-dalek", "zeroize"]),
-    ("records", &[]),
+    ("records", &["zeroize"]),
     ("mesh-io", &["thiserror", "zeroize"]),
     ("mesh", &["thiserror", "zeroize"]),
     ("api", &["serde", "serde_json", "thiserror"]),

@@ -1,6 +1,7 @@
 //! `tortalk files save`
 
 use std::cell::Cell;
+use std::io::Write as _;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
@@ -30,6 +31,12 @@ pub(super) async fn save(context: &Context, args: &Save) -> Result<(), Failure> 
     })?;
     let work = async |session: &Session, reach| {
         let (chosen, left_out) = choose(session, args).await?;
+        if args.preview {
+            for item in &chosen {
+                save_preview(session, context.out, &folder, item).await?;
+            }
+            return Ok(Attempt::Complete(()));
+        }
         if reach == Reach::Profile && chosen.iter().any(needs_download) {
             return Ok(Attempt::Partial(()));
         }
@@ -49,6 +56,37 @@ pub(super) async fn save(context: &Context, args: &Save) -> Result<(), Failure> 
         saver.save_all(&chosen).await.map(Attempt::Complete)
     };
     context.with_network_if_needed(work).await
+}
+
+async fn save_preview(
+    session: &Session,
+    out: Output,
+    folder: &Path,
+    item: &TimelineItem,
+) -> Result<(), Failure> {
+    let id = &item.message.message_id;
+    let bytes = files::read_preview(session, id).await?;
+    let ending = match tortalk_media::sniff(&bytes) {
+        Some(tortalk_media::Format::Jpeg) => "jpg",
+        Some(tortalk_media::Format::Png) => "png",
+        _ => return Err(Failure::new(Exit::Usage, "this file has no preview: omit --preview")),
+    };
+    let path = folder.join(format!("preview-{id:.8}.{ending}"));
+    let mut options = std::fs::File::options();
+    #[cfg(unix)]
+    std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
+    std::fs::create_dir_all(folder)
+        .and_then(|()| options.write(true).create_new(true).open(&path)?.write_all(&bytes))
+        .map_err(|error| {
+            Failure::environment(format!("cannot write {}: {error}", path.display()))
+        })?;
+    items::start_timer(session, item).await?;
+    let path = path.display().to_string();
+    if out.is_json() {
+        out.object(&serde_json::json!({ "message_id": id, "path": path }))
+    } else {
+        out.line(&format!("Saved {}", text::one_line(&path)))
+    }
 }
 
 /// Returns the files to save, and the number of those that `--all` leaves out.

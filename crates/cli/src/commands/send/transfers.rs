@@ -264,8 +264,8 @@ impl Transfers<'_> {
             let warning = safety.and_then(|safety| strings::safety::warning(&safety));
             line.extend(warning.map(|warning| format!("; {warning}")));
         }
-        let problem = recipient.and_then(|recipient| recipient.problem);
-        line.extend(problem.map(|problem| format!("; {}", strings::contacts::problem(&problem))));
+        let remedy = recipient.and_then(|recipient| recipient.remedy());
+        line.extend(remedy.map(|remedy| format!("; {remedy}")));
         Err(Failure::new(Exit::NotDelivered, line))
     }
 }

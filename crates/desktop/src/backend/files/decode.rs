@@ -35,7 +35,9 @@ pub(super) async fn load(
     let decode = move |worker: &Worker| {
         let still = |picture| Frames::still(to_pixels(&picture));
         match variant {
-            Variant::Preview => worker.decode_preview(&bytes, width, height).map(still),
+            Variant::Preview | Variant::LargePreview => {
+                worker.decode_preview(&bytes, width, height).map(still)
+            }
             Variant::Animation | Variant::Full => {
                 let frames = worker.decode_animation(&bytes, width, height)?.frames.into_iter();
                 Ok(Frames(

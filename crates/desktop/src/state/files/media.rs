@@ -19,6 +19,8 @@ const LOADS_MAX: usize = 3;
 pub enum Variant {
     /// The small picture that came with the message.
     Preview,
+    /// A large preview, for the viewer.
+    LargePreview,
     /// The bars of a voice message.
     Waveform,
     /// The picture, or its first frame, at the size of its bubble.
@@ -34,7 +36,7 @@ pub enum Variant {
 impl Variant {
     /// True if it comes from the message instead of the file's content.
     pub const fn is_preview(self) -> bool {
-        matches!(self, Self::Preview | Self::Waveform)
+        matches!(self, Self::Preview | Self::LargePreview | Self::Waveform)
     }
 
     /// True if it can take as much memory as the whole cache, so that only one is kept.

@@ -7,6 +7,7 @@ use tortalk_node::control::protocol::{RelaySetting, Way, WayTo};
 use tortalk_node::{RelayUrl, Scheme};
 
 use super::dropped;
+use super::far_away::FarAwayState;
 use super::parts::{buttons, inline_notice, name_error_id, paragraph};
 use super::paste::{self, InviteOwner, ParsedInvite, Pasted};
 use super::qr_view::{CameraPreview, QrView};
@@ -30,6 +31,8 @@ use crate::window::file_input::may_be_files;
 const GREETING_BYTES_MAX: usize = 1_024;
 /// Height of everything above and below the QR code, including dialog and window margins.
 const AROUND_CODE: f32 = 326.0;
+/// Height of the offer of a Tor invite, or of the longer texts about one.
+const FAR_AWAY_HEIGHT: f32 = 64.0;
 /// Minimum side of the QR code. Smaller ones are hard for phones to scan.
 const CODE_MIN: f32 = 190.0;
 /// Seconds for which the button shows "copied".
@@ -63,6 +66,7 @@ pub(super) struct AddDialogState {
     large: bool,
     preview: CameraPreview,
     has_focused: bool,
+    far: FarAwayState,
 }
 
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
@@ -128,6 +132,13 @@ pub(super) fn show(
     out: &mut Vec<Action>,
 ) {
     memory.sync_scan(scene);
+    memory.far.follow_request(scene, memory.invite.is_empty(), out);
+    let before = out.len();
+    if memory.far.ask(ui, scene, out) {
+        // The form is usable again if the question is dismissed.
+        memory.submitted = out[before..].iter().any(|action| !matches!(action, Action::Routes(_)));
+        return;
+    }
     if memory.large {
         large(ui, scene, memory);
         return;
@@ -163,7 +174,7 @@ pub(super) fn show(
 fn large(ui: &Ui, scene: ViewContext<'_>, memory: &mut AddDialogState) {
     let name = scene.words.tr("people-code-name");
     let side = ui.ctx().content_rect().size().min_elem() - 80.0;
-    let invite = &scene.state.me.invite;
+    let invite = scene.state.shown_invite();
     let close = dialog(ui, &name, side + 48.0, |ui| memory.code.show(ui, invite, side, &name));
     memory.large = !close;
 }
@@ -204,6 +215,9 @@ fn halves(ui: &mut Ui, scene: ViewContext<'_>, memory: &mut AddDialogState, out:
 /// Returns the id of the text that says who can use the user's invite.
 fn own_invite_reach(scene: ViewContext<'_>) -> &'static str {
     let state = scene.state;
+    if state.routes.shown_invite().is_some() {
+        return "routes-invite-means";
+    }
     let is_forbidden = !state.me.invite_is_lan_only && has_only_forbidden_relays(scene);
     let is_local = !state.me.invite_is_lan_only && state.has_only_loopback_relays();
     if !(state.me.invite_is_lan_only || is_forbidden || is_local) {
@@ -260,10 +274,11 @@ fn own_invite_pane(
     out: &mut Vec<Action>,
 ) {
     let tr = |id| scene.words.tr(id);
-    let invite = scene.state.me.invite.as_str();
+    let invite = scene.state.shown_invite();
     let before = out.len();
     // Keep the buttons below the code visible in a short window.
-    let high = ui.ctx().content_rect().height() - AROUND_CODE;
+    let offer = if scene.state.routes.is_available() { FAR_AWAY_HEIGHT } else { 0.0 };
+    let high = ui.ctx().content_rect().height() - AROUND_CODE - offer;
     let least = CODE_MIN / ui.ctx().zoom_factor().max(1.0);
     let side = high.clamp(least, least.max(ui.available_width()));
     let name = if invite.is_empty() { "people-code-wait" } else { "people-code-larger" };
@@ -304,7 +319,9 @@ fn own_invite_pane(
             None => {}
         }
     });
-    if out.len() > before {
+    let had_acted = out.len() > before;
+    memory.far.own_invite(ui, scene, out);
+    if had_acted || scene.state.routes.shown_invite().is_none() && out.len() > before {
         memory.last_used = Half::Mine;
     }
     notice(ui, Half::Mine, scene, memory);
@@ -357,6 +374,11 @@ fn enter_invite_pane(
         let enter = enter_pressed(ui, &field);
         // Undo must not bring back what was written to another person.
         ui.push_id(&found.who, |ui| invite_form(ui, &found, enter, scene, memory, out));
+        let is_usable =
+            !matches!(found.owner(scene.state), InviteOwner::Me | InviteOwner::Revoked(_));
+        if is_usable && memory.far.their_invite(ui, &found, scene, out) {
+            memory.half = Half::Mine;
+        }
     } else {
         ui.add_space(12.0);
         scan(ui, scene, memory, out);
@@ -446,6 +468,10 @@ fn invite_form(
         InviteOwner::Revoked(name) => tr!(scene.words, "talk-given-up", name = name),
         InviteOwner::Blocked => tr("people-add-found-blocked").into_owned(),
         InviteOwner::Stranger if found.near_only => tr("people-add-found-near").into_owned(),
+        InviteOwner::Stranger if !found.has_relay && found.expires_at.is_some() => {
+            tr(if found.is_open(scene.now) { "routes-found" } else { "routes-found-expired" })
+                .into_owned()
+        }
         InviteOwner::Stranger if !found.has_relay => tr("people-add-found-local").into_owned(),
         InviteOwner::Stranger => tr("people-add-found").into_owned(),
     };
@@ -477,11 +503,12 @@ fn invite_form(
     let enter = entered_above || enter_pressed(ui, &name_field) || enter_pressed(ui, &words_field);
     if can && (pressed.inner || enter) {
         memory.submitted = true;
-        out.push(Action::Add {
+        let request = Action::Add {
             invite: found.text.clone(),
             name: memory.name.trim().to_owned(),
             text: memory.greeting.trim().to_owned(),
-        });
+        };
+        memory.far.submit(request, found, scene, out);
     }
 }
 
@@ -532,7 +559,12 @@ fn reconnect_form(
     if (ui.add_enabled_ui(can, button).inner || is_entered) && can {
         memory.submitted = true;
         let text = if is_pending { memory.greeting.trim() } else { "" }.to_owned();
-        out.push(Action::Reconnect { invite: found.text.clone(), text });
+        memory.far.submit(
+            Action::Reconnect { invite: found.text.clone(), text },
+            found,
+            scene,
+            out,
+        );
     }
     ui.add_space(8.0);
     let id = if is_pending && !person.is_some_and(Person::is_unasked) {
@@ -560,7 +592,11 @@ fn relay_hint(ui: &mut Ui, found: &ParsedInvite, scene: ViewContext<'_>) {
     // Adding a user who has already added us sends no request, and so adopts nothing.
     let has_added_us = state.requests.iter().any(|one| one.identity == found.who.as_str())
         || state.nearby.get(&found.who).is_some_and(|near| near.wants_contact);
-    let hint = if found.needs_tor && !state.safety.on && !state.has_onion_relay() {
+    let hint = if found.needs_tor
+        && !state.safety.on
+        && !state.has_onion_relay()
+        && !state.routes.line.tor.is_given()
+    {
         Some("people-add-relay-onion")
     } else {
         let adopts = found.has_relay && state.relays().is_empty() && !has_added_us;

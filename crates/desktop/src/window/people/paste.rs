@@ -29,6 +29,8 @@ pub(super) struct ParsedInvite {
     pub(super) has_relay: bool,
     /// True if it names relays, and all are onion services.
     pub(super) needs_tor: bool,
+    /// When its own onion service ends, if it has one.
+    pub(super) expires_at: Option<u64>,
 }
 
 /// The relation of an invite's owner to the user, which determines the available actions.
@@ -47,6 +49,11 @@ pub(super) enum InviteOwner<'a> {
 }
 
 impl ParsedInvite {
+    /// True for a Tor invite that has not expired.
+    pub(super) fn is_open(&self, now: u64) -> bool {
+        self.expires_at.is_some_and(|at| now < at)
+    }
+
     /// Classifies the invite's owner.
     pub(super) fn owner<'a>(&self, state: &'a State) -> InviteOwner<'a> {
         match state.people.get(&self.who) {
@@ -71,9 +78,10 @@ pub(super) fn find(text: &str) -> Pasted {
             text: invite.to_text(),
             who: PersonId::new(&invite.identity().to_string()),
             near_only: matches!(invite, Invite::Bare { .. }),
-            has_relay: matches!(&invite, Invite::Full { relays, .. } if !relays.is_empty()),
-            needs_tor: matches!(&invite, Invite::Full { relays, .. } if !relays.is_empty()
-                && relays.iter().all(|relay| matches!(relay.host(), RelayHost::Onion(_)))),
+            has_relay: !invite.relays().is_empty(),
+            needs_tor: !invite.relays().is_empty()
+                && invite.relays().iter().all(|relay| matches!(relay.host(), RelayHost::Onion(_))),
+            expires_at: invite.service().map(|service| service.expires_at.0),
         }),
         Err(error) => Pasted::Invalid(advice(error)),
     }
@@ -124,6 +132,7 @@ mod tests {
             near_only: true,
             has_relay: false,
             needs_tor: false,
+            expires_at: None,
         };
         assert_eq!(find(BARE), Pasted::Invite(near.clone()));
         let mut state = State::default();

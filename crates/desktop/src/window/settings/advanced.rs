@@ -14,7 +14,7 @@ use super::{SettingId, SettingsContext};
 use crate::design::LayoutDirection;
 use crate::design::icons::Icon;
 use crate::design::widgets::{self, group, row, row_button, switch_row};
-use crate::state::{Action, Page, PlatformCommand};
+use crate::state::{Action, Page, PlatformCommand, RoutesAction};
 use crate::tr;
 
 /// The lowest unprivileged port.
@@ -126,7 +126,6 @@ fn interfaces(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, settings: &Settin
 
 /// Renders the addresses of peers that discovery does not find.
 fn peers(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, settings: &SettingsLine) {
-    const KEY: &str = "network.peers";
     let words = desk.scene.words;
     let title = words.tr(SettingId::Peers.title());
     let means = if desk.scene.state.is_invisible() {
@@ -135,6 +134,10 @@ fn peers(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, settings: &SettingsLin
         format!("{} {}", words.tr("settings-peers-means"), words.tr("settings-peers-reveal"))
     };
     row(ui, &title, &means, 0.0);
+    let own = &desk.scene.state.routes.line.addresses;
+    if !own.is_empty() {
+        row(ui, &words.tr("routes-own-addresses"), &own.join("\n"), 0.0);
+    }
     for address in &settings.peers {
         let is_ip = address.starts_with('[') || address.parse::<SocketAddr>().is_ok();
         let is_unused = desk.scene.state.safety.on && !is_ip;
@@ -143,9 +146,10 @@ fn peers(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, settings: &SettingsLin
         let remove = tr!(words, "settings-peer-remove", address = address);
         let at = LayoutDirection::of(ui).end(place, 28.0);
         if widgets::icon_button(ui, at, Icon::Trash, &remove).clicked() {
-            let mut now = settings.peers.clone();
-            now.retain(|other| other != address);
-            desk.change(SettingId::Peers, Action::Set(KEY, Value::from(now)));
+            desk.change(
+                SettingId::Peers,
+                Action::Routes(RoutesAction::RemovePeer(address.clone())),
+            );
         }
     }
     // Clear the field once the address appears in the list above.
@@ -160,12 +164,12 @@ fn peers(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, settings: &SettingsLin
     if typed != before {
         desk.memory.validation_error = None;
     }
-    if done && typed.trim().parse::<HostPort>().is_err() {
+    let parsed = HostPort::parse_peer(&typed, tortalk_node::DEFAULT_PORT);
+    if done && parsed.is_err() {
         desk.memory.validation_error = Some((SettingId::Peers, "settings-peer-wrong"));
-    } else if done {
-        let mut now = settings.peers.clone();
-        now.push(typed.trim().to_owned());
-        desk.change(SettingId::Peers, Action::Set(KEY, Value::from(now)));
+    } else if done && let Ok(peer) = parsed {
+        typed = peer.to_string();
+        desk.change(SettingId::Peers, Action::Routes(RoutesAction::AddPeer(typed.clone())));
     }
     if !typed.is_empty() {
         desk.memory.typed.insert(SettingId::Peers, typed);

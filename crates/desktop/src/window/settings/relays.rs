@@ -32,6 +32,7 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
         if row_button(ui, &desk.scene.words.tr("side-safety"), &safety).clicked() {
             desk.out.push(Action::Navigate(Page::Safety));
         }
+        super::far_away::show(ui, desk);
         desk.show_setting(ui, SettingId::Relays, relays);
         if row_button(ui, &desk.scene.words.tr("settings-network"), "").clicked() {
             desk.out.push(Action::Navigate(Page::Network));
@@ -161,6 +162,9 @@ fn confirm_removal(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, url: &str) {
     let words = desk.scene.words;
     let means = words.tr("settings-relay-remove-means");
     widgets::label(ui, Typography::Small, theme::of(ui).warn, &means);
+    if desk.scene.state.relays().len() <= 1 {
+        widgets::label(ui, Typography::Small, theme::of(ui).warn, &words.tr("routes-last-relay"));
+    }
     ui.add_space(8.0);
     ui.horizontal_wrapped(|ui| {
         ui.spacing_mut().item_spacing = vec2(8.0, 8.0);

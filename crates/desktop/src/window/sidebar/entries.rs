@@ -162,6 +162,9 @@ fn people<'a>(
         }
     }
     // Last, so that no row moves when it comes and goes.
+    if state.routes.line.nearby_incomplete {
+        all.push(quiet("routes-crowded"));
+    }
     if state.are_relays_down() {
         all.extend([
             quiet("side-relays-down"),

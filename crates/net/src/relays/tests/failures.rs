@@ -305,6 +305,56 @@ async fn a_relay_without_tls_is_not_spoken_to_where_tls_is_wanted() {
     assert_eq!(down_for(common, called("relay.test", &relay)).await, no_tls);
 }
 
+async fn accept_tls(
+    listener: TcpListener,
+    certificate: CertificateDer<'static>,
+    key: PrivateKeyDer<'static>,
+) -> tokio_rustls::server::TlsStream<tokio::net::TcpStream> {
+    let provider = Arc::new(tokio_rustls::rustls::crypto::ring::default_provider());
+    let mut config = ServerConfig::builder_with_provider(provider)
+        .with_safe_default_protocol_versions()
+        .unwrap()
+        .with_no_client_auth()
+        .with_single_cert(vec![certificate], key)
+        .unwrap();
+    config.alpn_protocols = vec![b"h2".to_vec()];
+    let (stream, _) = listener.accept().await.unwrap();
+    TlsAcceptor::from(Arc::new(config)).accept(stream).await.unwrap()
+}
+
+// req: RLY-95, RLY-96
+#[tokio::test]
+async fn a_self_signed_certificate_must_be_the_relays_own() {
+    let [own, other] =
+        [(); 2].map(|()| rcgen::generate_simple_self_signed(["any.test".to_owned()]).unwrap());
+    let files = tortalk_relay::server::TlsFiles {
+        certificate: own.cert.pem(),
+        key: own.signing_key.serialize_pem(),
+    };
+    let relay = TestRelay::start_at(
+        Arc::new(tempfile::tempdir().unwrap()),
+        "127.0.0.1:0".parse().unwrap(),
+        Some(files),
+    )
+    .await;
+    let context = || by_name(&relay, Vec::new(), test_roots()).0;
+    Bench::up(context(), &called("relay.test", &relay)).await;
+
+    // A man in the middle forwards everything, including the relay's proofs.
+    let (listener, socket) = (TcpListener::bind("127.0.0.1:0").await.unwrap(), relay.socket);
+    let dialler = Box::new(FixedDialler::new(listener.local_addr().unwrap()));
+    let middle = tokio::spawn(async move {
+        let mut near = accept_tls(listener, other.cert.into(), other.signing_key.into()).await;
+        let far = Box::new(tokio::net::TcpStream::connect(socket).await.unwrap());
+        let mut far = trusting(test_roots()).unverified("relay.test", far).await.unwrap();
+        let _closed = tokio::io::copy_bidirectional(&mut near, &mut far).await;
+    });
+    let refused =
+        down_for(RelayContext { dialler, ..context() }, called("relay.test", &relay)).await;
+    assert_eq!(refused, (RelayDown::NotPrivate, Some(Unreached::UnknownIssuer)));
+    middle.await.unwrap();
+}
+
 /// Returns the client's first bytes inside TLS, up to the end of its first call's headers.
 async fn first_headers(listener: TcpListener) -> Vec<u8> {
     /// The HTTP/2 frame type.
@@ -312,16 +362,7 @@ async fn first_headers(listener: TcpListener) -> Vec<u8> {
     let tls = concat!(env!("CARGO_MANIFEST_DIR"), "/../relay/tests/it/tls");
     let chain = CertificateDer::from_pem_file(format!("{tls}/relay.pem")).unwrap();
     let key = PrivateKeyDer::from_pem_file(format!("{tls}/relay-key.pem")).unwrap();
-    let provider = Arc::new(tokio_rustls::rustls::crypto::ring::default_provider());
-    let mut config = ServerConfig::builder_with_provider(provider)
-        .with_safe_default_protocol_versions()
-        .unwrap()
-        .with_no_client_auth()
-        .with_single_cert(vec![chain], key)
-        .unwrap();
-    config.alpn_protocols = vec![b"h2".to_vec()];
-    let (stream, _) = listener.accept().await.unwrap();
-    let mut stream = TlsAcceptor::from(Arc::new(config)).accept(stream).await.unwrap();
+    let mut stream = accept_tls(listener, chain, key).await;
     stream.read_exact(&mut [0; 24]).await.unwrap();
     loop {
         let mut head = [0; 9];

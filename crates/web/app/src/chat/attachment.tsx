@@ -82,14 +82,14 @@ function useContent(element: RefObject<HTMLElement | null>, id: string, type: st
 /** It has its own URL, because the bubble revokes its URL when it is paged out. */
 function Viewer({ id, file }: { id: string; file: Attachment }): JSX.Element {
   const element = useRef<HTMLDivElement>(null);
-  const url = useContent(element, id, PICTURE_TYPE, "content");
+  const url = useContent(element, id, PICTURE_TYPE, file.readable ? "content" : "preview");
   useDeletion(id, closeSheet);
   return (
     <>
       <div ref={element} class="stage">{url && <img src={url} alt={t("files-picture")} />}</div>
       <div class="bar">
         <IconButton shape={X} label={t("close")} onClick={closeSheet} />
-        <IconButton shape={Download} label={t("files-save")} onClick={() => saveAttachment(id, file)} />
+        {file.readable && <IconButton shape={Download} label={t("files-save")} onClick={() => saveAttachment(id, file)} />}
       </div>
     </>
   );
@@ -110,7 +110,7 @@ export function AttachmentView({ message, file }: { message: Message; file: Atta
   return (
     <div ref={element} class="attachment">
       {isPicture && (
-        <button type="button" class="picture" style={{ aspectRatio: String(ratio) }} disabled={!isShown} aria-label={t(isShown ? "files-view" : "files-preview")} onClick={view}>
+        <button type="button" class="picture" style={{ aspectRatio: String(ratio) }} disabled={!isShown && !file.large_preview} aria-label={t(isShown ? "files-view" : "files-preview")} onClick={view}>
           {url && <img src={url} alt="" onError={fail} />}
         </button>
       )}

@@ -8,7 +8,7 @@ import { formatDuration, t } from "../i18n";
 import { go } from "../navigation";
 import { call, onEvent } from "../node";
 import type { Contact } from "../protocol";
-import { conversations, gateway, isOnline, problems } from "../state";
+import { conversations, gateway, isOnline, noRoutes, problems } from "../state";
 import { Avatar } from "../ui/avatar";
 import { ConnectionWarning } from "../ui/connection";
 import { Icon, IconButton } from "../ui/icon";
@@ -60,6 +60,7 @@ export function Chat({ contact, around }: { contact: Contact; around?: string })
       </header>
       <ConnectionWarning />
       {state === "web-no-route" && <Warning>{t("web-no-route-means")}</Warning>}
+      {state !== "web-no-route" && noRoutes.value.get(who) === "no_address" && <Warning>{t("web-no-tor")}</Warning>}
       {contact.identity_before && !contact.verified && <Warning>{t("talk-moved")}</Warning>}
       {problem === "unproved_successor" && <Warning>{t("talk-claimed")}</Warning>}
       {contact.missing > 0 && <p class="hint center">{t("talk-missing", { count: contact.missing })}</p>}

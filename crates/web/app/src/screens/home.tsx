@@ -11,7 +11,7 @@ import { go } from "../navigation";
 import { call } from "../node";
 import { preference, setPreference } from "../preferences";
 import type { Contact, Item } from "../protocol";
-import { contactOf, contacts, conversations, gateway, host, nearby, requests, status } from "../state";
+import { contactOf, contacts, conversations, gateway, host, isCrowded, nearby, requests, status } from "../state";
 import { Avatar } from "../ui/avatar";
 import { ConnectionWarning } from "../ui/connection";
 import { Icon, IconButton } from "../ui/icon";
@@ -88,6 +88,7 @@ function Lists(): JSX.Element {
         </div>
       )}
       {gateway.value === "up" && <h2 class="section">{t("side-nearby")}</h2>}
+      {isCrowded.value && <p class="hint center">{t("routes-crowded")}</p>}
       <ul>
         {strangers.filter((stranger) => stranger !== owner).map(({ identity, own_name }) => (
           <Row key={identity} identity={identity} name={own_name ?? ""} isOnline onClick={() => go({ screen: "stranger", who: identity })}>

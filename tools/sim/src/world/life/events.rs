@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use tortalk_api::protocol::{DeliveryState, Request, Response, Visible};
+use tortalk_api::protocol::{Address, DeliveryState, Request, Response, Visible};
 use tortalk_keys::relay::RelayAddress;
 use tortalk_mesh::relay_io::RelayDown;
 use tortalk_mesh::{ContactStatus, Read as _, Visibility};
@@ -102,17 +102,64 @@ impl World {
     }
 
     fn renew_invite(&mut self, user: usize) -> Result<(), Violation> {
+        let by_tor = self.try_tor_invite(user)?;
         let withdrawn = self.current_invite(user)?;
         self.command(user, Request::RenewAddress)?;
         if self.current_invite(user)?.address == withdrawn.address {
             return Err(self.violation(user, Invariant::Truth, "the invite was not replaced"));
         }
-        if withdrawn.relays.is_empty() {
+        let withdrawn = by_tor.clone().unwrap_or(withdrawn);
+        if withdrawn.relays.is_empty() && by_tor.is_none() {
             return Ok(());
         }
         let stranger = self.add_device(STRANGERS_PLACE)?;
         self.life.users[user].locked_out.insert(stranger);
         self.add(stranger, withdrawn)
+    }
+
+    /// Opens two Tor invites and closes one. Only the other may bring a request, and it is
+    /// returned.
+    fn try_tor_invite(&mut self, user: usize) -> Result<Option<Address>, Violation> {
+        let device = &self.devices[user];
+        if !self.plan.people.iter().all(|person| person.tor)
+            || device.visibility == Visibility::Nobody
+            || device.clock.offset_at(self.now) != 0
+            || !self.current_invite(user)?.relays.is_empty()
+        {
+            return Ok(None);
+        }
+        let mut last = None;
+        for is_open in [false, true] {
+            let invite = match self.command(user, Request::OpenInvite)? {
+                Response::TorInvite(invite) => invite,
+                other => return Err(self.unexpected(user, &other)),
+            };
+            if !is_open {
+                self.command(user, Request::CloseInvite { invite: invite.id })?;
+            }
+            let address = Address { address: invite.address, ..self.current_invite(user)? };
+            let stranger = self.add_device(STRANGERS_PLACE)?;
+            self.add(stranger, address.clone())?;
+            self.pause()?;
+            self.ensure_running(user)?;
+            let who = self.devices[stranger].identity();
+            let has_arrived = self.devices[user]
+                .core()
+                .is_some_and(|core| core.mesh().requests().any(|request| request.identity == who));
+            if has_arrived != (is_open && !self.is_offline(stranger, user)) {
+                return Err(self.violation(
+                    user,
+                    Invariant::Truth,
+                    format!("Tor invite open: {is_open}, request arrived: {has_arrived}"),
+                ));
+            }
+            if has_arrived {
+                self.command(user, Request::Decline { who: who.to_string() })?;
+            }
+            self.command(stranger, Request::Remove { who: address.identity.clone() })?;
+            last = Some(address);
+        }
+        Ok(last)
     }
 
     fn block_contact(&mut self, user: usize, contact: usize) -> Result<(), Violation> {

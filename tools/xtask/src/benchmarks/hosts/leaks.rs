@@ -4,7 +4,8 @@
 //! name, and static peers. All outgoing packets are captured from before the node starts until
 //! after it exits. A control run with Safety off first shows that the capture works.
 //!
-//! It then checks that direct links reveal nothing without consent ([`nat::privacy`]).
+//! It then checks that Tor invites ([`tor_invite`]) and direct links ([`nat::privacy`]) reveal
+//! nothing without consent.
 
 use std::path::Path;
 use std::time::{Duration, SystemTime};
@@ -20,7 +21,7 @@ use super::safety::TOR_TIMEOUT;
 use super::tor::{
     IsolatedHost, TOR_START_TIMEOUT as TOR_PATIENCE, TorTestbed, wait_for_tor, wait_tor_working,
 };
-use super::{Host, nat};
+use super::{Host, nat, tor_invite};
 
 #[derive(Args)]
 pub(crate) struct Options {
@@ -67,6 +68,10 @@ pub(crate) fn run(options: &Options) -> Result<bool, Problem> {
     }
     let left = watch.direct_link_requested(&compared.host, &relay)?;
     holds &= watch.report("a contact asks for a direct link", &left);
+    holds &= watch.report(
+        "a Tor invite is used with Safety on",
+        &tor_invite::run(&stage, &alone.host, &compared.host)?,
+    );
     // This makes the namespace forward packets, so it comes last.
     let internet = nat::Internet::start(stage.program.clone(), &relay, folder.path())?;
     Ok(nat::privacy::run(&internet) && holds)

@@ -44,7 +44,7 @@ impl<'a> PictureBlock<'a> {
         let (id, file) = (message.id(), message.file);
         let rect = rect.expand2(vec2(BLEED.x, 0.0)).with_min_y(rect.top() - BLEED.y);
         let title = file_text::title(words, file);
-        let can_open = file.readable && !self.has_failed;
+        let can_open = (file.readable || file.large_preview) && !self.has_failed;
         let sense = if can_open { Sense::click() } else { Sense::hover() };
         let response = ui.interact(rect, ui.scope_id().with((id, "picture")), sense);
         let is_animation = file.kind == FileKind::Animation && can_open;
@@ -57,7 +57,7 @@ impl<'a> PictureBlock<'a> {
         ui.painter().rect_filled(rect, RADIUS, t.text.gamma_multiply(0.06));
         let shown = self.paint_best(ui, talk, rect, is_playing, out);
         response.widget_info(|| match shown {
-            Some(Variant::Preview) => {
+            Some(Variant::Preview) if !file.large_preview => {
                 WidgetInfo::labeled(Role::Image, true, words.tr("files-preview"))
             }
             Some(_) => WidgetInfo::labeled(Role::Button, true, words.tr("files-view")),

@@ -44,7 +44,7 @@ pub(super) fn show(
     let state = scene.state;
     let message = state.find_item(who, id).and_then(FileMessage::of);
     let (Some(person), Some(message)) =
-        (state.person(who), message.filter(|one| one.file.readable))
+        (state.person(who), message.filter(|one| one.file.readable || one.file.large_preview))
     else {
         return out.push(Action::CloseDialog);
     };
@@ -81,7 +81,8 @@ fn picture(
     out: &mut Vec<Action>,
 ) {
     let side = ui.input(|input| input.max_texture_side).min(SIDE_MAX) as f32;
-    let full = media(talk, (message.id(), Variant::Full), Vec2::splat(side), out);
+    let variant = if message.file.readable { Variant::Full } else { Variant::LargePreview };
+    let full = media(talk, (message.id(), variant), Vec2::splat(side), out);
     let still = talk.scene.state.files.media.get(message.id(), Variant::Still);
     let frames = [full, still].into_iter().find_map(|media| match media {
         Some(Media::Picture(frames)) => Some(frames),
@@ -134,8 +135,10 @@ fn arrows(ui: &Ui, rect: Rect, talk: &ChatContext<'_>, id: &str, out: &mut Vec<A
     let side = LayoutDirection::of(ui);
     let thread = talk.scene.state.threads.get(talk.who).map(|thread| thread.in_view().0);
     let files = thread.into_iter().flat_map(|thread| &thread.messages).filter_map(FileMessage::of);
-    let ids: Vec<_> =
-        files.filter(|one| one.is_picture() && one.file.readable).map(|one| one.id()).collect();
+    let ids: Vec<_> = files
+        .filter(|one| one.is_picture() && (one.file.readable || one.file.large_preview))
+        .map(|one| one.id())
+        .collect();
     let Some(index) = ids.iter().position(|other| *other == id) else { return };
     let (back, forward) = if side.is_rtl() {
         (Key::ArrowRight, Key::ArrowLeft)
@@ -190,7 +193,7 @@ fn toolbar(
     if let Some(control) = controls::save_or_reveal(talk, message) {
         out.extend(button(2, control.icon, control.name).then_some(control.action));
     }
-    if button(1, Icon::Forward, "chat-forward") {
+    if message.file.readable && button(1, Icon::Forward, "chat-forward") {
         out.push(Action::OpenDialog(Dialog::Forward(vec![message.id().to_owned()])));
     }
     if button(0, Icon::X, "close") {

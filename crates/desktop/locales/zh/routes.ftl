@@ -1,0 +1,48 @@
+# Tor invites and missing routes. Model-translated.
+
+routes-tor = 通过 Tor 联系远方的人
+routes-tor-means = 无需服务器即可聊天。没有中继时，双方必须同时在线。这不会隐藏你：附近的人仍能看到你，你的网络能看到你在使用 Tor，联系人能看到你何时在线。
+routes-use-tor = 使用 Tor
+routes-no-tor = 不使用 Tor
+routes-use-relay = 改为添加中继
+routes-invite = 邀请远方的人
+routes-invite-means = 已复制。请发给对方并保持 torTalk 打开。持有它的人能看到你何时在线。
+routes-invite-online = 已通过 Tor 上线。到期时间：{ $time }
+routes-invite-offline = 目前不在线。到期时间：{ $time }
+routes-open-invite = 有效的邀请
+routes-close-invite = 关闭此邀请
+routes-found = 此邀请通过 Tor 使用。双方必须同时在线。
+routes-found-expired = 此邀请已过期，无法再通过 Tor 使用。请对方发送新邀请，或发送你的邀请。
+routes-last-relay = 这是你的最后一个中继。远方的人将只能通过共同联系人，或在双方都在线时通过 Tor 联系你。
+routes-own-addresses = 你的地址
+routes-crowded = 此网络人数较多，列表可能不完整。他们的邀请仍然有效。
+doctor-route-local-invite =
+    { $name } 的邀请只能在同一网络或通过共同联系人使用。
+    如果对方在远方，请其中一人选择“邀请远方的人”。
+doctor-route-invite-expired =
+    { $name } 的邀请已过期。
+    请对方发送新邀请。
+doctor-route-needs-tor =
+    远程联系 { $name } 需要 Tor。
+    请在设置中打开“通过 Tor 联系远方的人”。
+doctor-route-no-relay =
+    { $name } 不在附近且没有中继，消息会等待对方或共同联系人。
+    要远程联系，双方都需在设置中打开“通过 Tor 联系远方的人”。
+doctor-route-tor-not-ready =
+    远程联系 { $name } 需要 Tor，但它尚未连接。
+    请保持 torTalk 打开。
+doctor-route-invite-silent =
+    { $name } 的邀请尚未收到你的请求。
+    双方必须同时在线。如果邀请已关闭，请对方发送新邀请。
+doctor-route-offline =
+    { $name } 尚未通过 Tor 回应。
+    没有中继时，双方必须同时在线并使用 Tor。
+doctor-route-no-way-back =
+    你没有中继，因此无法远程收到 { $name } 的回复。
+    请添加中继，或双方都在设置中打开“通过 Tor 联系远方的人”。
+doctor-route-invisible =
+    { $name } 没有中继，而你对所有人不可见时不会建立连接。
+    请在设置中更改可见性。
+doctor-route-no-address =
+    { $name } 不在附近，也没有可用的中继或洋葱地址。
+    请对方发送带有 Tor 或中继的新邀请。

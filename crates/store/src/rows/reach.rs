@@ -1,0 +1,62 @@
+//! The rows of Tor invites and of delivery without a relay.
+
+use tortalk_model::bytes::Reader;
+use tortalk_model::{MailboxKey, UnixMillis};
+use tortalk_records::{HeldDrop, OffGridState, OpenInvite};
+
+use super::{MalformedRow, Plaintext, finish, maybe, read, read_optional, start_row, vec};
+
+/// `[seed 32 ‖ mailbox 32 ‖ expires_at u64]*`.
+pub(crate) fn open_invites(invites: &[OpenInvite]) -> Plaintext {
+    finish(invites.iter().fold(start_row(size_of_val(invites)), |writer, invite| {
+        writer.raw(&*invite.seed).raw(invite.mailbox.as_bytes()).u64(invite.expires_at.0)
+    }))
+}
+
+pub(crate) fn read_open_invites(bytes: &[u8]) -> Result<Vec<OpenInvite>, MalformedRow> {
+    read(bytes, |reader| {
+        let mut invites = Vec::new();
+        while !reader.rest().is_empty() {
+            let (seed, mailbox) = (reader.array("seed")?, reader.array("mailbox")?);
+            invites.push(OpenInvite::new(seed, MailboxKey::from_bytes(mailbox), time(reader)?));
+        }
+        Ok(invites)
+    })
+}
+
+/// The optional `drops_at u64`, `key_sent_at u64`, `address text` and `network 32`, and then
+/// `[token 32 ‖ seq u64 ‖ blob bytes ‖ signature 64]*`.
+pub(crate) fn off_grid_state(state: &OffGridState) -> Plaintext {
+    let writer =
+        start_row(state.drops.iter().map(|drop| drop.blob.len() + size_of_val(drop)).sum());
+    let writer = maybe(writer, state.drops_at, |writer, at| writer.u64(at.0));
+    let writer = maybe(writer, state.key_sent_at, |writer, at| writer.u64(at.0));
+    let writer =
+        maybe(writer, state.address, |writer, at| writer.bytes32(at.to_string().as_bytes()));
+    let writer = maybe(writer, state.network, |writer, network| writer.raw(&network));
+    finish(state.drops.iter().fold(writer, |writer, drop| {
+        writer.raw(&drop.token).u64(drop.seq).bytes32(&drop.blob).raw(&drop.signature)
+    }))
+}
+
+pub(crate) fn read_off_grid_state(bytes: &[u8]) -> Result<OffGridState, MalformedRow> {
+    read(bytes, |reader| {
+        let mut state = OffGridState::default();
+        state.drops_at = read_optional(reader, time)?;
+        state.key_sent_at = read_optional(reader, time)?;
+        state.address = read_optional(reader, |reader| {
+            String::from_utf8_lossy(&vec(reader, "address")?).parse().or(Err(MalformedRow))
+        })?;
+        state.network = read_optional(reader, |reader| Ok(reader.array("network")?))?;
+        while !reader.rest().is_empty() {
+            let (token, seq) = (reader.array("token")?, reader.u64("seq")?);
+            let (blob, signature) = (vec(reader, "blob")?, reader.array("signature")?);
+            state.drops.push(HeldDrop::new(token, seq, blob, signature));
+        }
+        Ok(state)
+    })
+}
+
+fn time(reader: &mut Reader<'_>) -> Result<UnixMillis, MalformedRow> {
+    Ok(UnixMillis(reader.u64("time")?))
+}
