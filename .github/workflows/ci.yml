@@ -112,7 +112,8 @@ jobs:
           brew install llvm
           echo "CC_wasm32_unknown_unknown=$(brew --prefix llvm)/bin/clang" >>"$GITHUB_ENV"
           ln -s "$(brew --prefix llvm)/bin/llvm-ar" "$HOME/.cargo/bin"
-      - run: cargo xtask package --for ${{ matrix.system }}
+      - run: packaging/fetch-tor ${{ matrix.system }}-"$(uname -m | sed s/arm64/aarch64/)" target/tor
+      - run: cargo xtask package --for ${{ matrix.system }} --tor target/tor
       - uses: actions/upload-artifact@v4
         with:
           name: ${{ matrix.system }}

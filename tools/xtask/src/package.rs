@@ -13,6 +13,7 @@ mod macos;
 mod manual;
 mod programs;
 mod staging;
+mod tor;
 mod windows;
 
 use std::path::{Path, PathBuf};
@@ -30,6 +31,9 @@ pub(crate) struct Options {
     /// Package the binaries in this directory instead of building them
     #[arg(long, value_name = "DIR")]
     built: Option<PathBuf>,
+    /// The Tor Project's unpacked expert bundle. On Linux, the default is this system's Tor
+    #[arg(long, value_name = "DIR")]
+    tor: Option<PathBuf>,
     /// Output directory
     #[arg(long, value_name = "DIR", default_value = "target/packages")]
     out: PathBuf,
@@ -64,6 +68,8 @@ struct Release {
     commit: String,
     /// Compression level, from 1 (fast) to 9 (small).
     level: u8,
+    /// The unpacked expert bundle, if one was given.
+    tor: Option<PathBuf>,
 }
 
 pub(crate) fn run(options: &Options) -> Outcome {
@@ -71,6 +77,10 @@ pub(crate) fn run(options: &Options) -> Outcome {
     let out = std::path::absolute(&options.out).map_err(|e| at(&options.out, &e))?;
     fs::create_dir_all(&out).map_err(|error| at(&out, &error))?;
     let release = Release::of(root, out, if options.quick { 1 } else { 9 })?;
+    let release = Release { tor: options.tor.clone(), ..release };
+    if release.tor.is_none() && options.system != System::Linux {
+        eprintln!("warning: without --tor, this package will contain no Tor");
+    }
     if options.check && options.system != System::Linux {
         return Err(
             "--check is only for Linux; `.ci/step wine_package` tests the Windows zip".into()
@@ -176,6 +186,7 @@ impl Release {
             commit: git("%H")?,
             root,
             level,
+            tor: None,
         })
     }
 

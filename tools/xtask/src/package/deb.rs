@@ -69,6 +69,9 @@ pub(super) fn make(
         staging.write_gz(&format!("usr/share/man/man1/{program}.1.gz"), &manual)?;
     }
     release.stage_web_app(&staging, &format!("usr/share/{name}/web"))?;
+    if name == "tortalk" {
+        super::tor::stage_for_linux(&staging, "usr/lib", release)?;
+    }
     (package.extras)(&staging, programs, release)?;
 
     let documents = format!("usr/share/doc/{name}");

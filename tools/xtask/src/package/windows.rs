@@ -35,6 +35,7 @@ pub(super) fn make(built: &Path, release: &Release) -> Outcome<PathBuf> {
     staging.copy(&readme, &format!("{folder}/README.txt"))?;
     release.stage_web_app(&staging, &format!("{folder}/web"))?;
     let libraries = Libraries::read_for(&release.root, "--workspace", TARGET)?;
+    super::tor::stage_bundle(&staging, &folder, release)?;
     release.stage_licences(&staging, &folder, &libraries)?;
     staging.zip(&format!("{folder}-windows-x86_64.zip"), release)
 }
