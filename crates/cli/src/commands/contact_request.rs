@@ -147,6 +147,8 @@ fn status_from_event(event: &NodeEvent, to: &str) -> Option<RequestStatus> {
         NodeEvent::State { identity, state, .. } if identity == to => {
             match DeliveryState::parse(state) {
                 DeliveryState::Queued | DeliveryState::WaitingForKey => None,
+                // That is an earlier request, which this one replaces.
+                DeliveryState::Cancelled => None,
                 DeliveryState::AtRelay => Some(RequestStatus::AtRelay),
                 _ => Some(RequestStatus::Done),
             }
@@ -166,6 +168,7 @@ mod tests {
     fn a_request_at_a_relay_is_not_yet_delivered() {
         for (state, expected) in [
             ("queued", None),
+            ("cancelled", None),
             ("at relay", Some(RequestStatus::AtRelay)),
             ("handed", Some(RequestStatus::Done)),
             ("delivered", Some(RequestStatus::Done)),

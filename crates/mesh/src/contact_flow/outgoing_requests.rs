@@ -79,6 +79,24 @@ impl Mesh {
         Ok(())
     }
 
+    /// Cancels an unanswered request that has left, and returns its text for a new one. If it was
+    /// declined, every copy counts as a duplicate.
+    // req: REQ-02
+    pub(super) fn withdraw_sent_request<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        to: &IdentityKey,
+    ) -> Result<String, R::Error> {
+        let has_card = self.contact_book.get(to).is_some_and(|known| known.card.is_some());
+        match self.open_request(step, to)? {
+            Some(request) if !has_card && !request.evidence.is_empty() => {
+                self.cancel_delivery(step, &request)?;
+                Ok(request.text)
+            }
+            _ => Ok(String::new()),
+        }
+    }
+
     /// Creates a request that is not in the conversation yet, once the answer can reach us.
     fn request_when_answerable<R: Read>(
         &mut self,

@@ -22,13 +22,16 @@ impl Mesh {
         identity: IdentityKey,
         name: String,
         invite: Option<Vec<u8>>,
-        text: String,
+        mut text: String,
     ) -> Result<CommandResult, R::Error> {
         if let Err(error) = Self::check_request_text(&text) {
             return Ok(Err(error));
         }
         let had_card = self.contact_book.get(&identity).is_some_and(|known| known.card.is_some());
         let is_known = self.contact_book.get(&identity).is_some();
+        let earlier =
+            self.contact_book.get(&identity).and_then(|known| known.contact.invite.as_ref());
+        let is_fresh = invite.is_some() && invite.as_ref() != earlier;
         let parsed = invite.as_deref().and_then(|bytes| Invite::parse(bytes).ok());
         let added = match self.contact_book.request_of(&identity).cloned() {
             Some(request) => self.accept(step, request, name, invite)?,
@@ -40,6 +43,8 @@ impl Mesh {
             }
             if had_card {
                 self.reintroduce(step, &identity)?;
+            } else if is_fresh && text.is_empty() {
+                text = self.withdraw_sent_request(step, &identity)?;
             }
             self.request_contact(step, &identity, text)?;
         }

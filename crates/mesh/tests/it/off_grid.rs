@@ -194,3 +194,23 @@ fn a_drop_is_asked_for_only_when_needed_and_is_verified() {
         assert_eq!(held == Some(new.as_bytes()), is_taken);
     }
 }
+
+// req: REQ-02
+#[test]
+fn only_another_invite_repeats_a_declined_request() {
+    for text in ["", "hi"] {
+        let mut world = World::new(&["Alice", "Bob"]);
+        let (alice, identity) = (world.identity(0), world.identity(1));
+        let add =
+            Command::AddContact { identity, name: String::new(), invite: None, text: text.into() };
+        world.command(0, add).unwrap();
+        for is_asked in [true, true, false] {
+            visit(&mut world, 0, 1);
+            assert_eq!(
+                world.command(1, Command::DeclineRequest { identity: alice }).is_ok(),
+                is_asked
+            );
+            add_by_invite(&mut world, 0, 1);
+        }
+    }
+}
