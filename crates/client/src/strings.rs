@@ -343,7 +343,7 @@ const fn not_private(reason: Option<Unreached>) -> &'static str {
         }
         Some(Unreached::NoTls) => {
             "does not use TLS, so the connection could be intercepted: check the port, and ask the \
-             operator for a certificate or an onion address"
+             operator for a certificate or an onion address; on this computer, add it with http://"
         }
         Some(Unreached::OtherTls) => {
             "does not support HTTP/2 over TLS 1.3: ask the operator to enable it in the relay's \

@@ -107,6 +107,11 @@ pub trait Host {
         Some(DirectReason::Offline)
     }
 
+    /// True if a typed address names a relay in the settings.
+    fn has_configured_relay(&self, _address: &str) -> bool {
+        false
+    }
+
     /// The user's consent to Tor for people who are far away.
     fn tor_consent(&self) -> TorConsent {
         TorConsent::Unavailable

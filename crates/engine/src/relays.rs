@@ -20,10 +20,16 @@ impl<D: Driver> Engine<D> {
         Ok(adopted.iter().find(|adopted| adopted.key() == *relay).map(format_relay_address))
     }
 
-    /// Returns the adopted relay that is listed as `address`. Configured ones have a scheme.
+    /// Returns the adopted relay that `address` names, with or without a scheme, unless it names a
+    /// configured one.
     pub(crate) fn adopted_relay(&self, address: &str) -> Result<Option<RelayKey>, StoreError> {
         let adopted = self.core.store.adopted_relays()?;
-        let is_named = |relay: &&RelayAddress| format_relay_address(relay) == address.trim();
+        if self.driver.has_configured_relay(address) {
+            return Ok(None);
+        }
+        let address = address.split_once("://").map_or(address, |(_, rest)| rest);
+        let address = address.trim().trim_end_matches('/');
+        let is_named = |relay: &&RelayAddress| format_relay_address(relay) == address;
         Ok(adopted.iter().find(is_named).map(RelayAddress::key))
     }
 }

@@ -8,6 +8,7 @@ use std::path::Path;
 use serde_json::json;
 use tortalk_client::session::{Reach, Session};
 use tortalk_client::strings;
+use tortalk_node::RelayUrl;
 use tortalk_node::control::protocol::{ContactLine, Request, Response};
 use tortalk_node::textnorm;
 
@@ -111,10 +112,14 @@ async fn add_contact(context: &Context, add: &Add) -> Result<(), Failure> {
     show_name_conflict(out, &contact)?;
     // req: REQ-29
     for url in adopted {
+        let exposure = match url.parse::<RelayUrl>().is_ok_and(|url| url.is_onion()) {
+            true => "",
+            false => " With Safety off, it sees your IP address.",
+        };
         out.line(&format!(
-            "You have no relay, so the invite's was added: {}. Without Tor, it sees your IP \
-             address. `tortalk relays` shows whether it works, and `tortalk relays remove` stops \
-             using it.",
+            "You have no relay, so the invite's was added: {}.{exposure} `tortalk relays` shows \
+             whether it works. After `tortalk relays remove`, it no longer holds messages for you, \
+             but yours to {name} still go through it.",
             text::one_line(&url)
         ))?;
     }

@@ -140,6 +140,9 @@ async fn add(context: &Context, url: String, insecure: bool) -> Result<(), Failu
     if out.is_json() {
         return out.object(&own.address);
     }
+    if parsed.as_ref().is_some_and(RelayUrl::is_onion) {
+        out.line("This is an onion relay, so torTalk uses Tor for as long as you keep it.")?;
+    }
     let is_named =
         parsed.as_ref().is_some_and(|url| own.address.relays.contains(&url.at.to_string()));
     let url = parsed.map(|url| url.to_string()).unwrap_or_default();

@@ -6,6 +6,7 @@ use std::path::Path;
 use serde_json::{Value, json};
 use tortalk_client::session::{Reach, Session};
 use tortalk_client::{doctor, strings};
+use tortalk_node::RelayUrl;
 use tortalk_node::control::protocol::{Request, Response, Routes, TorConsent, TorState};
 use tortalk_node::find_bridges;
 
@@ -74,7 +75,13 @@ async fn show(session: &Session, out: Output, has_changed: bool) -> Result<(), F
         return out.object(&json!({ "consent": consent, "tor": safety.tor, "running": running }));
     }
     if consent != TorConsent::On {
-        return out.line("Tor is off for people who are far away: `tortalk tor on` allows it");
+        out.line("Tor is off for people who are far away: `tortalk tor on` allows it")?;
+        if has_onion_relay(session).await? {
+            out.line(
+                "torTalk still uses Tor for your onion relay: `tortalk relays remove` ends that",
+            )?;
+        }
+        return Ok(());
     }
     match safety.on {
         true => out.line("Safety is on, so Tor is used in any case")?,
@@ -88,6 +95,16 @@ async fn show(session: &Session, out: Output, has_changed: bool) -> Result<(), F
         }
         None => out.line(&format!("Tor: {}", strings::safety::tor(&safety.tor))),
     }
+}
+
+async fn has_onion_relay(session: &Session) -> Result<bool, Failure> {
+    let Response::Settings(settings) = session.request(Request::Settings).await? else {
+        return Err(Failure::unexpected_response());
+    };
+    Ok(settings
+        .relays
+        .iter()
+        .any(|relay| relay.url.parse::<RelayUrl>().is_ok_and(|url| url.is_onion())))
 }
 
 fn read_bridges(path: &Path) -> Result<String, Failure> {

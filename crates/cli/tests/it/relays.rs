@@ -345,7 +345,7 @@ fn an_insecure_or_misnamed_relay_is_reported() {
             format!(
                 "ERROR relay relay {secured} does not use TLS, so the connection could be \
                  intercepted: check the port, and ask the operator for a certificate or an onion \
-                 address"
+                 address; on this computer, add it with http://"
             ),
             format!(
                 "ERROR relay relay {named} is not a compatible relay, or does not serve this host \

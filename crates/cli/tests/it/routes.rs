@@ -11,6 +11,7 @@ use tortalk_testkit::namespace;
 
 use crate::common::{ChildGuard, Home, Outcome, Profile, RunningNode, wait_until};
 use crate::relay_program::relay_program;
+use crate::relays::TestRelay;
 
 const TORTALK: &str = env!("CARGO_BIN_EXE_tortalk");
 
@@ -66,6 +67,21 @@ fn each_missing_route_names_its_remedy() {
     );
     alice.run(&["address", "--new"]).ok();
     assert!(alice.json(&["invites"]).is_empty());
+}
+
+#[test]
+fn a_relay_is_corrected_and_removed_by_any_printed_address() {
+    let (home, relay) = (Home::new(), TestRelay::start());
+    let bare = relay.url().replace("http://", "");
+    let (alice, bob) = (home.profile("Alice"), home.profile("Bob"));
+    says(&alice, &["relays", "add", &bare], "add it with http://");
+    says(&alice, &["relays", "add", &relay.url()], "Relay added");
+    says(&bob, &["add", &alice.address()], "still go through it");
+    says(&bob, &["relays", "remove", &relay.url()], "your last relay");
+    says(&alice, &["relays", "remove", &bare], "your last relay");
+    let onion = "lbtgmztgmztgmztgmztgmztgmztgmztgmztgmztgmztgmztgmztmn5ad.onion";
+    bob.settings(&format!("[[relays]]\nurl = \"http://{onion}:80\"\n"));
+    says(&bob, &["tor", "off"], "still uses Tor");
 }
 
 // req: ATT-23
@@ -157,12 +173,14 @@ fn an_invite_suffices_for_a_self_signed_relay() {
             .any(|line| line.unwrap().starts_with("listening"))
     );
     let (alice, bob) = (home.profile("Alice"), home.profile("Bob"));
-    alice.run(&["relays", "add", "10.77.0.1:8443", "--insecure"]).ok();
     let (own, _theirs) = (alice.start(), bob.start());
+    says(&alice, &["relays", "add", "10.77.0.1:8443"], "does not trust");
+    alice.run(&["relays", "add", "10.77.0.1:8443", "--insecure"]).ok();
     bob.add(&alice, "Alice");
     own.event("contact_request");
     alice.run(&["requests", "accept", &bob.identity(), "--name", "Bob"]).ok();
     alice.run(&["send", "Bob", "hello"]).ok();
+    says(&bob, &["relays", "add", "10.77.0.1:8443"], "Relay added");
     says(&bob, &["relays", "remove", "10.77.0.1:8443"], "your last relay");
 }
 

@@ -214,8 +214,7 @@ impl NeighbourCheck<'_> {
             let line = says!(
                 "multicast-lost",
                 "{address} is connected, but no beacons arrive on {interface}: either this network \
-                 drops multicast or that peer is hidden; list addresses under `peers` in \
-                 settings.toml",
+                 drops multicast or that peer is hidden; add addresses with `tortalk peers add`",
                 address = ip,
                 interface = interface,
             );
@@ -243,7 +242,7 @@ impl NeighbourCheck<'_> {
             let said = says!(
                 "neighbours-none",
                 "no beacons received: either no one is nearby or this network drops multicast; you \
-                 can list addresses under `peers` in settings.toml"
+                 can add addresses with `tortalk peers add`"
             );
             found.note(Check::Neighbours, said);
         } else {

@@ -31,7 +31,7 @@ pub fn no_route(waiting: &NoRoute) -> String {
              once; if they have closed it, ask for a new one"
         ),
         NoRouteReason::Offline => format!(
-            "{name} has not answered through Tor yet: without a relay, both of you must be online \
+            "{name} is not connected through Tor: without a relay, both of you must be online \
              at once, with `tortalk tor on` or Safety"
         ),
         NoRouteReason::NoWayBack => format!(

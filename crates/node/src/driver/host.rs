@@ -127,6 +127,10 @@ impl Host for NodeDriver {
         }
     }
 
+    fn has_configured_relay(&self, address: &str) -> bool {
+        self.validate_change(&Request::RemoveRelay { url: address.to_owned() }).is_ok()
+    }
+
     fn tor_consent(&self) -> TorConsent {
         match self.far_contacts {
             _ if self.context.safety.desired().on => TorConsent::On,

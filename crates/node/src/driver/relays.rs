@@ -7,7 +7,7 @@ use tortalk_mesh::relay_io::RelayDown;
 use tortalk_model::limits::INVITE_RELAYS_MAX;
 use tortalk_model::{RelayKey, UnixMillis};
 use tortalk_net::relays::{OwnRelay, RelayConnState, Relays, has_onion, own_relays};
-use tortalk_settings::{SETTINGS_FILE, Settings};
+use tortalk_settings::{RelayUrl, SETTINGS_FILE, Settings};
 use tortalk_store::StoreError;
 
 use super::NodeDriver;
@@ -92,10 +92,38 @@ impl NodeDriver {
         Some(own.url.to_string())
     }
 
+    /// Returns the newly configured relays that have worked as adopted ones, with their keys.
+    /// Asking for such a key again would fail under a self-signed certificate.
+    pub(super) fn keys_of_adopted(
+        &self,
+        core: &Core,
+        settings: &Settings,
+    ) -> Result<Vec<(RelayUrl, RelayKey)>, StoreError> {
+        let (mut adopted, registered) = (self.adopted_relays(core)?, core.store().own_relays()?);
+        adopted.retain(|relay| {
+            let state = self.context.relays.as_ref().and_then(|all| all.condition(&relay.key()));
+            registered.iter().any(|mailbox| mailbox.relay == relay.key())
+                && !matches!(state, Some(RelayConnState::Down(RelayDown::OtherKey)))
+        });
+        let with_key = |own: OwnRelay| {
+            let same = adopted.iter().find(|relay| relay.authority() == own.authority)?;
+            own.key.is_none().then(|| (own.url, same.key()))
+        };
+        Ok(own_relays(settings).into_iter().filter_map(with_key).collect())
+    }
+
     /// Applies a changed relay list. New relays without a configured key are asked for it. Removed
     /// relays are disconnected at the next check.
     pub(super) fn change_own_relays(&mut self, settings: &Settings) {
-        let old = core::mem::take(&mut self.context.own_relays);
+        let mut old = core::mem::take(&mut self.context.own_relays);
+        // A relay whose `insecure` was corrected is asked anew.
+        let insecure = |of: &Settings, own: &OwnRelay| {
+            of.relays.iter().find(|relay| relay.url == own.url).map(|relay| relay.insecure)
+        };
+        old.retain(|own| {
+            (insecure(&self.active_settings, own), insecure(settings, own))
+                != (Some(false), Some(true))
+        });
         let known = |relay: OwnRelay| {
             let before = old.iter().find(|old| old.url == relay.url && old.key == relay.key);
             before.cloned().unwrap_or(relay)
@@ -113,7 +141,10 @@ impl NodeDriver {
         if let Some(relays) = &mut self.context.relays {
             relays.update_tls_policies(settings);
             relays.retry_refused();
-            relays.pin(&self.context.own_relays, &self.profile.dir().join(SETTINGS_FILE));
+            let file = self.profile.dir().join(SETTINGS_FILE);
+            // The first call ends the attempts for corrected relays.
+            relays.pin(&old, &file);
+            relays.pin(&self.context.own_relays, &file);
         }
     }
 

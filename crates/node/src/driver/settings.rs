@@ -152,10 +152,15 @@ impl NodeDriver {
     ) -> Result<Response, QueryError> {
         let change = change_of(request).map_err(QueryError::Refused)?;
         let settings = self.unsaved.write(&change, &self.settings_file());
-        let settings = settings.map_err(|error| QueryError::Refused(refused(&error)))?;
+        let mut settings = settings.map_err(|error| QueryError::Refused(refused(&error)))?;
         self.apply_tor_settings(&settings);
         match ChangeKind::of(&change) {
             ChangeKind::Relays => {
+                for (url, key) in self.keys_of_adopted(core, &settings)? {
+                    let pinned =
+                        tortalk_settings::pin_relay(&self.settings_file(), &url, key.as_bytes());
+                    settings = pinned.map_err(|error| QueryError::Refused(refused(&error)))?;
+                }
                 self.change_own_relays(&settings);
                 self.active_settings.relays.clone_from(&settings.relays);
                 self.active_settings.server.url.clone_from(&settings.server.url);

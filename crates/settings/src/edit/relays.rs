@@ -64,10 +64,18 @@ fn with_learned_value(
 }
 
 /// Returns the text with a relay appended. If `url` has an invite code and the relay is already
-/// there, only its code is set.
+/// there, only its code is set. An entry that has never worked can be corrected.
 pub(super) fn with_relay(old: &str, url: &str, insecure: bool) -> Result<String, SetError> {
     let mut wanted = Settings::parse(old)?;
+    let typed = url;
     let (url, code) = RelayUrl::split_invite_code(url);
+    if let Ok(new) = url.parse::<RelayUrl>()
+        && let Some(failed) = wanted.relays.iter().find(|relay| relay.url.at == new.at)
+        && failed.key.is_none()
+        && (failed.url != new || (insecure && !failed.insecure))
+    {
+        return with_relay(&without_relay(old, &failed.url.to_string())?, typed, insecure);
+    }
     let is_known = |url: &RelayUrl| wanted.all_relays().iter().any(|relay| relay.url == *url);
     let is_plain = |code: &&str| code.bytes().all(|b| b.is_ascii_alphanumeric() || b == b'-');
     if let (Some(url), Some(code)) = (url.parse().ok().filter(is_known), code.filter(is_plain)) {
@@ -95,7 +103,13 @@ pub(super) fn with_relay(old: &str, url: &str, insecure: bool) -> Result<String,
 /// Returns the text with a relay removed from both the list and `[server]`.
 pub(super) fn without_relay(old: &str, url: &str) -> Result<String, SetError> {
     let mut wanted = Settings::parse(old)?;
-    let url: RelayUrl = RelayUrl::with_default_scheme(url).parse().map_err(|_| no_such(url))?;
+    // An address without a scheme stands for either.
+    let listed =
+        wanted.all_relays().into_iter().find(|relay| relay.url.at.to_string() == url.trim());
+    let url = match listed {
+        Some(relay) => relay.url,
+        None => RelayUrl::with_default_scheme(url).parse().map_err(|_| no_such(url))?,
+    };
     let in_server = server_url(&wanted).as_ref() == Some(&url);
     let index = wanted.relays.iter().position(|relay| relay.url == url);
     let mut new = match index {

@@ -524,7 +524,8 @@ fn a_relay_is_removed_wherever_it_stands() {
         "ab".repeat(32)
     );
     assert_eq!(without_relay(&pinned, "http://127.0.0.1:7").as_deref(), Ok(without));
-    for url in ["https://127.0.0.1:7", "127.0.0.1:7", "\n[user]"] {
+    assert_eq!(without_relay(&pinned, "127.0.0.1:7").as_deref(), Ok(without));
+    for url in ["https://127.0.0.1:7", "127.0.0.1:8", "\n[user]"] {
         let error = without_relay(&pinned, url).unwrap_err();
         assert!(matches!(error, SetError::NoSuchRelay { .. }), "{error:?}");
         assert!(!error.to_string().contains('\n'));
