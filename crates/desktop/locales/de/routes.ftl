@@ -35,7 +35,7 @@ doctor-route-invite-silent =
     Die Einladung von { $name } hat deine Anfrage noch nicht entgegengenommen.
     Ihr müsst gleichzeitig online sein. Wurde sie geschlossen, bitte um eine neue.
 doctor-route-offline =
-    { $name } hat über Tor noch nicht geantwortet.
+    { $name } ist nicht über Tor verbunden.
     Ohne Relay müsst ihr gleichzeitig online sein und Tor nutzen.
 doctor-route-no-way-back =
     Antworten von { $name } erreichen dich aus der Ferne nicht, weil du kein Relay hast.

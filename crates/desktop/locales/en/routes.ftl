@@ -35,7 +35,7 @@ doctor-route-invite-silent =
     The invite of { $name } has not taken your request yet.
     Both of you must be online at once. If they have closed it, ask for a new one.
 doctor-route-offline =
-    { $name } has not answered through Tor yet.
+    { $name } is not connected through Tor.
     Without a relay, both of you must be online at once and use Tor.
 doctor-route-no-way-back =
     Answers from { $name } cannot reach you from afar, because you have no relay.

@@ -35,7 +35,7 @@ doctor-route-invite-silent =
     La invitación de { $name } aún no ha recibido tu solicitud.
     Ambos deben estar en línea a la vez. Si la ha cerrado, pide otra.
 doctor-route-offline =
-    { $name } aún no ha respondido por Tor.
+    No hay conexión con { $name } por Tor.
     Sin un relé, ambos deben estar en línea a la vez y usar Tor.
 doctor-route-no-way-back =
     Las respuestas de { $name } no te llegan a distancia porque no tienes relé.

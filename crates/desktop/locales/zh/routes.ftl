@@ -35,7 +35,7 @@ doctor-route-invite-silent =
     { $name } 的邀请尚未收到你的请求。
     双方必须同时在线。如果邀请已关闭，请对方发送新邀请。
 doctor-route-offline =
-    { $name } 尚未通过 Tor 回应。
+    { $name } 未通过 Tor 连接。
     没有中继时，双方必须同时在线并使用 Tor。
 doctor-route-no-way-back =
     你没有中继，因此无法远程收到 { $name } 的回复。

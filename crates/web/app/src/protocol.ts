@@ -30,6 +30,7 @@ export interface Message {
   stored_at: number;
   state?: string | null;
   read?: boolean | null;
+  evidence?: { kind: string; peer?: string | null }[];
 }
 
 export interface Attachment {

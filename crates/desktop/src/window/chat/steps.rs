@@ -39,8 +39,7 @@ pub(in crate::window) fn shows_delivery(item: &TimelineItem) -> bool {
 pub(in crate::window) fn message_icon(message: &MessageLine) -> Sign {
     let reached = || matches!(strings::state_of(message, ""), Sentence::Reached(_));
     match message.delivery_state() {
-        // Carriers never take a contact request.
-        Some(DeliveryState::Handed) if message.request || reached() => Sign::Sent,
+        Some(DeliveryState::Handed) if reached() => Sign::Sent,
         Some(DeliveryState::Handed) => Sign::WithCarrier,
         Some(DeliveryState::AtRelay) => Sign::AtRelay,
         Some(DeliveryState::Delivered) => Sign::Delivered,
@@ -221,6 +220,9 @@ mod tests {
         message.state = Some("handed".to_owned());
         assert_eq!(message_icon(&message), Sign::WithCarrier);
         message.request = true;
+        assert_eq!(message_icon(&message), Sign::WithCarrier);
+        let taken = serde_json::json!({"kind": "handed", "at": 1, "peer": message.identity});
+        message.evidence.push(serde_json::from_value(taken).unwrap());
         assert_eq!(message_icon(&message), Sign::Sent);
     }
 

@@ -134,10 +134,6 @@ fn peers(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, settings: &SettingsLin
         format!("{} {}", words.tr("settings-peers-means"), words.tr("settings-peers-reveal"))
     };
     row(ui, &title, &means, 0.0);
-    let own = &desk.scene.state.routes.line.addresses;
-    if !own.is_empty() {
-        row(ui, &words.tr("routes-own-addresses"), &own.join("\n"), 0.0);
-    }
     for address in &settings.peers {
         let is_ip = address.starts_with('[') || address.parse::<SocketAddr>().is_ok();
         let is_unused = desk.scene.state.safety.on && !is_ip;
@@ -173,6 +169,10 @@ fn peers(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, settings: &SettingsLin
     }
     if !typed.is_empty() {
         desk.memory.typed.insert(SettingId::Peers, typed);
+    }
+    let own = &desk.scene.state.routes.line.addresses;
+    if !own.is_empty() {
+        row(ui, &words.tr("routes-own-addresses"), &own.join("\n"), 0.0);
     }
 }
 

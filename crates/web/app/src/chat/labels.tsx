@@ -1,6 +1,6 @@
 // The words and icons for messages and their states.
 
-import { Ban, CheckCheck, CircleAlert, Clock, Cloud, type IconNode, Users } from "lucide";
+import { Ban, Check, CheckCheck, CircleAlert, Clock, Cloud, type IconNode, Users } from "lucide";
 import type { JSX } from "preact";
 import { formatDuration, t } from "../i18n";
 import type { Contact, Item } from "../protocol";
@@ -17,14 +17,20 @@ const STATES: Record<string, [IconNode, string]> = {
 };
 const OBSTACLES: Record<string, string> = { old_version: "chat-needs-update", not_accepted: "chat-needs-accept" };
 
-export function stateLabel({ message }: Item): string {
-  return t(STATES[message.state ?? ""]?.[1] ?? "talk-waiting", { name: message.name, count: 1 });
+function stateOf({ message: { state, evidence, identity } }: Item): [IconNode, string] {
+  // The recipient is not a carrier.
+  if (state === "handed" && evidence?.some(({ kind, peer }) => kind === "handed" && peer === identity)) return [Check, "talk-step-reached"];
+  return STATES[state ?? ""] ?? [Clock, "talk-waiting"];
+}
+
+export function stateLabel(item: Item): string {
+  return t(stateOf(item)[1], { name: item.message.name, count: 1 });
 }
 
 export function StateIcon({ item }: { item: Item }): JSX.Element | null {
   const { direction, state } = item.message;
   if (direction === "in" || item.kind === "deleted") return null;
-  return <Icon shape={STATES[state ?? ""]?.[0] ?? Clock} class={state === "read" ? "accent bold" : ""} label={stateLabel(item)} />;
+  return <Icon shape={stateOf(item)[0]} class={state === "read" ? "accent bold" : ""} label={stateLabel(item)} />;
 }
 
 /** Returns one line that stands for a message. */
