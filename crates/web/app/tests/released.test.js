@@ -18,6 +18,8 @@ test("a profile of 41e3284e has its chat, files and draft, and goes on working",
   await ann.type("Passphrase", "correct horse");
   await ann.tap("Unlock");
   await ann.sees("Draft: half a thought");
+  // This banner moves the list when it appears.
+  await ann.sees("Olga shares this page");
   await ann.tap("Hana");
   await ann.seesPicture("a photo", "600x800");
   assert.deepEqual(await ann.texts(), ["grüße, سلام, 你好", "at nine", "a reply", "a photo", "a file"]);
@@ -27,7 +29,7 @@ test("a profile of 41e3284e has its chat, files and draft, and goes on working",
   await ann.download(/^notes\.bin$/, (bytes) => bytes.equals(Buffer.alloc(100_000, "torTalk")));
 
   await ann.tap("Back");
-  await ann.sees("shares this page");
+  await ann.sees("Olga shares this page");
   await ann.tap("Add contact");
   await olga.accept("Ann");
   await olga.reaches(await olga.call("send", { to: "Ann", text: "still there" }), "delivered", "read");
