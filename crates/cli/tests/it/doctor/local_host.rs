@@ -38,8 +38,6 @@ fn a_year_off() {
     let liar = build_fake_clock(home.path());
     let (alice, bob) = alice_and_bob(&home, &lan);
     let carol = Person::new(&home, &lan, "carol", 3);
-    alice.profile.add(&carol.profile, "Carol");
-    carol.profile.add(&alice.profile, "Alice");
     let command = |arguments: &[&str], offset_s| {
         let command = alice.host.command(&alice.profile.command(arguments));
         with_fake_clock(command, &liar, offset_s)
@@ -55,6 +53,8 @@ fn a_year_off() {
         (-YEAR_S, "two", two_years("behind")),
     ] {
         if others == "two" && of_carol.is_none() {
+            alice.profile.add(&carol.profile, "Carol");
+            carol.profile.add(&alice.profile, "Alice");
             of_carol = Some(carol.start());
         }
         let mut node = RunningNode::start(command(&["run", "--json"], offset_s));

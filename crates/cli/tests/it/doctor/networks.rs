@@ -107,6 +107,9 @@ fn client_isolation() {
     alice.recovers();
 }
 
+/// The summary while a contact request has no route.
+const UNMET: &str = "no problems found on this computer, but messages may not reach every contact";
+
 /// Having no neighbours is not reported as a failure.
 #[test]
 #[ignore = "needs network namespaces"]
@@ -115,10 +118,11 @@ fn nobody_is_there() {
     let home = Home::new();
     let (alice, bob) = alice_and_bob(&home, &lan);
     let _node = alice.start();
-    alice.is_healthy();
+    alice.wait_for_finding(UNMET);
     // Nor is having one neighbour that left silently.
     let mut of_bob = bob.start();
     wait_for_clocks(&mut of_bob, 1);
+    alice.profile.run(&["send", "Bob", "hello"]).ok();
     of_bob.signal(rustix::process::Signal::KILL);
     of_bob.wait();
     alice.is_healthy();
@@ -134,7 +138,7 @@ fn a_healthy_network() {
     let lan = Lan::new();
     let home = Home::new();
     let (alice, bob) = alice_and_bob(&home, &lan);
-    alice.is_healthy();
+    alice.wait_for_finding(UNMET);
     let _nodes = meet(&alice, &bob);
     alice.is_healthy();
     bob.is_healthy();

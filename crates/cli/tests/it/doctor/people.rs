@@ -85,9 +85,10 @@ pub(crate) fn wait_for_first_line(doctor: impl Fn() -> Outcome, lines: &[String]
 #[track_caller]
 pub(crate) fn assert_first_line(looks: &Outcome, line: &str) {
     assert_eq!(looks.stdout.lines().next(), Some(line), "{}", looks.stdout);
-    let code = if line == HEALTHY { 0 } else { 1 };
+    let is_healthy = line.starts_with(HEALTHY);
+    let code = if is_healthy { 0 } else { 1 };
     assert_eq!((looks.code, &*looks.stderr), (Some(code), ""), "{}", looks.stdout);
-    assert_eq!(looks.stdout.contains("  ERROR "), line != HEALTHY, "{}", looks.stdout);
+    assert_eq!(looks.stdout.contains("  ERROR "), !is_healthy, "{}", looks.stdout);
 }
 
 /// Returns Alice and Bob as contacts on one network.
