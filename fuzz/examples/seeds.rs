@@ -321,6 +321,8 @@ impl Seeds {
         for consent in 0..4 {
             self.add("row", &[&[18, 1, consent]])?;
         }
+        self.add("row", &[&[19, 1], &[7; 72]])?;
+        self.add("row", &[&[20, 1, 0, 0, 1, 0, 0, 0, 7], b"[::1]:7", &[0; 109]])?;
         self.conversation_rows()?;
         for envelope in inputs("envelope", "bytes") {
             let length = (envelope.len() as u32).to_be_bytes();

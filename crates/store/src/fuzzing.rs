@@ -6,7 +6,7 @@ use zeroize::Zeroizing;
 use crate::rows;
 
 /// Number of layouts that [`row_again`] supports.
-pub const ROWS: u8 = 19;
+pub const ROWS: u8 = 21;
 
 /// Parses the plaintext of a row of the given kind and re-encodes it. Returns `None` if it does not
 /// parse.
@@ -54,6 +54,8 @@ pub fn row_again(kind: u8, bytes: &[u8]) -> Option<Zeroizing<Vec<u8>>> {
         16 => rows::conversation(&rows::read_conversation(bytes).ok()?),
         17 => rows::attachment(&rows::read_attachment(bytes).ok()?),
         18 => rows::consent(rows::read_consent(bytes).ok()?),
+        19 => rows::open_invites(&rows::read_open_invites(bytes).ok()?),
+        20 => rows::off_grid_state(&rows::read_off_grid_state(bytes).ok()?),
         _ => return None,
     })
 }

@@ -1,5 +1,7 @@
 //! The rows of Tor invites and of delivery without a relay.
 
+use std::net::SocketAddr;
+
 use tortalk_model::bytes::Reader;
 use tortalk_model::{MailboxKey, UnixMillis};
 use tortalk_records::{HeldDrop, OffGridState, OpenInvite};
@@ -45,7 +47,9 @@ pub(crate) fn read_off_grid_state(bytes: &[u8]) -> Result<OffGridState, Malforme
         state.drops_at = read_optional(reader, time)?;
         state.key_sent_at = read_optional(reader, time)?;
         state.address = read_optional(reader, |reader| {
-            String::from_utf8_lossy(&vec(reader, "address")?).parse().or(Err(MalformedRow))
+            let text = vec(reader, "address")?;
+            let address = String::from_utf8_lossy(&text).parse::<SocketAddr>().ok();
+            address.filter(|at| at.to_string().as_bytes() == text).ok_or(MalformedRow)
         })?;
         state.network = read_optional(reader, |reader| Ok(reader.array("network")?))?;
         while !reader.rest().is_empty() {
