@@ -16,8 +16,8 @@ use super::bytes::{Cluster, envelope, name, text};
 use super::wait_until_stable;
 
 /// Maximum number of devices that hold a message, including its origin, before the first timed
-/// retry.
-const HOLDERS_MAX: usize = 8;
+/// retry. The recipient has no relay, so ttl 6 gives 64, and 26 late copies follow the origin's 6.
+const HOLDERS_MAX: usize = 90;
 
 /// A node that requested an envelope from one peer asks another after ten seconds.
 const STABLE_AFTER: Duration = Duration::from_secs(12);
