@@ -208,7 +208,7 @@ mod tests {
         assert_eq!(areas("tor"), ["nat", "tor"].into());
         assert_eq!(areas("relays"), ["nat", "relays", "request", "tor"].into());
         assert_eq!(areas("discovery"), ["dialled", "discovery", "gossip", "link"].into());
-        assert_eq!(areas("carrying"), ["carry", "gossip", "origin"].into());
+        assert_eq!(areas("carrying"), ["ask", "carry", "gossip", "origin", "request"].into());
         let [relays, carrying, gossip, relay] =
             ["relays", "carrying", "gossip", "relay"].map(without);
         for case in cases::all() {
