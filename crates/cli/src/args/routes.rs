@@ -84,7 +84,7 @@ pub(crate) enum PeersCommand {
     /// List the addresses that you have added, and your own (default)
     #[command(after_help = examples!("tortalk peers list"))]
     List,
-    /// Connect to an address from now on. Whoever answers there learns who you are
+    /// Connect to an address from now on. The node at that address learns your identity
     #[command(after_help = examples!("tortalk peers add 10.8.0.2:45454"))]
     Add {
         /// An IP address or host name; the port defaults to 45454

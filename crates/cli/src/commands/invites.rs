@@ -32,7 +32,7 @@ pub(super) async fn open(context: &Context, args: &args::Address) -> Result<(), 
         out.line(&invite.address)?;
         warn(&format!(
             "this invite works through Tor until {}, while `tortalk run` or the app is running. \
-             Whoever has it can see when you are online; `tortalk invites close {}` ends that",
+             Anyone with it can see when you are online; `tortalk invites close {}` ends that",
             time_format::day_and_time(invite.expires_at),
             invite.id
         ));
