@@ -224,6 +224,10 @@ impl Host for PageDriver {
         ContactRelay::new(format_relay_address(relay), self.relays.state(&relay.authority()), None)
     }
 
+    fn has_configured_relay(&self, address: &str) -> bool {
+        self.settings.lists_relay(address)
+    }
+
     fn relay_url(&self, relay: &RelayKey) -> Option<String> {
         self.settings.relay(relay).map(|own| own.url.to_string())
     }

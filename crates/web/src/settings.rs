@@ -91,6 +91,10 @@ impl SettingsFile {
         self.relays.iter().find(|own| own.address.as_ref().is_some_and(|at| at.key() == *key))
     }
 
+    pub(crate) fn lists_relay(&self, address: &str) -> bool {
+        Change::RemoveRelay { url: address.to_owned() }.apply(&self.text).is_ok()
+    }
+
     pub(crate) fn downloads_automatically(&self) -> bool {
         ExtraSettings::parse(&self.text).is_ok_and(|extra| extra.auto_download)
     }

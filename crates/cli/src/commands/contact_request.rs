@@ -9,7 +9,6 @@ use tortalk_node::control::event::NodeEvent;
 use tortalk_node::control::protocol::{
     ContactLine, DeliveryState, ErrorKind, NoRoute, NoRouteReason, Request, Response,
 };
-use tortalk_node::invite::Invite;
 
 use crate::args::Add;
 use crate::context::{Attempt, Context};
@@ -59,11 +58,10 @@ pub(super) async fn add(context: &Context, add: &Add) -> Result<Added, Failure> 
             }
             contact => contact?,
         };
-        if Invite::find(&add.address).is_ok_and(|invite| invite.service().is_some())
-            && session
-                .no_route(&contact.identity)
-                .await
-                .is_some_and(|why| why.reason == NoRouteReason::NeedsTor)
+        if session
+            .no_route(&contact.identity)
+            .await
+            .is_some_and(|why| why.reason == NoRouteReason::NeedsTor)
         {
             super::tor::ask_once(session, context.out).await?;
         }

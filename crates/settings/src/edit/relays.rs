@@ -66,15 +66,27 @@ fn with_learned_value(
 /// Returns the text with a relay appended. If `url` has an invite code and the relay is already
 /// there, only its code is set. An entry that has never worked can be corrected.
 pub(super) fn with_relay(old: &str, url: &str, insecure: bool) -> Result<String, SetError> {
-    let mut wanted = Settings::parse(old)?;
-    let typed = url;
     let (url, code) = RelayUrl::split_invite_code(url);
+    with_entry(old, url, code, insecure)
+}
+
+fn with_entry(
+    old: &str,
+    url: &str,
+    code: Option<&str>,
+    insecure: bool,
+) -> Result<String, SetError> {
+    let mut wanted = Settings::parse(old)?;
     if let Ok(new) = url.parse::<RelayUrl>()
         && let Some(failed) = wanted.relays.iter().find(|relay| relay.url.at == new.at)
         && failed.key.is_none()
         && (failed.url != new || (insecure && !failed.insecure))
     {
-        return with_relay(&without_relay(old, &failed.url.to_string())?, typed, insecure);
+        let before = table(old)?;
+        let index = wanted.relays.iter().position(|relay| relay == failed);
+        let kept = index.and_then(|index| entry(&before, index)?.get("invite")?.get_ref().as_str());
+        let rest = without_relay(old, &failed.url.to_string())?;
+        return with_entry(&rest, url, code.or(kept), insecure);
     }
     let is_known = |url: &RelayUrl| wanted.all_relays().iter().any(|relay| relay.url == *url);
     let is_plain = |code: &&str| code.bytes().all(|b| b.is_ascii_alphanumeric() || b == b'-');

@@ -71,7 +71,13 @@ async fn save_preview(
         Some(tortalk_media::Format::Png) => "png",
         _ => return Err(Failure::new(Exit::Usage, "this file has no preview: omit --preview")),
     };
-    let path = folder.join(format!("preview-{id:.8}.{ending}"));
+    let mut path = folder.join(format!("preview-{id:.8}.{ending}"));
+    for number in 1_u32.. {
+        if path.symlink_metadata().is_err() {
+            break;
+        }
+        path = folder.join(format!("preview-{id:.8} ({number}).{ending}"));
+    }
     let mut options = std::fs::File::options();
     #[cfg(unix)]
     std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);

@@ -203,13 +203,20 @@ fn add(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, relays: &[RelaySetting])
     if form.url != before {
         desk.memory.validation_error = None;
     }
-    // Only a URL without TLS needs this switch.
+
     let typed = RelayUrl::with_default_scheme(&form.url);
     let (address, code) = RelayUrl::split_invite_code(&typed);
     let (url, has_code) = (address.parse::<RelayUrl>(), code.is_some());
     let plain =
         url.as_ref().is_ok_and(|url| url.scheme == Scheme::Http && !url.is_loopback_or_onion());
-    if plain || form.insecure {
+    // A relay that has never worked may have a self-signed certificate.
+    let has_failed = |url: &RelayUrl| {
+        relays
+            .iter()
+            .any(|relay| relay.url == url.to_string() && relay.key.is_none() && !relay.insecure)
+    };
+    let is_correctable = url.as_ref().is_ok_and(has_failed);
+    if plain || is_correctable || form.insecure {
         let (name, means) = (tr("settings-relay-open"), tr("settings-relay-open-means"));
         if switch_row(ui, &name, &means, &mut form.insecure) {
             desk.memory.validation_error = None;
@@ -224,6 +231,7 @@ fn add(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, relays: &[RelaySetting])
             }
             Err(_) => Some((SettingId::Relays, "settings-relay-wrong")),
             Ok(_) if plain && !form.insecure => Some((SettingId::Relays, "settings-relay-plain")),
+            Ok(_) if is_correctable && form.insecure => None,
             Ok(_) if is_listed && !has_code => Some((SettingId::Relays, "settings-relay-twice")),
             Ok(_) => None,
         };

@@ -105,7 +105,7 @@ function relayUrl(typed: string): string {
 export function Relays(): JSX.Element {
   const { relays } = status.value!;
   const own = relays.filter(({ adopted }) => !adopted);
-  const remove = (url: string): void => confirm(t("settings-relay-remove", { url }), [t("settings-relay-remove-means")], { [t("settings-relay-remove-now")]: () => call("remove_relay", { url }).then(refresh) });
+  const remove = (url: string): void => confirm(t("settings-relay-remove", { url }), [t("settings-relay-remove-means"), ...(relays.length === 1 ? [t("routes-last-relay")] : [])], { [t("settings-relay-remove-now")]: () => call("remove_relay", { url }).then(refresh) });
   const add = async (typed: string): Promise<void> => {
     const url = relayUrl(typed);
     if (own.some((relay) => relay.url === url || relay.url === `${url}:443`)) throw new Refusal(t("settings-relay-twice"));
