@@ -24,6 +24,7 @@ pub const FILES: &[(&str, &str)] = &[
     ("frame", include_str!("../../spec/vectors/frame.json")),
     ("invite", include_str!("../../spec/vectors/invite.json")),
     ("link", include_str!("../../spec/vectors/link.json")),
+    ("link-hybrid", include_str!("../../spec/vectors/link-hybrid.json")),
     ("proof", include_str!("../../spec/vectors/proof.json")),
     ("recovery", include_str!("../../spec/vectors/recovery.json")),
     ("relay", include_str!("../../spec/vectors/relay.json")),

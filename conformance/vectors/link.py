@@ -12,10 +12,11 @@ from cryptography.hazmat.primitives.asymmetric.x25519 import X25519PrivateKey, X
 from cryptography.hazmat.primitives.ciphers.aead import ChaCha20Poly1305
 from google.protobuf.message import Message
 
+import suite1
 from ed25519 import must_be_signed, public_key, sign
 from frames import TYPE_OF, FrameReader, encode_frame, link_pb
 from identity import ROLES, check_key, link_auth_bytes
-from layouts import Input, Output, Reader, Refused, label, uint
+from layouts import Input, Output, Reader, Refused, label, labelled_hash, uint
 from tags import has_tag, link_tag, pair_secret
 
 PROTOCOL_NAME = b"Noise_NN_25519_ChaChaPoly_BLAKE2b"
@@ -339,6 +340,18 @@ def run_link(given: Input) -> Output:
         "peer": end.peer.hex(),
         "frames": [frame.hex() for frame in end.frames],
     }
+
+
+def run_hybrid(given: Input) -> Output:
+    """link-hybrid.json (LNK-53)."""
+    if "public" in given:
+        suite1.check_public(given.hex("public", 1216))
+        return {}
+    pair = suite1.KeyPair(given.hex("seed", 32))
+    ciphertext = suite1.encapsulation(pair, given.hex("eseed", 64))
+    key = labelled_hash("link-hybrid", given.hex("key", 32), suite1.decapsulate(pair, ciphertext))
+    given.done()
+    return {"public": pair.public.hex(), "ciphertext": ciphertext.hex(), "next_key": key.hex()}
 
 
 def _peer(given: Input) -> tuple[bytes, bytes]:

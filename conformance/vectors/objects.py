@@ -49,6 +49,7 @@ OBJECTS: dict[str, Operation] = {
     "invite": identity.run_invite,
     "tor-invite": identity.run_invite,
     "link": link.run_link,
+    "link-hybrid": link.run_hybrid,
     "proof": by("proof", identity.PROOFS),
     "recovery": by("op", recovery.OPERATIONS),
     "relay": by("proof", relay.PROOFS),

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use tortalk_keys::IdentitySecret;
 use tortalk_keys::fuzzing::with_any_signature;
-use tortalk_link::{Link, LinkEvent, LinkSelf};
+use tortalk_link::{Link, LinkEvent, LinkSelf, Role};
 use tortalk_model::entropy::Entropy;
 use tortalk_model::limits::files::{OUTSTANDING_PIECES_MAX, PIECE_BYTES};
 use tortalk_model::limits::{AUTH_TIMEOUT, UNAUTHENTICATED_BYTES_MAX, VERSIONS_MAX};
@@ -52,7 +52,10 @@ fn hostile(bytes: &[u8]) {
         if !admitted {
             assert!(said <= UNAUTHENTICATED_BYTES_MAX, "a stranger is told too much");
             let ended = result.is_err();
-            assert!(ended || heard <= UNAUTHENTICATED_BYTES_MAX, "a stranger may say too much");
+            // A hybrid initiator's key follows its `Auth`.
+            let allowed =
+                UNAUTHENTICATED_BYTES_MAX + 2 + tortalk_model::limits::SUITE_1_PUBLIC_BYTES + 16;
+            assert!(ended || heard <= allowed, "a stranger may say too much");
         }
         if result.is_err() {
             assert!(link.receive(&[0], now).is_err(), "a link goes on after its end");
@@ -180,10 +183,11 @@ fn end(seed: u8, dials: bool) -> Link {
         instance_id: InstanceId::from_bytes([seed; 16]),
     };
     let (now, entropy) = (MonoMillis(0), &mut ConstantEntropy(seed));
-    if dials {
-        Link::initiator(me, AUTH_TIMEOUT, now, entropy)
-    } else {
-        Link::responder(me, AUTH_TIMEOUT, now, entropy)
+    // The second end offers only version 1, which saves `pair` the time for X-Wing.
+    match (seed, dials) {
+        (2, _) => Link::responder(me, AUTH_TIMEOUT, now, entropy),
+        (_, true) => Link::hybrid(Role::Initiator, me, AUTH_TIMEOUT, now, entropy),
+        (_, false) => Link::hybrid(Role::Responder, me, AUTH_TIMEOUT, now, entropy),
     }
 }
 
@@ -198,7 +202,7 @@ impl Entropy for ConstantEntropy {
 /// Returns honest conversations, as seed inputs.
 pub fn conversations() -> Vec<Vec<u8>> {
     let now = MonoMillis(0);
-    let (mut us, mut they) = (end(1, true), end(2, false));
+    let (mut us, mut they) = (end(1, true), end(0, false));
     let mut said = [vec![0xfe], vec![0xff]];
     for round in 0..4 {
         let ours = us.take_output();

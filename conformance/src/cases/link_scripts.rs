@@ -38,10 +38,10 @@ async fn own_versions(ctx: &mut Ctx) -> CaseResult {
     check(versions.contains(&1) && versions.len() == count, || {
         format!("the target's version list is {versions:?}, {count} entries")
     })?;
-    if !versions.contains(&2) {
+    if !versions.contains(&0xff02) {
         return Ok(());
     }
-    // With only version 2 in common, a target that speaks it waits for our Auth.
+    // With only that experimental version in common, a target that speaks it waits for our Auth.
     let person = Person::stranger(&mut ctx.fresh);
     let mut plan = ctx.plan(&person);
     plan.deviation = Some(Deviation::VersionsNotCommon);
@@ -52,7 +52,7 @@ async fn own_versions(ctx: &mut Ctx) -> CaseResult {
             InitiatorProgress::First(ReadError::Closed, _)
                 | InitiatorProgress::Second(ReadError::Closed, _)
         ),
-        || "the target offers version 2 but does not speak it".to_owned(),
+        || "the target offers version 0xff02 but does not speak it".to_owned(),
     )
 }
 

@@ -11,6 +11,7 @@ use super::transcript::Log;
 use crate::stack::crypto::{Rng, x25519_public};
 use crate::stack::link::with_length;
 use crate::stack::noise::{Handshake, Role, common_version, version_list, versions_in};
+use crate::stack::seal::Encapsulation;
 use crate::stack::{rule, tags};
 
 /// The progress of a link that the target dialled.
@@ -71,6 +72,11 @@ pub async fn answer(
         None => handshake.write_second(&own),
     };
     link.peer_list.clone_from(&theirs);
+    if matches!(plan.deviation, Some(Deviation::Hybrid | Deviation::HybridShort))
+        && versions_in(&theirs).is_ok_and(|versions| versions.contains(&2))
+    {
+        link.version = 2;
+    }
     link.each_byte = plan.deviation == Some(Deviation::ByteByByte);
     if let Some(bytes) = second_bytes(plan.deviation, &message, &first) {
         link.write(&bytes, "message 2").await;
@@ -94,6 +100,14 @@ pub async fn answer(
             return ResponderProgress::Second(ReadError::Violation(refused), came);
         }
     }
+    if link.version == 2
+        && let Err(ended) = encapsulate(&mut link, plan.deviation, rng).await
+    {
+        return ResponderProgress::Second(ended, link.received - before);
+    }
+    if link.version == 1 && plan.deviation == Some(Deviation::HybridShort) {
+        link.send_plain(&[0; 1119], "a ciphertext, on a link of version 1").await;
+    }
     if plan.deviation == Some(Deviation::AuthLate) {
         let rule = rule("LNK-10: a byte before the responder's Auth");
         if let Err(ended) = link.stays_silent(rule).await {
@@ -112,6 +126,20 @@ pub async fn answer(
         Ok(_) => ResponderProgress::Up(Box::new(link)),
         Err(ended) => ResponderProgress::Auth(ended),
     }
+}
+
+/// Answers the target's X-Wing key.
+async fn encapsulate(
+    link: &mut Link,
+    deviation: Option<Deviation>,
+    rng: &mut Rng,
+) -> Result<(), ReadError> {
+    let public = link.read_record().await?;
+    let sent = Encapsulation::new(&public, &rng.array()).map_err(ReadError::Violation)?;
+    let is_short = deviation == Some(Deviation::HybridShort);
+    link.send_plain(&sent.enc[usize::from(is_short)..], "the X-Wing ciphertext").await;
+    link.keys.iter_mut().filter(|_| !is_short).for_each(|keys| keys.mix(&sent.shared));
+    Ok(())
 }
 
 /// Returns the bytes to send as message 2, or `None` to send nothing.

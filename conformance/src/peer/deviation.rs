@@ -38,7 +38,11 @@ pub enum Deviation {
     VersionsCutOff,
     /// A list of 17 versions.
     VersionsTooMany,
-    /// Versions 2 and 0.
+    /// Allowed, as responder: versions 1 and 2.
+    Hybrid,
+    /// The same, with a ciphertext that lacks a byte, and then keys from Noise alone.
+    HybridShort,
+    /// An experimental version and 0.
     VersionsNotCommon,
     /// Allowed: versions 9, 1 and 7, and bytes after the list.
     VersionsLater,
@@ -133,6 +137,7 @@ impl Deviation {
             self,
             Self::VersionsLater
                 | Self::VersionsSixteen
+                | Self::Hybrid
                 | Self::MessageLongest
                 | Self::AuthPadded
                 | Self::FirstLate
@@ -177,13 +182,14 @@ impl Deviation {
     #[must_use]
     pub fn payload(self, besides: usize) -> Vec<u8> {
         use crate::stack::noise::version_list;
-        let sixteen: Vec<u16> = (2..=16).rev().chain([1]).collect();
+        let sixteen: Vec<u16> = (0xff02..=0xff10).rev().chain([1]).collect();
         match self {
             Self::VersionsAbsent => Vec::new(),
             Self::VersionsNone => vec![0],
             Self::VersionsCutOff => vec![2, 0, 1],
             Self::VersionsTooMany => version_list(&[1; 17]),
-            Self::VersionsNotCommon => version_list(&[2, 0]),
+            Self::VersionsNotCommon => version_list(&[0xff02, 0]),
+            Self::Hybrid | Self::HybridShort => version_list(&[1, 2]),
             Self::VersionsLater => [version_list(&[9, 1, 7]).as_slice(), b"later"].concat(),
             Self::VersionsSixteen => version_list(&sixteen),
             Self::MessageLongest | Self::MessageTooLong => {

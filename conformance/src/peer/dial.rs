@@ -310,7 +310,7 @@ fn deviating_auth(link: &Link, plan: &LinkPlan<'_>, lists: Lists<'_>) -> v1::Aut
         identity: identity.to_vec(),
         device_id: plan.device_id.to_vec(),
         instance_id: plan.instance_id.to_vec(),
-        version: if is(D::AuthVersion) { 2 } else { 1 },
+        version: if is(D::AuthVersion) { 2 } else { link.version.into() },
         signature: signature.to_vec(),
         earlier: Vec::new(),
     };
@@ -379,7 +379,7 @@ pub(super) fn verify_auth(
         handshake_hash: &link.handshake_hash(),
     }
     .verify(&signature)?;
-    if auth.version != 1 {
+    if auth.version != u32::from(link.version) {
         return Err(rule("LNK-04: the version in Auth"));
     }
     Ok(())

@@ -57,6 +57,8 @@ pub struct Link {
     pub deadline: Duration,
     /// Our role.
     pub role: Role,
+    /// The link version.
+    pub version: u16,
     /// Set once the handshake is complete.
     pub keys: Option<Keys>,
     /// The target's `Auth`.
@@ -85,6 +87,7 @@ impl Link {
             received: 0,
             deadline,
             role,
+            version: 1,
             keys: None,
             auth: None,
             peer_list: Vec::new(),

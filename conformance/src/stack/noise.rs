@@ -271,3 +271,18 @@ pub fn next_record(stream: &[u8]) -> StackResult<Option<(&[u8], &[u8])>> {
 pub fn record_error() -> super::StackError {
     seal_error("LNK-26: not the peer's next record")
 }
+
+/// Returns the record key that replaces `key` on a link of version 2.
+#[must_use]
+pub fn hybrid_key(key: &[u8; 32], secret: &[u8; 32]) -> [u8; 32] {
+    super::crypto::hash("link-hybrid", &[key, secret])
+}
+
+impl Keys {
+    /// Mixes the X-Wing secret into both directions.
+    pub fn mix(&mut self, secret: &[u8; 32]) {
+        for side in [&mut self.forth, &mut self.back] {
+            *side = Direction { key: hybrid_key(&side.key, secret), number: 0 };
+        }
+    }
+}

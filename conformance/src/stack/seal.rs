@@ -129,7 +129,8 @@ fn key_schedule(shared: &[u8; 32], info: &[u8]) -> ([u8; 32], [u8; 12]) {
 pub struct Encapsulation {
     /// The encapsulated key, as sent.
     pub enc: Vec<u8>,
-    shared: [u8; 32],
+    /// The shared secret.
+    pub shared: [u8; 32],
 }
 
 impl Encapsulation {

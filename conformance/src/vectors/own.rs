@@ -40,6 +40,7 @@ pub fn answer(object: &str, input: &Value) -> Answer {
         }
         "invite" | "tor-invite" => invite(&input),
         "link" => link(&input),
+        "link-hybrid" => link_hybrid(&input),
         "proof" => proof(&input),
         "recovery" => recovery(&input),
         "relay" => relay_object(&input),
@@ -266,6 +267,17 @@ fn describe_invite(invite: &Invite, output: &mut Value) {
 
 fn role(word: &str) -> Role {
     if word == "initiator" { Role::Initiator } else { Role::Responder }
+}
+
+fn link_hybrid(input: &Input<'_>) -> StackResult<Value> {
+    if input.0.get("public").is_some() {
+        return crate::stack::seal::check_public(&input.array::<1216>("public"))
+            .map(|()| json!({}));
+    }
+    let public = crate::stack::seal::SealingKey::new(&input.array("seed")).public;
+    let sent = crate::stack::seal::Encapsulation::new(&public, &input.array("eseed"))?;
+    let next = crate::stack::noise::hybrid_key(&input.array("key"), &sent.shared);
+    Ok(json!({"public": hex(&public), "ciphertext": hex(&sent.enc), "next_key": hex(&next)}))
 }
 
 fn link(input: &Input<'_>) -> StackResult<Value> {

@@ -84,4 +84,7 @@ pub enum PeerViolation {
     /// Requests for more pieces than may be outstanding (ATT-17).
     #[error("too many pieces of files are requested")]
     TooManyRequests,
+    /// A record that is not the X-Wing key or ciphertext that is due (LNK-54).
+    #[error("the hybrid key exchange failed")]
+    KeyExchange,
 }

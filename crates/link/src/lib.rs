@@ -20,6 +20,7 @@ mod error;
 #[cfg(fuzzing)]
 pub mod fuzzing;
 mod handshake;
+mod hybrid;
 mod link;
 #[cfg_attr(fuzzing, allow(dead_code))]
 mod primitives;

@@ -10,7 +10,8 @@ use tortalk_keys::link_auth::Role;
 use tortalk_model::MonoMillis;
 use tortalk_model::entropy::Entropy;
 use tortalk_model::limits::{
-    HANDSHAKE_BYTES_MAX, LINK_DEAD_AFTER, LINK_LIFE_MAX, PING_AFTER, UNAUTHENTICATED_BYTES_MAX,
+    HANDSHAKE_BYTES_MAX, LINK_DEAD_AFTER, LINK_LIFE_MAX, PING_AFTER, SUITE_1_PUBLIC_BYTES,
+    UNAUTHENTICATED_BYTES_MAX,
 };
 use tortalk_wire::{Auth, Bye, ByeReason, Frame, FrameDecoder, Ping, Pong};
 
@@ -18,6 +19,7 @@ use crate::auth::{self, LinkSelf, PeerAuth};
 use crate::deframer::Deframer;
 use crate::error::{LinkError, PeerViolation};
 use crate::handshake::Handshake;
+use crate::hybrid::{KemKey, KemSeed};
 use crate::requests::FileRequests;
 use crate::session::{Session, TAG, written_len};
 use crate::tags;
@@ -50,6 +52,8 @@ pub struct Link {
     /// The succession statements for our `Auth`, and those in the peer's.
     statements: Vec<u8>,
     peer_statements: Vec<u8>,
+    /// Set if version 2 is offered, until it is used.
+    kem_seed: Option<KemSeed>,
     deframer: Deframer,
     /// Bytes received before the peer authenticated.
     unauthenticated: usize,
@@ -72,8 +76,12 @@ enum Phase {
     Handshake { state: Box<Handshake>, our_payload: Vec<u8> },
     /// Awaiting the peer's `Auth`.
     Auth(Box<Session>),
-    /// Responder only: the peer is authenticated; awaiting the owner's decision.
-    Policy(Box<Session>),
+    /// Hybrid responder only: this peer is authenticated; awaiting its X-Wing key.
+    KemKey(Box<Session>, PeerAuth, KemSeed),
+    /// Hybrid initiator only: awaiting the ciphertext, which precedes the peer's `Auth`.
+    KemCiphertext(Box<Session>, KemKey),
+    /// Responder only: awaiting the owner's decision. Holds the record that precedes our `Auth`.
+    Policy(Box<Session>, Vec<u8>),
     /// Both sides are authenticated.
     Up(Box<Session>),
     /// No more input is accepted.
@@ -91,7 +99,20 @@ struct Timers {
 }
 
 impl Link {
-    /// Creates the dialling side. Its first output is available immediately.
+    /// Creates one end of a link that offers all [`SUPPORTED_VERSIONS`], and so has post-quantum
+    /// keys if the peer does too. Otherwise it is like [`Link::initiator`] or [`Link::responder`].
+    pub fn hybrid(
+        role: Role,
+        me: LinkSelf,
+        auth_within: Duration,
+        now: MonoMillis,
+        entropy: &mut dyn Entropy,
+    ) -> Self {
+        let seed = KemSeed::generate(entropy);
+        Self::new(role, me, (auth_within, Some(seed)), now, entropy)
+    }
+
+    /// Creates a dialling side that offers only version 1. Its first output is available at once.
     ///
     /// The link closes unless both sides authenticate within `auth_timeout` of the connection being
     /// established: 5 s, or 30 s over Tor (TOR-51).
@@ -101,15 +122,11 @@ impl Link {
         now: MonoMillis,
         entropy: &mut dyn Entropy,
     ) -> Self {
-        let mut link = Self::new(Role::Initiator, me, auth_within, now, entropy);
-        if let Phase::Handshake { state, our_payload } = &mut link.phase {
-            link.out = state.write(our_payload).expect("no share of the peer is in it yet");
-        }
-        link
+        Self::new(Role::Initiator, me, (auth_within, None), now, entropy)
     }
 
-    /// Creates the accepting side, which sends nothing until it has received a message. See
-    /// [`Link::initiator`] for `auth_timeout`.
+    /// Creates an accepting side that offers only version 1. It sends nothing until it has
+    /// received a message. See [`Link::initiator`] for `auth_timeout`.
     // req: LNK-07, LIM-03
     pub fn responder(
         me: LinkSelf,
@@ -117,18 +134,24 @@ impl Link {
         now: MonoMillis,
         entropy: &mut dyn Entropy,
     ) -> Self {
-        Self::new(Role::Responder, me, auth_within, now, entropy)
+        Self::new(Role::Responder, me, (auth_within, None), now, entropy)
     }
 
     fn new(
         role: Role,
         me: LinkSelf,
-        auth_within: Duration,
+        (auth_within, kem_seed): (Duration, Option<KemSeed>),
         now: MonoMillis,
         entropy: &mut dyn Entropy,
     ) -> Self {
-        let state = Box::new(Handshake::new(role, entropy));
-        let our_payload = versions::payload(SUPPORTED_VERSIONS);
+        let mut state = Box::new(Handshake::new(role, entropy));
+        let our_payload = versions::payload(offered(kem_seed.as_ref()));
+        let out = match role {
+            Role::Initiator => {
+                state.write(&our_payload).expect("no share of the peer is in it yet")
+            }
+            Role::Responder => Vec::new(),
+        };
         Self {
             me,
             role,
@@ -137,9 +160,10 @@ impl Link {
             shown_to: None,
             statements: Vec::new(),
             peer_statements: Vec::new(),
+            kem_seed,
             deframer: Deframer::default(),
             unauthenticated: 0,
-            out: Vec::new(),
+            out,
             frames: Vec::new(),
             pong_owed: None,
             bye_sent: false,
@@ -228,7 +252,8 @@ impl Link {
     // req: LNK-09
     pub fn admit(&mut self) {
         match core::mem::replace(&mut self.phase, Phase::Closed) {
-            Phase::Policy(mut session) => {
+            Phase::Policy(mut session, ciphertext) => {
+                self.out.extend(ciphertext);
                 auth::write(&self.me, self.role, &self.statements, &mut session, &mut self.out);
                 self.phase = Phase::Up(session);
             }
@@ -354,7 +379,7 @@ impl Link {
     fn receive_messages(&mut self, input: &mut &[u8], now: MonoMillis) -> Result<(), LinkError> {
         while !input.is_empty() {
             // req: LNK-32
-            if matches!(self.phase, Phase::Policy(_)) {
+            if matches!(self.phase, Phase::Policy(..)) {
                 return Err(PeerViolation::Early.into());
             }
             let Some(length) = self.deframer.length(input) else { break };
@@ -366,8 +391,17 @@ impl Link {
                     self.on_handshake(*state, our_payload, &message)?;
                 }
                 Phase::Auth(session) => self.on_first_record(session, &mut message, now)?,
+                Phase::KemKey(session, peer, seed) => {
+                    self.on_kem_key((session, peer, seed), &mut message, now)?;
+                }
+                Phase::KemCiphertext(mut session, key) => {
+                    let plain = session.cipher.read(&mut message).ok_or(PeerViolation::Record)?;
+                    // req: LNK-54
+                    session.cipher.mix(&*key.decapsulate(plain)?);
+                    self.phase = Phase::Auth(session);
+                }
                 Phase::Up(session) => self.on_record(session, &mut message, now)?,
-                Phase::Policy(_) | Phase::Closed => break,
+                Phase::Policy(..) | Phase::Closed => break,
             }
             self.deframer.recycle(message);
             // Ignore anything after a `Bye`.
@@ -384,6 +418,11 @@ impl Link {
         // req: LNK-15
         if handshake && !(1..=HANDSHAKE_BYTES_MAX).contains(&length) {
             return Err(LinkError::Handshake);
+        }
+        if matches!(self.phase, Phase::KemKey(..)) {
+            // The peer is authenticated, and a long `Auth` may have used up most of its budget.
+            let is_key = length == SUITE_1_PUBLIC_BYTES + TAG;
+            return if is_key { Ok(()) } else { Err(PeerViolation::KeyExchange.into()) };
         }
         let up = matches!(self.phase, Phase::Up(_));
         // req: LNK-16
@@ -415,7 +454,7 @@ impl Link {
         if self.role == Role::Responder {
             self.out = state.write(&our_payload).map_err(|_| LinkError::Handshake)?;
         }
-        let version = versions::highest_common(SUPPORTED_VERSIONS, &theirs);
+        let version = versions::highest_common(offered(self.kem_seed.as_ref()), &theirs);
         let highest = theirs.iter().copied().max().unwrap_or(0);
         // req: LNK-23
         if version.is_none() {
@@ -444,9 +483,15 @@ impl Link {
             handshake_hash,
             decoder: FrameDecoder::new(),
         });
+        self.kem_seed.take_if(|_| version != Some(versions::HYBRID));
         // The initiator wants the link, so it authenticates first.
         if self.role == Role::Initiator {
             auth::write(&self.me, self.role, &self.statements, &mut session, &mut self.out);
+            if let Some(key) = self.kem_seed.take().map(KemSeed::into_key) {
+                session.cipher.write(key.public(), &mut self.out);
+                self.phase = Phase::KemCiphertext(session, key);
+                return Ok(());
+            }
         }
         self.phase = Phase::Auth(session);
         Ok(())
@@ -460,15 +505,37 @@ impl Link {
     ) -> Result<(), LinkError> {
         let plain = session.cipher.read(record).ok_or(PeerViolation::Record)?;
         let peer = auth::verify(&self.me, self.role, &session, plain)?;
-        (self.peer, self.peer_statements) = (Some(peer), Auth::statements_in(plain));
-        self.events.push_back(LinkEvent::Authenticated(peer));
-        self.timers.last_received = now;
-        self.timers.last_ping = now;
-        self.phase = match self.role {
-            Role::Initiator => Phase::Up(session),
-            Role::Responder => Phase::Policy(session),
-        };
+        self.peer_statements = Auth::statements_in(plain);
+        match (self.role, self.kem_seed.take()) {
+            (Role::Initiator, _) => self.report_peer(peer, Phase::Up(session), now),
+            (Role::Responder, None) => {
+                self.report_peer(peer, Phase::Policy(session, Vec::new()), now)
+            }
+            (Role::Responder, Some(seed)) => self.phase = Phase::KemKey(session, peer, seed),
+        }
         Ok(())
+    }
+
+    fn on_kem_key(
+        &mut self,
+        (mut session, peer, seed): (Box<Session>, PeerAuth, KemSeed),
+        record: &mut [u8],
+        now: MonoMillis,
+    ) -> Result<(), LinkError> {
+        let plain = session.cipher.read(record).ok_or(PeerViolation::Record)?;
+        // req: LNK-54
+        let (ciphertext, secret) = seed.encapsulate(plain)?;
+        let mut answer = Vec::new();
+        session.cipher.write(&ciphertext, &mut answer);
+        session.cipher.mix(&secret);
+        self.report_peer(peer, Phase::Policy(session, answer), now);
+        Ok(())
+    }
+
+    fn report_peer(&mut self, peer: PeerAuth, next: Phase, now: MonoMillis) {
+        (self.peer, self.phase) = (Some(peer), next);
+        self.events.push_back(LinkEvent::Authenticated(peer));
+        (self.timers.last_received, self.timers.last_ping) = (now, now);
     }
 
     fn on_record(
@@ -552,12 +619,17 @@ impl Link {
     }
 }
 
+const fn offered(kem_seed: Option<&KemSeed>) -> &'static [u16] {
+    if kem_seed.is_some() { SUPPORTED_VERSIONS } else { &[1] }
+}
+
 impl fmt::Debug for Link {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let phase = match self.phase {
             Phase::Handshake { .. } => "handshake",
             Phase::Auth(_) => "auth",
-            Phase::Policy(_) => "policy",
+            Phase::KemKey(..) | Phase::KemCiphertext(..) => "key exchange",
+            Phase::Policy(..) => "policy",
             Phase::Up(_) => "up",
             Phase::Closed => "closed",
         };

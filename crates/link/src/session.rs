@@ -1,6 +1,7 @@
 //! Post-handshake session state and record encryption.
 
 use tortalk_keys::link_auth::LinkTranscript;
+use tortalk_model::hash::{self, label};
 use tortalk_model::limits::{RECORD_BYTES_MAX, RECORD_PLAINTEXT_BYTES_SENT};
 use tortalk_wire::FrameDecoder;
 use zeroize::Zeroizing;
@@ -54,6 +55,13 @@ impl Cipher {
     pub(crate) fn new(sending: [u8; 32], receiving: [u8; 32]) -> Self {
         let state = |key| CipherState { key: Zeroizing::new(key), counter: 0 };
         Self { sending: state(sending), receiving: state(receiving) }
+    }
+
+    /// Replaces both keys with ones that also depend on `secret`.
+    // req: LNK-53
+    pub(crate) fn mix(&mut self, secret: &[u8; 32]) {
+        let next = |state: &CipherState| hash::labelled(label::LINK_HYBRID, &[&*state.key, secret]);
+        *self = Self::new(next(&self.sending), next(&self.receiving));
     }
 
     /// Encrypts `plain` and appends the records to `out`.

@@ -8,7 +8,10 @@ use tortalk_model::bytes::{LayoutError, Reader, Writer};
 use tortalk_model::limits::VERSIONS_MAX;
 
 /// The protocol versions that this node supports.
-pub const SUPPORTED_VERSIONS: &[u16] = &[1];
+pub const SUPPORTED_VERSIONS: &[u16] = &[1, 2];
+
+/// The version whose record keys also depend on X-Wing.
+pub(crate) const HYBRID: u16 = 2;
 
 /// Encodes a handshake payload that offers at most 16 `versions`.
 // req: LNK-06
@@ -48,7 +51,7 @@ mod tests {
     // req: LNK-06, LNK-22
     #[test]
     fn version_list_round_trips_and_ignores_trailing_bytes() {
-        assert_eq!(payload(SUPPORTED_VERSIONS), [1, 0, 1]);
+        assert_eq!(payload(SUPPORTED_VERSIONS), [2, 0, 1, 0, 2]);
         assert_eq!(parse(&[2, 0, 1, 1, 0]), Ok(vec![1, 256]));
         assert_eq!(parse(&[1, 0, 1, 9, 9, 9]), Ok(vec![1]));
         let most: Vec<u16> = (1..=16).collect();

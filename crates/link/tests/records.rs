@@ -3,6 +3,8 @@
 mod common;
 #[path = "records/files.rs"]
 mod files;
+#[path = "records/hybrid.rs"]
+mod hybrid;
 
 use std::time::Duration;
 

@@ -34,6 +34,8 @@ pub mod label {
     pub const LINK_PAIR: &[u8] = b"tortalk/v1/link-pair\0";
     /// The tag by which a responder lets a contact recognise it (keyed).
     pub const LINK_TAG: &[u8] = b"tortalk/v1/link-tag\0";
+    /// Hash: the record key of a hybrid link.
+    pub const LINK_HYBRID: &[u8] = b"tortalk/v1/link-hybrid\0";
     /// An identity's signature over a message.
     pub const SIGN_MESSAGE: &[u8] = b"tortalk/v1/sign/message\0";
     /// An identity's signature over its card.
@@ -101,6 +103,7 @@ pub mod label {
         LINK,
         LINK_PAIR,
         LINK_TAG,
+        LINK_HYBRID,
         SIGN_MESSAGE,
         SIGN_CARD,
         SIGN_MAILBOX_OWNER,

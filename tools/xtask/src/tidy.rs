@@ -10,6 +10,7 @@ mod forbidden_dependencies;
 mod frames;
 mod fuzzing;
 mod layers;
+mod link_version;
 mod lock;
 mod product;
 mod roots;
@@ -38,6 +39,7 @@ fn check(tree: &Tree, report: &mut Report) {
     forbidden_dependencies::check(tree, report);
     sans_io::check(tree, report);
     frames::check(tree, report);
+    link_version::check(tree, report);
     fuzzing::check(tree, report);
     layers::check(tree, report);
     product::check(tree, report);

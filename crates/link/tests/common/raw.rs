@@ -12,6 +12,7 @@ use x25519_dalek::{PublicKey, StaticSecret};
 /// A link peer that enforces no rules.
 pub struct RawPeer {
     pub role: Role,
+    pub version: u16,
     secret: StaticSecret,
     their_share: [u8; 32],
     pub hash: [u8; 64],
@@ -38,6 +39,7 @@ impl RawPeer {
         padded[..name.len()].copy_from_slice(name.as_bytes());
         let mut raw = Self {
             role,
+            version: 1,
             secret: StaticSecret::from(ephemeral),
             their_share: [0; 32],
             hash: padded,
@@ -121,6 +123,20 @@ impl RawPeer {
         prefixed(&sealed)
     }
 
+    /// Returns true if one of the records opens under the current key, with any early number.
+    pub fn opens_any(&self, records: &[Vec<u8>]) -> bool {
+        records
+            .iter()
+            .any(|record| (0..8).any(|n| open(&self.receive.key, n, &[], record).is_some()))
+    }
+
+    /// Mixes the X-Wing secret into both keys.
+    pub fn mix(&mut self, secret: &[u8]) {
+        for side in [&mut self.send, &mut self.receive] {
+            *side = Direction { key: hybrid_key(&side.key, secret), counter: 0 };
+        }
+    }
+
     /// Decrypts each record in `stream`.
     pub fn read_records(&mut self, stream: &[u8]) -> Vec<Vec<u8>> {
         let mut plains = Vec::new();
@@ -149,7 +165,7 @@ impl RawPeer {
             identity: claim.identity,
             device_id: claim.device_id,
             instance_id: claim.instance_id,
-            version: 1,
+            version: self.version,
             signature: *signature.as_bytes(),
         }
     }
@@ -199,6 +215,10 @@ impl RawPeer {
             Role::Responder => (from_responder, from_initiator),
         };
     }
+}
+
+pub fn hybrid_key(key: &[u8; 32], secret: &[u8]) -> [u8; 32] {
+    tortalk_model::hash::unlabelled(&[b"tortalk/v1/link-hybrid\0", key, secret])
 }
 
 /// `length u16 ‖ message`.

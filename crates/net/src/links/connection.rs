@@ -53,8 +53,14 @@ pub(super) fn respond(
 ) {
     let (me, within) = (links.me(), auth_timeout(connected.lease.as_ref()));
     let own = me.instance_id;
-    let link = Link::responder(shown_on(way, me), within, links.clock.mono(), &mut OsEntropy)
-        .known_to(&links.acquaintances(), &mut OsEntropy);
+    let link = Link::hybrid(
+        tortalk_link::Role::Responder,
+        shown_on(way, me),
+        within,
+        links.clock.mono(),
+        &mut OsEntropy,
+    )
+    .known_to(&links.acquaintances(), &mut OsEntropy);
     start(links, connected, way, (own, link), ticket, None);
 }
 
@@ -69,8 +75,14 @@ pub(super) fn initiate(
     let connected = connected.into();
     let (me, within) = (links.me(), auth_timeout(connected.lease.as_ref()));
     let own = me.instance_id;
-    let mut link = Link::initiator(shown_on(way, me), within, links.clock.mono(), &mut OsEntropy)
-        .with_succession(&links.acquaintances());
+    let mut link = Link::hybrid(
+        tortalk_link::Role::Initiator,
+        shown_on(way, me),
+        within,
+        links.clock.mono(),
+        &mut OsEntropy,
+    )
+    .with_succession(&links.acquaintances());
     if audience == Audience::Contacts {
         link = link.shown_to(links.acquaintances());
     }

@@ -89,7 +89,13 @@ impl Links {
 
     async fn is_node(&self, mut stream: Stream) -> bool {
         let (me, now) = (self.me(), self.clock.mono());
-        let mut link = Link::initiator(me, AUTH_TIMEOUT_OVER_TOR, now, &mut OsEntropy);
+        let mut link = Link::hybrid(
+            tortalk_link::Role::Initiator,
+            me,
+            AUTH_TIMEOUT_OVER_TOR,
+            now,
+            &mut OsEntropy,
+        );
         let answered = async {
             stream.write_all(&link.take_output()).await?;
             let mut read = 0;

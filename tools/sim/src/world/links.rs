@@ -208,13 +208,15 @@ impl World {
         let wires = match self.plan.wire {
             WireKind::Frames => [Wire::Frames, Wire::Frames],
             WireKind::Bytes => {
-                let mut initiator = Link::initiator(dialler, within, mine, &mut self.net)
-                    .with_succession(&self.devices[from].acquaintances());
+                let mut initiator =
+                    Link::hybrid(Role::Initiator, dialler, within, mine, &mut self.net)
+                        .with_succession(&self.devices[from].acquaintances());
                 if audience == Audience::Contacts {
                     initiator = initiator.shown_to(self.devices[from].acquaintances());
                 }
-                let responder = Link::responder(answerer, within, theirs, &mut self.net)
-                    .known_to(&self.devices[other].acquaintances(), &mut self.net);
+                let responder =
+                    Link::hybrid(Role::Responder, answerer, within, theirs, &mut self.net)
+                        .known_to(&self.devices[other].acquaintances(), &mut self.net);
                 [initiator, responder]
                     .map(|link| Wire::Bytes(Box::new(Connection::new(link, STALL_TIMEOUT))))
             }

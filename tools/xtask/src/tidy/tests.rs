@@ -105,7 +105,7 @@ fn libraries_follow_their_tables() {
         crate_graph::check,
         &[("crates/relay/Cargo.toml", "[dependencies]\norion = \"0.18\"\n")],
         "crates/relay/Cargo.toml:2: ",
-        "orion may be used only by seal",
+        "orion may be used only by link, seal",
     );
 }
 
