@@ -3,25 +3,23 @@
 //! Each blob has a lock that is held across its storage calls. The index has a short one, which is
 //! never held while waiting for a blob's lock or for a write.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, ErrorKind};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
-use std::time::Duration;
 
-use tortalk_model::{MonoMillis, UnixMillis};
+use tortalk_model::UnixMillis;
 use tortalk_rpc::blobs::{BlobId, BlobOpen, BlobRefusal, DropHash, PIECE_BYTES, Piece, PieceSet};
 
-use super::quota::{Account, BlobQuotas, Usage};
+use self::index::{Index, deadline};
+use super::quota::{Account, BlobQuotas};
 use super::storage::{BlobRecord, BlobStorage};
 use crate::env::Clock;
-use crate::metrics::{Metrics, add, set};
+use crate::metrics::{Metrics, add};
 use crate::notices::ProblemLog;
 use crate::rules::limit::Limit;
 
+mod index;
 mod shared;
 
-/// An unfinished blob is deleted after this long without an upload.
-const BLOB_IDLE_MAX: Duration = Duration::from_secs(24 * 3_600);
 /// Maximum blobs deleted in one sweep, so that shutdown need not wait long.
 const SWEPT_BLOBS_MAX: usize = 256;
 
@@ -51,6 +49,8 @@ struct State {
     record: Option<BlobRecord>,
     /// Pieces downloaded since the relay started.
     downloaded: u64,
+    /// The age of the mailbox in days, when the blob was last opened.
+    days: u64,
 }
 
 /// All blobs of a relay.
@@ -61,18 +61,6 @@ pub(crate) struct Catalog {
     metrics: Arc<Metrics>,
     problems: ProblemLog,
     index: Mutex<Index>,
-}
-
-#[derive(Default)]
-struct Index {
-    blobs: BTreeMap<BlobId, Arc<Blob>>,
-    by_drop_hash: BTreeSet<(DropHash, BlobId)>,
-    by_deadline: BTreeSet<(UnixMillis, BlobId)>,
-    usage: Usage,
-    /// Pieces that unfinished uploads have yet to send, and for which disk space is kept.
-    reserved: u64,
-    /// The time at which a shared storage is next listed.
-    next_listing: MonoMillis,
 }
 
 impl Catalog {
@@ -88,7 +76,7 @@ impl Catalog {
         let records = if storage.is_shared() { Vec::new() } else { storage.load()? };
         for record in records {
             let account = Account { mailbox: record.mailbox, origin: None };
-            index.insert(&Blob::new(&record, account), &record);
+            index.insert(&Blob::new(&record, account), &record, clock.now().wall);
         }
         index.publish(&metrics);
         let (problems, index) = (ProblemLog::default(), Mutex::new(index));
@@ -109,7 +97,7 @@ impl Catalog {
         let (id, now) = (open.write_token.blob_id(), self.clock.now().wall);
         self.refresh(&id)?;
         if let Some(blob) = self.find(&id) {
-            match self.reopen(&blob, open) {
+            match self.reopen(&blob, open, days) {
                 Err(CatalogError::NotFound) => {}
                 reopened => return reopened.map(|record| (blob, record)),
             }
@@ -131,6 +119,7 @@ impl Catalog {
         let blob = Blob::new(&record, account);
         // Lock it before others can find it, so that they wait for its creation.
         let mut state = lock(&blob.state);
+        state.days = days;
         self.reserve(&blob, &record, days)?;
         if let Err(error) = self.storage.create(&record) {
             // If this fails too, the next start deletes the remains.
@@ -159,10 +148,11 @@ impl Catalog {
         if !pieces.is_empty() && bytes_of(pieces.len() as u64) > self.storage.free_bytes() {
             return Err(self.disk_is_full());
         }
-        if is_last || next.held.len() == next.count {
+        // An empty blob stays unfinished, so that it is deleted with its reservation.
+        if is_last && !next.held.is_empty() || next.held.len() == next.count {
             next.unfinished_since = None;
         }
-        self.save(&mut state, next, &pieces)?;
+        self.save(blob, &mut state, next, &pieces)?;
         add(&self.metrics.blob_bytes_uploaded, bytes_of(pieces.len() as u64));
         Ok(())
     }
@@ -219,6 +209,7 @@ impl Catalog {
     pub(crate) fn sweep(&self) -> bool {
         let now = self.clock.now();
         let _logged = self.refresh_all(now.mono);
+        self.end_reservations(now.wall);
         let index = lock(&self.index);
         let due = index.by_deadline.iter().take_while(|(deadline, _)| *deadline <= now.wall);
         let due = due.filter_map(|(_, id)| index.blobs.get(id).cloned());
@@ -236,19 +227,38 @@ impl Catalog {
         deleted == SWEPT_BLOBS_MAX
     }
 
+    // req: BLB-28
+    fn end_reservations(&self, now: UnixMillis) {
+        let lapsed = lock(&self.index).lapsed(now);
+        for blob in lapsed {
+            // Another process may have continued the upload.
+            let _logged = self.refresh(&blob.id);
+            if let Some(record) = &lock(&blob.state).record {
+                self.book(&blob, record);
+            }
+        }
+    }
+
+    fn book(&self, blob: &Blob, record: &BlobRecord) {
+        let mut index = lock(&self.index);
+        index.book(blob, record, self.clock.now().wall);
+        index.publish(&self.metrics);
+    }
+
     fn find(&self, id: &BlobId) -> Option<Arc<Blob>> {
         lock(&self.index).blobs.get(id).cloned()
     }
 
-    fn reopen(&self, blob: &Blob, open: &BlobOpen) -> Result<BlobRecord, CatalogError> {
+    fn reopen(&self, blob: &Blob, open: &BlobOpen, days: u64) -> Result<BlobRecord, CatalogError> {
         let mut state = lock(&blob.state);
+        state.days = days;
         let record = self.live(blob, &mut state)?.clone();
         // req: BLB-06
         if (record.count, record.drop_hash) != (open.count, open.drop_hash) {
             return Err(CatalogError::Refused(BlobRefusal::Conflict));
         }
         // A killed process may have written the record without syncing it.
-        self.save(&mut state, record.clone(), &[])?;
+        self.save(blob, &mut state, record.clone(), &[])?;
         Ok(record)
     }
 
@@ -263,9 +273,26 @@ impl Catalog {
         if index.blobs.contains_key(&blob.id) {
             return Err(CatalogError::Unavailable);
         }
+        self.check_room(&index, blob, days, blob.count)?;
+        // req: BLB-08
+        if bytes_of(index.reserved + u64::from(blob.count)) > free {
+            return Err(self.disk_is_full());
+        }
+        index.insert(blob, record, self.clock.now().wall);
+        index.publish(&self.metrics);
+        Ok(())
+    }
+
+    fn check_room(
+        &self,
+        index: &Index,
+        blob: &Blob,
+        days: u64,
+        pieces: u32,
+    ) -> Result<(), CatalogError> {
         // req: BLB-07
-        if !index.usage.has_room(&blob.account, days, blob.count, &self.quotas) {
-            if index.usage.total() + u64::from(blob.count) > self.quotas.total_pieces {
+        if pieces > 0 && !index.usage.has_room(&blob.account, days, pieces, &self.quotas) {
+            if index.usage.total() + u64::from(pieces) > self.quotas.total_pieces {
                 let line = "the --blob-total-mib limit is reached: refusing attachments until \
                             some are fetched or expire";
                 self.problems.shortage(line, self.clock.now().mono);
@@ -273,12 +300,6 @@ impl Catalog {
             self.hit(Limit::BlobQuota);
             return Err(CatalogError::Refused(BlobRefusal::Full));
         }
-        // req: BLB-08
-        if bytes_of(index.reserved + u64::from(blob.count)) > free {
-            return Err(self.disk_is_full());
-        }
-        index.insert(blob, record);
-        index.publish(&self.metrics);
         Ok(())
     }
 
@@ -296,20 +317,23 @@ impl Catalog {
     /// Stores pieces and the next record of a live blob, which counts as an upload.
     fn save(
         &self,
+        blob: &Blob,
         state: &mut State,
         mut next: BlobRecord,
         pieces: &[Piece],
     ) -> Result<(), CatalogError> {
-        next.unfinished_since = next.unfinished_since.map(|_| self.clock.now().wall);
-        if let Err(error) = self.storage.write(&next, pieces) {
-            let blob = self.find(&next.id).ok_or(CatalogError::NotFound)?;
-            return Err(self.failed_on(&blob, state, &error));
-        }
+        let now = self.clock.now().wall;
+        next.unfinished_since = next.unfinished_since.map(|_| now);
+        // Charged before the write, so that concurrent uploads cannot exceed a quota together.
         let mut index = lock(&self.index);
-        if let Some(before) = &state.record {
-            index.unschedule(before);
+        self.check_room(&index, blob, state.days, index.growth(&next, now))?;
+        index.book(blob, &next, now);
+        index.publish(&self.metrics);
+        drop(index);
+        if let Err(error) = self.storage.write(&next, pieces) {
+            state.record.iter().for_each(|before| self.book(blob, before));
+            return Err(self.failed_on(blob, state, &error));
         }
-        index.schedule(&next);
         state.record = Some(next);
         Ok(())
     }
@@ -321,12 +345,11 @@ impl Catalog {
     }
 
     fn forget(&self, blob: &Blob, state: &mut State) {
-        let Some(record) = state.record.take() else { return };
+        if state.record.take().is_none() {
+            return;
+        }
         let mut index = lock(&self.index);
-        index.blobs.remove(&blob.id);
-        index.by_drop_hash.remove(&(blob.drop_hash, blob.id));
-        index.usage.refund(&blob.account, blob.count);
-        index.unschedule(&record);
+        index.remove(blob);
         index.publish(&self.metrics);
     }
 
@@ -371,7 +394,7 @@ impl Catalog {
 
 impl Blob {
     fn new(record: &BlobRecord, account: Account) -> Arc<Self> {
-        let state = Mutex::new(State { record: Some(record.clone()), downloaded: 0 });
+        let state = Mutex::new(State { record: Some(record.clone()), downloaded: 0, days: 0 });
         let BlobRecord { id, drop_hash, count, .. } = *record;
         Arc::new(Self { id, drop_hash, count, account, state })
     }
@@ -380,41 +403,6 @@ impl Blob {
     pub(crate) const fn count(&self) -> u32 {
         self.count
     }
-}
-
-impl Index {
-    fn insert(&mut self, blob: &Arc<Blob>, record: &BlobRecord) {
-        self.blobs.insert(blob.id, Arc::clone(blob));
-        self.by_drop_hash.insert((blob.drop_hash, blob.id));
-        self.usage.charge(&blob.account, blob.count);
-        self.schedule(record);
-    }
-
-    /// Adds the entries that depend on the changing part of a record.
-    fn schedule(&mut self, record: &BlobRecord) {
-        self.by_deadline.insert((deadline(record), record.id));
-        self.reserved += awaited_pieces(record);
-    }
-
-    fn unschedule(&mut self, record: &BlobRecord) {
-        self.by_deadline.remove(&(deadline(record), record.id));
-        self.reserved -= awaited_pieces(record);
-    }
-
-    fn publish(&self, metrics: &Metrics) {
-        set(&metrics.blobs, self.blobs.len() as u64);
-        set(&metrics.blob_bytes, bytes_of(self.usage.total()));
-    }
-}
-
-/// Returns the time at which a blob is deleted unless an upload continues.
-fn deadline(record: &BlobRecord) -> UnixMillis {
-    let abandoned = record.unfinished_since.map(|since| since.saturating_add(BLOB_IDLE_MAX));
-    abandoned.map_or(record.expires, |abandoned| abandoned.min(record.expires))
-}
-
-fn awaited_pieces(record: &BlobRecord) -> u64 {
-    record.unfinished_since.map_or(0, |_| record.count.saturating_sub(record.held.len()).into())
 }
 
 const fn bytes_of(pieces: u64) -> u64 {

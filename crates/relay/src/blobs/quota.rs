@@ -65,7 +65,7 @@ pub(crate) struct Account {
     pub(crate) origin: Option<Origin>,
 }
 
-/// The declared pieces of all blobs, by account.
+/// The held and reserved pieces of all blobs, by account.
 #[derive(Debug, Default)]
 pub(super) struct Usage(BTreeMap<Pool, u64>);
 

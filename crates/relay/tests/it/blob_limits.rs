@@ -16,13 +16,13 @@ use crate::support::{ClientRoute, EnvelopeFactory, Options, Owner, TEST_TIMEOUT,
 
 const FULL: Result<(), Ended> = Err(Ended::Refused(BlobRefusal::Full));
 
-fn with_quotas(edit: fn(&mut BlobQuotas)) -> Options {
+pub(crate) fn with_quotas(edit: fn(&mut BlobQuotas)) -> Options {
     Options { edit_blobs: Some(edit), ..Options::default() }
 }
 
 // req: BLB-04, BLB-07
 #[tokio::test]
-async fn the_declared_size_is_charged_until_the_blob_is_gone() {
+async fn held_pieces_are_charged_until_the_blob_is_gone() {
     let small = |quotas: &mut BlobQuotas| (quotas.blob_pieces, quotas.mailbox_pieces) = (6, 10);
     let (test, mut client, owner) = start(with_quotas(small)).await;
     let limits = client.calls.get_blob_limits(v1::GetBlobLimitsRequest {}).await.unwrap();
@@ -33,9 +33,9 @@ async fn the_declared_size_is_charged_until_the_blob_is_gone() {
         let refused = Err(Ended::Refused(BlobRefusal::TooLarge(6)));
         assert_eq!(client.put(&owner, 1, count, []).await, refused);
     }
-    client.put(&owner, 1, 6, [0]).await.unwrap();
+    client.put(&owner, 1, 6, 0..6).await.unwrap();
     assert_eq!(client.put(&owner, 2, 5, []).await, FULL);
-    client.put(&owner, 2, 4, []).await.unwrap();
+    client.put(&owner, 2, 4, 0..4).await.unwrap();
     client.put(&owner, 1, 6, [1]).await.expect("resuming costs nothing");
 
     // Neither another mailbox nor this one's envelopes are affected.

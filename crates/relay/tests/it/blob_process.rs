@@ -116,7 +116,7 @@ async fn options_set_the_limits_or_turn_the_service_off() {
     let counters = relay.counters();
     for line in [
         "blobs 1",
-        "blob_bytes 196656",
+        "blob_bytes 131104",
         "blobs_created_total 1",
         "blobs_refused_total{reason=\"too_large\"} 1",
         "blob_bytes_uploaded_total 131104",

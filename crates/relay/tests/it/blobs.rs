@@ -11,6 +11,7 @@ use tortalk_rpc::blobs::{
 };
 use tortalk_rpc::v1;
 
+use crate::blob_limits::with_quotas;
 use crate::support::blobs::{BlobClient, Ended, files, piece};
 use crate::support::client::register;
 use crate::support::{
@@ -185,6 +186,7 @@ async fn blobs_expire_while_running_and_across_a_restart() {
     }
     client.expires = UnixMillis(u64::MAX);
     let stream = client.open(&owner, 3, 2).await.unwrap();
+    stream.send_pieces([0]).await;
     let limit = START.saturating_add(DAY * 14);
     assert!((limit..limit.saturating_add(HOUR)).contains(&stream.expires));
     stream.finish().await.unwrap();
@@ -198,7 +200,7 @@ async fn blobs_expire_while_running_and_across_a_restart() {
     drop(client);
     let (test, mut client) = restart(test, DAY * 13).await;
     wait_for_files(&test, 1).await;
-    assert_eq!(client.get(3, 0..2).await, Ok(vec![]));
+    assert_eq!(client.get(3, 0..2).await, Ok(vec![0]));
     test.clock.advance(DAY + HOUR);
     assert_eq!(client.get(3, 0..2).await, Err(Code::NotFound));
     assert_eq!(files(test.folder.path()), 0);
@@ -254,4 +256,25 @@ async fn damaged_and_missing_files_can_be_uploaded_again() {
         client.put(&owner, blob, 2, [1]).await.unwrap();
         assert_eq!(client.get(blob, 0..2).await, Ok(if blob == 4 { vec![0, 1] } else { vec![1] }));
     }
+}
+
+// req: BLB-07, BLB-15, BLB-28
+#[tokio::test]
+async fn reservations_end_in_minutes_and_held_pieces_stay() {
+    const FULL: Result<(), Ended> = Err(Ended::Refused(BlobRefusal::Full));
+    let (test, mut client, owner) = start(with_quotas(|quotas| quotas.mailbox_pieces = 12)).await;
+    client.put(&owner, 1, 12, [0]).await.unwrap();
+    client.put(&owner, 2, 5, []).await.expect("a finished blob costs what it holds");
+    let mut stream = client.open(&owner, 3, 6).await.unwrap();
+    stream.send_pieces([0]).await;
+    stream.stored(1).await;
+    drop(stream);
+    assert_eq!(client.put(&owner, 4, 1, []).await.map(drop), FULL);
+    assert_eq!(client.put(&owner, 1, 12, [1]).await.map(drop), FULL, "further pieces need room");
+
+    test.clock.advance(HOUR / 10);
+    wait_for_files(&test, 2).await;
+    client.put(&owner, 4, 10, 0..5).await.expect("both reservations have ended");
+    client.put(&owner, 3, 6, 1..6).await.unwrap();
+    assert_eq!(client.get(3, 0..6).await, Ok((0..6).collect()));
 }

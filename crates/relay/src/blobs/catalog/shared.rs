@@ -29,9 +29,7 @@ impl Catalog {
             if let (Some(record), Some(stored)) =
                 (&mut state.record, stored.as_ref().filter(is_same))
             {
-                let mut index = lock(&self.index);
-                index.unschedule(record);
-                index.schedule(stored);
+                self.book(blob, stored);
                 record.clone_from(stored);
                 return Ok(());
             }
@@ -40,7 +38,7 @@ impl Catalog {
         let mut index = lock(&self.index);
         if let Some(record) = stored.filter(|_| !index.blobs.contains_key(id)) {
             let account = Account { mailbox: record.mailbox, origin: None };
-            index.insert(&Blob::new(&record, account), &record);
+            index.insert(&Blob::new(&record, account), &record, self.clock.now().wall);
             index.publish(&self.metrics);
         }
         Ok(())
