@@ -27,9 +27,14 @@ pub fn media(bytes: &[u8]) {
     if fuzzing::is_complete_jpeg(bytes) {
         assert!(bytes.windows(2).any(|pair| pair == b"\xff\xd9"));
     }
-    if fuzzing::has_text_coordinates(&bytes[..bytes.len() / 2]) {
-        assert!(fuzzing::has_text_coordinates(bytes));
-    }
+    let found = tortalk_media::LocationFindings::of(bytes);
+    let (mut whole, mut parts) = (bytes.to_vec(), bytes.to_vec());
+    found.remove(0, &mut whole);
+    (0..).step_by(1000).zip(parts.chunks_mut(1000)).for_each(|(at, part)| found.remove(at, part));
+    assert!(whole == parts && (found.has_location() || whole == bytes));
+    let mut hidden = bytes.to_vec();
+    fuzzing::keep_primary(&mut hidden);
+    assert!(hidden.iter().zip(bytes).all(|(new, old)| new | 1 == old | 1));
     if let Some(samples) = fuzzing::voice_samples(bytes) {
         assert!((1..=15 * 60 * 48_000).contains(&samples));
     }

@@ -10,6 +10,7 @@ mod cipher;
 mod contents;
 mod error;
 mod layout;
+pub mod location;
 mod manifest;
 pub mod name;
 mod report;

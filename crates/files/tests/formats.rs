@@ -87,3 +87,29 @@ fn debug_output_has_no_name_content_or_blob_id() {
     let state = ReportState::AtRelay { relay: RelayKey::from_bytes([1; 32]), blob_id: [2; 32] };
     assert_eq!(format!("{state:?}"), "ReportState(2)");
 }
+
+#[test]
+fn the_largest_manifests_fit_into_a_timed_message() {
+    use tortalk_files::{Contents, FileKey, FileKind, Layout, Manifest};
+    let key = || FileKey::from_bytes([1; 32]);
+    let paged = |size| {
+        Contents::with_pages(
+            key(),
+            size,
+            vec![[2; 32]; Layout::new(size).unwrap().pages() as usize],
+        )
+        .unwrap()
+    };
+    for (kind, preview, contents) in [
+        (FileKind::PICTURE, 12_288, paged(64 << 30)),
+        (FileKind::CARRIED_PICTURE, 57_344, paged(128 << 20)),
+        (FileKind::PICTURE, 1024, Contents::with_inline(key(), vec![3; 57_344]).unwrap()),
+    ] {
+        let mut manifest = Manifest::new("n".repeat(255), contents);
+        (manifest.kind, manifest.preview) = (kind, vec![4; preview]);
+        (manifest.media_type, manifest.caption) = ("m".repeat(255), "c".repeat(4096));
+        let bytes = manifest.to_bytes().unwrap();
+        assert!(bytes.len() + 6 <= tortalk_model::limits::BODY_BYTES_MAX);
+        assert!(Manifest::parse(&bytes).unwrap() == manifest);
+    }
+}

@@ -1,7 +1,7 @@
 //! Exposes this crate's own parsers to the fuzzer. Absent from other builds.
 
 use crate::picture::display::Bounds;
-use crate::picture::{container, location, validate_frames, validate_picture};
+use crate::picture::{container, validate_frames, validate_picture};
 use crate::voice::codec::Stream;
 use crate::worker::message::read_reply;
 use crate::{Animation, Picture, sniff};
@@ -32,9 +32,9 @@ pub fn is_complete_jpeg(bytes: &[u8]) -> bool {
     container::is_complete_jpeg(bytes)
 }
 
-/// Returns true if XMP or a video's metadata has coordinates.
-pub fn has_text_coordinates(bytes: &[u8]) -> bool {
-    location::has_text_coordinates(bytes)
+/// Hides the further pictures of a HEIC file. Returns true if it has transparency.
+pub fn keep_primary(bytes: &mut [u8]) -> bool {
+    crate::picture::heif_items::keep_primary(bytes).unwrap_or(false)
 }
 
 /// Returns the length of an Ogg Opus file in samples at 48 kHz.

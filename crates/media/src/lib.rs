@@ -6,12 +6,13 @@
 //!
 //! | limit on the child | platforms |
 //! |---|---|
-//! | 64 megapixels, 16,384 pixels per side, 10 s per request | all |
+//! | a received file: 64 megapixels, 16,384 pixels per side, 1 GiB of memory, 10 s | all |
+//! | the user's own picture: 256 megapixels, 65,535 pixels per side, 2 GiB, 2 min | all |
 //! | no core dumps or file writes; no new sockets or processes, except in `heif-convert` | Unix |
-//! | 1 GiB of memory; ends with its parent | Linux |
+//! | an allowlist of system calls; ends with its parent | Linux |
 //!
-//! These limits contain crashes and resource exhaustion. They are not a complete sandbox: the child
-//! runs as the same user. HEIC conversion and sound need Linux.
+//! Without the allowlist, these limits contain only crashes and resource exhaustion, because the
+//! child runs as the same user. HEIC conversion and sound need Linux.
 //!
 //! This crate never decodes a picture or sound in the calling process, writes content to a file or
 //! opens a network connection.
@@ -25,11 +26,11 @@ mod picture;
 mod voice;
 mod worker;
 
-pub use picture::location::may_have_location;
 pub use picture::{
     Animation, FRAMES_MAX, Format, Frame, INPUT_BYTES_MAX, PREVIEW_BYTES_MAX, PREVIEW_SIDE_MAX,
     Picture, PictureError, Rgba, SENT_SIDE_MAX, SNIFF_BYTES, sniff,
 };
+pub use tortalk_files::location::{Findings as LocationFindings, is_searched as may_have_location};
 pub use voice::{
     Audio, Player, Recorder, Recording, VOICE_DURATION_MAX, VOICE_EXTENSION, VOICE_MEDIA_TYPE,
     VoiceError, WAVEFORM_BYTES_MAX,

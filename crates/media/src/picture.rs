@@ -7,7 +7,8 @@ pub(crate) mod display;
 mod format;
 #[cfg(target_os = "linux")]
 pub(crate) mod heic;
-pub(crate) mod location;
+#[cfg(target_os = "linux")]
+pub(crate) mod heif_items;
 pub(crate) mod prepare;
 mod scale;
 mod source;
@@ -39,6 +40,9 @@ pub const FRAMES_MAX: usize = 2000;
 
 const SOURCE_PIXELS_MAX: u64 = 64 << 20;
 const SOURCE_SIDE_MAX: u32 = 16_384;
+/// The limits for the user's own pictures, which cover 200-megapixel cameras and panoramas.
+const OWN_PIXELS_MAX: u64 = 256 << 20;
+const OWN_SIDE_MAX: u32 = 65_535;
 /// Other implementations may send larger previews than ours.
 const RECEIVED_PREVIEW_SIDE_MAX: u32 = 1280;
 /// The pixels of all frames of a decoded animation.
@@ -113,8 +117,10 @@ pub enum PictureError {
     /// The file is damaged or truncated.
     #[error("the picture is damaged or incomplete")]
     Damaged,
-    /// The picture exceeds 64 megapixels or 16,384 pixels per side, or a preview 1,280 per side.
-    #[error("the picture has too many pixels (the limit is 64 megapixels and 16,384 per side)")]
+    /// The picture exceeds the limits in the crate's documentation, or a preview 1,280 per side.
+    #[error(
+        "the picture has too many pixels (the limit is 256 megapixels to send, and 64 to show)"
+    )]
     TooManyPixels,
     /// The file, or the result of converting it, exceeds [`INPUT_BYTES_MAX`].
     #[error("the picture is larger than 128 MiB")]
@@ -130,7 +136,7 @@ impl Worker {
     /// A still picture is re-encoded: as PNG if it is a PNG or has transparency, otherwise as JPEG.
     /// An animation keeps its encoded frames, unless they have to be rotated, scaled or converted
     /// to sRGB; then it becomes an animated PNG. HEIC is converted first, with a timeout of its
-    /// own, and loses any transparency.
+    /// own.
     ///
     /// # Errors
     ///
@@ -140,7 +146,10 @@ impl Worker {
             return self.prepare(Request::new(Job::Prepare, bytes));
         }
         #[cfg(target_os = "linux")]
-        return self.prepare(Request::new(Job::Prepare, &heic::convert(self, bytes)?));
+        return self.prepare(Request::new(
+            Job::PrepareUpright,
+            &heic::convert(&self.for_own_files(), bytes)?,
+        ));
         #[cfg(not(target_os = "linux"))]
         Err(PictureError::HeicConverterMissing)
     }
@@ -156,7 +165,10 @@ impl Worker {
         height: u32,
         pixels: &[u8],
     ) -> Result<Picture, PictureError> {
-        check_size(width, height, SOURCE_SIDE_MAX)?;
+        check_size(width, height, OWN_SIDE_MAX)?;
+        if u64::from(width) * u64::from(height) > SOURCE_PIXELS_MAX {
+            return Err(PictureError::TooManyPixels);
+        }
         if pixels.len() != rgba_bytes(width, height) {
             return Err(PictureError::Damaged);
         }
@@ -164,20 +176,14 @@ impl Worker {
         self.prepare(Request { job: Job::PrepareRgba, numbers, bytes: pixels })
     }
 
-    /// Returns true if the first [`INPUT_BYTES_MAX`] bytes of a photo or an MP4 or QuickTime video
-    /// have coordinates in their metadata. False does not prove that a file reveals no location:
-    /// other formats and compressed XMP are not searched.
+    /// Returns true if [`crate::LocationFindings`] finds coordinates in a photo or video. False
+    /// does not prove that a file reveals no location.
     ///
     /// # Errors
     ///
-    /// [`PictureError::Worker`] if the worker fails.
+    /// None: the search needs no worker.
     pub fn has_location(&self, bytes: &[u8]) -> Result<bool, PictureError> {
-        if !location::may_have_location(bytes) {
-            return Ok(false);
-        }
-        let request = Request::new(Job::FindLocation, &bytes[..bytes.len().min(INPUT_BYTES_MAX)]);
-        let [part] = exactly(self.run(request, 0)?)?;
-        Ok(part.numbers[0] != 0)
+        Ok(crate::LocationFindings::of(bytes).has_location())
     }
 
     /// Decodes a picture, or the first frame of an animation, upright and in sRGB. It is scaled
@@ -229,7 +235,8 @@ impl Worker {
 
     fn prepare(&self, request: Request<'_>) -> Result<Picture, PictureError> {
         Ok(validate_picture(
-            self.run(request, INPUT_BYTES_MAX + PREVIEW_BYTES_MAX + LARGE_PREVIEW_BYTES_MAX)?,
+            self.for_own_files()
+                .run(request, INPUT_BYTES_MAX + PREVIEW_BYTES_MAX + LARGE_PREVIEW_BYTES_MAX)?,
         )?)
     }
 
@@ -332,13 +339,14 @@ fn check_file(bytes: &[u8]) -> Result<Format, Refusal> {
 }
 
 fn check_size(width: u32, height: u32, side_max: u32) -> Result<(), Refusal> {
-    if width.max(height) > side_max || u64::from(width) * u64::from(height) > SOURCE_PIXELS_MAX {
+    let pixels_max = if side_max == OWN_SIDE_MAX { OWN_PIXELS_MAX } else { SOURCE_PIXELS_MAX };
+    if width.max(height) > side_max || u64::from(width) * u64::from(height) > pixels_max {
         return Err(Refusal::TooManyPixels);
     }
     if width.min(height) == 0 { Err(Refusal::Damaged) } else { Ok(()) }
 }
 
-/// The length of the pixels of an image whose sides are at most [`SOURCE_SIDE_MAX`].
+/// The length of the pixels of an image that has passed [`check_size`].
 fn rgba_bytes(width: u32, height: u32) -> usize {
     width as usize * height as usize * 4
 }

@@ -4,6 +4,8 @@ mod child;
 pub(crate) mod limits;
 pub(crate) mod message;
 mod process;
+#[cfg(target_os = "linux")]
+pub(crate) mod sandbox;
 
 use std::io;
 use std::path::PathBuf;
@@ -16,6 +18,8 @@ pub(crate) use process::Process;
 /// The time after which a worker that has not answered is killed.
 pub const TIMEOUT: Duration = Duration::from_secs(10);
 
+/// The same for the user's own pictures, which are larger and have to be encoded too.
+const OWN_TIMEOUT: Duration = Duration::from_secs(120);
 /// The first argument of a process that is started as a worker.
 const ARGUMENT: &str = "--media-worker";
 /// Pictures that are decoded at once. Further callers wait, which bounds the total memory.
@@ -31,6 +35,7 @@ pub struct Worker {
     /// `None` is the running executable.
     program: Option<PathBuf>,
     timeout: Duration,
+    own_timeout: Duration,
     slots: Arc<Slots>,
 }
 
@@ -56,7 +61,7 @@ impl Worker {
     /// Returns a handle whose workers are the running executable. On Linux that also works after an
     /// upgrade has replaced or removed the file.
     pub fn new() -> Self {
-        Self { program: None, timeout: TIMEOUT, slots: Arc::default() }
+        Self { program: None, timeout: TIMEOUT, own_timeout: OWN_TIMEOUT, slots: Arc::default() }
     }
 
     /// Returns a handle whose workers are another executable that calls [`serve_if_worker`].
@@ -64,10 +69,14 @@ impl Worker {
         Self { program: Some(path.into()), ..Self::new() }
     }
 
-    /// Replaces [`TIMEOUT`].
+    /// Replaces [`TIMEOUT`], and the longer time for preparing a picture.
     #[must_use]
     pub fn with_timeout(self, timeout: Duration) -> Self {
-        Self { timeout, ..self }
+        Self { timeout, own_timeout: timeout, ..self }
+    }
+
+    pub(crate) fn for_own_files(&self) -> Self {
+        self.clone().with_timeout(self.own_timeout)
     }
 
     /// Waits until fewer than [`JOBS_MAX`] jobs run.

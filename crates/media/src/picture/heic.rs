@@ -1,4 +1,4 @@
-//! Converts HEIC to JPEG with libheif's `heif-convert`. The only decoder in Rust is under the AGPL.
+//! Converts HEIC with libheif's `heif-convert`. The only decoder in Rust is under the AGPL.
 //!
 //! The converter takes file names, but the picture must not reach the disk. Its input is therefore
 //! a file in memory, and its output a symbolic link to the worker's pipe. The worker replaces
@@ -9,7 +9,7 @@ use std::io::{self, Read, Seek, Write};
 use std::os::fd::AsRawFd;
 use std::os::unix::fs::symlink;
 use std::os::unix::process::CommandExt;
-use std::process::{Command, Stdio};
+use std::process::Command;
 
 use rustix::fs::{MemfdFlags, memfd_create};
 
@@ -18,7 +18,8 @@ use crate::worker::message::{self, Job, Refusal, Request};
 use crate::worker::{Process, limits};
 use crate::{Worker, WorkerError};
 
-/// Returns the first picture of a HEIC file as a JPEG file, which may still have metadata.
+/// Returns the primary picture as a JPEG or PNG file. It is upright, although its metadata may
+/// still ask for the rotation that the container has applied.
 pub(super) fn convert(worker: &Worker, bytes: &[u8]) -> Result<Vec<u8>, PictureError> {
     let _slot = worker.acquire_slot();
     let links = tempfile::tempdir().map_err(|error| WorkerError::Start(error.kind()))?;
@@ -29,31 +30,33 @@ pub(super) fn convert(worker: &Worker, bytes: &[u8]) -> Result<Vec<u8>, PictureE
         read.map(|_| output).map_err(|_| WorkerError::Crashed)
     })?;
     match (check_file(&output), message::read_reply(&mut &output[..], 0)) {
-        (Ok(Format::Jpeg), _) => Ok(output),
+        (Ok(Format::Jpeg | Format::Png), _) => Ok(output),
         (Err(refusal @ Refusal::TooLarge), _) | (_, Ok(Err(refusal))) => Err(refusal.into()),
         _ => Err(PictureError::HeicConversionFailed),
     }
 }
 
 /// Runs in the worker, in an empty directory. Returns only if the converter could not be started.
-pub(crate) fn exec_converter(bytes: &[u8]) -> io::Result<()> {
+pub(crate) fn exec_converter(bytes: &mut [u8]) -> io::Result<()> {
+    // PNG takes five times as long.
+    let has_alpha = super::heif_items::keep_primary(bytes) == Some(true);
+    let name = if has_alpha { "out.png" } else { "out.jpg" };
     let mut input = File::from(memfd_create("picture", MemfdFlags::CLOEXEC)?);
     input.write_all(bytes)?;
     input.rewind()?;
     // This copy of the pipe survives `exec`; standard output is for the converter's messages.
     let mut pipe = File::from(rustix::io::dup(io::stdout())?);
-    // The second name is used if the file has several pictures.
-    for name in ["out.jpg", "out-1.jpg"] {
-        symlink(format!("/proc/self/fd/{}", pipe.as_raw_fd()), name)?;
-    }
-    // This stops the converter before it writes further pictures or depth maps.
+    symlink(format!("/proc/self/fd/{}", pipe.as_raw_fd()), name)?;
+    // This stops the converter before it writes depth maps.
     limits::forbid_file_writes()?;
+    let null = File::options().write(true).open("/dev/null")?;
+    crate::worker::sandbox::confine_converter()?;
     let error = Command::new("heif-convert")
-        .args(["-q", "95", "/proc/self/fd/0", "out.jpg"])
+        .args(["-q", "95", "/proc/self/fd/0", name])
         // Otherwise glibc reserves 64 MiB of the limited address space for each thread.
         .env("MALLOC_ARENA_MAX", "1")
         .stdin(input)
-        .stdout(Stdio::null())
+        .stdout(null)
         .exec();
     message::write_reply(&mut pipe, &Err(Refusal::ConverterMissing))?;
     Err(error)

@@ -5,8 +5,8 @@ use image::{ExtendedColorType, RgbaImage};
 
 use super::source::Source;
 use super::{
-    Format, INPUT_BYTES_MAX, LARGE_PREVIEW_BYTES_MAX, PREVIEW_BYTES_MAX, PREVIEW_SIDE_MAX,
-    SENT_SIDE_MAX, SOURCE_SIDE_MAX, container, scale,
+    Format, INPUT_BYTES_MAX, LARGE_PREVIEW_BYTES_MAX, OWN_SIDE_MAX, PREVIEW_BYTES_MAX,
+    PREVIEW_SIDE_MAX, SENT_SIDE_MAX, SOURCE_SIDE_MAX, container, scale,
 };
 use crate::worker::message::{Part, Refusal, Reply};
 
@@ -17,8 +17,11 @@ const LARGE_PREVIEW_SIDE_MAX: u32 = 1024;
 /// Higher levels take several times as long on a photo, for a few per cent.
 const PNG_DEFLATE_LEVEL: u8 = 4;
 
-pub(crate) fn prepare_file(bytes: &[u8]) -> Reply {
-    let Source { format, adjustments, mut frames, .. } = Source::open(bytes, SOURCE_SIDE_MAX)?;
+pub(crate) fn prepare_file(bytes: &[u8], is_upright: bool) -> Reply {
+    let Source { format, mut adjustments, mut frames, .. } = Source::open(bytes, OWN_SIDE_MAX)?;
+    if is_upright {
+        adjustments.ignore_orientation();
+    }
     let stored = frames.next().ok_or(Refusal::Damaged)??.image;
     let side = sent_side(&stored);
     let fits = stored.width().max(stored.height()) <= side;
@@ -33,7 +36,7 @@ pub(crate) fn prepare_file(bytes: &[u8]) -> Reply {
     } else if fits && adjustments.are_neutral() {
         container::strip_metadata(format, bytes).ok_or(Refusal::Damaged)?
     } else {
-        encode_animation(Source::open(bytes, SOURCE_SIDE_MAX)?, &first, count)?
+        encode_animation(Source::open(bytes, OWN_SIDE_MAX)?, &first, count)?
     };
     reply(file, first, count)
 }
@@ -50,7 +53,7 @@ pub(crate) fn prepare_pixels(width: u32, height: u32, pixels: Vec<u8>) -> Reply 
 fn sent_side(image: &RgbaImage) -> u32 {
     let (width, height) = (f64::from(image.width()), f64::from(image.height()));
     let ratio = (width / height).max(height / width);
-    (f64::from(SENT_SIDE_MAX) * (ratio / 2.0).max(1.0).sqrt()) as u32
+    ((f64::from(SENT_SIDE_MAX) * (ratio / 2.0).max(1.0).sqrt()) as u32).min(SOURCE_SIDE_MAX)
 }
 
 impl From<png::EncodingError> for Refusal {

@@ -19,19 +19,27 @@ pub(super) fn fit(image: RgbaImage, max_width: u32, max_height: u32) -> RgbaImag
 
 /// Scales an image to a size that is not larger on either side.
 pub(super) fn shrink(image: &RgbaImage, width: u32, height: u32) -> RgbaImage {
-    let source_width = image.width() as usize;
-    let source = image.as_raw().as_chunks::<4>().0;
-    let columns = coverage(image.width(), width);
+    shrink_pixels::<4>((image.as_raw().as_chunks().0, image.width(), image.height()), width, height)
+}
+
+/// Like [`shrink`], for RGB or RGBA pixels with their width and height.
+pub(super) fn shrink_pixels<const CHANNELS: usize>(
+    (source, source_width, source_height): (&[[u8; CHANNELS]], u32, u32),
+    width: u32,
+    height: u32,
+) -> RgbaImage {
+    let columns = coverage(source_width, width);
+    let source_width = source_width as usize;
     let mut output = RgbaImage::new(width, height);
     let output_rows = output.chunks_exact_mut(width as usize * 4);
     // One output row at the source's width, with premultiplied alpha.
     let mut line = vec![[0.0_f32; 4]; source_width];
-    for (output_row, (top, weights)) in output_rows.zip(coverage(image.height(), height)) {
+    for (output_row, (top, weights)) in output_rows.zip(coverage(source_height, height)) {
         line.fill([0.0; 4]);
         for (row, weight) in source.chunks_exact(source_width).skip(top).zip(weights) {
-            for (sum, [r, g, b, a]) in line.iter_mut().zip(row) {
-                let color = [f32::from(*r), f32::from(*g), f32::from(*b), 1.0];
-                add(sum, color, weight * f32::from(*a));
+            for (sum, pixel) in line.iter_mut().zip(row) {
+                let color = [f32::from(pixel[0]), f32::from(pixel[1]), f32::from(pixel[2]), 1.0];
+                add(sum, color, weight * f32::from(*pixel.get(3).unwrap_or(&255)));
             }
         }
         for (pixel, (left, weights)) in output_row.as_chunks_mut().0.iter_mut().zip(&columns) {

@@ -89,6 +89,10 @@ impl<'a> Source<'a> {
 }
 
 impl Adjustments {
+    pub(super) fn ignore_orientation(&mut self) {
+        self.orientation = Orientation::NoTransforms;
+    }
+
     /// Returns true if the stored pixels are already upright and in sRGB.
     pub(super) fn are_neutral(&self) -> bool {
         self.orientation == Orientation::NoTransforms
@@ -139,7 +143,15 @@ fn read_header(decoder: &mut dyn ImageDecoder, side_max: u32) -> Result<Adjustme
 }
 
 fn read_pixels(decoder: impl ImageDecoder) -> Result<RgbaImage, Refusal> {
-    Ok(DynamicImage::from_decoder(decoder)?.into_rgba8())
+    Ok(match DynamicImage::from_decoder(decoder)? {
+        // A second copy with alpha would not fit in memory, and far fewer pixels are sent.
+        DynamicImage::ImageRgb8(large) if large.len() as u64 > 3 * super::SOURCE_PIXELS_MAX => {
+            let (width, height) = large.dimensions();
+            let source = (large.as_raw().as_chunks::<3>().0, width, height);
+            scale::shrink_pixels(source, width.div_ceil(3), height.div_ceil(3))
+        }
+        image => image.into_rgba8(),
+    })
 }
 
 fn still<'a>(image: RgbaImage) -> (u32, Frames<'a>) {

@@ -5,7 +5,7 @@ use std::{env, io};
 
 use super::message::{self, Job, Part, Refusal, Reply};
 use super::{ARGUMENT, limits};
-use crate::picture::{display, location, prepare};
+use crate::picture::{display, prepare};
 use crate::voice::codec::{Decoder, Encoder};
 
 /// Serves requests if this process was started as a worker, and then returns its exit code.
@@ -23,12 +23,20 @@ fn serve() -> io::Result<()> {
     limits::limit_resources()?;
     let (mut input, mut output) = (io::stdin().lock(), io::stdout().lock());
     let mut request = message::read_request(&mut input);
+    let is_own = matches!(request, Ok((Job::Prepare | Job::PrepareUpright | Job::ConvertHeic, _)));
+    limits::limit_memory(if is_own {
+        limits::OWN_MEMORY_BYTES_MAX
+    } else {
+        limits::MEMORY_BYTES_MAX
+    })?;
     // The converter is another program, which has to open its libraries.
     #[cfg(target_os = "linux")]
-    if let Ok((Job::ConvertHeic, part)) = &request {
-        return crate::picture::heic::exec_converter(&part.bytes);
+    if let Ok((Job::ConvertHeic, part)) = &mut request {
+        return crate::picture::heic::exec_converter(&mut part.bytes);
     }
     limits::forbid_new_handles()?;
+    #[cfg(target_os = "linux")]
+    super::sandbox::confine_decoder()?;
     let mut session = Session::default();
     while let Ok((job, part)) = request {
         message::write_reply(&mut output, &session.execute(job, part))?;
@@ -48,10 +56,10 @@ struct Session {
 impl Session {
     fn execute(&mut self, job: Job, Part { numbers, bytes }: Part) -> Reply {
         match job {
-            Job::Prepare => prepare::prepare_file(&bytes),
+            Job::Prepare => prepare::prepare_file(&bytes, false),
             Job::PrepareRgba => prepare::prepare_pixels(numbers[0], numbers[1], bytes),
             Job::Decode => display::decode(&bytes, display::Bounds::from_numbers(numbers)),
-            Job::FindLocation => Ok(vec![Part::from_number(location::find(&bytes).into())]),
+            Job::PrepareUpright => prepare::prepare_file(&bytes, true),
             Job::ConvertHeic => Err(Refusal::ConverterMissing),
             Job::EncodeVoice => {
                 let encoder = self.encoder.take().map_or_else(Encoder::new, Ok)?;

@@ -6,10 +6,11 @@ use std::io;
 #[cfg(unix)]
 use rustix::process::{self, Resource, Rlimit};
 
-#[cfg(any(windows, target_os = "linux", target_os = "macos"))]
-const MEMORY_BYTES_MAX: u64 = 1 << 30;
+pub(super) const MEMORY_BYTES_MAX: u64 = 1 << 30;
+/// The limit for the user's own pictures.
+pub(super) const OWN_MEMORY_BYTES_MAX: u64 = 2 << 30;
 
-/// Limits memory and CPU time, and disables core dumps.
+/// Limits CPU time and disables core dumps.
 pub(super) fn limit_resources() -> io::Result<()> {
     #[cfg(unix)]
     {
@@ -21,13 +22,18 @@ pub(super) fn limit_resources() -> io::Result<()> {
     }
     #[cfg(target_os = "linux")]
     {
-        lower(Resource::As, MEMORY_BYTES_MAX)?;
         // The core size limit does not apply if the system pipes core dumps to a program.
         process::set_dumpable_behavior(process::DumpableBehavior::NotDumpable)?;
         process::set_parent_process_death_signal(Some(process::Signal::KILL))?;
     }
+    Ok(())
+}
+
+pub(super) fn limit_memory(bytes_max: u64) -> io::Result<()> {
+    #[cfg(target_os = "linux")]
+    lower(Resource::As, bytes_max)?;
     #[cfg(any(windows, target_os = "macos"))]
-    std::thread::Builder::new().spawn(watch_memory)?;
+    std::thread::Builder::new().spawn(move || watch_memory(bytes_max))?;
     Ok(())
 }
 
@@ -35,11 +41,11 @@ pub(super) fn limit_resources() -> io::Result<()> {
 /// limit of a Windows job object has no safe binding. This stops a decompression bomb, but not
 /// injected code.
 #[cfg(any(windows, target_os = "macos"))]
-fn watch_memory() {
+fn watch_memory(bytes_max: u64) {
     while let Some(usage) = memory_stats::memory_stats() {
         // The virtual size is the committed memory on Windows, but the address space on macOS.
         let bytes = if cfg!(windows) { usage.virtual_mem } else { usage.physical_mem };
-        if bytes as u64 > MEMORY_BYTES_MAX {
+        if bytes as u64 > bytes_max {
             std::process::exit(1);
         }
         std::thread::sleep(std::time::Duration::from_millis(20));

@@ -24,9 +24,9 @@ pub(crate) enum Job {
     /// A file with `[max width, max height, max source side, max frames]` → the pixels of each
     /// frame with `[width, height, delay in ms, truncated]`.
     Decode,
-    /// A file → `[found]`.
-    FindLocation,
-    /// A HEIC file → no reply, but the JPEG file that the converter writes.
+    /// As `Prepare`, but the pixels are upright whatever the metadata says.
+    PrepareUpright,
+    /// A HEIC file → no reply, but the JPEG or PNG file that the converter writes.
     ConvertHeic,
     /// Samples to append to the recording → nothing.
     EncodeVoice,
@@ -43,7 +43,7 @@ impl Job {
         Self::Prepare,
         Self::PrepareRgba,
         Self::Decode,
-        Self::FindLocation,
+        Self::PrepareUpright,
         Self::ConvertHeic,
         Self::EncodeVoice,
         Self::FinishVoice,

@@ -29,6 +29,8 @@ use std::process::ExitCode;
 
 fn main() -> ExitCode {
     if let Some(code) = tortalk_media::serve_if_worker() {
+        #[cfg(target_os = "linux")]
+        std::env::args().nth(2).inspect(|file| worker::report_abilities(file));
         return code;
     }
     #[cfg(target_os = "linux")]

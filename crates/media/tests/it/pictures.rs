@@ -4,8 +4,8 @@ use std::process::Command;
 
 use libtest_mimic::Trial;
 use tortalk_media::{
-    FRAMES_MAX, Format, INPUT_BYTES_MAX, PREVIEW_BYTES_MAX, Picture, PictureError, Rgba, Worker,
-    sniff,
+    FRAMES_MAX, Format, INPUT_BYTES_MAX, LocationFindings, PREVIEW_BYTES_MAX, Picture,
+    PictureError, Rgba, Worker, sniff,
 };
 
 use crate::support::{filter, fixture};
@@ -32,9 +32,16 @@ pub(crate) fn trials() -> Vec<Trial> {
         truncated_files_are_refused,
         decompression_bombs_are_refused,
         other_files_are_not_pictures,
+        long_pictures_are_sent,
+        a_telemetry_track_cannot_be_removed,
     ];
     // Slow, and they need programs that `cargo test` does not require.
-    let external = trials![heic_is_converted, exiftool_finds_no_metadata];
+    let external = trials![
+        heic_is_converted,
+        a_photo_of_200_megapixels_is_sent,
+        exiftool_finds_only_the_location_removed,
+        exiftool_finds_no_metadata
+    ];
     trials.extend(external.into_iter().map(|trial| trial.with_ignored_flag(true)));
     trials
 }
@@ -204,9 +211,12 @@ fn decompression_bombs_are_refused() {
         file
     };
     for file in [jpeg, gif([16_385, 32]), gif([8193, 8192])] {
-        assert_eq!(Worker::new().prepare_picture(&file), Err(PictureError::TooManyPixels));
         assert_eq!(Worker::new().decode_picture(&file, 9, 9), Err(PictureError::TooManyPixels));
     }
+    assert_eq!(
+        Worker::new().prepare_picture(&gif([16_385, 16_384])),
+        Err(PictureError::TooManyPixels)
+    );
     let mut huge = vec![0; INPUT_BYTES_MAX + 1];
     huge[..3].copy_from_slice(b"\xff\xd8\xff");
     assert_eq!(Worker::new().prepare_picture(&huge), Err(PictureError::FileTooLarge));
@@ -224,12 +234,13 @@ fn other_files_are_not_pictures() {
 }
 
 fn heic_is_converted() {
-    for name in ["gps.heic", "two-pictures.heic"] {
+    for name in ["gps.heic", "two-pictures.heic", "second-primary.heic", "exif-rotation.heic"] {
         let picture = prepare(name);
         assert_eq!((picture.format, picture.width, picture.height), (Format::Jpeg, 96, 64));
         assert_quadrants(&decode(&picture.bytes), COLORS, name);
     }
     assert_no_metadata(&prepare("gps.heic"), "gps.heic");
+    assert!(decode(&prepare("transparent.heic").bytes).pixels[3].abs_diff(128) <= 6);
     let truncated = Worker::new().prepare_picture(&fixture("gps.heic")[..100]);
     assert_eq!(truncated, Err(PictureError::HeicConversionFailed));
 }
@@ -244,6 +255,79 @@ fn exiftool_finds_no_metadata() {
     for name in ["gps.jpg", "xmp.jpg", "gps.png"].into_iter().chain(ANIMATIONS) {
         assert!(list(&fixture(name)).contains("GPS Latitude"), "{name}");
         assert_eq!(list(&prepare(name).bytes), "", "{name}");
+    }
+}
+
+/// Builds a grey JPEG with three components, in which each block takes two zero bits.
+fn grey_jpeg(width: u16, height: u16) -> Vec<u8> {
+    let segment =
+        |marker: u8, body: &[u8]| [&[0xff, marker, 0, body.len() as u8 + 2], body].concat();
+    let table = |class: u8| segment(0xc4, &[&[class, 1][..], &[0; 16]].concat());
+    let size = [
+        &[8][..],
+        &height.to_be_bytes(),
+        &width.to_be_bytes(),
+        &[3, 1, 0x11, 0, 2, 0x11, 0, 3, 0x11, 0],
+    ]
+    .concat();
+    let blocks = 3 * usize::from(width.div_ceil(8)) * usize::from(height.div_ceil(8));
+    [
+        vec![0xff, 0xd8],
+        segment(0xfe, b"SECRET"),
+        segment(0xdb, &[&[0][..], &[1; 64]].concat()),
+        segment(0xc0, &size),
+        table(0),
+        table(0x10),
+        segment(0xda, &[3, 1, 0, 2, 0, 3, 0, 0, 63, 0]),
+        vec![0; blocks.div_ceil(4)],
+        vec![0xff, 0xd9],
+    ]
+    .concat()
+}
+
+fn sent_size(width: u16, height: u16) -> (u32, u32) {
+    let picture = Worker::new().prepare_picture(&grey_jpeg(width, height)).unwrap();
+    assert!(!contains(&picture.bytes, "SECRET"));
+    assert_quadrants(&decode(&picture.bytes), [[128, 128, 128, 255]; 4], "grey");
+    (picture.width, picture.height)
+}
+
+fn long_pictures_are_sent() {
+    assert_eq!(sent_size(17_000, 100), (16_384, 96));
+    assert_eq!(sent_size(1080, 18_000), (443, 7390));
+}
+
+fn a_photo_of_200_megapixels_is_sent() {
+    assert_eq!(sent_size(16_320, 12_240), (2560, 1920));
+}
+
+fn a_telemetry_track_cannot_be_removed() {
+    let found =
+        LocationFindings::of(b"\0\0\0\x20moov\0\0\0\x18stsd\0\0\0\0\0\0\0\x01\0\0\0\x08gpmd");
+    assert!(found.has_location() && !found.is_removable());
+}
+
+fn exiftool_finds_only_the_location_removed() {
+    let list = |file: &[u8]| {
+        String::from_utf8(filter(Command::new("exiftool").args(["-a", "-n", "-ee", "-"]), file))
+            .unwrap()
+    };
+    for name in [
+        "gps.mp4", "gps.mov", "keys.mov", "gps.mkv", "gps.tiff", "gps.jpg", "xmp.jpg", "gps.webp",
+        "gps.heic",
+    ] {
+        let mut file = fixture(name);
+        let (before, found) = (list(&file), LocationFindings::of(&file));
+        assert!(before.contains("48.8") && found.is_removable(), "{name}: {before}");
+        found.remove(0, &mut file);
+        let after = list(&file);
+        assert!(
+            !after.contains("48.8") && !LocationFindings::of(&file).has_location(),
+            "{name}: {after}"
+        );
+        for word in ["KEPT", "SECRET", "Image Size", "Warning"] {
+            assert_eq!(before.contains(word), after.contains(word), "{name}: {after}");
+        }
     }
 }
 

@@ -16,6 +16,8 @@ use crate::support::{Running, fixture, wait_until};
 pub(crate) fn trials() -> Vec<Trial> {
     trials![
         a_worker_limits_itself,
+        a_worker_reaches_no_file_and_no_process,
+        the_converter_deletes_no_file,
         a_worker_that_hangs_is_killed,
         a_real_decoder_is_stopped_by_the_timeout,
         invalid_replies_are_refused,
@@ -31,8 +33,8 @@ fn a_worker_limits_itself() {
     let mut command = Command::new(env::current_exe().unwrap());
     command.arg("--media-worker").stdin(Stdio::piped()).stdout(Stdio::null());
     let mut worker = Running(command.spawn().unwrap());
-    // An empty request, after which the worker waits for the next.
-    worker.0.stdin.as_mut().unwrap().write_all(&[0; 21]).unwrap();
+    // An empty picture to decode, after which the worker waits for the next.
+    worker.0.stdin.as_mut().unwrap().write_all(&[&[2][..], &[0; 20]].concat()).unwrap();
     let expected = [
         "Max address space 1073741824 1073741824",
         "Max core file size 0 0",
@@ -45,6 +47,47 @@ fn a_worker_limits_itself() {
         let limits = limits.split_whitespace().collect::<Vec<_>>().join(" ");
         expected.iter().all(|line| limits.contains(line))
     });
+}
+
+/// Runs in a worker after its last request, where injected code would.
+pub(crate) fn report_abilities(file: &str) {
+    let sees_parent =
+        rustix::process::Pid::from_raw(file.rsplit('/').next().unwrap().parse().unwrap())
+            .is_some_and(|parent| rustix::process::test_kill_process(parent).is_ok());
+    writeln!(
+        std::io::stdout().lock(),
+        "{} {} {sees_parent}",
+        fs::metadata(file).is_ok(),
+        fs::remove_file(file).is_ok()
+    )
+    .unwrap();
+}
+
+fn a_worker_reaches_no_file_and_no_process() {
+    let directory = tempfile::tempdir().unwrap();
+    let file = directory.path().join(std::process::id().to_string());
+    fs::write(&file, "kept").unwrap();
+    let output = Command::new(env::current_exe().unwrap())
+        .arg("--media-worker")
+        .arg(&file)
+        .output()
+        .unwrap();
+    assert_eq!(String::from_utf8_lossy(&output.stdout), "false false false\n");
+}
+
+fn the_converter_deletes_no_file() {
+    let program = env::current_exe().unwrap();
+    let (directory, worker) =
+        script(&format!("PATH=$PWD; cd \"$OLDPWD\"; exec '{}' \"$1\"", program.display()));
+    let file = directory.path().join("file");
+    fs::write(&file, "kept").unwrap();
+    let converter = format!("#!/bin/sh\nexec /bin/rm '{}'\n", file.display());
+    executable::write_script(&directory.path().join("heif-convert"), &converter);
+    assert_eq!(
+        worker.prepare_picture(&fixture("gps.heic")),
+        Err(PictureError::HeicConversionFailed)
+    );
+    assert!(file.exists());
 }
 
 fn a_worker_that_hangs_is_killed() {

@@ -1,0 +1,72 @@
+//! The tags of Matroska and WebM files (RFC 8794, RFC 9559).
+
+use core::ops::Range;
+
+use super::{Scanner, big_endian, names_location};
+
+const SEGMENT: u64 = 0x1853_8067;
+const TAGS: u64 = 0x1254_c367;
+const TAG: u64 = 0x7373;
+const SIMPLE_TAG: u64 = 0x67c8;
+const TAG_NAME: u64 = 0x45a3;
+const CRC_32: u64 = 0xbf;
+const VOID: u8 = 0xec;
+const DEPTH_MAX: u8 = 8;
+
+struct Element {
+    id: u64,
+    start: u64,
+    body: Range<u64>,
+}
+
+impl Scanner<'_, '_> {
+    pub(super) fn matroska(&mut self) {
+        self.elements(0..self.size, 0);
+    }
+
+    /// Returns true if one of the elements is the name of a place's tag.
+    fn elements(&mut self, mut range: Range<u64>, depth: u8) -> bool {
+        let (edits, mut checksum, mut is_location) = (self.found.edits.len(), None, false);
+        while let Some(Element { id, start, body }) = self.next_element(&mut range) {
+            match id {
+                CRC_32 => checksum = Some(start),
+                TAG_NAME => {
+                    is_location |=
+                        names_location(&self.bytes(body.start, (body.end - body.start).min(256)))
+                }
+                SEGMENT | TAGS | TAG | SIMPLE_TAG if depth == DEPTH_MAX => {
+                    self.found.remains = true
+                }
+                SEGMENT | TAGS | TAG | SIMPLE_TAG => {
+                    let end = body.end;
+                    if self.elements(body, depth + 1) {
+                        // The two headers and the name have at least these nine bytes.
+                        let size = (1 << 56 | (end - start).saturating_sub(9)).to_be_bytes();
+                        self.blank(start..end, &[&[VOID][..], &size].concat(), 0);
+                    }
+                }
+                _ => {}
+            }
+        }
+        // A checksum would be wrong, and would let the recipient confirm a guess.
+        if let Some(at) = checksum.filter(|_| self.found.edits.len() > edits) {
+            self.blank(at..at + 6, &[VOID, 0x84], 0);
+        }
+        is_location
+    }
+
+    /// Takes the first element from a range. One of unknown size counts as empty, so that its
+    /// children follow as its siblings.
+    fn next_element(&mut self, range: &mut Range<u64>) -> Option<Element> {
+        let start = range.start;
+        let header = self.bytes(start, (range.end - start).min(12));
+        let width = |at: usize| Some(header.get(at)?.leading_zeros() as usize + 1);
+        let id_bytes = width(0).filter(|bytes| *bytes <= 4)?;
+        let size_bytes = width(id_bytes).filter(|bytes| *bytes <= 8)?;
+        let unknown = (1 << (7 * size_bytes)) - 1;
+        let size = big_endian(header.get(id_bytes..id_bytes + size_bytes)?) & unknown;
+        let body = start + (id_bytes + size_bytes) as u64;
+        range.start = range.end.min(body + if size == unknown { 0 } else { size });
+        Some(Element { id: big_endian(&header[..id_bytes]), start, body: body..range.start })
+    }
+}
