@@ -45,6 +45,7 @@ pub fn file_name(bytes: &[u8]) {
         assert!(name.len() <= FILE_NAME_BYTES_MAX);
         assert!(!name.contains(['\\', '<', '>', ':', '"', '|', '?', '*']));
         assert!(!name.starts_with('.') && !name.ends_with(['.', ' ']));
-        assert_eq!(strip_invisible(&name), name);
+        // ATT-07 allows joiners, which Persian and other scripts need.
+        assert_eq!(strip_invisible(&name), name.replace(['\u{200c}', '\u{200d}'], ""));
     }
 }
