@@ -655,6 +655,8 @@ pub enum ErrorKind {
     NoFile,
     /// The files of the web app are not built or not installed.
     NoWebApp,
+    /// The file may have location data that cannot be removed.
+    LocationRemains,
     /// A kind unknown to this version.
     #[serde(other)]
     Other,

@@ -693,6 +693,10 @@ pub(crate) struct Restore {
     #[arg(long, conflicts_with = "replace")]
     pub(crate) check: bool,
 
+    /// Cancel the messages and files that had not arrived when the backup was made, without asking
+    #[arg(long, conflicts_with = "check")]
+    pub(crate) cancel_unsent: bool,
+
     /// Read the backup's passphrase from the first line of this file (`-` for standard input).
     /// --passphrase-file then sets the restored profile's [default: that of --passphrase-file, or a
     /// prompt]

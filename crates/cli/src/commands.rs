@@ -108,7 +108,7 @@ pub(crate) fn completions(shell: Shell) -> Result<(), Failure> {
 
 /// Prompts for a line, and returns it trimmed and in lower case. Returns `None` without a terminal.
 fn ask(out: Output, question: &str) -> Result<Option<String>, Failure> {
-    if out.is_json() || !io::stdin().is_terminal() || !io::stdout().is_terminal() {
+    if !can_ask(out) {
         return Ok(None);
     }
     out.raw(question)?;
@@ -117,6 +117,10 @@ fn ask(out: Output, question: &str) -> Result<Option<String>, Failure> {
         .read_line(&mut answer)
         .map_err(|error| Failure::environment(format!("cannot read the answer ({error})")))?;
     Ok(Some(answer.trim().to_lowercase()))
+}
+
+fn can_ask(out: Output) -> bool {
+    !out.is_json() && io::stdin().is_terminal() && io::stdout().is_terminal()
 }
 
 /// Prompts for yes or no. Returns `None` without a terminal, or for any other answer.

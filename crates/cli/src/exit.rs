@@ -109,6 +109,7 @@ impl From<RequestError> for Failure {
             | ErrorKind::BadEmoji
             | ErrorKind::BadTimer
             | ErrorKind::FileTooLarge
+            | ErrorKind::LocationRemains
             | ErrorKind::NoFile
             | ErrorKind::CardOutdated => Exit::Data,
             _ => Exit::Environment,

@@ -55,7 +55,11 @@ pub(crate) fn ask(prompt: &str) -> Result<Passphrase, Failure> {
 
 /// Prompts twice for a new passphrase.
 pub(crate) fn ask_for_new() -> Result<Passphrase, Failure> {
-    ask_twice("New passphrase")
+    let new = ask_twice("New passphrase")?;
+    if new.is_weak() {
+        crate::output::warn("this passphrase is easy to guess: several unrelated words are safer");
+    }
+    Ok(new)
 }
 
 /// Prompts for a new passphrase, and then for its confirmation.

@@ -4,6 +4,7 @@
 //! needs it.
 
 mod folders;
+mod location;
 mod outgoing;
 
 use std::io;
@@ -21,7 +22,8 @@ use crate::session::{Session, SessionError};
 use crate::strings;
 
 pub use folders::{Expansion, FOLDER_FILES_MAX, download_folder, expand};
-pub use outgoing::{Outgoing, has_location, is_picture, message_has_location, send};
+pub use location::{find_location, has_location, message_has_location};
+pub use outgoing::{Outgoing, is_picture, send};
 
 /// The first interval between two looks at a download. It doubles, so small files finish quickly.
 const POLL_INTERVAL_MIN: Duration = Duration::from_millis(2);

@@ -101,6 +101,7 @@ impl NoticeText {
             ErrorKind::KeysFailed | ErrorKind::NoteFailed => detailed("error-profile-file"),
             ErrorKind::SettingsFailed => detailed("error-settings-save"),
             ErrorKind::BadSetting => detailed("error-setting"),
+            ErrorKind::LocationRemains => Self::Message("files-error-location"),
             ErrorKind::FileTooLarge => detailed("files-error-too-large"),
             ErrorKind::FileFailed => detailed("files-error-file"),
             ErrorKind::NoWebApp => Self::Message("phones-not-built"),

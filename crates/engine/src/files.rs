@@ -22,7 +22,7 @@ use tortalk_model::{IdentityKey, MailboxKey, MessageId, RelayKey, UnixMillis};
 use tortalk_records::{Attachment, StorageName};
 
 pub(crate) use jobs::JobTable;
-pub use outgoing::{complete_manifest, draft_manifest};
+pub use outgoing::{blob_expiry, complete_manifest, draft_manifest, location_edits};
 
 /// A committed change for the transfer service.
 #[non_exhaustive]

@@ -12,7 +12,8 @@ use tortalk_discovery::DiscoveryEvent;
 use tortalk_discovery::interfaces::Interface;
 use tortalk_model::InstanceId;
 
-use crate::{GatewayOptions, LocalNode};
+use crate::LocalNode;
+use crate::supervisor::Secret;
 
 /// Maximum phones at once.
 const PHONES_MAX: usize = 32;
@@ -41,7 +42,7 @@ pub(crate) enum Target {
 
 pub(crate) struct Hub {
     pub(crate) node: LocalNode,
-    pub(crate) options: Arc<GatewayOptions>,
+    pub(crate) secret: Secret,
     pub(crate) interface: Interface,
     pub(crate) connections: Arc<Semaphore>,
     address: SocketAddrV4,
@@ -80,7 +81,7 @@ pub(crate) struct Membership<'a> {
 impl Hub {
     pub(crate) fn new(
         node: LocalNode,
-        options: Arc<GatewayOptions>,
+        secret: Secret,
         (interface, address): (Interface, SocketAddrV4),
         status: watch::Sender<PhonesLine>,
     ) -> Arc<Self> {
@@ -88,7 +89,7 @@ impl Hub {
         let state = Mutex::new(State { phones, beacons, discovered, status: Some(status) });
         let connections = Arc::new(Semaphore::new(CONNECTIONS_MAX));
         let host_handshakes = handshakes();
-        Arc::new(Self { node, options, interface, connections, address, host_handshakes, state })
+        Arc::new(Self { node, secret, interface, connections, address, host_handshakes, state })
     }
 
     /// Stops updating the status. The phones' tasks may end later than the next hub starts.

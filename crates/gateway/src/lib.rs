@@ -14,6 +14,7 @@
 #![deny(missing_docs)]
 
 mod hub;
+mod network_name;
 mod phone;
 mod stream;
 mod supervisor;

@@ -57,7 +57,7 @@ async fn session(
     let refuse =
         async |reason| outgoing.send(GatewayMessage::Refused(reason).to_bytes()).await.ok();
     // req: WEB-05
-    if !bool::from(secret.ct_eq(&*hub.options.secret)) {
+    if !bool::from(secret.ct_eq(&*hub.secret)) {
         return refuse(JoinRefusal::Secret).await;
     }
     if version != GATEWAY_VERSION {
@@ -83,7 +83,8 @@ async fn session(
         credit: Arc::new(Semaphore::new(INITIAL_CREDIT_BYTES as usize)),
         buffer: Arc::new(Semaphore::new(BUFFERED_BYTES_MAX)),
     };
-    phone.send(GatewayMessage::Welcome(hub.node.links.own_ids().0)).await?;
+    // req: WEB-16
+    phone.send(GatewayMessage::Welcome(tortalk_model::IdentityKey::from_bytes([0; 32]))).await?;
     loop {
         tokio::select! {
             bytes = incoming.recv() => {

@@ -13,6 +13,7 @@ use tortalk_api::protocol::{PhonesLine, PhonesState};
 use tortalk_discovery::DiscoveryEvent;
 use tortalk_discovery::beacon::BeaconSender;
 use tortalk_discovery::interfaces::{Interface, InterfaceKind};
+use tortalk_discovery::networks::Network;
 use tortalk_net::egress::lan::{LanConnection, LanListener};
 use tortalk_net::links::Links;
 use tortalk_webserver::{Policy, Site};
@@ -20,6 +21,7 @@ use tortalk_wire::gateway::SECRET_BYTES;
 use zeroize::Zeroizing;
 
 use crate::hub::Hub;
+use crate::network_name::NetworkName;
 use crate::phone;
 
 /// The ports to try in order. The port is part of the page's origin, so it should not change.
@@ -32,6 +34,8 @@ const VISITORS_PER_ADDRESS_MAX: usize = 16;
 /// The interval between the phones' beacons. With the host's own, it stays within DSC-21.
 const BEACON_INTERVAL: Duration = Duration::from_millis(160);
 
+pub(crate) type Secret = Zeroizing<[u8; SECRET_BYTES]>;
+
 /// The parts of the node that its gateway uses.
 #[derive(Clone)]
 #[non_exhaustive]
@@ -40,6 +44,7 @@ pub struct LocalNode {
     pub(crate) port: u16,
     pub(crate) beacons: BeaconSender,
     hints: broadcast::Sender<DiscoveryEvent>,
+    networks: Option<watch::Receiver<Vec<Network>>>,
 }
 
 impl LocalNode {
@@ -50,7 +55,18 @@ impl LocalNode {
         beacons: BeaconSender,
         hints: broadcast::Sender<DiscoveryEvent>,
     ) -> Self {
-        Self { links, port, beacons, hints }
+        Self { links, port, beacons, hints, networks: None }
+    }
+
+    /// Lets the gateway tell apart networks that use the same addresses.
+    #[must_use]
+    pub fn with_networks(self, networks: watch::Receiver<Vec<Network>>) -> Self {
+        Self { networks: Some(networks), ..self }
+    }
+
+    fn network_of(&self, interface: &Interface, ip: Ipv4Addr) -> NetworkName {
+        let all = self.networks.as_ref().map(|all| all.borrow().clone()).unwrap_or_default();
+        NetworkName::of(interface, ip, &all)
     }
 }
 
@@ -58,14 +74,22 @@ impl LocalNode {
 #[non_exhaustive]
 pub struct GatewayOptions {
     site: Arc<Site>,
-    pub(crate) secret: Zeroizing<[u8; SECRET_BYTES]>,
+    secret: Secret,
+    /// The network of `secret`, and the secret for any other.
+    home: Option<(NetworkName, Secret)>,
     interface: Option<String>,
 }
 
 impl GatewayOptions {
     /// Serves `site` on `interface`, or on the most likely one, to phones that know `secret`.
     pub fn new(site: Site, secret: [u8; SECRET_BYTES], interface: Option<String>) -> Self {
-        Self { site: Arc::new(site), secret: Zeroizing::new(secret), interface }
+        Self { site: Arc::new(site), secret: Zeroizing::new(secret), home: None, interface }
+    }
+
+    /// Limits the secret to the `network` of an earlier [`PhonesLine`]. Any other gets `fresh`.
+    #[must_use]
+    pub fn with_home(self, network: &str, fresh: [u8; SECRET_BYTES]) -> Self {
+        Self { home: Some((NetworkName::parse(network), Zeroizing::new(fresh))), ..self }
     }
 }
 
@@ -112,10 +136,20 @@ async fn supervise(
         let usable = egress.usable();
         usable.map_or_else(Vec::new, |usable| rank(&usable.borrow()))
     };
+    // The network that the user has shared with, which is the first one served.
+    let mut shared: Option<(NetworkName, Secret)> = None;
     loop {
         let all = candidates();
         let is_wanted = |name: &String| options.interface.as_ref().is_none_or(|only| only == name);
-        let chosen = all.iter().find(|(interface, _)| is_wanted(&interface.name));
+        // req: WEB-17
+        let is_shared = |interface, ip| {
+            shared
+                .as_ref()
+                .is_none_or(|(network, _)| network.covers(&node.network_of(interface, ip)))
+        };
+        let chosen = all
+            .iter()
+            .find(|(interface, ip)| is_wanted(&interface.name) && is_shared(interface, *ip));
         let bound = chosen.and_then(|(interface, ip)| {
             let listen = |port| Some((egress.listen_on_lan(interface, port).ok()?, port));
             let (listener, port) = PORTS.into_iter().find_map(listen)?;
@@ -125,6 +159,7 @@ async fn supervise(
         let Some((listener, interface, address)) = bound else {
             line.state = match chosen {
                 Some(_) => PhonesState::NoPort,
+                None if shared.is_some() && !all.is_empty() => PhonesState::OtherNetwork,
                 None if *egress.strict().borrow() => PhonesState::Untrusted,
                 None => PhonesState::NoNetwork,
             };
@@ -133,19 +168,26 @@ async fn supervise(
             tokio::time::sleep(RECHECK_INTERVAL).await;
             continue;
         };
+        let current = || node.network_of(&interface, *address.ip());
+        let (network, secret) = shared.get_or_insert_with(|| match &options.home {
+            Some((home, fresh)) if !home.covers(&current()) => (current(), fresh.clone()),
+            _ => (current(), options.secret.clone()),
+        });
+        line.network = Some(network.to_string());
         (line.state, line.address) = (PhonesState::On, Some(address.to_string()));
-        line.url = Some(format!("http://{address}/#{}", HEXLOWER.encode(&*options.secret)));
+        line.url = Some(format!("http://{address}/#{}", HEXLOWER.encode(&**secret)));
         line.other_interfaces = other_names(&all, Some(&interface));
         line.interface = Some(interface.name.clone());
         status.send_replace(line);
-        let hub = Hub::new(
-            node.clone(),
-            Arc::clone(&options),
-            (interface.clone(), address),
-            status.clone(),
-        );
+        let hub =
+            Hub::new(node.clone(), secret.clone(), (interface.clone(), address), status.clone());
         let is_gone = async {
-            while candidates().iter().any(|(other, _)| *other == interface) {
+            while candidates().iter().any(|(other, _)| *other == interface)
+                && !network.excludes(&current())
+            {
+                if network.learn_router(current()) {
+                    status.send_modify(|line| line.network = Some(network.to_string()));
+                }
                 tokio::time::sleep(RECHECK_INTERVAL).await;
             }
         };

@@ -62,6 +62,8 @@ pub struct Predecessor {
     pub read_key: [u8; 32],
     /// Its client key for the onion services of contacts, if it had one (TOR-72).
     pub onion_client: Option<Zeroizing<[u8; 32]>>,
+    /// Its earlier contact mailboxes with their read keys, which a contact's backup may name.
+    pub retired: Vec<(MailboxSecret, Zeroizing<[u8; 32]>)>,
 }
 
 impl Predecessor {
@@ -71,7 +73,13 @@ impl Predecessor {
         contact_mailbox: MailboxSecret,
         read_key: [u8; 32],
     ) -> Self {
-        Self { identity: Arc::new(identity), contact_mailbox, read_key, onion_client: None }
+        Self {
+            identity: Arc::new(identity),
+            contact_mailbox,
+            read_key,
+            onion_client: None,
+            retired: Vec::new(),
+        }
     }
 }
 

@@ -4,8 +4,10 @@
 //! end of the 90 days, use the wall clock because they outlive the process. A clock jump must
 //! neither stall them nor trigger them early.
 
+use core::ops::Range;
 use core::time::Duration;
 
+use tortalk_mesh_io::keyring::Keyring;
 use tortalk_model::{MonoMillis, Now, UnixMillis};
 pub(crate) use tortalk_records::has_passed;
 
@@ -15,7 +17,12 @@ const JUMP_THRESHOLD_MS: u64 = 60_000;
 /// minute.
 const SUSPEND_THRESHOLD: Duration = Duration::from_secs(150);
 /// How long the wall clock must run without a jump before it is trusted for long intervals.
-pub(crate) const STEADY_FOR: Duration = Duration::from_secs(3600);
+const STEADY_FOR: Duration = Duration::from_secs(3600);
+
+/// The time that suffices if the clock has also dated one of our keys a few days ago.
+const STEADY_AGAIN_FOR: Duration = Duration::from_secs(5 * 60);
+const EARLIER_VISIT: Range<Duration> =
+    Duration::from_secs(26 * 3600)..Duration::from_secs(14 * 24 * 3600);
 
 /// Detects jumps of the local wall clock and host suspension.
 #[derive(Debug, Default)]
@@ -43,10 +50,18 @@ impl OwnClock {
         Some(set_by)
     }
 
-    /// Returns true if the clock has run for an hour without a jump (GSP-37).
-    pub(crate) fn is_steady(&self, now: Now) -> bool {
-        self.since.is_some_and(|since| now.mono.since(since.mono) >= STEADY_FOR)
+    /// Returns true if the clock has run long enough without a jump (GSP-37).
+    pub(crate) fn is_steady(&self, now: Now, keyring: &Keyring) -> bool {
+        self.since.is_some_and(|since| now.mono.since(since.mono) >= steady_after(now, keyring))
     }
+}
+
+/// Returns the running time after which the clock is trusted. A program that is opened for minutes
+/// a day never runs for an hour, but its keys record the earlier visits.
+pub(crate) fn steady_after(now: Now, keyring: &Keyring) -> Duration {
+    let mut ages = keyring.sealing.iter().map(|key| now.wall.0.saturating_sub(key.not_before.0));
+    let has_visited = ages.any(|age| EARLIER_VISIT.contains(&Duration::from_millis(age)));
+    if has_visited { STEADY_AGAIN_FOR } else { STEADY_FOR }
 }
 
 /// A peer's reported time, and when it was received.

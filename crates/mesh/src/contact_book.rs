@@ -5,6 +5,7 @@ mod contact_state;
 mod features;
 mod index;
 pub(crate) mod names;
+pub(crate) mod partings;
 mod routes;
 
 use core::ops::Bound;
@@ -38,6 +39,7 @@ pub(crate) struct ContactBook {
     own_cards: Option<[Card; 2]>,
     /// Our own earlier identities, which only a thief would still use.
     pub(crate) former_selves: Vec<IdentityKey>,
+    pub(crate) partings: BTreeMap<IdentityKey, partings::PartingState>,
 }
 
 impl ContactBook {
@@ -51,10 +53,16 @@ impl ContactBook {
             contacts: store.contacts()?.into_iter().map(ContactState::load).collect(),
             requests: store.requests()?.into_iter().map(by_identity).collect(),
             former_selves: Vec::new(),
+            partings: BTreeMap::new(),
         };
         for (identity, repair) in store.repair_states()? {
             if let Some(known) = book.get_mut(&identity) {
                 known.repair = repair;
+            }
+        }
+        for parting in store.partings()? {
+            if let Some(card) = parse(parting.card) {
+                book.insert_parting(card, parting.envelopes);
             }
         }
         for (identity, consent) in store.consents()? {

@@ -239,6 +239,7 @@ impl Mesh {
         let mut step = Step::new(now, store);
         self.check_peer_clocks(now);
         self.messages.timers.refresh(store)?;
+        self.review_partings(&mut step)?;
         self.queue_offers_and_purges(&mut step)?;
         self.hand_over_backlogs(&mut step)?;
         self.make_receipts(&mut step);

@@ -7,6 +7,7 @@ mod actions;
 mod chains;
 mod deleting;
 mod files;
+mod partings;
 mod peer_acks;
 mod precompute;
 mod receipts;

@@ -282,7 +282,7 @@ impl Mesh {
     /// Initialises the per-run state from the store.
     pub(crate) fn start_relays<R: Read>(&mut self, step: &mut Step<'_, R>) -> Result<(), R::Error> {
         self.drop_configured_from_adopted(step);
-        for contact in self.contact_book.ids() {
+        for contact in self.contact_book.addressees() {
             self.relays.unread.add(contact);
         }
         self.relays.unopened = Unopened::load(step.store.unopened()?);

@@ -10,13 +10,17 @@ use tortalk_wire::gateway::SECRET_BYTES;
 
 use crate::Handle;
 use crate::control::event::{EventLine, NodeEvent};
-use crate::control::protocol::{ErrorKind, PhonesLine, Request, RequestError, Response};
+use crate::control::protocol::{
+    ErrorKind, PhonesLine, PhonesState, Request, RequestError, Response,
+};
 use crate::entropy::OsEntropy;
 use crate::handle::unix_now;
 
 /// The note with the secret, so that phones reconnect after a restart without a new scan. It
 /// also names the identity, because a thief of the previous one knows that identity's secret.
 const SECRET_NOTE: &str = "node.phones.secret";
+/// The note with the network to which the secret belongs.
+const NETWORK_NOTE: &str = "node.phones.network";
 /// The note with the last address at which a phone has joined.
 const ADDRESS_NOTE: &str = "node.phones.address";
 
@@ -38,6 +42,9 @@ struct Running {
 impl Running {
     /// Returns true if a restart for this interface would change nothing but disconnect the phones.
     fn serves(&self, interface: Option<&str>) -> bool {
+        if self.gateway.status().borrow().state == PhonesState::OtherNetwork {
+            return false;
+        }
         self.interface.as_deref() == interface
             || (interface.is_some()
                 && self.gateway.status().borrow().interface.as_deref() == interface)
@@ -63,14 +70,20 @@ impl Handle {
         let parts = if on { Some(self.gateway_parts().await?) } else { None };
         let secret =
             if on || renew { self.gateway_secret(renew).await? } else { [0; SECRET_BYTES] };
+        let home = self.note(NETWORK_NOTE).await?;
         if let Some(before) = running.take() {
             before.gateway.stop().await;
         }
         if let Some((node, site)) = parts {
             let (known, known_address) =
                 watch::channel(self.note(ADDRESS_NOTE).await.ok().flatten());
-            let options = GatewayOptions::new(site, secret, interface.clone());
+            let mut options = GatewayOptions::new(site, secret, interface.clone());
+            if let Some(home) = home {
+                options = options.with_home(&home, entropy::array(&mut OsEntropy));
+            }
             let gateway = Gateway::start(node, options).await;
+            let first = gateway.status().borrow().clone();
+            self.remember_network(&first).await;
             tokio::spawn(self.clone().follow_gateway(gateway.status(), known));
             *running = Some(Running { gateway, interface, known_address });
         }
@@ -88,11 +101,31 @@ impl Handle {
         Ok((node, site.map_err(|message| RequestError::new(ErrorKind::NoWebApp, message))?))
     }
 
-    async fn gateway_secret(&self, renew: bool) -> Result<[u8; SECRET_BYTES], RequestError> {
-        let identity = match self.ask_engine(Request::Status).await.outcome().await? {
-            Response::Status(status) => status.identity,
-            _ => return Err(RequestError::new(ErrorKind::Other, "unexpected response to status")),
+    async fn own_identity(&self) -> Result<String, RequestError> {
+        match self.ask_engine(Request::Status).await.outcome().await? {
+            Response::Status(status) => Ok(status.identity),
+            _ => Err(RequestError::new(ErrorKind::Other, "unexpected response to status")),
+        }
+    }
+
+    /// Stores the network that is served, after the secret that it has been given.
+    async fn remember_network(&self, line: &PhonesLine) {
+        let secret = line.url.as_ref().and_then(|url| url.split_once('#'));
+        let Some((network, (_, secret))) = line.network.clone().zip(secret) else { return };
+        let stored = async {
+            if self.note(NETWORK_NOTE).await?.as_ref() == Some(&network) {
+                return Ok(());
+            }
+            self.keep_note(SECRET_NOTE, format!("{secret} {}", self.own_identity().await?)).await?;
+            self.keep_note(NETWORK_NOTE, network).await
         };
+        if let Err(error) = stored.await {
+            tracing::warn!("cannot save the network for phones: {error}");
+        }
+    }
+
+    async fn gateway_secret(&self, renew: bool) -> Result<[u8; SECRET_BYTES], RequestError> {
+        let identity = self.own_identity().await?;
         let stored = if renew { None } else { self.note(SECRET_NOTE).await? };
         if let Some(secret) = stored.and_then(|note| decode_secret(&note, &identity)) {
             return Ok(secret);
@@ -110,7 +143,9 @@ impl Handle {
     ) {
         let mut used: Option<String> = None;
         while status.changed().await.is_ok() {
-            let PhonesLine { address, phones, .. } = status.borrow_and_update().clone();
+            let line = status.borrow_and_update().clone();
+            self.remember_network(&line).await;
+            let PhonesLine { address, phones, .. } = line;
             if used != address
                 && let Some(left) = used.take()
             {

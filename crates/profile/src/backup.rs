@@ -17,6 +17,8 @@ mod container;
 mod contents;
 mod error;
 mod in_memory;
+mod losses;
+mod outbox;
 mod reader;
 mod restore;
 mod scratch;
@@ -27,6 +29,8 @@ pub use attached::Part;
 pub use contents::Files;
 pub use error::{BackupError, FormatError};
 pub use in_memory::{ProfileParts, mark_as_restored};
+pub use losses::{LostFile, find_lost_files, list_lost_files};
+pub use outbox::{Outbox, Unsent};
 pub use reader::{BackupKey, BackupReader};
 pub use restore::{Restored, check_destination, name_before_restore};
 pub(crate) use scratch::{RESTORE_FOLDER, remove_stale, snapshot_folder};
@@ -64,6 +68,8 @@ pub struct Summary {
     pub had_passphrase: bool,
     /// The length of the file.
     pub bytes: u64,
+    /// The attachments that it lacks. [`BackupReader::check`] cannot tell, and leaves this empty.
+    pub lost: Vec<LostFile>,
 }
 
 /// The progress of a backup or restore.

@@ -17,7 +17,7 @@ mod eraser;
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 
-use tortalk_settings::{SETTINGS_FILE, Settings, SettingsError};
+use tortalk_settings::{SAFETY_MARKER_FILE, SETTINGS_FILE, Settings, SettingsError};
 use tortalk_sqlite::{DirLock, LOCK_FILE, LockError};
 
 use crate::backup::{self, RESTORE_FOLDER, name_before_restore};
@@ -216,6 +216,9 @@ impl Target {
         if self.store != default {
             eraser.configured_file(&self.store, FileKind::Database);
         }
+        for name in attachments::list_parts(&self.dir) {
+            attachments::remove_part(&self.dir, name);
+        }
         eraser.unlink_files_in(&self.dir.join(attachments::FOLDER), attachments::is_ours);
         eraser.files_in(&self.dir.join(notes::FOLDER), notes::is_ours, FileKind::Note);
         eraser.tree(&self.dir.join(RESTORE_FOLDER));
@@ -223,7 +226,8 @@ impl Target {
         eraser.tree(&tor.join(TOR_DATA_FOLDER));
         eraser.files_in(&tor, |name| TOR_FILES.contains(&name), FileKind::Other);
         let is_ours = |name: &str| {
-            [SOCKET_FILE, CREATING_FILE, MIGRATING_FILE, DELETED_FILE].contains(&name)
+            [SOCKET_FILE, CREATING_FILE, MIGRATING_FILE, DELETED_FILE, SAFETY_MARKER_FILE]
+                .contains(&name)
                 || WINDOW_PREFERENCES.contains(&name)
                 || was_moved_aside_from(name, SETTINGS_FILE)
         };

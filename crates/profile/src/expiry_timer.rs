@@ -5,14 +5,18 @@
 //! measured on the monotonic clock. Each check adds the time since the previous one, capped at five
 //! minutes to exclude suspend. A check at which the seed is not due subtracts an hour.
 //!
+//! A program that is opened for minutes a day would need months for that. So 20 minutes suffice if
+//! the seed has been due at every check for three days.
+//!
 //! The counters are stored in a file in `keys/`. It is written when a counter starts, ends or has
-//! grown by an hour, and at shutdown. A crash loses at most an hour and never adds time.
+//! grown by an hour, at each check of its first 20 minutes, and at shutdown. A crash loses at most
+//! an hour and never adds time.
 
 use core::time::Duration;
 use std::collections::BTreeMap;
 
 use tortalk_model::limits::{SEALING_SEED_DUE, SEALING_SEED_LOOK};
-use tortalk_model::{KeyId, MonoMillis, Now};
+use tortalk_model::{KeyId, MonoMillis, Now, UnixMillis};
 
 use super::sealing::StoredKey;
 
@@ -24,8 +28,23 @@ const NOT_DUE_PENALTY: Duration = Duration::from_secs(3600);
 /// A counter is persisted after growing by this much.
 const PERSIST_INTERVAL: Duration = Duration::from_secs(3600);
 
-/// The uptime for which each seed has been due.
-pub(crate) type DueTimes = BTreeMap<KeyId, Duration>;
+/// The uptime that suffices once a seed has been due for [`VISITS_SPAN`].
+const VISITS_UPTIME: Duration = Duration::from_secs(20 * 60);
+const VISITS_SPAN: Duration = Duration::from_secs(3 * 24 * 3600);
+
+pub(crate) type DueTimes = BTreeMap<KeyId, Due>;
+
+/// The time for which a seed has been due.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) struct Due {
+    pub(crate) ran: Duration,
+    /// The earliest wall time in the unbroken series of checks at which it was due.
+    pub(crate) since: UnixMillis,
+}
+
+impl Due {
+    pub(crate) const NEVER: UnixMillis = UnixMillis(u64::MAX);
+}
 
 /// The current counters and their last persisted values.
 #[derive(Debug, Default)]
@@ -50,10 +69,13 @@ impl ExpiryTimers {
         let due = sealing.iter().filter_map(|key| {
             let count = self.counts.get(&key.key_id).copied();
             let count = if now.wall >= key.erased_at() {
-                count.map_or(Duration::ZERO, |count| count.saturating_add(ran))
+                count.map_or(Due { ran: Duration::ZERO, since: now.wall }, |due| Due {
+                    ran: due.ran.saturating_add(ran),
+                    since: due.since.min(now.wall),
+                })
             } else {
                 // req: SEA-47
-                count?.checked_sub(NOT_DUE_PENALTY)?
+                Due { ran: count?.ran.checked_sub(NOT_DUE_PENALTY)?, since: Due::NEVER }
             };
             Some((key.key_id, count))
         });
@@ -61,10 +83,14 @@ impl ExpiryTimers {
     }
 
     /// Returns true if this seed has been due long enough to be erased.
-    pub(crate) fn is_expired(&self, key_id: KeyId) -> bool {
+    pub(crate) fn is_expired(&self, key_id: KeyId, now: UnixMillis) -> bool {
         let Some(count) = self.counts.get(&key_id) else { return false };
+        // req: SEA-57
+        if count.ran >= VISITS_UPTIME && now >= count.since.saturating_add(VISITS_SPAN) {
+            return true;
+        }
         // req: SEA-43
-        if *count < SEALING_SEED_DUE {
+        if count.ran < SEALING_SEED_DUE {
             return false;
         }
         true
@@ -81,7 +107,11 @@ impl ExpiryTimers {
         let has_changed = !counts.keys().eq(self.persisted.keys());
         let has_grown = counts.iter().any(|(key, count)| {
             self.persisted.get(key).is_none_or(|noted| {
-                count < noted
+                let has_moved = count.since != noted.since;
+                let (count, noted) = (&count.ran, &noted.ran);
+                has_moved
+                    || count < noted
+                    || (count > noted && *noted < VISITS_UPTIME)
                     || *count >= noted.saturating_add(PERSIST_INTERVAL)
                     || (*count >= SEALING_SEED_DUE && *noted < SEALING_SEED_DUE)
             })

@@ -19,8 +19,9 @@
 //!                                        1   2  count, then per seed:
 //! retired mailbox                             8  key id
 //!      0   1  layout 1                        8  uptime, ms
-//!      1  32  Ed25519 seed
-//!     33   8  until, unix ms
+//!      1  32  Ed25519 seed                       then optionally, per seed:
+//!     33   8  until, unix ms                  8  due since, unix ms
+//!     41  32  read key, optional
 //! ```
 //!
 //! Integers are big-endian. The sealing context is the file's name, so no file opens under another
@@ -40,7 +41,7 @@ use tortalk_store::vault::ProfileKey;
 use zeroize::Zeroizing;
 
 use super::error::OpenError;
-use super::expiry_timer::{DueTimes, PERSISTED_MAX};
+use super::expiry_timer::{Due, DueTimes, PERSISTED_MAX};
 use super::files::{self, FileError};
 use super::key_store::{DirectoryKeyStore, EraseError, KeyStore};
 use super::mailboxes::{AddressKeys, ContactKeys, Retired};
@@ -67,7 +68,7 @@ const SEED_VERSION: u16 = 2;
 pub(crate) const LAYOUT: u8 = 1;
 const LAYOUT_RENEWED: u8 = 2;
 const PURPOSE: &str = "keys";
-pub(crate) const BYTES_MAX: usize = 4096;
+pub(crate) const BYTES_MAX: usize = 8192;
 /// Magic and version.
 const HEADER_BYTES: usize = 10;
 const SEED_PREFIX: &str = "sealing-";
@@ -210,13 +211,18 @@ impl KeyFiles {
     /// Writes a file for a retired mailbox; returns its name.
     pub(crate) fn write_retired(
         &self,
-        mailbox: &MailboxSecret,
+        old: &ContactKeys,
         until: UnixMillis,
         key: &ProfileKey,
         entropy: &mut dyn Entropy,
     ) -> Result<String, FileError> {
         let plaintext = Zeroizing::new(
-            Writer::with_capacity(64).u8(LAYOUT).raw(mailbox.seed()).u64(until.0).into_vec(),
+            Writer::with_capacity(128)
+                .u8(LAYOUT)
+                .raw(old.mailbox.seed())
+                .u64(until.0)
+                .raw(&*old.read_key)
+                .into_vec(),
         );
         // Use a fresh random name that reveals nothing.
         let id = KeyId::from_bytes(entropy::array(entropy));
@@ -313,10 +319,11 @@ impl KeyFiles {
     ) -> Result<(), FileError> {
         let count = u16::try_from(counts.len()).expect("few are noted");
         let mut writer = Writer::with_capacity(64).u8(LAYOUT).u16(count);
-        for (key_id, ran) in counts {
+        for (key_id, Due { ran, .. }) in counts {
             let ran = u64::try_from(ran.as_millis()).unwrap_or(u64::MAX);
             writer = writer.raw(key_id.as_bytes()).u64(ran);
         }
+        let writer = counts.values().fold(writer, |writer, due| writer.u64(due.since.0));
         self.write(DUE, writer.as_slice(), key, entropy)
     }
 
@@ -450,8 +457,12 @@ fn read_retired(bytes: &[u8], name: &str, key: &ProfileKey) -> Result<Retired, D
     let mut reader = layout(&plaintext)?;
     let seed = Zeroizing::new(reader.array("seed")?);
     let until = UnixMillis(reader.u64("until")?);
+    let read_key = (!reader.rest().is_empty())
+        .then(|| reader.array("read_key"))
+        .transpose()?
+        .map(Zeroizing::new);
     reader.finish()?;
-    Ok(Retired { mailbox: MailboxSecret::from_seed(*seed), until, file: name.to_owned() })
+    Ok(Retired { mailbox: MailboxSecret::from_seed(*seed), until, read_key, file: name.to_owned() })
 }
 
 fn read_due(bytes: &[u8], key: &ProfileKey) -> Result<DueTimes, DecodeError> {
@@ -464,7 +475,14 @@ fn read_due(bytes: &[u8], key: &ProfileKey) -> Result<DueTimes, DecodeError> {
     let mut counts = DueTimes::new();
     for _ in 0..count {
         let key_id = KeyId::from_bytes(reader.array("key_id")?);
-        counts.insert(key_id, Duration::from_millis(reader.u64("running time")?));
+        let ran = Duration::from_millis(reader.u64("running time")?);
+        counts.insert(key_id, Due { ran, since: Due::NEVER });
+    }
+    // Earlier versions stored only the running times.
+    if !reader.rest().is_empty() {
+        for due in counts.values_mut() {
+            due.since = UnixMillis(reader.u64("since")?);
+        }
     }
     reader.finish()?;
     Ok(counts)

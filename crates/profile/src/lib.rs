@@ -92,6 +92,7 @@ mod reserved;
 pub mod sealing;
 mod secure_delete;
 mod staging;
+pub mod strength;
 
 pub use create::{NewProfile, PersonSeeds, create};
 pub use deletion::{
@@ -184,6 +185,9 @@ pub fn open(dir: &Path, passphrase: Option<&Passphrase>) -> Result<Profile, Open
     key_change::discard_files(dir, &settings, &keys.key);
     for marker in [CREATING_FILE, deletion::DELETED_FILE, migration::MIGRATING_FILE] {
         files::remove_quietly(&dir.join(marker));
+    }
+    if let Err(error) = settings.record_safety(&dir.join(SETTINGS_FILE)) {
+        tracing::warn!("cannot record the state of Safety: {error}");
     }
     keys.remove_leftovers();
     backup::remove_stale(dir, &settings.storage.path);

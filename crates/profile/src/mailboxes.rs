@@ -41,6 +41,9 @@ pub(crate) struct ContactKeys {
 pub(crate) struct Retired {
     pub(crate) mailbox: MailboxSecret,
     pub(crate) until: UnixMillis,
+    /// The read key of its drop, for a successor's forwarding card. Earlier versions did not keep
+    /// it.
+    pub(crate) read_key: Option<Zeroizing<[u8; 32]>>,
     /// The name of its file.
     pub(crate) file: String,
 }
@@ -77,11 +80,16 @@ impl Mailboxes {
             deposit_key: Zeroizing::new(entropy::array(entropy)),
             read_key: Zeroizing::new(entropy::array(entropy)),
         };
-        let file = files.write_retired(&self.contact.mailbox, until, key, entropy)?;
+        let file = files.write_retired(&self.contact, until, key, entropy)?;
         // If this fails, keep the retired file, because the next start may find either key.
         files.replace_contact(&renewed, key, entropy)?;
         let old = core::mem::replace(&mut self.contact, renewed);
-        self.retired.push(Retired { mailbox: old.mailbox, until, file });
+        self.retired.push(Retired {
+            mailbox: old.mailbox,
+            until,
+            read_key: Some(old.read_key),
+            file,
+        });
         self.retired.sort_by_key(|retired| retired.until);
         Ok(())
     }

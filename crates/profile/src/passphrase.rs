@@ -32,6 +32,11 @@ impl Passphrase {
         Self(self.0.clone())
     }
 
+    /// Returns true if it is easy to guess.
+    pub fn is_weak(&self) -> bool {
+        crate::strength::estimate(&self.0) == crate::strength::Strength::Weak
+    }
+
     fn composed(&self) -> Zeroizing<String> {
         self.collect(tortalk_textnorm::composed(self.0.chars()))
     }

@@ -21,7 +21,8 @@
 //! 1 ‖ count u8 ‖ [identity seed 32 ‖ contact mailbox seed 32 ‖ read key 32]*`: the keys of earlier
 //! identities with which a node leads contacts to the current one. They open no message. If one of
 //! these identities had an onion client key, `flag u8 ‖ client key 32 if the flag is 1` follows for
-//! each of them.
+//! each of them. If one had retired mailboxes, that part is present too, and is followed by
+//! `count u8 ‖ [mailbox seed 32 ‖ read key 32]*` for each.
 //!
 //! A rotation is committed with the key change that stages `moving.person` ([`super::key_change`]),
 //! and is complete when that file is erased. Opening the profile in between replays it from the
@@ -50,6 +51,9 @@ use super::key_files::{self, DecodeError, KeyFiles, LAYOUT, RECOVERY, ROTATION, 
 use super::mailboxes::{AddressKeys, ContactKeys, Mailboxes};
 use super::{KeySet, Profile, Secrets};
 
+/// The most retired mailboxes that are kept for an earlier identity.
+const RETIRED_MAX: usize = 16;
+
 /// The contents of `recovery.known`.
 type RecoveryFile = (OwnRecovery, Vec<Predecessor>);
 
@@ -72,7 +76,11 @@ fn write(
     key: &ProfileKey,
     entropy: &mut dyn Entropy,
 ) -> Result<(), FileError> {
-    let writer = encode_recovery(Writer::with_capacity(4096).u8(LAYOUT), known, predecessors);
+    let writer = encode_recovery(
+        Writer::with_capacity(key_files::BYTES_MAX).u8(LAYOUT),
+        known,
+        predecessors,
+    );
     files.write(RECOVERY, &Zeroizing::new(writer.into_vec()), key, entropy)
 }
 
@@ -94,12 +102,19 @@ fn encode_recovery(writer: Writer, known: &OwnRecovery, predecessors: &[Predeces
     let writer = predecessors.iter().fold(writer.u8(count), |writer, keys| {
         writer.raw(keys.identity.seed()).raw(keys.contact_mailbox.seed()).raw(&keys.read_key)
     });
-    if predecessors.iter().all(|keys| keys.onion_client.is_none()) {
+    let has_retired = predecessors.iter().any(|keys| !keys.retired.is_empty());
+    if !has_retired && predecessors.iter().all(|keys| keys.onion_client.is_none()) {
         return writer;
     }
-    predecessors.iter().fold(writer, |writer, keys| match &keys.onion_client {
+    let writer = predecessors.iter().fold(writer, |writer, keys| match &keys.onion_client {
         Some(key) => writer.u8(1).raw(&**key),
         None => writer.u8(0),
+    });
+    predecessors.iter().filter(|_| has_retired).fold(writer, |writer, keys| {
+        let writer = writer.u8(u8::try_from(keys.retired.len()).expect("at most 16 are kept"));
+        keys.retired
+            .iter()
+            .fold(writer, |writer, (mailbox, key)| writer.raw(mailbox.seed()).raw(&**key))
     })
 }
 
@@ -129,6 +144,14 @@ fn decode_recovery(reader: &mut Reader<'_>) -> Result<RecoveryFile, LayoutError>
         for keys in &mut predecessors {
             if reader.count8("flag", 1)? == 1 {
                 keys.onion_client = Some(Zeroizing::new(reader.array("onion_client")?));
+            }
+        }
+    }
+    if !reader.rest().is_empty() {
+        for keys in &mut predecessors {
+            for _ in 0..reader.count8("retired", RETIRED_MAX)? {
+                let mailbox = MailboxSecret::from_seed(reader.array("mailbox")?);
+                keys.retired.push((mailbox, Zeroizing::new(reader.array("read_key")?)));
             }
         }
     }
@@ -222,7 +245,7 @@ impl IdentityRotation {
         key: &ProfileKey,
         entropy: &mut dyn Entropy,
     ) -> Result<(), FileError> {
-        let writer = Writer::with_capacity(4096)
+        let writer = Writer::with_capacity(key_files::BYTES_MAX)
             .u8(LAYOUT)
             .raw(self.secrets.identity.seed())
             .raw(self.secrets.device_id.as_bytes())
@@ -421,6 +444,10 @@ impl KeySet {
             *contact.read_key,
         );
         retired.onion_client = self.onion.as_ref().map(|keys| keys.client.clone());
+        let former = self.mailboxes.retired.iter();
+        retired.retired =
+            former.filter_map(|old| Some((old.mailbox.clone(), old.read_key.clone()?))).collect();
+        retired.retired.drain(..retired.retired.len().saturating_sub(RETIRED_MAX));
         let kept = self.predecessors.len().saturating_sub(EARLIER_MAX - 1);
         moving.predecessors = self.predecessors[kept..].iter().cloned().chain([retired]).collect();
         Ok(PreparedSuccessor { rotation: moving, code: own })

@@ -1,8 +1,12 @@
-//! A rough estimate of passphrase strength.
+//! A rough estimate of passphrase strength, and strong passphrases to offer.
+
+use tortalk_model::entropy::{self, Entropy};
+use zeroize::Zeroizing;
 
 /// The strength of a passphrase.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Strength {
+#[non_exhaustive]
+pub enum Strength {
     /// Can be brute-forced within days.
     Weak,
     /// Takes substantial effort to brute-force.
@@ -17,7 +21,7 @@ const BITS: [f32; 4] = [2.6, 2.6, 4.0, 5.0];
 
 /// Rates a passphrase by length and variety. This is only a heuristic: a sentence from a book also
 /// rates as strong.
-pub(super) fn estimate(passphrase: &str) -> Strength {
+pub fn estimate(passphrase: &str) -> Strength {
     let letters: Vec<char> = passphrase.chars().collect();
     let step = |pair: &[char]| i64::from(u32::from(pair[1])) - i64::from(u32::from(pair[0]));
     let steps: Vec<i64> = letters.windows(2).map(step).collect();
@@ -41,6 +45,20 @@ pub(super) fn estimate(passphrase: &str) -> Strength {
         40.0..64.0 => Strength::Fair,
         _ => Strength::Strong,
     }
+}
+
+/// Generates a passphrase of 100 bits that can be copied by hand.
+pub fn generate(entropy: &mut dyn Entropy) -> Zeroizing<String> {
+    // Without i, l, o and u, which are easily misread.
+    const ALPHABET: &[u8; 32] = b"0123456789abcdefghjkmnpqrstvwxyz";
+    let (random, mut text) =
+        (Zeroizing::new(entropy::array::<20>(entropy)), Zeroizing::new(String::with_capacity(25)));
+    for group in random.chunks(4) {
+        text.extend(group.iter().map(|byte| char::from(ALPHABET[usize::from(byte % 32)])));
+        text.push('-');
+    }
+    text.pop();
+    text
 }
 
 #[cfg(test)]

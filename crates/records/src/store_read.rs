@@ -316,6 +316,15 @@ pub trait Read {
         Ok(Vec::new())
     }
 
+    /// Returns the value last written by [`crate::Write::PutPartings`].
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn partings(&self) -> Result<Vec<crate::Parting>, Self::Error> {
+        Ok(Vec::new())
+    }
+
     /// Returns the open Tor invites, oldest first.
     ///
     /// # Errors

@@ -271,6 +271,8 @@ pub enum Write {
     },
     /// Replaces the list of open Tor invites.
     PutOpenInvites(Vec<crate::OpenInvite>),
+    /// Replaces the deletions that are under way to former contacts.
+    PutPartings(Vec<crate::Parting>),
 }
 
 /// Our own signed cards, encoded.

@@ -13,6 +13,7 @@ use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
 use crate::document::{excerpt, find, find_key, section_spans, table};
+use crate::safety_marker;
 use crate::settings::{SCHEMA, SETTINGS_BYTES_MAX, read_text};
 use crate::{Encoding, HostPort, RelayUrl, Settings, SettingsError, TrustedNetwork};
 
@@ -208,14 +209,15 @@ fn lock_edits() -> MutexGuard<'static, ()> {
 /// Writes the text in the file's original encoding.
 fn write(file: &Path, new: &str, encoding: Encoding) -> Result<Settings, SetError> {
     let settings = Settings::parse(new)?;
+    // An edit may reset Safety, but must not confirm that a damaged file has lost it.
+    safety_marker::check(file, new).or_else(|_| safety_marker::check(file, &read_text(file)?.0))?;
     let bytes = encoding.bytes(new);
     if bytes.len() as u64 > SETTINGS_BYTES_MAX {
         // The file could not be loaded again.
         return Err(SettingsError::TooLarge { max: SETTINGS_BYTES_MAX }.into());
     }
-    replace(file, &bytes).map_err(|error| SetError::Unwritable {
-        path: file.to_owned(),
-        reason: error.kind().to_string(),
+    replace(file, &bytes).and_then(|()| settings.record_safety(file)).map_err(|error| {
+        SetError::Unwritable { path: file.to_owned(), reason: error.kind().to_string() }
     })?;
     Ok(settings.in_folder(file.parent().unwrap_or_else(|| Path::new(""))))
 }

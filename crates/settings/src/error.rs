@@ -140,6 +140,16 @@ pub enum SettingsError {
         /// The OS error.
         reason: String,
     },
+    /// Safety was on, and the file does not mention it.
+    #[error(
+        "{}: Safety was on, but this file has lost that setting; restore the file, or write \
+         `safety_mode = true` (or `false`) below a line `[server]`",
+        path.display()
+    )]
+    SafetyLost {
+        /// The file.
+        path: PathBuf,
+    },
 }
 
 impl SettingsError {
@@ -158,7 +168,10 @@ impl SettingsError {
             | Self::RelayTwice { line }
             | Self::TooManyRelays { line, .. }
             | Self::NotText { line } => Some(*line),
-            Self::TooLarge { .. } | Self::Missing { .. } | Self::Unreadable { .. } => None,
+            Self::TooLarge { .. }
+            | Self::Missing { .. }
+            | Self::SafetyLost { .. }
+            | Self::Unreadable { .. } => None,
         }
     }
 }

@@ -25,6 +25,7 @@ mod networks;
 #[cfg(test)]
 mod reference_tests;
 mod relays;
+mod safety_marker;
 mod settings;
 mod values;
 
@@ -33,6 +34,7 @@ pub use encoding::Encoding;
 pub use error::{Hint, SettingsError};
 pub use networks::{LinkAddress, TrustedNetwork, TrustedNetworkError};
 pub use relays::{InviteCode, RELAYS_MAX, Relay, RelayUrl, RelayUrlError, Scheme};
+pub use safety_marker::SAFETY_MARKER_FILE;
 pub use settings::{
     ExtraSettings, Identity, Messages, Network, SETTINGS_BYTES_MAX, SETTINGS_FILE, Server,
     Settings, Storage, TEMPLATE, TRUSTED_MAX, Tor, User, Visibility,

@@ -245,7 +245,9 @@ impl Settings {
     pub fn load(file: &Path) -> Result<Self, SettingsError> {
         let (text, _) = read_text(file)?;
         let folder = file.parent().unwrap_or_else(|| Path::new(""));
-        Ok(Self::parse(&text)?.in_folder(folder))
+        let settings = Self::parse(&text)?;
+        crate::safety_marker::check(file, &text)?;
+        Ok(settings.in_folder(folder))
     }
 
     /// Parses a file's text. Paths are left as written.

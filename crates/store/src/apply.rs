@@ -10,7 +10,8 @@ use crate::reads::column_of_limit;
 use crate::rows;
 use crate::sealed_column::{ColumnAad, Table};
 use crate::store::{
-    ADOPTED, CARD_OWED, CARDS, EXPOSED, INVITES, KNOWN_UNTIL, RELAY_EPOCHS, RELAYS, RESTORED, Store,
+    ADOPTED, CARD_OWED, CARDS, EXPOSED, INVITES, KNOWN_UNTIL, PARTINGS, RELAY_EPOCHS, RELAYS,
+    RESTORED, Store,
 };
 
 impl Store {
@@ -89,6 +90,7 @@ impl Store {
             Write::PutConsent { contact, consent } => self.put_contact_meta(contact, consent),
             Write::PutOffGridState { contact, state } => self.put_contact_meta(contact, state),
             Write::PutOpenInvites(invites) => self.put_meta(INVITES, &rows::open_invites(invites)),
+            Write::PutPartings(all) => self.put_meta(PARTINGS, &rows::partings(all)),
             Write::MailboxExposed(mailbox) => self.put_meta(EXPOSED, &rows::mailbox(mailbox)),
             Write::RestoredAt(at) => self.put_meta(RESTORED, &rows::time(*at)),
             Write::PutAction { action, targets } => self.put_action(action, targets),

@@ -33,7 +33,8 @@ const BY_TAG: &str =
 const PAGE: &str = message_columns!(
     "WHERE id IN (SELECT attachment.message FROM attachment
         CROSS JOIN message AS owner ON owner.id = attachment.message
-        WHERE attachment.message < ?1 AND ifnull(owner.conversation = ?2, 1)
+        WHERE attachment.message < ?1 AND owner.shown = 1
+        AND ifnull(owner.conversation = ?2, 1)
         ORDER BY attachment.message DESC LIMIT ?3) ORDER BY id DESC"
 );
 
@@ -155,7 +156,7 @@ impl Store {
     /// If the store cannot be read.
     pub fn file_usage(&self) -> Result<Vec<(IdentityKey, FileUsage)>, StoreError> {
         let query = "SELECT attachment.message, conversation, attachment.sealed FROM attachment
-            CROSS JOIN message ON message.id = attachment.message";
+            CROSS JOIN message ON message.id = attachment.message WHERE shown = 1";
         let mut totals = BTreeMap::<i64, FileUsage>::new();
         self.db.for_each_row(query, [], |row| {
             let sealed: Vec<u8> = row.get(2).map_err(sql)?;
@@ -241,7 +242,11 @@ impl Store {
         Ok(())
     }
 
-    fn update_attachment(&mut self, row: i64, record: &Attachment) -> Result<(), StoreError> {
+    pub(crate) fn update_attachment(
+        &mut self,
+        row: i64,
+        record: &Attachment,
+    ) -> Result<(), StoreError> {
         let Some(before) = self.db.attachment_name(row)? else { return Ok(()) };
         let sealed = self.seal_attachment(row, record);
         self.db.execute(
@@ -249,6 +254,9 @@ impl Store {
             (row, record.name.0, record.is_pending(), sealed),
         )?;
         self.changes.extend([before, record.name].map(Change::File));
+        if record.role == Role::Sender && !record.is_pending() {
+            self.end_offer(row)?;
+        }
         Ok(())
     }
 
@@ -301,7 +309,14 @@ impl Db {
         Ok(self.attachment(found.row)?.map(|record| (found.row, record)))
     }
 
-    fn stored_file(&self, row: &MessageRow) -> Result<Option<StoredFile>, StoreError> {
+    /// Returns the message in this row if it has a file.
+    pub(crate) fn message_with_file(&self, row: i64) -> Result<Option<MessageRow>, StoreError> {
+        let query =
+            message_columns!("WHERE id = (SELECT message FROM attachment WHERE message = ?1)");
+        self.row(query, [row], MessageRow::from_row)
+    }
+
+    pub(crate) fn stored_file(&self, row: &MessageRow) -> Result<Option<StoredFile>, StoreError> {
         let opened = row.open(self)?;
         let (Content::File(manifest), Some(record)) = (opened.content(), self.attachment(row.row)?)
         else {

@@ -69,7 +69,8 @@ impl Store {
         let id = self.intern_conversation(peer)?;
         // req: ACT-16
         self.change_conversation(id, |stored| {
-            stored.settings.timer = stored.settings.timer.max(Some(timer));
+            stored.settings.timer =
+                stored.settings.timer.map(TimerSetting::unlocked).max(Some(timer));
         })
     }
 

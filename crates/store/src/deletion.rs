@@ -44,10 +44,14 @@ impl Store {
     /// Deletes a message, and reports that if it was visible.
     pub(crate) fn delete_message_row(&mut self, row: &MessageRow) -> Result<(), StoreError> {
         if row.is_shown() {
+            self.keep_offering(row)?;
             let id = self.record_erased(row)?;
             self.changes.push(Change::Deleted(self.db.identity(row.conversation)?, id));
             self.erase_traces(row.row)?;
             self.conversations.forget(row.conversation);
+            self.has_erased = true;
+        } else if self.db.attachment_name(row.row)?.is_some() {
+            self.delete_attachment(row.row)?;
             self.has_erased = true;
         }
         self.delete_row(row)
@@ -144,6 +148,9 @@ impl Store {
             Ok((row.get(0)?, Direction::of_column(row.get(1)?)?))
         })?;
         for &(row, direction) in &found {
+            if let Some(message) = self.db.message_with_file(row)? {
+                self.keep_offering(&message)?;
+            }
             self.erase_traces(row)?;
             self.delete_finished_row(row, direction)?;
         }

@@ -56,6 +56,7 @@ pub fn row_again(kind: u8, bytes: &[u8]) -> Option<Zeroizing<Vec<u8>>> {
         18 => rows::consent(rows::read_consent(bytes).ok()?),
         19 => rows::open_invites(&rows::read_open_invites(bytes).ok()?),
         20 => rows::off_grid_state(&rows::read_off_grid_state(bytes).ok()?),
+        21 => rows::partings(&rows::read_partings(bytes).ok()?),
         _ => return None,
     })
 }

@@ -46,6 +46,7 @@ pub mod fuzzing;
 mod history;
 mod ids;
 mod messages;
+mod offers;
 mod order;
 mod positions;
 mod put_messages;

@@ -104,6 +104,27 @@ impl Store {
         id: MessageId,
         fixed: Fixed,
     ) -> Result<i64, StoreError> {
+        self.insert_row(conversation, id, fixed, false)
+    }
+
+    /// Stores an outgoing message that is not shown, whatever its type. Returns its row.
+    pub(crate) fn put_hidden(
+        &mut self,
+        conversation: i64,
+        message: &OutgoingMessage,
+    ) -> Result<i64, StoreError> {
+        let fixed = Fixed::Outgoing(OutgoingFixed::of(message));
+        let row = self.insert_row(conversation, message.message_id, fixed, true)?;
+        self.put_progress(row, conversation, message).map(|()| row)
+    }
+
+    fn insert_row(
+        &mut self,
+        conversation: i64,
+        id: MessageId,
+        fixed: Fixed,
+        is_hidden: bool,
+    ) -> Result<i64, StoreError> {
         let (direction, number, by) = match &fixed {
             Fixed::Incoming(fixed) => (Direction::Incoming, None, Author::of_incoming(fixed)),
             Fixed::Outgoing(fixed) => (
@@ -114,7 +135,7 @@ impl Store {
         };
         let message = OpenedRow { id, annotations: Annotations::default(), fixed };
         let (row, body_type) = (self.db.next_message_row()?, message.body_type());
-        let is_shown = body_type.properties().shown;
+        let is_shown = body_type.properties().shown && !is_hidden;
         let aad = message_aad(row, conversation, direction, is_shown.into(), number);
         let plaintext = message.plaintext()?;
         let (nonce, sealed) = aad.seal_detached(&self.db.key, &mut *self.entropy, &plaintext);

@@ -19,8 +19,8 @@ use crate::evidence::Proofs;
 use crate::messages::{Direction, Fixed, MessageRow, message_columns, seen_aad, unopened_aad};
 use crate::sealed_column::{ColumnAad, Table};
 use crate::store::{
-    ADOPTED, CARD_OWED, CARDS, EXPOSED, INVITES, KNOWN_UNTIL, RELAY_EPOCHS, RELAYS, RESTORED,
-    Store, meta, meta_aad,
+    ADOPTED, CARD_OWED, CARDS, EXPOSED, INVITES, KNOWN_UNTIL, PARTINGS, RELAY_EPOCHS, RELAYS,
+    RESTORED, Store, meta, meta_aad,
 };
 use crate::{actions, rows, timers};
 
@@ -409,6 +409,11 @@ impl Read for Store {
         &self,
     ) -> Result<Vec<(IdentityKey, tortalk_records::OffGridState)>, StoreError> {
         self.read_contact_meta()
+    }
+
+    fn partings(&self) -> Result<Vec<tortalk_records::Parting>, StoreError> {
+        let Some(sealed) = meta(&self.db, PARTINGS)? else { return Ok(Vec::new()) };
+        meta_aad(PARTINGS).open(&self.db.key, &sealed, rows::read_partings)
     }
 
     fn open_invites(&self) -> Result<Vec<tortalk_records::OpenInvite>, StoreError> {

@@ -22,8 +22,8 @@ use crate::put_messages::is_receipt;
 use crate::rows::{self, IncomingState, OutgoingState};
 use crate::schema::SCHEMA;
 use crate::store::{
-    ADOPTED, CARD_OWED, CARDS, EXPOSED, ID_KEY, INVITES, KNOWN_UNTIL, PROOFS_DELETED_UP_TO,
-    RELAY_EPOCHS, RELAYS, RESTORED, STORE, Store, meta, meta_aad,
+    ADOPTED, CARD_OWED, CARDS, EXPOSED, ID_KEY, INVITES, KNOWN_UNTIL, PARTINGS,
+    PROOFS_DELETED_UP_TO, RELAY_EPOCHS, RELAYS, RESTORED, STORE, Store, meta, meta_aad,
 };
 use crate::timers;
 use crate::upgrade::{self, KeyCheck};
@@ -158,6 +158,7 @@ impl Store {
             CARD_OWED,
             EXPOSED,
             INVITES,
+            PARTINGS,
             RESTORED,
             PROOFS_DELETED_UP_TO,
         ] {

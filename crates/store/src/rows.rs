@@ -35,7 +35,9 @@ pub(crate) use messages::{
     incoming_type, outgoing, outgoing_state, read_incoming, read_incoming_state, read_outgoing,
     read_outgoing_state,
 };
-pub(crate) use reach::{off_grid_state, open_invites, read_off_grid_state, read_open_invites};
+pub(crate) use reach::{
+    off_grid_state, open_invites, partings, read_off_grid_state, read_open_invites, read_partings,
+};
 
 /// The version of every layout in this file.
 const ROW_LAYOUT: u8 = 1;

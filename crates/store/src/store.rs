@@ -401,6 +401,8 @@ pub(crate) const KNOWN_UNTIL: &str = "key known until";
 pub(crate) const EXPOSED: &str = "exposed";
 /// The time at which the profile was last found to be a copy.
 pub(crate) const RESTORED: &str = "restored";
+/// The deletions that are under way to former contacts.
+pub(crate) const PARTINGS: &str = "partings";
 /// The open Tor invites.
 pub(crate) const INVITES: &str = "invites";
 

@@ -49,6 +49,18 @@ impl Store {
         })
     }
 
+    /// Starts a running timer again in the open transaction, because the message's file is still
+    /// arriving.
+    ///
+    /// # Errors
+    /// See [`Store::apply`].
+    pub fn restart_timer(&mut self, id: &MessageId, at: UnixMillis) -> Result<(), StoreError> {
+        let restart = "UPDATE timer SET expires_at = ?2 + seconds * 1000
+            WHERE message = ?1 AND expires_at IS NOT NULL";
+        let Some(row) = self.db.any_message(id)? else { return Ok(()) };
+        self.change(|store| store.db.execute(restart, (row.row, addable(at))).map(drop))
+    }
+
     pub(crate) fn start_timer(&mut self, id: &MessageId, at: UnixMillis) -> Result<(), StoreError> {
         if let Some(row) = self.db.any_message(id)?
             && self.start_timer_of(row.row, at)?

@@ -74,7 +74,17 @@ impl Folder {
     /// Removes a file. Its key is gone by then, so it is not overwritten.
     // req: ATT-09
     pub(crate) fn erase(&self, name: StorageName) {
+        attachments::remove_part(&self.profile, name);
         remove(&self.path(name));
+    }
+
+    /// Records where a partial file is about to be created, so that it is found after a crash.
+    pub(crate) fn record_part(&self, name: StorageName, folder: &Path) -> io::Result<()> {
+        attachments::record_part(&self.profile, name, folder)
+    }
+
+    pub(crate) fn forget_part(&self, name: StorageName) {
+        attachments::forget_part(&self.profile, name);
     }
 
     /// Removes the files of a run that ended between a deletion and [`Self::erase`], or before a
@@ -83,7 +93,8 @@ impl Folder {
         &self,
         known: impl FnOnce() -> Result<Vec<StorageName>, E>,
     ) -> Result<(), E> {
-        let present = attachments::list(&self.profile).unwrap_or_default();
+        let mut present = attachments::list(&self.profile).unwrap_or_default();
+        present.extend(attachments::list_parts(&self.profile));
         if !present.is_empty() {
             let known = BTreeSet::from_iter(known()?);
             present.into_iter().filter(|name| !known.contains(name)).for_each(|n| self.erase(n));

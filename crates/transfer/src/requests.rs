@@ -13,7 +13,9 @@ use tokio::sync::{Semaphore, oneshot};
 use tortalk_api::protocol::{ErrorKind, FILE_PART_BYTES_MAX, Request, RequestError, Response};
 use tortalk_engine::files::{FileInput, LocatedFile};
 use tortalk_files::name;
+use tortalk_profile::entropy::OsEntropy;
 use tortalk_records::Attachment;
+use tortalk_records::StorageName;
 use zeroize::Zeroizing;
 
 use crate::Transfers;
@@ -119,7 +121,14 @@ impl Requests {
         let is_cancelled = Arc::clone(&cancel.0);
         let saving = self.context.blocking(move || {
             profile.check_space(Some(&folder), size)?;
-            disk::save(&content, (&folder, &name), &is_cancelled)
+            let unique = StorageName(tortalk_model::entropy::array(&mut OsEntropy));
+            // Saving elsewhere must also work when the profile's disk is full.
+            if let Err(error) = profile.record_part(unique, &folder) {
+                tracing::debug!(%error, "cannot record a partial file");
+            }
+            let saved = disk::save(&content, (&folder, &name, unique), &is_cancelled);
+            profile.forget_part(unique);
+            saved
         });
         let path = saving.await.map_err(|error| read_failed("the file was not saved", &error))?;
         Ok(Response::Saved { path: path.display().to_string() })

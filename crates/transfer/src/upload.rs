@@ -6,7 +6,7 @@ use std::time::Duration;
 use tokio::sync::watch;
 use tokio::time::Instant;
 use tortalk_api::protocol::{FileRoute, FileWait};
-use tortalk_engine::files::{Progress, Support, TransferEvent};
+use tortalk_engine::files::{Progress, Support, TransferEvent, blob_expiry};
 use tortalk_files::{Layout, PieceCipher, ReportState};
 use tortalk_keys::relay::RelayAddress;
 use tortalk_model::Backoff;
@@ -20,8 +20,6 @@ use crate::task::{Retry, Task};
 
 /// The time without a link after which the upload starts.
 const UPLOAD_AFTER: Duration = Duration::from_secs(10);
-/// The lifetime that is requested for a blob. A relay may grant less.
-const BLOB_LIFETIME: Duration = Duration::from_secs(14 * 24 * 3600);
 /// The interval at which the recipient's progress on a link is stored.
 const CHECKPOINT_INTERVAL: Duration = Duration::from_secs(5);
 /// A transfer on a link is shown as waiting after this long without a request.
@@ -205,8 +203,7 @@ impl Sender {
         let (key, count) = (job.contents.key(), job.record.layout.pieces());
         let token = WriteToken::from_bytes(*key.write_token(&relay.key(), &job.record.salt));
         let drop_hash = DropToken::from_bytes(*key.drop_token(&relay.key())).hash();
-        let (blob_id, expires) =
-            (token.blob_id(), context.clock.wall().saturating_add(BLOB_LIFETIME));
+        let (blob_id, expires) = (token.blob_id(), blob_expiry(context.clock.wall()));
         let cipher = Arc::new(PieceCipher::new(key.blob_key(&relay.key())));
         let store = {
             let (folder, job) = (context.folder.clone(), Arc::clone(&job));

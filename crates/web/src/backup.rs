@@ -4,7 +4,8 @@ use std::io::{self, Read};
 use std::path::Path;
 
 use tortalk_profile::backup::{
-    BackupError, BackupReader, FormatError, Part, ProfileParts, mark_as_restored,
+    BackupError, BackupReader, FormatError, LostFile, Outbox, Part, ProfileParts, Unsent,
+    find_lost_files, mark_as_restored,
 };
 use tortalk_profile::{Argon2Cost, Passphrase};
 use tortalk_records::{SEALED_PIECE_BYTES, StorageName};
@@ -30,6 +31,19 @@ impl Page {
         open: &OpenAttachment<'_>,
         output: impl io::Write,
     ) -> Result<(), Failure> {
+        self.back_up_checked(passphrase, open, output).map(drop)
+    }
+
+    /// Like [`Self::back_up`], and returns the attachments that are missing or damaged.
+    ///
+    /// # Errors
+    /// As [`Self::back_up`].
+    pub fn back_up_checked(
+        &self,
+        passphrase: String,
+        open: &OpenAttachment<'_>,
+        output: impl io::Write,
+    ) -> Result<Vec<LostFile>, Failure> {
         let passphrase = nonempty(passphrase)?;
         let mut parts = ProfileParts::default();
         parts.has_passphrase = self.records.profile_state() == ProfileState::Protected;
@@ -38,14 +52,14 @@ impl Page {
                 parts.files.extend(self.records.get(&name)?.map(|bytes| (name, bytes)));
             }
         }
-        let snapshot = self.snapshot();
+        let snapshot = self.snapshot(open);
         self.records.truncate_file(SNAPSHOT, 0);
-        let (database, names) = snapshot?;
+        let Snapshot { database, names, lost } = snapshot?;
         let attachment = |name| open(name).map(|(length, content)| (name, length, content));
         parts.attachments = names.into_iter().filter_map(attachment).collect();
         parts.database = database;
         let protection = (&passphrase, Argon2Cost::DEFAULT);
-        parts.write(output, protection, self.io.now().wall).map_err(failure)
+        parts.write(output, protection, self.io.now().wall).map(|()| lost).map_err(failure)
     }
 
     /// Restores a backup into an empty browser, and starts the profile. A page has no Tor, so a
@@ -58,6 +72,20 @@ impl Page {
         source: impl Read,
         passphrase: String,
         without_tor: bool,
+    ) -> Result<(), Failure> {
+        self.restore_reviewed(source, passphrase, without_tor, &Outbox::Send)
+    }
+
+    /// Like [`Self::restore`], with a choice about undelivered messages.
+    ///
+    /// # Errors
+    /// Also `unreviewed`, whose message is a JSON list of them.
+    pub fn restore_reviewed(
+        &mut self,
+        source: impl Read,
+        passphrase: String,
+        without_tor: bool,
+        outbox: &Outbox,
     ) -> Result<(), Failure> {
         self.build_profile(|page| {
             let reader = BackupReader::new(source, Path::new("backup")).map_err(failure)?;
@@ -76,7 +104,19 @@ impl Page {
                 return Err(Failure::new("needs_tor", "this profile has Safety on"));
             }
             settings.turn_safety_off().map_err(Failure::damaged)?;
-            mark_as_restored(&mut page.open_store(DATABASE)?.1).map_err(Failure::damaged)?;
+            let (_, mut store) = page.open_store(DATABASE)?;
+            mark_as_restored(&mut store).map_err(Failure::damaged)?;
+            let unsent = outbox.apply(&mut store, summary.created).map_err(Failure::damaged)?;
+            drop(store);
+            if *outbox == Outbox::Review && !unsent.is_empty() {
+                let line = |one: Unsent| {
+                    serde_json::json!([one.message_id.to_string(), one.to, one.summary])
+                };
+                return Err(Failure::new(
+                    "unreviewed",
+                    serde_json::Value::from_iter(unsent.into_iter().map(line)),
+                ));
+            }
             if summary.had_passphrase {
                 page.records.protect(Some(&passphrase))?;
             }
@@ -84,8 +124,7 @@ impl Page {
         })
     }
 
-    /// Returns the database without its disappearing messages, and the attachments that it names.
-    fn snapshot(&self) -> Result<(Vec<u8>, Vec<StorageName>), Failure> {
+    fn snapshot(&self, open: &OpenAttachment<'_>) -> Result<Snapshot, Failure> {
         let read = |file| {
             let mut bytes = vec![0; self.records.file_size(file) as usize];
             self.records.read_file(file, 0, &mut bytes).then_some(bytes).ok_or(Damaged)
@@ -93,9 +132,17 @@ impl Page {
         self.records.write_file(SNAPSHOT, 0, &read(DATABASE)?);
         let (_, mut store) = self.open_store(SNAPSHOT)?;
         let names = store.delete_timed_messages().and_then(|()| store.file_names());
+        let lost = find_lost_files(&store, |name| Some(open(name)?.1)).map_err(Failure::damaged)?;
         drop(store);
-        Ok((read(SNAPSHOT)?, names.map_err(Failure::damaged)?))
+        Ok(Snapshot { database: read(SNAPSHOT)?, names: names.map_err(Failure::damaged)?, lost })
     }
+}
+
+/// The database without its disappearing messages, and the attachments that it names.
+struct Snapshot {
+    database: Vec<u8>,
+    names: Vec<StorageName>,
+    lost: Vec<LostFile>,
 }
 
 /// Cuts attachments into pieces, and writes the database.

@@ -3,6 +3,8 @@
 use std::io::{self, Read};
 
 use tortalk_model::{MonoMillis, Now, UnixMillis};
+use tortalk_profile::backup::{Outbox, list_lost_files};
+use tortalk_profile::strength::{self, Strength};
 use tortalk_records::StorageName;
 use wasm_bindgen::prelude::*;
 
@@ -100,23 +102,41 @@ impl Engine {
     }
 
     #[wasm_bindgen(js_name = backUp)]
-    pub fn back_up(&self, passphrase: String, blobs: &Blobs) -> Result<(), String> {
+    pub fn back_up(&self, passphrase: String, blobs: &Blobs) -> Result<String, String> {
         let open = |name: StorageName| {
             let reader = BlobReader { blobs, name: name.to_string(), offset: 0 };
             Some((blobs.size(&reader.name)? as u64, Box::new(reader) as Box<dyn Read>))
         };
-        self.page.back_up(passphrase, &open, BlobWriter(blobs)).map_err(Failure::into_json)
+        let lost = self.page.back_up_checked(passphrase, &open, BlobWriter(blobs));
+        lost.map(|lost| list_lost_files(&lost)).map_err(Failure::into_json)
     }
 
-    /// Restores the blob `backup`.
+    /// Returns a generated passphrase if this one is easy to guess.
+    #[wasm_bindgen(js_name = betterPassphrase)]
+    pub fn better_passphrase(&self, typed: &str) -> Option<String> {
+        (strength::estimate(typed) == Strength::Weak)
+            .then(|| String::clone(&strength::generate(&mut tortalk_profile::entropy::OsEntropy)))
+    }
+
+    /// Restores the blob `backup`. `send` has the ids that the user has chosen after a review.
     pub fn restore(
         &mut self,
         passphrase: String,
         without_tor: bool,
+        send: Option<Vec<String>>,
         blobs: &Blobs,
     ) -> Result<(), String> {
         let source = BlobReader { blobs, name: "backup".to_owned(), offset: 0 };
-        self.page.restore(source, passphrase, without_tor).map_err(Failure::into_json)
+        let parse = |id: &String| {
+            Some(tortalk_model::MessageId::from_bytes(
+                data_encoding::HEXLOWER.decode(id.as_bytes()).ok()?.try_into().ok()?,
+            ))
+        };
+        let outbox = send
+            .map_or(Outbox::Review, |ids| Outbox::SendOnly(ids.iter().filter_map(parse).collect()));
+        self.page
+            .restore_reviewed(source, passphrase, without_tor, &outbox)
+            .map_err(Failure::into_json)
     }
 
     pub fn request(&mut self, line: &str) {

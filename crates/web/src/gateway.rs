@@ -1,7 +1,10 @@
 //! The page's WebSocket to its gateway.
 
+use std::net::SocketAddrV4;
+
 use core::time::Duration;
 
+use tortalk_model::InstanceId;
 use tortalk_model::{Backoff, IdentityKey};
 use tortalk_wire::gateway::{
     GATEWAY_VERSION, GatewayMessage, INITIAL_CREDIT_BYTES, JoinRefusal, SECRET_BYTES,
@@ -32,6 +35,8 @@ pub(crate) struct Gateway {
     address: GatewayAddress,
     socket: Option<Socket>,
     is_joined: bool,
+    /// The host's address and instance id. The first hint after `Welcome` names them.
+    host: Option<(SocketAddrV4, InstanceId)>,
     retry: Retry,
     /// Bytes of stream data for which no credit has been returned.
     consumed: u32,
@@ -40,7 +45,7 @@ pub(crate) struct Gateway {
 impl Gateway {
     pub(crate) fn new(io: &Io, address: GatewayAddress) -> Self {
         let (io, retry) = (io.clone(), Retry::default());
-        Self { io, address, socket: None, is_joined: false, retry, consumed: 0 }
+        Self { io, address, socket: None, is_joined: false, host: None, retry, consumed: 0 }
     }
 
     pub(crate) fn wake(&mut self) {
@@ -73,15 +78,21 @@ impl Gateway {
     ) -> Option<GatewayEvent<'a>> {
         self.socket.as_mut().filter(|own| own.id == socket)?.record_message();
         let state = match bytes.and_then(|bytes| GatewayMessage::parse(bytes).ok()) {
-            Some(GatewayMessage::Welcome(host)) if !self.is_joined => {
+            Some(GatewayMessage::Welcome(_)) if !self.is_joined => {
                 (self.is_joined, self.retry) = (true, Retry::default());
-                self.report("up", Some(host));
+                self.host = None;
+                self.report("up", None);
                 return Some(GatewayEvent::Joined);
             }
             Some(GatewayMessage::Refused(JoinRefusal::Secret)) => "refused",
             Some(GatewayMessage::Refused(JoinRefusal::Version)) => "outdated",
             Some(GatewayMessage::Refused(_)) => "full",
             Some(message) => {
+                if let GatewayMessage::Heard(address, Some(instance)) = message
+                    && self.host.is_none_or(|(known, _)| known == address)
+                {
+                    self.host = Some((address, instance));
+                }
                 if let GatewayMessage::Data(_, bytes) = message {
                     self.return_credit(bytes.len() as u32);
                 }
@@ -91,6 +102,13 @@ impl Gateway {
         };
         self.disconnect(state);
         Some(GatewayEvent::Lost)
+    }
+
+    /// Names the host to the front end once a link has proved its identity.
+    pub(crate) fn on_link(&self, address: SocketAddrV4, instance: InstanceId, peer: IdentityKey) {
+        if self.host.is_some_and(|host| (host.0.ip(), host.1) == (address.ip(), instance)) {
+            self.report("up", Some(peer));
+        }
     }
 
     fn return_credit(&mut self, bytes: u32) {

@@ -76,8 +76,14 @@ impl Links {
         match address {
             SocketAddr::V4(address) if self.send(GatewayMessage::Open(id, address)) => {
                 let now = self.io.now().mono;
-                let mut link = Link::initiator(self.me.clone(), AUTH_TIMEOUT, now, &mut OsEntropy)
-                    .with_succession(&self.acquaintances);
+                let mut link = Link::hybrid(
+                    Role::Initiator,
+                    self.me.clone(),
+                    AUTH_TIMEOUT,
+                    now,
+                    &mut OsEntropy,
+                )
+                .with_succession(&self.acquaintances);
                 if audience == Audience::Contacts {
                     link = link.shown_to(Arc::clone(&self.acquaintances));
                 }
@@ -169,8 +175,13 @@ impl Links {
         {
             self.end(oldest, None, inputs);
         }
-        let link =
-            Link::responder(self.me.clone(), AUTH_TIMEOUT, self.io.now().mono, &mut OsEntropy);
+        let link = Link::hybrid(
+            Role::Responder,
+            self.me.clone(),
+            AUTH_TIMEOUT,
+            self.io.now().mono,
+            &mut OsEntropy,
+        );
         self.insert(id, address, link.known_to(&self.acquaintances, &mut OsEntropy));
     }
 
@@ -194,6 +205,9 @@ impl Links {
         }
         if let Some(peer) = connection.take_peer() {
             let (identity, role) = (*stream.peer.insert(peer.identity), connection.link().role());
+            if let Some(gateway) = &self.gateway {
+                gateway.on_link(stream.address, peer.instance_id, identity);
+            }
             let statements = connection.link().peer_statements().to_vec();
             if !statements.is_empty() {
                 inputs.push_back(EngineInput::Mesh(Input::Succession { identity, statements }));

@@ -186,7 +186,8 @@ impl Case {
     pub fn plan(&self) -> Plan {
         let times = (0..).map(|number| Moment(FIRST_EVENT_MS + number * EVENT_INTERVAL_MS));
         let incidents = times.zip(self.steps.iter().copied().map(Incident::Life)).collect();
-        self.route.plan(1, 2, incidents)
+        let has_third = self.steps.iter().any(|step| step.contact == names::THIRD_USER);
+        self.route.plan(1, 2 + usize::from(has_third), incidents)
     }
 }
 
@@ -330,6 +331,31 @@ pub fn plan(seed: u64) -> Plan {
         plan.heal_at = plan.heal_at + FAILURES_FADE_MS;
     }
     plan
+}
+
+/// Returns every ordered triple of life events, each with random actors and a random route. Half of
+/// the blocks and removals concern a third user, which changes the mailbox that the other one
+/// knows.
+pub fn triples() -> Vec<Case> {
+    let (events, mut dice) = (LifeEvent::value_variants(), SimRng::new(3));
+    let case = |number: usize| {
+        let step = |place| {
+            let (event, actor) =
+                (events[number / events.len().pow(place) % events.len()], dice.index(2));
+            let is_third =
+                matches!(event, LifeEvent::Block | LifeEvent::Remove) && dice.chance(500);
+            let contact = if is_third { names::THIRD_USER } else { 1 - actor };
+            LifeStep {
+                actor,
+                contact,
+                event: Event::Life(event),
+                presence: *dice.pick(Presence::value_variants()),
+                target: None,
+            }
+        };
+        Case { steps: (0..3).map(step).collect(), route: *dice.pick(&Route::GENERAL) }
+    };
+    (0..events.len().pow(3)).map(case).collect()
 }
 
 #[cfg(test)]

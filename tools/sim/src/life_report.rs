@@ -86,8 +86,14 @@ fn select(arguments: &Arguments) -> Vec<Run> {
     let mut runs: Vec<Run> = match &arguments.pairs {
         Some(filter) => {
             let filter = filter.as_deref().unwrap_or_default();
-            let cases =
-                if arguments.actions { actions::pairs() } else { life::pairs() }.into_iter();
+            let cases = if arguments.actions {
+                actions::pairs()
+            } else if arguments.triples {
+                life::triples()
+            } else {
+                life::pairs()
+            }
+            .into_iter();
             cases.filter(|case| case.to_string().contains(filter)).map(Run::Case).collect()
         }
         None => arguments.seed_range().map(|seed| arguments.run_of(seed)).collect(),

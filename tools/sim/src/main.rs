@@ -74,6 +74,9 @@ struct Arguments {
     /// Run every ordered pair of life events, or the cases whose name contains this text
     #[arg(long, value_name = "TEXT", conflicts_with_all = ["seed", "seeds", "from"])]
     pairs: Option<Option<String>>,
+    /// With --pairs: take triples of life events instead
+    #[arg(long, requires = "pairs", conflicts_with = "actions")]
+    triples: bool,
     /// Run one sequence of events, such as relay/bob:new-invite:online/alice:stolen:alone
     #[arg(long, value_name = "CASE")]
     case: Option<Case>,

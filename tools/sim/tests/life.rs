@@ -140,3 +140,14 @@ fn a_new_key_reaches_contacts_over_tor_alone() {
 fn a_sample_of_pairs_passes_over_tor() {
     assert_pass(life::pairs_over_tor().iter().step_by(23).map(of_case));
 }
+
+// req: RLC-34
+#[test]
+fn a_backup_from_before_a_block_does_not_write_to_the_thief() {
+    let case = "relay/alice:block:online:carol/alice:stolen-thief:online/bob:restore:online";
+    let outcome = tortalk_sim::run(&case.parse::<Case>().unwrap().plan(), TraceRetention::Whole);
+    let trace = outcome.trace.unwrap();
+    let (before, after) = trace.split_once("Life(Restore)").unwrap();
+    assert!(before.contains("n3 is a thief") && before.contains("n3 stores t"));
+    assert!(outcome.violation.is_none() && !outcome.was_repaired && !after.contains("n3 stores t"));
+}

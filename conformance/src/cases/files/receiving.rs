@@ -98,6 +98,24 @@ async fn fetched(ctx: &mut Ctx) -> CaseResult {
     expect_state(&mut user.control, offer.message_id, "complete").await
 }
 
+async fn asks_again(ctx: &mut Ctx) -> CaseResult {
+    let (mut user, mut ada) = start(ctx).await?;
+    let offer = Offer::send(ctx, &mut user.control, &mut ada).await?;
+    let mut first = None;
+    for _ in 0..REQUESTS_MAX {
+        let want =
+            offer.next_want(&mut ada).await.map_err(on_link_end("no request after a FileStop"))?;
+        let Some(want) = want else { break };
+        // Requests for later pieces may have been under way.
+        if first == Some(want.first) {
+            return Ok(());
+        }
+        first.get_or_insert(want.first);
+        ada.link.send(&super::unavailable(offer.file_id)).await;
+    }
+    Err(Verdict::Fail("the target does not ask again".to_owned()))
+}
+
 async fn wrong_piece(ctx: &mut Ctx, index: u32) -> CaseResult {
     let (mut user, mut ada) = start(ctx).await?;
     let offer = Offer::send(ctx, &mut user.control, &mut ada).await?;
@@ -140,4 +158,7 @@ pub const SCRIPTS: &[Script] = &[
     script!("file.early-report", "ATT-12",
         "CANCELLED arrives before its manifest. The file is shown as cancelled.",
         early_report).shim(),
+    script!("file.asks-again", "ATT-26",
+        "Ada answers with FileStop. The target asks for those pieces again by itself.",
+        asks_again).shim(),
 ];

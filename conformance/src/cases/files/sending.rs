@@ -51,6 +51,17 @@ async fn fresh_key(ctx: &mut Ctx) -> CaseResult {
     check(first.file_key != second.file_key, || "two files have the same key".to_owned())
 }
 
+async fn wanted_again(ctx: &mut Ctx) -> CaseResult {
+    let (mut user, mut ada) = start(ctx).await?;
+    let file = SentFile::send(ctx, &mut user.control, &mut ada).await?;
+    report(ctx, &mut ada, file.file_id, (1, code::DECLINED)).await?;
+    let all = [1, 0, 0, 0, 0, 0, 0, 0, 5];
+    let body = [&file.file_id[..], &2_u64.to_be_bytes(), &[code::WANT], &all].concat();
+    ada.send(ctx, kind::FILE_REPORT, &body).await?;
+    ada.link.send(&want(file.file_id, 0..1)).await;
+    expect_answer(&mut ada.link, &file.piece(0)).await
+}
+
 async fn served(ctx: &mut Ctx) -> CaseResult {
     let (mut user, mut ada) = start(ctx).await?;
     let (file, unknown) = (SentFile::send(ctx, &mut user.control, &mut ada).await?, [7; 32]);
@@ -85,7 +96,11 @@ async fn not_theirs(ctx: &mut Ctx) -> CaseResult {
 async fn beyond_end(ctx: &mut Ctx) -> CaseResult {
     let (mut user, mut ada) = start(ctx).await?;
     let file = SentFile::send(ctx, &mut user.control, &mut ada).await?;
-    for (pieces, expected) in [(5..6, unavailable(file.file_id)), (4..5, file.piece(4))] {
+    for (pieces, expected) in [
+        (5..6, unavailable(file.file_id)),
+        (4..6, unavailable(file.file_id)),
+        (4..5, file.piece(4)),
+    ] {
         ada.link.send(&want(file.file_id, pieces)).await;
         expect_answer(&mut ada.link, &expected).await?;
     }
@@ -167,4 +182,7 @@ pub const SCRIPTS: &[Script] = &[
         "The user withdraws files. Ada gets a report, and Ben, whose card lacks feature bit 0, \
          gets none.",
         older_program).shim(),
+    script!("file.wanted-again", "ATT-27",
+        "Ada declines a file and then reports WANT. The target serves it.",
+        wanted_again).shim(),
 ];

@@ -183,6 +183,9 @@ pub struct FileMedia {
     /// reach the recipient.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub large_preview: String,
+    /// True to send the file without its location data, or else not at all.
+    #[serde(skip_serializing_if = "core::ops::Not::not")]
+    pub remove_location: bool,
 }
 
 /// The limits that apply to a file for one recipient.

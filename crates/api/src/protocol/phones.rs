@@ -31,6 +31,9 @@ pub struct PhonesLine {
     /// True if another device has connected to this address since the code was made, which shows
     /// that the network and the firewall allow it.
     pub reached: bool,
+    /// The network that is served: its addresses, and its router if that is known.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub network: Option<String>,
 }
 
 /// The states of the gateway.
@@ -49,6 +52,8 @@ pub enum PhonesState {
     Untrusted,
     /// It waits for one of its TCP ports to become free.
     NoPort,
+    /// It waits for the network on which it was switched on.
+    OtherNetwork,
     /// A value unknown to this version.
     #[serde(other)]
     Other,

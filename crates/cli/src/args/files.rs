@@ -15,6 +15,11 @@ pub(crate) struct Attach {
     /// Send pictures unchanged, with their names and metadata such as the location
     #[arg(long, requires = "files")]
     pub(crate) as_file: bool,
+
+    /// Remove the location from videos, raw photos and pictures that are sent as files. A file from
+    /// which it cannot be removed is not sent
+    #[arg(long, requires = "files")]
+    pub(crate) remove_location: bool,
 }
 
 #[derive(Debug, Subcommand)]

@@ -12,10 +12,12 @@ use tortalk_client::system::stop_signal;
 use tortalk_client::time_format::day_and_time;
 use tortalk_node::Clock;
 use tortalk_node::control::client::Client;
+use tortalk_node::entropy::OsEntropy;
 use tortalk_node::profile::backup::{
-    self, BackupError, BackupKey, BackupReader, BackupSource, Existing, Observer, Restored, Step,
-    Summary,
+    self, BackupError, BackupKey, BackupReader, BackupSource, Existing, Observer, Outbox, Restored,
+    Step, Summary, Unsent,
 };
+use tortalk_node::profile::strength;
 use tortalk_node::profile::{Argon2Cost, needs_passphrase};
 
 use crate::args::{Backup, Restore};
@@ -29,6 +31,9 @@ const NOTICEABLE_BYTES: u64 = 8 * 1024 * 1024;
 /// Keeps the output short where each step is a line of its own.
 const PERCENT_STEP: u8 = 10;
 
+const WEAK: &str = "This passphrase is easy to guess, and anyone who guesses it can read the \
+                    backup and act as you. Use several unrelated words.";
+
 pub(crate) fn backup(context: &Context, args: &Backup) -> Result<(), Failure> {
     let (file, existing) = (args.file.as_path(), existing(args.replace));
     refuse_stream(file)?;
@@ -40,7 +45,7 @@ pub(crate) fn backup(context: &Context, args: &Backup) -> Result<(), Failure> {
         (None, Some(_), Some(of_profile)) => of_profile,
         (None, None, _) => {
             require_terminal()?;
-            passphrase::ask_twice("Passphrase for the backup")?
+            improve(context.out, passphrase::ask_twice("Passphrase for the backup")?)?
         }
     };
     let (out, now) = (context.out, Clock::system().wall());
@@ -48,9 +53,17 @@ pub(crate) fn backup(context: &Context, args: &Backup) -> Result<(), Failure> {
         source.write(file, existing, (&passphrase, Argon2Cost::DEFAULT), now, observer)
     })?;
     if out.is_json() {
-        return out.object(&object(file, &summary));
+        let mut object = object(file, &summary);
+        object["weak_passphrase"] = json!(passphrase.is_weak());
+        object["lost"] = lost_json(&summary);
+        return out.object(&object);
     }
-    out.line(&format!("Saved and verified {} ({})", shown(file), size(summary.bytes)))?;
+    let result = if summary.lost.is_empty() { "Saved and verified" } else { "Saved, with losses," };
+    out.line(&format!("{result} {} ({})", shown(file), size(summary.bytes)))?;
+    warn_of_losses(&summary);
+    if passphrase.is_weak() {
+        out.line(&out.paint(Style::Waiting, WEAK))?;
+    }
     out.line(
         "It does not contain disappearing messages, or files outside the profile, such as those \
          over 64 MiB that you have sent.",
@@ -100,17 +113,97 @@ pub(crate) async fn restore(context: &Context, args: &Restore) -> Result<(), Fai
         };
     }
     let own = of_profile.map(|path| passphrase::from_file(path)).transpose()?;
-    let restored = with_progress(out, |observer| {
-        reader.restore(&key, (dir, existing), own.as_ref(), observer)
-    })?;
+    let run = |reader: BackupReader<File>, outbox| {
+        with_progress(out, |observer| {
+            Ok(reader.with_outbox(outbox).restore(&key, (dir, existing), own.as_ref(), observer))
+        })
+    };
+    let outbox = if args.cancel_unsent {
+        Outbox::SendOnly(Vec::new())
+    } else if super::can_ask(out) {
+        Outbox::Review
+    } else {
+        Outbox::Send
+    };
+    let restored = match run(reader, outbox)? {
+        Err(BackupError::Unreviewed(unsent)) => {
+            run(BackupReader::open(file)?, review(out, &unsent)?)?
+        }
+        done => done,
+    }?;
     if out.is_json() {
         let mut object = object(file, &restored.summary);
         object["passphrase"] = json!(restored.has_passphrase);
+        object["lost"] = lost_json(&restored.summary);
+        object["unsent"] = restored.unsent.iter().map(|one| one.message_id.to_string()).collect();
+        object["undone"] = json!(["blocks", "invite", "timers"]);
         object["profile"] = json!(dir.display().to_string());
         object["aside"] = json!(restored.aside.map(|path| path.display().to_string()));
         return out.object(&object);
     }
     print_restored(out, dir, &restored, own.as_ref())
+}
+
+/// Offers a generated passphrase in place of a weak one.
+fn improve(out: Output, typed: Passphrase) -> Result<Passphrase, Failure> {
+    if !typed.is_weak() || !super::can_ask(out) {
+        return Ok(typed);
+    }
+    let strong = strength::generate(&mut OsEntropy);
+    out.line(&out.paint(Style::Waiting, WEAK))?;
+    let question = format!("Use {} instead? Write it down first, with its dashes.", *strong);
+    let is_taken = super::yes_or_no(out, &question)? == Some(true);
+    out.line(if is_taken {
+        "Using the generated passphrase."
+    } else {
+        "Keeping your passphrase."
+    })?;
+    Ok(Passphrase::new(String::clone(&strong)).filter(|_| is_taken).unwrap_or(typed))
+}
+
+/// Asks which undelivered messages are still wanted.
+fn review(out: Output, unsent: &[Unsent]) -> Result<Outbox, Failure> {
+    out.line("These had not arrived when the backup was made. You may have withdrawn them since:")?;
+    for (one, number) in unsent.iter().zip(1..) {
+        out.line(&text::one_line(&format!("{number}. To {}: {}", one.to, one.summary)))?;
+    }
+    loop {
+        let answer =
+            super::ask(out, "Send which of them? [all, none, or numbers] ")?.unwrap_or_default();
+        let chosen =
+            |word: &str| Some(unsent.get(word.parse::<usize>().ok()?.checked_sub(1)?)?.message_id);
+        match answer.as_str() {
+            "" => return Err(BackupError::Cancelled.into()),
+            "a" | "all" => return Ok(Outbox::Send),
+            "n" | "no" | "none" => return Ok(Outbox::SendOnly(Vec::new())),
+            list => {
+                match list.split([' ', ',']).filter(|word| !word.is_empty()).map(chosen).collect() {
+                    Some(ids) => return Ok(Outbox::SendOnly(ids)),
+                    None => output::warn(&format!(
+                        "enter all, none, or numbers from 1 to {}",
+                        unsent.len()
+                    )),
+                }
+            }
+        }
+    }
+}
+
+fn warn_of_losses(summary: &Summary) {
+    if !summary.lost.is_empty() {
+        output::warn(&format!(
+            "the backup lacks these files, which were missing or damaged: {}",
+            backup::list_lost_files(&summary.lost)
+        ));
+    }
+}
+
+fn lost_json(summary: &Summary) -> Value {
+    summary
+        .lost
+        .iter()
+        .map(|file| json!({ "message_id": file.message_id.to_string(), "name": file.name }))
+        .collect()
 }
 
 fn print_restored(
@@ -149,6 +242,18 @@ fn print_restored(
          address --new` if you had replaced your invite. A newer recovery sheet does not match \
          this profile, but keep it: your contacts will not accept a new one in its place.",
     )?;
+    out.line(
+        "Timers for disappearing messages are as they were in the backup until the contact is \
+         reached: check them before you write.",
+    )?;
+    for one in &restored.unsent {
+        let id = one.message_id.to_string();
+        out.line(&text::one_line(&format!(
+            "Message {id:.8} to {} had not arrived, and will be sent.",
+            one.to
+        )))?;
+    }
+    warn_of_losses(&restored.summary);
     out.line(if restored.is_identity_replaced {
         "Your contacts refuse the restored key, so you cannot message each other. Use a newer \
          backup."

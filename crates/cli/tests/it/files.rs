@@ -2,6 +2,7 @@
 
 mod privacy;
 mod profile;
+mod promises;
 
 use std::fs;
 

@@ -57,6 +57,18 @@ impl Outgoing {
         Ok(Self { name, size, source, media: None })
     }
 
+    /// Like [`Self::file`], but [`send`] blanks the file's location data, and fails if it cannot.
+    ///
+    /// # Errors
+    /// As [`Self::file`].
+    pub fn file_without_location(path: &Path) -> Result<Self, FileError> {
+        let mut media = FileMedia::default();
+        media.remove_location = true;
+        // A released node refuses that field, but can send all other files.
+        let media = super::find_location(path)?.has_location().then(|| Box::new(media));
+        Ok(Self { media, ..Self::file(path)? })
+    }
+
     /// Reads a picture, removes its metadata and scales it. Blocks while the worker runs.
     ///
     /// # Errors
@@ -177,43 +189,6 @@ pub fn is_picture(path: &Path) -> bool {
     read_start(path, SNIFF_BYTES).is_ok_and(|start| tortalk_media::sniff(&start).is_some())
 }
 
-/// Returns true if coordinates are found in a photo or video. Blocks while the worker runs. Only
-/// the first [`INPUT_BYTES_MAX`] bytes are searched.
-///
-/// # Errors
-/// [`FileError::Picture`], or those of reading the file.
-pub fn has_location(worker: &Worker, path: &Path) -> Result<bool, FileError> {
-    if !tortalk_media::may_have_location(&read_start(path, SNIFF_BYTES)?) {
-        return Ok(false);
-    }
-    Ok(worker.has_location(&read_start(path, INPUT_BYTES_MAX)?)?)
-}
-
-/// Like [`has_location`], for the file of a message that is to be forwarded.
-///
-/// # Errors
-/// [`FileError::Picture`] or [`FileError::Session`].
-pub async fn message_has_location(
-    session: &Session,
-    worker: &Worker,
-    message_id: &str,
-) -> Result<bool, FileError> {
-    let mut bytes = Vec::new();
-    loop {
-        let part = super::read_part(session, message_id, bytes.len() as u64, false).await?;
-        bytes.extend_from_slice(&part);
-        if !tortalk_media::may_have_location(&bytes) {
-            return Ok(false);
-        }
-        if part.len() < FILE_PART_BYTES_MAX || bytes.len() >= INPUT_BYTES_MAX {
-            break;
-        }
-    }
-    let worker = worker.clone();
-    let search = tokio::task::spawn_blocking(move || worker.has_location(&bytes));
-    Ok(search.await.unwrap_or_else(|error| std::panic::resume_unwind(error.into_panic()))?)
-}
-
 async fn stage(session: &Session, bytes: &[u8]) -> Result<u64, FileError> {
     let (mut rest, mut stage) = (bytes, None);
     loop {
@@ -237,7 +212,7 @@ fn read_start(path: &Path, len: usize) -> Result<Vec<u8>, FileError> {
 }
 
 /// Checks the type first, because opening a named pipe blocks.
-fn open_regular(path: &Path) -> Result<(File, u64), FileError> {
+pub(super) fn open_regular(path: &Path) -> Result<(File, u64), FileError> {
     let metadata = path.metadata().map_err(FileError::io(path))?;
     if !metadata.is_file() {
         return Err(FileError::NotAFile(path.to_owned()));

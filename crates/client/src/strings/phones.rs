@@ -14,6 +14,10 @@ pub const fn obstacle(state: PhonesState) -> Option<&'static str> {
             "phones cannot join yet, because no usable interface has a local IPv4 address: \
              connect to a Wi-Fi, start a hotspot, or choose one with `tortalk phones --interface`"
         }
+        PhonesState::OtherNetwork => {
+            "phones cannot join, because this computer is on another network now: to let them \
+             join here, run `tortalk phones` again"
+        }
         PhonesState::Untrusted => {
             "phones cannot join yet, because Safety is on and this network is not trusted: \
              `tortalk safety trust INTERFACE`"

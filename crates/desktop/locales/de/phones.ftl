@@ -24,3 +24,4 @@ doctor-phones-reached = Ein Telefon hat { $address } erreicht
 doctor-phones-unreached =
     Noch kein Telefon hat { $address } mit diesem Code erreicht
     Lädt die Seite nicht, nutze dasselbe WLAN und erlaube TCP-Port { $port } in der Firewall. Gast- und öffentliche WLANs trennen Geräte oft. Starte dann einen Hotspot auf diesem Computer oder einem Telefon und verbinde alle damit.
+phones-other-network = Dieser Computer ist jetzt in einem anderen Netz. Telefone können hier erst beitreten, wenn es unten gewählt wird.

@@ -24,3 +24,4 @@ doctor-phones-reached = A phone has reached { $address }
 doctor-phones-unreached =
     No phone has reached { $address } with this code yet
     If the page does not load, join the same Wi-Fi and allow TCP port { $port } in the firewall. Guest and public Wi-Fi often isolates devices. Then start a hotspot on this computer or on a phone, and join that with all of them.
+phones-other-network = This computer is on another network now. Phones can join here only after you choose it below.

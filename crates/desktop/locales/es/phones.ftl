@@ -24,3 +24,4 @@ doctor-phones-reached = Un teléfono ha llegado a { $address }
 doctor-phones-unreached =
     Ningún teléfono ha llegado aún a { $address } con este código
     Si la página no carga, usa la misma wifi y permite el puerto TCP { $port } en el cortafuegos. Las wifis públicas y de invitados suelen aislar los dispositivos. En ese caso, crea un punto de acceso en este ordenador o en un teléfono y conéctalos todos a él.
+phones-other-network = Este equipo está ahora en otra red. Los teléfonos solo podrán unirse tras elegirla abajo.

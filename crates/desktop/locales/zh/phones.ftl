@@ -24,3 +24,4 @@ doctor-phones-reached = 已有手机访问 { $address }
 doctor-phones-unreached =
     还没有手机用此二维码访问 { $address }
     如果页面无法加载，请连接同一 Wi-Fi，并在防火墙中允许 TCP 端口 { $port }。访客和公共 Wi-Fi 常会隔离设备，此时请在此电脑或某部手机上开启热点，并让所有设备连接它。
+phones-other-network = 这台电脑现在位于另一个网络。在下方选择它之后，手机才能加入。

@@ -8,7 +8,8 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use tokio::task::JoinHandle;
 use tortalk_client::profiles::{OpenProfileError, Passphrase};
 use tortalk_node::profile::backup::{
-    BackupError, BackupReader, BackupSource, FormatError, Observer, Progress, Restored,
+    BackupError, BackupReader, BackupSource, FormatError, LostFile, Observer, Outbox, Progress,
+    Restored, list_lost_files,
 };
 use tortalk_node::profile::{Argon2Cost, FileError};
 use tortalk_node::{Clock, SqliteError};
@@ -56,7 +57,12 @@ impl BackendLoop {
         let mut observer = observer(sender.clone(), Arc::clone(&self.backups.cancelled));
         self.backups.threads.push(tokio::task::spawn_blocking(move || {
             let status = |status| sender.send(BackendEvent::Backup(BackupEvent::Status(status)));
-            let failed = |error| status(BackupStatus::Failed(to_failure(error)));
+            let failed = |error| {
+                status(match error {
+                    BackupError::Unreviewed(unsent) => BackupStatus::Unreviewed(unsent),
+                    error => BackupStatus::Failed(to_failure(error)),
+                })
+            };
             // The forms do not submit an empty passphrase, which no backup can have.
             let Some(passphrase) = to_passphrase(&job.passphrase) else {
                 failed(BackupError::Format { path: job.file, fault: FormatError::WrongPassphrase });
@@ -71,12 +77,17 @@ impl BackendLoop {
                 let ids = [
                     Some(if is_old_key { "backup-restored-old-key" } else { "backup-restored" }),
                     Some("backup-restored-undone"),
+                    Some("backup-restored-timers"),
                     Some("backup-restored-sheet"),
                     is_protected.then_some("backup-restored-passphrase"),
                     restored.safety_kept.then_some("backup-safety-on"),
                 ];
                 let ids = ids.into_iter().flatten();
-                let line = NoticeText::Several(ids.map(NoticeText::Message).collect());
+                let line = NoticeText::Several(
+                    ids.map(NoticeText::Message)
+                        .chain(losses("backup-lacks-files", &restored.summary.lost))
+                        .collect(),
+                );
                 sender.send(BackendEvent::Backup(BackupEvent::Restored(line)));
                 let _closing = to_self.send(Task::Restored(is_protected.then_some(job.passphrase)));
                 return None;
@@ -85,7 +96,12 @@ impl BackendLoop {
                 BackupSource::open(&dir, to_passphrase(own).as_ref()).map_err(failed).ok()?;
             let (key, now) = ((&passphrase, Argon2Cost::DEFAULT), Clock::system().wall());
             match source.write(&job.file, job.existing, key, now, &mut observer) {
-                Ok(_) => status(BackupStatus::Saved(job.file)),
+                Ok(summary) => status(match losses("backup-saved-with-losses", &summary.lost) {
+                    Some(line) => {
+                        BackupStatus::Failed(BackupFailure { cause: FailureCause::Other, line })
+                    }
+                    None => BackupStatus::Saved(job.file),
+                }),
                 Err(error) => failed(error),
             }
             Some(source)
@@ -101,7 +117,11 @@ fn restore(
 ) -> Result<Restored, BackupError> {
     let reader = BackupReader::open(&job.file)?.with_existing_passphrase(current);
     let key = reader.unlock(passphrase)?;
-    reader.restore(&key, (dir, job.existing), None, observer)
+    let outbox = match &job.kind {
+        JobKind::RestoreReviewed(chosen) => chosen.clone(),
+        _ => Outbox::Review,
+    };
+    reader.with_outbox(outbox).restore(&key, (dir, job.existing), None, observer)
 }
 
 /// Reports each new step and percentage, and stops the job once `cancelled` is set.
@@ -121,6 +141,10 @@ fn observer(
             ControlFlow::Continue(())
         }
     }
+}
+
+fn losses(id: &'static str, lost: &[LostFile]) -> Option<NoticeText> {
+    (!lost.is_empty()).then(|| NoticeText::detailed(id, list_lost_files(lost)))
 }
 
 fn to_failure(error: BackupError) -> BackupFailure {
@@ -163,6 +187,7 @@ fn to_failure(error: BackupError) -> BackupFailure {
         BackupError::File(FileError::Unwritable { path, fault: SqliteError::Full }) => {
             at("error-disk-full", path)
         }
+        BackupError::FilesLost(lost) => NoticeText::detailed("backup-kept", list_lost_files(&lost)),
         BackupError::Cancelled => NoticeText::Message("backup-cancelled"),
         error => NoticeText::detailed("backup-failed", error),
     };

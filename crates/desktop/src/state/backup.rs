@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use tortalk_node::profile::backup::{Existing, Step};
+use tortalk_node::profile::backup::{Existing, Outbox, Step, Unsent};
 
 use super::{
     Effect, Notes, NoticeScope, Page, ProfileStage, RecoveryOutcome, Reminder, Secret, State,
@@ -30,8 +30,10 @@ pub enum BackupStatus {
     Running(Option<(Step, u8)>),
     /// A backup was saved to this file and verified.
     Saved(PathBuf),
-    /// It failed, and changed nothing.
+    /// It failed and changed nothing, or the saved backup lacks files.
     Failed(BackupFailure),
+    /// The restore waits until the user has chosen which of these are sent.
+    Unreviewed(Vec<Unsent>),
 }
 
 /// A failed backup or restore.
@@ -78,6 +80,8 @@ pub enum JobKind {
     Save(Secret),
     /// Restore into the profile's folder, and open the profile.
     Restore,
+    /// The same, after the user has reviewed the outbox.
+    RestoreReviewed(Outbox),
 }
 
 /// A user action on the backup and restore forms.

@@ -23,7 +23,8 @@ impl State {
     /// Forgets the previous node's gateway. Returns the request that switches it on again if that
     /// node was closed only to change the passphrase or the recovery code.
     pub(super) fn reset_phones(&mut self) -> Option<Effect> {
-        let was_on = std::mem::take(&mut self.phones).state != PhonesState::Off;
+        // Repeating the request would share with whatever network is there now.
+        let was_on = std::mem::take(&mut self.phones).state == PhonesState::On;
         if !(was_on && self.is_changing_profile()) {
             self.phones_request = None;
         }

@@ -29,7 +29,6 @@ mod relays;
 mod safety;
 mod setting_id;
 mod storage;
-mod strength;
 
 pub use erase::confirm_erase;
 pub use invite::confirm_new_invite;

@@ -146,7 +146,7 @@ fn metadata_is_not_said_to_be_removed_from_a_file_that_is_sent_unchanged() {
     attach(&mut alice, &photo(home.path().join("IMG_1.jpg")));
     alice.wait_for("Location and other metadata are removed");
     attach(&mut alice, &write(home.path().join("scan.tiff"), 1_000));
-    alice.wait_for("with any metadata: 1 of the files, starting with scan.tiff");
+    alice.wait_for("that is found: 1 of the files, starting with scan.tiff");
     assert!(!alice.shows("Location and other metadata are removed"));
 }
 
@@ -172,8 +172,8 @@ fn a_picture_that_cannot_be_converted_returns_to_the_composer_with_its_caption()
 fn a_pasted_picture_that_cannot_be_converted_is_not_said_to_be_sendable_as_a_file() {
     let home = tempfile::tempdir().expect("a folder");
     let (mut alice, _bob) = chat(home.path());
-    alice.send_input(Event::PasteImage(Arc::new(ColorImage::filled([20_000, 1], Color32::RED))));
-    alice.wait_for("Picture, 20000 × 1");
+    alice.send_input(Event::PasteImage(Arc::new(ColorImage::filled([70_000, 1], Color32::RED))));
+    alice.wait_for("Picture, 70000 × 1");
     alice.click("Send");
     alice.wait_for("Save it as a file, and attach that. Details");
     assert!(!alice.shows("Send as file"));

@@ -67,10 +67,14 @@ fn the_code_is_not_shown_after_the_node_has_restarted() {
 #[test]
 fn sharing_outlasts_a_passphrase_change_but_not_a_lock() {
     let change = Action::ChangePassphrase { old: None, new: None };
-    for (action, is_resumed) in [(change, true), (Action::Lock, false)] {
+    for (action, phones, is_resumed) in [
+        (change.clone(), PhonesState::On, true),
+        (change, PhonesState::OtherNetwork, false),
+        (Action::Lock, PhonesState::On, false),
+    ] {
         let mut state = populated_state();
         state.handle_action(Action::Phones(PhonesAction::UseInterface("eth0".into())));
-        state.phones.state = PhonesState::NoNetwork;
+        state.phones.state = phones;
         state.handle_action(action);
         let effects = state.handle_event(BackendEvent::Opened { shared: false });
         let again = Request::SetPhones { on: true, interface: Some("eth0".into()), renew: false };

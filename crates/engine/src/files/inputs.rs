@@ -121,6 +121,7 @@ impl<D: Driver> Engine<D> {
         use FileStatus::{Active, Complete, Lost, Paused, Removed, Undecided};
         let Some(mut file) = self.core.store.file(name)? else { return Ok(()) };
         let record = &mut file.record;
+        let held = record.held;
         let is_cancelled = record.their_state() == Some(&ReportState::Cancelled);
         let is_withdrawn = record.our_state() == Some(&ReportState::Cancelled);
         // The user or the other side may have changed the record since the service read it.
@@ -165,6 +166,11 @@ impl<D: Driver> Engine<D> {
             }),
             _ => return Ok(()),
         };
+        if file.is_timed && record.role == Role::Recipient && record.held > held {
+            self.wake(batch)?;
+            self.begin(batch)?;
+            self.core.store.restart_timer(&file.message_id, self.driver.now().wall)?;
+        }
         self.store_file_record(batch, file, state)
     }
 }

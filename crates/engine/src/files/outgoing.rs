@@ -4,13 +4,39 @@ use core::ops::Range;
 
 use data_encoding::BASE64;
 use tortalk_api::protocol::{self, ErrorKind, FileMedia, RequestError};
+use tortalk_files::location::Findings;
 use tortalk_files::{Contents, FileKey, FileKind, Manifest, ReportState, name};
+use tortalk_model::UnixMillis;
 use tortalk_model::limits::files::{CAPTION_BYTES_MAX, INLINE_BYTES_MAX};
 
 use super::FileJob;
 
 /// A larger preview would not fit beside inline content, which needs none.
 const INLINE_PREVIEW_BYTES_MAX: usize = 1024;
+
+/// The lifetime that is requested for a blob. A relay may grant less.
+const BLOB_LIFETIME: core::time::Duration = core::time::Duration::from_secs(14 * 24 * 3600);
+
+/// Returns the expiry to request for a blob. An exact time would show the relay our clock's error.
+// req: BLB-29
+pub const fn blob_expiry(now: UnixMillis) -> UnixMillis {
+    now.saturating_add(BLOB_LIFETIME).ceil_to_hour()
+}
+
+/// Returns the findings to apply to a file that is to be sent without its location.
+///
+/// # Errors
+/// If the file could not be read, or some of its location data would remain.
+pub fn location_edits(found: Option<Findings>) -> Result<Findings, RequestError> {
+    let found = found.ok_or_else(|| {
+        RequestError::new(ErrorKind::FileFailed, "the file was not sent: it cannot be read")
+    })?;
+    if !found.is_removable() {
+        let message = "the file was not sent: it may contain location data that cannot be removed";
+        return Err(RequestError::new(ErrorKind::LocationRemains, message));
+    }
+    Ok(found)
+}
 
 /// Builds and validates a manifest whose contents are still empty.
 ///

@@ -2,13 +2,14 @@
 
 use std::path::Path;
 
-use tortalk_api::protocol::{ErrorKind, Request, RequestError};
+use tortalk_api::protocol::{ErrorKind, FileWait, Request, RequestError};
 use tortalk_files::{ReportState, Role};
 use tortalk_model::entropy::Entropy;
 use tortalk_records::{Attachment, FileStatus};
 use tortalk_seal::Content;
 use tortalk_store::{StoreError, StoredFile};
 
+use super::Progress;
 use super::inputs::no_file;
 use crate::requests::PlanError;
 use crate::{Batch, Driver, Engine};
@@ -67,6 +68,13 @@ impl<D: Driver> Engine<D> {
         self.begin(batch)?;
         let mut file =
             self.core.store.claim_file(&entry.message.message_id)?.ok_or_else(no_file)?;
+        let progress = self.transfers.progress(file.record.name);
+        let is_stuck = file.record.held == 0 && !matches!(progress, Some(Progress::Moving { .. }))
+            || file.record.our_state() == Some(&ReportState::DiskFull)
+            || matches!(
+                progress,
+                Some(Progress::Waiting(FileWait::DiskFull | FileWait::DiskError))
+            );
         let entropy = &mut *self.entropy;
         let transition = match (control, file.record.role) {
             (Control::Start(_), _) if file.record.is_inline => Ok(None),
@@ -76,7 +84,7 @@ impl<D: Driver> Engine<D> {
             (_, _) if file.record.is_inline => {
                 Err("a small file travels with its message, so it has no transfer of its own")
             }
-            (_, Role::Recipient) => control_download(&mut file, control, entropy),
+            (_, Role::Recipient) => control_download(&mut file, is_stuck, control, entropy),
             (Control::Start(_), Role::Sender) if file.is_cancelled => {
                 Err("the message was cancelled: forward it to send the file again")
             }
@@ -93,6 +101,7 @@ impl<D: Driver> Engine<D> {
 
 fn control_download(
     file: &mut StoredFile,
+    is_stuck: bool,
     control: Control<'_>,
     entropy: &mut dyn Entropy,
 ) -> Transition {
@@ -106,8 +115,18 @@ fn control_download(
         | (Control::Remove, Undecided | Cancelled | Removed) => Ok(None),
         (Control::Start(_), _) if is_withdrawn => Err("the sender has withdrawn this file"),
         (Control::Start(folder), status) => {
+            let is_begun = matches!(status, Active | Paused);
+            let target = record.path.as_deref().and_then(|path| Path::new(path).parent());
+            // The pieces so far are given up only if their place cannot take the rest.
+            let moves = is_begun
+                && is_stuck
+                && !file.is_timed
+                && folder.is_some_and(|to| target != Some(Path::new(to)));
+            if moves {
+                record.discard_copy(Active, entropy);
+            }
             // A copy outside the profile would outlive the timer.
-            if !matches!(status, Active | Paused) && !file.is_timed {
+            if (moves || !is_begun) && !file.is_timed {
                 let name = tortalk_files::name::sanitize(&file.manifest.name);
                 record.path = folder.map(|to| Path::new(to).join(name).display().to_string());
             }

@@ -81,3 +81,12 @@ fn an_event_that_cannot_be_stored_has_no_effect_until_it_is_repeated() {
     let updates = bench.drain_transfers();
     assert!(matches!(updates[..], [TransferUpdate::Finished(ended)] if ended == name));
 }
+
+// req: BLB-29
+#[test]
+fn a_blobs_expiry_shows_the_clock_only_to_the_hour() {
+    let expiry = |error: u64| {
+        crate::files::blob_expiry(tortalk_model::UnixMillis(1_800_000_000_000 + error))
+    };
+    assert_eq!(expiry(137_000), expiry(3_599_999));
+}

@@ -122,8 +122,8 @@ impl Mesh {
         let is_recipient = link.proved.contains(&mailbox)
             || card.is_some_and(|card| card.contact_mailbox() == Some(mailbox));
         // Never spread our own envelopes to a blocked recipient.
-        let welcome =
-            held.purpose == Purpose::Carried || self.contact_book.is_accepted(&held.contact);
+        let welcome = held.purpose == Purpose::Carried
+            || self.contact_book.may_send(&held.contact, &held.envelope.id());
         if is_recipient || !welcome {
             return false;
         }

@@ -184,6 +184,10 @@ impl Mesh {
         if seq > self.contact_book.own_seq(kind) {
             self.contact_flow.signing.raise_floor(kind, seq);
             self.refresh_own_cards(step);
+            // Contacts have refused the card that we sent them after a restore.
+            if kind == CardKind::Contact && self.contact_flow.restored_at.is_some() {
+                self.contact_flow.send_card_to_all(step);
+            }
         }
         self.contact_flow.clones.mark_all_known(&self.contact_book);
         self.contact_flow.clones.is_older = true;

@@ -343,6 +343,9 @@ impl Mesh {
         if identity == self.me() {
             return Ok(Err(CommandError::Yourself));
         }
+        if blocked {
+            self.start_parting(step, &identity)?;
+        }
         if standing == ContactStatus::Unwanted && self.contact_book.get(&identity).is_none() {
             // Use a placeholder, since a self-chosen name could impersonate a contact.
             let contact = self.new_contact(step, identity, placeholder_name(&identity), standing);

@@ -37,8 +37,7 @@ impl Mesh {
         // req: REQ-01
         if known.card.is_some() {
             if !text.is_empty() {
-                // The length was already validated, so this succeeds.
-                let _queued = self.send_text(step, *identity, text);
+                self.send_or_keep_text(step, *identity, text);
                 self.contact_changed(step, identity);
             }
             return Ok(());
@@ -255,7 +254,7 @@ impl Mesh {
         if let Some(text) = waiting {
             // No request is needed any more, but the text must still be delivered.
             if !text.is_empty() {
-                let _queued = self.send_text(step, *identity, text);
+                self.send_or_keep_text(step, *identity, text);
             }
             self.contact_changed(step, identity);
         }

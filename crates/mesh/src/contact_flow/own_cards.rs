@@ -6,6 +6,7 @@ use tortalk_keys::card::{
     Card, CardDraft, CardKind, ContactPart, MailboxKind, MailboxSigner, SealingKeyEntry,
 };
 use tortalk_keys::{card, name};
+use tortalk_model::limits::CARD_EXT_BYTES_MAX;
 use tortalk_model::limits::relay::CARD_AGAIN_AFTER;
 use tortalk_model::limits::{
     CARD_AHEAD_MAX, FEATURE_ACTIONS, FEATURE_CANCELLATION, FEATURE_DROPS, FEATURE_FILES,
@@ -23,7 +24,9 @@ use crate::store_write::{OwnCardBytes, Write};
 
 /// Maximum random offset between the sequences of our intro and contact cards. Anyone can query a
 /// drop's sequence, which reveals the signing time.
-const SEQ_OFFSET_MAX_MS: u64 = 12 * 3_600_000;
+const SEQ_OFFSET_HOURS_MAX: u64 = 12;
+/// A copy skips at least this many sequences, which is more than the original uses in an hour.
+const COPY_SKIP_MIN: u64 = 1 << 16;
 /// Clocks that differ by more than this disagree on the day.
 const SAME_DAY_MS: u64 = 24 * 3_600_000;
 
@@ -133,10 +136,11 @@ impl Mesh {
         // req: IDN-62
         for kind in KINDS {
             let last = self.contact_book.own_seq(kind);
-            if last.abs_diff(step.now.wall.0) > SAME_DAY_MS {
-                let skipped = u16::from_be_bytes(entropy::array(&mut *self.entropy));
-                self.contact_flow.signing.raise_floor(kind, last.saturating_add(skipped.into()));
-            }
+            let is_dated = !self.doubts_clock(last, step.now);
+            let last = if is_dated { last.max(step.now.wall.ceil_to_hour().0) } else { last };
+            let skipped =
+                COPY_SKIP_MIN + u64::from(u16::from_be_bytes(entropy::array(&mut *self.entropy)));
+            self.contact_flow.signing.raise_floor(kind, last.saturating_add(skipped));
         }
         self.sign_own_cards(step, &KINDS);
     }
@@ -211,15 +215,17 @@ impl Mesh {
         if let Some(last) = last.filter(|last| self.doubts_clock(*last, now)) {
             return last.saturating_add(1);
         }
+        let [hours, skipped] = entropy::array(&mut *self.entropy).map(u64::from);
         // req: IDN-51
         let later = match kind {
-            CardKind::Intro => {
-                u64::from(u32::from_be_bytes(entropy::array(&mut *self.entropy)))
-                    % SEQ_OFFSET_MAX_MS
-            }
+            CardKind::Intro => (1 + hours % SEQ_OFFSET_HOURS_MAX) * 3_600_000,
             _ => 0,
         };
-        card::next_seq(last, UnixMillis(now.wall.0.saturating_add(later)))
+        // The exact time would show a relay our clock's error. The random step keeps two copies of
+        // a profile from signing the same sequence.
+        // req: IDN-63
+        let hour = UnixMillis(now.wall.0.saturating_add(later)).ceil_to_hour();
+        card::next_seq(last, hour).saturating_add(skipped)
     }
 
     /// Returns true if our clock has jumped ahead and others do not confirm it. A card dated now
@@ -231,7 +237,7 @@ impl Mesh {
         let others = self.clocks(now);
         let agree = others.iter().filter(|(_, offset)| offset.unsigned_abs() <= SAME_DAY_MS);
         if others.is_empty() {
-            !self.clock.is_steady(now)
+            !self.clock.is_steady(now, &self.keyring)
         } else {
             agree.count() * 2 < others.len()
         }
@@ -256,8 +262,7 @@ impl Mesh {
     /// Returns true if a newly signed card would have the same contents as `card`.
     fn is_card_current(&self, card: &Card) -> bool {
         let keys = &self.keyring;
-        let (name, ext) = card::spell(self.config.name.trim());
-        let ext = keys.recovery.added_to(&ext);
+        let (name, ext) = self.name_and_ext();
         let published = keys.published(card.kind()).into_iter().map(|key| key.secret.key_id());
         let named = card.sealing_keys().iter().map(|key| envelope::key_id(&key.public[..]));
         let for_contacts = |part: &ContactPart| {
@@ -276,6 +281,15 @@ impl Mesh {
             && card.contact().is_none_or(for_contacts)
     }
 
+    /// With all recovery items there is no room for the name's exact spelling, which matters less.
+    fn name_and_ext(&self) -> (String, Vec<u8>) {
+        let ((name, spelling), recovery) =
+            (card::spell(self.config.name.trim()), &self.keyring.recovery);
+        let whole =
+            Some(recovery.added_to(&spelling)).filter(|ext| ext.len() <= CARD_EXT_BYTES_MAX);
+        (name, whole.unwrap_or_else(|| recovery.added_to(&[])))
+    }
+
     fn sign_card(&self, kind: CardKind, seq: u64) -> Option<Card> {
         let keys = &self.keyring;
         let sealing_key = |key: &SealingKey| {
@@ -284,8 +298,7 @@ impl Mesh {
                 (keys.device_id, key.not_before, key.not_after);
             Some(SealingKeyEntry { device_id, not_before, not_after, public })
         };
-        let (name, ext) = card::spell(self.config.name.trim());
-        let ext = keys.recovery.added_to(&ext);
+        let (name, ext) = self.name_and_ext();
         let draft = CardDraft {
             device_id: keys.device_id,
             seq,
@@ -327,7 +340,7 @@ impl Mesh {
     /// Re-signs cards whose drops are about to expire.
     pub(crate) fn refresh_old_cards<R: Read>(&mut self, step: &mut Step<'_, R>) {
         // req: RLC-07
-        if !self.relays.has_own() || !self.clock.is_steady(step.now) {
+        if !self.relays.has_own() || !self.clock.is_steady(step.now, &self.keyring) {
             return;
         }
         let is_old = |kind: &CardKind| {

@@ -20,6 +20,7 @@ impl Mesh {
         if self.contact_book.get(&identity).is_none() {
             return Ok(Err(CommandError::NotAContact));
         }
+        self.start_parting(step, &identity)?;
         // req: REQ-25
         for message_id in step.store.unfinished(Some(&identity))? {
             let Some(message) = step.outgoing(&message_id)? else { continue };

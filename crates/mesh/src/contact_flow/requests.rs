@@ -135,7 +135,7 @@ impl Mesh {
     /// Deletes requests that have been pending for as long as their senders would retry.
     pub(crate) fn drop_old_requests<R: Read>(&mut self, step: &mut Step<'_, R>) {
         let now = step.now.wall;
-        if !self.clock.is_steady(step.now) {
+        if !self.clock.is_steady(step.now, &self.keyring) {
             return;
         }
         let open = self.contact_book.requests();

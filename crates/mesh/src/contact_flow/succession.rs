@@ -428,7 +428,7 @@ impl Mesh {
                 self.resign_text(step, text, &identity)?;
             }
             if let Some(text) = deferred {
-                let _queued = self.send_text(step, identity, text);
+                self.send_or_keep_text(step, identity, text);
             }
             // The thief may have confirmed texts that never reached us.
             // req: DLV-39

@@ -71,7 +71,7 @@ impl Mesh {
     pub(super) fn apply_body<R: Read>(&mut self, step: &mut Step<'_, R>, opened: &OpenedMessage) {
         if let Body::TimerChange(timer) | Body::TimerState(timer) = opened.body() {
             let sender = opened.sender();
-            let is_new = self.messages.timers.merge(step, sender, *timer);
+            let is_new = self.messages.timers.merge(step, sender, timer.capped(step.now.wall));
             // They may have written it before a restore, and lost it.
             // req: ACT-19
             if is_new

@@ -92,7 +92,7 @@ impl Mesh {
     /// Returns the action that closes `link` if policy rejects it.
     pub(super) fn admission_refusal(&self, link: &Link) -> Option<LinkAction> {
         let identity = link.peer.identity;
-        let contact = self.contact_book.is_accepted(&identity);
+        let contact = self.contact_book.may_link(&identity);
         let by_policy = match link.role {
             // A peer rejected here learns nothing, not even our identity.
             Role::Responder => LinkAction::Drop(link.id),
@@ -103,7 +103,7 @@ impl Mesh {
             return Some(by_policy);
         }
         // req: GSP-04
-        if self.contact_book.is_blocked(&identity) {
+        if self.contact_book.is_blocked(&identity) && !contact {
             return Some(by_policy);
         }
         // req: TOR-42

@@ -126,7 +126,7 @@ impl Mesh {
         // A requester may receive the receipt for their contact request.
         let peer = link.peer.identity;
         let accepted =
-            self.contact_book.is_accepted(&peer) || self.contact_book.request_of(&peer).is_some();
+            self.contact_book.may_link(&peer) || self.contact_book.request_of(&peer).is_some();
         let looks = accepted && link.backlog && link.retry_at.is_none();
         let BacklogBatch { ready, unproved } =
             if looks { self.read_backlog(step, id)? } else { BacklogBatch::default() };
@@ -183,6 +183,11 @@ impl Mesh {
             };
             for envelope_id in &page {
                 if on_its_way.contains(envelope_id) || link.skipped.contains(envelope_id) {
+                    continue;
+                }
+                if self.contact_book.partings.contains_key(&identity)
+                    && !self.contact_book.may_send(&identity, envelope_id)
+                {
                     continue;
                 }
                 let Some(held) = step.envelope(envelope_id)? else { continue };

@@ -120,7 +120,7 @@ impl Mesh {
     /// Schedules a dial to an accepted contact as soon as allowed, with `tries` attempts even if
     /// nothing is pending. Strangers are not tracked, since their number is unbounded.
     fn queue_onion_dial(&mut self, contact: IdentityKey, tries: u8) {
-        if self.contact_book.is_accepted(&contact) {
+        if self.contact_book.may_link(&contact) {
             let tries = if self.links.onions.on_demand { 0 } else { tries };
             self.links.onions.dial_queue.add(contact, tries);
         }
@@ -133,7 +133,7 @@ impl Mesh {
             self.links.onions.dials.reset_all_backoffs();
             self.links.onions.services.clear();
             self.links.invites.restart_dials();
-            for contact in self.contact_book.ids().collect::<Vec<_>>() {
+            for contact in self.contact_book.addressees().collect::<Vec<_>>() {
                 self.update_contact_service(contact);
             }
         }
@@ -205,6 +205,7 @@ impl Mesh {
                     self.update_onion_client(*identity);
                     self.links.onions.dial_queue.forget(identity);
                     self.links.onions.services.remove(identity);
+                    self.queue_onion_dial(*identity, 0);
                     continue;
                 }
                 _ => continue,
@@ -354,6 +355,9 @@ impl Mesh {
 
     /// Returns the onion service in an accepted contact's newest card.
     fn onion_of(&self, contact: &IdentityKey) -> Option<OnionAddress> {
+        if let Some(routes) = self.contact_book.parting_routes(contact) {
+            return routes.onion.clone().filter(|_| self.contact_book.may_link(contact));
+        }
         let known =
             self.contact_book.get(contact).filter(|_| self.contact_book.is_accepted(contact))?;
         known.contact_card()?.contact()?.onion.clone()

@@ -1,5 +1,6 @@
 //! Deleting messages and conversations (spec/actions.md, section 4).
 
+use tortalk_files::ReportState;
 use tortalk_model::limits::CANCELLED_COUNTERS_MAX;
 use tortalk_model::{ChainId, IdentityKey, MessageId};
 use tortalk_records::{NOTE_TO_SELF, Placement};
@@ -28,6 +29,7 @@ impl Mesh {
                 return Ok(Err(CommandError::UnderWay));
             }
             self.take_back(step, &message)?;
+            self.withdraw_file(step, &message, ReportState::Cancelled);
             self.announce_cancellation(step, message);
         }
         self.erase(step, id)?;
@@ -103,6 +105,7 @@ impl Mesh {
                 && !outlives_deletion(message.body_type)
             {
                 self.take_back(step, &message)?;
+                self.withdraw_file(step, &message, ReportState::Cancelled);
                 counters.extend(self.current_position(&message).map(|(_, counter)| counter));
             }
         }

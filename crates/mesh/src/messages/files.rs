@@ -2,12 +2,14 @@
 
 use std::sync::Arc;
 
-use tortalk_files::{FileKind, Manifest, Report};
+use tortalk_files::{FileKind, Manifest, Report, ReportState};
 use tortalk_keys::card::{Card, CardKind};
+use tortalk_model::limits::FEATURE_FILES;
 use tortalk_model::limits::FEATURE_LARGE_PREVIEW;
 use tortalk_model::limits::files::CAPTION_BYTES_MAX;
 use tortalk_model::{IdentityKey, MonoMillis};
-use tortalk_seal::Body;
+use tortalk_records::OutgoingMessage;
+use tortalk_seal::{Body, Content, stored_fields};
 
 use super::actions::Target;
 use crate::input::LinkId;
@@ -77,6 +79,28 @@ impl Mesh {
             && self.large_previews.take(now)
         {
             (manifest.kind, manifest.preview) = (FileKind::CARRIED_PICTURE, large);
+        }
+    }
+
+    /// Tells a recipient who may have this message that its file will not come.
+    // req: ATT-25
+    pub(super) fn withdraw_file<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        message: &OutgoingMessage,
+        state: ReportState,
+    ) {
+        let content = stored_fields(&message.signed).and_then(|fields| fields.body.content());
+        if let Some(Content::File(manifest)) = content
+            && manifest.contents.inline().is_none()
+            && self
+                .file_peer(&message.contact)
+                .and_then(|peer| peer.card)
+                .is_some_and(|card| card.has_feature(FEATURE_FILES))
+        {
+            // Nothing follows it, and it must outrank reports that were dated by any clock.
+            let report = Report::new(manifest.contents.file_id(), u64::MAX, state);
+            self.compose(step, &message.contact, Body::FileReport(report));
         }
     }
 

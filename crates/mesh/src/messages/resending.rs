@@ -183,6 +183,7 @@ impl Mesh {
         if known.catch_up_sent_at.is_some_and(|sent_at| made_at < sent_at)
             && known.resent_open_at.last().is_some_and(is_recent)
             && message.counter > 0
+            && message.body_type != BodyType::TIMED
             && let Some(signed) = signed_of(message)
         {
             self.resend_confirmed(step, &message.contact, &signed);
@@ -258,6 +259,12 @@ impl Mesh {
             // It may have been delivered after the user cancelled it.
             // req: DLV-17
             if message.evidence.iter().any(|e| matches!(e, Evidence::Cancelled { .. })) {
+                cancelled.push(message.counter);
+                continue;
+            }
+            // Otherwise anyone with the contact's backup could obtain what the backup leaves out.
+            // req: ACT-24
+            if first_receipt(&message).is_some() && message.body_type == BodyType::TIMED {
                 cancelled.push(message.counter);
                 continue;
             }

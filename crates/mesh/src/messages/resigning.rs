@@ -15,7 +15,8 @@ use tortalk_model::message_id::message_id;
 use tortalk_model::{ChainId, IdentityKey, MessageId, Nonce, SignedHash, UnixMillis};
 use tortalk_records::ResentMessage;
 use tortalk_seal::{
-    Body, Content, Draft, OpenedMessage, ReceiptEntry, ResendRequest, SignedMessage, stored_fields,
+    Body, BodyType, Content, Draft, OpenedMessage, ReceiptEntry, ResendRequest, SignedMessage,
+    stored_fields,
 };
 
 use super::resending::report_resent;
@@ -229,7 +230,10 @@ impl Mesh {
             if signed.fields().chain_id == requested && message.counter < request.from {
                 break;
             }
-            if is_recently_confirmed(&message, step.now.wall) && !is_unrecognisable(&signed) {
+            if is_recently_confirmed(&message, step.now.wall)
+                && !self.disappears(step, &message)?
+                && !is_unrecognisable(&signed)
+            {
                 later.push((message, signed));
             }
         }
@@ -275,6 +279,7 @@ impl Mesh {
         for id in step.store.latest_own_actions(contact, RESEND_MESSAGES_MAX)?.iter().rev() {
             let Some(message) = step.outgoing(id)? else { continue };
             if is_recently_confirmed(&message, step.now.wall)
+                && !self.disappears(step, &message)?
                 && let body = body_for_successor(&message)
                 && let Some(signed) =
                     self.sign_again(&message, contact, (NO_CHAIN, 0), message.written_at, body)
@@ -325,4 +330,34 @@ fn is_recently_confirmed(message: &OutgoingMessage, now: UnixMillis) -> bool {
         _ => None,
     });
     first.flatten().is_some_and(|at| now <= at.saturating_add(RESEND_CONFIRMED_FOR))
+}
+
+impl Mesh {
+    /// Returns true for a disappearing message, or an edit of one.
+    // req: ACT-24
+    fn disappears<R: Read>(
+        &self,
+        step: &Step<'_, R>,
+        message: &OutgoingMessage,
+    ) -> Result<bool, R::Error> {
+        let Some(Body::Edit { nonce, .. }) =
+            signed_of(message).map(|signed| signed.fields().body.clone())
+        else {
+            return Ok(message.body_type == BodyType::TIMED);
+        };
+        // The target is stored under the identities with which it was written.
+        let card = self.contact_book.get(&message.contact).and_then(|known| known.any_card());
+        let theirs = card.map(Card::predecessors).unwrap_or_default();
+        for sender in
+            self.keyring.recovery.earlier.iter().map(|one| one.identity).chain([self.me()])
+        {
+            for audience in theirs.iter().map(|one| one.identity).chain([message.contact]) {
+                let id = tortalk_model::message_id::message_id(&sender, &audience, &nonce);
+                if let Some(target) = step.outgoing(&id)? {
+                    return Ok(target.body_type == BodyType::TIMED);
+                }
+            }
+        }
+        Ok(step.store.conversation(&message.contact)?.timer.is_some())
+    }
 }

@@ -2,13 +2,14 @@
 
 use core::time::Duration;
 
+use tortalk_files::ReportState;
 use tortalk_model::limits::reach::TTL_OFF_GRID;
 use tortalk_model::limits::{ENVELOPE_LIFE_MAX, RECEIPT_AGAIN_AFTER, TTL_AGAIN};
 use tortalk_model::{IdentityKey, MessageId, Now, UnixMillis};
 use tortalk_seal::BodyType;
 
 use super::Messages;
-use crate::clocks::STEADY_FOR;
+use crate::clocks::steady_after;
 use crate::delivery::{DeliveryState, RetryCause, is_acknowledged};
 use crate::mesh::{CommandResult, Mesh};
 use crate::messages::scheduler::{NextAction, is_past_delivery_deadline};
@@ -157,7 +158,7 @@ impl Mesh {
             self.next_check_at(step.now, held.as_ref())
         };
         if over {
-            at = at.min(now.saturating_add(STEADY_FOR));
+            at = at.min(now.saturating_add(steady_after(step.now, &self.keyring)));
         }
         self.messages.record_due(Some(at));
         step.write(Write::NextTry { message_id, attempts, at: Some(at) });
@@ -266,6 +267,7 @@ impl Mesh {
         }
         self.take_back(step, &message)?;
         self.cancel_actions(step, &message_id)?;
+        self.withdraw_file(step, &message, ReportState::Cancelled);
         self.announce_cancellation(step, message);
         Ok(Ok(Outcome::Done))
     }

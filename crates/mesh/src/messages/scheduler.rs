@@ -305,7 +305,7 @@ impl Mesh {
         }
         // A briefly wrong clock must not make us give up.
         // req: GSP-37
-        if is_past_delivery_deadline(now, message) && self.clock.is_steady(now) {
+        if is_past_delivery_deadline(now, message) && self.clock.is_steady(now, &self.keyring) {
             return DeliveryEffort::Expired;
         }
         if !self.contact_book.is_accepted(&message.contact) {

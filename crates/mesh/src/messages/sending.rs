@@ -36,6 +36,27 @@ impl Mesh {
         self.send_reply(step, to, text, None)
     }
 
+    /// Sends a text whose author is not there to see an error. If it is refused, it stays in the
+    /// conversation as cancelled.
+    pub(crate) fn send_or_keep_text<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        to: IdentityKey,
+        text: String,
+    ) {
+        if self.send_text(step, to, text.clone()).is_err()
+            && let Some(signed) =
+                self.sign_new(step, to, (ChainId::from_bytes([0; 8]), 0), Body::Text(text))
+        {
+            let evidence = vec![tortalk_records::Evidence::Cancelled { at: step.now.wall }];
+            step.write(Write::PutOutgoing(Box::new(OutgoingMessage {
+                evidence,
+                ..unsealed(&signed)
+            })));
+            step.state_changed(signed.message_id(), to, DeliveryState::Cancelled);
+        }
+    }
+
     /// Sends a text, as a reply and with a timer where those apply.
     pub(super) fn send_reply<R: Read>(
         &mut self,

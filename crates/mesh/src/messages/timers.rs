@@ -31,7 +31,11 @@ pub(crate) struct Timers {
 impl Timers {
     pub(crate) fn load<R: Read>(store: &R) -> Result<Self, R::Error> {
         Ok(Self {
-            settings: store.timers()?.into_iter().collect(),
+            settings: store
+                .timers()?
+                .into_iter()
+                .map(|(party, timer)| (party, timer.unlocked()))
+                .collect(),
             next_expiry: store.next_expiry()?,
             correction: Some(Duration::ZERO),
         })
@@ -113,9 +117,7 @@ impl Mesh {
         if before.map_or(0, |timer| timer.seconds) == seconds {
             return Ok(Outcome::Done);
         }
-        if Some(timer) < before {
-            return Err(CommandError::TimerLocked);
-        }
+
         self.messages.timers.merge(step, contact, timer);
         if support.is_ok() {
             self.compose_or_save(step, &contact, Body::TimerChange(timer));
@@ -136,7 +138,7 @@ impl Mesh {
 
     /// Applies a pending correction of the running timers.
     pub(crate) fn correct_timers<R: Read>(&mut self, step: &mut Step<'_, R>) {
-        let is_trusted = !step.now.wall.is_unset() || self.clock.is_steady(step.now);
+        let is_trusted = !step.now.wall.is_unset() || self.clock.is_steady(step.now, &self.keyring);
         let timers = &mut self.messages.timers;
         if let Some(by) = timers.correction.take_if(|_| is_trusted)
             && timers.next_expiry.is_some()
@@ -154,6 +156,13 @@ impl Mesh {
         let now = step.now.wall;
         if self.messages.timers.next_expiry.take_if(|at| *at <= now).is_some() {
             for id in step.store.expired(now, EXPIRED_PER_STEP)? {
+                // Only a file that has outlived its message expires without being a timed message.
+                if let Some(offer) = step
+                    .outgoing(&id)?
+                    .filter(|message| message.body_type == tortalk_seal::BodyType::FILE)
+                {
+                    self.withdraw_file(step, &offer, tortalk_files::ReportState::Gone);
+                }
                 self.erase(step, id)?;
             }
         }

@@ -144,6 +144,9 @@ impl Mesh {
 
     /// Returns the relays at which to deposit for a contact's mailbox of this kind.
     fn relays_of(&self, contact: &IdentityKey, kind: MailboxKind) -> Vec<RelayAddress> {
+        if let Some(routes) = self.contact_book.parting_routes(contact) {
+            return routes.relays.clone();
+        }
         self.contact_book.get(contact).map_or_else(Vec::new, |known| known.relays(kind))
     }
 
@@ -195,7 +198,7 @@ impl Mesh {
     fn queue_deposit(&mut self, now: MonoMillis, held: &HeldEnvelope, turns: DepositStrategy) {
         let id = held.envelope.id();
         let Some(contact) =
-            self.recipient_of(held).filter(|who| self.contact_book.is_accepted(who))
+            self.recipient_of(held).filter(|who| self.contact_book.may_send(who, &id))
         else {
             return;
         };
@@ -289,7 +292,9 @@ impl Mesh {
                 return Ok(());
             }
             let Some((contact, after)) = self.relays.unread.pop() else { return Ok(()) };
-            if !self.contact_book.is_accepted(&contact) || self.relay_keys_of(&contact).is_empty() {
+            let is_addressee = self.contact_book.is_accepted(&contact)
+                || self.contact_book.partings.contains_key(&contact);
+            if !is_addressee || self.relay_keys_of(&contact).is_empty() {
                 continue;
             }
             if !self.relays.deposits.has_room_for(&contact) {
@@ -348,7 +353,7 @@ impl Mesh {
     fn update_due_targets(&mut self, number: u64, now: MonoMillis) {
         let Some(entry) = self.relays.deposits.entries.get(&number) else { return };
         let (id, contact, purpose) = (entry.id, entry.contact, entry.purpose);
-        if !self.contact_book.is_accepted(&contact) {
+        if !self.contact_book.may_send(&contact, &id) {
             self.relays.deposits.forget(&id);
             return;
         }
@@ -441,7 +446,7 @@ impl Mesh {
                 continue;
             }
             let held = self.relays.queued_envelope(step, &contact, &of)?;
-            let held = held.filter(|_| self.contact_book.is_accepted(&contact));
+            let held = held.filter(|_| self.contact_book.may_send(&contact, &of));
             let Some(HeldEnvelope { envelope, stamp, .. }) = held else {
                 self.relays.deposits.forget(&of);
                 continue;

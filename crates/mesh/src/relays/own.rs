@@ -378,10 +378,14 @@ fn forwarding_drops(
     card: &Card,
     entropy: &mut dyn Entropy,
 ) -> Vec<(MailboxKey, CardDrop)> {
-    let drops = predecessors.iter().rev().zip(1..).map(|(earlier, changes)| {
-        let (secret, mailbox) = (&earlier.contact_mailbox, earlier.contact_mailbox.public());
-        let (seq, blob) =
-            card_drop::seal_forwarding(card, changes, &mailbox, &earlier.read_key, entropy);
+    let places = predecessors.iter().rev().zip(1..).flat_map(|(earlier, changes)| {
+        let retired =
+            earlier.retired.iter().rev().map(move |(secret, key)| (secret, &**key, changes));
+        [(&earlier.contact_mailbox, &earlier.read_key, changes)].into_iter().chain(retired)
+    });
+    let drops = places.map(|(secret, read_key, changes)| {
+        let mailbox = secret.public();
+        let (seq, blob) = card_drop::seal_forwarding(card, changes, &mailbox, read_key, entropy);
         let signature = *relay_proof::card_drop::sign(secret, seq, &blob).as_bytes();
         (mailbox, CardDrop { seq, blob, signature })
     });

@@ -140,11 +140,12 @@ fn a_new_name_makes_new_cards_with_a_higher_sequence_even_if_the_clock_went_back
     outcome.expect("a good name");
     let shown = cards(&actions);
     assert_eq!(shown.len(), 1, "contacts who are linked see it at once");
-    assert_eq!((shown[0].name(), shown[0].seq()), ("Alice B.", before + 1));
+    assert_eq!(shown[0].name(), "Alice B.");
+    assert!(shown[0].seq() > before);
     stage.person.config.name = "Alice B.".into();
     stage.person.restart();
     stage.feed(Input::Started);
-    assert_eq!(stage.person.mesh.own_contact_card().expect("cards").seq(), before + 1);
+    assert_eq!(stage.person.mesh.own_contact_card().expect("cards").seq(), shown[0].seq());
 }
 
 // req: IDN-44
@@ -152,10 +153,12 @@ fn a_new_name_makes_new_cards_with_a_higher_sequence_even_if_the_clock_went_back
 fn card_is_resigned_when_any_field_changes() {
     let mut stage = Harness::new();
     let seq = |stage: &Harness| stage.person.mesh.own_contact_card().expect("cards").seq();
-    assert_eq!(seq(&stage), START_MS);
+    let first = seq(&stage);
+    assert!((START_MS..START_MS + 256).contains(&first));
     stage.person.restart();
     stage.feed(Input::Started);
-    assert_eq!(seq(&stage), START_MS, "nothing new");
+    assert_eq!(seq(&stage), first, "nothing new");
+    let mut last = first;
     let changes: [fn(&mut Keyring, &mut Seeded); 5] = [
         |keys, random| keys.sealing[0].secret = SealingSecret::from_seed(random.bytes()),
         |keys, random| keys.intro_mailbox = MailboxSecret::from_seed(random.bytes()),
@@ -166,7 +169,7 @@ fn card_is_resigned_when_any_field_changes() {
     for (i, change) in (1..).zip(changes) {
         stage.person.rekey(change);
         stage.feed(Input::Started);
-        assert_eq!(seq(&stage), START_MS + i);
+        assert!(core::mem::replace(&mut last, seq(&stage)) < seq(&stage), "change {i}");
     }
 }
 
@@ -253,12 +256,13 @@ fn jumped_clock_dates_no_card_until_trusted() {
         outcome.expect("a good name");
         stage.person.mesh.own_contact_card().expect("cards").seq()
     };
-    let year = 365 * 24 * 3_600_000;
+    let (year, first) = (365 * 24 * 3_600_000, renamed(&mut stage, "zero"));
     stage.person.clock_offset_ms = year;
-    assert_eq!(renamed(&mut stage, "one"), START_MS + 1);
+    assert_eq!(renamed(&mut stage, "one"), first + 1);
     stage.wait(HOUR);
     let now = stage.now.wall.0 + year.unsigned_abs();
-    assert_eq!(renamed(&mut stage, "two"), now, "it has gone on for an hour");
+    let dated = renamed(&mut stage, "two");
+    assert!((now..now + 256).contains(&dated), "it has gone on for an hour");
     // A linked contact reports a different day.
     stage.person.clock_offset_ms = 3 * year;
     stage.wait(HOUR);
@@ -266,7 +270,7 @@ fn jumped_clock_dates_no_card_until_trusted() {
     stage.add(&puppet);
     let (link, _) = stage.link(&puppet, Role::Responder);
     stage.frame(link, puppet.hello());
-    assert_eq!(renamed(&mut stage, "three"), now + 1);
+    assert_eq!(renamed(&mut stage, "three"), dated + 1);
 }
 
 // req: IDN-51, GSP-08

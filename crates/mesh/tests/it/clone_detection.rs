@@ -240,14 +240,16 @@ fn foreign_own_card_reveals_a_clone_despite_a_newer_one() {
     let puppet = Puppet::new(1);
     let (mut stage, _) = Harness::with_contact(&puppet);
     let first = own_seq(&stage);
+    let mut signed = vec![first];
     for hour in 1..=2 {
         stage.wait(60 * MINUTE);
         let rename = Command::SetOwnName { name: format!("alice {hour}") };
         stage.person.command(rename, stage.now).0.expect("a good name");
+        signed.push(own_seq(&stage));
     }
     let last = own_seq(&stage);
-    assert_eq!(last, first + 2 * HOUR_MS);
-    for ours in [first, first + HOUR_MS, last] {
+    assert_eq!(last / HOUR_MS, first / HOUR_MS + 2);
+    for ours in signed {
         report_card_seq(&mut stage, &puppet, ours);
         assert!(clone_events(&stage.person).is_empty(), "{ours}");
     }

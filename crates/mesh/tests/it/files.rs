@@ -60,6 +60,10 @@ fn a_file_gets_the_timer_of_its_conversation() {
     world.advance(Duration::from_secs(299));
     assert_eq!(stored_files(&world), [1, 1]);
     world.advance(Duration::from_secs(1));
+    assert_eq!(stored_files(&world), [1, 0], "it was never fetched");
+    world.cut_all();
+    world.now.wall = world.now.wall.saturating_add(Duration::from_secs(14 * 24 * 3600));
+    world.advance(Duration::from_secs(1));
     assert_eq!(stored_files(&world), [0, 0]);
 }
 

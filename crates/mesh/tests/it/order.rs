@@ -152,7 +152,7 @@ fn after_a_failed_commit_everything_goes_on_from_the_store() {
     assert_eq!(handed(&actions).len(), 1, "and the receipt is made");
     assert_eq!(stage.person.received(), ["theirs"]);
     let card = stage.person.mesh.own_contact_card().expect("cards");
-    assert_eq!((card.name(), card.seq()), ("alice", START_MS));
+    assert_eq!((card.name(), card.seq() / 1000), ("alice", START_MS / 1000));
 
     // The chain has no gap, because the rolled-back text's counter is reused.
     let next = handed(&stage.send_text(&puppet, "after"));

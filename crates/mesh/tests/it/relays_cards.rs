@@ -142,7 +142,7 @@ fn a_relay_that_has_a_newer_card_makes_us_sign_a_newer_one_unless_it_is_absurd()
     let before = own_seq(&net, 0);
     net.world.command(0, Command::SetOwnName { name: "Alicia".into() }).expect("a name");
     net.run();
-    assert_eq!(own_seq(&net, 0), before + 1);
+    assert!((before + 1..=before + 256).contains(&own_seq(&net, 0)));
 }
 
 // req: RLC-07

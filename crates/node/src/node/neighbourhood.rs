@@ -78,6 +78,7 @@ impl Neighbourhood {
 
     pub(super) fn for_gateway(&self, links: &Arc<Links>, port: u16) -> LocalNode {
         LocalNode::new(Arc::clone(links), port, self.discovery.sender(), self.to_gateway.clone())
+            .with_networks(self.networks().list())
     }
 
     pub(super) fn networks(&self) -> Networks {

@@ -2,6 +2,7 @@
 
 mod care;
 mod links;
+mod offers;
 mod relays;
 #[cfg(unix)]
 mod tor;

@@ -111,6 +111,16 @@ pub enum BackupError {
     /// A file cannot be read or written, for example because the disk is full.
     #[error(transparent)]
     File(#[from] FileError),
+    /// The backup would replace one that may still have these attachments.
+    #[error(
+        "the earlier backup was kept, because these files are missing or damaged in the profile: \
+         {}: back up under another name, or give them up with `tortalk files remove`",
+        super::list_lost_files(.0)
+    )]
+    FilesLost(Vec<super::LostFile>),
+    /// The user has to choose which of these are sent. Nothing has changed.
+    #[error("the backup has undelivered messages: choose which of them to send")]
+    Unreviewed(Vec<super::Unsent>),
 }
 
 /// The reason that a file is not a usable backup.

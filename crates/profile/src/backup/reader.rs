@@ -19,6 +19,7 @@ pub struct BackupReader<R> {
     header: Header,
     /// The passphrase of the profile that a restore replaces, if it is known.
     pub(super) existing_passphrase: Option<Passphrase>,
+    pub(super) outbox: super::Outbox,
 }
 
 /// The key of one backup, from [`BackupReader::unlock`].
@@ -62,13 +63,25 @@ impl<R: Read> BackupReader<R> {
     pub fn new(mut source: R, path: &Path) -> Result<Self, BackupError> {
         let header = Header::parse(&read_up_to(&mut source, HEADER_BYTES, path)?);
         let header = header.map_err(|fault| fault.at(path))?;
-        Ok(Self { source, path: path.to_owned(), header, existing_passphrase: None })
+        Ok(Self {
+            source,
+            path: path.to_owned(),
+            header,
+            existing_passphrase: None,
+            outbox: super::Outbox::Send,
+        })
     }
 
     /// Supplies the passphrase of the profile that [`Self::restore`] is to replace.
     #[must_use]
     pub fn with_existing_passphrase(self, existing_passphrase: Option<Passphrase>) -> Self {
         Self { existing_passphrase, ..self }
+    }
+
+    /// Chooses what a restore does with undelivered messages.
+    #[must_use]
+    pub fn with_outbox(self, outbox: super::Outbox) -> Self {
+        Self { outbox, ..self }
     }
 
     /// The cost of one attempt at the passphrase.
@@ -128,6 +141,7 @@ impl<R: Read> BackupReader<R> {
             report(observer, step, total - payload.remaining(), total)?;
         }
         let summary = Summary {
+            lost: Vec::new(),
             created: contents.created,
             identity: keys.secrets.identity.public(),
             name: settings.user.username.unwrap_or_default(),

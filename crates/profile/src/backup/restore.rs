@@ -18,8 +18,8 @@ use super::attached::Part;
 use super::reader::Unpacked;
 use super::scratch::{RESTORE_FOLDER, Scratch};
 use super::{
-    ASIDE_SUFFIX, BackupError, BackupKey, BackupReader, Existing, FormatError, Observer, Step,
-    Summary, report,
+    ASIDE_SUFFIX, BackupError, BackupKey, BackupReader, Existing, FormatError, Observer, Outbox,
+    Step, Summary, Unsent, find_lost_files, report,
 };
 use crate::entropy::OsEntropy;
 use crate::files::{self, Created};
@@ -52,6 +52,8 @@ pub struct Restored {
     /// True if the replaced profile had succeeded the backup's identity, which contacts therefore
     /// refuse. That needs [`Existing::Force`].
     pub is_identity_replaced: bool,
+    /// The messages and files that the restored profile will send.
+    pub unsent: Vec<Unsent>,
 }
 
 /// Checks that [`BackupReader::restore`] may use `dir`. A client calls this before it asks for the
@@ -110,12 +112,16 @@ impl<R: Read> BackupReader<R> {
         let restored = check_destination(dir, existing).and_then(|is_occupied| {
             let scratch = Scratch::for_restore(dir)?;
             let known = self.existing_passphrase.take();
+            let needs_review = self.outbox == Outbox::Review;
             let mut restored = self.build(key, (scratch.path(), dir), passphrase, observer)?;
             let candidates = [known.as_ref(), passphrase, Some(&key.passphrase)];
             restored.is_identity_replaced = is_occupied
                 && former_identities(dir, &candidates).contains(&restored.summary.identity);
             if restored.is_identity_replaced && existing != Existing::Force {
                 return Err(BackupError::IdentityReplaced);
+            }
+            if needs_review && !restored.unsent.is_empty() {
+                return Err(BackupError::Unreviewed(restored.unsent));
             }
             let installed =
                 if is_occupied { swap(dir).map(Some) } else { install(scratch.path(), dir) };
@@ -140,15 +146,17 @@ impl<R: Read> BackupReader<R> {
         observer: Observer<'_>,
     ) -> Result<Restored, BackupError> {
         let unwritable = |error: io::Error| BackupError::unwritable(dir, &error);
-        let (backup, cost, store) = (self.path.clone(), self.cost(), staged.join(STORE_FILE));
+        let (backup, cost) = (self.path.clone(), self.cost());
         let mut unpacker = Unpacker { staged, file: None };
         let mut write = |part: Part<'_>| unpacker.write(part).map_err(unwritable);
-        let Unpacked { contents, keys, summary } =
+        let outbox = self.outbox.clone();
+        let Unpacked { contents, keys, mut summary } =
             self.unpack(key, Step::Restoring, observer, &mut write)?;
         unpacker.close_file().map_err(unwritable)?;
 
         report(observer, Step::Checking, 0, summary.bytes)?;
-        prepare_database(&store, &keys).map_err(|error| store_error(error, &backup, dir))?;
+        let unsent = prepare_database(staged, &keys, &outbox, &mut summary)
+            .map_err(|error| store_error(error, &backup, dir))?;
         for (name, bytes) in contents.files.iter().filter(|(name, _)| *name != identity_file::NAME)
         {
             if let Some((folder, _)) = name.split_once('/') {
@@ -190,6 +198,7 @@ impl<R: Read> BackupReader<R> {
             paths_reset,
             safety_kept,
             is_identity_replaced: false,
+            unsent,
         })
     }
 }
@@ -265,11 +274,30 @@ fn change_profile_key(
 }
 
 /// Checks and migrates the database, and makes the next node start treat it as an outdated copy.
-fn prepare_database(path: &Path, keys: &KeySet) -> Result<(), StoreError> {
+/// Adds the lost attachments to `summary`, and returns what is left to send.
+fn prepare_database(
+    staged: &Path,
+    keys: &KeySet,
+    outbox: &Outbox,
+    summary: &mut Summary,
+) -> Result<Vec<Unsent>, StoreError> {
+    let path = &staged.join(STORE_FILE);
     let mut store = Store::open(path, keys.key.clone(), Box::new(OsEntropy))?;
     super::mark_as_restored(&mut store)?;
+    // A damaged row must not make the rest of the backup unusable.
+    let open = |name| fs::File::open(attachments::path(staged, name)).ok();
+    summary.lost = find_lost_files(&store, open).or_else(empty_if_damaged)?;
+    let unsent = match outbox {
+        Outbox::SendOnly(_) => outbox.apply(&mut store, summary.created)?,
+        _ => outbox.apply(&mut store, summary.created).or_else(empty_if_damaged)?,
+    };
     drop(store);
-    Ok(consolidate(path)?)
+    consolidate(path)?;
+    Ok(unsent)
+}
+
+fn empty_if_damaged<T>(error: StoreError) -> Result<Vec<T>, StoreError> {
+    if error.is_damage() { Ok(Vec::new()) } else { Err(error) }
 }
 
 fn store_error(error: StoreError, backup: &Path, dir: &Path) -> BackupError {

@@ -19,7 +19,7 @@ use zeroize::Zeroizing;
 use super::attached::AttachedFiles;
 use super::contents::{Contents, Files, size_limit};
 use super::scratch::Scratch;
-use super::{BackupError, Observer, Progress, Step, report};
+use super::{BackupError, LostFile, Observer, Progress, Step, find_lost_files, report};
 use crate::entropy::OsEntropy;
 use crate::identity_file::{self, IdentityFile, Protection};
 use crate::key_files::{self, ROTATION};
@@ -51,6 +51,7 @@ pub(super) struct Snapshot {
     /// The copy of the database, as a single file.
     pub(super) database: PathBuf,
     pub(super) attached: AttachedFiles,
+    pub(super) lost: Vec<LostFile>,
     _scratch: Scratch,
 }
 
@@ -109,11 +110,11 @@ impl BackupSource {
         files.insert(identity_file::NAME.to_owned(), identity.to_bytes());
         let contents = Contents { created: now, had_passphrase: self.has_passphrase, files };
         report(observer, Step::Checking, 0, database.metadata().map_or(0, |file| file.len()))?;
-        let names = self.check(&contents, &database).map_err(|error| {
+        let (names, lost) = self.check(&contents, &database).map_err(|error| {
             if self.has_key_changed() { BackupError::KeyChanging } else { error }
         })?;
         let attached = AttachedFiles::list(&self.dir, names)?;
-        Ok(Snapshot { contents, database, attached, _scratch: scratch })
+        Ok(Snapshot { contents, database, attached, lost, _scratch: scratch })
     }
 
     /// Copies the database and returns the other files, or `None` if something changed meanwhile.
@@ -171,8 +172,12 @@ impl BackupSource {
     }
 
     /// Checks everything that a restore will check, and removes the disappearing messages. Returns
-    /// the attachments of the others.
-    fn check(&self, contents: &Contents, database: &Path) -> Result<Vec<StorageName>, BackupError> {
+    /// the attachments of the others, and those of them that are lost.
+    fn check(
+        &self,
+        contents: &Contents,
+        database: &Path,
+    ) -> Result<(Vec<StorageName>, Vec<LostFile>), BackupError> {
         if contents.settings().is_none() {
             // The file was edited since `open`. Loading it gives the line of the error.
             Settings::load(&self.dir.join(SETTINGS_FILE)).map_err(OpenError::from)?;
@@ -182,7 +187,8 @@ impl BackupSource {
         let opened = Store::open(database, self.key.clone(), Box::new(OsEntropy));
         let opened = opened.and_then(|mut store| {
             store.delete_timed_messages()?;
-            store.file_names()
+            let open = |name| std::fs::File::open(crate::attachments::path(&self.dir, name)).ok();
+            Ok((store.file_names()?, find_lost_files(&store, open)?))
         });
         opened.and_then(|names| Ok(consolidate(database).map(|()| names)?)).map_err(|error| {
             match error {

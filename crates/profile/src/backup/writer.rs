@@ -69,7 +69,16 @@ impl BackupSource {
         let target = files::resolve(file);
         let partial = PartialFile::beside(&target, &mut OsEntropy);
         let output = files::create_private(&partial.0).map_err(unwritable)?;
-        let snapshot = self.snapshot(now, &mut OsEntropy, observer)?;
+        let mut snapshot = self.snapshot(now, &mut OsEntropy, observer)?;
+        if !snapshot.lost.is_empty() {
+            // The running node may have deleted them just after the snapshot.
+            drop(snapshot);
+            snapshot = self.snapshot(now, &mut OsEntropy, observer)?;
+        }
+        let lost = std::mem::take(&mut snapshot.lost);
+        if !lost.is_empty() && target.metadata().is_ok_and(|earlier| earlier.len() > 0) {
+            return Err(BackupError::FilesLost(lost));
+        }
         write_snapshot(snapshot, (&output, file), (passphrase, cost), observer)?;
         output.sync_all().map_err(unwritable)?;
         evict_from_cache(&output);
@@ -89,7 +98,7 @@ impl BackupSource {
             io::ErrorKind::AlreadyExists => BackupError::BackupExists { path: file.to_owned() },
             _ => unwritable(error),
         })?;
-        Ok(summary)
+        Ok(Summary { lost, ..summary })
     }
 }
 

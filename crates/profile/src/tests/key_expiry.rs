@@ -103,7 +103,7 @@ fn running_time_counts_over_restarts() {
         assert!(running.run(HOUR / 2 - MINUTE).is_empty());
         running.now.mono = running.now.mono + MINUTE;
         running.stop();
-        at = at.saturating_add(DAY);
+        at = at.saturating_add(HOUR);
     }
     let mut running = Profile::erase_if_due(
         &mut open(&dir, None).expect("it opens"),
@@ -177,8 +177,8 @@ fn suspend_does_not_count_as_uptime() {
     let (_parent, dir) = place();
     one_key(&dir);
     let mut running = Running::start(&dir, due());
-    running.step = 10 * HOUR;
-    assert!(running.run(200 * HOUR).is_empty(), "twenty looks count for minutes each");
+    running.step = 3 * HOUR;
+    assert!(running.run(60 * HOUR).is_empty(), "twenty looks count for minutes each");
 }
 
 // req: SEA-49
@@ -315,4 +315,17 @@ fn a_seed_in_another_place_is_erased_there() {
     std::os::unix::fs::symlink(&place, &path).expect("a link");
     assert_eq!(almost(&dir, MINUTE).run(MINUTE), [key]);
     assert!(!place.exists() && !path.is_symlink());
+}
+
+// req: SEA-57
+#[test]
+fn visits_of_ten_minutes_without_a_shutdown_erase_a_seed_on_the_fourth_day() {
+    let folder = tempfile::tempdir().expect("a folder");
+    let dir = folder.path().join("profile");
+    let key = one_key(&dir);
+    let day = |number: u32| due().saturating_add(24 * HOUR * number);
+    for number in 0..3 {
+        assert!(Running::start(&dir, day(number)).run(10 * MINUTE).is_empty());
+    }
+    assert_eq!(Running::start(&dir, day(3).saturating_sub(MINUTE)).run(10 * MINUTE), [key]);
 }

@@ -87,7 +87,7 @@ fn a_renewal_that_a_crash_ends_has_not_happened_and_can_be_made_again() {
     let file = profile
         .keys
         .files
-        .write_retired(&mailbox, until, &profile.keys.key, &mut OsEntropy)
+        .write_retired(&keys_of(&mailbox), until, &profile.keys.key, &mut OsEntropy)
         .expect("a disk");
     drop(profile);
     profile = open(&dir, None).expect("it opens");
@@ -98,7 +98,7 @@ fn a_renewal_that_a_crash_ends_has_not_happened_and_can_be_made_again() {
     profile
         .keys
         .files
-        .write_retired(&mailbox, until, &profile.keys.key, &mut OsEntropy)
+        .write_retired(&keys_of(&mailbox), until, &profile.keys.key, &mut OsEntropy)
         .expect("a disk");
     profile.renew_contact_secrets(NOW, &mut OsEntropy).expect("a disk");
     drop(profile);
@@ -144,4 +144,12 @@ fn a_new_address_is_another_mailbox_and_read_key_and_nothing_else() {
     assert_eq!((contact_secrets(&profile), profile.location()), (contacts, place), "as before");
     profile.renew_address(&mut OsEntropy).expect("a disk");
     assert_ne!(of(&profile), second);
+}
+
+fn keys_of(mailbox: &tortalk_keys::MailboxSecret) -> crate::mailboxes::ContactKeys {
+    crate::mailboxes::ContactKeys {
+        mailbox: mailbox.clone(),
+        deposit_key: [1; 32].into(),
+        read_key: [2; 32].into(),
+    }
 }

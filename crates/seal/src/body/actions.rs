@@ -5,9 +5,12 @@ use core::time::Duration;
 
 use tortalk_model::bytes::{Reader, Writer};
 use tortalk_model::limits::{EMOJI_BYTES_MAX, TIMER_MAX, TIMER_MIN};
-use tortalk_model::{ChainId, MessageId, Nonce};
+use tortalk_model::{ChainId, MessageId, Nonce, UnixMillis};
 
 use super::{Body, BodyError, BodyType, too_long};
+
+/// Far above any clock in milliseconds.
+const REVISION_CEILING: u64 = 1 << 62;
 
 /// A conversation's timer for disappearing messages. Of two settings, the greater one applies.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -23,6 +26,19 @@ impl TimerSetting {
     /// Creates a setting without validating it.
     pub const fn new(revision: u64, seconds: u32) -> Self {
         Self { revision, seconds }
+    }
+
+    /// Limits the revision to a ceiling that rises with the clock, so that a higher one exists.
+    // req: ACT-25
+    #[must_use]
+    pub fn capped(self, now: UnixMillis) -> Self {
+        Self { revision: self.revision.min(REVISION_CEILING + now.0.min(REVISION_CEILING)), ..self }
+    }
+
+    /// Lowers a revision that an earlier version has stored without that limit.
+    #[must_use]
+    pub fn unlocked(self) -> Self {
+        if self.revision > 2 * REVISION_CEILING { self.capped(UnixMillis(0)) } else { self }
     }
 
     /// Returns true if the timer is off or within the limits.

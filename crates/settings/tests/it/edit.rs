@@ -34,7 +34,8 @@ fn changed(text: &str, change: &Change) -> Result<String, SetError> {
     assert_eq!(result, checked);
     let now = std::fs::read_to_string(&file).unwrap();
     let names = std::fs::read_dir(dir.path()).unwrap().count();
-    assert_eq!(names, 1, "something was left beside the file");
+    let marker = result.as_ref().is_ok_and(|settings| settings.server.safety_mode);
+    assert_eq!(names, 1 + usize::from(marker), "something was left beside the file");
     match result {
         Ok(settings) => {
             assert_eq!(Settings::load(&file).as_ref(), Ok(&settings));

@@ -1,10 +1,10 @@
-//! The rows of Tor invites and of delivery without a relay.
+//! The rows of Tor invites, of delivery without a relay and of partings.
 
 use std::net::SocketAddr;
 
 use tortalk_model::bytes::Reader;
-use tortalk_model::{MailboxKey, UnixMillis};
-use tortalk_records::{HeldDrop, OffGridState, OpenInvite};
+use tortalk_model::{EnvelopeId, MailboxKey, UnixMillis};
+use tortalk_records::{HeldDrop, OffGridState, OpenInvite, Parting};
 
 use super::{MalformedRow, Plaintext, finish, maybe, read, read_optional, start_row, vec};
 
@@ -58,6 +58,27 @@ pub(crate) fn read_off_grid_state(bytes: &[u8]) -> Result<OffGridState, Malforme
             state.drops.push(HeldDrop::new(token, seq, blob, signature));
         }
         Ok(state)
+    })
+}
+
+/// `[card bytes ‖ count u32 ‖ [envelope id 32]*]*`.
+pub(crate) fn partings(all: &[Parting]) -> Plaintext {
+    let size = |one: &Parting| 8 + one.card.len() + size_of_val(&one.envelopes[..]);
+    finish(all.iter().fold(start_row(all.iter().map(size).sum()), |writer, one| {
+        let writer = writer.bytes32(&one.card).u32(one.envelopes.len() as u32);
+        one.envelopes.iter().fold(writer, |writer, id| writer.raw(id.as_bytes()))
+    }))
+}
+
+pub(crate) fn read_partings(bytes: &[u8]) -> Result<Vec<Parting>, MalformedRow> {
+    read(bytes, |reader| {
+        let mut all = Vec::new();
+        while !reader.rest().is_empty() {
+            let (card, count) = (vec(reader, "card")?, reader.u32("count")?);
+            let ids = (0..count).map(|_| reader.array("envelope").map(EnvelopeId::from_bytes));
+            all.push(Parting::new(card, ids.collect::<Result<_, _>>()?));
+        }
+        Ok(all)
     })
 }
 

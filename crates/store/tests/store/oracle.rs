@@ -187,6 +187,7 @@ impl Oracle {
             | Write::PutConsent { .. }
             | Write::PutOffGridState { .. }
             | Write::PutOpenInvites(_)
+            | Write::PutPartings(_)
             | Write::MailboxExposed(_)
             | Write::RestoredAt(_) => {
                 unreachable!("`writes` does not generate it; other modules test it")

@@ -8,7 +8,6 @@ use std::sync::atomic::{AtomicBool, Ordering::Relaxed};
 use tempfile::TempPath;
 use tortalk_files::name::numbered;
 use tortalk_model::limits::files::PIECE_BYTES;
-use tortalk_profile::entropy::OsEntropy;
 use tortalk_records::StorageName;
 use zeroize::Zeroizing;
 
@@ -22,7 +21,7 @@ pub(crate) enum Content {
 
 /// Returns where a file is written until it is complete. `name` is sanitised.
 pub(crate) fn part_path(folder: &Path, name: &str, unique: StorageName) -> PathBuf {
-    folder.join(format!("{name}.{}.part", &unique.to_string()[..12]))
+    folder.join(format!("{name}{}", tortalk_profile::attachments::part_suffix(unique)))
 }
 
 /// Returns the first path for `name` in a folder that nothing occupies, not even a broken link.
@@ -68,10 +67,10 @@ fn mark_as_download(path: &Path) -> io::Result<()> {
 /// Writes the content to a new file in `folder`, and returns its path. A failure leaves nothing.
 pub(crate) fn save(
     content: &Content,
-    (folder, name): (&Path, &str),
+    (folder, name, unique): (&Path, &str, StorageName),
     is_cancelled: &AtomicBool,
 ) -> Result<PathBuf, DiskError> {
-    let part = part_path(folder, name, StorageName(tortalk_model::entropy::array(&mut OsEntropy)));
+    let part = part_path(folder, name, unique);
     let mut file = File::create_new(&part)?;
     let copy = || {
         for offset in (0..).step_by(PIECE_BYTES) {

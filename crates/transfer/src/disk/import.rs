@@ -4,6 +4,7 @@ use std::fs::File;
 use std::num::NonZero;
 use std::sync::atomic::{AtomicBool, AtomicU32, Ordering::Relaxed};
 
+use tortalk_files::location::Findings;
 use tortalk_files::{Contents, FileKey, Layout, PieceCipher, PieceHash, PieceHasher};
 use tortalk_model::limits::files::PIECE_BYTES;
 use tortalk_records::Attachment;
@@ -19,12 +20,28 @@ pub(crate) enum Source {
     File(File),
     /// Staged bytes, or another message's file.
     Content(Content),
+    /// Another source without its location data.
+    Blanked(Box<Self>, Findings),
 }
 
 impl Source {
+    /// Searches the content for location data. Returns `None` if it cannot be read.
+    pub(crate) fn find_location(&self, size: u64) -> Option<Findings> {
+        Findings::scan(size, &mut |at, len| match self {
+            Self::File(file) => super::read_at(file, len, at).ok(),
+            Self::Content(content) => read_part(content, at, len).ok(),
+            Self::Blanked(..) => None,
+        })
+    }
+
     fn chunk(&self, layout: Layout, chunk: u32) -> Result<Vec<u8>, DiskError> {
         match self {
             Self::File(file) => Ok(read_chunk(file, layout, chunk)?),
+            Self::Blanked(source, found) => {
+                let mut piece = source.chunk(layout, chunk)?;
+                found.remove(layout.extent(chunk).0, &mut piece);
+                Ok(piece)
+            }
             Self::Content(content) => {
                 let mut piece = read_part(content, layout.extent(chunk).0, PIECE_BYTES)?;
                 piece.resize(PIECE_BYTES, 0);

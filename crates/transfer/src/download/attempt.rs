@@ -150,6 +150,10 @@ impl Attempt {
             task.commit(TransferEvent::Renaming(path.display().to_string())).await;
             is_renamed = context.blocking(move || disk::rename_new(&part, &path)).await?;
         }
+        if job.record.path.is_some() {
+            let (folder, name) = (context.folder.clone(), job.record.name);
+            context.blocking(move || folder.forget_part(name)).await;
+        }
         task.commit(TransferEvent::Completed).await;
         Ok(())
     }

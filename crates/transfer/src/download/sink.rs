@@ -38,6 +38,7 @@ impl Sink {
         let (record, pieces) = (&job.record, job.record.layout.pieces());
         let (mut plain, mut is_renamed) = (None, false);
         if let Some((part, path)) = part_path(job).zip(record.path.as_ref()) {
+            target_folder(job).map(|target| folder.record_part(record.name, target)).transpose()?;
             // A run can end between the renaming and its commit.
             is_renamed = record.held == pieces && !part.exists() && Path::new(path).is_file();
             plain = Some(if is_renamed { File::open(path)? } else { open_part(&part)? });

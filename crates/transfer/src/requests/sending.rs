@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use tortalk_api::protocol::{ErrorKind, FileLimits, FileMedia, RequestError, Response};
 use tortalk_engine::files::{
-    FileInput, LocatedFile, Recipient, Support, complete_manifest, draft_manifest,
+    FileInput, LocatedFile, Recipient, Support, complete_manifest, draft_manifest, location_edits,
 };
 use tortalk_files::{FileKey, Layout, Manifest, Role};
 use tortalk_mesh::NOTE_TO_SELF;
@@ -60,14 +60,18 @@ impl Requests {
             (Some(name), _) | (None, Origin::Path(name)) => name,
             (None, Origin::Staged(_)) => "",
         };
+        let remove_location = media.remove_location;
         let draft = draft_manifest(name, caption, media)?;
-        let opened = match origin {
+        let mut opened = match origin {
             Origin::Staged(bytes) => {
                 let size = bytes.len() as u64;
                 Opened { source: Source::Content(Content::Memory(bytes)), size, path: None }
             }
             Origin::Path(path) => self.context.blocking(move || open_source(path)).await?,
         };
+        if remove_location {
+            opened = self.context.blocking(move || without_location(opened)).await?;
+        }
         self.import_and_send(recipient, opened, draft).await
     }
 
@@ -180,6 +184,15 @@ impl Requests {
 /// copy that outlives the original.
 fn copied_bytes_max(party: IdentityKey) -> Option<u64> {
     (party != NOTE_TO_SELF).then_some(COPIED_BYTES_MAX)
+}
+
+/// An edited file differs from its original, so it is copied into the profile whatever its size.
+fn without_location(opened: Opened) -> Result<Opened, RequestError> {
+    let found = location_edits(opened.source.find_location(opened.size))?;
+    if !found.has_location() {
+        return Ok(opened);
+    }
+    Ok(Opened { source: Source::Blanked(Box::new(opened.source), found), path: None, ..opened })
 }
 
 fn open_source(path: String) -> Result<Opened, RequestError> {

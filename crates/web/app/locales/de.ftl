@@ -33,3 +33,5 @@ web-erase = Deine Schlüssel, Kontakte, Nachrichten und Dateien werden unwiderru
 web-take-photo = Foto aufnehmen
 web-file = Datei
 web-unplayable = Dieser Browser kann diese Sprachnachricht nicht abspielen
+web-files-metadata = Bilder verlieren ihre Metadaten. Andere Dateien behalten sie, außer einem Standort, der in einem Video oder RAW-Foto gefunden wird.
+web-passphrase-offer = Eine kurze Passphrase ist leicht zu erraten. Besser sind mehrere unzusammenhängende Wörter oder diese zum Aufschreiben und Eingeben:

@@ -10,6 +10,7 @@ const MESSAGES: Record<string, string> = {
   backup_newer: "backup-newer",
   backup_passphrase: "backup-wrong-passphrase",
   backup_truncated: "backup-truncated",
+  location_remains: "files-error-location",
   bad_address: "people-invite-typo",
   bad_name: "error-name",
   blocked: "error-blocked",

@@ -3,6 +3,8 @@
 import { type Outgoing, toBase64 } from "./files";
 
 const SENT_SIDE_MAX = 2560;
+/** The longest side that a recipient decodes. */
+const SIDE_MAX = 16_384;
 const PREVIEW_SIDE_MAX = 320;
 const PREVIEW_BYTES_MAX = 12 * 1024;
 const LARGE_PREVIEW_SIDE_MAX = 1024;
@@ -49,7 +51,9 @@ export async function preparePicture(file: File): Promise<Outgoing> {
   const image = await decode(file);
   // A screenshot stays sharp, and a drawing transparent.
   const [type, ending] = file.type === "image/png" ? ["image/png", "png"] : ["image/jpeg", "jpg"];
-  const canvas = draw(image, SENT_SIDE_MAX, type === "image/jpeg");
+  // Beyond 2:1 the area stays constant, so that the text in a long screenshot stays legible.
+  const ratio = Math.max(image.naturalWidth / image.naturalHeight, image.naturalHeight / image.naturalWidth);
+  const canvas = draw(image, Math.min(SIDE_MAX, SENT_SIDE_MAX * Math.sqrt(Math.max(1, ratio / 2))), type === "image/jpeg");
   const content = await encode(canvas, type, 0.82);
   const preview = await encodePreview(image, PREVIEW_SIDE_MAX, PREVIEW_BYTES_MAX);
   const large = content.size > LARGE_PREVIEW_BYTES_MAX ? await encodePreview(image, LARGE_PREVIEW_SIDE_MAX, LARGE_PREVIEW_BYTES_MAX) : "";

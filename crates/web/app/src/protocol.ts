@@ -102,6 +102,7 @@ export interface Invite {
 
 export interface Media {
   kind: string;
+  remove_location?: boolean;
   media_type: string;
   width?: number;
   height?: number;
@@ -121,8 +122,9 @@ export interface WorkerRequests {
   create: [{ name: string }, Done];
   unlock: [{ passphrase: string }, Done];
   set_passphrase: [{ passphrase: string }, Done];
-  back_up: [{ passphrase: string }, Blob];
-  restore: [{ file: Blob; passphrase: string; withoutTor: boolean }, ProfileState];
+  back_up: [{ passphrase: string }, { content: Blob; lost: string }];
+  better_passphrase: [{ typed: string }, string | undefined];
+  restore: [{ file: Blob; passphrase: string; withoutTor: boolean; send?: string[] }, ProfileState];
   erase: [object, Done];
   wake: [object, Done];
 }

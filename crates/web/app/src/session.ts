@@ -52,8 +52,8 @@ export async function unlock(passphrase: string): Promise<void> {
   await start(passphrase ? "Protected" : "Unprotected");
 }
 
-export async function restore(file: Blob, passphrase: string, withoutTor: boolean): Promise<void> {
-  await start(await call("restore", { file, passphrase, withoutTor }));
+export async function restore(file: Blob, passphrase: string, withoutTor: boolean, send?: string[]): Promise<void> {
+  await start(await call("restore", { file, passphrase, withoutTor, send }));
 }
 
 export async function erase(): Promise<void> {

@@ -201,6 +201,27 @@ test("Safety closes the gateway until the network is trusted", async (t) => {
   await hana.stop();
 });
 
+// req: WEB-16, WEB-17
+test("the gateway names no identity, and serves only the network that it was switched on for", async (t) => {
+  const { network, hana, link } = await gateway(t);
+  assert.deepEqual([...(await (await client(network, link)).receive(WELCOME))], [WELCOME, ...Buffer.alloc(32)]);
+  const move = async (address, state) => {
+    ["addr flush dev wlan0", `addr add ${address}/24 dev wlan0`].forEach(hana.host.ip);
+    await until(state, async () => (await hana.call("phones")).state === state);
+  };
+  ip("addr add 10.78.0.1/24 dev lan");
+  await move("10.78.0.2", "other_network");
+  await assert.rejects(request("http://10.78.0.2:45480/"), { code: "ECONNREFUSED" });
+  await move(new URL(link).hostname, "on");
+  await (await client(network, link)).receive(WELCOME);
+
+  await move("10.78.0.2", "other_network");
+  const other = await hana.letPhonesJoin();
+  await (await client(network, other, { secret: new URL(link).hash.slice(1) })).receive(REFUSED, 1);
+  await hana.call("set_phones", { on: false });
+  assert.equal(await hana.letPhonesJoin(), other);
+});
+
 test("the command runs a node itself, and explains what is missing", async (t) => {
   const network = new Network(t);
   const hana = await network.node("Hana", { env: { TORTALK_WEB: network.folder } });

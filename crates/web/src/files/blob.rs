@@ -1,12 +1,11 @@
 //! Calls of a relay's blob service (spec/blobs.md). Each has its own WebSocket, so that a transfer
 //! never delays messages.
 
-use core::time::Duration;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
 use tortalk_api::protocol::FileWait;
-use tortalk_engine::files::{FileJob, Progress, Route, TransferEvent};
+use tortalk_engine::files::{FileJob, Progress, Route, TransferEvent, blob_expiry};
 use tortalk_files::{Layout, PieceCipher};
 use tortalk_keys::relay::RelayAddress;
 use tortalk_mesh::relay_io::RelayDown;
@@ -23,8 +22,6 @@ use crate::io::Io;
 use crate::relays::channel::{Channel, ChannelEvent, code, decode};
 use crate::settings::SettingsFile;
 
-/// The lifetime that is requested for a blob. A relay may grant less.
-const LIFETIME: Duration = Duration::from_secs(14 * 24 * 3600);
 /// Maximum pieces under way. A browser's WebSocket has no backpressure in either direction.
 const WINDOW_PIECES: u32 = 128;
 
@@ -151,7 +148,7 @@ impl BlobPut {
             (job.contents.key(), address.key(), route.mailbox?);
         let token = WriteToken::from_bytes(*key.write_token(&relay, &job.record.salt));
         let drop_hash = DropToken::from_bytes(*key.drop_token(&relay)).hash();
-        let expires = io.now().wall.saturating_add(LIFETIME);
+        let expires = blob_expiry(io.now().wall);
         let mut open =
             BlobOpen::new(mailbox, token, drop_hash, job.record.layout.pieces(), expires);
         open.stamp = open.compute_stamp(&relay, &deposit_key);

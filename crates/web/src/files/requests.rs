@@ -7,6 +7,7 @@ use tortalk_api::protocol::{ErrorKind, FILE_PART_BYTES_MAX, Request, RequestErro
 use tortalk_engine::files::budget::{DailyBudget, INLINE_BYTES_PER_DAY};
 use tortalk_engine::files::{FileInput, LocatedFile, Recipient, complete_manifest, draft_manifest};
 use tortalk_engine::{EngineInput, Responder as _, files};
+use tortalk_files::location::Findings;
 use tortalk_files::{FileKey, Layout, Manifest, Role};
 use tortalk_model::limits::files::{INLINE_BYTES_MAX, PIECE_BYTES};
 use tortalk_profile::entropy::OsEntropy;
@@ -86,9 +87,14 @@ impl Requests {
                 reply_to,
                 media,
             } => {
-                let draft =
-                    draft_manifest(&name.unwrap_or_default(), caption, *media.unwrap_or_default());
-                match self.take_stage(stage).and_then(|bytes| Ok((bytes, draft?))) {
+                let media = *media.unwrap_or_default();
+                let staged = self.take_stage(stage).and_then(|mut bytes| {
+                    if media.remove_location {
+                        files::location_edits(Some(Findings::of(&bytes)))?.remove(0, &mut bytes);
+                    }
+                    Ok((bytes, draft_manifest(&name.unwrap_or_default(), caption, media)?))
+                });
+                match staged {
                     Ok((bytes, draft)) => {
                         let recipient = Lookup::start(inputs, |reply| FileInput::Recipient {
                             who: to,

@@ -10,6 +10,10 @@ use crate::actions::Action;
 use crate::direct::DirectAction;
 use crate::files::FileAction;
 
+/// Ends a step that concerns a third user instead of the other one.
+const TOWARDS_THIRD: &str = ":carol";
+pub(super) const THIRD_USER: usize = 2;
+
 #[derive(Clone, Copy, ValueEnum)]
 enum Actor {
     Alice,
@@ -45,6 +49,9 @@ impl fmt::Display for Case {
                 Event::Direct(action) => name(&action),
             };
             write!(f, "/{}:{event}:{}", name(&actor), name(&step.presence))?;
+            if step.contact == THIRD_USER {
+                f.write_str(TOWARDS_THIRD)?;
+            }
         }
         Ok(())
     }
@@ -61,12 +68,19 @@ impl FromStr for Case {
 }
 
 fn parse_step(text: &str) -> Result<LifeStep, ParseCaseError> {
-    let [actor, event, presence] = text.split(':').collect::<Vec<_>>()[..] else {
+    let third = text.strip_suffix(TOWARDS_THIRD);
+    let [actor, event, presence] = third.unwrap_or(text).split(':').collect::<Vec<_>>()[..] else {
         return Err(ParseCaseError::Step(text.to_owned()));
     };
     let actor = parse_word::<Actor>(actor)? as usize;
     let (event, presence) = (parse_event(event)?, parse_word(presence)?);
-    Ok(LifeStep { actor, contact: 1 - actor, event, presence, target: None })
+    Ok(LifeStep {
+        actor,
+        contact: third.map_or(1 - actor, |_| THIRD_USER),
+        event,
+        presence,
+        target: None,
+    })
 }
 
 fn parse_event(word: &str) -> Result<Event, ParseCaseError> {

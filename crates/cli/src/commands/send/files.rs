@@ -158,9 +158,24 @@ impl Queue<'_> {
                 error => error.into(),
             });
         }
-        let found = tokio::task::block_in_place(|| files::has_location(worker, path));
-        if let Some(line) = location_warning(&shown.to_string(), &found) {
-            self.warn(&line);
+        let found = tokio::task::block_in_place(|| files::find_location(path));
+        if self.args.attach.remove_location {
+            if !found?.is_removable() {
+                let line = format!(
+                    "{shown} may contain location data that cannot be removed: omit \
+                     --remove-location to send it unchanged"
+                );
+                return Err(RequestError::new(ErrorKind::LocationRemains, line).into());
+            }
+            return Ok(tokio::task::block_in_place(|| Outgoing::file_without_location(path))?);
+        }
+        let is_removable = found.as_ref().is_ok_and(|found| found.is_removable());
+        if let Some(line) =
+            location_warning(&shown.to_string(), &found.map(|found| found.has_location()))
+        {
+            let remedy =
+                if is_removable { ": --remove-location sends a file without it" } else { "" };
+            self.warn(&format!("{line}{remedy}"));
         }
         Ok(file.clone())
     }

@@ -68,7 +68,7 @@ fn a_backup_succeeds_while_files_are_removed() {
     source.write(&file, Existing::Keep, key, UnixMillis(1_790_000_000_000), &mut remove).unwrap();
 
     let restored = Profile::at(&home, "new");
-    with_secret(&restored, &["restore", "backup"]).ok();
+    assert!(with_secret(&restored, &["restore", "backup"]).stderr.contains("lacks these files"));
     let saved = restored.run(&["files", "save", "--all", "@self"]);
     assert!(saved.stderr.ends_with("could not save 1 of 2 files\n"), "{saved:?}");
     assert!(read(&home, "Downloads/a.bin") == content);

@@ -6,7 +6,7 @@ use std::path::Path;
 
 use image::RgbaImage;
 use tortalk_client::files;
-use tortalk_media::{INPUT_BYTES_MAX, Rgba, WAVEFORM_BYTES_MAX, Worker};
+use tortalk_media::{INPUT_BYTES_MAX, PictureError, Rgba, WAVEFORM_BYTES_MAX, Worker};
 
 use super::JobContext;
 use crate::picture::{Frames, Pixels, Shared};
@@ -54,7 +54,13 @@ pub(super) async fn load(
 pub(super) fn decode_file(worker: &Worker, path: &Path, side: u32) -> Option<Rgba> {
     let mut bytes = Vec::new();
     File::open(path).ok()?.take(INPUT_BYTES_MAX as u64).read_to_end(&mut bytes).ok()?;
-    worker.decode_picture(&bytes, side, side).ok()
+    match worker.decode_picture(&bytes, side, side) {
+        // The user's own files may be HEIC, or larger than a received picture.
+        Err(PictureError::Unsupported | PictureError::TooManyPixels) => {
+            worker.decode_picture(&worker.prepare_picture(&bytes).ok()?.bytes, side, side).ok()
+        }
+        decoded => decoded.ok(),
+    }
 }
 
 fn thumbnail(worker: &Worker, source: &Source, side: u32) -> Option<Pixels> {

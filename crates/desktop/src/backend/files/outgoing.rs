@@ -51,6 +51,12 @@ pub(super) async fn send(job: &JobContext, mut unsent: Unsent) {
             None => send_text(job, &unsent.batch).await.map_err(Some),
         };
         if let Err(error) = sent {
+            // The composer then offers to send it as it is.
+            if let (Some(NoticeText::Detailed("files-error-location", _)), Some(item)) =
+                (&error, unsent.batch.items.front_mut())
+            {
+                item.inspection.has_location = true;
+            }
             unsent.error = error;
             return;
         }
@@ -88,6 +94,7 @@ async fn send_one(
         NoticeText::Detailed(id @ "files-error-picture", detail) if !name.is_empty() => {
             NoticeText::Detailed(id, format!("{name}: {detail}"))
         }
+
         other => other,
     })?;
     if unsent.is_stopped() {
@@ -96,7 +103,12 @@ async fn send_one(
     check_timer(job, batch).await?;
     let (to, reply_to) = (batch.to.selector(), batch.reply_to.as_deref());
     let caption = if batch.caption.trim().is_empty() { "" } else { &batch.caption };
-    files::send(&job.session, &to, &file, caption, reply_to).await.map_err(explain)?;
+    files::send(&job.session, &to, &file, caption, reply_to).await.map_err(
+        |error| match explain(error) {
+            NoticeText::Message(id @ "files-error-location") => NoticeText::Detailed(id, name),
+            other => other,
+        },
+    )?;
     Ok(())
 }
 
@@ -114,6 +126,7 @@ async fn check_timer(job: &JobContext, batch: &Batch) -> Result<(), NoticeText> 
 fn prepare(worker: &Worker, item: &Attachment, as_file: bool) -> Result<Outgoing, FileError> {
     match &item.source {
         Source::Path(path) if item.is_picture && !as_file => Outgoing::picture_file(worker, path),
+        Source::Path(path) if !as_file => Outgoing::file_without_location(path),
         Source::Path(path) => Outgoing::file(path),
         Source::Pasted(pixels) => {
             let [width, height] = pixels.size.map(|side| u32::try_from(side).unwrap_or(u32::MAX));

@@ -162,7 +162,7 @@ impl Outbox {
         self.batches.append(&mut other.batches);
     }
 
-    /// Returns the files that the recipient gets byte for byte. A recording is not one of them.
+    /// Returns the files that lose at most their location. A recording is not one of them.
     pub fn unchanged(&self) -> impl Iterator<Item = &Attachment> {
         let files = self.items.iter().filter(|item| !matches!(item.source, Source::Voice(_)));
         files.filter(|item| self.as_files || !item.is_picture)
@@ -171,7 +171,9 @@ impl Outbox {
     /// Returns the attachments that the node would read from their paths instead of copying them.
     pub fn uncopied(&self) -> impl Iterator<Item = &Attachment> {
         let limit = self.limits.as_ref().and_then(|limits| limits.copied_bytes);
-        self.unchanged().filter(move |item| limit.is_some_and(|limit| item.size > limit))
+        let unedited =
+            self.unchanged().filter(|item| self.as_files || !item.inspection.has_location);
+        unedited.filter(move |item| limit.is_some_and(|limit| item.size > limit))
     }
 
     /// Returns an attachment that is over the size limit, with that limit.

@@ -158,7 +158,7 @@ impl<'a> Panel<'a> {
     }
 
     fn has_switch(&self) -> bool {
-        self.outbox.items.iter().any(Attachment::is_convertible)
+        self.outbox.items.iter().any(|item| item.is_convertible() || item.inspection.has_location)
     }
 
     /// Lays out only the visible rows, because a folder may have thousands.
@@ -269,7 +269,11 @@ fn notes(
     let mut add = |glyph, ink, text: String| all.push((glyph, ink, text, None));
     let has_pictures = outbox.items.iter().any(Attachment::is_convertible);
     if let Some(item) = outbox.unchanged().find(|item| item.inspection.has_location) {
-        add(Icon::MapPin, t.warn, tr!(words, "files-has-location", file = &item.name));
+        if outbox.as_files {
+            add(Icon::MapPin, t.warn, tr!(words, "files-has-location", file = &item.name));
+        } else {
+            add(Icon::MapPin, t.soft, tr!(words, "files-loses-location", file = &item.name));
+        }
     }
     match (has_pictures, outbox.as_files) {
         (true, true) => add(Icon::TriangleAlert, t.warn, words.tr("files-as-file-on").into_owned()),

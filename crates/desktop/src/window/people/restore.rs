@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use eframe::egui::Ui;
-use tortalk_node::profile::backup::Existing;
+use tortalk_node::profile::backup::{Existing, Outbox, Unsent};
 use zeroize::{Zeroize as _, Zeroizing};
 
 use super::parts::{buttons, paragraph};
@@ -11,7 +11,8 @@ use super::startup::in_column;
 use crate::design::theme::Typography;
 use crate::design::widgets::{ButtonKind, Field};
 use crate::state::{
-    Action, BackupAction, BackupJob, FailureCause, JobKind, PlatformCommand, ProfileStage, Secret,
+    Action, BackupAction, BackupJob, BackupStatus, FailureCause, JobKind, PlatformCommand,
+    ProfileStage, Secret,
 };
 use crate::window::ViewContext;
 use crate::window::backup::{self, FileInput};
@@ -28,6 +29,10 @@ pub(super) struct RestoreForm {
     has_focused: bool,
     /// The file of the last attempt in this window.
     submitted: Option<PathBuf>,
+    /// That attempt, which is repeated after a review of the outbox.
+    job: Option<BackupJob>,
+    /// For each message under review, true if it is to be sent.
+    chosen: Vec<bool>,
 }
 
 /// Renders the button that opens the form.
@@ -58,6 +63,9 @@ pub(super) fn show(
     }
     if escape_pressed(ui, scene.state) {
         out.push(Action::Backup(BackupAction::Reset));
+    }
+    if let (BackupStatus::Unreviewed(unsent), Some(_)) = (&scene.state.backup.status, &form.job) {
+        return review(ui, scene, (form, unsent), out);
     }
     let cause = scene.state.backup.failure().map(|failure| failure.cause);
     let fresh = !std::mem::replace(&mut form.has_focused, true);
@@ -97,6 +105,7 @@ pub(super) fn show(
         let passphrase = Secret::new(String::clone(&form.passphrase));
         let job =
             BackupJob { kind: JobKind::Restore, file: form.file.path(), passphrase, existing };
+        (form.job, form.chosen) = (Some(job.clone()), Vec::new());
         out.push(Action::Backup(BackupAction::Start(job)));
     }
     ui.add_space(8.0);
@@ -104,6 +113,48 @@ pub(super) fn show(
     match buttons(ui, &[(kind, None, &tr("back")), (kind, Some(glyph), &tr(reveal))]) {
         Some(0) => out.push(Action::Backup(BackupAction::Reset)),
         Some(_) => form.shown = !form.shown,
+        None => {}
+    }
+}
+
+/// Renders a switch for each undelivered message, and the button that completes the restore.
+fn review(
+    ui: &mut Ui,
+    scene: ViewContext<'_>,
+    (form, unsent): (&mut RestoreForm, &[Unsent]),
+    out: &mut Vec<Action>,
+) {
+    let tr = |id| scene.words.tr(id);
+    paragraph(ui, Typography::Body, false, &tr("backup-review"), 12.0);
+    form.chosen.resize(unsent.len(), false);
+    in_column(ui, |ui| {
+        for (index, (one, is_chosen)) in unsent.iter().zip(&mut form.chosen).enumerate() {
+            let summary = tortalk_client::text::one_line(&one.summary);
+            ui.push_id(index, |ui| {
+                crate::design::widgets::switch_row(ui, &summary, &one.to, is_chosen)
+            });
+        }
+    });
+    ui.add_space(12.0);
+    match buttons(
+        ui,
+        &[
+            (ButtonKind::Primary, None, &tr("backup-restore-now")),
+            (ButtonKind::Secondary, None, &tr("back")),
+        ],
+    ) {
+        Some(0) => {
+            let chosen = unsent.iter().zip(&form.chosen).filter(|(_, is_chosen)| **is_chosen);
+            let kind = JobKind::RestoreReviewed(Outbox::SendOnly(
+                chosen.map(|(one, _)| one.message_id).collect(),
+            ));
+            out.extend(
+                form.job
+                    .take()
+                    .map(|job| Action::Backup(BackupAction::Start(BackupJob { kind, ..job }))),
+            );
+        }
+        Some(_) => out.push(Action::Backup(BackupAction::Reset)),
         None => {}
     }
 }

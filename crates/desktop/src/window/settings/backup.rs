@@ -3,7 +3,9 @@
 use std::path::PathBuf;
 
 use eframe::egui::{Align, Ui, vec2};
+use tortalk_node::entropy::OsEntropy;
 use tortalk_node::profile::backup::Existing;
+use tortalk_node::profile::strength::{self, Strength};
 use zeroize::Zeroizing;
 
 use super::controls::{button_row, group_content};
@@ -57,21 +59,23 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
                 widgets::label(ui, Typography::Small, theme::of(ui).soft, &omitted);
             });
         }
-        BackupStatus::Idle | BackupStatus::Failed(_) => match desk.memory.backup.take() {
-            Some(_) if escape_pressed(ui, scene.state) => {
-                desk.out.push(Action::Backup(BackupAction::Reset));
-            }
-            Some(mut form) => {
-                group_content(ui, |ui| form_fields(ui, desk, &mut form));
-                if form.cancelled {
+        BackupStatus::Idle | BackupStatus::Failed(_) | BackupStatus::Unreviewed(_) => {
+            match desk.memory.backup.take() {
+                Some(_) if escape_pressed(ui, scene.state) => {
                     desk.out.push(Action::Backup(BackupAction::Reset));
-                } else {
-                    desk.memory.backup = Some(form);
                 }
+                Some(mut form) => {
+                    group_content(ui, |ui| form_fields(ui, desk, &mut form));
+                    if form.cancelled {
+                        desk.out.push(Action::Backup(BackupAction::Reset));
+                    } else {
+                        desk.memory.backup = Some(form);
+                    }
+                }
+                None if *status == BackupStatus::Idle => {}
+                None => group_content(ui, |ui| backup::failure(ui, scene)),
             }
-            None if *status == BackupStatus::Idle => {}
-            None => group_content(ui, |ui| backup::failure(ui, scene)),
-        },
+        }
     }
 }
 
@@ -135,6 +139,15 @@ fn form_fields(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, form: &mut Backu
     let again = secret(ui, &mut form.again.text, "settings-passphrase-again", differs.as_deref());
     form.again.track(ui, &again, fields.enter);
     passphrase::strength_meter(ui, scene.words, &form.new);
+    if !form.new.is_empty() && strength::estimate(&form.new) == Strength::Weak {
+        if widgets::button(ui, ButtonKind::Secondary, None, &tr("backup-generate"), None).clicked()
+        {
+            // It is shown, and typing it again proves that it was written down.
+            (form.new, form.again, form.shown) =
+                (strength::generate(&mut OsEntropy), Confirmation::default(), true);
+        }
+        ui.add_space(8.0);
+    }
     widgets::label(ui, Typography::Small, theme::of(ui).soft, &tr("backup-keep"));
     ui.add_space(12.0);
     if !file_is_first {

@@ -1,10 +1,11 @@
 //! Setting, changing and removing the passphrase.
 
 use eframe::egui::{Sense, Ui, vec2};
+use tortalk_node::profile::strength::{self, Strength};
 use zeroize::Zeroizing;
 
 use super::controls::{button_row, group_content};
-use super::strength::{self, Strength};
+
 use super::{SettingId, SettingsContext};
 use crate::design::LayoutDirection;
 use crate::design::theme::{self, Typography};
@@ -150,7 +151,7 @@ pub(super) fn strength_meter(ui: &mut Ui, words: &Translator, passphrase: &str) 
     let (id, ink, share) = match strength::estimate(passphrase) {
         Strength::Weak => ("settings-passphrase-weak", t.warn, 0.25),
         Strength::Fair => ("settings-passphrase-fair", t.soft, 0.6),
-        Strength::Strong => ("settings-passphrase-strong", t.good, 1.0),
+        _ => ("settings-passphrase-strong", t.good, 1.0),
     };
     let (bar, _) = ui.allocate_exact_size(vec2(ui.available_width(), 4.0), Sense::hover());
     let bar = LayoutDirection::of(ui).between(bar, 0.0, bar.width().min(240.0));

@@ -39,6 +39,7 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
         let obstacle = match phones.state {
             PhonesState::Off | PhonesState::On => return,
             PhonesState::NoNetwork => "phones-no-network",
+            PhonesState::OtherNetwork => "phones-other-network",
             PhonesState::Untrusted => "phones-untrusted",
             _ => "phones-no-port",
         };

@@ -64,7 +64,7 @@ impl Links {
 impl Mesh {
     /// Initialises the set from the stored contacts.
     pub(crate) fn load_acquaintances(&mut self) {
-        let contacts = self.contact_book.ids().collect::<Vec<_>>();
+        let contacts = self.contact_book.addressees().collect::<Vec<_>>();
         contacts.into_iter().chain([self.me()]).for_each(|one| self.update_acquaintance(one));
     }
 
@@ -101,9 +101,9 @@ impl Mesh {
         self.links.acquainted.is_published = false;
     }
 
-    fn update_acquaintance(&mut self, identity: IdentityKey) {
+    pub(crate) fn update_acquaintance(&mut self, identity: IdentityKey) {
         self.update_former_acquaintance(identity);
-        let is_one = identity == self.me() || self.contact_book.is_accepted(&identity);
+        let is_one = identity == self.me() || self.contact_book.may_link(&identity);
         let people = &mut self.links.acquainted.people;
         if is_one == people.contains_key(&identity) {
             return;

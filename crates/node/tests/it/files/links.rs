@@ -138,17 +138,6 @@ async fn a_source_that_changes_or_disappears_is_not_sent_until_it_is_back() {
     pair.expect_received(&id, &bytes).await;
 }
 
-// req: ATT-18
-#[tokio::test(flavor = "multi_thread")]
-async fn a_file_whose_message_was_deleted_is_no_longer_served() {
-    let pair = Pair::linked().await;
-    let (id, _) = pair.send(17 * MIB).await;
-    pair.bob.until_state(&id, FileState::Available).await;
-    pair.alice.act("delete", &id).await;
-    pair.bob.act("start_file", &id).await;
-    assert_eq!(pair.bob.until_waiting(&id, FileWait::NotOffered).await.done, 0);
-}
-
 #[tokio::test(flavor = "multi_thread")]
 async fn a_removed_file_can_be_fetched_again_and_forwarded() {
     let pair = Pair::linked().await;

@@ -7,6 +7,7 @@ use serde_json::json;
 use tempfile::TempDir;
 use tortalk_keys::card::Card;
 use tortalk_node::SETTINGS_FILE;
+use tortalk_node::control::event::NodeEvent;
 use tortalk_node::control::protocol::{FileState, FileWait, Response};
 use tortalk_relay::blobs::BlobQuotas;
 
@@ -136,4 +137,24 @@ async fn a_relay_without_blobs_carries_only_inline_files() {
     pair.alice.until_waiting(&id, FileWait::Link).await;
     pair.alice.dial(&pair.bob).await;
     pair.expect_received(&id, &bytes).await;
+}
+
+// req: ATT-24
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "waits 30 s for a timer"]
+async fn a_file_outlives_the_senders_timer_until_it_is_fetched() {
+    let (mut pair, relay) = pair(Some(BlobQuotas::default())).await;
+    pair.alice.run(json!({"do": "set_timer", "who": "bob", "seconds": 30})).await;
+    let (id, bytes) = pair.send(2 * MIB).await;
+    pair.alice.until_state(&id, FileState::AtRelay).await;
+    pair.alice
+        .until("the timer's end", |event| matches!(event, NodeEvent::MessageDeleted { .. }))
+        .await;
+    pair.bob.act("start_file", &id).await;
+    pair.bob.until_state(&id, FileState::Complete).await;
+    assert!(pair.bob.content(&id).await == bytes);
+    until("the erasure", || {
+        super::stored(&pair.people[0]) == 0 && blob_bytes(relay.path()) < 64 * KIB
+    })
+    .await;
 }

@@ -27,7 +27,7 @@ export interface Target {
 }
 
 async function prepare(file: File, isOriginal: boolean): Promise<Outgoing> {
-  if (isOriginal || !isPicture(file)) return { content: file, name: file.name, media: { kind: "file", media_type: "" } };
+  if (isOriginal || !isPicture(file)) return { content: file, name: file.name, media: { kind: "file", media_type: "", remove_location: !isOriginal } };
   return preparePicture(file).catch(() => Promise.reject(new Refusal(`\u2068${file.name}\u2069: ${t("files-error-picture")}`)));
 }
 
@@ -139,9 +139,9 @@ export function Composer({ contact, timeline, target }: { contact: Contact; time
             </div>
           ))}
           {isBusy.value && <small role="status">{t("files-preparing", { count: files.value.length })}</small>}
-          {!isBusy.value && files.value.some(isPicture) && (
+          {!isBusy.value && (
             <>
-              {!isOriginal.value && <small>{t("files-as-file-off")}</small>}
+              {!isOriginal.value && <small>{t(files.value.every(isPicture) ? "files-as-file-off" : "web-files-metadata")}</small>}
               <label class="switch">
                 <span>
                   {t("files-as-file")}

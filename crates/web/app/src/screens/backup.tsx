@@ -8,15 +8,25 @@ import { t } from "../i18n";
 import { back } from "../navigation";
 import { call } from "../node";
 import { hasPassphrase } from "../state";
-import { Field, Form, Screen } from "../ui/layout";
+import { Field, Form, Screen, Warning } from "../ui/layout";
 import { act, showToast } from "../ui/overlays";
 import { dismissBackupReminder } from "./home";
 
 function PassphraseFields({ label }: { label: string }): JSX.Element {
+  const offer = useSignal<string | undefined>(undefined);
+  const rate = async ({ target }: Event): Promise<void> => {
+    const typed = (target as HTMLInputElement).value;
+    const better = typed ? await call("better_passphrase", { typed }) : undefined;
+    // The offer stays the same while the user copies it.
+    if (!offer.value?.startsWith(typed)) offer.value = better && (offer.value ?? better);
+  };
   return (
     <>
-      <Field label={label} name="new" type="password" autocomplete="new-password" />
+      <div onInput={rate}>
+        <Field label={label} name="new" type="password" autocomplete="new-password" />
+      </div>
       <Field label={t("settings-passphrase-again")} name="again" type="password" autocomplete="new-password" />
+      {offer.value && <Warning>{t("web-passphrase-offer")} <code dir="ltr">{offer.value}</code></Warning>}
     </>
   );
 }
@@ -28,8 +38,10 @@ function confirmed(text: (name: string) => string): string {
 
 export function Backup(): JSX.Element {
   const made = useSignal<File | undefined>(undefined);
+  const losses = useSignal("");
   const backUp = async (text: (name: string) => string): Promise<void> => {
-    const content = await call("back_up", { passphrase: confirmed(text) });
+    const { content, lost } = await call("back_up", { passphrase: confirmed(text) });
+    losses.value = lost;
     made.value = new File([content], `tortalk-${new Date().toISOString().slice(0, 10)}.tortalk`);
     save(made.value, made.value.name);
     dismissBackupReminder();
@@ -41,6 +53,7 @@ export function Backup(): JSX.Element {
       {made.value ? (
         <>
           <p role="status">{t("web-backup-made", { file: made.value.name })}</p>
+          {losses.value && <Warning>{t("backup-saved-with-losses")} <bdi>{losses.value}</bdi></Warning>}
           {/* Safari may block a download that starts long after the tap. */}
           <button type="button" class="button" onClick={() => save(made.value!, made.value!.name)}>{t("backup-now")}</button>
         </>

@@ -57,13 +57,16 @@ export function Start(): JSX.Element {
 
 function Restore({ file, onCancel }: { file: File; onCancel: () => void }): JSX.Element {
   const hasSafety = useSignal(false);
-  const run = async (passphrase: string): Promise<void> => {
+  const unsent = useSignal<[id: string, to: string, summary: string][] | undefined>(undefined);
+  const run = async (text: (name: string) => string): Promise<void> => {
     try {
-      await restore(file, passphrase, hasSafety.value);
+      await restore(file, text("passphrase"), hasSafety.value, unsent.value?.map(([id]) => id).filter((id) => text(id) === "on"));
       showToast(t("backup-restored"));
     } catch (error) {
-      if (!(error instanceof RequestError && error.kind === "needs_tor")) throw error;
-      hasSafety.value = true;
+      if (!(error instanceof RequestError)) throw error;
+      if (error.kind === "needs_tor") hasSafety.value = true;
+      else if (error.kind === "unreviewed") unsent.value = JSON.parse(error.message);
+      else throw error;
     }
   };
   return (
@@ -71,9 +74,20 @@ function Restore({ file, onCancel }: { file: File; onCancel: () => void }): JSX.
       <Title class="large">{t("backup-restore")}</Title>
       <p><bdi>{file.name}</bdi></p>
       <p class="soft">{t("web-restore")}</p>
-      <Form submit={t(hasSafety.value ? "backup-restore-anyway" : "backup-restore-now")} busy={t("backup-restoring")} onSubmit={(text) => run(text("passphrase"))}>
+      <p class="soft">{t("backup-restored-undone")} {t("backup-restored-timers")}</p>
+      <Form submit={t(hasSafety.value ? "backup-restore-anyway" : "backup-restore-now")} busy={t("backup-restoring")} onSubmit={run}>
         <Field label={t("backup-passphrase")} name="passphrase" type="password" />
         {hasSafety.value && <Warning>{t("web-restore-safety")}</Warning>}
+        {unsent.value && <p role="status">{t("backup-review")}</p>}
+        {unsent.value?.map(([id, to, summary]) => (
+          <label key={id} class="switch">
+            <span>
+              <bdi>{summary}</bdi>
+              <small><bdi>{to}</bdi></small>
+            </span>
+            <input type="checkbox" name={id} />
+          </label>
+        ))}
       </Form>
       <button type="button" class="button" onClick={onCancel}>{t("cancel")}</button>
     </main>

@@ -27,8 +27,9 @@ declare module "engine" {
     create(name: string): void;
     unlock(passphrase: string): void;
     setPassphrase(passphrase: string): void;
-    backUp(passphrase: string, blobs: Blobs): void;
-    restore(passphrase: string, withoutTor: boolean, blobs: Blobs): void;
+    backUp(passphrase: string, blobs: Blobs): string;
+    betterPassphrase(typed: string): string | undefined;
+    restore(passphrase: string, withoutTor: boolean, send: string[] | undefined, blobs: Blobs): void;
     request(line: string): void;
     onMessage(socket: number, message: Bytes | undefined): void;
     onPieces(token: number, sealed: Bytes): void;

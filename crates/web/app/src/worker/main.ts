@@ -55,13 +55,13 @@ function access(blobs: Map<string, Blob>, parts: Blob[] = []): Blobs {
   };
 }
 
-async function backUp(engine: Engine, passphrase: string): Promise<Blob> {
+async function backUp(engine: Engine, passphrase: string): Promise<{ content: Blob; lost: string }> {
   const [attachments, parts] = [new Map<string, Blob>(), [] as Blob[]];
   for (const name of await database.attachmentNames()) {
     attachments.set(name, new Blob(await database.pieces(name, 0, Infinity)));
   }
-  engine.backUp(passphrase, access(attachments, parts));
-  return new Blob(parts);
+  const lost = engine.backUp(passphrase, access(attachments, parts));
+  return { content: new Blob(parts), lost };
 }
 
 addEventListener("message", ({ data: request }: MessageEvent<Own>) => {
@@ -86,9 +86,11 @@ addEventListener("message", ({ data: request }: MessageEvent<Own>) => {
       return runner.perform(id, () => engine.setPassphrase(request.passphrase));
     case "back_up":
       return runner.perform(id, () => backUp(engine, request.passphrase));
+    case "better_passphrase":
+      return runner.perform(id, () => engine.betterPassphrase(request.typed));
     case "restore":
       return runner.perform(id, () => {
-        engine.restore(request.passphrase, request.withoutTor, access(new Map([["backup", request.file]])));
+        engine.restore(request.passphrase, request.withoutTor, request.send, access(new Map([["backup", request.file]])));
         return engine.profileState();
       });
     case "wake":

@@ -33,6 +33,11 @@ impl World {
             return Ok(());
         }
         for write in writes {
+            if let Write::PutIncoming(message) = write
+                && message.body.lifetime().is_some()
+            {
+                self.record_timed_arrival(message);
+            }
             let line = match write {
                 Write::PutOutgoing(message) => {
                     let (id, to) =
@@ -114,6 +119,9 @@ impl World {
         device: usize,
         event: &NodeEvent,
     ) -> CheckResult {
+        if let NodeEvent::MessageChanged { item, .. } = event {
+            self.record_file_progress(device, item);
+        }
         let Some(user) = self.life.users.get(device) else { return Ok(()) };
         let untrue = match event {
             NodeEvent::Received { message } => {

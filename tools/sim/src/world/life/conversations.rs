@@ -20,6 +20,8 @@ use crate::time::{Moment, SECOND};
 /// The expected state of all conversations. Messages have the names of `Life::texts`.
 #[derive(Default)]
 pub(super) struct Model {
+    /// The last time at which a user got pieces of a message's file.
+    pieces_arrived: BTreeMap<(usize, String), Moment>,
     messages: BTreeMap<String, Message>,
     /// The name of the message with each id. A message that was signed again has several ids.
     names: BTreeMap<String, String>,
@@ -254,6 +256,8 @@ impl Model {
             Some(_) if clock.is_unset => (started, Moment(u64::MAX)),
             Some(_) => (started, end.max(clock.unknown_change_at + lifetime_ms)),
         };
+        let arrived = self.pieces_arrived.get(&(user, name.to_owned()));
+        let latest = arrived.map_or(latest, |at| latest.max(*at + lifetime_ms));
         Some((earliest, latest.max(clock.node_started_at) + EXPIRY_DELAY_MAX_MS))
     }
 

@@ -13,6 +13,32 @@ use crate::violation::{CheckFailure, CheckResult, Invariant, Violation};
 use crate::world::World;
 
 impl World {
+    /// A disappearing message is not resent once anyone with the recipient's keys has stored it.
+    // req: ACT-24
+    pub(in crate::world::life) fn record_timed_arrival(
+        &mut self,
+        message: &tortalk_mesh::IncomingMessage,
+    ) {
+        let text = message.body.content().and_then(|content| content.text().map(str::to_owned));
+        if let Some(name) = self.name_of_id(&message.message_id).or(text) {
+            self.life.texts.entry(name).and_modify(|text| text.is_owed = false);
+        }
+    }
+
+    /// The arrival of a file's pieces can start its message's timer again.
+    pub(in crate::world::life) fn record_file_progress(
+        &mut self,
+        user: usize,
+        item: &tortalk_api::protocol::TimelineItem,
+    ) {
+        if item.message.direction == "in"
+            && item.file.as_ref().is_some_and(|file| !file.inline && file.done > 0)
+            && let Some(name) = self.life.model.name_of(&item.message.message_id).cloned()
+        {
+            self.life.model.pieces_arrived.insert((user, name), self.now);
+        }
+    }
+
     /// Records the messages that a user's node stores and deletes.
     pub(in crate::world) fn model_writes(&mut self, user: usize, writes: &[Write]) -> CheckResult {
         if user >= self.life.model.users.len() {

@@ -120,6 +120,17 @@ impl World {
                 return Err(CheckFailure::new(Invariant::Evidence, seen));
             }
         }
+        // req: ATT-24
+        let store = self.devices[user].core().map(|core| core.store());
+        for name in store.into_iter().flat_map(|store| store.pending_files().expect("readable")) {
+            let file = store.and_then(|store| store.file(name).expect("readable"));
+            let offer = file.filter(|file| file.manifest.name.is_empty() && file.is_timed);
+            stored.retain(|pieces| {
+                offer
+                    .as_ref()
+                    .is_none_or(|offer| offer.manifest.contents.file_id() != pieces.file_id)
+            });
+        }
         let Some(left) = stored.first() else { return Ok(()) };
         let mut messages = self.life.model.messages.iter();
         let owner = messages.find(|(_, one)| one.file.is_some_and(|file| file.id == left.file_id));
