@@ -37,18 +37,28 @@ struct Edit {
 impl Findings {
     /// Searches a file of `size` bytes. Returns `None` if a read fails.
     pub fn scan(size: u64, read: &mut ReadAt<'_>) -> Option<Self> {
-        let mut scanner =
-            Scanner { size, read, reads: 0, has_failed: false, found: Self::default() };
+        let mut scanner = Scanner {
+            size,
+            read,
+            reads: 0,
+            has_failed: false,
+            has_subtitles: false,
+            found: Self::default(),
+        };
         match Container::of(&scanner.bytes(0, 16)) {
             Some(Container::Iso) => scanner.iso_file(0..size),
             Some(Container::Matroska) => scanner.matroska(),
             Some(Container::Photo) => scanner.photo(),
+            Some(Container::Flash) => scanner.flash_video(),
             Some(Container::Png) => {
                 scanner.photo();
                 // An edit would break the chunk's checksum.
                 scanner.found.remains |= scanner.found.has_location();
             }
             None => {}
+        }
+        if scanner.has_subtitles {
+            scanner.subtitles();
         }
         (!scanner.has_failed).then_some(scanner.found)
     }
@@ -87,6 +97,7 @@ pub fn is_searched(start: &[u8]) -> bool {
 }
 
 enum Container {
+    Flash,
     Iso,
     Matroska,
     Png,
@@ -104,6 +115,7 @@ impl Container {
             _ if start.starts_with(b"\x89PNG") => Self::Png,
             [first, _, kind, ..] if (first, kind) == (b"RIFF", b"WEBP") => Self::Photo,
             [first, ..] if embedded::TIFF_MAGICS.contains(&first) => Self::Photo,
+            _ if start.starts_with(b"FLV\x01") => Self::Flash,
             _ if photos.iter().any(|magic| start.starts_with(magic)) => Self::Photo,
             _ => return None,
         })
@@ -115,6 +127,7 @@ struct Scanner<'a, 'r> {
     read: &'a mut ReadAt<'r>,
     reads: u32,
     has_failed: bool,
+    has_subtitles: bool,
     found: Findings,
 }
 

@@ -24,6 +24,10 @@ const XML_NAMES: [&str; 11] = [
     "\"Latitude\" value",
     "\"Longitude\" value",
 ];
+const SUBTITLE_WORDS: [&str; 8] =
+    ["atitude", "ATITUDE", "GPS (", " GPS(", "\nGPS(", "HOME(", "GPRMC", "GNRMC"];
+/// The start of a video that is searched for them.
+const SUBTITLED_BYTES: u64 = 64 << 20;
 const WINDOW_BYTES: u64 = 256 * 1024;
 /// Longer than any signature.
 const OVERLAP_BYTES: u64 = 32;
@@ -83,6 +87,26 @@ impl Scanner<'_, '_> {
             videos.truncate(16);
         }
         videos
+    }
+
+    /// Drones and dashboard cameras write their position into subtitles, from the first frames on.
+    pub(super) fn subtitles(&mut self) {
+        for start in (0..self.size.min(SUBTITLED_BYTES)).step_by(WINDOW_BYTES as usize) {
+            let window = self.bytes(start, WINDOW_BYTES + OVERLAP_BYTES);
+            self.found.remains |=
+                SUBTITLE_WORDS.iter().any(|word| memmem::find(&window, word.as_bytes()).is_some());
+        }
+    }
+
+    /// Blanks the string with the key `location` in the metadata at the start of an FLV file.
+    pub(super) fn flash_video(&mut self) {
+        const KEY: &[u8] = b"\0\x08location\x02";
+        let Some(at) = memmem::find(&self.bytes(0, WINDOW_BYTES), KEY) else { return };
+        let start = (at + KEY.len() + 2) as u64;
+        let len = big_endian(&self.bytes(start - 2, 2));
+        if self.bytes(start, len).iter().any(|byte| *byte != b' ') {
+            self.blank(start..start + len, &[], b' ');
+        }
     }
 
     /// Handles a TIFF structure whose first directory is the GPS directory, as in Canon's CR3.

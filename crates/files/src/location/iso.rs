@@ -65,11 +65,6 @@ impl Scanner<'_, '_> {
                 b"stsd" => self.sample_descriptions(after(8)),
                 // Dashboard cameras index the positions that they write between the frames.
                 b"gps " | b"gps0" | b"GPS " => self.found.remains = true,
-                // Drones write them as subtitles.
-                b"hdlr" => {
-                    self.found.remains |=
-                        memmem::find(&self.names(&found), b"DJI.Subtitle").is_some()
-                }
                 b"mdat" | b"moof" | b"stsz" | b"stco" | b"co64" | b"stts" | b"ctts" => {}
                 _ => drop(self.embedded(body)),
             }
@@ -120,6 +115,7 @@ impl Scanner<'_, '_> {
     /// Notices the telemetry tracks of GoPro, Google, DJI, Sony and Apple.
     fn sample_descriptions(&mut self, mut range: Range<u64>) {
         while let Some(entry) = self.next_box(&mut range) {
+            self.has_subtitles |= matches!(&entry.kind, b"tx3g" | b"text" | b"wvtt");
             self.found.remains |= match &entry.kind {
                 b"gpmd" | b"camm" | b"djmd" | b"rtmd" => true,
                 b"mebx" => names_location(&self.names(&entry)),

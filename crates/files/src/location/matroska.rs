@@ -5,6 +5,10 @@ use core::ops::Range;
 use super::{Scanner, big_endian, names_location};
 
 const SEGMENT: u64 = 0x1853_8067;
+const TRACKS: u64 = 0x1654_ae6b;
+const TRACK_ENTRY: u64 = 0xae;
+const TRACK_TYPE: u64 = 0x83;
+const SUBTITLE_TYPE: u8 = 0x11;
 const TAGS: u64 = 0x1254_c367;
 const TAG: u64 = 0x7373;
 const SIMPLE_TAG: u64 = 0x67c8;
@@ -29,15 +33,16 @@ impl Scanner<'_, '_> {
         let (edits, mut checksum, mut is_location) = (self.found.edits.len(), None, false);
         while let Some(Element { id, start, body }) = self.next_element(&mut range) {
             match id {
+                TRACK_TYPE => self.has_subtitles |= self.bytes(body.start, 1) == [SUBTITLE_TYPE],
                 CRC_32 => checksum = Some(start),
                 TAG_NAME => {
                     is_location |=
                         names_location(&self.bytes(body.start, (body.end - body.start).min(256)))
                 }
-                SEGMENT | TAGS | TAG | SIMPLE_TAG if depth == DEPTH_MAX => {
+                SEGMENT | TRACKS | TRACK_ENTRY | TAGS | TAG | SIMPLE_TAG if depth == DEPTH_MAX => {
                     self.found.remains = true
                 }
-                SEGMENT | TAGS | TAG | SIMPLE_TAG => {
+                SEGMENT | TRACKS | TRACK_ENTRY | TAGS | TAG | SIMPLE_TAG => {
                     let end = body.end;
                     if self.elements(body, depth + 1) {
                         // The two headers and the name have at least these nine bytes.

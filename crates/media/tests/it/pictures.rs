@@ -305,6 +305,9 @@ fn a_telemetry_track_cannot_be_removed() {
     let found =
         LocationFindings::of(b"\0\0\0\x20moov\0\0\0\x18stsd\0\0\0\0\0\0\0\x01\0\0\0\x08gpmd");
     assert!(found.has_location() && !found.is_removable());
+    for name in ["subtitles.mp4", "subtitles.mkv"] {
+        assert!(!LocationFindings::of(&fixture(name)).is_removable(), "{name}");
+    }
 }
 
 fn exiftool_finds_only_the_location_removed() {
@@ -313,8 +316,8 @@ fn exiftool_finds_only_the_location_removed() {
             .unwrap()
     };
     for name in [
-        "gps.mp4", "gps.mov", "keys.mov", "gps.mkv", "gps.tiff", "gps.jpg", "xmp.jpg", "gps.webp",
-        "gps.heic",
+        "gps.mp4", "gps.mov", "keys.mov", "gps.mkv", "gps.flv", "gps.tiff", "gps.jpg", "xmp.jpg",
+        "gps.webp", "gps.heic",
     ] {
         let mut file = fixture(name);
         let (before, found) = (list(&file), LocationFindings::of(&file));

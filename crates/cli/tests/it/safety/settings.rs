@@ -72,7 +72,7 @@ fn bridges_with_tor_socks_connect_nowhere_and_every_view_says_why() {
     socks.assert_unused();
 
     // Correcting the file is enough: the port is tried now, and is closed.
-    profile.settings(&format!("{}\nsafety_mode = true\n", socks.setting()));
+    profile.settings(&socks.setting());
     drop(socks);
     let outcome = profile.run(&["safety", "on", "--wait", "20"]);
     assert!(outcome.stderr.contains("nothing is listening at 127.0.0.1:"), "{outcome:?}");
@@ -174,7 +174,7 @@ fn safety_that_could_not_be_saved_is_reported_as_on_and_is_saved_at_the_stop() {
     profile.settings("not TOML");
     let refused = profile.run(&["safety", "on"]);
     assert!(refused.stderr.contains("applies only until torTalk stops"), "{refused:?}");
-    profile.settings(&format!("{}\nsafety_mode = true\n", socks.setting()));
+    profile.settings(&socks.setting());
     drop(socks);
     wait_until("Safety", || profile.json(&["safety"])[0]["on"] == true);
     for command in ["safety", "doctor"] {
