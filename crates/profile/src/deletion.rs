@@ -173,7 +173,7 @@ impl Target {
         let defaults = (dir.join(identity_file::NAME), dir.join(STORE_FILE));
         let (identity, store) = match Settings::load(&dir.join(SETTINGS_FILE)) {
             Ok(settings) => (settings.identity.path, settings.storage.path),
-            Err(SettingsError::Missing { .. }) => defaults,
+            Err(SettingsError::Missing { .. } | SettingsError::SafetyLost { .. }) => defaults,
             Err(_) if is_being_deleted(dir) || defaults.0.exists() && defaults.1.exists() => {
                 defaults
             }

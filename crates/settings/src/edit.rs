@@ -210,7 +210,9 @@ fn lock_edits() -> MutexGuard<'static, ()> {
 fn write(file: &Path, new: &str, encoding: Encoding) -> Result<Settings, SetError> {
     let settings = Settings::parse(new)?;
     // An edit may reset Safety, but must not confirm that a damaged file has lost it.
-    safety_marker::check(file, new).or_else(|_| safety_marker::check(file, &read_text(file)?.0))?;
+    if !settings.server.safety_mode {
+        safety_marker::check(file, &read_text(file)?.0)?;
+    }
     let bytes = encoding.bytes(new);
     if bytes.len() as u64 > SETTINGS_BYTES_MAX {
         // The file could not be loaded again.

@@ -140,9 +140,9 @@ pub enum SettingsError {
         /// The OS error.
         reason: String,
     },
-    /// Safety was on, and the file does not mention it.
+    /// Safety was on, and the file is missing or has been emptied.
     #[error(
-        "{}: Safety was on, but this file has lost that setting; restore the file, or write \
+        "{}: Safety was on, but this file is gone or lacks that setting; restore it, or write \
          `safety_mode = true` (or `false`) below a line `[server]`",
         path.display()
     )]

@@ -31,12 +31,15 @@ impl Settings {
     }
 }
 
-/// Refuses a text of `file` that would turn Safety off without saying so.
+/// Refuses a text of `file` that has lost its settings while Safety was on. The user's name comes
+/// first, so a truncated file may still have that. Any other value shows a deliberate edit.
 pub(crate) fn check(file: &Path, text: &str) -> Result<(), SettingsError> {
     if !file.with_file_name(SAFETY_MARKER_FILE).exists() {
         return Ok(());
     }
     let document = table(text)?;
-    let stated = document.get("server").and_then(|server| server.get_ref().get("safety_mode"));
+    let mut sections = document.iter().filter(|(name, _)| name.get_ref() != "user");
+    let stated = sections
+        .find(|(_, section)| section.get_ref().as_table().is_none_or(|keys| !keys.is_empty()));
     stated.map(drop).ok_or_else(|| SettingsError::SafetyLost { path: file.to_owned() })
 }

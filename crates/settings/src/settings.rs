@@ -243,7 +243,11 @@ impl Settings {
     /// The first error in the file, or a read error. A missing file is an error too, because
     /// falling back to defaults could switch Safety off.
     pub fn load(file: &Path) -> Result<Self, SettingsError> {
-        let (text, _) = read_text(file)?;
+        let read = read_text(file);
+        if matches!(read, Err(SettingsError::Missing { .. })) {
+            crate::safety_marker::check(file, "")?;
+        }
+        let (text, _) = read?;
         let folder = file.parent().unwrap_or_else(|| Path::new(""));
         let settings = Self::parse(&text)?;
         crate::safety_marker::check(file, &text)?;
