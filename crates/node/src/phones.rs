@@ -144,14 +144,14 @@ impl Handle {
         let mut used: Option<String> = None;
         while status.changed().await.is_ok() {
             let line = status.borrow_and_update().clone();
-            self.remember_network(&line).await;
-            let PhonesLine { address, phones, .. } = line;
+            let (address, phones) = (line.address.clone(), line.phones);
             if used != address
                 && let Some(left) = used.take()
             {
                 known.send_replace(Some(left));
             }
             self.emit_phones();
+            self.remember_network(&line).await;
             if let Some(address) = address.filter(|_| phones > 0 && used.is_none()) {
                 used = Some(address.clone());
                 if let Err(error) = self.keep_note(ADDRESS_NOTE, address).await {

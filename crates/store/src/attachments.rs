@@ -156,7 +156,7 @@ impl Store {
     /// If the store cannot be read.
     pub fn file_usage(&self) -> Result<Vec<(IdentityKey, FileUsage)>, StoreError> {
         let query = "SELECT attachment.message, conversation, attachment.sealed FROM attachment
-            CROSS JOIN message ON message.id = attachment.message WHERE shown = 1";
+            CROSS JOIN message ON message.id = attachment.message";
         let mut totals = BTreeMap::<i64, FileUsage>::new();
         self.db.for_each_row(query, [], |row| {
             let sealed: Vec<u8> = row.get(2).map_err(sql)?;

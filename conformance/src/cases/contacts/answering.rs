@@ -361,6 +361,10 @@ async fn new_card(ctx: &mut Ctx) -> CaseResult {
 async fn old_mailbox(ctx: &mut Ctx) -> CaseResult {
     let (mut user, old) = without_cyr(ctx).await?;
     let ada = Person::contact(0);
+    // A short-lived key is erased before then.
+    let mut old = old;
+    let last = old.sealing.iter().map(|key| key.not_after).max();
+    old.sealing.retain(|key| Some(key.not_after) == last);
     let sealed = text(ctx, &ada, &old)?;
     for _ in 0..40 {
         user.control.advance(ctx, DAY_MS).await?;

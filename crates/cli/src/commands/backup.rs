@@ -109,7 +109,8 @@ pub(crate) async fn restore(context: &Context, args: &Restore) -> Result<(), Fai
         return if out.is_json() {
             out.object(&object(file, &summary))
         } else {
-            out.line(&format!("The backup is intact: {}", describe(&summary)))
+            out.line(&format!("The backup is intact: {}", describe(&summary)))?;
+            out.line("Only a restore names attachments that were already lost when it was made.")
         };
     }
     let own = of_profile.map(|path| passphrase::from_file(path)).transpose()?;

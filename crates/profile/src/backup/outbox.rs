@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use tortalk_files::Role;
 use tortalk_model::{MessageId, UnixMillis};
 use tortalk_records::{Evidence, FileStatus, Read as _, Write};
-use tortalk_seal::{BodyType, Content, stored_fields};
+use tortalk_seal::{Body, BodyType, Content, stored_fields};
 use tortalk_store::{Store, StoreError};
 
 /// What a restore does with the backup's outbox.
@@ -21,7 +21,7 @@ pub enum Outbox {
     SendOnly(Vec<MessageId>),
 }
 
-/// A message or file that had not arrived when the backup was made.
+/// A message, edit, reaction or file that had not arrived when the backup was made.
 #[derive(Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Unsent {
@@ -83,14 +83,18 @@ fn list(store: &Store) -> Result<Vec<Unsent>, StoreError> {
     let mut unsent = BTreeMap::new();
     for message_id in ids {
         let Some(message) = store.outgoing(&message_id)? else { continue };
-        let Some(content) = stored_fields(&message.signed).and_then(|fields| fields.body.content())
-        else {
-            continue;
+        let Some(fields) = stored_fields(&message.signed) else { continue };
+        let annotations = store.annotations(&message_id)?;
+        let summary = match (
+            fields.body.content().map(|content| annotations.applied_to(content)),
+            fields.body,
+        ) {
+            (Some(Content::File(manifest)), _) => tortalk_files::name::sanitize(&manifest.name),
+            (Some(content), _) => content.text().unwrap_or_default().to_owned(),
+            (None, Body::Edit { text, .. } | Body::Reaction { emoji: text, .. }) => text,
+            (None, _) => continue,
         };
-        let summary = match store.annotations(&message_id)?.applied_to(content) {
-            Content::File(manifest) => tortalk_files::name::sanitize(&manifest.name),
-            content => content.text().unwrap_or_default().chars().take(SUMMARY_CHARS_MAX).collect(),
-        };
+        let summary: String = summary.chars().take(SUMMARY_CHARS_MAX).collect();
         if let Some(to) = names.get(&message.contact).filter(|_| !summary.is_empty()) {
             unsent.insert(
                 (message.written_at, message.counter, message_id),

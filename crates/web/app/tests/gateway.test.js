@@ -95,7 +95,7 @@ test("a wrong secret, another version, a malformed message and the 33rd phone", 
   await (await client(network, link, { secret: "00".repeat(16) })).receive(REFUSED, 1);
   await (await client(network, link, { version: 2 })).receive(REFUSED, 3);
   const pages = [];
-  while (pages.length < 32) await pages[pages.push(await client(network, link)) - 1].receive(WELCOME, ...Buffer.from(hana.identity, "hex"));
+  while (pages.length < 32) await pages[pages.push(await client(network, link)) - 1].receive(WELCOME);
   await (await client(network, link)).receive(REFUSED, 2);
   pages[0].send(CLOSE, 0, 0, 0, 1, 0);
   await pages[0].isClosed();

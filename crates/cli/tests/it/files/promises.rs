@@ -42,11 +42,13 @@ fn an_interactive_restore_sends_only_what_the_user_chooses() {
     let (alice, bob, mut node) = two_contacts(&home);
     alice.run(&["send", "Bob", "first"]).ok();
     node.stop();
+    let first = alice.last_id();
     for text in ["withdrawn", "wanted"] {
         alice.run(&["send", "Bob", "--wait", "0", text]);
     }
     create(&home, "withdrawn.bin", PIECES);
     send_queued(&alice, "Bob", "withdrawn.bin");
+    alice.run(&["edit", &first, "--wait", "0", "withdrawn edit"]);
     back_up_cheaply(&alice, &home.path().join("old"));
     std::fs::write(home.path().join("secret"), "secret").unwrap();
 
@@ -58,6 +60,7 @@ fn an_interactive_restore_sends_only_what_the_user_chooses() {
         "secret",
     ]));
     terminal.shows("3. To Bob: withdrawn.bin");
+    terminal.shows("4. To Bob: withdrawn edit");
     terminal.types(b"2\r");
     terminal.shows("Timers for disappearing messages");
     assert_eq!(wait_for_exit(&mut restoring), Some(0));
@@ -97,7 +100,7 @@ fn a_video_loses_its_location_on_request() {
 #[test]
 #[ignore = "mounts a file system, which needs root"]
 fn a_download_leaves_a_full_disk_and_no_partial_file_outlives_the_profile() {
-    let (home, disk) = (Home::new(), crate::common::disk::Disk::new("1m"));
+    let (home, disk) = (Home::new(), crate::common::disk::Disk::new("size=1m"));
     let full = disk.fill().with_file_name("downloads");
     let (alice, bob, _alice, mut node) = crate::common::linked(&home);
     let content = create(&home, "a.bin", 17 << 20);
@@ -128,5 +131,7 @@ fn emptied_settings_do_not_turn_safety_off() {
     };
     assert!(opens_with("[server]\nsafety_mode = true\n"));
     assert!(!opens_with("") && !opens_with("\n") && !opens_with("[user]\n[server]\n"));
+    std::fs::remove_file(alice.dir.join("settings.toml")).unwrap();
+    assert!(alice.run(&["history"]).stderr.contains("Safety was on"));
     assert!(opens_with("[server]\nsafety_mode = false\n") && opens_with(""));
 }

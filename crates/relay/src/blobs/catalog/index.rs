@@ -4,12 +4,12 @@ use crate::metrics::{Metrics, set};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
-use tortalk_model::{MonoMillis, UnixMillis};
-use tortalk_rpc::blobs::{BlobId, DropHash};
 
 use super::{Blob, bytes_of};
 use crate::blobs::BlobRecord;
 use crate::blobs::quota::Usage;
+use tortalk_model::{MonoMillis, UnixMillis};
+use tortalk_rpc::blobs::{BlobId, DropHash};
 
 /// An unfinished blob is deleted after this long without an upload.
 const BLOB_IDLE_MAX: Duration = Duration::from_secs(24 * 3_600);

@@ -13,12 +13,13 @@ import { act, showToast } from "../ui/overlays";
 import { dismissBackupReminder } from "./home";
 
 function PassphraseFields({ label }: { label: string }): JSX.Element {
-  const offer = useSignal<string | undefined>(undefined);
+  const [offer, isShown] = [useSignal<string | undefined>(undefined), useSignal(false)];
   const rate = async ({ target }: Event): Promise<void> => {
     const typed = (target as HTMLInputElement).value;
     const better = typed ? await call("better_passphrase", { typed }) : undefined;
-    // The offer stays the same while the user copies it.
-    if (!offer.value?.startsWith(typed)) offer.value = better && (offer.value ?? better);
+    // The offer never changes, because the user may have written it down.
+    offer.value ??= better;
+    isShown.value = Boolean(better ?? offer.value?.startsWith(typed.slice(0, 4)));
   };
   return (
     <>
@@ -26,7 +27,7 @@ function PassphraseFields({ label }: { label: string }): JSX.Element {
         <Field label={label} name="new" type="password" autocomplete="new-password" />
       </div>
       <Field label={t("settings-passphrase-again")} name="again" type="password" autocomplete="new-password" />
-      {offer.value && <Warning>{t("web-passphrase-offer")} <code dir="ltr">{offer.value}</code></Warning>}
+      {isShown.value && <Warning>{t("web-passphrase-offer")} <code dir="ltr">{offer.value}</code></Warning>}
     </>
   );
 }
