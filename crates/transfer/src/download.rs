@@ -295,7 +295,7 @@ impl Recipient {
     async fn clean_up(mut self, end: End) {
         self.task.refresh();
         let (job, peer) = (Arc::clone(&self.task.orders.job), Arc::clone(&self.task.orders.peer));
-        if end == End::Erased {
+        if end != End::Finished {
             let (folder, name) = (self.task.context.folder.clone(), job.record.name);
             let (is_erased, part) = (Arc::clone(&self.is_erased), part_path(&job));
             let erase = move || {
@@ -306,6 +306,7 @@ impl Recipient {
             self.task.context.blocking(erase).await;
         }
         if let Some(ReportState::AtRelay { relay, .. }) = job.record.their_state()
+            && end != End::Moved
             && let Some(own) = own_relay(&peer.route, *relay)
         {
             self.task.drop_blob(own).await;

@@ -113,6 +113,17 @@ impl Transfers {
     /// Applies the engine's updates in order.
     pub fn update(&self, updates: Vec<TransferUpdate>) {
         let (mut table, mut erased) = (lock(&self.table), Vec::new());
+        let continued: Vec<_> = updates
+            .iter()
+            .filter_map(|update| match update {
+                TransferUpdate::Job(job)
+                    if job.record.status == tortalk_records::FileStatus::Active =>
+                {
+                    Some((job.party, job.contents.file_id()))
+                }
+                _ => None,
+            })
+            .collect();
         for update in updates {
             match update {
                 TransferUpdate::Route(party, route) => table.set_route(party, route),
@@ -124,7 +135,11 @@ impl Transfers {
                 }
                 TransferUpdate::Finished(name) => table.end_job(name, End::Finished),
                 TransferUpdate::Erased(name) => {
-                    table.end_job(name, End::Erased);
+                    let job = table.jobs.get(&name).map(|job| Arc::clone(&job.orders.borrow().job));
+                    let is_moved = job.is_some_and(|job| {
+                        continued.contains(&(job.party, job.contents.file_id()))
+                    });
+                    table.end_job(name, if is_moved { End::Moved } else { End::Erased });
                     erased.push(name);
                 }
                 _ => {}

@@ -49,6 +49,8 @@ pub(crate) struct Peer {
 pub(crate) enum End {
     Finished,
     Erased,
+    /// Erased, but the download starts again in another place.
+    Moved,
 }
 
 impl Orders {
