@@ -286,7 +286,9 @@ fn grey_jpeg(width: u16, height: u16) -> Vec<u8> {
 }
 
 fn sent_size(width: u16, height: u16) -> (u32, u32) {
-    let picture = Worker::new().prepare_picture(&grey_jpeg(width, height)).unwrap();
+    // A debug build decodes many times more slowly.
+    let worker = Worker::new().with_timeout(std::time::Duration::from_secs(600));
+    let picture = worker.prepare_picture(&grey_jpeg(width, height)).unwrap();
     assert!(!contains(&picture.bytes, "SECRET"));
     assert_quadrants(&decode(&picture.bytes), [[128, 128, 128, 255]; 4], "grey");
     (picture.width, picture.height)
