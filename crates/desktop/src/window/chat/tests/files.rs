@@ -192,7 +192,7 @@ fn a_long_name_keeps_its_extension() {
 #[test]
 fn deleting_a_file_names_only_the_consequences_that_apply() {
     use crate::state::{DeleteScope, Dialog};
-    for (direction, is_withdrawn) in [("in", false), ("out", true)] {
+    for (direction, is_explained) in [("in", false), ("out", true)] {
         let mut window = open_chat(numbers(1, 0));
         set_file(&mut window, direction, &json!({ "state": "complete" }));
         let state = &mut window.state_mut().state;
@@ -202,8 +202,8 @@ fn deleting_a_file_names_only_the_consequences_that_apply() {
         window.run();
         let text = names(&window).concat();
         assert!(text.contains("to a folder stay there"), "{text}");
-        for sentence in ["are withdrawn", "are not sent"] {
-            assert_eq!(text.contains(sentence), is_withdrawn, "{text}");
+        for sentence in ["stay available", "are not sent"] {
+            assert_eq!(text.contains(sentence), is_explained, "{text}");
         }
     }
 }
