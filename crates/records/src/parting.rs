@@ -1,4 +1,4 @@
-//! What is still sent to a contact who was blocked or removed.
+//! The pending deletions for a contact who was blocked or removed.
 
 use tortalk_model::EnvelopeId;
 

@@ -8,7 +8,7 @@ use tortalk_records::{Evidence, FileStatus, Read as _, Write};
 use tortalk_seal::{Body, BodyType, Content, stored_fields};
 use tortalk_store::{Store, StoreError};
 
-/// What a restore does with the backup's outbox.
+/// The treatment of the backup's outbox in a restore.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Outbox {
