@@ -53,6 +53,20 @@ fn a_restored_contact_learns_their_own_late_timer_change() {
     assert_seeds_pass([746]);
 }
 
+/// The receipt for a deletion comes from the store that the contact has since replaced.
+// req: DLV-42
+#[test]
+fn an_action_with_an_overtaken_receipt_is_sent_again() {
+    assert_seeds_pass([165]);
+}
+
+/// The contact's card does not name the identity to which the edited text was written.
+// req: ACT-15, ACT-24
+#[test]
+fn an_edit_of_a_lasting_text_follows_two_key_changes() {
+    assert_seeds_pass([72]);
+}
+
 // req: ACT-14
 #[test]
 fn a_gap_of_deleted_messages_closes_if_their_notice_was_lost() {

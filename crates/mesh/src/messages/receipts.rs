@@ -255,7 +255,7 @@ impl Mesh {
                 }
                 step.state_changed(message_id, message.contact, state);
                 if !before.is_final() {
-                    self.resend_if_receipt_is_stale(step, &message, opened.sent_at());
+                    self.resend_if_receipt_is_stale(step, &message, opened.sent_at())?;
                 }
             }
         }

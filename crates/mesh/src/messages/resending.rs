@@ -177,17 +177,23 @@ impl Mesh {
         step: &mut Step<'_, R>,
         message: &OutgoingMessage,
         made_at: UnixMillis,
-    ) {
-        let Some(known) = self.contact_book.get(&message.contact) else { return };
+    ) -> Result<(), R::Error> {
+        let contact = &message.contact;
+        let Some(known) = self.contact_book.get(contact) else { return Ok(()) };
         let is_recent = |at: &MonoMillis| step.now.mono < *at + RESEND_ANSWERED_AGAIN_AFTER;
         if known.catch_up_sent_at.is_some_and(|sent_at| made_at < sent_at)
             && known.resent_open_at.last().is_some_and(is_recent)
-            && message.counter > 0
-            && message.body_type != BodyType::TIMED
+            && (message.counter > 0
+                || step
+                    .store
+                    .latest_own_actions(contact, RESEND_MESSAGES_MAX)?
+                    .contains(&message.message_id))
+            && !self.disappears(step, message)?
             && let Some(signed) = signed_of(message)
         {
-            self.resend_confirmed(step, &message.contact, &signed);
+            self.resend_confirmed(step, contact, &signed);
         }
+        Ok(())
     }
 
     /// Sends a message that already has a receipt. No new receipt would end its retries, so it is

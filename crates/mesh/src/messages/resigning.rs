@@ -335,7 +335,7 @@ fn is_recently_confirmed(message: &OutgoingMessage, now: UnixMillis) -> bool {
 impl Mesh {
     /// Returns true for a disappearing message, or an edit of one.
     // req: ACT-24
-    fn disappears<R: Read>(
+    pub(super) fn disappears<R: Read>(
         &self,
         step: &Step<'_, R>,
         message: &OutgoingMessage,
@@ -345,9 +345,10 @@ impl Mesh {
         else {
             return Ok(message.body_type == BodyType::TIMED);
         };
-        // The target is stored under the identities with which it was written.
-        let card = self.contact_book.get(&message.contact).and_then(|known| known.any_card());
-        let theirs = card.map(Card::predecessors).unwrap_or_default();
+        // The target is stored under the identities with which it was written. A card lacks those
+        // from before a lost device, so the tombstones are tried instead.
+        let contacts = self.contact_book.all().map(|known| &known.contact);
+        let theirs: Vec<_> = contacts.filter(|contact| contact.recovery.ended.is_some()).collect();
         for sender in
             self.keyring.recovery.earlier.iter().map(|one| one.identity).chain([self.me()])
         {
