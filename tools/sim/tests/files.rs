@@ -47,6 +47,13 @@ fn declining_an_unproved_successor_ends_the_warning_about_a_revoked_key() {
     assert_seed_passes(24);
 }
 
+/// The message arrives although it was cancelled.
+// req: ATT-25
+#[test]
+fn the_file_of_a_cancelled_message_can_be_offered_again() {
+    assert_seed_passes(32);
+}
+
 // req: ATT-13, ATT-14
 #[test]
 fn a_file_arrives_on_a_link_without_an_upload_and_otherwise_through_the_relay() {

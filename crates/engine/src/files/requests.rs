@@ -40,6 +40,14 @@ impl<D: Driver> Engine<D> {
             Request::PauseFile { id } => (id, Control::Pause),
             Request::CancelFile { id } => (id, Control::Cancel),
             Request::RemoveFile { id } => (id, Control::Remove),
+            Request::Cancel { id } => {
+                // The state machine cancels the message itself, or says why it cannot.
+                if let Err(PlanError::Store(error)) = self.cancel_file_of_message(batch, id) {
+                    batch.confirmations.push(responder);
+                    return Err(error);
+                }
+                return Ok(Some(responder));
+            }
             _ => return Ok(Some(responder)),
         };
         let result = match self.control_file(batch, id, control) {
@@ -52,6 +60,15 @@ impl<D: Driver> Engine<D> {
         };
         batch.deferred.push((Request::Item { id: id.clone() }, responder));
         result
+    }
+
+    /// The message may arrive although it is cancelled, and its receipt must not start the transfer.
+    // req: ATT-25
+    fn cancel_file_of_message(&mut self, batch: &mut Batch<D>, id: &str) -> Result<(), PlanError> {
+        match self.resolve_entry(id)?.message.state {
+            Some(state) if !state.is_final() => self.control_file(batch, id, Control::Cancel),
+            _ => Ok(()),
+        }
     }
 
     fn control_file(

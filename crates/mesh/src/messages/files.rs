@@ -82,7 +82,7 @@ impl Mesh {
         }
     }
 
-    /// Tells a recipient who may have this message that its file will not come.
+    /// Tells a recipient who may have this deleted message that its file will not come.
     // req: ATT-25
     pub(super) fn withdraw_file<R: Read>(
         &mut self,

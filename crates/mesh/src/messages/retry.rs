@@ -2,7 +2,6 @@
 
 use core::time::Duration;
 
-use tortalk_files::ReportState;
 use tortalk_model::limits::reach::TTL_OFF_GRID;
 use tortalk_model::limits::{ENVELOPE_LIFE_MAX, RECEIPT_AGAIN_AFTER, TTL_AGAIN};
 use tortalk_model::{IdentityKey, MessageId, Now, UnixMillis};
@@ -267,7 +266,6 @@ impl Mesh {
         }
         self.take_back(step, &message)?;
         self.cancel_actions(step, &message_id)?;
-        self.withdraw_file(step, &message, ReportState::Cancelled);
         self.announce_cancellation(step, message);
         Ok(Ok(Outcome::Done))
     }
