@@ -14,9 +14,13 @@ build_release() {
     cargo build --release --workspace --bins --example store_crashes --example relay_crashes --locked
 }
 
-# build_web [OPTION…]: without Rust for WebAssembly, the standard library is compiled from source.
-build_web() {
+# Without Rust for WebAssembly, the standard library is compiled from source.
+use_wasm_sources() {
     [ -d "$(rustc --print target-libdir --target wasm32-unknown-unknown)" ] || use_rust_sources
+}
+
+build_web() {
+    use_wasm_sources
     xtask web "$@"
 }
 

@@ -142,8 +142,13 @@ released_programs() {
     done
 }
 
-build_released() {
-    local tree=$2/tree
+# Builds the web app of the first release that had one.
+released_page() {
+    cached 41e3284e-page build_released_page 41e3284e
+}
+
+unpack_released() {
+    local tree=$2
     mkdir -p target "$tree/target"
     # CI may run as root in a clone that another user owns, which git refuses by default.
     git -c safe.directory='*' archive "$1" | tar -x -C "$tree"
@@ -151,6 +156,19 @@ build_released() {
     archive_dependencies | tar -x -C "$tree/target"
     sed -i '/^\[profile/,$d' "$tree/Cargo.toml"
     sed -n '/^\[profile/,$p' Cargo.toml | grep -v ^tortalk- >>"$tree/Cargo.toml"
+}
+
+build_released_page() {
+    unpack_released "$1" "$2/tree"
+    use_wasm_sources
+    env -C "$2/tree" cargo xtask web
+    mv "$2/tree/target/web" "$2"
+    rm -rf "$2/tree"
+}
+
+build_released() {
+    local tree=$2/tree
+    unpack_released "$1" "$tree"
     env -C "$tree" cargo build --locked --workspace --example seal_speed --bin tortalk --bin tortalk-relay
     mv "$tree"/target/debug/tortalk{,-relay} "$2"
     rm -rf "$tree"

@@ -62,6 +62,16 @@ impl Page {
         parts.write(output, protection, self.io.now().wall).map(|()| lost).map_err(failure)
     }
 
+    /// Returns the attachments that are missing or damaged.
+    ///
+    /// # Errors
+    /// `damaged`.
+    pub fn lost_files(&self, open: &OpenAttachment<'_>) -> Result<Vec<LostFile>, Failure> {
+        let snapshot = self.snapshot(open);
+        self.records.truncate_file(SNAPSHOT, 0);
+        Ok(snapshot?.lost)
+    }
+
     /// Restores a backup into an empty browser, and starts the profile. A page has no Tor, so a
     /// profile with Safety on needs `without_tor`, which switches Safety off.
     ///

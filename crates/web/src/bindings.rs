@@ -103,11 +103,14 @@ impl Engine {
 
     #[wasm_bindgen(js_name = backUp)]
     pub fn back_up(&self, passphrase: String, blobs: &Blobs) -> Result<String, String> {
-        let open = |name: StorageName| {
-            let reader = BlobReader { blobs, name: name.to_string(), offset: 0 };
-            Some((blobs.size(&reader.name)? as u64, Box::new(reader) as Box<dyn Read>))
-        };
+        let open = |name| open_attachment(blobs, name);
         let lost = self.page.back_up_checked(passphrase, &open, BlobWriter(blobs));
+        lost.map(|lost| list_lost_files(&lost)).map_err(Failure::into_json)
+    }
+
+    #[wasm_bindgen(js_name = lostFiles)]
+    pub fn lost_files(&self, blobs: &Blobs) -> Result<String, String> {
+        let lost = self.page.lost_files(&|name| open_attachment(blobs, name));
         lost.map(|lost| list_lost_files(&lost)).map_err(Failure::into_json)
     }
 
@@ -195,6 +198,11 @@ impl Engine {
     pub fn recover(&mut self, is_failing: bool, lacks_room_for_files: bool) -> Result<(), String> {
         self.page.recover(is_failing, lacks_room_for_files).map_err(Failure::into_json)
     }
+}
+
+fn open_attachment(blobs: &Blobs, name: StorageName) -> Option<(u64, Box<dyn Read + '_>)> {
+    let reader = BlobReader { blobs, name: name.to_string(), offset: 0 };
+    Some((blobs.size(&reader.name)? as u64, Box::new(reader)))
 }
 
 struct BlobReader<'a> {

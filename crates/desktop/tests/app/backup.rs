@@ -314,3 +314,35 @@ fn the_code_field_takes_a_whole_sheet_and_keeps_the_focus_after_errors() {
         alice.wait_for(error);
     }
 }
+
+#[test]
+fn a_restore_sends_only_what_is_chosen_in_the_review() {
+    let home = tempfile::tempdir().expect("a folder");
+    let (file, (mut alice, bob)) =
+        (home.path().join("saved"), crate::message_actions::chat(home.path()));
+    let away = bob.suspend();
+    for text in ["withdrawn later", "still wanted"] {
+        alice.write("Message Bob", text);
+        alice.press(Modifiers::NONE, Key::Enter);
+        alice.wait_for(&format!("You: {text}"));
+    }
+    alice.close();
+    write_cheap_backup(&home.path().join("alice"), None, &file, "tin kettle moon");
+
+    let mut alice = Window::open(home.path(), "new");
+    alice.click("Restore from a backup");
+    alice.write("Backup file", file.to_str().expect("text"));
+    alice.write("Backup passphrase", "tin kettle moon");
+    alice.click("Restore");
+    alice.wait_for("withdrawn later");
+    alice.click("still wanted");
+    alice.click("Restore");
+    alice.wait_for("Timers for disappearing messages are those of the backup");
+    alice.close();
+    let restored = profile::open(&home.path().join("new"), None).expect("a profile");
+    let mut store = restored.open_store(&mut |_| {}).expect("a store");
+    let unsent = profile::backup::Outbox::Review.apply(&mut store, UnixMillis(1));
+    let unsent: Vec<_> = unsent.expect("readable").into_iter().map(|one| one.summary).collect();
+    assert_eq!(unsent, ["still wanted"]);
+    drop(away);
+}

@@ -414,3 +414,18 @@ fn a_missing_attachment_is_said_to_be_moved_or_deleted() {
     alice.wait_for("it was moved or deleted");
     assert!(alice.shows("gone.txt"));
 }
+
+#[test]
+fn a_video_loses_its_location_by_default() {
+    let home = tempfile::tempdir().expect("a folder");
+    let (mut alice, bob) = chat(home.path());
+    let clip = Path::new(env!("CARGO_MANIFEST_DIR")).join("../media/tests/fixtures/gps.mov");
+    let has_location = |bytes: &[u8]| bytes.windows(5).any(|part| part == b"+48.8");
+    let original = fs::read(&clip).expect("a fixture");
+    attach(&mut alice, &clip);
+    alice.wait_for("is sent only without it");
+    alice.click("Send");
+    let (_, sent) = received(&mut alice, &bob, 1).remove(0);
+    assert_eq!((has_location(&original), has_location(&sent)), (true, false));
+    assert_eq!(sent.len(), original.len());
+}

@@ -124,6 +124,7 @@ export interface WorkerRequests {
   set_passphrase: [{ passphrase: string }, Done];
   back_up: [{ passphrase: string }, { content: Blob; lost: string }];
   better_passphrase: [{ typed: string }, string | undefined];
+  lost_files: [object, string];
   restore: [{ file: Blob; passphrase: string; withoutTor: boolean; send?: string[] }, ProfileState];
   erase: [object, Done];
   wake: [object, Done];

@@ -1,4 +1,4 @@
-// What a released page has stored opens whole. `released/make.js` recorded it.
+// A released page, and its storage as `released/make.js` recorded it.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { gunzipSync } from "node:zlib";
 import { Network } from "./support/network.js";
-import { Phone } from "./support/phone.js";
+import { PHOTO, Phone } from "./support/phone.js";
 import { importStorage } from "./support/storage.js";
 
 test("a profile of 41e3284e has its chat, files and draft, and goes on working", async (t) => {
@@ -33,4 +33,17 @@ test("a profile of 41e3284e has its chat, files and draft, and goes on working",
   await ann.tap("Add contact");
   await olga.accept("Ann");
   await olga.reaches(await olga.call("send", { to: "Ann", text: "still there" }), "delivered", "read");
+});
+
+// req: WEB-16
+test("the page of 41e3284e, which a phone may have cached, joins this gateway", { skip: process.env.TORTALK_CHECKS !== "full" && "needs `.ci/full browsers`" }, async (t) => {
+  const network = new Network(t);
+  const hana = await network.node("Hana", { env: { TORTALK_WEB: join(process.env.TORTALK_RELEASED, "41e3284e-page/web") } });
+  const ann = await Phone.start(network, "Ann", await hana.letPhonesJoin());
+  await ann.tap("Hana", "Say hello");
+  await hana.accept("Ann");
+  await ann.send("from the old page");
+  await ann.hasState("from the old page", /device/);
+  await ann.sendFile("Picture", PHOTO, "a photo");
+  await hana.item("Ann", "the photo", ({ file }) => file?.readable);
 });

@@ -4,7 +4,7 @@ import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { Refusal } from "../errors";
 import { t } from "../i18n";
-import { RequestError } from "../node";
+import { RequestError, call } from "../node";
 import type { Failure } from "../protocol";
 import { create, erase, restore, takeOver, unlock } from "../session";
 import { gateway } from "../state";
@@ -62,6 +62,8 @@ function Restore({ file, onCancel }: { file: File; onCancel: () => void }): JSX.
     try {
       await restore(file, text("passphrase"), hasSafety.value, unsent.value?.map(([id]) => id).filter((id) => text(id) === "on"));
       showToast(t("backup-restored"));
+      const lost = await call("lost_files");
+      if (lost) confirm(t("backup-lacks-files"), [lost], {});
     } catch (error) {
       if (!(error instanceof RequestError)) throw error;
       if (error.kind === "needs_tor") hasSafety.value = true;

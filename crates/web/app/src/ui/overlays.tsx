@@ -56,7 +56,7 @@ export function confirm(title: string, texts: string[], choices: Record<string, 
       {Object.entries(choices).map(([label, action]) => (
         <button key={label} type="button" class="button danger" onClick={() => act(action)}>{label}</button>
       ))}
-      <button type="button" class="button" autofocus onClick={closeSheet}>{t("cancel")}</button>
+      <button type="button" class="button" autofocus onClick={closeSheet}>{t(Object.keys(choices).length > 0 ? "cancel" : "close")}</button>
     </div>,
   );
 }

@@ -28,6 +28,7 @@ declare module "engine" {
     unlock(passphrase: string): void;
     setPassphrase(passphrase: string): void;
     backUp(passphrase: string, blobs: Blobs): string;
+    lostFiles(blobs: Blobs): string;
     betterPassphrase(typed: string): string | undefined;
     restore(passphrase: string, withoutTor: boolean, send: string[] | undefined, blobs: Blobs): void;
     request(line: string): void;

@@ -55,12 +55,17 @@ function access(blobs: Map<string, Blob>, parts: Blob[] = []): Blobs {
   };
 }
 
-async function backUp(engine: Engine, passphrase: string): Promise<{ content: Blob; lost: string }> {
-  const [attachments, parts] = [new Map<string, Blob>(), [] as Blob[]];
+async function readAttachments(): Promise<Map<string, Blob>> {
+  const attachments = new Map<string, Blob>();
   for (const name of await database.attachmentNames()) {
     attachments.set(name, new Blob(await database.pieces(name, 0, Infinity)));
   }
-  const lost = engine.backUp(passphrase, access(attachments, parts));
+  return attachments;
+}
+
+async function backUp(engine: Engine, passphrase: string): Promise<{ content: Blob; lost: string }> {
+  const parts: Blob[] = [];
+  const lost = engine.backUp(passphrase, access(await readAttachments(), parts));
   return { content: new Blob(parts), lost };
 }
 
@@ -86,6 +91,8 @@ addEventListener("message", ({ data: request }: MessageEvent<Own>) => {
       return runner.perform(id, () => engine.setPassphrase(request.passphrase));
     case "back_up":
       return runner.perform(id, () => backUp(engine, request.passphrase));
+    case "lost_files":
+      return runner.perform(id, async () => engine.lostFiles(access(await readAttachments())));
     case "better_passphrase":
       return runner.perform(id, () => engine.betterPassphrase(request.typed));
     case "restore":
