@@ -6,7 +6,7 @@ use zeroize::Zeroizing;
 use crate::rows;
 
 /// Number of layouts that [`row_again`] supports.
-pub const ROWS: u8 = 21;
+pub const ROWS: u8 = 22;
 
 /// Parses the plaintext of a row of the given kind and re-encodes it. Returns `None` if it does not
 /// parse.

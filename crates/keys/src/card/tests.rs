@@ -89,6 +89,27 @@ fn error_of(bytes: &[u8]) -> CardError {
     Card::parse(bytes).expect_err("no card")
 }
 
+#[test]
+fn a_card_with_every_part_at_its_maximum_is_signed_and_read() {
+    let host = RelayHost::Name(format!("{}.example", "r".repeat(56)));
+    let relay = RelayAddress::new(host, 443, contact_part().relays[0].key()).expect("a good host");
+    let draft = CardDraft {
+        name: "n".repeat(64),
+        sealing_keys: (0..4)
+            .map(|week| sealing_key(week * 7 * DAY, (week + 4) * 7 * DAY))
+            .collect(),
+        contact: Some(ContactPart { relays: vec![relay; 4], ..contact_part() }),
+        features: vec![0xff; 256],
+        ext: vec![0xff; 1024],
+        ..draft()
+    };
+    let secrets = [2, 3, 4, 5].map(mailbox);
+    let kinds = [MailboxKind::Intro, MailboxKind::Contact].into_iter().cycle();
+    let signers: Vec<_> = kinds.zip(&secrets).map(|(kind, secret)| signer(kind, secret)).collect();
+    let card = Card::sign(draft, &identity(), &signers).expect("it fits");
+    assert_eq!(Card::parse(card.as_bytes()), Ok(card));
+}
+
 // req: CNV-01, CNV-02, CNV-03
 #[test]
 fn field_offsets_match_the_spec() {

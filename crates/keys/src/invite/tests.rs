@@ -285,3 +285,17 @@ proptest! {
         prop_assert!(Invite::parse_text(&text).is_err());
     }
 }
+
+#[test]
+fn the_longest_relays_never_displace_the_onion_service() {
+    let onion = crate::relay::OnionAddress {
+        public: *relay_key(6).as_bytes(),
+        port: 80,
+        client_auth: [7; 32],
+    };
+    let service = InviteService::new(onion, tortalk_model::UnixMillis(3_600_000));
+    let plain = full(vec![relay(&format!("{}.example", "r".repeat(56))); 2]);
+    assert_eq!(Invite::parse_text(&plain.to_text()).expect("it fits").relays().len(), 1);
+    let by_tor = plain.with_service(service);
+    assert!(Invite::parse_text(&by_tor.to_text()).expect("it fits").service() == by_tor.service());
+}

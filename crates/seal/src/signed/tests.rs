@@ -105,6 +105,26 @@ fn the_longest_body_fits_the_largest_bucket_and_no_longer_one() {
 }
 
 #[test]
+fn every_body_with_optional_parts_is_signed_at_its_maximum() {
+    use tortalk_model::limits::{CARD_BYTES_MAX, REQUEST_TEXT_BYTES_MAX};
+    let (target, card) = (MessageId::from_bytes([1; MessageId::LEN]), vec![2; CARD_BYTES_MAX]);
+    let reply = Body::Reply { target, text: "x".repeat(BODY_BYTES_MAX - MessageId::LEN - 6) };
+    for body in [
+        Body::ContactRequest { card: card.clone(), text: "x".repeat(REQUEST_TEXT_BYTES_MAX) },
+        Body::ContactAccept { request: target, card },
+        Body::Timed { seconds: 86_400, inner: Box::new(reply) },
+    ] {
+        let mut draft = draft(body.clone());
+        if !body.body_type().properties().sequenced {
+            (draft.chain_id, draft.counter) = (ChainId::from_bytes([0; ChainId::LEN]), 0);
+        }
+        let message = SignedMessage::sign(&secret(), draft).expect("it fits");
+        assert!(message.bytes().ends_with(&body.to_bytes().expect("valid")));
+        assert!(message.bytes().len() + 100 <= BUCKETS[8]);
+    }
+}
+
+#[test]
 fn stored_message_loads_unless_damaged() {
     let message = SignedMessage::sign(&secret(), draft(text("hi"))).expect("a good draft");
     let (bytes, signature) = (message.bytes().to_vec(), *message.signature());
