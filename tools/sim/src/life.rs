@@ -64,7 +64,8 @@ pub enum LifeEvent {
     LostWrongCode,
     /// The actor makes a backup, which omits the sealing keys.
     Backup,
-    /// The actor restores the latest backup.
+    /// The actor restores the latest backup. Offline, and in a run without actions, they also
+    /// review its outbox and cancel half of it.
     Restore,
     /// The actor moves the profile to another computer.
     Move,

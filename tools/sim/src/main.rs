@@ -315,6 +315,9 @@ fn run_travels(arguments: &Arguments) -> bool {
         }
     }
     println!("{tally}");
+    if tally.arrived * 100 < tally.possible * 99 {
+        println!("the target of 99 % is missed");
+    }
     true
 }
 

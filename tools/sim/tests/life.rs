@@ -151,3 +151,11 @@ fn a_backup_from_before_a_block_does_not_write_to_the_thief() {
     assert!(before.contains("n3 is a thief") && before.contains("n3 stores t"));
     assert!(outcome.violation.is_none() && !outcome.was_repaired && !after.contains("n3 stores t"));
 }
+
+#[test]
+fn a_reviewed_restore_cancels_some_texts_and_sends_the_others() {
+    let name = "link/alice:passphrase:offline/alice:backup:offline/alice:restore:offline";
+    let outcome = tortalk_sim::run(&name.parse::<Case>().unwrap().plan(), TraceRetention::Whole);
+    assert!(outcome.violation.is_none(), "{:?}", outcome.violation);
+    assert!(outcome.trace.unwrap().contains("in the review"));
+}

@@ -319,7 +319,7 @@ async fn spread_again(ctx: &mut Ctx) -> CaseResult {
     let (mut user, ada, _id) = target_with_message(ctx).await?;
     let mailbox = public(&ada.contact_seed);
     // Use up the initial ttl.
-    for _ in 0..CARRIERS_MAX {
+    for carriers in 1.. {
         let carrier = befriend(ctx, &mut user).await?;
         let mut link = connect_contact(ctx, &carrier, &LinkOptions::default()).await?;
         let msg = offered_to(&mut link, mailbox).await?;
@@ -328,6 +328,9 @@ async fn spread_again(ctx: &mut Ctx) -> CaseResult {
         if msg.ttl == 0 {
             break;
         }
+        check(carriers < CARRIERS_MAX, || {
+            format!("carrier {carriers} still gets ttl {}", msg.ttl)
+        })?;
     }
     let last = befriend(ctx, &mut user).await?;
     user.control.advance(ctx, HOUR_MS + 5 * MINUTE_MS).await?;

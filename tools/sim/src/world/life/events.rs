@@ -6,12 +6,14 @@ use tortalk_api::protocol::{Address, DeliveryState, Request, Response, Visible};
 use tortalk_keys::relay::RelayAddress;
 use tortalk_mesh::relay_io::RelayDown;
 use tortalk_mesh::{ContactStatus, Read as _, Visibility};
+use tortalk_profile::backup::Outbox;
 use tortalk_seal::Body;
 use tortalk_store::Rows;
+use tortalk_store::Store;
 
 use super::checks::HISTORY_MAX;
 use crate::device::{Device, internal_error};
-use crate::life::{LifeEvent, LifeStep};
+use crate::life::{LifeEvent, LifeStep, Presence};
 use crate::relay::Relay;
 use crate::rng::SimRng;
 use crate::violation::{Invariant, Violation};
@@ -61,7 +63,7 @@ impl World {
             }
             LifeEvent::LostWrongCode => self.recover_lost_at_second_try(actor),
             LifeEvent::Backup => self.back_up(actor),
-            LifeEvent::Restore => self.restore(actor),
+            LifeEvent::Restore => self.restore(actor, step.presence),
             LifeEvent::Move => self.move_profile(actor),
             LifeEvent::RelayAdded => self.add_new_relay(actor),
             LifeEvent::RelayRemoved => {
@@ -210,12 +212,15 @@ impl World {
     }
 
     /// Restores the latest backup. The texts that the user wrote since then no longer exist.
-    fn restore(&mut self, user: usize) -> Result<(), Violation> {
+    fn restore(&mut self, user: usize, presence: Presence) -> Result<(), Violation> {
         self.quit(user)?;
-        let store = self.on_device(user, |device| {
+        let mut store = self.on_device(user, |device| {
             device.restore_backup()?;
             device.open_store()
         })?;
+        let is_reviewed = presence == Presence::Offline && !self.life.model.is_active();
+        let cancelled =
+            if is_reviewed { self.review_outbox(user, &mut store)? } else { Vec::new() };
         self.ledger.record_restore(user, |id| matches!(store.incoming(id), Ok(Some(_))));
         let history = store.history(None, Rows::ALL, HISTORY_MAX);
         drop(store);
@@ -236,7 +241,34 @@ impl World {
         // The backup undoes blocks, removals and new invites.
         self.life.users[user].refused.clear();
         self.life.users[user].locked_out.clear();
-        self.restart(user)
+        self.restart(user)?;
+        match cancelled
+            .iter()
+            .find(|text| self.state_of(user, text) != Some(tortalk_mesh::DeliveryState::Cancelled))
+        {
+            Some(text) => {
+                Err(self.violation(user, Invariant::Truth, format!("{text} was not cancelled")))
+            }
+            None => Ok(()),
+        }
+    }
+
+    /// Keeps every second text of a restored outbox, and returns the others.
+    fn review_outbox(&mut self, user: usize, store: &mut Store) -> Result<Vec<String>, Violation> {
+        let now = self.now.wall();
+        let reviewed = Outbox::Review.apply(store, now).and_then(|unsent| {
+            let kept = unsent.iter().skip(1).step_by(2).map(|one| one.message_id);
+            Outbox::SendOnly(kept.collect()).apply(store, now).map(|_| unsent)
+        });
+        let unsent = self.on_device(user, |_| reviewed.map_err(|e| internal_error(&e)))?;
+        let mut cancelled = Vec::new();
+        for one in unsent.into_iter().step_by(2) {
+            let Some(text) = self.life.texts.get_mut(&one.summary) else { continue };
+            text.is_owed = false;
+            self.record_trace(format_args!("n{user} cancels {} in the review", one.summary));
+            cancelled.push(one.summary);
+        }
+        Ok(cancelled)
     }
 
     fn move_profile(&mut self, user: usize) -> Result<(), Violation> {

@@ -79,7 +79,11 @@ pub(super) fn measure_holders(
     }
     let most = histogram.keys().max().copied().unwrap_or_default();
     let spread = histogram.keys().any(|holders| *holders > 1);
-    let verdict = if most <= HOLDERS_MAX { "within" } else { "OVER" };
+    let verdict = match most {
+        _ if people.nodes.len() <= HOLDERS_MAX => "not checked: too few nodes to exceed it",
+        ..=HOLDERS_MAX => "within",
+        _ => "OVER",
+    };
     println!("at most {most}   limit {HOLDERS_MAX}   {verdict}");
     if !spread {
         println!("no node carries anything");
