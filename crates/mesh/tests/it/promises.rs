@@ -165,6 +165,7 @@ fn only_a_deletion_follows_a_block_or_removal_through_a_relay() {
         net.go_online(ALICE);
         net.advance(2 * MINUTE);
         assert!(!shows(&net.world.people[BOB], "regret"), "{blocks}");
+        net.world.pace = HOUR;
         net.advance(15 * 24 * HOUR);
         assert_eq!(net.world.people[ALICE].store.partings().unwrap(), []);
     }
