@@ -268,6 +268,12 @@ pub enum NodeEvent {
     SettingsUnsaved,
     /// All such changes have been written.
     SettingsSaved,
+    /// Views that were fetched earlier may be out of date.
+    ViewsChanged {
+        /// The chats concerned; `None` stands for all chats and strangers.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        chats: Option<Vec<super::protocol::ChatId>>,
+    },
     /// An event unknown to this version.
     #[serde(other)]
     Other,

@@ -12,6 +12,7 @@ mod responses;
 mod routes;
 mod safety;
 mod settings;
+mod views;
 
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
@@ -42,6 +43,9 @@ pub use safety::{
     WayTo, WhichTor,
 };
 pub use settings::{RelaySetting, SettingsLine};
+pub use views::{
+    ChatAction, ChatId, ChatStatus, ChatView, Notice, Offer, Severity, Text, view_messages,
+};
 
 /// Maximum text in one response to [`Request::History`]. The rest follows on the next page.
 pub const HISTORY_BYTES_MAX: usize = 4 * 1024 * 1024;
@@ -550,6 +554,18 @@ pub enum Request {
     RemovePeer {
         /// A host, with an optional port.
         address: String,
+    },
+    /// Returns the status and the notices of a chat, or of a stranger.
+    ChatView {
+        /// The chat. A contact's former identity selects it too.
+        who: String,
+    },
+    /// Dismisses a stored notice. One that is gone already is no error.
+    DismissNotice {
+        /// The chat.
+        who: String,
+        /// The notice's id.
+        notice: u64,
     },
 }
 

@@ -10,7 +10,7 @@ use tokio::time::{Instant, timeout_at};
 use tortalk_client::strings;
 use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::protocol::{
-    ContactLine, DirectState, MessageLine, NoRoute, Queued, Request, Response, TimelineItem,
+    ChatView, ContactLine, DirectState, MessageLine, Queued, Request, Response, TimelineItem,
 };
 
 use crate::args;
@@ -34,6 +34,7 @@ mod recipient;
 mod safety;
 mod screen;
 mod sink;
+mod view;
 
 /// Maximum width of an unknown command when it is quoted in an error.
 const COMMAND_COLUMNS: usize = 40;
@@ -67,7 +68,7 @@ async fn run_chat(
         link,
         contact,
         sink: ChatSink::new(out),
-        no_route: None,
+        view: ChatView::default(),
         pending_outgoing: BTreeMap::new(),
         shown: BTreeSet::new(),
         held: Vec::new(),
@@ -90,8 +91,8 @@ struct Chat<'l, 'c> {
     link: &'l mut NodeConnection<'c>,
     contact: ContactLine,
     sink: ChatSink,
-    /// The missing route that the chat has last explained.
-    no_route: Option<NoRoute>,
+    /// The view whose notices have been shown.
+    view: ChatView,
     /// Outgoing messages whose state can still change.
     pending_outgoing: BTreeMap<String, TimelineItem>,
     /// Ids of the messages already shown.
@@ -180,6 +181,9 @@ impl Chat<'_, '_> {
                     let (columns, rows) = terminal.size();
                     self.sink.draw(|screen| screen.resize(columns, rows))?;
                 }
+                () = view::expiry(self.view.valid_until) => {
+                    ignore_disconnect(self.refresh_view().await)?;
+                }
                 () = &mut stop => break,
             }
         }
@@ -209,7 +213,7 @@ impl Chat<'_, '_> {
         self.check_safety().await?;
         self.show_history().await?;
         self.check_timer().await?;
-        self.show_key_notices().await
+        self.refresh_view().await
     }
 
     /// Handles terminal input.
@@ -257,6 +261,11 @@ impl Chat<'_, '_> {
             InputLine::Quit => Ok(None),
             InputLine::Help => self.help().map(|()| Some(SendOutcome::Accepted)),
             InputLine::Text(text) => self.send_or_queue(text).await.map(Some),
+            // Piped input has always sent this line as a message.
+            InputLine::Unknown(text) if text.trim() == "/dismiss" => {
+                ignore_disconnect(self.dismiss_notices().await)
+                    .map(|()| Some(SendOutcome::Accepted))
+            }
             InputLine::Unknown(text) if asked_about.as_ref() == Some(&text) => {
                 self.send_or_queue(text).await.map(Some)
             }
@@ -332,7 +341,7 @@ impl Chat<'_, '_> {
         self.show_message(item).await?;
         // The text is queued whether or not this can be shown.
         if !self.contact.linked {
-            let _shown = self.explain_route().await;
+            let _shown = self.refresh_view().await;
         }
         Ok(SendOutcome::Accepted)
     }
@@ -356,6 +365,7 @@ impl Chat<'_, '_> {
     async fn on_reconnected(&mut self) -> Result<(), RequestFailure> {
         self.check_safety().await?;
         self.catch_up().await?;
+        self.refresh_view().await?;
         while let Some(first) = self.held.first_mut() {
             first.maybe_accepted = true;
             let text = first.text.clone();
@@ -413,16 +423,13 @@ impl Chat<'_, '_> {
             NodeEvent::ContactMoved { identity, before, .. } if before == me => {
                 self.on_contact_moved(identity).await?;
             }
-            NodeEvent::ContactRevoked { identity, .. } if identity == me => {
-                self.sink
-                    .notice(&format!("{name} has revoked their key, so nothing can be sent"))?;
-                self.show_key_notices().await?;
-            }
-            NodeEvent::PlaceClaimed { name, .. } => {
+            NodeEvent::ViewsChanged { .. } => self.refresh_view().await?,
+            NodeEvent::PlaceClaimed { name, identity, .. } if identity != me => {
                 self.sink.notice(&strings::contacts::claimed(&name))?;
             }
             NodeEvent::ContactRequest { request } => {
-                self.sink.notice(&contact_request_line(&request))?
+                self.sink.notice(&contact_request_line(&request))?;
+                self.warn_about_stranger(&request.identity).await?;
             }
             NodeEvent::Gap { identity, missing, .. } if identity == me => self.show_gap(missing)?,
             NodeEvent::StoreFailed { message } => self.sink.notice(&message)?,
@@ -437,6 +444,7 @@ impl Chat<'_, '_> {
             NodeEvent::Missed { .. } => {
                 self.check_safety().await?;
                 self.catch_up().await?;
+                self.refresh_view().await?;
             }
             event => self.on_change_event(EventLine { at, event }).await?,
         }

@@ -20,6 +20,7 @@ mod exit;
 mod items;
 mod lines;
 mod near;
+mod notices;
 mod output;
 mod passphrase;
 mod progress;

@@ -25,6 +25,7 @@ pub mod strings;
 pub mod system;
 pub mod text;
 pub mod time_format;
+pub mod views;
 
 #[allow(deprecated, reason = "the re-export of a deprecated alias")]
 pub use crate::compat::{when, words};

@@ -397,6 +397,17 @@ impl App {
         ctx.request_repaint_after(STATUS_POLL_INTERVAL);
     }
 
+    fn refresh_view_if_due(&mut self, ctx: &Context) {
+        match self.state.view_expiry().map(|until| until.saturating_sub(now())) {
+            Some(0) => {
+                let request = self.state.request_view();
+                self.execute(ctx, Vec::from_iter(request));
+            }
+            Some(left) => ctx.request_repaint_after(Duration::from_millis(left)),
+            None => {}
+        }
+    }
+
     fn save_notes_if_due(&mut self, ctx: &Context) {
         if !self.state.notes.changed {
             return;
@@ -452,6 +463,7 @@ impl App {
         self.sync_voice(ctx);
         self.save_notes_if_due(ctx);
         self.poll_status_if_due(ctx);
+        self.refresh_view_if_due(ctx);
     }
 
     /// Renders the UI and applies the user's actions.

@@ -579,7 +579,7 @@ async fn request_and_report(
     why: RequestTag,
     sender: &EventSender,
 ) {
-    if is_snapshot_query(&request) || why == RequestTag::Claimed {
+    if is_snapshot_query(&request) {
         let ask = || {
             let (request, why) = (request.clone(), why.clone());
             async move { BackendEvent::Response(why, send_request(session, request).await) }
@@ -609,6 +609,7 @@ const fn is_snapshot_query(request: &Request) -> bool {
             | Request::Contacts
             | Request::Contact { .. }
             | Request::ContactRelays { .. }
+            | Request::Problems
             | Request::DirectLinks
             | Request::DirectLink { .. }
             | Request::RelayOperators
@@ -651,6 +652,7 @@ const fn is_mutation(request: &Request) -> bool {
             | Request::Unblock { .. }
             | Request::Remove { .. }
             | Request::Verify { .. }
+            | Request::DismissNotice { .. }
             | Request::Cancel { .. }
             | Request::Keep { .. }
             | Request::Set { .. }

@@ -8,6 +8,7 @@ use std::borrow::Cow;
 
 use fluent_bundle::concurrent::FluentBundle;
 use fluent_bundle::{FluentArgs, FluentResource, FluentValue};
+use tortalk_node::control::protocol::Text;
 use unic_langid::LanguageIdentifier;
 
 use crate::prefs::Clock;
@@ -68,6 +69,20 @@ impl Translator {
         let args = with.iter().map(|(name, value)| (*name, value.to_fluent()));
         let args: FluentArgs<'_> = args.collect();
         self.look_up(id, Some(&args)).map(Cow::into_owned)
+    }
+
+    /// Formats a text of a view. One that only a newer node knows is shown as its id.
+    pub fn text(&self, text: &Text) -> String {
+        let args = text.args.iter().map(|(name, value)| {
+            (
+                name.as_str(),
+                value
+                    .as_u64()
+                    .map_or_else(|| value.as_str().unwrap_or_default().into(), FluentValue::from),
+            )
+        });
+        let args: FluentArgs<'_> = args.collect();
+        self.look_up(&text.id, Some(&args)).map_or_else(|| text.id.clone(), Cow::into_owned)
     }
 
     fn look_up<'a>(&'a self, id: &str, args: Option<&'a FluentArgs<'a>>) -> Option<Cow<'a, str>> {
@@ -133,7 +148,7 @@ fn bundle(code: &str) -> FluentBundle<FluentResource> {
     let language: LanguageIdentifier = code.parse().expect("the codes are ours");
     let mut bundle = FluentBundle::new_concurrent(vec![language]);
     for text in files::of(code) {
-        let resource = match FluentResource::try_new((*text).to_owned()) {
+        let resource = match FluentResource::try_new(text.to_owned()) {
             Ok(resource) => resource,
             // An entry with a syntax error is skipped; a test catches it.
             Err((resource, _)) => resource,

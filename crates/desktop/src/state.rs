@@ -52,6 +52,7 @@ mod search;
 mod thread;
 mod timeline;
 mod unseen;
+mod views;
 
 #[cfg(test)]
 mod tests;
@@ -167,8 +168,6 @@ pub struct State {
     pub recovery: Recovery,
     /// The backup or restore in progress, or its result.
     pub backup: Backup,
-    /// Contacts whom another identity claims to succeed, using the code on their recovery sheet.
-    pub claimed: BTreeSet<PersonId>,
     /// Status of Safety, Tor and the networks, as reported by the node.
     pub safety: Box<Safety>,
     /// True if the node predates Safety, so that changes apply only from its next start.
@@ -183,8 +182,8 @@ pub struct State {
     pub relay_operators: Vec<RelayOperator>,
     /// The contacts whom messages may not reach, as of the last time that one was in view.
     problems: BTreeMap<PersonId, ProblemKind>,
-    /// The contact whose new key each request claims to come from.
-    predecessors: BTreeMap<PersonId, PersonId>,
+    /// The status and the notices of the person on screen.
+    view: views::OpenView,
     /// The safety number for the contact in the open dialog.
     pub safety_number: Option<(PersonId, String)>,
     /// The search query and its results.
@@ -199,9 +198,6 @@ pub struct State {
     texts_in_flight: usize,
     /// The number of forwards of large files that wait for the profile to reopen.
     queued_forwards: u32,
-    /// Per-contact notices, each shown above the conversation until the user leaves it. Views read
-    /// them with [`Self::contact_notice`].
-    pub contact_notices: BTreeMap<PersonId, ContactNotice>,
     /// State of scanning an invite from an image or camera.
     pub scan: Scan,
     /// True if a camera is available for scanning.
@@ -474,19 +470,6 @@ pub enum NoticeKind {
     Info,
 }
 
-/// An unsolicited notice about a contact.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub enum ContactNotice {
-    /// The contact got a different name, because another contact has the requested one.
-    NameTaken(String),
-    /// The contact re-requested this many messages that it had already received.
-    ResendRequested(u64),
-    /// The contact sends too much for all of it to be stored immediately.
-    Throttled,
-    /// The contact's key is revoked.
-    Revoked,
-}
-
 /// The place where a notice is shown.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum NoticeScope {
@@ -699,13 +682,6 @@ impl State {
         let asks =
             |near: &NearbyPeer| self.requests.iter().any(|one| one.identity == near.id.as_str());
         self.nearby.values().filter(move |near| !asks(near))
-    }
-
-    /// Returns the notice to show in a contact's conversation. The warning about resent messages
-    /// comes first, because it can be the only sign of a stolen key.
-    pub fn contact_notice(&self, id: &PersonId) -> Option<ContactNotice> {
-        let resent = self.notes.resend_warnings.get(id.as_str()).copied();
-        resent.map(ContactNotice::ResendRequested).or_else(|| self.contact_notices.get(id).cloned())
     }
 
     /// Returns the reason why messages may not reach a contact, if the node knows one.

@@ -6,8 +6,9 @@ use std::fmt::Debug;
 use std::hash::Hash;
 use std::time::Duration;
 
-use eframe::egui::{Key, KeyboardShortcut, Modifiers, Rect, Ui, UiBuilder, ViewportCommand};
+use eframe::egui::{Rect, Ui, UiBuilder, ViewportCommand};
 
+use self::commands::Command;
 use crate::design::text::registry;
 use crate::design::{LayoutDirection, theme};
 use crate::i18n::{Translator, time_format};
@@ -17,21 +18,24 @@ use crate::state::{Action, Dialog, Page, PersonId, PlatformCommand, ProfileStage
 mod backup;
 mod banners;
 pub mod chat;
+mod chat_view;
+mod commands;
 mod conversation;
 mod edit_menu;
 mod file_input;
 pub(crate) mod file_text;
 mod finding_text;
 mod form;
+mod keyboard;
 mod list_order;
 mod matching;
 pub mod names;
 pub mod people;
-mod presence;
 pub mod quick;
 mod relay_status;
 mod route_text;
 mod safety;
+mod setting_id;
 pub mod settings;
 pub mod sidebar;
 mod textures;
@@ -124,10 +128,10 @@ pub fn show(
     edit_menu::handle_keys(ui);
     edit_menu::translate_insert_keys(ui);
     // Consumed, because egui would close the window on this shortcut.
-    if ui.input_mut(|input| input.consume_shortcut(&QUIT)) {
+    if Command::Quit.take(ui, state) {
         out.push(Action::Platform(PlatformCommand::Quit));
     }
-    if ui.input_mut(|input| input.consume_shortcut(&CLOSE)) {
+    if Command::CloseWindow.take(ui, state) {
         ui.ctx().send_viewport_cmd(ViewportCommand::Close);
     }
     if state.stage == ProfileStage::Open && !state.lock_is_pending {
@@ -152,7 +156,7 @@ pub fn show(
         if holds_passphrase
             && state.can_lock()
             && !state.backup.is_running()
-            && ui.input_mut(|input| input.consume_shortcut(&LOCK))
+            && Command::Lock.take(ui, state)
         {
             out.push(Action::Lock);
         }
@@ -182,12 +186,7 @@ fn show_profile(
     if std::mem::replace(&mut memory.had_dialog, state.dialog.is_some()) && state.dialog.is_none() {
         memory.chat.restore_focus();
     }
-    // An unconfirmed recovery sheet must not be replaced by another dialog.
-    if state.dialog != Some(Dialog::Sheet) {
-        handle_shortcuts(ui, scene, &memory.sidebar, out);
-    } else if state.can_lock() && ui.input_mut(|input| input.consume_shortcut(&LOCK)) {
-        out.push(Action::Lock);
-    }
+    handle_shortcuts(ui, scene, &memory.sidebar, out);
     if !matches!(state.page, Page::Hello(_)) {
         memory.people.leave();
     }
@@ -275,15 +274,6 @@ pub fn within(ui: &mut Ui, name: impl Hash + Debug, rect: Rect, content: impl Fn
     });
 }
 
-/// Shortcut for "Lock now". It also works while the recovery sheet is open.
-const LOCK: KeyboardShortcut = KeyboardShortcut::new(Modifiers::COMMAND, Key::L);
-
-/// Shortcut for "Quit torTalk". It also works while no profile is open.
-const QUIT: KeyboardShortcut = KeyboardShortcut::new(Modifiers::COMMAND, Key::Q);
-
-/// Shortcut for the window's close button. egui would delete a word of the draft.
-const CLOSE: KeyboardShortcut = KeyboardShortcut::new(Modifiers::COMMAND, Key::W);
-
 /// Handles the global keyboard shortcuts.
 fn handle_shortcuts(
     ui: &Ui,
@@ -291,42 +281,29 @@ fn handle_shortcuts(
     sidebar: &sidebar::SidebarState,
     out: &mut Vec<Action>,
 ) {
-    let pressed = |modifiers, key| {
-        ui.input_mut(|input| input.consume_shortcut(&KeyboardShortcut::new(modifiers, key)))
-    };
-    let dialogs =
-        [(Key::K, Dialog::Palette), (Key::N, Dialog::Add), (Key::Slash, Dialog::Shortcuts)];
-    for (key, dialog) in dialogs {
-        if !pressed(Modifiers::COMMAND, key) {
-            continue;
-        }
-        match &scene.state.dialog {
-            Some(open @ (Dialog::Palette | Dialog::Shortcuts)) if *open == dialog => {
-                out.push(Action::CloseDialog);
-            }
-            None | Some(Dialog::Palette | Dialog::Shortcuts) => {
-                out.push(Action::OpenDialog(dialog));
-            }
-            // Closing or replacing it would discard its input.
-            Some(_) => {}
+    let pressed = |command: Command| command.take(ui, scene.state);
+    for (command, dialog) in [
+        (Command::Palette, Dialog::Palette),
+        (Command::AddContact, Dialog::Add),
+        (Command::Shortcuts, Dialog::Shortcuts),
+    ] {
+        if pressed(command) {
+            let is_open = scene.state.dialog.as_ref() == Some(&dialog);
+            out.push(if is_open { Action::CloseDialog } else { Action::OpenDialog(dialog) });
         }
     }
-    // Any other dialog acts on the page behind it, which therefore must not change.
-    let navigate = |page, out: &mut Vec<Action>| match scene.state.dialog {
-        None => out.push(Action::Navigate(page)),
-        Some(Dialog::Palette | Dialog::Shortcuts) => {
-            out.extend([Action::CloseDialog, Action::Navigate(page)]);
-        }
-        Some(_) => {}
+    let navigate = |page, out: &mut Vec<Action>| {
+        out.extend(scene.state.dialog.is_some().then_some(Action::CloseDialog));
+        out.push(Action::Navigate(page));
     };
-    if pressed(Modifiers::COMMAND, Key::Comma) {
+    if pressed(Command::Settings) {
         navigate(Page::Settings, out);
     }
-    if pressed(LOCK.modifiers, LOCK.logical_key) {
+    if pressed(Command::Lock) {
         // The first passphrase may be about to take effect.
         if scene.state.can_lock() || scene.state.passphrase.is_changing {
             out.push(Action::Lock);
-        } else {
+        } else if scene.state.dialog != Some(Dialog::Sheet) {
             // Staying in the chat could send a passphrase that is typed next as a message.
             settings::open_at(ui.ctx(), settings::SettingId::Passphrase);
             out.extend([Action::CloseDialog, Action::Navigate(Page::Settings)]);
@@ -335,23 +312,12 @@ fn handle_shortcuts(
     let (order, is_in_archive) = (&sidebar.order, sidebar.shows_archive);
     let chats = if is_in_archive { order.archived(scene.state) } else { order.chats(scene.state) };
     let chosen = chats.iter().position(|person| Some(&person.id) == scene.state.open_chat());
-    let step = if pressed(Modifiers::ALT, Key::ArrowDown) {
+    let step = if pressed(Command::NextChat) {
         Some(chosen.map_or(0, |at| at + 1))
-    } else if pressed(Modifiers::ALT, Key::ArrowUp) {
+    } else if pressed(Command::PreviousChat) {
         chosen.map_or(Some(0), |at| at.checked_sub(1))
     } else {
-        let digits = [
-            Key::Num1,
-            Key::Num2,
-            Key::Num3,
-            Key::Num4,
-            Key::Num5,
-            Key::Num6,
-            Key::Num7,
-            Key::Num8,
-            Key::Num9,
-        ];
-        digits.into_iter().position(|key| pressed(Modifiers::COMMAND, key))
+        Command::ChatByNumber.take_all(ui, scene.state).pop()
     };
     // An empty "Note to self" is the row after the last chat.
     let is_listed = is_in_archive || chats.iter().any(|person| person.id.is_note_to_self());
@@ -372,8 +338,7 @@ fn handle_escape(ui: &Ui, scene: ViewContext<'_>, memory: &mut ViewState, out: &
         }
         _ => return,
     };
-    let pressed = || ui.input_mut(|input| input.consume_key(Modifiers::NONE, Key::Escape));
-    if scene.state.dialog.is_none() && pressed() {
+    if Command::Cancel.take(ui, scene.state) {
         out.push(to);
     }
 }

@@ -126,6 +126,7 @@ impl<D: Driver> Engine<D> {
         }
         let fresh = self.core.state.is_fresh();
         if fresh {
+            self.import_noted_warnings(batch)?;
             self.step(batch, Input::Started)?;
             if self.addresses_up {
                 // Replay: the address came up before this state machine was built.
@@ -202,6 +203,7 @@ impl<D: Driver> Engine<D> {
 
     /// Handles one input and applies its writes before the next.
     pub(crate) fn step(&mut self, batch: &mut Batch<D>, input: Input) -> Result<(), StoreError> {
+        self.views.record_input(&input);
         let ready = self.core.mesh.handle(input, self.driver.now(), &self.core.store)?;
         self.absorb(batch, ready)
     }
@@ -220,6 +222,8 @@ impl<D: Driver> Engine<D> {
             self.begin(batch)?;
         }
         self.driver.apply(&mut self.core.store, &mut ready)?;
+        self.views.record_output(&ready);
+        self.store_notices(batch, &ready.events)?;
         let writes = core::mem::take(&mut ready.writes);
         batch.ready.merge(ready);
         // A cache that is loaded later already includes these writes.

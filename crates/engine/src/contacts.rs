@@ -1,9 +1,11 @@
 //! In-memory cache of the contacts, because nearly every event and response needs their names.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use tortalk_mesh::Contact;
+use tortalk_mesh::{Contact, Retirement};
 use tortalk_model::IdentityKey;
+
+use crate::render::is_tombstone;
 
 /// Contacts, indexed by identity and by name.
 #[derive(Default)]
@@ -28,6 +30,10 @@ impl ContactCache {
 
     pub(crate) fn get(&self, identity: &IdentityKey) -> Option<&Contact> {
         self.all.get(*self.positions.get(identity)?)
+    }
+
+    pub(crate) fn one_or_all(&self, only: Option<&IdentityKey>) -> &[Contact] {
+        only.map_or(&self.all, |one| self.get(one).map_or(&[], core::slice::from_ref))
     }
 
     /// Returns the contacts with this normalised name.
@@ -72,4 +78,21 @@ impl ContactCache {
             self.by_name.remove(&alike);
         }
     }
+}
+
+/// Follows the tombstones of a contact's former identities to the present one.
+pub(crate) fn current_contact<'a>(
+    mut identity: IdentityKey,
+    find: impl Fn(&IdentityKey) -> Option<&'a Contact>,
+) -> Option<&'a Contact> {
+    let mut seen = BTreeSet::new();
+    while seen.insert(identity) {
+        let contact = find(&identity)?;
+        match contact.recovery.ended {
+            _ if !is_tombstone(contact) => return Some(contact),
+            Some(Retirement::Moved(next)) => identity = next,
+            _ => break,
+        }
+    }
+    None
 }

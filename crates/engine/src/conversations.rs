@@ -117,6 +117,13 @@ impl<D: Driver> Engine<D> {
         {
             return Ok(NOTE_TO_SELF);
         }
+        if let Some(chat) = protocol::ChatId::parse(who) {
+            return self
+                .core
+                .store
+                .chat_party(chat.number())?
+                .ok_or_else(|| refused(ErrorKind::UnknownWho, "no chat has this id"));
+        }
         match self.resolve_identity(who) {
             Err(PlanError::Refused(error)) if error.kind == ErrorKind::UnknownWho => {
                 let parties = self.core.store.conversations()?.into_iter().map(|(party, _)| party);
@@ -241,7 +248,7 @@ impl<D: Driver> Engine<D> {
         Ok(item)
     }
 
-    fn has_request_ended(&self, party: &IdentityKey) -> Result<bool, StoreError> {
+    pub(crate) fn has_request_ended(&self, party: &IdentityKey) -> Result<bool, StoreError> {
         let contact = self.core.mesh.contact(party);
         let asked = contact.filter(|contact| contact.card.is_none() && contact.asking.is_none());
         let Some(id) = asked.and_then(|contact| contact.requested) else { return Ok(false) };
@@ -273,12 +280,7 @@ impl<D: Driver> Engine<D> {
         let support = self.core.mesh.action_support(party);
         line.web = self.uses_web_page(party);
         line.request_ended = self.has_request_ended(party)?;
-        // The stored card, because a blocked contact's name can be imitated too.
-        let card = self.core.mesh.contact(party).and_then(|contact| contact.card.as_deref());
-        line.own_name = match self.card_of(party) {
-            Some(card) => Some(card.display_name().to_owned()),
-            None => card.and_then(|card| Some(Card::parse(card).ok()?.display_name().to_owned())),
-        };
+        line.own_name = self.own_name_of(party);
         self.reported_support.insert(*party, (support, line.web));
         line.actions = match support {
             ActionSupport::Available => protocol::ActionSupport::Available,
@@ -295,6 +297,16 @@ impl<D: Driver> Engine<D> {
         let current = (self.core.mesh.action_support(party), self.uses_web_page(party));
         (reported.unwrap_or((ActionSupport::NotAContact, false)) != current)
             .then_some(Change::Conversation(*party))
+    }
+
+    /// Returns the name that a contact has chosen.
+    pub(crate) fn own_name_of(&self, party: &IdentityKey) -> Option<String> {
+        if let Some(card) = self.card_of(party) {
+            return Some(card.display_name().to_owned());
+        }
+        // The stored card, because a blocked contact's name can be imitated too.
+        let card = self.core.mesh.contact(party)?.card.as_deref()?;
+        Some(Card::parse_trusted(card).ok()?.display_name().to_owned())
     }
 
     fn uses_web_page(&self, party: &IdentityKey) -> bool {

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use tortalk_api::event::{EventLine, NodeEvent};
-use tortalk_api::protocol::Response;
+use tortalk_api::protocol::{Request, Response};
 use tortalk_mesh::{Answer, Event, LinkAction, LinkId, PunchAction, Ready};
 use tortalk_store::StoreError;
 use tortalk_wire::ByeReason;
@@ -42,6 +42,10 @@ impl<D: Driver> Engine<D> {
         }
         self.answer_clears(None);
         for (request, responder) in batch.deferred {
+            // These are the host's settings, except for a client's notes.
+            if !matches!(request, Request::Keep { .. }) {
+                self.views.invalidate_all();
+            }
             if let Err(error) = self.reply(&request, responder) {
                 self.fatal_error.get_or_insert(error);
             }
@@ -130,6 +134,7 @@ impl<D: Driver> Engine<D> {
 
     /// Closes all links and relay connections before the state machine is rebuilt.
     pub(crate) fn reset_connections(&mut self, reason: ByeReason) {
+        self.views.invalidate_all();
         for person in self.core.nearby() {
             let contact = person.contact.then_some(person.name);
             self.emit(NodeEvent::PeerDown { identity: person.identity.to_string(), contact });

@@ -16,6 +16,7 @@ use crate::restore::RestoreState;
 use crate::rotation::KeySchedule;
 use crate::state::EngineHealth;
 use crate::tor_status::TorReplayState;
+use crate::views::{Appearances, ViewChanges};
 use crate::{Core, Driver};
 
 /// A node's protocol state machine and store, run by the driver `D`.
@@ -45,6 +46,8 @@ pub struct Engine<D: Driver> {
     pub(crate) transfers: JobTable,
     /// True if an adopted relay was removed, and the state machine still uses it.
     pub(crate) has_removed_relay: bool,
+    pub(crate) views: ViewChanges,
+    pub(crate) appearances: Appearances,
 }
 
 impl<D: Driver> Engine<D> {
@@ -81,6 +84,8 @@ impl<D: Driver> Engine<D> {
             reported_support: BTreeMap::new(),
             transfers: JobTable::default(),
             has_removed_relay: false,
+            views: ViewChanges::default(),
+            appearances: Appearances::default(),
         })
     }
 
@@ -131,7 +136,9 @@ impl<D: Driver> Engine<D> {
             // The relay knows the contact mailbox, which the rebuilt state machine will notice.
             self.key_schedule.secrets_exposed();
         }
-        self.check_outdated_copy()
+        self.check_outdated_copy()?;
+        self.announce_view_changes();
+        Ok(())
     }
 
     /// Sets the user's relays whose keys are known, out of `configured` in total. A change

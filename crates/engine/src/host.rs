@@ -1,8 +1,11 @@
 //! The parts of requests and responses that depend on the host.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use tortalk_api::event::NodeEvent;
 use tortalk_api::protocol::{
-    ContactRelay, DirectReason, RelayState, Request, RequestError, Response, Status, TorConsent,
+    ContactRelay, DirectReason, RelayLine, RelayState, Request, RequestError, Response, Status,
+    TorConsent,
 };
 use tortalk_keys::relay::RelayAddress;
 use tortalk_mesh::{Command, Visibility};
@@ -135,6 +138,25 @@ pub trait Host {
         Vec::new()
     }
 
+    /// The state of the host's network, for the status of chats.
+    ///
+    /// # Errors
+    /// If the store cannot be read.
+    fn network_state(&self, _core: &Core) -> Result<NetworkState, StoreError> {
+        Ok(NetworkState::default())
+    }
+
+    /// True if [`Self::network_state`], or the state of a relay or of Tor, may have changed since
+    /// the last call.
+    fn take_network_change(&mut self, _core: &Core) -> bool {
+        false
+    }
+
+    /// The warnings that earlier versions kept in notes.
+    fn noted_warnings(&self) -> NotedWarnings {
+        NotedWarnings::default()
+    }
+
     /// True if the node runs in a web page, which its contacts are told.
     fn is_web_page(&self) -> bool {
         false
@@ -144,4 +166,36 @@ pub trait Host {
     fn dials_onion_services(&self) -> bool {
         false
     }
+}
+
+/// The facts about the host that decide whether messages can leave it.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct NetworkState {
+    /// The host has no network.
+    pub is_offline: bool,
+    /// The host cannot make links, and so depends on relays.
+    pub needs_relays: bool,
+    /// Safety is on.
+    pub has_safety: bool,
+    /// Safety is closing the connections, which makes every relay look failed.
+    pub is_closing_connections: bool,
+    /// Safety is on, and Tor is not connected.
+    pub waits_for_tor: bool,
+    /// The user trusts a network that the host is on.
+    pub has_trusted_network: bool,
+    /// The user's relays.
+    pub own_relays: Vec<RelayLine>,
+}
+
+/// Warnings from the notes of earlier versions. Identities are hexadecimal.
+#[derive(Debug, Clone, Default)]
+#[non_exhaustive]
+pub struct NotedWarnings {
+    /// The number of delivered messages that each contact has requested again.
+    pub resent: BTreeMap<String, u64>,
+    /// The contacts whose recovery code was used twice.
+    pub claimed: BTreeSet<String>,
+    /// The identities whose claims were reported.
+    pub claimants: BTreeSet<String>,
 }

@@ -56,6 +56,7 @@ mod routes;
 mod searches;
 mod state;
 mod tor_status;
+mod views;
 
 #[cfg(test)]
 mod tests;
@@ -63,7 +64,7 @@ mod tests;
 pub use core_state::{Core, LinkPeer};
 pub use driver::{Driver, EngineInput, Responder};
 pub use engine::Engine;
-pub use host::Host;
+pub use host::{Host, NetworkState, NotedWarnings};
 pub use queries::QueryError;
 pub use query_queue::ClientId;
 pub use relays::{format_authority, format_relay_address, relay_state};

@@ -1,6 +1,6 @@
 //! Answers queries from committed state.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use data_encoding::BASE64;
 use tortalk_api::protocol::{
@@ -11,13 +11,14 @@ use tortalk_keys::invite::Invite;
 use tortalk_keys::safety_number;
 use tortalk_mesh::{ContactStatus, Nearby, Read as _};
 use tortalk_model::IdentityKey;
-use tortalk_records::Retirement;
 use tortalk_store::{HistoryEntry, Rows, StoreError};
 
+use crate::contacts::current_contact;
 use crate::conversations::{no_such_message, preview};
 use crate::failure::is_fatal;
-use crate::render::{is_tombstone, relays_of};
+use crate::render::relays_of;
 use crate::requests::{PlanError, visible};
+use crate::views::CLAIMED_NOTE;
 use crate::{Driver, Engine, Responder as _};
 
 /// The default and the maximum page size of a history.
@@ -123,6 +124,10 @@ impl<D: Driver> Engine<D> {
             }
             Request::Problems => Ok(Response::Problems { problems: self.problem_lines()? }),
             Request::Routes => Ok(Response::Routes(self.routes()?)),
+            Request::ChatView { who } => Ok(Response::ChatView(Box::new(self.chat_view(who)?))),
+            Request::Kept { key } if key == CLAIMED_NOTE => {
+                Ok(Response::Kept { text: self.claimed_note()? })
+            }
             Request::Nearby => Ok(self.people()),
             Request::Chats => self.chats(),
             Request::History { with, before, below, after, limit, search }
@@ -248,21 +253,12 @@ impl<D: Driver> Engine<D> {
         Ok(Response::OwnCard(OwnCard { card: BASE64.encode(&contact) }))
     }
 
-    /// Follows the tombstones of a contact's former identities to the present one.
     fn successor(&mut self, who: &str) -> Result<Response, QueryError> {
-        let (mut identity, mut seen) = (self.resolve_identity(who)?, BTreeSet::new());
-        while seen.insert(identity) {
-            let contact = self.core.contact(&identity)?.ok_or_else(not_a_contact)?;
-            match contact.recovery.ended {
-                _ if !is_tombstone(contact) => {
-                    let contact = self.contact_line(&identity)?.ok_or_else(not_a_contact)?;
-                    return Ok(Response::Contact { contact });
-                }
-                Some(Retirement::Moved(next)) => identity = next,
-                _ => break,
-            }
-        }
-        Err(not_a_contact())
+        let identity = self.resolve_identity(who)?;
+        let contacts = self.core.contacts()?;
+        let current =
+            current_contact(identity, |one| contacts.get(one)).ok_or_else(not_a_contact)?.identity;
+        Ok(Response::Contact { contact: self.contact_line(&current)?.ok_or_else(not_a_contact)? })
     }
 
     fn safety_number(&mut self, who: &str) -> Result<Response, QueryError> {

@@ -95,6 +95,9 @@ impl<D: Driver> Engine<D> {
             self.query_queue.add(asker, (request, responder));
             return Ok(());
         }
+        if let Request::DismissNotice { who, notice } = &request {
+            return self.dismiss_notice(batch, who, *notice, responder);
+        }
         let Some(responder) = self.handle_file_request(batch, &request, responder)? else {
             return Ok(());
         };
@@ -102,10 +105,15 @@ impl<D: Driver> Engine<D> {
             Ok(None) => batch.deferred.push((request, responder)),
             Ok(Some(PlannedCommand { command, post_commit: then, rekeyed })) => {
                 let id = self.next_request_id();
+                let verified =
+                    if let PostCommit::Verified(contact) = then { Some(contact) } else { None };
                 // Register the responder before anything can fail.
                 batch.commands.insert(id, (then, responder));
                 self.wake(batch)?;
                 self.step(batch, Input::Command(id, command))?;
+                if let Some(contact) = verified {
+                    self.settle_claim(batch, &contact)?;
+                }
                 if rekeyed {
                     let keyring = Arc::clone(&self.core.keyring);
                     self.step(batch, Input::KeyringChanged(keyring))?;

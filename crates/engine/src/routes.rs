@@ -91,7 +91,7 @@ fn id_of(invite: &OpenInvite) -> String {
     HEXLOWER.encode(&invite.public[..4])
 }
 
-const fn reason(obstacle: Obstacle, tor: TorConsent) -> NoRouteReason {
+pub(crate) const fn reason(obstacle: Obstacle, tor: TorConsent) -> NoRouteReason {
     match (obstacle, tor) {
         (Obstacle::NeedsTor | Obstacle::NoRelay | Obstacle::NoWayBack, TorConsent::On) => {
             NoRouteReason::TorNotReady
@@ -112,6 +112,7 @@ const fn reason(obstacle: Obstacle, tor: TorConsent) -> NoRouteReason {
         (Obstacle::Offline, _) => NoRouteReason::Offline,
         (Obstacle::NoWayBack, _) => NoRouteReason::NoWayBack,
         (Obstacle::Invisible, _) => NoRouteReason::Invisible,
+        (Obstacle::RelayFull, _) => NoRouteReason::RelayFull,
         _ => NoRouteReason::Other,
     }
 }

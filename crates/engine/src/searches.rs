@@ -39,6 +39,9 @@ impl<D: Driver> Engine<D> {
         }
         let changes = self.core.store.take_changes();
         let files = self.update_transfers(&changes);
+        if !changes.is_empty() {
+            self.views.invalidate_all();
+        }
         self.emit_changes(changes);
         self.emit_file_changes(files);
         self.answer_clears(failure.as_ref());

@@ -7,6 +7,7 @@ mod files;
 mod history;
 mod keys;
 mod names;
+mod views;
 
 use std::sync::{Arc, mpsc};
 use std::time::Duration;

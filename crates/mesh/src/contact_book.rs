@@ -93,6 +93,14 @@ impl ContactBook {
         self.contacts.values()
     }
 
+    pub(crate) fn one_or_all(
+        &self,
+        only: Option<&IdentityKey>,
+    ) -> impl Iterator<Item = &ContactState> {
+        let all = only.is_none().then(|| self.all()).into_iter().flatten();
+        all.chain(only.and_then(|identity| self.get(identity)))
+    }
+
     pub(crate) fn all_mut(&mut self) -> impl Iterator<Item = &mut ContactState> {
         self.contacts.values_mut()
     }

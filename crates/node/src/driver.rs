@@ -35,7 +35,6 @@ use tortalk_settings::Settings;
 use tortalk_store::{Store, StoreError};
 use tortalk_transfer::{EngineRequest, ResponseSender, Transfers};
 
-use crate::control::claims::Claims;
 use crate::control::event::EventLine;
 use crate::control::protocol::{RelayState, Request};
 use crate::discovery::networks::Networks;
@@ -119,7 +118,8 @@ pub(crate) struct NodeDriver {
     /// The settings in effect for this run, regardless of later changes to the file.
     active_settings: Settings,
     unsaved: unsaved::UnsavedChanges,
-    claims: Claims,
+    /// True if the driver has reported a change of a relay, of Safety or of the settings.
+    has_network_changed: bool,
     /// The Tor settings have changed and apply to the next Tor instance.
     tor_change_pending: bool,
     /// The setting `tor.far_contacts`.
@@ -170,7 +170,7 @@ impl EventLoop {
             active_settings: profile.settings().clone(),
             profile,
             unsaved: unsaved::UnsavedChanges::default(),
-            claims: Claims::default(),
+            has_network_changed: false,
             tor_change_pending: false,
             far_contacts: None,
             table: LinkTable::default(),
@@ -190,7 +190,6 @@ impl EventLoop {
         let mut driver = self.engine.shut_down();
         // The disk may have room again, and the next start would otherwise undo these changes.
         driver.unsaved.retry(&driver.settings_file());
-        driver.update_claims(Claims::retry);
         (driver.profile, result)
     }
 

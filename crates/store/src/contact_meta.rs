@@ -1,12 +1,12 @@
-//! Optional values of a contact: the repair state, the consent to direct links and the off-grid
-//! state. Each is a row of `meta` that is named after the contact's `person` id.
+//! Optional values of a contact, such as the consent to direct links.
+//! Each is a row of `meta` that is named after the contact's `person` id.
 
 use tortalk_model::IdentityKey;
 use tortalk_records::{Consent, OffGridState, RepairState};
 
 use crate::error::StoreError;
 use crate::rows::{self, MalformedRow, Plaintext};
-use crate::store::{Store, meta_aad};
+use crate::store::{Store, meta, meta_aad};
 
 /// A value of a contact. The default has no row.
 pub(crate) trait ContactMeta: Default + PartialEq {
@@ -66,6 +66,18 @@ impl Store {
             return self.db.execute("DELETE FROM meta WHERE name = ?1", [name]).map(drop);
         }
         self.put_meta(&name, &value.encode()?)
+    }
+
+    pub(crate) fn contact_meta<T: ContactMeta>(
+        &self,
+        contact: &IdentityKey,
+    ) -> Result<T, StoreError> {
+        let Some(person) = self.db.person(contact)? else { return Ok(T::default()) };
+        let name = format!("{}{person}", T::PREFIX);
+        match meta(&self.db, &name)? {
+            Some(sealed) => meta_aad(&name).open(&self.db.key, &sealed, T::decode),
+            None => Ok(T::default()),
+        }
     }
 
     pub(crate) fn read_contact_meta<T: ContactMeta>(

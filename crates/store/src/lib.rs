@@ -34,6 +34,7 @@ mod actions;
 mod apply;
 mod attachments;
 mod changes;
+mod chat_state;
 mod compat;
 mod contact_meta;
 mod conversations;
@@ -65,6 +66,7 @@ pub mod vault;
 
 pub use attachments::{FileUsage, StoredFile};
 pub use changes::Change;
+pub use chat_state::{ChatState, StoredNotice};
 pub use error::StoreError;
 pub use history::{HistoryEntry, Rows, is_late};
 pub use ids::ID_PREFIX_BYTES;

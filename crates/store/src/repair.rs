@@ -191,6 +191,7 @@ impl Store {
         self.drop_damaged_rows(|store| store.contacts().map(drop))?;
         self.drop_damaged_contact_meta::<tortalk_records::RepairState>()?;
         self.drop_damaged_contact_meta::<tortalk_records::Consent>()?;
+        self.drop_damaged_contact_meta::<crate::ChatState>()?;
         self.drop_damaged_contact_meta::<tortalk_records::OffGridState>()?;
         self.drop_damaged_rows(|store| store.requests().map(drop))?;
         let came = self.drop_damaged_messages()?;

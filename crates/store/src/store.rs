@@ -406,7 +406,7 @@ pub(crate) const PARTINGS: &str = "partings";
 /// The open Tor invites.
 pub(crate) const INVITES: &str = "invites";
 
-pub(crate) fn meta(db: &Db, name: &'static str) -> Result<Option<Vec<u8>>, StoreError> {
+pub(crate) fn meta(db: &Db, name: &str) -> Result<Option<Vec<u8>>, StoreError> {
     db.row("SELECT sealed FROM meta WHERE name = ?1", [name], |row| row.get(0))
 }
 

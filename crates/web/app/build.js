@@ -55,19 +55,20 @@ function readMessages(paths) {
   return new Map([...text.matchAll(/^([a-z][\w-]*) *=.*(?:\n(?:[ }].*|(?=\n ))$)*/gm)].map(([source, id]) => [id, source]));
 }
 
-/** Adds a file per language, with the messages whose ids the source has as strings. @type {() => Record<string, string>} */
+/** Adds a file per language, with the texts of views and the messages whose ids the source has as strings. @type {() => Record<string, string>} */
 function addLocales() {
   const sources = readdirSync("src", { recursive: true, encoding: "utf8" }).filter((path) => /\.tsx?$/.test(path));
   const code = sources.map((path) => readFileSync(join("src", path), "utf8")).join("\n");
   const literals = [...new Set([...code.matchAll(/"([a-z][a-z-]*)"/g)].map(([, id]) => id))];
   const languages = readdirSync(`${DESKTOP}/locales`).map((language) => {
     const folder = `${DESKTOP}/locales/${language}`;
-    const messages = readMessages([...readdirSync(folder).map((name) => `${folder}/${name}`), `locales/${language}.ftl`]);
+    const messages = readMessages([...readdirSync(folder).map((name) => `${folder}/${name}`), `locales/${language}.ftl`, `../../api/locales/${language}/views.ftl`]);
     return { language, messages };
   });
   const english = languages.find(({ language }) => language === "en")?.messages ?? new Map();
   const prefixes = new Set([...english.keys()].filter((id) => id.includes("-")).map((id) => id.split("-")[0]));
-  const ids = literals.filter((id) => english.has(id) || (id.includes("-") && prefixes.has(id.split("-")[0])));
+  const chosenByEngine = [...english.keys()].filter((id) => id.startsWith("view-"));
+  const ids = [...new Set([...literals, ...chosenByEngine])].filter((id) => english.has(id) || (id.includes("-") && prefixes.has(id.split("-")[0])));
   return Object.fromEntries(
     languages.map(({ language, messages }) => {
       const missing = ids.filter((id) => !messages.has(id));

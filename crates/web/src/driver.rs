@@ -8,7 +8,9 @@ use tortalk_api::protocol::{
     ContactRelay, ErrorKind, RelayLine, RelayState, Request, RequestError, Response, Status,
 };
 use tortalk_engine::files::TransferUpdate;
-use tortalk_engine::{ClientId, Core, Driver, EngineInput, Host, QueryError, format_relay_address};
+use tortalk_engine::{
+    ClientId, Core, Driver, EngineInput, Host, NetworkState, QueryError, format_relay_address,
+};
 use tortalk_keys::acquaintance::Acquaintances;
 use tortalk_keys::relay::RelayAddress;
 use tortalk_link::LinkSelf;
@@ -45,6 +47,8 @@ pub(crate) struct PageDriver {
     inputs: Inputs,
     links: Links,
     relays: Relays,
+    /// The state at the last check for a change.
+    network: NetworkState,
     pub(crate) settings: SettingsFile,
     pub(crate) files: Files,
 }
@@ -77,6 +81,7 @@ impl PageDriver {
             inputs: Inputs::new(),
             links: Links::new(io, me),
             relays: Relays::new(io),
+            network: NetworkState::default(),
             files: Files::new(io, settings.downloads_automatically()),
             settings,
         };
@@ -195,20 +200,35 @@ impl Host for PageDriver {
     }
 
     fn complete_status(&self, core: &Core, status: &mut Status) -> Result<(), StoreError> {
+        status.relays = self.network_state(core)?.own_relays;
+        Ok(())
+    }
+
+    fn network_state(&self, core: &Core) -> Result<NetworkState, StoreError> {
         let line = |url, authority: &_, adopted| {
             let state = self.relays.state(authority).unwrap_or(RelayState::Connecting);
             RelayLine { url, state, reason: None, adopted }
         };
         let own = self.settings.relays.iter();
-        status.relays = own.map(|own| line(own.url.to_string(), &own.authority, false)).collect();
-        for relay in core.store().adopted_relays()? {
+        let mut own: Vec<_> =
+            own.map(|own| line(own.url.to_string(), &own.authority, false)).collect();
+        for relay in &core.store().adopted_relays()? {
             // Invites can give several keys for one address.
-            let url = format_relay_address(&relay);
-            if status.relays.iter().all(|listed| listed.url != url) {
-                status.relays.push(line(url, &relay.authority(), true));
+            let url = format_relay_address(relay);
+            if own.iter().all(|listed| listed.url != url) {
+                own.push(line(url, &relay.authority(), true));
             }
         }
-        Ok(())
+        let mut state = NetworkState::default();
+        state.is_offline =
+            !self.links.has_joined() && own.iter().all(|relay| relay.state != RelayState::Up);
+        (state.needs_relays, state.own_relays) = (!self.links.has_gateway(), own);
+        Ok(state)
+    }
+
+    fn take_network_change(&mut self, core: &Core) -> bool {
+        let state = self.network_state(core).unwrap_or_default();
+        core::mem::replace(&mut self.network, state) != self.network
     }
 
     fn record_relay_state(

@@ -48,6 +48,10 @@ impl Gateway {
         Self { io, address, socket: None, is_joined: false, host: None, retry, consumed: 0 }
     }
 
+    pub(crate) const fn is_joined(&self) -> bool {
+        self.is_joined
+    }
+
     pub(crate) fn wake(&mut self) {
         self.retry = Retry::default();
     }

@@ -56,6 +56,10 @@ impl Links {
         self.gateway.is_some()
     }
 
+    pub(crate) fn has_joined(&self) -> bool {
+        self.gateway.as_ref().is_some_and(Gateway::is_joined)
+    }
+
     pub(crate) fn is_open(&self, link: LinkId) -> bool {
         self.streams.contains_key(&link)
     }

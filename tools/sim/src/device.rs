@@ -6,6 +6,7 @@ pub(crate) mod onions;
 mod outbox;
 mod pieces;
 mod profile;
+mod views;
 
 use core::net::SocketAddr;
 use std::collections::{BTreeMap, VecDeque};
@@ -40,6 +41,7 @@ use outbox::SimResponder;
 pub(crate) use pieces::Pieces;
 use profile::ProfileCopy;
 pub(crate) use profile::SealingKeys;
+pub(crate) use views::ViewObserver;
 
 /// Disk state, which determines whether commits succeed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -105,6 +107,7 @@ pub(crate) struct Device {
     pub(crate) access: Access,
     /// The onion services of its open invites.
     pub(crate) invites: Vec<[u8; 32]>,
+    pub(crate) observer: Option<ViewObserver>,
 }
 
 /// The part of a user command that is needed to handle its response.
@@ -168,6 +171,7 @@ impl Device {
             onion: None,
             access: Access::Nobody,
             invites: Vec::new(),
+            observer: None,
         })
     }
 
@@ -303,6 +307,8 @@ impl Device {
             crash_point: None,
             has_crashed: false,
             judge: CheckContext::default(),
+            // A client fetches everything when it connects.
+            view_events: vec![None],
         };
         self.running = Some(Engine::new(store, config, driver).map_err(|e| internal_error(&e))?);
         if self.place.is_some() {
@@ -403,7 +409,9 @@ impl Device {
         // The driver borrows these for the duration of the run.
         let (peers, liar) = (core::mem::take(&mut self.peers), self.liar.take());
         driver.judge = CheckContext { owners: core::mem::take(owners), peers, liar };
-        let result = drain(engine);
+        let result = drain(engine).and_then(|()| {
+            self.observer.as_mut().map_or(Ok(()), |observer| observer.observe(engine))
+        });
         let driver = engine.driver_mut();
         let judge = core::mem::take(&mut driver.judge);
         (*owners, self.peers, self.liar) = (judge.owners, judge.peers, judge.liar);

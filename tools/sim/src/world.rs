@@ -23,7 +23,7 @@ use tortalk_model::limits::EXPIRY_TOLERANCE;
 use tortalk_model::{IdentityKey, InstanceId, MessageId, RelayKey, UnixMillis};
 
 use crate::checks;
-use crate::device::{Device, Owners, PendingCommand, internal_error, is_significant};
+use crate::device::{Device, Owners, PendingCommand, ViewObserver, internal_error, is_significant};
 use crate::ledger::Ledger;
 use crate::outcome::{MessageResult, Metrics, Outcome};
 use crate::plan::{Cards, FinalPhase, Plan, StallPolicy};
@@ -141,7 +141,11 @@ impl World {
         for (index, person) in plan.people.iter().enumerate() {
             let own = person.relays.iter().filter_map(|number| relays.get(*number));
             let own = own.map(|relay: &Relay| relay.address.clone()).collect();
-            let device = Device::new(index, plan.seed, person, own, dir.path());
+            let mut device = Device::new(index, plan.seed, person, own, dir.path());
+            if let (Ok(device), FinalPhase::Reunite(_)) = (&mut device, &plan.then) {
+                device.observer =
+                    Some(ViewObserver::new(SimRng::branch(plan.seed, 9_000 + index as u64)));
+            }
             devices.push(device?);
         }
         let people = devices.iter().map(|device| (device.identity(), device.index)).collect();

@@ -159,6 +159,8 @@ pub enum Response {
     Routes(Routes),
     /// Response to `open_invite`.
     TorInvite(TorInvite),
+    /// The view of a chat.
+    ChatView(Box<super::ChatView>),
 }
 
 /// A node's status.
@@ -561,7 +563,8 @@ impl Response {
             Request::Phones | Request::SetPhones { .. } => Self::Phones(from_value(ok)?),
             Request::Routes => Self::Routes(from_value(ok)?),
             Request::OpenInvite => Self::TorInvite(from_value(ok)?),
-            Request::CloseInvite { .. } => Self::Done {},
+            Request::ChatView { .. } => Self::ChatView(from_value(ok)?),
+            Request::DismissNotice { .. } | Request::CloseInvite { .. } => Self::Done {},
             Request::Status => Self::Status(from_value(ok)?),
             Request::Diagnose => Self::Diagnosis(from_value(ok)?),
             Request::Address | Request::RenewAddress => Self::Address(from_value(ok)?),

@@ -114,6 +114,8 @@ pub enum NoRouteReason {
     NoWayBack,
     /// This node is visible to nobody, and so makes no links.
     Invisible,
+    /// Their relays have no room for a message.
+    RelayFull,
     /// A value unknown to this version.
     #[serde(other)]
     Other,

@@ -8,6 +8,7 @@
 
 mod page;
 mod source;
+mod views;
 
 use std::collections::BTreeSet;
 

@@ -47,6 +47,22 @@ impl Source {
         lines
     }
 
+    /// Declares a struct, or an enum without fields, in TypeScript.
+    pub(crate) fn typescript(&self, name: &str) -> String {
+        let Item::Struct(item) = self.item(name) else {
+            let values =
+                self.variants(name).map(|one| format!("{:?}", snake_case(&one.ident.to_string())));
+            return format!("export type {name} = {};\n", values.collect::<Vec<_>>().join(" | "));
+        };
+        let fields = item.fields.iter().map(|field| {
+            let is_optional = serde_options(&field.attrs).contains_key("skip_serializing_if");
+            let (name, mark) =
+                (field.ident.as_ref().expect("a named field"), if is_optional { "?" } else { "" });
+            format!("  {name}{mark}: {};\n", typescript_type(&field.ty))
+        });
+        format!("export interface {name} {{\n{}}}\n", fields.collect::<String>())
+    }
+
     pub(crate) fn variant_names(&self, name: &str) -> Lines {
         self.variants(name).map(|variant| variant.ident.to_string()).collect()
     }
@@ -135,6 +151,9 @@ impl Source {
             _ => panic!("{path} has an unsupported type"),
         };
         let name = segment.ident.to_string();
+        if name == "BTreeMap" {
+            return lines.extend([format!("{path}: object")]);
+        }
         if let PathArguments::AngleBracketed(generics) = &segment.arguments
             && let Some(GenericArgument::Type(inner)) = generics.args.first()
         {
@@ -148,7 +167,7 @@ impl Source {
         let scalar = match name.as_str() {
             "String" | "str" => "string",
             "bool" => "boolean",
-            "u8" | "u16" | "u32" | "u64" | "usize" | "i64" => "integer",
+            "u8" | "u16" | "u32" | "u64" | "usize" | "i64" | "ChatId" => "integer",
             "Value" => "any",
             _ => return self.flatten_item(path, &name, lines),
         };
@@ -171,6 +190,28 @@ fn serde_options(attributes: &[Attribute]) -> BTreeMap<String, String> {
         parsed.expect("serde options");
     }
     options
+}
+
+fn typescript_type(ty: &Type) -> String {
+    let Type::Path(ty) = ty else { panic!("an unsupported type") };
+    let segment = ty.path.segments.last().expect("a type name");
+    let inner = || match &segment.arguments {
+        PathArguments::AngleBracketed(generics)
+            if let Some(GenericArgument::Type(inner)) = generics.args.last() =>
+        {
+            typescript_type(inner)
+        }
+        _ => panic!("no type argument"),
+    };
+    match segment.ident.to_string().as_str() {
+        "Option" => inner(),
+        "Vec" => format!("{}[]", inner()),
+        "BTreeMap" => format!("Record<string, {}>", inner()),
+        "String" => "string".to_owned(),
+        "u64" | "ChatId" => "number".to_owned(),
+        "Value" => "string | number".to_owned(),
+        other => other.to_owned(),
+    }
 }
 
 fn snake_case(name: &str) -> String {

@@ -11,7 +11,7 @@ use tortalk_client::profiles::{OpenProfileError, Passphrase, given};
 use tortalk_client::session::{EventStream, Reach, Session, SessionError};
 use tortalk_node::control::client::{Client, ClientError};
 use tortalk_node::control::event::{EventLine, NodeEvent};
-use tortalk_node::control::protocol::{ErrorKind, MessageLine, Request, Response};
+use tortalk_node::control::protocol::{ChatView, ErrorKind, MessageLine, Request, Response};
 use tortalk_node::profile::needs_passphrase;
 
 use crate::context::Context;
@@ -91,6 +91,11 @@ impl<'c> NodeConnection<'c> {
     pub(super) async fn request(&self, request: Request) -> Result<Response, RequestFailure> {
         let Some(node) = &self.node else { return Err(RequestFailure::Disconnected) };
         Ok(node.session.request(request).await?)
+    }
+
+    pub(super) async fn view(&self, identity: &str) -> Result<ChatView, RequestFailure> {
+        let node = self.node.as_ref().ok_or(RequestFailure::Disconnected)?;
+        Ok(tortalk_client::views::fetch(&node.session, identity).await?)
     }
 
     /// Requests `timeline` or `item`, also from a node of an older version.

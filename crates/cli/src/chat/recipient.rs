@@ -1,7 +1,5 @@
 //! Resolves the chat's recipient, who may not be a contact yet.
 
-use tortalk_client::strings;
-use tortalk_node::control::claims;
 use tortalk_node::control::protocol::{
     ContactLine, NOTE_TO_SELF, NOTE_TO_SELF_IDENTITY, Request, Response,
 };
@@ -81,39 +79,6 @@ impl Chat<'_, '_> {
         self.sink.notice(&line)
     }
 
-    /// Shows a key change that the user has not verified, and any reason why messages may not
-    /// arrive.
-    pub(super) async fn show_key_notices(&mut self) -> Result<(), RequestFailure> {
-        if self.contact.identity_before.is_some() {
-            self.sink.notice(&strings::contacts::key_changed(&self.contact.name))?;
-        }
-        if let Ok(response) = self.link.request(claims::request()).await
-            && claims::identities(&response).contains(&self.contact.identity)
-        {
-            self.sink.notice(&strings::contacts::claimed(&self.contact.name))?;
-        }
-        // An older node does not know the request.
-        if let Ok(Response::Problems { problems }) = self.link.request(Request::Problems).await
-            && let Some(problem) = problems.iter().find(|one| one.identity == self.contact.identity)
-        {
-            self.sink.notice(&strings::contacts::problem(problem))?;
-        }
-        Ok(self.explain_route().await?)
-    }
-
-    /// Says why messages have no route, unless the chat has just said so.
-    pub(super) async fn explain_route(&mut self) -> Result<(), Failure> {
-        let Ok(Response::Routes(routes)) = self.link.request(Request::Routes).await else {
-            return Ok(());
-        };
-        let now = routes.waiting.into_iter().find(|one| one.identity == self.contact.identity);
-        if let Some(why) = now.as_ref().filter(|_| now != self.no_route) {
-            self.sink.notice(&strings::routes::no_route(why))?;
-        }
-        self.no_route = now;
-        Ok(())
-    }
-
     /// Continues the chat with the contact's new identity.
     pub(super) async fn on_contact_moved(
         &mut self,
@@ -121,7 +86,7 @@ impl Chat<'_, '_> {
     ) -> Result<(), RequestFailure> {
         self.contact.identity_before =
             Some(std::mem::replace(&mut self.contact.identity, identity));
-        self.sink.notice(&strings::contacts::key_changed(&self.contact.name))?;
+        self.refresh_view().await?;
         // Messages under the new identity may have preceded this event.
         self.catch_up().await
     }

@@ -60,10 +60,14 @@ impl ChatSink {
 
     /// Prints a status line. JSON consumers get events instead.
     pub(super) fn notice(&mut self, line: &str) -> Result<(), Failure> {
+        self.styled_notice(Style::Faint, line)
+    }
+
+    pub(super) fn styled_notice(&mut self, style: Style, line: &str) -> Result<(), Failure> {
         if self.out.is_json() {
             return Ok(());
         }
-        let line = self.out.paint(Style::Faint, &format!("— {}", text::one_line(line)));
+        let line = self.out.paint(style, &format!("— {}", text::one_line(line)));
         self.print(None, vec![line])
     }
 

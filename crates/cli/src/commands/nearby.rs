@@ -8,6 +8,7 @@ use tortalk_node::control::protocol::{NearbyLine, Request, Response};
 use crate::args;
 use crate::context::Context;
 use crate::exit::Failure;
+use crate::notices;
 use crate::output::{Output, Style, warn};
 use crate::text;
 
@@ -19,11 +20,19 @@ pub(crate) async fn nearby(context: &Context, args: &args::Nearby) -> Result<(),
         if session.routes().await?.is_some_and(|routes| routes.nearby_incomplete) {
             warn("this network is crowded, so some people may be missing: their invites work");
         }
-        Ok(session.request(Request::Nearby).await?)
+        let Response::Nearby { people } = session.request(Request::Nearby).await? else {
+            return Err(Failure::unexpected_response());
+        };
+        let mut lines = Vec::new();
+        for person in &people {
+            lines.push(person_line(context.out, person));
+            if person.contact.is_none() {
+                lines.extend(notices::about_stranger(context.out, session, &person.identity).await);
+            }
+        }
+        Ok((people, lines))
     });
-    let Response::Nearby { people } = answer.await? else {
-        return Err(Failure::unexpected_response());
-    };
+    let (people, lines) = answer.await?;
     let out = context.out;
     if out.is_json() {
         return people.iter().try_for_each(|person| out.object(person));
@@ -34,7 +43,7 @@ pub(crate) async fn nearby(context: &Context, args: &args::Nearby) -> Result<(),
                     missing, run `tortalk doctor`.";
         return out.line(&out.paint(Style::Faint, line));
     }
-    people.iter().try_for_each(|person| out.line(&person_line(out, person)))?;
+    lines.iter().try_for_each(|line| out.line(line))?;
     let Some(stranger) = people.iter().find(|person| person.contact.is_none()) else {
         return Ok(());
     };

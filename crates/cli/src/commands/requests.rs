@@ -2,6 +2,7 @@
 
 use serde_json::json;
 use tortalk_client::session::Reach;
+use tortalk_client::session::Session;
 use tortalk_client::time_format;
 use tortalk_node::control::protocol::{Request, RequestedLine, Response};
 
@@ -9,12 +10,17 @@ use super::contacts::show_name_conflict;
 use crate::args::Requests;
 use crate::context::Context;
 use crate::exit::Failure;
+use crate::notices;
 use crate::output::{Output, Style};
 use crate::text;
 
 pub(crate) async fn requests(context: &Context, command: Option<Requests>) -> Result<(), Failure> {
     let request = match command.unwrap_or(Requests::List) {
-        Requests::List => Request::Requests,
+        Requests::List => {
+            return context
+                .with_node(Reach::Profile, async |session| list(context.out, session).await)
+                .await;
+        }
         Requests::Accept { who, name } => Request::Accept { who, name },
         Requests::Decline { who } => Request::Decline { who },
     };
@@ -25,7 +31,6 @@ pub(crate) async fn requests(context: &Context, command: Option<Requests>) -> Re
         .await?;
     let out = context.out;
     match answer {
-        Response::Requests { requests } => list(out, &requests),
         Response::Contact { contact } if out.is_json() => out.object(&contact),
         Response::Contact { contact } => {
             let name = out.paint(Style::Strong, &text::one_line(&contact.name));
@@ -43,14 +48,21 @@ pub(crate) async fn requests(context: &Context, command: Option<Requests>) -> Re
     }
 }
 
-fn list(out: Output, requests: &[RequestedLine]) -> Result<(), Failure> {
+async fn list(out: Output, session: &Session) -> Result<(), Failure> {
+    let Response::Requests { requests } = session.request(Request::Requests).await? else {
+        return Err(Failure::unexpected_response());
+    };
     if out.is_json() {
         return requests.iter().try_for_each(|request| out.object(request));
     }
     if requests.is_empty() {
         return out.line("No contact requests");
     }
-    requests.iter().flat_map(|request| lines(out, request)).try_for_each(|line| out.line(&line))
+    for request in &requests {
+        let warnings = notices::about_stranger(out, session, &request.identity).await;
+        lines(out, request).iter().chain(&warnings).try_for_each(|line| out.line(line))?;
+    }
+    Ok(())
 }
 
 /// Formats a request. A stranger's name is quoted and preceded by the identity, so that it never

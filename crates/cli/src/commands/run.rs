@@ -10,7 +10,8 @@ use tortalk_client::{strings, time_format};
 use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::lines::{self, AtEnd, EventsFrom};
 use tortalk_node::control::protocol::{
-    ContactLine, DeliveryState, EvidenceLine, MessageChange, Request, Response, Safety,
+    ContactLine, DeliveryState, EvidenceLine, MessageChange, Request, RequestedLine, Response,
+    Safety,
 };
 use tortalk_node::{Events, Handle, Node, NodeOptions};
 
@@ -21,6 +22,7 @@ use crate::context::Context;
 use crate::exit::Failure;
 use crate::items::short_id;
 use crate::lines::{DirectLinkChanges, contact_request_line, direct_link_line, state_label};
+use crate::notices;
 use crate::output::{Output, Style};
 use crate::system::{reader_gone, stop_signal};
 use crate::{progress, text};
@@ -127,6 +129,14 @@ async fn show(out: Output, handle: &Handle, mut events: Events) -> Result<(), Fa
         }
         match event.event {
             NodeEvent::Stopped => break,
+            NodeEvent::ContactRequest { request: RequestedLine { identity: who, .. } }
+            | NodeEvent::WantsContact { identity: who, .. } => {
+                if let Ok(Response::ChatView(view)) =
+                    handle.request(Request::ChatView { who }).await
+                {
+                    notices::warnings(out, &view).iter().try_for_each(|line| out.line(line))?;
+                }
+            }
             NodeEvent::Ready { .. } => {
                 let Ok(Response::Safety(now)) = handle.request(Request::Safety).await else {
                     continue;

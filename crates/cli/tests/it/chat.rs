@@ -276,6 +276,25 @@ fn it_shows_each_of_many_texts_that_come_at_once() {
 }
 
 #[test]
+fn a_stored_notice_is_shown_until_it_is_dismissed() {
+    let home = Home::new();
+    let (alice, bob, _node) = two_contacts(&home);
+    let note = json!({ "resend_warnings": { bob.identity(): 3 } }).to_string();
+    let profile = tortalk_node::profile::open(&alice.dir, None).unwrap();
+    profile.keep_note("window", &note, &mut tortalk_node::entropy::OsEntropy).unwrap();
+    drop(profile);
+    let warns = || alice.run(&["chat", "Bob"]).stdout.contains("Bob requested 3 messages");
+    assert!(warns());
+    let (mut terminal, mut child) = Terminal::run(alice.command(&["chat", "Bob"]));
+    terminal.shows("Bob requested 3");
+    terminal.types(b"/dismiss\r");
+    terminal.shows("Dismissed");
+    terminal.types(b"/quit\r");
+    assert_eq!(wait_for_exit(&mut child), Some(0));
+    assert!(!warns());
+}
+
+#[test]
 fn it_draws_states_in_their_place() {
     let home = Home::new();
     let (alice, _bob, mut of_alice, mut node) = linked(&home);

@@ -220,6 +220,29 @@ fn a_request_in_the_name_of_a_revoked_key_keeps_its_warning_after_the_removal() 
     let problem = &friends.bob.json(&["status"])[0]["problems"][0];
     assert_eq!(problem["kind"], "key_disowned");
     assert_eq!(problem["claimed_by"][0], friends.alice.identity());
+    let listed = friends.bob.run(&["requests"]).stdout;
+    assert!(listed.contains("key was reported stolen"), "{listed}");
+}
+
+#[test]
+fn a_request_warns_about_each_contact_whose_name_looks_like_it() {
+    let (home, relay) = (Home::new(), TestRelay::start());
+    let friends = Friends::at(&home, &relay);
+    let bob = &friends.bob;
+    bob.run(&["contacts", "rename", "Alice", "Mum"]).ok();
+    bob.add(&home.profile("carol"), "Alice");
+    for (count, name, warnings) in [(1, "Mallory", 0), (2, "\u{410}lice", 1)] {
+        let stranger = home.folder(&format!("stranger{count}"));
+        stranger.run(&["init", "--name", name]).ok();
+        let _node = stranger.start();
+        stranger.add(bob, "Bob");
+        wait_until("the request", || bob.json(&["requests"]).len() == count);
+        let listed = bob.run(&["requests"]).stdout;
+        for contact in ["Mum", "Alice"] {
+            let warning = format!("This may not be your contact {contact}");
+            assert_eq!(listed.matches(&warning).count(), warnings, "{listed}");
+        }
+    }
 }
 
 // req: REQ-55

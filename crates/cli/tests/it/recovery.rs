@@ -170,38 +170,6 @@ fn a_code_that_is_used_twice_is_reported_until_the_contact_is_verified() {
 }
 
 #[test]
-fn a_second_claim_is_reported_although_it_cannot_be_saved() {
-    let home = Home::new();
-    let [alice, bob, first, second] =
-        ["alice", "bob", "first", "second"].map(|name| home.folder(name));
-    let (code, _) = (create_profile(&alice, "Alice"), create_profile(&bob, "Bob"));
-    alice.add(&bob, "Bob");
-    bob.add(&alice, "Alice");
-    let (of_alice, mut of_bob) = together(&alice, &bob);
-    alice.run(&["send", "Bob", "before"]).ok();
-    drop(of_alice);
-    let init = ["init", "--name", "Alice", "--lost", &alice.address()];
-    let claim = |claimant: &Profile<'_>, event| {
-        claimant.run_with_input(&init, code.as_bytes()).ok();
-        claimant.dials(&of_bob);
-        let _node = claimant.start();
-        of_bob.event(event);
-    };
-    claim(&first, "contact_moved");
-    bob.run(&["contacts", "verify", "Alice", "--yes"]).ok();
-
-    let notes = bob.dir.join("notes");
-    fs::write(&notes, "a file in place of the folder").unwrap();
-    claim(&second, "place_claimed");
-    let warning = "also claims to be Alice";
-    assert!(bob.run(&["contacts"]).stdout.contains(warning));
-
-    fs::remove_file(&notes).unwrap();
-    assert_eq!(of_bob.stop(), Some(0));
-    assert!(bob.run(&["contacts"]).stdout.contains(warning), "it is saved at shutdown");
-}
-
-#[test]
 fn a_sheet_is_shown_once_and_checked_at_any_time() {
     let home = Home::new();
     let profile = home.folder("p");

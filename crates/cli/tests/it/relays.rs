@@ -56,6 +56,15 @@ impl TestRelay {
         blobs: Option<BlobQuotas>,
         front: impl FnOnce(SocketAddr) -> SocketAddr,
     ) -> Self {
+        Self::configured(secret, blobs, front, |_| {})
+    }
+
+    fn configured(
+        secret: [u8; 32],
+        blobs: Option<BlobQuotas>,
+        front: impl FnOnce(SocketAddr) -> SocketAddr,
+        configure: fn(&mut Config),
+    ) -> Self {
         let folder = tempfile::tempdir().unwrap();
         let runtime = Runtime::new().unwrap();
         let address = runtime.block_on(async {
@@ -64,7 +73,8 @@ impl TestRelay {
             let backend = SqliteBackend::open(folder.path(), &mut OsEntropy).unwrap();
             let environment =
                 Environment { clock: Clock::system(), entropy: SharedEntropy::new(OsEntropy) };
-            let config = Config::new(vec![authority_of(address).unwrap()]);
+            let mut config = Config::new(vec![authority_of(address).unwrap()]);
+            configure(&mut config);
             let secret = RelaySecret::from_seed(secret);
             let (relay, _thread) = Relay::start(&backend, config, secret, environment).unwrap();
             if let Some(quotas) = blobs {
@@ -388,4 +398,28 @@ fn a_relay_is_added_and_removed_without_its_scheme() {
     assert!(is_listed());
     alice.run(&["relays", "remove", &address]).ok();
     assert!(!is_listed());
+}
+
+// req: INV-09
+#[test]
+fn the_chat_and_doctor_say_that_a_contacts_relay_is_full() {
+    let small = |config: &mut Config| config.quotas.mailbox_bytes = 100_000;
+    let (home, relay) =
+        (Home::new(), TestRelay::configured(SECRET, None, |address| address, small));
+    let (alice, bob) = (home.profile("alice"), home.profile("bob"));
+    let (mut of_alice, _of_bob) = (alice.start(), bob.start());
+    for profile in [&alice, &bob] {
+        profile.run(&["relays", "add", &relay.url()]).ok();
+    }
+    alice.add(&bob, "Bob");
+    bob.add(&alice, "Alice");
+    bob.run(&["send", "Alice", "hello", "--wait", "25"]).ok();
+    of_alice.stop();
+    let chat = crate::chat::Chat::start_showing(bob.command(&["chat", "Alice"]), "hello");
+    for _ in 0..3 {
+        bob.run(&["send", "Alice", &"x".repeat(40_000), "--wait", "0"]);
+    }
+    let reason = "relay of Alice has no room for your message";
+    chat.shows(reason);
+    assert!(bob.run(&["doctor"]).stdout.contains(reason));
 }

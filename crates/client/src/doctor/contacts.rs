@@ -46,10 +46,11 @@ async fn check_routes(session: &Session, found: &mut Findings) {
             NoRouteReason::Offline => says!("route-offline", "{line}", name = who),
             NoRouteReason::NoWayBack => says!("route-no-way-back", "{line}", name = who),
             NoRouteReason::Invisible => says!("route-invisible", "{line}", name = who),
+            NoRouteReason::RelayFull => says!("route-relay-full", "{line}", name = who),
             _ => says!("route-no-address", "{line}", name = who),
         };
         match waiting.reason {
-            NoRouteReason::InviteExpired | NoRouteReason::NeedsTor => {
+            NoRouteReason::InviteExpired | NoRouteReason::NeedsTor | NoRouteReason::RelayFull => {
                 found.wrong(Check::Contacts, said)
             }
             // The contact may only be offline.

@@ -42,6 +42,10 @@ pub fn no_route(waiting: &NoRoute) -> String {
             "{name} has no relay, and you make no connections while you are visible to nobody: \
              change your visibility"
         ),
+        NoRouteReason::RelayFull => format!(
+            "the relay of {name} has no room for your message: it is sent when they have fetched \
+             earlier ones, or the relay has room again"
+        ),
         _ => format!(
             "{name} is not nearby and has no usable relay or onion address, so messages wait for \
              them or a mutual contact: ask for a new invite with Tor or a relay"

@@ -7,10 +7,10 @@ use tortalk_desktop::state::{
 };
 use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::protocol::{
-    Address, CarriedLine, ContentKind, DeliveryState, DirectLink, DirectReason, DirectState,
-    HeldUp, Nat, NetworkLine, OnionServiceState, RelayLine, RelaySetting, RelayState, Request,
-    Response, Safety, SafetyNumber, SettingsLine, Status, TimelineItem, TorLine, TorState, Visible,
-    Way, WayLine, WayTo, WhichTor,
+    Address, CarriedLine, ChatStatus, ChatView, ContentKind, DeliveryState, DirectLink,
+    DirectReason, DirectState, HeldUp, Nat, NetworkLine, Notice, OnionServiceState, RelayLine,
+    RelaySetting, RelayState, Request, Response, Safety, SafetyNumber, SettingsLine, Severity,
+    Status, Text, TimelineItem, TorLine, TorState, Visible, Way, WayLine, WayTo, WhichTor,
 };
 
 use crate::{files, people};
@@ -92,6 +92,23 @@ impl Scene {
         self.execute(orders);
     }
 
+    fn view(&self, who: &PersonId) -> ChatView {
+        let mut view = ChatView::default();
+        match self.state.person(who) {
+            Some(person) if person.linked => {
+                view.status = ChatStatus::new(Severity::Good, "view-connected")
+            }
+            Some(_) => view.status = ChatStatus::new(Severity::Good, "view-through-relay"),
+            None if self.state.name_of(who) == "Bob" => {
+                let notice =
+                    Notice::new(Severity::Danger, Text::new("view-namesake").with("name", "Bob"));
+                view.notices.push(notice.with_detail("view-namesake-verified"));
+            }
+            None => {}
+        }
+        view
+    }
+
     fn answer(&mut self, why: RequestTag, response: Response) {
         self.handle_event(BackendEvent::Response(why, Ok(response)));
     }
@@ -128,6 +145,9 @@ impl Scene {
                     link.reason = Some(DirectReason::NoPath);
                     (link.own_nat, link.their_nat) = (Some(Nat::Cone), Some(Nat::Symmetric));
                     Response::DirectLink { link }
+                }
+                Request::ChatView { who } => {
+                    Response::ChatView(Box::new(self.view(&PersonId::new(&who))))
                 }
                 Request::FileLimits { .. } => files::limits(),
                 Request::Storage => files::storage(),

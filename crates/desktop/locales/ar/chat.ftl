@@ -143,6 +143,5 @@ chat-export-timed = تُستثنى الرسائل المؤقتة.
 chat-export-go = حفظ…
 chat-export-omitted = حُفظ في { $file }. الرسائل المؤقتة المستثناة: { $count }
 chat-note-to-self = ملاحظة لنفسي
-chat-notes-status = لا تُرسل عبر الشبكة أبدًا
 chat-notes-empty = تُحفظ الملاحظات التي تكتبها هنا في ملفك الشخصي ولا تُرسل إلى أحد.
 chat-notes-write = اكتب ملاحظة

@@ -2,13 +2,11 @@
 
 direct-title = اتصال مباشر
 direct-consent = السماح باتصال مباشر
-direct-means = يتجاوز الاتصال المباشر المرحّل. قد يكون أسرع، وهو لازم للملفات التي لا يقبلها المرحّل.
 direct-reveals = سيرى { $name } عنوان IP الخاص بك وموقعك التقريبي.
 direct-never = أبدًا
 direct-ask = اسألني
 direct-always = دائمًا
 direct-always-means = مع «دائمًا» يقبل torTalk طلبات جهة الاتصال هذه، ويبدأ اتصالًا من تلقاء نفسه لملف يتجاوز 16 MiB.
-direct-always-suspended = بعد قطع الاتصال أو الإلغاء يعود إلى سؤالك، حتى تتصل أو تغيّر هذا الإعداد أو تعيد تشغيل torTalk.
 direct-allow-once = السماح مرة واحدة
 direct-not-now = ليس الآن
 direct-decline = رفض هذا الطلب
@@ -53,10 +51,6 @@ direct-nat-no-server = غير معروفة، لأنه لا يوجد خادم STU
 direct-nat-unknown = نوع NAT غير معروف
 
 ## The line below the contact's name
-
-direct-presence-up = متصل · اتصال مباشر
-direct-presence-pending = بانتظار الاتصال المباشر · تذهب الرسائل إلى مرحّله
-direct-presence-failed = فشل الاتصال المباشر · تذهب الرسائل إلى مرحّله
 
 ## A contact's request, in the chat list and in a notification
 

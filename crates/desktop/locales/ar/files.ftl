@@ -26,8 +26,7 @@ files-keep-originals = لا تُنسخ الملفات التي تتجاوز { $l
 files-caption-too-long = التعليق طويل جدًا. الأحرف الزائدة: { $count }
 files-old-version = يحتاج { $name } إلى إصدار أحدث من torTalk لاستلام الملفات. ستنتظر حتى ذلك الحين.
 files-limit-checking = جارٍ التحقق من حد الحجم لدى المرحّل…
-files-limit-unknown = { $name } غير متصل، ولم يُبلغ أي مرحّل عن حد الحجم. قد تنتظر الملفات اتصالًا مباشرًا.
-files-limit-none = ليس لدى { $name } مرحّل يخزّن الملفات. ما يزيد على { $limit } سينتظر اتصالًا مباشرًا.
+files-may-wait = قد ينتظر هذا حتى يتصل { $name }.
 files-limit-over = يقبل مرحّل { $name } ملفات حتى { $limit }. أما الأكبر فتنتظر اتصالًا مباشرًا.
 
 files-record = تسجيل رسالة صوتية

@@ -125,12 +125,6 @@ people-request-blocked = محظور
 people-request-blocked-text = لا يصلك شيء مما يكتبه، ولا يمكنه أن يطلب مرة أخرى.
 people-request-unblock = إلغاء الحظر
 
-people-namesake = قد لا يكون هذا { $name } الذي في جهات اتصالك
-people-namesake-text = يستطيع أي شخص أن يحمل هذا الاسم. هل يقول إنه { $name } وإن لديه جهازًا جديدًا؟ إذن اتصل بـ { $name } أو اذهب إليه واسأله قبل أن تقبل.
-people-namesake-verified = سبق أن تحققت من رقم الأمان مع { $name }، وهذا مفتاح آخر. إن قال إنه { $name } من جهاز جديد، فاسأل { $name } هاتفيًا أو شخصيًا قبل أن تقبل.
-people-namesake-revoked = أُبلغ عن سرقة مفتاح { $name }
-people-namesake-revoked-text = قد يكون هذا الطلب من مفتاحه الجديد أو من السارق. اسأل { $name } هاتفيًا أو شخصيًا قبل أن تقبل. يبدأ القبول محادثة جديدة.
-
 people-hello-title = «{ $name }» بالقرب منك
 people-hello-title-nameless = شخص بلا اسم بالقرب منك
 people-hello-wants = «{ $name }» بالقرب منك وقد أضافك
@@ -199,8 +193,6 @@ contact-copy-relay = نسخ عنوان المرحّل
 contact-no-relay-means = تصل الرسائل مباشرة أو عبر جهة اتصال مشتركة.
 contact-relay-untried = لم يُجرَّب بعد
 contact-relay-reached = أمكن الوصول إليه في آخر محاولة
-contact-relay-private = إنه على شبكة محلية لا يصل إليها Tor. ثق بتلك الشبكة إن كنت عليها، أو اطلب من جهة اتصالك إضافة مرحّل على الإنترنت.
-contact-relay-other-key = مفتاحه ليس المفتاح الذي أعطتك إياه جهة اتصالك. إذا أُعيد إعداد المرحّل، فعليها إزالته وإضافته من جديد. ثم تبادلا دعوات جديدة.
 contact-added = أُضيف: { $date }
 
 people-migrating = جارٍ تحديث سجل محادثاتك

@@ -6,26 +6,26 @@ people-add-reconnect-pending = لم يُقبل طلبك بعد. يحفظ الز�
 people-add-reconnected = حُفظت الدعوة. يستخدمها torTalk عند الحاجة للوصول إلى جهة الاتصال.
 
 doctor-contact-key-disowned =
-    أُبلغ عن سرقة مفتاح { $name }، ولم يثبت له مفتاح جديد.
-    اسأله شخصيًا أو عبر الهاتف قبل أن تقبل طلبًا باسمه.
+    { view-contact-key-disowned }
+    { view-contact-key-disowned-advice }
 doctor-contact-unproved =
-    يدّعي شخص دون دليل أنه { $name } بمفتاح جديد.
-    اسأله شخصيًا أو عبر الهاتف، واحذف جهة الاتصال القديمة إن صحّ ذلك.
+    { view-contact-unproved }
+    { view-contact-unproved-advice }
 doctor-contact-not-accepted =
-    { $name } متصل، لكنك لست ضمن جهات اتصاله.
-    اطلب منه أن يضيفك من جديد.
+    { view-contact-not-accepted }
+    { view-contact-not-accepted-advice }
 doctor-contact-no-relay =
     لا يمكن استخدام أي مرحّل لدى { $name }. تعرض صفحة جهة الاتصال السبب.
     إذا توقف نهائيًا، فتبادلا دعوتين جديدتين من «إضافة جهة اتصال».
 doctor-contact-no-onion =
-    يتعذّر الوصول إلى { $name } عبر Tor: ليس لديك عنوان onion الخاص به، وليس لديه مرحّل صالح.
+    { view-contact-no-onion }
     اطلب منه تحديث torTalk ثم اتصلا مرة على شبكة تثقان بها، أو اطلب منه إضافة مرحّل وإرسال دعوة جديدة.
 doctor-contact-unconfirmed =
-    لم يؤكد { $name } مفتاحك الجديد بعد، وقد يظل يكتب إلى القديم.
+    { view-contact-unconfirmed }
     إذا كان قد اتصل، فتبادلا دعوتين جديدتين من «إضافة جهة اتصال». عند تشغيل وضع الأمان، يتطلب ذلك مرحّلًا أو شبكة يثق بها كلاكما.
 doctor-contact-no-key =
-    لا يُعرف مفتاح صالح لـ { $name }، لذا تنتظر الرسائل.
+    { view-contact-no-key }
     تحقق أولًا من ساعة هذا الحاسوب. إذا كان قد اتصل، فتبادلا دعوتين جديدتين من «إضافة جهة اتصال».
 doctor-contact-unanswered =
-    لم يرد { $name } منذ أكثر من يوم.
+    { view-contact-unanswered }
     إذا كان قد اتصل، فتبادلا دعوتين جديدتين من «إضافة جهة اتصال».

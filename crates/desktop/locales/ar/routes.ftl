@@ -17,32 +17,35 @@ routes-last-relay = هذا آخر مرحّل لديك. لن يصل إليك ال
 routes-own-addresses = عناوينك
 routes-crowded = هذه الشبكة مزدحمة وقد لا يظهر بعض الأشخاص. دعواتهم ما زالت تعمل.
 doctor-route-local-invite =
-    دعوة { $name } تعمل فقط على الشبكة نفسها أو عبر جهة اتصال مشتركة.
+    { view-route-local-invite }
     إن كنتما بعيدين، فليختر أحدكما «دعوة شخص بعيد».
 doctor-route-invite-expired =
-    انتهت دعوة { $name }.
-    اطلب دعوة جديدة.
+    { view-route-invite-expired }
+    { view-route-invite-expired-advice }
 doctor-route-needs-tor =
-    الوصول إلى { $name } عن بعد يحتاج إلى Tor.
+    { view-route-needs-tor }
     فعّل «استخدام Tor للأشخاص البعيدين» في الإعدادات.
 doctor-route-no-relay =
-    { $name } ليس قريبًا وليس لديه مرحّل، فتنتظره الرسائل أو تنتظر جهة اتصال مشتركة.
+    { view-route-no-relay }
     للتحدث عن بعد، فعّلا «استخدام Tor للأشخاص البعيدين» في الإعدادات.
 doctor-route-tor-not-ready =
-    التحدث مع { $name } عن بعد يحتاج إلى Tor، وهو غير متصل.
+    { view-route-tor-not-ready }
     أبقِ torTalk مفتوحًا.
 doctor-route-invite-silent =
-    لم تستلم دعوة { $name } طلبك بعد.
-    يجب أن تكونا متصلين في الوقت نفسه. إن أُغلقت فاطلب دعوة جديدة.
+    { view-route-invite-silent }
+    { view-route-invite-silent-advice }
 doctor-route-offline =
-    لا يوجد اتصال مع { $name } عبر Tor.
-    من دون مرحّل يجب أن تكونا متصلين في الوقت نفسه وأن تستخدما Tor.
+    { view-route-offline }
+    { view-route-offline-advice }
 doctor-route-no-way-back =
-    لا تصلك ردود { $name } عن بعد لأنه ليس لديك مرحّل.
+    { view-route-no-way-back }
     أضف واحدًا، أو فعّلا «استخدام Tor للأشخاص البعيدين» في الإعدادات.
 doctor-route-invisible =
-    ليس لدى { $name } مرحّل، وأنت لا تجري اتصالات ما دمت غير ظاهر لأحد.
+    { view-route-invisible }
     غيّر ظهورك في الإعدادات.
+doctor-route-relay-full =
+    { view-route-relay-full }
+    { view-keeps-trying }
 doctor-route-no-address =
-    { $name } ليس قريبًا وليس لديه مرحّل صالح أو عنوان onion.
-    اطلب دعوة جديدة مع Tor أو مرحّل.
+    { view-route-no-address }
+    { view-route-no-address-advice }

@@ -53,6 +53,8 @@ settings-blocked-means = { $count ->
 }
 settings-unblock = إلغاء الحظر
 
+settings-further = الاتصالات
+settings-security = الحماية
 settings-computer = عام
 settings-theme = السمة
 settings-theme-also = مظهر ألوان داكن فاتح ليل
@@ -144,7 +146,6 @@ settings-lost-text = أدخل بيانات ورقة استعادة الجهاز 
 settings-lost-address = الدعوة التي على الورقة
 settings-lost-now = استعادة الهوية
 
-settings-further = المرحّلات والاتصال
 settings-relays = المرحّلات
 settings-relays-also = خادم سيرفر إنترنت
 settings-relays-none = تخزّن المرحّلات الرسائل حتى يتصل المستلم. لم تضف أيًّا منها.

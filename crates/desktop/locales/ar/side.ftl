@@ -64,11 +64,9 @@ side-you = أنت:
 
 side-menu = خيارات { $name }
 side-really = التحقق من { $name }
-side-rename = إعادة التسمية
 side-mute = كتم الصوت
 side-unmute = إلغاء كتم الصوت
 side-block = حظر…
-side-remove = إزالة من جهات الاتصال…
 
 side-safety = الأمان
 side-safety-off = متوقف · المرحّلات ترى عنوان IP

@@ -129,6 +129,5 @@ chat-export-timed = Verschwindende Nachrichten werden ausgelassen.
 chat-export-go = Speichern…
 chat-export-omitted = Gespeichert unter { $file }. Ausgelassene verschwindende Nachrichten: { $count }
 chat-note-to-self = Notiz an mich
-chat-notes-status = Wird nie über das Netzwerk gesendet
 chat-notes-empty = Notizen, die du hier schreibst, werden in deinem Profil gespeichert und an niemanden gesendet.
 chat-notes-write = Notiz schreiben

@@ -2,13 +2,11 @@
 
 direct-title = Direktverbindung
 direct-consent = Direktverbindung erlauben
-direct-means = Eine Direktverbindung umgeht das Relay. Sie kann schneller sein und ist für Dateien nötig, die das Relay nicht annimmt.
 direct-reveals = { $name } wird deine IP-Adresse und deinen ungefähren Standort sehen.
 direct-never = Nie
 direct-ask = Fragen
 direct-always = Immer
 direct-always-means = Bei „Immer“ nimmt torTalk die Anfragen dieses Kontakts an und startet für eine Datei über 16 MiB selbst eine Verbindung.
-direct-always-suspended = Nach dem Trennen oder Abbrechen fragt es wieder, bis du dich verbindest, diese Einstellung änderst oder torTalk neu startest.
 direct-allow-once = Einmal erlauben
 direct-not-now = Jetzt nicht
 direct-decline = Diese Anfrage ablehnen
@@ -53,10 +51,6 @@ direct-nat-no-server = unbekannt, weil kein STUN-Server eingerichtet ist oder er
 direct-nat-unknown = NAT unbekannter Art
 
 ## The line below the contact's name
-
-direct-presence-up = Verbunden · Direktverbindung
-direct-presence-pending = Direktverbindung steht aus · Nachrichten gehen an das Relay
-direct-presence-failed = Direktverbindung fehlgeschlagen · Nachrichten gehen an das Relay
 
 ## A contact's request, in the chat list and in a notification
 

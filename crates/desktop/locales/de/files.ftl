@@ -26,8 +26,7 @@ files-keep-originals = Dateien über { $limit } werden nicht kopiert. Verschiebe
 files-caption-too-long = Die Beschriftung ist zu lang. Überzählige Zeichen: { $count }
 files-old-version = { $name } braucht eine neuere Version von torTalk, um Dateien zu empfangen. Sie warten bis dahin.
 files-limit-checking = Größenbeschränkung des Relays wird geprüft…
-files-limit-unknown = { $name } ist nicht verbunden, und kein Relay hat seine Größenbeschränkung gemeldet. Dateien warten möglicherweise auf eine direkte Verbindung.
-files-limit-none = { $name } hat kein Relay, das Dateien speichert. Dateien über { $limit } warten auf eine direkte Verbindung.
+files-may-wait = Das muss vielleicht warten, bis { $name } verbunden ist.
 files-limit-over = Das Relay von { $name } nimmt Dateien bis { $limit } an. Größere warten auf eine direkte Verbindung.
 
 files-record = Sprachnachricht aufnehmen

@@ -125,12 +125,6 @@ people-request-blocked = Blockiert
 people-request-blocked-text = Du erhältst von dieser Person weder Nachrichten noch Kontaktanfragen.
 people-request-unblock = Freigeben
 
-people-namesake = Das ist vielleicht nicht dein Kontakt { $name }
-people-namesake-text = Diesen Namen kann sich jeder geben. Behauptet die Person, { $name } mit einem neuen Gerät zu sein? Dann ruf { $name } an oder geh hin und frag nach, bevor du annimmst.
-people-namesake-verified = Du hast die Sicherheitsnummer mit { $name } überprüft, und das hier ist ein anderer Schlüssel. Behauptet die Person, { $name } mit einem neuen Gerät zu sein, frag { $name } telefonisch oder persönlich, bevor du annimmst.
-people-namesake-revoked = Der Schlüssel von { $name } wurde als gestohlen gemeldet
-people-namesake-revoked-text = Diese Anfrage kann vom neuen Schlüssel stammen oder vom Dieb. Frag { $name } am Telefon oder persönlich, bevor du annimmst. Das Annehmen beginnt einen neuen Chat.
-
 people-hello-title = „{ $name }“ ist in der Nähe
 people-hello-title-nameless = Jemand ohne Namen ist in der Nähe
 people-hello-wants = „{ $name }“ ist in der Nähe und hat dich hinzugefügt
@@ -199,8 +193,6 @@ contact-copy-relay = Relay-Adresse kopieren
 contact-no-relay-means = Nachrichten kommen direkt oder über einen gemeinsamen Kontakt an.
 contact-relay-untried = Noch nicht versucht
 contact-relay-reached = Beim letzten Versuch erreicht
-contact-relay-private = Es liegt in einem lokalen Netzwerk, das Tor nicht erreicht. Vertraue diesem Netzwerk, wenn du darin bist, oder bitte deinen Kontakt, ein Relay im Internet hinzuzufügen.
-contact-relay-other-key = Sein Schlüssel ist nicht der, den dein Kontakt dir gegeben hat. Wurde das Relay neu eingerichtet, muss dein Kontakt es entfernen und wieder hinzufügen. Tauscht danach neue Einladungen aus.
 contact-added = Hinzugefügt: { $date }
 
 people-migrating = Dein Chatverlauf wird aktualisiert

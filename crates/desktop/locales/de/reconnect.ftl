@@ -6,26 +6,26 @@ people-add-reconnect-pending = Deine Anfrage wurde noch nicht angenommen. Die Sc
 people-add-reconnected = Die Einladung ist gespeichert. Bei Bedarf nutzt torTalk sie, um die Person zu erreichen.
 
 doctor-contact-key-disowned =
-    Der Schlüssel von { $name } wurde als gestohlen gemeldet, und kein neuer Schlüssel ist nachgewiesen.
-    Frag persönlich oder am Telefon nach, bevor du eine Anfrage in diesem Namen annimmst.
+    { view-contact-key-disowned }
+    { view-contact-key-disowned-advice }
 doctor-contact-unproved =
-    Jemand behauptet ohne Nachweis, { $name } mit einem neuen Schlüssel zu sein.
-    Frag persönlich oder am Telefon nach und entferne den alten Kontakt, wenn es stimmt.
+    { view-contact-unproved }
+    { view-contact-unproved-advice }
 doctor-contact-not-accepted =
-    { $name } ist online, hat dich aber nicht als Kontakt.
-    Bitte darum, wieder hinzugefügt zu werden.
+    { view-contact-not-accepted }
+    { view-contact-not-accepted-advice }
 doctor-contact-no-relay =
     Kein Relay von { $name } ist nutzbar. Die Kontaktseite nennt den Grund.
     Wenn es dauerhaft weg ist, tauscht unter „Kontakt hinzufügen“ neue Einladungen aus.
 doctor-contact-no-onion =
-    { $name } ist über Tor nicht erreichbar: Dir fehlt die Onion-Adresse, und es gibt kein nutzbares Relay.
+    { view-contact-no-onion }
     Bitte um ein Update von torTalk und verbindet euch einmal in einem Netz, dem ihr beide vertraut. Oder bitte um ein Relay und eine neue Einladung.
 doctor-contact-unconfirmed =
-    { $name } hat deinen neuen Schlüssel noch nicht bestätigt und schreibt vielleicht noch an den alten.
+    { view-contact-unconfirmed }
     Wenn die Person online war, tauscht unter „Kontakt hinzufügen“ neue Einladungen aus. Bei eingeschaltetem Schutz braucht das ein Relay oder ein Netzwerk, dem ihr beide vertraut.
 doctor-contact-no-key =
-    Kein aktueller Schlüssel von { $name } ist bekannt, deshalb warten Nachrichten.
+    { view-contact-no-key }
     Prüfe zuerst die Uhr dieses Computers. Wenn die Person online war, tauscht unter „Kontakt hinzufügen“ neue Einladungen aus.
 doctor-contact-unanswered =
-    { $name } hat seit mehr als einem Tag nicht geantwortet.
+    { view-contact-unanswered }
     Wenn die Person online war, tauscht unter „Kontakt hinzufügen“ neue Einladungen aus.

@@ -17,32 +17,35 @@ routes-last-relay = Das ist dein letztes Relay. Weit entfernte Personen erreiche
 routes-own-addresses = Deine Adressen
 routes-crowded = Dieses Netzwerk ist voll, daher fehlen vielleicht Personen. Ihre Einladungen funktionieren trotzdem.
 doctor-route-local-invite =
-    Die Einladung von { $name } funktioniert nur im selben Netzwerk oder über einen gemeinsamen Kontakt.
+    { view-route-local-invite }
     Seid ihr weit entfernt, wählt einer von euch „Jemanden in der Ferne einladen“.
 doctor-route-invite-expired =
-    Die Einladung von { $name } ist abgelaufen.
-    Bitte um eine neue.
+    { view-route-invite-expired }
+    { view-route-invite-expired-advice }
 doctor-route-needs-tor =
-    Um { $name } aus der Ferne zu erreichen, ist Tor nötig.
+    { view-route-needs-tor }
     Schalte in den Einstellungen „Tor für weit entfernte Personen nutzen“ ein.
 doctor-route-no-relay =
-    { $name } ist nicht in der Nähe und hat kein Relay. Nachrichten warten auf die Person oder einen gemeinsamen Kontakt.
+    { view-route-no-relay }
     Aus der Ferne schaltet ihr beide in den Einstellungen „Tor für weit entfernte Personen nutzen“ ein.
 doctor-route-tor-not-ready =
-    Für { $name } ist aus der Ferne Tor nötig, das nicht verbunden ist.
+    { view-route-tor-not-ready }
     Lass torTalk geöffnet.
 doctor-route-invite-silent =
-    Die Einladung von { $name } hat deine Anfrage noch nicht entgegengenommen.
-    Ihr müsst gleichzeitig online sein. Wurde sie geschlossen, bitte um eine neue.
+    { view-route-invite-silent }
+    { view-route-invite-silent-advice }
 doctor-route-offline =
-    { $name } ist nicht über Tor verbunden.
-    Ohne Relay müsst ihr gleichzeitig online sein und Tor nutzen.
+    { view-route-offline }
+    { view-route-offline-advice }
 doctor-route-no-way-back =
-    Antworten von { $name } erreichen dich aus der Ferne nicht, weil du kein Relay hast.
+    { view-route-no-way-back }
     Füge eines hinzu, oder schaltet beide in den Einstellungen „Tor für weit entfernte Personen nutzen“ ein.
 doctor-route-invisible =
-    { $name } hat kein Relay, und du baust keine Verbindungen auf, solange dich niemand sehen kann.
+    { view-route-invisible }
     Ändere deine Sichtbarkeit in den Einstellungen.
+doctor-route-relay-full =
+    { view-route-relay-full }
+    { view-keeps-trying }
 doctor-route-no-address =
-    { $name } ist nicht in der Nähe und hat weder ein nutzbares Relay noch eine Onion-Adresse.
-    Bitte um eine neue Einladung mit Tor oder Relay.
+    { view-route-no-address }
+    { view-route-no-address-advice }

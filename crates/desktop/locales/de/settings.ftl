@@ -51,6 +51,8 @@ settings-blocked-means = { $count ->
 }
 settings-unblock = Nicht mehr blockieren
 
+settings-further = Verbindungen
+settings-security = Schutz
 settings-computer = Allgemein
 settings-theme = Design
 settings-theme-also = Aussehen Farben dunkel hell Nacht
@@ -142,7 +144,6 @@ settings-lost-text = Gib die Daten vom Wiederherstellungsblatt des verlorenen Ge
 settings-lost-address = Einladung auf dem Blatt (mesh:…)
 settings-lost-now = Identität wiederherstellen
 
-settings-further = Relays und Verbindung
 settings-relays = Relays
 settings-relays-also = Server Internet
 settings-relays-none = Relays speichern Nachrichten, bis der Empfänger online ist. Du hast noch keines hinzugefügt.

@@ -53,11 +53,9 @@ side-you = Du:
 
 side-menu = Optionen für { $name }
 side-really = { $name } überprüfen
-side-rename = Umbenennen
 side-mute = Stummschalten
 side-unmute = Stummschaltung aufheben
 side-block = Blockieren…
-side-remove = Aus Kontakten entfernen…
 
 side-safety = Schutz
 side-safety-off = Aus · Relays sehen deine IP

@@ -1,35 +1,6 @@
 # model-translated
 
-talk-here = Verbunden
-talk-away-friends = Nicht verbunden · Nachrichten warten auf sie oder einen gemeinsamen Kontakt
-talk-away-new-key = Nicht verbunden
-talk-new-key-wait = { $name } hat den Schlüssel gewechselt. Neue Nachrichten warten, bis das Gerät erreichbar ist. War die Person online, tauscht neue Einladungen aus.
-talk-away-onion = Nicht verbunden · ohne Relay brauchen beide Tor
-talk-away-relay = Nicht verbunden · Nachrichten gehen an das Relay
-talk-away-relay-untried = Nicht verbunden · torTalk versucht es über ihr Relay
-talk-away-relay-failed = Nicht verbunden · ihr Relay ist nicht nutzbar
-talk-relay-plain = Das Relay von { $name } ({ $address }) ist unverschlüsselt und wird nicht genutzt. Nachrichten kommen nur direkt oder über einen Kontakt an.
-talk-relay-plain-ask = Bitte { $name }, ein https://- oder Onion-Relay zu nutzen.
-talk-relay-plain-allow = Bitte { $name }, ein https://- oder Onion-Relay zu nutzen, oder füge { $url } in den Einstellungen unter Relays hinzu und erlaube eine unverschlüsselte Verbindung.
-talk-relay-failed = Das Relay von { $name } ({ $address }) ist nicht nutzbar. { $why }. torTalk versucht es weiter.
-talk-no-mailbox = Deine Anfrage wartet, weil dich kein Relay angenommen hat und { $name } nicht antworten könnte. Füge in den Einstellungen ein anderes Relay hinzu, oder trefft euch im selben Netzwerk.
-talk-own-relay-needed = Für die Antwort brauchst du außerdem ein eigenes Relay, das funktioniert. Prüfe deine Relays in den Einstellungen.
-talk-not-accepted = Kontaktanfrage ausstehend
-talk-request-ended = Hat dich nicht angenommen
-talk-request-ended-remedy = An { $name } wird keine Kontaktanfrage gesendet. Um erneut zu fragen, füge die Einladung unter „Kontakt hinzufügen“ ein oder sende eine gestoppte Anfrage erneut.
-talk-not-their-contact = Hat dich nicht als Kontakt
-talk-moved = Sicherheitsnummer geändert: bitte überprüfen
-talk-claimed = Noch jemand gibt sich für diese Person aus: Ruf sie an und frag
-talk-blocked = Blockiert · hier kommt nichts an
-talk-revoked = Schlüssel widerrufen · ihr könnt euch nicht schreiben
 talk-verified = { $name } ist überprüft
-talk-other-name = { $wanted } gibt es schon in deiner Liste, darum steht hier { $name }
-talk-asked-again = { $count ->
-    [one] { $name } hat eine Nachricht noch einmal angefordert, die schon angekommen war. Das ist normal, wenn jemand von euch den Schlüssel oder das Gerät gewechselt, eine Sicherung wiederhergestellt oder die Datenbank repariert hat. Andernfalls frag { $name } selbst: Jemand anderes könnte den Schlüssel haben.
-   *[other] { $name } hat { $count } Nachrichten noch einmal angefordert, die schon angekommen waren. Das ist normal, wenn jemand von euch den Schlüssel oder das Gerät gewechselt, eine Sicherung wiederhergestellt oder die Datenbank repariert hat. Andernfalls frag { $name } selbst: Jemand anderes könnte den Schlüssel haben.
-}
-talk-too-much = { $name } schreibt so viel, dass der Rest warten muss, sonst wäre dieser Speicher bald voll. Blockieren beendet das.
-talk-given-up = { $name } hat den eigenen Schlüssel widerrufen. Wer ihn noch verwendet, ist jemand anderes.
 
 talk-safety-off = Schutz ist aus · Relays sehen deine IP-Adresse
 talk-safety-others = Schutz ist aus · Relays deiner Kontakte sehen ggf. deine IP-Adresse
@@ -39,10 +10,6 @@ talk-safety-starting-local = Schutz ist an · nur lokales Netz, bis Tor bereit i
 talk-safety-on = Schutz ist an · IP-Adresse außerhalb deines lokalen Netzes verborgen
 talk-safety-local = Tor ist nicht verbunden · nur lokales Netz
 talk-safety-failed = Tor ist nicht verbunden · keine Nachricht verlässt diesen Computer
-talk-away-no-tor = Nicht verbunden · Nachrichten warten, bis Tor verbunden ist
-talk-away-no-route = Nicht verbunden · keine Tor-Verbindung und kein vertrauenswürdiges Netzwerk
-talk-offline = Du bist offline · Nachrichten warten auf ein Netzwerk
-talk-invisible = Deine Sichtbarkeit ist „Niemand“ · Nachrichten erreichen niemanden in der Nähe
 talk-safety-turning-on = Schutz ist noch nicht an
 talk-safety-turning-off = Schutz wird ausgeschaltet
 
@@ -54,12 +21,8 @@ talk-hits = { $at } von { $count }
 talk-no-hits = Keine Ergebnisse
 talk-words-only = Nur Wörter
 
-talk-is-it = { $name } überprüfen
 talk-rename = Umbenennen
-talk-mute = Stummschalten
 talk-mark-read = Als gelesen markieren
-talk-unmute = Stummschaltung aufheben
-talk-block = Blockieren…
 talk-unblock = Nicht mehr blockieren
 talk-remove = Aus Kontakten entfernen…
 
@@ -176,7 +139,6 @@ talk-empty-hint =
     Personen mit torTalk in diesem Netzwerk erscheinen automatisch.
     Alle anderen fügst du per Einladung hinzu.
 talk-add = Kontakt hinzufügen
-talk-why-nobody = Netzwerkdiagnose
 talk-empty-nearby = Es sind Personen in der Nähe
 talk-empty-nearby-hint = Wähle jemanden aus der Liste und sag Hallo.
 talk-empty-request = Du hast eine Kontaktanfrage

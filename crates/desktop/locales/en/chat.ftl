@@ -136,6 +136,5 @@ chat-export-timed = Disappearing messages are left out.
 chat-export-go = Save…
 chat-export-omitted = Saved to { $file }. Disappearing messages left out: { $count }
 chat-note-to-self = Note to self
-chat-notes-status = Never sent over the network
 chat-notes-empty = Notes that you write here are stored in your profile and are not sent to anyone.
 chat-notes-write = Write a note

@@ -2,13 +2,11 @@
 
 direct-title = Direct link
 direct-consent = Allow a direct link
-direct-means = A direct link bypasses the relay. It can be faster, and is needed for files that the relay does not accept.
 direct-reveals = { $name } will see your IP address and approximate location.
 direct-never = Never
 direct-ask = Ask
 direct-always = Always
 direct-always-means = With “Always”, torTalk accepts this contact's requests, and starts a link by itself for a file over 16 MiB.
-direct-always-suspended = After you disconnect or cancel, it asks again until you connect, change this setting or restart torTalk.
 direct-allow-once = Allow once
 direct-not-now = Not now
 direct-decline = Decline this request
@@ -53,10 +51,6 @@ direct-nat-no-server = unknown, because no STUN server is set, or it saw only a 
 direct-nat-unknown = NAT of an unknown kind
 
 ## The line below the contact's name
-
-direct-presence-up = Connected · direct link
-direct-presence-pending = Direct link pending · messages go to their relay
-direct-presence-failed = Direct link failed · messages go to their relay
 
 ## A contact's request, in the chat list and in a notification
 

@@ -31,8 +31,7 @@ files-keep-originals = Files over { $limit } are not copied. Do not move, change
 files-caption-too-long = The caption is too long. Characters over the limit: { $count }
 files-old-version = { $name } needs a newer version of torTalk to receive files. They wait until then.
 files-limit-checking = Checking the relay's size limit…
-files-limit-unknown = { $name } is not connected, and no relay has reported its size limit. Files may wait for a direct connection.
-files-limit-none = { $name } has no relay that stores files. Those over { $limit } wait for a direct connection.
+files-may-wait = This may have to wait until { $name } is connected.
 files-limit-over = { $name }'s relay accepts files up to { $limit }. Larger ones wait for a direct connection.
 
 ## Voice messages

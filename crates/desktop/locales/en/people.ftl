@@ -143,11 +143,6 @@ people-request-blocked-text = You will not receive messages or contact requests 
 people-request-unblock = Unblock
 
 # Warning when a stranger uses the name of a contact. $name is that contact's name.
-people-namesake = This may not be your contact { $name }
-people-namesake-text = Anyone can use this name. If they claim to be { $name } on a new device, ask { $name } by phone or in person before you accept.
-people-namesake-verified = You have verified your safety number with { $name }, and this is a different key. If they claim to be { $name } on a new device, ask { $name } by phone or in person before you accept.
-people-namesake-revoked = { $name }’s key was reported stolen
-people-namesake-revoked-text = This request may come from their new key, or from the thief. Ask { $name } by phone or in person before you accept. Accepting starts a new chat.
 
 people-hello-title = “{ $name }” is nearby
 people-hello-title-nameless = Someone without a name is nearby
@@ -225,8 +220,6 @@ contact-copy-relay = Copy relay address
 contact-no-relay-means = Messages arrive directly, or through a mutual contact.
 contact-relay-untried = Not tried yet
 contact-relay-reached = Reached at the last attempt
-contact-relay-private = It is on a local network, which Tor cannot reach. Trust that network if you are on it, or ask your contact to add a relay on the internet.
-contact-relay-other-key = Its key is not the one that your contact has given you. If the relay was set up again, they must remove it and add it again. Then exchange fresh invites.
 contact-added = Added: { $date }
 
 people-migrating = Updating your chat history

@@ -17,32 +17,35 @@ routes-last-relay = This is your last relay. People who are far away will reach 
 routes-own-addresses = Your addresses
 routes-crowded = This network is crowded, so some people may be missing. Their invites still work.
 doctor-route-local-invite =
-    The invite of { $name } works only on the same network or through a mutual contact.
+    { view-route-local-invite }
     If they are far away, one of you chooses “Invite someone far away”.
 doctor-route-invite-expired =
-    The invite of { $name } has expired.
-    Ask for a new one.
+    { view-route-invite-expired }
+    { view-route-invite-expired-advice }
 doctor-route-needs-tor =
-    Reaching { $name } from afar needs Tor.
+    { view-route-needs-tor }
     Turn on “Use Tor for people who are far away” in Settings.
 doctor-route-no-relay =
-    { $name } is not nearby and has no relay, so messages wait for them or a mutual contact.
+    { view-route-no-relay }
     To talk from afar, both turn on “Use Tor for people who are far away” in Settings.
 doctor-route-tor-not-ready =
-    Talking to { $name } from afar needs Tor, which is not connected.
+    { view-route-tor-not-ready }
     Keep torTalk open.
 doctor-route-invite-silent =
-    The invite of { $name } has not taken your request yet.
-    Both of you must be online at once. If they have closed it, ask for a new one.
+    { view-route-invite-silent }
+    { view-route-invite-silent-advice }
 doctor-route-offline =
-    { $name } is not connected through Tor.
-    Without a relay, both of you must be online at once and use Tor.
+    { view-route-offline }
+    { view-route-offline-advice }
 doctor-route-no-way-back =
-    Answers from { $name } cannot reach you from afar, because you have no relay.
+    { view-route-no-way-back }
     Add one, or both turn on “Use Tor for people who are far away” in Settings.
 doctor-route-invisible =
-    { $name } has no relay, and you make no connections while nobody can see you.
+    { view-route-invisible }
     Change your visibility in Settings.
+doctor-route-relay-full =
+    { view-route-relay-full }
+    { view-keeps-trying }
 doctor-route-no-address =
-    { $name } is not nearby and has no usable relay or onion address.
-    Ask for a new invite with Tor or a relay.
+    { view-route-no-address }
+    { view-route-no-address-advice }

@@ -54,6 +54,8 @@ settings-blocked-means = { $count ->
 }
 settings-unblock = Unblock
 
+settings-further = Connections
+settings-security = Security
 settings-computer = General
 settings-theme = Theme
 settings-theme-also = appearance look colours colors dark light night
@@ -148,7 +150,6 @@ settings-lost-text = Enter the details from the lost device's recovery sheet. Th
 settings-lost-address = Invite on the sheet (mesh:…)
 settings-lost-now = Recover identity
 
-settings-further = Relays and connectivity
 settings-relays = Relays
 settings-relays-also = server internet
 settings-relays-none = Relays store messages until the recipient is online. You have not added any.

@@ -69,11 +69,9 @@ side-you = You:
 # Context menu of a chat. side-menu is its screen reader label.
 side-menu = Options for { $name }
 side-really = Verify { $name }
-side-rename = Rename
 side-mute = Mute
 side-unmute = Unmute
 side-block = Block…
-side-remove = Remove from contacts…
 
 # Safety is the mode that routes all traffic leaving the local network through Tor.
 # The status lines below it have room for about 32 characters.

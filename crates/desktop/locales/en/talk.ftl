@@ -2,37 +2,8 @@
 
 # Status line below the contact's name. "Not connected" means that there is no direct connection.
 # The contact may well be online at a relay, so do not say "away" or "offline".
-talk-here = Connected
-talk-away-friends = Not connected · messages wait for them or a mutual contact
-talk-away-new-key = Not connected
-talk-new-key-wait = { $name } has changed their key. New messages wait until their device is reachable. If they have been online, exchange fresh invites.
-talk-away-onion = Not connected · without a relay, they need Tor too
 # A relay is a server that stores messages until the recipient is online.
-talk-away-relay = Not connected · messages go to their relay
-talk-away-relay-untried = Not connected · torTalk will try their relay
-talk-away-relay-failed = Not connected · their relay cannot be used
-talk-relay-plain = { $name }'s relay ({ $address }) is not encrypted, so it is not used. Messages arrive only directly or through a contact.
-talk-relay-plain-ask = Ask { $name } to use an https:// or onion relay.
-talk-relay-plain-allow = Ask { $name } to use an https:// or onion relay, or add { $url } under Relays in Settings and allow an unencrypted connection.
-talk-relay-failed = { $name }'s relay ({ $address }) cannot be used. { $why }. torTalk keeps trying.
-talk-no-mailbox = Your request waits, because no relay has accepted you and { $name } could not answer. Add another relay in Settings, or meet on the same network.
-talk-own-relay-needed = You also need a working relay of your own to receive their answer. Check your relays in Settings.
-talk-not-accepted = Contact request pending
-talk-request-ended = Has not accepted you
-talk-request-ended-remedy = No contact request is being sent to { $name }. To ask again, paste their invite under “Add contact”, or choose “Send again” on a stopped request.
-talk-not-their-contact = Does not have you as a contact
-talk-moved = Safety number changed: verify it
-talk-claimed = Someone else also claims this identity: call your contact to check
-talk-blocked = Blocked · you do not receive their messages
-talk-revoked = Key revoked · you cannot write to each other
 talk-verified = { $name } is verified
-talk-other-name = You already have a contact named { $wanted }, so this one is shown as { $name }
-talk-asked-again = { $count ->
-    [one] { $name } requested a message that was already delivered, and it was sent again. This is normal after either of you has changed keys or devices, restored a backup or repaired a database. Otherwise, check in person: someone else may have their key.
-   *[other] { $name } requested { $count } messages that were already delivered, and they were sent again. This is normal after either of you has changed keys or devices, restored a backup or repaired a database. Otherwise, check in person: someone else may have their key.
-}
-talk-too-much = { $name } is sending so much that further messages are delayed to keep your disk from filling up. Block them to stop this.
-talk-given-up = { $name } has revoked their key. Anyone who still uses it is someone else.
 
 # Safety status, shown when the sidebar is hidden and as the heading of the Safety page.
 talk-safety-off = Safety is off · relays see your IP address
@@ -44,10 +15,6 @@ talk-safety-on = Safety is on · IP address hidden outside your local network
 talk-safety-local = Tor is not connected · local network only
 talk-safety-failed = Tor is not connected · no message leaves this computer
 # Status line of a contact who is not connected while Safety is on and Tor is not connected.
-talk-away-no-tor = Not connected · messages wait until Tor is connected
-talk-away-no-route = Not connected · no Tor connection and no trusted network
-talk-offline = You are offline · messages wait for a network
-talk-invisible = Your visibility is Nobody · messages cannot reach people nearby
 talk-safety-turning-on = Safety is not on yet
 talk-safety-turning-off = Safety is turning off
 
@@ -60,12 +27,8 @@ talk-no-hits = No results
 talk-words-only = Words only
 
 # The chat menu.
-talk-is-it = Verify { $name }
 talk-rename = Rename
-talk-mute = Mute
 talk-mark-read = Mark as read
-talk-unmute = Unmute
-talk-block = Block…
 talk-unblock = Unblock
 talk-remove = Remove from contacts…
 
@@ -197,7 +160,6 @@ talk-empty-hint =
     People using torTalk on this network appear automatically.
     Add anyone else with an invite.
 talk-add = Add contact
-talk-why-nobody = Network diagnostics
 talk-empty-nearby = People are nearby
 talk-empty-nearby-hint = Select someone under “Nearby” and say hello.
 talk-empty-request = You have a contact request

@@ -129,6 +129,5 @@ chat-export-timed = Los mensajes temporales se omiten.
 chat-export-go = Guardar…
 chat-export-omitted = Guardado en { $file }. Mensajes temporales omitidos: { $count }
 chat-note-to-self = Notas personales
-chat-notes-status = Nunca se envía por la red
 chat-notes-empty = Las notas que escribas aquí se guardan en tu perfil y no se envían a nadie.
 chat-notes-write = Escribe una nota

@@ -2,13 +2,11 @@
 
 direct-title = Enlace directo
 direct-consent = Permitir un enlace directo
-direct-means = Un enlace directo evita el relé. Puede ser más rápido y es necesario para los archivos que el relé no acepta.
 direct-reveals = { $name } verá tu dirección IP y tu ubicación aproximada.
 direct-never = Nunca
 direct-ask = Preguntar
 direct-always = Siempre
 direct-always-means = Con «Siempre», torTalk acepta las solicitudes de este contacto e inicia un enlace por sí mismo para un archivo de más de 16 MiB.
-direct-always-suspended = Si desconectas o cancelas, vuelve a preguntar hasta que conectes, cambies este ajuste o reinicies torTalk.
 direct-allow-once = Permitir una vez
 direct-not-now = Ahora no
 direct-decline = Rechazar esta solicitud
@@ -53,10 +51,6 @@ direct-nat-no-server = desconocida, porque no hay servidor STUN o solo vio una d
 direct-nat-unknown = NAT de tipo desconocido
 
 ## The line below the contact's name
-
-direct-presence-up = Conectado · enlace directo
-direct-presence-pending = Enlace directo pendiente · los mensajes van a su relé
-direct-presence-failed = Enlace directo fallido · los mensajes van a su relé
 
 ## A contact's request, in the chat list and in a notification
 

@@ -26,8 +26,7 @@ files-keep-originals = Los archivos de más de { $limit } no se copian. No los m
 files-caption-too-long = El comentario es demasiado largo. Caracteres de más: { $count }
 files-old-version = { $name } necesita una versión más reciente de torTalk para recibir archivos. Esperarán hasta entonces.
 files-limit-checking = Comprobando el límite de tamaño del relé…
-files-limit-unknown = No hay conexión con { $name } y ningún relé ha indicado su límite de tamaño. Es posible que los archivos esperen una conexión directa.
-files-limit-none = { $name } no tiene ningún relé que guarde archivos. Los de más de { $limit } esperarán una conexión directa.
+files-may-wait = Puede que esto deba esperar hasta que { $name } se conecte.
 files-limit-over = El relé de { $name } acepta archivos de hasta { $limit }. Los más grandes esperarán una conexión directa.
 
 files-record = Grabar un mensaje de voz

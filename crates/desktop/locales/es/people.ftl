@@ -125,12 +125,6 @@ people-request-blocked = Persona bloqueada
 people-request-blocked-text = No recibirás mensajes ni solicitudes de contacto de esta persona.
 people-request-unblock = Desbloquear
 
-people-namesake = Puede que no sea tu contacto { $name }
-people-namesake-text = Cualquiera puede ponerse este nombre. ¿Dice que es { $name } con un dispositivo nuevo? Entonces llama a { $name } o ve en persona, y pregunta antes de aceptar.
-people-namesake-verified = Has verificado tu número de seguridad con { $name }, y esta es otra clave. Si dice ser { $name } con un dispositivo nuevo, pregunta a { $name } por teléfono o en persona antes de aceptar.
-people-namesake-revoked = La clave de { $name } se ha declarado robada
-people-namesake-revoked-text = Esta solicitud puede venir de su clave nueva o del ladrón. Pregunta a { $name } por teléfono o en persona antes de aceptar. Al aceptar empieza un chat nuevo.
-
 people-hello-title = «{ $name }» está cerca
 people-hello-title-nameless = Alguien sin nombre está cerca
 people-hello-wants = «{ $name }» está cerca y te ha añadido
@@ -199,8 +193,6 @@ contact-copy-relay = Copiar la dirección del relé
 contact-no-relay-means = Los mensajes llegan directamente o por un contacto común.
 contact-relay-untried = Aún sin probar
 contact-relay-reached = Respondió en el último intento
-contact-relay-private = Está en una red local a la que Tor no llega. Confía en esa red si estás en ella, o pide a tu contacto que añada un relé en internet.
-contact-relay-other-key = Su clave no es la que te dio tu contacto. Si el relé se volvió a instalar, tu contacto debe quitarlo y añadirlo de nuevo. Después, intercambien invitaciones nuevas.
 contact-added = Añadido: { $date }
 
 people-migrating = Actualizando tu historial

@@ -17,32 +17,35 @@ routes-last-relay = Este es tu último relé. Quienes están lejos solo podrán 
 routes-own-addresses = Tus direcciones
 routes-crowded = Esta red está llena y pueden faltar personas. Sus invitaciones siguen funcionando.
 doctor-route-local-invite =
-    La invitación de { $name } solo funciona en la misma red o mediante un contacto en común.
+    { view-route-local-invite }
     Si está lejos, uno de los dos debe elegir «Invitar a alguien que está lejos».
 doctor-route-invite-expired =
-    La invitación de { $name } ha caducado.
-    Pide otra.
+    { view-route-invite-expired }
+    { view-route-invite-expired-advice }
 doctor-route-needs-tor =
-    Para llegar a { $name } a distancia hace falta Tor.
+    { view-route-needs-tor }
     Activa «Usar Tor con personas que están lejos» en Ajustes.
 doctor-route-no-relay =
-    { $name } no está cerca ni tiene relé, así que los mensajes esperan a esa persona o a un contacto en común.
+    { view-route-no-relay }
     A distancia, ambos deben activar «Usar Tor con personas que están lejos» en Ajustes.
 doctor-route-tor-not-ready =
-    Para hablar con { $name } a distancia hace falta Tor, que no está conectado.
+    { view-route-tor-not-ready }
     Deja torTalk abierto.
 doctor-route-invite-silent =
-    La invitación de { $name } aún no ha recibido tu solicitud.
-    Ambos deben estar en línea a la vez. Si la ha cerrado, pide otra.
+    { view-route-invite-silent }
+    { view-route-invite-silent-advice }
 doctor-route-offline =
-    No hay conexión con { $name } por Tor.
-    Sin un relé, ambos deben estar en línea a la vez y usar Tor.
+    { view-route-offline }
+    { view-route-offline-advice }
 doctor-route-no-way-back =
-    Las respuestas de { $name } no te llegan a distancia porque no tienes relé.
+    { view-route-no-way-back }
     Añade uno, o activen ambos «Usar Tor con personas que están lejos» en Ajustes.
 doctor-route-invisible =
-    { $name } no tiene relé, y tú no haces conexiones mientras nadie puede verte.
+    { view-route-invisible }
     Cambia tu visibilidad en Ajustes.
+doctor-route-relay-full =
+    { view-route-relay-full }
+    { view-keeps-trying }
 doctor-route-no-address =
-    { $name } no está cerca ni tiene un relé utilizable o una dirección onion.
-    Pide otra invitación con Tor o un relé.
+    { view-route-no-address }
+    { view-route-no-address-advice }

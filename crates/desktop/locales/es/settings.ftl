@@ -51,6 +51,8 @@ settings-blocked-means = { $count ->
 }
 settings-unblock = Desbloquear
 
+settings-further = Conexiones
+settings-security = Protección
 settings-computer = General
 settings-theme = Tema
 settings-theme-also = aspecto apariencia colores oscuro claro noche
@@ -142,7 +144,6 @@ settings-lost-text = Introduce los datos de la hoja de recuperación del disposi
 settings-lost-address = Invitación de la hoja (mesh:…)
 settings-lost-now = Recuperar identidad
 
-settings-further = Relés y conectividad
 settings-relays = Relés
 settings-relays-also = servidor internet relay repetidor
 settings-relays-none = Los relés guardan los mensajes hasta que el destinatario se conecta. No has añadido ninguno.

@@ -53,11 +53,9 @@ side-you = Tú:
 
 side-menu = Opciones de { $name }
 side-really = Verificar a { $name }
-side-rename = Cambiar nombre
 side-mute = Silenciar
 side-unmute = Dejar de silenciar
 side-block = Bloquear…
-side-remove = Quitar de los contactos…
 
 side-safety = Seguridad
 side-safety-off = Apagada · los relés ven tu IP

@@ -1,35 +1,6 @@
 # model-translated
 
-talk-here = Conectado
-talk-away-friends = Sin conexión · los mensajes esperan a esta persona o a un contacto común
-talk-away-new-key = Sin conexión
-talk-new-key-wait = { $name } ha cambiado su clave. Los mensajes nuevos esperan a que su dispositivo esté disponible. Si ha estado en línea, intercambien invitaciones nuevas.
-talk-away-onion = Sin conexión · sin relé, ambos necesitan Tor
-talk-away-relay = Sin conexión · los mensajes van a su relé
-talk-away-relay-untried = Sin conexión · torTalk probará su relé
-talk-away-relay-failed = Sin conexión · su relé no se puede usar
-talk-relay-plain = El relé de { $name } ({ $address }) no está cifrado, así que no se usa. Los mensajes solo llegan directamente o por un contacto.
-talk-relay-plain-ask = Pide a { $name } que use un relé https:// u onion.
-talk-relay-plain-allow = Pide a { $name } que use un relé https:// u onion, o añade { $url } en Relés, en los ajustes, y permite una conexión sin cifrar.
-talk-relay-failed = El relé de { $name } ({ $address }) no se puede usar. { $why }. torTalk sigue intentándolo.
-talk-no-mailbox = Tu solicitud está en espera porque ningún relé te ha aceptado y { $name } no podría responder. Añade otro relé en Ajustes o conectaos a la misma red.
-talk-own-relay-needed = También necesitas un relé propio que funcione para recibir su respuesta. Revisa tus relés en Ajustes.
-talk-not-accepted = Solicitud de contacto pendiente
-talk-request-ended = No te ha aceptado
-talk-request-ended-remedy = No se está enviando ninguna solicitud de contacto a { $name }. Para pedirlo de nuevo, pega su invitación en «Añadir contacto» o vuelve a enviar una solicitud detenida.
-talk-not-their-contact = No te tiene como contacto
-talk-moved = El número de seguridad ha cambiado: verifícalo
-talk-claimed = Alguien más dice ser esta persona: llámala y pregunta
-talk-blocked = Contacto bloqueado · no te llega nada suyo
-talk-revoked = Clave revocada · no podéis escribiros
 talk-verified = Has verificado a { $name }
-talk-other-name = Ya hay { $wanted } en tu lista, así que aquí pone { $name }
-talk-asked-again = { $count ->
-    [one] { $name } ha vuelto a pedir un mensaje que ya había llegado, y lo ha recibido. Es normal si alguno de los dos ha cambiado de clave o de dispositivo, ha restaurado una copia o ha reparado su base de datos. Si no es el caso, pregúntale en persona: alguien podría tener su clave.
-   *[other] { $name } ha vuelto a pedir { $count } mensajes que ya habían llegado, y los ha recibido. Es normal si alguno de los dos ha cambiado de clave o de dispositivo, ha restaurado una copia o ha reparado su base de datos. Si no es el caso, pregúntale en persona: alguien podría tener su clave.
-}
-talk-too-much = { $name } escribe tanto que el resto tiene que esperar, o llenaría este disco. Si lo bloqueas, termina.
-talk-given-up = { $name } ha revocado su clave. Quien la siga usando es otra persona.
 
 talk-safety-off = Seguridad apagada · los relés ven tu dirección IP
 talk-safety-others = Seguridad apagada · los relés de tus contactos pueden ver tu IP
@@ -39,10 +10,6 @@ talk-safety-starting-local = Seguridad activada · solo red local hasta que Tor 
 talk-safety-on = Seguridad activada · IP oculta fuera de tu red local
 talk-safety-local = Tor no está conectado · solo red local
 talk-safety-failed = Tor no está conectado · ningún mensaje sale de este equipo
-talk-away-no-tor = Sin conexión · los mensajes esperan a que Tor se conecte
-talk-away-no-route = Sin conexión · sin Tor y sin red de confianza
-talk-offline = No tienes conexión · los mensajes esperan a que haya red
-talk-invisible = Tu visibilidad es «Nadie» · los mensajes no llegan a las personas cercanas
 talk-safety-turning-on = La seguridad aún no está activada
 talk-safety-turning-off = La seguridad se está desactivando
 
@@ -54,12 +21,8 @@ talk-hits = { $at } de { $count }
 talk-no-hits = Sin resultados
 talk-words-only = Solo palabras
 
-talk-is-it = Verificar a { $name }
 talk-rename = Cambiar nombre
-talk-mute = Silenciar
 talk-mark-read = Marcar como leído
-talk-unmute = Dejar de silenciar
-talk-block = Bloquear…
 talk-unblock = Desbloquear
 talk-remove = Quitar de los contactos…
 
@@ -176,7 +139,6 @@ talk-empty-hint =
     Las personas con torTalk en esta red aparecen automáticamente.
     Añade a las demás con una invitación.
 talk-add = Añadir contacto
-talk-why-nobody = Diagnóstico de red
 talk-empty-nearby = Hay gente cerca
 talk-empty-nearby-hint = Elige a alguien de la lista y saluda.
 talk-empty-request = Tienes una solicitud de contacto

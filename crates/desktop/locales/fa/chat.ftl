@@ -108,6 +108,5 @@ chat-export-timed = پیام‌های ناپدیدشونده در آن نمی‌
 chat-export-go = ذخیره…
 chat-export-omitted = در { $file } ذخیره شد. پیام‌های ناپدیدشوندهٔ کنارگذاشته: { $count }
 chat-note-to-self = یادداشت برای خود
-chat-notes-status = هرگز از راه شبکه فرستاده نمی‌شود
 chat-notes-empty = یادداشت‌هایی که اینجا می‌نویسید در نمایهٔ شما ذخیره می‌شوند و برای کسی فرستاده نمی‌شوند.
 chat-notes-write = یادداشتی بنویسید

@@ -2,13 +2,11 @@
 
 direct-title = پیوند مستقیم
 direct-consent = اجازهٔ پیوند مستقیم
-direct-means = پیوند مستقیم از رله نمی‌گذرد. می‌تواند سریع‌تر باشد و برای پرونده‌هایی که رله نمی‌پذیرد لازم است.
 direct-reveals = { $name } نشانی IP و موقعیت تقریبی شما را خواهد دید.
 direct-never = هرگز
 direct-ask = بپرس
 direct-always = همیشه
 direct-always-means = با «همیشه»، torTalk درخواست‌های این مخاطب را می‌پذیرد و برای پروندهٔ بزرگ‌تر از 16 MiB خودش پیوند را آغاز می‌کند.
-direct-always-suspended = پس از قطع اتصال یا لغو، دوباره می‌پرسد تا زمانی که وصل شوید، این تنظیم را تغییر دهید یا torTalk را دوباره راه‌اندازی کنید.
 direct-allow-once = فقط این بار
 direct-not-now = اکنون نه
 direct-decline = رد این درخواست
@@ -53,10 +51,6 @@ direct-nat-no-server = نامعلوم، چون سرور STUN نیست یا فق�
 direct-nat-unknown = نوع NAT نامشخص
 
 ## The line below the contact's name
-
-direct-presence-up = متصل · پیوند مستقیم
-direct-presence-pending = در انتظار پیوند مستقیم · پیام‌ها به رله او می‌روند
-direct-presence-failed = پیوند مستقیم ناموفق بود · پیام‌ها به رله او می‌روند
 
 ## A contact's request, in the chat list and in a notification
 

@@ -17,32 +17,35 @@ routes-last-relay = این آخرین رلهٔ شماست. افراد دور ف�
 routes-own-addresses = نشانی‌های شما
 routes-crowded = این شبکه شلوغ است و شاید برخی افراد دیده نشوند. دعوت‌نامه‌هایشان همچنان کار می‌کند.
 doctor-route-local-invite =
-    دعوت‌نامهٔ { $name } فقط در همان شبکه یا از راه مخاطب مشترک کار می‌کند.
+    { view-route-local-invite }
     اگر دور است، یکی از شما «دعوت از فردی دور» را انتخاب کند.
 doctor-route-invite-expired =
-    دعوت‌نامهٔ { $name } منقضی شده است.
-    دعوت‌نامهٔ تازه بخواهید.
+    { view-route-invite-expired }
+    { view-route-invite-expired-advice }
 doctor-route-needs-tor =
-    دسترسی به { $name } از راه دور به Tor نیاز دارد.
+    { view-route-needs-tor }
     در تنظیمات «استفاده از Tor برای افراد دور» را روشن کنید.
 doctor-route-no-relay =
-    { $name } نزدیک نیست و رله ندارد، پس پیام‌ها منتظر او یا مخاطبی مشترک می‌مانند.
+    { view-route-no-relay }
     برای گفتگو از راه دور، هر دو در تنظیمات «استفاده از Tor برای افراد دور» را روشن کنید.
 doctor-route-tor-not-ready =
-    گفتگو با { $name } از راه دور به Tor نیاز دارد که وصل نیست.
+    { view-route-tor-not-ready }
     برنامهٔ torTalk را باز نگه دارید.
 doctor-route-invite-silent =
-    دعوت‌نامهٔ { $name } هنوز درخواست شما را نگرفته است.
-    هر دو باید هم‌زمان آنلاین باشید. اگر بسته شده، دعوت‌نامهٔ تازه بخواهید.
+    { view-route-invite-silent }
+    { view-route-invite-silent-advice }
 doctor-route-offline =
-    { $name } از راه Tor متصل نیست.
-    بدون رله، هر دو باید هم‌زمان آنلاین باشید و از Tor استفاده کنید.
+    { view-route-offline }
+    { view-route-offline-advice }
 doctor-route-no-way-back =
-    پاسخ‌های { $name } از راه دور به شما نمی‌رسد، چون رله ندارید.
+    { view-route-no-way-back }
     یکی اضافه کنید، یا هر دو در تنظیمات «استفاده از Tor برای افراد دور» را روشن کنید.
 doctor-route-invisible =
-    { $name } رله ندارد و شما تا وقتی برای کسی نمایان نیستید اتصالی برقرار نمی‌کنید.
+    { view-route-invisible }
     نمایانی خود را در تنظیمات تغییر دهید.
+doctor-route-relay-full =
+    { view-route-relay-full }
+    { view-keeps-trying }
 doctor-route-no-address =
-    { $name } نزدیک نیست و رلهٔ قابل استفاده یا نشانی onion ندارد.
-    دعوت‌نامهٔ تازه‌ای با Tor یا رله بخواهید.
+    { view-route-no-address }
+    { view-route-no-address-advice }

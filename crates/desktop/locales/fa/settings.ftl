@@ -50,6 +50,8 @@ settings-blocked-means = { $count ->
 }
 settings-unblock = رفع مسدودی
 
+settings-further = اتصال‌ها
+settings-security = حفاظت
 settings-computer = عمومی
 settings-theme = پوسته
 settings-theme-also = ظاهر تم رنگ تیره روشن شب
@@ -141,7 +143,6 @@ settings-lost-text = اطلاعات برگه بازیابی دستگاه گم‌
 settings-lost-address = دعوت‌نامه روی برگه
 settings-lost-now = بازیابی هویت
 
-settings-further = رله‌ها و اتصال
 settings-relays = رله‌ها
 settings-relays-also = سرور اینترنت
 settings-relays-none = رله‌ها پیام‌ها را تا آنلاین شدن گیرنده نگه می‌دارند. هنوز رله‌ای اضافه نکرده‌اید.

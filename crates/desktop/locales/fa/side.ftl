@@ -51,11 +51,9 @@ side-you = شما:
 
 side-menu = گزینه‌های { $name }
 side-really = تأیید { $name }
-side-rename = تغییر نام
 side-mute = بی‌صدا کردن
 side-unmute = باصدا کردن
 side-block = مسدود کردن…
-side-remove = حذف از مخاطبان…
 
 side-safety = ایمنی
 side-safety-off = خاموش · رله‌ها IP شما را می‌بینند

@@ -108,6 +108,5 @@ chat-export-timed = ပျောက်ကွယ်မည့်စာများ
 chat-export-go = သိမ်းရန်…
 chat-export-omitted = { $file } တွင် သိမ်းပြီး။ မပါဝင်သော ပျောက်ကွယ်မည့်စာ- { $count }
 chat-note-to-self = ကိုယ်ပိုင်မှတ်စု
-chat-notes-status = ကွန်ရက်မှ ဘယ်တော့မှ မပို့ပါ
 chat-notes-empty = ဤနေရာတွင် ရေးသော မှတ်စုများကို သင့်ပရိုဖိုင်တွင် သိမ်းပြီး မည်သူ့ထံမျှ မပို့ပါ။
 chat-notes-write = မှတ်စု ရေးရန်

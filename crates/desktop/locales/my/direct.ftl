@@ -2,13 +2,11 @@
 
 direct-title = တိုက်ရိုက်လင့်ခ်
 direct-consent = တိုက်ရိုက်လင့်ခ်ကို ခွင့်ပြုရန်
-direct-means = တိုက်ရိုက်လင့်ခ်သည် ရီလေးကို မဖြတ်ပါ။ ပိုမြန်နိုင်ပြီး ရီလေး လက်မခံသော ဖိုင်များအတွက် လိုအပ်သည်။
 direct-reveals = { $name } သည် သင့် IP လိပ်စာနှင့် ခန့်မှန်းတည်နေရာကို မြင်ရပါမည်။
 direct-never = ဘယ်တော့မှ
 direct-ask = မေးရန်
 direct-always = အမြဲ
 direct-always-means = “အမြဲ” ကို ရွေးလျှင် torTalk သည် ဤအဆက်အသွယ်၏ တောင်းဆိုချက်များကို လက်ခံပြီး 16 MiB ထက်ကြီးသော ဖိုင်အတွက် လင့်ခ်ကို အလိုအလျောက် စတင်သည်။
-direct-always-suspended = ဖြုတ်ပြီး သို့မဟုတ် ပယ်ဖျက်ပြီးနောက် သင် ပြန်ချိတ်ဆက်သည်အထိ၊ ဤဆက်တင်ကို ပြောင်းသည်အထိ သို့မဟုတ် torTalk ကို ပြန်စသည်အထိ ထပ်မေးမည်။
 direct-allow-once = တစ်ကြိမ် ခွင့်ပြုရန်
 direct-not-now = ယခု မလုပ်ပါ
 direct-decline = ဤတောင်းဆိုချက်ကို ငြင်းရန်
@@ -53,10 +51,6 @@ direct-nat-no-server = မသိရပါ၊ STUN ဆာဗာ မရှိ သ�
 direct-nat-unknown = အမျိုးအစားမသိသော NAT
 
 ## The line below the contact's name
-
-direct-presence-up = ချိတ်ဆက်ထားသည် · တိုက်ရိုက်လင့်ခ်
-direct-presence-pending = တိုက်ရိုက်လင့်ခ် စောင့်နေသည် · စာများ သူ့ရီလေးသို့ သွားမည်
-direct-presence-failed = တိုက်ရိုက်လင့်ခ် မအောင်မြင်ပါ · စာများ သူ့ရီလေးသို့ သွားမည်
 
 ## A contact's request, in the chat list and in a notification
 

@@ -17,32 +17,35 @@ routes-last-relay = ဤသည် သင့်နောက်ဆုံး ရီ�
 routes-own-addresses = သင့်လိပ်စာများ
 routes-crowded = ဤကွန်ရက်တွင် လူများသဖြင့် အချို့ မပေါ်နိုင်ပါ။ သူတို့၏ ဖိတ်စာများ အလုပ်လုပ်ဆဲဖြစ်သည်။
 doctor-route-local-invite =
-    { $name } ၏ ဖိတ်စာသည် ကွန်ရက်တူတွင် သို့မဟုတ် ဘုံအဆက်အသွယ်မှသာ အလုပ်လုပ်သည်။
+    { view-route-local-invite }
     ဝေးနေလျှင် တစ်ဦးက “အဝေးရှိသူကို ဖိတ်ရန်” ကို ရွေးပါ။
 doctor-route-invite-expired =
-    { $name } ၏ ဖိတ်စာ သက်တမ်းကုန်ပြီ။
-    အသစ်တောင်းပါ။
+    { view-route-invite-expired }
+    { view-route-invite-expired-advice }
 doctor-route-needs-tor =
-    { $name } ကို အဝေးမှ ဆက်သွယ်ရန် Tor လိုသည်။
+    { view-route-needs-tor }
     ဆက်တင်တွင် “အဝေးရှိသူများအတွက် Tor သုံးရန်” ကို ဖွင့်ပါ။
 doctor-route-no-relay =
-    { $name } အနီးတွင်မရှိ၊ ရီလေး လည်းမရှိ၍ စာများသည် သူ့ကို သို့မဟုတ် ဘုံအဆက်အသွယ်ကို စောင့်နေသည်။
+    { view-route-no-relay }
     အဝေးမှ ပြောရန် နှစ်ဦးစလုံး ဆက်တင်တွင် “အဝေးရှိသူများအတွက် Tor သုံးရန်” ကို ဖွင့်ပါ။
 doctor-route-tor-not-ready =
-    { $name } နှင့် အဝေးမှ ပြောရန် Tor လိုသော်လည်း မချိတ်ဆက်ရသေးပါ။
+    { view-route-tor-not-ready }
     torTalk ကို ဖွင့်ထားပါ။
 doctor-route-invite-silent =
-    { $name } ၏ ဖိတ်စာက သင့်တောင်းဆိုချက်ကို မရသေးပါ။
-    နှစ်ဦးစလုံး တစ်ချိန်တည်း အွန်လိုင်းရှိရမည်။ ပိတ်ထားလျှင် အသစ်တောင်းပါ။
+    { view-route-invite-silent }
+    { view-route-invite-silent-advice }
 doctor-route-offline =
-    { $name } နှင့် Tor မှ မချိတ်ဆက်ထားပါ။
-    ရီလေး မရှိလျှင် နှစ်ဦးစလုံး တစ်ချိန်တည်း အွန်လိုင်းရှိပြီး Tor သုံးရမည်။
+    { view-route-offline }
+    { view-route-offline-advice }
 doctor-route-no-way-back =
-    သင့်တွင် ရီလေး မရှိ၍ { $name } ၏ အဖြေများ အဝေးမှ မရောက်နိုင်ပါ။
+    { view-route-no-way-back }
     တစ်ခုထည့်ပါ သို့မဟုတ် နှစ်ဦးစလုံး ဆက်တင်တွင် “အဝေးရှိသူများအတွက် Tor သုံးရန်” ကို ဖွင့်ပါ။
 doctor-route-invisible =
-    { $name } တွင် ရီလေး မရှိပါ။ မည်သူမျှ သင့်ကို မမြင်နိုင်စဉ် သင် မချိတ်ဆက်ပါ။
+    { view-route-invisible }
     ဆက်တင်တွင် မြင်နိုင်မှုကို ပြောင်းပါ။
+doctor-route-relay-full =
+    { view-route-relay-full }
+    { view-keeps-trying }
 doctor-route-no-address =
-    { $name } အနီးတွင်မရှိ၊ သုံးနိုင်သော ရီလေး သို့မဟုတ် onion လိပ်စာလည်း မရှိပါ။
-    Tor သို့မဟုတ် ရီလေး ပါသော ဖိတ်စာအသစ် တောင်းပါ။
+    { view-route-no-address }
+    { view-route-no-address-advice }

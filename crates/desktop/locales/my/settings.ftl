@@ -49,6 +49,8 @@ settings-blocked-means = { $count ->
 }
 settings-unblock = ပြန်ဖွင့်ပေးရန်
 
+settings-further = ချိတ်ဆက်မှုများ
+settings-security = ကာကွယ်မှု
 settings-computer = အထွေထွေ
 settings-theme = အပြင်အဆင်
 settings-theme-also = အသွင်အပြင် အရောင် အမှောင် အလင်း ည
@@ -140,7 +142,6 @@ settings-lost-text = ပျောက်သွားသောစက်၏ စာ�
 settings-lost-address = စာရွက်ပေါ်က ဖိတ်စာ (mesh:…)
 settings-lost-now = အထောက်အထား ပြန်ရယူရန်
 
-settings-further = ရီလေးများနှင့် ချိတ်ဆက်မှု
 settings-relays = ရီလေးများ
 settings-relays-also = ဆာဗာ အင်တာနက်
 settings-relays-none = ရီလေးများက လက်ခံသူ အွန်လိုင်းရောက်သည်အထိ စာများကို သိမ်းပေးသည်။ မထည့်ရသေးပါ။

@@ -50,11 +50,9 @@ side-you = သင်:
 
 side-menu = { $name } အတွက် လုပ်နိုင်သည်များ
 side-really = { $name } ကို အတည်ပြုရန်
-side-rename = အမည်ပြောင်းရန်
 side-mute = အသံပိတ်ရန်
 side-unmute = အသံပြန်ဖွင့်ရန်
 side-block = ပိတ်ဆို့ရန်…
-side-remove = အဆက်အသွယ်မှ ဖယ်ရှားရန်…
 
 side-safety = လုံခြုံရေး
 side-safety-off = ပိတ် · ရီလေးက IP မြင်ရ

@@ -136,6 +136,5 @@ chat-export-timed = Исчезающие сообщения не включаю�
 chat-export-go = Сохранить…
 chat-export-omitted = Сохранено в { $file }. Не включено исчезающих сообщений: { $count }
 chat-note-to-self = Заметки для себя
-chat-notes-status = Никогда не отправляются по сети
 chat-notes-empty = Заметки, написанные здесь, хранятся в вашем профиле и никому не отправляются.
 chat-notes-write = Напишите заметку

@@ -2,13 +2,11 @@
 
 direct-title = Прямое соединение
 direct-consent = Разрешать прямое соединение
-direct-means = Прямое соединение обходит релей. Оно может быть быстрее и необходимо для файлов, которые релей не принимает.
 direct-reveals = { $name } увидит ваш IP-адрес и примерное местоположение.
 direct-never = Никогда
 direct-ask = Спрашивать
 direct-always = Всегда
 direct-always-means = При выборе «Всегда» torTalk принимает запросы этого контакта и сам начинает соединение для файла больше 16 MiB.
-direct-always-suspended = После отключения или отмены он снова спрашивает, пока вы не соединитесь, не измените эту настройку или не перезапустите torTalk.
 direct-allow-once = Разрешить один раз
 direct-not-now = Не сейчас
 direct-decline = Отклонить этот запрос
@@ -53,10 +51,6 @@ direct-nat-no-server = неизвестна: STUN-сервера нет или �
 direct-nat-unknown = NAT неизвестного типа
 
 ## The line below the contact's name
-
-direct-presence-up = На связи · прямое соединение
-direct-presence-pending = Ожидание прямого соединения · сообщения идут на релей
-direct-presence-failed = Прямое соединение не удалось · сообщения идут на релей
 
 ## A contact's request, in the chat list and in a notification
 

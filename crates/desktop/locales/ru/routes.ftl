@@ -17,32 +17,35 @@ routes-last-relay = Это ваш последний релей. Те, кто д
 routes-own-addresses = Ваши адреса
 routes-crowded = В этой сети много людей, поэтому видны могут быть не все. Их приглашения работают.
 doctor-route-local-invite =
-    Приглашение контакта { $name } работает только в одной сети или через общий контакт.
+    { view-route-local-invite }
     Если вы далеко, один из вас выбирает «Пригласить того, кто далеко».
 doctor-route-invite-expired =
-    Приглашение контакта { $name } истекло.
-    Попросите новое.
+    { view-route-invite-expired }
+    { view-route-invite-expired-advice }
 doctor-route-needs-tor =
-    Для связи с контактом { $name } на расстоянии нужен Tor.
+    { view-route-needs-tor }
     Включите в настройках «Использовать Tor для тех, кто далеко».
 doctor-route-no-relay =
-    { $name } не рядом и не имеет релея, поэтому сообщения ждут встречи или общего контакта.
+    { view-route-no-relay }
     Для связи на расстоянии оба включите в настройках «Использовать Tor для тех, кто далеко».
 doctor-route-tor-not-ready =
-    Для связи с контактом { $name } на расстоянии нужен Tor, а он не подключён.
+    { view-route-tor-not-ready }
     Не закрывайте torTalk.
 doctor-route-invite-silent =
-    Запрос по приглашению контакта { $name } ещё не доставлен.
-    Нужно быть в сети одновременно. Если оно закрыто, попросите новое.
+    { view-route-invite-silent }
+    { view-route-invite-silent-advice }
 doctor-route-offline =
-    { $name }: нет соединения через Tor.
-    Без релея обоим нужно быть в сети одновременно и использовать Tor.
+    { view-route-offline }
+    { view-route-offline-advice }
 doctor-route-no-way-back =
-    Ответы контакта { $name } не дойдут издалека: у вас нет релея.
+    { view-route-no-way-back }
     Добавьте его или оба включите в настройках «Использовать Tor для тех, кто далеко».
 doctor-route-invisible =
-    У контакта { $name } нет релея, а вы не устанавливаете соединений, пока вас никто не видит.
+    { view-route-invisible }
     Измените видимость в настройках.
+doctor-route-relay-full =
+    { view-route-relay-full }
+    { view-keeps-trying }
 doctor-route-no-address =
-    { $name } не рядом и не имеет ни доступного релея, ни onion-адреса.
-    Попросите новое приглашение с Tor или релеем.
+    { view-route-no-address }
+    { view-route-no-address-advice }

@@ -52,6 +52,8 @@ settings-blocked-means = { $count ->
 }
 settings-unblock = Разблокировать
 
+settings-further = Соединения
+settings-security = Защита
 settings-computer = Общие
 settings-theme = Тема
 settings-theme-also = вид цвета тёмная светлая ночь оформление
@@ -143,7 +145,6 @@ settings-lost-text = Введите данные с листа восстано�
 settings-lost-address = Приглашение с листа (mesh:…)
 settings-lost-now = Восстановить личность
 
-settings-further = Релеи и подключение
 settings-relays = Релеи
 settings-relays-also = сервер интернет ретранслятор
 settings-relays-none = Релеи хранят сообщения, пока получатель не появится в сети. Вы не добавили ни одного.

@@ -59,11 +59,9 @@ side-you = Вы:
 
 side-menu = Действия: { $name }
 side-really = Проверить: { $name }
-side-rename = Переименовать
 side-mute = Без звука
 side-unmute = Включить звук
 side-block = Заблокировать…
-side-remove = Удалить из контактов…
 
 side-safety = Защита
 side-safety-off = Выкл. · релеи видят ваш IP

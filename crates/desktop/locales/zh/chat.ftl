@@ -108,6 +108,5 @@ chat-export-timed = 不包含限时消息。
 chat-export-go = 保存…
 chat-export-omitted = 已保存到 { $file }。未包含的限时消息：{ $count } 条
 chat-note-to-self = 备忘录
-chat-notes-status = 绝不通过网络发送
 chat-notes-empty = 在这里写的笔记保存在你的个人资料中，不会发送给任何人。
 chat-notes-write = 写笔记

@@ -2,13 +2,11 @@
 
 direct-title = 直连
 direct-consent = 允许直连
-direct-means = 直连不经过中继。它可能更快，而且中继不接受的文件必须通过直连传输。
 direct-reveals = { $name } 将看到你的 IP 地址和大致位置。
 direct-never = 从不
 direct-ask = 询问
 direct-always = 始终
 direct-always-means = 选择“始终”后，torTalk 会接受此联系人的请求，并为超过 16 MiB 的文件自动发起直连。
-direct-always-suspended = 断开或取消后，它会重新询问，直到你再次连接、更改此设置或重启 torTalk。
 direct-allow-once = 允许一次
 direct-not-now = 暂不
 direct-decline = 拒绝此请求
@@ -53,10 +51,6 @@ direct-nat-no-server = 未知，因为没有 STUN 服务器，或它只看到了
 direct-nat-unknown = 类型未知的 NAT
 
 ## The line below the contact's name
-
-direct-presence-up = 已连接 · 直连
-direct-presence-pending = 等待直连 · 消息将发往对方的中继
-direct-presence-failed = 直连失败 · 消息将发往对方的中继
 
 ## A contact's request, in the chat list and in a notification
 

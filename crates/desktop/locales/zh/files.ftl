@@ -26,8 +26,7 @@ files-keep-originals = 超过 { $limit } 的文件不会被复制。在 { $name 
 files-caption-too-long = 说明太长。超出的字符数：{ $count }
 files-old-version = { $name } 需要更新版本的 torTalk 才能接收文件。在此之前文件会等待。
 files-limit-checking = 正在检查中继的大小上限…
-files-limit-unknown = { $name } 未连接，也没有中继报告其大小上限。文件可能要等待直接连接。
-files-limit-none = { $name } 没有可存储文件的中继。超过 { $limit } 的文件将等待直接连接。
+files-may-wait = 可能要等到 { $name } 连接后才能送达。
 files-limit-over = { $name } 的中继接受不超过 { $limit } 的文件。更大的文件将等待直接连接。
 
 files-record = 录制语音消息

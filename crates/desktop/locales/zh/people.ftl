@@ -125,12 +125,6 @@ people-request-blocked = 已屏蔽
 people-request-blocked-text = 你不会再收到对方的消息或联系人请求。
 people-request-unblock = 取消屏蔽
 
-people-namesake = 这可能不是你的联系人 { $name }
-people-namesake-text = 谁都可以用这个名字。对方说自己就是 { $name }，只是换了设备？那就先给 { $name } 打电话或当面问清楚，再决定要不要接受。
-people-namesake-verified = 你已与 { $name } 验证过安全码，而这是另一个密钥。如果对方自称是换了设备的 { $name }，请先打电话或当面向 { $name } 确认，再接受请求。
-people-namesake-revoked = { $name } 的密钥已被报告失窃
-people-namesake-revoked-text = 此请求可能来自对方的新密钥，也可能来自窃贼。接受前请打电话或当面向 { $name } 确认。接受后会开始新的聊天。
-
 people-hello-title = “{ $name }”就在附近
 people-hello-title-nameless = 附近有个没写名字的人
 people-hello-wants = “{ $name }”就在附近，已经添加了你
@@ -199,8 +193,6 @@ contact-copy-relay = 复制中继地址
 contact-no-relay-means = 消息会直接送达，或经共同联系人转交。
 contact-relay-untried = 尚未尝试
 contact-relay-reached = 上次尝试时可以连接
-contact-relay-private = 它位于 Tor 无法访问的本地网络。如果你在该网络中，请信任它；否则请让联系人添加互联网上的中继。
-contact-relay-other-key = 它的密钥与联系人提供给你的不一致。如果该中继已重新搭建，对方需要将其移除后重新添加。然后交换新的邀请码。
 contact-added = 添加时间：{ $date }
 
 people-migrating = 正在更新聊天记录

@@ -17,32 +17,35 @@ routes-last-relay = 这是你的最后一个中继。远方的人将只能通过
 routes-own-addresses = 你的地址
 routes-crowded = 此网络人数较多，列表可能不完整。他们的邀请仍然有效。
 doctor-route-local-invite =
-    { $name } 的邀请只能在同一网络或通过共同联系人使用。
+    { view-route-local-invite }
     如果对方在远方，请其中一人选择“邀请远方的人”。
 doctor-route-invite-expired =
-    { $name } 的邀请已过期。
-    请对方发送新邀请。
+    { view-route-invite-expired }
+    { view-route-invite-expired-advice }
 doctor-route-needs-tor =
-    远程联系 { $name } 需要 Tor。
+    { view-route-needs-tor }
     请在设置中打开“通过 Tor 联系远方的人”。
 doctor-route-no-relay =
-    { $name } 不在附近且没有中继，消息会等待对方或共同联系人。
+    { view-route-no-relay }
     要远程联系，双方都需在设置中打开“通过 Tor 联系远方的人”。
 doctor-route-tor-not-ready =
-    远程联系 { $name } 需要 Tor，但它尚未连接。
+    { view-route-tor-not-ready }
     请保持 torTalk 打开。
 doctor-route-invite-silent =
-    { $name } 的邀请尚未收到你的请求。
-    双方必须同时在线。如果邀请已关闭，请对方发送新邀请。
+    { view-route-invite-silent }
+    { view-route-invite-silent-advice }
 doctor-route-offline =
-    { $name } 未通过 Tor 连接。
-    没有中继时，双方必须同时在线并使用 Tor。
+    { view-route-offline }
+    { view-route-offline-advice }
 doctor-route-no-way-back =
-    你没有中继，因此无法远程收到 { $name } 的回复。
+    { view-route-no-way-back }
     请添加中继，或双方都在设置中打开“通过 Tor 联系远方的人”。
 doctor-route-invisible =
-    { $name } 没有中继，而你对所有人不可见时不会建立连接。
+    { view-route-invisible }
     请在设置中更改可见性。
+doctor-route-relay-full =
+    { view-route-relay-full }
+    { view-keeps-trying }
 doctor-route-no-address =
-    { $name } 不在附近，也没有可用的中继或洋葱地址。
-    请对方发送带有 Tor 或中继的新邀请。
+    { view-route-no-address }
+    { view-route-no-address-advice }

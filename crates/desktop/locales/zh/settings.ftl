@@ -49,6 +49,8 @@ settings-blocked-means = { $count ->
 }
 settings-unblock = 取消屏蔽
 
+settings-further = 连接
+settings-security = 保护
 settings-computer = 通用
 settings-theme = 主题
 settings-theme-also = 外观 颜色 深色 浅色 夜间
@@ -140,7 +142,6 @@ settings-lost-text = 请输入丢失设备的恢复单上的信息，然后通�
 settings-lost-address = 恢复单上的邀请码（mesh:…）
 settings-lost-now = 恢复身份
 
-settings-further = 中继与连接
 settings-relays = 中继
 settings-relays-also = 服务器 互联网
 settings-relays-none = 中继会存储消息，直到收件人上线。你还没有添加中继。

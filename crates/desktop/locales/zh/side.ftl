@@ -50,11 +50,9 @@ side-you = 你：
 
 side-menu = 对 { $name } 的操作
 side-really = 验证 { $name }
-side-rename = 重命名
 side-mute = 静音
 side-unmute = 取消静音
 side-block = 屏蔽…
-side-remove = 从联系人中删除…
 
 side-safety = 防护
 side-safety-off = 已关闭 · 中继能看到你的 IP 地址

@@ -1,34 +1,6 @@
 # model-translated
 
-talk-here = 已连接
-talk-away-friends = 未连接 · 消息会等待对方或共同联系人出现
-talk-away-new-key = 未连接
-talk-new-key-wait = { $name } 已更换密钥。新消息会等到对方设备可连接时再发送。如果对方曾上线，请交换新的邀请码。
-talk-away-onion = 未连接 · 没有中继时，对方也需要 Tor
-talk-away-relay = 未连接 · 消息将发往对方的中继
-talk-away-relay-untried = 未连接 · torTalk 会尝试对方的中继
-talk-away-relay-failed = 未连接 · 无法使用对方的中继
-talk-relay-plain = { $name } 的中继（{ $address }）未加密，因此不会使用。消息只能直接送达或经联系人转交。
-talk-relay-plain-ask = 请让 { $name } 改用 https:// 或 onion 中继。
-talk-relay-plain-allow = 请让 { $name } 改用 https:// 或 onion 中继，或者在设置的“中继”中添加 { $url } 并允许未加密连接。
-talk-relay-failed = 无法使用 { $name } 的中继（{ $address }）。{ $why }。torTalk 会继续尝试。
-talk-no-mailbox = 你的请求正在等待，因为没有中继接受你，{ $name } 将无法回复。请在设置中添加其他中继，或连接到同一网络。
-talk-own-relay-needed = 你还需要一个可用的中继才能收到对方的回复。请在设置中检查你的中继。
-talk-not-accepted = 联系人请求待接受
-talk-request-ended = 对方尚未接受你
-talk-request-ended-remedy = 目前没有向 { $name } 发送联系人请求。要再次请求，请在“添加联系人”中粘贴对方的邀请，或重新发送已停止的请求。
-talk-not-their-contact = 对方未将你添加为联系人
-talk-moved = 安全码已更改：请验证
-talk-claimed = 还有别人自称是这个人：打电话问问
-talk-blocked = 已屏蔽 · 收不到对方的消息
-talk-revoked = 密钥已撤销 · 无法互发消息
 talk-verified = { $name } 已验证
-talk-other-name = 你的列表里已经有 { $wanted }，所以这里叫 { $name }
-talk-asked-again = { $count ->
-   *[other] { $name } 又要了 { $count } 条早已收到的消息，已经重新发出。你们任何一方更换密钥或设备、恢复备份或修复数据库后都会这样。否则，请当面问一问：密钥可能在别人手里。
-}
-talk-too-much = { $name } 写得太多，其余的要等一等，不然会占满这块磁盘。屏蔽对方就不会再这样。
-talk-given-up = { $name } 已撤销其密钥。仍在使用该密钥的是其他人。
 
 talk-safety-off = 防护已关闭 · 中继能看到你的 IP 地址
 talk-safety-others = 防护已关闭 · 联系人的中继可能看到你的 IP 地址
@@ -38,10 +10,6 @@ talk-safety-starting-local = 防护已开启 · Tor 就绪前仅限本地网络
 talk-safety-on = 防护已开启 · IP 地址在本地网络之外已隐藏
 talk-safety-local = Tor 未连接 · 仅限本地网络
 talk-safety-failed = Tor 未连接 · 消息不会离开本机
-talk-away-no-tor = 未连接 · 消息将等待 Tor 连接
-talk-away-no-route = 未连接 · 没有 Tor 连接，也没有受信任的网络
-talk-offline = 你已离线 · 消息将等待网络连接
-talk-invisible = 你的可见性为“没有人” · 消息无法送达附近的人
 talk-safety-turning-on = 防护还没开启
 talk-safety-turning-off = 防护正在关闭
 
@@ -53,12 +21,8 @@ talk-hits = 第 { $at } 个，共 { $count } 个
 talk-no-hits = 无结果
 talk-words-only = 仅限文字
 
-talk-is-it = 验证 { $name }
 talk-rename = 重命名
-talk-mute = 静音
 talk-mark-read = 标为已读
-talk-unmute = 取消静音
-talk-block = 屏蔽…
 talk-unblock = 取消屏蔽
 talk-remove = 从联系人中删除…
 
@@ -169,7 +133,6 @@ talk-empty-hint =
     同一网络上使用 torTalk 的人会自动出现。
     其他人可以用邀请码添加。
 talk-add = 添加联系人
-talk-why-nobody = 网络诊断
 talk-empty-nearby = 附近有人
 talk-empty-nearby-hint = 从列表中选一个人打个招呼。
 talk-empty-request = 你有一个联系人请求

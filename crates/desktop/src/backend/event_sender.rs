@@ -3,7 +3,7 @@
 
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError, mpsc};
 
-use tortalk_node::control::event::EventLine;
+use tortalk_node::control::event::{EventLine, NodeEvent};
 
 use crate::state::BackendEvent;
 
@@ -48,7 +48,8 @@ impl EventSender {
     /// Forwards a node event to the UI.
     pub(super) fn send_node_event(&self, event: EventLine) {
         let mut events = self.events();
-        *events += 1;
+        // That event changes no state, so no response can undo it.
+        *events += u64::from(!matches!(event.event, NodeEvent::ViewsChanged { .. }));
         self.send(BackendEvent::Node(event));
     }
 

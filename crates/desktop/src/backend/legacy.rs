@@ -7,6 +7,9 @@ use tortalk_node::control::protocol::{
 
 /// Sends a request. If the node does not know it, sends its predecessor and converts the response.
 pub(super) async fn request(session: &Session, request: Request) -> Result<Response, SessionError> {
+    if let Request::ChatView { who } = &request {
+        return Ok(Response::ChatView(Box::new(tortalk_client::views::fetch(session, who).await?)));
+    }
     let older = predecessor(&request).filter(|_| session.is_running());
     match (session.request(request).await, older) {
         (Err(error), Some(older)) if error.kind() == Some(ErrorKind::BadRequest) => {

@@ -3,7 +3,7 @@
 macro_rules! files {
     ($($code:literal),+ $(,)?) => {
         /// Returns a language's sources, one per area of the UI.
-        pub(super) fn of(code: &str) -> &'static [&'static str] {
+        fn of_app(code: &str) -> &'static [&'static str] {
             match code {
                 $($code => &[
                     include_str!(concat!("../../locales/", $code, "/common.ftl")),
@@ -30,3 +30,8 @@ macro_rules! files {
 }
 
 files!("en", "de", "es", "fa", "ar", "ru", "zh", "my");
+
+/// Returns a language's sources: the app's own, and those of the engine's views.
+pub(super) fn of(code: &str) -> Vec<&'static str> {
+    [of_app(code), &[tortalk_node::control::protocol::view_messages(code)]].concat()
+}

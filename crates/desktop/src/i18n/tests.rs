@@ -151,7 +151,12 @@ fn every_used_message_id_exists() {
 /// This also validates the scanner, since it must find every message in the sources.
 #[test]
 fn every_message_is_used() {
-    let UsedIds { ids, strings, composed } = used_ids();
+    let mut used = used_ids();
+    // The texts of views are chosen there.
+    for name in ["api", "client", "engine"] {
+        used.in_folder(&Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("../{name}/src")));
+    }
+    let UsedIds { ids, strings, composed } = used;
     let found = findings().into_keys().map(|id| format!("doctor-{id}")).collect();
     let all = [ids, strings, composed, found, relay_states()];
     let english = texts("en");
@@ -239,7 +244,9 @@ fn every_file_parses_and_every_message_formats() {
         let words = Translator::for_language(language.code);
         for (id, with) in texts(language.code) {
             for number in [0_u64, 1, 2, 3, 5, 11, 21, 100] {
-                let args = with.iter().map(|name| (name.clone(), FluentValue::from(number)));
+                // Some findings take the name through a view's message.
+                let names = with.iter().map(String::as_str).chain(["name"]);
+                let args = names.map(|name| (name, FluentValue::from(number)));
                 let args: FluentArgs<'_> = args.collect();
                 let message = words.own.get_message(&id).and_then(|message| message.value());
                 let mut errors = Vec::new();

@@ -39,8 +39,8 @@ pub enum Action {
     CloseDialog,
     /// Dismiss the notice.
     DismissNotice,
-    /// Dismiss the notice about the contact whose conversation is open.
-    DismissContactNotice,
+    /// Dismiss the notice with this id in a chat.
+    DismissChatNotice(PersonId, u64),
     /// Remove a confirmation that has been shown for long enough.
     ExpireNotice,
     /// Send a text message.
@@ -247,9 +247,9 @@ impl State {
                 self.notice = None;
                 Vec::new()
             }
-            Action::DismissContactNotice => {
-                self.dismiss_contact_notice();
-                Vec::new()
+            Action::DismissChatNotice(who, notice) => {
+                let request = Request::DismissNotice { who: who.selector(), notice };
+                vec![Effect::Request(request, RequestTag::MessageAction(who))]
             }
             Action::ExpireNotice => {
                 self.notice.take_if(|notice| notice.tone == NoticeKind::Success);
@@ -465,16 +465,6 @@ impl State {
         }
     }
 
-    /// Dismisses the notice above the open conversation.
-    fn dismiss_contact_notice(&mut self) {
-        let Page::Chat(who) = &self.page else { return };
-        if self.notes.resend_warnings.remove(who.as_str()).is_some() {
-            self.notes.changed = true;
-        } else {
-            self.contact_notices.remove(who);
-        }
-    }
-
     pub(super) fn navigate(&mut self, page: Page) -> Vec<Effect> {
         let mut orders = Vec::new();
         match &page {
@@ -506,12 +496,6 @@ impl State {
     pub(super) fn enter_page(&mut self, page: Page) -> Vec<Effect> {
         self.drop_notice(&NoticeScope::Page);
         if self.page != page {
-            // A warning about a possibly stolen key stays, and so does a notice that it covers.
-            if let Page::Chat(who) = &self.page
-                && !self.notes.resend_warnings.contains_key(who.as_str())
-            {
-                self.contact_notices.remove(who);
-            }
             let is_same_chat = matches!((&self.page, &page), (Page::Chat(before), Page::Chat(now))
                 if self.is_succeeded_by(before, now));
             // The chat reloads after a key change, and the composer replaces the selection's bar.
@@ -533,7 +517,7 @@ impl State {
         orders.extend(self.request_contact_relays());
         orders.extend(self.request_direct_link_in_view());
         orders.extend(self.request_relay_operators());
-        orders.extend(self.request_problems());
+        orders.extend(self.request_view());
         orders.extend(self.routes.refresh());
         orders.extend(self.request_open_conversation());
         orders.extend(self.follow_page_with_files());
@@ -543,16 +527,10 @@ impl State {
 
     /// Requests the relays of the contact in view.
     pub(super) fn request_contact_relays(&self) -> Option<Effect> {
-        let (Page::Chat(who) | Page::Contact(who)) = &self.page else { return None };
+        let Page::Contact(who) = &self.page else { return None };
         let request = Request::ContactRelays { who: who.as_str().to_owned() };
         let has_relays = self.people.get(who).is_some_and(Person::may_have_relays);
         has_relays.then(|| Effect::Request(request, RequestTag::ContactRelays(who.clone())))
-    }
-
-    /// Requests the contacts' problems if a page that shows them is in view.
-    pub(super) fn request_problems(&self) -> Option<Effect> {
-        matches!(self.page, Page::Chat(_) | Page::Contact(_) | Page::Request(_) | Page::Hello(_))
-            .then_some(Effect::Request(Request::Problems, RequestTag::Problems))
     }
 
     fn lock(&mut self) -> Vec<Effect> {
@@ -730,6 +708,7 @@ impl State {
         self.direct_links.clear();
         (self.node_predates_safety, self.settings_unsaved) = (false, false);
         self.pending_lookups.clear();
+        self.view = Default::default();
         self.successors.asked.clear();
         (self.texts_in_flight, self.node_is_stalled) = (0, false);
         self.threads.clear();
@@ -750,7 +729,7 @@ impl State {
         let mut orders = vec![
             Effect::Request(Request::Status, RequestTag::Status),
             Effect::Request(Request::Contacts, RequestTag::Contacts),
-            Effect::Request(Request::Problems, RequestTag::Problems),
+            super::problems::request(),
             Effect::Request(Request::DirectLinks, RequestTag::DirectLinks),
             super::routes::request(),
             Effect::Request(Request::Requests, RequestTag::Requests),
@@ -761,6 +740,7 @@ impl State {
             Effect::Request(Request::Address, RequestTag::Address),
         ];
         orders.extend(self.reload_messages());
+        orders.extend(self.request_view());
         orders
     }
 }

@@ -176,8 +176,8 @@ pub enum RequestTag {
     Successor(PersonId),
     /// The contacts whom messages may not reach.
     Problems,
-    /// The contacts whom a second identity has claimed to succeed.
-    Claimed,
+    /// The view of a chat or a stranger.
+    View(PersonId),
     /// A contact's safety number.
     SafetyNumber(PersonId),
     /// A search.

@@ -3,11 +3,10 @@
 use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::protocol::{ContactLine, ErrorKind, Request};
 
-use super::key_changes::request_claims;
 use super::timeline::request_conversation;
 use super::{
-    Action, BackendEvent, Backup, CameraState, ContactNotice, Dialog, Effect, Findings, NearbyPeer,
-    Notice, NoticeKind, NoticeScope, Page, Person, PersonId, PlatformCommand, ProfileStage,
+    Action, BackendEvent, Backup, CameraState, Dialog, Effect, Findings, NearbyPeer, Notice,
+    NoticeKind, NoticeScope, Page, Person, PersonId, PlatformCommand, ProfileStage,
     RecoveryOutcome, Reminder, RequestTag, State, direct_links,
 };
 use crate::notice_text::NoticeText;
@@ -114,12 +113,10 @@ impl State {
                 self.on_profile_opened()
             }
             BackendEvent::Node(line) => {
-                let may_change = self.may_change_problems(&line.event);
                 let affects_routes = self.may_change_routes(&line.event);
                 let affects_links = direct_links::may_change_availability(&line.event);
                 let mut orders = self.on_node_event(line);
                 orders.extend(self.request_direct_link_in_view().filter(|_| affects_links));
-                orders.extend(self.request_problems().filter(|_| may_change));
                 orders.extend(self.routes.refresh().filter(|_| affects_routes));
                 orders
             }
@@ -340,13 +337,7 @@ impl State {
                 }
                 Vec::new()
             }
-            NodeEvent::NameTaken { identity, name, wanted } => {
-                // The contact line with this name follows, and must not count as a renaming.
-                if let Some(person) = self.people.get_mut(&PersonId::new(&identity)) {
-                    person.name = name;
-                }
-                self.add_contact_notice(&identity, ContactNotice::NameTaken(wanted))
-            }
+            NodeEvent::ViewsChanged { .. } => self.request_view().into_iter().collect(),
             NodeEvent::WantsContact { .. } => {
                 vec![Effect::Request(Request::Nearby, RequestTag::Nearby)]
             }
@@ -391,8 +382,6 @@ impl State {
                     .chain(self.request_contact_relays())
                     // The card names the relays that can store a file.
                     .chain(self.request_file_limits(&who))
-                    // A repeated verification settles a claim, but does not change the contact.
-                    .chain(self.claimed.contains(&who).then(request_claims))
                     .chain(is_blocked.then_some(Effect::WithdrawNotification(who)))
                     .collect()
             }
@@ -400,16 +389,9 @@ impl State {
             NodeEvent::ContactRelay {} if !self.relays().iter().any(|relay| relay.adopted) => {
                 self.request_contact_relays().into_iter().collect()
             }
-            NodeEvent::SentAgain { identity, count, .. } => {
-                self.notes.resend_warnings.insert(identity, count);
-                self.notes.changed = true;
-                Vec::new()
-            }
-            NodeEvent::TooMuch { identity, .. } => {
-                self.add_contact_notice(&identity, ContactNotice::Throttled)
-            }
             NodeEvent::ContactRevoked { identity, .. } => {
-                self.add_contact_notice(&identity, ContactNotice::Revoked)
+                self.on_revoked(PersonId::new(&identity));
+                Vec::new()
             }
             NodeEvent::ContactRemoved { identity } => {
                 let who = PersonId::new(&identity);
@@ -420,12 +402,6 @@ impl State {
             }
             NodeEvent::ContactMoved { identity, before, .. } => {
                 self.on_contact_moved(&PersonId::new(&before), &PersonId::new(&identity))
-            }
-            NodeEvent::PlaceClaimed { identity, .. } => {
-                // Only the node knows if a verification has settled this claim before.
-                let who = PersonId::new(&identity);
-                self.claimed.extend((!self.has_verified(&who)).then_some(who));
-                vec![request_claims()]
             }
             NodeEvent::Gap { identity, missing, .. } => {
                 if let Some(person) = self.people.get_mut(&PersonId::new(&identity)) {
@@ -464,7 +440,7 @@ impl State {
             }
             NodeEvent::StoreWorks => {
                 self.drop_notice(&NoticeScope::Store);
-                self.retry_reads()
+                self.retry_reads().into_iter().chain([super::problems::request()]).collect()
             }
             NodeEvent::SettingsUnsaved => {
                 self.settings_unsaved = true;
@@ -552,11 +528,6 @@ impl State {
     pub(super) fn upsert_contact(&mut self, line: &ContactLine) -> PersonId {
         let who = PersonId::new(&line.identity);
         let before = self.people.remove(&who);
-        if before.as_ref().is_some_and(|person| person.name != line.name)
-            && matches!(self.contact_notices.get(&who), Some(ContactNotice::NameTaken(_)))
-        {
-            self.contact_notices.remove(&who);
-        }
         let chat = before.map(|person| person.chat).unwrap_or_default();
         self.people.insert(who.clone(), Person::from_line(line, chat));
         // The event that reports the change can be later than the first message, or be missed.
@@ -568,17 +539,11 @@ impl State {
         who
     }
 
-    fn add_contact_notice(&mut self, identity: &str, remark: ContactNotice) -> Vec<Effect> {
-        self.contact_notices.insert(PersonId::new(identity), remark);
-        Vec::new()
-    }
-
     pub(super) fn on_contact_removed(&mut self, who: &PersonId) {
         self.people.remove(who);
         self.direct_links.remove(who);
-        self.contact_notices.remove(who);
+
         self.notes.resend_warnings.remove(who.as_str());
-        self.claimed.remove(who);
         self.threads.remove(who);
         self.files.forget_conversation(who);
         self.composing.remove(who);

@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use tortalk_node::control::claims;
 use tortalk_node::control::protocol::Request;
 
 use super::timeline::request_unread;
@@ -17,18 +16,11 @@ pub(super) struct Successors {
     pub(super) asked: BTreeSet<PersonId>,
 }
 
-/// Requests the contacts whom a second identity has claimed to succeed.
-pub(super) fn request_claims() -> Effect {
-    Effect::Request(claims::request(), RequestTag::Claimed)
-}
-
 impl State {
     /// Moves the open page and all else to a contact's new identity.
     pub(super) fn on_contact_moved(&mut self, before: &PersonId, now: &PersonId) -> Vec<Effect> {
         self.follow_key_change(before, now);
-        if self.claimed.remove(before) {
-            self.claimed.insert(now.clone());
-        }
+
         let chats = Effect::Request(Request::Conversations, RequestTag::Chats);
         let mut orders = vec![chats, request_unread(now.clone())];
         // The results name the old identity.
@@ -37,18 +29,6 @@ impl State {
             orders.extend(self.handle_action(Action::Navigate(Page::Chat(now.clone()))));
         }
         orders
-    }
-
-    /// Applies the node's list of claims. An older node has none, so only a verification ends one.
-    pub(super) fn on_claims(&mut self, listed: &BTreeSet<String>) {
-        let mut claimed = std::mem::take(&mut self.claimed);
-        claimed.retain(|who| !self.has_verified(who));
-        claimed.extend(listed.iter().map(|identity| PersonId::new(identity)));
-        self.claimed = claimed;
-    }
-
-    pub(super) fn has_verified(&self, who: &PersonId) -> bool {
-        self.people.get(who).is_some_and(|person| person.verified)
     }
 
     /// True if `who` is a former identity of a contact.

@@ -26,8 +26,8 @@ pub struct Notes {
     pub muted: BTreeSet<String>,
     /// The self-chosen names of blocked strangers, by identity. The node stores no name for them.
     pub blocked_names: BTreeMap<String, String>,
-    /// The number of delivered messages that each contact has requested again, until the user
-    /// dismisses the warning. It can be the only sign of a stolen key.
+    /// The warnings of earlier releases, which the node imports. They are kept in case an older
+    /// node is running.
     pub resend_warnings: BTreeMap<String, u64>,
     /// Messages that the node rejected.
     pub unsent: Vec<Unsent>,
@@ -83,20 +83,19 @@ impl Unsent {
 }
 
 impl Notes {
-    /// Returns the identities that have a draft, a mute, a warning, or an unsent message or file.
+    /// Returns the identities that have a draft, a mute, or an unsent message or file.
     pub(super) fn identities(&self) -> impl Iterator<Item = PersonId> {
         let unsent = self.unsent.iter().map(|unsent| &unsent.to);
         let files = self.attached.iter().chain(&self.sending).map(|files| &files.to);
         self.drafts
             .keys()
             .chain(&self.muted)
-            .chain(self.resend_warnings.keys())
             .chain(unsent)
             .chain(files)
             .map(|who| PersonId::new(who))
     }
 
-    /// Moves a contact's draft, mute, warning, attachments and unsent messages to a new identity.
+    /// Moves a contact's draft, mute, attachments and unsent messages to a new identity.
     pub(super) fn transfer(&mut self, from: &PersonId, to: &PersonId) {
         let (from, to) = (from.as_str(), to.as_str());
         if let Some(draft) = self.drafts.remove(from) {
@@ -111,10 +110,7 @@ impl Notes {
             self.muted.insert(to.to_owned());
             self.changed = true;
         }
-        if let Some(count) = self.resend_warnings.remove(from) {
-            self.resend_warnings.entry(to.to_owned()).or_insert(count);
-            self.changed = true;
-        }
+
         for kept in self.attached.iter_mut().chain(&mut self.sending).filter(|one| one.to == from) {
             to.clone_into(&mut kept.to);
             self.changed = true;
@@ -135,7 +131,7 @@ impl Notes {
         self.unsent.extend(later.unsent);
         self.muted.extend(later.muted);
         self.blocked_names.extend(later.blocked_names);
-        self.resend_warnings.extend(later.resend_warnings);
+
         self.changed = *self != before;
     }
 

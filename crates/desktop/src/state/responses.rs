@@ -2,13 +2,11 @@
 
 use std::time::{SystemTime, UNIX_EPOCH};
 
-use tortalk_node::control::claims;
 use tortalk_node::control::protocol::{
     ContactLine, ErrorKind, Request, Response, Safety, SettingsLine,
 };
 
 use super::actions::set_setting;
-use super::key_changes::request_claims;
 use super::retries::Operation;
 use super::timeline::{request_conversation, request_evidence, request_unread};
 use super::{
@@ -58,8 +56,7 @@ impl State {
                     .request_contact_relays()
                     .into_iter()
                     .chain(self.request_open_conversation());
-                let mut effects: Vec<_> =
-                    [chats, request_claims()].into_iter().chain(in_view).collect();
+                let mut effects: Vec<_> = [chats].into_iter().chain(in_view).collect();
                 effects.extend(self.follow_key_changes());
                 effects.extend(self.reopen_chat_after_unlock());
                 return effects;
@@ -67,8 +64,8 @@ impl State {
             (RequestTag::Successor(before), Response::Contact { contact }) => {
                 self.on_successor(&before, Some(PersonId::new(&contact.identity)));
             }
-            (RequestTag::Claimed, response) => {
-                self.on_claims(&claims::identities(&response));
+            (RequestTag::View(who), Response::ChatView(view)) => {
+                return self.on_view(who, Some(*view));
             }
             (RequestTag::ContactRelays(who), Response::ContactRelays { relays }) => {
                 self.contact_relays = Some((who, relays));
@@ -350,6 +347,7 @@ impl State {
             {
                 self.unsaved_reads.entry(who).or_default().insert(id);
             }
+            RequestTag::View(who) => return self.on_view(who, None),
             RequestTag::LoadNotes => return self.on_notes_not_loaded(refusal),
             RequestTag::SaveNotes => self.on_notes_not_saved(refusal.kind),
             RequestTag::Safety if refusal.kind == ErrorKind::BadRequest => {
@@ -376,7 +374,6 @@ impl State {
             | RequestTag::Unread(_)
             | RequestTag::Status
             | RequestTag::SettingsPoll
-            | RequestTag::Claimed
             | RequestTag::Phones
             | RequestTag::DirectLinks
             | RequestTag::Safety => {}

@@ -1,13 +1,9 @@
-//! Tor invites, the consent to Tor, entered addresses, and the contacts without a route.
+//! Tor invites, the consent to Tor, and entered addresses.
 
 use tortalk_node::control::event::NodeEvent;
-use tortalk_node::control::protocol::{
-    NoRouteReason, Request, Response, Routes, TorConsent, TorInvite,
-};
+use tortalk_node::control::protocol::{Request, Response, Routes, TorConsent, TorInvite};
 
-use super::{
-    Action, Dialog, Effect, NoticeScope, Page, PersonId, PlatformCommand, RequestTag, State,
-};
+use super::{Action, Dialog, Effect, NoticeScope, PersonId, PlatformCommand, RequestTag, State};
 
 /// The node's routes, and the change in progress.
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -53,11 +49,6 @@ impl RoutesState {
     /// Returns the Tor invite that was opened in the add dialog.
     pub fn shown_invite(&self) -> Option<&TorInvite> {
         self.line.invites.iter().find(|invite| Some(&invite.id) == self.shown.as_ref())
-    }
-
-    /// Returns why something waits for this contact without a route.
-    pub fn reason_for(&self, who: &PersonId) -> Option<NoRouteReason> {
-        self.line.waiting.iter().find(|one| one.identity == who.as_str()).map(|one| one.reason)
     }
 
     pub(super) fn refresh(&self) -> Option<Effect> {
@@ -130,17 +121,16 @@ impl State {
 
     /// Returns true if the event may change what the window says about routes.
     pub(super) fn may_change_routes(&self, event: &NodeEvent) -> bool {
-        match (event, &self.page) {
-            (NodeEvent::Safety(_), _) => true,
-            (NodeEvent::PeerUp { identity, .. } | NodeEvent::PeerDown { identity, .. }, _)
-                if !self.people.contains_key(&PersonId::new(identity)) =>
-            {
-                !self.routes.line.nearby_incomplete
+        match event {
+            NodeEvent::Safety(_)
+            | NodeEvent::ContactRelay {}
+            | NodeEvent::RelayUp { .. }
+            | NodeEvent::RelayDown { .. } => true,
+            NodeEvent::PeerUp { identity, .. } | NodeEvent::PeerDown { identity, .. } => {
+                !self.people.contains_key(&PersonId::new(identity))
+                    && !self.routes.line.nearby_incomplete
             }
-            (NodeEvent::State { identity, .. }, Page::Chat(who)) => {
-                identity == who.as_str() && self.person(who).is_some_and(|person| !person.linked)
-            }
-            _ => self.may_change_problems(event),
+            _ => false,
         }
     }
 }

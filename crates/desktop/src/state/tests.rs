@@ -227,43 +227,6 @@ fn a_state_changes_in_the_conversation_and_in_the_list() {
 }
 
 #[test]
-fn a_stranger_with_the_name_of_a_contact_has_a_namesake() {
-    let mut state = open();
-    state.handle_event(event(NodeEvent::ContactRequest {
-        request: RequestedLine {
-            identity: "5742a9e5".into(),
-            own_name: " BOB ".into(),
-            text: "hi".into(),
-            sent_at: 1,
-            stored_at: 1,
-            from: "relay".into(),
-        },
-    }));
-    let stranger = PersonId::new("5742a9e5");
-    let namesakes = |state: &State| -> Vec<PersonId> {
-        state.namesakes(&stranger).iter().map(|person| person.id.clone()).collect()
-    };
-    assert_eq!(namesakes(&state), [bob()]);
-    assert!(state.namesakes(&bob()).is_empty());
-
-    let renamed = state.people.get_mut(&bob()).unwrap();
-    (renamed.name, renamed.chat.own_name) = ("Plumber".into(), Some("Bob".into()));
-    assert_eq!(namesakes(&state), [bob()]);
-
-    // A claim to succeed another contact adds a warning, even once that contact is removed.
-    let old = PersonId::new("c0ffee00");
-    let person = Person { id: old.clone(), name: "Carol".into(), ..state.people[&bob()].clone() };
-    state.people.insert(old.clone(), person);
-    let mut problem = ContactProblem::new("c0ffee00".into(), "".into(), ProblemKind::KeyRevoked);
-    problem.claimed_by = vec!["5742a9e5".into()];
-    state.on_problems(&[problem]);
-    assert_eq!(namesakes(&state), [old.clone(), bob()]);
-    assert!(!state.succeeds_removed_contact(&stranger));
-    state.people.remove(&old);
-    assert!(state.succeeds_removed_contact(&stranger));
-}
-
-#[test]
 fn missed_events_trigger_a_full_refresh() {
     let mut state = open();
     state.handle_action(Action::Navigate(Page::Chat(bob())));
@@ -567,21 +530,6 @@ fn use_counts_are_recorded_and_decay() {
 }
 
 #[test]
-fn a_name_conflict_is_shown_until_the_conversation_is_left() {
-    let mut state = open();
-    let taken =
-        NodeEvent::NameTaken { identity: BOB.into(), name: "Bob (2)".into(), wanted: "Bob".into() };
-    state.handle_event(event(taken));
-    state.handle_event(event(NodeEvent::Contact { contact: contact(BOB, "Bob (2)", 0) }));
-    // It may have arrived while another page was open.
-    state.handle_action(Action::Navigate(Page::Settings));
-    state.handle_action(Action::Navigate(Page::Chat(bob())));
-    assert_eq!(state.contact_notices.get(&bob()), Some(&ContactNotice::NameTaken("Bob".into())));
-    state.handle_action(Action::Navigate(Page::Empty));
-    assert!(state.contact_notices.is_empty());
-}
-
-#[test]
 fn the_chat_of_a_revoked_key_stays_listed() {
     let mut state = open();
     let contact = ContactLine { standing: "blocked".to_owned(), ..contact(BOB, "Bob", 0) };
@@ -591,32 +539,6 @@ fn the_chat_of_a_revoked_key_stays_listed() {
     let (identity, name) = (BOB.to_owned(), "Bob".to_owned());
     state.handle_event(event(NodeEvent::ContactRevoked { identity, name }));
     assert!(is_listed(&state));
-}
-
-#[test]
-fn contact_notices_are_shown_in_their_conversation() {
-    let mut state = open();
-    state.handle_action(Action::Navigate(Page::Chat(bob())));
-    let (other, name) = ("c0c0c0c0c0c0c0c0".to_owned(), "Carol".to_owned());
-    state.handle_event(event(NodeEvent::ContactRevoked { identity: other.clone(), name }));
-    let (identity, name) = (BOB.to_owned(), "Bob".to_owned());
-    state.handle_event(event(NodeEvent::SentAgain {
-        identity: identity.clone(),
-        name: name.clone(),
-        count: 3,
-    }));
-    for page in [Page::Settings, Page::Chat(bob())] {
-        state.handle_action(Action::Navigate(page));
-    }
-    state.handle_event(event(NodeEvent::TooMuch { identity, name }));
-    assert_eq!(state.contact_notice(&bob()), Some(ContactNotice::ResendRequested(3)));
-    state.handle_action(Action::DismissContactNotice);
-    assert_eq!(state.contact_notice(&bob()), Some(ContactNotice::Throttled));
-    state.handle_action(Action::DismissNotice);
-    assert!(state.contact_notices.contains_key(&bob()), "closing another notice leaves it");
-    state.handle_action(Action::DismissContactNotice);
-    // Notices about other contacts wait until their conversation is opened.
-    assert_eq!(state.contact_notices, [(PersonId::new(&other), ContactNotice::Revoked)].into());
 }
 
 #[test]
@@ -715,13 +637,10 @@ fn cancelling_says_that_the_message_may_still_arrive() {
 }
 
 #[test]
-fn renaming_ends_the_notice_about_a_taken_name() {
+fn a_title_is_not_taken_for_a_first_name() {
     let mut state = open();
-    state.contact_notices.insert(bob(), ContactNotice::NameTaken("Carol".into()));
-    state.handle_event(event(NodeEvent::Contact { contact: contact(BOB, "Bob", 0) }));
-    assert_eq!(state.contact_notices.len(), 1);
     state.handle_event(event(NodeEvent::Contact { contact: contact(BOB, "Dr. Jo Smith", 0) }));
-    assert_eq!(state.contact_notices.len(), 0);
+
     assert_eq!(state.short_name(&state.people[&bob()]), "Dr. Jo Smith");
 }
 

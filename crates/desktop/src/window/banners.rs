@@ -212,7 +212,7 @@ fn close_button(ui: &Ui, bar: Rect, scene: ViewContext<'_>) -> bool {
 }
 
 /// Renders a warning bar. Returns its rectangle and the area below it.
-pub(super) fn warning_bar(ui: &mut Ui, all: Rect, line: &str) -> (Rect, Rect) {
+fn warning_bar(ui: &mut Ui, all: Rect, line: &str) -> (Rect, Rect) {
     notice_bar(ui, all, style(ui, NoticeKind::Problem), line)
 }
 

@@ -2,21 +2,18 @@
 
 use std::borrow::Cow;
 
-use eframe::egui::{Key, Modifiers, Rect, Ui};
+use eframe::egui::{Rect, Ui};
 
 use tortalk_node::control::protocol::{
     ContentKind, DeliveryState, MessageLine, Quote, TimelineItem,
 };
 
-use super::form::escape_pressed;
-use super::{ViewContext, banners, presence};
-use crate::design::widgets::is_menu_open;
+use super::{ViewContext, chat_view};
 use crate::state::files::{FileAction, VoiceAction};
 use crate::state::{
-    Action, ContactNotice, Dialog, Edit, LoadState, MessageAction, Notice, NoticeScope, Person,
-    PersonId, State,
+    Action, Dialog, Edit, LoadState, MessageAction, Notice, NoticeScope, Person, PersonId, State,
 };
-use crate::tr;
+use crate::window::commands::Command;
 use list::ChatEntry;
 
 mod attachment;
@@ -190,37 +187,11 @@ impl<'a> ChatContext<'a> {
             .is_some_and(|latest| latest.message.row == item.message.row)
     }
 
-    /// True if typed text is meant for no dialog, menu or field.
-    fn is_keyboard_free(&self, ui: &Ui) -> bool {
-        self.scene.state.dialog.is_none() && !is_menu_open(ui) && !ui.ctx().text_edit_focused()
-    }
-
-    /// Returns the error to show in this conversation, which covers a contact notice.
-    fn error(&self) -> Option<&'a Notice> {
+    /// Returns the error to show in this conversation.
+    fn error(&self) -> Option<String> {
         let here =
             |notice: &&Notice| matches!(&notice.scope, NoticeScope::Chat(who) if who == self.who);
-        self.scene.state.notice.as_ref().filter(here)
-    }
-
-    /// Returns the error or contact notice to show in this conversation.
-    fn notice(&self) -> Option<Cow<'a, str>> {
-        let state = self.scene.state;
-        if let Some(notice) = self.error() {
-            return Some(notice.line.localize(self.scene.words).into());
-        }
-        let remark = &state.contact_notice(self.who)?;
-        let (words, name) = (self.scene.words, &self.person.name);
-        let line = match remark {
-            ContactNotice::NameTaken(wanted) => {
-                tr!(words, "talk-other-name", wanted = wanted, name = name)
-            }
-            ContactNotice::ResendRequested(count) => {
-                tr!(words, "talk-asked-again", name = name, count = *count)
-            }
-            ContactNotice::Throttled => tr!(words, "talk-too-much", name = name),
-            ContactNotice::Revoked => tr!(words, "talk-given-up", name = name),
-        };
-        Some(line.into())
+        Some(self.scene.state.notice.as_ref().filter(here)?.line.localize(self.scene.words))
     }
 }
 
@@ -260,15 +231,12 @@ pub fn show(
         }
     }
     let searching = memory.find.open;
-    let search = |ui: &Ui| ui.input_mut(|input| input.consume_key(Modifiers::COMMAND, Key::F));
-    if scene.state.dialog.is_none() && search(ui) {
+    if Command::Find.take(ui, scene.state) {
         memory.find.start();
     }
     let (head, mut middle) = rect.split_top_bottom_at_y(rect.top() + HEAD);
     header::show(ui, head, &talk, memory, out);
-    if let Some(why) = presence::explain_delay(scene, person) {
-        middle = banners::warning_bar(ui, middle, &why).1;
-    }
+    middle = chat_view::notice_bars(ui, middle, who, scene, out);
     middle = direct_link_prompt::show(ui, middle, &talk, out);
     if memory.find.open {
         let (bar, rest) = middle.split_top_bottom_at_y(middle.top() + find::HEIGHT);
@@ -311,11 +279,11 @@ fn handle_escape(
         let is_composing = talk.edit().is_some() || talk.reply().is_some();
         is_composing.then(|| talk.action(MessageAction::CancelComposing))
     };
-    if memory.find.open && escape_pressed(ui, state) {
+    if memory.find.open && Command::Cancel.take(ui, state) {
         memory.find.close(talk, out);
         memory.compose.focus = true;
     }
-    out.extend(cancel.filter(|_| escape_pressed(ui, state)));
+    out.extend(cancel.filter(|_| Command::Cancel.take(ui, state)));
 }
 
 /// Renders the placeholder shown while no conversation is selected.

@@ -5,9 +5,9 @@ use tortalk_node::control::protocol::{ActionSupport, TimelineItem};
 
 use super::ViewContext;
 use crate::design::icons::Icon;
-use crate::design::widgets::{MenuIcon, menu_row};
+use crate::design::widgets::{MenuIcon, menu_row, menu_separator};
 use crate::i18n::Translator;
-use crate::state::{Action, ConversationAction, Dialog, Person};
+use crate::state::{Action, ConversationAction, Dialog, Page, Person};
 use crate::tr;
 
 pub(super) const MINUTE: u32 = 60;
@@ -15,9 +15,32 @@ pub(super) const HOUR: u32 = 60 * MINUTE;
 pub(super) const DAY: u32 = 24 * HOUR;
 pub(super) const WEEK: u32 = 7 * DAY;
 
+/// Renders a chat's menu, and returns the chosen action. The contact page has the actions on the
+/// person.
+pub(super) fn menu_rows(ui: &mut Ui, person: &Person, scene: ViewContext<'_>) -> Option<Action> {
+    let (words, who) = (scene.words, || person.id.clone());
+    let mut chosen = Vec::new();
+    if !person.id.is_note_to_self() {
+        let is_muted = scene.state.notes.is_muted(&person.id);
+        let mute =
+            if is_muted { (Icon::Bell, "side-unmute") } else { (Icon::BellOff, "side-mute") };
+        let rows = [
+            ((Icon::UserRound, "contact-title"), Action::Navigate(Page::Contact(who()))),
+            (mute, Action::Mute(who(), !is_muted)),
+        ];
+        chosen.extend(show_rows(ui, words, MenuIcon::Icon, rows));
+        chosen.extend(mark_read_row(ui, person, words));
+    }
+    for rows in [organize_rows, delete_rows] {
+        menu_separator(ui);
+        chosen.extend(rows(ui, person, words));
+    }
+    chosen.pop()
+}
+
 /// Renders "Mark as read". It is disabled rather than left out, so that a new message does not move
 /// the other rows under the pointer.
-pub(super) fn mark_read_row(ui: &mut Ui, person: &Person, words: &Translator) -> Option<Action> {
+fn mark_read_row(ui: &mut Ui, person: &Person, words: &Translator) -> Option<Action> {
     let label = words.tr("talk-mark-read");
     let row = |ui: &mut Ui| menu_row(ui, MenuIcon::Icon(Icon::Check), &label, "", false);
     let is_clicked = ui.add_enabled_ui(person.unread > 0, row).inner.clicked();
@@ -25,7 +48,7 @@ pub(super) fn mark_read_row(ui: &mut Ui, person: &Person, words: &Translator) ->
 }
 
 /// Renders the menu rows that organise a conversation. Returns the chosen action.
-pub(super) fn organize_rows(ui: &mut Ui, person: &Person, words: &Translator) -> Option<Action> {
+fn organize_rows(ui: &mut Ui, person: &Person, words: &Translator) -> Option<Action> {
     let (who, chat) = (|| person.id.clone(), &person.chat);
     let pin = if chat.pinned { (Icon::PinOff, "chat-unpin") } else { (Icon::Pin, "chat-pin") };
     let archive = if chat.archived {
@@ -43,7 +66,7 @@ pub(super) fn organize_rows(ui: &mut Ui, person: &Person, words: &Translator) ->
 }
 
 /// Renders the menu rows that clear or delete a conversation. Returns the chosen action.
-pub(super) fn delete_rows(ui: &mut Ui, person: &Person, words: &Translator) -> Option<Action> {
+fn delete_rows(ui: &mut Ui, person: &Person, words: &Translator) -> Option<Action> {
     let who = || person.id.clone();
     let rows = [
         ((Icon::Eraser, "chat-clear-menu"), Action::OpenDialog(Dialog::Clear(who()))),

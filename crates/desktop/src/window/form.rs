@@ -1,11 +1,10 @@
 //! Behaviour that forms share.
 
-use eframe::egui::{Align, Key, Modifiers, Response, Ui};
+use eframe::egui::{Align, Response, Ui};
 use zeroize::Zeroizing;
 
 use crate::design::icons::Icon;
 use crate::design::widgets::enter_pressed;
-use crate::state::State;
 
 /// Focuses a field if `wanted`, and keeps the focus in it after Enter. Returns true for Enter.
 pub(super) fn keep_focus(ui: &Ui, field: &Response, wanted: bool) -> bool {
@@ -62,11 +61,6 @@ impl Confirmation {
             ui.ctx().request_repaint();
         }
     }
-}
-
-/// Returns true, and consumes the key, if Esc should end something outside a dialog.
-pub(super) fn escape_pressed(ui: &Ui, state: &State) -> bool {
-    state.dialog.is_none() && ui.input_mut(|input| input.consume_key(Modifiers::NONE, Key::Escape))
 }
 
 /// Returns the icon and the message id of the button that shows or hides passphrases.

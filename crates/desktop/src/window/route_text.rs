@@ -1,33 +1,11 @@
-//! Localised text about Tor invites and missing routes.
+//! Localised text about Tor and its invites.
 
 use tortalk_client::doctor;
-use tortalk_node::control::protocol::{NoRouteReason, TorConsent, TorInvite, TorState};
+use tortalk_node::control::protocol::{TorConsent, TorInvite, TorState};
 
 use super::{ViewContext, finding_text};
 use crate::i18n::time_format;
-use crate::state::Person;
 use crate::tr;
-
-/// Explains why messages to a contact have no route, and what would help.
-pub(super) fn explain(scene: ViewContext<'_>, person: &Person) -> Option<String> {
-    let reason = scene.state.routes.reason_for(&person.id).filter(|_| !person.linked)?;
-    let id = match reason {
-        NoRouteReason::LocalInvite => "doctor-route-local-invite",
-        NoRouteReason::InviteExpired => "doctor-route-invite-expired",
-        NoRouteReason::NeedsTor => "doctor-route-needs-tor",
-        NoRouteReason::NoRelay => "doctor-route-no-relay",
-        NoRouteReason::TorNotReady => "doctor-route-tor-not-ready",
-        NoRouteReason::InviteSilent => "doctor-route-invite-silent",
-        NoRouteReason::Offline => "doctor-route-offline",
-        NoRouteReason::NoWayBack => "doctor-route-no-way-back",
-        NoRouteReason::Invisible => "doctor-route-invisible",
-        _ => "doctor-route-no-address",
-    };
-    let text = scene.words.find(id, &[("name", scene.state.short_name(person).into())])?;
-    let (cause, remedy) = text.split_once('\n').unwrap_or((&text, ""));
-    let tor = tor_delay(scene).filter(|_| reason == NoRouteReason::TorNotReady);
-    Some(format!("{cause} {}", tor.as_deref().unwrap_or(remedy)))
-}
 
 /// Says why Tor is not connected although the user has allowed it.
 pub(super) fn tor_delay(scene: ViewContext<'_>) -> Option<String> {

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use eframe::egui::{Context, Event, Id, InputState, Rect, Stroke, StrokeKind, Ui};
+use eframe::egui::{Event, InputState, Rect, Stroke, StrokeKind, Ui};
 
 use super::ViewContext;
+use super::setting_id::scroll_target_id;
 use crate::design::theme;
 use crate::state::{Action, NoticeScope, PersonId};
 
@@ -27,12 +28,13 @@ mod phones;
 mod recovery;
 mod relays;
 mod safety;
-mod setting_id;
+mod sections;
+
 mod storage;
 
+pub use super::setting_id::{SettingId, open_at};
 pub use erase::confirm_erase;
 pub use invite::confirm_new_invite;
-pub use setting_id::SettingId;
 
 /// State of these pages that persists between frames.
 #[derive(Default)]
@@ -53,21 +55,14 @@ pub struct SettingsViewState {
     backup: Option<backup::BackupForm>,
     /// The place of the setting that was asked for, until the end of the frame.
     scroll_to: Option<Rect>,
+    /// The section that was chosen in the bar, until the page has scrolled to it.
+    section: Option<usize>,
     recovery: Option<(SettingId, recovery::RecoveryForm)>,
     relay: relays::RelayForm,
     /// The URL of the relay whose removal waits for confirmation.
     relay_to_remove: Option<String>,
     network: network::NetworkPageState,
     phones_code: super::people::QrView,
-}
-
-/// Scrolls to a setting the next time the page is rendered.
-pub fn open_at(ctx: &Context, part: SettingId) {
-    ctx.data_mut(|data| data.insert_temp(scroll_target_id(), part));
-}
-
-fn scroll_target_id() -> Id {
-    Id::unique("tortalk setting")
 }
 
 /// The context passed to each section of a page.
@@ -169,12 +164,7 @@ pub fn show(
     let rect = page::restart_bar(ui, rect, &mut desk);
     page::show(ui, rect, &title, &mut desk, |ui, desk| {
         page::notice(ui, desk);
-        people::show(ui, desk);
-        computer::show(ui, desk);
-        storage::settings(ui, desk);
-        recovery::show(ui, desk);
-        relays::show(ui, desk);
-        phones::settings(ui, desk);
+        sections::show(ui, desk);
         advanced::show(ui, desk);
         erase::show(ui, desk);
     });

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use eframe::egui::{Context, Event, Id, Key, Rect, ScrollArea, Stroke, Ui, UiBuilder, pos2, vec2};
+use eframe::egui::{Context, Id, Key, Rect, ScrollArea, Stroke, Ui, UiBuilder, pos2, vec2};
 
 use super::ViewContext;
 use super::list_order::ListOrder;
@@ -11,6 +11,8 @@ use crate::design::icons::{Icon, icon};
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{self, Anchor, AvatarSeed, Field};
 use crate::state::{Action, Dialog, Page, PersonId, State};
+use crate::window::commands::Command;
+use crate::window::keyboard::{self, TypingTarget};
 
 mod entries;
 mod menu;
@@ -112,7 +114,7 @@ fn head(
     let place = Rect::from_center_size(place.center(), vec2(place.width(), 36.0));
     let words = scene.words.tr("search");
     let room = if memory.typed.is_empty() { 0.0 } else { 24.0 };
-    return_to_search(ui, memory);
+    return_to_search(ui, scene, memory);
     let before = memory.typed.clone();
     let field =
         Field::new(&mut memory.typed, &words).icon(Icon::Search).end_space(room).show_in(ui, place);
@@ -126,7 +128,7 @@ fn head(
         }
     }
     let pressed = |key| ui.input(|input| input.key_pressed(key));
-    if field.lost_focus() && super::form::escape_pressed(ui, scene.state) {
+    if field.lost_focus() && Command::Cancel.take(ui, scene.state) {
         memory.typed.clear();
     }
     if field.has_focus() && pressed(Key::ArrowDown) {
@@ -169,17 +171,16 @@ fn head(
 }
 
 /// Gives the focus back to the search field, because the composer would take the rest of the query.
-fn return_to_search(ui: &Ui, memory: &mut SidebarState) {
+fn return_to_search(ui: &Ui, scene: ViewContext<'_>, memory: &mut SidebarState) {
     let has_left = ui.ctx().text_edit_focused() || ui.input(|input| input.pointer.any_pressed());
     memory.is_in_results &= !has_left && !memory.typed.is_empty();
-    // Space opens the focused result.
-    let writes = |event: &Event| match event {
-        Event::Text(text) => text != " ",
-        Event::Key { key: Key::Backspace, pressed: true, .. } | Event::Paste(_) => true,
-        _ => false,
-    };
-    let continues = memory.is_in_results && ui.input(|input| input.events.iter().any(writes));
-    let is_wanted = std::mem::take(&mut memory.focus_search) || continues;
+    keyboard::route_typing(
+        ui,
+        scene.state,
+        memory.search_field.filter(|_| memory.is_in_results),
+        TypingTarget::Search,
+    );
+    let is_wanted = std::mem::take(&mut memory.focus_search);
     if let Some(field) = memory.search_field.filter(|_| is_wanted) {
         ui.memory_mut(|all| all.request_focus(field));
     }

@@ -124,7 +124,8 @@ fn removing_a_contact_deletes_the_history_only_if_asked_to() {
         let (mut alice, bob) = chat(home.path());
         bob.send("The lighthouse");
         alice.wait_for("Bob: The lighthouse");
-        choose_in_header(&mut alice, "Remove from contacts…");
+        alice.click("Contact details");
+        alice.activate("Remove from contacts…");
         if deletes {
             alice.click("Also delete the chat history");
             alice.wait_for("permanently deleted");

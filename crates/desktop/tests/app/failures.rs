@@ -60,8 +60,8 @@ fn a_blocked_contact_is_ignored_and_history_stays_searchable() {
     });
     alice.press(Modifiers::NONE, Key::Escape);
 
-    alice.click("More");
-    alice.click("Block…");
+    alice.click("Contact details");
+    alice.activate("Block…");
     alice.click("Block Bob");
     alice.until("the block", |alice| alice.app().state().chats().is_empty());
     bob.request(Request::Send { to: "Alice".into(), text: "Do you hear me?".into() });

@@ -340,7 +340,7 @@ fn a_file_without_a_route_is_announced_and_can_be_paused_and_cancelled() {
     let (mut alice, bob) = chat(home.path());
     drop(bob);
     attach(&mut alice, &write(home.path().join("film.bin"), 300_000));
-    alice.wait_for("Bob has no relay that stores files. Those over 56");
+    alice.wait_for("wait until Bob is connected");
     alice.click("Send");
     alice.click("Pause transfer: film.bin");
     alice.wait_for("Paused");

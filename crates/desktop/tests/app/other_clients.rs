@@ -103,9 +103,9 @@ fn a_second_claim_to_a_contact_is_shown_after_a_restart_until_the_next_verificat
     alice.close();
     let mut alice = Window::open(home.path(), "alice");
     alice.click("Bob");
-    alice.wait_for("Someone else also claims this identity");
+    alice.wait_for("Someone else also claims to be Bob");
     verify();
-    alice.wait_for_absence("Someone else also claims this identity");
+    alice.wait_for_absence("Someone else also claims to be Bob");
 }
 
 #[cfg(unix)]
@@ -187,4 +187,29 @@ fn a_setting_that_was_unsaved_before_the_app_connected_is_reported() {
     std::fs::write(dir.join("settings.toml"), "not TOML").expect("the folder is writable");
     assert!(try_request(&dir, Request::SetName { name: "Alicia".into() }).is_err());
     Window::open(home.path(), "alice").wait_for("A changed setting cannot be saved yet");
+}
+
+#[test]
+fn an_earlier_releases_warning_about_resends_stays_until_it_is_dismissed() {
+    let home = tempfile::tempdir().expect("a folder");
+    let ((alice, _bob), dir) = (friends(home.path(), "alice"), home.path().join("alice"));
+    let bob = alice.app().state().chats()[0].id.clone();
+    alice.close();
+    let note = format!("{{\"resend_warnings\":{{\"{}\":3}}}}", bob.as_str());
+    let profile = tortalk_node::profile::open(&dir, None).expect("a profile");
+    profile.keep_note("window", &note, &mut tortalk_node::entropy::OsEntropy).expect("a note");
+    drop(profile);
+    for is_shown in [true, false] {
+        let mut alice = Window::open(home.path(), "alice");
+        alice.click("Bob");
+        alice.until("the view", |alice| alice.app().state().view_of(&bob).is_some());
+        if is_shown {
+            alice.wait_for("Bob requested 3 messages");
+            alice.click("Close");
+        }
+        alice.until("no notice", |alice| {
+            alice.app().state().view_of(&bob).is_some_and(|view| view.notices.is_empty())
+        });
+        alice.close();
+    }
 }

@@ -1,4 +1,4 @@
-//! The user's own contact request, while it has not been accepted.
+//! Strangers, and the user's own contact request while it has not been accepted.
 
 use std::path::Path;
 
@@ -114,4 +114,21 @@ fn a_contact_who_is_added_again_after_a_deletion_is_listed() {
     });
     alice.act(Action::Navigate(Page::Settings));
     assert_eq!(alice.app().state().chats().len(), 1);
+}
+
+#[test]
+fn a_stranger_who_looks_like_a_contact_carries_a_warning() {
+    let home = tempfile::tempdir().expect("a folder");
+    let stranger = TestPeer::start(home.path(), "B\u{43e}b", None);
+    settings(&home.path().join("alice"), Some(stranger.port()));
+    let mut alice = Window::open(home.path(), "alice");
+    alice.write("Your name", "Alice");
+    alice.click("Start");
+    alice.wait_for("B\u{43e}b, connected");
+    let invite = invite_of(&TestPeer::start(home.path(), "Bob", None));
+    alice.act(Action::Add { invite, name: "Bob".into(), text: String::new() });
+    alice.until("the chat", |alice| matches!(alice.app().state().page, Page::Chat(_)));
+    let who = alice.app().state().nearby.keys().next().expect("the stranger").clone();
+    alice.act(Action::Navigate(Page::Hello(who)));
+    alice.wait_for("This may not be your contact Bob");
 }

@@ -161,15 +161,13 @@ fn a_request_does_not_take_the_keyboard_from_the_composer() {
 }
 
 #[test]
-fn the_header_names_the_route_and_the_contact_is_not_nearby() {
+fn a_contact_on_a_direct_link_is_not_nearby() {
     let mut state = state_at(Page::Chat(id(BOB)));
     emit(&mut state, NodeEvent::PeerUp { identity: bob(), contact: Some("Bob".into()) });
     let mut window = open(state);
     report(&mut window, json!({ "state": "up" }));
-    assert!(shows_text(&window, "Connected · direct link"));
+
     assert!(!window.state().state.nearby.contains_key(&id(BOB)));
-    report(&mut window, json!({ "state": "linked" }));
-    assert!(!shows_text(&window, "direct link"));
 }
 
 #[test]
@@ -242,11 +240,9 @@ fn the_contact_page_declines_one_request() {
 #[test]
 fn always_is_explained_wherever_it_can_be_chosen() {
     for page in [Page::Contact(id(BOB)), Page::Chat(id(BOB))] {
-        let is_contact_page = matches!(page, Page::Contact(_));
         let mut window = sized(state_at(page), vec2(1280.0, 2000.0));
         report(&mut window, json!({ "state": "asked" }));
         assert!(shows_text(&window, "starts a link by itself for a file over 16 MiB"));
-        assert_eq!(shows_text(&window, "After you disconnect"), is_contact_page);
     }
 }
 

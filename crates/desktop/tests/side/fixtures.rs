@@ -6,8 +6,8 @@ use tortalk_desktop::state::{
     BackendEvent, Finding, PersonId, ProfileStage, RequestTag, State, Verdict,
 };
 use tortalk_node::control::protocol::{
-    ActionSupport, CarriedLine, ContactLine, ConversationLine, MessageLine, NearbyLine, RelayLine,
-    RelaySetting, RelayState, RequestedLine, Response, SettingsLine, Status, Visible,
+    ActionSupport, CarriedLine, ChatView, ContactLine, ConversationLine, MessageLine, NearbyLine,
+    RelayLine, RelaySetting, RelayState, RequestedLine, Response, SettingsLine, Status, Visible,
 };
 
 /// A Thursday, 15:59 UTC.
@@ -151,6 +151,10 @@ pub(crate) fn put_status(state: &mut State, status: Status) {
 
 pub(crate) fn put_contacts(state: &mut State, contacts: Vec<ContactLine>) {
     answer(state, RequestTag::Contacts, Response::Contacts { contacts });
+}
+
+pub(crate) fn put_view(state: &mut State, digits: &str, view: ChatView) {
+    answer(state, RequestTag::View(id(digits)), Response::ChatView(Box::new(view)));
 }
 
 pub(crate) fn put_near(state: &mut State, people: Vec<NearbyLine>) {

@@ -310,17 +310,17 @@ fn the_menu_of_a_conversation_opens_by_mouse_and_by_key() {
     window.run();
     window.key_press(Key::Menu);
     window.run();
-    assert!(window.get_by_label_contains("Verify").is_focused());
+    assert!(window.get_by_label_contains("Open chat").is_focused());
     window.key_press(Key::Enter);
     window.run();
-    assert_eq!(window.state().state.dialog, Some(Dialog::Verify(id(CAROL))));
+    assert_eq!(window.state().state.page, Page::Chat(id(CAROL)));
 }
 
 #[test]
 fn an_empty_list_says_what_to_do() {
     let mut window = open(fixtures::empty());
     assert!(shows_text(&window, "People who open torTalk appear here"));
-    window.get_all_by_label("Network diagnostics").next().expect("it leads on").click();
+    window.get_by_label("Network diagnostics").click();
     window.run();
     assert_eq!(window.state().state.page, Page::Network);
 }
@@ -438,35 +438,21 @@ fn a_new_message_does_not_move_the_rows_of_an_open_menu() {
     for unread in [0, 1] {
         window.state_mut().state.people.get_mut(&id(BOB)).expect("Bob").unread = unread;
         window.run();
-        places.push(["Rename", "Clear chat"].map(|row| window.get_by_label_contains(row).rect()));
+        places.push(["Mute", "Clear chat"].map(|row| window.get_by_label_contains(row).rect()));
     }
     assert_eq!(places[0], places[1]);
 }
 
 #[test]
-fn a_request_shows_the_name_that_the_warning_about_a_namesake_checks() {
+fn a_request_shows_the_name_on_the_link() {
     const REQUESTER: &str = "39f17105";
     // The request was sent as "Bob".
-    for (name, is_namesake) in
-        [("Bob", true), ("Mallory", false), ("Carol", true), ("\u{421}arol", true)]
-    {
+    for name in ["Bob", "Mallory"] {
         let mut state = populated_state();
         put_near(&mut state, vec![near(REQUESTER, Some(name), true)]);
         state.handle_action(Action::Navigate(Page::Request(id(REQUESTER))));
         let window = open(state);
         assert!(shows_text(&window, &format!("“{name}” wants to add you")), "{name}");
-        assert_eq!(shows_text(&window, "This may not be your contact"), is_namesake, "{name}");
-    }
-}
-
-#[test]
-fn a_request_warns_about_each_contact_with_its_name() {
-    let mut state = populated_state();
-    state.people.get_mut(&id(CAROL)).expect("a contact").chat.own_name = Some("Bob".into());
-    state.handle_action(Action::Navigate(Page::Request(id("39f17105"))));
-    let window = open(state);
-    for name in ["Bob", "Carol"] {
-        assert!(shows_text(&window, &format!("This may not be your contact {name}")), "{name}");
     }
 }
 

@@ -1,6 +1,7 @@
 //! UI tests of the sidebar, Safety, the palette and the settings, driven through the accessibility
 //! tree, clicks and keys.
 
+mod chat_view;
 mod direct_links;
 mod fixtures;
 mod focus;

@@ -10,7 +10,7 @@ use tortalk_node::control::protocol::{
 };
 
 use crate::fixtures::{
-    BOB, NOW, contact, empty, finding, id, populated_state, put_contacts, put_settings, put_status,
+    BOB, NOW, contact, empty, finding, populated_state, put_contacts, put_settings, put_status,
     settings, status,
 };
 use crate::view::{Window, click, names, open, open_in, shows_text, sized, type_into};
@@ -190,7 +190,7 @@ fn an_empty_nearby_list_offers_to_trust_the_network() {
     assert_eq!(last(&window), Some(&Effect::Request(asked.clone(), RequestTag::RoutesChanged)));
     // The diagnostics page offers it too.
     window.state_mut().effects.clear();
-    click(&mut window, "Network diagnostics");
+    window.state_mut().state.handle_action(Action::Navigate(Page::Network));
     window.state_mut().state.handle_event(BackendEvent::DoctorFindings(vec![
         crate::fixtures::finding(tortalk_desktop::state::Verdict::Good, "disk", "10 GiB are free"),
     ]));
@@ -413,7 +413,7 @@ fn people_are_said_to_appear_automatically_only_if_they_do() {
 
 #[test]
 fn visibility_nobody_is_said_to_turn_off_links_through_tor() {
-    for page in [Page::Settings, Page::Safety, Page::Chat(id(BOB))] {
+    for page in [Page::Settings, Page::Safety] {
         for (visibility, is_said) in [(Visible::Nobody, true), (Visible::Contacts, false)] {
             let mut state = populated_state();
             put_settings(&mut state, SettingsLine { visibility, ..settings() });

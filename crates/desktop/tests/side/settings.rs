@@ -137,12 +137,6 @@ fn the_safety_page_shows_its_error_after_that_of_another_setting() {
 }
 
 #[test]
-fn a_request_is_checked_against_the_latest_problems() {
-    let effects = populated_state().handle_action(Action::Navigate(Page::Request(id("stranger"))));
-    assert!(effects.iter().any(|effect| matches!(effect, Effect::Request(Request::Problems, _))));
-}
-
-#[test]
 fn a_relay_error_is_shown_at_its_field() {
     let mut window = settings(populated_state());
     window.get_by_label_contains("Relays store").click();

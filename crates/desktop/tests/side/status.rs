@@ -8,113 +8,24 @@ use tortalk_desktop::state::{
     Page, PersonId, PlatformCommand, ProfileStage, RecoveryOp, RecoverySheet, RequestTag, Secret,
     State,
 };
-use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::protocol::{
-    ContactLine, ContactProblem, NetworkLine, ProblemKind, RelayState, Request, Response, Safety,
-    SettingsLine, Status, TorState, Unreached, Visible, Way, WayLine, WayTo,
+    ChatView, ContactLine, ContactProblem, ProblemKind, RelayState, Request, Response, Safety,
+    Severity, Status, TorState, Unreached, Way, WayLine, WayTo,
 };
 
-use crate::fixtures::{
-    self, BOB, contact, id, populated_state, put_contacts, put_settings, put_status,
-};
+use crate::fixtures::{self, BOB, contact, id, populated_state, put_contacts, put_status};
 use crate::view::{Window, click, open, shows_text, sized, type_into};
 
-fn chat_with_relay(relay: serde_json::Value) -> Window {
+fn contact_with_relay(relay: serde_json::Value) -> Window {
     let mut state = populated_state();
     put_contacts(&mut state, vec![ContactLine { relays: 1, ..contact(BOB, "Bob") }]);
-    state.handle_action(Action::Navigate(Page::Chat(id(BOB))));
+    state.handle_action(Action::Navigate(Page::Contact(id(BOB))));
     let relays = vec![serde_json::from_value(relay).expect("a relay line")];
     state.handle_event(BackendEvent::Response(
         RequestTag::ContactRelays(id(BOB)),
         Ok(Response::ContactRelays { relays }),
     ));
     open(state)
-}
-
-#[test]
-fn a_long_banner_leaves_room_for_the_composer_in_a_small_window() {
-    let plain = json!({ "address": "a.example:80", "state": "not_private", "reason": "no_tls" });
-    let mut window = chat_with_relay(plain);
-    window.set_size(vec2(288.0, 320.0));
-    window.run();
-    assert!(shows_text(&window, "is not encrypted"));
-    let field = window.get_by_role(eframe::egui::Role::MultilineTextInput).rect();
-    assert!(field.height() >= 20.0 && field.bottom() <= 320.0, "{field:?}");
-}
-
-#[test]
-fn a_relay_is_said_to_keep_messages_only_after_it_was_reached() {
-    const KEEPS: &str = "messages go to their relay";
-    let address = "relay.example:8443";
-    assert!(shows_text(&chat_with_relay(json!({ "address": address, "state": "up" })), KEEPS));
-    assert!(!shows_text(&chat_with_relay(json!({ "address": address })), KEEPS));
-
-    let plain = json!({ "address": address, "state": "not_private", "reason": "no_tls" });
-    let window = chat_with_relay(plain);
-    assert!(
-        !shows_text(&window, KEEPS) && shows_text(&window, "is not encrypted, so it is not used")
-    );
-    assert!(shows_text(&window, "add http://relay.example:8443 under Relays"));
-
-    let down = json!({ "address": address, "state": "unreachable", "reason": "timed_out" });
-    assert!(shows_text(&chat_with_relay(down), "cannot be used. Not responding."));
-}
-
-#[test]
-fn a_relay_is_not_blamed_while_safety_turns_on() {
-    let down = json!({ "address": "relay.example:8443", "state": "unreachable" });
-    let mut window = chat_with_relay(down);
-    assert!(shows_text(&window, "cannot be used"));
-    *window.state_mut().state.safety = Safety { switching: true, ..Safety::default() };
-    window.run();
-    assert!(!shows_text(&window, "cannot be used") && shows_text(&window, "will try their relay"));
-}
-
-// req: TOR-53
-#[test]
-fn only_a_relay_on_a_trusted_network_takes_messages_without_tor() {
-    for (address, trusted, line) in [
-        ("192.168.1.7:8443", true, "messages go to their relay"),
-        ("192.168.1.7:8443", false, "wait until Tor is connected"),
-        ("localhost:8443", false, "messages go to their relay"),
-        ("box.local:8443", true, "messages go to their relay"),
-        ("198.51.100.7:8443", true, "wait for them or a mutual contact"),
-    ] {
-        let mut window = chat_with_relay(json!({ "address": address, "state": "up" }));
-        let network = NetworkLine { interface: "wlan0".into(), identity: String::new(), trusted };
-        *window.state_mut().state.safety =
-            Safety { on: true, networks: vec![network], ..Safety::default() };
-        window.run();
-        assert!(shows_text(&window, line), "{address}");
-    }
-}
-
-#[test]
-fn a_contact_is_not_called_away_while_this_computer_is_offline() {
-    let mut state = populated_state();
-    state.handle_action(Action::Navigate(Page::Chat(id(BOB))));
-    let event = NodeEvent::Safety(Box::default());
-    let effects = state.handle_event(BackendEvent::Node(EventLine { at: 0, event }));
-    assert!(effects.iter().any(|effect| matches!(effect, Effect::Request(Request::Settings, _))));
-    let interfaces_here = vec!["lo".into()];
-    put_settings(&mut state, SettingsLine { interfaces_here, ..fixtures::settings() });
-    let window = open(state);
-    assert!(shows_text(&window, "You are offline") && !shows_text(&window, "Not connected ·"));
-}
-
-#[test]
-fn an_invisible_user_is_told_why_messages_wait() {
-    let down = json!({ "address": "relay.example:8443", "state": "unreachable" });
-    for relays in [Vec::new(), vec![serde_json::from_value(down).expect("a relay line")]] {
-        let mut state = populated_state();
-        put_contacts(&mut state, vec![ContactLine { relays: relays.len(), ..contact(BOB, "Bob") }]);
-        let settings = SettingsLine { visibility: Visible::Nobody, ..fixtures::settings() };
-        put_settings(&mut state, settings);
-        state.handle_action(Action::Navigate(Page::Chat(id(BOB))));
-        let answer = Ok(Response::ContactRelays { relays });
-        state.handle_event(BackendEvent::Response(RequestTag::ContactRelays(id(BOB)), answer));
-        assert!(shows_text(&open(state), "messages cannot reach people nearby"));
-    }
 }
 
 #[test]
@@ -186,55 +97,10 @@ fn a_key_change_shows_its_progress_until_it_is_done() {
     assert!(!shows_text(&window, "with a new key"));
 }
 
-// req: REQ-55
-#[test]
-fn a_chat_names_the_reason_why_messages_may_not_arrive() {
-    let mut state = populated_state();
-    state.handle_action(Action::Navigate(Page::Chat(id(BOB))));
-    let problem = json!({ "identity": id(BOB).as_str(), "name": "Bob", "kind": "unanswered" });
-    let problems = vec![serde_json::from_value(problem).expect("a problem")];
-    let answer = Ok(Response::Problems { problems });
-    state.handle_event(BackendEvent::Response(RequestTag::Problems, answer));
-    assert!(shows_text(&open(state), "exchange fresh invites"));
-}
-
 fn safety_with_tor() -> Safety {
     let mut safety = Safety { on: true, ..Safety::default() };
     safety.tor.state = TorState::Working;
     safety
-}
-
-// req: REQ-55
-#[test]
-fn with_safety_on_a_chat_says_what_a_contact_without_a_relay_needs() {
-    let mut state = populated_state();
-    put_contacts(&mut state, vec![ContactLine { relays: 0, ..contact(BOB, "Bob") }]);
-    state.handle_action(Action::Navigate(Page::Chat(id(BOB))));
-    let event = NodeEvent::Safety(Box::new(safety_with_tor()));
-    let effects = state.handle_event(BackendEvent::Node(EventLine { at: 0, event }));
-    assert!(effects.iter().any(|effect| matches!(effect, Effect::Request(Request::Problems, _))));
-    let mut window = open(state);
-    assert!(shows_text(&window, "they need Tor too"));
-
-    let problem =
-        json!({ "identity": id(BOB).as_str(), "name": "Bob", "kind": "no_onion_address" });
-    let problems = vec![serde_json::from_value(problem).expect("a problem")];
-    let answer = BackendEvent::Response(RequestTag::Problems, Ok(Response::Problems { problems }));
-    window.state_mut().state.handle_event(answer);
-    window.run();
-    assert!(shows_text(&window, "onion address") && !shows_text(&window, "Safety on too"));
-}
-
-#[test]
-fn with_safety_on_the_same_network_is_not_promised_to_help() {
-    let local = json!({
-        "address": "192.168.1.7:8443", "state": "unreachable", "reason": "private_address"
-    });
-    let mut window = chat_with_relay(local);
-    *window.state_mut().state.safety = safety_with_tor();
-    window.run();
-    assert!(shows_text(&window, "cannot be used. It is on a local network"));
-    assert!(!shows_text(&window, "on the same network"));
 }
 
 #[test]
@@ -315,101 +181,10 @@ fn the_state_of_a_relay_from_an_invite_ends_with_one_full_stop() {
 }
 
 #[test]
-fn a_linked_contact_who_has_removed_the_user_is_not_shown_as_connected() {
-    let mut state = populated_state();
-    put_contacts(&mut state, vec![ContactLine { linked: true, ..contact(BOB, "Bob") }]);
-    state.handle_action(Action::Navigate(Page::Chat(id(BOB))));
-    let problems =
-        vec![ContactProblem::new(id(BOB).as_str().into(), "Bob".into(), ProblemKind::NotAccepted)];
-    let response = Ok(Response::Problems { problems });
-    state.handle_event(BackendEvent::Response(RequestTag::Problems, response));
-    assert!(shows_text(&open(state), "Does not have you as a contact"));
-}
-
-#[test]
-fn fresh_invites_are_not_advised_for_a_relay_that_safety_forbids() {
-    let relay =
-        json!({ "address": "10.0.0.1:8443", "state": "unreachable", "reason": "private_address" });
-    let mut window = chat_with_relay(relay);
-    let kind = ProblemKind::RelaysUnreachable;
-    let problems = vec![ContactProblem::new(id(BOB).as_str().into(), "Bob".into(), kind)];
-    let response = Ok(Response::Problems { problems });
-    window.state_mut().state.handle_event(BackendEvent::Response(RequestTag::Problems, response));
-    window.run();
-    assert!(shows_text(&window, "which Tor cannot reach") && !shows_text(&window, "fresh invites"));
-}
-
-#[test]
-fn a_message_without_a_key_is_not_said_to_go_to_a_relay() {
-    let mut window = chat_with_relay(json!({ "address": "relay.example:8443", "state": "up" }));
-    let problems =
-        vec![ContactProblem::new(id(BOB).as_str().into(), "Bob".into(), ProblemKind::NoKey)];
-    let response = Ok(Response::Problems { problems });
-    window.state_mut().state.handle_event(BackendEvent::Response(RequestTag::Problems, response));
-    window.run();
-    assert!(shows_text(&window, "Check this computer's clock"));
-    assert!(!shows_text(&window, "go to their relay"));
-}
-
-#[test]
-fn a_relay_that_does_not_take_a_message_is_not_said_to_get_it() {
-    let mut window = chat_with_relay(json!({ "address": "relay.example:8443", "state": "up" }));
-    let waiting = fixtures::message(BOB, 91, "hello?", 1, Some("queued"));
-    let bob = window.state_mut().state.people.get_mut(&id(BOB)).expect("a contact");
-    bob.chat.last = Some(Box::new(waiting.into()));
-    window.run();
-    assert!(shows_text(&window, "will try their relay"));
-}
-
-#[test]
-fn a_contact_without_a_link_is_not_called_away() {
-    let window = chat_with_relay(json!({ "address": "relay.example:8443", "state": "up" }));
-    assert!(shows_text(&window, "Not connected · messages go to their relay"));
-}
-
-#[test]
-fn a_changed_safety_number_does_not_hide_the_presence() {
-    for page in [Page::Chat(id(BOB)), Page::Contact(id(BOB))] {
-        let mut state = populated_state();
-        let identity_before = Some(id("01d").as_str().to_owned());
-        let bob = ContactLine { linked: true, identity_before, ..contact(BOB, "Bob") };
-        put_contacts(&mut state, vec![bob]);
-        state.handle_action(Action::Navigate(page));
-        assert!(shows_text(&open(state), "Safety number changed: verify it · Connected"));
-    }
-}
-
-#[test]
 fn blocking_is_not_said_to_recall_messages() {
     let mut state = populated_state();
     state.handle_action(Action::OpenDialog(Dialog::Block(id(BOB))));
     assert!(shows_text(&open(state), "may also still carry your encrypted messages"));
-}
-
-#[test]
-fn a_click_on_the_key_warning_opens_the_verification() {
-    let mut state = populated_state();
-    let person = state.people.values_mut().find(|one| !one.is_blocked()).expect("a contact");
-    (person.moved, person.verified) = (true, false);
-    let who = person.id.clone();
-    state.page = Page::Chat(who.clone());
-    let mut window = open(state);
-    window.get_by_label_contains("Safety number changed").click();
-    window.run();
-    assert_eq!(window.state().state.dialog, Some(Dialog::Verify(who)));
-}
-
-#[test]
-fn a_request_that_waits_for_an_own_mailbox_says_so() {
-    for (own, waits) in [(RelayState::Full, true), (RelayState::Up, false)] {
-        let (mut state, mut status) = (populated_state(), fixtures::status());
-        status.relays.iter_mut().for_each(|relay| relay.state = own);
-        put_status(&mut state, status);
-        let bob = ContactLine { has_card: false, linked: false, ..contact(BOB, "Bob") };
-        put_contacts(&mut state, vec![bob]);
-        state.handle_action(Action::Navigate(Page::Chat(id(BOB))));
-        assert_eq!(shows_text(&open(state), "no relay has accepted you"), waits);
-    }
 }
 
 #[test]
@@ -432,22 +207,7 @@ fn the_remedy_for_a_contacts_relay_is_addressed_to_the_contact() {
         ("unreachable", Some("private_address"), "ask your contact to add a relay"),
     ] {
         let relay = json!({ "address": "192.168.1.7:8443", "state": state, "reason": reason });
-        assert!(shows_text(&chat_with_relay(relay), remedy), "{state}");
-    }
-}
-
-#[test]
-fn a_contacts_new_relay_key_is_said_to_need_a_working_relay_of_ones_own() {
-    const NEEDED: &str = "You also need a working relay of your own";
-    let mut window = chat_with_relay(json!({ "address": "a.example:443", "state": "other_key" }));
-    assert!(!shows_text(&window, NEEDED));
-    let (mut stale, mut none) = (crate::fixtures::status(), crate::fixtures::status());
-    stale.relays[0].state = tortalk_node::control::protocol::RelayState::OtherKey;
-    none.relays.clear();
-    for status in [stale, none] {
-        crate::fixtures::put_status(&mut window.state_mut().state, status);
-        window.run();
-        assert!(shows_text(&window, NEEDED));
+        assert!(shows_text(&contact_with_relay(relay), remedy), "{state}");
     }
 }
 
@@ -475,38 +235,16 @@ fn deleting_a_chat_warns_of_attachments_without_a_caption() {
 }
 
 #[test]
-fn a_stuck_message_is_not_said_to_go_to_a_relay_after_a_direct_link_has_failed() {
-    let mut window = chat_with_relay(json!({ "address": "relay.example:8443", "state": "up" }));
-    let link = json!({
-        "identity": id(BOB).as_str(), "name": "Bob", "consent": "ask", "state": "failed",
-    });
-    let link = serde_json::from_value(link).expect("a valid line");
-    let response = Ok(Response::DirectLink { link });
-    window
-        .state_mut()
-        .state
-        .handle_event(BackendEvent::Response(RequestTag::DirectLinks, response));
-    window.run();
-    assert!(shows_text(&window, "go to their relay"));
-    let stuck = fixtures::message(BOB, 91, "Hello", 10, Some("queued"));
-    let bob = window.state_mut().state.people.get_mut(&id(BOB)).expect("a contact");
-    bob.chat.last = Some(Box::new(stuck.into()));
-    window.run();
-    assert!(!shows_text(&window, "go to their relay"));
-}
-
-#[test]
 fn a_blocked_contact_is_not_said_to_be_reachable_or_offered_for_blocking() {
     for blocked in [false, true] {
         let mut state = populated_state();
         state.people.get_mut(&id(BOB)).expect("a contact").blocked = blocked;
         state.handle_action(Action::Navigate(Page::Contact(id(BOB))));
-        let mut window = open(state);
+        let mut view = ChatView::default();
+        view.status.severity = if blocked { Severity::Danger } else { Severity::Neutral };
+        fixtures::put_view(&mut state, BOB, view);
+        let window = open(state);
         assert_eq!(shows_text(&window, "Messages arrive directly"), !blocked);
-        window.state_mut().state.handle_action(Action::Navigate(Page::Empty));
-        type_into(&mut window, "Search", "Bob");
-        window.get_all_by_label_contains("north entrance").next().expect("a row").click_secondary();
-        window.run();
         assert_eq!(
             [shows_text(&window, "Unblock"), shows_text(&window, "Block…")],
             [blocked, !blocked]
@@ -536,23 +274,6 @@ fn an_invite_with_a_loopback_relay_is_not_said_to_work_everywhere() {
 }
 
 #[test]
-fn a_contact_whose_new_card_is_missing_is_not_shown_as_a_pending_request() {
-    for moved in [false, true] {
-        let mut state = populated_state();
-        let bob = state.people.get_mut(&id(BOB)).expect("a contact");
-        (bob.moved, bob.has_card) = (moved, false);
-        state.handle_action(Action::Navigate(Page::Chat(id(BOB))));
-        let problem =
-            ContactProblem::new(id(BOB).as_str().into(), "Bob".into(), ProblemKind::NoKey);
-        let response = Ok(Response::Problems { problems: vec![problem] });
-        state.handle_event(BackendEvent::Response(RequestTag::Problems, response));
-        let window = open(state);
-        assert_eq!(shows_text(&window, "Contact request pending"), !moved);
-        assert_eq!(shows_text(&window, "Check this computer's clock"), !moved);
-    }
-}
-
-#[test]
 fn an_unconfirmed_new_key_is_not_called_a_request() {
     let mut state = populated_state();
     put_contacts(&mut state, vec![ContactLine { has_card: false, ..contact(BOB, "Bob") }]);
@@ -562,7 +283,7 @@ fn an_unconfirmed_new_key_is_not_called_a_request() {
     let response = Ok(Response::Problems { problems });
     state.handle_event(BackendEvent::Response(RequestTag::Problems, response));
     let window = open(state);
-    assert!(shows_text(&window, "has not confirmed your new key"));
+
     assert!(!shows_text(&window, "equest pending") && !shows_text(&window, "not accepted"));
 }
 
@@ -573,9 +294,8 @@ fn a_copied_relay_address_has_a_scheme() {
         (json!({ "address": address, "state": "up" }), "https"),
         (json!({ "address": address, "state": "not_private", "reason": "no_tls" }), "http"),
     ] {
-        let mut window = chat_with_relay(relay);
-        window.state_mut().state.handle_action(Action::Navigate(Page::Contact(id(BOB))));
-        window.run();
+        let mut window = contact_with_relay(relay);
+
         click(&mut window, "Copy relay address");
         let copy = Action::Platform(PlatformCommand::Copy(format!("{scheme}://{address}")));
         assert_eq!(window.state().actions.last(), Some(&copy));
@@ -611,16 +331,6 @@ fn the_contact_page_lists_the_relay_of_an_invite() {
     let response = Ok(Response::ContactRelays { relays });
     state.handle_event(BackendEvent::Response(RequestTag::ContactRelays(id(BOB)), response));
     assert!(shows_text(&sized(state, vec2(1280.0, 2000.0)), "relay.example:8443"));
-}
-
-#[test]
-fn an_invisible_user_with_a_link_is_not_told_that_nothing_arrives() {
-    let mut state = populated_state();
-    let carrier = ContactLine { linked: true, ..contact("c0c0", "Carol") };
-    put_contacts(&mut state, vec![contact(BOB, "Bob"), carrier]);
-    put_settings(&mut state, SettingsLine { visibility: Visible::Nobody, ..fixtures::settings() });
-    state.handle_action(Action::Navigate(Page::Chat(id(BOB))));
-    assert!(shows_text(&open(state), "wait for them or a mutual contact"));
 }
 
 #[test]
@@ -663,5 +373,17 @@ fn delivery_details_say_that_a_receipt_needs_an_own_relay() {
         window.run();
         assert!(shows_text(&window, "to pick it up and confirm it"));
         assert_eq!(shows_text(&window, "It may have arrived already"), is_said);
+    }
+}
+
+#[test]
+fn the_bar_above_the_settings_leads_to_each_section() {
+    let mut state = populated_state();
+    state.handle_action(Action::Navigate(Page::Settings));
+    let mut window = low_window(state);
+    for (section, text) in [("Security", "Back up…"), ("Connections", "Relays store messages")] {
+        assert!(!is_in_view(&window, text), "{text}");
+        click(&mut window, section);
+        assert!(is_in_view(&window, text), "{text}");
     }
 }

@@ -62,7 +62,8 @@ impl<D: Driver> Engine<D> {
         result
     }
 
-    /// The message may arrive although it is cancelled, and its receipt must not start the transfer.
+    /// The message may arrive although it is cancelled, and its receipt must not start the
+    /// transfer.
     // req: ATT-25
     fn cancel_file_of_message(&mut self, batch: &mut Batch<D>, id: &str) -> Result<(), PlanError> {
         match self.resolve_entry(id)?.message.state {

@@ -33,6 +33,8 @@ pub enum Obstacle {
     NoWayBack,
     /// We are visible to nobody, and so make no links.
     Invisible,
+    /// Their relays have no room for a message.
+    RelayFull,
 }
 
 impl Mesh {
@@ -47,8 +49,22 @@ impl Mesh {
         now: Now,
         store: &R,
     ) -> Result<Vec<(IdentityKey, Obstacle)>, R::Error> {
+        self.obstacles_of(None, now, store)
+    }
+
+    /// Like [`Self::obstacles`], for one contact or for all.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    pub fn obstacles_of<R: Read>(
+        &self,
+        only: Option<&IdentityKey>,
+        now: Now,
+        store: &R,
+    ) -> Result<Vec<(IdentityKey, Obstacle)>, R::Error> {
         let mut obstacles = Vec::new();
-        for known in self.contact_book.all() {
+        for known in self.contact_book.one_or_all(only) {
             let identity = known.contact.identity;
             if !self.contact_book.is_accepted(&identity)
                 || !self.links.open_ids_for(&identity).is_empty()
@@ -84,6 +100,9 @@ impl Mesh {
     ) -> Option<Obstacle> {
         let (identity, has_tor) = (&known.contact.identity, self.dials_over_tor());
         if self.has_working_relay(identity) {
+            if self.lacks_room_at_relays(identity) {
+                return Some(Obstacle::RelayFull);
+            }
             return (!has_tor && !self.relays.has_own() && !self.config.awaits_relays)
                 .then_some(Obstacle::NoWayBack);
         }

@@ -49,10 +49,24 @@ impl Mesh {
         now: Now,
         store: &R,
     ) -> Result<Vec<(IdentityKey, Problem)>, R::Error> {
+        self.problems_of(None, now, store)
+    }
+
+    /// Like [`Self::problems`], for one contact or for all.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    pub fn problems_of<R: Read>(
+        &self,
+        only: Option<&IdentityKey>,
+        now: Now,
+        store: &R,
+    ) -> Result<Vec<(IdentityKey, Problem)>, R::Error> {
         let statements = self.applicant_cards().flat_map(|card| card.predecessors());
         let claimed: BTreeSet<_> = statements.map(|statement| statement.identity).collect();
         let mut problems = Vec::new();
-        for known in self.contact_book.all() {
+        for known in self.contact_book.one_or_all(only) {
             let identity = known.contact.identity;
             let problem = match known.contact.standing {
                 _ if known.repair.disowned => Some(Problem::KeyDisowned),

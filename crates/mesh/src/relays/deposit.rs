@@ -142,6 +142,16 @@ impl Mesh {
         Ok(places.filter_map(|place| Some((place.relay, place.no_room_at?))).collect())
     }
 
+    /// Returns true if a relay has had no room for a message to this contact, and none has taken
+    /// it.
+    pub(crate) fn lacks_room_at_relays(&self, contact: &IdentityKey) -> bool {
+        self.relays.deposits.entries_for(contact).any(|entry| {
+            matches!(entry.purpose, Purpose::Message(_))
+                && entry.targets.iter().any(|target| target.no_room_at.is_some())
+                && entry.targets.iter().all(|target| target.state != TargetState::Done)
+        })
+    }
+
     /// Returns the relays at which to deposit for a contact's mailbox of this kind.
     fn relays_of(&self, contact: &IdentityKey, kind: MailboxKind) -> Vec<RelayAddress> {
         if let Some(routes) = self.contact_book.parting_routes(contact) {

@@ -8,8 +8,8 @@ use tortalk_keys::acquaintance::Acquaintances;
 use tortalk_mesh::{
     Access, Dial, Input, LinkAction, OnionDial, OpenInvite, RelayAction, Transport,
 };
+use tortalk_model::Now;
 use tortalk_model::entropy::Entropy;
-use tortalk_model::{IdentityKey, Now};
 use tortalk_net::event::NetEvent;
 use tortalk_net::links::onion::Onion;
 use tortalk_net::links::{DialError, LinkCommand};
@@ -18,11 +18,11 @@ use tortalk_net::relays::Relays;
 use tortalk_transfer::{LinkScope, ResponseSender};
 
 use super::{DriverEvent, NodeDriver};
-use crate::control::claims::Claims;
+
 use crate::control::event::{EventLine, NodeEvent};
 use crate::control::protocol::{RequestError, Response};
 use crate::entropy::OsEntropy;
-use crate::profile::{FileError, KeySet, NoteError, Profile};
+use crate::profile::{FileError, KeySet};
 
 /// Sends a request's result to the task that waits for it.
 pub(crate) struct ChannelResponder(ResponseSender);
@@ -142,12 +142,7 @@ impl Driver for NodeDriver {
         self.apply_punch(action);
     }
 
-    fn on_verified(&mut self, contact: &IdentityKey) {
-        self.update_claims(|claims, profile| claims.settle(profile, &contact.to_string()));
-    }
-
     fn emit(&mut self, event: EventLine) {
-        self.update_claims(|claims, profile| claims.record(profile, &event.event));
         if let (NodeEvent::DirectLink { link }, Some(links)) = (&event.event, &self.context.links) {
             self.attempts.observe(links, link);
         }
@@ -157,16 +152,8 @@ impl Driver for NodeDriver {
 }
 
 impl NodeDriver {
-    pub(super) fn update_claims(
-        &mut self,
-        update: impl FnOnce(&mut Claims, &Profile) -> Result<(), NoteError>,
-    ) {
-        if let Err(error) = update(&mut self.claims, &self.profile) {
-            tracing::warn!("cannot update the list of contacts with a second claimant: {error}");
-        }
-    }
-
     pub(super) fn emit_event(&mut self, event: NodeEvent) {
+        self.has_network_changed = true;
         self.emit(EventLine { at: self.context.clock.wall().0, event });
     }
 

@@ -1,7 +1,7 @@
 //! The node's implementation of [`Host`]: routes requests to settings, notes, Safety and relays.
 
 use tortalk_api::protocol::TorConsent;
-use tortalk_engine::{Core, Host, QueryError};
+use tortalk_engine::{Core, Host, NetworkState, NotedWarnings, QueryError};
 use tortalk_keys::relay::RelayAddress;
 use tortalk_mesh::{Command, Visibility};
 use tortalk_model::RelayKey;
@@ -11,7 +11,7 @@ use tortalk_store::StoreError;
 use tortalk_tor::state::State;
 
 use super::NodeDriver;
-use super::settings::{refused, visibility_str};
+use super::settings::{local_interface_names, refused, visibility_str};
 use crate::control::claims;
 use crate::control::event::NodeEvent;
 use crate::control::protocol::{
@@ -63,9 +63,6 @@ impl Host for NodeDriver {
             Request::Keep { key, text } => {
                 self.profile.keep_note(key, text, &mut OsEntropy).map_err(note_error)?;
                 Ok(Response::Done {})
-            }
-            Request::Kept { key } if key == claims::NOTE => {
-                Ok(Response::Kept { text: self.claims.text(&self.profile).map_err(note_error)? })
             }
             Request::Kept { key } => {
                 Ok(Response::Kept { text: self.profile.note(key).map_err(note_error)? })
@@ -151,6 +148,35 @@ impl Host for NodeDriver {
 
     fn is_invite_online(&self, service: &[u8; 32]) -> bool {
         self.context.links.as_ref().is_some_and(|links| links.egress().is_invite_online(service))
+    }
+
+    fn network_state(&self, core: &Core) -> Result<NetworkState, StoreError> {
+        let (shown, is_wanted) = (self.context.safety.status(), self.context.safety.desired().on);
+        let mut state = NetworkState::default();
+        state.is_offline =
+            matches!(&local_interface_names()[..], [only] if only == "lo" || only == "lo0");
+        state.has_safety = shown.on;
+        state.is_closing_connections = is_wanted && !shown.on;
+        state.waits_for_tor = is_wanted && shown.on && !matches!(shown.tor, State::Working { .. });
+        state.has_trusted_network = shown.networks.iter().any(|network| network.trusted);
+        state.own_relays = self.own_relays(core)?;
+        Ok(state)
+    }
+
+    fn take_network_change(&mut self, _: &Core) -> bool {
+        core::mem::take(&mut self.has_network_changed)
+    }
+
+    fn noted_warnings(&self) -> NotedWarnings {
+        // A note that cannot be read is tried again at the next start.
+        let note = |name| self.profile.note(name).ok().flatten().unwrap_or_default();
+        let lines = |name| note(name).lines().map(str::to_owned).collect();
+        let window: serde_json::Value = serde_json::from_str(&note("window")).unwrap_or_default();
+        let mut noted = NotedWarnings::default();
+        noted.resent =
+            serde_json::from_value(window["resend_warnings"].clone()).unwrap_or_default();
+        (noted.claimed, noted.claimants) = (lines(claims::NOTE), lines("tortalk.claimants"));
+        noted
     }
 
     fn own_addresses(&self) -> Vec<String> {

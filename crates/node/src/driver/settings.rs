@@ -381,7 +381,7 @@ pub(super) fn not_persisted(error: &SetError) -> RequestError {
 }
 
 /// Returns the names of the interfaces that are up, or none if the OS query fails.
-fn local_interface_names() -> Vec<String> {
+pub(super) fn local_interface_names() -> Vec<String> {
     let mut names: Vec<String> =
         interfaces::all().unwrap_or_default().into_iter().map(|found| found.name).collect();
     names.dedup();

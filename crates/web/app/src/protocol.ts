@@ -1,6 +1,8 @@
 // The parts of the JSON protocol (docs/json.md) that the page uses, and the requests and events
 // that only its worker has.
 
+import type { ChatView } from "./views";
+
 export interface Failure {
   kind: string;
   message: string;
@@ -16,7 +18,6 @@ export interface Contact {
   linked: boolean;
   unread: number;
   missing: number;
-  identity_before?: string | null;
 }
 
 export interface Message {
@@ -70,7 +71,6 @@ export interface Conversation {
   timer_s: number;
   actions: string;
   web?: boolean;
-  own_name?: string;
 }
 
 export interface ContactRequest {
@@ -137,8 +137,9 @@ export interface Requests extends WorkerRequests {
   conversations: [object, { conversations: Conversation[] }];
   requests: [object, { requests: ContactRequest[] }];
   nearby: [object, { people: Neighbour[] }];
-  contact_relays: [Who, { relays: unknown[] }];
-  routes: [object, { waiting: { identity: string; reason: string }[]; nearby_incomplete: boolean }];
+  chat_view: [Who, ChatView];
+  dismiss_notice: [Who & { notice: number }, Done];
+  routes: [object, { nearby_incomplete: boolean }];
   problems: [object, { problems: { identity: string; kind: string }[] }];
   add: [{ address: string; name?: string; text?: string }, { contact: Contact }];
   accept: [Who, { contact: Contact }];
@@ -189,6 +190,7 @@ export type NodeEvent =
   | { event: "store"; state: StoreState }
   // The worker has stopped: another tab has taken over, the storage was erased, or the engine failed.
   | { event: "halted"; error: Failure }
+  | { event: "views_changed" }
   | { event: "received"; message: Message }
   | { event: "contact_moved"; identity: string; before: string }
   // Any other event only causes a refresh.

@@ -11,8 +11,6 @@ export const requests = signal<ContactRequest[]>([]);
 export const nearby = signal<Neighbour[]>([]);
 /** The kind of each contact's problem, by identity. */
 export const problems = signal(new Map<string, string>());
-/** Why something waits for a contact without a route, by identity. */
-export const noRoutes = signal(new Map<string, string>());
 /** True if the nearby list may lack people. */
 export const isCrowded = signal(false);
 /** `none` if no gateway serves this page. */
@@ -36,7 +34,6 @@ export const refresh = coalesced(async () => {
     requests.value = all[3].requests;
     nearby.value = all[4].people;
     problems.value = new Map(all[5].problems.map(({ identity, kind }) => [identity, kind]));
-    noRoutes.value = new Map(all[6].waiting.map(({ identity, reason }) => [identity, reason]));
     isCrowded.value = all[6].nearby_incomplete;
   });
 });
@@ -54,7 +51,7 @@ onEvent((event) => {
     // The engine has restarted without its connections.
     if (gateway.value === "up") gateway.value = "connecting";
   }
-  if (!status.value || event.event === "halted") return;
+  if (!status.value || event.event === "halted" || event.event === "views_changed") return;
   timer ??= setTimeout(() => {
     timer = undefined;
     void refresh();

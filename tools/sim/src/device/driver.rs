@@ -6,8 +6,8 @@ use std::convert::Infallible;
 use std::rc::Rc;
 use std::sync::Arc;
 
-use tortalk_api::event::EventLine;
-use tortalk_api::protocol::{DirectReason, RequestError, Response, TorConsent};
+use tortalk_api::event::{EventLine, NodeEvent};
+use tortalk_api::protocol::{ChatId, DirectReason, RequestError, Response, TorConsent};
 use tortalk_engine::files::TransferUpdate;
 use tortalk_engine::{Core, Driver, EngineInput, Host};
 use tortalk_keys::acquaintance::Acquaintances;
@@ -48,6 +48,8 @@ pub(crate) struct SimDriver {
     /// The crash point was reached, so nothing more is committed.
     pub(super) has_crashed: bool,
     pub(super) judge: CheckContext,
+    /// The `chats` of the `views_changed` events that the observer has not read.
+    pub(super) view_events: Vec<Option<Vec<ChatId>>>,
 }
 
 /// Context for checking a device's output.
@@ -208,7 +210,10 @@ impl Driver for SimDriver {
     }
 
     fn emit(&mut self, line: EventLine) {
-        self.outbox.borrow_mut().record(|round| round.events.push(line.event));
+        match line.event {
+            NodeEvent::ViewsChanged { chats } => self.view_events.push(chats),
+            event => self.outbox.borrow_mut().record(|round| round.events.push(event)),
+        }
     }
 }
 

@@ -1,6 +1,5 @@
 //! Tests that what the app holds about a contact follows their key changes.
 
-use super::reminders::restart;
 use super::*;
 use crate::state::files::{FileAction, FileEvent, FileJob, OutboxAction};
 
@@ -91,21 +90,6 @@ fn a_selection_that_a_key_change_ends_keeps_keys_from_the_composer() {
     state.handle_action(Action::Message(bob(), MessageAction::Select(vec!["0a".into()])));
     change_key(&mut state);
     assert_eq!(state.dialog, Some(Dialog::Interrupted("chat-interrupted-key")));
-}
-
-#[test]
-fn the_warning_about_resent_messages_follows_a_key_change() {
-    let mut state = open();
-    let (identity, name) = (BOB.into(), "Bob".into());
-    state.handle_event(event(NodeEvent::SentAgain { identity, name, count: 3 }));
-    // The key may also change while the app is closed.
-    let asks =
-        Effect::Request(Request::Successor { who: bob().selector() }, RequestTag::Successor(bob()));
-    let mut later = restart(&state);
-    later.people.clear();
-    assert!(later.follow_key_changes().contains(&asks));
-    change_key(&mut state);
-    assert_eq!(state.contact_notice(&PersonId::new(NOW)), Some(ContactNotice::ResendRequested(3)));
 }
 
 #[test]

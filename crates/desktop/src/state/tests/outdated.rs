@@ -123,11 +123,18 @@ fn the_page_of_a_stranger_becomes_their_chat_when_another_client_adds_them() {
 }
 
 #[test]
-fn the_contact_page_asks_for_the_problem_in_its_presence_line() {
-    let (mut state, request) = (open(), Effect::Request(Request::Problems, RequestTag::Problems));
+fn a_view_has_one_request_in_flight_and_misses_no_change() {
+    let mut state = open();
+    let request = Effect::Request(Request::ChatView { who: BOB.into() }, RequestTag::View(bob()));
+    let answer =
+        || BackendEvent::Response(RequestTag::View(bob()), Ok(Response::ChatView(Box::default())));
+    let changed = || event(NodeEvent::ViewsChanged { chats: None });
     assert!(state.handle_action(Action::Navigate(Page::Contact(bob()))).contains(&request));
-    let changed = event(NodeEvent::Contact { contact: contact(BOB, "Bob", 0) });
-    assert!(state.handle_event(changed).contains(&request));
+    for (news, asks) in [(changed(), false), (answer(), true), (answer(), false), (changed(), true)]
+    {
+        assert_eq!(state.handle_event(news).contains(&request), asks);
+    }
+    assert!(state.view_of(&bob()).is_some() && state.view_of(&PersonId::new("other")).is_none());
 }
 
 #[test]
@@ -138,7 +145,7 @@ fn an_opened_profile_is_not_said_to_be_open_elsewhere() {
 }
 
 #[test]
-fn a_problem_outlasts_a_full_disk_but_not_an_answer() {
+fn a_problem_outlasts_a_full_disk() {
     let mut state = open();
     state.handle_action(Action::Navigate(Page::Chat(bob())));
     let report = |state: &mut State, problems| {
@@ -152,8 +159,6 @@ fn a_problem_outlasts_a_full_disk_but_not_an_answer() {
     state.show_error(NoticeScope::Store, NoticeText::Message("error-disk-full"));
     report(&mut state, Vec::new());
     assert_eq!(state.problem_of(&bob()), Some(ProblemKind::Unanswered));
-    for news in [event(NodeEvent::StoreWorks), received("here")] {
-        let request = Effect::Request(Request::Problems, RequestTag::Problems);
-        assert!(state.handle_event(news).contains(&request));
-    }
+    let request = Effect::Request(Request::Problems, RequestTag::Problems);
+    assert!(state.handle_event(event(NodeEvent::StoreWorks)).contains(&request));
 }

@@ -38,5 +38,5 @@ fn messages_read_on_a_full_disk_are_marked_again_when_there_is_space() {
         assert_eq!(state.handle_event(BackendEvent::Response(tag, Err(full))), []);
     }
     assert_eq!(marks(&state.handle_event(event(NodeEvent::StoreWorks))), failed);
-    assert_eq!(state.handle_event(event(NodeEvent::StoreWorks)), []);
+    assert_eq!(marks(&state.handle_event(event(NodeEvent::StoreWorks))), []);
 }

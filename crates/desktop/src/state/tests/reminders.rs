@@ -91,22 +91,3 @@ fn a_failed_passphrase_change_is_reported_wherever_the_user_has_gone() {
         assert_eq!(state.reminders, []);
     }
 }
-
-/// Returns the state of a later start, which has loaded the notes of `state`.
-pub(super) fn restart(state: &State) -> State {
-    let (mut next, text) = (open_without_notes(), Some(state.notes.to_text()));
-    next.handle_event(BackendEvent::Response(RequestTag::LoadNotes, Ok(Response::Kept { text })));
-    next
-}
-
-#[test]
-fn the_warning_about_resent_messages_outlasts_a_restart_until_it_is_dismissed() {
-    let mut state = open();
-    let (identity, name) = (BOB.into(), "Bob".into());
-    state.handle_event(event(NodeEvent::SentAgain { identity, name, count: 3 }));
-    let mut state = restart(&state);
-    assert_eq!(state.contact_notice(&bob()), Some(ContactNotice::ResendRequested(3)));
-    state.handle_action(Action::Navigate(Page::Chat(bob())));
-    state.handle_action(Action::DismissContactNotice);
-    assert_eq!(restart(&state).contact_notice(&bob()), None);
-}

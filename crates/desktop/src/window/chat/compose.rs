@@ -2,9 +2,7 @@
 
 use eframe::egui::text::{CCursor, CCursorRange};
 use eframe::egui::text_edit::TextEditState;
-use eframe::egui::{
-    Event, Id, Key as Press, Modifiers, Rect, Response, TextBuffer as _, Ui, pos2, vec2,
-};
+use eframe::egui::{Id, Rect, Response, TextBuffer as _, Ui, pos2, vec2};
 use tortalk_node::TEXT_BYTES_MAX;
 
 use super::emoji_picker::{Picker, PickerOutcome};
@@ -21,6 +19,8 @@ use crate::design::widgets::{
 use crate::state::files::{FileAction, OutboxAction};
 use crate::state::{Action, ConversationAction, LoadState, MessageAction, PlatformCommand, Unsent};
 use crate::tr;
+use crate::window::commands::Command;
+use crate::window::keyboard::{self, TypingTarget};
 
 /// Maximum number of visible lines. Longer text scrolls.
 const LINES_MAX: usize = 6;
@@ -152,7 +152,12 @@ pub(super) fn show(
     if let Some(id) = memory.id.filter(|_| is_covered) {
         ui.memory_mut(|memory| memory.surrender_focus(id));
     }
-    type_anywhere(ui, talk, memory);
+    keyboard::route_typing(
+        ui,
+        talk.scene.state,
+        memory.id,
+        TypingTarget::Composer { has_draft: !begun.is_empty() },
+    );
     memory.follow_targets(ui, talk);
     let name = match talk.edit() {
         Some(_) => tr.tr("chat-editing").into_owned(),
@@ -183,8 +188,11 @@ pub(super) fn show(
         select(ui, response.id, Some(CCursorRange::one(caret)));
     }
     memory.length = text.len();
-    let up = ui.input(|input| input.key_pressed(Press::ArrowUp) && input.modifiers.is_none());
-    if text.is_empty() && begun.is_empty() && up && response.has_focus() {
+    let is_idle = text.is_empty() && begun.is_empty() && response.has_focus();
+    if is_idle
+        && ui.input(|input| input.modifiers.is_none())
+        && Command::EditLast.take(ui, talk.scene.state)
+    {
         edit_last(talk, memory, out);
         return Sent::No;
     }
@@ -246,8 +254,7 @@ fn pick_emoji(
 ) -> Option<&'static str> {
     let center = pos2(LayoutDirection::of(ui).end(field, 60.0).x, field.bottom() - 22.0);
     let button = icon_button(ui, center, Icon::Smile, &talk.scene.words.tr("talk-emoji"));
-    let shortcut = talk.scene.state.dialog.is_none()
-        && ui.input_mut(|input| input.consume_key(Modifiers::COMMAND, Press::E));
+    let shortcut = Command::Emoji.take(ui, talk.scene.state);
     let outcome = match (button.clicked() || shortcut, &mut memory.picker) {
         (false, None) => return None,
         (true, Some(_)) => PickerOutcome::Closed,
@@ -270,29 +277,6 @@ pub(super) enum Sent {
     Yes,
     /// No message was sent.
     No,
-}
-
-/// Focuses the composer when the user types while no field has the focus.
-fn type_anywhere(ui: &Ui, talk: &ChatContext<'_>, memory: &ComposerState) {
-    let idle = talk.is_keyboard_free(ui);
-    // Space activates the focused button instead.
-    let continues = !talk.draft().is_empty() && ui.memory(|memory| memory.focused().is_none());
-    let writes = |event: &Event| match event {
-        Event::Text(text) => text != " " || continues,
-        // Not Enter: it may just have ended another field, and would send the draft.
-        Event::Key { key: Press::Backspace, pressed: true, .. } => continues,
-        Event::Key { key: Press::A, pressed: true, modifiers, .. } => {
-            modifiers.command && continues
-        }
-        Event::Paste(_) | Event::PasteImage(_) => true,
-        _ => false,
-    };
-    if let Some(id) = memory.id
-        && idle
-        && ui.input(|input| input.events.iter().any(writes))
-    {
-        ui.memory_mut(|memory| memory.request_focus(id));
-    }
 }
 
 fn send_button(

@@ -20,7 +20,7 @@ const LINE: f32 = 28.0;
 
 /// Returns the height of the whole stack.
 pub(super) fn height(ui: &Ui, column: Rect, talk: &ChatContext<'_>) -> f32 {
-    let notice = talk.notice().map_or(0.0, |notice| notice_height(ui, column, &notice));
+    let notice = talk.error().map_or(0.0, |notice| notice_height(ui, column, &notice));
     let excess = if excess_chars(talk.draft()) > 0 { LINE } else { 0.0 };
     let bar = ComposeBar::new(ui, talk, column.width()).map_or(0.0, |bar| bar.height());
     let panel = Panel::new(ui, talk, column.width()).map_or(0.0, |panel| panel.height());
@@ -59,13 +59,13 @@ pub(super) fn show(
 fn stack(ui: &mut Ui, column: Rect, talk: &ChatContext<'_>, out: &mut Vec<Action>) -> bool {
     let (t, side, tr) = (theme::of(ui), LayoutDirection::of(ui), talk.scene.words);
     let mut top = column.top();
-    if let Some(notice) = talk.notice() {
+    if let Some(notice) = talk.error() {
         let row = Rect::from_x_y_ranges(column.x_range(), top..=top + LINE);
         let text = side.between(row, 4.0, 4.0 + row.width() - NOTICE_MARGINS);
         let text = text.translate(vec2(0.0, (LINE - Typography::Small.line_height()) / 2.0));
         wrapped_label(ui, text, Typography::Small, t.bad, &notice);
         if icon_button(ui, side.end(row, 18.0), Icon::X, &tr.tr("close")).clicked() {
-            out.push(talk.error().map_or(Action::DismissContactNotice, |_| Action::DismissNotice));
+            out.push(Action::DismissNotice);
         }
         top += notice_height(ui, column, &notice);
     }

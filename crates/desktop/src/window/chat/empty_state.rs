@@ -33,8 +33,8 @@ pub(super) fn show(ui: &mut Ui, rect: Rect, scene: ViewContext<'_>, out: &mut Ve
     // Prompt new users while there is still time to write the code down.
     let no_code = has_no_recovery_code(scene);
     let height = match (first, no_code) {
-        (true, true) => 288.0,
-        (true, false) => 240.0,
+        (true, true) => 240.0,
+        (true, false) => 200.0,
         (false, _) => 168.0,
     };
     let place = Rect::from_center_size(rect.center(), vec2(width, height));
@@ -55,13 +55,7 @@ pub(super) fn show(ui: &mut Ui, rect: Rect, scene: ViewContext<'_>, out: &mut Ve
             {
                 out.push(Action::OpenDialog(Dialog::Add));
             }
-            if !has_requests && !has_nearby {
-                ui.add_space(8.0);
-                let why = tr.tr("talk-why-nobody");
-                if button(ui, ButtonKind::Secondary, None, &why, Some(232.0)).clicked() {
-                    out.push(Action::Navigate(Page::Network));
-                }
-            }
+
             if no_code {
                 ui.add_space(8.0);
                 let code = tr.tr("settings-recovery");

@@ -1,6 +1,6 @@
 //! Search within one conversation.
 
-use eframe::egui::{Event, Id, Key as Press, Rect, Stroke, Ui, vec2};
+use eframe::egui::{Id, Key as Press, Rect, Stroke, Ui, vec2};
 use tortalk_node::control::protocol::TimelineItem;
 
 use super::ChatContext;
@@ -10,6 +10,7 @@ use crate::design::theme::{self, Typography};
 use crate::design::widgets::{Anchor, Field, icon_button, line_label, select_all};
 use crate::state::{Action, Search};
 use crate::tr;
+use crate::window::keyboard::{self, TypingTarget};
 
 /// Height of the search bar.
 pub(super) const HEIGHT: f32 = 56.0;
@@ -80,7 +81,7 @@ pub(super) fn show(
     let name = tr.tr("talk-search");
     let edge = if rect.width() < 560.0 { 12.0 } else { 24.0 };
     let place = side.between(rect, edge, rect.width() - 136.0).shrink2(vec2(0.0, 8.0));
-    resume_typing(ui, talk, memory);
+    keyboard::route_typing(ui, talk.scene.state, memory.last_focused, TypingTarget::Search);
     let field = Field::new(&mut text, &name).icon(Icon::Search).end_space(88.0).show_in(ui, place);
     if std::mem::take(&mut memory.focus) {
         field.request_focus();
@@ -147,24 +148,5 @@ pub(super) fn show(
     let closes = icon_button(ui, side.end(rect, 26.0), Icon::X, &tr.tr("talk-search-close"));
     if closes.clicked() {
         memory.close(talk, out);
-    }
-}
-
-/// Gives the focus back if the user types on after a click among the results. The composer would
-/// take the text otherwise, and Enter would send it.
-fn resume_typing(ui: &Ui, talk: &ChatContext<'_>, memory: &FindBarState) {
-    let is_idle = talk.is_keyboard_free(ui);
-    // Space activates the focused button instead.
-    let takes_space = ui.memory(|all| all.focused().is_none());
-    let writes = |event: &Event| match event {
-        Event::Text(text) => text != " " || takes_space,
-        Event::Key { key: Press::Backspace, pressed: true, .. } | Event::Paste(_) => true,
-        _ => false,
-    };
-    if let Some(field) = memory.last_focused
-        && is_idle
-        && ui.input(|input| input.events.iter().any(writes))
-    {
-        ui.memory_mut(|all| all.request_focus(field));
     }
 }

@@ -8,12 +8,13 @@ use crate::design::icons::{Icon, icon};
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{
     self, Anchor, AvatarSeed, MenuIcon, avatar, click_area, icon_button, line_label, menu_row,
-    menu_separator, online_dot, tooltip,
+    online_dot, tooltip,
 };
 use crate::state::{Action, Dialog, Page};
 use crate::tr;
-use crate::window::conversation::{delete_rows, duration, mark_read_row, organize_rows};
-use crate::window::presence;
+use crate::window::chat_view;
+use crate::window::commands::Command;
+use crate::window::conversation::{duration, menu_rows};
 use crate::window::safety::SafetyIndicator;
 
 /// The space between a name and its digits.
@@ -100,7 +101,7 @@ pub(super) fn show(
         }
         tooltip(badge, &means);
     }
-    let (status, ink) = presence::line(t, scene, person);
+    let (status, ink) = chat_view::status(t, scene, talk.who);
     let row = side
         .between(rect, from, from + room)
         .with_min_y(rect.center().y + 1.0)
@@ -108,7 +109,7 @@ pub(super) fn show(
     let taken = timer(ui, row, talk, out);
     let web =
         if person.chat.is_web { format!("{} · ", tr.tr("contact-web")) } else { String::new() };
-    let line = line_label(
+    line_label(
         ui,
         side.start(row, taken),
         Anchor::Start,
@@ -117,15 +118,6 @@ pub(super) fn show(
         &(web + &status),
         room - taken,
     );
-    if presence::key_warning(t, scene, person).is_some() {
-        let name = tr!(tr, "talk-is-it", name = talk.short_name);
-        let verify = click_area(ui, line.rect, "key warning", &name);
-        widgets::focus_ring(ui, &verify, line.rect, 4);
-        // This area hides the label's own tooltip, and the line is often cut off.
-        if tooltip(verify, &status).on_hover_cursor(CursorIcon::PointingHand).clicked() {
-            out.push(Action::OpenDialog(Dialog::Verify(person.id.clone())));
-        }
-    }
 }
 
 /// Renders the name, and the digits that tell it from a similar one. Only the name is truncated,
@@ -165,7 +157,7 @@ fn timer(ui: &Ui, row: Rect, talk: &ChatContext<'_>, out: &mut Vec<Action>) -> f
     width + 12.0
 }
 
-/// Renders the menu of actions for the conversation and the contact.
+/// Renders the menu of actions for the conversation.
 fn menu(
     ui: &Ui,
     from: Rect,
@@ -173,58 +165,15 @@ fn menu(
     memory: &mut ChatViewState,
     out: &mut Vec<Action>,
 ) {
-    let (tr, who) = (talk.scene.words, || talk.who.clone());
-    let muted = talk.scene.state.notes.is_muted(talk.who);
-    let is_it = tr!(tr, "talk-is-it", name = talk.short_name);
-    let mut search = false;
-    let (before, is_contact) = (out.len(), !talk.who.is_note_to_self());
-    let mut chosen = None;
+    let (mut search, mut chosen) = (false, None);
     let close = widgets::menu(ui, "talk menu", from, |ui| {
-        let mut row = |ui: &mut Ui, lead, words: &str, action| {
-            let clicked = menu_row(ui, lead, words, "", false).clicked();
-            out.extend(clicked.then_some(action));
-        };
-        let ask = Action::OpenDialog;
-        if is_contact {
-            let details = tr.tr("contact-title");
-            row(
-                ui,
-                MenuIcon::Icon(Icon::UserRound),
-                &details,
-                Action::Navigate(Page::Contact(who())),
-            );
-            row(ui, MenuIcon::Icon(Icon::BadgeCheck), &is_it, ask(Dialog::Verify(who())));
-            row(
-                ui,
-                MenuIcon::Icon(Icon::Pencil),
-                &tr.tr("talk-rename"),
-                ask(Dialog::Rename(who())),
-            );
-            let bell = if muted { Icon::Bell } else { Icon::BellOff };
-            let id = if muted { "talk-unmute" } else { "talk-mute" };
-            row(ui, MenuIcon::Icon(bell), &tr.tr(id), Action::Mute(who(), !muted));
-        }
-        let read = is_contact.then(|| mark_read_row(ui, talk.person, tr)).flatten();
-        let words = tr.tr("talk-search");
-        search = menu_row(ui, MenuIcon::Icon(Icon::Search), &words, "Ctrl F", false).clicked();
-        menu_separator(ui);
-        let organize = organize_rows(ui, talk.person, tr);
-        menu_separator(ui);
-        chosen = delete_rows(ui, talk.person, tr).or(organize).or(read);
-        if !is_contact {
-            return;
-        }
-        if talk.scene.state.is_blocked_by_user(talk.person) {
-            let words = tr.tr("talk-unblock");
-            row(ui, MenuIcon::Icon(Icon::Ban), &words, Action::Unblock(who()));
-        } else if !talk.person.is_blocked() {
-            row(ui, MenuIcon::Danger(Icon::Ban), &tr.tr("talk-block"), ask(Dialog::Block(who())));
-        }
-        let remove = tr.tr("talk-remove");
-        row(ui, MenuIcon::Danger(Icon::UserRoundMinus), &remove, ask(Dialog::Remove(who())));
+        let label = talk.scene.words.tr("talk-search");
+        search = menu_row(ui, MenuIcon::Icon(Icon::Search), &label, &Command::Find.keys(), false)
+            .clicked();
+        chosen = menu_rows(ui, talk.person, talk.scene);
     });
+    memory.menu = !(close || search || chosen.is_some());
     out.extend(chosen);
-    memory.menu = !(close || search || out.len() > before);
     if search {
         memory.find.start();
     }

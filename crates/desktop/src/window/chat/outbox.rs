@@ -355,19 +355,15 @@ fn route_warning(talk: &ChatContext<'_>, outbox: &Outbox) -> Option<String> {
     if limits.linked || outbox.items.iter().all(is_inline) {
         return None;
     }
-    let warning = match limits.relay_bytes {
-        None => return Some(tr!(words, "files-limit-unknown", name = name)),
-        Some(0) => {
-            let limit = file_text::size(words, limits.inline_bytes);
-            tr!(words, "files-limit-none", name = name, limit = &limit)
-        }
-        Some(limit) if outbox.items.iter().any(|item| item.size > limit) => {
-            tr!(words, "files-limit-over", name = name, limit = &file_text::size(words, limit))
-        }
-        Some(_) => return None,
-    };
-    Some(match file_text::advice::for_connection(talk.scene, talk.who, name) {
-        Some(advice) => format!("{warning}\n{advice}"),
-        None => warning,
-    })
+    // A file that does wait says why, and what would help.
+    match limits.relay_bytes {
+        None | Some(0) => Some(tr!(words, "files-may-wait", name = name)),
+        Some(limit) if outbox.items.iter().any(|item| item.size > limit) => Some(tr!(
+            words,
+            "files-limit-over",
+            name = name,
+            limit = &file_text::size(words, limit)
+        )),
+        Some(_) => None,
+    }
 }

@@ -1,6 +1,6 @@
 //! The composer's buttons for files and voice, and the bar that replaces it during a recording.
 
-use eframe::egui::{Key, Modifiers, Rect, Ui, pos2, vec2};
+use eframe::egui::{Rect, Ui, pos2, vec2};
 
 use super::ChatContext;
 use super::attachment::{paint_bars, plain_button, round_button};
@@ -11,6 +11,7 @@ use crate::design::widgets::{Anchor, focus_by_default, icon_button, line_label};
 use crate::state::Action;
 use crate::state::files::{FileAction, FileCommand, Recording, RecordingEnd, VoiceAction};
 use crate::tr;
+use crate::window::commands::Command;
 use crate::window::file_text::clock;
 
 /// The distance between the composer's buttons.
@@ -43,8 +44,7 @@ pub(super) fn buttons(ui: &Ui, field: Rect, talk: &ChatContext<'_>, out: &mut Ve
     {
         out.push(talk.file_action(FileAction::Voice(VoiceAction::Record)));
     }
-    let shortcut = talk.scene.state.dialog.is_none()
-        && ui.input_mut(|input| input.consume_key(Modifiers::COMMAND, Key::O));
+    let shortcut = Command::Attach.take(ui, talk.scene.state);
     if icon_button(ui, center(1.0), Icon::Paperclip, &words.tr("files-attach")).clicked()
         || shortcut
     {

@@ -1,8 +1,6 @@
 //! Scrolling in a conversation: wheel, keys, scroll bar and the jump buttons.
 
-use eframe::egui::{
-    CursorIcon, Key as Press, Modifiers, Pos2, Rect, Sense, Ui, lerp, pos2, remap_clamp, vec2,
-};
+use eframe::egui::{CursorIcon, Pos2, Rect, Sense, Ui, lerp, pos2, remap_clamp, vec2};
 
 use super::ChatContext;
 use super::list::{BubbleKey, MessageList};
@@ -14,6 +12,7 @@ use crate::design::widgets::{badge, click_area, focus_ring, hover, mix, tooltip}
 use crate::design::{LayoutDirection, theme};
 use crate::state::Action;
 use crate::tr;
+use crate::window::commands::Command;
 
 /// Returns the requested scroll distance. Positive moves towards older messages.
 pub(super) fn requested_delta(ui: &Ui, rect: Rect, talk: &ChatContext<'_>) -> f32 {
@@ -21,10 +20,8 @@ pub(super) fn requested_delta(ui: &Ui, rect: Rect, talk: &ChatContext<'_>) -> f3
         return 0.0;
     }
     let page = rect.height() * 0.9;
-    let keys = ui.input_mut(|input| {
-        let up = input.count_and_consume_key(Modifiers::NONE, Press::PageUp) as f32;
-        up - input.count_and_consume_key(Modifiers::NONE, Press::PageDown) as f32
-    });
+    let presses = |command: Command| command.take_all(ui, talk.scene.state).len() as f32;
+    let keys = presses(Command::PageUp) - presses(Command::PageDown);
     let wheel = if ui.rect_contains_pointer(rect) {
         ui.input_mut(|input| std::mem::take(&mut input.smooth_scroll_delta.y))
     } else {

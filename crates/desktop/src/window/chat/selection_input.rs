@@ -3,10 +3,7 @@
 use std::sync::Arc;
 
 use eframe::egui::text_edit::TextEditState;
-use eframe::egui::{
-    CursorIcon, Event, Galley, ImeEvent, Key as Press, Modifiers, OutputCommand, Pos2, Rect,
-    Response, Ui,
-};
+use eframe::egui::{CursorIcon, Event, Galley, ImeEvent, OutputCommand, Pos2, Rect, Response, Ui};
 
 use super::ChatContext;
 use super::list::{BubbleKey, ChatEntry, MessageList};
@@ -15,7 +12,7 @@ use super::view_state::MessageViewState;
 use crate::design::text::hit_test;
 use crate::i18n::time_format;
 use crate::state::{Action, PlatformCommand};
-use crate::window::form::escape_pressed;
+use crate::window::commands::Command;
 
 /// A visible message text.
 pub(super) struct VisibleText {
@@ -105,7 +102,7 @@ fn keys(
     let is_in_popup = layer.is_some_and(|layer| layer != ui.layer_id());
     let free = field.is_none()
         || !is_in_popup && talk.draft().is_empty() && talk.scene.state.search.query.is_empty();
-    if free && ui.input_mut(|input| input.consume_key(Modifiers::COMMAND, Press::A)) {
+    if free && Command::SelectAll.take(ui, talk.scene.state) {
         memory.selection = Selection::all(list);
         ui.ctx().request_repaint();
     }
@@ -116,7 +113,7 @@ fn keys(
         memory.selection = None;
     }
     let marked = memory.selection.filter(|marked| !marked.is_empty());
-    if marked.is_some() && memory.menu.is_none() && escape_pressed(ui, talk.scene.state) {
+    if marked.is_some() && memory.menu.is_none() && Command::Cancel.take(ui, talk.scene.state) {
         memory.selection = None;
     }
     let own =

@@ -326,7 +326,7 @@ fn prefetch(
 ) {
     let (Some(first), Some(last)) = (view.spots.front(), view.spots.back()) else { return };
     // After a failed page, retry only when the user scrolls.
-    let troubled = talk.notice().is_some() && !memory.moved;
+    let troubled = talk.error().is_some() && !memory.moved;
     let more = |toward| Action::LoadPage(talk.who.clone(), toward);
     if thread.older == LoadState::MayHaveMore && first.index < PREFETCH_MARGIN && !troubled {
         out.push(more(PageDirection::Older));

@@ -48,11 +48,7 @@ pub(in crate::window) fn for_transfer(
 }
 
 /// Says what prevents or would open a direct link. `None` if a link is offered, pending or up.
-pub(in crate::window) fn for_connection(
-    scene: ViewContext<'_>,
-    who: &PersonId,
-    name: &str,
-) -> Option<String> {
+fn for_connection(scene: ViewContext<'_>, who: &PersonId, name: &str) -> Option<String> {
     let words = scene.words;
     if scene.state.is_invisible() {
         return Some(words.tr("files-advice-invisible").into_owned());

@@ -465,7 +465,7 @@ fn invite_form(
             tr!(scene.words, "people-add-found-added", name = name)
         }
         InviteOwner::Contact(name) => tr!(scene.words, "people-add-found-friend", name = name),
-        InviteOwner::Revoked(name) => tr!(scene.words, "talk-given-up", name = name),
+        InviteOwner::Revoked(name) => tr!(scene.words, "view-key-revoked", name = name),
         InviteOwner::Blocked => tr("people-add-found-blocked").into_owned(),
         InviteOwner::Stranger if found.near_only => tr("people-add-found-near").into_owned(),
         InviteOwner::Stranger if !found.has_relay && found.expires_at.is_some() => {

@@ -55,7 +55,7 @@ fn describe_content<'a>(
             (tr!(scene.words, "people-dropped-friend", name = name), None)
         }
         InviteOwner::Blocked => (tr("people-dropped-blocked"), None),
-        InviteOwner::Revoked(_) => (tr("talk-revoked"), None),
+        InviteOwner::Revoked(_) => (tr("view-revoked"), None),
         InviteOwner::Me => (tr("people-dropped-mine"), None),
     }
 }

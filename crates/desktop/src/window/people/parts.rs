@@ -1,8 +1,7 @@
 //! Widgets shared by these views.
 
 use eframe::egui::{
-    Align, CornerRadius, Layout, Rect, Role, ScrollArea, Sense, Stroke, StrokeKind, Ui, UiBuilder,
-    WidgetInfo, epaint::RectShape, pos2, vec2,
+    Align, Layout, Rect, Role, ScrollArea, Sense, Stroke, Ui, UiBuilder, WidgetInfo, pos2, vec2,
 };
 
 use crate::design::{
@@ -120,37 +119,6 @@ pub(in crate::window) fn icon_list(ui: &mut Ui, all: &[(Icon, String)]) {
         icon(ui, side.at(rect, 8.0, 16.0), 16.0, *glyph, t.soft);
         let x = side.start(rect, 32.0).x - if side.is_rtl() { said.size().x } else { 0.0 };
         paint(ui, pos2(x, rect.top() + 6.0), said);
-    }
-}
-
-/// Renders an amber or red warning box. `face` paints the 36 px leading element, centred on the
-/// position that it receives.
-pub(super) fn warning(
-    ui: &mut Ui,
-    grave: bool,
-    title: &str,
-    text: &str,
-    face: impl FnOnce(&Ui, eframe::egui::Pos2),
-) {
-    let t = theme::of(ui);
-    let tone = if grave { t.bad } else { t.warn };
-    let (width, before) = (ui.available_width(), 64.0);
-    let room = (width - before - 16.0).max(0.0);
-    let title_said = galley(ui, Typography::Strong, t.text, title, room, usize::MAX);
-    let said = galley(ui, Typography::Body, t.text, text, room, usize::MAX);
-    let height = (title_said.size().y + 4.0 + said.size().y + 28.0).max(64.0);
-    let (rect, response) = ui.allocate_exact_size(vec2(width, height), Sense::hover());
-    response.widget_info(|| WidgetInfo::labeled(Role::Alert, true, format!("{title}. {text}")));
-    let edge = Stroke::new(1.0, mix(t.page, tone, 0.4));
-    let fill = mix(t.page, tone, 0.08);
-    let corner = CornerRadius::same(12);
-    ui.painter().add(RectShape::new(rect, corner, fill, edge, StrokeKind::Inside));
-    let side = LayoutDirection::of(ui);
-    face(ui, side.at(rect, 34.0, 34.0));
-    let mut top = rect.top() + 14.0;
-    for said in [title_said, said] {
-        let x = side.start(rect, before).x - if side.is_rtl() { said.size().x } else { 0.0 };
-        top += paint(ui, pos2(x, top), said).height() + 4.0;
     }
 }
 

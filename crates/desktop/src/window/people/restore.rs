@@ -16,7 +16,8 @@ use crate::state::{
 };
 use crate::window::ViewContext;
 use crate::window::backup::{self, FileInput};
-use crate::window::form::{FieldSequence, escape_pressed, keep_focus, reveal_button};
+use crate::window::commands::Command;
+use crate::window::form::{FieldSequence, keep_focus, reveal_button};
 
 /// The input of the form.
 #[derive(Default)]
@@ -61,7 +62,7 @@ pub(super) fn show(
     if scene.state.backup.is_running() {
         return backup::progress(ui, scene, out);
     }
-    if escape_pressed(ui, scene.state) {
+    if Command::Cancel.take(ui, scene.state) {
         out.push(Action::Backup(BackupAction::Reset));
     }
     if let (BackupStatus::Unreviewed(unsent), Some(_)) = (&scene.state.backup.status, &form.job) {

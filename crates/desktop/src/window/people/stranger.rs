@@ -5,7 +5,7 @@ use eframe::egui::{Rect, Role, Sense, Ui, WidgetInfo, vec2};
 use tortalk_node::control::protocol::RequestedLine;
 
 use super::contact::confirm_dialog;
-use super::parts::{buttons, column, digits, header, inline_notice, paragraph, warning};
+use super::parts::{buttons, column, digits, header, inline_notice, paragraph};
 use crate::design::{
     LayoutDirection,
     icons::{Icon, icon},
@@ -18,6 +18,7 @@ use crate::i18n::time_format;
 use crate::state::{Action, Dialog, NoticeScope, Person, PersonId};
 use crate::tr;
 use crate::window::ViewContext;
+use crate::window::chat_view;
 
 const WIDTH: f32 = 420.0;
 /// Maximum size of the greeting in a contact request.
@@ -95,7 +96,7 @@ pub(super) fn hello(
         };
         paragraph(ui, Typography::Title, false, &title, 4.0);
         number(ui, who, scene);
-        let careful = namesake_warning(ui, who, scene);
+        let careful = chat_view::notice_cards(ui, who, scene, out);
         if near.wants_contact {
             accept(ui, who, careful, scene, out);
         } else {
@@ -164,7 +165,7 @@ fn request_details(
         &time_format::full(scene.words, asks.stored_at, scene.now),
         16.0,
     );
-    let careful = namesake_warning(ui, who, scene);
+    let careful = chat_view::notice_cards(ui, who, scene, out);
     problem(ui, scene);
     let (accept, ignore, block) =
         (tr("people-request-accept"), tr("people-request-ignore"), tr("people-request-block"));
@@ -278,46 +279,6 @@ fn bubble(ui: &mut Ui, text: &str) {
     ui.painter().rect_filled(rect, R_CARD, t.incoming);
     paint(ui, rect.min + vec2(16.0, 12.0), said);
     ui.add_space(8.0);
-}
-
-/// Warns explicitly if the stranger uses a contact's name. An identity is its key, so a contact who
-/// lost their device also comes back looking like this.
-fn namesake_warning(ui: &mut Ui, who: &PersonId, scene: ViewContext<'_>) -> bool {
-    let namesakes = scene.state.namesakes(who);
-    let succeeds_removed = scene.state.succeeds_removed_contact(who);
-    if succeeds_removed {
-        let name = scene.state.name_of(who);
-        let title = tr!(scene.words, "people-namesake-revoked", name = name);
-        let text = tr!(scene.words, "people-namesake-revoked-text", name = name);
-        warning(ui, false, &title, &text, |ui, at| {
-            icon(ui, at, 24.0, Icon::TriangleAlert, theme::of(ui).warn);
-        });
-        ui.add_space(24.0);
-    }
-    for known in &namesakes {
-        contact_warning(ui, known, scene);
-    }
-    succeeds_removed || !namesakes.is_empty()
-}
-
-fn contact_warning(ui: &mut Ui, known: &Person, scene: ViewContext<'_>) {
-    let is_revoked = scene.state.is_revoked(known);
-    let title = if is_revoked {
-        tr!(scene.words, "people-namesake-revoked", name = &known.name)
-    } else {
-        tr!(scene.words, "people-namesake", name = &known.name)
-    };
-    let text = if is_revoked {
-        tr!(scene.words, "people-namesake-revoked-text", name = &known.name)
-    } else if known.verified {
-        tr!(scene.words, "people-namesake-verified", name = &known.name)
-    } else {
-        tr!(scene.words, "people-namesake-text", name = &known.name)
-    };
-    warning(ui, known.verified, &title, &text, |ui, at| {
-        avatar(ui, at, 36.0, &AvatarSeed { key: known.id.as_str().as_bytes(), name: &known.name });
-    });
-    ui.add_space(24.0);
 }
 
 fn unavailable(ui: &mut Ui, title: &str, text: &str, scene: ViewContext<'_>) {

@@ -15,7 +15,6 @@ use crate::state::{
     Action, BackendEvent, Dialog, Effect, Notice, NoticeScope, Page, PersonId, PlatformCommand,
     ProfileStage, RequestTag, Secret, State,
 };
-use crate::tr;
 use crate::window::accessibility::*;
 
 mod reconnect;
@@ -336,7 +335,8 @@ fn with_invite_of_contact() -> State {
 fn the_invite_of_a_revoked_key_is_not_said_to_be_blocked() {
     let (mut state, who) = (with_invite_of_contact(), PersonId::new(INVITED));
     state.people.get_mut(&who).expect("the contact").blocked = true;
-    state.contact_notices.insert(who, crate::state::ContactNotice::Revoked);
+    let event = NodeEvent::ContactRevoked { identity: INVITED.into(), name: "Bob".into() };
+    state.handle_event(BackendEvent::Node(EventLine { at: 0, event }));
     let mut window = window(state, "en", USUAL);
     window.run();
     assert!(
@@ -588,17 +588,13 @@ fn mismatched_numbers_clear_verification_and_show_advice() {
 }
 
 #[test]
-fn a_stranger_is_quoted_and_a_namesake_is_flagged() {
+fn a_request_shows_its_digits_and_can_be_ignored() {
     let mut window = window(on(Page::Request(stranger())), "en", USUAL);
     window.run();
     assert!(shows_text(&window, "5742 a9e5"));
-    let title = tr!(window.state().words, "people-namesake", name = "Bob");
-    assert!(shows_text(&window, &title));
+
     click(&mut window, "Ignore");
     assert_eq!(window.state().actions, [Action::Ignore(stranger())]);
-    window.state_mut().state.requests = vec![request_from("Eve")];
-    window.run();
-    assert!(!shows_text(&window, &title));
 }
 
 #[test]

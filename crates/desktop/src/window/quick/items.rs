@@ -7,6 +7,7 @@ use crate::design::widgets::{AvatarSeed, MenuIcon};
 use crate::state::{Action, Dialog, Page, PersonId, PlatformCommand};
 use crate::tr;
 use crate::window::ViewContext;
+use crate::window::commands::Command;
 use crate::window::matching::{MatchQuality, fold, match_quality};
 use crate::window::names::NameIndex;
 use crate::window::settings::SettingId;
@@ -25,7 +26,7 @@ pub(super) struct PaletteItem {
     /// Additional search keywords.
     keywords: String,
     /// The keyboard shortcut.
-    pub(super) shortcut: &'static str,
+    pub(super) shortcut: Option<Command>,
     /// The key under which its uses are counted.
     pub(super) key: String,
     /// The command to run.
@@ -124,7 +125,7 @@ fn person_item(names: &NameIndex, id: &PersonId, name: &str, page: Page) -> Pale
         lead: Lead::Avatar(id.clone(), name.to_owned()),
         label: digits.map_or_else(|| name.to_owned(), |digits| format!("{name} {digits}")),
         keywords: String::new(),
-        shortcut: "",
+        shortcut: None,
         key: id.as_str().to_owned(),
         command: PaletteCommand::Action(Action::Navigate(page)),
     }
@@ -143,32 +144,47 @@ fn actions(scene: ViewContext<'_>) -> Vec<PaletteItem> {
     let off = matches!(state.safety_status(), SafetySummary::Off | SafetySummary::TurningOff);
     let safety = if off { "side-palette-safety-on" } else { "side-palette-safety-off" };
     let mut all = vec![
-        thing(Icon::UserRoundPlus, "side-add", "Ctrl N", Action::OpenDialog(Dialog::Add)),
-        thing(Icon::Shield, safety, "", Action::Safety(off)),
-        thing(Icon::Shield, "side-safety", "", Action::Navigate(Page::Safety)),
-        thing(Icon::Wifi, "side-why-nobody", "", Action::Navigate(Page::Network)),
-        thing(Icon::Settings, "settings", "Ctrl ,", Action::Navigate(Page::Settings)),
-        thing(Icon::Keyboard, "side-keys", "Ctrl /", Action::OpenDialog(Dialog::Shortcuts)),
+        thing(
+            Icon::UserRoundPlus,
+            "side-add",
+            Some(Command::AddContact),
+            Action::OpenDialog(Dialog::Add),
+        ),
+        thing(Icon::Shield, safety, None, Action::Safety(off)),
+        thing(Icon::Shield, "side-safety", None, Action::Navigate(Page::Safety)),
+        thing(Icon::Wifi, "side-why-nobody", None, Action::Navigate(Page::Network)),
+        thing(
+            Icon::Settings,
+            "settings",
+            Some(Command::Settings),
+            Action::Navigate(Page::Settings),
+        ),
+        thing(
+            Icon::Keyboard,
+            "side-keys",
+            Some(Command::Shortcuts),
+            Action::OpenDialog(Dialog::Shortcuts),
+        ),
         thing(
             Icon::NotebookPen,
             NOTES_ID,
-            "",
+            None,
             Action::Navigate(Page::Chat(PersonId::note_to_self())),
         ),
     ];
     if !state.me.invite.is_empty() {
         let copy = Action::Platform(PlatformCommand::Copy(state.me.invite.clone()));
-        all.push(thing(Icon::Copy, "side-palette-copy-invite", "", copy));
+        all.push(thing(Icon::Copy, "side-palette-copy-invite", None, copy));
     }
     if state.can_lock() {
-        all.push(thing(Icon::Lock, "settings-lock-now", "Ctrl L", Action::Lock));
+        all.push(thing(Icon::Lock, "settings-lock-now", Some(Command::Lock), Action::Lock));
     }
     if let Some(who) = state.open_chat().filter(|who| state.people.contains_key(*who)) {
         let name = state.name_of(who);
         let muted = state.notes.is_muted(who);
         let about = |icon, id: &str, words, action| PaletteItem {
             label: words,
-            ..thing(icon, id, "", action)
+            ..thing(icon, id, None, action)
         };
         let really = tr!(scene.words, "side-really", name = name);
         all.push(about(
@@ -189,11 +205,16 @@ fn actions(scene: ViewContext<'_>) -> Vec<PaletteItem> {
         let words = format!("{}: {name}", scene.words.tr(id));
         all.push(about(icon, id, words, Action::Mute(who.clone(), !muted)));
     }
-    all.push(thing(Icon::HeartHandshake, "settings-credits", "", Action::Navigate(Page::Credits)));
+    all.push(thing(
+        Icon::HeartHandshake,
+        "settings-credits",
+        None,
+        Action::Navigate(Page::Credits),
+    ));
     all.push(thing(
         Icon::LogOut,
         "side-palette-quit",
-        "Ctrl Q",
+        Some(Command::Quit),
         Action::Platform(PlatformCommand::Quit),
     ));
     all
@@ -204,7 +225,7 @@ fn setting(scene: ViewContext<'_>, part: SettingId) -> PaletteItem {
         lead: Lead::Icon(Icon::SlidersHorizontal),
         label: scene.words.tr(part.title()).into_owned(),
         keywords: part.keywords().map(|id| scene.words.tr(id).into_owned()).unwrap_or_default(),
-        shortcut: "",
+        shortcut: None,
         key: part.title().to_owned(),
         command: PaletteCommand::OpenSetting(part),
     }

@@ -1,6 +1,6 @@
 //! The command palette (Ctrl K): finds any known person or command from a few letters.
 
-use eframe::egui::{Align, Align2, Key, Modal, Modifiers, ScrollArea, Sense, Ui, UiBuilder, vec2};
+use eframe::egui::{Align, Align2, Modal, ScrollArea, Sense, Ui, UiBuilder, vec2};
 
 use super::items::{PaletteCommand, PaletteItem, matching_items};
 use crate::design::LayoutDirection;
@@ -8,6 +8,7 @@ use crate::design::icons::Icon;
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{self, Anchor, Field, menu_row};
 use crate::state::Action;
+use crate::window::commands::Command;
 use crate::window::{ViewContext, settings};
 
 /// The palette's state while it is open.
@@ -29,9 +30,9 @@ pub(super) fn show(
     out: &mut Vec<Action>,
 ) {
     let fresh = !std::mem::replace(&mut memory.open, true);
-    let pressed = |key| ui.input_mut(|input| input.consume_key(Modifiers::NONE, key));
-    let step = isize::from(pressed(Key::ArrowDown)) - isize::from(pressed(Key::ArrowUp));
-    let enter = pressed(Key::Enter);
+    let pressed = |command: Command| command.take(ui, scene.state);
+    let step = isize::from(pressed(Command::NextRow)) - isize::from(pressed(Command::PreviousRow));
+    let enter = pressed(Command::RunRow);
 
     let window = ui.ctx().content_rect();
     let width = 520.0_f32.min(window.width() - 32.0);
@@ -83,7 +84,13 @@ fn rows(
     let width = ui.available_width();
     ui.with_layout(LayoutDirection::of(ui).column(), |ui| {
         for (at, thing) in things.iter().enumerate() {
-            let row = menu_row(ui, thing.lead(), &thing.label, thing.shortcut, at == picked);
+            let row = menu_row(
+                ui,
+                thing.lead(),
+                &thing.label,
+                &thing.shortcut.map(Command::keys).unwrap_or_default(),
+                at == picked,
+            );
             if at == picked && moved {
                 row.scroll_to_me(None::<Align>);
             }

@@ -7,28 +7,17 @@ use crate::design::theme::{self, Typography};
 use crate::design::widgets::{self, Anchor};
 use crate::state::Action;
 use crate::window::ViewContext;
+use crate::window::commands::{BINDINGS, WIDGET_KEYS};
 
-/// Each shortcut and the message id of its description.
-const SHORTCUTS: &[(&str, &str)] = &[
-    ("Ctrl K", "side-keys-find"),
-    ("Ctrl N", "side-add"),
-    ("Ctrl ,", "settings"),
-    ("Ctrl F", "side-keys-search"),
-    ("Ctrl E", "talk-emoji"),
-    ("Ctrl O", "files-attach"),
-    ("Ctrl L", "settings-lock-now"),
-    ("Ctrl W", "side-keys-close-window"),
-    ("Ctrl Q", "side-palette-quit"),
-    ("Alt ↑  Alt ↓", "side-keys-next"),
-    ("Ctrl 1 – 9", "side-keys-first"),
-    ("Enter", "side-keys-send"),
-    ("Shift Enter", "side-keys-line"),
-    ("↑", "side-keys-again"),
-    ("Tab  Shift Tab", "side-keys-through"),
-    ("Esc", "side-keys-close"),
-    ("Ctrl +  Ctrl −  Ctrl 0", "side-keys-size"),
-    ("Ctrl /", "side-keys-this"),
-];
+/// Returns the keys of each line, and the message id of its description.
+fn lines() -> impl Iterator<Item = (String, &'static str)> {
+    let groups = BINDINGS.chunk_by(|one, next| one.description == next.description);
+    let commands = groups.filter_map(|group| {
+        let keys: Vec<_> = group.iter().map(|binding| binding.command.keys()).collect();
+        Some((keys.join("  "), group[0].description?))
+    });
+    commands.chain(WIDGET_KEYS.map(|(keys, description)| (keys.to_owned(), description)))
+}
 
 pub(super) fn show(ui: &Ui, scene: ViewContext<'_>, out: &mut Vec<Action>) {
     let t = theme::of(ui);
@@ -36,8 +25,8 @@ pub(super) fn show(ui: &Ui, scene: ViewContext<'_>, out: &mut Vec<Action>) {
     let close = widgets::dialog(ui, &title, 464.0, |ui| {
         widgets::dialog_title(ui, &title, 12.0);
         let side = LayoutDirection::of(ui);
-        for (keys, does) in SHORTCUTS {
-            let (keys, does) = (widgets::shortcut_label(keys), scene.words.tr(does));
+        for (keys, does) in lines() {
+            let (keys, does) = (widgets::shortcut_label(&keys), scene.words.tr(does));
             let width = ui.available_width();
             let room = width - 148.0;
             let height =

@@ -17,7 +17,8 @@ use crate::state::{
 };
 use crate::tr;
 use crate::window::backup::{self, FileInput};
-use crate::window::form::{Confirmation, FieldSequence, escape_pressed, keep_focus, reveal_button};
+use crate::window::commands::Command;
+use crate::window::form::{Confirmation, FieldSequence, keep_focus, reveal_button};
 
 /// The form while it is open.
 #[derive(Default)]
@@ -61,7 +62,7 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
         }
         BackupStatus::Idle | BackupStatus::Failed(_) | BackupStatus::Unreviewed(_) => {
             match desk.memory.backup.take() {
-                Some(_) if escape_pressed(ui, scene.state) => {
+                Some(_) if Command::Cancel.take(ui, scene.state) => {
                     desk.out.push(Action::Backup(BackupAction::Reset));
                 }
                 Some(mut form) => {

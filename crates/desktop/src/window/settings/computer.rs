@@ -3,7 +3,7 @@
 use eframe::egui::Ui;
 
 use super::controls::{button_row, choice_row, dropdown_row};
-use super::{SettingId, SettingsContext, backup, passphrase};
+use super::{SettingId, SettingsContext};
 use crate::design::theme::Typography;
 use crate::design::widgets::{group, switch_row};
 use crate::i18n::LANGUAGES;
@@ -27,10 +27,6 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
         desk.show_setting(ui, SettingId::Notifications, notifications);
         desk.show_setting(ui, SettingId::Autostart, autostart);
         desk.show_setting(ui, SettingId::Background, background);
-        desk.show_setting(ui, SettingId::Passphrase, passphrase::show);
-        passphrase::lock(ui, desk);
-        desk.show_setting(ui, SettingId::Backup, backup::show);
-        desk.show_setting(ui, SettingId::Restore, backup::restore_row);
     });
 }
 

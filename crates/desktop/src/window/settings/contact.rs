@@ -1,16 +1,16 @@
 //! The contact page: a contact's details, how messages reach them, and the available actions.
 
-use eframe::egui::{Sense, Ui, vec2};
-use tortalk_node::control::protocol::{ContactRelay, ProblemKind, Unreached};
+use eframe::egui::{Id, Sense, Ui, UiBuilder, vec2};
+use tortalk_node::control::protocol::{ContactRelay, RelayState, Severity, Unreached};
 
 use super::{SettingsContext, direct_link, page};
 use crate::design::LayoutDirection;
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{self, Anchor, AvatarSeed, group, row, row_button, switch_row};
 use crate::i18n::time_format;
-use crate::state::{Action, ContactNotice, Dialog, Page, Person, PlatformCommand};
+use crate::state::{Action, Dialog, Page, Person, PlatformCommand};
 use crate::tr;
-use crate::window::{ViewContext, people, presence};
+use crate::window::{ViewContext, chat_view, people, relay_status};
 
 pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, person: &Person) {
     let scene = desk.scene;
@@ -46,11 +46,7 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, person: &Per
             Action::OpenDialog(Dialog::Verify(who())),
         );
     });
-    if let Some(ContactNotice::NameTaken(wanted)) = scene.state.contact_notices.get(&person.id) {
-        let text = tr!(scene.words, "talk-other-name", wanted = wanted, name = &person.name);
-        widgets::label(ui, Typography::Body, theme::of(ui).soft, &text);
-        ui.add_space(24.0);
-    }
+    chat_view::notice_cards(ui, &person.id, scene, desk.out);
     let mut muted = scene.state.notes.is_muted(&person.id);
     let mut toggled = false;
     group(ui, "", |ui| toggled = switch_row(ui, &tr("contact-mute"), "", &mut muted));
@@ -60,32 +56,34 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, person: &Per
     if relays.len() >= person.relays {
         group(ui, &tr("settings-relays"), |ui| {
             for relay in relays {
-                row(ui, &relay.address, &presence::describe(scene, relay), 0.0);
+                row(ui, &relay.address, &describe(scene, relay), 0.0);
                 let copy = PlatformCommand::Copy(relay_url(scene, relay));
                 button(ui, &tr("contact-copy-relay"), "", Action::Platform(copy));
             }
             if relays.is_empty() {
                 // In the other cases the heading says why no messages arrive.
-                let is_reachable = person.has_card
-                    && !person.is_blocked()
-                    && !scene.state.is_offline()
-                    && scene.state.problem_of(&person.id) != Some(ProblemKind::NotAccepted)
-                    && !presence::is_waiting_for_tor(scene, person);
+                let status = scene.state.view_of(&person.id).map(|view| view.status.severity);
+                let is_reachable =
+                    person.has_card && matches!(status, Some(Severity::Good | Severity::Neutral));
                 let means = is_reachable.then(|| tr("contact-no-relay-means"));
                 row(ui, &tr("contact-no-relay"), &means.unwrap_or_default(), 0.0);
             }
         });
     }
-    group(ui, "", |ui| {
-        let digits = tr!(scene.words, "people-digits", digits = &people::digits(&person.id));
-        let date = time_format::day(scene.words, person.added_at, scene.now);
-        row(ui, &digits, &tr!(scene.words, "contact-added", date = &date), 0.0);
-        if scene.state.is_blocked_by_user(person) {
-            button(ui, &tr("talk-unblock"), "", Action::Unblock(who()));
-        } else if !person.is_blocked() {
-            button(ui, &tr("side-block"), "", Action::OpenDialog(Dialog::Block(who())));
-        }
-        button(ui, &tr("talk-remove"), "", Action::OpenDialog(Dialog::Remove(who())));
+    // Sections above arrive later. With ids by position, they would take over the focus or a click.
+    let fixed_ids = UiBuilder::new().scope_id(Id::unique(("contact removal", &person.id)));
+    ui.scope_builder(fixed_ids, |ui| {
+        group(ui, "", |ui| {
+            let digits = tr!(scene.words, "people-digits", digits = &people::digits(&person.id));
+            let date = time_format::day(scene.words, person.added_at, scene.now);
+            row(ui, &digits, &tr!(scene.words, "contact-added", date = &date), 0.0);
+            if scene.state.is_blocked_by_user(person) {
+                button(ui, &tr("talk-unblock"), "", Action::Unblock(who()));
+            } else if !person.is_blocked() {
+                button(ui, &tr("side-block"), "", Action::OpenDialog(Dialog::Block(who())));
+            }
+            button(ui, &tr("talk-remove"), "", Action::OpenDialog(Dialog::Remove(who())));
+        });
     });
     desk.out.extend(clicked);
     if toggled {
@@ -99,7 +97,7 @@ fn heading(ui: &mut Ui, scene: ViewContext<'_>, person: &Person) {
     let (rect, _) = ui.allocate_exact_size(vec2(ui.available_width(), 96.0), Sense::hover());
     let face = AvatarSeed { key: person.id.as_str().as_bytes(), name: &person.name };
     widgets::avatar(ui, side.start(rect, 48.0), 64.0, &face);
-    let (status, ink) = presence::line(t, scene, person);
+    let (status, ink) = chat_view::status(t, scene, &person.id);
     for (y, ty, ink, text) in
         [(36.0, Typography::Title, t.text, &*person.name), (62.0, Typography::Small, ink, &*status)]
     {
@@ -117,4 +115,23 @@ fn relay_url(scene: ViewContext<'_>, relay: &ContactRelay) -> String {
     }
     let is_plain = relay.reason == Some(Unreached::NoTls) || address.contains(".onion:");
     format!("{}://{address}", if is_plain { "http" } else { "https" })
+}
+
+/// Describes the state of one of a contact's relays.
+fn describe(scene: ViewContext<'_>, relay: &ContactRelay) -> String {
+    match relay.state {
+        // The connection is closed when it is idle.
+        Some(RelayState::Up) => scene.words.tr("contact-relay-reached").into_owned(),
+        // The usual texts for these advise the relay's own user.
+        Some(RelayState::OtherKey) => scene.words.tr("view-relay-other-key").into_owned(),
+        Some(_) if relay.reason == Some(Unreached::PrivateAddress) => {
+            scene.words.tr("view-relay-private").into_owned()
+        }
+        Some(state) => {
+            // The advice for this reason is about an address that the user has typed.
+            let reason = relay.reason.filter(|reason| *reason != Unreached::NoTls);
+            relay_status::describe(scene, Some((state, reason))).0
+        }
+        None => scene.words.tr("contact-relay-untried").into_owned(),
+    }
 }

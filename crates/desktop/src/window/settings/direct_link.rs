@@ -26,11 +26,9 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, person: &Per
     group(ui, &words.tr("direct-title"), |ui| {
         // The warning comes first, so that it is read before either control that gives consent.
         let means = format!(
-            "{} {}\n{} {}",
-            words.tr("direct-means"),
+            "{} {}",
             tr!(words, "direct-reveals", name = name),
-            words.tr("direct-always-means"),
-            words.tr("direct-always-suspended"),
+            words.tr("direct-always-means")
         );
         let options = CONSENTS.map(|(_, id)| words.tr(id).into_owned());
         let current = CONSENTS.iter().position(|(consent, _)| *consent == link.consent);

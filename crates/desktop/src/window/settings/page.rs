@@ -36,8 +36,11 @@ pub(super) fn show(
     let at = side.start(head, margin + 28.0);
     widgets::line_label(ui, at, Anchor::Start, Typography::Heading, t.text, title, room);
 
-    let body = rect.with_min_y(head.bottom());
+    let mut body = rect.with_min_y(head.bottom());
     let width = COLUMN.min(rect.width() - 32.0);
+    if desk.scene.state.page == Page::Settings && !desk.scene.narrow {
+        body = super::sections::bar(ui, body, width, desk);
+    }
     let edge = (body.width() - width) / 2.0;
     // Not the title, which changes with the language. The enclosing id already names the page.
     let place = UiBuilder::new().id_salt("body").max_rect(body);

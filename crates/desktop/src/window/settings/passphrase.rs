@@ -5,6 +5,7 @@ use tortalk_node::profile::strength::{self, Strength};
 use zeroize::Zeroizing;
 
 use super::controls::{button_row, group_content};
+use crate::window::commands::Command;
 
 use super::{SettingId, SettingsContext};
 use crate::design::LayoutDirection;
@@ -12,7 +13,7 @@ use crate::design::theme::{self, Typography};
 use crate::design::widgets::{self, ButtonKind, Field, row};
 use crate::i18n::Translator;
 use crate::state::{Action, Secret};
-use crate::window::form::{Confirmation, FieldSequence, escape_pressed, reveal_button};
+use crate::window::form::{Confirmation, FieldSequence, reveal_button};
 
 /// The form while it is open.
 #[derive(Default)]
@@ -81,7 +82,7 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
         form.submitted = true;
         desk.change(SettingId::Passphrase, Action::ChangePassphrase { old, new });
     }
-    let is_closed = form.cancelled || (!busy && escape_pressed(ui, state));
+    let is_closed = form.cancelled || (!busy && Command::Cancel.take(ui, state));
     desk.memory.passphrase = (!is_closed).then_some(form);
 }
 

@@ -13,7 +13,7 @@ use crate::design::theme::{self, Typography};
 use crate::design::widgets::{self, Anchor, AvatarSeed, group, row_button, switch_row};
 use crate::state::{Action, PersonId};
 use crate::tr;
-use crate::window::form::escape_pressed;
+use crate::window::commands::Command;
 use crate::window::people::digits;
 
 /// The offset of the hint below the user's name from the top of its row.
@@ -113,7 +113,7 @@ fn me(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     let editing = desk.memory.typed.contains_key(&SettingId::Name);
     let (glyph, does) = if editing { (Icon::X, "cancel") } else { (Icon::Pencil, "settings-name") };
     let pencil = widgets::icon_button(ui, side.end(row, 32.0), glyph, &tr(does));
-    if pencil.clicked() || editing && escape_pressed(ui, desk.scene.state) {
+    if pencil.clicked() || editing && Command::Cancel.take(ui, desk.scene.state) {
         if editing {
             desk.memory.typed.remove(&SettingId::Name);
         } else {

@@ -12,7 +12,8 @@ use crate::design::widgets::{self, ButtonKind, Field, group, row};
 use crate::i18n::Translator;
 use crate::state::{Action, RecoveryOp, Secret};
 use crate::tr;
-use crate::window::form::{escape_pressed, keep_focus};
+use crate::window::commands::Command;
+use crate::window::form::keep_focus;
 
 /// The number of characters in a recovery code.
 const CODE_LETTERS: usize = 32;
@@ -127,7 +128,7 @@ fn form(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, part: SettingId) {
         form.submitted = true;
         desk.change(part, Action::Recover(what));
     }
-    let is_closed = form.cancelled || (!busy && escape_pressed(ui, state));
+    let is_closed = form.cancelled || (!busy && Command::Cancel.take(ui, state));
     desk.memory.recovery = (!is_closed).then_some((part, form));
 }
 

@@ -32,7 +32,7 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
         if row_button(ui, &desk.scene.words.tr("side-safety"), &safety).clicked() {
             desk.out.push(Action::Navigate(Page::Safety));
         }
-        super::far_away::show(ui, desk);
+        desk.show_setting(ui, SettingId::Tor, super::far_away::show);
         desk.show_setting(ui, SettingId::Relays, relays);
         if row_button(ui, &desk.scene.words.tr("settings-network"), "").clicked() {
             desk.out.push(Action::Navigate(Page::Network));

@@ -269,7 +269,7 @@ impl ChatPreview {
     fn of(t: &theme::Tokens, person: &Person, scene: ViewContext<'_>) -> Self {
         let tr = |id| scene.words.tr(id).into_owned();
         if scene.state.is_revoked(person) {
-            return Self { lead: None, text: tr("talk-revoked"), state: None };
+            return Self { lead: None, text: tr("view-revoked"), state: None };
         }
         if scene.state.asks_for_direct_link(&person.id) {
             let lead = Some((tr("direct-preview-lead"), t.accent));
@@ -296,7 +296,7 @@ impl ChatPreview {
         }
         let Some(last) = person.chat.preview() else {
             let id = match (scene.state.has_accepted(person), person.is_unasked()) {
-                (_, true) => "talk-request-ended",
+                (_, true) => "view-request-ended",
                 (true, false) => "side-nothing-yet",
                 (false, false) => "side-not-accepted",
             };

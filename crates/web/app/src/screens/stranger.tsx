@@ -1,13 +1,14 @@
 // Somebody who is not a contact: their request, or their presence nearby.
 
 import type { JSX } from "preact";
+import { Notices, useView } from "../chat/view";
 import { t } from "../i18n";
 import { back, replace } from "../navigation";
 import { call } from "../node";
 import type { Contact } from "../protocol";
-import { contacts, conversations, nearby, problems, refresh, requests } from "../state";
+import { nearby, refresh, requests } from "../state";
 import { Avatar } from "../ui/avatar";
-import { Field, Form, Screen, Warning } from "../ui/layout";
+import { Field, Form, Screen } from "../ui/layout";
 import { act } from "../ui/overlays";
 
 /** Opens the chat with a contact who has just been added. */
@@ -17,26 +18,8 @@ export async function openNew(adding: Promise<{ contact: Contact }>): Promise<vo
   replace({ screen: "chat", who: contact.identity });
 }
 
-function fold(name: string): string {
-  return name.normalize("NFKC").replace(/\p{Default_Ignorable_Code_Point}|\s/gu, "").toLowerCase();
-}
-
-function Namesake({ identity, name }: { identity: string; name: string }): JSX.Element | null {
-  // An impostor knows the name that the contact has chosen, not the user's name for them.
-  const hasName = (contact: Contact): boolean =>
-    [contact.name, conversations.value.get(contact.identity)?.own_name].some((known) => known && fold(known) === fold(name));
-  const other = contacts.value.find((contact) => contact.identity !== identity && hasName(contact));
-  if (!other) return null;
-  const isStolen = ["key_revoked", "key_disowned"].includes(problems.value.get(other.identity) ?? "");
-  return (
-    <Warning>
-      <strong>{t(isStolen ? "people-namesake-revoked" : "people-namesake", { name: other.name })}</strong>
-      <p>{t(isStolen ? "people-namesake-revoked-text" : "people-namesake-text", { name: other.name })}</p>
-    </Warning>
-  );
-}
-
 export function Stranger({ identity }: { identity: string }): JSX.Element {
+  const view = useView(identity);
   const request = requests.value.find((other) => other.identity === identity);
   const neighbour = nearby.value.find((other) => other.identity === identity);
   const name = request?.own_name ?? neighbour?.own_name ?? "";
@@ -48,8 +31,9 @@ export function Stranger({ identity }: { identity: string }): JSX.Element {
       <Avatar identity={identity} name={name} size="large" />
       <h2 class="center">{t(name ? named : nameless, { name })}</h2>
       <p class="soft center">{t("people-digits", { digits: identity.slice(0, 8) })}</p>
-      <Namesake identity={identity} name={name} />
-      {request ? (
+      <Notices view={view} />
+      {/* No one is accepted before the warnings are known. */}
+      {!view ? null : request ? (
         <>
           {request.text && <p class="card text" dir="auto">{request.text}</p>}
           <p class="soft">{t("people-request-learn")}</p>

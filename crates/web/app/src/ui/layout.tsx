@@ -32,9 +32,9 @@ export function Screen({ title, children }: { title: string; children: Component
   );
 }
 
-export function Warning({ children }: { children: ComponentChildren }): JSX.Element {
+export function Warning({ children, severity }: { children: ComponentChildren; severity?: string }): JSX.Element {
   return (
-    <div class="warning" role="alert">
+    <div class="warning" role="alert" data-severity={severity}>
       <Icon shape={TriangleAlert} />
       <div>{children}</div>
     </div>

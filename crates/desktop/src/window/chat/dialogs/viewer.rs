@@ -1,8 +1,7 @@
 //! The picture viewer, which covers the window.
 
 use eframe::egui::{
-    CursorIcon, Event, Frame, Id, Key, Modal, Modifiers, Rect, Role, Sense, Ui, Vec2, WidgetInfo,
-    vec2,
+    CursorIcon, Event, Frame, Id, Modal, Rect, Role, Sense, Ui, Vec2, WidgetInfo, vec2,
 };
 
 use crate::design::LayoutDirection;
@@ -15,6 +14,7 @@ use crate::state::{Action, Dialog, NoticeScope, PersonId};
 use crate::window::chat::ChatContext;
 use crate::window::chat::attachment::{FileMessage, controls, media, plain_button};
 use crate::window::chat::list::ChatEntry;
+use crate::window::commands::Command;
 use crate::window::{ViewContext, file_text, textures};
 
 const BAR_HEIGHT: f32 = 56.0;
@@ -141,9 +141,9 @@ fn arrows(ui: &Ui, rect: Rect, talk: &ChatContext<'_>, id: &str, out: &mut Vec<A
         .collect();
     let Some(index) = ids.iter().position(|other| *other == id) else { return };
     let (back, forward) = if side.is_rtl() {
-        (Key::ArrowRight, Key::ArrowLeft)
+        (Command::PictureRight, Command::PictureLeft)
     } else {
-        (Key::ArrowLeft, Key::ArrowRight)
+        (Command::PictureLeft, Command::PictureRight)
     };
     for (target, center, glyph, name, key) in [
         (index.checked_sub(1), side.start(rect, 24.0), Icon::ChevronBack, "files-previous", back),
@@ -152,7 +152,7 @@ fn arrows(ui: &Ui, rect: Rect, talk: &ChatContext<'_>, id: &str, out: &mut Vec<A
         let Some(target) = target.and_then(|index| ids.get(index)) else { continue };
         ui.painter().circle_filled(center, 18.0, theme::of(ui).page);
         if icon_button(ui, center, glyph, &talk.scene.words.tr(name)).clicked()
-            || ui.input_mut(|input| input.consume_key(Modifiers::NONE, key))
+            || key.take(ui, talk.scene.state)
         {
             out.push(Action::OpenDialog(Dialog::Picture(talk.who.clone(), (*target).to_owned())));
         }
@@ -177,11 +177,11 @@ fn toolbar(
         let button = plain_button(ui, center, &place.to_string(), glyph, &words.tr(name));
         button.clicked()
     };
-    let pressed = |key| ui.input_mut(|input| input.consume_key(Modifiers::NONE, key));
-    if button(5, Icon::ZoomOut, "files-zoom-out") || pressed(Key::Minus) {
+    let pressed = |command: Command| command.take(ui, talk.scene.state);
+    if button(5, Icon::ZoomOut, "files-zoom-out") || pressed(Command::ZoomOut) {
         memory.scale_by(1.0 / ZOOM_STEP, Vec2::ZERO);
     }
-    if button(4, Icon::ZoomIn, "files-zoom-in") || pressed(Key::Plus) || pressed(Key::Equals) {
+    if button(4, Icon::ZoomIn, "files-zoom-in") || pressed(Command::ZoomIn) {
         memory.scale_by(ZOOM_STEP, Vec2::ZERO);
     }
     if let Some(control) = controls::copy(talk, message)

@@ -105,8 +105,8 @@ fn obstacles_are_announced_before_sending() {
     };
     for (key, value, warning, can_send) in [
         ("relay_bytes", json!(64 * MIB), "Bob's relay accepts files up to 64 MiB", true),
-        ("relay_bytes", json!(0), "Bob has no relay that stores files", true),
-        ("relay_bytes", Value::Null, "no relay has reported its size limit", true),
+        ("relay_bytes", json!(0), "wait until Bob is connected", true),
+        ("relay_bytes", Value::Null, "wait until Bob is connected", true),
         ("old_version", json!(true), "Bob needs a newer version", true),
         ("max_bytes", json!(MIB), "film.mkv is larger than the limit of 1 MiB", false),
         ("caption_bytes", json!(2), "Characters over the limit: 3", false),

@@ -361,42 +361,11 @@ fn a_request_is_a_contact_request_only_at_the_start_of_a_chat() {
 }
 
 #[test]
-fn the_header_shows_presence() {
-    let mut window = open_chat(FakeNode::default());
-    let says = |window: &mut Window, words: &str, change: fn(&mut State)| {
-        change(&mut window.state_mut().state);
-        window.run();
-        assert!(place(window, words).is_some(), "{words}");
-    };
-    fn bob(state: &mut State) -> &mut crate::state::Person {
-        state.people.get_mut(&bob_id()).expect("Bob")
-    }
-    says(&mut window, "messages wait for them or a mutual contact", |_| {});
-    says(&mut window, "will try their relay", |state| bob(state).relays = 1);
-    // The network is trusted, so a mutual contact can take messages without Tor.
-    says(&mut window, "messages wait for them or a mutual contact", |state| {
-        *state.safety = crate::window::accessibility::safety_without_tor();
-    });
-    says(&mut window, "messages wait until Tor is connected", |state| {
-        state.safety.networks.clear();
-    });
-    says(&mut window, "no Tor connection and no trusted network", |state| bob(state).relays = 0);
-    says(&mut window, "Connected", |state| bob(state).linked = true);
-    says(&mut window, "Contact request pending", |state| {
-        bob(state).has_card = false;
-    });
-    says(&mut window, "Unblock", |state| bob(state).blocked = true);
-}
-
-#[test]
 fn the_menu_of_the_header_does_what_it_says() {
     let mut window = open_chat(FakeNode::default());
-    for (words, dialog) in [
-        ("Verify", Dialog::Verify(bob_id())),
-        ("Rename", Dialog::Rename(bob_id())),
-        ("Block…", Dialog::Block(bob_id())),
-        ("Remove from contacts", Dialog::Remove(bob_id())),
-    ] {
+    for (words, dialog) in
+        [("Export chat", Dialog::Export(bob_id())), ("Clear chat", Dialog::Clear(bob_id()))]
+    {
         click(&mut window, "More");
         click(&mut window, words);
         assert_eq!(window.state().state.dialog, Some(dialog));

@@ -136,18 +136,6 @@ fn a_text_over_the_limit_is_shortened_in_the_field() {
 }
 
 #[test]
-fn a_long_warning_is_shown_whole() {
-    let window = open_chat_with(numbers(1, 0), |state| {
-        state.notes.resend_warnings.insert(node::BOB.into(), 1);
-    });
-    let warning = place(&window, "may have their key").expect("shown");
-    assert!(place(&window, "normal after either of you").is_some());
-    assert!(warning.height() > 24.0, "it wraps: {warning:?}");
-    let field = place(&window, "Message \u{2068}Bob").expect("shown");
-    assert!(warning.bottom() <= field.top());
-}
-
-#[test]
 fn the_composer_keeps_the_focus_when_the_name_changes() {
     let mut window = open_chat(numbers(3, 0));
     write(&mut window, "hello");

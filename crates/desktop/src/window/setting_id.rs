@@ -1,5 +1,7 @@
 //! Identifiers for the individual settings, used for search and to locate errors.
 
+use eframe::egui::{Context, Id};
+
 use crate::state::Page;
 
 /// A setting.
@@ -49,6 +51,8 @@ pub enum SettingId {
     Stolen,
     /// Succeeding a lost device.
     Lost,
+    /// Tor for people who are far away.
+    Tor,
     /// Relays.
     Relays,
     /// Tor bridges, on the Safety page.
@@ -98,6 +102,7 @@ impl SettingId {
         Self::Recovery,
         Self::Stolen,
         Self::Lost,
+        Self::Tor,
         Self::Relays,
         Self::Phones,
         Self::Bridges,
@@ -135,6 +140,7 @@ impl SettingId {
             Self::Recovery => "settings-recovery",
             Self::Stolen => "settings-stolen",
             Self::Lost => "settings-lost",
+            Self::Tor => "routes-tor",
             Self::Relays => "settings-relays",
             Self::Phones => "phones-title",
             Self::DirectLink => "direct-consent",
@@ -188,4 +194,13 @@ impl SettingId {
             Self::Name | Self::Passphrase | Self::Relays | Self::Bridges | Self::Port | Self::Peers
         )
     }
+}
+
+/// Scrolls to a setting the next time the page is rendered.
+pub fn open_at(ctx: &Context, part: SettingId) {
+    ctx.data_mut(|data| data.insert_temp(scroll_target_id(), part));
+}
+
+pub(super) fn scroll_target_id() -> Id {
+    Id::unique("tortalk setting")
 }

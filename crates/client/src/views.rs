@@ -1,0 +1,88 @@
+//! Chat views: fetching them from a node of any release, and their English text.
+
+use std::sync::LazyLock;
+
+use fluent_bundle::concurrent::FluentBundle;
+use fluent_bundle::{FluentArgs, FluentResource, FluentValue};
+use tortalk_node::Clock;
+use tortalk_node::control::claims;
+use tortalk_node::control::protocol::{
+    ChatAction, ChatStatus, ChatView, ErrorKind, NOTE_TO_SELF_IDENTITY, Notice, Request, Response,
+    Severity, Text, view_messages,
+};
+
+use crate::session::{Session, SessionError};
+
+/// An older node does not announce changes of a view, so it is asked at this interval.
+const POLL_INTERVAL_MS: u64 = 2_000;
+
+static ENGLISH: LazyLock<FluentBundle<FluentResource>> = LazyLock::new(|| {
+    let mut bundle = FluentBundle::new_concurrent(vec!["en".parse().expect("a language code")]);
+    // A terminal would show the isolation marks.
+    bundle.set_use_isolating(false);
+    let messages = FluentResource::try_new(view_messages("en").to_owned());
+    bundle.add_resource_overriding(messages.expect("a test formats every message"));
+    bundle
+});
+
+/// Returns the view of the chat with an identity. An older node yields a plain one, which says so.
+///
+/// # Errors
+/// As [`Session::request`].
+pub async fn fetch(session: &Session, identity: &str) -> Result<ChatView, SessionError> {
+    match session.request(Request::ChatView { who: identity.to_owned() }).await {
+        Ok(Response::ChatView(view)) => Ok(*view),
+        Err(error) if error.kind() != Some(ErrorKind::BadRequest) => Err(error),
+        _ => Ok(from_older_node(session, identity).await),
+    }
+}
+
+/// Formats a text as one line that is safe to print. An unknown text is shown as its id.
+pub fn english(text: &Text) -> String {
+    let args = text.args.iter().map(|(name, value)| {
+        (
+            name.as_str(),
+            value
+                .as_u64()
+                .map_or_else(|| value.as_str().unwrap_or_default().into(), FluentValue::from),
+        )
+    });
+    let args: FluentArgs<'_> = args.collect();
+    let pattern = ENGLISH.get_message(&text.id).and_then(|message| message.value());
+    let line = pattern.map(|pattern| ENGLISH.format_pattern(pattern, Some(&args), &mut Vec::new()));
+    crate::text::one_line(line.as_deref().unwrap_or(&text.id))
+}
+
+async fn from_older_node(session: &Session, identity: &str) -> ChatView {
+    let mut view = ChatView::default();
+    view.identity = identity.to_owned();
+    if identity == NOTE_TO_SELF_IDENTITY {
+        view.status = ChatStatus::new(Severity::Neutral, "view-notes");
+        return view;
+    }
+    view.status = ChatStatus::new(Severity::Neutral, "view-stranger");
+    view.valid_until = Some(Clock::system().wall().0 + POLL_INTERVAL_MS);
+    if let Ok(Response::Contact { contact }) =
+        session.request(Request::Contact { who: identity.to_owned() }).await
+    {
+        view.status = match contact.standing.as_str() {
+            "accepted" if contact.linked && contact.has_card => {
+                ChatStatus::new(Severity::Good, "view-connected")
+            }
+            "accepted" => ChatStatus::new(Severity::Neutral, "view-not-connected"),
+            _ => ChatStatus::new(Severity::Danger, "view-blocked"),
+        };
+        let notice = |severity, id| {
+            Notice::new(severity, Text::new(id).with("name", &*contact.name))
+                .with_action(ChatAction::Verify)
+        };
+        let claimed = session.request(claims::request()).await;
+        if claimed.is_ok_and(|claimed| claims::identities(&claimed).contains(identity)) {
+            view.notices.push(notice(Severity::Danger, "view-claimed"));
+        } else if contact.identity_before.is_some() {
+            view.notices.push(notice(Severity::Warning, "view-key-changed"));
+        }
+    }
+    view.notices.push(Notice::new(Severity::Warning, Text::new("view-older-node")));
+    view
+}

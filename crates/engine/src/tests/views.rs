@@ -1,0 +1,102 @@
+//! Stored notices, and the event that outdates views.
+
+use tortalk_api::protocol::Notice;
+use tortalk_mesh::Event;
+
+use super::*;
+
+impl Bench {
+    fn cause(&mut self, event: Event) {
+        let mut batch = crate::batch::Batch::default();
+        self.engine.store_notices(&mut batch, &[event]).unwrap();
+        self.engine.commit_batch(&mut batch).unwrap();
+    }
+
+    fn notice(&mut self, id: &str) -> Option<Notice> {
+        self.engine.chat_view("p7").unwrap().notices.into_iter().find(|one| one.text.id == id)
+    }
+
+    fn dismiss(&mut self, notice: u64) {
+        self.ask(Request::DismissNotice { who: "p7".into(), notice }).unwrap();
+    }
+
+    fn view_events(&mut self) -> usize {
+        self.engine.maintain().unwrap();
+        self.drain_events()
+            .iter()
+            .filter(|one| matches!(one, NodeEvent::ViewsChanged { .. }))
+            .count()
+    }
+}
+
+// req: DLV-34
+#[test]
+fn a_dismissal_removes_only_the_resends_that_were_shown() {
+    let mut bench = Bench::new();
+    let contact = bench.add(7);
+    bench.cause(Event::SentAgain { contact, count: 2 });
+    let seen = bench.notice("view-resent").unwrap();
+    bench.cause(Event::SentAgain { contact, count: 3 });
+    bench.dismiss(seen.id.unwrap());
+    bench.reopen_after("");
+    let current = bench.notice("view-resent").unwrap();
+    assert_eq!(current.text.args["count"], 5);
+    bench.dismiss(current.id.unwrap());
+    assert_eq!(bench.notice("view-resent"), None);
+}
+
+// req: REQ-43
+#[test]
+fn only_a_verification_settles_a_claim() {
+    let mut bench = Bench::new();
+    let identity = bench.add(7);
+    let claim = |by| Event::PlaceClaimed { identity, by: IdentityKey::from_bytes([by; 32]) };
+    bench.cause(claim(1));
+    bench.dismiss(1);
+    bench.ask(Request::Verify { who: "p7".into(), yes: false }).unwrap();
+    assert_eq!(bench.notice("view-claimed").unwrap().id, None);
+    bench.ask(Request::Verify { who: "p7".into(), yes: true }).unwrap();
+    bench.cause(claim(1));
+    assert_eq!(bench.notice("view-claimed"), None);
+    bench.cause(claim(2));
+    let kept = bench.ask(Request::Kept { key: "tortalk.claimed".into() });
+    assert_eq!(kept, Ok(Response::Kept { text: Some(identity.to_string()) }));
+}
+
+#[test]
+fn a_notice_ends_with_its_name_or_its_contact() {
+    let mut bench = Bench::new();
+    let identity = bench.add(7);
+    bench.cause(Event::NameTaken { identity, name: "p7".into(), wanted: "p".into() });
+    bench.cause(Event::TooMuch { contact: identity });
+    assert!(bench.notice("view-name-taken").is_some());
+    bench.ask(Request::Rename { who: "p7".into(), name: "P7".into() }).unwrap();
+    assert!(bench.notice("view-name-taken").is_none() && bench.notice("view-throttled").is_some());
+    bench.ask(Request::Remove { who: "p7".into() }).unwrap();
+    bench.add(7);
+    assert_eq!(bench.notice("view-throttled"), None);
+}
+
+#[test]
+fn one_event_follows_a_fetch_and_a_change() {
+    let mut bench = Bench::new();
+    bench.add(7);
+    assert_eq!(bench.view_events(), 0);
+    bench.ask(Request::ChatView { who: "p7".into() }).unwrap();
+    assert_eq!(bench.view_events(), 0);
+    for expected in [1, 0] {
+        bench.ask(send("hello")).unwrap();
+        assert_eq!(bench.view_events(), expected);
+    }
+}
+
+#[test]
+fn a_chat_id_selects_its_conversation() {
+    let mut bench = Bench::new();
+    bench.add(6);
+    bench.add(7);
+    let view = bench.engine.chat_view("p7").unwrap();
+    assert_eq!(bench.engine.chat_view(&view.id.unwrap().to_string()), Ok(view));
+    let unknown = bench.ask(Request::Send { to: "@chat:99".into(), text: "hello".into() });
+    assert_eq!(unknown.unwrap_err().kind, ErrorKind::UnknownWho);
+}

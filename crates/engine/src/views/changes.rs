@@ -1,0 +1,61 @@
+//! Invalidation. It is coarse, because a needless fetch costs little and a missed one shows a
+//! false status.
+
+use std::collections::BTreeSet;
+
+use tortalk_api::event::NodeEvent;
+use tortalk_api::protocol::ChatId;
+use tortalk_mesh::{Input, Ready};
+
+use crate::{Driver, Engine};
+
+/// The views that have become outdated since the last event.
+#[derive(Default)]
+pub(crate) struct ViewChanges {
+    /// True if a client may hold a current view. Programs that fetch none get no event.
+    is_watched: bool,
+    all: bool,
+    chats: BTreeSet<ChatId>,
+}
+
+impl ViewChanges {
+    pub(super) const fn record_fetch(&mut self) {
+        self.is_watched = true;
+    }
+
+    pub(crate) const fn invalidate_all(&mut self) {
+        self.all = true;
+    }
+
+    pub(super) fn invalidate(&mut self, chat: ChatId) {
+        self.chats.insert(chat);
+    }
+
+    /// The exceptions are the inputs of an idle node, which matter only if they have an output.
+    pub(crate) const fn record_input(&mut self, input: &Input) {
+        self.all |= !matches!(
+            input,
+            Input::Tick
+                | Input::Heard { .. }
+                | Input::Neighbour { .. }
+                | Input::Named { .. }
+                | Input::Dialled { .. }
+        );
+    }
+
+    pub(crate) const fn record_output(&mut self, ready: &Ready) {
+        self.all |=
+            !(ready.writes.is_empty() && ready.events.is_empty() && ready.relays.is_empty());
+    }
+}
+
+impl<D: Driver> Engine<D> {
+    pub(crate) fn announce_view_changes(&mut self) {
+        let ViewChanges { is_watched, all, chats } = core::mem::take(&mut self.views);
+        let all = self.driver.take_network_change(&self.core) || all;
+        self.views.is_watched = is_watched && !all;
+        if is_watched && (all || !chats.is_empty()) {
+            self.emit(NodeEvent::ViewsChanged { chats: (!all).then(|| Vec::from_iter(chats)) });
+        }
+    }
+}

@@ -1,0 +1,149 @@
+//! Collects the facts that decide whether messages can reach a contact.
+
+use core::net::{IpAddr, SocketAddr};
+use core::time::Duration;
+
+use tortalk_api::protocol::{
+    ContactRelay, DirectState, NoRouteReason, ProblemKind, RelayState, TorConsent,
+};
+use tortalk_mesh::{Contact, ContactStatus, DeliveryState, Read as _, Visibility};
+use tortalk_model::{Now, UnixMillis};
+use tortalk_store::StoreError;
+
+use crate::render::relays_of;
+use crate::{Driver, Engine, NetworkState, routes};
+
+/// The time within which a relay normally takes a message.
+const DEPOSIT_TIME_MAX: Duration = Duration::from_secs(5);
+
+/// Slow deadlines, such as a key's expiry, are judged at the end of the current period of this
+/// length. A view then holds for the whole period.
+const PERIOD_MS: u64 = 60_000;
+
+#[derive(Default)]
+pub(super) struct Facts {
+    pub(super) name: String,
+    pub(super) is_blocked: bool,
+    pub(super) is_revoked: bool,
+    /// They have accepted us.
+    pub(super) has_card: bool,
+    /// They have a new key that the user has not verified.
+    pub(super) has_moved: bool,
+    pub(super) is_linked: bool,
+    /// They have not accepted us, and no request is being sent.
+    pub(super) is_unasked: bool,
+    /// The newest message has not left for a while.
+    pub(super) is_stuck: bool,
+    /// The relays in their card or invite.
+    pub(super) relays: Vec<ContactRelay>,
+    pub(super) direct: DirectState,
+    pub(super) problem: Option<ProblemKind>,
+    pub(super) no_route: Option<NoRouteReason>,
+    /// The user is visible to nobody.
+    pub(super) is_invisible: bool,
+    /// Some contact is linked.
+    pub(super) has_carrier: bool,
+    pub(super) tor: TorConsent,
+    pub(super) network: NetworkState,
+    pub(super) valid_until: Option<UnixMillis>,
+}
+
+impl<D: Driver> Engine<D> {
+    pub(super) fn facts_about(&mut self, contact: &Contact) -> Result<Facts, StoreError> {
+        let (party, now) = (&contact.identity, self.driver.now());
+        let period_end = UnixMillis((now.wall.0 / PERIOD_MS + 1).saturating_mul(PERIOD_MS));
+        let later = Now { wall: period_end, ..now };
+        let (nearby, tor) = (self.core.nearby(), self.driver.tor_consent());
+        let (store, is_blocked) = (&self.core.store, contact.standing != ContactStatus::Accepted);
+        let obstacle = match self.core.state.is_stale() {
+            true => None,
+            false => self.core.mesh.obstacles_of(Some(party), later, store)?.pop(),
+        };
+        let is_waiting = contact.card.is_none() || !store.oldest_unfinished(party, 1)?.is_empty();
+        let newest = store.newest_entry(party)?.map(|entry| entry.message);
+        let queued = newest.filter(|message| message.state == Some(DeliveryState::Queued));
+        let stuck_from = queued.map(|message| message.at.saturating_add(DEPOSIT_TIME_MAX));
+        let deadlines = stuck_from.into_iter().chain(is_waiting.then_some(period_end));
+        let relays = relays_of(contact).into_iter();
+        Ok(Facts {
+            name: contact.name.clone(),
+            is_blocked,
+            is_revoked: contact.recovery.ended.is_some(),
+            has_card: contact.card.is_some(),
+            has_moved: contact.recovery.before.is_some() && !contact.verified,
+            is_linked: nearby.iter().any(|peer| peer.identity == *party),
+            is_unasked: !is_blocked && self.has_request_ended(party)?,
+            is_stuck: stuck_from.is_some_and(|from| from <= now.wall),
+            relays: relays
+                .map(|relay| self.driver.contact_relay_status(&self.core, &relay))
+                .collect(),
+            direct: self.direct_link(party)?.state,
+            problem: self.problems_of(Some(party), later)?.remove(party),
+            no_route: obstacle.map(|(_, obstacle)| routes::reason(obstacle, tor)),
+            is_invisible: self.core.config.visibility == Visibility::Nobody,
+            has_carrier: nearby.iter().any(|peer| peer.contact && peer.accepted_us),
+            tor,
+            network: self.driver.network_state(&self.core)?,
+            valid_until: deadlines.filter(|at| *at > now.wall).min(),
+        })
+    }
+}
+
+impl Facts {
+    /// True if only a key change on either side keeps their card from us.
+    pub(super) fn awaits_new_card(&self) -> bool {
+        let has_changed = self.has_moved || self.problem == Some(ProblemKind::NewKeyUnconfirmed);
+        has_changed && !self.has_card && !self.is_linked
+    }
+
+    /// True if the host needs a relay to reach them, and they have none.
+    pub(super) const fn has_no_shared_route(&self) -> bool {
+        self.network.needs_relays && self.relays.is_empty()
+    }
+
+    /// True if the host has no network, and they have no relay on this host.
+    pub(super) fn is_offline(&self) -> bool {
+        self.network.is_offline && !self.reached_relays().any(is_on_this_host)
+    }
+
+    /// True if Safety waits for Tor, and they have no relay that works without it.
+    // req: TOR-53
+    pub(super) fn waits_for_tor(&self) -> bool {
+        let is_usable = |address| {
+            is_on_this_host(address) || (self.network.has_trusted_network && is_private(address))
+        };
+        self.network.waits_for_tor && !self.reached_relays().any(is_usable)
+    }
+
+    /// Returns the addresses of the relays that the last attempt has reached.
+    pub(super) fn reached_relays(&self) -> impl Iterator<Item = &str> {
+        let reached = self.relays.iter().filter(|relay| relay.state == Some(RelayState::Up));
+        reached.map(|relay| relay.address.as_str())
+    }
+
+    /// Returns the first relay, if the last attempt has failed for all of them.
+    pub(super) fn failed_relay(&self) -> Option<&ContactRelay> {
+        let has_failed = |relay: &ContactRelay| {
+            !matches!(
+                relay.state,
+                None | Some(RelayState::Up | RelayState::Connecting | RelayState::Full)
+            )
+        };
+        let have_failed = self.relays.iter().all(has_failed)
+            || self.problem == Some(ProblemKind::RelaysUnreachable);
+        self.relays.first().filter(|_| have_failed && !self.network.is_closing_connections)
+    }
+}
+
+fn is_on_this_host(address: &str) -> bool {
+    address.starts_with("localhost:")
+        || address.parse::<SocketAddr>().is_ok_and(|at| at.ip().is_loopback())
+}
+
+fn is_private(address: &str) -> bool {
+    match address.parse::<SocketAddr>().map(|at| at.ip()) {
+        Ok(IpAddr::V4(ip)) => ip.is_private() || ip.is_link_local(),
+        Ok(IpAddr::V6(ip)) => ip.is_unique_local() || ip.is_unicast_link_local(),
+        Err(_) => address.contains(".local:"),
+    }
+}

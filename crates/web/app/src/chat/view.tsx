@@ -1,0 +1,62 @@
+// Fetches the engine's view of a chat or a stranger, and draws its notices.
+
+import { useSignal } from "@preact/signals";
+import type { JSX } from "preact";
+import { useEffect } from "preact/hooks";
+import { t } from "../i18n";
+import { type Route, go } from "../navigation";
+import { call, coalesced, onEvent } from "../node";
+import { Warning } from "../ui/layout";
+import { act } from "../ui/overlays";
+import type { ChatAction, ChatView, Notice, Text } from "../views";
+
+export function words({ id, args }: Text): string {
+  return t(id, args);
+}
+
+/** Returns the current view, once it has arrived. */
+export function useView(who: string): ChatView | undefined {
+  const view = useSignal<ChatView | undefined>(undefined);
+  useEffect(() => {
+    let timer: number | undefined;
+    let isOpen = true;
+    const load = coalesced(async () => {
+      if (!isOpen) return;
+      view.value = await call("chat_view", { who });
+      clearTimeout(timer);
+      if (view.value.valid_until) timer = setTimeout(load, view.value.valid_until - Date.now());
+    });
+    void load();
+    // A `store` event means that the engine has restarted.
+    const stop = onEvent(({ event }) => (event === "views_changed" || event === "store") && void load());
+    return () => {
+      isOpen = false;
+      stop();
+    };
+  }, [who, view]);
+  return view.value;
+}
+
+export function Notices({ view }: { view?: ChatView }): JSX.Element | null {
+  if (!view?.notices.length) return null;
+  return <div class="notices">{view.notices.map((notice) => <Bar key={JSON.stringify(notice.text)} who={view.identity} notice={notice} />)}</div>;
+}
+
+function Bar({ who, notice: { id, severity, text, details, actions } }: { who: string; notice: Notice }): JSX.Element {
+  const isOpen = useSignal(severity === "danger");
+  const routes: Partial<Record<ChatAction, Route>> = {
+    verify: { screen: "verify", who },
+    block: { screen: "contact", who },
+    exchange_invites: { screen: "add" },
+    add_relay: { screen: "relays" },
+    change_visibility: { screen: "settings" },
+  };
+  return (
+    <Warning severity={severity}>
+      {[text, ...(isOpen.value ? details : [])].map((line) => <p key={line.id}>{words(line)}</p>)}
+      {actions.map(({ action, label }) => routes[action] && <button key={action} type="button" class="link" onClick={() => go(routes[action]!)}>{words(label)}</button>)}
+      {id && <button type="button" class="link" onClick={() => act(() => call("dismiss_notice", { who, notice: id }))}>{t("close")}</button>}
+      {details.length > 0 && !isOpen.value && <button type="button" class="link" onClick={() => (isOpen.value = true)}>{t("side-safety-details")}</button>}
+    </Warning>
+  );
+}

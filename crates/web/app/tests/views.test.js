@@ -1,0 +1,67 @@
+// The page and the CLI show the same warnings for the same history.
+
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { Network, ROOT, until } from "./support/network.js";
+import { Phone } from "./support/phone.js";
+
+function printed({ command: [program, ...args] }, ...words) {
+  return String(execFileSync(program, [...args.filter((word) => word !== "--json"), ...words], { input: "" }));
+}
+
+// req: DLV-34
+test("a look-alike name and a copied key warn on a phone and in the CLI, also after a restart", async (t) => {
+  const network = new Network(t);
+  const [hana, alice] = [await network.node("Hana"), await network.node("Alice")];
+  const ann = await Phone.start(network, "Ann", await hana.letPhonesJoin());
+  await ann.tap("Alice", "Say hello");
+  const identity = await alice.accept("Ann");
+  await hana.call("add", { address: alice.identity, name: "Alice" });
+  await alice.accept("Hana");
+  const [backup, passphrase] = ["backup", "passphrase"].map((name) => join(network.folder, name));
+  writeFileSync(passphrase, "tin kettle moon ferry\n");
+  await alice.cli("--passphrase-file", passphrase, "backup", backup);
+  await ann.send("a secret");
+  await ann.hasState("a secret", /device/);
+  await hana.reaches(await hana.call("send", { to: "Alice", text: "a secret" }), "delivered");
+  await ann.tap("Back");
+  await alice.stop();
+
+  const thief = await network.node("Thief", { prepare: (node) => node.cli("--passphrase-file", passphrase, "restore", backup) });
+  for (const who of ["Ann", "Hana"]) await thief.item(who, "the resent text", ({ message }) => message.text === "a secret");
+  await thief.stop();
+  const impostor = await network.node("\u0410lice");
+  for (const address of [identity, hana.identity]) await impostor.call("add", { address, text: "hello" });
+  await until("the request", async () => (await hana.call("requests")).requests.length > 0);
+  await ann.tap("\u0410lice");
+  await ann.sees("hello");
+  await hana.stop();
+  await hana.start();
+  await ann.driver.reload();
+
+  const [alike, resent] = ["This may not be your contact Alice", "someone else may have their key"];
+  assert.match(printed(hana, "requests"), new RegExp(alike));
+  assert.match(printed(hana, "chat", "Alice"), new RegExp(resent));
+  await ann.sees(alike);
+  await ann.tap("Back", "Alice");
+  await ann.sees(resent);
+  await ann.tap("Close");
+  await ann.doesNotSee(resent);
+});
+
+test("every text of a view is drawn", async (t) => {
+  const network = new Network(t);
+  const ann = await Phone.join(network, "Ann", await network.node("Hana"));
+  const view = JSON.parse(readFileSync(join(ROOT, "crates/api/tests/every-text.json"), "utf8"));
+  await ann.driver.page.workers()[0].evaluate((ok) => {
+    const post = globalThis.postMessage;
+    globalThis.postMessage = (answer) => post(answer.ok?.notices ? { id: answer.id, ok } : answer);
+  }, view);
+  await ann.tap("Back", "Hana");
+  await ann.sees("Bob requested 3 messages");
+  const lines = await ann.driver.run(() => [...document.querySelectorAll(".notices p")].map((line) => line.textContent));
+  assert.equal(lines.filter((line) => !/view-|\{/.test(line)).length, view.notices.length);
+});
