@@ -40,6 +40,7 @@ test("a look-alike name and a copied key warn on a phone and in the CLI, also af
   await ann.sees("hello");
   await hana.stop();
   await hana.start();
+  await hana.letPhonesJoin();
   await ann.driver.reload();
 
   const [alike, resent] = ["This may not be your contact Alice", "someone else may have their key"];
