@@ -98,6 +98,9 @@ impl Scene {
             Some(person) if person.linked => {
                 view.status = ChatStatus::new(Severity::Good, "view-connected")
             }
+            Some(_) if self.safety.tor.held_up.is_some() => {
+                view.status = ChatStatus::new(Severity::Neutral, "view-waits-for-contact");
+            }
             Some(_) => view.status = ChatStatus::new(Severity::Good, "view-through-relay"),
             None if self.state.name_of(who) == "Bob" => {
                 let notice =
@@ -396,9 +399,9 @@ pub(crate) fn all() -> Vec<Scene> {
         }),
         Scene::new("no-tor-dark", |scene| {
             scene.dark = true;
-            scene.open_chat_with_bob();
             let (state, held_up) = (TorState::Starting, Some(HeldUp::Blocked));
             scene.enable_safety(TorLine { state, held_up, percent: Some(5), ..TorLine::default() });
+            scene.open_chat_with_bob();
         }),
         Scene::new("scripts", |scene| {
             // Row numbers above any in the chat list.
