@@ -119,7 +119,9 @@ impl Handle {
             self.keep_note(SECRET_NOTE, format!("{secret} {}", self.own_identity().await?)).await?;
             self.keep_note(NETWORK_NOTE, network).await
         };
-        if let Err(error) = stored.await {
+        if let Err(error) = stored.await
+            && error.kind != ErrorKind::Stopping
+        {
             tracing::warn!("cannot save the network for phones: {error}");
         }
     }
