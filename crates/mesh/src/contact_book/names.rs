@@ -3,6 +3,7 @@
 use tortalk_keys::card::Card;
 use tortalk_model::IdentityKey;
 use tortalk_model::limits::NAME_BYTES_MAX;
+use tortalk_textnorm::Appearance;
 
 use super::ContactBook;
 use crate::ready::{Event, Outcome};
@@ -33,8 +34,29 @@ impl UniqueName {
 impl ContactBook {
     /// Returns `wanted`, with a numeric suffix if another contact already has that name.
     pub(crate) fn unique_name(&self, identity: &IdentityKey, wanted: &str) -> UniqueName {
+        Self::first_free_name(wanted, |name| {
+            self.contacts.is_taken(&tortalk_textnorm::name(name), identity)
+        })
+    }
+
+    /// Like [`Self::unique_name`], for a name that the contact has chosen. It must not even look
+    /// like another contact's, because lists show nothing else.
+    pub(crate) fn distinct_name(&self, identity: &IdentityKey, claimed: &str) -> UniqueName {
+        let others = self
+            .contacts
+            .values()
+            .map(|known| &known.contact)
+            .filter(|one| one.identity != *identity);
+        let others: Vec<_> = others.map(|one| Appearance::of(&one.name)).collect();
+        Self::first_free_name(claimed, |name| {
+            let look = Appearance::of(name);
+            self.contacts.is_taken(&tortalk_textnorm::name(name), identity)
+                || others.iter().any(|other| other.resembles(&look))
+        })
+    }
+
+    fn first_free_name(wanted: &str, is_taken: impl Fn(&str) -> bool) -> UniqueName {
         let wanted = wanted.trim();
-        let is_taken = |name: &str| self.contacts.is_taken(&tortalk_textnorm::name(name), identity);
         if !is_taken(wanted) {
             return UniqueName { name: wanted.to_owned(), wanted: None };
         }
@@ -65,7 +87,9 @@ impl ContactBook {
             return false;
         }
         let called = known.any_card().map(Card::display_name).filter(|name| !is_blank(name));
-        let Some(free) = called.map(|name| self.unique_name(identity, name)) else { return false };
+        let Some(free) = called.map(|name| self.distinct_name(identity, name)) else {
+            return false;
+        };
         self.set_name(identity, &free.name);
         free.outcome(step, *identity);
         true

@@ -407,12 +407,14 @@ impl Mesh {
     /// Chooses a contact's name: the user's choice, else the name on their card, else a
     /// placeholder.
     fn name_for(&self, identity: &IdentityKey, wanted: &str, card: Option<&Card>) -> UniqueName {
-        let known = Some(wanted).filter(|name| !is_blank(name));
-        let known = known.or_else(|| card.map(Card::display_name).filter(|name| !is_blank(name)));
+        if !is_blank(wanted) {
+            return self.contact_book.unique_name(identity, wanted);
+        }
+        let known = card.map(Card::display_name).filter(|name| !is_blank(name));
         let known =
             known.or_else(|| self.links.name_shown_by(identity).filter(|name| !is_blank(name)));
         match known {
-            Some(name) => self.contact_book.unique_name(identity, name),
+            Some(name) => self.contact_book.distinct_name(identity, name),
             None => UniqueName { name: placeholder_name(identity), wanted: None },
         }
     }
