@@ -14,7 +14,7 @@ PAGE_HASHES = 2048
 SIZE_MAX = 64 << 30
 CAPTION_MAX, PREVIEW_MAX, INLINE_MAX = 4096, 12_288, 57_344
 AT_RELAY, WANT = 2, 5
-KNOWN_CODES = range(1, 10)
+KNOWN_CODES = (*range(1, 10), 11)
 
 
 def layout(size: int) -> tuple[int, int]:

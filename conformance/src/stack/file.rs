@@ -22,6 +22,7 @@ pub mod code {
     pub const WANT: u8 = 5;
     pub const COMPLETE: u8 = 8;
     pub const DECLINED: u8 = 9;
+    pub const NO_ROOM: u8 = 11;
 }
 
 /// A body of type 16. The fields are named as in the specification.
@@ -149,7 +150,7 @@ impl Report {
         let length = match code {
             code::AT_RELAY => 64,
             code::WANT => 1 + 8 * usize::from(Reader::new(&report.data).u8()?),
-            code::OFFERED..=code::DECLINED => 0,
+            code::OFFERED..=code::DECLINED | code::NO_ROOM => 0,
             _ => report.data.len(),
         };
         if report.data.len() != length {

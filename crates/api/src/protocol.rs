@@ -1,10 +1,12 @@
 //! Requests, responses and errors of the control socket.
 
+mod chat_list;
 mod conversations;
 mod delivery;
 mod diagnosis;
 mod direct;
 mod files;
+mod message_views;
 mod messages;
 mod phones;
 mod problems;
@@ -17,6 +19,7 @@ mod views;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 
+pub use chat_list::{ChatStanding, ChatSummary, Draft};
 pub use conversations::{
     ActionSupport, ContentKind, ConversationLine, MessageChange, NOTE_TO_SELF,
     NOTE_TO_SELF_IDENTITY, Quote, ReactionLine, SHORT_ID_DIGITS, TimelineItem,
@@ -29,6 +32,9 @@ pub use direct::{DirectConsent, DirectLink, DirectReason, DirectState, Nat};
 pub use files::{
     FILE_PART_BYTES_MAX, FileKind, FileLimits, FileLine, FileMedia, FileRoute, FileState, FileWait,
     STAGED_BYTES_MAX, StorageLine,
+};
+pub use message_views::{
+    Author, Delivery, DeliveryIcon, MessageAction, MessageOffer, MessageView, ReactionView,
 };
 pub use messages::{ChatLine, EvidenceLine, MessageLine};
 pub use phones::{PhonesLine, PhonesState};
@@ -566,6 +572,22 @@ pub enum Request {
         who: String,
         /// The notice's id.
         notice: u64,
+    },
+    /// Lists the chats: pinned ones first, then the most recent.
+    ChatList,
+    /// Replaces a chat's draft. An empty one removes it, as does sending its text.
+    SetDraft {
+        /// The chat.
+        who: String,
+        /// The draft.
+        draft: Draft,
+    },
+    /// Mutes or unmutes a chat.
+    SetMuted {
+        /// The chat.
+        who: String,
+        /// True to mute it.
+        yes: bool,
     },
 }
 

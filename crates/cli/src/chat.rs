@@ -10,7 +10,8 @@ use tokio::time::{Instant, timeout_at};
 use tortalk_client::strings;
 use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::protocol::{
-    ChatView, ContactLine, DirectState, MessageLine, Queued, Request, Response, TimelineItem,
+    ChatSummary, ChatView, ContactLine, DirectState, MessageLine, Queued, Request, Response,
+    TimelineItem,
 };
 
 use crate::args;
@@ -61,14 +62,15 @@ async fn run_chat(
     link: &mut NodeConnection<'_>,
     who: String,
 ) -> Result<(), Failure> {
-    let contact = recipient::resolve_recipient(link, &who).await.map_err(into_fatal)?;
-    let out = context.out;
+    let (out, mut sink) = (context.out, ChatSink::new(context.out));
+    let contact = recipient::resolve_recipient(link, &mut sink, &who).await.map_err(into_fatal)?;
     let on_terminal = !out.is_json() && io::stdin().is_terminal() && io::stdout().is_terminal();
     let mut chat = Chat {
         link,
         contact,
-        sink: ChatSink::new(out),
+        sink,
         view: ChatView::default(),
+        chats: None,
         pending_outgoing: BTreeMap::new(),
         shown: BTreeSet::new(),
         held: Vec::new(),
@@ -93,6 +95,8 @@ struct Chat<'l, 'c> {
     sink: ChatSink,
     /// The view whose notices have been shown.
     view: ChatView,
+    /// The chat list, and when it was fetched.
+    chats: Option<(Instant, Vec<ChatSummary>)>,
     /// Outgoing messages whose state can still change.
     pending_outgoing: BTreeMap<String, TimelineItem>,
     /// Ids of the messages already shown.
@@ -304,7 +308,7 @@ impl Chat<'_, '_> {
     }
 
     async fn send(&mut self, text: &str) -> Result<SendOutcome, RequestFailure> {
-        let to = self.contact.identity.clone();
+        let to = self.view.id.map_or_else(|| self.contact.identity.clone(), |id| id.to_string());
         let request = Request::Send { to, text: text.to_owned() };
         let Queued { message_id, state } = match self.link.request(request).await {
             Ok(Response::Queued(queued)) => queued,
@@ -400,8 +404,10 @@ impl Chat<'_, '_> {
                 }
             }
             NodeEvent::Received { message } => {
-                let line = format!("New message from {}", text::one_line(&message.name));
-                self.sink.notice(&line)?;
+                if !self.is_muted(&message.identity).await {
+                    self.sink
+                        .notice(&format!("New message from {}", text::one_line(&message.name)))?;
+                }
             }
             NodeEvent::State { message_id, identity, .. }
                 if identity == me && !self.shown.contains(&message_id) =>
@@ -420,7 +426,10 @@ impl Chat<'_, '_> {
             NodeEvent::Contact { contact } if contact.identity == me => {
                 self.on_contact_changed(contact)?
             }
-            NodeEvent::ContactMoved { identity, before, .. } if before == me => {
+            // Only `--json` and the chat with an older node have no view to follow.
+            NodeEvent::ContactMoved { identity, before, .. }
+                if before == me && self.view.id.is_none() =>
+            {
                 self.on_contact_moved(identity).await?;
             }
             NodeEvent::ViewsChanged { .. } => self.refresh_view().await?,
@@ -506,7 +515,7 @@ impl Chat<'_, '_> {
             return Ok(());
         }
         let is_final = strings::is_final(&state);
-        (message.state, message.peers) = (Some(state), peers);
+        (message.state, message.peers, item.view) = (Some(state), peers, None);
         if self.sink.is_json() {
             let mut line = json!({ "at": at, "message_id": id, "state": message.state });
             if let Some(peers) = peers {

@@ -152,7 +152,7 @@ pub(crate) fn disappears(item: &TimelineItem) -> bool {
 }
 
 pub(crate) fn is_incoming(item: &TimelineItem) -> bool {
-    item.message.direction == "in"
+    !item.is_mine()
 }
 
 /// Returns the prefix of a message id that every command accepts.

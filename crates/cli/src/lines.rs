@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use tortalk_client::views::english;
 use tortalk_client::{strings, time_format};
 use tortalk_node::control::protocol::{
-    ContentKind, DeliveryState, DirectLink, DirectState, FileState, FileWait, MessageLine, Quote,
-    Request, RequestedLine, TimelineItem,
+    Author, ContentKind, DeliveryState, DirectLink, DirectState, FileState, FileWait, MessageLine,
+    Quote, Request, RequestedLine, TimelineItem,
 };
 
 use crate::items::{disappears, is_incoming, short_id};
@@ -22,8 +23,9 @@ const PREVIEW_COLUMNS: usize = 40;
 pub(crate) fn message_lines(out: Output, margin: &str, item: &TimelineItem) -> Vec<String> {
     let message = &item.message;
     let name = text::one_line(&message.name);
+    let view = item.view();
     let who = if is_incoming(item) {
-        format!("{}:", out.paint(Style::Strong, &name))
+        format!("{}:", out.paint(Style::Strong, &name_of(&view.author)))
     } else {
         format!("you → {name}:")
     };
@@ -50,9 +52,9 @@ pub(crate) fn message_lines(out: Output, margin: &str, item: &TimelineItem) -> V
             last.push_str(&format!("  {}", out.paint(style, &format!("[{words}]"))));
         }
     }
-    let reactions = item.reactions.iter().map(|reaction| {
-        let who = if reaction.direction == "in" { name.as_str() } else { "you" };
-        format!("{who} reacted {}", text::one_line(&reaction.emoji))
+    let reactions = view.reactions.iter().flat_map(|reaction| {
+        let emoji = text::one_line(&reaction.emoji);
+        reaction.authors.iter().map(move |author| format!("{} reacted {emoji}", name_of(author)))
     });
     if let (Some(file), Some((style, state))) = (&item.file, file_state(item)) {
         let (what, id) = (strings::files::summary(file), short_id(&message.message_id));
@@ -63,7 +65,9 @@ pub(crate) fn message_lines(out: Output, margin: &str, item: &TimelineItem) -> V
         }
         lines.push(line);
     }
-    for note in item.reply_to.iter().map(|quote| quote_line(quote, &name)).chain(reactions) {
+    for note in
+        item.reply_to.iter().map(|quote| quote_line(quote, view.quoted.as_ref())).chain(reactions)
+    {
         lines.push(out.paint(Style::Faint, &format!("{:>columns$}  {note}", "↳")));
     }
     lines
@@ -102,7 +106,7 @@ pub(crate) fn file_state(item: &TimelineItem) -> Option<(Style, String)> {
         {
             message_state_label(message)
         }
-        _ => strings::files::state(file, &message.direction, &message.name),
+        _ => strings::files::state(file, if item.is_mine() { "out" } else { "in" }, &message.name),
     };
     Some((style, text::one_line(&words)))
 }
@@ -150,11 +154,15 @@ fn placeholder(item: &TimelineItem) -> String {
     }
 }
 
-fn quote_line(quote: &Quote, name: &str) -> String {
-    let Some(direction) = &quote.direction else {
+fn name_of(author: &Author) -> String {
+    if author.is_me { "you".to_owned() } else { text::one_line(&author.name) }
+}
+
+fn quote_line(quote: &Quote, author: Option<&Author>) -> String {
+    let Some(author) = author.map(name_of) else {
         return "reply to a message that is not available".to_owned();
     };
-    let author = if direction == "in" { name } else { "you" };
+
     let words = match (&quote.file_name, &quote.text) {
         (Some(name), _) => first_words(&format!("({name})")),
         (None, Some(text)) => first_words(text),
@@ -180,11 +188,15 @@ fn markers(item: &TimelineItem) -> Vec<(Style, String)> {
         };
         markers.push((Style::Waiting, words));
     }
-    match message.delivery_state() {
-        // The state that matters is that of the deletion.
-        Some(_) if item.kind == ContentKind::Deleted => {}
-        Some(state) => markers.push((style_of(state), message_state_label(message))),
-        None => markers.extend(late(message).map(|words| (Style::Waiting, words))),
+    match (&item.view().delivery, message.delivery_state()) {
+        (Some(delivery), state) => {
+            markers.push((state.map_or(Style::Waiting, style_of), english(&delivery.label)))
+        }
+        (None, Some(state @ DeliveryState::Saved)) => {
+            markers.push((style_of(state), state_label(state, &message.name)))
+        }
+        (None, Some(_)) => {}
+        (None, None) => markers.extend(late(message).map(|words| (Style::Waiting, words))),
     }
     if let Some(state) = item.action_state {
         let what = if item.kind == ContentKind::Deleted { "deletion" } else { "your change" };
@@ -285,6 +297,24 @@ mod tests {
         let notes: Vec<bool> = lines.iter().map(|line| line.starts_with("    ↳")).collect();
         assert_eq!(notes, [false, false, true, true], "{lines:?}");
         assert!(!lines.concat().contains(|c: char| c.is_control() || c == '\u{202e}'), "{lines:?}");
+    }
+
+    #[test]
+    fn the_view_names_each_author_and_the_delivery() {
+        let mut fixture: serde_json::Value =
+            serde_json::from_str(include_str!("../../api/tests/every-text.json")).unwrap();
+        let items: Vec<TimelineItem> = serde_json::from_value(fixture["items"].take()).unwrap();
+        let out = Output::new(Format::Human, ColorChoice::Never);
+        let lines: Vec<_> =
+            items.iter().rev().flat_map(|item| message_lines(out, "-", item)).collect();
+        let expected = [
+            "-  Dara: When?",
+            "-  Erin: At six",
+            "-  you → Hikers: From my phone",
+            "-  you → Hikers: From here  [2 of 3 delivered]",
+            "↳  Dara reacted 👍",
+        ];
+        assert_eq!(lines, expected);
     }
 
     // req: DLV-29

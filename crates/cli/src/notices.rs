@@ -29,8 +29,11 @@ pub(crate) async fn about_stranger(out: Output, session: &Session, identity: &st
     if out.is_json() {
         return Vec::new();
     }
-    // The stranger may have left meanwhile.
-    warnings(out, &views::fetch(session, identity).await.unwrap_or_default())
+
+    warnings(
+        out,
+        &views::fetch(session, identity).await.unwrap_or_else(|_| views::failed(identity)),
+    )
 }
 
 pub(crate) fn warnings(out: Output, view: &ChatView) -> Vec<String> {

@@ -7,8 +7,8 @@ use fluent_bundle::{FluentArgs, FluentResource, FluentValue};
 use tortalk_node::Clock;
 use tortalk_node::control::claims;
 use tortalk_node::control::protocol::{
-    ChatAction, ChatStatus, ChatView, ErrorKind, NOTE_TO_SELF_IDENTITY, Notice, Request, Response,
-    Severity, Text, view_messages,
+    ChatAction, ChatStatus, ChatSummary, ChatView, ErrorKind, NOTE_TO_SELF_IDENTITY, Notice,
+    Request, Response, Severity, Text, view_messages,
 };
 
 use crate::session::{Session, SessionError};
@@ -37,15 +37,39 @@ pub async fn fetch(session: &Session, identity: &str) -> Result<ChatView, Sessio
     }
 }
 
+/// Returns the view to show after [`fetch`] has failed, so that no warning is missing unnoticed.
+pub fn failed(identity: &str) -> ChatView {
+    let mut view = ChatView::default();
+    view.identity = identity.to_owned();
+    view.notices.push(Notice::new(Severity::Danger, Text::new("view-failed")));
+    view.valid_until = Some(Clock::system().wall().0 + POLL_INTERVAL_MS);
+    view
+}
+
+/// Returns the chat list. An older node has none.
+///
+/// # Errors
+/// As [`Session::request`].
+pub async fn list(session: &Session) -> Result<Vec<ChatSummary>, SessionError> {
+    match session.request(Request::ChatList).await {
+        Ok(Response::ChatList { chats }) => Ok(chats),
+        Err(error) if error.kind() != Some(ErrorKind::BadRequest) => Err(error),
+        _ => Ok(Vec::new()),
+    }
+}
+
 /// Formats a text as one line that is safe to print. An unknown text is shown as its id.
 pub fn english(text: &Text) -> String {
     let args = text.args.iter().map(|(name, value)| {
-        (
-            name.as_str(),
-            value
-                .as_u64()
-                .map_or_else(|| value.as_str().unwrap_or_default().into(), FluentValue::from),
-        )
+        let value = match (name.as_str(), value.as_u64()) {
+            ("time", Some(seconds)) => {
+                crate::time_format::timer(seconds.try_into().unwrap_or(u32::MAX)).into()
+            }
+            ("limit", Some(bytes)) => crate::strings::files::size(bytes).into(),
+            (_, Some(number)) => FluentValue::from(number),
+            (_, None) => value.as_str().unwrap_or_default().into(),
+        };
+        (name.as_str(), value)
     });
     let args: FluentArgs<'_> = args.collect();
     let pattern = ENGLISH.get_message(&text.id).and_then(|message| message.value());

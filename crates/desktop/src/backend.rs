@@ -579,7 +579,27 @@ async fn request_and_report(
     why: RequestTag,
     sender: &EventSender,
 ) {
-    if is_snapshot_query(&request) {
+    match why {
+        RequestTag::ChatList(delay) => tokio::time::sleep(delay).await,
+        // Notifications wait for the notes, and so for the mutes in this list.
+        RequestTag::LoadNotes => {
+            let list = send_request(session, Request::ChatList).await;
+            sender.send(BackendEvent::Response(RequestTag::ChatList(Duration::ZERO), list));
+        }
+        RequestTag::SaveNotesAfter(earlier) => {
+            // One draft that is refused does not hold up the others.
+            let mut outcome = Ok(Response::Done {});
+            for request in earlier.into_iter().chain([request]) {
+                if outcome.is_ok() || !matches!(request, Request::Keep { .. }) {
+                    outcome = outcome.and(send_request(session, request).await);
+                }
+            }
+            return sender.send(BackendEvent::Response(RequestTag::SaveNotes, outcome));
+        }
+        _ => {}
+    }
+    // A view is fetched again after the next event anyway.
+    if is_snapshot_query(&request) && !matches!(why, RequestTag::MessageView(_)) {
         let ask = || {
             let (request, why) = (request.clone(), why.clone());
             async move { BackendEvent::Response(why, send_request(session, request).await) }
@@ -655,6 +675,8 @@ const fn is_mutation(request: &Request) -> bool {
             | Request::DismissNotice { .. }
             | Request::Cancel { .. }
             | Request::Keep { .. }
+            | Request::SetDraft { .. }
+            | Request::SetMuted { .. }
             | Request::Set { .. }
             | Request::SetName { .. }
             | Request::Visibility { .. }

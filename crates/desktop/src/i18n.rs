@@ -16,6 +16,7 @@ use crate::prefs::Clock;
 mod files;
 mod language;
 pub mod time_format;
+pub(crate) mod units;
 
 #[cfg(test)]
 mod tests;
@@ -74,12 +75,15 @@ impl Translator {
     /// Formats a text of a view. One that only a newer node knows is shown as its id.
     pub fn text(&self, text: &Text) -> String {
         let args = text.args.iter().map(|(name, value)| {
-            (
-                name.as_str(),
-                value
-                    .as_u64()
-                    .map_or_else(|| value.as_str().unwrap_or_default().into(), FluentValue::from),
-            )
+            let value = match (name.as_str(), value.as_u64()) {
+                ("time", Some(seconds)) => {
+                    units::duration(self, seconds.try_into().unwrap_or(u32::MAX)).into()
+                }
+                ("limit", Some(bytes)) => units::size(self, bytes).into(),
+                (_, Some(number)) => FluentValue::from(number),
+                (_, None) => value.as_str().unwrap_or_default().into(),
+            };
+            (name.as_str(), value)
         });
         let args: FluentArgs<'_> = args.collect();
         self.look_up(&text.id, Some(&args)).map_or_else(|| text.id.clone(), Cow::into_owned)

@@ -14,8 +14,8 @@ use tortalk_client::doctor::{self, Value};
 use tortalk_client::strings::first_name;
 use tortalk_client::strings::safety::{SafetySummary, summary};
 use tortalk_node::control::protocol::{
-    ContactRelay, DirectLink, ErrorKind, MessageLine, NetworkLine, ProblemKind, RelayLine,
-    RelayOperator, Request, RequestedLine, Safety, SettingsLine, Status,
+    ContactRelay, DirectLink, ErrorKind, MessageLine, NetworkLine, RelayLine, RelayOperator,
+    Request, RequestedLine, Safety, SettingsLine, Status,
 };
 use tortalk_node::profile::Salvaged;
 use zeroize::Zeroizing;
@@ -27,6 +27,7 @@ use crate::prefs::Prefs;
 mod actions;
 mod backend_event;
 mod backup;
+mod chat_list;
 mod conversations;
 mod direct_links;
 mod events;
@@ -36,11 +37,11 @@ mod key_changes;
 mod message_actions;
 mod notes;
 mod notes_storage;
+mod older_node;
 mod paging;
 mod person;
 mod phones;
 mod platform;
-mod problems;
 mod quitting;
 mod reachability;
 mod recovery;
@@ -180,8 +181,10 @@ pub struct State {
     direct_links: BTreeMap<PersonId, DirectLink>,
     /// The operators of the user's relays.
     pub relay_operators: Vec<RelayOperator>,
-    /// The contacts whom messages may not reach, as of the last time that one was in view.
-    problems: BTreeMap<PersonId, ProblemKind>,
+    /// The engine's chat list.
+    list: chat_list::ChatList,
+    /// Its substitute with an older node.
+    problems: older_node::Problems,
     /// The status and the notices of the person on screen.
     view: views::OpenView,
     /// The safety number for the contact in the open dialog.
@@ -682,11 +685,6 @@ impl State {
         let asks =
             |near: &NearbyPeer| self.requests.iter().any(|one| one.identity == near.id.as_str());
         self.nearby.values().filter(move |near| !asks(near))
-    }
-
-    /// Returns the reason why messages may not reach a contact, if the node knows one.
-    pub fn problem_of(&self, id: &PersonId) -> Option<ProblemKind> {
-        self.problems.get(id).copied()
     }
 
     /// True if the host has no interface other than loopback, not even a tunnel.

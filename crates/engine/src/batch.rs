@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use tortalk_api::protocol::{Request, RequestError};
-use tortalk_mesh::{Input, LinkAction, Mesh, Ready, RequestId, Write};
+use tortalk_mesh::{CommandError, Input, LinkAction, Mesh, Outcome, Ready, RequestId, Write};
 use tortalk_model::MessageId;
 use tortalk_store::StoreError;
 use tortalk_wire::ByeReason;
@@ -54,6 +54,13 @@ impl<D: Driver> Default for Batch<D> {
             confirmations: Vec::new(),
             progressed: Vec::new(),
         }
+    }
+}
+
+impl<D: Driver> Batch<D> {
+    pub(crate) fn outcome_of(&self, id: RequestId) -> Option<Result<Outcome, CommandError>> {
+        let answer = self.ready.answers.iter().rev().find(|answer| answer.request == id)?;
+        Some(answer.outcome.clone())
     }
 }
 

@@ -209,6 +209,7 @@ impl<D: Driver> Engine<D> {
             }
         }
         item.action_state = entry.action_state.map(api_state);
+        self.add_view(&mut item, entry)?;
         Ok(item)
     }
 
@@ -320,6 +321,7 @@ impl<D: Driver> Engine<D> {
     /// Emits the events for the changes of a committed transaction.
     pub(crate) fn emit_changes(&mut self, changes: Vec<Change>) {
         for change in changes {
+            self.views.invalidate_all();
             match self.render_change(change) {
                 Ok(Some(event)) => self.emit(event),
                 Ok(None) => {}

@@ -2,7 +2,7 @@
 //!
 //! The engine owns each file's record and sends the reports. The service moves the pieces, which
 //! never pass through the engine. It gets a [`FileJob`] for each pending transfer and a [`Route`]
-//! for each party, and returns [`FileInput`]s.
+//! for each party, and returns [`FileInput`]s. Every service leaves its decisions to [`scheduler`].
 
 pub mod budget;
 mod inputs;
@@ -10,6 +10,8 @@ mod jobs;
 mod outgoing;
 mod render;
 mod requests;
+pub mod scheduler;
+pub mod window;
 
 use core::ops::Range;
 use std::sync::Arc;
@@ -23,6 +25,7 @@ use tortalk_records::{Attachment, StorageName};
 
 pub(crate) use jobs::JobTable;
 pub use outgoing::{blob_expiry, complete_manifest, draft_manifest, location_edits};
+pub(crate) use requests::permits;
 
 /// A committed change for the transfer service.
 #[non_exhaustive]
@@ -182,6 +185,8 @@ pub enum TransferEvent {
     Unavailable,
     /// The job's status is final, and the other side has to be told again.
     Repeat,
+    /// The recipient's relay has no room for the upload.
+    NoRoom,
 }
 
 /// The momentary state of a pending transfer.

@@ -124,6 +124,7 @@ impl<D: Driver> Engine<D> {
             }
             Request::Problems => Ok(Response::Problems { problems: self.problem_lines()? }),
             Request::Routes => Ok(Response::Routes(self.routes()?)),
+            Request::ChatList => Ok(Response::ChatList { chats: self.chat_list()? }),
             Request::ChatView { who } => Ok(Response::ChatView(Box::new(self.chat_view(who)?))),
             Request::Kept { key } if key == CLAIMED_NOTE => {
                 Ok(Response::Kept { text: self.claimed_note()? })

@@ -97,6 +97,7 @@ pub(crate) const fn is_query(request: &Request) -> bool {
             | Request::Successor { .. }
             | Request::Problems
             | Request::Routes
+            | Request::ChatList
             | Request::ChatView { .. }
             | Request::Nearby
             | Request::Chats

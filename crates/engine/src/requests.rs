@@ -95,8 +95,19 @@ impl<D: Driver> Engine<D> {
             self.query_queue.add(asker, (request, responder));
             return Ok(());
         }
-        if let Request::DismissNotice { who, notice } = &request {
-            return self.dismiss_notice(batch, who, *notice, responder);
+        if let Request::DismissNotice { who, .. }
+        | Request::SetDraft { who, .. }
+        | Request::SetMuted { who, .. } = &request
+        {
+            match self.change_chat_on_request(batch, who, &request) {
+                Ok(()) => batch.confirmations.push(responder),
+                Err(PlanError::Refused(error)) => batch.refused.push((error, responder)),
+                Err(PlanError::Store(error)) => {
+                    batch.confirmations.push(responder);
+                    return Err(error);
+                }
+            }
+            return Ok(());
         }
         let Some(responder) = self.handle_file_request(batch, &request, responder)? else {
             return Ok(());
@@ -110,7 +121,11 @@ impl<D: Driver> Engine<D> {
                 // Register the responder before anything can fail.
                 batch.commands.insert(id, (then, responder));
                 self.wake(batch)?;
+                let draft = self.draft_ended_by(&command)?;
                 self.step(batch, Input::Command(id, command))?;
+                if let (Some(draft), Some(Ok(_))) = (draft, batch.outcome_of(id)) {
+                    self.end_draft(batch, draft)?;
+                }
                 if let Some(contact) = verified {
                     self.settle_claim(batch, &contact)?;
                 }

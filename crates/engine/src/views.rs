@@ -1,8 +1,12 @@
-//! Chat views: the one place that decides a chat's status line and its notices.
+//! Chat views: the one place that decides the chat list, a chat's status and notices, and
+//! the actions on a message.
 
 mod changes;
+mod chats;
 mod delays;
+mod drafts;
 mod facts;
+mod messages;
 mod namesakes;
 mod notices;
 mod status;
@@ -39,6 +43,7 @@ impl<D: Driver> Engine<D> {
                 view.status = facts.status();
                 view.notices = self.contact_notices(&contact)?;
                 view.notices.extend(facts.delay());
+                view.notices.extend(self.transfer_notices(&contact));
                 view.valid_until = facts.valid_until.map(|at| at.0);
             }
             None if party == NOTE_TO_SELF => {

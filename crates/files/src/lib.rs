@@ -13,6 +13,7 @@ mod layout;
 pub mod location;
 mod manifest;
 pub mod name;
+pub mod picture;
 mod report;
 
 pub use cipher::PieceCipher;

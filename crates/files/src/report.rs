@@ -18,6 +18,7 @@ const PAUSED: u8 = 6;
 const DISK_FULL: u8 = 7;
 const COMPLETE: u8 = 8;
 const DECLINED: u8 = 9;
+const NO_ROOM: u8 = 11;
 
 /// One side of a transfer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -74,13 +75,15 @@ pub enum ReportState {
         /// Its data.
         data: Vec<u8>,
     },
+    /// The recipient's relay has no room for the upload now.
+    NoRoom,
 }
 
 impl ReportState {
     /// The side that can be in this state, or `None` for an unknown one.
     pub const fn author(&self) -> Option<Role> {
         match self {
-            Self::Offered | Self::AtRelay { .. } | Self::Gone | Self::Cancelled => {
+            Self::Offered | Self::AtRelay { .. } | Self::Gone | Self::Cancelled | Self::NoRoom => {
                 Some(Role::Sender)
             }
             Self::Want(_) | Self::Paused | Self::DiskFull | Self::Complete | Self::Declined => {
@@ -102,6 +105,7 @@ impl ReportState {
             Self::DiskFull => DISK_FULL,
             Self::Complete => COMPLETE,
             Self::Declined => DECLINED,
+            Self::NoRoom => NO_ROOM,
             Self::Unknown { code, .. } => *code,
         }
     }
@@ -140,6 +144,7 @@ impl Report {
             DISK_FULL => ReportState::DiskFull,
             COMPLETE => ReportState::Complete,
             DECLINED => ReportState::Declined,
+            NO_ROOM => ReportState::NoRoom,
             code => {
                 let data = reader.take("data", reader.rest().len())?.to_vec();
                 ReportState::Unknown { code, data }
@@ -165,7 +170,7 @@ impl Report {
                 let head = head.u8(ranges.len() as u8);
                 ranges.iter().fold(head, |writer, range| writer.u32(range.start).u32(range.end))
             }
-            ReportState::Unknown { code: code @ OFFERED..=DECLINED, .. } => {
+            ReportState::Unknown { code: code @ (OFFERED..=DECLINED | NO_ROOM), .. } => {
                 return Err(FormatError::KnownCode(*code));
             }
             ReportState::Unknown { data, .. } => head.raw(data),

@@ -18,6 +18,7 @@ use std::time::Duration;
 
 use display::Bounds;
 pub use format::{Format, SNIFF_BYTES, sniff};
+use tortalk_files::picture::{self as rules, Preview, SOURCE_SIDE_MAX};
 
 use crate::worker::Process;
 use crate::worker::message::{Job, Part, Refusal, Request, exactly};
@@ -28,18 +29,18 @@ pub const INPUT_BYTES_MAX: usize = 128 << 20;
 /// The longer side of a prepared picture, in pixels. A picture that is more than twice as long as
 /// it is wide, such as a scrolling screenshot, may be longer, but has no more pixels than one of
 /// 2:1.
-pub const SENT_SIDE_MAX: u32 = 2560;
+pub const SENT_SIDE_MAX: u32 = rules::SENT_SIDE_MAX;
 /// The longer side of a prepared preview, in pixels.
-pub const PREVIEW_SIDE_MAX: u32 = 320;
+pub const PREVIEW_SIDE_MAX: u32 = Preview::SMALL.side_max;
 /// The size of a prepared preview.
-pub const PREVIEW_BYTES_MAX: usize = 12 << 10;
+pub const PREVIEW_BYTES_MAX: usize = Preview::SMALL.bytes_max;
 /// The size limit of a large preview, which is that of a file inside its message.
-const LARGE_PREVIEW_BYTES_MAX: usize = 56 << 10;
+const LARGE_PREVIEW_BYTES_MAX: usize = Preview::LARGE.bytes_max;
 /// The frames of an animation that are decoded.
 pub const FRAMES_MAX: usize = 2000;
 
 const SOURCE_PIXELS_MAX: u64 = 64 << 20;
-const SOURCE_SIDE_MAX: u32 = 16_384;
+
 /// The limits for the user's own pictures, which cover 200-megapixel cameras and panoramas.
 const OWN_PIXELS_MAX: u64 = 256 << 20;
 const OWN_SIDE_MAX: u32 = 65_535;
@@ -254,6 +255,11 @@ impl Worker {
 }
 
 impl Picture {
+    /// The name under which it is sent.
+    pub fn name(&self) -> String {
+        rules::name(self.extension())
+    }
+
     /// The file's media type, such as `image/jpeg`.
     pub fn media_type(&self) -> &'static str {
         self.format.media_type()

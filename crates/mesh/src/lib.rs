@@ -67,7 +67,7 @@ pub use keyring::{Keyring, Predecessor, Published, RetiredMailbox, SealingKey};
 pub use links::Nearby;
 pub use links::discovery::Instances;
 pub use mesh::{Mesh, MeshConfig};
-pub use messages::{FilePeer, changeable_until};
+pub use messages::{FilePeer, MessageAction, changeable_until};
 pub use punch_io::{PunchAction, PunchInput};
 pub use ready::{
     Access, Answer, Audience, CloneEvidence, CommandError, Dial, Event, LinkAction, OnionDial,

@@ -9,6 +9,7 @@ mod deleting;
 mod files;
 mod partings;
 mod peer_acks;
+mod permissions;
 mod precompute;
 mod receipts;
 mod relay_acks;
@@ -29,6 +30,7 @@ use scheduler::ReviewQueue;
 
 pub use actions::changeable_until;
 pub use files::FilePeer;
+pub use permissions::MessageAction;
 pub(crate) use resigning::body_for_successor;
 pub(crate) use timers::Timers;
 

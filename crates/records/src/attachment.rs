@@ -141,7 +141,7 @@ impl Attachment {
 
     /// Returns true if the transfer can still need work without another request from the user.
     pub fn is_pending(&self) -> bool {
-        use ReportState::{AtRelay, Cancelled, Complete, Declined, Offered, Want};
+        use ReportState::{AtRelay, Cancelled, Complete, Declined, NoRoom, Offered, Want};
         match (self.role, self.status) {
             _ if self.is_inline => false,
             (Role::Recipient, FileStatus::Undecided) => self.their_state() != Some(&Cancelled),
@@ -150,7 +150,7 @@ impl Attachment {
             // The other side acts as if it had not got our final state, which it may have lost.
             // req: ATT-22
             (_, _) => self.theirs.as_ref().is_some_and(|report| {
-                matches!(report.state, Want(_) | AtRelay { .. } | Offered)
+                matches!(report.state, Want(_) | AtRelay { .. } | Offered | NoRoom)
                     && self.upload.is_none_or(|(answered, _)| answered < report.revision)
             }),
         }

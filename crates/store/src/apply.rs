@@ -128,7 +128,7 @@ impl Store {
 
     fn drop_contact(&mut self, identity: &IdentityKey) -> Result<(), StoreError> {
         self.put_contact_meta(identity, &RepairState::default())?;
-        self.put_contact_meta(identity, &crate::ChatState::default())?;
+        self.replace_chat_state(identity, &crate::ChatState::default())?;
         self.put_contact_meta(identity, &tortalk_records::Consent::default())?;
         self.put_contact_meta(identity, &tortalk_records::OffGridState::default())?;
         let Some(person) = self.db.person(identity)? else { return Ok(()) };

@@ -1,12 +1,13 @@
 //! The state of a chat that belongs to its view and not to the protocol.
 
-use tortalk_model::IdentityKey;
+use tortalk_model::{IdentityKey, MessageId};
 
 use crate::contact_meta::ContactMeta;
 use crate::rows::{self, MalformedRow, Plaintext};
 use crate::{Store, StoreError};
 
-/// The stored notices of a chat. They follow the contact to a new key, and end with their removal.
+/// A chat's notices, draft and mute. They follow the contact to a new key, and end with their
+/// removal.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct ChatState {
@@ -16,6 +17,12 @@ pub struct ChatState {
     pub notices: Vec<(u64, StoredNotice)>,
     /// The identities whose claim to this contact has been reported.
     pub claimants: Vec<IdentityKey>,
+    /// The text that the user has not sent yet.
+    pub draft: String,
+    /// The message that the draft replies to.
+    pub draft_reply: Option<MessageId>,
+    /// True if the chat does not notify.
+    pub is_muted: bool,
 }
 
 /// An event that the user must learn of, even if no client was open when it happened.
@@ -35,6 +42,8 @@ pub enum StoredNotice {
         /// The name that they got.
         given: String,
     },
+    /// The node has begun to use a relay from the contact's invite.
+    RelayAdopted,
 }
 
 impl ContactMeta for ChatState {
@@ -93,6 +102,20 @@ impl Store {
         contact: &IdentityKey,
         state: &ChatState,
     ) -> Result<(), StoreError> {
-        self.change(|store| store.put_contact_meta(contact, state))
+        self.change(|store| {
+            store.db.intern_person(contact, &mut *store.entropy)?;
+            store.replace_chat_state(contact, state)
+        })
+    }
+
+    pub(crate) fn replace_chat_state(
+        &mut self,
+        contact: &IdentityKey,
+        state: &ChatState,
+    ) -> Result<(), StoreError> {
+        // A draft that has only grown leaves nothing in the log that the new one lacks.
+        self.has_erased |=
+            !self.chat_state(contact).is_ok_and(|old| state.draft.starts_with(&old.draft));
+        self.put_contact_meta(contact, state)
     }
 }

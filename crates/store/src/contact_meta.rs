@@ -96,8 +96,9 @@ impl Store {
         }
         // A person outlives their contact row, and could be added again.
         let orphans = "DELETE FROM meta WHERE name GLOB ?1 || '*'
-            AND name NOT IN (SELECT ?1 || person FROM contact)";
-        self.db.execute(orphans, [T::PREFIX]).map(drop)
+            AND name NOT IN (SELECT ?1 || person FROM contact UNION SELECT ?1 || ?2)";
+        let notes = self.db.person(&tortalk_records::NOTE_TO_SELF)?.unwrap_or(0);
+        self.db.execute(orphans, (T::PREFIX, notes)).map(drop)
     }
 
     fn meta_rows(&self, prefix: &str) -> Result<Vec<(String, Vec<u8>)>, StoreError> {

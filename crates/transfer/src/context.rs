@@ -1,20 +1,15 @@
 //! The facilities that all tasks of the service share.
 
 use std::sync::{Mutex, MutexGuard, OnceLock, PoisonError};
-use std::time::Duration;
 
 use tokio::sync::{mpsc, oneshot, watch};
 use tortalk_api::protocol::{ErrorKind, RequestError, Response};
 use tortalk_engine::files::budget::DailyBudget;
-use tortalk_engine::files::{FileInput, Progress, Reply, TransferEvent};
+use tortalk_engine::files::{FileInput, Reply};
 use tortalk_net::blobs::Blobs;
 use tortalk_net::clock::Clock;
-use tortalk_records::StorageName;
 
 use crate::disk::Folder;
-
-/// The delay before an event is offered again to a store that has failed.
-const COMMIT_RETRY: Duration = Duration::from_secs(2);
 
 /// The channel for the response to a request.
 pub type ResponseSender = oneshot::Sender<Result<Response, RequestError>>;
@@ -28,7 +23,7 @@ pub(crate) struct Context {
     pub(crate) clock: Clock,
     pub(crate) runtime: tokio::runtime::Handle,
     pub(crate) to_engine: mpsc::Sender<EngineRequest>,
-    pub(crate) auto_budget: Mutex<DailyBudget>,
+
     pub(crate) inline_budget: Mutex<DailyBudget>,
     /// True once the node stops. All work on the disk holds a receiver, so that the node can wait
     /// for it before it unlocks the profile.
@@ -67,17 +62,6 @@ impl Context {
                 Err(Err(_)) => std::future::pending().await,
             }
         }
-    }
-
-    /// Stores an event, and tries again for as long as the store fails.
-    pub(crate) async fn commit(&self, name: StorageName, event: TransferEvent) {
-        while self.request(|answer| FileInput::Event(name, event.clone(), answer)).await.is_err() {
-            tokio::time::sleep(COMMIT_RETRY).await;
-        }
-    }
-
-    pub(crate) async fn show(&self, name: StorageName, progress: Progress) {
-        let _stopped = self.to_engine.send(FileInput::Progress(name, progress)).await;
     }
 
     /// Sends an input that the engine answers like a client's request.

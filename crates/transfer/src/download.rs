@@ -1,359 +1,225 @@
-//! The recipient's task: it decides if and where to fetch, and tells the sender what is missing.
+//! One attempt to fetch the missing pieces from one source.
 
-mod attempt;
 mod sink;
 
+use core::ops::Range;
+use std::collections::VecDeque;
 use std::sync::{Arc, Mutex};
-use std::time::Duration;
 
-use tokio::time::Instant;
-use tortalk_api::protocol::FileWait;
-use tortalk_engine::files::{Progress, Route, Support, TransferEvent};
-use tortalk_files::ReportState;
+use tokio::sync::{Notify, mpsc};
+use tokio::task::JoinSet;
+use tortalk_engine::files::scheduler::{Failure, Feedback, Source};
+use tortalk_files::PieceCipher;
 use tortalk_keys::relay::RelayAddress;
-use tortalk_model::{Backoff, RelayKey};
-use tortalk_net::blobs::BlobError;
-use tortalk_records::{FileStatus, SEALED_PIECE_BYTES};
-use tortalk_wire::FileStopReason;
+use tortalk_model::limits::files::WANT_RANGES_MAX;
+use tortalk_net::blobs::BlobId;
 
 use crate::context::lock;
 use crate::disk::{self, DiskError};
-use crate::link::{Fetcher, LinkScope};
-use crate::task::{End, Retry, Task};
-use attempt::{Attempt, Failure};
-use sink::{Sink, part_path};
+use crate::link::{Answer, Fetcher};
+use crate::task::{Task, relay_failure};
+pub(crate) use sink::part_path;
+use sink::{Holding, Sink, target_folder};
 
-/// After a link has closed, the missing pieces are reported this much later: after a quick
-/// reconnect, and before the sender starts its upload.
-const REPORT_AFTER: Duration = Duration::from_secs(3);
-/// A sender uploads a new file unasked, so asking for one only covers a lost report.
-const FIRST_REPORT_AFTER: Duration = Duration::from_secs(30);
-/// The delays for asking again when an answer has brought nothing.
-const ASK_AGAIN: Backoff = Backoff::new(Duration::from_secs(1), Duration::from_secs(3600));
-const UNREACHABLE: Backoff = Backoff::new(Duration::from_secs(1), Duration::from_secs(120));
-/// The delays for obstacles that end without notice: a pause of the sender, or a full disk.
-const POLL: Backoff = Backoff::new(Duration::from_millis(500), Duration::from_secs(3));
-
-pub(crate) async fn run(task: Task) {
-    let ended = task.ended();
-    let record = &task.orders.job.record;
-    let is_new = record.held == 0 && record.ours.is_none();
-    let report_at = Instant::now() + if is_new { FIRST_REPORT_AFTER } else { REPORT_AFTER };
-    let mut recipient = Recipient {
-        task,
-        retries: Retries::default(),
-        report: Some(PendingReport { at: report_at, is_forced: false }),
-        asked_after: None,
-        exhausted: None,
-        is_erased: Arc::default(),
-    };
-    let end = tokio::select! {
-        biased;
-        end = ended => end,
-        end = recipient.run() => end,
-    };
-    recipient.clean_up(end).await;
-}
-
-struct Recipient {
-    task: Task,
-    retries: Retries,
-    report: Option<PendingReport>,
-    /// The delay before the last forced report, since the last progress.
-    asked_after: Option<Duration>,
-    /// The revision of an AT_RELAY whose blob has nothing more.
-    exhausted: Option<u64>,
-    /// Locked while files are created or erased, so that none is created afterwards.
-    is_erased: Arc<Mutex<bool>>,
-}
-
+/// The scheduler's instructions for a running attempt.
 #[derive(Default)]
-struct Retries {
-    link: Retry,
-    relay: Retry,
-    disk: Retry,
+pub(crate) struct Signals {
+    pub(crate) stop: Notify,
+    pub(crate) rename: Notify,
+    pub(crate) end: Notify,
+    pub(crate) wants_sync: Mutex<bool>,
+    /// Locked while files are created or erased, so that none is created afterwards.
+    pub(crate) is_erased: Mutex<bool>,
 }
 
-/// A WANT to send if no route is available by then.
-#[derive(Clone, Copy)]
-struct PendingReport {
-    at: Instant,
-    /// True to send it even if it repeats the last one.
-    is_forced: bool,
+pub(crate) async fn run(
+    task: Task,
+    source: Option<Source>,
+    signals: Arc<Signals>,
+) -> Result<Feedback, Failure> {
+    let (folder, job) = (task.context().folder.clone(), Arc::clone(&task.job));
+    let guard = Arc::clone(&signals);
+    let open = move || match *lock(&guard.is_erased) {
+        true => Err(DiskError::Cancelled),
+        false => Sink::open(&folder, &job),
+    };
+    let sink = task.context().blocking(open).await?;
+    let (holding, sink) = (sink.holding, Arc::new(Mutex::new(sink)));
+    let mut attempt = Attempt { task, signals: &signals, sink, holding, syncing: JoinSet::new() };
+    let failure = tokio::select! {
+        biased;
+        () = signals.stop.notified() => Failure::Interrupted,
+        ended = attempt.fetch(source) => ended.unwrap_or_else(|failure| failure),
+    };
+    attempt.await_sync().await?;
+    // A write may have outlived the fetch.
+    attempt.holding = attempt.with_sink(|sink| sink.holding).await;
+    if attempt.is_complete() {
+        return Ok(attempt.complete().await.map(|()| Feedback::Done)?);
+    }
+    if attempt.holding.prefix != attempt.task.job.record.held {
+        attempt.start_sync();
+        attempt.await_sync().await?;
+    }
+    Err(failure)
 }
 
-enum Step {
-    Link(Arc<Fetcher>),
-    Relay { relay: RelayAddress, blob_id: [u8; 32], revision: u64 },
-    Report { is_forced: bool },
+struct Attempt<'a> {
+    task: Task,
+    signals: &'a Signals,
+    sink: Arc<Mutex<Sink>>,
+    holding: Holding,
+    /// The checkpoint in progress, which runs beside the transfer.
+    syncing: JoinSet<Result<(), DiskError>>,
 }
 
-impl Recipient {
-    async fn run(&mut self) -> End {
-        loop {
-            if self.task.refresh() {
-                self.retries = Retries::default();
+impl Attempt<'_> {
+    fn is_complete(&self) -> bool {
+        self.holding.count == self.task.job.record.layout.pieces()
+    }
+
+    /// Once the source has nothing more, returns the failure that applies if pieces are missing.
+    async fn fetch(&mut self, source: Option<Source>) -> Result<Failure, Failure> {
+        if self.is_complete() {
+            return Ok(Failure::Interrupted);
+        }
+        let missing =
+            self.with_sink(|sink| sink.check_space().map(|()| sink.missing(WANT_RANGES_MAX)));
+        let missing = missing.await?;
+        self.task.report(Feedback::Opened(missing.clone().into()));
+        match source {
+            Some(Source::Link(link)) if let Some(link) = self.task.service.fetcher(link) => {
+                self.over_link(&link, missing).await.map(|()| Failure::Interrupted)
             }
-            // The last orders of a job still have its record from before the end.
-            if let Some(end) = self.task.orders.end {
-                return end;
+            Some(Source::Relay(relay, id)) => {
+                self.through_relay(&relay, id, missing).await.map(|()| Failure::Incomplete)
             }
-            let job = Arc::clone(&self.task.orders.job);
-            match (job.record.status, job.record.their_state()) {
-                (FileStatus::Active | FileStatus::Paused, Some(ReportState::Cancelled)) => {
-                    self.task.commit(TransferEvent::Discarded).await;
-                }
-                (FileStatus::Complete | FileStatus::Cancelled | FileStatus::Removed, _) => {
-                    self.task.commit(TransferEvent::Repeat).await;
-                }
-                (_, Some(ReportState::Gone)) => {}
-                (FileStatus::Undecided, _) if self.admit() => {
-                    self.task.commit(TransferEvent::Started).await;
-                }
-                (FileStatus::Active, _) => {
-                    match self.plan() {
-                        Ok(step) => self.execute(step).await,
-                        Err((shown, until)) => {
-                            self.task.show(shown).await;
-                            self.task.wait(until).await;
-                        }
+            _ => Ok(Failure::Interrupted),
+        }
+    }
+
+    async fn over_link(
+        &mut self,
+        link: &Fetcher,
+        mut missing: VecDeque<Range<u32>>,
+    ) -> Result<(), Failure> {
+        let (answers, mut answered) = mpsc::unbounded_channel::<Answer>();
+        let (file_id, mut outstanding) = (self.task.job.contents.file_id(), 0_u32);
+        while outstanding > 0 || !missing.is_empty() {
+            let want = (file_id, missing.front().cloned().unwrap_or_default(), self.holding.prefix);
+            tokio::select! {
+                biased;
+                end = link.request(want, &answers), if !missing.is_empty() => match end {
+                    Some(end) => {
+                        missing[0].start = end;
+                        missing.pop_front_if(|first| first.start == first.end);
+                        outstanding += 1;
                     }
-                    continue;
-                }
-                _ => self.task.show(Progress::Waiting(FileWait::Turn)).await,
-            }
-            self.task.wait(None).await;
-        }
-    }
-
-    /// Returns true, and charges the sender's allowance, if the file is fetched automatically.
-    fn admit(&self) -> bool {
-        let (orders, context) = (&self.task.orders, &self.task.context);
-        let limit = match orders.link().map(|link| link.scope()) {
-            Some(LinkScope::Local) => orders.auto.local_bytes,
-            _ => orders.auto.remote_bytes,
-        };
-        let layout = orders.job.record.layout;
-        // req: ATT-08
-        if orders.peer.route.support == Support::NotAContact || layout.size() > limit {
-            return false;
-        }
-        let bytes = u64::from(layout.pieces()) * SEALED_PIECE_BYTES as u64;
-        lock(&context.auto_budget).take(orders.job.party, bytes, context.clock.mono())
-    }
-
-    /// Returns the next step, or else what to show and when to plan again.
-    fn plan(&mut self) -> Result<Step, (Progress, Option<Instant>)> {
-        let orders = self.task.orders.clone();
-        if orders.peer.route.support == Support::NotAContact {
-            return Err((Progress::Waiting(FileWait::Contact), None));
-        }
-        if let Some((until, shown)) = self.retries.disk.pending() {
-            return Err((shown, Some(until)));
-        }
-        let mut delays = Vec::new();
-        if let Some(link) = orders.link() {
-            match self.retries.link.pending() {
-                None => return Ok(Step::Link(Arc::clone(link))),
-                Some(delay) => delays.push(delay),
-            }
-        }
-        if let Some(step) = self.relay_step() {
-            match self.retries.relay.pending() {
-                None => return Ok(step),
-                Some(delay) => delays.push(delay),
-            }
-        }
-        if let Some(report) = self.report.take_if(|report| report.at <= Instant::now()) {
-            return Ok(Step::Report { is_forced: report.is_forced });
-        }
-        let has_relay = !orders.peer.route.own_relays.is_empty();
-        let idle = Progress::Waiting(if has_relay { FileWait::Upload } else { FileWait::Link });
-        let deadlines = delays.iter().map(|(until, _)| *until).chain(self.report.map(|r| r.at));
-        Err((delays.first().map_or(idle, |(_, shown)| *shown), deadlines.min()))
-    }
-
-    fn relay_step(&mut self) -> Option<Step> {
-        let orders = &self.task.orders;
-        let report = orders.job.record.theirs.as_ref()?;
-        let (&ReportState::AtRelay { relay, blob_id }, revision) = (&report.state, report.revision)
-        else {
-            return None;
-        };
-        if self.exhausted == Some(revision) {
-            return None;
-        }
-        let own = own_relay(&orders.peer.route, relay).cloned();
-        if own.is_none() {
-            self.exhausted = Some(revision);
-            self.ask_again();
-        }
-        Some(Step::Relay { relay: own?, blob_id, revision })
-    }
-
-    async fn execute(&mut self, step: Step) {
-        let superseded = self.task.superseded();
-        tokio::pin!(superseded);
-        let slots = Arc::clone(&self.task.orders.peer.downloads);
-        let _slot = tokio::select! {
-            biased;
-            () = &mut superseded => return self.plan_report(),
-            slot = self.task.take_slot(slots) => slot,
-        };
-        let mut attempt = match self.open().await {
-            Ok(attempt) => attempt,
-            Err(error) => return self.on_failure(&step, error.into()).await,
-        };
-        let (before, all) = (attempt.holding.count, self.task.orders.job.record.layout.pieces());
-        let fetched = tokio::select! {
-            biased;
-            () = &mut superseded => None,
-            fetched = fetch(&mut attempt, &mut self.task, &step), if before < all => Some(fetched),
-            () = std::future::ready(()), if before == all => None,
-        };
-        if attempt.holding.count > before {
-            (self.retries, self.asked_after) = (Retries::default(), None);
-        }
-        let closed = match attempt.holding.count == all {
-            true => attempt.complete(&self.task).await,
-            false => attempt.suspend(&self.task).await,
-        };
-        match (closed, fetched) {
-            (Err(error), _) => self.on_failure(&step, error.into()).await,
-            (_, Some(Err(failure))) => self.on_failure(&step, failure).await,
-            (_, Some(Ok(()))) => {}
-            (_, None) => self.plan_report(),
-        }
-    }
-
-    async fn open(&self) -> Result<Attempt, DiskError> {
-        let (folder, job) = (self.task.context.folder.clone(), Arc::clone(&self.task.orders.job));
-        let is_erased = Arc::clone(&self.is_erased);
-        let open = move || match *lock(&is_erased) {
-            true => Err(DiskError::Cancelled),
-            false => Ok(Attempt::new(Sink::open(&folder, &job)?, job.record.held)),
-        };
-        self.task.context.blocking(open).await
-    }
-
-    async fn on_failure(&mut self, step: &Step, failure: Failure) {
-        tracing::debug!("a download has stopped: {failure}");
-        let waiting = Progress::Waiting;
-        match (failure, step) {
-            (Failure::LinkClosed, _) => self.plan_report(),
-            (Failure::Stopped(FileStopReason::Paused), _) => {
-                self.retries.link.fail(POLL, waiting(FileWait::PeerPaused));
-            }
-            (Failure::Stopped(_), _) => {
-                // The sender may believe that we have the file, if this profile was restored.
-                if !self.task.shows(waiting(FileWait::NotOffered)) {
-                    self.ask_again();
-                }
-                self.retries.link.fail(ASK_AGAIN, waiting(FileWait::NotOffered));
-            }
-            (Failure::Disk(DiskError::BadPiece), Step::Link(_)) => {
-                self.retries.link.fail(ASK_AGAIN, waiting(FileWait::BadData));
-            }
-            (Failure::Disk(DiskError::BadPiece), _) => {
-                self.retries.relay.fail(ASK_AGAIN, waiting(FileWait::BadData));
-            }
-            (
-                Failure::Incomplete | Failure::Relay(BlobError::NotFound | BlobError::NoService),
-                Step::Relay { revision, .. },
-            ) => {
-                self.exhausted = Some(*revision);
-                self.ask_again();
-            }
-            (Failure::Incomplete | Failure::Relay(_), _) => {
-                self.retries.relay.fail(UNREACHABLE, waiting(FileWait::Relay));
-            }
-            (Failure::Disk(error), _) => {
-                let is_full = matches!(error, DiskError::Full);
-                let shown = waiting(if is_full { FileWait::DiskFull } else { FileWait::DiskError });
-                self.task.show(shown).await;
-                self.retries.disk.fail(POLL, shown);
-                self.plan_report();
-                let is_told =
-                    self.task.orders.job.record.our_state() == Some(&ReportState::DiskFull);
-                if is_full && !is_told {
-                    self.task.commit(TransferEvent::DiskFull).await;
+                    // The pieces that have arrived are still written.
+                    None => missing.clear(),
+                },
+                Some(mut answer) = answered.recv(), if outstanding > 0 => {
+                    outstanding -= 1;
+                    let pieces = core::mem::take(&mut answer.pieces);
+                    if !pieces.is_empty() {
+                        self.write(move || Ok(pieces)).await?;
+                    }
+                    if let Some(reason) = answer.stop {
+                        return Err(Failure::Stopped(reason));
+                    }
                 }
             }
         }
+        Ok(())
     }
 
-    fn plan_report(&mut self) {
-        let is_forced = self.report.is_some_and(|report| report.is_forced);
-        self.report = Some(PendingReport { at: Instant::now() + REPORT_AFTER, is_forced });
-    }
-
-    fn ask_again(&mut self) {
-        let delay = *self.asked_after.insert(ASK_AGAIN.after(self.asked_after));
-        self.report = Some(PendingReport { at: Instant::now() + delay, is_forced: true });
-    }
-
-    async fn clean_up(mut self, end: End) {
-        self.task.refresh();
-        let (job, peer) = (Arc::clone(&self.task.orders.job), Arc::clone(&self.task.orders.peer));
-        if end != End::Finished {
-            let (folder, name) = (self.task.context.folder.clone(), job.record.name);
-            let (is_erased, part) = (Arc::clone(&self.is_erased), part_path(&job));
-            let erase = move || {
-                *lock(&is_erased) = true;
-                folder.erase(name);
-                part.iter().for_each(|part| disk::remove(part));
-            };
-            self.task.context.blocking(erase).await;
+    async fn through_relay(
+        &mut self,
+        relay: &RelayAddress,
+        id: [u8; 32],
+        missing: VecDeque<Range<u32>>,
+    ) -> Result<(), Failure> {
+        let cipher =
+            Arc::new(PieceCipher::new(self.task.job.contents.key().blob_key(&relay.key())));
+        let pieces = self.task.blobs()?.get(relay, BlobId::from_bytes(id), missing.into());
+        let mut pieces = pieces.await.map_err(relay_failure)?;
+        while let Some((index, sealed)) = pieces.next().await.map_err(relay_failure)? {
+            let cipher = Arc::clone(&cipher);
+            let open = move || cipher.open(index, sealed.into()).ok_or(DiskError::BadPiece);
+            self.write(move || Ok(vec![(index, open()?)])).await?;
         }
-        if let Some(ReportState::AtRelay { relay, .. }) = job.record.their_state()
-            && end != End::Moved
-            && let Some(own) = own_relay(&peer.route, *relay)
-        {
-            self.task.drop_blob(own).await;
-        }
+        Ok(())
     }
-}
 
-/// A report names a relay only by its key, so that a sender cannot direct us to another server.
-// req: ATT-19
-fn own_relay(route: &Route, key: RelayKey) -> Option<&RelayAddress> {
-    route.own_relays.iter().find(|own| own.key() == key)
-}
-
-async fn fetch(attempt: &mut Attempt, task: &mut Task, step: &Step) -> Result<(), Failure> {
-    attempt.check_space(task).await?;
-    let job = Arc::clone(&task.orders.job);
-    let was_full = job.record.our_state() == Some(&ReportState::DiskFull);
-    if was_full || matches!(step, Step::Report { .. }) {
-        let missing = Vec::from(attempt.missing(task).await);
-        let is_known = job.record.our_state() == Some(&ReportState::Want(missing.clone()));
-        if !is_known || matches!(step, Step::Report { is_forced: true }) {
-            task.commit(TransferEvent::Missing(missing)).await;
-        }
-    }
-    match step {
-        Step::Link(link) => attempt.over_link(task, link).await,
-        Step::Relay { relay, blob_id, .. } => attempt.through_relay(task, relay, *blob_id).await,
-        Step::Report { .. } => Ok(()),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use tortalk_keys::relay::RelayHost;
-
-    use super::*;
-
-    // req: ATT-19
-    #[test]
-    fn a_relay_that_only_the_sender_uses_is_not_contacted() {
-        let [ours, theirs] = [1, 2].map(|byte| {
-            let host = RelayHost::Name(format!("relay{byte}.test"));
-            RelayAddress::new(host, 443, RelayKey::from_bytes([byte; 32])).expect("a valid host")
+    /// Makes a complete download durable, and gives it its name.
+    // req: ATT-13
+    async fn complete(self) -> Result<(), DiskError> {
+        let (task, signals) = (self.task.clone(), self.signals);
+        let (context, job) = (task.context(), &task.job);
+        let sealed = context.folder.path(job.record.name);
+        let syncing = self.with_sink(move |sink| {
+            sink.store.sync(sink.holding.prefix)?;
+            disk::sync_entry(&sealed)?;
+            Ok::<_, DiskError>(sink.is_renamed)
         });
-        let mut route = Route::default();
-        (route.own_relays, route.their_relays) = (vec![ours.clone()], vec![theirs.clone()]);
-        assert_eq!(own_relay(&route, ours.key()), Some(&ours));
-        assert_eq!(own_relay(&route, theirs.key()), None);
+        let mut is_renamed = syncing.await?;
+        drop(self);
+        while let Some((folder, part)) =
+            target_folder(job).zip(part_path(job)).filter(|_| !is_renamed)
+        {
+            let (folder, name) = (folder.to_owned(), job.file_name.clone());
+            let path = context.blocking(move || disk::free_path(&folder, &name)).await;
+            task.report(Feedback::Renaming(path.display().to_string()));
+            signals.rename.notified().await;
+            is_renamed = context.blocking(move || disk::rename_new(&part, &path)).await?;
+        }
+        if job.record.path.is_some() {
+            let (folder, name) = (context.folder.clone(), job.record.name);
+            context.blocking(move || folder.forget_part(name)).await;
+        }
+        Ok(())
+    }
+
+    /// Writes the pieces that `pieces` returns on a blocking thread.
+    async fn write(
+        &mut self,
+        pieces: impl FnOnce() -> Result<Vec<(u32, Vec<u8>)>, DiskError> + Send + 'static,
+    ) -> Result<(), DiskError> {
+        let before = self.holding.count;
+        self.holding = self.with_sink(move |sink| sink.write(pieces()?)).await?;
+        if let Some(Ok(result)) = self.syncing.try_join_next() {
+            result?;
+        }
+        if self.holding.count > before {
+            self.task.report(Feedback::Moved(self.holding.count));
+        }
+        if self.syncing.is_empty() && core::mem::take(&mut *lock(&self.signals.wants_sync)) {
+            self.start_sync();
+        }
+        Ok(())
+    }
+
+    /// No write is in progress when this is called, so the lock is free.
+    fn start_sync(&mut self) {
+        let (store, prefix) = (Arc::clone(&lock(&self.sink).store), self.holding.prefix);
+        let task = self.task.clone();
+        self.syncing.spawn(async move {
+            task.context().blocking(move || store.sync(prefix)).await?;
+            task.report(Feedback::Synced(prefix));
+            Ok(())
+        });
+    }
+
+    async fn await_sync(&mut self) -> Result<(), DiskError> {
+        let ended = self.syncing.join_next().await;
+        ended.map_or(Ok(()), |ended| ended.unwrap_or(Err(DiskError::Cancelled)))
+    }
+
+    async fn with_sink<T: Send + 'static>(
+        &self,
+        work: impl FnOnce(&mut Sink) -> T + Send + 'static,
+    ) -> T {
+        let sink = Arc::clone(&self.sink);
+        self.task.context().blocking(move || work(&mut lock(&sink))).await
     }
 }

@@ -1,11 +1,11 @@
 //! Stores the pieces of attachments and moves them (spec/attachments.md).
 //!
-//! The engine owns each file's record and gives [`Transfers`] a job for each pending transfer. A
-//! task per job chooses a route, and changes it when the job or the route to the other side does.
+//! The engine owns each file's record and gives [`Transfers`] a job for each pending transfer. The
+//! engine's scheduler makes the decisions, and a task performs each attempt that it starts.
 //! Disk access and hashing run on tokio's blocking threads, so a slow disk delays requests for
 //! pieces and never a link.
 //!
-//! - `service`, `context`, `task`: the table of jobs, and what their tasks share
+//! - `service`, `context`, `task`: the scheduler's driver, and what its tasks share
 //! - `download`, `upload`: the recipient's and the sender's task
 //! - `link`: requesting and serving pieces on one link
 //! - `disk`: the encrypted files in the profile, and copies outside it
@@ -20,14 +20,14 @@ mod context;
 mod disk;
 mod download;
 mod link;
-mod meter;
+
 mod requests;
 mod service;
 mod task;
 mod upload;
 
 pub use context::{EngineRequest, ResponseSender};
-pub use link::LinkScope;
 pub use requests::Submitted;
 pub use service::Transfers;
 pub use tortalk_engine::files::budget::AutoDownload;
+pub use tortalk_engine::files::scheduler::LinkScope;

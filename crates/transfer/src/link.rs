@@ -2,7 +2,6 @@
 
 mod fetcher;
 mod server;
-mod window;
 
 use std::sync::Arc;
 
@@ -11,30 +10,20 @@ use tortalk_net::links::FilePort;
 use tortalk_wire::FileFrame;
 
 pub(crate) use fetcher::{Answer, Fetcher};
-pub(crate) use server::{Offer, Served, Server};
+pub(crate) use server::Server;
 
 /// Batches of pieces that are read ahead of the socket.
 const READ_AHEAD_BATCHES: usize = 1;
 
-/// The network that a link runs on, which decides the limit for automatic downloads.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum LinkScope {
-    /// The peer is on one of this host's networks.
-    Local,
-    /// The link crosses the internet or Tor.
-    Remote,
-}
-
 /// Connects a new link. `on_close` runs when the connection drops its port.
 pub(crate) fn connect(
-    scope: LinkScope,
     on_close: impl FnOnce() + Send + 'static,
 ) -> (FilePort, Arc<Fetcher>, Server) {
     let (requests, requests_out) = mpsc::unbounded_channel();
     let (answers, answers_out) = mpsc::channel(READ_AHEAD_BATCHES);
     // The link bounds the requests that a peer can have outstanding.
     let (wants_in, wants) = mpsc::unbounded_channel();
-    let fetcher = Arc::new(Fetcher::new(scope, requests));
+    let fetcher = Arc::new(Fetcher::new(requests));
     let guard = CloseGuard { fetcher: Arc::clone(&fetcher), on_close: Some(Box::new(on_close)) };
     let deliver = move |frames: Vec<FileFrame>, partial_bytes| {
         for frame in frames {
@@ -57,16 +46,16 @@ struct CloseGuard {
 
 impl CloseGuard {
     /// A closure that named the field would capture only that, and drop the guard at once.
-    fn fetcher(&self) -> &Fetcher {
+    fn fetcher(&self) -> &Arc<Fetcher> {
         &self.fetcher
     }
 }
 
 impl Drop for CloseGuard {
     fn drop(&mut self) {
-        self.fetcher.close();
         if let Some(on_close) = self.on_close.take() {
             on_close();
         }
+        self.fetcher.close();
     }
 }

@@ -1,60 +1,52 @@
-//! The table of jobs, links and routes, from which each task gets its orders.
+//! Drives the scheduler with tokio.
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
-use std::sync::{Arc, Mutex, OnceLock, Weak};
+use std::sync::{Arc, Mutex, OnceLock};
 
-use tokio::sync::{mpsc, watch};
-use tokio::time::Instant;
-use tortalk_engine::files::budget::{
-    AUTO_BYTES_PER_DAY, AutoDownload, DailyBudget, INLINE_BYTES_PER_DAY,
+use tokio::sync::{Notify, mpsc, oneshot, watch};
+use tortalk_engine::files::budget::{AutoDownload, DailyBudget, INLINE_BYTES_PER_DAY};
+use tortalk_engine::files::scheduler::{
+    Action, Failure, Feedback, LinkScope, Scheduler, TransferId,
 };
-use tortalk_engine::files::{FileJob, Route, Support, TransferUpdate};
+use tortalk_engine::files::{FileInput, FileJob, TransferUpdate};
 use tortalk_files::Role;
 use tortalk_mesh::LinkId;
-use tortalk_model::{FileId, IdentityKey};
+use tortalk_model::{IdentityKey, MonoMillis};
 use tortalk_net::blobs::Blobs;
 use tortalk_net::clock::Clock;
 use tortalk_net::links::FilePort;
 use tortalk_records::StorageName;
+use tortalk_wire::{FileStopReason, FileWant};
 
 use crate::context::{Context, EngineRequest, lock};
-use crate::disk::Folder;
-use crate::link::{self, Fetcher, LinkScope, Offer, Served};
+use crate::disk::{self, Folder};
+use crate::download::Signals;
+use crate::link::{self, Fetcher};
 use crate::requests::Requests;
-use crate::task::{End, Orders, Peer, Task};
+use crate::task::Task;
 use crate::{download, upload};
 
 /// Inputs that can wait for the engine.
 const ENGINE_INPUTS_MAX: usize = 64;
-/// Maximum peers for which the end of the last link is remembered.
-const UNLINKED_PEERS_MAX: usize = 1024;
 
 /// A node's transfer service. Clones share it. No method blocks, unless it says so.
 #[derive(Clone)]
 pub struct Transfers {
-    context: Arc<Context>,
+    pub(crate) context: Arc<Context>,
     table: Arc<Mutex<Table>>,
     pub(crate) requests: Arc<Requests>,
 }
 
 struct Table {
-    jobs: BTreeMap<StorageName, Job>,
-    /// The outgoing jobs, by recipient and file.
-    offers: BTreeMap<(IdentityKey, FileId), StorageName>,
-    peers: BTreeMap<IdentityKey, Arc<Peer>>,
+    scheduler: Scheduler,
     links: BTreeMap<LinkId, Arc<Fetcher>>,
-    /// When each peer's last link closed.
-    unlinked: BTreeMap<IdentityKey, Instant>,
-    started_at: Instant,
-    auto: AutoDownload,
-}
-
-struct Job {
-    orders: watch::Sender<Orders>,
-    served: watch::Sender<Served>,
-    /// Its key in `offers`.
-    offer: Option<(IdentityKey, FileId)>,
+    attempts: BTreeMap<TransferId, Arc<Signals>>,
+    /// Inputs on their way to the engine. A job adds one event at a time, and few states.
+    outbox: mpsc::UnboundedSender<EngineRequest>,
+    /// The time at which the timer polls next.
+    alarm: Option<MonoMillis>,
+    alarm_changed: Arc<Notify>,
 }
 
 impl Transfers {
@@ -68,26 +60,31 @@ impl Transfers {
             clock,
             runtime: tokio::runtime::Handle::current(),
             to_engine,
-            auto_budget: Mutex::new(DailyBudget::new(AUTO_BYTES_PER_DAY)),
+
             inline_budget: Mutex::new(DailyBudget::new(INLINE_BYTES_PER_DAY)),
             stopping: watch::Sender::new(false),
         });
-        let table = Table {
-            jobs: BTreeMap::new(),
-            offers: BTreeMap::new(),
-            peers: BTreeMap::new(),
-            links: BTreeMap::new(),
-            unlinked: BTreeMap::new(),
-            started_at: Instant::now(),
-            auto: AutoDownload::default(),
-        };
+        let mut scheduler = Scheduler::new(context.clock.mono());
+        scheduler.configure(|options| options.lacks_relays = true);
+        let (outbox, mut queued) = mpsc::unbounded_channel();
+        let (links, attempts, alarm, alarm_changed) = Default::default();
+        let table = Table { scheduler, links, attempts, outbox, alarm, alarm_changed };
+        let to_engine = context.to_engine.clone();
+        context.spawn(async move {
+            while let Some(input) = queued.recv().await {
+                let _stopped = to_engine.send(input).await;
+            }
+        });
         let requests = Arc::new(Requests::new(Arc::clone(&context)));
-        (Self { context, table: Arc::new(Mutex::new(table)), requests }, inputs)
+        let service = Self { context, table: Arc::new(Mutex::new(table)), requests };
+        service.context.spawn(service.clone().run_timer());
+        (service, inputs)
     }
 
     /// Lets transfers use relays. A node with a network calls this once, before any update.
     pub fn use_relays(&self, blobs: Blobs) {
         self.context.blobs.get_or_init(|| blobs);
+        self.drive(|table, _| table.scheduler.configure(|options| options.lacks_relays = false));
     }
 
     /// Removes the files in the profile whose names `known` does not return. It blocks, and must
@@ -104,63 +101,55 @@ impl Transfers {
 
     /// Sets the limits for automatic downloads.
     pub fn set_auto_download(&self, auto: AutoDownload) {
-        let mut table = lock(&self.table);
-        if core::mem::replace(&mut table.auto, auto) != auto {
-            table.jobs.values().for_each(|job| job.orders.send_modify(|orders| orders.auto = auto));
-        }
+        self.drive(|table, _| table.scheduler.configure(|options| options.auto = auto));
     }
 
     /// Applies the engine's updates in order.
     pub fn update(&self, updates: Vec<TransferUpdate>) {
-        let (mut table, mut erased) = (lock(&self.table), Vec::new());
-        let continued: Vec<_> = updates
-            .iter()
-            .filter_map(|update| match update {
-                TransferUpdate::Job(job)
-                    if job.record.status == tortalk_records::FileStatus::Active =>
+        let erased = updates.iter().filter_map(|update| match update {
+            TransferUpdate::Erased(name) => Some((*name, None)),
+            _ => None,
+        });
+        let mut erased: BTreeMap<_, _> = erased.collect();
+        self.drive(|table, now| {
+            table.scheduler.update(now, &updates);
+            for (id, job, action) in table.scheduler.poll(now) {
+                if let Some(download) = erased.get_mut(&job.record.name)
+                    && matches!((&action, job.record.role), (Action::End, Role::Recipient))
                 {
-                    Some((job.party, job.contents.file_id()))
+                    *download = Some((table.attempts.get(&id).cloned(), download::part_path(&job)));
                 }
-                _ => None,
-            })
-            .collect();
-        for update in updates {
-            match update {
-                TransferUpdate::Route(party, route) => table.set_route(party, route),
-                TransferUpdate::Job(job) => table.put_job(&self.context, job),
-                TransferUpdate::Retry(name) => {
-                    if let Some(job) = table.jobs.get(&name) {
-                        job.orders.send_modify(|orders| orders.retries += 1);
-                    }
-                }
-                TransferUpdate::Finished(name) => table.end_job(name, End::Finished),
-                TransferUpdate::Erased(name) => {
-                    let job = table.jobs.get(&name).map(|job| Arc::clone(&job.orders.borrow().job));
-                    let is_moved = job.is_some_and(|job| {
-                        continued.contains(&(job.party, job.contents.file_id()))
-                    });
-                    table.end_job(name, if is_moved { End::Moved } else { End::Erased });
-                    erased.push(name);
-                }
-                _ => {}
+                self.perform(table, Task { service: self.clone(), id, job }, action);
             }
+        });
+        if erased.is_empty() {
+            return;
         }
-        if !erased.is_empty() {
-            let folder = self.context.folder.clone();
-            drop(self.context.blocking(move || erased.into_iter().for_each(|n| folder.erase(n))));
-        }
+        let folder = self.context.folder.clone();
+        drop(self.context.blocking(move || {
+            for (name, download) in erased {
+                let (signals, part) = download.unwrap_or_default();
+                signals.iter().for_each(|signals| *lock(&signals.is_erased) = true);
+                folder.erase(name);
+                part.iter().for_each(|part| disk::remove(part));
+            }
+        }));
     }
 
     /// Returns the port for a link whose peer has just authenticated.
     pub fn connect(&self, id: LinkId, peer: IdentityKey, scope: LinkScope) -> FilePort {
-        let table = Arc::downgrade(&self.table);
-        let (port, fetcher, server) = link::connect(scope, {
-            let table = Weak::clone(&table);
-            move || table.upgrade().iter().for_each(|table| lock(table).remove_link(id, peer))
+        let service = self.clone();
+        let (port, fetcher, server) = link::connect(move || {
+            service.drive(|table, now| {
+                table.links.remove(&id);
+                table.scheduler.retain_links(now, |link| link != id);
+            });
         });
-        lock(&self.table).links.insert(id, fetcher);
-        let find = move |file_id| lock(&*table.upgrade()?).offer(peer, file_id);
-        self.context.spawn(server.run(Arc::clone(&self.context), find));
+        self.drive(|table, _| {
+            table.links.insert(id, fetcher);
+            table.scheduler.add_link(id, peer, scope);
+        });
+        self.context.spawn(server.run(self.clone(), peer));
         port
     }
 
@@ -169,72 +158,109 @@ impl Transfers {
         self.context.stopping.send_replace(true);
         self.context.stopping.closed().await;
     }
-}
 
-impl Table {
-    fn set_route(&mut self, party: IdentityKey, route: Arc<Route>) {
-        let before = self.peers.get(&party);
-        let peer = Arc::new(Peer {
-            link: route.link.and_then(|id| self.links.get(&id)).cloned(),
-            unlinked_at: self.unlinked.get(&party).copied().unwrap_or(self.started_at),
-            downloads: before.map(|peer| Arc::clone(&peer.downloads)).unwrap_or_default(),
-            uploads: before.map(|peer| Arc::clone(&peer.uploads)).unwrap_or_default(),
-            route,
+    pub(crate) fn offer(
+        &self,
+        peer: IdentityKey,
+        want: &FileWant,
+    ) -> Result<(TransferId, Arc<FileJob>), FileStopReason> {
+        lock(&self.table).scheduler.offer(peer, want)
+    }
+
+    pub(crate) fn fetcher(&self, link: LinkId) -> Option<Arc<Fetcher>> {
+        lock(&self.table).links.get(&link).cloned()
+    }
+
+    pub(crate) fn report(&self, id: TransferId, feedback: Feedback) {
+        self.drive(|table, now| table.scheduler.handle(now, id, feedback));
+    }
+
+    /// Gives the scheduler an input, and performs the actions that follow.
+    fn drive(&self, input: impl FnOnce(&mut Table, MonoMillis)) {
+        let table = &mut *lock(&self.table);
+        let now = self.context.clock.mono();
+        input(table, now);
+        for (id, job, action) in table.scheduler.poll(now) {
+            self.perform(table, Task { service: self.clone(), id, job }, action);
+        }
+        // A deadline that moves away with each piece does not wake the timer.
+        let deadline = table.scheduler.deadline();
+        if deadline.is_some_and(|at| table.alarm.is_none_or(|alarm| at < alarm)) {
+            table.alarm = deadline;
+            table.alarm_changed.notify_one();
+        }
+    }
+
+    /// It ends with the engine, because it would otherwise keep the service alive.
+    async fn run_timer(self) {
+        let (clock, changed) = (&self.context.clock, Arc::clone(&lock(&self.table).alarm_changed));
+        let mut jumps = clock.subscribe_jumps();
+        loop {
+            let alarm = clock.instant(lock(&self.table).alarm.unwrap_or(MonoMillis(u64::MAX)));
+            tokio::select! {
+                () = self.context.to_engine.closed() => return,
+                () = changed.notified() => {}
+                Ok(()) = jumps.changed() => {}
+                () = tokio::time::sleep_until(alarm.into()) => {
+                    self.drive(|table, _| table.alarm = None);
+                }
+            }
+        }
+    }
+
+    fn perform(&self, table: &mut Table, task: Task, action: Action) {
+        let (id, name) = (task.id, task.job.record.name);
+        match (action, table.attempts.get(&id)) {
+            (Action::Show(progress), _) => {
+                drop(table.outbox.send(FileInput::Progress(name, progress)))
+            }
+            (Action::Commit(event), _) => {
+                let (answer, answered) = oneshot::channel();
+                let _stopped = table.outbox.send(FileInput::Event(name, event, answer));
+                self.context.spawn(async move {
+                    task.report(Feedback::Committed(matches!(answered.await, Ok(Ok(_)))));
+                });
+            }
+            (Action::Download(source), _) => {
+                self.start(table, id, |signals| download::run(task, source, signals));
+            }
+            (Action::Upload(relay, mailbox), _) => self.start(table, id, |signals| async move {
+                tokio::select! {
+                    biased;
+                    () = signals.stop.notified() => Err(Failure::Interrupted),
+                    result = upload::run(task, relay, mailbox) => result,
+                }
+            }),
+            (Action::DropBlob(relay), _) => {
+                self.start(table, id, |_| upload::drop_blob(task, relay))
+            }
+            (Action::Sync, Some(signals)) => *lock(&signals.wants_sync) = true,
+            (Action::Rename, Some(signals)) => signals.rename.notify_one(),
+            (Action::Stop, Some(signals)) => signals.stop.notify_one(),
+            (Action::End, Some(signals)) => signals.end.notify_one(),
+            _ => {}
+        }
+    }
+
+    fn start<F: Future<Output = Result<Feedback, Failure>> + Send + 'static>(
+        &self,
+        table: &mut Table,
+        id: TransferId,
+        attempt: impl FnOnce(Arc<Signals>) -> F,
+    ) {
+        let (service, signals) = (self.clone(), Arc::<Signals>::default());
+        table.attempts.insert(id, Arc::clone(&signals));
+        let attempt = attempt(Arc::clone(&signals));
+        self.context.spawn(async move {
+            let result = tokio::select! {
+                biased;
+                () = signals.end.notified() => Err(Failure::Interrupted),
+                result = attempt => result,
+            };
+            service.drive(|table, now| {
+                table.attempts.remove(&id);
+                table.scheduler.handle(now, id, result.unwrap_or_else(Feedback::Failed));
+            });
         });
-        for job in self.jobs.values().filter(|job| job.orders.borrow().job.party == party) {
-            job.orders.send_modify(|orders| orders.peer = Arc::clone(&peer));
-        }
-        self.peers.insert(party, peer);
-    }
-
-    fn remove_link(&mut self, id: LinkId, party: IdentityKey) {
-        self.links.remove(&id);
-        if self.unlinked.len() >= UNLINKED_PEERS_MAX {
-            self.unlinked.clear();
-        }
-        self.unlinked.insert(party, Instant::now());
-        let route = self.peers.get(&party).map(|peer| Arc::clone(&peer.route));
-        if let Some(route) = route.filter(|route| route.link == Some(id)) {
-            self.set_route(party, route);
-        }
-    }
-
-    fn put_job(&mut self, context: &Arc<Context>, job: Arc<FileJob>) {
-        let Some(peer) = self.peers.get(&job.party).cloned() else { return };
-        let (name, role) = (job.record.name, job.record.role);
-        let offer = (role == Role::Sender).then(|| (job.party, job.contents.file_id()));
-        if let Some(known) = self.jobs.get_mut(&name) {
-            if let Some(before) = core::mem::replace(&mut known.offer, offer) {
-                self.offers.remove(&before);
-            }
-            known.orders.send_modify(|orders| (orders.job, orders.peer) = (job, peer));
-        } else {
-            let orders = Orders { job, peer, auto: self.auto, retries: 0, end: None };
-            let (orders, updates) = watch::channel(orders);
-            let (served, outcomes) = watch::channel(Served::Nothing);
-            let task = Task::new(Arc::clone(context), updates);
-            match role {
-                Role::Sender => context.spawn(upload::run(task, outcomes)),
-                Role::Recipient => context.spawn(download::run(task)),
-            }
-            self.jobs.insert(name, Job { orders, served, offer });
-        }
-        self.offers.extend(offer.map(|offer| (offer, name)));
-    }
-
-    fn end_job(&mut self, name: StorageName, end: End) {
-        let Some(job) = self.jobs.remove(&name) else { return };
-        if let Some(offer) = job.offer.filter(|offer| self.offers.get(offer) == Some(&name)) {
-            self.offers.remove(&offer);
-        }
-        job.orders.send_modify(|orders| orders.end = Some(end));
-    }
-
-    // req: ATT-18
-    fn offer(&self, peer: IdentityKey, file_id: FileId) -> Option<Offer> {
-        let entry = self.jobs.get(self.offers.get(&(peer, file_id))?)?;
-        let orders = entry.orders.borrow();
-        (orders.peer.route.support != Support::NotAContact)
-            .then(|| Offer { job: Arc::clone(&orders.job), served: entry.served.clone() })
     }
 }

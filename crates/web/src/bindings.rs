@@ -2,6 +2,8 @@
 
 use std::io::{self, Read};
 
+use serde_json::json;
+use tortalk_files::picture::{self, Preview};
 use tortalk_model::{MonoMillis, Now, UnixMillis};
 use tortalk_profile::backup::{Outbox, list_lost_files};
 use tortalk_profile::strength::{self, Strength};
@@ -112,6 +114,28 @@ impl Engine {
     pub fn lost_files(&self, blobs: &Blobs) -> Result<String, String> {
         let lost = self.page.lost_files(&|name| open_attachment(blobs, name));
         lost.map(|lost| list_lost_files(&lost)).map_err(Failure::into_json)
+    }
+
+    #[wasm_bindgen(js_name = fileBytesMax)]
+    pub fn file_bytes_max(&self) -> f64 {
+        crate::files::FILE_BYTES_MAX as f64
+    }
+
+    #[wasm_bindgen(js_name = pictureSide)]
+    pub fn picture_side(&self, width: u32, height: u32) -> u32 {
+        picture::sent_side((width, height))
+    }
+
+    /// Returns, as JSON, how a scaled picture is encoded.
+    #[wasm_bindgen(js_name = planPicture)]
+    pub fn plan_picture(&self, media_type: &str, is_opaque: bool) -> String {
+        let quality = picture::quality(media_type, is_opaque);
+        let name = picture::name(if quality.is_some() { "jpg" } else { "png" });
+        let [small, large] = [Preview::SMALL, Preview::LARGE].map(|preview| {
+            let attempts = Vec::from_iter(preview.attempts(is_opaque));
+            json!({ "bytes_max": preview.bytes_max, "attempts": attempts })
+        });
+        json!({ "name": name, "quality": quality, "small": small, "large": large }).to_string()
     }
 
     /// Returns a generated passphrase if this one is easy to guess.

@@ -101,7 +101,7 @@ impl PageDriver {
     pub(crate) fn on_message(&mut self, socket: SocketId, message: Option<&[u8]>) {
         self.links.on_message(socket, message, &mut self.inputs);
         self.relays.on_message(socket, message, &mut self.settings, &mut self.inputs);
-        self.files.on_message(socket, message, &mut self.inputs);
+        self.files.on_message(socket, message);
     }
 
     pub(crate) fn wake(&mut self) {
@@ -327,7 +327,7 @@ impl Driver for PageDriver {
     }
 
     fn update_transfers(&mut self, updates: Vec<TransferUpdate>) {
-        updates.into_iter().for_each(|update| self.files.update(update));
+        self.files.update(&updates);
     }
 
     fn emit(&mut self, event: EventLine) {

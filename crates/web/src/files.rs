@@ -1,4 +1,4 @@
-//! Attachments (spec/attachments.md), with their pieces in IndexedDB.
+//! Attachments (spec/attachments.md): drives the engine's scheduler, with the pieces in IndexedDB.
 //!
 //! A step's pieces and records share one transaction, so progress is never ahead of the pieces.
 
@@ -7,89 +7,81 @@ mod download;
 mod pieces;
 mod requests;
 mod server;
-mod upload;
 
 use core::time::Duration;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use tortalk_api::protocol::{FileRoute, FileWait, Request};
+use tortalk_api::protocol::Request;
 use tortalk_engine::EngineInput;
-use tortalk_engine::files::budget::{AUTO_BYTES_PER_DAY, AutoDownload, DailyBudget};
-use tortalk_engine::files::{FileInput, FileJob, Progress, Route, TransferEvent, TransferUpdate};
-use tortalk_files::{ReportState, Role};
-use tortalk_keys::relay::RelayAddress;
-use tortalk_mesh::LinkId;
-use tortalk_model::limits::files::PIECE_BYTES;
-use tortalk_model::{Backoff, IdentityKey, MonoMillis};
-use tortalk_records::StorageName;
+use tortalk_engine::files::budget::AutoDownload;
+use tortalk_engine::files::scheduler::{
+    Action, Failure, Feedback, LinkScope, Scheduler, Source, TransferId,
+};
+use tortalk_engine::files::{FileInput, FileJob, Progress, TransferUpdate};
+use tortalk_model::MonoMillis;
 use tortalk_wire::FileFrame;
 
 use crate::driver::Inputs;
-use crate::io::{Io, Reply, Retry};
+use crate::io::{Io, Reply};
 use crate::links::Links;
 use crate::settings::SettingsFile;
 use crate::{SocketId, Write};
-use blob::BlobDrop;
-use download::{Asked, Download};
+use blob::{BlobDrop, BlobPut};
+use download::{Download, Windows};
+pub(crate) use pieces::FILE_BYTES_MAX;
 use pieces::Loader;
 use requests::Requests;
 use server::Server;
-use upload::Upload;
 
 /// Downloads wait this long after the browser has refused to store pieces.
 const SUSPENSION: Duration = Duration::from_secs(60);
-const PROGRESS_INTERVAL: Duration = Duration::from_millis(250);
-/// Maximum transfers through relays at once. Each has its own WebSocket.
-const RELAY_TRANSFERS_MAX: usize = 3;
-/// Maximum blobs that are being dropped. Any others are left to expire.
-const DROPS_MAX: usize = 8;
-const UNREACHABLE: Backoff = Backoff::new(Duration::from_secs(1), Duration::from_secs(120));
+/// Maximum attempts at relays at once. Each has its own WebSocket.
+const RELAY_SOCKETS_MAX: usize = 4;
+
+/// Passes an attempt's feedback to the scheduler.
+type Report<'a> = &'a mut dyn FnMut(Feedback);
+/// The last feedback of an attempt, if it has succeeded.
+type Ending = Result<Option<Feedback>, Failure>;
 
 pub(crate) struct Files {
-    shared: Shared,
-    downloads: BTreeMap<StorageName, Download>,
-    uploads: BTreeMap<StorageName, Upload>,
-    routes: BTreeMap<IdentityKey, Arc<Route>>,
-    /// The blobs to drop, until the next poll connects for them.
-    obsolete: Vec<(Arc<FileJob>, RelayAddress)>,
-    drops: Vec<BlobDrop>,
+    io: Io,
+    scheduler: Scheduler,
+    attempts: BTreeMap<TransferId, Attempt>,
+    /// The jobs whose event is among the engine's inputs.
+    committing: Vec<TransferId>,
+    loader: Loader,
+    windows: Windows,
+    suspended_until: Option<MonoMillis>,
     requests: Requests,
     server: Server,
 }
 
-/// The state that all transfers use.
-struct Shared {
-    io: Io,
-    loader: Loader,
-    asked: Asked,
-    auto: AutoDownload,
-    budget: DailyBudget,
-    suspended_until: Option<MonoMillis>,
-    /// The number of further transfers through relays that may start in this poll.
-    relay_slots: usize,
+enum Attempt {
+    /// It has not started, and may have to wait for a socket.
+    New(Arc<FileJob>, Box<Action>),
+    Download(Box<Download>),
+    Upload(Box<BlobPut>),
+    Drop(Box<BlobDrop>),
 }
 
 impl Files {
     pub(crate) fn new(io: &Io, downloads_automatically: bool) -> Self {
-        let shared = Shared {
-            io: io.clone(),
-            loader: Loader::new(io),
-            asked: Asked::default(),
-            auto: if downloads_automatically { AutoDownload::default() } else { AutoDownload::OFF },
-            budget: DailyBudget::new(AUTO_BYTES_PER_DAY),
-            suspended_until: None,
-            relay_slots: 0,
-        };
-        let (downloads, uploads, routes, obsolete, drops, server) = Default::default();
+        let mut scheduler = Scheduler::new(io.now().mono);
+        if !downloads_automatically {
+            scheduler.configure(|options| options.auto = AutoDownload::OFF);
+        }
+        let (attempts, committing, windows, suspended_until, server) = Default::default();
+        let (loader, requests, io) = (Loader::new(io), Requests::new(io), io.clone());
         Self {
-            shared,
-            downloads,
-            uploads,
-            routes,
-            obsolete,
-            drops,
-            requests: Requests::new(io),
+            io,
+            scheduler,
+            attempts,
+            committing,
+            loader,
+            windows,
+            suspended_until,
+            requests,
             server,
         }
     }
@@ -105,215 +97,187 @@ impl Files {
     }
 
     pub(crate) fn answer_requests(&mut self, inputs: &mut Inputs) {
-        self.requests.poll(&mut self.shared.loader, inputs);
+        self.requests.poll(&mut self.loader, inputs);
     }
 
     pub(crate) fn on_pieces(&mut self, token: u32, sealed: Vec<u8>) {
-        self.shared.loader.deliver(token, sealed);
+        self.loader.deliver(token, sealed);
     }
 
     pub(crate) fn suspend_downloads(&mut self) {
-        self.shared.suspended_until = Some(self.shared.io.now().mono + SUSPENSION);
+        self.suspended_until = Some(self.io.now().mono + SUSPENSION);
     }
 
-    pub(crate) fn update(&mut self, update: TransferUpdate) {
-        let io = self.shared.io.clone();
-        match update {
-            TransferUpdate::Route(party, route) => {
-                self.routes.insert(party, route);
-                self.transfers().filter(|own| own.job.party == party).for_each(Transfer::retry_now);
-            }
-            TransferUpdate::Job(job) => {
-                let (name, new) = (job.record.name, || Transfer::new(&io, Arc::clone(&job)));
-                let transfer = match job.record.role {
-                    Role::Sender => {
-                        &mut self.uploads.entry(name).or_insert_with(|| Upload::new(new())).transfer
-                    }
-                    Role::Recipient => {
-                        &mut self
-                            .downloads
-                            .entry(name)
-                            .or_insert_with(|| Download::new(new()))
-                            .transfer
-                    }
-                };
-                if transfer.job.record.theirs != job.record.theirs {
-                    transfer.retry_now();
+    pub(crate) fn update(&mut self, updates: &[TransferUpdate]) {
+        for update in updates {
+            match update {
+                TransferUpdate::Route(party, route) if let Some(link) = route.link => {
+                    self.scheduler.add_link(link, *party, LinkScope::Local);
                 }
-                (transfer.job, transfer.awaits_update) = (job, false);
+                TransferUpdate::Erased(name) => {
+                    // A piece that arrives before the next poll must not be written.
+                    self.attempts.retain(|_, attempt| match attempt {
+                        Attempt::Download(own) => own.job.record.name != *name,
+                        _ => true,
+                    });
+                    self.io.write(Write::Erase(*name));
+                }
+                _ => {}
             }
-            TransferUpdate::Retry(name) => {
-                self.transfers()
-                    .filter(|own| own.job.record.name == name)
-                    .for_each(Transfer::retry_now);
-            }
-            TransferUpdate::Finished(name) => self.end(name),
-            TransferUpdate::Erased(name) => {
-                self.end(name);
-                io.write(Write::Erase(name));
-            }
-            _ => {}
+        }
+        self.scheduler.update(self.io.now().mono, updates);
+    }
+
+    pub(crate) fn on_message(&mut self, socket: SocketId, message: Option<&[u8]>) {
+        for id in Vec::from_iter(self.attempts.keys().copied()) {
+            self.advance(id, |_, attempt, report| match attempt {
+                Attempt::New(..) => Ok(None),
+                Attempt::Download(own) => own.on_message(socket, message, report),
+                Attempt::Upload(own) => own.on_message(socket, message, report),
+                Attempt::Drop(own) => own.on_message(socket, message),
+            });
         }
     }
 
-    pub(crate) fn on_message(
-        &mut self,
-        socket: SocketId,
-        message: Option<&[u8]>,
-        inputs: &mut Inputs,
-    ) {
-        self.downloads.values_mut().for_each(|own| own.on_message(socket, message));
-        self.uploads.values_mut().for_each(|own| own.on_message(socket, message, inputs));
-        self.drops.retain_mut(|own| own.on_message(socket, message));
-    }
-
     pub(crate) fn poll(&mut self, links: &mut Links, settings: &SettingsFile, inputs: &mut Inputs) {
+        let now = self.io.now().mono;
         for (link, peer, frame) in core::mem::take(&mut links.file_frames) {
-            match frame {
-                FileFrame::Want(want) => self.server.enqueue(link, peer, want),
-                answer => {
-                    let Some(name) = self.shared.asked.on_answer(link, &answer) else { continue };
-                    self.downloads
-                        .get_mut(&name)
-                        .into_iter()
-                        .for_each(|own| own.on_answer(&answer));
-                }
+            if let FileFrame::Want(want) = frame {
+                self.server.enqueue(link, peer, want);
+            } else if let Some((id, token)) = self.windows.on_answer(now, link, &frame) {
+                self.advance(id, |_, attempt, report| match attempt {
+                    Attempt::Download(own) if own.token == token => own.on_answer(frame, report),
+                    _ => Ok(None),
+                });
             }
         }
         // Until the engine has taken the inputs, the records may lack our own events.
         if !inputs.is_empty() {
             return;
         }
-        self.shared.asked.forget_closed(links);
-        self.server.poll(&mut self.uploads, &self.routes, &mut self.shared.loader, links, inputs);
-        let busy = self.downloads.values().filter(|own| own.uses_relay()).count()
-            + self.uploads.values().filter(|own| own.uses_relay()).count();
-        self.shared.relay_slots = RELAY_TRANSFERS_MAX.saturating_sub(busy);
-        for download in self.downloads.values_mut() {
-            if let Some(route) = self.routes.get(&download.transfer.job.party) {
-                download.poll(route, &mut self.shared, links, settings, inputs);
+        // After a failed commit, the page starts again with another scheduler.
+        for id in self.committing.drain(..) {
+            self.scheduler.handle(now, id, Feedback::Committed(true));
+        }
+        self.scheduler.configure(|options| options.lacks_links = !links.has_gateway());
+        self.scheduler.retain_links(now, |link| links.is_open(link));
+        self.server.poll(&mut self.scheduler, now, &mut self.loader, links);
+        self.perform_actions(now, inputs);
+        loop {
+            for id in Vec::from_iter(self.attempts.keys().copied()) {
+                self.advance(id, |files, attempt, report| {
+                    files.poll_attempt(attempt, settings, report)
+                });
+            }
+            if !self.perform_actions(now, inputs) {
+                break;
             }
         }
-        for upload in self.uploads.values_mut() {
-            if let Some(route) = self.routes.get(&upload.transfer.job.party) {
-                upload.poll(route, &mut self.shared, links, settings, inputs);
+        let downloads = self.attempts.iter_mut().filter_map(|(id, attempt)| match attempt {
+            Attempt::Download(own) => Some((*id, &mut **own)),
+            _ => None,
+        });
+        self.windows.fill(now, downloads.collect(), links);
+    }
+
+    /// Returns true if there were any.
+    fn perform_actions(&mut self, now: MonoMillis, inputs: &mut Inputs) -> bool {
+        let actions = self.scheduler.poll(now);
+        let has_actions = !actions.is_empty();
+        for (id, job, action) in actions {
+            // Pieces are durable with their step, so all progress that is shown is a checkpoint.
+            if let Action::Sync | Action::Show(Progress::Moving { .. }) = action
+                && let Some(Attempt::Download(own)) = self.attempts.get(&id)
+            {
+                self.scheduler.handle(now, id, Feedback::Synced(own.held));
+            }
+            let mut push = |input| inputs.push_back(EngineInput::File(input));
+            match action {
+                Action::Show(progress) => push(FileInput::Progress(job.record.name, progress)),
+                Action::Commit(event) => {
+                    push(FileInput::Event(job.record.name, event, Reply(self.io.clone(), None)));
+                    self.committing.push(id);
+                }
+                Action::Download(_) | Action::Upload(..) | Action::DropBlob(_) => {
+                    self.attempts.insert(id, Attempt::New(job, Box::new(action)));
+                }
+                Action::Stop | Action::End => self.advance(id, |_, _, _| Err(Failure::Interrupted)),
+                _ => {}
             }
         }
-        self.drops.retain(BlobDrop::is_alive);
-        for (job, relay) in self.obsolete.drain(..).take(DROPS_MAX - self.drops.len()) {
-            self.drops.extend(BlobDrop::start(&self.shared.io, &job, &relay, settings));
+        has_actions
+    }
+
+    /// Lets an attempt work, and tells the scheduler the results.
+    fn advance(
+        &mut self,
+        id: TransferId,
+        work: impl FnOnce(&mut Self, &mut Attempt, Report<'_>) -> Ending,
+    ) {
+        let Some(mut attempt) = self.attempts.remove(&id) else { return };
+        let (now, mut results) = (self.io.now().mono, Vec::new());
+        match (work(self, &mut attempt, &mut |feedback| results.push(feedback)), attempt) {
+            (Ok(None), attempt) => self.attempts.extend([(id, attempt)]),
+            (Ok(Some(last)), _) => results.push(last),
+            (Err(failure), Attempt::Download(own)) => {
+                results.extend([Feedback::Synced(own.held), Feedback::Failed(failure)]);
+            }
+            (Err(failure), _) => results.push(Feedback::Failed(failure)),
         }
+        results.into_iter().for_each(|feedback| self.scheduler.handle(now, id, feedback));
     }
 
-    fn transfers(&mut self) -> impl Iterator<Item = &mut Transfer> {
-        let downloads = self.downloads.values_mut().map(|own| &mut own.transfer);
-        downloads.chain(self.uploads.values_mut().map(|own| &mut own.transfer))
-    }
-
-    fn end(&mut self, name: StorageName) {
-        let download = self.downloads.remove(&name).map(|own| own.transfer);
-        let Some(Transfer { job, .. }) =
-            download.or_else(|| Some(self.uploads.remove(&name)?.transfer))
-        else {
-            return;
-        };
-        let Some(route) = self.routes.get(&job.party) else { return };
-        let (state, relays) = match job.record.role {
-            Role::Sender => (job.record.our_state(), &route.their_relays),
-            Role::Recipient => (job.record.their_state(), &route.own_relays),
-        };
-        if let Some(ReportState::AtRelay { relay, .. }) = state
-            && let Some(relay) = relays.iter().find(|known| known.key() == *relay)
+    fn poll_attempt(
+        &mut self,
+        attempt: &mut Attempt,
+        settings: &SettingsFile,
+        report: Report<'_>,
+    ) -> Ending {
+        if let Attempt::New(job, action) = attempt
+            && let Some(started) = self.start(job, action, settings)?
         {
-            self.obsolete.push((Arc::clone(&job), relay.clone()));
+            *attempt = started;
         }
-    }
-}
-
-/// What a download and an upload have in common.
-struct Transfer {
-    io: Io,
-    job: Arc<FileJob>,
-    /// True after an event that ends a phase, until the engine has sent the new record.
-    awaits_update: bool,
-    retry: Retry,
-    /// The state to show until `retry` is due.
-    obstacle: Progress,
-    shown: Progress,
-    /// The time and the number of pieces when movement was last shown.
-    measured: Option<(MonoMillis, u32)>,
-}
-
-impl Transfer {
-    fn new(io: &Io, job: Arc<FileJob>) -> Self {
-        let (io, shown) = (io.clone(), Progress::Waiting(FileWait::Turn));
-        Self {
-            io,
-            job,
-            awaits_update: false,
-            retry: Retry::default(),
-            obstacle: shown,
-            shown,
-            measured: None,
+        match attempt {
+            Attempt::Download(own) => own.poll(settings, report),
+            Attempt::Upload(own) => own.feed(&mut self.loader, report).map(|()| None),
+            Attempt::Drop(own) if own.is_silent() => Err(Failure::Unreachable),
+            _ => Ok(None),
         }
     }
 
-    fn now(&self) -> MonoMillis {
-        self.io.now().mono
-    }
-
-    fn retry_now(&mut self) {
-        self.retry = Retry::default();
-    }
-
-    fn fail(&mut self, backoff: Backoff, obstacle: Progress) {
-        self.retry.fail(backoff, self.now());
-        self.obstacle = obstacle;
-    }
-
-    fn record(&self, event: TransferEvent, inputs: &mut Inputs) {
-        let input = FileInput::Event(self.job.record.name, event, Reply(self.io.clone(), None));
-        inputs.push_back(EngineInput::File(input));
-    }
-
-    fn conclude(&mut self, event: TransferEvent, inputs: &mut Inputs) {
-        self.awaits_update = true;
-        self.record(event, inputs);
-    }
-
-    fn show(&mut self, progress: Progress, inputs: &mut Inputs) {
-        if !matches!(progress, Progress::Moving { .. }) {
-            self.measured = None;
-        }
-        if core::mem::replace(&mut self.shown, progress) != progress {
-            inputs
-                .push_back(EngineInput::File(FileInput::Progress(self.job.record.name, progress)));
-        }
-    }
-
-    fn wait(&mut self, reason: FileWait, inputs: &mut Inputs) {
-        self.show(Progress::Waiting(reason), inputs);
-    }
-
-    /// Returns true if the figures were due and are shown.
-    fn show_moving(&mut self, route: FileRoute, pieces: u32, inputs: &mut Inputs) -> bool {
-        let now = self.now();
-        let bytes_per_s = match self.measured {
-            Some((at, before)) if now.since(at) < PROGRESS_INTERVAL || before == pieces => {
-                return false;
+    fn start(
+        &mut self,
+        job: &Arc<FileJob>,
+        action: &Action,
+        settings: &SettingsFile,
+    ) -> Result<Option<Attempt>, Failure> {
+        let sockets = self.attempts.values().filter(|attempt| match attempt {
+            Attempt::New(..) => false,
+            Attempt::Download(own) => matches!(own.source, Some(Source::Relay(..))),
+            Attempt::Upload(_) | Attempt::Drop(_) => true,
+        });
+        let needs_socket = !matches!(action, Action::Download(None | Some(Source::Link(_))));
+        // A restored profile may have a download that a desktop began in another folder.
+        let lacks_room = job.record.layout.size() > FILE_BYTES_MAX
+            || job.record.path.is_some()
+            || self.suspended_until > Some(self.io.now().mono);
+        let io = &self.io;
+        Ok(Some(match action {
+            _ if needs_socket && sockets.count() >= RELAY_SOCKETS_MAX => return Ok(None),
+            Action::Upload(relay, mailbox) => {
+                Attempt::Upload(Box::new(BlobPut::start(io, job, (relay, *mailbox), settings)?))
             }
-            Some((at, before)) => {
-                let bytes = u64::from(pieces.saturating_sub(before)) * PIECE_BYTES as u64;
-                bytes * 1000 / now.since(at).as_millis() as u64
+            Action::DropBlob(relay) => {
+                Attempt::Drop(Box::new(BlobDrop::start(io, job, relay, settings)?))
             }
-            None => 0,
-        };
-        self.measured = Some((now, pieces));
-        self.show(Progress::Moving { route, pieces, bytes_per_s }, inputs);
-        true
+            Action::Download(source) if !lacks_room => Attempt::Download(Box::new(Download::new(
+                io,
+                job,
+                source.clone(),
+                &mut self.loader,
+            ))),
+            _ => return Err(Failure::DiskFull),
+        }))
     }
-}
-
-fn open_link(route: &Route, links: &Links) -> Option<LinkId> {
-    route.link.filter(|link| links.is_open(*link))
 }

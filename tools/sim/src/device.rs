@@ -13,6 +13,7 @@ use std::collections::{BTreeMap, VecDeque};
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 use std::sync::Arc;
+use tortalk_engine::files::scheduler::TransferId;
 
 use tortalk_api::protocol::Request;
 use tortalk_engine::{ClientId, Core, Engine, EngineInput};
@@ -25,7 +26,6 @@ use tortalk_mesh::{
 use tortalk_model::entropy::Entropy as _;
 use tortalk_model::{IdentityKey, InstanceId, MailboxKey, Now, UnixMillis};
 use tortalk_profile::{Argon2Cost, KeySet, MemoryKeyStore};
-use tortalk_records::StorageName;
 use tortalk_store::Store;
 
 use crate::byzantine::ByzantineCarrier;
@@ -117,8 +117,8 @@ pub(crate) enum PendingCommand {
     Text { to: usize, text: String },
     /// A command whose response the world waits for.
     Awaited,
-    /// An event of the transfer with this name.
-    Transfer(StorageName),
+    /// An event of the transfer with this id.
+    Transfer(TransferId),
     /// Any other command.
     Other,
 }
@@ -379,6 +379,7 @@ impl Device {
 
     /// Queues a request of the user, if the process runs.
     pub(crate) fn submit(&mut self, request: Request, asked: PendingCommand) {
+        self.observer.iter_mut().for_each(|observer| observer.on_request(&request));
         let request = Box::new(request);
         self.submit_input(asked, |answer| EngineInput::Request(ClientId::new(0), request, answer));
     }

@@ -1,8 +1,8 @@
 //! Attachments: sending files, and controlling and disturbing their transfers.
 //!
 //! A file is a message of the [conversation model](crate::actions), so replies, reactions, timers
-//! and deletions apply to it too. The real engine keeps the records and sends the reports, and a
-//! model of the transfer service moves the pieces.
+//! and deletions apply to it too. The real engine keeps the records and sends the reports, and
+//! the real scheduler decides how the pieces move.
 
 use clap::ValueEnum;
 

@@ -26,7 +26,7 @@ use crate::checks;
 use crate::device::{Device, Owners, PendingCommand, ViewObserver, internal_error, is_significant};
 use crate::ledger::Ledger;
 use crate::outcome::{MessageResult, Metrics, Outcome};
-use crate::plan::{Cards, FinalPhase, Plan, StallPolicy};
+use crate::plan::{Cards, FinalPhase, Incident, Plan, StallPolicy};
 use crate::queue::Queue;
 use crate::relay::{CallId, Relay};
 use crate::rng::SimRng;
@@ -143,8 +143,10 @@ impl World {
             let own = own.map(|relay: &Relay| relay.address.clone()).collect();
             let mut device = Device::new(index, plan.seed, person, own, dir.path());
             if let (Ok(device), FinalPhase::Reunite(_)) = (&mut device, &plan.then) {
-                device.observer =
-                    Some(ViewObserver::new(SimRng::branch(plan.seed, 9_000 + index as u64)));
+                let has_failures =
+                    plan.incidents.iter().any(|(_, one)| !matches!(one, Incident::Life(_)));
+                let dice = SimRng::branch(plan.seed, 9_000 + index as u64);
+                device.observer = Some(ViewObserver::new(dice, has_failures));
             }
             devices.push(device?);
         }

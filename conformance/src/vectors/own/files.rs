@@ -68,7 +68,7 @@ pub(super) fn report_fields(report: &Report) -> Value {
             fields["count"] = ranges.len().into();
             fields["last_range"] = json!(ranges.last());
         }
-        code::OFFERED..=code::DECLINED => {}
+        code::OFFERED..=code::DECLINED | code::NO_ROOM => {}
         _ => fields["unknown"] = hex(&report.data).into(),
     }
     fields

@@ -88,3 +88,78 @@ view-action-show-relays = حالة المرحّل
 view-action-visibility = تغيير الظهور
 view-action-use-tor = استخدام Tor
 view-action-block = حظر…
+view-delivery-some = تم التسليم إلى { $count } من { $total }
+view-failed = تعذّر تحميل التحذيرات الخاصة بهذا الشخص.
+view-file-no-room = لا توجد مساحة لملفك على مرحّل { $name }.
+view-file-no-room-advice = تنزيل الملفات السابقة أو إلغاؤها يوفّر مساحة.
+view-file-no-room-here = لم تتوفر على مرحّلك مساحة لملف من { $name }.
+view-delivery-waiting = بانتظار { $name }
+view-delivery-with = مع { $name }
+view-delivery-with-others = { $count ->
+    [zero] مع { $name }
+    [one] مع { $name } وشخص آخر
+    [two] مع { $name } وشخصين آخرين
+    [few] مع { $name } و{ $count } آخرين
+    [many] مع { $name } و{ $count } آخرين
+   *[other] مع { $name } و{ $count } آخرين
+}
+view-delivery-with-people = { $count ->
+    [zero] ليست مع أحد
+    [one] مع شخص قد يوصلها
+    [two] مع شخصين قد يوصلانها
+    [few] مع { $count } أشخاص قد يوصلونها
+    [many] مع { $count } شخصًا قد يوصلونها
+   *[other] مع { $count } شخص قد يوصلونها
+}
+view-delivery-at-relay = عند المرحّل
+view-delivery-on-device = على جهاز { $name }
+view-delivery-read = قرأها { $name }
+view-delivery-no-word = لا خبر من { $name }
+view-delivery-stopped = أُوقفت
+view-delivery-reached = استلمها جهاز { $name }
+view-newer-version = تحتاج هذه الرسالة إلى إصدار أحدث من torTalk
+view-relay-adopted = يحاول torTalk استخدام مرحّل الدعوة لرسائلك أيضًا. يمكنك في الإعدادات معرفة ما إذا كان يعمل أو يحتاج إلى موافقتك، وإزالته.
+view-needs-update = يحتاج { $name } إلى إصدار أحدث من torTalk للتفاعلات والتعديل والحذف لدى الجميع والرسائل المؤقتة.
+view-needs-accept = لا تتوفر التفاعلات والتعديل والحذف لدى الجميع وتغيير المؤقت حتى يقبل { $name } طلبك.
+view-needs-contact = غير متاح ما دام هذا الشخص محظورًا أو ليس من جهات الاتصال.
+view-deleted = حُذفت هذه الرسالة
+view-change-pending = لم يُسلَّم التغيير بعد
+view-change-failed = لم يتأكد التغيير؛ توقف الإرسال
+view-deletion-pending = لم يُسلَّم الحذف بعد
+view-deletion-failed = لم يتأكد الحذف؛ توقف الإرسال
+view-delete-timer-pending = لا يمكن حذف تغيير المؤقت إلا بعد تسليمه.
+view-timer-set = ضبط { $name } الرسائل المؤقتة على: { $time }
+view-timer-unset = أوقف { $name } الرسائل المؤقتة
+view-timer-you-set = ضبطت الرسائل المؤقتة على: { $time }
+view-timer-you-unset = أوقفت الرسائل المؤقتة
+view-file-wait = قيد الانتظار
+view-file-received = الملف لدى { $name }
+view-file-available = لم يُنزَّل
+view-file-paused = متوقف مؤقتًا
+view-file-at-relay = رُفع إلى المرحّل
+view-file-declined = رفض { $name } الملف
+view-file-cancelled = أُلغي
+view-file-withdrawn = ألغى { $name } النقل
+view-file-gone-theirs = لم يعد هذا الملف لدى { $name }
+view-file-gone = نُقل الملف الأصلي أو عُدّل أو حُذف
+view-file-displaced = لم يعد في المجلد الذي نزّلته إليه
+view-file-removed = أُزيل من torTalk على هذا الجهاز
+view-file-unknown = حالة غير معروفة
+view-file-receiving = جارٍ التنزيل
+view-file-sending = جارٍ الإرسال
+view-file-wait-turn = في قائمة الانتظار
+view-file-wait-link = بانتظار اتصال مباشر مع { $name }
+view-file-wait-upload = بانتظار أن يتصل { $name } أو يرفعه
+view-file-wait-recipient = بانتظار أن ينزّله { $name }
+view-file-wait-peer-paused = أوقفه { $name } مؤقتًا
+view-file-wait-peer-disk = قرص { $name } ممتلئ
+view-file-wait-old-version = يحتاج { $name } إلى إصدار أحدث من torTalk
+view-file-wait-contact = بانتظار أن تصبح أنت و{ $name } جهتي اتصال
+view-file-wait-relay-limit = يتجاوز حد المرحّل البالغ { $limit }. بانتظار اتصال مباشر
+view-file-wait-relay-full = لا توجد مساحة لدى المرحّل حاليًا
+view-file-wait-relay = المرحّل غير متاح أو يرفض الملف
+view-file-wait-not-offered = لا يتيح { $name } هذا الملف
+view-file-wait-bad-data = وصلت بيانات تالفة وتم تجاهلها
+view-file-wait-disk-full = قرصك ممتلئ
+view-file-wait-disk-write = تتعذر كتابة الملف
+view-file-wait-disk-read = تتعذر قراءة الملف

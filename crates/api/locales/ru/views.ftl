@@ -86,3 +86,75 @@ view-action-show-relays = Состояние релея
 view-action-visibility = Изменить видимость
 view-action-use-tor = Использовать Tor
 view-action-block = Заблокировать…
+view-delivery-some = Доставлено: { $count } из { $total }
+view-failed = Не удалось загрузить предупреждения об этом человеке.
+view-file-no-room = На релее контакта { $name } нет места для файла.
+view-file-no-room-advice = Место освободится, если скачать или отменить предыдущие файлы.
+view-file-no-room-here = На вашем релее не хватило места для файла от { $name }.
+view-delivery-waiting = Ждёт { $name }
+view-delivery-with = Несёт { $name }
+view-delivery-with-others = { $count ->
+    [one] Несут { $name } и ещё { $count } человек
+    [few] Несут { $name } и ещё { $count } человека
+    [many] Несут { $name } и ещё { $count } человек
+   *[other] Несут { $name } и ещё { $count } человека
+}
+view-delivery-with-people = { $count ->
+    [1] У того, кто может передать
+    [one] У { $count } человека, который может передать
+    [few] У { $count } человек, которые могут передать
+    [many] У { $count } человек, которые могут передать
+   *[other] У { $count } человек, которые могут передать
+}
+view-delivery-at-relay = На релее
+view-delivery-on-device = На устройстве { $name }
+view-delivery-read = { $name }: прочитано
+view-delivery-no-word = Нет вестей от { $name }
+view-delivery-stopped = Остановлено
+view-delivery-reached = Дошло до устройства { $name }
+view-newer-version = Для этого сообщения нужна более новая версия torTalk
+view-relay-adopted = torTalk пробует использовать релей из приглашения и для ваших сообщений. В настройках видно, работает ли он или требует вашего согласия; там же его можно удалить.
+view-needs-update = Для реакций, правок, удаления у всех и исчезающих сообщений контакту { $name } нужна более новая версия torTalk.
+view-needs-accept = Реакции, правки, удаление у всех и изменение таймера недоступны, пока { $name } не примет ваш запрос.
+view-needs-contact = Недоступно, пока этот человек заблокирован или не является контактом.
+view-deleted = Это сообщение удалено
+view-change-pending = Изменение ещё не доставлено
+view-change-failed = Изменение не подтверждено; отправка прекращена
+view-deletion-pending = Удаление ещё не доставлено
+view-deletion-failed = Удаление не подтверждено; отправка прекращена
+view-delete-timer-pending = Изменение таймера можно удалить только после его доставки.
+view-timer-set = { $name } включает исчезающие сообщения: { $time }
+view-timer-unset = { $name } выключает исчезающие сообщения
+view-timer-you-set = Вы включили исчезающие сообщения: { $time }
+view-timer-you-unset = Вы выключили исчезающие сообщения
+view-file-wait = Ожидание
+view-file-received = Файл у контакта { $name }
+view-file-available = Не скачано
+view-file-paused = Приостановлено
+view-file-at-relay = Загружено на релей
+view-file-declined = Контакт { $name } отклонил файл
+view-file-cancelled = Отменено
+view-file-withdrawn = Контакт { $name } отменил передачу
+view-file-gone-theirs = У контакта { $name } больше нет этого файла
+view-file-gone = Исходный файл перемещён, изменён или удалён
+view-file-displaced = Файла больше нет в папке, куда вы его скачали
+view-file-removed = Удалено из torTalk на этом устройстве
+view-file-unknown = Неизвестное состояние
+view-file-receiving = Скачивается
+view-file-sending = Отправляется
+view-file-wait-turn = В очереди
+view-file-wait-link = Ждёт прямого соединения с контактом { $name }
+view-file-wait-upload = Ждёт, пока { $name } подключится или загрузит файл
+view-file-wait-recipient = Ждёт, пока { $name } скачает файл
+view-file-wait-peer-paused = Приостановлено контактом { $name }
+view-file-wait-peer-disk = У контакта { $name } заполнен диск
+view-file-wait-old-version = Контакту { $name } нужна более новая версия torTalk
+view-file-wait-contact = Ждёт, пока вы и { $name } станете контактами
+view-file-wait-relay-limit = Превышен лимит релея { $limit }. Ждёт прямого соединения
+view-file-wait-relay-full = На релее сейчас нет места
+view-file-wait-relay = Релей недоступен или отклоняет файл
+view-file-wait-not-offered = { $name } не предоставляет этот файл
+view-file-wait-bad-data = Получены повреждённые данные, они отброшены
+view-file-wait-disk-full = Ваш диск заполнен
+view-file-wait-disk-write = Не удаётся записать файл
+view-file-wait-disk-read = Не удаётся прочитать файл

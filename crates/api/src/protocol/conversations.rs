@@ -101,6 +101,9 @@ pub struct TimelineItem {
     /// The file of [`ContentKind::File`]. The message's text is its caption.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub file: Option<Box<FileLine>>,
+    /// Its authors, labels and actions. Absent from an older node; see [`Self::view()`].
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub view: Option<Box<super::MessageView>>,
 }
 
 impl TimelineItem {
@@ -117,6 +120,19 @@ impl TimelineItem {
             changeable_until: None,
             action_state: None,
             file: None,
+            view: None,
+        }
+    }
+
+    /// Returns the quote that a reply to it shows.
+    pub fn quote(&self) -> Quote {
+        let message = &self.message;
+        Quote {
+            message_id: message.message_id.clone(),
+            row: Some(message.row),
+            direction: Some(message.direction.clone()),
+            text: message.text.as_ref().map(|text| text.chars().take(200).collect()),
+            file_name: self.file.as_ref().map(|file| file.name.clone()),
         }
     }
 }

@@ -161,6 +161,11 @@ pub enum Response {
     TorInvite(TorInvite),
     /// The view of a chat.
     ChatView(Box<super::ChatView>),
+    /// Response to `chat_list`.
+    ChatList {
+        /// Pinned ones first, then the most recent.
+        chats: Vec<super::ChatSummary>,
+    },
 }
 
 /// A node's status.
@@ -478,8 +483,8 @@ impl Response {
             people: Vec<NearbyLine>,
         }
         #[derive(Deserialize)]
-        struct Chats {
-            chats: Vec<ChatLine>,
+        struct Chats<T> {
+            chats: Vec<T>,
         }
         #[derive(Deserialize)]
         struct RelayOperators {
@@ -564,7 +569,10 @@ impl Response {
             Request::Routes => Self::Routes(from_value(ok)?),
             Request::OpenInvite => Self::TorInvite(from_value(ok)?),
             Request::ChatView { .. } => Self::ChatView(from_value(ok)?),
-            Request::DismissNotice { .. } | Request::CloseInvite { .. } => Self::Done {},
+            Request::DismissNotice { .. }
+            | Request::SetDraft { .. }
+            | Request::SetMuted { .. }
+            | Request::CloseInvite { .. } => Self::Done {},
             Request::Status => Self::Status(from_value(ok)?),
             Request::Diagnose => Self::Diagnosis(from_value(ok)?),
             Request::Address | Request::RenewAddress => Self::Address(from_value(ok)?),
@@ -618,7 +626,8 @@ impl Response {
             | Request::DeleteForEveryone { .. } => {
                 Self::Item { item: from_value::<Item>(ok)?.item }
             }
-            Request::Chats => Self::Chats { chats: from_value::<Chats>(ok)?.chats },
+            Request::Chats => Self::Chats { chats: from_value::<Chats<_>>(ok)?.chats },
+            Request::ChatList => Self::ChatList { chats: from_value::<Chats<_>>(ok)?.chats },
             Request::RelayOperators => {
                 Self::RelayOperators { operators: from_value::<RelayOperators>(ok)?.operators }
             }

@@ -183,7 +183,8 @@ pub enum Severity {
 pub struct Text {
     /// The message's id.
     pub id: String,
-    /// Its arguments, which are strings or integers.
+    /// Its arguments, which are strings or integers. A client formats `time`, in seconds, and
+    /// `limit`, in bytes.
     pub args: BTreeMap<String, Value>,
 }
 

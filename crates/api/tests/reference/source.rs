@@ -208,7 +208,8 @@ fn typescript_type(ty: &Type) -> String {
         "Vec" => format!("{}[]", inner()),
         "BTreeMap" => format!("Record<string, {}>", inner()),
         "String" => "string".to_owned(),
-        "u64" | "ChatId" => "number".to_owned(),
+        "bool" => "boolean".to_owned(),
+        "u32" | "u64" | "ChatId" => "number".to_owned(),
         "Value" => "string | number".to_owned(),
         other => other.to_owned(),
     }

@@ -238,6 +238,23 @@ pub(crate) enum Conversations {
     #[command(after_help = examples!("tortalk conversations unarchive Bob"))]
     Unarchive(Who),
 
+    /// Stop the notifications of a conversation, in every app
+    #[command(after_help = examples!("tortalk conversations mute Bob"))]
+    Mute(Who),
+
+    /// Unmute a conversation
+    #[command(after_help = examples!("tortalk conversations unmute Bob"))]
+    Unmute(Who),
+
+    /// Show or replace the unsent text of a conversation
+    #[command(after_help = examples!("tortalk conversations draft Bob"))]
+    Draft {
+        #[command(flatten)]
+        chat: Who,
+        /// The new text; an empty one removes the draft
+        text: Option<String>,
+    },
+
     /// Delete all messages of a conversation from this profile
     #[command(after_help = examples!("tortalk conversations clear Bob --yes"))]
     Clear(Removal),

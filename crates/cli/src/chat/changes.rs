@@ -115,18 +115,15 @@ impl Chat<'_, '_> {
             return Ok(());
         }
         let name = text::one_line(&self.contact.name);
-        let reacted = |who: &str, direction: &str| match item
-            .reactions
-            .iter()
-            .find(|reaction| reaction.direction == direction)
-        {
-            Some(reaction) => format!("{who} reacted {} to: {}", reaction.emoji, preview(&item)),
-            None => format!("{who} removed a reaction to: {}", preview(&item)),
-        };
+        let reacted =
+            |who: &str, is_me| match item.view().reaction_of(|author| author.is_me == is_me) {
+                Some(emoji) => format!("{who} reacted {emoji} to: {}", preview(&item)),
+                None => format!("{who} removed a reaction to: {}", preview(&item)),
+            };
         let notice = match change {
             MessageChange::Edited => return self.show_message(item).await,
-            MessageChange::Reacted => reacted(&name, "in"),
-            MessageChange::OwnReaction => reacted("You", "out"),
+            MessageChange::Reacted => reacted(&name, false),
+            MessageChange::OwnReaction => reacted("You", true),
             MessageChange::Deleted if is_incoming(&item) => format!("{name} deleted a message"),
             MessageChange::Deleted => "You deleted a message for everyone".to_owned(),
             MessageChange::File if let Some(state) = settled_file_state(&item) => {

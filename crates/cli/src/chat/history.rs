@@ -98,7 +98,7 @@ impl Chat<'_, '_> {
                     let is_it = |held: &QueuedText| {
                         held.maybe_accepted && message.text.as_ref() == Some(&held.text)
                     };
-                    if message.direction == "out"
+                    if item.is_mine()
                         && let Some(taken) = self.held.iter().position(is_it)
                     {
                         self.held.remove(taken);

@@ -1,19 +1,23 @@
 //! Resolves the chat's recipient, who may not be a contact yet.
 
+use tortalk_client::views::english;
 use tortalk_node::control::protocol::{
-    ContactLine, NOTE_TO_SELF, NOTE_TO_SELF_IDENTITY, Request, Response,
+    ContactLine, NOTE_TO_SELF, NOTE_TO_SELF_IDENTITY, Request, Response, Severity,
 };
 
 use super::Chat;
 use super::connection::{NodeConnection, RequestFailure};
+use super::sink::ChatSink;
 use crate::exit::Failure;
 use crate::near::{DISCOVERY_TIMEOUT, retry_until_discovered};
+use crate::notices;
 use crate::text;
 
 /// Resolves the recipient. A non-contact given by invite or digits is added and sent a contact
 /// request.
 pub(super) async fn resolve_recipient(
     link: &NodeConnection<'_>,
+    sink: &mut ChatSink,
     who: &str,
 ) -> Result<ContactLine, RequestFailure> {
     if who.trim().eq_ignore_ascii_case(NOTE_TO_SELF) {
@@ -24,6 +28,15 @@ pub(super) async fn resolve_recipient(
     let answer = match retry_until_discovered(who, DISCOVERY_TIMEOUT, is_unknown, ask).await {
         // Names only match contacts, so this is an invite or digits.
         Err(trouble) if has_kind(&trouble, "not_a_contact") => {
+            // Only a stranger's view has these warnings.
+            if !sink.is_json() {
+                let view = link.view(who).await?;
+                for notice in
+                    view.notices.iter().filter(|notice| notice.severity == Severity::Danger)
+                {
+                    sink.styled_notice(notices::style(notice), &english(&notice.text))?;
+                }
+            }
             let (address, name, text) = (who.to_owned(), String::new(), String::new());
             link.request(Request::Add { address, name, text }).await?
         }
@@ -86,8 +99,8 @@ impl Chat<'_, '_> {
     ) -> Result<(), RequestFailure> {
         self.contact.identity_before =
             Some(std::mem::replace(&mut self.contact.identity, identity));
-        self.refresh_view().await?;
-        // Messages under the new identity may have preceded this event.
+
+        // Messages under the new identity may have arrived already.
         self.catch_up().await
     }
 

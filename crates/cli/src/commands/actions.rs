@@ -31,7 +31,7 @@ pub(crate) async fn react(context: &Context, args: React) -> Result<(), Failure>
     }
     let delivery = deliver(context, args.wait, async |session| {
         let target = items::item(session, &args.id).await?;
-        let has_reacted = target.reactions.iter().any(|reaction| reaction.direction == "out");
+        let has_reacted = target.view().own_reaction().is_some();
         if args.remove && !has_reacted {
             let line = "you have not reacted to this message, so there is nothing to remove";
             return Err(RequestError::new(ErrorKind::NotAllowed, line).into());

@@ -3,12 +3,13 @@
 use serde_json::json;
 use tortalk_client::session::{Reach, Session};
 use tortalk_client::time_format;
-use tortalk_node::control::protocol::{ConversationLine, Request, Response};
+use tortalk_client::views;
+use tortalk_node::control::protocol::{ChatSummary, ConversationLine, Draft, Request, Response};
 
 use super::confirm;
 use crate::args::{Conversations, Removal, Who};
 use crate::context::Context;
-use crate::exit::Failure;
+use crate::exit::{Exit, Failure};
 use crate::lines::preview;
 use crate::output::{Output, Style};
 use crate::{items, text};
@@ -25,6 +26,9 @@ pub(crate) async fn conversations(
         Conversations::Delete(args) => {
             return remove(context, args, |who| Request::DeleteConversation { who }).await;
         }
+        Conversations::Mute(Who { who }) => return mute(context, who, true).await,
+        Conversations::Unmute(Who { who }) => return mute(context, who, false).await,
+        Conversations::Draft { chat, text } => return draft(context, chat.who, text).await,
         Conversations::Pin(Who { who }) => (Request::Pin { who, yes: true }, "pinned"),
         Conversations::Unpin(Who { who }) => (Request::Pin { who, yes: false }, "not pinned"),
         Conversations::Archive(Who { who }) => (Request::Archive { who, yes: true }, "archived"),
@@ -46,6 +50,49 @@ pub(crate) async fn conversations(
         "{} is {result}",
         out.paint(Style::Strong, &text::one_line(&conversation.name))
     ))
+}
+
+async fn mute(context: &Context, who: String, yes: bool) -> Result<(), Failure> {
+    let change = Request::SetMuted { who: who.clone(), yes };
+    let ((name, chat), out) = (summary_after(context, &who, Some(change)).await?, context.out);
+    let state = if chat.muted { "muted" } else { "not muted" };
+    if out.is_json() { out.object(&chat) } else { out.line(&format!("{name} is {state}")) }
+}
+
+async fn draft(context: &Context, who: String, text: Option<String>) -> Result<(), Failure> {
+    let change =
+        text.map(|text| Request::SetDraft { who: who.clone(), draft: Draft::new(text, None) });
+    let ((_, chat), out) = (summary_after(context, &who, change).await?, context.out);
+    match chat.draft.as_ref().filter(|draft| !draft.text.is_empty()) {
+        _ if out.is_json() => out.object(&chat),
+        Some(draft) => text::lines(&draft.text).iter().try_for_each(|line| out.line(line)),
+        None => Ok(()),
+    }
+}
+
+/// Makes a change, and returns the chat's name and summary.
+async fn summary_after(
+    context: &Context,
+    who: &str,
+    change: Option<Request>,
+) -> Result<(String, ChatSummary), Failure> {
+    let load = async |session: &Session| {
+        if views::list(session).await?.is_empty() {
+            return Err(Failure::environment(
+                "an older torTalk runs this profile: restart it with this version",
+            ));
+        }
+        let line = items::conversation(session, who).await?;
+        if let Some(change) = change {
+            session.request(change).await?;
+        }
+        let chat =
+            views::list(session).await?.into_iter().find(|one| one.identity == line.identity);
+        let chat =
+            chat.ok_or_else(|| Failure::new(Exit::NotFound, "this person is not a contact"))?;
+        Ok((text::one_line(&line.name), chat))
+    };
+    context.with_node(Reach::Profile, load).await
 }
 
 async fn remove(
@@ -82,9 +129,9 @@ async fn list(context: &Context, archived: bool) -> Result<(), Failure> {
         for conversation in &mut conversations {
             hide_disappearing_text(session, conversation).await;
         }
-        Ok((conversations, contacts))
+        Ok((conversations, contacts, views::list(session).await?))
     };
-    let (all, contacts) = context.with_node(Reach::Profile, load).await?;
+    let (all, contacts, chats) = context.with_node(Reach::Profile, load).await?;
     let (mut shown, others): (Vec<_>, Vec<_>) =
         all.iter().filter(|one| !one.deleted).partition(|one| one.archived == archived);
     shown.sort_by_key(|conversation| !conversation.pinned);
@@ -97,7 +144,8 @@ async fn list(context: &Context, archived: bool) -> Result<(), Failure> {
     for conversation in &shown {
         let contact = contacts.iter().find(|contact| contact.identity == conversation.identity);
         let gap = widest.saturating_sub(width(conversation).unwrap_or(widest));
-        out.line(&list_line(out, conversation, gap, contact.map_or(0, |one| one.unread)))?;
+        let chat = chats.iter().find(|chat| chat.identity == conversation.identity);
+        out.line(&list_line(out, conversation, chat, gap, contact.map_or(0, |one| one.unread)))?;
     }
     if !archived && !others.is_empty() {
         let line =
@@ -110,7 +158,13 @@ async fn list(context: &Context, archived: bool) -> Result<(), Failure> {
     }
 }
 
-fn list_line(out: Output, conversation: &ConversationLine, gap: usize, unread: u64) -> String {
+fn list_line(
+    out: Output,
+    conversation: &ConversationLine,
+    chat: Option<&ChatSummary>,
+    gap: usize,
+    unread: u64,
+) -> String {
     let name = out.paint(Style::Strong, &text::one_line(&conversation.name));
     let mut line = format!("{name}{:gap$}", "");
     if let Some(last) = conversation.final_item.as_ref().or(conversation.last.as_ref()) {
@@ -121,6 +175,8 @@ fn list_line(out: Output, conversation: &ConversationLine, gap: usize, unread: u
     let timer = conversation.timer_s;
     let notes = [
         conversation.pinned.then(|| "pinned".to_owned()),
+        chat.filter(|chat| chat.muted).map(|_| "muted".to_owned()),
+        chat.filter(|chat| chat.draft.is_some()).map(|_| "draft".to_owned()),
         conversation.web.then(|| "uses a web page".to_owned()),
         (unread > 0).then(|| format!("{unread} unread")),
         (timer > 0).then(|| format!("timer {}", time_format::timer(timer))),

@@ -139,3 +139,18 @@ fn a_disappearing_message_is_in_no_backup_and_goes_on_both_sides() {
         assert!(side.json(&["history", "--search", "fleeting"]).is_empty());
     }
 }
+
+#[test]
+fn a_draft_and_a_mute_are_stored_and_listed() {
+    let home = Home::new();
+    let (alice, _bob, _of_bob) = two_contacts(&home);
+    let run = |words: &[&str]| alice.run(&[&["conversations"], words].concat()).ok().stdout.clone();
+    alice.send("Bob", "hello");
+    run(&["draft", "Bob", "half a thought"]);
+    assert_eq!(run(&["mute", "Bob"]), "Bob is muted\n");
+    assert_eq!(run(&["draft", "Bob"]), "half a thought\n");
+    assert!(run(&["list"]).contains("[muted, draft]"));
+    alice.send("Bob", "half a thought");
+    run(&["unmute", "Bob"]);
+    assert!(!run(&["list"]).contains('['));
+}

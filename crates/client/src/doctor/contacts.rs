@@ -1,13 +1,21 @@
 //! Reports the contacts whom messages may not reach.
 
-use tortalk_node::control::protocol::{NoRouteReason, ProblemKind};
+use std::collections::BTreeSet;
+
+use tortalk_node::control::protocol::{
+    FileWait, NoRouteReason, ProblemKind, Request, Response, Text,
+};
 
 use super::{Check, Findings, says};
 use crate::session::Session;
 use crate::strings;
 
+/// The newest files that are checked.
+const FILES_CHECKED_MAX: usize = 500;
+
 pub(super) async fn check(session: &Session, found: &mut Findings) {
     check_routes(session, found).await;
+    check_files(session, found).await;
     // A store that cannot be read is reported by the check of the messages.
     for problem in session.problems().await.unwrap_or_default() {
         let (line, who) = (strings::contacts::problem(&problem), problem.name.as_str());
@@ -30,6 +38,28 @@ pub(super) async fn check(session: &Session, found: &mut Findings) {
             // The contact may only be offline, and any stranger can make a claim.
             _ => found.note(Check::Contacts, said),
         }
+    }
+}
+
+/// Repeats what the chats say about files for which a relay has no room.
+async fn check_files(session: &Session, found: &mut Findings) {
+    let request = Request::Files { with: None, before: None, limit: Some(FILES_CHECKED_MAX) };
+    let Ok(Response::Timeline { items }) = session.request(request).await else { return };
+    let waiting = items.iter().filter(|item| {
+        item.file.as_ref().is_some_and(|file| file.waiting_for == Some(FileWait::RelayFull))
+    });
+    for (who, is_mine) in
+        BTreeSet::from_iter(waiting.map(|item| (&*item.message.name, item.is_mine())))
+    {
+        let id = if is_mine { "view-file-no-room" } else { "view-file-no-room-here" };
+        let line = [id, "view-file-no-room-advice"]
+            .map(|id| crate::views::english(&Text::new(id).with("name", who)))
+            .join(" ");
+        let said = match is_mine {
+            true => says!("file-no-room", "{line}", name = who),
+            false => says!("file-no-room-here", "{line}", name = who),
+        };
+        found.wrong(Check::Contacts, said);
     }
 }
 

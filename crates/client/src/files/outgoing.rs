@@ -80,8 +80,7 @@ impl Outgoing {
         Ok(Self::picture(worker.prepare_picture(&read_start(path, INPUT_BYTES_MAX)?)?))
     }
 
-    /// Describes a prepared picture. Its name is neutral, because a camera's names tell the time
-    /// and the make.
+    /// Describes a prepared picture.
     pub fn picture(picture: Picture) -> Self {
         let mut media = FileMedia::default();
         media.kind = if picture.animated { FileKind::Animation } else { FileKind::Picture };
@@ -89,7 +88,7 @@ impl Outgoing {
         (media.width, media.height) = (picture.width, picture.height);
         media.preview = BASE64.encode(&picture.preview);
         media.large_preview = BASE64.encode(&picture.large_preview);
-        let name = format!("picture.{}", picture.extension());
+        let name = picture.name();
         Self { media: Some(Box::new(media)), ..Self::bytes(&name, picture.bytes) }
     }
 

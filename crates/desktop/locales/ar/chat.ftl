@@ -12,9 +12,6 @@ chat-delete-everyone = حذف لدى الجميع
 chat-selected = المحدد: { $count }
 chat-select-end = إلغاء التحديد
 
-chat-needs-update = يحتاج { $name } إلى إصدار أحدث من torTalk للتفاعلات والتعديل والحذف لدى الجميع والرسائل المؤقتة.
-chat-needs-accept = لا تتوفر التفاعلات والتعديل والحذف لدى الجميع وتغيير المؤقت حتى يقبل { $name } طلبك.
-chat-needs-contact = غير متاح ما دام هذا الشخص محظورًا أو ليس من جهات الاتصال.
 chat-needs-node = غير متاح. ربما يعمل إصدار آخر من torTalk على هذا الملف الشخصي.
 
 chat-editing = تعديل الرسالة
@@ -28,14 +25,9 @@ chat-reply-plain = يُرسل هذا الرد نصًا عاديًا دون ال�
 chat-quote = اقتباس: { $quote }
 chat-quote-missing = الرسالة الأصلية غير متاحة
 chat-edited = معدّلة · { $time }
-chat-deleted = حُذفت هذه الرسالة
 chat-reacted = تفاعل { $name } بـ { $emoji }
 chat-reacted-you = تفاعلت بـ { $emoji }
 chat-reacted-both = تفاعلت أنت و{ $name } بـ { $emoji }
-chat-change-pending = لم يُسلَّم التغيير بعد
-chat-change-failed = لم يتأكد التغيير؛ توقف الإرسال
-chat-deletion-pending = لم يُسلَّم الحذف بعد
-chat-deletion-failed = لم يتأكد الحذف؛ توقف الإرسال
 
 chat-forward-title = { $count ->
     [one] إعادة توجيه الرسالة
@@ -64,7 +56,6 @@ chat-delete-title = { $count ->
 }
 chat-delete-me-means = «حذف لديّ» يحذف من هذا الحاسوب فقط، ولا يمكن التراجع عنه.
 chat-delete-undelivered = لن تُرسل الرسائل غير المسلَّمة. قد تصل رسالة موجودة بالفعل لدى مرحّل أو جهة اتصال.
-chat-delete-timer-pending = لا يمكن حذف تغيير المؤقت إلا بعد تسليمه.
 chat-delete-files = تبقى الملفات التي لم ينزّلها { $name } متاحة حتى 14 يومًا. لسحب ملف، ألغِ إرساله أولًا.
 chat-delete-everyone-means = «حذف لدى الجميع» يترك علامة هنا ويطلب من torTalk لدى { $name } فعل الشيء نفسه، ولا يمكن التراجع عنه.
 chat-delete-copies = قد يحتفظ المستلمون والنسخ الاحتياطية بنسخ.
@@ -77,10 +68,6 @@ chat-timer-means-notes = تُحذف الملاحظات الجديدة بعد ه�
 chat-timer-off = إيقاف
 chat-timer-current = الرسائل المؤقتة: { $time }
 chat-expires = تختفي: { $time }
-chat-timer-set = ضبط { $name } الرسائل المؤقتة على: { $time }
-chat-timer-unset = أوقف { $name } الرسائل المؤقتة
-chat-timer-you-set = ضبطت الرسائل المؤقتة على: { $time }
-chat-timer-you-unset = أوقفت الرسائل المؤقتة
 chat-timer-now = { $change } (الآن: { $time })
 chat-seconds = { $count ->
     [one] ثانية واحدة

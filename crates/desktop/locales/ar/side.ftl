@@ -16,7 +16,6 @@ side-ask-more = { $count ->
 
 side-draft = مسودة:
 side-unsent = لم تُرسل:
-side-needs-update = تحتاج إلى torTalk أحدث
 side-nothing-yet = لا رسائل بعد
 side-not-accepted = الطلب قيد الانتظار
 

@@ -36,7 +36,6 @@ talk-missing = { $count ->
    *[other] { $count } رسالة قبل هذه لم تصل بعد
 }
 talk-late = أُرسلت { $written }، واستُلمت { $came }
-talk-newer-version = تحتاج هذه الرسالة إلى إصدار أحدث من torTalk
 talk-asked-them = طلب إضافة إلى { $name }
 talk-asked-me = أرسل إليك { $name } طلب إضافة
 talk-reconnect-them = طلب لإعادة الاتصال مع { $name }
@@ -86,29 +85,6 @@ talk-too-long = { $count ->
    *[other] أطول من اللازم بـ { $count } حرف
 }
 
-talk-waiting = بانتظار { $name }
-talk-with = مع { $name }
-talk-with-others = { $count ->
-    [zero] مع { $name }
-    [one] مع { $name } وشخص آخر
-    [two] مع { $name } وشخصين آخرين
-    [few] مع { $name } و{ $count } آخرين
-    [many] مع { $name } و{ $count } آخرين
-   *[other] مع { $name } و{ $count } آخرين
-}
-talk-with-people = { $count ->
-    [zero] ليست مع أحد
-    [one] مع شخص قد يوصلها
-    [two] مع شخصين قد يوصلانها
-    [few] مع { $count } أشخاص قد يوصلونها
-    [many] مع { $count } شخصًا قد يوصلونها
-   *[other] مع { $count } شخص قد يوصلونها
-}
-talk-at-relay = عند المرحّل
-talk-on-device = على جهاز { $name }
-talk-read = قرأها { $name }
-talk-no-word = لا خبر من { $name }
-talk-stopped = أُوقفت
 talk-not-sent = لم تُرسل
 talk-not-sent-long = أطول من أن تُرسل
 
@@ -117,7 +93,6 @@ talk-step-wrote = كتبتها أنت
 talk-step-took = حملها { $name } معه
 talk-step-somebody = حملها شخص قريب معه
 talk-step-others = عدد من حملوها أيضًا: { $count }
-talk-step-reached = استلمها جهاز { $name }
 talk-step-relay = أكّد المرحّل استلامها بتوقيعه
 talk-step-relay-too = أكّد مرحّل آخر استلامها بتوقيعه
 talk-step-no-room = لا يقبل المرحّل الآن شيئًا آخر إلى { $name }

@@ -12,9 +12,6 @@ chat-delete-everyone = Für alle löschen
 chat-selected = { $count } ausgewählt
 chat-select-end = Auswahl aufheben
 
-chat-needs-update = { $name } braucht eine neuere Version von torTalk für Reaktionen, Bearbeiten, Löschen für alle und verschwindende Nachrichten.
-chat-needs-accept = Reaktionen, Bearbeiten, Löschen für alle und das Ändern des Timers gibt es erst, wenn { $name } deine Anfrage annimmt.
-chat-needs-contact = Nicht verfügbar, solange diese Person blockiert oder kein Kontakt ist.
 chat-needs-node = Nicht verfügbar. Möglicherweise läuft auf diesem Profil eine andere Version von torTalk.
 
 chat-editing = Nachricht bearbeiten
@@ -28,14 +25,9 @@ chat-reply-plain = Diese Antwort wird als einfacher Text ohne das Zitat gesendet
 chat-quote = Zitat: { $quote }
 chat-quote-missing = Ursprüngliche Nachricht nicht verfügbar
 chat-edited = Bearbeitet · { $time }
-chat-deleted = Diese Nachricht wurde gelöscht
 chat-reacted = { $name } hat mit { $emoji } reagiert
 chat-reacted-you = Du hast mit { $emoji } reagiert
 chat-reacted-both = Du und { $name } habt mit { $emoji } reagiert
-chat-change-pending = Änderung noch nicht zugestellt
-chat-change-failed = Änderung nicht bestätigt; Senden beendet
-chat-deletion-pending = Löschung noch nicht zugestellt
-chat-deletion-failed = Löschung nicht bestätigt; Senden beendet
 
 chat-forward-title = { $count ->
     [one] Nachricht weiterleiten
@@ -60,7 +52,6 @@ chat-delete-title = { $count ->
 }
 chat-delete-me-means = „Für mich löschen“ löscht nur auf diesem Computer. Das lässt sich nicht rückgängig machen.
 chat-delete-undelivered = Nicht zugestellte Nachrichten werden nicht gesendet. Was ein Relay oder Kontakt schon hat, kann noch ankommen.
-chat-delete-timer-pending = Eine Timer-Änderung kann erst gelöscht werden, wenn sie zugestellt ist.
 chat-delete-files = Dateien, die { $name } noch nicht geladen hat, bleiben bis zu 14 Tage abrufbar. Zum Zurückziehen die Übertragung vorher abbrechen.
 chat-delete-everyone-means = „Für alle löschen“ hinterlässt hier einen Hinweis und bittet das torTalk von { $name }, dasselbe zu tun. Das lässt sich nicht rückgängig machen.
 chat-delete-copies = Empfänger und Sicherungen können Kopien behalten.
@@ -73,10 +64,6 @@ chat-timer-means-notes = Neue Notizen werden nach dieser Zeit gelöscht.
 chat-timer-off = Aus
 chat-timer-current = Verschwindende Nachrichten: { $time }
 chat-expires = Verschwindet: { $time }
-chat-timer-set = { $name } hat verschwindende Nachrichten auf { $time } gestellt
-chat-timer-unset = { $name } hat verschwindende Nachrichten ausgeschaltet
-chat-timer-you-set = Du hast verschwindende Nachrichten auf { $time } gestellt
-chat-timer-you-unset = Du hast verschwindende Nachrichten ausgeschaltet
 chat-timer-now = { $change } (jetzt: { $time })
 chat-seconds = { $count ->
     [one] { $count } Sekunde

@@ -92,7 +92,6 @@ people-add-words-long = Diese Nachricht ist zu lang für eine Kontaktanfrage. Se
 people-add-learn = Die Person erfährt deinen Namen und wie sie dich erreicht.
 people-add-relay = Du hast kein Relay, deshalb versucht torTalk, Nachrichten über das aus dieser Einladung zu empfangen. Bei ausgeschaltetem Schutz sieht es deine IP-Adresse.
 people-add-relay-onion = Das Relay dieser Einladung ist nur über Tor erreichbar. Hast du kein Relay, nutzt torTalk es vielleicht als deines.
-people-add-relay-adopted = torTalk versucht, das Relay aus der Einladung auch für deine Nachrichten zu nutzen. In den Einstellungen siehst du, ob es funktioniert oder deine Zustimmung braucht, und kannst es entfernen.
 people-add-go = Hallo sagen
 people-near-text = Personen in der Nähe brauchen keine Einladung. Sie erscheinen in der Chatliste.
 people-dropped-invite = Einladung gefunden

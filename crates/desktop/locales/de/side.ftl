@@ -13,7 +13,6 @@ side-ask-more = { $count ->
 
 side-draft = Entwurf:
 side-unsent = Nicht gesendet:
-side-needs-update = Braucht ein neueres torTalk
 side-nothing-yet = Noch keine Nachrichten
 side-not-accepted = Anfrage ausstehend
 

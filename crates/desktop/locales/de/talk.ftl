@@ -32,7 +32,6 @@ talk-missing = { $count ->
    *[other] { $count } Nachrichten vor dieser sind noch nicht da
 }
 talk-late = Gesendet { $written }, empfangen { $came }
-talk-newer-version = Diese Nachricht braucht ein neueres torTalk
 talk-asked-them = Kontaktanfrage an { $name }
 talk-asked-me = { $name } hat dir eine Kontaktanfrage gesendet
 talk-reconnect-them = Anfrage, den Kontakt mit { $name } wiederherzustellen
@@ -72,21 +71,6 @@ talk-too-long = { $count ->
    *[other] { $count } Zeichen zu lang
 }
 
-talk-waiting = Wartet auf { $name }
-talk-with = Bei { $name }
-talk-with-others = { $count ->
-    [one] Bei { $name } und { $count } anderen Person
-   *[other] Bei { $name } und { $count } anderen
-}
-talk-with-people = { $count ->
-    [one] Bei jemandem, der sie weitergeben könnte
-   *[other] Bei { $count } Personen, die sie weitergeben könnten
-}
-talk-at-relay = Beim Relay
-talk-on-device = Auf dem Gerät von { $name }
-talk-read = { $name } hat es gelesen
-talk-no-word = Nichts von { $name } gehört
-talk-stopped = Gestoppt
 talk-not-sent = Nicht gesendet
 talk-not-sent-long = Zu lang zum Senden
 
@@ -95,7 +79,6 @@ talk-step-wrote = Du hast sie geschrieben
 talk-step-took = { $name } hat sie mitgenommen
 talk-step-somebody = Jemand in der Nähe hat sie mitgenommen
 talk-step-others = { $count } andere haben sie mitgenommen
-talk-step-reached = Das Gerät von { $name } hat sie angenommen
 talk-step-relay = Das Relay hat sie bestätigt, mit Unterschrift
 talk-step-relay-too = Noch ein Relay hat sie bestätigt, mit Unterschrift
 talk-step-no-room = Das Relay nimmt gerade nichts mehr für { $name } an

@@ -14,9 +14,6 @@ chat-selected = { $count } selected
 chat-select-end = Cancel selection
 
 # The reasons why actions are disabled.
-chat-needs-update = { $name } needs a newer version of torTalk for reactions, edits, deleting for everyone and disappearing messages.
-chat-needs-accept = Reactions, edits, deleting for everyone and changing the timer are not available until { $name } accepts your request.
-chat-needs-contact = Not available while this person is blocked or is not a contact.
 chat-needs-node = Not available. Another version of torTalk may be running on this profile.
 
 # The composer.
@@ -32,14 +29,9 @@ chat-reply-plain = This reply is sent as plain text, without the quote.
 chat-quote = Quote: { $quote }
 chat-quote-missing = Original message not available
 chat-edited = Edited · { $time }
-chat-deleted = This message was deleted
 chat-reacted = { $name } reacted with { $emoji }
 chat-reacted-you = You reacted with { $emoji }
 chat-reacted-both = You and { $name } reacted with { $emoji }
-chat-change-pending = Change not delivered yet
-chat-change-failed = Change not confirmed; sending has stopped
-chat-deletion-pending = Deletion not delivered yet
-chat-deletion-failed = Deletion not confirmed; sending has stopped
 
 # Forwarding and deleting messages.
 chat-forward-title = { $count ->
@@ -65,7 +57,6 @@ chat-delete-title = { $count ->
 }
 chat-delete-me-means = “Delete for me” deletes from this computer only. It cannot be undone.
 chat-delete-undelivered = Undelivered messages are not sent. One that a relay or a contact already has may still arrive.
-chat-delete-timer-pending = A timer change can be deleted only after it has been delivered.
 chat-delete-files = Files that { $name } has not downloaded yet stay available to them for up to 14 days. To withdraw one, cancel it first.
 chat-delete-everyone-means = “Delete for everyone” leaves a marker here, and asks { $name }'s torTalk to do the same. It cannot be undone.
 chat-delete-copies = Recipients and backups may keep copies.
@@ -79,10 +70,6 @@ chat-timer-means-notes = New notes are deleted after this time.
 chat-timer-off = Off
 chat-timer-current = Disappearing messages: { $time }
 chat-expires = Disappears: { $time }
-chat-timer-set = { $name } set disappearing messages to { $time }
-chat-timer-unset = { $name } turned off disappearing messages
-chat-timer-you-set = You set disappearing messages to { $time }
-chat-timer-you-unset = You turned off disappearing messages
 chat-timer-now = { $change } (now: { $time })
 chat-seconds = { $count ->
     [one] { $count } second

@@ -102,7 +102,6 @@ people-add-words-long = This message is too long for a contact request. Send the
 people-add-learn = They will see your name and how to reach you.
 people-add-relay = You have no relay, so torTalk will try to receive messages through the one in this invite. With Safety off, it sees your IP address.
 people-add-relay-onion = This invite's relay can be reached only through Tor. If you have no relay, torTalk may use it as yours.
-people-add-relay-adopted = torTalk tries to use the invite's relay for your messages too. Settings shows whether it works or needs your approval, and lets you remove it.
 people-add-go = Say hello
 people-near-text = People nearby do not need an invite. They appear in the chat list.
 # The result for each of several dropped images, shown below its file name.

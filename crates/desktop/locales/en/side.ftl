@@ -20,7 +20,6 @@ side-draft = Draft:
 # Prefix of the preview of a message that could not be sent.
 side-unsent = Not sent:
 # Shown in place of the message preview.
-side-needs-update = Needs a newer version of torTalk
 side-nothing-yet = No messages yet
 # The contact has not accepted the user's request yet.
 side-not-accepted = Request pending

@@ -40,7 +40,6 @@ talk-missing = { $count ->
 }
 # Timestamps of a delayed message.
 talk-late = Sent { $written }, received { $came }
-talk-newer-version = This message needs a newer version of torTalk
 talk-asked-them = Contact request to { $name }
 talk-asked-me = { $name } sent you a contact request
 talk-reconnect-them = Request to reconnect with { $name }
@@ -85,21 +84,6 @@ talk-too-long = { $count ->
 
 # Delivery state of an outgoing message, shown in its bubble. "With" names the carriers:
 # people who store the encrypted message and forward it to the recipient.
-talk-waiting = Waiting for { $name }
-talk-with = With { $name }
-talk-with-others = { $count ->
-    [one] With { $name } and { $count } other
-   *[other] With { $name } and { $count } others
-}
-talk-with-people = { $count ->
-    [one] With someone who may pass it on
-   *[other] With { $count } people who may pass it on
-}
-talk-at-relay = At the relay
-talk-on-device = On { $name }'s device
-talk-read = { $name } has read it
-talk-no-word = No word from { $name }
-talk-stopped = Stopped
 talk-not-sent = Not sent
 talk-not-sent-long = Too long to send
 
@@ -110,7 +94,6 @@ talk-step-took = Handed to { $name } for delivery
 talk-step-somebody = Handed to someone nearby for delivery
 # Summarises the carriers after the first three.
 talk-step-others = Handed to { $count } others for delivery
-talk-step-reached = { $name }'s device took it
 talk-step-relay = Stored at the relay (signed confirmation)
 talk-step-relay-too = Stored at another relay (signed confirmation)
 talk-step-no-room = The relay has no room for messages to { $name } now

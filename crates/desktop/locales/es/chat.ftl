@@ -12,9 +12,6 @@ chat-delete-everyone = Eliminar para todos
 chat-selected = Seleccionados: { $count }
 chat-select-end = Cancelar la selección
 
-chat-needs-update = { $name } necesita una versión más reciente de torTalk para reacciones, ediciones, eliminar para todos y mensajes temporales.
-chat-needs-accept = Las reacciones, las ediciones, eliminar para todos y cambiar el temporizador no están disponibles hasta que { $name } acepte tu solicitud.
-chat-needs-contact = No disponible mientras esta persona esté bloqueada o no sea un contacto.
 chat-needs-node = No disponible. Puede que otra versión de torTalk esté usando este perfil.
 
 chat-editing = Editar mensaje
@@ -28,14 +25,9 @@ chat-reply-plain = Esta respuesta se envía como texto normal, sin la cita.
 chat-quote = Cita: { $quote }
 chat-quote-missing = Mensaje original no disponible
 chat-edited = Editado · { $time }
-chat-deleted = Este mensaje se ha eliminado
 chat-reacted = { $name } reaccionó con { $emoji }
 chat-reacted-you = Reaccionaste con { $emoji }
 chat-reacted-both = Tú y { $name } reaccionasteis con { $emoji }
-chat-change-pending = Cambio aún no entregado
-chat-change-failed = Cambio sin confirmar; el envío se detuvo
-chat-deletion-pending = Eliminación aún no entregada
-chat-deletion-failed = Eliminación sin confirmar; el envío se detuvo
 
 chat-forward-title = { $count ->
     [one] Reenviar mensaje
@@ -60,7 +52,6 @@ chat-delete-title = { $count ->
 }
 chat-delete-me-means = «Eliminar para mí» solo elimina en este ordenador. No se puede deshacer.
 chat-delete-undelivered = Los mensajes no entregados no se envían. Los que ya tenga un relé o un contacto aún pueden llegar.
-chat-delete-timer-pending = Un cambio de temporizador solo se puede eliminar después de entregarse.
 chat-delete-files = Los archivos que { $name } aún no ha descargado siguen disponibles hasta 14 días. Para retirar uno, hay que cancelarlo antes.
 chat-delete-everyone-means = «Eliminar para todos» deja aquí un aviso y pide al torTalk de { $name } que haga lo mismo. No se puede deshacer.
 chat-delete-copies = Los destinatarios y las copias de seguridad pueden conservar copias.
@@ -73,10 +64,6 @@ chat-timer-means-notes = Las notas nuevas se eliminan tras este tiempo.
 chat-timer-off = Desactivado
 chat-timer-current = Mensajes temporales: { $time }
 chat-expires = Desaparece: { $time }
-chat-timer-set = { $name } fijó los mensajes temporales en { $time }
-chat-timer-unset = { $name } desactivó los mensajes temporales
-chat-timer-you-set = Fijaste los mensajes temporales en { $time }
-chat-timer-you-unset = Desactivaste los mensajes temporales
 chat-timer-now = { $change } (ahora: { $time })
 chat-seconds = { $count ->
     [one] { $count } segundo

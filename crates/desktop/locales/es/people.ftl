@@ -92,7 +92,6 @@ people-add-words-long = El mensaje es demasiado largo para una solicitud de cont
 people-add-learn = Sabrá tu nombre y cómo llegar a ti.
 people-add-relay = No tienes relé, así que torTalk intentará recibir los mensajes por el de esta invitación. Con Seguridad desactivada, verá tu dirección IP.
 people-add-relay-onion = El relé de esta invitación solo es accesible por Tor. Si no tienes ninguno, torTalk puede usarlo como tuyo.
-people-add-relay-adopted = torTalk intenta usar el relé de la invitación también para tus mensajes. En Ajustes puedes ver si funciona o necesita tu aprobación, y quitarlo.
 people-add-go = Saludar
 people-near-text = Quien está cerca no necesita invitación. Aparece en la lista.
 people-dropped-invite = Invitación encontrada

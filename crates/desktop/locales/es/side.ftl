@@ -13,7 +13,6 @@ side-ask-more = { $count ->
 
 side-draft = Borrador:
 side-unsent = No enviado:
-side-needs-update = Necesita un torTalk más nuevo
 side-nothing-yet = Aún no hay mensajes
 side-not-accepted = Solicitud pendiente
 

@@ -32,7 +32,6 @@ talk-missing = { $count ->
    *[other] Faltan por llegar { $count } mensajes anteriores a este
 }
 talk-late = Enviado: { $written }; recibido: { $came }
-talk-newer-version = Este mensaje necesita un torTalk más nuevo
 talk-asked-them = Solicitud de contacto para { $name }
 talk-asked-me = { $name } te envió una solicitud de contacto
 talk-reconnect-them = Solicitud para volver a conectar con { $name }
@@ -72,21 +71,6 @@ talk-too-long = { $count ->
    *[other] Sobran { $count } caracteres
 }
 
-talk-waiting = Esperando a { $name }
-talk-with = Lo lleva { $name }
-talk-with-others = { $count ->
-    [one] Lo llevan { $name } y { $count } persona más
-   *[other] Lo llevan { $name } y { $count } personas más
-}
-talk-with-people = { $count ->
-    [one] Con alguien que podría entregarlo
-   *[other] Con { $count } personas que podrían entregarlo
-}
-talk-at-relay = En el relé
-talk-on-device = En el dispositivo de { $name }
-talk-read = { $name } lo ha leído
-talk-no-word = Sin noticias de { $name }
-talk-stopped = Detenido
 talk-not-sent = No enviado
 talk-not-sent-long = Demasiado largo para enviarlo
 
@@ -95,7 +79,6 @@ talk-step-wrote = Lo escribiste
 talk-step-took = { $name } se lo llevó
 talk-step-somebody = Alguien cercano se lo llevó
 talk-step-others = { $count } personas más se lo llevaron
-talk-step-reached = El dispositivo de { $name } lo recibió
 talk-step-relay = El relé lo confirmó con su firma
 talk-step-relay-too = Otro relé lo confirmó con su firma
 talk-step-no-room = El relé no admite ahora nada más para { $name }

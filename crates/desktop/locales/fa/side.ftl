@@ -12,7 +12,6 @@ side-ask-more = { $count ->
 
 side-draft = پیش‌نویس:
 side-unsent = فرستاده نشد:
-side-needs-update = torTalk تازه‌تری لازم دارد
 side-nothing-yet = هنوز پیامی نیست
 side-not-accepted = درخواست در انتظار پاسخ
 

@@ -32,7 +32,6 @@ talk-missing = { $count ->
    *[other] { $count } پیام پیش از این هنوز نرسیده‌اند
 }
 talk-late = ارسال { $written }، دریافت { $came }
-talk-newer-version = این پیام به نسخه تازه‌تر torTalk نیاز دارد
 talk-asked-them = درخواست مخاطب برای { $name }
 talk-asked-me = { $name } برای شما درخواست مخاطب فرستاد
 talk-reconnect-them = درخواست اتصال دوباره با { $name }
@@ -71,21 +70,6 @@ talk-too-long = { $count ->
    *[other] { $count } نویسه بیش از حد مجاز
 }
 
-talk-waiting = در انتظار { $name }
-talk-with = همراه { $name }
-talk-with-others = { $count ->
-    [one] همراه { $name } و { $count } نفر دیگر
-   *[other] همراه { $name } و { $count } نفر دیگر
-}
-talk-with-people = { $count ->
-    [one] نزد کسی که شاید آن را برساند
-   *[other] نزد { $count } نفر که شاید آن را برسانند
-}
-talk-at-relay = پیش رله
-talk-on-device = روی دستگاه { $name }
-talk-read = { $name } خوانده است
-talk-no-word = خبری از { $name } نیست
-talk-stopped = متوقف شد
 talk-not-sent = فرستاده نشد
 talk-not-sent-long = برای فرستادن زیادی بلند است
 
@@ -94,7 +78,6 @@ talk-step-wrote = شما نوشتید
 talk-step-took = { $name } با خود برد
 talk-step-somebody = کسی در نزدیکی با خود برد
 talk-step-others = { $count } نفر دیگر هم با خود بردند
-talk-step-reached = دستگاه { $name } گرفت
 talk-step-relay = رله رسیدنش را با امضا تأیید کرد
 talk-step-relay-too = یک رله دیگر هم با امضا تأیید کرد
 talk-step-no-room = رله اکنون چیز دیگری برای { $name } نمی‌پذیرد

@@ -12,7 +12,6 @@ side-ask-more = { $count ->
 
 side-draft = မပို့ရသေးသော စာ:
 side-unsent = မပို့နိုင်ခဲ့ပါ:
-side-needs-update = ပိုသစ်သော torTalk လိုသည်
 side-nothing-yet = စာ မရှိသေးပါ
 side-not-accepted = တောင်းဆိုချက် စောင့်ဆိုင်းဆဲ
 

@@ -31,7 +31,6 @@ talk-missing = { $count ->
    *[other] ဒီစာမတိုင်ခင်က စာ { $count } စောင် မရောက်သေးပါ
 }
 talk-late = { $written } တွင် ပို့ပြီး { $came } တွင် ရောက်သည်
-talk-newer-version = ဒီစာအတွက် ပိုသစ်သော torTalk လိုသည်
 talk-asked-them = { $name } ထံ အဆက်အသွယ် တောင်းဆိုချက်
 talk-asked-me = { $name } က အဆက်အသွယ် ဖြစ်ရန် တောင်းထားသည်
 talk-reconnect-them = { $name } နှင့် ပြန်လည်ချိတ်ဆက်ရန် တောင်းဆိုချက်
@@ -68,19 +67,6 @@ talk-too-long = { $count ->
    *[other] စာလုံး { $count } လုံး ပိုနေသည်
 }
 
-talk-waiting = { $name } ကို စောင့်နေသည်
-talk-with = { $name } ဆီမှာ ရှိသည်
-talk-with-others = { $count ->
-   *[other] { $name } နှင့် တခြား { $count } ယောက်ဆီမှာ ရှိသည်
-}
-talk-with-people = { $count ->
-   *[other] လက်ဆင့်ကမ်းပေးနိုင်သူ { $count } ယောက်ထံတွင် ရှိသည်
-}
-talk-at-relay = ရီလေးမှာ ရှိသည်
-talk-on-device = { $name } ၏ စက်ထဲ ရောက်ပြီ
-talk-read = { $name } ဖတ်ပြီးပြီ
-talk-no-word = { $name } ဆီက ဘာမှ မကြားရပါ
-talk-stopped = ရပ်ထားသည်
 talk-not-sent = မပို့ရသေးပါ
 talk-not-sent-long = ရှည်လွန်း၍ ပို့မရပါ
 
@@ -89,7 +75,6 @@ talk-step-wrote = သင် ရေးခဲ့သည်
 talk-step-took = { $name } ယူသွားသည်
 talk-step-somebody = အနီးနားက တစ်ယောက်ယောက် ယူသွားသည်
 talk-step-others = တခြား { $count } ယောက် ယူသွားသည်
-talk-step-reached = { $name } ၏ စက်က လက်ခံရရှိသည်
 talk-step-relay = ရီလေးက လက်မှတ်ထိုး အတည်ပြုသည်
 talk-step-relay-too = တခြားရီလေးတစ်ခုကလည်း လက်မှတ်ထိုး အတည်ပြုသည်
 talk-step-no-room = ရီလေးသည် { $name } အတွက် ယခု ထပ်လက်မခံပါ

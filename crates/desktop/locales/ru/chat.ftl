@@ -12,9 +12,6 @@ chat-delete-everyone = Удалить у всех
 chat-selected = Выбрано: { $count }
 chat-select-end = Отменить выбор
 
-chat-needs-update = Для реакций, правок, удаления у всех и исчезающих сообщений контакту { $name } нужна более новая версия torTalk.
-chat-needs-accept = Реакции, правки, удаление у всех и изменение таймера недоступны, пока { $name } не примет ваш запрос.
-chat-needs-contact = Недоступно, пока этот человек заблокирован или не является контактом.
 chat-needs-node = Недоступно. Возможно, с этим профилем работает другая версия torTalk.
 
 chat-editing = Изменить сообщение
@@ -28,14 +25,9 @@ chat-reply-plain = Этот ответ будет отправлен обычн�
 chat-quote = Цитата: { $quote }
 chat-quote-missing = Исходное сообщение недоступно
 chat-edited = Изменено · { $time }
-chat-deleted = Это сообщение удалено
 chat-reacted = Реакция { $emoji }: { $name }
 chat-reacted-you = Ваша реакция: { $emoji }
 chat-reacted-both = Реакция { $emoji }: вы и { $name }
-chat-change-pending = Изменение ещё не доставлено
-chat-change-failed = Изменение не подтверждено; отправка прекращена
-chat-deletion-pending = Удаление ещё не доставлено
-chat-deletion-failed = Удаление не подтверждено; отправка прекращена
 
 chat-forward-title = { $count ->
     [one] Переслать { $count } сообщение
@@ -62,7 +54,6 @@ chat-delete-title = { $count ->
 }
 chat-delete-me-means = «Удалить у меня» удаляет только с этого компьютера. Отменить это нельзя.
 chat-delete-undelivered = Недоставленные сообщения не отправляются. То, что уже есть у релея или контакта, ещё может дойти.
-chat-delete-timer-pending = Изменение таймера можно удалить только после его доставки.
 chat-delete-files = Файлы, ещё не загруженные контактом { $name }, остаются доступны до 14 дней. Чтобы отозвать файл, сначала отмените передачу.
 chat-delete-everyone-means = «Удалить у всех» оставляет здесь пометку и просит torTalk контакта { $name } сделать то же. Отменить это нельзя.
 chat-delete-copies = У получателей и в резервных копиях могут остаться копии.
@@ -75,10 +66,6 @@ chat-timer-means-notes = Новые заметки удаляются через
 chat-timer-off = Выключено
 chat-timer-current = Исчезающие сообщения: { $time }
 chat-expires = Исчезнет: { $time }
-chat-timer-set = { $name } включает исчезающие сообщения: { $time }
-chat-timer-unset = { $name } выключает исчезающие сообщения
-chat-timer-you-set = Вы включили исчезающие сообщения: { $time }
-chat-timer-you-unset = Вы выключили исчезающие сообщения
 chat-timer-now = { $change } (сейчас: { $time })
 chat-seconds = { $count ->
     [one] { $count } секунда

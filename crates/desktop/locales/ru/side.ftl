@@ -15,7 +15,6 @@ side-ask-more = { $count ->
 
 side-draft = Черновик:
 side-unsent = Не отправлено:
-side-needs-update = Нужна новая версия torTalk
 side-nothing-yet = Сообщений пока нет
 side-not-accepted = Запрос ожидает ответа
 

@@ -34,7 +34,6 @@ talk-missing = { $count ->
    *[other] Ещё не пришло { $count } сообщения перед этим
 }
 talk-late = Отправлено: { $written }, получено: { $came }
-talk-newer-version = Для этого сообщения нужна более новая версия torTalk
 talk-asked-them = Запрос на добавление для: { $name }
 talk-asked-me = Запрос на добавление от { $name }
 talk-reconnect-them = Запрос на восстановление связи: { $name }
@@ -80,26 +79,6 @@ talk-too-long = { $count ->
    *[other] { $count } лишнего символа
 }
 
-talk-waiting = Ждёт { $name }
-talk-with = Несёт { $name }
-talk-with-others = { $count ->
-    [one] Несут { $name } и ещё { $count } человек
-    [few] Несут { $name } и ещё { $count } человека
-    [many] Несут { $name } и ещё { $count } человек
-   *[other] Несут { $name } и ещё { $count } человека
-}
-talk-with-people = { $count ->
-    [1] У того, кто может передать
-    [one] У { $count } человека, который может передать
-    [few] У { $count } человек, которые могут передать
-    [many] У { $count } человек, которые могут передать
-   *[other] У { $count } человек, которые могут передать
-}
-talk-at-relay = На релее
-talk-on-device = На устройстве { $name }
-talk-read = { $name }: прочитано
-talk-no-word = Нет вестей от { $name }
-talk-stopped = Остановлено
 talk-not-sent = Не отправлено
 talk-not-sent-long = Слишком длинное для отправки
 
@@ -108,7 +87,6 @@ talk-step-wrote = Вы его написали
 talk-step-took = Отправилось в путь с { $name }
 talk-step-somebody = Кто-то рядом взял его с собой
 talk-step-others = Взяли с собой и другие: { $count }
-talk-step-reached = Дошло до устройства { $name }
 talk-step-relay = Релей подтвердил его своей подписью
 talk-step-relay-too = Ещё один релей подтвердил его своей подписью
 talk-step-no-room = Релей пока больше ничего не принимает для { $name }

@@ -92,7 +92,6 @@ people-add-words-long = 这条消息对联系人请求来说太长了。请在�
 people-add-learn = 对方会知道你的名字和怎么联系你。
 people-add-relay = 你没有中继，因此 torTalk 将尝试通过此邀请码中的中继接收消息。关闭防护时，它能看到你的 IP 地址。
 people-add-relay-onion = 此邀请的中继只能通过 Tor 访问。如果你没有中继，torTalk 可能会把它用作你的中继。
-people-add-relay-adopted = torTalk 会尝试将邀请码中的中继也用于你的消息。可以在设置中查看它是否可用、是否需要你批准，或将其移除。
 people-add-go = 打招呼
 people-near-text = 附近的人不用邀请码，直接在列表里找。
 people-dropped-invite = 已找到邀请码

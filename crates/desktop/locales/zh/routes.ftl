@@ -43,6 +43,12 @@ doctor-route-no-way-back =
 doctor-route-invisible =
     { view-route-invisible }
     请在设置中更改可见性。
+doctor-file-no-room =
+    { view-file-no-room }
+    { view-file-no-room-advice }
+doctor-file-no-room-here =
+    { view-file-no-room-here }
+    { view-file-no-room-advice }
 doctor-route-relay-full =
     { view-route-relay-full }
     { view-keeps-trying }

@@ -12,7 +12,6 @@ side-ask-more = { $count ->
 
 side-draft = 草稿：
 side-unsent = 没有发出：
-side-needs-update = 需要更新版本的 torTalk
 side-nothing-yet = 暂无消息
 side-not-accepted = 请求待接受
 

@@ -31,7 +31,6 @@ talk-missing = { $count ->
    *[other] 这条之前还有 { $count } 条消息没到
 }
 talk-late = { $written } 发送，{ $came } 收到
-talk-newer-version = 要用更新版本的 torTalk 才能看这条消息
 talk-asked-them = 发给 { $name } 的联系人请求
 talk-asked-me = { $name } 向你发送了联系人请求
 talk-reconnect-them = 与 { $name } 重新连接的请求
@@ -68,19 +67,6 @@ talk-too-long = { $count ->
    *[other] 超出 { $count } 个字
 }
 
-talk-waiting = 等待 { $name }
-talk-with = 在 { $name } 那里
-talk-with-others = { $count ->
-   *[other] 在 { $name } 和另外 { $count } 人那里
-}
-talk-with-people = { $count ->
-   *[other] 在 { $count } 位可能转交的人那里
-}
-talk-at-relay = 在中继那里
-talk-on-device = 已到 { $name } 的设备
-talk-read = { $name } 已读
-talk-no-word = 没有 { $name } 的音信
-talk-stopped = 已停止
 talk-not-sent = 没有发出
 talk-not-sent-long = 太长了，发不出去
 
@@ -89,7 +75,6 @@ talk-step-wrote = 你写好了
 talk-step-took = { $name } 带上了它
 talk-step-somebody = 附近有人带上了它
 talk-step-others = 另外 { $count } 人也带上了它
-talk-step-reached = { $name } 的设备收下了它
 talk-step-relay = 中继签名确认收到
 talk-step-relay-too = 另一个中继也签名确认收到
 talk-step-no-room = 中继目前不再接收给 { $name } 的消息

@@ -156,6 +156,8 @@ fn every_message_is_used() {
     for name in ["api", "client", "engine"] {
         used.in_folder(&Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("../{name}/src")));
     }
+    // Only the fixture of views has a message with several recipients.
+    used.strings.insert("view-delivery-some".to_owned());
     let UsedIds { ids, strings, composed } = used;
     let found = findings().into_keys().map(|id| format!("doctor-{id}")).collect();
     let all = [ids, strings, composed, found, relay_states()];

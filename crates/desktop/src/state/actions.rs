@@ -79,8 +79,8 @@ pub enum Action {
     MarkRead(PersonId, u64),
     /// Mark all messages of a conversation as read, at the user's request.
     MarkAllRead(PersonId),
-    /// Fetch the carriers of a message.
-    FetchCarriers(String),
+    /// Fetch the view of a message on the screen.
+    RefreshMessage(String),
     /// Show the delivery details of a message.
     ShowDeliveryDetails(String),
     /// Close the delivery details.
@@ -354,9 +354,7 @@ impl State {
             }
             Action::MarkRead(who, row) => self.mark_read(&who, |other| other == row),
             Action::MarkAllRead(who) => self.mark_all_read(&who),
-            Action::FetchCarriers(id) => {
-                vec![Effect::Request(Request::Item { id }, RequestTag::Carriers)]
-            }
+            Action::RefreshMessage(id) => vec![self.request_message_view(id)],
             Action::ShowDeliveryDetails(id) => {
                 self.evidence = None;
                 vec![request_evidence(id)]
@@ -392,11 +390,7 @@ impl State {
                 vec![Effect::Request(request, RequestTag::Ignored(who))]
             }
             Action::Mute(who, muted) => {
-                if muted {
-                    self.notes.muted.insert(who.as_str().to_owned());
-                } else {
-                    self.notes.muted.remove(who.as_str());
-                }
+                self.notes.put_muted(&who, muted);
                 self.notes.changed = true;
                 Vec::new()
             }
@@ -709,6 +703,7 @@ impl State {
         (self.node_predates_safety, self.settings_unsaved) = (false, false);
         self.pending_lookups.clear();
         self.view = Default::default();
+        self.list.reset();
         self.successors.asked.clear();
         (self.texts_in_flight, self.node_is_stalled) = (0, false);
         self.threads.clear();
@@ -729,7 +724,6 @@ impl State {
         let mut orders = vec![
             Effect::Request(Request::Status, RequestTag::Status),
             Effect::Request(Request::Contacts, RequestTag::Contacts),
-            super::problems::request(),
             Effect::Request(Request::DirectLinks, RequestTag::DirectLinks),
             super::routes::request(),
             Effect::Request(Request::Requests, RequestTag::Requests),
@@ -740,7 +734,8 @@ impl State {
             Effect::Request(Request::Address, RequestTag::Address),
         ];
         orders.extend(self.reload_messages());
-        orders.extend(self.request_view());
+        orders.extend(self.request_problems());
+        orders.extend(self.on_views_changed());
         orders
     }
 }

@@ -143,6 +143,10 @@ pub enum RequestTag {
     LoadNotes,
     /// The notes were saved.
     SaveNotes,
+    /// Saving them with these earlier requests. The result of all has the tag above.
+    SaveNotesAfter(Vec<tortalk_node::control::protocol::Request>),
+    /// The chat list, requested after this delay.
+    ChatList(std::time::Duration),
     /// A page of a conversation, with the number of messages requested and the generation of the
     /// loaded range.
     Page(PersonId, PageDirection, usize, u32),
@@ -168,8 +172,8 @@ pub enum RequestTag {
     File(super::files::FileTag),
     /// The delivery details of a message.
     Evidence(String),
-    /// The carriers of a message.
-    Carriers,
+    /// The current view of the message with this id.
+    MessageView(String),
     /// The relays of a contact.
     ContactRelays(PersonId),
     /// The present identity of the contact who had this one.

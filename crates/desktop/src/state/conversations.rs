@@ -165,6 +165,8 @@ impl State {
         let mut all: Vec<&Person> =
             everybody.filter(|person| !self.is_blocked_by_user(person) && wanted(person)).collect();
         all.sort_by(|a, b| b.sort_key().cmp(&a.sort_key()).then_with(|| a.name.cmp(&b.name)));
+        // That order stays only with an older node.
+        all.sort_by_cached_key(|person| self.list.position(&person.id));
         all
     }
 }

@@ -294,7 +294,7 @@ impl State {
 
     fn on_node_event(&mut self, line: EventLine) -> Vec<Effect> {
         // req: REQ-29
-        if matches!(line.event, NodeEvent::RelayAdopted { .. }) {
+        if matches!(line.event, NodeEvent::RelayAdopted { .. }) && !self.list.is_supported {
             self.remind(Reminder::RelayAdopted);
         }
         match line.event {
@@ -337,7 +337,7 @@ impl State {
                 }
                 Vec::new()
             }
-            NodeEvent::ViewsChanged { .. } => self.request_view().into_iter().collect(),
+            NodeEvent::ViewsChanged { .. } => self.on_views_changed(),
             NodeEvent::WantsContact { .. } => {
                 vec![Effect::Request(Request::Nearby, RequestTag::Nearby)]
             }
@@ -364,21 +364,21 @@ impl State {
                 vec![Effect::WithdrawNotification(who)]
             }
             NodeEvent::Contact { contact } => {
-                let is_new = !self.people.contains_key(&PersonId::new(&contact.identity));
                 let who = self.upsert_contact(&contact);
-                // The draft has moved, so the chat cannot wait for the event about the key change.
-                let has_moved =
-                    is_new && self.open_chat().is_some_and(|open| self.is_succeeded_by(open, &who));
+                let before = contact.identity_before.as_deref().map(PersonId::new);
+                let before = before
+                    .filter(|one| self.people.contains_key(one) || self.open_chat() == Some(one));
+                let moved = before.map(|before| self.on_contact_moved(&before, &who));
                 // Standing and card decide which actions are available.
                 let is_blocked =
                     self.people.get(&who).is_some_and(|one| self.is_blocked_by_user(one));
                 // Another client can add the stranger whose page is open.
-                let chat = (has_moved || self.page == Page::Hello(who.clone())).then(|| {
+                let chat = (self.page == Page::Hello(who.clone())).then(|| {
                     self.navigate(if is_blocked { Page::Empty } else { Page::Chat(who.clone()) })
                 });
                 [request_conversation(&who)]
                     .into_iter()
-                    .chain(chat.into_iter().flatten())
+                    .chain(moved.into_iter().chain(chat).flatten())
                     .chain(self.request_contact_relays())
                     // The card names the relays that can store a file.
                     .chain(self.request_file_limits(&who))
@@ -390,7 +390,7 @@ impl State {
                 self.request_contact_relays().into_iter().collect()
             }
             NodeEvent::ContactRevoked { identity, .. } => {
-                self.on_revoked(PersonId::new(&identity));
+                self.problems.on_revoked(PersonId::new(&identity));
                 Vec::new()
             }
             NodeEvent::ContactRemoved { identity } => {
@@ -399,9 +399,6 @@ impl State {
                 // After a key change, nothing would refer to the old identity's notification.
                 let nearby = Effect::Request(Request::Nearby, RequestTag::Nearby);
                 vec![nearby, Effect::WithdrawNotification(who)]
-            }
-            NodeEvent::ContactMoved { identity, before, .. } => {
-                self.on_contact_moved(&PersonId::new(&before), &PersonId::new(&identity))
             }
             NodeEvent::Gap { identity, missing, .. } => {
                 if let Some(person) = self.people.get_mut(&PersonId::new(&identity)) {
@@ -440,7 +437,7 @@ impl State {
             }
             NodeEvent::StoreWorks => {
                 self.drop_notice(&NoticeScope::Store);
-                self.retry_reads().into_iter().chain([super::problems::request()]).collect()
+                self.retry_reads().into_iter().chain(self.request_problems()).collect()
             }
             NodeEvent::SettingsUnsaved => {
                 self.settings_unsaved = true;
@@ -541,6 +538,7 @@ impl State {
 
     pub(super) fn on_contact_removed(&mut self, who: &PersonId) {
         self.people.remove(who);
+        self.list.transfer(who, None);
         self.direct_links.remove(who);
 
         self.notes.resend_warnings.remove(who.as_str());

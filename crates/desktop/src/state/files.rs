@@ -249,6 +249,11 @@ pub const fn is_erasable(file: &FileLine) -> bool {
     is_removable(file) && file.path.is_none()
 }
 
+/// True for a download that the app has found missing from its folder.
+pub(super) fn is_displaced(file: &FileLine) -> bool {
+    file.state == FileState::Removed && file.path.is_some()
+}
+
 impl Files {
     /// Returns the number of attachments that wait in a conversation's composer.
     pub fn attached(&self, who: &PersonId) -> usize {

@@ -93,6 +93,7 @@ impl State {
         }
         self.successors.known.insert(before.clone(), now.clone());
         self.notes.transfer(before, now);
+        self.list.transfer(before, Some(now));
         self.files.transfer_unsent(before, now);
         if let Some(composing) = self.composing.remove(before) {
             self.composing.insert(now.clone(), composing);

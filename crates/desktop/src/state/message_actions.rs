@@ -5,7 +5,7 @@
 use std::collections::BTreeSet;
 
 use tortalk_node::control::protocol::{
-    ContentKind, DeliveryState, ErrorKind, Quote, Request, TimelineItem,
+    Author, ContentKind, DeliveryState, ErrorKind, Quote, Request, TimelineItem,
 };
 
 use super::{
@@ -13,8 +13,6 @@ use super::{
 };
 use crate::notice_text::NoticeText;
 
-/// The length of a quote in characters, as in the node's own quotes.
-const QUOTE_CHARS_MAX: usize = 200;
 /// A forward with a larger file runs in the background, so that later messages need not wait while
 /// the node copies it.
 const ORDERED_FORWARD_BYTES_MAX: u64 = 16 * 1024 * 1024;
@@ -71,6 +69,8 @@ pub enum DeleteScope {
 pub struct Composing {
     /// The target of the draft, if it is a reply.
     pub reply: Option<Quote>,
+    /// That target's author.
+    pub reply_author: Author,
     /// The edit in progress. It hides the draft and its reply until it ends.
     pub edit: Option<Edit>,
 }
@@ -114,9 +114,11 @@ impl State {
         let tagged = |request| Effect::Request(request, RequestTag::MessageAction(who.clone()));
         match action {
             MessageAction::StartReply(id) => {
-                if let Some(reply) = self.loaded(&who, &id).map(quote_of) {
+                if let Some((reply, author)) =
+                    self.loaded(&who, &id).map(|item| (item.quote(), item.view().author.clone()))
+                {
                     let composing = self.composing.entry(who).or_default();
-                    composing.reply = Some(reply);
+                    (composing.reply, composing.reply_author) = (Some(reply), author);
                     // A changed text stays, and the reply appears when the edit ends.
                     composing.edit.take_if(|edit| edit.text == edit.original);
                 }
@@ -183,7 +185,7 @@ impl State {
                 vec![Request::Cancel { id: id.clone() }, Request::Delete { id }]
             }
             Some(item) if item.kind == ContentKind::Timer => {
-                let line = NoticeText::Message("chat-delete-timer-pending");
+                let line = NoticeText::Message("view-delete-timer-pending");
                 self.show_error(NoticeScope::Chat(who.clone()), line);
                 Vec::new()
             }
@@ -329,15 +331,4 @@ pub(super) fn send(to: PersonId, text: String, target: Option<String>) -> Effect
         None => Request::Send { to: to.selector(), text: text.clone() },
     };
     Effect::Request(request, RequestTag::Sent(to, text, target))
-}
-
-/// Returns the quote that a reply to `item` shows.
-pub(super) fn quote_of(item: &TimelineItem) -> Quote {
-    let message = &item.message;
-    let mut quote = Quote::default();
-    quote.message_id.clone_from(&message.message_id);
-    (quote.row, quote.direction) = (Some(message.row), Some(message.direction.clone()));
-    quote.text = message.text.as_ref().map(|text| text.chars().take(QUOTE_CHARS_MAX).collect());
-    quote.file_name = item.file.as_ref().map(|file| file.name.clone());
-    quote
 }

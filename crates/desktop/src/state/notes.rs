@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
-use tortalk_node::control::protocol::ErrorKind;
+use tortalk_node::control::protocol::{Draft, ErrorKind};
 
 use super::PersonId;
 use super::files::KeptFiles;
@@ -17,7 +17,8 @@ pub(crate) const KEY: &str = "window";
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Notes {
-    /// Unsent drafts, by identity.
+    /// Unsent drafts, by identity. This and the next two fields are stored in the note only if the
+    /// engine has no chat for them.
     pub drafts: BTreeMap<String, String>,
     /// The id of the message that each draft replies to, by identity. Its text is not copied here,
     /// because it may be deleted while the app is closed.
@@ -99,7 +100,8 @@ impl Notes {
     pub(super) fn transfer(&mut self, from: &PersonId, to: &PersonId) {
         let (from, to) = (from.as_str(), to.as_str());
         if let Some(draft) = self.drafts.remove(from) {
-            self.drafts.entry(to.to_owned()).or_default().insert_str(0, &draft);
+            let later = self.drafts.entry(to.to_owned()).or_default();
+            *later = if draft.starts_with(&**later) { draft } else { format!("{draft}\n{later}") };
             self.changed = true;
         }
         if let Some(reply) = self.replies.remove(from) {
@@ -126,9 +128,10 @@ impl Notes {
         let before = self.clone();
         for (who, typed) in later.drafts {
             let draft = self.drafts.entry(who).or_default();
-            *draft = if draft.is_empty() { typed } else { format!("{draft}\n{typed}") };
+            *draft = if typed.contains(&**draft) { typed } else { format!("{draft}\n{typed}") };
         }
         self.unsent.extend(later.unsent);
+        self.replies.extend(later.replies);
         self.muted.extend(later.muted);
         self.blocked_names.extend(later.blocked_names);
 
@@ -170,6 +173,23 @@ impl Notes {
     /// Returns the draft for a contact.
     pub fn draft(&self, id: &PersonId) -> &str {
         self.drafts.get(id.as_str()).map_or("", String::as_str)
+    }
+
+    pub(super) fn whole_draft(&self, id: &PersonId) -> Draft {
+        Draft::new(self.draft(id).to_owned(), self.replies.get(id.as_str()).cloned())
+    }
+
+    pub(super) fn put_draft(&mut self, id: &PersonId, draft: Draft) {
+        let text = Some(draft.text).filter(|text| !text.is_empty());
+        for (map, value) in [(&mut self.drafts, text), (&mut self.replies, draft.reply_to)] {
+            map.remove(id.as_str());
+            map.extend(value.map(|value| (id.as_str().to_owned(), value)));
+        }
+    }
+
+    pub(super) fn put_muted(&mut self, id: &PersonId, is_muted: bool) {
+        self.muted.remove(id.as_str());
+        self.muted.extend(is_muted.then(|| id.as_str().to_owned()));
     }
 
     /// True if the contact is muted.

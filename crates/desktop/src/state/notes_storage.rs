@@ -24,6 +24,8 @@ pub(super) struct Writes {
     in_flight: u32,
     /// True if all were confirmed before the profile was opened, and none has followed.
     is_settled: bool,
+    /// The text of the last write, unless one has failed.
+    text: Option<String>,
 }
 
 impl State {
@@ -50,18 +52,40 @@ impl State {
         }
         let unconfirmed = self.notes_writes.unconfirmed.saturating_add(1);
         let in_flight = self.notes_writes.in_flight.saturating_add(1);
-        self.notes_writes = Writes { unconfirmed, in_flight, is_settled: false };
-        let (key, text) = (KEY.to_owned(), self.notes.to_text());
-        Some(Effect::Request(Request::Keep { key, text }, RequestTag::SaveNotes))
+        let (mut requests, mut rest) = (self.list.writes(&self.notes), self.notes.clone());
+        self.list.copy_stored(&Notes::default(), &mut rest);
+        let (key, text) = (KEY.to_owned(), rest.to_text());
+        // The note comes last, because it gives up the drafts of earlier releases.
+        if requests.is_empty() || self.notes_writes.text.as_ref() != Some(&text) {
+            requests.push(Request::Keep { key, text: text.clone() });
+        }
+        self.notes_writes = Writes { unconfirmed, in_flight, is_settled: false, text: Some(text) };
+        let last = requests.pop()?;
+        Some(Effect::Request(
+            last,
+            if requests.is_empty() {
+                RequestTag::SaveNotes
+            } else {
+                RequestTag::SaveNotesAfter(requests)
+            },
+        ))
     }
 
-    pub(super) const fn on_notes_saved(&mut self) {
+    pub(super) const fn are_writes_answered(&self) -> bool {
+        self.notes_writes.in_flight == 0
+    }
+
+    pub(super) fn on_notes_saved(&mut self) {
         self.notes_writes.unconfirmed = self.notes_writes.unconfirmed.saturating_sub(1);
         self.notes_writes.in_flight = self.notes_writes.in_flight.saturating_sub(1);
+        if self.are_writes_answered() {
+            self.list.confirm_writes();
+        }
         self.drafts_unsaved = None;
     }
 
     pub(super) fn on_notes_not_saved(&mut self, kind: ErrorKind) {
+        self.notes_writes.text = None;
         self.notes_writes.in_flight = self.notes_writes.in_flight.saturating_sub(1);
         self.drafts_unsaved = Some(kind);
         // If they are too long, trying again cannot help until one is shortened or sent.
@@ -93,9 +117,19 @@ impl State {
         effects
     }
 
-    pub(super) fn on_notes_loaded(&mut self, stored: Notes) -> Vec<Effect> {
+    pub(super) fn on_notes_loaded(&mut self, mut stored: Notes) -> Vec<Effect> {
         let is_first = !std::mem::replace(&mut self.has_loaded_notes, true);
         let is_saved = std::mem::take(&mut self.notes_writes).is_settled && !self.notes.changed;
+        // The note has drafts for the engine's chats only if an earlier release has written it.
+        let mut imported = Notes::default();
+        self.list.copy_stored(&stored, &mut imported);
+        let has_imports = imported != Notes::default();
+        if !is_first && stored != Notes::default() {
+            let mut own = Notes::default();
+            self.list.copy_stored(&self.notes, &mut own);
+            stored.merge(own);
+            stored.changed = false;
+        }
         if is_first {
             // The user may have typed while loading failed.
             let meanwhile = std::mem::replace(&mut self.notes, stored);
@@ -108,6 +142,7 @@ impl State {
             // The previous node may have stopped before it saved them.
             self.notes.changed |= self.notes != stored;
         }
+        self.notes.changed |= has_imports || self.list.differs_from(&self.notes);
         let lookups = self.follow_key_changes();
         self.report_interrupted_forwards();
         self.report_interrupted_sheet();

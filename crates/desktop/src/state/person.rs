@@ -115,7 +115,7 @@ impl Conversation {
             return false;
         }
         let new = &item.message;
-        let may_be_above = new.direction == "in"
+        let may_be_above = !item.is_mine()
             && self.preview().map_or(new.late, |end| {
                 end.message.row != new.row && (new.late || new.sent_at <= end.message.sent_at)
             });
@@ -190,12 +190,6 @@ impl Person {
     /// True if messages wait for an acceptance that no request asks for any more.
     pub const fn is_unasked(&self) -> bool {
         self.chat.request_ended && !self.has_card && !self.blocked
-    }
-
-    /// True if the contact has changed their key, and the new key's card has not arrived. The user
-    /// has sent them no request.
-    pub const fn awaits_new_card(&self) -> bool {
-        self.moved && !(self.has_card || self.linked || self.blocked)
     }
 
     /// True if the contact is linked and has accepted us, so that a message arrives immediately.

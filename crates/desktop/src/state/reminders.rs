@@ -34,7 +34,7 @@ impl Reminder {
             Self::Repaired { keeps_copy: true } => NoticeText::Several(
                 ["people-repaired", "people-repaired-aside"].map(NoticeText::Message).into(),
             ),
-            Self::RelayAdopted => NoticeText::Message("people-add-relay-adopted"),
+            Self::RelayAdopted => NoticeText::Message("view-relay-adopted"),
             Self::BackupCancelled => NoticeText::Message("backup-cancelled-by-lock"),
             Self::SaveCancelled => NoticeText::Message("error-save-cancelled"),
             Self::ProfileChangeFailed(error) => NoticeText::Several(vec![

@@ -65,7 +65,7 @@ impl State {
                 self.on_successor(&before, Some(PersonId::new(&contact.identity)));
             }
             (RequestTag::View(who), Response::ChatView(view)) => {
-                return self.on_view(who, Some(*view));
+                return self.on_view(who, *view);
             }
             (RequestTag::ContactRelays(who), Response::ContactRelays { relays }) => {
                 self.contact_relays = Some((who, relays));
@@ -130,14 +130,10 @@ impl State {
                 return self.on_unread_page(&who, left, &items);
             }
             (RequestTag::Evidence(id), response) => return self.on_delivery_details(id, response),
-            (RequestTag::Carriers, Response::Item { item }) => {
-                let message = item.message;
-                self.for_each_item(&PersonId::new(&message.identity), |known| {
-                    if known.message.message_id == message.message_id {
-                        known.message.evidence.clone_from(&message.evidence);
-                    }
-                });
+            (RequestTag::MessageView(id), Response::Item { item }) => {
+                self.on_message_view(&id, Some(&item))
             }
+            (_, Response::ChatList { chats }) => return self.on_chat_list(Some(chats)),
             (RequestTag::SafetyNumber(who), Response::SafetyNumber(number)) => {
                 self.safety_number = Some((who, number.number));
             }
@@ -347,9 +343,18 @@ impl State {
             {
                 self.unsaved_reads.entry(who).or_default().insert(id);
             }
-            RequestTag::View(who) => return self.on_view(who, None),
+            RequestTag::View(who) => {
+                return self.on_view(who.clone(), tortalk_client::views::failed(who.as_str()));
+            }
+            RequestTag::ChatList(_) if refusal.kind == ErrorKind::BadRequest => {
+                self.list = Default::default()
+            }
+            RequestTag::ChatList(_) => return self.on_chat_list(None),
+            RequestTag::MessageView(id) => self.on_message_view(&id, None),
             RequestTag::LoadNotes => return self.on_notes_not_loaded(refusal),
-            RequestTag::SaveNotes => self.on_notes_not_saved(refusal.kind),
+            RequestTag::SaveNotes | RequestTag::SaveNotesAfter(_) => {
+                self.on_notes_not_saved(refusal.kind)
+            }
             RequestTag::Safety if refusal.kind == ErrorKind::BadRequest => {
                 self.node_predates_safety = true;
                 *self.safety = self.legacy_safety();
@@ -366,7 +371,6 @@ impl State {
             // Older nodes do not support these requests; do without the data.
             RequestTag::Chats
             | RequestTag::Recheck(..)
-            | RequestTag::Carriers
             | RequestTag::ContactRelays(_)
             | RequestTag::Problems
             | RequestTag::Read(..)

@@ -7,6 +7,7 @@ use tortalk_node::control::protocol::{
 use super::thread::{PAGE_SIZE, PageDirection};
 use super::*;
 
+mod chat_list;
 mod drafts;
 mod jump;
 mod key_changes;
@@ -392,13 +393,19 @@ fn carriers_are_fetched_without_opening_the_details() {
     let mut state = open();
     state.handle_action(Action::Navigate(Page::Chat(bob())));
     answer_page(&mut state, PageDirection::Newer, vec![message(BOB, 3, "out", "hi")]);
-    let orders = state.handle_action(Action::FetchCarriers(format!("{BOB}-hi")));
-    assert!(matches!(&orders[..], [Effect::Request(Request::Item { .. }, RequestTag::Carriers)]));
+    let orders = state.handle_action(Action::RefreshMessage(format!("{BOB}-hi")));
+    assert!(matches!(
+        &orders[..],
+        [Effect::Request(Request::Item { .. }, RequestTag::MessageView(_))]
+    ));
     let mut told = message(BOB, 3, "out", "hi");
     let (kind, name) = ("handed".to_owned(), Some("Carol".to_owned()));
     told.evidence = vec![EvidenceLine { kind, at: 1, peer: Some(CAROL.into()), name }];
     let response = Response::Item { item: Box::new(told.clone().into()) };
-    state.handle_event(BackendEvent::Response(RequestTag::Carriers, Ok(response)));
+    state.handle_event(BackendEvent::Response(
+        RequestTag::MessageView(format!("{BOB}-hi")),
+        Ok(response),
+    ));
     assert_eq!(state.threads[&bob()].messages[0].message.evidence, told.evidence);
     assert_eq!(state.evidence, None);
 }

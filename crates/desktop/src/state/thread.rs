@@ -232,7 +232,7 @@ impl Thread {
         let Some(index) = found else { return };
         let row = self.messages.remove(index).map(|item| item.message.row);
         if self.first_unread == row {
-            let next = self.messages.iter().skip(index).find(|item| item.message.direction == "in");
+            let next = self.messages.iter().skip(index).find(|item| !item.is_mine());
             self.first_unread = next.map(|item| item.message.row);
         }
     }

@@ -8,7 +8,6 @@ use tortalk_node::control::protocol::{
     ContentKind, ConversationLine, MessageChange, MessageLine, Quote, Request, TimelineItem,
 };
 
-use super::message_actions::quote_of;
 use super::{Dialog, Effect, LoadState, Person, PersonId, RequestTag, State};
 
 impl State {
@@ -79,10 +78,12 @@ impl State {
         });
         let open = self.evidence.as_ref().is_some_and(|message| message.message_id == id);
         let mut orders = Vec::from_iter(open.then(|| request_evidence(id.to_owned())));
-        // The list's icon depends on who has taken the message.
+        // The list's icon is part of the view.
         let preview = self.person(who).and_then(|person| person.chat.preview());
-        if peers.is_some() && preview.is_some_and(|item| item.message.message_id == id) {
-            orders.push(Effect::Request(Request::Item { id: id.to_owned() }, RequestTag::Carriers));
+        if preview.is_some_and(|item| {
+            item.message.message_id == id && (item.view.is_some() || peers.is_some())
+        }) {
+            orders.push(self.request_message_view(id.to_owned()));
         }
         orders
     }
@@ -98,7 +99,7 @@ impl State {
         self.update_item(&who, item);
         let revise =
             |text| Effect::ReviseNotification { who: who.clone(), message_id: id.clone(), text };
-        let is_incoming = item.message.direction == "in";
+        let is_incoming = !item.is_mine();
         match change {
             // The notification for a file was shown before its description arrived.
             MessageChange::Added if is_incoming && item.file.is_some() => {
@@ -116,8 +117,8 @@ impl State {
                 notification.into_iter().chain(self.request_search()).collect()
             }
             MessageChange::Reacted if !is_incoming => {
-                match item.reactions.iter().find(|reaction| reaction.direction == "in") {
-                    Some(reaction) => self.notify_of_reaction(&who, id, &reaction.emoji),
+                match item.view().reaction_of(|author| !author.is_me) {
+                    Some(emoji) => self.notify_of_reaction(&who, id, emoji),
                     None => vec![revise(None)],
                 }
             }
@@ -202,7 +203,7 @@ impl State {
 
     /// Replaces every copy of a message, and updates the quotes of it.
     fn update_item(&mut self, who: &PersonId, new: &TimelineItem) {
-        let (id, quote) = (&new.message.message_id, quote_of(new));
+        let (id, quote) = (&new.message.message_id, new.quote());
         self.files.on_item_changed(new);
         self.for_each_item(who, |item| {
             if item.message.message_id == *id {
@@ -220,9 +221,10 @@ impl State {
         if let Some(details) = self.evidence.as_mut().filter(|details| details.message_id == *id) {
             details.text.clone_from(&new.message.text);
         }
-        let reply = self.composing.get_mut(who).and_then(|composing| composing.reply.as_mut());
-        if let Some(reply) = reply.filter(|reply| reply.message_id == *id) {
-            *reply = quote;
+        if let Some(composing) = self.composing.get_mut(who)
+            && composing.reply.as_ref().is_some_and(|reply| reply.message_id == *id)
+        {
+            (composing.reply, composing.reply_author) = (Some(quote), new.view().author.clone());
         }
         let edit = self.composing.get_mut(who).and_then(|composing| composing.edit.as_mut());
         if let Some(edit) = edit.filter(|edit| edit.message_id == *id) {

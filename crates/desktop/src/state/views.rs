@@ -1,8 +1,10 @@
-//! The engine's view of the chat or the stranger on screen. It is replaced, never patched.
+//! The engine's views of the chat and the messages on screen. They are replaced, never patched.
 
-use tortalk_node::control::protocol::{ChatView, Request};
+use std::collections::BTreeSet;
 
-use super::{Effect, Page, PersonId, ProfileStage, RequestTag, State};
+use tortalk_node::control::protocol::{ChatView, Request, TimelineItem};
+
+use super::{Effect, Page, PersonId, ProfileStage, RequestTag, State, files};
 
 #[derive(Debug, Default)]
 pub(super) struct OpenView {
@@ -11,6 +13,10 @@ pub(super) struct OpenView {
     is_in_flight: bool,
     /// True if the response in flight may be out of date.
     is_outdated: bool,
+    /// The messages whose views were requested since the last change.
+    fresh: BTreeSet<String>,
+    /// The messages whose request has not been answered.
+    awaited: BTreeSet<String>,
 }
 
 impl State {
@@ -35,14 +41,42 @@ impl State {
         (!self.view.is_outdated).then_some(Effect::Request(request, RequestTag::View(who)))
     }
 
-    /// Takes the response, or `None` if the request has failed.
-    pub(super) fn on_view(&mut self, who: PersonId, view: Option<ChatView>) -> Vec<Effect> {
-        let status = |view: &ChatView| view.status.clone();
+    pub(super) fn on_views_changed(&mut self) -> Vec<Effect> {
+        self.view.fresh.clear();
+        self.request_view().into_iter().chain(self.request_chat_list()).collect()
+    }
+
+    pub(super) fn on_view(&mut self, who: PersonId, view: ChatView) -> Vec<Effect> {
         // The chat list must agree with the new status.
-        let has_changed = self.view_of(&who).map(status) != view.as_ref().map(status);
-        (self.view.latest, self.view.is_in_flight) = (view.map(|view| (who, view)), false);
+        let has_changed = self.view_of(&who).is_none_or(|known| known.status != view.status);
+        (self.view.latest, self.view.is_in_flight) = (Some((who, view)), false);
         let again = if self.view.is_outdated { self.request_view() } else { None };
-        again.into_iter().chain(has_changed.then(super::problems::request)).collect()
+        again.into_iter().chain(self.request_problems().filter(|_| has_changed)).collect()
+    }
+
+    /// True if the view of a message on the screen has to be fetched.
+    pub(crate) fn is_outdated(&self, item: &TimelineItem) -> bool {
+        let (id, OpenView { fresh, awaited, .. }) = (&item.message.message_id, &self.view);
+        self.list.is_supported && !fresh.contains(id) && !awaited.contains(id)
+    }
+
+    pub(super) fn request_message_view(&mut self, id: String) -> Effect {
+        self.view.fresh.insert(id.clone());
+        self.view.awaited.insert(id.clone());
+        Effect::Request(Request::Item { id: id.clone() }, RequestTag::MessageView(id))
+    }
+
+    /// The content is left to the events, so that a late response brings back no deleted text.
+    pub(super) fn on_message_view(&mut self, id: &str, new: Option<&TimelineItem>) {
+        self.view.awaited.remove(id);
+        let Some(TimelineItem { message, view, .. }) = new else { return };
+        self.for_each_item(&PersonId::new(&message.identity), |known| {
+            if known.message.message_id == id
+                && !known.file.as_deref().is_some_and(files::is_displaced)
+            {
+                (known.view, known.message.evidence) = (view.clone(), message.evidence.clone());
+            }
+        });
     }
 
     fn person_on_screen(&self) -> Option<&PersonId> {

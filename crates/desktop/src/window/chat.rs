@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use eframe::egui::{Rect, Ui};
 
 use tortalk_node::control::protocol::{
-    ContentKind, DeliveryState, MessageLine, Quote, TimelineItem,
+    Author, ContentKind, MessageAction as Offered, MessageLine, Quote, Text, TimelineItem,
 };
 
 use super::{ViewContext, chat_view};
@@ -101,11 +101,39 @@ struct ChatContext<'a> {
 impl<'a> ChatContext<'a> {
     /// Returns the name of a message's author.
     fn author(&self, entry: &ChatEntry<'_>) -> Cow<'a, str> {
-        if entry.is_mine() {
-            self.scene.words.tr("talk-you")
-        } else {
-            self.person.name.as_str().into()
+        entry.item().map_or_else(
+            || self.scene.words.tr("talk-you"),
+            |item| self.name_of(&item.view().author),
+        )
+    }
+
+    fn name_of(&self, author: &Author) -> Cow<'a, str> {
+        if author.is_me { self.scene.words.tr("talk-you") } else { author.name.clone().into() }
+    }
+
+    /// Translates a text of a view, with the contact's short name.
+    fn text(&self, text: &Text) -> String {
+        match text.args.get("name") {
+            Some(name) if *name == *self.person.name => {
+                self.scene.words.text(&text.clone().with("name", self.short_name))
+            }
+            _ => self.scene.words.text(text),
         }
+    }
+
+    /// Returns `None` if an action does not apply, and the reason if it is disabled.
+    fn offer(&self, item: &TimelineItem, action: Offered) -> Option<Result<(), String>> {
+        Some(
+            item.view()
+                .offer(action, self.scene.now)?
+                .disabled
+                .as_ref()
+                .map_or(Ok(()), |why| Err(self.text(why))),
+        )
+    }
+
+    fn permits(&self, item: &TimelineItem, action: Offered) -> bool {
+        item.view().permits(action, self.scene.now)
     }
 
     /// Returns the composer's text: that of the edit in progress, or else the draft.
@@ -162,20 +190,6 @@ impl<'a> ChatContext<'a> {
         item.and_then(|item| item.timer_s).is_some_and(|then| now == 0 || now > then)
     }
 
-    /// True if the user wrote this text recently enough to edit it.
-    fn is_changeable(&self, item: &TimelineItem) -> bool {
-        item.kind == ContentKind::Text
-            && item.message.delivery_state() != Some(DeliveryState::Cancelled)
-            && item.changeable_until.is_some_and(|until| self.scene.now < until)
-    }
-
-    /// True if "Delete for everyone" applies to this message. Notes have no other reader.
-    fn is_retractable(&self, item: &TimelineItem) -> bool {
-        has_content(item)
-            && item.changeable_until.is_some_and(|until| self.scene.now < until)
-            && !self.who.is_note_to_self()
-    }
-
     /// True if no change of the timer follows this one.
     fn is_latest_timer_change(&self, item: &TimelineItem) -> bool {
         let thread = self.scene.state.threads.get(self.who).map(|thread| thread.in_view().0);
@@ -193,16 +207,6 @@ impl<'a> ChatContext<'a> {
             |notice: &&Notice| matches!(&notice.scope, NoticeScope::Chat(who) if who == self.who);
         Some(self.scene.state.notice.as_ref().filter(here)?.line.localize(self.scene.words))
     }
-}
-
-/// True for a text or a file, which can be replied and reacted to.
-const fn has_content(item: &TimelineItem) -> bool {
-    matches!(item.kind, ContentKind::Text | ContentKind::File)
-}
-
-/// True for a text, and for a file whose content is here.
-fn can_forward(item: &TimelineItem) -> bool {
-    item.kind == ContentKind::Text || item.file.as_ref().is_some_and(|file| file.readable)
 }
 
 /// Renders the conversation with a contact.

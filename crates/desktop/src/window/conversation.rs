@@ -7,13 +7,9 @@ use super::ViewContext;
 use crate::design::icons::Icon;
 use crate::design::widgets::{MenuIcon, menu_row, menu_separator};
 use crate::i18n::Translator;
+use crate::i18n::units::duration;
 use crate::state::{Action, ConversationAction, Dialog, Page, Person};
 use crate::tr;
-
-pub(super) const MINUTE: u32 = 60;
-pub(super) const HOUR: u32 = 60 * MINUTE;
-pub(super) const DAY: u32 = 24 * HOUR;
-pub(super) const WEEK: u32 = 7 * DAY;
 
 /// Renders a chat's menu, and returns the chosen action. The contact page has the actions on the
 /// person.
@@ -80,29 +76,11 @@ pub(super) fn unavailable_reason(scene: ViewContext<'_>, person: &Person) -> Opt
     let (words, name) = (scene.words, || scene.state.short_name(person));
     Some(match person.chat.actions {
         ActionSupport::Available => return None,
-        ActionSupport::OldVersion => tr!(words, "chat-needs-update", name = name()),
-        ActionSupport::NotAccepted => tr!(words, "chat-needs-accept", name = name()),
-        ActionSupport::NotAContact => words.tr("chat-needs-contact").into_owned(),
+        ActionSupport::OldVersion => tr!(words, "view-needs-update", name = name()),
+        ActionSupport::NotAccepted => tr!(words, "view-needs-accept", name = name()),
+        ActionSupport::NotAContact => words.tr("view-needs-contact").into_owned(),
         _ => words.tr("chat-needs-node").into_owned(),
     })
-}
-
-/// Formats a timer exactly, as in "1 hour 30 minutes". Other clients can set any number of seconds.
-pub(super) fn duration(words: &Translator, seconds: u32) -> String {
-    const UNITS: [(u32, &str); 5] = [
-        (WEEK, "chat-weeks"),
-        (DAY, "chat-days"),
-        (HOUR, "chat-hours"),
-        (MINUTE, "chat-minutes"),
-        (1, "chat-seconds"),
-    ];
-    let mut rest = seconds;
-    let parts = UNITS.into_iter().filter_map(|(unit, id)| {
-        let count = u64::from(rest / unit);
-        rest %= unit;
-        (count > 0).then(|| words.format(id, &[("count", count.into())]))
-    });
-    parts.collect::<Vec<_>>().join(" ")
 }
 
 /// Describes a change of the timer. `name` is the other party. For the latest change, `current` is
@@ -115,12 +93,8 @@ pub(super) fn timer_change(
 ) -> String {
     let describe = |seconds: u32| (seconds > 0).then(|| duration(words, seconds));
     let seconds = item.timer_s.unwrap_or(0);
-    let change = match (item.message.direction == "in", describe(seconds)) {
-        (true, Some(time)) => tr!(words, "chat-timer-set", name = name, time = &time),
-        (true, None) => tr!(words, "chat-timer-unset", name = name),
-        (false, Some(time)) => tr!(words, "chat-timer-you-set", time = &time),
-        (false, None) => words.tr("chat-timer-you-unset").into_owned(),
-    };
+    let text = item.view().placeholder.clone().unwrap_or_default();
+    let change = words.text(&text.with("name", name));
     let Some(current) = current.filter(|current| *current != seconds) else { return change };
     let time = describe(current).unwrap_or_else(|| words.tr("chat-timer-off").into_owned());
     tr!(words, "chat-timer-now", change = &change, time = &time)
@@ -139,23 +113,4 @@ fn show_rows(
         }
     }
     chosen
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn any_timer_is_described_exactly() {
-        let words = Translator::for_language("en");
-        for (seconds, expected) in [
-            (30, "30 seconds"),
-            (HOUR, "1 hour"),
-            (90 * MINUTE, "1 hour 30 minutes"),
-            (4 * WEEK, "4 weeks"),
-            (WEEK + 2 * DAY + 1, "1 week 2 days 1 second"),
-        ] {
-            assert_eq!(duration(&words, seconds).replace(['\u{2068}', '\u{2069}'], ""), expected);
-        }
-    }
 }

@@ -4,10 +4,11 @@ pub(super) mod advice;
 
 use std::time::Duration;
 
-use tortalk_node::control::protocol::{FileKind, FileLine, FileState, FileWait, TimelineItem};
+use tortalk_node::control::protocol::{FileKind, FileLine, FileState, TimelineItem};
 
-use super::conversation::{HOUR, MINUTE, duration};
 use crate::i18n::Translator;
+pub(super) use crate::i18n::units::size;
+use crate::i18n::units::{HOUR, MINUTE, duration};
 use crate::tr;
 
 /// Describes a message with a file in one line, as in the chat list and in notifications.
@@ -34,12 +35,6 @@ pub(super) fn title(words: &Translator, file: &FileLine) -> String {
     }
 }
 
-/// Formats a size in binary units, in which the limits are round.
-pub(super) fn size(words: &Translator, bytes: u64) -> String {
-    let english = tortalk_client::strings::files::size(bytes);
-    english.replace('.', &words.tr("files-decimal-separator")).replace(' ', "\u{a0}")
-}
-
 /// Formats a position in a voice message, as in "1:05".
 pub(super) fn clock(time: Duration) -> String {
     format!("{}:{:02}", time.as_secs() / 60, time.as_secs() % 60)
@@ -63,59 +58,12 @@ pub(super) fn progress(file: &FileLine) -> Option<f32> {
 
 /// Describes the state of a transfer, unless there is nothing to say. `name` is the other party.
 pub(super) fn status(words: &Translator, item: &TimelineItem, name: &str) -> Option<String> {
-    let (file, is_incoming) = (item.file.as_ref()?, item.message.direction == "in");
-    let id = match (file.state, is_incoming) {
-        (FileState::Transferring, _) => return Some(speed(words, file, is_incoming)),
-        (FileState::Complete, true) => return None,
-        (FileState::Complete, false) if item.message.state.as_deref() == Some("saved") => {
-            return None;
-        }
-        (FileState::Complete, false) => "files-received",
-        (FileState::Available, _) => "files-available",
-        (FileState::Waiting, _) => wait_id(file.waiting_for, is_incoming),
-        (FileState::Paused, _) => "files-paused",
-        (FileState::AtRelay, _) => "files-at-relay",
-        (FileState::Declined, false) => "files-declined",
-        (FileState::Declined, true) | (FileState::Cancelled, false) => "files-cancelled",
-        (FileState::Cancelled, true) => "files-withdrawn",
-        (FileState::Gone, true) => "files-gone-theirs",
-        (FileState::Gone, false) => "files-gone",
-        (FileState::Removed, true) if file.path.is_some() => "files-displaced",
-        (FileState::Removed, _) => "files-removed",
-        _ => "files-unknown",
-    };
-    let limit = size(words, file.limit.unwrap_or_default());
-    Some(words.format(id, &[("name", name.into()), ("limit", (&limit).into())]))
+    let (file, text) = (item.file.as_ref()?, item.view().transfer.clone()?);
+    let rate = file.bytes_per_s.filter(|rate| *rate > 0 && file.state == FileState::Transferring);
+    Some(rate.map_or_else(|| words.text(&text.with("name", name)), |rate| speed(words, file, rate)))
 }
 
-const fn wait_id(reason: Option<FileWait>, is_incoming: bool) -> &'static str {
-    match reason {
-        Some(FileWait::Turn) => "files-wait-turn",
-        Some(FileWait::Link) => "files-wait-link",
-        Some(FileWait::Upload) => "files-wait-upload",
-        Some(FileWait::Recipient) => "files-wait-recipient",
-        Some(FileWait::PeerPaused) => "files-wait-peer-paused",
-        Some(FileWait::PeerDiskFull) => "files-wait-peer-disk",
-        Some(FileWait::OldVersion) => "files-wait-old-version",
-        Some(FileWait::Contact) => "files-wait-contact",
-        Some(FileWait::RelayLimit) => "files-wait-relay-limit",
-        Some(FileWait::RelayFull) => "files-wait-relay-full",
-        Some(FileWait::Relay) => "files-wait-relay",
-        Some(FileWait::NotOffered) => "files-wait-not-offered",
-        Some(FileWait::BadData) => "files-wait-bad-data",
-        Some(FileWait::DiskFull) => "files-wait-disk-full",
-        Some(FileWait::DiskError) if is_incoming => "files-wait-disk-write",
-        Some(FileWait::DiskError) => "files-wait-disk-read",
-        _ => "files-wait",
-    }
-}
-
-fn speed(words: &Translator, file: &FileLine, is_incoming: bool) -> String {
-    let Some(rate) = file.bytes_per_s.filter(|rate| *rate > 0) else {
-        return words
-            .tr(if is_incoming { "files-receiving" } else { "files-sending" })
-            .into_owned();
-    };
+fn speed(words: &Translator, file: &FileLine, rate: u64) -> String {
     let seconds = file.size.saturating_sub(file.done).div_ceil(rate);
     // An estimate is only as exact as its largest unit or two.
     let seconds = u32::try_from(seconds).unwrap_or(u32::MAX).clamp(1, 999 * HOUR);

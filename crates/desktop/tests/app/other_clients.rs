@@ -7,7 +7,7 @@ use serde_json::json;
 use tortalk_client::profiles;
 use tortalk_client::session::{Reach, Session, SessionError};
 use tortalk_desktop::state::{Action, Page, PersonId, PlatformCommand};
-use tortalk_node::control::protocol::{Request, Response};
+use tortalk_node::control::protocol::{Draft, Request, Response};
 
 use crate::failures::friends;
 use crate::support::{TestPeer, Window, settings};
@@ -138,9 +138,9 @@ fn a_draft_for_a_suspended_node_is_reported_and_quitting_waits_for_it() {
     let node = TestPeer::start(home.path(), "alice", None);
     let mut alice = Window::open(home.path(), "alice");
     let chat = open_notes(&mut alice);
-    let kept = || match node.request(Request::Kept { key: "window".into() }) {
-        Response::Kept { text } => text.unwrap_or_default(),
-        other => panic!("not a note: {other:?}"),
+    let kept = || match node.request(Request::ChatList) {
+        Response::ChatList { mut chats } => chats.remove(0).draft.unwrap_or_default().text,
+        other => panic!("not a list: {other:?}"),
     };
     alice.act(Action::Draft(chat.clone(), "half".into()));
     alice.until("the saved draft", |_| kept().contains("half"));
@@ -212,4 +212,33 @@ fn an_earlier_releases_warning_about_resends_stays_until_it_is_dismissed() {
         });
         alice.close();
     }
+}
+
+#[test]
+fn an_earlier_releases_draft_and_mute_move_to_the_engine_and_follow_other_clients() {
+    let home = tempfile::tempdir().expect("a folder");
+    let ((alice, _bob), dir) = (friends(home.path(), "alice"), home.path().join("alice"));
+    let bob = alice.app().state().chats()[0].id.clone();
+    alice.close();
+    let note = json!({ "drafts": { bob.as_str(): "half a thought" }, "muted": [bob.as_str()] });
+    let profile = tortalk_node::profile::open(&dir, None).expect("a profile");
+    profile
+        .keep_note("window", &note.to_string(), &mut tortalk_node::entropy::OsEntropy)
+        .expect("a note");
+    drop(profile);
+
+    let mut alice = Window::open(home.path(), "alice");
+    alice.wait_for("half a thought");
+    let note = || json!(request(&dir, Request::Kept { key: "window".into() })).to_string();
+    alice.until("the note to give them up", |_| !note().contains(bob.as_str()));
+    let chat = json!(request(&dir, Request::ChatList))["chats"][0].take();
+    assert_eq!((&chat["draft"]["text"], &chat["muted"]), (&json!("half a thought"), &json!(true)));
+
+    request(&dir, Request::SetMuted { who: "Bob".into(), yes: false });
+    request(
+        &dir,
+        Request::SetDraft { who: "Bob".into(), draft: Draft::new("another".into(), None) },
+    );
+    alice.wait_for("Draft: another");
+    assert!(!alice.app().state().notes.is_muted(&bob));
 }

@@ -29,7 +29,8 @@ fn chat_with(notice: Notice) -> State {
 fn every_text_is_drawn_and_leaves_room_for_the_composer() {
     let window = sized(chat(every_text()), vec2(288.0, 320.0));
     for notice in every_text().notices {
-        assert!(shows_text(&window, &tortalk_client::views::english(&notice.text)), "{notice:?}");
+        let text = tortalk_client::views::english(&notice.text).replace(" KiB", "\u{a0}KiB");
+        assert!(shows_text(&window, &text), "{notice:?}");
     }
     let field = window.get_by_role(Role::MultilineTextInput).rect();
     assert!(field.height() >= 20.0 && field.bottom() <= 320.0, "{field:?}");
@@ -61,4 +62,19 @@ fn a_remedy_is_a_button() {
     let mut window = offering(ChatAction::UseTor);
     click(&mut window, "Use Tor");
     assert_eq!(window.state().actions, [Action::Navigate(Page::Settings)]);
+}
+
+#[test]
+fn the_view_names_each_author_and_the_delivery() {
+    let mut fixture: serde_json::Value =
+        serde_json::from_str(include_str!("../../../api/tests/every-text.json")).expect("JSON");
+    let items: Vec<_> = serde_json::from_value(fixture["items"].take()).expect("items");
+    let mut state = chat(ChatView::default());
+    state.threads.entry(id(BOB)).or_default().messages = items.into_iter().rev().collect();
+    let window = open(state);
+    for text in
+        ["Dara: When?", "Erin: At six", "You: From my phone", "2 of 3 delivered", "Dara reacted"]
+    {
+        assert!(shows_text(&window, text), "{text}");
+    }
 }

@@ -2,7 +2,7 @@
 
 use tortalk_api::protocol::{ErrorKind, RequestError};
 use tortalk_files::{Manifest, Report, ReportState, Role};
-use tortalk_mesh::{Command, CommandError, Input, NOTE_TO_SELF, Outcome, Read as _, RequestId};
+use tortalk_mesh::{Command, CommandError, Input, NOTE_TO_SELF, Outcome, Read as _};
 use tortalk_model::{IdentityKey, UnixMillis};
 use tortalk_records::{Attachment, FileStatus, StorageName};
 use tortalk_seal::Content;
@@ -103,7 +103,7 @@ impl<D: Driver> Engine<D> {
         self.wake(batch)?;
         let command = Command::SendFile { to, manifest: Box::new(manifest) };
         self.step(batch, Input::Command(id, command))?;
-        let Some(Ok(Outcome::Queued { message_id, .. })) = outcome_of(batch, id) else {
+        let Some(Ok(Outcome::Queued { message_id, .. })) = batch.outcome_of(id) else {
             return Ok(());
         };
         if to == NOTE_TO_SELF {
@@ -143,6 +143,7 @@ impl<D: Driver> Engine<D> {
                 Some(ReportState::Complete)
             }
             (TransferEvent::Missing(ranges), Active) => Some(ReportState::Want(ranges)),
+            (TransferEvent::NoRoom, Active) => Some(ReportState::NoRoom),
             (TransferEvent::DiskFull, Active) => Some(ReportState::DiskFull),
             (TransferEvent::Discarded, Active | Paused) if is_cancelled => {
                 record.discard_copy(Undecided, &mut *self.entropy);
@@ -177,11 +178,6 @@ impl<D: Driver> Engine<D> {
 
 pub(super) fn no_file() -> PlanError {
     PlanError::Refused(RequestError::new(ErrorKind::NoFile, "this message has no file"))
-}
-
-fn outcome_of<D: Driver>(batch: &Batch<D>, id: RequestId) -> Option<Result<Outcome, CommandError>> {
-    let answer = batch.ready.answers.iter().rev().find(|answer| answer.request == id)?;
-    Some(answer.outcome.clone())
 }
 
 fn to_request_error(error: PlanError) -> RequestError {

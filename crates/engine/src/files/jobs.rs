@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use tortalk_api::event::NodeEvent;
-use tortalk_api::protocol::MessageChange;
+use tortalk_api::protocol::{FileWait, MessageChange};
 use tortalk_files::{ReportState, Role};
 use tortalk_keys::card::Card;
 use tortalk_mesh::{FilePeer, LinkId, Mesh};
@@ -32,6 +32,7 @@ pub(crate) struct JobTable {
 struct Tracked {
     party: IdentityKey,
     message_id: MessageId,
+    role: Role,
     progress: Option<Progress>,
     is_large: bool,
 }
@@ -57,6 +58,12 @@ impl JobTable {
         self.jobs.get(&name)?.progress
     }
 
+    /// Returns true if a transfer with this party, in which we have this role, found a relay full.
+    pub(crate) fn waits_for_room(&self, party: &IdentityKey, role: Role) -> bool {
+        let waiting = (*party, role, Some(Progress::Waiting(FileWait::RelayFull)));
+        self.jobs.values().any(|job| (job.party, job.role, job.progress) == waiting)
+    }
+
     /// Returns the parties with whom a large file has yet to be exchanged.
     pub(crate) fn large_parties(&self) -> impl Iterator<Item = IdentityKey> {
         self.parties.iter().filter(|(_, party)| party.large_jobs > 0).map(|(identity, _)| *identity)
@@ -68,7 +75,8 @@ impl JobTable {
         entry.jobs += 1;
         entry.large_jobs += usize::from(is_large);
         let progress = self.remove(name).and_then(|before| before.progress);
-        self.jobs.insert(name, Tracked { party, message_id, progress, is_large });
+        self.jobs
+            .insert(name, Tracked { party, message_id, role: job.record.role, progress, is_large });
     }
 
     fn remove(&mut self, name: StorageName) -> Option<Tracked> {
@@ -132,6 +140,13 @@ impl<D: Driver> Engine<D> {
         new: Progress,
     ) -> Option<MessageId> {
         let tracked = self.transfers.jobs.get_mut(&name)?;
+        // Figures are not part of a view.
+        if !matches!(
+            (tracked.progress, new),
+            (Some(Progress::Moving { .. }), Progress::Moving { .. })
+        ) {
+            self.views.invalidate_all();
+        }
         (tracked.progress.replace(new) != Some(new)).then_some(tracked.message_id)
     }
 

@@ -2,12 +2,12 @@
 
 use std::path::Path;
 
-use tortalk_api::protocol::{ErrorKind, FileWait, Request, RequestError};
+use tortalk_api::protocol::{ErrorKind, FileWait, MessageAction, Request, RequestError};
 use tortalk_files::{ReportState, Role};
 use tortalk_model::entropy::Entropy;
 use tortalk_records::{Attachment, FileStatus};
 use tortalk_seal::Content;
-use tortalk_store::{StoreError, StoredFile};
+use tortalk_store::{StoreError, TimelineEntry};
 
 use super::Progress;
 use super::inputs::no_file;
@@ -22,6 +22,17 @@ enum Control<'a> {
     Pause,
     Cancel,
     Remove,
+}
+
+/// The facts about a file that its record lacks.
+#[derive(Default)]
+struct Facts<'a> {
+    name: &'a str,
+    is_timed: bool,
+    /// Its message is cancelled.
+    is_cancelled: bool,
+    /// Its download has nothing yet, or cannot go on in its place.
+    is_stuck: bool,
 }
 
 /// The report that follows a change, or the reason that the change is not possible.
@@ -93,21 +104,10 @@ impl<D: Driver> Engine<D> {
                 progress,
                 Some(Progress::Waiting(FileWait::DiskFull | FileWait::DiskError))
             );
-        let entropy = &mut *self.entropy;
-        let transition = match (control, file.record.role) {
-            (Control::Start(_), _) if file.record.is_inline => Ok(None),
-            (Control::Remove, _) if file.record.is_inline => {
-                Err("a small file is part of its message: delete the message instead")
-            }
-            (_, _) if file.record.is_inline => {
-                Err("a small file travels with its message, so it has no transfer of its own")
-            }
-            (_, Role::Recipient) => control_download(&mut file, is_stuck, control, entropy),
-            (Control::Start(_), Role::Sender) if file.is_cancelled => {
-                Err("the message was cancelled: forward it to send the file again")
-            }
-            (_, Role::Sender) => control_offer(&mut file.record, control, entropy),
-        };
+        let (name, is_timed, is_cancelled) =
+            (&file.manifest.name, file.is_timed, file.is_cancelled);
+        let facts = Facts { name, is_timed, is_cancelled, is_stuck };
+        let transition = apply(&mut file.record, &facts, control, &mut *self.entropy);
         let refuse = |why| PlanError::Refused(RequestError::new(ErrorKind::NotAllowed, why));
         let state = transition.map_err(refuse)?;
         if matches!(control, Control::Start(_)) {
@@ -117,14 +117,59 @@ impl<D: Driver> Engine<D> {
     }
 }
 
+/// Tries an action on a copy of a message's record. One that concerns no file is permitted.
+pub(crate) fn permits(entry: &TimelineEntry, action: MessageAction) -> bool {
+    struct Unused;
+    impl Entropy for Unused {
+        fn fill(&mut self, _: &mut [u8]) {}
+    }
+    let control = match action {
+        MessageAction::Download | MessageAction::Resume | MessageAction::Retry => {
+            Control::Start(None)
+        }
+        MessageAction::Pause => Control::Pause,
+        MessageAction::CancelFile => Control::Cancel,
+        MessageAction::RemoveFile => Control::Remove,
+        _ => return true,
+    };
+    let is_cancelled = entry.message.state == Some(tortalk_mesh::DeliveryState::Cancelled);
+    let facts = Facts { is_cancelled, ..Facts::default() };
+    entry
+        .attachment
+        .clone()
+        .is_none_or(|mut copy| apply(&mut copy, &facts, control, &mut Unused).is_ok())
+}
+
+fn apply(
+    record: &mut Attachment,
+    facts: &Facts<'_>,
+    control: Control<'_>,
+    entropy: &mut dyn Entropy,
+) -> Transition {
+    match (control, record.role) {
+        (Control::Start(_), _) if record.is_inline => Ok(None),
+        (Control::Remove, _) if record.is_inline => {
+            Err("a small file is part of its message: delete the message instead")
+        }
+        (_, _) if record.is_inline => {
+            Err("a small file travels with its message, so it has no transfer of its own")
+        }
+        (_, Role::Recipient) => control_download(record, facts, control, entropy),
+        (Control::Start(_), Role::Sender) if facts.is_cancelled => {
+            Err("the message was cancelled: forward it to send the file again")
+        }
+        (_, Role::Sender) => control_offer(record, control, entropy),
+    }
+}
+
 fn control_download(
-    file: &mut StoredFile,
-    is_stuck: bool,
+    record: &mut Attachment,
+    file: &Facts<'_>,
     control: Control<'_>,
     entropy: &mut dyn Entropy,
 ) -> Transition {
     use FileStatus::{Active, Cancelled, Complete, Paused, Removed, Undecided};
-    let record = &mut file.record;
+
     let is_withdrawn = record.their_state() == Some(&ReportState::Cancelled);
     match (control, record.status) {
         (Control::Start(_), Complete)
@@ -137,7 +182,7 @@ fn control_download(
             let target = record.path.as_deref().and_then(|path| Path::new(path).parent());
             // The pieces so far are given up only if their place cannot take the rest.
             let moves = is_begun
-                && is_stuck
+                && file.is_stuck
                 && !file.is_timed
                 && folder.is_some_and(|to| target != Some(Path::new(to)));
             if moves {
@@ -145,7 +190,7 @@ fn control_download(
             }
             // A copy outside the profile would outlive the timer.
             if (moves || !is_begun) && !file.is_timed {
-                let name = tortalk_files::name::sanitize(&file.manifest.name);
+                let name = tortalk_files::name::sanitize(file.name);
                 record.path = folder.map(|to| Path::new(to).join(name).display().to_string());
             }
             record.status = Active;

@@ -1,6 +1,6 @@
 //! Stored notices, and the event that outdates views.
 
-use tortalk_api::protocol::Notice;
+use tortalk_api::protocol::{Draft, MessageAction, Notice};
 use tortalk_mesh::Event;
 
 use super::*;
@@ -99,4 +99,48 @@ fn a_chat_id_selects_its_conversation() {
     assert_eq!(bench.engine.chat_view(&view.id.unwrap().to_string()), Ok(view));
     let unknown = bench.ask(Request::Send { to: "@chat:99".into(), text: "hello".into() });
     assert_eq!(unknown.unwrap_err().kind, ErrorKind::UnknownWho);
+}
+
+#[test]
+fn a_draft_ends_only_with_its_own_text_or_its_chat() {
+    let mut bench = Bench::new();
+    bench.add(7);
+    let set = |text: String| Request::SetDraft { who: "p7".into(), draft: Draft::new(text, None) };
+    let draft =
+        |bench: &mut Bench| bench.engine.chat_list().unwrap().remove(0).draft.map(|one| one.text);
+    for end in [send("hello"), Request::DeleteConversation { who: "p7".into() }] {
+        bench.ask(set("hello ".into())).unwrap();
+        bench.ask(send("from a script")).unwrap();
+        assert_eq!(bench.ask(set("a".repeat(300_000))).unwrap_err().kind, ErrorKind::TextTooLong);
+        bench.reopen_after("");
+        assert_eq!(draft(&mut bench).as_deref(), Some("hello "));
+        bench.ask(end).unwrap();
+        assert_eq!(draft(&mut bench), None);
+    }
+}
+
+#[test]
+fn a_disabled_action_has_the_reason_for_which_it_is_refused() {
+    let mut bench = Bench::new();
+    bench.add(7);
+    let Ok(Response::Queued(queued)) = bench.ask(send("hello")) else { panic!("not queued") };
+    let id = || queued.message_id.clone();
+    for (kind, reason) in
+        [(ErrorKind::Unsupported, "view-needs-accept"), (ErrorKind::Blocked, "view-needs-contact")]
+    {
+        let Ok(Response::Item { item }) = bench.ask(Request::Item { id: id() }) else {
+            panic!("no item")
+        };
+        let view = item.view();
+        assert_eq!(
+            view.offer(MessageAction::React, 0).unwrap().disabled.as_ref().unwrap().id,
+            reason
+        );
+        assert_eq!(view.permits(MessageAction::Reply, 0), kind != ErrorKind::Blocked);
+        assert_eq!(
+            bench.ask(Request::React { id: id(), emoji: "👍".into() }).unwrap_err().kind,
+            kind
+        );
+        bench.ask(Request::Block { who: "p7".into() }).unwrap();
+    }
 }

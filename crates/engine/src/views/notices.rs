@@ -3,15 +3,18 @@
 
 use core::mem::discriminant;
 use std::collections::BTreeMap;
+use tortalk_files::Role;
+use tortalk_keys::relay::RelayAddress;
 
 use tortalk_api::protocol::{ChatAction, ChatId, Notice, Severity, Text};
-use tortalk_mesh::{Contact, ContactStatus, Event};
+use tortalk_mesh::{Contact, ContactStatus, Event, NOTE_TO_SELF, Read as _};
 use tortalk_model::IdentityKey;
 use tortalk_store::{ChatState, StoreError, StoredNotice};
 
 use crate::batch::Batch;
 use crate::contacts::current_contact;
-use crate::{Driver, Engine, QueryError, hex};
+use crate::render::relays_of;
+use crate::{Driver, Engine, hex};
 
 /// The note from which released clients read the contacts whose recovery code was used twice.
 pub(crate) const CLAIMED_NOTE: &str = "tortalk.claimed";
@@ -34,6 +37,14 @@ impl<D: Driver> Engine<D> {
                     identity,
                     StoredNotice::NameTaken { wanted: wanted.clone(), given: name.clone() },
                 ),
+                Event::ContactMoved { identity, before, .. } => {
+                    self.merge_drafts(batch, before, identity)?;
+                    continue;
+                }
+                Event::RelayAdopted { relay } => {
+                    self.note_adoption(batch, relay)?;
+                    continue;
+                }
                 Event::PlaceClaimed { identity, by } => {
                     self.change_chat(batch, identity, |state| add_claim(state, *by))?;
                     continue;
@@ -43,6 +54,34 @@ impl<D: Driver> Engine<D> {
             self.change_chat(batch, contact, |state| add(state, notice))?;
         }
         Ok(())
+    }
+
+    // req: REQ-29
+    fn note_adoption(
+        &mut self,
+        batch: &mut Batch<D>,
+        relay: &RelayAddress,
+    ) -> Result<(), StoreError> {
+        let contacts =
+            self.core.store.contacts()?.into_iter().filter(|one| relays_of(one).contains(relay));
+        let Some(inviter) = contacts.max_by_key(|one| (one.card.is_none(), one.added_at)) else {
+            return Ok(());
+        };
+        self.change_chat(batch, &inviter.identity, |state| add(state, StoredNotice::RelayAdopted))
+    }
+
+    pub(super) fn transfer_notices(&self, contact: &Contact) -> Vec<Notice> {
+        let all =
+            [(Role::Sender, "view-file-no-room"), (Role::Recipient, "view-file-no-room-here")];
+        let waiting = all
+            .into_iter()
+            .filter(|(role, _)| self.transfers.waits_for_room(&contact.identity, *role));
+        waiting
+            .map(|(_, id)| {
+                Notice::new(Severity::Warning, Text::new(id).with("name", &*contact.name))
+                    .with_detail("view-file-no-room-advice")
+            })
+            .collect()
     }
 
     /// Ends the warning about a second claim, because the user has compared the safety number.
@@ -60,27 +99,6 @@ impl<D: Driver> Engine<D> {
         }
         self.change_chat(batch, contact, |state| {
             state.notices.retain(|(_, notice)| *notice != StoredNotice::Claimed)
-        })
-    }
-
-    pub(crate) fn dismiss_notice(
-        &mut self,
-        batch: &mut Batch<D>,
-        who: &str,
-        id: u64,
-        responder: D::Responder,
-    ) -> Result<(), StoreError> {
-        let party = match self.resolve_chat(who) {
-            Ok((party, _)) => party,
-            Err(error) => {
-                batch.refused.push((QueryError::from(error).into(), responder));
-                return Ok(());
-            }
-        };
-        batch.confirmations.push(responder);
-        self.wake(batch)?;
-        self.change_chat(batch, &party, |state| {
-            state.notices.retain(|(other, notice)| *other != id || !is_dismissible(notice))
         })
     }
 
@@ -111,7 +129,8 @@ impl<D: Driver> Engine<D> {
         for (contact, imported) in states {
             self.change_chat(batch, &contact, |state| {
                 if state.last_notice == 0 {
-                    *state = imported;
+                    (state.last_notice, state.notices) = (imported.last_notice, imported.notices);
+                    state.claimants = imported.claimants;
                 }
             })?;
         }
@@ -149,6 +168,9 @@ impl<D: Driver> Engine<D> {
                     Notice::new(Severity::Danger, text("view-claimed"))
                         .with_action(ChatAction::Verify)
                 }
+                StoredNotice::RelayAdopted if !self.core.store.adopted_relays()?.is_empty() => {
+                    Notice::new(Severity::Neutral, Text::new("view-relay-adopted"))
+                }
                 StoredNotice::Throttled if is_accepted => {
                     Notice::new(Severity::Warning, text("view-throttled"))
                         .with_action(ChatAction::Block)
@@ -172,26 +194,35 @@ impl<D: Driver> Engine<D> {
     }
 
     /// Changes the state of the chat with the contact who has or had this identity.
-    fn change_chat(
+    pub(super) fn change_chat(
         &mut self,
         batch: &mut Batch<D>,
         identity: &IdentityKey,
         change: impl FnOnce(&mut ChatState),
     ) -> Result<(), StoreError> {
-        let Some(contact) = self.current_contact(identity).map(|contact| contact.identity) else {
-            return Ok(());
-        };
-        let before = self.core.store.chat_state(&contact)?;
+        let contact = self.current_contact(identity).map(|contact| contact.identity);
+        let party = contact.or_else(|| (*identity == NOTE_TO_SELF).then_some(NOTE_TO_SELF));
+        party.map_or(Ok(()), |party| self.change_chat_state(batch, &party, change))
+    }
+
+    pub(super) fn change_chat_state(
+        &mut self,
+        batch: &mut Batch<D>,
+        party: &IdentityKey,
+        change: impl FnOnce(&mut ChatState),
+    ) -> Result<(), StoreError> {
+        let before = self.core.store.chat_state(party)?;
         let mut state = before.clone();
         change(&mut state);
         if state == before {
             return Ok(());
         }
-        if let Some(number) = self.core.store.chat_number(&contact)? {
-            self.views.invalidate(ChatId::new(number));
+        match self.core.store.chat_number(party)? {
+            Some(number) => self.views.invalidate(ChatId::new(number)),
+            None => self.views.invalidate_all(),
         }
         self.begin(batch)?;
-        self.core.store.put_chat_state(&contact, &state)
+        self.core.store.put_chat_state(party, &state)
     }
 
     /// Asks the state machine, because the cache lags behind it within a step.
@@ -201,7 +232,7 @@ impl<D: Driver> Engine<D> {
 }
 
 /// Only a comparison of the safety number settles a claim.
-fn is_dismissible(notice: &StoredNotice) -> bool {
+pub(super) fn is_dismissible(notice: &StoredNotice) -> bool {
     *notice != StoredNotice::Claimed
 }
 

@@ -2,18 +2,12 @@
 
 use image::codecs::jpeg::JpegEncoder;
 use image::{ExtendedColorType, RgbaImage};
+use tortalk_files::picture::{Preview, quality, sent_side};
 
 use super::source::Source;
-use super::{
-    Format, INPUT_BYTES_MAX, LARGE_PREVIEW_BYTES_MAX, OWN_SIDE_MAX, PREVIEW_BYTES_MAX,
-    PREVIEW_SIDE_MAX, SENT_SIDE_MAX, SOURCE_SIDE_MAX, container, scale,
-};
+use super::{INPUT_BYTES_MAX, OWN_SIDE_MAX, container, scale};
 use crate::worker::message::{Part, Refusal, Reply};
 
-const JPEG_QUALITY: u8 = 82;
-/// The qualities that are tried before a preview is made smaller.
-const PREVIEW_JPEG_QUALITIES: [u8; 3] = [70, 50, 35];
-const LARGE_PREVIEW_SIDE_MAX: u32 = 1024;
 /// Higher levels take several times as long on a photo, for a few per cent.
 const PNG_DEFLATE_LEVEL: u8 = 4;
 
@@ -23,16 +17,14 @@ pub(crate) fn prepare_file(bytes: &[u8], is_upright: bool) -> Reply {
         adjustments.ignore_orientation();
     }
     let stored = frames.next().ok_or(Refusal::Damaged)??.image;
-    let side = sent_side(&stored);
+    let side = sent_side(stored.dimensions());
     let fits = stored.width().max(stored.height()) <= side;
     let first = adjustments.apply(stored, side, side);
     // Decoding every frame reports damage to the sender instead of the recipient.
     let count = frames.try_fold(1, |count, frame| frame.map(|_| count + 1))?;
     drop(frames);
-    let file = if count == 1 && (format == Format::Png || !is_opaque(&first)) {
-        encode_png(&first)?
-    } else if count == 1 {
-        encode_jpeg(&first, JPEG_QUALITY)?
+    let file = if count == 1 {
+        encode(&first, quality(format.media_type(), is_opaque(&first)))?
     } else if fits && adjustments.are_neutral() {
         container::strip_metadata(format, bytes).ok_or(Refusal::Damaged)?
     } else {
@@ -43,17 +35,9 @@ pub(crate) fn prepare_file(bytes: &[u8], is_upright: bool) -> Reply {
 
 pub(crate) fn prepare_pixels(width: u32, height: u32, pixels: Vec<u8>) -> Reply {
     let image = RgbaImage::from_raw(width, height, pixels).ok_or(Refusal::Damaged)?;
-    let side = sent_side(&image);
+    let side = sent_side(image.dimensions());
     let image = scale::fit(image, side, side);
     reply(encode_png(&image)?, image, 1)
-}
-
-/// Returns the limit of the longer side. Beyond 2:1 it keeps the area constant, so that the text
-/// in a scrolling screenshot stays legible.
-fn sent_side(image: &RgbaImage) -> u32 {
-    let (width, height) = (f64::from(image.width()), f64::from(image.height()));
-    let ratio = (width / height).max(height / width);
-    ((f64::from(SENT_SIDE_MAX) * (ratio / 2.0).max(1.0).sqrt()) as u32).min(SOURCE_SIDE_MAX)
 }
 
 impl From<png::EncodingError> for Refusal {
@@ -67,34 +51,31 @@ fn reply(file: Vec<u8>, first: RgbaImage, frames: u32) -> Reply {
         return Err(Refusal::TooLarge);
     }
     let numbers = [first.width(), first.height(), (frames > 1).into(), 0];
-    let wants_large = frames == 1 && file.len() > LARGE_PREVIEW_BYTES_MAX;
-    let image = scale::fit(first, LARGE_PREVIEW_SIDE_MAX, LARGE_PREVIEW_SIDE_MAX);
-    let mut parts = vec![
-        Part { numbers, bytes: file },
-        encode_preview(&image, PREVIEW_SIDE_MAX, PREVIEW_BYTES_MAX)?,
-    ];
+    let wants_large = frames == 1 && file.len() > Preview::LARGE.bytes_max;
+    let image = scale::fit(first, Preview::LARGE.side_max, Preview::LARGE.side_max);
+    let mut parts = vec![Part { numbers, bytes: file }, encode_preview(&image, Preview::SMALL)?];
     if wants_large {
-        parts.push(encode_preview(&image, LARGE_PREVIEW_SIDE_MAX, LARGE_PREVIEW_BYTES_MAX)?);
+        parts.push(encode_preview(&image, Preview::LARGE)?);
     }
     Ok(parts)
 }
 
-fn encode_preview(source: &RgbaImage, mut side: u32, bytes_max: usize) -> Result<Part, Refusal> {
-    // This ends at about 50 pixels at the latest, where even uncompressed pixels fit.
-    loop {
-        let image = scale::fit(source.clone(), side, side);
-        let is_jpeg = is_opaque(&image);
-        for quality in PREVIEW_JPEG_QUALITIES {
-            let file = if is_jpeg { encode_jpeg(&image, quality)? } else { encode_png(&image)? };
-            if file.len() <= bytes_max {
-                return Ok(Part::from_bytes(file));
-            }
-            if !is_jpeg {
-                break;
-            }
+fn encode_preview(source: &RgbaImage, preview: Preview) -> Result<Part, Refusal> {
+    let mut scaled = (0, RgbaImage::default());
+    for (side, quality) in preview.attempts(is_opaque(source)) {
+        if scaled.0 != side {
+            scaled = (side, scale::fit(source.clone(), side, side));
         }
-        side = side * 3 / 4;
+        let file = encode(&scaled.1, quality)?;
+        if file.len() <= preview.bytes_max {
+            return Ok(Part::from_bytes(file));
+        }
     }
+    Err(Refusal::TooLarge)
+}
+
+fn encode(image: &RgbaImage, quality: Option<u8>) -> Result<Vec<u8>, Refusal> {
+    quality.map_or_else(|| encode_png(image), |quality| encode_jpeg(image, quality))
 }
 
 fn encode_jpeg(image: &RgbaImage, quality: u8) -> Result<Vec<u8>, Refusal> {
@@ -125,7 +106,7 @@ fn encode_animation(source: Source<'_>, first: &RgbaImage, count: u32) -> Result
     let mut writer = encoder.write_header()?;
     for frame in source.frames {
         let frame = frame?;
-        let side = sent_side(&frame.image);
+        let side = sent_side(frame.image.dimensions());
         let image = source.adjustments.apply(frame.image, side, side);
         writer.set_frame_delay(frame.delay_millis.try_into().unwrap_or(u16::MAX), 1000)?;
         writer.write_image_data(&clear_hidden_pixels(&image))?;

@@ -6,6 +6,7 @@ use tortalk_model::{IdentityKey, MessageId, Nonce, UnixMillis};
 use tortalk_records::{Annotations, NOTE_TO_SELF, Revised};
 use tortalk_seal::{Body, BodyType, Content, stored_fields};
 
+use super::MessageAction;
 use crate::contact_book::ActionSupport;
 use crate::delivery::DeliveryState;
 use crate::mesh::{CommandResult, Mesh};
@@ -51,6 +52,15 @@ impl Target {
         Ok(content.map(|content| Self { id, contact, content, annotations, ours }))
     }
 
+    pub(super) fn check(&self, mesh: &Mesh, action: MessageAction) -> Result<(), CommandError> {
+        mesh.check_action(
+            action,
+            &self.contact,
+            &self.content,
+            self.ours.as_ref().map(DeliveryState::of),
+        )
+    }
+
     /// Returns the id by which the contact knows it, which changes when it is signed again.
     pub(super) fn wire_id(&self) -> MessageId {
         let fields = self.ours.as_ref().and_then(|message| stored_fields(&message.signed));
@@ -63,10 +73,7 @@ impl Target {
         now: UnixMillis,
     ) -> Result<(&OutgoingMessage, Nonce), CommandError> {
         let message = self.ours.as_ref().ok_or(CommandError::NotOwnMessage)?;
-        let fields = stored_fields(&message.signed);
-        let fields =
-            fields.filter(|_| matches!(self.content, Content::Text { .. } | Content::File(_)));
-        let nonce = fields.ok_or(CommandError::NotAText)?.nonce;
+        let nonce = stored_fields(&message.signed).ok_or(CommandError::NotAText)?.nonce;
         if changeable_until(&message.contact, message.written_at).is_some_and(|until| now > until) {
             return Err(CommandError::TooOld);
         }
@@ -95,7 +102,7 @@ impl Mesh {
     ) -> Result<CommandResult, R::Error> {
         Ok(match Target::load(step, target)? {
             None => Err(CommandError::NoSuchMessage),
-            Some(target) if !target.content.can_be_answered() => Err(CommandError::NotAText),
+            Some(target) if let Err(error) = target.check(self, MessageAction::Reply) => Err(error),
             Some(target) => self.send_reply(step, target.contact, text, Some(target.wire_id())),
         })
     }
@@ -106,13 +113,11 @@ impl Mesh {
         target: MessageId,
         emoji: String,
     ) -> Result<CommandResult, R::Error> {
-        self.act(step, target, |target, now| {
+        self.act(step, target, MessageAction::React, |target, now| {
             if !emoji.is_empty() && !is_emoji(&emoji) {
                 return Err(CommandError::BadEmoji);
             }
-            if !target.content.can_be_answered() {
-                return Err(CommandError::NotAText);
-            }
+
             let before = target.annotations.own_reaction.as_ref();
             if before.map_or("", |before| &before.text) == emoji {
                 return Ok(None);
@@ -128,14 +133,8 @@ impl Mesh {
         target: MessageId,
         text: String,
     ) -> Result<CommandResult, R::Error> {
-        self.act(step, target, |target, now| {
-            let (message, nonce) = target.changeable(now)?;
-            if matches!(target.content, Content::File(_)) {
-                return Err(CommandError::NotEditable);
-            }
-            if DeliveryState::of(message) == DeliveryState::Cancelled {
-                return Err(CommandError::Cancelled);
-            }
+        self.act(step, target, MessageAction::Edit, |target, now| {
+            let (_, nonce) = target.changeable(now)?;
             check_text(&text, BODY_BYTES_MAX - EDIT_HEADER_BYTES)?;
             if target.content.text() == Some(&text) {
                 return Ok(None);
@@ -151,13 +150,13 @@ impl Mesh {
         &mut self,
         step: &mut Step<'_, R>,
         target: MessageId,
+        action: MessageAction,
         make: impl FnOnce(&Target, UnixMillis) -> Result<Option<Body>, CommandError>,
     ) -> Result<CommandResult, R::Error> {
         let Some(target) = Target::load(step, target)? else {
             return Ok(Err(CommandError::NoSuchMessage));
         };
-        let made = make(&target, step.now.wall);
-        let body = match made.and_then(|body| self.check_support(&target.contact).map(|()| body)) {
+        let body = match target.check(self, action).and_then(|()| make(&target, step.now.wall)) {
             Ok(Some(body)) => body,
             Ok(None) => return Ok(Ok(Outcome::Done)),
             Err(error) => return Ok(Err(error)),

@@ -3,9 +3,10 @@
 use tortalk_files::ReportState;
 use tortalk_model::limits::CANCELLED_COUNTERS_MAX;
 use tortalk_model::{ChainId, IdentityKey, MessageId};
-use tortalk_records::{NOTE_TO_SELF, Placement};
+use tortalk_records::Placement;
 use tortalk_seal::{Body, BodyKind, BodyType, stored_fields};
 
+use super::MessageAction;
 use super::actions::Target;
 use crate::delivery::DeliveryState;
 use crate::mesh::{CommandResult, Mesh};
@@ -24,10 +25,10 @@ impl Mesh {
         let Some(target) = Target::load(step, id)? else {
             return Ok(Err(CommandError::NoSuchMessage));
         };
+        if let Err(error) = target.check(self, MessageAction::Delete) {
+            return Ok(Err(error));
+        }
         if let Some(message) = target.ours.filter(is_under_way) {
-            if outlives_deletion(message.body_type) {
-                return Ok(Err(CommandError::UnderWay));
-            }
             self.take_back(step, &message)?;
             self.withdraw_file(step, &message, ReportState::Cancelled);
             self.announce_cancellation(step, message);
@@ -74,11 +75,8 @@ impl Mesh {
         let Some(target) = Target::load(step, id)? else {
             return Ok(Err(CommandError::NoSuchMessage));
         };
-        let allowed = target.changeable(step.now.wall).and_then(|found| match target.contact {
-            NOTE_TO_SELF => Err(CommandError::NoRecipient),
-            contact => self.check_support(&contact).map(|()| found),
-        });
-        let (message, nonce) = match allowed {
+        let allowed = target.check(self, MessageAction::DeleteForEveryone);
+        let (message, nonce) = match allowed.and_then(|()| target.changeable(step.now.wall)) {
             Ok(found) => found,
             Err(error) => return Ok(Err(error)),
         };

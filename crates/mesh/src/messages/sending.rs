@@ -85,12 +85,8 @@ impl Mesh {
         body: Body,
         too_long: CommandError,
     ) -> CommandResult {
-        let (support, lifetime) = (self.action_support(&to), self.messages.timers.lifetime(&to));
-        self.check_recipient(&to)?;
-        // req: ACT-21
-        if lifetime.is_some() && support == ActionSupport::OldVersion {
-            return Err(CommandError::TimerNotSupported);
-        }
+        self.check_sending(&to)?;
+        let lifetime = self.messages.timers.lifetime(&to);
         // req: ACT-17
         let body = match lifetime {
             Some(seconds) => Body::Timed { seconds, inner: Box::new(body) },
@@ -98,6 +94,17 @@ impl Mesh {
         };
         let (message_id, state) = self.compose_or_save(step, &to, body).ok_or(too_long)?;
         Ok(Outcome::Queued { message_id, state })
+    }
+
+    /// Checks that a text or a file can be sent to this party.
+    pub(super) fn check_sending(&self, to: &IdentityKey) -> Result<(), CommandError> {
+        let (support, lifetime) = (self.action_support(to), self.messages.timers.lifetime(to));
+        self.check_recipient(to)?;
+        // req: ACT-21
+        if lifetime.is_some() && support == ActionSupport::OldVersion {
+            return Err(CommandError::TimerNotSupported);
+        }
+        Ok(())
     }
 
     /// Checks that the user may write to this party.

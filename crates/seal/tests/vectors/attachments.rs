@@ -247,6 +247,7 @@ fn valid() -> Vec<Row> {
             want(&[(1, 5), (5, 260)])),
         ("want-255", "ATT-10", "The most ranges.", REPORT, want(&most)),
         ("declined", "ATT-10", "The highest known code.", REPORT, report(9, b"")),
+        ("no-room", "ATT-10", "A code that was added later.", REPORT, report(11, b"")),
         ("code-0", "ATT-10", "An unknown code without data.", REPORT, report(0, b"")),
         ("code-10", "ATT-10", "An unknown code with data.", REPORT, report(10, b"\xff")),
     ]
@@ -290,6 +291,7 @@ fn malformed() -> Vec<Row> {
         with_data("disk-full-data", 7),
         with_data("complete-data", 8),
         with_data("declined-data", 9),
+        with_data("no-room-data", 11),
         ("at-relay-empty", "ATT-10", "No data.", REPORT, report(2, b"")),
         ("at-relay-63", "ATT-10", "A byte is missing.", REPORT, report(2, &[1; 63])),
         ("at-relay-65", "ATT-10", "A byte too many.", REPORT, report(2, &[1; 65])),

@@ -1,23 +1,35 @@
-//! The row of a chat's stored notices.
+//! The row of a chat's notices, draft and mute.
 
-use tortalk_model::IdentityKey;
+use tortalk_model::{IdentityKey, MessageId};
 
 use super::{MalformedRow, Plaintext, finish, read, start_row, text};
 use crate::{ChatState, StoredNotice};
 
-/// `last_notice u64 ‖ count u32 ‖ [claimant 32]* ‖ [id u64 ‖ kind u8 ‖ fields]*`.
+/// `last_notice u64 ‖ count u32 ‖ [claimant 32]* ‖ [id u64 ‖ kind u8 ‖ fields]*`. The kinds 5 to 7
+/// are the mute, the reply and the draft, and have the id 0.
 pub(crate) fn chat_state(state: &ChatState) -> Plaintext {
-    let writer = start_row(size_of_val(&state.claimants[..]));
+    let writer = start_row(size_of_val(&state.claimants[..]) + state.draft.len());
     let writer = writer.u64(state.last_notice).u32(state.claimants.len() as u32);
     let writer = state.claimants.iter().fold(writer, |writer, one| writer.raw(one.as_bytes()));
-    finish(state.notices.iter().fold(writer, |writer, (id, notice)| match notice {
+    let mut writer = state.notices.iter().fold(writer, |writer, (id, notice)| match notice {
         StoredNotice::Resent(count) => writer.u64(*id).u8(0).u64(*count),
         StoredNotice::Claimed => writer.u64(*id).u8(1),
+        StoredNotice::RelayAdopted => writer.u64(*id).u8(4),
         StoredNotice::Throttled => writer.u64(*id).u8(2),
         StoredNotice::NameTaken { wanted, given } => {
             writer.u64(*id).u8(3).bytes32(wanted.as_bytes()).bytes32(given.as_bytes())
         }
-    }))
+    });
+    if state.is_muted {
+        writer = writer.u64(0).u8(5);
+    }
+    if let Some(target) = state.draft_reply {
+        writer = writer.u64(0).u8(6).raw(target.as_bytes());
+    }
+    if !state.draft.is_empty() {
+        writer = writer.u64(0).u8(7).bytes32(state.draft.as_bytes());
+    }
+    finish(writer)
 }
 
 pub(crate) fn read_chat_state(bytes: &[u8]) -> Result<ChatState, MalformedRow> {
@@ -29,17 +41,21 @@ pub(crate) fn read_chat_state(bytes: &[u8]) -> Result<ChatState, MalformedRow> {
         }
         while !reader.rest().is_empty() {
             let id = reader.u64("id")?;
-            let notice = match reader.u8("kind")? {
-                0 => StoredNotice::Resent(reader.u64("count")?),
-                1 => StoredNotice::Claimed,
-                2 => StoredNotice::Throttled,
-                3 => StoredNotice::NameTaken {
+            let mut add = |notice| state.notices.push((id, notice));
+            match reader.u8("kind")? {
+                0 => add(StoredNotice::Resent(reader.u64("count")?)),
+                1 => add(StoredNotice::Claimed),
+                2 => add(StoredNotice::Throttled),
+                3 => add(StoredNotice::NameTaken {
                     wanted: text(reader, "wanted")?,
                     given: text(reader, "given")?,
-                },
+                }),
+                4 => add(StoredNotice::RelayAdopted),
+                5 => state.is_muted = true,
+                6 => state.draft_reply = Some(MessageId::from_bytes(reader.array("reply")?)),
+                7 => state.draft = text(reader, "draft")?,
                 _ => return Err(MalformedRow),
-            };
-            state.notices.push((id, notice));
+            }
         }
         Ok(state)
     })

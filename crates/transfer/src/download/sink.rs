@@ -124,7 +124,7 @@ pub(super) fn target_folder(job: &FileJob) -> Option<&Path> {
 }
 
 /// Returns where such a download is written until it is complete.
-pub(super) fn part_path(job: &FileJob) -> Option<PathBuf> {
+pub(crate) fn part_path(job: &FileJob) -> Option<PathBuf> {
     Some(disk::part_path(target_folder(job)?, &job.file_name, job.record.name))
 }
 

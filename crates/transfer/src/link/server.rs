@@ -4,13 +4,15 @@ use core::ops::Range;
 use std::collections::VecDeque;
 use std::sync::Arc;
 use std::time::Duration;
+use tortalk_engine::files::scheduler::Feedback;
 
-use tokio::sync::{mpsc, watch};
+use tokio::sync::mpsc;
 use tortalk_engine::files::FileJob;
-use tortalk_model::FileId;
-use tortalk_records::{FileStatus, StorageName};
+use tortalk_model::{FileId, IdentityKey};
+use tortalk_records::StorageName;
 use tortalk_wire::{FileFrame, FileStopReason, FileWant};
 
+use crate::Transfers;
 use crate::context::Context;
 use crate::disk::{DiskError, PieceStore};
 
@@ -20,25 +22,6 @@ const BATCH_PIECES: u32 = 16;
 const OPEN_FILES_MAX: usize = 4;
 /// Files are closed after this long without a request, so that their space can be freed.
 const CLOSE_FILES_AFTER: Duration = Duration::from_secs(2);
-
-/// A file that the peer may fetch.
-pub(crate) struct Offer {
-    pub(crate) job: Arc<FileJob>,
-    /// Tells the file's task how the transfer goes.
-    pub(crate) served: watch::Sender<Served>,
-}
-
-/// The latest result of serving a file.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Served {
-    Nothing,
-    /// The recipient asks for pieces, and has all below this index.
-    Held(u32),
-    /// The content is missing or has changed.
-    Changed,
-    /// The content cannot be read now.
-    Unreadable,
-}
 
 pub(crate) struct Server {
     wants: mpsc::UnboundedReceiver<FileWant>,
@@ -54,16 +37,12 @@ impl Server {
         Self { wants, answers, open: VecDeque::new() }
     }
 
-    /// Serves until the link closes. `find` returns a file if this peer may have it.
+    /// Serves `peer` until the link closes.
     // req: ATT-15
-    pub(crate) async fn run(
-        mut self,
-        context: Arc<Context>,
-        find: impl Fn(FileId) -> Option<Offer>,
-    ) {
+    pub(crate) async fn run(mut self, service: Transfers, peer: IdentityKey) {
         while let Some(want) = self.next_want().await {
             let file_id = want.file_id();
-            if let Err(reason) = self.answer(&context, &want, find(file_id)).await {
+            if let Err(reason) = self.answer(&service, peer, &want).await {
                 let _closed = self.answers.send(vec![FileFrame::Stop { file_id, reason }]).await;
             }
             if self.answers.is_closed() {
@@ -84,35 +63,24 @@ impl Server {
 
     async fn answer(
         &mut self,
-        context: &Context,
+        service: &Transfers,
+        peer: IdentityKey,
         want: &FileWant,
-        offer: Option<Offer>,
     ) -> Result<(), FileStopReason> {
-        let pieces = want.pieces();
-        // req: ATT-18
-        let Offer { job, served } = offer
-            .filter(|offer| pieces.end <= offer.job.record.layout.pieces())
-            .ok_or(FileStopReason::Unavailable)?;
-        match job.record.status {
-            FileStatus::Active => {}
-            FileStatus::Paused => return Err(FileStopReason::Paused),
-            _ => return Err(FileStopReason::Unavailable),
-        }
+        let ((id, job), pieces) = (service.offer(peer, want)?, want.pieces());
+        let context = &service.context;
         for first in pieces.clone().step_by(BATCH_PIECES as usize) {
             let batch = first..pieces.end.min(first + BATCH_PIECES);
             let frames =
                 self.read(context, &job, want.file_id(), batch).await.map_err(|error| {
                     // A file that is put back is a different one to the system.
                     self.open.clear();
-                    served.send_replace(match error {
-                        DiskError::Changed => Served::Changed,
-                        _ => Served::Unreadable,
-                    });
+                    service.report(id, Feedback::Served(Err(error.into())));
                     FileStopReason::Unavailable
                 })?;
             self.answers.send(frames).await.map_err(|_| FileStopReason::Unavailable)?;
         }
-        served.send_replace(Served::Held(want.held()));
+        service.report(id, Feedback::Served(Ok(want.held())));
         Ok(())
     }
 

@@ -4,7 +4,7 @@ import { call } from "./node";
 import type { Media } from "./protocol";
 
 /** The largest file that the engine of a page sends or downloads. */
-export const FILE_BYTES_MAX = 128 * 1024 * 1024;
+export const limits = { fileBytes: 0 };
 const PART_BYTES = 512 * 1024;
 /** The time that a browser gets to start saving. Safari asks the user first. */
 const SAVE_MS = 60_000;

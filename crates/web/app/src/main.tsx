@@ -14,7 +14,7 @@ import { Relays, Settings } from "./screens/settings";
 import { Halted, Start, Unlock } from "./screens/start";
 import { Stranger } from "./screens/stranger";
 import { open, phase } from "./session";
-import { contactOf, contacts } from "./state";
+import { chats, contactOf, selectorOf } from "./state";
 import { Overlays } from "./ui/overlays";
 
 const PLAIN_SCREENS = { home: Home, add: AddContact, settings: Settings, relays: Relays, backup: Backup, passphrase: Passphrase };
@@ -34,7 +34,7 @@ function Current(): JSX.Element | null {
   if (shown.screen === "stranger") return <Stranger key={shown.who} identity={shown.who} />;
   const contact = contactOf(shown.who);
   if (!contact) return <Home />;
-  if (shown.screen === "chat") return <Chat key={shown.who} contact={contact} around={shown.around} />;
+  if (shown.screen === "chat") return <Chat key={selectorOf(shown.who)} contact={contact} around={shown.around} />;
   return shown.screen === "verify" ? <Verify contact={contact} /> : <ContactDetails contact={contact} />;
 }
 
@@ -50,7 +50,7 @@ async function main(): Promise<void> {
   document.body.replaceChildren();
   render(<><Current /><Overlays /></>, document.body);
   effect(() => {
-    const unread = contacts.value.reduce((sum, contact) => sum + contact.unread, 0);
+    const unread = [...chats.value.values()].reduce((sum, chat) => sum + (chat.muted ? 0 : chat.unread), 0);
     document.title = unread > 0 ? t("title-unread", { count: formatNumber(unread) }) : "torTalk";
   });
 }

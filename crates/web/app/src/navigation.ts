@@ -1,7 +1,6 @@
 // The stack of screens, kept in the browser's history so that the back gesture works.
 
 import { signal } from "@preact/signals";
-import { onEvent } from "./node";
 
 export type Route =
   | { screen: "home" | "add" | "settings" | "relays" | "backup" | "passphrase" }
@@ -43,9 +42,4 @@ addEventListener("popstate", () => {
   // Chrome would skip an entry that is pushed without a tap, so return to the existing one.
   if (steps > 0 && interceptBack()) history.go(steps);
   else route.value = currentEntry();
-});
-
-onEvent((event) => {
-  const shown = route.value;
-  if (event.event === "contact_moved" && "who" in shown && shown.who === event.before) replace({ ...shown, who: event.identity });
 });

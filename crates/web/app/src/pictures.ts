@@ -1,14 +1,8 @@
-// Prepares pictures for sending. Redrawing one removes its location and all other metadata.
+// Scales and encodes pictures as the engine says. Redrawing one removes all its metadata.
 
 import { type Outgoing, toBase64 } from "./files";
-
-const SENT_SIDE_MAX = 2560;
-/** The longest side that a recipient decodes. */
-const SIDE_MAX = 16_384;
-const PREVIEW_SIDE_MAX = 320;
-const PREVIEW_BYTES_MAX = 12 * 1024;
-const LARGE_PREVIEW_SIDE_MAX = 1024;
-const LARGE_PREVIEW_BYTES_MAX = 56 * 1024;
+import { call } from "./node";
+import type { PreviewPlan, Quality } from "./protocol";
 
 /** True for a still picture. A canvas would keep only the first frame of a GIF. */
 export function isPicture(file: File): boolean {
@@ -26,38 +20,41 @@ export async function decode(file: Blob): Promise<HTMLImageElement> {
 }
 
 /** Draws a picture no larger than `sideMax`, upright, on white unless it keeps its transparency. */
-export function draw(source: HTMLImageElement | HTMLVideoElement, sideMax: number, isOpaque = true): HTMLCanvasElement {
+export function draw(source: HTMLImageElement | HTMLVideoElement, sideMax: number, isOnWhite = true): HTMLCanvasElement {
   const [width, height] = source instanceof HTMLImageElement ? [source.naturalWidth, source.naturalHeight] : [source.videoWidth, source.videoHeight];
   const scale = Math.min(1, sideMax / Math.max(width, height));
   const scaled = (side: number): number => Math.max(1, Math.round(side * scale));
   const canvas = Object.assign(document.createElement("canvas"), { width: scaled(width), height: scaled(height) });
   const context = Object.assign(canvas.getContext("2d")!, { fillStyle: "#fff", imageSmoothingQuality: "high" });
-  if (isOpaque) context.fillRect(0, 0, canvas.width, canvas.height);
+  if (isOnWhite) context.fillRect(0, 0, canvas.width, canvas.height);
   context.drawImage(source, 0, 0, canvas.width, canvas.height);
   return canvas;
 }
 
-function encode(canvas: HTMLCanvasElement, type: string, quality: number): Promise<Blob> {
-  return new Promise((resolve, reject) => canvas.toBlob((blob) => (blob ? resolve(blob) : reject(new Error("too large"))), type, quality));
+function encode(canvas: HTMLCanvasElement, quality: Quality): Promise<Blob> {
+  return new Promise((resolve, reject) => canvas.toBlob((blob) => (blob ? resolve(blob) : reject(new Error("too large"))), quality ? "image/jpeg" : "image/png", (quality ?? 0) / 100));
 }
 
-/** Returns a JPEG of at most `bytesMax` bytes, in base64. */
-async function encodePreview(image: HTMLImageElement, side: number, bytesMax: number): Promise<string> {
-  const preview = await encode(draw(image, side), "image/jpeg", 0.6);
-  return preview.size > bytesMax ? encodePreview(image, side * 0.75, bytesMax) : toBase64(preview);
+/** Returns the first attempt that fits, in base64. */
+async function encodePreview(image: HTMLImageElement, { attempts, bytes_max }: PreviewPlan): Promise<string> {
+  for (const [side, quality] of attempts) {
+    const preview = await encode(draw(image, side, false), quality);
+    if (preview.size <= bytes_max) return toBase64(preview);
+  }
+  return "";
+}
+
+function isOpaque(canvas: HTMLCanvasElement): boolean {
+  const { data } = canvas.getContext("2d")!.getImageData(0, 0, canvas.width, canvas.height);
+  for (let at = 3; at < data.length; at += 4) if (data[at] !== 255) return false;
+  return true;
 }
 
 export async function preparePicture(file: File): Promise<Outgoing> {
   const image = await decode(file);
-  // A screenshot stays sharp, and a drawing transparent.
-  const [type, ending] = file.type === "image/png" ? ["image/png", "png"] : ["image/jpeg", "jpg"];
-  // Beyond 2:1 the area stays constant, so that the text in a long screenshot stays legible.
-  const ratio = Math.max(image.naturalWidth / image.naturalHeight, image.naturalHeight / image.naturalWidth);
-  const canvas = draw(image, Math.min(SIDE_MAX, SENT_SIDE_MAX * Math.sqrt(Math.max(1, ratio / 2))), type === "image/jpeg");
-  const content = await encode(canvas, type, 0.82);
-  const preview = await encodePreview(image, PREVIEW_SIDE_MAX, PREVIEW_BYTES_MAX);
-  const large = content.size > LARGE_PREVIEW_BYTES_MAX ? await encodePreview(image, LARGE_PREVIEW_SIDE_MAX, LARGE_PREVIEW_BYTES_MAX) : "";
-  const media = { kind: "picture", media_type: type, width: canvas.width, height: canvas.height, preview, large_preview: large };
-  // A camera's file name tells when the picture was taken.
-  return { content, name: `picture.${ending}`, media };
+  const canvas = draw(image, await call("picture_side", { width: image.naturalWidth, height: image.naturalHeight }), false);
+  const { name, quality, small, large } = await call("plan_picture", { type: file.type, isOpaque: file.type === "image/jpeg" || isOpaque(canvas) });
+  const content = await encode(canvas, quality);
+  const previews = { preview: await encodePreview(image, small), large_preview: content.size > large.bytes_max ? await encodePreview(image, large) : "" };
+  return { content, name, media: { kind: "picture", media_type: content.type, width: canvas.width, height: canvas.height, ...previews } };
 }

@@ -1,7 +1,7 @@
 // The parts of the JSON protocol (docs/json.md) that the page uses, and the requests and events
 // that only its worker has.
 
-import type { ChatView } from "./views";
+import type { ChatSummary, ChatView, Draft, MessageView } from "./views";
 
 export interface Failure {
   kind: string;
@@ -23,15 +23,12 @@ export interface Contact {
 export interface Message {
   row: number;
   message_id: string;
-  direction: "in" | "out";
   identity: string;
   name: string;
   text?: string | null;
   sent_at: number;
   stored_at: number;
-  state?: string | null;
   read?: boolean | null;
-  evidence?: { kind: string; peer?: string | null }[];
 }
 
 export interface Attachment {
@@ -43,11 +40,8 @@ export interface Attachment {
   has_preview?: boolean;
   large_preview?: boolean;
   state: string;
-  waiting_for?: string | null;
-  limit?: number | null;
   done: number;
   readable: boolean;
-  stored_bytes?: number;
 }
 
 export interface Item {
@@ -55,10 +49,8 @@ export interface Item {
   kind: string;
   reply_to?: { message_id: string; text?: string | null; file_name?: string | null } | null;
   edited?: boolean;
-  reactions?: { direction: "in" | "out"; emoji: string }[];
   timer_s?: number | null;
-  changeable_until?: number | null;
-  action_state?: string | null;
+  view: MessageView;
   file?: Attachment | null;
 }
 
@@ -110,6 +102,14 @@ export interface Media {
   large_preview?: string;
 }
 
+/** A JPEG quality in per cent, or `null` for PNG. */
+export type Quality = number | null;
+
+export interface PreviewPlan {
+  bytes_max: number;
+  attempts: [side: number, quality: Quality][];
+}
+
 type Who = { who: string };
 type Target = { message_id: string };
 type Done = unknown;
@@ -124,6 +124,9 @@ export interface WorkerRequests {
   set_passphrase: [{ passphrase: string }, Done];
   back_up: [{ passphrase: string }, { content: Blob; lost: string }];
   better_passphrase: [{ typed: string }, string | undefined];
+  file_bytes_max: [object, number];
+  picture_side: [{ width: number; height: number }, number];
+  plan_picture: [{ type: string; isOpaque: boolean }, { name: string; quality: Quality; small: PreviewPlan; large: PreviewPlan }];
   lost_files: [object, string];
   restore: [{ file: Blob; passphrase: string; withoutTor: boolean; send?: string[] }, ProfileState];
   erase: [object, Done];
@@ -137,10 +140,12 @@ export interface Requests extends WorkerRequests {
   conversations: [object, { conversations: Conversation[] }];
   requests: [object, { requests: ContactRequest[] }];
   nearby: [object, { people: Neighbour[] }];
+  chat_list: [object, { chats: ChatSummary[] }];
+  set_draft: [Who & { draft: Draft }, Done];
+  set_muted: [Who & { yes: boolean }, Done];
   chat_view: [Who, ChatView];
   dismiss_notice: [Who & { notice: number }, Done];
   routes: [object, { nearby_incomplete: boolean }];
-  problems: [object, { problems: { identity: string; kind: string }[] }];
   add: [{ address: string; name?: string; text?: string }, { contact: Contact }];
   accept: [Who, { contact: Contact }];
   decline: [Who, Done];
@@ -158,6 +163,7 @@ export interface Requests extends WorkerRequests {
   reply: [Target & { text: string }, Target];
   edit: [Target & { text: string }, Done];
   react: [Target & { emoji: string }, Done];
+  cancel: [Target, Done];
   delete: [Target, Done];
   delete_for_everyone: [Target, Done];
   mark_read: [Target, Done];
@@ -165,6 +171,7 @@ export interface Requests extends WorkerRequests {
   send_file: [{ to: string; stage: number; name: string; caption: string; reply_to?: string; media: Media }, Target];
   read_file: [Target & { offset: number; preview: boolean }, { data: string }];
   start_file: [Target, Done];
+  pause_file: [Target, Done];
   cancel_file: [Target, Done];
   remove_file: [Target, Done];
   set_name: [{ name: string }, Done];
@@ -192,6 +199,5 @@ export type NodeEvent =
   | { event: "halted"; error: Failure }
   | { event: "views_changed" }
   | { event: "received"; message: Message }
-  | { event: "contact_moved"; identity: string; before: string }
   // Any other event only causes a refresh.
   | { event: "" };

@@ -1,7 +1,8 @@
 // Opens, creates and unlocks the profile, and tells the worker about its surroundings.
 
 import { signal } from "@preact/signals";
-import { loadDrafts } from "./chat/drafts";
+import { importDrafts } from "./chat/drafts";
+import { limits } from "./files";
 import { RequestError, call, onEvent } from "./node";
 import { preference, setPreference } from "./preferences";
 import type { Failure, ProfileState } from "./protocol";
@@ -65,7 +66,8 @@ export async function erase(): Promise<void> {
 
 async function start(state: ProfileState): Promise<void> {
   hasPassphrase.value = state === "Protected";
-  await Promise.all([refresh(), loadDrafts().catch(() => {})]);
+  [limits.fileBytes] = await Promise.all([call("file_bytes_max"), refresh()]);
+  await importDrafts().catch(() => {});
   phase.value = "running";
   // Both exist only on https.
   void navigator.storage?.persist?.();

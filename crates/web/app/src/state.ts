@@ -1,16 +1,18 @@
 // The node's state as the screens show it. Every event refreshes it.
 
 import { batch, computed, signal } from "@preact/signals";
+import { replace, route } from "./navigation";
 import { call, coalesced, onEvent } from "./node";
 import type { Contact, ContactRequest, Conversation, Neighbour, Status, StoreState } from "./protocol";
+import type { ChatSummary } from "./views";
 
 export const status = signal<Status | undefined>(undefined);
 export const contacts = signal<Contact[]>([]);
 export const conversations = signal(new Map<string, Conversation>());
 export const requests = signal<ContactRequest[]>([]);
 export const nearby = signal<Neighbour[]>([]);
-/** The kind of each contact's problem, by identity. */
-export const problems = signal(new Map<string, string>());
+/** In the order of the list, by identity. */
+export const chats = signal(new Map<string, ChatSummary>());
 /** True if the nearby list may lack people. */
 export const isCrowded = signal(false);
 /** `none` if no gateway serves this page. */
@@ -25,15 +27,27 @@ export function contactOf(identity: string): Contact | undefined {
   return contacts.value.find((contact) => contact.identity === identity);
 }
 
-export const refresh = coalesced(async () => {
-  const all = await Promise.all([call("status"), call("contacts"), call("conversations"), call("requests"), call("nearby"), call("problems"), call("routes")]);
+/** Selects a chat by its id, which outlasts a change of the contact's key. */
+export function selectorOf(identity: string): string {
+  return `@chat:${chats.value.get(identity)?.id}`;
+}
+
+export const refresh: () => Promise<void> = coalesced(async () => {
+  const all = await Promise.all([call("status"), call("contacts"), call("conversations"), call("requests"), call("nearby"), call("chat_list"), call("routes")]);
+  const listed = new Set(all[5].chats.map(({ identity }) => identity));
+  // A contact has changed between the two answers.
+  if (all[1].contacts.some(({ identity }) => !listed.has(identity))) return void refresh();
   batch(() => {
     status.value = { relays: [], ...all[0] };
     contacts.value = all[1].contacts;
     conversations.value = new Map(all[2].conversations.map((line) => [line.identity, line]));
     requests.value = all[3].requests;
     nearby.value = all[4].people;
-    problems.value = new Map(all[5].problems.map(({ identity, kind }) => [identity, kind]));
+    // A chat keeps its id when the contact's key changes.
+    const shown = route.value;
+    const open = "who" in shown && all[5].chats.find(({ id }) => id && id === chats.value.get(shown.who)?.id);
+    if (open && open.identity !== shown.who) replace({ ...shown, who: open.identity });
+    chats.value = new Map(all[5].chats.map((chat) => [chat.identity, chat]));
     isCrowded.value = all[6].nearby_incomplete;
   });
 });
@@ -51,7 +65,7 @@ onEvent((event) => {
     // The engine has restarted without its connections.
     if (gateway.value === "up") gateway.value = "connecting";
   }
-  if (!status.value || event.event === "halted" || event.event === "views_changed") return;
+  if (!status.value || event.event === "halted") return;
   timer ??= setTimeout(() => {
     timer = undefined;
     void refresh();

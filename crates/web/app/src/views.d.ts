@@ -1,4 +1,4 @@
-// Generated from crates/api/src/protocol/views.rs by that crate's tests.
+// Generated from crates/api/src/protocol by that crate's tests.
 
 export interface ChatView {
   id?: number;
@@ -34,3 +34,58 @@ export interface Text {
   id: string;
   args: Record<string, string | number>;
 }
+
+export interface ChatSummary {
+  id?: number;
+  identity: string;
+  standing: ChatStanding;
+  unread: number;
+  muted: boolean;
+  draft?: Draft;
+}
+
+export type ChatStanding = "accepted" | "pending" | "blocked" | "revoked" | "other";
+
+export interface Draft {
+  text: string;
+  reply_to?: string;
+}
+
+export interface MessageView {
+  author: Author;
+  quoted?: Author;
+  placeholder?: Text;
+  reactions: ReactionView[];
+  delivery?: Delivery;
+  change?: ChatStatus;
+  transfer?: Text;
+  actions: MessageOffer[];
+}
+
+export interface Author {
+  identity: string;
+  name: string;
+  is_me: boolean;
+}
+
+export interface ReactionView {
+  emoji: string;
+  authors: Author[];
+}
+
+export interface Delivery {
+  icon: DeliveryIcon;
+  label: Text;
+  confirmed: number;
+  recipients: number;
+}
+
+export type DeliveryIcon = "waiting" | "carried" | "sent" | "at_relay" | "delivered" | "read" | "failed" | "other";
+
+export interface MessageOffer {
+  action: MessageAction;
+  disabled?: Text;
+  until?: number;
+}
+
+export type MessageAction = "reply" | "react" | "edit" | "forward" | "cancel" | "resend" | "delete" | "delete_for_everyone" | "download" | "resume" | "retry" | "pause" | "cancel_file" | "remove_file" | "other";

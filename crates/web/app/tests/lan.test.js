@@ -68,7 +68,7 @@ for (const [name, browser] of Object.entries(BROWSERS)) {
 
     await bob.doesNotSee("Connected");
     await bob.send("five");
-    await bob.hasState("five", /may pass it on/);
+    await bob.hasState("five", /With .*Hana/);
     await bob.driver.kill();
     await until("both phones to be gone", async () => (await hana.call("phones")).phones === 0);
     await ann.launch();

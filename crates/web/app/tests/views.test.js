@@ -51,6 +51,12 @@ test("a look-alike name and a copied key warn on a phone and in the CLI, also af
   await ann.sees(resent);
   await ann.tap("Close");
   await ann.doesNotSee(resent);
+
+  await impostor.stop();
+  assert.match(printed(hana, "chat", impostor.identity), new RegExp(alike));
+  assert.match(printed(hana, "conversations"), /\u0410lice \(2\)/);
+  await ann.tap("Back", "\u0410lice", "Accept");
+  await ann.sees("so this one is shown as \u0410lice (2)");
 });
 
 test("every text of a view is drawn", async (t) => {
@@ -59,10 +65,48 @@ test("every text of a view is drawn", async (t) => {
   const view = JSON.parse(readFileSync(join(ROOT, "crates/api/tests/every-text.json"), "utf8"));
   await ann.driver.page.workers()[0].evaluate((ok) => {
     const post = globalThis.postMessage;
-    globalThis.postMessage = (answer) => post(answer.ok?.notices ? { id: answer.id, ok } : answer);
+    globalThis.postMessage = (answer) => post(answer.ok?.notices || answer.ok?.items ? { id: answer.id, ok } : answer);
   }, view);
   await ann.tap("Back", "Hana");
   await ann.sees("Bob requested 3 messages");
   const lines = await ann.driver.run(() => [...document.querySelectorAll(".notices p")].map((line) => line.textContent));
   assert.equal(lines.filter((line) => !/view-|\{/.test(line)).length, view.notices.length);
+  await ann.sees("2 of 3 delivered");
+  const bubbles = await ann.driver.run(() => [...document.querySelectorAll(".message")].map((one) => [one.classList[1], one.querySelector("small:not(.unseen) bdi")?.textContent ?? "", one.querySelector(".text").textContent].join(" ")));
+  assert.deepEqual(bubbles, ["in Dara When?", "in Erin At six", "out  From my phone", "out  From here"]);
+});
+
+test("a draft and a mute outlast a reload", async (t) => {
+  const network = new Network(t);
+  const hana = await network.node("Hana");
+  const ann = await Phone.join(network, "Ann", hana);
+  await ann.driver.page.locator("textarea").fill("half a thought");
+  await ann.driver.run(() => document.dispatchEvent(new Event("visibilitychange")));
+  await ann.tap("Contact details", "Mute");
+  await ann.sees("Unmute");
+  await ann.driver.reload();
+  await ann.tap("Back", "Back");
+  await ann.sees("half a thought");
+  await hana.call("send", { to: "Ann", text: "quietly" });
+  await ann.sees("quietly");
+  assert.equal(await ann.driver.run(() => document.title), "torTalk");
+});
+
+test("typing goes on through the contact's key change", async (t) => {
+  const network = new Network(t);
+  const [hana, bob] = [await network.node("Hana"), await network.node("Bob")];
+  const ann = await Phone.start(network, "Ann", await hana.letPhonesJoin());
+  await ann.tap("Bob", "Say hello");
+  await bob.accept("Ann");
+  await ann.sees("Connected");
+  const field = await ann.driver.page.$("textarea");
+  await field.fill("before, ");
+  await bob.stop();
+  execFileSync(bob.command[0], [...bob.command.slice(1), "recovery", "stolen"], { input: `${bob.recoveryCode}\n` });
+  await bob.start();
+  await ann.sees("has a new key");
+  assert.ok(await field.evaluate((own) => own === document.activeElement), "the same field has the focus");
+  await ann.driver.page.keyboard.type("and after");
+  await ann.tap("Send");
+  await bob.item("Ann", "the whole text", ({ message }) => message.text === "before, and after");
 });

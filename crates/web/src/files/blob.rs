@@ -4,12 +4,12 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use tortalk_api::protocol::FileWait;
-use tortalk_engine::files::{FileJob, Progress, Route, TransferEvent, blob_expiry};
-use tortalk_files::{Layout, PieceCipher};
+use tortalk_engine::files::scheduler::{Failure, Feedback};
+use tortalk_engine::files::{FileJob, blob_expiry};
+use tortalk_files::PieceCipher;
 use tortalk_keys::relay::RelayAddress;
 use tortalk_mesh::relay_io::RelayDown;
-use tortalk_model::{RelayKey, UnixMillis};
+use tortalk_model::{MailboxKey, RelayKey, UnixMillis};
 use tortalk_rpc::blobs::{
     BlobId, BlobOpen, BlobRefusal, DropToken, GetAnswer, GetBlob, Piece, PieceSet, PutAnswer,
     PutStep, WriteToken,
@@ -17,6 +17,7 @@ use tortalk_rpc::blobs::{
 use tortalk_rpc::v1;
 
 use super::pieces::{BATCH_PIECES, Load, Loader, Lost};
+use super::{Ending, Report};
 use crate::SocketId;
 use crate::io::Io;
 use crate::relays::channel::{Channel, ChannelEvent, code, decode};
@@ -25,31 +26,20 @@ use crate::settings::SettingsFile;
 /// Maximum pieces under way. A browser's WebSocket has no backpressure in either direction.
 const WINDOW_PIECES: u32 = 128;
 
-pub(super) enum Failure {
-    /// The relay lacks the blob, the next piece, or the service.
-    Incomplete,
-    Obstacle(Progress),
-}
-
-impl Failure {
-    const RELAY: Self = Self::Obstacle(Progress::Waiting(FileWait::Relay));
-
-    const fn from_status(status: u8) -> Self {
-        match status {
-            code::NOT_FOUND | code::UNIMPLEMENTED => Self::Incomplete,
-            _ => Self::RELAY,
-        }
+const fn from_status(status: u8) -> Failure {
+    match status {
+        code::NOT_FOUND => Failure::Incomplete,
+        code::UNIMPLEMENTED => Failure::NoService,
+        _ => Failure::Unreachable,
     }
 }
 
-impl From<RelayDown> for Failure {
-    fn from(_: RelayDown) -> Self {
-        Self::RELAY
-    }
+const fn from_down(_: RelayDown) -> Failure {
+    Failure::Unreachable
 }
 
-fn connect(io: &Io, relay: &RelayAddress, settings: &SettingsFile) -> Option<Channel> {
-    Channel::open(io, relay.authority(), Some(relay.key()), settings).ok()
+fn connect(io: &Io, relay: &RelayAddress, settings: &SettingsFile) -> Result<Channel, Failure> {
+    Channel::open(io, relay.authority(), Some(relay.key()), settings).map_err(from_down)
 }
 
 pub(super) struct BlobGet {
@@ -67,8 +57,8 @@ impl BlobGet {
         job: &FileJob,
         (relay, id): (&RelayAddress, [u8; 32]),
         settings: &SettingsFile,
-    ) -> Option<Self> {
-        Some(Self {
+    ) -> Result<Self, Failure> {
+        Ok(Self {
             channel: connect(io, relay, settings)?,
             id: BlobId::from_bytes(id),
             cipher: PieceCipher::new(job.contents.key().blob_key(&relay.key())),
@@ -88,18 +78,17 @@ impl BlobGet {
         message: Option<&[u8]>,
         next: u32,
     ) -> Result<Option<Vec<u8>>, Failure> {
-        match self.channel.on_message(socket, message)? {
-            Some(ChannelEvent::Message(_, bytes)) => match decode::<v1::GetBlobResponse, _>(bytes)?
-            {
-                GetAnswer::Piece(piece) if piece.index() == next => {
-                    let piece = self.cipher.open(next, piece.into_data().into());
-                    return piece
-                        .map(Some)
-                        .ok_or(Failure::Obstacle(Progress::Waiting(FileWait::BadData)));
+        match self.channel.on_message(socket, message).map_err(from_down)? {
+            Some(ChannelEvent::Message(_, bytes)) => {
+                match decode::<v1::GetBlobResponse, _>(bytes).map_err(from_down)? {
+                    GetAnswer::Piece(piece) if piece.index() == next => {
+                        let piece = self.cipher.open(next, piece.into_data().into());
+                        return piece.map(Some).ok_or(Failure::BadData);
+                    }
+                    GetAnswer::Piece(_) => return Err(Failure::Incomplete),
+                    _ => {}
                 }
-                GetAnswer::Piece(_) => return Err(Failure::Incomplete),
-                _ => {}
-            },
+            }
             Some(ChannelEvent::Status(_, code::OK)) if next < self.asked_until => {
                 return Err(Failure::Incomplete);
             }
@@ -112,7 +101,7 @@ impl BlobGet {
                 );
             }
             Some(ChannelEvent::Status(_, status)) if status != code::OK => {
-                return Err(Failure::from_status(status));
+                return Err(from_status(status));
             }
             _ => {}
         }
@@ -141,18 +130,17 @@ impl BlobPut {
     pub(super) fn start(
         io: &Io,
         job: &Arc<FileJob>,
-        (route, address): (&Route, &RelayAddress),
+        (address, (mailbox, deposit_key)): (&RelayAddress, (MailboxKey, [u8; 32])),
         settings: &SettingsFile,
-    ) -> Option<Self> {
-        let (key, relay, (mailbox, deposit_key)) =
-            (job.contents.key(), address.key(), route.mailbox?);
+    ) -> Result<Self, Failure> {
+        let (key, relay) = (job.contents.key(), address.key());
         let token = WriteToken::from_bytes(*key.write_token(&relay, &job.record.salt));
         let drop_hash = DropToken::from_bytes(*key.drop_token(&relay)).hash();
         let expires = blob_expiry(io.now().wall);
         let mut open =
             BlobOpen::new(mailbox, token, drop_hash, job.record.layout.pieces(), expires);
         open.stamp = open.compute_stamp(&relay, &deposit_key);
-        Some(Self {
+        Ok(Self {
             channel: connect(io, address, settings)?,
             job: Arc::clone(job),
             relay,
@@ -168,25 +156,23 @@ impl BlobPut {
         })
     }
 
-    pub(super) fn is_silent(&self) -> bool {
-        self.channel.is_silent()
-    }
-
-    /// Returns the event to record once the relay has stored all pieces.
     pub(super) fn on_message(
         &mut self,
         socket: SocketId,
         message: Option<&[u8]>,
-    ) -> Result<Option<TransferEvent>, Failure> {
-        let answer = match self.channel.on_message(socket, message)? {
+        report: Report<'_>,
+    ) -> Ending {
+        let answer = match self.channel.on_message(socket, message).map_err(from_down)? {
             None => return Ok(None),
             Some(ChannelEvent::Up(_)) => {
                 self.call = self.channel.start("BlobService/PutBlob");
                 self.send(PutStep::Open(self.open.clone()));
                 return Ok(None);
             }
-            Some(ChannelEvent::Status(_, status)) => return Err(Failure::from_status(status)),
-            Some(ChannelEvent::Message(_, bytes)) => decode::<v1::PutBlobResponse, _>(bytes)?,
+            Some(ChannelEvent::Status(_, status)) => return Err(from_status(status)),
+            Some(ChannelEvent::Message(_, bytes)) => {
+                decode::<v1::PutBlobResponse, _>(bytes).map_err(from_down)?
+            }
         };
         match (answer, self.expires) {
             (PutAnswer::Opened { held, expires }, None) => {
@@ -204,37 +190,38 @@ impl BlobPut {
             (PutAnswer::Finished(count), Some(expires))
                 if self.is_finishing && count == self.sent =>
             {
-                let (blob_id, answered) =
-                    (*self.open.write_token.blob_id().as_bytes(), self.job.want_revision());
-                return Ok(Some(TransferEvent::Uploaded {
-                    relay: self.relay,
-                    blob_id,
-                    answered,
-                    expires,
-                }));
+                let id = self.open.write_token.blob_id();
+                return Ok(Some(Feedback::Uploaded(*id.as_bytes(), expires)));
             }
             (PutAnswer::Refused(BlobRefusal::TooLarge(pieces)), _) => {
-                return Err(Failure::Obstacle(Progress::OverLimit(Layout::size_max(pieces))));
+                return Err(Failure::TooLarge(pieces));
             }
             (PutAnswer::Refused(BlobRefusal::Full), _) => {
-                return Err(Failure::Obstacle(Progress::Waiting(FileWait::RelayFull)));
+                return Err(Failure::RelayFull);
             }
-            _ => return Err(Failure::RELAY),
+            _ => return Err(Failure::Refused),
         }
+        report(Feedback::Moved(self.skipped + self.stored));
         Ok(None)
     }
 
-    /// Sends the pieces that have been read. Returns how many the relay has, once it is known.
-    pub(super) fn feed(&mut self, loader: &mut Loader) -> Result<Option<u32>, Lost> {
+    /// Sends the pieces that have been read.
+    pub(super) fn feed(&mut self, loader: &mut Loader, report: Report<'_>) -> Result<(), Failure> {
+        if self.channel.is_silent() {
+            return Err(Failure::Unreachable);
+        }
         if self.expires.is_none() {
-            return Ok(None);
+            return Ok(());
         }
         if let Some(pieces) = self.load.as_ref().and_then(Load::take) {
             let cipher = PieceCipher::new(self.job.contents.key().blob_key(&self.relay));
-            for (index, mut piece) in pieces? {
+            for (index, mut piece) in pieces.map_err(|Lost| Failure::Changed)? {
                 cipher.seal(index, &mut piece);
-                self.send(PutStep::Piece(Piece::new(index, piece.into()).map_err(|_| Lost)?));
+                self.send(PutStep::Piece(
+                    Piece::new(index, piece.into()).map_err(|_| Failure::Changed)?,
+                ));
                 self.sent += 1;
+                report(Feedback::Sent);
             }
             self.load = None;
         }
@@ -253,7 +240,7 @@ impl BlobPut {
                 self.channel.end(self.call);
             }
         }
-        Ok(Some(self.skipped + self.stored))
+        Ok(())
     }
 
     fn send(&self, step: PutStep) {
@@ -261,7 +248,7 @@ impl BlobPut {
     }
 }
 
-/// One attempt to free a blob's space. If it fails, the blob is left to expire.
+/// One attempt to free a blob's space.
 pub(super) struct BlobDrop {
     channel: Channel,
     token: DropToken,
@@ -273,24 +260,20 @@ impl BlobDrop {
         job: &FileJob,
         relay: &RelayAddress,
         settings: &SettingsFile,
-    ) -> Option<Self> {
+    ) -> Result<Self, Failure> {
         let token = DropToken::from_bytes(*job.contents.key().drop_token(&relay.key()));
-        Some(Self { channel: connect(io, relay, settings)?, token })
+        Ok(Self { channel: connect(io, relay, settings)?, token })
     }
 
-    pub(super) fn is_alive(&self) -> bool {
-        !self.channel.is_silent()
+    pub(super) fn is_silent(&self) -> bool {
+        self.channel.is_silent()
     }
 
-    /// Returns false once the attempt has ended.
-    pub(super) fn on_message(&mut self, socket: SocketId, message: Option<&[u8]>) -> bool {
-        match self.channel.on_message(socket, message) {
-            Ok(Some(ChannelEvent::Up(_))) => {
-                self.channel.call("BlobService/DropBlob", &v1::DropBlobRequest::from(&self.token));
-                true
-            }
-            Ok(None | Some(ChannelEvent::Message(..))) => true,
-            Ok(Some(ChannelEvent::Status(..))) | Err(_) => false,
+    pub(super) fn on_message(&mut self, socket: SocketId, message: Option<&[u8]>) -> Ending {
+        let event = self.channel.on_message(socket, message).map_err(from_down)?;
+        if let Some(ChannelEvent::Up(_)) = event {
+            self.channel.call("BlobService/DropBlob", &v1::DropBlobRequest::from(&self.token));
         }
+        Ok(matches!(event, Some(ChannelEvent::Status(..))).then_some(Feedback::Done))
     }
 }

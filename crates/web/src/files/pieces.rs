@@ -14,8 +14,8 @@ use crate::{Output, Write};
 
 /// The largest file that a web page sends or downloads, because a browser holds it in memory to
 /// save it. One page of hashes covers it.
-pub(super) const FILE_BYTES_MAX: u64 = PAGE_HASHES as u64 * PIECE_BYTES as u64;
-/// Pieces that are read, or requested, together.
+pub(crate) const FILE_BYTES_MAX: u64 = PAGE_HASHES as u64 * PIECE_BYTES as u64;
+/// Pieces that are read together.
 pub(super) const BATCH_PIECES: u32 = 8;
 
 /// Pieces with their indices.

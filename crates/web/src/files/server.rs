@@ -2,17 +2,16 @@
 
 use core::ops::Range;
 use std::collections::{BTreeMap, VecDeque};
-use std::sync::Arc;
+use tortalk_engine::files::FileJob;
+use tortalk_engine::files::scheduler::{Failure, Feedback, Scheduler};
+use tortalk_model::MonoMillis;
 
-use tortalk_engine::files::{Route, Support, TransferEvent};
 use tortalk_mesh::LinkId;
 use tortalk_model::IdentityKey;
-use tortalk_records::{FileStatus, StorageName};
 use tortalk_wire::{FileFrame, FileStopReason, FileWant};
 
+use super::Report;
 use super::pieces::{BATCH_PIECES, Load, Loader};
-use super::upload::Upload;
-use crate::driver::Inputs;
 use crate::links::Links;
 
 /// A link limits the pieces that its peer may ask for at once, and so the length of its queue.
@@ -33,25 +32,20 @@ impl Server {
 
     pub(super) fn poll(
         &mut self,
-        uploads: &mut BTreeMap<StorageName, Upload>,
-        routes: &BTreeMap<IdentityKey, Arc<Route>>,
+        scheduler: &mut Scheduler,
+        now: MonoMillis,
         loader: &mut Loader,
         links: &mut Links,
-        inputs: &mut Inputs,
     ) {
         self.0.retain(|link, (_, queue)| links.is_open(*link) && !queue.is_empty());
         for (&link, (peer, queue)) in &mut self.0 {
-            let is_contact =
-                routes.get(peer).is_some_and(|route| route.support != Support::NotAContact);
             while let Some(answer) = queue.front_mut() {
                 let file_id = answer.want.file_id();
-                // req: ATT-18
-                let upload = uploads.values_mut().find(|own| {
-                    is_contact
-                        && own.transfer.job.party == *peer
-                        && own.transfer.job.contents.file_id() == file_id
+                let served = scheduler.offer(*peer, &answer.want).and_then(|(id, job)| {
+                    let report = &mut |feedback| scheduler.handle(now, id, feedback);
+                    answer.advance(&job, loader, (links, link), report)
                 });
-                match answer.advance(upload, loader, (links, link), inputs) {
+                match served {
                     Ok(false) => break,
                     Ok(true) => {}
                     Err(reason) => links.send_file_frame(link, FileFrame::Stop { file_id, reason }),
@@ -66,24 +60,15 @@ impl Answer {
     /// Returns true once all pieces are sent.
     fn advance(
         &mut self,
-        upload: Option<&mut Upload>,
+        job: &FileJob,
         loader: &mut Loader,
         (links, link): (&mut Links, LinkId),
-        inputs: &mut Inputs,
+        report: Report<'_>,
     ) -> Result<bool, FileStopReason> {
-        let upload =
-            upload.filter(|own| self.unsent.end <= own.transfer.job.record.layout.pieces());
-        let upload = upload.ok_or(FileStopReason::Unavailable)?;
-        let job = Arc::clone(&upload.transfer.job);
-        match job.record.status {
-            FileStatus::Active => {}
-            FileStatus::Paused => return Err(FileStopReason::Paused),
-            _ => return Err(FileStopReason::Unavailable),
-        }
         if let Some(load) = &self.load {
             let Some(pieces) = load.take() else { return Ok(false) };
             let Ok(pieces) = pieces else {
-                upload.transfer.conclude(TransferEvent::Unavailable, inputs);
+                report(Feedback::Served(Err(Failure::Changed)));
                 return Err(FileStopReason::Unavailable);
             };
             self.unsent.start = load.pieces.end;
@@ -94,7 +79,7 @@ impl Answer {
                     FileFrame::Piece { file_id: self.want.file_id(), index, data },
                 );
             }
-            upload.record_served(self.want.held(), inputs);
+            report(Feedback::Served(Ok(self.want.held())));
         }
         let batch = self.unsent.start..self.unsent.end.min(self.unsent.start + BATCH_PIECES);
         self.load = (!batch.is_empty()).then(|| loader.load(&job.contents, &job.record, batch));

@@ -1,5 +1,8 @@
 //! A client that keeps every chat on screen, and fetches a view only when it is told to.
 
+mod chats;
+mod promises;
+
 use std::rc::Rc;
 
 use tortalk_api::protocol::{ChatId, ChatView, NOTE_TO_SELF, Request};
@@ -12,12 +15,15 @@ use super::{Disk, PendingCommand, drain, internal_error};
 use crate::rng::SimRng;
 use crate::violation::{CheckFailure, CheckResult, Invariant};
 
-/// The chance in a thousand that the user dismisses a notice after a step.
-const DISMISSAL_CHANCE: u64 = 20;
+/// The chance in a thousand that the user changes a notice, a draft or a mute after a step.
+const CHANGE_CHANCE: u64 = 20;
 
 pub(crate) struct ViewObserver {
     /// They outlast a restart, so that lost notices are found.
     views: Vec<ChatView>,
+    chats: chats::Chats,
+    /// `None` in a run with injected failures, which can break a promise.
+    promises: Option<promises::Promises>,
     /// The copy of the profile that they came from.
     location: u64,
     /// The wall clock at the last step.
@@ -27,35 +33,38 @@ pub(crate) struct ViewObserver {
 }
 
 impl ViewObserver {
-    pub(crate) const fn new(dice: SimRng) -> Self {
-        Self { views: Vec::new(), location: 0, seen_at: 0, dice }
+    pub(crate) fn new(dice: SimRng, has_failures: bool) -> Self {
+        let (chats, promises) = (chats::Chats::default(), (!has_failures).then(Default::default));
+        Self { views: Vec::new(), chats, promises, location: 0, seen_at: 0, dice }
     }
 
-    /// Checks the views after a step of the engine, and sometimes dismisses a notice.
+    pub(super) fn on_request(&mut self, request: &Request) {
+        self.chats.on_request(request);
+    }
+
+    /// Checks the views after a step of the engine, and sometimes changes one.
     pub(super) fn observe(&mut self, engine: &mut Engine<SimDriver>) -> CheckResult {
         if engine.driver().has_crashed {
             return Ok(());
         }
         self.refresh(engine, None)?;
+        if let Some(promises) = &mut self.promises {
+            promises.check(engine, &self.views)?;
+        }
         let stored = self
             .views
             .iter()
             .find_map(|view| view.id.zip(view.notices.iter().find_map(|notice| notice.id)));
         let can_write =
             engine.driver().disk == Disk::Works && engine.driver().crash_point.is_none();
-        let Some((chat, notice)) =
-            stored.filter(|_| can_write && self.dice.chance(DISMISSAL_CHANCE))
-        else {
+        if !(can_write && self.dice.chance(CHANGE_CHANCE)) {
             return Ok(());
+        }
+        let Some((chat, notice)) = stored else {
+            let Some(request) = self.chats.change(&mut self.dice) else { return Ok(()) };
+            return perform(engine, request).and_then(|()| self.refresh(engine, None));
         };
-        let request = Box::new(Request::DismissNotice { who: chat.to_string(), notice });
-        let responder = SimResponder { asked: PendingCommand::Other, outbox: Rc::default() };
-        engine.driver_mut().inbox.push_back(EngineInput::Request(
-            ClientId::new(1),
-            request,
-            responder,
-        ));
-        drain(engine)?;
+        perform(engine, Request::DismissNotice { who: chat.to_string(), notice })?;
         self.refresh(engine, Some(chat))?;
         let view = fetch(engine, &chat.to_string())?;
         check(
@@ -72,12 +81,14 @@ impl ViewObserver {
     ) -> CheckResult {
         let driver = engine.driver_mut();
         if core::mem::replace(&mut self.location, driver.location) != driver.location {
-            self.views.clear();
+            (self.views, self.chats) = Default::default();
         }
         let (events, now) = (core::mem::take(&mut driver.view_events), driver.now.wall.0);
         // No deadline can foresee that the clock is set back.
         let is_set_back = now < core::mem::replace(&mut self.seen_at, now);
         let all = is_set_back || events.contains(&None);
+        self.chats
+            .replace(engine.chat_list().map_err(|e| internal_error(&e))?, !events.is_empty())?;
         let ids: Vec<_> = self.views.iter().map(|view| view.id).collect();
         for held in &mut self.views {
             let fresh = fetch(engine, &held.identity)?;
@@ -121,6 +132,13 @@ impl ViewObserver {
     }
 }
 
+fn perform(engine: &mut Engine<SimDriver>, request: Request) -> CheckResult {
+    let responder = SimResponder { asked: PendingCommand::Other, outbox: Rc::default() };
+    let input = EngineInput::Request(ClientId::new(1), Box::new(request), responder);
+    engine.driver_mut().inbox.push_back(input);
+    drain(engine)
+}
+
 fn warns_of_resends(view: &ChatView) -> bool {
     view.notices.iter().any(|notice| notice.text.id == "view-resent")
 }
@@ -131,7 +149,7 @@ fn fetch(engine: &mut Engine<SimDriver>, who: &str) -> Result<ChatView, CheckFai
         .map_err(|e| CheckFailure::new(Invariant::NoInternalError, format!("{e:?}")))
 }
 
-fn check<const N: usize>(holds: bool, fault: &str, views: [&ChatView; N]) -> CheckResult {
+fn check(holds: bool, fault: &str, views: impl core::fmt::Debug) -> CheckResult {
     if holds {
         Ok(())
     } else {

@@ -17,7 +17,7 @@ impl World {
         if round.disk_was_full {
             self.record_trace(format_args!("n{device} disk full"));
         }
-        self.update_transfers(device, round.transfers)?;
+        self.update_transfers(device, &round.transfers);
         for (asked, result) in round.answers {
             self.answered(device, asked, result)?;
         }

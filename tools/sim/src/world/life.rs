@@ -8,6 +8,7 @@ mod checks;
 mod conversations;
 mod direct;
 mod events;
+mod offers;
 mod recovery;
 mod reunion;
 
@@ -19,7 +20,7 @@ use tortalk_mesh::{Contact, ContactStatus};
 use tortalk_model::{IdentityKey, KeyId, RecoveryHash};
 
 use super::{Loss, SimEvent, WARM_UP_MS, World};
-use crate::device::{Device, PendingCommand, internal_error};
+use crate::device::{Device, internal_error};
 use crate::direct::DirectAction;
 use crate::life::{Event, LifeStep, Presence, Route};
 use crate::plan::{Incident, Person};
@@ -351,8 +352,7 @@ impl World {
         if !UNTRACED_REQUESTS.contains(&verb) {
             self.record_trace(format_args!("n{device} runs {verb}"));
         }
-        self.devices[device].submit(request, PendingCommand::Awaited);
-        let seen = match self.await_response(device)? {
+        let seen = match self.run_as_offered(device, request)? {
             Some(Ok(response)) => return Ok(response),
             Some(Err(error)) => format!("{verb} is refused: {error}"),
             None => format!("{verb} is not answered"),

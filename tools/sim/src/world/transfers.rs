@@ -1,43 +1,33 @@
-//! A model of the transfer service (`crates/transfer`), which needs tokio and real disks.
-//!
-//! It has one task per job, like the real one, and emits each [`TransferEvent`] under the same
-//! conditions and after the same delays. It omits hashes, transfer slots and daily allowances.
+//! Drives each device's real transfer scheduler. Disks, blobs and pieces are modelled as counts.
 
+mod attempts;
 mod blobs;
-mod download;
-mod upload;
 
-use core::time::Duration;
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use tortalk_api::protocol::FileWait;
 use tortalk_engine::EngineInput;
-use tortalk_engine::files::{FileInput, FileJob, Progress, Route, TransferEvent, TransferUpdate};
-use tortalk_files::{ReportState, Role};
-use tortalk_mesh::{LinkId, Write};
-use tortalk_model::{Backoff, FileId, IdentityKey};
+use tortalk_engine::files::scheduler::{Action, Feedback, LinkScope, Scheduler, TransferId};
+use tortalk_engine::files::{FileInput, FileJob, Progress, TransferEvent, TransferUpdate};
+use tortalk_mesh::Write;
+use tortalk_model::FileId;
+use tortalk_model::limits::files::PIECE_BYTES;
 use tortalk_records::StorageName;
 use tortalk_seal::{Body, BodyType};
 
 use super::{SimEvent, World};
 use crate::device::{PendingCommand, internal_error};
-use crate::time::{Moment, SECOND};
+use crate::time::Moment;
 use crate::violation::{CheckFailure, CheckResult, Invariant};
+use attempts::Attempt;
 use blobs::Blob;
-pub(super) use download::AUTO_PIECES_MAX;
-use download::Download;
-use upload::Upload;
 
-/// The time that one piece takes on any route.
-const PIECE_MS: u64 = 250;
+/// The largest file that is fetched automatically.
+pub(super) const AUTO_PIECES_MAX: u32 = 40;
 /// Maximum time for an event to reach the engine, in which the record can change.
 const EVENT_DELAY_MAX_MS: u64 = 200;
-/// The delay before an event is offered again to a store that has failed.
-const COMMIT_RETRY_MS: u64 = 2 * SECOND;
-const CHECKPOINT_INTERVAL_MS: u64 = 5 * SECOND;
-const UNREACHABLE: Backoff = Backoff::new(Duration::from_secs(1), Duration::from_secs(120));
-/// The deadline of a task that waits for an update.
+/// Progress is shown in steps of this many pieces, because each costs a run of the engine.
+const SHOWN_PIECES: u32 = 16;
 const NEVER: Moment = Moment(u64::MAX);
 
 /// The transfer services of all devices, and the blobs at all relays.
@@ -59,78 +49,25 @@ pub(super) struct Transfers {
 struct Service {
     /// Identifies the process, whose events end with it.
     run: u64,
-    started_at: Moment,
-    tasks: BTreeMap<StorageName, (Task, Side)>,
-    routes: BTreeMap<IdentityKey, Arc<Route>>,
-    /// When each party's last link closed.
-    unlinked: BTreeMap<IdentityKey, Moment>,
+    scheduler: Scheduler,
+    attempts: BTreeMap<TransferId, Attempt>,
     /// The earliest step in the event queue.
     due: Moment,
 }
 
-enum Side {
-    Recipient(Download),
-    Sender(Upload),
-}
-
-/// The state that both sides' tasks have.
+/// A job of a device.
+#[derive(Clone)]
 struct Task {
     device: usize,
+    id: TransferId,
     job: Arc<FileJob>,
-    route: Arc<Route>,
-    due: Moment,
-    shown: Progress,
-    /// The events to store. The task waits while the first is on its way.
-    events: VecDeque<TransferEvent>,
-    /// True if earlier failures say nothing about the next attempt.
-    is_refreshed: bool,
-    /// True if the current attempt has to stop.
-    is_superseded: bool,
 }
 
 /// An event on its way from a task to the engine.
 pub(super) struct EventInTransit {
-    device: usize,
+    task: Task,
     run: u64,
-    name: StorageName,
     event: TransferEvent,
-}
-
-/// Exponential backoff after failures on one route.
-#[derive(Default)]
-struct Retry {
-    delay: Option<Duration>,
-    waiting: Option<(Moment, FileWait)>,
-}
-
-impl Retry {
-    fn fail(&mut self, now: Moment, backoff: Backoff, reason: FileWait) {
-        let delay = *self.delay.insert(backoff.after(self.delay));
-        self.waiting = Some((now + delay, reason));
-    }
-
-    fn pending(&self, now: Moment) -> Option<(Moment, FileWait)> {
-        self.waiting.filter(|(until, _)| now < *until)
-    }
-}
-
-impl Task {
-    fn new(device: usize, job: Arc<FileJob>, route: Arc<Route>, due: Moment) -> Self {
-        let (shown, events) = (Progress::Waiting(FileWait::Turn), VecDeque::new());
-        Self { device, job, route, due, shown, events, is_refreshed: false, is_superseded: false }
-    }
-
-    fn update(&mut self, job: Arc<FileJob>, route: Arc<Route>, now: Moment) {
-        let (new, old) = (&job.record, &self.job.record);
-        let has_report = new.theirs != old.theirs;
-        let is_stopped =
-            matches!(new.their_state(), Some(ReportState::Cancelled | ReportState::Gone));
-        self.is_refreshed |= has_report || !Arc::ptr_eq(&route, &self.route);
-        self.is_superseded |= new.status != old.status
-            || (route.link, route.support) != (self.route.link, self.route.support)
-            || (has_report && is_stopped);
-        (self.job, self.route, self.due) = (job, route, now);
-    }
 }
 
 impl World {
@@ -145,12 +82,15 @@ impl World {
         for pieces in folder.values_mut().filter(|_| self.net.chance(500)) {
             pieces.written = pieces.synced;
         }
+        let mut scheduler = Scheduler::new(self.now.mono());
+        let limit = u64::from(AUTO_PIECES_MAX) * PIECE_BYTES as u64;
+        scheduler.configure(|options| {
+            (options.auto.local_bytes, options.auto.remote_bytes) = (limit, limit)
+        });
         let service = Service {
             run: self.transfers.services.get(&device).map_or(0, |last| last.run + 1),
-            started_at: self.now,
-            tasks: BTreeMap::new(),
-            routes: BTreeMap::new(),
-            unlinked: BTreeMap::new(),
+            scheduler,
+            attempts: BTreeMap::new(),
             due: NEVER,
         };
         self.transfers.services.insert(device, service);
@@ -158,76 +98,67 @@ impl World {
     }
 
     /// Applies an engine's updates in order.
-    pub(super) fn update_transfers(
-        &mut self,
-        device: usize,
-        updates: Vec<TransferUpdate>,
-    ) -> CheckResult {
+    pub(super) fn update_transfers(&mut self, device: usize, updates: &[TransferUpdate]) {
+        let service = self.transfers.services.get_mut(&device).filter(|_| !updates.is_empty());
+        let Some(service) = service else { return };
         for update in updates {
-            let now = self.now;
-            let Some(service) = self.transfers.services.get_mut(&device) else { return Ok(()) };
             match update {
-                TransferUpdate::Route(party, route) => service.set_route(party, &route, now),
-                TransferUpdate::Job(job) => service.put_job(device, job, now)?,
-                TransferUpdate::Retry(name) => {
-                    if let Some((task, _)) = service.tasks.get_mut(&name) {
-                        (task.is_refreshed, task.due) = (true, now);
-                    }
+                TransferUpdate::Route(party, route) if let Some(link) = route.link => {
+                    service.scheduler.add_link(link, *party, LinkScope::Local);
                 }
-                TransferUpdate::Finished(name) => self.end_task(device, name),
-                TransferUpdate::Erased(name) => {
-                    self.end_task(device, name);
-                    self.devices[device].attachments.remove(&name);
-                }
-                _ => return Err(CheckFailure::new(Invariant::NoInternalError, "unknown update")),
+                TransferUpdate::Erased(name) => _ = self.devices[device].attachments.remove(name),
+                _ => {}
             }
-            self.schedule_transfers(device);
         }
-        Ok(())
+        service.scheduler.update(self.now.mono(), updates);
+        self.schedule_transfers(device, self.now);
     }
 
-    /// Runs the tasks that are due.
+    /// Performs the scheduler's actions, and continues the attempts that are due.
     pub(super) fn step_transfers(&mut self, device: usize) {
-        let now = self.now;
+        let (now, links) =
+            (self.now, BTreeSet::from_iter(self.devices[device].peers.keys().copied()));
         let Some(service) = self.service(device).filter(|service| service.due <= now) else {
             return;
         };
-        service.due = NEVER;
-        let mut tasks = core::mem::take(&mut service.tasks);
-        for (task, side) in tasks.values_mut() {
-            if task.due <= now && task.events.is_empty() {
-                task.due = match side {
-                    Side::Recipient(download) => self.step_download(task, download),
-                    Side::Sender(upload) => self.step_upload(task, upload),
-                };
-                let delay = self.net.below(EVENT_DELAY_MAX_MS);
-                self.send_event(device, task.job.record.name, task.events.front().cloned(), delay);
+        service.scheduler.retain_links(now.mono(), |link| links.contains(&link));
+        let (run, mut attempts) = (service.run, core::mem::take(&mut service.attempts));
+        for (id, job, action) in service.scheduler.poll(now.mono()) {
+            let task = Task { device, id, job };
+            match action {
+                Action::Show(progress) => self.show_progress(&task, progress),
+                Action::Commit(event) => {
+                    let transit = Box::new(EventInTransit { task, run, event });
+                    let at = now + self.net.below(EVENT_DELAY_MAX_MS);
+                    self.queue.add(at, SimEvent::TransferEvent(transit));
+                }
+                action => {
+                    let attempt = self.perform_transfer(task, action, attempts.remove(&id));
+                    attempts.extend(attempt.map(|attempt| (id, attempt)));
+                }
             }
         }
-        self.service(device).expect("a step stops no process").tasks = tasks;
-        self.schedule_transfers(device);
+        attempts.retain(|_, attempt| now < attempt.due || self.continue_attempt(attempt));
+        let service = self.service(device).expect("a step stops no process");
+        let deadline = service.scheduler.deadline().map(|at| Moment::of_mono(at.max(now.mono())));
+        let due = attempts.values().map(|attempt| attempt.due).chain(deadline).min();
+        (service.attempts, service.due) = (attempts, NEVER);
+        self.schedule_transfers(device, due.unwrap_or(NEVER));
     }
 
     pub(super) fn deliver_transfer_event(&mut self, transit: EventInTransit) {
-        let EventInTransit { device, run, name, event } = transit;
+        let EventInTransit { task: Task { device, id, job }, run, event } = transit;
         if self.service(device).is_some_and(|service| service.run == run) {
+            let name = job.record.name;
             self.record_trace(format_args!("n{device} file {} {}", short(name), describe(&event)));
             let input = |responder| EngineInput::File(FileInput::Event(name, event, responder));
-            self.devices[device].submit_input(PendingCommand::Transfer(name), input);
+            self.devices[device].submit_input(PendingCommand::Transfer(id), input);
             self.wake_soon(device);
         }
     }
 
-    /// Lets a task continue after the engine has answered its event.
-    pub(super) fn on_event_answered(&mut self, device: usize, name: StorageName, is_stored: bool) {
-        let task = self.service(device).and_then(|service| service.tasks.get_mut(&name));
-        let Some((task, _)) = task else { return };
-        if is_stored {
-            task.events.pop_front();
-        }
-        let next = task.events.front().cloned();
-        self.send_event(device, name, next, if is_stored { 1 } else { COMMIT_RETRY_MS });
-        self.schedule_transfers(device);
+    pub(super) fn on_event_answered(&mut self, device: usize, id: TransferId, is_stored: bool) {
+        self.give_feedback(device, id, Feedback::Committed(is_stored));
     }
 
     /// Counts and traces the reports among a device's writes.
@@ -263,18 +194,20 @@ impl World {
         if let Some(name) = self.devices[device].attachments.keys().find(|n| !names.contains(n)) {
             return fail(Invariant::Erasure, name, "is stored without a record");
         }
-        for name in names.iter().chain(service.tasks.keys().filter(|n| !names.contains(n))) {
+        let jobs: BTreeMap<_, _> =
+            service.scheduler.jobs().map(|one| (one.0.record.name, one)).collect();
+        for name in names.iter().chain(jobs.keys().filter(|n| !names.contains(n))) {
             let file = core.store().file(*name).map_err(|e| internal_error(&e))?;
             let pending = file.filter(|file| file.record.is_pending() && !file.is_cancelled);
-            let seen = match (pending, service.tasks.get(name)) {
+            let seen = match (pending, jobs.get(name)) {
                 (None, None) => continue,
                 (None, Some(_)) => "has a job, but is not pending",
                 (Some(_), None) => "is pending, but has no job",
-                (Some(file), Some((task, _))) => {
+                (Some(file), Some((job, route))) => {
                     let link = core.mesh().file_peer(&file.party).and_then(|peer| peer.link);
-                    if (file.party, &file.record) != (task.job.party, &task.job.record) {
+                    if (file.party, &file.record) != (job.party, &job.record) {
                         "has an outdated job"
-                    } else if link != task.route.link {
+                    } else if link != route.link {
                         "has an outdated route"
                     } else {
                         continue;
@@ -290,84 +223,32 @@ impl World {
         self.transfers.services.get_mut(&device).filter(|_| self.devices[device].is_on())
     }
 
-    fn schedule_transfers(&mut self, device: usize) {
-        let now = self.now;
-        let Some(service) = self.service(device) else { return };
-        let ready = service.tasks.values().filter(|(task, _)| task.events.is_empty());
-        let due = ready.map(|(task, _)| task.due).min().unwrap_or(NEVER).max(now + 1);
-        if due < service.due {
+    fn schedule_transfers(&mut self, device: usize, due: Moment) {
+        let due = due.max(self.now + 1);
+        if let Some(service) = self.service(device).filter(|service| due < service.due) {
             service.due = due;
             self.queue.add(due, SimEvent::Transfers(device));
         }
     }
 
-    fn send_event(
-        &mut self,
-        device: usize,
-        name: StorageName,
-        event: Option<TransferEvent>,
-        delay_ms: u64,
-    ) {
-        if let Some((event, run)) = event.zip(self.service(device).map(|service| service.run)) {
-            let transit = Box::new(EventInTransit { device, run, name, event });
-            self.queue.add(self.now + delay_ms, SimEvent::TransferEvent(transit));
+    fn give_feedback(&mut self, device: usize, id: TransferId, feedback: Feedback) {
+        let now = self.now;
+        if let Some(service) = self.service(device) {
+            service.scheduler.handle(now.mono(), id, feedback);
+            self.schedule_transfers(device, now);
         }
     }
 
-    fn end_task(&mut self, device: usize, name: StorageName) {
-        match self.service(device).and_then(|service| service.tasks.remove(&name)) {
-            Some((task, Side::Recipient(_))) => self.end_download(&task),
-            Some((task, Side::Sender(upload))) => self.end_upload(&task, &upload),
-            None => {}
-        }
-    }
-
-    fn show_progress(&mut self, task: &mut Task, progress: Progress) {
-        if core::mem::replace(&mut task.shown, progress) != progress {
+    fn show_progress(&mut self, task: &Task, progress: Progress) {
+        let is_shown = match progress {
+            Progress::Moving { pieces, bytes_per_s: 1.., .. } => pieces % SHOWN_PIECES == 0,
+            _ => true,
+        };
+        if is_shown {
             let input = EngineInput::File(FileInput::Progress(task.job.record.name, progress));
             self.devices[task.device].submit_input(PendingCommand::Other, |_| input);
             self.wake_soon(task.device);
         }
-    }
-
-    /// Shows why a task waits, and returns its deadline.
-    fn idle(&mut self, task: &mut Task, reason: FileWait, until: Moment) -> Moment {
-        self.show_progress(task, Progress::Waiting(reason));
-        until
-    }
-
-    /// Returns the link of a task's route unless it has closed.
-    fn open_link(&self, task: &Task) -> Option<LinkId> {
-        task.route.link.filter(|link| self.devices[task.device].peers.contains_key(link))
-    }
-}
-
-impl Service {
-    fn set_route(&mut self, party: IdentityKey, route: &Arc<Route>, now: Moment) {
-        let before = self.routes.insert(party, Arc::clone(route));
-        if before.is_some_and(|before| before.link.is_some() && before.link != route.link) {
-            self.unlinked.insert(party, now);
-        }
-        for (task, _) in self.tasks.values_mut().filter(|(task, _)| task.job.party == party) {
-            task.update(Arc::clone(&task.job), Arc::clone(route), now);
-        }
-    }
-
-    fn put_job(&mut self, device: usize, job: Arc<FileJob>, now: Moment) -> CheckResult {
-        let Some(route) = self.routes.get(&job.party).cloned() else {
-            return Err(CheckFailure::new(Invariant::Jobs, "a job precedes its route"));
-        };
-        let name = job.record.name;
-        if let Some((task, _)) = self.tasks.get_mut(&name) {
-            task.update(job, route, now);
-            return Ok(());
-        }
-        let side = match job.record.role {
-            Role::Recipient => Side::Recipient(Download::new(&job.record, now)),
-            Role::Sender => Side::Sender(Upload::default()),
-        };
-        self.tasks.insert(name, (Task::new(device, job, route, now), side));
-        Ok(())
     }
 }
 
@@ -379,6 +260,7 @@ fn describe(event: &TransferEvent) -> String {
     match event {
         TransferEvent::Checkpoint(held) => return format!("is held up to {held}"),
         TransferEvent::Missing(ranges) => return format!("lacks {ranges:?}"),
+        TransferEvent::NoRoom => "finds no room",
         TransferEvent::Started => "starts",
         TransferEvent::Renaming(_) => "is renamed",
         TransferEvent::Completed => "is complete",

@@ -245,7 +245,10 @@ impl Transfers<'_> {
         }
         let mut missing = self.all.iter().filter(|one| !one.is_received());
         let Some(first) = missing.next().filter(|_| wait > 0) else { return Ok(()) };
-        let state = first.describe().1;
+        let mut state = first.describe().1;
+        if let Some(other) = missing.clone().map(|one| one.describe().1).find(|one| *one != state) {
+            state = format!("{state}; {other}");
+        }
         let mut line = match self.all.len() as u64 {
             1 => String::new(),
             all => format!("{} of {} ", missing.count() + 1, counted(all, "file")),

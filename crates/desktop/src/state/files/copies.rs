@@ -26,7 +26,7 @@ impl State {
             let is_gone = download_path(item).is_some_and(|at| paths.contains(&at));
             if let Some(file) = item.file.as_mut().filter(|_| is_gone) {
                 // The node is told only when the user downloads it again, as it may come back.
-                (file.state, file.readable) = (FileState::Removed, false);
+                (file.state, file.readable, item.view) = (FileState::Removed, false, None);
             }
         });
     }
@@ -34,13 +34,12 @@ impl State {
     /// Returns the request that makes the node forget a download that is gone from its folder.
     pub(super) fn forget_displaced(&self, who: &PersonId, id: &str) -> Option<Request> {
         let file = self.find_item(who, id)?.file.as_ref()?;
-        (file.state == FileState::Removed && file.path.is_some())
-            .then(|| Request::RemoveFile { id: id.to_owned() })
+        super::is_displaced(file).then(|| Request::RemoveFile { id: id.to_owned() })
     }
 }
 
 /// Returns the location of a complete download that bypassed the profile.
 fn download_path(item: &TimelineItem) -> Option<PathBuf> {
-    let file = item.file.as_ref().filter(|file| file.readable && item.message.direction == "in")?;
+    let file = item.file.as_ref().filter(|file| file.readable && !item.is_mine())?;
     file.path.as_ref().map(PathBuf::from)
 }

@@ -154,11 +154,11 @@ fn a_problem_outlasts_a_full_disk() {
     };
     report(
         &mut state,
-        vec![ContactProblem::new(BOB.into(), "Bob".into(), ProblemKind::Unanswered)],
+        vec![ContactProblem::new(BOB.into(), "Bob".into(), ProblemKind::KeyRevoked)],
     );
     state.show_error(NoticeScope::Store, NoticeText::Message("error-disk-full"));
     report(&mut state, Vec::new());
-    assert_eq!(state.problem_of(&bob()), Some(ProblemKind::Unanswered));
+    assert!(state.problems.is_revoked(&bob()));
     let request = Effect::Request(Request::Problems, RequestTag::Problems);
     assert!(state.handle_event(event(NodeEvent::StoreWorks)).contains(&request));
 }

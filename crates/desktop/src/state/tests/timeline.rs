@@ -5,7 +5,6 @@ use tortalk_node::control::protocol::{
 };
 
 use super::*;
-use crate::state::message_actions::quote_of;
 
 const SECRET: &str = "the key is under the stone";
 const ID: &str = "target";
@@ -19,7 +18,7 @@ fn state_with_copies() -> State {
     let mut state = open();
     state.handle_action(Action::Navigate(Page::Chat(bob())));
     let mut reply = TimelineItem::from(message(BOB, 1, "out", "reply"));
-    reply.reply_to = Some(quote_of(&target()));
+    reply.reply_to = Some(TimelineItem::quote(&target()));
     let why =
         RequestTag::Page(bob(), PageDirection::Newer, PAGE_SIZE, state.threads[&bob()].generation);
     let items = vec![target(), reply.clone()];

@@ -53,10 +53,6 @@ impl<'a> FileMessage<'a> {
         matches!(self.file.kind, FileKind::Picture | FileKind::Animation)
     }
 
-    fn is_incoming(&self) -> bool {
-        self.item.message.direction == "in"
-    }
-
     /// Describes the state of the transfer, with advice on further lines.
     fn status(&self, talk: &ChatContext<'_>) -> Option<String> {
         let status = file_text::status(talk.scene.words, self.item, talk.short_name)?;

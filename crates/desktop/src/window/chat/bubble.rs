@@ -20,8 +20,9 @@ use crate::design::text::bidi::{self, RtlAlign};
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::galley;
 use crate::i18n::time_format;
+use crate::i18n::units::duration;
 use crate::tr;
-use crate::window::conversation::{duration, timer_change};
+use crate::window::conversation::timer_change;
 use crate::window::file_text;
 
 mod annex;
@@ -58,7 +59,7 @@ pub(super) struct Bubble<'a> {
     above: Dividers,
     /// True if the next message is grouped with this one.
     joins: bool,
-    /// The caption above the text of a contact request, saying who sent it to whom.
+    /// The line above the text: who sent a request to whom, or an author among several.
     head: Option<Arc<Galley>>,
     quote: Option<QuoteBlock>,
     attachment: Option<Block<'a>>,
@@ -96,10 +97,12 @@ impl<'a> Bubble<'a> {
         // The file sets the width, so that the bubble keeps it while the state changes.
         let room = attachment.as_ref().map_or(room, |block| block.size().x);
         let (text, links) = text_of(ui, talk, entry, room);
-        let head =
-            request(talk, entry).map(|asks| galley(ui, Typography::Small, soft, &asks, room, 3));
-        let quote = entry.item().and_then(|item| item.reply_to.as_ref());
-        let quote = quote.map(|quote| QuoteBlock::of_reply(ui, talk, quote, room));
+        let author = entry.item().map(|item| item.view().author.clone());
+        let author = author.filter(|one| !one.is_me && one.identity != talk.who.as_str());
+        let head = request(talk, entry)
+            .or_else(|| Some(author?.name))
+            .map(|asks| galley(ui, Typography::Small, soft, &asks, room, 3));
+        let quote = entry.item().and_then(|item| QuoteBlock::of_reply(ui, talk, item, room));
         let annex = Annex::new(ui, talk, entry, column);
         let above = list.above(index);
         let time = time(talk, entry, above.at);
@@ -147,7 +150,7 @@ impl<'a> Bubble<'a> {
         if self.entry.is_timer_change() {
             return format!("{text}, {}", self.foot.time.text());
         }
-        let head = self.head.as_ref().map(|head| format!("{}. ", head.text())).unwrap_or_default();
+        let head = request(talk, self.entry).map(|head| format!("{head}. ")).unwrap_or_default();
         let (name, text) = (talk.author(&self.entry), head + text);
         let time = self.foot.time.text();
         tr!(talk.scene.words, "talk-said", name = &*name, text = &text, time = time)
@@ -170,16 +173,13 @@ impl BubbleFooter {
     fn new(ui: &Ui, talk: &ChatContext<'_>, entry: ChatEntry<'_>, time: &str, room: f32) -> Self {
         let t = theme::of(ui);
         let words = talk.scene.words;
-        let name = talk.short_name;
         let (sign, state, note) = match entry {
-            ChatEntry::Message(item) if !steps::shows_delivery(item) => (None, String::new(), None),
-            ChatEntry::Message(item) => {
-                let message = &item.message;
-                let sign = steps::message_icon(message);
-                let state = steps::state(words, message, name);
-                let note = (!steps::is_plain(message)).then(|| state.clone());
-                (Some(sign), state, note)
+            ChatEntry::Message(item) if let Some(delivery) = &item.view().delivery => {
+                let state = talk.text(&delivery.label);
+                let note = (delivery.confirmed < delivery.recipients).then(|| state.clone());
+                (steps::message_icon(item), state, note)
             }
+            ChatEntry::Message(_) => (None, String::new(), None),
             ChatEntry::Unsent(unsent) => {
                 let long = compose::excess_chars(&unsent.text) > 0;
                 let id = if long { "talk-not-sent-long" } else { "talk-not-sent" };
@@ -219,17 +219,16 @@ fn text_of(
     room: f32,
 ) -> (Arc<Galley>, Vec<Link>) {
     let t = theme::of(ui);
-    if let Some(item) =
-        entry.item().filter(|item| item.message.text.is_none() && item.file.is_none())
+    if let Some(item) = entry.item()
+        && let Some(placeholder) = &item.view().placeholder
     {
         let words = talk.scene.words;
         let (style, text) = match item.kind {
             ContentKind::Timer => {
                 let current = talk.is_latest_timer_change(item).then_some(talk.person.chat.timer_s);
-                (Typography::Small, timer_change(words, item, talk.short_name, current).into())
+                (Typography::Small, timer_change(words, item, talk.short_name, current))
             }
-            ContentKind::Deleted => (Typography::Body, words.tr("chat-deleted")),
-            _ => (Typography::Body, words.tr("talk-newer-version")),
+            _ => (Typography::Body, talk.text(placeholder)),
         };
         return (galley(ui, style, t.soft, &text, room, usize::MAX), Vec::new());
     }
@@ -263,7 +262,7 @@ fn request(talk: &ChatContext<'_>, entry: ChatEntry<'_>) -> Option<String> {
         // Texts that waited for the first request can be above it too.
         let has_talked = above.any(|item| {
             let earlier = &item.message;
-            !earlier.request && earlier.direction == "in" && earlier.row < message.row
+            !earlier.request && !item.is_mine() && earlier.row < message.row
         });
         let id = match (has_talked, entry.is_mine()) {
             (true, true) => "talk-reconnect-them",

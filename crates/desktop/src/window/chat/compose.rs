@@ -4,6 +4,7 @@ use eframe::egui::text::{CCursor, CCursorRange};
 use eframe::egui::text_edit::TextEditState;
 use eframe::egui::{Id, Rect, Response, TextBuffer as _, Ui, pos2, vec2};
 use tortalk_node::TEXT_BYTES_MAX;
+use tortalk_node::control::protocol::MessageAction as Offered;
 
 use super::emoji_picker::{Picker, PickerOutcome};
 use super::view_state::column;
@@ -237,9 +238,9 @@ fn edit_last(talk: &ChatContext<'_>, memory: &mut ComposerState, out: &mut Vec<A
         return memory.edit_unsent(talk, unsent, out);
     }
     let thread = state.threads.get(talk.who).filter(|thread| thread.newer == LoadState::Complete);
-    let last =
-        thread.and_then(|thread| thread.messages.iter().rfind(|item| talk.is_changeable(item)));
-    if let Some(last) = last.filter(|_| talk.person.chat.has_actions()) {
+    let last = thread
+        .and_then(|thread| thread.messages.iter().rfind(|item| talk.permits(item, Offered::Edit)));
+    if let Some(last) = last {
         out.push(talk.action(MessageAction::StartEdit(last.message.message_id.clone())));
     }
 }

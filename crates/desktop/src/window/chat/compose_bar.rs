@@ -38,8 +38,8 @@ impl ComposeBar {
             return Some(Self { quote, close: "chat-edit-cancel", warning: None });
         }
         let reply = talk.reply()?;
-        let title = match reply.direction.as_deref() {
-            Some("in") => tr!(words, "chat-replying", name = &talk.person.name),
+        let title = match &talk.scene.state.composing.get(talk.who)?.reply_author {
+            author if !author.is_me => tr!(words, "chat-replying", name = &author.name),
             _ => words.tr("chat-replying-self").into_owned(),
         };
         let warning = unavailable_reason(talk.scene, talk.person).map(|_| {

@@ -1,9 +1,10 @@
 //! The delivery details popup: a message's history and the available actions.
 
 use eframe::egui::{Rect, Role, Sense, Stroke, Ui, WidgetInfo, vec2};
+use tortalk_node::control::protocol::MessageAction as Offered;
 use tortalk_node::control::protocol::{DeliveryState, MessageLine};
 
-use super::steps::{self, DeliveryAction, Step};
+use super::steps::{self, Step};
 use super::view_state::MessageViewState;
 use super::{ChatContext, compose};
 use crate::design::LayoutDirection;
@@ -59,7 +60,9 @@ fn sent(
         steps::steps(tr, message, talk.short_name, talk.scene.state.has_accepted(person));
     // No acceptance or receipt is expected from a blocked contact.
     steps.retain(|step| step.at.is_some() || !person.is_blocked());
-    let remedy = steps::available_action(message);
+    let remedy = talk.scene.state.find_item(talk.who, &message.message_id).and_then(|item| {
+        [Offered::Cancel, Offered::Resend].into_iter().find(|one| talk.permits(item, *one))
+    });
     let state = talk.scene.state;
     let lacks_return_route = message.delivery_state() == Some(DeliveryState::AtRelay)
         && !(person.linked || person.is_blocked())
@@ -72,7 +75,7 @@ fn sent(
         }
         match remedy {
             None => {}
-            Some(DeliveryAction::Cancel) => {
+            Some(Offered::Cancel) => {
                 ui.add_space(12.0);
                 if button(ui, ButtonKind::Secondary, None, &tr.tr("talk-stop"), Some(INSIDE))
                     .clicked()
@@ -83,8 +86,8 @@ fn sent(
                 ui.add_space(8.0);
                 label(ui, Typography::Small, theme::of(ui).soft, &tr.tr("talk-stop-late"));
             }
-            Some(DeliveryAction::Resend) if talk.resend(message).is_none() => {}
-            Some(DeliveryAction::Resend) => {
+            Some(_) if talk.resend(message).is_none() => {}
+            Some(_) => {
                 ui.add_space(12.0);
                 let again =
                     button(ui, ButtonKind::Primary, None, &tr.tr("talk-again"), Some(INSIDE));

@@ -10,11 +10,12 @@ use crate::design::widgets::{
     self, Anchor, AvatarSeed, MenuIcon, avatar, click_area, icon_button, line_label, menu_row,
     online_dot, tooltip,
 };
+use crate::i18n::units::duration;
 use crate::state::{Action, Dialog, Page};
 use crate::tr;
 use crate::window::chat_view;
 use crate::window::commands::Command;
-use crate::window::conversation::{duration, menu_rows};
+use crate::window::conversation::menu_rows;
 use crate::window::safety::SafetyIndicator;
 
 /// The space between a name and its digits.

@@ -2,6 +2,7 @@
 
 use eframe::egui::{Rect, Role, Sense, Ui, WidgetInfo, pos2, vec2};
 use tortalk_node::control::protocol::ContentKind;
+use tortalk_node::control::protocol::MessageAction as Offered;
 
 use super::ChatContext;
 use super::bubble::{Bubble, JOINED_GAP};
@@ -12,7 +13,6 @@ use crate::design::icons::{Icon, icon};
 use crate::design::theme;
 use crate::design::widgets::{hover, mix, tooltip};
 use crate::state::{Action, MessageAction};
-use crate::window::conversation::unavailable_reason;
 
 const SIZE: f32 = 32.0;
 
@@ -48,7 +48,7 @@ pub(super) fn show(
     if !with_popup.map_or_else(|| ui.rect_contains_pointer(row), |of| of == key) {
         return;
     }
-    let all: &[Button] = if super::has_content(item) && !talk.person.is_blocked() {
+    let all: &[Button] = if talk.permits(item, Offered::Reply) {
         &[Button::React, Button::Reply, Button::More]
     } else {
         &[Button::More]
@@ -89,7 +89,8 @@ fn paint(ui: &Ui, talk: &ChatContext<'_>, bubble: &Bubble<'_>, button: Button, r
         Button::More => (Icon::Ellipsis, "chat-more"),
     };
     let name = talk.scene.words.tr(id);
-    let reason = unavailable_reason(talk.scene, talk.person).filter(|_| button == Button::React);
+    let reason = bubble.entry.item().filter(|_| button == Button::React);
+    let reason = reason.and_then(|item| talk.offer(item, Offered::React)?.err());
     let response = ui.interact(rect, ui.scope_id().with((bubble.key, button)), Sense::CLICK);
     response.widget_info(|| WidgetInfo::labeled(Role::Button, reason.is_none(), &name));
     let share = if reason.is_none() { hover(ui, &response) } else { 0.0 };

@@ -28,9 +28,14 @@ impl<'a> ChatEntry<'a> {
     /// True if the user wrote it.
     pub(super) fn is_mine(&self) -> bool {
         match self {
-            Self::Message(item) => item.message.direction != "in",
+            Self::Message(item) => item.is_mine(),
             Self::Unsent(_) => true,
         }
+    }
+
+    /// Returns the identity of an author other than the user.
+    fn author(&self) -> Option<String> {
+        self.item().filter(|item| !item.is_mine()).map(|item| item.view().author.identity.clone())
     }
 
     /// Returns the message, unless the node has rejected it.
@@ -100,7 +105,7 @@ impl<'a> MessageList<'a> {
         whole: bool,
     ) -> Self {
         // The missing messages are unknown, but they precede the newest incoming one.
-        let newest = || thread.messages.iter().rposition(|item| item.message.direction == "in");
+        let newest = || thread.messages.iter().rposition(|item| !item.is_mine());
         let missing = (whole && missing > 0).then(newest).flatten().map(|at| (at, missing));
         let unsent = if whole { unsent.collect() } else { Vec::new() };
         let mut list = Self { thread, unsent, missing, days: Vec::new() };
@@ -179,7 +184,7 @@ impl<'a> MessageList<'a> {
             && missing == 0
             && !entry.is_timer_change()
             && before.is_some_and(|before| {
-                before.is_mine() == entry.is_mine() && !before.is_timer_change()
+                before.author() == entry.author() && !before.is_timer_change()
             });
         Dividers { day, at, new, missing, joined }
     }

@@ -1,19 +1,18 @@
 //! The context menu of a message.
 
 use eframe::egui::{Frame, Margin, Ui};
+use tortalk_node::control::protocol::MessageAction as Offered;
 use tortalk_node::control::protocol::{ContentKind, TimelineItem};
 
 use super::attachment::{FileMessage, controls};
 use super::list::{ChatEntry, MessageList};
 use super::reaction_picker::ReactionPicker;
-use super::steps::{self, DeliveryAction};
 use super::view_state::MessageViewState;
 use super::{ChatContext, links, selection_input};
 use crate::design::icons::Icon;
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{MenuIcon, label, menu, menu_row, menu_separator};
 use crate::state::{Action, DeleteScope, Dialog, MessageAction, PlatformCommand};
-use crate::window::conversation::unavailable_reason;
 
 /// Renders the open menu, if any.
 pub(super) fn show(
@@ -31,8 +30,7 @@ pub(super) fn show(
     };
     let marked = memory.selection.filter(|marked| !marked.is_empty());
     let marked = marked.map(|marked| selection_input::clipboard_text(&marked, list, talk));
-    let mut rows =
-        Rows { talk, takes_focus: memory.menu_takes_focus, has_disabled: false, choice: None };
+    let mut rows = Rows { talk, takes_focus: memory.menu_takes_focus, reason: None, choice: None };
     let close = menu(ui, "talk message", from, |ui| rows.show(ui, entry, marked));
     memory.menu_takes_focus = rows.takes_focus;
     if close || rows.choice.is_some() {
@@ -72,7 +70,8 @@ struct Rows<'a, 'b> {
     talk: &'b ChatContext<'a>,
     /// True if the next enabled row takes the keyboard focus.
     takes_focus: bool,
-    has_disabled: bool,
+    /// The reason that rows are disabled.
+    reason: Option<String>,
     choice: Option<Choice>,
 }
 
@@ -109,8 +108,7 @@ impl Rows<'_, '_> {
                 self.row(ui, Icon::Trash, "talk-forget", Action::DiscardUnsent(unsent.clone()));
             }
         }
-        let reason = unavailable_reason(self.talk.scene, self.talk.person);
-        if let Some(reason) = reason.filter(|_| self.has_disabled) {
+        if let Some(reason) = self.reason.take() {
             menu_separator(ui);
             Frame::new().inner_margin(Margin::symmetric(12, 4)).show(ui, |ui| {
                 label(ui, Typography::Small, theme::of(ui).soft, &reason);
@@ -120,28 +118,26 @@ impl Rows<'_, '_> {
 
     fn respond_rows(&mut self, ui: &mut Ui, item: &TimelineItem) {
         let (talk, id) = (self.talk, || item.message.message_id.clone());
-        let has_actions = talk.person.chat.has_actions();
-        if super::has_content(item) {
-            let reply = talk.action(MessageAction::StartReply(id())).into();
-            self.add(
-                ui,
-                MenuIcon::Icon(Icon::Reply),
+        let forward = Action::OpenDialog(Dialog::Forward(vec![id()]));
+        for (action, glyph, name, choice) in [
+            (
+                Offered::Reply,
+                Icon::Reply,
                 "chat-reply",
-                !talk.person.is_blocked(),
-                reply,
-            );
-            self.add(ui, MenuIcon::Icon(Icon::Smile), "chat-react", has_actions, Choice::React);
-            if talk.is_changeable(item) && !talk.scene.state.has_changed_edit(talk.who) {
-                let edit = talk.action(MessageAction::StartEdit(id())).into();
-                self.add(ui, MenuIcon::Icon(Icon::Pencil), "chat-edit", has_actions, edit);
-            }
-            if super::can_forward(item) {
-                self.row(
-                    ui,
-                    Icon::Forward,
-                    "chat-forward",
-                    Action::OpenDialog(Dialog::Forward(vec![id()])),
-                );
+                talk.action(MessageAction::StartReply(id())).into(),
+            ),
+            (Offered::React, Icon::Smile, "chat-react", Choice::React),
+            (
+                Offered::Edit,
+                Icon::Pencil,
+                "chat-edit",
+                talk.action(MessageAction::StartEdit(id())).into(),
+            ),
+            (Offered::Forward, Icon::Forward, "chat-forward", forward.into()),
+        ] {
+            let loses_edit = action == Offered::Edit && talk.scene.state.has_changed_edit(talk.who);
+            if let Some(offer) = talk.offer(item, action).filter(|_| !loses_edit) {
+                self.add(ui, MenuIcon::Icon(glyph), name, offer, choice);
             }
         }
         self.row(
@@ -153,22 +149,20 @@ impl Rows<'_, '_> {
     }
 
     fn delivery_rows(&mut self, ui: &mut Ui, item: &TimelineItem) {
-        if !steps::shows_delivery(item) || item.kind == ContentKind::Timer {
+        if item.view().delivery.is_none() || item.kind == ContentKind::Timer {
             return;
         }
         let id = || item.message.message_id.clone();
         self.row(ui, Icon::MapPin, "talk-where-short", Action::ShowDeliveryDetails(id()));
-        match (steps::available_action(&item.message), self.talk.resend(&item.message)) {
-            (Some(DeliveryAction::Cancel), _) => {
-                self.row(ui, Icon::Ban, "talk-stop", Action::Cancel(id()))
-            }
-            // The delivery details have room for the warning about the timer.
-            (Some(DeliveryAction::Resend), Some(again))
-                if !self.talk.resend_lasts_longer(&item.message) =>
-            {
-                self.row(ui, Icon::RotateCcw, "talk-again", again);
-            }
-            _ => {}
+        if self.talk.permits(item, Offered::Cancel) {
+            self.row(ui, Icon::Ban, "talk-stop", Action::Cancel(id()));
+        }
+        // The delivery details have room for the warning about the timer.
+        if self.talk.permits(item, Offered::Resend)
+            && !self.talk.resend_lasts_longer(&item.message)
+            && let Some(again) = self.talk.resend(&item.message)
+        {
+            self.row(ui, Icon::RotateCcw, "talk-again", again);
         }
     }
 
@@ -179,27 +173,34 @@ impl Rows<'_, '_> {
             Action::OpenDialog(Dialog::DeleteMessages(talk.who.clone(), ids, scope)).into()
         };
         menu_separator(ui);
-        self.add(ui, trash, "chat-delete-me", true, confirm(DeleteScope::Me));
-        if talk.is_retractable(item) {
-            let has_actions = talk.person.chat.has_actions();
-            self.add(
-                ui,
-                trash,
-                "chat-delete-everyone",
-                has_actions,
-                confirm(DeleteScope::Everyone),
-            );
+        self.add(
+            ui,
+            trash,
+            "chat-delete-me",
+            talk.offer(item, Offered::Delete).unwrap_or(Ok(())),
+            confirm(DeleteScope::Me),
+        );
+        if let Some(offer) = talk.offer(item, Offered::DeleteForEveryone) {
+            self.add(ui, trash, "chat-delete-everyone", offer, confirm(DeleteScope::Everyone));
         }
     }
 
     fn row(&mut self, ui: &mut Ui, glyph: Icon, id: &str, action: Action) {
-        self.add(ui, MenuIcon::Icon(glyph), id, true, action.into());
+        self.add(ui, MenuIcon::Icon(glyph), id, Ok(()), action.into());
     }
 
-    fn add(&mut self, ui: &mut Ui, lead: MenuIcon<'_>, id: &str, is_enabled: bool, choice: Choice) {
+    fn add(
+        &mut self,
+        ui: &mut Ui,
+        lead: MenuIcon<'_>,
+        id: &str,
+        offer: Result<(), String>,
+        choice: Choice,
+    ) {
+        let is_enabled = offer.is_ok();
         let words = self.talk.scene.words.tr(id);
         let row = ui.add_enabled_ui(is_enabled, |ui| menu_row(ui, lead, &words, "", false)).inner;
-        self.has_disabled |= !is_enabled;
+        self.reason = self.reason.take().or_else(|| offer.err());
         // A popup is measured invisibly first, and cannot take the focus then.
         if is_enabled && ui.is_visible() && std::mem::take(&mut self.takes_focus) {
             row.request_focus();

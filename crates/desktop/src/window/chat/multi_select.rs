@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use eframe::egui::{Event, Rect, Role, Sense, Shape, Stroke, Ui, WidgetInfo, vec2};
+use tortalk_node::control::protocol::MessageAction as Offered;
 use tortalk_node::control::protocol::{ContentKind, TimelineItem};
 
 use super::ChatContext;
@@ -125,14 +126,14 @@ pub(super) fn bar(
     // that it is not left out unnoticed.
     let contents =
         items.iter().filter(|item| matches!(item.kind, ContentKind::Text | ContentKind::File));
-    let is_forwardable =
-        contents.clone().next().is_some() && contents.clone().all(|item| super::can_forward(item));
+    let is_forwardable = contents.clone().next().is_some()
+        && contents.clone().all(|item| talk.permits(item, Offered::Forward));
     if button(58.0, Icon::Forward, "chat-forward", is_forwardable) {
         let ids = contents.map(|item| item.message.message_id.clone());
         out.push(Action::OpenDialog(Dialog::Forward(ids.collect())));
     }
     if button(18.0, Icon::Trash, "talk-forget", !items.is_empty()) {
-        let for_everyone = talk.person.chat.has_actions() && all(&|item| talk.is_retractable(item));
+        let for_everyone = all(&|item| talk.permits(item, Offered::DeleteForEveryone));
         let scope = if for_everyone { DeleteScope::Either } else { DeleteScope::Me };
         out.push(Action::OpenDialog(Dialog::DeleteMessages(talk.who.clone(), ids(), scope)));
     }

@@ -4,7 +4,7 @@ use std::borrow::Cow;
 use std::sync::Arc;
 
 use eframe::egui::{Color32, CornerRadius, Galley, Rect, Ui, Vec2, pos2, vec2};
-use tortalk_node::control::protocol::Quote;
+use tortalk_node::control::protocol::{Quote, TimelineItem};
 
 use super::ChatContext;
 use crate::design::LayoutDirection;
@@ -38,9 +38,17 @@ impl QuoteBlock {
     }
 
     /// Lays out the target of a reply under the name of its author.
-    pub(super) fn of_reply(ui: &Ui, talk: &ChatContext<'_>, quote: &Quote, width: f32) -> Self {
-        let (author, text) = (author(talk, quote), text(talk, quote));
-        Self::new(ui, author.as_deref(), &text, width, 2)
+    pub(super) fn of_reply(
+        ui: &Ui,
+        talk: &ChatContext<'_>,
+        item: &TimelineItem,
+        width: f32,
+    ) -> Option<Self> {
+        let quote = item.reply_to.as_ref()?;
+        let has_content = quote.text.is_some() || quote.file_name.is_some();
+        let author =
+            item.view().quoted.as_ref().filter(|_| has_content).map(|one| talk.name_of(one));
+        Some(Self::new(ui, author.as_deref(), &text(talk, quote), width, 2))
     }
 
     pub(super) fn size(&self) -> Vec2 {
@@ -69,15 +77,6 @@ impl QuoteBlock {
             top += paint(ui, pos2(left, top), Arc::clone(part)).height();
         }
     }
-}
-
-/// Returns the author of a quoted message, unless the message is gone.
-pub(super) fn author<'a>(talk: &ChatContext<'a>, quote: &Quote) -> Option<Cow<'a, str>> {
-    quote.text.as_ref().or(quote.file_name.as_ref())?;
-    Some(match quote.direction.as_deref()? {
-        "in" => talk.person.name.as_str().into(),
-        _ => talk.scene.words.tr("talk-you"),
-    })
 }
 
 /// Returns the text of a quoted message, or a placeholder.

@@ -1,6 +1,7 @@
 //! The choice of a reaction: six common emoji, and the emoji picker for the rest.
 
 use eframe::egui::{Rect, Sense, Ui, vec2};
+use tortalk_node::control::protocol::MessageAction as Offered;
 use tortalk_node::control::protocol::TimelineItem;
 
 use super::ChatContext;
@@ -77,12 +78,12 @@ pub(super) fn show(
     let Some(open) = &mut memory.reaction_picker else { return };
     let item =
         list.get(list.find(open.key)).filter(|_| list.has(open.key)).and_then(|entry| entry.item());
-    let Some(item) = item.filter(|item| super::has_content(item)) else {
+    let Some(item) = item.filter(|item| talk.permits(item, Offered::React)) else {
         return interrupt(memory, out);
     };
     let outcome = match &mut open.all {
         Some(picker) => picker.show(ui, open.anchor, talk, out),
-        None => open.show_quick(ui, talk, own_reaction(item)),
+        None => open.show_quick(ui, talk, item.view().own_reaction()),
     };
     match outcome {
         PickerOutcome::Open => return,
@@ -103,11 +104,6 @@ pub(super) fn interrupt(memory: &mut MessageViewState, out: &mut Vec<Action>) {
 
 /// Returns the action that sets this reaction, or removes it if it is already the user's.
 pub(super) fn toggle(talk: &ChatContext<'_>, item: &TimelineItem, emoji: &str) -> Action {
-    let emoji = if own_reaction(item) == Some(emoji) { "" } else { emoji }.to_owned();
+    let emoji = if item.view().own_reaction() == Some(emoji) { "" } else { emoji }.to_owned();
     talk.action(MessageAction::React { id: item.message.message_id.clone(), emoji })
-}
-
-fn own_reaction(item: &TimelineItem) -> Option<&str> {
-    let own = item.reactions.iter().find(|reaction| reaction.direction == "out");
-    own.map(|reaction| reaction.emoji.as_str())
 }

@@ -2,7 +2,7 @@
 //! details. [`tortalk_client::words`] chooses the sentences, for the CLI too.
 
 use tortalk_client::strings::{self, Sentence};
-use tortalk_node::control::protocol::{ContentKind, DeliveryState, MessageLine, TimelineItem};
+use tortalk_node::control::protocol::{DeliveryIcon, MessageLine, TimelineItem};
 
 use crate::design::icons::DeliveryIcon as Sign;
 use crate::i18n::Translator;
@@ -19,44 +19,17 @@ pub(super) struct Step {
     pub(super) at: Option<u64>,
 }
 
-/// An action that the user can take on a message.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum DeliveryAction {
-    /// Cancel delivery.
-    Cancel,
-    /// Send the text again.
-    Resend,
-}
-
-/// True for an outgoing message whose delivery state is shown. A note to self is never sent, and
-/// the state of a deleted message says nothing about its deletion.
-pub(in crate::window) fn shows_delivery(item: &TimelineItem) -> bool {
-    item.kind != ContentKind::Deleted
-        && item.message.delivery_state().is_some_and(|state| state != DeliveryState::Saved)
-}
-
-/// Returns the delivery icon of an outgoing message.
-pub(in crate::window) fn message_icon(message: &MessageLine) -> Sign {
-    let reached = || matches!(strings::state_of(message, ""), Sentence::Reached(_));
-    match message.delivery_state() {
-        Some(DeliveryState::Handed) if reached() => Sign::Sent,
-        Some(DeliveryState::Handed) => Sign::WithCarrier,
-        Some(DeliveryState::AtRelay) => Sign::AtRelay,
-        Some(DeliveryState::Delivered) => Sign::Delivered,
-        Some(DeliveryState::Read) => Sign::Read,
-        Some(DeliveryState::NotConfirmed | DeliveryState::Cancelled) => Sign::Failed,
+/// Returns the icon of a message that shows its delivery.
+pub(in crate::window) fn message_icon(item: &TimelineItem) -> Option<Sign> {
+    Some(match item.view().delivery.as_ref()?.icon {
+        DeliveryIcon::Sent => Sign::Sent,
+        DeliveryIcon::Carried => Sign::WithCarrier,
+        DeliveryIcon::AtRelay => Sign::AtRelay,
+        DeliveryIcon::Delivered => Sign::Delivered,
+        DeliveryIcon::Read => Sign::Read,
+        DeliveryIcon::Failed => Sign::Failed,
         _ => Sign::Waiting,
-    }
-}
-
-/// Returns a short description of a message's delivery state. `name` is the recipient.
-pub(super) fn state(words: &Translator, message: &MessageLine, name: &str) -> String {
-    translate(words, strings::state_of(message, name))
-}
-
-/// True if the icon suffices: ticks need no text.
-pub(super) fn is_plain(message: &MessageLine) -> bool {
-    message.delivery_state().is_none_or(DeliveryState::is_delivered)
+    })
 }
 
 /// True if the message has a carrier whose name has not been fetched yet.
@@ -102,23 +75,23 @@ fn translate(words: &Translator, sentence: Sentence<'_>) -> String {
     let of = |id, name: &str| words.format(id, &[("name", name.into())]);
     let many = |id, count: usize| words.format(id, &[("count", count.into())]);
     match sentence {
-        Sentence::Waiting(name) => of("talk-waiting", name),
-        Sentence::With(name) => of("talk-with", name),
+        Sentence::Waiting(name) => of("view-delivery-waiting", name),
+        Sentence::With(name) => of("view-delivery-with", name),
         Sentence::WithOthers(name, count) => {
-            tr!(words, "talk-with-others", name = name, count = count)
+            tr!(words, "view-delivery-with-others", name = name, count = count)
         }
-        Sentence::WithPeople(count) => many("talk-with-people", count),
-        Sentence::AtRelay => plain("talk-at-relay"),
-        Sentence::OnDevice(name) => of("talk-on-device", name),
-        Sentence::Read(name) => of("talk-read", name),
-        Sentence::NoWord(name) => of("talk-no-word", name),
-        Sentence::Stopped => plain("talk-stopped"),
+        Sentence::WithPeople(count) => many("view-delivery-with-people", count),
+        Sentence::AtRelay => plain("view-delivery-at-relay"),
+        Sentence::OnDevice(name) => of("view-delivery-on-device", name),
+        Sentence::Read(name) => of("view-delivery-read", name),
+        Sentence::NoWord(name) => of("view-delivery-no-word", name),
+        Sentence::Stopped => plain("view-delivery-stopped"),
 
         Sentence::Wrote => plain("talk-step-wrote"),
         Sentence::Took(name) => of("talk-step-took", name),
         Sentence::SomebodyTook => plain("talk-step-somebody"),
         Sentence::OthersTook(count) => many("talk-step-others", count),
-        Sentence::Reached(name) => of("talk-step-reached", name),
+        Sentence::Reached(name) => of("view-delivery-reached", name),
         Sentence::RelayHas => plain("talk-step-relay"),
         Sentence::AnotherRelayHas => plain("talk-step-relay-too"),
         Sentence::NoRoom(name) => of("talk-step-no-room", name),
@@ -135,18 +108,6 @@ fn translate(words: &Translator, sentence: Sentence<'_>) -> String {
         Sentence::NotConfirmed(name) => of("talk-next-confirm", name),
         Sentence::NotPickedUp(name) => of("talk-next-relay", name),
         Sentence::NotRead(name) => of("talk-next-read", name),
-    }
-}
-
-/// Returns the action that applies to a message in this state.
-pub(super) fn available_action(message: &MessageLine) -> Option<DeliveryAction> {
-    match message.delivery_state()? {
-        DeliveryState::Queued
-        | DeliveryState::WaitingForKey
-        | DeliveryState::Handed
-        | DeliveryState::AtRelay => Some(DeliveryAction::Cancel),
-        DeliveryState::NotConfirmed | DeliveryState::Cancelled => Some(DeliveryAction::Resend),
-        _ => None,
     }
 }
 
@@ -218,12 +179,12 @@ mod tests {
     fn only_a_carrier_gets_the_carrier_icon() {
         let mut message = super::super::tests::message_line("out", "Hello", 0);
         message.state = Some("handed".to_owned());
-        assert_eq!(message_icon(&message), Sign::WithCarrier);
+        assert_eq!(message_icon(&message.clone().into()).unwrap(), Sign::WithCarrier);
         message.request = true;
-        assert_eq!(message_icon(&message), Sign::WithCarrier);
+        assert_eq!(message_icon(&message.clone().into()).unwrap(), Sign::WithCarrier);
         let taken = serde_json::json!({"kind": "handed", "at": 1, "peer": message.identity});
         message.evidence.push(serde_json::from_value(taken).unwrap());
-        assert_eq!(message_icon(&message), Sign::Sent);
+        assert_eq!(message_icon(&message.clone().into()).unwrap(), Sign::Sent);
     }
 
     /// Guards against a sentence missing from the list above.

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use eframe::egui::{PointerButton, Rect, Sense, Shape, Ui, UiBuilder, vec2};
+use tortalk_node::control::protocol::MessageAction as Offered;
 
 use super::bubble::{Bubble, BubbleHighlight, BubbleResponse};
 use super::list::{BubbleKey, ChatEntry, MessageList};
@@ -204,11 +205,13 @@ fn paint(
             is_search_result: memory.highlight.is_some_and(|(lit, _)| lit == key),
             open,
         };
-        if let Some(message) = bubble.entry.item().map(|item| &item.message)
-            && steps::needs_carrier_names(message)
-            && memory.carriers_requested.insert((key, message.peers))
-        {
-            out.push(Action::FetchCarriers(message.message_id.clone()));
+        if let Some(item) = bubble.entry.item() {
+            let lacks_carriers = item.view.is_none()
+                && steps::needs_carrier_names(&item.message)
+                && memory.carriers_requested.insert((key, item.message.peers));
+            if lacks_carriers || talk.scene.state.is_outdated(item) {
+                out.push(Action::RefreshMessage(item.message.message_id.clone()));
+            }
         }
         let top = column.top() + spot.top;
         let done = bubble.show(ui, talk, column, top, &look, out);
@@ -271,7 +274,7 @@ fn handle_clicks(
         out.extend(
             quoted.map(|quote| talk.action(MessageAction::ShowQuoted(quote.message_id.clone()))),
         );
-        let emoji = done.reaction_clicked.as_deref().filter(|_| talk.person.chat.has_actions());
+        let emoji = done.reaction_clicked.as_deref().filter(|_| talk.permits(item, Offered::React));
         out.extend(emoji.map(|emoji| reaction_picker::toggle(talk, item, emoji)));
     }
     let by_key = done.bubble.clicked() && !done.bubble.clicked_by(PointerButton::Primary)

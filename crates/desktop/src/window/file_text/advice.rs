@@ -26,20 +26,20 @@ pub(in crate::window) fn for_transfer(
         && (!awaits_upload || file.size > LARGE_BYTES)
         && (scene.state.safety.on || scene.state.direct_link(who).is_some())
     {
-        // The recipient's node is not told that its relay has refused an upload.
+        // The recipient's node is not told that its relay finds the file too large.
         lines.extend(awaits_upload.then(|| words.tr("files-advice-upload").into_owned()));
         lines.extend(for_connection(scene, who, name));
     }
     // Deleting a message sends no report (spec/attachments.md).
     let awaits_sender = awaits_upload || file.waiting_for == Some(FileWait::Link);
-    if item.message.direction == "in" && file.state == FileState::Waiting && awaits_sender {
+    if !item.is_mine() && file.state == FileState::Waiting && awaits_sender {
         lines.push(tr!(words, "files-advice-deleted", name = name));
     }
     match &file.path {
-        Some(path) if item.message.direction != "in" && file.state == FileState::Gone => {
+        Some(path) if item.is_mine() && file.state == FileState::Gone => {
             lines.push(tr!(words, "files-advice-restore", path = path));
         }
-        Some(_) if item.message.direction != "in" && needed_original(file).is_some() => {
+        Some(_) if item.is_mine() && needed_original(file).is_some() => {
             lines.push(tr!(words, "files-advice-keep", name = name));
         }
         _ => {}

@@ -96,6 +96,7 @@ pub(super) fn hello(
         };
         paragraph(ui, Typography::Title, false, &title, 4.0);
         number(ui, who, scene);
+
         let careful = chat_view::notice_cards(ui, who, scene, out);
         if near.wants_contact {
             accept(ui, who, careful, scene, out);
@@ -165,6 +166,7 @@ fn request_details(
         &time_format::full(scene.words, asks.stored_at, scene.now),
         16.0,
     );
+
     let careful = chat_view::notice_cards(ui, who, scene, out);
     problem(ui, scene);
     let (accept, ignore, block) =
@@ -176,7 +178,7 @@ fn request_details(
         (ButtonKind::Danger, None, &*block),
     ];
     match buttons(ui, &all) {
-        Some(0) => out.push(Action::Accept(who.clone())),
+        Some(0) => out.extend(once_warned(who, scene, Action::Accept(who.clone()))),
         Some(1) => out.push(Action::Ignore(who.clone())),
         Some(_) => out.push(Action::OpenDialog(Dialog::Block(who.clone()))),
         None => {}
@@ -197,7 +199,7 @@ fn accept(
     let kind = if careful { ButtonKind::Secondary } else { ButtonKind::Primary };
     let (accept, block) = (scene.words.tr("side-add-back"), scene.words.tr("people-request-block"));
     match buttons(ui, &[(kind, None, &accept), (ButtonKind::Danger, None, &block)]) {
-        Some(0) => out.push(add(who, "")),
+        Some(0) => out.extend(once_warned(who, scene, add(who, ""))),
         Some(_) => out.push(Action::OpenDialog(Dialog::Block(who.clone()))),
         None => {}
     }
@@ -238,10 +240,15 @@ fn greet(
     let go = tr("people-add-go");
     let pressed = ui.add_enabled_ui(!long, |ui| buttons(ui, &[(kind, Some(Icon::Hand), &go)]));
     if !long && (pressed.inner.is_some() || enter_pressed(ui, &field)) {
-        out.push(add(who, greeting.trim()));
+        out.extend(once_warned(who, scene, add(who, greeting.trim())));
     }
     ui.add_space(16.0);
     paragraph(ui, Typography::Small, true, &tr("people-hello-learn"), 0.0);
+}
+
+/// No one becomes a contact before the warnings about them are on the screen.
+fn once_warned(who: &PersonId, scene: ViewContext<'_>, action: Action) -> Option<Action> {
+    scene.state.view_of(who).map(|_| action)
 }
 
 /// A linked peer is added by the digits of its identity.

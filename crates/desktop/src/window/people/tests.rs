@@ -55,8 +55,25 @@ fn with(dialog: Dialog) -> State {
 
 fn on(page: Page) -> State {
     let mut state = populated_state();
-    state.handle_action(Action::Navigate(page));
+    state.handle_action(Action::Navigate(page.clone()));
+    if let Page::Hello(who) | Page::Request(who) = page {
+        state.handle_event(BackendEvent::Response(
+            RequestTag::View(who),
+            Ok(Response::ChatView(Box::default())),
+        ));
+    }
     state
+}
+
+#[test]
+fn a_request_is_not_accepted_before_its_warnings_are_known() {
+    let mut early = populated_state();
+    early.handle_action(Action::Navigate(Page::Request(stranger())));
+    for (state, is_accepted) in [(early, false), (on(Page::Request(stranger())), true)] {
+        let mut window = window(state, "en", USUAL);
+        click(&mut window, "Accept");
+        assert_eq!(window.state().actions.contains(&Action::Accept(stranger())), is_accepted);
+    }
 }
 
 fn write(window: &mut Harness<'_, TestWindow>, text: &str) {

@@ -303,7 +303,6 @@ impl ChatPreview {
             return Self { lead: None, text: tr(id), state: None };
         };
         let text = match last.kind {
-            ContentKind::Deleted => tr("chat-deleted"),
             ContentKind::File => {
                 one_line(&file_text::summary(scene.words, last).unwrap_or_default())
             }
@@ -312,12 +311,13 @@ impl ChatPreview {
             }
             _ if last.message.request && last.message.text.as_deref() == Some("") => {
                 // A request that awaits the user's answer has a row of its own.
-                let is_accepted = last.message.direction == "in";
+                let is_accepted = !last.is_mine();
                 tr(if is_accepted { "side-request-accepted" } else { "side-says-hello" })
             }
-            _ => last.message.text.as_deref().map_or_else(|| tr("side-needs-update"), one_line),
+            _ if let Some(text) = &last.view().placeholder => scene.words.text(text),
+            _ => one_line(last.message.text.as_deref().unwrap_or_default()),
         };
-        let state = steps::shows_delivery(last).then(|| steps::message_icon(&last.message));
+        let state = steps::message_icon(last);
         Self { lead: None, text, state }
     }
 }
@@ -434,7 +434,7 @@ fn search_result_row(
     let (line, file) = (&item.message, file_text::summary(scene.words, item));
     let text = file.as_deref().or(line.text.as_deref()).unwrap_or_default();
     let found = excerpt(text, searched);
-    let mine = line.direction == "out";
+    let mine = item.is_mine();
     let id = PersonId::new(&line.identity);
     let who = &*scene.title_of(&id);
     let time = time_format::short(scene.words, line.sent_at, scene.now);

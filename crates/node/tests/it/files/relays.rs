@@ -158,3 +158,23 @@ async fn a_file_outlives_the_senders_timer_until_it_is_fetched() {
     })
     .await;
 }
+
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "slow: waits for the upload to start"]
+async fn both_sides_learn_that_the_quota_is_full() {
+    let mut quotas = BlobQuotas::default();
+    (quotas.blob_pieces, quotas.mailbox_pieces) = (40, 40);
+    let (pair, _relay) = pair(Some(quotas)).await;
+    let (first, _) = pair.send(2 * MIB).await;
+    pair.alice.until_state(&first, FileState::AtRelay).await;
+    let (id, bytes) = pair.send(MIB).await;
+    for (side, who, notice) in
+        [(&pair.alice, "bob", "view-file-no-room"), (&pair.bob, "alice", "view-file-no-room-here")]
+    {
+        side.until_waiting(&id, FileWait::RelayFull).await;
+        let view = json!(side.run(json!({"do": "chat_view", "who": who})).await);
+        assert_eq!(view["notices"][0]["text"]["id"], notice);
+    }
+    pair.alice.dial(&pair.bob).await;
+    pair.expect_received(&id, &bytes).await;
+}

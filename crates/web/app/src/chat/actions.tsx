@@ -1,27 +1,33 @@
 // The sheet of actions for a message.
 
 import type { Signal } from "@preact/signals";
-import { Copy, Download, FileX, Pencil, Reply, Trash2, X } from "lucide";
+import { Ban, Copy, Download, FileX, Pause, Pencil, Play, Reply, RotateCcw, Trash2, X } from "lucide";
 import { formatDay, formatTime, t } from "../i18n";
 import { call } from "../node";
 import type { Item } from "../protocol";
-import { contactOf } from "../state";
 import { Option } from "../ui/layout";
 import { act, closeSheet, confirm, copy, openSheet } from "../ui/overlays";
 import { saveAttachment } from "./attachment";
 import type { Target } from "./composer";
 import { CloseOnDeletion, hasContent } from "./deletion";
-import { stateLabel, whyNoActions } from "./labels";
+import { permits } from "./labels";
+import { words } from "./view";
 
 const REACTIONS = ["❤️", "👍", "👎", "😂", "😮", "😢"];
+/** The actions that need no confirmation, each with its request, icon and label. */
+const COMMANDS = [
+  ["resume", "start_file", Play, "files-resume"],
+  ["retry", "start_file", RotateCcw, "files-retry"],
+  ["pause", "pause_file", Pause, "files-pause"],
+  ["cancel_file", "cancel_file", X, "files-cancel"],
+] as const;
 
 export function showActions(item: Item, target: Signal<Target | undefined>): void {
-  const { message, file, kind } = item;
+  const { message, file, view } = item;
   const { message_id, name, text } = message;
-  const contact = contactOf(message.identity)!;
-  const obstacle = whyNoActions(contact);
-  const isChangeable = !obstacle && (item.changeable_until ?? 0) > Date.now();
-  const own = item.reactions?.find(({ direction }) => direction === "out")?.emoji;
+  const obstacle = view.actions.find(({ disabled }) => disabled)?.disabled;
+  const isChangeable = permits(item, "delete_for_everyone");
+  const own = view.reactions.find(({ authors }) => authors.some(({ is_me }) => is_me))?.emoji;
   const choose = (mode: Target["mode"]) => (): void => {
     closeSheet();
     target.value = { mode, item };
@@ -37,22 +43,23 @@ export function showActions(item: Item, target: Signal<Target | undefined>): voi
     t("chat-more"),
     <>
       {hasContent(item) && <CloseOnDeletion id={message_id} />}
-      {hasContent(item) && !obstacle && (
+      {permits(item, "react") && (
         <div class="emoji" role="group" aria-label={t("chat-react")}>
           {[...new Set([...REACTIONS, ...(own ? [own] : [])])].map((emoji) => (
             <button key={emoji} type="button" class="round" aria-pressed={emoji === own} onClick={() => act(() => call("react", { message_id, emoji: emoji === own ? "" : emoji }))}>{emoji}</button>
           ))}
         </div>
       )}
-      <p class="hint">{sent}{message.direction === "out" && ` · ${stateLabel(item)}`}</p>
-      {hasContent(item) && contact.standing === "accepted" && <Option shape={Reply} label={t("chat-reply")} onClick={choose("reply")} />}
+      <p class="hint">{sent}{view.delivery && ` · ${words(view.delivery.label)}`}</p>
+      {permits(item, "reply") && <Option shape={Reply} label={t("chat-reply")} onClick={choose("reply")} />}
       {text && <Option shape={Copy} label={t("talk-copy")} onClick={() => copy(text)} />}
-      {isChangeable && kind === "text" && <Option shape={Pencil} label={t("chat-edit")} onClick={choose("edit")} />}
+      {permits(item, "edit") && <Option shape={Pencil} label={t("chat-edit")} onClick={choose("edit")} />}
       {file?.readable && <Option shape={Download} label={t("files-save")} onClick={() => saveAttachment(message_id, file)} />}
-      {file && ["waiting", "transferring", "paused"].includes(file.state) && <Option shape={X} label={t("files-cancel")} onClick={() => act(() => call("cancel_file", { message_id }))} />}
-      {file?.readable && !!file.stored_bytes && <Option shape={FileX} label={t("files-remove")} onClick={removeFile} />}
-      <Option shape={Trash2} label={t("talk-forget")} isDanger onClick={remove} />
-      {hasContent(item) && obstacle && <p class="hint">{obstacle}</p>}
+      {COMMANDS.map(([action, request, shape, label]) => permits(item, action) && <Option key={action} shape={shape} label={t(label)} onClick={() => act(() => call(request, { message_id }))} />)}
+      {permits(item, "cancel") && <Option shape={Ban} label={t("talk-stop")} onClick={() => confirm(t("talk-stop"), [t("talk-stop-late")], { [t("talk-stop")]: () => call("cancel", { message_id }) })} />}
+      {permits(item, "remove_file") && <Option shape={FileX} label={t("files-remove")} onClick={removeFile} />}
+      {permits(item, "delete") && <Option shape={Trash2} label={t("talk-forget")} isDanger onClick={remove} />}
+      {obstacle && <p class="hint">{words(obstacle)}</p>}
       <button type="button" class="button wide" onClick={closeSheet}>{t("close")}</button>
     </>,
   );

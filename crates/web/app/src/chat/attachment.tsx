@@ -4,56 +4,31 @@ import { useSignal } from "@preact/signals";
 import { Download, File as FileIcon, X } from "lucide";
 import type { JSX, RefObject } from "preact";
 import { useEffect, useRef } from "preact/hooks";
-import { FILE_BYTES_MAX, readFile, save } from "../files";
+import { limits, readFile, save } from "../files";
 import { formatSize, t } from "../i18n";
 import { call } from "../node";
-import type { Attachment, Message } from "../protocol";
+import type { Attachment, Item } from "../protocol";
 import { Icon, IconButton } from "../ui/icon";
 import { act, closeSheet, openSheet } from "../ui/overlays";
 import { useDeletion } from "./deletion";
+import { permits } from "./labels";
+import { words } from "./view";
 
 /** A larger picture or voice message is shown as a file, so that it is not read unasked. */
 const SHOWN_BYTES_MAX = 32 * 1024 * 1024;
 /** A browser finds the real format of a picture itself, and never takes one of this type for SVG. */
 const PICTURE_TYPE = "image/jpeg";
 
-const WAITS: Record<string, string> = {
-  turn: "files-wait-turn",
-  link: "files-wait-link",
-  upload: "files-wait-upload",
-  recipient: "files-wait-recipient",
-  peer_paused: "files-wait-peer-paused",
-  peer_disk_full: "files-wait-peer-disk",
-  old_version: "files-wait-old-version",
-  contact: "files-wait-contact",
-  relay_limit: "files-wait-relay-limit",
-  relay_full: "files-wait-relay-full",
-  relay: "files-wait-relay",
-  not_offered: "files-wait-not-offered",
-  bad_data: "files-wait-bad-data",
-  disk_full: "web-no-room",
-};
-/** The labels of the other states, for a received and for a sent file. */
-const STATES: Record<string, [string, string]> = {
-  available: ["files-available", "files-available"],
-  paused: ["files-paused", "files-paused"],
-  at_relay: ["files-at-relay", "files-at-relay"],
-  declined: ["files-cancelled", "files-declined"],
-  cancelled: ["files-withdrawn", "files-cancelled"],
-  gone: ["files-gone-theirs", "files-gone"],
-  removed: ["files-removed", "files-removed"],
-};
-
 export function saveAttachment(id: string, file: Attachment): Promise<boolean> {
   return act(async () => save(await readFile(id, ""), file.name));
 }
 
-function stateText({ name, direction }: Message, file: Attachment): string | undefined {
-  if (file.state === "complete") return undefined;
-  if (direction === "in" && file.size > FILE_BYTES_MAX) return t("files-too-large", { file: file.name, limit: formatSize(FILE_BYTES_MAX) });
+function stateText({ view: { author, transfer } }: Item, file: Attachment): string | undefined {
+  if (!transfer || file.state === "complete") return undefined;
+  if (!author.is_me && file.size > limits.fileBytes) return t("files-too-large", { file: file.name, limit: formatSize(limits.fileBytes) });
   if (file.state === "transferring") return t("files-progress", { done: formatSize(file.done), total: formatSize(file.size) });
-  const id = file.state === "waiting" ? (WAITS[file.waiting_for ?? ""] ?? "files-wait") : STATES[file.state]?.[direction === "in" ? 0 : 1];
-  return t(id ?? "files-unknown", { name, limit: formatSize(file.limit ?? 0) });
+  // A browser limits a site before the disk is full.
+  return transfer.id === "view-file-wait-disk-full" ? t("web-no-room") : words(transfer);
 }
 
 /** Returns a URL for a file's content or preview, from the time that `element` is near the screen. */
@@ -95,8 +70,8 @@ function Viewer({ id, file }: { id: string; file: Attachment }): JSX.Element {
   );
 }
 
-export function AttachmentView({ message, file }: { message: Message; file: Attachment }): JSX.Element {
-  const id = message.message_id;
+export function AttachmentView({ item, file }: { item: Item; file: Attachment }): JSX.Element {
+  const id = item.message.message_id;
   const [element, isBroken] = [useRef<HTMLDivElement>(null), useSignal(false)];
   const isShown = file.readable && file.size <= SHOWN_BYTES_MAX && !isBroken.value;
   const isPicture = (file.kind === "picture" || file.kind === "animation") && (isShown || (!!file.has_preview && !isBroken.value));
@@ -104,9 +79,9 @@ export function AttachmentView({ message, file }: { message: Message; file: Atta
   const url = useContent(element, id, isVoice ? "audio/ogg" : PICTURE_TYPE, isPicture || isVoice ? (isShown ? "content" : "preview") : undefined);
   const fail = (): void => void (isBroken.value = true);
   const view = (): void => openSheet(t("files-viewer"), <Viewer id={id} file={file} />, "viewer");
-  const canStart = message.direction === "in" && ["available", "paused", "declined"].includes(file.state) && file.size <= FILE_BYTES_MAX;
+  const canStart = !file.readable && (permits(item, "download") || permits(item, "resume")) && file.size <= limits.fileBytes;
   const ratio = Math.min(2.5, Math.max(0.7, (file.width || 4) / (file.height || 3)));
-  const state = stateText(message, file);
+  const state = stateText(item, file);
   return (
     <div ref={element} class="attachment">
       {isPicture && (

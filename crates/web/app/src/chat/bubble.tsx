@@ -9,7 +9,8 @@ import type { Item } from "../protocol";
 import { Icon } from "../ui/icon";
 import { closeSheet, copy, openSheet } from "../ui/overlays";
 import { AttachmentView } from "./attachment";
-import { StateIcon, stateLabel, summary } from "./labels";
+import { StateIcon, summary } from "./labels";
+import { words } from "./view";
 
 /** Marks on one letter beyond these would paint over other messages. */
 const EXCESS_MARKS = /(\p{M}{8})\p{M}+/gu;
@@ -60,10 +61,10 @@ export function Bubble(props: Props): JSX.Element {
 }
 
 function Content({ item, isMarked, onOpen, onJump }: Props): JSX.Element {
-  const { message, kind, reply_to: quote, reactions = [], file } = item;
+  const { message, kind, reply_to: quote, file, view: { author, delivery, reactions, change } } = item;
   const data = { "data-id": message.message_id, "data-unread": message.read === false ? "" : undefined };
   if (kind === "timer" || (kind === "request" && !message.text)) return <li class="note" {...data}>{summary(item)}</li>;
-  const isOwn = message.direction === "out";
+  const isNamed = !author.is_me && author.identity !== message.identity;
   const time = item.edited ? t("chat-edited", { time: formatTime(message.stored_at) }) : formatTime(message.stored_at);
   const tap = (event: MouseEvent): void => {
     const isControl = (event.target as Element).closest("a, button, audio");
@@ -71,17 +72,18 @@ function Content({ item, isMarked, onOpen, onJump }: Props): JSX.Element {
   };
   const quoted = quote && (quote.text || quote.file_name);
   return (
-    <li class={`message ${message.direction} ${isMarked ? "marked" : ""}`} {...data}>
+    <li class={`message ${author.is_me ? "out" : "in"} ${isMarked ? "marked" : ""}`} {...data}>
       <div class="bubble" onClick={tap}>
-        <span class="unseen">{isOwn ? t("talk-you") : message.name}: </span>
+        <small class={isNamed ? "accent" : "unseen"}><bdi>{author.is_me ? t("talk-you") : author.name}</bdi>: </small>
         {quote && (
           <button type="button" class="quote" dir="auto" aria-label={t("chat-quote", { quote: quoted || t("chat-quote-missing") })} onClick={() => quoted && onJump(quote.message_id)}>
             {quoted || t("chat-quote-missing")}
           </button>
         )}
-        {file && <AttachmentView message={message} file={file} />}
+        {file && <AttachmentView item={item} file={file} />}
         {message.text ? <p class="text" dir="auto">{withLinks(message.text)}</p> : !file && <p class="text soft">{summary(item)}</p>}
-        <button type="button" class="meta" aria-label={[time, ...(isOwn ? [stateLabel(item)] : []), t("chat-more")].join(", ")} onClick={() => onOpen(item)}>
+        <button type="button" class="meta" aria-label={[time, ...(delivery ? [words(delivery.label)] : []), t("chat-more")].join(", ")} onClick={() => onOpen(item)}>
+          {delivery && delivery.confirmed > 0 && delivery.confirmed < delivery.recipients && `${words(delivery.label)} · `}
           {!!item.timer_s && <Icon shape={Timer} />}
           {time}
           <StateIcon item={item} />
@@ -89,18 +91,12 @@ function Content({ item, isMarked, onOpen, onJump }: Props): JSX.Element {
       </div>
       {reactions.length > 0 && (
         <p class="reactions">
-          {reactions.map(({ direction, emoji }) => (
-            <bdi key={direction} role="img" aria-label={t(direction === "out" ? "chat-reacted-you" : "chat-reacted", { name: message.name, emoji })}>{emoji}</bdi>
-          ))}
+          {reactions.flatMap(({ authors, emoji }) => authors.map(({ identity, name, is_me }) => (
+            <bdi key={identity} role="img" aria-label={t(is_me ? "chat-reacted-you" : "chat-reacted", { name, emoji })}>{emoji}</bdi>
+          )))}
         </p>
       )}
-      {item.action_state && <small>{t(pendingChange(item))}</small>}
+      {change && <small>{words(change.text)}</small>}
     </li>
   );
-}
-
-function pendingChange({ kind, action_state }: Item): string {
-  const hasFailed = action_state === "not confirmed" || action_state === "cancelled";
-  if (kind === "deleted") return hasFailed ? "chat-deletion-failed" : "chat-deletion-pending";
-  return hasFailed ? "chat-change-failed" : "chat-change-pending";
 }

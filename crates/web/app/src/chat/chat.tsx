@@ -8,7 +8,7 @@ import { formatDuration, t } from "../i18n";
 import { go } from "../navigation";
 import { call, onEvent } from "../node";
 import type { Contact } from "../protocol";
-import { conversations, problems } from "../state";
+import { chats, conversations, selectorOf } from "../state";
 import { Avatar } from "../ui/avatar";
 import { ConnectionWarning } from "../ui/connection";
 import { Icon, IconButton } from "../ui/icon";
@@ -21,15 +21,16 @@ import { Notices, useView, words } from "./view";
 
 export function Chat({ contact, around }: { contact: Contact; around?: string }): JSX.Element {
   const { identity: who, name } = contact;
-  const timeline = useMemo(() => new Timeline(who, contact.unread, around), []);
+  const chat = useMemo(() => selectorOf(who), []);
+  const timeline = useMemo(() => new Timeline(chat, contact.unread, around), []);
   const target = useSignal<Target | undefined>(undefined);
   useEffect(() => {
     void timeline.reload();
-    return onEvent(({ event }) => event !== "views_changed" && void timeline.reload());
+    return onEvent(() => void timeline.reload());
   }, [timeline]);
-  const view = useView(who);
+  const view = useView(chat);
   const conversation = conversations.value.get(who);
-  const [timer, problem] = [conversation?.timer_s ?? 0, problems.value.get(who)];
+  const [timer, standing] = [conversation?.timer_s ?? 0, chats.value.get(who)?.standing];
   const details = (): void => go({ screen: "contact", who });
   return (
     <main class="screen">
@@ -51,9 +52,9 @@ export function Chat({ contact, around }: { contact: Contact; around?: string })
       {contact.missing > 0 && <p class="hint center">{t("talk-missing", { count: contact.missing })}</p>}
       <Messages contact={contact} timeline={timeline} around={around} target={target} />
       {contact.standing === "accepted" ? (
-        <Composer contact={contact} timeline={timeline} target={target} />
+        <Composer to={chat} name={name} timeline={timeline} target={target} />
       ) : (
-        problem !== "key_revoked" && <div class="stack padded"><button type="button" class="button" onClick={() => act(() => call("unblock", { who }))}>{t("talk-unblock")}</button></div>
+        standing === "blocked" && <div class="stack padded"><button type="button" class="button" onClick={() => act(() => call("unblock", { who }))}>{t("talk-unblock")}</button></div>
       )}
     </main>
   );

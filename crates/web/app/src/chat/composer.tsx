@@ -5,16 +5,16 @@ import { ArrowUp, Camera, Check, File as FileIcon, Image, Paperclip, X } from "l
 import type { JSX } from "preact";
 import { useEffect, useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import { Refusal, describe } from "../errors";
-import { FILE_BYTES_MAX, type Outgoing, sendFile } from "../files";
+import { type Outgoing, limits, sendFile } from "../files";
 import { formatSize, t } from "../i18n";
 import { call } from "../node";
 import { isPicture, preparePicture } from "../pictures";
-import type { Contact, Item } from "../protocol";
+import type { Item } from "../protocol";
 import { Icon, IconButton } from "../ui/icon";
 import { Option, chooseFiles } from "../ui/layout";
 import { closeSheet, openSheet, showToast } from "../ui/overlays";
 import { useDeletion } from "./deletion";
-import { clearDraft, drafts, setDraft } from "./drafts";
+import { clearDraft, draftOf, setDraft } from "./drafts";
 import { summary } from "./labels";
 import type { Timeline } from "./timeline";
 
@@ -31,20 +31,28 @@ async function prepare(file: File, isOriginal: boolean): Promise<Outgoing> {
   return preparePicture(file).catch(() => Promise.reject(new Refusal(`\u2068${file.name}\u2069: ${t("files-error-picture")}`)));
 }
 
-export function Composer({ contact, timeline, target }: { contact: Contact; timeline: Timeline; target: Signal<Target | undefined> }): JSX.Element {
-  const { identity: to, name } = contact;
+export function Composer({ to, name, timeline, target }: { to: string; name: string; timeline: Timeline; target: Signal<Target | undefined> }): JSX.Element {
   const field = useRef<HTMLTextAreaElement>(null);
   const [files, isOriginal, isBusy] = [useSignal<File[]>([]), useSignal(false), useSignal(false)];
   const aim = target.value;
   const isEditing = aim?.mode === "edit";
   // Not filled in an effect, which runs a frame later and would overwrite what was typed meanwhile.
   const edited = useMemo(() => signal(aim?.item.message.text ?? ""), [aim]);
-  const text = isEditing ? edited.value : (drafts.value[to] ?? "");
+  const text = isEditing ? edited.value : draftOf(to).text;
   const hasFiles = files.value.length > 0 && !isEditing;
 
   useEffect(() => {
     if (aim) field.current?.focus();
   }, [aim]);
+  useEffect(() => {
+    const stored = draftOf(to).reply_to;
+    if (stored) call("item", { message_id: stored }).then(({ item }) => (target.value ??= { mode: "reply", item }), () => {});
+    let known: string | undefined;
+    return target.subscribe((chosen) => {
+      const id = chosen?.mode === "reply" ? chosen.item.message.message_id : undefined;
+      if (id !== known) setDraft(to, { reply_to: (known = id) });
+    });
+  }, [to, target]);
   useDeletion(aim?.item.message.message_id, () => (target.value = undefined));
   useLayoutEffect(() => {
     const { style } = field.current!;
@@ -53,9 +61,9 @@ export function Composer({ contact, timeline, target }: { contact: Contact; time
   }, [text]);
 
   const attach = (chosen: File[]): void => {
-    const large = chosen.find((file) => file.size > FILE_BYTES_MAX);
-    if (large) showToast(t("files-too-large", { file: large.name, limit: formatSize(FILE_BYTES_MAX) }));
-    files.value = [...files.value, ...chosen.filter((file) => file.size <= FILE_BYTES_MAX)];
+    const large = chosen.find((file) => file.size > limits.fileBytes);
+    if (large) showToast(t("files-too-large", { file: large.name, limit: formatSize(limits.fileBytes) }));
+    files.value = [...files.value, ...chosen.filter((file) => file.size <= limits.fileBytes)];
   };
   const pick = (options: Parameters<typeof chooseFiles>[0]) => (): void => {
     closeSheet();
@@ -80,7 +88,7 @@ export function Composer({ contact, timeline, target }: { contact: Contact; time
       await sending;
       timeline.onSent();
     } catch (error) {
-      setDraft(to, [text, drafts.value[to]].filter(Boolean).join("\n"));
+      setDraft(to, { text: [text, draftOf(to).text].filter(Boolean).join("\n") });
       target.value ??= aim;
       throw error;
     }
@@ -123,7 +131,7 @@ export function Composer({ contact, timeline, target }: { contact: Contact; time
       {aim && (
         <div class="switch">
           <span class="quote">
-            <strong>{isEditing ? t("chat-editing") : aim.item.message.direction === "out" ? t("chat-replying-self") : t("chat-replying", { name })}</strong>
+            <strong>{isEditing ? t("chat-editing") : aim.item.view.author.is_me ? t("chat-replying-self") : t("chat-replying", { name: aim.item.view.author.name })}</strong>
             <br />
             <bdi>{summary(aim.item)}</bdi>
           </span>
@@ -162,7 +170,7 @@ export function Composer({ contact, timeline, target }: { contact: Contact; time
           aria-label={placeholder}
           placeholder={placeholder}
           value={text}
-          onInput={({ currentTarget: { value } }) => (isEditing ? (edited.value = value) : setDraft(to, value))}
+          onInput={({ currentTarget: { value } }) => (isEditing ? (edited.value = value) : setDraft(to, { text: value }))}
           onKeyDown={onKeyDown}
           onPaste={({ clipboardData }) => attach([...(clipboardData?.files ?? [])])}
         />

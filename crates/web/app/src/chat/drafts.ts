@@ -1,52 +1,57 @@
-// Unsent texts by contact, stored encrypted in the profile.
+// The drafts that are being typed. The engine stores them.
 
-import { signal } from "@preact/signals";
-import { call, onEvent } from "../node";
+import { computed, signal } from "@preact/signals";
+import { RequestError, call, onEvent } from "../node";
+import { chats, refresh, selectorOf } from "../state";
+import type { Draft } from "../views";
 
+/** The note in which earlier releases kept the drafts. */
 const NOTE = "web.drafts";
 const SAVE_DELAY_MS = 300;
 
-export const drafts = signal<Record<string, string>>({});
+/** By the chat's selector. They hide the engine's, so that a refresh never overwrites what was typed. */
+const typed = signal<Record<string, Draft>>({});
+const stored = computed(() => new Map([...chats.value].map(([identity, { draft }]) => [selectorOf(identity), draft])));
+const unsaved = new Set<string>();
 let timer: number | undefined;
 
-let markLoaded = (): void => {};
-const loaded = new Promise<void>((resolve) => (markLoaded = resolve));
+export function draftOf(who: string): Draft {
+  return typed.value[who] ?? stored.value.get(who) ?? { text: "" };
+}
 
-export async function loadDrafts(): Promise<void> {
-  try {
-    drafts.value = JSON.parse((await call("kept", { key: NOTE })).text ?? "{}") as Record<string, string>;
-  } finally {
-    markLoaded();
+export async function importDrafts(): Promise<void> {
+  const note = (await call("kept", { key: NOTE })).text;
+  if (!note) return;
+  for (const [who, text] of Object.entries(JSON.parse(note) as Record<string, string>)) {
+    if (!draftOf(selectorOf(who)).text) await call("set_draft", { who, draft: { text } }).catch((error: unknown) => isGone(error) || Promise.reject(error));
   }
+  await call("keep", { key: NOTE, text: "" });
+  await refresh();
+}
+
+function isGone(error: unknown): boolean {
+  return error instanceof RequestError && ["not_a_contact", "unknown_who"].includes(error.kind);
 }
 
 function save(): void {
   clearTimeout(timer);
   timer = undefined;
-  // The draft stays on screen, and the `store` event saves it again.
-  call("keep", { key: NOTE, text: JSON.stringify(drafts.value) }).catch(() => {});
+  // After a failure the draft stays on screen, and the `store` event saves it again.
+  for (const who of unsaved) call("set_draft", { who, draft: typed.value[who]! }).catch((error: unknown) => isGone(error) || unsaved.add(who));
+  unsaved.clear();
 }
 
-export function setDraft(who: string, text: string): void {
-  const { [who]: _, ...others } = drafts.value;
-  drafts.value = text ? { ...others, [who]: text } : others;
+export function setDraft(who: string, change: Partial<Draft>): void {
+  typed.value = { ...typed.value, [who]: { ...draftOf(who), ...change } };
+  unsaved.add(who);
   timer ??= setTimeout(save, SAVE_DELAY_MS);
 }
 
 /** Removes a draft in the commit that stores its message, so that a reload does not bring it back. */
 export function clearDraft(who: string): void {
-  setDraft(who, "");
+  setDraft(who, { text: "", reply_to: undefined });
   save();
 }
 
-document.addEventListener("visibilitychange", () => timer !== undefined && save());
-
-onEvent(async (event) => {
-  // Before that, saving would erase the stored drafts, and a key change would miss them.
-  await loaded;
-  if (event.event === "store" && event.state !== "fails") save();
-  if (event.event === "contact_moved" && drafts.value[event.before]) {
-    setDraft(event.identity, drafts.value[event.before]!);
-    setDraft(event.before, "");
-  }
-});
+document.addEventListener("visibilitychange", save);
+onEvent((event) => event.event === "store" && event.state !== "fails" && save());

@@ -7,7 +7,7 @@ import { useEffect, useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import { formatDay, t } from "../i18n";
 import { call } from "../node";
 import type { Contact, Item } from "../protocol";
-import { conversations } from "../state";
+import { chats } from "../state";
 import { IconButton } from "../ui/icon";
 import { showActions } from "./actions";
 import { Bubble } from "./bubble";
@@ -92,7 +92,7 @@ export function Messages({ contact, timeline, around, target }: Props): JSX.Elem
   timeline.onSent = jump;
   const open = useMemo(() => (item: Item): void => showActions(item, target), [target]);
 
-  const isPending = conversations.value.get(contact.identity)?.actions === "not_accepted";
+  const isPending = chats.value.get(contact.identity)?.standing === "pending";
   return (
     <div class="messages">
       <div ref={list} class="scroll" onScroll={observe}>

@@ -3,15 +3,23 @@
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
-import { t } from "../i18n";
+import { formatDuration, formatSize, t } from "../i18n";
 import { type Route, go } from "../navigation";
 import { call, coalesced, onEvent } from "../node";
 import { Warning } from "../ui/layout";
 import { act } from "../ui/overlays";
 import type { ChatAction, ChatView, Notice, Text } from "../views";
 
+const RETRY_MS = 2000;
+
 export function words({ id, args }: Text): string {
-  return t(id, args);
+  return t(id, { ...args, time: formatDuration(Number(args.time ?? 0)), limit: formatSize(Number(args.limit ?? 0)) });
+}
+
+/** Stands in for a view that cannot be loaded, so that no warning is missing unnoticed. */
+function failed(identity: string): ChatView {
+  const notice: Notice = { severity: "danger", text: { id: "view-failed", args: {} }, details: [], actions: [] };
+  return { identity, status: { severity: "neutral", text: { id: "", args: {} } }, notices: [notice], valid_until: Date.now() + RETRY_MS };
 }
 
 /** Returns the current view, once it has arrived. */
@@ -22,7 +30,7 @@ export function useView(who: string): ChatView | undefined {
     let isOpen = true;
     const load = coalesced(async () => {
       if (!isOpen) return;
-      view.value = await call("chat_view", { who });
+      view.value = await call("chat_view", { who }).catch(() => failed(who));
       clearTimeout(timer);
       if (view.value.valid_until) timer = setTimeout(load, view.value.valid_until - Date.now());
     });

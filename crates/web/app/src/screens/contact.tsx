@@ -1,16 +1,16 @@
 // A contact's details and options, and the comparison of safety numbers.
 
 import { useSignal } from "@preact/signals";
-import { Ban, Check, Circle, Eraser, Pencil, Shield, ShieldCheck, Timer, UserMinus } from "lucide";
+import { Ban, Bell, BellOff, Check, Circle, Eraser, Pencil, Shield, ShieldCheck, Timer, UserMinus } from "lucide";
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
-import { setDraft } from "../chat/drafts";
+import { clearDraft } from "../chat/drafts";
 import { whyNoActions } from "../chat/labels";
 import { formatDuration, t } from "../i18n";
 import { back, go } from "../navigation";
 import { call } from "../node";
 import type { Contact } from "../protocol";
-import { conversations, refresh } from "../state";
+import { chats, conversations, refresh, selectorOf } from "../state";
 import { Avatar } from "../ui/avatar";
 import { Field, Form, Option, Screen } from "../ui/layout";
 import { act, closeSheet, confirm, openSheet, showToast } from "../ui/overlays";
@@ -54,14 +54,15 @@ function block({ identity: who, name }: Contact): void {
 export function ContactDetails({ contact }: { contact: Contact }): JSX.Element {
   const { identity: who, name, verified } = contact;
   const conversation = conversations.value.get(who);
+  const { muted, standing } = chats.value.get(who) ?? {};
   const timer = conversation?.timer_s ?? 0;
   const clear = (): void =>
     confirm(t("chat-clear-title", { name }), [t("web-delete"), t("chat-clear-kept", { name })], { [t("chat-clear-go")]: () => call("clear_conversation", { who }) });
   const remove = (): void =>
     confirm(t("people-remove-title", { name }), ["people-remove-talk", "people-remove-waiting", "people-remove-kept"].map((id) => t(id, { name })), {
       [t("people-remove-go", { name })]: async () => {
+        clearDraft(selectorOf(who));
         await call("remove", { who });
-        setDraft(who, "");
         history.go(-2);
       },
     });
@@ -74,12 +75,13 @@ export function ContactDetails({ contact }: { contact: Contact }): JSX.Element {
       <div>
         <Option shape={verified ? ShieldCheck : Shield} label={t("contact-safety-number")} detail={t(verified ? "contact-verified" : "contact-unverified")} onClick={() => go({ screen: "verify", who })} />
         <Option shape={Timer} label={t("chat-timer")} detail={timerLabel(timer)} onClick={() => chooseTimer(contact, timer)} />
+        <Option shape={muted ? Bell : BellOff} label={t(muted ? "side-unmute" : "side-mute")} onClick={() => act(() => call("set_muted", { who, yes: !muted }))} />
         <Option shape={Pencil} label={t("talk-rename")} onClick={() => rename(contact)} />
         <Option shape={Eraser} label={t("chat-clear-menu")} onClick={clear} />
         {contact.standing === "accepted" ? (
           <Option shape={Ban} label={t("side-block")} isDanger onClick={() => block(contact)} />
         ) : (
-          <Option shape={Ban} label={t("talk-unblock")} onClick={() => act(() => call("unblock", { who }))} />
+          standing === "blocked" && <Option shape={Ban} label={t("talk-unblock")} onClick={() => act(() => call("unblock", { who }))} />
         )}
         <Option shape={UserMinus} label={t("talk-remove")} isDanger onClick={remove} />
       </div>

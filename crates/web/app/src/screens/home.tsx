@@ -1,17 +1,17 @@
 // The list of requests, chats and people nearby, and the search.
 
 import { signal, useSignal } from "@preact/signals";
-import { BadgeCheck, Search, UserPlus } from "lucide";
+import { BadgeCheck, BellOff, Search, UserPlus } from "lucide";
 import type { ComponentChildren, JSX } from "preact";
 import { useEffect } from "preact/hooks";
-import { drafts } from "../chat/drafts";
+import { draftOf } from "../chat/drafts";
 import { StateIcon, summary } from "../chat/labels";
 import { formatNumber, formatRecent, t } from "../i18n";
 import { go } from "../navigation";
 import { call } from "../node";
 import { preference, setPreference } from "../preferences";
 import type { Contact, Item } from "../protocol";
-import { contactOf, contacts, conversations, gateway, host, isCrowded, nearby, requests, status } from "../state";
+import { chats as summaries, contactOf, contacts, conversations, gateway, host, isCrowded, nearby, requests, selectorOf, status } from "../state";
 import { Avatar } from "../ui/avatar";
 import { ConnectionWarning } from "../ui/connection";
 import { Icon, IconButton } from "../ui/icon";
@@ -58,9 +58,9 @@ function lastOf(contact: Contact): Item | undefined {
 }
 
 function Lists(): JSX.Element {
-  const time = (contact: Contact): number => conversations.value.get(contact.identity)?.last?.message.stored_at ?? 0;
-  const chats = contacts.value.filter((contact) => contact.standing === "accepted" || lastOf(contact));
-  chats.sort((one, two) => time(two) - time(one));
+  const known = new Map(contacts.value.map((contact) => [contact.identity, contact]));
+  const ordered = [...summaries.value.keys()].flatMap((identity) => known.get(identity) ?? []);
+  const chats = ordered.filter((contact) => summaries.value.get(contact.identity)?.standing !== "blocked" || lastOf(contact));
   const isListed = (identity: string): boolean => !!contactOf(identity) || requests.value.some((request) => request.identity === identity);
   const strangers = nearby.value.filter(({ identity }) => !isListed(identity));
   const owner = strangers.find(({ identity }) => identity === host.value);
@@ -75,7 +75,7 @@ function Lists(): JSX.Element {
       )}
       <ul>
         {requests.value.map(({ identity, own_name }) => (
-          <Row key={identity} identity={identity} name={own_name} onClick={() => go({ screen: "stranger", who: identity })}>
+          <Row key={identity} identity={identity} name={own_name} end={identity.slice(0, 8)} onClick={() => go({ screen: "stranger", who: identity })}>
             <span class="accent">{t("side-says-hello")}</span>
           </Row>
         ))}
@@ -91,7 +91,7 @@ function Lists(): JSX.Element {
       {isCrowded.value && <p class="hint center">{t("routes-crowded")}</p>}
       <ul>
         {strangers.filter((stranger) => stranger !== owner).map(({ identity, own_name }) => (
-          <Row key={identity} identity={identity} name={own_name ?? ""} isOnline onClick={() => go({ screen: "stranger", who: identity })}>
+          <Row key={identity} identity={identity} name={own_name ?? ""} end={identity.slice(0, 8)} isOnline onClick={() => go({ screen: "stranger", who: identity })}>
             <span class="accent">{t("side-say-hello")}</span>
           </Row>
         ))}
@@ -132,6 +132,7 @@ function Row({ identity, name, isOnline, isVerified, at, end, children, onClick 
           <span class="line">
             <bdi class="name">{name || t("side-somebody")}</bdi>
             {isVerified && <Icon shape={BadgeCheck} class="good" label={t("side-verified")} />}
+            {summaries.value.get(identity)?.muted && <Icon shape={BellOff} class="soft" label={t("side-muted")} />}
             {isOnline && <span class="unseen">{t("side-here")}</span>}
             {at !== undefined && <small class="end">{formatRecent(at)}</small>}
           </span>
@@ -147,15 +148,15 @@ function Row({ identity, name, isOnline, isVerified, at, end, children, onClick 
 
 function ChatRow({ contact }: { contact: Contact }): JSX.Element {
   const { identity, name, unread } = contact;
-  const [last, draft] = [lastOf(contact), drafts.value[identity]];
-  const isPending = conversations.value.get(identity)?.actions === "not_accepted";
+  const [last, draft] = [lastOf(contact), draftOf(selectorOf(identity)).text];
+  const standing = summaries.value.get(identity)?.standing;
   const badge = (
     <span class="badge" role="img" aria-label={t("side-unread", { count: unread })}>{formatNumber(unread)}</span>
   );
   return (
     <Row identity={identity} name={name} isOnline={contact.linked} isVerified={contact.verified} at={last?.message.stored_at} end={unread > 0 ? badge : last && <StateIcon item={last} />} onClick={() => go({ screen: "chat", who: identity })}>
       {draft && unread === 0 && <span class="accent">{t("side-draft")} </span>}
-      <bdi>{contact.standing !== "accepted" ? t("people-request-blocked") : draft && unread === 0 ? draft : isPending ? t("side-not-accepted") : last ? summary(last) : t("side-nothing-yet")}</bdi>
+      <bdi>{standing === "revoked" ? t("view-revoked") : standing === "blocked" ? t("people-request-blocked") : draft && unread === 0 ? draft : standing === "pending" ? t("side-not-accepted") : last ? summary(last) : t("side-nothing-yet")}</bdi>
     </Row>
   );
 }

@@ -8,7 +8,7 @@ import { t } from "../i18n";
 import { onBack, route } from "../navigation";
 import { onEvent } from "../node";
 import { phase } from "../session";
-import { refresh } from "../state";
+import { chats, refresh } from "../state";
 
 const TOAST_MS = 6000;
 /** Keeps a long toast until a slow reader has finished it. */
@@ -118,6 +118,6 @@ onBack(() => {
 });
 
 onEvent((event) => {
-  if (event.event === "received") announcement.value = `${t("notify-new")}: ${event.message.name}`;
+  if (event.event === "received" && !chats.value.get(event.message.identity)?.muted) announcement.value = `${t("notify-new")}: ${event.message.name}`;
   if (event.event === "store" && event.state === "no_room_for_files") showToast(t("web-no-room"));
 });

@@ -28,6 +28,9 @@ declare module "engine" {
     unlock(passphrase: string): void;
     setPassphrase(passphrase: string): void;
     backUp(passphrase: string, blobs: Blobs): string;
+    fileBytesMax(): number;
+    pictureSide(width: number, height: number): number;
+    planPicture(type: string, isOpaque: boolean): string;
     lostFiles(blobs: Blobs): string;
     betterPassphrase(typed: string): string | undefined;
     restore(passphrase: string, withoutTor: boolean, send: string[] | undefined, blobs: Blobs): void;

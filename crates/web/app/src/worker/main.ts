@@ -93,6 +93,12 @@ addEventListener("message", ({ data: request }: MessageEvent<Own>) => {
       return runner.perform(id, () => backUp(engine, request.passphrase));
     case "lost_files":
       return runner.perform(id, async () => engine.lostFiles(access(await readAttachments())));
+    case "file_bytes_max":
+      return post({ id, ok: engine.fileBytesMax() });
+    case "picture_side":
+      return post({ id, ok: engine.pictureSide(request.width, request.height) });
+    case "plan_picture":
+      return post({ id, ok: JSON.parse(engine.planPicture(request.type, request.isOpaque)) });
     case "better_passphrase":
       return runner.perform(id, () => engine.betterPassphrase(request.typed));
     case "restore":

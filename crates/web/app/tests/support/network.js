@@ -104,7 +104,8 @@ export class Network {
 
   async node(name, { program = TORTALK, env = {}, prepare } = {}) {
     const node = new Node(this, await this.host(), join(this.folder, name), program, env);
-    await (prepare ? prepare(node) : node.cli("init", "--name", name));
+    if (prepare) await prepare(node);
+    else node.recoveryCode = (await node.cli("init", "--name", name)).recovery_code;
     return node.start();
   }
 

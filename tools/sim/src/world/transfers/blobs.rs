@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use tortalk_engine::files::scheduler::Failure;
 use tortalk_model::{FileId, RelayKey};
 
 use super::Task;
@@ -28,9 +29,9 @@ impl World {
     }
 
     /// Returns a relay's number if the task can reach it.
-    pub(super) fn reachable_relay(&self, task: &Task, key: RelayKey) -> Option<usize> {
-        self.devices[task.device].network()?;
-        self.relays.iter().position(|relay| relay.key() == key && relay.is_up)
+    pub(super) fn reach_relay(&self, task: &Task, key: RelayKey) -> Result<usize, Failure> {
+        let relay = self.relays.iter().position(|relay| relay.key() == key && relay.is_up);
+        self.devices[task.device].network().and(relay).ok_or(Failure::Unreachable)
     }
 
     /// Returns a blob unless it is missing or has expired.
@@ -50,10 +51,10 @@ impl World {
         id
     }
 
-    pub(super) fn drop_blob(&mut self, task: &Task, relay: RelayKey) {
-        if self.reachable_relay(task, relay).is_some() {
-            let file_id = task.job.contents.file_id();
-            self.transfers.blobs.retain(|_, blob| (blob.relay, blob.file_id) != (relay, file_id));
-        }
+    pub(super) fn drop_blob(&mut self, task: &Task, relay: RelayKey) -> Result<(), Failure> {
+        self.reach_relay(task, relay)?;
+        let file_id = task.job.contents.file_id();
+        self.transfers.blobs.retain(|_, blob| (blob.relay, blob.file_id) != (relay, file_id));
+        Ok(())
     }
 }

@@ -1,10 +1,11 @@
 //! The actions that apply to a file in its current state.
 
-use tortalk_node::control::protocol::{DeliveryState, FileState, FileWait};
+use tortalk_node::control::protocol::MessageAction as Offered;
+use tortalk_node::control::protocol::{FileState, FileWait};
 
 use super::FileMessage;
 use crate::design::icons::Icon;
-use crate::state::files::{self, FileAction, FileCommand, FolderUse, Removal};
+use crate::state::files::{FileAction, FileCommand, FolderUse, Removal};
 use crate::state::{Action, Dialog};
 use crate::window::chat::ChatContext;
 
@@ -25,44 +26,22 @@ pub(super) fn is_pending(message: FileMessage<'_>) -> bool {
 
 /// Returns the control that starts or pauses the transfer.
 pub(super) fn transfer(talk: &ChatContext<'_>, message: FileMessage<'_>) -> Option<Control> {
-    use FileWait::{BadData, DiskError, DiskFull, NotOffered, Relay, RelayFull};
-    let (file, id) = (message.file, || message.id().to_owned());
-    if file.inline {
-        return None;
-    }
-    let start = |icon, name| Control {
-        icon,
-        name,
-        action: talk.file_action(FileAction::Start(id(), None)),
-    };
-    let is_stopped = message.item.message.delivery_state() == Some(DeliveryState::Cancelled);
-    let has_failed = matches!(
-        file.waiting_for,
-        Some(BadData | DiskError | DiskFull | NotOffered | Relay | RelayFull)
-    );
-    Some(match (file.state, message.is_incoming()) {
-        (FileState::Available | FileState::Declined | FileState::Removed, true) => {
-            start(Icon::Download, "files-download")
-        }
-        (FileState::Paused, _) => start(Icon::Play, "files-resume"),
-        (FileState::Waiting, _) if has_failed => start(Icon::RotateCcw, "files-retry"),
-        (FileState::Cancelled, false) if file.readable && !is_stopped => {
-            start(Icon::RotateCcw, "files-retry")
-        }
-        (FileState::Gone, false) => start(Icon::RotateCcw, "files-retry"),
-        (FileState::Waiting | FileState::Transferring, _) => {
-            let action = talk.file_action(FileAction::Pause(id()));
-            Control { icon: Icon::Pause, name: "files-pause", action }
-        }
-        _ => return None,
-    })
+    let all = [
+        (Offered::Download, Icon::Download, "files-download"),
+        (Offered::Resume, Icon::Play, "files-resume"),
+        (Offered::Retry, Icon::RotateCcw, "files-retry"),
+        (Offered::Pause, Icon::Pause, "files-pause"),
+    ];
+    let (offered, icon, name) = all.into_iter().find(|one| talk.permits(message.item, one.0))?;
+    let id = message.id().to_owned();
+    let action =
+        if offered == Offered::Pause { FileAction::Pause(id) } else { FileAction::Start(id, None) };
+    Some(Control { icon, name, action: talk.file_action(action) })
 }
 
 /// Returns the control that cancels the transfer.
 pub(super) fn cancel(talk: &ChatContext<'_>, message: FileMessage<'_>) -> Option<Control> {
-    use FileState::{AtRelay, Paused, Transferring, Waiting};
-    let is_running = matches!(message.file.state, Waiting | Transferring | Paused | AtRelay);
-    (is_running && !message.file.inline).then(|| Control {
+    talk.permits(message.item, Offered::CancelFile).then(|| Control {
         icon: Icon::X,
         name: "files-cancel",
         action: talk.file_action(FileAction::Cancel(message.id().to_owned())),
@@ -104,7 +83,7 @@ pub(in crate::window::chat) fn menu(
     // The node keeps a disappearing file in the profile.
     let can_divert = transfer.as_ref().is_some_and(|control| control.icon == Icon::Download)
         && message.item.timer_s.is_none();
-    let remove = files::is_erasable(file).then(|| Control {
+    let remove = talk.permits(message.item, Offered::RemoveFile).then(|| Control {
         icon: Icon::Eraser,
         name: "files-remove",
         action: Action::OpenDialog(Dialog::RemoveFiles(talk.who.clone(), Removal::One(id()))),

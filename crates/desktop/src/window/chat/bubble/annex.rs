@@ -3,15 +3,14 @@
 use std::sync::Arc;
 
 use eframe::egui::{Galley, Rect, Role, Sense, Stroke, StrokeKind, Ui, WidgetInfo, pos2, vec2};
-use tortalk_node::control::protocol::{ContentKind, DeliveryState, ReactionLine, TimelineItem};
+use tortalk_node::control::protocol::{ReactionView, Severity, Text};
 use unicode_segmentation::UnicodeSegmentation as _;
 
 use crate::design::LayoutDirection;
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{click_area, focus_ring, galley, hover, mix, paint, tooltip};
-use crate::tr;
+use crate::window::chat::ChatContext;
 use crate::window::chat::list::{BubbleKey, ChatEntry};
-use crate::window::chat::{ChatContext, steps};
 
 const PILL_HEIGHT: f32 = 26.0;
 /// The part of a reaction that lies over its bubble.
@@ -40,14 +39,13 @@ struct Pill {
 impl Annex {
     pub(super) fn new(ui: &Ui, talk: &ChatContext<'_>, entry: ChatEntry<'_>, column: f32) -> Self {
         let Some(item) = entry.item() else { return Self::default() };
-        let pills = match &item.reactions[..] {
-            [one, other] if one.emoji == other.emoji => vec![Pill::new(ui, talk, &[one, other])],
-            all => all.iter().map(|one| Pill::new(ui, talk, &[one])).collect(),
-        };
+        let view = item.view();
+        let pills: Vec<_> = view.reactions.iter().map(|one| Pill::new(ui, talk, one)).collect();
         let taken: f32 = pills.iter().map(Pill::width).sum();
-        let status = status(talk, item).map(|(text, has_failed)| {
+        let status = view.change.as_ref().map(|change| {
+            let text = talk.text(&change.text);
             let t = theme::of(ui);
-            let ink = if has_failed { t.bad } else { t.soft };
+            let ink = if change.severity == Severity::Danger { t.bad } else { t.soft };
             galley(ui, Typography::Small, ink, &text, column - taken - 2.0 * INSET, 1)
         });
         Self { pills, status }
@@ -102,23 +100,20 @@ impl Annex {
 }
 
 impl Pill {
-    /// Lays out reactions that have the same emoji.
-    fn new(ui: &Ui, talk: &ChatContext<'_>, reactions: &[&ReactionLine]) -> Self {
-        let words = talk.scene.words;
-        let emoji = reactions.first().map(|first| first.emoji.clone()).unwrap_or_default();
+    fn new(ui: &Ui, talk: &ChatContext<'_>, reaction: &ReactionView) -> Self {
+        let emoji = reaction.emoji.clone();
         let shown = emoji.graphemes(true).next().unwrap_or_default();
-        let is_own = reactions.iter().any(|reaction| reaction.direction == "out");
-        let (text, name) = match (reactions.len(), is_own) {
-            (1, true) => (shown.to_owned(), tr!(words, "chat-reacted-you", emoji = shown)),
-            (1, false) => (
-                shown.to_owned(),
-                tr!(words, "chat-reacted", name = talk.short_name, emoji = shown),
-            ),
-            (count, _) => (
-                format!("{shown} {count}"),
-                tr!(words, "chat-reacted-both", name = talk.short_name, emoji = shown),
-            ),
+        let (is_own, count) =
+            (reaction.authors.iter().any(|one| one.is_me), reaction.authors.len());
+        let others = reaction.authors.iter().filter(|one| !one.is_me);
+        let others = others.map(|one| &*one.name).collect::<Vec<_>>().join(", ");
+        let id = match (is_own, count) {
+            (false, _) => "chat-reacted",
+            (true, 1) => "chat-reacted-you",
+            (true, _) => "chat-reacted-both",
         };
+        let name = talk.text(&Text::new(id).with("name", others).with("emoji", shown));
+        let text = if count == 1 { shown.to_owned() } else { format!("{shown} {count}") };
         let text = galley(ui, Typography::Body, theme::of(ui).text, &text, PILL_TEXT_WIDTH_MAX, 1);
         Self { emoji, text, name, is_own }
     }
@@ -126,20 +121,4 @@ impl Pill {
     fn width(&self) -> f32 {
         self.text.size().x + 18.0
     }
-}
-
-/// Describes an undelivered action or timer change, with true if it will not be delivered.
-fn status(talk: &ChatContext<'_>, item: &TimelineItem) -> Option<(String, bool)> {
-    let own_state = (item.kind == ContentKind::Timer && steps::shows_delivery(item))
-        .then(|| item.message.delivery_state());
-    let state = own_state.flatten().or(item.action_state);
-    let state = state.filter(|state| !state.is_delivered() && *state != DeliveryState::Saved)?;
-    let has_failed = state.is_final();
-    let id = match (item.kind == ContentKind::Deleted, has_failed) {
-        (true, false) => "chat-deletion-pending",
-        (true, true) => "chat-deletion-failed",
-        (false, false) => "chat-change-pending",
-        (false, true) => "chat-change-failed",
-    };
-    Some((talk.scene.words.tr(id).into_owned(), has_failed))
 }

@@ -24,9 +24,8 @@ pub(super) fn messages(
     let (mut says, mut choices) = (Vec::new(), Vec::new());
     if scope != DeleteScope::Everyone {
         says.push((Icon::Laptop, words.tr("chat-delete-me-means").into_owned()));
-        let may_be_outgoing = |id: &String| {
-            scene.state.find_item(who, id).is_none_or(|item| item.message.direction == "out")
-        };
+        let may_be_outgoing =
+            |id: &String| scene.state.find_item(who, id).is_none_or(|item| item.is_mine());
         if !who.is_note_to_self() && ids.iter().any(may_be_outgoing) {
             says.push((Icon::Clock, words.tr("chat-delete-undelivered").into_owned()));
             if scene.state.with_files(ids).any(may_be_outgoing) {

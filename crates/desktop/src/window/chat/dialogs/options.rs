@@ -6,9 +6,10 @@ use tortalk_node::control::protocol::ActionSupport;
 use crate::design::icons::Icon;
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{ButtonKind, choice_row, close_button, dialog, dialog_title, label};
+use crate::i18n::units::{DAY, HOUR, MINUTE, WEEK, duration};
 use crate::state::{Action, ConversationAction, ExportFormat, PersonId};
 use crate::window::ViewContext;
-use crate::window::conversation::{DAY, HOUR, MINUTE, WEEK, duration, unavailable_reason};
+use crate::window::conversation::unavailable_reason;
 use crate::window::people::{buttons, icon_list, paragraph};
 
 /// The timers on offer, in seconds.

@@ -153,7 +153,9 @@ impl World {
             matches!(action, Action::DeleteOwn | Action::DeleteTheirs | Action::DeleteNew)
                 || (matches!(action, Action::Retract | Action::RetractNew) && contact == actor);
         if !is_local && line.actions != ActionSupport::Available {
-            return Ok(());
+            let mut shown = self.texts_shown(actor)?;
+            shown.retain(|one| one.item.message.identity == line.identity);
+            return shown.iter().take(3).try_for_each(|one| self.try_unavailable(actor, &one.id()));
         }
         let is_edit = matches!(action, Action::Edit | Action::EditNew);
         let is_on_theirs = matches!(

@@ -189,8 +189,7 @@ impl World {
 
     /// Runs a request that a file's state may rule out.
     fn request_for_file(&mut self, user: usize, request: Request) -> Result<(), Violation> {
-        self.devices[user].submit(request, PendingCommand::Awaited);
-        match self.await_response(user)? {
+        match self.run_as_offered(user, request)? {
             Some(Ok(Response::Item { item })) => {
                 let state = item.file.as_deref().map(describe).unwrap_or_default();
                 self.record_trace(format_args!("n{user} is answered {state}"));

@@ -1,0 +1,62 @@
+//! The list of chats, with their drafts and mutes.
+
+use serde::{Deserialize, Serialize};
+
+use super::ChatId;
+
+/// A chat with a contact, or "Note to self".
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct ChatSummary {
+    /// The chat's number. "Note to self" has none until it is used.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub id: Option<ChatId>,
+    /// The other party's current identity.
+    pub identity: String,
+    /// Whether the two can write to each other.
+    pub standing: ChatStanding,
+    /// The number of unread messages.
+    pub unread: u64,
+    /// True if the chat neither notifies nor counts towards a total of unread messages.
+    pub muted: bool,
+    /// The message that the user has not sent yet.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub draft: Option<Draft>,
+}
+
+/// A message that the user has not sent yet.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Draft {
+    /// Its text, as it was typed.
+    pub text: String,
+    /// The id of the message that it replies to, which may have been deleted since.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub reply_to: Option<String>,
+}
+
+impl Draft {
+    /// Creates a draft.
+    pub const fn new(text: String, reply_to: Option<String>) -> Self {
+        Self { text, reply_to }
+    }
+}
+
+/// The relation between the user and a chat's other party.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum ChatStanding {
+    /// No request has to be accepted.
+    Accepted,
+    /// Messages wait until they accept a request.
+    Pending,
+    /// The user has blocked them.
+    Blocked,
+    /// Their key is revoked, and cannot be unblocked.
+    Revoked,
+    /// A value of a newer node.
+    #[default]
+    #[serde(other)]
+    Other,
+}

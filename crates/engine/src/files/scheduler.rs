@@ -1,0 +1,328 @@
+//! The state machine that makes every decision about file transfers: whether and when a file moves,
+//! on which route, when its progress is stored, and when a failure is retried.
+//!
+//! A driver passes it the engine's updates and its own [`Feedback`], and then performs the actions
+//! of [`Scheduler::poll`]. Pieces never pass through it.
+
+mod download;
+mod io;
+mod slots;
+mod task;
+#[cfg(test)]
+mod tests;
+mod upload;
+
+use core::time::Duration;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use tortalk_files::{ReportState, Role};
+use tortalk_keys::relay::RelayAddress;
+use tortalk_mesh::LinkId;
+use tortalk_model::{FileId, IdentityKey, MonoMillis};
+use tortalk_records::{FileStatus, StorageName};
+use tortalk_wire::{FileStopReason, FileWant};
+
+use super::budget::{AUTO_BYTES_PER_DAY, AutoDownload, DailyBudget};
+use super::{FileJob, Route, Support, TransferUpdate};
+use download::Download;
+pub use io::{Action, Failure, Feedback, LinkScope, Source, TransferId};
+use slots::Slots;
+use task::{Conditions, Next, Task};
+use upload::Upload;
+
+/// Maximum peers for which the end of the last link is remembered.
+const UNLINKED_PEERS_MAX: usize = 1024;
+/// The delays between attempts to drop a blob. After the last, the blob is left to expire.
+const DROP_DELAYS: [Duration; 3] =
+    [Duration::from_secs(5), Duration::from_secs(60), Duration::from_secs(900)];
+const AT_ONCE: Option<MonoMillis> = Some(MonoMillis(0));
+
+/// The abilities and settings of a host.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Options {
+    /// The limits for automatic downloads.
+    pub auto: AutoDownload,
+    /// True if the host cannot have links, so that an upload need not wait for one.
+    pub lacks_links: bool,
+    /// True if the host cannot use relays.
+    pub lacks_relays: bool,
+}
+
+/// The pending transfers of one node.
+pub struct Scheduler {
+    options: Options,
+    budget: DailyBudget,
+    started_at: MonoMillis,
+    last_id: u64,
+    tasks: BTreeMap<TransferId, (Task, Side)>,
+    ids: BTreeMap<StorageName, TransferId>,
+    /// The outgoing jobs, by recipient and file.
+    offers: BTreeMap<(IdentityKey, FileId), TransferId>,
+    routes: BTreeMap<IdentityKey, Arc<Route>>,
+    links: BTreeMap<LinkId, (IdentityKey, LinkScope)>,
+    /// When each peer's last link closed.
+    unlinked: BTreeMap<IdentityKey, MonoMillis>,
+    slots: Slots,
+    deadlines: BTreeSet<(MonoMillis, TransferId)>,
+    actions: Vec<(TransferId, Arc<FileJob>, Action)>,
+}
+
+enum Side {
+    Recipient(Download),
+    Sender(Upload),
+    /// The job has ended, and this many attempts to drop its blob have failed.
+    Dropping(RelayAddress, usize),
+}
+
+impl Scheduler {
+    /// Creates a scheduler without jobs.
+    pub fn new(now: MonoMillis) -> Self {
+        let (tasks, ids, offers, routes, links, unlinked, slots, deadlines, actions) =
+            Default::default();
+        let (options, budget) = (Options::default(), DailyBudget::new(AUTO_BYTES_PER_DAY));
+        Self {
+            options,
+            budget,
+            started_at: now,
+            last_id: 0,
+            tasks,
+            ids,
+            offers,
+            routes,
+            links,
+            unlinked,
+            slots,
+            deadlines,
+            actions,
+        }
+    }
+
+    /// Changes the options.
+    pub fn configure(&mut self, change: impl FnOnce(&mut Options)) {
+        let before = self.options;
+        change(&mut self.options);
+        if self.options != before {
+            self.refresh(|_| true);
+        }
+    }
+
+    /// Applies the updates of one commit. The driver erases the files that they name.
+    pub fn update(&mut self, now: MonoMillis, updates: &[TransferUpdate]) {
+        let active = updates.iter().filter_map(|update| match update {
+            TransferUpdate::Job(job) if job.record.status == FileStatus::Active => Some(key(job)),
+            _ => None,
+        });
+        let active: BTreeSet<_> = active.collect();
+        for update in updates {
+            match update {
+                TransferUpdate::Route(party, route) => {
+                    self.routes.insert(*party, Arc::clone(route));
+                    self.refresh(|job| job.party == *party);
+                }
+                TransferUpdate::Job(job) => self.put_job(now, job),
+                TransferUpdate::Retry(name) => self.refresh(|job| job.record.name == *name),
+                TransferUpdate::Finished(name) | TransferUpdate::Erased(name) => {
+                    self.end_job(*name, &active);
+                }
+            }
+        }
+    }
+
+    /// Records a link. Call it before the update whose route names the link.
+    pub fn add_link(&mut self, link: LinkId, peer: IdentityKey, scope: LinkScope) {
+        self.links.insert(link, (peer, scope));
+    }
+
+    /// Forgets the links that have closed.
+    pub fn retain_links(&mut self, now: MonoMillis, is_open: impl Fn(LinkId) -> bool) {
+        let closed: Vec<_> = self.links.extract_if(.., |link, _| !is_open(*link)).collect();
+        for (link, (peer, _)) in closed {
+            if self.unlinked.len() >= UNLINKED_PEERS_MAX {
+                self.unlinked.clear();
+            }
+            self.unlinked.insert(peer, now);
+            if self.routes.get(&peer).is_some_and(|route| route.link == Some(link)) {
+                self.refresh(|job| job.party == peer);
+            }
+        }
+    }
+
+    /// Returns the job from which a peer's request is served.
+    ///
+    /// # Errors
+    /// The reason to send instead of the pieces.
+    // req: ATT-18
+    pub fn offer(
+        &self,
+        peer: IdentityKey,
+        want: &FileWant,
+    ) -> Result<(TransferId, Arc<FileJob>), FileStopReason> {
+        let id = *self.offers.get(&(peer, want.file_id())).ok_or(FileStopReason::Unavailable)?;
+        let job = &self.tasks[&id].0.job;
+        let is_allowed = self.routes[&job.party].support != Support::NotAContact
+            && want.pieces().end <= job.record.layout.pieces();
+        match job.record.status {
+            FileStatus::Active if is_allowed => Ok((id, Arc::clone(job))),
+            FileStatus::Paused if is_allowed => Err(FileStopReason::Paused),
+            _ => Err(FileStopReason::Unavailable),
+        }
+    }
+
+    /// Takes a result of the driver. One for a job that has ended is ignored.
+    pub fn handle(&mut self, now: MonoMillis, id: TransferId, feedback: Feedback) {
+        let Some((task, side)) = self.tasks.get_mut(&id) else { return };
+        let mut due = AT_ONCE;
+        match (side, feedback) {
+            (_, Feedback::Committed(is_stored)) => task.on_committed(now, is_stored),
+            (Side::Recipient(download), feedback) => download.handle(task, now, feedback),
+            (Side::Sender(upload), feedback) => upload.handle(task, now, feedback),
+            (Side::Dropping(_, failures), Feedback::Failed(Failure::Unreachable))
+                if *failures < DROP_DELAYS.len() =>
+            {
+                due = Some(now + DROP_DELAYS[*failures]);
+                *failures += 1;
+            }
+            (Side::Dropping(..), Feedback::Done | Feedback::Failed(_)) => {
+                return drop(self.tasks.remove(&id));
+            }
+            (Side::Dropping(..), _) => return,
+        }
+        self.schedule(id, due);
+    }
+
+    /// Returns the actions that are due, in order. Call it after any input and at the deadline.
+    pub fn poll(&mut self, now: MonoMillis) -> Vec<(TransferId, Arc<FileJob>, Action)> {
+        while let Some(&(_, id)) = self.deadlines.first().filter(|(at, _)| *at <= now) {
+            self.deadlines.pop_first();
+            self.step(now, id);
+        }
+        core::mem::take(&mut self.actions)
+    }
+
+    /// Returns the time of the next call to [`Self::poll`], unless only an input can cause work.
+    pub fn deadline(&self) -> Option<MonoMillis> {
+        self.deadlines.first().map(|(at, _)| *at)
+    }
+
+    /// Returns the pending jobs with their routes.
+    pub fn jobs(&self) -> impl Iterator<Item = (&FileJob, &Route)> {
+        let jobs = self.ids.values().map(|id| &*self.tasks[id].0.job);
+        jobs.map(|job| (job, &*self.routes[&job.party]))
+    }
+
+    fn step(&mut self, now: MonoMillis, id: TransferId) {
+        let Some((task, side)) = self.tasks.get_mut(&id) else { return };
+        let job = Arc::clone(&task.job);
+        let (route, queue) = (&*self.routes[&job.party], self.slots.of(&job));
+        queue.remove(id);
+        let conditions = Conditions {
+            now,
+            route,
+            link: route.link.and_then(|link| Some((link, self.links.get(&link)?.1))),
+            unlinked_at: self.unlinked.get(&job.party).copied().unwrap_or(self.started_at),
+            has_slot: queue.has_room_for(&job),
+            options: self.options,
+        };
+        let next = match side {
+            Side::Recipient(download) => download.step(task, &conditions, &mut self.budget),
+            Side::Sender(upload) => upload.step(task, &conditions),
+            Side::Dropping(relay, _) => {
+                task.actions.push(Action::DropBlob(relay.clone()));
+                Next::Idle(None)
+            }
+        };
+        queue.insert(id, &job, next);
+        let due = next.deadline().into_iter().chain(task.flush(now)).min();
+        self.actions.extend(task.actions.drain(..).map(|action| (id, Arc::clone(&job), action)));
+        self.schedule(id, due);
+        self.pass_turn(&job);
+    }
+
+    fn schedule(&mut self, id: TransferId, due: Option<MonoMillis>) {
+        let Some((task, _)) = self.tasks.get_mut(&id) else { return };
+        if let Some(before) = core::mem::replace(&mut task.due, due) {
+            self.deadlines.remove(&(before, id));
+        }
+        self.deadlines.extend(due.map(|due| (due, id)));
+    }
+
+    fn pass_turn(&mut self, job: &FileJob) {
+        if let Some(next) = self.slots.of(job).next() {
+            self.schedule(next, AT_ONCE);
+        }
+    }
+
+    /// Plans these jobs again, without regard to their earlier failures.
+    fn refresh(&mut self, is_affected: impl Fn(&FileJob) -> bool) {
+        for id in Vec::from_iter(self.ids.values().copied()) {
+            if let Some((task, _)) =
+                self.tasks.get_mut(&id).filter(|(one, _)| is_affected(&one.job))
+            {
+                task.is_refreshed = true;
+                self.schedule(id, AT_ONCE);
+            }
+        }
+    }
+
+    fn insert(&mut self, job: &Arc<FileJob>, side: Side) -> TransferId {
+        self.last_id += 1;
+        let id = TransferId(self.last_id);
+        self.tasks.insert(id, (Task::new(Arc::clone(job)), side));
+        self.schedule(id, AT_ONCE);
+        id
+    }
+
+    fn put_job(&mut self, now: MonoMillis, job: &Arc<FileJob>) {
+        self.routes.entry(job.party).or_default();
+        let id = match (self.ids.get(&job.record.name), job.record.role) {
+            (Some(id), _) => *id,
+            (None, Role::Sender) => self.insert(job, Side::Sender(Upload::default())),
+            (None, Role::Recipient) => self.insert(job, Side::Recipient(Download::new(job, now))),
+        };
+        self.ids.insert(job.record.name, id);
+        let before = self.tasks.get_mut(&id).map(|(task, _)| task.replace_job(Arc::clone(job)));
+        if let Some(before) = before.filter(|before| key(before) != key(job)) {
+            self.release(id, &before);
+        }
+        if job.record.role == Role::Sender {
+            self.offers.insert(key(job), id);
+        }
+        self.schedule(id, AT_ONCE);
+    }
+
+    fn end_job(&mut self, name: StorageName, active: &BTreeSet<(IdentityKey, FileId)>) {
+        let Some(id) = self.ids.remove(&name) else { return };
+        self.schedule(id, None);
+        let Some((Task { job, .. }, side)) = self.tasks.remove(&id) else { return };
+        self.release(id, &job);
+        self.actions.push((id, Arc::clone(&job), Action::End));
+        let route = &self.routes[&job.party];
+        let (mut relays, state, known) = match side {
+            Side::Sender(upload) => (upload.used, job.record.our_state(), &route.their_relays),
+            // The download starts again in another folder, and still needs the blob.
+            _ if active.contains(&key(&job)) => return,
+            _ => (Vec::new(), job.record.their_state(), &route.own_relays),
+        };
+        if let Some(ReportState::AtRelay { relay, .. }) = state {
+            let reported = known.iter().find(|one| one.key() == *relay && !relays.contains(one));
+            relays.extend(reported.cloned());
+        }
+        for relay in relays {
+            self.insert(&job, Side::Dropping(relay, 0));
+        }
+    }
+
+    fn release(&mut self, id: TransferId, job: &FileJob) {
+        if self.offers.get(&key(job)) == Some(&id) {
+            self.offers.remove(&key(job));
+        }
+        self.slots.of(job).remove(id);
+        self.pass_turn(job);
+    }
+}
+
+fn key(job: &FileJob) -> (IdentityKey, FileId) {
+    (job.party, job.contents.file_id())
+}

@@ -1,0 +1,116 @@
+//! The rules that the simulator's small files and single relays do not reach.
+
+use tortalk_api::protocol::FileWait;
+use tortalk_files::{Contents, FileKey, Report};
+use tortalk_keys::relay::RelayHost;
+use tortalk_model::{MailboxKey, RelayKey};
+use tortalk_records::Attachment;
+
+use super::*;
+use crate::files::{Progress, TransferEvent};
+
+const PEER: IdentityKey = IdentityKey::from_bytes([7; 32]);
+const START: MonoMillis = MonoMillis(0);
+
+/// Returns a scheduler with files of these sizes in MiB. A recipient has a link, and a sender has
+/// two relays.
+fn scheduler(role: Role, sizes: &[u64]) -> Scheduler {
+    let relay = |port: u8| {
+        let key = tortalk_keys::IdentitySecret::from_seed([port; 32]).public();
+        let host = RelayHost::Name("relay.example".into());
+        RelayAddress::new(host, port.into(), RelayKey::from_bytes(*key.as_bytes())).unwrap()
+    };
+    let route = Route {
+        support: Support::Available,
+        link: (role == Role::Recipient).then_some(LinkId(1)),
+        mailbox: Some((MailboxKey::from_bytes([1; 32]), [2; 32])),
+        their_relays: vec![relay(1), relay(2)],
+        own_relays: Vec::new(),
+    };
+    let mut updates = vec![TransferUpdate::Route(PEER, Arc::new(route))];
+    let entropy = &mut tortalk_testkit::Seeded::new(1);
+    for size in sizes {
+        let contents =
+            Contents::with_pages(FileKey::generate(entropy), size << 20, vec![[0; 32]]).unwrap();
+        let mut record = Attachment::generate(role, contents.layout(), false, entropy);
+        record.status = FileStatus::Active;
+        let job = FileJob { party: PEER, file_name: String::new(), contents, record };
+        updates.push(TransferUpdate::Job(Arc::new(job)));
+    }
+    let mut scheduler = Scheduler::new(START);
+    scheduler.add_link(LinkId(1), PEER, LinkScope::Local);
+    scheduler.update(START, &updates);
+    scheduler
+}
+
+fn actions(scheduler: &mut Scheduler, now: MonoMillis) -> Vec<Action> {
+    scheduler.poll(now).into_iter().map(|(.., action)| action).collect()
+}
+
+#[test]
+fn a_small_file_passes_the_large_ones_that_wait() {
+    let mut scheduler = scheduler(Role::Recipient, &[20, 20, 20, 20, 1, 1]);
+    let mut started_after = |done: Option<u64>| {
+        done.into_iter().for_each(|id| scheduler.handle(START, TransferId(id), Feedback::Done));
+        let all = scheduler.poll(START).into_iter();
+        Vec::from_iter(
+            all.filter_map(|(id, _, one)| matches!(one, Action::Download(_)).then_some(id.0)),
+        )
+    };
+    assert_eq!(started_after(None), [1, 2, 3, 5]);
+    assert_eq!(started_after(Some(5)), [6]);
+    assert_eq!(started_after(Some(2)), [4]);
+}
+
+#[test]
+fn a_silent_sender_is_given_up_and_asked_again() {
+    let mut scheduler = scheduler(Role::Recipient, &[1]);
+    actions(&mut scheduler, START);
+    let now = MonoMillis(120_000);
+    assert_eq!(scheduler.deadline(), Some(now));
+    assert!(matches!(actions(&mut scheduler, now)[..], [Action::Stop]));
+    scheduler.handle(now, TransferId(1), Feedback::Failed(Failure::Interrupted));
+    assert!(matches!(
+        actions(&mut scheduler, now)[..],
+        [Action::Show(Progress::Waiting(FileWait::NotOffered))]
+    ));
+    assert!(matches!(
+        actions(&mut scheduler, MonoMillis(121_000))[..],
+        [Action::Download(Some(_))]
+    ));
+}
+
+#[test]
+fn a_full_quota_is_reported_once_every_relay_has_failed() {
+    let (mut scheduler, now) = (scheduler(Role::Sender, &[1]), MonoMillis(10_000));
+    for (port, failure) in [(1, Failure::RelayFull), (2, Failure::NoService)] {
+        let started = actions(&mut scheduler, now);
+        assert!(matches!(&started[..], [Action::Upload(relay, _)] if relay.port() == port));
+        scheduler.handle(now, TransferId(1), Feedback::Failed(failure));
+    }
+    let [Action::Show(shown), Action::Commit(TransferEvent::NoRoom)] =
+        actions(&mut scheduler, now)[..]
+    else {
+        panic!("other actions")
+    };
+    assert_eq!(shown, Progress::Waiting(FileWait::RelayFull));
+}
+
+// req: ATT-19
+#[test]
+fn a_blob_is_fetched_only_from_an_own_relay() {
+    for is_own in [false, true] {
+        let mut scheduler = scheduler(Role::Recipient, &[1]);
+        let (job, route) = scheduler.jobs().next().unwrap();
+        let (mut job, mut route) = (job.clone(), Route { link: None, ..route.clone() });
+        route.own_relays = vec![route.their_relays[usize::from(is_own)].clone()];
+        let state = ReportState::AtRelay { relay: route.their_relays[1].key(), blob_id: [3; 32] };
+        job.record.theirs = Some(Report::new(job.contents.file_id(), 1, state));
+        scheduler.update(
+            START,
+            &[TransferUpdate::Route(PEER, route.into()), TransferUpdate::Job(job.into())],
+        );
+        let started = actions(&mut scheduler, START);
+        assert_eq!(matches!(started[..], [Action::Download(Some(_))]), is_own);
+    }
+}
