@@ -1,5 +1,5 @@
 //! Benchmarks opening a conversation and scrolling through it, against a fake node that answers
-//! immediately.
+//! immediately. The newest message has a file in transit.
 //!
 //! `cargo run --release -p tortalk-desktop --example talk_speed` prints the median, 99th percentile
 //! and maximum frame time in milliseconds, for 100 and for 100,000 messages. It measures all
@@ -15,6 +15,8 @@ use tortalk_desktop::design::theme;
 use tortalk_desktop::i18n::Translator;
 use tortalk_desktop::state::{self, Action, Page};
 use tortalk_desktop::window::{self, ViewState};
+use tortalk_node::control::event::{EventLine, NodeEvent};
+use tortalk_node::control::protocol::{FileState, MessageChange};
 
 #[allow(dead_code, reason = "the tests use all of it")]
 #[path = "../src/window/chat/tests/node.rs"]
@@ -97,7 +99,20 @@ fn measure(count: usize) -> Vec<f64> {
 
     // Scroll up and back down, across many pages.
     let wheel = |at| if at % 1_000 < 500 { 120.0 } else { -120.0 };
-    times.extend((0..FRAMES).map(|at| frame(&mut node, &mut state, wheel(at))));
+    let mut newest = Box::new(state.threads[&bob_id()].messages.back().expect("a page").clone());
+    times.extend((0..FRAMES).map(|at| {
+        let start = Instant::now();
+        // The node reports progress four times a second.
+        if at % 15 == 0 {
+            let file = newest.file.get_or_insert_default();
+            (file.state, file.size, file.done) =
+                (FileState::Transferring, 1 << 31, (at as u64) << 20);
+            let event =
+                NodeEvent::MessageChanged { change: MessageChange::File, item: newest.clone() };
+            state.handle_event(state::BackendEvent::Node(EventLine { at: NOW, event }));
+        }
+        start.elapsed().as_secs_f64() * 1_000.0 + frame(&mut node, &mut state, wheel(at))
+    }));
     times
 }
 

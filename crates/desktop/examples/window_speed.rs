@@ -14,11 +14,12 @@ use std::sync::{Arc, Mutex};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use eframe::egui::{Context, Ui, ViewportCommand};
+use eframe::egui::{Context, Ui};
 use tortalk_client::profiles;
 use tortalk_client::session::{Reach, Session};
 use tortalk_desktop::app::{App, Options};
 use tortalk_desktop::backend::EventSender;
+use tortalk_desktop::state::BackendEvent;
 
 const FIRST_FRAME_MAX: f64 = 500.0;
 const MEMORY_MIB_MAX: f64 = 150.0;
@@ -93,15 +94,18 @@ fn measure(began: Instant) -> Result<bool, Box<dyn std::error::Error>> {
         eframe::NativeOptions::default(),
         Box::new(move |cc| {
             let ctx = cc.egui_ctx.clone();
+            let (sender, events) = EventSender::new();
+            let quit = sender.clone();
             thread::spawn(move || {
                 let found = measure_idle(&friends, &counted);
                 if let Ok(mut told) = told.lock() {
                     *told = found;
                 }
-                ctx.send_viewport_cmd(ViewportCommand::Close);
+                // Closing the window would ask a question, or leave the app in the tray.
+                quit.send(BackendEvent::Quit);
                 ctx.request_repaint();
             });
-            let app = App::new(&cc.egui_ctx, options, EventSender::new());
+            let app = App::new(&cc.egui_ctx, options, (sender, events));
             Ok(Box::new(InstrumentedApp { app, began, first: seen, frames }))
         }),
     )?;

@@ -93,6 +93,10 @@ pub(crate) fn run(options: &Options) -> Result<bool, Problem> {
         holds &= print_against_limit(event.name, share, EVENT_MAX);
     }
     holds &= measure_actions(options, &mut alice, &mut bob, &mut engine)?;
+    holds &= measure_during_transfer(folder.path(), &mut alice, &mut bob, &mut engine)?;
+    let list = |_| alice.request(json!({"do": "chat_list"})).map(|_| engine.wait_idle());
+    let samples = (0..5).map(list).collect::<Result<Vec<_>, _>>()?;
+    println!("{:<28} {:>12}", "the chat list", ms(percentile(&samples, 50)));
     holds &= measure_deletion(&mut alice)?;
     engine.wait_idle();
     alice.request(json!({"do": "remove", "who": "person 7"}))?;
@@ -139,6 +143,32 @@ fn measure_actions(
     Ok(holds)
 }
 
+/// Sends texts while a file moves. The file's events are charged to them.
+fn measure_during_transfer(
+    folder: &Path,
+    alice: &mut Child,
+    bob: &mut Child,
+    engine: &mut Engine,
+) -> Result<bool, Problem> {
+    let path = folder.join("file");
+    fs::File::create(&path).and_then(|file| file.set_len(512 << 20)).map_err(|e| e.to_string())?;
+    let id =
+        alice.request(json!({"do": "send_file", "to": "bob", "path": path}))?["message_id"].take();
+    wait_delivered(alice, &id)?;
+    engine.wait_idle();
+    bob.request(json!({"do": "start_file", "message_id": id}))?;
+    let text = &EVENTS[1];
+    for count in 1..10_000 {
+        (text.happens)(alice, bob, 0)?;
+        if bob.request(json!({"do": "item", "message_id": id}))?["item"]["file"]["readable"] == true
+        {
+            let share = engine.wait_idle() / (count * text.steps);
+            return Ok(print_against_limit("text during a transfer", share, EVENT_MAX));
+        }
+    }
+    Err("the file did not arrive".to_owned())
+}
+
 /// Deletes the largest conversation, while it measures how long other requests take.
 fn measure_deletion(alice: &mut Child) -> Result<bool, Problem> {
     let (began, mut slowest) = (Instant::now(), Duration::ZERO);
@@ -164,7 +194,7 @@ struct Event {
     happens: fn(&mut Child, &mut Child, usize) -> Result<(), Problem>,
 }
 
-const EVENTS: [Event; 5] = [
+const EVENTS: [Event; 6] = [
     Event {
         name: "text to an offline contact",
         // The request and the relay's response.
@@ -202,6 +232,11 @@ const EVENTS: [Event; 5] = [
             let who = format!("person {}", 1000 + n);
             alice.request(json!({"do": "rename", "who": who, "name": name})).map(drop)
         },
+    },
+    Event {
+        name: "the view of a chat",
+        steps: 1,
+        happens: |alice, _, _| alice.request(json!({"do": "chat_view", "who": "bob"})).map(drop),
     },
     Event {
         name: "one page of a conversation",
