@@ -92,6 +92,21 @@ test("a draft and a mute outlast a reload", async (t) => {
   assert.equal(await ann.driver.run(() => document.title), "torTalk");
 });
 
+test("the draft of an earlier release is put in front of a newer one", async (t) => {
+  const network = new Network(t);
+  const hana = await network.node("Hana");
+  const ann = await Phone.join(network, "Ann", hana);
+  const who = (await hana.call("status")).identity;
+  const requests = [{ do: "set_draft", who, draft: { text: "newer" } }, { do: "keep", key: "web.drafts", text: JSON.stringify({ [who]: "older" }) }];
+  await ann.driver.page.workers()[0].evaluate((all) => all.forEach((one, id) => dispatchEvent(new MessageEvent("message", { data: { id: -1 - id, ...one } }))), requests);
+  // The mute is stored after both.
+  await ann.tap("Contact details", "Mute");
+  await ann.sees("Unmute");
+  await ann.driver.reload();
+  await ann.tap("Back");
+  assert.equal(await ann.driver.page.locator("textarea").inputValue(), "older\nnewer");
+});
+
 test("typing goes on through the contact's key change", async (t) => {
   const network = new Network(t);
   const [hana, bob] = [await network.node("Hana"), await network.node("Bob")];

@@ -23,7 +23,11 @@ export async function importDrafts(): Promise<void> {
   const note = (await call("kept", { key: NOTE })).text;
   if (!note) return;
   for (const [who, text] of Object.entries(JSON.parse(note) as Record<string, string>)) {
-    if (!draftOf(selectorOf(who)).text) await call("set_draft", { who, draft: { text } }).catch((error: unknown) => isGone(error) || Promise.reject(error));
+    // An earlier import may have been interrupted, and the user may have typed since.
+    const draft = draftOf(selectorOf(who));
+    if (draft.text.includes(text)) continue;
+    const joined = draft.text ? `${text}\n${draft.text}` : text;
+    await call("set_draft", { who, draft: { ...draft, text: joined } }).catch((error: unknown) => isGone(error) || Promise.reject(error));
   }
   await call("keep", { key: NOTE, text: "" });
   await refresh();
