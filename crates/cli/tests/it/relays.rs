@@ -45,6 +45,12 @@ impl TestRelay {
         Self::with(SECRET, Some(quotas), |address| address)
     }
 
+    pub(crate) fn with_blob_quota(pieces: u32) -> Self {
+        let mut quotas = BlobQuotas::default();
+        (quotas.blob_pieces, quotas.mailbox_pieces) = (pieces, pieces.into());
+        Self::with(SECRET, Some(quotas), |address| address)
+    }
+
     /// Starts a relay with files, at the far end of a network path.
     pub(crate) fn behind(path: NetworkPath) -> Self {
         Self::with(SECRET, Some(BlobQuotas::default()), |address| path.proxy(address))

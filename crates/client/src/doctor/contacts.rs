@@ -10,8 +10,7 @@ use super::{Check, Findings, says};
 use crate::session::Session;
 use crate::strings;
 
-/// The newest files that are checked.
-const FILES_CHECKED_MAX: usize = 500;
+const FILES_PER_PAGE: usize = 500;
 
 pub(super) async fn check(session: &Session, found: &mut Findings) {
     check_routes(session, found).await;
@@ -43,14 +42,19 @@ pub(super) async fn check(session: &Session, found: &mut Findings) {
 
 /// Repeats what the chats say about files for which a relay has no room.
 async fn check_files(session: &Session, found: &mut Findings) {
-    let request = Request::Files { with: None, before: None, limit: Some(FILES_CHECKED_MAX) };
-    let Ok(Response::Timeline { items }) = session.request(request).await else { return };
-    let waiting = items.iter().filter(|item| {
-        item.file.as_ref().is_some_and(|file| file.waiting_for == Some(FileWait::RelayFull))
-    });
-    for (who, is_mine) in
-        BTreeSet::from_iter(waiting.map(|item| (&*item.message.name, item.is_mine())))
+    let (mut waiting, mut before) = (BTreeSet::new(), None);
+    while let Ok(Response::Timeline { items }) =
+        session.request(Request::Files { with: None, before, limit: Some(FILES_PER_PAGE) }).await
+        && !items.is_empty()
     {
+        before = items.iter().map(|item| item.message.row).min();
+        let stalled = items.iter().filter(|item| {
+            item.file.as_ref().is_some_and(|file| file.waiting_for == Some(FileWait::RelayFull))
+        });
+        waiting.extend(stalled.map(|item| (item.message.name.clone(), item.is_mine())));
+    }
+    for (who, is_mine) in waiting {
+        let who = who.as_str();
         let id = if is_mine { "view-file-no-room" } else { "view-file-no-room-here" };
         let line = [id, "view-file-no-room-advice"]
             .map(|id| crate::views::english(&Text::new(id).with("name", who)))

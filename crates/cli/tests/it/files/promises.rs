@@ -135,3 +135,30 @@ fn emptied_settings_do_not_turn_safety_off() {
     assert!(alice.run(&["history"]).stderr.contains("Safety was on"));
     assert!(opens_with("[server]\nsafety_mode = false\n") && opens_with(""));
 }
+
+#[test]
+#[ignore = "slow: waits for the uploads to start"]
+fn doctor_reports_a_full_quota_behind_many_newer_files() {
+    let home = Home::new();
+    let relay = crate::relays::TestRelay::with_blob_quota(40);
+    let [alice, bob] = ["alice", "bob"].map(|name| home.profile(name));
+    bob.json(&["relays", "add", &relay.url()]);
+    import_cards(&alice, &bob);
+    let mut node = alice.start();
+    let mut send = |to: &str, name: &str| {
+        let request =
+            serde_json::json!({ "do": "send_file", "to": to, "path": home.path().join(name) });
+        assert!(node.request(request)["ok"].is_object());
+    };
+    for name in ["one.bin", "two.bin"] {
+        create(&home, name, 2 << 20);
+        send("bob", name);
+    }
+    wait_until("the refusal", || {
+        alice.json(&["files"]).iter().any(|one| one["file"]["waiting_for"] == "relay_full")
+    });
+    create(&home, "small.bin", 1);
+    (0..500).for_each(|_| send("@self", "small.bin"));
+    let report = format!("{:?}", alice.run(&["doctor"]));
+    assert!(report.contains("has no room"), "{report}");
+}
