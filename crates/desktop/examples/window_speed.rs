@@ -1,5 +1,5 @@
-//! Benchmarks the app with a real node and two peers: time to first frame, memory use and idle
-//! load.
+//! Benchmarks the app with a real node and two peers: time to first frame, idle load, and memory
+//! use at rest and during a file transfer.
 //!
 //! `window_speed` needs a display. It prints each figure next to its limit, and fails if one is
 //! exceeded.
@@ -15,11 +15,13 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use eframe::egui::{Context, Ui};
+use serde_json::{Value, json};
 use tortalk_client::profiles;
 use tortalk_client::session::{Reach, Session};
 use tortalk_desktop::app::{App, Options};
 use tortalk_desktop::backend::EventSender;
 use tortalk_desktop::state::BackendEvent;
+use tortalk_node::control::client::Client;
 
 const FIRST_FRAME_MAX: f64 = 500.0;
 const MEMORY_MIB_MAX: f64 = 150.0;
@@ -27,6 +29,9 @@ const IDLE_PERCENT_MAX: f64 = 0.5;
 /// Time for links, names and the tray to settle.
 const SETTLE_FRAMES: Duration = Duration::from_secs(15);
 const IDLE: Duration = Duration::from_secs(60);
+const FILE_BYTES: u64 = 512 << 20;
+const SAMPLE_INTERVAL: Duration = Duration::from_millis(20);
+const SAMPLES_MAX: usize = 6_000;
 /// Clock ticks per second, the unit in which the OS reports CPU time.
 const TICKS_PER_SECOND: f64 = 100.0;
 
@@ -97,7 +102,7 @@ fn measure(began: Instant) -> Result<bool, Box<dyn std::error::Error>> {
             let (sender, events) = EventSender::new();
             let quit = sender.clone();
             thread::spawn(move || {
-                let found = measure_idle(&friends, &counted);
+                let found = measure_linked(&friends, &counted);
                 if let Ok(mut told) = told.lock() {
                     *told = found;
                 }
@@ -110,11 +115,12 @@ fn measure(began: Instant) -> Result<bool, Box<dyn std::error::Error>> {
         }),
     )?;
     let first = first.lock().ok().and_then(|first| *first).ok_or("nothing was painted")?;
-    let (memory, percent, frames) =
+    let (memory, percent, frames, peak) =
         figures.lock().ok().and_then(|figures| *figures).ok_or("the system tells no figures")?;
     let rows = [
         ("start to first frame, ms", first.as_secs_f64() * 1e3, FIRST_FRAME_MAX),
         ("memory, MiB", memory, MEMORY_MIB_MAX),
+        ("memory during a transfer", peak, MEMORY_MIB_MAX),
         ("idle for 60 s, % of a core", percent, IDLE_PERCENT_MAX),
         ("frames in that time", frames, 0.0),
     ];
@@ -125,7 +131,7 @@ fn measure(began: Instant) -> Result<bool, Box<dyn std::error::Error>> {
 }
 
 /// Measures this process's memory, CPU use and frame count while two peers are linked.
-fn measure_idle(home: &Path, frames: &AtomicU64) -> Option<(f64, f64, f64)> {
+fn measure_linked(home: &Path, frames: &AtomicU64) -> Option<(f64, f64, f64, f64)> {
     let friends: Vec<PeerProcess> =
         ["bob", "carol"].iter().filter_map(|name| PeerProcess::start(&home.join(name))).collect();
     thread::sleep(SETTLE_FRAMES);
@@ -133,8 +139,41 @@ fn measure_idle(home: &Path, frames: &AtomicU64) -> Option<(f64, f64, f64)> {
     thread::sleep(IDLE);
     let percent = (processor_ticks()? - ticks) / TICKS_PER_SECOND / IDLE.as_secs_f64() * 100.0;
     let painted = frames.load(Ordering::Relaxed) - painted;
+    let memory = memory_mib()?;
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().ok()?;
+    let peak = runtime.block_on(measure_transfer(home)).inspect_err(|error| eprintln!("{error}"));
     drop(friends);
-    Some((memory_mib()?, percent, painted as f64))
+    Some((memory, percent, painted as f64, peak.ok()?))
+}
+
+/// Returns the most memory that this process uses while it downloads a file.
+async fn measure_transfer(home: &Path) -> Result<f64, Box<dyn std::error::Error>> {
+    let (alice, bob) =
+        (Client::connect(&home.join("alice")).await?, Client::connect(&home.join("bob")).await?);
+    for (from, to) in [(&alice, &bob), (&bob, &alice)] {
+        let own = ask(from, json!({"do": "own_card"})).await?;
+        ask(to, json!({"do": "import", "card": own["card"], "name": "other"})).await?;
+    }
+    let path = home.join("file");
+    fs::File::create(&path)?.set_len(FILE_BYTES)?;
+    let sent = ask(&bob, json!({"do": "send_file", "to": "other", "path": path})).await?;
+    let about = |name: &str| json!({"do": name, "message_id": sent["message_id"]});
+    let mut peak = 0.0_f64;
+    for _ in 0..SAMPLES_MAX {
+        peak = peak.max(memory_mib().ok_or("the memory use is unknown")?);
+        // The message may not have arrived yet.
+        let answer = ask(&alice, about("item")).await.unwrap_or_default();
+        match answer["item"]["file"]["state"].as_str() {
+            Some("available") => drop(ask(&alice, about("start_file")).await?),
+            Some("complete") => return Ok(peak),
+            _ => tokio::time::sleep(SAMPLE_INTERVAL).await,
+        }
+    }
+    Err("the file did not arrive".into())
+}
+
+async fn ask(node: &Client, request: Value) -> Result<Value, Box<dyn std::error::Error>> {
+    Ok(serde_json::to_value(node.request(serde_json::from_value(request)?).await?)?)
 }
 
 fn processor_ticks() -> Option<f64> {
