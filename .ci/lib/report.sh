@@ -5,6 +5,7 @@
 TARGET_MISSED=3
 results=()
 failures=0
+excerpts=()
 
 # step NAME COMMAND…: runs the command through .ci/step. A failure is reported at the end.
 step() {
@@ -27,17 +28,19 @@ require() {
 finish() {
     printf '\n%-34s %7s %7s  %s\n' step 'wall s' 'CPU s' result
     printf '%s\n' "${results[@]}"
-    printf '\n%d of %d steps failed, in %d s\n' "$failures" "${#results[@]}" "$SECONDS"
+    # A CI service may keep only the end of the output.
+    printf '%s\n' "${excerpts[@]}"
+    printf '%d of %d steps failed, in %d s\n' "$failures" "${#results[@]}" "$SECONDS"
     exit $((failures > 0))
 }
 
 run_step() {
-    local if_missed=$1 name=$2 code=0 result times wall user system TIMEFORMAT='%0R %0U %0S'
+    local if_missed=$1 name=$2 code=0 result times log wall user system TIMEFORMAT='%0R %0U %0S'
     shift 2
     printf '\n=== %s: %s\n' "$name" "$*"
-    times=$(mktemp)
+    times=$(mktemp) log=$(mktemp)
     # In a process of its own, `set -e` applies to the step although its status is tested here.
-    { time .ci/step "$@" </dev/null 2>&1; } 2>"$times" || code=$?
+    { time .ci/step "$@" </dev/null 2>&1; } 2>"$times" > >(tee "$log") || code=$?
     read -r wall user system < <(tail -1 "$times")
     rm "$times"
     case $code in
@@ -45,7 +48,13 @@ run_step() {
     "$TARGET_MISSED") result=$if_missed ;;
     *) result=FAILED ;;
     esac
-    [ "$result" != FAILED ] || failures=$((failures + 1))
+    if [ "$result" = FAILED ]; then
+        failures=$((failures + 1))
+        # `tee` may lag behind, or be kept alive by a process that the step has left running.
+        timeout 5 tail --pid=$! -f /dev/null || true
+        excerpts+=("$name: $(grep -a -m8 -A3 'panicked at\|^error\|✖' "$log" | cut -c-300 || true)")
+    fi
+    rm "$log"
     results+=("$(printf '%-34s %7d %7d  %s' "$name" "$wall" $((user + system)) "$result")")
     printf '=== %s: %s, %d s, %d CPU s\n' "$name" "$result" "$wall" $((user + system))
 }
