@@ -162,7 +162,7 @@ impl State {
         let known = std::mem::take(&mut self.list.chats).into_iter();
         let known: BTreeMap<_, _> = known.map(|(who, (_, chat))| (chat.id, who)).collect();
         let mut effects = Vec::new();
-        for (position, chat) in chats.into_iter().enumerate() {
+        for (position, mut chat) in chats.into_iter().enumerate() {
             let who = PersonId::new(&chat.identity);
             if let Some(before) =
                 known.get(&chat.id).filter(|before| **before != who && !self.has_successor(before))
@@ -170,6 +170,8 @@ impl State {
                 effects.extend(self.on_contact_moved(before, &who));
             }
             effects.extend(self.read_stored(&who, &chat));
+            // A second copy would outlast the deletion of the draft.
+            chat.draft = None;
             self.list.chats.insert(who, (position, chat));
         }
         // The chats whose removal or key change the window has missed.
