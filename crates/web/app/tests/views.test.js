@@ -98,7 +98,7 @@ test("the draft of an earlier release is put in front of a newer one", async (t)
   const ann = await Phone.join(network, "Ann", hana);
   const who = (await hana.call("status")).identity;
   const requests = [{ do: "set_draft", who, draft: { text: "newer" } }, { do: "keep", key: "web.drafts", text: JSON.stringify({ [who]: "older" }) }];
-  await ann.driver.page.workers()[0].evaluate((all) => all.forEach((one, id) => dispatchEvent(new MessageEvent("message", { data: { id: -1 - id, ...one } }))), requests);
+  await ann.driver.page.workers()[0].evaluate((all) => all.forEach((one, id) => dispatchEvent(new MessageEvent("message", { data: { id: 1e6 + id, ...one } }))), requests);
   // The mute is stored after both.
   await ann.tap("Contact details", "Mute");
   await ann.sees("Unmute");
