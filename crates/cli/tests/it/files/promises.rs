@@ -4,6 +4,7 @@ use super::*;
 use crate::backup::{back_up_cheaply, with_secret};
 use crate::chat::Terminal;
 use crate::common::wait_for_exit;
+use crate::released_build::import_cards;
 
 #[test]
 fn a_backup_names_lost_files_and_keeps_the_good_one() {
