@@ -36,6 +36,21 @@ lint_scripts() {
     actionlint .github/workflows/*.yml
 }
 
+# New Python files are added to this list.
+lint_python() {
+    local files=(conformance/vectors/{groups,membership}.py) ruff=0.17.8 mypy=2.5.0
+    local tools=python-lints-$ruff-$mypy
+    cached "$tools" python_packages "ruff==$ruff" "mypy==$mypy"
+    "$CACHE/$tools/bin/ruff" check --no-cache "${files[@]}"
+    "$CACHE/$tools/bin/python" -m mypy --strict --follow-imports=silent --cache-dir=/dev/null "${files[@]}"
+}
+
+# python_packages REQUIREMENT… FOLDER
+python_packages() {
+    python3 -m venv "${!#}"
+    "${!#}/bin/python" -m pip install -q --disable-pip-version-check --only-binary :all: "${@:1:$#-1}"
+}
+
 lint_fuzz_targets() {
     cargo clippy --workspace --locked --features tortalk-fuzz/inputs \
         --lib --test regression --example seeds -- -D warnings --cfg fuzzing

@@ -11,6 +11,7 @@ pub mod envelopes;
 pub mod files;
 mod fixtures;
 pub mod gossip;
+mod groups;
 pub mod identity;
 pub mod limits;
 pub mod link;
@@ -84,6 +85,8 @@ pub fn all() -> Vec<Case> {
         (Role::Node, actions::targets::SCRIPTS),
         (Role::Node, actions::deleting::SCRIPTS),
         (Role::Node, actions::timers::SCRIPTS),
+        (Role::Node, groups::accepting::SCRIPTS),
+        (Role::Node, groups::serving::SCRIPTS),
         (Role::Node, files::formats::SCRIPTS),
         (Role::Node, files::receiving::SCRIPTS),
         (Role::Node, files::sending::SCRIPTS),

@@ -15,6 +15,7 @@ pub const DOCUMENTS: &[(&str, &str)] = &[
     ("delivery.md", include_str!("../../spec/delivery.md")),
     ("actions.md", include_str!("../../spec/actions.md")),
     ("attachments.md", include_str!("../../spec/attachments.md")),
+    ("groups.md", include_str!("../../spec/groups.md")),
     ("contacts.md", include_str!("../../spec/contacts.md")),
     ("relay.md", include_str!("../../spec/relay.md")),
     ("relaying.md", include_str!("../../spec/relaying.md")),

@@ -13,6 +13,7 @@ pub mod drop;
 pub mod envelope;
 pub mod file;
 pub mod frame;
+pub(crate) mod group;
 pub mod invite;
 pub mod link;
 pub mod nat;

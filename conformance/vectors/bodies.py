@@ -139,6 +139,7 @@ BODIES = {
     10: BodyType((read_signal,), visible=False, receipt=False),  # NAT-10
     REPLY: BodyType((_target, _text), visible=True, receipt=True),
     MANIFEST: BodyType((read_manifest,), visible=True, receipt=True),
+    18: BodyType((_unknown,), visible=False, receipt=False),  # parsed in groups.py
     0x8007: BodyType((_timed,), visible=True, receipt=True),
     0x8013: BodyType((_nonce, _revision, _text), visible=False, receipt=True),
     0x8014: BodyType((_nonce, _position), visible=False, receipt=True),

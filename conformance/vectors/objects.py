@@ -12,8 +12,10 @@ import bodies
 import card
 import envelope
 import frames
+import groups
 import identity
 import link
+import membership
 import nat
 import recovery
 import relay
@@ -46,6 +48,8 @@ OBJECTS: dict[str, Operation] = {
     "file-frame": frames.run_file_frame,
     "drop-frame": frames.run_drop_frame,
     "frame": frames.run_frame,
+    "groups": by("op", groups.OPERATIONS),
+    "membership": membership.run_history,
     "invite": identity.run_invite,
     "tor-invite": identity.run_invite,
     "link": link.run_link,

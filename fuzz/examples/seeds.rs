@@ -69,6 +69,16 @@ impl Seeds {
         for beacon in inputs("beacon", "datagram") {
             self.add("beacon", &[&beacon])?;
         }
+        for bytes in inputs("groups", "bytes") {
+            let length = (bytes.len() as u16).to_be_bytes();
+            match bytes[0] {
+                7 => self.add("group_packet", &[&bytes])?,
+                _ => self.add(
+                    "group_packet",
+                    &[&[7; 32], &[80 + u8::from(bytes.len() > 1216)], &length, &bytes],
+                )?,
+            }
+        }
         for datagram in inputs("stun", "datagram") {
             self.add("stun", &[&datagram])?;
         }

@@ -15,6 +15,7 @@ compile_error!("cfg(fuzzing) is missing: start `cargo xtask fuzz`, which sets it
 mod backup;
 mod blobs;
 mod files;
+mod groups;
 mod keys;
 mod link;
 mod local;
@@ -31,6 +32,7 @@ mod world;
 pub use backup::{backup, backup_seeds};
 pub use blobs::{message as blob_message, preface, record as blob_record};
 pub use files::{file_name, file_report, manifest};
+pub use groups::group_packet;
 pub use keys::{authority, card, card_drop, invite, invite_text, recovery};
 pub use link::{conversations, file_requests, link, records, versions};
 pub use local::{control, row, settings, socks_reply, tor_control};
@@ -63,6 +65,7 @@ pub const TARGETS: &[Target] = &[
     ("sealed", sealed),
     ("opened", opened),
     ("body", body),
+    ("group_packet", group_packet),
     ("manifest", manifest),
     ("file_report", file_report),
     ("file_name", file_name),

@@ -58,7 +58,7 @@ async fn act(control: &mut Control, what: &str, id: [u8; 32], arguments: Value) 
 }
 
 /// Returns a message as the user sees it, or `None` if the target does not have it.
-async fn shown(control: &mut Control, id: [u8; 32]) -> Result<Option<Value>, Verdict> {
+pub(super) async fn shown(control: &mut Control, id: [u8; 32]) -> Result<Option<Value>, Verdict> {
     match control.request("message", about(id, json!({}))).await? {
         Ok(message) => Ok(Some(message)),
         Err(declined) if declined.error == "unknown" => Ok(None),

@@ -22,6 +22,7 @@ pub mod kind {
     pub const SIGNAL: u16 = 10;
     pub const REPLY: u16 = 11;
     pub const FILE: u16 = 16;
+    pub const GROUP: u16 = 18;
     pub const TIMED: u16 = 0x8007;
     pub const EDIT: u16 = 0x8013;
     pub const DELETION: u16 = 0x8014;
@@ -219,7 +220,7 @@ impl Body {
         match self {
             Self::Receipt(_) | Self::ContactRequest { .. } | Self::Signal(_) => false,
             Self::Timed { inner_type, inner, .. } => inner.is_confirmed(*inner_type),
-            Self::Unknown(_) => kind < 0x8000,
+            Self::Unknown(_) => kind < 0x8000 && kind != kind::GROUP,
             _ => true,
         }
     }
@@ -272,7 +273,11 @@ impl Body {
 /// Returns true if a body of this type is part of the conversation.
 #[must_use]
 pub fn visible(kind: u16) -> bool {
-    !matches!(kind, kind::RECEIPT..=kind::SIGNAL | kind::EDIT | kind::DELETION | kind::TIMER_STATE)
+    !matches!(
+        kind,
+        kind::RECEIPT
+            ..=kind::SIGNAL | kind::GROUP | kind::EDIT | kind::DELETION | kind::TIMER_STATE
+    )
 }
 
 /// Encodes a receipt.

@@ -274,9 +274,53 @@ pub enum NodeEvent {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         chats: Option<Vec<super::protocol::ChatId>>,
     },
+    /// A group is new, has changed or is gone.
+    Group {
+        /// Its id.
+        identity: String,
+        /// The group, unless it is gone.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        group: Option<Box<super::protocol::GroupLine>>,
+    },
+    /// A message of a group is new or has changed.
+    GroupItem {
+        /// The cause.
+        change: MessageChange,
+        /// The message.
+        item: Box<TimelineItem>,
+    },
+    /// A message of a group was deleted on this device.
+    GroupItemDeleted {
+        /// The group's id.
+        identity: String,
+        /// The message; absent if the conversation was cleared.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        message_id: Option<String>,
+    },
     /// An event unknown to this version.
     #[serde(other)]
     Other,
+}
+
+impl NodeEvent {
+    /// Turns an event about a group's conversation into the one about a private chat, for a client
+    /// that draws both alike.
+    #[must_use]
+    pub fn for_any_chat(self) -> Self {
+        match self {
+            Self::GroupItem { change, item } => Self::MessageChanged { change, item },
+            Self::GroupItemDeleted { identity, message_id: Some(message_id) } => {
+                Self::MessageDeleted { identity, message_id }
+            }
+            Self::GroupItemDeleted { identity, message_id: None } => {
+                Self::ConversationCleared { identity }
+            }
+            Self::Group { group: Some(group), .. } => {
+                Self::Conversation { conversation: Box::new(group.conversation) }
+            }
+            event => event,
+        }
+    }
 }
 
 #[cfg(test)]

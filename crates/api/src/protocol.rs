@@ -6,6 +6,8 @@ mod delivery;
 mod diagnosis;
 mod direct;
 mod files;
+mod groups;
+mod lines;
 mod message_views;
 mod messages;
 mod phones;
@@ -17,7 +19,7 @@ mod settings;
 mod views;
 
 use serde::{Deserialize, Serialize};
-use serde_json::{Map, Value, json};
+use serde_json::Value;
 
 pub use chat_list::{ChatStanding, ChatSummary, Draft};
 pub use conversations::{
@@ -33,6 +35,11 @@ pub use files::{
     FILE_PART_BYTES_MAX, FileKind, FileLimits, FileLine, FileMedia, FileRoute, FileState, FileWait,
     STAGED_BYTES_MAX, StorageLine,
 };
+pub use groups::{
+    ALL_CHATS, GROUP_PREFIX, GroupAction, GroupLine, GroupRole, MemberLine, ReaderLine,
+};
+pub(crate) use lines::to_line;
+pub use lines::{AnswerLine, RequestLine};
 pub use message_views::{
     Author, Delivery, DeliveryIcon, MessageAction, MessageOffer, MessageView, ReactionView,
 };
@@ -589,6 +596,45 @@ pub enum Request {
         /// True to mute it.
         yes: bool,
     },
+    /// Lists the groups and the invitations to groups: [`Response::Groups`].
+    Groups,
+    /// Describes one group: [`Response::Group`].
+    Group {
+        /// Its name or id.
+        group: String,
+    },
+    /// Creates a group: [`Response::Group`].
+    GroupCreate {
+        /// Its name.
+        name: String,
+        /// The people to invite.
+        #[serde(default)]
+        people: Vec<String>,
+        /// A group whose members are invited too.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        from: Option<String>,
+    },
+    /// Changes the standing of the user or of another person in a group.
+    GroupChange {
+        /// Its name or id.
+        group: String,
+        /// The change.
+        action: GroupAction,
+        /// The other person.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        who: Option<String>,
+    },
+    /// Changes a group's settings.
+    GroupSet {
+        /// Its name or id.
+        group: String,
+        /// The new name.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        name: Option<String>,
+        /// True if only the owner and admins may write.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        announcements: Option<bool>,
+    },
 }
 
 /// The visibility of a node on the network.
@@ -695,95 +741,11 @@ pub enum ErrorKind {
     NoWebApp,
     /// The file may have location data that cannot be removed.
     LocationRemains,
+    /// The user's role, a limit or another person's program rules it out in a group.
+    GroupRefused,
     /// A kind unknown to this version.
     #[serde(other)]
     Other,
-}
-
-/// A request with the id that its response will carry.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct RequestLine {
-    /// Chosen by the client.
-    pub id: u64,
-    /// The request.
-    pub request: Request,
-}
-
-impl RequestLine {
-    /// Parses one line.
-    ///
-    /// # Errors
-    ///
-    /// The parse error, with the request id if it could be read.
-    pub fn parse(line: &[u8]) -> Result<Self, (Option<u64>, RequestError)> {
-        let bad = |id, why: String| {
-            let why = sanitize_error(&why);
-            let message = format!("{why}: expected a line such as {{\"id\":1,\"do\":\"status\"}}");
-            (id, RequestError::new(ErrorKind::BadRequest, message))
-        };
-        let mut fields: Map<String, Value> = serde_json::from_slice(line)
-            .map_err(|error| bad(None, format!("not a JSON object ({error})")))?;
-        let id = fields.remove("id").and_then(|id| id.as_u64());
-        let Some(id) = id else {
-            return Err(bad(None, "`id` is missing or not a whole number".to_owned()));
-        };
-        if !fields.contains_key("do") {
-            return Err(bad(Some(id), "`do` is missing".to_owned()));
-        }
-        serde_json::from_value(Value::Object(fields))
-            .map(|request| Self { id, request })
-            .map_err(|error| bad(Some(id), error.to_string()))
-    }
-
-    /// Serialises the line, including its newline.
-    pub fn to_line(&self) -> Vec<u8> {
-        let mut value = to_value(&self.request);
-        if let Value::Object(fields) = &mut value {
-            fields.insert("id".to_owned(), json!(self.id));
-        }
-        to_line(&value)
-    }
-}
-
-/// Truncates a parse error and replaces its control characters. The error may quote the input,
-/// which must not break the line or move a terminal's cursor.
-fn sanitize_error(why: &str) -> String {
-    const CHARS_MAX: usize = 1_000;
-    let shown = why.chars().take(CHARS_MAX);
-    shown.map(|c| if c.is_control() { char::REPLACEMENT_CHARACTER } else { c }).collect()
-}
-
-/// A response with its request's id, if the request line had one.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct AnswerLine<T> {
-    /// The request id.
-    pub id: Option<u64>,
-    /// The result.
-    pub outcome: Result<T, RequestError>,
-}
-
-impl AnswerLine<Response> {
-    /// Serialises the line, including its newline.
-    pub fn to_line(&self) -> Vec<u8> {
-        let mut fields = Map::new();
-        fields.insert("id".to_owned(), self.id.map_or(Value::Null, Value::from));
-        match &self.outcome {
-            Ok(response) => fields.insert("ok".to_owned(), to_value(response)),
-            Err(error) => fields.insert("error".to_owned(), to_value(error)),
-        };
-        to_line(&Value::Object(fields))
-    }
-}
-
-/// Infallible, because every type here is a plain object with string keys.
-fn to_value(value: &impl Serialize) -> Value {
-    serde_json::to_value(value).expect("the protocol's types are plain objects")
-}
-
-pub(super) fn to_line(value: &impl Serialize) -> Vec<u8> {
-    let mut line = serde_json::to_vec(value).expect("the protocol's types are plain objects");
-    line.push(b'\n');
-    line
 }
 
 #[cfg(test)]

@@ -16,12 +16,14 @@ macro_rules! examples {
 mod conversations;
 mod direct;
 mod files;
+mod groups;
 mod phones;
 mod routes;
 
 pub(crate) use conversations::*;
 pub(crate) use direct::*;
 pub(crate) use files::*;
+pub(crate) use groups::*;
 pub(crate) use phones::*;
 pub(crate) use routes::*;
 
@@ -259,6 +261,7 @@ slash. A leading // sends a single slash."
     #[command(flatten)]
     DirectLink(DirectCommand),
 
+    Groups(Groups),
     Phones(Phones),
     Tor(Tor),
     Invites(Invites),

@@ -10,8 +10,8 @@ use tokio::time::{Instant, timeout_at};
 use tortalk_client::strings;
 use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::protocol::{
-    ChatSummary, ChatView, ContactLine, DirectState, MessageLine, Queued, Request, Response,
-    TimelineItem,
+    ChatSummary, ChatView, ContactLine, DirectState, MessageChange, MessageLine, Queued, Request,
+    Response, TimelineItem,
 };
 
 use crate::args;
@@ -69,6 +69,7 @@ async fn run_chat(
         link,
         contact,
         sink,
+        is_group: crate::groups::is_selector(&who),
         view: ChatView::default(),
         chats: None,
         pending_outgoing: BTreeMap::new(),
@@ -92,6 +93,7 @@ async fn run_chat(
 struct Chat<'l, 'c> {
     link: &'l mut NodeConnection<'c>,
     contact: ContactLine,
+    is_group: bool,
     sink: ChatSink,
     /// The view whose notices have been shown.
     view: ChatView,
@@ -316,12 +318,19 @@ impl Chat<'_, '_> {
             // A rejected text does not end the conversation.
             Err(RequestFailure::Failed(failure))
                 if failure.exit == Exit::Data
-                    || ["store_failed", "unsupported"].contains(&&*failure.kind) =>
+                    || ["store_failed", "unsupported", "group_refused"]
+                        .contains(&&*failure.kind) =>
             {
                 return Ok(SendOutcome::Rejected(failure));
             }
             Err(trouble) => return Err(trouble),
         };
+        if self.is_group {
+            if let Ok(Some(item)) = self.item(&message_id).await {
+                self.show_message(item).await?;
+            }
+            return Ok(SendOutcome::Accepted);
+        }
         let now = now();
         let message = MessageLine {
             row: 0,
@@ -455,7 +464,19 @@ impl Chat<'_, '_> {
                 self.catch_up().await?;
                 self.refresh_view().await?;
             }
-            event => self.on_change_event(EventLine { at, event }).await?,
+            NodeEvent::GroupItem { change: MessageChange::Added, item }
+                if item.message.identity != me =>
+            {
+                if item.message.read == Some(false)
+                    && (item.mentions_me || !self.is_muted(&item.message.identity).await)
+                {
+                    self.sink.notice(&format!(
+                        "New message in {}",
+                        text::one_line(&item.message.name)
+                    ))?;
+                }
+            }
+            event => self.on_change_event(EventLine { at, event: event.for_any_chat() }).await?,
         }
         Ok(())
     }
@@ -489,7 +510,9 @@ impl Chat<'_, '_> {
         }
         self.sink.message(&item)?;
         let id = item.message.message_id.clone();
-        if item.message.state.as_deref().is_some_and(|state| !strings::is_final(state)) {
+        if !self.is_group
+            && item.message.state.as_deref().is_some_and(|state| !strings::is_final(state))
+        {
             self.pending_outgoing.insert(id.clone(), item);
         }
         if unseen {

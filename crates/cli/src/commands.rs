@@ -24,6 +24,7 @@ mod delete_everything;
 mod direct;
 mod export;
 mod files;
+mod groups;
 mod history;
 mod init;
 mod invites;
@@ -65,6 +66,7 @@ pub(crate) async fn run(context: &Context, command: Command) -> Result<(), Failu
         Command::DirectLink(command) => direct::run(context, command).await,
         Command::Tor(args) => tor::tor(context, args.command).await,
         Command::Invites(args) => invites::invites(context, args.command).await,
+        Command::Groups(args) => groups::groups(context, args.command).await,
         Command::Peers(args) => peers::peers(context, args.command).await,
         Command::Phones(args) => phones::phones(context, args).await,
         Command::Demo(args) => demo::run(context, &args).await,

@@ -7,6 +7,7 @@
 mod actor;
 mod blind;
 mod carried;
+mod group;
 mod lan;
 mod picture;
 mod relay_process;
@@ -47,6 +48,7 @@ async fn play(stage: Narrator, args: &DemoArgs) -> Result<(), Problem> {
         picture.over_link(stage, &mut alice, &mut bob).await?;
         let mut carol = Actor::new("carol", folder).await?;
         carried::play(stage, &mut alice, &mut bob, &mut carol, &mut sent).await?;
+        group::play(stage, &mut alice, &mut bob, &mut carol).await?;
         carol.stop().await?;
         relayed::play(stage, &mut alice, &mut bob, &mut relay, &mut sent).await?;
         carol.start().await?;

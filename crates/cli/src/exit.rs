@@ -106,6 +106,7 @@ impl From<RequestError> for Failure {
             | ErrorKind::BadName
             | ErrorKind::BadCard
             | ErrorKind::NotAllowed
+            | ErrorKind::GroupRefused
             | ErrorKind::BadEmoji
             | ErrorKind::BadTimer
             | ErrorKind::FileTooLarge

@@ -35,6 +35,8 @@ pub(crate) struct FlatItem<'a> {
     action_state: Option<DeliveryState>,
     #[serde(skip_serializing_if = "Option::is_none")]
     file: Option<&'a FileLine>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    author: Option<&'a str>,
 }
 
 impl<'a> FlatItem<'a> {
@@ -53,6 +55,7 @@ impl<'a> FlatItem<'a> {
             expires_at: item.expires_at,
             action_state: item.action_state,
             file: item.file.as_deref(),
+            author: item.author.as_deref(),
         }
     }
 }

@@ -24,7 +24,9 @@ pub(crate) fn message_lines(out: Output, margin: &str, item: &TimelineItem) -> V
     let message = &item.message;
     let name = text::one_line(&message.name);
     let view = item.view();
-    let who = if is_incoming(item) {
+    let who = if item.kind == ContentKind::Notice {
+        "*".to_owned()
+    } else if is_incoming(item) {
         format!("{}:", out.paint(Style::Strong, &name_of(&view.author)))
     } else {
         format!("you → {name}:")
@@ -144,6 +146,9 @@ fn first_words(text: &str) -> String {
 /// Describes content that has no text.
 fn placeholder(item: &TimelineItem) -> String {
     match (item.kind, item.timer_s.unwrap_or(0)) {
+        _ if let (Some(_), Some(line)) = (&item.author, &item.view().placeholder) => {
+            format!("({})", text::one_line(&english(line)))
+        }
         (ContentKind::Deleted, _) => "(deleted this message)".to_owned(),
         (ContentKind::File, _) => "(attachment)".to_owned(),
         (ContentKind::Timer, 0) => "(turned off disappearing messages)".to_owned(),

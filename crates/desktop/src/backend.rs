@@ -636,6 +636,7 @@ const fn is_snapshot_query(request: &Request) -> bool {
             | Request::UnsavedSettings
             | Request::Requests
             | Request::Nearby
+            | Request::Groups
             | Request::Conversations
             | Request::Conversation { .. }
             | Request::Timeline { .. }

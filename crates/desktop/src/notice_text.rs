@@ -90,6 +90,7 @@ impl NoticeText {
             ErrorKind::Stopping => Self::Message("error-stopping"),
             ErrorKind::NotAllowed => Self::Message("error-not-allowed"),
             ErrorKind::Unsupported => detailed("error-unsupported"),
+            ErrorKind::GroupRefused => detailed("view-group-refused"),
             ErrorKind::Busy => Self::Message("error-busy"),
             ErrorKind::BadAddress | ErrorKind::BadCard => detailed("people-invite-made-wrongly"),
             ErrorKind::Blocked => detailed("error-blocked"),

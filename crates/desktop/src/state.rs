@@ -14,8 +14,8 @@ use tortalk_client::doctor::{self, Value};
 use tortalk_client::strings::first_name;
 use tortalk_client::strings::safety::{SafetySummary, summary};
 use tortalk_node::control::protocol::{
-    ContactRelay, DirectLink, ErrorKind, MessageLine, NetworkLine, RelayLine, RelayOperator,
-    Request, RequestedLine, Safety, SettingsLine, Status,
+    ContactRelay, DirectLink, ErrorKind, GroupLine, MessageLine, NetworkLine, ReaderLine,
+    RelayLine, RelayOperator, Request, RequestedLine, Safety, SettingsLine, Status,
 };
 use tortalk_node::profile::Salvaged;
 use zeroize::Zeroizing;
@@ -32,6 +32,7 @@ mod conversations;
 mod direct_links;
 mod events;
 pub mod files;
+mod groups;
 mod jump;
 mod key_changes;
 mod message_actions;
@@ -175,6 +176,10 @@ pub struct State {
     pub node_predates_safety: bool,
     /// Delivery details of one message, fetched by id on demand.
     pub evidence: Option<Box<MessageLine>>,
+    /// Its delivery to each member, if it is in a group.
+    pub readers: Vec<ReaderLine>,
+    /// The groups, each of which also has an entry in `people`.
+    groups: BTreeMap<PersonId, GroupLine>,
     /// The relays of the contact in view, with their last known state.
     contact_relays: Option<(PersonId, Vec<ContactRelay>)>,
     /// The state of direct links with each contact.
@@ -336,6 +341,8 @@ pub enum Page {
     Storage,
     /// The gateway for phones.
     Phones,
+    /// The form that creates a group.
+    NewGroup,
 }
 
 impl Page {
@@ -663,6 +670,9 @@ impl State {
     /// Returns a contact's name for use in a sentence: the first name, unless another contact
     /// shares it or the user has given the contact another name, such as "My boss".
     pub fn short_name<'a>(&self, person: &'a Person) -> &'a str {
+        if self.group(&person.id).is_some() {
+            return &person.name;
+        }
         let first = first_name(&person.name);
         let folded: String = first.chars().flat_map(char::to_lowercase).collect();
         let shares = |other: &Person| {

@@ -208,6 +208,12 @@ fn show_profile(
         within(ui, scope, page, |ui| match &state.page {
             Page::Empty => chat::show_empty_state(ui, page, scene, out),
             Page::Chat(who) => chat::show(ui, page, who, scene, &mut memory.chat, out),
+            Page::Contact(who) if state.group(who).is_some() => {
+                settings::group_page(ui, page, Some(who), scene, &mut memory.settings, out)
+            }
+            Page::NewGroup => {
+                settings::group_page(ui, page, None, scene, &mut memory.settings, out)
+            }
             Page::Contact(who) => settings::contact(ui, page, who, scene, out),
             Page::Request(who) => {
                 people::request(ui, page, who, scene, &mut memory.people, out);

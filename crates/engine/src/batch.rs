@@ -36,6 +36,8 @@ pub(crate) struct Batch<D: Driver> {
     pub(crate) confirmations: Vec<D::Responder>,
     /// Messages whose files have made progress.
     pub(crate) progressed: Vec<MessageId>,
+    /// The applied writes that the groups have yet to follow.
+    pub(crate) for_groups: Vec<Write>,
 }
 
 /// The commands of a batch that wait for their outcome.
@@ -53,6 +55,7 @@ impl<D: Driver> Default for Batch<D> {
             refused: Vec::new(),
             confirmations: Vec::new(),
             progressed: Vec::new(),
+            for_groups: Vec::new(),
         }
     }
 }
@@ -129,11 +132,13 @@ impl<D: Driver> Engine<D> {
             self.core.mesh = Mesh::new(keyring, config, self.driver.entropy(), &self.core.store)?;
             self.core.mesh.set_predecessors(self.driver.keys().predecessors().to_vec());
             self.core.mesh.set_web_page(self.driver.is_web_page());
+            self.core.groups = crate::groups::load(&self.core.store, &self.core.keyring)?;
             self.core.state.mark_rebuilt();
         }
         let fresh = self.core.state.is_fresh();
         if fresh {
             self.import_noted_warnings(batch)?;
+            self.resume_packets();
             self.step(batch, Input::Started)?;
             if self.addresses_up {
                 // Replay: the address came up before this state machine was built.
@@ -224,7 +229,11 @@ impl<D: Driver> Engine<D> {
         Ok(())
     }
 
-    fn absorb(&mut self, batch: &mut Batch<D>, mut ready: Ready) -> Result<(), StoreError> {
+    pub(crate) fn absorb(
+        &mut self,
+        batch: &mut Batch<D>,
+        mut ready: Ready,
+    ) -> Result<(), StoreError> {
         if !ready.writes.is_empty() {
             self.begin(batch)?;
         }
@@ -233,6 +242,7 @@ impl<D: Driver> Engine<D> {
         self.store_notices(batch, &ready.events)?;
         let writes = core::mem::take(&mut ready.writes);
         batch.ready.merge(ready);
+        self.queue_for_groups(batch, &writes);
         // A cache that is loaded later already includes these writes.
         let Some(contacts) = &mut self.core.contacts else { return Ok(()) };
         for write in writes {
@@ -248,6 +258,7 @@ impl<D: Driver> Engine<D> {
     // req: GSP-01
     pub(crate) fn commit_batch(&mut self, batch: &mut Batch<D>) -> Result<(), StoreError> {
         if batch.awake {
+            self.settle_groups(batch)?;
             let ready = self.core.mesh.settle(self.driver.now(), &self.core.store)?;
             self.absorb(batch, ready)?;
         }

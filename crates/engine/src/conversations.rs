@@ -42,7 +42,8 @@ impl<D: Driver> Engine<D> {
                 (Command::Reply { target, text: message_text(text) }, PostCommit::Answer)
             }
             Request::Forward { id, to } => {
-                let content = self.resolve_entry(id)?.content;
+                let entry = self.resolve_entry(id)?;
+                let content = entry.content;
                 // The host reads and sends a file itself, under a new key.
                 if matches!(content, Content::File(_)) {
                     return Err(refused(ErrorKind::NotAllowed, "this node cannot forward files"));
@@ -51,7 +52,9 @@ impl<D: Driver> Engine<D> {
                     refused(ErrorKind::NotAllowed, "this message has no text to forward")
                 })?;
                 let to = self.resolve_conversation(to)?;
-                (Command::SendText { to, text: text.to_owned() }, PostCommit::Answer)
+                // A mention would give away a member's identity.
+                let text = self.show_mentions(&entry.message.contact, text);
+                (Command::SendText { to, text }, PostCommit::Answer)
             }
             Request::React { id, emoji } => {
                 let target = self.resolve_message(id)?;
@@ -116,6 +119,9 @@ impl<D: Driver> Engine<D> {
             || who == protocol::NOTE_TO_SELF_IDENTITY
         {
             return Ok(NOTE_TO_SELF);
+        }
+        if self.selects_group(who) {
+            return self.resolve_group(who);
         }
         if let Some(chat) = protocol::ChatId::parse(who) {
             return self
@@ -209,7 +215,10 @@ impl<D: Driver> Engine<D> {
             }
         }
         item.action_state = entry.action_state.map(api_state);
-        self.add_view(&mut item, entry)?;
+        match &annotations.group {
+            Some(part) => self.add_group_view(&mut item, entry, part)?,
+            None => self.add_view(&mut item, entry)?,
+        }
         Ok(item)
     }
 
@@ -219,7 +228,9 @@ impl<D: Driver> Engine<D> {
         for last in self.core.store.newest_entries()? {
             let party = last.message.contact;
             let settings = settings.remove(&party).unwrap_or_default();
-            lines.push(self.render_conversation(&party, settings, Some(&last))?);
+            if last.annotations.group.is_none() {
+                lines.push(self.render_conversation(&party, settings, Some(&last))?);
+            }
         }
         for (party, settings) in settings {
             // Nothing is left of an empty conversation with a former contact.
@@ -289,6 +300,12 @@ impl<D: Driver> Engine<D> {
             ActionSupport::NotAccepted => protocol::ActionSupport::NotAccepted,
             ActionSupport::NotAContact => protocol::ActionSupport::NotAContact,
         };
+        if let Some(group) = self.core.groups.get(party) {
+            line.timer_s = group.state().timer_s;
+            if group.standing() == tortalk_groups::Standing::Member {
+                line.actions = protocol::ActionSupport::Available;
+            }
+        }
         Ok(line)
     }
 
@@ -335,6 +352,12 @@ impl<D: Driver> Engine<D> {
 
     /// Returns `None` if the message was deleted later in the same transaction.
     fn render_change(&mut self, change: Change) -> Result<Option<NodeEvent>, StoreError> {
+        if let Change::Deleted(party, _) | Change::Conversation(party) | Change::Cleared(party) =
+            change
+            && self.core.store.is_group(&party)?
+        {
+            return self.render_group_change(&party, change).map(Some);
+        }
         let (id, change) = match change {
             Change::Added(id) => (id, MessageChange::Added),
             Change::Edited(id) => (id, MessageChange::Edited),
@@ -359,7 +382,10 @@ impl<D: Driver> Engine<D> {
             }
             _ => return Ok(None),
         };
-        Ok(self.item(&id)?.map(|item| NodeEvent::MessageChanged { change, item: Box::new(item) }))
+        Ok(self.item(&id)?.map(Box::new).map(|item| match item.author {
+            Some(_) => NodeEvent::GroupItem { change, item },
+            None => NodeEvent::MessageChanged { change, item },
+        }))
     }
 
     /// Renders the new delivery state of a hidden message, if that is one of our actions.
@@ -412,7 +438,7 @@ pub(crate) fn preview(text: &str) -> String {
     text.chars().take(PREVIEW_CHARS_MAX).collect()
 }
 
-fn refused(kind: ErrorKind, message: &str) -> PlanError {
+pub(crate) fn refused(kind: ErrorKind, message: &str) -> PlanError {
     PlanError::Refused(RequestError::new(kind, message))
 }
 

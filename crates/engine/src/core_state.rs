@@ -15,6 +15,7 @@ use crate::state::EngineHealth;
 /// The state machine, the store and the tables that the engine keeps beside them.
 pub struct Core {
     pub(crate) mesh: Mesh,
+    pub(crate) groups: tortalk_groups::Groups,
     pub(crate) store: Store,
     pub(crate) keyring: Arc<Keyring>,
     pub(crate) config: MeshConfig,
@@ -45,6 +46,11 @@ impl Core {
     /// The protocol state machine.
     pub const fn mesh(&self) -> &Mesh {
         &self.mesh
+    }
+
+    /// The groups.
+    pub const fn groups(&self) -> &tortalk_groups::Groups {
+        &self.groups
     }
 
     /// The profile's database.
@@ -85,6 +91,9 @@ impl Core {
 
     /// Returns a contact's local name, or a prefix of the identity for a stranger.
     pub fn name_of(&mut self, identity: &IdentityKey) -> Result<String, StoreError> {
+        if let Some(group) = self.groups.get(identity) {
+            return Ok(group.state().name.clone());
+        }
         let name = self.contact(identity)?.map(|contact| contact.name.clone());
         Ok(name.unwrap_or_else(|| stranger_name(identity)))
     }

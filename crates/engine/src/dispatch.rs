@@ -33,6 +33,7 @@ impl<D: Driver> Engine<D> {
         }
         let mut files = self.update_transfers(&changes);
         self.dispatch_ready(batch.ready, &mut batch.commands);
+        self.emit_group_changes();
         self.emit_changes(changes);
         files.append(&mut batch.progressed);
         files.dedup();

@@ -67,9 +67,10 @@ impl<D: Driver> Engine<D> {
         if mesh.are_secrets_exposed() {
             key_looks.secrets_exposed();
         }
+        let groups = crate::groups::load(&store, &keyring)?;
         let (links, state) = (BTreeMap::new(), EngineHealth::new());
         Ok(Self {
-            core: Core { mesh, store, keyring, config, links, contacts: None, state },
+            core: Core { mesh, groups, store, keyring, config, links, contacts: None, state },
             driver,
             entropy,
             last_request: 0,
@@ -114,7 +115,7 @@ impl<D: Driver> Engine<D> {
         let now = self.driver.now();
         let running = || match self.is_punching_outdated() {
             true => now.mono,
-            false => self.core.mesh.next_deadline(now),
+            false => self.core.mesh.next_deadline(now).min(self.groups_deadline(now.mono)),
         };
         let due = self.core.state.next_try(now.mono).unwrap_or_else(running);
         due.min(self.key_schedule.next)

@@ -34,6 +34,10 @@ impl<D: Driver> Engine<D> {
         // req: GSP-02
         self.reset_connections(ByeReason::Unspecified);
         self.core.contacts = None;
+        // Queries must not show what was rolled back. If this fails, so do they.
+        if let Ok(groups) = crate::groups::load(&self.core.store, &self.core.keyring) {
+            self.core.groups = groups;
+        }
         if self.core.state.store_failed(&line, self.driver.now().mono) {
             tracing::error!("{line}");
             self.emit(NodeEvent::StoreFailed { message: line });

@@ -39,6 +39,7 @@ mod driver;
 mod engine;
 mod failure;
 pub mod files;
+mod groups;
 mod hex;
 mod host;
 mod input_text;

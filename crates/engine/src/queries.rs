@@ -129,6 +129,11 @@ impl<D: Driver> Engine<D> {
             Request::Kept { key } if key == CLAIMED_NOTE => {
                 Ok(Response::Kept { text: self.claimed_note()? })
             }
+            Request::Groups => Ok(Response::Groups { groups: self.group_lines()? }),
+            Request::Group { group } => {
+                let id = self.resolve_group(group)?;
+                Ok(self.group_line(&id)?.map_or(Response::Done {}, Response::Group))
+            }
             Request::Nearby => Ok(self.people()),
             Request::Chats => self.chats(),
             Request::History { with, before, below, after, limit, search }
@@ -146,6 +151,11 @@ impl<D: Driver> Engine<D> {
             Request::Message { id } => {
                 let entry = self.core.store.message(&self.resolve_message(id)?)?;
                 let entry = entry.ok_or_else(no_such_message)?;
+                if self.core.groups.get(&entry.contact).is_some()
+                    && let Some(item) = self.item(&entry.message_id)?
+                {
+                    return Ok(Response::Message { message: Box::new(item.message) });
+                }
                 let mut message = self.history_line(&entry)?;
                 message.evidence = self.all_evidence(&entry)?;
                 Ok(Response::Message { message: Box::new(message) })
@@ -154,6 +164,7 @@ impl<D: Driver> Engine<D> {
                 let entry = self.resolve_entry(id)?;
                 let mut item = self.render_item(&entry)?;
                 item.message.evidence = self.all_evidence(&entry.message)?;
+                item.readers = self.reader_lines(&entry);
                 Ok(Response::Item { item: Box::new(item) })
             }
             Request::Conversations => {
@@ -187,7 +198,14 @@ impl<D: Driver> Engine<D> {
         let accepted =
             |contact: &&tortalk_mesh::Contact| contact.standing == ContactStatus::Accepted;
         let contacts = self.core.contacts()?.all().iter().filter(accepted).count();
-        let unread = self.core.store.unread()?.into_iter().map(|(_, count)| count).sum();
+        let unread = self
+            .core
+            .store
+            .unread()?
+            .into_iter()
+            .filter(|(party, _)| self.core.groups.get(party).is_none())
+            .map(|(_, count)| count)
+            .sum();
         let mut carried = CarriedLine::default();
         for of_giver in self.core.store.carried()? {
             carried.envelopes += of_giver.envelopes;
@@ -291,7 +309,8 @@ impl<D: Driver> Engine<D> {
     }
 
     fn chats(&mut self) -> Result<Response, QueryError> {
-        let newest = self.core.store.newest()?;
+        let mut newest = self.core.store.newest()?;
+        newest.retain(|last| self.core.groups.get(&last.contact).is_none());
         let greeting = self.core.keyring.recovery.greeting.clone();
         let contacts = self.core.contacts()?.all().iter();
         let names: BTreeMap<IdentityKey, &str> =
@@ -317,9 +336,16 @@ impl<D: Driver> Engine<D> {
             let message = "`below` and `after` use different sort orders: give only one of them";
             return Err(QueryError::Refused(RequestError::new(ErrorKind::BadRequest, message)));
         }
-        let with = with.map(|who| self.resolve_conversation(who)).transpose()?;
+        let is_everywhere = search.is_some() && with == Some(tortalk_api::protocol::ALL_CHATS);
+        let with = with
+            .filter(|_| !is_everywhere)
+            .map(|who| self.resolve_conversation(who))
+            .transpose()?;
         let mut entries = match search {
             None => self.core.store.timeline(with.as_ref(), rows, limit)?,
+            Some(words) if is_everywhere => {
+                self.core.store.search_everywhere(words, rows, limit)?
+            }
             Some(words) => self.core.store.search_timeline(words, with.as_ref(), rows, limit)?,
         };
         // Truncate at the end where the next page begins.

@@ -98,6 +98,8 @@ pub(crate) const fn is_query(request: &Request) -> bool {
             | Request::Problems
             | Request::Routes
             | Request::ChatList
+            | Request::Groups
+            | Request::Group { .. }
             | Request::ChatView { .. }
             | Request::Nearby
             | Request::Chats

@@ -41,6 +41,8 @@ pub(crate) enum PostCommit<C> {
     DirectLink(IdentityKey),
     /// Tell the driver that this contact was verified.
     Verified(IdentityKey),
+    /// Answer with this group.
+    Group(IdentityKey),
 }
 
 /// A command and its follow-up actions.
@@ -109,6 +111,12 @@ impl<D: Driver> Engine<D> {
             }
             return Ok(());
         }
+        if matches!(
+            request,
+            Request::GroupCreate { .. } | Request::GroupChange { .. } | Request::GroupSet { .. }
+        ) {
+            return self.handle_group_request(batch, &request, responder);
+        }
         let Some(responder) = self.handle_file_request(batch, &request, responder)? else {
             return Ok(());
         };
@@ -122,7 +130,9 @@ impl<D: Driver> Engine<D> {
                 batch.commands.insert(id, (then, responder));
                 self.wake(batch)?;
                 let draft = self.draft_ended_by(&command)?;
-                self.step(batch, Input::Command(id, command))?;
+                if !self.run_in_group(batch, id, &command)? {
+                    self.step(batch, Input::Command(id, command))?;
+                }
                 if let (Some(draft), Some(Ok(_))) = (draft, batch.outcome_of(id)) {
                     self.end_draft(batch, draft)?;
                 }
@@ -271,7 +281,10 @@ impl<D: Driver> Engine<D> {
         let mut others: Vec<IdentityKey> =
             self.core.nearby().into_iter().map(|person| person.identity).collect();
         others.extend(self.core.store.requests()?.iter().map(|request| request.identity));
-        Ok(resolve::resolve(who, self.core.contacts()?, &others))
+        others.extend(self.core.groups.cards().keys());
+        let found = resolve::resolve(who, self.core.contacts()?, &others);
+        let is_group = found.as_ref().is_ok_and(|found| self.core.groups.get(found).is_some());
+        Ok(if is_group { Err(ResolveError::Unknown(who.to_owned())) } else { found })
     }
 
     /// Converts a command's outcome to a response. The command is already committed, so a read
@@ -294,6 +307,10 @@ impl<D: Driver> Engine<D> {
                 let line = self.conversation_line(&party);
                 let conversation = line.map_err(|error| self.unreadable_result(error))?;
                 return Ok(Response::Conversation { conversation });
+            }
+            PostCommit::Group(id) => {
+                let line = self.group_line(&id).map_err(|error| self.unreadable_result(error))?;
+                return Ok(line.map_or(Response::Done {}, Response::Group));
             }
             PostCommit::DirectLink(contact) => {
                 let link = self.direct_link(&contact);

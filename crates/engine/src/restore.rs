@@ -60,6 +60,7 @@ impl<D: Driver> Engine<D> {
     pub(crate) fn apply_restore(&mut self, batch: &mut Batch<D>) -> Result<(), StoreError> {
         if self.restore_state == RestoreState::Renewed {
             self.step(batch, Input::Copied(Arc::clone(&self.core.keyring)))?;
+            self.with_groups(batch, |groups, host| groups.start_as_copy(host))?;
         }
         let Some(place) =
             self.driver.location().filter(|_| self.restore_state != RestoreState::Found)

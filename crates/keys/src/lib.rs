@@ -29,6 +29,7 @@ pub mod invite;
 pub mod link_auth;
 pub mod mailbox_owner;
 pub mod mailbox_proof;
+pub mod member_card;
 pub mod message;
 pub mod name;
 pub mod onion_name;

@@ -35,6 +35,8 @@ pub enum Published {
     ToContactsForDays,
     /// Listed in both cards, as in versions that had only one kind of key.
     ToAll,
+    /// Listed in the member card.
+    ToMembers,
 }
 
 /// A former mailbox that stays in use until all envelopes sealed for it have expired.

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use tortalk_keys::acquaintance::Acquaintances;
 use tortalk_keys::name::NameError;
 use tortalk_keys::relay::RelayAddress;
-use tortalk_model::{IdentityKey, MessageId, RelayKey, UnixMillis};
+use tortalk_model::{EnvelopeId, IdentityKey, MessageId, RelayKey, UnixMillis};
 use tortalk_records::{Contact, ContactRequest, DeliveryState, IncomingMessage, OpenInvite, Write};
 use tortalk_wire::{ByeReason, Frame};
 
@@ -416,6 +416,9 @@ pub enum Event {
     ServeInvites(Vec<OpenInvite>),
     /// For the driver: dial the service of a contact's Tor invite, without a client key.
     DialInvite(OnionDial),
+    /// For the driver: this step sends this envelope on a link without holding it. It is a packet
+    /// of a group, whose events are stored.
+    PacketSent(EnvelopeId),
 }
 
 /// The access list of our onion service.

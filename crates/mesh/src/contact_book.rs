@@ -4,6 +4,7 @@
 mod contact_state;
 mod features;
 mod index;
+mod members;
 pub(crate) mod names;
 pub(crate) mod partings;
 mod routes;
@@ -40,6 +41,7 @@ pub(crate) struct ContactBook {
     /// Our own earlier identities, which only a thief would still use.
     pub(crate) former_selves: Vec<IdentityKey>,
     pub(crate) partings: BTreeMap<IdentityKey, partings::PartingState>,
+    pub(crate) members: members::Members,
 }
 
 impl ContactBook {
@@ -54,6 +56,7 @@ impl ContactBook {
             requests: store.requests()?.into_iter().map(by_identity).collect(),
             former_selves: Vec::new(),
             partings: BTreeMap::new(),
+            members: members::Members::default(),
         };
         for (identity, repair) in store.repair_states()? {
             if let Some(known) = book.get_mut(&identity) {

@@ -28,6 +28,7 @@
 //! | `messages` | pending retries and receipts | message lifecycle |
 //! | `contact_flow` | pending card updates, clones | requests, accepts, blocks, signs cards |
 //! | `punching` | attempts at direct links | asks for consent, exchanges signals |
+//! | `packets` | packets on links | seals and routes the packets of groups |
 //! | `incoming` | none | dispatches input from links and relays |
 //!
 //! They build on the state machine's four interfaces ([`input`], [`ready`], [`mod@write`] and
@@ -46,6 +47,7 @@ mod incoming;
 mod links;
 mod mesh;
 mod messages;
+mod packets;
 mod punching;
 mod rate_limit;
 mod records;
@@ -68,6 +70,7 @@ pub use links::Nearby;
 pub use links::discovery::Instances;
 pub use mesh::{Mesh, MeshConfig};
 pub use messages::{FilePeer, MessageAction, changeable_until};
+pub use packets::PacketNews;
 pub use punch_io::{PunchAction, PunchInput};
 pub use ready::{
     Access, Answer, Audience, CloneEvidence, CommandError, Dial, Event, LinkAction, OnionDial,

@@ -21,6 +21,7 @@ use crate::links::hints::AddressSource;
 use crate::links::onions::Onions;
 use crate::links::{Link, Links};
 use crate::messages::{Messages, Timers};
+use crate::packets::Packets;
 use crate::punching::Punching;
 use crate::rate_limit::TokenBucket;
 use crate::ready::{Answer, CommandError, Outcome, Ready};
@@ -80,6 +81,7 @@ pub struct Mesh {
     pub(crate) messages: Messages,
     pub(crate) contact_flow: ContactFlow,
     pub(crate) punching: Punching,
+    pub(crate) packets: Packets,
 }
 
 impl Mesh {
@@ -120,6 +122,7 @@ impl Mesh {
             messages,
             contact_flow,
             punching: Punching::default(),
+            packets: Packets::default(),
         };
         mesh.load_onion_clients();
         mesh.load_acquaintances();
@@ -223,6 +226,7 @@ impl Mesh {
         self.advance_messages(&mut step)?;
         self.track_onion_writes(&step);
         self.track_acquaintance_writes(&step);
+        self.track_packet_writes(&mut step);
         self.carrying.drops.track_writes(&step);
         Ok(step.ready)
     }
@@ -261,6 +265,7 @@ impl Mesh {
         self.links.close_retired_links(&mut step);
         self.links.close_silent_links(&mut step);
         self.emit_acquaintances(&mut step);
+        self.track_packet_writes(&mut step);
         step.ready.beacon = self.config.visibility != Visibility::Nobody
             && self.links.is_beacon_due(now.mono, &mut *self.entropy);
         Ok(step.ready)

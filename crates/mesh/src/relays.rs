@@ -30,6 +30,7 @@ mod clock;
 mod connections;
 mod deposit;
 mod epochs;
+mod member_drops;
 pub(crate) mod own;
 mod pull;
 mod purging;
@@ -65,6 +66,8 @@ pub(crate) struct Relays {
     /// Contacts for whom the store may hold envelopes that are not in `deposits`.
     unread: ScanQueue,
     card_fetches: CardFetches,
+    /// The latest attempt to read the drop of each member.
+    member_fetches: BTreeMap<IdentityKey, member_drops::Fetch>,
     unopened: Unopened,
     /// Each relay's epoch as of its last connection.
     epochs: RelayEpochs,
@@ -219,6 +222,7 @@ impl Relays {
             signals: BTreeMap::new(),
             unread: ScanQueue::default(),
             card_fetches: CardFetches::default(),
+            member_fetches: BTreeMap::new(),
             unopened: Unopened::default(),
             epochs: RelayEpochs::load(store.relay_lives()?),
             changed_contacts: BTreeSet::new(),
@@ -324,10 +328,12 @@ impl Mesh {
         self.relays.disconnect_unresponsive(step);
         self.maintain_pull_streams(step);
         self.put_own_cards(step);
+        self.put_member_card(step);
         let mut wanted = BTreeSet::new();
         self.refill_deposit_queue(step)?;
         self.send_due_deposits(step, &mut wanted)?;
         self.run_card_fetches(step, &mut wanted)?;
+        self.relays.run_member_fetches(step, &mut wanted);
         self.relays.connect_relays(step, &wanted);
         self.relays.purge_at_relays(step);
         self.relays.acknowledge_pulled(step);

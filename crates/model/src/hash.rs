@@ -89,6 +89,16 @@ pub mod label {
     pub const NAT_PROBE: &[u8] = b"tortalk/v1/nat-probe\0";
     /// The hash that pins a QUIC certificate.
     pub const NAT_CERTIFICATE: &[u8] = b"tortalk/v1/nat-certificate\0";
+    /// Hash: an author's chain in a group.
+    pub const GROUP_CHAIN: &[u8] = b"tortalk/v1/group-chain\0";
+    /// Keyed hash: deposit key of a member mailbox.
+    pub const MEMBER_DEPOSIT: &[u8] = b"tortalk/v1/member-deposit\0";
+    /// Keyed hash: seed of a member mailbox.
+    pub const MEMBER_MAILBOX: &[u8] = b"tortalk/v1/member-mailbox\0";
+    /// Signature: identity over a member card.
+    pub const SIGN_MEMBER_CARD: &[u8] = b"tortalk/v1/sign/member-card\0";
+    /// Signature: mailbox key over a member card.
+    pub const SIGN_MEMBER_MAILBOX: &[u8] = b"tortalk/v1/sign/member-mailbox\0";
 
     /// All labels, for testing that the set is prefix-free.
     pub const ALL: &[&[u8]] = &[
@@ -129,6 +139,11 @@ pub mod label {
         FILE_STORAGE,
         NAT_PROBE,
         NAT_CERTIFICATE,
+        GROUP_CHAIN,
+        MEMBER_DEPOSIT,
+        MEMBER_MAILBOX,
+        SIGN_MEMBER_CARD,
+        SIGN_MEMBER_MAILBOX,
     ];
 }
 

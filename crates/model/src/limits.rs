@@ -5,6 +5,7 @@
 use core::time::Duration;
 
 pub mod files;
+pub mod groups;
 pub mod nat;
 pub mod reach;
 pub mod relay;
@@ -256,6 +257,8 @@ pub const RESEND_MESSAGES_MAX: usize = 256;
 pub const CANCELLED_COUNTERS_MAX: usize = 256;
 /// The feature bit of a card whose owner understands attachments.
 pub const FEATURE_FILES: usize = 0;
+/// Feature bit: the node takes part in groups.
+pub const FEATURE_GROUPS: usize = 1;
 /// The feature bit of a card whose owner understands cancellation notices.
 pub const FEATURE_CANCELLATION: usize = 5;
 /// The feature bit of a card whose owner runs in a web page.

@@ -537,8 +537,13 @@ pub(crate) fn layout(plaintext: &[u8]) -> Result<Reader<'_>, DecodeError> {
 }
 
 /// The kinds of sealing keys, indexed by the number in their files.
-const KINDS: [Published; 4] =
-    [Published::ToAll, Published::ToStrangers, Published::ToContacts, Published::ToContactsForDays];
+const KINDS: [Published; 5] = [
+    Published::ToAll,
+    Published::ToStrangers,
+    Published::ToContacts,
+    Published::ToContactsForDays,
+    Published::ToMembers,
+];
 
 fn number_of(published: Published) -> u8 {
     let number = KINDS.iter().position(|kind| *kind == published);

@@ -130,7 +130,31 @@ impl KeySet {
         now: UnixMillis,
         entropy: &mut dyn Entropy,
     ) -> Result<sealing::Rotation, FileError> {
-        sealing::rotate_if_due(&mut self.sealing, &self.files, &self.key, now, entropy)
+        sealing::rotate_if_due(
+            &mut self.sealing,
+            &self.files,
+            &self.key,
+            (&sealing::KINDS, now),
+            entropy,
+        )
+    }
+
+    /// Like [`Self::rotate_if_due`] for the key of the member card, which only groups need.
+    ///
+    /// # Errors
+    /// If the new key's file cannot be written.
+    pub fn rotate_member_key_if_due(
+        &mut self,
+        now: UnixMillis,
+        entropy: &mut dyn Entropy,
+    ) -> Result<sealing::Rotation, FileError> {
+        sealing::rotate_if_due(
+            &mut self.sealing,
+            &self.files,
+            &self.key,
+            (&[Published::ToMembers], now),
+            entropy,
+        )
     }
 
     /// Generates a new mailbox, deposit key, read key and sealing keys for contacts, after a

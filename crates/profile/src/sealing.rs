@@ -27,7 +27,7 @@ use super::key_files::KeyFiles;
 /// use it otherwise.
 const BACKDATED: Duration = Duration::from_secs(3600);
 /// The kinds of keys that a profile generates.
-const KINDS: [Published; 3] =
+pub(crate) const KINDS: [Published; 3] =
     [Published::ToStrangers, Published::ToContacts, Published::ToContactsForDays];
 
 /// The result of [`super::Profile::rotate_if_due`].
@@ -127,11 +127,11 @@ pub(crate) fn rotate_if_due(
     sealing: &mut Vec<StoredKey>,
     files: &KeyFiles,
     key: &ProfileKey,
-    now: UnixMillis,
+    (kinds, now): (&[Published], UnixMillis),
     entropy: &mut dyn Entropy,
 ) -> Result<Rotation, FileError> {
     let mut rotation = Rotation::NotDue;
-    for kind in KINDS {
+    for &kind in kinds {
         let newest = sealing.iter().rev().find(|key| key.published == kind);
         if newest.is_some_and(|newest| !newest.is_due(now)) {
             continue;

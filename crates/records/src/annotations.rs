@@ -51,6 +51,8 @@ pub struct Annotations {
     pub own_reaction: Option<Revised>,
     /// The contact's latest reaction, in the same form.
     pub their_reaction: Option<Revised>,
+    /// The author and the reactions of a message in a group, which has no other reactions.
+    pub group: Option<Box<crate::GroupPart>>,
 }
 
 impl Annotations {

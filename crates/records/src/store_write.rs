@@ -273,6 +273,8 @@ pub enum Write {
     PutOpenInvites(Vec<crate::OpenInvite>),
     /// Replaces the deletions that are under way to former contacts.
     PutPartings(Vec<crate::Parting>),
+    /// Changes a group or its messages.
+    Group(Box<crate::GroupWrite>),
 }
 
 /// Our own signed cards, encoded.

@@ -92,6 +92,8 @@ impl BodyType {
     pub const REPLY: Self = Self(11);
     /// The manifest of a file.
     pub const FILE: Self = Self(16);
+    /// A packet of a group.
+    pub const GROUP: Self = Self(18);
     /// A disappearing message.
     pub const TIMED: Self = Self(0x8007);
     /// A new text for one of the sender's messages.
@@ -210,6 +212,8 @@ pub enum Body {
     FileReport(Report),
     /// A step towards a direct link.
     Signal(Signal),
+    /// A packet of a group, not yet parsed.
+    Group(Vec<u8>),
 }
 
 /// One message that a receipt confirms.
@@ -269,6 +273,7 @@ impl Body {
             BodyKind::File => Ok(Self::File(Arc::new(Manifest::parse(bytes)?))),
             BodyKind::FileReport => Ok(Self::FileReport(Report::parse(bytes)?)),
             BodyKind::Signal => signal::parse(bytes).map(Self::Signal),
+            BodyKind::Group => Ok(Self::Group(bytes.to_vec())),
             // req: SEA-36
             BodyKind::Unknown => Ok(Self::Unknown { body_type, bytes: bytes.to_vec() }),
         }
@@ -330,6 +335,7 @@ impl Body {
             Self::File(manifest) => manifest.to_bytes()?,
             Self::FileReport(report) => report.to_bytes()?,
             Self::Signal(signal) => signal::to_bytes(signal)?,
+            Self::Group(packet) => packet.clone(),
             Self::Unknown { body_type, bytes } => {
                 if body_type.is_known() {
                     return Err(BodyError::KnownType(*body_type));
@@ -360,6 +366,7 @@ impl Body {
             Self::File(_) => BodyType::FILE,
             Self::FileReport(_) => BodyType::FILE_REPORT,
             Self::Signal(_) => BodyType::SIGNAL,
+            Self::Group(_) => BodyType::GROUP,
             Self::Unknown { body_type, .. } => *body_type,
         }
     }

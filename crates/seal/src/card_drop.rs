@@ -12,6 +12,7 @@
 
 use orion::hazardous::aead::xchacha20poly1305::{Nonce, SecretKey, XChaCha20Poly1305};
 use tortalk_keys::card::{Card, CardError, CardKind};
+use tortalk_keys::member_card::MemberCard;
 use tortalk_model::bytes::{LayoutError, Reader, Writer};
 use tortalk_model::entropy::{Entropy, array};
 use tortalk_model::hash::label::CARD_DROP;
@@ -87,7 +88,7 @@ pub fn seal(
     read_key: &[u8; 32],
     entropy: &mut dyn Entropy,
 ) -> Vec<u8> {
-    seal_with_seq(card, card.seq(), mailbox, read_key, entropy)
+    seal_with_seq(card.as_bytes(), card.seq(), mailbox, read_key, entropy)
 }
 
 /// Seals a successor's intro card for the drop of an identity that lies `changes` identity changes
@@ -102,7 +103,7 @@ pub fn seal_forwarding(
 ) -> (u64, Vec<u8>) {
     let card_seq = card.seq().min((1 << CARD_SEQ_BITS) - 1);
     let seq = FORWARDING | u64::from(changes) << CARD_SEQ_BITS | card_seq;
-    (seq, seal_with_seq(card, seq, mailbox, read_key, entropy))
+    (seq, seal_with_seq(card.as_bytes(), seq, mailbox, read_key, entropy))
 }
 
 /// Returns the token under which the contact `holder` keeps a drop. Only those who have the read
@@ -117,19 +118,41 @@ pub const fn is_forwarding(seq: u64) -> bool {
     seq & FORWARDING != 0
 }
 
+/// Seals a member card for the drop of its mailbox.
+pub fn seal_member(card: &MemberCard, entropy: &mut dyn Entropy) -> Vec<u8> {
+    seal_with_seq(card.as_bytes(), card.seq, &card.mailbox, &card.details.read_key, entropy)
+}
+
+/// Opens the blob in the drop that the card `known` names.
+///
+/// # Errors
+/// If the blob does not hold a valid member card of the same identity.
+pub fn open_member(blob: &[u8], seq: u64, known: &MemberCard) -> Result<MemberCard, CardDropError> {
+    let MemberCard { identity, mailbox, .. } = *known;
+    let expected = Expected {
+        identity,
+        kind: CardKind::Contact,
+        mailbox,
+        seq,
+        read_key: &known.details.read_key,
+    };
+    Some(decrypt(blob, &expected, MemberCard::parse)?)
+        .filter(|card| card.identity == identity)
+        .ok_or(CardDropError::Identity)
+}
+
 fn seal_with_seq(
-    card: &Card,
+    card: &[u8],
     seq: u64,
     mailbox: &MailboxKey,
     read_key: &[u8; 32],
     entropy: &mut dyn Entropy,
 ) -> Vec<u8> {
-    let needed = OVERHEAD + 2 + card.as_bytes().len();
+    let needed = OVERHEAD + 2 + card.len();
     // req: RLY-53
     let size = CARD_BLOB_SIZES.into_iter().find(|&size| size >= needed);
     let size = size.expect("the largest card fits into the largest blob");
-    let mut plain =
-        Zeroizing::new(Writer::with_capacity(size - OVERHEAD).bytes16(card.as_bytes()).into_vec());
+    let mut plain = Zeroizing::new(Writer::with_capacity(size - OVERHEAD).bytes16(card).into_vec());
     plain.resize(size - OVERHEAD, 0);
     let nonce: [u8; NONCE_BYTES] = array(entropy);
     let mut blob = vec![0; size];
@@ -153,7 +176,7 @@ fn seal_with_seq(
 ///
 /// [`CardDropError`], checked in the order of its variants.
 pub fn open(blob: &[u8], expected: &Expected<'_>) -> Result<Card, CardDropError> {
-    let card = decrypt(blob, expected)?;
+    let card = decrypt(blob, expected, Card::parse)?;
     // req: RLC-19
     if card.identity() != expected.identity {
         return Err(CardDropError::Identity);
@@ -177,7 +200,7 @@ pub fn open(blob: &[u8], expected: &Expected<'_>) -> Result<Card, CardDropError>
 /// As [`open`]. The card must be an intro card of the expected identity, or of one that claims to
 /// succeed it.
 pub fn open_forwarding(blob: &[u8], expected: &Expected<'_>) -> Result<Card, CardDropError> {
-    let card = decrypt(blob, expected)?;
+    let card = decrypt(blob, expected, Card::parse)?;
     let mut identities = card.predecessors().into_iter().map(|statement| statement.identity);
     // req: RLC-35
     if card.identity() != expected.identity && !identities.any(|one| one == expected.identity) {
@@ -190,7 +213,11 @@ pub fn open_forwarding(blob: &[u8], expected: &Expected<'_>) -> Result<Card, Car
     Ok(card)
 }
 
-fn decrypt(blob: &[u8], expected: &Expected<'_>) -> Result<Card, CardDropError> {
+fn decrypt<T>(
+    blob: &[u8],
+    expected: &Expected<'_>,
+    parse: fn(&[u8]) -> Result<T, CardError>,
+) -> Result<T, CardDropError> {
     // req: RLY-54
     if !CARD_BLOB_SIZES.contains(&blob.len()) {
         return Err(CardDropError::Length(blob.len()));
@@ -219,7 +246,7 @@ fn decrypt(blob: &[u8], expected: &Expected<'_>) -> Result<Card, CardDropError> 
     if reader.rest().iter().any(|&byte| byte != 0) {
         return Err(CardDropError::Padding);
     }
-    Ok(Card::parse(card)?)
+    Ok(parse(card)?)
 }
 
 fn associated_data(mailbox: &MailboxKey, seq: u64) -> Vec<u8> {

@@ -117,6 +117,7 @@ impl Body {
             | Self::Delete { .. }
             | Self::FileReport(_)
             | Self::Signal(_)
+            | Self::Group(_)
             | Self::TimerState(_) => None,
         }
     }
@@ -138,6 +139,7 @@ impl Body {
             | Self::File(_)
             | Self::FileReport(_)
             | Self::Signal(_)
+            | Self::Group(_)
             | Self::Receipt(_)
             | Self::ContactAccept { .. }
             | Self::Card { .. }

@@ -13,7 +13,7 @@ use crate::changes::Change;
 use crate::db::Db;
 use crate::error::StoreError;
 use crate::ids::{ALIAS, Lookup, NO_ROW, Tag};
-use crate::messages::{Direction, MessageRow, message_columns};
+use crate::messages::{Direction, MessageRow, OpenedRow, message_columns};
 use crate::reads::column_of_limit;
 use crate::store::Store;
 
@@ -174,19 +174,30 @@ impl Store {
             }
             // req: ACT-10
             Action::Delete => {
-                message.erase_body();
-                self.erase_traces(target.row)?;
-                self.has_erased = true;
-                if target.direction == Direction::Incoming {
-                    // Nothing is left to read.
-                    self.change_incoming_row(target.row, |state| state.read = true)?;
-                    self.start_timer_of(target.row, now)?;
-                }
+                self.erase_content(target, &mut message, now)?;
                 Change::DeletedForEveryone(message.id)
             }
         };
         self.reseal_message(target, target.number, &message)?;
         Ok(Some(change))
+    }
+
+    /// Erases the body of a message that was deleted for everyone. The caller stores `message`.
+    pub(crate) fn erase_content(
+        &mut self,
+        target: &MessageRow,
+        message: &mut OpenedRow,
+        now: UnixMillis,
+    ) -> Result<(), StoreError> {
+        message.erase_body();
+        self.erase_traces(target.row)?;
+        self.has_erased = true;
+        if target.direction == Direction::Incoming {
+            // Nothing is left to read.
+            self.change_incoming_row(target.row, |state| state.read = true)?;
+            self.start_timer_of(target.row, now)?;
+        }
+        Ok(())
     }
 }
 

@@ -96,7 +96,8 @@ impl Store {
         }
         // A person outlives their contact row, and could be added again.
         let orphans = "DELETE FROM meta WHERE name GLOB ?1 || '*'
-            AND name NOT IN (SELECT ?1 || person FROM contact UNION SELECT ?1 || ?2)";
+            AND name NOT IN (SELECT ?1 || person FROM contact UNION SELECT ?1 || ?2
+                UNION SELECT ?1 || id FROM conversation WHERE peer IS NULL)";
         let notes = self.db.person(&tortalk_records::NOTE_TO_SELF)?.unwrap_or(0);
         self.db.execute(orphans, (T::PREFIX, notes)).map(drop)
     }

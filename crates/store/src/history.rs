@@ -21,6 +21,16 @@ pub(crate) const PAGE: &str =
     message_columns!("WHERE shown = 1 AND id < ?1 ORDER BY id DESC LIMIT ?2");
 pub(crate) const PAGE_AFTER: &str =
     message_columns!("WHERE shown = 1 AND id < ?1 AND id > ?3 ORDER BY id LIMIT ?2");
+const PRIVATE_PAGE: &str = message_columns!(
+    "WHERE shown = 1 AND id < ?1
+     AND (SELECT peer FROM conversation WHERE id = message.conversation) IS NOT NULL
+     ORDER BY id DESC LIMIT ?2"
+);
+const PRIVATE_PAGE_AFTER: &str = message_columns!(
+    "WHERE shown = 1 AND id < ?1 AND id > ?3
+     AND (SELECT peer FROM conversation WHERE id = message.conversation) IS NOT NULL
+     ORDER BY id LIMIT ?2"
+);
 pub(crate) const PAGE_WITH_AFTER: &str = message_columns!(
     "WHERE conversation = ?1 AND shown = 1 AND id < ?2 AND id > ?4 ORDER BY id LIMIT ?3"
 );
@@ -183,6 +193,10 @@ impl Store {
         let (before, after) = rows.columns();
         let visit = |row: &rusqlite::Row<'_>| visit(MessageRow::from_row(row).map_err(sql)?);
         match whose {
+            Scope::Private if rows.is_forward() => {
+                self.db.for_each_row(PRIVATE_PAGE_AFTER, (before, limit, after), visit)
+            }
+            Scope::Private => self.db.for_each_row(PRIVATE_PAGE, (before, limit), visit),
             Scope::All if rows.is_forward() => {
                 self.db.for_each_row(PAGE_AFTER, (before, limit, after), visit)
             }
@@ -302,6 +316,29 @@ impl Store {
         limit: usize,
     ) -> Result<Vec<TimelineEntry>, StoreError> {
         let Some(whose) = self.scope_of(contact)? else { return Ok(Vec::new()) };
+        self.search_in(whose, words, rows, limit)
+    }
+
+    /// Like [`Store::search_timeline`] without a contact, but including groups.
+    ///
+    /// # Errors
+    /// See [`Store::history`].
+    pub fn search_everywhere(
+        &self,
+        words: &str,
+        rows: Rows,
+        limit: usize,
+    ) -> Result<Vec<TimelineEntry>, StoreError> {
+        self.search_in(Scope::All, words, rows, limit)
+    }
+
+    fn search_in(
+        &self,
+        whose: Scope,
+        words: &str,
+        rows: Rows,
+        limit: usize,
+    ) -> Result<Vec<TimelineEntry>, StoreError> {
         let words = SearchQuery::parse(words);
         if words.is_empty() || limit == 0 {
             return Ok(Vec::new());
@@ -315,7 +352,9 @@ impl Store {
             }
             whose => {
                 let (before, after) = rows.columns();
-                let wanted = |row, person| after < row && row < before && whose.includes(person);
+                let groups = self.db.rows(crate::groups::ALL, [], |row| row.get(0))?;
+                let wanted =
+                    |row, person| after < row && row < before && whose.includes(person, &groups);
                 let found = self.index.find(&words, wanted);
                 let page: Vec<i64> = if rows.is_forward() {
                     let all: Vec<i64> = found.collect();
@@ -378,7 +417,7 @@ impl Store {
 
     fn scope_of(&self, contact: Option<&IdentityKey>) -> Result<Option<Scope>, StoreError> {
         match contact {
-            None => Ok(Some(Scope::All)),
+            None => Ok(Some(Scope::Private)),
             Some(contact) => Ok(self.db.person(contact)?.map(Scope::Person)),
         }
     }
@@ -468,13 +507,16 @@ impl Store {
 #[derive(Debug, Clone, Copy)]
 enum Scope {
     All,
+    /// All but groups.
+    Private,
     /// The conversation with this `person` row.
     Person(i64),
 }
 
 impl Scope {
-    const fn includes(self, person: i64) -> bool {
+    fn includes(self, person: i64, groups: &[i64]) -> bool {
         match self {
+            Self::Private => !groups.contains(&person),
             Self::All => true,
             Self::Person(one) => one == person,
         }

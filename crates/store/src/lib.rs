@@ -44,6 +44,7 @@ mod error;
 mod evidence;
 #[cfg(fuzzing)]
 pub mod fuzzing;
+mod groups;
 mod history;
 mod ids;
 mod messages;

@@ -184,12 +184,12 @@ impl Db {
     }
 
     /// Returns a position after all stored messages.
-    fn position_at_end(&self, person: i64) -> Result<i64, StoreError> {
+    pub(crate) fn position_at_end(&self, person: i64) -> Result<i64, StoreError> {
         Ok(self.row(LAST, [person], |found| found.get::<_, i64>(0))?.unwrap_or(0) + APPEND_GAP)
     }
 
     /// Returns a position between two neighbours, making room if necessary.
-    fn position_between(
+    pub(crate) fn position_between(
         &self,
         person: i64,
         above: Option<i64>,

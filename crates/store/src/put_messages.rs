@@ -136,13 +136,35 @@ impl Store {
         let message = OpenedRow { id, annotations: Annotations::default(), fixed };
         let (row, body_type) = (self.db.next_message_row()?, message.body_type());
         let is_shown = body_type.properties().shown && !is_hidden;
-        let aad = message_aad(row, conversation, direction, is_shown.into(), number);
-        let plaintext = message.plaintext()?;
-        let (nonce, sealed) = aad.seal_detached(&self.db.key, &mut *self.entropy, &plaintext);
         let mut place = None;
         if is_shown {
             place =
                 Some(self.conversations.put(&self.db, conversation, OrderedMessage { row, by })?);
+        }
+        self.write_row((row, conversation, direction), number, place, &message)?;
+        let is_plain = matches!(
+            body_type.kind(),
+            BodyKind::Text | BodyKind::ContactRequest | BodyKind::Unknown
+        );
+        if is_shown && !is_plain {
+            self.changes.push(Change::Added(id));
+        }
+        Ok(row)
+    }
+
+    /// Writes a new row of `message`, which is shown if it has a place.
+    pub(crate) fn write_row(
+        &mut self,
+        (row, conversation, direction): (i64, i64, Direction),
+        number: Option<i64>,
+        place: Option<i64>,
+        message: &OpenedRow,
+    ) -> Result<(), StoreError> {
+        let (id, body_type, is_shown) = (message.id, message.body_type(), place.is_some());
+        let aad = message_aad(row, conversation, direction, is_shown.into(), number);
+        let (nonce, sealed) =
+            aad.seal_detached(&self.db.key, &mut *self.entropy, &message.plaintext()?);
+        if is_shown {
             self.index.add(IndexEntry { row, person: conversation }, &message.text());
             self.relist(conversation)?;
         }
@@ -161,14 +183,7 @@ impl Store {
         if matches!(body_type, BodyType::FILE | BodyType::TIMED) {
             self.attach((row, conversation, direction), &message.content())?;
         }
-        let is_plain = matches!(
-            body_type.kind(),
-            BodyKind::Text | BodyKind::ContactRequest | BodyKind::Unknown
-        );
-        if is_shown && !is_plain {
-            self.changes.push(Change::Added(id));
-        }
-        Ok(row)
+        Ok(())
     }
 
     /// Replaces a row's sealed value. The new nonce makes the old value unreadable.

@@ -17,6 +17,7 @@ use crate::conversations::conversation_aad;
 use crate::db::Db;
 use crate::error::{StoreError, sql};
 use crate::evidence::evidence_aad;
+use crate::groups::{open_record, record_aad, record_tag};
 use crate::messages::{EnvelopeColumns, delivery_aad, incoming_aad, seen_aad, unopened_aad};
 use crate::rows;
 use crate::schema::SCHEMA;
@@ -166,6 +167,7 @@ impl Copier<'_> {
             }
             "attachment" => attachment_aad(number("message")?),
             "incoming" => incoming_aad(number("message")?, maybe("unread_from")?),
+            "group_record" => return self.group_record(row),
             "seen" => seen_aad(&column(row, "tag")?),
             "unopened" => unopened_aad(number("id")?, &envelope_id()?, number("forget_at")?),
             // A table that a migration added has to be listed above.
@@ -188,6 +190,12 @@ impl Copier<'_> {
         let id = column(row, "id")?;
         let tag = self.new.person_tag(&self.old.identity(id)?);
         self.retag(row, tag, |tag| ColumnAad::new(Table::Person, id).bytes(tag))
+    }
+
+    fn group_record(&mut self, row: &Row<'_>) -> Result<Changes, StoreError> {
+        let sealed: Vec<u8> = column(row, "sealed")?;
+        let (key, _) = open_record(&self.old.key, &column(row, "tag")?, &sealed)?;
+        self.retag(row, record_tag(&self.new.key, &key), record_aad)
     }
 
     fn proof(&mut self, row: &Row<'_>) -> Result<Changes, StoreError> {

@@ -194,6 +194,7 @@ impl Store {
         self.drop_damaged_contact_meta::<crate::ChatState>()?;
         self.drop_damaged_contact_meta::<tortalk_records::OffGridState>()?;
         self.drop_damaged_rows(|store| store.requests().map(drop))?;
+        self.drop_damaged_rows(|store| store.group_records().map(drop))?;
         let came = self.drop_damaged_messages()?;
         for message in self.ids("SELECT message FROM attachment")? {
             self.drop_damaged_rows(|store| store.db.attachment(message).map(drop))?;
@@ -247,6 +248,9 @@ impl Store {
                 continue;
             };
             self.db.put_id(&opened.id, row.direction as i64, id)?;
+            if opened.annotations.group.is_some() {
+                self.db.execute(crate::groups::MARK, [row.conversation])?;
+            }
             if let Some(seconds) = opened.body().lifetime()
                 && self.db.timer(id)?.is_none()
             {

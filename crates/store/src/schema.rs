@@ -22,4 +22,5 @@ const MIGRATIONS: &[Migration] = &[
     Migration { number: 6, sql: include_str!("../migrations/0006_conversations_finish.sql") },
     Migration { number: 7, sql: include_str!("../migrations/0007_attachments.sql") },
     Migration { number: 8, sql: include_str!("../migrations/0008_reach.sql") },
+    Migration { number: 9, sql: include_str!("../migrations/0009_groups.sql") },
 ];

@@ -26,6 +26,7 @@ pub(crate) enum Table {
     Seen,
     Unopened,
     Attachment,
+    GroupRecord,
 }
 
 impl Table {
@@ -47,6 +48,7 @@ impl Table {
             Self::Seen => "store/seen",
             Self::Unopened => "store/unopened",
             Self::Attachment => "store/attachment",
+            Self::GroupRecord => "store/group-record",
         }
     }
 
@@ -68,6 +70,7 @@ impl Table {
             Self::Seen => "seen",
             Self::Unopened => "unopened",
             Self::Attachment => "attachment",
+            Self::GroupRecord => "group_record",
         }
     }
 

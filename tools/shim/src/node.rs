@@ -2,6 +2,7 @@
 
 mod actions;
 mod files;
+mod groups;
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -230,6 +231,12 @@ impl Target for NodeTarget {
             }
             ControlRequest::DirectConnect { identity: who } => {
                 self.execute(Request::Connect { who }).await
+            }
+            ControlRequest::Groups => self.groups().await,
+            ControlRequest::GroupCreate { identity } => self.create_group(identity).await,
+            ControlRequest::GroupAccept { group } => self.accept_group(group).await,
+            ControlRequest::GroupSend { group, text } => {
+                self.queue(Request::Send { to: format!("group:{group}"), text }).await
             }
             ControlRequest::Counters => self.counters().await,
             ControlRequest::Hello

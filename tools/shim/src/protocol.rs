@@ -68,6 +68,14 @@ pub(crate) enum ControlRequest {
     Timer { identity: String },
     #[serde(rename = "timer.set")]
     TimerSet { identity: String, seconds: u32 },
+    #[serde(rename = "groups")]
+    Groups,
+    #[serde(rename = "group.create")]
+    GroupCreate { identity: String },
+    #[serde(rename = "group.accept")]
+    GroupAccept { group: String },
+    #[serde(rename = "group.send")]
+    GroupSend { group: String, text: String },
     #[serde(rename = "file.send")]
     FileSend { identity: String, size: usize },
     #[serde(rename = "file.fetch")]

@@ -38,7 +38,9 @@ pub fn check_step(
 /// Checks that all frames, responses and events are backed by the store.
 pub(crate) fn check_output_is_stored(ready: &Ready, store: &Store) -> CheckResult {
     for action in &ready.links {
-        if let LinkAction::Send(_, frame) = action {
+        if let LinkAction::Send(_, frame) = action
+            && !is_unheld_packet(frame, ready)
+        {
             check_frame(frame, store)?;
         }
     }
@@ -95,6 +97,13 @@ pub(crate) fn check_carry_quotas(store: &Store) -> CheckResult {
         return Err(CheckFailure::new(Invariant::Bounded, seen));
     }
     Ok(())
+}
+
+/// A group's packet is built from stored events, and is not held while it is on a link.
+fn is_unheld_packet(frame: &Frame, ready: &Ready) -> bool {
+    let Frame::Msg(msg) = frame else { return false };
+    let sent = Envelope::id_of(msg.envelope.as_slice());
+    ready.events.iter().any(|event| matches!(event, Event::PacketSent(id) if *id == sent))
 }
 
 fn check_frame(frame: &Frame, store: &Store) -> CheckResult {

@@ -424,6 +424,14 @@ impl Device {
         if let Some(broken) = outbox.broken {
             return Err(broken);
         }
+        owners.extend(
+            engine
+                .core()
+                .groups()
+                .cards()
+                .get(&self.keyring.identity.public())
+                .map(|card| (card.mailbox, self.user)),
+        );
         let has_new_keys = !Arc::ptr_eq(&self.keyring, engine.core().keyring());
         if has_new_keys {
             self.keyring = Arc::clone(engine.core().keyring());

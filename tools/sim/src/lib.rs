@@ -34,6 +34,7 @@ pub mod checks;
 mod device;
 pub mod direct;
 pub mod files;
+pub mod groups;
 mod ledger;
 pub mod life;
 pub mod measured;

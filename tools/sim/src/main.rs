@@ -30,7 +30,8 @@ use life_report::Run;
     // Options that a script appends override ours.
     args_override_self = true,
     group(ArgGroup::new("one").args(["seed", "case"])),
-    group(ArgGroup::new("mode").args(["table", "waits", "life", "pairs", "case", "travels"]))
+    group(ArgGroup::new("mode")
+        .args(["table", "waits", "life", "pairs", "case", "travels", "groups"]))
 )]
 struct Arguments {
     /// Number of seeds
@@ -61,6 +62,9 @@ struct Arguments {
     /// Run 90 days of people who move between networks without a relay
     #[arg(long)]
     travels: bool,
+    /// Sample histories of a group, with partitions, failures, life events and hostile members
+    #[arg(long)]
+    groups: bool,
     /// Sample message actions from the seeds, mixed with life events and failures. With --pairs:
     /// run the pairs that have an action
     #[arg(long, conflicts_with_all = ["table", "waits", "life", "case"])]
@@ -120,6 +124,7 @@ fn main() -> ExitCode {
     let arguments = Arguments::parse();
     let held = match (arguments.life_run(), arguments.seed) {
         (Some(run), _) => run_one(&run.plan(), &run.options(), &arguments),
+        _ if arguments.groups => run_groups(&arguments),
         _ if arguments.travels => run_travels(&arguments),
         _ if arguments.table => print_metrics(arguments.seed.unwrap_or(1)),
         (None, Some(seed)) => run_one_seed(seed, &arguments),
@@ -319,6 +324,29 @@ fn run_travels(arguments: &Arguments) -> bool {
         println!("the target of 99 % is missed");
     }
     true
+}
+
+fn run_groups(arguments: &Arguments) -> bool {
+    let seeds = arguments
+        .seed
+        .map_or(arguments.from..arguments.from + arguments.seeds, |seed| seed..seed + 1);
+    let totals = Mutex::new((0, 0, 0));
+    in_parallel(seeds, arguments.jobs, |seed| {
+        let keep = if arguments.trace { TraceRetention::Whole } else { TraceRetention::Last };
+        let (outcome, compared) = tortalk_sim::groups::History::random(seed).run(keep);
+        outcome.trace.iter().for_each(|line| println!("{line}"));
+        outcome
+            .violation
+            .iter()
+            .for_each(|violation| println!("--groups --seed {seed}: {violation}"));
+        let mut totals = lock(&totals);
+        *totals =
+            (totals.0 + 1, totals.1 + u64::from(outcome.violation.is_some()), totals.2 + compared);
+        true
+    });
+    let (runs, failed, compared) = *lock(&totals);
+    println!("{runs} histories, {failed} failed, {compared} copies of messages compared");
+    failed == 0
 }
 
 #[cfg(test)]

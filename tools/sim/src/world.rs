@@ -1,6 +1,7 @@
 //! The simulated world: devices, the network between them, and a shared virtual clock.
 
 mod effects;
+pub(crate) mod groups;
 mod incidents;
 mod life;
 mod links;
@@ -109,6 +110,7 @@ pub(crate) struct World {
     net: SimRng,
     pub(crate) ledger: Ledger,
     life: Life,
+    group: groups::Model,
     transfers: Transfers,
     punching: Punching,
     /// True if an event may have changed the available routes.
@@ -172,6 +174,7 @@ impl World {
             net: SimRng::branch(plan.seed, 1),
             ledger: Ledger::default(),
             life: Life::default(),
+            group: groups::Model::default(),
             transfers: Transfers::default(),
             punching: Punching::default(),
             routes_dirty: false,
@@ -370,8 +373,10 @@ impl World {
             activity.rounds.iter().any(|one| !one.writes.is_empty() || !one.transfers.is_empty());
         for round in activity.rounds {
             self.committed(device, &round.writes).map_err(by)?;
+            self.check_packets(device, &round).map_err(by)?;
             self.execute(device, round).map_err(by)?;
         }
+        self.record_members(device);
         match activity.crashed_for_ms {
             Some(gone_ms) => self.crash(device, gone_ms),
             None => self.schedule_deadline(device),

@@ -52,8 +52,8 @@ fn check(tree: &Tree, report: &mut Report) {
 
 /// The sans-IO crates: state machines without sockets, clocks, files or OS randomness.
 const SANS_IO: &[&str] = &[
-    "model", "keys", "seal", "wire", "link", "records", "mesh-io", "mesh", "textnorm", "api",
-    "engine", "files",
+    "model", "keys", "seal", "wire", "link", "records", "mesh-io", "groups", "mesh", "textnorm",
+    "api", "engine", "files",
 ];
 
 /// The manifest section that lists a dependency.

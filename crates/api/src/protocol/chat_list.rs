@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use super::ChatId;
 
-/// A chat with a contact, or "Note to self".
+/// A chat with a contact, a group, or "Note to self".
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct ChatSummary {
@@ -22,6 +22,9 @@ pub struct ChatSummary {
     /// The message that the user has not sent yet.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub draft: Option<Draft>,
+    /// True for a group, whose id is then the `identity`.
+    #[serde(default, skip_serializing_if = "core::ops::Not::not")]
+    pub is_group: bool,
 }
 
 /// A message that the user has not sent yet.

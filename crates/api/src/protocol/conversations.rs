@@ -104,6 +104,15 @@ pub struct TimelineItem {
     /// Its authors, labels and actions. Absent from an older node; see [`Self::view()`].
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub view: Option<Box<super::MessageView>>,
+    /// The identity of its author, if it is in a group.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub author: Option<String>,
+    /// True if it mentions the user, so that it notifies even in a muted group.
+    #[serde(default, skip_serializing_if = "core::ops::Not::not")]
+    pub mentions_me: bool,
+    /// Its delivery to each member, in the response to `item` for the user's message to a group.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub readers: Vec<super::ReaderLine>,
 }
 
 impl TimelineItem {
@@ -121,6 +130,9 @@ impl TimelineItem {
             action_state: None,
             file: None,
             view: None,
+            author: None,
+            mentions_me: false,
+            readers: Vec::new(),
         }
     }
 
@@ -166,6 +178,8 @@ pub enum ContentKind {
     Unsupported,
     /// A file, picture or voice message.
     File,
+    /// A line about a group's members or settings.
+    Notice,
     /// A value unknown to this version.
     #[serde(other)]
     Other,
@@ -231,6 +245,8 @@ pub enum MessageChange {
     ActionState,
     /// The state or the progress of its file has changed.
     File,
+    /// Its delivery to a group has made progress.
+    Delivery,
     /// A value unknown to this version.
     #[serde(other)]
     Other,

@@ -166,6 +166,13 @@ pub enum Response {
         /// Pinned ones first, then the most recent.
         chats: Vec<super::ChatSummary>,
     },
+    /// Response to `groups`.
+    Groups {
+        /// By name.
+        groups: Vec<super::GroupLine>,
+    },
+    /// Response to `group` and `group_create`.
+    Group(Box<super::GroupLine>),
 }
 
 /// A node's status.
@@ -537,6 +544,10 @@ impl Response {
             path: String,
         }
         #[derive(Deserialize)]
+        struct Groups {
+            groups: Vec<super::GroupLine>,
+        }
+        #[derive(Deserialize)]
         struct FileData {
             data: String,
         }
@@ -628,6 +639,8 @@ impl Response {
             }
             Request::Chats => Self::Chats { chats: from_value::<Chats<_>>(ok)?.chats },
             Request::ChatList => Self::ChatList { chats: from_value::<Chats<_>>(ok)?.chats },
+            Request::Groups => Self::Groups { groups: from_value::<Groups>(ok)?.groups },
+            Request::Group { .. } | Request::GroupCreate { .. } => Self::Group(from_value(ok)?),
             Request::RelayOperators => {
                 Self::RelayOperators { operators: from_value::<RelayOperators>(ok)?.operators }
             }
@@ -663,6 +676,8 @@ impl Response {
             | Request::Delete { .. }
             | Request::ClearConversation { .. }
             | Request::DeleteConversation { .. }
+            | Request::GroupChange { .. }
+            | Request::GroupSet { .. }
             | Request::Events
             | Request::Stop => Self::Done {},
         })

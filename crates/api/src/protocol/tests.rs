@@ -1,3 +1,5 @@
+use serde_json::json;
+
 use super::*;
 
 fn parse(line: &str) -> Result<RequestLine, (Option<u64>, RequestError)> {

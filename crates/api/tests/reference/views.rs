@@ -41,6 +41,10 @@ fn the_typescript_types_are_current() {
         "DeliveryIcon",
         "MessageOffer",
         "MessageAction",
+        "GroupRole",
+        "GroupAction",
+        "MemberLine",
+        "ReaderLine",
     ];
     let types = names.map(|name| source.typescript(name)).join("\n");
     let header = "// Generated from crates/api/src/protocol by that crate's tests.";
@@ -55,6 +59,8 @@ fn the_fixture_has_every_text() {
         let text = Text::new(line.split(' ').next().unwrap()).with("name", "Bob").with("count", 3);
         let text = text
             .with("wanted", "Rob")
+            .with("by", "Ann")
+            .with("title", "Hikers")
             .with("total", 5)
             .with("time", 60)
             .with("limit", 1024)

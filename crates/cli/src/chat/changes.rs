@@ -122,6 +122,9 @@ impl Chat<'_, '_> {
             };
         let notice = match change {
             MessageChange::Edited => return self.show_message(item).await,
+            MessageChange::Reacted | MessageChange::Deleted if self.is_group => {
+                return self.show_message(item).await;
+            }
             MessageChange::Reacted => reacted(&name, false),
             MessageChange::OwnReaction => reacted("You", true),
             MessageChange::Deleted if is_incoming(&item) => format!("{name} deleted a message"),

@@ -88,6 +88,10 @@ impl<'c> NodeConnection<'c> {
         self.node.as_ref().is_some_and(|node| node.session.is_running())
     }
 
+    pub(super) fn session(&self) -> Option<&Session> {
+        self.node.as_ref().map(|node| &node.session)
+    }
+
     pub(super) async fn request(&self, request: Request) -> Result<Response, RequestFailure> {
         let Some(node) = &self.node else { return Err(RequestFailure::Disconnected) };
         Ok(node.session.request(request).await?)

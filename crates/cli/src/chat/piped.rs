@@ -139,6 +139,23 @@ impl Chat<'_, '_> {
 
     /// Waits until all sent messages are delivered.
     async fn wait_for_delivery(&mut self) -> Result<(), Failure> {
+        if self.is_group
+            && let Some(session) = self.link.session()
+        {
+            let group = crate::groups::wait_until_sent(
+                session,
+                &self.contact.identity,
+                DELIVERY_TIMEOUT.as_secs(),
+            )
+            .await?;
+            let last = group.and_then(|group| group.conversation.last);
+            if last.is_some_and(|last| last.message.state.as_deref() == Some("queued")) {
+                return Err(Failure::new(
+                    Exit::NotDelivered,
+                    format!("no member was reached: {}", retry_hint(self.link.is_running())),
+                ));
+            }
+        }
         let all_there = |chat: &Self| chat.pending_outgoing.is_empty() && chat.held.is_empty();
         // Queued texts were never accepted, which is the worse error and is reported instead.
         if self.wait_until(DELIVERY_TIMEOUT, all_there).await? || !self.held.is_empty() {

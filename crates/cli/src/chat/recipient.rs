@@ -21,7 +21,14 @@ pub(super) async fn resolve_recipient(
     who: &str,
 ) -> Result<ContactLine, RequestFailure> {
     if who.trim().eq_ignore_ascii_case(NOTE_TO_SELF) {
-        return note_to_self(link).await;
+        return stand_in(link, NOTE_TO_SELF).await;
+    }
+    if crate::groups::is_selector(who) {
+        let unread = match link.request(Request::Group { group: who.to_owned() }).await? {
+            Response::Group(group) => group.unread,
+            _ => 0,
+        };
+        return Ok(ContactLine { unread, ..stand_in(link, who).await? });
     }
     let ask = || link.request(Request::Contact { who: who.to_owned() });
     let is_unknown = |trouble: &RequestFailure| has_kind(trouble, "unknown_who");
@@ -48,9 +55,9 @@ pub(super) async fn resolve_recipient(
     }
 }
 
-/// Describes Note to self as a contact about whom there is nothing to warn.
-async fn note_to_self(link: &NodeConnection<'_>) -> Result<ContactLine, RequestFailure> {
-    let request = Request::Conversation { who: NOTE_TO_SELF.to_owned() };
+/// Describes Note to self or a group as a contact about whom there is nothing to warn.
+async fn stand_in(link: &NodeConnection<'_>, who: &str) -> Result<ContactLine, RequestFailure> {
+    let request = Request::Conversation { who: who.to_owned() };
     let Response::Conversation { conversation } = link.request_items(request).await? else {
         return Err(Failure::unexpected_response().into());
     };
@@ -80,6 +87,7 @@ impl Chat<'_, '_> {
         let name = text::one_line(&self.contact.name);
         let here = match self.contact.linked {
             _ if self.contact.identity == NOTE_TO_SELF_IDENTITY => "stays in this profile",
+            _ if self.is_group => "is a group",
             true => "is online",
             false => "is offline",
         };

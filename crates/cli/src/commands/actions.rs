@@ -9,8 +9,8 @@ use tortalk_client::session::{Reach, Session};
 use tortalk_client::{strings, time_format};
 use tortalk_node::control::event::NodeEvent;
 use tortalk_node::control::protocol::{
-    ActionSupport, ContentKind, ConversationLine, DeliveryState, ErrorKind, NOTE_TO_SELF_IDENTITY,
-    Request, RequestError, TimelineItem,
+    ActionSupport, ContentKind, ConversationLine, DeliveryState, ErrorKind, MessageAction,
+    NOTE_TO_SELF_IDENTITY, Request, RequestError, TimelineItem,
 };
 
 use super::{confirm, counted, text_argument};
@@ -118,6 +118,7 @@ pub(crate) async fn timer(context: &Context, args: Timer) -> Result<(), Failure>
         let conversation = items::conversation_for(session, request).await?;
         let is_change = |item: &TimelineItem| {
             item.kind == ContentKind::Timer && item.timer_s == seconds && !items::is_incoming(item)
+                || item.kind == ContentKind::Notice && seconds.is_some()
         };
         Ok(current
             .get_or_init(|| conversation)
@@ -184,6 +185,15 @@ fn check_deletable_for_everyone(
         _ if item.kind == ContentKind::Deleted => {
             (ErrorKind::NotAllowed, "this message is already deleted for everyone".to_owned())
         }
+        _ if item.author.is_some()
+            && item.view().permits(MessageAction::DeleteForEveryone, clock::now()) =>
+        {
+            return Ok(());
+        }
+        _ if item.author.is_some() => (
+            ErrorKind::GroupRefused,
+            "only an admin, or for 7 days its author, can delete a text for everyone".to_owned(),
+        ),
         ActionSupport::OldVersion => (
             ErrorKind::Unsupported,
             format!("{name} uses an older version of torTalk, which cannot delete a message"),
@@ -257,9 +267,13 @@ impl Delivery {
 
     async fn wait_for_final_states(&mut self, session: &Session) -> Result<(), Failure> {
         let until = Instant::now() + Duration::from_secs(self.wait.seconds);
+        for item in self.items.iter().filter(|item| item.author.is_some()) {
+            crate::groups::wait_until_sent(session, &item.message.identity, self.wait.seconds)
+                .await?;
+        }
         let mut events = session.events().await?;
         self.refresh(session).await?;
-        while !self.is_final() {
+        while self.items.iter().any(|item| item.author.is_none() && !state_of(item).is_final()) {
             let Ok(line) = timeout_at(until, events.next()).await else {
                 let safety = session.safety().await?;
                 self.safety_warning = safety.and_then(|safety| strings::safety::warning(&safety));
@@ -310,7 +324,10 @@ impl Delivery {
 
     fn result(&self) -> Result<(), Failure> {
         let is_late = |item: &&TimelineItem| {
-            !state_of(item).is_delivered() && state_of(item) != DeliveryState::Saved
+            // A group nearly always has a member who is away.
+            item.author.is_none()
+                && !state_of(item).is_delivered()
+                && state_of(item) != DeliveryState::Saved
         };
         let Some(late) = self.items.iter().find(is_late).filter(|_| self.wait.seconds > 0) else {
             return Ok(());
@@ -336,10 +353,18 @@ fn state_of(item: &TimelineItem) -> DeliveryState {
     if item.message.identity == NOTE_TO_SELF_IDENTITY {
         return DeliveryState::Saved;
     }
+    // A change of a group has no receipt that a client could see.
+    if item.kind == ContentKind::Notice {
+        return DeliveryState::Queued;
+    }
     let own = item.message.delivery_state().filter(|_| item.kind == ContentKind::Timer);
     own.or(item.action_state).unwrap_or(DeliveryState::Delivered)
 }
 
 fn label_of(item: &TimelineItem) -> String {
-    state_label(state_of(item), &item.message.name)
+    match state_of(item) {
+        state if item.author.is_none() => state_label(state, &item.message.name),
+        DeliveryState::Delivered => "On every member's device".to_owned(),
+        _ => "Members get it as they are reached".to_owned(),
+    }
 }

@@ -44,7 +44,13 @@ pub(crate) async fn history(context: &Context, args: args::History) -> Result<()
                 messages.extend(page);
             }
             start_timers(session, &mut messages).await?;
-            for TimelineItem { message, .. } in &mut messages {
+            for TimelineItem { message, author, readers, .. } in &mut messages {
+                if author.is_some() && args.steps {
+                    *readers = items::item(session, &message.message_id)
+                        .await
+                        .map(|item| item.readers)
+                        .unwrap_or_default();
+                }
                 let request = if args.steps && message.state.is_some() {
                     Some(Request::Message { id: message.message_id.clone() })
                 } else {
@@ -80,7 +86,17 @@ pub(crate) async fn history(context: &Context, args: args::History) -> Result<()
             out.line(&line)?;
         }
         let travels = message.delivery_state().is_some_and(|state| state != DeliveryState::Saved);
-        if args.steps && travels && item.kind != ContentKind::Deleted {
+        for reader in &item.readers {
+            out.line(&out.paint(
+                Style::Faint,
+                &format!(
+                    "{:18}{}",
+                    "",
+                    crate::text::one_line(&tortalk_client::views::english(&reader.label))
+                ),
+            ))?;
+        }
+        if args.steps && travels && item.author.is_none() && item.kind != ContentKind::Deleted {
             for line in step_lines(out, message, accepted.contains(&message.identity)) {
                 out.line(&line)?;
             }

@@ -101,6 +101,11 @@ async fn report(
     let Response::Queued(Queued { message_id, state }) = response else {
         return Err(Failure::unexpected_response());
     };
+    if let Ok(item) = items::item(session, &message_id).await
+        && item.author.is_some()
+    {
+        return crate::groups::report_text(session, out, item, wait).await;
+    }
     let mut sent = Sent { message_id, state, peers: None };
     if wait > 0 {
         let until = Instant::now() + Duration::from_secs(wait);

@@ -144,6 +144,9 @@ impl<'a> Document<'a> {
         let time = time_format::with_offset(item.message.sent_at);
         match (self.is_note_to_self(), is_incoming(item)) {
             (true, _) => format!("[{time}]"),
+            (false, true) if item.author.is_some() => {
+                format!("[{time}] From {}", self.inline(&item.view().author.name))
+            }
             (false, true) => format!("[{time}] From {}", self.name()),
             (false, false) => format!("[{time}] To {}", self.name()),
         }
@@ -171,6 +174,11 @@ impl<'a> Document<'a> {
     fn notes(&self, item: &TimelineItem, copy: Option<&str>) -> Vec<String> {
         let kind = match (item.kind, item.timer_s.unwrap_or(0)) {
             (ContentKind::Text, _) => None,
+            _ if item.author.is_some() => item
+                .view()
+                .placeholder
+                .as_ref()
+                .map(|line| self.inline(&crate::views::english(line))),
             (ContentKind::File, _) => item.file.as_ref().map(|file| {
                 let what = self.inline(&strings::files::summary(file));
                 match copy {

@@ -61,6 +61,8 @@ pub enum Action {
     Routes(super::RoutesAction),
     /// Update the draft for a contact.
     Draft(PersonId, String),
+    /// Create or change a group.
+    Group(Request),
     /// Retry a message that the node rejected, with its current text.
     RetryUnsent(Unsent, String),
     /// Discard a rejected message.
@@ -389,6 +391,7 @@ impl State {
                 let request = Request::Decline { who: who.as_str().to_owned() };
                 vec![Effect::Request(request, RequestTag::Ignored(who))]
             }
+            Action::Group(request) => self.request_group_change(request),
             Action::Mute(who, muted) => {
                 self.notes.put_muted(&who, muted);
                 self.notes.changed = true;
@@ -734,6 +737,7 @@ impl State {
             Effect::Request(Request::Address, RequestTag::Address),
         ];
         orders.extend(self.reload_messages());
+        orders.extend((!self.groups.is_empty()).then(super::groups::request));
         orders.extend(self.request_problems());
         orders.extend(self.on_views_changed());
         orders

@@ -105,6 +105,8 @@ pub enum BackendEvent {
 /// The purpose of a request, returned with its response.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum RequestTag {
+    /// A group is created or changed.
+    GroupChanged,
     /// The node's status.
     Status,
     /// All contacts.

@@ -161,7 +161,7 @@ impl State {
     fn replace_chats(&mut self, chats: Vec<ChatSummary>) -> Vec<Effect> {
         let known = std::mem::take(&mut self.list.chats).into_iter();
         let known: BTreeMap<_, _> = known.map(|(who, (_, chat))| (chat.id, who)).collect();
-        let mut effects = Vec::new();
+        let mut effects = self.follow_listed_groups(&chats);
         for (position, mut chat) in chats.into_iter().enumerate() {
             let who = PersonId::new(&chat.identity);
             if let Some(before) =

@@ -450,6 +450,15 @@ impl State {
                 });
                 Vec::new()
             }
+            NodeEvent::Group { group: Some(group), .. } => {
+                self.on_group(*group);
+                Vec::new()
+            }
+            NodeEvent::Group { identity, .. } => vec![self.on_group_gone(PersonId::new(&identity))],
+            NodeEvent::GroupItem { change, item } => self.on_group_item(change, &item),
+            event @ NodeEvent::GroupItemDeleted { .. } => {
+                self.on_node_event(EventLine { at: line.at, event: event.for_any_chat() })
+            }
             NodeEvent::Phones {} => vec![super::phones::request()],
             NodeEvent::DirectLink { link } => self.on_direct_link(link),
             NodeEvent::Missed { .. } => self.refresh_all(),

@@ -49,7 +49,7 @@ impl State {
             (RequestTag::Contacts, Response::Contacts { contacts }) => {
                 let here: Vec<PersonId> =
                     contacts.iter().map(|line| self.upsert_contact(line)).collect();
-                self.people.retain(|who, _| here.contains(who));
+                self.people.retain(|who, _| here.contains(who) || self.groups.contains_key(who));
                 // Only now, because the preview of a contact who is not known yet is dropped.
                 let chats = Effect::Request(Request::Conversations, RequestTag::Chats);
                 let in_view = self
@@ -159,6 +159,11 @@ impl State {
                 return vec![direct_links::request_one(&who)];
             }
             (_, Response::Routes(line)) => self.routes.line = line,
+            (_, Response::Groups { groups }) => return self.on_groups(groups),
+            (_, Response::Group(line)) => {
+                let who = self.on_group(*line);
+                return self.handle_action(Action::Navigate(Page::Chat(who)));
+            }
             (_, Response::Phones(line)) => self.phones = *line,
             (_, Response::RelayOperators { operators }) => self.relay_operators = operators,
             (_, Response::UnsavedSettings { unsaved }) => self.settings_unsaved = unsaved,
@@ -273,6 +278,11 @@ impl State {
         match response {
             Response::Item { item } => {
                 let message = Box::new(item.message);
+                self.readers = item.readers;
+                if item.author.is_some() {
+                    self.evidence = Some(message);
+                    return Vec::new();
+                }
                 let who = PersonId::new(&message.identity);
                 let (state, peers) = (message.state.clone().unwrap_or_default(), message.peers);
                 self.evidence = None;
@@ -327,6 +337,7 @@ impl State {
             RequestTag::Forwarded(_)
             | RequestTag::UnreadPage(..)
             | RequestTag::ConversationChanged
+            | RequestTag::GroupChanged
             | RequestTag::ConversationCleared(_)
             | RequestTag::ConversationDeleted(_) => {
                 self.show_error(NoticeScope::App, refusal.into())

@@ -1,6 +1,6 @@
 //! The search in one conversation or in all of them.
 
-use tortalk_node::control::protocol::{Request, TimelineItem};
+use tortalk_node::control::protocol::{ALL_CHATS, Request, TimelineItem};
 
 use super::{Effect, PersonId, RequestTag, State};
 
@@ -43,7 +43,11 @@ impl State {
     pub(super) fn request_search(&self) -> Option<Effect> {
         let Search { query, with, .. } = &self.search;
         let request = Request::Timeline {
-            with: with.as_ref().map(PersonId::selector),
+            // An older node, which has no groups, does not know this selector.
+            with: with
+                .as_ref()
+                .map(PersonId::selector)
+                .or_else(|| (!self.groups.is_empty()).then(|| ALL_CHATS.to_owned())),
             before: None,
             below: None,
             after: None,

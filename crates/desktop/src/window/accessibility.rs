@@ -275,6 +275,7 @@ fn scenes() -> Vec<(&'static str, State)> {
         }),
         ("credits", page(Page::Credits)),
         ("phones", page(Page::Phones)),
+        ("new group", page(Page::NewGroup)),
         ("add", dialog(Dialog::Add)),
         ("add, with the camera", camera),
         ("add, with an invite", found),

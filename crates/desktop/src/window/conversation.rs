@@ -8,7 +8,7 @@ use crate::design::icons::Icon;
 use crate::design::widgets::{MenuIcon, menu_row, menu_separator};
 use crate::i18n::Translator;
 use crate::i18n::units::duration;
-use crate::state::{Action, ConversationAction, Dialog, Page, Person};
+use crate::state::{Action, ConversationAction, Dialog, Page, Person, PersonId};
 use crate::tr;
 
 /// Renders a chat's menu, and returns the chosen action. The contact page has the actions on the
@@ -21,7 +21,10 @@ pub(super) fn menu_rows(ui: &mut Ui, person: &Person, scene: ViewContext<'_>) ->
         let mute =
             if is_muted { (Icon::Bell, "side-unmute") } else { (Icon::BellOff, "side-mute") };
         let rows = [
-            ((Icon::UserRound, "contact-title"), Action::Navigate(Page::Contact(who()))),
+            (
+                (Icon::UserRound, details_id(scene, &person.id)),
+                Action::Navigate(Page::Contact(who())),
+            ),
             (mute, Action::Mute(who(), !is_muted)),
         ];
         chosen.extend(show_rows(ui, words, MenuIcon::Icon, rows));
@@ -32,6 +35,11 @@ pub(super) fn menu_rows(ui: &mut Ui, person: &Person, scene: ViewContext<'_>) ->
         chosen.extend(rows(ui, person, words));
     }
     chosen.pop()
+}
+
+/// Returns the id of the title of a chat's page of details.
+pub(super) fn details_id(scene: ViewContext<'_>, who: &PersonId) -> &'static str {
+    if scene.state.group(who).is_some() { "view-group-details" } else { "contact-title" }
 }
 
 /// Renders "Mark as read". It is disabled rather than left out, so that a new message does not move

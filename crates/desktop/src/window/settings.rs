@@ -19,6 +19,7 @@ mod direct_link;
 mod erase;
 mod far_away;
 mod finding;
+mod groups;
 mod invite;
 mod network;
 mod page;
@@ -34,11 +35,13 @@ mod storage;
 
 pub use super::setting_id::{SettingId, open_at};
 pub use erase::confirm_erase;
+pub use groups::group_page;
 pub use invite::confirm_new_invite;
 
 /// State of these pages that persists between frames.
 #[derive(Default)]
 pub struct SettingsViewState {
+    group_form: groups::Form,
     /// The setting changed last. Any error is shown there.
     changed: Option<SettingId>,
     /// Message id of a local validation error, for a change that was not sent to the node.

@@ -12,6 +12,7 @@ mod far_apart;
 mod features;
 mod files;
 mod first_contact;
+mod groups;
 mod harness;
 mod message_actions;
 mod notifications;

@@ -73,6 +73,12 @@ impl<D: Driver> Engine<D> {
         reply_to: Option<&str>,
     ) -> Result<Recipient, PlanError> {
         let party = self.resolve_conversation(who)?;
+        if self.core.groups.get(&party).is_some() {
+            return Err(crate::conversations::refused(
+                ErrorKind::GroupRefused,
+                "files cannot be sent to a group",
+            ));
+        }
         if let Err(error) = self.core.mesh.check_recipient(&party) {
             return Err(PlanError::Refused(command_error(&error)));
         }

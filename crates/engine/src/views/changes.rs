@@ -19,7 +19,7 @@ pub(crate) struct ViewChanges {
 }
 
 impl ViewChanges {
-    pub(super) const fn record_fetch(&mut self) {
+    pub(crate) const fn record_fetch(&mut self) {
         self.is_watched = true;
     }
 

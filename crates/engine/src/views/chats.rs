@@ -25,6 +25,9 @@ impl<D: Driver> Engine<D> {
             .collect();
         parties.push((NOTE_TO_SELF, UnixMillis(0), String::new(), ChatStanding::Accepted));
 
+        parties.extend(self.core.groups.iter().map(|group| {
+            (group.id(), UnixMillis(0), group.state().name.clone(), ChatStanding::Accepted)
+        }));
         let store = &self.core.store;
         let newest: BTreeMap<_, _> =
             store.newest()?.into_iter().map(|last| (last.contact, last.at)).collect();
@@ -46,6 +49,7 @@ impl<D: Driver> Engine<D> {
             (chat.unread, chat.muted) = (unread.get(&party).copied().unwrap_or(0), state.is_muted);
             let draft = Draft::new(state.draft, state.draft_reply.map(|id| id.to_string()));
             chat.draft = (draft != Draft::default()).then_some(draft);
+            chat.is_group = self.core.groups.get(&party).is_some();
             chats.push(chat);
         }
         Ok(chats)

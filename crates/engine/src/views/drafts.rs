@@ -34,7 +34,9 @@ impl<D: Driver> Engine<D> {
         self.wake(batch)?;
         let (party, _) = self.resolve_chat(who)?;
         let mut state = self.core.store.chat_state(&party)?;
-        let is_listed = party == NOTE_TO_SELF || self.has_listed_contact(&party)?;
+        let is_listed = party == NOTE_TO_SELF
+            || self.core.groups.get(&party).is_some()
+            || self.has_listed_contact(&party)?;
         match request {
             Request::DismissNotice { notice, .. } => {
                 state.notices.retain(|(id, stored)| id != notice || !is_dismissible(stored));

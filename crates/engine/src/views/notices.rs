@@ -201,7 +201,10 @@ impl<D: Driver> Engine<D> {
         change: impl FnOnce(&mut ChatState),
     ) -> Result<(), StoreError> {
         let contact = self.current_contact(identity).map(|contact| contact.identity);
-        let party = contact.or_else(|| (*identity == NOTE_TO_SELF).then_some(NOTE_TO_SELF));
+        let party = contact.or_else(|| {
+            (*identity == NOTE_TO_SELF || self.core.groups.get(identity).is_some())
+                .then_some(*identity)
+        });
         party.map_or(Ok(()), |party| self.change_chat_state(batch, &party, change))
     }
 

@@ -177,6 +177,8 @@ fn every_text_has_a_message() {
         include_str!("namesakes.rs"),
         include_str!("notices.rs"),
         include_str!("status.rs"),
+        include_str!("../groups/items.rs"),
+        include_str!("../groups/views.rs"),
     ];
     let strings = sources.iter().flat_map(|source| source.split('"'));
     let ids: Vec<_> = strings.filter(|string| string.starts_with("view-")).collect();

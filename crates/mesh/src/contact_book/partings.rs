@@ -38,6 +38,9 @@ impl ContactBook {
     }
 
     pub(crate) fn may_send(&self, to: &IdentityKey, envelope: &EnvelopeId) -> bool {
+        if let Some(recipient) = self.members.held.get(envelope) {
+            return !self.is_blocked(recipient);
+        }
         self.is_accepted(to)
             || self.partings.get(to).is_some_and(|one| one.envelopes.contains(envelope))
     }

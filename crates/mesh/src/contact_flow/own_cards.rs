@@ -10,7 +10,7 @@ use tortalk_model::limits::CARD_EXT_BYTES_MAX;
 use tortalk_model::limits::relay::CARD_AGAIN_AFTER;
 use tortalk_model::limits::{
     CARD_AHEAD_MAX, FEATURE_ACTIONS, FEATURE_CANCELLATION, FEATURE_DROPS, FEATURE_FILES,
-    FEATURE_LARGE_PREVIEW, FEATURE_NAT, FEATURE_WEB,
+    FEATURE_GROUPS, FEATURE_LARGE_PREVIEW, FEATURE_NAT, FEATURE_WEB,
 };
 use tortalk_model::{MonoMillis, Now, UnixMillis, entropy, envelope};
 
@@ -55,7 +55,7 @@ impl CardSigning {
 /// Returns the feature bytes of our cards. Strangers have no use for them, and could tell versions
 /// apart by them.
 const fn features(kind: CardKind, is_web_page: bool) -> &'static [u8] {
-    const FIRST: u8 = 1 << FEATURE_FILES | 1 << FEATURE_CANCELLATION;
+    const FIRST: u8 = 1 << FEATURE_FILES | 1 << FEATURE_GROUPS | 1 << FEATURE_CANCELLATION;
     const SECOND: u8 =
         1 << (FEATURE_ACTIONS - 8) | 1 << (FEATURE_DROPS - 8) | 1 << (FEATURE_LARGE_PREVIEW - 8);
     match kind {

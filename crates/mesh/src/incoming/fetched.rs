@@ -38,6 +38,12 @@ impl Mesh {
             }
             Err(_) => return Ok(PullOutcome::Done),
         };
+        if matches!(opened.body(), tortalk_seal::Body::Group(_)) {
+            if !seen {
+                self.receive_packet(step, envelope, &opened);
+            }
+            return Ok(PullOutcome::Done);
+        }
         // req: RLC-08
         if !self.contact_book.is_accepted(&opened.sender()) {
             let verdict =

@@ -79,6 +79,7 @@ impl Mesh {
             Frame::Push(push) => self.on_push(step, link, push.count),
             Frame::Msg(msg) => self.receive(step, link, msg)?,
             Frame::End => self.on_end(step, link),
+            Frame::Ack(ack) if self.on_packet_ack(link, &ack, step.now.mono) => {}
             Frame::Ack(ack) => self.on_ack(step, link, &ack)?,
             Frame::Have(ids) => self.on_have(step, link, &ids)?,
             Frame::Want(ids) => self.carrying.on_want(step, link, &ids),

@@ -4,6 +4,7 @@ use tortalk_keys::card::{Card, CardKind};
 use tortalk_model::{IdentityKey, MailboxKey, RelayKey};
 
 use crate::mesh::Mesh;
+use crate::packets::PacketNews;
 use crate::relay_io::{CardPutResult, RelayDown, RelayInput};
 use crate::relays::{Registration, RelayRefusal};
 use crate::step::Step;
@@ -66,6 +67,11 @@ impl Mesh {
                 self.on_card_put(step, relay, mailbox, result);
             }
             RelayInput::CardFound { relay, mailbox, drop } => {
+                if let Some(card) =
+                    drop.as_ref().and_then(|drop| self.open_member_drop(mailbox, drop))
+                {
+                    self.packets.news.push(PacketNews::Card(Box::new(card)));
+                }
                 if let Some((card, owner)) = self.on_card_found(relay, mailbox, drop, step.now.mono)
                 {
                     self.on_fetched_card(step, card, owner)?;
@@ -103,6 +109,16 @@ impl Mesh {
         mailbox: MailboxKey,
         result: CardPutResult,
     ) {
+        if self.is_member_mailbox(&mailbox) {
+            // An earlier copy of this profile has put a card there, which ours has to outrank.
+            if let (CardPutResult::Old { seq }, Some((own, _))) =
+                (result, &self.contact_book.members.own)
+                && seq > own.seq
+            {
+                self.relays.fetch_member_card(own, step.now.mono);
+            }
+            return;
+        }
         let is_for_contacts = mailbox == self.keyring.contact_mailbox.public();
         if result == CardPutResult::Stored && is_for_contacts {
             self.on_card_published(step);

@@ -86,7 +86,8 @@ impl Mesh {
         let accepted = self.contact_book.is_accepted(&peer);
         let mailbox = envelope.header().mailbox;
         let proved = mailbox == self.keyring.intro_mailbox.public()
-            || (accepted && self.contact_mailboxes(step.now).any(|ours| ours.public() == mailbox));
+            || (accepted && self.contact_mailboxes(step.now).any(|ours| ours.public() == mailbox))
+            || (accepted && self.is_member_mailbox(&mailbox));
         // Treat a mailbox that we have not proved to a stranger as foreign, or they could probe who
         // owns it.
         // req: GSP-24, CAR-01
@@ -128,6 +129,11 @@ impl Mesh {
             Err(_) if accepted => return Ok(Verdict::refused(RefusalReason::Malformed)),
             Err(_) => return Ok(self.reject_malformed(step, id)),
         };
+        if matches!(opened.body(), Body::Group(_)) {
+            self.send_purge_to_carrier(id, envelope.id(), &opened);
+            self.receive_packet(step, envelope, &opened);
+            return Ok(Verdict::STORED);
+        }
         // The message's sender, not the peer that delivered it, must be a contact. Strangers and
         // blocked users get the same response as for an unknown mailbox, except that strangers may
         // send a contact request.
@@ -195,6 +201,13 @@ impl Mesh {
     }
 
     fn may_open_for<R: Read>(&mut self, id: LinkId, step: &Step<'_, R>) -> bool {
+        if self
+            .links
+            .get(&id)
+            .is_some_and(|link| self.contact_book.members.fellows.contains(&link.peer.identity))
+        {
+            return true;
+        }
         let now = step.now.mono;
         let link_allows = self.links.get_mut(&id).is_some_and(|link| link.open_limit.take(now));
         link_allows && self.strangers_opens.take(now)
@@ -215,7 +228,7 @@ impl Mesh {
         }
         // Only the id of its envelope is stored.
         // req: NAT-10
-        if matches!(opened.body(), Body::Signal(_)) {
+        if matches!(opened.body(), Body::Signal(_) | Body::Group(_)) {
             return Ok(Verdict::STORED);
         }
         // req: GSP-27

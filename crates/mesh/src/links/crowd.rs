@@ -18,6 +18,8 @@ use crate::{LinkAction, LinkId, Mesh, Read};
 
 /// Maximum links that wait for their first frame.
 const PARKED_MAX: usize = 16;
+/// Maximum links with fellow members. A small limit could split a full room into cliques.
+const MEMBER_LINKS_MAX: usize = 256;
 /// The age at which a stranger's link has done its work: cards and any request come first.
 const IDLE_AFTER: Duration = Duration::from_secs(30);
 /// The time for which a full peer's refusal marks the nearby list as incomplete.
@@ -66,8 +68,18 @@ impl Mesh {
 
     /// Returns true if `link` would exceed the limit on strangers.
     pub(super) fn is_full_for(&self, link: &Link) -> bool {
+        if self.is_fellow(link) {
+            return self.links.values().filter(|one| self.is_fellow(one)).count()
+                >= MEMBER_LINKS_MAX;
+        }
         !self.contact_book.is_accepted(&link.peer.identity)
             && self.stranger_links().count() >= STRANGER_LINKS_MAX
+    }
+
+    /// Returns true if the peer is no contact, but shares a group with us.
+    fn is_fellow(&self, link: &Link) -> bool {
+        let peer = &link.peer.identity;
+        self.contact_book.members.fellows.contains(peer) && !self.contact_book.is_accepted(peer)
     }
 
     pub(super) fn may_park(&self, now: MonoMillis) -> bool {
@@ -86,7 +98,7 @@ impl Mesh {
         link.up_at = step.now.mono;
         // A node proves its contact mailbox only to those whom it has accepted (GSP-07).
         let has_added_us = matches!(first, Frame::Mailboxes(all) if all.proofs().len() > 1);
-        if !has_added_us || self.admission_refusal(&link).is_some() {
+        if !has_added_us || self.is_fellow(&link) || self.admission_refusal(&link).is_some() {
             step.ready.links.push(LinkAction::Close(link.id, ByeReason::Policy));
             return false;
         }
@@ -106,7 +118,7 @@ impl Mesh {
     }
 
     fn stranger_links(&self) -> impl Iterator<Item = &Link> {
-        let open = self.links.values().filter(|link| !link.is_closing());
+        let open = self.links.values().filter(|link| !link.is_closing() && !self.is_fellow(link));
         open.filter(|link| !self.contact_book.is_accepted(&link.peer.identity))
     }
 }

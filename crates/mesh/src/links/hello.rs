@@ -100,6 +100,7 @@ impl Mesh {
         if self.contact_book.is_accepted(&link.peer.identity) {
             // req: REQ-28
             proofs.extend(self.contact_mailboxes(step.now).map(prove));
+            proofs.extend(self.contact_book.members.own_mailbox().map(prove));
         }
         let proofs = Mailboxes::new(proofs).expect("from one to the limit");
         step.ready.links.push(LinkAction::Send(id, Frame::Mailboxes(proofs)));

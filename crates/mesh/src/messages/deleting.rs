@@ -155,6 +155,7 @@ const fn outlives_deletion(body_type: BodyType) -> bool {
         | Kind::Reaction
         | Kind::Edit
         | Kind::Signal
+        | Kind::Group
         | Kind::Unknown => false,
         Kind::Delete
         | Kind::TimerChange

@@ -22,6 +22,9 @@ impl Mesh {
         word: &StorageReceipt,
     ) -> Result<(), R::Error> {
         for (left, envelope_id) in self.relays.handle_storage_receipt(step, relay, word) {
+            if self.contact_book.members.held.contains_key(&envelope_id) {
+                continue;
+            }
             // The recipient has left this relay while the deposit was under way.
             // req: DLV-38
             if !self.relay_keys_of(&left.contact).contains(&relay) {

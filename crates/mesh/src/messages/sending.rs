@@ -141,7 +141,7 @@ impl Mesh {
         Some((message_id, DeliveryState::Saved))
     }
 
-    fn sign_new<R: Read>(
+    pub(crate) fn sign_new<R: Read>(
         &mut self,
         step: &Step<'_, R>,
         to: IdentityKey,
@@ -305,7 +305,7 @@ impl Mesh {
 
     /// Stores an envelope and starts its delivery, handing it over at once if the recipient is
     /// linked.
-    pub(super) fn hold_and_dispatch<R: Read>(
+    pub(crate) fn hold_and_dispatch<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         held: HeldEnvelope,

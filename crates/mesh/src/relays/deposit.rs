@@ -213,7 +213,14 @@ impl Mesh {
             return;
         };
         let kind = if held.is_for_stranger() { MailboxKind::Intro } else { MailboxKind::Contact };
-        let relays = self.relays_of(&contact, kind);
+        let member = self
+            .contact_book
+            .members
+            .cards
+            .get(&contact)
+            .filter(|card| card.mailbox == held.envelope.header().mailbox);
+        let relays = member
+            .map_or_else(|| self.relays_of(&contact, kind), |card| card.details.relays.clone());
         if relays.is_empty() {
             return;
         }
@@ -304,7 +311,8 @@ impl Mesh {
             let Some((contact, after)) = self.relays.unread.pop() else { return Ok(()) };
             let is_addressee = self.contact_book.is_accepted(&contact)
                 || self.contact_book.partings.contains_key(&contact);
-            if !is_addressee || self.relay_keys_of(&contact).is_empty() {
+            let is_member = self.contact_book.members.cards.contains_key(&contact);
+            if !is_member && (!is_addressee || self.relay_keys_of(&contact).is_empty()) {
                 continue;
             }
             if !self.relays.deposits.has_room_for(&contact) {

@@ -53,7 +53,7 @@ impl MeshConfig {
 
 impl Relays {
     /// Returns our relays at which `mailbox` is registered, best first.
-    fn own_relays_with(&self, mailbox: MailboxKey) -> Vec<RelayAddress> {
+    pub(crate) fn own_relays_with(&self, mailbox: MailboxKey) -> Vec<RelayAddress> {
         let named = |relays: &[RelayKey]| {
             let registered = relays.iter().filter(|relay| {
                 self.registered.contains(&RegisteredMailbox { relay: **relay, mailbox })
@@ -230,14 +230,14 @@ impl Mesh {
         let retired = keys.retired_mailboxes.iter().filter(|retired| now.wall < retired.until);
         let current = [&keys.intro_mailbox, &keys.contact_mailbox];
         let all = current.into_iter().chain(retired.map(|retired| &retired.secret));
-        all.map(MailboxSecret::public).collect()
+        all.chain(self.contact_book.members.own_mailbox()).map(MailboxSecret::public).collect()
     }
 
     fn mailbox_secret(&self, mailbox: MailboxKey) -> Option<&MailboxSecret> {
         let keys = &self.keyring;
         let retired = keys.retired_mailboxes.iter().map(|retired| &retired.secret);
-        let mut all = [&keys.intro_mailbox, &keys.contact_mailbox].into_iter().chain(retired);
-        all.find(|secret| secret.public() == mailbox)
+        let all = [&keys.intro_mailbox, &keys.contact_mailbox].into_iter().chain(retired);
+        all.chain(self.contact_book.members.own_mailbox()).find(|secret| secret.public() == mailbox)
     }
 
     /// Answers a relay's challenge for a stream that we opened.
@@ -260,6 +260,10 @@ impl Mesh {
         // req: RLC-04
         let deposit_key =
             (mailbox == self.keyring.contact_mailbox.public()).then_some(self.keyring.deposit_key);
+        let member =
+            self.contact_book.members.own.as_ref().filter(|(card, _)| card.mailbox == mailbox);
+        let deposit_key =
+            deposit_key.or_else(|| member.map(|(card, _)| card.details.deposit_key()));
         let Some(secret) = self.mailbox_secret(mailbox) else { return };
         let consumer = [0; 8];
         let claim = PullClaim {

@@ -7,7 +7,7 @@ use data_encoding::BASE64;
 use tortalk_keys::card::Card;
 use tortalk_keys::relay::OnionAddress;
 use tortalk_node::control::event::NodeEvent;
-use tortalk_node::control::protocol::{OnionServiceState, Request, Response, Way};
+use tortalk_node::control::protocol::{GroupAction, OnionServiceState, Request, Response, Way};
 use tortalk_node::entropy::OsEntropy;
 use tortalk_node::profile;
 use tortalk_testkit::contains_bytes;
@@ -309,4 +309,52 @@ async fn a_new_key_reaches_a_contact_over_tor_without_a_relay() {
     assert_eq!(alice.routes().await, [("bob".to_owned(), Way::Onion)]);
     alice.stop().await;
     bob.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "slow: a Tor network"]
+async fn a_group_of_the_creators_contacts_talks_without_a_relay() {
+    let (network, names) = (TorNetwork::shared(), ["alice", "bob", "carol", "dave", "erin"]);
+    let (people, mut nodes) = (names.map(|name| person(name, network)), Vec::new());
+    for person in &people {
+        nodes.push(start(person).await);
+    }
+    let (alice, others) = nodes.split_first_mut().unwrap();
+    alice.onion().await;
+    alice
+        .ask(Request::GroupCreate { name: "Hikers".into(), people: Vec::new(), from: None })
+        .await
+        .unwrap();
+    let change = |action, who| Request::GroupChange { group: "Hikers".into(), action, who };
+    for other in &mut *others {
+        other.onion().await;
+        befriend(alice, other).await;
+    }
+    for other in &*others {
+        alice.ask(change(GroupAction::Add, Some(other.name.to_owned()))).await.unwrap();
+    }
+    for other in others {
+        other.until("the invitation", |event| matches!(event, NodeEvent::Group { .. })).await;
+        other.ask(change(GroupAction::Accept, None)).await.unwrap();
+    }
+    // The last to be invited writes first, so that each author knows of all the others.
+    for author in (0..names.len()).rev() {
+        nodes[author]
+            .ask(Request::Send { to: "group:Hikers".into(), text: names[author].into() })
+            .await
+            .unwrap();
+        let is_text = |event: &NodeEvent| match event {
+            NodeEvent::GroupItem { item, .. } => {
+                item.message.text.as_deref() == Some(names[author])
+            }
+            _ => false,
+        };
+        for node in &mut nodes {
+            node.until("the text", is_text).await;
+        }
+    }
+    for node in nodes {
+        assert!(node.routes().await.iter().all(|(_, way)| *way == Way::Onion));
+        node.stop().await;
+    }
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use tortalk_files::Role;
 use tortalk_model::{MessageId, UnixMillis};
-use tortalk_records::{Evidence, FileStatus, Read as _, Write};
+use tortalk_records::{Evidence, FileStatus, GroupWrite, Read as _, Write};
 use tortalk_seal::{Body, BodyType, Content, stored_fields};
 use tortalk_store::{Store, StoreError};
 
@@ -102,10 +102,31 @@ fn list(store: &Store) -> Result<Vec<Unsent>, StoreError> {
             );
         }
     }
+    for entry in store.unconfirmed_group_messages()? {
+        let (message_id, text) =
+            (entry.message.message_id, entry.content.text().unwrap_or_default());
+        let (to, summary) = (
+            format!("group:{:.8}", entry.message.contact.to_string()),
+            text.chars().take(SUMMARY_CHARS_MAX).collect(),
+        );
+        unsent.insert(
+            (entry.message.at, entry.message.row, message_id),
+            Unsent { message_id, to, summary },
+        );
+    }
     Ok(unsent.into_values().collect())
 }
 
 fn cancel(store: &mut Store, message_id: MessageId, at: UnixMillis) -> Result<(), StoreError> {
+    let mut annotations = store.annotations(&message_id)?;
+    if let Some(part) = &mut annotations.group {
+        (part.event, part.actions) = (Vec::new(), Vec::new());
+        return store.apply(&[Write::Group(Box::new(GroupWrite::Annotate(
+            message_id,
+            annotations,
+            at,
+        )))]);
+    }
     let message = store.outgoing(&message_id)?;
     let Some(message) = message
         .filter(|message| message.next_try.is_some() && message.body_type != BodyType::DELETE)

@@ -41,6 +41,8 @@ pub enum BodyKind {
     Signal,
     /// A type from a newer version.
     Unknown,
+    /// [`BodyType::GROUP`].
+    Group,
 }
 
 /// How a node treats the bodies of one type.
@@ -78,6 +80,7 @@ impl BodyType {
             Self::FILE => BodyKind::File,
             Self::FILE_REPORT => BodyKind::FileReport,
             Self::SIGNAL => BodyKind::Signal,
+            Self::GROUP => BodyKind::Group,
             _ => BodyKind::Unknown,
         }
     }
@@ -90,7 +93,7 @@ impl BodyType {
                 (true, true, true, false)
             }
             Kind::Reaction | Kind::Edit | Kind::Delete => (false, true, false, true),
-            Kind::Receipt | Kind::Signal => (false, false, false, false),
+            Kind::Receipt | Kind::Signal | Kind::Group => (false, false, false, false),
             // It precedes the chain, and its acceptance confirms it.
             Kind::ContactRequest => (false, false, true, false),
             Kind::ContactAccept

@@ -88,7 +88,7 @@ fn with_fields(outcome: Outcome, body: &Body) -> Outcome {
         Body::File(manifest) => manifest_fields(outcome, manifest),
         Body::FileReport(report) => report_fields(outcome, report),
         Body::Signal(signal) => signal_fields(outcome, signal),
-        Body::Unknown { bytes, .. } => outcome.hex("unknown", bytes),
+        Body::Group(bytes) | Body::Unknown { bytes, .. } => outcome.hex("unknown", bytes),
         Body::Reply { target, text } => {
             outcome.hex("target", target.as_bytes()).value("text", text.as_str())
         }

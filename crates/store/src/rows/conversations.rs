@@ -1,28 +1,30 @@
 //! Layouts of conversations, and of the frame around each message.
 
 use tortalk_model::bytes::{Reader, Writer};
-use tortalk_model::{ChainId, MessageId};
-use tortalk_records::{Annotations, Placement, Revised};
+use tortalk_model::{ChainId, IdentityKey, MessageId};
+use tortalk_records::{Annotations, GroupAction, GroupPart, Placement, Revised};
 use tortalk_seal::TimerSetting;
 
 use super::{
-    ANY, MalformedRow, Plaintext, finish, flag, maybe, read, read_optional, start_row, text,
+    ANY, MalformedRow, Plaintext, finish, flag, maybe, read, read_optional, start_row, text, vec,
 };
 use crate::conversations::StoredConversation;
 
 /// `message_id 32 ‖ annotations maybe (deleted u8 ‖ edit ‖ own reaction ‖ their reaction) ‖ fixed
 /// bytes`. The edit and the reactions are each `maybe (revision u64 ‖ text bytes)`, and `fixed` is
-/// [`super::incoming`] or [`super::outgoing`].
+/// [`super::incoming`] or [`super::outgoing`]. In a group, [`group_part`] follows.
 pub(crate) fn message(id: &MessageId, annotations: &Annotations, fixed: &[u8]) -> Plaintext {
     let Annotations { deleted, edit, own_reaction, their_reaction, .. } = annotations;
     let parts = [edit, own_reaction, their_reaction];
     let long: usize = parts.into_iter().flatten().map(|part| part.text.len()).sum();
-    let writer = start_row(long + fixed.len()).raw(id.as_bytes());
-    let is_annotated = *annotations != Annotations::default();
+    let writer =
+        start_row(long + fixed.len() + annotations.group.as_deref().map_or(0, group_part_len))
+            .raw(id.as_bytes());
+    let is_annotated = *deleted || parts.iter().any(|part| part.is_some());
     let writer = maybe(writer, is_annotated.then_some(parts), |writer, parts| {
         parts.into_iter().fold(writer.u8((*deleted).into()), revised)
     });
-    finish(writer.bytes32(fixed))
+    finish(annotations.group.as_deref().into_iter().fold(writer.bytes32(fixed), group_part))
 }
 
 pub(crate) fn read_message(bytes: &[u8]) -> Result<(MessageId, Annotations, &[u8]), MalformedRow> {
@@ -37,8 +39,46 @@ pub(crate) fn read_message(bytes: &[u8]) -> Result<(MessageId, Annotations, &[u8
             // The writer omits empty annotations.
             if annotations == Annotations::default() { Err(MalformedRow) } else { Ok(annotations) }
         })?;
-        Ok((id, annotations.unwrap_or_default(), reader.bytes32("fixed", ANY)?))
+        let (mut annotations, fixed) =
+            (annotations.unwrap_or_default(), reader.bytes32("fixed", ANY)?);
+        if !reader.rest().is_empty() {
+            annotations.group = Some(Box::new(read_group_part(reader)?));
+        }
+        Ok((id, annotations, fixed))
     })
+}
+
+/// `author 32 ‖ is_own u8 ‖ event bytes ‖ line bytes ‖ [author 32 ‖ reaction ‖ event bytes]*`.
+fn group_part(writer: Writer, part: &GroupPart) -> Writer {
+    let writer = writer
+        .raw(part.author.as_bytes())
+        .u8(part.is_own.into())
+        .bytes32(&part.event)
+        .bytes32(&part.line);
+    part.actions.iter().fold(writer, |writer, one| {
+        revised(writer.raw(one.author.as_bytes()), &one.reaction).bytes32(&one.event)
+    })
+}
+
+/// An upper bound, so that the buffer never moves and leaves a copy.
+fn group_part_len(part: &GroupPart) -> usize {
+    part.event.len()
+        + part.line.len()
+        + part.actions.iter().map(|one| 128 + one.event.len()).sum::<usize>()
+}
+
+fn read_group_part(reader: &mut Reader<'_>) -> Result<GroupPart, MalformedRow> {
+    let author = |reader: &mut Reader<'_>| reader.array("author").map(IdentityKey::from_bytes);
+    let mut part = GroupPart::new(author(reader)?, flag(reader, "is_own")?, vec(reader, "event")?);
+    part.line = vec(reader, "line")?;
+    while !reader.rest().is_empty() {
+        part.actions.push(GroupAction::new(
+            author(reader)?,
+            read_revised(reader)?,
+            vec(reader, "event")?,
+        ));
+    }
+    Ok(part)
 }
 
 fn revised(writer: Writer, value: &Option<Revised>) -> Writer {

@@ -80,6 +80,7 @@ fn fill(path: &Path, key: ProfileKey) -> Store {
         Write::PutIncoming(Box::new(incoming(3, 1, Body::Text("c".into())))),
         Write::PutEnvelope(Box::new(HeldEnvelope { envelope: held, ..own })),
         Write::HandedOver { peer, envelope_id },
+        Write::Group(Box::new(tortalk_records::GroupWrite::Record(vec![1], vec![2]))),
         Write::Seen { envelope_id, until: NOW, purge_key: Some(purge_key(1)) },
         Write::Seen { envelope_id: envelope(2).id(), until: NOW, purge_key: None },
         Write::OwePurge { peer, envelope_id },

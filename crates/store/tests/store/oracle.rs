@@ -188,6 +188,7 @@ impl Oracle {
             | Write::PutOffGridState { .. }
             | Write::PutOpenInvites(_)
             | Write::PutPartings(_)
+            | Write::Group(_)
             | Write::MailboxExposed(_)
             | Write::RestoredAt(_) => {
                 unreachable!("`writes` does not generate it; other modules test it")

@@ -36,5 +36,6 @@ export function describe(error: unknown): string {
   if (error instanceof Refusal) return error.message;
   const id = error instanceof RequestError ? MESSAGES[error.kind] : undefined;
   const detail = error instanceof Error ? error.message : String(error);
-  return id ? t(id) : t("error-with-detail", { summary: t("error-unexpected"), detail });
+  const isAboutGroup = error instanceof RequestError && error.kind === "group_refused";
+  return id ? t(id) : t("error-with-detail", { summary: t(isAboutGroup ? "view-group-refused" : "error-unexpected"), detail });
 }

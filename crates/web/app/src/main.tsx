@@ -9,15 +9,16 @@ import { route } from "./navigation";
 import { AddContact } from "./screens/add-contact";
 import { Backup, Passphrase } from "./screens/backup";
 import { ContactDetails, Verify } from "./screens/contact";
+import { GroupDetails, NewGroup } from "./screens/group";
 import { Home } from "./screens/home";
 import { Relays, Settings } from "./screens/settings";
 import { Halted, Start, Unlock } from "./screens/start";
 import { Stranger } from "./screens/stranger";
 import { open, phase } from "./session";
-import { chats, contactOf, selectorOf } from "./state";
+import { chats, contactOf, groups, selectorOf } from "./state";
 import { Overlays } from "./ui/overlays";
 
-const PLAIN_SCREENS = { home: Home, add: AddContact, settings: Settings, relays: Relays, backup: Backup, passphrase: Passphrase };
+const PLAIN_SCREENS = { home: Home, add: AddContact, new_group: NewGroup, settings: Settings, relays: Relays, backup: Backup, passphrase: Passphrase };
 
 function Current(): JSX.Element | null {
   const [now, shown] = [phase.value, route.value];
@@ -35,6 +36,8 @@ function Current(): JSX.Element | null {
   const contact = contactOf(shown.who);
   if (!contact) return <Home />;
   if (shown.screen === "chat") return <Chat key={selectorOf(shown.who)} contact={contact} around={shown.around} />;
+  const group = groups.value.get(shown.who);
+  if (group) return <GroupDetails group={group} contact={contact} />;
   return shown.screen === "verify" ? <Verify contact={contact} /> : <ContactDetails contact={contact} />;
 }
 

@@ -3,7 +3,7 @@
 import { signal } from "@preact/signals";
 
 export type Route =
-  | { screen: "home" | "add" | "settings" | "relays" | "backup" | "passphrase" }
+  | { screen: "home" | "add" | "new_group" | "settings" | "relays" | "backup" | "passphrase" }
   | { screen: "chat"; who: string; around?: string }
   | { screen: "contact" | "verify" | "stranger"; who: string };
 

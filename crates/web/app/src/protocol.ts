@@ -1,7 +1,7 @@
 // The parts of the JSON protocol (docs/json.md) that the page uses, and the requests and events
 // that only its worker has.
 
-import type { ChatSummary, ChatView, Draft, MessageView } from "./views";
+import type { ChatSummary, ChatView, Draft, GroupAction, GroupRole, MemberLine, MessageView, ReaderLine } from "./views";
 
 export interface Failure {
   kind: string;
@@ -51,6 +51,7 @@ export interface Item {
   edited?: boolean;
   timer_s?: number | null;
   view: MessageView;
+  readers?: ReaderLine[];
   file?: Attachment | null;
 }
 
@@ -63,6 +64,18 @@ export interface Conversation {
   timer_s: number;
   actions: string;
   web?: boolean;
+}
+
+export interface Group {
+  identity: string;
+  name: string;
+  role: GroupRole;
+  announcements: boolean;
+  can_write: boolean;
+  actions: GroupAction[];
+  members: MemberLine[];
+  unread: number;
+  conversation: Conversation;
 }
 
 export interface ContactRequest {
@@ -141,6 +154,11 @@ export interface Requests extends WorkerRequests {
   requests: [object, { requests: ContactRequest[] }];
   nearby: [object, { people: Neighbour[] }];
   chat_list: [object, { chats: ChatSummary[] }];
+  groups: [object, { groups: Group[] }];
+  group_create: [{ name: string; people: string[] }, Group];
+  group_change: [{ group: string; action: GroupAction; who?: string }, Done];
+  group_set: [{ group: string; name?: string; announcements?: boolean }, Done];
+  delete_conversation: [Who, Done];
   set_draft: [Who & { draft: Draft }, Done];
   set_muted: [Who & { yes: boolean }, Done];
   chat_view: [Who, ChatView];

@@ -3,10 +3,12 @@
 import { batch, computed, signal } from "@preact/signals";
 import { replace, route } from "./navigation";
 import { call, coalesced, onEvent } from "./node";
-import type { Contact, ContactRequest, Conversation, Neighbour, Status, StoreState } from "./protocol";
+import type { Contact, ContactRequest, Conversation, Group, Neighbour, Status, StoreState } from "./protocol";
 import type { ChatSummary } from "./views";
 
 export const status = signal<Status | undefined>(undefined);
+/** By id. Each also stands among the contacts, so that its chat is listed and drawn like theirs. */
+export const groups = signal(new Map<string, Group>());
 export const contacts = signal<Contact[]>([]);
 export const conversations = signal(new Map<string, Conversation>());
 export const requests = signal<ContactRequest[]>([]);
@@ -32,15 +34,20 @@ export function selectorOf(identity: string): string {
   return `@chat:${chats.value.get(identity)?.id}`;
 }
 
+function standIn({ identity, name, unread }: Group): Contact {
+  return { identity, name, unread, standing: "accepted", verified: false, has_card: false, relays: 0, linked: false, missing: 0 };
+}
+
 export const refresh: () => Promise<void> = coalesced(async () => {
-  const all = await Promise.all([call("status"), call("contacts"), call("conversations"), call("requests"), call("nearby"), call("chat_list"), call("routes")]);
+  const all = await Promise.all([call("status"), call("contacts"), call("conversations"), call("requests"), call("nearby"), call("chat_list"), call("routes"), call("groups")]);
   const listed = new Set(all[5].chats.map(({ identity }) => identity));
   // A contact has changed between the two answers.
-  if (all[1].contacts.some(({ identity }) => !listed.has(identity))) return void refresh();
+  if ([...all[1].contacts, ...all[7].groups].some(({ identity }) => !listed.has(identity))) return void refresh();
   batch(() => {
     status.value = { relays: [], ...all[0] };
-    contacts.value = all[1].contacts;
-    conversations.value = new Map(all[2].conversations.map((line) => [line.identity, line]));
+    groups.value = new Map(all[7].groups.map((group) => [group.identity, group]));
+    contacts.value = [...all[1].contacts, ...all[7].groups.map(standIn)];
+    conversations.value = new Map([...all[2].conversations, ...all[7].groups.map(({ conversation }) => conversation)].map((line) => [line.identity, line]));
     requests.value = all[3].requests;
     nearby.value = all[4].people;
     // A chat keeps its id when the contact's key changes.

@@ -42,6 +42,7 @@ export interface ChatSummary {
   unread: number;
   muted: boolean;
   draft?: Draft;
+  is_group?: boolean;
 }
 
 export type ChatStanding = "accepted" | "pending" | "blocked" | "revoked" | "other";
@@ -89,3 +90,22 @@ export interface MessageOffer {
 }
 
 export type MessageAction = "reply" | "react" | "edit" | "forward" | "cancel" | "resend" | "delete" | "delete_for_everyone" | "download" | "resume" | "retry" | "pause" | "cancel_file" | "remove_file" | "other";
+
+export type GroupRole = "owner" | "admin" | "member" | "invited" | "out" | "other";
+
+export type GroupAction = "accept" | "decline" | "leave" | "add" | "remove" | "promote" | "demote" | "handover" | "other";
+
+export interface MemberLine {
+  identity: string;
+  name: string;
+  is_me: boolean;
+  role: GroupRole;
+  labels: Text[];
+  actions: GroupAction[];
+}
+
+export interface ReaderLine {
+  identity: string;
+  confirmed: boolean;
+  label: Text;
+}

@@ -40,5 +40,6 @@ fn displayed(item: &TimelineItem) -> Value {
         "deleted": item.kind == ContentKind::Deleted,
         "own_reaction": reaction("out"),
         "their_reaction": reaction("in"),
+        "confirmed": item.readers.iter().filter(|reader| reader.confirmed).count(),
     })
 }

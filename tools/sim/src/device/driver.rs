@@ -225,6 +225,7 @@ pub(crate) const fn is_significant(write: &Write) -> bool {
             | Write::PutOutgoing(_)
             | Write::PutEnvelope(_)
             | Write::AddEvidence { .. }
+            | Write::Group(_)
             | Write::HandedOver { .. }
     )
 }

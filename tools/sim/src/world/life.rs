@@ -419,7 +419,7 @@ impl World {
         Ok(index)
     }
 
-    fn on_device<T>(
+    pub(super) fn on_device<T>(
         &mut self,
         device: usize,
         operation: impl FnOnce(&mut Device) -> Result<T, CheckFailure>,
@@ -428,7 +428,12 @@ impl World {
         result.map_err(|failure| failure.into_violation(self.now, Some(device)))
     }
 
-    fn violation(&self, device: usize, invariant: Invariant, seen: impl Into<String>) -> Violation {
+    pub(super) fn violation(
+        &self,
+        device: usize,
+        invariant: Invariant,
+        seen: impl Into<String>,
+    ) -> Violation {
         CheckFailure::new(invariant, seen).into_violation(self.now, Some(device))
     }
 
@@ -438,6 +443,6 @@ impl World {
 }
 
 /// Gives a stopped device's profile a new recovery code.
-fn new_code(device: &mut Device) -> Result<Code, CheckFailure> {
+pub(super) fn new_code(device: &mut Device) -> Result<Code, CheckFailure> {
     device.open_keys()?.make_recovery(&mut device.dice).map_err(|e| internal_error(&e))
 }

@@ -70,7 +70,7 @@ impl World {
             .map_err(|broken| broken.into_violation(at, Some(device)))
     }
 
-    fn switch_off(&mut self, device: usize) {
+    pub(super) fn switch_off(&mut self, device: usize) {
         if self.devices[device].is_on() {
             self.crash(device, OFF_MS);
         }

@@ -11,6 +11,7 @@ use crate::rust::{Source, body_start, closing, is_test_path, words};
 pub(super) const LIMITS: &str = "crates/model/src/limits.rs";
 const RELAY_LIMITS: &str = "crates/model/src/limits/relay.rs";
 const FILE_LIMITS: &str = "crates/model/src/limits/files.rs";
+const GROUP_LIMITS: &str = "crates/model/src/limits/groups.rs";
 const NAT_LIMITS: &str = "crates/model/src/limits/nat.rs";
 const REACH_LIMITS: &str = "crates/model/src/limits/reach.rs";
 const LABELS: &str = "crates/model/src/hash.rs";
@@ -59,6 +60,7 @@ impl Constants {
             ("relay::", RELAY_LIMITS),
             ("files::", FILE_LIMITS),
             ("nat::", NAT_LIMITS),
+            ("groups::", GROUP_LIMITS),
             ("reach::", REACH_LIMITS),
             ("label::", LABELS),
         ] {

@@ -19,6 +19,7 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
     ("records", &["files", "seal", "keys", "model"]),
     ("mesh-io", &["files", "records", "wire", "seal", "keys", "model"]),
     ("mesh", &["files", "mesh-io", "records", "wire", "seal", "keys", "model", "textnorm"]),
+    ("groups", &["records", "seal", "keys", "model"]),
     ("rpc", &["wire", "model"]),
     ("sqlite", &[]),
     ("settings", &[]),
@@ -56,8 +57,8 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
     (
         "engine",
         &[
-            "files", "records", "api", "profile", "store", "mesh", "link", "sqlite", "wire",
-            "seal", "keys", "model", "textnorm",
+            "groups", "files", "records", "api", "profile", "store", "mesh", "link", "sqlite",
+            "wire", "seal", "keys", "model", "textnorm",
         ],
     ),
     (
@@ -101,6 +102,7 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
     (
         "sim",
         &[
+            "groups",
             "mesh",
             "link",
             "wire",
@@ -168,6 +170,7 @@ const SANS_IO_LIBRARIES: &[(&str, &[&str])] = &[
     ("records", &["zeroize"]),
     ("mesh-io", &["thiserror", "zeroize"]),
     ("mesh", &["thiserror", "zeroize"]),
+    ("groups", &["thiserror"]),
     ("api", &["serde", "serde_json", "thiserror"]),
     ("engine", &["data-encoding", "thiserror", "tracing"]),
     ("textnorm", &["icu_casemap", "icu_normalizer", "unicode-security"]),

@@ -30,6 +30,7 @@ const CRATES: &[Layers] = &[
             "messages",
             "contact_flow",
             "punching",
+            "packets",
             "incoming",
         ],
         joining: &["lib", "mesh", "compat"],

@@ -3,6 +3,7 @@
 use super::{import_cards, released_program};
 use crate::common::{Home, Profile, wait_until};
 use crate::files::{create, read};
+use crate::groups::{GROUP, join, wait_for_text};
 use crate::relay_program::RelayProcess;
 
 const COMMIT: &str = "41e3284e";
@@ -69,6 +70,53 @@ fn through_the_released_relay() {
 fn through_this_relay() {
     let home = Home::new();
     talk_through(&home, &RelayProcess::start(&home, &[]));
+}
+
+// req: GRP-12
+#[test]
+#[ignore = "slow: needs a build of the released commit"]
+fn the_released_program_carries_for_a_group_but_cannot_be_invited() {
+    let home = Home::new();
+    let (alice, bob, carol) =
+        (home.profile("alice"), home.profile("bob"), released_user(&home, "carol"));
+    let of_carol = carol.start();
+    import_cards(&alice, &bob);
+    for side in [&alice, &bob] {
+        import_cards(side, &carol);
+        side.dials(&of_carol);
+    }
+    let _nodes = (alice.start(), bob.start());
+    talk_in_group(&alice, &bob);
+    let refusal = alice.run(&["groups", "add", "Hikers", "carol"]).stderr;
+    assert!(refusal.contains("carol needs a newer version"), "{refusal}");
+    assert!(carol.json(&["history"]).is_empty());
+
+    let old_client = bob.run_by(&released_program(COMMIT, "tortalk"));
+    assert!(old_client.texts().is_empty());
+    assert!(!old_client.run(&["conversations"]).ok().stdout.contains("Hikers"));
+}
+
+#[test]
+#[ignore = "slow: needs a build of the released commit"]
+fn a_group_talks_through_the_released_relay() {
+    let home = Home::new();
+    let relay = RelayProcess::start_program(&released_program(COMMIT, "tortalk-relay"), &home, &[]);
+    let (alice, bob) = (home.profile("alice"), home.profile("bob"));
+    for side in [&alice, &bob] {
+        side.run(&["relays", "add", &relay.url]).ok();
+    }
+    import_cards(&alice, &bob);
+    let _nodes = (alice.start(), bob.start());
+    talk_in_group(&alice, &bob);
+}
+
+fn talk_in_group(alice: &Profile<'_>, bob: &Profile<'_>) {
+    alice.run(&["groups", "create", "Hikers", "bob"]).ok();
+    join(bob);
+    for (from, to, text) in [(bob, alice, "grüße"), (alice, bob, "سلام")] {
+        from.send(GROUP, text);
+        wait_for_text(to, text);
+    }
 }
 
 fn released_user<'h>(home: &'h Home, name: &str) -> Profile<'h> {

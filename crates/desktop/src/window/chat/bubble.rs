@@ -228,6 +228,8 @@ fn text_of(
                 let current = talk.is_latest_timer_change(item).then_some(talk.person.chat.timer_s);
                 (Typography::Small, timer_change(words, item, talk.short_name, current))
             }
+            ContentKind::Notice => (Typography::Small, words.text(placeholder)),
+            _ if item.author.is_some() => (Typography::Body, words.text(placeholder)),
             _ => (Typography::Body, talk.text(placeholder)),
         };
         return (galley(ui, style, t.soft, &text, room, usize::MAX), Vec::new());

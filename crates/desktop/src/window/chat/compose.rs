@@ -5,6 +5,7 @@ use eframe::egui::text_edit::TextEditState;
 use eframe::egui::{Id, Rect, Response, TextBuffer as _, Ui, pos2, vec2};
 use tortalk_node::TEXT_BYTES_MAX;
 use tortalk_node::control::protocol::MessageAction as Offered;
+use tortalk_node::control::protocol::{GroupAction, GroupLine, Request};
 
 use super::emoji_picker::{Picker, PickerOutcome};
 use super::view_state::column;
@@ -135,6 +136,10 @@ pub(super) fn show(
     memory.focus |= compose_extras::show(ui, column.with_max_y(top), talk, out);
     let begun = talk.draft();
     let place = column.with_min_y(top + PADDING - 4.0).with_max_y(rect.bottom() - PADDING - 4.0);
+    if let Some(group) = talk.scene.state.group(talk.who).filter(|group| !group.can_write) {
+        invitation(ui, place, talk, group, out);
+        return Sent::No;
+    }
     if talk.person.is_blocked() {
         blocked(ui, place, talk, out);
         return Sent::No;
@@ -324,6 +329,35 @@ fn blocked(ui: &mut Ui, place: Rect, talk: &ChatContext<'_>, out: &mut Vec<Actio
             && button(ui, ButtonKind::Secondary, None, &tr.tr("chat-copy-draft"), None).clicked()
         {
             out.push(Action::Platform(PlatformCommand::Copy(draft.to_owned())));
+        }
+    });
+}
+
+/// Renders the answers to an invitation, in the field's place. The header says why there is none.
+fn invitation(
+    ui: &mut Ui,
+    place: Rect,
+    talk: &ChatContext<'_>,
+    group: &GroupLine,
+    out: &mut Vec<Action>,
+) {
+    let inside =
+        eframe::egui::UiBuilder::new().max_rect(place).layout(LayoutDirection::of(ui).row());
+    ui.scope_builder(inside, |ui| {
+        ui.spacing_mut().item_spacing.x = 8.0;
+        for (action, kind) in [
+            (GroupAction::Accept, ButtonKind::Primary),
+            (GroupAction::Decline, ButtonKind::Secondary),
+        ] {
+            if group.actions.contains(&action)
+                && button(ui, kind, None, &talk.scene.words.text(&action.label("")), None).clicked()
+            {
+                out.push(Action::Group(Request::GroupChange {
+                    group: group.identity.clone(),
+                    action,
+                    who: None,
+                }));
+            }
         }
     });
 }

@@ -56,6 +56,16 @@ fn sent(
     out: &mut Vec<Action>,
 ) -> bool {
     let (tr, person) = (talk.scene.words, talk.person);
+    if talk.scene.state.group(talk.who).is_some() {
+        return popup(ui, "talk where", from, WIDTH, |ui| {
+            timeline(ui, talk, &[]);
+            eframe::egui::ScrollArea::vertical().max_height(WIDTH).show(ui, |ui| {
+                for reader in &talk.scene.state.readers {
+                    label(ui, Typography::Body, theme::of(ui).text, &tr.text(&reader.label));
+                }
+            });
+        });
+    }
     let mut steps =
         steps::steps(tr, message, talk.short_name, talk.scene.state.has_accepted(person));
     // No acceptance or receipt is expected from a blocked contact.

@@ -78,7 +78,7 @@ pub(super) fn show(
 
     let room = rect.width() - end - 26.0 - from;
     let title = side.between(rect, from - 52.0, from + room.min(240.0)).shrink2(vec2(0.0, 8.0));
-    let details = tr.tr("contact-title");
+    let details = tr.tr(crate::window::conversation::details_id(scene, &person.id));
     if !person.id.is_note_to_self() {
         let open =
             click_area(ui, title, "contact", &details).on_hover_cursor(CursorIcon::PointingHand);

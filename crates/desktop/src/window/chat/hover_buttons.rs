@@ -34,7 +34,11 @@ pub(super) fn show(
     memory: &mut MessageViewState,
     out: &mut Vec<Action>,
 ) {
-    let Some(item) = bubble.entry.item().filter(|item| item.kind != ContentKind::Timer) else {
+    let Some(item) = bubble
+        .entry
+        .item()
+        .filter(|item| !matches!(item.kind, ContentKind::Timer | ContentKind::Notice))
+    else {
         return;
     };
     let key = bubble.key;

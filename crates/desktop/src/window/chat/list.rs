@@ -48,7 +48,8 @@ impl<'a> ChatEntry<'a> {
 
     /// True for a change of the timer, which is a centred line instead of a bubble.
     pub(super) fn is_timer_change(&self) -> bool {
-        self.item().is_some_and(|item| item.kind == ContentKind::Timer)
+        self.item()
+            .is_some_and(|item| matches!(item.kind, ContentKind::Timer | ContentKind::Notice))
     }
 
     /// Returns the time of writing, plus the time of arrival for a late message.

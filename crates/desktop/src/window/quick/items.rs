@@ -176,10 +176,14 @@ fn actions(scene: ViewContext<'_>) -> Vec<PaletteItem> {
         let copy = Action::Platform(PlatformCommand::Copy(state.me.invite.clone()));
         all.push(thing(Icon::Copy, "side-palette-copy-invite", None, copy));
     }
+    all.push(thing(Icon::Users, "view-group-new", None, Action::Navigate(Page::NewGroup)));
     if state.can_lock() {
         all.push(thing(Icon::Lock, "settings-lock-now", Some(Command::Lock), Action::Lock));
     }
-    if let Some(who) = state.open_chat().filter(|who| state.people.contains_key(*who)) {
+    if let Some(who) = state
+        .open_chat()
+        .filter(|who| state.people.contains_key(*who) && state.group(who).is_none())
+    {
         let name = state.name_of(who);
         let muted = state.notes.is_muted(who);
         let about = |icon, id: &str, words, action| PaletteItem {

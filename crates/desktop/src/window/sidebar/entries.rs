@@ -161,6 +161,9 @@ fn people<'a>(
             all.push(SidebarEntry::Link("side-add", Action::OpenDialog(Dialog::Add)));
         }
     }
+    if state.people.values().any(|person| person.has_card) {
+        all.push(SidebarEntry::Link("view-group-new", Action::Navigate(Page::NewGroup)));
+    }
     // Last, so that no row moves when it comes and goes.
     if state.routes.line.nearby_incomplete {
         all.push(quiet("routes-crowded"));

@@ -1,10 +1,11 @@
 // The sheet of actions for a message.
 
 import type { Signal } from "@preact/signals";
-import { Ban, Copy, Download, FileX, Pause, Pencil, Play, Reply, RotateCcw, Trash2, X } from "lucide";
+import { Ban, Copy, Download, FileX, Pause, Pencil, Play, Reply, RotateCcw, Trash2, Users, X } from "lucide";
 import { formatDay, formatTime, t } from "../i18n";
 import { call } from "../node";
 import type { Item } from "../protocol";
+import { groups } from "../state";
 import { Option } from "../ui/layout";
 import { act, closeSheet, confirm, copy, openSheet } from "../ui/overlays";
 import { saveAttachment } from "./attachment";
@@ -21,6 +22,18 @@ const COMMANDS = [
   ["pause", "pause_file", Pause, "files-pause"],
   ["cancel_file", "cancel_file", X, "files-cancel"],
 ] as const;
+
+async function showReaders(message_id: string): Promise<void> {
+  let readers: Item["readers"];
+  if (!(await act(async () => ({ readers } = (await call("item", { message_id })).item)))) return;
+  openSheet(
+    t("talk-where"),
+    <div class="stack">
+      {readers?.map(({ identity, label }) => <p key={identity}>{words(label)}</p>)}
+      <button type="button" class="button wide" onClick={closeSheet}>{t("close")}</button>
+    </div>,
+  );
+}
 
 export function showActions(item: Item, target: Signal<Target | undefined>): void {
   const { message, file, view } = item;
@@ -51,6 +64,7 @@ export function showActions(item: Item, target: Signal<Target | undefined>): voi
         </div>
       )}
       <p class="hint">{sent}{view.delivery && ` · ${words(view.delivery.label)}`}</p>
+      {view.delivery && groups.value.has(message.identity) && <Option shape={Users} label={t("talk-where")} onClick={() => void showReaders(message_id)} />}
       {permits(item, "reply") && <Option shape={Reply} label={t("chat-reply")} onClick={choose("reply")} />}
       {text && <Option shape={Copy} label={t("talk-copy")} onClick={() => copy(text)} />}
       {permits(item, "edit") && <Option shape={Pencil} label={t("chat-edit")} onClick={choose("edit")} />}

@@ -63,7 +63,7 @@ export function Bubble(props: Props): JSX.Element {
 function Content({ item, isMarked, onOpen, onJump }: Props): JSX.Element {
   const { message, kind, reply_to: quote, file, view: { author, delivery, reactions, change } } = item;
   const data = { "data-id": message.message_id, "data-unread": message.read === false ? "" : undefined };
-  if (kind === "timer" || (kind === "request" && !message.text)) return <li class="note" {...data}>{summary(item)}</li>;
+  if (kind === "timer" || kind === "notice" || (kind === "request" && !message.text)) return <li class="note" {...data}>{summary(item)}</li>;
   const isNamed = !author.is_me && author.identity !== message.identity;
   const time = item.edited ? t("chat-edited", { time: formatTime(message.stored_at) }) : formatTime(message.stored_at);
   const tap = (event: MouseEvent): void => {

@@ -8,13 +8,14 @@ import { formatDuration, t } from "../i18n";
 import { go } from "../navigation";
 import { call, onEvent } from "../node";
 import type { Contact } from "../protocol";
-import { chats, conversations, selectorOf } from "../state";
+import { chats, conversations, groups, selectorOf } from "../state";
 import { Avatar } from "../ui/avatar";
 import { ConnectionWarning } from "../ui/connection";
 import { Icon, IconButton } from "../ui/icon";
 import { BackButton, Title } from "../ui/layout";
 import { act } from "../ui/overlays";
 import { Composer, type Target } from "./composer";
+import { actionLabel } from "./labels";
 import { Messages } from "./messages";
 import { Timeline } from "./timeline";
 import { Notices, useView, words } from "./view";
@@ -31,6 +32,7 @@ export function Chat({ contact, around }: { contact: Contact; around?: string })
   const view = useView(chat);
   const conversation = conversations.value.get(who);
   const [timer, standing] = [conversation?.timer_s ?? 0, chats.value.get(who)?.standing];
+  const group = groups.value.get(who);
   const details = (): void => go({ screen: "contact", who });
   return (
     <main class="screen">
@@ -45,14 +47,20 @@ export function Chat({ contact, around }: { contact: Contact; around?: string })
           </div>
           <small class={view?.status.severity === "good" ? "good" : undefined}>{conversation?.web && `${t("contact-web")} · `}{view && words(view.status.text)}</small>
         </div>
-        <IconButton shape={Ellipsis} label={t("contact-title")} onClick={details} />
+        <IconButton shape={Ellipsis} label={t(group ? "view-group-details" : "contact-title")} onClick={details} />
       </header>
       <ConnectionWarning />
       <Notices view={view} />
       {contact.missing > 0 && <p class="hint center">{t("talk-missing", { count: contact.missing })}</p>}
       <Messages contact={contact} timeline={timeline} around={around} target={target} />
-      {contact.standing === "accepted" ? (
-        <Composer to={chat} name={name} timeline={timeline} target={target} />
+      {group?.can_write === false ? (
+        group.role === "invited" && (
+          <div class="stack padded">
+            {group.actions.map((action) => <button key={action} type="button" class="button" onClick={() => act(() => call("group_change", { group: who, action }))}>{actionLabel(action)}</button>)}
+          </div>
+        )
+      ) : contact.standing === "accepted" ? (
+        <Composer to={chat} takesFiles={!group} name={name} timeline={timeline} target={target} />
       ) : (
         standing === "blocked" && <div class="stack padded"><button type="button" class="button" onClick={() => act(() => call("unblock", { who }))}>{t("talk-unblock")}</button></div>
       )}

@@ -6,11 +6,15 @@ import { t } from "../i18n";
 import type { Contact, Item } from "../protocol";
 import { conversations } from "../state";
 import { Icon } from "../ui/icon";
-import type { DeliveryIcon, MessageAction } from "../views";
+import type { DeliveryIcon, GroupAction, MessageAction } from "../views";
 import { words } from "./view";
 
 const ICONS: Partial<Record<DeliveryIcon, IconNode>> = { carried: Users, sent: Check, at_relay: Cloud, delivered: CheckCheck, read: CheckCheck, failed: CircleAlert };
 const OBSTACLES: Record<string, string> = { old_version: "view-needs-update", not_accepted: "view-needs-accept" };
+
+export function actionLabel(action: GroupAction, name = ""): string {
+  return words({ id: `view-group-action-${action}`, args: { name } });
+}
 
 export function permits({ view }: Item, wanted: MessageAction): boolean {
   return view.actions.some(({ action, disabled, until = Infinity }) => action === wanted && !disabled && Date.now() < until);

@@ -18,11 +18,11 @@ import { checkName } from "./start";
 
 const TIMERS = [0, 30, 300, 3600, 8 * 3600, 86_400, 604_800, 4 * 604_800];
 
-function timerLabel(seconds: number): string {
+export function timerLabel(seconds: number): string {
   return seconds > 0 ? formatDuration(seconds) : t("chat-timer-off");
 }
 
-function chooseTimer(contact: Contact, current: number): void {
+export function chooseTimer(contact: Contact, current: number): void {
   const obstacle = whyNoActions(contact);
   if (obstacle && current === 0) return showToast(obstacle);
   openSheet(

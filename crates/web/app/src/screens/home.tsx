@@ -1,7 +1,7 @@
 // The list of requests, chats and people nearby, and the search.
 
 import { signal, useSignal } from "@preact/signals";
-import { BadgeCheck, BellOff, Search, UserPlus } from "lucide";
+import { BadgeCheck, BellOff, Search, UserPlus, Users } from "lucide";
 import type { ComponentChildren, JSX } from "preact";
 import { useEffect } from "preact/hooks";
 import { draftOf } from "../chat/drafts";
@@ -44,6 +44,7 @@ export function Home(): JSX.Element {
           <Icon shape={Search} />
           <input type="search" dir={query.value ? "auto" : undefined} aria-label={t("search")} placeholder={t("search")} value={query.value} onInput={(event) => (query.value = event.currentTarget.value)} />
         </label>
+        {contacts.value.length > 0 && <IconButton shape={Users} label={t("view-group-new")} onClick={() => go({ screen: "new_group" })} />}
         <IconButton shape={UserPlus} label={t("side-add")} onClick={() => go({ screen: "add" })} />
       </header>
       <ConnectionWarning />
@@ -166,7 +167,7 @@ function Results({ words }: { words: string }): JSX.Element {
   useEffect(() => {
     let isCurrent = true;
     const search = (): Promise<boolean> => act(async () => {
-      const { items } = await call("timeline", { search: words, limit: RESULTS_MAX });
+      const { items } = await call("timeline", { with: "@all", search: words, limit: RESULTS_MAX });
       if (isCurrent) found.value = items.filter(({ message }) => contactOf(message.identity));
     });
     const timer = setTimeout(search, SEARCH_DELAY_MS);

@@ -1,0 +1,226 @@
+//! Groups (`spec/groups.md`).
+//!
+//! This module has the fixture. A case is `unsupported` for a target whose contact card lacks
+//! feature bit 1.
+
+pub(super) mod accepting;
+pub(super) mod serving;
+
+use serde_json::{Value, json};
+
+use super::fixtures::Contact;
+use crate::control::{ControlledTarget, hex};
+use crate::ctx::Ctx;
+use crate::people::Person;
+use crate::stack::body::kind;
+use crate::stack::bytes::{bytes8, join};
+use crate::stack::crypto::{public, sign};
+use crate::stack::group::{CARD, Event, Item, ask, packet, read_items};
+use crate::stack::seal::Signed;
+use crate::stage::LinkOptions;
+use crate::verdict::{CaseResult, Verdict, check};
+
+const ADA: usize = 0;
+const BEN: usize = 1;
+const CYR: usize = 2;
+
+const CREATE: u8 = 64;
+const ADMIT: u8 = 65;
+const REMOVE: u8 = 66;
+const PROMOTE: u8 = 67;
+const DEMOTE: u8 = 68;
+const HANDOVER: u8 = 69;
+const SET: u8 = 70;
+const JOIN: u8 = 71;
+
+/// The packets within which an expected item has to arrive.
+const PACKETS_MAX: usize = 32;
+
+/// A group of Ada's, as she sees it, and her link to the target.
+struct Group {
+    user: ControlledTarget,
+    ada: Contact,
+    id: [u8; 32],
+    /// The past of the next event.
+    heads: Vec<[u8; 32]>,
+    counters: [u64; 3],
+}
+
+impl Group {
+    /// Starts a target and links Ada to it. There is no group yet.
+    async fn start(ctx: &mut Ctx) -> Result<Self, Verdict> {
+        let user = ctx.own_controlled_target(&json!({})).await?;
+        Ok(Self {
+            user,
+            ada: link(ctx, ADA).await?,
+            id: [0; 32],
+            heads: Vec::new(),
+            counters: [0; 3],
+        })
+    }
+
+    /// Starts a group with Ada, Ben and the target's user as members.
+    async fn joined(ctx: &mut Ctx) -> Result<Self, Verdict> {
+        let mut group = Self::start(ctx).await?;
+        let invitation = group.create(ctx);
+        group.send(ctx, &invitation).await?;
+        group.accept().await?;
+        group.add(ctx, BEN).await?;
+        Ok(group)
+    }
+
+    /// Creates a new group, and returns the events that invite the user.
+    fn create(&mut self, ctx: &mut Ctx) -> [Item; 2] {
+        (self.id, self.heads) = ([0; 32], Vec::new());
+        let (first, user) = (self.control(ctx, ADA, CREATE, b"Hikers"), self.ada.card.identity);
+        self.id = first.hash();
+        [first.item(), self.control(ctx, ADA, ADMIT, &user).item()]
+    }
+
+    async fn accept(&mut self) -> CaseResult {
+        self.user.control.execute("group.accept", json!({"group": hex(&self.id)})).await.map(drop)
+    }
+
+    async fn add(&mut self, ctx: &mut Ctx, who: usize) -> CaseResult {
+        self.change(ctx, ADA, ADMIT, who).await?;
+        let join = self.control(ctx, who, JOIN, &[]);
+        self.send(ctx, &[join.item()]).await
+    }
+
+    /// Signs an operation on a person, which Ada delivers.
+    async fn change(
+        &mut self,
+        ctx: &mut Ctx,
+        author: usize,
+        op: u8,
+        who: usize,
+    ) -> Result<Event, Verdict> {
+        let event = self.control(ctx, author, op, &Person::contact(who).identity());
+        self.send(ctx, &[event.item()]).await.map(|()| event)
+    }
+
+    /// Writes and delivers a text of Ada's.
+    async fn say(&mut self, ctx: &mut Ctx) -> Result<Event, Verdict> {
+        let event = self.text(ctx, ADA);
+        self.send(ctx, &[event.item()]).await.map(|()| event)
+    }
+
+    fn control(&mut self, ctx: &mut Ctx, author: usize, op: u8, arguments: &[u8]) -> Event {
+        let event = self.sign(ctx, author, 0, kind::GROUP, &join(&[&[op], arguments]));
+        if op != JOIN {
+            self.heads = vec![event.hash()];
+        }
+        event
+    }
+
+    fn text(&mut self, ctx: &mut Ctx, author: usize) -> Event {
+        self.content(ctx, author, kind::TEXT, b"hello")
+    }
+
+    fn content(&mut self, ctx: &mut Ctx, author: usize, body_type: u16, body: &[u8]) -> Event {
+        self.counters[author] += 1;
+        self.sign(ctx, author, self.counters[author], body_type, &join(&[&[0; 32], body]))
+    }
+
+    fn sign(
+        &self,
+        ctx: &mut Ctx,
+        author: usize,
+        counter: u64,
+        body_type: u16,
+        body: &[u8],
+    ) -> Event {
+        let author = Person::contact(author);
+        let signed = Signed {
+            layout: 1,
+            audience_kind: 1,
+            audience: self.id,
+            sender: author.identity(),
+            device_id: [0; 8],
+            nonce: ctx.fresh.array(),
+            sent_at: ctx.now(),
+            chain_id: [u8::from(counter > 0); 8],
+            counter,
+            body_type,
+            body: join(&[&[self.heads.len() as u8], self.heads.as_flattened(), body]),
+        };
+        Event::sign(&author.identity_seed, signed)
+    }
+
+    async fn send(&mut self, ctx: &mut Ctx, items: &[Item]) -> CaseResult {
+        self.ada.send(ctx, kind::GROUP, &packet(&self.id, items)).await.map(drop)
+    }
+
+    /// Asks for everything as `reader`, and returns what arrives up to the packet with `last`.
+    async fn fetch(
+        &self,
+        ctx: &mut Ctx,
+        reader: &mut Contact,
+        last: &Event,
+    ) -> Result<Vec<Item>, Verdict> {
+        reader.send(ctx, kind::GROUP, &packet(&self.id, &[ask()])).await?;
+        receive_until(reader, |item| *item == last.item()).await
+    }
+
+    /// Checks a person's role as the user sees it. `None` also stands for an unknown group.
+    async fn expect_role(&mut self, who: usize, role: Option<&str>) -> CaseResult {
+        let (groups, who) =
+            (self.user.control.execute("groups", json!({})).await?, Person::contact(who));
+        let found = groups[hex(&self.id)][hex(&who.identity())].as_str();
+        check(found == role, || format!("{} is shown as {found:?}, not as {role:?}", who.name))
+    }
+
+    async fn shown(&mut self, event: &Event) -> Result<Option<Value>, Verdict> {
+        super::actions::shown(&mut self.user.control, event.signed.message_id()).await
+    }
+
+    async fn expect_shown(&mut self, event: &Event, is_shown: bool) -> CaseResult {
+        let found = self.shown(event).await?;
+        check(found.is_some() == is_shown, || format!("the text is shown as {found:?}"))
+    }
+}
+
+/// Links as a contact whose program has groups and message actions.
+async fn link(ctx: &mut Ctx, who: usize) -> Result<Contact, Verdict> {
+    Contact::with_features(ctx, who, &[0x22, 0x01], LinkOptions::default(), 1).await
+}
+
+async fn receive_until(
+    reader: &mut Contact,
+    is_last: impl Fn(&Item) -> bool,
+) -> Result<Vec<Item>, Verdict> {
+    let mut items = Vec::new();
+    for _ in 0..PACKETS_MAX {
+        let body = reader.receive(kind::GROUP).await?.opened.signed.body;
+        items.extend(read_items(&body).map_err(|error| Verdict::Fail(error.why.to_owned()))?);
+        if items.iter().any(&is_last) {
+            return Ok(items);
+        }
+    }
+    Err(Verdict::Fail("the expected item does not arrive".to_owned()))
+}
+
+fn member_card(ctx: &Ctx, who: usize, seq: u64, recovery_hash: [u8; 32]) -> Item {
+    let (person, mailbox_seed) = (Person::contact(who), [who as u8; 32]);
+    let key = person.card(1, ctx.now()).sealing.remove(0);
+    let signed = join(&[
+        &[1],
+        &person.identity(),
+        &seq.to_be_bytes(),
+        &public(&mailbox_seed),
+        &bytes8(person.name.as_bytes()),
+        &key.device_id,
+        &key.not_before.to_be_bytes(),
+        &key.not_after.to_be_bytes(),
+        &key.public,
+        &person.read_key,
+        &[0],
+        &recovery_hash,
+        &[0, 0],
+    ]);
+    let ownership = sign(&mailbox_seed, "sign/member-mailbox", &[&signed]);
+    (
+        CARD,
+        join(&[&signed, &ownership, &sign(&person.identity_seed, "sign/member-card", &[&signed])]),
+    )
+}

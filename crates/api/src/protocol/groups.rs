@@ -1,0 +1,136 @@
+//! Groups and their members.
+
+use serde::{Deserialize, Serialize};
+
+use super::{ConversationLine, Text};
+
+/// The start of a `who`, `to` or `with` that selects a group by its name or id.
+pub const GROUP_PREFIX: &str = "group:";
+/// The `with` of a search in private chats and groups alike.
+pub const ALL_CHATS: &str = "@all";
+
+/// A group.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct GroupLine {
+    /// Its id, which is the `identity` of its messages.
+    pub identity: String,
+    /// Its name.
+    pub name: String,
+    /// The user's role.
+    pub role: GroupRole,
+    /// True if only the owner and admins may write.
+    pub announcements: bool,
+    /// True if the user may write.
+    pub can_write: bool,
+    /// The changes that the user may make, apart from those of one member. With `add`, they may
+    /// also change the settings.
+    pub actions: Vec<GroupAction>,
+    /// The members and those who are invited, by role and name.
+    pub members: Vec<MemberLine>,
+    /// The number of people for whom something has yet to leave this device.
+    pub waiting: u32,
+    /// Those of them to whom a link or a relay leads.
+    pub sending: u32,
+    /// Its conversation.
+    pub conversation: ConversationLine,
+    /// The number of unread messages.
+    pub unread: u64,
+}
+
+/// A person in a group.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct MemberLine {
+    /// Their identity.
+    pub identity: String,
+    /// A contact's name, or else their own in quotation marks, with the start of their identity.
+    pub name: String,
+    /// True for the user.
+    pub is_me: bool,
+    /// Their role.
+    pub role: GroupRole,
+    /// The words for their role, and for anything that is wrong.
+    pub labels: Vec<Text>,
+    /// The changes that the user may make to them.
+    pub actions: Vec<GroupAction>,
+}
+
+/// A person's place in a group.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum GroupRole {
+    /// They choose the admins, and can do all that those can.
+    Owner,
+    /// They add and remove plain members, and change the settings.
+    Admin,
+    /// They have joined.
+    Member,
+    /// They have not answered their invitation.
+    Invited,
+    /// They have left or were removed.
+    Out,
+    /// A value of a newer node.
+    #[default]
+    #[serde(other)]
+    Other,
+}
+
+/// A change of a person's place in a group.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum GroupAction {
+    /// Accept the invitation.
+    Accept,
+    /// Decline the invitation.
+    Decline,
+    /// Leave.
+    Leave,
+    /// Invite a person.
+    Add,
+    /// Remove a member, or withdraw an invitation.
+    Remove,
+    /// Make a member an admin.
+    Promote,
+    /// Make an admin a plain member.
+    Demote,
+    /// Make a member the owner.
+    Handover,
+    /// A value of a newer node.
+    #[default]
+    #[serde(other)]
+    Other,
+}
+
+impl GroupAction {
+    /// Returns the label of its button. `name` is the other person's, if it has one.
+    pub fn label(self, name: &str) -> Text {
+        let id = match self {
+            Self::Accept => "view-group-action-accept",
+            Self::Decline => "view-group-action-decline",
+            Self::Leave => "view-group-action-leave",
+            Self::Add => "view-group-action-add",
+            Self::Remove => "view-group-action-remove",
+            Self::Promote => "view-group-action-promote",
+            Self::Demote => "view-group-action-demote",
+            Self::Handover => "view-group-action-handover",
+            Self::Other => "view-group-needs-update",
+        };
+        Text::new(id).with("name", name)
+    }
+}
+
+/// The delivery of a message to one member.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct ReaderLine {
+    /// Their identity.
+    pub identity: String,
+    /// True if they have signed for it.
+    pub confirmed: bool,
+
+    /// The words for it, with their name.
+    pub label: Text,
+}

@@ -1,0 +1,105 @@
+//! Waiting for what was written to a group.
+
+use std::time::Duration;
+
+use serde_json::json;
+use tokio::time::Instant;
+use tortalk_client::session::Session;
+use tortalk_client::views::english;
+use tortalk_node::control::protocol::{
+    DeliveryState, GROUP_PREFIX, GroupLine, GroupRole, Request, Response, TimelineItem,
+};
+
+use crate::exit::{Exit, Failure};
+use crate::lines::retry_hint;
+use crate::output::Output;
+use crate::{items, text};
+
+/// A node that has just started gets this long to find the members on its network.
+const DISCOVERY_TIME: Duration = Duration::from_secs(2);
+/// No event says that a route has appeared or failed.
+const POLL_INTERVAL: Duration = Duration::from_millis(50);
+
+pub(crate) fn is_selector(who: &str) -> bool {
+    who.trim().to_ascii_lowercase().starts_with(GROUP_PREFIX)
+}
+
+/// Waits until everything has left for the members who can be reached. Returns the group, unless
+/// it is gone.
+pub(crate) async fn wait_until_sent(
+    session: &Session,
+    id: &str,
+    seconds: u64,
+) -> Result<Option<GroupLine>, Failure> {
+    let started = Instant::now();
+    loop {
+        let group = match fetch(session, id).await {
+            Err(failure) if failure.exit == Exit::NotFound => None,
+            group => Some(group?),
+        };
+        let has_looked = session.is_running() || started.elapsed() >= DISCOVERY_TIME;
+        let is_done = group.as_ref().map_or(has_looked, |group| {
+            // Tor may need all of the time to reach the first member.
+            let has_reached_one = (group.waiting as usize)
+                < group
+                    .members
+                    .iter()
+                    .filter(|one| !one.is_me && one.role != GroupRole::Invited)
+                    .count();
+            group.waiting == 0
+                || group.sending == 0 && has_looked && (has_reached_one || session.is_running())
+        });
+        if is_done || started.elapsed().as_secs() >= seconds {
+            return Ok(group);
+        }
+        tokio::time::sleep(POLL_INTERVAL).await;
+    }
+}
+
+/// Waits for a text to a group, and reports its state. It is late if it has left for nobody.
+pub(crate) async fn report_text(
+    session: &Session,
+    out: Output,
+    mut item: TimelineItem,
+    seconds: u64,
+) -> Result<(), Failure> {
+    let (started, is_late) = (Instant::now(), |item: &TimelineItem| {
+        seconds > 0 && item.message.delivery_state() == Some(DeliveryState::Queued)
+    });
+    loop {
+        let left = seconds.saturating_sub(started.elapsed().as_secs());
+        let group = wait_until_sent(session, &item.message.identity, left).await?;
+        item = items::item(session, &item.message.message_id).await?;
+        // An invitee's answer may still be at the relay.
+        if left == 0 || !is_late(&item) || group.is_none_or(|group| group.members.len() < 2) {
+            break;
+        }
+        tokio::time::sleep(POLL_INTERVAL).await;
+    }
+    let delivery = item.view().delivery.clone().unwrap_or_default();
+    let label = english(&delivery.label);
+    if out.is_json() {
+        let (id, state) = (&item.message.message_id, &item.message.state);
+        out.object(&json!({ "message_id": id, "state": state, "readers": item.readers }))?;
+    } else if !is_late(&item) {
+        out.line(&label)?;
+        item.readers
+            .iter()
+            .filter(|one| !one.confirmed)
+            .try_for_each(|one| out.line(&format!("  {}", text::one_line(&english(&one.label)))))?;
+    }
+    if is_late(&item) {
+        return Err(Failure::new(
+            Exit::NotDelivered,
+            format!("not delivered yet ({label}): {}", retry_hint(session.is_running())),
+        ));
+    }
+    Ok(())
+}
+
+pub(crate) async fn fetch(session: &Session, group: &str) -> Result<GroupLine, Failure> {
+    match session.request(Request::Group { group: group.to_owned() }).await? {
+        Response::Group(group) => Ok(*group),
+        _ => Err(Failure::unexpected_response()),
+    }
+}

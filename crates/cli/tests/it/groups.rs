@@ -1,0 +1,157 @@
+//! Groups, with real processes.
+
+use serde_json::{Value, json};
+
+use crate::actions::refused;
+use crate::common::{Home, Profile, linked, wait_until};
+use crate::files::create;
+use crate::relays::TestRelay;
+use crate::released_build::import_cards;
+
+pub(crate) const GROUP: &str = "group:Hikers";
+
+pub(crate) fn join(user: &Profile<'_>) {
+    wait_until("the invitation", || {
+        user.json(&["groups"]).iter().any(|group| group["role"] == "invited")
+    });
+    user.run(&["groups", "accept", "Hikers"]).ok();
+}
+
+pub(crate) fn wait_for_text(user: &Profile<'_>, text: &str) {
+    wait_for_item(user, text, |item| item["text"] == text);
+}
+
+fn wait_for_item(user: &Profile<'_>, what: &str, test: impl Fn(&Value) -> bool) {
+    wait_until(what, || user.json(&["history", GROUP]).iter().any(&test));
+}
+
+fn wait_for_cards(user: &Profile<'_>) {
+    wait_until("the cards", || user.json(&["contacts"]).iter().all(|one| one["has_card"] == true));
+}
+
+fn found(owner: &Profile<'_>, bob: &Profile<'_>) {
+    wait_for_cards(owner);
+    owner.run(&["groups", "create", "Hikers", "bob"]).ok();
+    join(bob);
+}
+
+#[test]
+fn strangers_talk_through_their_common_contact() {
+    let home = Home::new();
+    let (alice, bob, of_alice, _of_bob) = linked(&home);
+    let carol = home.profile("carol");
+    import_cards(&alice, &carol);
+    carol.dials(&of_alice);
+    let _of_carol = carol.start();
+    found(&alice, &bob);
+    bob.send(GROUP, "before carol");
+    alice.run(&["groups", "add", "Hikers", "carol"]).ok();
+    join(&carol);
+    let id = carol.send(GROUP, "grüße");
+    wait_for_text(&bob, "grüße");
+    bob.run(&["react", &id, "👍"]).ok();
+    wait_for_item(&carol, "the reaction", |item| item["reactions"][0]["emoji"] == "👍");
+    carol.run(&["edit", &id, "سلام"]).ok();
+    wait_for_text(&bob, "سلام");
+    bob.run(&["send", GROUP, "--reply-to", &id, "@carol ok?"]).ok();
+    wait_for_item(&carol, "the reply", |item| item["reply_to"]["text"] == "سلام");
+    refused(&bob, &["delete", &id, "--for-everyone", "--yes"], 65, "group_refused");
+    alice.run(&["delete", &id, "--for-everyone", "--yes"]).ok();
+    wait_for_item(&bob, "the deletion", |item| item["kind"] == "deleted");
+    let export = carol.run(&["export", GROUP]).ok().stdout;
+    assert!(export.contains("ok?") && !export.contains("before carol"), "{export}");
+    assert_eq!(carol.json(&["contacts"]).len(), 1);
+
+    alice.run(&["groups", "remove", "Hikers", "carol"]).ok();
+    wait_until("the removal", || carol.json(&["groups"])[0]["role"] == "out");
+    assert!(
+        refused(&carol, &["send", GROUP, "hello?"], 65, "group_refused")
+            .contains("not in this group")
+    );
+}
+
+#[test]
+fn refusals_name_their_cause() {
+    let home = Home::new();
+    let (alice, bob, _of_alice, _of_bob) = linked(&home);
+    found(&alice, &bob);
+    create(&home, "map.pdf", 1);
+    alice.run(&["groups", "set", "Hikers", "--announcements", "on"]).ok();
+    wait_until("the setting", || bob.json(&["groups"])[0]["announcements"] == true);
+    for (user, arguments, cause) in [
+        (&alice, &["groups", "leave", "Hikers"][..], "hand it over"),
+        (&alice, &["groups", "create", " "], "empty"),
+        (&alice, &["groups", "create", "Other", "nobody"], "nobody"),
+        (&alice, &["send", GROUP, &"a".repeat(50_000)], "too long"),
+        (&alice, &["send", GROUP, "--file", "map.pdf"], "group"),
+        (&alice, &["send", "group:bob", "hello"], "no group is named"),
+        (&bob, &["send", GROUP, "hello"], "admins"),
+        (&bob, &["groups", "set", "Hikers", "--name", "Mine"], "admins"),
+    ] {
+        let outcome = user.run(arguments);
+        assert!(outcome.code != Some(0) && outcome.stderr.contains(cause), "{cause}: {outcome:?}");
+    }
+    assert_eq!(alice.json(&["groups"]).len(), 1);
+}
+
+#[test]
+fn a_client_that_knows_no_groups_sees_none() {
+    let home = Home::new();
+    let (alice, bob, _of_alice, mut of_bob) = linked(&home);
+    found(&alice, &bob);
+    let id = alice.json(&["groups"])[0]["identity"].as_str().unwrap().to_owned();
+    alice.send(GROUP, "for the group");
+    alice.send("bob", "private");
+    let leaks =
+        |line: &Value| line.to_string().contains(&id) || line.to_string().contains("for the group");
+    of_bob.line("the private text", |line| {
+        assert!(!leaks(line) || line["event"].as_str().unwrap().starts_with("group"), "{line}");
+        line.to_string().contains("\"private\"")
+    });
+    wait_for_text(&bob, "for the group");
+    for request in ["contacts", "conversations", "chats", "history", "timeline", "status"] {
+        let answer = of_bob.request(json!({"do": request}));
+        assert!(answer["ok"].is_object() && !leaks(&answer), "{answer}");
+    }
+    assert!(
+        of_bob.request(json!({"do": "send", "to": "Hikers", "text": "hello"}))["error"].is_object()
+    );
+}
+
+#[test]
+fn single_commands_reach_a_stopped_member_through_a_relay() {
+    let (home, relay) = (Home::new(), TestRelay::start());
+    let (alice, bob) = (home.profile("alice"), home.profile("bob"));
+    for user in [&alice, &bob] {
+        user.run(&["relays", "add", &relay.url()]).ok();
+    }
+    import_cards(&alice, &bob);
+    alice.run(&["groups", "create", "Hikers", "bob"]).ok();
+    let mut of_bob = bob.start();
+    join(&bob);
+    of_bob.stop();
+    alice.send(GROUP, "while you were away");
+    let _of_bob = bob.start();
+    wait_for_text(&bob, "while you were away");
+}
+
+// req: GRP-19
+#[test]
+fn groups_and_invitations_are_limited() {
+    let home = Home::new();
+    let (alice, bob, mut of_alice, _of_bob) = linked(&home);
+    wait_for_cards(&alice);
+    for number in 0..64 {
+        let created = of_alice.request(
+            json!({"do": "group_create", "name": format!("Group {number}"), "people": ["bob"]}),
+        );
+        assert!(created["ok"].is_object(), "{created}");
+    }
+    assert!(
+        refused(&alice, &["groups", "create", "More"], 65, "group_refused").contains("64 groups")
+    );
+    wait_until("the invitations", || {
+        alice.json(&["groups"]).iter().all(|group| group["waiting"] == 0)
+    });
+    assert_eq!(bob.json(&["groups"]).len(), 32);
+}

@@ -1,0 +1,129 @@
+//! Runs the groups beside the state machine, in the same transaction.
+
+mod host;
+mod items;
+mod names;
+mod requests;
+mod views;
+
+use std::sync::Arc;
+
+use tortalk_api::event::NodeEvent;
+use tortalk_api::protocol::MessageChange;
+use tortalk_groups::Groups;
+use tortalk_mesh::{Input, Keyring, PacketNews};
+use tortalk_model::{IdentityKey, MonoMillis};
+use tortalk_records::Write;
+use tortalk_store::{Change, Store, StoreError};
+
+use crate::{Batch, Driver, Engine};
+
+pub(crate) fn load(store: &Store, keyring: &Keyring) -> Result<Groups, StoreError> {
+    Ok(Groups::load(keyring.identity.public(), &keyring.recovery.earlier, &store.group_records()?))
+}
+
+impl<D: Driver> Engine<D> {
+    /// Gives a new state machine the packets of the last one.
+    pub(crate) fn resume_packets(&mut self) {
+        for (to, id) in self.core.groups.held_packets() {
+            self.core.mesh.resume_packet(to, id);
+        }
+    }
+
+    pub(crate) fn groups_deadline(&self, now: MonoMillis) -> MonoMillis {
+        if self.core.mesh.has_packet_news() { now } else { self.core.groups.deadline() }
+    }
+
+    pub(crate) fn queue_for_groups(&self, batch: &mut Batch<D>, writes: &[Write]) {
+        if self.core.groups.iter().next().is_some() {
+            let matters = |write: &&Write| {
+                matches!(
+                    write,
+                    Write::DeleteMessage(_)
+                        | Write::ClearConversation(_)
+                        | Write::SetPlacement { .. }
+                        | Write::PutContact(_)
+                )
+            };
+            batch.for_groups.extend(writes.iter().filter(matters).cloned());
+        }
+    }
+
+    /// Hands the groups the batch's packets and writes, and sends what they have to say.
+    pub(crate) fn settle_groups(&mut self, batch: &mut Batch<D>) -> Result<(), StoreError> {
+        let (news, writes) = (
+            self.core.mesh.take_packet_news(self.driver.now()),
+            core::mem::take(&mut batch.for_groups),
+        );
+        self.with_groups(batch, |groups, host| {
+            writes.iter().for_each(|write| groups.on_write(host, write));
+            for one in news {
+                match one {
+                    PacketNews::Received(sender, packet) => groups.receive(host, sender, &packet),
+                    PacketNews::Taken(to, id) => groups.on_taken(host, &to, id),
+                    PacketNews::Lost(to, id) => groups.on_lost(host, &to, id),
+                    PacketNews::LinkChanged(person) => groups.on_link_changed(&person),
+                    PacketNews::Card(card) => groups.learn_card(host, *card),
+                    _ => {}
+                }
+            }
+            groups.keep_up(host);
+        })?;
+        if self.core.groups.needs_card() {
+            self.refresh_member_card(batch)?;
+        }
+        if let Some(fellows) = self.core.groups.take_fellows() {
+            self.core.mesh.set_members(self.core.groups.cards().clone(), fellows);
+        }
+        self.with_groups(batch, |groups, host| groups.flush(host))
+    }
+
+    pub(crate) fn emit_group_changes(&mut self) {
+        let changes = self.core.groups.take_changes();
+        self.emit_changes(changes.groups.into_iter().map(Change::Conversation).collect());
+        for id in changes.messages {
+            match self.item(&id) {
+                Ok(Some(item)) => self.emit(NodeEvent::GroupItem {
+                    change: MessageChange::Delivery,
+                    item: Box::new(item),
+                }),
+                Ok(None) => {}
+                Err(error) => self.on_read_error(error),
+            }
+        }
+    }
+
+    /// Renders a change of a group's conversation as an event that no older client knows.
+    pub(crate) fn render_group_change(
+        &mut self,
+        id: &IdentityKey,
+        change: Change,
+    ) -> Result<NodeEvent, StoreError> {
+        let identity = id.to_string();
+        Ok(match change {
+            Change::Deleted(_, message) => {
+                NodeEvent::GroupItemDeleted { identity, message_id: Some(message.to_string()) }
+            }
+            Change::Cleared(_) => NodeEvent::GroupItemDeleted { identity, message_id: None },
+            _ => NodeEvent::Group { identity, group: self.group_line(id)? },
+        })
+    }
+
+    fn refresh_member_card(&mut self, batch: &mut Batch<D>) -> Result<(), StoreError> {
+        let now = self.driver.now();
+        // After a disk error the last key stays in use, and the other keys report the cause.
+        if let Ok(tortalk_profile::sealing::Rotation::Rotated(_)) =
+            self.driver.keys().rotate_member_key_if_due(now.wall, &mut *self.entropy)
+        {
+            self.reload_keyring();
+            self.step(batch, Input::KeyringChanged(Arc::clone(&self.core.keyring)))?;
+        }
+        let last = self.core.groups.cards().get(&self.core.mesh.me()).map(Arc::as_ref);
+        let Some((card, ready)) = self.core.mesh.refresh_member_card(last, now, &self.core.store)
+        else {
+            return Ok(());
+        };
+        self.absorb(batch, ready)?;
+        self.with_groups(batch, |groups, host| groups.set_own_card(host, card))
+    }
+}

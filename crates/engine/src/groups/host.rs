@@ -1,0 +1,125 @@
+//! The engine as the host of the groups.
+
+use std::sync::Arc;
+
+use tortalk_groups::{Groups, Host, Stored};
+use tortalk_keys::IdentitySecret;
+use tortalk_mesh::Ready;
+use tortalk_model::entropy::Entropy;
+use tortalk_model::{EnvelopeId, IdentityKey, MessageId, Now};
+use tortalk_records::{Contact, PacketRoute, Write};
+use tortalk_store::{Rows, StoreError, TimelineEntry};
+
+use crate::{Batch, Driver, Engine};
+
+/// The rows that are searched for the last message, among lines about the members.
+const LAST_ROWS: usize = 4;
+
+struct GroupHost<'a, D: Driver> {
+    engine: &'a mut Engine<D>,
+    batch: &'a mut Batch<D>,
+    /// The first failure. Nothing touches the store after it.
+    error: Option<StoreError>,
+}
+
+impl<D: Driver> Engine<D> {
+    /// Calls the groups. An error fails the batch, which loads them again.
+    pub(crate) fn with_groups<T>(
+        &mut self,
+        batch: &mut Batch<D>,
+        call: impl FnOnce(&mut Groups, &mut dyn Host) -> T,
+    ) -> Result<T, StoreError> {
+        let mut groups =
+            core::mem::replace(&mut self.core.groups, Groups::new(self.core.mesh.me()));
+        let mut host = GroupHost { engine: self, batch, error: None };
+        let (result, error) = (call(&mut groups, &mut host), host.error);
+        self.core.groups = groups;
+        error.map_or(Ok(result), Err)
+    }
+}
+
+impl<D: Driver> GroupHost<'_, D> {
+    fn attempt<T>(
+        &mut self,
+        work: impl FnOnce(&mut Engine<D>, &mut Batch<D>) -> Result<T, StoreError>,
+    ) -> Option<T> {
+        if self.error.is_some() {
+            return None;
+        }
+        work(self.engine, self.batch).map_err(|error| self.error = Some(error)).ok()
+    }
+}
+
+impl<D: Driver> Host for GroupHost<'_, D> {
+    fn now(&self) -> Now {
+        self.engine.driver.now()
+    }
+
+    fn entropy(&mut self) -> &mut dyn Entropy {
+        &mut *self.engine.entropy
+    }
+
+    fn secret(&mut self, identity: &IdentityKey) -> Option<Arc<IdentitySecret>> {
+        let earlier = self.engine.driver.keys().predecessors().iter().map(|one| &one.identity);
+        earlier
+            .chain([&self.engine.core.keyring.identity])
+            .find(|secret| secret.public() == *identity)
+            .cloned()
+    }
+
+    fn contact(&self, person: &IdentityKey) -> Option<&Contact> {
+        self.engine.core.mesh.contact(person)
+    }
+
+    fn message(&mut self, id: &MessageId) -> Stored {
+        let found = self.attempt(|engine, _| {
+            Ok(match engine.core.store.timeline_entry(id)? {
+                Some(entry) => Stored::Found(entry.message.contact, entry.annotations),
+                None if tortalk_mesh::Read::is_deleted(&engine.core.store, id)? => Stored::Gone,
+                None => Stored::Unknown,
+            })
+        });
+        found.unwrap_or(Stored::Gone)
+    }
+
+    fn last_message(&mut self, group: &IdentityKey) -> Option<MessageId> {
+        let rows = self
+            .attempt(|engine, _| engine.core.store.timeline(Some(group), Rows::ALL, LAST_ROWS))?;
+        let is_shared = |entry: &&TimelineEntry| {
+            entry.annotations.deleted
+                || entry.annotations.group.as_ref().is_some_and(|part| !part.event.is_empty())
+        };
+        rows.iter().find(is_shared).map(|entry| entry.message.message_id)
+    }
+
+    fn write(&mut self, write: Write) {
+        self.attempt(|engine, batch| {
+            engine.absorb(batch, Ready { writes: vec![write], ..Ready::default() })
+        });
+    }
+
+    fn route(&self, to: &IdentityKey) -> PacketRoute {
+        self.engine.core.mesh.packet_route(to, self.now())
+    }
+
+    fn send(&mut self, to: IdentityKey, packet: Vec<u8>, attempt: u8) -> Option<EnvelopeId> {
+        let (now, core) = (self.now(), &mut self.engine.core);
+        let (id, ready) = core.mesh.send_packet(to, packet, attempt, now, &core.store)?;
+        self.attempt(|engine, batch| engine.absorb(batch, ready).map(|()| id))
+    }
+
+    fn withdraw(&mut self, packet: EnvelopeId) {
+        self.attempt(|engine, batch| {
+            let ready = engine.core.mesh.withdraw_packet(
+                packet,
+                engine.driver.now(),
+                &engine.core.store,
+            )?;
+            engine.absorb(batch, ready)
+        });
+    }
+
+    fn fetch_card(&mut self, of: &IdentityKey) {
+        self.engine.core.mesh.fetch_member_card(of, self.engine.driver.now());
+    }
+}

@@ -1,0 +1,230 @@
+//! The view of a message in a group.
+
+use std::collections::BTreeMap;
+
+use tortalk_api::protocol::{
+    Author, ChatStatus, ContentKind, Delivery, DeliveryIcon, DeliveryState, MessageAction,
+    MessageOffer, MessageView, ReactionLine, ReactionView, ReaderLine, Severity, Text,
+    TimelineItem,
+};
+use tortalk_groups::{Event, Group, Line, LineKind, Post, Progress};
+use tortalk_model::{IdentityKey, MessageId, UnixMillis};
+use tortalk_records::{ContactStatus, GroupPart};
+use tortalk_store::{StoreError, TimelineEntry};
+
+use crate::conversations::preview;
+use crate::{Driver, Engine};
+
+impl<D: Driver> Engine<D> {
+    pub(crate) fn add_group_view(
+        &self,
+        item: &mut TimelineItem,
+        entry: &TimelineEntry,
+        part: &GroupPart,
+    ) -> Result<(), StoreError> {
+        let (party, mut view) = (&entry.message.contact, MessageView::default());
+        (item.author, view.author) = (Some(part.author.to_string()), self.author(&part.author));
+        if view.author.is_me {
+            (item.message.direction, item.message.read) = (direction(&view.author), None);
+        }
+        if let Some(text) = &mut item.message.text {
+            item.mentions_me =
+                !view.author.is_me && text.contains(&format!("@{}", self.core.mesh.me()));
+            *text = self.show_mentions(party, text);
+        }
+        if let (Some(quote), Some(target)) = (&mut item.reply_to, &entry.quote) {
+            let quoted =
+                tortalk_mesh::Read::annotations(&self.core.store, &target.message_id)?.group;
+            view.quoted = quoted.map(|part| self.author(&part.author));
+            quote.direction = view.quoted.as_ref().map(direction);
+            quote.text =
+                target.content.text().map(|text| preview(&self.show_mentions(party, text)));
+        }
+        view.placeholder = entry.annotations.deleted.then(|| Text::new("view-deleted"));
+        if let Some(line) = Line::of(part) {
+            item.kind = match line.kind {
+                LineKind::DeletedBy => ContentKind::Deleted,
+                LineKind::Blocked | LineKind::Unsupported => ContentKind::Unsupported,
+                _ => ContentKind::Notice,
+            };
+            (item.message.text, view.placeholder) =
+                (None, Some(self.line_text(&line, &part.author)));
+        }
+        self.add_reactions(item, &mut view, part);
+        if let Some(group) = self.core.groups.get(party) {
+            view.actions = offers(group, item, entry.message.message_id, part);
+            item.changeable_until =
+                view.offer(MessageAction::Edit, 0).and_then(|offer| offer.until);
+            view.change = change(group, entry, part, &self.core.mesh.me());
+            item.action_state = view.change.as_ref().map(|_| DeliveryState::Queued);
+            if view.author.is_me && item.kind == ContentKind::Text {
+                add_delivery(group, item, &mut view, part);
+            }
+        }
+        item.view = Some(Box::new(view));
+        Ok(())
+    }
+
+    pub(crate) fn reader_lines(&self, entry: &TimelineEntry) -> Vec<ReaderLine> {
+        let event = entry
+            .annotations
+            .group
+            .as_ref()
+            .filter(|part| part.is_own)
+            .and_then(|part| Event::parse(&part.event).ok());
+        let (Some(group), Some(event)) = (self.core.groups.get(&entry.message.contact), event)
+        else {
+            return Vec::new();
+        };
+        let line = |(person, progress): (IdentityKey, Progress)| {
+            let id = match progress {
+                Progress::Confirmed => "view-delivery-on-device",
+                _ if !group.is_sending(&event) => "view-delivery-no-word",
+                Progress::Sent => "view-group-sent-to",
+                Progress::Waiting => "view-delivery-waiting",
+            };
+            let mut line = ReaderLine::default();
+            (line.identity, line.label) =
+                (person.to_string(), Text::new(id).with("name", self.member_name(&person)));
+            line.confirmed = progress == Progress::Confirmed;
+            line
+        };
+        group.progress(&event).into_iter().map(line).collect()
+    }
+
+    fn author(&self, person: &IdentityKey) -> Author {
+        let mut author = Author::default();
+        author.is_me = self.is_me(person);
+        if !author.is_me {
+            (author.identity, author.name) = (person.to_string(), self.member_name(person));
+        }
+        author
+    }
+
+    fn add_reactions(&self, item: &mut TimelineItem, view: &mut MessageView, part: &GroupPart) {
+        let is_hidden = |person| {
+            self.core
+                .mesh
+                .contact(person)
+                .is_some_and(|one| one.standing != ContactStatus::Accepted)
+        };
+        let mut by_emoji = BTreeMap::<_, ReactionView>::new();
+        for action in part.actions.iter().filter(|action| !is_hidden(&action.author)) {
+            let Some(emoji) =
+                action.reaction.as_ref().map(|one| &one.text).filter(|emoji| !emoji.is_empty())
+            else {
+                continue;
+            };
+            let (author, shown) = (self.author(&action.author), by_emoji.entry(emoji).or_default());
+            item.reactions.push(ReactionLine::new(direction(&author), emoji.clone()));
+            shown.emoji.clone_from(emoji);
+            shown.authors.push(author);
+        }
+        view.reactions = by_emoji.into_values().collect();
+    }
+
+    fn line_text(&self, line: &Line, author: &IdentityKey) -> Text {
+        let id = match line.kind {
+            LineKind::Created => "view-group-created",
+            LineKind::Invited => "view-group-invited",
+            LineKind::Joined => "view-group-joined",
+            LineKind::Left => "view-group-left",
+            LineKind::Removed => "view-group-removed",
+            LineKind::Promoted => "view-group-promoted",
+            LineKind::Demoted => "view-group-demoted",
+            LineKind::Owner => "view-group-new-owner",
+            LineKind::Renamed => "view-group-renamed",
+            LineKind::Timer if line.value == "0" => "view-timer-unset",
+            LineKind::Timer => "view-timer-set",
+            LineKind::AnnouncementsOn => "view-group-announcements-on",
+            LineKind::AnnouncementsOff => "view-group-announcements-off",
+            LineKind::Undone => "view-group-undone",
+            LineKind::KeyRetired => "view-group-key-retired",
+            LineKind::DeletedBy => "view-group-deleted-by",
+            LineKind::Blocked => "view-group-blocked",
+            LineKind::Unsupported => "view-newer-version",
+        };
+        let text = Text::new(id)
+            .with("name", self.member_name(&line.subject))
+            .with("by", self.member_name(author));
+        match line.kind {
+            LineKind::Timer => text.with("time", line.value.parse::<u32>().unwrap_or(0)),
+            _ => text.with("title", &*line.value),
+        }
+    }
+}
+
+fn direction(author: &Author) -> String {
+    if author.is_me { "out" } else { "in" }.to_owned()
+}
+
+/// Puts each action to the rule that would validate its request.
+fn offers(
+    group: &Group,
+    item: &TimelineItem,
+    id: MessageId,
+    part: &GroupPart,
+) -> Vec<MessageOffer> {
+    let rule = |post| group.check_post(&post, Some(part)).ok();
+    let all = [
+        (MessageAction::Reply, rule(Post::Text(String::new(), Some(id)))),
+        (MessageAction::React, rule(Post::React(id, String::new()))),
+        (MessageAction::Edit, rule(Post::Edit(id, String::new()))),
+        (MessageAction::Forward, (item.kind == ContentKind::Text).then_some(None)),
+        (MessageAction::Delete, Some(None)),
+        (MessageAction::DeleteForEveryone, rule(Post::Delete(id))),
+    ];
+    let offer = |(action, until): (_, Option<Option<UnixMillis>>)| {
+        let mut offer = MessageOffer::default();
+        (offer.action, offer.until) = (action, until?.map(|at| at.0));
+        Some(offer)
+    };
+    all.into_iter().filter_map(offer).collect()
+}
+
+/// Says if the user's deletion, edit or reaction has yet to reach a reader.
+fn change(
+    group: &Group,
+    entry: &TimelineEntry,
+    part: &GroupPart,
+    me: &IdentityKey,
+) -> Option<ChatStatus> {
+    let (event, id) = match part.actions.iter().rfind(|one| one.author == *me) {
+        Some(action) => (Event::parse(&action.event).ok()?, "view-change-pending"),
+        None if entry.annotations.deleted => {
+            (group.own_deletion(&entry.message.message_id)?, "view-deletion-pending")
+        }
+        None => return None,
+    };
+    group.is_unconfirmed(&event).then(|| ChatStatus::new(Severity::Neutral, id))
+}
+
+fn add_delivery(group: &Group, item: &mut TimelineItem, view: &mut MessageView, part: &GroupPart) {
+    let event = Event::parse(&part.event).ok();
+    let progress = event.as_ref().map(|event| group.progress(event)).unwrap_or_default();
+    let count = |wanted| progress.iter().filter(|(_, one)| *one == wanted).count() as u32;
+    let (confirmed, sent, total) =
+        (count(Progress::Confirmed), count(Progress::Sent), progress.len() as u32);
+    let (state, icon) = match &event {
+        None => (DeliveryState::Cancelled, DeliveryIcon::Failed),
+        _ if confirmed > 0 && confirmed == total => {
+            (DeliveryState::Delivered, DeliveryIcon::Delivered)
+        }
+        Some(event) if confirmed == 0 && !group.is_sending(event) => {
+            (DeliveryState::NotConfirmed, DeliveryIcon::Failed)
+        }
+        _ if confirmed + sent > 0 => (DeliveryState::Handed, DeliveryIcon::Sent),
+        _ => (DeliveryState::Queued, DeliveryIcon::Waiting),
+    };
+    let id = match (state, total) {
+        (DeliveryState::Cancelled, _) => "view-delivery-stopped",
+        (_, 0) => "view-group-no-readers",
+        _ => "view-group-delivery",
+    };
+    let mut delivery = Delivery::default();
+    (delivery.icon, delivery.label) =
+        (icon, Text::new(id).with("count", confirmed).with("total", total));
+    // A front end hides the label once everybody has confirmed.
+    (delivery.confirmed, delivery.recipients) = (confirmed, total.max(1));
+    (item.message.state, view.delivery) = (Some(state.to_string()), Some(delivery));
+}

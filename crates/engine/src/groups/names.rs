@@ -1,0 +1,167 @@
+//! The names of groups and members: showing them, resolving them, and mentions.
+
+use tortalk_api::protocol::{ErrorKind, GROUP_PREFIX};
+use tortalk_groups::Standing;
+use tortalk_model::IdentityKey;
+
+use crate::conversations::refused;
+use crate::requests::PlanError;
+use crate::{Driver, Engine};
+
+/// The digits of an identity that are shown, and the fewest that select one.
+const DIGITS: usize = 8;
+
+impl<D: Driver> Engine<D> {
+    /// Returns true if the selector of a conversation means a group, whatever a contact is named.
+    pub(crate) fn selects_group(&self, who: &str) -> bool {
+        strip_selector(who).is_some()
+            || identity_of(who).is_some_and(|id| self.core.groups.get(&id).is_some())
+    }
+
+    pub(crate) fn resolve_group(&self, selector: &str) -> Result<IdentityKey, PlanError> {
+        let wanted = strip_selector(selector.trim()).unwrap_or(selector).trim();
+        let mut found = Vec::from_iter(
+            self.core
+                .groups
+                .iter()
+                .filter(|group| is_meant(wanted, &group.id(), &group.state().name)),
+        );
+        // Anybody can send an invitation under the name of a group that the user writes to.
+        if found.iter().any(|group| group.standing() == Standing::Member) && !is_digits(wanted) {
+            found.retain(|group| group.standing() == Standing::Member);
+        }
+        only(found.iter().map(|group| group.id()), wanted, "group")
+    }
+
+    pub(super) fn resolve_member(
+        &self,
+        group: &IdentityKey,
+        who: &str,
+    ) -> Result<IdentityKey, PlanError> {
+        let wanted = who.trim();
+        let is_named = |one: &IdentityKey| {
+            is_meant(wanted, one, self.plain_name(one))
+                || is_meant(wanted, one, &self.member_name(one))
+        };
+        only(self.people_of(group).filter(is_named), wanted, "person in this group")
+    }
+
+    /// Returns a contact's name. Anybody else has chosen theirs, so their identity goes with it.
+    pub(super) fn member_name(&self, person: &IdentityKey) -> String {
+        let is_known = self.core.mesh.contact(person).is_some() || self.is_me(person);
+        match (self.plain_name(person), &person.to_string()[..DIGITS]) {
+            ("", digits) => digits.to_owned(),
+            (name, _) if is_known => name.to_owned(),
+            (name, digits) => format!("“{name}” {digits}"),
+        }
+    }
+
+    pub(super) fn is_me(&self, person: &IdentityKey) -> bool {
+        *person == self.core.mesh.me()
+            || self.core.keyring.recovery.earlier.iter().any(|one| one.identity == *person)
+    }
+
+    /// Replaces each `@Name` that means one member with their identity, so that every reader sees
+    /// their own name for them.
+    pub(super) fn encode_mentions(&self, group: &IdentityKey, text: &str) -> String {
+        replace_mentions(text, |rest| {
+            let fits = |name: &str| {
+                !name.is_empty()
+                    && rest.split_at_checked(name.len()).is_some_and(|(start, end)| {
+                        start.to_lowercase() == name.to_lowercase()
+                            && !end.starts_with(char::is_alphanumeric)
+                    })
+            };
+            let mut found = Vec::from_iter(
+                self.people_of(group)
+                    .map(|one| (self.plain_name(&one), one))
+                    .filter(|(name, _)| fits(name))
+                    .map(|(name, one)| (name.len(), one)),
+            );
+            found.sort_unstable();
+            let (len, person) = found.pop()?;
+            found.last().is_none_or(|(other, _)| *other < len).then(|| (len, person.to_string()))
+        })
+    }
+
+    /// Replaces the identities in mentions with names, if `party` is a group.
+    pub(crate) fn show_mentions(&self, party: &IdentityKey, text: &str) -> String {
+        replace_mentions(text, |rest| {
+            let (group, digits) = (self.core.groups.get(party)?, rest.get(..2 * IdentityKey::LEN)?);
+            // The name of a contact outside the group is not for its members to probe.
+            let name = identity_of(digits)
+                .filter(|one| group.names(one))
+                .map_or("", |one| self.plain_name(&one));
+            (!name.is_empty()).then(|| (digits.len(), name.to_owned()))
+        })
+    }
+
+    fn people_of(&self, group: &IdentityKey) -> impl Iterator<Item = IdentityKey> {
+        self.core.groups.get(group).into_iter().flat_map(|group| &group.state().admitted).copied()
+    }
+
+    fn plain_name(&self, person: &IdentityKey) -> &str {
+        match self.core.mesh.contact(person) {
+            _ if self.is_me(person) => &self.core.config.name,
+            Some(contact) => &contact.name,
+            None => self.core.groups.cards().get(person).map_or("", |card| &card.details.name),
+        }
+    }
+}
+
+/// Calls `replace` with the text after each `@` that starts a word. It returns the number of bytes
+/// to replace, and their replacement.
+fn replace_mentions(mut text: &str, replace: impl Fn(&str) -> Option<(usize, String)>) -> String {
+    let mut result = String::new();
+    while let Some((before, rest)) = text.split_once('@') {
+        result.push_str(before);
+        let starts_word = !result.ends_with(|c: char| c.is_ascii_alphanumeric() || c == '/');
+        let (len, replacement) = starts_word.then(|| replace(rest)).flatten().unwrap_or_default();
+        result.extend(["@", &replacement]);
+        text = &rest[len..];
+    }
+    result + text
+}
+
+fn strip_selector(who: &str) -> Option<&str> {
+    let (start, rest) = who.split_at_checked(GROUP_PREFIX.len())?;
+    start.eq_ignore_ascii_case(GROUP_PREFIX).then_some(rest)
+}
+
+fn identity_of(digits: &str) -> Option<IdentityKey> {
+    crate::hex::decode(digits).map(IdentityKey::from_bytes)
+}
+
+fn is_digits(text: &str) -> bool {
+    text.len() >= DIGITS && text.bytes().all(|byte| byte.is_ascii_hexdigit())
+}
+
+/// A whole id means only itself, whatever names others have chosen.
+fn is_meant(wanted: &str, id: &IdentityKey, name: &str) -> bool {
+    let wanted = tortalk_textnorm::name(wanted);
+    is_digits(&wanted) && id.to_string().starts_with(&wanted)
+        || identity_of(&wanted).is_none()
+            && !name.is_empty()
+            && tortalk_textnorm::name(name) == wanted
+}
+
+fn only(
+    mut found: impl Iterator<Item = IdentityKey>,
+    wanted: &str,
+    what: &str,
+) -> Result<IdentityKey, PlanError> {
+    match (found.next(), found.next()) {
+        (Some(one), None) => Ok(one),
+        (Some(one), Some(other)) => {
+            let [one, other] = [one, other].map(|id| id.to_string());
+            Err(refused(
+                ErrorKind::AmbiguousWho,
+                &format!("`{wanted}` is ambiguous: use {one:.16} or {other:.16}"),
+            ))
+        }
+        _ => Err(refused(
+            ErrorKind::UnknownWho,
+            &format!("no {what} is named `{wanted}`: see `tortalk groups`"),
+        )),
+    }
+}

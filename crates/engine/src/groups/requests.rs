@@ -1,0 +1,236 @@
+//! The requests that change a group or write to it.
+
+use std::collections::BTreeSet;
+
+use tortalk_api::protocol::{ErrorKind, GroupAction, Request};
+use tortalk_groups::{GroupError, Operation, Post, Standing};
+use tortalk_mesh::{Answer, Command, CommandError, Outcome, RequestId};
+use tortalk_model::IdentityKey;
+use tortalk_store::StoreError;
+
+use crate::conversations::refused;
+use crate::requests::{PlanError, PostCommit, command_error};
+use crate::{Batch, Driver, Engine};
+
+impl From<GroupError> for PlanError {
+    fn from(error: GroupError) -> Self {
+        let kind = match error {
+            GroupError::Name(_) | GroupError::NameEmpty => ErrorKind::BadName,
+            GroupError::BadTimer => ErrorKind::BadTimer,
+            GroupError::BadEmoji => ErrorKind::BadEmoji,
+            GroupError::TextEmpty => ErrorKind::TextEmpty,
+            GroupError::TextTooLong(_) => ErrorKind::TextTooLong,
+
+            _ => ErrorKind::GroupRefused,
+        };
+        refused(kind, &error.to_string())
+    }
+}
+
+impl<D: Driver> Engine<D> {
+    /// Handles `group_create`, `group_change` or `group_set`.
+    pub(crate) fn handle_group_request(
+        &mut self,
+        batch: &mut Batch<D>,
+        request: &Request,
+        responder: D::Responder,
+    ) -> Result<(), StoreError> {
+        let (id, result) = (self.next_request_id(), self.change_group(batch, request));
+        let created = result.as_ref().ok().copied().flatten();
+        batch
+            .commands
+            .insert(id, (created.map_or(PostCommit::Answer, PostCommit::Group), responder));
+        answer(batch, id, result.map(|_| Outcome::Done))
+    }
+
+    /// Runs and answers a command if it writes to a group. Returns false for any other.
+    pub(crate) fn run_in_group(
+        &mut self,
+        batch: &mut Batch<D>,
+        id: RequestId,
+        command: &Command,
+    ) -> Result<bool, StoreError> {
+        let party = match command {
+            _ if self.core.groups.iter().next().is_none() => None,
+            Command::SendText { to, .. } | Command::SetTimer { contact: to, .. } => Some(*to),
+            Command::Reply { target, .. }
+            | Command::React { target, .. }
+            | Command::Edit { target, .. }
+            | Command::DeleteForEveryone { message_id: target }
+            | Command::Cancel { message_id: target } => {
+                self.core.store.message(target)?.map(|entry| entry.contact)
+            }
+            _ => None,
+        };
+        let Some(group) = party.filter(|party| self.core.groups.get(party).is_some()) else {
+            return Ok(false);
+        };
+        let result = self.write_to_group(batch, &group, command);
+        answer(batch, id, result).map(|()| true)
+    }
+
+    fn write_to_group(
+        &mut self,
+        batch: &mut Batch<D>,
+        group: &IdentityKey,
+        command: &Command,
+    ) -> Result<Outcome, PlanError> {
+        let post = match command {
+            Command::SendText { text, .. } => Post::Text(self.encode_mentions(group, text), None),
+            Command::Reply { target, text } => {
+                Post::Text(self.encode_mentions(group, text), Some(*target))
+            }
+            Command::Edit { target, text } => {
+                Post::Edit(*target, self.encode_mentions(group, text))
+            }
+            Command::React { target, emoji } => Post::React(*target, emoji.clone()),
+            Command::DeleteForEveryone { message_id } => Post::Delete(*message_id),
+            Command::SetTimer { seconds, .. } => {
+                return self
+                    .operate(batch, group, Operation::Timer(*seconds))
+                    .map(|()| Outcome::Done);
+            }
+            _ => {
+                return Err(refused(
+                    ErrorKind::GroupRefused,
+                    "any member may pass this message on: delete it for everyone instead",
+                ));
+            }
+        };
+        let message_id =
+            self.with_groups(batch, |groups, host| groups.post(host, group, post))??;
+        Ok(Outcome::Queued { message_id, state: tortalk_mesh::DeliveryState::Queued })
+    }
+
+    /// Returns the id of the group if it is new.
+    fn change_group(
+        &mut self,
+        batch: &mut Batch<D>,
+        request: &Request,
+    ) -> Result<Option<IdentityKey>, PlanError> {
+        self.wake(batch)?;
+        match request {
+            Request::GroupCreate { name, people, from } => {
+                let mut invited = people
+                    .iter()
+                    .map(|who| self.resolve_invitee(who))
+                    .collect::<Result<BTreeSet<_>, _>>()?;
+                let from = from.as_deref().map(|from| self.resolve_group(from)).transpose()?;
+                let others = from
+                    .and_then(|id| self.core.groups.get(&id))
+                    .into_iter()
+                    .flat_map(|group| &group.state().members);
+                invited.extend(others.filter(|one| self.check_invitee(one).is_ok()));
+                return Ok(Some(self.with_groups(batch, |groups, host| {
+                    groups.create(host, name.trim(), &invited)
+                })??));
+            }
+            Request::GroupChange { group, action, who } => {
+                let id = self.resolve_group(group)?;
+                let is_invited = self
+                    .core
+                    .groups
+                    .get(&id)
+                    .is_some_and(|group| group.standing() == Standing::Invited);
+                let person = match (action, who) {
+                    (GroupAction::Decline, _) if !is_invited => {
+                        return Err(refused(
+                            ErrorKind::GroupRefused,
+                            "you have no invitation to this group",
+                        ));
+                    }
+                    (GroupAction::Add, Some(who)) => Some(self.resolve_invitee(who)?),
+                    (_, Some(who)) => Some(self.resolve_member(&id, who)?),
+                    (_, None) => None,
+                };
+                let operation = operation_of(*action, person).ok_or_else(|| {
+                    refused(ErrorKind::BadRequest, "`action` is unknown, or does not go with `who`")
+                })?;
+                self.operate(batch, &id, operation)?;
+            }
+            Request::GroupSet { group, name, announcements } => {
+                let (id, rename) = (
+                    self.resolve_group(group)?,
+                    name.iter().map(|name| Operation::Rename(name.trim().to_owned())),
+                );
+                for operation in rename.chain(announcements.map(Operation::Announcements)) {
+                    self.operate(batch, &id, operation)?;
+                }
+            }
+            _ => {}
+        }
+        Ok(None)
+    }
+
+    fn operate(
+        &mut self,
+        batch: &mut Batch<D>,
+        id: &IdentityKey,
+        operation: Operation,
+    ) -> Result<(), PlanError> {
+        Ok(self.with_groups(batch, |groups, host| groups.change(host, id, operation))??)
+    }
+
+    fn resolve_invitee(&mut self, who: &str) -> Result<IdentityKey, PlanError> {
+        let person = self.resolve_identity(who)?;
+        self.check_invitee(&person).map(|()| person)
+    }
+
+    // req: GRP-12
+    fn check_invitee(&self, person: &IdentityKey) -> Result<(), PlanError> {
+        let (mesh, groups) = (&self.core.mesh, &self.core.groups);
+        let error = match mesh.check_recipient(person) {
+            _ if *person == mesh.me() => CommandError::Yourself,
+            _ if groups.is_retired(person) => CommandError::GivenUp,
+            Ok(()) if groups.is_fellow(person) => return Ok(()),
+            Err(_) if groups.is_fellow(person) && mesh.contact(person).is_none() => return Ok(()),
+            Err(error) => error,
+            Ok(()) => {
+                let reason = match mesh.file_peer(person).and_then(|peer| peer.card) {
+                    Some(card) if card.has_feature(tortalk_model::limits::FEATURE_GROUPS) => {
+                        return Ok(());
+                    }
+                    Some(_) => "needs a newer version of torTalk for groups",
+                    None => "has not accepted you yet",
+                };
+                return Err(refused(
+                    ErrorKind::GroupRefused,
+                    &format!("{} {reason}", self.member_name(person)),
+                ));
+            }
+        };
+        Err(PlanError::Refused(command_error(&error)))
+    }
+}
+
+pub(super) const fn operation_of(
+    action: GroupAction,
+    person: Option<IdentityKey>,
+) -> Option<Operation> {
+    Some(match (action, person) {
+        (GroupAction::Accept, None) => Operation::Join,
+        (GroupAction::Decline | GroupAction::Leave, None) => Operation::Leave,
+        (GroupAction::Add, Some(one)) => Operation::Admit(one),
+        (GroupAction::Remove, Some(one)) => Operation::Remove(one),
+        (GroupAction::Promote, Some(one)) => Operation::Promote(one),
+        (GroupAction::Demote, Some(one)) => Operation::Demote(one),
+        (GroupAction::Handover, Some(one)) => Operation::Handover(one),
+        _ => return None,
+    })
+}
+
+/// Answers a command of the batch in the state machine's stead.
+fn answer<D: Driver>(
+    batch: &mut Batch<D>,
+    request: RequestId,
+    result: Result<Outcome, PlanError>,
+) -> Result<(), StoreError> {
+    match result {
+        Ok(outcome) => batch.ready.answers.push(Answer { request, outcome: Ok(outcome) }),
+        Err(PlanError::Refused(error)) => batch
+            .refused
+            .extend(batch.commands.remove(&request).map(|(_, responder)| (error, responder))),
+        Err(PlanError::Store(error)) => return Err(error),
+    }
+    Ok(())
+}

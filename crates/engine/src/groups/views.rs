@@ -1,0 +1,147 @@
+//! The view of a group and of its members.
+
+use std::collections::BTreeSet;
+
+use tortalk_api::protocol::{
+    ChatStatus, ChatView, GroupAction, GroupLine, GroupRole, MemberLine, Notice, Severity, Text,
+};
+use tortalk_groups::{Group, Operation, Post, Standing};
+use tortalk_model::IdentityKey;
+use tortalk_records::PacketRoute;
+use tortalk_store::StoreError;
+
+use crate::{Driver, Engine};
+
+impl<D: Driver> Engine<D> {
+    pub(crate) fn group_lines(&mut self) -> Result<Vec<GroupLine>, StoreError> {
+        self.views.record_fetch();
+        let mut lines = Vec::new();
+        for (_, id) in BTreeSet::from_iter(
+            self.core.groups.iter().map(|group| (group.state().name.to_lowercase(), group.id())),
+        ) {
+            lines.extend(self.group_line(&id)?.map(|line| *line));
+        }
+        Ok(lines)
+    }
+
+    pub(crate) fn group_line(
+        &mut self,
+        id: &IdentityKey,
+    ) -> Result<Option<Box<GroupLine>>, StoreError> {
+        let mut line = Box::<GroupLine>::default();
+        line.conversation = *self.conversation_line(id)?;
+        let Some(group) = self.core.groups.get(id).filter(|group| !group.is_discarded()) else {
+            return Ok(None);
+        };
+        let (state, store) = (group.state(), &self.core.store);
+        (line.identity, line.name, line.announcements) =
+            (id.to_string(), state.name.clone(), state.is_announcement_only);
+        line.role = role_of(group, &self.core.mesh.me());
+        line.can_write = group.check_post(&Post::Text(String::new(), None), None).is_ok();
+        line.actions = match line.role {
+            GroupRole::Invited => {
+                permitted(group, &[GroupAction::Accept, GroupAction::Decline], None)
+            }
+            _ => permitted(group, &[GroupAction::Leave], None),
+        };
+        line.actions.extend(group.check_operation(&Operation::Merge).map(|_| GroupAction::Add));
+        line.members =
+            state.admitted.iter().map(|person| self.member_line(group, person)).collect();
+        line.members.sort_by_cached_key(|one| (one.role as u8, one.name.to_lowercase()));
+        line.sending = group.awaited().filter(|person| self.is_within_reach(person)).count() as u32;
+        (line.waiting, line.unread) = (group.awaited().count() as u32, store.unread_from(id)?);
+        Ok(Some(line))
+    }
+
+    pub(crate) fn describe_group(&self, group: &Group, view: &mut ChatView) {
+        let (state, standing) = (group.state(), group.standing());
+        let id = match standing {
+            Standing::Member if state.is_announcement_only => "view-group-announcements-on",
+            Standing::Member => "view-group-members",
+            Standing::Invited => "view-group-invitation",
+            Standing::Left | Standing::Out => "view-group-out",
+        };
+        view.status = ChatStatus::new(Severity::Neutral, id);
+        view.status.text = Text::new(id).with("count", state.members.len());
+        let notices = [
+            (group.is_split(), Severity::Danger, "view-group-split"),
+            (standing == Standing::Invited, Severity::Warning, "view-group-exposure"),
+            (state.needs_update, Severity::Warning, "view-group-needs-update"),
+        ];
+        view.notices.extend(
+            notices
+                .into_iter()
+                .filter(|(applies, ..)| *applies)
+                .map(|(_, severity, id)| Notice::new(severity, Text::new(id))),
+        );
+    }
+
+    /// Returns true if a packet for this person would leave without waiting for anybody.
+    fn is_within_reach(&self, person: &IdentityKey) -> bool {
+        matches!(
+            self.core.mesh.packet_route(person, self.driver.now()),
+            PacketRoute::Link | PacketRoute::Relay
+        )
+    }
+
+    fn member_line(&self, group: &Group, person: &IdentityKey) -> MemberLine {
+        let (mut line, mesh) = (MemberLine::default(), &self.core.mesh);
+        (line.identity, line.name, line.is_me, line.role) = (
+            person.to_string(),
+            self.member_name(person),
+            *person == mesh.me(),
+            role_of(group, person),
+        );
+        let role = match line.role {
+            GroupRole::Owner => Some("view-group-role-owner"),
+            GroupRole::Admin => Some("view-group-role-admin"),
+            GroupRole::Invited => Some("view-group-role-invited"),
+            _ => None,
+        };
+        let is_written_to =
+            !line.is_me && line.role != GroupRole::Invited && group.standing() == Standing::Member;
+        let problem = match mesh.packet_route(person, self.driver.now()) {
+            _ if self.core.groups.is_retired(person) => Some("view-group-key-retired"),
+            PacketRoute::Missing if is_written_to => Some("view-group-no-route"),
+            _ => None,
+        };
+        line.labels = role
+            .into_iter()
+            .chain(problem)
+            .map(|id| Text::new(id).with("name", &*line.name))
+            .collect();
+        line.actions = permitted(
+            group,
+            &[
+                GroupAction::Promote,
+                GroupAction::Demote,
+                GroupAction::Handover,
+                GroupAction::Remove,
+            ],
+            Some(*person),
+        );
+        line
+    }
+}
+
+fn permitted(
+    group: &Group,
+    actions: &[GroupAction],
+    person: Option<IdentityKey>,
+) -> Vec<GroupAction> {
+    let is_permitted = |action: &GroupAction| {
+        super::requests::operation_of(*action, person)
+            .is_some_and(|operation| group.check_operation(&operation) == Ok(true))
+    };
+    actions.iter().copied().filter(is_permitted).collect()
+}
+
+fn role_of(group: &Group, person: &IdentityKey) -> GroupRole {
+    match group.state() {
+        state if !state.admitted.contains(person) => GroupRole::Out,
+        state if !state.members.contains(person) => GroupRole::Invited,
+        state if state.owner == Some(*person) => GroupRole::Owner,
+        state if state.admins.contains(person) => GroupRole::Admin,
+        _ => GroupRole::Member,
+    }
+}

@@ -1,0 +1,118 @@
+//! Accepting control events.
+
+use tortalk_model::limits::groups::{CONTROL_EVENTS_MAX, OWNER_RESERVE};
+use tortalk_model::{ChainId, IdentityKey, MessageId, SignedHash};
+use tortalk_records::{GroupPart, GroupWrite, IncomingMessage};
+use tortalk_seal::Body;
+
+use crate::host::Context;
+use crate::line::describe;
+use crate::membership::admitted_by;
+use crate::peer::LinkState;
+use crate::{Event, Group, Line, LineKind, Operation, Payload, Rejection};
+
+impl Group {
+    /// Adds an authentic control event that is not stored yet.
+    pub(crate) fn accept_control(
+        &mut self,
+        cx: &mut Context<'_>,
+        event: &Event,
+    ) -> Result<(), Rejection> {
+        // req: GRP-19
+        if self.exceeds_limits(event) {
+            return Err(Rejection::Early);
+        }
+        let inserted = self.log.insert(event);
+        if inserted == Err(Rejection::Conflict) {
+            self.meta.is_split = true;
+            self.report_change(cx.shared);
+        }
+        inserted?;
+        self.index_newest();
+        let old = core::mem::replace(&mut self.state, self.log.state());
+        let Some(node) = self.log.node(&event.hash) else { return Ok(()) };
+
+        if let Some(author) = self.peers.get_mut(&event.author) {
+            author.confirmed.control.merge(&node.closure);
+            author.is_dirty = true;
+        }
+        // A packet that is still held may have content that they must no longer get.
+        // req: GRP-07
+        for person in old
+            .members
+            .symmetric_difference(&self.state.members)
+            .chain(old.admitted.difference(&self.state.admitted))
+        {
+            if let Some(peer) = self.peers.get_mut(person) {
+                peer.withdraw(cx);
+                peer.link = LinkState::default();
+            }
+        }
+        let is_inside = old.members.contains(&self.me) || self.is_member(&self.me);
+        let mut lines = describe(node, &old, &self.state);
+        lines.retain(|line| self.is_kept && (is_inside || line.subject == self.me));
+        if !old.admitted.contains(&self.me) && self.state.admitted.contains(&self.me) {
+            self.meta.is_discarded = false;
+        }
+        if !old.members.contains(&self.me) {
+            self.peers.values_mut().for_each(|peer| peer.link = LinkState::default());
+        }
+        lines.iter().for_each(|line| self.show_line(cx, event.author, line));
+        self.needs_upkeep = true;
+        self.report_change(cx.shared);
+        cx.shared.has_new_people = true;
+        Ok(())
+    }
+
+    pub(crate) fn show_line(&self, cx: &mut Context<'_>, author: IdentityKey, line: &Line) {
+        if self.meta.is_discarded {
+            return;
+        }
+        let (now, mut part) =
+            (cx.host.now().wall, GroupPart::new(author, author == self.me, Vec::new()));
+        part.line = line.to_bytes();
+        let message = IncomingMessage {
+            message_id: MessageId::from_bytes(cx.random()),
+            contact: self.id,
+            signed_hash: SignedHash::from_bytes([0; 32]),
+            sent_at: now,
+            received_at: now,
+            chain_id: ChainId::from_bytes([0; 8]),
+            counter: 0,
+            body: Body::Text(String::new()),
+            receipt_at: None,
+            read: (line.kind, line.subject) != (LineKind::Invited, self.me),
+        };
+        cx.write(GroupWrite::Message(Box::new(message), part, None));
+    }
+
+    /// Anybody who was ever admitted can sign joins and leaves without end, and a former admin
+    /// anything. Beyond a few, such events are stored only as the past of a member's event.
+    fn exceeds_limits(&self, event: &Event) -> bool {
+        let (author, nodes) = (&event.author, &self.log.nodes);
+        let reserve = if self.state.owner == Some(*author) { 0 } else { OWNER_RESERVE };
+        if nodes.len() + reserve >= CONTROL_EVENTS_MAX {
+            return true;
+        }
+        let has_effect = match &event.payload {
+            Payload::Control(Operation::Leave) => self.state.admitted.contains(author),
+            Payload::Control(Operation::Join) => {
+                event.stamp.heads == self.log.heads() && !self.is_member(author)
+            }
+            _ => self.state.is_staff(author),
+        };
+        let admissions = nodes.iter().flat_map(admitted_by).filter(|one| one == author).count();
+        let is_within = match &event.payload {
+            Payload::Control(Operation::Join | Operation::Leave) => {
+                self.attendance(*author).count() < 4 * admissions.max(1)
+            }
+            _ => nodes.iter().filter(|node| node.event.author == *author).count() < OWNER_RESERVE,
+        };
+        let needs = |(_, later): &(_, Event)| {
+            later.author != *author
+                && self.is_member(&later.author)
+                && later.stamp.heads.contains(&event.hash)
+        };
+        !has_effect && !is_within && !self.early.iter().any(needs)
+    }
+}

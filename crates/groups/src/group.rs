@@ -1,0 +1,179 @@
+//! The state of one group at one node.
+
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+
+use tortalk_model::{IdentityKey, MessageId, SignedHash};
+
+use crate::groups::Shared;
+use crate::peer::Peer;
+use crate::sets::{Ranges, Slot};
+use crate::{Event, GroupId, Log, Operation, State};
+
+/// A group that the user is in, was in or is invited to.
+pub struct Group {
+    pub(crate) id: GroupId,
+    /// The user's identity.
+    pub(crate) me: IdentityKey,
+    pub(crate) log: Log,
+    pub(crate) state: State,
+    /// Everybody else whom the log names.
+    pub(crate) peers: BTreeMap<IdentityKey, Peer>,
+    /// The content that can still be passed on.
+    pub(crate) entries: BTreeMap<Slot, Entry>,
+    pub(crate) meta: Meta,
+    /// Those whom the user has admitted.
+    pub(crate) invitees: BTreeSet<IdentityKey>,
+    /// Authentic events that cannot be accepted yet, with their senders.
+    pub(crate) early: VecDeque<(IdentityKey, Event)>,
+    /// The latest sign of missing content, and who gave it.
+    pub(crate) doubt: Option<(IdentityKey, Doubt)>,
+    /// False while its events are only collected in memory, because they do not admit the user.
+    pub(crate) is_kept: bool,
+    pub(crate) saved_events: usize,
+    pub(crate) saved_meta: Option<Meta>,
+    /// When the next entry ends.
+    pub(crate) next_expiry: u64,
+    /// Our messages whose first delivery is not complete.
+    pub(crate) unsettled: BTreeSet<Slot>,
+    /// True if a key change or an admin's departure may call for an event of ours.
+    pub(crate) needs_upkeep: bool,
+}
+
+#[derive(Clone, Default, PartialEq, Eq)]
+pub(crate) struct Meta {
+    /// Our chain; zeros if the next content starts a new one.
+    pub(crate) chain_id: [u8; 8],
+    pub(crate) counter: u32,
+    /// The content that was accepted, even if it has been erased since.
+    pub(crate) received: Ranges,
+    /// Chains with their authors, oldest first.
+    pub(crate) chains: Vec<([u8; 8], IdentityKey)>,
+    /// The number of entries so far, which orders them.
+    pub(crate) entry_count: u64,
+    /// When to compare statuses with one member, and how often that was done.
+    pub(crate) exchange: Option<(u64, u8)>,
+    /// Selects that member.
+    pub(crate) turn: u32,
+    pub(crate) is_split: bool,
+    /// True if the group is to be erased once our departure is delivered.
+    pub(crate) is_discarded: bool,
+}
+
+#[derive(Clone, Copy)]
+pub(crate) enum Doubt {
+    Early(SignedHash),
+    Gap(Slot),
+    After(MessageId),
+}
+
+/// The index entry of an event with content. The event itself is in its message's row.
+pub(crate) struct Entry {
+    pub(crate) author: IdentityKey,
+    pub(crate) id: MessageId,
+    /// The message that it is or acts on.
+    pub(crate) target: MessageId,
+    /// The heads of the pasts that a reader must be admitted in.
+    pub(crate) pasts: Vec<Vec<SignedHash>>,
+    pub(crate) number: u64,
+    pub(crate) until: u64,
+    pub(crate) is_timed: bool,
+    /// The event, if it is a deletion. That has no content, and outlives the row.
+    pub(crate) deletion: Vec<u8>,
+}
+
+impl Group {
+    pub(crate) fn new(id: GroupId, me: IdentityKey) -> Self {
+        Self {
+            id,
+            me,
+            log: Log::default(),
+            state: State::default(),
+            peers: BTreeMap::new(),
+            entries: BTreeMap::new(),
+            meta: Meta::default(),
+            invitees: BTreeSet::new(),
+            early: VecDeque::new(),
+            doubt: None,
+            is_kept: false,
+            saved_events: 0,
+            saved_meta: None,
+            next_expiry: u64::MAX,
+            unsettled: BTreeSet::new(),
+            needs_upkeep: true,
+        }
+    }
+
+    /// Notes the person whom the newest event of the log names.
+    pub(crate) fn index_newest(&mut self) {
+        let Some(node) = self.log.nodes.last().filter(|node| node.subject != self.me) else {
+            return;
+        };
+        self.peers.entry(node.subject).or_default().wake(0);
+        if node.event.author == self.me && matches!(node.operation, Operation::Admit(_)) {
+            self.invitees.insert(node.subject);
+        }
+    }
+
+    pub(crate) fn report_change(&self, shared: &mut Shared) {
+        shared.changes.groups.extend(self.is_kept.then_some(self.id));
+    }
+
+    pub(crate) fn is_member(&self, person: &IdentityKey) -> bool {
+        self.state.members.contains(person)
+    }
+
+    /// Returns a person's joins and leaves, oldest first, with true for a join.
+    pub(crate) fn attendance(&self, person: IdentityKey) -> impl DoubleEndedIterator<Item = bool> {
+        self.log.nodes.iter().filter(move |node| node.subject == person).filter_map(|node| {
+            match node.operation {
+                Operation::Create(_) | Operation::Join => Some(true),
+                Operation::Leave => Some(false),
+                _ => None,
+            }
+        })
+    }
+
+    pub(crate) fn has_ever_joined(&self) -> bool {
+        self.is_member(&self.me) || self.attendance(self.me).any(|joins| joins)
+    }
+
+    /// Returns true if a person was admitted when this content was written.
+    pub(crate) fn is_reader(&self, person: &IdentityKey, entry: &Entry) -> bool {
+        entry
+            .pasts
+            .iter()
+            .all(|heads| self.log.state_at(heads).is_ok_and(|past| past.admitted.contains(person)))
+    }
+
+    pub(crate) fn entries_in<'a>(
+        &'a self,
+        ranges: &'a Ranges,
+    ) -> impl Iterator<Item = (&'a Slot, &'a Entry)> {
+        ranges.0.iter().flat_map(|(start, end)| self.entries.range(*start..=(start.0, *end)))
+    }
+
+    /// Returns the content that was accepted from one author.
+    pub(crate) fn received_from(&self, author: &IdentityKey) -> Ranges {
+        let chains = self.meta.chains.iter().filter(|(_, one)| one == author);
+        Ranges(
+            chains
+                .flat_map(|(chain, _)| self.meta.received.0.range((*chain, 0)..=(*chain, u32::MAX)))
+                .map(|(start, end)| (*start, *end))
+                .collect(),
+        )
+    }
+
+    pub(crate) fn wake_members(&mut self, at: u64) {
+        for (person, peer) in &mut self.peers {
+            if self.state.members.contains(person) {
+                peer.wake(at);
+            }
+        }
+    }
+
+    pub(crate) fn due(&self) -> u64 {
+        let own =
+            self.meta.exchange.map(|(at, _)| at).into_iter().chain(self.needs_upkeep.then_some(0));
+        self.peers.values().filter_map(|peer| peer.due).chain(own).fold(self.next_expiry, u64::min)
+    }
+}

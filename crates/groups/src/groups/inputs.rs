@@ -1,0 +1,210 @@
+//! The inputs from the packet service and the store.
+
+use std::collections::BTreeSet;
+
+use tortalk_model::limits::groups::INVITATIONS_MAX;
+use tortalk_model::{EnvelopeId, IdentityKey};
+use tortalk_records::{ContactStatus, Placement, Write};
+
+use crate::host::Context;
+use crate::packet::StatusKind;
+use crate::peer::{LinkState, SECOND};
+use crate::sending::STALL_WAIT;
+use crate::{Group, GroupId, Groups, Host, Item, Line, LineKind, Packet, Standing};
+
+/// The groups whose events are collected before any admits the user.
+const CANDIDATES_MAX: usize = 4;
+
+impl Groups {
+    /// Handles a packet. Nothing tells its sender whether the group is known.
+    pub fn receive(&mut self, host: &mut dyn Host, sender: IdentityKey, bytes: &[u8]) {
+        let Ok(Packet { group: id, items }) = Packet::parse(bytes) else { return };
+        let cx = self.shared.context(host);
+        // req: GRP-16
+        if cx.retirement(&sender).is_some() {
+            return;
+        }
+        let may_invite = cx.is_contact(&sender) || self.is_fellow(&sender);
+        // req: GRP-10
+        if self.get(&id).is_none() && !may_invite {
+            return;
+        }
+        // A group must not take over a private conversation.
+        if sender == self.me || host.contact(&id).is_some() {
+            return;
+        }
+        if !self.all.contains_key(&id) && !self.add_candidate(host, id, sender, &items) {
+            return;
+        }
+        let has_room = self.count(Standing::Invited) < INVITATIONS_MAX;
+        let (cx, Some(group)) = (&mut self.shared.context(host), self.all.get_mut(&id)) else {
+            return;
+        };
+        group.receive_events(cx, sender, &items);
+        if !group.is_kept {
+            if !group.state.admitted.contains(&self.me) || !has_room {
+                return;
+            }
+            group.keep(cx);
+        }
+        // Somebody who is out learns why.
+        if let Some(peer) =
+            group.peers.get_mut(&sender).filter(|_| !group.state.members.contains(&sender))
+        {
+            peer.is_served = true;
+            peer.wake(0);
+        }
+        if let Some(status) = items
+            .iter()
+            .find_map(|item| if let Item::Status(status) = item { Some(status) } else { None })
+        {
+            group.receive_status(cx, sender, status);
+        }
+        self.receive_people(host, &id, sender, &items);
+    }
+
+    /// Records that a recipient or their relay has taken a packet.
+    pub fn on_taken(&mut self, host: &mut dyn Host, to: &IdentityKey, packet: EnvelopeId) {
+        let cx = &mut self.shared.context(host);
+        self.all.values_mut().for_each(|group| group.on_taken(cx, to, packet));
+    }
+
+    /// Records that a packet on a link did not arrive.
+    pub fn on_lost(&mut self, host: &mut dyn Host, to: &IdentityKey, packet: EnvelopeId) {
+        let again = self.shared.context(host).shared.clock + STALL_WAIT;
+        for peer in self.all.values_mut().filter_map(|group| group.peers.get_mut(to)) {
+            if peer.flight.as_ref().is_some_and(|flight| flight.id == packet) {
+                peer.lose_flight();
+                peer.wake(again);
+            }
+        }
+    }
+
+    /// Records that a link with a person is ready, or has closed.
+    pub fn on_link_changed(&mut self, person: &IdentityKey) {
+        for peer in self.all.values_mut().filter_map(|group| group.peers.get_mut(person)) {
+            peer.link = LinkState::default();
+            peer.wake(0);
+        }
+    }
+
+    /// Follows a write that the node has applied for another reason.
+    pub fn on_write(&mut self, host: &mut dyn Host, write: &Write) {
+        let cx = &mut self.shared.context(host);
+        for group in self.all.values_mut() {
+            match write {
+                Write::DeleteMessage(id) => {
+                    group.drop_entries(cx, |entry| entry.target == *id && entry.deletion.is_empty())
+                }
+                Write::ClearConversation(id) if *id == group.id => {
+                    group.drop_entries(cx, |entry| entry.deletion.is_empty())
+                }
+                Write::SetPlacement { contact, placement: Placement::Deleted }
+                    if *contact == group.id
+                        && (!group.state.admitted.contains(&self.me)
+                            || group.state.admitted.len() == 1) =>
+                {
+                    group.discard(cx)
+                }
+                Write::PutContact(contact) => {
+                    if let Some(peer) = group.peers.get_mut(&contact.identity) {
+                        if contact.standing != ContactStatus::Accepted {
+                            peer.withdraw(cx);
+                            group.needs_upkeep = true;
+                        }
+                        peer.wake(0);
+                    }
+                }
+                _ => {}
+            }
+        }
+        if let Write::PutContact(contact) = write
+            && contact.recovery.before.is_some()
+            && let Some(card) = contact
+                .card
+                .as_deref()
+                .and_then(|card| tortalk_keys::card::Card::parse_trusted(card).ok())
+        {
+            for statement in card.predecessors() {
+                self.learn_statement(host, statement);
+            }
+        }
+    }
+
+    /// Starts again as a restored or moved copy of the profile.
+    pub fn start_as_copy(&mut self, host: &mut dyn Host) {
+        let cx = &mut self.shared.context(host);
+        // The next card is sent to everybody, because the keys of the last one may be lost.
+        (cx.shared.urgent_seq, cx.shared.saved_clock) = (u64::MAX, None);
+        self.all.values_mut().for_each(|group| group.start_as_copy(cx));
+    }
+
+    /// Returns the packets that an earlier run has held, with their recipients.
+    pub fn held_packets(&self) -> impl Iterator<Item = (IdentityKey, EnvelopeId)> {
+        self.all
+            .values()
+            .flat_map(|group| &group.peers)
+            .filter_map(|(to, peer)| Some((*to, peer.flight.as_ref()?.id)))
+    }
+
+    /// Begins to collect an unknown group's events, unless the packet only confirms something.
+    fn add_candidate(
+        &mut self,
+        host: &mut dyn Host,
+        id: GroupId,
+        sender: IdentityKey,
+        items: &[Item],
+    ) -> bool {
+        let asks = items
+            .iter()
+            .any(|item| matches!(item, Item::Status(status) if status.kind == StatusKind::Ask));
+        if !asks && !items.iter().any(|item| matches!(item, Item::Event(_))) {
+            return false;
+        }
+        let cx = &mut self.shared.context(host);
+        let candidates =
+            Vec::from_iter(self.all.values().filter(|group| !group.is_kept).map(Group::id));
+        if candidates.len() >= CANDIDATES_MAX
+            && let Some(evicted) =
+                self.all.remove(&candidates[usize::from(cx.random::<1>()[0]) % CANDIDATES_MAX])
+        {
+            evicted.erase(cx);
+        }
+        let peer = self
+            .all
+            .entry(id)
+            .or_insert_with(|| Group::new(id, self.me))
+            .peers
+            .entry(sender)
+            .or_default();
+        // The sender takes us for a member, so the group may be missing from a restored backup.
+        if asks {
+            peer.owe(StatusKind::Ask, 0);
+        }
+        true
+    }
+}
+
+impl Group {
+    /// Stores a candidate whose events admit the user.
+    fn keep(&mut self, cx: &mut Context<'_>) {
+        self.is_kept = true;
+        self.peers.retain(|person, peer| {
+            peer.withdraw(cx);
+            self.log.nodes.iter().any(|node| node.subject == *person)
+        });
+        let kind = if self.is_member(&self.me) { LineKind::Joined } else { LineKind::Invited };
+        self.show_line(
+            cx,
+            self.inviter().filter(|_| kind == LineKind::Invited).unwrap_or(self.me),
+            &Line::new(kind, self.me),
+        );
+        self.retry_early(cx, BTreeSet::new());
+        if self.is_member(&self.me) {
+            self.meta.exchange = Some((cx.shared.clock + 60 * SECOND, 0));
+            self.doubt = None;
+        }
+        (self.needs_upkeep, cx.shared.has_new_people) = (true, true);
+        self.report_change(cx.shared);
+    }
+}

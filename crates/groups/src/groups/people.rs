@@ -1,0 +1,210 @@
+//! Member cards and recovery statements, which all groups share.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use tortalk_keys::member_card::MemberCard;
+use tortalk_keys::recovery::Statement;
+use tortalk_model::IdentityKey;
+
+use crate::peer::HOUR;
+use crate::sets::prefix;
+use crate::succession::heir_of;
+use crate::{GroupId, Groups, Host, Item, Line, LineKind};
+
+impl Groups {
+    /// Returns the newest member card of each person, including the user.
+    pub const fn cards(&self) -> &BTreeMap<IdentityKey, Arc<MemberCard>> {
+        &self.shared.cards
+    }
+
+    /// Returns true if a statement says that this key was lost or stolen.
+    pub fn is_retired(&self, person: &IdentityKey) -> bool {
+        self.shared.statements.contains_key(person)
+    }
+
+    /// Returns true if a person and the user are members of one group.
+    pub fn is_fellow(&self, person: &IdentityKey) -> bool {
+        self.iter().any(|group| group.is_member(&self.me) && group.is_member(person))
+    }
+
+    /// Returns those people if they or the cards have changed since the last call.
+    pub fn take_fellows(&mut self) -> Option<BTreeSet<IdentityKey>> {
+        core::mem::take(&mut self.shared.has_new_people).then(|| {
+            self.iter()
+                .filter(|group| group.is_member(&self.me))
+                .flat_map(|group| &group.state.members)
+                .filter(|one| !self.is_retired(one))
+                .copied()
+                .collect()
+        })
+    }
+
+    /// Returns true if the user needs a member card. An invitation alone does not call for one.
+    pub fn needs_card(&self) -> bool {
+        self.all.values().any(|group| {
+            group.is_kept && (group.has_ever_joined() || group.predecessor(&self.shared).is_some())
+        })
+    }
+
+    /// Records the card that the user has in use.
+    pub fn set_own_card(&mut self, host: &mut dyn Host, card: MemberCard) {
+        let old = self.shared.cards.get(&self.me);
+        if self.shared.urgent_seq == u64::MAX
+            || old.is_none_or(|old| {
+                is_rerouted(old, &card)
+                    || old.details.name != card.details.name
+                    || old.details.recovery != card.details.recovery
+            })
+        {
+            (self.shared.urgent_seq, self.shared.saved_clock) = (card.seq, None);
+        }
+        self.store_card(host, card);
+    }
+
+    /// Takes a valid card of a person whom a group names, if it is newer than the stored one.
+    pub fn learn_card(&mut self, host: &mut dyn Host, card: MemberCard) {
+        if card.seq <= self.shared.card_seq(&card.identity) || card.seq == u64::MAX {
+            return;
+        }
+        if card.identity == self.me {
+            // Two running copies of a profile would outrank each other without pause.
+            if self.shared.clock < self.shared.outranks_from {
+                return;
+            }
+            (self.shared.urgent_seq, self.shared.outranks_from) =
+                (u64::MAX, self.shared.clock + HOUR);
+        }
+        self.store_card(host, card);
+    }
+
+    pub(super) fn receive_people(
+        &mut self,
+        host: &mut dyn Host,
+        id: &GroupId,
+        sender: IdentityKey,
+        items: &[Item],
+    ) {
+        for item in items {
+            let Some(group) = self.all.get(id) else { return };
+            let (person, seq) = match item {
+                Item::Statement(bytes) => {
+                    let Ok(statement) = Statement::parse(bytes) else { return };
+                    self.learn_statement(host, statement);
+                    (statement.identity, u64::MAX)
+                }
+                Item::Card(bytes) => {
+                    let Ok(MemberCard { identity, seq, .. }) = MemberCard::parse_trusted(bytes)
+                    else {
+                        continue;
+                    };
+                    let (cx, admitted) = (self.shared.context(host), &group.state.admitted);
+                    // Somebody who is out and has restored a backup needs new keys to be told so.
+                    let is_named = admitted.contains(&identity)
+                        || identity == sender && group.peers.contains_key(&sender)
+                        || admitted.iter().any(|one| heir_of(&cx, *one) == Some(identity));
+                    if is_named && seq > self.shared.card_seq(&identity) {
+                        let Ok(card) = MemberCard::parse(bytes) else { return };
+                        self.learn_card(host, card);
+                    }
+                    (identity, seq)
+                }
+                _ => continue,
+            };
+            let (is_stored, Some(group)) =
+                (self.shared.card_seq(&person) >= seq.max(1), self.all.get_mut(id))
+            else {
+                return;
+            };
+            if let Some(peer) = group.peers.get_mut(&sender).filter(|_| is_stored) {
+                peer.sent.cards.insert(prefix(person.as_bytes()), seq);
+                if person == sender || seq == u64::MAX {
+                    group.owe_receipt(&mut self.shared.context(host), &sender);
+                }
+            }
+        }
+    }
+
+    pub(super) fn learn_statement(&mut self, host: &mut dyn Host, statement: Statement) {
+        let (person, cx) = (statement.identity, &mut self.shared.context(host));
+        if cx.shared.statements.contains_key(&person) || person == self.me {
+            return;
+        }
+        // The hash in a statement for its successor is not pinned: anybody can name anybody.
+        let pinned = cx
+            .host
+            .contact(&person)
+            .and_then(|contact| contact.recovery.hash)
+            .filter(|_| cx.shared.cards.contains_key(&person));
+        // req: GRP-16
+        if !pinned
+            .or_else(|| cx.shared.pins.get(&person).copied())
+            .is_some_and(|hash| statement.is_signed_by(&hash))
+        {
+            return;
+        }
+        cx.shared.statements.insert(person, statement);
+        cx.save_person(&person);
+        for group in self.all.values_mut() {
+            group.needs_upkeep = true;
+            let Some(peer) = group.peers.get_mut(&person) else { continue };
+            peer.withdraw(cx);
+            group.wake_members(0);
+            if group.is_member(&self.me) && group.is_member(&person) {
+                group.show_line(cx, person, &Line::new(LineKind::KeyRetired, person));
+            }
+            group.report_change(cx.shared);
+        }
+    }
+
+    /// Erases the records of the people whom no group names.
+    pub(super) fn erase_strangers(&mut self, host: &mut dyn Host) {
+        let cx = &mut self.shared.context(host);
+        for person in
+            BTreeSet::from_iter(cx.shared.cards.keys().chain(cx.shared.pins.keys()).copied())
+        {
+            if person != self.me
+                && !self.all.values().any(|group| group.peers.contains_key(&person))
+            {
+                cx.shared.cards.remove(&person);
+                cx.shared.pins.remove(&person);
+                cx.shared.statements.remove(&person);
+                cx.save_person(&person);
+            }
+        }
+    }
+
+    fn store_card(&mut self, host: &mut dyn Host, card: MemberCard) {
+        let (person, card, cx) = (card.identity, Arc::new(card), &mut self.shared.context(host));
+        let old = cx.shared.cards.insert(person, Arc::clone(&card));
+        if old.as_ref() == Some(&card) {
+            return;
+        }
+        if let Some(hash) = card.details.recovery {
+            cx.shared.pins.entry(person).or_insert(hash);
+        }
+        cx.save_person(&person);
+        for group in self
+            .all
+            .values_mut()
+            .filter(|group| person == self.me || group.peers.contains_key(&person))
+        {
+            // What was sealed to the old card may never be opened.
+            if let Some(peer) = group.peers.get_mut(&person) {
+                if old.is_some() {
+                    peer.rewind(cx);
+                }
+                peer.wake(0);
+            }
+            group.spread(cx);
+            group.report_change(cx.shared);
+        }
+    }
+}
+
+fn is_rerouted(old: &MemberCard, new: &MemberCard) -> bool {
+    // A key that starts earlier than the last one follows a correction of the clock.
+    old.mailbox != new.mailbox
+        || old.details.relays != new.details.relays
+        || new.details.key.not_before < old.details.key.not_before
+}

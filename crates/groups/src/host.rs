@@ -1,0 +1,82 @@
+//! The interface between the groups and the node around them.
+
+use std::sync::Arc;
+
+use tortalk_keys::IdentitySecret;
+use tortalk_model::entropy::Entropy;
+use tortalk_model::{EnvelopeId, IdentityKey, MessageId, Now};
+use tortalk_records::{
+    Annotations, Contact, ContactStatus, GroupWrite, PacketRoute, Retirement, Write,
+};
+
+use crate::GroupId;
+use crate::groups::Shared;
+
+/// The store, the keys and the packet service.
+///
+/// No method fails. A host whose store has failed returns anything, rolls the transaction back
+/// after the call, and loads the groups again.
+pub trait Host {
+    /// Returns the time.
+    fn now(&self) -> Now;
+    /// Returns the source of randomness.
+    fn entropy(&mut self) -> &mut dyn Entropy;
+    /// Returns the secret of the user's identity, or of an earlier one.
+    fn secret(&mut self, identity: &IdentityKey) -> Option<Arc<IdentitySecret>>;
+    /// Returns the record of a contact, or of a person who is blocked.
+    fn contact(&self, person: &IdentityKey) -> Option<&Contact>;
+    /// Looks up a message.
+    fn message(&mut self, id: &MessageId) -> Stored;
+    /// Returns the message at the end of a group's conversation, lines aside.
+    fn last_message(&mut self, group: &GroupId) -> Option<MessageId>;
+    /// Applies a write at once.
+    fn write(&mut self, write: Write);
+    /// Returns the way that a packet would take.
+    fn route(&self, to: &IdentityKey) -> PacketRoute;
+    /// Seals and sends a packet, if it can. `attempt` counts the retries.
+    fn send(&mut self, to: IdentityKey, packet: Vec<u8>, attempt: u8) -> Option<EnvelopeId>;
+    /// Stops the delivery of a packet.
+    fn withdraw(&mut self, packet: EnvelopeId);
+    /// Looks for a person's newer card.
+    fn fetch_card(&mut self, of: &IdentityKey);
+}
+
+/// The store's knowledge of a message.
+pub enum Stored {
+    /// It has not arrived.
+    Unknown,
+    /// It was deleted.
+    Gone,
+    /// It is in the conversation with this party.
+    Found(IdentityKey, Annotations),
+}
+
+/// Everything that a group needs besides itself.
+pub(crate) struct Context<'a> {
+    pub(crate) host: &'a mut dyn Host,
+    pub(crate) shared: &'a mut Shared,
+}
+
+impl Context<'_> {
+    pub(crate) fn write(&mut self, write: GroupWrite) {
+        self.host.write(Write::Group(Box::new(write)));
+    }
+
+    pub(crate) fn random<const N: usize>(&mut self) -> [u8; N] {
+        tortalk_model::entropy::array(self.host.entropy())
+    }
+
+    pub(crate) fn is_contact(&self, person: &IdentityKey) -> bool {
+        self.host.contact(person).is_some_and(|contact| contact.standing == ContactStatus::Accepted)
+    }
+
+    /// Returns how a key has ended, by a statement in a group or the node's own contacts.
+    pub(crate) fn retirement(&self, person: &IdentityKey) -> Option<Retirement> {
+        match self.shared.statements.get(person) {
+            Some(statement) => Some(
+                statement.heir.map_or(Retirement::Revoked, |heir| Retirement::Moved(heir.identity)),
+            ),
+            None => self.host.contact(person)?.recovery.ended,
+        }
+    }
+}

@@ -1,0 +1,51 @@
+//! Private groups as a sans-IO state machine (spec/groups.md).
+//!
+//! [`Groups`] decides who is a member, which events are accepted, and what each person is sent. It
+//! never seals, routes or stores anything: its [`Host`] does, in the transaction of the call.
+//!
+//! | modules | responsibility |
+//! |---|---|
+//! | `event`, `packet`, `line` | formats |
+//! | `log`, `membership` | the graph of control events, and the state that follows from it |
+//! | `receiving`, `control`, `content` | accepting events |
+//! | `selection`, `sending`, `exchange` | what a person lacks, and when it is sent |
+//! | `commands`, `succession` | the events that this node signs |
+//! | `storage`, `views` | the stored records, and queries |
+#![forbid(unsafe_code)]
+#![deny(missing_docs)]
+
+mod commands;
+mod content;
+mod control;
+mod event;
+mod exchange;
+mod group;
+mod groups;
+mod host;
+mod line;
+mod log;
+mod membership;
+mod packet;
+mod peer;
+mod receiving;
+mod selection;
+mod sending;
+mod sets;
+mod storage;
+mod succession;
+mod views;
+
+pub use commands::{GroupError, Post};
+pub use event::{Event, FormatError, Operation, Payload, Stamp};
+pub use group::Group;
+pub use groups::{Changes, Groups};
+pub use host::{Host, Stored};
+pub use line::{Line, LineKind};
+pub use log::{Log, Rejection};
+pub use membership::State;
+pub use packet::{Item, Packet, Status};
+pub use views::{Progress, Standing};
+
+/// A group's id. It has the type of an identity, because it takes the place of one as the audience
+/// of an event and the other party of a conversation.
+pub(crate) use tortalk_model::IdentityKey as GroupId;

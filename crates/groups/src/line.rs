@@ -1,0 +1,151 @@
+//! The lines that a conversation shows about the group itself. They are stored, and never sent.
+
+use std::collections::BTreeSet;
+
+use tortalk_model::IdentityKey;
+use tortalk_records::GroupPart;
+
+use crate::log::Node;
+use crate::{Operation, State};
+
+/// The meaning of a line. The order is part of the stored format.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum LineKind {
+    /// The group was created.
+    Created,
+    /// The subject was invited.
+    Invited,
+    /// The subject has joined.
+    Joined,
+    /// The subject has left or declined.
+    Left,
+    /// The subject was removed.
+    Removed,
+    /// The subject has become an admin.
+    Promoted,
+    /// The subject is no longer an admin.
+    Demoted,
+    /// The subject has become the owner.
+    Owner,
+    /// The value is the new name.
+    Renamed,
+    /// The value is the new timer, in seconds.
+    Timer,
+    /// Only admins may write.
+    AnnouncementsOn,
+    /// Everybody may write.
+    AnnouncementsOff,
+    /// The following lines undo changes that turned out to be void.
+    Undone,
+    /// The subject's key was lost or stolen.
+    KeyRetired,
+    /// The subject, an admin, has deleted this message.
+    DeletedBy,
+    /// The author of this message was blocked when it arrived.
+    Blocked,
+    /// This message needs a newer version.
+    Unsupported,
+}
+
+const KINDS: [LineKind; 17] = [
+    LineKind::Created,
+    LineKind::Invited,
+    LineKind::Joined,
+    LineKind::Left,
+    LineKind::Removed,
+    LineKind::Promoted,
+    LineKind::Demoted,
+    LineKind::Owner,
+    LineKind::Renamed,
+    LineKind::Timer,
+    LineKind::AnnouncementsOn,
+    LineKind::AnnouncementsOff,
+    LineKind::Undone,
+    LineKind::KeyRetired,
+    LineKind::DeletedBy,
+    LineKind::Blocked,
+    LineKind::Unsupported,
+];
+
+/// A line that is shown in place of a message.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Line {
+    /// Its meaning.
+    pub kind: LineKind,
+    /// The person whom it is about.
+    pub subject: IdentityKey,
+    /// The new value of a setting.
+    pub value: String,
+}
+
+impl Line {
+    /// Returns the line of a message, if it has one.
+    pub fn of(part: &GroupPart) -> Option<Self> {
+        let (kind, rest) = part.line.split_first()?;
+        let (subject, value) = rest.split_first_chunk()?;
+        Some(Self {
+            kind: *KINDS.get(usize::from(*kind))?,
+            subject: IdentityKey::from_bytes(*subject),
+            value: String::from_utf8_lossy(value).into_owned(),
+        })
+    }
+
+    pub(crate) const fn new(kind: LineKind, subject: IdentityKey) -> Self {
+        Self { kind, subject, value: String::new() }
+    }
+
+    pub(crate) fn to_bytes(&self) -> Vec<u8> {
+        [&[self.kind as u8], &self.subject.as_bytes()[..], self.value.as_bytes()].concat()
+    }
+}
+
+/// Describes the effect of one event. Comparing the states also finds what the event has voided.
+pub(crate) fn describe(node: &Node, old: &State, new: &State) -> Vec<Line> {
+    let setting = |kind, value| Line { value, ..Line::new(kind, node.event.author) };
+    if old.owner.is_none() {
+        return vec![setting(LineKind::Created, new.name.clone())];
+    }
+    let mut lines = Vec::new();
+    for one in old.admitted.union(&new.admitted) {
+        let change = |set: fn(&State) -> &BTreeSet<IdentityKey>| {
+            (set(old).contains(one), set(new).contains(one))
+        };
+        let kind = match (
+            change(|state| &state.admitted),
+            change(|state| &state.members),
+            change(|state| &state.admins),
+        ) {
+            ((_, false), ..) if node.operation == Operation::Leave => LineKind::Left,
+            ((_, false), ..) => LineKind::Removed,
+            _ if new.owner == Some(*one) && new.owner != old.owner => LineKind::Owner,
+            (_, (false, true), _) => LineKind::Joined,
+            ((false, _), ..) | (_, (true, false), _) => LineKind::Invited,
+            (.., (false, true)) => LineKind::Promoted,
+            (.., (true, false)) => LineKind::Demoted,
+            _ => continue,
+        };
+        lines.push(Line::new(kind, *one));
+    }
+    if old.name != new.name {
+        lines.push(setting(LineKind::Renamed, new.name.clone()));
+    }
+    if old.timer_s != new.timer_s {
+        lines.push(setting(LineKind::Timer, new.timer_s.to_string()));
+    }
+    if old.is_announcement_only != new.is_announcement_only {
+        lines.push(setting(
+            if new.is_announcement_only {
+                LineKind::AnnouncementsOn
+            } else {
+                LineKind::AnnouncementsOff
+            },
+            String::new(),
+        ));
+    }
+    lines.sort_by_key(|line| line.subject != node.subject);
+    if let Some(first) = lines.iter().position(|line| line.subject != node.subject) {
+        lines.insert(first, Line::new(LineKind::Undone, node.subject));
+    }
+    lines
+}

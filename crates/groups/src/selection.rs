@@ -1,0 +1,248 @@
+//! Selecting what a person lacks and may have, and packing it.
+
+use std::collections::BTreeMap;
+
+use tortalk_model::IdentityKey;
+use tortalk_model::limits::BODY_BYTES_MAX;
+
+use crate::host::Context;
+use crate::log::Node;
+use crate::membership::standing_events;
+use crate::packet::StatusKind;
+use crate::sets::{EventSet, Ranges, Slot, Summary, prefix};
+use crate::{Group, Item, Operation, Packet, Status};
+
+/// Whose events and cards are selected. Each includes those before it.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Scope {
+    /// Ours. Only these are retried.
+    Own,
+    /// Also the answers of those whom we have invited, whom other members may not know yet.
+    Invitees,
+    /// Also all control events.
+    Control,
+    All,
+}
+
+/// An item of a packet.
+#[derive(Clone, Copy)]
+pub(crate) enum Part {
+    Control(usize),
+    /// A person's card or statement. Only an urgent one is worth a packet.
+    Card {
+        of: IdentityKey,
+        is_urgent: bool,
+    },
+    Content(Slot),
+}
+
+impl Part {
+    pub(crate) const fn is_urgent(&self) -> bool {
+        !matches!(self, Self::Card { is_urgent: false, .. })
+    }
+}
+
+impl Group {
+    /// Returns what `to` lacks if they have `known`, in the order in which it can be accepted.
+    pub(crate) fn select(
+        &mut self,
+        cx: &Context<'_>,
+        to: &IdentityKey,
+        known: &Summary,
+        mut scope: Scope,
+    ) -> Vec<Part> {
+        let is_own = |person: &IdentityKey| *person == self.me || cx.shared.former.contains(person);
+        let lacking = Vec::from_iter(
+            self.entitlement(to)
+                .iter()
+                .filter(|index| !known.control.contains(*index))
+                .map(|index| &self.log.nodes[index]),
+        );
+        if !self.is_member(to) {
+            let is_heir = cx.is_contact(to)
+                && cx.host.contact(to).is_some_and(|contact| contact.recovery.before.is_some());
+            if scope < Scope::All
+                && !lacking
+                    .iter()
+                    .any(|node| node.subject == *to && (is_heir || is_own(&node.event.author)))
+            {
+                return Vec::new();
+            }
+            scope = Scope::All;
+        }
+        let is_ours = |person: &IdentityKey| {
+            is_own(person) || scope >= Scope::Invitees && self.invitees.contains(person)
+        };
+        let control = lacking.into_iter().filter(|node| {
+            scope >= Scope::Control
+                || is_own(&node.event.author)
+                || matches!(node.operation, Operation::Join | Operation::Leave)
+                    && is_ours(&node.subject)
+        });
+        // Our last words are accepted only before our departure.
+        let (departure, control): (Vec<_>, Vec<_>) = control.partition(|node| {
+            node.operation == Operation::Leave
+                && node.subject == self.me
+                && !self.is_member(&self.me)
+        });
+        let as_parts =
+            |nodes: Vec<&Node>| Vec::from_iter(nodes.iter().map(|node| Part::Control(node.index)));
+        let (mut parts, departure) = (as_parts(control), as_parts(departure));
+        for (of, seq) in self.roster(cx, to, |person| scope == Scope::All || is_ours(person)) {
+            let theirs = known.card_seq(&of);
+            let is_urgent =
+                theirs == 0 || seq == u64::MAX || of == self.me && theirs < cx.shared.urgent_seq;
+            if theirs < seq && (is_urgent || scope == Scope::All || of == self.me) {
+                parts.push(Part::Card { of, is_urgent: is_urgent && of != *to });
+            }
+        }
+        // req: GRP-07
+        if self.is_member(to) && (self.is_member(&self.me) || !departure.is_empty()) {
+            parts.extend(self.select_content(to, known, scope));
+        }
+        parts.extend(departure);
+        parts
+    }
+
+    /// Builds a packet from as many parts as fit. Returns it, its contents, and whether all did.
+    pub(crate) fn pack(
+        &mut self,
+        cx: &mut Context<'_>,
+        status: Option<Status>,
+        parts: &[Part],
+    ) -> (Packet, Summary, bool) {
+        let mut packet = Packet::new(self.id, Vec::from_iter(status.map(Item::Status)));
+        let (mut contents, mut len) = (Summary::default(), packet.to_bytes().len());
+        for part in parts {
+            let Some(item) = self.item(cx, part) else { continue };
+            len += item.encoded_len();
+            if len > BODY_BYTES_MAX {
+                return (packet, contents, false);
+            }
+            packet.items.push(item);
+            match part {
+                Part::Control(index) => contents.control.insert(*index),
+                Part::Card { of, .. } => {
+                    contents.cards.extend([(prefix(of.as_bytes()), cx.shared.card_seq(of))])
+                }
+                Part::Content(slot) => contents.content.insert(*slot),
+            }
+        }
+        (packet, contents, true)
+    }
+
+    pub(crate) fn status_for(
+        &self,
+        cx: &Context<'_>,
+        to: &IdentityKey,
+        kind: StatusKind,
+    ) -> Status {
+        let (entitled, is_full) =
+            (self.entitlement(to), kind != StatusKind::Receipt && self.is_member(to));
+        let control = self.log.listing(|node| {
+            node.event.author == *to
+                || entitled.contains(node.index) && (is_full || node.operation != Operation::Join)
+        });
+        let content = if is_full { self.meta.received.clone() } else { self.received_from(to) };
+        let roster =
+            self.roster(cx, to, |person| is_full || cx.shared.statements.contains_key(person));
+        let cards = roster
+            .into_iter()
+            .chain([(*to, cx.shared.card_seq(to))])
+            .map(|(person, seq)| (prefix(person.as_bytes()), seq))
+            .collect();
+        Status { kind, control, content, cards }
+    }
+
+    /// Returns the control events that a person may have.
+    fn entitlement(&self, to: &IdentityKey) -> EventSet {
+        if self.is_member(to) {
+            return self.log.all.clone();
+        }
+        let mut events = standing_events(&self.log, &self.state, to);
+        // An invitee sees who has joined.
+        for node in
+            self.log.nodes.iter().filter(|node| {
+                node.operation == Operation::Join && self.state.admitted.contains(to)
+            })
+        {
+            events.merge(&node.closure);
+        }
+        events
+    }
+
+    /// Returns the selected people whose cards or statements `to` may have, with the sequences.
+    fn roster(
+        &self,
+        cx: &Context<'_>,
+        to: &IdentityKey,
+        is_selected: impl Fn(&IdentityKey) -> bool,
+    ) -> Vec<(IdentityKey, u64)> {
+        let is_successor = self.predecessor(cx.shared).is_some();
+        if !self.state.admitted.contains(to) || !self.is_member(&self.me) && !is_successor {
+            return Vec::new();
+        }
+        let is_named = |person: &&IdentityKey| {
+            self.peers.contains_key(person) || is_successor && cx.shared.former.contains(person)
+        };
+        let retired = cx
+            .shared
+            .former
+            .iter()
+            .chain(cx.shared.statements.keys().filter(|one| !cx.shared.former.contains(one)))
+            .filter(is_named);
+        let members = self
+            .state
+            .members
+            .iter()
+            .filter(|one| **one != self.me && !cx.shared.statements.contains_key(one));
+        retired
+            .chain([&self.me])
+            .chain(members)
+            .filter(|person| is_selected(person))
+            .map(|person| (*person, cx.shared.card_seq(person)))
+            .collect()
+    }
+
+    fn select_content(&mut self, to: &IdentityKey, known: &Summary, scope: Scope) -> Vec<Part> {
+        let Some(peer) = self.peers.get(to) else { return Vec::new() };
+        let ours = if scope == Scope::All && self.is_member(&self.me) {
+            self.meta.received.clone()
+        } else {
+            self.received_from(&self.me)
+        };
+        let lacking = ours.minus(&known.content).minus(&peer.skipped);
+        let (mut selected, mut skipped) = (BTreeMap::new(), Ranges::default());
+        for (slot, entry) in self.entries_in(&lacking) {
+            // req: GRP-07
+            if !self.is_reader(to, entry) {
+                skipped.insert(*slot);
+                continue;
+            }
+            // An author lacks its own events only after a restore.
+            if entry.author != *to || peer.is_served && !entry.is_timed {
+                selected.insert(entry.number, Part::Content(*slot));
+            }
+        }
+        self.peers.entry(*to).or_default().skipped.merge(&skipped);
+        selected.into_values().collect()
+    }
+
+    fn item(&mut self, cx: &mut Context<'_>, part: &Part) -> Option<Item> {
+        Some(match part {
+            Part::Control(index) => Item::Event(self.log.nodes[*index].event.as_bytes().to_vec()),
+            Part::Card { of, .. } => match cx.shared.statements.get(of) {
+                Some(statement) => Item::Statement(statement.to_bytes().to_vec()),
+                None => Item::Card(cx.shared.cards.get(of)?.as_bytes().to_vec()),
+            },
+            Part::Content(slot) => {
+                let entry = self.entries.get(slot)?;
+                let (id, event) = (entry.id, entry.event(cx));
+                if event.is_none() {
+                    self.drop_entries(cx, |entry| entry.id == id);
+                }
+                Item::Event(event?)
+            }
+        })
+    }
+}

@@ -1,0 +1,288 @@
+//! Deciding when a person gets a packet.
+
+use tortalk_model::limits::groups::SERVED_BYTES_PER_DAY;
+use tortalk_model::{EnvelopeId, IdentityKey};
+use tortalk_records::{PacketRoute, Write};
+use tortalk_seal::ReceiptKind;
+
+use crate::host::Context;
+use crate::packet::StatusKind;
+use crate::peer::{DAY, Flight, HOUR, Peer, SECOND};
+use crate::selection::{Part, Scope};
+use crate::{Group, Progress};
+
+/// The times of the retries, from the first attempt.
+const RETRIES: [u64; 5] = [HOUR, DAY, 7 * DAY, 14 * DAY, 28 * DAY];
+/// A held packet gets this long to leave before a fuller one replaces it.
+const REPLACE_AFTER: u64 = 12 * SECOND;
+/// The wait when there is no route, or a link has refused a packet.
+pub(crate) const STALL_WAIT: u64 = 30 * SECOND;
+const ASKS_PER_LINK: u32 = 5;
+
+impl Group {
+    /// Does all that is due, and sends at most `budget` packets.
+    pub(crate) fn flush(&mut self, cx: &mut Context<'_>, budget: &mut usize) {
+        let now = cx.shared.clock;
+        if self.next_expiry <= now {
+            self.settle_messages(cx);
+            self.drop_entries(cx, |entry| entry.until <= now);
+            self.next_expiry =
+                self.entries.values().map(|entry| entry.until).min().unwrap_or(u64::MAX);
+        }
+        self.run_exchange(cx);
+        let due = Vec::from_iter(
+            self.peers
+                .iter()
+                .filter(|(_, peer)| peer.due.is_some_and(|at| at <= now))
+                .map(|(person, _)| *person),
+        );
+        for person in due {
+            if *budget > 0 {
+                *budget -= usize::from(self.attend(cx, person));
+            }
+        }
+        self.settle_messages(cx);
+    }
+
+    pub(crate) fn on_taken(&mut self, cx: &mut Context<'_>, to: &IdentityKey, id: EnvelopeId) {
+        let Some(peer) = self.peers.get_mut(to) else { return };
+        let Some(flight) = peer.flight.take_if(|flight| flight.id == id) else { return };
+        peer.sent.merge(&flight.contents);
+        peer.is_dirty = true;
+        peer.wake(0);
+        for (slot, entry) in flight
+            .contents
+            .content
+            .0
+            .iter()
+            .flat_map(|(start, end)| self.entries.range(*start..=(start.0, *end)))
+        {
+            if entry.author == self.me {
+                cx.shared.changes.messages.insert(entry.target);
+            }
+            // A forwarder gets no receipt, and must not repeat a disappearing message either.
+            else if entry.is_timed {
+                peer.confirmed.content.insert(*slot);
+            }
+        }
+    }
+
+    fn peer(&mut self, person: IdentityKey) -> &mut Peer {
+        self.peers.entry(person).or_default()
+    }
+
+    /// Sends a person a packet if one is due. Returns true if it did.
+    fn attend(&mut self, cx: &mut Context<'_>, to: IdentityKey) -> bool {
+        // req: GRP-11, GRP-16
+        if !self.may_write_to(cx, &to) {
+            let peer = self.peer(to);
+            peer.withdraw(cx);
+            (peer.due, peer.retry, peer.owed, peer.is_stalled) = (None, None, None, false);
+            return false;
+        }
+        let (now, route) = (cx.shared.clock, cx.host.route(&to));
+        let is_linked = route == PacketRoute::Link;
+        if is_linked {
+            self.peer(to).withdraw(cx);
+        }
+        let timers = [self.run_retries(cx, to), self.run_asks(cx, to, route)];
+        let timer = timers.into_iter().flatten().min();
+        self.peer(to).due = timer;
+        let (scope, known) = (self.scope_for(cx, &to, route), self.peer(to).known());
+        let mut parts = self.select(cx, &to, &known, scope);
+        let peer = self.peer(to);
+        let has_news = parts.iter().any(|part| part.is_urgent() || is_linked || peer.is_served);
+        peer.is_stalled = has_news;
+        if !has_news {
+            peer.is_dirty |= core::mem::take(&mut peer.is_served);
+        }
+        let ready_at = match peer.owed {
+            _ if has_news => 0,
+            None => return false,
+            Some(StatusKind::Receipt) if !is_linked => peer.receipt_at,
+            Some(_) => 0,
+        };
+        let ready_at = ready_at.max(peer.flight.as_ref().map_or(0, |flight| flight.replaceable_at));
+        if now < ready_at {
+            peer.wake(ready_at);
+            return false;
+        }
+        if route == PacketRoute::Missing {
+            // Somebody who is gone for good is not looked for without end.
+            if peer.retry.is_some() && !peer.is_given_up() || self.meta.exchange.is_some() {
+                cx.host.fetch_card(&to);
+                self.peer(to).wake(now + STALL_WAIT);
+            }
+            return false;
+        }
+        if peer.flight.is_some() {
+            peer.withdraw(cx);
+            peer.due = timer;
+            let known = peer.known();
+            parts = self.select(cx, &to, &known, self.scope_for(cx, &to, route));
+        }
+        self.send_parts(cx, to, &parts, is_linked)
+    }
+
+    fn send_parts(
+        &mut self,
+        cx: &mut Context<'_>,
+        to: IdentityKey,
+        parts: &[Part],
+        is_on_link: bool,
+    ) -> bool {
+        let (now, status, is_member) = (cx.shared.clock, self.peer(to).owed, self.is_member(&to));
+        let listing = status.map(|kind| self.status_for(cx, &to, kind));
+        let (packet, contents, is_whole) = self.pack(cx, listing, parts);
+        let (peer, bytes) = (self.peer(to), packet.to_bytes());
+        if packet.items.is_empty() {
+            peer.is_stalled = false;
+            return false;
+        }
+        // req: GRP-19
+        if !peer.served.take(bytes.len().max(1024), SERVED_BYTES_PER_DAY, now) {
+            peer.wake(now + HOUR);
+            return false;
+        }
+        let Some(id) = cx.host.send(to, bytes, peer.retry.map_or(0, |(_, attempts)| attempts))
+        else {
+            peer.wake(now + STALL_WAIT);
+            return false;
+        };
+        let replaceable_at = match (is_on_link, is_whole) {
+            (true, _) => u64::MAX,
+            (_, true) => now + REPLACE_AFTER,
+            _ => now + 7 * DAY,
+        };
+        peer.flight = Some(Flight {
+            id,
+            contents,
+            status,
+            serves: peer.is_served,
+            replaceable_at,
+            is_on_link,
+        });
+        peer.is_served = !is_whole && (peer.is_served || !is_member);
+        (peer.owed, peer.is_stalled) = (None, false);
+        peer.is_dirty |= !is_on_link;
+        true
+    }
+
+    fn may_write_to(&self, cx: &Context<'_>, to: &IdentityKey) -> bool {
+        let has_declined =
+            || self.attendance(self.me).next().is_some() && self.inviter() == Some(*to);
+        cx.retirement(to).is_none()
+            && match self.is_kept {
+                true => {
+                    self.has_ever_joined()
+                        || self.predecessor(cx.shared).is_some()
+                        || has_declined()
+                }
+                // Before anything is stored, only a request for the group's events is sent.
+                false => self.peers.get(to).is_some_and(|peer| {
+                    peer.owed == Some(StatusKind::Ask) || peer.flight.is_some()
+                }),
+            }
+    }
+
+    fn scope_for(&self, cx: &Context<'_>, to: &IdentityKey, route: PacketRoute) -> Scope {
+        let Some(peer) = self.peers.get(to) else { return Scope::Own };
+        // Without a relay, a contact may be out of the reach of every other member.
+        let forwards = peer.link.is_synced || route == PacketRoute::Deferred && cx.is_contact(to);
+        let is_unanswered =
+            peer.link.asks > 1 || peer.retry.is_some_and(|(_, attempts)| attempts > 0);
+        let may_not_know_us =
+            || {
+                !self.log.nodes.iter().any(|node| {
+                    node.subject == self.me && peer.confirmed.control.contains(node.index)
+                })
+            };
+        if peer.is_served || forwards && self.is_member(to) && self.is_member(&self.me) {
+            Scope::All
+        } else if is_unanswered && (peer.link.asks > 1 || may_not_know_us()) {
+            Scope::Control
+        } else {
+            Scope::Invitees
+        }
+    }
+
+    /// Starts, runs or ends the retries of our unconfirmed events. Returns the time of the next.
+    fn run_retries(&mut self, cx: &mut Context<'_>, to: IdentityKey) -> Option<u64> {
+        let (now, confirmed) = (cx.shared.clock, self.peer(to).confirmed.clone());
+        let is_unconfirmed =
+            self.select(cx, &to, &confirmed, Scope::Own).iter().any(Part::is_urgent);
+        let peer = self.peer(to);
+        let retry = is_unconfirmed.then(|| peer.retry.unwrap_or((now, 0)));
+        peer.is_dirty |= core::mem::replace(&mut peer.retry, retry) != retry;
+        let (since, mut attempts) = retry?;
+        let at = |attempts: u8| RETRIES.get(usize::from(attempts)).map(|wait| since + wait);
+        if at(attempts)? <= now {
+            while at(attempts).is_some_and(|at| at <= now) {
+                attempts += 1;
+            }
+            peer.retry = Some((since, attempts));
+            peer.rewind(cx);
+            cx.host.fetch_card(&to);
+        }
+        at(attempts)
+    }
+
+    /// Asks a linked member for their status until it arrives. Returns when to ask next.
+    fn run_asks(
+        &mut self,
+        cx: &mut Context<'_>,
+        to: IdentityKey,
+        route: PacketRoute,
+    ) -> Option<u64> {
+        let (now, are_members) = (cx.shared.clock, self.is_member(&to) && self.is_member(&self.me));
+        let peer = self.peer(to);
+        if route != PacketRoute::Link
+            || !are_members
+            || peer.link.is_synced
+            || peer.link.asks == ASKS_PER_LINK
+        {
+            return None;
+        }
+        if peer.link.next_ask <= now {
+            if peer.link.asks > 0 {
+                peer.rewind(cx);
+            }
+            peer.link.asks += 1;
+            peer.link.next_ask = now + 4_u64.pow(peer.link.asks) * SECOND;
+            peer.owed = Some(StatusKind::Ask);
+        }
+        Some(peer.link.next_ask)
+    }
+
+    /// Starts the timers of our messages that one reader has and no reachable reader waits for.
+    fn settle_messages(&mut self, cx: &mut Context<'_>) {
+        for slot in self.unsettled.clone() {
+            let Some(entry) = self.entries.get(&slot) else { continue };
+            let progress =
+                entry.pasts.first().map(|heads| self.progress_at(slot, heads)).unwrap_or_default();
+            let is_confirmed =
+                progress.is_empty() || progress.iter().any(|(_, one)| *one == Progress::Confirmed);
+            let waits = |(to, one): &(_, _)| {
+                *one == Progress::Waiting
+                    && matches!(cx.host.route(to), PacketRoute::Link | PacketRoute::Relay)
+            };
+            if entry.until <= cx.shared.clock
+                || is_confirmed && !(entry.is_timed && progress.iter().any(waits))
+            {
+                let (message_id, at) = (entry.id, cx.host.now().wall);
+                cx.host.write(Write::ReceiptMade { message_id, kind: ReceiptKind::Delivered, at });
+                cx.host.write(Write::StartTimer { message_id, at });
+                cx.shared.changes.messages.insert(message_id);
+                self.unsettled.remove(&slot);
+                self.save_entry(cx, slot);
+            }
+        }
+    }
+}
+
+impl Peer {
+    /// Returns true if the retries have ended without a confirmation.
+    pub(crate) fn is_given_up(&self) -> bool {
+        self.retry.is_some_and(|(_, attempts)| usize::from(attempts) >= RETRIES.len())
+    }
+}

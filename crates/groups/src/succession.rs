@@ -1,0 +1,117 @@
+//! Following key changes and restores (spec/groups.md, section 7).
+
+use tortalk_model::IdentityKey;
+use tortalk_records::{Retirement, Write};
+
+use crate::groups::Shared;
+use crate::host::Context;
+use crate::peer::LinkState;
+use crate::sets::Ranges;
+use crate::{Group, Operation, Stored};
+
+/// The key changes that are followed at once.
+const SUCCESSIONS_MAX: usize = 8;
+
+impl Group {
+    /// Returns our earlier identity if it is a member, whose place we are still to take.
+    pub(crate) fn predecessor(&self, shared: &Shared) -> Option<IdentityKey> {
+        shared.former.iter().copied().find(|former| self.is_member(former))
+    }
+
+    /// Signs the events that follow from a key change, or from an admin's departure.
+    // req: GRP-16
+    pub(crate) fn keep_up(&mut self, cx: &mut Context<'_>) {
+        let me = self.me;
+        if let Some(owner) = self.state.owner.filter(|owner| cx.shared.former.contains(owner)) {
+            self.sign_allowed(cx, owner, [Operation::Admit(me), Operation::Handover(me)]);
+        }
+        let was_in = cx
+            .shared
+            .former
+            .iter()
+            .any(|former| self.attendance(*former).next_back() == Some(true));
+        if was_in && self.attendance(me).next().is_none() {
+            self.sign_allowed(cx, me, [Operation::Join]);
+        }
+        if self.is_member(&me) && self.state.is_staff(&me) {
+            for person in Vec::from_iter(self.state.admitted.union(&self.state.admins).copied()) {
+                if !self.state.admitted.contains(&person) {
+                    self.sign_allowed(cx, me, [Operation::Demote(person)]);
+                } else if cx.retirement(&person).is_some()
+                    && self.state.allows(&me, &Operation::Remove(person))
+                {
+                    let heir = heir_of(cx, person).filter(|heir| !self.peers.contains_key(heir));
+                    let rank = heir
+                        .filter(|_| self.state.admins.contains(&person))
+                        .map(Operation::Promote);
+                    self.sign_allowed(
+                        cx,
+                        me,
+                        [Operation::Remove(person)]
+                            .into_iter()
+                            .chain(heir.map(Operation::Admit))
+                            .chain(rank),
+                    );
+                }
+            }
+        }
+        // An invitation that has ended leaves nothing to keep.
+        if self.is_kept && !was_in && !self.has_ever_joined() && !self.state.admitted.contains(&me)
+        {
+            self.discard(cx);
+        }
+        self.needs_upkeep = false;
+    }
+
+    pub(crate) fn discard(&mut self, cx: &mut Context<'_>) {
+        if !core::mem::replace(&mut self.meta.is_discarded, true) {
+            cx.host.write(Write::ClearConversation(self.id));
+            self.report_change(cx.shared);
+        }
+    }
+
+    /// Forgets what only the other copy of the profile can know, and asks for what is missing.
+    // req: GRP-17
+    pub(crate) fn start_as_copy(&mut self, cx: &mut Context<'_>) {
+        let mut lost = Ranges::default();
+        for (slot, entry) in &self.entries {
+            if matches!(cx.host.message(&entry.target), Stored::Unknown) {
+                lost.insert(*slot);
+            }
+        }
+        self.meta.received = self.meta.received.minus(&lost);
+        (self.meta.chain_id, self.meta.exchange, self.doubt) = ([0; 8], Some((0, 0)), None);
+        for peer in self.peers.values_mut() {
+            peer.rewind(cx);
+            peer.link = LinkState::default();
+        }
+    }
+
+    fn sign_allowed(
+        &mut self,
+        cx: &mut Context<'_>,
+        author: IdentityKey,
+        operations: impl IntoIterator<Item = Operation>,
+    ) {
+        for operation in operations {
+            if self.is_kept
+                && self.state.allows(&author, &operation)
+                && self.sign_control(cx, author, operation).is_err()
+            {
+                return;
+            }
+        }
+    }
+}
+
+/// Returns the current identity of a person, unless the last one was revoked.
+pub(crate) fn heir_of(cx: &Context<'_>, mut person: IdentityKey) -> Option<IdentityKey> {
+    for _ in 0..SUCCESSIONS_MAX {
+        match cx.retirement(&person) {
+            None => return Some(person),
+            Some(Retirement::Moved(heir)) => person = heir,
+            Some(Retirement::Revoked) => break,
+        }
+    }
+    None
+}

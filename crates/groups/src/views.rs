@@ -1,0 +1,141 @@
+//! Queries about a group.
+
+use tortalk_model::{IdentityKey, MessageId, SignedHash};
+
+use crate::peer::Peer;
+use crate::sets::Slot;
+use crate::{Event, Group, GroupId, Log, Operation, State};
+
+/// The user's relation to a group.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Standing {
+    /// They have joined.
+    Member,
+    /// They are admitted, but have not joined.
+    Invited,
+    /// They have left or declined.
+    Left,
+    /// They were removed, or their new key has not been admitted.
+    Out,
+}
+
+/// How far one of the user's events has come towards one reader.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Progress {
+    /// Neither they nor their relay is known to have it.
+    Waiting,
+    /// They or their relay have taken it.
+    Sent,
+    /// Their signed status lists it.
+    Confirmed,
+}
+
+impl Group {
+    /// Returns its id.
+    pub const fn id(&self) -> GroupId {
+        self.id
+    }
+
+    /// Returns its control events.
+    pub const fn log(&self) -> &Log {
+        &self.log
+    }
+
+    /// Returns its members and settings.
+    pub const fn state(&self) -> &State {
+        &self.state
+    }
+
+    /// Returns true if a second handover by one owner has arrived (GRP-05).
+    pub const fn is_split(&self) -> bool {
+        self.meta.is_split
+    }
+
+    /// Returns true if the user has deleted it, and it only waits for their departure to arrive.
+    pub const fn is_discarded(&self) -> bool {
+        self.meta.is_discarded
+    }
+
+    /// Returns the user's relation to it.
+    pub fn standing(&self) -> Standing {
+        if self.is_member(&self.me) {
+            Standing::Member
+        } else if self.state.admitted.contains(&self.me) {
+            Standing::Invited
+        } else if self.attendance(self.me).next_back() == Some(false) {
+            Standing::Left
+        } else {
+            Standing::Out
+        }
+    }
+
+    /// Returns true if a person is or was admitted.
+    pub fn names(&self, person: &IdentityKey) -> bool {
+        *person == self.me || self.peers.contains_key(person)
+    }
+
+    /// Returns the person who has last admitted the user.
+    pub fn inviter(&self) -> Option<IdentityKey> {
+        self.log
+            .nodes
+            .iter()
+            .rfind(|node| node.operation == Operation::Admit(self.me))
+            .map(|node| node.event.author)
+    }
+
+    /// Returns the people for whom a packet is due or under way.
+    pub fn awaited(&self) -> impl Iterator<Item = &IdentityKey> {
+        self.peers
+            .iter()
+            .filter(|(_, peer)| peer.flight.is_some() || peer.is_stalled || peer.due == Some(0))
+            .map(|(person, _)| person)
+    }
+
+    /// Returns the readers of one of the user's events, each with its progress.
+    pub fn progress(&self, event: &Event) -> Vec<(IdentityKey, Progress)> {
+        self.progress_at(event.slot(), &event.stamp.heads)
+    }
+
+    /// Returns true if this node still passes an event on.
+    pub fn is_sending(&self, event: &Event) -> bool {
+        self.entries.contains_key(&event.slot()) && self.standing() != Standing::Out
+    }
+
+    /// Returns true if this node still passes an event on, and a reader has not confirmed it.
+    pub fn is_unconfirmed(&self, event: &Event) -> bool {
+        self.entries.get(&event.slot()).is_some_and(|entry| {
+            self.progress(event)
+                .iter()
+                .any(|(to, one)| *one != Progress::Confirmed && self.is_reader(to, entry))
+        })
+    }
+
+    /// Returns the user's deletion of a message, while it is passed on.
+    pub fn own_deletion(&self, target: &MessageId) -> Option<Event> {
+        let own = self.received_from(&self.me);
+        self.entries_in(&own)
+            .filter(|(_, entry)| entry.target == *target)
+            .find_map(|(_, entry)| Event::parse(&entry.deletion).ok())
+    }
+
+    // req: GRP-14
+    pub(crate) fn progress_at(
+        &self,
+        slot: Slot,
+        heads: &[SignedHash],
+    ) -> Vec<(IdentityKey, Progress)> {
+        let Ok(past) = self.log.state_at(heads) else { return Vec::new() };
+        let of = |peer: &Peer| match (
+            peer.confirmed.content.contains(slot),
+            peer.sent.content.contains(slot),
+        ) {
+            (true, _) => Progress::Confirmed,
+            (_, true) => Progress::Sent,
+            _ => Progress::Waiting,
+        };
+        past.admitted
+            .intersection(&self.state.members)
+            .filter_map(|person| Some((*person, of(self.peers.get(person)?))))
+            .collect()
+    }
+}

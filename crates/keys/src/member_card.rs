@@ -1,0 +1,175 @@
+//! Member cards: the way to a user for those who share a group with them (spec/groups.md).
+//!
+//! A member card has no secret of the contact card, and one serves all groups.
+
+use core::fmt;
+
+use tortalk_model::bytes::{Reader, Writer};
+use tortalk_model::hash::{self, label};
+use tortalk_model::limits::{
+    CARD_EXT_BYTES_MAX, CARD_RELAYS_MAX, NAME_BYTES_MAX, SEALING_KEY_LIFE,
+};
+use tortalk_model::{DeviceId, IdentityKey, MailboxKey, RecoveryHash, UnixMillis};
+
+use crate::card::{CardError, SealingKeyEntry};
+use crate::name::{self, NameError};
+use crate::relay::RelayAddress;
+use crate::{IdentitySecret, MailboxSecret, Signature, crypto};
+
+const LAYOUT: u8 = 1;
+
+/// The part of a member card that its owner chooses.
+#[derive(Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct MemberDetails {
+    /// The user's name, which may be empty.
+    pub name: String,
+    /// The sealing key.
+    pub key: SealingKeyEntry,
+    /// The key of the card's drop, from which the deposit key derives.
+    pub read_key: [u8; 32],
+    /// The relays that host the mailbox, in order of preference.
+    pub relays: Vec<RelayAddress>,
+    /// The hash of the user's recovery key.
+    pub recovery: Option<RecoveryHash>,
+}
+
+impl MemberDetails {
+    /// Creates details without relays or a recovery hash.
+    pub const fn new(name: String, key: SealingKeyEntry, read_key: [u8; 32]) -> Self {
+        Self { name, key, read_key, relays: Vec::new(), recovery: None }
+    }
+
+    /// Returns the key that stamps envelopes for the mailbox.
+    pub fn deposit_key(&self) -> [u8; 32] {
+        hash::keyed(&self.read_key, label::MEMBER_DEPOSIT, &[])
+    }
+
+    /// Returns the owner's mailbox key. Deriving it from the intro mailbox puts it in every backup,
+    /// and replaces it with the invite.
+    pub fn mailbox_secret(&self, intro: &MailboxSecret) -> MailboxSecret {
+        MailboxSecret::from_seed(hash::keyed(
+            intro.seed(),
+            label::MEMBER_MAILBOX,
+            &[&self.read_key],
+        ))
+    }
+}
+
+/// A member card. `Debug` omits its secret.
+#[derive(Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct MemberCard {
+    /// Its owner.
+    pub identity: IdentityKey,
+    /// Its sequence number. The largest is the newest.
+    pub seq: u64,
+    /// The member mailbox.
+    pub mailbox: MailboxKey,
+    /// The other fields.
+    pub details: MemberDetails,
+    bytes: Vec<u8>,
+}
+
+impl MemberCard {
+    /// Encodes and signs a card.
+    ///
+    /// # Errors
+    /// As [`Self::parse`].
+    pub fn sign(
+        details: &MemberDetails,
+        seq: u64,
+        identity: &IdentitySecret,
+        mailbox: &MailboxSecret,
+    ) -> Result<Self, CardError> {
+        let MemberDetails { name, key, read_key, relays, recovery } = details;
+        name::check(name)?;
+        let writer = Writer::new()
+            .u8(LAYOUT)
+            .raw(identity.public().as_bytes())
+            .u64(seq)
+            .raw(mailbox.public().as_bytes())
+            .bytes8(name.as_bytes())
+            .raw(key.device_id.as_bytes())
+            .u64(key.not_before.0)
+            .u64(key.not_after.0)
+            .raw(&key.public[..])
+            .raw(read_key)
+            .u8(u8::try_from(relays.len()).unwrap_or(u8::MAX));
+        let writer = relays.iter().fold(writer, |writer, relay| relay.write(writer));
+        let writer = writer.raw(&recovery.map_or([0; 32], |hash| *hash.as_bytes())).bytes16(&[]);
+        let ownership = mailbox.sign(label::SIGN_MEMBER_MAILBOX, writer.as_slice());
+        let signature = identity.sign(label::SIGN_MEMBER_CARD, writer.as_slice());
+        Self::parse_trusted(writer.raw(ownership.as_bytes()).raw(signature.as_bytes()).as_slice())
+    }
+
+    /// Parses and validates untrusted bytes (GRP-01).
+    ///
+    /// # Errors
+    /// If the layout, the name, the key's window or a signature is invalid.
+    // req: GRP-01
+    pub fn parse(bytes: &[u8]) -> Result<Self, CardError> {
+        let card = Self::parse_trusted(bytes)?;
+        let (signed, signatures) = bytes.split_at(bytes.len() - 128);
+        let mut reader = Reader::new(signatures);
+        let ownership = Signature::from_bytes(reader.array("ownership")?);
+        let signature = Signature::from_bytes(reader.array("signature")?);
+        crypto::verify(card.mailbox.as_bytes(), label::SIGN_MEMBER_MAILBOX, signed, &ownership)
+            .map_err(CardError::Ownership)?;
+        crypto::verify(card.identity.as_bytes(), label::SIGN_MEMBER_CARD, signed, &signature)
+            .map_err(CardError::Signature)?;
+        Ok(card)
+    }
+
+    /// Parses a card without verifying its signatures, as is enough for the node's own store.
+    ///
+    /// # Errors
+    /// If the layout, the name or the key's window is invalid.
+    pub fn parse_trusted(bytes: &[u8]) -> Result<Self, CardError> {
+        let mut reader = Reader::new(bytes);
+        let layout = reader.u8("layout")?;
+        if layout != LAYOUT {
+            return Err(CardError::UnknownLayout(layout));
+        }
+        let (identity, seq) =
+            (IdentityKey::from_bytes(reader.array("identity")?), reader.u64("seq")?);
+        let mailbox = MailboxKey::from_bytes(reader.array("mailbox")?);
+        let name = str::from_utf8(reader.bytes8("name", NAME_BYTES_MAX)?)
+            .map_err(|_| NameError::NotUtf8)?;
+        name::check(name)?;
+        let key = SealingKeyEntry {
+            device_id: DeviceId::from_bytes(reader.array("device_id")?),
+            not_before: UnixMillis(reader.u64("not_before")?),
+            not_after: UnixMillis(reader.u64("not_after")?),
+            public: Box::new(reader.array("sealing key")?),
+        };
+        if key.not_before >= key.not_after {
+            return Err(CardError::EmptyWindow);
+        }
+        if key.not_after > key.not_before.saturating_add(SEALING_KEY_LIFE) {
+            return Err(CardError::LongWindow);
+        }
+        let mut details = MemberDetails::new(name.to_owned(), key, reader.array("read_key")?);
+        for _ in 0..reader.count8("relay_count", CARD_RELAYS_MAX)? {
+            details.relays.push(RelayAddress::read(&mut reader)?);
+        }
+        details.recovery = Some(reader.array("recovery")?)
+            .filter(|hash| *hash != [0; 32])
+            .map(RecoveryHash::from_bytes);
+        reader.bytes16("ext", CARD_EXT_BYTES_MAX)?;
+        reader.take("signatures", 128)?;
+        reader.finish()?;
+        Ok(Self { identity, seq, mailbox, details, bytes: bytes.to_vec() })
+    }
+
+    /// Returns the encoded card.
+    pub fn as_bytes(&self) -> &[u8] {
+        &self.bytes
+    }
+}
+
+impl fmt::Debug for MemberCard {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "MemberCard({:?}, seq {})", self.identity, self.seq)
+    }
+}

@@ -1,0 +1,172 @@
+//! The packet service of groups (spec/groups.md): it seals and routes bytes that it does not read.
+//!
+//! A packet has no message, receipt or retry. On a link it is not even held, because its sender can
+//! build it again.
+
+mod own_card;
+mod routes;
+
+use core::time::Duration;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use tortalk_keys::member_card::MemberCard;
+use tortalk_model::{Envelope, EnvelopeId, IdentityKey, MailboxKey, MonoMillis, Now};
+use tortalk_seal::{Body, OpenedMessage};
+use tortalk_wire::{Ack, AckResult};
+
+use crate::delivery::remember_until;
+use crate::rate_limit::TokenBucket;
+use crate::step::Step;
+use crate::{LinkId, Mesh, Read, Ready, Write};
+
+/// The envelopes whose ids are remembered per day. A repeated packet does no harm.
+const REMEMBERED_PER_DAY: u64 = 16_384;
+
+/// An event of the packet service.
+#[non_exhaustive]
+pub enum PacketNews {
+    /// A packet has arrived from this sender, who may be anybody but a blocked person.
+    Received(IdentityKey, Vec<u8>),
+    /// This recipient, or their relay, has taken a packet.
+    Taken(IdentityKey, EnvelopeId),
+    /// A packet on a link was refused, or the link has closed.
+    Lost(IdentityKey, EnvelopeId),
+    /// A link with this person is ready, or has closed.
+    LinkChanged(IdentityKey),
+    /// A drop held this card.
+    Card(Box<MemberCard>),
+}
+
+pub(crate) struct Packets {
+    pub(crate) news: Vec<PacketNews>,
+    unacked: BTreeMap<EnvelopeId, (IdentityKey, LinkId)>,
+    /// The ready links, as last reported.
+    links: BTreeSet<(IdentityKey, LinkId)>,
+    remembered: TokenBucket,
+    /// The intro mailbox from which the member mailbox in use derives.
+    intro_mailbox: Option<MailboxKey>,
+}
+
+impl Default for Packets {
+    fn default() -> Self {
+        let remembered = TokenBucket::per(Duration::from_secs(24 * 3600), REMEMBERED_PER_DAY);
+        Self {
+            news: Vec::new(),
+            unacked: BTreeMap::new(),
+            links: BTreeSet::new(),
+            remembered,
+            intro_mailbox: None,
+        }
+    }
+}
+
+impl Mesh {
+    /// Supplies the known member cards, and the current members of our groups.
+    pub fn set_members(
+        &mut self,
+        cards: BTreeMap<IdentityKey, Arc<MemberCard>>,
+        fellows: BTreeSet<IdentityKey>,
+    ) {
+        let members = &mut self.contact_book.members;
+        (members.cards, members.fellows) = (cards, fellows);
+    }
+
+    /// Returns the events since the last call. The driver handles them before it commits, because
+    /// the commit acknowledges the packets.
+    pub fn take_packet_news(&mut self, now: Now) -> Vec<PacketNews> {
+        let mut news = Vec::new();
+        if self.contact_book.members.own.is_some() {
+            let ready = self.links.values().filter(|link| self.destination_on(link, now).is_some());
+            let ready = BTreeSet::from_iter(ready.map(|link| (link.peer.identity, link.id)));
+            news.extend(
+                ready
+                    .symmetric_difference(&self.packets.links)
+                    .map(|(peer, _)| PacketNews::LinkChanged(*peer)),
+            );
+            self.packets.links = ready;
+        }
+        let lost =
+            self.packets.unacked.extract_if(.., |_, (_, link)| self.links.get(link).is_none());
+        lost.map(|(id, (to, _))| PacketNews::Lost(to, id))
+            .chain(news)
+            .chain(self.packets.news.drain(..))
+            .collect()
+    }
+
+    /// Returns true if [`Self::take_packet_news`] has something that no input will bring up.
+    pub const fn has_packet_news(&self) -> bool {
+        !self.packets.news.is_empty()
+    }
+
+    /// Continues the delivery of a packet that an earlier run has held.
+    pub fn resume_packet(&mut self, to: IdentityKey, id: EnvelopeId) {
+        self.contact_book.members.held.insert(id, to);
+        self.relays.queue_store_scan(to);
+    }
+
+    /// Deletes a held packet, and has its carriers delete it.
+    ///
+    /// # Errors
+    /// See [`Mesh::handle`].
+    pub fn withdraw_packet<R: Read>(
+        &mut self,
+        id: EnvelopeId,
+        now: Now,
+        store: &R,
+    ) -> Result<Ready, R::Error> {
+        let mut step = Step::new(now, store);
+        if self.contact_book.members.held.remove(&id).is_some() {
+            self.purge_own(&mut step, id)?;
+        }
+        Ok(step.ready)
+    }
+
+    /// Hands up a packet.
+    pub(crate) fn receive_packet<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        envelope: &Envelope,
+        opened: &OpenedMessage,
+    ) {
+        let (sender, Body::Group(packet)) = (opened.sender(), opened.body()) else { return };
+        if !self.contact_book.is_blocked(&sender) {
+            self.packets.news.push(PacketNews::Received(sender, packet.clone()));
+            self.relays.on_contact_active(&sender, step.now.mono);
+        }
+        if self.packets.remembered.take(step.now.mono) {
+            let until = remember_until(envelope.header().expires_at, step.now.wall);
+            step.write(Write::Seen {
+                envelope_id: envelope.id(),
+                until,
+                purge_key: Some(opened.purge_key().clone()),
+            });
+        }
+    }
+
+    /// Handles an acknowledgement and returns true, if it is that of a packet which is not held.
+    pub(crate) fn on_packet_ack(&mut self, id: LinkId, ack: &Ack, now: MonoMillis) -> bool {
+        let sent = self.packets.unacked.get(&ack.id).filter(|(_, link)| *link == id);
+        let (Some(&(to, _)), Some(link)) = (sent, self.links.get_mut(&id)) else { return false };
+        self.packets.unacked.remove(&ack.id);
+        link.remove_unacked(&ack.id, now);
+        self.carrying.serve_stalled(id);
+        self.packets.news.push(match ack.result {
+            AckResult::Refused(_) => PacketNews::Lost(to, ack.id),
+            _ => PacketNews::Taken(to, ack.id),
+        });
+        true
+    }
+
+    /// Reports the held packets whose delivery this step has ended.
+    pub(crate) fn track_packet_writes<R: Read>(&mut self, step: &mut Step<'_, R>) {
+        for at in 0..step.ready.writes.len() {
+            if let Write::DropEnvelope(id) | Write::LeftAtRelay(id) = step.ready.writes[at]
+                && let Some(to) = self.contact_book.members.held.remove(&id)
+            {
+                self.drop_envelope(step, id);
+                self.packets.news.push(PacketNews::Taken(to, id));
+            }
+        }
+    }
+}

@@ -1,0 +1,180 @@
+//! Choosing the key and the mailbox for a packet.
+
+use core::time::Duration;
+
+use tortalk_keys::card::{Card, SealingKeyEntry};
+use tortalk_keys::relay::RelayAddress;
+use tortalk_keys::stamp;
+use tortalk_model::limits::reach::TTL_OFF_GRID;
+use tortalk_model::limits::{ENVELOPE_LIFE_MAX, FEATURE_GROUPS, TTL_AGAIN};
+use tortalk_model::{ChainId, EnvelopeId, IdentityKey, MailboxKey, Now, entropy};
+use tortalk_records::PacketRoute;
+use tortalk_seal::{Body, BodyType, Recipient, SealingPublic, seal};
+
+use crate::links::Link;
+use crate::links::handover::HandoverKind;
+use crate::step::Step;
+use crate::{Event, HeldEnvelope, LinkId, Mesh, Purpose, Read, Ready};
+
+pub(super) struct Destination<'a> {
+    route: PacketRoute,
+    key: &'a SealingKeyEntry,
+    mailbox: MailboxKey,
+    way: Way,
+}
+
+#[derive(Clone, Copy)]
+enum Way {
+    Link(LinkId),
+    Held { deposit_key: [u8; 32] },
+}
+
+impl Mesh {
+    /// Returns the way that a packet to this person would take now.
+    pub fn packet_route(&self, to: &IdentityKey, now: Now) -> PacketRoute {
+        self.packet_destination(to, 0, now).map_or(PacketRoute::Missing, |found| found.route)
+    }
+
+    /// Looks for a newer card of this person in their drops.
+    pub fn fetch_member_card(&mut self, of: &IdentityKey, now: Now) {
+        if self.contact_book.is_accepted(of) {
+            self.relays.fetch_card_when_due(*of);
+        }
+        if let Some(card) = self.contact_book.members.cards.get(of)
+            && !self.contact_book.is_blocked(of)
+        {
+            self.relays.fetch_member_card(card, now.mono);
+        }
+    }
+
+    /// Seals a packet and starts its delivery, unless there is no route or the link is full. An odd
+    /// `attempt` prefers the contact mailbox, which a restored profile has even without the group.
+    pub fn send_packet<R: Read>(
+        &mut self,
+        to: IdentityKey,
+        packet: Vec<u8>,
+        attempt: u8,
+        now: Now,
+        store: &R,
+    ) -> Option<(EnvelopeId, Ready)> {
+        let mut step = Step::new(now, store);
+        let Destination { route, key, mailbox, way } =
+            self.packet_destination(&to, attempt, now)?;
+        let key = SealingPublic::from_bytes(&key.public[..]).ok()?;
+        let signed =
+            self.sign_new(&step, to, (ChainId::from_bytes([0; 8]), 0), Body::Group(packet))?;
+        // Expiries are rounded up to the hour.
+        let expires_at =
+            self.their_now(&to, now).saturating_add(ENVELOPE_LIFE_MAX - Duration::from_secs(3600));
+        let sealed =
+            seal(&signed, &Recipient { mailbox, key: &key }, expires_at, &mut *self.entropy)
+                .ok()?;
+        let id = sealed.envelope.id();
+        let mut held = HeldEnvelope {
+            envelope: sealed.envelope,
+            contact: to,
+            purpose: Purpose::Receipt,
+            ttl: 0,
+            stamp: Vec::new(),
+            purge_key: Some(sealed.purge_key),
+        };
+        match way {
+            Way::Link(link) => {
+                self.links.get_mut(&link).filter(|link| link.has_room(&held))?.hand_over(
+                    &mut step,
+                    &held,
+                    HandoverKind::Direct,
+                );
+                self.packets.unacked.insert(id, (to, link));
+                step.ready.events.push(Event::PacketSent(id));
+            }
+            Way::Held { deposit_key } => {
+                let [random] = entropy::array(&mut *self.entropy);
+                held.ttl = (random & 1)
+                    + if route == PacketRoute::Relay { TTL_AGAIN } else { TTL_OFF_GRID };
+                held.stamp = stamp(&deposit_key, &id).to_vec();
+                self.contact_book.members.held.insert(id, to);
+                self.hold_and_dispatch(&mut step, held);
+                self.track_onion_writes(&step);
+            }
+        }
+        Some((id, step.ready))
+    }
+
+    /// The card that a peer shows on a link is always current, so no member card is needed there.
+    pub(super) fn destination_on<'a>(
+        &'a self,
+        link: &'a Link,
+        now: Now,
+    ) -> Option<Destination<'a>> {
+        let their_now = link.clock.filter(|_| link.takes_envelopes())?.now(now);
+        let card = link
+            .card
+            .as_ref()
+            .or_else(|| self.contact_book.accepted(&link.peer.identity)?.card.as_ref())?;
+        let mailbox = card.contact_mailbox().unwrap_or_else(|| card.intro_mailbox());
+        let key = card
+            .newest_sealing_key(their_now)
+            .filter(|_| takes_packets(card) && link.proved.contains(&mailbox))?;
+        Some(Destination { route: PacketRoute::Link, key, mailbox, way: Way::Link(link.id) })
+    }
+
+    fn packet_destination(
+        &self,
+        to: &IdentityKey,
+        attempt: u8,
+        now: Now,
+    ) -> Option<Destination<'_>> {
+        if self.contact_book.is_blocked(to) {
+            return None;
+        }
+        let mut links = self.links.values().filter(|link| link.peer.identity == *to);
+        if let Some(found) = links.find_map(|link| self.destination_on(link, now)) {
+            return Some(found);
+        }
+        let contact = self.contact_book.accepted(to);
+        // After a restore, the key may be one that its owner has since reported stolen (REQ-51).
+        if contact.is_some_and(|known| known.repair.unchecked) {
+            return None;
+        }
+        let their_now = self.their_now(to, now);
+        let held = |key, mailbox, deposit_key, relays: &[RelayAddress]| {
+            let works = relays.iter().any(|relay| !self.relays.has_failed(&relay.key()));
+            let route = if works { PacketRoute::Relay } else { PacketRoute::Deferred };
+            Destination { route, key, mailbox, way: Way::Held { deposit_key } }
+        };
+        let as_contact = contact.and_then(|known| {
+            let (card, _) =
+                known.destination(BodyType::GROUP).filter(|(card, _)| takes_packets(card))?;
+            let part = card.contact()?;
+            Some(held(
+                card.newest_sealing_key(their_now)?,
+                card.contact_mailbox()?,
+                part.deposit_key,
+                &part.relays,
+            ))
+        });
+        let card = self
+            .contact_book
+            .members
+            .cards
+            .get(to)
+            .filter(|card| card.details.key.is_valid_at(their_now));
+        let as_member = card.map(|card| {
+            held(&card.details.key, card.mailbox, card.details.deposit_key(), &card.details.relays)
+        });
+        match as_member {
+            Some(found) if found.route == PacketRoute::Relay && attempt.is_multiple_of(2) => {
+                Some(found)
+            }
+            as_member => as_contact.or(as_member),
+        }
+    }
+}
+
+/// An older program would display a contact's packet. It refuses a stranger's, to whom it shows an
+/// intro card.
+// req: GRP-12
+fn takes_packets(card: &Card) -> bool {
+    card.contact().is_none() || card.has_feature(FEATURE_GROUPS)
+}

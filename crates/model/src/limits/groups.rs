@@ -1,0 +1,26 @@
+//! The limits of groups (spec/groups.md).
+
+use core::time::Duration;
+
+/// Admitted people in a group (GRP-04).
+pub const ADMITTED_MAX: usize = 200;
+/// Groups of which a user is a member (GRP-19).
+pub const GROUPS_MAX: usize = 64;
+/// Open invitations of a user (GRP-19).
+pub const INVITATIONS_MAX: usize = 32;
+/// Size of the body in an event (GRP-03).
+pub const CONTENT_BYTES_MAX: usize = 48 * 1024;
+/// Control events of a group (GRP-19).
+pub const CONTROL_EVENTS_MAX: usize = 8192;
+/// Last control events, which only the owner can use (GRP-19).
+pub const OWNER_RESERVE: usize = 1024;
+/// Chains that are remembered per author and group (GRP-19).
+pub const CHAINS_PER_AUTHOR_MAX: usize = 16;
+/// Entries in each list of a status (GRP-02).
+pub const STATUS_ENTRIES_MAX: usize = 1024;
+/// Content accepted per author, group and day (GRP-19).
+pub const ACCEPTED_BYTES_PER_DAY: u64 = 16 * 1024 * 1024;
+/// Packets sent per person, group and day (GRP-19).
+pub const SERVED_BYTES_PER_DAY: u64 = 64 * 1024 * 1024;
+/// Time for which content is forwarded (GRP-13).
+pub const SERVED_FOR: Duration = Duration::from_secs(30 * 24 * 3600);

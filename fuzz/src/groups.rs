@@ -1,0 +1,33 @@
+//! The formats of groups.
+
+use tortalk_groups::{Event, Item, Packet};
+use tortalk_keys::IdentitySecret;
+use tortalk_keys::member_card::MemberCard;
+
+/// Checks that a packet and its items keep their meaning when they are encoded again.
+pub fn group_packet(bytes: &[u8]) {
+    let Ok(packet) = Packet::parse(bytes) else { return };
+    let encoded = packet.to_bytes();
+    assert!(encoded.len() <= bytes.len() && Packet::parse(&encoded).as_ref() == Ok(&packet));
+    for item in &packet.items {
+        match item {
+            Item::Event(bytes) => event(bytes),
+            Item::Card(bytes) => {
+                if let Ok(card) = MemberCard::parse(bytes) {
+                    assert!(
+                        card.as_bytes() == bytes
+                            && card.details.key.not_before < card.details.key.not_after
+                    );
+                }
+            }
+            _ => {}
+        }
+    }
+}
+
+fn event(bytes: &[u8]) {
+    let Ok(event) = Event::parse(bytes) else { return };
+    let again = Event::sign(&IdentitySecret::from_seed([1; 32]), &event.stamp, &event.payload)
+        .expect("what was parsed can be signed");
+    assert_eq!((event.stamp, event.payload), (again.stamp, again.payload));
+}

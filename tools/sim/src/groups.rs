@@ -1,0 +1,248 @@
+//! Histories of one group, which person 0 creates.
+
+use tortalk_api::protocol::GroupAction;
+
+use crate::measured::quiet;
+use crate::plan::{Cards, CrashPoint, Friends, Person};
+use crate::rng::SimRng;
+use crate::time::{HOUR, MINUTE, SECOND};
+use crate::{Outcome, Plan, TraceRetention};
+
+/// How the people can reach each other.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Network {
+    /// Only on local networks. All start and end in one.
+    Local,
+    /// Through two relays. They never meet.
+    Relays,
+    /// Through the onion services of contacts. They meet in the end.
+    Tor,
+    /// On local networks, and half of them have a relay. They meet in the end.
+    Mixed,
+}
+
+/// Something that one person does. A node may refuse it.
+#[derive(Debug, Clone, Copy)]
+pub enum Act {
+    /// Changes their own standing or that of the other person.
+    Change(GroupAction),
+    /// Renames the group.
+    Rename,
+    /// Sets whether only admins may write.
+    Announce(bool),
+    /// Sets the timer.
+    Timer(u32),
+    /// Writes a text.
+    Write,
+    /// Replies to the other person's last text.
+    Reply,
+    /// Reacts to it.
+    React,
+    /// Edits their own last text.
+    Edit,
+    /// Deletes the other person's last text for everyone.
+    Delete,
+    /// Deletes it on their own device.
+    DeleteHere,
+    /// Reads it.
+    Read,
+    /// Clears the conversation.
+    Clear,
+    /// Deletes the conversation.
+    Discard,
+    /// Moves to the network with the other number.
+    Move,
+    /// Crashes, and stays off for this many milliseconds.
+    Crash(CrashPoint, u64),
+    /// Sets their clock off by this many milliseconds.
+    Clock(i64),
+    /// Makes a backup, which has no sealing keys.
+    BackUp,
+    /// Restores it.
+    Restore,
+    /// Changes the key of their store.
+    NewPassphrase,
+    /// Replaces their invite.
+    NewInvite,
+    /// Reports their key stolen.
+    NewKey,
+    /// Blocks the other person.
+    Block,
+    /// Removes them as a contact.
+    RemoveContact,
+    /// Signs any event on any past, and gives it to the other person alone.
+    Forge,
+    /// Lets this many milliseconds pass.
+    Wait(u64),
+    /// Checks that the members agree now.
+    Agree,
+    /// Checks that they see this many members and texts.
+    Counts(usize, usize),
+    /// Checks that this many members have confirmed their last text.
+    Confirmed(u32),
+    /// Checks that nobody sends a packet for this many milliseconds.
+    Idle(u64),
+}
+
+/// The people, and what they do.
+#[derive(Debug, Clone)]
+pub struct History {
+    /// The seed of keys and latencies.
+    pub seed: u64,
+    /// Their network.
+    pub network: Network,
+    /// The number of people.
+    pub people: usize,
+    /// The pairs of contacts.
+    pub contacts: Vec<(usize, usize)>,
+    /// Each step has its actor and another person.
+    pub steps: Vec<(usize, Act, usize)>,
+}
+
+impl History {
+    /// Starts a history in which all are contacts only of the creator. The first `members` join.
+    pub fn star(network: Network, people: usize, members: usize) -> Self {
+        let mut steps =
+            Vec::from_iter((1..members).map(|one| (0, Act::Change(GroupAction::Add), one)));
+        steps.push((0, Act::Wait(MINUTE), 0));
+        steps.extend((1..members).map(|one| (one, Act::Change(GroupAction::Accept), 0)));
+        steps.push((0, Act::Wait(2 * MINUTE), 0));
+        Self {
+            seed: 1,
+            network,
+            people,
+            contacts: (1..people).map(|one| (0, one)).collect(),
+            steps,
+        }
+    }
+
+    /// Draws a history of four to six people, up to two of them hostile.
+    pub fn random(seed: u64) -> Self {
+        let mut dice = SimRng::branch(seed, 70);
+        let (people, network) = (
+            4 + dice.index(3),
+            *dice.pick(&[
+                Network::Local,
+                Network::Local,
+                Network::Relays,
+                Network::Tor,
+                Network::Mixed,
+            ]),
+        );
+        let mut history = Self { seed, ..Self::star(network, people, people - 1) };
+        history.contacts.extend([(1, people - 1), (2, people - 1)]);
+        history.steps.extend([
+            (0, Act::Change(GroupAction::Promote), 1),
+            (0, Act::Change(GroupAction::Promote), 2),
+            (dice.index(people), Act::BackUp, 0),
+            (0, Act::Wait(MINUTE), 0),
+        ]);
+        let hostile = Vec::from_iter((0..dice.index(3)).map(|_| dice.index(people)));
+        for _ in 0..dice.between(20..=50) {
+            let (mut actor, mut other, act) =
+                (dice.index(people), dice.index(people), random_act(&mut dice));
+            match act {
+                Act::Forge if hostile.is_empty() => continue,
+                Act::Forge => actor = *dice.pick(&hostile),
+                Act::Move | Act::Block if network == Network::Relays => continue,
+                Act::Move => other %= 3,
+                Act::Change(GroupAction::Add | GroupAction::Remove) => actor %= 3,
+                Act::Change(GroupAction::Promote | GroupAction::Demote | GroupAction::Handover)
+                    if dice.chance(700) =>
+                {
+                    actor = 0
+                }
+                _ => {}
+            }
+            history.steps.extend([
+                (actor, act, other),
+                (0, Act::Wait(*dice.pick(&[0, 5, 100, 3 * SECOND, MINUTE])), 0),
+            ]);
+            if matches!(act, Act::Change(GroupAction::Add)) {
+                history.steps.push((other, Act::Change(GroupAction::Accept), 0));
+            }
+        }
+        history
+    }
+
+    /// Runs the steps, ends all failures, and waits until all agree. Also returns the number
+    /// of copies of messages that were then compared.
+    pub fn run(&self, keep: TraceRetention) -> (Outcome, u64) {
+        let person = |one: usize| Person {
+            place: Some(if matches!(self.network, Network::Relays | Network::Tor) {
+                10 + one
+            } else {
+                0
+            }),
+            relays: match (self.network, one % 2) {
+                (Network::Relays, relay) | (Network::Mixed, relay @ 0) => vec![relay],
+                _ => Vec::new(),
+            },
+            tor: self.network == Network::Tor,
+            ..Person::default()
+        };
+        let friends =
+            self.contacts.iter().map(|&(a, b)| Friends { a, b, cards: Cards::Exchanged }).collect();
+        crate::world::groups::run(
+            &Plan {
+                people: (0..self.people).map(person).collect(),
+                relays: 2,
+                ..quiet(self.seed, friends, 0)
+            },
+            self,
+            keep,
+        )
+    }
+}
+
+fn random_act(dice: &mut SimRng) -> Act {
+    use GroupAction::{Accept, Add, Decline, Demote, Handover, Leave, Promote, Remove};
+    let point = *dice.pick(&[
+        CrashPoint::BeforeCommit,
+        CrashPoint::BeforeOutput,
+        CrashPoint::MidOutput,
+        CrashPoint::Idle,
+    ]);
+    let offset = *dice.pick(&[-40 * 24, -3, 5, 400 * 24]) * HOUR as i64;
+    match dice.below(20) {
+        0..5 => Act::Write,
+        5..9 => Act::Change(*dice.pick(&[
+            Accept, Accept, Add, Add, Add, Add, Remove, Remove, Promote, Demote, Handover, Leave,
+            Decline,
+        ])),
+        9..12 => *dice.pick(&[
+            Act::Reply,
+            Act::React,
+            Act::Edit,
+            Act::Delete,
+            Act::DeleteHere,
+            Act::Read,
+        ]),
+        12..14 => Act::Move,
+        14..16 => Act::Forge,
+        16 => *dice.pick(&[
+            Act::Rename,
+            Act::Announce(true),
+            Act::Announce(false),
+            Act::Timer(60),
+            Act::Timer(0),
+            Act::Clear,
+            Act::Discard,
+        ]),
+        17 => *dice.pick(&[
+            Act::Crash(point, SECOND),
+            Act::Crash(point, 3 * MINUTE),
+            Act::Clock(offset),
+        ]),
+        _ => *dice.pick(&[
+            Act::BackUp,
+            Act::Restore,
+            Act::Restore,
+            Act::NewPassphrase,
+            Act::NewInvite,
+            Act::NewKey,
+            Act::Block,
+            Act::RemoveContact,
+        ]),
+    }
+}

@@ -1,0 +1,273 @@
+//! What must hold in a group: on the wire at all times, and on the screens in the end.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use tortalk_api::protocol::{ContentKind, Request, Response, TimelineItem};
+use tortalk_groups::{Event, Group, Item, Packet, Payload, Standing};
+use tortalk_mesh::LinkAction;
+use tortalk_model::Envelope;
+use tortalk_records::Write;
+use tortalk_seal::Body;
+use tortalk_wire::Frame;
+
+use crate::device::Round;
+use crate::violation::{CheckFailure, CheckResult};
+use crate::world::World;
+use crate::{Invariant, Violation};
+
+type Items = BTreeMap<String, TimelineItem>;
+
+impl World {
+    /// Opens each new packet with its recipient's key, and checks that they may read its content.
+    pub(in crate::world) fn check_packets(&mut self, user: usize, round: &Round) -> CheckResult {
+        if self.group.id.is_none() {
+            return Ok(());
+        }
+        let held = round.writes.iter().filter_map(|write| match write {
+            Write::PutEnvelope(held) => Some(held.envelope.clone()),
+            _ => None,
+        });
+        let sent = round.links.iter().filter_map(|action| match action {
+            LinkAction::Send(_, Frame::Msg(msg)) => {
+                Envelope::parse(msg.envelope.as_slice().to_vec()).ok()
+            }
+            _ => None,
+        });
+        for envelope in held.chain(sent) {
+            let Some((to, packet)) = self
+                .group
+                .envelopes
+                .insert(envelope.id())
+                .then(|| self.open_packet(&envelope))
+                .flatten()
+            else {
+                continue;
+            };
+            let recipient = self.devices[to].identity();
+            self.group.packets += 1;
+            self.record_trace(format_args!("n{user} seals {} items to n{to}", packet.items.len()));
+            let is_member =
+                self.group.members.get(&user).is_none_or(|all| all.contains(&recipient))
+                    || self
+                        .group_at(user)
+                        .is_none_or(|group| group.state().members.contains(&recipient));
+            for event in packet.items.iter().filter_map(|item| {
+                if let Item::Event(bytes) = item { Event::parse(bytes).ok() } else { None }
+            }) {
+                let id = event.id().to_string();
+                let text = self.group.texts.get(&id);
+                let seen = match text {
+                    _ if !is_member && !matches!(event.payload, Payload::Control(_)) => {
+                        "is no member"
+                    }
+                    Some(text) if !text.readers.contains(&recipient) => {
+                        "was not admitted when it was written"
+                    }
+                    _ => continue,
+                };
+                return Err(CheckFailure::new(
+                    Invariant::Safety,
+                    format!("{id:.8} was sealed to n{to}, who {seen}"),
+                ));
+            }
+        }
+        Ok(())
+    }
+
+    pub(in crate::world) fn record_members(&mut self, user: usize) {
+        let Some(group) = self.group_at(user) else { return };
+        let (members, heads) = (group.state().members.clone(), group.log().heads());
+        if self.group.members.insert(user, members.clone()).as_ref() != Some(&members) {
+            let numbers =
+                BTreeSet::from_iter(members.iter().filter_map(|one| self.people.get(one)).copied());
+            self.record_trace(format_args!("n{user} has the members {numbers:?}"));
+        }
+        if !self.group.pasts.contains(&heads) {
+            self.group.pasts.push(heads);
+        }
+    }
+
+    pub(super) fn check_group(&mut self) -> Result<(), Violation> {
+        let screens = (0..self.devices.len())
+            .map(|user| self.items_at(user))
+            .collect::<Result<Vec<_>, _>>()?;
+        let honest = || (0..screens.len()).filter(|user| !self.group.hostile.contains(user));
+        let mut compared = 0;
+        for (a, b) in honest().flat_map(|a| honest().map(move |b| (a, b))) {
+            compared += self.compare((a, &screens[a]), (b, &screens[b])).map_err(|seen| {
+                self.violation(b, Invariant::Agreement, format!("{seen}, unlike n{a}"))
+            })?;
+        }
+        self.group.compared = compared;
+        Ok(())
+    }
+
+    pub(super) fn check_counts(
+        &mut self,
+        user: usize,
+        expected: (usize, usize),
+    ) -> Result<(), Violation> {
+        let texts =
+            self.items_at(user)?.values().filter(|item| item.kind == ContentKind::Text).count();
+        let found = (self.group_at(user).map_or(0, |group| group.state().members.len()), texts);
+        if found == expected {
+            Ok(())
+        } else {
+            Err(self.violation(
+                user,
+                Invariant::Truth,
+                format!("{found:?} members and texts, not {expected:?}"),
+            ))
+        }
+    }
+
+    pub(super) fn check_confirmed(&mut self, user: usize, expected: u32) -> Result<(), Violation> {
+        let items = self.items_at(user)?;
+        let found = self
+            .group
+            .last_texts
+            .get(&user)
+            .and_then(|id| Some(items.get(id)?.view().delivery.as_ref()?.confirmed));
+        if found == Some(expected) {
+            Ok(())
+        } else {
+            Err(self.violation(
+                user,
+                Invariant::Evidence,
+                format!("{found:?} confirmations, not {expected}"),
+            ))
+        }
+    }
+
+    pub(super) fn check_idle(&mut self, ms: u64) -> Result<(), Violation> {
+        let before = self.group.packets;
+        self.run_until(self.now + ms)?;
+        if self.group.packets == before {
+            Ok(())
+        } else {
+            Err(self.violation(0, Invariant::Bounded, "a packet was sent without a cause"))
+        }
+    }
+
+    pub(super) fn items_at(&mut self, user: usize) -> Result<Items, Violation> {
+        let request = Request::Timeline {
+            with: Some(self.group_selector()),
+            before: None,
+            below: None,
+            after: None,
+            limit: Some(500),
+            search: None,
+        };
+        let Some(Response::Timeline { items }) = self.call(user, request)? else {
+            return Ok(Items::new());
+        };
+        let (count, items) = (
+            items.len(),
+            Items::from_iter(items.into_iter().map(|item| (item.message.message_id.clone(), item))),
+        );
+        if items.len() == count {
+            Ok(items)
+        } else {
+            Err(self.violation(user, Invariant::OnceOnly, "a message is shown twice"))
+        }
+    }
+
+    /// Checks `b` against `a`, if `a` takes both for members. Returns the messages compared.
+    fn compare(
+        &self,
+        (a, ours): (usize, &Items),
+        (b, theirs): (usize, &Items),
+    ) -> Result<u64, String> {
+        let person = self.devices[b].identity();
+        let Some(group) = self.group_at(a).filter(|group| {
+            group.standing() == Standing::Member && group.state().members.contains(&person)
+        }) else {
+            return Ok(0);
+        };
+        let visible = |group: &Group| {
+            let state = group.state().clone();
+            (
+                state.owner,
+                state.admins,
+                state.admitted,
+                state.members,
+                state.name,
+                state.timer_s,
+                state.is_announcement_only,
+            )
+        };
+        let is_contact = |one: usize, of: usize| {
+            self.devices[of]
+                .core()
+                .and_then(|core| core.mesh().contact(&self.devices[one].identity()))
+                .is_some()
+        };
+        match self.group_at(b) {
+            // Only a contact can bring back a group that a backup lacks.
+            None if !is_contact(a, b) || !is_contact(b, a) => return Ok(0),
+            other if group.is_split() || other.is_some_and(Group::is_split) => return Ok(0),
+            other if other.map(visible) != Some(visible(group)) => {
+                return Err(format!(
+                    "it has other members or settings as {:?}",
+                    other.map(Group::standing)
+                ));
+            }
+            _ => {}
+        }
+        let mut compared = 0;
+        for (id, text) in self.group.texts.iter().filter(|(_, text)| !text.is_timed) {
+            let (original, copy, is_restored) =
+                (ours.get(id), theirs.get(id), self.group.restored.contains(&b));
+            let is_current = self.devices.iter().any(|one| one.identity() == text.author);
+            let is_owed = text.readers.contains(&person)
+                && is_current
+                && !text.is_deleted
+                && !group.state().is_announcement_only;
+            let is_text = |item: &TimelineItem| item.kind == ContentKind::Text;
+            let fault = match (original, copy) {
+                (_, Some(_)) if text.erased_by.contains(&b) && !is_restored => "has come back",
+                _ if text.erased_by.contains(&b) => continue,
+                (Some(_), None) if is_owed => "is missing",
+                (None, None) if is_owed && text.author == person && !is_restored => "is lost",
+                (Some(one), Some(other))
+                    if is_current
+                        && is_text(other)
+                        && one
+                            .view()
+                            .placeholder
+                            .as_ref()
+                            .is_some_and(|line| line.id == "view-deleted") =>
+                {
+                    "is not deleted"
+                }
+                (Some(one), Some(other))
+                    if is_owed
+                        && is_text(one)
+                        && is_text(other)
+                        && [a, b].iter().all(|user| {
+                            text.followers.contains(&self.devices[*user].identity())
+                        })
+                        && one.message.text != other.message.text =>
+                {
+                    "has another text"
+                }
+                _ => {
+                    compared += u64::from(a != b && original.and(copy).is_some());
+                    continue;
+                }
+            };
+            return Err(format!("{id:.8} {fault}"));
+        }
+        Ok(compared)
+    }
+
+    fn open_packet(&self, envelope: &Envelope) -> Option<(usize, Packet)> {
+        let (to, secret) = self
+            .devices
+            .iter()
+            .find_map(|one| Some((one, one.keyring().sealing_secret(envelope.header().key_id)?)))?;
+        let opened = tortalk_seal::open(envelope, secret, &to.identity()).ok()?;
+        let Body::Group(bytes) = opened.body() else { return None };
+        Some((to.index, Packet::parse(bytes).ok()?))
+    }
+}
