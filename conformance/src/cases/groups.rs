@@ -47,7 +47,7 @@ struct Group {
 }
 
 impl Group {
-    /// Starts a target and links Ada to it. There is no group yet.
+    /// Starts a target and links Ada to it, without creating a group.
     async fn start(ctx: &mut Ctx) -> Result<Self, Verdict> {
         let user = ctx.own_controlled_target(&json!({})).await?;
         Ok(Self {

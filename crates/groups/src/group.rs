@@ -31,7 +31,7 @@ pub struct Group {
     pub(crate) is_kept: bool,
     pub(crate) saved_events: usize,
     pub(crate) saved_meta: Option<Meta>,
-    /// When the next entry ends.
+    /// The earliest expiry of an entry.
     pub(crate) next_expiry: u64,
     /// Our messages whose first delivery is not complete.
     pub(crate) unsettled: BTreeSet<Slot>,
@@ -50,7 +50,7 @@ pub(crate) struct Meta {
     pub(crate) chains: Vec<([u8; 8], IdentityKey)>,
     /// The number of entries so far, which orders them.
     pub(crate) entry_count: u64,
-    /// When to compare statuses with one member, and how often that was done.
+    /// The time and the round of the next comparison of statuses with one member.
     pub(crate) exchange: Option<(u64, u8)>,
     /// Selects that member.
     pub(crate) turn: u32,

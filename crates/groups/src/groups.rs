@@ -45,7 +45,7 @@ pub(crate) struct Shared {
     pub(crate) former: Vec<IdentityKey>,
     /// An older card of ours than this does not lead to us.
     pub(crate) urgent_seq: u64,
-    /// From when a card of another copy of this profile is answered again.
+    /// The earliest time to answer another card from a copy of this profile.
     pub(crate) outranks_from: u64,
     pub(crate) has_renewed_chain: bool,
     pub(crate) has_new_people: bool,

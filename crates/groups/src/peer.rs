@@ -13,20 +13,20 @@ pub(crate) const DAY: u64 = 24 * HOUR;
 /// Times are those of [`Shared::clock`](crate::groups::Shared::clock).
 #[derive(Default)]
 pub(crate) struct Peer {
-    /// What they have signed for.
+    /// The events and cards that they have confirmed.
     pub(crate) confirmed: Summary,
-    /// What they or their relay have taken since, and what they have sent us.
+    /// Those that they or their relay have taken since, or that they have sent us.
     pub(crate) sent: Summary,
     /// The one packet that is under way.
     pub(crate) flight: Option<Flight>,
     pub(crate) owed: Option<StatusKind>,
     /// True until they have been sent all that they lack, whoever wrote it.
     pub(crate) is_served: bool,
-    /// When our unconfirmed events were first due, and the retries since.
+    /// The time at which our unconfirmed events were first due, and the retries since.
     pub(crate) retry: Option<(u64, u8)>,
 
     // The rest is not stored.
-    /// When to look at them again.
+    /// The time of the next check for a packet to send.
     pub(crate) due: Option<u64>,
     pub(crate) is_dirty: bool,
     /// True if something is due to them that no packet holds.
@@ -54,7 +54,7 @@ pub(crate) struct Flight {
     pub(crate) status: Option<StatusKind>,
     /// True if it was sent because they are served.
     pub(crate) serves: bool,
-    /// From when a fuller packet may replace it.
+    /// The earliest time at which a fuller packet may replace it.
     pub(crate) replaceable_at: u64,
     pub(crate) is_on_link: bool,
 }

@@ -12,7 +12,7 @@ use crate::packet::StatusKind;
 use crate::sets::{EventSet, Ranges, Slot, Summary, prefix};
 use crate::{Group, Item, Operation, Packet, Status};
 
-/// Whose events and cards are selected. Each includes those before it.
+/// The authors whose events and cards are selected. Each includes those before it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Scope {
     /// Ours. Only these are retried.

@@ -19,7 +19,7 @@ pub enum Standing {
     Out,
 }
 
-/// How far one of the user's events has come towards one reader.
+/// The delivery state of one of the user's events for one reader.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Progress {
     /// Neither they nor their relay is known to have it.

@@ -8,7 +8,7 @@ use crate::rng::SimRng;
 use crate::time::{HOUR, MINUTE, SECOND};
 use crate::{Outcome, Plan, TraceRetention};
 
-/// How the people can reach each other.
+/// The routes between the people.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Network {
     /// Only on local networks. All start and end in one.

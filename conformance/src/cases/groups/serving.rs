@@ -1,4 +1,4 @@
-//! What a node sends, and to whom.
+//! The packets that a node sends, and their recipients.
 
 use serde_json::json;
 

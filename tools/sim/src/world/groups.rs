@@ -19,7 +19,7 @@ use crate::{Outcome, Plan, TraceRetention, Violation};
 /// The waits after which the members are compared, until they agree.
 const HEALING: [u64; 6] = [2 * MINUTE, 20 * MINUTE, 3 * HOUR, DAY, 2 * DAY, 6 * DAY];
 
-/// What the users have done.
+/// The record of the users' actions.
 #[derive(Default)]
 pub(super) struct Model {
     id: Option<IdentityKey>,

@@ -1,4 +1,4 @@
-//! What must hold in a group: on the wire at all times, and on the screens in the end.
+//! The invariants of a group: on the wire at all times, and on the screens in the end.
 
 use std::collections::{BTreeMap, BTreeSet};
 
