@@ -87,6 +87,8 @@ pub fn all() -> Vec<Case> {
         (Role::Node, actions::timers::SCRIPTS),
         (Role::Node, groups::accepting::SCRIPTS),
         (Role::Node, groups::serving::SCRIPTS),
+        (Role::Node, groups::files::SCRIPTS),
+        (Role::Node, groups::joining::SCRIPTS),
         (Role::Node, files::formats::SCRIPTS),
         (Role::Node, files::receiving::SCRIPTS),
         (Role::Node, files::sending::SCRIPTS),

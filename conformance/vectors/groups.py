@@ -1,10 +1,10 @@
-"""spec/groups.md, sections 1 to 3: member cards, packets and events."""
+"""spec/groups.md: member cards, packets, events, links and requests."""
 
 from __future__ import annotations
 
 from bodies import BODIES, read_body
 from card import FORBIDDEN, WINDOW_MAX_MS
-from ed25519 import must_be_signed
+from ed25519 import check_key, must_be_signed
 from identity import read_relays
 from layouts import Input, Output, Reader, Refused, keyed_hash, labelled_hash, utf8
 
@@ -32,8 +32,12 @@ def _name(data: bytes, expect: str) -> str:
 
 
 def _card(given: Input) -> Output:
+    return _read_card(_bytes(given))
+
+
+def _read_card(data: bytes) -> Output:
     """GRP-01."""
-    reader = Reader(_bytes(given))
+    reader = Reader(data)
     _require(reader.uint(1) == 1, "layout")
     identity, seq, mailbox = reader.take(32), reader.uint(8), reader.take(32)
     name = _name(reader.counted(1, 64), "rule")
@@ -71,7 +75,8 @@ def _packet(given: Input) -> Output:
         code, item = reader.uint(1), reader.counted(2, 65_320)
         if code == 83:
             _status(Reader(item))
-        items += 80 <= code <= 83
+        _require(code not in (86, 87) or len(item) == 32, "message_id")
+        items += code in (80, 81, 82, 83, 85, 86, 87)
     return {"group": group.hex(), "items": items}
 
 
@@ -124,4 +129,33 @@ def _event(given: Input) -> Output:
     return {"signed_hash": labelled_hash("signed-hash", signed).hex()}
 
 
-OPERATIONS = {"card": _card, "packet": _packet, "event": _event}
+def _link(given: Input) -> Output:
+    """GRP-24."""
+    data = _bytes(given)
+    _require(labelled_hash("invite-sum", data[:-4])[:4] == data[-4:], "checksum")
+    reader = Reader(data[:-4])
+    _require(len(data) <= 250 and reader.uint(1) == 4, "length or layout")
+    check_key(reader.take(32))
+    check_key(reader.take(32))
+    reader.take(32)
+    for relay in read_relays(reader, 2):
+        check_key(bytes.fromhex(relay["key"]))
+    group, token, hours = reader.take(32).hex(), reader.take(12).hex(), reader.uint(4)
+    try:
+        name = _name(reader.rest(), "rule") if reader.left <= 64 else ""
+    except Refused:
+        name = ""
+    return {"group": group, "token": token, "expires_at": hours * 3_600_000, "name": name}
+
+
+def _request(given: Input) -> Output:
+    """GRP-25."""
+    reader, group, token = Reader(_bytes(given)), b"\7" * 32, b"\5" * 12
+    admin, nonce, proof = reader.take(32), reader.take(16), reader.take(32)
+    signature, card = reader.take(64), reader.rest()
+    _read_card(card)
+    must_be_signed(card[1:33], "sign/join-request", group + admin + nonce + proof, signature)
+    return {"proves": proof == labelled_hash("join-proof", token + group + card[1:33] + nonce)}
+
+
+OPERATIONS = {"card": _card, "packet": _packet, "event": _event, "link": _link, "request": _request}

@@ -50,22 +50,22 @@ async fn report(
     settle(&mut from.link).await
 }
 
-fn want(file_id: [u8; 32], pieces: Range<u32>) -> Frame {
+pub(super) fn want(file_id: [u8; 32], pieces: Range<u32>) -> Frame {
     let (first, count) = (pieces.start, pieces.end - pieces.start);
     Frame::FileWant(v1::FileWant { file_id: file_id.to_vec(), first, count, held: 0 })
 }
 
-fn piece(file_id: [u8; 32], index: u32, data: &[u8]) -> Frame {
+pub(super) fn piece(file_id: [u8; 32], index: u32, data: &[u8]) -> Frame {
     Frame::FilePiece(v1::FilePiece { file_id: file_id.to_vec(), index, data: data.to_vec() })
 }
 
-fn unavailable(file_id: [u8; 32]) -> Frame {
+pub(super) fn unavailable(file_id: [u8; 32]) -> Frame {
     let reason = FileStopReason::Unavailable as i32;
     Frame::FileStop(v1::FileStop { file_id: file_id.to_vec(), reason })
 }
 
 /// Checks the target's next `FilePiece` or `FileStop`.
-async fn expect_answer(link: &mut Link, expected: &Frame) -> CaseResult {
+pub(super) async fn expect_answer(link: &mut Link, expected: &Frame) -> CaseResult {
     let is_answer = |frame: &Frame| matches!(frame, Frame::FilePiece(_) | Frame::FileStop(_));
     let found = link.expect(|frame| is_answer(frame).then(|| frame.clone())).await;
     let found = found.map_err(on_link_end("a FileWant is not answered"))?;
@@ -89,7 +89,11 @@ async fn expect_close(ctx: &mut Ctx, link: &mut Link) -> CaseResult {
 }
 
 /// Checks the state in which the user sees a message's file.
-async fn expect_state(control: &mut Control, id: [u8; 32], expected: &str) -> CaseResult {
+pub(super) async fn expect_state(
+    control: &mut Control,
+    id: [u8; 32],
+    expected: &str,
+) -> CaseResult {
     let file = control.execute("file", json!({"message_id": hex(&id)})).await?;
     check(file["state"] == expected, || format!("the file is {}, not {expected}", file["state"]))
 }

@@ -4,6 +4,8 @@
 //! feature bit 1.
 
 pub(super) mod accepting;
+pub(super) mod files;
+pub(super) mod joining;
 pub(super) mod serving;
 
 use serde_json::{Value, json};

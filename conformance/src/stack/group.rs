@@ -9,6 +9,9 @@ pub(crate) const EVENT: u8 = 80;
 pub(crate) const CARD: u8 = 81;
 pub(crate) const STATEMENT: u8 = 82;
 pub(crate) const STATUS: u8 = 83;
+pub(crate) const JOIN_REQUEST: u8 = 85;
+pub(crate) const FILE_WANTED: u8 = 86;
+pub(crate) const FILE_HERE: u8 = 87;
 
 /// A code and its bytes.
 pub(crate) type Item = (u8, Vec<u8>);

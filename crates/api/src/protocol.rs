@@ -36,7 +36,8 @@ pub use files::{
     STAGED_BYTES_MAX, StorageLine,
 };
 pub use groups::{
-    ALL_CHATS, GROUP_PREFIX, GroupAction, GroupLine, GroupRole, MemberLine, ReaderLine,
+    ALL_CHATS, GROUP_PREFIX, GroupAction, GroupLine, GroupLinkLine, GroupRole, JoinLine, JoinState,
+    MemberLine, ReaderLine,
 };
 pub(crate) use lines::to_line;
 pub use lines::{AnswerLine, RequestLine};
@@ -635,6 +636,18 @@ pub enum Request {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         announcements: Option<bool>,
     },
+    /// Describes a link to a group without using it: [`Response::Join`].
+    GroupLink {
+        /// The link, which other text may surround.
+        link: String,
+    },
+    /// Asks to join the group of a link.
+    GroupJoin {
+        /// The link, which other text may surround.
+        link: String,
+    },
+    /// Like [`Self::Storage`], with groups.
+    AllStorage,
 }
 
 /// The visibility of a node on the network.

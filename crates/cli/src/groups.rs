@@ -18,7 +18,7 @@ use crate::{items, text};
 /// A node that has just started gets this long to find the members on its network.
 const DISCOVERY_TIME: Duration = Duration::from_secs(2);
 /// No event says that a route has appeared or failed.
-const POLL_INTERVAL: Duration = Duration::from_millis(50);
+pub(crate) const POLL_INTERVAL: Duration = Duration::from_millis(50);
 
 pub(crate) fn is_selector(who: &str) -> bool {
     who.trim().to_ascii_lowercase().starts_with(GROUP_PREFIX)
@@ -102,4 +102,10 @@ pub(crate) async fn fetch(session: &Session, group: &str) -> Result<GroupLine, F
         Response::Group(group) => Ok(*group),
         _ => Err(Failure::unexpected_response()),
     }
+}
+
+/// Returns true if a list of files is to include groups. A program that reads JSON has to ask for
+/// them, and an older node has none.
+pub(crate) async fn are_listed(session: &Session, out: Output) -> bool {
+    !out.is_json() && session.request(Request::Groups).await.is_ok()
 }

@@ -95,12 +95,21 @@ pub(crate) fn preview(item: &TimelineItem) -> String {
 pub(crate) fn file_state(item: &TimelineItem) -> Option<(Style, String)> {
     let (file, message) = (item.file.as_ref()?, &item.message);
     let style = match file.state {
-        FileState::Complete => Style::Good,
+        FileState::Complete | FileState::Shared => Style::Good,
         FileState::Declined | FileState::Cancelled | FileState::Gone => Style::Bad,
         FileState::Removed => Style::Faint,
         _ => Style::Waiting,
     };
+    let view = item.view();
+    let label = view.transfer.as_ref().or_else(|| view.delivery.as_ref().map(|one| &one.label));
     let words = match (file.state, message.delivery_state()) {
+        (state, _)
+            if state != FileState::Transferring
+                && item.author.is_some()
+                && let Some(label) = label =>
+        {
+            tortalk_client::views::english(label)
+        }
         (FileState::Complete, Some(DeliveryState::Saved)) => "saved".to_owned(),
         // The recipient cannot ask for a file before its message has arrived.
         (FileState::Waiting, Some(state))

@@ -180,6 +180,7 @@ pub struct State {
     pub readers: Vec<ReaderLine>,
     /// The groups, each of which also has an entry in `people`.
     groups: BTreeMap<PersonId, GroupLine>,
+    group_lists: groups::Lists,
     /// The relays of the contact in view, with their last known state.
     contact_relays: Option<(PersonId, Vec<ContactRelay>)>,
     /// The state of direct links with each contact.
@@ -343,6 +344,8 @@ pub enum Page {
     Phones,
     /// The form that creates a group.
     NewGroup,
+    /// The user's requests to join groups.
+    JoinRequests,
 }
 
 impl Page {

@@ -211,6 +211,9 @@ fn show_profile(
             Page::Contact(who) if state.group(who).is_some() => {
                 settings::group_page(ui, page, Some(who), scene, &mut memory.settings, out)
             }
+            Page::JoinRequests => {
+                settings::join_requests_page(ui, page, scene, &mut memory.settings, out)
+            }
             Page::NewGroup => {
                 settings::group_page(ui, page, None, scene, &mut memory.settings, out)
             }

@@ -382,10 +382,7 @@ impl<D: Driver> Engine<D> {
             }
             _ => return Ok(None),
         };
-        Ok(self.item(&id)?.map(Box::new).map(|item| match item.author {
-            Some(_) => NodeEvent::GroupItem { change, item },
-            None => NodeEvent::MessageChanged { change, item },
-        }))
+        Ok(self.item(&id)?.map(|item| item_event(change, item)))
     }
 
     /// Renders the new delivery state of a hidden message, if that is one of our actions.
@@ -419,6 +416,15 @@ impl<D: Driver> Engine<D> {
 /// The `changeable_until` of a text without a time limit: the largest integer that JavaScript
 /// represents exactly.
 const NO_DEADLINE: u64 = (1 << 53) - 1;
+
+/// A group's message has an event of its own, which no older client knows.
+pub(crate) fn item_event(change: MessageChange, item: TimelineItem) -> NodeEvent {
+    let item = Box::new(item);
+    match item.author {
+        Some(_) => NodeEvent::GroupItem { change, item },
+        None => NodeEvent::MessageChanged { change, item },
+    }
+}
 
 fn quote(target: &MessageId, entry: &TimelineEntry) -> Quote {
     let mut quote = Quote::default();

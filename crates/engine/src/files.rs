@@ -5,6 +5,7 @@
 //! for each party, and returns [`FileInput`]s. Every service leaves its decisions to [`scheduler`].
 
 pub mod budget;
+mod groups;
 mod inputs;
 mod jobs;
 mod outgoing;
@@ -14,7 +15,9 @@ pub mod scheduler;
 pub mod window;
 
 use core::ops::Range;
+use std::collections::BTreeMap;
 use std::sync::Arc;
+use tortalk_keys::member_card::MemberCard;
 
 use tortalk_api::protocol::{FileRoute, FileWait, RequestError};
 use tortalk_files::{Contents, Manifest};
@@ -40,6 +43,13 @@ pub enum TransferUpdate {
     Erased(StorageName),
     /// The route to a party with pending transfers is new or has changed.
     Route(IdentityKey, Arc<Route>),
+    /// This member offers a group's file.
+    Holder(StorageName, IdentityKey),
+    /// A linked member waits for a group's file that this node lacks too.
+    Wanted(StorageName),
+    /// The user's file in a group is no longer pending, and its blob is to be dropped. Otherwise
+    /// the blob stays for the members who have not fetched it.
+    Withdrawn(StorageName),
 }
 
 /// A pending transfer.
@@ -54,9 +64,25 @@ pub struct FileJob {
     pub contents: Contents,
     /// Its state.
     pub record: Attachment,
+    pub(crate) group: Option<GroupFile>,
 }
 
-/// The ways to reach a party.
+/// The facts about a group's file that its record lacks.
+#[derive(Clone)]
+pub(crate) struct GroupFile {
+    author: IdentityKey,
+    /// It admits the readers.
+    past: Arc<tortalk_groups::State>,
+    is_timed: bool,
+}
+
+impl core::fmt::Debug for GroupFile {
+    fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
+        write!(f, "GroupFile({:?})", self.author)
+    }
+}
+
+/// The ways to reach a party. A group's mailbox and relays are those of the user's member card.
 #[derive(Clone, Default)]
 #[non_exhaustive]
 pub struct Route {
@@ -70,6 +96,18 @@ pub struct Route {
     pub their_relays: Vec<RelayAddress>,
     /// The relays in our card.
     pub own_relays: Vec<RelayAddress>,
+    /// The other members of a group with their links, apart from blocked ones and retired keys.
+    pub(crate) members: BTreeMap<IdentityKey, Option<LinkId>>,
+    /// The member cards of those whom a group names. An author's blob outlasts their membership.
+    pub(crate) cards: BTreeMap<IdentityKey, Arc<MemberCard>>,
+}
+
+impl Route {
+    /// Returns the links with the party or with its members, each with its peer.
+    pub fn links(&self, party: IdentityKey) -> impl Iterator<Item = (IdentityKey, LinkId)> {
+        let members = self.members.iter().filter_map(|(peer, link)| Some((*peer, (*link)?)));
+        self.link.map(|link| (party, link)).into_iter().chain(members)
+    }
 }
 
 /// A party's ability to exchange files.
@@ -140,6 +178,9 @@ pub struct Recipient {
     pub reply_to: Option<MessageId>,
     /// The conversation's timer for disappearing messages, in seconds.
     pub lifetime: Option<u32>,
+    /// The largest file that can travel inside its message.
+    pub inline_bytes: u64,
+    pub(crate) is_group: bool,
 }
 
 /// The result of [`FileInput::Locate`].
@@ -187,6 +228,8 @@ pub enum TransferEvent {
     Repeat,
     /// The recipient's relay has no room for the upload.
     NoRoom,
+    /// A group's file needs no upload for the WANT with this revision, or 0.
+    NotUploaded(u64),
 }
 
 /// The momentary state of a pending transfer.

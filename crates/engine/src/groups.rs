@@ -2,6 +2,7 @@
 
 mod host;
 mod items;
+mod joining;
 mod names;
 mod requests;
 mod views;
@@ -18,6 +19,9 @@ use tortalk_store::{Change, Store, StoreError};
 
 use crate::{Batch, Driver, Engine};
 
+pub(crate) use joining::describe_link;
+pub(crate) use requests::answer;
+
 pub(crate) fn load(store: &Store, keyring: &Keyring) -> Result<Groups, StoreError> {
     Ok(Groups::load(keyring.identity.public(), &keyring.recovery.earlier, &store.group_records()?))
 }
@@ -25,6 +29,7 @@ pub(crate) fn load(store: &Store, keyring: &Keyring) -> Result<Groups, StoreErro
 impl<D: Driver> Engine<D> {
     /// Gives a new state machine the packets of the last one.
     pub(crate) fn resume_packets(&mut self) {
+        self.transfers.forget_group_routes();
         for (to, id) in self.core.groups.held_packets() {
             self.core.mesh.resume_packet(to, id);
         }
@@ -69,11 +74,13 @@ impl<D: Driver> Engine<D> {
             }
             groups.keep_up(host);
         })?;
+        self.follow_file_news(batch)?;
         if self.core.groups.needs_card() {
             self.refresh_member_card(batch)?;
         }
         if let Some(fellows) = self.core.groups.take_fellows() {
             self.core.mesh.set_members(self.core.groups.cards().clone(), fellows);
+            self.core.mesh.set_join_links(self.core.groups.applications().map(|one| &one.link));
         }
         self.with_groups(batch, |groups, host| groups.flush(host))
     }

@@ -129,7 +129,8 @@ impl<D: Driver> Engine<D> {
             Request::Kept { key } if key == CLAIMED_NOTE => {
                 Ok(Response::Kept { text: self.claimed_note()? })
             }
-            Request::Groups => Ok(Response::Groups { groups: self.group_lines()? }),
+            Request::Groups => Ok(self.group_lines()?),
+            Request::GroupLink { link } => Ok(Response::Join(crate::groups::describe_link(link)?)),
             Request::Group { group } => {
                 let id = self.resolve_group(group)?;
                 Ok(self.group_line(&id)?.map_or(Response::Done {}, Response::Group))
@@ -175,9 +176,16 @@ impl<D: Driver> Engine<D> {
                 Ok(Response::Conversation { conversation: self.conversation_line(&party)? })
             }
             Request::Files { with, before, limit } => {
-                let with = with.as_deref().map(|who| self.resolve_conversation(who)).transpose()?;
                 let limit = limit.unwrap_or(HISTORY_DEFAULT).min(HISTORY_MAX);
-                let entries = self.core.store.files(with.as_ref(), *before, limit)?;
+                let entries = match with.as_deref() {
+                    Some(tortalk_api::protocol::ALL_CHATS) => {
+                        self.core.store.files_everywhere(*before, limit)?
+                    }
+                    who => {
+                        let with = who.map(|who| self.resolve_conversation(who)).transpose()?;
+                        self.core.store.files(with.as_ref(), *before, limit)?
+                    }
+                };
                 let items = entries.iter().map(|entry| self.render_item(entry));
                 Ok(Response::Timeline { items: items.collect::<Result<_, _>>()? })
             }
@@ -187,7 +195,8 @@ impl<D: Driver> Engine<D> {
                 self.core.contact(&identity)?.ok_or_else(not_a_contact)?;
                 Ok(Response::DirectLink { link: self.direct_link(&identity)? })
             }
-            Request::Storage => Ok(self.storage()?),
+            Request::Storage => Ok(self.storage(false)?),
+            Request::AllStorage => Ok(self.storage(true)?),
             _ => self.driver.handle_request(&mut self.core, request),
         }
     }

@@ -111,6 +111,8 @@ pub(crate) const fn is_query(request: &Request) -> bool {
             | Request::Item { .. }
             | Request::Files { .. }
             | Request::Storage
+            | Request::AllStorage
+            | Request::GroupLink { .. }
             | Request::DirectLinks
             | Request::DirectLink { .. }
             | Request::Kept { .. }

@@ -113,7 +113,10 @@ impl<D: Driver> Engine<D> {
         }
         if matches!(
             request,
-            Request::GroupCreate { .. } | Request::GroupChange { .. } | Request::GroupSet { .. }
+            Request::GroupCreate { .. }
+                | Request::GroupChange { .. }
+                | Request::GroupSet { .. }
+                | Request::GroupJoin { .. }
         ) {
             return self.handle_group_request(batch, &request, responder);
         }

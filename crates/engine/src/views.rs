@@ -47,7 +47,7 @@ impl<D: Driver> Engine<D> {
                 view.valid_until = facts.valid_until.map(|at| at.0);
             }
             None if let Some(group) = self.core.groups.get(&party) => {
-                self.describe_group(group, &mut view)
+                self.describe_group(group, &mut view)?
             }
             None if party == NOTE_TO_SELF => {
                 view.status = ChatStatus::new(Severity::Neutral, "view-notes")

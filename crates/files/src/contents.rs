@@ -52,6 +52,12 @@ impl FileKey {
         self.derive(label::FILE_DROP, &[relay.as_bytes()])
     }
 
+    /// The drop token of a group's file, which its readers must not know. `salt` is a secret of the
+    /// author.
+    pub fn author_drop_token(&self, relay: &RelayKey, salt: &[u8; 32]) -> Zeroizing<[u8; 32]> {
+        self.derive(label::FILE_DROP, &[relay.as_bytes(), salt])
+    }
+
     /// The sender's token for writing the blob. `salt` is a secret of the sender.
     pub fn write_token(&self, relay: &RelayKey, salt: &[u8; 32]) -> Zeroizing<[u8; 32]> {
         self.derive(label::FILE_WRITE, &[relay.as_bytes(), salt])

@@ -1,9 +1,11 @@
 //! The user's commands, and the rules that refuse them.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
+use tortalk_files::{Manifest, Report};
 use tortalk_model::limits::CHANGEABLE_FOR;
-use tortalk_model::limits::groups::{ADMITTED_MAX, CONTENT_BYTES_MAX, GROUPS_MAX};
+use tortalk_model::limits::groups::{ADMITTED_MAX, CONTENT_BYTES_MAX, GROUPS_MAX, INVITATIONS_MAX};
 use tortalk_model::{ChainId, IdentityKey, MessageId, Nonce, UnixMillis};
 use tortalk_records::{Annotations, GroupPart, Revised};
 use tortalk_seal::{Body, TimerSetting};
@@ -78,6 +80,24 @@ pub enum GroupError {
     /// The time for a change has passed.
     #[error("a message can be edited or deleted for everyone only for 7 days")]
     TooOld,
+    /// The target has a file.
+    #[error("a message with a file cannot be edited")]
+    NotEditable,
+    /// The user is a member.
+    #[error("you are in this group already")]
+    AlreadyMember,
+    /// The link cannot work any more.
+    #[error("this link has expired: ask an admin of the group for a new one")]
+    LinkExpired,
+    /// The user has blocked the link's admin.
+    #[error("you have blocked the person who made this link")]
+    AdminBlocked,
+    /// The user has reached the number of requests.
+    #[error("you have {INVITATIONS_MAX} open requests to join groups: withdraw one first")]
+    TooManyRequests,
+    /// The person has not asked to join.
+    #[error("this person has not asked to join")]
+    NoSuchRequest,
 }
 
 /// Content that the user writes.
@@ -91,6 +111,22 @@ pub enum Post {
     Edit(MessageId, String),
     /// The deletion of a message for everyone.
     Delete(MessageId),
+    /// A file, whose manifest is valid and within [`Group::inline_bytes_max`].
+    File(Arc<Manifest>),
+    /// A report on the file of the user's message.
+    Report(MessageId, Report),
+}
+
+impl Post {
+    fn target(&self) -> Option<MessageId> {
+        match self {
+            Self::Text(_, target) => *target,
+            Self::File(manifest) => manifest.reply_to,
+            Self::React(id, _) | Self::Edit(id, _) | Self::Delete(id) | Self::Report(id, _) => {
+                Some(*id)
+            }
+        }
+    }
 }
 
 impl Group {
@@ -152,20 +188,21 @@ impl Group {
     ) -> Result<Option<UnixMillis>, GroupError> {
         self.check_membership()?;
         let is_staff = self.state.is_staff(&self.me);
-        if matches!(post, Post::Text(..) | Post::Edit(..))
+        if !matches!(post, Post::React(..) | Post::Delete(_))
             && self.state.is_announcement_only
             && !is_staff
         {
             return Err(GroupError::NotAnAdmin);
         }
-        if matches!(post, Post::Text(_, None)) {
+        if post.target().is_none() {
             return Ok(None);
         }
         let target = target.filter(|part| part.line.is_empty() || matches!(post, Post::Delete(_)));
         let event =
             target.and_then(|part| Event::parse(&part.event).ok()).ok_or(GroupError::NotAText)?;
         match post {
-            Post::Text(..) | Post::React(..) => Ok(None),
+            Post::Text(..) | Post::File(_) | Post::React(..) | Post::Report(..) => Ok(None),
+            Post::Edit(..) if event.manifest().is_some() => Err(GroupError::NotEditable),
             Post::Delete(_) if is_staff => Ok(None),
             _ if event.author == self.me => Ok(Some(event.stamp.sent_at)
                 .filter(|at| !at.is_unset())
@@ -203,6 +240,7 @@ impl Group {
         cx: &mut Context<'_>,
         post: Post,
     ) -> Result<MessageId, GroupError> {
+        let reported = post.target().filter(|_| matches!(post, Post::Report(..)));
         let (payload, me) = (self.compose(cx, post)?, self.me);
         let secret = cx.host.secret(&me).ok_or(GroupError::NotAMember)?;
         if self.state.is_staff(&me) && self.log.heads().len() > HEADS_UNMERGED_MAX {
@@ -214,7 +252,7 @@ impl Group {
         let mut stamp = self.stamp(cx);
         (stamp.chain_id, stamp.counter) =
             (ChainId::from_bytes(self.meta.chain_id), self.meta.counter + 1);
-        stamp.after = cx.host.last_message(&self.id).unwrap_or(stamp.after);
+        stamp.after = reported.or_else(|| cx.host.last_message(&self.id)).unwrap_or(stamp.after);
         let event = Event::sign(&secret, &stamp, &payload).map_err(|_| GroupError::BadEmoji)?;
         self.accept_content(cx, &me, &event).map_err(|_| GroupError::NotAMember)?;
         self.meta.counter += 1;
@@ -223,11 +261,7 @@ impl Group {
     }
 
     fn compose(&self, cx: &mut Context<'_>, post: Post) -> Result<Payload, GroupError> {
-        let id = match &post {
-            Post::Text(_, target) => *target,
-            Post::React(id, _) | Post::Edit(id, _) | Post::Delete(id) => Some(*id),
-        };
-        let annotations = match id.map(|id| cx.host.message(&id)) {
+        let annotations = match post.target().map(|id| cx.host.message(&id)) {
             Some(Stored::Found(party, found)) if party == self.id => found,
             _ => Annotations::default(),
         };
@@ -247,17 +281,15 @@ impl Group {
         let after = |last: Option<&Revised>| {
             last.map_or(0, |last| last.revision.saturating_add(1)).max(now.0)
         };
+        let timed = |body| match self.state.timer_s {
+            0 => body,
+            seconds => Body::Timed { seconds, inner: Box::new(body) },
+        };
         Ok(Payload::Content(match post {
-            Post::Text(text, target) => {
-                let body = match target {
-                    Some(target) => Body::Reply { target, text },
-                    None => Body::Text(text),
-                };
-                match self.state.timer_s {
-                    0 => body,
-                    seconds => Body::Timed { seconds, inner: Box::new(body) },
-                }
-            }
+            Post::Text(text, Some(target)) => timed(Body::Reply { target, text }),
+            Post::Text(text, None) => timed(Body::Text(text)),
+            Post::File(manifest) => timed(Body::File(manifest)),
+            Post::Report(_, report) => Body::FileReport(report),
             Post::React(target, emoji) => {
                 let mut own = part
                     .into_iter()

@@ -8,7 +8,7 @@ use tortalk_model::{ChainId, IdentityKey, MessageId};
 use tortalk_records::{
     Annotations, GroupAction, GroupPart, GroupWrite, IncomingMessage, Revised, Write,
 };
-use tortalk_seal::{Action, Body, Content};
+use tortalk_seal::{Body, Content};
 
 use crate::group::Entry;
 use crate::host::Context;
@@ -59,7 +59,10 @@ impl Group {
         };
         if matches!(
             (payload, &stored),
-            (Payload::Content(Body::Reaction { .. } | Body::Edit { .. }), Stored::Unknown)
+            (
+                Payload::Content(Body::Reaction { .. } | Body::Edit { .. } | Body::FileReport(_)),
+                Stored::Unknown
+            )
         ) {
             return Err(Rejection::Early);
         }
@@ -89,9 +92,7 @@ impl Group {
                 Some(self.apply_deletion(cx, event, entry, stored))
             }
             (Payload::Content(body), Stored::Unknown) => self.store_message(cx, event, body, entry),
-            (Payload::Content(body), Stored::Found(_, annotations)) => body
-                .action()
-                .and_then(|action| self.apply_action(cx, event, action, entry, annotations)),
+            (_, Stored::Found(_, annotations)) => self.apply_action(cx, event, entry, annotations),
             // req: GRP-15
             _ => None,
         };
@@ -129,6 +130,7 @@ impl Group {
                 message_id(&event.author, &self.id, nonce)
             }
             Payload::Content(Body::Reaction { target, .. }) => *target,
+            Payload::Content(Body::FileReport(_)) => event.stamp.after,
             _ => event.id(),
         }
     }
@@ -168,7 +170,7 @@ impl Group {
             _ if cx.host.contact(&author).is_some() && !cx.is_contact(&author) => {
                 Some(LineKind::Blocked)
             }
-            Content::Text { .. } => None,
+            Content::Text { .. } | Content::File(_) => None,
             _ => Some(LineKind::Unsupported),
         };
         part.line = line.map(|kind| Line::new(kind, author).to_bytes()).unwrap_or_default();
@@ -211,28 +213,32 @@ impl Group {
         &mut self,
         cx: &mut Context<'_>,
         event: &Event,
-        action: Action<'_>,
+
         mut entry: Entry,
         mut annotations: Annotations,
     ) -> Option<Entry> {
         let part = annotations.group.as_mut()?;
         let original = Event::parse(&part.event).ok()?;
-        let (Action::React { revision, emoji: text } | Action::Edit { revision, text }) = action
-        else {
-            return None;
+        let (new, file) =
+            (Some(revision_of(event)?), original.manifest().map(|one| one.contents.file_id()));
+        let (is_reaction, report) = match &event.payload {
+            Payload::Content(Body::FileReport(report)) => (false, Some(report)),
+            payload => (matches!(payload, Payload::Content(Body::Reaction { .. })), None),
         };
-        let (new, is_edit) =
-            (Some(Revised::new(revision, text)), matches!(action, Action::Edit { .. }));
+        // A text takes only edits, and a file only the reports of its author.
+        // req: GRP-21
+        if !is_reaction && (event.author, report.map(|one| one.file_id)) != (original.author, file)
+        {
+            return None;
+        }
         let replaced = part
             .actions
-            .extract_if(.., |one| one.author == event.author && one.reaction.is_none() == is_edit)
+            .extract_if(.., |one| {
+                one.author == event.author && one.reaction.is_some() == is_reaction
+            })
             .next();
         if let Some(replaced) = replaced.and_then(|one| Event::parse(&one.event).ok()) {
-            if let Payload::Content(
-                Body::Reaction { revision, emoji: text, .. } | Body::Edit { revision, text, .. },
-            ) = &replaced.payload
-                && Some(Revised::new(*revision, text)) >= new
-            {
+            if revision_of(&replaced) >= new {
                 return None;
             }
             let id = replaced.id();
@@ -240,11 +246,13 @@ impl Group {
         }
         part.actions.push(GroupAction::new(
             event.author,
-            new.clone().filter(|_| !is_edit),
+            new.clone().filter(|_| is_reaction),
             event.as_bytes().to_vec(),
         ));
         let is_blocked = cx.host.contact(&event.author).is_some() && !cx.is_contact(&event.author);
-        if is_edit && part.line.is_empty() && !is_blocked {
+        if let Some(report) = report {
+            cx.shared.file_news.push((entry.target, crate::FileNews::Reported(report.clone())));
+        } else if !is_reaction && part.line.is_empty() && !is_blocked {
             annotations.edit = new;
         }
         cx.write(GroupWrite::Annotate(entry.target, annotations, cx.host.now().wall));
@@ -272,6 +280,7 @@ impl Group {
                 (marker.deleted, marker.group) = (true, Some(Box::new(part)));
                 cx.write(GroupWrite::Annotate(entry.target, marker, cx.host.now().wall));
                 self.drop_entries(cx, |other| other.target == entry.target);
+                self.wanted_files.remove(&entry.target);
             }
             Stored::Found(..) | Stored::Gone => {}
         }
@@ -293,5 +302,16 @@ impl Entry {
         core::iter::once(part.event)
             .chain(actions)
             .find(|bytes| Event::parse(bytes).is_ok_and(|event| event.id() == self.id))
+    }
+}
+
+/// Returns the value by which an action replaces its author's earlier one.
+fn revision_of(event: &Event) -> Option<Revised> {
+    match &event.payload {
+        Payload::Content(
+            Body::Reaction { revision, emoji: text, .. } | Body::Edit { revision, text, .. },
+        ) => Some(Revised::new(*revision, text)),
+        Payload::Content(Body::FileReport(report)) => Some(Revised::new(report.revision, "")),
+        _ => None,
     }
 }

@@ -81,7 +81,8 @@ impl Group {
             counter: 0,
             body: Body::Text(String::new()),
             receipt_at: None,
-            read: (line.kind, line.subject) != (LineKind::Invited, self.me),
+            read: (line.kind, line.subject) != (LineKind::Invited, self.me)
+                && line.kind != LineKind::Requested,
         };
         cx.write(GroupWrite::Message(Box::new(message), part, None));
     }

@@ -1,11 +1,15 @@
 //! Events: the signed bytes that members pass on unchanged.
 
+use std::sync::Arc;
+
+use tortalk_files::Manifest;
 use tortalk_keys::{IdentitySecret, Signature};
 use tortalk_model::bytes::{LayoutError, Reader, Writer};
 use tortalk_model::hash::{label, labelled};
 use tortalk_model::limits::groups::CONTENT_BYTES_MAX;
 use tortalk_model::message_id::message_id;
 use tortalk_model::{ChainId, IdentityKey, MessageId, Nonce, SignedHash, UnixMillis};
+use tortalk_seal::Content;
 use tortalk_seal::{Body, BodyType, TimerSetting};
 
 use crate::GroupId;
@@ -89,7 +93,7 @@ pub struct Stamp {
     pub chain_id: ChainId,
     /// The number in that chain, from 1; 0 in a control event.
     pub counter: u32,
-    /// The last message that the author was shown, or zeros.
+    /// The last message that the author was shown, or zeros. In a report, its manifest.
     pub after: MessageId,
 }
 
@@ -238,6 +242,11 @@ impl Event {
     /// Returns the signed bytes and the signature.
     pub fn as_bytes(&self) -> &[u8] {
         &self.bytes
+    }
+
+    pub(crate) fn manifest(&self) -> Option<Arc<Manifest>> {
+        let Payload::Content(body) = &self.payload else { return None };
+        if let Content::File(manifest) = body.content()? { Some(manifest) } else { None }
     }
 
     pub(crate) fn slot(&self) -> Slot {

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use tortalk_model::{IdentityKey, MessageId, SignedHash};
 
+use crate::admission::Admission;
 use crate::groups::Shared;
 use crate::peer::Peer;
 use crate::sets::{Ranges, Slot};
@@ -37,6 +38,9 @@ pub struct Group {
     pub(crate) unsettled: BTreeSet<Slot>,
     /// True if a key change or an admin's departure may call for an event of ours.
     pub(crate) needs_upkeep: bool,
+    /// The messages whose files the user has asked the members for.
+    pub(crate) wanted_files: BTreeSet<MessageId>,
+    pub(crate) admission: Admission,
 }
 
 #[derive(Clone, Default, PartialEq, Eq)]
@@ -100,6 +104,8 @@ impl Group {
             next_expiry: u64::MAX,
             unsettled: BTreeSet::new(),
             needs_upkeep: true,
+            wanted_files: BTreeSet::new(),
+            admission: Admission::default(),
         }
     }
 
@@ -115,6 +121,7 @@ impl Group {
     }
 
     pub(crate) fn report_change(&self, shared: &mut Shared) {
+        shared.revision += 1;
         shared.changes.groups.extend(self.is_kept.then_some(self.id));
     }
 
@@ -172,8 +179,13 @@ impl Group {
     }
 
     pub(crate) fn due(&self) -> u64 {
-        let own =
-            self.meta.exchange.map(|(at, _)| at).into_iter().chain(self.needs_upkeep.then_some(0));
+        let own = self
+            .meta
+            .exchange
+            .map(|(at, _)| at)
+            .into_iter()
+            .chain(self.needs_upkeep.then_some(0))
+            .chain(self.link().map(|link| link.until));
         self.peers.values().filter_map(|peer| peer.due).chain(own).fold(self.next_expiry, u64::min)
     }
 }

@@ -25,6 +25,7 @@ const CLOCK_STEP_MAX: u64 = 7 * DAY;
 /// in the same transaction.
 pub struct Groups {
     pub(crate) all: BTreeMap<GroupId, Group>,
+    pub(crate) applications: BTreeMap<GroupId, crate::Application>,
     pub(crate) me: IdentityKey,
     pub(crate) shared: Shared,
 }
@@ -50,6 +51,8 @@ pub(crate) struct Shared {
     pub(crate) has_renewed_chain: bool,
     pub(crate) has_new_people: bool,
     pub(crate) changes: Changes,
+    pub(crate) file_news: Vec<(MessageId, crate::FileNews)>,
+    pub(crate) revision: u64,
 }
 
 /// The changes that the store's own do not show.
@@ -85,7 +88,7 @@ impl Shared {
 impl Groups {
     /// Creates the state of a user who has no groups.
     pub fn new(me: IdentityKey) -> Self {
-        Self { all: BTreeMap::new(), me, shared: Shared::default() }
+        Self { all: BTreeMap::new(), applications: BTreeMap::new(), me, shared: Shared::default() }
     }
 
     /// Returns a group, even if it [is discarded](Group::is_discarded).
@@ -160,11 +163,14 @@ impl Groups {
 
     /// Signs the events that follow from the inputs so far. [`Self::needs_card`] may change.
     pub fn keep_up(&mut self, host: &mut dyn Host) {
+        self.review_applications(host);
         let cx = &mut self.shared.context(host);
-        self.all
-            .values_mut()
-            .filter(|group| group.needs_upkeep)
-            .for_each(|group| group.keep_up(cx));
+        for group in self.all.values_mut() {
+            group.review_link(cx);
+            if group.needs_upkeep {
+                group.keep_up(cx);
+            }
+        }
     }
 
     /// Sends the packets that are due, and stores what has changed.
@@ -175,6 +181,11 @@ impl Groups {
                 group.flush(cx, &mut budget);
             }
             group.save(cx);
+        }
+        for application in self.applications.values_mut() {
+            if application.due <= cx.shared.clock {
+                application.flush(cx, &self.me);
+            }
         }
         let is_done =
             |peer: &Peer| peer.due != Some(0) && (peer.retry.is_none() || peer.is_given_up());
@@ -189,7 +200,13 @@ impl Groups {
 
     /// Returns the time at which [`Self::keep_up`] and [`Self::flush`] have work.
     pub fn deadline(&self) -> MonoMillis {
-        let due = self.all.values().map(Group::due).min().unwrap_or(u64::MAX);
+        let due = self
+            .all
+            .values()
+            .map(Group::due)
+            .chain(self.applications().map(|one| one.due))
+            .min()
+            .unwrap_or(u64::MAX);
         MonoMillis(
             self.shared
                 .read_at
@@ -197,6 +214,11 @@ impl Groups {
                 .map_or(0, |at| at.0)
                 .saturating_add(due.saturating_sub(self.shared.clock)),
         )
+    }
+
+    /// Returns a number that grows when members, their cards or their standing as contacts change.
+    pub const fn revision(&self) -> u64 {
+        self.shared.revision
     }
 
     /// Returns the changes since the last call.
@@ -208,7 +230,7 @@ impl Groups {
         self.iter().filter(|group| group.standing() == standing).count()
     }
 
-    fn check_count(&self) -> Result<(), GroupError> {
+    pub(crate) fn check_count(&self) -> Result<(), GroupError> {
         if self.count(Standing::Member) < GROUPS_MAX {
             Ok(())
         } else {

@@ -25,6 +25,12 @@ pub trait Host {
     fn secret(&mut self, identity: &IdentityKey) -> Option<Arc<IdentitySecret>>;
     /// Returns the record of a contact, or of a person who is blocked.
     fn contact(&self, person: &IdentityKey) -> Option<&Contact>;
+    /// Returns the accepted contacts with whom a link is ready for packets.
+    fn linked_contacts(&self) -> Vec<IdentityKey>;
+    /// Returns the mailbox in the user's invite.
+    fn intro_mailbox(&self) -> tortalk_model::MailboxKey;
+    /// Returns true if this message of the user offers a file that no member or relay has yet.
+    fn is_only_copy(&mut self, message: &MessageId) -> bool;
     /// Looks up a message.
     fn message(&mut self, id: &MessageId) -> Stored;
     /// Returns the message at the end of a group's conversation, lines aside.
@@ -68,6 +74,12 @@ impl Context<'_> {
 
     pub(crate) fn is_contact(&self, person: &IdentityKey) -> bool {
         self.host.contact(person).is_some_and(|contact| contact.standing == ContactStatus::Accepted)
+    }
+
+    /// Returns true if a person is blocked, or their key has ended.
+    pub(crate) fn is_unwelcome(&self, person: &IdentityKey) -> bool {
+        self.retirement(person).is_some()
+            || self.host.contact(person).is_some() && !self.is_contact(person)
     }
 
     /// Returns how a key has ended, by a statement in a group or the node's own contacts.

@@ -10,21 +10,27 @@
 //! | `receiving`, `control`, `content` | accepting events |
 //! | `selection`, `sending`, `exchange` | what a person lacks, and when it is sent |
 //! | `commands`, `succession` | the events that this node signs |
+//! | `files`, `notes` | finding a member who has a file |
+//! | `applications`, `admission` | joining by link: asking, and answering |
 //! | `storage`, `views` | the stored records, and queries |
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
 
+mod admission;
+mod applications;
 mod commands;
 mod content;
 mod control;
 mod event;
 mod exchange;
+mod files;
 mod group;
 mod groups;
 mod host;
 mod line;
 mod log;
 mod membership;
+mod notes;
 mod packet;
 mod peer;
 mod receiving;
@@ -35,8 +41,11 @@ mod storage;
 mod succession;
 mod views;
 
+pub use admission::{LinkMode, OwnLink};
+pub use applications::{Application, ApplicationState};
 pub use commands::{GroupError, Post};
 pub use event::{Event, FormatError, Operation, Payload, Stamp};
+pub use files::FileNews;
 pub use group::Group;
 pub use groups::{Changes, Groups};
 pub use host::{Host, Stored};

@@ -45,9 +45,11 @@ pub enum LineKind {
     Blocked,
     /// This message needs a newer version.
     Unsupported,
+    /// The subject, whose name is the value, has asked to join.
+    Requested,
 }
 
-const KINDS: [LineKind; 17] = [
+const KINDS: [LineKind; 18] = [
     LineKind::Created,
     LineKind::Invited,
     LineKind::Joined,
@@ -65,6 +67,7 @@ const KINDS: [LineKind; 17] = [
     LineKind::DeletedBy,
     LineKind::Blocked,
     LineKind::Unsupported,
+    LineKind::Requested,
 ];
 
 /// A line that is shown in place of a message.

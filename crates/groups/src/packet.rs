@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use tortalk_model::MessageId;
 use tortalk_model::bytes::{Reader, Writer};
 use tortalk_model::limits::BODY_BYTES_MAX;
 use tortalk_model::limits::groups::STATUS_ENTRIES_MAX;
@@ -14,6 +15,9 @@ const EVENT: u8 = 80;
 const CARD: u8 = 81;
 const STATEMENT: u8 = 82;
 const STATUS: u8 = 83;
+const JOIN_REQUEST: u8 = 85;
+const FILE_WANTED: u8 = 86;
+const FILE_HERE: u8 = 87;
 
 /// The items that one node sends another about one group.
 #[derive(Clone, PartialEq, Eq)]
@@ -38,6 +42,12 @@ pub enum Item {
     Statement(Vec<u8>),
     /// The sender's status.
     Status(Status),
+    /// A request to join.
+    JoinRequest(Vec<u8>),
+    /// The sender lacks the file of this message.
+    FileWanted(MessageId),
+    /// The sender has the file of this message.
+    FileHere(MessageId),
 }
 
 /// The list of what a node has stored. The default is a full status that lists nothing.
@@ -84,11 +94,16 @@ impl Packet {
         let mut packet = Self::new(GroupId::from_bytes(reader.array("group")?), Vec::new());
         while !reader.rest().is_empty() {
             let (code, item) = (reader.u8("code")?, reader.bytes16("item", BODY_BYTES_MAX)?);
+            let message =
+                || MessageId::try_from(item).map_err(|_| FormatError::Field("message_id"));
             packet.items.push(match code {
                 EVENT => Item::Event(item.to_vec()),
                 CARD => Item::Card(item.to_vec()),
                 STATEMENT => Item::Statement(item.to_vec()),
                 STATUS => Item::Status(Status::read(item)?),
+                JOIN_REQUEST => Item::JoinRequest(item.to_vec()),
+                FILE_WANTED => Item::FileWanted(message()?),
+                FILE_HERE => Item::FileHere(message()?),
                 _ => continue,
             });
         }
@@ -114,6 +129,9 @@ impl Item {
             Self::Event(bytes) => writer.u8(EVENT).bytes16(bytes),
             Self::Card(bytes) => writer.u8(CARD).bytes16(bytes),
             Self::Statement(bytes) => writer.u8(STATEMENT).bytes16(bytes),
+            Self::JoinRequest(bytes) => writer.u8(JOIN_REQUEST).bytes16(bytes),
+            Self::FileWanted(id) => writer.u8(FILE_WANTED).bytes16(id.as_bytes()),
+            Self::FileHere(id) => writer.u8(FILE_HERE).bytes16(id.as_bytes()),
             Self::Status(status) => writer.u8(STATUS).bytes16(status.write().as_slice()),
         }
     }

@@ -1,8 +1,12 @@
 //! The progress of one group towards one person.
 
+use std::collections::BTreeSet;
+
 use tortalk_model::EnvelopeId;
+use tortalk_model::MessageId;
 
 use crate::host::Context;
+use crate::notes::Note;
 use crate::packet::StatusKind;
 use crate::sets::{Ranges, Summary};
 
@@ -35,6 +39,9 @@ pub(crate) struct Peer {
     pub(crate) receipt_at: u64,
     /// Content that is known not to be for them.
     pub(crate) skipped: Ranges,
+    pub(crate) notes: BTreeSet<Note>,
+    /// The messages whose files they wait for.
+    pub(crate) wanted_files: BTreeSet<MessageId>,
     pub(crate) link: LinkState,
     pub(crate) accepted: Quota,
     pub(crate) served: Quota,
@@ -51,6 +58,7 @@ pub(crate) struct LinkState {
 pub(crate) struct Flight {
     pub(crate) id: EnvelopeId,
     pub(crate) contents: Summary,
+    pub(crate) notes: Vec<Note>,
     pub(crate) status: Option<StatusKind>,
     /// True if it was sent because they are served.
     pub(crate) serves: bool,
@@ -82,6 +90,7 @@ impl Peer {
         if let Some(flight) = self.flight.take() {
             (self.owed, self.is_dirty) = (self.owed.max(flight.status), true);
             self.is_served |= flight.serves;
+            self.notes.extend(flight.notes);
         }
     }
 

@@ -131,6 +131,7 @@ impl Group {
             listed.content.insert(*slot);
         }
         let Some(peer) = self.peers.get_mut(&sender) else { return };
+        let was_synced = peer.link.is_synced;
         if !own.is_empty() {
             peer.retry = None;
         }
@@ -153,6 +154,9 @@ impl Group {
         }
         peer.is_dirty = true;
         peer.wake(0);
+        if peer.link.is_synced && !was_synced {
+            self.repeat_notes(&sender);
+        }
     }
 
     pub(crate) fn owe_receipt(&mut self, cx: &mut Context<'_>, to: &IdentityKey) {

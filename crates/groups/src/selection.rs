@@ -34,6 +34,7 @@ pub(crate) enum Part {
         is_urgent: bool,
     },
     Content(Slot),
+    Note(crate::notes::Note),
 }
 
 impl Part {
@@ -104,20 +105,20 @@ impl Group {
         parts
     }
 
-    /// Builds a packet from as many parts as fit. Returns it, its contents, and whether all did.
+    /// Builds a packet from as many parts as fit. Returns it, its contents, and their number.
     pub(crate) fn pack(
         &mut self,
         cx: &mut Context<'_>,
         status: Option<Status>,
         parts: &[Part],
-    ) -> (Packet, Summary, bool) {
+    ) -> (Packet, Summary, usize) {
         let mut packet = Packet::new(self.id, Vec::from_iter(status.map(Item::Status)));
         let (mut contents, mut len) = (Summary::default(), packet.to_bytes().len());
-        for part in parts {
+        for (count, part) in parts.iter().enumerate() {
             let Some(item) = self.item(cx, part) else { continue };
             len += item.encoded_len();
             if len > BODY_BYTES_MAX {
-                return (packet, contents, false);
+                return (packet, contents, count);
             }
             packet.items.push(item);
             match part {
@@ -126,9 +127,10 @@ impl Group {
                     contents.cards.extend([(prefix(of.as_bytes()), cx.shared.card_seq(of))])
                 }
                 Part::Content(slot) => contents.content.insert(*slot),
+                Part::Note(_) => {}
             }
         }
-        (packet, contents, true)
+        (packet, contents, parts.len())
     }
 
     pub(crate) fn status_for(
@@ -230,6 +232,7 @@ impl Group {
 
     fn item(&mut self, cx: &mut Context<'_>, part: &Part) -> Option<Item> {
         Some(match part {
+            Part::Note(note) => self.note_item(*note)?,
             Part::Control(index) => Item::Event(self.log.nodes[*index].event.as_bytes().to_vec()),
             Part::Card { of, .. } => match cx.shared.statements.get(of) {
                 Some(statement) => Item::Statement(statement.to_bytes().to_vec()),

@@ -1,5 +1,6 @@
 //! Deciding when a person gets a packet.
 
+use tortalk_model::MessageId;
 use tortalk_model::limits::groups::SERVED_BYTES_PER_DAY;
 use tortalk_model::{EnvelopeId, IdentityKey};
 use tortalk_records::{PacketRoute, Write};
@@ -90,6 +91,7 @@ impl Group {
         self.peer(to).due = timer;
         let (scope, known) = (self.scope_for(cx, &to, route), self.peer(to).known());
         let mut parts = self.select(cx, &to, &known, scope);
+        parts.extend(self.due_notes(&to));
         let peer = self.peer(to);
         let has_news = parts.iter().any(|part| part.is_urgent() || is_linked || peer.is_served);
         peer.is_stalled = has_news;
@@ -120,6 +122,7 @@ impl Group {
             peer.due = timer;
             let known = peer.known();
             parts = self.select(cx, &to, &known, self.scope_for(cx, &to, route));
+            parts.extend(self.due_notes(&to));
         }
         self.send_parts(cx, to, &parts, is_linked)
     }
@@ -133,7 +136,8 @@ impl Group {
     ) -> bool {
         let (now, status, is_member) = (cx.shared.clock, self.peer(to).owed, self.is_member(&to));
         let listing = status.map(|kind| self.status_for(cx, &to, kind));
-        let (packet, contents, is_whole) = self.pack(cx, listing, parts);
+        let (packet, contents, count) = self.pack(cx, listing, parts);
+        let is_whole = count == parts.len();
         let (peer, bytes) = (self.peer(to), packet.to_bytes());
         if packet.items.is_empty() {
             peer.is_stalled = false;
@@ -154,9 +158,16 @@ impl Group {
             (_, true) => now + REPLACE_AFTER,
             _ => now + 7 * DAY,
         };
+        let notes = parts[..count]
+            .iter()
+            .filter_map(
+                |part| if let Part::Note(note) = part { peer.notes.take(note) } else { None },
+            )
+            .collect();
         peer.flight = Some(Flight {
             id,
             contents,
+            notes,
             status,
             serves: peer.is_served,
             replaceable_at,
@@ -254,6 +265,16 @@ impl Group {
         Some(peer.link.next_ask)
     }
 
+    /// Returns true if erasing our message now would keep it, or its file, from a reader.
+    fn is_needed(&self, cx: &mut Context<'_>, message: MessageId) -> bool {
+        let own = self.received_from(&self.me);
+        let mut events = self.entries_in(&own).filter(|(_, entry)| entry.target == message);
+        let is_reachable =
+            |to| matches!(cx.host.route(&to), PacketRoute::Link | PacketRoute::Relay);
+        events.any(|(slot, entry)| self.waiting_for(*slot, entry).any(is_reachable))
+            || cx.host.is_only_copy(&message)
+    }
+
     /// Starts the timers of our messages that one reader has and no reachable reader waits for.
     fn settle_messages(&mut self, cx: &mut Context<'_>) {
         for slot in self.unsettled.clone() {
@@ -262,12 +283,9 @@ impl Group {
                 entry.pasts.first().map(|heads| self.progress_at(slot, heads)).unwrap_or_default();
             let is_confirmed =
                 progress.is_empty() || progress.iter().any(|(_, one)| *one == Progress::Confirmed);
-            let waits = |(to, one): &(_, _)| {
-                *one == Progress::Waiting
-                    && matches!(cx.host.route(to), PacketRoute::Link | PacketRoute::Relay)
-            };
             if entry.until <= cx.shared.clock
-                || is_confirmed && !(entry.is_timed && progress.iter().any(waits))
+                || is_confirmed
+                    && !(entry.is_timed && !progress.is_empty() && self.is_needed(cx, entry.id))
             {
                 let (message_id, at) = (entry.id, cx.host.now().wall);
                 cx.host.write(Write::ReceiptMade { message_id, kind: ReceiptKind::Delivered, at });

@@ -1,7 +1,10 @@
 //! The stored records. A key is a kind, the id of a group or person, and the id of an item.
 
+mod joining;
+
 use std::sync::Arc;
 
+use tortalk_keys::join_request::JoinRequest;
 use tortalk_keys::member_card::MemberCard;
 use tortalk_keys::recovery::Statement;
 use tortalk_model::bytes::{LayoutError, Reader, Writer};
@@ -23,6 +26,9 @@ const META: u8 = 2;
 const CONTROL: u8 = 3;
 const PEER: u8 = 4;
 const ENTRY: u8 = 5;
+const LINK: u8 = 6;
+const REQUEST: u8 = 7;
+const APPLICATION: u8 = 8;
 
 impl Groups {
     /// Loads the records in the order of their first writes. `earlier` leads from the user's first
@@ -76,6 +82,10 @@ impl Groups {
                 .extend(MemberCard::parse_trusted(value.rest()).map(|card| (id, Arc::new(card))));
             return Ok(());
         }
+        if kind == APPLICATION {
+            self.applications.insert(id, joining::read_application(value)?);
+            return Ok(());
+        }
         let group = self.all.entry(id).or_insert_with(|| Group::new(id, self.me));
         match kind {
             META => {
@@ -86,6 +96,11 @@ impl Groups {
                 require(group.log.restore(&Event::parse(value.rest())?).is_ok(), "past")?;
                 group.index_newest();
             }
+            LINK => group.admission.link = Some(joining::read_link(value)?),
+            REQUEST => group
+                .admission
+                .pending
+                .extend(JoinRequest::parse(value.rest()).map(|one| (one.card.identity, one))),
             PEER => {
                 let person = IdentityKey::from_bytes(key.array("person")?);
                 if person != self.me {
@@ -177,6 +192,8 @@ impl Group {
         self.peers.values_mut().for_each(|peer| peer.withdraw(cx));
         if self.is_kept {
             self.drop_entries(cx, |_| true);
+            self.end_link(cx);
+            self.close_requests(cx, |_, _| true);
             self.peers.keys().for_each(|person| cx.save(PEER, &self.id, person.as_bytes(), None));
             self.log
                 .nodes
@@ -267,6 +284,7 @@ fn read_peer(reader: &mut Reader<'_>, log: &Log) -> Result<Peer, FormatError> {
             serves: reader.u8("serves")? == 1,
             replaceable_at: reader.u64("replaceable_at")?,
             is_on_link: false,
+            notes: Vec::new(),
         });
     }
     Ok(peer)

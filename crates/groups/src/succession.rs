@@ -55,6 +55,7 @@ impl Group {
                 }
             }
         }
+        self.review_requests(cx);
         // An invitation that has ended leaves nothing to keep.
         if self.is_kept && !was_in && !self.has_ever_joined() && !self.state.admitted.contains(&me)
         {
@@ -73,6 +74,8 @@ impl Group {
     /// Forgets what only the other copy of the profile can know, and asks for what is missing.
     // req: GRP-17
     pub(crate) fn start_as_copy(&mut self, cx: &mut Context<'_>) {
+        // The user may have revoked it since.
+        self.end_link(cx);
         let mut lost = Ranges::default();
         for (slot, entry) in &self.entries {
             if matches!(cx.host.message(&entry.target), Stored::Unknown) {

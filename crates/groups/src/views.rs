@@ -1,7 +1,10 @@
 //! Queries about a group.
 
+use tortalk_model::ChainId;
 use tortalk_model::{IdentityKey, MessageId, SignedHash};
 
+use crate::event::chain_name;
+use crate::group::Entry;
 use crate::peer::Peer;
 use crate::sets::Slot;
 use crate::{Event, Group, GroupId, Log, Operation, State};
@@ -116,6 +119,30 @@ impl Group {
         self.entries_in(&own)
             .filter(|(_, entry)| entry.target == *target)
             .find_map(|(_, entry)| Event::parse(&entry.deletion).ok())
+    }
+
+    /// Returns the readers for whom the user's latest content has yet to leave.
+    pub fn unserved(&self) -> Vec<IdentityKey> {
+        let slot =
+            (chain_name(&self.me, &ChainId::from_bytes(self.meta.chain_id)), self.meta.counter);
+        self.entries
+            .get(&slot)
+            .into_iter()
+            .flat_map(|entry| self.waiting_for(slot, entry))
+            .collect()
+    }
+
+    pub(crate) fn waiting_for(
+        &self,
+        slot: Slot,
+        entry: &Entry,
+    ) -> impl Iterator<Item = IdentityKey> {
+        let progress = entry.pasts.first().map(|heads| self.progress_at(slot, heads));
+        progress
+            .into_iter()
+            .flatten()
+            .filter(move |(to, one)| *one == Progress::Waiting && self.is_reader(to, entry))
+            .map(|(to, _)| to)
     }
 
     // req: GRP-14

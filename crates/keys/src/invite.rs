@@ -12,7 +12,6 @@
 
 use core::fmt;
 
-use data_encoding::BASE32_NOPAD;
 use tortalk_model::bytes::{LayoutError, Reader, Writer};
 use tortalk_model::hash::{self, label};
 use tortalk_model::limits::{INVITE_BYTES_MAX, INVITE_RELAYS_MAX};
@@ -21,10 +20,12 @@ use tortalk_model::{IdentityKey, MailboxKey};
 use crate::relay::{RelayAddress, RelayError};
 use crate::{KeyError, identity_from_bytes, mailbox_from_bytes};
 
+mod group;
 mod pasted;
 mod service;
 mod text;
 
+pub use group::GroupLink;
 pub use service::InviteService;
 
 const LAYOUT_BARE: u8 = 0;
@@ -73,6 +74,12 @@ pub enum InviteError {
     /// A relay address is malformed.
     #[error("the invite is malformed ({0}); ask for a new one")]
     Relay(RelayError),
+    /// A link to a group, where a person's invite is needed.
+    #[error("this is a link to a group, not to a person; use `tortalk groups join`")]
+    GroupLink,
+    /// A person's invite, where a link to a group is needed.
+    #[error("this is a person's invite, not a link to a group; use `tortalk add`")]
+    NotAGroupLink,
 }
 
 /// An invite with validated keys and relays.
@@ -176,7 +183,9 @@ impl Invite {
     /// [`InviteError::NotAnAddress`] if the text has no candidate, [`InviteError::Several`] if it
     /// is ambiguous, and otherwise the error of the first candidate.
     pub fn find(text: &str) -> Result<Self, InviteError> {
-        pasted::find(text)
+        pasted::find(text).map_err(|error| {
+            pasted::find::<GroupLink>(text).map_or(error, |_| InviteError::GroupLink)
+        })
     }
 
     const fn is_full(&self) -> bool {
@@ -185,8 +194,7 @@ impl Invite {
 
     /// Returns the text form, for copying or use as a URI.
     pub fn to_text(&self) -> String {
-        // req: IDN-11
-        format!("{}{}", text::SCHEME, BASE32_NOPAD.encode(&self.to_bytes()).to_ascii_lowercase())
+        text::encode(&self.to_bytes())
     }
 
     /// Returns the text form in upper case, so that a QR code can use the compact alphanumeric
@@ -202,17 +210,7 @@ impl Invite {
     ///
     /// [`InviteError`], in the checking order of spec/identity.md.
     pub fn parse(bytes: &[u8]) -> Result<Self, InviteError> {
-        let (body, checksum) =
-            bytes.split_last_chunk::<CHECKSUM_BYTES>().ok_or(InviteError::Truncated)?;
-        // req: IDN-18
-        if checksum_of(body) != *checksum {
-            return Err(diagnose(bytes));
-        }
-        // req: IDN-20
-        if bytes.len() > INVITE_BYTES_MAX {
-            return Err(InviteError::TooLong(bytes.len()));
-        }
-        let mut reader = Reader::new(body);
+        let mut reader = Reader::new(checked_body(bytes, diagnose)?);
         let invite = Self::read(&mut reader)?;
         reader.finish()?;
         Ok(invite)
@@ -254,11 +252,7 @@ impl Invite {
         if layout == LAYOUT_BARE {
             return Ok(Self::Bare { identity });
         }
-        let intro_mailbox = mailbox_from_bytes(reader.array("intro_mailbox")?)?;
-        let read_key = reader.array("read_key")?;
-        let count = reader.count8("relay_count", INVITE_RELAYS_MAX)?;
-        let relays = (0..count).map(|_| RelayAddress::read(reader)).collect::<Result<_, _>>();
-        let relays = relays.map_err(address_error)?;
+        let (intro_mailbox, read_key, relays) = read_routes(reader)?;
         let full = Self::Full { identity, intro_mailbox, read_key, relays };
         if layout == LAYOUT_FULL {
             return Ok(full);
@@ -276,6 +270,41 @@ impl fmt::Debug for Invite {
         };
         write!(f, "{name}({:?})", self.identity())
     }
+}
+
+impl text::Encoded for Invite {
+    fn decode(bytes: &[u8]) -> Result<Self, InviteError> {
+        Self::parse(bytes)
+    }
+
+    fn replaces(&self, other: &Self) -> bool {
+        self.is_full() && !other.is_full() && self.identity() == other.identity()
+    }
+}
+
+/// Returns the bytes before a valid checksum.
+fn checked_body(bytes: &[u8], diagnose: fn(&[u8]) -> InviteError) -> Result<&[u8], InviteError> {
+    let (body, checksum) =
+        bytes.split_last_chunk::<CHECKSUM_BYTES>().ok_or(InviteError::Truncated)?;
+    // req: IDN-18
+    if checksum_of(body) != *checksum {
+        return Err(diagnose(bytes));
+    }
+    // req: IDN-20
+    if bytes.len() > INVITE_BYTES_MAX {
+        return Err(InviteError::TooLong(bytes.len()));
+    }
+    Ok(body)
+}
+
+fn read_routes(
+    reader: &mut Reader<'_>,
+) -> Result<(MailboxKey, [u8; 32], Vec<RelayAddress>), InviteError> {
+    let intro_mailbox = mailbox_from_bytes(reader.array("intro_mailbox")?)?;
+    let read_key = reader.array("read_key")?;
+    let count = reader.count8("relay_count", INVITE_RELAYS_MAX)?;
+    let relays = (0..count).map(|_| RelayAddress::read(reader)).collect::<Result<_, _>>();
+    Ok((intro_mailbox, read_key, relays.map_err(address_error)?))
 }
 
 const fn address_error(error: RelayError) -> InviteError {

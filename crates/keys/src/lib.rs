@@ -26,6 +26,7 @@ mod compat;
 #[cfg(fuzzing)]
 pub mod fuzzing;
 pub mod invite;
+pub mod join_request;
 pub mod link_auth;
 pub mod mailbox_owner;
 pub mod mailbox_proof;

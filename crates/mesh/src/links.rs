@@ -164,6 +164,8 @@ pub(crate) struct Link {
     /// Rate limit for cards, whose signatures are costly to verify.
     pub(crate) card_limit: TokenBucket,
     pub(crate) open_limit: TokenBucket,
+    /// The limit that takes its place for a fellow member.
+    pub(crate) member_open_limit: TokenBucket,
     /// True if the peer is ready to receive envelopes.
     pub(crate) pulled: bool,
     /// When the peer became ready.
@@ -221,6 +223,10 @@ impl Link {
             sent_card_seqs: [None; 2],
             card_limit: TokenBucket::per_second(2),
             open_limit: TokenBucket::per_second(STRANGER_OPENS_PER_S),
+            member_open_limit: TokenBucket::per(
+                core::time::Duration::from_secs(60),
+                tortalk_model::limits::groups::OPENS_PER_MINUTE,
+            ),
             pulled: false,
             ready_at: None,
             direct_first_over: false,

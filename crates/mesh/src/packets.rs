@@ -9,6 +9,7 @@ mod routes;
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
+use tortalk_keys::invite::GroupLink;
 
 use tortalk_keys::member_card::MemberCard;
 use tortalk_model::{Envelope, EnvelopeId, IdentityKey, MailboxKey, MonoMillis, Now};
@@ -32,7 +33,7 @@ pub enum PacketNews {
     Taken(IdentityKey, EnvelopeId),
     /// A packet on a link was refused, or the link has closed.
     Lost(IdentityKey, EnvelopeId),
-    /// A link with this person is ready, or has closed.
+    /// A link with this person is ready or has closed, or their intro card has arrived.
     LinkChanged(IdentityKey),
     /// A drop held this card.
     Card(Box<MemberCard>),
@@ -70,6 +71,35 @@ impl Mesh {
     ) {
         let members = &mut self.contact_book.members;
         (members.cards, members.fellows) = (cards, fellows);
+    }
+
+    /// Supplies the links with which the user asks to join groups.
+    pub fn set_join_links<'a>(&mut self, links: impl Iterator<Item = &'a GroupLink>) {
+        let before = core::mem::take(&mut self.contact_book.members.admins);
+        for link in links {
+            let known = before.get(&link.admin).filter(|(old, _)| {
+                (old.intro_mailbox, &old.relays) == (link.intro_mailbox, &link.relays)
+            });
+            if known.is_none() {
+                self.relays.forget_admin_fetch(link.admin);
+            }
+            self.contact_book
+                .members
+                .admins
+                .insert(link.admin, (link.clone(), known.and_then(|(_, card)| card.clone())));
+        }
+    }
+
+    /// Adopts a link's relays if the user has none, so that an answer can arrive (REQ-29).
+    pub fn adopt_link_relays<R: Read>(&mut self, link: &GroupLink, now: Now, store: &R) -> Ready {
+        let mut step = Step::new(now, store);
+        self.adopt_relays(&mut step, &link.relays);
+        step.ready
+    }
+
+    /// Returns the links that are ready for packets, as of the last [`Self::take_packet_news`].
+    pub fn packet_links(&self) -> impl Iterator<Item = (IdentityKey, LinkId)> + Clone {
+        self.packets.links.iter().copied()
     }
 
     /// Returns the events since the last call. The driver handles them before it commits, because

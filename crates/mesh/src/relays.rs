@@ -67,7 +67,7 @@ pub(crate) struct Relays {
     unread: ScanQueue,
     card_fetches: CardFetches,
     /// The latest attempt to read the drop of each member.
-    member_fetches: BTreeMap<IdentityKey, member_drops::Fetch>,
+    member_fetches: BTreeMap<(IdentityKey, member_drops::DropKind), member_drops::Fetch>,
     unopened: Unopened,
     /// Each relay's epoch as of its last connection.
     epochs: RelayEpochs,

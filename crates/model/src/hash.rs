@@ -99,6 +99,10 @@ pub mod label {
     pub const SIGN_MEMBER_CARD: &[u8] = b"tortalk/v1/sign/member-card\0";
     /// Signature: mailbox key over a member card.
     pub const SIGN_MEMBER_MAILBOX: &[u8] = b"tortalk/v1/sign/member-mailbox\0";
+    /// Hash: the proof that a request to join a group was made with its link.
+    pub const JOIN_PROOF: &[u8] = b"tortalk/v1/join-proof\0";
+    /// Signature: an identity over its request to join a group.
+    pub const SIGN_JOIN_REQUEST: &[u8] = b"tortalk/v1/sign/join-request\0";
 
     /// All labels, for testing that the set is prefix-free.
     pub const ALL: &[&[u8]] = &[
@@ -144,6 +148,8 @@ pub mod label {
         MEMBER_MAILBOX,
         SIGN_MEMBER_CARD,
         SIGN_MEMBER_MAILBOX,
+        JOIN_PROOF,
+        SIGN_JOIN_REQUEST,
     ];
 }
 

@@ -75,6 +75,11 @@ pub struct Attachment {
     pub ours: Option<Report>,
     /// The other side's last report.
     pub theirs: Option<Report>,
+    /// True if the message is a group's. Only its author sends reports, and notes a reader's wish
+    /// for an upload as their WANT.
+    pub is_in_group: bool,
+    /// True if a member has said that they have the whole of this outgoing file.
+    pub is_passed_on: bool,
 }
 
 impl Attachment {
@@ -102,7 +107,21 @@ impl Attachment {
             Role::Recipient => FileStatus::Undecided,
         };
         let (path, upload, ours, theirs) = (None, None, None, None);
-        Self { role, name, salt, layout, is_inline, status, path, held: 0, upload, ours, theirs }
+        Self {
+            role,
+            name,
+            salt,
+            layout,
+            is_inline,
+            status,
+            path,
+            held: 0,
+            upload,
+            ours,
+            theirs,
+            is_in_group: false,
+            is_passed_on: false,
+        }
     }
 
     /// The state in our last report.
@@ -145,8 +164,16 @@ impl Attachment {
         match (self.role, self.status) {
             _ if self.is_inline => false,
             (Role::Recipient, FileStatus::Undecided) => self.their_state() != Some(&Cancelled),
+            // The author has yet to upload it, or to drop its blob.
+            (Role::Sender, status) if self.is_in_group => {
+                let asked = self.theirs.as_ref().map_or(0, |want| want.revision);
+                matches!(self.our_state(), Some(AtRelay { .. }))
+                    || matches!(status, FileStatus::Active | FileStatus::Paused)
+                        && self.upload.is_none_or(|(answered, _)| answered < asked)
+            }
             (Role::Sender, _) if matches!(self.their_state(), Some(Complete | Declined)) => false,
             (_, FileStatus::Active | FileStatus::Paused) => true,
+            _ if self.is_in_group => false,
             // The other side acts as if it had not got our final state, which it may have lost.
             // req: ATT-22
             (_, _) => self.theirs.as_ref().is_some_and(|report| {

@@ -21,7 +21,7 @@ pub struct GroupPart {
     pub event: Vec<u8>,
     /// The encoded line that is shown instead of the body, unless it is empty.
     pub line: Vec<u8>,
-    /// The latest edit, and the latest reaction of each member.
+    /// The latest edit or report, and the latest reaction of each member.
     pub actions: Vec<GroupAction>,
 }
 
@@ -38,13 +38,13 @@ impl fmt::Debug for GroupPart {
     }
 }
 
-/// An edit or a reaction in a group.
+/// An edit, a reaction or the report on a file in a group.
 #[derive(Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct GroupAction {
     /// Its author.
     pub author: IdentityKey,
-    /// The reaction, or `None` for an edit.
+    /// The reaction, or `None` for an edit or a report.
     pub reaction: Option<Revised>,
     /// Its event.
     pub event: Vec<u8>,

@@ -34,7 +34,8 @@ const PAGE: &str = message_columns!(
     "WHERE id IN (SELECT attachment.message FROM attachment
         CROSS JOIN message AS owner ON owner.id = attachment.message
         WHERE attachment.message < ?1 AND owner.shown = 1
-        AND ifnull(owner.conversation = ?2, 1)
+        AND ifnull(owner.conversation = ?2, ?4 OR
+                       owner.conversation NOT IN (SELECT id FROM conversation WHERE peer IS NULL))
         ORDER BY attachment.message DESC LIMIT ?3) ORDER BY id DESC"
 );
 
@@ -54,6 +55,8 @@ pub struct StoredFile {
     pub is_cancelled: bool,
     /// True if the message has a timer.
     pub is_timed: bool,
+    /// The author and the event, if the message is a group's.
+    pub group: Option<Box<tortalk_records::GroupPart>>,
 }
 
 /// The space that one conversation's files take in the profile.
@@ -127,7 +130,8 @@ impl Store {
         self.db.rows(query, [], |row| row.get(0).map(StorageName))
     }
 
-    /// Returns the messages with a file below a row, newest first.
+    /// Returns the messages with a file below a row, newest first. Without `with`, groups are left
+    /// out.
     ///
     /// # Errors
     /// If the store cannot be read.
@@ -141,8 +145,31 @@ impl Store {
             Some(None) => return Ok(Vec::new()),
             found => found.flatten(),
         };
+        self.page_of_files(conversation, before, limit, false)
+    }
+
+    /// Like [`Self::files`], for all conversations including groups.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    pub fn files_everywhere(
+        &self,
+        before: Option<u64>,
+        limit: usize,
+    ) -> Result<Vec<TimelineEntry>, StoreError> {
+        self.page_of_files(None, before, limit, true)
+    }
+
+    fn page_of_files(
+        &self,
+        conversation: Option<i64>,
+        before: Option<u64>,
+        limit: usize,
+        with_groups: bool,
+    ) -> Result<Vec<TimelineEntry>, StoreError> {
         let before = before.and_then(|row| i64::try_from(row).ok()).unwrap_or(i64::MAX);
-        let params = (before, conversation, column_of_limit(limit));
+        let params = (before, conversation, column_of_limit(limit), with_groups);
         self.db
             .rows(PAGE, params, MessageRow::from_row)?
             .iter()
@@ -181,10 +208,14 @@ impl Store {
         let (tag, is_inline) = (self.db.ids.file(&contents.file_id()), contents.inline().is_some());
         let mut record =
             Attachment::generate(role, contents.layout(), is_inline, &mut *self.entropy);
+        record.is_in_group = self.db.is_group(conversation)?;
         // A manifest is sent again as a new message when its recipient has a new identity, which
-        // may have a conversation of its own. The newer message takes over the pieces.
+        // may have a conversation of its own. The newer message takes over the pieces. In a
+        // group, that would let a member take the file from another member's message.
         let within = scope(role, conversation);
-        if let Some((earlier, mut taken)) = self.db.attachment_by_tag(tag, role, within)? {
+        if !record.is_in_group
+            && let Some((earlier, mut taken)) = self.db.attachment_by_tag(tag, role, within)?
+        {
             self.db.execute("DELETE FROM attachment WHERE message = ?1", [earlier])?;
             if role == Role::Sender {
                 (taken.held, taken.upload, taken.theirs) = (0, None, None);
@@ -331,6 +362,7 @@ impl Db {
                 && DeliveryState::of(&self.outgoing_of(row, Proofs::Omitted)?)
                     == DeliveryState::Cancelled,
             is_timed: self.timer(row.row)?.is_some(),
+            group: opened.annotations.group,
         }))
     }
 }

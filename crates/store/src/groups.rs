@@ -47,8 +47,7 @@ impl Store {
     /// # Errors
     /// If the database cannot be read.
     pub fn is_group(&self, party: &IdentityKey) -> Result<bool, StoreError> {
-        let query = "SELECT 1 FROM conversation WHERE id = ?1 AND peer IS NULL";
-        Ok(self.db.row(query, [self.db.person(party)?], |_| Ok(()))?.is_some())
+        self.db.person(party)?.map_or(Ok(false), |id| self.db.is_group(id))
     }
 
     /// Returns the user's messages to groups that no member has confirmed. It reads all messages of
@@ -174,11 +173,20 @@ impl Store {
         } else if new.edit != old.edit {
             self.index.replace(row.row, &message.text());
             Change::Edited(*id)
+        } else if reactions(new).eq(reactions(&old)) {
+            return self.reseal_message(&row, None, &message);
         } else {
             Change::Reacted(*id, Party::Them)
         };
         self.changes.push(change);
         self.reseal_message(&row, None, &message)
+    }
+}
+
+impl crate::db::Db {
+    pub(crate) fn is_group(&self, conversation: i64) -> Result<bool, StoreError> {
+        let query = "SELECT 1 FROM conversation WHERE id = ?1 AND peer IS NULL";
+        Ok(self.row(query, [conversation], |_| Ok(()))?.is_some())
     }
 }
 
@@ -196,6 +204,10 @@ pub(crate) fn open_record(
         let mut reader = Reader::new(bytes);
         Ok((reader.bytes8("key", u8::MAX.into())?.to_vec(), reader.rest().to_vec()))
     })
+}
+
+fn reactions(annotations: &Annotations) -> impl Iterator<Item = &tortalk_records::GroupAction> {
+    annotations.group.iter().flat_map(|part| &part.actions).filter(|one| one.reaction.is_some())
 }
 
 pub(crate) fn record_aad(tag: &Tag) -> ColumnAad {

@@ -23,7 +23,7 @@ pub(crate) async fn run(
     let (context, job) = (task.context(), &task.job);
     let (key, count) = (job.contents.key(), job.record.layout.pieces());
     let token = WriteToken::from_bytes(*key.write_token(&relay.key(), &job.record.salt));
-    let drop_hash = DropToken::from_bytes(*key.drop_token(&relay.key())).hash();
+    let drop_hash = DropToken::from_bytes(job.drop_token(&relay.key())).hash();
     let (blob_id, expires) = (token.blob_id(), blob_expiry(context.clock.wall()));
     let cipher = Arc::new(PieceCipher::new(key.blob_key(&relay.key())));
     let store = {
@@ -75,6 +75,6 @@ pub(crate) async fn run(
 }
 
 pub(crate) async fn drop_blob(task: Task, relay: RelayAddress) -> Result<Feedback, Failure> {
-    let token = DropToken::from_bytes(*task.job.contents.key().drop_token(&relay.key()));
+    let token = DropToken::from_bytes(task.job.drop_token(&relay.key()));
     task.blobs()?.drop(&relay, &token).await.map(|()| Feedback::Done).map_err(relay_failure)
 }

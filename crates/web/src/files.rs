@@ -111,8 +111,10 @@ impl Files {
     pub(crate) fn update(&mut self, updates: &[TransferUpdate]) {
         for update in updates {
             match update {
-                TransferUpdate::Route(party, route) if let Some(link) = route.link => {
-                    self.scheduler.add_link(link, *party, LinkScope::Local);
+                TransferUpdate::Route(party, route) => {
+                    for (peer, link) in route.links(*party) {
+                        self.scheduler.add_link(link, peer, LinkScope::Local);
+                    }
                 }
                 TransferUpdate::Erased(name) => {
                     // A piece that arrives before the next poll must not be written.

@@ -235,6 +235,8 @@ impl Target for NodeTarget {
             ControlRequest::Groups => self.groups().await,
             ControlRequest::GroupCreate { identity } => self.create_group(identity).await,
             ControlRequest::GroupAccept { group } => self.accept_group(group).await,
+            ControlRequest::GroupLink { group, open } => self.group_link(group, open).await,
+            ControlRequest::GroupJoin { link } => self.execute(Request::GroupJoin { link }).await,
             ControlRequest::GroupSend { group, text } => {
                 self.queue(Request::Send { to: format!("group:{group}"), text }).await
             }

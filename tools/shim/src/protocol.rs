@@ -74,6 +74,10 @@ pub(crate) enum ControlRequest {
     GroupCreate { identity: String },
     #[serde(rename = "group.accept")]
     GroupAccept { group: String },
+    #[serde(rename = "group.link")]
+    GroupLink { group: String, open: bool },
+    #[serde(rename = "group.join")]
+    GroupJoin { link: String },
     #[serde(rename = "group.send")]
     GroupSend { group: String, text: String },
     #[serde(rename = "file.send")]

@@ -1,6 +1,6 @@
 //! Histories of one group, which person 0 creates.
 
-use tortalk_api::protocol::GroupAction;
+use tortalk_api::protocol::{FileState, GroupAction};
 
 use crate::measured::quiet;
 use crate::plan::{Cards, CrashPoint, Friends, Person};
@@ -34,6 +34,18 @@ pub enum Act {
     Timer(u32),
     /// Writes a text.
     Write,
+    /// Sends a file of this many chunks, which then counts as their last text. 0 is inline.
+    Attach(u64),
+    /// Starts or resumes the other person's last file.
+    Fetch,
+    /// Pauses it.
+    PauseFile,
+    /// Cancels it.
+    CancelFile,
+    /// Removes their own copy of it.
+    RemoveFile,
+    /// Asks to join with the last link that the other person has made.
+    Ask,
     /// Replies to the other person's last text.
     Reply,
     /// Reacts to it.
@@ -80,6 +92,12 @@ pub enum Act {
     Counts(usize, usize),
     /// Checks that this many members have confirmed their last text.
     Confirmed(u32),
+    /// Checks the state in which they see the other person's last file.
+    Sees(FileState),
+    /// Checks that this many requests to join wait for them.
+    Requests(usize),
+    /// Checks the blobs at all relays, and the pieces that were ever uploaded.
+    Blobs(usize, u32),
     /// Checks that nobody sends a packet for this many milliseconds.
     Idle(u64),
 }
@@ -93,6 +111,8 @@ pub struct History {
     pub network: Network,
     /// The number of people.
     pub people: usize,
+    /// True if relays are sometimes full, and keep some blobs only briefly.
+    pub loses_blobs: bool,
     /// The pairs of contacts.
     pub contacts: Vec<(usize, usize)>,
     /// Each step has its actor and another person.
@@ -109,6 +129,7 @@ impl History {
         steps.push((0, Act::Wait(2 * MINUTE), 0));
         Self {
             seed: 1,
+            loses_blobs: false,
             network,
             people,
             contacts: (1..people).map(|one| (0, one)).collect(),
@@ -129,7 +150,8 @@ impl History {
                 Network::Mixed,
             ]),
         );
-        let mut history = Self { seed, ..Self::star(network, people, people - 1) };
+        let mut history =
+            Self { seed, loses_blobs: true, ..Self::star(network, people, people - 1) };
         history.contacts.extend([(1, people - 1), (2, people - 1)]);
         history.steps.extend([
             (0, Act::Change(GroupAction::Promote), 1),
@@ -145,8 +167,10 @@ impl History {
                 Act::Forge if hostile.is_empty() => continue,
                 Act::Forge => actor = *dice.pick(&hostile),
                 Act::Move | Act::Block if network == Network::Relays => continue,
-                Act::Move => other %= 3,
-                Act::Change(GroupAction::Add | GroupAction::Remove) => actor %= 3,
+                Act::Move | Act::Ask => other %= 3,
+                Act::Change(GroupAction::Add | GroupAction::Remove | GroupAction::RevokeLink) => {
+                    actor %= 3
+                }
                 Act::Change(GroupAction::Promote | GroupAction::Demote | GroupAction::Handover)
                     if dice.chance(700) =>
                 {
@@ -154,13 +178,32 @@ impl History {
                 }
                 _ => {}
             }
+            if matches!(act, Act::Ask) {
+                actor = *dice.pick(&[actor, people - 1]);
+                history.steps.push((
+                    other,
+                    Act::Change(*dice.pick(&[GroupAction::Link, GroupAction::OpenLink])),
+                    0,
+                ));
+            }
             history.steps.extend([
                 (actor, act, other),
                 (0, Act::Wait(*dice.pick(&[0, 5, 100, 3 * SECOND, MINUTE])), 0),
             ]);
-            if matches!(act, Act::Change(GroupAction::Add)) {
-                history.steps.push((other, Act::Change(GroupAction::Accept), 0));
-            }
+            history.steps.extend(match act {
+                Act::Change(GroupAction::Add) => Some((other, Act::Change(GroupAction::Accept), 0)),
+                Act::Ask => Some((
+                    other,
+                    Act::Change(*dice.pick(&[
+                        GroupAction::Approve,
+                        GroupAction::Approve,
+                        GroupAction::Reject,
+                    ])),
+                    actor,
+                )),
+                Act::Attach(_) => Some((other, Act::Fetch, actor)),
+                _ => None,
+            });
         }
         history
     }
@@ -204,7 +247,7 @@ fn random_act(dice: &mut SimRng) -> Act {
         CrashPoint::Idle,
     ]);
     let offset = *dice.pick(&[-40 * 24, -3, 5, 400 * 24]) * HOUR as i64;
-    match dice.below(20) {
+    match dice.below(24) {
         0..5 => Act::Write,
         5..9 => Act::Change(*dice.pick(&[
             Accept, Accept, Add, Add, Add, Add, Remove, Remove, Promote, Demote, Handover, Leave,
@@ -233,6 +276,20 @@ fn random_act(dice: &mut SimRng) -> Act {
             Act::Crash(point, SECOND),
             Act::Crash(point, 3 * MINUTE),
             Act::Clock(offset),
+        ]),
+        18 => Act::Attach(*dice.pick(&[0, 2, 2, 42])),
+        19 => *dice.pick(&[
+            Act::Attach(2),
+            Act::Fetch,
+            Act::PauseFile,
+            Act::CancelFile,
+            Act::RemoveFile,
+        ]),
+        20 => Act::Ask,
+        21 => *dice.pick(&[
+            Act::Attach(2),
+            Act::Change(GroupAction::RevokeLink),
+            Act::Change(GroupAction::Withdraw),
         ]),
         _ => *dice.pick(&[
             Act::BackUp,

@@ -10,6 +10,7 @@ mod discovery;
 mod disk;
 mod distance;
 mod files;
+mod groups;
 mod hosts;
 mod kill;
 mod large_profile;
@@ -44,6 +45,8 @@ pub(crate) enum Show {
     Latency(latency::Options),
     /// Measure the cost of each event for a node with thousands of contacts and a million messages
     Weight(large_profile::Options),
+    /// Measure groups: 200 members at a relay, a full room, a chain of members and a shared file
+    Groups(groups::Options),
     /// Measure the time from startup to the first authenticated link, by beacon or mDNS only
     Discovery(discovery::Options),
     /// Check under strace that every write is synced before it is acknowledged
@@ -86,6 +89,7 @@ pub(crate) fn run(show: &Show) -> Result<ExitCode, Problem> {
         Show::Kill(options) => kill::run(options)?,
         Show::Latency(options) => latency::run(options)?,
         Show::Weight(options) => large_profile::run(options)?,
+        Show::Groups(options) => groups::run(options)?,
         Show::Discovery(options) => discovery::run(options)?,
         Show::Syncs(options) => syncs::run(options)?,
         Show::Simulation(options) => return sim::table(options),
@@ -105,6 +109,7 @@ pub(crate) fn run(show: &Show) -> Result<ExitCode, Problem> {
         _ if holds => ExitCode::SUCCESS,
         Show::Latency(_)
         | Show::Weight(_)
+        | Show::Groups(_)
         | Show::Discovery(_)
         | Show::Roaming(_)
         | Show::Idle(_)

@@ -102,6 +102,8 @@ pub enum FileState {
     Gone,
     /// The user has removed a received file from this profile.
     Removed,
+    /// A member of the group has the whole of an outgoing file, and can pass it on.
+    Shared,
     /// A value unknown to this version.
     #[default]
     #[serde(other)]
@@ -143,6 +145,8 @@ pub enum FileWait {
     DiskFull,
     /// This node cannot read or write the file, for example because its folder is gone.
     DiskError,
+    /// No member of the group offers an incoming file, or has fetched an outgoing one.
+    Member,
     /// A value unknown to this version.
     #[serde(other)]
     Other,

@@ -6,7 +6,7 @@ use super::{ConversationLine, Text};
 
 /// The start of a `who`, `to` or `with` that selects a group by its name or id.
 pub const GROUP_PREFIX: &str = "group:";
-/// The `with` of a search in private chats and groups alike.
+/// The `with` of a search, or of a list of files, in private chats and groups alike.
 pub const ALL_CHATS: &str = "@all";
 
 /// A group.
@@ -28,6 +28,13 @@ pub struct GroupLine {
     pub actions: Vec<GroupAction>,
     /// The members and those who are invited, by role and name.
     pub members: Vec<MemberLine>,
+    /// The user's link, with which others ask to join.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub link: Option<GroupLinkLine>,
+    /// The changes that the user may make to that link.
+    pub link_actions: Vec<GroupAction>,
+    /// The people whose requests to join wait for the user.
+    pub requests: Vec<MemberLine>,
     /// The number of people for whom something has yet to leave this device.
     pub waiting: u32,
     /// Those of them to whom a link or a relay leads.
@@ -36,6 +43,59 @@ pub struct GroupLine {
     pub conversation: ConversationLine,
     /// The number of unread messages.
     pub unread: u64,
+}
+
+/// The user's link to a group. `Debug` omits it.
+#[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct GroupLinkLine {
+    /// The text to share.
+    pub address: String,
+    /// True if it needs no approval.
+    pub open: bool,
+    /// Its end, in milliseconds since 1970.
+    pub expires_at: u64,
+    /// The words for who can use it.
+    pub labels: Vec<Text>,
+}
+
+impl core::fmt::Debug for GroupLinkLine {
+    fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
+        f.write_str("GroupLinkLine")
+    }
+}
+
+/// The user's request to join a group.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct JoinLine {
+    /// The group's id.
+    pub identity: String,
+    /// The name that the link states.
+    pub name: String,
+    /// Its progress.
+    pub state: JoinState,
+    /// The words for that.
+    pub label: Text,
+}
+
+/// The progress of a request to join.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum JoinState {
+    /// It has not left.
+    Waiting,
+    /// It was given to contacts, who pass it on if they are members.
+    WithContacts,
+    /// The admin or their relay has taken it.
+    Sent,
+    /// It is no longer repeated.
+    Ended,
+    /// A value of a newer node.
+    #[default]
+    #[serde(other)]
+    Other,
 }
 
 /// A person in a group.
@@ -98,6 +158,18 @@ pub enum GroupAction {
     Demote,
     /// Make a member the owner.
     Handover,
+    /// Create a link that needs approval, or make the existing one need it.
+    Link,
+    /// The same for a link that needs no approval.
+    OpenLink,
+    /// End the link, and drop its requests.
+    RevokeLink,
+    /// Admit a person who has asked to join.
+    Approve,
+    /// Drop their request.
+    Reject,
+    /// Stop asking to join.
+    Withdraw,
     /// A value of a newer node.
     #[default]
     #[serde(other)]
@@ -116,6 +188,12 @@ impl GroupAction {
             Self::Promote => "view-group-action-promote",
             Self::Demote => "view-group-action-demote",
             Self::Handover => "view-group-action-handover",
+            Self::Link => "view-group-action-link",
+            Self::OpenLink => "view-group-action-open-link",
+            Self::RevokeLink => "view-group-action-revoke-link",
+            Self::Approve => "view-group-action-approve",
+            Self::Reject => "view-group-action-reject",
+            Self::Withdraw => "view-group-action-withdraw",
             Self::Other => "view-group-needs-update",
         };
         Text::new(id).with("name", name)

@@ -170,7 +170,13 @@ pub enum Response {
     Groups {
         /// By name.
         groups: Vec<super::GroupLine>,
+        /// The user's requests to join that have no answer yet.
+        requested: Vec<super::JoinLine>,
+        /// The contacts and the members of the user's groups, by name.
+        invitable: Vec<super::MemberLine>,
     },
+    /// The group that a link names.
+    Join(super::JoinLine),
     /// Response to `group` and `group_create`.
     Group(Box<super::GroupLine>),
 }
@@ -545,6 +551,8 @@ impl Response {
         }
         #[derive(Deserialize)]
         struct Groups {
+            requested: Vec<super::JoinLine>,
+            invitable: Vec<super::MemberLine>,
             groups: Vec<super::GroupLine>,
         }
         #[derive(Deserialize)]
@@ -573,7 +581,7 @@ impl Response {
             Request::StageFile { .. } => Self::Staged { stage: from_value::<Staged>(ok)?.stage },
             Request::SaveFile { .. } => Self::Saved { path: from_value::<Saved>(ok)?.path },
             Request::ReadFile { .. } => Self::FileData { data: from_value::<FileData>(ok)?.data },
-            Request::Storage => {
+            Request::Storage | Request::AllStorage => {
                 Self::Storage { conversations: from_value::<Storage>(ok)?.conversations }
             }
             Request::Phones | Request::SetPhones { .. } => Self::Phones(from_value(ok)?),
@@ -639,7 +647,11 @@ impl Response {
             }
             Request::Chats => Self::Chats { chats: from_value::<Chats<_>>(ok)?.chats },
             Request::ChatList => Self::ChatList { chats: from_value::<Chats<_>>(ok)?.chats },
-            Request::Groups => Self::Groups { groups: from_value::<Groups>(ok)?.groups },
+            Request::Groups => {
+                let Groups { groups, requested, invitable } = from_value(ok)?;
+                Self::Groups { groups, requested, invitable }
+            }
+            Request::GroupLink { .. } => Self::Join(from_value(ok)?),
             Request::Group { .. } | Request::GroupCreate { .. } => Self::Group(from_value(ok)?),
             Request::RelayOperators => {
                 Self::RelayOperators { operators: from_value::<RelayOperators>(ok)?.operators }
@@ -678,6 +690,7 @@ impl Response {
             | Request::DeleteConversation { .. }
             | Request::GroupChange { .. }
             | Request::GroupSet { .. }
+            | Request::GroupJoin { .. }
             | Request::Events
             | Request::Stop => Self::Done {},
         })

@@ -45,6 +45,9 @@ fn the_typescript_types_are_current() {
         "GroupAction",
         "MemberLine",
         "ReaderLine",
+        "GroupLinkLine",
+        "JoinLine",
+        "JoinState",
     ];
     let types = names.map(|name| source.typescript(name)).join("\n");
     let header = "// Generated from crates/api/src/protocol by that crate's tests.";

@@ -75,6 +75,56 @@ pub(crate) enum GroupsCommand {
         #[arg(long, value_parser = ["on", "off"])]
         announcements: Option<String>,
     },
+    /// Show your link to a group, which is created if you have none
+    #[command(after_help = examples!("tortalk groups link Hikers --qr"))]
+    Link(GroupLink),
+    /// Ask to join the group of a link. Members learn your name and your relays
+    ///
+    /// If you have no relay, you take the link's. If its admin is out of reach, your connected
+    /// contacts get the request, to pass it on.
+    #[command(after_help = examples!("tortalk groups join -"))]
+    Join {
+        /// The link, or `-` to read it from standard input
+        #[arg(required = true)]
+        link: Vec<String>,
+        #[command(flatten)]
+        wait: Wait,
+    },
+    /// Stop asking to join a group
+    #[command(after_help = examples!("tortalk groups withdraw Hikers"))]
+    Withdraw {
+        /// The group's name or id
+        group: String,
+    },
+    /// List or answer the requests that your link has brought
+    #[command(after_help = examples!("tortalk groups requests Hikers accept dave"))]
+    Requests {
+        #[command(flatten)]
+        target: InGroup,
+        /// The answer. A declined person is not told
+        #[arg(value_parser = ["accept", "decline"], requires = "person")]
+        answer: Option<String>,
+        /// The person's name or torTalk number
+        person: Option<String>,
+    },
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct GroupLink {
+    /// The group's name or id
+    pub(crate) group: String,
+    /// Admit people without approval, unless they were removed before
+    #[arg(long, group = "mode")]
+    pub(crate) open: bool,
+    /// Make an open link need approval again
+    #[arg(long, group = "mode")]
+    pub(crate) approval: bool,
+    /// End the link, and drop its requests
+    #[arg(long, group = "mode")]
+    pub(crate) revoke: bool,
+    /// Also show the link as a QR code
+    #[arg(long, conflicts_with = "revoke")]
+    pub(crate) qr: bool,
 }
 
 #[derive(Debug, Args)]

@@ -262,7 +262,9 @@ fn print_restored(
         "When torTalk next runs, it will ask your contacts to resend newer messages that were \
          delivered in the last 7 days."
     })?;
-    out.line("Your own later messages are not restored. Do not run another copy of this profile.")
+    out.line(
+        "Your later private messages are not restored. Do not run another copy of this profile.",
+    )
 }
 
 /// Unlocks the profile, and returns its passphrase if it has one.

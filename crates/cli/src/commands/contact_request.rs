@@ -90,7 +90,7 @@ pub(super) async fn add(context: &Context, add: &Add) -> Result<Added, Failure> 
     added.await?
 }
 
-async fn adopted_relays(session: &Session) -> Result<Vec<String>, Failure> {
+pub(super) async fn adopted_relays(session: &Session) -> Result<Vec<String>, Failure> {
     let Response::Status(status) = session.request(Request::Status).await? else {
         return Err(Failure::unexpected_response());
     };

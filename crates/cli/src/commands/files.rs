@@ -5,6 +5,7 @@ mod save;
 use tortalk_client::session::{Reach, Session};
 use tortalk_client::strings::files::{size, summary};
 use tortalk_client::time_format;
+use tortalk_node::control::protocol::ALL_CHATS;
 use tortalk_node::control::protocol::{
     ErrorKind, FileState, Request, RequestError, Response, TimelineItem,
 };
@@ -43,6 +44,9 @@ pub(crate) async fn files(context: &Context, command: Option<Files>) -> Result<(
 
 async fn list(context: &Context, who: Option<String>, limit: usize) -> Result<(), Failure> {
     let load = async |session: &Session| {
+        let who = who.or(crate::groups::are_listed(session, context.out)
+            .await
+            .then(|| ALL_CHATS.to_owned()));
         let mut found = latest(session, who, limit).await?;
         for item in &mut found {
             items::hide_disappearing(session, item).await;
@@ -93,7 +97,14 @@ async fn change(
 }
 
 async fn storage(context: &Context) -> Result<(), Failure> {
-    let load = async |session: &Session| Ok(items::request(session, Request::Storage).await?);
+    let load = async |session: &Session| {
+        let request = if crate::groups::are_listed(session, context.out).await {
+            Request::AllStorage
+        } else {
+            Request::Storage
+        };
+        Ok(items::request(session, request).await?)
+    };
     let Response::Storage { conversations } = context.with_node(Reach::Profile, load).await? else {
         return Err(Failure::unexpected_response());
     };
@@ -156,7 +167,11 @@ fn print(out: Output, item: &TimelineItem) -> Result<(), Failure> {
     let (Some(file), Some((style, state))) = (&item.file, file_state(item)) else { return Ok(()) };
     let message = &item.message;
     let (day, id) = (time_format::day_and_time(message.sent_at), short_id(&message.message_id));
-    let direction = if items::is_incoming(item) { "from" } else { "to" };
+    let direction = match (items::is_incoming(item), &item.author) {
+        (true, Some(_)) => format!("from {} in", text::one_line(&item.view().author.name)),
+        (true, None) => "from".to_owned(),
+        _ => "to".to_owned(),
+    };
     let what = match items::disappears(item) {
         true => format!("disappearing file, {}", size(file.size)),
         false => text::one_line(&summary(file)),

@@ -1,9 +1,13 @@
 //! `tortalk groups`.
 
+mod links;
+
 use serde_json::json;
 use tortalk_client::session::{Reach, Session};
 use tortalk_client::views::{self, english};
-use tortalk_node::control::protocol::{GroupAction, GroupLine, GroupRole, Request, Response};
+use tortalk_node::control::protocol::{
+    GroupAction, GroupLine, GroupRole, JoinLine, Request, Response,
+};
 
 use crate::args::{GroupsCommand, InGroup, OfMember};
 use crate::context::Context;
@@ -37,6 +41,22 @@ pub(super) async fn groups(
                 })
                 .await;
         }
+        GroupsCommand::Link(args) => return links::link(context, &args).await,
+        GroupsCommand::Join { link, wait } => {
+            return links::join(context, &link, wait.seconds).await;
+        }
+        GroupsCommand::Withdraw { group } => return links::withdraw(context, group).await,
+        GroupsCommand::Requests { target, person: None, .. } => {
+            return links::requests(context, &target.selector).await;
+        }
+        GroupsCommand::Requests { target, answer, person: Some(person) } => of(
+            if answer.as_deref() == Some("accept") {
+                GroupAction::Approve
+            } else {
+                GroupAction::Reject
+            },
+            OfMember { target, person },
+        ),
         GroupsCommand::Create { name, people, from, wait } => {
             (Request::GroupCreate { name, people, from }, wait)
         }
@@ -69,15 +89,31 @@ async fn change(
     request: Request,
     seconds: u64,
 ) -> Result<(), Failure> {
-    let before = match &request {
-        Request::GroupChange { group, .. } | Request::GroupSet { group, .. } => {
-            fetch(session, group).await?.identity
-        }
-        _ => String::new(),
-    };
+    let (earlier, selector) = (
+        all(session).await?.0,
+        match &request {
+            Request::GroupChange { group, .. } | Request::GroupSet { group, .. } => group.clone(),
+            _ => String::new(),
+        },
+    );
+    let answers = matches!(
+        request,
+        Request::GroupChange { action: GroupAction::Accept | GroupAction::Decline, .. }
+    );
+    let named = fetch(session, &selector).await;
     let id = match session.request(request).await? {
         Response::Group(group) => group.identity,
-        _ => before,
+        _ => {
+            // An invitation can have the name of a group that the user is in.
+            let now = all(session).await?.0;
+            let is_invited = |groups: &[GroupLine], id: &str| {
+                groups.iter().any(|one| one.identity == id && one.role == GroupRole::Invited)
+            };
+            let answered = earlier.iter().find(|one| {
+                answers && is_invited(&earlier, &one.identity) && !is_invited(&now, &one.identity)
+            });
+            answered.cloned().map_or(named, Ok)?.identity
+        }
     };
     match wait_until_sent(session, &id, seconds).await? {
         Some(group) => show(session, out, group).await,
@@ -86,17 +122,22 @@ async fn change(
     }
 }
 
+async fn all(session: &Session) -> Result<(Vec<GroupLine>, Vec<JoinLine>), Failure> {
+    match session.request(Request::Groups).await? {
+        Response::Groups { groups, requested, .. } => Ok((groups, requested)),
+        _ => Err(Failure::unexpected_response()),
+    }
+}
+
 async fn list(session: &Session, out: Output) -> Result<(), Failure> {
-    let Response::Groups { groups } = session.request(Request::Groups).await? else {
-        return Err(Failure::unexpected_response());
-    };
-    if groups.is_empty() && !out.is_json() {
+    let (groups, requested) = all(session).await?;
+    if groups.is_empty() && requested.is_empty() && !out.is_json() {
         return out.line("No groups yet. Create one with `tortalk groups create NAME PERSON…`.");
     }
     for mut group in groups {
         summarise(session, out, &mut group).await?;
     }
-    Ok(())
+    requested.iter().try_for_each(|one| links::print_request(out, one))
 }
 
 async fn show(session: &Session, out: Output, mut group: GroupLine) -> Result<(), Failure> {
@@ -104,7 +145,7 @@ async fn show(session: &Session, out: Output, mut group: GroupLine) -> Result<()
     if out.is_json() {
         return Ok(());
     }
-    for member in &group.members {
+    for member in group.members.iter().chain(&group.requests) {
         let labels = member
             .is_me
             .then(|| "you".to_owned())
@@ -150,6 +191,9 @@ async fn summarise(session: &Session, out: Output, group: &mut GroupLine) -> Res
     view.notices.iter().try_for_each(|notice| {
         out.line(&format!("  {}", out.paint(notices::style(notice), &notices::line(notice))))
     })?;
+    if !group.requests.is_empty() {
+        out.line(&format!("  Answer with `tortalk groups requests {id}`"))?;
+    }
     if group.role == GroupRole::Invited {
         out.line(&format!("  Join with `tortalk groups accept {id}`"))?;
     }

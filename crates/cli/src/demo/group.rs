@@ -71,7 +71,7 @@ async fn until(
     is_so: impl Fn(&GroupLine, usize) -> bool,
 ) -> Result<(), Problem> {
     loop {
-        if let Response::Groups { groups } = actor.request(Request::Groups).await?
+        if let Response::Groups { groups, .. } = actor.request(Request::Groups).await?
             && let Some(group) = groups.first()
             && is_so(
                 group,

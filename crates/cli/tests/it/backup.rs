@@ -96,7 +96,7 @@ fn a_changed_passphrase_warns_of_the_copy_that_keeps_the_old_one() {
     alice.set_cheap_passphrase("own");
     let restored = with_secret(&alice, &["restore", "alice.tortalk", "--replace"]).ok().stdout;
     assert!(restored.contains("in the last 7 days"), "{restored}");
-    assert!(restored.contains("Your own later messages are not restored."), "{restored}");
+    assert!(restored.contains("Your later private messages are not restored."), "{restored}");
     fs::write(home.path().join("secret"), "secret").unwrap();
     fs::write(home.path().join("new"), "tin kettle moon").unwrap();
     let change = ["passphrase", "set", "--new-passphrase-file", "new"];

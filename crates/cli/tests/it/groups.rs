@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use crate::actions::refused;
 use crate::common::{Home, Profile, linked, wait_until};
-use crate::files::create;
+use crate::files::{create, read};
 use crate::relays::TestRelay;
 use crate::released_build::import_cards;
 
@@ -29,6 +29,20 @@ fn wait_for_cards(user: &Profile<'_>) {
     wait_until("the cards", || user.json(&["contacts"]).iter().all(|one| one["has_card"] == true));
 }
 
+fn link_of(admin: &Profile<'_>) -> String {
+    admin.json(&["groups", "link", "Hikers"])[0]["address"].as_str().unwrap().to_owned()
+}
+
+/// Waits for the file with this name, and returns its content.
+fn save(home: &Home, user: &Profile<'_>, name: &str) -> Vec<u8> {
+    let is_it = |item: &Value| item["file"]["name"] == name;
+    wait_for_item(user, name, is_it);
+    let item = user.json(&["files", "list", GROUP]).into_iter().find(is_it).unwrap();
+    let saved =
+        user.json(&["files", "save", item["message_id"].as_str().unwrap(), "--to", "saved"]);
+    read(home, saved[0]["path"].as_str().unwrap())
+}
+
 fn found(owner: &Profile<'_>, bob: &Profile<'_>) {
     wait_for_cards(owner);
     owner.run(&["groups", "create", "Hikers", "bob"]).ok();
@@ -49,6 +63,11 @@ fn strangers_talk_through_their_common_contact() {
     join(&carol);
     let id = carol.send(GROUP, "grüße");
     wait_for_text(&bob, "grüße");
+    for (name, size) in [("note.txt", 900), ("film.bin", 17 << 20)] {
+        let content = create(&home, name, size);
+        carol.run(&["send", GROUP, "--file", name, "--wait", "0"]).ok();
+        assert!(save(&home, &bob, name) == content);
+    }
     bob.run(&["react", &id, "👍"]).ok();
     wait_for_item(&carol, "the reaction", |item| item["reactions"][0]["emoji"] == "👍");
     carol.run(&["edit", &id, "سلام"]).ok();
@@ -58,7 +77,7 @@ fn strangers_talk_through_their_common_contact() {
     refused(&bob, &["delete", &id, "--for-everyone", "--yes"], 65, "group_refused");
     alice.run(&["delete", &id, "--for-everyone", "--yes"]).ok();
     wait_for_item(&bob, "the deletion", |item| item["kind"] == "deleted");
-    let export = carol.run(&["export", GROUP]).ok().stdout;
+    let export = carol.run(&["export", GROUP]).stdout;
     assert!(export.contains("ok?") && !export.contains("before carol"), "{export}");
     assert_eq!(carol.json(&["contacts"]).len(), 1);
 
@@ -83,7 +102,11 @@ fn refusals_name_their_cause() {
         (&alice, &["groups", "create", " "], "empty"),
         (&alice, &["groups", "create", "Other", "nobody"], "nobody"),
         (&alice, &["send", GROUP, &"a".repeat(50_000)], "too long"),
-        (&alice, &["send", GROUP, "--file", "map.pdf"], "group"),
+        (&bob, &["send", GROUP, "--file", "map.pdf"], "admins"),
+        (&bob, &["groups", "link", "Hikers"], "admins"),
+        (&bob, &["groups", "join", &link_of(&alice)], "already"),
+        (&bob, &["groups", "join", &alice.address()], "tortalk add"),
+        (&bob, &["add", &link_of(&alice)], "tortalk groups join"),
         (&alice, &["send", "group:bob", "hello"], "no group is named"),
         (&bob, &["send", GROUP, "hello"], "admins"),
         (&bob, &["groups", "set", "Hikers", "--name", "Mine"], "admins"),
@@ -101,6 +124,8 @@ fn a_client_that_knows_no_groups_sees_none() {
     found(&alice, &bob);
     let id = alice.json(&["groups"])[0]["identity"].as_str().unwrap().to_owned();
     alice.send(GROUP, "for the group");
+    create(&home, "map.pdf", 100_000);
+    alice.run(&["send", GROUP, "--file", "map.pdf"]).ok();
     alice.send("bob", "private");
     let leaks =
         |line: &Value| line.to_string().contains(&id) || line.to_string().contains("for the group");
@@ -109,7 +134,9 @@ fn a_client_that_knows_no_groups_sees_none() {
         line.to_string().contains("\"private\"")
     });
     wait_for_text(&bob, "for the group");
-    for request in ["contacts", "conversations", "chats", "history", "timeline", "status"] {
+    for request in
+        ["contacts", "conversations", "chats", "history", "timeline", "status", "files", "storage"]
+    {
         let answer = of_bob.request(json!({"do": request}));
         assert!(answer["ok"].is_object() && !leaks(&answer), "{answer}");
     }
@@ -154,4 +181,43 @@ fn groups_and_invitations_are_limited() {
         alice.json(&["groups"]).iter().all(|group| group["waiting"] == 0)
     });
     assert_eq!(bob.json(&["groups"]).len(), 32);
+}
+
+#[test]
+fn a_stranger_joins_by_link_and_gets_a_file_nearby_or_through_the_relay() {
+    for relay in [None, Some(TestRelay::with_blobs(64))] {
+        let home = Home::new();
+        let (alice, dave) = (home.profile("alice"), home.profile("dave"));
+        relay.iter().for_each(|relay| drop(alice.run(&["relays", "add", &relay.url()]).ok()));
+        alice.run(&["groups", "create", "Hikers"]).ok();
+        let of_alice = alice.start();
+        match &relay {
+            Some(relay) => drop(dave.run(&["relays", "add", &relay.url()]).ok()),
+            None => dave.dials(&of_alice),
+        }
+        assert_eq!(
+            dave.json(&["groups", "join", &format!("Join us: {}!", link_of(&alice))])[0]["state"],
+            "sent"
+        );
+        wait_until("the request", || alice.json(&["groups", "requests", "Hikers"]).len() == 1);
+        alice
+            .run(&["groups", "requests", "Hikers", "accept", &dave.identity(), "--wait", "0"])
+            .ok();
+        let _of_dave = dave.start();
+        wait_until("the admission", || dave.json(&["groups"])[0]["role"] == "member");
+        let content = create(&home, "map.pdf", 300_000);
+        let sent = alice.json(&["send", GROUP, "--file", "map.pdf"]);
+        assert_eq!(sent[0]["file"]["state"], if relay.is_some() { "at_relay" } else { "shared" });
+        assert!(save(&home, &dave, "map.pdf") == content);
+        assert!([alice, dave].iter().all(|user| user.json(&["contacts"]).is_empty()));
+    }
+}
+
+#[test]
+fn an_invitation_is_accepted_beside_a_group_of_its_name() {
+    let home = Home::new();
+    let (alice, bob, _of_alice, _of_bob) = linked(&home);
+    bob.run(&["groups", "create", "Hikers"]).ok();
+    found(&alice, &bob);
+    assert!(bob.json(&["groups"]).iter().any(|group| group["role"] == "member"));
 }

@@ -47,6 +47,7 @@ pub fn state(file: &FileLine, direction: &str, contact: &str) -> String {
         (FileState::Transferring, false) => format!("sending, {percent} %"),
         (FileState::Paused, _) => format!("paused at {percent} %"),
         (FileState::AtRelay, _) => format!("at {contact}'s relay"),
+        (FileState::Shared, _) => "a member has it".to_owned(),
         (FileState::Complete, true) => "downloaded".to_owned(),
         (FileState::Complete, false) => "received".to_owned(),
         (FileState::Declined, true) => "declined".to_owned(),
@@ -74,6 +75,7 @@ pub(crate) const fn download_stopped(state: FileState) -> &'static str {
 fn waiting(file: &FileLine, is_incoming: bool, contact: &str) -> String {
     let relay = if is_incoming { "your relay".to_owned() } else { format!("{contact}'s relay") };
     match file.waiting_for.unwrap_or(FileWait::Other) {
+        FileWait::Member if is_incoming => "waiting for a member who has it".to_owned(),
         FileWait::Turn => "queued".to_owned(),
         FileWait::Link => format!("waiting for a direct connection to {contact}"),
         FileWait::Upload => {

@@ -478,6 +478,7 @@ impl State {
                 Effect::Request(Request::Status, RequestTag::Status),
                 super::phones::request(),
             ]),
+            page if self.shows_group_lists(page) => orders.push(super::groups::request()),
             Page::Phones => orders.push(super::phones::request()),
             Page::Safety => orders.push(Effect::Request(Request::Safety, RequestTag::Safety)),
             Page::Network if !self.findings.busy => {

@@ -107,6 +107,8 @@ pub enum BackendEvent {
 pub enum RequestTag {
     /// A group is created or changed.
     GroupChanged,
+    /// The user has asked to join a group.
+    JoinRequested,
     /// The node's status.
     Status,
     /// All contacts.

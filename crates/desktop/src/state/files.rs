@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::atomic::{AtomicBool, Ordering};
 
+use tortalk_node::control::protocol::ALL_CHATS;
 use tortalk_node::control::protocol::{FileLine, FileState, Request, Response, TimelineItem};
 
 use super::retries::Operation;
@@ -500,13 +501,22 @@ impl State {
             return Vec::new();
         }
         let query = self.files.storage.query.clone();
+        // An older node has no groups, and does not know the requests that include them.
+        let has_groups = !self.groups.is_empty();
         let list = Request::Files {
-            with: query.with.as_ref().map(PersonId::selector),
+            with: query
+                .with
+                .as_ref()
+                .map(PersonId::selector)
+                .or_else(|| has_groups.then(|| ALL_CHATS.to_owned())),
             before: query.before,
             limit: Some(STORAGE_PAGE_SIZE),
         };
         vec![
-            Effect::Request(Request::Storage, RequestTag::File(FileTag::Usage)),
+            Effect::Request(
+                if has_groups { Request::AllStorage } else { Request::Storage },
+                RequestTag::File(FileTag::Usage),
+            ),
             Effect::Request(list, RequestTag::File(FileTag::List(query))),
         ]
     }

@@ -3,8 +3,17 @@
 use tortalk_node::control::protocol::{
     ChatSummary, GroupLine, MessageChange, Request, TimelineItem,
 };
+use tortalk_node::control::protocol::{JoinLine, MemberLine};
 
+use super::Page;
 use super::{Effect, NoticeScope, Person, PersonId, RequestTag, State};
+
+#[derive(Debug, Clone, Default, PartialEq)]
+pub(super) struct Lists {
+    pub(super) requested: Vec<JoinLine>,
+    pub(super) invitable: Vec<MemberLine>,
+    pub(super) is_loaded: bool,
+}
 
 impl State {
     /// Returns the group with this id. Its conversation is that of its [`Person`].
@@ -12,20 +21,33 @@ impl State {
         self.groups.get(id)
     }
 
-    /// Returns the contacts who can be invited to a group, by name.
-    pub fn invitable(&self) -> Vec<&Person> {
-        let mut all = Vec::from_iter(
-            self.people
-                .values()
-                .filter(|one| one.has_card && !one.blocked && self.group(&one.id).is_none()),
-        );
-        all.sort_by_cached_key(|person| person.name.to_lowercase());
-        all
+    /// Returns the people who can be invited to a group, by name.
+    pub fn invitable(&self) -> &[MemberLine] {
+        &self.group_lists.invitable
+    }
+
+    /// Returns the user's requests to join that have no answer yet.
+    pub fn join_requests(&self) -> &[JoinLine] {
+        &self.group_lists.requested
+    }
+
+    /// True if the page shows something that only the list of groups has.
+    pub(super) fn shows_group_lists(&self, page: &Page) -> bool {
+        match page {
+            Page::NewGroup | Page::JoinRequests => true,
+            Page::Contact(who) => self.groups.contains_key(who),
+            _ => false,
+        }
     }
 
     pub(super) fn request_group_change(&mut self, request: Request) -> Vec<Effect> {
         self.drop_notice(&NoticeScope::App);
-        vec![Effect::Request(request, RequestTag::GroupChanged)]
+        let tag = if matches!(request, Request::GroupJoin { .. }) {
+            RequestTag::JoinRequested
+        } else {
+            RequestTag::GroupChanged
+        };
+        vec![Effect::Request(request, tag)]
     }
 
     pub(super) fn on_group(&mut self, mut line: GroupLine) -> PersonId {
@@ -50,13 +72,26 @@ impl State {
             self.stand_in(&PersonId::new(&chat.identity)).unread = chat.unread;
             listed += 1;
         }
-        Vec::from_iter((self.groups.len() != known || listed != known).then(request))
+        let is_first = !std::mem::replace(&mut self.group_lists.is_loaded, true);
+        let is_shown = self.shows_group_lists(&self.page) || !self.join_requests().is_empty();
+        Vec::from_iter(
+            (is_first || is_shown || self.groups.len() != known || listed != known).then(request),
+        )
     }
 
-    pub(super) fn on_groups(&mut self, lines: Vec<GroupLine>) -> Vec<Effect> {
+    pub(super) fn on_groups(&mut self, lines: Vec<GroupLine>, lists: Lists) -> Vec<Effect> {
         let listed = Vec::from_iter(lines.into_iter().map(|line| self.on_group(line)));
         let gone = Vec::from_iter(self.groups.keys().filter(|id| !listed.contains(id)).cloned());
-        gone.into_iter().map(|id| self.on_group_gone(id)).collect()
+        let mut effects = Vec::from_iter(gone.into_iter().map(|id| self.on_group_gone(id)));
+        let before = std::mem::replace(&mut self.group_lists, lists).requested;
+        if self.page == Page::JoinRequests && self.join_requests().is_empty() {
+            let joined = before
+                .iter()
+                .map(|one| PersonId::new(&one.identity))
+                .find(|id| listed.contains(id));
+            effects.extend(self.navigate(joined.map_or_else(Page::default, Page::Chat)));
+        }
+        effects
     }
 
     pub(super) fn on_group_item(

@@ -201,10 +201,11 @@ impl State {
 
     fn is_new(&self, dropped: &DroppedImage) -> bool {
         let ImageContent::Invite(text) = &dropped.content else { return false };
-        Invite::find(text).is_ok_and(|invite| {
-            let who = PersonId::new(&invite.identity().to_string());
-            who != self.me.id && !self.people.contains_key(&who)
-        })
+        tortalk_node::invite::GroupLink::find(text).is_ok()
+            || Invite::find(text).is_ok_and(|invite| {
+                let who = PersonId::new(&invite.identity().to_string());
+                who != self.me.id && !self.people.contains_key(&who)
+            })
     }
 }
 

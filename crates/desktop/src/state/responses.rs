@@ -159,7 +159,17 @@ impl State {
                 return vec![direct_links::request_one(&who)];
             }
             (_, Response::Routes(line)) => self.routes.line = line,
-            (_, Response::Groups { groups }) => return self.on_groups(groups),
+            (_, Response::Groups { groups, requested, invitable }) => {
+                return self.on_groups(
+                    groups,
+                    super::groups::Lists { requested, invitable, is_loaded: true },
+                );
+            }
+            (RequestTag::JoinRequested, _) => {
+                let mut effects = self.handle_action(Action::CloseDialog);
+                effects.extend(self.handle_action(Action::Navigate(Page::JoinRequests)));
+                return effects;
+            }
             (_, Response::Group(line)) => {
                 let who = self.on_group(*line);
                 return self.handle_action(Action::Navigate(Page::Chat(who)));
@@ -345,6 +355,7 @@ impl State {
             RequestTag::Person(who) => {
                 self.pending_lookups.remove(&who);
             }
+            RequestTag::JoinRequested => self.show_error(NoticeScope::Dialog, refusal.into()),
             RequestTag::Search(query) => return self.on_search_results(&query, Vec::new()),
             RequestTag::Changed(who) if self.dialog.is_none() => {
                 self.show_error(NoticeScope::Chat(who), refusal.into());

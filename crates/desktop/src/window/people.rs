@@ -12,6 +12,7 @@ mod add;
 mod contact;
 mod dropped;
 mod far_away;
+mod group_link;
 mod parts;
 mod paste;
 mod qr_view;

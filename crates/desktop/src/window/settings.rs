@@ -35,7 +35,7 @@ mod storage;
 
 pub use super::setting_id::{SettingId, open_at};
 pub use erase::confirm_erase;
-pub use groups::group_page;
+pub use groups::{group_page, join_requests_page};
 pub use invite::confirm_new_invite;
 
 /// State of these pages that persists between frames.

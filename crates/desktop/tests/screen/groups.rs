@@ -17,7 +17,7 @@ fn a_group_is_created_used_and_changed() {
     app.type_text("Hikers\n");
     wait_until(
         "the invitation",
-        || matches!(bob.ask(Request::Groups), Response::Groups { groups } if groups.len() == 1),
+        || matches!(bob.ask(Request::Groups), Response::Groups { groups, .. } if groups.len() == 1),
     );
     bob.ask(Request::GroupChange {
         group: "Hikers".into(),
@@ -43,5 +43,28 @@ fn a_group_is_created_used_and_changed() {
     app.click("Choir");
     app.wait_for("Members learn your name");
     app.click("Join group");
+    app.wait_for("Message Choir");
+}
+
+#[test]
+#[ignore = "slow: real windows"]
+fn a_group_is_joined_by_its_link() {
+    let desktop = Desktop::new();
+    let alice = desktop.profile("Alice");
+    let bob = alice.add_contact("Bob");
+    let change = |action, who| bob.ask(Request::GroupChange { group: "Choir".into(), action, who });
+    let choir = || match bob.ask(Request::Group { group: "Choir".into() }) {
+        Response::Group(group) => group,
+        other => panic!("{other:?}"),
+    };
+    bob.ask(Request::GroupCreate { name: "Choir".into(), people: Vec::new(), from: None });
+    change(GroupAction::Link, None);
+    let app = desktop.launch(&alice);
+    app.click("Add contact");
+    app.wait_for_focus("Their invite");
+    app.type_text(&choir().link.unwrap().address);
+    app.click("Ask to join");
+    app.wait_for("Request sent");
+    change(GroupAction::Approve, Some(choir().requests.remove(0).identity));
     app.wait_for("Message Choir");
 }

@@ -45,6 +45,9 @@ impl<D: Driver> Engine<D> {
     ) -> Result<(), StoreError> {
         self.wake(batch)?;
         self.begin(batch)?;
+        if file.record.is_in_group {
+            return self.store_group_file(batch, file, state);
+        }
         let record = &mut file.record;
         let is_understood = record.role == Role::Recipient
             || record.theirs.is_some()
@@ -56,10 +59,7 @@ impl<D: Driver> Engine<D> {
                 let answered = record.theirs.as_ref().map_or(0, |report| report.revision);
                 record.upload = Some((answered, UnixMillis(0)));
             }
-            let next = record.ours.as_ref().map_or(1, |last| last.revision.saturating_add(1));
-            let revision = next.max(self.driver.now().wall.0);
-            let report = Report::new(file.manifest.contents.file_id(), revision, state);
-            record.ours = Some(report.clone());
+            let report = next_report(record, &file.manifest, state, self.driver.now().wall);
             let command = Command::ReportFile { to: file.party, report };
             let id = self.next_request_id();
             self.step(batch, Input::Command(id, command))?;
@@ -73,13 +73,10 @@ impl<D: Driver> Engine<D> {
         reply_to: Option<&str>,
     ) -> Result<Recipient, PlanError> {
         let party = self.resolve_conversation(who)?;
-        if self.core.groups.get(&party).is_some() {
-            return Err(crate::conversations::refused(
-                ErrorKind::GroupRefused,
-                "files cannot be sent to a group",
-            ));
-        }
-        if let Err(error) = self.core.mesh.check_recipient(&party) {
+        let group = self.core.groups.get(&party);
+        if let Some(group) = group {
+            group.check_post(&tortalk_groups::Post::Text(String::new(), None), None)?;
+        } else if let Err(error) = self.core.mesh.check_recipient(&party) {
             return Err(PlanError::Refused(command_error(&error)));
         }
         let target = reply_to.map(|id| self.resolve_entry(id)).transpose()?;
@@ -87,13 +84,34 @@ impl<D: Driver> Engine<D> {
             return Err(PlanError::Refused(command_error(&CommandError::NoSuchMessage)));
         }
         let reply_to = target.map(|target| target.message.message_id);
-        let lifetime = self.core.store.conversation(&party)?.lifetime();
-        Ok(Recipient { party, route: route(&self.core.mesh, &party), reply_to, lifetime })
+        let (lifetime, inline_bytes) = match group {
+            Some(group) => (
+                Some(group.state().timer_s).filter(|seconds| *seconds > 0),
+                group.inline_bytes_max(),
+            ),
+            None => (
+                self.core.store.conversation(&party)?.lifetime(),
+                tortalk_model::limits::files::INLINE_BYTES_MAX,
+            ),
+        };
+        Ok(Recipient {
+            party,
+            route: route(&self.core, &party),
+            reply_to,
+            lifetime,
+            inline_bytes: inline_bytes as u64,
+            is_group: group.is_some(),
+        })
     }
 
     fn locate(&self, id: &str) -> Result<LocatedFile, PlanError> {
         let entry = self.resolve_entry(id)?;
-        let Content::File(manifest) = entry.content else { return Err(no_file()) };
+        let Content::File(mut manifest) = entry.content else { return Err(no_file()) };
+        // Forwarding a mention would give away a member's identity.
+        let caption = self.show_mentions(&entry.message.contact, &manifest.caption);
+        if caption != manifest.caption {
+            std::sync::Arc::make_mut(&mut manifest).caption = caption;
+        }
         Ok(LocatedFile { manifest, record: entry.attachment })
     }
 
@@ -107,6 +125,10 @@ impl<D: Driver> Engine<D> {
         let id = self.next_request_id();
         batch.commands.insert(id, (PostCommit::Answer, responder));
         self.wake(batch)?;
+        if self.core.groups.get(&to).is_some() {
+            let result = self.post_file(batch, &to, manifest, record);
+            return crate::groups::answer(batch, id, result);
+        }
         let command = Command::SendFile { to, manifest: Box::new(manifest) };
         self.step(batch, Input::Command(id, command))?;
         let Some(Ok(Outcome::Queued { message_id, .. })) = batch.outcome_of(id) else {
@@ -126,6 +148,13 @@ impl<D: Driver> Engine<D> {
     ) -> Result<(), StoreError> {
         use FileStatus::{Active, Complete, Lost, Paused, Removed, Undecided};
         let Some(mut file) = self.core.store.file(name)? else { return Ok(()) };
+        match (&event, &file.group) {
+            (TransferEvent::Missing(_), Some(_)) => return self.ask_members(batch, &file),
+            (TransferEvent::NoRoom, Some(_)) => {
+                return self.free_blobs(batch, file.record.layout.size());
+            }
+            _ => {}
+        }
         let record = &mut file.record;
         let held = record.held;
         let is_cancelled = record.their_state() == Some(&ReportState::Cancelled);
@@ -159,6 +188,11 @@ impl<D: Driver> Engine<D> {
                 record.upload = Some((answered, expires));
                 Some(ReportState::AtRelay { relay, blob_id })
             }
+            (TransferEvent::NotUploaded(answered), _) => {
+                record.upload =
+                    Some((answered, record.upload.map_or(UnixMillis(0), |(_, expires)| expires)));
+                None
+            }
             (TransferEvent::Unavailable, Active | Paused) => {
                 record.status = Lost;
                 Some(ReportState::Gone)
@@ -180,6 +214,17 @@ impl<D: Driver> Engine<D> {
         }
         self.store_file_record(batch, file, state)
     }
+}
+
+/// Makes a new report the record's last.
+pub(super) fn next_report(
+    record: &mut Attachment,
+    manifest: &Manifest,
+    state: ReportState,
+    now: UnixMillis,
+) -> Report {
+    let next = record.ours.as_ref().map_or(1, |last| last.revision.saturating_add(1));
+    record.ours.insert(Report::new(manifest.contents.file_id(), next.max(now.0), state)).clone()
 }
 
 pub(super) fn no_file() -> PlanError {

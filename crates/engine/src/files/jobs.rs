@@ -1,14 +1,14 @@
 //! Keeps the transfer service in step with the committed records and routes.
 
 use std::collections::btree_map::Entry;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 
-use tortalk_api::event::NodeEvent;
 use tortalk_api::protocol::{FileWait, MessageChange};
 use tortalk_files::{ReportState, Role};
 use tortalk_keys::card::Card;
 use tortalk_mesh::{FilePeer, LinkId, Mesh};
+use tortalk_model::UnixMillis;
 use tortalk_model::limits::FEATURE_FILES;
 use tortalk_model::limits::nat::LARGE_FILE_BYTES;
 use tortalk_model::{IdentityKey, MessageId};
@@ -18,6 +18,9 @@ use tortalk_store::{Change, StoreError};
 use super::{FileJob, Progress, Route, Support, TransferUpdate};
 use crate::{Driver, Engine};
 
+/// Beyond this many, a group's file is served again when a member asks for it.
+const SERVED_MAX: usize = 4096;
+
 /// The transfers that the service has been given.
 #[derive(Default)]
 pub(crate) struct JobTable {
@@ -25,8 +28,12 @@ pub(crate) struct JobTable {
     is_loaded: bool,
     jobs: BTreeMap<StorageName, Tracked>,
     parties: BTreeMap<IdentityKey, Party>,
-    /// The transfers that the user has restarted in the current batch.
-    pub(super) retries: Vec<StorageName>,
+    /// The updates of the current batch that follow from no record.
+    pub(super) hints: Vec<TransferUpdate>,
+    /// The whole files of groups that have a job only so that members can fetch them, oldest first.
+    served: VecDeque<StorageName>,
+    /// The files that the current batch has added to those, or taken from them.
+    touched: Vec<StorageName>,
 }
 
 struct Tracked {
@@ -35,6 +42,8 @@ struct Tracked {
     role: Role,
     progress: Option<Progress>,
     is_large: bool,
+    /// The time of the upload and the expiry, if the user's file in a group is at a relay.
+    blob: Option<(UnixMillis, UnixMillis)>,
 }
 
 #[derive(Default)]
@@ -46,12 +55,36 @@ struct Party {
 }
 
 /// Changes whenever the route does, and is cheap enough to compare after every batch.
-type RouteVersion = Option<(Option<LinkId>, [Option<u64>; 2])>;
+#[derive(PartialEq)]
+enum RouteVersion {
+    Contact(Option<(Option<LinkId>, [Option<u64>; 2])>),
+    Group(u64, Vec<LinkId>),
+}
 
 impl JobTable {
     /// Makes the next batch read all pending transfers again, because a party has a new identity.
     pub(crate) const fn invalidate(&mut self) {
         self.is_loaded = false;
+    }
+
+    /// Sends the routes of groups again, because the groups were loaded again.
+    pub(crate) fn forget_group_routes(&mut self) {
+        for party in self.parties.values_mut() {
+            party.route.take_if(|route| matches!(route, RouteVersion::Group(..)));
+        }
+    }
+
+    pub(super) fn serve(&mut self, name: StorageName) {
+        if !self.served.contains(&name) {
+            self.served.push_back(name);
+            let is_full = self.served.len() > SERVED_MAX;
+            self.touched.extend(self.served.pop_front_if(|_| is_full).into_iter().chain([name]));
+        }
+    }
+
+    /// Returns the user's files in groups that are at a relay, by the time of upload and expiry.
+    pub(super) fn blobs(&self) -> BTreeSet<((UnixMillis, UnixMillis), StorageName)> {
+        self.jobs.iter().filter_map(|(name, job)| Some((job.blob?, *name))).collect()
     }
 
     pub(super) fn progress(&self, name: StorageName) -> Option<Progress> {
@@ -74,9 +107,12 @@ impl JobTable {
         let entry = self.parties.entry(party).or_default();
         entry.jobs += 1;
         entry.large_jobs += usize::from(is_large);
+        let blob = super::groups::blob_of(&job.record);
         let progress = self.remove(name).and_then(|before| before.progress);
-        self.jobs
-            .insert(name, Tracked { party, message_id, role: job.record.role, progress, is_large });
+        self.jobs.insert(
+            name,
+            Tracked { party, message_id, role: job.record.role, progress, is_large, blob },
+        );
     }
 
     fn remove(&mut self, name: StorageName) -> Option<Tracked> {
@@ -96,20 +132,29 @@ impl<D: Driver> Engine<D> {
     /// Passes a commit's changes to the service. This precedes the commit's frames, so that a file
     /// is served by the time its manifest arrives. Returns the messages whose files have changed.
     pub(crate) fn update_transfers(&mut self, changes: &[Change]) -> Vec<MessageId> {
-        let (mut names, mut added) = (Vec::new(), BTreeSet::new());
+        let (mut names, mut added) =
+            (core::mem::take(&mut self.transfers.touched), BTreeSet::new());
+        let (mut updates, mut changed) = (Vec::new(), Vec::new());
         for change in changes {
             match change {
                 Change::File(name) if names.last() != Some(name) => names.push(*name),
                 Change::Added(id) => added.extend([*id]),
+                Change::DeletedForEveryone(id) => updates.extend(
+                    self.transfers
+                        .jobs
+                        .iter()
+                        .filter(|(_, job)| job.message_id == *id)
+                        .map(|(name, _)| TransferUpdate::Withdrawn(*name)),
+                ),
                 _ => {}
             }
         }
-        let (mut updates, mut changed) = (Vec::new(), Vec::new());
+
         if let Err(error) = self.collect_updates(&names, &mut updates, &mut changed) {
             self.transfers.invalidate();
             self.on_read_error(error);
         }
-        updates.extend(self.transfers.retries.drain(..).map(TransferUpdate::Retry));
+        updates.append(&mut self.transfers.hints);
         let mut routes = self.changed_routes();
         routes.append(&mut updates);
         if !routes.is_empty() {
@@ -124,8 +169,7 @@ impl<D: Driver> Engine<D> {
         for id in messages {
             match self.item(&id) {
                 Ok(Some(item)) => {
-                    let (change, item) = (MessageChange::File, Box::new(item));
-                    self.emit(NodeEvent::MessageChanged { change, item });
+                    self.emit(crate::conversations::item_event(MessageChange::File, item));
                 }
                 Ok(None) => {}
                 Err(error) => self.on_read_error(error),
@@ -178,8 +222,21 @@ impl<D: Driver> Engine<D> {
             updates.push(TransferUpdate::Erased(name));
             return Ok(None);
         };
-        if file.record.is_pending() && !file.is_cancelled {
+        let had_blob = self
+            .transfers
+            .jobs
+            .get(&name)
+            .and_then(|job| job.blob)
+            .is_some_and(|(_, expires)| self.driver.now().wall < expires);
+        if had_blob && !matches!(file.record.our_state(), Some(ReportState::AtRelay { .. })) {
+            self.transfers.remove(name);
+            updates.push(TransferUpdate::Withdrawn(name));
+        }
+        let is_served =
+            super::groups::is_offered(&file.record) && self.transfers.served.contains(&name);
+        if (file.record.is_pending() || is_served) && !file.is_cancelled {
             let job = FileJob {
+                group: self.group_file(&file),
                 party: file.party,
                 file_name: tortalk_files::name::sanitize(&file.manifest.name),
                 contents: file.manifest.contents.clone(),
@@ -197,9 +254,21 @@ impl<D: Driver> Engine<D> {
         let (mesh, mut updates) = (&self.core.mesh, Vec::new());
         for (identity, party) in &mut self.transfers.parties {
             let seqs = |peer: FilePeer<'_>| [peer.card, peer.own_card].map(|c| c.map(Card::seq));
-            let version = mesh.file_peer(identity).map(|peer| (peer.link, seqs(peer)));
-            if party.route.replace(version) != Some(version) {
-                updates.push(TransferUpdate::Route(*identity, Arc::new(route(mesh, identity))));
+            let version = match self.core.groups.get(identity) {
+                Some(group) => RouteVersion::Group(
+                    self.core.groups.revision(),
+                    mesh.packet_links()
+                        .filter(|(peer, _)| group.names(peer))
+                        .map(|(_, link)| link)
+                        .collect(),
+                ),
+                None => RouteVersion::Contact(
+                    mesh.file_peer(identity).map(|peer| (peer.link, seqs(peer))),
+                ),
+            };
+            if party.route.replace(version) != party.route {
+                updates
+                    .push(TransferUpdate::Route(*identity, Arc::new(route(&self.core, identity))));
             }
         }
         updates
@@ -210,6 +279,7 @@ impl<D: Driver> Engine<D> {
 fn wants_direct_link(job: &FileJob) -> bool {
     let record = &job.record;
     let needs_sender = match record.role {
+        _ if record.is_in_group => false,
         Role::Sender => !job.is_uploaded(),
         Role::Recipient => !matches!(
             record.their_state(),
@@ -228,7 +298,11 @@ pub(super) fn support(mesh: &Mesh, party: &IdentityKey) -> Support {
     }
 }
 
-pub(super) fn route(mesh: &Mesh, party: &IdentityKey) -> Route {
+pub(super) fn route(core: &crate::Core, party: &IdentityKey) -> Route {
+    if let Some(group) = core.groups.get(party) {
+        return super::groups::route(core, group);
+    }
+    let mesh = &core.mesh;
     let Some(peer) = mesh.file_peer(party) else { return Route::default() };
     let relays = |card: Option<&Card>| Some(card?.contact()?.relays.clone());
     let mailbox = |card: &Card| Some((card.contact_mailbox()?, card.contact()?.deposit_key));
@@ -238,5 +312,6 @@ pub(super) fn route(mesh: &Mesh, party: &IdentityKey) -> Route {
         mailbox: peer.card.and_then(mailbox),
         their_relays: relays(peer.card).unwrap_or_default(),
         own_relays: relays(peer.own_card).unwrap_or_default(),
+        ..Route::default()
     }
 }

@@ -1,6 +1,7 @@
 //! The rules for outgoing files that every transfer service shares.
 
 use core::ops::Range;
+use tortalk_model::{MonoMillis, RelayKey};
 
 use data_encoding::BASE64;
 use tortalk_api::protocol::{self, ErrorKind, FileMedia, RequestError};
@@ -10,6 +11,8 @@ use tortalk_model::UnixMillis;
 use tortalk_model::limits::files::{CAPTION_BYTES_MAX, INLINE_BYTES_MAX};
 
 use super::FileJob;
+use super::Recipient;
+use super::budget::DailyBudget;
 
 /// A larger preview would not fit beside inline content, which needs none.
 const INLINE_PREVIEW_BYTES_MAX: usize = 1024;
@@ -83,7 +86,27 @@ pub fn complete_manifest(manifest: &mut Manifest, contents: Contents) {
     manifest.contents = contents;
 }
 
+impl Recipient {
+    /// Returns true, and charges the day's allowance, if a file travels inside its message.
+    pub fn takes_inline(&self, size: u64, budget: &mut DailyBudget, now: MonoMillis) -> bool {
+        // Members accept less per day than a contact does (GRP-19).
+        let weight = if self.is_group { 4 } else { 1 };
+        size <= self.inline_bytes && budget.take(self.party, size * weight, now)
+    }
+}
+
 impl FileJob {
+    /// Returns the token that deletes the file's blob at a relay.
+    // req: GRP-23
+    pub fn drop_token(&self, relay: &RelayKey) -> [u8; 32] {
+        let key = self.contents.key();
+        *if self.record.is_in_group {
+            key.author_drop_token(relay, &self.record.salt)
+        } else {
+            key.drop_token(relay)
+        }
+    }
+
     /// Returns the revision of the recipient's WANT, or 0 if its last report is none.
     pub fn want_revision(&self) -> u64 {
         let last = self.record.theirs.as_ref();

@@ -25,6 +25,9 @@ impl<D: Driver> Engine<D> {
         let mut line = describe(manifest);
         let (record, is_inline) = (entry.attachment.as_ref(), manifest.contents.inline().is_some());
         let stored = match (entry.message.direction, record) {
+            (_, Some(record)) if record.is_in_group && record.role == Role::Sender => {
+                self.author_state(record)
+            }
             (Direction::Outgoing, _) => self.outgoing_state(entry, is_inline),
             (Direction::Incoming, _) if is_inline => Stored::Final(FileState::Complete),
             (Direction::Incoming, Some(record)) => incoming_state(record),
@@ -57,19 +60,30 @@ impl<D: Driver> Engine<D> {
             }
             (Stored::Pending(None), None) => line.waiting_for = Some(FileWait::Turn),
         }
-        if line.state == FileState::Waiting && record.is_some_and(|record| self.is_at_relay(record))
-        {
-            (line.state, line.waiting_for, line.limit) = (FileState::AtRelay, None, None);
+        if let Some(record) = record.filter(|_| line.state == FileState::Waiting) {
+            let is_uploading = line.waiting_for == Some(FileWait::Turn);
+            if self.is_at_relay(record) {
+                (line.state, line.waiting_for, line.limit) = (FileState::AtRelay, None, None);
+            } else if record.is_passed_on && !is_uploading {
+                (line.state, line.waiting_for, line.limit) = (FileState::Shared, None, None);
+            } else if record.is_in_group
+                && matches!(line.waiting_for, Some(FileWait::Link | FileWait::Recipient))
+            {
+                line.waiting_for = Some(FileWait::Member);
+            }
         }
-        if matches!(line.state, FileState::Complete | FileState::AtRelay) {
+        if matches!(line.state, FileState::Complete | FileState::AtRelay | FileState::Shared) {
             line.done = line.size;
         }
         line
     }
 
-    pub(crate) fn storage(&mut self) -> Result<Response, StoreError> {
+    pub(crate) fn storage(&mut self, with_groups: bool) -> Result<Response, StoreError> {
         let mut conversations = Vec::new();
         for (party, usage) in self.core.store.file_usage()? {
+            if !with_groups && self.core.store.is_group(&party)? {
+                continue;
+            }
             let mut line = StorageLine::default();
             (line.identity, line.name) = (party.to_string(), self.core.name_of(&party)?);
             (line.files, line.bytes) = (usage.files, usage.bytes);
@@ -77,6 +91,19 @@ impl<D: Driver> Engine<D> {
         }
         conversations.sort_by_key(|line| Reverse(line.bytes));
         Ok(Response::Storage { conversations })
+    }
+
+    fn author_state(&self, record: &Attachment) -> Stored {
+        Stored::Final(match record.status {
+            FileStatus::Cancelled => FileState::Cancelled,
+            FileStatus::Lost => FileState::Gone,
+            FileStatus::Paused => FileState::Paused,
+            FileStatus::Removed => FileState::Removed,
+            _ if record.is_pending() || self.transfers.progress(record.name).is_some() => {
+                return Stored::Pending(None);
+            }
+            _ => return Stored::Waiting(FileWait::Member),
+        })
     }
 
     // req: ATT-14
@@ -116,6 +143,7 @@ impl<D: Driver> Engine<D> {
     fn is_at_relay(&self, record: &Attachment) -> bool {
         record.upload.is_some_and(|(answered, expires)| {
             self.driver.now().wall < expires
+                && (!record.is_in_group || super::groups::blob_of(record).is_some())
                 && record.theirs.as_ref().is_none_or(|report| {
                     matches!(report.state, ReportState::Want(_)) && report.revision <= answered
                 })

@@ -111,7 +111,7 @@ impl<D: Driver> Engine<D> {
         let refuse = |why| PlanError::Refused(RequestError::new(ErrorKind::NotAllowed, why));
         let state = transition.map_err(refuse)?;
         if matches!(control, Control::Start(_)) {
-            self.transfers.retries.push(file.record.name);
+            self.transfers.hints.push(super::TransferUpdate::Retry(file.record.name));
         }
         Ok(self.store_file_record(batch, file, state)?)
     }

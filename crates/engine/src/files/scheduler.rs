@@ -5,7 +5,9 @@
 //! of [`Scheduler::poll`]. Pieces never pass through it.
 
 mod download;
+mod holders;
 mod io;
+mod sharing;
 mod slots;
 mod task;
 #[cfg(test)]
@@ -23,6 +25,7 @@ use tortalk_model::{FileId, IdentityKey, MonoMillis};
 use tortalk_records::{FileStatus, StorageName};
 use tortalk_wire::{FileStopReason, FileWant};
 
+use self::holders::Holders;
 use super::budget::{AUTO_BYTES_PER_DAY, AutoDownload, DailyBudget};
 use super::{FileJob, Route, Support, TransferUpdate};
 use download::Download;
@@ -60,6 +63,8 @@ pub struct Scheduler {
     ids: BTreeMap<StorageName, TransferId>,
     /// The outgoing jobs, by recipient and file.
     offers: BTreeMap<(IdentityKey, FileId), TransferId>,
+    /// The jobs of groups, by file.
+    shared: BTreeSet<(FileId, TransferId)>,
     routes: BTreeMap<IdentityKey, Arc<Route>>,
     links: BTreeMap<LinkId, (IdentityKey, LinkScope)>,
     /// When each peer's last link closed.
@@ -72,6 +77,7 @@ pub struct Scheduler {
 enum Side {
     Recipient(Download),
     Sender(Upload),
+    Author(sharing::Sharing),
     /// The job has ended, and this many attempts to drop its blob have failed.
     Dropping(RelayAddress, usize),
 }
@@ -87,6 +93,7 @@ impl Scheduler {
             budget,
             started_at: now,
             last_id: 0,
+            shared: BTreeSet::new(),
             tasks,
             ids,
             offers,
@@ -122,9 +129,19 @@ impl Scheduler {
                     self.refresh(|job| job.party == *party);
                 }
                 TransferUpdate::Job(job) => self.put_job(now, job),
-                TransferUpdate::Retry(name) => self.refresh(|job| job.record.name == *name),
+                TransferUpdate::Retry(name) => {
+                    self.hint(*name, Holders::restart);
+                    self.refresh(|job| job.record.name == *name);
+                }
+                TransferUpdate::Holder(name, member) => {
+                    self.hint(*name, |holders| holders.add(*member))
+                }
+                TransferUpdate::Wanted(name) => {
+                    self.hint(*name, |holders| holders.is_awaited = true)
+                }
+                TransferUpdate::Withdrawn(name) => self.end_job(*name, &active, true),
                 TransferUpdate::Finished(name) | TransferUpdate::Erased(name) => {
-                    self.end_job(*name, &active);
+                    self.end_job(*name, &active, false);
                 }
             }
         }
@@ -159,6 +176,9 @@ impl Scheduler {
         peer: IdentityKey,
         want: &FileWant,
     ) -> Result<(TransferId, Arc<FileJob>), FileStopReason> {
+        if let Some(found) = self.offer_in_group(peer, want) {
+            return Ok(found);
+        }
         let id = *self.offers.get(&(peer, want.file_id())).ok_or(FileStopReason::Unavailable)?;
         let job = &self.tasks[&id].0.job;
         let is_allowed = self.routes[&job.party].support != Support::NotAContact
@@ -177,6 +197,7 @@ impl Scheduler {
         match (side, feedback) {
             (_, Feedback::Committed(is_stored)) => task.on_committed(now, is_stored),
             (Side::Recipient(download), feedback) => download.handle(task, now, feedback),
+            (Side::Author(sharing), feedback) => sharing.handle(task, now, feedback),
             (Side::Sender(upload), feedback) => upload.handle(task, now, feedback),
             (Side::Dropping(_, failures), Feedback::Failed(Failure::Unreachable))
                 if *failures < DROP_DELAYS.len() =>
@@ -212,21 +233,57 @@ impl Scheduler {
         jobs.map(|job| (job, &*self.routes[&job.party]))
     }
 
+    // req: GRP-20
+    fn offer_in_group(
+        &self,
+        peer: IdentityKey,
+        want: &FileWant,
+    ) -> Option<(TransferId, Arc<FileJob>)> {
+        let all = (want.file_id(), TransferId(0))..=(want.file_id(), TransferId(u64::MAX));
+        self.shared.range(all).find_map(|(_, id)| {
+            let job = &self.tasks[id].0.job;
+            let is_reader = job.group.as_ref()?.past.admitted.contains(&peer)
+                && self.routes[&job.party].members.contains_key(&peer);
+            let exists = super::groups::is_offered(&job.record)
+                && want.pieces().end <= job.record.layout.pieces();
+            (is_reader && exists).then(|| (*id, Arc::clone(job)))
+        })
+    }
+
+    /// Changes what a download knows about the members of its group.
+    fn hint(&mut self, name: StorageName, change: impl FnOnce(&mut Holders)) {
+        if let Some(&id) = self.ids.get(&name)
+            && let Some((_, Side::Recipient(download))) = self.tasks.get_mut(&id)
+            && let Some(holders) = &mut download.holders
+        {
+            change(holders);
+            self.schedule(id, AT_ONCE);
+        }
+    }
+
     fn step(&mut self, now: MonoMillis, id: TransferId) {
         let Some((task, side)) = self.tasks.get_mut(&id) else { return };
         let job = Arc::clone(&task.job);
         let (route, queue) = (&*self.routes[&job.party], self.slots.of(&job));
         queue.remove(id);
+        let open = |link| Some((link, self.links.get(&link)?.1));
+        let link = match side {
+            Side::Recipient(Download { holders: Some(holders), .. }) => {
+                holders.links(route).find_map(open)
+            }
+            _ => route.link.and_then(open),
+        };
         let conditions = Conditions {
             now,
             route,
-            link: route.link.and_then(|link| Some((link, self.links.get(&link)?.1))),
+            link,
             unlinked_at: self.unlinked.get(&job.party).copied().unwrap_or(self.started_at),
             has_slot: queue.has_room_for(&job),
             options: self.options,
         };
         let next = match side {
             Side::Recipient(download) => download.step(task, &conditions, &mut self.budget),
+            Side::Author(sharing) => sharing.step(task, &conditions),
             Side::Sender(upload) => upload.step(task, &conditions),
             Side::Dropping(relay, _) => {
                 task.actions.push(Action::DropBlob(relay.clone()));
@@ -278,6 +335,9 @@ impl Scheduler {
         self.routes.entry(job.party).or_default();
         let id = match (self.ids.get(&job.record.name), job.record.role) {
             (Some(id), _) => *id,
+            (None, Role::Sender) if job.group.is_some() => {
+                self.insert(job, Side::Author(sharing::Sharing::default()))
+            }
             (None, Role::Sender) => self.insert(job, Side::Sender(Upload::default())),
             (None, Role::Recipient) => self.insert(job, Side::Recipient(Download::new(job, now))),
         };
@@ -286,13 +346,20 @@ impl Scheduler {
         if let Some(before) = before.filter(|before| key(before) != key(job)) {
             self.release(id, &before);
         }
-        if job.record.role == Role::Sender {
+        if job.group.is_some() {
+            self.shared.insert((job.contents.file_id(), id));
+        } else if job.record.role == Role::Sender {
             self.offers.insert(key(job), id);
         }
         self.schedule(id, AT_ONCE);
     }
 
-    fn end_job(&mut self, name: StorageName, active: &BTreeSet<(IdentityKey, FileId)>) {
+    fn end_job(
+        &mut self,
+        name: StorageName,
+        active: &BTreeSet<(IdentityKey, FileId)>,
+        is_withdrawn: bool,
+    ) {
         let Some(id) = self.ids.remove(&name) else { return };
         self.schedule(id, None);
         let Some((Task { job, .. }, side)) = self.tasks.remove(&id) else { return };
@@ -301,6 +368,10 @@ impl Scheduler {
         let route = &self.routes[&job.party];
         let (mut relays, state, known) = match side {
             Side::Sender(upload) => (upload.used, job.record.our_state(), &route.their_relays),
+            Side::Author(sharing) if is_withdrawn => {
+                (sharing.upload.used, job.record.our_state(), &route.their_relays)
+            }
+            _ if job.group.is_some() => return,
             // The download starts again in another folder, and still needs the blob.
             _ if active.contains(&key(&job)) => return,
             _ => (Vec::new(), job.record.their_state(), &route.own_relays),
@@ -315,6 +386,7 @@ impl Scheduler {
     }
 
     fn release(&mut self, id: TransferId, job: &FileJob) {
+        self.shared.remove(&(job.contents.file_id(), id));
         if self.offers.get(&key(job)) == Some(&id) {
             self.offers.remove(&key(job));
         }

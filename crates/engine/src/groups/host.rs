@@ -2,11 +2,14 @@
 
 use std::sync::Arc;
 
+use tortalk_files::{ReportState, Role};
 use tortalk_groups::{Groups, Host, Stored};
 use tortalk_keys::IdentitySecret;
 use tortalk_mesh::Ready;
+use tortalk_model::MailboxKey;
 use tortalk_model::entropy::Entropy;
 use tortalk_model::{EnvelopeId, IdentityKey, MessageId, Now};
+use tortalk_records::FileStatus;
 use tortalk_records::{Contact, PacketRoute, Write};
 use tortalk_store::{Rows, StoreError, TimelineEntry};
 
@@ -69,6 +72,28 @@ impl<D: Driver> Host for GroupHost<'_, D> {
 
     fn contact(&self, person: &IdentityKey) -> Option<&Contact> {
         self.engine.core.mesh.contact(person)
+    }
+
+    fn linked_contacts(&self) -> Vec<IdentityKey> {
+        let mesh = &self.engine.core.mesh;
+        mesh.packet_links()
+            .map(|(peer, _)| peer)
+            .filter(|peer| mesh.file_peer(peer).is_some_and(|one| one.card.is_some()))
+            .collect()
+    }
+
+    fn intro_mailbox(&self) -> MailboxKey {
+        self.engine.core.keyring.intro_mailbox.public()
+    }
+
+    fn is_only_copy(&mut self, message: &MessageId) -> bool {
+        let entry = self.attempt(|engine, _| engine.core.store.timeline_entry(message)).flatten();
+        entry.and_then(|entry| entry.attachment).is_some_and(|file| {
+            let is_uploaded = matches!(file.our_state(), Some(ReportState::AtRelay { .. }));
+            (file.role, file.status) == (Role::Sender, FileStatus::Active)
+                && !is_uploaded
+                && !file.is_passed_on
+        })
     }
 
     fn message(&mut self, id: &MessageId) -> Stored {

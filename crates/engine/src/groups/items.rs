@@ -7,6 +7,7 @@ use tortalk_api::protocol::{
     MessageOffer, MessageView, ReactionLine, ReactionView, ReaderLine, Severity, Text,
     TimelineItem,
 };
+use tortalk_api::protocol::{FileState, FileWait};
 use tortalk_groups::{Event, Group, Line, LineKind, Post, Progress};
 use tortalk_model::{IdentityKey, MessageId, UnixMillis};
 use tortalk_records::{ContactStatus, GroupPart};
@@ -24,6 +25,7 @@ impl<D: Driver> Engine<D> {
     ) -> Result<(), StoreError> {
         let (party, mut view) = (&entry.message.contact, MessageView::default());
         (item.author, view.author) = (Some(part.author.to_string()), self.author(&part.author));
+        Self::add_transfer(item, &mut view, entry);
         if view.author.is_me {
             (item.message.direction, item.message.read) = (direction(&view.author), None);
         }
@@ -52,12 +54,15 @@ impl<D: Driver> Engine<D> {
         }
         self.add_reactions(item, &mut view, part);
         if let Some(group) = self.core.groups.get(party) {
-            view.actions = offers(group, item, entry.message.message_id, part);
+            let forwards = item.file.as_ref().map_or(item.kind == ContentKind::Text, |file| {
+                file.readable && !self.driver.is_web_page()
+            });
+            view.actions.splice(..0, offers(group, forwards, entry.message.message_id, part));
             item.changeable_until =
                 view.offer(MessageAction::Edit, 0).and_then(|offer| offer.until);
             view.change = change(group, entry, part, &self.core.mesh.me());
             item.action_state = view.change.as_ref().map(|_| DeliveryState::Queued);
-            if view.author.is_me && item.kind == ContentKind::Text {
+            if view.author.is_me && matches!(item.kind, ContentKind::Text | ContentKind::File) {
                 add_delivery(group, item, &mut view, part);
             }
         }
@@ -78,6 +83,11 @@ impl<D: Driver> Engine<D> {
         };
         let line = |(person, progress): (IdentityKey, Progress)| {
             let id = match progress {
+                Progress::Confirmed
+                    if entry.attachment.as_ref().is_some_and(|file| !file.is_inline) =>
+                {
+                    "view-group-offered-to"
+                }
                 Progress::Confirmed => "view-delivery-on-device",
                 _ if !group.is_sending(&event) => "view-delivery-no-word",
                 Progress::Sent => "view-group-sent-to",
@@ -90,6 +100,28 @@ impl<D: Driver> Engine<D> {
             line
         };
         group.progress(&event).into_iter().map(line).collect()
+    }
+
+    /// Takes the label and the actions of a file from the rules of a private chat.
+    fn add_transfer(item: &mut TimelineItem, view: &mut MessageView, entry: &TimelineEntry) {
+        use MessageAction::{CancelFile, Download, Pause, RemoveFile, Resume, Retry};
+        let Some(record) = entry.attachment.as_ref().filter(|record| !record.is_inline) else {
+            return;
+        };
+        // After a restore, the user fetches their own file like any reader.
+        if record.role == tortalk_files::Role::Sender {
+            item.message.direction = direction(&view.author);
+        }
+        let MessageView { transfer, mut actions, .. } = item.view().into_owned();
+        actions.retain(|offer| {
+            matches!(offer.action, CancelFile | Download | Pause | RemoveFile | Resume | Retry)
+                && crate::files::permits(entry, offer.action)
+        });
+        view.actions = actions;
+        view.transfer = match item.file.as_ref().and_then(|file| file.waiting_for) {
+            Some(FileWait::Contact) => Some(Text::new("view-group-out")),
+            _ => transfer.map(|text| text.with("name", &*view.author.name)),
+        };
     }
 
     fn author(&self, person: &IdentityKey) -> Author {
@@ -125,6 +157,10 @@ impl<D: Driver> Engine<D> {
 
     fn line_text(&self, line: &Line, author: &IdentityKey) -> Text {
         let id = match line.kind {
+            LineKind::Requested => {
+                return Text::new("view-group-requested")
+                    .with("name", self.applicant_name(&line.subject, &line.value));
+            }
             LineKind::Created => "view-group-created",
             LineKind::Invited => "view-group-invited",
             LineKind::Joined => "view-group-joined",
@@ -159,18 +195,13 @@ fn direction(author: &Author) -> String {
 }
 
 /// Puts each action to the rule that would validate its request.
-fn offers(
-    group: &Group,
-    item: &TimelineItem,
-    id: MessageId,
-    part: &GroupPart,
-) -> Vec<MessageOffer> {
+fn offers(group: &Group, forwards: bool, id: MessageId, part: &GroupPart) -> Vec<MessageOffer> {
     let rule = |post| group.check_post(&post, Some(part)).ok();
     let all = [
         (MessageAction::Reply, rule(Post::Text(String::new(), Some(id)))),
         (MessageAction::React, rule(Post::React(id, String::new()))),
         (MessageAction::Edit, rule(Post::Edit(id, String::new()))),
-        (MessageAction::Forward, (item.kind == ContentKind::Text).then_some(None)),
+        (MessageAction::Forward, forwards.then_some(None)),
         (MessageAction::Delete, Some(None)),
         (MessageAction::DeleteForEveryone, rule(Post::Delete(id))),
     ];
@@ -189,13 +220,16 @@ fn change(
     part: &GroupPart,
     me: &IdentityKey,
 ) -> Option<ChatStatus> {
-    let (event, id) = match part.actions.iter().rfind(|one| one.author == *me) {
-        Some(action) => (Event::parse(&action.event).ok()?, "view-change-pending"),
-        None if entry.annotations.deleted => {
-            (group.own_deletion(&entry.message.message_id)?, "view-deletion-pending")
-        }
-        None => return None,
-    };
+    let (event, id) =
+        match part.actions.iter().rfind(|one| {
+            one.author == *me && (one.reaction.is_some() || entry.attachment.is_none())
+        }) {
+            Some(action) => (Event::parse(&action.event).ok()?, "view-change-pending"),
+            None if entry.annotations.deleted => {
+                (group.own_deletion(&entry.message.message_id)?, "view-deletion-pending")
+            }
+            None => return None,
+        };
     group.is_unconfirmed(&event).then(|| ChatStatus::new(Severity::Neutral, id))
 }
 
@@ -219,8 +253,13 @@ fn add_delivery(group: &Group, item: &mut TimelineItem, view: &mut MessageView, 
     let id = match (state, total) {
         (DeliveryState::Cancelled, _) => "view-delivery-stopped",
         (_, 0) => "view-group-no-readers",
+        _ if item.file.as_ref().is_some_and(|file| !file.inline) => "view-group-offered",
         _ => "view-group-delivery",
     };
+    if let Some(file) = item.file.as_mut().filter(|file| file.inline && confirmed > 0) {
+        let state = if confirmed == total { FileState::Complete } else { FileState::Shared };
+        (file.state, file.waiting_for, file.done) = (state, None, file.size);
+    }
     let mut delivery = Delivery::default();
     (delivery.icon, delivery.label) =
         (icon, Text::new(id).with("count", confirmed).with("total", total));

@@ -19,6 +19,15 @@ impl<D: Driver> Engine<D> {
     }
 
     pub(crate) fn resolve_group(&self, selector: &str) -> Result<IdentityKey, PlanError> {
+        self.resolve_group_as(selector, Standing::Member)
+    }
+
+    /// Among groups of one name, prefers those in which the user has this standing.
+    pub(super) fn resolve_group_as(
+        &self,
+        selector: &str,
+        standing: Standing,
+    ) -> Result<IdentityKey, PlanError> {
         let wanted = strip_selector(selector.trim()).unwrap_or(selector).trim();
         let mut found = Vec::from_iter(
             self.core
@@ -27,8 +36,8 @@ impl<D: Driver> Engine<D> {
                 .filter(|group| is_meant(wanted, &group.id(), &group.state().name)),
         );
         // Anybody can send an invitation under the name of a group that the user writes to.
-        if found.iter().any(|group| group.standing() == Standing::Member) && !is_digits(wanted) {
-            found.retain(|group| group.standing() == Standing::Member);
+        if found.iter().any(|group| group.standing() == standing) && !is_digits(wanted) {
+            found.retain(|group| group.standing() == standing);
         }
         only(found.iter().map(|group| group.id()), wanted, "group")
     }
@@ -49,11 +58,46 @@ impl<D: Driver> Engine<D> {
     /// Returns a contact's name. Anybody else has chosen theirs, so their identity goes with it.
     pub(super) fn member_name(&self, person: &IdentityKey) -> String {
         let is_known = self.core.mesh.contact(person).is_some() || self.is_me(person);
-        match (self.plain_name(person), &person.to_string()[..DIGITS]) {
-            ("", digits) => digits.to_owned(),
-            (name, _) if is_known => name.to_owned(),
-            (name, digits) => format!("“{name}” {digits}"),
+        match self.plain_name(person) {
+            name if is_known && !name.is_empty() => name.to_owned(),
+            name => quoted(name, person),
         }
+    }
+
+    /// Like [`Self::member_name`], for a person of whom only this name may be known.
+    pub(super) fn applicant_name(&self, person: &IdentityKey, name: &str) -> String {
+        if self.plain_name(person).is_empty() {
+            quoted(name, person)
+        } else {
+            self.member_name(person)
+        }
+    }
+
+    pub(super) fn resolve_applicant(
+        &self,
+        group: &IdentityKey,
+        who: &str,
+    ) -> Result<IdentityKey, PlanError> {
+        let (wanted, all) = (
+            who.trim(),
+            self.core.groups.get(group).into_iter().flat_map(tortalk_groups::Group::applicants),
+        );
+        let found = all.filter(|card| {
+            [&card.details.name, &self.applicant_name(&card.identity, &card.details.name)]
+                .iter()
+                .any(|name| is_meant(wanted, &card.identity, name))
+        });
+        only(found.map(|card| card.identity), wanted, "person who asks to join")
+    }
+
+    pub(super) fn resolve_application(&self, selector: &str) -> Result<IdentityKey, PlanError> {
+        let wanted = strip_selector(selector.trim()).unwrap_or(selector).trim();
+        let found = self
+            .core
+            .groups
+            .applications()
+            .filter(|one| is_meant(wanted, &one.link.group, &one.link.name));
+        only(found.map(|one| one.link.group), wanted, "group that you ask to join")
     }
 
     pub(super) fn is_me(&self, person: &IdentityKey) -> bool {
@@ -63,7 +107,7 @@ impl<D: Driver> Engine<D> {
 
     /// Replaces each `@Name` that means one member with their identity, so that every reader sees
     /// their own name for them.
-    pub(super) fn encode_mentions(&self, group: &IdentityKey, text: &str) -> String {
+    pub(crate) fn encode_mentions(&self, group: &IdentityKey, text: &str) -> String {
         replace_mentions(text, |rest| {
             let fits = |name: &str| {
                 !name.is_empty()
@@ -121,6 +165,11 @@ fn replace_mentions(mut text: &str, replace: impl Fn(&str) -> Option<(usize, Str
         text = &rest[len..];
     }
     result + text
+}
+
+fn quoted(name: &str, person: &IdentityKey) -> String {
+    let digits = &person.to_string()[..DIGITS];
+    if name.is_empty() { digits.to_owned() } else { format!("“{name}” {digits}") }
 }
 
 fn strip_selector(who: &str) -> Option<&str> {

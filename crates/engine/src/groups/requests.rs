@@ -28,7 +28,7 @@ impl From<GroupError> for PlanError {
 }
 
 impl<D: Driver> Engine<D> {
-    /// Handles `group_create`, `group_change` or `group_set`.
+    /// Handles `group_create`, `group_change`, `group_set` or `group_join`.
     pub(crate) fn handle_group_request(
         &mut self,
         batch: &mut Batch<D>,
@@ -125,8 +125,17 @@ impl<D: Driver> Engine<D> {
                     groups.create(host, name.trim(), &invited)
                 })??));
             }
+            Request::GroupJoin { link } => self.ask_to_join(batch, link)?,
             Request::GroupChange { group, action, who } => {
-                let id = self.resolve_group(group)?;
+                if self.change_admission(batch, group, *action, who.as_deref())? {
+                    return Ok(None);
+                }
+                let id = match action {
+                    GroupAction::Accept | GroupAction::Decline => {
+                        self.resolve_group_as(group, Standing::Invited)?
+                    }
+                    _ => self.resolve_group(group)?,
+                };
                 let is_invited = self
                     .core
                     .groups
@@ -176,6 +185,15 @@ impl<D: Driver> Engine<D> {
         self.check_invitee(&person).map(|()| person)
     }
 
+    /// A contact with an older program is listed, so that choosing them says what is missing.
+    pub(super) fn invitable(&mut self) -> Result<BTreeSet<IdentityKey>, StoreError> {
+        let mut all =
+            BTreeSet::from_iter(self.core.contacts()?.all().iter().map(|one| one.identity));
+        all.retain(|one| self.core.mesh.file_peer(one).is_some_and(|peer| peer.card.is_some()));
+        all.extend(self.core.groups.cards().keys().filter(|one| self.check_invitee(one).is_ok()));
+        Ok(all)
+    }
+
     // req: GRP-12
     fn check_invitee(&self, person: &IdentityKey) -> Result<(), PlanError> {
         let (mesh, groups) = (&self.core.mesh, &self.core.groups);
@@ -220,7 +238,7 @@ pub(super) const fn operation_of(
 }
 
 /// Answers a command of the batch in the state machine's stead.
-fn answer<D: Driver>(
+pub(crate) fn answer<D: Driver>(
     batch: &mut Batch<D>,
     request: RequestId,
     result: Result<Outcome, PlanError>,

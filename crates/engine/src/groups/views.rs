@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use tortalk_api::protocol::Response;
 use tortalk_api::protocol::{
     ChatStatus, ChatView, GroupAction, GroupLine, GroupRole, MemberLine, Notice, Severity, Text,
 };
@@ -12,16 +13,27 @@ use tortalk_store::StoreError;
 
 use crate::{Driver, Engine};
 
+/// With Safety on, each member costs a Tor circuit, so sending to more is noticeably slow.
+const FAST_OVER_TOR_MAX: usize = 50;
+
 impl<D: Driver> Engine<D> {
-    pub(crate) fn group_lines(&mut self) -> Result<Vec<GroupLine>, StoreError> {
+    pub(crate) fn group_lines(&mut self) -> Result<Response, StoreError> {
         self.views.record_fetch();
-        let mut lines = Vec::new();
+        let (mut lines, people) = (Vec::new(), self.invitable()?);
         for (_, id) in BTreeSet::from_iter(
             self.core.groups.iter().map(|group| (group.state().name.to_lowercase(), group.id())),
         ) {
             lines.extend(self.group_line(&id)?.map(|line| *line));
         }
-        Ok(lines)
+        let line = |person: IdentityKey| {
+            let mut line = MemberLine::default();
+            (line.identity, line.name, line.role) =
+                (person.to_string(), self.member_name(&person), GroupRole::Out);
+            line
+        };
+        let mut invitable = Vec::from_iter(people.into_iter().map(line));
+        invitable.sort_by_cached_key(|one| one.name.to_lowercase());
+        Ok(Response::Groups { groups: lines, requested: self.join_lines(), invitable })
     }
 
     pub(crate) fn group_line(
@@ -50,12 +62,26 @@ impl<D: Driver> Engine<D> {
         line.members.sort_by_cached_key(|one| (one.role as u8, one.name.to_lowercase()));
         line.sending = group.awaited().filter(|person| self.is_within_reach(person)).count() as u32;
         (line.waiting, line.unread) = (group.awaited().count() as u32, store.unread_from(id)?);
+        self.add_admission(group, &mut line)?;
         Ok(Some(line))
     }
 
-    pub(crate) fn describe_group(&self, group: &Group, view: &mut ChatView) {
+    pub(crate) fn describe_group(
+        &self,
+        group: &Group,
+        view: &mut ChatView,
+    ) -> Result<(), StoreError> {
         let (state, standing) = (group.state(), group.standing());
+        let is_member = standing == Standing::Member;
+        let is_slow = state.members.len() > FAST_OVER_TOR_MAX
+            && self.driver.network_state(&self.core)?.has_safety;
         let id = match standing {
+            Standing::Member
+                if self.driver.is_web_page()
+                    && group.unserved().iter().any(|one| self.is_within_reach(one)) =>
+            {
+                "view-group-keep-open"
+            }
             Standing::Member if state.is_announcement_only => "view-group-announcements-on",
             Standing::Member => "view-group-members",
             Standing::Invited => "view-group-invitation",
@@ -67,6 +93,13 @@ impl<D: Driver> Engine<D> {
             (group.is_split(), Severity::Danger, "view-group-split"),
             (standing == Standing::Invited, Severity::Warning, "view-group-exposure"),
             (state.needs_update, Severity::Warning, "view-group-needs-update"),
+            (is_member && is_slow, Severity::Neutral, "view-group-slow"),
+            (
+                is_member && self.core.mesh.is_member_mailbox_refused(),
+                Severity::Warning,
+                "view-group-no-mailbox",
+            ),
+            (group.applicants().next().is_some(), Severity::Neutral, "view-group-requests"),
         ];
         view.notices.extend(
             notices
@@ -74,6 +107,7 @@ impl<D: Driver> Engine<D> {
                 .filter(|(applies, ..)| *applies)
                 .map(|(_, severity, id)| Notice::new(severity, Text::new(id))),
         );
+        Ok(())
     }
 
     /// Returns true if a packet for this person would leave without waiting for anybody.

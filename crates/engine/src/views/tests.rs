@@ -178,6 +178,7 @@ fn every_text_has_a_message() {
         include_str!("notices.rs"),
         include_str!("status.rs"),
         include_str!("../groups/items.rs"),
+        include_str!("../groups/joining.rs"),
         include_str!("../groups/views.rs"),
     ];
     let strings = sources.iter().flat_map(|source| source.split('"'));

@@ -24,7 +24,8 @@ impl Groups {
         if cx.retirement(&sender).is_some() {
             return;
         }
-        let may_invite = cx.is_contact(&sender) || self.is_fellow(&sender);
+        let asked = self.applications.get(&id).map(|one| one.link.admin);
+        let may_invite = cx.is_contact(&sender) || asked == Some(sender) || self.is_fellow(&sender);
         // req: GRP-10
         if self.get(&id).is_none() && !may_invite {
             return;
@@ -36,7 +37,7 @@ impl Groups {
         if !self.all.contains_key(&id) && !self.add_candidate(host, id, sender, &items) {
             return;
         }
-        let has_room = self.count(Standing::Invited) < INVITATIONS_MAX;
+        let has_room = self.count(Standing::Invited) < INVITATIONS_MAX || asked.is_some();
         let (cx, Some(group)) = (&mut self.shared.context(host), self.all.get_mut(&id)) else {
             return;
         };
@@ -60,18 +61,22 @@ impl Groups {
         {
             group.receive_status(cx, sender, status);
         }
+        group.receive_file_items(cx, sender, &items);
         self.receive_people(host, &id, sender, &items);
+        self.receive_requests(host, &id, sender, &items);
     }
 
     /// Records that a recipient or their relay has taken a packet.
     pub fn on_taken(&mut self, host: &mut dyn Host, to: &IdentityKey, packet: EnvelopeId) {
         let cx = &mut self.shared.context(host);
         self.all.values_mut().for_each(|group| group.on_taken(cx, to, packet));
+        self.applications.values_mut().for_each(|one| one.on_taken(cx, packet));
     }
 
     /// Records that a packet on a link did not arrive.
     pub fn on_lost(&mut self, host: &mut dyn Host, to: &IdentityKey, packet: EnvelopeId) {
         let again = self.shared.context(host).shared.clock + STALL_WAIT;
+        self.applications.values_mut().for_each(|one| one.on_lost(packet));
         for peer in self.all.values_mut().filter_map(|group| group.peers.get_mut(to)) {
             if peer.flight.as_ref().is_some_and(|flight| flight.id == packet) {
                 peer.lose_flight();
@@ -82,6 +87,7 @@ impl Groups {
 
     /// Records that a link with a person is ready, or has closed.
     pub fn on_link_changed(&mut self, person: &IdentityKey) {
+        self.applications.values_mut().for_each(|one| one.on_link_changed(person));
         for peer in self.all.values_mut().filter_map(|group| group.peers.get_mut(person)) {
             peer.link = LinkState::default();
             peer.wake(0);
@@ -94,9 +100,11 @@ impl Groups {
         for group in self.all.values_mut() {
             match write {
                 Write::DeleteMessage(id) => {
+                    group.wanted_files.remove(id);
                     group.drop_entries(cx, |entry| entry.target == *id && entry.deletion.is_empty())
                 }
                 Write::ClearConversation(id) if *id == group.id => {
+                    group.wanted_files.clear();
                     group.drop_entries(cx, |entry| entry.deletion.is_empty())
                 }
                 Write::SetPlacement { contact, placement: Placement::Deleted }
@@ -107,6 +115,8 @@ impl Groups {
                     group.discard(cx)
                 }
                 Write::PutContact(contact) => {
+                    cx.shared.revision += 1;
+                    group.needs_upkeep |= group.admission.pending.contains_key(&contact.identity);
                     if let Some(peer) = group.peers.get_mut(&contact.identity) {
                         if contact.standing != ContactStatus::Accepted {
                             peer.withdraw(cx);
@@ -133,6 +143,10 @@ impl Groups {
 
     /// Starts again as a restored or moved copy of the profile.
     pub fn start_as_copy(&mut self, host: &mut dyn Host) {
+        // The user may have withdrawn them since.
+        for id in Vec::from_iter(self.applications.keys().copied()) {
+            self.end_application(host, &id);
+        }
         let cx = &mut self.shared.context(host);
         // The next card is sent to everybody, because the keys of the last one may be lost.
         (cx.shared.urgent_seq, cx.shared.saved_clock) = (u64::MAX, None);
@@ -145,6 +159,7 @@ impl Groups {
             .values()
             .flat_map(|group| &group.peers)
             .filter_map(|(to, peer)| Some((*to, peer.flight.as_ref()?.id)))
+            .chain(self.applications().filter_map(|one| Some((one.link.admin, one.held?))))
     }
 
     /// Begins to collect an unknown group's events, unless the packet only confirms something.

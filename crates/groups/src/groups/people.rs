@@ -42,9 +42,11 @@ impl Groups {
 
     /// Returns true if the user needs a member card. An invitation alone does not call for one.
     pub fn needs_card(&self) -> bool {
-        self.all.values().any(|group| {
-            group.is_kept && (group.has_ever_joined() || group.predecessor(&self.shared).is_some())
-        })
+        !self.applications.is_empty()
+            || self.all.values().any(|group| {
+                group.is_kept
+                    && (group.has_ever_joined() || group.predecessor(&self.shared).is_some())
+            })
     }
 
     /// Records the card that the user has in use.
@@ -58,6 +60,8 @@ impl Groups {
             })
         {
             (self.shared.urgent_seq, self.shared.saved_clock) = (card.seq, None);
+            let cx = &mut self.shared.context(host);
+            self.applications.values_mut().for_each(|one| one.repeat(cx));
         }
         self.store_card(host, card);
     }

@@ -1,19 +1,26 @@
-//! Member cards, packets and events.
+//! Member cards, packets, events, links and requests.
 
 use tortalk_groups::{Event, Packet};
 use tortalk_keys::MailboxSecret;
 use tortalk_keys::card::{CardError, SealingKeyEntry};
+use tortalk_keys::invite::{GroupLink, Invite, InviteError};
+use tortalk_keys::join_request::JoinRequest;
 use tortalk_keys::member_card::{MemberCard, MemberDetails};
+use tortalk_keys::relay::{RelayAddress, RelayHost};
 use tortalk_model::bytes::Writer;
+use tortalk_model::hash::{label, labelled};
 use tortalk_model::{DeviceId, UnixMillis};
+use tortalk_model::{IdentityKey, Nonce, RelayKey};
 use tortalk_testkit::vectors::Verdict::{Decode, Ok as Valid, Rule, Signature};
 use tortalk_testkit::vectors::{Outcome, Vector, Verdict, check};
 
 use crate::person;
 
-const ABOUT: &str = "The formats of groups (groups.md, sections 1 to 3). Validate `bytes` as the \
-member card, packet or event that `op` names. `items` counts the items with known codes, of which \
-only a status is validated. Every error in an event but its signature has the class `decode`.";
+const ABOUT: &str = "The formats of groups (groups.md). Validate `bytes` as the member card, \
+    packet, event, link or request that `op` names. `items` counts the items with known codes, of \
+    which only a status and a message_id are validated. Every error in an event, link or request \
+    but a signature has the class `decode`. A request is for the group of 32 bytes 0x07, and \
+    `proves` says whether it proves the token of 12 bytes 0x05.";
 const GROUP: [u8; 32] = [7; 32];
 
 /// An id, the verdict and the bytes.
@@ -66,6 +73,9 @@ fn packets() -> Vec<Case> {
             .into_vec()
     };
     vec![
+        ("file-wanted", Valid, packet(86, &GROUP)),
+        ("short-file-wanted", Decode, packet(86, &GROUP[1..])),
+        ("long-file-here", Decode, packet(87, &[7; 33])),
         ("empty", Valid, GROUP.to_vec()),
         ("short-id", Decode, GROUP[1..].to_vec()),
         ("unparsed-event", Valid, packet(80, b"any")),
@@ -127,6 +137,81 @@ fn events() -> Vec<Case> {
     ]
 }
 
+fn link(token: u8) -> GroupLink {
+    let intro_mailbox = MailboxSecret::from_seed([4; 32]).public();
+    let invite = Invite::Full {
+        identity: person(1).public(),
+        intro_mailbox,
+        read_key: [3; 32],
+        relays: Vec::new(),
+    };
+    GroupLink::new(
+        invite,
+        IdentityKey::from_bytes(GROUP),
+        [token; 12],
+        UnixMillis(1_800_000_000_000),
+    )
+    .unwrap()
+}
+
+fn links() -> Vec<Case> {
+    let bytes = link(5).to_bytes();
+    let (body, summed) = (&bytes[..bytes.len() - 4], |body: &[u8]| {
+        [body, &labelled(label::INVITE_SUM, &[body])[..4]].concat()
+    });
+    vec![
+        ("without-name", Valid, bytes.clone()),
+        ("with-name", Valid, summed(&[body, b"Hikers"].concat())),
+        ("line-break-in-name", Valid, summed(&[body, b"a\nb"].concat())),
+        ("251-bytes", Decode, summed(&[body, &[b'a'; 101]].concat())),
+        ("short-expiry", Decode, summed(&body[..body.len() - 1])),
+        ("layout-5", Decode, summed(&changed(body, 0, 1))),
+        ("three-relays", Decode, summed(&changed(body, 97, 3))),
+        ("wrong-checksum", Decode, changed(&bytes, 100, 1)),
+    ]
+}
+
+fn requests() -> Vec<Case> {
+    let signed = |token| {
+        JoinRequest::sign(
+            &link(token),
+            Nonce::from_bytes([6; 16]),
+            MemberCard::parse(&cards()[0].2).unwrap(),
+            &person(0),
+        )
+        .to_bytes()
+    };
+    let valid = signed(5);
+    vec![
+        ("valid", Valid, valid.clone()),
+        ("other-token", Valid, signed(6)),
+        ("without-card", Decode, valid[..144].to_vec()),
+        ("other-admin", Signature, changed(&valid, 0, 1)),
+        ("other-nonce", Signature, changed(&valid, 32, 1)),
+        ("forged-card", Signature, changed(&valid, 300, 1)),
+    ]
+}
+
+#[test]
+fn a_link_is_found_in_pasted_text_and_is_no_invite() {
+    let mut link = link(5);
+    let key = RelayKey::from_bytes(*person(2).public().as_bytes());
+    for (host, name) in [(12, "ü".repeat(22)), (56, String::new())] {
+        let host = RelayHost::Name(format!("{}.example", "a".repeat(host)));
+        (link.relays, link.name) =
+            (vec![RelayAddress::new(host, 443, key).unwrap(); 2], "ü".repeat(32));
+        let text = link.to_text();
+        let mail =
+            format!("Join us:\n> {}\n> {} and bring boots", text[..70].to_uppercase(), &text[70..]);
+        let found = GroupLink::find(&mail).unwrap();
+        assert_eq!((found.token, found.relays.len(), found.name), ([5; 12], 1, name));
+        assert_eq!(Invite::find(&mail), Err(InviteError::GroupLink));
+        assert_eq!(GroupLink::find(&text[..200]), Err(InviteError::Truncated));
+    }
+    let invite = Invite::Bare { identity: person(1).public() };
+    assert_eq!(GroupLink::find(&invite.to_text()), Err(InviteError::NotAGroupLink));
+}
+
 fn run(vector: &Vector) -> Outcome {
     let bytes = vector.bytes("bytes");
     match vector.str("op") {
@@ -138,6 +223,21 @@ fn run(vector: &Vector) -> Outcome {
             Err(CardError::Ownership(_) | CardError::Signature(_)) => Signature.into(),
             Err(CardError::Name(_) | CardError::EmptyWindow | CardError::LongWindow) => Rule.into(),
             Err(_) => Decode.into(),
+        },
+        "link" => match GroupLink::parse(&bytes) {
+            Ok(link) => Outcome::ok()
+                .hex("group", link.group.as_bytes())
+                .hex("token", link.token)
+                .value("expires_at", link.expires_at.0)
+                .value("name", link.name),
+            Err(_) => Decode.into(),
+        },
+        "request" => match (JoinRequest::parse(&bytes), IdentityKey::from_bytes(GROUP)) {
+            (Ok(request), group) if request.is_authentic(&group) => {
+                Outcome::ok().value("proves", request.proves(&group, &[5; 12]))
+            }
+            (Ok(_), _) => Signature.into(),
+            _ => Decode.into(),
         },
         "packet" => match Packet::parse(&bytes) {
             Ok(packet) => Outcome::ok()
@@ -162,6 +262,8 @@ fn vectors() {
         ("card", "GRP-01", cards()),
         ("packet", "GRP-02", packets()),
         ("event", "GRP-03", events()),
+        ("link", "GRP-24", links()),
+        ("request", "GRP-25", requests()),
     ] {
         for (id, verdict, bytes) in cases {
             let vector = Vector::refused(

@@ -4,8 +4,8 @@
 use percent_encoding::percent_decode_str;
 use tortalk_model::limits::{INVITE_BYTES_MAX, INVITE_TEXT_BYTES_MAX};
 
-use super::text::SCHEME;
-use super::{Invite, InviteError};
+use super::InviteError;
+use super::text::{Encoded, SCHEME};
 
 /// Maximum input that is scanned. Enough for a long email around an invite.
 const SCAN_BYTES_MAX: usize = 64 * 1024;
@@ -22,7 +22,7 @@ const PART_LETTERS_MIN: usize = 12;
 /// Minimum run of base32 characters that counts as the start of an invite without its scheme.
 const SCHEMELESS_LETTERS_MIN: usize = 20;
 
-pub(super) fn find(text: &str) -> Result<Invite, InviteError> {
+pub(super) fn find<T: Encoded>(text: &str) -> Result<T, InviteError> {
     let as_it_is = match super::text::parse(text) {
         Ok(invite) => return Ok(invite),
         Err(error) => error,
@@ -45,7 +45,7 @@ pub(super) fn find(text: &str) -> Result<Invite, InviteError> {
         }
     }
     if !has_scheme {
-        found.extend(without_scheme(before));
+        found.extend(without_scheme::<T>(before));
     }
     single_invite(found).unwrap_or_else(|| {
         Err(match wrong {
@@ -60,10 +60,9 @@ pub(super) fn find(text: &str) -> Result<Invite, InviteError> {
 
 /// Returns the single distinct invite in `found`, if any. A bare invite is ignored if there is a
 /// full one for the same user.
-fn single_invite(mut found: Vec<Invite>) -> Option<Result<Invite, InviteError>> {
-    let full: Vec<_> =
-        found.iter().filter(|invite| invite.is_full()).map(Invite::identity).collect();
-    found.retain(|invite| invite.is_full() || !full.contains(&invite.identity()));
+fn single_invite<T: Encoded>(mut found: Vec<T>) -> Option<Result<T, InviteError>> {
+    let all = found.clone();
+    found.retain(|one| !all.iter().any(|other| other.replaces(one)));
     let first = found.first()?.clone();
     let all_the_same = found.iter().all(|invite| *invite == first);
     Some(if all_the_same { Ok(first) } else { Err(InviteError::Several) })
@@ -91,7 +90,7 @@ fn normalise(text: &str) -> String {
 
 /// Parses an invite at the start of `text`. The following words use the same alphabet, so any
 /// whitespace may be its end.
-fn read(text: &str) -> Result<Invite, InviteError> {
+fn read<T: Encoded>(text: &str) -> Result<T, InviteError> {
     let mut letters = String::from(SCHEME);
     let mut wrong = InviteError::Truncated;
     for piece in text.split_whitespace().take(PIECES_MAX) {
@@ -131,7 +130,7 @@ fn read(text: &str) -> Result<Invite, InviteError> {
 }
 
 /// Finds invites that lack the scheme, as copied by a double click.
-fn without_scheme(text: &str) -> impl Iterator<Item = Invite> {
+fn without_scheme<T: Encoded>(text: &str) -> impl Iterator<Item = T> {
     let words = text.split(|c: char| !c.is_alphanumeric());
     let begins = words.scan(0, move |at, word| {
         let begin = *at;

@@ -3,12 +3,27 @@
 use data_encoding::{BASE32_NOPAD, DecodeKind};
 use tortalk_model::limits::INVITE_TEXT_BYTES_MAX;
 
-use super::{Invite, InviteError};
+use super::InviteError;
 
 /// URI scheme of every invite.
 pub(super) const SCHEME: &str = "mesh:";
 
-pub(super) fn parse(text: &str) -> Result<Invite, InviteError> {
+/// An object that has this text form.
+pub(super) trait Encoded: Clone + PartialEq {
+    fn decode(bytes: &[u8]) -> Result<Self, InviteError>;
+
+    /// Returns true if a text with both means this one.
+    fn replaces(&self, _other: &Self) -> bool {
+        false
+    }
+}
+
+// req: IDN-11
+pub(super) fn encode(bytes: &[u8]) -> String {
+    format!("{SCHEME}{}", BASE32_NOPAD.encode(bytes).to_ascii_lowercase())
+}
+
+pub(super) fn parse<T: Encoded>(text: &str) -> Result<T, InviteError> {
     // req: IDN-15
     if text.len() > INVITE_TEXT_BYTES_MAX {
         return Err(InviteError::TextTooLong);
@@ -24,15 +39,15 @@ pub(super) fn parse(text: &str) -> Result<Invite, InviteError> {
     let end = digits.find(|c| !matches!(c, 'a'..='z' | '2'..='7')).unwrap_or(digits.len());
     // req: IDN-17
     if end < digits.len() {
-        return Err(classify_invalid_char(&digits[..end], &digits[end..]));
+        return Err(classify_invalid_char::<T>(&digits[..end], &digits[end..]));
     }
     decode(digits)
 }
 
 /// Classifies a character outside the alphabet as either trailing text after a complete invite or a
 /// typo inside one.
-fn classify_invalid_char(before: &str, rest: &str) -> InviteError {
-    match (decode(before), rest.chars().next()) {
+fn classify_invalid_char<T: Encoded>(before: &str, rest: &str) -> InviteError {
+    match (decode::<T>(before), rest.chars().next()) {
         (Ok(_) | Err(InviteError::Trailing), _) | (_, None) => InviteError::Trailing,
         (Err(_), Some(character)) => InviteError::Character(character),
     }
@@ -48,15 +63,15 @@ fn not_an_address(text: &str) -> InviteError {
 }
 
 /// Decodes lower-case base32.
-fn decode(digits: &str) -> Result<Invite, InviteError> {
+fn decode<T: Encoded>(digits: &str) -> Result<T, InviteError> {
     let digits = digits.to_ascii_uppercase();
     let error = match BASE32_NOPAD.decode(digits.as_bytes()) {
-        Ok(bytes) => return Invite::parse(&bytes),
+        Ok(bytes) => return T::decode(&bytes),
         Err(error) => error,
     };
     // Invalid base32. Diagnose the error from the part that can be decoded.
     // req: IDN-17
-    match (error.kind, Invite::parse(&decode_loosely(&digits))) {
+    match (error.kind, T::decode(&decode_loosely(&digits))) {
         (DecodeKind::Length, Ok(_)) => Err(InviteError::Trailing),
         (_, Ok(_)) => Err(InviteError::Checksum),
         (_, Err(error)) => Err(error),

@@ -45,7 +45,7 @@ impl Mesh {
         let (asks, has_intro) = (known.contact.asking.is_some(), known.intro_card.is_some());
         let invite = known.contact.invite.as_deref().and_then(|bytes| Invite::parse(bytes).ok());
         if let Some(invite) = invite {
-            self.adopt_relays(step, &invite);
+            self.adopt_relays(step, invite.relays());
         }
         let open = self.open_request(step, identity)?;
         if text.is_empty() && !has_intro {

@@ -72,6 +72,8 @@ impl Mesh {
                 {
                     self.packets.news.push(PacketNews::Card(Box::new(card)));
                 }
+                let admin = drop.as_ref().and_then(|drop| self.open_admin_drop(mailbox, drop));
+                self.packets.news.extend(admin.map(PacketNews::LinkChanged));
                 if let Some((card, owner)) = self.on_card_found(relay, mailbox, drop, step.now.mono)
                 {
                     self.on_fetched_card(step, card, owner)?;

@@ -201,14 +201,12 @@ impl Mesh {
     }
 
     fn may_open_for<R: Read>(&mut self, id: LinkId, step: &Step<'_, R>) -> bool {
-        if self
-            .links
-            .get(&id)
-            .is_some_and(|link| self.contact_book.members.fellows.contains(&link.peer.identity))
+        let (now, fellows) = (step.now.mono, &self.contact_book.members.fellows);
+        if let Some(link) =
+            self.links.get_mut(&id).filter(|link| fellows.contains(&link.peer.identity))
         {
-            return true;
+            return link.member_open_limit.take(now);
         }
-        let now = step.now.mono;
         let link_allows = self.links.get_mut(&id).is_some_and(|link| link.open_limit.take(now));
         link_allows && self.strangers_opens.take(now)
     }

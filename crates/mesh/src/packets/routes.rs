@@ -26,7 +26,10 @@ pub(super) struct Destination<'a> {
 #[derive(Clone, Copy)]
 enum Way {
     Link(LinkId),
-    Held { deposit_key: [u8; 32] },
+    /// An intro mailbox has no deposit key.
+    Held {
+        deposit_key: Option<[u8; 32]>,
+    },
 }
 
 impl Mesh {
@@ -39,6 +42,9 @@ impl Mesh {
     pub fn fetch_member_card(&mut self, of: &IdentityKey, now: Now) {
         if self.contact_book.is_accepted(of) {
             self.relays.fetch_card_when_due(*of);
+        }
+        if let Some((link, _)) = self.contact_book.members.admins.get(of) {
+            self.relays.fetch_admin_card(link, now.mono);
         }
         if let Some(card) = self.contact_book.members.cards.get(of)
             && !self.contact_book.is_blocked(of)
@@ -89,10 +95,12 @@ impl Mesh {
                 step.ready.events.push(Event::PacketSent(id));
             }
             Way::Held { deposit_key } => {
-                let [random] = entropy::array(&mut *self.entropy);
-                held.ttl = (random & 1)
-                    + if route == PacketRoute::Relay { TTL_AGAIN } else { TTL_OFF_GRID };
-                held.stamp = stamp(&deposit_key, &id).to_vec();
+                if let Some(deposit_key) = deposit_key {
+                    let [random] = entropy::array(&mut *self.entropy);
+                    held.ttl = (random & 1)
+                        + if route == PacketRoute::Relay { TTL_AGAIN } else { TTL_OFF_GRID };
+                    held.stamp = stamp(&deposit_key, &id).to_vec();
+                }
                 self.contact_book.members.held.insert(id, to);
                 self.hold_and_dispatch(&mut step, held);
                 self.track_onion_writes(&step);
@@ -150,7 +158,7 @@ impl Mesh {
             Some(held(
                 card.newest_sealing_key(their_now)?,
                 card.contact_mailbox()?,
-                part.deposit_key,
+                Some(part.deposit_key),
                 &part.relays,
             ))
         });
@@ -161,14 +169,30 @@ impl Mesh {
             .get(to)
             .filter(|card| card.details.key.is_valid_at(their_now));
         let as_member = card.map(|card| {
-            held(&card.details.key, card.mailbox, card.details.deposit_key(), &card.details.relays)
+            held(
+                &card.details.key,
+                card.mailbox,
+                Some(card.details.deposit_key()),
+                &card.details.relays,
+            )
         });
-        match as_member {
+        let known = match as_member {
             Some(found) if found.route == PacketRoute::Relay && attempt.is_multiple_of(2) => {
                 Some(found)
             }
             as_member => as_contact.or(as_member),
-        }
+        };
+        let as_admin = self.contact_book.members.admins.get(to).and_then(|(link, card)| {
+            Some(held(
+                card.as_ref()?.newest_sealing_key(their_now)?,
+                link.intro_mailbox,
+                None,
+                &link.relays,
+            ))
+        });
+        // The card of an admin whose group the user has left may be outdated.
+        let is_current = contact.is_some() || self.contact_book.members.fellows.contains(to);
+        if is_current { known.or(as_admin) } else { as_admin.or(known) }
     }
 }
 

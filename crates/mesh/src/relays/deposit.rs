@@ -213,14 +213,11 @@ impl Mesh {
             return;
         };
         let kind = if held.is_for_stranger() { MailboxKind::Intro } else { MailboxKind::Contact };
-        let member = self
-            .contact_book
-            .members
-            .cards
-            .get(&contact)
-            .filter(|card| card.mailbox == held.envelope.header().mailbox);
-        let relays = member
-            .map_or_else(|| self.relays_of(&contact, kind), |card| card.details.relays.clone());
+        let members = Some(&self.contact_book.members)
+            .filter(|members| kind == MailboxKind::Contact || members.held.contains_key(&id));
+        let relays = members
+            .and_then(|members| members.relays_of(&contact, held.envelope.header().mailbox))
+            .map_or_else(|| self.relays_of(&contact, kind), <[_]>::to_vec);
         if relays.is_empty() {
             return;
         }
@@ -311,7 +308,8 @@ impl Mesh {
             let Some((contact, after)) = self.relays.unread.pop() else { return Ok(()) };
             let is_addressee = self.contact_book.is_accepted(&contact)
                 || self.contact_book.partings.contains_key(&contact);
-            let is_member = self.contact_book.members.cards.contains_key(&contact);
+            let is_member = self.contact_book.members.cards.contains_key(&contact)
+                || self.contact_book.members.admins.contains_key(&contact);
             if !is_member && (!is_addressee || self.relay_keys_of(&contact).is_empty()) {
                 continue;
             }

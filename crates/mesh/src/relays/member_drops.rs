@@ -1,7 +1,11 @@
-//! The drops of member cards, through which a quiet group finds new sealing keys.
+//! The drops of member cards, through which a quiet group finds new sealing keys, and the drops
+//! that links to groups name.
 
 use core::time::Duration;
 use std::collections::BTreeSet;
+use tortalk_keys::card::CardKind;
+use tortalk_keys::invite::GroupLink;
+use tortalk_model::IdentityKey;
 
 use tortalk_keys::member_card::MemberCard;
 use tortalk_keys::relay::RelayAddress;
@@ -16,8 +20,15 @@ use crate::step::Step;
 use crate::{Mesh, Read, RelayAction};
 
 const FETCH_INTERVAL: Duration = Duration::from_secs(3600);
+const ADMIN_FETCH_INTERVAL: Duration = Duration::from_secs(300);
 /// The time for which the relays are kept connected.
 const FETCH_TIMEOUT: Duration = Duration::from_secs(120);
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum DropKind {
+    Member,
+    Admin,
+}
 
 pub(super) struct Fetch {
     mailbox: MailboxKey,
@@ -29,16 +40,34 @@ pub(super) struct Fetch {
 impl Relays {
     /// Reads the drop that a card names, unless that was tried lately.
     pub(crate) fn fetch_member_card(&mut self, card: &MemberCard, now: MonoMillis) {
-        if self
-            .member_fetches
-            .get(&card.identity)
-            .is_none_or(|last| now >= last.since + FETCH_INTERVAL)
-        {
-            let relays = card.details.relays.iter().map(|relay| (relay.clone(), false)).collect();
-            self.member_fetches
-                .insert(card.identity, Fetch { mailbox: card.mailbox, since: now, relays });
+        self.fetch_drop((card.identity, card.mailbox), &card.details.relays, now, DropKind::Member);
+    }
+
+    pub(crate) fn fetch_admin_card(&mut self, link: &GroupLink, now: MonoMillis) {
+        self.fetch_drop((link.admin, link.intro_mailbox), &link.relays, now, DropKind::Admin);
+    }
+
+    fn fetch_drop(
+        &mut self,
+        (owner, mailbox): (IdentityKey, MailboxKey),
+        relays: &[RelayAddress],
+        now: MonoMillis,
+        kind: DropKind,
+    ) {
+        let (key, interval) = (
+            (owner, kind),
+            if kind == DropKind::Admin { ADMIN_FETCH_INTERVAL } else { FETCH_INTERVAL },
+        );
+        if self.member_fetches.get(&key).is_none_or(|last| now >= last.since + interval) {
+            let relays = relays.iter().map(|relay| (relay.clone(), false)).collect();
+            self.member_fetches.insert(key, Fetch { mailbox, since: now, relays });
             self.changed = true;
         }
+    }
+
+    /// Lets the next request to this admin read their drop at once.
+    pub(crate) fn forget_admin_fetch(&mut self, admin: IdentityKey) {
+        self.member_fetches.remove(&(admin, DropKind::Admin));
     }
 
     pub(super) fn run_member_fetches<R: Read>(
@@ -70,10 +99,49 @@ impl Mesh {
         mailbox: MailboxKey,
         drop: &CardDrop,
     ) -> Option<MemberCard> {
-        let (owner, _) =
+        let ((owner, _), _) =
             self.relays.member_fetches.iter().find(|(_, fetch)| fetch.mailbox == mailbox)?;
         card_drop::open_member(&drop.blob, drop.seq, self.contact_book.members.cards.get(owner)?)
             .ok()
+    }
+
+    /// Keeps the card in a drop that a link names, and returns its owner.
+    pub(crate) fn open_admin_drop(
+        &mut self,
+        mailbox: MailboxKey,
+        drop: &CardDrop,
+    ) -> Option<IdentityKey> {
+        let (link, known) = self
+            .contact_book
+            .members
+            .admins
+            .values_mut()
+            .find(|(link, _)| link.intro_mailbox == mailbox)?;
+        let expected = card_drop::Expected {
+            identity: link.admin,
+            kind: CardKind::Intro,
+            mailbox,
+            seq: drop.seq,
+            read_key: &link.read_key,
+        };
+        *known = Some(
+            card_drop::open(&drop.blob, &expected)
+                .ok()
+                .filter(|card| known.as_ref().is_none_or(|old| card.supersedes(old)))?,
+        );
+        Some(link.admin)
+    }
+
+    /// Returns true if our relays know us, but all of them refuse the member mailbox.
+    pub fn is_member_mailbox_refused(&self) -> bool {
+        self.contact_book.members.own.as_ref().is_some_and(|(card, _)| {
+            let is_full = |relay: &RelayAddress| {
+                self.relays.known.get(&relay.key()).is_some_and(|known| {
+                    known.pulls.get(&card.mailbox).is_some_and(|pull| pull.is_refused)
+                })
+            };
+            !card.details.relays.is_empty() && card.details.relays.iter().all(is_full)
+        })
     }
 
     pub(super) fn put_member_card<R: Read>(&mut self, step: &mut Step<'_, R>) {

@@ -107,8 +107,11 @@ impl Mesh {
 
     /// Adopts an invite's relays if we have none, so that the answer has somewhere to be deposited.
     // req: REQ-29
-    pub(crate) fn adopt_relays<R: Read>(&mut self, step: &mut Step<'_, R>, invite: &Invite) {
-        let relays = invite.relays();
+    pub(crate) fn adopt_relays<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        relays: &[RelayAddress],
+    ) {
         let has_own = self.config.awaits_relays || !self.relays.own.is_empty();
         if has_own || relays.is_empty() {
             return;
@@ -298,6 +301,7 @@ impl Mesh {
         }
         fetching.stream = StreamState::Open { since: step.now.mono };
         fetching.uploaded_card_seq = None;
+        fetching.is_refused = false;
         let is_for_contacts = mailbox == self.keyring.contact_mailbox.public();
         let is_back = is_for_contacts && core::mem::take(&mut known.epoch_changed);
         if is_for_contacts && core::mem::take(&mut known.full) {

@@ -37,6 +37,8 @@ pub(super) struct MailboxPull {
     acknowledged: u64,
     /// The sequence of the card uploaded to the drop.
     pub(super) uploaded_card_seq: Option<u64>,
+    /// True if the relay had no place for the mailbox at the last attempt.
+    pub(super) is_refused: bool,
     /// Number of consecutive short-lived streams.
     failures: u32,
 }
@@ -101,6 +103,7 @@ impl Relays {
             step.ready.events.push(Event::RelayFull { relay });
         }
         fetching.stream = StreamState::Waiting { until: now + wait };
+        fetching.is_refused = why == PullEnd::NoPlace;
         (fetching.processed, fetching.acknowledged) = (0, 0);
         (why == PullEnd::Superseded).then_some(lived)
     }

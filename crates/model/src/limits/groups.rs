@@ -24,3 +24,13 @@ pub const ACCEPTED_BYTES_PER_DAY: u64 = 16 * 1024 * 1024;
 pub const SERVED_BYTES_PER_DAY: u64 = 64 * 1024 * 1024;
 /// Time for which content is forwarded (GRP-13).
 pub const SERVED_FOR: Duration = Duration::from_secs(30 * 24 * 3600);
+/// Time for which a link admits requests (GRP-26).
+pub const LINK_LIFE: Duration = Duration::from_secs(7 * 24 * 3600);
+/// Requests to join that wait for an answer, per group (GRP-19).
+pub const JOIN_REQUESTS_MAX: usize = 200;
+/// Items about files that count in one packet (GRP-19).
+pub const FILE_ITEMS_MAX: usize = 64;
+/// Preview and inline content of a manifest, times the admitted people (GRP-19).
+pub const FAN_OUT_BYTES_MAX: usize = 512 * 1024;
+/// Envelopes opened per minute on a fellow member's link (GRP-19).
+pub const OPENS_PER_MINUTE: u64 = 6000;

@@ -103,8 +103,11 @@ fn list(store: &Store) -> Result<Vec<Unsent>, StoreError> {
         }
     }
     for entry in store.unconfirmed_group_messages()? {
-        let (message_id, text) =
-            (entry.message.message_id, entry.content.text().unwrap_or_default());
+        let message_id = entry.message.message_id;
+        let text = match &entry.content {
+            Content::File(manifest) => tortalk_files::name::sanitize(&manifest.name),
+            content => content.text().unwrap_or_default().to_owned(),
+        };
         let (to, summary) = (
             format!("group:{:.8}", entry.message.contact.to_string()),
             text.chars().take(SUMMARY_CHARS_MAX).collect(),

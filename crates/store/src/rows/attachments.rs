@@ -22,6 +22,7 @@ const STATUSES: [FileStatus; 7] = [
 
 /// `sender u8 ‖ size u64 ‖ inline u8 ‖ name 16 ‖ salt 32 ‖ status u8 ‖ path maybe bytes ‖ held u32
 /// ‖ upload maybe (revision u64 ‖ expiry u64) ‖ ours maybe bytes ‖ theirs maybe bytes`.
+/// A group's file has one more byte: 1, or 2 once it is passed on.
 pub(crate) fn attachment(record: &Attachment) -> Plaintext {
     let status = STATUSES.iter().position(|status| *status == record.status);
     let writer = start_row(record.path.as_ref().map_or(0, String::len))
@@ -36,7 +37,8 @@ pub(crate) fn attachment(record: &Attachment) -> Plaintext {
     let writer = maybe(writer.u32(record.held), record.upload, |writer, (revision, expiry)| {
         writer.u64(revision).u64(expiry.0)
     });
-    finish(report(report(writer, record.ours.as_ref()), record.theirs.as_ref()))
+    let writer = report(report(writer, record.ours.as_ref()), record.theirs.as_ref());
+    finish(if record.is_in_group { writer.u8(1 + u8::from(record.is_passed_on)) } else { writer })
 }
 
 pub(crate) fn read_attachment(bytes: &[u8]) -> Result<Attachment, MalformedRow> {
@@ -53,6 +55,9 @@ pub(crate) fn read_attachment(bytes: &[u8]) -> Result<Attachment, MalformedRow> 
             Ok((reader.u64("revision")?, UnixMillis(reader.u64("expiry")?)))
         })?;
         (record.ours, record.theirs) = (read_report(reader)?, read_report(reader)?);
+        if matches!(reader.rest(), [1 | 2]) {
+            (record.is_in_group, record.is_passed_on) = (true, reader.u8("group")? == 2);
+        }
         Ok(record)
     })
 }

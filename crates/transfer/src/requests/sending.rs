@@ -11,7 +11,7 @@ use tortalk_engine::files::{
 use tortalk_files::{FileKey, Layout, Manifest, Role};
 use tortalk_mesh::NOTE_TO_SELF;
 use tortalk_model::IdentityKey;
-use tortalk_model::limits::files::{CAPTION_BYTES_MAX, FILE_BYTES_MAX, INLINE_BYTES_MAX};
+use tortalk_model::limits::files::{CAPTION_BYTES_MAX, FILE_BYTES_MAX};
 use tortalk_net::blobs::BlobError;
 use tortalk_profile::entropy::OsEntropy;
 use tortalk_records::Attachment;
@@ -89,13 +89,13 @@ impl Requests {
     }
 
     pub(super) async fn limits(&self, who: String) -> Result<Response, RequestError> {
-        let Recipient { party, route, .. } = self.recipient(who, None).await?;
+        let Recipient { party, route, inline_bytes, .. } = self.recipient(who, None).await?;
         let mut limits = FileLimits::default();
-        (limits.max_bytes, limits.inline_bytes) = (FILE_BYTES_MAX, INLINE_BYTES_MAX as u64);
+        (limits.max_bytes, limits.inline_bytes) = (FILE_BYTES_MAX, inline_bytes);
         limits.caption_bytes = CAPTION_BYTES_MAX as u64;
         limits.copied_bytes = copied_bytes_max(party);
         limits.old_version = route.support == Support::OldVersion;
-        limits.linked = route.link.is_some() || party == NOTE_TO_SELF;
+        limits.linked = route.links(party).next().is_some() || party == NOTE_TO_SELF;
         if !limits.linked && route.mailbox.is_some() {
             let mut asking = tokio::task::JoinSet::new();
             for relay in route.their_relays {
@@ -130,8 +130,8 @@ impl Requests {
             let message = format!("the file has {size} bytes, and the limit is 64 GiB");
             RequestError::new(ErrorKind::FileTooLarge, message)
         })?;
-        let is_inline = size <= INLINE_BYTES_MAX as u64
-            && lock(&context.inline_budget).take(recipient.party, size, context.clock.mono());
+        let is_inline =
+            recipient.takes_inline(size, &mut lock(&context.inline_budget), context.clock.mono());
         let mut record = Attachment::generate(Role::Sender, layout, is_inline, &mut OsEntropy);
         record.path =
             path.filter(|_| copied_bytes_max(recipient.party).is_some_and(|limit| size > limit));

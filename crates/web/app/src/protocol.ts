@@ -1,7 +1,7 @@
 // The parts of the JSON protocol (docs/json.md) that the page uses, and the requests and events
 // that only its worker has.
 
-import type { ChatSummary, ChatView, Draft, GroupAction, GroupRole, MemberLine, MessageView, ReaderLine } from "./views";
+import type { ChatSummary, ChatView, Draft, GroupAction, GroupLinkLine, GroupRole, JoinLine, MemberLine, MessageView, ReaderLine } from "./views";
 
 export interface Failure {
   kind: string;
@@ -60,6 +60,7 @@ export interface Conversation {
   last?: Item | null;
   final_item?: Item | null;
   pinned: boolean;
+  archived: boolean;
   deleted: boolean;
   timer_s: number;
   actions: string;
@@ -74,6 +75,9 @@ export interface Group {
   can_write: boolean;
   actions: GroupAction[];
   members: MemberLine[];
+  link?: GroupLinkLine;
+  link_actions: GroupAction[];
+  requests: MemberLine[];
   unread: number;
   conversation: Conversation;
 }
@@ -154,7 +158,11 @@ export interface Requests extends WorkerRequests {
   requests: [object, { requests: ContactRequest[] }];
   nearby: [object, { people: Neighbour[] }];
   chat_list: [object, { chats: ChatSummary[] }];
-  groups: [object, { groups: Group[] }];
+  groups: [object, { groups: Group[]; requested: JoinLine[]; invitable: MemberLine[] }];
+  group_link: [{ link: string }, JoinLine];
+  group_join: [{ link: string }, Done];
+  pin: [{ who: string; yes: boolean }, object];
+  archive: [{ who: string; yes: boolean }, object];
   group_create: [{ name: string; people: string[] }, Group];
   group_change: [{ group: string; action: GroupAction; who?: string }, Done];
   group_set: [{ group: string; name?: string; announcements?: boolean }, Done];

@@ -4,11 +4,13 @@ import { batch, computed, signal } from "@preact/signals";
 import { replace, route } from "./navigation";
 import { call, coalesced, onEvent } from "./node";
 import type { Contact, ContactRequest, Conversation, Group, Neighbour, Status, StoreState } from "./protocol";
-import type { ChatSummary } from "./views";
+import type { ChatSummary, JoinLine, MemberLine } from "./views";
 
 export const status = signal<Status | undefined>(undefined);
 /** By id. Each also stands among the contacts, so that its chat is listed and drawn like theirs. */
 export const groups = signal(new Map<string, Group>());
+export const joinRequests = signal<JoinLine[]>([]);
+export const invitable = signal<MemberLine[]>([]);
 export const contacts = signal<Contact[]>([]);
 export const conversations = signal(new Map<string, Conversation>());
 export const requests = signal<ContactRequest[]>([]);
@@ -48,6 +50,8 @@ export const refresh: () => Promise<void> = coalesced(async () => {
     groups.value = new Map(all[7].groups.map((group) => [group.identity, group]));
     contacts.value = [...all[1].contacts, ...all[7].groups.map(standIn)];
     conversations.value = new Map([...all[2].conversations, ...all[7].groups.map(({ conversation }) => conversation)].map((line) => [line.identity, line]));
+    joinRequests.value = all[7].requested;
+    invitable.value = all[7].invitable;
     requests.value = all[3].requests;
     nearby.value = all[4].people;
     // A chat keeps its id when the contact's key changes.

@@ -93,7 +93,7 @@ export type MessageAction = "reply" | "react" | "edit" | "forward" | "cancel" | 
 
 export type GroupRole = "owner" | "admin" | "member" | "invited" | "out" | "other";
 
-export type GroupAction = "accept" | "decline" | "leave" | "add" | "remove" | "promote" | "demote" | "handover" | "other";
+export type GroupAction = "accept" | "decline" | "leave" | "add" | "remove" | "promote" | "demote" | "handover" | "link" | "open_link" | "revoke_link" | "approve" | "reject" | "withdraw" | "other";
 
 export interface MemberLine {
   identity: string;
@@ -109,3 +109,19 @@ export interface ReaderLine {
   confirmed: boolean;
   label: Text;
 }
+
+export interface GroupLinkLine {
+  address: string;
+  open: boolean;
+  expires_at: number;
+  labels: Text[];
+}
+
+export interface JoinLine {
+  identity: string;
+  name: string;
+  state: JoinState;
+  label: Text;
+}
+
+export type JoinState = "waiting" | "with_contacts" | "sent" | "ended" | "other";

@@ -1,6 +1,8 @@
-// A group of a phone and three computers.
+// A group of a phone, a desktop app and command-line nodes.
 
 import assert from "node:assert/strict";
+import { randomBytes } from "node:crypto";
+import { writeFileSync } from "node:fs";
 import { test } from "node:test";
 import { ip, Network, until } from "./support/network.js";
 import { Phone } from "./support/phone.js";
@@ -19,7 +21,7 @@ function receives(node, text) {
 // req: GRP-07, GRP-13
 test("both halves of a split group talk, change its members and agree afterwards", async (t) => {
   const network = new Network(t);
-  const [hana, bob, dave] = [await network.node("Hana"), await network.node("Bob"), await network.node("Dave")];
+  const [hana, bob, dave] = [await network.node("Hana"), await network.desktop("Bob"), await network.node("Dave")];
   const ann = await Phone.join(network, "Ann", hana);
   for (const [node, name] of [[hana, "Hana"], [dave, "Dave"]]) {
     await bob.call("add", { address: node.identity, name });
@@ -48,6 +50,8 @@ test("both halves of a split group talk, change its members and agree afterwards
   await join(dave);
   await dave.call("send", { to, text: "from the hut" });
   await receives(bob, "from the hut");
+  await bob.write(group, "typed in the window");
+  await receives(dave, "typed in the window");
   await hana.call("group_change", { group, action: "promote", who: "Ann" });
   await ann.send("from the valley");
   await ann.hasState("from the valley", /1.* of .*2/);
@@ -55,6 +59,7 @@ test("both halves of a split group talk, change its members and agree afterwards
 
   move("lan");
   await ann.sees("from the hut");
+  await ann.sees("typed in the window");
   await receives(bob, "from the valley");
   await ann.sees("Members: 4");
   await ann.send("together again");
@@ -64,4 +69,29 @@ test("both halves of a split group talk, change its members and agree afterwards
     assert.deepEqual(Object.fromEntries(members.map(({ identity, role }) => [identity, role])), { [hana.identity]: "owner", [ann.identity]: "admin", [bob.identity]: "admin", [dave.identity]: "member" });
   }
   assert.ok(!(await dave.texts(to)).includes("from the valley"), "its author had not admitted him");
+});
+
+test("a phone joins by link through a relay, exchanges files, and archives the group", async (t) => {
+  const network = new Network(t);
+  const relay = await network.relay();
+  const hana = await network.node("Hana", { env: relay.env });
+  await hana.cli("relays", "add", relay.url);
+  await hana.call("group_create", { name: group });
+  const { address } = await hana.cli("groups", "link", group);
+  const ann = await Phone.start(network, "Ann", relay.url);
+  await ann.tap("Add contact");
+  await ann.type("Their invite", address);
+  await ann.tap("Ask to join");
+  await ann.sees("Request sent");
+  await until("the request", () => hana.call("group_change", { group, action: "approve", who: "Ann" }));
+  await ann.tap(group);
+  const [path, content] = [`${network.folder}/map.bin`, randomBytes(300_000)];
+  writeFileSync(path, content);
+  await ann.sendFile("File", path, "my map");
+  await hana.item(to, "her file", ({ file }) => file?.state === "complete");
+  await hana.call("send_file", { to, path, caption: "your map" });
+  await ann.save("your map");
+  await ann.download(/map/, (bytes) => bytes.equals(content));
+  await ann.tap("Group details", "Archive chat", "Back", "Back");
+  await ann.sees("Archived (");
 });

@@ -135,7 +135,7 @@ impl BlobPut {
     ) -> Result<Self, Failure> {
         let (key, relay) = (job.contents.key(), address.key());
         let token = WriteToken::from_bytes(*key.write_token(&relay, &job.record.salt));
-        let drop_hash = DropToken::from_bytes(*key.drop_token(&relay)).hash();
+        let drop_hash = DropToken::from_bytes(job.drop_token(&relay)).hash();
         let expires = blob_expiry(io.now().wall);
         let mut open =
             BlobOpen::new(mailbox, token, drop_hash, job.record.layout.pieces(), expires);
@@ -261,7 +261,7 @@ impl BlobDrop {
         relay: &RelayAddress,
         settings: &SettingsFile,
     ) -> Result<Self, Failure> {
-        let token = DropToken::from_bytes(*job.contents.key().drop_token(&relay.key()));
+        let token = DropToken::from_bytes(job.drop_token(&relay.key()));
         Ok(Self { channel: connect(io, relay, settings)?, token })
     }
 

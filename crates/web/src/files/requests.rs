@@ -9,7 +9,7 @@ use tortalk_engine::files::{FileInput, LocatedFile, Recipient, complete_manifest
 use tortalk_engine::{EngineInput, Responder as _, files};
 use tortalk_files::location::Findings;
 use tortalk_files::{FileKey, Layout, Manifest, Role};
-use tortalk_model::limits::files::{INLINE_BYTES_MAX, PIECE_BYTES};
+use tortalk_model::limits::files::PIECE_BYTES;
 use tortalk_profile::entropy::OsEntropy;
 use tortalk_records::Attachment;
 
@@ -189,8 +189,7 @@ impl Requests {
     ) -> (Manifest, Attachment) {
         let size = bytes.len() as u64;
         let layout = Layout::new(size).expect("a stage is within the limit");
-        let is_inline = bytes.len() <= INLINE_BYTES_MAX
-            && self.inline_budget.take(recipient.party, size, self.io.now().mono);
+        let is_inline = recipient.takes_inline(size, &mut self.inline_budget, self.io.now().mono);
         let record = Attachment::generate(Role::Sender, layout, is_inline, &mut OsEntropy);
         let contents = pieces::import(&self.io, FileKey::generate(&mut OsEntropy), &record, bytes);
         complete_manifest(&mut manifest, contents);

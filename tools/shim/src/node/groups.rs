@@ -20,8 +20,17 @@ impl NodeTarget {
         self.execute(Request::GroupChange { group, action: GroupAction::Accept, who: None }).await
     }
 
+    pub(super) async fn group_link(&self, group: String, is_open: bool) -> ControlResult {
+        let action = if is_open { GroupAction::OpenLink } else { GroupAction::Link };
+        self.execute(Request::GroupChange { group: group.clone(), action, who: None }).await?;
+        match self.request(Request::Group { group }).await? {
+            Response::Group(line) => Ok(json!({"link": line.link.map(|link| link.address)})),
+            _ => Err(ControlError::Unsupported),
+        }
+    }
+
     pub(super) async fn groups(&self) -> ControlResult {
-        let Response::Groups { groups } = self.request(Request::Groups).await? else {
+        let Response::Groups { groups, .. } = self.request(Request::Groups).await? else {
             return Err(ControlError::Unsupported);
         };
         let groups = groups.into_iter().map(|group| {

@@ -1,6 +1,7 @@
 //! Runs the history of a group through the users' requests.
 
 mod checks;
+mod files;
 mod hostile;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -26,6 +27,8 @@ pub(super) struct Model {
     /// By message id.
     texts: BTreeMap<String, Text>,
     last_texts: BTreeMap<usize, String>,
+    last_files: BTreeMap<usize, String>,
+    links: BTreeMap<usize, String>,
     hostile: BTreeSet<usize>,
     restored: BTreeSet<usize>,
     /// Each user's recovery code.
@@ -64,6 +67,7 @@ pub(crate) fn run(plan: &Plan, history: &History, keep: TraceRetention) -> (Outc
 
 impl World {
     fn run_history(&mut self, history: &History) -> Result<(), Violation> {
+        (self.transfers.is_active, self.transfers.is_calm) = (true, !history.loses_blobs);
         for user in 0..history.people {
             let code = self.on_device(user, super::life::new_code)?;
             self.group.codes.insert(user, code);
@@ -84,6 +88,7 @@ impl World {
             self.act_in_group(user, act, other)?;
         }
         self.heal()?;
+        self.transfers.is_calm = true;
         for user in (0..history.people).filter(|_| history.network == Network::Relays) {
             self.move_device(user, Some(10 + user));
         }
@@ -104,6 +109,15 @@ impl World {
             Act::Agree => self.check_group(),
             Act::Counts(members, texts) => self.check_counts(device, (members, texts)),
             Act::Confirmed(count) => self.check_confirmed(device, count),
+            Act::Sees(state) => self.check_file(device, other, state),
+            Act::Blobs(count, pieces) => {
+                self.check_equal(device, self.transfers.blob_counts(), (count, pieces))
+            }
+            Act::Requests(count) => self.check_equal(
+                device,
+                self.group_at(device).map_or(0, |group| group.applicants().count()),
+                count,
+            ),
             Act::Idle(ms) => self.check_idle(ms),
             Act::Move => self.incident(Incident::Move { device, place: Some(other) }),
             Act::Crash(point, gone_ms) => self.incident(Incident::Crash { device, point, gone_ms }),
@@ -157,14 +171,28 @@ impl World {
             .cloned()
             .unwrap_or_default();
         let id = target.clone();
+        let file = self.group.last_files.get(&other).cloned().unwrap_or_default();
         let request = match act {
             Act::Change(
-                action @ (GroupAction::Accept | GroupAction::Decline | GroupAction::Leave),
+                action @ (GroupAction::Accept
+                | GroupAction::Decline
+                | GroupAction::Leave
+                | GroupAction::Link
+                | GroupAction::OpenLink
+                | GroupAction::RevokeLink
+                | GroupAction::Withdraw),
             ) => Request::GroupChange { group, action, who: None },
             Act::Change(action) => Request::GroupChange { group, action, who: Some(who) },
             Act::Rename => Request::GroupSet { group, name: Some(text), announcements: None },
             Act::Announce(on) => Request::GroupSet { group, name: None, announcements: Some(on) },
             Act::Timer(seconds) => Request::SetTimer { who: group, seconds },
+            Act::Ask => Request::GroupJoin {
+                link: self.group.links.get(&other).cloned().unwrap_or_default(),
+            },
+            Act::Fetch => Request::StartFile { id: file, to: None },
+            Act::PauseFile => Request::PauseFile { id: file },
+            Act::CancelFile => Request::CancelFile { id: file },
+            Act::RemoveFile => Request::RemoveFile { id: file },
             Act::Reply => Request::Reply { id, text },
             Act::React => {
                 Request::React { id, emoji: (*self.net.pick(&["👍", "🌍", ""])).to_owned() }
@@ -183,7 +211,16 @@ impl World {
         self.wake(user)?;
         let state = self.group_at(user).map(|group| group.state().clone()).unwrap_or_default();
         let shown = self.items_at(user)?;
-        let response = self.call(user, request)?;
+        let response = match act {
+            Act::Attach(chunks) => self.attach(user, chunks)?,
+            _ => self.call(user, request)?,
+        };
+        if matches!(act, Act::Change(GroupAction::Link | GroupAction::OpenLink))
+            && let Some(Response::Group(line)) =
+                self.call(user, Request::Group { group: self.group_selector() })?
+        {
+            self.group.links.extend(line.link.map(|link| (user, link.address)));
+        }
         // After a crash, it may or may not have been committed.
         if response.is_none() && self.devices[user].is_on() {
             return Ok(());

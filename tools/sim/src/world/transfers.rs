@@ -43,6 +43,13 @@ pub(super) struct Transfers {
     pub(super) reports: u64,
     services: BTreeMap<usize, Service>,
     blobs: BTreeMap<[u8; 32], Blob>,
+    uploaded_pieces: u32,
+}
+
+impl Transfers {
+    pub(super) fn blob_counts(&self) -> (usize, u32) {
+        (self.blobs.len(), self.uploaded_pieces)
+    }
 }
 
 /// The service of one process.
@@ -103,8 +110,10 @@ impl World {
         let Some(service) = service else { return };
         for update in updates {
             match update {
-                TransferUpdate::Route(party, route) if let Some(link) = route.link => {
-                    service.scheduler.add_link(link, *party, LinkScope::Local);
+                TransferUpdate::Route(party, route) => {
+                    for (peer, link) in route.links(*party) {
+                        service.scheduler.add_link(link, peer, LinkScope::Local);
+                    }
                 }
                 TransferUpdate::Erased(name) => _ = self.devices[device].attachments.remove(name),
                 _ => {}
@@ -201,6 +210,14 @@ impl World {
             let pending = file.filter(|file| file.record.is_pending() && !file.is_cancelled);
             let seen = match (pending, jobs.get(name)) {
                 (None, None) => continue,
+                // A member serves it to others.
+                (None, Some((job, _)))
+                    if job.record.is_in_group
+                        && job.record.is_readable()
+                        && names.contains(name) =>
+                {
+                    continue;
+                }
                 (None, Some(_)) => "has a job, but is not pending",
                 (Some(_), None) => "is pending, but has no job",
                 (Some(file), Some((job, route))) => {

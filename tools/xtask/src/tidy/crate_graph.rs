@@ -19,7 +19,7 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
     ("records", &["files", "seal", "keys", "model"]),
     ("mesh-io", &["files", "records", "wire", "seal", "keys", "model"]),
     ("mesh", &["files", "mesh-io", "records", "wire", "seal", "keys", "model", "textnorm"]),
-    ("groups", &["records", "seal", "keys", "model"]),
+    ("groups", &["records", "seal", "files", "keys", "model"]),
     ("rpc", &["wire", "model"]),
     ("sqlite", &[]),
     ("settings", &[]),

@@ -61,6 +61,7 @@ pub(super) fn transfer(item: &TimelineItem) -> Option<Text> {
         (FileState::Complete, false) => "view-file-received",
         (FileState::Available, _) => "view-file-available",
         (FileState::Waiting, _) => wait_id(file.waiting_for, is_incoming),
+        (FileState::Shared, _) => "view-file-shared",
         (FileState::Paused, _) => "view-file-paused",
         (FileState::AtRelay, _) => "view-file-at-relay",
         (FileState::Declined, false) => "view-file-declined",
@@ -112,6 +113,8 @@ const fn wait_id(reason: Option<FileWait>, is_incoming: bool) -> &'static str {
         Some(FileWait::DiskFull) => "view-file-wait-disk-full",
         Some(FileWait::DiskError) if is_incoming => "view-file-wait-disk-write",
         Some(FileWait::DiskError) => "view-file-wait-disk-read",
+        Some(FileWait::Member) if is_incoming => "view-file-wait-holder",
+        Some(FileWait::Member) => "view-file-wait-member",
         _ => "view-file-wait",
     }
 }

@@ -194,7 +194,15 @@ impl Saver<'_> {
                     bar.show_status(&format!("Saving {label}"));
                     continue;
                 };
-                let state = strings::files::state(&file, "in", &item.message.name);
+                let state = match file.waiting_for {
+                    Some(FileWait::Relay) if item.author.is_some() => {
+                        "waiting: the author's relay is not available".to_owned()
+                    }
+                    Some(FileWait::Contact) if item.author.is_some() => {
+                        "you are not in this group".to_owned()
+                    }
+                    _ => strings::files::state(&file, "in", &item.view().author.name),
+                };
                 if file.waiting_for == Some(FileWait::Turn) {
                     self.moved_at.set(Instant::now());
                 } else if self.time_left().is_zero() {

@@ -183,7 +183,13 @@ impl Queue<'_> {
     async fn send_one(&mut self, path: &Path, file: &Outgoing) -> Result<(), Failure> {
         if let Some(obstacle) = self.obstacle(file).filter(|new| !self.warned.contains(new)) {
             self.warned.push(obstacle);
-            self.warn(&explain(obstacle, file.name(), self.name));
+            self.warn(&match crate::groups::is_selector(&self.args.who) {
+                true => format!(
+                    "no relay of yours takes {}, so it needs a connection to a member",
+                    file.name()
+                ),
+                false => explain(obstacle, file.name(), self.name),
+            });
         }
         let is_first = self.queued.is_empty();
         let caption = if is_first { self.caption } else { "" };

@@ -9,6 +9,7 @@ use tokio::time::{Instant, timeout};
 use tortalk_client::session::{Session, SessionError};
 use tortalk_client::{files, strings};
 use tortalk_node::control::event::NodeEvent;
+use tortalk_node::control::protocol::FileRoute;
 use tortalk_node::control::protocol::{
     ConversationLine, DeliveryState, ErrorKind, FileLine, FileState, FileWait, Request, Response,
     TimelineItem,
@@ -49,12 +50,27 @@ impl Transfer {
     fn is_pending(&self) -> bool {
         use FileState::{AtRelay, Transferring, Waiting};
         let has_failed = |state: DeliveryState| state.is_final() && !state.is_delivered();
-        self.file().is_some_and(|file| matches!(file.state, Waiting | Transferring | AtRelay))
+        !self.is_received()
+            && self
+                .file()
+                .is_some_and(|file| matches!(file.state, Waiting | Transferring | AtRelay))
             && !self.item.iter().filter_map(|item| item.message.delivery_state()).any(has_failed)
     }
 
     fn is_received(&self) -> bool {
-        self.file().is_some_and(|file| file.state == FileState::Complete)
+        let is_handed =
+            |item: &TimelineItem| item.message.delivery_state() == Some(DeliveryState::Handed);
+        // A group nearly always has a member who is away, so it is enough that the file has left.
+        self.file().is_some_and(|file| {
+            file.state == FileState::Complete
+                || self.is_in_group()
+                    && (matches!(file.state, FileState::Shared | FileState::AtRelay)
+                        || file.inline && self.item.iter().any(is_handed))
+        })
+    }
+
+    fn is_in_group(&self) -> bool {
+        self.item.as_ref().is_some_and(|item| item.author.is_some())
     }
 
     fn describe(&self) -> (Style, String) {
@@ -87,6 +103,9 @@ pub(super) async fn follow(
         SessionError::Client(_) => has_ended(),
         error => error.into(),
     })?;
+    if transfers.all.iter().any(|one| one.is_in_group() && one.is_received()) {
+        crate::groups::wait_until_sent(session, &conversation.identity, wait).await?;
+    }
     transfers.report(out, wait).await
 }
 
@@ -122,7 +141,7 @@ impl Transfers<'_> {
                 // The node is gone, which this request reports.
                 return self.refresh().await;
             };
-            match event.event {
+            match event.event.for_any_chat() {
                 NodeEvent::MessageChanged { item, .. } => self.update(*item),
                 NodeEvent::State { message_id, state, .. }
                     if self.pending.contains_key(&message_id) && strings::is_final(&state) =>
@@ -162,7 +181,12 @@ impl Transfers<'_> {
     }
 
     fn has_stalled(&self, wait: Duration) -> bool {
-        self.moved_at.elapsed().saturating_sub(self.queued_for.min(UPLOAD_DELAY)) >= wait
+        // The progress of a group's file is that of its fastest reader.
+        let is_served = |one: &Transfer| {
+            one.is_in_group() && one.file().is_some_and(|file| file.route == Some(FileRoute::Link))
+        };
+        !self.all.iter().any(is_served)
+            && self.moved_at.elapsed().saturating_sub(self.queued_for.min(UPLOAD_DELAY)) >= wait
     }
 
     fn pending_files(&self) -> impl Iterator<Item = &FileLine> {

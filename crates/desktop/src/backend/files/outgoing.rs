@@ -179,5 +179,7 @@ fn list(paths: &[PathBuf]) -> (Vec<Attachment>, Option<NoticeText>) {
 fn find_invite(worker: &Worker, path: &Path) -> Option<String> {
     let picture = decode::decode_file(worker, path, SCAN_SIDE)?;
     let gray = Gray::of_rgba([picture.width as usize, picture.height as usize], &picture.pixels);
-    tortalk_qr::find(gray).into_iter().find(|text| Invite::find(text).is_ok())
+    tortalk_qr::find(gray).into_iter().find(|text| {
+        Invite::find(text).is_ok() || tortalk_node::invite::GroupLink::find(text).is_ok()
+    })
 }

@@ -355,6 +355,10 @@ fn route_warning(talk: &ChatContext<'_>, outbox: &Outbox) -> Option<String> {
     if limits.linked || outbox.items.iter().all(is_inline) {
         return None;
     }
+    if talk.scene.state.group(talk.who).is_some() {
+        let needs_link = outbox.items.iter().any(|item| Some(item.size) > limits.relay_bytes);
+        return needs_link.then(|| words.tr("view-file-wait-member").into_owned());
+    }
     // A file that does wait says why, and what would help.
     match limits.relay_bytes {
         None | Some(0) => Some(tr!(words, "files-may-wait", name = name)),

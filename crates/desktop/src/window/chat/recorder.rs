@@ -33,7 +33,7 @@ fn can_record(talk: &ChatContext<'_>) -> bool {
 /// place with Send, where a double click would turn it on. Returns true if the field should take
 /// the focus.
 pub(super) fn buttons(ui: &Ui, field: Rect, talk: &ChatContext<'_>, out: &mut Vec<Action>) -> bool {
-    if talk.edit().is_some() || talk.scene.state.group(talk.who).is_some() {
+    if talk.edit().is_some() {
         return false;
     }
     let (side, words) = (LayoutDirection::of(ui), talk.scene.words);

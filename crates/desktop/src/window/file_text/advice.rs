@@ -23,6 +23,7 @@ pub(in crate::window) fn for_transfer(
     let Some(file) = item.file.as_deref() else { return lines };
     let awaits_upload = file.waiting_for == Some(FileWait::Upload);
     if may_need_link(file)
+        && item.author.is_none()
         && (!awaits_upload || file.size > LARGE_BYTES)
         && (scene.state.safety.on || scene.state.direct_link(who).is_some())
     {

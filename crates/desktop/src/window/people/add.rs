@@ -293,7 +293,7 @@ fn own_invite_pane(
         let left = std::time::Duration::from_secs_f64((at + COPIED_S - now).max(0.0));
         ui.ctx().request_repaint_after(left);
     }
-    let found = matches!(memory.pasted, Some(Pasted::Invite(_)));
+    let found = matches!(memory.pasted, Some(Pasted::Invite(_) | Pasted::Group(_)));
     let kind = if found { ButtonKind::Secondary } else { ButtonKind::Primary };
     let glyph = if copied { Icon::Check } else { Icon::Copy };
     let copy = tr(if copied { "people-code-copied" } else { "people-code-copy" });
@@ -379,6 +379,8 @@ fn enter_invite_pane(
         if is_usable && memory.far.their_invite(ui, &found, scene, out) {
             memory.half = Half::Mine;
         }
+    } else if let Some(Pasted::Group(name)) = &memory.pasted {
+        super::group_link::show(ui, scene, (name, &memory.invite), out);
     } else {
         ui.add_space(12.0);
         scan(ui, scene, memory, out);

@@ -46,6 +46,9 @@ fn describe_content<'a>(
     };
     let found = match paste::find(text) {
         Pasted::Invite(found) => found,
+        Pasted::Group(name) => {
+            return (tr!(scene.words, "view-group-join-found", title = &name), Some(text));
+        }
         Pasted::Invalid(id) => return (tr(id), None),
         Pasted::Nothing => return (tr("people-dropped-nothing"), None),
     };

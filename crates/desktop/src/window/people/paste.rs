@@ -1,7 +1,7 @@
 //! Finds an invite in pasted text, classifies its owner and explains parse errors.
 
 use tortalk_node::RelayHost;
-use tortalk_node::invite::{Invite, InviteError};
+use tortalk_node::invite::{GroupLink, Invite, InviteError};
 
 use crate::state::{PersonId, State};
 
@@ -12,6 +12,8 @@ pub(super) enum Pasted {
     Nothing,
     /// An invite.
     Invite(ParsedInvite),
+    /// A link to the group with this name.
+    Group(String),
     /// A malformed invite, with the message id of the advice.
     Invalid(&'static str),
 }
@@ -83,7 +85,8 @@ pub(super) fn find(text: &str) -> Pasted {
                 && invite.relays().iter().all(|relay| matches!(relay.host(), RelayHost::Onion(_))),
             expires_at: invite.service().map(|service| service.expires_at.0),
         }),
-        Err(error) => Pasted::Invalid(advice(error)),
+        Err(error) => GroupLink::find(text)
+            .map_or_else(|_| Pasted::Invalid(advice(error)), |link| Pasted::Group(link.name)),
     }
 }
 

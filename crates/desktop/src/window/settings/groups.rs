@@ -3,13 +3,20 @@
 use std::collections::BTreeSet;
 
 use eframe::egui::{Rect, Ui};
+use tortalk_node::control::protocol::MemberLine;
 use tortalk_node::control::protocol::{GroupAction, GroupLine, Request};
 
+use super::controls::group_content;
 use super::controls::{FieldLabels, field, is_not_blank};
+use super::phones::paragraph;
 use super::{SettingsContext, SettingsViewState, page};
 use crate::design::widgets::{group, row, row_button, switch_row};
+use crate::state::PlatformCommand;
 use crate::state::{Action, Page, PersonId};
+use crate::window::people::QrView;
 use crate::window::{ViewContext, chat_view};
+
+const CODE_SIDE: f32 = 320.0;
 
 /// The input on the page of one group, or of a new one.
 #[derive(Default)]
@@ -18,10 +25,11 @@ pub(super) struct Form {
     /// The last pass that showed it. A page that is entered again starts empty.
     pass: u64,
     name: String,
-    invited: BTreeSet<PersonId>,
+    invited: BTreeSet<String>,
     /// The member whose actions are shown, or the user's own row with "Leave".
     open: Option<String>,
     is_adding: bool,
+    code: QrView,
 }
 
 /// Renders a group's page, or without one the form that creates a group.
@@ -55,6 +63,7 @@ pub fn group_page(
             Some(line) => {
                 settings(ui, desk, &mut form, line);
                 members(ui, desk, &mut form, line);
+                link(ui, desk, &mut form, line);
             }
             None => create(ui, desk, &mut form),
         },
@@ -62,23 +71,89 @@ pub fn group_page(
     memory.group_form = Form { pass, ..form };
 }
 
+/// Renders the user's requests to join.
+pub fn join_requests_page(
+    ui: &mut Ui,
+    rect: Rect,
+    scene: ViewContext<'_>,
+    memory: &mut SettingsViewState,
+    out: &mut Vec<Action>,
+) {
+    page::show(
+        ui,
+        rect,
+        &scene.words.tr("view-group-join-requests"),
+        &mut SettingsContext { scene, memory, out },
+        |ui, desk| {
+            for one in scene.state.join_requests() {
+                ui.push_id(&one.identity, |ui| {
+                    group(ui, "", |ui| {
+                        row(ui, &one.name, &scene.words.text(&one.label), 0.0);
+                        action_row(ui, desk, &one.identity, GroupAction::Withdraw);
+                    })
+                });
+            }
+        },
+    );
+}
+
+fn link(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, form: &mut Form, line: &GroupLine) {
+    let (words, title) = (desk.scene.words, desk.scene.words.tr("view-group-link"));
+    if line.link_actions.is_empty() {
+        return;
+    }
+    group(ui, &title, |ui| {
+        if let Some(link) = &line.link {
+            if row_button(ui, &words.tr("talk-link-copy"), "").clicked() {
+                desk.out.push(Action::Platform(PlatformCommand::Copy(link.address.clone())));
+            }
+            group_content(ui, |ui| {
+                let side = CODE_SIDE.min(ui.available_width());
+                ui.vertical_centered(|ui| form.code.show(ui, &link.address, side, &title));
+            });
+            link.labels.iter().for_each(|label| paragraph(ui, &words.text(label), false));
+        }
+        line.link_actions.iter().for_each(|action| action_row(ui, desk, &line.identity, *action));
+    });
+}
+
+fn action_row(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, group: &str, action: GroupAction) {
+    if row_button(ui, &desk.scene.words.text(&action.label("")), "").clicked() {
+        desk.out.push(Action::Group(Request::GroupChange {
+            group: group.to_owned(),
+            action,
+            who: None,
+        }));
+    }
+}
+
+/// Tells contacts of one name apart. Anybody else's name has their number already.
+fn title_of(scene: ViewContext<'_>, person: &MemberLine) -> String {
+    let id = PersonId::new(&person.identity);
+    if scene.state.people.contains_key(&id) {
+        scene.distinct_title_of(&id).to_string()
+    } else {
+        person.name.clone()
+    }
+}
+
 fn create(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, form: &mut Form) {
     let scene = desk.scene;
     group(ui, &scene.words.tr("view-group-add-people"), |ui| {
         for person in scene.state.invitable() {
-            let mut is_invited = form.invited.remove(&person.id);
+            let mut is_invited = form.invited.remove(&person.identity);
             switch_row(
                 ui,
-                &scene.words.text(&GroupAction::Add.label(&scene.distinct_title_of(&person.id))),
+                &scene.words.text(&GroupAction::Add.label(&title_of(scene, person))),
                 "",
                 &mut is_invited,
             );
-            form.invited.extend(is_invited.then(|| person.id.clone()));
+            form.invited.extend(is_invited.then(|| person.identity.clone()));
         }
     });
     group(ui, "", |ui| {
         if name_field(ui, scene, &mut form.name, "view-group-create") {
-            let people = form.invited.iter().map(PersonId::selector).collect();
+            let people = form.invited.iter().cloned().collect();
             // Emptying the field keeps a double click from creating two groups.
             desk.out.push(Action::Group(Request::GroupCreate {
                 name: std::mem::take(&mut form.name),
@@ -125,7 +200,7 @@ fn members(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, form: &mut Form, lin
         is_clicked
     };
     group(ui, "", |ui| {
-        for member in &line.members {
+        for member in line.requests.iter().chain(&line.members) {
             let (labels, who) = (
                 Vec::from_iter(member.labels.iter().map(|label| words.text(label))).join(" · "),
                 &member.identity,
@@ -152,17 +227,18 @@ fn members(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, form: &mut Form, lin
     if line.actions.contains(&GroupAction::Add) {
         group(ui, "", |ui| {
             form.is_adding ^= row_button(ui, &words.tr("view-group-add-people"), "").clicked();
-            for person in
-                scene.state.invitable().into_iter().filter(|one| {
-                    line.members.iter().all(|member| member.identity != one.id.as_str())
-                })
+            for person in scene
+                .state
+                .invitable()
+                .iter()
+                .filter(|one| line.members.iter().all(|member| member.identity != one.identity))
             {
                 form.is_adding = form.is_adding
                     && !offer(
                         ui,
                         GroupAction::Add,
-                        &scene.distinct_title_of(&person.id),
-                        Some(person.id.as_str()),
+                        &title_of(scene, person),
+                        Some(&person.identity),
                     );
             }
         });

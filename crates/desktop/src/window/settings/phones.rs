@@ -95,7 +95,7 @@ fn code(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, phones: &PhonesLine, ur
     }
 }
 
-fn paragraph(ui: &mut Ui, text: &str, is_warning: bool) {
+pub(super) fn paragraph(ui: &mut Ui, text: &str, is_warning: bool) {
     let t = theme::of(ui);
     let ink = if is_warning { t.warn } else { t.soft };
     group_content(ui, |ui| drop(widgets::label(ui, Typography::Small, ink, text)));

@@ -164,6 +164,12 @@ fn people<'a>(
     if state.people.values().any(|person| person.has_card) {
         all.push(SidebarEntry::Link("view-group-new", Action::Navigate(Page::NewGroup)));
     }
+    if !state.join_requests().is_empty() {
+        all.push(SidebarEntry::Link(
+            "view-group-join-requests",
+            Action::Navigate(Page::JoinRequests),
+        ));
+    }
     // Last, so that no row moves when it comes and goes.
     if state.routes.line.nearby_incomplete {
         all.push(quiet("routes-crowded"));

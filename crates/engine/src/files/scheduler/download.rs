@@ -9,8 +9,10 @@ use tortalk_model::{Backoff, MonoMillis};
 use tortalk_records::{FileStatus, SEALED_PIECE_BYTES};
 use tortalk_wire::FileStopReason;
 
+use super::holders::Holders;
 use super::task::{Basis, CHECKPOINT_INTERVAL, Conditions, Next, Retry, Task, UNREACHABLE};
 use super::{Action, Failure, Feedback, LinkScope, Source};
+use crate::files::budget::AutoDownload;
 use crate::files::budget::DailyBudget;
 use crate::files::{FileJob, Progress, Support, TransferEvent};
 
@@ -27,9 +29,13 @@ const POLL: Backoff = Backoff::new(Duration::from_millis(500), Duration::from_se
 const CHECKPOINT_PIECES: u32 = 1024;
 /// A peer that answers no request for this long is treated as not offering the file.
 const STALL_TIMEOUT: Duration = Duration::from_secs(120);
+/// The largest file that is fetched for another member.
+const FORWARDED_BYTES_MAX: u64 = 128 * 1024 * 1024;
 
 #[derive(Default)]
 pub(super) struct Download {
+    /// Present for a group's file, on which no reports are sent.
+    pub(super) holders: Option<Holders>,
     retries: Retries,
     /// The time of a WANT, if no route is available by then.
     report_at: Option<MonoMillis>,
@@ -67,7 +73,11 @@ impl Download {
     pub(super) fn new(job: &FileJob, now: MonoMillis) -> Self {
         let is_new = job.record.held == 0 && job.record.ours.is_none();
         let report_at = Some(now + if is_new { FIRST_REPORT_AFTER } else { REPORT_AFTER });
-        Self { report_at, ..Self::default() }
+        Self {
+            report_at,
+            holders: job.group.as_ref().map(|file| Holders::new(file.author)),
+            ..Self::default()
+        }
     }
 
     pub(super) fn step(
@@ -90,11 +100,15 @@ impl Download {
             (FileStatus::Active | FileStatus::Paused, Some(ReportState::Cancelled)) => {
                 task.conclude(TransferEvent::Discarded)
             }
-            (FileStatus::Complete | FileStatus::Cancelled | FileStatus::Removed, _) => {
+            (FileStatus::Complete | FileStatus::Cancelled | FileStatus::Removed, _)
+                if self.holders.is_none() =>
+            {
                 task.conclude(TransferEvent::Repeat)
             }
             (_, Some(ReportState::Gone)) => task.wait(FileWait::Turn, None),
-            (FileStatus::Undecided, _) if admit(&job, conditions, budget) => {
+            (FileStatus::Undecided, _)
+                if admit(&job, conditions, self.holders.as_ref(), budget) =>
+            {
                 task.conclude(TransferEvent::Started)
             }
             (FileStatus::Active, _) => self.plan(task, conditions),
@@ -169,6 +183,14 @@ impl Download {
                 Some(delay) => delays.push(delay),
             }
         }
+        if let Some(holders) = &mut self.holders {
+            task.show(
+                delays.first().map_or(Progress::Waiting(FileWait::Member), |(_, shown)| *shown),
+            );
+            return Next::Idle(
+                delays.iter().map(|(until, _)| *until).chain(holders.ask(task, conditions)).min(),
+            );
+        }
         if self.report_at.is_some_and(|at| at <= now) {
             return self.start(task, conditions, None);
         }
@@ -187,6 +209,14 @@ impl Download {
         let report =
             job.record.theirs.as_ref().filter(|one| self.exhausted != Some(one.revision))?;
         let ReportState::AtRelay { relay, blob_id } = report.state else { return None };
+        // req: GRP-22
+        if let Some(file) = &job.group {
+            let relays = &conditions.route.cards.get(&file.author)?.details.relays;
+            return Some(Source::Relay(
+                relays.iter().find(|one| one.key() == relay)?.clone(),
+                blob_id,
+            ));
+        }
         let own = conditions.route.own_relays.iter().find(|own| own.key() == relay);
         if own.is_none() {
             self.exhausted = Some(report.revision);
@@ -207,6 +237,9 @@ impl Download {
             self.report_at.get_or_insert(now + REPORT_AFTER);
             return task.wait_for_slot();
         }
+        if let Some(holders) = &mut self.holders {
+            holders.on_started(conditions.route, conditions.link.map(|(link, _)| link));
+        }
         let attempt = self.attempt.insert(Attempt {
             route: source.as_ref().map(|source| match source {
                 Source::Link(_) => FileRoute::Link,
@@ -226,31 +259,34 @@ impl Download {
     // req: ATT-26
     fn on_failure(&mut self, task: &mut Task, now: MonoMillis, failure: Failure) {
         let Some(Attempt { route, revision, stop, .. }) = self.attempt.take() else { return };
-        let (backoff, reason) =
-            match stop.filter(|_| failure == Failure::Interrupted).unwrap_or(failure) {
-                Failure::Interrupted => {
-                    self.report_at = route.map(|_| now + REPORT_AFTER).or(self.report_at);
-                    return;
+        let failure = stop.filter(|_| failure == Failure::Interrupted).unwrap_or(failure);
+        if self.holders.as_mut().is_some_and(|holders| holders.on_failure(failure, now)) {
+            return;
+        }
+        let (backoff, reason) = match failure {
+            Failure::Interrupted => {
+                self.report_at = route.map(|_| now + REPORT_AFTER).or(self.report_at);
+                return;
+            }
+            Failure::Incomplete | Failure::NoService => {
+                self.exhausted = revision;
+                return self.ask_again(now);
+            }
+            Failure::DiskFull => return self.on_disk_failure(task, now, FileWait::DiskFull),
+            Failure::DiskError | Failure::Changed => {
+                return self.on_disk_failure(task, now, FileWait::DiskError);
+            }
+            Failure::Stopped(FileStopReason::Paused) => (POLL, FileWait::PeerPaused),
+            Failure::Stopped(_) => {
+                // The sender may believe that we have the file, if this profile was restored.
+                if task.shown != Progress::Waiting(FileWait::NotOffered) {
+                    self.ask_again(now);
                 }
-                Failure::Incomplete | Failure::NoService => {
-                    self.exhausted = revision;
-                    return self.ask_again(now);
-                }
-                Failure::DiskFull => return self.on_disk_failure(task, now, FileWait::DiskFull),
-                Failure::DiskError | Failure::Changed => {
-                    return self.on_disk_failure(task, now, FileWait::DiskError);
-                }
-                Failure::Stopped(FileStopReason::Paused) => (POLL, FileWait::PeerPaused),
-                Failure::Stopped(_) => {
-                    // The sender may believe that we have the file, if this profile was restored.
-                    if task.shown != Progress::Waiting(FileWait::NotOffered) {
-                        self.ask_again(now);
-                    }
-                    (ASK_AGAIN, FileWait::NotOffered)
-                }
-                Failure::BadData => (ASK_AGAIN, FileWait::BadData),
-                _ => (UNREACHABLE, FileWait::Relay),
-            };
+                (ASK_AGAIN, FileWait::NotOffered)
+            }
+            Failure::BadData => (ASK_AGAIN, FileWait::BadData),
+            _ => (UNREACHABLE, FileWait::Relay),
+        };
         let Retries { link, relay, .. } = &mut self.retries;
         let retry = if route == Some(FileRoute::Link) { link } else { relay };
         retry.fail(now, backoff, Progress::Waiting(reason));
@@ -262,6 +298,7 @@ impl Download {
         self.retries.disk.fail(now, POLL, Progress::Waiting(reason));
         self.report_at = Some(now + REPORT_AFTER);
         if reason == FileWait::DiskFull
+            && self.holders.is_none()
             && task.job.record.our_state() != Some(&ReportState::DiskFull)
         {
             task.commit(TransferEvent::DiskFull);
@@ -292,10 +329,22 @@ impl Attempt {
 }
 
 /// Returns true, and charges the sender's allowance, if the file is fetched automatically.
-fn admit(job: &FileJob, conditions: &Conditions<'_>, budget: &mut DailyBudget) -> bool {
+fn admit(
+    job: &FileJob,
+    conditions: &Conditions<'_>,
+    holders: Option<&Holders>,
+    budget: &mut DailyBudget,
+) -> bool {
     let (layout, auto) = (job.record.layout, conditions.options.auto);
     let is_local = matches!(conditions.link, Some((_, LinkScope::Local)));
-    let limit = if is_local { auto.local_bytes } else { auto.remote_bytes };
+    let limit = match &job.group {
+        Some(file) if !conditions.route.cards.contains_key(&file.author) => 0,
+        _ if holders.is_some_and(|all| all.is_awaited) && auto != AutoDownload::OFF => {
+            FORWARDED_BYTES_MAX
+        }
+        _ if is_local => auto.local_bytes,
+        _ => auto.remote_bytes,
+    };
     // req: ATT-08
     if conditions.route.support == Support::NotAContact || layout.size() > limit {
         return false;

@@ -2,11 +2,16 @@
 
 use tortalk_api::protocol::FileWait;
 use tortalk_files::{Contents, FileKey, Report};
+use tortalk_keys::MailboxSecret;
+use tortalk_keys::card::SealingKeyEntry;
+use tortalk_keys::member_card::{MemberCard, MemberDetails};
 use tortalk_keys::relay::RelayHost;
+use tortalk_model::{DeviceId, UnixMillis};
 use tortalk_model::{MailboxKey, RelayKey};
 use tortalk_records::Attachment;
 
 use super::*;
+use crate::files::GroupFile;
 use crate::files::{Progress, TransferEvent};
 
 const PEER: IdentityKey = IdentityKey::from_bytes([7; 32]);
@@ -25,7 +30,7 @@ fn scheduler(role: Role, sizes: &[u64]) -> Scheduler {
         link: (role == Role::Recipient).then_some(LinkId(1)),
         mailbox: Some((MailboxKey::from_bytes([1; 32]), [2; 32])),
         their_relays: vec![relay(1), relay(2)],
-        own_relays: Vec::new(),
+        ..Route::default()
     };
     let mut updates = vec![TransferUpdate::Route(PEER, Arc::new(route))];
     let entropy = &mut tortalk_testkit::Seeded::new(1);
@@ -34,7 +39,7 @@ fn scheduler(role: Role, sizes: &[u64]) -> Scheduler {
             Contents::with_pages(FileKey::generate(entropy), size << 20, vec![[0; 32]]).unwrap();
         let mut record = Attachment::generate(role, contents.layout(), false, entropy);
         record.status = FileStatus::Active;
-        let job = FileJob { party: PEER, file_name: String::new(), contents, record };
+        let job = FileJob { group: None, party: PEER, file_name: String::new(), contents, record };
         updates.push(TransferUpdate::Job(Arc::new(job)));
     }
     let mut scheduler = Scheduler::new(START);
@@ -113,4 +118,75 @@ fn a_blob_is_fetched_only_from_an_own_relay() {
         let started = actions(&mut scheduler, START);
         assert_eq!(matches!(started[..], [Action::Download(Some(_))]), is_own);
     }
+}
+
+/// Returns a scheduler whose only file is `PEER`'s in a group. Their card names the first relay.
+fn in_group(change: impl FnOnce(&mut Attachment, &[RelayAddress])) -> Scheduler {
+    let private = scheduler(Role::Sender, &[20]);
+    let (mut job, mut route) =
+        private.jobs().map(|(job, route)| (job.clone(), route.clone())).next().unwrap();
+    let key = SealingKeyEntry {
+        device_id: DeviceId::from_bytes([1; 8]),
+        not_before: UnixMillis(0),
+        not_after: UnixMillis(1),
+        public: Box::new([2; 1216]),
+    };
+    let mut details = MemberDetails::new(String::new(), key, [3; 32]);
+    details.relays = route.their_relays[..1].to_vec();
+    let card = MemberCard::sign(
+        &details,
+        1,
+        &tortalk_keys::IdentitySecret::from_seed([1; 32]),
+        &MailboxSecret::from_seed([2; 32]),
+    );
+    route.cards.insert(PEER, Arc::new(card.unwrap()));
+    job.group = Some(GroupFile { author: PEER, past: Arc::default(), is_timed: false });
+    (job.record.is_in_group, job.record.role) = (true, Role::Recipient);
+    change(&mut job.record, &route.their_relays);
+    let mut scheduler = Scheduler::new(START);
+    scheduler.update(
+        START,
+        &[TransferUpdate::Route(PEER, Arc::new(route)), TransferUpdate::Job(Arc::new(job))],
+    );
+    scheduler
+}
+
+// req: GRP-22
+#[test]
+fn a_blob_is_fetched_only_from_a_relay_of_its_author() {
+    let fetches = |index: usize| {
+        let mut scheduler = in_group(|record, relays| {
+            let state = ReportState::AtRelay { relay: relays[index].key(), blob_id: [1; 32] };
+            record.theirs = Some(tortalk_files::Report::new(FileId::from_bytes([0; 32]), 1, state));
+        });
+        actions(&mut scheduler, START).iter().any(|action| matches!(action, Action::Download(_)))
+    };
+    assert_eq!([0, 1].map(fetches), [true, false]);
+}
+
+// req: GRP-23
+#[test]
+fn a_reader_does_not_know_the_drop_token() {
+    let token = |salt| {
+        in_group(|record, _| record.salt = [salt; 32])
+            .jobs()
+            .next()
+            .unwrap()
+            .0
+            .drop_token(&RelayKey::from_bytes([1; 32]))
+    };
+    assert!(token(1) == token(1) && token(1) != token(2));
+}
+
+#[test]
+fn a_file_is_fetched_for_another_member_only_with_automatic_downloads() {
+    let starts = |auto| {
+        let mut scheduler = in_group(|record, _| record.status = FileStatus::Undecided);
+        scheduler.configure(|options| options.auto = auto);
+        assert!(actions(&mut scheduler, START).is_empty());
+        let name = scheduler.jobs().next().unwrap().0.record.name;
+        scheduler.update(START, &[TransferUpdate::Wanted(name)]);
+        !actions(&mut scheduler, START).is_empty()
+    };
+    assert_eq!([AutoDownload::default(), AutoDownload::OFF].map(starts), [true, false]);
 }

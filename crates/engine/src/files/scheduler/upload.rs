@@ -53,6 +53,10 @@ struct Attempt {
 }
 
 impl Upload {
+    pub(super) const fn is_running(&self) -> bool {
+        self.attempt.is_some()
+    }
+
     pub(super) fn step(&mut self, task: &mut Task, conditions: &Conditions<'_>) -> Next {
         let (now, basis) = (conditions.now, task.basis(conditions));
         if let Some(attempt) = &mut self.attempt {
@@ -136,7 +140,10 @@ impl Upload {
         if let Some((until, shown)) = self.retry.pending(now) {
             task.show(shown);
             let is_told = task.job.record.our_state() == Some(&ReportState::NoRoom);
-            if shown == Progress::Waiting(FileWait::RelayFull) && !is_told {
+            if shown == Progress::Waiting(FileWait::RelayFull)
+                && !is_told
+                && task.job.group.is_none()
+            {
                 return task.conclude(TransferEvent::NoRoom);
             }
             return Next::Idle(Some(until));

@@ -1,4 +1,5 @@
 use super::*;
+use crate::invite::Invite;
 
 /// `invite-no-relay` of `spec/vectors/invite.json`.
 const FULL: &str = "mesh:agfiry65oqe7dfp5klns2pf2lvzmuzyjx4ozieq36n2iqanub5xvzaj\

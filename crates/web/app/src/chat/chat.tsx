@@ -60,7 +60,7 @@ export function Chat({ contact, around }: { contact: Contact; around?: string })
           </div>
         )
       ) : contact.standing === "accepted" ? (
-        <Composer to={chat} takesFiles={!group} name={name} timeline={timeline} target={target} />
+        <Composer to={chat} name={name} timeline={timeline} target={target} />
       ) : (
         standing === "blocked" && <div class="stack padded"><button type="button" class="button" onClick={() => act(() => call("unblock", { who }))}>{t("talk-unblock")}</button></div>
       )}

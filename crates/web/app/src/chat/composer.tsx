@@ -31,7 +31,7 @@ async function prepare(file: File, isOriginal: boolean): Promise<Outgoing> {
   return preparePicture(file).catch(() => Promise.reject(new Refusal(`\u2068${file.name}\u2069: ${t("files-error-picture")}`)));
 }
 
-export function Composer({ to, takesFiles, name, timeline, target }: { to: string; takesFiles: boolean; name: string; timeline: Timeline; target: Signal<Target | undefined> }): JSX.Element {
+export function Composer({ to, name, timeline, target }: { to: string; name: string; timeline: Timeline; target: Signal<Target | undefined> }): JSX.Element {
   const field = useRef<HTMLTextAreaElement>(null);
   const [files, isOriginal, isBusy] = [useSignal<File[]>([]), useSignal(false), useSignal(false)];
   const aim = target.value;
@@ -162,7 +162,7 @@ export function Composer({ to, takesFiles, name, timeline, target }: { to: strin
         </div>
       )}
       <div class="entry">
-        {takesFiles && !isEditing && <IconButton shape={Paperclip} label={t("files-attach")} onClick={offer} />}
+        {!isEditing && <IconButton shape={Paperclip} label={t("files-attach")} onClick={offer} />}
         <textarea
           ref={field}
           rows={1}
@@ -172,7 +172,7 @@ export function Composer({ to, takesFiles, name, timeline, target }: { to: strin
           value={text}
           onInput={({ currentTarget: { value } }) => (isEditing ? (edited.value = value) : setDraft(to, { text: value }))}
           onKeyDown={onKeyDown}
-          onPaste={({ clipboardData }) => takesFiles && attach([...(clipboardData?.files ?? [])])}
+          onPaste={({ clipboardData }) => attach([...(clipboardData?.files ?? [])])}
         />
         {/* The field keeps the focus, so that the keyboard stays open. */}
         <button type="submit" class={`round ${canSend ? "primary" : ""}`} aria-label={t(isEditing ? "chat-edit-save" : "talk-send")} aria-disabled={!canSend} onMouseDown={(event) => event.preventDefault()}>

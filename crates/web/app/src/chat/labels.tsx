@@ -13,7 +13,7 @@ const ICONS: Partial<Record<DeliveryIcon, IconNode>> = { carried: Users, sent: C
 const OBSTACLES: Record<string, string> = { old_version: "view-needs-update", not_accepted: "view-needs-accept" };
 
 export function actionLabel(action: GroupAction, name = ""): string {
-  return words({ id: `view-group-action-${action}`, args: { name } });
+  return words({ id: `view-group-action-${action.replace("_", "-")}`, args: { name } });
 }
 
 export function permits({ view }: Item, wanted: MessageAction): boolean {

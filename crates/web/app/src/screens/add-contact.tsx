@@ -11,6 +11,8 @@ import { gateway, status } from "../state";
 import { Field, Form, Screen, chooseFiles } from "../ui/layout";
 import { act, closeSheet, copy, openSheet, showToast } from "../ui/overlays";
 import { QrCode } from "../ui/qr-code";
+import type { JoinLine } from "../views";
+import { LinkPreview } from "./group";
 import { openNew } from "./stranger";
 
 const FRAME_INTERVAL_MS = 120;
@@ -22,6 +24,9 @@ export function AddContact(): JSX.Element {
   // An invite names a relay once that has answered.
   const relays = JSON.stringify(status.value?.relays);
   useEffect(() => void call("address").then((address) => (own.value = address), () => {}), [own, relays]);
+  const [target, link] = [useSignal<JoinLine | undefined>(undefined), theirs.value];
+  useEffect(() => void call("group_link", { link }).catch(() => undefined).then((found) => (target.value = found)), [target, link]);
+  const join = (): Promise<void> => call("group_join", { link }).then(() => history.back());
   const take = (text: string): void => {
     closeSheet();
     theirs.value = text;
@@ -56,14 +61,18 @@ export function AddContact(): JSX.Element {
         <button type="button" class="button" onClick={scan}>{t("people-add-camera")}</button>
         <button type="button" class="button" onClick={() => chooseFiles({ accept: "image/*" }, readPhoto)}>{t("people-add-picture")}</button>
       </div>
-      <Form submit={t("people-add-go")} onSubmit={add}>
+      <Form submit={t(target.value ? "view-group-join" : "people-add-go")} onSubmit={target.value ? join : add}>
         <label class="field">
           {t("people-add-invite")}
           <textarea ref={field} dir="ltr" rows={3} placeholder="mesh:…" autocapitalize="none" spellcheck={false} value={theirs.value} onInput={(event) => (theirs.value = event.currentTarget.value)} />
         </label>
-        <Field label={t("people-add-name-hint")} name="name" isOptional />
-        <Field label={t("people-add-words-hint")} name="text" isOptional />
-        <p class="soft">{t("people-add-learn")}</p>
+        {target.value ? <LinkPreview target={target.value} /> : (
+          <>
+            <Field label={t("people-add-name-hint")} name="name" isOptional />
+            <Field label={t("people-add-words-hint")} name="text" isOptional />
+            <p class="soft">{t("people-add-learn")}</p>
+          </>
+        )}
       </Form>
     </Screen>
   );

@@ -1,7 +1,7 @@
 // A contact's details and options, and the comparison of safety numbers.
 
 import { useSignal } from "@preact/signals";
-import { Ban, Bell, BellOff, Check, Circle, Eraser, Pencil, Shield, ShieldCheck, Timer, UserMinus } from "lucide";
+import { Archive, Ban, Bell, BellOff, Check, Circle, Eraser, Pencil, Pin, Shield, ShieldCheck, Timer, UserMinus } from "lucide";
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
 import { clearDraft } from "../chat/drafts";
@@ -51,10 +51,23 @@ function block({ identity: who, name }: Contact): void {
   confirm(t("people-block-title", { name }), texts, { [t("people-block-go", { name })]: () => call("block", { who }) });
 }
 
+/** The options that decide how a chat stands in the list. */
+export function ListOptions({ who }: { who: string }): JSX.Element {
+  const muted = chats.value.get(who)?.muted;
+  const { pinned, archived } = conversations.value.get(who) ?? {};
+  return (
+    <>
+      <Option shape={muted ? Bell : BellOff} label={t(muted ? "side-unmute" : "side-mute")} onClick={() => act(() => call("set_muted", { who, yes: !muted }))} />
+      <Option shape={Pin} label={t(pinned ? "chat-unpin" : "chat-pin")} onClick={() => act(() => call("pin", { who, yes: !pinned }))} />
+      <Option shape={Archive} label={t(archived ? "chat-unarchive" : "chat-archive")} onClick={() => act(() => call("archive", { who, yes: !archived }))} />
+    </>
+  );
+}
+
 export function ContactDetails({ contact }: { contact: Contact }): JSX.Element {
   const { identity: who, name, verified } = contact;
   const conversation = conversations.value.get(who);
-  const { muted, standing } = chats.value.get(who) ?? {};
+  const { standing } = chats.value.get(who) ?? {};
   const timer = conversation?.timer_s ?? 0;
   const clear = (): void =>
     confirm(t("chat-clear-title", { name }), [t("web-delete"), t("chat-clear-kept", { name })], { [t("chat-clear-go")]: () => call("clear_conversation", { who }) });
@@ -75,7 +88,7 @@ export function ContactDetails({ contact }: { contact: Contact }): JSX.Element {
       <div>
         <Option shape={verified ? ShieldCheck : Shield} label={t("contact-safety-number")} detail={t(verified ? "contact-verified" : "contact-unverified")} onClick={() => go({ screen: "verify", who })} />
         <Option shape={Timer} label={t("chat-timer")} detail={timerLabel(timer)} onClick={() => chooseTimer(contact, timer)} />
-        <Option shape={muted ? Bell : BellOff} label={t(muted ? "side-unmute" : "side-mute")} onClick={() => act(() => call("set_muted", { who, yes: !muted }))} />
+        <ListOptions who={who} />
         <Option shape={Pencil} label={t("talk-rename")} onClick={() => rename(contact)} />
         <Option shape={Eraser} label={t("chat-clear-menu")} onClick={clear} />
         {contact.standing === "accepted" ? (

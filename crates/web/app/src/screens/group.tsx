@@ -1,7 +1,7 @@
 // Creating a group, and its members and settings. The engine says what the user may do.
 
 import { useSignal } from "@preact/signals";
-import { Bell, BellOff, Check, Circle, Eraser, LogOut, Pencil, Timer, Trash2, User, UserPlus } from "lucide";
+import { Check, Circle, Eraser, Link, LogOut, Pencil, Timer, Trash2, User, UserPlus } from "lucide";
 import type { JSX } from "preact";
 import { actionLabel } from "../chat/labels";
 import { words } from "../chat/view";
@@ -9,17 +9,14 @@ import { t } from "../i18n";
 import { replace } from "../navigation";
 import { call } from "../node";
 import type { Contact, Group } from "../protocol";
-import { chats, contacts, refresh } from "../state";
+import { invitable, joinRequests, refresh } from "../state";
 import { Avatar } from "../ui/avatar";
 import { Field, Form, Option, Screen } from "../ui/layout";
-import { act, closeSheet, confirm, openSheet } from "../ui/overlays";
-import type { GroupAction, MemberLine } from "../views";
-import { chooseTimer, timerLabel } from "./contact";
+import { act, closeSheet, confirm, copy, openSheet } from "../ui/overlays";
+import { QrCode } from "../ui/qr-code";
+import type { GroupAction, JoinLine } from "../views";
+import { chooseTimer, ListOptions, timerLabel } from "./contact";
 import { checkName } from "./start";
-
-function invitable(members: MemberLine[] = []): Contact[] {
-  return contacts.value.filter(({ identity, standing, has_card }) => has_card && standing === "accepted" && members.every((member) => member.identity !== identity));
-}
 
 export function NewGroup(): JSX.Element {
   const people = useSignal<string[]>([]);
@@ -33,7 +30,7 @@ export function NewGroup(): JSX.Element {
       <Form submit={t("view-group-create")} onSubmit={(text) => create(text("name"))}>
         <Field label={t("view-group-name")} name="name" />
         <div>
-          {invitable().map(({ identity, name }) => {
+          {invitable.value.map(({ identity, name }) => {
             const [isChosen, others] = [people.value.includes(identity), people.value.filter((one) => one !== identity)];
             return <Option key={identity} shape={isChosen ? Check : Circle} label={name} detail={isChosen ? t("view-group-role-invited") : undefined} onClick={() => (people.value = isChosen ? others : [...others, identity])} />;
           })}
@@ -45,12 +42,11 @@ export function NewGroup(): JSX.Element {
 
 export function GroupDetails({ group: line, contact }: { group: Group; contact: Contact }): JSX.Element {
   const { identity: group, name, actions, members, announcements, conversation: { timer_s } } = line;
-  const muted = chats.value.get(group)?.muted;
   const choose = (title: string, offered: GroupAction[], who?: string): void =>
     confirm(title, [], Object.fromEntries(offered.map((action) => [actionLabel(action, title), () => call("group_change", { group, action, who })])));
   const add = (): void =>
     openSheet(t("view-group-add-people"), [
-      invitable(members).map((one) => <Option key={one.identity} shape={UserPlus} label={actionLabel("add", one.name)} onClick={() => act(() => call("group_change", { group, action: "add", who: one.identity }))} />),
+      invitable.value.filter((one) => members.every(({ identity }) => identity !== one.identity)).map((one) => <Option key={one.identity} shape={UserPlus} label={actionLabel("add", one.name)} onClick={() => act(() => call("group_change", { group, action: "add", who: one.identity }))} />),
       <button key="close" type="button" class="button wide" onClick={closeSheet}>{t("close")}</button>,
     ]);
   const rename = (): void =>
@@ -66,7 +62,7 @@ export function GroupDetails({ group: line, contact }: { group: Group; contact: 
       <Avatar identity={group} name={name} size="large" />
       <h2 class="center"><bdi>{name}</bdi></h2>
       <div>
-        {members.map((one) => <Option key={one.identity} shape={User} label={one.name} detail={one.labels.map(words).join(" · ")} onClick={() => one.actions.length > 0 && choose(one.name, one.actions, one.identity)} />)}
+        {[...line.requests, ...members].map((one) => <Option key={one.identity} shape={User} label={one.name} detail={one.labels.map(words).join(" · ")} onClick={() => one.actions.length > 0 && choose(one.name, one.actions, one.identity)} />)}
         {actions.includes("add") && (
           <>
             <Option shape={UserPlus} label={t("view-group-add-people")} onClick={add} />
@@ -75,11 +71,52 @@ export function GroupDetails({ group: line, contact }: { group: Group; contact: 
             <Option shape={Timer} label={t("chat-timer")} detail={timerLabel(timer_s)} onClick={() => chooseTimer(contact, timer_s)} />
           </>
         )}
-        <Option shape={muted ? Bell : BellOff} label={t(muted ? "side-unmute" : "side-mute")} onClick={() => act(() => call("set_muted", { who: group, yes: !muted }))} />
+        <ListOptions who={group} />
         <Option shape={Eraser} label={t("chat-clear-menu")} onClick={erase(t("chat-clear-go"), "clear_conversation")} />
         {actions.includes("leave") && <Option shape={LogOut} label={actionLabel("leave")} isDanger onClick={() => choose(name, ["leave"])} />}
         {(line.role === "out" || members.length === 1) && <Option shape={Trash2} label={t("chat-delete-menu")} isDanger onClick={erase(t("talk-forget"), "delete_conversation")} />}
       </div>
+      {line.link_actions.length > 0 && <OwnLink group={line} />}
     </Screen>
+  );
+}
+
+function OwnLink({ group: { identity: group, link, link_actions } }: { group: Group }): JSX.Element {
+  return (
+    <>
+      <h2>{t("view-group-link")}</h2>
+      {link && (
+        <>
+          <p class="soft">{link.labels.map(words).join(" ")}</p>
+          <QrCode text={link.address.toUpperCase()} label={t("view-group-link")} />
+          <button type="button" class="button" onClick={() => copy(link.address)}>{t("talk-link-copy")}</button>
+        </>
+      )}
+      <div>{link_actions.map((action) => <Option key={action} shape={Link} label={actionLabel(action)} onClick={() => act(() => call("group_change", { group, action }))} />)}</div>
+    </>
+  );
+}
+
+/** Says what following a link means, before the user does. */
+export function LinkPreview({ target }: { target: JoinLine }): JSX.Element {
+  return (
+    <>
+      <p>{t("view-group-join-found", { title: target.name })}</p>
+      <p class="soft">{t("view-group-exposure")} {words(target.label)}</p>
+    </>
+  );
+}
+
+export function JoinRequests(): JSX.Element {
+  return (
+    <>
+      {joinRequests.value.map(({ identity: group, name, label }) => (
+        <section key={group} class="card stack">
+          <h2><bdi>{name}</bdi></h2>
+          <p class="soft">{words(label)}</p>
+          <button type="button" class="button" onClick={() => act(() => call("group_change", { group, action: "withdraw" }))}>{actionLabel("withdraw")}</button>
+        </section>
+      ))}
+    </>
   );
 }

@@ -1,7 +1,7 @@
 // The list of requests, chats and people nearby, and the search.
 
 import { signal, useSignal } from "@preact/signals";
-import { BadgeCheck, BellOff, Search, UserPlus, Users } from "lucide";
+import { BadgeCheck, BellOff, Pin, Search, UserPlus, Users } from "lucide";
 import type { ComponentChildren, JSX } from "preact";
 import { useEffect } from "preact/hooks";
 import { draftOf } from "../chat/drafts";
@@ -17,12 +17,14 @@ import { ConnectionWarning } from "../ui/connection";
 import { Icon, IconButton } from "../ui/icon";
 import { Title } from "../ui/layout";
 import { act } from "../ui/overlays";
+import { JoinRequests } from "./group";
 
 const SEARCH_DELAY_MS = 150;
 const RESULTS_MAX = 100;
 
 /** It outlives the screen, so that going back from a result shows the others. */
 const query = signal("");
+const showsArchive = signal(false);
 const isReminded = signal(preference("backup_reminder") !== null);
 
 export function dismissBackupReminder(): void {
@@ -62,6 +64,7 @@ function Lists(): JSX.Element {
   const known = new Map(contacts.value.map((contact) => [contact.identity, contact]));
   const ordered = [...summaries.value.keys()].flatMap((identity) => known.get(identity) ?? []);
   const chats = ordered.filter((contact) => summaries.value.get(contact.identity)?.standing !== "blocked" || lastOf(contact));
+  const archived = new Set(chats.filter(({ identity }) => conversations.value.get(identity)?.archived));
   const isListed = (identity: string): boolean => !!contactOf(identity) || requests.value.some((request) => request.identity === identity);
   const strangers = nearby.value.filter(({ identity }) => !isListed(identity));
   const owner = strangers.find(({ identity }) => identity === host.value);
@@ -74,14 +77,17 @@ function Lists(): JSX.Element {
           <button type="button" class="button primary" onClick={() => act(() => call("add", { address: owner.identity }))}>{t("side-add")}</button>
         </section>
       )}
+      <JoinRequests />
       <ul>
         {requests.value.map(({ identity, own_name }) => (
           <Row key={identity} identity={identity} name={own_name} end={identity.slice(0, 8)} onClick={() => go({ screen: "stranger", who: identity })}>
             <span class="accent">{t("side-says-hello")}</span>
           </Row>
         ))}
-        {chats.map((contact) => <ChatRow key={contact.identity} contact={contact} />)}
+        {chats.filter((contact) => !archived.has(contact)).map((contact) => <ChatRow key={contact.identity} contact={contact} />)}
       </ul>
+      {archived.size > 0 && <button type="button" class="button wide" aria-expanded={showsArchive.value} onClick={() => (showsArchive.value = !showsArchive.value)}>{t("chat-archived", { count: archived.size })}</button>}
+      {showsArchive.value && <ul>{[...archived].map((contact) => <ChatRow key={contact.identity} contact={contact} />)}</ul>}
       {chats.length === 0 && !owner && (
         <div class="empty stack">
           <p>{t("talk-empty")}</p>
@@ -134,6 +140,7 @@ function Row({ identity, name, isOnline, isVerified, at, end, children, onClick 
             <bdi class="name">{name || t("side-somebody")}</bdi>
             {isVerified && <Icon shape={BadgeCheck} class="good" label={t("side-verified")} />}
             {summaries.value.get(identity)?.muted && <Icon shape={BellOff} class="soft" label={t("side-muted")} />}
+            {conversations.value.get(identity)?.pinned && <Icon shape={Pin} class="soft" label={t("chat-pinned")} />}
             {isOnline && <span class="unseen">{t("side-here")}</span>}
             {at !== undefined && <small class="end">{formatRecent(at)}</small>}
           </span>

@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { execFile, execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, readlinkSync, rmSync, writeFileSync } from "node:fs";
+import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { createInterface } from "node:readline";
@@ -109,6 +110,12 @@ export class Network {
     return node.start();
   }
 
+  async desktop(name) {
+    const node = new Desktop(this, await this.host(), join(this.folder, name), TORTALK, {});
+    await node.cli("init", "--name", name);
+    return node.start();
+  }
+
   /** Starts nginx on port 443 with the configuration that the manual gives. */
   async #nginx(enter, folder) {
     const [server, location] = ["relay", "phones"].map((page) => /```nginx\n([^`]*)/.exec(readFileSync(join(ROOT, `docs/${page}.md`), "utf8"))[1]);
@@ -174,13 +181,18 @@ class Node {
   async start() {
     this.events = [];
     this.child = this.network.spawn([...this.command, "run"], { env: this.env });
-    createInterface(this.child.stdout).on("line", (text) => {
+    this.attach(this.child.stdout, this.child.stdin);
+    ({ identity: this.identity, port: this.port } = await until("a node", () => this.events.find(({ event }) => event === "ready")));
+    return this;
+  }
+
+  attach(output, input) {
+    this.input = input;
+    createInterface(output).on("line", (text) => {
       const line = JSON.parse(text);
       if (line.event) this.events.push(line);
       else this.#waiting.get(line.id)?.(line);
     });
-    ({ identity: this.identity, port: this.port } = await until("a node", () => this.events.find(({ event }) => event === "ready")));
-    return this;
   }
 
   stop() {
@@ -189,7 +201,7 @@ class Node {
 
   async call(name, fields = {}) {
     const id = ++this.#lastId;
-    this.child.stdin.write(`${JSON.stringify({ id, do: name, ...fields })}\n`);
+    this.input.write(`${JSON.stringify({ id, do: name, ...fields })}\n`);
     const { ok, error } = await new Promise((done) => this.#waiting.set(id, done));
     assert.ifError(error?.message);
     return ok;
@@ -223,5 +235,31 @@ class Node {
   /** Waits until a message is in one of these states. */
   reaches({ message_id }, ...states) {
     return until(`the state ${states}`, async () => states.includes((await this.call("message", { message_id })).message.state));
+  }
+}
+
+/** The desktop app on a screen of its own. Requests go to its control socket. */
+class Desktop extends Node {
+  async start() {
+    const screen = this.network.spawn([...this.host.enter, "Xvfb", "-displayfd", "1", "-nolisten", "tcp", "-nolisten", "unix", "-noreset"]);
+    const [display] = await once(createInterface(screen.stdout), "line");
+    this.env = { PATH: process.env.PATH, HOME: this.network.folder, LANG: "C.UTF-8", DISPLAY: `:${display}`, LIBGL_ALWAYS_SOFTWARE: "1" };
+    this.child = this.network.spawn([...this.host.enter, join(PROGRAMS, "tortalk-desktop"), "--profile", this.profile], { env: this.env });
+    const socket = await until("the desktop app", () => {
+      const attempt = connect(join(this.profile, "control.sock"));
+      return once(attempt, "connect").then(() => attempt);
+    });
+    this.network.atEnd(() => socket.destroy());
+    this.attach(socket, socket);
+    ({ identity: this.identity, port: this.port } = await this.call("status"));
+    return this;
+  }
+
+  /** Opens a chat with the keyboard, and types a message. */
+  async write(chat, text) {
+    const [program, ...enter] = this.host.enter;
+    const xdotool = (...args) => promisify(execFile)(program, [...enter, "xdotool", ...args], { env: this.env });
+    await until("the window", () => xdotool("search", "--onlyvisible", "--name", "torTalk", "windowfocus", "--sync"));
+    await xdotool("key", "ctrl+k", "type", `${chat}\r${text}\r`);
   }
 }

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use tortalk_api::protocol::FileState;
 use tortalk_api::protocol::{ContentKind, Request, Response, TimelineItem};
 use tortalk_groups::{Event, Group, Item, Packet, Payload, Standing};
 use tortalk_mesh::LinkAction;
@@ -110,14 +111,19 @@ impl World {
         let texts =
             self.items_at(user)?.values().filter(|item| item.kind == ContentKind::Text).count();
         let found = (self.group_at(user).map_or(0, |group| group.state().members.len()), texts);
+        self.check_equal(user, found, expected)
+    }
+
+    pub(super) fn check_equal<T: Copy + PartialEq + core::fmt::Debug>(
+        &self,
+        user: usize,
+        found: T,
+        expected: T,
+    ) -> Result<(), Violation> {
         if found == expected {
             Ok(())
         } else {
-            Err(self.violation(
-                user,
-                Invariant::Truth,
-                format!("{found:?} members and texts, not {expected:?}"),
-            ))
+            Err(self.violation(user, Invariant::Truth, format!("{found:?}, not {expected:?}")))
         }
     }
 
@@ -196,12 +202,19 @@ impl World {
                 state.is_announcement_only,
             )
         };
-        let is_contact = |one: usize, of: usize| {
-            self.devices[of]
-                .core()
-                .and_then(|core| core.mesh().contact(&self.devices[one].identity()))
-                .is_some()
+        let standing = |one: usize, of: usize| {
+            Some(self.devices[of].core()?.mesh().contact(&self.devices[one].identity())?.standing)
         };
+        let is_contact = |one, of| standing(one, of).is_some();
+        // A block leaves only the routes through other members, who are compared with both.
+        if [standing(a, b), standing(b, a)]
+            .into_iter()
+            .flatten()
+            .any(|one| one != tortalk_records::ContactStatus::Accepted)
+        {
+            return Ok(0);
+        }
+        let are_linked = self.devices[a].peers.values().any(|peer| *peer == b);
         match self.group_at(b) {
             // Only a contact can bring back a group that a backup lacks.
             None if !is_contact(a, b) || !is_contact(b, a) => return Ok(0),
@@ -223,11 +236,21 @@ impl World {
                 && is_current
                 && !text.is_deleted
                 && !group.state().is_announcement_only;
-            let is_text = |item: &TimelineItem| item.kind == ContentKind::Text;
+            let is_text =
+                |item: &TimelineItem| matches!(item.kind, ContentKind::Text | ContentKind::File);
+            let is_author = text.author == self.devices[a].identity();
             let fault = match (original, copy) {
                 (_, Some(_)) if text.erased_by.contains(&b) && !is_restored => "has come back",
                 _ if text.erased_by.contains(&b) => continue,
                 (Some(_), None) if is_owed => "is missing",
+                (Some(one), Some(other))
+                    if is_owed
+                        && is_withheld(one, other)
+                        && a != b
+                        && (are_linked || is_author && !self.group.restored.contains(&a)) =>
+                {
+                    "lacks its file"
+                }
                 (None, None) if is_owed && text.author == person && !is_restored => "is lost",
                 (Some(one), Some(other))
                     if is_current
@@ -270,4 +293,15 @@ impl World {
         let Body::Group(bytes) = opened.body() else { return None };
         Some((to.index, Packet::parse(bytes).ok()?))
     }
+}
+
+/// Returns true if one member offers the file that another is still fetching.
+fn is_withheld(source: &TimelineItem, copy: &TimelineItem) -> bool {
+    use FileState::{Cancelled, Paused, Transferring, Waiting};
+    source.file.as_ref().zip(copy.file.as_ref()).is_some_and(|(source, copy)| {
+        source.readable
+            && !matches!(source.state, Cancelled | Paused)
+            && !copy.readable
+            && matches!(copy.state, Waiting | Transferring)
+    })
 }

@@ -145,6 +145,7 @@ impl World {
                 let uploaded = Feedback::Uploaded(*id, blob.expires.wall());
                 let Some(index) = wanted.pop() else { return Ok(self.end(task, uploaded)) };
                 blob.pieces.insert(index);
+                self.transfers.uploaded_pieces += 1;
                 self.tell(task, Feedback::Sent);
                 self.tell(task, Feedback::Moved(all - wanted.len() as u32));
                 return Ok(work);

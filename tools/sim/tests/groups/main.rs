@@ -1,5 +1,8 @@
 //! Fixed histories of a group. Each also ends with the checks of the random ones.
 
+mod files;
+mod joining;
+
 use tortalk_api::protocol::GroupAction::{
     Accept, Add, Decline, Demote, Handover, Leave, Promote, Remove,
 };
