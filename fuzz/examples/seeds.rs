@@ -73,6 +73,10 @@ impl Seeds {
             let length = (bytes.len() as u16).to_be_bytes();
             match bytes[0] {
                 7 => self.add("group_packet", &[&bytes])?,
+                4 => self.add("group_packet", &[&bytes[..bytes.len() - 4]])?,
+                _ if bytes.len() > 1600 => {
+                    self.add("group_packet", &[&[7; 32], &[85], &length, &bytes])?
+                }
                 _ => self.add(
                     "group_packet",
                     &[&[7; 32], &[80 + u8::from(bytes.len() > 1216)], &length, &bytes],

@@ -63,6 +63,9 @@ async fn run_chat(
     who: String,
 ) -> Result<(), Failure> {
     let (out, mut sink) = (context.out, ChatSink::new(context.out));
+    if let Some(session) = link.session() {
+        crate::groups::catch_up(session, &who, DELIVERY_TIMEOUT.as_secs()).await?;
+    }
     let contact = recipient::resolve_recipient(link, &mut sink, &who).await.map_err(into_fatal)?;
     let on_terminal = !out.is_json() && io::stdin().is_terminal() && io::stdout().is_terminal();
     let mut chat = Chat {

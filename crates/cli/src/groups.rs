@@ -6,6 +6,7 @@ use serde_json::json;
 use tokio::time::Instant;
 use tortalk_client::session::Session;
 use tortalk_client::views::english;
+use tortalk_node::control::protocol::RelayState;
 use tortalk_node::control::protocol::{
     DeliveryState, GROUP_PREFIX, GroupLine, GroupRole, Request, Response, TimelineItem,
 };
@@ -19,9 +20,46 @@ use crate::{items, text};
 const DISCOVERY_TIME: Duration = Duration::from_secs(2);
 /// No event says that a route has appeared or failed.
 pub(crate) const POLL_INTERVAL: Duration = Duration::from_millis(50);
+/// The pause after which a relay or a member is taken to have no more news.
+const QUIET_TIME: Duration = Duration::from_millis(300);
 
 pub(crate) fn is_selector(who: &str) -> bool {
     who.trim().to_ascii_lowercase().starts_with(GROUP_PREFIX)
+}
+
+/// Lets a node that has just started learn a group's members and timer before it writes there. It
+/// takes at most half of the command's wait.
+pub(crate) async fn catch_up(session: &Session, who: &str, seconds: u64) -> Result<(), Failure> {
+    if session.is_running() || seconds == 0 {
+        return Ok(());
+    }
+    let Ok(id) = items::conversation(session, who).await.map(|chat| chat.identity) else {
+        return Ok(());
+    };
+    let (started, mut last) = (Instant::now(), (None, Instant::now()));
+    while let Ok(group) = fetch(session, &id).await
+        && started.elapsed() < Duration::from_secs(seconds) / 2
+    {
+        let is_connected = group.connected;
+        if last.0.replace(group) != last.0 {
+            last.1 = Instant::now();
+        }
+        let is_hopeful = started.elapsed() < DISCOVERY_TIME || has_usable_relay(session).await?;
+        let is_done = if is_connected { last.1.elapsed() >= QUIET_TIME } else { !is_hopeful };
+        if is_done {
+            break;
+        }
+        tokio::time::sleep(POLL_INTERVAL).await;
+    }
+    Ok(())
+}
+
+async fn has_usable_relay(session: &Session) -> Result<bool, Failure> {
+    let Response::Status(status) = session.request(Request::Status).await? else {
+        return Ok(false);
+    };
+    let mut states = status.relays.iter().map(|relay| &relay.state);
+    Ok(states.any(|state| matches!(state, RelayState::Connecting | RelayState::Up)))
 }
 
 /// Waits until everything has left for the members who can be reached. Returns the group, unless
@@ -64,7 +102,11 @@ pub(crate) async fn report_text(
     seconds: u64,
 ) -> Result<(), Failure> {
     let (started, is_late) = (Instant::now(), |item: &TimelineItem| {
-        seconds > 0 && item.message.delivery_state() == Some(DeliveryState::Queued)
+        seconds > 0
+            && matches!(
+                item.message.delivery_state(),
+                Some(DeliveryState::Queued | DeliveryState::NotConfirmed)
+            )
     });
     loop {
         let left = seconds.saturating_sub(started.elapsed().as_secs());

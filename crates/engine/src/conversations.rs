@@ -52,8 +52,7 @@ impl<D: Driver> Engine<D> {
                     refused(ErrorKind::NotAllowed, "this message has no text to forward")
                 })?;
                 let to = self.resolve_conversation(to)?;
-                // A mention would give away a member's identity.
-                let text = self.show_mentions(&entry.message.contact, text);
+                let text = self.publish_mentions(&entry.message.contact, text);
                 (Command::SendText { to, text }, PostCommit::Answer)
             }
             Request::React { id, emoji } => {

@@ -5,6 +5,7 @@ use tortalk_model::{ChainId, IdentityKey, MessageId, SignedHash};
 use tortalk_records::{GroupPart, GroupWrite, IncomingMessage};
 use tortalk_seal::Body;
 
+use crate::State;
 use crate::host::Context;
 use crate::line::describe;
 use crate::membership::admitted_by;
@@ -48,8 +49,21 @@ impl Group {
                 peer.link = LinkState::default();
             }
         }
+        let may_write = |state: &State| !state.is_announcement_only || state.is_staff(&self.me);
+        // The members have refused what crossed the restriction.
+        if may_write(&self.state) && !may_write(&old) {
+            self.peers.values_mut().for_each(|peer| peer.rewind(cx));
+        }
+        // Somebody who was out may have deleted the group.
+        if matches!(node.operation, Operation::Admit(one) if !old.admitted.contains(&one))
+            && let Some(peer) = self.peers.get_mut(&node.subject)
+        {
+            peer.rewind(cx);
+            (peer.confirmed.control, peer.confirmed.cards) = Default::default();
+        }
         let is_inside = old.members.contains(&self.me) || self.is_member(&self.me);
         let mut lines = describe(node, &old, &self.state);
+        self.describe_succession(cx, node, &mut lines);
         lines.retain(|line| self.is_kept && (is_inside || line.subject == self.me));
         if !old.admitted.contains(&self.me) && self.state.admitted.contains(&self.me) {
             self.meta.is_discarded = false;

@@ -47,9 +47,19 @@ pub enum LineKind {
     Unsupported,
     /// The subject, whose name is the value, has asked to join.
     Requested,
+    /// The subject is the new key of a person who was admitted.
+    Succeeded,
+    /// The subject's removal is void.
+    RemovalUndone,
+    /// The subject's admission is void.
+    AdmissionUndone,
+    /// The value is the name again.
+    NameUndone,
+    /// The timer has an earlier value again.
+    TimerUndone,
 }
 
-const KINDS: [LineKind; 18] = [
+const KINDS: [LineKind; 23] = [
     LineKind::Created,
     LineKind::Invited,
     LineKind::Joined,
@@ -68,6 +78,11 @@ const KINDS: [LineKind; 18] = [
     LineKind::Blocked,
     LineKind::Unsupported,
     LineKind::Requested,
+    LineKind::Succeeded,
+    LineKind::RemovalUndone,
+    LineKind::AdmissionUndone,
+    LineKind::NameUndone,
+    LineKind::TimerUndone,
 ];
 
 /// A line that is shown in place of a message.
@@ -148,6 +163,17 @@ pub(crate) fn describe(node: &Node, old: &State, new: &State) -> Vec<Line> {
     }
     lines.sort_by_key(|line| line.subject != node.subject);
     if let Some(first) = lines.iter().position(|line| line.subject != node.subject) {
+        for line in &mut lines[first..] {
+            line.kind = match line.kind {
+                LineKind::Joined | LineKind::Invited if !old.admitted.contains(&line.subject) => {
+                    LineKind::RemovalUndone
+                }
+                LineKind::Removed => LineKind::AdmissionUndone,
+                LineKind::Renamed => LineKind::NameUndone,
+                LineKind::Timer => LineKind::TimerUndone,
+                kind => kind,
+            };
+        }
         lines.insert(first, Line::new(LineKind::Undone, node.subject));
     }
     lines

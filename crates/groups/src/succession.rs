@@ -5,12 +5,16 @@ use tortalk_records::{Retirement, Write};
 
 use crate::groups::Shared;
 use crate::host::Context;
+use crate::log::Node;
 use crate::peer::LinkState;
 use crate::sets::Ranges;
 use crate::{Group, Operation, Stored};
+use crate::{Line, LineKind};
 
 /// The key changes that are followed at once.
 const SUCCESSIONS_MAX: usize = 8;
+/// A node signs the removal of a key and the admission of its successor within this time.
+const REPLACEMENT_MS: u64 = 1000;
 
 impl Group {
     /// Returns our earlier identity if it is a member, whose place we are still to take.
@@ -25,12 +29,9 @@ impl Group {
         if let Some(owner) = self.state.owner.filter(|owner| cx.shared.former.contains(owner)) {
             self.sign_allowed(cx, owner, [Operation::Admit(me), Operation::Handover(me)]);
         }
-        let was_in = cx
-            .shared
-            .former
-            .iter()
-            .any(|former| self.attendance(*former).next_back() == Some(true));
-        if was_in && self.attendance(me).next().is_none() {
+        let was_in =
+            cx.shared.former.iter().any(|former| self.attendance(*former).any(|joins| joins));
+        if was_in && self.attendance(me).next().is_none() && self.takes_a_place(cx.shared) {
             self.sign_allowed(cx, me, [Operation::Join]);
         }
         if self.is_member(&me) && self.state.is_staff(&me) {
@@ -62,6 +63,62 @@ impl Group {
             self.discard(cx);
         }
         self.needs_upkeep = false;
+    }
+
+    /// Returns true if our admission continues a membership, and so is no new invitation.
+    fn takes_a_place(&self, shared: &Shared) -> bool {
+        let mut admissions =
+            self.log.nodes.iter().filter(|node| node.operation == Operation::Admit(self.me));
+        self.predecessor(shared).is_some()
+            || admissions.any(|admission| {
+                self.replaced_by(admission).is_some_and(|removal| {
+                    let is_earlier =
+                        |node: &&Node| removal.follows(node) && node.index != removal.index;
+                    let theirs =
+                        || self.log.nodes.iter().filter(|node| node.subject == removal.subject);
+                    let ends = || {
+                        theirs().filter(|node| {
+                            node.operation == Operation::Leave
+                                || matches!(node.operation, Operation::Remove(_))
+                                    && is_earlier(node)
+                        })
+                    };
+                    shared.former.contains(&removal.subject)
+                        && theirs().any(|join| {
+                            matches!(join.operation, Operation::Join | Operation::Create(_))
+                                && ends().all(|end| join.follows(end))
+                        })
+                })
+            })
+    }
+
+    /// Returns the removal that was signed together with an admission.
+    pub(crate) fn replaced_by(&self, admission: &Node) -> Option<&Node> {
+        let stamp = &admission.event.stamp;
+        self.log.node(stamp.heads.first()?).filter(|before| {
+            matches!(before.operation, Operation::Remove(_))
+                && before.event.stamp.sent_at.0.abs_diff(stamp.sent_at.0) < REPLACEMENT_MS
+        })
+    }
+
+    /// Words the removal of a retired key and the admission of its successor as a key change.
+    pub(crate) fn describe_succession(&self, cx: &Context<'_>, node: &Node, lines: &mut Vec<Line>) {
+        // The statement has had its own line.
+        lines.retain(|line| {
+            line.kind != LineKind::Removed || !cx.shared.statements.contains_key(&line.subject)
+        });
+        for line in lines {
+            let succeeds = |old: &Node| {
+                old.subject != line.subject && heir_of(cx, old.subject) == Some(line.subject)
+            };
+            line.kind = match line.kind {
+                LineKind::Removed if cx.retirement(&line.subject).is_some() => LineKind::KeyRetired,
+                LineKind::Invited if self.replaced_by(node).is_some_and(succeeds) => {
+                    LineKind::Succeeded
+                }
+                kind => kind,
+            };
+        }
     }
 
     pub(crate) fn discard(&mut self, cx: &mut Context<'_>) {

@@ -77,6 +77,11 @@ impl Group {
         *person == self.me || self.peers.contains_key(person)
     }
 
+    /// Returns the others who are or were admitted.
+    pub fn people(&self) -> impl Iterator<Item = &IdentityKey> {
+        self.peers.keys()
+    }
+
     /// Returns the person who has last admitted the user.
     pub fn inviter(&self) -> Option<IdentityKey> {
         self.log
@@ -101,7 +106,19 @@ impl Group {
 
     /// Returns true if this node still passes an event on.
     pub fn is_sending(&self, event: &Event) -> bool {
-        self.entries.contains_key(&event.slot()) && self.standing() != Standing::Out
+        self.entries.contains_key(&event.slot())
+            && self.standing() != Standing::Out
+            && !self.is_held_back(event)
+    }
+
+    /// Returns true if members refuse an event of the user, who may no longer write.
+    pub fn is_held_back(&self, event: &Event) -> bool {
+        self.is_member(&self.me) && !self.state.allows_content(&self.me, &event.payload)
+    }
+
+    /// Returns true if a linked member has sent their status, after which news follows at once.
+    pub fn has_synced_link(&self) -> bool {
+        self.peers.values().any(|peer| peer.link.is_synced)
     }
 
     /// Returns true if this node still passes an event on, and a reader has not confirmed it.

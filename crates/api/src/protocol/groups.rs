@@ -39,6 +39,8 @@ pub struct GroupLine {
     pub waiting: u32,
     /// Those of them to whom a link or a relay leads.
     pub sending: u32,
+    /// True if a linked member or a relay of the user brings its news now.
+    pub connected: bool,
     /// Its conversation.
     pub conversation: ConversationLine,
     /// The number of unread messages.

@@ -164,7 +164,7 @@ pub(crate) struct Delete {
     pub(crate) ids: Vec<String>,
 
     /// Also ask the recipient's device to delete them. Only for messages that you sent in the last
-    /// 7 days; a marker remains on both sides
+    /// 7 days, or any in a group where you are an admin; a marker remains on both sides
     #[arg(long)]
     pub(crate) for_everyone: bool,
 
@@ -189,7 +189,7 @@ pub(crate) struct Timer {
 
 #[derive(Debug, Args)]
 pub(crate) struct Export {
-    /// A contact, or @self
+    /// A contact, group:NAME or @self
     pub(crate) who: String,
 
     /// The format [default: by the extension of --output, otherwise text]

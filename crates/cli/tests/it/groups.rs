@@ -78,6 +78,7 @@ fn strangers_talk_through_their_common_contact() {
     alice.run(&["delete", &id, "--for-everyone", "--yes"]).ok();
     wait_for_item(&bob, "the deletion", |item| item["kind"] == "deleted");
     let export = carol.run(&["export", GROUP]).stdout;
+    assert!(export.contains("Attached file film.bin"), "{export}");
     assert!(export.contains("ok?") && !export.contains("before carol"), "{export}");
     assert_eq!(carol.json(&["contacts"]).len(), 1);
 
@@ -158,8 +159,12 @@ fn single_commands_reach_a_stopped_member_through_a_relay() {
     join(&bob);
     of_bob.stop();
     alice.send(GROUP, "while you were away");
-    let _of_bob = bob.start();
+    alice.run(&["timer", GROUP, "1h"]);
+    let id = bob.send(GROUP, "back again");
     wait_for_text(&bob, "while you were away");
+    wait_for_item(&bob, "the timer", |item| {
+        item["message_id"].as_str().unwrap().starts_with(&id) && item["timer_s"] == 3600
+    });
 }
 
 // req: GRP-19
@@ -220,4 +225,16 @@ fn an_invitation_is_accepted_beside_a_group_of_its_name() {
     bob.run(&["groups", "create", "Hikers"]).ok();
     found(&alice, &bob);
     assert!(bob.json(&["groups"]).iter().any(|group| group["role"] == "member"));
+}
+
+#[test]
+fn a_forwarded_mention_has_no_private_name() {
+    let home = Home::new();
+    let (alice, bob, _of_alice, _of_bob) = linked(&home);
+    found(&alice, &bob);
+    let id = alice.send(GROUP, "ask @bob");
+    alice.run(&["contacts", "rename", "bob", "Grumpy"]).ok();
+    wait_for_text(&alice, "ask @Grumpy");
+    alice.run(&["forward", &id, "Grumpy"]).ok();
+    assert_eq!(bob.texts().last().unwrap(), "ask @bob");
 }

@@ -174,7 +174,7 @@ impl<'a> Document<'a> {
     fn notes(&self, item: &TimelineItem, copy: Option<&str>) -> Vec<String> {
         let kind = match (item.kind, item.timer_s.unwrap_or(0)) {
             (ContentKind::Text, _) => None,
-            _ if item.author.is_some() => item
+            _ if item.author.is_some() && item.file.is_none() => item
                 .view()
                 .placeholder
                 .as_ref()

@@ -80,7 +80,7 @@ files-zoom-out = تصغير
 
 files-settings = الملفات
 files-auto-download = التنزيل تلقائيًا
-files-auto-download-means = من جهات الاتصال فقط: حتى 16 ميبيبايت في الشبكة المحلية، و1 ميبيبايت في غيرها.
+files-auto-download-means = من جهات الاتصال والمجموعات: حتى 16 MiB في الشبكة المحلية، و 1 MiB في غيرها، و 128 MiB للتمرير إلى عضو.
 files-storage = التخزين
 files-storage-means = اعرض ملفات محادثاتك وأزلها.
 files-storage-total = تشغل الملفات { $size }

@@ -80,7 +80,7 @@ files-zoom-out = Verkleinern
 
 files-settings = Dateien
 files-auto-download = Automatisch herunterladen
-files-auto-download-means = Nur von Kontakten: bis 16 MiB im lokalen Netzwerk, sonst bis 1 MiB.
+files-auto-download-means = Von Kontakten und Gruppen: bis 16 MiB im lokalen Netzwerk, sonst 1 MiB, und 128 MiB zum Weitergeben an ein Mitglied.
 files-storage = Speicher
 files-storage-means = Dateien in deinen Chats ansehen und entfernen.
 files-storage-total = Dateien belegen { $size }

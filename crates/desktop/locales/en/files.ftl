@@ -95,7 +95,7 @@ files-zoom-out = Zoom out
 
 files-settings = Files
 files-auto-download = Download automatically
-files-auto-download-means = Only from contacts: up to 16 MiB on the local network, and 1 MiB elsewhere.
+files-auto-download-means = From contacts and groups: up to 16 MiB on the local network, 1 MiB elsewhere, and 128 MiB to pass on to a member.
 files-storage = Storage
 files-storage-means = See and remove the files in your chats.
 files-storage-total = Files take { $size }

@@ -80,7 +80,7 @@ files-zoom-out = Reducir
 
 files-settings = Archivos
 files-auto-download = Descargar automáticamente
-files-auto-download-means = Solo de contactos: hasta 16 MiB en la red local y 1 MiB en otras redes.
+files-auto-download-means = De contactos y grupos: hasta 16 MiB en la red local, 1 MiB en otras redes y 128 MiB para reenviar a un miembro.
 files-storage = Almacenamiento
 files-storage-means = Consulta y elimina los archivos de tus chats.
 files-storage-total = Los archivos ocupan { $size }

@@ -80,7 +80,7 @@ files-zoom-out = کوچک‌نمایی
 
 files-settings = پرونده‌ها
 files-auto-download = دریافت خودکار
-files-auto-download-means = فقط از مخاطبان: تا ۱۶ مبی‌بایت در شبکهٔ محلی و ۱ مبی‌بایت در جاهای دیگر.
+files-auto-download-means = از مخاطبان و گروه‌ها: تا 16 MiB در شبکهٔ محلی، 1 MiB در جاهای دیگر و 128 MiB برای رساندن به یک عضو.
 files-storage = فضای ذخیره‌سازی
 files-storage-means = پرونده‌های گفتگوهایتان را ببینید و حذف کنید.
 files-storage-total = پرونده‌ها { $size } جا گرفته‌اند

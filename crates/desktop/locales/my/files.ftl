@@ -80,7 +80,7 @@ files-zoom-out = ချုံ့ရန်
 
 files-settings = ဖိုင်များ
 files-auto-download = အလိုအလျောက် ဒေါင်းလုဒ်လုပ်ရန်
-files-auto-download-means = အဆက်အသွယ်များထံမှသာ: ဒေသတွင်းကွန်ရက်တွင် 16 MiB အထိ၊ အခြားနေရာတွင် 1 MiB အထိ။
+files-auto-download-means = အဆက်အသွယ်နှင့် အဖွဲ့များထံမှ: ဒေသတွင်းကွန်ရက်တွင် 16 MiB၊ အခြားနေရာတွင် 1 MiB၊ အဖွဲ့ဝင်ထံ ဆက်ပို့ရန် 128 MiB အထိ။
 files-storage = သိုလှောင်မှု
 files-storage-means = စကားဝိုင်းများရှိ ဖိုင်များကို ကြည့်ပြီး ဖယ်ရှားပါ။
 files-storage-total = ဖိုင်များသည် { $size } နေရာယူထားသည်

@@ -80,7 +80,7 @@ files-zoom-out = Уменьшить
 
 files-settings = Файлы
 files-auto-download = Скачивать автоматически
-files-auto-download-means = Только от контактов: до 16 MiB в локальной сети и до 1 MiB в других сетях.
+files-auto-download-means = От контактов и групп: до 16 MiB в локальной сети, 1 MiB в других сетях и 128 MiB для передачи участнику.
 files-storage = Хранилище
 files-storage-means = Просмотр и удаление файлов из ваших чатов.
 files-storage-total = Файлы занимают { $size }

@@ -80,7 +80,7 @@ files-zoom-out = 缩小
 
 files-settings = 文件
 files-auto-download = 自动下载
-files-auto-download-means = 仅限联系人：局域网内不超过 16 MiB，其他网络不超过 1 MiB。
+files-auto-download-means = 来自联系人和群组：局域网内不超过 16 MiB，其他网络 1 MiB，为转交给成员则为 128 MiB。
 files-storage = 存储空间
 files-storage-means = 查看和移除聊天中的文件。
 files-storage-total = 文件占用 { $size }

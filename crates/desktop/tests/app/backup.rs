@@ -99,7 +99,7 @@ fn a_backup_from_the_settings_is_restored_at_a_first_start() {
     alice.press(Modifiers::NONE, Key::Enter);
     alice.wait_for("Your backup was restored.");
     alice.wait_for("Later changes are undone");
-    alice.wait_for("that they have not deleted. Your own later messages are not restored.");
+    alice.wait_for("that they have not deleted. Your later private messages are not restored.");
     alice.wait_for("The ferry is late");
     alice.click("The ferry is late");
     alice.wait_for("The lighthouse is open");

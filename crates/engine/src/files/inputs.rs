@@ -107,8 +107,8 @@ impl<D: Driver> Engine<D> {
     fn locate(&self, id: &str) -> Result<LocatedFile, PlanError> {
         let entry = self.resolve_entry(id)?;
         let Content::File(mut manifest) = entry.content else { return Err(no_file()) };
-        // Forwarding a mention would give away a member's identity.
-        let caption = self.show_mentions(&entry.message.contact, &manifest.caption);
+        // The caption is used only for forwarding.
+        let caption = self.publish_mentions(&entry.message.contact, &manifest.caption);
         if caption != manifest.caption {
             std::sync::Arc::make_mut(&mut manifest).caption = caption;
         }

@@ -174,6 +174,11 @@ impl<D: Driver> Engine<D> {
             LineKind::Timer => "view-timer-set",
             LineKind::AnnouncementsOn => "view-group-announcements-on",
             LineKind::AnnouncementsOff => "view-group-announcements-off",
+            LineKind::Succeeded => "view-group-succeeded",
+            LineKind::RemovalUndone => "view-group-undone-removal",
+            LineKind::AdmissionUndone => "view-group-undone-admission",
+            LineKind::NameUndone => "view-group-undone-name",
+            LineKind::TimerUndone => "view-group-undone-timer",
             LineKind::Undone => "view-group-undone",
             LineKind::KeyRetired => "view-group-key-retired",
             LineKind::DeletedBy => "view-group-deleted-by",
@@ -252,6 +257,9 @@ fn add_delivery(group: &Group, item: &mut TimelineItem, view: &mut MessageView, 
     };
     let id = match (state, total) {
         (DeliveryState::Cancelled, _) => "view-delivery-stopped",
+        (DeliveryState::NotConfirmed, _) if event.is_some_and(|one| group.is_held_back(&one)) => {
+            "view-group-held-back"
+        }
         (_, 0) => "view-group-no-readers",
         _ if item.file.as_ref().is_some_and(|file| !file.inline) => "view-group-offered",
         _ => "view-group-delivery",

@@ -57,7 +57,7 @@ impl<D: Driver> Engine<D> {
 
     /// Returns a contact's name. Anybody else has chosen theirs, so their identity goes with it.
     pub(super) fn member_name(&self, person: &IdentityKey) -> String {
-        let is_known = self.core.mesh.contact(person).is_some() || self.is_me(person);
+        let is_known = self.contact_name(person).is_some() || self.is_me(person);
         match self.plain_name(person) {
             name if is_known && !name.is_empty() => name.to_owned(),
             name => quoted(name, person),
@@ -122,6 +122,15 @@ impl<D: Driver> Engine<D> {
                     .filter(|(name, _)| fits(name))
                     .map(|(name, one)| (name.len(), one)),
             );
+            // An edit starts from the shown text, with the private name of somebody who has left.
+            if found.is_empty()
+                && let Some(group) = self.core.groups.get(group)
+            {
+                let name_of = |one: &IdentityKey| {
+                    Some((self.contact_name(one).filter(|name| fits(name))?.len(), *one))
+                };
+                found.extend(group.people().filter_map(name_of).max());
+            }
             found.sort_unstable();
             let (len, person) = found.pop()?;
             found.last().is_none_or(|(other, _)| *other < len).then(|| (len, person.to_string()))
@@ -140,15 +149,34 @@ impl<D: Driver> Engine<D> {
         })
     }
 
+    /// Like [`Self::show_mentions`], for a text that goes to others. They must learn neither a
+    /// member's identity nor the user's private name for them.
+    pub(crate) fn publish_mentions(&self, party: &IdentityKey, text: &str) -> String {
+        replace_mentions(text, |rest| {
+            let (group, digits) = (self.core.groups.get(party)?, rest.get(..2 * IdentityKey::LEN)?);
+            let person = identity_of(digits).filter(|one| group.names(one))?;
+            Some((digits.len(), self.chosen_name(&person).to_owned()))
+        })
+    }
+
     fn people_of(&self, group: &IdentityKey) -> impl Iterator<Item = IdentityKey> {
         self.core.groups.get(group).into_iter().flat_map(|group| &group.state().admitted).copied()
     }
 
     fn plain_name(&self, person: &IdentityKey) -> &str {
-        match self.core.mesh.contact(person) {
-            _ if self.is_me(person) => &self.core.config.name,
-            Some(contact) => &contact.name,
-            None => self.core.groups.cards().get(person).map_or("", |card| &card.details.name),
+        self.contact_name(person).unwrap_or_else(|| self.chosen_name(person))
+    }
+
+    /// Returns the user's private name for a person, whose key may have changed since.
+    fn contact_name(&self, person: &IdentityKey) -> Option<&str> {
+        self.current_contact(person).map(|contact| &*contact.name).filter(|name| !name.is_empty())
+    }
+
+    fn chosen_name(&self, person: &IdentityKey) -> &str {
+        if self.is_me(person) {
+            &self.core.config.name
+        } else {
+            self.core.groups.cards().get(person).map_or("", |card| &card.details.name)
         }
     }
 }

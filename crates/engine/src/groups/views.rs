@@ -62,6 +62,7 @@ impl<D: Driver> Engine<D> {
         line.members.sort_by_cached_key(|one| (one.role as u8, one.name.to_lowercase()));
         line.sending = group.awaited().filter(|person| self.is_within_reach(person)).count() as u32;
         (line.waiting, line.unread) = (group.awaited().count() as u32, store.unread_from(id)?);
+        line.connected = group.has_synced_link() || self.core.mesh.is_member_mailbox_open();
         self.add_admission(group, &mut line)?;
         Ok(Some(line))
     }
@@ -136,6 +137,13 @@ impl<D: Driver> Engine<D> {
             !line.is_me && line.role != GroupRole::Invited && group.standing() == Standing::Member;
         let problem = match mesh.packet_route(person, self.driver.now()) {
             _ if self.core.groups.is_retired(person) => Some("view-group-key-retired"),
+            _ if mesh.contact(person).is_some_and(|one| {
+                one.standing != tortalk_records::ContactStatus::Accepted
+                    && one.recovery.ended.is_none()
+            }) =>
+            {
+                Some("view-blocked")
+            }
             PacketRoute::Missing if is_written_to => Some("view-group-no-route"),
             _ => None,
         };

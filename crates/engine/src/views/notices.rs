@@ -229,7 +229,7 @@ impl<D: Driver> Engine<D> {
     }
 
     /// Asks the state machine, because the cache lags behind it within a step.
-    fn current_contact(&self, identity: &IdentityKey) -> Option<&Contact> {
+    pub(crate) fn current_contact(&self, identity: &IdentityKey) -> Option<&Contact> {
         current_contact(*identity, |one| self.core.mesh.contact(one))
     }
 }

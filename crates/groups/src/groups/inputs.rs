@@ -37,6 +37,15 @@ impl Groups {
         if !self.all.contains_key(&id) && !self.add_candidate(host, id, sender, &items) {
             return;
         }
+        // The removal of a key is shown differently if the reason is known.
+        for item in &items {
+            if let Item::Statement(bytes) = item
+                && let Ok(statement) = tortalk_keys::recovery::Statement::parse(bytes)
+                && self.get(&id).is_some_and(|group| group.is_member(&sender))
+            {
+                self.learn_statement(host, statement);
+            }
+        }
         let has_room = self.count(Standing::Invited) < INVITATIONS_MAX || asked.is_some();
         let (cx, Some(group)) = (&mut self.shared.context(host), self.all.get_mut(&id)) else {
             return;

@@ -132,6 +132,17 @@ impl Mesh {
         Some(link.admin)
     }
 
+    /// Returns true if a relay is delivering the member mailbox.
+    pub fn is_member_mailbox_open(&self) -> bool {
+        self.contact_book.members.own.as_ref().is_some_and(|(card, _)| {
+            self.relays
+                .known
+                .values()
+                .filter_map(|known| known.pulls.get(&card.mailbox))
+                .any(|pull| matches!(pull.stream, StreamState::Open { .. }))
+        })
+    }
+
     /// Returns true if our relays know us, but all of them refuse the member mailbox.
     pub fn is_member_mailbox_refused(&self) -> bool {
         self.contact_book.members.own.as_ref().is_some_and(|(card, _)| {

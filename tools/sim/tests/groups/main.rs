@@ -301,6 +301,79 @@ fn a_new_key_takes_the_place_and_rank_of_the_old_one() {
 }
 
 #[test]
+fn a_new_key_keeps_the_texts_of_a_group_that_was_left() {
+    play(
+        History::star(Relays, 2, 2),
+        &[
+            (0, Write, 0),
+            SETTLE,
+            (1, Change(Leave), 0),
+            SETTLE,
+            (1, NewKey, 0),
+            SETTLE,
+            (1, Counts(1, 1), 0),
+        ],
+    );
+}
+
+#[test]
+fn a_new_key_accepts_no_invitation() {
+    for [first, second] in
+        [[(0, Change(Add), 1), (1, NewKey, 0)], [(1, NewKey, 0), (0, Change(Add), 1)]]
+    {
+        play(
+            History::star(Relays, 2, 2),
+            &[
+                (0, Change(Remove), 1),
+                SETTLE,
+                first,
+                SETTLE,
+                second,
+                SETTLE,
+                (0, Counts(1, 0), 0),
+                (1, Change(Accept), 0),
+                SETTLE,
+                (0, Counts(2, 0), 0),
+            ],
+        );
+    }
+}
+
+#[test]
+fn a_text_that_has_crossed_a_restriction_arrives_when_that_ends() {
+    play(
+        History::star(Relays, 2, 2),
+        &[
+            (0, Announce(true), 0),
+            (1, Write, 0),
+            SETTLE,
+            off(0, SECOND),
+            SETTLE,
+            (0, Counts(2, 0), 0),
+            (0, Announce(false), 0),
+            (0, Wait(10 * SECOND), 0),
+            (0, Counts(2, 1), 0),
+        ],
+    );
+}
+
+#[test]
+fn a_second_invitation_arrives_at_once() {
+    play(
+        History::star(Relays, 2, 1),
+        &[
+            (0, Change(Add), 1),
+            SETTLE,
+            (1, Change(Decline), 0),
+            SETTLE,
+            (0, Change(Add), 1),
+            (0, Wait(10 * SECOND), 0),
+            (1, Counts(1, 0), 0),
+        ],
+    );
+}
+
+#[test]
 fn strangers_find_new_keys_after_six_silent_weeks() {
     play(
         History::star(Relays, 3, 3),

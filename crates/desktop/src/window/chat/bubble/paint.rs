@@ -94,7 +94,14 @@ impl Bubble<'_> {
         let side = LayoutDirection::of(ui);
         let is_on =
             self.entry.item().and_then(|item| item.timer_s).is_some_and(|seconds| seconds > 0);
-        let glyph = if is_on { Icon::Timer } else { Icon::TimerOff };
+        let is_in_group = self.entry.item().is_some_and(|item| item.author.is_some());
+        let glyph = if is_in_group {
+            Icon::Users
+        } else if is_on {
+            Icon::Timer
+        } else {
+            Icon::TimerOff
+        };
         icon(ui, side.at(rect, 18.0, 12.0), 14.0, glyph, theme::of(ui).soft);
         let place = side.between(rect, 12.0 + TIMER_WIDTH, rect.width() - 12.0);
         paint(ui, place.min + vec2(0.0, 4.0), Arc::clone(&self.text));
