@@ -177,7 +177,7 @@ pub(crate) enum Command {
     #[command(after_help = examples!(
         "tortalk send Bob see you at eight",
         "tortalk send Bob --wait 60 -- --this-begins-with-dashes",
-        "tortalk send Bob --file map.pdf --file photos/ from the trip",
+        "tortalk send Bob --file map.pdf --folder photos from the trip",
         "date | tortalk send Bob -",
         "tortalk send Bob --reply-to 3fa9c2d1 yes, gladly",
         "tortalk send Bob --wait 0 later      do not wait for delivery"
@@ -619,7 +619,7 @@ pub(crate) struct Send {
     pub(crate) who: String,
 
     /// The message. Multiple words are joined with spaces; a single `-` reads standard input
-    #[arg(required_unless_present = "files")]
+    #[arg(required_unless_present_any = ["files", "folders"])]
     pub(crate) text: Vec<String>,
 
     #[command(flatten)]

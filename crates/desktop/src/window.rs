@@ -31,6 +31,7 @@ mod list_order;
 mod matching;
 pub mod names;
 pub mod people;
+mod playback;
 pub mod quick;
 mod relay_status;
 mod route_text;
@@ -194,6 +195,7 @@ fn show_profile(
         memory.settings.leave();
     }
     let all = banners::notices(ui, all, scene, &mut memory.notice_expiry, out);
+    let all = playback::bar(ui, all, scene, out);
     let list_only = narrow && state.page == Page::Empty;
     let (side, page) = columns(ui, all, narrow);
     if !narrow || list_only {

@@ -65,6 +65,7 @@ pub struct FileJob {
     /// Its state.
     pub record: Attachment,
     pub(crate) group: Option<GroupFile>,
+    pub(crate) is_picture: bool,
 }
 
 /// The facts about a group's file that its record lacks.

@@ -47,6 +47,12 @@ pub fn quality(media_type: &str, is_opaque: bool) -> Option<u8> {
     (is_opaque && media_type != "image/png").then_some(JPEG_QUALITY)
 }
 
+/// Returns true if an opaque PNG is sent as a JPEG, given its size in both formats. Clipboards
+/// turn photos into PNG too. Unlike text and drawings, they are several times smaller as JPEG.
+pub const fn is_photo(png_bytes: usize, jpeg_bytes: usize) -> bool {
+    png_bytes > Preview::LARGE.bytes_max && png_bytes / 3 > jpeg_bytes
+}
+
 /// Returns the name that is sent. It is neutral, because a camera's names tell the time and make.
 pub fn name(extension: &str) -> String {
     format!("picture.{extension}")

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use tortalk_files::{Manifest, Report};
 use tortalk_model::limits::CHANGEABLE_FOR;
+use tortalk_model::limits::files::CAPTION_BYTES_MAX;
 use tortalk_model::limits::groups::{ADMITTED_MAX, CONTENT_BYTES_MAX, GROUPS_MAX, INVITATIONS_MAX};
 use tortalk_model::{ChainId, IdentityKey, MessageId, Nonce, UnixMillis};
 use tortalk_records::{Annotations, GroupPart, Revised};
@@ -80,9 +81,9 @@ pub enum GroupError {
     /// The time for a change has passed.
     #[error("a message can be edited or deleted for everyone only for 7 days")]
     TooOld,
-    /// The target has a file.
-    #[error("a message with a file cannot be edited")]
-    NotEditable,
+    /// The new caption has this many bytes, which are too many.
+    #[error("the caption has {0} bytes, and the limit is {CAPTION_BYTES_MAX}: shorten it")]
+    CaptionTooLong(usize),
     /// The user is a member.
     #[error("you are in this group already")]
     AlreadyMember,
@@ -202,7 +203,9 @@ impl Group {
             target.and_then(|part| Event::parse(&part.event).ok()).ok_or(GroupError::NotAText)?;
         match post {
             Post::Text(..) | Post::File(_) | Post::React(..) | Post::Report(..) => Ok(None),
-            Post::Edit(..) if event.manifest().is_some() => Err(GroupError::NotEditable),
+            Post::Edit(_, text) if !event.takes_edit(text) => {
+                Err(GroupError::CaptionTooLong(text.len()))
+            }
             Post::Delete(_) if is_staff => Ok(None),
             _ if event.author == self.me => Ok(Some(event.stamp.sent_at)
                 .filter(|at| !at.is_unset())

@@ -227,14 +227,22 @@ impl Group {
         };
         // A text takes only edits, and a file only the reports of its author.
         // req: GRP-21
-        if !is_reaction && (event.author, report.map(|one| one.file_id)) != (original.author, file)
+        if !is_reaction
+            && (event.author, report.map(|one| one.file_id).or(file)) != (original.author, file)
+        {
+            return None;
+        }
+        if let Payload::Content(Body::Edit { text, .. }) = &event.payload
+            && !original.takes_edit(text)
         {
             return None;
         }
         let replaced = part
             .actions
             .extract_if(.., |one| {
-                one.author == event.author && one.reaction.is_some() == is_reaction
+                one.author == event.author
+                    && one.reaction.is_some() == is_reaction
+                    && Event::parse(&one.event).is_ok_and(|one| one.is_report()) == report.is_some()
             })
             .next();
         if let Some(replaced) = replaced.and_then(|one| Event::parse(&one.event).ok()) {

@@ -244,6 +244,15 @@ impl Event {
         &self.bytes
     }
 
+    /// Returns true for a report on a file.
+    pub const fn is_report(&self) -> bool {
+        matches!(self.payload, Payload::Content(Body::FileReport(_)))
+    }
+
+    pub(crate) fn takes_edit(&self, text: &str) -> bool {
+        self.manifest().is_none() || text.len() <= tortalk_model::limits::files::CAPTION_BYTES_MAX
+    }
+
     pub(crate) fn manifest(&self) -> Option<Arc<Manifest>> {
         let Payload::Content(body) = &self.payload else { return None };
         if let Content::File(manifest) = body.content()? { Some(manifest) } else { None }

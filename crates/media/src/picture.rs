@@ -155,7 +155,7 @@ impl Worker {
         Err(PictureError::HeicConverterMissing)
     }
 
-    /// Prepares raw pixels, laid out as in [`Rgba`], for sending as a PNG file.
+    /// Prepares raw pixels, laid out as in [`Rgba`], for sending: a photo as JPEG, else as PNG.
     ///
     /// # Errors
     ///

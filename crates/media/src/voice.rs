@@ -13,6 +13,7 @@ mod recorder;
     path = "voice/unsupported.rs"
 )]
 mod sound;
+mod tempo;
 
 use std::path::PathBuf;
 use std::time::Duration;

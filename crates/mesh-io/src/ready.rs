@@ -203,8 +203,8 @@ pub enum CommandError {
     /// The action does not apply to this kind of content.
     #[error("this is not possible for a notice, a contact request or a deleted message")]
     NotAText,
-    /// The message has a file.
-    #[error("a file's caption cannot be edited")]
+    /// The message has a file, and the contact's program ignores edits of captions.
+    #[error("a caption cannot be edited until this contact updates torTalk")]
     NotEditable,
     /// The time for editing or deleting for everyone has passed.
     #[error("a message can be edited or deleted for everyone only for 7 days")]

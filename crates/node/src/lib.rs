@@ -46,6 +46,7 @@ pub use tortalk_store::StoreError;
 /// Text normalisation for comparing names and matching search terms.
 pub use tortalk_textnorm as textnorm;
 pub use tortalk_tor::{find_bridges, install};
+pub use tortalk_transfer::{FolderListing, is_hidden};
 
 #[allow(deprecated, reason = "the re-export of a deprecated alias")]
 pub use crate::compat::{StoreFault, alike};

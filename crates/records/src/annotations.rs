@@ -79,7 +79,13 @@ impl Annotations {
             }
             // req: ACT-08
             Action::Edit { revision, text } => {
-                matches!(content, Content::Text { .. }) && raise(&mut self.edit, revision, text)
+                let applies = match content {
+                    Content::File(_) => {
+                        text.len() <= tortalk_model::limits::files::CAPTION_BYTES_MAX
+                    }
+                    content => matches!(content, Content::Text { .. }),
+                };
+                applies && raise(&mut self.edit, revision, text)
             }
             // req: ACT-09
             Action::React { revision, emoji } => match actor {
@@ -95,6 +101,10 @@ impl Annotations {
             _ if self.deleted => Content::Deleted,
             (Content::Text { reply_to, .. }, Some(edit)) => {
                 Content::Text { text: edit.text.clone(), reply_to }
+            }
+            (Content::File(mut manifest), Some(edit)) => {
+                std::sync::Arc::make_mut(&mut manifest).caption.clone_from(&edit.text);
+                Content::File(manifest)
             }
             (content, _) => content,
         }

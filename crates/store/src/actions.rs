@@ -168,8 +168,8 @@ impl Store {
         }
         let change = match action {
             Action::React { .. } => Change::Reacted(message.id, actor),
-            Action::Edit { text, .. } => {
-                self.index.replace(target.row, text);
+            Action::Edit { .. } => {
+                self.index.replace(target.row, &message.text());
                 Change::Edited(message.id)
             }
             // req: ACT-10

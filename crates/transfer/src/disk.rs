@@ -1,5 +1,6 @@
 //! The folder of attachments in a profile, and files outside it. All functions block.
 
+mod archive;
 mod bulk;
 mod export;
 mod import;
@@ -13,6 +14,7 @@ use std::path::{Path, PathBuf};
 use tortalk_profile::attachments;
 use tortalk_records::StorageName;
 
+pub use archive::FolderListing;
 pub(crate) use export::{Content, free_path, part_path, read_part, rename_new, save};
 pub(crate) use import::{Import, Source};
 pub(crate) use pieces::PieceStore;

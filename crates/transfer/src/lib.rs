@@ -27,7 +27,9 @@ mod task;
 mod upload;
 
 pub use context::{EngineRequest, ResponseSender};
+pub use disk::FolderListing;
 pub use requests::Submitted;
 pub use service::Transfers;
+pub use tortalk_archive::is_hidden;
 pub use tortalk_engine::files::budget::AutoDownload;
 pub use tortalk_engine::files::scheduler::LinkScope;

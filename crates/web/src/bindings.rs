@@ -126,6 +126,38 @@ impl Engine {
         picture::sent_side((width, height))
     }
 
+    #[wasm_bindgen(js_name = isPhoto)]
+    pub fn is_photo(&self, png_bytes: usize, jpeg_bytes: usize) -> bool {
+        picture::is_photo(png_bytes, jpeg_bytes)
+    }
+
+    /// Returns, as JSON, the archive of the files at `paths`, which begin with the folder's name.
+    #[wasm_bindgen(js_name = packFolder)]
+    pub fn pack_folder(
+        &self,
+        paths: Vec<String>,
+        with_hidden: bool,
+        blobs: &Blobs,
+    ) -> Option<String> {
+        let is_hidden = |path: &&String| path.split('/').skip(1).any(tortalk_archive::is_hidden);
+        let hidden = paths.iter().find(is_hidden);
+        let sent = Vec::from_iter(paths.iter().filter(|path| with_hidden || !is_hidden(path)));
+        let size = |path: &str| blobs.size(path).unwrap_or(0.0) as u64;
+        if sent.iter().map(|path| size(path)).sum::<u64>() > crate::files::FILE_BYTES_MAX {
+            return Some(json!({ "hidden": hidden }).to_string());
+        }
+        let mut packer = tortalk_archive::Packer::default();
+        for &path in &sent {
+            let content = BlobReader { blobs, name: path.clone(), offset: 0 };
+            packer.add_file(path, size(path), false, content).ok()?;
+        }
+        let parts = packer.finish().ok()?.into_values().map(|part| match part {
+            tortalk_archive::Part::Bytes(bytes) => json!(bytes),
+            tortalk_archive::Part::File(index) => json!(sent[index]),
+        });
+        Some(json!({ "hidden": hidden, "parts": Vec::from_iter(parts) }).to_string())
+    }
+
     /// Returns, as JSON, how a scaled picture is encoded.
     #[wasm_bindgen(js_name = planPicture)]
     pub fn plan_picture(&self, media_type: &str, is_opaque: bool) -> String {

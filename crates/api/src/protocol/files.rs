@@ -190,6 +190,12 @@ pub struct FileMedia {
     /// True to send the file without its location data, or else not at all.
     #[serde(skip_serializing_if = "core::ops::Not::not")]
     pub remove_location: bool,
+    /// True if the path is a folder, which is sent as one zip archive.
+    #[serde(skip_serializing_if = "core::ops::Not::not")]
+    pub folder: bool,
+    /// True if that archive includes hidden files.
+    #[serde(skip_serializing_if = "core::ops::Not::not")]
+    pub with_hidden: bool,
 }
 
 /// The limits that apply to a file for one recipient.

@@ -12,6 +12,14 @@ pub(crate) struct Attach {
     #[arg(short, long = "file", value_name = "PATH")]
     pub(crate) files: Vec<PathBuf>,
 
+    /// Send this folder as one zip, with its paths and without its hidden files (repeatable)
+    #[arg(long = "folder", value_name = "DIR", conflicts_with = "remove_location")]
+    pub(crate) folders: Vec<PathBuf>,
+
+    /// Include hidden files and folders in the zip
+    #[arg(long, requires = "folders")]
+    pub(crate) hidden: bool,
+
     /// Send pictures unchanged, with their names and metadata such as the location
     #[arg(long, requires = "files")]
     pub(crate) as_file: bool,

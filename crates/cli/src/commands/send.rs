@@ -26,7 +26,7 @@ use crate::output::{Output, Style, warn};
 use crate::{items, text};
 
 pub(crate) async fn send(context: &Context, args: Send) -> Result<(), Failure> {
-    if !args.attach.files.is_empty() {
+    if !args.attach.files.is_empty() || !args.attach.folders.is_empty() {
         return files::send(context, args).await;
     }
     let text = text_argument(&args.text)?;

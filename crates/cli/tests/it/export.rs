@@ -165,3 +165,27 @@ fn a_long_conversation_is_written_whole_to_a_private_file_or_not_at_all() {
     assert!(full.code == Some(1) && full.stderr.contains("cannot write the file"), "{full:?}");
     assert_eq!(fs::read_dir(folder).unwrap().count(), 0);
 }
+
+#[test]
+fn a_page_shows_pictures_and_links_files() {
+    let home = Home::new();
+    let alice = home.profile("alice");
+    let photo = include_bytes!("../../../web/app/tests/photo.jpg");
+    fs::write(home.path().join("photo.jpg"), photo).unwrap();
+    fs::write(home.path().join("#1 & 5%.txt"), "tea").unwrap();
+    let [picture, file] =
+        ["photo.jpg", "#1 & 5%.txt"].map(|name| crate::files::send_queued(&alice, "@self", name).0);
+    alice.run(&["export", "@self", "-o", "a:b.html"]).ok();
+    let page = fs::read_to_string(home.path().join("a:b.html")).unwrap();
+    for (markup, copy) in [
+        (format!("<img src=\"a%3Ab.html.files/{picture}-picture.jpg\""), picture + "-picture.jpg"),
+        (
+            format!("<a href=\"a%3Ab.html.files/{file}-%231%20%26%205%25.txt\""),
+            file + "-#1 & 5%.txt",
+        ),
+    ] {
+        assert!(page.contains(&markup), "{markup} in {page}");
+        assert!(home.path().join("a:b.html.files").join(copy).is_file());
+    }
+    assert_eq!(page.matches("<img").count(), 1);
+}

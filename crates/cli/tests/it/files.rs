@@ -1,5 +1,6 @@
 //! `tortalk send --file` and `tortalk files`.
 
+mod folders;
 mod privacy;
 mod profile;
 mod promises;

@@ -238,3 +238,24 @@ fn a_forwarded_mention_has_no_private_name() {
     alice.run(&["forward", &id, "Grumpy"]).ok();
     assert_eq!(bob.texts().last().unwrap(), "ask @bob");
 }
+
+#[test]
+fn an_edited_caption_replaces_the_old_one_everywhere() {
+    let home = Home::new();
+    let (alice, bob, _of_alice, _of_bob) = linked(&home);
+    found(&alice, &bob);
+    create(&home, "map.pdf", 200_000);
+    for (to, text) in [("Bob", "south gate"), (GROUP, "east gate")] {
+        let sent = alice.json(&["send", to, "--file", "map.pdf", "north gate"]).remove(0);
+        let id = sent["message_id"].as_str().unwrap();
+        refused(&alice, &["edit", id, &"x".repeat(4097)], 65, "text_too_long");
+        alice.run(&["edit", id, text]).ok();
+        let chat = if to == GROUP { to } else { "Alice" };
+        let hits = |words| bob.json(&["history", chat, "--search", words]).len();
+        wait_until("the edit", || hits(text) == 1);
+        assert_eq!([hits("north"), hits("map")], [0, 1]);
+        bob.run(&["files", "save", id]).ok();
+        bob.run(&["forward", id, "@self"]).ok();
+        assert_eq!(bob.json(&["history", "@self"]).last().unwrap()["text"], text);
+    }
+}

@@ -4,10 +4,11 @@
 //! writing direction ([`crate::text`]). The text format then prefixes each of its lines, so that
 //! none can pass for a header or a note. HTML escapes it and isolates its direction.
 
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use serde_json::json;
 use tortalk_node::control::protocol::{
-    ContentKind, ConversationLine, DeliveryState, FileState, NOTE_TO_SELF_IDENTITY, Quote,
-    ReactionLine, TimelineItem,
+    ContentKind, ConversationLine, DeliveryState, FileKind, FileState, NOTE_TO_SELF_IDENTITY,
+    Quote, ReactionLine, TimelineItem,
 };
 
 use super::{Exported, Format};
@@ -21,7 +22,8 @@ const HTML_HEAD: &str = r#"<!DOCTYPE html>
 <head>
 <meta charset="utf-8">
 <meta http-equiv="Content-Security-Policy"
- content="default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'">
+ content="default-src 'none'; style-src 'unsafe-inline'; img-src 'self' file:;
+ base-uri 'none'; form-action 'none'">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
 <style>
@@ -35,6 +37,7 @@ p, blockquote { margin: .2rem 0 }
 blockquote { padding-inline-start: .5rem; border-inline-start: 3px solid #888 }
 header, footer, blockquote, .note { font-size: .85rem; opacity: .8 }
 a { color: inherit }
+img { display: block; max-width: 100%; max-height: 80vh; margin: .2rem 0; border-radius: .5rem }
 .note { font-style: italic }
 .text { white-space: pre-wrap; unicode-bidi: plaintext; overflow: hidden }
 </style>
@@ -129,6 +132,12 @@ impl<'a> Document<'a> {
                 None => format!("<blockquote>{words}</blockquote>\n"),
             };
         }
+        // It is no link: the sender chooses the kind, and a click could open a page or a program.
+        if let (Some(file), Some(copy)) = (&item.file, copy)
+            && matches!(file.kind, FileKind::Picture | FileKind::Animation)
+        {
+            html += &format!("<img src=\"{}\" alt=\"Picture\" loading=\"lazy\">\n", url(copy));
+        }
         let lines = body(item);
         if !lines.is_empty() {
             html += &format!("<p class=\"text\" dir=\"auto\">{}</p>\n", escape(&lines.join("\n")));
@@ -182,6 +191,10 @@ impl<'a> Document<'a> {
             (ContentKind::File, _) => item.file.as_ref().map(|file| {
                 let what = self.inline(&strings::files::summary(file));
                 match copy {
+                    Some(copy) if self.format == Format::Html => {
+                        let (url, copy) = (url(copy), self.inline(copy));
+                        format!("Attached {what}, saved as <a href=\"{url}\" download>{copy}</a>")
+                    }
                     Some(copy) => format!("Attached {what}, saved as {}", self.inline(copy)),
                     None => format!("Attached {what}, not included"),
                 }
@@ -239,6 +252,12 @@ fn is_incoming(item: &TimelineItem) -> bool {
 fn body(item: &TimelineItem) -> Vec<String> {
     let words = item.message.text.as_deref().filter(|words| !words.is_empty());
     words.map(text::lines).unwrap_or_default()
+}
+
+/// Encodes a relative path, so that no name can be read as a scheme, a query or markup.
+fn url(path: &str) -> String {
+    const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'/').remove(b'.').remove(b'-');
+    utf8_percent_encode(path, ESCAPED).to_string()
 }
 
 fn escape(words: &str) -> String {

@@ -11,6 +11,7 @@ use tortalk_media::{
     INPUT_BYTES_MAX, Picture, PictureError, Recording, SNIFF_BYTES, VOICE_EXTENSION,
     VOICE_MEDIA_TYPE, Worker,
 };
+use tortalk_node::FolderListing;
 use tortalk_node::control::protocol::{
     FILE_PART_BYTES_MAX, FileKind, FileMedia, Queued, Request, Response,
 };
@@ -67,6 +68,23 @@ impl Outgoing {
         // A released node refuses that field, but can send all other files.
         let media = super::find_location(path)?.has_location().then(|| Box::new(media));
         Ok(Self { media, ..Self::file(path)? })
+    }
+
+    /// Describes a folder that is sent as one zip archive, and lists its present entries.
+    ///
+    /// # Errors
+    /// If it is no folder, or cannot be listed.
+    pub fn folder(path: &Path, with_hidden: bool) -> Result<(Self, FolderListing), FileError> {
+        if path.is_file() {
+            return Err(FileError::NotAFolder(path.to_owned()));
+        }
+        let listing = FolderListing::read(path, with_hidden).map_err(FileError::io(path))?;
+        let source =
+            Source::Path(unicode(&std::path::absolute(path).map_err(FileError::io(path))?)?);
+        let mut media = FileMedia::default();
+        (media.folder, media.with_hidden) = (true, with_hidden);
+        let (name, size) = (listing.name.clone(), listing.size());
+        Ok((Self { name, size, source, media: Some(Box::new(media)) }, listing))
     }
 
     /// Reads a picture, removes its metadata and scales it. Blocks while the worker runs.

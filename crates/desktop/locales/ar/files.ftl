@@ -80,7 +80,7 @@ files-zoom-out = تصغير
 
 files-settings = الملفات
 files-auto-download = التنزيل تلقائيًا
-files-auto-download-means = من جهات الاتصال والمجموعات: حتى 16 MiB في الشبكة المحلية، و 1 MiB في غيرها، و 128 MiB للتمرير إلى عضو.
+files-auto-download-means = من جهات الاتصال والمجموعات: حتى 16 MiB للصور وفي الشبكة المحلية، و 1 MiB لغير ذلك، و 128 MiB للتمرير إلى عضو.
 files-storage = التخزين
 files-storage-means = اعرض ملفات محادثاتك وأزلها.
 files-storage-total = تشغل الملفات { $size }
@@ -123,3 +123,8 @@ files-error-unplayable = هذه الرسالة الصوتية تالفة أو أ
 files-error-sound = فشل التسجيل أو التشغيل.
 files-loses-location = يحتوي { $file } على بيانات موقع، ولن يُرسل إلا بدونها.
 files-error-location = قد يحتوي هذا الملف على بيانات موقع تتعذر إزالتها. لإرساله رغم ذلك، فعّل «إرسال كملف».
+files-folder-unchanged = تحتفظ ملفات المجلد ببياناتها الوصفية، مثل مكان التقاط الصورة.
+files-hidden-left = الملفات المخفية مثل { $file } مستبعدة. تضمينها
+files-hidden-sent = الملفات المخفية مثل { $file } مضمّنة. استبعادها
+files-stop-voice = إيقاف التشغيل
+files-voice-speed = السرعة: { $speed }

@@ -80,7 +80,7 @@ files-zoom-out = Verkleinern
 
 files-settings = Dateien
 files-auto-download = Automatisch herunterladen
-files-auto-download-means = Von Kontakten und Gruppen: bis 16 MiB im lokalen Netzwerk, sonst 1 MiB, und 128 MiB zum Weitergeben an ein Mitglied.
+files-auto-download-means = Von Kontakten und Gruppen: bis 16 MiB für Bilder und im lokalen Netzwerk, sonst 1 MiB, und 128 MiB zum Weitergeben an ein Mitglied.
 files-storage = Speicher
 files-storage-means = Dateien in deinen Chats ansehen und entfernen.
 files-storage-total = Dateien belegen { $size }
@@ -123,3 +123,8 @@ files-error-unplayable = Diese Sprachnachricht ist beschädigt oder zu lang zum 
 files-error-sound = Aufnahme oder Wiedergabe fehlgeschlagen.
 files-loses-location = { $file } enthält Standortdaten und wird nur ohne sie gesendet.
 files-error-location = Diese Datei kann Standortdaten enthalten, die sich nicht entfernen lassen. Mit „Als Datei senden“ wird sie trotzdem gesendet.
+files-folder-unchanged = Dateien in einem Ordner behalten ihre Metadaten, etwa den Aufnahmeort eines Fotos.
+files-hidden-left = Versteckte Dateien wie { $file } werden ausgelassen. Mitsenden
+files-hidden-sent = Versteckte Dateien wie { $file } werden mitgesendet. Auslassen
+files-stop-voice = Wiedergabe beenden
+files-voice-speed = Tempo: { $speed }

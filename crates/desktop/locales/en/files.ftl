@@ -95,7 +95,7 @@ files-zoom-out = Zoom out
 
 files-settings = Files
 files-auto-download = Download automatically
-files-auto-download-means = From contacts and groups: up to 16 MiB on the local network, 1 MiB elsewhere, and 128 MiB to pass on to a member.
+files-auto-download-means = From contacts and groups: up to 16 MiB for pictures and on the local network, 1 MiB otherwise, and 128 MiB to pass on to a member.
 files-storage = Storage
 files-storage-means = See and remove the files in your chats.
 files-storage-total = Files take { $size }
@@ -140,3 +140,8 @@ files-error-unplayable = This voice message is damaged or too long to play.
 files-error-sound = Recording or playback failed.
 files-loses-location = { $file } contains location data, and is sent only without it.
 files-error-location = This file may contain location data that cannot be removed. To send it anyway, turn on “Send as file”.
+files-folder-unchanged = Files in a folder keep their metadata, such as where a photo was taken.
+files-hidden-left = Hidden files such as { $file } are left out. Include them
+files-hidden-sent = Hidden files such as { $file } are included. Leave them out
+files-stop-voice = Stop playback
+files-voice-speed = Speed: { $speed }

@@ -80,7 +80,7 @@ files-zoom-out = Reducir
 
 files-settings = Archivos
 files-auto-download = Descargar automáticamente
-files-auto-download-means = De contactos y grupos: hasta 16 MiB en la red local, 1 MiB en otras redes y 128 MiB para reenviar a un miembro.
+files-auto-download-means = De contactos y grupos: hasta 16 MiB para imágenes y en la red local, 1 MiB en los demás casos y 128 MiB para reenviar a un miembro.
 files-storage = Almacenamiento
 files-storage-means = Consulta y elimina los archivos de tus chats.
 files-storage-total = Los archivos ocupan { $size }
@@ -123,3 +123,8 @@ files-error-unplayable = Este mensaje de voz está dañado o es demasiado largo 
 files-error-sound = Falló la grabación o la reproducción.
 files-loses-location = { $file } contiene datos de ubicación y solo se envía sin ellos.
 files-error-location = Este archivo puede contener datos de ubicación que no se pueden quitar. Con «Enviar como archivo» se envía de todos modos.
+files-folder-unchanged = Los archivos de una carpeta conservan sus metadatos, como el lugar de una foto.
+files-hidden-left = Se omiten los archivos ocultos, como { $file }. Incluirlos
+files-hidden-sent = Se incluyen los archivos ocultos, como { $file }. Omitirlos
+files-stop-voice = Detener la reproducción
+files-voice-speed = Velocidad: { $speed }

@@ -80,7 +80,7 @@ files-zoom-out = کوچک‌نمایی
 
 files-settings = پرونده‌ها
 files-auto-download = دریافت خودکار
-files-auto-download-means = از مخاطبان و گروه‌ها: تا 16 MiB در شبکهٔ محلی، 1 MiB در جاهای دیگر و 128 MiB برای رساندن به یک عضو.
+files-auto-download-means = از مخاطبان و گروه‌ها: تا 16 MiB برای تصاویر و در شبکهٔ محلی، 1 MiB در موارد دیگر و 128 MiB برای رساندن به یک عضو.
 files-storage = فضای ذخیره‌سازی
 files-storage-means = پرونده‌های گفتگوهایتان را ببینید و حذف کنید.
 files-storage-total = پرونده‌ها { $size } جا گرفته‌اند
@@ -123,3 +123,8 @@ files-error-unplayable = این پیام صوتی خراب یا برای پخش 
 files-error-sound = ضبط یا پخش ناموفق بود.
 files-loses-location = فایل { $file } دادهٔ مکانی دارد و فقط بدون آن فرستاده می‌شود.
 files-error-location = این فایل شاید دادهٔ مکانی حذف‌نشدنی داشته باشد. برای ارسال، «ارسال به‌صورت پرونده» را روشن کنید.
+files-folder-unchanged = پرونده‌های داخل پوشه فراداده‌شان، مانند مکان عکس، را نگه می‌دارند.
+files-hidden-left = پرونده‌های پنهان مانند { $file } فرستاده نمی‌شوند. افزودن آن‌ها
+files-hidden-sent = پرونده‌های پنهان مانند { $file } فرستاده می‌شوند. کنار گذاشتن آن‌ها
+files-stop-voice = توقف پخش
+files-voice-speed = سرعت: { $speed }

@@ -80,7 +80,7 @@ files-zoom-out = 缩小
 
 files-settings = 文件
 files-auto-download = 自动下载
-files-auto-download-means = 来自联系人和群组：局域网内不超过 16 MiB，其他网络 1 MiB，为转交给成员则为 128 MiB。
+files-auto-download-means = 来自联系人和群组：图片及局域网内的文件不超过 16 MiB，其他情况 1 MiB，为转交给成员则为 128 MiB。
 files-storage = 存储空间
 files-storage-means = 查看和移除聊天中的文件。
 files-storage-total = 文件占用 { $size }
@@ -123,3 +123,8 @@ files-error-unplayable = 这条语音消息已损坏或太长，无法播放。
 files-error-sound = 录音或播放失败。
 files-loses-location = { $file } 含有位置数据，只会在移除后发送。
 files-error-location = 此文件可能含有无法移除的位置数据。如仍要发送，请打开“作为文件发送”。
+files-folder-unchanged = 文件夹中的文件会保留元数据，例如照片的拍摄地点。
+files-hidden-left = 不包含 { $file } 等隐藏文件。包含它们
+files-hidden-sent = 包含 { $file } 等隐藏文件。排除它们
+files-stop-voice = 停止播放
+files-voice-speed = 速度：{ $speed }

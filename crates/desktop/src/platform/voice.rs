@@ -36,13 +36,13 @@ impl Voice {
     /// Starts, stops and polls the devices. Returns the result of a recording that has ended.
     pub(crate) fn sync(&mut self, state: &mut State, has_window: bool) -> Option<FileEvent> {
         // No device stays on without its controls.
-        let has_controls =
-            has_window && state.stage == ProfileStage::Open && state.selection.is_none();
+        let is_shown = has_window && state.stage == ProfileStage::Open;
+        let has_controls = is_shown && state.selection.is_none();
         let in_view = state.open_chat().filter(|_| has_controls).cloned();
         // A blocked contact's chat has no composer.
         let is_blocked =
             in_view.as_ref().and_then(|who| state.person(who)).is_some_and(Person::is_blocked);
-        state.files.playback.take_if(|playback| Some(&playback.who) != in_view.as_ref());
+        state.files.playback.take_if(|_| !is_shown);
         self.sync_player(state);
         let Some(recording) = &mut state.files.recording else {
             self.recorder = None;
@@ -91,6 +91,7 @@ impl Voice {
             (state.files.playback, self.player) = (None, None);
             return;
         }
+        player.set_speed(100 + state.files.speedup);
         if std::mem::take(&mut playback.is_seeking) {
             player.seek(playback.position);
         }

@@ -50,6 +50,8 @@ pub struct Files {
     pub recording: Option<Recording>,
     /// The voice message that is being played, or is paused.
     pub playback: Option<Playback>,
+    /// The speed of playback above the normal one, in per cent.
+    pub speedup: u32,
 }
 
 /// A copy of a file outside the profile.

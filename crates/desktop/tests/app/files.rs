@@ -87,14 +87,56 @@ fn received(alice: &mut Window, bob: &TestPeer, count: usize) -> Vec<(TimelineIt
 }
 
 #[test]
-fn a_folder_is_sent_as_its_files_with_one_caption() {
+fn a_folder_is_one_zip_with_hidden_files_only_on_request() {
+    let home = tempfile::tempdir().expect("a folder");
+    let (mut alice, bob) = chat(home.path());
+    let folder = home.path().join("trip");
+    for name in ["deep/a.txt", ".env"] {
+        write(folder.join(name), 70_000);
+    }
+    for count in [1, 2] {
+        attach(&mut alice, &folder);
+        alice.wait_for("are left out");
+        if count == 2 {
+            alice.click("Hidden files");
+            alice.wait_for("are included");
+        }
+        alice.click("Send");
+        let (_, zip) = received(&mut alice, &bob, count).pop().expect("a file");
+        let has = |path| String::from_utf8_lossy(&zip).contains(path);
+        assert_eq!([has("trip/deep/a.txt"), has("trip/.env")], [true, count == 2]);
+    }
+}
+
+#[test]
+fn the_up_key_edits_the_last_caption() {
+    let home = tempfile::tempdir().expect("a folder");
+    let (mut alice, bob) = chat(home.path());
+    attach(&mut alice, &write(home.path().join("map.pdf"), 5));
+    alice.wait_for("Attachments: 1");
+    alice.write("Add a caption", "The wa");
+    alice.press(Modifiers::NONE, Key::Enter);
+    received(&mut alice, &bob, 1);
+    alice.wait_for("You: map.pdf");
+    alice.wait_for_absence("Preparing");
+    alice.press(Modifiers::NONE, Key::ArrowUp);
+    alice.type_text("y");
+    alice.press(Modifiers::NONE, Key::Enter);
+    bob.wait_for_event(&["edited", "The way"]);
+    alice.wait_for("Edited");
+}
+
+#[test]
+fn several_files_are_sent_with_one_caption() {
     let home = tempfile::tempdir().expect("a folder");
     let (mut alice, bob) = chat(home.path());
     let folder = home.path().join("trip");
     let files = [("a.txt", 0), ("b.pdf", 200_000), ("c.txt", 5), ("deep/d.bin", 70_000)];
     let paths = files.map(|(name, bytes)| write(folder.join(name), bytes));
-    attach(&mut alice, &folder);
-    alice.wait_for("Attachments: 4");
+    for (count, path) in (1..).zip(&paths) {
+        attach(&mut alice, path);
+        alice.wait_for(&format!("Attachments: {count}"));
+    }
     alice.click("Remove c.txt");
     alice.write("Add a caption", "For the trip");
     assert!(bob.timeline().iter().all(|item| item.file.is_none()), "nothing is sent before Send");

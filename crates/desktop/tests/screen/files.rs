@@ -272,6 +272,15 @@ fn a_voice_message_is_discarded_or_sent_and_played() {
     // It plays to the end, and returns to the start.
     app.wait_for("Position: 0:00");
     wait_eq(|| streams("sink-inputs"), 0);
+
+    app.click("Play");
+    app.key("ctrl+comma");
+    app.wait_for("Stop playback");
+    wait_eq(|| streams("sink-inputs"), 1);
+    app.click("Speed");
+    app.wait_for("1.5×");
+    app.wait_for_absence("Stop playback");
+    wait_eq(|| streams("sink-inputs"), 0);
 }
 
 #[test]

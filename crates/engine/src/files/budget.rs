@@ -17,7 +17,7 @@ pub const INLINE_BYTES_PER_DAY: u64 = 24 * MIB;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct AutoDownload {
-    /// The limit in bytes while the sender is linked on the local network.
+    /// The limit in bytes for a picture, and while the sender is linked on the local network.
     pub local_bytes: u64,
     /// The limit on any other route.
     pub remote_bytes: u64,

@@ -237,6 +237,7 @@ impl<D: Driver> Engine<D> {
         if (file.record.is_pending() || is_served) && !file.is_cancelled {
             let job = FileJob {
                 group: self.group_file(&file),
+                is_picture: file.manifest.kind == tortalk_files::FileKind::PICTURE,
                 party: file.party,
                 file_name: tortalk_files::name::sanitize(&file.manifest.name),
                 contents: file.manifest.contents.clone(),

@@ -225,16 +225,15 @@ fn change(
     part: &GroupPart,
     me: &IdentityKey,
 ) -> Option<ChatStatus> {
-    let (event, id) =
-        match part.actions.iter().rfind(|one| {
-            one.author == *me && (one.reaction.is_some() || entry.attachment.is_none())
-        }) {
-            Some(action) => (Event::parse(&action.event).ok()?, "view-change-pending"),
-            None if entry.annotations.deleted => {
-                (group.own_deletion(&entry.message.message_id)?, "view-deletion-pending")
-            }
-            None => return None,
-        };
+    let own = part.actions.iter().filter(|one| one.author == *me);
+    let mut own = own.filter_map(|one| Event::parse(&one.event).ok());
+    let (event, id) = match own.rfind(|event| !event.is_report()) {
+        Some(event) => (event, "view-change-pending"),
+        None if entry.annotations.deleted => {
+            (group.own_deletion(&entry.message.message_id)?, "view-deletion-pending")
+        }
+        None => return None,
+    };
     group.is_unconfirmed(&event).then(|| ChatStatus::new(Severity::Neutral, id))
 }
 

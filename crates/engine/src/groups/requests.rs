@@ -19,7 +19,7 @@ impl From<GroupError> for PlanError {
             GroupError::BadTimer => ErrorKind::BadTimer,
             GroupError::BadEmoji => ErrorKind::BadEmoji,
             GroupError::TextEmpty => ErrorKind::TextEmpty,
-            GroupError::TextTooLong(_) => ErrorKind::TextTooLong,
+            GroupError::TextTooLong(_) | GroupError::CaptionTooLong(_) => ErrorKind::TextTooLong,
 
             _ => ErrorKind::GroupRefused,
         };

@@ -31,9 +31,11 @@ impl<D: Driver> Engine<D> {
             let (party, state) = (&entry.message.contact, entry.message.state);
             let id = match self.core.mesh.check_action(rule, party, &entry.content, state) {
                 Ok(()) => return true,
-                Err(CommandError::OldVersion | CommandError::TimerNotSupported) => {
-                    "view-needs-update"
-                }
+                Err(
+                    CommandError::OldVersion
+                    | CommandError::TimerNotSupported
+                    | CommandError::NotEditable,
+                ) => "view-needs-update",
                 Err(CommandError::NotAccepted) => "view-needs-accept",
                 Err(CommandError::NotAContact | CommandError::Blocked | CommandError::GivenUp) => {
                     "view-needs-contact"

@@ -2,7 +2,7 @@
 
 use image::codecs::jpeg::JpegEncoder;
 use image::{ExtendedColorType, RgbaImage};
-use tortalk_files::picture::{Preview, quality, sent_side};
+use tortalk_files::picture::{Preview, is_photo, quality, sent_side};
 
 use super::source::Source;
 use super::{INPUT_BYTES_MAX, OWN_SIDE_MAX, container, scale};
@@ -24,7 +24,7 @@ pub(crate) fn prepare_file(bytes: &[u8], is_upright: bool) -> Reply {
     let count = frames.try_fold(1, |count, frame| frame.map(|_| count + 1))?;
     drop(frames);
     let file = if count == 1 {
-        encode(&first, quality(format.media_type(), is_opaque(&first)))?
+        encode_still(&first, format.media_type())?
     } else if fits && adjustments.are_neutral() {
         container::strip_metadata(format, bytes).ok_or(Refusal::Damaged)?
     } else {
@@ -37,7 +37,18 @@ pub(crate) fn prepare_pixels(width: u32, height: u32, pixels: Vec<u8>) -> Reply 
     let image = RgbaImage::from_raw(width, height, pixels).ok_or(Refusal::Damaged)?;
     let side = sent_side(image.dimensions());
     let image = scale::fit(image, side, side);
-    reply(encode_png(&image)?, image, 1)
+    reply(encode_still(&image, "image/png")?, image, 1)
+}
+
+fn encode_still(image: &RgbaImage, media_type: &str) -> Result<Vec<u8>, Refusal> {
+    let is_opaque = is_opaque(image);
+    let [own, of_photo] = [media_type, "image/jpeg"].map(|one| quality(one, is_opaque));
+    let file = encode(image, own)?;
+    if own == of_photo || !is_photo(file.len(), 0) {
+        return Ok(file);
+    }
+    let photo = encode(image, of_photo)?;
+    Ok(if is_photo(file.len(), photo.len()) { photo } else { file })
 }
 
 impl From<png::EncodingError> for Refusal {

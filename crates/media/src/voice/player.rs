@@ -5,6 +5,7 @@ use std::thread;
 use std::time::Duration;
 
 use super::sound::Speaker;
+use super::tempo::Tempo;
 use super::{
     Audio, PLAYBACK_RATE, VOICE_BYTES_MAX, VOICE_DURATION_MAX, VoiceError, to_duration, to_samples,
 };
@@ -34,6 +35,8 @@ struct State {
     /// In samples, like `length`.
     position: u32,
     length: Option<u32>,
+    /// The speed above the normal one, in per cent.
+    speedup: u32,
     /// Counts the caller's commands. The thread abandons a run that began before the last one.
     generation: u64,
 }
@@ -86,6 +89,15 @@ impl Player {
         state.position = to_samples(position, PLAYBACK_RATE).min(state.length.unwrap_or(u32::MAX));
         let mode = if state.mode == Mode::Finished { Mode::Paused } else { state.mode };
         self.0.command(&mut state, mode);
+    }
+
+    /// Sets the speed, from 100 to 200 per cent. The pitch stays the same.
+    pub fn set_speed(&self, percent: u32) {
+        let (mut state, speedup) = (lock(&self.0.state), percent.clamp(100, 200) - 100);
+        if std::mem::replace(&mut state.speedup, speedup) != speedup {
+            let mode = state.mode;
+            self.0.command(&mut state, mode);
+        }
     }
 
     /// The position that is being heard.
@@ -179,16 +191,19 @@ fn play(
     length: u32,
     shared: &Shared,
 ) -> Result<(), VoiceError> {
-    let State { mode: Mode::Playing, position: start, generation, .. } = *lock(&shared.state)
+    let State { mode: Mode::Playing, position: start, generation, speedup, .. } =
+        *lock(&shared.state)
     else {
         return Ok(());
     };
     let mut speaker = Speaker::open(audio.server.as_deref())?;
     let (mut next, mut decoded) = (start, Vec::new());
+    let mut tempo = Tempo::new(100 + speedup);
     loop {
         if decoded.len() < speaker.requested_bytes() && next < length {
             let count = BLOCK_SAMPLES.min(length - next);
-            decoded.extend(read_samples(decoder, next, count)?);
+            decoded
+                .extend(tempo.convert(read_samples(decoder, next, count)?, next + count == length));
             next += count;
         }
         let writable = decoded.len().min(speaker.requested_bytes()) / 2 * 2;
@@ -207,6 +222,7 @@ fn play(
             (state.mode, state.position) = (Mode::Finished, length);
             return Ok(());
         };
+        let played = played.saturating_add(played / 100 * speedup);
         // The server's estimate of its latency jitters, but the position must not run backwards.
         state.position = start.saturating_add(played).min(length).max(state.position);
         drop(shared.changed.wait_timeout(state, TICK));

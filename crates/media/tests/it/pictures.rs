@@ -26,6 +26,7 @@ pub(crate) fn trials() -> Vec<Trial> {
         animations_keep_their_frames_and_lose_metadata,
         a_rotated_animation_is_reencoded_upright,
         large_pictures_are_scaled_down,
+        a_pasted_photo_equals_the_attached_one,
         scaling_does_not_bleed_hidden_colors,
         previews_of_noise_stay_within_their_limit,
         decoded_animations_stay_within_their_limits,
@@ -129,6 +130,19 @@ fn a_rotated_animation_is_reencoded_upright() {
     let picture = prepare("rotated-animation.webp");
     assert_eq!(picture.format, Format::Png);
     assert_animation(&picture, "rotated");
+}
+
+fn a_pasted_photo_equals_the_attached_one() {
+    let pixel = |at: u32| {
+        let mixed = at.wrapping_mul(747_796_405);
+        let grain = (mixed ^ mixed >> 15).wrapping_mul(2_891_336_453) >> 28;
+        [at % 640 / 3 + grain, at / 640 / 3 + grain, 90 + grain, 255].map(|value| value as u8)
+    };
+    let paste = |pixels: &[u8]| Worker::new().prepare_rgba(640, 480, pixels).unwrap();
+    let photo = paste(&Vec::from_iter((0..640 * 480).flat_map(pixel)));
+    assert_eq!(photo.format, Format::Jpeg);
+    let attached = Worker::new().prepare_picture(&photo.bytes).unwrap();
+    assert!(paste(&decode(&photo.bytes).pixels).bytes == attached.bytes);
 }
 
 fn large_pictures_are_scaled_down() {

@@ -29,6 +29,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     let slow = trials![
         a_recording_is_decoded_by_libopus_and_played_back,
         a_file_from_libopus_is_played_paused_and_sought,
+        a_higher_speed_keeps_the_pitch,
         cancelling_releases_the_microphone,
         missing_devices_are_reported,
         losing_the_server_keeps_the_recording_and_stops_the_player,
@@ -147,6 +148,16 @@ fn a_file_from_libopus_is_played_paused_and_sought() {
     wait_until(|| server.streams("sink-inputs") == 1);
     drop(player);
     wait_until(|| server.streams("sink-inputs") == 0);
+}
+
+fn a_higher_speed_keeps_the_pitch() {
+    let server = Server::start(&[NULL_SINK]);
+    let player = server.audio().open(fixture("tones.opus"));
+    for (percent, millis) in [(150, 667), (200, 500)] {
+        player.set_speed(percent);
+        let high = tone_millis(&server.play_to_end(&player), 1000);
+        assert!(high.abs_diff(millis) <= 80, "{high} ms at {percent} %");
+    }
 }
 
 fn cancelling_releases_the_microphone() {

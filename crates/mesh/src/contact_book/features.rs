@@ -22,13 +22,17 @@ pub enum ActionSupport {
 
 impl ContactBook {
     pub(crate) fn action_support(&self, contact: &IdentityKey) -> ActionSupport {
+        self.support(contact, FEATURE_ACTIONS)
+    }
+
+    pub(crate) fn support(&self, contact: &IdentityKey, feature: usize) -> ActionSupport {
         if *contact == NOTE_TO_SELF {
             return ActionSupport::Available;
         }
         let Some(known) = self.get(contact).filter(|_| self.is_accepted(contact)) else {
             return ActionSupport::NotAContact;
         };
-        let has_bit = |card: &Card| card.has_feature(FEATURE_ACTIONS);
+        let has_bit = |card: &Card| card.has_feature(feature);
         // Around an identity change, the last card is the best guess.
         let former = || Card::parse_trusted(known.repair.former_cards.first()?).ok();
         let current = known.contact_card().map(has_bit);

@@ -135,7 +135,11 @@ impl Mesh {
     ) -> Result<CommandResult, R::Error> {
         self.act(step, target, MessageAction::Edit, |target, now| {
             let (_, nonce) = target.changeable(now)?;
-            check_text(&text, BODY_BYTES_MAX - EDIT_HEADER_BYTES)?;
+            let limit = match target.content {
+                Content::File(_) => tortalk_model::limits::files::CAPTION_BYTES_MAX,
+                _ => BODY_BYTES_MAX - EDIT_HEADER_BYTES,
+            };
+            check_text(&text, limit)?;
             if target.content.text() == Some(&text) {
                 return Ok(None);
             }

@@ -1,8 +1,10 @@
 //! The rules for acting on a message. They validate a command, and say which ones to offer.
 
 use tortalk_model::IdentityKey;
+use tortalk_model::limits::FEATURE_CAPTION_EDITS;
 use tortalk_seal::Content;
 
+use crate::ActionSupport;
 use crate::{CommandError, DeliveryState, Mesh, NOTE_TO_SELF};
 
 /// An action of the user on a visible message.
@@ -47,7 +49,12 @@ impl Mesh {
             (Reply, _) => self.check_sending(party),
             (Edit | DeleteForEveryone, _) if state.is_none() => Err(CommandError::NotOwnMessage),
             (Edit | DeleteForEveryone, _) if !is_written => Err(CommandError::NotAText),
-            (Edit, Content::File(_)) => Err(CommandError::NotEditable),
+            (Edit, Content::File(_))
+                if self.contact_book.support(party, FEATURE_CAPTION_EDITS)
+                    == ActionSupport::OldVersion =>
+            {
+                Err(CommandError::NotEditable)
+            }
             (Edit, _) if state == Some(DeliveryState::Cancelled) => Err(CommandError::Cancelled),
             (DeleteForEveryone, _) if *party == NOTE_TO_SELF => Err(CommandError::NoRecipient),
             (React | Edit | DeleteForEveryone, _) => self.check_support(party),

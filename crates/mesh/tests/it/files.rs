@@ -8,6 +8,7 @@ use tortalk_model::MessageId;
 use tortalk_model::limits::FEATURE_FILES;
 
 use crate::actions::{ALICE, BOB, assert_both_show, has_gap, run};
+use crate::puppet::{Harness, Puppet};
 use crate::world::World;
 
 fn manifest() -> Manifest {
@@ -32,7 +33,7 @@ fn stored_files(world: &World) -> [usize; 2] {
 
 // req: ATT-09
 #[test]
-fn a_file_can_be_a_reply_and_be_answered_and_deleted_but_not_edited() {
+fn a_file_can_be_a_reply_and_be_answered_edited_and_deleted() {
     let mut world = World::pair();
     let question = world.send(BOB, ALICE, "where?");
     world.run();
@@ -40,9 +41,11 @@ fn a_file_can_be_a_reply_and_be_answered_and_deleted_but_not_edited() {
     answer.reply_to = Some(question);
     let target = send_file(&mut world, answer);
     run(&mut world, BOB, Command::React { target, emoji: "👍".into() });
-    let edit = world.command(ALICE, Command::Edit { target, text: "other".into() });
-    assert_eq!(edit, Err(CommandError::NotEditable));
+    let edit = world.command(ALICE, Command::Edit { target, text: "x".repeat(4097) });
+    assert_eq!(edit, Err(CommandError::TextTooLong { len: 4097, limit: 4096 }));
     assert_both_show(&world, &["where?", "the way > where?👍"]);
+    run(&mut world, ALICE, Command::Edit { target, text: "other".into() });
+    assert_both_show(&world, &["where?", "other > where? (edited)👍"]);
     assert_eq!(stored_files(&world), [1, 1]);
     run(&mut world, ALICE, Command::DeleteForEveryone { message_id: target });
     assert_both_show(&world, &["where?", "Deleted"]);
@@ -88,4 +91,20 @@ fn a_contact_card_has_the_feature_bit() {
     let world = World::pair();
     let peer = world.people[ALICE].mesh.file_peer(&world.identity(BOB)).expect("a contact");
     assert!(peer.card.is_some_and(|card| card.has_feature(FEATURE_FILES)));
+}
+
+#[test]
+fn a_caption_is_not_edited_for_a_program_that_would_ignore_it() {
+    let mut released = Puppet::new(1);
+    released.features = vec![0x21, 0x0f];
+    let (node, _) = Harness::with_contact(&released);
+    let file = tortalk_seal::Content::File(manifest().into());
+    let state = Some(tortalk_mesh::DeliveryState::Delivered);
+    let edit = node.person.mesh.check_action(
+        tortalk_mesh::MessageAction::Edit,
+        &released.identity.public(),
+        &file,
+        state,
+    );
+    assert_eq!(edit, Err(CommandError::NotEditable));
 }

@@ -22,6 +22,7 @@ pub(crate) enum Source {
     Content(Content),
     /// Another source without its location data.
     Blanked(Box<Self>, Findings),
+    Folder(super::archive::Archive),
 }
 
 impl Source {
@@ -30,13 +31,19 @@ impl Source {
         Findings::scan(size, &mut |at, len| match self {
             Self::File(file) => super::read_at(file, len, at).ok(),
             Self::Content(content) => read_part(content, at, len).ok(),
-            Self::Blanked(..) => None,
+            Self::Blanked(..) | Self::Folder(_) => None,
         })
     }
 
     fn chunk(&self, layout: Layout, chunk: u32) -> Result<Vec<u8>, DiskError> {
         match self {
             Self::File(file) => Ok(read_chunk(file, layout, chunk)?),
+            Self::Folder(archive) => {
+                let (offset, len) = layout.extent(chunk);
+                let mut piece = archive.read(offset, len)?;
+                piece.resize(PIECE_BYTES, 0);
+                Ok(piece)
+            }
             Self::Blanked(source, found) => {
                 let mut piece = source.chunk(layout, chunk)?;
                 found.remove(layout.extent(chunk).0, &mut piece);

@@ -56,16 +56,27 @@ impl Requests {
     ) -> Result<Response, RequestError> {
         let Description { name, caption, reply_to, media } = description;
         let recipient = self.recipient(who, reply_to).await?;
+        let is_named = name.is_some();
         let name = match (&name, &origin) {
             (Some(name), _) | (None, Origin::Path(name)) => name,
             (None, Origin::Staged(_)) => "",
         };
-        let remove_location = media.remove_location;
-        let draft = draft_manifest(name, caption, media)?;
+        let FileMedia { remove_location, folder, with_hidden, .. } = media;
+        let mut draft = draft_manifest(name, caption, media)?;
         let mut opened = match origin {
             Origin::Staged(bytes) => {
                 let size = bytes.len() as u64;
                 Opened { source: Source::Content(Content::Memory(bytes)), size, path: None }
+            }
+            Origin::Path(path) if folder => {
+                let cancel = CancelOnDrop::default();
+                let is_cancelled = Arc::clone(&cancel.0);
+                let pack = move || open_folder(&path, with_hidden, &is_cancelled);
+                let (name, opened) = self.context.blocking(pack).await?;
+                if !is_named {
+                    draft.name = tortalk_files::name::sanitize(&name);
+                }
+                opened
             }
             Origin::Path(path) => self.context.blocking(move || open_source(path)).await?,
         };
@@ -126,10 +137,7 @@ impl Requests {
         mut manifest: Manifest,
     ) -> Result<Response, RequestError> {
         let context = &self.context;
-        let layout = Layout::new(size).map_err(|_| {
-            let message = format!("the file has {size} bytes, and the limit is 64 GiB");
-            RequestError::new(ErrorKind::FileTooLarge, message)
-        })?;
+        let layout = layout_of(size)?;
         let is_inline =
             recipient.takes_inline(size, &mut lock(&context.inline_budget), context.clock.mono());
         let mut record = Attachment::generate(Role::Sender, layout, is_inline, &mut OsEntropy);
@@ -193,6 +201,27 @@ fn without_location(opened: Opened) -> Result<Opened, RequestError> {
         return Ok(opened);
     }
     Ok(Opened { source: Source::Blanked(Box::new(opened.source), found), path: None, ..opened })
+}
+
+fn layout_of(size: u64) -> Result<Layout, RequestError> {
+    Layout::new(size).map_err(|_| {
+        let message = format!("the file has {size} bytes, and the limit is 64 GiB");
+        RequestError::new(ErrorKind::FileTooLarge, message)
+    })
+}
+
+/// Returns the archive with its name. It is copied into the profile whatever its size.
+fn open_folder(
+    path: &str,
+    with_hidden: bool,
+    is_cancelled: &std::sync::atomic::AtomicBool,
+) -> Result<(String, Opened), RequestError> {
+    let refused = |error: std::io::Error| failed(&format!("cannot send {path}"), &error);
+    let listing = disk::FolderListing::read(Path::new(absolute("path", path)?), with_hidden)
+        .map_err(refused)?;
+    layout_of(listing.size())?;
+    let (name, archive) = (listing.name.clone(), listing.pack(is_cancelled).map_err(refused)?);
+    Ok((name, Opened { size: archive.size(), source: Source::Folder(archive), path: None }))
 }
 
 fn open_source(path: String) -> Result<Opened, RequestError> {

@@ -4,6 +4,7 @@ import { effect } from "@preact/signals";
 import { type JSX, render } from "preact";
 import { useErrorBoundary } from "preact/hooks";
 import { Chat } from "./chat/chat";
+import { PlaybackBar } from "./chat/voice";
 import { formatNumber, loadLanguage, t } from "./i18n";
 import { route } from "./navigation";
 import { AddContact } from "./screens/add-contact";
@@ -41,6 +42,10 @@ function Current(): JSX.Element | null {
   return shown.screen === "verify" ? <Verify contact={contact} /> : <ContactDetails contact={contact} />;
 }
 
+function Playback(): JSX.Element | null {
+  return phase.value === "running" ? <PlaybackBar /> : null;
+}
+
 /** iOS covers the page with its keyboard instead of resizing it. */
 function followKeyboard(): void {
   if (!visualViewport || visualViewport.scale > 1.01) return;
@@ -51,7 +56,7 @@ async function main(): Promise<void> {
   void open();
   await loadLanguage();
   document.body.replaceChildren();
-  render(<><Current /><Overlays /></>, document.body);
+  render(<><Playback /><Current /><Overlays /></>, document.body);
   effect(() => {
     const unread = [...chats.value.values()].reduce((sum, chat) => sum + (chat.muted ? 0 : chat.unread), 0);
     document.title = unread > 0 ? t("title-unread", { count: formatNumber(unread) }) : "torTalk";

@@ -53,8 +53,14 @@ function isOpaque(canvas: HTMLCanvasElement): boolean {
 export async function preparePicture(file: File): Promise<Outgoing> {
   const image = await decode(file);
   const canvas = draw(image, await call("picture_side", { width: image.naturalWidth, height: image.naturalHeight }), false);
-  const { name, quality, small, large } = await call("plan_picture", { type: file.type, isOpaque: file.type === "image/jpeg" || isOpaque(canvas) });
-  const content = await encode(canvas, quality);
+  const opaque = file.type === "image/jpeg" || isOpaque(canvas);
+  const encodeAs = async (type: string): Promise<{ name: string; small: PreviewPlan; large: PreviewPlan; content: Blob }> => {
+    const plan = await call("plan_picture", { type, isOpaque: opaque });
+    return { ...plan, content: await encode(canvas, plan.quality) };
+  };
+  const own = await encodeAs(file.type);
+  const photo = opaque && own.content.type === "image/png" ? await encodeAs("image/jpeg") : own;
+  const { name, small, large, content } = (await call("is_photo", { pngBytes: own.content.size, jpegBytes: photo.content.size })) ? photo : own;
   const previews = { preview: await encodePreview(image, small), large_preview: content.size > large.bytes_max ? await encodePreview(image, large) : "" };
   return { content, name, media: { kind: "picture", media_type: content.type, width: canvas.width, height: canvas.height, ...previews } };
 }

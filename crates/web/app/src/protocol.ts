@@ -37,6 +37,7 @@ export interface Attachment {
   kind: string;
   width?: number;
   height?: number;
+  duration_ms?: number;
   has_preview?: boolean;
   large_preview?: boolean;
   state: string;
@@ -144,6 +145,9 @@ export interface WorkerRequests {
   file_bytes_max: [object, number];
   picture_side: [{ width: number; height: number }, number];
   plan_picture: [{ type: string; isOpaque: boolean }, { name: string; quality: Quality; small: PreviewPlan; large: PreviewPlan }];
+  is_photo: [{ pngBytes: number; jpegBytes: number }, boolean];
+  /** A part is bytes or the path of a file. A folder that is too large has none. */
+  pack_folder: [{ files: Map<string, Blob>; withHidden: boolean }, { hidden: string | null; parts?: (number[] | string)[] } | null];
   lost_files: [object, string];
   restore: [{ file: Blob; passphrase: string; withoutTor: boolean; send?: string[] }, ProfileState];
   erase: [object, Done];

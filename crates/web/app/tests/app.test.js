@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { randomBytes } from "node:crypto";
-import { readFileSync, readdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import encodeQR from "qr";
@@ -140,19 +140,53 @@ test("a long chat pages both ways, and a draft survives a reload", async (t) => 
   await ann.sees("Draft: half a thought");
 });
 
-test("a voice message plays, and more unread messages than fit are all marked as read", async (t) => {
+test("a voice message plays on outside its chat, and more unread messages than fit are all marked as read", async (t) => {
   const { network, hana, ann } = await chat(t);
   await ann.tap("Back");
   for (let number = 1; number <= 350; number += 1) await hana.call("send", { to: "Ann", text: `line ${number}` });
   const path = join(network.folder, "voice.ogg");
-  execFileSync("opusenc", ["--quiet", "--raw", "--raw-chan", "1", "-", path], { input: randomBytes(2 * 48_000) });
-  await hana.reaches(await hana.call("send_file", { to: "Ann", path, media: { kind: "voice", media_type: "audio/ogg", duration_ms: 1000 } }), "delivered");
+  execFileSync("opusenc", ["--quiet", "--raw", "--raw-chan", "1", "-", path], { input: randomBytes(60 * 2 * 48_000) });
+  const sent = await hana.call("send_file", { to: "Ann", path, media: { kind: "voice", media_type: "audio/ogg", duration_ms: 60_000 } });
+  await hana.reaches(sent, "delivered");
   await ann.tap("Hana");
   await ann.expect("all to be read", async () => {
     await ann.driver.run(() => document.querySelector(".messages .scroll").scrollTo(0, 1e6));
-    return (await ann.driver.page.title()) === "torTalk" && ann.driver.run(() => document.querySelector("audio[src]")?.play().then(() => true));
+    return (await ann.driver.page.title()) === "torTalk" && ann.driver.run(() => !!document.querySelector(".voice[aria-busy=false]"));
   });
-  await ann.expect("the end of the recording", () => ann.driver.run(() => document.querySelector("audio").ended && document.querySelector("audio").currentTime > 0.9));
+  await ann.tap("Play", "Back", "Speed: 1×");
+  await ann.sees("1.5×");
+  const position = () => ann.driver.run(() => document.querySelector(".playback input")?.valueAsNumber);
+  const left = await position();
+  await ann.expect("the playback to go on", async () => (await position()) > left + 1);
+  await hana.call("delete_for_everyone", { message_id: sent.message_id });
+  await ann.expect("its end with the message", async () => (await position()) === undefined, 20_000);
+});
+
+test("a folder is one zip, its caption is edited, and a PNG photo becomes a JPEG", async (t) => {
+  const { network, hana, ann } = await chat(t);
+  const at = (path) => join(network.folder, path);
+  mkdirSync(at("trip/deep"), { recursive: true });
+  for (const name of [".env", "deep/map.pdf"]) writeFileSync(at(`trip/${name}`), randomBytes(100_000));
+  await ann.sendFile("Folder", at("trip"), "teh way");
+  await ann.driver.page.press(".entry textarea", "ArrowUp");
+  await ann.sees("Edit message");
+  await ann.type("Message Hana", "the way");
+  await ann.tap("Send edit");
+  const item = await hana.item("Ann", "the zip", ({ file, message }) => file?.readable && message.text === "the way");
+  await hana.call("save_file", { message_id: item.message.message_id, to: network.folder });
+  execFileSync("python3", ["-m", "zipfile", "-e", at("trip.zip"), at("out")]);
+  assert.deepEqual(readdirSync(at("out/trip")), ["deep"]);
+  assert.deepEqual(readFileSync(at("out/trip/deep/map.pdf")), readFileSync(at("trip/deep/map.pdf")));
+
+  const png = await ann.driver.run(() => {
+    const canvas = Object.assign(document.createElement("canvas"), { width: 640, height: 480 });
+    const grain = new Uint8ClampedArray(640 * 480 * 4).map((_, index) => (index % 4 === 3 ? 255 : 100 + Math.random() * 16));
+    canvas.getContext("2d").putImageData(new ImageData(grain, 640), 0, 0);
+    return canvas.toDataURL().split(",")[1];
+  });
+  writeFileSync(at("pasted.png"), png, "base64");
+  await ann.sendFile("Picture", at("pasted.png"), "fog");
+  await hana.item("Ann", "a JPEG", ({ file }) => file?.name === "picture.jpg");
 });
 
 test("an invite from a photo of its code, and the own one on the clipboard", async (t) => {

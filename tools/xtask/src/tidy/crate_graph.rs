@@ -24,6 +24,7 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
     ("sqlite", &[]),
     ("settings", &[]),
     ("qr", &[]),
+    ("archive", &[]),
     ("media", &["files"]),
     ("tor", &["keys", "model"]),
     ("api", &[]),
@@ -89,13 +90,16 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
     (
         "web",
         &[
-            "api", "engine", "files", "keys", "link", "mesh", "model", "profile", "records", "rpc",
-            "settings", "sqlite", "store", "wire",
+            "api", "archive", "engine", "files", "keys", "link", "mesh", "model", "profile",
+            "records", "rpc", "settings", "sqlite", "store", "wire",
         ],
     ),
     (
         "transfer",
-        &["api", "engine", "files", "keys", "mesh", "model", "net", "profile", "records", "wire"],
+        &[
+            "api", "archive", "engine", "files", "keys", "mesh", "model", "net", "profile",
+            "records", "wire",
+        ],
     ),
     ("relay", &["rpc", "wire", "keys", "model", "sqlite", "stun", "tor", "webserver"]),
     ("relay-memory", &["relay", "rpc", "sqlite", "model"]),

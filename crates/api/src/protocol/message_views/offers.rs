@@ -12,7 +12,7 @@ pub(super) fn applicable(item: &TimelineItem) -> Vec<MessageOffer> {
     let all = [
         (Action::Reply, has_content),
         (Action::React, has_content),
-        (Action::Edit, is_text && is_changeable),
+        (Action::Edit, has_content && is_changeable),
         (Action::Forward, is_text || file.is_some_and(|file| file.readable)),
         (Action::Cancel, state.is_some_and(|state| !state.is_final())),
         (

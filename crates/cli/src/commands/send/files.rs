@@ -1,4 +1,4 @@
-//! `tortalk send --file`
+//! `tortalk send --file` and `--folder`
 
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -21,10 +21,16 @@ use crate::transfer_bar::TransferBar;
 
 /// The wait for the limits of the recipient's relays. A slower answer shows in the file's state.
 const LIMITS_TIMEOUT: Duration = Duration::from_secs(3);
+/// The most paths in a warning.
+const NAMED_MAX: usize = 5;
+const SKIPPED: &str = "left out links and special files";
 
 pub(super) async fn send(context: &Context, args: Send) -> Result<(), Failure> {
     let caption = text_argument(&args.text)?;
-    let sources = collect(&args.attach.files)?;
+    let mut sources = collect(&args.attach.files)?;
+    for path in &args.attach.folders {
+        sources.push((path.clone(), archive(path, args.attach.hidden)?));
+    }
     let (out, wait) = (context.out, args.wait.seconds);
     let work = async |session: &Session| {
         crate::groups::catch_up(session, &args.who, wait).await?;
@@ -63,11 +69,14 @@ fn collect(paths: &[PathBuf]) -> Result<Vec<(PathBuf, Outgoing)>, Failure> {
     let mut sources = Vec::new();
     for path in paths {
         let found = files::expand(path)?;
-        if let Some(first) = found.skipped.first() {
-            let count = found.skipped.len();
-            let more = if count > 1 { format!(" and {} more", count - 1) } else { String::new() };
-            warn(&format!("left out links and special files: {}{more}", first.display()));
-        }
+        warn_of(SKIPPED, &found.skipped);
+        let root = std::path::absolute(path).unwrap_or_default();
+        let is_hidden = |file: &&PathBuf| {
+            let mut names = file.strip_prefix(&root).into_iter().flatten();
+            names.any(|name| tortalk_node::is_hidden(&name.to_string_lossy()))
+        };
+        let hidden = Vec::from_iter(found.files.iter().filter(is_hidden));
+        warn_of("sending hidden files, which --folder would leave out", &hidden);
         if found.files.is_empty() {
             let line = format!("{}: the folder holds no files: check the path", path.display());
             return Err(Failure::new(Exit::Data, line));
@@ -78,6 +87,33 @@ fn collect(paths: &[PathBuf]) -> Result<Vec<(PathBuf, Outgoing)>, Failure> {
         }
     }
     Ok(sources)
+}
+
+fn archive(path: &Path, with_hidden: bool) -> Result<Outgoing, Failure> {
+    let (archive, listing) = Outgoing::folder(path, with_hidden)?;
+    warn_of(SKIPPED, &listing.skipped);
+    if !with_hidden {
+        warn_of("left out hidden files, which --hidden includes", &listing.hidden);
+    }
+    if listing.files().next().is_none() {
+        let line = format!("{}: the folder holds no files to send: check the path", path.display());
+        return Err(Failure::new(Exit::Data, line));
+    }
+    let located = listing
+        .files()
+        .filter(|file| files::find_location(file).is_ok_and(|found| found.has_location()));
+    warn_of("sending files with their location data", &Vec::from_iter(located));
+    Ok(archive)
+}
+
+fn warn_of(finding: &str, paths: &[impl AsRef<Path>]) {
+    let (named, rest) = paths.split_at(paths.len().min(NAMED_MAX));
+    let names = Vec::from_iter(named.iter().map(|path| path.as_ref().to_string_lossy())).join(", ");
+    match rest.len() {
+        _ if named.is_empty() => {}
+        0 => warn(&format!("{finding}: {names}")),
+        more => warn(&format!("{finding}: {names} and {more} more")),
+    }
 }
 
 async fn limits(session: &Session, who: &str) -> Result<Option<FileLimits>, Failure> {
@@ -146,6 +182,9 @@ impl Queue<'_> {
     }
 
     fn prepare(&mut self, path: &Path, file: &Outgoing) -> Result<Outgoing, Failure> {
+        if path.is_dir() {
+            return Ok(file.clone());
+        }
         let (worker, shown) = (&self.worker, path.display());
         if !self.args.attach.as_file && files::is_picture(path) {
             let prepared = tokio::task::block_in_place(|| Outgoing::picture_file(worker, path));

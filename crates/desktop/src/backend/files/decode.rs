@@ -75,7 +75,7 @@ fn thumbnail(worker: &Worker, source: &Source, side: u32) -> Option<Pixels> {
             let size = [small.width() as usize, small.height() as usize];
             Some(Pixels::from_rgba_premultiplied(size, &small))
         }
-        Source::Voice(_) => None,
+        Source::Voice(_) | Source::Folder { .. } => None,
     }
 }
 

@@ -13,7 +13,7 @@ use super::{JobContext, decode, explain};
 use crate::backend::abort_guard::AbortGuard;
 use crate::backend::send_request;
 use crate::notice_text::NoticeText;
-use crate::state::files::{ATTACHMENTS_MAX, Attachment, Batch, FileEvent, Inspection, Source};
+use crate::state::files::{Attachment, Batch, FileEvent, Inspection, Source};
 use crate::state::{BackendEvent, PersonId};
 
 /// The number of files of one drop that are read for location data.
@@ -128,6 +128,7 @@ fn prepare(worker: &Worker, item: &Attachment, as_file: bool) -> Result<Outgoing
         Source::Path(path) if item.is_picture && !as_file => Outgoing::picture_file(worker, path),
         Source::Path(path) if !as_file => Outgoing::file_without_location(path),
         Source::Path(path) => Outgoing::file(path),
+        Source::Folder { path, with_hidden, .. } => Ok(Outgoing::folder(path, *with_hidden)?.0),
         Source::Pasted(pixels) => {
             let [width, height] = pixels.size.map(|side| u32::try_from(side).unwrap_or(u32::MAX));
             let rgba: Vec<u8> =
@@ -144,36 +145,38 @@ fn prepare(worker: &Worker, item: &Attachment, as_file: bool) -> Result<Outgoing
 /// Returns the files that can be sent, and the first reason why something else cannot.
 fn list(paths: &[PathBuf]) -> (Vec<Attachment>, Option<NoticeText>) {
     let (mut items, mut first_error) = (Vec::new(), None);
-    let mut fail = |error| {
-        first_error.get_or_insert(error);
-    };
     for path in paths {
-        let found = match files::expand(path) {
-            Ok(found) => found,
-            Err(error) => {
-                fail(explain(error));
-                continue;
-            }
-        };
-        if items.len() + found.files.len() > ATTACHMENTS_MAX {
-            return (Vec::new(), Some(NoticeText::Message("files-error-too-many")));
-        }
-        match found.skipped.first() {
-            Some(skipped) => fail(NoticeText::detailed("files-error-skipped", skipped.display())),
-            None if found.files.is_empty() => fail(NoticeText::Message("files-error-empty-folder")),
-            None => {}
-        }
-        for path in found.files {
-            match Outgoing::file(&path) {
-                Ok(file) => {
-                    let (name, is_picture) = (file.name().to_owned(), files::is_picture(&path));
-                    items.push(Attachment::new(name, file.size(), Source::Path(path), is_picture));
-                }
-                Err(error) => fail(explain(error)),
-            }
+        let listed =
+            if path.is_dir() { list_folder(path, &mut first_error) } else { list_file(path) };
+        match listed {
+            Ok(item) => items.push(item),
+            Err(error) => first_error = first_error.or(Some(error)),
         }
     }
     (items, first_error)
+}
+
+fn list_file(path: &Path) -> Result<Attachment, NoticeText> {
+    let (file, source) = (Outgoing::file(path).map_err(explain)?, Source::Path(path.to_owned()));
+    Ok(Attachment::new(file.name().to_owned(), file.size(), source, files::is_picture(path)))
+}
+
+fn list_folder(path: &Path, warning: &mut Option<NoticeText>) -> Result<Attachment, NoticeText> {
+    let (_, visible) = Outgoing::folder(path, false).map_err(explain)?;
+    if let Some(skipped) = visible.skipped.first() {
+        warning.get_or_insert(NoticeText::detailed("files-error-skipped", skipped.display()));
+    }
+    let hidden = visible.hidden.first().and_then(|path| path.file_name());
+    let hidden = hidden.map(|name| name.display().to_string());
+    if hidden.is_none() && visible.files().next().is_none() {
+        return Err(NoticeText::Message("files-error-empty-folder"));
+    }
+    // A fault among the hidden files matters only once they are sent.
+    let whole = hidden.as_ref().and_then(|_| Outgoing::folder(path, true).ok());
+    let size = visible.size();
+    let sizes = [size, whole.map_or(size, |(whole, _)| whole.size())];
+    let source = Source::Folder { path: path.to_owned(), hidden, with_hidden: false, sizes };
+    Ok(Attachment::new(visible.name, size, source, false))
 }
 
 fn find_invite(worker: &Worker, path: &Path) -> Option<String> {

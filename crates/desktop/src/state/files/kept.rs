@@ -38,7 +38,7 @@ impl KeptFiles {
     ) -> Self {
         let count = items.len();
         let paths = items.take(KEPT_FILES_MAX).filter_map(|item| match &item.source {
-            Source::Path(path) => path.to_str().map(str::to_owned),
+            Source::Path(path) | Source::Folder { path, .. } => path.to_str().map(str::to_owned),
             Source::Pasted(_) | Source::Voice(_) => None,
         });
         let (to, paths): (_, Vec<_>) = (to.as_str().to_owned(), paths.collect());

@@ -65,6 +65,17 @@ pub struct Attachment {
 pub enum Source {
     /// A file.
     Path(PathBuf),
+    /// A folder, which is sent as one archive.
+    Folder {
+        /// Its path.
+        path: PathBuf,
+        /// The name of a hidden entry, if it has any.
+        hidden: Option<String>,
+        /// True if hidden entries are sent.
+        with_hidden: bool,
+        /// Its size without and with them.
+        sizes: [u64; 2],
+    },
     /// A picture from the clipboard.
     Pasted(Shared<Pixels>),
     /// A voice message.
@@ -102,7 +113,7 @@ pub struct Batch {
 /// An action on an [`Outbox`].
 #[derive(Debug, Clone, PartialEq)]
 pub enum OutboxAction {
-    /// Attach files, and the files in folders.
+    /// Attach files and folders.
     Add(Vec<PathBuf>),
     /// Attach a picture from the clipboard.
     Paste(Shared<Pixels>),
@@ -112,6 +123,8 @@ pub enum OutboxAction {
     Clear,
     /// Choose whether pictures are sent unchanged.
     SetAsFiles(bool),
+    /// Choose whether the hidden files in the attached folders are sent.
+    SetHidden(bool),
     /// Send all attachments, the first with this caption.
     Send(String),
     /// Stop sending, and take back the attachments that have not been sent.
@@ -162,9 +175,12 @@ impl Outbox {
         self.batches.append(&mut other.batches);
     }
 
-    /// Returns the files that lose at most their location. A recording is not one of them.
+    /// Returns the files that lose at most their location. Recordings and folders are no files.
     pub fn unchanged(&self) -> impl Iterator<Item = &Attachment> {
-        let files = self.items.iter().filter(|item| !matches!(item.source, Source::Voice(_)));
+        let files = self
+            .items
+            .iter()
+            .filter(|item| !matches!(item.source, Source::Voice(_) | Source::Folder { .. }));
         files.filter(|item| self.as_files || !item.is_picture)
     }
 
@@ -230,6 +246,13 @@ impl State {
                 return self.after_saving_notes(job);
             }
             OutboxAction::Stop => outbox.stop(),
+            OutboxAction::SetHidden(is_on) => {
+                for item in &mut outbox.items {
+                    if let Source::Folder { with_hidden, sizes, .. } = &mut item.source {
+                        (*with_hidden, item.size) = (is_on, sizes[usize::from(is_on)]);
+                    }
+                }
+            }
         }
         self.reset_if_empty(&who);
         Vec::new()

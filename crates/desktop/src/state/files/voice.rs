@@ -66,6 +66,10 @@ pub enum VoiceAction {
     Toggle(String),
     /// Move to a position.
     Seek(String, Duration),
+    /// Choose the next speed.
+    ChangeSpeed,
+    /// End the playback.
+    Close,
 }
 
 impl State {
@@ -86,6 +90,14 @@ impl State {
             }
             VoiceAction::Stop(end) => {
                 self.files.recording.iter_mut().for_each(|recording| recording.end = Some(end));
+                return Vec::new();
+            }
+            VoiceAction::ChangeSpeed => {
+                self.files.speedup = (self.files.speedup + 50) % 150;
+                return Vec::new();
+            }
+            VoiceAction::Close => {
+                self.files.playback = None;
                 return Vec::new();
             }
             VoiceAction::Discard => {

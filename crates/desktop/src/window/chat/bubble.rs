@@ -188,7 +188,7 @@ impl BubbleFooter {
             }
         };
         let item = entry.item();
-        let time = if item.is_some_and(|item| item.edited && item.kind == ContentKind::Text) {
+        let time = if item.is_some_and(|item| item.edited && item.kind != ContentKind::Deleted) {
             tr!(words, "chat-edited", time = time)
         } else {
             time.to_owned()

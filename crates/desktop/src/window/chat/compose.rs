@@ -243,9 +243,9 @@ fn edit_last(talk: &ChatContext<'_>, memory: &mut ComposerState, out: &mut Vec<A
         return memory.edit_unsent(talk, unsent, out);
     }
     let thread = state.threads.get(talk.who).filter(|thread| thread.newer == LoadState::Complete);
-    let last = thread
-        .and_then(|thread| thread.messages.iter().rfind(|item| talk.permits(item, Offered::Edit)));
-    if let Some(last) = last {
+    let own = thread.iter().flat_map(|thread| thread.messages.iter());
+    let last = own.filter(|item| item.is_mine()).rfind(|item| item.message.text.is_some());
+    if let Some(last) = last.filter(|last| talk.permits(last, Offered::Edit)) {
         out.push(talk.action(MessageAction::StartEdit(last.message.message_id.clone())));
     }
 }

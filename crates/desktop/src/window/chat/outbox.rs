@@ -161,7 +161,7 @@ impl<'a> Panel<'a> {
         self.outbox.items.iter().any(|item| item.is_convertible() || item.inspection.has_location)
     }
 
-    /// Lays out only the visible rows, because a folder may have thousands.
+    /// Lays out only the visible rows, because a drop may have thousands.
     fn list(&self, ui: &mut Ui, rect: Rect, talk: &ChatContext<'_>, out: &mut Vec<Action>) {
         let mut ui = ui.new_child(UiBuilder::new().id_salt("outbox").max_rect(rect));
         ui.spacing_mut().item_spacing = Vec2::ZERO;
@@ -198,7 +198,7 @@ fn show_item(ui: &Ui, row: Rect, talk: &ChatContext<'_>, item: &Attachment, out:
     let key = item.key.to_string();
     let playback = talk.scene.state.files.playback.as_ref().filter(|one| one.id == key);
     let (glyph, name, detail) = match &item.source {
-        Source::Path(_) => {
+        Source::Path(_) | Source::Folder { .. } => {
             let glyph = if item.is_picture { Icon::Image } else { Icon::File };
             (glyph, item.name.as_str().into(), file_text::size(words, item.size))
         }
@@ -289,6 +289,9 @@ fn notes(
         }
         (false, _) => {}
     }
+    if outbox.items.iter().any(|item| matches!(item.source, Source::Folder { .. })) {
+        add(Icon::TriangleAlert, t.warn, words.tr("files-folder-unchanged").into_owned());
+    }
     let has_failed = |item: &&Attachment| {
         let thumbnail = talk.scene.state.files.media.get(&item.key.to_string(), Variant::Thumbnail);
         matches!(thumbnail, Some(Media::Failed))
@@ -317,6 +320,19 @@ fn notes(
     }
     if let Some(text) = route_warning(talk, outbox) {
         add(Icon::Clock, t.warn, text);
+    }
+    let hidden = outbox.items.iter().filter_map(|item| match &item.source {
+        Source::Folder { hidden: Some(name), with_hidden, .. } => Some((*with_hidden, name)),
+        _ => None,
+    });
+    if let Some((is_on, file)) = hidden.max() {
+        let text = if is_on {
+            tr!(words, "files-hidden-sent", file = file)
+        } else {
+            tr!(words, "files-hidden-left", file = file)
+        };
+        let toggle = talk.file_action(FileAction::Outbox(OutboxAction::SetHidden(!is_on)));
+        all.push((Icon::Info, t.accent, text, Some(toggle)));
     }
     if let Some(invite) = outbox.items.iter().find_map(|item| item.inspection.invite.clone()) {
         let text = words.tr("files-has-invite").into_owned();

@@ -342,7 +342,7 @@ fn admit(
         _ if holders.is_some_and(|all| all.is_awaited) && auto != AutoDownload::OFF => {
             FORWARDED_BYTES_MAX
         }
-        _ if is_local => auto.local_bytes,
+        _ if is_local || job.is_picture => auto.local_bytes,
         _ => auto.remote_bytes,
     };
     // req: ATT-08

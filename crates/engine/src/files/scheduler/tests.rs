@@ -39,7 +39,14 @@ fn scheduler(role: Role, sizes: &[u64]) -> Scheduler {
             Contents::with_pages(FileKey::generate(entropy), size << 20, vec![[0; 32]]).unwrap();
         let mut record = Attachment::generate(role, contents.layout(), false, entropy);
         record.status = FileStatus::Active;
-        let job = FileJob { group: None, party: PEER, file_name: String::new(), contents, record };
+        let job = FileJob {
+            group: None,
+            is_picture: false,
+            party: PEER,
+            file_name: String::new(),
+            contents,
+            record,
+        };
         updates.push(TransferUpdate::Job(Arc::new(job)));
     }
     let mut scheduler = Scheduler::new(START);
@@ -189,4 +196,24 @@ fn a_file_is_fetched_for_another_member_only_with_automatic_downloads() {
         !actions(&mut scheduler, START).is_empty()
     };
     assert_eq!([AutoDownload::default(), AutoDownload::OFF].map(starts), [true, false]);
+}
+
+#[test]
+fn a_photo_is_fetched_from_afar_without_a_request() {
+    let starts = |(size, is_picture, auto)| {
+        let model = scheduler(Role::Recipient, &[size]);
+        let (job, route) = model.jobs().next().unwrap();
+        let (mut job, route) = (FileJob { is_picture, ..job.clone() }, route.clone());
+        job.record.status = FileStatus::Undecided;
+        let mut scheduler = Scheduler::new(START);
+        scheduler.configure(|options| options.auto = auto);
+        scheduler.update(
+            START,
+            &[TransferUpdate::Route(PEER, route.into()), TransferUpdate::Job(job.into())],
+        );
+        !actions(&mut scheduler, START).is_empty()
+    };
+    let (on, off) = (AutoDownload::default(), AutoDownload::OFF);
+    let cases = [(2, true, on), (2, false, on), (17, true, on), (2, true, off)];
+    assert_eq!(cases.map(starts), [true, false, false, false]);
 }

@@ -13,6 +13,7 @@ import { act, closeSheet, openSheet } from "../ui/overlays";
 import { useDeletion } from "./deletion";
 import { permits } from "./labels";
 import { words } from "./view";
+import { VoiceControls } from "./voice";
 
 /** A larger picture or voice message is shown as a file, so that it is not read unasked. */
 const SHOWN_BYTES_MAX = 32 * 1024 * 1024;
@@ -31,33 +32,38 @@ function stateText({ view: { author, transfer } }: Item, file: Attachment): stri
   return transfer.id === "view-file-wait-disk-full" ? t("web-no-room") : words(transfer);
 }
 
-/** Returns a URL for a file's content or preview, from the time that `element` is near the screen. */
-function useContent(element: RefObject<HTMLElement | null>, id: string, type: string, part: "content" | "preview" | undefined): string | undefined {
-  const url = useSignal<string | undefined>(undefined);
+interface Content {
+  blob?: Blob;
+  url?: string;
+}
+
+/** Returns a file's content or preview, from the time that `element` is near the screen. */
+function useContent(element: RefObject<HTMLElement | null>, id: string, type: string, part: "content" | "preview" | undefined): Content {
+  const content = useSignal<Content>({});
   useEffect(() => {
     let isMounted = true;
     const watcher = new IntersectionObserver((entries) => {
       if (!entries.some((entry) => entry.isIntersecting)) return;
       watcher.disconnect();
-      readFile(id, type, part === "preview").then((blob) => isMounted && (url.value = URL.createObjectURL(blob)), () => {});
+      readFile(id, type, part === "preview").then((blob) => isMounted && (content.value = { blob, url: URL.createObjectURL(blob) }), () => {});
     });
     if (part && element.current) watcher.observe(element.current);
-    else url.value = undefined;
+    else if (content.value.url) content.value = {};
     return () => {
       isMounted = false;
       watcher.disconnect();
     };
   }, [id, type, part]);
-  const current = url.value;
+  const current = content.value.url;
   // A preview stays valid until it is replaced. Revoked while it loads, it would count as broken.
   useEffect(() => () => void (current && URL.revokeObjectURL(current)), [current]);
-  return current;
+  return content.value;
 }
 
 /** It has its own URL, because the bubble revokes its URL when it is paged out. */
 function Viewer({ id, file }: { id: string; file: Attachment }): JSX.Element {
   const element = useRef<HTMLDivElement>(null);
-  const url = useContent(element, id, PICTURE_TYPE, file.readable ? "content" : "preview");
+  const { url } = useContent(element, id, PICTURE_TYPE, file.readable ? "content" : "preview");
   useDeletion(id, closeSheet);
   return (
     <>
@@ -76,7 +82,7 @@ export function AttachmentView({ item, file }: { item: Item; file: Attachment })
   const isShown = file.readable && file.size <= SHOWN_BYTES_MAX && !isBroken.value;
   const isPicture = (file.kind === "picture" || file.kind === "animation") && (isShown || (!!file.has_preview && !isBroken.value));
   const isVoice = file.kind === "voice" && isShown;
-  const url = useContent(element, id, isVoice ? "audio/ogg" : PICTURE_TYPE, isPicture || isVoice ? (isShown ? "content" : "preview") : undefined);
+  const { blob, url } = useContent(element, id, isVoice ? "audio/ogg" : PICTURE_TYPE, isPicture || isVoice ? (isShown ? "content" : "preview") : undefined);
   const fail = (): void => void (isBroken.value = true);
   const view = (): void => openSheet(t("files-viewer"), <Viewer id={id} file={file} />, "viewer");
   const canStart = !file.readable && (permits(item, "download") || permits(item, "resume")) && file.size <= limits.fileBytes;
@@ -89,7 +95,7 @@ export function AttachmentView({ item, file }: { item: Item; file: Attachment })
           {url && <img src={url} alt="" onError={fail} />}
         </button>
       )}
-      {isVoice && <audio controls preload="metadata" src={url} aria-label={t("files-voice")} onError={fail} />}
+      {isVoice && <VoiceControls item={item} content={blob} onError={fail} />}
       {!isVoice && !(isPicture && isShown) && (
         <div class="file">
           <Icon shape={FileIcon} />

@@ -67,7 +67,7 @@ function Content({ item, isMarked, onOpen, onJump }: Props): JSX.Element {
   const isNamed = !author.is_me && author.identity !== message.identity;
   const time = item.edited ? t("chat-edited", { time: formatTime(message.stored_at) }) : formatTime(message.stored_at);
   const tap = (event: MouseEvent): void => {
-    const isControl = (event.target as Element).closest("a, button, audio");
+    const isControl = (event.target as Element).closest("a, button, input");
     if (!isControl && getSelection()?.isCollapsed !== false) onOpen(item);
   };
   const quoted = quote && (quote.text || quote.file_name);

@@ -1,11 +1,12 @@
 // The field for new messages, replies and edits, and the files that wait to be sent.
 
 import { type Signal, signal, useSignal } from "@preact/signals";
-import { ArrowUp, Camera, Check, File as FileIcon, Image, Paperclip, X } from "lucide";
+import { ArrowUp, Camera, Check, File as FileIcon, Folder, Image, Paperclip, X } from "lucide";
 import type { JSX } from "preact";
 import { useEffect, useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import { Refusal, describe } from "../errors";
 import { type Outgoing, limits, sendFile } from "../files";
+import { folders, packFolder } from "../folders";
 import { formatSize, t } from "../i18n";
 import { call } from "../node";
 import { isPicture, preparePicture } from "../pictures";
@@ -13,9 +14,9 @@ import type { Item } from "../protocol";
 import { Icon, IconButton } from "../ui/icon";
 import { Option, chooseFiles } from "../ui/layout";
 import { closeSheet, openSheet, showToast } from "../ui/overlays";
-import { useDeletion } from "./deletion";
+import { hasContent, useDeletion } from "./deletion";
 import { clearDraft, draftOf, setDraft } from "./drafts";
-import { summary } from "./labels";
+import { permits, summary } from "./labels";
 import type { Timeline } from "./timeline";
 
 const FIELD_HEIGHT_MAX_PX = 160;
@@ -27,7 +28,7 @@ export interface Target {
 }
 
 async function prepare(file: File, isOriginal: boolean): Promise<Outgoing> {
-  if (isOriginal || !isPicture(file)) return { content: file, name: file.name, media: { kind: "file", media_type: "", remove_location: !isOriginal } };
+  if (isOriginal || !isPicture(file)) return { content: file, name: file.name, media: { kind: "file", media_type: "", remove_location: !isOriginal && !folders.has(file) } };
   return preparePicture(file).catch(() => Promise.reject(new Refusal(`\u2068${file.name}\u2069: ${t("files-error-picture")}`)));
 }
 
@@ -65,9 +66,25 @@ export function Composer({ to, name, timeline, target }: { to: string; name: str
     if (large) showToast(t("files-too-large", { file: large.name, limit: formatSize(limits.fileBytes) }));
     files.value = [...files.value, ...chosen.filter((file) => file.size <= limits.fileBytes)];
   };
+  /** Nothing can be sent meanwhile, so that the former choice of hidden files cannot leave. */
+  const attachFolder = (entries: File[], withHidden = false, former?: File): void => {
+    isBusy.value = true;
+    const replace = (archive: File): void => {
+      files.value = files.value.filter((other) => other !== former);
+      attach([archive]);
+    };
+    packFolder(entries, withHidden).then(replace, (error: unknown) => showToast(describe(error))).finally(() => (isBusy.value = false));
+  };
+  const hiddenFiles = (file: File, at: number): JSX.Element | null => {
+    const folder = folders.get(file);
+    if (!folder?.hidden) return null;
+    const label = t(folder.withHidden ? "files-hidden-sent" : "files-hidden-left", { file: folder.hidden });
+    return <button key={at} type="button" class="link" onClick={() => attachFolder(folder.entries, !folder.withHidden, file)}>{label}</button>;
+  };
+  const single = files.value.filter((file) => !folders.has(file));
   const pick = (options: Parameters<typeof chooseFiles>[0]) => (): void => {
     closeSheet();
-    chooseFiles(options, attach);
+    chooseFiles(options, options.folder ? attachFolder : attach);
   };
   const offer = (): void =>
     openSheet(
@@ -76,6 +93,7 @@ export function Composer({ to, name, timeline, target }: { to: string; name: str
         <Option shape={Camera} label={t("web-take-photo")} onClick={pick({ accept: "image/*", capture: true })} />
         <Option shape={Image} label={t("files-picture")} onClick={pick({ accept: "image/*", multiple: true })} />
         <Option shape={FileIcon} label={t("web-file")} onClick={pick({ multiple: true })} />
+        {!isBusy.value && <Option shape={Folder} label={t("web-folder")} onClick={pick({ folder: true })} />}
         <button type="button" class="button wide" onClick={closeSheet}>{t("cancel")}</button>
       </>,
     );
@@ -124,6 +142,12 @@ export function Composer({ to, name, timeline, target }: { to: string; name: str
     const isPlainEnter = event.key === "Enter" && !event.shiftKey && !event.isComposing && event.keyCode !== 229;
     if (isPlainEnter && matchMedia("(pointer: fine)").matches) submit(event);
     if (event.key === "Escape") target.value = undefined;
+    if (event.key === "ArrowUp" && !event.isComposing && !text && !aim && !hasFiles && !isBusy.value && !timeline.hasNewer) {
+      const item = timeline.items.value?.findLast((one) => one.view.author.is_me && hasContent(one));
+      if (!item || !permits(item, "edit")) return;
+      event.preventDefault();
+      target.value = { mode: "edit", item };
+    }
   };
   const placeholder = hasFiles ? t("files-caption") : t("talk-write-to", { name });
   return (
@@ -147,9 +171,11 @@ export function Composer({ to, name, timeline, target }: { to: string; name: str
             </div>
           ))}
           {isBusy.value && <small role="status">{t("files-preparing", { count: files.value.length })}</small>}
-          {!isBusy.value && (
+          {single.length < files.value.length && <small>{t("files-folder-unchanged")}</small>}
+          {!isBusy.value && files.value.map(hiddenFiles)}
+          {!isBusy.value && single.length > 0 && (
             <>
-              {!isOriginal.value && <small>{t(files.value.every(isPicture) ? "files-as-file-off" : "web-files-metadata")}</small>}
+              {!isOriginal.value && <small>{t(single.every(isPicture) ? "files-as-file-off" : "web-files-metadata")}</small>}
               <label class="switch">
                 <span>
                   {t("files-as-file")}

@@ -109,10 +109,11 @@ export function Form({ submit, busy = submit, onSubmit, children }: FormProps): 
 }
 
 /** Opens the system's chooser. `capture` asks for the camera instead. */
-export function chooseFiles(options: { accept?: string; multiple?: boolean; capture?: boolean }, onChosen: (files: File[]) => void): void {
+export function chooseFiles(options: { accept?: string; multiple?: boolean; capture?: boolean; folder?: boolean }, onChosen: (files: File[]) => void): void {
   document.querySelector("input.unseen")?.remove();
   const { accept = "", multiple = false, capture } = options;
   const input = Object.assign(document.createElement("input"), { type: "file", accept, multiple, className: "unseen", tabIndex: -1, ariaHidden: "true" });
+  if (options.folder) input.webkitdirectory = true;
   if (capture) input.setAttribute("capture", "environment");
   input.addEventListener("change", () => input.files?.length && onChosen([...input.files]));
   // Safari ignores an input that is not in the document, and a modal dialog makes the rest inert.

@@ -31,6 +31,8 @@ declare module "engine" {
     fileBytesMax(): number;
     pictureSide(width: number, height: number): number;
     planPicture(type: string, isOpaque: boolean): string;
+    isPhoto(pngBytes: number, jpegBytes: number): boolean;
+    packFolder(paths: string[], withHidden: boolean, blobs: Blobs): string | undefined;
     lostFiles(blobs: Blobs): string;
     betterPassphrase(typed: string): string | undefined;
     restore(passphrase: string, withoutTor: boolean, send: string[] | undefined, blobs: Blobs): void;

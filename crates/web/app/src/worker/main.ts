@@ -99,6 +99,10 @@ addEventListener("message", ({ data: request }: MessageEvent<Own>) => {
       return post({ id, ok: engine.pictureSide(request.width, request.height) });
     case "plan_picture":
       return post({ id, ok: JSON.parse(engine.planPicture(request.type, request.isOpaque)) });
+    case "is_photo":
+      return post({ id, ok: engine.isPhoto(request.pngBytes, request.jpegBytes) });
+    case "pack_folder":
+      return post({ id, ok: JSON.parse(engine.packFolder([...request.files.keys()], request.withHidden, access(request.files)) ?? "null") });
     case "better_passphrase":
       return runner.perform(id, () => engine.betterPassphrase(request.typed));
     case "restore":

@@ -18,6 +18,7 @@ use crate::state::Action;
 use crate::state::files::{FileAction, Media, Variant, VoiceAction};
 use crate::window::chat::ChatContext;
 use crate::window::file_text::clock;
+use crate::window::playback::{SPEED_WIDTH, speed_button};
 
 /// The distance from one bar to the next.
 const BAR_STEP: f32 = 4.0;
@@ -67,8 +68,13 @@ impl<'a> VoiceBlock<'a> {
             out.push(voice(VoiceAction::Toggle(id.to_owned())));
         }
 
-        let wave =
-            side.between(row, BUTTON + 12.0, row.width() - TIME_WIDTH).shrink2(vec2(0.0, 6.0));
+        let speed_at = side.end(row, TIME_WIDTH + SPEED_WIDTH / 2.0 - 8.0);
+        if speed_button(ui, speed_at, id, talk.scene) {
+            out.push(voice(VoiceAction::ChangeSpeed));
+        }
+        let wave = side
+            .between(row, BUTTON + 12.0, row.width() - TIME_WIDTH - SPEED_WIDTH + 8.0)
+            .shrink2(vec2(0.0, 6.0));
         let slider = ui.interact(wave, ui.scope_id().with((id, "wave")), Sense::click_and_drag());
         slider.widget_info(|| {
             let name =

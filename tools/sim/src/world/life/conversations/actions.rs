@@ -167,7 +167,7 @@ impl World {
         candidates.retain(|Shown { item, .. }| {
             let message = &item.message;
             (message.identity == line.identity && message.direction == direction)
-                && (is_local || item.kind == ContentKind::Text || (item.file.is_some() && !is_edit))
+                && (is_local || item.kind == ContentKind::Text || item.file.is_some())
                 && !(is_edit && message.delivery_state() == Some(DeliveryState::Cancelled))
         });
         let Some(target) = self.choose(step, &candidates) else { return Ok(()) };

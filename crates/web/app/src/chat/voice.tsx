@@ -1,0 +1,91 @@
+// Plays one voice message at a time. The player outlasts the chat, and then has a bar of its own.
+
+import { signal } from "@preact/signals";
+import { Pause, Play, X } from "lucide";
+import type { JSX } from "preact";
+import { useEffect } from "preact/hooks";
+import { formatNumber, t } from "../i18n";
+import { route } from "../navigation";
+import type { Item } from "../protocol";
+import { IconButton } from "../ui/icon";
+import { useDeletion } from "./deletion";
+
+interface Voice {
+  item: Item;
+  content: Blob | undefined;
+  onError: () => void;
+}
+
+const audio = new Audio();
+const current = signal<Voice | undefined>(undefined);
+const [position, isPlaying, speed] = [signal(0), signal(false), signal(1)];
+
+audio.addEventListener("timeupdate", () => (position.value = audio.currentTime));
+audio.addEventListener("ratechange", () => (speed.value = audio.playbackRate));
+for (const event of ["play", "pause", "emptied"]) audio.addEventListener(event, () => (isPlaying.value = !audio.paused));
+audio.addEventListener("ended", stop);
+audio.addEventListener("error", () => {
+  current.value?.onError();
+  stop();
+});
+
+function stop(): void {
+  URL.revokeObjectURL(audio.src);
+  audio.removeAttribute("src");
+  audio.load();
+  [current.value, position.value] = [undefined, 0];
+}
+
+function isCurrent({ item }: Voice): boolean {
+  return current.value?.item.message.message_id === item.message.message_id;
+}
+
+/** The content is read beforehand, because Safari plays only in direct answer to a tap. */
+function select(voice: Voice): boolean {
+  if (!isCurrent(voice) && voice.content) {
+    stop();
+    audio.src = URL.createObjectURL(voice.content);
+    current.value = voice;
+  }
+  return isCurrent(voice);
+}
+
+function clock(seconds: number): string {
+  return `${Math.floor(seconds / 60)}:${String(Math.floor(seconds % 60)).padStart(2, "0")}`;
+}
+
+function changeSpeed(): void {
+  speed.value = audio.playbackRate = audio.defaultPlaybackRate = speed.value >= 2 ? 1 : speed.value + 0.5;
+}
+
+export function VoiceControls(voice: Voice): JSX.Element {
+  const isOwn = isCurrent(voice);
+  const [done, plays] = [isOwn ? position.value : 0, isOwn && isPlaying.value];
+  const total = isOwn && Number.isFinite(audio.duration) ? audio.duration : (voice.item.file?.duration_ms ?? 0) / 1000;
+  // The error event reports a failure.
+  const toggle = (): void => void (select(voice) && (plays ? audio.pause() : audio.play().catch(() => {})));
+  const seek = (seconds: number): void => void (select(voice) && (position.value = audio.currentTime = seconds));
+  const rate = `${formatNumber(speed.value)}×`;
+  return (
+    <div class="voice" role="group" aria-label={t("files-voice")} aria-busy={!voice.content}>
+      <IconButton shape={plays ? Pause : Play} label={t(plays ? "files-pause-voice" : "files-play")} onClick={toggle} />
+      <input type="range" dir="ltr" max={total} step="any" value={done} aria-label={t("files-position", { done: clock(done), total: clock(total) })} onInput={(event) => seek(event.currentTarget.valueAsNumber)} />
+      <small>{clock(isOwn ? done : total)}</small>
+      <button type="button" class="link" aria-label={t("files-voice-speed", { speed: rate })} onClick={changeSpeed}>{rate}</button>
+    </div>
+  );
+}
+
+/** Playback ends with its message, and when this is unmounted. */
+export function PlaybackBar(): JSX.Element | null {
+  const [voice, shown] = [current.value, route.value];
+  useDeletion(voice?.item.message.message_id, stop);
+  useEffect(() => stop, []);
+  if (!voice || (shown.screen === "chat" && shown.who === voice.item.message.identity)) return null;
+  return (
+    <div class="bar playback">
+      <VoiceControls {...voice} />
+      <IconButton shape={X} label={t("files-stop-voice")} onClick={stop} />
+    </div>
+  );
+}
