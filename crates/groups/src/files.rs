@@ -22,7 +22,7 @@ const MANIFEST_RESERVE: usize = 6 * 1024;
 pub enum FileNews {
     /// This reader lacks it.
     WantedBy(IdentityKey),
-    /// This reader says that they have it.
+    /// This member says that they have it.
     HeldBy(IdentityKey),
     /// Its author has reported this.
     Reported(Report),
@@ -106,13 +106,14 @@ impl Group {
             _ => None,
         });
         for (id, news) in all.take(FILE_ITEMS_MAX) {
-            let past = match cx.host.message(&id) {
-                Stored::Found(party, found) if party == self.id => {
-                    found.group.and_then(|part| self.past_of(&part))
-                }
+            let part = match cx.host.message(&id) {
+                Stored::Found(party, found) if party == self.id => found.group,
                 _ => None,
             };
-            if past.is_some_and(|past| past.admitted.contains(&sender)) {
+            let Some(part) = part else { continue };
+            // A holder may have changed their key since. The manifest verifies what they serve.
+            let is_offer = matches!(news, FileNews::HeldBy(_)) && !part.is_own;
+            if is_offer || self.past_of(&part).is_some_and(|past| past.admitted.contains(&sender)) {
                 if let (FileNews::WantedBy(_), Some(peer)) = (&news, self.peers.get_mut(&sender)) {
                     insert_bounded(&mut peer.wanted_files, id);
                 }

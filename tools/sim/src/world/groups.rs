@@ -123,6 +123,12 @@ impl World {
             Act::Crash(point, gone_ms) => self.incident(Incident::Crash { device, point, gone_ms }),
             Act::Clock(offset_ms) => self.incident(Incident::Clock { device, offset_ms }),
             Act::Block => {
+                // Edits are hidden like the member's new messages.
+                let (user, author) =
+                    (self.devices[device].identity(), self.devices[other].identity());
+                for text in self.group.texts.values_mut().filter(|text| text.author == author) {
+                    text.followers.remove(&user);
+                }
                 self.incident(Incident::Block { who: device, whom: other, blocked: true })
             }
             Act::NewPassphrase => self.change_storage_key(device),

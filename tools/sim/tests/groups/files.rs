@@ -127,3 +127,23 @@ fn a_timed_file_outlasts_the_timer_of_its_author() {
         );
     }
 }
+
+#[test]
+fn a_member_serves_a_file_after_changing_their_key() {
+    play(
+        History::star(Local, 3, 3),
+        &[
+            (1, Attach(42), 0),
+            SETTLE,
+            (0, Fetch, 1),
+            SETTLE,
+            (0, NewKey, 0),
+            SETTLE,
+            (1, Move, 1),
+            SETTLE,
+            (2, Fetch, 1),
+            SETTLE,
+            (2, Sees(Complete), 1),
+        ],
+    );
+}
