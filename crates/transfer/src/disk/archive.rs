@@ -123,12 +123,13 @@ impl Archive {
         self.parts.last_key_value().map_or(0, |(start, part)| start + self.size_of(part))
     }
 
-    /// Reads a range within the archive. Fails if a file has changed since it was listed.
+    /// Reads up to `len` bytes. Fails if a file has changed since it was listed.
     pub(super) fn read(&self, offset: u64, len: usize) -> Result<Vec<u8>, DiskError> {
         let mut bytes = Vec::with_capacity(len);
         let first = self.parts.range(..=offset).next_back().map_or(0, |(start, _)| *start);
         for (start, part) in self.parts.range(first..offset + len as u64) {
-            let skip = offset.saturating_sub(*start);
+            // The chunks that pad a large file lie beyond its end.
+            let skip = offset.saturating_sub(*start).min(self.size_of(part));
             let count = (self.size_of(part) - skip).min((len - bytes.len()) as u64) as usize;
             match part {
                 Part::Bytes(headers) => bytes.extend(&headers[skip as usize..][..count]),
@@ -203,6 +204,7 @@ mod tests {
         let archive = listing.pack(&AtomicBool::new(false)).unwrap();
         let size = archive.size() as usize;
         assert_eq!(archive.read(0, size).unwrap().len(), size);
+        assert!(archive.read(archive.size() + 1, 0).unwrap().is_empty());
         fs::write(folder.path().join("log"), "other").unwrap();
         assert!(matches!(archive.read(0, size), Err(DiskError::Changed)));
     }
