@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from bodies import BODIES, read_body
 from card import FORBIDDEN, WINDOW_MAX_MS
-from ed25519 import check_key, must_be_signed
-from identity import read_relays
+from ed25519 import must_be_signed
+from identity import check_key, read_relays
 from layouts import Input, Output, Reader, Refused, keyed_hash, labelled_hash, utf8
 
 CONTROL = 18

@@ -1,7 +1,7 @@
 //! Lays out the zip archive in which a folder is sent.
 //!
 //! Nothing is compressed, so the archive is the files with headers between them. Only the headers
-//! are kept: no copy is made, in memory or on a disk.
+//! are kept. The crate never opens or copies a file.
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
 
