@@ -12,8 +12,8 @@ use super::search::Needle;
 use super::stage::{Narrator, ms};
 
 /// With its grain, a picture of this size is too large to travel inside its message.
-const WIDTH: u32 = 320;
-const HEIGHT: u32 = 240;
+const WIDTH: u32 = 640;
+const HEIGHT: u32 = 480;
 const CAPTION: &str = "The view from the ferry, as promised";
 /// The length of the excerpts that the relay's disk is searched for.
 const EXCERPT_BYTES: usize = 32;
@@ -29,7 +29,7 @@ impl DemoPicture {
         let mut grain = std::process::id();
         let pixel = |index: u32| {
             grain = grain.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
-            let shade = |base: u32, shift: u32| (base / 2 + (grain >> shift) % 64) as u8;
+            let shade = |base: u32, shift: u32| (base / 4 + (grain >> shift) % 64) as u8;
             [shade(index % WIDTH, 26), shade(index / WIDTH, 20), shade(HEIGHT, 14), u8::MAX]
         };
         let pixels: Vec<u8> = (0..WIDTH * HEIGHT).flat_map(pixel).collect();
