@@ -225,7 +225,7 @@ impl Group {
             Payload::Content(Body::FileReport(report)) => (false, Some(report)),
             payload => (matches!(payload, Payload::Content(Body::Reaction { .. })), None),
         };
-        // A text takes only edits, and a file only the reports of its author.
+        // Only the author edits a message or reports on its file.
         // req: GRP-21
         if !is_reaction
             && (event.author, report.map(|one| one.file_id).or(file)) != (original.author, file)
