@@ -2,6 +2,7 @@
 
 pub mod actions;
 pub mod attacks;
+mod avatars;
 pub mod carrying;
 pub mod contacts;
 pub mod delivery;
@@ -88,6 +89,8 @@ pub fn all() -> Vec<Case> {
         (Role::Node, groups::accepting::SCRIPTS),
         (Role::Node, groups::serving::SCRIPTS),
         (Role::Node, groups::files::SCRIPTS),
+        (Role::Node, groups::avatars::SCRIPTS),
+        (Role::Node, avatars::SCRIPTS),
         (Role::Node, groups::joining::SCRIPTS),
         (Role::Node, files::formats::SCRIPTS),
         (Role::Node, files::receiving::SCRIPTS),

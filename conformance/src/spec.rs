@@ -16,6 +16,7 @@ pub const DOCUMENTS: &[(&str, &str)] = &[
     ("actions.md", include_str!("../../spec/actions.md")),
     ("attachments.md", include_str!("../../spec/attachments.md")),
     ("groups.md", include_str!("../../spec/groups.md")),
+    ("avatars.md", include_str!("../../spec/avatars.md")),
     ("contacts.md", include_str!("../../spec/contacts.md")),
     ("relay.md", include_str!("../../spec/relay.md")),
     ("relaying.md", include_str!("../../spec/relaying.md")),

@@ -15,6 +15,7 @@ pub const FILES: &[(&str, &str)] = &[
     ("beacon", include_str!("../../spec/vectors/beacon.json")),
     ("body", include_str!("../../spec/vectors/body.json")),
     ("cancellation", include_str!("../../spec/vectors/cancellation.json")),
+    ("avatars", include_str!("../../spec/vectors/avatars.json")),
     ("card", include_str!("../../spec/vectors/card.json")),
     ("drop", include_str!("../../spec/vectors/drop.json")),
     ("envelope", include_str!("../../spec/vectors/envelope.json")),

@@ -15,6 +15,7 @@ TEXT_MAX = 1024
 ENTRIES_MAX = 256
 CRITICAL = 0x8000
 EMOJI_MAX = 64
+AVATAR_MAX = 12_288
 TIMER_SECONDS = range(30, 2_419_200 + 1)
 TEXT, REPLY, MANIFEST = 1, 11, 16
 
@@ -93,6 +94,12 @@ def _emoji(reader: Reader, fields: dict[str, Any]) -> None:
     fields["emoji"] = utf8(emoji, "decode")  # ACT-01
 
 
+def _picture(reader: Reader, fields: dict[str, Any]) -> None:
+    fields["picture_len"] = len(reader.rest())
+    if fields["picture_len"] > AVATAR_MAX:  # AVT-01
+        raise Refused("decode", "an avatar that is too long")
+
+
 def _position(reader: Reader, fields: dict[str, Any]) -> None:
     fields["chain_id"], fields["counter"] = reader.take(8).hex(), reader.uint(8)
 
@@ -138,6 +145,7 @@ BODIES = {
     9: BodyType((read_report,), visible=False, receipt=True),
     10: BodyType((read_signal,), visible=False, receipt=False),  # NAT-10
     REPLY: BodyType((_target, _text), visible=True, receipt=True),
+    12: BodyType((_revision, _picture), visible=False, receipt=True),
     MANIFEST: BodyType((read_manifest,), visible=True, receipt=True),
     18: BodyType((_unknown,), visible=False, receipt=False),  # parsed in groups.py
     0x8007: BodyType((_timed,), visible=True, receipt=True),

@@ -75,8 +75,8 @@ def _packet(given: Input) -> Output:
         code, item = reader.uint(1), reader.counted(2, 65_320)
         if code == 83:
             _status(Reader(item))
-        _require(code not in (86, 87) or len(item) == 32, "message_id")
-        items += code in (80, 81, 82, 83, 85, 86, 87)
+        _require(code not in (86, 87, 88) or len(item) == 32, "an id or a hash")
+        items += code in (80, 81, 82, 83, 85, 86, 87, 88, 89)
     return {"group": group.hex(), "items": items}
 
 
@@ -93,6 +93,8 @@ def _arguments(op: int, reader: Reader) -> None:
         _require(seconds == 0 or 30 <= seconds <= 2_419_200, "timer")
     elif field == 3:
         reader.count(1, 1)
+    elif field == 4:
+        reader.take(32 if reader.left else 0)
     elif op not in (71, 72):
         reader.rest()
     reader.end()

@@ -41,6 +41,7 @@ OBJECTS: dict[str, Operation] = {
     "beacon": frames.run_beacon,
     "body": bodies.run_body,
     "cancellation": bodies.run_body,
+    "avatars": bodies.run_body,
     "card": card.run_card,
     "drop": relay.run_drop,
     "entered": by("op", recovery.OPERATIONS),

@@ -112,7 +112,7 @@ impl Seeds {
         }
         let (me, sender) =
             ([1, 4].map(|seed| IdentitySecret::from_seed([seed; 32]).public())).into();
-        let bodies = ["body", "cancellation", "actions"].into_iter().flat_map(vectors);
+        let bodies = ["body", "cancellation", "actions", "avatars"].into_iter().flat_map(vectors);
         for vector in bodies.filter(|vector| vector.get("bytes").is_some()) {
             let body = hex(&vector["bytes"]);
             let kind = vector["body_type"].as_u64().unwrap_or(0) as u16;
@@ -156,6 +156,22 @@ impl Seeds {
         let long = format!("{} .tar.gz", "ä".repeat(120));
         for name in ["../.a\u{202e}fdp.exe. ", "C:\\nul .txt", "com¹", "a \u{2800}\t.b", &long] {
             self.add("file_name", &[name.as_bytes()])?;
+        }
+        self.add(
+            "avatar",
+            &[b"\xff\xd8\xff\xfe\0\x03c\xff\xc0\0\x07\x08\0\x08\0\x08\xff\xda\0\x02\x3f\xff\xd9"],
+        )?;
+        for start in [
+            &b"%PDF-1.7"[..],
+            b"\0\0\0\x18ftypisom",
+            b"PK\x03\x04",
+            b"ID3\x04\0\0\0\0\0\0\xff\xfb",
+            b"a text",
+        ] {
+            self.add("file_type", &[start])?;
+        }
+        for text in ["**a _b_** ~~c~~ `d`", "```\ncode\n``` *https://a.example/_b_* :smi"] {
+            self.add("markup", &[text.as_bytes()])?;
         }
         // An attachment's row with a path, an upload and one report.
         let report = [&[1, 0, 0, 0, 41][..], &[7; 40], &[8]].concat();

@@ -1,4 +1,4 @@
-//! Manifests, reports and file names.
+//! Manifests, reports, avatars, and the names and types of files.
 
 use std::path::{Component, Path};
 
@@ -6,7 +6,7 @@ use tortalk_files::name::{numbered, sanitize};
 use tortalk_files::{Manifest, Report, ReportState};
 use tortalk_keys::name::strip_invisible;
 use tortalk_model::limits::files::{
-    FILE_BYTES_MAX, FILE_NAME_BYTES_MAX, INLINE_BYTES_MAX, PIECE_BYTES,
+    AVATAR_BYTES_MAX, FILE_BYTES_MAX, FILE_NAME_BYTES_MAX, INLINE_BYTES_MAX, PIECE_BYTES,
 };
 
 /// Checks that an accepted manifest is canonical, and that its hashes cover exactly its size.
@@ -48,4 +48,25 @@ pub fn file_name(bytes: &[u8]) {
         // ATT-07 allows joiners, which Persian and other scripts need.
         assert_eq!(strip_invisible(&name), name.replace(['\u{200c}', '\u{200d}'], ""));
     }
+}
+
+/// Checks that a stripped avatar is stable and within its limit.
+pub fn avatar(bytes: &[u8]) {
+    let Some(stripped) = tortalk_files::avatar::strip(bytes) else { return };
+    assert!(stripped.len() <= AVATAR_BYTES_MAX.min(bytes.len()));
+    assert_eq!(tortalk_files::avatar::strip(&stripped), Some(stripped));
+}
+
+/// Checks that no program or markup may be opened, and that a copy's name has one extension.
+pub fn file_type(bytes: &[u8]) {
+    let Some(found) = tortalk_files::opening::identify(bytes) else { return };
+    assert!(
+        ![&b"\x7fELF"[..], b"#!", b"<html", b"<svg", b"#EXTM3U"]
+            .iter()
+            .any(|start| bytes.starts_with(start))
+            || found.extension != "txt"
+    );
+    let name = found.name_for(&String::from_utf8_lossy(bytes));
+    assert_eq!(name.split_once('.').map(|(_, rest)| rest), Some(found.extension));
+    assert!(!name.contains(['/', '\\', ' ', '$']));
 }

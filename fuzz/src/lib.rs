@@ -26,12 +26,13 @@ mod relay;
 mod rules;
 mod seal;
 mod stun;
+mod text;
 mod wire;
 mod world;
 
 pub use backup::{backup, backup_seeds};
 pub use blobs::{message as blob_message, preface, record as blob_record};
-pub use files::{file_name, file_report, manifest};
+pub use files::{avatar, file_name, file_report, file_type, manifest};
 pub use groups::group_packet;
 pub use keys::{authority, card, card_drop, invite, invite_text, recovery};
 pub use link::{conversations, file_requests, link, records, versions};
@@ -43,6 +44,7 @@ pub use relay::{circuit, forwarded, request as rpc_request, response as rpc_resp
 pub use rules::rules as relay_rules;
 pub use seal::{body, envelope, opened, sealed, stored_message};
 pub use stun::stun;
+pub use text::markup;
 pub use wire::{beacon, call_message, frame, frame_body, frame_types, gateway_message};
 pub use world::world as mesh_world;
 
@@ -69,6 +71,9 @@ pub const TARGETS: &[Target] = &[
     ("manifest", manifest),
     ("file_report", file_report),
     ("file_name", file_name),
+    ("file_type", file_type),
+    ("avatar", avatar),
+    ("markup", markup),
     ("stored_message", stored_message),
     ("card", card),
     ("card_drop", card_drop),

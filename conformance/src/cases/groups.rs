@@ -4,6 +4,7 @@
 //! feature bit 1.
 
 pub(super) mod accepting;
+pub(super) mod avatars;
 pub(super) mod files;
 pub(super) mod joining;
 pub(super) mod serving;

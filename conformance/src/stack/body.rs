@@ -21,6 +21,7 @@ pub mod kind {
     pub const FILE_REPORT: u16 = 9;
     pub const SIGNAL: u16 = 10;
     pub const REPLY: u16 = 11;
+    pub const AVATAR: u16 = 12;
     pub const FILE: u16 = 16;
     pub const GROUP: u16 = 18;
     pub const TIMED: u16 = 0x8007;
@@ -139,6 +140,13 @@ pub enum Body {
     FileReport(Report),
     /// A step towards a direct link.
     Signal(Signal),
+    /// The sender's picture.
+    Avatar {
+        /// Its revision.
+        revision: u64,
+        /// Its bytes, which are not examined here.
+        picture: Vec<u8>,
+    },
     /// The bytes of a type from a later version.
     Unknown(Vec<u8>),
 }
@@ -210,6 +218,11 @@ impl Body {
             kind::FILE => Self::File(Box::new(Manifest::read(bytes)?)),
             kind::FILE_REPORT => Self::FileReport(Report::read(bytes)?),
             kind::SIGNAL => Self::Signal(Signal::read(bytes)?),
+            kind::AVATAR => {
+                let (revision, picture) = (reader.u64()?, reader.rest());
+                Reader::bounded(picture.len(), 12_288)?;
+                Self::Avatar { revision, picture: picture.to_vec() }
+            }
             _ => Self::read_action(kind, reader)?,
         })
     }

@@ -12,6 +12,8 @@ pub(crate) const STATUS: u8 = 83;
 pub(crate) const JOIN_REQUEST: u8 = 85;
 pub(crate) const FILE_WANTED: u8 = 86;
 pub(crate) const FILE_HERE: u8 = 87;
+pub(crate) const AVATAR_WANTED: u8 = 88;
+pub(crate) const AVATAR: u8 = 89;
 
 /// A code and its bytes.
 pub(crate) type Item = (u8, Vec<u8>);

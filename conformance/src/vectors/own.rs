@@ -29,7 +29,7 @@ pub fn answer(object: &str, input: &Value) -> Answer {
         "actions" => sealed::answer(&input),
         "attachments" => files::answer(&input),
         "beacon" => beacon(&input),
-        "body" | "cancellation" => body(&input),
+        "body" | "cancellation" | "avatars" => body(&input),
         "card" => card(&input),
         "drop" => card_drop(&input),
         "envelope" => envelope(&input),
@@ -154,6 +154,9 @@ fn body_fields(body: Body) -> Value {
         Body::File(manifest) => files::manifest_fields(&manifest),
         Body::FileReport(report) => files::report_fields(&report),
         Body::Signal(signal) => nat::signal_fields(&signal),
+        Body::Avatar { revision, picture } => {
+            json!({"revision": revision, "picture_len": picture.len()})
+        }
         Body::Unknown(bytes) => json!({"unknown": hex(&bytes)}),
     }
 }

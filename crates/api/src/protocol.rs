@@ -5,9 +5,12 @@ mod conversations;
 mod delivery;
 mod diagnosis;
 mod direct;
+mod errors;
 mod files;
 mod groups;
 mod lines;
+mod markup;
+mod media;
 mod message_views;
 mod messages;
 mod phones;
@@ -31,6 +34,7 @@ pub use diagnosis::{
     BeaconLine, ClockLine, Diagnosis, DialLine, DialOutcome, LinkLine, NeighbourLine, Unreached,
 };
 pub use direct::{DirectConsent, DirectLink, DirectReason, DirectState, Nat};
+pub use errors::{ErrorKind, RequestError};
 pub use files::{
     FILE_PART_BYTES_MAX, FileKind, FileLimits, FileLine, FileMedia, FileRoute, FileState, FileWait,
     STAGED_BYTES_MAX, StorageLine,
@@ -41,6 +45,8 @@ pub use groups::{
 };
 pub(crate) use lines::to_line;
 pub use lines::{AnswerLine, RequestLine};
+pub use markup::{EmojiChoice, EmojiCompletion, Span};
+pub use media::{FileCategory, FileType, MediaSection};
 pub use message_views::{
     Author, Delivery, DeliveryIcon, MessageAction, MessageOffer, MessageView, ReactionView,
 };
@@ -648,6 +654,49 @@ pub enum Request {
     },
     /// Like [`Self::Storage`], with groups.
     AllStorage,
+    /// Lists a chat's pictures and videos, files or links, newest first: [`Response::Timeline`].
+    Media {
+        /// The chat.
+        with: String,
+        /// The messages to list.
+        section: MediaSection,
+        /// Only messages with a lower row.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        before: Option<u64>,
+        /// The page size: 50 by default, at most 500.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        limit: Option<usize>,
+    },
+    /// Finds a chat's first message from a time on, or else its last: [`Response::Item`].
+    ItemAt {
+        /// The chat.
+        with: String,
+        /// The time.
+        at: u64,
+    },
+    /// Decides by its content whether a file may be opened: [`Response::FileType`].
+    IdentifyFile {
+        /// The first response to `read_file`.
+        data: String,
+    },
+    /// Replaces or removes the picture of the user, or of a group: [`Response::Done`].
+    SetAvatar {
+        /// The group. Absent for the user's own picture.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        group: Option<String>,
+        /// A JPEG in base64, from which the node removes all metadata. Empty removes the picture.
+        data: String,
+    },
+    /// Reads the picture of a contact, a group or the user: [`Response::FileData`].
+    Avatar {
+        /// The chat, or [`NOTE_TO_SELF`] for the user.
+        who: String,
+    },
+    /// Completes the name of an emoji, such as `:smi`: [`Response::Emoji`].
+    CompleteEmoji {
+        /// The text before the cursor.
+        text: String,
+    },
 }
 
 /// The visibility of a node on the network.
@@ -660,105 +709,6 @@ pub enum Visible {
     Contacts,
     /// Hidden from everyone.
     Nobody,
-}
-
-/// The reason a request failed. A failed request changes nothing.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
-#[error("{message}")]
-pub struct RequestError {
-    /// The machine-readable error kind.
-    pub kind: ErrorKind,
-    /// One human-readable line with the cause and the remedy.
-    pub message: String,
-}
-
-impl RequestError {
-    /// Creates an error.
-    pub fn new(kind: ErrorKind, message: impl Into<String>) -> Self {
-        Self { kind, message: message.into() }
-    }
-}
-
-/// The kinds of [`RequestError`].
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-#[non_exhaustive]
-pub enum ErrorKind {
-    /// The line is not a request.
-    BadRequest,
-    /// The line is longer than [`super::LINE_BYTES_MAX`].
-    TooLong,
-    /// `who` matches no identity.
-    UnknownWho,
-    /// `who` matches more than one identity.
-    AmbiguousWho,
-    /// The address has a typing error or is of another kind.
-    BadAddress,
-    /// Not a contact.
-    NotAContact,
-    /// The target is the local identity.
-    Yourself,
-    /// The contact is blocked.
-    Blocked,
-    /// The text is over the limit.
-    TextTooLong,
-    /// The text is empty.
-    TextEmpty,
-    /// The name is invalid.
-    BadName,
-    /// The card is malformed or its signature is invalid.
-    BadCard,
-    /// The card is older than the stored one.
-    CardOutdated,
-    /// No such message.
-    NoSuchMessage,
-    /// There is no contact request from this identity.
-    NoSuchRequest,
-    /// No peer answered at the address.
-    NotReached,
-    /// The node runs without a network.
-    Offline,
-    /// No interface of this name is on a network.
-    NoSuchNetwork,
-    /// The store write failed, and nothing was committed.
-    StoreFailed,
-    /// New secrets for contacts could not be written.
-    KeysFailed,
-    /// The settings could not be written.
-    SettingsFailed,
-    /// Unknown setting or invalid value.
-    BadSetting,
-    /// The note could not be written or read.
-    NoteFailed,
-    /// The node is shutting down.
-    Stopping,
-    /// The node has reached its limit of control connections.
-    Busy,
-    /// A short message id matches more than one message.
-    AmbiguousMessage,
-    /// The action does not apply to this message, or the time for it has passed.
-    NotAllowed,
-    /// The contact's program does not support the action, or its features are not known yet.
-    Unsupported,
-    /// The reaction is not an emoji of at most 64 bytes.
-    BadEmoji,
-    /// The timer is neither 0 nor between 30 seconds and 4 weeks.
-    BadTimer,
-    /// The file is over the size limit.
-    FileTooLarge,
-    /// A file or folder cannot be read or written, or the disk is full.
-    FileFailed,
-    /// The message has no file, or this node does not have its content.
-    NoFile,
-    /// The files of the web app are not built or not installed.
-    NoWebApp,
-    /// The file may have location data that cannot be removed.
-    LocationRemains,
-    /// The user's role, a limit or another person's program rules it out in a group.
-    GroupRefused,
-    /// A kind unknown to this version.
-    #[serde(other)]
-    Other,
 }
 
 #[cfg(test)]

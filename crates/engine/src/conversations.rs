@@ -218,6 +218,8 @@ impl<D: Driver> Engine<D> {
             Some(part) => self.add_group_view(&mut item, entry, part)?,
             None => self.add_view(&mut item, entry)?,
         }
+        crate::markup::add_markup(&mut item);
+        crate::media::mark_tile(&mut item);
         Ok(item)
     }
 
@@ -252,6 +254,7 @@ impl<D: Driver> Engine<D> {
     fn render_preview(&mut self, entry: &TimelineEntry) -> Result<TimelineItem, StoreError> {
         let mut item = self.render_item(entry)?;
         item.message.text = item.message.text.as_deref().map(preview);
+        crate::markup::add_markup(&mut item);
         // Only the evidence shows whether the recipient or a carrier has taken it.
         if item.message.peers.is_some() {
             item.message.evidence = self.evidence_lines(&entry.message)?;
@@ -434,6 +437,7 @@ fn quote(target: &MessageId, entry: &TimelineEntry) -> Quote {
         quote.text = found.content.text().map(preview);
         if let Content::File(manifest) = &found.content {
             quote.file_name = Some(tortalk_files::name::sanitize(&manifest.name));
+            quote.file = Some(Box::new(crate::files::describe(manifest)));
         }
     }
     quote

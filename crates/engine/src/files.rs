@@ -28,6 +28,7 @@ use tortalk_records::{Attachment, StorageName};
 
 pub(crate) use jobs::JobTable;
 pub use outgoing::{blob_expiry, complete_manifest, draft_manifest, location_edits};
+pub(crate) use render::describe;
 pub(crate) use requests::permits;
 
 /// A committed change for the transfer service.

@@ -28,6 +28,7 @@
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
 
+mod avatars;
 mod batch;
 pub mod connection;
 mod contacts;
@@ -43,6 +44,8 @@ mod groups;
 mod hex;
 mod host;
 mod input_text;
+mod markup;
+mod media;
 mod network_change;
 mod problems;
 mod queries;

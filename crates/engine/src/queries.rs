@@ -11,7 +11,7 @@ use tortalk_keys::invite::Invite;
 use tortalk_keys::safety_number;
 use tortalk_mesh::{ContactStatus, Nearby, Read as _};
 use tortalk_model::IdentityKey;
-use tortalk_store::{HistoryEntry, Rows, StoreError};
+use tortalk_store::{HistoryEntry, Rows, StoreError, TimelineEntry};
 
 use crate::contacts::current_contact;
 use crate::conversations::{no_such_message, preview};
@@ -197,6 +197,16 @@ impl<D: Driver> Engine<D> {
             }
             Request::Storage => Ok(self.storage(false)?),
             Request::AllStorage => Ok(self.storage(true)?),
+            Request::Media { with, section, before, limit } => {
+                let page = (*before, limit.unwrap_or(HISTORY_DEFAULT).min(HISTORY_MAX));
+                Ok(Response::Timeline { items: self.media(with, *section, page)? })
+            }
+            Request::ItemAt { with, at } => Ok(self.item_at(with, *at)?),
+            Request::IdentifyFile { data } => Ok(crate::media::identify_file(data)?),
+            Request::Avatar { who } => Ok(self.read_avatar(who)?),
+            Request::CompleteEmoji { text } => {
+                Ok(Response::Emoji(crate::markup::complete_emoji(text)))
+            }
             _ => self.driver.handle_request(&mut self.core, request),
         }
     }
@@ -363,21 +373,32 @@ impl<D: Driver> Engine<D> {
         if forward {
             entries.reverse();
         }
-        let (mut items, mut bytes) = (Vec::new(), 0);
-        for entry in entries {
-            let mut item = self.render_item(&entry)?;
-            if tells_places {
+        let mut items = self.render_page(&entries)?;
+        if tells_places {
+            for (item, entry) in items.iter_mut().zip(&entries) {
                 let above = self.core.store.predecessor_of(&entry.message)?;
                 item.message.under = Some(above.unwrap_or(0));
             }
+        }
+        if forward {
+            items.reverse();
+        }
+        Ok(items)
+    }
+
+    /// Renders entries until their texts exceed the limit of a response.
+    pub(crate) fn render_page(
+        &mut self,
+        entries: &[TimelineEntry],
+    ) -> Result<Vec<TimelineItem>, StoreError> {
+        let (mut items, mut bytes) = (Vec::new(), 0);
+        for entry in entries {
+            let item = self.render_item(entry)?;
             bytes += item.message.text.as_ref().map_or(0, String::len);
             if bytes > HISTORY_BYTES_MAX && !items.is_empty() {
                 break;
             }
             items.push(item);
-        }
-        if forward {
-            items.reverse();
         }
         Ok(items)
     }

@@ -112,6 +112,11 @@ pub(crate) const fn is_query(request: &Request) -> bool {
             | Request::Files { .. }
             | Request::Storage
             | Request::AllStorage
+            | Request::Media { .. }
+            | Request::ItemAt { .. }
+            | Request::IdentifyFile { .. }
+            | Request::Avatar { .. }
+            | Request::CompleteEmoji { .. }
             | Request::GroupLink { .. }
             | Request::DirectLinks
             | Request::DirectLink { .. }

@@ -117,6 +117,7 @@ impl<D: Driver> Engine<D> {
                 | Request::GroupChange { .. }
                 | Request::GroupSet { .. }
                 | Request::GroupJoin { .. }
+                | Request::SetAvatar { group: Some(_), .. }
         ) {
             return self.handle_group_request(batch, &request, responder);
         }
@@ -208,6 +209,9 @@ impl<D: Driver> Engine<D> {
             }
             Request::Cancel { id } => Command::Cancel { message_id: self.resolve_message(id)? },
             Request::MarkRead { id } => Command::MarkRead { message_id: self.resolve_message(id)? },
+            Request::SetAvatar { data, .. } => {
+                Command::SetAvatar { picture: crate::avatars::picture_of(data)? }
+            }
             Request::SetName { name } => {
                 let name = name.trim().to_owned();
                 let command = Command::SetOwnName { name: name.clone() };

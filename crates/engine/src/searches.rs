@@ -3,7 +3,7 @@
 //! After startup the history texts are loaded into memory incrementally. An earlier search would
 //! have to decrypt every message and would block all other work.
 
-use tortalk_api::protocol::Request;
+use tortalk_api::protocol::{MediaSection, Request};
 
 use crate::{Driver, Engine};
 
@@ -12,7 +12,9 @@ impl<D: Driver> Engine<D> {
     pub(crate) const fn waits_for_texts(&self, request: &Request) -> bool {
         matches!(
             request,
-            Request::History { search: Some(_), .. } | Request::Timeline { search: Some(_), .. }
+            Request::History { search: Some(_), .. }
+                | Request::Timeline { search: Some(_), .. }
+                | Request::Media { section: MediaSection::Links, .. }
         ) && self.core.store.is_reading_texts()
     }
 

@@ -6,6 +6,7 @@
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
 
+pub mod avatar;
 mod cipher;
 mod contents;
 mod error;
@@ -13,6 +14,7 @@ mod layout;
 pub mod location;
 mod manifest;
 pub mod name;
+pub mod opening;
 pub mod picture;
 mod report;
 

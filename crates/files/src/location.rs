@@ -24,6 +24,7 @@ pub struct Findings {
     edits: Vec<Edit>,
     /// True if coordinates may be where no edit reaches, such as in a telemetry track.
     remains: bool,
+    duration_ms: Option<u32>,
 }
 
 /// Replaces a range with `start`, followed by `fill`.
@@ -67,7 +68,7 @@ impl Findings {
     pub fn of(file: &[u8]) -> Self {
         let mut read = |at, len| Some(file.get(usize::try_from(at).ok()?..)?.get(..len)?.to_vec());
         Self::scan(file.len() as u64, &mut read)
-            .unwrap_or(Self { edits: Vec::new(), remains: true })
+            .unwrap_or_else(|| Self { remains: true, ..Self::default() })
     }
 
     /// Returns true if the file has, or probably has, coordinates.
@@ -78,6 +79,12 @@ impl Findings {
     /// Returns true if [`Self::remove`] leaves none of what was found.
     pub const fn is_removable(&self) -> bool {
         !self.remains
+    }
+
+    /// Returns the duration that the header of an MP4, QuickTime or Matroska file states, which
+    /// the search passes on its way.
+    pub const fn duration_ms(&self) -> Option<u32> {
+        self.duration_ms
     }
 
     /// Blanks the location data in the part of the file that starts at `offset`.

@@ -7,6 +7,8 @@ const NAME_BYTES_MAX: usize = 220;
 /// A longer ending is not treated as an extension.
 const EXTENSION_BYTES_MAX: usize = 16;
 const FALLBACK: &str = "file";
+const ALBUM_PREFIX: &str = "album-";
+const ALBUM_DIGITS: usize = 16;
 
 /// Returns a name that has no directory, is valid on Windows too, is not hidden, and ends visibly
 /// with its real extension.
@@ -38,6 +40,22 @@ pub fn numbered(name: &str, number: u32) -> String {
         (_, Some(stem)) => format!("{stem} ({number}).tar{extension}"),
         (_, None) => format!("{stem} ({number}){extension}"),
     }
+}
+
+/// Returns the name of a file in an album, or `None` unless `album` is 16 lower-case hexadecimal
+/// digits. The album has the form of a directory, which every program removes.
+pub fn in_album(album: &str, name: &str) -> Option<String> {
+    is_album(album).then(|| format!("{ALBUM_PREFIX}{album}/{name}"))
+}
+
+/// Splits a name as it was sent into its album, if it has one, and the rest.
+pub fn split_album(name: &str) -> (Option<&str>, &str) {
+    let parts = name.strip_prefix(ALBUM_PREFIX).and_then(|rest| rest.split_once('/'));
+    parts.filter(|(album, _)| is_album(album)).map_or((None, name), |(id, rest)| (Some(id), rest))
+}
+
+fn is_album(id: &str) -> bool {
+    id.len() == ALBUM_DIGITS && id.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f'))
 }
 
 /// Splits before the dot of the extension.
@@ -84,6 +102,15 @@ mod tests {
         ] {
             assert_eq!(sanitize(sent), saved, "{sent:?}");
         }
+    }
+
+    #[test]
+    fn an_album_is_a_directory_that_is_never_shown() {
+        let sent = in_album("0123456789abcdef", "picture.jpg").expect("a valid id");
+        assert_eq!(split_album(&sent), (Some("0123456789abcdef"), "picture.jpg"));
+        assert_eq!(sanitize(&sent), "picture.jpg");
+        assert_eq!(in_album("../3456789abcdef", "picture.jpg"), None);
+        assert_eq!(split_album("album-2026/a.jpg"), (None, "album-2026/a.jpg"));
     }
 
     #[test]

@@ -171,6 +171,7 @@ impl Group {
             }
             Operation::Timer(seconds) => *seconds != state.timer_s,
             Operation::Announcements(on) => *on != state.is_announcement_only,
+            Operation::Avatar(hash) => *hash != state.avatar,
             _ => true,
         };
         refuse_if(has_effect && !state.allows(me, operation), GroupError::NotTheOwner)?;

@@ -55,6 +55,8 @@ pub enum Operation {
     Timer(u32),
     /// Sets whether only admins may write.
     Announcements(bool),
+    /// Sets the picture with this hash, or removes it.
+    Avatar(Option<[u8; 32]>),
     /// Changes nothing, but merges heads. An unknown field has the same effect.
     Merge,
     /// Accepts an invitation.
@@ -289,6 +291,7 @@ impl Operation {
             Self::Rename(name) => op(70).u8(1).raw(name.as_bytes()),
             Self::Timer(seconds) => op(70).u8(2).u32(*seconds),
             Self::Announcements(on) => op(70).u8(3).u8((*on).into()),
+            Self::Avatar(hash) => op(70).u8(4).raw(hash.as_slice().as_flattened()),
             Self::Join => op(71),
             Self::Leave => op(72),
             Self::Unknown(code) => op(*code),
@@ -320,7 +323,9 @@ impl Operation {
                 Self::Timer(seconds)
             }
             (70, [3, on @ (0 | 1)]) => Self::Announcements(*on == 1),
-            (70, [0 | 4.., ..]) => Self::Merge,
+            (70, [4]) => Self::Avatar(None),
+            (70, [4, hash @ ..]) => Self::Avatar(Some(hash.try_into().map_err(|_| invalid)?)),
+            (70, [0 | 5.., ..]) => Self::Merge,
             (71, []) => Self::Join,
             (72, []) => Self::Leave,
             (70..=72, _) => return Err(invalid),

@@ -41,6 +41,7 @@ pub struct Group {
     /// The messages whose files the user has asked the members for.
     pub(crate) wanted_files: BTreeSet<MessageId>,
     pub(crate) admission: Admission,
+    pub(crate) avatar: crate::avatar::AvatarState,
 }
 
 #[derive(Clone, Default, PartialEq, Eq)]
@@ -106,6 +107,7 @@ impl Group {
             needs_upkeep: true,
             wanted_files: BTreeSet::new(),
             admission: Admission::default(),
+            avatar: Default::default(),
         }
     }
 

@@ -18,6 +18,7 @@
 
 mod admission;
 mod applications;
+mod avatar;
 mod commands;
 mod content;
 mod control;

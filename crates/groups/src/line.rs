@@ -57,9 +57,11 @@ pub enum LineKind {
     NameUndone,
     /// The timer has an earlier value again.
     TimerUndone,
+    /// The picture was replaced or removed.
+    Avatar,
 }
 
-const KINDS: [LineKind; 23] = [
+const KINDS: [LineKind; 24] = [
     LineKind::Created,
     LineKind::Invited,
     LineKind::Joined,
@@ -83,6 +85,7 @@ const KINDS: [LineKind; 23] = [
     LineKind::AdmissionUndone,
     LineKind::NameUndone,
     LineKind::TimerUndone,
+    LineKind::Avatar,
 ];
 
 /// A line that is shown in place of a message.
@@ -147,6 +150,9 @@ pub(crate) fn describe(node: &Node, old: &State, new: &State) -> Vec<Line> {
     }
     if old.name != new.name {
         lines.push(setting(LineKind::Renamed, new.name.clone()));
+    }
+    if old.avatar != new.avatar && matches!(node.operation, Operation::Avatar(_)) {
+        lines.push(setting(LineKind::Avatar, String::new()));
     }
     if old.timer_s != new.timer_s {
         lines.push(setting(LineKind::Timer, new.timer_s.to_string()));

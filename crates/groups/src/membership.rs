@@ -28,6 +28,8 @@ pub struct State {
     pub timer_s: u32,
     /// True if only the owner and admins may write.
     pub is_announcement_only: bool,
+    /// The hash of the picture.
+    pub avatar: Option<[u8; 32]>,
     /// True if an operation of a later version is in force, so that the members may be others.
     pub needs_update: bool,
     counted: EventSet,
@@ -60,6 +62,7 @@ impl State {
                 Operation::Rename(_)
                 | Operation::Timer(_)
                 | Operation::Announcements(_)
+                | Operation::Avatar(_)
                 | Operation::Merge
                 | Operation::Unknown(_) => is_staff,
             }
@@ -175,6 +178,7 @@ pub(crate) fn evaluate(log: &Log, events: &EventSet) -> State {
             Operation::Create(name) | Operation::Rename(name) => state.name.clone_from(name),
             Operation::Timer(seconds) => state.timer_s = *seconds,
             Operation::Announcements(on) => state.is_announcement_only = *on,
+            Operation::Avatar(hash) => state.avatar = *hash,
             Operation::Unknown(_) => state.needs_update = true,
             Operation::Promote(one)
                 if owner != Some(*one) && ranks.demotions.of(one).all(|cut| node.follows(cut)) =>

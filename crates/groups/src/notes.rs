@@ -15,6 +15,8 @@ pub(crate) enum Note {
     FileHere(MessageId),
     FileWanted(MessageId),
     Request(RequestId),
+    Avatar,
+    AvatarWanted,
 }
 
 impl Group {
@@ -45,13 +47,17 @@ impl Group {
     /// Returns the notes for the next packet, and forgets those that are outdated.
     pub(crate) fn due_notes(&mut self, to: &IdentityKey) -> Vec<Part> {
         let are_members = self.is_member(to) && self.is_member(&self.me);
+        let (has_avatar, lacks_avatar) = (self.avatar().is_some(), self.missing_avatar().is_some());
         let Some(peer) = self.peers.get_mut(to) else { return Vec::new() };
+        // req: AVT-08
         peer.notes.retain(|note| {
             are_members
                 && match note {
                     Note::FileHere(_) => true,
                     Note::FileWanted(id) => self.wanted_files.contains(id),
                     Note::Request(id) => self.admission.forwarded.contains_key(id),
+                    Note::Avatar => has_avatar,
+                    Note::AvatarWanted => lacks_avatar,
                 }
         });
         peer.notes.iter().take(FILE_ITEMS_MAX).copied().map(Part::Note).collect()
@@ -61,6 +67,8 @@ impl Group {
         Some(match note {
             Note::FileHere(id) => Item::FileHere(id),
             Note::FileWanted(id) => Item::FileWanted(id),
+            Note::Avatar => Item::Avatar(self.avatar()?.to_vec()),
+            Note::AvatarWanted => Item::AvatarWanted(self.missing_avatar()?),
             Note::Request(id) => {
                 Item::JoinRequest(self.admission.forwarded.get(&id)?.request.to_bytes())
             }

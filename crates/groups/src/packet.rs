@@ -18,6 +18,8 @@ const STATUS: u8 = 83;
 const JOIN_REQUEST: u8 = 85;
 const FILE_WANTED: u8 = 86;
 const FILE_HERE: u8 = 87;
+const AVATAR_WANTED: u8 = 88;
+const AVATAR: u8 = 89;
 
 /// The items that one node sends another about one group.
 #[derive(Clone, PartialEq, Eq)]
@@ -48,6 +50,10 @@ pub enum Item {
     FileWanted(MessageId),
     /// The sender has the file of this message.
     FileHere(MessageId),
+    /// The sender lacks the group's picture with this hash.
+    AvatarWanted([u8; 32]),
+    /// A picture of the group.
+    Avatar(Vec<u8>),
 }
 
 /// The list of what a node has stored. The default is a full status that lists nothing.
@@ -104,6 +110,10 @@ impl Packet {
                 JOIN_REQUEST => Item::JoinRequest(item.to_vec()),
                 FILE_WANTED => Item::FileWanted(message()?),
                 FILE_HERE => Item::FileHere(message()?),
+                AVATAR_WANTED => {
+                    Item::AvatarWanted(item.try_into().map_err(|_| FormatError::Field("hash"))?)
+                }
+                AVATAR => Item::Avatar(item.to_vec()),
                 _ => continue,
             });
         }
@@ -132,6 +142,8 @@ impl Item {
             Self::JoinRequest(bytes) => writer.u8(JOIN_REQUEST).bytes16(bytes),
             Self::FileWanted(id) => writer.u8(FILE_WANTED).bytes16(id.as_bytes()),
             Self::FileHere(id) => writer.u8(FILE_HERE).bytes16(id.as_bytes()),
+            Self::AvatarWanted(hash) => writer.u8(AVATAR_WANTED).bytes16(hash),
+            Self::Avatar(picture) => writer.u8(AVATAR).bytes16(picture),
             Self::Status(status) => writer.u8(STATUS).bytes16(status.write().as_slice()),
         }
     }

@@ -29,6 +29,7 @@ const ENTRY: u8 = 5;
 const LINK: u8 = 6;
 const REQUEST: u8 = 7;
 const APPLICATION: u8 = 8;
+const AVATAR: u8 = 9;
 
 impl Groups {
     /// Loads the records in the order of their first writes. `earlier` leads from the user's first
@@ -96,6 +97,7 @@ impl Groups {
                 require(group.log.restore(&Event::parse(value.rest())?).is_ok(), "past")?;
                 group.index_newest();
             }
+            AVATAR => group.avatar.hold(value.rest()),
             LINK => group.admission.link = Some(joining::read_link(value)?),
             REQUEST => group
                 .admission
@@ -188,11 +190,16 @@ impl Group {
         cx.save(ENTRY, &self.id, Writer::new().raw(&slot.0).u32(slot.1).as_slice(), value);
     }
 
+    pub(crate) fn save_avatar(&self, cx: &mut Context<'_>, picture: Option<&[u8]>) {
+        cx.save(AVATAR, &self.id, &[], picture.map(|bytes| Writer::new().raw(bytes)));
+    }
+
     pub(crate) fn erase(mut self, cx: &mut Context<'_>) {
         self.peers.values_mut().for_each(|peer| peer.withdraw(cx));
         if self.is_kept {
             self.drop_entries(cx, |_| true);
             self.end_link(cx);
+            self.save_avatar(cx, None);
             self.close_requests(cx, |_, _| true);
             self.peers.keys().for_each(|person| cx.save(PEER, &self.id, person.as_bytes(), None));
             self.log

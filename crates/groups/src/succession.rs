@@ -57,6 +57,7 @@ impl Group {
             }
         }
         self.review_requests(cx);
+        self.review_avatar(cx);
         // An invitation that has ended leaves nothing to keep.
         if self.is_kept && !was_in && !self.has_ever_joined() && !self.state.admitted.contains(&me)
         {

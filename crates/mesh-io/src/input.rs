@@ -329,6 +329,11 @@ pub enum Command {
         /// The message.
         message_id: MessageId,
     },
+    /// Replaces the user's picture, and sends it to their contacts.
+    SetAvatar {
+        /// The result of `tortalk_files::avatar::strip`, or nothing to remove the picture.
+        picture: Vec<u8>,
+    },
     /// Sets the lifetime of a conversation's new messages.
     SetTimer {
         /// The other party.
@@ -422,6 +427,7 @@ impl fmt::Debug for Command {
             Self::Edit { .. } => "Edit",
             Self::Delete { .. } => "Delete",
             Self::DeleteForEveryone { .. } => "DeleteForEveryone",
+            Self::SetAvatar { .. } => "SetAvatar",
             Self::SetTimer { .. } => "SetTimer",
             Self::SetPlacement { .. } => "SetPlacement",
             Self::ClearConversation { .. } => "ClearConversation",

@@ -20,7 +20,7 @@ use crate::keyring::{Keyring, Predecessor};
 use crate::links::hints::AddressSource;
 use crate::links::onions::Onions;
 use crate::links::{Link, Links};
-use crate::messages::{Messages, Timers};
+use crate::messages::Messages;
 use crate::packets::Packets;
 use crate::punching::Punching;
 use crate::rate_limit::TokenBucket;
@@ -103,7 +103,7 @@ impl Mesh {
         let relays = Relays::load(&config.relays, store)?;
         let onions = Onions::load(contact_book.own_card(CardKind::Contact));
         let links = Links::new(config.instance_id, onions, store.open_invites()?);
-        let messages = Messages::new(contact_book.ids(), store.next_due()?, Timers::load(store)?);
+        let messages = Messages::load(store, contact_book.ids().collect())?;
         let mut mesh = Self {
             keyring,
             predecessors: Vec::new(),
@@ -224,6 +224,7 @@ impl Mesh {
         // here.
         self.run_card_broadcast(&mut step, is_woken)?;
         self.advance_messages(&mut step)?;
+        self.send_avatars(&mut step)?;
         self.track_onion_writes(&step);
         self.track_acquaintance_writes(&step);
         self.track_packet_writes(&mut step);
@@ -386,6 +387,7 @@ impl Mesh {
             Command::DeleteForEveryone { message_id } => {
                 self.delete_for_everyone(step, message_id)?
             }
+            Command::SetAvatar { picture } => self.set_avatar(step, picture),
             Command::SetTimer { contact, seconds } => self.set_timer(step, contact, seconds),
             Command::SetConsent { contact, consent } => self.set_consent(step, &contact, consent),
             Command::Connect { contact } => self.connect(step, &contact),

@@ -1,9 +1,10 @@
 //! Message lifecycle: sending (`sending`, `precompute`), acknowledgements in transit (`peer_acks`,
 //! `relay_acks`), `receipts`, gaps in incoming messages (`chains`), answers to resend requests
 //! (`resending`), scheduling of undelivered messages (`scheduler`, `retry`), and the user's
-//! `actions`, `deleting` and `timers`.
+//! `actions`, `deleting`, `timers` and picture (`avatars`).
 
 mod actions;
+mod avatars;
 mod chains;
 mod deleting;
 mod files;
@@ -24,6 +25,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use tortalk_model::{IdentityKey, MessageId, MonoMillis, UnixMillis};
 
+use crate::store_read::Read;
+use avatars::Avatars;
 use precompute::Precomputed;
 use receipts::Receipts;
 use scheduler::ReviewQueue;
@@ -32,7 +35,7 @@ pub use actions::changeable_until;
 pub use files::FilePeer;
 pub use permissions::MessageAction;
 pub(crate) use resigning::body_for_successor;
-pub(crate) use timers::Timers;
+use timers::Timers;
 
 /// In-memory message state that supplements the store.
 pub(crate) struct Messages {
@@ -45,23 +48,24 @@ pub(crate) struct Messages {
     next_due: Option<UnixMillis>,
     review_queue: ReviewQueue,
     pub(crate) timers: Timers,
+    pub(crate) avatars: Avatars,
 }
 
 impl Messages {
-    pub(crate) fn new(
-        contacts: impl Iterator<Item = IdentityKey>,
-        next_due: Option<UnixMillis>,
-        timers: Timers,
-    ) -> Self {
-        Self {
-            with_gaps: contacts.collect(),
+    pub(crate) fn load<R: Read>(
+        store: &R,
+        contacts: BTreeSet<IdentityKey>,
+    ) -> Result<Self, R::Error> {
+        Ok(Self {
+            avatars: Avatars::load(store, &contacts)?,
+            with_gaps: contacts,
             precomputed: Precomputed::default(),
             receipts: Receipts::default(),
             sealed_for_clock: BTreeMap::new(),
-            next_due,
+            next_due: store.next_due()?,
             review_queue: ReviewQueue::default(),
-            timers,
-        }
+            timers: Timers::load(store)?,
+        })
     }
 
     /// Drops the pending receipts for a contact.
@@ -76,6 +80,6 @@ impl Messages {
 
     /// Returns true if no message is waiting to be re-evaluated.
     pub(crate) fn is_review_done(&self) -> bool {
-        self.review_queue.is_empty()
+        self.review_queue.is_empty() && self.avatars.is_done()
     }
 }

@@ -91,6 +91,8 @@ pub mod label {
     pub const NAT_CERTIFICATE: &[u8] = b"tortalk/v1/nat-certificate\0";
     /// Hash: an author's chain in a group.
     pub const GROUP_CHAIN: &[u8] = b"tortalk/v1/group-chain\0";
+    /// Hash: the picture of a group.
+    pub const GROUP_AVATAR: &[u8] = b"tortalk/v1/group-avatar\0";
     /// Keyed hash: deposit key of a member mailbox.
     pub const MEMBER_DEPOSIT: &[u8] = b"tortalk/v1/member-deposit\0";
     /// Keyed hash: seed of a member mailbox.
@@ -144,6 +146,7 @@ pub mod label {
         NAT_PROBE,
         NAT_CERTIFICATE,
         GROUP_CHAIN,
+        GROUP_AVATAR,
         MEMBER_DEPOSIT,
         MEMBER_MAILBOX,
         SIGN_MEMBER_CARD,

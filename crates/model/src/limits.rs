@@ -273,6 +273,8 @@ pub const FEATURE_DROPS: usize = 10;
 pub const FEATURE_LARGE_PREVIEW: usize = 11;
 /// The feature bit of a node that applies edits to captions.
 pub const FEATURE_CAPTION_EDITS: usize = 12;
+/// The feature bit of a node that reads avatars.
+pub const FEATURE_AVATARS: usize = 13;
 /// Maximum size of a reaction's emoji.
 pub const EMOJI_BYTES_MAX: usize = 64;
 /// The shortest lifetime of a disappearing message.

@@ -8,6 +8,7 @@
 
 mod annotations;
 mod attachment;
+mod avatar;
 mod chain;
 mod compat;
 mod consent;
@@ -27,6 +28,7 @@ pub mod store_write;
 
 pub use annotations::{Annotations, Party, Revised};
 pub use attachment::{Attachment, FileStatus, SEALED_PIECE_BYTES, StorageName};
+pub use avatar::SentAvatar;
 pub use chain::{MissingRange, PeerChain};
 pub use consent::Consent;
 pub use conversation::{Conversation, NOTE_TO_SELF, Placement, WaitingActions};

@@ -385,6 +385,24 @@ pub trait Read {
         Ok(Vec::new())
     }
 
+    /// Returns the user's picture, if they have ever set one.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn own_avatar(&self) -> Result<Option<tortalk_seal::Avatar>, Self::Error> {
+        Ok(None)
+    }
+
+    /// Returns the last message with the user's picture to a contact.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn sent_avatar(&self, _to: &IdentityKey) -> Result<Option<crate::SentAvatar>, Self::Error> {
+        Ok(None)
+    }
+
     /// Returns the effect of the actions on a stored message.
     ///
     /// # Errors

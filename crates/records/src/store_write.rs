@@ -241,6 +241,11 @@ pub enum Write {
         /// The setting.
         timer: TimerSetting,
     },
+    /// Replaces the user's picture.
+    PutOwnAvatar(tortalk_seal::Avatar),
+    /// Records the last message with the user's picture to a contact. [`Write::DropContact`]
+    /// resets it.
+    PutSentAvatar(IdentityKey, crate::SentAvatar),
     /// Starts the timer of a disappearing message, unless it is running.
     StartTimer {
         /// The message.

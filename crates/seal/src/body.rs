@@ -1,6 +1,7 @@
 //! Message bodies: the types of version 1 and their layouts.
 
 mod actions;
+mod avatar;
 mod kind;
 mod signal;
 
@@ -16,6 +17,7 @@ use tortalk_model::nat::Signal;
 use tortalk_model::{ChainId, MessageId, Nonce, SignedHash};
 
 pub use actions::TimerSetting;
+pub use avatar::Avatar;
 pub use kind::{BodyKind, BodyProperties};
 
 /// Error from parsing or encoding a body.
@@ -90,6 +92,8 @@ impl BodyType {
     pub const SIGNAL: Self = Self(10);
     /// A text that replies to a message.
     pub const REPLY: Self = Self(11);
+    /// The sender's picture.
+    pub const AVATAR: Self = Self(12);
     /// The manifest of a file.
     pub const FILE: Self = Self(16);
     /// A packet of a group.
@@ -214,6 +218,8 @@ pub enum Body {
     Signal(Signal),
     /// A packet of a group, not yet parsed.
     Group(Vec<u8>),
+    /// The sender's picture.
+    Avatar(Avatar),
 }
 
 /// One message that a receipt confirms.
@@ -274,6 +280,7 @@ impl Body {
             BodyKind::FileReport => Ok(Self::FileReport(Report::parse(bytes)?)),
             BodyKind::Signal => signal::parse(bytes).map(Self::Signal),
             BodyKind::Group => Ok(Self::Group(bytes.to_vec())),
+            BodyKind::Avatar => Avatar::parse(bytes).map(Self::Avatar),
             // req: SEA-36
             BodyKind::Unknown => Ok(Self::Unknown { body_type, bytes: bytes.to_vec() }),
         }
@@ -336,6 +343,7 @@ impl Body {
             Self::FileReport(report) => report.to_bytes()?,
             Self::Signal(signal) => signal::to_bytes(signal)?,
             Self::Group(packet) => packet.clone(),
+            Self::Avatar(avatar) => avatar.to_bytes()?,
             Self::Unknown { body_type, bytes } => {
                 if body_type.is_known() {
                     return Err(BodyError::KnownType(*body_type));
@@ -367,6 +375,7 @@ impl Body {
             Self::FileReport(_) => BodyType::FILE_REPORT,
             Self::Signal(_) => BodyType::SIGNAL,
             Self::Group(_) => BodyType::GROUP,
+            Self::Avatar(_) => BodyType::AVATAR,
             Self::Unknown { body_type, .. } => *body_type,
         }
     }

@@ -118,6 +118,7 @@ impl Body {
             | Self::FileReport(_)
             | Self::Signal(_)
             | Self::Group(_)
+            | Self::Avatar(_)
             | Self::TimerState(_) => None,
         }
     }
@@ -140,6 +141,7 @@ impl Body {
             | Self::FileReport(_)
             | Self::Signal(_)
             | Self::Group(_)
+            | Self::Avatar(_)
             | Self::Receipt(_)
             | Self::ContactAccept { .. }
             | Self::Card { .. }

@@ -29,8 +29,8 @@ use fuzzing as crypto;
 use hpke as crypto;
 
 pub use body::{
-    Body, BodyError, BodyKind, BodyProperties, BodyType, ReceiptEntry, ReceiptKind, ResendRequest,
-    TimerSetting,
+    Avatar, Body, BodyError, BodyKind, BodyProperties, BodyType, ReceiptEntry, ReceiptKind,
+    ResendRequest, TimerSetting,
 };
 pub use content::{Action, Content};
 pub use key::{SealingKeyError, SealingPublic, SealingSecret};

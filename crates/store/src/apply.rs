@@ -104,6 +104,8 @@ impl Store {
             Write::ClearConversation(contact) => self.clear_conversation(contact),
             Write::SetPlacement { contact, placement } => self.set_placement(contact, *placement),
             Write::MergeTimer { contact, timer } => self.merge_timer(contact, *timer),
+            Write::PutOwnAvatar(avatar) => self.put_avatar(&tortalk_records::NOTE_TO_SELF, avatar),
+            Write::PutSentAvatar(to, sent) => self.put_sent_avatar(to, *sent),
             Write::StartTimer { message_id, at } => self.start_timer(message_id, *at),
             Write::CorrectTimers { by, now } => self.correct_timers(*by, *now),
         }
@@ -130,6 +132,7 @@ impl Store {
     fn drop_contact(&mut self, identity: &IdentityKey) -> Result<(), StoreError> {
         self.put_contact_meta(identity, &RepairState::default())?;
         self.replace_chat_state(identity, &crate::ChatState::default())?;
+        self.drop_avatar(identity)?;
         self.put_contact_meta(identity, &tortalk_records::Consent::default())?;
         self.put_contact_meta(identity, &tortalk_records::OffGridState::default())?;
         let Some(person) = self.db.person(identity)? else { return Ok(()) };

@@ -33,6 +33,7 @@
 mod actions;
 mod apply;
 mod attachments;
+mod avatars;
 mod changes;
 mod chat_state;
 mod compat;
@@ -47,6 +48,7 @@ pub mod fuzzing;
 mod groups;
 mod history;
 mod ids;
+mod media;
 mod messages;
 mod offers;
 mod order;

@@ -169,7 +169,10 @@ impl OpenedRow {
     pub(crate) fn text(&self) -> Zeroizing<String> {
         Zeroizing::new(match self.content() {
             Content::Text { text, .. } | Content::Request(text) => text,
-            Content::File(manifest) => format!("{}\n{}", manifest.name, manifest.caption),
+            Content::File(manifest) => {
+                let (_, name) = tortalk_files::name::split_album(&manifest.name);
+                format!("{name}\n{}", manifest.caption)
+            }
             Content::TimerChange(_) | Content::Deleted | Content::Unsupported => String::new(),
         })
     }

@@ -73,6 +73,11 @@ impl Store {
         if let Body::FileReport(report) = &message.body {
             return self.put_file_report(message, report);
         }
+        // Only its id is kept, so that a replaced picture leaves no copy.
+        if let Body::Avatar(avatar) = &message.body {
+            self.put_avatar(&message.contact, avatar)?;
+            return self.db.put_id(&id, Direction::Incoming as i64, crate::ids::NO_ROW);
+        }
         let row = self.insert_incoming(message)?;
         if message.body.body_type().properties().shown
             && let Some(conversation) = self.db.person(&message.contact)?

@@ -356,6 +356,17 @@ impl Read for Store {
         Ok(all.filter_map(|(party, settings)| Some((party, settings.timer?))).collect())
     }
 
+    fn own_avatar(&self) -> Result<Option<tortalk_seal::Avatar>, StoreError> {
+        self.avatar(&tortalk_records::NOTE_TO_SELF)
+    }
+
+    fn sent_avatar(
+        &self,
+        to: &IdentityKey,
+    ) -> Result<Option<tortalk_records::SentAvatar>, StoreError> {
+        Ok(self.contact_meta::<crate::avatars::AvatarState>(to)?.sent)
+    }
+
     fn annotations(&self, id: &MessageId) -> Result<Annotations, StoreError> {
         let opened = self.db.any_message(id)?.map(|row| row.open(&self.db)).transpose()?;
         Ok(opened.map(|opened| opened.annotations).unwrap_or_default())

@@ -192,6 +192,8 @@ impl Store {
         self.drop_damaged_contact_meta::<tortalk_records::RepairState>()?;
         self.drop_damaged_contact_meta::<tortalk_records::Consent>()?;
         self.drop_damaged_contact_meta::<crate::ChatState>()?;
+        self.drop_damaged_contact_meta::<crate::avatars::AvatarState>()?;
+        self.drop_damaged_contact_meta::<crate::avatars::AvatarPicture>()?;
         self.drop_damaged_contact_meta::<tortalk_records::OffGridState>()?;
         self.drop_damaged_rows(|store| store.requests().map(drop))?;
         self.drop_damaged_rows(|store| store.group_records().map(drop))?;

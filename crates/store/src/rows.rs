@@ -5,6 +5,7 @@
 //! with different layouts gets its own migration number, so an unknown version indicates damage.
 
 mod attachments;
+mod avatars;
 mod chat_state;
 mod conversations;
 mod messages;
@@ -30,6 +31,7 @@ use crate::error::StoreError;
 use crate::vault::ProfileKey;
 
 pub(crate) use attachments::{attachment, read_attachment};
+pub(crate) use avatars::{avatar_picture, avatar_state, read_avatar_picture, read_avatar_state};
 pub(crate) use chat_state::{chat_state, read_chat_state};
 pub(crate) use conversations::{conversation, message, read_conversation, read_message};
 pub(crate) use messages::{

@@ -218,6 +218,15 @@ impl Target for NodeTarget {
             ControlRequest::TimerSet { identity: who, seconds } => {
                 self.execute(Request::SetTimer { who, seconds }).await
             }
+            ControlRequest::Avatar { identity: who } => {
+                match self.request(Request::Avatar { who }).await? {
+                    Response::FileData { data } => Ok(json!({ "picture": data })),
+                    _ => Err(ControlError::Unsupported),
+                }
+            }
+            ControlRequest::AvatarSet { picture: data } => {
+                self.execute(Request::SetAvatar { group: None, data }).await
+            }
             ControlRequest::FileSend { identity, size } => self.send_file(identity, size).await,
             ControlRequest::FileFetch { message_id: id } => {
                 self.execute(Request::StartFile { id, to: None }).await

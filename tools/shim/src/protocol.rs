@@ -68,6 +68,10 @@ pub(crate) enum ControlRequest {
     Timer { identity: String },
     #[serde(rename = "timer.set")]
     TimerSet { identity: String, seconds: u32 },
+    #[serde(rename = "avatar")]
+    Avatar { identity: String },
+    #[serde(rename = "avatar.set")]
+    AvatarSet { picture: String },
     #[serde(rename = "groups")]
     Groups,
     #[serde(rename = "group.create")]

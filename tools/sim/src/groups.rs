@@ -28,6 +28,8 @@ pub enum Act {
     Change(GroupAction),
     /// Renames the group.
     Rename,
+    /// Changes the picture.
+    Picture,
     /// Sets whether only admins may write.
     Announce(bool),
     /// Sets the timer.
@@ -265,6 +267,7 @@ fn random_act(dice: &mut SimRng) -> Act {
         14..16 => Act::Forge,
         16 => *dice.pick(&[
             Act::Rename,
+            Act::Picture,
             Act::Announce(true),
             Act::Announce(false),
             Act::Timer(60),

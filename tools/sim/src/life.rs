@@ -90,6 +90,8 @@ pub enum LifeEvent {
     Resend,
     /// The actor changes the passphrase.
     Passphrase,
+    /// The actor chooses another picture, or removes theirs.
+    Picture,
 }
 
 /// The users who are online during an event, and until the next one.
@@ -122,7 +124,7 @@ pub enum Route {
 
 /// The events that contacts can follow over Tor alone. The others need a contact request from a
 /// stranger, whom an onion service does not admit, or they add a route.
-const EVENTS_OVER_TOR: [LifeEvent; 12] = [
+const EVENTS_OVER_TOR: [LifeEvent; 13] = [
     LifeEvent::NewInvite,
     LifeEvent::Block,
     LifeEvent::Unblock,
@@ -135,6 +137,7 @@ const EVENTS_OVER_TOR: [LifeEvent; 12] = [
     LifeEvent::VisibleContacts,
     LifeEvent::Resend,
     LifeEvent::Passphrase,
+    LifeEvent::Picture,
 ];
 
 /// A life event or an action.

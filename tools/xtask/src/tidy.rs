@@ -53,7 +53,7 @@ fn check(tree: &Tree, report: &mut Report) {
 /// The sans-IO crates: state machines without sockets, clocks, files or OS randomness.
 const SANS_IO: &[&str] = &[
     "model", "keys", "seal", "wire", "link", "records", "mesh-io", "groups", "mesh", "textnorm",
-    "api", "engine", "files",
+    "api", "engine", "files", "markup",
 ];
 
 /// The manifest section that lists a dependency.

@@ -185,6 +185,7 @@ view-group-removed = أزال { $by } { $name }
 view-group-promoted = أصبح { $name } مشرفًا
 view-group-demoted = لم يعد { $name } مشرفًا
 view-group-new-owner = أصبح { $name } المالك
+view-group-avatar = غيّر { $by } صورة المجموعة
 view-group-renamed = غيّر { $by } اسم المجموعة إلى «{ $title }»
 view-group-announcements-on = يمكن للمشرفين فقط الكتابة
 view-group-announcements-off = يمكن لكل الأعضاء الكتابة

@@ -173,6 +173,7 @@ view-group-removed = { $by } hat { $name } entfernt
 view-group-promoted = { $name } ist jetzt Administrator
 view-group-demoted = { $name } ist kein Administrator mehr
 view-group-new-owner = { $name } ist jetzt Inhaber
+view-group-avatar = { $by } hat das Gruppenbild geändert
 view-group-renamed = { $by } hat die Gruppe in „{ $title }“ umbenannt
 view-group-announcements-on = Nur Administratoren können schreiben
 view-group-announcements-off = Alle Mitglieder können schreiben

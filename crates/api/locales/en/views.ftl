@@ -173,6 +173,7 @@ view-group-removed = { $by } removed { $name }
 view-group-promoted = { $name } is now an admin
 view-group-demoted = { $name } is no longer an admin
 view-group-new-owner = { $name } is now the owner
+view-group-avatar = { $by } changed the group’s picture
 view-group-renamed = { $by } renamed the group to “{ $title }”
 view-group-announcements-on = Only admins can write
 view-group-announcements-off = Every member can write

@@ -173,6 +173,7 @@ view-group-removed = { $by } eliminó a { $name }
 view-group-promoted = { $name } ahora es administrador
 view-group-demoted = { $name } ya no es administrador
 view-group-new-owner = { $name } ahora es el propietario
+view-group-avatar = { $by } cambió la imagen del grupo
 view-group-renamed = { $by } cambió el nombre del grupo a «{ $title }»
 view-group-announcements-on = Solo los administradores pueden escribir
 view-group-announcements-off = Todos los miembros pueden escribir

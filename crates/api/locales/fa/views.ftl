@@ -173,6 +173,7 @@ view-group-removed = { $by }، { $name } را حذف کرد
 view-group-promoted = { $name } اکنون مدیر است
 view-group-demoted = { $name } دیگر مدیر نیست
 view-group-new-owner = { $name } اکنون مالک است
+view-group-avatar = { $by } تصویر گروه را تغییر داد
 view-group-renamed = { $by } نام گروه را به «{ $title }» تغییر داد
 view-group-announcements-on = فقط مدیران می‌توانند بنویسند
 view-group-announcements-off = همهٔ اعضا می‌توانند بنویسند

@@ -170,6 +170,7 @@ view-group-removed = { $by } က { $name } ကို ဖယ်ရှားခဲ
 view-group-promoted = { $name } သည် စီမံသူ ဖြစ်လာသည်
 view-group-demoted = { $name } သည် စီမံသူ မဟုတ်တော့ပါ
 view-group-new-owner = { $name } သည် ပိုင်ရှင် ဖြစ်လာသည်
+view-group-avatar = { $by } က အဖွဲ့ပုံကို ပြောင်းခဲ့သည်
 view-group-renamed = { $by } က အဖွဲ့အမည်ကို “{ $title }” သို့ ပြောင်းခဲ့သည်
 view-group-announcements-on = စီမံသူများသာ ရေးနိုင်သည်
 view-group-announcements-off = အဖွဲ့ဝင်တိုင်း ရေးနိုင်သည်

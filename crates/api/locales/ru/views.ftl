@@ -180,6 +180,7 @@ view-group-removed = { $by } исключает: { $name }
 view-group-promoted = { $name } теперь администратор
 view-group-demoted = { $name } больше не администратор
 view-group-new-owner = { $name } теперь владелец
+view-group-avatar = { $by } меняет изображение группы
 view-group-renamed = { $by } меняет название группы на «{ $title }»
 view-group-announcements-on = Писать могут только администраторы
 view-group-announcements-off = Писать могут все участники

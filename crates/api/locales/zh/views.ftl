@@ -170,6 +170,7 @@ view-group-removed = { $by } 移除了 { $name }
 view-group-promoted = { $name } 现在是管理员
 view-group-demoted = { $name } 不再是管理员
 view-group-new-owner = { $name } 现在是群主
+view-group-avatar = { $by } 更改了群组头像
 view-group-renamed = { $by } 将群组改名为“{ $title }”
 view-group-announcements-on = 仅管理员可以发言
 view-group-announcements-off = 所有成员都可以发言

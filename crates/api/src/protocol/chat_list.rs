@@ -25,6 +25,13 @@ pub struct ChatSummary {
     /// True for a group, whose id is then the `identity`.
     #[serde(default, skip_serializing_if = "core::ops::Not::not")]
     pub is_group: bool,
+    /// A value that changes with the picture that `avatar` returns. Absent if there is none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub avatar: Option<String>,
+    /// The hue in degrees of the colour that is shown in place of a picture. The user's chats get
+    /// hues that are as far apart as possible.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub hue: Option<u16>,
 }
 
 /// A message that the user has not sent yet.

@@ -145,6 +145,8 @@ impl TimelineItem {
             direction: Some(message.direction.clone()),
             text: message.text.as_ref().map(|text| text.chars().take(200).collect()),
             file_name: self.file.as_ref().map(|file| file.name.clone()),
+            file: self.file.clone(),
+            plain_text: None,
         }
     }
 }
@@ -203,6 +205,12 @@ pub struct Quote {
     /// The name of its file, if it has one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub file_name: Option<String>,
+    /// The description of that file, without the state of its transfer.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub file: Option<Box<FileLine>>,
+    /// `text` without the markers of styles, if it has any.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub plain_text: Option<String>,
 }
 
 /// A reaction to a message.

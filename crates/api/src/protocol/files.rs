@@ -17,15 +17,22 @@ pub struct FileLine {
     pub size: u64,
     /// The presentation that the sender asks for. The content may be anything.
     pub kind: FileKind,
+    /// The group of the type that its name claims, for an icon.
+    #[serde(default)]
+    pub category: super::FileCategory,
+    /// The album of a picture or video. Adjacent messages with one value are shown together, and
+    /// notify once.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub album: Option<String>,
     /// The media type that the sender states; may be empty.
     pub media_type: String,
     /// A picture's width in pixels as the sender states it, or 0.
     pub width: u32,
     /// Its height, or 0.
     pub height: u32,
-    /// A voice message's duration as the sender states it, or 0.
+    /// The duration of a voice message or video as the sender states it, or 0.
     pub duration_ms: u32,
-    /// True if `read_file` returns a preview: a small picture or a waveform.
+    /// True if `read_file` returns a preview: a small picture, a poster or a waveform.
     pub has_preview: bool,
     /// True if that preview is a readable version of a picture, sent because its pieces had no
     /// route.
@@ -179,7 +186,7 @@ pub struct FileMedia {
     pub width: u32,
     /// Its height.
     pub height: u32,
-    /// A voice message's duration.
+    /// The duration of a voice message or video.
     pub duration_ms: u32,
     /// In base64: a JPEG or PNG of at most 12 KiB, or a waveform with one byte per bar.
     pub preview: String,
@@ -196,6 +203,9 @@ pub struct FileMedia {
     /// True if that archive includes hidden files.
     #[serde(skip_serializing_if = "core::ops::Not::not")]
     pub with_hidden: bool,
+    /// Sixteen random hexadecimal digits that the pictures and videos of one album share.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub album: String,
 }
 
 /// The limits that apply to a file for one recipient.

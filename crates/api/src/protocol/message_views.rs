@@ -34,6 +34,16 @@ pub struct MessageView {
     pub transfer: Option<Text>,
     /// The actions that apply to it.
     pub actions: Vec<MessageOffer>,
+    /// Its text as it is displayed, if that has styles or links.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub spans: Vec<super::Span>,
+    /// True if its text is a few emoji alone, which are shown large.
+    #[serde(default, skip_serializing_if = "core::ops::Not::not")]
+    pub large_emoji: bool,
+    /// True if it has nothing to show but a picture of an album. It then joins the message above,
+    /// if that has the same `album`.
+    #[serde(default, skip_serializing_if = "core::ops::Not::not")]
+    pub tile: bool,
 }
 
 /// The author of a message or a reaction.
@@ -213,6 +223,7 @@ impl TimelineItem {
             change: labels::change(self),
             transfer: labels::transfer(self),
             actions: offers::applicable(self),
+            ..MessageView::default()
         }
     }
 }

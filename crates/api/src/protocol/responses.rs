@@ -179,6 +179,14 @@ pub enum Response {
     Join(super::JoinLine),
     /// Response to `group` and `group_create`.
     Group(Box<super::GroupLine>),
+    /// Response to `identify_file`.
+    FileType {
+        /// Absent if the file may only be saved.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        file_type: Option<super::FileType>,
+    },
+    /// Response to `complete_emoji`.
+    Emoji(super::EmojiCompletion),
 }
 
 /// A node's status.
@@ -560,6 +568,10 @@ impl Response {
             data: String,
         }
         #[derive(Deserialize)]
+        struct Identified {
+            file_type: Option<super::FileType>,
+        }
+        #[derive(Deserialize)]
         struct Storage {
             conversations: Vec<StorageLine>,
         }
@@ -580,7 +592,13 @@ impl Response {
             Request::FileLimits { .. } => Self::FileLimits(from_value(ok)?),
             Request::StageFile { .. } => Self::Staged { stage: from_value::<Staged>(ok)?.stage },
             Request::SaveFile { .. } => Self::Saved { path: from_value::<Saved>(ok)?.path },
-            Request::ReadFile { .. } => Self::FileData { data: from_value::<FileData>(ok)?.data },
+            Request::ReadFile { .. } | Request::Avatar { .. } => {
+                Self::FileData { data: from_value::<FileData>(ok)?.data }
+            }
+            Request::IdentifyFile { .. } => {
+                Self::FileType { file_type: from_value::<Identified>(ok)?.file_type }
+            }
+            Request::CompleteEmoji { .. } => Self::Emoji(from_value(ok)?),
             Request::Storage | Request::AllStorage => {
                 Self::Storage { conversations: from_value::<Storage>(ok)?.conversations }
             }
@@ -591,6 +609,7 @@ impl Response {
             Request::DismissNotice { .. }
             | Request::SetDraft { .. }
             | Request::SetMuted { .. }
+            | Request::SetAvatar { .. }
             | Request::CloseInvite { .. } => Self::Done {},
             Request::Status => Self::Status(from_value(ok)?),
             Request::Diagnose => Self::Diagnosis(from_value(ok)?),
@@ -632,10 +651,11 @@ impl Response {
             | Request::Archive { .. } => {
                 Self::Conversation { conversation: from_value::<Conversation>(ok)?.conversation }
             }
-            Request::Timeline { .. } | Request::Files { .. } => {
+            Request::Timeline { .. } | Request::Files { .. } | Request::Media { .. } => {
                 Self::Timeline { items: from_value::<Timeline>(ok)?.items }
             }
             Request::Item { .. }
+            | Request::ItemAt { .. }
             | Request::StartFile { .. }
             | Request::PauseFile { .. }
             | Request::CancelFile { .. }

@@ -48,6 +48,12 @@ fn the_typescript_types_are_current() {
         "GroupLinkLine",
         "JoinLine",
         "JoinState",
+        "Span",
+        "EmojiCompletion",
+        "EmojiChoice",
+        "MediaSection",
+        "FileCategory",
+        "FileType",
     ];
     let types = names.map(|name| source.typescript(name)).join("\n");
     let header = "// Generated from crates/api/src/protocol by that crate's tests.";

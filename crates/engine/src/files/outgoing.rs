@@ -59,6 +59,11 @@ pub fn draft_manifest(
     let empty = Contents::with_inline(FileKey::from_bytes([0; 32]), Vec::new());
     let mut manifest =
         Manifest::new(name::sanitize(name), empty.expect("nothing is within the limit"));
+    if !media.album.is_empty() {
+        manifest.name = name::in_album(&media.album, &manifest.name).ok_or_else(|| {
+            bad_request("`album` is not 16 lower-case hexadecimal digits".to_owned())
+        })?;
+    }
     manifest.kind = match media.kind {
         protocol::FileKind::Picture => FileKind::PICTURE,
         protocol::FileKind::Animation => FileKind::ANIMATION,

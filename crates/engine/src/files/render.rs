@@ -2,7 +2,10 @@
 
 use std::cmp::Reverse;
 
-use tortalk_api::protocol::{self, FileLine, FileState, FileWait, Response, StorageLine};
+use tortalk_api::protocol::{
+    self, FileLine, FileState, FileWait, MediaSection, Response, StorageLine,
+};
+use tortalk_files::opening::Category;
 use tortalk_files::{FileKind, Manifest, ReportState, Role};
 use tortalk_mesh::DeliveryState;
 use tortalk_records::{Attachment, FileStatus};
@@ -10,6 +13,7 @@ use tortalk_store::{Direction, StoreError, TimelineEntry};
 
 use super::jobs::support;
 use super::{Progress, Support};
+use crate::render::direction_name;
 use crate::{Driver, Engine};
 
 /// A file's state as far as the store determines it.
@@ -33,7 +37,13 @@ impl<D: Driver> Engine<D> {
             (Direction::Incoming, Some(record)) => incoming_state(record),
             (Direction::Incoming, None) => Stored::Final(FileState::Available),
         };
-        line.inline = is_inline;
+        // An album belongs to one author, so that nobody can place a picture in another's.
+        let author = entry.annotations.group.as_ref().map(|part| part.author.to_string());
+        let author = author.as_deref().unwrap_or(direction_name(entry.message.direction));
+        line.album = tortalk_files::name::split_album(&manifest.name)
+            .0
+            .filter(|_| line.section() == MediaSection::Pictures)
+            .map(|album| format!("{album}-{author}"));
         line.readable = is_inline || record.is_some_and(Attachment::is_readable);
         let mut progress = None;
         if let Some(record) = record {
@@ -164,7 +174,8 @@ fn incoming_state(record: &Attachment) -> Stored {
     })
 }
 
-fn describe(manifest: &Manifest) -> FileLine {
+/// Describes a file as far as its manifest does.
+pub(crate) fn describe(manifest: &Manifest) -> FileLine {
     let mut line = FileLine::default();
     line.name = tortalk_files::name::sanitize(&manifest.name);
     line.size = manifest.contents.layout().size();
@@ -175,6 +186,9 @@ fn describe(manifest: &Manifest) -> FileLine {
         _ => protocol::FileKind::File,
     };
     line.media_type = manifest.media_type.chars().filter(char::is_ascii_graphic).collect();
+    line.category = crate::media::category(Category::of_name(&line.name));
+    line.inline = manifest.contents.inline().is_some();
+    line.readable = line.inline;
     (line.width, line.height) = (manifest.width, manifest.height);
     (line.duration_ms, line.has_preview) = (manifest.duration_ms, !manifest.preview.is_empty());
     line.large_preview = line.has_preview && manifest.kind == FileKind::CARRIED_PICTURE;

@@ -170,6 +170,7 @@ impl<D: Driver> Engine<D> {
             LineKind::Demoted => "view-group-demoted",
             LineKind::Owner => "view-group-new-owner",
             LineKind::Renamed => "view-group-renamed",
+            LineKind::Avatar => "view-group-avatar",
             LineKind::Timer if line.value == "0" => "view-timer-unset",
             LineKind::Timer => "view-timer-set",
             LineKind::AnnouncementsOn => "view-group-announcements-on",

@@ -28,7 +28,7 @@ impl From<GroupError> for PlanError {
 }
 
 impl<D: Driver> Engine<D> {
-    /// Handles `group_create`, `group_change`, `group_set` or `group_join`.
+    /// Handles `group_create`, `group_change`, `group_set`, `group_join` or a group's `set_avatar`.
     pub(crate) fn handle_group_request(
         &mut self,
         batch: &mut Batch<D>,
@@ -156,6 +156,10 @@ impl<D: Driver> Engine<D> {
                     refused(ErrorKind::BadRequest, "`action` is unknown, or does not go with `who`")
                 })?;
                 self.operate(batch, &id, operation)?;
+            }
+            Request::SetAvatar { group: Some(group), data } => {
+                let (id, picture) = (self.resolve_group(group)?, crate::avatars::picture_of(data)?);
+                self.with_groups(batch, |groups, host| groups.set_avatar(host, &id, &picture))??;
             }
             Request::GroupSet { group, name, announcements } => {
                 let (id, rename) = (

@@ -50,9 +50,10 @@ impl<D: Driver> Engine<D> {
             let draft = Draft::new(state.draft, state.draft_reply.map(|id| id.to_string()));
             chat.draft = (draft != Draft::default()).then_some(draft);
             chat.is_group = self.core.groups.get(&party).is_some();
-            chats.push(chat);
+            chats.push((party, chat));
         }
-        Ok(chats)
+        self.add_avatars(&mut chats)?;
+        Ok(chats.into_iter().map(|(_, chat)| chat).collect())
     }
 }
 

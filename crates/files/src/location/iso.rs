@@ -54,6 +54,7 @@ impl Scanner<'_, '_> {
                 b"uuid" if self.bytes(body.start, 8) == CANON => {
                     self.iso_boxes(after(16), depth + 1)
                 }
+                b"mvhd" => self.found.duration_ms = movie_duration_ms(&self.bytes(body.start, 32)),
                 b"CMT4" => self.gps_tiff(body.start),
                 b"\xa9xyz" | b"loci" => self.free(&found),
                 b"keys" => location_keys = self.location_keys(after(8)),
@@ -128,4 +129,12 @@ impl Scanner<'_, '_> {
         self.blank(found.start + 4..found.start + 8, b"free", 0);
         self.blank(found.body.clone(), &[], 0);
     }
+}
+
+/// Reads a movie header. Version 1 has times of 64 bits, and all ones mean an unknown duration.
+fn movie_duration_ms(header: &[u8]) -> Option<u32> {
+    let (scale, ticks) = if *header.first()? == 1 { (20..24, 24..32) } else { (12..16, 16..20) };
+    let ticks = header.get(ticks).filter(|bytes| bytes.iter().any(|byte| *byte != 0xff))?;
+    let scale = big_endian(header.get(scale)?);
+    big_endian(ticks).checked_mul(1000)?.checked_div(scale)?.try_into().ok()
 }

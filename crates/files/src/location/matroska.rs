@@ -5,6 +5,9 @@ use core::ops::Range;
 use super::{Scanner, big_endian, names_location};
 
 const SEGMENT: u64 = 0x1853_8067;
+const INFO: u64 = 0x1549_a966;
+const TIMESTAMP_SCALE: u64 = 0x2a_d7b1;
+const DURATION: u64 = 0x4489;
 const TRACKS: u64 = 0x1654_ae6b;
 const TRACK_ENTRY: u64 = 0xae;
 const TRACK_TYPE: u64 = 0x83;
@@ -34,6 +37,7 @@ impl Scanner<'_, '_> {
         while let Some(Element { id, start, body }) = self.next_element(&mut range) {
             match id {
                 TRACK_TYPE => self.has_subtitles |= self.bytes(body.start, 1) == [SUBTITLE_TYPE],
+                INFO => self.found.duration_ms = self.segment_duration_ms(body),
                 CRC_32 => checksum = Some(start),
                 TAG_NAME => {
                     is_location |=
@@ -58,6 +62,20 @@ impl Scanner<'_, '_> {
             self.blank(at..at + 6, &[VOID, 0x84], 0);
         }
         is_location
+    }
+
+    fn segment_duration_ms(&mut self, mut info: Range<u64>) -> Option<u32> {
+        let (mut tick_ns, mut ticks) = (1e6, None);
+        while let Some(Element { id, body, .. }) = self.next_element(&mut info) {
+            let value = self.bytes(body.start, (body.end - body.start).min(8));
+            match (id, value.len()) {
+                (TIMESTAMP_SCALE, _) => tick_ns = big_endian(&value) as f64,
+                (DURATION, 4) => ticks = Some(f32::from_bits(big_endian(&value) as u32).into()),
+                (DURATION, 8) => ticks = Some(f64::from_bits(big_endian(&value))),
+                _ => {}
+            }
+        }
+        Some((ticks? * tick_ns / 1e6) as u32)
     }
 
     /// Takes the first element from a range. One of unknown size counts as empty, so that its

@@ -71,6 +71,7 @@ impl Groups {
             group.receive_status(cx, sender, status);
         }
         group.receive_file_items(cx, sender, &items);
+        group.receive_avatar_items(cx, sender, &items);
         self.receive_people(host, &id, sender, &items);
         self.receive_requests(host, &id, sender, &items);
     }

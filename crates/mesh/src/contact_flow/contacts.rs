@@ -74,7 +74,7 @@ impl Mesh {
         }
         // Removing them may have cancelled a timer change.
         // req: ACT-19
-        self.send_timer_state(step, &identity);
+        self.repeat_settings(step, &identity);
         if self.may_have_lost_texts(step.now) {
             self.request_catch_up(step, &identity, true);
         }
@@ -263,7 +263,7 @@ impl Mesh {
         if first {
             self.links.clear_backoff_for(identity);
             // req: ACT-19
-            self.send_timer_state(step, identity);
+            self.repeat_settings(step, identity);
             self.send_deferred_cancellation(step, identity);
         }
         // The read that we are waiting for may be stuck at a relay that they have left.
@@ -297,6 +297,8 @@ impl Mesh {
         identity: &IdentityKey,
     ) {
         if let Some(known) = self.contact_book.get(identity) {
+            // Their standing, their features or their keys may have kept it from them.
+            self.messages.avatars.review(*identity);
             step.write(Write::PutContact(Box::new(known.contact.clone())));
             step.ready.events.push(Event::ContactChanged(Box::new(known.contact.clone())));
             self.relays.mark_contact_changed(*identity);

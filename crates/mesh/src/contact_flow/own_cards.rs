@@ -9,8 +9,8 @@ use tortalk_keys::{card, name};
 use tortalk_model::limits::CARD_EXT_BYTES_MAX;
 use tortalk_model::limits::relay::CARD_AGAIN_AFTER;
 use tortalk_model::limits::{
-    CARD_AHEAD_MAX, FEATURE_ACTIONS, FEATURE_CANCELLATION, FEATURE_CAPTION_EDITS, FEATURE_DROPS,
-    FEATURE_FILES, FEATURE_GROUPS, FEATURE_LARGE_PREVIEW, FEATURE_NAT, FEATURE_WEB,
+    CARD_AHEAD_MAX, FEATURE_ACTIONS, FEATURE_AVATARS, FEATURE_CANCELLATION, FEATURE_CAPTION_EDITS,
+    FEATURE_DROPS, FEATURE_FILES, FEATURE_GROUPS, FEATURE_LARGE_PREVIEW, FEATURE_NAT, FEATURE_WEB,
 };
 use tortalk_model::{MonoMillis, Now, UnixMillis, entropy, envelope};
 
@@ -59,7 +59,8 @@ const fn features(kind: CardKind, is_web_page: bool) -> &'static [u8] {
     const SECOND: u8 = 1 << (FEATURE_ACTIONS - 8)
         | 1 << (FEATURE_DROPS - 8)
         | 1 << (FEATURE_LARGE_PREVIEW - 8)
-        | 1 << (FEATURE_CAPTION_EDITS - 8);
+        | 1 << (FEATURE_CAPTION_EDITS - 8)
+        | 1 << (FEATURE_AVATARS - 8);
     match kind {
         CardKind::Intro => &[],
         // req: WEB-14

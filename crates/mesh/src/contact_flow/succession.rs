@@ -199,7 +199,7 @@ impl Mesh {
             // Both identities already have a conversation, so keep both.
             self.messages.timers.inherit(step, heir, &from);
             // req: ACT-19
-            self.send_timer_state(step, &heir);
+            self.repeat_settings(step, &heir);
             for body in self.retire_contact(step, from, Retirement::Moved(heir))? {
                 self.send_as_new(step, heir, body);
             }

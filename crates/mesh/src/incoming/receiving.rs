@@ -298,7 +298,7 @@ impl Mesh {
         // req: REQ-50
         if matches!(opened.body(), Body::ContactRequest { .. } | Body::ContactAccept { .. }) {
             self.queue_resync(&opened.sender(), step.now);
-            self.send_timer_state(step, &opened.sender());
+            self.repeat_settings(step, &opened.sender());
         }
         Ok(Verdict::STORED)
     }

@@ -161,6 +161,7 @@ const fn outlives_deletion(body_type: BodyType) -> bool {
         | Kind::TimerChange
         | Kind::TimerState
         | Kind::FileReport
+        | Kind::Avatar
         | Kind::Receipt
         | Kind::ContactRequest
         | Kind::ContactAccept

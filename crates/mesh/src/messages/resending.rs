@@ -136,7 +136,7 @@ impl Mesh {
         if request.to == u64::MAX {
             last = self.resend_across_chains(step, contact, request)?.or(last);
             last = self.resend_actions(step, contact)?.or(last);
-            self.send_timer_state(step, contact);
+            self.repeat_settings(step, contact);
             // Their restore may have lost the key of any unconfirmed message.
             // req: REQ-50
             self.queue_resync(contact, step.now);

@@ -125,6 +125,12 @@ impl Mesh {
         Ok(Outcome::Done)
     }
 
+    /// Repeats the timer and the user's picture for a contact who may have lost them.
+    pub(crate) fn repeat_settings<R: Read>(&mut self, step: &mut Step<'_, R>, to: &IdentityKey) {
+        self.send_timer_state(step, to);
+        self.messages.avatars.repeat(*to);
+    }
+
     /// Repeats the conversation's timer for a contact who may have lost it.
     // req: ACT-19
     pub(crate) fn send_timer_state<R: Read>(&mut self, step: &mut Step<'_, R>, to: &IdentityKey) {

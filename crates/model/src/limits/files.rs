@@ -18,3 +18,7 @@ pub const PREVIEW_BYTES_MAX: usize = 12 * 1024;
 pub const WANT_RANGES_MAX: usize = 255;
 /// Maximum pieces that are requested and unanswered in one direction of a link.
 pub const OUTSTANDING_PIECES_MAX: u32 = 128;
+/// Maximum size of the picture of a person or a group.
+pub const AVATAR_BYTES_MAX: usize = 12 * 1024;
+/// Maximum width and height of that picture, in pixels.
+pub const AVATAR_SIDE_MAX: u32 = 512;

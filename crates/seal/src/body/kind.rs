@@ -43,6 +43,8 @@ pub enum BodyKind {
     Unknown,
     /// [`BodyType::GROUP`].
     Group,
+    /// [`BodyType::AVATAR`].
+    Avatar,
 }
 
 /// How a node treats the bodies of one type.
@@ -81,6 +83,7 @@ impl BodyType {
             Self::FILE_REPORT => BodyKind::FileReport,
             Self::SIGNAL => BodyKind::Signal,
             Self::GROUP => BodyKind::Group,
+            Self::AVATAR => BodyKind::Avatar,
             _ => BodyKind::Unknown,
         }
     }
@@ -101,6 +104,7 @@ impl BodyType {
             | Kind::ResendRequest
             | Kind::Cancellation
             | Kind::FileReport
+            | Kind::Avatar
             | Kind::TimerState => (false, true, false, false),
             // req: SEA-36, SEA-37
             Kind::Unknown => (true, !self.is_critical(), true, false),

@@ -319,7 +319,7 @@ fn a_resend_range_goes_forward() {
 // req: SEA-36, SEA-37
 #[test]
 fn unknown_bodies_are_kept_and_only_critical_ones_are_not_confirmed() {
-    for number in [0, 12, 17, 0x13, 0x7fff, 0x8000, 0x8001, 0x8008, 0xffff] {
+    for number in [0, 13, 17, 0x13, 0x7fff, 0x8000, 0x8001, 0x8008, 0xffff] {
         let body_type = BodyType(number);
         let body = Body::parse(body_type, b"\xffwhatever").expect("kept as it is");
         assert_eq!(body, Body::Unknown { body_type, bytes: b"\xffwhatever".to_vec() });

@@ -44,6 +44,23 @@ fn cancellation() {
     check("cancellation.json", about, vectors, run_body);
 }
 
+#[test]
+fn avatars() {
+    let about = "Bodies of type 12, in the format of body.json, for nodes that set feature bit 13. \
+        `zeros` is a number of zero bytes to append.";
+    let revision = 1_767_225_600_000_u64.to_be_bytes();
+    let longest = Vector::ok("longest", &["AVT-01"], "A picture is not examined here.");
+    let longest = longest.number("body_type", 12).hex("bytes", &revision).number("zeros", 12_288);
+    let outcome = run_body(&longest).output;
+    let vectors = vec![
+        good("removal", &["AVT-01"], "No picture.", 12, &revision),
+        outcome.into_iter().fold(longest, |vector, (name, value)| vector.gives(&name, value)),
+        decode("too-long", &["AVT-01"], "A byte too many.", 12, &revision).number("zeros", 12_289),
+        decode("cut", &["SEA-28"], "A byte of the revision is missing.", 12, &revision[1..]),
+    ];
+    check("avatars.json", about, vectors, run_body);
+}
+
 pub(crate) fn run_body(vector: &Vector) -> Outcome {
     let body_type = BodyType(vector.u64("body_type") as u16);
     let zeros = if vector.input.contains_key("zeros") { vector.u64("zeros") } else { 0 };
@@ -88,6 +105,9 @@ fn with_fields(outcome: Outcome, body: &Body) -> Outcome {
         Body::File(manifest) => manifest_fields(outcome, manifest),
         Body::FileReport(report) => report_fields(outcome, report),
         Body::Signal(signal) => signal_fields(outcome, signal),
+        Body::Avatar(avatar) => {
+            outcome.value("revision", avatar.revision).value("picture_len", avatar.picture.len())
+        }
         Body::Group(bytes) | Body::Unknown { bytes, .. } => outcome.hex("unknown", bytes),
         Body::Reply { target, text } => {
             outcome.hex("target", target.as_bytes()).value("text", text.as_str())

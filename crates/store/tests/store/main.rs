@@ -2,6 +2,7 @@
 
 mod actions;
 mod attachments;
+mod avatars;
 mod columns;
 mod consent;
 mod damage;

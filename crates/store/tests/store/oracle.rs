@@ -189,6 +189,8 @@ impl Oracle {
             | Write::PutOpenInvites(_)
             | Write::PutPartings(_)
             | Write::Group(_)
+            | Write::PutOwnAvatar(_)
+            | Write::PutSentAvatar(..)
             | Write::MailboxExposed(_)
             | Write::RestoredAt(_) => {
                 unreachable!("`writes` does not generate it; other modules test it")

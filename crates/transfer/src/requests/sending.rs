@@ -92,8 +92,10 @@ impl Requests {
         file: LocatedFile,
     ) -> Result<Response, RequestError> {
         let recipient = self.recipient(who, None).await?;
-        let (draft, size) =
+        let (mut draft, size) =
             (Manifest::clone(&file.manifest), file.manifest.contents.layout().size());
+        // The id of its album would link the copy to the original.
+        draft.name = tortalk_files::name::sanitize(&draft.name);
         let path = file.record.as_ref().and_then(|record| record.path.clone());
         let source = Source::Content(self.open(file).await?);
         self.import_and_send(recipient, Opened { source, size, path }, draft).await

@@ -190,6 +190,7 @@ impl World {
             ) => Request::GroupChange { group, action, who: None },
             Act::Change(action) => Request::GroupChange { group, action, who: Some(who) },
             Act::Rename => Request::GroupSet { group, name: Some(text), announcements: None },
+            Act::Picture => Request::SetAvatar { group: Some(group), data: self.random_picture() },
             Act::Announce(on) => Request::GroupSet { group, name: None, announcements: Some(on) },
             Act::Timer(seconds) => Request::SetTimer { who: group, seconds },
             Act::Ask => Request::GroupJoin {

@@ -9,6 +9,7 @@ mod conversations;
 mod direct;
 mod events;
 mod offers;
+mod pictures;
 mod recovery;
 mod reunion;
 
@@ -70,6 +71,8 @@ pub(super) struct Life {
 
 /// A user's memory and intentions.
 struct User {
+    /// The picture that their contacts must see, in base64.
+    picture: Option<String>,
     /// The code on the current recovery sheet.
     code: Code,
     /// True if that code has replaced the one with which the identity was created.
@@ -170,6 +173,7 @@ impl World {
         for user in 0..self.devices.len() {
             let code = self.on_device(user, new_code)?;
             self.life.users.push(User {
+                picture: None,
                 code,
                 is_code_replaced: false,
                 identities: vec![self.devices[user].identity()],

@@ -7,6 +7,7 @@ use crate::report::Report;
 /// Allowed dependencies between our crates: each crate may depend on those listed, and no others.
 const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
     ("textnorm", &[]),
+    ("markup", &[]),
     // The deprecated name of `textnorm`.
     ("alike", &["textnorm"]),
     ("model", &[]),
@@ -59,7 +60,7 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
         "engine",
         &[
             "groups", "files", "records", "api", "profile", "store", "mesh", "link", "sqlite",
-            "wire", "seal", "keys", "model", "textnorm",
+            "wire", "seal", "keys", "model", "textnorm", "markup",
         ],
     ),
     (
@@ -127,7 +128,7 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
     ),
     ("client", &["node", "media"]),
     ("cli", &["client", "node", "media"]),
-    ("desktop", &["client", "node", "qr", "media"]),
+    ("desktop", &["client", "node", "qr", "media", "markup"]),
     ("shim", &["node", "relay"]),
     ("testkit", &["model"]),
     ("bindgen", &[]),
@@ -177,6 +178,7 @@ const SANS_IO_LIBRARIES: &[(&str, &[&str])] = &[
     ("groups", &["thiserror"]),
     ("api", &["serde", "serde_json", "thiserror"]),
     ("engine", &["data-encoding", "thiserror", "tracing"]),
+    ("markup", &["emojis", "linkify", "unicode-segmentation"]),
     ("textnorm", &["icu_casemap", "icu_normalizer", "unicode-security"]),
 ];
 

@@ -200,6 +200,7 @@ impl World {
                 state.name,
                 state.timer_s,
                 state.is_announcement_only,
+                state.avatar,
             )
         };
         let standing = |one: usize, of: usize| {
@@ -224,6 +225,9 @@ impl World {
                     "it has other members or settings as {:?}",
                     other.map(Group::standing)
                 ));
+            }
+            Some(other) if are_linked && group.avatar().is_some() && other.avatar().is_none() => {
+                return Err("it lacks the picture".to_owned());
             }
             _ => {}
         }

@@ -172,6 +172,7 @@ impl World {
             }
         }
         (0..self.life.users.len()).try_for_each(|user| self.check_no_duplicates(user))?;
+        self.check_pictures()?;
         if route.has_relays() {
             (0..self.life.users.len()).try_for_each(|user| self.check_invite(user))?;
         }

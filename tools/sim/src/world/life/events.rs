@@ -26,6 +26,13 @@ impl World {
     pub(super) fn perform(&mut self, step: LifeStep, event: LifeEvent) -> Result<(), Violation> {
         let LifeStep { actor, contact, .. } = step;
         self.ensure_running(actor)?;
+        // The contacts then keep a picture that the profile has lost.
+        if matches!(
+            event,
+            LifeEvent::Restore | LifeEvent::Lost | LifeEvent::LostThief | LifeEvent::LostWrongCode
+        ) {
+            self.life.users[actor].picture = None;
+        }
         match event {
             LifeEvent::NewInvite => self.renew_invite(actor),
             LifeEvent::Block => self.block_contact(actor, contact),
@@ -89,6 +96,7 @@ impl World {
                 self.restart(actor)
             }
             LifeEvent::Resend => self.cancel_and_resend(actor, contact),
+            LifeEvent::Picture => self.change_picture(actor),
             LifeEvent::Passphrase => {
                 self.quit(actor)?;
                 self.on_device(actor, Device::change_passphrase)?;

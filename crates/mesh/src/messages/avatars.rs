@@ -1,0 +1,118 @@
+//! Sending the user's picture to their contacts (spec/avatars.md). The store applies received ones.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use tortalk_model::IdentityKey;
+use tortalk_model::limits::FEATURE_AVATARS;
+use tortalk_records::SentAvatar;
+use tortalk_seal::{Avatar, Body};
+
+use super::actions::next_revision;
+use crate::contact_book::ActionSupport;
+use crate::delivery::DeliveryState;
+use crate::mesh::{CommandResult, Mesh};
+use crate::ready::Outcome;
+use crate::step::Step;
+use crate::store_read::Read;
+use crate::store_write::Write;
+
+/// Maximum contacts per step, so that a long list does not hold up other work.
+const CONTACTS_PER_STEP: usize = 16;
+
+pub(crate) struct Avatars {
+    /// Absent until the user first sets a picture.
+    own: Option<Avatar>,
+    /// The contacts to check, with true for those who may have lost a delivered picture.
+    due: BTreeMap<IdentityKey, bool>,
+}
+
+impl Avatars {
+    pub(super) fn load<R: Read>(
+        store: &R,
+        contacts: &BTreeSet<IdentityKey>,
+    ) -> Result<Self, R::Error> {
+        let mut avatars = Self { own: store.own_avatar()?, due: BTreeMap::new() };
+        contacts.iter().for_each(|contact| avatars.review(*contact));
+        Ok(avatars)
+    }
+
+    /// Schedules the picture for a contact, unless it was sent to them.
+    pub(crate) fn review(&mut self, contact: IdentityKey) {
+        if self.own.is_some() {
+            self.due.entry(contact).or_default();
+        }
+    }
+
+    /// Schedules the picture for a contact who may have lost it.
+    pub(super) fn repeat(&mut self, contact: IdentityKey) {
+        if self.own.is_some() {
+            self.due.insert(contact, true);
+        }
+    }
+
+    pub(super) fn is_done(&self) -> bool {
+        self.due.is_empty()
+    }
+}
+
+impl Mesh {
+    pub(crate) fn set_avatar<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        picture: Vec<u8>,
+    ) -> CommandResult {
+        let avatars = &mut self.messages.avatars;
+        let before = avatars.own.as_ref();
+        if before.map_or(&[][..], |own| &own.picture) != picture {
+            let revision = next_revision(before.map(|own| own.revision), step.now.wall);
+            let own = avatars.own.insert(Avatar::new(revision, picture));
+            step.write(Write::PutOwnAvatar(own.clone()));
+            self.contact_book.ids().for_each(|contact| avatars.review(contact));
+        }
+        Ok(Outcome::Done)
+    }
+
+    pub(crate) fn send_avatars<R: Read>(&mut self, step: &mut Step<'_, R>) -> Result<(), R::Error> {
+        for _ in 0..CONTACTS_PER_STEP {
+            let Some((to, may_be_lost)) = self.messages.avatars.due.pop_first() else { break };
+            self.send_avatar(step, to, may_be_lost)?;
+        }
+        Ok(())
+    }
+
+    // req: AVT-07
+    fn send_avatar<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        to: IdentityKey,
+        may_be_lost: bool,
+    ) -> Result<(), R::Error> {
+        let Some(own) = self.messages.avatars.own.clone() else { return Ok(()) };
+        if let Some(sent) = step.store.sent_avatar(&to)?
+            && let Some(message) = step.outgoing(&sent.message_id)?
+        {
+            let is_enough = match DeliveryState::of(&message) {
+                DeliveryState::Delivered | DeliveryState::Read => !may_be_lost,
+                state => !state.is_final(),
+            };
+            if is_enough && sent.revision == own.revision && message.contact == to {
+                return Ok(());
+            }
+            // A picture that the user has replaced is neither delivered nor kept.
+            self.take_back(step, &message)?;
+            step.write(Write::DeleteMessage(sent.message_id));
+        }
+        // req: AVT-06
+        if self.contact_book.support(&to, FEATURE_AVATARS) != ActionSupport::Available {
+            return Ok(());
+        }
+        // Without a key, their next card leads here again.
+        let revision = own.revision;
+        if self.can_seal(&to, step.now)
+            && let Some((message_id, _)) = self.compose(step, &to, Body::Avatar(own))
+        {
+            step.write(Write::PutSentAvatar(to, SentAvatar::new(revision, message_id)));
+        }
+        Ok(())
+    }
+}
