@@ -18,6 +18,7 @@ mod direct;
 mod files;
 mod groups;
 mod phones;
+mod picture;
 mod routes;
 
 pub(crate) use conversations::*;
@@ -25,6 +26,7 @@ pub(crate) use direct::*;
 pub(crate) use files::*;
 pub(crate) use groups::*;
 pub(crate) use phones::*;
+pub(crate) use picture::*;
 pub(crate) use routes::*;
 
 /// End-to-end encrypted messaging over the local network, mutual contacts and relays
@@ -263,6 +265,7 @@ slash. A leading // sends a single slash."
 
     Groups(Groups),
     Phones(Phones),
+    Picture(Picture),
     Tor(Tor),
     Invites(Invites),
     Peers(Peers),

@@ -32,6 +32,7 @@ mod nearby;
 mod passphrase;
 mod peers;
 mod phones;
+mod picture;
 mod recovery;
 mod relays;
 mod repair;
@@ -69,6 +70,7 @@ pub(crate) async fn run(context: &Context, command: Command) -> Result<(), Failu
         Command::Groups(args) => groups::groups(context, args.command).await,
         Command::Peers(args) => peers::peers(context, args.command).await,
         Command::Phones(args) => phones::phones(context, args).await,
+        Command::Picture(args) => picture::picture(context, args).await,
         Command::Demo(args) => demo::run(context, &args).await,
         Command::Doctor => doctor::doctor(context).await,
         Command::Backup(args) => backup::backup(context, &args),

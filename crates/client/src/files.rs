@@ -13,17 +13,18 @@ use std::time::Duration;
 
 use data_encoding::BASE64;
 use tortalk_media::PictureError;
+use tortalk_media::opening::{self, FileType};
 use tortalk_node::control::client::ClientError;
 use tortalk_node::control::protocol::{
-    FILE_PART_BYTES_MAX, FileLimits, FileLine, FileState, FileWait, Request, Response,
+    FILE_PART_BYTES_MAX, FileLimits, FileLine, FileState, FileWait, Request, Response, TimelineItem,
 };
 
 use crate::session::{Session, SessionError};
-use crate::strings;
+use crate::{strings, time_format};
 
 pub use folders::{Expansion, FOLDER_FILES_MAX, download_folder, expand};
 pub use location::{find_location, has_location, message_has_location};
-pub use outgoing::{Outgoing, is_picture, send};
+pub use outgoing::{Album, Outgoing, avatar_data, is_picture, send};
 
 /// The first interval between two looks at a download. It doubles, so small files finish quickly.
 const POLL_INTERVAL_MIN: Duration = Duration::from_millis(2);
@@ -173,6 +174,14 @@ pub async fn read_preview(session: &Session, message_id: &str) -> Result<Vec<u8>
     read_part(session, message_id, 0, true).await
 }
 
+/// Reads the picture of a contact, a group or "Note to self". It is empty if there is none.
+///
+/// # Errors
+/// [`FileError::Session`]
+pub async fn read_avatar(session: &Session, who: &str) -> Result<Vec<u8>, FileError> {
+    data_of(session, Request::Avatar { who: who.to_owned() }).await
+}
+
 /// Saves a file into a folder, which is created if needed, and returns the new path. A file that
 /// the node lacks is downloaded first, without a time limit, and `progress` gets each change.
 ///
@@ -186,16 +195,78 @@ pub async fn save(
     session: &Session,
     message_id: &str,
     folder: &Path,
-    mut progress: impl FnMut(&FileLine),
+    progress: impl FnMut(&FileLine),
 ) -> Result<PathBuf, FileError> {
-    let id = || message_id.to_owned();
-    let (mut file, is_incoming) = file_of(session, Request::Item { id: id() }).await?;
-    let to = prepare_folder(folder)?;
+    let item = item_of(session, Request::Item { id: message_id.to_owned() }).await?;
+    let (to, is_incoming) = (prepare_folder(folder)?, item.message.direction == "in");
+    let file = download(session, item, Some(&to), progress).await?;
+    // This or an earlier call has had it downloaded into that folder.
+    if let Some(path) = file.path.map(PathBuf::from)
+        && is_incoming
+        && path.parent() == Some(Path::new(&to))
+        && path.symlink_metadata().is_ok_and(|found| found.is_file() && found.len() == file.size)
+    {
+        return Ok(path);
+    }
+    copy_to(session, message_id, to, None).await
+}
+
+/// Like [`save`], with the local time of the message before the name, so that the files of an
+/// album or a selection are told apart and sort in order.
+///
+/// # Errors
+/// As [`save`].
+pub async fn save_dated(
+    session: &Session,
+    message_id: &str,
+    folder: &Path,
+    progress: impl FnMut(&FileLine),
+) -> Result<PathBuf, FileError> {
+    let item = item_of(session, Request::Item { id: message_id.to_owned() }).await?;
+    let (to, time) = (prepare_folder(folder)?, time_format::for_file_name(item.message.sent_at));
+    let name = format!("{time} {}", download(session, item, None, progress).await?.name);
+    copy_to(session, message_id, to, Some(name)).await
+}
+
+/// Returns the type of a file that the node has, if its content may be opened (ATT-28).
+///
+/// # Errors
+/// [`FileError::Session`]
+pub async fn identify(session: &Session, message_id: &str) -> Result<Option<FileType>, FileError> {
+    Ok(opening::identify(&read_part(session, message_id, 0, false).await?))
+}
+
+/// Has the node write a file that it has into the folder `to`, and returns the new path.
+///
+/// # Errors
+/// [`FileError::Session`]
+pub async fn copy_to(
+    session: &Session,
+    message_id: &str,
+    to: String,
+    name: Option<String>,
+) -> Result<PathBuf, FileError> {
+    match session.request(Request::SaveFile { id: message_id.to_owned(), to, name }).await? {
+        Response::Saved { path } => Ok(path.into()),
+        _ => Err(FileError::unexpected_response()),
+    }
+}
+
+/// Waits until the node has a message's file.
+async fn download(
+    session: &Session,
+    item: TimelineItem,
+    to: Option<&str>,
+    mut progress: impl FnMut(&FileLine),
+) -> Result<FileLine, FileError> {
+    let id = || item.message.message_id.clone();
+    let (mut file, is_incoming) =
+        (*item.file.ok_or(FileError::NoFile)?, item.message.direction == "in");
     if is_incoming && is_displaced(&file) {
-        (file, _) = file_of(session, Request::RemoveFile { id: id() }).await?;
+        file = file_of(session, Request::RemoveFile { id: id() }).await?;
     }
     if is_incoming && !file.readable {
-        (file, _) = file_of(session, Request::StartFile { id: id(), to: Some(to.clone()) }).await?;
+        file = file_of(session, Request::StartFile { id: id(), to: to.map(str::to_owned) }).await?;
         let (mut interval, mut shown) = (POLL_INTERVAL_MIN, None);
         while !file.readable {
             if !matches!(file.state, FileState::Waiting | FileState::Transferring) {
@@ -206,22 +277,11 @@ pub async fn save(
             }
             tokio::time::sleep(interval).await;
             interval = (interval * 2).min(POLL_INTERVAL_MAX);
-            (file, _) = file_of(session, Request::Item { id: id() }).await?;
+            file = file_of(session, Request::Item { id: id() }).await?;
         }
         progress(&file);
     }
-    // This or an earlier call has had it downloaded into that folder.
-    if let Some(path) = file.path.map(PathBuf::from)
-        && is_incoming
-        && path.parent() == Some(Path::new(&to))
-        && path.symlink_metadata().is_ok_and(|found| found.is_file() && found.len() == file.size)
-    {
-        return Ok(path);
-    }
-    match session.request(Request::SaveFile { id: id(), to, name: None }).await? {
-        Response::Saved { path } => Ok(path.into()),
-        _ => Err(FileError::unexpected_response()),
-    }
+    Ok(file)
 }
 
 /// Returns true if a file's only copy was outside the profile, and has been moved or deleted.
@@ -242,12 +302,15 @@ pub fn prepare_folder(folder: &Path) -> Result<String, FileError> {
     Ok(path)
 }
 
-/// Returns the file of the item that answers a request, and true if it is incoming.
-async fn file_of(session: &Session, request: Request) -> Result<(FileLine, bool), FileError> {
-    let Response::Item { item } = session.request(request).await? else {
-        return Err(FileError::unexpected_response());
-    };
-    Ok((*item.file.ok_or(FileError::NoFile)?, item.message.direction == "in"))
+async fn item_of(session: &Session, request: Request) -> Result<TimelineItem, FileError> {
+    match session.request(request).await? {
+        Response::Item { item } => Ok(*item),
+        _ => Err(FileError::unexpected_response()),
+    }
+}
+
+async fn file_of(session: &Session, request: Request) -> Result<FileLine, FileError> {
+    Ok(*item_of(session, request).await?.file.ok_or(FileError::NoFile)?)
 }
 
 async fn read_part(
@@ -256,7 +319,10 @@ async fn read_part(
     offset: u64,
     preview: bool,
 ) -> Result<Vec<u8>, FileError> {
-    let request = Request::ReadFile { id: message_id.to_owned(), offset, preview };
+    data_of(session, Request::ReadFile { id: message_id.to_owned(), offset, preview }).await
+}
+
+async fn data_of(session: &Session, request: Request) -> Result<Vec<u8>, FileError> {
     let Response::FileData { data } = session.request(request).await? else {
         return Err(FileError::unexpected_response());
     };

@@ -17,6 +17,11 @@ pub fn time(unix_ms: u64) -> String {
     format_timestamp(unix_ms, "%H:%M:%S")
 }
 
+/// Formats date and time in the system's time zone, as `2026-03-01 16.05.09`.
+pub(crate) fn for_file_name(unix_ms: u64) -> String {
+    format_timestamp(unix_ms, "%Y-%m-%d %H.%M.%S")
+}
+
 /// Formats send and arrival times, as `written 15:57, came 17:20`. Includes the dates if they
 /// differ.
 pub fn written_and_came(written: u64, came: u64) -> String {

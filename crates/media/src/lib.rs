@@ -8,11 +8,11 @@
 //! |---|---|
 //! | a received file: 64 megapixels, 16,384 pixels per side, 1 GiB of memory, 10 s | all |
 //! | the user's own picture: 256 megapixels, 65,535 pixels per side, 2 GiB, 2 min | all |
-//! | no core dumps or file writes; no new sockets or processes, except in `heif-convert` | Unix |
+//! | no core dumps or file writes; no new sockets or processes, except in converters | Unix |
 //! | an allowlist of system calls; ends with its parent | Linux |
 //!
 //! Without the allowlist, these limits contain only crashes and resource exhaustion, because the
-//! child runs as the same user. HEIC conversion and sound need Linux.
+//! child runs as the same user. HEIC conversion, posters of videos and sound need Linux.
 //!
 //! This crate never decodes a picture or sound in the calling process, writes content to a file or
 //! opens a network connection.
@@ -31,6 +31,7 @@ pub use picture::{
     Picture, PictureError, Rgba, SENT_SIDE_MAX, SNIFF_BYTES, sniff,
 };
 pub use tortalk_files::location::{Findings as LocationFindings, is_searched as may_have_location};
+pub use tortalk_files::opening;
 pub use voice::{
     Audio, Player, Recorder, Recording, VOICE_DURATION_MAX, VOICE_EXTENSION, VOICE_MEDIA_TYPE,
     VoiceError, WAVEFORM_BYTES_MAX,

@@ -1,14 +1,17 @@
 //! Pictures, on the caller's side: requests to the worker and validation of its replies. Apart from
-//! `format` and half of `heic`, the submodules run in the worker.
+//! `derived`, `format` and half of `heic` and `poster`, the submodules run in the worker.
 
 mod color;
 pub(crate) mod container;
+mod derived;
 pub(crate) mod display;
 mod format;
 #[cfg(target_os = "linux")]
 pub(crate) mod heic;
 #[cfg(target_os = "linux")]
 pub(crate) mod heif_items;
+#[cfg(target_os = "linux")]
+pub(crate) mod poster;
 pub(crate) mod prepare;
 mod scale;
 mod source;

@@ -104,6 +104,10 @@ pub(crate) struct Save {
     #[arg(long, conflicts_with = "all")]
     pub(crate) preview: bool,
 
+    /// Begin each name with the date and time of its message
+    #[arg(long, conflicts_with = "preview")]
+    pub(crate) dated: bool,
+
     /// The folder, which is created if needed [default: your download folder]
     #[arg(long, value_name = "DIR")]
     pub(crate) to: Option<PathBuf>,

@@ -341,6 +341,7 @@ fn every_command_explains_itself_with_examples() {
         "export",
         "files",
         "files save",
+        "picture",
         "conversations",
         "conversations clear",
         "delete-everything",

@@ -1,6 +1,7 @@
 //! `tortalk send --file` and `tortalk files`.
 
 mod folders;
+mod media;
 mod privacy;
 mod profile;
 mod promises;

@@ -42,7 +42,7 @@ pub async fn message_has_location(
     _worker: &Worker,
     message_id: &str,
 ) -> Result<bool, FileError> {
-    let size = file_of(session, Request::Item { id: message_id.to_owned() }).await?.0.size;
+    let size = file_of(session, Request::Item { id: message_id.to_owned() }).await?.size;
     let (ask, mut asked) = mpsc::channel::<(u64, oneshot::Sender<Vec<u8>>)>(1);
     let search = tokio::task::spawn_blocking(move || {
         // A part is longer than any read.

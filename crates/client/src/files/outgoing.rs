@@ -6,15 +6,18 @@ use std::io::Read as _;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use data_encoding::BASE64;
+use data_encoding::{BASE64, HEXLOWER};
+use tortalk_media::opening::{self, Category};
 use tortalk_media::{
     INPUT_BYTES_MAX, Picture, PictureError, Recording, SNIFF_BYTES, VOICE_EXTENSION,
     VOICE_MEDIA_TYPE, Worker,
 };
+use tortalk_node::Entropy as _;
 use tortalk_node::FolderListing;
 use tortalk_node::control::protocol::{
     FILE_PART_BYTES_MAX, FileKind, FileMedia, Queued, Request, Response,
 };
+use tortalk_node::entropy::OsEntropy;
 
 use super::{FileError, unicode};
 use crate::session::Session;
@@ -29,6 +32,19 @@ pub struct Outgoing {
     size: u64,
     source: Source,
     media: Option<Box<FileMedia>>,
+}
+
+/// The identity of pictures and videos that are sent together.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Album([u8; 8]);
+
+impl Album {
+    /// Returns a new album.
+    pub fn random() -> Self {
+        let mut id = [0; 8];
+        OsEntropy.fill(&mut id);
+        Self(id)
+    }
 }
 
 #[derive(Clone)]
@@ -110,6 +126,41 @@ impl Outgoing {
         Self { media: Some(Box::new(media)), ..Self::bytes(&name, picture.bytes) }
     }
 
+    /// Adds the duration and the poster of a video at a path. Blocks while the worker runs.
+    #[must_use]
+    pub fn with_poster(mut self, worker: &Worker) -> Self {
+        let path = match &self.source {
+            Source::Path(path) => Path::new(path),
+            Source::StagedPath(path) => path,
+            Source::Memory(_) => return self,
+        };
+        let found =
+            read_start(path, opening::START_BYTES).ok().and_then(|start| opening::identify(&start));
+        if self.is_video() && found.is_some_and(|found| found.category == Category::Video) {
+            let media = self.media.get_or_insert_default();
+            let findings = super::find_location(path).ok();
+            media.duration_ms = findings.and_then(|found| found.duration_ms()).unwrap_or(0);
+            if let Some(poster) = worker.video_poster(path) {
+                (media.width, media.height) = (poster.width, poster.height);
+                media.preview = BASE64.encode(&poster.preview);
+            }
+        }
+        self
+    }
+
+    /// Places a picture or video in an album. Other files stay outside.
+    #[must_use]
+    pub fn in_album(mut self, album: Album) -> Self {
+        if self.is_video() || matches!(self.kind(), FileKind::Picture | FileKind::Animation) {
+            self.media.get_or_insert_default().album = HEXLOWER.encode(&album.0);
+        }
+        self
+    }
+
+    fn is_video(&self) -> bool {
+        Category::of_name(&self.name) == Some(Category::Video)
+    }
+
     /// Describes a voice message.
     pub fn voice(recording: Recording) -> Self {
         let mut media = FileMedia::default();
@@ -180,11 +231,14 @@ pub async fn send(
         Source::Memory(bytes) => (None, Some(stage(session, bytes).await?)),
     };
     let mut media = file.media.clone();
-    // A released node knows neither that field nor this request.
-    if let Some(media) = media.as_mut().filter(|media| !media.large_preview.is_empty())
+    // A released node knows neither those fields nor this request.
+    let is_new =
+        |media: &&mut Box<FileMedia>| !media.large_preview.is_empty() || !media.album.is_empty();
+    if let Some(media) = media.as_mut().filter(is_new)
         && session.routes().await?.is_none()
     {
         media.large_preview.clear();
+        media.album.clear();
     }
     let request = Request::SendFile {
         to: to.to_owned(),
@@ -199,6 +253,15 @@ pub async fn send(
         Response::Queued(queued) => Ok(queued),
         _ => Err(FileError::unexpected_response()),
     }
+}
+
+/// Reads a picture, and returns its middle as the `data` of a `set_avatar` request. Blocks while
+/// the worker runs.
+///
+/// # Errors
+/// [`FileError::Picture`], or those of reading the file.
+pub fn avatar_data(worker: &Worker, path: &Path) -> Result<String, FileError> {
+    Ok(BASE64.encode(&worker.prepare_avatar(&read_start(path, INPUT_BYTES_MAX + 1)?)?))
 }
 
 /// Returns true if a file begins like a picture, whatever its name.

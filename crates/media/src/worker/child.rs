@@ -23,7 +23,10 @@ fn serve() -> io::Result<()> {
     limits::limit_resources()?;
     let (mut input, mut output) = (io::stdin().lock(), io::stdout().lock());
     let mut request = message::read_request(&mut input);
-    let is_own = matches!(request, Ok((Job::Prepare | Job::PrepareUpright | Job::ConvertHeic, _)));
+    let is_own = matches!(
+        request,
+        Ok((Job::Prepare | Job::PrepareUpright | Job::ConvertHeic | Job::Poster, _))
+    );
     limits::limit_memory(if is_own {
         limits::OWN_MEMORY_BYTES_MAX
     } else {
@@ -33,6 +36,10 @@ fn serve() -> io::Result<()> {
     #[cfg(target_os = "linux")]
     if let Ok((Job::ConvertHeic, part)) = &mut request {
         return crate::picture::heic::exec_converter(&mut part.bytes);
+    }
+    #[cfg(target_os = "linux")]
+    if let Ok((Job::Poster, part)) = &request {
+        return crate::picture::poster::exec_ffmpeg(&part.bytes);
     }
     limits::forbid_new_handles()?;
     #[cfg(target_os = "linux")]
@@ -60,7 +67,7 @@ impl Session {
             Job::PrepareRgba => prepare::prepare_pixels(numbers[0], numbers[1], bytes),
             Job::Decode => display::decode(&bytes, display::Bounds::from_numbers(numbers)),
             Job::PrepareUpright => prepare::prepare_file(&bytes, true),
-            Job::ConvertHeic => Err(Refusal::ConverterMissing),
+            Job::ConvertHeic | Job::Poster => Err(Refusal::ConverterMissing),
             Job::EncodeVoice => {
                 let encoder = self.encoder.take().map_or_else(Encoder::new, Ok)?;
                 self.encoder.insert(encoder).append(&bytes)?;

@@ -36,10 +36,12 @@ pub(crate) enum Job {
     OpenVoice,
     /// `[first sample, samples]` → those samples.
     ReadVoice,
+    /// The path of a video → no reply, but the PNG file that FFmpeg writes.
+    Poster,
 }
 
 impl Job {
-    const ALL: [Self; 9] = [
+    const ALL: [Self; 10] = [
         Self::Prepare,
         Self::PrepareRgba,
         Self::Decode,
@@ -49,6 +51,7 @@ impl Job {
         Self::FinishVoice,
         Self::OpenVoice,
         Self::ReadVoice,
+        Self::Poster,
     ];
 }
 

@@ -50,6 +50,7 @@ pub(super) async fn save(context: &Context, args: &Save) -> Result<(), Failure> 
             session,
             out: context.out,
             folder: &folder,
+            is_dated: args.dated,
             wait: Duration::from_secs(args.wait),
             moved_at: Cell::new(Instant::now()),
         };
@@ -123,6 +124,7 @@ struct Saver<'a> {
     session: &'a Session,
     out: Output,
     folder: &'a Path,
+    is_dated: bool,
     wait: Duration,
     /// Shared by all files, so that an absent sender costs one wait.
     moved_at: Cell<Instant>,
@@ -154,9 +156,9 @@ impl Saver<'_> {
 
     /// Lets the downloads overlap. A refusal recurs when that file is saved, and is reported then.
     async fn start_downloads(&self, chosen: &[TimelineItem]) -> Result<(), Failure> {
-        let to = files::prepare_folder(self.folder)?;
+        let to = Some(files::prepare_folder(self.folder)?).filter(|_| !self.is_dated);
         for item in chosen.iter().filter(|item| needs_download(item)) {
-            let (id, to) = (item.message.message_id.clone(), Some(to.clone()));
+            let (id, to) = (item.message.message_id.clone(), to.clone());
             let _reported_later = self.session.request(Request::StartFile { id, to }).await;
         }
         self.moved_at.set(Instant::now());
@@ -217,7 +219,13 @@ impl Saver<'_> {
                 }
             }
         };
-        let saving = files::save(self.session, &item.message.message_id, self.folder, progress);
+        let saving = async {
+            let (session, id) = (self.session, &item.message.message_id);
+            match self.is_dated {
+                true => files::save_dated(session, id, self.folder, progress).await,
+                false => files::save(session, id, self.folder, progress).await,
+            }
+        };
         tokio::select! {
             saved = saving => Ok(saved?),
             failure = supervise => Err(failure),

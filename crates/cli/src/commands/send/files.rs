@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use tortalk_client::files::{self, FileError, Obstacle, Outgoing};
+use tortalk_client::files::{self, Album, FileError, Obstacle, Outgoing};
 use tortalk_client::session::Session;
 use tortalk_client::strings::files::size;
 use tortalk_media::Worker;
@@ -144,19 +144,21 @@ impl Queue<'_> {
     async fn send_all(&mut self, sources: &[(PathBuf, Outgoing)]) -> Result<(), Failure> {
         sources.iter().try_for_each(|(path, file)| self.refuse_if_too_large(path, file))?;
         let mut last_failure = None;
+        let album = (sources.len() > 1).then(Album::random);
         for (index, (path, file)) in sources.iter().enumerate() {
             let position = match sources.len() {
                 1 => String::new(),
                 count => format!(" ({} of {count})", index + 1),
             };
             self.bar.show_status(&format!("Reading {}{position}", file.name()));
-            let (failure, is_fatal) = match self.prepare(path, file) {
-                Err(failure) => (failure, false),
-                Ok(file) => match self.send_one(path, &file).await {
-                    Ok(()) => continue,
-                    Err(failure) => (failure, true),
-                },
-            };
+            let (failure, is_fatal) =
+                match self.prepare(path, file).map(|file| self.present(file, album)) {
+                    Err(failure) => (failure, false),
+                    Ok(file) => match self.send_one(path, &file).await {
+                        Ok(()) => continue,
+                        Err(failure) => (failure, true),
+                    },
+                };
             if sources.len() == 1 || is_fatal && index == 0 {
                 return Err(failure);
             }
@@ -218,6 +220,11 @@ impl Queue<'_> {
             self.warn(&format!("{line}{remedy}"));
         }
         Ok(file.clone())
+    }
+
+    fn present(&self, file: Outgoing, album: Option<Album>) -> Outgoing {
+        let file = tokio::task::block_in_place(|| file.with_poster(&self.worker));
+        album.into_iter().fold(file, Outgoing::in_album)
     }
 
     async fn send_one(&mut self, path: &Path, file: &Outgoing) -> Result<(), Failure> {

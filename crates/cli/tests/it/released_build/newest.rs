@@ -25,6 +25,24 @@ fn over_a_link() {
 
 #[test]
 #[ignore = "slow: needs a build of the released commit"]
+fn an_album_is_shown_as_pictures_and_no_avatar_is_sent() {
+    let home = Home::new();
+    let (alice, bob) = (home.profile("alice"), released_user(&home, "bob"));
+    let of_alice = alice.start();
+    bob.dials(&of_alice);
+    let _of_bob = bob.start();
+    introduce(&alice, &bob);
+    let photo = concat!(env!("CARGO_MANIFEST_DIR"), "/../media/tests/fixtures/gps.jpg");
+    alice.run(&["picture", photo]).ok();
+    alice.run(&["send", "bob", "--wait", "100", "--file", photo, "--file", photo, "**Two**"]).ok();
+    let shown = bob.json(&["history"]).into_iter().filter(|line| line["request"] != true);
+    let shown =
+        Vec::from_iter(shown.map(|line| format!("{} {}", line["text"], line["file"]["name"])));
+    assert_eq!(shown, [r#""**Two**" "picture.jpg""#, r#""" "picture.jpg""#]);
+}
+
+#[test]
+#[ignore = "slow: needs a build of the released commit"]
 fn commands_use_the_running_node_of_the_other_build() {
     let home = Home::new();
     let (alice, bob) = (home.profile("alice"), released_user(&home, "bob"));
