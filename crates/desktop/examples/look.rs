@@ -128,7 +128,7 @@ impl eframe::App for Gallery {
 }
 
 fn face(name: &str) -> AvatarSeed<'_> {
-    AvatarSeed { key: name.as_bytes(), name }
+    AvatarSeed { key: name.as_bytes(), name, ..AvatarSeed::default() }
 }
 
 fn controls(ui: &mut Ui, half: &mut Half) {

@@ -266,7 +266,7 @@ impl App {
                     let text = match self.describe_file(&who, &message_id).unwrap_or(text) {
                         // A file is described by the event after this one.
                         text if text.is_empty() => self.words.tr("notify-new").into_owned(),
-                        text => text,
+                        text => window::file_text::plain(&text),
                     };
                     self.platform.notify(&self.words, how, (&who, &message_id), &name, &text);
                 }
@@ -298,8 +298,10 @@ impl App {
                 }
                 Effect::ReviseNotification { who, message_id, text } => {
                     let shows_text = self.refresh_notification_setting() == Notifications::All;
-                    let text =
-                        text.map(|text| self.describe_file(&who, &message_id).unwrap_or(text));
+                    let text = text.map(|text| {
+                        self.describe_file(&who, &message_id)
+                            .unwrap_or_else(|| window::file_text::plain(&text))
+                    });
                     if shows_text || text.is_none() {
                         self.platform.revise(&who, &message_id, text);
                     }
@@ -516,6 +518,7 @@ impl App {
 
     /// Saves unsaved notes and stops the embedded node.
     pub fn close(&mut self) {
+        self.state.files.opened.clear();
         if let Some(order) = self.state.write_notes() {
             self.backend.submit(order);
         }

@@ -642,6 +642,8 @@ const fn is_snapshot_query(request: &Request) -> bool {
             | Request::Timeline { .. }
             | Request::Item { .. }
             | Request::Files { .. }
+            | Request::Media { .. }
+            | Request::ItemAt { .. }
     )
 }
 

@@ -32,6 +32,7 @@ mod fonts;
 pub mod icons;
 pub(crate) mod keys;
 pub mod text;
+pub(crate) mod textures;
 pub mod theme;
 pub mod widgets;
 

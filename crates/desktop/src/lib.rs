@@ -20,6 +20,7 @@ mod input;
 pub mod notice_text;
 mod options;
 pub mod picture;
+mod picture_edits;
 pub mod platform;
 pub mod prefs;
 mod shell;

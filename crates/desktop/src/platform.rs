@@ -23,7 +23,7 @@ use crate::system::files::{self, Dialog, Picked};
 use crate::system::icon::{self, Badge};
 use crate::system::notify::{Notification, Notifier};
 use crate::system::print::{self, PrintOutcome};
-use crate::system::print_folder::PrintFolder;
+use crate::system::private_folder::PrivateFolder;
 use crate::system::qr::{self, Code, ReadError, Source};
 use crate::system::tray::{self, Tray};
 use crate::tr;
@@ -67,7 +67,7 @@ pub struct PlatformServices {
     /// True if the notification service was probed for the settings page that is open.
     has_probed: bool,
     /// Holds the printable recovery sheet until its dialog closes.
-    sheet_folder: Option<PrintFolder>,
+    sheet_folder: Option<PrivateFolder>,
     /// The state last shown in the title and icons, so that they are only updated on change.
     shown: Option<(Indicators, &'static str)>,
 }

@@ -79,7 +79,7 @@ pub fn run() -> ExitCode {
         Ok(first) => first,
         Err(error) => return fail_visibly(1, &error.to_string()),
     };
-    crate::system::print_folder::remove_abandoned();
+    crate::system::private_folder::remove_abandoned();
     #[cfg(windows)]
     if let Err(error) = crate::system::url_scheme::register() {
         tracing::warn!(%error, "could not register for mesh: links");

@@ -25,6 +25,8 @@ use crate::options::DEFAULT_PROFILE;
 use crate::prefs::Prefs;
 
 mod actions;
+mod albums;
+mod avatars;
 mod backend_event;
 mod backup;
 mod chat_list;
@@ -189,7 +191,8 @@ pub struct State {
     pub relay_operators: Vec<RelayOperator>,
     /// The engine's chat list.
     list: chat_list::ChatList,
-    /// Its substitute with an older node.
+    avatars: avatars::Avatars,
+    /// The substitute for that list with an older node.
     problems: older_node::Problems,
     /// The status and the notices of the person on screen.
     view: views::OpenView,
@@ -231,6 +234,7 @@ pub struct State {
     pub is_attended: bool,
     /// New messages of the open conversation, which notify if they are out of view.
     arrivals: unseen::Arrivals,
+    albums: albums::Announced,
     /// Contacts with a lookup in flight.
     pending_lookups: BTreeSet<PersonId>,
 }
@@ -340,6 +344,8 @@ pub enum Page {
     Credits,
     /// The space that files take.
     Storage,
+    /// The pictures, files and links of a conversation.
+    Media(PersonId),
     /// The gateway for phones.
     Phones,
     /// The form that creates a group.
@@ -360,6 +366,7 @@ impl Page {
                 | Self::Storage
                 | Self::Phones
                 | Self::Contact(_)
+                | Self::Media(_)
         )
     }
 }
@@ -399,6 +406,12 @@ pub enum Dialog {
     DeleteConversation(PersonId),
     /// Shows the picture of the message with this id.
     Picture(PersonId, String),
+    /// Crops and covers the attachment with this key.
+    EditPicture(PersonId, u64),
+    /// Confirms opening the file of the message with this id, while Safety is on.
+    OpenFile(PersonId, String),
+    /// Chooses a day to show.
+    JumpToDate(PersonId),
     /// Confirms removing files from the profile.
     RemoveFiles(PersonId, files::Removal),
     /// Confirms replacing the user's invite.

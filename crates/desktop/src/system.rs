@@ -12,7 +12,7 @@ pub mod icon;
 pub mod motion;
 pub mod notify;
 pub mod print;
-pub(crate) mod print_folder;
+pub(crate) mod private_folder;
 pub mod qr;
 pub mod sheet;
 pub mod single_instance;

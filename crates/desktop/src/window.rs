@@ -10,7 +10,8 @@ use eframe::egui::{Rect, Ui, UiBuilder, ViewportCommand};
 
 use self::commands::Command;
 use crate::design::text::registry;
-use crate::design::{LayoutDirection, theme};
+use crate::design::widgets::AvatarSeed;
+use crate::design::{LayoutDirection, textures, theme};
 use crate::i18n::{Translator, time_format};
 use crate::prefs::Prefs;
 use crate::state::{Action, Dialog, Page, PersonId, PlatformCommand, ProfileStage, State};
@@ -39,7 +40,7 @@ mod safety;
 mod setting_id;
 pub mod settings;
 pub mod sidebar;
-mod textures;
+mod thumbnail;
 
 #[cfg(test)]
 pub(crate) mod accessibility;
@@ -72,6 +73,14 @@ impl<'a> ViewContext<'a> {
         } else {
             self.state.name_of(who).into()
         }
+    }
+
+    /// Returns the inputs of somebody's avatar.
+    fn face(&self, who: &'a PersonId, name: &'a str) -> AvatarSeed<'a> {
+        let own = PersonId::note_to_self();
+        let (hue, picture) =
+            self.state.avatar_of(if *who == self.state.me.id { &own } else { who });
+        AvatarSeed { key: who.as_str().as_bytes(), name, hue, picture }
     }
 
     /// Returns the title of a conversation, followed by digits if it looks like another one.
@@ -213,6 +222,7 @@ fn show_profile(
             Page::Contact(who) if state.group(who).is_some() => {
                 settings::group_page(ui, page, Some(who), scene, &mut memory.settings, out)
             }
+            Page::Media(who) => chat::gallery::show(ui, page, who, scene, out),
             Page::JoinRequests => {
                 settings::join_requests_page(ui, page, scene, &mut memory.settings, out)
             }

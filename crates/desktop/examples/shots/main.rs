@@ -3,6 +3,7 @@
 #![forbid(unsafe_code)]
 
 mod files;
+mod group;
 mod people;
 mod scenes;
 
@@ -62,6 +63,9 @@ impl Shots {
 
 impl eframe::App for Shots {
     fn raw_input_hook(&mut self, _: &Context, input: &mut RawInput) {
+        if self.frames == 7 {
+            input.events.push(Event::PointerGone);
+        }
         let Some(at) = self.todo.front().and_then(|scene| scene.click) else { return };
         let at = pos2(at[0], at[1]);
         let button = |pressed| Event::PointerButton {
@@ -73,7 +77,6 @@ impl eframe::App for Shots {
         match self.frames {
             4 => input.events.extend([Event::PointerMoved(at), button(true)]),
             5 => input.events.push(button(false)),
-            7 => input.events.push(Event::PointerGone),
             _ => {}
         }
     }

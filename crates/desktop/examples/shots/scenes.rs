@@ -1,6 +1,8 @@
 //! The scene for each screenshot.
 
-use tortalk_desktop::state::files::{FileAction, FileEvent, FileJob, OutboxAction, StorageQuery};
+use tortalk_desktop::state::files::{
+    FileAction, FileEvent, FileJob, Media, MediaKey, OutboxAction, StorageQuery, Variant,
+};
 use tortalk_desktop::state::{
     Action, BackendEvent, Dialog, Effect, Finding, MessageAction, Page, PersonId, ProfileStage,
     RequestTag, State, Unsent, Verdict,
@@ -13,7 +15,7 @@ use tortalk_node::control::protocol::{
     Status, Text, TimelineItem, TorLine, TorState, Visible, Way, WayLine, WayTo, WhichTor,
 };
 
-use crate::{files, people};
+use crate::{files, group, people};
 
 /// Default screenshot size.
 pub(crate) const SIZE: eframe::egui::Vec2 = eframe::egui::vec2(1280.0, 860.0);
@@ -95,6 +97,10 @@ impl Scene {
     fn view(&self, who: &PersonId) -> ChatView {
         let mut view = ChatView::default();
         match self.state.person(who) {
+            Some(_) if who.as_str() == group::HIKERS => {
+                view.status = ChatStatus::new(Severity::Neutral, "view-group-members");
+                view.status.text = view.status.text.with("count", 5_u64);
+            }
             Some(person) if person.linked => {
                 view.status = ChatStatus::new(Severity::Good, "view-connected")
             }
@@ -119,7 +125,14 @@ impl Scene {
     fn execute(&mut self, orders: Vec<Effect>) {
         for order in orders {
             if let Effect::File(FileJob::Load(key, ..)) = &order {
-                let loaded = FileEvent::Loaded(key.clone(), files::media(key.variant));
+                let loaded = FileEvent::Loaded(key.clone(), files::media(key));
+                self.handle_event(BackendEvent::File(loaded));
+            }
+            if let Effect::File(FileJob::LoadAvatar(who, version)) = &order
+                && let Media::Picture(frames) =
+                    files::media(&MediaKey { id: version.clone(), variant: Variant::Tile })
+            {
+                let loaded = FileEvent::Avatar(who.clone(), (version.clone(), Some(frames)));
                 self.handle_event(BackendEvent::File(loaded));
             }
             let Effect::Request(request, why) = order else { continue };
@@ -155,6 +168,10 @@ impl Scene {
                 Request::FileLimits { .. } => files::limits(),
                 Request::Storage => files::storage(),
                 Request::Files { .. } => Response::Timeline { items: self.messages.clone() },
+                Request::Media { with, before: None, .. } if with == group::HIKERS => {
+                    Response::Timeline { items: group::pictures() }
+                }
+                Request::Media { .. } => Response::Timeline { items: Vec::new() },
                 Request::Settings => Response::Settings(Box::new(settings())),
                 Request::Status => Response::Status(Box::new(status())),
                 Request::Safety => Response::Safety(self.safety.clone()),
@@ -209,6 +226,34 @@ impl Scene {
             (bob.chat.last, bob.unread) = (self.messages.last().cloned().map(Box::new), 0);
         }
         self.open_chat_with_bob();
+    }
+
+    fn open_group(&mut self) {
+        self.messages = group::timeline();
+        let event = NodeEvent::Group {
+            identity: group::HIKERS.into(),
+            group: Some(Box::new(group::line())),
+        };
+        self.handle_event(BackendEvent::Node(EventLine { at: people::NOW, event }));
+        let chats = group::summaries(self.state.chats().iter().map(|person| person.id.as_str()));
+        self.answer(RequestTag::ChatList(Default::default()), Response::ChatList { chats });
+        self.act(Action::Navigate(Page::Chat(PersonId::new(group::HIKERS))));
+    }
+
+    fn open_grid(&mut self) {
+        self.open_group();
+        self.act(Action::Navigate(Page::Media(PersonId::new(group::HIKERS))));
+    }
+
+    fn open_editor(&mut self) {
+        let (who, mut items) = (PersonId::new(group::HIKERS), files::attachments());
+        items.truncate(1);
+        let key = items[0].key;
+        self.open_group();
+        self.act(Action::File(who.clone(), FileAction::Outbox(OutboxAction::Add(Vec::new()))));
+        self.handle_event(BackendEvent::File(FileEvent::Added(who.clone(), items, None)));
+        self.act(Action::OpenDialog(Dialog::EditPicture(who, key)));
+        self.click = Some([200.0, 430.0]);
     }
 
     fn open_chat_with_bob(&mut self) {
@@ -310,6 +355,12 @@ pub(crate) fn all() -> Vec<Scene> {
             scene.open_chat_with_bob();
         }),
         Scene::new("files", Scene::open_chat_with_files),
+        Scene::new("group", Scene::open_group),
+        Scene::new("grid", Scene::open_grid),
+        Scene::new("editor-dark", |scene| {
+            scene.dark = true;
+            scene.open_editor();
+        }),
         Scene::new("attach-dark", |scene| {
             let bob = || PersonId::new(people::BOB);
             let outbox = |action| Action::File(bob(), FileAction::Outbox(action));

@@ -142,3 +142,4 @@ talk-empty-request = لديك طلب اتصال
 talk-empty-request-hint = افتحه في أعلى القائمة.
 talk-empty-requests = لديك طلبات اتصال
 talk-empty-requests-hint = افتحها في أعلى القائمة.
+talk-emoji-complete = Tab لإدراج { $name }

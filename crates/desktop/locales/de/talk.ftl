@@ -128,3 +128,4 @@ talk-empty-request = Du hast eine Kontaktanfrage
 talk-empty-request-hint = Öffne sie oben in der Liste.
 talk-empty-requests = Du hast Kontaktanfragen
 talk-empty-requests-hint = Öffne sie oben in der Liste.
+talk-emoji-complete = Tab fügt { $name } ein

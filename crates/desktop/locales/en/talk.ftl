@@ -149,3 +149,4 @@ talk-empty-request = You have a contact request
 talk-empty-request-hint = Open it at the top of the list.
 talk-empty-requests = You have contact requests
 talk-empty-requests-hint = Open them at the top of the list.
+talk-emoji-complete = Tab inserts { $name }

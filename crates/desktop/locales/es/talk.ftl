@@ -128,3 +128,4 @@ talk-empty-request = Tienes una solicitud de contacto
 talk-empty-request-hint = Ábrela al principio de la lista.
 talk-empty-requests = Tienes solicitudes de contacto
 talk-empty-requests-hint = Ábrelas al principio de la lista.
+talk-emoji-complete = Tab inserta { $name }

@@ -127,3 +127,4 @@ talk-empty-request = یک درخواست تماس دارید
 talk-empty-request-hint = آن را در بالای فهرست باز کنید.
 talk-empty-requests = چند درخواست تماس دارید
 talk-empty-requests-hint = آن‌ها را در بالای فهرست باز کنید.
+talk-emoji-complete = Tab برای درج { $name }

@@ -124,3 +124,4 @@ talk-empty-request = အဆက်အသွယ်တောင်းဆိုခ�
 talk-empty-request-hint = စာရင်းထိပ်တွင် ဖွင့်ပါ။
 talk-empty-requests = အဆက်အသွယ်တောင်းဆိုချက်များ ရှိသည်
 talk-empty-requests-hint = စာရင်းထိပ်တွင် ဖွင့်ပါ။
+talk-emoji-complete = Tab ဖြင့် { $name } ထည့်ရန်

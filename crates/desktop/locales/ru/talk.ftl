@@ -136,3 +136,4 @@ talk-empty-request = У вас запрос на общение
 talk-empty-request-hint = Откройте его вверху списка.
 talk-empty-requests = У вас запросы на общение
 talk-empty-requests-hint = Откройте их вверху списка.
+talk-emoji-complete = Tab вставляет { $name }

@@ -124,3 +124,4 @@ talk-empty-request = 你有一个联系人请求
 talk-empty-request-hint = 请在列表顶部打开。
 talk-empty-requests = 你有多个联系人请求
 talk-empty-requests-hint = 请在列表顶部打开。
+talk-emoji-complete = 按 Tab 插入 { $name }

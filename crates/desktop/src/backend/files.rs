@@ -20,6 +20,7 @@ use crate::state::{BackendEvent, PersonId, RequestFailure, RequestTag};
 use crate::system::{Picture, qr};
 
 mod decode;
+mod open;
 mod outgoing;
 mod queue;
 
@@ -91,6 +92,26 @@ impl JobContext {
                 let saved = self.save(&id, folder).await;
                 guard.finish(BackendEvent::File(FileEvent::Saved(id, saved)));
             }
+            FileJob::SaveAll(ids) => {
+                for id in ids {
+                    let guard = AbortGuard::new(&self.sender, BackendEvent::SaveCancelled);
+                    let saved = self.save_dated(&id).await;
+                    guard.finish(BackendEvent::File(FileEvent::Saved(id, saved)));
+                }
+            }
+            FileJob::Open { id, must_ask } => {
+                let copy = open::copy(&self, &id, must_ask).await;
+                self.report(FileEvent::Opened(id, copy));
+            }
+            FileJob::LoadAvatar(who, version) => {
+                let frames = decode::avatar(&self, &who).await;
+                self.report(FileEvent::Avatar(who, (version, frames)));
+            }
+            FileJob::SetAvatar(who, path) => {
+                if let Err(error) = self.set_avatar(&who, path).await {
+                    self.report(FileEvent::Failed(who, error));
+                }
+            }
             FileJob::CheckCopies(mut paths) => {
                 let missing = move |_: &Worker| {
                     paths.retain(|path| !path.exists());
@@ -102,7 +123,7 @@ impl JobContext {
             }
             FileJob::Copy(who, id) => {
                 if let Err(error) = self.copy(&id).await {
-                    self.report(FileEvent::NotCopied(who, error));
+                    self.report(FileEvent::Failed(who, error));
                 }
             }
             FileJob::RemoveAll(who) => {
@@ -143,10 +164,34 @@ impl JobContext {
     }
 
     async fn save(&self, id: &str, folder: Option<PathBuf>) -> Result<PathBuf, NoticeText> {
-        let folder = self.blocking(|_| folder.or_else(files::download_folder)).await?;
-        let folder = folder.ok_or(NoticeText::Message("files-error-no-downloads"))?;
-        let saved = files::save(&self.session, id, &folder, |_| {}).await;
+        let saved =
+            files::save(&self.session, id, &self.folder_or_default(folder).await?, |_| {}).await;
         saved.map_err(|error| NoticeText::detailed("error-save-file", error))
+    }
+
+    async fn save_dated(&self, id: &str) -> Result<PathBuf, NoticeText> {
+        let saved =
+            files::save_dated(&self.session, id, &self.folder_or_default(None).await?, |_| {})
+                .await;
+        saved.map_err(|error| NoticeText::detailed("error-save-file", error))
+    }
+
+    async fn folder_or_default(&self, folder: Option<PathBuf>) -> Result<PathBuf, NoticeText> {
+        let folder = self.blocking(|_| folder.or_else(files::download_folder)).await?;
+        folder.ok_or(NoticeText::Message("files-error-no-downloads"))
+    }
+
+    async fn set_avatar(&self, of: &PersonId, path: Option<PathBuf>) -> Result<(), NoticeText> {
+        let prepare =
+            |worker: &Worker| path.map(|path| files::avatar_data(worker, &path)).transpose();
+        let data = self.blocking(prepare).await?.map_err(|error| match error {
+            FileError::Picture(_) => NoticeText::Message("files-undecodable"),
+            error => explain(error),
+        })?;
+        let group = (!of.is_note_to_self()).then(|| of.selector());
+        send_request(&self.session, Request::SetAvatar { group, data: data.unwrap_or_default() })
+            .await?;
+        Ok(())
     }
 
     async fn copy(&self, id: &str) -> Result<(), NoticeText> {

@@ -15,6 +15,7 @@ pub(super) const ICONS: &str = "icons";
 
 struct FontFiles {
     inter: Vec<u8>,
+    mono: Vec<u8>,
     icons: Vec<u8>,
     emoji: Vec<u8>,
 }
@@ -27,6 +28,7 @@ fn unpacked() -> &'static FontFiles {
             let emoji = scope.spawn(|| unpack(include_bytes!("../../assets/fonts/twemoji.ttf.gz")));
             FontFiles {
                 inter: unpack(include_bytes!("../../assets/fonts/inter.ttf.gz")),
+                mono: unpack(include_bytes!("../../assets/fonts/mono.ttf.gz")),
                 icons: unpack(include_bytes!("../../assets/fonts/lucide.ttf.gz")),
                 emoji: emoji.join().expect("unpacking a font of our own does not panic"),
             }
@@ -40,8 +42,9 @@ fn unpack(packed: &[u8]) -> Vec<u8> {
     font
 }
 
-/// Returns the font definitions: Inter in three weights, each falling back to colour emoji, and the
-/// icon font. egui uses system fonts for all other scripts.
+/// Returns the font definitions: Inter in three weights and a font for code, each falling back to
+/// colour emoji, and the icon font.
+/// egui uses system fonts for all other scripts.
 pub(super) fn definitions() -> FontDefinitions {
     let files = unpacked();
     let mut fonts = FontDefinitions::empty();
@@ -52,10 +55,12 @@ pub(super) fn definitions() -> FontDefinitions {
         let chain = vec![name.to_owned(), emoji::FAMILY.to_owned()];
         fonts.families.insert(FontFamily::Name(name.into()), chain.clone());
         if name == "regular" {
-            fonts.families.insert(FontFamily::Proportional, chain.clone());
-            fonts.families.insert(FontFamily::Monospace, chain);
+            fonts.families.insert(FontFamily::Proportional, chain);
         }
     }
+    fonts.font_data.insert("mono".into(), Arc::new(FontData::from_static(&files.mono)));
+    let chain = ["mono", "regular", emoji::FAMILY].map(str::to_owned);
+    fonts.families.insert(FontFamily::Monospace, chain.into());
     fonts.font_data.insert(ICONS.into(), Arc::new(FontData::from_static(&files.icons)));
     fonts.families.insert(FontFamily::Name(ICONS.into()), vec![ICONS.into()]);
     emoji::install(&mut fonts, &files.emoji);
@@ -83,6 +88,12 @@ pub fn credits() -> &'static [Credit] {
             author: "The Inter Project Authors",
             licence: "SIL Open Font License 1.1",
             text: include_str!("../../assets/fonts/inter-LICENSE.txt"),
+        },
+        Credit {
+            name: "JetBrains Mono",
+            author: "The JetBrains Mono Project Authors",
+            licence: "SIL Open Font License 1.1",
+            text: include_str!("../../assets/fonts/mono-LICENSE.txt"),
         },
         Credit {
             name: "Twemoji",

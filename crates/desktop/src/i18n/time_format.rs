@@ -3,7 +3,8 @@
 use std::env;
 use std::time::Duration;
 
-use icu_datetime::fieldsets::{E, MD, MDE, T, YMD, YMDE};
+use icu_calendar::week::WeekInformation;
+use icu_datetime::fieldsets::{E, MD, MDE, T, YM, YMD, YMDE};
 use icu_datetime::input::{Date as IcuDate, Time};
 use icu_datetime::preferences::HourCycle;
 use icu_datetime::{DateTimeFormatter, DateTimeFormatterPreferences, NoCalendarFormatter};
@@ -23,6 +24,8 @@ pub(super) struct Formats {
     date_with_year: DateTimeFormatter<YMD>,
     day: DateTimeFormatter<MDE>,
     day_with_year: DateTimeFormatter<YMDE>,
+    month: DateTimeFormatter<YM>,
+    first_weekday: i8,
 }
 
 impl Formats {
@@ -47,6 +50,9 @@ impl Formats {
             date_with_year: DateTimeFormatter::try_new(prefs, YMD::medium()).expect(HAS_DATA),
             day: DateTimeFormatter::try_new(prefs, MDE::medium()).expect(HAS_DATA),
             day_with_year: DateTimeFormatter::try_new(prefs, YMDE::medium()).expect(HAS_DATA),
+            month: DateTimeFormatter::try_new(prefs, YM::long()).expect(HAS_DATA),
+            first_weekday: WeekInformation::try_new((&system).into()).expect(HAS_DATA).first_weekday
+                as i8,
         }
     }
 }
@@ -120,6 +126,38 @@ pub(crate) fn localize(words: &Translator, iso: &str) -> Option<String> {
     let day = words.formats.date_with_year.format(&to_icu(at.date())?).to_string();
     let time = time_of_day(words, at)?;
     Some(words.format("day-and-time", &[("day", (&day).into()), ("time", (&time).into())]))
+}
+
+/// A month of the user's calendar, which need not be the Gregorian one.
+pub(crate) struct Month {
+    pub(crate) title: String,
+    /// The names of the days of the week, from the user's first one on.
+    pub(crate) weekdays: Vec<String>,
+    /// The position of its first day among those.
+    pub(crate) offset: usize,
+    /// The start and the full name of each day.
+    pub(crate) days: Vec<(u64, String)>,
+}
+
+/// Returns the month that contains a time.
+pub(crate) fn month(words: &Translator, unix_ms: u64) -> Option<Month> {
+    let (formats, at) = (&words.formats, local(unix_ms)?);
+    let own = to_icu(at.date())?.to_calendar(formats.month.calendar());
+    let first = at.date().checked_sub(i32::from(own.day_of_month().0 - 1).days()).ok()?;
+    let offset = (first.weekday().to_monday_one_offset() - formats.first_weekday).rem_euclid(7);
+    let week = first.checked_sub(offset.days()).ok()?.series(1.day()).take(7);
+    let weekdays = week.filter_map(|day| Some(formats.weekday.format(&to_icu(day)?).to_string()));
+    let days = first.series(1.day()).take(own.days_in_month().into()).filter_map(|day| {
+        let start = day.to_zoned(at.time_zone().clone()).ok()?.timestamp().as_millisecond();
+        Some((start.try_into().ok()?, formats.date_with_year.format(&to_icu(day)?).to_string()))
+    });
+    let title = formats.month.format(&to_icu(first)?).to_string();
+    Some(Month {
+        title,
+        weekdays: weekdays.collect(),
+        offset: offset.unsigned_abs().into(),
+        days: days.collect(),
+    })
 }
 
 /// True if two timestamps are on the same local day.

@@ -49,6 +49,21 @@ pub(super) fn execute(command: FileCommand, words: &Translator, sender: &EventSe
                 sender.send(BackendEvent::File(FileEvent::Chosen(who, action)));
             });
         }
+        FileCommand::ChooseAvatar(of) => {
+            files::open(titled(words, "files-avatar-choose"), move |picked| match picked {
+                Picked::Cancelled => {}
+                Picked::Unsupported => sender.send(fail("files-error-no-dialog")),
+                Picked::File(path) => {
+                    let action = FileAction::SetAvatar(Some(path));
+                    sender.send(BackendEvent::File(FileEvent::Chosen(of, action)));
+                }
+            });
+        }
+        FileCommand::Show(copy) => files::show(copy.into(), move |is_shown| {
+            if !is_shown {
+                sender.send(fail("files-open-failed"));
+            }
+        }),
         FileCommand::Reveal(file) => {
             let error = NoticeText::detailed("error-open-folder", file.display());
             file_manager::reveal(file, move |is_shown| {

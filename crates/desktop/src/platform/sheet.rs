@@ -9,7 +9,7 @@ use crate::notice_text::NoticeText;
 use crate::state::{BackendEvent, NoticeScope, RecoverySheet};
 use crate::system::files::{self, Picked};
 use crate::system::print::{self, PrintOutcome};
-use crate::system::print_folder::PrintFolder;
+use crate::system::private_folder::PrivateFolder;
 use crate::system::sheet;
 use crate::tr;
 
@@ -18,8 +18,8 @@ pub(super) fn print(
     sheet: &RecoverySheet,
     words: &Translator,
     sender: &EventSender,
-) -> Option<PrintFolder> {
-    let folder = PrintFolder::create();
+) -> Option<PrivateFolder> {
+    let folder = PrivateFolder::for_printing();
     let folder = folder.map_err(|error| NoticeText::detailed("error-print", error));
     let folder =
         folder.map_err(|text| sender.send(BackendEvent::Failed(NoticeScope::Dialog, text))).ok()?;

@@ -233,6 +233,7 @@ impl State {
                 self.dialog = None;
                 self.safety_number = None;
                 self.drop_full_picture();
+                self.drop_unused_gallery();
                 self.drop_notice(&NoticeScope::Dialog);
                 self.reset_scan()
             }
@@ -354,7 +355,7 @@ impl State {
                 self.selection = None;
                 self.load_latest(&who)
             }
-            Action::MarkRead(who, row) => self.mark_read(&who, |other| other == row),
+            Action::MarkRead(who, row) => self.mark_row_read(&who, row),
             Action::MarkAllRead(who) => self.mark_all_read(&who),
             Action::RefreshMessage(id) => vec![self.request_message_view(id)],
             Action::ShowDeliveryDetails(id) => {
@@ -708,6 +709,7 @@ impl State {
         self.pending_lookups.clear();
         self.view = Default::default();
         self.list.reset();
+        self.avatars = Default::default();
         self.successors.asked.clear();
         (self.texts_in_flight, self.node_is_stalled) = (0, false);
         self.threads.clear();

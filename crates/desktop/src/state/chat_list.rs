@@ -63,6 +63,16 @@ impl ChatList {
         self.chats.get(who).map(|(position, _)| *position)
     }
 
+    pub(super) fn summary(&self, who: &PersonId) -> Option<&ChatSummary> {
+        self.chats.get(who).map(|(_, chat)| chat)
+    }
+
+    pub(super) fn in_order(&self) -> Vec<(&PersonId, &ChatSummary)> {
+        let mut all = Vec::from_iter(&self.chats);
+        all.sort_by_key(|(_, (position, _))| *position);
+        all.into_iter().map(|(who, (_, chat))| (who, chat)).collect()
+    }
+
     /// Follows a contact to a new identity, or without one forgets them.
     pub(super) fn transfer(&mut self, from: &PersonId, to: Option<&PersonId>) {
         let stored = self.stored.remove(from);
@@ -174,6 +184,7 @@ impl State {
             chat.draft = None;
             self.list.chats.insert(who, (position, chat));
         }
+        effects.extend(self.follow_avatars());
         // The chats whose removal or key change the window has missed.
         for (who, (draft, _)) in
             self.list.stored.extract_if(.., |who, _| !self.list.chats.contains_key(who))

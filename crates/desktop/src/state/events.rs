@@ -43,6 +43,7 @@ impl State {
                 self.has_lost_shared_node =
                     is_locked && self.node_is_shared && self.stage == ProfileStage::Open;
                 (self.stage, self.migration, self.is_restarting) = (stage, None, false);
+                self.files.opened.clear();
                 if is_locked { self.withdraw_notifications() } else { Vec::new() }
             }
             BackendEvent::ProfileGone => {
@@ -298,7 +299,10 @@ impl State {
             self.remind(Reminder::RelayAdopted);
         }
         match line.event {
-            NodeEvent::Received { message } => self.on_message_received(*message),
+            NodeEvent::Received { message } => {
+                let effects = self.on_message_received(*message);
+                self.hold_for_album(effects)
+            }
             NodeEvent::MessageChanged { change, item } => self.on_message_changed(change, &item),
             NodeEvent::MessageDeleted { identity, message_id } => {
                 self.on_message_deleted(&PersonId::new(&identity), &message_id)
@@ -559,8 +563,10 @@ impl State {
         self.notes.used.remove(who.as_str());
         self.notes.blocked_names.remove(who.as_str());
         self.notes.changed = true;
-        let is_theirs =
-            |page: &Page| matches!(page, Page::Chat(of) | Page::Contact(of) if of == who);
+        let is_theirs = |page: &Page| match page {
+            Page::Chat(of) | Page::Contact(of) | Page::Media(of) => of == who,
+            _ => false,
+        };
         self.back_stack.retain(|page| !is_theirs(page));
         // A key change removes the old identity too, whose safety number must not stay on screen.
         if let Some(

@@ -5,7 +5,9 @@ use std::path::PathBuf;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use tortalk_node::control::protocol::ALL_CHATS;
-use tortalk_node::control::protocol::{FileLine, FileState, Request, Response, TimelineItem};
+use tortalk_node::control::protocol::{
+    FileLine, FileState, MediaSection, Request, Response, TimelineItem,
+};
 
 use super::retries::Operation;
 use super::{
@@ -13,16 +15,20 @@ use super::{
     RequestTag, State,
 };
 use crate::notice_text::NoticeText;
-use crate::picture::Shared;
+use crate::picture::{Frames, Shared};
 
 mod copies;
+mod gallery;
 mod kept;
 mod media;
+mod opened;
 mod outbox;
 mod voice;
 
+pub use gallery::Gallery;
 pub use kept::KeptFiles;
 pub use media::{Media, MediaCache, MediaKey, Variant};
+pub use opened::{Opened, OpenedCopy};
 pub use outbox::{ATTACHMENTS_MAX, Attachment, Batch, Inspection, Outbox, OutboxAction, Source};
 pub use voice::{Playback, Recorded, Recording, RecordingEnd, VoiceAction};
 
@@ -38,6 +44,11 @@ pub struct Files {
     pub media: MediaCache,
     /// The copies that were saved since the profile was opened, by message.
     pub saved: BTreeMap<String, Saved>,
+    /// The files that were handed to other programs, by message.
+    pub opened: BTreeMap<String, Opened>,
+    /// The list that the page of media or the viewer shows.
+    pub gallery: Option<Gallery>,
+    lists_started: u64,
     /// The flag that stops the background forwards to each recipient.
     forwards: BTreeMap<PersonId, Shared<AtomicBool>>,
     /// The last message chosen for forwarding whose file was found to have location data.
@@ -115,6 +126,16 @@ pub enum FileAction {
     Cancel(String),
     /// Save a copy into a folder, by default the download folder.
     Save(String, Option<PathBuf>),
+    /// Save copies with dated names into the download folder.
+    SaveAll(Vec<String>),
+    /// Open a file with the system's program.
+    Open(String),
+    /// Show a list of the chat's media, or load more of it.
+    ListMedia(MediaSection),
+    /// Show the chat from this time on.
+    JumpTo(u64),
+    /// Set or remove the picture of a group, or with "Note to self" that of the user.
+    SetAvatar(Option<PathBuf>),
     /// Copy a picture to the clipboard.
     Copy(String),
     /// Erase files from the profile.
@@ -136,6 +157,19 @@ pub enum FileJob {
     ReadVoice(PersonId, String),
     /// Save a copy into a folder, by default the download folder.
     Save(String, Option<PathBuf>),
+    /// Save copies with dated names into the download folder.
+    SaveAll(Vec<String>),
+    /// Write a private copy for another program, if the content allows that.
+    Open {
+        /// The message.
+        id: String,
+        /// Only check the content, because the user has yet to agree.
+        must_ask: bool,
+    },
+    /// Decode a chat's picture, which has this version.
+    LoadAvatar(PersonId, String),
+    /// Prepare and set a picture, or remove it.
+    SetAvatar(PersonId, Option<PathBuf>),
     /// Decode a picture at its full size, and copy it to the clipboard.
     Copy(PersonId, String),
     /// Erase all files of a conversation from the profile.
@@ -158,6 +192,10 @@ pub enum FileCommand {
     Paste(PersonId, String),
     /// Ask for a folder for the file of this message.
     ChooseFolder(PersonId, String, FolderUse),
+    /// Ask for the picture of a group or the user.
+    ChooseAvatar(PersonId),
+    /// Hand a private copy to the system's program.
+    Show(PathBuf),
     /// Show a file in the file manager.
     Reveal(PathBuf),
 }
@@ -189,12 +227,16 @@ pub enum FileEvent {
     Recorded(Result<Recorded, NoticeText>),
     /// The current value of the setting for automatic downloads.
     AutoDownload(bool),
-    /// A picture could not be copied to the clipboard.
-    NotCopied(PersonId, NoticeText),
+    /// A picture could not be copied or set.
+    Failed(PersonId, NoticeText),
     /// The file of this message has location data.
     Located(String),
     /// A copy was saved.
     Saved(String, Result<PathBuf, NoticeText>),
+    /// A [`FileJob::Open`] has ended.
+    Opened(String, Result<Option<OpenedCopy>, NoticeText>),
+    /// This version of a chat's picture was decoded, or is damaged.
+    Avatar(PersonId, (String, Option<Frames>)),
     /// These saved copies were deleted or moved.
     CopiesGone(Vec<PathBuf>),
 }
@@ -210,7 +252,7 @@ impl FileEvent {
             | Self::Inspected(who, ..)
             | Self::Sent(who)
             | Self::VoiceRead(who, ..)
-            | Self::NotCopied(who, _) => Some(who),
+            | Self::Failed(who, _) => Some(who),
             Self::ForwardEnded
             | Self::BatchEnded(..)
             | Self::Loaded(..)
@@ -218,6 +260,8 @@ impl FileEvent {
             | Self::AutoDownload(_)
             | Self::Located(_)
             | Self::Saved(..)
+            | Self::Opened(..)
+            | Self::Avatar(..)
             | Self::CopiesGone(_) => None,
         }
     }
@@ -234,6 +278,13 @@ pub enum FileTag {
     Usage,
     /// A page of the list of files.
     List(StorageQuery),
+    /// A page of the [`Gallery`].
+    Gallery {
+        /// The list that has asked for it.
+        number: u64,
+        /// True for its first page.
+        is_newest: bool,
+    },
 }
 
 /// True if removing a file would free space in the profile.
@@ -287,6 +338,10 @@ impl Files {
     pub(super) fn forget_message(&mut self, id: &str) {
         self.media.retain(|key| key.id != id);
         self.saved.remove(id);
+        self.opened.remove(id);
+        if let Some(gallery) = &mut self.gallery {
+            gallery.items.retain(|item| item.message.message_id != id);
+        }
         self.playback.take_if(|playback| playback.id == id);
         self.storage.items.retain(|item| item.message.message_id != id);
     }
@@ -296,6 +351,8 @@ impl Files {
         self.media.retain(|_| false);
         self.playback.take_if(|playback| playback.who == *who);
         self.saved.retain(|_, saved| saved.who != *who);
+        self.opened.retain(|_, opened| opened.who != *who);
+        self.gallery.take_if(|gallery| gallery.who == *who);
         self.storage.items.retain(|item| item.message.identity != who.as_str());
     }
 
@@ -326,7 +383,8 @@ impl Files {
     /// Drops all content that was read from the node.
     pub(super) fn forget_content(&mut self) {
         self.media.retain(|_| false);
-        self.playback = None;
+        (self.playback, self.gallery) = (None, None);
+        self.opened.clear();
         // A node that has restarted does not finish these.
         self.saved.retain(|_, saved| saved.path.is_some());
     }
@@ -337,16 +395,19 @@ impl Files {
         if item.file.as_ref().is_some_and(|file| !file.readable) {
             self.media.retain(|key| key.id != *id || key.variant.is_preview());
             self.playback.take_if(|playback| playback.id == *id);
+            self.opened.remove(id);
         }
     }
 }
 
 impl State {
-    /// Finds a message in the loaded range, or else as the newest of its conversation.
+    /// Finds a message in the loaded range, in the gallery, or as the newest of its conversation.
     pub fn find_item(&self, who: &PersonId, id: &str) -> Option<&TimelineItem> {
         let newest = || self.person(who)?.chat.last.as_deref();
         let loaded = self.threads.get(who).and_then(|thread| thread.in_view().0.find(id));
-        loaded.or_else(newest).filter(|item| item.message.message_id == id)
+        let listed =
+            || self.gallery_of(who)?.items.iter().find(|item| item.message.message_id == id);
+        loaded.or_else(listed).or_else(newest).filter(|item| item.message.message_id == id)
     }
 
     /// Returns those of the open chat's messages that have a file.
@@ -367,6 +428,30 @@ impl State {
             FileAction::Save(id, folder) => {
                 self.files.saved.insert(id.clone(), Saved { who, path: None });
                 return vec![Effect::File(FileJob::Save(id, folder))];
+            }
+            FileAction::SaveAll(mut ids) => {
+                // A file that has to be downloaded may wait for its sender.
+                ids.sort_by_key(|id| {
+                    !self
+                        .find_item(&who, id)
+                        .and_then(|item| item.file.as_ref())
+                        .is_some_and(|file| file.readable)
+                });
+                let saving = |id: &String| (id.clone(), Saved { who: who.clone(), path: None });
+                self.files.saved.extend(ids.iter().map(saving));
+                return vec![Effect::File(FileJob::SaveAll(ids))];
+            }
+            FileAction::Open(id) => return self.open_file(who, id),
+            FileAction::ListMedia(section) => return vec![self.list_media(who, section)],
+            FileAction::JumpTo(at) => {
+                self.dialog = None;
+                let mut effects = self.bring_up_chat(who.clone());
+                let request = Request::ItemAt { with: who.selector(), at };
+                effects.push(Effect::Request(request, RequestTag::Quoted(who)));
+                return effects;
+            }
+            FileAction::SetAvatar(path) => {
+                return vec![Effect::File(FileJob::SetAvatar(who, path))];
             }
             FileAction::Start(id, folder) => {
                 let forget = self.forget_displaced(&who, &id);
@@ -445,7 +530,9 @@ impl State {
             FileEvent::Recorded(result) => return self.on_recorded(result),
             FileEvent::AutoDownload(is_on) => self.files.auto_download = Some(is_on),
             FileEvent::Located(id) => self.files.located = Some(id),
-            FileEvent::NotCopied(who, error) => self.show_file_error(who, error),
+            FileEvent::Failed(who, error) => self.show_file_error(who, error),
+            FileEvent::Opened(id, result) => return self.on_opened(id, result),
+            FileEvent::Avatar(who, loaded) => return Vec::from_iter(self.on_avatar(who, loaded)),
             FileEvent::CopiesGone(paths) => self.on_copies_gone(&paths),
             FileEvent::Saved(id, Ok(path)) => {
                 if let Some(saved) = self.files.saved.get_mut(&id) {
@@ -469,6 +556,9 @@ impl State {
         let is_storage = self.page == Page::Storage;
         match (tag, outcome) {
             (FileTag::Limits(who), outcome) => self.on_file_limits(who, outcome),
+            (FileTag::Gallery { number, is_newest }, outcome) => {
+                self.on_gallery_page((number, is_newest), outcome);
+            }
             (FileTag::Control(who), Ok(_)) => {
                 self.drop_file_error(&who);
                 return self.request_storage();
@@ -528,14 +618,18 @@ impl State {
         if self.page != Page::Storage {
             self.files.storage = Storage::default();
         }
+        self.drop_unused_gallery();
         let limits = self.open_chat().and_then(|who| self.request_file_limits(who));
         self.request_storage().into_iter().chain(limits).collect()
     }
 
     /// Closes the dialogs that show a message which is gone.
     pub(super) fn close_file_dialog(&mut self, id: &str) {
-        if let Some(Dialog::Picture(_, of) | Dialog::RemoveFiles(_, Removal::One(of))) =
-            &self.dialog
+        if let Some(
+            Dialog::Picture(_, of)
+            | Dialog::OpenFile(_, of)
+            | Dialog::RemoveFiles(_, Removal::One(of)),
+        ) = &self.dialog
             && of == id
         {
             self.dialog = Some(Dialog::Interrupted("chat-interrupted-message"));

@@ -105,6 +105,7 @@ impl State {
             let is_due =
                 effects.extract_if(.., |effect| matches!(effect, Effect::Notify { .. })).count()
                     > 0;
+            let is_due = is_due && !self.continues_album(&who, item);
             if is_due || item.mentions_me && !(self.is_attended && self.open_chat() == Some(&who)) {
                 let (author, message) = (item.view().author.name.clone(), item.message.clone());
                 let text =

@@ -106,6 +106,9 @@ impl State {
                 | Dialog::DeleteMessages(who, ..)
                 | Dialog::Export(who)
                 | Dialog::Picture(who, _)
+                | Dialog::EditPicture(who, _)
+                | Dialog::OpenFile(who, _)
+                | Dialog::JumpToDate(who)
                 | Dialog::RemoveFiles(who, _),
             ) => Some(who),
             _ => None,

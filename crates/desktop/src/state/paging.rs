@@ -163,9 +163,11 @@ impl State {
         }
     }
 
-    /// Shows a search result in its conversation.
+    /// Shows a search result, or an item of the gallery, in its conversation.
     pub(super) fn jump(&mut self, who: PersonId, row: u64) -> Vec<Effect> {
-        let hit = self.search.hits.iter().flatten().find(|hit| hit.message.row == row).cloned();
+        let listed = self.files.gallery.iter().flat_map(|gallery| &gallery.items);
+        let mut hits = self.search.hits.iter().flatten().chain(listed);
+        let hit = hits.find(|hit| hit.message.row == row).cloned();
         self.reset_unread_divider(&who);
         let mut orders = self.load_around(&who, row, hit);
         if self.open_chat() != Some(&who) {
@@ -212,7 +214,7 @@ fn request_unread_page(who: &PersonId, before: Option<u64>, left: u64) -> Option
 }
 
 /// Returns the requests that mark these messages as read. The last one refreshes the unread count.
-fn request_reads(who: &PersonId, ids: impl IntoIterator<Item = String>) -> Vec<Effect> {
+pub(super) fn request_reads(who: &PersonId, ids: impl IntoIterator<Item = String>) -> Vec<Effect> {
     let mut ids = ids.into_iter().peekable();
     let mut effects = Vec::new();
     while let Some(id) = ids.next() {

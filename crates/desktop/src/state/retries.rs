@@ -55,7 +55,7 @@ const fn operation_of(action: &Action) -> Option<Operation> {
         Action::Platform(PlatformCommand::Browse(_)) => Some(Operation::Browse),
         Action::Message(_, MessageAction::Forward(..)) => Some(Operation::Forward),
         // Views load media on their own, which is no retry by the user.
-        Action::File(_, FileAction::Load(..)) => None,
+        Action::File(_, FileAction::Load(..) | FileAction::ListMedia(_)) => None,
         // The error may be the reason for stopping.
         Action::File(_, FileAction::Outbox(OutboxAction::Stop)) => None,
         Action::File(..) | Action::Platform(PlatformCommand::File(_)) => Some(Operation::UseFile),

@@ -1,7 +1,7 @@
 //! Handling of the node's events about messages and conversations.
 //!
 //! The text of a message is held in several places: the loaded range, quotes, the chat list, search
-//! results, the delivery details, the composer and a notification. `update_item` and
+//! results, the gallery, the delivery details, the composer and a notification. `update_item` and
 //! `forget_message` reach all of them, so that deleted text stays nowhere.
 
 use tortalk_node::control::protocol::{
@@ -100,7 +100,12 @@ impl State {
         let revise =
             |text| Effect::ReviseNotification { who: who.clone(), message_id: id.clone(), text };
         let is_incoming = !item.is_mine();
-        match change {
+        let is_new = change == MessageChange::Added;
+        let held = is_new.then(|| self.release_from_album(&who, item)).flatten();
+        if is_new || change == MessageChange::Edited {
+            self.files.refresh_gallery(&who);
+        }
+        let effects = match change {
             // The notification for a file was shown before its description arrived.
             MessageChange::Added if is_incoming && item.file.is_some() => {
                 let notification = revise(Some(item.message.text.clone().unwrap_or_default()));
@@ -123,7 +128,8 @@ impl State {
                 }
             }
             _ => Vec::new(),
-        }
+        };
+        held.into_iter().chain(effects).collect()
     }
 
     pub(super) fn on_message_deleted(&mut self, who: &PersonId, id: &str) -> Vec<Effect> {
@@ -345,6 +351,8 @@ impl State {
             .for_each(&mut visit);
         let hits = self.search.hits.iter_mut().flatten();
         hits.filter(|hit| hit.message.identity == who.as_str()).for_each(&mut visit);
+        let gallery = self.files.gallery.iter_mut().filter(|gallery| gallery.who == *who);
+        gallery.flat_map(|gallery| &mut gallery.items).for_each(&mut visit);
         if let Some(Person { chat, .. }) = self.person_mut(who) {
             chat.last.iter_mut().chain(&mut chat.final_item).for_each(|item| visit(item));
         }

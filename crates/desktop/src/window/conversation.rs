@@ -15,7 +15,11 @@ use crate::tr;
 /// person.
 pub(super) fn menu_rows(ui: &mut Ui, person: &Person, scene: ViewContext<'_>) -> Option<Action> {
     let (words, who) = (scene.words, || person.id.clone());
-    let mut chosen = Vec::new();
+    let finders = [
+        ((Icon::Images, "files-media"), Action::Navigate(Page::Media(who()))),
+        ((Icon::Calendar, "files-jump-date"), Action::OpenDialog(Dialog::JumpToDate(who()))),
+    ];
+    let mut chosen = Vec::from_iter(show_rows(ui, words, MenuIcon::Icon, finders));
     if !person.id.is_note_to_self() {
         let is_muted = scene.state.notes.is_muted(&person.id);
         let mute =

@@ -17,10 +17,15 @@ pub(crate) fn summary(words: &Translator, item: &TimelineItem) -> Option<String>
     Some(with_caption(title, item.message.text.as_deref()))
 }
 
+/// Returns a message's text without the markers of styles, for a line that shows no styles.
+pub(crate) fn plain(text: &str) -> String {
+    tortalk_markup::Styled::parse(text).text
+}
+
 /// Appends a caption, unless it is empty.
 pub(super) fn with_caption(title: String, caption: Option<&str>) -> String {
     match caption.filter(|caption| !caption.is_empty()) {
-        Some(caption) => format!("{title} · {caption}"),
+        Some(caption) => format!("{title} · {}", plain(caption)),
         None => title,
     }
 }

@@ -10,6 +10,7 @@ use crate::design::theme;
 use crate::state::{Action, NoticeScope, PersonId};
 
 mod advanced;
+mod avatar;
 mod backup;
 mod computer;
 mod contact;

@@ -9,7 +9,7 @@ use super::list_order::ListOrder;
 use crate::design::LayoutDirection;
 use crate::design::icons::{Icon, icon};
 use crate::design::theme::{self, Typography};
-use crate::design::widgets::{self, Anchor, AvatarSeed, Field};
+use crate::design::widgets::{self, Anchor, Field};
 use crate::state::{Action, Dialog, Page, PersonId, State};
 use crate::window::commands::Command;
 use crate::window::keyboard::{self, TypingTarget};
@@ -103,7 +103,7 @@ fn head(
     let face = Rect::from_center_size(at, vec2(40.0, 40.0));
     let profile = scene.words.tr("side-profile");
     let mine = widgets::click_area(ui, face, "me", &profile);
-    widgets::avatar(ui, at, 32.0, &AvatarSeed { key: me.id.as_str().as_bytes(), name: &me.name });
+    widgets::avatar(ui, at, 32.0, &scene.face(&me.id, &me.name));
     widgets::focus_ring(ui, &mine, face, 20);
     if widgets::tooltip(mine, &profile).clicked() {
         super::settings::open_at(ui.ctx(), super::settings::SettingId::Name);
@@ -254,9 +254,4 @@ fn scroll_hint(ui: &Ui, rect: Rect, words: &str) -> bool {
     icon(ui, side.end(rect, 24.0), 16.0, Icon::ArrowDown, ink);
     widgets::focus_ring(ui, &response, rect, 0);
     response.clicked()
-}
-
-/// Returns the avatar inputs for a user.
-fn face<'a>(id: &'a PersonId, name: &'a str) -> AvatarSeed<'a> {
-    AvatarSeed { key: id.as_str().as_bytes(), name }
 }

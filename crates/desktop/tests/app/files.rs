@@ -66,7 +66,11 @@ fn send_file(bob: &TestPeer, path: &Path, kind: FileKind, caption: &str) -> Stri
 }
 
 /// Waits until Bob has this many files from Alice, and returns them in order with their content.
-fn received(alice: &mut Window, bob: &TestPeer, count: usize) -> Vec<(TimelineItem, Vec<u8>)> {
+pub(crate) fn received(
+    alice: &mut Window,
+    bob: &TestPeer,
+    count: usize,
+) -> Vec<(TimelineItem, Vec<u8>)> {
     let complete = || {
         let is_complete = |item: &TimelineItem| {
             let state = item.file.as_ref().map(|file| file.state);

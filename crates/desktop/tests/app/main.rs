@@ -7,6 +7,7 @@ mod conversations;
 mod failures;
 mod files;
 mod key_change;
+mod media;
 mod message_actions;
 mod other_clients;
 mod prefs;

@@ -129,6 +129,14 @@ impl Window {
         self.0.step();
     }
 
+    /// Clicks the last widget whose name contains a text.
+    #[track_caller]
+    pub(crate) fn click_last(&mut self, text: &str) {
+        self.0.run_steps(4);
+        let name = self.labels().into_iter().rfind(|name| name.contains(text));
+        self.click(&name.expect("it is shown"));
+    }
+
     /// Waits until no widget's name contains a text.
     #[track_caller]
     pub(crate) fn wait_for_absence(&mut self, text: &str) {
@@ -158,6 +166,29 @@ impl Window {
         self.0.run_steps(4);
         self.named(widget).expect("it was there just now").hover();
         self.0.run_steps(2);
+    }
+
+    /// Drags between two points, which are given as shares of a widget's size.
+    #[track_caller]
+    pub(crate) fn drag(&mut self, widget: &str, from: [f32; 2], to: [f32; 2]) {
+        self.wait_for(widget);
+        self.0.run_steps(4);
+        let rect = self.named(widget).expect("it was there just now").rect();
+        let [from, to] = [from, to].map(|share| rect.lerp_inside(share));
+        self.0.hover_at(from);
+        self.0.drag_at(from);
+        self.0.run_steps(2);
+        self.0.hover_at(to);
+        self.0.run_steps(2);
+        self.0.drop_at(to);
+        self.0.run_steps(4);
+    }
+
+    /// Returns the height of a widget.
+    #[track_caller]
+    pub(crate) fn height_of(&mut self, widget: &str) -> f32 {
+        self.wait_for(widget);
+        self.named(widget).expect("it was there just now").rect().height()
     }
 
     /// True if the widget with this name is disabled.

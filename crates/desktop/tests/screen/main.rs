@@ -16,6 +16,7 @@ mod groups;
 mod harness;
 mod message_actions;
 mod notifications;
+mod opening;
 mod placement;
 mod secrets;
 mod start_errors;

@@ -10,7 +10,11 @@ use tortalk_media::{INPUT_BYTES_MAX, PictureError, Rgba, WAVEFORM_BYTES_MAX, Wor
 
 use super::JobContext;
 use crate::picture::{Frames, Pixels, Shared};
+use crate::state::PersonId;
 use crate::state::files::{Media, MediaKey, Source, Variant};
+
+/// The largest avatar on a dense screen, in pixels.
+const AVATAR_SIDE: u32 = 128;
 
 /// Returns `None` if the content cannot be read or decoded.
 pub(super) async fn load(
@@ -35,7 +39,7 @@ pub(super) async fn load(
     let decode = move |worker: &Worker| {
         let still = |picture| Frames::still(to_pixels(&picture));
         match variant {
-            Variant::Preview | Variant::LargePreview => {
+            Variant::Preview | Variant::LargePreview | Variant::TilePreview => {
                 worker.decode_preview(&bytes, width, height).map(still)
             }
             Variant::Animation | Variant::Full => {
@@ -48,6 +52,13 @@ pub(super) async fn load(
         }
     };
     job.blocking(decode).await.ok()?.ok().map(Media::Picture)
+}
+
+/// Returns `None` if a chat has no picture, or a damaged one.
+pub(super) async fn avatar(job: &JobContext, who: &PersonId) -> Option<Frames> {
+    let bytes = files::read_avatar(&job.session, &who.selector()).await.ok()?;
+    let decode = move |worker: &Worker| worker.decode_preview(&bytes, AVATAR_SIDE, AVATAR_SIDE);
+    Some(Frames::still(to_pixels(&job.blocking(decode).await.ok()?.ok()?)))
 }
 
 /// Decodes a picture file to fit a square.

@@ -85,7 +85,12 @@ async fn send_one(
     let batch = &unsent.batch;
     let (as_file, name) = (batch.as_files, item.name.clone());
     let is_pasted = matches!(item.source, Source::Pasted(_));
-    let prepared = job.blocking(move |worker| prepare(worker, &item, as_file)).await?;
+    let album = batch.album;
+    let prepare = move |worker: &Worker| {
+        let file = prepare(worker, &item, as_file)?.with_poster(worker);
+        Ok(album.into_iter().fold(file, Outgoing::in_album))
+    };
+    let prepared = job.blocking(prepare).await?;
     let file = prepared.map_err(|error| match explain(error) {
         // There is no file that could be sent unchanged.
         NoticeText::Detailed("files-error-picture", detail) if is_pasted => {

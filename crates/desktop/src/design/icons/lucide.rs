@@ -67,6 +67,7 @@ icons! {
     History = 0xE1F5, "history";
     House = 0xE0F5, "house";
     Image = 0xE0F6, "image";
+    Images = 0xE5C4, "images";
     Inbox = 0xE0F7, "inbox";
     Info = 0xE0F9, "info";
     Key = 0xE0FD, "key";
@@ -88,6 +89,7 @@ icons! {
     Minus = 0xE11C, "minus";
     Monitor = 0xE11D, "monitor";
     Moon = 0xE11E, "moon";
+    Music = 0xE122, "music";
     Network = 0xE125, "network";
     NotebookPen = 0xE596, "notebook-pen";
     Palette = 0xE1DD, "palette";
@@ -150,6 +152,7 @@ icons! {
     UserRoundX = 0xE46D, "user-round-x";
     Users = 0xE1A4, "users";
     UsersRound = 0xE46E, "users-round";
+    Video = 0xE1A5, "video";
     Volume = 0xE1AB, "volume-2";
     VolumeX = 0xE1AC, "volume-x";
     Waypoints = 0xE542, "waypoints";

@@ -1,6 +1,6 @@
 //! Avatars.
 
-use eframe::egui::{Color32, FontId, Pos2, Shape, Stroke, Ui, vec2};
+use eframe::egui::{Color32, FontId, Id, Pos2, Rect, Shape, Stroke, Ui, vec2};
 use tortalk_node::control::protocol::NOTE_TO_SELF_IDENTITY;
 use unicode_segmentation::UnicodeSegmentation as _;
 
@@ -8,20 +8,25 @@ use crate::design::{
     direction::LayoutDirection,
     icons::{Icon, icon},
     text::bidi::{self, RtlAlign},
+    textures,
     theme::{self, Typography},
 };
+use crate::picture::Frames;
 
-/// The inputs of an avatar: the key determines the colours, and the name the initial.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+/// The inputs of an avatar.
+#[derive(Clone, Copy, Default, PartialEq, Debug)]
 pub struct AvatarSeed<'a> {
     /// Bytes that identify the user, the same on every device.
     pub key: &'a [u8],
     /// The local display name.
     pub name: &'a str,
+    /// The hue that the engine has given the chat. Without one, the key chooses it.
+    pub hue: Option<u16>,
+    /// The picture, which replaces the colours and the initial.
+    pub picture: Option<&'a Frames>,
 }
 
-/// Paints an avatar. Its two colours and the angle of their boundary derive from the key, so two
-/// users with the same name rarely look alike, and a user looks the same on every device.
+/// Paints an avatar: its picture, or an initial on two colours whose boundary derives from the key.
 pub fn avatar(ui: &Ui, center: Pos2, size: f32, who: &AvatarSeed<'_>) {
     // No contact can imitate this one by choosing a name.
     if who.key == NOTE_TO_SELF_IDENTITY.as_bytes() {
@@ -29,7 +34,15 @@ pub fn avatar(ui: &Ui, center: Pos2, size: f32, who: &AvatarSeed<'_>) {
         ui.painter().circle_filled(center, size / 2.0, t.accent_fill);
         return icon(ui, center, (size / 2.0).round(), Icon::NotebookPen, t.on_accent);
     }
-    let (one, two, turn) = colors(who.key);
+    if let Some(picture) = who.picture {
+        let (id, rect) =
+            (Id::unique(("avatar", who.key)), Rect::from_center_size(center, vec2(size, size)));
+        return textures::cover(ui, id, picture, rect, (size / 2.0) as u8);
+    }
+    let (mut one, mut two, turn) = colors(who.key);
+    if let Some(hue) = who.hue {
+        (one, two) = (oklab_color(hue.into(), 0.54), oklab_color(hue.into(), 0.46));
+    }
     let r = size / 2.0;
     let p = ui.painter();
     p.circle_filled(center, r, one);
@@ -135,7 +148,7 @@ mod tests {
 
     #[test]
     fn white_is_legible_on_every_avatar() {
-        for hue in HUES {
+        for hue in (0..360_u16).map(f32::from) {
             for l in [0.54, 0.46] {
                 assert!(
                     theme::tests::contrast(Color32::WHITE, oklab_color(hue, l)) >= 4.5,

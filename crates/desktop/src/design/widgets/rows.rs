@@ -44,7 +44,7 @@ pub fn badge(ui: &Ui, end: Pos2, words: &str) -> Rect {
 }
 
 /// The leading element of a menu row.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Debug)]
 pub enum MenuIcon<'a> {
     /// An action's icon.
     Icon(Icon),

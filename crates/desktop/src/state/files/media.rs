@@ -29,19 +29,25 @@ pub enum Variant {
     Animation,
     /// The picture or all its frames, for the viewer.
     Full,
+    /// The preview, for a tile of any size.
+    TilePreview,
+    /// The picture, for a tile that is larger than its preview.
+    Tile,
     /// An attachment that has not been sent.
     Thumbnail,
+    /// Such an attachment at its full size, for the editor.
+    Editable,
 }
 
 impl Variant {
     /// True if it comes from the message instead of the file's content.
     pub const fn is_preview(self) -> bool {
-        matches!(self, Self::Preview | Self::LargePreview | Self::Waveform)
+        matches!(self, Self::Preview | Self::LargePreview | Self::TilePreview | Self::Waveform)
     }
 
     /// True if it can take as much memory as the whole cache, so that only one is kept.
     const fn is_large(self) -> bool {
-        matches!(self, Self::Animation | Self::Full)
+        matches!(self, Self::Animation | Self::Full | Self::Editable)
     }
 }
 
@@ -137,7 +143,7 @@ impl State {
         size: [u32; 2],
     ) -> Vec<Effect> {
         let mut source = None;
-        if key.variant == Variant::Thumbnail {
+        if matches!(key.variant, Variant::Thumbnail | Variant::Editable) {
             let items = self.files.outboxes.get(who).into_iter().flat_map(|outbox| &outbox.items);
             source = items.into_iter().find(|item| item.key.to_string() == key.id);
             if source.is_none() {
@@ -149,12 +155,11 @@ impl State {
         has_started.then_some(Effect::File(FileJob::Load(key, size, source))).into_iter().collect()
     }
 
-    /// Frees the viewer's picture.
+    /// Frees the picture of the viewer or the editor.
     pub(in crate::state) fn drop_full_picture(&mut self) {
-        self.files
-            .media
-            .0
-            .retain(|(key, media)| key.variant != Variant::Full || *media == Media::Loading);
+        self.files.media.0.retain(|(key, media)| {
+            !matches!(key.variant, Variant::Full | Variant::Editable) || *media == Media::Loading
+        });
     }
 }
 

@@ -3,6 +3,7 @@
 use std::path::PathBuf;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 
+use tortalk_client::files::Album;
 use tortalk_node::control::protocol::{ErrorKind, FileLimits, Request, Response};
 
 use super::{FileJob, FileTag, Recorded, Variant};
@@ -76,7 +77,7 @@ pub enum Source {
         /// Its size without and with them.
         sizes: [u64; 2],
     },
-    /// A picture from the clipboard.
+    /// A picture from the clipboard, or from the editor.
     Pasted(Shared<Pixels>),
     /// A voice message.
     Voice(Recorded),
@@ -106,6 +107,8 @@ pub struct Batch {
     pub reply_to: Option<String>,
     /// The timer for disappearing messages under which it was sent, in seconds; 0 for none.
     pub timer_s: u32,
+    /// The album of its pictures and videos, if it has several attachments.
+    pub album: Option<Album>,
     /// Set to stop before the next attachment.
     pub is_cancelled: Shared<AtomicBool>,
 }
@@ -117,6 +120,8 @@ pub enum OutboxAction {
     Add(Vec<PathBuf>),
     /// Attach a picture from the clipboard.
     Paste(Shared<Pixels>),
+    /// Give the picture with this key its edited content, or its original one.
+    Replace(u64, Source),
     /// Remove the attachment with this key.
     Remove(u64),
     /// Remove all attachments.
@@ -175,12 +180,9 @@ impl Outbox {
         self.batches.append(&mut other.batches);
     }
 
-    /// Returns the files that lose at most their location. Recordings and folders are no files.
+    /// Returns the files that lose at most their location.
     pub fn unchanged(&self) -> impl Iterator<Item = &Attachment> {
-        let files = self
-            .items
-            .iter()
-            .filter(|item| !matches!(item.source, Source::Voice(_) | Source::Folder { .. }));
+        let files = self.items.iter().filter(|item| matches!(item.source, Source::Path(_)));
         files.filter(|item| self.as_files || !item.is_picture)
     }
 
@@ -235,6 +237,13 @@ impl State {
                 return self
                     .attach(&who, Attachment::new(String::new(), 0, Source::Pasted(pixels), true));
             }
+            OutboxAction::Replace(key, source) => {
+                if let Some(item) = outbox.items.iter_mut().find(|item| item.key == key) {
+                    item.source = source;
+                }
+                let id = key.to_string();
+                self.files.media.retain(|key| key.id != id);
+            }
             OutboxAction::Remove(key) => outbox.items.retain(|item| item.key != key),
             OutboxAction::Clear => (outbox.items, outbox.adding) = Default::default(),
             OutboxAction::SetAsFiles(as_files) => outbox.as_files = as_files,
@@ -282,8 +291,9 @@ impl State {
         let outbox = self.files.outboxes.entry(to.clone()).or_default();
         let bytes = items.iter().map(|item| item.size).fold(0, u64::saturating_add);
         outbox.is_slow |= items.len() > ORDERED_FILES_MAX || bytes > ORDERED_BYTES_MAX;
+        let album = (items.len() > 1).then(Album::random);
         let (items, reply_to) = (items.into(), reply.map(|reply| reply.message_id));
-        let batch = Batch { to, items, as_files, caption, reply_to, timer_s, is_cancelled };
+        let batch = Batch { to, items, as_files, caption, reply_to, timer_s, album, is_cancelled };
         outbox.batches.push(batch.clone());
         self.record_replies();
         Effect::File(FileJob::Send(batch))

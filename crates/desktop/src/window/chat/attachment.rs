@@ -6,13 +6,16 @@ use eframe::egui::{Galley, Pos2, Rect, Response, Ui, Vec2, vec2};
 use tortalk_node::control::protocol::{FileKind, FileLine, TimelineItem};
 
 use super::ChatContext;
+use super::list::MessageList;
 use crate::design::icons::{Icon, icon};
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{click_area, focus_ring, galley, hover, mix, tooltip};
 use crate::state::Action;
 use crate::state::files::{FileAction, Media, MediaKey, Variant};
 use crate::window::file_text;
+use crate::window::thumbnail::{Thumbnail, is_video};
 
+mod album;
 pub(super) mod controls;
 mod picture;
 mod row;
@@ -27,6 +30,7 @@ const ROW_WIDTH: f32 = 300.0;
 
 /// A laid-out attachment.
 pub(super) enum Block<'a> {
+    Album(album::AlbumBlock<'a>),
     Picture(picture::PictureBlock<'a>),
     Voice(voice::VoiceBlock<'a>),
     File(row::FileRow<'a>),
@@ -46,6 +50,10 @@ impl<'a> FileMessage<'a> {
 
     pub(super) fn id(&self) -> &'a str {
         &self.item.message.message_id
+    }
+
+    pub(super) fn thumbnail(&self) -> Thumbnail<'a> {
+        Thumbnail { id: self.id(), file: self.file }
     }
 
     /// True if the sender asks for it to be shown as a picture.
@@ -69,18 +77,23 @@ impl<'a> FileMessage<'a> {
 }
 
 impl<'a> Block<'a> {
-    /// Lays out the file of a message within a width.
+    /// Lays out the files of a bubble's messages within a width.
     pub(super) fn new(
         ui: &Ui,
         talk: &ChatContext<'_>,
-        item: &'a TimelineItem,
+        list: &MessageList<'a>,
+        items: &[&'a TimelineItem],
         room: f32,
     ) -> Option<Self> {
-        let message = FileMessage::of(item)?;
+        let message = FileMessage::of(items.first()?)?;
+        if items.len() > 1 {
+            let ids = list.album_of(message.item)?;
+            return Some(Self::Album(album::AlbumBlock::new(ui, talk, (items, ids), room)));
+        }
         let has_failed =
             talk.scene.state.files.media.get(message.id(), Variant::Still) == Some(&Media::Failed);
         let width = room.min(ROW_WIDTH);
-        Some(if message.is_picture() {
+        Some(if message.is_picture() || is_video(message.file) && message.file.has_preview {
             Self::Picture(picture::PictureBlock::new(message, room, has_failed))
         } else if message.file.kind == FileKind::Voice && message.file.readable {
             Self::Voice(voice::VoiceBlock::new(ui, talk, message, width))
@@ -91,18 +104,28 @@ impl<'a> Block<'a> {
 
     pub(super) const fn size(&self) -> Vec2 {
         match self {
+            Self::Album(block) => block.size,
             Self::Picture(block) => block.size,
             Self::Voice(block) => block.size,
             Self::File(block) => block.size,
         }
     }
 
-    pub(super) fn show(&self, ui: &Ui, talk: &ChatContext<'_>, rect: Rect, out: &mut Vec<Action>) {
+    /// Returns the row of the album's picture that is under the pointer.
+    pub(super) fn show(
+        &self,
+        ui: &Ui,
+        talk: &ChatContext<'_>,
+        rect: Rect,
+        out: &mut Vec<Action>,
+    ) -> Option<u64> {
         match self {
+            Self::Album(block) => return block.show(ui, talk, rect, out),
             Self::Picture(block) => block.show(ui, talk, rect, out),
             Self::Voice(block) => block.show(ui, talk, rect, out),
             Self::File(block) => block.show(ui, talk, rect, out),
         }
+        None
     }
 }
 

@@ -3,20 +3,19 @@
 use std::ops::Range;
 use std::sync::Arc;
 
-use eframe::egui::epaint::text::{LayoutJob, TextWrapping};
 use eframe::egui::{Galley, Ui, Vec2, vec2};
 
-use tortalk_node::control::protocol::ContentKind;
+use tortalk_markup::Styled;
+use tortalk_markup::links::Link;
+use tortalk_node::control::protocol::{ContentKind, DeliveryIcon, TimelineItem};
 
 use super::attachment::Block;
-use super::links::{self, Link};
 use super::list::{BubbleKey, ChatEntry, Dividers, MessageList};
 use super::quote::QuoteBlock;
 use super::virtual_list::BubbleHeight;
 use super::{ChatContext, compose, steps};
 use crate::design::LayoutDirection;
 use crate::design::icons::DeliveryIcon as Sign;
-use crate::design::text::bidi::{self, RtlAlign};
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::galley;
 use crate::i18n::time_format;
@@ -27,6 +26,7 @@ use crate::window::file_text;
 
 mod annex;
 mod paint;
+mod styles;
 
 use annex::Annex;
 pub(super) use paint::{BubbleHighlight, BubbleResponse};
@@ -50,8 +50,12 @@ const TIMER_WIDTH: f32 = 18.0;
 pub(super) struct Bubble<'a> {
     /// The message shown.
     pub(super) entry: ChatEntry<'a>,
+    /// All its messages, of which an album has several.
+    pub(super) items: Vec<&'a TimelineItem>,
     /// Its key within the conversation.
     pub(super) key: BubbleKey,
+    /// Its text without the markers of styles.
+    pub(super) shown: String,
     /// Its laid-out text.
     pub(super) text: Arc<Galley>,
     /// The selected character range.
@@ -93,10 +97,12 @@ impl<'a> Bubble<'a> {
         let entry = list.get(index)?;
         let soft = theme::of(ui).soft;
         let room = (column * 0.82).min(WIDTH_MAX) - 24.0;
-        let attachment = entry.item().and_then(|item| Block::new(ui, talk, item, room));
+        let items = Vec::from_iter(list.items(index));
+        let attachment = Block::new(ui, talk, list, &items, room);
         // The file sets the width, so that the bubble keeps it while the state changes.
         let room = attachment.as_ref().map_or(room, |block| block.size().x);
-        let (text, links) = text_of(ui, talk, entry, room);
+        let styled = entry.styled();
+        let text = text_of(ui, talk, (entry, &styled), room);
         let author = entry.item().map(|item| item.view().author.clone());
         let author = author.filter(|one| !one.is_me && one.identity != talk.who.as_str());
         let head = request(talk, entry)
@@ -106,7 +112,7 @@ impl<'a> Bubble<'a> {
         let annex = Annex::new(ui, talk, entry, column);
         let above = list.above(index);
         let time = time(talk, entry, above.at);
-        let foot = BubbleFooter::new(ui, talk, entry, &time, room);
+        let foot = BubbleFooter::new(ui, talk, least_delivered(entry, &items), &time, room);
 
         // The time goes on the last line if it fits, otherwise below.
         let beside = last_line(&text, LayoutDirection::of(ui)) + GAP + foot.width;
@@ -136,15 +142,22 @@ impl<'a> Bubble<'a> {
             attachment,
             annex,
             text,
-            links,
+            items,
+            shown: styled.text,
+            links: styled.links,
             foot,
             size,
         })
     }
 
+    /// Returns the message whose delivery the footer shows.
+    pub(super) fn least_delivered(&self) -> ChatEntry<'a> {
+        least_delivered(self.entry, &self.items)
+    }
+
     /// Returns the screen reader label: author, text and time.
     fn accessible_name(&self, talk: &ChatContext<'_>) -> String {
-        let text = if self.entry.text().is_empty() { self.text.text() } else { self.entry.text() };
+        let text = if self.shown.is_empty() { self.text.text() } else { &self.shown };
         let file = self.entry.item().and_then(|item| file_text::summary(talk.scene.words, item));
         let text = file.as_deref().unwrap_or(text);
         if self.entry.is_timer_change() {
@@ -211,13 +224,22 @@ impl BubbleFooter {
     }
 }
 
-/// Lays out the message text with coloured links, or a placeholder if there is no text.
+/// An album is only as far as its slowest picture.
+fn least_delivered<'a>(first: ChatEntry<'a>, items: &[&'a TimelineItem]) -> ChatEntry<'a> {
+    let progress = |item: &&&TimelineItem| {
+        let delivery = item.view.as_ref()?.delivery.as_ref()?;
+        (delivery.icon != DeliveryIcon::Failed).then_some((delivery.confirmed, delivery.icon as u8))
+    };
+    items.iter().min_by_key(progress).map_or(first, |item| ChatEntry::Message(item))
+}
+
+/// Lays out the message text with its styles, or a placeholder if there is no text.
 fn text_of(
     ui: &Ui,
     talk: &ChatContext<'_>,
-    entry: ChatEntry<'_>,
+    (entry, styled): (ChatEntry<'_>, &Styled),
     room: f32,
-) -> (Arc<Galley>, Vec<Link>) {
+) -> Arc<Galley> {
     let t = theme::of(ui);
     if let Some(item) = entry.item()
         && let Some(placeholder) = &item.view().placeholder
@@ -232,25 +254,10 @@ fn text_of(
             _ if item.author.is_some() => (Typography::Body, words.text(placeholder)),
             _ => (Typography::Body, talk.text(placeholder)),
         };
-        return (galley(ui, style, t.soft, &text, room, usize::MAX), Vec::new());
+        return galley(ui, style, t.soft, &text, room, usize::MAX);
     }
-    let text = entry.text();
-    let links = links::find(text);
-    if links.is_empty() {
-        return (galley(ui, Typography::Body, t.text, text, room, usize::MAX), links);
-    }
-    let wrap = TextWrapping { max_width: room, ..TextWrapping::default() };
-    let mut job = LayoutJob { wrap, ..LayoutJob::default() };
-    let plain = Typography::Body.format(t.text);
-    let address = Typography::Body.format(t.accent);
-    let mut from = 0;
-    for link in &links {
-        job.append(&text[from..link.range.start], 0.0, plain.clone());
-        job.append(&text[link.range.clone()], 0.0, address.clone());
-        from = link.range.end;
-    }
-    job.append(&text[from..], 0.0, plain);
-    (bidi::layout(ui, job, RtlAlign::Fit), links)
+    let is_large = entry.item().is_some_and(|item| item.view().large_emoji);
+    styles::layout(ui, styled, is_large, room)
 }
 
 /// Returns the caption for a message that is a contact request.

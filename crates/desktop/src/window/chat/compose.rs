@@ -9,7 +9,7 @@ use tortalk_node::control::protocol::{GroupAction, GroupLine, Request};
 
 use super::emoji_picker::{Picker, PickerOutcome};
 use super::view_state::column;
-use super::{ChatContext, compose_extras, outbox, recorder};
+use super::{ChatContext, compose_extras, emoji_completion, outbox, recorder};
 use crate::design::LayoutDirection;
 use crate::design::icons::{Icon, icon};
 use crate::design::text::selection::{select, selection};
@@ -45,6 +45,8 @@ pub(super) struct ComposerState {
     id: Option<Id>,
     /// The emoji picker, while it is open.
     picker: Option<Picker>,
+    /// True if emoji were offered for a typed name in the last frame.
+    is_completing: bool,
     /// The ids of the messages that were being edited and replied to in the last frame.
     targets: (Option<String>, Option<String>),
 }
@@ -174,6 +176,7 @@ pub(super) fn show(
     // An edit has its own undo history, which ends with it.
     let key = talk.edit().map_or("draft", |edit| &edit.message_id);
     let mut text = begun.to_owned();
+    let has_tab = emoji_completion::take_tab(ui, memory.is_completing);
     let response = field(talk, &mut text, &name).key(key).show_in(ui, place);
     // Text that was moved here from elsewhere must not end up behind the caret.
     memory.to_end |= memory.id == Some(response.id) && memory.length != begun.len();
@@ -193,6 +196,8 @@ pub(super) fn show(
         text.insert_text_at(&mut caret, emoji, usize::MAX);
         select(ui, response.id, Some(CCursorRange::one(caret)));
     }
+    memory.is_completing = !is_covered
+        && emoji_completion::show(ui, tr, (&response, &mut text), (memory.is_completing, has_tab));
     memory.length = text.len();
     let is_idle = text.is_empty() && begun.is_empty() && response.has_focus();
     if is_idle

@@ -3,7 +3,7 @@
 use eframe::egui::{Rect, Role, Sense, Ui, WidgetInfo, vec2};
 
 use super::ChatContext;
-use super::quote::{self, QuoteBlock};
+use super::quote::QuoteBlock;
 use crate::design::LayoutDirection;
 use crate::design::icons::Icon;
 use crate::design::theme::{self, Typography};
@@ -48,7 +48,7 @@ impl ComposeBar {
                 galley(ui, Typography::Small, theme::of(ui).warn, &text, width, usize::MAX);
             (text, laid_out.size().y + GAP)
         });
-        let quote = QuoteBlock::new(ui, Some(&title), &quote::text(talk, reply), room, 1);
+        let quote = QuoteBlock::of(ui, talk, (Some(&title), reply), room, 1);
         Some(Self { quote, close: "chat-reply-cancel", warning })
     }
 
@@ -70,7 +70,7 @@ impl ComposeBar {
             vec2(column.width(), self.quote.size().y),
         );
         let (block, _) = side.split(row, row.width() - CLOSE_WIDTH);
-        self.quote.paint(ui, block, t.sidebar);
+        self.quote.paint(ui, talk, (block, t.sidebar), out);
         let response = ui.interact(block, ui.scope_id().with("compose bar"), Sense::hover());
         response.widget_info(|| WidgetInfo::labeled(Role::Status, true, self.quote.description()));
         if icon_button(ui, side.end(row, 24.0), Icon::X, &talk.scene.words.tr(self.close)).clicked()

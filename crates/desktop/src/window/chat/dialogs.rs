@@ -4,11 +4,14 @@ use eframe::egui::Ui;
 
 use crate::design::theme::Typography;
 use crate::design::widgets::{ButtonKind, dialog};
-use crate::state::{Action, Dialog, ExportFormat};
+use crate::state::files::FileAction;
+use crate::state::{Action, Dialog, ExportFormat, PersonId};
 use crate::window::ViewContext;
 use crate::window::people::{buttons, paragraph};
 
+mod calendar;
 mod delete;
+mod editor;
 mod forward;
 mod options;
 mod viewer;
@@ -19,6 +22,8 @@ pub(in crate::window) struct DialogState {
     forward: forward::ForwardState,
     export_format: ExportFormat,
     viewer: viewer::ViewerState,
+    editor: editor::EditorState,
+    calendar: calendar::CalendarState,
 }
 
 /// Renders the open dialog, if it is one of this module's.
@@ -36,6 +41,11 @@ pub(in crate::window) fn show(
         Some(Dialog::Picture(who, id)) => {
             viewer::show(ui, (who, id), scene, &mut memory.viewer, out)
         }
+        Some(Dialog::EditPicture(who, key)) => {
+            editor::show(ui, (who, *key), scene, &mut memory.editor, out)
+        }
+        Some(Dialog::JumpToDate(who)) => calendar::show(ui, who, scene, &mut memory.calendar, out),
+        Some(Dialog::OpenFile(who, id)) => confirm_opening(ui, (who, id), scene, out),
         Some(Dialog::RemoveFiles(who, removal)) => delete::files(ui, who, removal, scene, out),
         Some(Dialog::Clear(who)) => delete::clear(ui, who, scene, out),
         Some(Dialog::DeleteConversation(who)) => delete::conversation(ui, who, scene, out),
@@ -48,6 +58,31 @@ pub(in crate::window) fn show(
             interrupted(ui, reason, scene, out);
         }
         _ => *memory = DialogState::default(),
+    }
+}
+
+fn confirm_opening(
+    ui: &Ui,
+    (who, id): (&PersonId, &str),
+    scene: ViewContext<'_>,
+    out: &mut Vec<Action>,
+) {
+    let [title, text, cancel, open] =
+        ["files-open-title", "files-open-safety", "cancel", "files-open"]
+            .map(|id| scene.words.tr(id));
+    let mut pressed = None;
+    let dismissed = dialog(ui, &title, 440.0, |ui| {
+        paragraph(ui, Typography::Title, false, &title, 12.0);
+        paragraph(ui, Typography::Body, false, &text, 20.0);
+        pressed = buttons(
+            ui,
+            &[(ButtonKind::Secondary, None, &cancel), (ButtonKind::Primary, None, &open)],
+        );
+    });
+    if pressed == Some(1) {
+        out.push(Action::File(who.clone(), FileAction::Open(id.to_owned())));
+    } else if dismissed || pressed.is_some() {
+        out.push(Action::CloseDialog);
     }
 }
 

@@ -7,8 +7,8 @@ use crate::design::LayoutDirection;
 use crate::design::icons::{Icon, icon};
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{
-    self, Anchor, AvatarSeed, MenuIcon, avatar, click_area, icon_button, line_label, menu_row,
-    online_dot, tooltip,
+    self, Anchor, MenuIcon, avatar, click_area, icon_button, line_label, menu_row, online_dot,
+    tooltip,
 };
 use crate::i18n::units::duration;
 use crate::state::{Action, Dialog, Page};
@@ -42,7 +42,7 @@ pub(super) fn show(
         from = 52.0;
     }
     let face = side.start(rect, from + 20.0);
-    avatar(ui, face, 40.0, &AvatarSeed { key: person.id.as_str().as_bytes(), name: &person.name });
+    avatar(ui, face, 40.0, &scene.face(&person.id, &person.name));
     if person.is_online() {
         online_dot(ui, face, 40.0, t.page);
     }
@@ -73,6 +73,10 @@ pub(super) fn show(
         let search = icon_button(ui, side.end(rect, end), Icon::Search, &tr.tr("talk-search"));
         if search.clicked() {
             memory.find.start();
+        }
+        end += 40.0;
+        if icon_button(ui, side.end(rect, end), Icon::Images, &tr.tr("files-media")).clicked() {
+            out.push(Action::Navigate(Page::Media(person.id.clone())));
         }
     }
 

@@ -1,10 +1,16 @@
 //! The items of a conversation in display order: messages, then those that the node rejected, and
 //! the dividers between them.
 
+use std::ops::Range;
+
+use tortalk_markup::Styled;
 use tortalk_node::control::protocol::{ContentKind, TimelineItem};
 
 use crate::i18n::time_format;
 use crate::state::{Thread, Unsent};
+
+/// A longer album continues in another bubble, so that one fits the window.
+const TILES_MAX: usize = 24;
 
 /// A key for a bubble that stays stable while pages are loaded and evicted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -70,6 +76,11 @@ impl<'a> ChatEntry<'a> {
             Self::Unsent(unsent) => &unsent.text,
         }
     }
+
+    /// Returns that text as it is displayed.
+    pub(super) fn styled(&self) -> Styled {
+        Styled::parse(self.text())
+    }
 }
 
 /// The dividers and grouping above a bubble.
@@ -90,6 +101,8 @@ pub(super) struct Dividers {
 /// The loaded part of a conversation, as a list of bubbles.
 pub(super) struct MessageList<'a> {
     thread: &'a Thread,
+    /// The messages of each bubble. An album has several.
+    runs: Vec<Range<usize>>,
     unsent: Vec<&'a Unsent>,
     missing: Option<(usize, u64)>,
     /// For each bubble, a timestamp in its day.
@@ -109,9 +122,40 @@ impl<'a> MessageList<'a> {
         let newest = || thread.messages.iter().rposition(|item| !item.is_mine());
         let missing = (whole && missing > 0).then(newest).flatten().map(|at| (at, missing));
         let unsent = if whole { unsent.collect() } else { Vec::new() };
-        let mut list = Self { thread, unsent, missing, days: Vec::new() };
+        let runs = (0..thread.messages.len()).map(|at| at..at + 1).collect();
+        let mut list = Self { thread, runs, unsent, missing, days: Vec::new() };
         list.days = list.days();
         list
+    }
+
+    /// Puts the pictures of each album into one bubble.
+    pub(super) fn with_albums(mut self) -> Self {
+        let messages = &self.thread.messages;
+        let album = |at: usize| messages[at].file.as_ref()?.album.as_ref();
+        self.runs.dedup_by(|next, run| {
+            let joins = run.len() < TILES_MAX
+                && messages[next.start].view.as_ref().is_some_and(|view| view.tile)
+                && album(next.start) == album(run.start);
+            run.end = if joins { next.end } else { run.end };
+            joins
+        });
+        self.days = self.days();
+        self
+    }
+
+    /// Returns the messages of a bubble.
+    pub(super) fn items(&self, index: usize) -> impl Iterator<Item = &'a TimelineItem> + use<'a> {
+        self.thread.messages.range(self.runs.get(index).cloned().unwrap_or_default())
+    }
+
+    /// Returns the ids of all loaded messages of an item's album, if it has more than one.
+    pub(super) fn album_of(&self, item: &TimelineItem) -> Option<Vec<String>> {
+        let album = item.file.as_ref()?.album.as_ref()?;
+        let all = self.thread.messages.iter();
+        let all = all
+            .filter(|one| one.file.as_ref().is_some_and(|file| file.album.as_ref() == Some(album)));
+        Some(Vec::from_iter(all.map(|one| one.message.message_id.clone())))
+            .filter(|ids| ids.len() > 1)
     }
 
     /// Returns each bubble's time of writing. An implausible timestamp does not start a new day.
@@ -131,44 +175,55 @@ impl<'a> MessageList<'a> {
 
     /// Returns the number of bubbles.
     pub(super) fn len(&self) -> usize {
-        self.thread.messages.len() + self.unsent.len()
+        self.runs.len() + self.unsent.len()
     }
 
-    /// Returns the entry at an index.
+    /// Returns the entry at an index. An album is represented by its first message.
     pub(super) fn get(&self, index: usize) -> Option<ChatEntry<'a>> {
-        let messages = &self.thread.messages;
-        match messages.get(index) {
+        match self.items(index).next() {
             Some(item) => Some(ChatEntry::Message(item)),
-            None => self.unsent.get(index - messages.len()).copied().map(ChatEntry::Unsent),
+            None => self.unsent.get(index - self.runs.len()).copied().map(ChatEntry::Unsent),
         }
     }
 
     /// Returns the key at an index.
     pub(super) fn key(&self, index: usize) -> BubbleKey {
-        let messages = &self.thread.messages;
-        messages.get(index).map_or_else(
-            || BubbleKey::Unsent(index - messages.len()),
+        self.items(index).next().map_or_else(
+            || BubbleKey::Unsent(index - self.runs.len()),
             |item| BubbleKey::Row(item.message.row),
         )
     }
 
-    /// Returns the index of this key, or of the next one.
+    /// Returns the index of the bubble with this key, or of the next one.
     pub(super) fn find(&self, key: BubbleKey) -> usize {
         let messages = &self.thread.messages;
         match key {
             BubbleKey::Row(row) => {
                 let here = messages.iter().position(|item| item.message.row == row);
                 let next = || messages.iter().position(|item| item.message.row > row);
-                here.or_else(next).unwrap_or(messages.len())
+                let at = here.or_else(next).unwrap_or(messages.len());
+                self.runs.partition_point(|run| run.end <= at)
             }
-            BubbleKey::Unsent(at) => messages.len() + at,
+            BubbleKey::Unsent(at) => self.runs.len() + at,
         }
     }
 
-    /// True if a bubble has this key.
+    /// Returns the entry with exactly this key, which may be inside an album.
+    pub(super) fn entry(&self, key: BubbleKey) -> Option<ChatEntry<'a>> {
+        match key {
+            BubbleKey::Row(row) => self
+                .thread
+                .messages
+                .iter()
+                .find(|item| item.message.row == row)
+                .map(ChatEntry::Message),
+            BubbleKey::Unsent(at) => self.unsent.get(at).copied().map(ChatEntry::Unsent),
+        }
+    }
+
+    /// True if an entry has this key.
     pub(super) fn has(&self, key: BubbleKey) -> bool {
-        let index = self.find(key);
-        index < self.len() && self.key(index) == key
+        self.entry(key).is_some()
     }
 
     /// Returns the dividers above a bubble.
@@ -177,9 +232,10 @@ impl<'a> MessageList<'a> {
         let before = index.checked_sub(1).and_then(|before| self.get(before));
         let at = self.days[index];
         let day = index == 0 || !time_format::same_day(self.days[index - 1], at);
-        let new = matches!(entry, ChatEntry::Message(item)
-            if self.thread.first_unread == Some(item.message.row));
-        let missing = self.missing.filter(|(at, _)| *at == index).map_or(0, |(_, count)| count);
+        let new = self.items(index).any(|item| self.thread.first_unread == Some(item.message.row));
+        let is_here =
+            |(at, _): &(usize, u64)| self.runs.get(index).is_some_and(|run| run.contains(at));
+        let missing = self.missing.filter(is_here).map_or(0, |(_, count)| count);
         let joined = !day
             && !new
             && missing == 0

@@ -8,10 +8,11 @@ use super::attachment::{FileMessage, controls};
 use super::list::{ChatEntry, MessageList};
 use super::reaction_picker::ReactionPicker;
 use super::view_state::MessageViewState;
-use super::{ChatContext, links, selection_input};
+use super::{ChatContext, selection_input};
 use crate::design::icons::Icon;
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{MenuIcon, label, menu, menu_row, menu_separator};
+use crate::state::files::FileAction;
 use crate::state::{Action, DeleteScope, Dialog, MessageAction, PlatformCommand};
 
 /// Renders the open menu, if any.
@@ -24,13 +25,15 @@ pub(super) fn show(
 ) {
     let Some((key, from)) = memory.menu else { return };
     // If the message is deleted meanwhile, the menu must not pass to its neighbour.
-    let Some(entry) = list.get(list.find(key)).filter(|_| list.has(key)) else {
+    let Some(entry) = list.entry(key) else {
         memory.menu = None;
         return;
     };
     let marked = memory.selection.filter(|marked| !marked.is_empty());
     let marked = marked.map(|marked| selection_input::clipboard_text(&marked, list, talk));
-    let mut rows = Rows { talk, takes_focus: memory.menu_takes_focus, reason: None, choice: None };
+    let album = entry.item().and_then(|item| list.album_of(item));
+    let mut rows =
+        Rows { talk, album, takes_focus: memory.menu_takes_focus, reason: None, choice: None };
     let close = menu(ui, "talk message", from, |ui| rows.show(ui, entry, marked));
     memory.menu_takes_focus = rows.takes_focus;
     if close || rows.choice.is_some() {
@@ -68,6 +71,8 @@ impl From<Action> for Choice {
 /// The menu's rows in one frame.
 struct Rows<'a, 'b> {
     talk: &'b ChatContext<'a>,
+    /// The messages of the entry's album.
+    album: Option<Vec<String>>,
     /// True if the next enabled row takes the keyboard focus.
     takes_focus: bool,
     /// The reason that rows are disabled.
@@ -88,8 +93,9 @@ impl Rows<'_, '_> {
             self.row(ui, Icon::Copy, "talk-copy", copy(entry.text().to_owned()));
         }
         // With several links, the row could not say which one it copies.
-        if let [link] = &links::find(entry.text())[..] {
-            let link = entry.text()[link.range.clone()].to_owned();
+        let styled = entry.styled();
+        if let [link] = &styled.links[..] {
+            let link = styled.text[link.range.clone()].to_owned();
             self.row(ui, Icon::Copy, "talk-copy-link", copy(link));
         }
         match entry {
@@ -98,6 +104,12 @@ impl Rows<'_, '_> {
                     FileMessage::of(item).iter().flat_map(|file| controls::menu(self.talk, *file))
                 {
                     self.row(ui, control.icon, control.name, control.action);
+                }
+                if let Some(ids) = self.album.take() {
+                    let save = self.talk.file_action(FileAction::SaveAll(ids.clone()));
+                    self.row(ui, Icon::Save, "files-save-all", save);
+                    let select = self.talk.action(MessageAction::Select(ids));
+                    self.row(ui, Icon::Images, "files-select-album", select);
                 }
                 self.delivery_rows(ui, item);
                 self.delete_rows(ui, item);

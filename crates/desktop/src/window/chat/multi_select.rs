@@ -14,6 +14,7 @@ use crate::design::LayoutDirection;
 use crate::design::icons::Icon;
 use crate::design::theme::{self, R_CONTROL, Typography};
 use crate::design::widgets::{Anchor, check_mark, focus_ring, icon_button, line_label};
+use crate::state::files::FileAction;
 use crate::state::{Action, DeleteScope, Dialog, MessageAction, PlatformCommand};
 use crate::tr;
 use crate::window::file_text;
@@ -108,7 +109,7 @@ pub(super) fn bar(
         out.push(talk.action(MessageAction::EndSelection));
     }
     let count = tr!(words, "chat-selected", count = items.len());
-    let (at, room) = (side.start(row, 44.0), row.width() - 44.0 - 124.0);
+    let (at, room) = (side.start(row, 44.0), row.width() - 44.0 - 164.0);
     line_label(ui, at, Anchor::Start, Typography::Strong, t.text, &count, room);
 
     let has_text = items.iter().any(|item| !ChatEntry::Message(item).text().is_empty());
@@ -118,6 +119,12 @@ pub(super) fn bar(
         let show = |ui: &mut Ui| icon_button(ui, side.end(row, from_end), glyph, &words.tr(id));
         ui.add_enabled_ui(is_enabled, show).inner.clicked()
     };
+    let files = items.iter().filter(|item| item.file.is_some());
+    let files = Vec::from_iter(files.map(|item| item.message.message_id.clone()));
+    if button(138.0, Icon::Save, "files-save-all", !files.is_empty()) {
+        out.push(talk.file_action(FileAction::SaveAll(files)));
+        out.push(talk.action(MessageAction::EndSelection));
+    }
     if button(98.0, Icon::Copy, "talk-copy", has_text) || pressed_copy && has_text {
         out.push(Action::Platform(PlatformCommand::Copy(clipboard_text(&items, talk))));
         out.push(talk.action(MessageAction::EndSelection));

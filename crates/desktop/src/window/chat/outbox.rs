@@ -1,13 +1,15 @@
 //! The attachments above the composer, with the warnings that apply before they are sent.
 
+use std::borrow::Cow;
 use std::sync::Arc;
 
 use eframe::egui::{
-    Color32, Galley, Rect, Role, ScrollArea, Sense, Ui, UiBuilder, Vec2, WidgetInfo, pos2, vec2,
+    Color32, Galley, Pos2, Rect, Role, ScrollArea, Sense, Ui, UiBuilder, Vec2, WidgetInfo, pos2,
+    vec2,
 };
 
 use super::ChatContext;
-use super::attachment::{media, name_galley, plain_button, round_button};
+use super::attachment::{name_galley, plain_button, round_button};
 use crate::design::LayoutDirection;
 use crate::design::icons::{Icon, icon};
 use crate::design::theme::{self, Typography};
@@ -19,7 +21,9 @@ use crate::state::files::{
     Attachment, FileAction, Media, Outbox, OutboxAction, Source, Variant, VoiceAction,
 };
 use crate::tr;
-use crate::window::{file_text, textures};
+use crate::window::file_text;
+
+mod cards;
 
 const BAR_HEIGHT: f32 = 40.0;
 const ROW_HEIGHT: f32 = 48.0;
@@ -63,6 +67,10 @@ fn outbox<'a>(talk: &ChatContext<'a>) -> Option<&'a Outbox> {
     outbox.filter(|_| talk.edit().is_none() && !talk.person.is_blocked())
 }
 
+fn has_cards(outbox: &Outbox) -> bool {
+    !outbox.items.is_empty() && outbox.items.iter().all(|item| item.is_picture)
+}
+
 fn caption_excess(caption: &str, outbox: &Outbox) -> usize {
     let limit = outbox.limits.as_ref().map_or(u64::MAX, |limits| limits.caption_bytes);
     let ends = caption.char_indices().map(|(start, letter)| start + letter.len_utf8());
@@ -82,7 +90,8 @@ impl<'a> Panel<'a> {
             ..640.0 => 2.5,
             _ => 3.5,
         };
-        let list_height = (outbox.items.len() as f32).min(rows) * ROW_HEIGHT;
+        let count = if has_cards(outbox) { rows } else { outbox.items.len() as f32 };
+        let list_height = count.min(rows) * ROW_HEIGHT;
         let room = width - NOTE_START - INSET;
         let lay_out = |(icon, ink, text, action): (_, _, String, _)| {
             let text = galley(ui, Typography::Small, ink, &text, room, usize::MAX);
@@ -137,7 +146,9 @@ impl<'a> Panel<'a> {
             };
             bar(take(BAR_HEIGHT), &text, "files-detach-all", OutboxAction::Clear);
         }
-        if !outbox.items.is_empty() {
+        if has_cards(outbox) {
+            cards::strip(ui, take(self.list_height), talk, &outbox.items, out);
+        } else if !outbox.items.is_empty() {
             self.list(ui, take(self.list_height), talk, out);
         }
         if self.has_switch() {
@@ -193,25 +204,36 @@ impl Note {
     }
 }
 
-fn show_item(ui: &Ui, row: Rect, talk: &ChatContext<'_>, item: &Attachment, out: &mut Vec<Action>) {
-    let (t, side, words) = (theme::of(ui), LayoutDirection::of(ui), talk.scene.words);
-    let key = item.key.to_string();
+/// Returns the icon, the name and the size or duration of an attachment.
+fn describe<'a>(talk: &ChatContext<'a>, item: &'a Attachment) -> (Icon, Cow<'a, str>, String) {
+    let (words, key) = (talk.scene.words, item.key.to_string());
     let playback = talk.scene.state.files.playback.as_ref().filter(|one| one.id == key);
-    let (glyph, name, detail) = match &item.source {
+    match &item.source {
         Source::Path(_) | Source::Folder { .. } => {
             let glyph = if item.is_picture { Icon::Image } else { Icon::File };
             (glyph, item.name.as_str().into(), file_text::size(words, item.size))
         }
         Source::Pasted(pixels) => (
             Icon::Image,
-            words.tr("files-picture"),
+            if item.name.is_empty() {
+                words.tr("files-picture")
+            } else {
+                item.name.as_str().into()
+            },
             format!("{} × {}", pixels.width(), pixels.height()),
         ),
         Source::Voice(voice) => {
             let time = playback.map_or(voice.duration, |one| one.position);
             (Icon::Mic, words.tr("files-voice"), file_text::clock(time))
         }
-    };
+    }
+}
+
+fn show_item(ui: &Ui, row: Rect, talk: &ChatContext<'_>, item: &Attachment, out: &mut Vec<Action>) {
+    let (t, side, words) = (theme::of(ui), LayoutDirection::of(ui), talk.scene.words);
+    let key = item.key.to_string();
+    let playback = talk.scene.state.files.playback.as_ref().filter(|one| one.id == key);
+    let (glyph, name, detail) = describe(talk, item);
     let square = Vec2::splat(THUMBNAIL);
     let place = Rect::from_center_size(side.start(row, INSET + THUMBNAIL / 2.0), square);
     if matches!(item.source, Source::Voice(_)) {
@@ -222,15 +244,11 @@ fn show_item(ui: &Ui, row: Rect, talk: &ChatContext<'_>, item: &Attachment, out:
         if round_button(ui, place.center(), &key, glyph, &words.tr(name)).clicked() {
             out.push(talk.file_action(FileAction::Voice(VoiceAction::Toggle(key.clone()))));
         }
+    } else if item.is_picture {
+        cards::preview(ui, place, talk, item, out);
     } else {
         ui.painter().rect_filled(place, 6, t.field);
-        match item.is_picture.then(|| media(talk, (&key, Variant::Thumbnail), square * 2.0, out)) {
-            Some(Some(Media::Picture(frames))) => {
-                let fitted = textures::fit(textures::size_of(frames), place);
-                textures::paint(ui, ui.scope_id().with(&key), frames, fitted, 4);
-            }
-            _ => icon(ui, place.center(), 20.0, glyph, t.soft),
-        }
+        icon(ui, place.center(), 20.0, glyph, t.soft);
     }
     let text = side.between(row, THUMBNAIL + 2.0 * INSET, row.width() - 44.0);
     let title = name_galley(ui, Typography::Body, &name, text.width());
@@ -244,10 +262,24 @@ fn show_item(ui: &Ui, row: Rect, talk: &ChatContext<'_>, item: &Attachment, out:
         &detail,
         text.width(),
     );
-    let label = ui.interact(text, ui.scope_id().with((&key, "name")), Sense::hover());
-    label.widget_info(|| WidgetInfo::labeled(Role::Label, true, format!("{name}, {detail}")));
-    let remove = tr!(words, "files-detach", file = &*name);
-    let button = plain_button(ui, side.end(row, 24.0), &key, Icon::X, &remove);
+    name_label(ui, text, item, &format!("{name}, {detail}"));
+    remove_button(ui, side.end(row, 24.0), talk, (item, &name), out);
+}
+
+fn name_label(ui: &Ui, rect: Rect, item: &Attachment, text: &str) {
+    let label = ui.interact(rect, ui.scope_id().with((item.key, "name")), Sense::hover());
+    label.widget_info(|| WidgetInfo::labeled(Role::Label, true, text));
+}
+
+fn remove_button(
+    ui: &Ui,
+    center: Pos2,
+    talk: &ChatContext<'_>,
+    (item, name): (&Attachment, &str),
+    out: &mut Vec<Action>,
+) {
+    let remove = tr!(talk.scene.words, "files-detach", file = name);
+    let button = plain_button(ui, center, &item.key.to_string(), Icon::X, &remove);
     if button.gained_focus() {
         button.scroll_to_me(None);
     }

@@ -1,21 +1,23 @@
 //! A quoted message, as shown in a reply and above the composer.
 
-use std::borrow::Cow;
 use std::sync::Arc;
 
 use eframe::egui::{Color32, CornerRadius, Galley, Rect, Ui, Vec2, pos2, vec2};
-use tortalk_node::control::protocol::{Quote, TimelineItem};
+use tortalk_node::control::protocol::{FileLine, MediaSection, Quote, TimelineItem};
 
 use super::ChatContext;
 use crate::design::LayoutDirection;
 use crate::design::theme::{self, R_CONTROL, Typography};
 use crate::design::widgets::{galley, paint};
+use crate::state::Action;
 use crate::window::file_text;
+use crate::window::thumbnail::Thumbnail;
 
 /// The space before the text, which holds the accent bar, and the space after it.
 const START: f32 = 12.0;
 const END: f32 = 8.0;
 const PADDING: f32 = 6.0;
+const THUMBNAIL: f32 = 36.0;
 /// The number of characters that are laid out; more than two lines hold.
 const CHARS_MAX: usize = 200;
 
@@ -23,6 +25,8 @@ const CHARS_MAX: usize = 200;
 pub(super) struct QuoteBlock {
     title: Option<Arc<Galley>>,
     text: Arc<Galley>,
+    /// The id of a quoted picture or video, and its description.
+    picture: Option<(String, FileLine)>,
 }
 
 impl QuoteBlock {
@@ -34,7 +38,24 @@ impl QuoteBlock {
         Self {
             title: title.map(|title| galley(ui, Typography::Label, t.accent, title, room, 1)),
             text: galley(ui, Typography::Small, t.soft, &text, room, rows),
+            picture: None,
         }
+    }
+
+    /// Like [`Self::new`], for a message, with the thumbnail of its picture.
+    pub(super) fn of(
+        ui: &Ui,
+        talk: &ChatContext<'_>,
+        (title, quote): (Option<&str>, &Quote),
+        width: f32,
+        rows: usize,
+    ) -> Self {
+        let loaded = talk.scene.state.find_item(talk.who, &quote.message_id);
+        let file = loaded.and_then(|item| item.file.as_deref()).or(quote.file.as_deref());
+        let picture = file.filter(|file| file.section() == MediaSection::Pictures);
+        let width = width - picture.map_or(0.0, |_| THUMBNAIL + END);
+        let picture = picture.map(|file| (quote.message_id.clone(), file.clone()));
+        Self { picture, ..Self::new(ui, title, &text(talk, quote, file), width, rows) }
     }
 
     /// Lays out the target of a reply under the name of its author.
@@ -48,13 +69,16 @@ impl QuoteBlock {
         let has_content = quote.text.is_some() || quote.file_name.is_some();
         let author =
             item.view().quoted.as_ref().filter(|_| has_content).map(|one| talk.name_of(one));
-        Some(Self::new(ui, author.as_deref(), &text(talk, quote), width, 2))
+        Some(Self::of(ui, talk, (author.as_deref(), quote), width, 2))
     }
 
     pub(super) fn size(&self) -> Vec2 {
         let title = self.title.as_ref().map_or(Vec2::ZERO, |title| title.size());
         let text = self.text.size();
-        vec2(title.x.max(text.x) + START + END, title.y + text.y + 2.0 * PADDING)
+        let picture =
+            self.picture.as_ref().map_or(Vec2::ZERO, |_| vec2(THUMBNAIL + END, THUMBNAIL));
+        let height = (title.y + text.y).max(picture.y);
+        vec2(title.x.max(text.x) + START + END + picture.x, height + 2.0 * PADDING)
     }
 
     /// Returns the title and the text for screen readers.
@@ -65,12 +89,23 @@ impl QuoteBlock {
         }
     }
 
-    pub(super) fn paint(&self, ui: &Ui, rect: Rect, fill: Color32) {
+    pub(super) fn paint(
+        &self,
+        ui: &Ui,
+        talk: &ChatContext<'_>,
+        (rect, fill): (Rect, Color32),
+        out: &mut Vec<Action>,
+    ) {
         let (t, side) = (theme::of(ui), LayoutDirection::of(ui));
         ui.painter().rect_filled(rect, R_CONTROL, fill);
         let bar = ui.painter().with_clip_rect(side.between(rect, 0.0, 3.0));
         let ink = if self.title.is_some() { t.accent } else { t.soft };
         bar.rect_filled(rect, CornerRadius::same(R_CONTROL), ink);
+        if let Some((id, file)) = &self.picture {
+            let center = side.end(rect, PADDING + THUMBNAIL / 2.0);
+            let place = Rect::from_center_size(center, Vec2::splat(THUMBNAIL));
+            Thumbnail { id, file }.paint(ui, talk.scene, place, out);
+        }
         let mut top = rect.top() + PADDING;
         for part in self.title.iter().chain([&self.text]) {
             let left = side.between(rect, START, START + part.size().x).left();
@@ -80,16 +115,11 @@ impl QuoteBlock {
 }
 
 /// Returns the text of a quoted message, or a placeholder.
-pub(super) fn text<'a>(talk: &ChatContext<'a>, quote: &'a Quote) -> Cow<'a, str> {
+fn text(talk: &ChatContext<'_>, quote: &Quote, file: Option<&FileLine>) -> String {
+    let (words, text) = (talk.scene.words, quote.text.as_deref());
     if let Some(name) = &quote.file_name {
-        let file = talk
-            .scene
-            .state
-            .find_item(talk.who, &quote.message_id)
-            .and_then(|item| item.file.as_ref());
-        let title =
-            file.map_or_else(|| name.clone(), |file| file_text::title(talk.scene.words, file));
-        return file_text::with_caption(title, quote.text.as_deref()).into();
+        let title = file.map_or_else(|| name.clone(), |file| file_text::title(words, file));
+        return file_text::with_caption(title, text);
     }
-    quote.text.as_deref().map_or_else(|| talk.scene.words.tr("chat-quote-missing"), Cow::from)
+    text.map_or_else(|| words.tr("chat-quote-missing").into_owned(), file_text::plain)
 }

@@ -76,8 +76,7 @@ pub(super) fn show(
     out: &mut Vec<Action>,
 ) {
     let Some(open) = &mut memory.reaction_picker else { return };
-    let item =
-        list.get(list.find(open.key)).filter(|_| list.has(open.key)).and_then(|entry| entry.item());
+    let item = list.entry(open.key).and_then(|entry| entry.item());
     let Some(item) = item.filter(|item| talk.permits(item, Offered::React)) else {
         return interrupt(memory, out);
     };

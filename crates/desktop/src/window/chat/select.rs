@@ -76,15 +76,15 @@ impl Selection {
         let mut parts = Vec::new();
         for index in first.0..=last.0 {
             let Some(entry) = list.get(index) else { break };
-            let text = entry.text();
+            let text = entry.styled().text;
             let range = self.range(list, index, text.chars().count());
             if !range.is_empty() {
-                parts.push((entry, part(text, &range)));
+                parts.push((entry, part(&text, &range).to_owned()));
             }
         }
         match &parts[..] {
             [] => String::new(),
-            [(_, text)] => (*text).to_owned(),
+            [(_, text)] => text.clone(),
             _ => {
                 let lines =
                     parts.iter().map(|(entry, text)| format!("{}: {text}", format_prefix(entry)));

@@ -11,9 +11,7 @@ use super::list::{BubbleKey, ChatEntry, MessageList};
 use super::selection_input::{self, VisibleText};
 use super::view_state::{MessageViewState, column};
 use super::virtual_list::{self, ScrollAnchor, Viewport, VisibleBubble};
-use super::{
-    ChatContext, hover_buttons, links, menu, multi_select, reaction_picker, scroll, steps,
-};
+use super::{ChatContext, hover_buttons, menu, multi_select, reaction_picker, scroll, steps};
 use crate::design::keys::is_menu_key_pressed;
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{galley, wrapped_label};
@@ -56,6 +54,8 @@ pub(super) fn show(
         };
         let unsent = talk.scene.state.notes.unsent_to(talk.who);
         let list = MessageList::new(thread, unsent, talk.person.missing, memory.has_newest);
+        // Each picture of an album can be selected by itself.
+        let list = if talk.scene.state.selection.is_some() { list } else { list.with_albums() };
         if list.len() == 0 {
             (memory.menu, memory.selection) = (None, None);
             reaction_picker::interrupt(memory, out);
@@ -71,7 +71,7 @@ pub(super) fn show(
         let view = lay_out(ui, rect, talk, &list, memory, &mut bubbles);
         if let Some(marked) = memory.selection {
             for (index, bubble) in &mut bubbles {
-                let chars = bubble.entry.text().chars().count();
+                let chars = bubble.shown.chars().count();
                 bubble.selected = marked.range(&list, *index, chars);
             }
         }
@@ -174,7 +174,7 @@ fn lay_out<'a>(
 
 /// Returns the row of the first unread message at or below an index.
 fn first_unread(list: &MessageList<'_>, from: usize) -> Option<u64> {
-    let mut items = (from..list.len()).filter_map(|index| list.get(index)?.item());
+    let mut items = (from..list.len()).flat_map(|index| list.items(index));
     items.find(|item| item.message.read == Some(false)).map(|item| item.message.row)
 }
 
@@ -205,7 +205,7 @@ fn paint(
             is_search_result: memory.highlight.is_some_and(|(lit, _)| lit == key),
             open,
         };
-        if let Some(item) = bubble.entry.item() {
+        for item in &bubble.items {
             let lacks_carriers = item.view.is_none()
                 && steps::needs_carrier_names(&item.message)
                 && memory.carriers_requested.insert((key, item.message.peers));
@@ -225,7 +225,7 @@ fn paint(
             }
             if foot.clicked() {
                 card = if open { None } else { Some((key, foot.rect)) };
-                out.push(match bubble.entry {
+                out.push(match bubble.least_delivered() {
                     ChatEntry::Message(item) if !open => {
                         Action::ShowDeliveryDetails(item.message.message_id.clone())
                     }
@@ -266,7 +266,7 @@ fn handle_clicks(
     out: &mut Vec<Action>,
 ) {
     if let Some((url, invite)) = &done.link {
-        let dialog = || Action::OpenDialog(Dialog::Link(links::url(url)));
+        let dialog = || Action::OpenDialog(Dialog::Link(tortalk_markup::links::url(url)));
         out.push(if *invite { Action::Invite(url.clone()) } else { dialog() });
     }
     if let Some(item) = bubble.entry.item() {
@@ -285,7 +285,8 @@ fn handle_clicks(
     if by_pointer || by_key {
         let at = done.bubble.ctx.pointer_interact_pos().filter(|_| !by_key);
         let from = at.map_or(done.bubble.rect, |at| Rect::from_min_max(at, at));
-        (memory.menu, memory.menu_takes_focus) = (Some((bubble.key, from)), by_key);
+        let key = done.pointed.filter(|_| !by_key).map_or(bubble.key, BubbleKey::Row);
+        (memory.menu, memory.menu_takes_focus) = (Some((key, from)), by_key);
     }
 }
 
@@ -311,8 +312,8 @@ fn jump(
     }
     if here {
         memory.jump_target = Some(row);
-        memory.highlight =
-            Some((BubbleKey::Row(row), ui.input(|input| input.time) + HIGHLIGHT_SECONDS));
+        let key = list.key(list.find(BubbleKey::Row(row)));
+        memory.highlight = Some((key, ui.input(|input| input.time) + HIGHLIGHT_SECONDS));
         memory.selection = None;
     }
     out.push(Action::Jumped);
@@ -352,7 +353,8 @@ fn mark_visible_as_read(
         return;
     }
     let seen = view.spots.iter().rev().filter_map(|spot| {
-        let item = bubbles.get(&spot.index)?.entry.item()?;
+        let bubble = bubbles.get(&spot.index)?;
+        let item = bubble.entry.item()?;
         let is_end_in_view = (LAST_LINE..=height + 1.0).contains(&spot.bottom());
         // For a message taller than the view, seeing its beginning is enough.
         let fills_view = spot.top <= UNREAD_TOP && spot.bottom() > height;
@@ -360,10 +362,10 @@ fn mark_visible_as_read(
         let shown = spot.bottom().min(height) - spot.top.max(0.0);
         let is_bare_file = item.file.is_some() && ChatEntry::Message(item).text().is_empty();
         let is_recognisable = is_bare_file && shown >= (spot.bottom() - spot.top) * 2.0 / 3.0;
-        let is_seen = is_end_in_view || fills_view || is_recognisable;
-        (is_seen && item.message.read == Some(false)).then_some(item.message.row)
+        (is_end_in_view || fills_view || is_recognisable).then_some(&bubble.items)
     });
-    out.extend(seen.map(|row| Action::MarkRead(talk.who.clone(), row)));
+    let unread = seen.flatten().filter(|item| item.message.read == Some(false));
+    out.extend(unread.map(|item| Action::MarkRead(talk.who.clone(), item.message.row)));
 }
 
 /// Renders the placeholder for an empty conversation.

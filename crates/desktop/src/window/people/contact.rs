@@ -8,8 +8,8 @@ use crate::design::{
     icons::Icon,
     theme::{self, Typography},
     widgets::{
-        Anchor, AvatarSeed, ButtonKind, Field, avatar, choice_row, close_button, dialog,
-        dialog_title, enter_pressed, is_stray_click, label, line, select_all,
+        Anchor, ButtonKind, Field, avatar, choice_row, close_button, dialog, dialog_title,
+        enter_pressed, is_stray_click, label, line, select_all,
     },
 };
 use crate::state::{Action, ConversationAction, NoticeScope, PersonId, PlatformCommand};
@@ -103,10 +103,10 @@ fn avatar_pair(ui: &mut Ui, who: &PersonId, name: &str, scene: ViewContext<'_>) 
     let t = theme::of(ui);
     let (rect, _) = ui.allocate_exact_size(vec2(ui.available_width(), 56.0), Sense::hover());
     let (me, aside) = (&scene.state.me, vec2(22.0, 0.0));
-    let mine = AvatarSeed { key: me.id.as_str().as_bytes(), name: &me.name };
+    let mine = scene.face(&me.id, &me.name);
     avatar(ui, rect.center() - aside, 56.0, &mine);
     ui.painter().circle_filled(rect.center() + aside, 31.0, t.raised);
-    avatar(ui, rect.center() + aside, 56.0, &AvatarSeed { key: who.as_str().as_bytes(), name });
+    avatar(ui, rect.center() + aside, 56.0, &scene.face(who, name));
     ui.add_space(16.0);
 }
 

@@ -260,7 +260,12 @@ fn stranger_avatar(ui: &mut Ui, who: &PersonId, name: &str, here: bool) {
     let low = ui.ctx().content_rect().height() < 560.0;
     let size = if low { 48.0 } else { 80.0 };
     let (rect, _) = ui.allocate_exact_size(vec2(size + 8.0, size + 8.0), Sense::hover());
-    avatar(ui, rect.center(), size, &AvatarSeed { key: who.as_str().as_bytes(), name });
+    avatar(
+        ui,
+        rect.center(),
+        size,
+        &AvatarSeed { key: who.as_str().as_bytes(), name, ..AvatarSeed::default() },
+    );
     if here {
         online_dot(ui, rect.center(), size, theme::of(ui).page);
     }

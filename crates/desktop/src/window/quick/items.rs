@@ -3,7 +3,7 @@
 use tortalk_client::strings::safety::SafetySummary;
 
 use crate::design::icons::Icon;
-use crate::design::widgets::{AvatarSeed, MenuIcon};
+use crate::design::widgets::MenuIcon;
 use crate::state::{Action, Dialog, Page, PersonId, PlatformCommand};
 use crate::tr;
 use crate::window::ViewContext;
@@ -41,12 +41,10 @@ enum Lead {
 
 impl PaletteItem {
     /// Returns the leading icon or avatar.
-    pub(super) fn lead(&self) -> MenuIcon<'_> {
+    pub(super) fn lead<'a>(&'a self, scene: ViewContext<'a>) -> MenuIcon<'a> {
         match &self.lead {
             Lead::Icon(icon) => MenuIcon::Icon(*icon),
-            Lead::Avatar(id, name) => {
-                MenuIcon::Avatar(AvatarSeed { key: id.as_str().as_bytes(), name })
-            }
+            Lead::Avatar(id, name) => MenuIcon::Avatar(scene.face(id, name)),
         }
     }
 }

@@ -86,7 +86,7 @@ fn rows(
         for (at, thing) in things.iter().enumerate() {
             let row = menu_row(
                 ui,
-                thing.lead(),
+                thing.lead(scene),
                 &thing.label,
                 &thing.shortcut.map(Command::keys).unwrap_or_default(),
                 at == picked,

@@ -6,7 +6,7 @@ use tortalk_node::control::protocol::{ContactRelay, RelayState, Severity, Unreac
 use super::{SettingsContext, direct_link, page};
 use crate::design::LayoutDirection;
 use crate::design::theme::{self, Typography};
-use crate::design::widgets::{self, Anchor, AvatarSeed, group, row, row_button, switch_row};
+use crate::design::widgets::{self, Anchor, group, row, row_button, switch_row};
 use crate::i18n::time_format;
 use crate::state::{Action, Dialog, Page, Person, PlatformCommand};
 use crate::tr;
@@ -26,6 +26,7 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, person: &Per
     group(ui, "", |ui| {
         heading(ui, scene, person);
         button(ui, &tr("contact-open-chat"), "", Action::Navigate(Page::Chat(who())));
+        button(ui, &tr("files-media"), "", Action::Navigate(Page::Media(who())));
         button(
             ui,
             &tr("talk-rename"),
@@ -95,7 +96,7 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, person: &Per
 fn heading(ui: &mut Ui, scene: ViewContext<'_>, person: &Person) {
     let (t, side) = (theme::of(ui), LayoutDirection::of(ui));
     let (rect, _) = ui.allocate_exact_size(vec2(ui.available_width(), 96.0), Sense::hover());
-    let face = AvatarSeed { key: person.id.as_str().as_bytes(), name: &person.name };
+    let face = scene.face(&person.id, &person.name);
     widgets::avatar(ui, side.start(rect, 48.0), 64.0, &face);
     let (status, ink) = chat_view::status(t, scene, &person.id);
     for (y, ty, ink, text) in

@@ -172,9 +172,13 @@ fn settings(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, form: &mut Form, li
     chat_view::notice_cards(ui, &id, scene, desk.out);
     group(ui, &line.name, |ui| {
         if row_button(ui, &scene.words.tr("contact-open-chat"), "").clicked() {
-            desk.out.push(Action::Navigate(Page::Chat(id)));
+            desk.out.push(Action::Navigate(Page::Chat(id.clone())));
+        }
+        if row_button(ui, &scene.words.tr("files-media"), "").clicked() {
+            desk.out.push(Action::Navigate(Page::Media(id.clone())));
         }
         if line.actions.contains(&GroupAction::Add) {
+            super::avatar::rows(ui, desk, &id);
             let mut is_on = line.announcements;
             if switch_row(ui, &scene.words.tr("view-group-announcements-on"), "", &mut is_on) {
                 desk.out.push(set(None, Some(is_on)));

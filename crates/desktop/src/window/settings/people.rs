@@ -10,7 +10,7 @@ use super::{SettingId, SettingsContext};
 use crate::design::LayoutDirection;
 use crate::design::icons::Icon;
 use crate::design::theme::{self, Typography};
-use crate::design::widgets::{self, Anchor, AvatarSeed, group, row_button, switch_row};
+use crate::design::widgets::{self, Anchor, group, row_button, switch_row};
 use crate::state::{Action, PersonId};
 use crate::tr;
 use crate::window::commands::Command;
@@ -23,7 +23,10 @@ const VISIBLE: [Visible; 3] = [Visible::Everyone, Visible::Contacts, Visible::No
 
 pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     group(ui, "", |ui| {
-        desk.show_setting(ui, SettingId::Name, me);
+        desk.show_setting(ui, SettingId::Name, |ui, desk| {
+            me(ui, desk);
+            super::avatar::rows(ui, desk, &crate::state::PersonId::note_to_self());
+        });
         let (words, digits) = (desk.scene.words, digits(&desk.scene.state.me.id));
         let own_id = tr!(words, "settings-own-id", digits = &digits);
         widgets::row(ui, &own_id, &words.tr("settings-own-id-means"), 0.0);
@@ -102,7 +105,7 @@ fn me(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
         widgets::galley(ui, Typography::Small, t.soft, &hint, room, usize::MAX).size().y;
     let size = vec2(ui.available_width(), (HINT_TOP + hint_height + 12.0).max(80.0));
     let (row, _) = ui.allocate_exact_size(size, Sense::hover());
-    let face = AvatarSeed { key: me.id.as_str().as_bytes(), name: &me.name };
+    let face = desk.scene.face(&me.id, &me.name);
     widgets::avatar(ui, side.start(row, 44.0), 48.0, &face);
     let no_name = tr("settings-no-name");
     let name = if me.name.is_empty() { &*no_name } else { &me.name };

@@ -1,18 +1,21 @@
 //! The settings for files, and the page that shows and frees the space that they take.
 
-use eframe::egui::Ui;
+use eframe::egui::{Rect, Ui, UiBuilder, Vec2};
 use tortalk_node::control::protocol::{StorageLine, TimelineItem};
 
 use super::controls::button_row;
 use super::{SettingId, SettingsContext, page, people};
 use crate::design::icons::Icon;
-use crate::design::theme;
 use crate::design::widgets::{group, row, row_button};
+use crate::design::{LayoutDirection, theme};
 use crate::i18n::time_format;
 use crate::state::files::{self, Removal, STORAGE_PAGE_SIZE, StorageQuery};
 use crate::state::{Action, Dialog, Page, PersonId};
 use crate::tr;
+use crate::window::thumbnail::Thumbnail;
 use crate::window::{ViewContext, file_text};
+
+const THUMBNAIL: f32 = 44.0;
 
 /// Renders the group on the settings page.
 pub(super) fn settings(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
@@ -93,18 +96,42 @@ fn file_row(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, who: &PersonId, ite
     let time = time_format::full(words, item.message.sent_at, desk.scene.now);
     let mut means = format!("{} · {time}", file_text::size(words, file.size));
     // Of a file that has a path, the profile holds only a little.
-    if !files::is_erasable(file) {
+    let is_erasable = files::is_erasable(file);
+    if !is_erasable {
         let why = match (file.inline, &file.path) {
             (true, _) => "files-storage-inline",
             (false, Some(_)) => "files-storage-outside",
             (false, None) => "files-storage-none",
         };
         means = format!("{means} · {}", words.tr(why));
-        row(ui, &title, &means, 0.0);
-    } else if button_row(ui, &title, &means, &words.tr("files-remove-go")) {
-        let removal = Removal::One(item.message.message_id.clone());
-        desk.out.push(Action::OpenDialog(Dialog::RemoveFiles(who.clone(), removal)));
     }
+    let (place, is_clicked) = indented_row(ui, THUMBNAIL + 12.0, |ui| {
+        if is_erasable {
+            return button_row(ui, &title, &means, &words.tr("files-remove-go"));
+        }
+        row(ui, &title, &means, 0.0);
+        false
+    });
+    let center = LayoutDirection::of(ui).start(place, 16.0 + THUMBNAIL / 2.0);
+    let id = &item.message.message_id;
+    Thumbnail { id, file }.paint(
+        ui,
+        desk.scene,
+        Rect::from_center_size(center, Vec2::splat(THUMBNAIL)),
+        desk.out,
+    );
+    if is_clicked {
+        desk.out
+            .push(Action::OpenDialog(Dialog::RemoveFiles(who.clone(), Removal::One(id.clone()))));
+    }
+}
+
+/// Leaves room at the start of a row. Returns the whole row with the result of `content`.
+fn indented_row(ui: &mut Ui, indent: f32, content: impl FnOnce(&mut Ui) -> bool) -> (Rect, bool) {
+    let all = ui.available_rect_before_wrap();
+    let rest = LayoutDirection::of(ui).split(all, indent).1;
+    let shown = ui.scope_builder(UiBuilder::new().max_rect(rest), content);
+    (Rect::from_x_y_ranges(all.x_range(), shown.response.rect.y_range()), shown.inner)
 }
 
 /// The history of a removed contact is known only to the node.

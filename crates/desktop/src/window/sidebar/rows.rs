@@ -2,12 +2,12 @@
 
 use eframe::egui::style::ScrollAnimation;
 use eframe::egui::text::LayoutJob;
-use eframe::egui::{Color32, Rect, Response, Ui, pos2, vec2};
+use eframe::egui::{Color32, Rect, Response, Ui, Vec2, pos2, vec2};
 use tortalk_node::control::protocol::{ContentKind, RequestedLine, TimelineItem};
 
 use super::entries::{SidebarEntry, click_action};
 use super::menu::RowMenu;
-use super::{SidebarState, ViewContext, face};
+use super::{SidebarState, ViewContext};
 use crate::design::LayoutDirection;
 use crate::design::icons::{self, Icon, icon};
 use crate::design::keys::is_menu_key_pressed;
@@ -22,6 +22,7 @@ use crate::window::conversation::timer_change;
 use crate::window::file_text;
 use crate::window::matching::excerpt;
 use crate::window::settings;
+use crate::window::thumbnail::Thumbnail;
 
 /// Offset of the text, next to the avatars.
 const TEXT_OFFSET: f32 = 64.0;
@@ -57,7 +58,7 @@ pub(super) fn show(
             appear(ui, who, memory);
             nearby_row(ui, who, scene)
         }
-        SidebarEntry::Hit(line) => search_result_row(ui, line, &memory.typed, scene),
+        SidebarEntry::Hit(line) => search_result_row(ui, line, &memory.typed, scene, out),
         SidebarEntry::Link(id, _) | SidebarEntry::SettingLink(id, _) => {
             link_row(ui, &scene.words.tr(id))
         }
@@ -202,7 +203,7 @@ fn chat(ui: &mut Ui, person: &Person, scene: ViewContext<'_>) -> Response {
     let (row, response, fill) = widgets::list_row(ui, 64.0, &said, open && !scene.narrow);
 
     let at = side.start(row, 30.0);
-    widgets::avatar(ui, at, 44.0, &face(&person.id, &person.name));
+    widgets::avatar(ui, at, 44.0, &scene.face(&person.id, &person.name));
     if person.is_online() {
         widgets::online_dot(ui, at, 44.0, fill);
     }
@@ -315,7 +316,7 @@ impl ChatPreview {
                 tr(if is_accepted { "side-request-accepted" } else { "side-says-hello" })
             }
             _ if let Some(text) = &last.view().placeholder => scene.words.text(text),
-            _ => one_line(last.message.text.as_deref().unwrap_or_default()),
+            _ => one_line(&file_text::plain(last.message.text.as_deref().unwrap_or_default())),
         };
         let state = steps::message_icon(last);
         Self { lead: None, text, state }
@@ -366,7 +367,7 @@ fn request_row(ui: &mut Ui, line: &RequestedLine, scene: ViewContext<'_>) -> Res
     let said = format!("{distinct}, {}", scene.words.tr("side-asks"));
     let (row, response, fill) = widgets::list_row(ui, 56.0, &said, chosen);
     let at = side.start(row, 30.0);
-    widgets::avatar(ui, at, 36.0, &face(&id, own_name));
+    widgets::avatar(ui, at, 36.0, &scene.face(&id, own_name));
     let hand = at + side.v(13.0, 13.0);
     ui.painter().circle_filled(hand, 10.0, fill);
     icon(ui, hand, 14.0, Icon::Hand, t.accent);
@@ -412,7 +413,7 @@ fn nearby_row(ui: &mut Ui, who: &NearbyPeer, scene: ViewContext<'_>) -> Response
     let said = format!("{distinct}, {}, {does}", scene.words.tr("side-here"));
     let (row, response, fill) = widgets::list_row(ui, 48.0, &said, chosen);
     let at = side.start(row, 30.0);
-    widgets::avatar(ui, at, 32.0, &face(&who.id, &who.name));
+    widgets::avatar(ui, at, 32.0, &scene.face(&who.id, &who.name));
     widgets::online_dot(ui, at, 32.0, fill);
     let at = side.end(row, 12.0);
     let does = widgets::line(ui, at, Anchor::End, Typography::Label, t.accent, &does, 120.0);
@@ -428,19 +429,25 @@ fn search_result_row(
     item: &TimelineItem,
     searched: &str,
     scene: ViewContext<'_>,
+    out: &mut Vec<Action>,
 ) -> Response {
     let t = theme::of(ui);
     let side = LayoutDirection::of(ui);
     let (line, file) = (&item.message, file_text::summary(scene.words, item));
-    let text = file.as_deref().or(line.text.as_deref()).unwrap_or_default();
-    let found = excerpt(text, searched);
+    let text = file.unwrap_or_else(|| file_text::plain(line.text.as_deref().unwrap_or_default()));
+    let found = excerpt(&text, searched);
     let mine = item.is_mine();
     let id = PersonId::new(&line.identity);
     let who = &*scene.title_of(&id);
     let time = time_format::short(scene.words, line.sent_at, scene.now);
     let said = format!("{}, {}, {time}", scene.distinct_title_of(&id), found.text);
     let (row, response, _) = widgets::list_row(ui, 64.0, &said, false);
-    widgets::avatar(ui, side.start(row, 30.0), 32.0, &face(&id, who));
+    if let Some(file) = &item.file {
+        let place = Rect::from_center_size(side.start(row, 30.0), Vec2::splat(44.0));
+        Thumbnail { id: &line.message_id, file }.paint(ui, scene, place, out);
+    } else {
+        widgets::avatar(ui, side.start(row, 30.0), 32.0, &scene.face(&id, who));
+    }
     let at = side.at_end(row, 12.0, 22.0);
     let time = widgets::line(ui, at, Anchor::End, Typography::Small, t.soft, &time, 80.0).width();
     let room = row.width() - TEXT_OFFSET - 12.0 - time - 8.0;

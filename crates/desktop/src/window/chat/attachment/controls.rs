@@ -25,7 +25,10 @@ pub(super) fn is_pending(message: FileMessage<'_>) -> bool {
 }
 
 /// Returns the control that starts or pauses the transfer.
-pub(super) fn transfer(talk: &ChatContext<'_>, message: FileMessage<'_>) -> Option<Control> {
+pub(in crate::window::chat) fn transfer(
+    talk: &ChatContext<'_>,
+    message: FileMessage<'_>,
+) -> Option<Control> {
     let all = [
         (Offered::Download, Icon::Download, "files-download"),
         (Offered::Resume, Icon::Play, "files-resume"),
@@ -37,6 +40,29 @@ pub(super) fn transfer(talk: &ChatContext<'_>, message: FileMessage<'_>) -> Opti
     let action =
         if offered == Offered::Pause { FileAction::Pause(id) } else { FileAction::Start(id, None) };
     Some(Control { icon, name, action: talk.file_action(action) })
+}
+
+/// Returns the control that hands a file to the system's program.
+pub(super) fn open(talk: &ChatContext<'_>, message: FileMessage<'_>) -> Option<Control> {
+    message.file.readable.then(|| Control {
+        icon: Icon::ExternalLink,
+        name: "files-open",
+        action: talk.file_action(FileAction::Open(message.id().to_owned())),
+    })
+}
+
+/// Returns the effect of a click on a tile or a row of a list: to view, to open or to download.
+pub(in crate::window::chat) fn on_click(
+    talk: &ChatContext<'_>,
+    message: FileMessage<'_>,
+) -> Option<Action> {
+    if message.is_picture() {
+        return Some(Action::OpenDialog(Dialog::Picture(
+            talk.who.clone(),
+            message.id().to_owned(),
+        )));
+    }
+    Some(open(talk, message).or_else(|| transfer(talk, message))?.action)
 }
 
 /// Returns the control that cancels the transfer.
@@ -89,6 +115,7 @@ pub(in crate::window::chat) fn menu(
         action: Action::OpenDialog(Dialog::RemoveFiles(talk.who.clone(), Removal::One(id()))),
     });
     let all = [
+        open(talk, message),
         copy(talk, message),
         transfer,
         can_divert.then(|| folder("files-download-to", FolderUse::Download)),
@@ -101,12 +128,15 @@ pub(in crate::window::chat) fn menu(
     all.into_iter().flatten().collect()
 }
 
-/// Describes the saved copy, if there is one.
+/// Describes the saved copy, or the one that is being written to be opened.
 pub(in crate::window::chat) fn saved_status(
     talk: &ChatContext<'_>,
     message: FileMessage<'_>,
 ) -> Option<String> {
     let words = talk.scene.words;
+    if talk.scene.state.files.opened.get(message.id()).is_some_and(|opened| opened.copy.is_none()) {
+        return Some(words.tr("files-opening").into_owned());
+    }
     Some(match &talk.scene.state.files.saved.get(message.id())?.path {
         Some(path) => {
             let folder = path.parent().map(|folder| {

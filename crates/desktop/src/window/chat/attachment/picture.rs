@@ -1,15 +1,17 @@
-//! A picture in a bubble. Its box follows from the stated size, so nothing moves while it loads.
+//! A picture, or a video's poster, in a bubble. Its box follows from the stated size, so nothing
+//! moves while it loads.
 
 use eframe::egui::{CursorIcon, Rect, Role, Sense, Ui, Vec2, WidgetInfo, vec2};
 
 use super::{FileMessage, controls, media, round_button};
 use crate::design::icons::{Icon, icon};
+use crate::design::textures;
 use crate::design::theme::{self, Typography};
-use crate::design::widgets::{focus_ring, galley, paint, progress_of};
+use crate::design::widgets::{focus_ring, galley, is_first_click, paint, progress_of};
+use crate::state::Action;
 use crate::state::files::{Media, Variant};
-use crate::state::{Action, Dialog};
 use crate::window::chat::ChatContext;
-use crate::window::{file_text, textures};
+use crate::window::{file_text, thumbnail};
 use tortalk_node::control::protocol::FileKind;
 
 /// The smallest box has room for the button and the state of a transfer.
@@ -44,6 +46,7 @@ impl<'a> PictureBlock<'a> {
         let (id, file) = (message.id(), message.file);
         let rect = rect.expand2(vec2(BLEED.x, 0.0)).with_min_y(rect.top() - BLEED.y);
         let title = file_text::title(words, file);
+        let is_video = thumbnail::is_video(file);
         let can_open = (file.readable || file.large_preview) && !self.has_failed;
         let sense = if can_open { Sense::click() } else { Sense::hover() };
         let response = ui.interact(rect, ui.scope_id().with((id, "picture")), sense);
@@ -57,6 +60,11 @@ impl<'a> PictureBlock<'a> {
         ui.painter().rect_filled(rect, RADIUS, t.text.gamma_multiply(0.06));
         let shown = self.paint_best(ui, talk, rect, is_playing, out);
         response.widget_info(|| match shown {
+            _ if is_video => {
+                let name = [words.tr("files-open").into_owned(), title.clone()].join(": ");
+                let name = [name].into_iter().chain(thumbnail::duration(file));
+                WidgetInfo::labeled(Role::Button, can_open, Vec::from_iter(name).join(", "))
+            }
             Some(Variant::Preview) if !file.large_preview => {
                 WidgetInfo::labeled(Role::Image, true, words.tr("files-preview"))
             }
@@ -64,8 +72,11 @@ impl<'a> PictureBlock<'a> {
             None => WidgetInfo::labeled(Role::Image, true, &title),
         });
         focus_ring(ui, &response, rect, RADIUS);
-        if response.clicked() {
-            out.push(Action::OpenDialog(Dialog::Picture(talk.who.clone(), id.to_owned())));
+        if is_first_click(&response) {
+            out.extend(controls::on_click(talk, message));
+        }
+        if is_video {
+            thumbnail::video_badge(ui, rect, file);
         }
         if can_open {
             response.on_hover_cursor(CursorIcon::PointingHand);
@@ -81,8 +92,8 @@ impl<'a> PictureBlock<'a> {
             let button = round_button(ui, free.center(), id, control.icon, &name);
             out.extend(button.clicked().then_some(control.action));
         } else if shown.is_none() {
-            icon(ui, free.center(), 32.0, Icon::Image, t.soft);
-        } else if is_animation && shown != Some(Variant::Animation) {
+            icon(ui, free.center(), 32.0, thumbnail::type_icon(file), t.soft);
+        } else if is_video && can_open || is_animation && shown != Some(Variant::Animation) {
             ui.painter().circle_filled(free.center(), 20.0, t.raised.gamma_multiply(0.9));
             icon(ui, free.center(), 20.0, Icon::Play, t.text);
         }
@@ -103,7 +114,7 @@ impl<'a> PictureBlock<'a> {
         let has_still = matches!(cache.get(id, Variant::Still), Some(Media::Picture(_)));
         let wanted = [
             (Variant::Preview, file.has_preview && !has_still),
-            (Variant::Still, file.readable),
+            (Variant::Still, file.readable && self.message.is_picture()),
             (Variant::Animation, is_playing),
         ];
         let wanted = wanted.into_iter().filter(|(_, is_wanted)| *is_wanted);

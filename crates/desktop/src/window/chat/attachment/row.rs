@@ -2,17 +2,19 @@
 
 use std::sync::Arc;
 
-use eframe::egui::{Galley, Rect, Role, Sense, Ui, Vec2, WidgetInfo, pos2, vec2};
+use eframe::egui::{CursorIcon, Galley, Rect, Role, Sense, Ui, Vec2, WidgetInfo, pos2, vec2};
 
 use super::controls::{self, Control};
 use super::{BUTTON, FileMessage, name_galley, plain_button, round_button};
 use crate::design::LayoutDirection;
-use crate::design::icons::{Icon, icon};
+use crate::design::icons::icon;
 use crate::design::theme::{self, Typography};
-use crate::design::widgets::{galley, paint, progress_of, tooltip};
+use crate::design::widgets::{
+    click_area, focus_ring, galley, is_first_click, paint, progress_of, tooltip,
+};
 use crate::state::Action;
 use crate::window::chat::ChatContext;
-use crate::window::file_text;
+use crate::window::{file_text, thumbnail};
 
 /// The start of the text, after the round button.
 const TEXT_START: f32 = BUTTON + 12.0;
@@ -43,7 +45,10 @@ impl<'a> FileRow<'a> {
         let small = |text: &str, room, rows| galley(ui, Typography::Small, soft, text, room, rows);
         let title = file_text::title(words, message.file);
         let name = name_galley(ui, Typography::Strong, &title, room - END_WIDTH);
-        let amount = small(&file_text::amount(words, message.file), room - END_WIDTH, 1);
+        let amount = thumbnail::duration(message.file)
+            .into_iter()
+            .chain([file_text::amount(words, message.file)]);
+        let amount = small(&Vec::from_iter(amount).join(" · "), room - END_WIDTH, 1);
         let status = message.pending_status(talk).or_else(|| controls::saved_status(talk, message));
         let is_complete = message.file.done == message.file.size;
         let status = status.or_else(|| message.status(talk).filter(|_| is_complete));
@@ -83,13 +88,20 @@ impl<'a> FileRow<'a> {
         }
 
         let name_of = |control: &Control| format!("{}: {}", words.tr(control.name), self.title);
+        if let Some(control) = controls::open(talk, message) {
+            let area = side.between(rect, 0.0, rect.width() - END_WIDTH);
+            let response = click_area(ui, area, (id, "open"), &name_of(&control));
+            focus_ring(ui, &response, area, 8);
+            out.extend(is_first_click(&response).then_some(control.action));
+            response.on_hover_cursor(CursorIcon::PointingHand);
+        }
         let center = side.at(rect, BUTTON / 2.0, TOP + BUTTON / 2.0);
         if let Some(control) = controls::transfer(talk, message) {
             let button = round_button(ui, center, id, control.icon, &name_of(&control));
             out.extend(button.clicked().then_some(control.action));
         } else {
             ui.painter().circle_filled(center, BUTTON / 2.0, t.accent.gamma_multiply(0.16));
-            icon(ui, center, 20.0, Icon::File, t.accent);
+            icon(ui, center, 20.0, thumbnail::type_icon(message.file), t.accent);
         }
         let end =
             controls::cancel(talk, message).or_else(|| controls::save_or_reveal(talk, message));

@@ -39,6 +39,8 @@ pub(in crate::window::chat) struct BubbleResponse {
     pub(in crate::window::chat) quote_clicked: bool,
     /// The emoji of the clicked reaction.
     pub(in crate::window::chat) reaction_clicked: Option<String>,
+    /// The row of the picture under the pointer, in an album.
+    pub(in crate::window::chat) pointed: Option<u64>,
     /// The origin of its text.
     pub(in crate::window::chat) text: Pos2,
 }
@@ -77,6 +79,7 @@ impl Bubble<'_> {
             link: None,
             quote_clicked: false,
             reaction_clicked: None,
+            pointed: None,
             text: rect.min,
         };
         if self.entry.is_timer_change() {
@@ -145,12 +148,12 @@ impl Bubble<'_> {
                     ui.interact(place, ui.scope_id().with((self.key, "quote")), Sense::hover());
                 response.widget_info(|| WidgetInfo::labeled(Role::Label, true, &name));
             }
-            quote.paint(ui, place, mix(fill, t.page, share));
+            quote.paint(ui, talk, (place, mix(fill, t.page, share)), out);
             inner.min.y = place.bottom() + QUOTE_GAP;
         }
         if let Some(block) = &self.attachment {
             let place = inner.with_max_y(inner.top() + block.size().y);
-            block.show(ui, talk, place, out);
+            done.pointed = block.show(ui, talk, place, out);
             inner.min.y = place.bottom() + ATTACHMENT_GAP;
         }
         let text = start(&self.text, inner);
@@ -207,7 +210,7 @@ impl Bubble<'_> {
     fn links(&self, ui: &Ui, text: Pos2) -> Option<(String, bool)> {
         let mut clicked = None;
         for link in &self.links {
-            let words = self.entry.text();
+            let words = &self.shown;
             let url = &words[link.range.clone()];
             let parts = hit_test::rects(&self.text, chars(words, &link.range));
             for (part, rect) in parts.into_iter().enumerate() {

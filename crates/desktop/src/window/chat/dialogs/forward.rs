@@ -8,8 +8,8 @@ use crate::design::LayoutDirection;
 use crate::design::icons::Icon;
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{
-    AvatarSeed, ButtonKind, Field, MenuIcon, check_mark, dialog, enter_pressed, focus_by_default,
-    galley, is_stray_click, label, menu_row, wrapped_label,
+    ButtonKind, Field, MenuIcon, check_mark, dialog, enter_pressed, focus_by_default, galley,
+    is_stray_click, label, menu_row, wrapped_label,
 };
 use crate::state::{Action, MessageAction, PersonId, State};
 use crate::tr;
@@ -160,7 +160,7 @@ fn list(ui: &mut Ui, chats: &[PersonId], scene: ViewContext<'_>, memory: &mut Fo
                 continue;
             }
             let (name, is_on) = (scene.distinct_title_of(who), memory.recipients.contains(who));
-            let face = MenuIcon::Avatar(AvatarSeed { key: who.as_str().as_bytes(), name: &name });
+            let face = MenuIcon::Avatar(scene.face(who, &name));
             // Spaces in place of a shortcut keep a long name clear of the mark.
             let row = ui.push_id(who, |ui| menu_row(ui, face, &name, "       ", false)).inner;
             row.widget_info(|| WidgetInfo::selected(Role::CheckBox, true, is_on, &name));

@@ -3,19 +3,21 @@
 use eframe::egui::{
     CursorIcon, Event, Frame, Id, Modal, Rect, Role, Sense, Ui, Vec2, WidgetInfo, vec2,
 };
+use tortalk_node::control::protocol::MediaSection;
 
 use crate::design::LayoutDirection;
-use crate::design::icons::Icon;
+use crate::design::icons::{Icon, icon};
+use crate::design::textures;
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{Anchor, icon_button, line_label};
 use crate::i18n::time_format;
-use crate::state::files::{Media, Variant};
+use crate::state::files::{FileAction, Media, Variant};
 use crate::state::{Action, Dialog, NoticeScope, PersonId};
 use crate::window::chat::ChatContext;
 use crate::window::chat::attachment::{FileMessage, controls, media, plain_button};
 use crate::window::chat::list::ChatEntry;
 use crate::window::commands::Command;
-use crate::window::{ViewContext, file_text, textures};
+use crate::window::{ViewContext, file_text};
 
 const BAR_HEIGHT: f32 = 56.0;
 /// The width beside the picture, which holds the arrows.
@@ -43,9 +45,7 @@ pub(super) fn show(
 ) {
     let state = scene.state;
     let message = state.find_item(who, id).and_then(FileMessage::of);
-    let (Some(person), Some(message)) =
-        (state.person(who), message.filter(|one| one.file.readable || one.file.large_preview))
-    else {
+    let (Some(person), Some(message)) = (state.person(who), message) else {
         return out.push(Action::CloseDialog);
     };
     if memory.id != id {
@@ -82,13 +82,17 @@ fn picture(
 ) {
     let side = ui.input(|input| input.max_texture_side).min(SIDE_MAX) as f32;
     let variant = if message.file.readable { Variant::Full } else { Variant::LargePreview };
-    let full = media(talk, (message.id(), variant), Vec2::splat(side), out);
+    let is_here = message.file.readable || message.file.has_preview;
+    let full =
+        is_here.then(|| media(talk, (message.id(), variant), Vec2::splat(side), out)).flatten();
     let still = talk.scene.state.files.media.get(message.id(), Variant::Still);
     let frames = [full, still].into_iter().find_map(|media| match media {
         Some(Media::Picture(frames)) => Some(frames),
         _ => None,
     });
-    let Some(frames) = frames else { return };
+    let Some(frames) = frames else {
+        return icon(ui, rect.center(), 48.0, Icon::Image, theme::of(ui).soft);
+    };
     // The arrows reach pictures that are not in view in the chat.
     let line = &message.item.message;
     if line.read == Some(false) && talk.scene.state.is_attended {
@@ -101,7 +105,9 @@ fn picture(
     response.widget_info(|| WidgetInfo::labeled(Role::Image, true, &name));
 
     let stated = vec2(message.file.width as f32, message.file.height as f32);
-    let natural = if matches!(full, Some(Media::Picture(_))) { size } else { size.max(stated) };
+    let is_final = matches!(full, Some(Media::Picture(_)))
+        && (message.file.readable || message.file.large_preview);
+    let natural = if is_final { size } else { size.max(stated) };
     let bounds = natural.min(rect.size() - vec2(2.0 * MARGIN, 0.0));
     let fitted = textures::fit(size, Rect::from_center_size(rect.center(), bounds)).size();
     let mut factor = ui.input(|input| (input.smooth_scroll_delta().y / 200.0).exp());
@@ -130,15 +136,30 @@ impl ViewerState {
     }
 }
 
-/// Shows the buttons for the previous and the next picture among the loaded messages.
+/// Returns the ids of the pictures around one, oldest first, and has more of them listed. Until the
+/// list has reached that picture, the loaded messages stand in.
+fn neighbours<'a>(talk: &ChatContext<'a>, id: &str, out: &mut Vec<Action>) -> Vec<&'a str> {
+    let state = talk.scene.state;
+    let gallery = state.gallery_of(talk.who).filter(|one| one.section == MediaSection::Pictures);
+    let listed = gallery.map_or(&[][..], |gallery| &gallery.items);
+    let picture_id =
+        |item| FileMessage::of(item).filter(FileMessage::is_picture).map(|one| one.id());
+    let index = listed.iter().position(|item| item.message.message_id == id);
+    let older =
+        index.and_then(|at| (at + 1..listed.len()).find(|at| picture_id(&listed[*at]).is_some()));
+    if gallery.is_none_or(|gallery| gallery.wants_page(older.unwrap_or(listed.len()))) {
+        out.push(talk.file_action(FileAction::ListMedia(MediaSection::Pictures)));
+    }
+    if index.is_some() {
+        return listed.iter().rev().filter_map(picture_id).collect();
+    }
+    let thread = state.threads.get(talk.who).map(|thread| thread.in_view().0);
+    thread.into_iter().flat_map(|thread| &thread.messages).filter_map(picture_id).collect()
+}
+
+/// Shows the buttons for the previous and the next picture.
 fn arrows(ui: &Ui, rect: Rect, talk: &ChatContext<'_>, id: &str, out: &mut Vec<Action>) {
-    let side = LayoutDirection::of(ui);
-    let thread = talk.scene.state.threads.get(talk.who).map(|thread| thread.in_view().0);
-    let files = thread.into_iter().flat_map(|thread| &thread.messages).filter_map(FileMessage::of);
-    let ids: Vec<_> = files
-        .filter(|one| one.is_picture() && (one.file.readable || one.file.large_preview))
-        .map(|one| one.id())
-        .collect();
+    let (side, ids) = (LayoutDirection::of(ui), neighbours(talk, id, out));
     let Some(index) = ids.iter().position(|other| *other == id) else { return };
     let (back, forward) = if side.is_rtl() {
         (Command::PictureRight, Command::PictureLeft)
@@ -170,7 +191,7 @@ fn toolbar(
     let (t, side, words) = (theme::of(ui), LayoutDirection::of(ui), talk.scene.words);
     let time = time_format::full(words, message.item.message.sent_at, talk.scene.now);
     let title = format!("{} · {time}", talk.author(&ChatEntry::Message(message.item)));
-    let room = rect.width() - 268.0;
+    let room = rect.width() - 308.0;
     line_label(ui, side.start(rect, 16.0), Anchor::Start, Typography::Strong, t.text, &title, room);
     let button = |place: u8, glyph, name| {
         let center = side.end(rect, 28.0 + 40.0 * f32::from(place));
@@ -178,6 +199,9 @@ fn toolbar(
         button.clicked()
     };
     let pressed = |command: Command| command.take(ui, talk.scene.state);
+    if button(6, Icon::MessageSquare, "files-show-in-chat") {
+        out.extend([Action::Jump(talk.who.clone(), message.item.message.row), Action::CloseDialog]);
+    }
     if button(5, Icon::ZoomOut, "files-zoom-out") || pressed(Command::ZoomOut) {
         memory.scale_by(1.0 / ZOOM_STEP, Vec2::ZERO);
     }
@@ -190,7 +214,9 @@ fn toolbar(
     {
         out.push(control.action);
     }
-    if let Some(control) = controls::save_or_reveal(talk, message) {
+    if let Some(control) =
+        controls::save_or_reveal(talk, message).or_else(|| controls::transfer(talk, message))
+    {
         out.extend(button(2, control.icon, control.name).then_some(control.action));
     }
     if message.file.readable && button(1, Icon::Forward, "chat-forward") {
@@ -208,9 +234,19 @@ fn footer(ui: &Ui, rect: Rect, talk: &ChatContext<'_>, message: FileMessage<'_>)
     let has_failed = state.files.media.get(message.id(), Variant::Full) == Some(&Media::Failed);
     let error = notice.map(|notice| notice.line.localize(words));
     let error = error.or_else(|| has_failed.then(|| words.tr("files-undecodable").into_owned()));
-    let caption = message.item.message.text.clone().filter(|caption| !caption.is_empty());
+    let caption = message
+        .item
+        .message
+        .text
+        .as_deref()
+        .map(file_text::plain)
+        .filter(|caption| !caption.is_empty());
     let status = error.map(|text| (text, t.bad));
-    let status = status.or_else(|| Some((controls::saved_status(talk, message)?, t.soft)));
+    let transfer = || {
+        file_text::status(words, message.item, talk.short_name).filter(|_| !message.file.readable)
+    };
+    let status = status
+        .or_else(|| Some((transfer().or_else(|| controls::saved_status(talk, message))?, t.soft)));
     let lines: Vec<_> = caption.map(|text| (text, t.text)).into_iter().chain(status).collect();
     for (index, (text, ink)) in lines.iter().enumerate() {
         let at = rect.center() + vec2(0.0, 22.0 * (index as f32 - (lines.len() - 1) as f32 / 2.0));

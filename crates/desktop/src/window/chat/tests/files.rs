@@ -56,12 +56,22 @@ fn each_state_has_its_description_and_its_controls() {
         ("in", state("cancelled"), "Bob cancelled the transfer", &[]),
         ("in", state("gone"), "Bob no longer has this file", &[]),
         ("in", state("removed"), "Removed from torTalk on this device", &["Download"]),
-        ("in", json!({ "state": "complete", "readable": true }), "100 MiB", &["Save to Downloads"]),
-        ("out", over, "limit of 64 MiB. Waiting for a direct connection", &[pause, cancel]),
-        ("out", wait("old_version"), "Bob needs a newer version of torTalk", &[pause, cancel]),
-        ("out", wait("peer_disk_full"), "Bob's disk is full", &[pause, cancel]),
-        ("out", state("at_relay"), "Uploaded to the relay", &[cancel]),
-        ("out", state("declined"), "Bob declined the file", &["Save to Downloads"]),
+        (
+            "in",
+            json!({ "state": "complete", "readable": true }),
+            "100 MiB",
+            &["Open", "Save to Downloads"],
+        ),
+        ("out", over, "limit of 64 MiB. Waiting for a direct connection", &["Open", pause, cancel]),
+        (
+            "out",
+            wait("old_version"),
+            "Bob needs a newer version of torTalk",
+            &["Open", pause, cancel],
+        ),
+        ("out", wait("peer_disk_full"), "Bob's disk is full", &["Open", pause, cancel]),
+        ("out", state("at_relay"), "Uploaded to the relay", &["Open", cancel]),
+        ("out", state("declined"), "Bob declined the file", &["Open", "Save to Downloads"]),
     ] {
         set_file(&mut window, direction, &fields);
         let names = names(&window);

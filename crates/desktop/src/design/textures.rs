@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use eframe::egui::epaint::RectShape;
 use eframe::egui::{
-    Color32, Context, Id, IdMap, Rect, TextureHandle, TextureOptions, Ui, Vec2, pos2, vec2,
+    Color32, Context, Id, IdMap, Pos2, Rect, TextureHandle, TextureOptions, Ui, Vec2, pos2, vec2,
 };
 
 use crate::picture::{Frames, Pixels, Shared};
@@ -24,7 +24,7 @@ struct Texture {
 }
 
 /// Returns the size of a picture in pixels.
-pub(super) fn size_of(frames: &Frames) -> Vec2 {
+pub(crate) fn size_of(frames: &Frames) -> Vec2 {
     frames
         .0
         .first()
@@ -32,13 +32,24 @@ pub(super) fn size_of(frames: &Frames) -> Vec2 {
 }
 
 /// Returns the largest rectangle of the shape `size` in the middle of `bounds`.
-pub(super) fn fit(size: Vec2, bounds: Rect) -> Rect {
+pub(crate) fn fit(size: Vec2, bounds: Rect) -> Rect {
     let scale = (bounds.size() / size.max(Vec2::splat(1.0))).min_elem();
     Rect::from_center_size(bounds.center(), size * scale)
 }
 
 /// Paints a picture, or the current frame of an animation, over all of `rect`.
-pub(super) fn paint(ui: &Ui, id: Id, frames: &Frames, rect: Rect, radius: u8) {
+pub(crate) fn paint(ui: &Ui, id: Id, frames: &Frames, rect: Rect, radius: u8) {
+    paint_part(ui, id, frames, (rect, radius), Vec2::splat(1.0));
+}
+
+/// Fills `rect` with the middle of a picture, which keeps its shape.
+pub(crate) fn cover(ui: &Ui, id: Id, frames: &Frames, rect: Rect, radius: u8) {
+    let size = size_of(frames).max(Vec2::splat(1.0));
+    let part = fit(rect.size(), Rect::from_min_size(Pos2::ZERO, size)).size() / size;
+    paint_part(ui, id, frames, (rect, radius), part);
+}
+
+fn paint_part(ui: &Ui, id: Id, frames: &Frames, (rect, radius): (Rect, u8), share: Vec2) {
     let now = ui.input(|input| input.time);
     let known = with_textures(ui.ctx(), |all| all.remove(&id));
     let since = known.as_ref().map_or(now, |texture| texture.since);
@@ -58,15 +69,15 @@ pub(super) fn paint(ui: &Ui, id: Id, frames: &Frames, rect: Rect, radius: u8) {
     };
     // Inset, so that it does not show at the smoothed edge of an opaque picture.
     ui.painter().rect_filled(rect.shrink(1.0), radius, BACKDROP);
-    let whole = Rect::from_min_max(pos2(0.0, 0.0), pos2(1.0, 1.0));
+    let part = Rect::from_center_size(pos2(0.5, 0.5), share);
     ui.painter()
-        .add(RectShape::filled(rect, radius, Color32::WHITE).with_texture(handle.id(), whole));
+        .add(RectShape::filled(rect, radius, Color32::WHITE).with_texture(handle.id(), part));
     let texture = Texture { handle, shown: frame.clone(), since, is_painted: true };
     with_textures(ui.ctx(), |all| all.insert(id, texture));
 }
 
 /// Frees the textures that this frame has not painted.
-pub(super) fn free_unused(ctx: &Context) {
+pub(crate) fn free_unused(ctx: &Context) {
     with_textures(ctx, |all| all.retain(|_, texture| std::mem::take(&mut texture.is_painted)));
 }
 
