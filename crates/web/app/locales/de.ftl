@@ -34,3 +34,6 @@ web-files-metadata = Bilder verlieren ihre Metadaten. Andere Dateien behalten si
 web-passphrase-offer = Eine kurze Passphrase ist leicht zu erraten. Besser sind mehrere unzusammenhängende Wörter oder diese zum Aufschreiben und Eingeben:
 web-folder = Ordner
 web-folder-unreadable = Eine Datei in diesem Ordner ist nicht lesbar oder hat einen Backslash im Namen.
+web-save-later = Dateien, die noch geladen werden: { $count }. Speichere erneut, sobald sie da sind.
+web-save-missing = Dateien, die nicht hier sind und nicht gespeichert wurden: { $count }
+web-unplayable-file = Dieser Browser kann die Datei nicht abspielen. Speichere sie stattdessen.

@@ -33,3 +33,6 @@ web-files-metadata = Pictures lose their metadata. Other files keep theirs, exce
 web-passphrase-offer = A short passphrase is easy to guess. Use several unrelated words, or write down and enter this one:
 web-folder = Folder
 web-folder-unreadable = A file in this folder cannot be read, or has a backslash in its name.
+web-save-later = Files that are still downloading: { $count }. Save again when they are here.
+web-save-missing = Files that are not here, and were not saved: { $count }
+web-unplayable-file = This browser cannot play this file. Save it instead.

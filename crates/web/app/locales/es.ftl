@@ -34,3 +34,6 @@ web-files-metadata = Las imágenes pierden sus metadatos. Los demás archivos lo
 web-passphrase-offer = Una frase corta es fácil de adivinar. Es mejor usar varias palabras sin relación, o anotar e introducir esta:
 web-folder = Carpeta
 web-folder-unreadable = Un archivo de esta carpeta no se puede leer o tiene una barra invertida en su nombre.
+web-save-later = Archivos que aún se descargan: { $count }. Vuelve a guardar cuando lleguen.
+web-save-missing = Archivos que no están aquí y no se guardaron: { $count }
+web-unplayable-file = Este navegador no puede reproducir el archivo. Guárdalo.

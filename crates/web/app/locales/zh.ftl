@@ -34,3 +34,6 @@ web-files-metadata = 图片的元数据会被移除。其他文件保留元数�
 web-passphrase-offer = 过短的密码短语容易被猜到。请使用几个不相关的词，或记下并输入这一个：
 web-folder = 文件夹
 web-folder-unreadable = 此文件夹中有文件无法读取，或其名称含有反斜杠。
+web-save-later = 仍在下载的文件：{ $count }。请在下载完成后再保存。
+web-save-missing = 不在本机而未保存的文件：{ $count }
+web-unplayable-file = 此浏览器无法播放该文件。请改为保存。

@@ -24,6 +24,13 @@ export function toBase64(blob: Blob): Promise<string> {
   });
 }
 
+export function fromBase64(data: string): Uint8Array<ArrayBuffer> {
+  const text = atob(data);
+  const bytes = new Uint8Array(text.length);
+  for (let at = 0; at < text.length; at += 1) bytes[at] = text.charCodeAt(at);
+  return bytes;
+}
+
 /** The engine has one stage, so files are sent in turn. */
 let turn: Promise<unknown> = Promise.resolve();
 
@@ -46,9 +53,7 @@ export function sendFile(to: string, { content, name, media }: Outgoing, caption
 export async function readFile(id: string, type: string, preview = false): Promise<Blob> {
   const parts: Blob[] = [];
   for (let offset = 0; ; offset += PART_BYTES) {
-    const text = atob((await call("read_file", { message_id: id, offset, preview })).data);
-    const bytes = new Uint8Array(text.length);
-    for (let at = 0; at < text.length; at += 1) bytes[at] = text.charCodeAt(at);
+    const bytes = fromBase64((await call("read_file", { message_id: id, offset, preview })).data);
     parts.push(new Blob([bytes]));
     if (bytes.length < PART_BYTES) return new Blob(parts, { type });
   }

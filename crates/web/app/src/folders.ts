@@ -15,13 +15,17 @@ export interface Folder {
 /** The origin of each archive. */
 export const folders = new WeakMap<File, Folder>();
 
-export async function packFolder(entries: File[], withHidden = false): Promise<File> {
-  const files = new Map(entries.map((file) => [file.webkitRelativePath || file.name, file]));
-  const name = `${entries[0]?.webkitRelativePath.split("/")[0] || "folder"}.zip`;
+/** Packs files by their paths, which begin with the name of their folder. */
+export async function packFiles(files: Map<string, Blob>, name: string, withHidden: boolean): Promise<{ archive: File; hidden: string | null }> {
   const plan = await call("pack_folder", { files, withHidden });
   if (!plan) throw new Refusal(t("web-folder-unreadable"));
   if (!plan.parts) throw new Refusal(t("files-too-large", { file: name, limit: formatSize(limits.fileBytes) }));
-  const archive = new File(plan.parts.map((part) => (typeof part === "string" ? files.get(part)! : Uint8Array.from(part))), name);
-  folders.set(archive, { entries, hidden: plan.hidden, withHidden });
+  return { archive: new File(plan.parts.map((part) => (typeof part === "string" ? files.get(part)! : Uint8Array.from(part))), name), hidden: plan.hidden };
+}
+
+export async function packFolder(entries: File[], withHidden = false): Promise<File> {
+  const files = new Map(entries.map((file) => [file.webkitRelativePath || file.name, file]));
+  const { archive, hidden } = await packFiles(files, `${entries[0]?.webkitRelativePath.split("/")[0] || "folder"}.zip`, withHidden);
+  folders.set(archive, { entries, hidden, withHidden });
   return archive;
 }

@@ -12,6 +12,7 @@ import { Backup, Passphrase } from "./screens/backup";
 import { ContactDetails, Verify } from "./screens/contact";
 import { GroupDetails, NewGroup } from "./screens/group";
 import { Home } from "./screens/home";
+import { MediaScreen } from "./screens/media";
 import { Relays, Settings } from "./screens/settings";
 import { Halted, Start, Unlock } from "./screens/start";
 import { Stranger } from "./screens/stranger";
@@ -37,6 +38,7 @@ function Current(): JSX.Element | null {
   const contact = contactOf(shown.who);
   if (!contact) return <Home />;
   if (shown.screen === "chat") return <Chat key={selectorOf(shown.who)} contact={contact} around={shown.around} />;
+  if (shown.screen === "media") return <MediaScreen key={selectorOf(shown.who)} contact={contact} />;
   const group = groups.value.get(shown.who);
   if (group) return <GroupDetails group={group} contact={contact} />;
   return shown.screen === "verify" ? <Verify contact={contact} /> : <ContactDetails contact={contact} />;

@@ -5,7 +5,7 @@ import { signal } from "@preact/signals";
 export type Route =
   | { screen: "home" | "add" | "new_group" | "settings" | "relays" | "backup" | "passphrase" }
   | { screen: "chat"; who: string; around?: string }
-  | { screen: "contact" | "verify" | "stranger"; who: string };
+  | { screen: "contact" | "media" | "verify" | "stranger"; who: string };
 
 /** An entry of the history, with the number of entries below it. */
 type Entry = Route & { depth: number };

@@ -2,7 +2,25 @@
 
 import { type Outgoing, toBase64 } from "./files";
 import { call } from "./node";
-import type { PreviewPlan, Quality } from "./protocol";
+import type { Media, PreviewPlan, Quality } from "./protocol";
+
+type Source = HTMLImageElement | HTMLVideoElement | HTMLCanvasElement;
+
+/** A video that shows no frame by then is sent without a poster. */
+const POSTER_WAIT_MS = 5000;
+const AVATAR_SIDE = 640;
+
+/** The pixels that replace a file's own, after the user has cropped or covered them. */
+export const edited = new WeakMap<File, HTMLCanvasElement>();
+
+export function sizeOf(source: Source): [number, number] {
+  if (source instanceof HTMLCanvasElement) return [source.width, source.height];
+  return source instanceof HTMLImageElement ? [source.naturalWidth, source.naturalHeight] : [source.videoWidth, source.videoHeight];
+}
+
+export async function pixelsOf(file: File): Promise<HTMLImageElement | HTMLCanvasElement> {
+  return edited.get(file) ?? decode(file);
+}
 
 /** True for a still picture. A canvas would keep only the first frame of a GIF. */
 export function isPicture(file: File): boolean {
@@ -20,8 +38,8 @@ export async function decode(file: Blob): Promise<HTMLImageElement> {
 }
 
 /** Draws a picture no larger than `sideMax`, upright, on white unless it keeps its transparency. */
-export function draw(source: HTMLImageElement | HTMLVideoElement, sideMax: number, isOnWhite = true): HTMLCanvasElement {
-  const [width, height] = source instanceof HTMLImageElement ? [source.naturalWidth, source.naturalHeight] : [source.videoWidth, source.videoHeight];
+export function draw(source: Source, sideMax: number, isOnWhite = true): HTMLCanvasElement {
+  const [width, height] = sizeOf(source);
   const scale = Math.min(1, sideMax / Math.max(width, height));
   const scaled = (side: number): number => Math.max(1, Math.round(side * scale));
   const canvas = Object.assign(document.createElement("canvas"), { width: scaled(width), height: scaled(height) });
@@ -36,7 +54,7 @@ function encode(canvas: HTMLCanvasElement, quality: Quality): Promise<Blob> {
 }
 
 /** Returns the first attempt that fits, in base64. */
-async function encodePreview(image: HTMLImageElement, { attempts, bytes_max }: PreviewPlan): Promise<string> {
+async function encodePreview(image: Source, { attempts, bytes_max }: PreviewPlan): Promise<string> {
   for (const [side, quality] of attempts) {
     const preview = await encode(draw(image, side, false), quality);
     if (preview.size <= bytes_max) return toBase64(preview);
@@ -51,8 +69,9 @@ function isOpaque(canvas: HTMLCanvasElement): boolean {
 }
 
 export async function preparePicture(file: File): Promise<Outgoing> {
-  const image = await decode(file);
-  const canvas = draw(image, await call("picture_side", { width: image.naturalWidth, height: image.naturalHeight }), false);
+  const image = await pixelsOf(file);
+  const [width, height] = sizeOf(image);
+  const canvas = draw(image, await call("picture_side", { width, height }), false);
   const opaque = file.type === "image/jpeg" || isOpaque(canvas);
   const encodeAs = async (type: string): Promise<{ name: string; small: PreviewPlan; large: PreviewPlan; content: Blob }> => {
     const plan = await call("plan_picture", { type, isOpaque: opaque });
@@ -63,4 +82,35 @@ export async function preparePicture(file: File): Promise<Outgoing> {
   const { name, small, large, content } = (await call("is_photo", { pngBytes: own.content.size, jpegBytes: photo.content.size })) ? photo : own;
   const previews = { preview: await encodePreview(image, small), large_preview: content.size > large.bytes_max ? await encodePreview(image, large) : "" };
   return { content, name, media: { kind: "picture", media_type: content.type, width: canvas.width, height: canvas.height, ...previews } };
+}
+
+async function smallPreview(source: Source): Promise<string> {
+  return encodePreview(source, (await call("plan_picture", { type: "image/jpeg", isOpaque: true })).small);
+}
+
+export function crop(source: Source, [x, y, width, height]: [number, number, number, number]): HTMLCanvasElement {
+  const canvas = Object.assign(document.createElement("canvas"), { width, height });
+  canvas.getContext("2d")!.drawImage(source, -x, -y);
+  return canvas;
+}
+
+/** Returns the square in the middle of a picture, for `set_avatar`. */
+export async function prepareAvatar(file: File): Promise<string> {
+  const whole = draw(await decode(file), AVATAR_SIDE);
+  const side = Math.min(whole.width, whole.height);
+  return smallPreview(crop(whole, [(whole.width - side) >> 1, (whole.height - side) >> 1, side, side]));
+}
+
+/** Returns a video's duration and poster, as far as this browser can read them. */
+export async function describeVideo(file: File): Promise<Partial<Media>> {
+  // Safari draws no frame before a seek.
+  const video = Object.assign(document.createElement("video"), { muted: true, playsInline: true, preload: "auto", src: URL.createObjectURL(file), currentTime: 0.001 });
+  await new Promise((resolve) => {
+    for (const event of ["seeked", "error"]) video.addEventListener(event, resolve);
+    setTimeout(resolve, POSTER_WAIT_MS);
+  });
+  const [width, height] = sizeOf(video);
+  const poster = width > 0 && video.readyState >= video.HAVE_CURRENT_DATA && { width, height, preview: await smallPreview(video) };
+  URL.revokeObjectURL(video.src);
+  return { ...poster, duration_ms: Number.isFinite(video.duration) ? Math.min(2 ** 32 - 1, Math.round(video.duration * 1000)) : 0 };
 }

@@ -1,7 +1,7 @@
 // The parts of the JSON protocol (docs/json.md) that the page uses, and the requests and events
 // that only its worker has.
 
-import type { ChatSummary, ChatView, Draft, GroupAction, GroupLinkLine, GroupRole, JoinLine, MemberLine, MessageView, ReaderLine } from "./views";
+import type { ChatSummary, ChatView, Draft, EmojiCompletion, FileCategory, FileType, GroupAction, GroupLinkLine, GroupRole, JoinLine, MediaSection, MemberLine, MessageView, ReaderLine } from "./views";
 
 export interface Failure {
   kind: string;
@@ -35,6 +35,8 @@ export interface Attachment {
   name: string;
   size: number;
   kind: string;
+  category: FileCategory;
+  album?: string;
   width?: number;
   height?: number;
   duration_ms?: number;
@@ -48,7 +50,7 @@ export interface Attachment {
 export interface Item {
   message: Message;
   kind: string;
-  reply_to?: { message_id: string; text?: string | null; file_name?: string | null } | null;
+  reply_to?: { message_id: string; text?: string | null; plain_text?: string; file_name?: string | null; file?: Attachment } | null;
   edited?: boolean;
   timer_s?: number | null;
   view: MessageView;
@@ -118,6 +120,8 @@ export interface Media {
   height?: number;
   preview?: string;
   large_preview?: string;
+  duration_ms?: number;
+  album?: string;
 }
 
 /** A JPEG quality in per cent, or `null` for PNG. */
@@ -189,6 +193,12 @@ export interface Requests extends WorkerRequests {
   clear_conversation: [Who, Done];
   timeline: [{ with?: string; before?: number; below?: number; limit: number; search?: string }, { items: Item[] }];
   item: [Target, { item: Item }];
+  item_at: [{ with: string; at: number }, { item: Item }];
+  media: [{ with: string; section: MediaSection; before?: number; limit: number }, { items: Item[] }];
+  identify_file: [{ data: string }, { file_type?: FileType }];
+  avatar: [Who, { data: string }];
+  set_avatar: [{ group?: string; data: string }, Done];
+  complete_emoji: [{ text: string }, EmojiCompletion];
   send: [{ to: string; text: string }, Target];
   reply: [Target & { text: string }, Target];
   edit: [Target & { text: string }, Done];
@@ -229,5 +239,7 @@ export type NodeEvent =
   | { event: "halted"; error: Failure }
   | { event: "views_changed" }
   | { event: "received"; message: Message }
+  | { event: "message_deleted" | "group_item_deleted"; message_id: string }
+  | { event: "message_changed" | "group_item"; item: Item }
   // Any other event only causes a refresh.
   | { event: "" };

@@ -43,6 +43,8 @@ export interface ChatSummary {
   muted: boolean;
   draft?: Draft;
   is_group?: boolean;
+  avatar?: string;
+  hue?: u16;
 }
 
 export type ChatStanding = "accepted" | "pending" | "blocked" | "revoked" | "other";
@@ -61,6 +63,9 @@ export interface MessageView {
   change?: ChatStatus;
   transfer?: Text;
   actions: MessageOffer[];
+  spans?: Span[];
+  large_emoji?: boolean;
+  tile?: boolean;
 }
 
 export interface Author {
@@ -125,3 +130,33 @@ export interface JoinLine {
 }
 
 export type JoinState = "waiting" | "with_contacts" | "sent" | "ended" | "other";
+
+export interface Span {
+  text: string;
+  bold?: boolean;
+  italic?: boolean;
+  strike?: boolean;
+  code?: boolean;
+  link?: string;
+}
+
+export interface EmojiCompletion {
+  typed: usize;
+  choices: EmojiChoice[];
+  closed: boolean;
+}
+
+export interface EmojiChoice {
+  emoji: string;
+  name: string;
+}
+
+export type MediaSection = "pictures" | "files" | "links";
+
+export type FileCategory = "picture" | "video" | "audio" | "document" | "archive" | "other";
+
+export interface FileType {
+  category: FileCategory;
+  extension: string;
+  media_type: string;
+}

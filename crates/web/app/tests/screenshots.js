@@ -41,6 +41,20 @@ test("screenshots", async (t) => {
   await ann.send("See you at seven");
   await ann.hasState("See you at seven", /device/);
   const press = (selector) => ann.driver.page.locator(selector).last().tap();
+  await hana.cli("send", "Ann", "From the **hut**", ...Array.from({ length: 5 }, () => ["--file", PHOTO]).flat());
+  await ann.sees("Save all");
+  await ann.tap("Attach files");
+  await ann.choose("Picture", PHOTO);
+  await shoot(ann, "attached");
+  await ann.tap("Crop or cover: photo.jpg", "Cover");
+  await press("dialog canvas");
+  await shoot(ann, "editor");
+  await ann.tap("Done", "Remove photo.jpg");
+  await shoot(ann, "album");
+  await ann.tap("Contact details", "Media, files and links", "Media");
+  await shoot(ann, "grid");
+  await ann.driver.run(() => history.go(-2));
+  await ann.sees("Save all");
   for (const language of ["en", "fa"]) {
     await shoot(ann, `${language}-chat`);
     await press(".meta");

@@ -8,10 +8,10 @@ import type { Item } from "../protocol";
 import { groups } from "../state";
 import { Option } from "../ui/layout";
 import { act, closeSheet, confirm, copy, openSheet } from "../ui/overlays";
-import { saveAttachment } from "./attachment";
 import type { Target } from "./composer";
 import { CloseOnDeletion, hasContent } from "./deletion";
 import { permits } from "./labels";
+import { saveAttachment } from "./saving";
 import { words } from "./view";
 
 const REACTIONS = ["❤️", "👍", "👎", "😂", "😮", "😢"];

@@ -1,28 +1,22 @@
 // The picture, voice message or file in a message, and the state of its transfer.
 
 import { useSignal } from "@preact/signals";
-import { Download, File as FileIcon, X } from "lucide";
-import type { JSX, RefObject } from "preact";
-import { useEffect, useRef } from "preact/hooks";
-import { limits, readFile, save } from "../files";
+import { Download, Play } from "lucide";
+import type { JSX } from "preact";
+import { useRef } from "preact/hooks";
+import { limits } from "../files";
 import { formatSize, t } from "../i18n";
 import { call } from "../node";
 import type { Attachment, Item } from "../protocol";
 import { Icon, IconButton } from "../ui/icon";
-import { act, closeSheet, openSheet } from "../ui/overlays";
-import { useDeletion } from "./deletion";
-import { permits } from "./labels";
+import { act } from "../ui/overlays";
+import { PICTURE_TYPE, isPictureKind, isSmall, isVideo, useContent } from "./content";
+import { permits, title } from "./labels";
+import { saveAll, saveAttachment } from "./saving";
+import { Thumbnail, VideoBadge, duration, typeIcon } from "./thumbnail";
 import { words } from "./view";
+import { openFile } from "./viewer";
 import { VoiceControls } from "./voice";
-
-/** A larger picture or voice message is shown as a file, so that it is not read unasked. */
-const SHOWN_BYTES_MAX = 32 * 1024 * 1024;
-/** A browser finds the real format of a picture itself, and never takes one of this type for SVG. */
-const PICTURE_TYPE = "image/jpeg";
-
-export function saveAttachment(id: string, file: Attachment): Promise<boolean> {
-  return act(async () => save(await readFile(id, ""), file.name));
-}
 
 function stateText({ view: { author, transfer } }: Item, file: Attachment): string | undefined {
   if (!transfer || file.state === "complete") return undefined;
@@ -32,83 +26,67 @@ function stateText({ view: { author, transfer } }: Item, file: Attachment): stri
   return transfer.id === "view-file-wait-disk-full" ? t("web-no-room") : words(transfer);
 }
 
-interface Content {
-  blob?: Blob;
-  url?: string;
-}
-
-/** Returns a file's content or preview, from the time that `element` is near the screen. */
-function useContent(element: RefObject<HTMLElement | null>, id: string, type: string, part: "content" | "preview" | undefined): Content {
-  const content = useSignal<Content>({});
-  useEffect(() => {
-    let isMounted = true;
-    const watcher = new IntersectionObserver((entries) => {
-      if (!entries.some((entry) => entry.isIntersecting)) return;
-      watcher.disconnect();
-      readFile(id, type, part === "preview").then((blob) => isMounted && (content.value = { blob, url: URL.createObjectURL(blob) }), () => {});
-    });
-    if (part && element.current) watcher.observe(element.current);
-    else if (content.value.url) content.value = {};
-    return () => {
-      isMounted = false;
-      watcher.disconnect();
-    };
-  }, [id, type, part]);
-  const current = content.value.url;
-  // A preview stays valid until it is replaced. Revoked while it loads, it would count as broken.
-  useEffect(() => () => void (current && URL.revokeObjectURL(current)), [current]);
-  return content.value;
-}
-
-/** It has its own URL, because the bubble revokes its URL when it is paged out. */
-function Viewer({ id, file }: { id: string; file: Attachment }): JSX.Element {
-  const element = useRef<HTMLDivElement>(null);
-  const { url } = useContent(element, id, PICTURE_TYPE, file.readable ? "content" : "preview");
-  useDeletion(id, closeSheet);
-  return (
-    <>
-      <div ref={element} class="stage">{url && <img src={url} alt={t("files-picture")} />}</div>
-      <div class="bar">
-        <IconButton shape={X} label={t("close")} onClick={closeSheet} />
-        {file.readable && <IconButton shape={Download} label={t("files-save")} onClick={() => saveAttachment(id, file)} />}
-      </div>
-    </>
-  );
-}
-
-export function AttachmentView({ item, file }: { item: Item; file: Attachment }): JSX.Element {
+export function AttachmentView({ item, file, onMore }: { item: Item; file: Attachment; onMore: (item: Item) => void }): JSX.Element {
   const id = item.message.message_id;
-  const [element, isBroken] = [useRef<HTMLDivElement>(null), useSignal(false)];
-  const isShown = file.readable && file.size <= SHOWN_BYTES_MAX && !isBroken.value;
-  const isPicture = (file.kind === "picture" || file.kind === "animation") && (isShown || (!!file.has_preview && !isBroken.value));
-  const isVoice = file.kind === "voice" && isShown;
-  const { blob, url } = useContent(element, id, isVoice ? "audio/ogg" : PICTURE_TYPE, isPicture || isVoice ? (isShown ? "content" : "preview") : undefined);
-  const fail = (): void => void (isBroken.value = true);
-  const view = (): void => openSheet(t("files-viewer"), <Viewer id={id} file={file} />, "viewer");
+  const [element, hasFailed] = [useRef<HTMLDivElement>(null), useSignal(false)];
+  const hasPoster = isVideo(file) && !!file.has_preview;
+  const part = (isPictureKind(file) || file.kind === "voice") && isSmall(file) ? "content" : (isPictureKind(file) && file.has_preview) || hasPoster ? "preview" : undefined;
+  const content = useContent(element, id, file.kind === "voice" ? "audio/ogg" : PICTURE_TYPE, part);
+  const isBroken = hasFailed.value || !!content.isBroken;
+  const [isVoice, isPicture] = [!!part && !isBroken && file.kind === "voice", !!part && !isBroken && file.kind !== "voice"];
+  const isShown = part === "content" && !isBroken;
+  const fail = (): void => void (hasFailed.value = true);
+  const open = (): void => openFile(item, onMore);
   const canStart = !file.readable && (permits(item, "download") || permits(item, "resume")) && file.size <= limits.fileBytes;
   const ratio = Math.min(2.5, Math.max(0.7, (file.width || 4) / (file.height || 3)));
   const state = stateText(item, file);
+  const label = hasPoster ? `${t("files-play")}: ${file.name}` : t(isShown ? "files-view" : "files-preview");
   return (
     <div ref={element} class="attachment">
       {isPicture && (
-        <button type="button" class="picture" style={{ aspectRatio: String(ratio) }} disabled={!isShown && !file.large_preview} aria-label={t(isShown ? "files-view" : "files-preview")} onClick={view}>
-          {url && <img src={url} alt="" onError={fail} />}
+        <button type="button" class="picture" style={{ aspectRatio: String(ratio) }} disabled={hasPoster ? !file.readable : !isShown && !file.large_preview} aria-label={label} onClick={open}>
+          {content.url && <img src={content.url} alt="" onError={fail} />}
+          <VideoBadge file={file} />
+          {hasPoster && file.readable && <span class="play"><Icon shape={Play} /></span>}
         </button>
       )}
-      {isVoice && <VoiceControls item={item} content={blob} onError={fail} />}
-      {!isVoice && !(isPicture && isShown) && (
+      {isVoice && <VoiceControls item={item} content={content.blob} onError={fail} />}
+      {!isShown && !(isPicture && hasPoster && file.readable) && (
         <div class="file">
-          <Icon shape={FileIcon} />
-          <span>
-            <bdi>{file.name}</bdi>
-            <small>{formatSize(file.size)}</small>
-          </span>
+          <button type="button" class="file" disabled={!file.readable || file.kind !== "file"} aria-label={`${t("files-open")}: ${file.name}`} onClick={open}>
+            <Icon shape={typeIcon(file)} />
+            <span>
+              <bdi>{file.name}</bdi>
+              <small>{[duration(file), formatSize(file.size)].filter(Boolean).join(" · ")}</small>
+            </span>
+          </button>
           {canStart && <IconButton shape={Download} label={t("files-download")} onClick={() => act(() => call("start_file", { message_id: id }))} />}
           {file.readable && <IconButton shape={Download} label={t("files-save")} onClick={() => saveAttachment(id, file)} />}
         </div>
       )}
-      {isBroken.value && <small>{t(file.kind === "voice" ? "web-unplayable" : "files-undecodable")}</small>}
+      {isBroken && <small>{t(file.kind === "voice" ? "web-unplayable" : "files-undecodable")}</small>}
       {state && <small>{state}</small>}
+    </div>
+  );
+}
+
+/** Shows some of an album's messages as tiles. "Save all" takes the `whole` album. */
+export function Album({ tiles, whole, onMore }: { tiles: Item[]; whole: () => Item[]; onMore: (item: Item) => void }): JSX.Element {
+  const columns = tiles.length > 4 ? 3 : 2;
+  // The first row takes the remainder, so that no row has a hole.
+  const first = tiles.length % columns || columns;
+  const state = tiles.map((item) => stateText(item, item.file!)).find(Boolean);
+  return (
+    <div class="attachment">
+      <div class="album">
+        {tiles.map((item, at) => (
+          <button key={item.message.message_id} type="button" data-span={6 / (at < first ? first : columns)} aria-label={t("files-tile", { file: title(item.file!), number: at + 1, count: tiles.length })} onClick={() => openFile(item, onMore)} onContextMenu={(event) => (event.preventDefault(), onMore(item))}>
+            <Thumbnail id={item.message.message_id} file={item.file!} isSharp={at < first && first === 1} />
+          </button>
+        ))}
+      </div>
+      {state && <small>{state}</small>}
+      <button type="button" class="link" onClick={() => saveAll(whole())}>{t("files-save-all")}</button>
     </div>
   );
 }

@@ -1,68 +1,46 @@
-// One message.
+// One message, or the pictures of an album.
 
-import { find } from "linkifyjs";
 import { Timer } from "lucide";
-import type { ComponentChildren, JSX } from "preact";
+import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
 import { formatTime, t } from "../i18n";
 import type { Item } from "../protocol";
 import { Icon } from "../ui/icon";
-import { closeSheet, copy, openSheet } from "../ui/overlays";
-import { AttachmentView } from "./attachment";
-import { StateIcon, summary } from "./labels";
+import { Album, AttachmentView } from "./attachment";
+import { isPictureKind, isVideo } from "./content";
+import { StateIcon, summary, title } from "./labels";
+import { Text } from "./text";
+import { Thumbnail } from "./thumbnail";
 import { words } from "./view";
 
-/** Marks on one letter beyond these would paint over other messages. */
-const EXCESS_MARKS = /(\p{M}{8})\p{M}+/gu;
+/** In the order of a delivery's progress. */
+const PROGRESS = ["failed", "waiting", "carried", "sent", "at_relay", "delivered", "read"];
 
-function confirmLink(href: string): void {
-  openSheet(
-    t("talk-link"),
-    <div class="stack">
-      <h2>{t("talk-link")}</h2>
-      {/* `URL` shows a host with look-alike letters as Punycode. */}
-      <p>{t("talk-link-host", { host: new URL(href).host })}</p>
-      <p class="soft">{t("talk-link-open-net")}</p>
-      <a class="button primary" href={href} target="_blank" rel="noopener noreferrer" onClick={closeSheet}>{t("talk-link-open")}</a>
-      <button type="button" class="button" onClick={() => copy(href)}>{t("talk-link-copy")}</button>
-    </div>,
-  );
-}
-
-function isWebAddress(href: string): boolean {
-  try {
-    return ["http:", "https:"].includes(new URL(href).protocol);
-  } catch {
-    return false;
-  }
-}
-
-function withLinks(whole: string): ComponentChildren[] {
-  const text = whole.replace(EXCESS_MARKS, "$1");
-  const parts: ComponentChildren[] = [];
-  let at = 0;
-  for (const { start, end, href, value } of find(text, "url", { defaultProtocol: "https" })) {
-    if (!isWebAddress(href)) continue;
-    parts.push(text.slice(at, start), <a href={href} dir="ltr" rel="noopener noreferrer" onClick={(event) => (event.preventDefault(), confirmLink(href))}>{value}</a>);
-    at = end;
-  }
-  return [...parts, text.slice(at)];
+function progress({ view: { delivery } }: Item): number {
+  return delivery ? delivery.confirmed * PROGRESS.length + PROGRESS.indexOf(delivery.icon) : 0;
 }
 
 interface Props {
-  item: Item;
+  items: Item[];
+  /** Returns the loaded messages of an album. */
+  albumOf: (item: Item) => Item[];
   isMarked: boolean;
   onOpen: (item: Item) => void;
   onJump: (id: string) => void;
 }
 
 export function Bubble(props: Props): JSX.Element {
-  return useMemo(() => <Content {...props} />, [props.item, props.isMarked]);
+  return useMemo(() => <Content {...props} />, [props.isMarked, ...props.items]);
 }
 
-function Content({ item, isMarked, onOpen, onJump }: Props): JSX.Element {
-  const { message, kind, reply_to: quote, file, view: { author, delivery, reactions, change } } = item;
-  const data = { "data-id": message.message_id, "data-unread": message.read === false ? "" : undefined };
+function Content({ items, albumOf, isMarked, onOpen, onJump }: Props): JSX.Element {
+  const item = items[0]!;
+  const { message, kind, reply_to: quote, file, view: { author, reactions, change } } = item;
+  // An album is only as far as its slowest picture.
+  const slowest = items.reduce((one, other) => (progress(other) < progress(one) ? other : one));
+  const { delivery } = slowest.view;
+  const ids = (some: Item[]): string | undefined => some.map((one) => one.message.message_id).join(" ") || undefined;
+  const data = { "data-id": ids(items), "data-unread": ids(items.filter((one) => one.message.read === false)) };
   if (kind === "timer" || kind === "notice" || (kind === "request" && !message.text)) return <li class="note" {...data}>{summary(item)}</li>;
   const isNamed = !author.is_me && author.identity !== message.identity;
   const time = item.edited ? t("chat-edited", { time: formatTime(message.stored_at) }) : formatTime(message.stored_at);
@@ -70,23 +48,24 @@ function Content({ item, isMarked, onOpen, onJump }: Props): JSX.Element {
     const isControl = (event.target as Element).closest("a, button, input");
     if (!isControl && getSelection()?.isCollapsed !== false) onOpen(item);
   };
-  const quoted = quote && (quote.text || quote.file_name);
+  const quoted = quote && (quote.plain_text || quote.text || (quote.file && title(quote.file)));
   return (
     <li class={`message ${author.is_me ? "out" : "in"} ${isMarked ? "marked" : ""}`} {...data}>
       <div class="bubble" onClick={tap}>
         <small class={isNamed ? "accent" : "unseen"}><bdi>{author.is_me ? t("talk-you") : author.name}</bdi>: </small>
         {quote && (
           <button type="button" class="quote" dir="auto" aria-label={t("chat-quote", { quote: quoted || t("chat-quote-missing") })} onClick={() => quoted && onJump(quote.message_id)}>
+            {quote.file && (isPictureKind(quote.file) || isVideo(quote.file)) && <Thumbnail id={quote.message_id} file={quote.file} />}
             {quoted || t("chat-quote-missing")}
           </button>
         )}
-        {file && <AttachmentView item={item} file={file} />}
-        {message.text ? <p class="text" dir="auto">{withLinks(message.text)}</p> : !file && <p class="text soft">{summary(item)}</p>}
+        {items.length > 1 ? <Album tiles={items} whole={() => albumOf(item)} onMore={onOpen} /> : file && <AttachmentView item={item} file={file} onMore={onOpen} />}
+        {message.text ? <Text item={item} /> : !file && <p class="text soft">{summary(item)}</p>}
         <button type="button" class="meta" aria-label={[time, ...(delivery ? [words(delivery.label)] : []), t("chat-more")].join(", ")} onClick={() => onOpen(item)}>
           {delivery && delivery.confirmed > 0 && delivery.confirmed < delivery.recipients && `${words(delivery.label)} · `}
           {!!item.timer_s && <Icon shape={Timer} />}
           {time}
-          <StateIcon item={item} />
+          <StateIcon item={slowest} />
         </button>
       </div>
       {reactions.length > 0 && (

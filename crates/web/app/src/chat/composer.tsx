@@ -9,14 +9,18 @@ import { type Outgoing, limits, sendFile } from "../files";
 import { folders, packFolder } from "../folders";
 import { formatSize, t } from "../i18n";
 import { call } from "../node";
-import { isPicture, preparePicture } from "../pictures";
+import { describeVideo, edited as editedPixels, isPicture, preparePicture } from "../pictures";
 import type { Item } from "../protocol";
 import { Icon, IconButton } from "../ui/icon";
 import { Option, chooseFiles } from "../ui/layout";
 import { closeSheet, openSheet, showToast } from "../ui/overlays";
+import { useCompletion } from "./completion";
+import { isPictureKind, isVideo } from "./content";
 import { hasContent, useDeletion } from "./deletion";
 import { clearDraft, draftOf, setDraft } from "./drafts";
+import { Preview } from "./editor";
 import { permits, summary } from "./labels";
+import { Thumbnail } from "./thumbnail";
 import type { Timeline } from "./timeline";
 
 const FIELD_HEIGHT_MAX_PX = 160;
@@ -28,8 +32,15 @@ export interface Target {
 }
 
 async function prepare(file: File, isOriginal: boolean): Promise<Outgoing> {
-  if (isOriginal || !isPicture(file)) return { content: file, name: file.name, media: { kind: "file", media_type: "", remove_location: !isOriginal && !folders.has(file) } };
+  if (!editedPixels.has(file) && (isOriginal || !isPicture(file))) {
+    const video = file.type.startsWith("video/") && (await describeVideo(file));
+    return { content: file, name: file.name, media: { kind: "file", media_type: "", remove_location: !isOriginal && !folders.has(file), ...video } };
+  }
   return preparePicture(file).catch(() => Promise.reject(new Refusal(`\u2068${file.name}\u2069: ${t("files-error-picture")}`)));
+}
+
+function newAlbum(): string {
+  return [...crypto.getRandomValues(new Uint8Array(8))].map((byte) => byte.toString(16).padStart(2, "0")).join("");
 }
 
 export function Composer({ to, name, timeline, target }: { to: string; name: string; timeline: Timeline; target: Signal<Target | undefined> }): JSX.Element {
@@ -41,6 +52,8 @@ export function Composer({ to, name, timeline, target }: { to: string; name: str
   const edited = useMemo(() => signal(aim?.item.message.text ?? ""), [aim]);
   const text = isEditing ? edited.value : draftOf(to).text;
   const hasFiles = files.value.length > 0 && !isEditing;
+  const setText = (value: string): void => void (isEditing ? (edited.value = value) : setDraft(to, { text: value }));
+  const completion = useCompletion(field, text, setText);
 
   useEffect(() => {
     if (aim) field.current?.focus();
@@ -81,6 +94,7 @@ export function Composer({ to, name, timeline, target }: { to: string; name: str
     const label = t(folder.withHidden ? "files-hidden-sent" : "files-hidden-left", { file: folder.hidden });
     return <button key={at} type="button" class="link" onClick={() => attachFolder(folder.entries, !folder.withHidden, file)}>{label}</button>;
   };
+  const detach = (file: File): JSX.Element | false => !isBusy.value && <IconButton shape={X} label={t("files-detach", { file: file.name })} onClick={() => (files.value = files.value.filter((other) => other !== file))} />;
   const single = files.value.filter((file) => !folders.has(file));
   const pick = (options: Parameters<typeof chooseFiles>[0]) => (): void => {
     closeSheet();
@@ -114,8 +128,11 @@ export function Composer({ to, name, timeline, target }: { to: string; name: str
   const sendText = (): Promise<void> => takeText(aim ? call("reply", { message_id: aim.item.message.message_id, text: text.trim() }) : call("send", { to, text: text.trim() }));
   /** The first file takes the text as its caption. A file that fails stays, with the ones after it. */
   const sendFiles = async (): Promise<void> => {
+    const album = files.value.length > 1 ? newAlbum() : undefined;
     const send = async (file: File, caption: string, replyTo?: string): Promise<void> => {
-      await sendFile(to, await prepare(file, isOriginal.value), caption, replyTo);
+      const outgoing = await prepare(file, isOriginal.value);
+      if (outgoing.media.kind === "picture" || file.type.startsWith("video/")) outgoing.media.album = album;
+      await sendFile(to, outgoing, caption, replyTo);
       files.value = files.value.filter((other) => other !== file);
     };
     const [first, ...rest] = files.value;
@@ -141,6 +158,7 @@ export function Composer({ to, name, timeline, target }: { to: string; name: str
     // On a touch keyboard, Enter is the only way to a new line. Safari reports composition as 229.
     const isPlainEnter = event.key === "Enter" && !event.shiftKey && !event.isComposing && event.keyCode !== 229;
     if (isPlainEnter && matchMedia("(pointer: fine)").matches) submit(event);
+    if (event.key === "Tab" && !event.shiftKey && completion.takeFirst()) event.preventDefault();
     if (event.key === "Escape") target.value = undefined;
     if (event.key === "ArrowUp" && !event.isComposing && !text && !aim && !hasFiles && !isBusy.value && !timeline.hasNewer) {
       const item = timeline.items.value?.findLast((one) => one.view.author.is_me && hasContent(one));
@@ -154,6 +172,7 @@ export function Composer({ to, name, timeline, target }: { to: string; name: str
     <form class="composer" onSubmit={submit}>
       {aim && (
         <div class="switch">
+          {aim.item.file && (isPictureKind(aim.item.file) || isVideo(aim.item.file)) && <Thumbnail key={aim.item.message.message_id} id={aim.item.message.message_id} file={aim.item.file} />}
           <span class="quote">
             <strong>{isEditing ? t("chat-editing") : aim.item.view.author.is_me ? t("chat-replying-self") : t("chat-replying", { name: aim.item.view.author.name })}</strong>
             <br />
@@ -162,12 +181,22 @@ export function Composer({ to, name, timeline, target }: { to: string; name: str
           <IconButton shape={X} label={t(isEditing ? "chat-edit-cancel" : "chat-reply-cancel")} onClick={() => (target.value = undefined)} />
         </div>
       )}
+      {hasFiles && files.value.some(isPicture) && (
+        <div class="previews">
+          {files.value.filter(isPicture).map((file) => (
+            <div key={file}>
+              <Preview file={file} isLocked={isBusy.value} />
+              {detach(file)}
+            </div>
+          ))}
+        </div>
+      )}
       {hasFiles && (
         <div class="pending">
-          {files.value.map((file, at) => (
+          {files.value.filter((file) => !isPicture(file)).map((file, at) => (
             <div key={at} class="switch">
               <span class="cut"><bdi>{file.name}</bdi> · {formatSize(file.size)}</span>
-              {!isBusy.value && <IconButton shape={X} label={t("files-detach", { file: file.name })} onClick={() => (files.value = files.value.filter((other) => other !== file))} />}
+              {detach(file)}
             </div>
           ))}
           {isBusy.value && <small role="status">{t("files-preparing", { count: files.value.length })}</small>}
@@ -187,6 +216,7 @@ export function Composer({ to, name, timeline, target }: { to: string; name: str
           )}
         </div>
       )}
+      {completion.choices}
       <div class="entry">
         {!isEditing && <IconButton shape={Paperclip} label={t("files-attach")} onClick={offer} />}
         <textarea
@@ -196,7 +226,7 @@ export function Composer({ to, name, timeline, target }: { to: string; name: str
           aria-label={placeholder}
           placeholder={placeholder}
           value={text}
-          onInput={({ currentTarget: { value } }) => (isEditing ? (edited.value = value) : setDraft(to, { text: value }))}
+          onInput={(event) => (setText(event.currentTarget.value), completion.onInput(event))}
           onKeyDown={onKeyDown}
           onPaste={({ clipboardData }) => attach([...(clipboardData?.files ?? [])])}
         />

@@ -3,7 +3,7 @@
 import { Check, CheckCheck, CircleAlert, Clock, Cloud, type IconNode, Users } from "lucide";
 import type { JSX } from "preact";
 import { t } from "../i18n";
-import type { Contact, Item } from "../protocol";
+import type { Attachment, Contact, Item } from "../protocol";
 import { conversations } from "../state";
 import { Icon } from "../ui/icon";
 import type { DeliveryIcon, GroupAction, MessageAction } from "../views";
@@ -25,11 +25,17 @@ export function StateIcon({ item: { view: { delivery } } }: { item: Item }): JSX
   return <Icon shape={ICONS[delivery.icon] ?? Clock} class={delivery.icon === "read" ? "accent bold" : ""} label={words(delivery.label)} />;
 }
 
+/** Returns a file's name, or its kind if its name is generated. */
+export function title({ kind, name }: Attachment): string {
+  return kind === "picture" ? t("files-picture") : kind === "voice" ? t("files-voice") : name;
+}
+
 /** Returns one line that stands for a message. */
-export function summary({ kind, message: { name, text }, file, view }: Item): string {
+export function summary({ kind, message: { name, text: typed }, file, view }: Item): string {
+  const text = view.spans?.map((span) => span.text).join("") ?? typed;
   if (view.placeholder) return words(view.placeholder);
   if (kind === "request") return text || t(view.author.is_me ? "talk-asked-them" : "talk-asked-me", { name });
-  if (file) return text || (file.kind === "picture" ? t("files-picture") : file.kind === "voice" ? t("files-voice") : file.name);
+  if (file) return text || title(file);
   return text ?? "";
 }
 

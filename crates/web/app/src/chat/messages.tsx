@@ -19,6 +19,20 @@ const BOTTOM_PX = 60;
 /** The distance from either end at which the next page is loaded. */
 const PRELOAD_PX = 600;
 
+/** A longer album continues in another bubble, so that one fits the screen. */
+const TILES_MAX = 15;
+
+/** Puts the pictures of each album into one bubble. */
+function toBubbles(items: Item[]): Item[][] {
+  const runs: Item[][] = [];
+  for (const item of items) {
+    const run = runs.at(-1);
+    if (run && item.view.tile && run.length < TILES_MAX && run[0]!.file?.album === item.file!.album) run.push(item);
+    else runs.push([item]);
+  }
+  return runs;
+}
+
 interface Props {
   contact: Contact;
   timeline: Timeline;
@@ -42,7 +56,7 @@ export function Messages({ contact, timeline, around, target }: Props): JSX.Elem
     if (!view || !timeline.items.value) return;
     const [top, bottom] = [view.scrollTop, view.scrollTop + view.clientHeight];
     const first = bubbles().find((bubble) => bubble.offsetTop + bubble.offsetHeight > top);
-    held.current = first && { id: first.dataset.id!, offset: first.offsetTop - top };
+    held.current = first && { id: first.dataset.id!.split(" ")[0]!, offset: first.offsetTop - top };
     isAtBottom.value = view.scrollHeight - bottom < BOTTOM_PX && !timeline.hasNewer;
     if (isAtBottom.value && !document.hidden && hasUnreadAbove.current) {
       hasUnreadAbove.current = false;
@@ -50,10 +64,11 @@ export function Messages({ contact, timeline, around, target }: Props): JSX.Elem
     }
     if (top < PRELOAD_PX) timeline.extend("older");
     if (view.scrollHeight - bottom < PRELOAD_PX) timeline.extend("newer");
-    for (const { offsetTop, dataset: { id, unread } } of document.hidden ? [] : bubbles()) {
-      if (unread === undefined || offsetTop >= bottom || reported.current.has(id!)) continue;
-      reported.current.add(id!);
-      call("mark_read", { message_id: id! }).catch(() => reported.current.delete(id!));
+    const seen = document.hidden ? [] : bubbles().filter(({ offsetTop }) => offsetTop < bottom);
+    for (const id of seen.flatMap(({ dataset }) => dataset.unread?.split(" ") ?? [])) {
+      if (reported.current.has(id)) continue;
+      reported.current.add(id);
+      call("mark_read", { message_id: id }).catch(() => reported.current.delete(id));
     }
   };
   const position = (): void => {
@@ -61,7 +76,7 @@ export function Messages({ contact, timeline, around, target }: Props): JSX.Elem
     if (!view) return;
     const unread = bubbles().find((bubble) => bubble.dataset.unread !== undefined);
     const { id, offset } = held.current ?? { id: unread?.dataset.id, offset: 40 };
-    const anchor = isAtBottom.value ? undefined : bubbles().find((bubble) => bubble.dataset.id === id);
+    const anchor = isAtBottom.value ? undefined : bubbles().find((bubble) => id && bubble.dataset.id!.includes(id));
     const top = anchor ? anchor.offsetTop - offset : view.scrollHeight - view.clientHeight;
     // Setting it would stop a fling.
     if (Math.abs(view.scrollTop - top) > 1) view.scrollTop = top;
@@ -91,6 +106,7 @@ export function Messages({ contact, timeline, around, target }: Props): JSX.Elem
   }, [timeline]);
   timeline.onSent = jump;
   const open = useMemo(() => (item: Item): void => showActions(item, target), [target]);
+  const albumOf = (item: Item): Item[] => timeline.items.value?.filter(({ file }) => file?.album === item.file!.album) ?? [];
 
   const isPending = chats.value.get(contact.identity)?.standing === "pending";
   return (
@@ -98,13 +114,13 @@ export function Messages({ contact, timeline, around, target }: Props): JSX.Elem
       <div ref={list} class="scroll" onScroll={observe}>
         <ol aria-label={t("side-messages")}>
           {items?.length === 0 && !isPending && <li class="note">{t("talk-nothing", { name: contact.name })}</li>}
-          {items?.map((item, at) => {
-            const { message_id: id, stored_at: time } = item.message;
+          {toBubbles(items ?? []).map((run, at, runs) => {
+            const { message_id: id, stored_at: time } = run[0]!.message;
             const day = formatDay(time);
             return (
               <Fragment key={id}>
-                {(at === 0 || formatDay(items[at - 1]!.message.stored_at) !== day) && <li class="note day">{day}</li>}
-                <Bubble item={item} isMarked={marked.value === id} onOpen={open} onJump={jump} />
+                {(at === 0 || formatDay(runs[at - 1]![0]!.message.stored_at) !== day) && <li class="note day">{day}</li>}
+                <Bubble items={run} albumOf={albumOf} isMarked={run.some(({ message }) => message.message_id === marked.value)} onOpen={open} onJump={jump} />
               </Fragment>
             );
           })}

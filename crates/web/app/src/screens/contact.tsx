@@ -15,6 +15,7 @@ import { Avatar } from "../ui/avatar";
 import { Field, Form, Option, Screen } from "../ui/layout";
 import { act, closeSheet, confirm, openSheet, showToast } from "../ui/overlays";
 import { checkName } from "./start";
+import { FindOptions } from "./media";
 
 const TIMERS = [0, 30, 300, 3600, 8 * 3600, 86_400, 604_800, 4 * 604_800];
 
@@ -86,6 +87,7 @@ export function ContactDetails({ contact }: { contact: Contact }): JSX.Element {
       <p class="soft center">{t("people-digits", { digits: who.slice(0, 8) })}</p>
       {conversation?.web && <p class="card soft">{t("contact-web")}. {t("contact-web-means")}</p>}
       <div>
+        <FindOptions who={who} />
         <Option shape={verified ? ShieldCheck : Shield} label={t("contact-safety-number")} detail={t(verified ? "contact-verified" : "contact-unverified")} onClick={() => go({ screen: "verify", who })} />
         <Option shape={Timer} label={t("chat-timer")} detail={timerLabel(timer)} onClick={() => chooseTimer(contact, timer)} />
         <ListOptions who={who} />

@@ -10,12 +10,13 @@ import { replace } from "../navigation";
 import { call } from "../node";
 import type { Contact, Group } from "../protocol";
 import { invitable, joinRequests, refresh } from "../state";
-import { Avatar } from "../ui/avatar";
+import { Avatar, AvatarOptions } from "../ui/avatar";
 import { Field, Form, Option, Screen } from "../ui/layout";
 import { act, closeSheet, confirm, copy, openSheet } from "../ui/overlays";
 import { QrCode } from "../ui/qr-code";
 import type { GroupAction, JoinLine } from "../views";
 import { chooseTimer, ListOptions, timerLabel } from "./contact";
+import { FindOptions } from "./media";
 import { checkName } from "./start";
 
 export function NewGroup(): JSX.Element {
@@ -62,11 +63,13 @@ export function GroupDetails({ group: line, contact }: { group: Group; contact: 
       <Avatar identity={group} name={name} size="large" />
       <h2 class="center"><bdi>{name}</bdi></h2>
       <div>
+        <FindOptions who={group} />
         {[...line.requests, ...members].map((one) => <Option key={one.identity} shape={User} label={one.name} detail={one.labels.map(words).join(" · ")} onClick={() => one.actions.length > 0 && choose(one.name, one.actions, one.identity)} />)}
         {actions.includes("add") && (
           <>
             <Option shape={UserPlus} label={t("view-group-add-people")} onClick={add} />
             <Option shape={Pencil} label={t("view-group-rename")} onClick={rename} />
+            <AvatarOptions group={group} />
             <Option shape={announcements ? Check : Circle} label={t("view-group-announcements-on")} detail={announcements ? undefined : t("chat-timer-off")} onClick={() => act(() => call("group_set", { group, announcements: !announcements }))} />
             <Option shape={Timer} label={t("chat-timer")} detail={timerLabel(timer_s)} onClick={() => chooseTimer(contact, timer_s)} />
           </>

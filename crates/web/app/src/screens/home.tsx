@@ -6,6 +6,7 @@ import type { ComponentChildren, JSX } from "preact";
 import { useEffect } from "preact/hooks";
 import { draftOf } from "../chat/drafts";
 import { StateIcon, summary } from "../chat/labels";
+import { Thumbnail } from "../chat/thumbnail";
 import { formatNumber, formatRecent, t } from "../i18n";
 import { go } from "../navigation";
 import { call } from "../node";
@@ -125,16 +126,18 @@ interface RowProps {
   isOnline?: boolean;
   isVerified?: boolean;
   at?: number;
+  /** It replaces the avatar. */
+  lead?: ComponentChildren;
   end?: ComponentChildren;
   children: ComponentChildren;
   onClick: () => void;
 }
 
-function Row({ identity, name, isOnline, isVerified, at, end, children, onClick }: RowProps): JSX.Element {
+function Row({ identity, name, isOnline, isVerified, at, lead, end, children, onClick }: RowProps): JSX.Element {
   return (
     <li>
       <button type="button" class="row" onClick={onClick}>
-        <Avatar identity={identity} name={name} isOnline={isOnline} />
+        {lead || <Avatar identity={identity} name={name} isOnline={isOnline} />}
         <span class="lines">
           <span class="line">
             <bdi class="name">{name || t("side-somebody")}</bdi>
@@ -194,7 +197,7 @@ function Results({ words }: { words: string }): JSX.Element {
         {found.value?.map((item) => {
           const { identity, name, message_id, stored_at } = item.message;
           return (
-            <Row key={message_id} identity={identity} name={name} at={stored_at} onClick={() => go({ screen: "chat", who: identity, around: message_id })}>
+            <Row key={message_id} identity={identity} name={name} at={stored_at} lead={item.file && <Thumbnail id={message_id} file={item.file} />} onClick={() => go({ screen: "chat", who: identity, around: message_id })}>
               <bdi>{summary(item)}</bdi>
             </Row>
           );

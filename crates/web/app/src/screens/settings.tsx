@@ -10,7 +10,7 @@ import { go } from "../navigation";
 import { call } from "../node";
 import { preference, setPreference } from "../preferences";
 import { contacts, gateway, hasPassphrase, refresh, status } from "../state";
-import { Avatar } from "../ui/avatar";
+import { Avatar, AvatarOptions } from "../ui/avatar";
 import { IconButton } from "../ui/icon";
 import { Field, Form, Option, Screen } from "../ui/layout";
 import { act, closeSheet, confirm, openSheet } from "../ui/overlays";
@@ -57,6 +57,7 @@ export function Settings(): JSX.Element {
       <Avatar identity={identity} name={name} size="large" />
       <div>
         <Option shape={Pencil} label={t("settings-name")} detail={name} onClick={rename} />
+        <AvatarOptions />
         <Option shape={Archive} label={t("backup-title")} detail={t("backup-means")} onClick={() => go({ screen: "backup" })} />
         <Option shape={KeyRound} label={t("settings-passphrase")} detail={t(hasPassphrase.value ? "web-passphrase-set" : "web-passphrase-not-set")} onClick={() => go({ screen: "passphrase" })} />
         {hasPassphrase.value && <Option shape={Lock} label={t("settings-lock-now")} detail={t("settings-lock-means")} onClick={() => location.reload()} />}

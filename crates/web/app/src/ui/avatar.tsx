@@ -1,27 +1,68 @@
-// An avatar, with the colours that the desktop app derives from the same identity.
+// An avatar: a picture, or an initial on the colours that the desktop app shows.
 
+import { useSignal } from "@preact/signals";
+import { ImageOff, ImagePlus } from "lucide";
 import type { JSX } from "preact";
+import { useEffect } from "preact/hooks";
+import { Refusal } from "../errors";
+import { fromBase64 } from "../files";
+import { t } from "../i18n";
+import { call } from "../node";
+import { prepareAvatar } from "../pictures";
+import { chats, status } from "../state";
+import { Option, chooseFiles } from "./layout";
+import { act } from "./overlays";
 
+/** The chat list has the user's own picture under the identity of "Note to self". */
+const OWN = "0".repeat(64);
 const HUES = [5, 28, 52, 140, 165, 190, 215, 240, 265, 290, 315, 340];
 
-function colors(identity: string): [string, string, number] {
+function colors(identity: string, given: number | undefined): [string, string, number] {
   let hash = 0xcbf29ce484222325n;
   for (const character of identity) hash = BigInt.asUintN(64, (hash ^ BigInt(character.charCodeAt(0))) * 0x100000001b3n);
   hash = BigInt.asUintN(64, (hash ^ (hash >> 32n)) * 0x9e3779b97f4a7c15n);
   const [base, step] = [Number(hash >> 48n) % 12, [1, 2, 10, 11][Number((hash >> 40n) % 4n)]!];
-  const hue = (index: number): number => HUES[index % 12]!;
+  const hue = (index: number): number => given ?? HUES[index % 12]!;
   const distance = Math.abs(hue(base) - hue(base + step));
   const other = Math.min(distance, 360 - distance) > 60 ? 12 + base - step : base + step;
   return [`oklch(54% 0.12 ${hue(base)})`, `oklch(46% 0.12 ${hue(other)})`, Number((hash >> 16n) & 0xffffn) / 65536];
 }
 
+function usePicture(who: string, version: string | undefined): string | undefined {
+  const url = useSignal<string | undefined>(undefined);
+  useEffect(() => {
+    let isCurrent = true;
+    const show = ({ data }: { data: string }): unknown => isCurrent && (url.value = URL.createObjectURL(new Blob([fromBase64(data)], { type: "image/jpeg" })));
+    if (version) call("avatar", { who: who === OWN ? "@self" : who }).then(show, () => {});
+    return () => {
+      if (url.value) URL.revokeObjectURL(url.value);
+      [isCurrent, url.value] = [false, undefined];
+    };
+  }, [who, version]);
+  return url.value;
+}
+
+/** The options that change the picture of a group, or without one that of the user. */
+export function AvatarOptions({ group }: { group?: string }): JSX.Element {
+  const set = async (file: File): Promise<unknown> => call("set_avatar", { group, data: await prepareAvatar(file).catch(() => Promise.reject(new Refusal(t("files-undecodable")))) });
+  return (
+    <>
+      <Option shape={ImagePlus} label={t("files-avatar-choose")} detail={t(group ? "files-avatar-group" : "files-avatar-own")} onClick={() => chooseFiles({ accept: "image/*" }, ([file]) => act(() => set(file!)))} />
+      {chats.value.get(group ?? OWN)?.avatar && <Option shape={ImageOff} label={t("files-avatar-remove")} onClick={() => act(() => call("set_avatar", { group, data: "" }))} />}
+    </>
+  );
+}
+
 export function Avatar({ identity, name, isOnline, size = "" }: { identity: string; name: string; isOnline?: boolean; size?: "" | "small" | "large" }): JSX.Element {
-  const [one, two, turn] = colors(identity);
+  const who = identity === status.value?.identity ? OWN : identity;
+  const chat = chats.value.get(who);
+  const [[one, two, turn], picture] = [colors(identity, chat?.hue), usePicture(who, chat?.avatar)];
   const initial = /[\p{L}\p{N}]\p{M}*/u.exec(name)?.[0] ?? [...name.trim()][0] ?? "";
   const upper = initial.toUpperCase();
   return (
     <span class={`avatar ${size} ${isOnline ? "online" : ""}`} aria-hidden="true" style={{ backgroundImage: `linear-gradient(${turn + 0.25}turn, ${one} 69%, ${two} 69.5%)` }}>
       {upper.length > initial.length ? initial : upper}
+      {picture && <img key={picture} src={picture} alt="" onError={(event) => (event.currentTarget.hidden = true)} />}
     </span>
   );
 }

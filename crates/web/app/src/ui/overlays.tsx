@@ -118,6 +118,7 @@ onBack(() => {
 });
 
 onEvent((event) => {
+  // The text is the same for all pictures of an album, so it is announced once.
   if (event.event === "received" && !chats.value.get(event.message.identity)?.muted) announcement.value = `${t("notify-new")}: ${event.message.name}`;
   if (event.event === "store" && event.state === "no_room_for_files") showToast(t("web-no-room"));
 });
