@@ -289,7 +289,12 @@ pub fn visible(kind: u16) -> bool {
     !matches!(
         kind,
         kind::RECEIPT
-            ..=kind::SIGNAL | kind::GROUP | kind::EDIT | kind::DELETION | kind::TIMER_STATE
+            ..=kind::SIGNAL
+                | kind::AVATAR
+                | kind::GROUP
+                | kind::EDIT
+                | kind::DELETION
+                | kind::TIMER_STATE
     )
 }
 

@@ -42,6 +42,16 @@ fn reported_cases_pass() {
     assert_cases_pass(&REPORTED);
 }
 
+// req: AVT-07
+#[test]
+fn a_picture_returns_to_a_contact_who_has_lost_it() {
+    assert_cases_pass(&[
+        "both/alice:picture:online/bob:add:online",
+        "relay/alice:picture:online/bob:restore:online",
+        "link/alice:picture:alone/alice:stolen:online",
+    ]);
+}
+
 #[test]
 fn a_sample_of_pairs_passes() {
     assert_pass(life::pairs().iter().step_by(SAMPLE_STEP).map(of_case));

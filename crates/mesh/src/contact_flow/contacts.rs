@@ -251,6 +251,11 @@ impl Mesh {
         // A contact who has restored a backup may have written to our earlier identity again.
         let may_have_written = old.as_ref().is_some_and(|old| !old.shares_key_with(&card));
         let is_new_contact = old.is_none();
+        // They replace their mailbox when they remove somebody, whose picture they then erase.
+        // req: AVT-07
+        if old.as_ref().is_some_and(|old| old.contact_mailbox() != card.contact_mailbox()) {
+            self.messages.avatars.repeat(*identity);
+        }
         known.remember_former_card(step, old, &card);
         let kept = known.relays(MailboxKind::Contact);
         let has_left_relay = !first && relays.iter().any(|relay| !kept.contains(relay));

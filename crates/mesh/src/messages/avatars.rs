@@ -44,7 +44,7 @@ impl Avatars {
     }
 
     /// Schedules the picture for a contact who may have lost it.
-    pub(super) fn repeat(&mut self, contact: IdentityKey) {
+    pub(crate) fn repeat(&mut self, contact: IdentityKey) {
         if self.own.is_some() {
             self.due.insert(contact, true);
         }
