@@ -208,6 +208,8 @@ fn is_plain_text(start: &[u8]) -> bool {
     };
     let starts = ["#!", "%!", "{\\rtf", "@echo", "mz", "id3", "v=0", "ffconcat", "rtsp:", "mms:"];
     let parts = ["#extm3u", "#extinf", "[playlist]", "[desktop entry]", "[internetshortcut]"];
+    // Some systems recognise markup by these alone, and a tag may have a namespace.
+    let parts = [&parts[..], &["<svg", "<html", "xmlns"]].concat();
     !lower.is_empty()
         && !lower.contains(|c: char| c.is_control() && !matches!(c, '\t' | '\n' | '\r' | '\x0c'))
         && !starts.iter().any(|start| lower.starts_with(start))
@@ -262,6 +264,7 @@ mod tests {
             b"Dear Bob, <script>x()</script>",
             b"\xff\xfe<\0h\0t\0m\0l\0>\0",
             b"<svg xmlns='http://www.w3.org/2000/svg'/>",
+            b"<s:svg xmlns:s='http://www.w3.org/2000/svg'/>",
             b"#EXTM3U\nhttp://example.org/a.ts",
             b"[playlist]\nFile1=http://example.org/",
             b"ID3\x04\0\0\0\0\0\0#EXTM3U\n",
