@@ -667,6 +667,12 @@ pub enum Request {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         limit: Option<usize>,
     },
+    /// Lists the messages of a message's album, oldest first: [`Response::Timeline`].
+    Album {
+        /// The message, which is listed alone if it is in no album.
+        #[serde(rename = "message_id")]
+        id: String,
+    },
     /// Finds a chat's first message from a time on, or else its last: [`Response::Item`].
     ItemAt {
         /// The chat.

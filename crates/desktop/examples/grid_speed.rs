@@ -11,8 +11,7 @@ use std::process::ExitCode;
 use std::time::Instant;
 
 use eframe::egui::{
-    Context, Event, Modifiers, MouseWheelUnit, RawInput, TouchPhase, Ui, ViewportCommand, pos2,
-    vec2,
+    Context, Event, Modifiers, MouseWheelUnit, RawInput, TouchPhase, Ui, pos2, vec2,
 };
 use tortalk_client::files::{self, Outgoing};
 use tortalk_client::session::{Reach, Session};
@@ -40,11 +39,20 @@ struct Benchmark {
     is_idle: bool,
 }
 
+/// Returns the peak, and the present parts that are private and that are mapped from programs.
+fn memory() -> String {
+    let status = std::fs::read_to_string("/proc/self/status").unwrap_or_default();
+    let is_wanted =
+        |line: &&str| ["VmHWM", "RssAnon", "RssFile"].iter().any(|one| line.starts_with(one));
+    Vec::from_iter(status.lines().filter(is_wanted).flat_map(str::split_whitespace)).join(" ")
+}
+
 impl Benchmark {
     fn advance(&mut self, ctx: &Context, who: PersonId) {
         let Some(opened) = self.opened else {
             let is_settled = self.started.elapsed().as_secs() >= SETTLE_S;
-            self.opened = is_settled.then(Instant::now);
+            self.opened =
+                is_settled.then(|| println!("before: {}", memory())).map(|()| Instant::now());
             let page = if is_settled { Page::Media(who) } else { Page::Chat(who) };
             if self.app.state().page != page {
                 self.app.dispatch(ctx, Action::Navigate(page));
@@ -55,7 +63,7 @@ impl Benchmark {
         let Some(gallery) = state.gallery_of(&who).filter(|list| !list.is_loading()) else {
             return;
         };
-        let listed_ms = *self.listed_ms.get_or_insert(opened.elapsed().as_millis());
+        let listed_ms = *self.listed_ms.get_or_insert_with(|| opened.elapsed().as_millis());
         let tiles = gallery.items[self.seen..]
             .iter()
             .map(|item| state.files.media.get(&item.message.message_id, Variant::TilePreview));
@@ -70,10 +78,9 @@ impl Benchmark {
         self.is_idle = tiles.into_iter().next().flatten().is_none() && self.seen >= FIRST_SCREEN;
         self.seen += decoded;
         if self.seen == gallery.items.len() && gallery.older == LoadState::Complete {
-            let status = std::fs::read_to_string("/proc/self/status").unwrap_or_default();
-            let peak = status.lines().find(|line| line.starts_with("VmHWM")).unwrap_or_default();
-            println!("{} pictures in {} s; {peak}", self.seen, opened.elapsed().as_secs());
-            ctx.send_viewport_cmd(ViewportCommand::Close);
+            println!("{} pictures in {} s; {}", self.seen, opened.elapsed().as_secs(), memory());
+            self.app.close();
+            std::process::exit(0);
         }
     }
 }

@@ -643,6 +643,7 @@ const fn is_snapshot_query(request: &Request) -> bool {
             | Request::Item { .. }
             | Request::Files { .. }
             | Request::Media { .. }
+            | Request::Album { .. }
             | Request::ItemAt { .. }
     )
 }

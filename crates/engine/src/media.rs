@@ -14,6 +14,9 @@ use crate::markup::has_web_link;
 use crate::requests::PlanError;
 use crate::{Driver, Engine};
 
+/// The most files that a program sends at once.
+const ALBUM_MAX: usize = 10_000;
+
 impl<D: Driver> Engine<D> {
     /// Returns up to `page.1` messages below the row `page.0`.
     pub(crate) fn media(
@@ -33,6 +36,24 @@ impl<D: Driver> Engine<D> {
             })?,
         };
         Ok(self.render_page(&entries)?)
+    }
+
+    pub(crate) fn album(&mut self, id: &str) -> Result<Vec<TimelineItem>, PlanError> {
+        let entry = self.resolve_entry(id)?;
+        let own = self.render_item(&entry)?;
+        let album_of = |item: &TimelineItem| item.file.as_ref()?.album.clone();
+        let Some(album) = album_of(&own) else { return Ok(vec![own]) };
+        let is_named = |content: &Content| {
+            let Content::File(file) = content else { return false };
+            tortalk_files::name::split_album(&file.name).0.is_some_and(|id| album.starts_with(id))
+        };
+        let found =
+            self.core.store.select_files(&entry.message.contact, (None, ALBUM_MAX), is_named)?;
+        let items = found.iter().rev().map(|entry| self.render_item(entry));
+        let mut items = items.collect::<Result<Vec<_>, _>>()?;
+        // Another author can use the same name.
+        items.retain(|item| album_of(item).as_ref() == Some(&album));
+        Ok(items)
     }
 
     pub(crate) fn item_at(&mut self, with: &str, at: u64) -> Result<Response, PlanError> {

@@ -201,6 +201,7 @@ impl<D: Driver> Engine<D> {
                 let page = (*before, limit.unwrap_or(HISTORY_DEFAULT).min(HISTORY_MAX));
                 Ok(Response::Timeline { items: self.media(with, *section, page)? })
             }
+            Request::Album { id } => Ok(Response::Timeline { items: self.album(id)? }),
             Request::ItemAt { with, at } => Ok(self.item_at(with, *at)?),
             Request::IdentifyFile { data } => Ok(crate::media::identify_file(data)?),
             Request::Avatar { who } => Ok(self.read_avatar(who)?),

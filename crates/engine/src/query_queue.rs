@@ -113,6 +113,7 @@ pub(crate) const fn is_query(request: &Request) -> bool {
             | Request::Storage
             | Request::AllStorage
             | Request::Media { .. }
+            | Request::Album { .. }
             | Request::ItemAt { .. }
             | Request::IdentifyFile { .. }
             | Request::Avatar { .. }

@@ -651,9 +651,10 @@ impl Response {
             | Request::Archive { .. } => {
                 Self::Conversation { conversation: from_value::<Conversation>(ok)?.conversation }
             }
-            Request::Timeline { .. } | Request::Files { .. } | Request::Media { .. } => {
-                Self::Timeline { items: from_value::<Timeline>(ok)?.items }
-            }
+            Request::Timeline { .. }
+            | Request::Files { .. }
+            | Request::Media { .. }
+            | Request::Album { .. } => Self::Timeline { items: from_value::<Timeline>(ok)?.items },
             Request::Item { .. }
             | Request::ItemAt { .. }
             | Request::StartFile { .. }

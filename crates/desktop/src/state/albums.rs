@@ -1,10 +1,11 @@
-//! One notification for an album, whose pictures arrive as separate messages.
+//! Albums, whose pictures are separate messages: one notification, and actions on all of them.
 
 use std::collections::BTreeMap;
 
 use tortalk_node::control::protocol::TimelineItem;
 
-use super::{Effect, PersonId, State};
+use super::files::{AlbumUse, FileAction};
+use super::{Action, Dialog, Effect, PersonId, State};
 
 #[derive(Debug, Default)]
 pub(super) struct Announced {
@@ -17,6 +18,22 @@ pub(super) struct Announced {
 const LATEST_MAX: usize = 8;
 
 impl State {
+    pub(super) fn use_album(
+        &mut self,
+        who: PersonId,
+        purpose: AlbumUse,
+        items: Vec<TimelineItem>,
+    ) -> Vec<Effect> {
+        let ids = Vec::from_iter(items.into_iter().map(|item| item.message.message_id));
+        let has_moved_on = self.dialog.is_some() || self.open_chat() != Some(&who);
+        self.handle_action(match purpose {
+            AlbumUse::Save => Action::File(who, FileAction::SaveAll(ids)),
+            _ if has_moved_on => return Vec::new(),
+            AlbumUse::Forward => Action::OpenDialog(Dialog::Forward(ids)),
+            AlbumUse::Delete(scope) => Action::OpenDialog(Dialog::DeleteMessages(who, ids, scope)),
+        })
+    }
+
     /// Holds back the notification of a message that may continue an album.
     pub(super) fn hold_for_album(&mut self, mut effects: Vec<Effect>) -> Vec<Effect> {
         let may_continue = |effect: &mut Effect| {

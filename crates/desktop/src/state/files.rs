@@ -11,8 +11,8 @@ use tortalk_node::control::protocol::{
 
 use super::retries::Operation;
 use super::{
-    Dialog, Effect, NoticeScope, Page, PersonId, PlatformCommand, ProfileStage, RequestFailure,
-    RequestTag, State,
+    DeleteScope, Dialog, Effect, NoticeScope, Page, PersonId, PlatformCommand, ProfileStage,
+    RequestFailure, RequestTag, State,
 };
 use crate::notice_text::NoticeText;
 use crate::picture::{Frames, Shared};
@@ -102,6 +102,17 @@ pub enum Removal {
     All,
 }
 
+/// An action on all messages of an album, of which some may not be loaded.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum AlbumUse {
+    /// Save its files.
+    Save,
+    /// Choose recipients for it.
+    Forward,
+    /// Confirm its deletion.
+    Delete(DeleteScope),
+}
+
 /// The reason for choosing a folder.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum FolderUse {
@@ -128,6 +139,8 @@ pub enum FileAction {
     Save(String, Option<PathBuf>),
     /// Save copies with dated names into the download folder.
     SaveAll(Vec<String>),
+    /// Act on the whole album of a message.
+    Album(String, AlbumUse),
     /// Open a file with the system's program.
     Open(String),
     /// Show a list of the chat's media, or load more of it.
@@ -278,6 +291,8 @@ pub enum FileTag {
     Usage,
     /// A page of the list of files.
     List(StorageQuery),
+    /// The messages of an album.
+    Album(PersonId, AlbumUse),
     /// A page of the [`Gallery`].
     Gallery {
         /// The list that has asked for it.
@@ -431,15 +446,17 @@ impl State {
             }
             FileAction::SaveAll(mut ids) => {
                 // A file that has to be downloaded may wait for its sender.
-                ids.sort_by_key(|id| {
-                    !self
-                        .find_item(&who, id)
-                        .and_then(|item| item.file.as_ref())
-                        .is_some_and(|file| file.readable)
+                ids.sort_by_cached_key(|id| {
+                    let file = self.find_item(&who, id).and_then(|item| item.file.as_ref());
+                    file.is_some_and(|file| !file.readable)
                 });
                 let saving = |id: &String| (id.clone(), Saved { who: who.clone(), path: None });
                 self.files.saved.extend(ids.iter().map(saving));
                 return vec![Effect::File(FileJob::SaveAll(ids))];
+            }
+            FileAction::Album(id, purpose) => {
+                let tag = RequestTag::File(FileTag::Album(who, purpose));
+                return vec![Effect::Request(Request::Album { id }, tag)];
             }
             FileAction::Open(id) => return self.open_file(who, id),
             FileAction::ListMedia(section) => return vec![self.list_media(who, section)],
@@ -563,7 +580,10 @@ impl State {
                 self.drop_file_error(&who);
                 return self.request_storage();
             }
-            (FileTag::Control(who), Err(error)) => {
+            (FileTag::Album(who, purpose), Ok(Response::Timeline { items })) => {
+                return self.use_album(who, purpose, items);
+            }
+            (FileTag::Control(who) | FileTag::Album(who, _), Err(error)) => {
                 self.show_file_error(who, NoticeText::detailed("files-error-action", error.line));
             }
             (FileTag::Usage, Ok(Response::Storage { conversations })) if is_storage => {

@@ -14,9 +14,11 @@ use crate::picture::Frames;
 use crate::state::files::{FileAction, Media, MediaKey, Variant};
 use crate::state::{Action, PersonId};
 
-/// The sides at which the two renditions are decoded, in pixels.
+/// The largest sides at which the two renditions are decoded, in pixels.
 const PREVIEW_SIDE: u32 = 320;
 const TILE_SIDE: u32 = 512;
+/// The longer side, in points, of a photo that covers a tile of the grid.
+const SMALL_SIDE: f32 = 214.0;
 /// A smaller tile has no room for a duration.
 const BADGE_SIDE_MIN: f32 = 72.0;
 
@@ -56,7 +58,7 @@ impl Thumbnail<'_> {
             return;
         }
         let t = theme::of(ui);
-        if let Some(frames) = self.frames(scene, is_sharp, out) {
+        if let Some(frames) = self.frames(ui, scene, is_sharp, out) {
             let id = ui.scope_id().with((self.id, "thumbnail"));
             textures::cover(ui, id, frames, rect, 6);
         } else {
@@ -70,6 +72,7 @@ impl Thumbnail<'_> {
 
     fn frames<'s>(
         self,
+        ui: &Ui,
         scene: ViewContext<'s>,
         is_sharp: bool,
         out: &mut Vec<Action>,
@@ -92,9 +95,10 @@ impl Thumbnail<'_> {
         let has_content =
             file.readable && matches!(file.kind, FileKind::Picture | FileKind::Animation);
         // The tiles of a whole screen have to fit into the cache.
-        let side = if is_sharp { TILE_SIDE } else { PREVIEW_SIDE };
+        let small = (SMALL_SIDE * ui.ctx().pixels_per_point()).min(PREVIEW_SIDE as f32) as u32;
+        let side = if is_sharp { TILE_SIDE } else { small };
         let sharp = get(Variant::Tile, side, has_content && (is_sharp || !has_preview));
-        sharp.or_else(|| get(Variant::TilePreview, PREVIEW_SIDE, has_preview))
+        sharp.or_else(|| get(Variant::TilePreview, small, has_preview))
     }
 }
 

@@ -57,6 +57,14 @@ fn twelve_photos_are_one_album_until_one_has_something_to_say() {
     alice.until("the selection", |alice| {
         alice.app().state().selection.as_ref().is_some_and(|all| all.len() == 12)
     });
+    alice.press(Modifiers::NONE, Key::Escape);
+    alice.choose("Picture, 2 of 3", "Delete for everyone");
+    alice.wait_for("Delete this message?");
+    alice.click("Cancel");
+    alice.choose("Save all", "Delete for everyone");
+    alice.wait_for("Delete 12 messages?");
+    alice.click_last("Delete for everyone");
+    alice.until("the deletion at Bob", |_| bob.timeline().iter().all(|item| item.file.is_none()));
 }
 
 #[test]

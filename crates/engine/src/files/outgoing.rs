@@ -85,8 +85,13 @@ pub fn draft_manifest(
 
 /// Puts the contents into a drafted manifest.
 pub fn complete_manifest(manifest: &mut Manifest, contents: Contents) {
-    if contents.inline().is_some() && manifest.preview.len() > INLINE_PREVIEW_BYTES_MAX {
-        manifest.preview.clear();
+    if let Some(inline) = contents.inline() {
+        // A picture is its own preview, but a video needs its poster if there is room.
+        let unused =
+            if manifest.kind == FileKind::FILE { INLINE_BYTES_MAX - inline.len() } else { 0 };
+        if manifest.preview.len() > INLINE_PREVIEW_BYTES_MAX + unused {
+            manifest.preview.clear();
+        }
     }
     manifest.contents = contents;
 }

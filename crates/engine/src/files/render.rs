@@ -39,7 +39,7 @@ impl<D: Driver> Engine<D> {
         };
         // An album belongs to one author, so that nobody can place a picture in another's.
         let author = entry.annotations.group.as_ref().map(|part| part.author.to_string());
-        let author = author.as_deref().unwrap_or(direction_name(entry.message.direction));
+        let author = author.as_deref().unwrap_or_else(|| direction_name(entry.message.direction));
         line.album = tortalk_files::name::split_album(&manifest.name)
             .0
             .filter(|_| line.section() == MediaSection::Pictures)

@@ -50,7 +50,7 @@ fn avatars() {
         `zeros` is a number of zero bytes to append.";
     let revision = 1_767_225_600_000_u64.to_be_bytes();
     let longest = Vector::ok("longest", &["AVT-01"], "A picture is not examined here.");
-    let longest = longest.number("body_type", 12).hex("bytes", &revision).number("zeros", 12_288);
+    let longest = longest.number("body_type", 12).hex("bytes", revision).number("zeros", 12_288);
     let outcome = run_body(&longest).output;
     let vectors = vec![
         good("removal", &["AVT-01"], "No picture.", 12, &revision),

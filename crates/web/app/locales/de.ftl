@@ -30,7 +30,6 @@ web-erase = Deine Schlüssel, Kontakte, Nachrichten und Dateien werden unwiderru
 web-take-photo = Foto aufnehmen
 web-file = Datei
 web-unplayable = Dieser Browser kann diese Sprachnachricht nicht abspielen
-web-files-metadata = Bilder verlieren ihre Metadaten. Andere Dateien behalten sie, außer einem Standort, der in einem Video oder RAW-Foto gefunden wird.
 web-passphrase-offer = Eine kurze Passphrase ist leicht zu erraten. Besser sind mehrere unzusammenhängende Wörter oder diese zum Aufschreiben und Eingeben:
 web-folder = Ordner
 web-folder-unreadable = Eine Datei in diesem Ordner ist nicht lesbar oder hat einen Backslash im Namen.

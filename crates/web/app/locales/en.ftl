@@ -29,7 +29,6 @@ web-erase = Your keys, contacts, messages and files are erased from this browser
 web-take-photo = Take a photo
 web-file = File
 web-unplayable = This browser cannot play this voice message
-web-files-metadata = Pictures lose their metadata. Other files keep theirs, except any location that is found in a video or raw photo.
 web-passphrase-offer = A short passphrase is easy to guess. Use several unrelated words, or write down and enter this one:
 web-folder = Folder
 web-folder-unreadable = A file in this folder cannot be read, or has a backslash in its name.

@@ -30,7 +30,6 @@ web-erase = Tus claves, contactos, mensajes y archivos se borran de este navegad
 web-take-photo = Hacer una foto
 web-file = Archivo
 web-unplayable = Este navegador no puede reproducir este mensaje de voz
-web-files-metadata = Las imágenes pierden sus metadatos. Los demás archivos los conservan, salvo la ubicación que se encuentre en un vídeo o una foto RAW.
 web-passphrase-offer = Una frase corta es fácil de adivinar. Es mejor usar varias palabras sin relación, o anotar e introducir esta:
 web-folder = Carpeta
 web-folder-unreadable = Un archivo de esta carpeta no se puede leer o tiene una barra invertida en su nombre.

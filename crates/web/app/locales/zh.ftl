@@ -30,7 +30,6 @@ web-erase = 你的密钥、联系人、消息和文件将从此浏览器中清�
 web-take-photo = 拍照
 web-file = 文件
 web-unplayable = 此浏览器无法播放这条语音消息
-web-files-metadata = 图片的元数据会被移除。其他文件保留元数据，但在视频或 RAW 照片中找到的位置除外。
 web-passphrase-offer = 过短的密码短语容易被猜到。请使用几个不相关的词，或记下并输入这一个：
 web-folder = 文件夹
 web-folder-unreadable = 此文件夹中有文件无法读取，或其名称含有反斜杠。

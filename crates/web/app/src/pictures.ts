@@ -22,9 +22,20 @@ export async function pixelsOf(file: File): Promise<HTMLImageElement | HTMLCanva
   return edited.get(file) ?? decode(file);
 }
 
-/** True for a still picture. A canvas would keep only the first frame of a GIF. */
+/** The WebP and PNG files that have several frames. */
+const animations = new WeakSet<File>();
+
+/** Must precede `isPicture`. Both formats announce an animation before their first pixels. */
+export async function findAnimation(file: File): Promise<void> {
+  if (!/^image\/(png|webp)$/.test(file.type)) return;
+  const start = new TextDecoder("latin1").decode(await file.slice(0, 1 << 16).arrayBuffer());
+  const isAnimated = start.startsWith("WEBPVP8X", 8) ? (start.charCodeAt(20) & 2) !== 0 : start.startsWith("PNG", 1) && start.split("IDAT")[0]!.includes("acTL");
+  if (isAnimated) animations.add(file);
+}
+
+/** True for a still picture. A canvas would keep only the first frame of an animation. */
 export function isPicture(file: File): boolean {
-  return /^image\/(jpeg|png|webp|heic|heif|avif|bmp)$/.test(file.type);
+  return /^image\/(jpeg|png|webp|heic|heif|avif|bmp)$/.test(file.type) && !animations.has(file);
 }
 
 export async function decode(file: Blob): Promise<HTMLImageElement> {

@@ -193,6 +193,7 @@ export interface Requests extends WorkerRequests {
   clear_conversation: [Who, Done];
   timeline: [{ with?: string; before?: number; below?: number; limit: number; search?: string }, { items: Item[] }];
   item: [Target, { item: Item }];
+  album: [Target, { items: Item[] }];
   item_at: [{ with: string; at: number }, { item: Item }];
   media: [{ with: string; section: MediaSection; before?: number; limit: number }, { items: Item[] }];
   identify_file: [{ data: string }, { file_type?: FileType }];

@@ -25,7 +25,7 @@ test("an album is one bubble, and the viewer, the grid and the search reach its 
   for (let number = 0; number < 55; number += 1) await hana.call("send", { to: "Ann", text: `Text ${number}` });
   await hana.cli("send", "Ann", ...Array.from({ length: 12 }, () => ["--file", PHOTO]).flat());
   await has(".album img", 12);
-  await until("the read receipts", async () => (await hana.call("files", { with: "Ann" })).items.slice(0, 12).every(({ message }) => message.state === "read"));
+  await has("[data-unread]", 0);
   await ann.tap("Save all");
   const names = (zip) => new Set(zip.toString("latin1").match(/\d{4}-\d\d-\d\d \d\d\.\d\d\.\d\d picture( \(\d+\))?\.jpg/g));
   await ann.download(/\.zip$/, (zip) => names(zip).size === 12);
@@ -107,4 +107,23 @@ test("styles are sent as typed, no link hides its target, and emoji are complete
   await ann.expect("the emoji", () => ann.driver.run(() => document.querySelector(".entry textarea").value === "😄 🎉"));
   await ann.tap("Send");
   await has(".text.large", 1);
+});
+
+test("saving and deleting take the whole album, however little of it is loaded", async (t) => {
+  const { hana, ann, page } = await start(t);
+  await ann.tap("Attach files");
+  await ann.choose("Picture", Array.from({ length: 60 }, () => join(FIXTURES, "gps.jpg")));
+  await ann.tap("Back", "Hana", "Send");
+  await until("the album", async () => (await hana.call("files", { with: "Ann", limit: 99 })).items.length === 60);
+  await ann.tap("Back", "Hana", "Save all");
+  await ann.download(/\.zip$/, (zip) => new Set(zip.toString("latin1").match(/[\d.]+ picture[ ()\d]*\.jpg/g)).size === 60);
+  await page.locator(".meta").last().tap();
+  await ann.tap("Delete");
+  await ann.sees("Delete 60 messages?");
+  await ann.tap("Delete for everyone");
+  await until("the deletion", async () => (await hana.call("files", { with: "Ann" })).items.length === 0);
+
+  await ann.tap("Attach files");
+  await ann.choose("Picture", ["gif", "webp", "png"].map((ending) => join(FIXTURES, `animated.${ending}`)));
+  await ann.sees("3 of the files, starting with animated.gif");
 });

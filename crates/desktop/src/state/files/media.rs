@@ -11,8 +11,12 @@ use crate::state::{Effect, PersonId, State};
 /// Memory for still pictures. It is several times what the largest window shows.
 const CACHE_BYTES_MAX: usize = 64 * 1024 * 1024;
 const ENTRIES_MAX: usize = 512;
+/// More than the tallest grid shows. They are quick to decode again.
+const TILES_MAX: usize = 192;
 /// The number of loads at a time. Each holds a file's content and a worker process.
 const LOADS_MAX: usize = 3;
+/// Previews are small, and a screen of them must not wait for a frame after every third.
+const TILE_LOADS_MAX: usize = 48;
 
 /// A rendition of a file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -87,7 +91,10 @@ impl MediaCache {
     /// True if a load of this kind can start now.
     pub fn can_load(&self, variant: Variant) -> bool {
         let loading = || self.0.iter().filter(|(_, media)| *media == Media::Loading);
-        loading().count() < LOADS_MAX
+        let is_tile = variant == Variant::TilePreview;
+        let alike = loading().filter(|(key, _)| (key.variant == Variant::TilePreview) == is_tile);
+        let limit = if is_tile { TILE_LOADS_MAX } else { LOADS_MAX };
+        alike.count() < limit
             && !(variant.is_large() && loading().any(|(key, _)| key.variant.is_large()))
     }
 
@@ -120,6 +127,13 @@ impl MediaCache {
             |(key, media): &(MediaKey, Media)| !key.variant.is_large() && *media != Media::Loading;
         let evictable = self.0.iter().filter(|entry| is_evictable(entry));
         let mut total: usize = evictable.map(|(_, media)| bytes(media)).sum();
+        let is_tile = |(key, _): &(MediaKey, Media)| key.variant == Variant::TilePreview;
+        if self.0.iter().filter(|entry| is_tile(entry)).count() > TILES_MAX
+            && let Some(oldest) =
+                self.0.iter().position(|entry| is_tile(entry) && is_evictable(entry))
+        {
+            total -= self.0.remove(oldest).map_or(0, |(_, media)| bytes(&media));
+        }
         while (total > CACHE_BYTES_MAX || self.0.len() > ENTRIES_MAX)
             && let Some(oldest) = self.0.iter().position(is_evictable)
         {

@@ -6,7 +6,6 @@ use eframe::egui::{Galley, Pos2, Rect, Response, Ui, Vec2, vec2};
 use tortalk_node::control::protocol::{FileKind, FileLine, TimelineItem};
 
 use super::ChatContext;
-use super::list::MessageList;
 use crate::design::icons::{Icon, icon};
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{click_area, focus_ring, galley, hover, mix, tooltip};
@@ -81,14 +80,12 @@ impl<'a> Block<'a> {
     pub(super) fn new(
         ui: &Ui,
         talk: &ChatContext<'_>,
-        list: &MessageList<'a>,
         items: &[&'a TimelineItem],
         room: f32,
     ) -> Option<Self> {
         let message = FileMessage::of(items.first()?)?;
         if items.len() > 1 {
-            let ids = list.album_of(message.item)?;
-            return Some(Self::Album(album::AlbumBlock::new(ui, talk, (items, ids), room)));
+            return Some(Self::Album(album::AlbumBlock::new(ui, talk, items, room)));
         }
         let has_failed =
             talk.scene.state.files.media.get(message.id(), Variant::Still) == Some(&Media::Failed);

@@ -98,7 +98,7 @@ impl<'a> Bubble<'a> {
         let soft = theme::of(ui).soft;
         let room = (column * 0.82).min(WIDTH_MAX) - 24.0;
         let items = Vec::from_iter(list.items(index));
-        let attachment = Block::new(ui, talk, list, &items, room);
+        let attachment = Block::new(ui, talk, &items, room);
         // The file sets the width, so that the bubble keeps it while the state changes.
         let room = attachment.as_ref().map_or(room, |block| block.size().x);
         let styled = entry.styled();

@@ -40,7 +40,7 @@ pub(super) fn show(
         let is_colon = |event: &Event| matches!(event, Event::Text(typed) if typed.ends_with(':'));
         ui.input(|input| input.events.iter().any(is_colon)).then_some(0)
     } else {
-        choices(ui, words, field.rect, &found).or(has_tab.then_some(0))
+        choices(ui, words, field.rect, &found).or_else(|| has_tab.then_some(0))
     };
     if let Some((emoji, _)) = chosen.and_then(|index| found.choices.get(index)) {
         let start = end - found.typed;
@@ -76,7 +76,9 @@ fn choices(ui: &Ui, words: &Translator, field: Rect, found: &Completion) -> Opti
                 if index == 0 { t.selected } else { t.hover.gamma_multiply(hover(ui, &response)) };
             ui.painter().rect_filled(cell, 8, fill);
             line(ui, cell.center(), Anchor::Middle, Typography::Digits, t.text, emoji, CELL);
-            chosen = chosen.or(tooltip(response, name).clicked().then_some(index));
+            if tooltip(response, name).clicked() {
+                chosen = Some(index);
+            }
         }
         let hint = tr!(words, "talk-emoji-complete", name = found.choices.first()?.1);
         line(

@@ -74,7 +74,9 @@ pub(super) fn show(
             Button::React if !had_picker => {
                 memory.reaction_picker = Some(ReactionPicker::new(key, place))
             }
-            Button::More if !had_menu => memory.menu = Some((key, place)),
+            Button::More if !had_menu => {
+                (memory.menu, memory.is_menu_on_tile) = (Some((key, place)), false)
+            }
             Button::React | Button::More => {}
             Button::Reply => {
                 out.push(talk.action(MessageAction::StartReply(item.message.message_id.clone())));

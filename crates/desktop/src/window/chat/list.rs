@@ -148,6 +148,11 @@ impl<'a> MessageList<'a> {
         self.thread.messages.range(self.runs.get(index).cloned().unwrap_or_default())
     }
 
+    /// Returns the number of messages in the bubbles above an index.
+    pub(super) fn messages_before(&self, index: usize) -> usize {
+        self.runs.get(index).map_or(self.thread.messages.len(), |run| run.start)
+    }
+
     /// Returns the ids of all loaded messages of an item's album, if it has more than one.
     pub(super) fn album_of(&self, item: &TimelineItem) -> Option<Vec<String>> {
         let album = item.file.as_ref()?.album.as_ref()?;

@@ -12,7 +12,7 @@ use super::{ChatContext, selection_input};
 use crate::design::icons::Icon;
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{MenuIcon, label, menu, menu_row, menu_separator};
-use crate::state::files::FileAction;
+use crate::state::files::{AlbumUse, FileAction};
 use crate::state::{Action, DeleteScope, Dialog, MessageAction, PlatformCommand};
 
 /// Renders the open menu, if any.
@@ -32,8 +32,15 @@ pub(super) fn show(
     let marked = memory.selection.filter(|marked| !marked.is_empty());
     let marked = marked.map(|marked| selection_input::clipboard_text(&marked, list, talk));
     let album = entry.item().and_then(|item| list.album_of(item));
-    let mut rows =
-        Rows { talk, album, takes_focus: memory.menu_takes_focus, reason: None, choice: None };
+    let is_for_album = !memory.is_menu_on_tile && list.items(list.find(key)).count() > 1;
+    let mut rows = Rows {
+        talk,
+        album,
+        is_for_album,
+        takes_focus: memory.menu_takes_focus,
+        reason: None,
+        choice: None,
+    };
     let close = menu(ui, "talk message", from, |ui| rows.show(ui, entry, marked));
     memory.menu_takes_focus = rows.takes_focus;
     if close || rows.choice.is_some() {
@@ -73,6 +80,8 @@ struct Rows<'a, 'b> {
     talk: &'b ChatContext<'a>,
     /// The messages of the entry's album.
     album: Option<Vec<String>>,
+    /// True for the menu of an album's bubble, which forwards and deletes all of it.
+    is_for_album: bool,
     /// True if the next enabled row takes the keyboard focus.
     takes_focus: bool,
     /// The reason that rows are disabled.
@@ -106,7 +115,7 @@ impl Rows<'_, '_> {
                     self.row(ui, control.icon, control.name, control.action);
                 }
                 if let Some(ids) = self.album.take() {
-                    let save = self.talk.file_action(FileAction::SaveAll(ids.clone()));
+                    let save = self.album_action(item, AlbumUse::Save);
                     self.row(ui, Icon::Save, "files-save-all", save);
                     let select = self.talk.action(MessageAction::Select(ids));
                     self.row(ui, Icon::Images, "files-select-album", select);
@@ -130,7 +139,10 @@ impl Rows<'_, '_> {
 
     fn respond_rows(&mut self, ui: &mut Ui, item: &TimelineItem) {
         let (talk, id) = (self.talk, || item.message.message_id.clone());
-        let forward = Action::OpenDialog(Dialog::Forward(vec![id()]));
+        let forward = match self.is_for_album {
+            true => self.album_action(item, AlbumUse::Forward),
+            false => Action::OpenDialog(Dialog::Forward(vec![id()])),
+        };
         for (action, glyph, name, choice) in [
             (
                 Offered::Reply,
@@ -180,21 +192,28 @@ impl Rows<'_, '_> {
 
     fn delete_rows(&mut self, ui: &mut Ui, item: &TimelineItem) {
         let (talk, trash) = (self.talk, MenuIcon::Danger(Icon::Trash));
-        let confirm = |scope| {
+        let [for_me, for_everyone] = [DeleteScope::Me, DeleteScope::Everyone].map(|scope| {
             let ids = vec![item.message.message_id.clone()];
-            Action::OpenDialog(Dialog::DeleteMessages(talk.who.clone(), ids, scope)).into()
-        };
+            Choice::from(match self.is_for_album {
+                true => self.album_action(item, AlbumUse::Delete(scope)),
+                false => Action::OpenDialog(Dialog::DeleteMessages(talk.who.clone(), ids, scope)),
+            })
+        });
         menu_separator(ui);
         self.add(
             ui,
             trash,
             "chat-delete-me",
             talk.offer(item, Offered::Delete).unwrap_or(Ok(())),
-            confirm(DeleteScope::Me),
+            for_me,
         );
         if let Some(offer) = talk.offer(item, Offered::DeleteForEveryone) {
-            self.add(ui, trash, "chat-delete-everyone", offer, confirm(DeleteScope::Everyone));
+            self.add(ui, trash, "chat-delete-everyone", offer, for_everyone);
         }
+    }
+
+    fn album_action(&self, item: &TimelineItem, purpose: AlbumUse) -> Action {
+        self.talk.file_action(FileAction::Album(item.message.message_id.clone(), purpose))
     }
 
     fn row(&mut self, ui: &mut Ui, glyph: Icon, id: &str, action: Action) {

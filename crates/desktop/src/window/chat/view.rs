@@ -90,7 +90,7 @@ pub(super) fn show(
         scroll::unread_above_button(ui, rect, talk, &view, memory);
         scroll::jump_to_latest_button(ui, rect, talk, &view, memory, out);
         if !is_leaving {
-            prefetch(talk, thread, &view, list.len(), memory, out);
+            prefetch(talk, thread, &view, &list, memory, out);
         }
         mark_visible_as_read(talk, &view, &bubbles, rect.height(), out);
     });
@@ -285,7 +285,9 @@ fn handle_clicks(
     if by_pointer || by_key {
         let at = done.bubble.ctx.pointer_interact_pos().filter(|_| !by_key);
         let from = at.map_or(done.bubble.rect, |at| Rect::from_min_max(at, at));
-        let key = done.pointed.filter(|_| !by_key).map_or(bubble.key, BubbleKey::Row);
+        let tile = done.pointed.filter(|_| !by_key).map(BubbleKey::Row);
+        let key = tile.unwrap_or(bubble.key);
+        memory.is_menu_on_tile = tile.is_some();
         (memory.menu, memory.menu_takes_focus) = (Some((key, from)), by_key);
     }
 }
@@ -324,18 +326,21 @@ fn prefetch(
     talk: &ChatContext<'_>,
     thread: &Thread,
     view: &Viewport,
-    len: usize,
+    list: &MessageList<'_>,
     memory: &MessageViewState,
     out: &mut Vec<Action>,
 ) {
     let (Some(first), Some(last)) = (view.spots.front(), view.spots.back()) else { return };
+    // Not in bubbles: with albums, both ends would be near, and each page would evict the other.
+    let above = list.messages_before(first.index);
+    let below = thread.messages.len() - list.messages_before(last.index + 1);
     // After a failed page, retry only when the user scrolls.
     let troubled = talk.error().is_some() && !memory.moved;
     let more = |toward| Action::LoadPage(talk.who.clone(), toward);
-    if thread.older == LoadState::MayHaveMore && first.index < PREFETCH_MARGIN && !troubled {
+    if thread.older == LoadState::MayHaveMore && above < PREFETCH_MARGIN && !troubled {
         out.push(more(PageDirection::Older));
     }
-    if thread.newer == LoadState::MayHaveMore && last.index + PREFETCH_MARGIN >= len && !troubled {
+    if thread.newer == LoadState::MayHaveMore && below < PREFETCH_MARGIN && !troubled {
         out.push(more(PageDirection::Newer));
     }
 }

@@ -37,6 +37,8 @@ pub(super) struct MessageViewState {
     pub(super) menu: Option<(BubbleKey, Rect)>,
     /// True if the menu was opened with the keyboard and has yet to take the focus.
     pub(super) menu_takes_focus: bool,
+    /// True if the menu was opened on one picture of an album.
+    pub(super) is_menu_on_tile: bool,
     /// The open choice of reactions.
     pub(super) reaction_picker: Option<ReactionPicker>,
     /// The message that was last selected or deselected, from which Shift extends the selection.

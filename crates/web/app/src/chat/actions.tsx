@@ -35,7 +35,7 @@ async function showReaders(message_id: string): Promise<void> {
   );
 }
 
-export function showActions(item: Item, target: Signal<Target | undefined>): void {
+export function showActions(item: Item, target: Signal<Target | undefined>, isAlbum: boolean): void {
   const { message, file, view } = item;
   const { message_id, name, text } = message;
   const obstacle = view.actions.find(({ disabled }) => disabled)?.disabled;
@@ -45,11 +45,14 @@ export function showActions(item: Item, target: Signal<Target | undefined>): voi
     closeSheet();
     target.value = { mode, item };
   };
-  const remove = (): void =>
-    confirm(t("chat-delete-title", { count: 1 }), [t("web-delete"), ...(isChangeable ? [t("chat-delete-everyone-means", { name }), t("chat-delete-copies")] : [])], {
-      [t("chat-delete-me")]: () => call("delete", { message_id }),
-      ...(isChangeable && { [t("chat-delete-everyone")]: () => call("delete_for_everyone", { message_id }) }),
+  const confirmRemoval = (ids: string[]): void => {
+    const each = (request: "delete" | "delete_for_everyone") => (): Promise<unknown> => Promise.all(ids.map((id) => call(request, { message_id: id })));
+    confirm(t("chat-delete-title", { count: ids.length }), [t("web-delete"), ...(isChangeable ? [t("chat-delete-everyone-means", { name }), t("chat-delete-copies")] : [])], {
+      [t("chat-delete-me")]: each("delete"),
+      ...(isChangeable && { [t("chat-delete-everyone")]: each("delete_for_everyone") }),
     });
+  };
+  const remove = (): void => (isAlbum ? void act(async () => confirmRemoval((await call("album", { message_id })).items.map((one) => one.message.message_id))) : confirmRemoval([message_id]));
   const removeFile = (): void => confirm(t("files-remove-title"), [t("files-remove-loses")], { [t("files-remove-go")]: () => call("remove_file", { message_id }) });
   const sent = t("day-and-time", { day: formatDay(message.sent_at), time: formatTime(message.sent_at) });
   openSheet(

@@ -70,8 +70,8 @@ export function AttachmentView({ item, file, onMore }: { item: Item; file: Attac
   );
 }
 
-/** Shows some of an album's messages as tiles. "Save all" takes the `whole` album. */
-export function Album({ tiles, whole, onMore }: { tiles: Item[]; whole: () => Item[]; onMore: (item: Item) => void }): JSX.Element {
+/** Shows some of an album's messages as tiles. */
+export function Album({ tiles, onMore }: { tiles: Item[]; onMore: (item: Item) => void }): JSX.Element {
   const columns = tiles.length > 4 ? 3 : 2;
   // The first row takes the remainder, so that no row has a hole.
   const first = tiles.length % columns || columns;
@@ -86,7 +86,7 @@ export function Album({ tiles, whole, onMore }: { tiles: Item[]; whole: () => It
         ))}
       </div>
       {state && <small>{state}</small>}
-      <button type="button" class="link" onClick={() => saveAll(whole())}>{t("files-save-all")}</button>
+      <button type="button" class="link" onClick={() => saveAll(tiles[0]!.message.message_id)}>{t("files-save-all")}</button>
     </div>
   );
 }

@@ -22,10 +22,9 @@ function progress({ view: { delivery } }: Item): number {
 
 interface Props {
   items: Item[];
-  /** Returns the loaded messages of an album. */
-  albumOf: (item: Item) => Item[];
   isMarked: boolean;
-  onOpen: (item: Item) => void;
+  /** With `isAlbum`, a deletion applies to the whole album. */
+  onOpen: (item: Item, isAlbum?: boolean) => void;
   onJump: (id: string) => void;
 }
 
@@ -33,7 +32,7 @@ export function Bubble(props: Props): JSX.Element {
   return useMemo(() => <Content {...props} />, [props.isMarked, ...props.items]);
 }
 
-function Content({ items, albumOf, isMarked, onOpen, onJump }: Props): JSX.Element {
+function Content({ items, isMarked, onOpen, onJump }: Props): JSX.Element {
   const item = items[0]!;
   const { message, kind, reply_to: quote, file, view: { author, reactions, change } } = item;
   // An album is only as far as its slowest picture.
@@ -46,7 +45,7 @@ function Content({ items, albumOf, isMarked, onOpen, onJump }: Props): JSX.Eleme
   const time = item.edited ? t("chat-edited", { time: formatTime(message.stored_at) }) : formatTime(message.stored_at);
   const tap = (event: MouseEvent): void => {
     const isControl = (event.target as Element).closest("a, button, input");
-    if (!isControl && getSelection()?.isCollapsed !== false) onOpen(item);
+    if (!isControl && getSelection()?.isCollapsed !== false) onOpen(item, items.length > 1);
   };
   const quoted = quote && (quote.plain_text || quote.text || (quote.file && title(quote.file)));
   return (
@@ -59,9 +58,9 @@ function Content({ items, albumOf, isMarked, onOpen, onJump }: Props): JSX.Eleme
             {quoted || t("chat-quote-missing")}
           </button>
         )}
-        {items.length > 1 ? <Album tiles={items} whole={() => albumOf(item)} onMore={onOpen} /> : file && <AttachmentView item={item} file={file} onMore={onOpen} />}
+        {items.length > 1 ? <Album tiles={items} onMore={onOpen} /> : file && <AttachmentView item={item} file={file} onMore={onOpen} />}
         {message.text ? <Text item={item} /> : !file && <p class="text soft">{summary(item)}</p>}
-        <button type="button" class="meta" aria-label={[time, ...(delivery ? [words(delivery.label)] : []), t("chat-more")].join(", ")} onClick={() => onOpen(item)}>
+        <button type="button" class="meta" aria-label={[time, ...(delivery ? [words(delivery.label)] : []), t("chat-more")].join(", ")} onClick={() => onOpen(item, items.length > 1)}>
           {delivery && delivery.confirmed > 0 && delivery.confirmed < delivery.recipients && `${words(delivery.label)} · `}
           {!!item.timer_s && <Icon shape={Timer} />}
           {time}

@@ -9,7 +9,7 @@ import { type Outgoing, limits, sendFile } from "../files";
 import { folders, packFolder } from "../folders";
 import { formatSize, t } from "../i18n";
 import { call } from "../node";
-import { describeVideo, edited as editedPixels, isPicture, preparePicture } from "../pictures";
+import { describeVideo, edited as editedPixels, findAnimation, isPicture, preparePicture } from "../pictures";
 import type { Item } from "../protocol";
 import { Icon, IconButton } from "../ui/icon";
 import { Option, chooseFiles } from "../ui/layout";
@@ -31,6 +31,19 @@ export interface Target {
   item: Item;
 }
 
+interface Outbox {
+  files: Signal<File[]>;
+  isBusy: Signal<boolean>;
+}
+
+/** They outlive their screens, because a photo from the camera has no other copy. */
+const outboxes = new Map<string, Outbox>();
+
+function outboxOf(chat: string): Outbox {
+  if (!outboxes.has(chat)) outboxes.set(chat, { files: signal([]), isBusy: signal(false) });
+  return outboxes.get(chat)!;
+}
+
 async function prepare(file: File, isOriginal: boolean): Promise<Outgoing> {
   if (!editedPixels.has(file) && (isOriginal || !isPicture(file))) {
     const video = file.type.startsWith("video/") && (await describeVideo(file));
@@ -45,7 +58,7 @@ function newAlbum(): string {
 
 export function Composer({ to, name, timeline, target }: { to: string; name: string; timeline: Timeline; target: Signal<Target | undefined> }): JSX.Element {
   const field = useRef<HTMLTextAreaElement>(null);
-  const [files, isOriginal, isBusy] = [useSignal<File[]>([]), useSignal(false), useSignal(false)];
+  const [{ files, isBusy }, isOriginal] = [outboxOf(to), useSignal(false)];
   const aim = target.value;
   const isEditing = aim?.mode === "edit";
   // Not filled in an effect, which runs a frame later and would overwrite what was typed meanwhile.
@@ -74,7 +87,8 @@ export function Composer({ to, name, timeline, target }: { to: string; name: str
     if (text) style.height = `${Math.min(field.current!.scrollHeight, FIELD_HEIGHT_MAX_PX)}px`;
   }, [text]);
 
-  const attach = (chosen: File[]): void => {
+  const attach = async (chosen: File[]): Promise<void> => {
+    await Promise.allSettled(chosen.map(findAnimation));
     const large = chosen.find((file) => file.size > limits.fileBytes);
     if (large) showToast(t("files-too-large", { file: large.name, limit: formatSize(limits.fileBytes) }));
     files.value = [...files.value, ...chosen.filter((file) => file.size <= limits.fileBytes)];
@@ -82,9 +96,9 @@ export function Composer({ to, name, timeline, target }: { to: string; name: str
   /** Nothing can be sent meanwhile, so that the former choice of hidden files cannot leave. */
   const attachFolder = (entries: File[], withHidden = false, former?: File): void => {
     isBusy.value = true;
-    const replace = (archive: File): void => {
+    const replace = (archive: File): Promise<void> => {
       files.value = files.value.filter((other) => other !== former);
-      attach([archive]);
+      return attach([archive]);
     };
     packFolder(entries, withHidden).then(replace, (error: unknown) => showToast(describe(error))).finally(() => (isBusy.value = false));
   };
@@ -96,6 +110,7 @@ export function Composer({ to, name, timeline, target }: { to: string; name: str
   };
   const detach = (file: File): JSX.Element | false => !isBusy.value && <IconButton shape={X} label={t("files-detach", { file: file.name })} onClick={() => (files.value = files.value.filter((other) => other !== file))} />;
   const single = files.value.filter((file) => !folders.has(file));
+  const unchanged = single.filter((file) => !isPicture(file));
   const pick = (options: Parameters<typeof chooseFiles>[0]) => (): void => {
     closeSheet();
     chooseFiles(options, options.folder ? attachFolder : attach);
@@ -204,7 +219,7 @@ export function Composer({ to, name, timeline, target }: { to: string; name: str
           {!isBusy.value && files.value.map(hiddenFiles)}
           {!isBusy.value && single.length > 0 && (
             <>
-              {!isOriginal.value && <small>{t(single.every(isPicture) ? "files-as-file-off" : "web-files-metadata")}</small>}
+              {!isOriginal.value && <small>{unchanged[0] ? t("files-as-file-mixed", { count: unchanged.length, file: unchanged[0].name }) : t("files-as-file-off")}</small>}
               <label class="switch">
                 <span>
                   {t("files-as-file")}

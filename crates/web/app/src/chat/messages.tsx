@@ -105,8 +105,7 @@ export function Messages({ contact, timeline, around, target }: Props): JSX.Elem
     });
   }, [timeline]);
   timeline.onSent = jump;
-  const open = useMemo(() => (item: Item): void => showActions(item, target), [target]);
-  const albumOf = (item: Item): Item[] => timeline.items.value?.filter(({ file }) => file?.album === item.file!.album) ?? [];
+  const open = useMemo(() => (item: Item, isAlbum = false): void => showActions(item, target, isAlbum), [target]);
 
   const isPending = chats.value.get(contact.identity)?.standing === "pending";
   return (
@@ -120,7 +119,7 @@ export function Messages({ contact, timeline, around, target }: Props): JSX.Elem
             return (
               <Fragment key={id}>
                 {(at === 0 || formatDay(runs[at - 1]![0]!.message.stored_at) !== day) && <li class="note day">{day}</li>}
-                <Bubble items={run} albumOf={albumOf} isMarked={run.some(({ message }) => message.message_id === marked.value)} onOpen={open} onJump={jump} />
+                <Bubble items={run} isMarked={run.some(({ message }) => message.message_id === marked.value)} onOpen={open} onJump={jump} />
               </Fragment>
             );
           })}

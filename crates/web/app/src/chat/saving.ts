@@ -5,7 +5,7 @@ import { readFile, save } from "../files";
 import { packFiles } from "../folders";
 import { t } from "../i18n";
 import { call } from "../node";
-import type { Attachment, Item } from "../protocol";
+import type { Attachment } from "../protocol";
 import { act } from "../ui/overlays";
 import { permits } from "./labels";
 
@@ -19,9 +19,10 @@ function stamp(at: number): string {
   return new Date(time - new Date(time).getTimezoneOffset() * 60_000).toISOString().slice(0, 19).replace("T", " ").replaceAll(":", ".");
 }
 
-/** Saves one zip file, because Safari keeps only the last of several downloads. */
-export function saveAll(items: Item[]): Promise<boolean> {
+/** Saves an album as one zip file, because Safari keeps only the last of several downloads. */
+export function saveAll(id: string): Promise<boolean> {
   return act(async () => {
+    const { items } = await call("album", { message_id: id });
     const coming = items.filter((item) => !item.file!.readable && (["download", "resume", "pause"] as const).some((action) => permits(item, action)));
     await Promise.all(coming.map(({ message: { message_id } }) => call("start_file", { message_id })));
     if (coming.length > 0) throw new Refusal(t("web-save-later", { count: coming.length }));

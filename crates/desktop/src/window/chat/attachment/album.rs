@@ -10,7 +10,7 @@ use crate::design::LayoutDirection;
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{click_area, focus_ring, galley, is_first_click, paint};
 use crate::state::Action;
-use crate::state::files::FileAction;
+use crate::state::files::{AlbumUse, FileAction};
 use crate::tr;
 use crate::window::chat::ChatContext;
 use crate::window::file_text;
@@ -25,8 +25,6 @@ const BLEED: f32 = 6.0;
 pub(in crate::window::chat) struct AlbumBlock<'a> {
     /// Each message with its place, measured from the start of the reading direction.
     tiles: Vec<(FileMessage<'a>, Rect)>,
-    /// The messages of the whole album, which may have other bubbles.
-    ids: Vec<String>,
     /// The lines under the tiles.
     save: Arc<Galley>,
     status: Option<Arc<Galley>>,
@@ -55,7 +53,7 @@ impl<'a> AlbumBlock<'a> {
     pub(super) fn new(
         ui: &Ui,
         talk: &ChatContext<'_>,
-        (items, ids): (&[&'a TimelineItem], Vec<String>),
+        items: &[&'a TimelineItem],
         room: f32,
     ) -> Self {
         let (t, width) = (theme::of(ui), room.min(WIDTH_MAX - 2.0 * BLEED));
@@ -76,7 +74,7 @@ impl<'a> AlbumBlock<'a> {
         );
         let lines = save.size().y + status.as_ref().map_or(0.0, |status| status.size().y);
         let height = tiles.last().map_or(0.0, |(_, place)| place.bottom()) + 6.0 + lines;
-        Self { tiles, ids, save, status, size: vec2(width, height) }
+        Self { tiles, save, status, size: vec2(width, height) }
     }
 
     /// Returns the row of the message under the pointer.
@@ -106,7 +104,9 @@ impl<'a> AlbumBlock<'a> {
             if is_first_click(&response) {
                 out.extend(controls::on_click(talk, *message));
             }
-            pointed = pointed.or(response.contains_pointer().then_some(message.item.message.row));
+            if response.contains_pointer() {
+                pointed = Some(message.item.message.row);
+            }
             response.on_hover_cursor(CursorIcon::PointingHand);
             if let Some(control) =
                 controls::transfer(talk, *message).filter(|_| !message.file.readable)
@@ -125,7 +125,7 @@ impl<'a> AlbumBlock<'a> {
         focus_ring(ui, &button, button.rect, 6);
         out.extend(
             is_first_click(&button)
-                .then(|| talk.file_action(FileAction::SaveAll(self.ids.clone()))),
+                .then(|| talk.file_action(FileAction::Album(key.to_owned(), AlbumUse::Save))),
         );
         button.on_hover_cursor(CursorIcon::PointingHand);
         if let Some(status) = &self.status {

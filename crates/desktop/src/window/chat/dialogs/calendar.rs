@@ -89,7 +89,9 @@ fn days(ui: &Ui, rect: Rect, scene: ViewContext<'_>, month: &Month) -> Option<u6
             let response = click_area(ui, place, start, name);
             ui.painter().rect_filled(place, 8, t.hover.gamma_multiply(hover(ui, &response)));
             focus_ring(ui, &response, place, 8);
-            chosen = chosen.or(response.clicked().then_some(*start));
+            if response.clicked() {
+                chosen = Some(*start);
+            }
             ink = if time_format::same_day(*start, scene.now) { t.accent } else { t.text };
         }
         line(
