@@ -77,6 +77,8 @@ fn a_restore_catches_up_at_once() {
         "relay/alice:clock-1970:online/bob:restore:alone",
         "relays/alice:restore:offline/bob:lost:alone",
         "both/alice:resend:alone/bob:restore:alone",
+        "relays/bob:clock-1970:online/alice:clock-1970:online/bob:restore:alone",
+        "relay/bob:clock-1970:online/alice:clock-1970:online/bob:restore:online",
     ]);
 }
 

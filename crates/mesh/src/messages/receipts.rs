@@ -7,8 +7,8 @@ use std::sync::Arc;
 
 use tortalk_keys::card::Card;
 use tortalk_model::hash::{self, label};
-use tortalk_model::limits::RECEIPT_IDS_MAX;
-use tortalk_model::{ChainId, IdentityKey, MessageId, MonoMillis, Nonce, entropy};
+use tortalk_model::limits::{RECEIPT_IDS_MAX, RESEND_MESSAGES_MAX};
+use tortalk_model::{ChainId, IdentityKey, MessageId, MonoMillis, Nonce, UnixMillis, entropy};
 use tortalk_seal::{
     Body, BodyType, Draft, OpenedMessage, ReceiptEntry, ReceiptKind, SignedMessage,
 };
@@ -29,6 +29,26 @@ const STORED_MAX: usize = 255;
 /// Polling interval for key validity. Keys become valid by their owner's clock, which no event
 /// signals.
 const KEY_POLL_INTERVAL: Duration = Duration::from_secs(10);
+
+/// Returns the time under which a receipt is stored. One of 1970 would later seem too old for a
+/// resend (DLV-33). If both clocks are unset, the last dated message to that contact gives a lower
+/// bound, which cannot lengthen the time for resends.
+fn date_of_receipt<R: Read>(
+    step: &Step<'_, R>,
+    opened: &OpenedMessage,
+) -> Result<UnixMillis, R::Error> {
+    if let Some(at) = [step.now.wall, opened.sent_at()].into_iter().find(|at| !at.is_unset()) {
+        return Ok(at);
+    }
+    for id in step.store.latest_written(&opened.sender(), RESEND_MESSAGES_MAX)? {
+        if let Some(message) = step.outgoing(&id)?
+            && !message.written_at.is_unset()
+        {
+            return Ok(message.written_at);
+        }
+    }
+    Ok(opened.sent_at())
+}
 
 /// Pending receipts by recipient.
 #[derive(Default)]
@@ -198,8 +218,7 @@ impl Mesh {
         entries: &[ReceiptEntry],
     ) -> Result<(), R::Error> {
         let proof = proof_of(opened);
-        // A receipt dated 1970 would later seem too old for a resend (DLV-33).
-        let at = if step.now.wall.is_unset() { opened.sent_at() } else { step.now.wall };
+        let at = date_of_receipt(step, opened)?;
         // req: DLV-40
         if let Some(known) = self.contact_book.get_mut(&opened.sender())
             && let Some(last) = known.repair.last_resent
