@@ -297,7 +297,10 @@ pub(crate) fn pairs_of(events: &[Event]) -> Vec<Case> {
 /// Samples three to eight life events among two or three users, at intervals from a second to two
 /// hours. Half of the plans also have crashes, broken links, new addresses and relay outages.
 pub fn plan(seed: u64) -> Plan {
-    let mut dice = SimRng::branch(seed, 30);
+    // Pictures have their own dice, so that the seeds that tests have selected keep their events.
+    let (mut dice, mut picture_dice) = (SimRng::branch(seed, 30), SimRng::branch(seed, 39));
+    let mut events = LifeEvent::value_variants().to_vec();
+    events.retain(|event| *event != LifeEvent::Picture);
     let route = *dice.pick(&Route::GENERAL);
     let users = if dice.chance(300) { 3 } else { 2 };
     let mut incidents = Vec::new();
@@ -305,10 +308,14 @@ pub fn plan(seed: u64) -> Plan {
     for _ in 0..dice.between(3..=8) {
         let actor = dice.index(users);
         let contact = (actor + 1 + dice.index(users - 1)) % users;
-        let event = Event::Life(*dice.pick(LifeEvent::value_variants()));
+        let event = Event::Life(*dice.pick(&events));
         let presence = *dice.pick(Presence::value_variants());
         let step = LifeStep { actor, contact, event, presence, target: None };
         incidents.push((at, Incident::Life(step)));
+        if picture_dice.chance(100) {
+            let event = Event::Life(LifeEvent::Picture);
+            incidents.push((at, Incident::Life(LifeStep { event, ..step })));
+        }
         let longest = *dice.pick(&[5 * SECOND, MINUTE, MINUTE, 10 * MINUTE, 2 * HOUR]);
         at = at + dice.between(SECOND..=longest);
     }
