@@ -81,7 +81,7 @@ async fn sent(ctx: &mut Ctx) -> CaseResult {
     let mut ben = link(ctx, 1, WITHOUT_AVATARS).await?;
     user.control.execute("avatar.set", json!({"picture": BASE64.encode(&jpeg(8, EXIF))})).await?;
     let found = ada.receive(kind::AVATAR).await?.opened.body;
-    // A target may encode the picture anew.
+    // A target may encode the picture again.
     let is_stripped = matches!(&found, Body::Avatar { picture, .. }
         if picture.starts_with(&[0xff, 0xd8]) && !picture.windows(4).any(|part| part == b"Exif"));
     check(is_stripped, || format!("expected a JPEG without metadata, got {found:?}"))?;

@@ -137,7 +137,7 @@ impl ViewerState {
 }
 
 /// Returns the ids of the pictures around one, oldest first, and has more of them listed. Until the
-/// list has reached that picture, the loaded messages stand in.
+/// list has reached that picture, the loaded messages are used.
 fn neighbours<'a>(talk: &ChatContext<'a>, id: &str, out: &mut Vec<Action>) -> Vec<&'a str> {
     let state = talk.scene.state;
     let gallery = state.gallery_of(talk.who).filter(|one| one.section == MediaSection::Pictures);
