@@ -38,9 +38,10 @@ lint_scripts() {
 
 # New Python files are added to this list.
 lint_python() {
-    local files=(conformance/vectors/{groups,membership}.py) ruff=0.17.8 mypy=2.5.0
-    local tools=python-lints-$ruff-$mypy
-    cached "$tools" python_packages "ruff==$ruff" "mypy==$mypy"
+    local files=(conformance/vectors/{groups,membership,wrappers}.py) ruff=0.17.8 mypy=2.5.0
+    local cryptography=50.0.2
+    local tools=python-lints-$ruff-$mypy-$cryptography
+    cached "$tools" python_packages "ruff==$ruff" "mypy==$mypy" "cryptography==$cryptography"
     "$CACHE/$tools/bin/ruff" check --no-cache "${files[@]}"
     "$CACHE/$tools/bin/python" -m mypy --strict --follow-imports=silent --cache-dir=/dev/null "${files[@]}"
 }

@@ -24,6 +24,7 @@ pub mod relay;
 pub mod relaying;
 pub mod safety;
 pub mod seal;
+mod wrappers;
 
 use crate::case::{Case, Isolation, Run};
 use crate::role::{Profile, Role};
@@ -91,6 +92,7 @@ pub fn all() -> Vec<Case> {
         (Role::Node, groups::files::SCRIPTS),
         (Role::Node, groups::avatars::SCRIPTS),
         (Role::Node, avatars::SCRIPTS),
+        (Role::Node, wrappers::SCRIPTS),
         (Role::Node, groups::joining::SCRIPTS),
         (Role::Node, files::formats::SCRIPTS),
         (Role::Node, files::receiving::SCRIPTS),

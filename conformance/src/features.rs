@@ -15,6 +15,7 @@ pub const GROUPS: &[&str] = &[
     "mdns",
     "gossip",
     "carrying",
+    "wrappers",
     "requests",
     "relays",
     "tor",
@@ -112,6 +113,7 @@ pub fn groups_of(case: &Case) -> Vec<&'static str> {
     groups.extend(match document {
         "discovery.md" => Some("discovery"),
         "carrying.md" => Some("carrying"),
+        "wrappers.md" => Some("wrappers"),
         "contacts.md" => Some("requests"),
         "relaying.md" => Some("relays"),
         "tor.md" => Some("tor"),

@@ -24,6 +24,7 @@ pub mod relay;
 pub mod seal;
 pub mod stun;
 pub mod tags;
+pub mod wrapper;
 
 /// Code generated from `proto/` by the build script.
 pub mod v1 {

@@ -21,6 +21,8 @@ pub const FILES: &[(&str, &str)] = &[
     ("envelope", include_str!("../../spec/vectors/envelope.json")),
     ("file-frame", include_str!("../../spec/vectors/file-frame.json")),
     ("drop-frame", include_str!("../../spec/vectors/drop-frame.json")),
+    ("pool-frame", include_str!("../../spec/vectors/pool-frame.json")),
+    ("wrapper", include_str!("../../spec/vectors/wrapper.json")),
     ("tor-invite", include_str!("../../spec/vectors/tor-invite.json")),
     ("frame", include_str!("../../spec/vectors/frame.json")),
     ("invite", include_str!("../../spec/vectors/invite.json")),

@@ -21,6 +21,7 @@ def node(port, settings):
         f"beacons = {value('beacons', True)}",
         f"mdns = {value('mdns', False)}",
         f"visibility = {value('visibility', 'everyone')}",
+        *(["carry_for_everyone = true"] if settings.pop("carry_for_everyone", False) else []),
         "[user]",
         'username = "Target"',
         "[messages]",

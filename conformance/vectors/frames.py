@@ -56,6 +56,10 @@ def _each(rule: Rule, most: int) -> Rule:
     return lambda values: 1 <= len(values) <= most and all(rule(value) for value in values)
 
 
+def _ids(most: int) -> Rule:
+    return lambda value: len(value) % 8 == 0 and len(value) <= 8 * most
+
+
 def _drop(value: Any) -> bool:
     return all(rule(getattr(value, name)) for name, rule in RULES["DropFound"].items())
 
@@ -95,6 +99,12 @@ RULES: dict[str, dict[str, Rule]] = {
     "DropPut": {"drops": _each(_drop, 2)},
     "DropWant": {"tokens": _each(_length(32), 64)},
     "DropFound": {"token": _length(32), "blob": _length(1, 8192), "signature": _length(64)},
+    "PoolWant": {"ids": _ids(64), "summary": lambda value: len(value) in (0, 2048)},
+    "PoolGive": {
+        "answered": _number(0, 64),
+        "wrappers": lambda values: all(map(_length(2048, 67_584), values)),
+        "offers": _ids(1024),
+    },
 }
 
 
@@ -137,6 +147,8 @@ def check_frame(name: str, message: Message) -> None:
             raise Refused("rule", f"{name}.{field}")
     if name == "FileWant" and message.first + message.count >= 1 << 32:
         raise Refused("rule", "FileWant.count")
+    if name == "PoolGive" and len(message.wrappers) > message.answered:
+        raise Refused("rule", "PoolGive.wrappers")
     if name == "Ack":
         refused = message.result == link_pb.ACK_RESULT_REFUSED
         known = message.result in link_pb.AckResult.values() and message.result
@@ -252,6 +264,18 @@ def run_drop_frame(given: Input) -> Output:
     for frame in run_file_frame(given)["frames"]:
         tokens = frame.get("tokens") or [drop["token"] for drop in frame.get("drops", [frame])]
         frames.append({"frame": frame["frame"], "tokens": tokens})
+    return {"frames": frames}
+
+
+def run_pool_frame(given: Input) -> Output:
+    """pool-frame.json: spec/wrappers.md, section 3."""
+    frames = []
+    for frame in run_file_frame(given)["frames"]:
+        if frame["frame"] == "PoolWant":
+            counts = [len(frame["ids"]) // 16, len(frame["summary"]) // 16]
+        else:
+            counts = [len(frame["wrappers"]), len(frame["offers"]) // 16]
+        frames.append({"frame": frame["frame"], "token": int(frame["token"]), "counts": counts})
     return {"frames": frames}
 
 

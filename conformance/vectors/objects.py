@@ -20,6 +20,7 @@ import nat
 import recovery
 import relay
 import seal
+import wrappers
 from layouts import CannotRun, Input, Operation, Output, Refused
 
 VECTORS = Path(__file__).resolve().parents[2] / "spec" / "vectors"
@@ -48,6 +49,8 @@ OBJECTS: dict[str, Operation] = {
     "envelope": by("op", envelope.OPERATIONS),
     "file-frame": frames.run_file_frame,
     "drop-frame": frames.run_drop_frame,
+    "pool-frame": frames.run_pool_frame,
+    "wrapper": wrappers.run_wrapper,
     "frame": frames.run_frame,
     "groups": by("op", groups.OPERATIONS),
     "membership": membership.run_history,

@@ -83,6 +83,16 @@ impl Seeds {
                 )?,
             }
         }
+        for vector in vectors("wrapper") {
+            if vector["op"] == "open" {
+                self.add("wrapper", &[&hex(&vector["wrapper"])])?;
+            } else if vector["op"] == "pack" {
+                self.add("bundle", &[&[9], &hex(&vector["file"])])?;
+            }
+        }
+        for envelope in inputs("envelope", "envelope").into_iter().filter(|one| one.len() < 300) {
+            self.add("wrapper", &[&[1], &(envelope.len() as u32).to_be_bytes(), &envelope])?;
+        }
         for datagram in inputs("stun", "datagram") {
             self.add("stun", &[&datagram])?;
         }
@@ -142,7 +152,7 @@ impl Seeds {
                 None => {}
             }
         }
-        for vector in vectors("file-frame") {
+        for vector in vectors("file-frame").into_iter().chain(vectors("pool-frame")) {
             let stream = padded(&vector, "stream");
             self.add("records", &[&[255], &stream, &stream])?;
             let kind = FrameType(u16::from_be_bytes([stream[4], stream[5]]));

@@ -29,6 +29,7 @@ mod stun;
 mod text;
 mod wire;
 mod world;
+mod wrappers;
 
 pub use backup::{backup, backup_seeds};
 pub use blobs::{message as blob_message, preface, record as blob_record};
@@ -47,6 +48,7 @@ pub use stun::stun;
 pub use text::markup;
 pub use wire::{beacon, call_message, frame, frame_body, frame_types, gateway_message};
 pub use world::world as mesh_world;
+pub use wrappers::{bundle, wrapper};
 
 /// A target's name and function.
 pub type Target = (&'static str, fn(&[u8]));
@@ -57,6 +59,8 @@ pub const TARGETS: &[Target] = &[
     ("gateway_message", gateway_message),
     ("call_message", call_message),
     ("stun", stun),
+    ("wrapper", wrapper),
+    ("bundle", bundle),
     ("versions", versions),
     ("link", link),
     ("records", records),

@@ -42,6 +42,8 @@ pub enum Deviation {
     Hybrid,
     /// The same, with a ciphertext that lacks a byte, and then keys from Noise alone.
     HybridShort,
+    /// Allowed: only the version of a pool link.
+    Pool,
     /// An experimental version and 0.
     VersionsNotCommon,
     /// Allowed: versions 9, 1 and 7, and bytes after the list.
@@ -191,6 +193,7 @@ impl Deviation {
             Self::VersionsNotCommon => version_list(&[0xff02, 0]),
             Self::Hybrid | Self::HybridShort => version_list(&[1, 2]),
             Self::VersionsLater => [version_list(&[9, 1, 7]).as_slice(), b"later"].concat(),
+            Self::Pool => version_list(&[1024]),
             Self::VersionsSixteen => version_list(&sixteen),
             Self::MessageLongest | Self::MessageTooLong => {
                 let mut payload = version_list(&[1]);

@@ -161,8 +161,11 @@ async fn after_second(
     link.keys = Some(keys);
     link.peer_list.clone_from(&peer_list);
     let theirs = versions_in(&peer_list).map_err(ReadError::Violation)?;
+    if plan.deviation == Some(Deviation::Pool) {
+        link.version = 1024;
+    }
     if plan.deviation != Some(Deviation::VersionsNotCommon) {
-        common_version(&[1], &theirs).map_err(ReadError::Violation)?;
+        common_version(&[link.version], &theirs).map_err(ReadError::Violation)?;
         if plan.deviation == Some(Deviation::AuthLate) {
             link.stays_silent(rule("LNK-09: a byte before the initiator's Auth")).await?;
         }

@@ -37,6 +37,8 @@ pub enum Frame {
     DropPut(v1::DropPut),
     DropWant(v1::DropWant),
     DropFound(v1::DropFound),
+    PoolWant(v1::PoolWant),
+    PoolGive(v1::PoolGive),
 }
 
 impl Frame {
@@ -65,6 +67,8 @@ impl Frame {
             Self::DropPut(_) => "DropPut",
             Self::DropWant(_) => "DropWant",
             Self::DropFound(_) => "DropFound",
+            Self::PoolWant(_) => "PoolWant",
+            Self::PoolGive(_) => "PoolGive",
         }
     }
 
@@ -93,6 +97,8 @@ impl Frame {
             Self::DropPut(m) => (FrameType::DropPut, m.encode_to_vec()),
             Self::DropWant(m) => (FrameType::DropWant, m.encode_to_vec()),
             Self::DropFound(m) => (FrameType::DropFound, m.encode_to_vec()),
+            Self::PoolWant(m) => (FrameType::PoolWant, m.encode_to_vec()),
+            Self::PoolGive(m) => (FrameType::PoolGive, m.encode_to_vec()),
         };
         raw(kind as u16, &body)
     }
@@ -270,6 +276,22 @@ pub fn parse(kind: FrameType, body: &[u8]) -> StackResult<Frame> {
             let m: v1::DropWant = message(body)?;
             fits(m.tokens.len() <= 64 && ids(&m.tokens).is_ok())?;
             Frame::DropWant(m)
+        }
+        FrameType::PoolWant => {
+            let m: v1::PoolWant = message(body)?;
+            fits(
+                m.ids.len().is_multiple_of(8)
+                    && m.ids.len() <= 512
+                    && matches!(m.summary.len(), 0 | 2048),
+            )?;
+            Frame::PoolWant(m)
+        }
+        FrameType::PoolGive => {
+            let m: v1::PoolGive = message(body)?;
+            fits(m.answered <= 64 && m.wrappers.len() <= m.answered as usize)?;
+            fits(m.wrappers.iter().all(|wrapper| (2048..=67_584).contains(&wrapper.len())))?;
+            fits(m.offers.len().is_multiple_of(8) && m.offers.len() <= 8192)?;
+            Frame::PoolGive(m)
         }
         FrameType::DropFound => {
             let m: v1::DropFound = message(body)?;

@@ -4,6 +4,7 @@ mod files;
 mod frames;
 mod nat;
 mod sealed;
+mod wrappers;
 
 use data_encoding::HEXLOWER;
 use serde_json::{Map, Value, json};
@@ -33,7 +34,7 @@ pub fn answer(object: &str, input: &Value) -> Answer {
         "card" => card(&input),
         "drop" => card_drop(&input),
         "envelope" => envelope(&input),
-        "file-frame" | "drop-frame" => frames::answer(&input.with_zeros("stream")),
+        "file-frame" | "drop-frame" | "pool-frame" => frames::answer(&input.with_zeros("stream")),
         "frame" => {
             let times = input.0.get("times").map_or(1, |_| input.number("times") as usize);
             frames::answer(&input.bytes("stream").repeat(times))
@@ -47,6 +48,7 @@ pub fn answer(object: &str, input: &Value) -> Answer {
         "rpc" => rpc(&input),
         "sealed" => sealed::answer(&input),
         "stun" => nat::answer(&input),
+        "wrapper" => wrappers::answer(&input),
         _ => Err(decode("no such object")),
     };
     match taken {

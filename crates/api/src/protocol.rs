@@ -13,6 +13,7 @@ mod markup;
 mod media;
 mod message_views;
 mod messages;
+mod off_grid;
 mod phones;
 mod problems;
 mod responses;
@@ -51,6 +52,7 @@ pub use message_views::{
     Author, Delivery, DeliveryIcon, MessageAction, MessageOffer, MessageView, ReactionView,
 };
 pub use messages::{ChatLine, EvidenceLine, MessageLine};
+pub use off_grid::{BundleLine, PackageLine, PoolLine};
 pub use phones::{PhonesLine, PhonesState};
 pub use problems::{ContactProblem, ProblemKind};
 pub use responses::{
@@ -530,6 +532,17 @@ pub enum Request {
         /// True to replace the secret, which disconnects all phones until they scan the new code.
         #[serde(default, skip_serializing_if = "core::ops::Not::not")]
         renew: bool,
+    },
+    /// Take what a drive holds for this profile, and leave what waits: [`BundleLine`].
+    Bundle {
+        /// The absolute path of a folder on the drive.
+        folder: String,
+    },
+    /// List the programs that this node passes on: [`Response::Packages`].
+    Packages {
+        /// The absolute path of a folder to copy them to.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        copy_to: Option<String>,
     },
     /// List the state of direct links with each accepted contact: [`Response::DirectLinks`].
     DirectLinks,

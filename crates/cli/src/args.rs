@@ -17,6 +17,7 @@ mod conversations;
 mod direct;
 mod files;
 mod groups;
+mod off_grid;
 mod phones;
 mod picture;
 mod routes;
@@ -25,6 +26,7 @@ pub(crate) use conversations::*;
 pub(crate) use direct::*;
 pub(crate) use files::*;
 pub(crate) use groups::*;
+pub(crate) use off_grid::*;
 pub(crate) use phones::*;
 pub(crate) use picture::*;
 pub(crate) use routes::*;
@@ -269,6 +271,9 @@ slash. A leading // sends a single slash."
     Tor(Tor),
     Invites(Invites),
     Peers(Peers),
+    Carry(Carry),
+    Bundle(Bundle),
+    Share(Share),
 
     /// Diagnose problems
     ///
@@ -614,50 +619,6 @@ pub(crate) struct Nearby {
         value_parser = clap::value_parser!(u64).range(..=86_400)
     )]
     pub(crate) wait: u64,
-}
-
-#[derive(Debug, Args)]
-pub(crate) struct Send {
-    /// The recipient
-    pub(crate) who: String,
-
-    /// The message. Multiple words are joined with spaces; a single `-` reads standard input
-    #[arg(required_unless_present_any = ["files", "folders"])]
-    pub(crate) text: Vec<String>,
-
-    #[command(flatten)]
-    pub(crate) attach: Attach,
-
-    /// Reply to the message with this id, as shown by `history`
-    #[arg(long, value_name = "ID")]
-    pub(crate) reply_to: Option<String>,
-
-    #[command(flatten)]
-    pub(crate) wait: Wait,
-}
-
-#[derive(Debug, Args)]
-pub(crate) struct Chat {
-    /// The person to chat with
-    pub(crate) who: String,
-}
-
-#[derive(Debug, Args)]
-pub(crate) struct History {
-    /// Show only the conversation with this person
-    pub(crate) who: Option<String>,
-
-    /// Show only messages that contain all of these words
-    #[arg(long, value_name = "WORDS")]
-    pub(crate) search: Option<String>,
-
-    /// Show at most the N most recent messages
-    #[arg(long, value_name = "N", default_value_t = 50)]
-    pub(crate) limit: usize,
-
-    /// Below each sent message, show its delivery steps so far and what it is waiting for
-    #[arg(long = "where")]
-    pub(crate) steps: bool,
 }
 
 #[derive(Debug, Args)]

@@ -29,6 +29,7 @@ mod history;
 mod init;
 mod invites;
 mod nearby;
+mod off_grid;
 mod passphrase;
 mod peers;
 mod phones;
@@ -69,6 +70,9 @@ pub(crate) async fn run(context: &Context, command: Command) -> Result<(), Failu
         Command::Invites(args) => invites::invites(context, args.command).await,
         Command::Groups(args) => groups::groups(context, args.command).await,
         Command::Peers(args) => peers::peers(context, args.command).await,
+        Command::Carry(args) => off_grid::carry(context, args.switch).await,
+        Command::Bundle(args) => off_grid::bundle(context, &args.folder).await,
+        Command::Share(args) => off_grid::share(context, args.folder.as_deref()).await,
         Command::Phones(args) => phones::phones(context, args).await,
         Command::Picture(args) => picture::picture(context, args).await,
         Command::Demo(args) => demo::run(context, &args).await,

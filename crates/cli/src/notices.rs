@@ -50,6 +50,8 @@ const fn command(action: ChatAction) -> Option<&'static str> {
         }
         ChatAction::UseTor => "`tortalk tor on`",
         ChatAction::ShowTor => "`tortalk tor`",
+        ChatAction::CarryForEveryone => "`tortalk carry on`",
+        ChatAction::UseDrive => "`tortalk bundle FOLDER`",
         ChatAction::AddRelay => "`tortalk relays add`",
         ChatAction::ShowRelays => "`tortalk doctor`",
         ChatAction::ChangeVisibility => "`network.visibility` in settings.toml",

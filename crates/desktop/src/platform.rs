@@ -271,6 +271,9 @@ impl PlatformServices {
             PlatformCommand::ChooseExportFile(who, name, format) => {
                 export::choose_file(who, &name, format, words, &self.sender);
             }
+            PlatformCommand::ChooseDrive(purpose) => {
+                attachments::choose_drive(purpose, words, &self.sender)
+            }
             PlatformCommand::File(command) => attachments::execute(command, words, &self.sender),
             PlatformCommand::OpenPicture => self.open_picture(words),
             PlatformCommand::ReadPictures(paths) => scan_images(paths, words, &self.sender),

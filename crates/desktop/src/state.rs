@@ -40,6 +40,7 @@ mod key_changes;
 mod message_actions;
 mod notes;
 mod notes_storage;
+mod off_grid;
 mod older_node;
 mod paging;
 mod person;
@@ -72,6 +73,7 @@ pub use direct_links::DirectLinkAction;
 pub use message_actions::{Composing, DeleteScope, Edit, MessageAction};
 pub(crate) use notes::KEY as NOTES_KEY;
 pub use notes::{Notes, Unsent};
+pub use off_grid::{DriveUse, OffGridAction, OffGridState};
 pub use person::{Conversation, NearbyPeer, Person, PersonId};
 pub use phones::PhonesAction;
 pub use platform::{
@@ -123,6 +125,8 @@ pub struct State {
     pub phones: tortalk_node::control::protocol::PhonesLine,
     /// The request that switches the gateway on as the user has chosen, while it is on.
     phones_request: Option<Request>,
+    /// The work with a drive.
+    pub off_grid: OffGridState,
     /// Tor invites, the consent to Tor, and the contacts without a route.
     pub routes: RoutesState,
     /// The page shown next to the sidebar.
@@ -348,6 +352,8 @@ pub enum Page {
     Media(PersonId),
     /// The gateway for phones.
     Phones,
+    /// Carrying for everyone, drives, and passing the program on.
+    OffGrid,
     /// The form that creates a group.
     NewGroup,
     /// The user's requests to join groups.
@@ -365,6 +371,7 @@ impl Page {
                 | Self::Credits
                 | Self::Storage
                 | Self::Phones
+                | Self::OffGrid
                 | Self::Contact(_)
                 | Self::Media(_)
         )

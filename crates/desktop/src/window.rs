@@ -238,6 +238,7 @@ fn show_profile(
             Page::Network => settings::network(ui, page, scene, &mut memory.settings, out),
             Page::Safety => settings::safety(ui, page, scene, &mut memory.settings, out),
             Page::Phones => settings::phones(ui, page, scene, &mut memory.settings, out),
+            Page::OffGrid => settings::off_grid(ui, page, scene, &mut memory.settings, out),
             Page::Storage => settings::storage(ui, page, scene, out),
             Page::Credits => settings::credits(ui, page, scene, out),
         });

@@ -75,7 +75,9 @@ impl Core {
 
     /// The links that are up.
     pub fn links(&self) -> impl Iterator<Item = &LinkPeer> {
-        self.links.values().filter(|link| link.way != Transport::Invite)
+        self.links
+            .values()
+            .filter(|link| !matches!(link.way, Transport::Invite | Transport::Pool(_)))
     }
 
     /// The message of the last store failure, until a commit succeeds again.

@@ -128,6 +128,8 @@ impl<D: Driver> Engine<D> {
             Event::Punch(action) => self.driver.punch(action),
             Event::ServeInvites(invites) => self.driver.serve_invites(invites),
             Event::DialInvite(dial) => self.driver.dial_invite(dial),
+            Event::ServePool(is_served) => self.driver.serve_pool(is_served),
+            Event::DialPool(address) => self.driver.dial_pool(address),
             event => return Some(event),
         }
         None
@@ -146,6 +148,7 @@ impl<D: Driver> Engine<D> {
         self.close_links(reason);
         self.driver.disconnect_relays();
         self.driver.serve_invites(Vec::new());
+        self.driver.serve_pool(false);
         self.core.state.mark_stale();
         for contact in self.core.mesh.active_direct_links().collect::<Vec<_>>() {
             self.driver.punch(PunchAction::Stop(contact));

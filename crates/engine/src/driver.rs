@@ -87,6 +87,12 @@ pub trait Driver: Host {
     /// Connects to the service of a Tor invite. The end comes back as [`Input::OnionDialled`].
     fn dial_invite(&mut self, _dial: OnionDial) {}
 
+    /// Starts or stops accepting pool links from the local network.
+    fn serve_pool(&mut self, _is_served: bool) {}
+
+    /// Dials a pool link, if the address is on the local network. A failure is not reported.
+    fn dial_pool(&mut self, _address: core::net::SocketAddr) {}
+
     /// Announces this node on the local network.
     fn send_beacon(&mut self);
 

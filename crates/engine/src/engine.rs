@@ -64,6 +64,7 @@ impl<D: Driver> Engine<D> {
         let mut mesh = Mesh::new(Arc::clone(&keyring), config.clone(), driver.entropy(), &store)?;
         mesh.set_predecessors(driver.keys().predecessors().to_vec());
         mesh.set_web_page(driver.is_web_page());
+        mesh.set_retired_read_keys(driver.keys().retired_read_keys());
         if mesh.are_secrets_exposed() {
             key_looks.secrets_exposed();
         }
@@ -113,7 +114,7 @@ impl<D: Driver> Engine<D> {
     /// The time at which the engine needs to run again if no input arrives.
     pub fn next_deadline(&self) -> MonoMillis {
         let now = self.driver.now();
-        let running = || match self.is_punching_outdated() {
+        let running = || match self.is_punching_outdated() || self.is_pool_outdated() {
             true => now.mono,
             false => self.core.mesh.next_deadline(now).min(self.groups_deadline(now.mono)),
         };
@@ -162,5 +163,10 @@ impl<D: Driver> Engine<D> {
     /// Rebuilds the keyring after the key set or the store id has changed.
     pub(crate) fn reload_keyring(&mut self) {
         self.core.keyring = Arc::new(self.driver.keys().keyring(self.core.store.store_id()));
+        self.core.mesh.set_retired_read_keys(self.driver.keys().retired_read_keys());
+    }
+
+    pub(crate) fn is_pool_outdated(&self) -> bool {
+        self.core.mesh.pool_terms() != self.driver.pool_terms()
     }
 }

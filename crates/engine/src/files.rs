@@ -5,6 +5,7 @@
 //! for each party, and returns [`FileInput`]s. Every service leaves its decisions to [`scheduler`].
 
 pub mod budget;
+pub mod bundle;
 mod groups;
 mod inputs;
 mod jobs;
@@ -150,6 +151,11 @@ pub enum FileInput<R> {
     Event(StorageName, TransferEvent, R),
     /// Updates the displayed state, which is not stored.
     Progress(StorageName, Progress),
+    /// Reads something for a bundle.
+    Bundle(bundle::BundleQuery),
+    /// Processes what a bundle's wrappers hold, and seals all that is then due. Answered with an
+    /// empty response after the commit.
+    Unwrapped(Vec<tortalk_seal::wrapping::Unwrapped>, R),
 }
 
 impl<R> FileInput<R> {
@@ -165,6 +171,8 @@ impl<R> FileInput<R> {
                 FileInput::Event(name, event, convert(responder))
             }
             Self::Progress(name, progress) => FileInput::Progress(name, progress),
+            Self::Bundle(query) => FileInput::Bundle(query),
+            Self::Unwrapped(all, responder) => FileInput::Unwrapped(all, convert(responder)),
         }
     }
 }

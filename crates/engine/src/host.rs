@@ -8,7 +8,7 @@ use tortalk_api::protocol::{
     TorConsent,
 };
 use tortalk_keys::relay::RelayAddress;
-use tortalk_mesh::{Command, Visibility};
+use tortalk_mesh::{Command, PoolTerms, Visibility};
 use tortalk_model::RelayKey;
 use tortalk_store::StoreError;
 
@@ -108,6 +108,11 @@ pub trait Host {
     /// The reason that this host cannot set up direct links through NATs now, if any.
     fn direct_link_obstacle(&self) -> Option<DirectReason> {
         Some(DirectReason::Offline)
+    }
+
+    /// The terms on which this host carries for everyone, if the user has switched that on.
+    fn pool_terms(&self) -> Option<PoolTerms> {
+        None
     }
 
     /// True if a typed address names a relay in the settings.

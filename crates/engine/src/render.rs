@@ -337,6 +337,7 @@ pub(crate) fn requested_line(request: &ContactRequest) -> RequestedLine {
             RequestSource::Relay(_) => "relay".to_owned(),
             RequestSource::Invite => "invite".to_owned(),
             RequestSource::Carrier(_) => "carrier".to_owned(),
+            RequestSource::Wrapper => "wrapper".to_owned(),
         },
     }
 }

@@ -2,7 +2,7 @@
 
 use data_encoding::HEXLOWER;
 use tortalk_api::protocol::{
-    ErrorKind, NoRoute, NoRouteReason, RequestError, Routes, TorConsent, TorInvite,
+    ErrorKind, NoRoute, NoRouteReason, PoolLine, RequestError, Routes, TorConsent, TorInvite,
 };
 use tortalk_keys::invite::Invite;
 use tortalk_mesh::{Command, Obstacle, OpenInvite, Read as _};
@@ -27,6 +27,12 @@ impl<D: Driver> Engine<D> {
             return Ok(routes);
         }
         routes.nearby_incomplete = self.core.mesh.is_nearby_incomplete(now);
+        routes.pool = self.core.mesh.pool_status().map(|status| {
+            let mut line = PoolLine::default();
+            (line.wrappers, line.bytes) = (status.wrappers as u64, status.bytes as u64);
+            (line.neighbours, line.preparing) = (status.neighbours as u64, status.preparing as u64);
+            line
+        });
         for (identity, obstacle) in self.core.mesh.obstacles(now, &self.core.store)? {
             let name = self.core.name_of(&identity)?;
             routes.waiting.push(NoRoute::new(

@@ -20,13 +20,15 @@ impl<D: Driver> Engine<D> {
 
     /// True if [`Self::do_background_work`] has something to do.
     pub fn has_background_work(&self) -> bool {
-        self.core.mesh.has_work_ahead() || self.core.store.has_work()
+        self.core.mesh.has_work_ahead() || self.core.store.has_work() || self.core.mesh.is_mining()
     }
 
     /// Runs one step of background work.
     pub fn do_background_work(&mut self) {
         if self.core.mesh.has_work_ahead() {
             self.core.mesh.work_ahead();
+        } else if self.core.mesh.is_mining() && !self.core.store.has_work() {
+            self.core.mesh.mine();
         } else {
             self.do_store_work();
         }

@@ -69,6 +69,21 @@ impl FileKey {
         self.derive(label::FILE_STORAGE, &[salt])
     }
 
+    /// The key that encrypts the pieces in a bundle (spec/wrappers.md).
+    pub fn bundle_key(&self) -> Zeroizing<[u8; 32]> {
+        self.derive(label::BUNDLE_KEY, &[])
+    }
+
+    /// The name of the pieces in a bundle.
+    pub fn bundle_name(&self) -> [u8; 16] {
+        *self.derive(label::BUNDLE_NAME, &[]).first_chunk().expect("16 of 32")
+    }
+
+    /// The name by which a recipient says in a bundle that it needs the pieces no more.
+    pub fn bundle_taken(&self, recipient: &[u8; 32]) -> [u8; 16] {
+        *self.derive(label::BUNDLE_TAKEN, &[recipient]).first_chunk().expect("16 of 32")
+    }
+
     fn derive(&self, label: &[u8], parts: &[&[u8]]) -> Zeroizing<[u8; 32]> {
         Zeroizing::new(hash::keyed(&self.0, label, parts))
     }

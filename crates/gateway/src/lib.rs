@@ -20,4 +20,4 @@ mod stream;
 mod supervisor;
 
 pub use supervisor::{Gateway, GatewayOptions, LocalNode};
-pub use tortalk_webserver::{Site, SiteError};
+pub use tortalk_webserver::{Downloads, Site, SiteError};

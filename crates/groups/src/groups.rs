@@ -198,6 +198,12 @@ impl Groups {
         }
     }
 
+    /// Makes the next [`Self::flush`] pack everything that waits, because a bundle is leaving.
+    pub fn stop_gathering(&mut self) {
+        let peers = self.all.values_mut().flat_map(|group| group.peers.values_mut());
+        peers.for_each(|peer| peer.stop_gathering(self.shared.clock));
+    }
+
     /// Returns the time at which [`Self::keep_up`] and [`Self::flush`] have work.
     pub fn deadline(&self) -> MonoMillis {
         let due = self

@@ -104,7 +104,7 @@ impl Group {
             Some(StatusKind::Receipt) if !is_linked => peer.receipt_at,
             Some(_) => 0,
         };
-        let ready_at = ready_at.max(peer.flight.as_ref().map_or(0, |flight| flight.replaceable_at));
+        let ready_at = ready_at.max(peer.replaceable_at());
         if now < ready_at {
             peer.wake(ready_at);
             return false;
@@ -299,6 +299,31 @@ impl Group {
 }
 
 impl Peer {
+    /// Nobody acknowledges a packet in a wrapper, so only a status shows that it has arrived.
+    fn replaceable_at(&self) -> u64 {
+        let is_confirmed = |flight: &&Flight| {
+            let content = &flight.contents.content;
+            !flight.is_on_link
+                && !content.0.is_empty()
+                && content.minus(&self.confirmed.content).0.is_empty()
+        };
+        self.flight
+            .as_ref()
+            .filter(|flight| !is_confirmed(flight))
+            .map_or(0, |flight| flight.replaceable_at)
+    }
+
+    /// Ends the waits that gather several events or receipts into one packet.
+    pub(crate) fn stop_gathering(&mut self, now: u64) {
+        self.receipt_at = 0;
+        if let Some(flight) = &mut self.flight
+            && flight.replaceable_at <= now + REPLACE_AFTER
+        {
+            flight.replaceable_at = 0;
+        }
+        self.wake(0);
+    }
+
     /// Returns true if the retries have ended without a confirmation.
     pub(crate) fn is_given_up(&self) -> bool {
         self.retry.is_some_and(|(_, attempts)| usize::from(attempts) >= RETRIES.len())

@@ -87,4 +87,7 @@ pub enum PeerViolation {
     /// A record that is not the X-Wing key or ciphertext that is due (LNK-54).
     #[error("the hybrid key exchange failed")]
     KeyExchange,
+    /// A frame of a pool link on another link, or the reverse (WRP-11).
+    #[error("a frame that does not belong on this link")]
+    WrongLink,
 }

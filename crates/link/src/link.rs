@@ -1,5 +1,7 @@
 //! The state machine of one link.
 
+mod purpose;
+
 use core::fmt;
 use core::time::Duration;
 use std::collections::VecDeque;
@@ -23,7 +25,8 @@ use crate::hybrid::{KemKey, KemSeed};
 use crate::requests::FileRequests;
 use crate::session::{Session, TAG, written_len};
 use crate::tags;
-use crate::versions::{self, SUPPORTED_VERSIONS};
+use crate::versions;
+use purpose::Purpose;
 
 /// An event reported by a link to its owner.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -54,6 +57,7 @@ pub struct Link {
     peer_statements: Vec<u8>,
     /// Set if version 2 is offered, until it is used.
     kem_seed: Option<KemSeed>,
+    purpose: Purpose,
     deframer: Deframer,
     /// Bytes received before the peer authenticated.
     unauthenticated: usize,
@@ -99,8 +103,9 @@ struct Timers {
 }
 
 impl Link {
-    /// Creates one end of a link that offers all [`SUPPORTED_VERSIONS`], and so has post-quantum
-    /// keys if the peer does too. Otherwise it is like [`Link::initiator`] or [`Link::responder`].
+    /// Creates one end of a link that offers all [`crate::SUPPORTED_VERSIONS`], and so has
+    /// post-quantum keys if the peer does too. Otherwise it is like [`Link::initiator`] or
+    /// [`Link::responder`].
     pub fn hybrid(
         role: Role,
         me: LinkSelf,
@@ -109,7 +114,7 @@ impl Link {
         entropy: &mut dyn Entropy,
     ) -> Self {
         let seed = KemSeed::generate(entropy);
-        Self::new(role, me, (auth_within, Some(seed)), now, entropy)
+        Self::new(role, me, (auth_within, Some(seed), Purpose::Talk), now, entropy)
     }
 
     /// Creates a dialling side that offers only version 1. Its first output is available at once.
@@ -122,7 +127,7 @@ impl Link {
         now: MonoMillis,
         entropy: &mut dyn Entropy,
     ) -> Self {
-        Self::new(Role::Initiator, me, (auth_within, None), now, entropy)
+        Self::new(Role::Initiator, me, (auth_within, None, Purpose::Talk), now, entropy)
     }
 
     /// Creates an accepting side that offers only version 1. It sends nothing until it has
@@ -134,18 +139,18 @@ impl Link {
         now: MonoMillis,
         entropy: &mut dyn Entropy,
     ) -> Self {
-        Self::new(Role::Responder, me, (auth_within, None), now, entropy)
+        Self::new(Role::Responder, me, (auth_within, None, Purpose::Talk), now, entropy)
     }
 
     fn new(
         role: Role,
         me: LinkSelf,
-        (auth_within, kem_seed): (Duration, Option<KemSeed>),
+        (auth_within, kem_seed, purpose): (Duration, Option<KemSeed>, Purpose),
         now: MonoMillis,
         entropy: &mut dyn Entropy,
     ) -> Self {
         let mut state = Box::new(Handshake::new(role, entropy));
-        let our_payload = versions::payload(offered(kem_seed.as_ref()));
+        let our_payload = versions::payload(purpose.versions(kem_seed.as_ref()));
         let out = match role {
             Role::Initiator => {
                 state.write(&our_payload).expect("no share of the peer is in it yet")
@@ -161,6 +166,7 @@ impl Link {
             statements: Vec::new(),
             peer_statements: Vec::new(),
             kem_seed,
+            purpose,
             deframer: Deframer::default(),
             unauthenticated: 0,
             out,
@@ -444,6 +450,9 @@ impl Link {
     ) -> Result<(), LinkError> {
         let their_payload = state.read(message).map_err(|_| LinkError::Handshake)?;
         let theirs = versions::parse(&their_payload).map_err(|_| LinkError::Handshake)?;
+        if self.become_anonymous(&theirs) {
+            our_payload = versions::payload(&theirs);
+        }
         let their_share = *message.first_chunk().expect("it was read");
         if let Some(keys) = self.tags.take() {
             let tags = keys.tags([&their_share, &state.share()]);
@@ -454,7 +463,8 @@ impl Link {
         if self.role == Role::Responder {
             self.out = state.write(&our_payload).map_err(|_| LinkError::Handshake)?;
         }
-        let version = versions::highest_common(offered(self.kem_seed.as_ref()), &theirs);
+        let version =
+            versions::highest_common(self.purpose.versions(self.kem_seed.as_ref()), &theirs);
         let highest = theirs.iter().copied().max().unwrap_or(0);
         // req: LNK-23
         if version.is_none() {
@@ -562,6 +572,10 @@ impl Link {
                     self.events.push_back(LinkEvent::Frame(frame));
                     return Ok(()); // The phase stays closed.
                 }
+                // req: WRP-11
+                Ok(Some(frame)) if self.is_pool() != matches!(frame, Frame::Pool(_)) => {
+                    break Err(PeerViolation::WrongLink.into());
+                }
                 Ok(Some(Frame::File(frame))) => match self.file_requests.on_received(&frame) {
                     Ok(()) => self.events.push_back(LinkEvent::Frame(Frame::File(frame))),
                     Err(violation) => break Err(violation.into()),
@@ -582,6 +596,7 @@ impl Link {
                 | LinkError::Peer(
                     PeerViolation::SecondAuth
                         | PeerViolation::Unrequested
+                        | PeerViolation::WrongLink
                         | PeerViolation::TooManyRequests
                 )
         );
@@ -617,10 +632,6 @@ impl Link {
         let nonce = self.pong_owed.filter(|_| !self.bye_sent)?;
         Some(Frame::Pong(Pong { nonce }))
     }
-}
-
-const fn offered(kem_seed: Option<&KemSeed>) -> &'static [u16] {
-    if kem_seed.is_some() { SUPPORTED_VERSIONS } else { &[1] }
 }
 
 impl fmt::Debug for Link {

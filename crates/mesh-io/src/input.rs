@@ -54,13 +54,18 @@ pub enum Transport {
     Invite,
     /// Inbound TCP on an interface that is not used for discovery, such as a VPN.
     Tunnel(SocketAddr),
+    /// TCP on the local network, between throwaway identities. The link carries only wrappers.
+    Pool(SocketAddr),
 }
 
 impl Transport {
     /// Returns the address to use for per-address limits. All onion peers share one address.
     pub const fn ip(self) -> IpAddr {
         match self {
-            Self::Address(address) | Self::Punched(address) | Self::Tunnel(address) => address.ip(),
+            Self::Address(address)
+            | Self::Punched(address)
+            | Self::Tunnel(address)
+            | Self::Pool(address) => address.ip(),
             Self::Onion | Self::Invite => IpAddr::V4(Ipv4Addr::UNSPECIFIED),
         }
     }
@@ -196,6 +201,10 @@ pub enum Input {
     /// An opaque id of the networks to which the host is attached, or `None` if it has none on
     /// which contacts' addresses may be remembered and dialled.
     Networks(Option<[u8; 32]>),
+    /// Switches carrying for everyone on, or off, which deletes the pool.
+    Pool(Option<crate::pool_io::PoolTerms>),
+    /// The contents of wrappers from a bundle.
+    Unwrapped(Vec<tortalk_seal::wrapping::Unwrapped>),
 }
 
 /// A command from the user.

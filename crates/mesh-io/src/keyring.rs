@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use tortalk_keys::card::CardKind;
 use tortalk_keys::{IdentitySecret, MailboxSecret};
-use tortalk_model::{DeviceId, KeyId, StoreId, UnixMillis};
+use tortalk_model::{DeviceId, KeyId, StoreId, UnixMillis, hash};
 use tortalk_records::OwnRecovery;
 use tortalk_seal::SealingSecret;
 use zeroize::Zeroizing;
@@ -135,6 +135,13 @@ impl Keyring {
             same_kind.find(|key| !key.not_before.is_unset())
         });
         for_days.into_iter().chain(lasting).chain(dated).collect()
+    }
+
+    /// Returns a number that only this identity can compute for `subject`, by which it finds its
+    /// own wrappers and the files that it has left in a bundle.
+    pub fn author_mark(&self, subject: &[u8]) -> u64 {
+        let hash = hash::keyed(self.identity.seed(), hash::label::WRAP_AUTHOR, &[subject]);
+        u64::from_be_bytes(*hash.first_chunk().expect("8 of 32"))
     }
 
     /// Returns the secret for an envelope's `key_id`.

@@ -10,6 +10,7 @@
 mod compat;
 pub mod input;
 pub mod keyring;
+pub mod pool_io;
 pub mod punch_io;
 pub mod ready;
 pub mod relay_io;

@@ -419,6 +419,10 @@ pub enum Event {
     /// For the driver: this step sends this envelope on a link without holding it. It is a packet
     /// of a group, whose events are stored.
     PacketSent(EnvelopeId),
+    /// For the driver: start or stop accepting pool links from the local network.
+    ServePool(bool),
+    /// For the driver: dial a pool link, if this address is on the local network.
+    DialPool(SocketAddr),
 }
 
 /// The access list of our onion service.

@@ -22,6 +22,7 @@ use crate::store_write::{Contact, ContactStatus};
 pub(crate) use contact_state::{CardSource, ContactState};
 pub use features::ActionSupport;
 use index::ContactIndex;
+pub(crate) use routes::DropAddress;
 
 /// The kinds of our own cards, in storage order.
 pub(crate) const KINDS: [CardKind; 2] = [CardKind::Intro, CardKind::Contact];

@@ -2,6 +2,7 @@
 //!
 //! - `from_peers`, `from_relays`: all input from links and from relays
 //! - `receiving`, `fetched`: envelopes from links and from relays
+//! - `wrapped`: envelopes and cards from pools and bundles
 //! - `requests`: messages from senders who are not contacts
 
 mod actions;
@@ -11,3 +12,4 @@ mod from_peers;
 mod from_relays;
 mod receiving;
 mod requests;
+mod wrapped;

@@ -29,6 +29,7 @@
 //! | `contact_flow` | pending card updates, clones | requests, accepts, blocks, signs cards |
 //! | `punching` | attempts at direct links | asks for consent, exchanges signals |
 //! | `packets` | packets on links | seals and routes the packets of groups |
+//! | `pool` | wrappers carried for everyone | wraps, exchanges and recognises them |
 //! | `incoming` | none | dispatches input from links and relays |
 //!
 //! They build on the state machine's four interfaces ([`input`], [`ready`], [`mod@write`] and
@@ -48,6 +49,7 @@ mod links;
 mod mesh;
 mod messages;
 mod packets;
+mod pool;
 mod punching;
 mod rate_limit;
 mod records;
@@ -56,7 +58,7 @@ mod step;
 mod storage_proof;
 mod verdict;
 
-pub use tortalk_mesh_io::{input, keyring, punch_io, ready, relay_io};
+pub use tortalk_mesh_io::{input, keyring, pool_io, punch_io, ready, relay_io};
 pub use tortalk_records::{store_read, store_write};
 
 pub use tortalk_records::{Consent, Conversation, NOTE_TO_SELF, OpenInvite, Party, Placement};
@@ -71,6 +73,7 @@ pub use links::discovery::Instances;
 pub use mesh::{Mesh, MeshConfig};
 pub use messages::{FilePeer, MessageAction, changeable_until};
 pub use packets::PacketNews;
+pub use pool_io::{PoolStatus, PoolTerms};
 pub use punch_io::{PunchAction, PunchInput};
 pub use ready::{
     Access, Answer, Audience, CloneEvidence, CommandError, Dial, Event, LinkAction, OnionDial,

@@ -22,6 +22,7 @@ use crate::links::onions::Onions;
 use crate::links::{Link, Links};
 use crate::messages::Messages;
 use crate::packets::Packets;
+use crate::pool::Pooling;
 use crate::punching::Punching;
 use crate::rate_limit::TokenBucket;
 use crate::ready::{Answer, CommandError, Outcome, Ready};
@@ -82,6 +83,7 @@ pub struct Mesh {
     pub(crate) contact_flow: ContactFlow,
     pub(crate) punching: Punching,
     pub(crate) packets: Packets,
+    pub(crate) pool: Pooling,
 }
 
 impl Mesh {
@@ -123,6 +125,7 @@ impl Mesh {
             contact_flow,
             punching: Punching::default(),
             packets: Packets::default(),
+            pool: Pooling::default(),
         };
         mesh.load_onion_clients();
         mesh.load_acquaintances();
@@ -156,6 +159,7 @@ impl Mesh {
         self.check_own_clock(&mut step)?;
         self.correct_timers(&mut step);
         let is_woken = matches!(input, Input::Tick);
+        self.pool.observe(&input, now.mono);
         match input {
             Input::Started => self.started(&mut step)?,
             Input::Copied(keyring) => {
@@ -166,6 +170,9 @@ impl Mesh {
             Input::Tick => self.tick(&mut step)?,
             Input::LinkUp { link, role, peer, way: Transport::Invite, .. } => {
                 self.on_invite_link_up(&mut step, link, role, peer.identity)
+            }
+            Input::LinkUp { link, role, handshake_hash, way: Transport::Pool(address), .. } => {
+                self.pool.on_link_up(&mut step, link, (role, address), &handshake_hash)
             }
             Input::LinkUp { link, role, peer, handshake_hash, way } => {
                 let own = self.links.own_instance_id();
@@ -178,6 +185,9 @@ impl Mesh {
             Input::Succession { identity, statements } => {
                 let statements = Statement::parse_chain(&statements, &identity);
                 self.apply_succession(&mut step, identity, &statements, None)?;
+            }
+            Input::Frame { link, frame } if self.pool.has_link(link) => {
+                self.on_pool_frame(&mut step, link, frame)?
             }
             Input::Frame { link, frame } => self.on_frame(&mut step, link, frame)?,
             Input::LinkDown { link } => self.on_link_down(&mut step, link),
@@ -219,6 +229,12 @@ impl Mesh {
             Input::Command(request, command) => self.command(&mut step, request, command)?,
             Input::Punch(input) => self.on_punch_input(&mut step, input),
             Input::Networks(network) => self.on_networks(&mut step, network)?,
+            Input::Pool(terms) => self.pool.set_terms(&mut step, terms)?,
+            Input::Unwrapped(all) => self.receive_unwrapped(&mut step, all)?,
+        }
+        if is_woken {
+            let cards = self.find_pooled_cards(&step)?;
+            self.receive_unwrapped(&mut step, cards)?;
         }
         // Do this before the driver settles, so that store queries there include what is sealed
         // here.
@@ -229,6 +245,7 @@ impl Mesh {
         self.track_acquaintance_writes(&step);
         self.track_packet_writes(&mut step);
         self.carrying.drops.track_writes(&step);
+        self.track_pool_writes(&mut step);
         Ok(step.ready)
     }
 
@@ -267,6 +284,8 @@ impl Mesh {
         self.links.close_silent_links(&mut step);
         self.emit_acquaintances(&mut step);
         self.track_packet_writes(&mut step);
+        self.track_pool_writes(&mut step);
+        self.serve_pool(&mut step)?;
         step.ready.beacon = self.config.visibility != Visibility::Nobody
             && self.links.is_beacon_due(now.mono, &mut *self.entropy);
         Ok(step.ready)
@@ -287,6 +306,7 @@ impl Mesh {
         let links = links.unwrap_or(MonoMillis(u64::MAX));
         let others = self.carrying_deadline().min(self.relays.deadline(now.mono));
         let others = self.punching.deadline().map_or(others, |due| due.min(others));
+        let others = self.pool.deadline().map_or(others, |due| due.min(others));
         let is_idle = self.messages.is_review_done() && !self.has_unexamined_requests();
         let others = if is_idle { others } else { now.mono };
         let onions = self.onions_deadline().unwrap_or(MonoMillis(u64::MAX));

@@ -61,6 +61,25 @@ pub mod label {
     /// The token under which a contact holds a card drop.
     pub const DROP_TOKEN: &[u8] = b"tortalk/v1/drop-token\0";
 
+    /// The tag by which the holder of a read key recognises a wrapper.
+    pub const WRAP_TAG: &[u8] = b"tortalk/v1/wrap-tag\0";
+    /// The key of a wrapper's ciphertext.
+    pub const WRAP_KEY: &[u8] = b"tortalk/v1/wrap-key\0";
+    /// The hash of a wrapper without its trailer.
+    pub const WRAP_DIGEST: &[u8] = b"tortalk/v1/wrap-digest\0";
+    /// A wrapper's proof of work.
+    pub const WRAP_WORK: &[u8] = b"tortalk/v1/wrap-work\0";
+    /// The local marks by which an author finds its own wrappers and bundle files.
+    pub const WRAP_AUTHOR: &[u8] = b"tortalk/v1/wrap-author\0";
+    /// The fingerprint of one bucket of a pool.
+    pub const POOL_BUCKET: &[u8] = b"tortalk/v1/pool-bucket\0";
+    /// The key of a file's pieces in a bundle.
+    pub const BUNDLE_KEY: &[u8] = b"tortalk/v1/bundle-key\0";
+    /// The name of a file's pieces in a bundle.
+    pub const BUNDLE_NAME: &[u8] = b"tortalk/v1/bundle-name\0";
+    /// The sign in a bundle that a recipient needs a file no more.
+    pub const BUNDLE_TAKEN: &[u8] = b"tortalk/v1/bundle-taken\0";
+
     /// The checksum of a recovery code.
     pub const RECOVERY_SUM: &[u8] = b"tortalk/v1/recovery-sum\0";
     /// The recovery key seed derived from a recovery code.
@@ -132,6 +151,15 @@ pub mod label {
         SIGN_CARD_DROP,
         SIGN_RELAY_TLS,
         DROP_TOKEN,
+        WRAP_TAG,
+        WRAP_KEY,
+        WRAP_DIGEST,
+        WRAP_WORK,
+        WRAP_AUTHOR,
+        POOL_BUCKET,
+        BUNDLE_KEY,
+        BUNDLE_NAME,
+        BUNDLE_TAKEN,
         RECOVERY_SUM,
         RECOVERY_SEED,
         RECOVERY_HASH,

@@ -25,6 +25,7 @@ pub mod limits;
 pub mod message_id;
 pub mod nat;
 pub mod time;
+pub mod wrapper;
 
 pub use backoff::Backoff;
 pub use envelope::{Envelope, EnvelopeError, EnvelopeHeader};

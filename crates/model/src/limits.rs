@@ -7,6 +7,7 @@ use core::time::Duration;
 pub mod files;
 pub mod groups;
 pub mod nat;
+pub mod pool;
 pub mod reach;
 pub mod relay;
 

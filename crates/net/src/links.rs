@@ -15,7 +15,7 @@ mod stream;
 
 use std::io;
 use std::net::{IpAddr, SocketAddr};
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
@@ -30,7 +30,7 @@ use tortalk_wire::{ByeReason, Frame};
 
 use crate::Phase;
 use crate::clock::Clock;
-use crate::egress::{Egress, Lease};
+use crate::egress::{Connected, Egress, Lease};
 use crate::event::EventSender;
 use crate::net_stats::NetStats;
 use crate::punch::QuicStream;
@@ -64,6 +64,8 @@ pub struct Links {
     net_stats: NetStats,
     /// True if links over Tor are kept only while they are in use.
     save_data: watch::Sender<bool>,
+    /// True while pool links are accepted.
+    serves_pool: AtomicBool,
     /// Cloned by every connection. The channel closes when all have ended.
     alive: Mutex<Option<mpsc::Sender<()>>>,
 }
@@ -146,6 +148,7 @@ impl Links {
             guard: HandshakeLimiter::default(),
             stall_max: STALL_TIMEOUT,
             save_data: watch::channel(false).0,
+            serves_pool: AtomicBool::new(false),
             net_stats: NetStats::default(),
             alive: Mutex::new(Some(alive)),
         };
@@ -186,6 +189,28 @@ impl Links {
     /// Subscribes to the value of [`Links::set_save_data`].
     pub(crate) fn save_data(&self) -> watch::Receiver<bool> {
         self.save_data.subscribe()
+    }
+
+    /// Starts or stops accepting pool links from the local network.
+    pub fn serve_pool(&self, is_served: bool) {
+        self.serves_pool.store(is_served, Ordering::Relaxed);
+    }
+
+    /// Dials a pool link, if the address is on a local network that Safety allows.
+    // req: WRP-12
+    pub async fn dial_pool(self: Arc<Self>, address: SocketAddr) {
+        if !self.egress.is_local_address(&address) {
+            return;
+        }
+        let connecting = tokio::time::timeout(CONNECT_TIMEOUT, self.egress.connect_link(address));
+        let connected = tokio::select! {
+            connected = connecting => connected,
+            () = self.stopping() => return,
+        };
+        // Without a lease, Safety has come on meanwhile and has chosen Tor.
+        if let Ok(Ok(connected @ Connected { lease: Some(_), .. })) = connected {
+            connection::initiate_pool(&self, connected.into(), address);
+        }
     }
 
     /// Starts accepting connections.

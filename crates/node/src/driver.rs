@@ -124,6 +124,8 @@ pub(crate) struct NodeDriver {
     tor_change_pending: bool,
     /// The setting `tor.far_contacts`.
     far_contacts: Option<bool>,
+    /// The setting `network.carry_for_everyone`.
+    carries_for_everyone: bool,
     table: LinkTable,
     attempts: tortalk_net::punch::Attempts,
     /// The STUN servers in the settings.
@@ -173,6 +175,7 @@ impl EventLoop {
             has_network_changed: false,
             tor_change_pending: false,
             far_contacts: None,
+            carries_for_everyone: false,
             table: LinkTable::default(),
             attempts: Default::default(),
             stun_servers: Vec::new(),

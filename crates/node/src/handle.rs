@@ -35,6 +35,7 @@ pub(crate) struct Shared {
     pub(crate) links: Option<Arc<Links>>,
     pub(crate) transfers: Transfers,
     pub(crate) phones: Phones,
+    pub(crate) packages: Arc<crate::packages::Packages>,
     pub(crate) last_client_id: AtomicU64,
 }
 
@@ -70,6 +71,7 @@ impl Handle {
                 Pending::ready(Ok(Response::Done {}))
             }
             Request::Dial { address } => self.dial(&address),
+            Request::Packages { copy_to } => self.packages(copy_to),
             Request::Phones => Pending::ready(self.phones().await),
             Request::SetPhones { on, interface, renew } => {
                 Pending::ready(self.set_phones(on, interface, renew).await)
@@ -115,6 +117,13 @@ impl Handle {
     /// Returns true if the node has stopped.
     pub fn has_stopped(&self) -> bool {
         *self.shared.phase.borrow() == Phase::Stopped
+    }
+
+    fn packages(&self, copy_to: Option<String>) -> Pending {
+        let (packages, (answer, answered)) =
+            (Arc::clone(&self.shared.packages), oneshot::channel());
+        tokio::task::spawn_blocking(move || drop(answer.send(packages.answer(copy_to.as_deref()))));
+        Pending(answered)
     }
 
     fn dial(&self, address: &str) -> Pending {

@@ -22,6 +22,7 @@ pub mod control;
 mod driver;
 mod handle;
 pub mod node;
+mod packages;
 mod phones;
 
 pub use handle::{Events, Handle, Pending};

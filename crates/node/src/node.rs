@@ -358,6 +358,7 @@ impl Parts {
             links,
             transfers,
             phones: Default::default(),
+            packages: Arc::new(crate::packages::Packages::new(profile.dir())),
             last_client_id: askers,
         });
         Self { handle, context, config, gone, from_start }

@@ -98,7 +98,8 @@ impl Handle {
         })?;
         let site = tokio::task::spawn_blocking(Site::find).await.map_err(|error| error.to_string());
         let site = site.and_then(|site| site.map_err(|error| error.to_string()));
-        Ok((node, site.map_err(|message| RequestError::new(ErrorKind::NoWebApp, message))?))
+        let site = site.map_err(|message| RequestError::new(ErrorKind::NoWebApp, message))?;
+        Ok((node, site.with_downloads(self.shared.packages.clone())))
     }
 
     async fn own_identity(&self) -> Result<String, RequestError> {

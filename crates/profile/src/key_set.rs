@@ -115,6 +115,12 @@ impl KeySet {
         }
     }
 
+    /// Returns the read keys of the retired mailboxes, under which contacts may still wrap.
+    pub fn retired_read_keys(&self) -> Vec<tortalk_seal::wrapping::ReadKey> {
+        let keys = self.mailboxes.retired.iter().filter_map(|retired| retired.read_key.as_deref());
+        keys.map(tortalk_seal::wrapping::ReadKey::new).collect()
+    }
+
     /// Returns the keys of this profile's earlier identities, oldest first.
     pub fn predecessors(&self) -> &[Predecessor] {
         &self.predecessors

@@ -52,6 +52,8 @@ pub enum RequestSource {
     Invite,
     /// A contact who carried it.
     Carrier(IdentityKey),
+    /// A wrapper, from a pool or a bundle.
+    Wrapper,
 }
 
 impl RequestSource {
@@ -60,7 +62,7 @@ impl RequestSource {
         match self {
             // req: REQ-18
             Self::Address(_) => REQUESTS_PER_ADDRESS_MAX,
-            Self::Relay(_) | Self::Invite => REQUESTS_PER_RELAY_MAX,
+            Self::Relay(_) | Self::Invite | Self::Wrapper => REQUESTS_PER_RELAY_MAX,
             Self::Carrier(_) => REQUESTS_PER_CARRIER_MAX,
         }
     }

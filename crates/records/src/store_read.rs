@@ -1,6 +1,7 @@
 //! The store's read interface.
 
 use tortalk_keys::relay::RelayAddress;
+use tortalk_model::wrapper::{Wrapper, WrapperId};
 use tortalk_model::{
     ChainId, Envelope, EnvelopeId, IdentityKey, MailboxKey, MessageId, PurgeHash, PurgeKey,
     UnixMillis,
@@ -347,6 +348,34 @@ pub trait Read {
         _limit: usize,
     ) -> Result<Vec<EnvelopeId>, Self::Error> {
         Ok(Vec::new())
+    }
+
+    /// Returns up to `limit` of our own envelopes that their recipients have not stored, in
+    /// creation order.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn own_pending(&self, _limit: usize) -> Result<Vec<EnvelopeId>, Self::Error> {
+        Ok(Vec::new())
+    }
+
+    /// Returns the entries of the pool, in any order.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn pool(&self) -> Result<Vec<crate::PoolEntry>, Self::Error> {
+        Ok(Vec::new())
+    }
+
+    /// Returns a wrapper in the pool, unless it is missing or damaged.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn pooled(&self, _id: WrapperId) -> Result<Option<Wrapper>, Self::Error> {
+        Ok(None)
     }
 
     /// Returns the value last written by [`crate::Write::MailboxExposed`].

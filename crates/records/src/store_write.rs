@@ -280,6 +280,8 @@ pub enum Write {
     PutPartings(Vec<crate::Parting>),
     /// Changes a group or its messages.
     Group(Box<crate::GroupWrite>),
+    /// Changes the pool.
+    Pool(Box<crate::PoolWrite>),
 }
 
 /// Our own signed cards, encoded.

@@ -22,6 +22,7 @@ mod key;
 mod opening;
 mod sealing;
 mod signed;
+pub mod wrapping;
 
 #[cfg(fuzzing)]
 use fuzzing as crypto;

@@ -17,6 +17,8 @@ mod forge;
 mod sealed;
 #[path = "vectors/signal.rs"]
 mod signal;
+#[path = "vectors/wrapper.rs"]
+mod wrapper;
 
 use tortalk_files::FormatError;
 use tortalk_seal::BodyError;

@@ -37,6 +37,7 @@ pub(crate) const SCHEMA: Schema = &[
             "visibility",
             "peers",
             "carry",
+            "carry_for_everyone",
             "trusted",
             "stun",
         ],
@@ -78,6 +79,8 @@ pub struct ExtraSettings {
     /// `far_contacts` under `[tor]`: use Tor for people who are far away, even with Safety off.
     /// `None` until the user has been asked.
     pub far_contacts: Option<bool>,
+    /// `carry_for_everyone` under `[network]`: exchange wrappers with strangers nearby.
+    pub carry_for_everyone: bool,
     /// `auto_download` under `[files]`: fetch contacts' small files without being asked.
     pub auto_download: bool,
     /// `invite` under `[[relays]]`: the relays that have an invite code.
@@ -91,6 +94,7 @@ impl Default for ExtraSettings {
         Self {
             save_data: false,
             far_contacts: None,
+            carry_for_everyone: false,
             auto_download: true,
             invite_codes: Vec::new(),
             stun: Vec::new(),
@@ -274,12 +278,24 @@ impl Settings {
         let invite_codes = settings.read_relays(&mut file);
         let save_data = file.read("tor", "save_data", FLAG, flag).unwrap_or_default();
         let far_contacts = file.read("tor", "far_contacts", FLAG, flag);
+        let carry_for_everyone =
+            file.read("network", "carry_for_everyone", FLAG, flag).unwrap_or_default();
         let auto_download = file.read("files", "auto_download", FLAG, flag).unwrap_or(true);
         const STUN: &str = "a list of at most 4 host:port such as [\"stun.example:3478\"]";
         let stun = file.read("network", "stun", STUN, |v| or_none(v, |v| list(v, 4, peer)));
         let stun = stun.unwrap_or_default();
         file.finish()?;
-        Ok((settings, ExtraSettings { save_data, far_contacts, auto_download, invite_codes, stun }))
+        Ok((
+            settings,
+            ExtraSettings {
+                save_data,
+                far_contacts,
+                carry_for_everyone,
+                auto_download,
+                invite_codes,
+                stun,
+            },
+        ))
     }
 
     /// Resolves relative paths against `folder`.

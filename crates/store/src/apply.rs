@@ -92,6 +92,7 @@ impl Store {
             Write::PutOpenInvites(invites) => self.put_meta(INVITES, &rows::open_invites(invites)),
             Write::PutPartings(all) => self.put_meta(PARTINGS, &rows::partings(all)),
             Write::Group(write) => self.apply_to_group(write),
+            Write::Pool(write) => self.apply_to_pool(write),
             Write::MailboxExposed(mailbox) => self.put_meta(EXPOSED, &rows::mailbox(mailbox)),
             Write::RestoredAt(at) => self.put_meta(RESTORED, &rows::time(*at)),
             Write::PutAction { action, targets } => self.put_action(action, targets),

@@ -52,6 +52,7 @@ mod media;
 mod messages;
 mod offers;
 mod order;
+mod pool;
 mod positions;
 mod put_messages;
 mod reads;

@@ -2,6 +2,7 @@
 
 use tortalk_keys::relay::RelayAddress;
 use tortalk_model::limits::RESEND_MESSAGES_MAX;
+use tortalk_model::wrapper::{Wrapper, WrapperId};
 use tortalk_model::{
     ChainId, Envelope, EnvelopeId, IdentityKey, MailboxKey, MessageId, PurgeHash, PurgeKey,
     UnixMillis,
@@ -441,6 +442,20 @@ impl Read for Store {
         let peer = self.db.person(peer)?.unwrap_or(NO_PERSON);
         let params = (self.row_after(after)?, peer, column_of_limit(limit));
         self.db.rows(TO_SPREAD_LATE, params, |row| row.get(0).map(EnvelopeId::from_bytes))
+    }
+
+    fn own_pending(&self, limit: usize) -> Result<Vec<EnvelopeId>, StoreError> {
+        let query = "SELECT envelope_id FROM envelope WHERE carried = 0 AND pending = 1
+            ORDER BY id LIMIT ?1";
+        self.db.rows(query, [column_of_limit(limit)], |row| row.get(0).map(EnvelopeId::from_bytes))
+    }
+
+    fn pool(&self) -> Result<Vec<tortalk_records::PoolEntry>, StoreError> {
+        self.pool_entries()
+    }
+
+    fn pooled(&self, id: WrapperId) -> Result<Option<Wrapper>, StoreError> {
+        self.pool_wrapper(id)
     }
 
     fn exposed_mailbox(&self) -> Result<Option<MailboxKey>, StoreError> {

@@ -149,7 +149,7 @@ impl Copier<'_> {
         let envelope_id = || column(row, "envelope_id").map(EnvelopeId::from_bytes);
         let place = match table {
             "declined" | "handed" | "owed" | "unread" | "message_id" | "nonce" | "relation"
-            | "waiting_action" | "timer" => return Ok(Changes::new()),
+            | "waiting_action" | "timer" | "pool" => return Ok(Changes::new()),
             "seen" | "conversation" if column::<Option<Vec<u8>>>(row, "sealed")?.is_none() => {
                 return Ok(Changes::new());
             }

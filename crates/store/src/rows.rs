@@ -247,6 +247,7 @@ pub(crate) fn request(request: &ContactRequest) -> Plaintext {
         RequestSource::Address(IpAddr::V6(address)) => writer.u8(6).raw(&address.octets()),
         RequestSource::Relay(relay) => writer.u8(8).raw(relay.as_bytes()),
         RequestSource::Invite => writer.u8(9),
+        RequestSource::Wrapper => writer.u8(11),
         RequestSource::Carrier(carrier) => writer.u8(10).raw(carrier.as_bytes()),
     })
 }
@@ -270,6 +271,7 @@ pub(crate) fn read_request(
                 6 => RequestSource::Address(reader.array::<16>("address")?.into()),
                 8 => RequestSource::Relay(RelayKey::from_bytes(reader.array("relay")?)),
                 9 => RequestSource::Invite,
+                11 => RequestSource::Wrapper,
                 10 => RequestSource::Carrier(IdentityKey::from_bytes(reader.array("carrier")?)),
                 _ => return Err(MalformedRow),
             },

@@ -23,4 +23,5 @@ const MIGRATIONS: &[Migration] = &[
     Migration { number: 7, sql: include_str!("../migrations/0007_attachments.sql") },
     Migration { number: 8, sql: include_str!("../migrations/0008_reach.sql") },
     Migration { number: 9, sql: include_str!("../migrations/0009_groups.sql") },
+    Migration { number: 10, sql: include_str!("../migrations/0010_pool.sql") },
 ];

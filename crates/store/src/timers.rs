@@ -31,14 +31,15 @@ pub struct MessageTimer {
 }
 
 impl Store {
-    /// Deletes all disappearing messages, in its own transaction. It is meant for the copy of a
-    /// database that becomes a backup.
+    /// Deletes all disappearing messages, and the pool, whose wrappers may hold some, in its own
+    /// transaction. It is meant for the copy of a database that becomes a backup.
     ///
     /// # Errors
     ///
     /// If the store cannot be read or written.
     pub fn delete_timed_messages(&mut self) -> Result<(), StoreError> {
         self.in_own_transaction(|store| {
+            store.apply_to_pool(&tortalk_records::PoolWrite::Clear)?;
             loop {
                 let found = store.db.rows(ANY_TIMED, [], MessageRow::from_row)?;
                 if found.is_empty() {

@@ -161,7 +161,7 @@ fn is_same_volume(one: &Path, other: &Path) -> bool {
 
 /// Reads exactly `len` bytes, into memory that is not cleared first.
 #[cfg(unix)]
-fn read_at(file: &File, len: usize, offset: u64) -> io::Result<Vec<u8>> {
+pub(crate) fn read_at(file: &File, len: usize, offset: u64) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::with_capacity(len);
     while bytes.len() < len {
         let at = offset + bytes.len() as u64;
@@ -180,7 +180,7 @@ fn write_at(file: &File, bytes: &[u8], offset: u64) -> io::Result<()> {
 }
 
 #[cfg(windows)]
-fn read_at(file: &File, len: usize, offset: u64) -> io::Result<Vec<u8>> {
+pub(crate) fn read_at(file: &File, len: usize, offset: u64) -> io::Result<Vec<u8>> {
     let (mut buffer, mut done) = (vec![0; len], 0);
     while done < buffer.len() {
         let at = offset + done as u64;

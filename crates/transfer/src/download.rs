@@ -94,6 +94,7 @@ impl Attempt<'_> {
             Some(Source::Relay(relay, id)) => {
                 self.through_relay(&relay, id, missing).await.map(|()| Failure::Incomplete)
             }
+            Some(Source::Drive) => self.out_of_bundle(missing).await.map(|()| Failure::Incomplete),
             _ => Ok(Failure::Interrupted),
         }
     }
@@ -147,6 +148,22 @@ impl Attempt<'_> {
             let cipher = Arc::clone(&cipher);
             let open = move || cipher.open(index, sealed.into()).ok_or(DiskError::BadPiece);
             self.write(move || Ok(vec![(index, open()?)])).await?;
+        }
+        Ok(())
+    }
+
+    /// A piece that is damaged or absent is skipped, and a later bundle can bring it.
+    async fn out_of_bundle(&mut self, missing: VecDeque<Range<u32>>) -> Result<(), Failure> {
+        let Some(folder) = self.task.service.bundles.current() else { return Ok(()) };
+        for index in missing.into_iter().flatten() {
+            let (folder, job) = (Arc::clone(&folder), Arc::clone(&self.task.job));
+            let read = move || {
+                Ok(Vec::from_iter(folder.piece(&job.contents, index).map(|piece| (index, piece))))
+            };
+            match self.write(read).await {
+                Ok(()) | Err(DiskError::BadPiece) => {}
+                Err(error) => return Err(error.into()),
+            }
         }
         Ok(())
     }

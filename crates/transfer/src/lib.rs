@@ -10,12 +10,14 @@
 //! - `link`: requesting and serving pieces on one link
 //! - `disk`: the encrypted files in the profile, and copies outside it
 //! - `requests`: sending, saving and reading a file for a client
+//! - `bundle`: the exchange with a drive
 //!
 //! This crate never touches the database, sends a message or opens a socket, and never logs a
 //! file's name.
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
 
+mod bundle;
 mod context;
 mod disk;
 mod download;

@@ -45,6 +45,12 @@ impl Transfers {
             Request::FileLimits { who } => {
                 self.requests.spawn(async move { this.limits(who).await })
             }
+            Request::Bundle { folder } => {
+                let service = self.clone();
+                self.requests.spawn(async move {
+                    service.exchange_bundle(absolute("folder", &folder)?.into()).await
+                })
+            }
             Request::StageFile { stage, data } => ready(this.stage(stage, &data)),
             Request::SendFile { to, path, stage, name, caption, reply_to, media } => {
                 let origin = match (path, stage) {
@@ -180,7 +186,7 @@ impl Requests {
 
 /// Tells blocking work to end when the request that waits for it does.
 #[derive(Default)]
-struct CancelOnDrop(Arc<AtomicBool>);
+pub(crate) struct CancelOnDrop(pub(crate) Arc<AtomicBool>);
 
 impl Drop for CancelOnDrop {
     fn drop(&mut self) {

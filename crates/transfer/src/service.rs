@@ -36,6 +36,7 @@ pub struct Transfers {
     pub(crate) context: Arc<Context>,
     table: Arc<Mutex<Table>>,
     pub(crate) requests: Arc<Requests>,
+    pub(crate) bundles: Arc<crate::bundle::Bundles>,
 }
 
 struct Table {
@@ -47,6 +48,8 @@ struct Table {
     /// The time at which the timer polls next.
     alarm: Option<MonoMillis>,
     alarm_changed: Arc<Notify>,
+    /// Marked after each input of the scheduler.
+    changes: watch::Sender<()>,
 }
 
 impl Transfers {
@@ -67,8 +70,8 @@ impl Transfers {
         let mut scheduler = Scheduler::new(context.clock.mono());
         scheduler.configure(|options| options.lacks_relays = true);
         let (outbox, mut queued) = mpsc::unbounded_channel();
-        let (links, attempts, alarm, alarm_changed) = Default::default();
-        let table = Table { scheduler, links, attempts, outbox, alarm, alarm_changed };
+        let (links, attempts, alarm, alarm_changed, changes) = Default::default();
+        let table = Table { scheduler, links, attempts, outbox, alarm, alarm_changed, changes };
         let to_engine = context.to_engine.clone();
         context.spawn(async move {
             while let Some(input) = queued.recv().await {
@@ -76,7 +79,8 @@ impl Transfers {
             }
         });
         let requests = Arc::new(Requests::new(Arc::clone(&context)));
-        let service = Self { context, table: Arc::new(Mutex::new(table)), requests };
+        let service =
+            Self { context, table: Arc::new(Mutex::new(table)), requests, bundles: Arc::default() };
         service.context.spawn(service.clone().run_timer());
         (service, inputs)
     }
@@ -167,6 +171,22 @@ impl Transfers {
         lock(&self.table).scheduler.offer(peer, want)
     }
 
+    /// Returns the pending downloads.
+    pub(crate) fn downloads(&self) -> Vec<FileJob> {
+        let table = lock(&self.table);
+        let jobs = table.scheduler.jobs().map(|(job, _)| job);
+        jobs.filter(|job| job.record.role == Role::Recipient).cloned().collect()
+    }
+
+    /// Gives these downloads a turn at the drive, and waits for the end of all turns.
+    pub(crate) async fn download_from_drive(&self, names: &[StorageName]) {
+        let mut changes = lock(&self.table).changes.subscribe();
+        self.drive(|table, _| names.iter().for_each(|name| table.scheduler.offer_drive(*name)));
+        while lock(&self.table).scheduler.uses_drive() {
+            changes.changed().await.expect("the table has the sender");
+        }
+    }
+
     pub(crate) fn fetcher(&self, link: LinkId) -> Option<Arc<Fetcher>> {
         lock(&self.table).links.get(&link).cloned()
     }
@@ -183,6 +203,7 @@ impl Transfers {
         for (id, job, action) in table.scheduler.poll(now) {
             self.perform(table, Task { service: self.clone(), id, job }, action);
         }
+        table.changes.send_replace(());
         // A deadline that moves away with each piece does not wake the timer.
         let deadline = table.scheduler.deadline();
         if deadline.is_some_and(|at| table.alarm.is_none_or(|alarm| at < alarm)) {

@@ -36,6 +36,7 @@ use crate::{Output, Records, SocketId};
 
 /// The longest note of the front end.
 const NOTE_BYTES_MAX: usize = 256 * 1024;
+const CARRY_FOR_EVERYONE: &str = "network.carry_for_everyone";
 
 /// The inputs that wait for the engine.
 pub(crate) type Inputs = VecDeque<EngineInput<Reply>>;
@@ -152,6 +153,9 @@ impl Host for PageDriver {
 
     fn plan_change(&self, request: &Request) -> Result<Option<(Command, bool)>, RequestError> {
         let Request::Set { key, value } = request else { return Ok(None) };
+        if key == CARRY_FOR_EVERYONE && value.is_boolean() {
+            return Ok(None);
+        }
         let read =
             value.as_bool().filter(|_| key == "messages.read_receipts").ok_or_else(|| {
                 RequestError::new(ErrorKind::BadSetting, "a web page cannot change this setting")
@@ -189,6 +193,9 @@ impl Host for PageDriver {
                 return self.note(&key, Some(&text)).map_err(QueryError::Refused);
             }
             Request::Kept { key } => return self.note(&key, None).map_err(QueryError::Refused),
+            Request::Set { key, value } if key == CARRY_FOR_EVERYONE => {
+                self.settings.set("network", "carry_for_everyone", Value::Flag(value == true))
+            }
             Request::Settings => Ok(()),
             Request::AddRelay { url, insecure } => {
                 self.settings.change(&Change::AddRelay { url, insecure })
@@ -260,6 +267,10 @@ impl Host for PageDriver {
         missing.take(room).map(|own| own.url.to_string()).collect()
     }
 
+    fn pool_terms(&self) -> Option<tortalk_mesh::PoolTerms> {
+        self.settings.carries_for_everyone.then(Default::default)
+    }
+
     fn is_web_page(&self) -> bool {
         true
     }
@@ -321,6 +332,14 @@ impl Driver for PageDriver {
     }
 
     fn set_onion_access(&mut self, _: Access) {}
+
+    fn serve_pool(&mut self, is_served: bool) {
+        self.links.serves_pool = is_served;
+    }
+
+    fn dial_pool(&mut self, address: core::net::SocketAddr) {
+        self.links.dial_pool(address);
+    }
 
     fn send_beacon(&mut self) {
         self.links.send_beacon();

@@ -23,6 +23,7 @@ pub(crate) struct Links {
     io: Io,
     me: LinkSelf,
     pub(crate) acquaintances: Arc<Acquaintances>,
+    pub(crate) serves_pool: bool,
     gateway: Option<Gateway>,
     streams: BTreeMap<LinkId, Stream>,
     /// The frames of file transfers, with their links and peers.
@@ -40,7 +41,15 @@ struct Stream {
 impl Links {
     pub(crate) fn new(io: &Io, me: LinkSelf) -> Self {
         let (acquaintances, streams, file_frames) = Default::default();
-        Self { io: io.clone(), me, acquaintances, gateway: None, streams, file_frames }
+        Self {
+            io: io.clone(),
+            me,
+            acquaintances,
+            serves_pool: false,
+            gateway: None,
+            streams,
+            file_frames,
+        }
     }
 
     pub(crate) fn set_gateway(&mut self, address: Option<GatewayAddress>, inputs: &mut Inputs) {
@@ -94,6 +103,20 @@ impl Links {
                 self.insert(id, address, link);
             }
             _ => inputs.push_back(EngineInput::Mesh(Input::Dialled { address, reached: false })),
+        }
+    }
+
+    /// The gateway opens streams only on its own network.
+    pub(crate) fn dial_pool(&mut self, address: SocketAddr) {
+        let id = self.io.next_id() << 1 | 1;
+        if let SocketAddr::V4(address) = address
+            && self.send(GatewayMessage::Open(id, address))
+        {
+            self.insert(
+                id,
+                address,
+                Link::to_pool(AUTH_TIMEOUT, self.io.now().mono, &mut OsEntropy),
+            );
         }
     }
 
@@ -186,6 +209,7 @@ impl Links {
             self.io.now().mono,
             &mut OsEntropy,
         );
+        let link = if self.serves_pool { link.open_to_pool(&mut OsEntropy) } else { link };
         self.insert(id, address, link.known_to(&self.acquaintances, &mut OsEntropy));
     }
 
@@ -209,7 +233,8 @@ impl Links {
         }
         if let Some(peer) = connection.take_peer() {
             let (identity, role) = (*stream.peer.insert(peer.identity), connection.link().role());
-            if let Some(gateway) = &self.gateway {
+            let is_pool = connection.link().is_pool();
+            if let Some(gateway) = self.gateway.as_ref().filter(|_| !is_pool) {
                 gateway.on_link(stream.address, peer.instance_id, identity);
             }
             let statements = connection.link().peer_statements().to_vec();
@@ -226,9 +251,9 @@ impl Links {
                     instance_id: peer.instance_id,
                 },
                 handshake_hash: *connection.link().handshake_hash().expect("it has authenticated"),
-                way: Transport::Address(address),
+                way: if is_pool { Transport::Pool(address) } else { Transport::Address(address) },
             });
-            if role == Role::Initiator {
+            if role == Role::Initiator && !is_pool {
                 inputs.push_back(EngineInput::Mesh(Input::Dialled { address, reached: true }));
             }
         }
@@ -259,7 +284,9 @@ impl Links {
                 inputs.push_back(EngineInput::Mesh(Input::PeerFault { link }));
             }
             inputs.push_back(EngineInput::LinkDown { link });
-        } else if stream.connection.link().role() == Role::Initiator {
+        } else if stream.connection.link().role() == Role::Initiator
+            && !stream.connection.link().is_pool()
+        {
             inputs.push_back(EngineInput::Mesh(match reason {
                 Some(CloseReason::Rejected(LinkError::Unrecognised)) => {
                     Input::Unrecognised { address }

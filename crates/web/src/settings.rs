@@ -17,6 +17,7 @@ pub(crate) struct SettingsFile {
     records: Records,
     text: String,
     pub(crate) values: Settings,
+    pub(crate) carries_for_everyone: bool,
     /// The configured relays that a card can name.
     pub(crate) relays: Vec<OwnRelay>,
 }
@@ -40,7 +41,8 @@ impl SettingsFile {
     fn parse(records: &Records, text: String) -> Result<Self, SetError> {
         let values = Settings::parse(&text)?;
         let relays = values.all_relays().into_iter().filter_map(own_relay).collect();
-        Ok(Self { records: records.clone(), text, values, relays })
+        let carries_for_everyone = ExtraSettings::parse(&text)?.carry_for_everyone;
+        Ok(Self { records: records.clone(), text, values, carries_for_everyone, relays })
     }
 
     pub(crate) fn change(&mut self, change: &Change) -> Result<(), RequestError> {

@@ -4,7 +4,8 @@ use std::convert::Infallible;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
-use http_body_util::Full;
+use http_body_util::combinators::UnsyncBoxBody;
+use http_body_util::{BodyExt as _, Full};
 use hyper::body::{Bytes, Incoming};
 use hyper::header::{self, HeaderName, HeaderValue};
 use hyper::server::conn::http1;
@@ -14,6 +15,7 @@ use tokio::io::{AsyncRead, AsyncWrite};
 use tokio_tungstenite::tungstenite::handshake::server::create_response_with_body;
 use tortalk_wire::call::SOCKET_PATH;
 
+use crate::downloads;
 use crate::site::{INDEX, Site};
 use crate::socket::WebSocket;
 
@@ -28,6 +30,8 @@ const CONTENT_SECURITY_POLICY: &str = "default-src 'none'; script-src 'self' 'wa
     style-src 'self'; img-src 'self' blob:; media-src blob:; connect-src 'self' ws: wss:; \
     worker-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'none'; \
     frame-ancestors 'none'";
+
+pub(crate) type Body = UnsyncBoxBody<Bytes, std::io::Error>;
 
 /// The role of a server.
 #[derive(Debug, Clone)]
@@ -46,12 +50,21 @@ where
 {
     let upgrade = Mutex::new(None);
     let service = hyper::service::service_fn(|mut request: Request<Incoming>| {
-        let response = respond(&request, policy).unwrap_or_else(refusal);
-        if response.status() == StatusCode::SWITCHING_PROTOCOLS {
+        let answer = respond(&request, policy);
+        if let Ok(Answer::Ready(response)) = &answer
+            && response.status() == StatusCode::SWITCHING_PROTOCOLS
+        {
             *upgrade.lock().unwrap_or_else(PoisonError::into_inner) =
                 Some((hyper::upgrade::on(&mut request), request.headers().clone()));
         }
-        std::future::ready(Ok::<_, Infallible>(response))
+        async move {
+            let response = match answer {
+                Ok(Answer::Ready(response)) => Ok(response),
+                Ok(Answer::Download(offered, name)) => offered.respond(name).await,
+                Err(status) => Err(status),
+            };
+            Ok::<_, Infallible>(response.unwrap_or_else(refusal))
+        }
     });
     let mut builder = http1::Builder::new();
     builder.timer(TokioTimer::new()).header_read_timeout(HEAD_TIMEOUT).max_buf_size(HEAD_BYTES_MAX);
@@ -61,10 +74,16 @@ where
     Some(WebSocket::new(upgrade.await.ok()?, headers).await)
 }
 
-fn respond(
-    request: &Request<Incoming>,
-    policy: &Policy,
-) -> Result<Response<Full<Bytes>>, StatusCode> {
+pub(crate) fn whole(content: impl Into<Bytes>) -> Body {
+    Full::new(content.into()).map_err(|never| match never {}).boxed_unsync()
+}
+
+enum Answer {
+    Ready(Response<Body>),
+    Download(downloads::Offered, String),
+}
+
+fn respond(request: &Request<Incoming>, policy: &Policy) -> Result<Answer, StatusCode> {
     let text = |name| request.headers().get(name).and_then(|value| value.to_str().ok());
     let (site, authority) = match policy {
         Policy::Gateway(site, authority) => (Some(site), Some(authority.as_str())),
@@ -79,14 +98,19 @@ fn respond(
         return Err(StatusCode::METHOD_NOT_ALLOWED);
     }
     if request.uri().path() == SOCKET_PATH {
-        let accepted = create_response_with_body(request, Full::default);
+        let accepted = create_response_with_body(request, Body::default);
         let accepted = accepted.map_err(|_| StatusCode::UPGRADE_REQUIRED)?;
         let origin = text(header::ORIGIN).and_then(|origin| origin.strip_prefix("http://"));
         // req: WEB-04
         if authority.is_some() && origin != authority {
             return Err(StatusCode::FORBIDDEN);
         }
-        return Ok(accepted);
+        return Ok(Answer::Ready(accepted));
+    }
+    if let Some(name) = request.uri().path().strip_prefix(downloads::PATH)
+        && let Some(offered) = site.and_then(|site| site.downloads.clone())
+    {
+        return Ok(Answer::Download(offered, name.to_owned()));
     }
     let name = match request.uri().path().trim_start_matches('/') {
         "" => INDEX,
@@ -98,7 +122,7 @@ fn respond(
     // worker, so only the HTTP cache lets a user open the page, and save their data, after the
     // gateway's address has changed.
     let is_lasting = name.contains('-') || authority.is_some();
-    let mut response = Response::new(Full::new(file.content));
+    let mut response = Response::new(whole(file.content));
     let headers: [(HeaderName, _); 7] = [
         (header::CONTENT_TYPE, Some(file.media_type)),
         (header::CONTENT_ENCODING, file.coding),
@@ -111,11 +135,11 @@ fn respond(
     for (name, value) in headers {
         response.headers_mut().extend(value.map(|value| (name, HeaderValue::from_static(value))));
     }
-    Ok(response)
+    Ok(Answer::Ready(response))
 }
 
-fn refusal(status: StatusCode) -> Response<Full<Bytes>> {
-    let mut response = Response::new(Full::from(status.canonical_reason().unwrap_or_default()));
+fn refusal(status: StatusCode) -> Response<Body> {
+    let mut response = Response::new(whole(status.canonical_reason().unwrap_or_default()));
     *response.status_mut() = status;
     response
 }
@@ -173,6 +197,33 @@ mod tests {
         }
         let foreign = from("https://other.example");
         assert!(answer(&Policy::Relay(None), SOCKET_PATH, &foreign).await.contains(" 101 "));
+    }
+
+    // req: WEB-18
+    #[tokio::test]
+    async fn a_gateway_lists_and_serves_only_the_offered_programs() {
+        struct One;
+        impl crate::Downloads for One {
+            fn list(&self) -> Vec<(String, u64)> {
+                vec![("one.zip".to_owned(), 3)]
+            }
+
+            fn open(&self, name: &str) -> std::io::Result<(u64, Box<dyn std::io::Read + Send>)> {
+                if name == "one.zip" {
+                    Ok((3, Box::new(&b"zip"[..])))
+                } else {
+                    Err(std::io::ErrorKind::NotFound.into())
+                }
+            }
+        }
+        let site = Arc::into_inner(site()).unwrap().with_downloads(Arc::new(One));
+        let gateway = Policy::Gateway(Arc::new(site), "host".to_owned());
+        for (path, part) in
+            [("", "\r\n\r\n3 one.zip\n"), ("one.zip", "content-length: 3"), ("other", " 404 ")]
+        {
+            let response = answer(&gateway, &format!("/downloads/{path}"), "Host: host\r\n").await;
+            assert!(response.contains(part), "{response}");
+        }
     }
 
     #[tokio::test]

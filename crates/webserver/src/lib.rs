@@ -4,10 +4,12 @@
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
 
+mod downloads;
 mod http;
 mod site;
 mod socket;
 
+pub use downloads::Downloads;
 pub use http::{Policy, serve};
 pub use hyper::body::Bytes;
 pub use site::{Site, SiteError};

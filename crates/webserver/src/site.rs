@@ -2,9 +2,12 @@
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 use std::{env, fmt, fs, io};
 
 use hyper::body::Bytes;
+
+use crate::downloads::{Downloads, Offered};
 
 pub(crate) const INDEX: &str = "index.html";
 /// The environment variable that names the web app's folder.
@@ -18,7 +21,10 @@ const SITE_BYTES_MAX: u64 = 64 * 1024 * 1024;
 const CODINGS: [(&str, &str); 2] = [("br", ".br"), ("gzip", ".gz")];
 
 /// The files of the web app, by name. They are all in one folder, so no request can name a path.
-pub struct Site(BTreeMap<String, Bytes>);
+pub struct Site {
+    files: BTreeMap<String, Bytes>,
+    pub(crate) downloads: Option<Offered>,
+}
 
 /// The reason that the web app cannot be served.
 #[derive(Debug, thiserror::Error)]
@@ -44,12 +50,21 @@ impl Site {
     /// # Errors
     /// See [`SiteError`].
     pub fn find() -> Result<Self, SiteError> {
-        if let Some(folder) = env::var_os(FOLDER_VARIABLE) {
-            return Self::load(Path::new(&folder));
-        }
-        let program = env::current_exe().map_err(|_| SiteError::Missing)?;
-        let mut folders = FOLDERS.iter().map(|folder| program.with_file_name(folder));
-        Self::load(&folders.find(|folder| folder.join(INDEX).exists()).ok_or(SiteError::Missing)?)
+        Self::load(&find_folder()?)
+    }
+
+    /// Returns the paths of the files that [`Self::find`] loads, in order.
+    ///
+    /// # Errors
+    /// See [`SiteError`].
+    pub fn find_files() -> Result<Vec<PathBuf>, SiteError> {
+        Ok(list(&find_folder()?)?.into_values().collect())
+    }
+
+    /// Also offers these files for download.
+    #[must_use]
+    pub fn with_downloads(self, downloads: Arc<dyn Downloads>) -> Self {
+        Self { downloads: Some(Offered::new(downloads)), ..self }
     }
 
     /// Loads the web app from a folder.
@@ -57,33 +72,21 @@ impl Site {
     /// # Errors
     /// See [`SiteError`].
     pub fn load(folder: &Path) -> Result<Self, SiteError> {
-        let unreadable = |error: io::Error| SiteError::Unreadable(folder.to_owned(), error.kind());
-        let (mut files, mut total) = (BTreeMap::new(), 0);
-        for entry in fs::read_dir(folder).map_err(unreadable)? {
-            let path = entry.map_err(unreadable)?.path();
-            let Some(name) = path.file_name().and_then(|name| name.to_str()) else { continue };
-            let plain = CODINGS.iter().find_map(|(_, suffix)| name.strip_suffix(suffix));
-            if media_type(plain.unwrap_or(name)).is_none() {
-                continue;
-            }
-            total += fs::metadata(&path).map_err(unreadable)?.len();
-            if total > SITE_BYTES_MAX {
-                return Err(SiteError::Foreign(folder.to_owned()));
-            }
-            files.insert(name.to_owned(), fs::read(&path).map_err(unreadable)?.into());
+        let mut files = BTreeMap::new();
+        for (name, path) in list(folder)? {
+            let content = fs::read(path)
+                .map_err(|error| SiteError::Unreadable(folder.to_owned(), error.kind()))?;
+            files.insert(name, content.into());
         }
-        if !files.contains_key(INDEX) || !files.keys().any(|name| name.ends_with(".wasm")) {
-            return Err(SiteError::Foreign(folder.to_owned()));
-        }
-        Ok(Self(files))
+        Ok(Self { files, downloads: None })
     }
 
     /// Returns a file's media type, and its content in the best coding that the client accepts.
     pub(crate) fn file(&self, name: &str, accepted: &str) -> Option<File> {
-        let (media_type, plain) = (media_type(name)?, self.0.get(name)?);
+        let (media_type, plain) = (media_type(name)?, self.files.get(name)?);
         let is_accepted = |coding| accepted.split(',').any(|offer| offer.trim() == coding);
         let coded = CODINGS.iter().filter(|(coding, _)| is_accepted(*coding)).find_map(
-            |(coding, suffix)| Some((Some(*coding), self.0.get(&format!("{name}{suffix}"))?)),
+            |(coding, suffix)| Some((Some(*coding), self.files.get(&format!("{name}{suffix}"))?)),
         );
         let (coding, content) = coded.unwrap_or((None, plain));
         Some(File { media_type, coding, content: content.clone() })
@@ -92,7 +95,7 @@ impl Site {
 
 impl fmt::Debug for Site {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "Site({} files)", self.0.len())
+        write!(f, "Site({} files)", self.files.len())
     }
 }
 
@@ -100,6 +103,38 @@ pub(crate) struct File {
     pub(crate) media_type: &'static str,
     pub(crate) coding: Option<&'static str>,
     pub(crate) content: Bytes,
+}
+
+fn find_folder() -> Result<PathBuf, SiteError> {
+    if let Some(folder) = env::var_os(FOLDER_VARIABLE) {
+        return Ok(folder.into());
+    }
+    let program = env::current_exe().map_err(|_| SiteError::Missing)?;
+    let mut folders = FOLDERS.iter().map(|folder| program.with_file_name(folder));
+    folders.find(|folder| folder.join(INDEX).exists()).ok_or(SiteError::Missing)
+}
+
+/// Returns the web app's files by name.
+fn list(folder: &Path) -> Result<BTreeMap<String, PathBuf>, SiteError> {
+    let unreadable = |error: io::Error| SiteError::Unreadable(folder.to_owned(), error.kind());
+    let (mut files, mut total) = (BTreeMap::new(), 0);
+    for entry in fs::read_dir(folder).map_err(unreadable)? {
+        let path = entry.map_err(unreadable)?.path();
+        let Some(name) = path.file_name().and_then(|name| name.to_str()) else { continue };
+        let plain = CODINGS.iter().find_map(|(_, suffix)| name.strip_suffix(suffix));
+        if media_type(plain.unwrap_or(name)).is_none() {
+            continue;
+        }
+        total += fs::metadata(&path).map_err(unreadable)?.len();
+        if total > SITE_BYTES_MAX {
+            return Err(SiteError::Foreign(folder.to_owned()));
+        }
+        files.insert(name.to_owned(), path.clone());
+    }
+    if !files.contains_key(INDEX) || !files.keys().any(|name| name.ends_with(".wasm")) {
+        return Err(SiteError::Foreign(folder.to_owned()));
+    }
+    Ok(files)
 }
 
 fn media_type(name: &str) -> Option<&'static str> {

@@ -12,6 +12,7 @@ use crate::frames::{
     Ack, AckResult, Auth, Bye, ByeReason, Card, EnvelopeIds, Hello, MailboxProof, Mailboxes, Msg,
     Ping, Pong, PurgeKeys, Push, RefusalReason,
 };
+use crate::pool::PoolFrame;
 use crate::proto;
 
 /// Error from decoding a frame's body.
@@ -108,6 +109,7 @@ pub(crate) fn encode_body(frame: &Frame, out: &mut Vec<u8>) {
         .encode(out),
         Frame::File(frame) => frame.encode_body(out),
         Frame::Drop(frame) => frame.encode_body(out),
+        Frame::Pool(frame) => frame.encode_body(out),
     };
     done.expect("a vector grows as far as it must");
 }
@@ -160,6 +162,7 @@ pub(crate) fn decode_body(kind: FrameType, body: &[u8]) -> Option<Result<Frame, 
         }
         FrameType::PURGE => read("Purge", body, purge).map(Frame::Purge),
         _ if let Some(frame) = DropFrame::decode_body(kind, body) => frame.map(Frame::Drop),
+        _ if let Some(frame) = PoolFrame::decode_body(kind, body) => frame.map(Frame::Pool),
         _ => FileFrame::decode_body(kind, body)?.map(Frame::File),
     };
     Some(frame)

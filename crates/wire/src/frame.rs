@@ -8,6 +8,7 @@ use crate::files::FileFrame;
 use crate::frames::{
     Ack, Auth, Bye, Card, EnvelopeIds, Hello, Mailboxes, Msg, Ping, Pong, PurgeKeys, Push,
 };
+use crate::pool::PoolFrame;
 
 /// The type number of a frame.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -57,6 +58,15 @@ impl FrameType {
     /// One card drop that was asked for.
     pub const DROP_FOUND: Self = Self(0x0013);
 
+    /// Requests wrappers and offers.
+    pub const POOL_WANT: Self = Self(0x8030);
+    /// Answers that request.
+    pub const POOL_GIVE: Self = Self(0x8031);
+
+    /// The types of a pool link, with their names.
+    pub const POOL: [(Self, &'static str); 2] =
+        [(Self::POOL_WANT, "PoolWant"), (Self::POOL_GIVE, "PoolGive")];
+
     /// The types that need the feature bit for card drops, with their names.
     pub const DROPS: [(Self, &'static str); 3] = [
         (Self::DROP_PUT, "DropPut"),
@@ -101,6 +111,7 @@ impl FrameType {
             .into_iter()
             .chain(Self::FILES)
             .chain(Self::DROPS)
+            .chain(Self::POOL)
             .find(|&(kind, _)| kind == self)
             .map(|(_, name)| name)
     }
@@ -158,6 +169,8 @@ pub enum Frame {
     File(FileFrame),
     /// About the card drops that contacts hold for each other.
     Drop(DropFrame),
+    /// About the wrappers that strangers carry.
+    Pool(PoolFrame),
 }
 
 impl Frame {
@@ -181,6 +194,7 @@ impl Frame {
             Self::Purge(_) => FrameType::PURGE,
             Self::File(frame) => frame.frame_type(),
             Self::Drop(frame) => frame.frame_type(),
+            Self::Pool(frame) => frame.frame_type(),
         }
     }
 

@@ -19,6 +19,7 @@ mod files;
 pub mod frame;
 mod frames;
 pub mod gateway;
+mod pool;
 
 pub use beacon::{BEACON_VERSION, Beacon, BeaconError};
 pub use bounded::{BoundedBytes, LengthError};
@@ -32,6 +33,7 @@ pub use frames::{
     FeatureBytes, Hello, MailboxProof, Mailboxes, Msg, Ping, Pong, PurgeKeys, Push, RefusalReason,
     StampBytes,
 };
+pub use pool::PoolFrame;
 
 #[allow(deprecated, reason = "the re-export of a deprecated alias")]
 pub use crate::compat::FieldFault;

@@ -4,6 +4,8 @@
 mod drops;
 #[path = "vectors/files.rs"]
 mod files;
+#[path = "vectors/pool.rs"]
+mod pool;
 
 use core::num::NonZeroU16;
 
@@ -148,6 +150,7 @@ fn describe(frame: &Frame) -> Value {
         }
         Frame::File(frame) => files::describe(frame),
         Frame::Drop(frame) => drops::describe(frame),
+        Frame::Pool(frame) => pool::describe(frame),
         Frame::Pull | Frame::End => json!({}),
     };
     fields["frame"] = frame.frame_type().name().into();

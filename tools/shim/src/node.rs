@@ -224,6 +224,7 @@ impl Target for NodeTarget {
                     _ => Err(ControlError::Unsupported),
                 }
             }
+            ControlRequest::Bundle { folder } => self.execute(Request::Bundle { folder }).await,
             ControlRequest::AvatarSet { picture: data } => {
                 self.execute(Request::SetAvatar { group: None, data }).await
             }

@@ -68,6 +68,8 @@ pub(crate) enum ControlRequest {
     Timer { identity: String },
     #[serde(rename = "timer.set")]
     TimerSet { identity: String, seconds: u32 },
+    #[serde(rename = "bundle")]
+    Bundle { folder: String },
     #[serde(rename = "avatar")]
     Avatar { identity: String },
     #[serde(rename = "avatar.set")]

@@ -2,7 +2,8 @@
 
 mod direct;
 mod driver;
-pub(crate) mod onions;
+pub(crate) mod off_grid;
+mod onions;
 mod outbox;
 mod pieces;
 mod profile;
@@ -77,6 +78,10 @@ pub(crate) struct Device {
     pub(crate) asleep: bool,
     /// True if envelopes received on links are silently dropped.
     pub(crate) drops_envelopes: bool,
+    /// The terms on which it carries for everyone, if it does.
+    pub(crate) pool: Option<tortalk_mesh::PoolTerms>,
+    /// True if it answers each request on a pool link without the wrappers.
+    pub(crate) withholds_wrappers: bool,
     /// True if inbox processing is already scheduled.
     pub(crate) woken: bool,
     /// The earliest deadline in the event queue.
@@ -151,6 +156,8 @@ impl Device {
             liar: person.lie.map(|lie| ByzantineCarrier::new(lie, SimRng::new(dice.next()))),
             asleep: false,
             drops_envelopes: false,
+            pool: None,
+            withholds_wrappers: false,
             peers: BTreeMap::new(),
             woken: false,
             deadline: Moment(u64::MAX),
@@ -304,6 +311,7 @@ impl Device {
             inbox: VecDeque::new(),
             outbox: Rc::default(),
             disk: self.disk,
+            pool: self.pool,
             crash_point: None,
             has_crashed: false,
             judge: CheckContext::default(),
@@ -404,7 +412,7 @@ impl Device {
         let now = self.now(at);
         let Some(engine) = &mut self.running else { return Ok(None) };
         let driver = engine.driver_mut();
-        (driver.now, driver.disk) = (now, self.disk);
+        (driver.now, driver.disk, driver.pool) = (now, self.disk, self.pool);
         driver.direct_link_obstacle = self.direct.obstacle(driver.is_web_page);
         driver.crash_point = self.crash.map(|(point, _)| point);
         // The driver borrows these for the duration of the run.
@@ -493,7 +501,11 @@ fn drain(engine: &mut Engine<SimDriver>) -> Result<(), CheckFailure> {
         while engine.has_queries() {
             engine.answer_next_query().map_err(|e| internal_error(&e))?;
         }
-        if engine.driver().inbox.is_empty() {
+        let was_mining = engine.core().mesh().is_mining() && engine.core().store_error().is_none();
+        while was_mining && engine.core().mesh().is_mining() {
+            engine.do_background_work();
+        }
+        if engine.driver().inbox.is_empty() && !was_mining {
             return Ok(());
         }
     }

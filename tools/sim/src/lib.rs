@@ -48,6 +48,7 @@ pub mod shrink;
 pub mod stalls;
 pub mod swarm;
 pub mod time;
+pub mod town;
 mod trace;
 pub mod travels;
 mod violation;

@@ -319,6 +319,7 @@ pub fn plan(seed: u64) -> Plan {
         let longest = *dice.pick(&[5 * SECOND, MINUTE, MINUTE, 10 * MINUTE, 2 * HOUR]);
         at = at + dice.between(SECOND..=longest);
     }
+    incidents.extend(off_grid_incidents(seed, users, at));
     let failures = if dice.chance(500) { dice.between(1..=6) } else { 0 };
     for _ in 0..failures {
         let (when, device) = (Moment(dice.between(FIRST_EVENT_MS..=at.0)), dice.index(users));
@@ -342,6 +343,25 @@ pub fn plan(seed: u64) -> Plan {
         plan.heal_at = plan.heal_at + FAILURES_FADE_MS;
     }
     plan
+}
+
+/// In one plan in four, users switch carrying for everyone and share a stick.
+fn off_grid_incidents(seed: u64, users: usize, until: Moment) -> Vec<(Moment, Incident)> {
+    let mut dice = SimRng::branch(seed, 40);
+    let count = if dice.chance(250) { 12 } else { 0 };
+    let incident = |_| {
+        let (at, device) = (Moment(dice.between(FIRST_EVENT_MS..=until.0)), dice.index(users));
+        let pool_kib = dice.chance(800).then_some(1024);
+        (
+            at,
+            if dice.chance(500) {
+                Incident::Stick { device }
+            } else {
+                Incident::Carry { device, pool_kib }
+            },
+        )
+    };
+    (0..count).map(incident).collect()
 }
 
 /// Returns every ordered triple of life events, each with random actors and a random route. Half of

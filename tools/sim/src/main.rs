@@ -7,6 +7,7 @@
 mod life_report;
 mod stall_report;
 mod table;
+mod town_report;
 
 use std::io::Write as _;
 use std::ops::Range;
@@ -31,7 +32,7 @@ use life_report::Run;
     args_override_self = true,
     group(ArgGroup::new("one").args(["seed", "case"])),
     group(ArgGroup::new("mode")
-        .args(["table", "waits", "life", "pairs", "case", "travels", "groups"]))
+        .args(["table", "waits", "life", "pairs", "case", "travels", "town", "groups"]))
 )]
 struct Arguments {
     /// Number of seeds
@@ -62,6 +63,12 @@ struct Arguments {
     /// Run 90 days of people who move between networks without a relay
     #[arg(long)]
     travels: bool,
+    /// Run a town of 200 people without internet, and write a plot of delivery to this SVG file
+    #[arg(long, value_name = "FILE")]
+    town: Option<std::path::PathBuf>,
+    /// With --town: also run it with carriers that withhold wrappers, and under two floods
+    #[arg(long, requires = "town")]
+    hostile: bool,
     /// Sample histories of a group, with partitions, failures, life events and hostile members
     #[arg(long)]
     groups: bool,
@@ -125,6 +132,9 @@ fn main() -> ExitCode {
     let held = match (arguments.life_run(), arguments.seed) {
         (Some(run), _) => run_one(&run.plan(), &run.options(), &arguments),
         _ if arguments.groups => run_groups(&arguments),
+        _ if let Some(plot) = &arguments.town => {
+            town_report::run(arguments.seed.unwrap_or(1), plot, arguments.hostile)
+        }
         _ if arguments.travels => run_travels(&arguments),
         _ if arguments.table => print_metrics(arguments.seed.unwrap_or(1)),
         (None, Some(seed)) => run_one_seed(seed, &arguments),

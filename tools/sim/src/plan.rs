@@ -124,6 +124,30 @@ pub enum WireKind {
 /// A scheduled event in a plan.
 #[derive(Debug, Clone)]
 pub enum Incident {
+    /// A user switches carrying for everyone.
+    Carry {
+        /// The device.
+        device: usize,
+        /// The size of its pool in KiB, or `None` for off.
+        pool_kib: Option<usize>,
+    },
+    /// A device turns into a carrier that offers wrappers and never gives them.
+    Withhold {
+        /// The device.
+        device: usize,
+    },
+    /// A device that is off fills its own pool with junk, which it then passes on.
+    Flood {
+        /// The device.
+        device: usize,
+        /// The work of each wrapper, as a multiple of the least.
+        effort: u64,
+    },
+    /// A user exchanges with the one stick that everybody shares.
+    Stick {
+        /// The device.
+        device: usize,
+    },
     /// A user sends a text to a contact.
     Write {
         /// The sender.

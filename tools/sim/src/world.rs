@@ -5,6 +5,7 @@ pub(crate) mod groups;
 mod incidents;
 mod life;
 mod links;
+mod off_grid;
 mod profiles;
 mod punching;
 mod relays;
@@ -102,6 +103,8 @@ pub(crate) struct World {
     owners: Owners,
     cables: BTreeMap<u64, SimLink>,
     next_cable: u64,
+    /// The wrappers that each device has left on the shared stick.
+    stick: BTreeMap<usize, Vec<tortalk_model::wrapper::Wrapper>>,
     /// One-way partitions, as (sender, receiver).
     partitions: BTreeSet<(usize, usize)>,
     /// True while all devices must stay off.
@@ -169,6 +172,7 @@ impl World {
             owners,
             cables: BTreeMap::new(),
             next_cable: 1,
+            stick: BTreeMap::new(),
             partitions: BTreeSet::new(),
             all_off: false,
             net: SimRng::branch(plan.seed, 1),
@@ -484,7 +488,7 @@ impl World {
     fn receives_beacon(&self, hearer: usize, sender: usize, instance_id: InstanceId) -> bool {
         let other = &self.devices[hearer];
         other.is_on()
-            && !other.linked.contains_key(&instance_id)
+            && (other.pool.is_some() || !other.linked.contains_key(&instance_id))
             && !self.is_blocked(sender, hearer)
     }
 

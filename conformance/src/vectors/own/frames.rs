@@ -94,6 +94,12 @@ fn written(frame: &Frame) -> Value {
         Frame::DropWant(m) => {
             json!({"tokens": Vec::from_iter(m.tokens.iter().map(|token| hex(token)))})
         }
+        Frame::PoolWant(m) => {
+            json!({"token": m.token, "counts": [m.ids.len() / 8, m.summary.len() / 8]})
+        }
+        Frame::PoolGive(m) => {
+            json!({"token": m.token, "counts": [m.wrappers.len(), m.offers.len() / 8]})
+        }
         Frame::DropFound(m) => json!({"tokens": [hex(&m.token)]}),
         Frame::FileStop(m) => {
             let is_paused = m.reason() == FileStopReason::Paused;

@@ -168,6 +168,8 @@ pub enum FileRoute {
     Link,
     /// The recipient's relay.
     Relay,
+    /// A bundle on a drive.
+    Drive,
     /// A value unknown to this version.
     #[serde(other)]
     Other,

@@ -145,6 +145,13 @@ pub enum Response {
     },
     /// Response to `phones` and `set_phones`.
     Phones(Box<PhonesLine>),
+    /// Response to `bundle`.
+    Bundle(Box<super::BundleLine>),
+    /// Response to `packages`.
+    Packages {
+        /// This installation first, and then the packages that the user has stored.
+        packages: Vec<super::PackageLine>,
+    },
     /// Response to `direct_links`.
     DirectLinks {
         /// In the order in which the contacts were added.
@@ -603,6 +610,14 @@ impl Response {
                 Self::Storage { conversations: from_value::<Storage>(ok)?.conversations }
             }
             Request::Phones | Request::SetPhones { .. } => Self::Phones(from_value(ok)?),
+            Request::Bundle { .. } => Self::Bundle(from_value(ok)?),
+            Request::Packages { .. } => {
+                #[derive(Deserialize)]
+                struct Packages {
+                    packages: Vec<super::PackageLine>,
+                }
+                Self::Packages { packages: from_value::<Packages>(ok)?.packages }
+            }
             Request::Routes => Self::Routes(from_value(ok)?),
             Request::OpenInvite => Self::TorInvite(from_value(ok)?),
             Request::ChatView { .. } => Self::ChatView(from_value(ok)?),

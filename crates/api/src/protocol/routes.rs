@@ -20,6 +20,9 @@ pub struct Routes {
     pub addresses: Vec<String>,
     /// True if the nearby list may lack people, because a node has no room for more strangers.
     pub nearby_incomplete: bool,
+    /// The pool, if this node carries for everyone.
+    #[serde(default)]
+    pub pool: Option<super::PoolLine>,
 }
 
 /// The user's consent to Tor for people who are far away.

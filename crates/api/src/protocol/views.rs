@@ -114,6 +114,8 @@ impl Notice {
             ChatAction::AddRelay => "view-action-add-relay",
             ChatAction::ShowRelays => "view-action-show-relays",
             ChatAction::ChangeVisibility => "view-action-visibility",
+            ChatAction::CarryForEveryone => "view-action-carry",
+            ChatAction::UseDrive => "view-action-drive",
             ChatAction::Other => return self,
         };
         self.actions.push(Offer { action, label: Text::new(id) });
@@ -152,6 +154,10 @@ pub enum ChatAction {
     ShowRelays,
     /// Change who can see the user.
     ChangeVisibility,
+    /// Explain and offer carrying for everyone.
+    CarryForEveryone,
+    /// Exchange messages with a drive.
+    UseDrive,
     /// A value of a newer node.
     #[default]
     #[serde(other)]

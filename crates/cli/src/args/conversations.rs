@@ -4,6 +4,8 @@ use std::path::PathBuf;
 
 use clap::{Args, Subcommand, ValueEnum};
 
+use super::Attach;
+
 /// The subcommands for messages and conversations.
 #[derive(Debug, Subcommand)]
 pub(crate) enum ConversationCommand {
@@ -277,4 +279,48 @@ pub(crate) struct Removal {
 
     #[command(flatten)]
     pub(crate) confirmation: Confirmation,
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct Send {
+    /// The recipient
+    pub(crate) who: String,
+
+    /// The message. Multiple words are joined with spaces; a single `-` reads standard input
+    #[arg(required_unless_present_any = ["files", "folders"])]
+    pub(crate) text: Vec<String>,
+
+    #[command(flatten)]
+    pub(crate) attach: Attach,
+
+    /// Reply to the message with this id, as shown by `history`
+    #[arg(long, value_name = "ID")]
+    pub(crate) reply_to: Option<String>,
+
+    #[command(flatten)]
+    pub(crate) wait: Wait,
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct Chat {
+    /// The person to chat with
+    pub(crate) who: String,
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct History {
+    /// Show only the conversation with this person
+    pub(crate) who: Option<String>,
+
+    /// Show only messages that contain all of these words
+    #[arg(long, value_name = "WORDS")]
+    pub(crate) search: Option<String>,
+
+    /// Show at most the N most recent messages
+    #[arg(long, value_name = "N", default_value_t = 50)]
+    pub(crate) limit: usize,
+
+    /// Below each sent message, show its delivery steps so far and what it is waiting for
+    #[arg(long = "where")]
+    pub(crate) steps: bool,
 }

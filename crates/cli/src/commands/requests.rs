@@ -85,6 +85,7 @@ fn lines(out: Output, request: &RequestedLine) -> Vec<String> {
                 text::one_line(match &*request.from {
                     "invite" => "your Tor invite",
                     "carrier" => "a mutual contact",
+                    "wrapper" => "a stick, or strangers who carry",
                     from => from,
                 })
             )

@@ -18,14 +18,16 @@ use crate::text;
 const PROBLEMS_SHOWN_MAX: usize = 5;
 
 pub(crate) async fn status(context: &Context) -> Result<(), Failure> {
-    let (status, safety, problems, claimed, direct, running) = context
+    let (status, safety, problems, claimed, direct, pool, running) = context
         .with_node(Reach::Profile, async |session| {
             let status = session.request(Request::Status).await?;
             let (safety, problems) = (session.safety().await?, session.problems().await?);
             let claimed = session.claimed_contacts().await.unwrap_or_default();
             let mut direct = session.direct_links().await?;
             direct.retain(strings::direct::is_noteworthy);
-            Ok((status, safety, problems, claimed, direct, session.is_running()))
+            // An older node does not know the request.
+            let pool = super::tor::routes(session).await.ok().and_then(|routes| routes.pool);
+            Ok((status, safety, problems, claimed, direct, pool, session.is_running()))
         })
         .await?;
     let Response::Status(status) = status else { return Err(Failure::unexpected_response()) };
@@ -71,6 +73,13 @@ pub(crate) async fn status(context: &Context) -> Result<(), Failure> {
     let mut carrying = strings::carried(status.carried.envelopes);
     if status.carried.envelopes > 0 {
         carrying.push_str(" (the count includes receipts and key updates)");
+    }
+    if let Some(pool) = pool.filter(|pool| pool.wrappers > 0) {
+        let pooled = format!("{} for everyone, including your own: `tortalk carry`", pool.wrappers);
+        carrying = match status.carried.envelopes {
+            0 => pooled,
+            _ => format!("{carrying}, and {pooled}"),
+        };
     }
     let mut lines = vec![
         ("torTalk", node),

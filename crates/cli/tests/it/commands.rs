@@ -183,9 +183,10 @@ fn a_message_to_an_offline_contact_is_queued() {
     let (alice, bob) = (home.profile("alice"), home.profile("bob"));
     alice.add(&bob, "Bob");
     let line = "not delivered within 1 s (Waiting for Bob, who has not accepted you yet): `tortalk \
-                run` will keep trying; the invite of Bob works only on the same network or through \
-                a mutual contact: if they are far away, ask for one from `tortalk address --tor`, \
-                or send them yours";
+                run` will keep trying; the invite of Bob works only on the same network, through \
+                people who carry messages, or by stick: if they are far away, ask for one from \
+                `tortalk address --tor`, or send them yours; without internet, `tortalk carry` and \
+                `tortalk bundle` are further ways";
     alice.run(&["send", "Bob", "one", "two", "--wait", "1"]).fails(6, line);
     let sent = alice.run_with_input(&["send", "bob", "-", "--wait", "0", "--json"], b"a\nb\n").ok();
     let sent: Value = serde_json::from_str(&sent.stdout).unwrap();

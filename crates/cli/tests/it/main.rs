@@ -21,6 +21,7 @@ mod groups;
 mod key_change;
 mod latency;
 mod moving;
+mod off_grid;
 mod reconnecting;
 mod recovery;
 #[cfg(unix)]

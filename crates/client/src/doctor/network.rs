@@ -181,7 +181,9 @@ fn check_interfaces(choice: &InterfaceChoice, found: &mut Findings) -> Vec<Inter
             } else if others.is_empty() {
                 let said = says!(
                     "interfaces-none",
-                    "this computer is not connected to a network: connect it to one"
+                    "this computer is not connected to a network: any Wi-Fi will do, even a \
+                     phone's hotspot without internet, and so will a network cable between two \
+                     computers; or carry messages on a USB stick with `tortalk bundle FOLDER`"
                 );
                 found.wrong(Check::Interfaces, said);
             } else {

@@ -4,13 +4,16 @@ use tortalk_node::control::protocol::{NoRoute, NoRouteReason};
 
 use crate::text;
 
+const OFF_GRID: &str = "without internet, `tortalk carry` and `tortalk bundle` are further ways";
+
 /// Describes a missing route and its remedy in one line.
 pub fn no_route(waiting: &NoRoute) -> String {
     let name = text::one_line(&waiting.name);
     match waiting.reason {
         NoRouteReason::LocalInvite => format!(
-            "the invite of {name} works only on the same network or through a mutual contact: if \
-             they are far away, ask for one from `tortalk address --tor`, or send them yours"
+            "the invite of {name} works only on the same network, through people who carry \
+             messages, or by stick: if they are far away, ask for one from `tortalk address \
+             --tor`, or send them yours; {OFF_GRID}"
         ),
         NoRouteReason::InviteExpired => format!(
             "the invite of {name} has expired: ask for a new one from `tortalk address --tor`"
@@ -20,7 +23,7 @@ pub fn no_route(waiting: &NoRoute) -> String {
         ),
         NoRouteReason::NoRelay => format!(
             "{name} is not nearby and has no relay, so messages wait for them or a mutual contact: \
-             to talk from afar, both run `tortalk tor on`"
+             to talk from afar, both run `tortalk tor on`; {OFF_GRID}"
         ),
         NoRouteReason::TorNotReady => format!(
             "talking to {name} from afar needs Tor, which is not connected: keep `tortalk run` \
@@ -48,7 +51,7 @@ pub fn no_route(waiting: &NoRoute) -> String {
         ),
         _ => format!(
             "{name} is not nearby and has no usable relay or onion address, so messages wait for \
-             them or a mutual contact: ask for a new invite with Tor or a relay"
+             them or a mutual contact: ask for a new invite with Tor or a relay; {OFF_GRID}"
         ),
     }
 }

@@ -79,7 +79,7 @@ doctor-interface-missing =
 doctor-interfaces-used = Gewählte Netzwerkschnittstellen: { $names }
 doctor-interfaces-none =
     Dieser Computer ist in keinem Netz
-    Verbinde ihn mit einem.
+    Jedes WLAN genügt, auch der Hotspot eines Telefons ohne Internet. Verbindet euch beide damit. Auch ein Netzwerkkabel zwischen zwei Computern genügt, ohne Router. Ein USB-Stick kann Nachrichten und Dateien zwischen euch transportieren.
 doctor-interfaces-virtual =
     Dieser Computer ist nur in { $names }, und das wird als Tunnel oder virtuelles Netz ausgelassen
     Verbinde ihn mit einem anderen, oder wähl dieses in den Einstellungen.

@@ -83,7 +83,7 @@ doctor-interface-missing =
 doctor-interfaces-used = Selected network interfaces: { $names }
 doctor-interfaces-none =
     This computer is not connected to a network
-    Connect to a network.
+    Any Wi-Fi will do, even a phone's hotspot without internet. Both of you join it. A network cable between two computers works too, without a router. A USB stick can carry messages and files between you.
 doctor-interfaces-virtual =
     Only tunnels or virtual interfaces are connected ({ $names }), and torTalk skips those
     Connect to another network, or select the interface in Settings.

@@ -79,7 +79,7 @@ doctor-interface-missing =
 doctor-interfaces-used = Interfaces de red seleccionadas: { $names }
 doctor-interfaces-none =
     Este equipo no está en ninguna red
-    Conéctalo a una.
+    Sirve cualquier wifi, incluso el punto de acceso de un teléfono sin internet. Ambos deben conectarse a él. También sirve un cable de red entre dos equipos, sin router. Una memoria USB puede llevar mensajes y archivos entre ambos.
 doctor-interfaces-virtual =
     Este equipo solo está en { $names }, que se omite por ser un túnel o una red virtual
     Conéctalo a otra, o elige esa en los ajustes.

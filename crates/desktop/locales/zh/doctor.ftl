@@ -79,7 +79,7 @@ doctor-interface-missing =
 doctor-interfaces-used = 已选的网络接口：{ $names }
 doctor-interfaces-none =
     这台电脑没有连上任何网络
-    请连上一个。
+    任何 Wi-Fi 都可以，即使是没有互联网的手机热点。双方都连接它即可。 用一根网线连接两台电脑也可以，无需路由器。 U 盘可以在你们之间传递消息和文件。
 doctor-interfaces-virtual =
     这台电脑只连着 { $names }，它是隧道或虚拟网络，所以没有用
     请连上别的网络，或在设置里选它。

@@ -20,6 +20,7 @@ macro_rules! files {
                     include_str!(concat!("../../locales/", $code, "/backup.ftl")),
                     include_str!(concat!("../../locales/", $code, "/files.ftl")),
                     include_str!(concat!("../../locales/", $code, "/phones.ftl")),
+                    include_str!(concat!("../../locales/", $code, "/offgrid.ftl")),
                     include_str!(concat!("../../locales/", $code, "/direct.ftl")),
                     include_str!(concat!("../../locales/", $code, "/routes.ftl")),
                 ],)+

@@ -1,11 +1,11 @@
-//! The file dialogs, the clipboard and the file manager, for attachments.
+//! The file dialogs, the clipboard and the file manager, for attachments and drives.
 
 use super::titled;
 use crate::backend::EventSender;
 use crate::i18n::Translator;
 use crate::notice_text::NoticeText;
 use crate::state::files::{FileAction, FileCommand, FileEvent, FolderUse, OutboxAction};
-use crate::state::{BackendEvent, NoticeScope};
+use crate::state::{BackendEvent, DriveUse, NoticeScope};
 use crate::system::files::{self, Picked};
 use crate::system::{file_manager, qr};
 
@@ -73,4 +73,16 @@ pub(super) fn execute(command: FileCommand, words: &Translator, sender: &EventSe
             });
         }
     }
+}
+
+pub(super) fn choose_drive(purpose: DriveUse, words: &Translator, sender: &EventSender) {
+    let sender = sender.clone();
+    files::open_folder(titled(words, "offgrid-drive"), move |picked| match picked {
+        Picked::Cancelled => {}
+        Picked::Unsupported => sender.send(BackendEvent::Failed(
+            NoticeScope::App,
+            NoticeText::Message("files-error-no-folder-dialog"),
+        )),
+        Picked::File(folder) => sender.send(BackendEvent::DriveChosen(purpose, folder)),
+    });
 }

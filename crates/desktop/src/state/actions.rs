@@ -57,6 +57,8 @@ pub enum Action {
     DirectLink(PersonId, super::DirectLinkAction),
     /// Changes the gateway for phones.
     Phones(super::PhonesAction),
+    /// Carries for everyone, or uses a drive.
+    OffGrid(super::OffGridAction),
     /// Changes the use of Tor, a Tor invite or an entered address.
     Routes(super::RoutesAction),
     /// Update the draft for a contact.
@@ -307,6 +309,7 @@ impl State {
             Action::DirectLink(who, action) => self.handle_direct_link_action(who, action),
             Action::Routes(action) => self.change_routes(action),
             Action::Phones(action) => self.change_phones(action),
+            Action::OffGrid(action) => self.act_off_grid(action),
             Action::ListFiles(query) => self.show_stored_files(query),
             Action::Conversation(who, action) => self.handle_conversation_action(who, action),
             Action::Platform(machine) => self.handle_platform_command(machine),
@@ -704,6 +707,7 @@ impl State {
         self.findings = Findings::default();
         *self.safety = Safety::default();
         let resume_phones = self.reset_phones();
+        self.off_grid = Default::default();
         self.direct_links.clear();
         (self.node_predates_safety, self.settings_unsaved) = (false, false);
         self.pending_lookups.clear();

@@ -56,6 +56,8 @@ pub enum BackendEvent {
     OpenElsewhere(bool),
     /// The user has chosen the file for an export.
     ExportFileChosen(ExportJob),
+    /// The user has chosen a drive.
+    DriveChosen(super::DriveUse, std::path::PathBuf),
     /// A conversation was exported.
     Exported(crate::notice_text::ExportSummary),
     /// The profile was closed during an export or while a file was being saved.
@@ -139,6 +141,8 @@ pub enum RequestTag {
     PhonesChanged,
     /// One request of a [`super::RoutesAction`].
     RouteStep,
+    /// An exchange with a drive, or the packages.
+    Drive,
     /// The state of direct links with one contact or with all.
     DirectLinks,
     /// A decision about direct links with this contact.

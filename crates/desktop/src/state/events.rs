@@ -71,6 +71,9 @@ impl State {
                 self.follow_successor(&mut job.who);
                 vec![Effect::Export(job)]
             }
+            BackendEvent::DriveChosen(purpose, folder) => {
+                self.act_off_grid(super::OffGridAction::Use(purpose, folder))
+            }
             BackendEvent::Exported(summary) => {
                 self.announce(NoticeText::Exported(summary));
                 Vec::new()
@@ -120,6 +123,14 @@ impl State {
                 orders.extend(self.request_direct_link_in_view().filter(|_| affects_links));
                 orders.extend(self.routes.refresh().filter(|_| affects_routes));
                 orders
+            }
+            BackendEvent::Response(RequestTag::Drive, result) => {
+                self.on_drive_result(result.as_ref().ok());
+                result
+                    .err()
+                    .into_iter()
+                    .for_each(|refusal| self.show_error(NoticeScope::Page, refusal.into()));
+                Vec::new()
             }
             BackendEvent::Response(RequestTag::RouteStep, Ok(response)) => {
                 self.on_route_step(response)

@@ -27,6 +27,8 @@ pub enum PlatformCommand {
     ChooseBackupTarget(PathBuf),
     /// Ask where to export the conversation with the contact of this name.
     ChooseExportFile(PersonId, String, ExportFormat),
+    /// Ask for a drive.
+    ChooseDrive(super::DriveUse),
     /// Ask for a backup to restore.
     ChooseBackupSource,
     /// Choose, paste or show attachments.

@@ -126,6 +126,7 @@ impl State {
             | NodeEvent::ContactRelay {}
             | NodeEvent::RelayUp { .. }
             | NodeEvent::RelayDown { .. } => true,
+            NodeEvent::ViewsChanged { .. } => self.page == super::Page::OffGrid,
             NodeEvent::PeerUp { identity, .. } | NodeEvent::PeerDown { identity, .. } => {
                 !self.people.contains_key(&PersonId::new(identity))
                     && !self.routes.line.nearby_incomplete

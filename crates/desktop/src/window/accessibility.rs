@@ -275,6 +275,7 @@ fn scenes() -> Vec<(&'static str, State)> {
         }),
         ("credits", page(Page::Credits)),
         ("phones", page(Page::Phones)),
+        ("off-grid", page(Page::OffGrid)),
         ("new group", page(Page::NewGroup)),
         ("add", dialog(Dialog::Add)),
         ("add, with the camera", camera),

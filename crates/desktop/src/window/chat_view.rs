@@ -141,6 +141,7 @@ fn destination(
         ChatAction::ShowTor if scene.state.safety.on => page(Page::Safety),
         ChatAction::UseTor | ChatAction::ShowTor => setting(SettingId::Tor),
         ChatAction::AddRelay => setting(SettingId::Relays),
+        ChatAction::CarryForEveryone | ChatAction::UseDrive => page(Page::OffGrid),
         ChatAction::ShowRelays => page(Page::Contact(who.clone())),
         ChatAction::ChangeVisibility => setting(SettingId::Visible),
         _ => None,

@@ -73,6 +73,8 @@ pub enum SettingId {
     Erase,
     /// The gateway for phones.
     Phones,
+    /// Carrying for everyone, drives, and passing the program on.
+    OffGrid,
     /// The consent to direct links, on a contact's page.
     DirectLink,
 }
@@ -105,6 +107,7 @@ impl SettingId {
         Self::Tor,
         Self::Relays,
         Self::Phones,
+        Self::OffGrid,
         Self::Bridges,
         Self::Advanced,
         Self::Port,
@@ -143,6 +146,7 @@ impl SettingId {
             Self::Tor => "routes-tor",
             Self::Relays => "settings-relays",
             Self::Phones => "phones-title",
+            Self::OffGrid => "offgrid-title",
             Self::DirectLink => "direct-consent",
             Self::Bridges => "settings-bridges",
             Self::Advanced => "settings-advanced",
@@ -166,6 +170,7 @@ impl SettingId {
             Self::Backup => "backup-also",
             Self::Recovery => "settings-recovery-also",
             Self::Relays => "settings-relays-also",
+            Self::OffGrid => "offgrid-means",
             Self::Notifications => "settings-notifications-also",
             _ => return None,
         })

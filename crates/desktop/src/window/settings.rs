@@ -23,6 +23,7 @@ mod finding;
 mod groups;
 mod invite;
 mod network;
+mod off_grid;
 mod page;
 mod passphrase;
 mod people;
@@ -192,6 +193,19 @@ pub fn network(
     let title = scene.words.tr("settings-network");
     network::recheck_if_changed(ui, &mut desk);
     page::show(ui, rect, &title, &mut desk, network::show);
+}
+
+/// Renders the page for a place without internet.
+pub(super) fn off_grid(
+    ui: &mut Ui,
+    rect: Rect,
+    scene: ViewContext<'_>,
+    memory: &mut SettingsViewState,
+    out: &mut Vec<Action>,
+) {
+    memory.changed = None;
+    let mut desk = SettingsContext { scene, memory, out };
+    page::show(ui, rect, &scene.words.tr("offgrid-title"), &mut desk, off_grid::show);
 }
 
 /// Renders the page that lets phones join.

@@ -9,6 +9,7 @@ mod layout;
 mod list;
 mod network;
 mod notices;
+mod off_grid;
 mod open_chat;
 mod palette;
 mod phones;

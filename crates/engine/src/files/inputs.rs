@@ -29,6 +29,11 @@ impl<D: Driver> Engine<D> {
                 batch.confirmations.push(responder);
                 self.apply_event(batch, name, event)?;
             }
+            FileInput::Bundle(query) => self.answer_bundle_query(query),
+            FileInput::Unwrapped(all, responder) => {
+                batch.confirmations.push(responder);
+                self.receive_bundle(batch, all)?;
+            }
             FileInput::Progress(name, progress) => {
                 batch.progressed.extend(self.record_progress(name, progress));
             }
@@ -231,6 +236,6 @@ pub(super) fn no_file() -> PlanError {
     PlanError::Refused(RequestError::new(ErrorKind::NoFile, "this message has no file"))
 }
 
-fn to_request_error(error: PlanError) -> RequestError {
+pub(super) fn to_request_error(error: PlanError) -> RequestError {
     QueryError::from(error).into()
 }

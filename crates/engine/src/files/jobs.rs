@@ -235,20 +235,24 @@ impl<D: Driver> Engine<D> {
         let is_served =
             super::groups::is_offered(&file.record) && self.transfers.served.contains(&name);
         if (file.record.is_pending() || is_served) && !file.is_cancelled {
-            let job = FileJob {
-                group: self.group_file(&file),
-                is_picture: file.manifest.kind == tortalk_files::FileKind::PICTURE,
-                party: file.party,
-                file_name: tortalk_files::name::sanitize(&file.manifest.name),
-                contents: file.manifest.contents.clone(),
-                record: file.record,
-            };
+            let job = self.job_of(&file);
             self.transfers.insert(&job, file.message_id);
             updates.push(TransferUpdate::Job(Arc::new(job)));
         } else if self.transfers.remove(name).is_some() {
             updates.push(TransferUpdate::Finished(name));
         }
         Ok(Some(file.message_id))
+    }
+
+    pub(super) fn job_of(&self, file: &tortalk_store::StoredFile) -> FileJob {
+        FileJob {
+            group: self.group_file(file),
+            is_picture: file.manifest.kind == tortalk_files::FileKind::PICTURE,
+            party: file.party,
+            file_name: tortalk_files::name::sanitize(&file.manifest.name),
+            contents: file.manifest.contents.clone(),
+            record: file.record.clone(),
+        }
     }
 
     fn changed_routes(&mut self) -> Vec<TransferUpdate> {

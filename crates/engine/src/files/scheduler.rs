@@ -190,12 +190,34 @@ impl Scheduler {
         }
     }
 
+    /// Gives a download one turn at a drive that holds its pieces.
+    pub fn offer_drive(&mut self, name: StorageName) {
+        if let Some(&id) = self.ids.get(&name)
+            && let Some((task, Side::Recipient(download))) = self.tasks.get_mut(&id)
+        {
+            (download.drive, task.is_refreshed) = (Some(download::DriveTurn::Due), true);
+            self.schedule(id, AT_ONCE);
+        }
+    }
+
+    /// Returns true until all those turns have ended, and their results are stored.
+    pub fn uses_drive(&self) -> bool {
+        self.tasks
+            .values()
+            .any(|(_, side)| matches!(side, Side::Recipient(Download { drive: Some(_), .. })))
+    }
+
     /// Takes a result of the driver. One for a job that has ended is ignored.
     pub fn handle(&mut self, now: MonoMillis, id: TransferId, feedback: Feedback) {
         let Some((task, side)) = self.tasks.get_mut(&id) else { return };
         let mut due = AT_ONCE;
         match (side, feedback) {
-            (_, Feedback::Committed(is_stored)) => task.on_committed(now, is_stored),
+            (side, Feedback::Committed(is_stored)) => {
+                if let (Side::Recipient(download), false) = (side, is_stored) {
+                    download.drive = None;
+                }
+                task.on_committed(now, is_stored);
+            }
             (Side::Recipient(download), feedback) => download.handle(task, now, feedback),
             (Side::Author(sharing), feedback) => sharing.handle(task, now, feedback),
             (Side::Sender(upload), feedback) => upload.handle(task, now, feedback),
@@ -282,7 +304,11 @@ impl Scheduler {
             options: self.options,
         };
         let next = match side {
-            Side::Recipient(download) => download.step(task, &conditions, &mut self.budget),
+            Side::Recipient(download) => {
+                let next = download.step(task, &conditions, &mut self.budget);
+                download.drive.take_if(|_| matches!(next, Next::Idle(_)) && !task.is_behind());
+                next
+            }
             Side::Author(sharing) => sharing.step(task, &conditions),
             Side::Sender(upload) => upload.step(task, &conditions),
             Side::Dropping(relay, _) => {

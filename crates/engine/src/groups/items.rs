@@ -70,17 +70,19 @@ impl<D: Driver> Engine<D> {
         Ok(())
     }
 
+    /// Returns the group and the event of an own message.
+    fn own_event(&self, entry: &TimelineEntry) -> Option<(&tortalk_groups::Group, Event)> {
+        let part = entry.annotations.group.as_ref().filter(|part| part.is_own)?;
+        Some((self.core.groups.get(&entry.message.contact)?, Event::parse(&part.event).ok()?))
+    }
+
+    pub(crate) fn readers_of(&self, entry: &TimelineEntry) -> Vec<IdentityKey> {
+        let progress = self.own_event(entry).map(|(group, event)| group.progress(&event));
+        progress.into_iter().flatten().map(|(person, _)| person).collect()
+    }
+
     pub(crate) fn reader_lines(&self, entry: &TimelineEntry) -> Vec<ReaderLine> {
-        let event = entry
-            .annotations
-            .group
-            .as_ref()
-            .filter(|part| part.is_own)
-            .and_then(|part| Event::parse(&part.event).ok());
-        let (Some(group), Some(event)) = (self.core.groups.get(&entry.message.contact), event)
-        else {
-            return Vec::new();
-        };
+        let Some((group, event)) = self.own_event(entry) else { return Vec::new() };
         let line = |(person, progress): (IdentityKey, Progress)| {
             let id = match progress {
                 Progress::Confirmed

@@ -1,7 +1,8 @@
 //! The notice that says why messages may not arrive, and what would help.
 
 use tortalk_api::protocol::ChatAction::{
-    AddRelay, ChangeVisibility, ExchangeInvites, ShowRelays, ShowTor, UseTor,
+    AddRelay, CarryForEveryone, ChangeVisibility, ExchangeInvites, ShowRelays, ShowTor, UseDrive,
+    UseTor,
 };
 use tortalk_api::protocol::{
     NoRouteReason, Notice, ProblemKind, RelayState, Severity, Text, TorConsent, Unreached,
@@ -40,12 +41,47 @@ impl Facts {
                 .with_detail("view-check-clock")
                 .with_detail("view-if-online"),
             // A missing route is the cause of the remaining problems.
-            _ if let Some(reason) = self.no_route => self.missing_route(reason),
-            _ if let Some(notice) = self.relay_failure() => notice,
+            _ if self.has_no_network() => {
+                let notice = self.warning("view-no-network").with_detail("view-no-network-hotspot");
+                notice
+                    .with_detail("view-no-network-cable")
+                    .with_detail("view-no-network-drive")
+                    .with_action(UseDrive)
+            }
+            _ if let Some(reason @ (NoRouteReason::NoWayBack | NoRouteReason::RelayFull)) =
+                self.no_route =>
+            {
+                self.missing_route(reason)
+            }
+            _ if let Some(reason) = self.no_route => {
+                self.with_strangers(self.missing_route(reason))
+            }
+            _ if let Some(notice) = self.relay_failure() => self.with_strangers(notice),
             _ if self.lacks_mailbox() => self.warning("view-no-mailbox").with_action(AddRelay),
             None | Some(ProblemKind::RelaysUnreachable) => return None,
             Some(_) => stale("view-contact-unanswered").with_detail("view-if-online"),
         })
+    }
+
+    /// A page is also offline when only its gateway has stopped, and it cannot use a drive.
+    fn has_no_network(&self) -> bool {
+        self.is_offline() && self.is_waiting && !self.is_linked && !self.is_web_page
+    }
+
+    /// Offers carrying for everyone where it can work, or says that it is in use.
+    fn with_strangers(&self, notice: Notice) -> Notice {
+        let is_untrusted = self.network.has_safety && !self.network.has_trusted_network;
+        match self.has_pool {
+            _ if !self.is_waiting
+                || self.is_invisible
+                || self.network.needs_relays
+                || is_untrusted =>
+            {
+                notice
+            }
+            true => notice.with_detail("view-carried-by-strangers"),
+            false => notice.with_action(CarryForEveryone),
+        }
     }
 
     fn missing_route(&self, reason: NoRouteReason) -> Notice {

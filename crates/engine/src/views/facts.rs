@@ -43,6 +43,11 @@ pub(super) struct Facts {
     pub(super) is_invisible: bool,
     /// Some contact is linked.
     pub(super) has_carrier: bool,
+    /// The user carries for everyone.
+    pub(super) has_pool: bool,
+    /// A message or a request has not been confirmed.
+    pub(super) is_waiting: bool,
+    pub(super) is_web_page: bool,
     pub(super) tor: TorConsent,
     pub(super) network: NetworkState,
     pub(super) valid_until: Option<UnixMillis>,
@@ -82,6 +87,9 @@ impl<D: Driver> Engine<D> {
             no_route: obstacle.map(|(_, obstacle)| routes::reason(obstacle, tor)),
             is_invisible: self.core.config.visibility == Visibility::Nobody,
             has_carrier: nearby.iter().any(|peer| peer.contact && peer.accepted_us),
+            has_pool: self.driver.pool_terms().is_some(),
+            is_waiting,
+            is_web_page: self.driver.is_web_page(),
             tor,
             network: self.driver.network_state(&self.core)?,
             valid_until: deadlines.filter(|at| *at > now.wall).min(),

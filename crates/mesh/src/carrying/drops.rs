@@ -6,18 +6,17 @@
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
-use tortalk_keys::card::{Card, CardKind};
-use tortalk_keys::invite::Invite;
+use tortalk_keys::card::Card;
 use tortalk_keys::{Signature, relay_proof};
 use tortalk_model::limits::FEATURE_DROPS;
 use tortalk_model::limits::reach::{DROP_QUERIES_MAX, HELD_DROP_LIFE};
-use tortalk_model::{IdentityKey, MailboxKey, UnixMillis};
+use tortalk_model::{IdentityKey, UnixMillis};
 use tortalk_records::{HeldDrop, OffGridState, has_passed};
 use tortalk_seal::card_drop;
 use tortalk_wire::{DropFrame, Frame, TokenDrop};
 
 use super::offering::shuffle;
-use crate::contact_book::{ContactState, KINDS};
+use crate::contact_book::{ContactState, DropAddress, KINDS};
 use crate::rate_limit::TokenBucket;
 use crate::relays::own::seal_drop;
 use crate::step::Step;
@@ -48,7 +47,7 @@ struct LinkDrops {
     given: [u64; 2],
     /// True once all contacts have been considered for queries.
     is_scanned: bool,
-    asked: BTreeMap<Token, Query>,
+    asked: BTreeMap<Token, DropAddress>,
     /// The people whose drops the peer holds.
     found: BTreeSet<IdentityKey>,
     /// The peer's queries, which are answered again when a drop changes.
@@ -58,14 +57,6 @@ struct LinkDrops {
 struct Limits {
     queries: TokenBucket,
     received: TokenBucket,
-}
-
-#[derive(Clone, Copy)]
-struct Query {
-    owner: IdentityKey,
-    kind: CardKind,
-    mailbox: MailboxKey,
-    read_key: [u8; 32],
 }
 
 impl Drops {
@@ -130,7 +121,7 @@ impl Mesh {
             if let Some(known) = self.contact_book.accepted(&contact)
                 && self.needs_drop(step, known)?
             {
-                queries.extend(queries_for(known));
+                queries.extend(known.card_drops());
             }
         }
         // If they exceed the limit, others get their turn in the next hour.
@@ -209,12 +200,19 @@ impl Mesh {
         step: &Step<'_, R>,
         known: &ContactState,
     ) -> Result<bool, R::Error> {
+        Ok(!self.has_working_relay(&known.contact.identity) && self.waits_for_card(step, known)?)
+    }
+
+    /// Returns true if something waits for an absent contact who may have a newer card.
+    pub(crate) fn waits_for_card<R: Read>(
+        &self,
+        step: &Step<'_, R>,
+        known: &ContactState,
+    ) -> Result<bool, R::Error> {
         let contact = &known.contact.identity;
-        if !self.links.open_ids_for(contact).is_empty() || self.has_working_relay(contact) {
-            return Ok(false);
-        }
         let is_unasked = known.card.is_none() && known.contact.requested.is_none();
-        Ok((known.uses_invite() || self.needs_newer_card(contact, step.now))
+        Ok(self.links.open_ids_for(contact).is_empty()
+            && (known.uses_invite() || self.needs_newer_card(contact, step.now))
             && (is_unasked
                 || !known.repair.owed_receipts.is_empty()
                 || !step.store.oldest_unfinished(contact, 1)?.is_empty()))
@@ -316,24 +314,9 @@ fn is_older(state: &OffGridState, age: Duration, now: UnixMillis) -> bool {
     state.drops_at.is_none_or(|at| has_passed(at, age, now))
 }
 
-fn queries_for(known: &ContactState) -> Vec<Query> {
-    let (owner, mut queries) = (known.contact.identity, Vec::new());
-    if known.uses_invite()
-        && let Some(Invite::Full { intro_mailbox: mailbox, read_key, .. }) = known.invite()
-    {
-        queries.push(Query { owner, kind: CardKind::Intro, mailbox, read_key });
-    }
-    if let Some(card) = known.contact_card()
-        && let Some((part, mailbox)) = card.contact().zip(card.contact_mailbox())
-    {
-        queries.push(Query { owner, kind: CardKind::Contact, mailbox, read_key: part.read_key });
-    }
-    queries
-}
-
 // req: CAR-47
-fn open(drop: &TokenDrop, query: &Query) -> Option<Card> {
-    let &Query { owner: identity, kind, mailbox, ref read_key } = query;
+fn open(drop: &TokenDrop, query: &DropAddress) -> Option<Card> {
+    let &DropAddress { owner: identity, kind, mailbox, ref read_key } = query;
     let signature = Signature::from_bytes(drop.signature);
     relay_proof::card_drop::verify(&mailbox, drop.seq, &drop.blob, &signature).ok()?;
     card_drop::open(

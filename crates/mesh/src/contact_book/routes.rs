@@ -1,9 +1,10 @@
 //! The routes to a contact: the card and mailbox that a message is sealed for, and the relays at
 //! which it is deposited.
 
-use tortalk_keys::card::{Card, MailboxKind};
+use tortalk_keys::card::{Card, CardKind, MailboxKind};
 use tortalk_keys::invite::{Invite, InviteService};
 use tortalk_keys::relay::RelayAddress;
+use tortalk_model::{IdentityKey, MailboxKey};
 use tortalk_records::ResentMessage;
 use tortalk_seal::{BodyType, ResendRequest};
 
@@ -19,7 +20,37 @@ const FORMER_CARDS_MAX: usize = 3;
 /// Two cards whose sequence numbers differ by no more than this were signed on one occasion.
 const SIGNED_TOGETHER_MS: u64 = 5_000;
 
+/// What is needed to find and open one of a contact's card drops.
+#[derive(Clone, Copy)]
+pub(crate) struct DropAddress {
+    pub(crate) owner: IdentityKey,
+    pub(crate) kind: CardKind,
+    pub(crate) mailbox: MailboxKey,
+    pub(crate) read_key: [u8; 32],
+}
+
 impl ContactState {
+    /// Returns the drop in their invite while that is in use, and then the one in their card.
+    pub(crate) fn card_drops(&self) -> Vec<DropAddress> {
+        let (owner, mut drops) = (self.contact.identity, Vec::new());
+        if self.uses_invite()
+            && let Some(Invite::Full { intro_mailbox: mailbox, read_key, .. }) = self.invite()
+        {
+            drops.push(DropAddress { owner, kind: CardKind::Intro, mailbox, read_key });
+        }
+        if let Some(card) = self.contact_card()
+            && let Some((part, mailbox)) = card.contact().zip(card.contact_mailbox())
+        {
+            drops.push(DropAddress {
+                owner,
+                kind: CardKind::Contact,
+                mailbox,
+                read_key: part.read_key,
+            });
+        }
+        drops
+    }
+
     /// Returns the card and mailbox for a body of this type, or `None` if it has to wait.
     pub(crate) fn destination(&self, body_type: BodyType) -> Option<(&Card, MailboxKind)> {
         // req: REQ-51

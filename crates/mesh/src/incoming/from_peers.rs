@@ -100,7 +100,8 @@ impl Mesh {
             }
             Frame::Bye(_) => {}
             Frame::Auth(_) | Frame::Ping(_) | Frame::Pong(_) => {} // Handled by link.
-            Frame::File(_) => {}                                   // Handled by the driver.
+            Frame::Pool(_) => self.close_for_protocol_error(step, link),
+            Frame::File(_) => {} // Handled by the driver.
         }
         Ok(())
     }

@@ -32,6 +32,8 @@ pub(super) enum EnvelopeSource {
     Relay(RelayKey),
     /// Its sender, at the service of a Tor invite.
     Invite,
+    /// A pool or a bundle.
+    Wrapper,
 }
 
 impl Mesh {
@@ -74,6 +76,8 @@ impl Mesh {
                 RequestSource::Carrier(identity)
             }
             EnvelopeSource::Invite => RequestSource::Invite,
+            // req: WRP-05
+            EnvelopeSource::Wrapper => RequestSource::Wrapper,
             EnvelopeSource::Peer { identity, address } => {
                 // req: REQ-12
                 if identity != sender {

@@ -155,7 +155,10 @@ impl Mesh {
             match link.transport {
                 Transport::Address(address) => self.links.dials.back_off(address, up_at, now),
                 Transport::Onion => self.back_off_onion(&contact, now),
-                Transport::Punched(_) | Transport::Invite | Transport::Tunnel(_) => {}
+                Transport::Punched(_)
+                | Transport::Invite
+                | Transport::Tunnel(_)
+                | Transport::Pool(_) => {}
             }
         }
     }

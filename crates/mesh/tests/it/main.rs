@@ -29,6 +29,7 @@ mod networks;
 mod off_grid;
 mod onions;
 mod order;
+mod pool;
 mod promises;
 mod punching_consent;
 mod punching_signals;

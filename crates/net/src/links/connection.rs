@@ -1,8 +1,10 @@
 //! The socket loop of one link. The rules are in [`tortalk_engine::connection`].
 
 use std::future::Future;
+use std::net::SocketAddr;
 use std::pin::Pin;
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use tokio::sync::{mpsc, oneshot};
@@ -61,7 +63,23 @@ pub(super) fn respond(
         &mut OsEntropy,
     )
     .known_to(&links.acquaintances(), &mut OsEntropy);
+    // req: WRP-12
+    let link = match way {
+        Transport::Address(from)
+            if links.serves_pool.load(Ordering::Relaxed)
+                && links.egress().is_local_address(&from) =>
+        {
+            link.open_to_pool(&mut OsEntropy)
+        }
+        _ => link,
+    };
     start(links, connected, way, (own, link), ticket, None);
+}
+
+/// Starts an outbound pool link.
+pub(super) fn initiate_pool(links: &Arc<Links>, connected: LeasedStream, address: SocketAddr) {
+    let link = Link::to_pool(AUTH_TIMEOUT, links.clock.mono(), &mut OsEntropy);
+    start(links, connected, Transport::Pool(address), (links.me().instance_id, link), None, None);
 }
 
 /// Starts an outbound connection. `up` receives the handshake result.
@@ -209,6 +227,9 @@ impl Driver {
             }
         };
         drop(ticket);
+        if let (Transport::Address(from), true) = (self.way, self.connection.link().is_pool()) {
+            self.way = Transport::Pool(from);
+        }
         let (orders, mut from_engine) = mpsc::unbounded_channel();
         self.report_link_up(peer, orders).await;
         up.map(|up| up.send(Ok(peer)));

@@ -26,7 +26,8 @@ impl NodeDriver {
             address: match to.way {
                 Transport::Address(address)
                 | Transport::Punched(address)
-                | Transport::Tunnel(address) => address.to_string(),
+                | Transport::Tunnel(address)
+                | Transport::Pool(address) => address.to_string(),
                 Transport::Onion | Transport::Invite => OVER_TOR.to_owned(),
             },
             instance: to.instance_id.to_string(),

@@ -130,6 +130,16 @@ impl Driver for NodeDriver {
         self.context.onions.set_access(access);
     }
 
+    fn serve_pool(&mut self, is_served: bool) {
+        self.context.links.iter().for_each(|links| links.serve_pool(is_served));
+    }
+
+    fn dial_pool(&mut self, address: std::net::SocketAddr) {
+        if let Some(links) = self.context.links.clone() {
+            self.context.runtime.spawn(links.dial_pool(address));
+        }
+    }
+
     fn send_beacon(&mut self) {
         self.context.beacon.notify_one();
     }
@@ -179,7 +189,7 @@ impl NodeDriver {
                 handshake_hash,
                 way,
             }) => {
-                if way != Transport::Invite {
+                if !matches!(way, Transport::Invite | Transport::Pool(_)) {
                     let port =
                         self.context.transfers.connect(link, peer.identity, self.scope_of(way));
                     // The link may have just closed. Its LinkDown follows.

@@ -3,7 +3,7 @@
 use tortalk_api::protocol::TorConsent;
 use tortalk_engine::{Core, Host, NetworkState, NotedWarnings, QueryError};
 use tortalk_keys::relay::RelayAddress;
-use tortalk_mesh::{Command, Visibility};
+use tortalk_mesh::{Command, PoolTerms, Visibility};
 use tortalk_model::RelayKey;
 use tortalk_net::relays::has_onion;
 use tortalk_settings::{Change, Settings, Value};
@@ -122,6 +122,10 @@ impl Host for NodeDriver {
             None => Some(DirectReason::Offline),
             Some(links) => links.egress().is_strict().then_some(DirectReason::Safety),
         }
+    }
+
+    fn pool_terms(&self) -> Option<PoolTerms> {
+        self.carries_for_everyone.then(PoolTerms::default)
     }
 
     fn has_configured_relay(&self, address: &str) -> bool {

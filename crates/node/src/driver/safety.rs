@@ -208,12 +208,11 @@ impl NodeDriver {
     fn link_route(&self, link: &LinkPeer) -> Way {
         match (link.way, &self.context.links) {
             (LinkWay::Onion | LinkWay::Invite, _) => Way::Onion,
-            (LinkWay::Address(at) | LinkWay::Tunnel(at), Some(links)) => {
+            (LinkWay::Address(at) | LinkWay::Tunnel(at) | LinkWay::Pool(at), Some(links)) => {
                 links.egress().link_route(&at)
             }
-            (LinkWay::Address(_) | LinkWay::Tunnel(_), None) | (LinkWay::Punched(_), _) => {
-                Way::Direct
-            }
+            (LinkWay::Address(_) | LinkWay::Tunnel(_) | LinkWay::Pool(_), None)
+            | (LinkWay::Punched(_), _) => Way::Direct,
         }
     }
 }

@@ -173,14 +173,15 @@ impl NodeDriver {
         Ok(self.settings_line(&settings))
     }
 
-    /// Applies `auto_download`, `stun`, `far_contacts` and `save_data`. Without a relay
-    /// `save_data` is ignored, because no contact could reach this node.
+    /// Applies `auto_download`, `stun`, `far_contacts`, `carry_for_everyone` and `save_data`.
+    /// Without a relay `save_data` is ignored, because no contact could reach this node.
     pub(super) fn apply_extra_settings(&mut self) {
         let Ok(extra) = ExtraSettings::load(&self.settings_file()) else { return };
         let auto = if extra.auto_download { AutoDownload::default() } else { AutoDownload::OFF };
         self.context.transfers.set_auto_download(auto);
         self.stun_servers = extra.stun;
         self.far_contacts = extra.far_contacts;
+        self.carries_for_everyone = extra.carry_for_everyone;
         if let Some(links) = &self.context.links {
             links.set_save_data(extra.save_data && !self.context.own_relays.is_empty());
             let _runtime = self.context.runtime.enter();

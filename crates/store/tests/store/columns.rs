@@ -81,6 +81,7 @@ fn fill(path: &Path, key: ProfileKey) -> Store {
         Write::PutEnvelope(Box::new(HeldEnvelope { envelope: held, ..own })),
         Write::HandedOver { peer, envelope_id },
         Write::Group(Box::new(tortalk_records::GroupWrite::Record(vec![1], vec![2]))),
+        pooled(),
         Write::Seen { envelope_id, until: NOW, purge_key: Some(purge_key(1)) },
         Write::Seen { envelope_id: envelope(2).id(), until: NOW, purge_key: None },
         Write::OwePurge { peer, envelope_id },
@@ -225,4 +226,12 @@ fn a_key_change_refuses_a_damaged_row_and_an_existing_target() {
     let mut copy = || store.copy_with_key(&new, other_key(), &mut |_, _| {});
     assert_eq!(copy(), Err(StoreError::Damaged { table: "message", row: 2 }));
     assert_eq!(copy(), Err(StoreError::AlreadyThere { path: new.clone() }));
+}
+
+fn pooled() -> Write {
+    let mut bytes = vec![0; 2048];
+    bytes[0] = 1;
+    let wrapper = tortalk_model::wrapper::Wrapper::parse(bytes).expect("it has the smallest size");
+    let entry = tortalk_records::PoolEntry::new(wrapper.id(), *wrapper.head(), wrapper.work(), 7);
+    Write::Pool(Box::new(tortalk_records::PoolWrite::Put(entry, wrapper)))
 }

@@ -189,6 +189,7 @@ impl Oracle {
             | Write::PutOpenInvites(_)
             | Write::PutPartings(_)
             | Write::Group(_)
+            | Write::Pool(_)
             | Write::PutOwnAvatar(_)
             | Write::PutSentAvatar(..)
             | Write::MailboxExposed(_)

@@ -36,3 +36,5 @@ web-folder-unreadable = Eine Datei in diesem Ordner ist nicht lesbar oder hat ei
 web-save-later = Dateien, die noch geladen werden: { $count }. Speichere erneut, sobald sie da sind.
 web-save-missing = Dateien, die nicht hier sind und nicht gespeichert wurden: { $count }
 web-unplayable-file = Dieser Browser kann die Datei nicht abspielen. Speichere sie stattdessen.
+web-download = Programm für Computer laden
+web-download-warning = Diese Seite nutzt unverschlüsseltes http, daher könnte jeder in diesem Netz den Download verändern. Vergleiche vor dem Start die SHA-256-Prüfsumme mit der auf dem Bildschirm der Person, die ihn anbietet.

@@ -35,3 +35,5 @@ web-folder-unreadable = A file in this folder cannot be read, or has a backslash
 web-save-later = Files that are still downloading: { $count }. Save again when they are here.
 web-save-missing = Files that are not here, and were not saved: { $count }
 web-unplayable-file = This browser cannot play this file. Save it instead.
+web-download = Get the program for computers
+web-download-warning = This page uses plain http, so anyone on this network could change the download. Before running it, compare its SHA-256 checksum with the one on the giver's own screen.

@@ -36,3 +36,5 @@ web-folder-unreadable = Un archivo de esta carpeta no se puede leer o tiene una 
 web-save-later = Archivos que aún se descargan: { $count }. Vuelve a guardar cuando lleguen.
 web-save-missing = Archivos que no están aquí y no se guardaron: { $count }
 web-unplayable-file = Este navegador no puede reproducir el archivo. Guárdalo.
+web-download = Obtener el programa para equipos
+web-download-warning = Esta página usa http sin cifrar, así que cualquiera en esta red podría alterar la descarga. Antes de ejecutarla, compara su suma SHA-256 con la que aparece en la pantalla de quien la ofrece.

@@ -36,3 +36,5 @@ web-folder-unreadable = 此文件夹中有文件无法读取，或其名称含�
 web-save-later = 仍在下载的文件：{ $count }。请在下载完成后再保存。
 web-save-missing = 不在本机而未保存的文件：{ $count }
 web-unplayable-file = 此浏览器无法播放该文件。请改为保存。
+web-download = 获取电脑版程序
+web-download-warning = 此页面使用未加密的 http，同一网络上的任何人都可能篡改下载内容。运行前，请将其 SHA-256 校验和与提供者本人屏幕上的进行比对。

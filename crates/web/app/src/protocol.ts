@@ -3,6 +3,12 @@
 
 import type { ChatSummary, ChatView, Draft, EmojiCompletion, FileCategory, FileType, GroupAction, GroupLinkLine, GroupRole, JoinLine, MediaSection, MemberLine, MessageView, ReaderLine } from "./views";
 
+export interface Pool {
+  wrappers: number;
+  bytes: number;
+  neighbours: number;
+}
+
 export interface Failure {
   kind: string;
   message: string;
@@ -179,7 +185,7 @@ export interface Requests extends WorkerRequests {
   set_muted: [Who & { yes: boolean }, Done];
   chat_view: [Who, ChatView];
   dismiss_notice: [Who & { notice: number }, Done];
-  routes: [object, { nearby_incomplete: boolean }];
+  routes: [object, { nearby_incomplete: boolean; pool: Pool | null }];
   add: [{ address: string; name?: string; text?: string }, { contact: Contact }];
   accept: [Who, { contact: Contact }];
   decline: [Who, Done];

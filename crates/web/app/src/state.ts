@@ -3,7 +3,7 @@
 import { batch, computed, signal } from "@preact/signals";
 import { replace, route } from "./navigation";
 import { call, coalesced, onEvent } from "./node";
-import type { Contact, ContactRequest, Conversation, Group, Neighbour, Status, StoreState } from "./protocol";
+import type { Contact, ContactRequest, Conversation, Group, Neighbour, Pool, Status, StoreState } from "./protocol";
 import type { ChatSummary, JoinLine, MemberLine } from "./views";
 
 export const status = signal<Status | undefined>(undefined);
@@ -19,6 +19,8 @@ export const nearby = signal<Neighbour[]>([]);
 export const chats = signal(new Map<string, ChatSummary>());
 /** True if the nearby list may lack people. */
 export const isCrowded = signal(false);
+/** What is carried for everyone, if that is switched on. */
+export const pool = signal<Pool | null>(null);
 /** `none` if no gateway serves this page. */
 export const gateway = signal<"none" | "connecting" | "up" | "down" | "refused" | "outdated" | "full">("none");
 /** The identity of the gateway's owner. */
@@ -60,6 +62,7 @@ export const refresh: () => Promise<void> = coalesced(async () => {
     if (open && open.identity !== shown.who) replace({ ...shown, who: open.identity });
     chats.value = new Map(all[5].chats.map((chat) => [chat.identity, chat]));
     isCrowded.value = all[6].nearby_incomplete;
+    pool.value = all[6].pool;
   });
 });
 

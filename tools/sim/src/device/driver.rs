@@ -38,6 +38,7 @@ pub(crate) struct SimDriver {
     /// Changes whenever the profile's files are replaced by copies.
     pub(super) location: u64,
     pub(super) is_web_page: bool,
+    pub(super) pool: Option<tortalk_mesh::PoolTerms>,
     pub(super) direct_link_obstacle: Option<DirectReason>,
     pub(super) acquaintances: Arc<Acquaintances>,
     pub(super) inbox: VecDeque<EngineInput<SimResponder>>,
@@ -78,6 +79,10 @@ impl Host for SimDriver {
     /// Only the users who have Tor are made to open invites.
     fn tor_consent(&self) -> TorConsent {
         TorConsent::On
+    }
+
+    fn pool_terms(&self) -> Option<tortalk_mesh::PoolTerms> {
+        self.pool
     }
 
     fn is_web_page(&self) -> bool {
@@ -169,6 +174,10 @@ impl Driver for SimDriver {
 
     fn dial(&mut self, dial: Dial) {
         self.outbox.borrow_mut().record(|round| round.dials.push(dial));
+    }
+
+    fn dial_pool(&mut self, address: core::net::SocketAddr) {
+        self.outbox.borrow_mut().record(|round| round.pool_dials.push(address));
     }
 
     fn dial_onion(&mut self, dial: OnionDial) {

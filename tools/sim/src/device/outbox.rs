@@ -27,6 +27,7 @@ pub(crate) struct Round {
     pub(crate) dials: Vec<Dial>,
     pub(crate) onion_dials: Vec<OnionDial>,
     pub(crate) invite_dials: Vec<OnionDial>,
+    pub(crate) pool_dials: Vec<core::net::SocketAddr>,
     pub(crate) invites: Option<Vec<[u8; 32]>>,
     pub(crate) access: Option<Access>,
     pub(crate) beacon: bool,

@@ -48,6 +48,9 @@ impl World {
         for dial in round.onion_dials {
             self.dial_over_tor(device, dial);
         }
+        for address in round.pool_dials {
+            self.dial_pool(device, address);
+        }
         for dial in round.invite_dials {
             self.dial_invite(device, dial);
         }

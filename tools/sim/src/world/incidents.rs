@@ -28,6 +28,10 @@ impl World {
                     _ => self.devices[device].crash = Some((point, gone_ms)),
                 }
             }
+            Incident::Carry { device, pool_kib } => self.switch_pool(device, pool_kib),
+            Incident::Withhold { device } => self.devices[device].withholds_wrappers = true,
+            Incident::Flood { device, effort } => self.flood_pool(device, effort)?,
+            Incident::Stick { device } => self.use_stick(device)?,
             Incident::Disk { device, full } => {
                 self.devices[device].disk = if full { Disk::Full } else { Disk::Works };
             }

@@ -51,6 +51,8 @@ enum DialTarget {
     /// A peer's onion service.
     Onion(OnionDial),
     Invite(OnionDial),
+    /// A neighbour, for a pool link.
+    Pool(SocketAddr),
     /// A path through NATs, with the peer's address as the initiator and the responder see it.
     Punched([SocketAddr; 2]),
 }
@@ -58,7 +60,7 @@ enum DialTarget {
 impl DialTarget {
     const fn auth_within(self) -> Duration {
         match self {
-            Self::Address(_) | Self::Punched(_) => AUTH_TIMEOUT,
+            Self::Address(_) | Self::Pool(_) | Self::Punched(_) => AUTH_TIMEOUT,
             Self::Onion(_) | Self::Invite(_) => AUTH_TIMEOUT_OVER_TOR,
         }
     }
@@ -68,7 +70,7 @@ impl DialTarget {
         match self {
             Self::Address(address) => Some(Input::Dialled { address, reached }),
             Self::Onion(dial) | Self::Invite(dial) => Some(Input::OnionDialled(dial)),
-            Self::Punched(_) => None,
+            Self::Punched(_) | Self::Pool(_) => None,
         }
     }
 }
@@ -127,6 +129,14 @@ impl World {
         self.queue.add(self.now + wait, SimEvent::Input(device, Box::new(ended)));
     }
 
+    pub(super) fn dial_pool(&mut self, device: usize, address: SocketAddr) {
+        if let Some(to) =
+            self.listener_at(device, address).filter(|to| self.devices[*to].pool.is_some())
+        {
+            self.connect(device, to, DialTarget::Pool(address), Audience::Anyone);
+        }
+    }
+
     /// Handles a state machine's request to dial a contact's onion service.
     pub(super) fn dial_over_tor(&mut self, device: usize, dial: OnionDial) {
         let to = DialTarget::Onion(dial);
@@ -175,7 +185,7 @@ impl World {
     /// Returns true if no packets get from one end of a connection to the other.
     fn is_cut_off(&self, to: DialTarget, from: usize, other: usize) -> bool {
         match to {
-            DialTarget::Address(_) => self.is_blocked(from, other),
+            DialTarget::Address(_) | DialTarget::Pool(_) => self.is_blocked(from, other),
             DialTarget::Onion(_) | DialTarget::Invite(_) | DialTarget::Punched(_) => {
                 self.is_offline(from, other)
             }
@@ -207,6 +217,12 @@ impl World {
         let [mine, theirs] = [from, other].map(|device| self.devices[device].now(self.now).mono);
         let wires = match self.plan.wire {
             WireKind::Frames => [Wire::Frames, Wire::Frames],
+            WireKind::Bytes if matches!(to, DialTarget::Pool(_)) => {
+                let responder =
+                    Link::hybrid(Role::Responder, answerer, within, theirs, &mut self.net);
+                [Link::to_pool(within, mine, &mut self.net), responder.open_to_pool(&mut self.net)]
+                    .map(|link| Wire::Bytes(Box::new(Connection::new(link, STALL_TIMEOUT))))
+            }
             WireKind::Bytes => {
                 let mut initiator =
                     Link::hybrid(Role::Initiator, dialler, within, mine, &mut self.net)
@@ -503,6 +519,10 @@ impl World {
             (DialTarget::Onion(_), _) => LinkWay::Onion,
             (DialTarget::Invite(_), _) => LinkWay::Invite,
             (DialTarget::Punched(seen_at), _) => LinkWay::Punched(seen_at[side]),
+            (DialTarget::Pool(address), Role::Initiator) => LinkWay::Pool(address),
+            (DialTarget::Pool(address), Role::Responder) => {
+                LinkWay::Pool(self.devices[cable.ends[0].device].address().unwrap_or(address))
+            }
             (DialTarget::Address(address), Role::Initiator) => LinkWay::Address(address),
             (DialTarget::Address(address), Role::Responder) => {
                 let dialler = &self.devices[cable.ends[0].device];
@@ -526,14 +546,24 @@ impl World {
             self.enqueue_input(device, dialled);
         }
         let mailboxes: Vec<MailboxKey> = self.owners.keys().copied().collect();
-        if let Some(liar) = &mut self.devices[device].liar {
+        if let Some(liar) =
+            self.devices[device].liar.as_mut().filter(|_| !matches!(to, DialTarget::Pool(_)))
+        {
             let junk = liar.junk_for_new_link(link, &mailboxes);
             // Byzantine devices are exempt from the checks.
             let _anything = self.apply_link_actions(device, junk);
         }
     }
 
-    fn handle_frame(&mut self, id: u64, side: usize, frame: Frame) {
+    fn handle_frame(&mut self, id: u64, side: usize, mut frame: Frame) {
+        if let Frame::Pool(tortalk_wire::PoolFrame::Give { wrappers, .. }) = &mut frame
+            && self
+                .cables
+                .get(&id)
+                .is_some_and(|cable| self.devices[cable.ends[1 - side].device].withholds_wrappers)
+        {
+            wrappers.clear();
+        }
         let Some(end) = self.cables.get(&id).map(|cable| &cable.ends[side]) else { return };
         let swallowed = self.devices[end.device].drops_envelopes && matches!(frame, Frame::Msg(_));
         if end.up && !end.gone && !swallowed {
@@ -722,6 +752,7 @@ impl World {
             let [first, second] = &cable.ends;
             let theirs = [(a, b), (b, a)].contains(&(first.device, second.device));
             theirs
+                && !matches!(cable.to, DialTarget::Pool(_))
                 && cable.ends.iter().all(|end| end.up && !end.gone)
                 && cable.ways.iter().all(|way| way.blocked.is_none())
         })

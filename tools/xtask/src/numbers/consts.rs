@@ -13,6 +13,7 @@ const RELAY_LIMITS: &str = "crates/model/src/limits/relay.rs";
 const FILE_LIMITS: &str = "crates/model/src/limits/files.rs";
 const GROUP_LIMITS: &str = "crates/model/src/limits/groups.rs";
 const NAT_LIMITS: &str = "crates/model/src/limits/nat.rs";
+const POOL_LIMITS: &str = "crates/model/src/limits/pool.rs";
 const REACH_LIMITS: &str = "crates/model/src/limits/reach.rs";
 const LABELS: &str = "crates/model/src/hash.rs";
 
@@ -61,6 +62,7 @@ impl Constants {
             ("files::", FILE_LIMITS),
             ("nat::", NAT_LIMITS),
             ("groups::", GROUP_LIMITS),
+            ("pool::", POOL_LIMITS),
             ("reach::", REACH_LIMITS),
             ("label::", LABELS),
         ] {

@@ -66,6 +66,8 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
     (
         "node",
         &[
+            "archive",
+            "files",
             "mesh",
             "link",
             "wire",
@@ -147,7 +149,7 @@ const EXTRA_DEV_DEPENDENCIES: &[(&str, &[&str])] = &[
     ("net", &["relay"]),
     ("node", &["relay"]),
     // So are the doctor's relay checks.
-    ("cli", &["relay", "keys"]),
+    ("cli", &["relay", "keys", "link", "model", "wire"]),
 ];
 
 /// All libraries that each sans-IO crate may depend on.

@@ -31,6 +31,7 @@ const CRATES: &[Layers] = &[
             "contact_flow",
             "punching",
             "packets",
+            "pool",
             "incoming",
         ],
         joining: &["lib", "mesh", "compat"],

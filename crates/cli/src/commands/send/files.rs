@@ -232,7 +232,7 @@ impl Queue<'_> {
             self.warned.push(obstacle);
             self.warn(&match crate::groups::is_selector(&self.args.who) {
                 true => format!(
-                    "no relay of yours takes {}, so it needs a connection to a member",
+                    "no relay of yours takes {}, so it needs a connection to a member or a stick",
                     file.name()
                 ),
                 false => explain(obstacle, file.name(), self.name),
@@ -265,10 +265,12 @@ fn explain(obstacle: Obstacle, file: &str, name: &str) -> String {
             format!("{name} uses an older version of torTalk, and gets files only after updating")
         }
         Obstacle::RelayLimit { limit } => format!(
-            "{name}'s relay accepts files up to {}, so {file} needs a direct connection",
+            "{name}'s relay accepts files up to {}, so {file} needs a direct connection or a stick",
             size(limit)
         ),
-        _ => format!("{name} has no relay that stores files, so {file} needs a direct connection"),
+        _ => format!(
+            "{name} has no relay that stores files, so {file} needs a direct connection or a stick"
+        ),
     }
 }
 

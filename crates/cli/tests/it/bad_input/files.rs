@@ -197,8 +197,8 @@ fn database() {
                 "newer",
                 Damage::Put(60, &999_u32.to_be_bytes()),
                 3,
-                "the profile was written by a newer torTalk (schema 999; this version supports 9): \
-                 update torTalk",
+                "the profile was written by a newer torTalk (schema 999; this version supports \
+                 10): update torTalk",
             ),
         ],
     );

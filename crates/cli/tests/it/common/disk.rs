@@ -21,6 +21,10 @@ impl Disk {
         Self(dir)
     }
 
+    pub(crate) fn path(&self) -> &Path {
+        self.0.path()
+    }
+
     pub(crate) fn profile<'h>(&self, home: &'h Home) -> Profile<'h> {
         let profile = Profile::of(home, self.0.path().join("p"));
         fs::create_dir(&profile.dir).unwrap();

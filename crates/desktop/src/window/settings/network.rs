@@ -206,7 +206,13 @@ fn current_status(ui: &mut Ui, desk: &SettingsContext<'_, '_>) {
         row(ui, &words.tr("settings-relays"), &relays, 0.0);
         let carried = tr!(words, "settings-network-carried", count = status.carried.envelopes);
         let includes = words.tr("settings-carry-count");
-        row(ui, &carried, if status.carried.envelopes > 0 { &includes } else { "" }, 0.0);
+        let pool = desk.scene.state.routes.line.pool.filter(|pool| pool.wrappers > 0);
+        if status.carried.envelopes > 0 || pool.is_none() {
+            row(ui, &carried, if status.carried.envelopes > 0 { &includes } else { "" }, 0.0);
+        }
+        if let Some(pool) = pool {
+            row(ui, &words.tr("offgrid-carry"), &super::off_grid::pool_status(words, pool), 0.0);
+        }
         // The count leaves out messages that cannot be sealed yet, so zero proves nothing.
         if status.waiting > 0 {
             row(ui, &tr!(words, "settings-network-waiting", count = status.waiting), "", 0.0);

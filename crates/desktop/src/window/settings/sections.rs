@@ -3,8 +3,8 @@
 use eframe::egui::{Align, Rect, Ui, UiBuilder, vec2};
 
 use super::{
-    SettingId, SettingsContext, backup, computer, passphrase, people, phones, recovery, relays,
-    storage,
+    SettingId, SettingsContext, backup, computer, off_grid, passphrase, people, phones, recovery,
+    relays, storage,
 };
 use crate::design::LayoutDirection;
 use crate::design::widgets::{self, ButtonKind, group};
@@ -59,6 +59,7 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
 fn connections(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     relays::show(ui, desk);
     phones::settings(ui, desk);
+    off_grid::settings(ui, desk);
 }
 
 fn security(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {

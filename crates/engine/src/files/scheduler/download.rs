@@ -46,6 +46,14 @@ pub(super) struct Download {
     /// The revision of an AT_RELAY whose blob has nothing more.
     exhausted: Option<u64>,
     attempt: Option<Attempt>,
+    pub(super) drive: Option<DriveTurn>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum DriveTurn {
+    Due,
+    /// The attempt has begun. Its result and the report on what is missing follow.
+    Taken,
 }
 
 #[derive(Default)]
@@ -106,9 +114,7 @@ impl Download {
                 task.conclude(TransferEvent::Repeat)
             }
             (_, Some(ReportState::Gone)) => task.wait(FileWait::Turn, None),
-            (FileStatus::Undecided, _)
-                if admit(&job, conditions, self.holders.as_ref(), budget) =>
-            {
+            (FileStatus::Undecided, _) if admit(&job, conditions, self, budget) => {
                 task.conclude(TransferEvent::Started)
             }
             (FileStatus::Active, _) => self.plan(task, conditions),
@@ -169,6 +175,9 @@ impl Download {
         if let Some((until, shown)) = self.retries.disk.pending(now) {
             task.show(shown);
             return Next::Idle(Some(until));
+        }
+        if self.drive == Some(DriveTurn::Due) {
+            return self.start(task, conditions, Some(Source::Drive));
         }
         let mut delays = Vec::new();
         if let Some((link, _)) = conditions.link {
@@ -237,13 +246,16 @@ impl Download {
             self.report_at.get_or_insert(now + REPORT_AFTER);
             return task.wait_for_slot();
         }
-        if let Some(holders) = &mut self.holders {
+        if let Some(Source::Drive) = source {
+            self.drive = Some(DriveTurn::Taken);
+        } else if let Some(holders) = &mut self.holders {
             holders.on_started(conditions.route, conditions.link.map(|(link, _)| link));
         }
         let attempt = self.attempt.insert(Attempt {
             route: source.as_ref().map(|source| match source {
                 Source::Link(_) => FileRoute::Link,
                 Source::Relay(..) => FileRoute::Relay,
+                Source::Drive => FileRoute::Drive,
             }),
             basis: task.basis(conditions),
             revision: record.theirs.as_ref().map(|report| report.revision),
@@ -260,6 +272,16 @@ impl Download {
     fn on_failure(&mut self, task: &mut Task, now: MonoMillis, failure: Failure) {
         let Some(Attempt { route, revision, stop, .. }) = self.attempt.take() else { return };
         let failure = stop.filter(|_| failure == Failure::Interrupted).unwrap_or(failure);
+        if route == Some(FileRoute::Drive)
+            && !matches!(failure, Failure::DiskFull | Failure::DiskError)
+        {
+            if stop.is_some() {
+                self.drive = self.drive.and(Some(DriveTurn::Due));
+            }
+            // The drive takes the report back, so that the sender can leave the rest.
+            self.report_at = Some(now);
+            return;
+        }
         if self.holders.as_mut().is_some_and(|holders| holders.on_failure(failure, now)) {
             return;
         }
@@ -332,14 +354,18 @@ impl Attempt {
 fn admit(
     job: &FileJob,
     conditions: &Conditions<'_>,
-    holders: Option<&Holders>,
+    download: &Download,
     budget: &mut DailyBudget,
 ) -> bool {
     let (layout, auto) = (job.record.layout, conditions.options.auto);
     let is_local = matches!(conditions.link, Some((_, LinkScope::Local)));
     let limit = match &job.group {
         Some(file) if !conditions.route.cards.contains_key(&file.author) => 0,
-        _ if holders.is_some_and(|all| all.is_awaited) && auto != AutoDownload::OFF => {
+        // The user has asked for what the drive holds. The daily allowance still applies.
+        _ if download.drive.is_some() && auto != AutoDownload::OFF => u64::MAX,
+        _ if download.holders.as_ref().is_some_and(|all| all.is_awaited)
+            && auto != AutoDownload::OFF =>
+        {
             FORWARDED_BYTES_MAX
         }
         _ if is_local || job.is_picture => auto.local_bytes,

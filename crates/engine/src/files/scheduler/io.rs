@@ -57,6 +57,8 @@ pub enum Source {
     Link(LinkId),
     /// The blob with this id, at one of the user's relays.
     Relay(RelayAddress, [u8; 32]),
+    /// The bundle for which [`super::Scheduler::offer_drive`] was called.
+    Drive,
 }
 
 /// A result of the driver's work for one job.

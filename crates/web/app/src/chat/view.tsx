@@ -58,6 +58,7 @@ function Bar({ who, notice: { id, severity, text, details, actions } }: { who: s
     exchange_invites: { screen: "add" },
     add_relay: { screen: "relays" },
     change_visibility: { screen: "settings" },
+    carry_for_everyone: { screen: "settings" },
   };
   return (
     <Warning severity={severity}>

@@ -14,6 +14,7 @@ import { Avatar, AvatarOptions } from "../ui/avatar";
 import { IconButton } from "../ui/icon";
 import { Field, Form, Option, Screen } from "../ui/layout";
 import { act, closeSheet, confirm, openSheet } from "../ui/overlays";
+import { CarrySwitch, Downloads } from "./off-grid";
 import { Limits, checkName, confirmErase } from "./start";
 
 const RELAYS_MAX = 4;
@@ -72,6 +73,7 @@ export function Settings(): JSX.Element {
         </span>
         <input type="checkbox" checked={receipts.value} onChange={(event) => setReceipts(event.currentTarget.checked)} />
       </label>
+      <CarrySwitch />
       {blocked.length > 0 && <h2>{t("settings-blocked")}</h2>}
       {blocked.map((contact) => (
         <div key={contact.identity} class="switch">
@@ -79,6 +81,7 @@ export function Settings(): JSX.Element {
           <button type="button" class="link" onClick={() => act(() => call("unblock", { who: contact.identity }))}>{t("settings-unblock")}</button>
         </div>
       ))}
+      <Downloads />
       <Limits />
       <Option shape={Trash2} label={t("settings-erase")} isDanger onClick={confirmErase} />
       <p class="soft center">{t("settings-version", { version })} · <a href="licences.txt" target="_blank">{t("settings-credits")}</a></p>

@@ -10,6 +10,7 @@ import { create, erase, restore, takeOver, unlock } from "../session";
 import { gateway } from "../state";
 import { Field, Form, Title, Warning, chooseFiles } from "../ui/layout";
 import { confirm, showToast } from "../ui/overlays";
+import { Downloads } from "./off-grid";
 
 const NAME_BYTES_MAX = 64;
 
@@ -51,6 +52,7 @@ export function Start(): JSX.Element {
       </Form>
       <Limits />
       <button type="button" class="button" onClick={() => chooseFiles({}, ([file]) => (backup.value = file))}>{t("backup-restore")}</button>
+      <Downloads />
     </main>
   );
 }

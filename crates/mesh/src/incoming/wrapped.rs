@@ -1,0 +1,98 @@
+//! Processing of what wrappers hold, whether a pool or a bundle has brought them.
+
+use tortalk_keys::card::Card;
+use tortalk_model::Envelope;
+use tortalk_seal::Body;
+use tortalk_seal::wrapping::{Contents, ReadKey, Unwrapped};
+use tortalk_wire::Frame;
+
+use super::requests::EnvelopeSource;
+use crate::packets::PacketNews;
+use crate::step::Step;
+use crate::{LinkId, Mesh, Read};
+
+impl Mesh {
+    pub(crate) fn on_pool_frame<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        link: LinkId,
+        frame: Frame,
+    ) -> Result<(), R::Error> {
+        let Frame::Pool(frame) = frame else { return Ok(()) };
+        let unwrapped = self.exchange(step, link, frame);
+        self.receive_unwrapped(step, unwrapped)
+    }
+
+    pub(crate) fn receive_unwrapped<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        all: Vec<Unwrapped>,
+    ) -> Result<(), R::Error> {
+        for Unwrapped { contents, read_key, .. } in all {
+            match contents {
+                // A contact's key opens what others send to them, which is not ours to process.
+                Contents::Envelope(envelope) if self.own_read_keys().contains(&read_key) => {
+                    self.receive_wrapped_envelope(step, &envelope)?;
+                }
+                Contents::Card(card) => self.receive_wrapped_card(step, *card, &read_key)?,
+                _ => {}
+            }
+        }
+        Ok(())
+    }
+
+    /// Nobody can be asked to retry. The origin gets no receipt for an envelope that is refused,
+    /// and wraps it again.
+    // req: WRP-04
+    fn receive_wrapped_envelope<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        envelope: &Envelope,
+    ) -> Result<(), R::Error> {
+        let Ok(opened) = self.open(envelope) else { return Ok(()) };
+        let (sender, is_new) = (opened.sender(), !step.seen(&envelope.id())?);
+        match opened.body() {
+            // It would be days old, and start an attempt that reveals our address.
+            Body::Signal(_) => {}
+            Body::Group(_) if is_new => self.receive_packet(step, envelope, &opened),
+            Body::Group(_) => {}
+            _ if self.contact_book.is_accepted(&sender) => {
+                self.pool.record_wrapping_contact(sender);
+                self.deliver_and_mark_seen(step, envelope, &opened)?;
+            }
+            _ if is_new => {
+                self.handle_contact_request(step, EnvelopeSource::Wrapper, envelope, &opened)?;
+            }
+            _ => {}
+        }
+        Ok(())
+    }
+
+    fn receive_wrapped_card<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        card: Card,
+        read_key: &ReadKey,
+    ) -> Result<(), R::Error> {
+        let owner = card.identity();
+        let is_of = |key, mailbox| {
+            ReadKey::new(&key) == *read_key
+                && card.contact_mailbox().unwrap_or_else(|| card.intro_mailbox()) == mailbox
+        };
+        if let Some((link, known)) = self.contact_book.members.admins.get_mut(&owner)
+            && is_of(link.read_key, link.intro_mailbox)
+            && known.as_ref().is_none_or(|old| card.supersedes(old))
+        {
+            *known = Some(card.clone());
+            self.packets.news.push(PacketNews::LinkChanged(owner));
+        }
+        let drops = self.contact_book.accepted(&owner).map(|known| known.card_drops());
+        // A contact card would pass for an acceptance, whoever had forwarded it.
+        // req: WRP-06
+        if !drops.iter().flatten().any(|drop| is_of(drop.read_key, drop.mailbox)) {
+            return Ok(());
+        }
+        self.record_answer_route(&owner);
+        self.on_fetched_card(step, card, owner)
+    }
+}

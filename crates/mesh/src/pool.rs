@@ -1,0 +1,184 @@
+//! Carrying for everyone: the wrappers that strangers exchange (spec/wrappers.md).
+//!
+//! - `index`: which wrappers the pool holds, and which give way
+//! - `exchange`: the frames on one pool link
+//! - `neighbours`: whom to dial, and which links to keep
+//! - `wrapping`: our own wrappers
+//! - `keys`: the read keys, and recognising wrappers by them
+
+mod exchange;
+mod index;
+mod keys;
+mod neighbours;
+mod wrapping;
+
+use core::net::IpAddr;
+use core::time::Duration;
+use std::collections::{BTreeMap, BTreeSet};
+
+use tortalk_model::MonoMillis;
+use tortalk_records::PoolWrite;
+use tortalk_seal::wrapping::ReadKey;
+use tortalk_wire::ByeReason;
+
+use crate::step::Step;
+use crate::{
+    Event, Input, LinkAction, LinkId, Mesh, PoolStatus, PoolTerms, Read, RelayInput, Visibility,
+    Write,
+};
+use exchange::Exchange;
+use index::Index;
+
+/// The interval between reviews of what is due, while nothing changes.
+const REVIEW_INTERVAL: Duration = Duration::from_secs(60);
+/// The wait before a review after a change, so that a burst shares one.
+const REVIEW_DELAY: Duration = Duration::from_millis(200);
+
+#[derive(Default)]
+pub(crate) struct Pooling {
+    /// `None` while the switch is off.
+    pool: Option<Pool>,
+    neighbours: neighbours::Neighbours,
+    /// True if the driver has been told to accept pool links.
+    is_served: bool,
+    retired_keys: Vec<ReadKey>,
+}
+
+struct Pool {
+    index: Index,
+    links: BTreeMap<LinkId, Exchange>,
+    own: wrapping::OwnWrappers,
+    cards: keys::CardSearch,
+    next_review: MonoMillis,
+}
+
+impl Pooling {
+    pub(crate) fn set_terms<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        terms: Option<PoolTerms>,
+    ) -> Result<(), R::Error> {
+        self.close_links(step);
+        let entries = step.store.pool()?;
+        if terms.is_none() && !entries.is_empty() {
+            write(step, PoolWrite::Clear);
+        }
+        self.pool = terms.map(|terms| Pool {
+            index: Index::load(terms, entries, step.now.mono),
+            links: BTreeMap::new(),
+            own: wrapping::OwnWrappers::default(),
+            cards: keys::CardSearch::default(),
+            next_review: step.now.mono,
+        });
+        Ok(())
+    }
+
+    /// Notes the inputs that other components handle too.
+    pub(crate) fn observe(&mut self, input: &Input, now: MonoMillis) {
+        match *input {
+            Input::Heard { address, instance_id } => {
+                self.neighbours.hear(address, Some(instance_id), now)
+            }
+            Input::Neighbour { address } | Input::Named { address } => {
+                self.neighbours.hear(address, None, now)
+            }
+            Input::LinkDown { link } => {
+                self.pool.as_mut().and_then(|pool| pool.links.remove(&link));
+                self.review_soon(now);
+            }
+            Input::Relay(RelayInput::Down { .. }) | Input::Command(..) => self.review_soon(now),
+            _ => {}
+        }
+    }
+
+    pub(crate) fn has_link(&self, link: LinkId) -> bool {
+        self.pool.as_ref().is_some_and(|pool| pool.links.contains_key(&link))
+    }
+
+    pub(crate) fn deadline(&self) -> Option<MonoMillis> {
+        let pool = self.pool.as_ref()?;
+        let links = pool.links.values().filter_map(Exchange::deadline);
+        let is_due = pool.own.is_mined() || pool.cards.is_searching();
+        let dial = self.neighbours.deadline().filter(|_| self.is_served);
+        links.chain(dial).chain([if is_due { MonoMillis(0) } else { pool.next_review }]).min()
+    }
+
+    fn review_soon(&mut self, now: MonoMillis) {
+        if let Some(pool) = &mut self.pool {
+            pool.next_review = pool.next_review.min(now + REVIEW_DELAY);
+        }
+    }
+
+    fn close_links<R: Read>(&mut self, step: &mut Step<'_, R>) {
+        let links = self.pool.iter_mut().flat_map(|pool| core::mem::take(&mut pool.links));
+        step.ready.links.extend(links.map(|(link, _)| LinkAction::Close(link, ByeReason::Policy)));
+    }
+}
+
+impl Mesh {
+    /// Returns the terms of the last [`Input::Pool`].
+    pub fn pool_terms(&self) -> Option<PoolTerms> {
+        self.pool.pool.as_ref().map(|pool| pool.index.terms)
+    }
+
+    /// Returns the state of the pool, if this node carries for everyone.
+    pub fn pool_status(&self) -> Option<PoolStatus> {
+        let (pool, mut status) = (self.pool.pool.as_ref()?, PoolStatus::default());
+        (status.wrappers, status.bytes) = (pool.index.len(), pool.index.bytes());
+        // A neighbour is anonymous, and can have two links from each kind of address.
+        let mut kinds = BTreeMap::<_, BTreeSet<_>>::new();
+        for ip in pool.links.values().map(|link| link.address.ip().to_canonical()) {
+            let is_link_local = matches!(ip, IpAddr::V6(ip) if ip.is_unicast_link_local());
+            kinds.entry((ip.is_ipv4(), is_link_local)).or_default().insert(ip);
+        }
+        status.neighbours = kinds.values().map(BTreeSet::len).max().unwrap_or(0);
+        status.preparing = pool.own.waiting();
+        Some(status)
+    }
+
+    /// Does the pool's work for this batch.
+    pub(crate) fn serve_pool<R: Read>(&mut self, step: &mut Step<'_, R>) -> Result<(), R::Error> {
+        // req: WRP-12
+        let is_served = self.pool.pool.is_some() && self.config.visibility != Visibility::Nobody;
+        if core::mem::replace(&mut self.pool.is_served, is_served) != is_served {
+            step.ready.events.push(Event::ServePool(is_served));
+            self.pool.close_links(step);
+            self.pool.neighbours.forget_failures();
+        }
+        let Some(pool) = &mut self.pool.pool else { return Ok(()) };
+        // A wrapper that is added below can be read only in the next step.
+        pool.serve_links(step, &mut *self.entropy)?;
+        if is_served {
+            self.pool.neighbours.dial(step, &pool.links);
+        }
+        if pool.next_review <= step.now.mono {
+            pool.next_review = step.now.mono + REVIEW_INTERVAL;
+            pool.index.expire(step);
+            self.review_card_search(step)?;
+            self.review_own_wrappers(step)?;
+        }
+        self.advance_own_wrappers(step)
+    }
+
+    pub(crate) fn track_pool_writes<R: Read>(&mut self, step: &mut Step<'_, R>) {
+        if self.pool.pool.is_none() {
+            return;
+        }
+        for at in 0..step.ready.writes.len() {
+            match step.ready.writes[at] {
+                Write::DropEnvelope(id) => self.withdraw_wrappers(step, id),
+                Write::PutEnvelope(_)
+                | Write::PutOutgoing(_)
+                | Write::PutContact(_)
+                | Write::PutRepairState { .. }
+                | Write::PutOwnCards(_)
+                | Write::Group(_) => self.pool.review_soon(step.now.mono),
+                _ => {}
+            }
+        }
+    }
+}
+
+fn write<R: Read>(step: &mut Step<'_, R>, write: PoolWrite) {
+    step.write(Write::Pool(Box::new(write)));
+}

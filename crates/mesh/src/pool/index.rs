@@ -1,0 +1,179 @@
+//! Which wrappers a pool holds. All nodes rank them alike, so full pools settle on the same set.
+
+use core::net::IpAddr;
+use core::time::Duration;
+use std::collections::{BTreeMap, BTreeSet};
+
+use tortalk_model::hash::{self, label};
+use tortalk_model::limits::pool::{ADDRESS_INTAKE_BYTES_MAX, INTAKE_BYTES_MAX, WRAPPER_AHEAD_MAX};
+use tortalk_model::wrapper::{Head, Wrapper, WrapperId};
+use tortalk_model::{MonoMillis, Now};
+use tortalk_records::{PoolEntry, PoolWrite};
+
+use super::write;
+use crate::rate_limit::TokenBucket;
+use crate::step::Step;
+use crate::{PoolTerms, Read};
+
+const HOUR: Duration = Duration::from_secs(3600);
+/// Addresses are free, so beyond this many only the limit for all of them applies.
+const ADDRESSES_MAX: usize = 1024;
+/// In a full pool, an author does up to this many times the least work.
+const EFFORT_MAX: u64 = 16;
+
+pub(super) struct Index {
+    pub(super) terms: PoolTerms,
+    held: BTreeMap<WrapperId, Held>,
+    by_work: BTreeSet<(u64, WrapperId)>,
+    by_mark: BTreeSet<(u64, WrapperId)>,
+    bytes: usize,
+    intake: TokenBucket,
+    intake_by_address: BTreeMap<IpAddr, TokenBucket>,
+}
+
+pub(super) struct Held {
+    pub(super) entry: PoolEntry,
+    since: MonoMillis,
+    /// True once a peer has fetched it in this run.
+    pub(super) is_given: bool,
+}
+
+impl Index {
+    pub(super) fn load(terms: PoolTerms, entries: Vec<PoolEntry>, now: MonoMillis) -> Self {
+        let (held, by_work, by_mark, bytes, intake_by_address) = Default::default();
+        let intake = TokenBucket::per(HOUR, INTAKE_BYTES_MAX);
+        let mut index = Self { terms, held, by_work, by_mark, bytes, intake, intake_by_address };
+        entries.into_iter().for_each(|entry| index.insert(entry, now));
+        index
+    }
+
+    pub(super) fn len(&self) -> usize {
+        self.held.len()
+    }
+
+    pub(super) const fn bytes(&self) -> usize {
+        self.bytes
+    }
+
+    pub(super) fn contains(&self, id: WrapperId) -> bool {
+        self.held.contains_key(&id)
+    }
+
+    pub(super) fn get_mut(&mut self, id: WrapperId) -> Option<&mut Held> {
+        self.held.get_mut(&id)
+    }
+
+    pub(super) fn entries(&self) -> impl Iterator<Item = &PoolEntry> {
+        self.held.values().map(|held| &held.entry)
+    }
+
+    pub(super) fn marked(&self, mark: u64) -> impl Iterator<Item = &Held> {
+        let marked = self.by_mark.range((mark, WrapperId(0))..=(mark, WrapperId(u64::MAX)));
+        marked.map(|(_, id)| &self.held[id])
+    }
+
+    /// Returns the ids whose first byte is `bucket`, in order.
+    pub(super) fn bucket(&self, bucket: u8) -> impl Iterator<Item = WrapperId> {
+        let first = u64::from(bucket) << 56;
+        self.held.range(WrapperId(first)..=WrapperId(first | u64::MAX >> 8)).map(|(id, _)| *id)
+    }
+
+    /// The salt keeps anybody from preparing wrappers that make two different buckets look equal.
+    // req: WRP-13
+    pub(super) fn summary(&self, salt: &[u8; 32]) -> Vec<u64> {
+        let fingerprint = |bucket| {
+            let ids = Vec::from_iter(self.bucket(bucket).flat_map(|id| id.0.to_be_bytes()));
+            let hash = hash::labelled(label::POOL_BUCKET, &[salt, &ids]);
+            u64::from_be_bytes(*hash.first_chunk().expect("8 of 32"))
+        };
+        (0..=u8::MAX).map(fingerprint).collect()
+    }
+
+    /// Returns the work for an own wrapper, so that it outlasts a flood of weaker ones.
+    // req: WRP-22
+    pub(super) fn work_needed(&self) -> u64 {
+        let is_full = self.bytes >= self.terms.bytes_max / 8 * 7;
+        let weakest = self.by_work.first().filter(|_| is_full).map_or(0, |(work, _)| *work);
+        weakest.saturating_mul(2).clamp(self.terms.work_min, self.terms.work_min * EFFORT_MAX)
+    }
+
+    /// Keeps a wrapper with enough work if the rules allow it, and returns true if so. `from` is
+    /// `None` for an own one.
+    pub(super) fn admit<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        (wrapper, mark): (Wrapper, u64),
+        from: Option<IpAddr>,
+    ) -> bool {
+        let entry = PoolEntry::new(wrapper.id(), *wrapper.head(), wrapper.work(), mark);
+        // req: WRP-16
+        if self.contains(entry.id) || !is_current(&entry.head, step.now) {
+            return false;
+        }
+        let Some(evicted) = self.room_for(&entry) else { return false };
+        // req: WRP-18
+        if from.is_some_and(|from| !self.charge(from, entry.head.size() as u64, step.now.mono)) {
+            return false;
+        }
+        evicted.into_iter().for_each(|id| self.remove(step, id));
+        self.insert(entry, step.now.mono);
+        write(step, PoolWrite::Put(entry, wrapper));
+        true
+    }
+
+    pub(super) fn remove<R: Read>(&mut self, step: &mut Step<'_, R>, id: WrapperId) {
+        let Some(Held { entry, .. }) = self.held.remove(&id) else { return };
+        self.by_work.remove(&(entry.work, id));
+        self.by_mark.remove(&(entry.mark, id));
+        self.bytes -= entry.head.size();
+        write(step, PoolWrite::Drop(id));
+    }
+
+    // req: WRP-16
+    pub(super) fn expire<R: Read>(&mut self, step: &mut Step<'_, R>) {
+        let now = step.now;
+        let ended = self.held.values().filter(|held| {
+            !is_current(&held.entry.head, now) || now.mono.since(held.since) > WRAPPER_AHEAD_MAX
+        });
+        for id in Vec::from_iter(ended.map(|held| held.entry.id)) {
+            self.remove(step, id);
+        }
+    }
+
+    /// Returns the weaker wrappers that have to go for this one, or `None` if they are too few.
+    // req: WRP-17
+    fn room_for(&self, entry: &PoolEntry) -> Option<Vec<WrapperId>> {
+        let (mut weaker, mut evicted) = (self.by_work.range(..(entry.work, entry.id)), Vec::new());
+        let mut bytes = self.bytes + entry.head.size();
+        while bytes > self.terms.bytes_max {
+            let (_, id) = weaker.next()?;
+            bytes -= self.held[id].entry.head.size();
+            evicted.push(*id);
+        }
+        Some(evicted)
+    }
+
+    fn charge(&mut self, from: IpAddr, bytes: u64, now: MonoMillis) -> bool {
+        if self.intake_by_address.len() >= ADDRESSES_MAX {
+            self.intake_by_address.clear();
+        }
+        let own = self.intake_by_address.entry(from);
+        own.or_insert_with(|| TokenBucket::per(HOUR, ADDRESS_INTAKE_BYTES_MAX))
+            .take_many(bytes, now)
+            && self.intake.take_many(bytes, now)
+    }
+
+    fn insert(&mut self, entry: PoolEntry, since: MonoMillis) {
+        self.by_work.insert((entry.work, entry.id));
+        self.by_mark.insert((entry.mark, entry.id));
+        self.bytes += entry.head.size();
+        self.held.insert(entry.id, Held { entry, since, is_given: false });
+    }
+}
+
+/// An unattended board without a battery starts in 1970, and a shutdown leaves it no time server.
+/// It judges no expiry, and keeps a wrapper by its running time.
+fn is_current(head: &Head, now: Now) -> bool {
+    now.wall.is_unset()
+        || (now.wall..=now.wall.saturating_add(WRAPPER_AHEAD_MAX)).contains(&head.expires_at())
+}

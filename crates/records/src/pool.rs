@@ -1,0 +1,36 @@
+//! The wrappers that a node carries for everyone (spec/wrappers.md).
+
+use tortalk_model::wrapper::{Head, Wrapper, WrapperId};
+
+/// What a node keeps in memory about a wrapper in its pool.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct PoolEntry {
+    /// Its id.
+    pub id: WrapperId,
+    /// Its head.
+    pub head: Head,
+    /// Its work.
+    pub work: u64,
+    /// A keyed hash of what it holds, if this node made it; otherwise a random number.
+    pub mark: u64,
+}
+
+impl PoolEntry {
+    /// Creates the record.
+    pub const fn new(id: WrapperId, head: Head, work: u64, mark: u64) -> Self {
+        Self { id, head, work, mark }
+    }
+}
+
+/// A change to the pool.
+#[derive(Debug, Clone)]
+#[non_exhaustive]
+pub enum PoolWrite {
+    /// Inserts a wrapper.
+    Put(PoolEntry, Wrapper),
+    /// Deletes one.
+    Drop(WrapperId),
+    /// Deletes all.
+    Clear,
+}

@@ -1,0 +1,25 @@
+// A phone that carries for everyone, and the program that its page offers.
+
+import assert from "node:assert/strict";
+import { createHash } from "node:crypto";
+import { test } from "node:test";
+import { Network, until } from "./support/network.js";
+import { Phone } from "./support/phone.js";
+
+test("a phone exchanges wrappers, and its page offers the program that the host shows", async (t) => {
+  const network = new Network(t);
+  const hana = await network.node("Hana");
+  const ann = await Phone.join(network, "Ann", hana);
+  await ann.tap("Back", "Settings", "Carry for everyone");
+  await ann.sees("Carried:");
+  const carried = async (node) => (await node.call("routes")).pool;
+  await hana.cli("carry", "on");
+  await until("the cards of both", async () => (await carried(hana)).wrappers === 4, 120_000);
+  assert.equal((await carried(hana)).neighbours, 1);
+  await ann.expect("the same on the phone", async () => /Carried: \W?4/.test(await ann.screen()));
+
+  await ann.sees("plain http");
+  const { packages: [{ name, sha256 }] } = await hana.cli("share");
+  await ann.driver.tap((name) => document.querySelector(`a[download="${name}"]`), name);
+  await ann.download(/^tortalk-.*\.zip$/, (bytes) => createHash("sha256").update(bytes).digest("hex") === sha256);
+});

@@ -1,0 +1,4 @@
+//! The `messages` file of a bundle.
+#![no_main]
+
+libfuzzer_sys::fuzz_target!(|bytes: &[u8]| tortalk_fuzz::bundle(bytes));
