@@ -10,7 +10,7 @@ use crate::process::{Process, init, now};
 use crate::support::blobs::{BlobClient, Ended, files};
 use crate::support::client::{DepositReply, SyncStream};
 use crate::support::disk::Disk;
-use crate::support::{DAY, EnvelopeFactory, Owner};
+use crate::support::{DAY, EnvelopeFactory, Owner, eventually};
 
 const MIB: u64 = 1024 * 1024;
 
@@ -91,7 +91,8 @@ async fn a_full_disk_refuses_blobs_and_accepts_envelopes() {
     let free = || rustix::fs::statvfs(&data).map(|disk| disk.f_bavail * disk.f_frsize).unwrap();
     let before = free();
     client.drop_blob(1).await;
-    assert!(free() - before >= 300 * PIECE_BYTES as u64);
+    // The last call may still have the file open, and the database's log may grow.
+    eventually("the space is free", async || free() >= before + 296 * PIECE_BYTES as u64).await;
 
     let (mut stderr, mut log) = (relay.stderr(), String::new());
     relay.kill();
