@@ -19,7 +19,7 @@ PROGRAMS=(cc:gcc git:git ip:iproute2 nsenter:util-linux strace:strace python3:py
     nginx:nginx-light openbox:openbox wmctrl:wmctrl xwininfo:x11-utils
     /usr/libexec/at-spi-bus-launcher:at-spi2-core sway:sway wtype:wtype wl-paste:wl-clipboard
     pulseaudio:pulseaudio pacat:pulseaudio-utils opusdec:opus-tools heif-convert:libheif-examples
-    ffmpeg:ffmpeg
+    ffmpeg:ffmpeg unzip:unzip
     exiftool:libimage-exiftool-perl openssl:openssl node:nodejs npm:npm chromium:chromium
     promtool:prometheus psql:postgresql-client)
 # Debian packages that put no program on the PATH: the desktop app's runtime dependencies and
@@ -34,7 +34,7 @@ install_for_gate() {
 }
 
 install_for_full() {
-    PROGRAMS+=(WebKitWebDriver:webkit2gtk-driver zip:zip unzip:unzip debootstrap:debootstrap
+    PROGRAMS+=(WebKitWebDriver:webkit2gtk-driver zip:zip debootstrap:debootstrap
         x86_64-w64-mingw32-gcc:gcc-mingw-w64-x86-64-win32 sshd:openssh-server rsync:rsync curl:curl
         lintian:lintian c++:g++)
     LIBRARIES+=(python3-gi gir1.2-webkit2-4.1)
