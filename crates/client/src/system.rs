@@ -6,7 +6,10 @@ use std::path::Path;
 
 /// Returns the space available to this user on a directory's disk.
 pub(crate) fn free_bytes(dir: &Path) -> io::Result<u64> {
-    fs4::available_space(dir)
+    let disk = fs4::statvfs(dir)?;
+    // Some drivers report only zeros.
+    let free = (disk.total_space() > 0).then(|| disk.available_space());
+    free.ok_or_else(|| io::ErrorKind::Unsupported.into())
 }
 
 pub(crate) use here::{belongs_to_another, is_closed_to_others};

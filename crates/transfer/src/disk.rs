@@ -108,12 +108,15 @@ impl Folder {
     pub(crate) fn check_space(&self, folder: Option<&Path>, bytes: u64) -> Result<(), DiskError> {
         let folder = folder.unwrap_or(&self.profile);
         let reserved = if is_same_volume(folder, &self.profile) { RESERVED_BYTES } else { 0 };
-        // Where the system cannot tell, the write itself fails.
-        match fs4::available_space(folder) {
-            Ok(free) if free < bytes + reserved => Err(DiskError::Full),
-            _ => Ok(()),
-        }
+        if free_bytes(folder) < bytes + reserved { Err(DiskError::Full) } else { Ok(()) }
     }
+}
+
+/// Returns no limit where the system cannot tell, so that the write itself decides. Some drivers
+/// report only zeros.
+pub(crate) fn free_bytes(folder: &Path) -> u64 {
+    let known = fs4::statvfs(folder).ok().filter(|disk| disk.total_space() > 0);
+    known.map_or(u64::MAX, |disk| disk.available_space())
 }
 
 pub(crate) fn remove(path: &Path) {

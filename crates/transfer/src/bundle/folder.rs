@@ -145,8 +145,7 @@ impl BundleFolder {
     }
 
     pub(super) fn free_bytes(&self) -> u64 {
-        // Where the system cannot tell, the write itself fails.
-        fs4::available_space(&self.path).unwrap_or(u64::MAX)
+        disk::free_bytes(&self.path)
     }
 
     pub(super) fn remove(&self, names: &[Name]) -> io::Result<()> {

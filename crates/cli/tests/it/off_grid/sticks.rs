@@ -261,3 +261,15 @@ fn a_bundle_is_as_open_as_its_drive_and_ignores_the_files_of_a_blocked_sender() 
     ben.run(&["contacts", "block", "Ana"]).ok();
     assert_eq!(bundle(&ben, &stick)["files_undecided"], 0);
 }
+
+#[cfg(target_os = "linux")]
+#[test]
+#[ignore = "mounting needs root"]
+fn a_drive_that_reports_no_size_takes_a_file() {
+    let (home, disk) = (Home::new(), crate::common::disk::Disk::new("size=0"));
+    let (ana, ben) = pair(&home, disk.path());
+    send_file(&home, &ana, "Ben", 2 * MIB);
+    assert_eq!(bundle(&ana, disk.path())["files_left"], 1);
+    bundle(&ben, disk.path());
+    ben.run(&["files", "save", &ben.last_id(), "--to", disk.path().to_str().unwrap()]).ok();
+}
