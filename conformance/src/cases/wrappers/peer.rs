@@ -1,5 +1,7 @@
 //! The suite's end of a pool link.
 
+use std::time::{Duration, Instant};
+
 use crate::ctx::Ctx;
 use crate::peer::{Deviation, InitiatorProgress, Link, ReadError};
 use crate::people::Person;
@@ -8,8 +10,8 @@ use crate::stack::{v1, wrapper};
 use crate::stage::on_link_end;
 use crate::verdict::{CaseResult, Verdict, check};
 
-/// The deadlines for which the target may work on its proofs.
-const WAITS_MAX: usize = 30;
+/// How long the target may work on a proof. A case that takes 90 s is only inconclusive.
+const WORK_TIME_MAX: Duration = Duration::from_secs(65);
 
 pub(super) struct PoolPeer {
     pub(super) link: Box<Link>,
@@ -88,7 +90,8 @@ impl PoolPeer {
         let pick = |frame: &Frame| {
             if let Frame::PoolGive(give) = frame { Some(give.clone()) } else { None }
         };
-        for _ in 0..WAITS_MAX {
+        let began = Instant::now();
+        while began.elapsed() < WORK_TIME_MAX {
             match self.link.expect(pick).await {
                 Err(ReadError::TimedOut) => {}
                 answer => return answer.map_err(on_link_end("a PoolGive")),
