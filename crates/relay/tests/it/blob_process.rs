@@ -88,11 +88,17 @@ async fn a_full_disk_refuses_blobs_and_accepts_envelopes() {
     std::fs::remove_file(ballast).unwrap();
     client.put(&owner, 1, 300, 20..300).await.unwrap();
     assert_eq!(client.get(1, 0..300).await, Ok((0..300).collect()));
-    let free = || rustix::fs::statvfs(&data).map(|disk| disk.f_bavail * disk.f_frsize).unwrap();
+    // Space that the database's log takes meanwhile counts as freed.
+    let free = || {
+        let files = std::fs::read_dir(&data).unwrap().flatten();
+        let files = files.filter_map(|file| rustix::fs::stat(file.path()).ok());
+        let database: u64 = files.map(|file| file.st_blocks as u64 * 512).sum();
+        rustix::fs::statvfs(&data).map(|disk| disk.f_bavail * disk.f_frsize).unwrap() + database
+    };
     let before = free();
     client.drop_blob(1).await;
-    // The last call may still have the file open, and the database's log may grow.
-    eventually("the space is free", async || free() >= before + 296 * PIECE_BYTES as u64).await;
+    // The last call may still have the file open.
+    eventually("the space is free", async || free() >= before + 300 * PIECE_BYTES as u64).await;
 
     let (mut stderr, mut log) = (relay.stderr(), String::new());
     relay.kill();
