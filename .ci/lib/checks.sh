@@ -32,14 +32,14 @@ xtask() {
 
 lint_scripts() {
     shellcheck --external-sources --check-sourced .ci/{run,full,step,self-test,doc-examples} \
-        crates/cli/tests/it/released/make-segments packaging/fetch-tor
+        crates/cli/tests/it/released/make-segments packaging/fetch-tor spec/models/run
     actionlint .github/workflows/*.yml
 }
 
 # New Python files are added to this list.
 lint_python() {
-    local files=(conformance/vectors/{groups,membership,wrappers}.py) ruff=0.17.8 mypy=2.5.0
-    local cryptography=50.0.2
+    local files=(conformance/vectors/{groups,key_chains,membership,wrappers}.py)
+    local ruff=0.17.8 mypy=2.5.0 cryptography=50.0.2
     local tools=python-lints-$ruff-$mypy-$cryptography
     cached "$tools" python_packages "ruff==$ruff" "mypy==$mypy" "cryptography==$cryptography"
     "$CACHE/$tools/bin/ruff" check --no-cache "${files[@]}"
@@ -92,6 +92,12 @@ fuzz() {
     local version=0.13.1
     cached "cargo-fuzz-$version" cargo install "cargo-fuzz@$version" --locked --debug --root
     PATH=$CACHE/cargo-fuzz-$version/bin:$PATH xtask fuzz "$@"
+}
+
+models() {
+    local version=1.6.7
+    cached "verifpal-$version" cargo install "verifpal@$version" --locked --ignore-rust-version --root
+    PATH=$CACHE/verifpal-$version/bin:$PATH spec/models/run
 }
 
 # --- The README

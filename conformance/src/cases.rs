@@ -14,6 +14,7 @@ mod fixtures;
 pub mod gossip;
 mod groups;
 pub mod identity;
+mod key_chains;
 pub mod limits;
 pub mod link;
 pub mod link_frames;
@@ -92,6 +93,7 @@ pub fn all() -> Vec<Case> {
         (Role::Node, groups::files::SCRIPTS),
         (Role::Node, groups::avatars::SCRIPTS),
         (Role::Node, avatars::SCRIPTS),
+        (Role::Node, key_chains::SCRIPTS),
         (Role::Node, wrappers::SCRIPTS),
         (Role::Node, groups::joining::SCRIPTS),
         (Role::Node, files::formats::SCRIPTS),

@@ -21,6 +21,7 @@ pub const DECLARED: &[&str] = &[
     include_str!("../mutants/attachments.toml"),
     include_str!("../mutants/groups.toml"),
     include_str!("../mutants/avatars.toml"),
+    include_str!("../mutants/key-chains.toml"),
     include_str!("../mutants/wrappers.toml"),
     include_str!("../mutants/contacts.toml"),
     include_str!("../mutants/relay.toml"),

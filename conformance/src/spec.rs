@@ -17,6 +17,7 @@ pub const DOCUMENTS: &[(&str, &str)] = &[
     ("attachments.md", include_str!("../../spec/attachments.md")),
     ("groups.md", include_str!("../../spec/groups.md")),
     ("avatars.md", include_str!("../../spec/avatars.md")),
+    ("key-chains.md", include_str!("../../spec/key-chains.md")),
     ("wrappers.md", include_str!("../../spec/wrappers.md")),
     ("contacts.md", include_str!("../../spec/contacts.md")),
     ("relay.md", include_str!("../../spec/relay.md")),

@@ -23,6 +23,7 @@ pub const FILES: &[(&str, &str)] = &[
     ("drop-frame", include_str!("../../spec/vectors/drop-frame.json")),
     ("pool-frame", include_str!("../../spec/vectors/pool-frame.json")),
     ("wrapper", include_str!("../../spec/vectors/wrapper.json")),
+    ("key-chains", include_str!("../../spec/vectors/key-chains.json")),
     ("tor-invite", include_str!("../../spec/vectors/tor-invite.json")),
     ("frame", include_str!("../../spec/vectors/frame.json")),
     ("invite", include_str!("../../spec/vectors/invite.json")),

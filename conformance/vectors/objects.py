@@ -14,6 +14,7 @@ import envelope
 import frames
 import groups
 import identity
+import key_chains
 import link
 import membership
 import nat
@@ -50,6 +51,7 @@ OBJECTS: dict[str, Operation] = {
     "file-frame": frames.run_file_frame,
     "drop-frame": frames.run_drop_frame,
     "pool-frame": frames.run_pool_frame,
+    "key-chains": key_chains.run_key_chains,
     "wrapper": wrappers.run_wrapper,
     "frame": frames.run_frame,
     "groups": by("op", groups.OPERATIONS),

@@ -55,6 +55,12 @@ def bucket_of(length: int) -> int:
 
 def open_envelope(recipient: suite1.KeyPair, me: bytes, data: bytes) -> tuple[Signed, bytes, bytes]:
     """Runs section 5 in order; returns the message, its signed bytes and the purge key."""
+    purge_key, signed, signature = unseal(recipient, data)
+    return check_signed(signed, signature, me), signed, purge_key
+
+
+def unseal(recipient: suite1.KeyPair, data: bytes) -> tuple[bytes, bytes, bytes]:
+    """Runs section 5 up to SEA-22; returns the purge key, `signed` and the signature."""
     envelope = read_envelope(data)
     if envelope.suite != 1:  # SEA-15
         raise Refused("seal", f"suite {envelope.suite}")
@@ -66,8 +72,7 @@ def open_envelope(recipient: suite1.KeyPair, me: bytes, data: bytes) -> tuple[Si
         envelope.sealed[suite1.ENCAPSULATION :],
     )
     plaintext = suite1.open_sealed(recipient, info, enc, ciphertext)  # SEA-18
-    purge_key, signed, signature = _unpad(plaintext, envelope.purge_hash)
-    return _check_signed(signed, signature, me), signed, purge_key
+    return _unpad(plaintext, envelope.purge_hash)
 
 
 def _unpad(plaintext: bytes, commitment: bytes) -> tuple[bytes, bytes, bytes]:
@@ -84,7 +89,8 @@ def _unpad(plaintext: bytes, commitment: bytes) -> tuple[bytes, bytes, bytes]:
     return purge_key, signed, signature
 
 
-def _check_signed(signed: bytes, signature: bytes, me: bytes) -> Signed:
+def check_signed(signed: bytes, signature: bytes, me: bytes) -> Signed:
+    """Runs section 5 from SEA-23."""
     if len(signed) < SIGNED_HEAD or signed[0] != 1:  # SEA-23
         raise Refused("decode", "not the layout of signed bytes")
     reader = Reader(signed)

@@ -135,6 +135,13 @@ impl Seeds {
             let plain = [&[8; 32][..], &length, &signed, &[9; 64]].concat();
             self.add("opened", &[&plain])?;
             self.add("sealed", &[&sealed(plain)])?;
+            for (mode, payload) in
+                [(0, [&signed[..], &[9; 64]].concat()), (1, vec![0; 116]), (2, vec![0; 200])]
+            {
+                let capsule = [&[3, mode][..], me_bytes(&sender), &[7; 40], &payload].concat();
+                let length = (capsule.len() as u32).to_be_bytes();
+                self.add("opened", &[&[8; 32], &length, &capsule, &[9; 64]])?;
+            }
         }
         Ok(())
     }

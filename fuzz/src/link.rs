@@ -191,7 +191,7 @@ fn end(seed: u8, dials: bool) -> Link {
     }
 }
 
-struct ConstantEntropy(u8);
+pub(crate) struct ConstantEntropy(pub(crate) u8);
 
 impl Entropy for ConstantEntropy {
     fn fill(&mut self, out: &mut [u8]) {

@@ -5,6 +5,7 @@ use core::time::Duration;
 use tortalk_keys::fuzzing::with_any_signature;
 use tortalk_keys::{IdentitySecret, Signature};
 use tortalk_model::envelope::purge_hash;
+use tortalk_model::limits::key_chains::STALE_SLOTS_MAX;
 use tortalk_model::limits::nat::CANDIDATES_MAX;
 use tortalk_model::limits::{
     BUCKETS, EMOJI_BYTES_MAX, ENVELOPE_BYTES_MAX, SUITE_1, TIMER_MAX, TIMER_MIN,
@@ -12,8 +13,12 @@ use tortalk_model::limits::{
 use tortalk_model::message_id::message_id;
 use tortalk_model::nat::SignalKind;
 use tortalk_model::{Envelope, EnvelopeHeader, IdentityKey, MailboxKey, PurgeKey, UnixMillis};
+use tortalk_seal::capsule::ReceivedCapsule;
 use tortalk_seal::fuzzing::{plaintext_of, seal_plaintext};
-use tortalk_seal::{Body, BodyType, OpenedMessage, SealingSecret, SignedMessage, open};
+use tortalk_seal::key_chain::ReceivingChains;
+use tortalk_seal::{Body, BodyType, OpenedMessage, SealingSecret, SignedMessage, Unsealed, unseal};
+
+use crate::link::ConstantEntropy;
 
 /// Checks that an accepted envelope round-trips, is within its size limit, and has the id of its
 /// bytes.
@@ -61,17 +66,31 @@ pub fn opened(bytes: &[u8]) {
 }
 
 fn check_opened(envelope: &Envelope) {
-    let Ok(message) = with_key(|key| open(envelope, key, &me())) else { return };
+    let message = match with_key(|key| unseal(envelope, key, &me())) {
+        Ok(Unsealed::Message(message)) => message,
+        Ok(Unsealed::Capsule(capsule)) => return check_capsule(&capsule),
+        Err(_) => return,
+    };
     let fields = message.message().fields();
     assert_eq!(fields.audience, me(), "somebody else's message was opened");
     let id = message_id(&fields.sender, &me(), &fields.nonce);
     assert_eq!(message.message_id(), id);
     assert!(envelope.is_purged_by(message.purge_key()));
-    assert_eq!(plaintext(&message), plaintext_of(envelope), "it was sealed otherwise");
+    if message.prekey().is_none() {
+        assert_eq!(plaintext(&message), plaintext_of(envelope), "it was sealed otherwise");
+    }
     assert_eq!(signed_bytes(&message), message.bytes());
     assert!(!message.body().wants_receipt() || !matches!(message.body(), Body::Receipt(_)));
     let again = SignedMessage::from_stored(message.bytes().to_vec(), *message.signature());
     assert_eq!(again.as_ref(), Ok(message.message()), "what was opened cannot be stored");
+}
+
+fn check_capsule(capsule: &ReceivedCapsule) {
+    assert_eq!(capsule.slot().is_some(), capsule.stale_slots().is_empty());
+    assert!(capsule.stale_slots().len() <= STALE_SLOTS_MAX);
+    let mut chains = ReceivingChains::default();
+    chains.ensure_prekey(UnixMillis(0), &mut ConstantEntropy(1));
+    assert_eq!(capsule.open(&mut chains), Ok(None), "it opens without its key");
 }
 
 /// Returns the plaintext that an honest sender would have sealed.

@@ -312,6 +312,15 @@ pub struct Opened {
 ///
 /// Any class except `policy`.
 pub fn open(envelope: &Envelope, key: &SealingKey, me: &[u8; 32]) -> StackResult<Opened> {
+    let (purge_key, signed_bytes, signature) = unseal(envelope, key)?;
+    check_message(purge_key, &signed_bytes, &signature, me)
+}
+
+/// Follows section 5 up to SEA-22. Returns the purge key, `signed` and the signature.
+pub(super) fn unseal(
+    envelope: &Envelope,
+    key: &SealingKey,
+) -> StackResult<([u8; 32], Vec<u8>, [u8; 64])> {
     if envelope.suite != 1 {
         return Err(seal_error("SEA-15: unknown suite"));
     }
@@ -337,6 +346,16 @@ pub fn open(envelope: &Envelope, key: &SealingKey, me: &[u8; 32]) -> StackResult
     if BUCKETS.iter().any(|bucket| *bucket >= length + 100 && *bucket < plain.len()) {
         return Err(rule("SEA-22: a smaller bucket would fit"));
     }
+    Ok((purge_key, signed_bytes.to_vec(), *signature))
+}
+
+/// Follows section 5 from SEA-23.
+pub(super) fn check_message(
+    purge_key: [u8; 32],
+    signed_bytes: &[u8],
+    signature: &[u8; 64],
+    me: &[u8; 32],
+) -> StackResult<Opened> {
     let signed = Signed::read(signed_bytes)?;
     let audience = |why| StackError { class: ErrorClass::Audience, why };
     if signed.audience_kind != 0 {

@@ -2,6 +2,7 @@
 
 mod files;
 mod frames;
+mod key_chains;
 mod nat;
 mod sealed;
 mod wrappers;
@@ -40,6 +41,7 @@ pub fn answer(object: &str, input: &Value) -> Answer {
             frames::answer(&input.bytes("stream").repeat(times))
         }
         "invite" | "tor-invite" => invite(&input),
+        "key-chains" => key_chains::answer(&input),
         "link" => link(&input),
         "link-hybrid" => link_hybrid(&input),
         "proof" => proof(&input),

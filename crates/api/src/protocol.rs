@@ -16,6 +16,7 @@ mod messages;
 mod off_grid;
 mod phones;
 mod problems;
+mod protection;
 mod responses;
 mod routes;
 mod safety;
@@ -55,6 +56,7 @@ pub use messages::{ChatLine, EvidenceLine, MessageLine};
 pub use off_grid::{BundleLine, PackageLine, PoolLine};
 pub use phones::{PhonesLine, PhonesState};
 pub use problems::{ContactProblem, ProblemKind};
+pub use protection::{ProtectionKind, ProtectionLine};
 pub use responses::{
     Address, CarriedLine, ContactLine, ContactRelay, Dialled, Elsewhere, NearbyLine, OwnCard,
     Queued, RelayLine, RelayOperator, RelayState, RequestedLine, Response, SafetyNumber, Status,

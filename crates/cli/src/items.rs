@@ -5,7 +5,7 @@ use tortalk_client::session::{Session, SessionError};
 use tortalk_node::control::client::ClientError;
 use tortalk_node::control::protocol::{
     ContentKind, ConversationLine, DeliveryState, ErrorKind, FileLine, MessageLine, NOTE_TO_SELF,
-    Quote, ReactionLine, Request, Response, SHORT_ID_DIGITS, TimelineItem,
+    ProtectionLine, Quote, ReactionLine, Request, Response, SHORT_ID_DIGITS, TimelineItem,
 };
 
 use crate::exit::Failure;
@@ -37,6 +37,8 @@ pub(crate) struct FlatItem<'a> {
     file: Option<&'a FileLine>,
     #[serde(skip_serializing_if = "Option::is_none")]
     author: Option<&'a str>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    protection: Option<&'a ProtectionLine>,
 }
 
 impl<'a> FlatItem<'a> {
@@ -56,6 +58,7 @@ impl<'a> FlatItem<'a> {
             action_state: item.action_state,
             file: item.file.as_deref(),
             author: item.author.as_deref(),
+            protection: item.protection.as_deref(),
         }
     }
 }

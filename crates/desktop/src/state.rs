@@ -14,8 +14,8 @@ use tortalk_client::doctor::{self, Value};
 use tortalk_client::strings::first_name;
 use tortalk_client::strings::safety::{SafetySummary, summary};
 use tortalk_node::control::protocol::{
-    ContactRelay, DirectLink, ErrorKind, GroupLine, MessageLine, NetworkLine, ReaderLine,
-    RelayLine, RelayOperator, Request, RequestedLine, Safety, SettingsLine, Status,
+    ContactRelay, DirectLink, ErrorKind, GroupLine, MessageLine, NetworkLine, ProtectionLine,
+    ReaderLine, RelayLine, RelayOperator, Request, RequestedLine, Safety, SettingsLine, Status,
 };
 use tortalk_node::profile::Salvaged;
 use zeroize::Zeroizing;
@@ -184,6 +184,8 @@ pub struct State {
     pub evidence: Option<Box<MessageLine>>,
     /// Its delivery to each member, if it is in a group.
     pub readers: Vec<ReaderLine>,
+    /// Its protection.
+    pub protection: Option<Box<ProtectionLine>>,
     /// The groups, each of which also has an entry in `people`.
     groups: BTreeMap<PersonId, GroupLine>,
     group_lists: groups::Lists,

@@ -9,6 +9,7 @@ mod facts;
 mod messages;
 mod namesakes;
 mod notices;
+mod protection;
 mod status;
 
 #[cfg(test)]
@@ -25,6 +26,7 @@ use crate::{Driver, Engine, QueryError};
 pub(crate) use changes::ViewChanges;
 pub(crate) use namesakes::Appearances;
 pub(crate) use notices::CLAIMED_NOTE;
+pub(crate) use protection::protection_line;
 
 impl<D: Driver> Engine<D> {
     /// Answers the request `chat_view`. Call it between batches.
@@ -44,6 +46,7 @@ impl<D: Driver> Engine<D> {
                 view.notices = self.contact_notices(&contact)?;
                 view.notices.extend(facts.delay());
                 view.notices.extend(self.transfer_notices(&contact));
+                view.notices.extend(self.protection_notice(&contact));
                 view.valid_until = facts.valid_until.map(|at| at.0);
             }
             None if let Some(group) = self.core.groups.get(&party) => {

@@ -79,6 +79,11 @@ impl ContactBook {
                 known.off_grid = state;
             }
         }
+        for (identity, chains) in store.key_chains()? {
+            if let Some(known) = book.get_mut(&identity) {
+                known.key_chains = chains;
+            }
+        }
         Ok(book)
     }
 

@@ -24,6 +24,8 @@ pub(crate) enum RetryCause {
     Unproved,
     /// A retry is due.
     Time,
+    /// The recipient's program has lost a feature that the envelope may need.
+    Downgraded,
     /// This profile is a copy. The other copy may have delivered the same envelope.
     Copied,
 }

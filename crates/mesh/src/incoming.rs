@@ -3,9 +3,11 @@
 //! - `from_peers`, `from_relays`: all input from links and from relays
 //! - `receiving`, `fetched`: envelopes from links and from relays
 //! - `wrapped`: envelopes and cards from pools and bundles
+//! - `capsules`: chained messages and stale notices, from any of these
 //! - `requests`: messages from senders who are not contacts
 
 mod actions;
+mod capsules;
 mod fetched;
 mod from_invites;
 mod from_peers;

@@ -290,6 +290,8 @@ impl Mesh {
         self.queue_offers_and_purges(&mut step)?;
         self.hand_over_backlogs(&mut step)?;
         self.make_receipts(&mut step);
+        self.send_stale_notices(&mut step);
+        self.ask_for_prekeys(&mut step)?;
         self.announce_keys(&mut step);
         self.carrying.drops.track_writes(&step);
         self.exchange_drops(&mut step)?;

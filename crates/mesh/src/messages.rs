@@ -1,13 +1,14 @@
-//! Message lifecycle: sending (`sending`, `precompute`), acknowledgements in transit (`peer_acks`,
-//! `relay_acks`), `receipts`, gaps in incoming messages (`chains`), answers to resend requests
-//! (`resending`), scheduling of undelivered messages (`scheduler`, `retry`), and the user's
-//! `actions`, `deleting`, `timers` and picture (`avatars`).
+//! Message lifecycle: sending (`sending`, `key_chains`, `sealing`, `precompute`), acknowledgements
+//! in transit (`peer_acks`, `relay_acks`), `receipts`, gaps in incoming messages (`chains`),
+//! answers to resend requests (`resending`), scheduling of undelivered messages (`scheduler`,
+//! `retry`), and the user's `actions`, `deleting`, `timers` and picture (`avatars`).
 
 mod actions;
 mod avatars;
 mod chains;
 mod deleting;
 mod files;
+mod key_chains;
 mod partings;
 mod peer_acks;
 mod permissions;
@@ -18,6 +19,7 @@ mod resending;
 mod resigning;
 mod retry;
 mod scheduler;
+mod sealing;
 mod sending;
 mod timers;
 
@@ -27,6 +29,7 @@ use tortalk_model::{IdentityKey, MessageId, MonoMillis, UnixMillis};
 
 use crate::store_read::Read;
 use avatars::Avatars;
+use key_chains::KeyChainWork;
 use precompute::Precomputed;
 use receipts::Receipts;
 use scheduler::ReviewQueue;
@@ -49,6 +52,7 @@ pub(crate) struct Messages {
     review_queue: ReviewQueue,
     pub(crate) timers: Timers,
     pub(crate) avatars: Avatars,
+    pub(crate) key_chains: KeyChainWork,
 }
 
 impl Messages {
@@ -58,6 +62,7 @@ impl Messages {
     ) -> Result<Self, R::Error> {
         Ok(Self {
             avatars: Avatars::load(store, &contacts)?,
+            key_chains: KeyChainWork::default(),
             with_gaps: contacts,
             precomputed: Precomputed::default(),
             receipts: Receipts::default(),

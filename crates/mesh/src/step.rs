@@ -4,7 +4,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use tortalk_model::{EnvelopeId, IdentityKey, MessageId, Now, RelayKey};
-use tortalk_records::WaitingActions;
+use tortalk_records::{KeyChainWrite, Protection, WaitingActions};
+use tortalk_seal::key_chain::MessageKey;
 
 use crate::delivery::DeliveryState;
 use crate::ready::{Event, Ready};
@@ -32,6 +33,7 @@ struct WriteIndex {
     messages: BTreeMap<MessageId, Vec<usize>>,
     envelopes: BTreeMap<EnvelopeId, Vec<usize>>,
     seen: BTreeSet<EnvelopeId>,
+    opened: BTreeSet<MessageId>,
 }
 
 impl<'a, R: Read> Step<'a, R> {
@@ -64,6 +66,11 @@ impl<'a, R: Read> Step<'a, R> {
             Write::Seen { envelope_id, .. } => {
                 self.written.seen.insert(*envelope_id);
             }
+            Write::KeyChain(write) => match **write {
+                KeyChainWrite::Protect(id, ..) => self.written.message(id, at),
+                KeyChainWrite::Opened(id) => self.written.opened.extend([id]),
+                _ => {}
+            },
             _ => {}
         }
         self.ready.writes.push(write);
@@ -140,6 +147,27 @@ impl<'a, R: Read> Step<'a, R> {
             }
         }
         Ok(message)
+    }
+
+    /// Returns an outgoing message's protection and key, with pending writes applied.
+    pub(crate) fn protection(
+        &self,
+        id: &MessageId,
+    ) -> Result<(Protection, Option<MessageKey>), R::Error> {
+        let mut found = self.store.protection(id)?;
+        for write in self.writes_at(self.written.messages.get(id)) {
+            if let Write::KeyChain(write) = write
+                && let KeyChainWrite::Protect(_, protection, key) = &**write
+            {
+                found = (*protection, key.clone());
+            }
+        }
+        Ok(found)
+    }
+
+    /// Returns true if this is the id of a [`KeyChainWrite::Opened`].
+    pub(crate) fn was_opened(&self, id: &MessageId) -> Result<bool, R::Error> {
+        Ok(self.written.opened.contains(id) || self.store.is_known(id)?)
     }
 
     /// Returns true if this step has given a message to `contact` this counter.

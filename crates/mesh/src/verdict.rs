@@ -12,6 +12,10 @@ impl Verdict {
     pub(crate) const STORED: Self = Self { result: AckResult::Stored, retry_after_s: 0 };
     pub(crate) const DUPLICATE: Self = Self { result: AckResult::Duplicate, retry_after_s: 0 };
 
+    pub(crate) const fn is_refusal(&self) -> bool {
+        matches!(self.result, AckResult::Refused(_))
+    }
+
     pub(crate) const fn refused(reason: RefusalReason) -> Self {
         Self::refused_for(reason, 0)
     }

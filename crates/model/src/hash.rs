@@ -124,6 +124,18 @@ pub mod label {
     pub const JOIN_PROOF: &[u8] = b"tortalk/v1/join-proof\0";
     /// Signature: an identity over its request to join a group.
     pub const SIGN_JOIN_REQUEST: &[u8] = b"tortalk/v1/sign/join-request\0";
+    /// Signature: an identity over a capsule.
+    pub const SIGN_CAPSULE: &[u8] = b"tortalk/v1/sign/capsule\0";
+    /// The first key of a key chain (keyed).
+    pub const CHAIN_START: &[u8] = b"tortalk/v1/chain-start\0";
+    /// The next key of a key chain (keyed).
+    pub const CHAIN_NEXT: &[u8] = b"tortalk/v1/chain-next\0";
+    /// The seed at one index of a key chain (keyed).
+    pub const CHAIN_SEED: &[u8] = b"tortalk/v1/chain-seed\0";
+    /// The key of a chained message (keyed).
+    pub const CHAIN_KEY: &[u8] = b"tortalk/v1/chain-key\0";
+    /// Hash: the id under which an opened chained message is remembered.
+    pub const CHAIN_OPENED: &[u8] = b"tortalk/v1/chain-opened\0";
 
     /// All labels, for testing that the set is prefix-free.
     pub const ALL: &[&[u8]] = &[
@@ -181,6 +193,12 @@ pub mod label {
         SIGN_MEMBER_MAILBOX,
         JOIN_PROOF,
         SIGN_JOIN_REQUEST,
+        SIGN_CAPSULE,
+        CHAIN_START,
+        CHAIN_NEXT,
+        CHAIN_SEED,
+        CHAIN_KEY,
+        CHAIN_OPENED,
     ];
 }
 

@@ -6,6 +6,7 @@ use core::time::Duration;
 
 pub mod files;
 pub mod groups;
+pub mod key_chains;
 pub mod nat;
 pub mod pool;
 pub mod reach;
@@ -278,6 +279,8 @@ pub const FEATURE_CAPTION_EDITS: usize = 12;
 pub const FEATURE_AVATARS: usize = 13;
 /// The feature bit of a user who gets Web Push, and so asks for quiet envelopes.
 pub const FEATURE_PUSH: usize = 14;
+/// The feature bit of key chains.
+pub const FEATURE_KEY_CHAINS: usize = 15;
 /// The type of the `ext` item of a member card that stands for [`FEATURE_PUSH`].
 pub const CARD_EXT_PUSH: u16 = 6;
 /// The type of the `ext` item of an envelope that needs no notification.

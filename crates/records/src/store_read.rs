@@ -7,6 +7,7 @@ use tortalk_model::{
     UnixMillis,
 };
 use tortalk_seal::TimerSetting;
+use tortalk_seal::key_chain::MessageKey;
 
 use crate::store_write::{
     CardOwed, Contact, HeldEnvelope, IncomingMessage, OutgoingMessage, RegisteredMailbox,
@@ -315,6 +316,27 @@ pub trait Read {
     /// If the store cannot be read.
     fn off_grid_states(&self) -> Result<Vec<(IdentityKey, crate::OffGridState)>, Self::Error> {
         Ok(Vec::new())
+    }
+
+    /// Returns the key chains with all contacts.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn key_chains(&self) -> Result<Vec<(IdentityKey, crate::KeyChains)>, Self::Error> {
+        Ok(Vec::new())
+    }
+
+    /// Returns an outgoing message's protection and key.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn protection(
+        &self,
+        _id: &MessageId,
+    ) -> Result<(crate::Protection, Option<MessageKey>), Self::Error> {
+        Ok((crate::Protection::Seal, None))
     }
 
     /// Returns the value last written by [`crate::Write::PutPartings`].

@@ -282,6 +282,8 @@ pub enum Write {
     Group(Box<crate::GroupWrite>),
     /// Changes the pool.
     Pool(Box<crate::PoolWrite>),
+    /// Changes key chains.
+    KeyChain(Box<crate::KeyChainWrite>),
 }
 
 /// Our own signed cards, encoded.

@@ -2,8 +2,8 @@
 //!
 //! Messages are signed, then sealed. [`SignedMessage`] encodes and signs a [`Draft`], [`seal`]
 //! encrypts it into an envelope for one recipient, and [`open`] decrypts and validates the
-//! envelope. Only [`open`] can construct an [`OpenedMessage`], so holding one proves that every
-//! check in the spec has passed.
+//! envelope. Holding an [`OpenedMessage`] proves that every check in the spec has passed. A
+//! [`capsule`] inside the seal adds the [`key_chain`]s of disappearing messages.
 //!
 //! This crate never reads a clock, uses OS randomness, stores anything or decides whether an
 //! envelope should be opened. Rate limits, validity windows and deduplication are up to the caller.
@@ -11,6 +11,7 @@
 #![deny(missing_docs)]
 
 mod body;
+pub mod capsule;
 pub mod card_drop;
 mod compat;
 mod content;
@@ -19,6 +20,7 @@ pub mod fuzzing;
 #[cfg_attr(fuzzing, allow(dead_code))]
 mod hpke;
 mod key;
+pub mod key_chain;
 mod opening;
 mod sealing;
 mod signed;
@@ -35,7 +37,7 @@ pub use body::{
 };
 pub use content::{Action, Content};
 pub use key::{SealingKeyError, SealingPublic, SealingSecret};
-pub use opening::{OpenError, OpenedMessage, open};
+pub use opening::{OpenError, OpenedMessage, Unsealed, open, unseal};
 pub use sealing::{Encapsulation, Recipient, SealError, Sealed, seal, seal_marked, seal_with};
 pub use signed::{
     Draft, DraftError, MessageFields, SignedMessage, StoredError, stored_fields, stored_sent_at,

@@ -10,10 +10,12 @@ use tortalk_model::{
 };
 
 use crate::body::{Body, BodyError};
+use crate::capsule::{CAPSULE_LAYOUT, ReceivedCapsule, check_capsule};
 use crate::crypto;
 use crate::key::SealingSecret;
+use crate::key_chain::Prekey;
 use crate::sealing::info;
-use crate::signed::{AUDIENCE_PERSON, MessageFields, SIGNED_LAYOUT, SignedMessage, SignedParts};
+use crate::signed::{AUDIENCE_PERSON, SIGNED_LAYOUT, SignedMessage, SignedParts};
 
 /// Error from opening an envelope.
 ///
@@ -67,6 +69,21 @@ pub enum OpenError {
     /// A body that is not user-visible has a chain id or counter (SEA-29).
     #[error("a body that is not displayed has a chain id or counter")]
     Chained,
+    /// A capsule has an unknown mode, or a payload that does not match its mode (KCH-02).
+    #[error("malformed capsule")]
+    CapsuleLayout,
+    /// The message does not match the capsule around it (KCH-03, KCH-04).
+    #[error("the message does not match its capsule")]
+    Capsule,
+}
+
+/// The contents of a valid envelope.
+#[derive(Debug, Clone)]
+pub enum Unsealed {
+    /// A message, alone or in a plain capsule.
+    Message(Box<OpenedMessage>),
+    /// A capsule that concerns the key chains with its sender.
+    Capsule(Box<ReceivedCapsule>),
 }
 
 /// Opens an envelope addressed to `me` with one of that user's sealing keys.
@@ -76,12 +93,29 @@ pub enum OpenError {
 ///
 /// # Errors
 ///
-/// [`OpenError`], checked in the order of its variants.
+/// [`OpenError`], checked in the order of its variants. An [`Unsealed::Capsule`] counts as an
+/// unknown layout.
 pub fn open(
     envelope: &Envelope,
     key: &SealingSecret,
     me: &IdentityKey,
 ) -> Result<OpenedMessage, OpenError> {
+    match unseal(envelope, key, me)? {
+        Unsealed::Message(opened) => Ok(*opened),
+        Unsealed::Capsule(_) => Err(OpenError::UnknownLayout(CAPSULE_LAYOUT)),
+    }
+}
+
+/// Like [`open`], for a node that implements key chains.
+///
+/// # Errors
+///
+/// See [`open`].
+pub fn unseal(
+    envelope: &Envelope,
+    key: &SealingSecret,
+    me: &IdentityKey,
+) -> Result<Unsealed, OpenError> {
     // req: SEA-15
     if envelope.header().suite != SUITE_1 {
         return Err(OpenError::UnknownSuite(envelope.header().suite));
@@ -95,9 +129,11 @@ pub fn open(
         .map_err(|_| OpenError::Sealed)?;
 
     let (purge_key, signed, signature) = unwrap_plaintext(&plaintext, envelope)?;
-    let (fields, signature) = check_signed(signed, signature, me)?;
-    let message = SignedMessage::assemble(signed.to_vec(), signature, fields);
-    Ok(OpenedMessage { message, purge_key })
+    if signed.first() == Some(&CAPSULE_LAYOUT) {
+        return check_capsule((purge_key, signed, signature), envelope, me);
+    }
+    let message = check_signed(signed, signature, me)?;
+    Ok(Unsealed::Message(Box::new(OpenedMessage { message, purge_key, prekey: None })))
 }
 
 /// A message validated by [`open`]: sealed to our key, addressed to us and signed by its sender.
@@ -105,8 +141,9 @@ pub fn open(
 /// This does not imply that the sender is a contact or that the message is new.
 #[derive(Clone, PartialEq, Eq)]
 pub struct OpenedMessage {
-    message: SignedMessage,
-    purge_key: PurgeKey,
+    pub(crate) message: SignedMessage,
+    pub(crate) purge_key: PurgeKey,
+    pub(crate) prekey: Option<Prekey>,
 }
 
 impl OpenedMessage {
@@ -153,6 +190,11 @@ impl OpenedMessage {
     /// Returns the key that lets holders delete the envelope (ENV-06).
     pub const fn purge_key(&self) -> &PurgeKey {
         &self.purge_key
+    }
+
+    /// Returns the sender's prekey, if the message was in a capsule.
+    pub const fn prekey(&self) -> Option<Prekey> {
+        self.prekey
     }
 
     /// Returns the signed bytes, for storage.
@@ -208,11 +250,11 @@ fn unwrap_plaintext<'a>(
     Ok((purge_key, signed, signature))
 }
 
-fn check_signed(
+pub(crate) fn check_signed(
     signed: &[u8],
     signature: [u8; 64],
     me: &IdentityKey,
-) -> Result<(MessageFields, Signature), OpenError> {
+) -> Result<SignedMessage, OpenError> {
     let layout = Reader::new(signed).u8("layout")?;
     // req: SEA-23
     if layout != SIGNED_LAYOUT {
@@ -242,7 +284,7 @@ fn check_signed(
     if parts.breaks_chain_rule(&body) {
         return Err(OpenError::Chained);
     }
-    Ok((parts.into_fields(body), signature))
+    Ok(SignedMessage::assemble(signed.to_vec(), signature, parts.into_fields(body)))
 }
 
 #[cfg(test)]

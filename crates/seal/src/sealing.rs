@@ -2,6 +2,7 @@
 
 use core::fmt;
 
+use tortalk_keys::Signature;
 use tortalk_model::bytes::Writer;
 use tortalk_model::entropy::{Entropy, array};
 use tortalk_model::envelope::{Urgency, purge_hash};
@@ -86,7 +87,8 @@ pub fn seal(
 ) -> Result<Sealed, SealError> {
     let purge_key = new_purge_key(entropy);
     let ahead = Encapsulation::new(to.key, entropy)?;
-    Ok(build(message, (to.mailbox, Urgency::Normal), ahead, expires_at, purge_key))
+    let to = (to.mailbox, Urgency::Normal);
+    Ok(build(message.bytes(), |_| *message.signature(), to, ahead, expires_at, purge_key))
 }
 
 /// Like [`seal`], but consumes a precomputed encapsulation and seals to its key.
@@ -109,16 +111,18 @@ pub fn seal_marked(
     entropy: &mut dyn Entropy,
 ) -> Sealed {
     let purge_key = new_purge_key(entropy);
-    build(message, to, ahead, expires_at, purge_key)
+    build(message.bytes(), |_| *message.signature(), to, ahead, expires_at, purge_key)
 }
 
 // req: SEA-03
-fn new_purge_key(entropy: &mut dyn Entropy) -> PurgeKey {
+pub(crate) fn new_purge_key(entropy: &mut dyn Entropy) -> PurgeKey {
     PurgeKey::from_bytes(array(entropy))
 }
 
-fn build(
-    message: &SignedMessage,
+/// Seals `signed`. `sign` returns its signature, given the envelope's header.
+pub(crate) fn build(
+    signed: &[u8],
+    sign: impl FnOnce(&[u8]) -> Signature,
     (mailbox, urgency): (MailboxKey, Urgency),
     Encapsulation { to, shared }: Encapsulation,
     expires_at: UnixMillis,
@@ -134,8 +138,9 @@ fn build(
         // req: ENV-10
         ext: urgency.to_ext(),
     };
-    let info = info(&header.to_bytes());
-    let plaintext = plaintext(message, &purge_key);
+    let header_bytes = header.to_bytes();
+    let info = info(&header_bytes);
+    let plaintext = plaintext(signed, &sign(&header_bytes), &purge_key);
     let sealed = crypto::seal(shared, &info, &plaintext).expect("a bucket fits");
     let envelope = Envelope::build(&header, &sealed).expect("a whole hour, a bucket, a short ext");
     Sealed { envelope, purge_key }
@@ -147,15 +152,14 @@ pub(crate) fn info(header: &[u8]) -> Vec<u8> {
     Writer::with_capacity(label::SEAL.len() + header.len()).raw(label::SEAL).raw(header).into_vec()
 }
 
-fn plaintext(message: &SignedMessage, purge_key: &PurgeKey) -> Zeroizing<Vec<u8>> {
-    let signed = message.bytes();
+fn plaintext(signed: &[u8], signature: &Signature, purge_key: &PurgeKey) -> Zeroizing<Vec<u8>> {
     // req: SEA-06
     let bucket = bucket_for(SEALED_OVERHEAD_BYTES + signed.len())
         .expect("signing keeps messages within the largest bucket");
     let mut plaintext = Writer::with_capacity(bucket)
         .raw(purge_key.as_bytes())
         .bytes32(signed)
-        .raw(message.signature().as_bytes())
+        .raw(signature.as_bytes())
         .into_vec();
     plaintext.resize(bucket, 0);
     Zeroizing::new(plaintext)

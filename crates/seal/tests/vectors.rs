@@ -13,6 +13,8 @@ mod draft;
 mod drop;
 #[path = "vectors/forge.rs"]
 mod forge;
+#[path = "vectors/key_chains.rs"]
+mod key_chains;
 #[path = "vectors/sealed.rs"]
 mod sealed;
 #[path = "vectors/signal.rs"]

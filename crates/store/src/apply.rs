@@ -93,6 +93,7 @@ impl Store {
             Write::PutPartings(all) => self.put_meta(PARTINGS, &rows::partings(all)),
             Write::Group(write) => self.apply_to_group(write),
             Write::Pool(write) => self.apply_to_pool(write),
+            Write::KeyChain(write) => self.apply_to_key_chains(write),
             Write::MailboxExposed(mailbox) => self.put_meta(EXPOSED, &rows::mailbox(mailbox)),
             Write::RestoredAt(at) => self.put_meta(RESTORED, &rows::time(*at)),
             Write::PutAction { action, targets } => self.put_action(action, targets),
@@ -138,7 +139,7 @@ impl Store {
         self.put_contact_meta(identity, &tortalk_records::OffGridState::default())?;
         let Some(person) = self.db.person(identity)? else { return Ok(()) };
         self.db.execute("DELETE FROM contact WHERE person = ?1", [person])?;
-        Ok(())
+        self.erase_key_chains(Some(person))
     }
 
     /// Swaps the identities of two `person` rows, so every row that referenced `of` now references
@@ -154,6 +155,7 @@ impl Store {
         }
         for (number, identity) in [(before, heir), (after, of)] {
             if let Some(number) = number {
+                self.erase_key_chains(Some(number))?;
                 self.db.reassign_person(number, identity, &mut *self.entropy)?;
             }
         }

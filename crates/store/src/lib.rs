@@ -48,6 +48,7 @@ pub mod fuzzing;
 mod groups;
 mod history;
 mod ids;
+mod key_chains;
 mod media;
 mod messages;
 mod offers;

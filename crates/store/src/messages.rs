@@ -191,7 +191,7 @@ impl OpenedRow {
             Fixed::Incoming(fixed) => fixed.body = Body::Text(String::new()),
             Fixed::Outgoing(fixed) => {
                 (fixed.body_type, fixed.text) = (BodyType::TEXT, String::new());
-                (fixed.signed, fixed.signature) = (Vec::new(), [0; 64]);
+                (fixed.signed, fixed.signature, fixed.key) = (Vec::new(), [0; 64], None);
             }
         }
     }

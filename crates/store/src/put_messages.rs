@@ -30,7 +30,9 @@ impl Store {
     pub(crate) fn replace_outgoing(&mut self, message: &OutgoingMessage) -> Result<(), StoreError> {
         let id = &message.message_id;
         let Some(old) = self.db.message(id, Direction::Outgoing)? else { return Ok(()) };
-        let fixed = Fixed::Outgoing(OutgoingFixed::of(message));
+        // Its key belongs to the old signed bytes.
+        let (protection, _) = self.db.protection(id)?;
+        let fixed = Fixed::Outgoing(OutgoingFixed { protection, ..OutgoingFixed::of(message) });
         let replaced = OpenedRow { fixed, ..old.open(&self.db)? };
         self.reseal_message(&old, column_of_counter(message.counter), &replaced)?;
         // The contact's replies and reactions will name its new id.

@@ -423,6 +423,20 @@ impl Read for Store {
         self.read_contact_meta()
     }
 
+    fn key_chains(&self) -> Result<Vec<(IdentityKey, tortalk_records::KeyChains)>, StoreError> {
+        self.db.key_chains()
+    }
+
+    fn protection(
+        &self,
+        id: &MessageId,
+    ) -> Result<
+        (tortalk_records::Protection, Option<tortalk_seal::key_chain::MessageKey>),
+        StoreError,
+    > {
+        self.db.protection(id)
+    }
+
     fn partings(&self) -> Result<Vec<tortalk_records::Parting>, StoreError> {
         let Some(sealed) = meta(&self.db, PARTINGS)? else { return Ok(Vec::new()) };
         meta_aad(PARTINGS).open(&self.db.key, &sealed, rows::read_partings)

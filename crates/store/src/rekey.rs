@@ -18,6 +18,7 @@ use crate::db::Db;
 use crate::error::{StoreError, sql};
 use crate::evidence::evidence_aad;
 use crate::groups::{open_record, record_aad, record_tag};
+use crate::key_chains::key_chain_aad;
 use crate::messages::{EnvelopeColumns, delivery_aad, incoming_aad, seen_aad, unopened_aad};
 use crate::rows;
 use crate::schema::SCHEMA;
@@ -149,7 +150,7 @@ impl Copier<'_> {
         let envelope_id = || column(row, "envelope_id").map(EnvelopeId::from_bytes);
         let place = match table {
             "declined" | "handed" | "owed" | "unread" | "message_id" | "nonce" | "relation"
-            | "waiting_action" | "timer" | "pool" => return Ok(Changes::new()),
+            | "waiting_action" | "timer" | "pool" | "key_chain_nonce" => return Ok(Changes::new()),
             "seen" | "conversation" if column::<Option<Vec<u8>>>(row, "sealed")?.is_none() => {
                 return Ok(Changes::new());
             }
@@ -167,6 +168,10 @@ impl Copier<'_> {
             }
             "attachment" => attachment_aad(number("message")?),
             "incoming" => incoming_aad(number("message")?, maybe("unread_from")?),
+            "key_chain" => {
+                let aad = key_chain_aad(number("id")?, number("person")?);
+                return self.reseal_detached(&aad, &self.old.sealed_key_chains(number("id")?)?);
+            }
             "group_record" => return self.group_record(row),
             "seen" => seen_aad(&column(row, "tag")?),
             "unopened" => unopened_aad(number("id")?, &envelope_id()?, number("forget_at")?),
@@ -176,12 +181,16 @@ impl Copier<'_> {
         Ok(vec![self.reseal(row, &place, &place)?])
     }
 
-    /// Keeps the nonce, which is in another table and is new under the new key.
     fn message(&self, id: i64) -> Result<Changes, StoreError> {
         let row = self.old.message_at(id)?.ok_or_else(|| Table::Message.damaged(id))?;
-        let sealed = row.aad().open(&self.old.key, &row.sealed, |plaintext| {
-            let nonce = row.sealed.first_chunk().ok_or(rows::MalformedRow)?;
-            Ok(row.aad().seal_with_nonce(&self.new.key, *nonce, plaintext))
+        self.reseal_detached(&row.aad(), &row.sealed)
+    }
+
+    /// Keeps the nonce, which is in another table and is new under the new key.
+    fn reseal_detached(&self, aad: &ColumnAad, sealed: &[u8]) -> Result<Changes, StoreError> {
+        let sealed = aad.open(&self.old.key, sealed, |plaintext| {
+            let nonce = sealed.first_chunk().ok_or(rows::MalformedRow)?;
+            Ok(aad.seal_with_nonce(&self.new.key, *nonce, plaintext))
         })?;
         Ok(vec![("sealed", sealed)])
     }

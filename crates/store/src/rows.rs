@@ -8,6 +8,7 @@ mod attachments;
 mod avatars;
 mod chat_state;
 mod conversations;
+mod key_chains;
 mod messages;
 mod reach;
 
@@ -34,6 +35,7 @@ pub(crate) use attachments::{attachment, read_attachment};
 pub(crate) use avatars::{avatar_picture, avatar_state, read_avatar_picture, read_avatar_state};
 pub(crate) use chat_state::{chat_state, read_chat_state};
 pub(crate) use conversations::{conversation, message, read_conversation, read_message};
+pub(crate) use key_chains::{key_chains, read_key_chains};
 pub(crate) use messages::{
     IncomingFixed, IncomingState, OutgoingFixed, OutgoingState, incoming, incoming_state,
     incoming_type, outgoing, outgoing_state, read_incoming, read_incoming_state, read_outgoing,

@@ -27,6 +27,7 @@ pub(crate) enum Table {
     Unopened,
     Attachment,
     GroupRecord,
+    KeyChain,
 }
 
 impl Table {
@@ -49,6 +50,7 @@ impl Table {
             Self::Unopened => "store/unopened",
             Self::Attachment => "store/attachment",
             Self::GroupRecord => "store/group-record",
+            Self::KeyChain => "store/key-chain",
         }
     }
 
@@ -71,6 +73,7 @@ impl Table {
             Self::Unopened => "unopened",
             Self::Attachment => "attachment",
             Self::GroupRecord => "group_record",
+            Self::KeyChain => "key_chain",
         }
     }
 

@@ -1,7 +1,7 @@
 //! Messages as they are displayed: with their latest text, reactions, quote and timer.
 
 use tortalk_model::MessageId;
-use tortalk_records::{Annotations, Attachment, DeliveryState};
+use tortalk_records::{Annotations, Attachment, DeliveryState, Protection};
 use tortalk_seal::{Body, BodyType, Content};
 
 use crate::actions::OWN_ON;
@@ -35,6 +35,8 @@ pub struct TimelineEntry {
     pub action_state: Option<DeliveryState>,
     /// The state of its file. Absent for a file that an earlier version has stored.
     pub attachment: Option<Attachment>,
+    /// The protection of an outgoing message, unless it waits for a key of its own.
+    pub protection: Option<Protection>,
 }
 
 /// The target of a reply.
@@ -93,8 +95,11 @@ impl Store {
         let opened = row.open(&self.db)?;
         let (content, body_type) = (opened.content(), opened.body_type());
         let annotations = opened.annotations;
+        let mut protection = None;
         let message = match opened.fixed {
             Fixed::Outgoing(fixed) => {
+                let waits = fixed.protection == Protection::Chain && fixed.key.is_none();
+                protection = (!waits).then_some(fixed.protection);
                 let message = self.db.outgoing_with(row, opened.id, fixed, Proofs::Omitted)?;
                 HistoryEntry {
                     row: row.row.cast_unsigned(),
@@ -145,6 +150,7 @@ impl Store {
             },
             content,
             annotations,
+            protection,
         })
     }
 

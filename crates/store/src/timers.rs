@@ -31,8 +31,8 @@ pub struct MessageTimer {
 }
 
 impl Store {
-    /// Deletes all disappearing messages, and the pool, whose wrappers may hold some, in its own
-    /// transaction. It is meant for the copy of a database that becomes a backup.
+    /// Deletes all disappearing messages, the key chains, and the pool, whose wrappers may hold
+    /// some, in its own transaction. It is meant for the copy of a database that becomes a backup.
     ///
     /// # Errors
     ///
@@ -40,6 +40,7 @@ impl Store {
     pub fn delete_timed_messages(&mut self) -> Result<(), StoreError> {
         self.in_own_transaction(|store| {
             store.apply_to_pool(&tortalk_records::PoolWrite::Clear)?;
+            store.erase_key_chains(None)?;
             loop {
                 let found = store.db.rows(ANY_TIMED, [], MessageRow::from_row)?;
                 if found.is_empty() {

@@ -21,6 +21,7 @@
 //! - [`actions`]: plans in which they also reply, react, edit, delete and set timers
 //! - [`files`]: plans in which they also send files and control the transfers
 //! - [`direct`]: plans in which they open direct links through NATs
+//! - [`secrecy`], [`slow_routes`]: what key chains protect, and what they cost
 //! - [`shrink`]: smaller plans that fail likewise
 //!
 //! This crate is for checks. It never ends up in a program that people run, and
@@ -44,7 +45,9 @@ mod queue;
 mod relay;
 pub mod rng;
 pub mod scenarios;
+pub mod secrecy;
 pub mod shrink;
+pub mod slow_routes;
 pub mod stalls;
 pub mod swarm;
 pub mod time;

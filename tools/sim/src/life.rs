@@ -355,7 +355,11 @@ pub fn plan(seed: u64) -> Plan {
 }
 
 /// In one plan in four, users switch carrying for everyone and share a stick.
-fn off_grid_incidents(seed: u64, users: usize, until: Moment) -> Vec<(Moment, Incident)> {
+pub(crate) fn off_grid_incidents(
+    seed: u64,
+    users: usize,
+    until: Moment,
+) -> Vec<(Moment, Incident)> {
     let mut dice = SimRng::branch(seed, 40);
     let count = if dice.chance(250) { 12 } else { 0 };
     let incident = |_| {

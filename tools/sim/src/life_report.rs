@@ -6,7 +6,7 @@ use std::time::Instant;
 use tortalk_sim::direct::{self, Coverage};
 use tortalk_sim::life::{self, Case};
 use tortalk_sim::rng::SimRng;
-use tortalk_sim::{Plan, TraceRetention, actions, files};
+use tortalk_sim::{Plan, TraceRetention, actions, files, secrecy};
 
 use crate::{Arguments, in_parallel, lock};
 
@@ -17,6 +17,9 @@ pub(crate) enum Run {
     ActionSeed(u64),
     FileSeed(u64),
     DirectSeed(u64),
+    SecrecySeed(u64),
+    /// A case in a chat with a timer, and the number of a kill.
+    Timed(Case, Option<u64>),
 }
 
 impl Run {
@@ -27,6 +30,8 @@ impl Run {
             Self::ActionSeed(seed) => actions::plan(*seed),
             Self::FileSeed(seed) => files::plan(*seed),
             Self::DirectSeed(seed) => direct::plan(*seed),
+            Self::SecrecySeed(seed) => secrecy::plan(*seed),
+            Self::Timed(case, kill) => secrecy::timed(case, *kill),
         }
     }
 
@@ -38,6 +43,9 @@ impl Run {
             Self::ActionSeed(seed) => format!("--actions --seed {seed}"),
             Self::FileSeed(seed) => format!("--files --seed {seed}"),
             Self::DirectSeed(seed) => format!("--direct --seed {seed}"),
+            Self::SecrecySeed(seed) => format!("--secrecy --seed {seed}"),
+            Self::Timed(case, None) => format!("--case {case} --timed"),
+            Self::Timed(case, Some(kill)) => format!("--case {case} --timed --kill {kill}"),
         }
     }
 }
@@ -49,17 +57,19 @@ struct Results {
     repaired: usize,
     failed: usize,
     direct: Coverage,
+    secrecy: secrecy::Tally,
 }
 
 /// Runs the pairs or seeds. Returns true if all pass.
 pub(crate) fn run_all(arguments: &Arguments) -> bool {
     let (started, runs) = (Instant::now(), select(arguments));
     let results = Mutex::new(Results::default());
-    in_parallel(0..runs.len() as u64, arguments.jobs, |index| {
-        let run = &runs[usize::try_from(index).expect("it is below a length")];
+    // Returns false if the run has ended before its kill.
+    let execute = |run: &Run| {
         let outcome = tortalk_sim::run(&run.plan(), TraceRetention::Last);
         let mut results = lock(&results);
         results.direct += outcome.direct;
+        results.secrecy += outcome.secrecy;
         if let Some(violation) = &outcome.violation {
             // Print at once, because a whole run takes minutes.
             println!("{violation}\n  to reproduce: cargo xtask sim {} --trace", run.options());
@@ -68,15 +78,30 @@ pub(crate) fn run_all(arguments: &Arguments) -> bool {
             results.passed += 1;
             results.repaired += usize::from(outcome.was_repaired);
         }
+        !outcome.has_unused_crash
+    };
+    in_parallel(0..runs.len() as u64, arguments.jobs, |index| {
+        match (&runs[usize::try_from(index).expect("it is below a length")], arguments.kills) {
+            (Run::Timed(case, _), Some(stride)) => {
+                let mut kill = SimRng::branch(arguments.sample_seed, index).below(stride.get());
+                while execute(&Run::Timed(case.clone(), Some(kill))) {
+                    kill += stride.get();
+                }
+            }
+            (run, _) => _ = execute(run),
+        }
         true
     });
-    let Results { passed, repaired, failed, direct } = &*lock(&results);
+    let Results { passed, repaired, failed, direct, secrecy } = &*lock(&results);
     if arguments.direct {
         println!("{direct}");
     }
+    if secrecy.copies > 0 {
+        println!("{secrecy}");
+    }
     println!(
         "{} runs in {} s: {failed} failed, {passed} passed ({repaired} after exchanging invites)",
-        runs.len(),
+        passed + failed,
         started.elapsed().as_secs()
     );
     *failed == 0
@@ -94,7 +119,10 @@ fn select(arguments: &Arguments) -> Vec<Run> {
                 life::pairs()
             }
             .into_iter();
-            cases.filter(|case| case.to_string().contains(filter)).map(Run::Case).collect()
+            cases
+                .filter(|case| case.to_string().contains(filter))
+                .map(|case| arguments.run_of_case(case))
+                .collect()
         }
         None => arguments.seed_range().map(|seed| arguments.run_of(seed)).collect(),
     };

@@ -5,6 +5,7 @@
 #![forbid(unsafe_code)]
 
 mod life_report;
+mod slow_routes_report;
 mod stall_report;
 mod table;
 mod town_report;
@@ -32,7 +33,8 @@ use life_report::Run;
     args_override_self = true,
     group(ArgGroup::new("one").args(["seed", "case"])),
     group(ArgGroup::new("mode")
-        .args(["table", "waits", "life", "pairs", "case", "travels", "town", "groups"]))
+        .args(["table", "waits", "life", "pairs", "case", "travels", "town", "groups"])
+        .arg("slow_routes"))
 )]
 struct Arguments {
     /// Number of seeds
@@ -82,6 +84,22 @@ struct Arguments {
     /// Sample attempts at direct links from the seeds, mixed with life events and failures
     #[arg(long, conflicts_with_all = ["mode", "actions", "files"])]
     direct: bool,
+    /// Sample chats with a timer, with an adversary who records envelopes and copies profiles
+    #[arg(long, conflicts_with_all = ["mode", "actions", "files", "direct"])]
+    secrecy: bool,
+    /// Compare delivery by carrier and by stick with and without key chains
+    #[arg(long, conflicts_with = "seed")]
+    slow_routes: bool,
+    /// With --pairs or --case: set a timer first, and add that adversary
+    #[arg(long)]
+    timed: bool,
+    /// With --pairs --timed: repeat each case with a kill at each commit, or with every Nth kill
+    #[arg(long, value_name = "N", requires_all = ["timed", "pairs"], num_args = 0..=1)]
+    #[arg(default_missing_value = "1")]
+    kills: Option<std::num::NonZeroU64>,
+    /// With --case --timed: the number of one such kill
+    #[arg(long, value_name = "N", requires_all = ["timed", "case"])]
+    kill: Option<u64>,
     /// Run every ordered pair of life events, or the cases whose name contains this text
     #[arg(long, value_name = "TEXT", conflicts_with_all = ["seed", "seeds", "from"])]
     pairs: Option<Option<String>>,
@@ -110,15 +128,20 @@ impl Arguments {
     /// Returns the single run with life events that was requested, if any.
     fn life_run(&self) -> Option<Run> {
         let seed = self.seed.filter(|_| self.has_life_seeds()).map(|seed| self.run_of(seed));
-        seed.or_else(|| self.case.clone().map(Run::Case))
+        seed.or_else(|| self.case.clone().map(|case| self.run_of_case(case)))
+    }
+
+    const fn run_of_case(&self, case: Case) -> Run {
+        if self.timed { Run::Timed(case, self.kill) } else { Run::Case(case) }
     }
 
     const fn has_life_seeds(&self) -> bool {
-        self.life || self.actions || self.files || self.direct
+        self.life || self.actions || self.files || self.direct || self.secrecy
     }
 
     const fn run_of(&self, seed: u64) -> Run {
         match (self.files, self.actions) {
+            _ if self.secrecy => Run::SecrecySeed(seed),
             _ if self.direct => Run::DirectSeed(seed),
             (true, _) => Run::FileSeed(seed),
             (_, true) => Run::ActionSeed(seed),
@@ -135,6 +158,7 @@ fn main() -> ExitCode {
         _ if let Some(plot) = &arguments.town => {
             town_report::run(arguments.seed.unwrap_or(1), plot, arguments.hostile)
         }
+        _ if arguments.slow_routes => slow_routes_report::run(&arguments),
         _ if arguments.travels => run_travels(&arguments),
         _ if arguments.table => print_metrics(arguments.seed.unwrap_or(1)),
         (None, Some(seed)) => run_one_seed(seed, &arguments),

@@ -30,6 +30,10 @@ pub struct Outcome {
     pub was_repaired: bool,
     /// The situations of direct links that the run has reached.
     pub direct: Coverage,
+    /// The adversary's attempts.
+    pub secrecy: crate::secrecy::Tally,
+    /// True if the run had fewer commits than an [`crate::plan::Incident::CrashLater`] waits for.
+    pub has_unused_crash: bool,
     /// Delivery metrics.
     pub figures: Metrics,
     /// Number of events processed.
@@ -52,6 +56,8 @@ impl Outcome {
             messages: Vec::new(),
             was_repaired: false,
             direct: Coverage::default(),
+            secrecy: crate::secrecy::Tally::default(),
+            has_unused_crash: false,
             figures: Metrics::default(),
             happenings: 0,
             commits: 0,

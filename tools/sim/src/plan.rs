@@ -173,6 +173,23 @@ pub enum Incident {
         /// Downtime, in milliseconds.
         gone_ms: u64,
     },
+    /// After some significant commits of any device, the next device to make one crashes at its
+    /// following one.
+    CrashLater {
+        /// The number of commits that pass.
+        commits: u64,
+        /// The point at which it crashes.
+        point: CrashPoint,
+    },
+    /// An adversary starts to record envelopes and to copy profiles.
+    Eavesdrop,
+    /// A user sets the longest timer.
+    Timer {
+        /// The user.
+        who: usize,
+        /// The contact.
+        with: usize,
+    },
     /// A disk fills up or recovers.
     Disk {
         /// The device.

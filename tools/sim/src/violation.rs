@@ -58,6 +58,9 @@ pub enum Invariant {
     /// No private candidate is sent or probed, and no signal or candidate is stored (NAT-10,
     /// NAT-12).
     Addresses,
+    /// A copy of a profile opens no chained message that was deleted before it, or sent two round
+    /// trips after it (KCH-09, KCH-12).
+    Secrecy,
 }
 
 impl Invariant {
@@ -83,6 +86,7 @@ impl Invariant {
             Self::Jobs => "jobs",
             Self::Consent => "consent",
             Self::Addresses => "addresses",
+            Self::Secrecy => "secrecy",
         }
     }
 }

@@ -1,5 +1,6 @@
 //! The simulated world: devices, the network between them, and a shared virtual clock.
 
+mod adversary;
 mod effects;
 pub(crate) mod groups;
 mod incidents;
@@ -28,7 +29,7 @@ use crate::checks;
 use crate::device::{Device, Owners, PendingCommand, ViewObserver, internal_error, is_significant};
 use crate::ledger::Ledger;
 use crate::outcome::{MessageResult, Metrics, Outcome};
-use crate::plan::{Cards, FinalPhase, Incident, Plan, StallPolicy};
+use crate::plan::{Cards, CrashPoint, FinalPhase, Incident, Plan, StallPolicy};
 use crate::queue::Queue;
 use crate::relay::{CallId, Relay};
 use crate::rng::SimRng;
@@ -116,6 +117,9 @@ pub(crate) struct World {
     group: groups::Model,
     transfers: Transfers,
     punching: Punching,
+    adversary: adversary::Adversary,
+    /// The commits that remain of an [`Incident::CrashLater`].
+    later_crash: Option<(u64, CrashPoint)>,
     /// True if an event may have changed the available routes.
     routes_dirty: bool,
     /// Expiry of the newest key that each device has published.
@@ -148,8 +152,10 @@ impl World {
             let own = own.map(|relay: &Relay| relay.address.clone()).collect();
             let mut device = Device::new(index, plan.seed, person, own, dir.path());
             if let (Ok(device), FinalPhase::Reunite(_)) = (&mut device, &plan.then) {
-                let has_failures =
-                    plan.incidents.iter().any(|(_, one)| !matches!(one, Incident::Life(_)));
+                let has_failures = plan
+                    .incidents
+                    .iter()
+                    .any(|(_, one)| !matches!(one, Incident::Life(_) | Incident::Eavesdrop));
                 let dice = SimRng::branch(plan.seed, 9_000 + index as u64);
                 device.observer = Some(ViewObserver::new(dice, has_failures));
             }
@@ -181,6 +187,8 @@ impl World {
             group: groups::Model::default(),
             transfers: Transfers::default(),
             punching: Punching::default(),
+            adversary: adversary::Adversary::default(),
+            later_crash: None,
             routes_dirty: false,
             shown_keys: BTreeMap::new(),
             bytes: 0,
@@ -378,6 +386,7 @@ impl World {
         for round in activity.rounds {
             self.committed(device, &round.writes).map_err(by)?;
             self.check_packets(device, &round).map_err(by)?;
+            self.eavesdrop(device, &round).map_err(by)?;
             self.execute(device, round).map_err(by)?;
         }
         self.record_members(device);
@@ -387,6 +396,7 @@ impl World {
         }
         if has_changed {
             self.check_jobs(device).map_err(by)?;
+            self.consider_seizure(device).map_err(by)?;
         }
         Ok(())
     }
@@ -404,7 +414,10 @@ impl World {
             return Ok(());
         }
         self.commits += 1;
-        self.routes_dirty |= writes.iter().any(is_significant);
+        if writes.iter().any(is_significant) {
+            self.routes_dirty = true;
+            self.count_down_crash(device);
+        }
         let people = &self.people;
         let whose =
             |message: &OutgoingMessage| people.get(&message.contact).copied().unwrap_or(usize::MAX);
@@ -634,6 +647,8 @@ impl World {
             messages: self.message_results(),
             was_repaired: self.life.was_repaired,
             direct: self.punching.coverage,
+            secrecy: self.adversary.tally,
+            has_unused_crash: self.later_crash.is_some(),
             seed: self.plan.seed,
             violation,
             trace_hash: self.trace.hash(),

@@ -12,6 +12,7 @@ mod distance;
 mod files;
 mod groups;
 mod hosts;
+mod key_chains;
 mod kill;
 mod large_profile;
 mod latency;
@@ -51,6 +52,8 @@ pub(crate) enum Show {
     Discovery(discovery::Options),
     /// Check under strace that every write is synced before it is acknowledged
     Syncs(syncs::Options),
+    /// Measure the CPU time of a disappearing message, compared with a lasting one
+    KeyChains(key_chains::Options),
     /// Simulate power loss at every point; each store must open intact with all acknowledged data
     Crashes(crashes::Options),
     /// Run scenarios over one relay: first contact by invite, 20 and 40 days offline, a reinstall
@@ -91,6 +94,7 @@ pub(crate) fn run(show: &Show) -> Result<ExitCode, Problem> {
         Show::Weight(options) => large_profile::run(options)?,
         Show::Groups(options) => groups::run(options)?,
         Show::Discovery(options) => discovery::run(options)?,
+        Show::KeyChains(options) => key_chains::run(options)?,
         Show::Syncs(options) => syncs::run(options)?,
         Show::Simulation(options) => return sim::table(options),
         Show::Crashes(options) => crashes::run(options)?,
@@ -108,6 +112,7 @@ pub(crate) fn run(show: &Show) -> Result<ExitCode, Problem> {
     Ok(match show {
         _ if holds => ExitCode::SUCCESS,
         Show::Latency(_)
+        | Show::KeyChains(_)
         | Show::Weight(_)
         | Show::Groups(_)
         | Show::Discovery(_)

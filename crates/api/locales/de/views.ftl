@@ -261,3 +261,10 @@ view-next-read = Ob { $name } sie gelesen hat, ist noch nicht bekannt
 
 view-web-link-copy = Weblink kopieren
 view-web-link-means = Ein Weblink braucht nur einen Browser. Er setzt Vertrauen in den Betreiber des Relays voraus, dessen Seite die Einladung und die Chats aller lesen könnte, die ihn öffnen.
+
+view-protection-own-key = Mit einem eigenen Schlüssel verschlüsselt. Sobald sie angekommen ist und ihr beide sie gelöscht habt, kann keines der Geräte eine mitgeschnittene Kopie öffnen.
+view-protection-sealing-key = Mit einem Schlüssel verschlüsselt, den das Empfängergerät mehrere Wochen behält, auch wenn die Nachricht gelöscht wird.
+view-protection-too-large = Zu groß für einen eigenen Schlüssel. Mit einem Schlüssel verschlüsselt, den das Empfängergerät mehrere Wochen behält, auch wenn die Nachricht gelöscht wird.
+view-protection-old-program = Die torTalk-Version von { $name } war zu alt für einen Schlüssel pro Nachricht. Mit einem Schlüssel verschlüsselt, den das Empfängergerät mehrere Wochen behält, auch wenn die Nachricht gelöscht wird.
+view-no-key-chains = { $name } hat eine ältere Version von torTalk. Der Schlüssel für verschwindende Nachrichten bleibt dort mehrere Wochen auf dem Gerät.
+view-awaits-prekey = Verschwindende Nachrichten warten, bis das Gerät von { $name } einmal geantwortet hat, damit jede einen eigenen Schlüssel bekommt.

@@ -261,3 +261,10 @@ view-next-read = No read receipt from { $name } yet
 
 view-web-link-copy = Copy web link
 view-web-link-means = A web link needs only a browser. It trusts the relay's operator, whose page could read the invite and the chats of anyone who opens it.
+
+view-protection-own-key = Encrypted with a key of its own. Once it has arrived and both of you have deleted it, neither device can open a recorded copy.
+view-protection-sealing-key = Encrypted with a key that a recipient's device keeps for several weeks, even if the message is deleted.
+view-protection-too-large = Too large for a key of its own. Encrypted with a key that a recipient's device keeps for several weeks, even if the message is deleted.
+view-protection-old-program = { $name }'s version of torTalk was too old for a key per message. Encrypted with a key that a recipient's device keeps for several weeks, even if the message is deleted.
+view-no-key-chains = { $name } has an older version of torTalk. The key for disappearing messages stays on their device for several weeks.
+view-awaits-prekey = Disappearing messages wait until { $name }'s device has answered once, so that each gets a key of its own.

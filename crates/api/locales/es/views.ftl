@@ -261,3 +261,10 @@ view-next-read = Aún no se sabe si { $name } lo ha leído
 
 view-web-link-copy = Copiar enlace web
 view-web-link-means = Un enlace web solo necesita un navegador. Supone confiar en el operador del relé, cuya página podría leer la invitación y los chats de quien lo abra.
+
+view-protection-own-key = Cifrado con una clave propia. Cuando haya llegado y se haya eliminado en ambos lados, ninguno de los dispositivos podrá abrir una copia interceptada.
+view-protection-sealing-key = Cifrado con una clave que el dispositivo del destinatario conserva varias semanas, aunque se elimine el mensaje.
+view-protection-too-large = Demasiado grande para tener una clave propia. Cifrado con una clave que el dispositivo del destinatario conserva varias semanas, aunque se elimine el mensaje.
+view-protection-old-program = La versión de torTalk de { $name } era demasiado antigua para usar una clave por mensaje. Cifrado con una clave que el dispositivo del destinatario conserva varias semanas, aunque se elimine el mensaje.
+view-no-key-chains = { $name } tiene una versión antigua de torTalk. La clave de los mensajes temporales permanece varias semanas en su dispositivo.
+view-awaits-prekey = Los mensajes temporales esperan a que el dispositivo de { $name } responda una vez, para que cada uno tenga su propia clave.

@@ -258,3 +258,10 @@ view-next-read = 还不知道 { $name } 有没有看
 
 view-web-link-copy = 复制网页链接
 view-web-link-means = 网页链接只需浏览器即可使用。这需要信任中继的运营者，其页面有能力读取邀请以及任何打开链接的人的聊天。
+
+view-protection-own-key = 已用单独的密钥加密。消息送达且双方都删除后，两台设备都无法打开被截获的副本。
+view-protection-sealing-key = 加密所用的密钥会在接收方的设备上保留数周，即使消息已被删除。
+view-protection-too-large = 消息过大，无法使用单独的密钥。加密所用的密钥会在接收方的设备上保留数周，即使消息已被删除。
+view-protection-old-program = { $name } 的 torTalk 版本过旧，不支持每条消息使用单独的密钥。加密所用的密钥会在接收方的设备上保留数周，即使消息已被删除。
+view-no-key-chains = { $name } 使用的是旧版 torTalk。限时消息的密钥会在对方的设备上保留数周。
+view-awaits-prekey = 限时消息会等到 { $name } 的设备应答一次后再发送，以便每条消息都有单独的密钥。

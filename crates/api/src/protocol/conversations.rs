@@ -113,6 +113,9 @@ pub struct TimelineItem {
     /// Its delivery to each member, in the response to `item` for the user's message to a group.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub readers: Vec<super::ReaderLine>,
+    /// Its protection, in the response to `item` for a message that this device has sent.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub protection: Option<Box<super::ProtectionLine>>,
 }
 
 impl TimelineItem {
@@ -133,6 +136,7 @@ impl TimelineItem {
             author: None,
             mentions_me: false,
             readers: Vec::new(),
+            protection: None,
         }
     }
 

@@ -45,6 +45,8 @@ fn the_typescript_types_are_current() {
         "GroupAction",
         "MemberLine",
         "ReaderLine",
+        "ProtectionLine",
+        "ProtectionKind",
         "GroupLinkLine",
         "JoinLine",
         "JoinState",

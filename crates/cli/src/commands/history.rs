@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use tortalk_client::session::{Reach, Session};
 use tortalk_client::{strings, time_format};
 use tortalk_node::control::protocol::{
-    ContentKind, DeliveryState, MessageLine, Request, Response, TimelineItem,
+    ContentKind, DeliveryState, MessageLine, Request, Response, Text, TimelineItem,
 };
 
 use crate::args;
@@ -44,12 +44,12 @@ pub(crate) async fn history(context: &Context, args: args::History) -> Result<()
                 messages.extend(page);
             }
             start_timers(session, &mut messages).await?;
-            for TimelineItem { message, author, readers, .. } in &mut messages {
-                if author.is_some() && args.steps {
-                    *readers = items::item(session, &message.message_id)
-                        .await
-                        .map(|item| item.readers)
-                        .unwrap_or_default();
+            for TimelineItem { message, readers, protection, .. } in &mut messages {
+                if args.steps
+                    && message.state.is_some()
+                    && let Ok(item) = items::item(session, &message.message_id).await
+                {
+                    (*readers, *protection) = (item.readers, item.protection);
                 }
                 let request = if args.steps && message.state.is_some() {
                     Some(Request::Message { id: message.message_id.clone() })
@@ -87,19 +87,15 @@ pub(crate) async fn history(context: &Context, args: args::History) -> Result<()
         }
         let travels = message.delivery_state().is_some_and(|state| state != DeliveryState::Saved);
         for reader in &item.readers {
-            out.line(&out.paint(
-                Style::Faint,
-                &format!(
-                    "{:18}{}",
-                    "",
-                    crate::text::one_line(&tortalk_client::views::english(&reader.label))
-                ),
-            ))?;
+            out.line(&detail_line(out, &reader.label))?;
         }
         if args.steps && travels && item.author.is_none() && item.kind != ContentKind::Deleted {
             for line in step_lines(out, message, accepted.contains(&message.identity)) {
                 out.line(&line)?;
             }
+        }
+        if let Some(protection) = &item.protection {
+            out.line(&detail_line(out, &protection.label))?;
         }
     }
     for contact in contacts.iter().filter(|contact| contact.identity_before.is_some()) {
@@ -126,6 +122,11 @@ async fn start_timers(session: &Session, shown: &mut [TimelineItem]) -> Result<(
         }
     }
     Ok(())
+}
+
+fn detail_line(out: Output, label: &Text) -> String {
+    let words = crate::text::one_line(&tortalk_client::views::english(label));
+    out.paint(Style::Faint, &format!("{:18}{words}", ""))
 }
 
 /// Formats a message's delivery steps with their times, followed by the next step.

@@ -32,5 +32,6 @@ mod released_build;
 mod repair;
 mod routes;
 mod safety;
+mod secrecy;
 mod talking;
 mod typed_secrets;

@@ -30,9 +30,20 @@ impl RelayProcess {
 
     /// Runs a relay on the existing folder `relay`.
     pub(crate) fn run(program: &Path, home: &Home, options: &[&str]) -> Self {
+        Self::run_at(program, home, "127.0.0.1:0", options)
+    }
+
+    /// Kills the relay, and runs it at the same address after `work`.
+    pub(crate) fn restart_after(self, home: &Home, work: impl FnOnce()) -> Self {
+        let address = self.url.replace("http://", "");
+        drop(self);
+        work();
+        Self::run_at(&relay_program(), home, &address, &[])
+    }
+
+    fn run_at(program: &Path, home: &Home, address: &str, options: &[&str]) -> Self {
         let data = home.path().join("relay");
-        let mut run =
-            home.command_of(program, &["run", "--listen", "127.0.0.1:0", "--data", "relay"]);
+        let mut run = home.command_of(program, &["run", "--listen", address, "--data", "relay"]);
         let run = run.args(options).env("PGPASSWORD", PASSWORD).stdout(Stdio::piped());
         let mut child = run.spawn().unwrap();
         let mut lines = BufReader::new(child.stdout.take().unwrap()).lines().map(Result::unwrap);

@@ -302,7 +302,8 @@ fn a_carried_message_names_its_carrier() {
     let shown = alice.run(&["history", "Bob"]).ok().stdout;
     assert!(shown.contains("you → Bob: see you  [With Carol]\n"), "{shown}");
     let steps = alice.run(&["history", "Bob", "--search", "see", "--where"]).ok().stdout;
-    let steps: Vec<&str> = steps.lines().skip(1).map(|line| &line[18..]).collect();
+    let mut steps: Vec<&str> = steps.lines().skip(1).map(|line| &line[18..]).collect();
+    assert!(steps.pop().unwrap().starts_with("Encrypted with a key that"));
     let said: Vec<&str> = steps.iter().map(|step| &step[18..]).collect();
     assert_eq!(
         said,

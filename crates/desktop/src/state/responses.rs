@@ -288,7 +288,7 @@ impl State {
         match response {
             Response::Item { item } => {
                 let message = Box::new(item.message);
-                self.readers = item.readers;
+                (self.readers, self.protection) = (item.readers, item.protection);
                 if item.author.is_some() {
                     self.evidence = Some(message);
                     return Vec::new();

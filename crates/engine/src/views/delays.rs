@@ -58,6 +58,9 @@ impl Facts {
             }
             _ if let Some(notice) = self.relay_failure() => self.with_strangers(notice),
             _ if self.lacks_mailbox() => self.warning("view-no-mailbox").with_action(AddRelay),
+            None if self.lacks_prekey && !self.is_linked => {
+                Notice::new(Severity::Neutral, self.text("view-awaits-prekey"))
+            }
             None | Some(ProblemKind::RelaysUnreachable) => return None,
             Some(_) => stale("view-contact-unanswered").with_detail("view-if-online"),
         })

@@ -34,6 +34,8 @@ pub(super) struct Facts {
     pub(super) is_unasked: bool,
     /// The newest message has not left for a while.
     pub(super) is_stuck: bool,
+    /// A disappearing message would wait for an answer from their device.
+    pub(super) lacks_prekey: bool,
     /// The relays in their card or invite.
     pub(super) relays: Vec<ContactRelay>,
     pub(super) direct: DirectState,
@@ -66,6 +68,9 @@ impl<D: Driver> Engine<D> {
         };
         let is_waiting = contact.card.is_none() || !store.oldest_unfinished(party, 1)?.is_empty();
         let newest = store.newest_entry(party)?.map(|entry| entry.message);
+        // A message can still wait after the timer was turned off.
+        let needs_prekey = store.conversation(party)?.lifetime().is_some()
+            || newest.as_ref().is_some_and(|it| it.state == Some(DeliveryState::WaitingForKey));
         let queued = newest.filter(|message| message.state == Some(DeliveryState::Queued));
         let stuck_from = queued.map(|message| message.at.saturating_add(DEPOSIT_TIME_MAX));
         let deadlines = stuck_from.into_iter().chain(is_waiting.then_some(period_end));
@@ -78,6 +83,7 @@ impl<D: Driver> Engine<D> {
             has_moved: contact.recovery.before.is_some() && !contact.verified,
             is_linked: nearby.iter().any(|peer| peer.identity == *party),
             is_unasked: !is_blocked && self.has_request_ended(party)?,
+            lacks_prekey: needs_prekey && self.core.mesh.lacks_prekey(party),
             is_stuck: stuck_from.is_some_and(|from| from <= now.wall),
             relays: relays
                 .map(|relay| self.driver.contact_relay_status(&self.core, &relay))

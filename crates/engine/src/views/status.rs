@@ -59,6 +59,7 @@ impl Facts {
             {
                 (Warning, "view-relay-failed")
             }
+            _ if self.lacks_prekey => (Neutral, "view-not-connected"),
             _ if self.is_stuck || self.reached_relays().next().is_none() => {
                 (Neutral, "view-relay-untried")
             }

@@ -7,9 +7,10 @@ use tortalk_model::limits::{
     CONTACT_BYTES_PER_DAY, IDENTITY_CHANGES_BURST, PLACE_TAKEN_AGAIN_AFTER,
 };
 use tortalk_model::{EnvelopeId, IdentityKey, MonoMillis, Now, UnixMillis};
-use tortalk_records::{Consent, OffGridState};
+use tortalk_records::{Consent, KeyChainWrite, KeyChains, OffGridState};
 
 use crate::rate_limit::TokenBucket;
+use crate::ready::Event;
 use crate::records::RepairState;
 use crate::step::Step;
 use crate::store_read::Read;
@@ -21,6 +22,8 @@ const RESYNCS_PER_HOUR: u64 = 16;
 /// The further claimants that are reported in one run. A holder of the recovery code can make any
 /// number of them.
 const CLAIMANTS_MAX: usize = 8;
+/// Storage overhead charged per message.
+const STORAGE_OVERHEAD_BYTES: usize = 512;
 
 /// A stored contact, plus parsed and transient state.
 pub(crate) struct ContactState {
@@ -37,6 +40,8 @@ pub(crate) struct ContactState {
     pub(crate) consent: Consent,
     /// The stored off-grid state. Change it with [`Self::update_off_grid`].
     pub(crate) off_grid: OffGridState,
+    /// The stored key chains. Call [`Self::store_key_chains`] after a change.
+    pub(crate) key_chains: KeyChains,
     /// True if a mutual contact or their Tor invite has shown a route for their answer to a
     /// request.
     pub(crate) can_answer_without_relay: bool,
@@ -106,6 +111,7 @@ impl ContactState {
             repair: RepairState::default(),
             consent: Consent::default(),
             off_grid: OffGridState::default(),
+            key_chains: KeyChains::default(),
             can_answer_without_relay: false,
             resyncs: TokenBucket::per(DAY / 24, RESYNCS_PER_HOUR),
             clock_offset_ms: None,
@@ -152,6 +158,27 @@ impl ContactState {
             self.off_grid = state.clone();
             step.write(Write::PutOffGridState { contact: self.contact.identity, state });
         }
+    }
+
+    pub(crate) fn store_key_chains<R: Read>(&self, step: &mut Step<'_, R>) {
+        step.write(KeyChainWrite::Put(self.contact.identity, self.key_chains.clone()).into());
+    }
+
+    // req: KCH-18
+    pub(crate) fn erase_key_chains<R: Read>(&mut self, step: &mut Step<'_, R>) {
+        self.key_chains = KeyChains::default();
+        self.store_key_chains(step);
+    }
+
+    /// Charges a message of this size to their storage quota, and returns true if it fits.
+    pub(crate) fn charge_quota<R: Read>(&mut self, step: &mut Step<'_, R>, bytes: usize) -> bool {
+        let bytes = (bytes + STORAGE_OVERHEAD_BYTES) as u64;
+        let is_allowed = self.storage_quota.take_many(bytes, step.now.mono);
+        if !is_allowed && !self.over_quota_reported {
+            step.ready.events.push(Event::TooMuch { contact: self.contact.identity });
+        }
+        self.over_quota_reported = !is_allowed;
+        is_allowed
     }
 
     /// Returns true if their contact card has this feature bit.

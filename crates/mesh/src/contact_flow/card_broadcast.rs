@@ -4,8 +4,10 @@
 //! There may be thousands of contacts and each message is signed and sealed separately, so the
 //! broadcast runs in small steps and its cursor is persisted.
 
+use tortalk_keys::card::Card;
+use tortalk_model::limits::FEATURE_KEY_CHAINS;
 use tortalk_model::{IdentityKey, MonoMillis, UnixMillis};
-use tortalk_seal::{Body, BodyType};
+use tortalk_seal::{Body, BodyType, stored_fields};
 
 use super::ContactFlow;
 use crate::delivery::DeliveryState;
@@ -115,6 +117,30 @@ impl Mesh {
             Some(card) => self.send_sealed_card(step, contact, card),
             None => Ok(()),
         }
+    }
+
+    /// Sends our card to the contacts for whose prekey a message waits. It tells them that we
+    /// understand capsules, so that its receipt brings one.
+    // req: KCH-10
+    pub(crate) fn ask_for_prekeys<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+    ) -> Result<(), R::Error> {
+        let announces_chains = |signed: &[u8]| {
+            matches!(stored_fields(signed).map(|fields| fields.body), Some(Body::Card { card })
+                if Card::parse_trusted(&card).is_ok_and(|it| it.has_feature(FEATURE_KEY_CHAINS)))
+        };
+        for contact in core::mem::take(&mut self.messages.key_chains.lacking_prekey) {
+            let mut is_asked = false;
+            for id in step.store.unfinished(Some(&contact))? {
+                is_asked =
+                    is_asked || step.outgoing(&id)?.is_some_and(|it| announces_chains(&it.signed));
+            }
+            if !is_asked {
+                self.send_card_to(step, &contact)?;
+            }
+        }
+        Ok(())
     }
 
     // req: REQ-27

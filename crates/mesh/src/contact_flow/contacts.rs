@@ -4,7 +4,7 @@ use tortalk_keys::card::{Card, MailboxKind};
 use tortalk_keys::invite::Invite;
 use tortalk_keys::name;
 use tortalk_model::entropy;
-use tortalk_model::limits::RESEND_CONFIRMED_FOR;
+use tortalk_model::limits::{FEATURE_KEY_CHAINS, RESEND_CONFIRMED_FOR};
 use tortalk_model::{ChainId, IdentityKey, Now};
 use tortalk_records::Placement;
 use tortalk_wire::ByeReason;
@@ -245,6 +245,10 @@ impl Mesh {
         known.contact.card = Some(card.as_bytes().to_vec());
         (known.contact.recovery.ask_by, known.card_at) = (None, Some(step.now.wall));
         let relays = known.relays(MailboxKind::Contact);
+        // An older program cannot open the capsules that are under way (KCH-19).
+        if known.has_feature(FEATURE_KEY_CHAINS) && !card.has_feature(FEATURE_KEY_CHAINS) {
+            self.messages.queue_review(identity, RetryCause::Downgraded);
+        }
         let old = known.card.replace(card.clone());
         let first = old.is_none();
         let old = old.or_else(|| known.ask_by.take());

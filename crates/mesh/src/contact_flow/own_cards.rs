@@ -10,8 +10,8 @@ use tortalk_model::limits::CARD_EXT_BYTES_MAX;
 use tortalk_model::limits::relay::CARD_AGAIN_AFTER;
 use tortalk_model::limits::{
     CARD_AHEAD_MAX, FEATURE_ACTIONS, FEATURE_AVATARS, FEATURE_CANCELLATION, FEATURE_CAPTION_EDITS,
-    FEATURE_DROPS, FEATURE_FILES, FEATURE_GROUPS, FEATURE_LARGE_PREVIEW, FEATURE_NAT, FEATURE_PUSH,
-    FEATURE_WEB,
+    FEATURE_DROPS, FEATURE_FILES, FEATURE_GROUPS, FEATURE_KEY_CHAINS, FEATURE_LARGE_PREVIEW,
+    FEATURE_NAT, FEATURE_PUSH, FEATURE_WEB,
 };
 use tortalk_model::{MonoMillis, Now, UnixMillis, entropy, envelope};
 
@@ -61,7 +61,8 @@ fn features(kind: CardKind, is_web_page: bool, has_push: bool) -> Vec<u8> {
         | 1 << (FEATURE_DROPS - 8)
         | 1 << (FEATURE_LARGE_PREVIEW - 8)
         | 1 << (FEATURE_CAPTION_EDITS - 8)
-        | 1 << (FEATURE_AVATARS - 8);
+        | 1 << (FEATURE_AVATARS - 8)
+        | 1 << (FEATURE_KEY_CHAINS - 8);
     let second = SECOND | u8::from(has_push) << (FEATURE_PUSH - 8);
     match kind {
         CardKind::Intro => Vec::new(),

@@ -286,6 +286,7 @@ impl Mesh {
         self.messages.forget_receipts(&identity);
         let Some(known) = self.contact_book.get_mut(&identity) else { return Ok(unsaid) };
         known.contact.recovery.ended = Some(ended);
+        known.erase_key_chains(step);
         known.contact.verified = false;
         known.update_repair(step, |repair| *repair = RepairState::default());
         if known.contact.standing == ContactStatus::Accepted {
@@ -409,6 +410,7 @@ impl Mesh {
             let (texts, deferred) = self.take_undelivered(step, &identity)?;
             let chain_id = ChainId::from_bytes(entropy::array(&mut *self.entropy));
             let Some(known) = self.contact_book.get_mut(&identity) else { continue };
+            known.erase_key_chains(step);
             let contact = &mut known.contact;
             (contact.chain_id, contact.next_counter) = (chain_id, 1);
             (contact.requested, contact.verified) = (None, false);

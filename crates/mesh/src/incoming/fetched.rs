@@ -3,7 +3,7 @@
 
 use tortalk_model::envelope::Envelope;
 use tortalk_model::{EnvelopeId, RelayKey};
-use tortalk_seal::OpenError;
+use tortalk_seal::{OpenError, Unsealed};
 use tortalk_wire::{AckResult, RefusalReason};
 
 use super::requests::EnvelopeSource;
@@ -32,7 +32,10 @@ impl Mesh {
             return Ok(PullOutcome::RateLimited);
         }
         let opened = match self.open(envelope) {
-            Ok(opened) => opened,
+            Ok(Unsealed::Message(opened)) => opened,
+            Ok(Unsealed::Capsule(capsule)) => {
+                return self.receive_capsule(step, envelope, &capsule).map(|_| PullOutcome::Done);
+            }
             Err(OpenError::UnknownSuite(_) | OpenError::OtherKey) if !seen => {
                 return Ok(PullOutcome::NoKey);
             }

@@ -3,7 +3,7 @@
 use tortalk_keys::card::{Card, CardKind};
 use tortalk_keys::link_auth::Role;
 use tortalk_model::{Envelope, IdentityKey};
-use tortalk_seal::{Body, OpenError};
+use tortalk_seal::{Body, OpenError, Unsealed};
 use tortalk_wire::{
     Ack, AckResult, CardBytes, EnvelopeBytes, Frame, Msg, RefusalReason, StampBytes,
 };
@@ -160,7 +160,8 @@ impl Mesh {
             return Ok(Verdict::refused(RefusalReason::Busy));
         }
         let opened = match self.open(envelope) {
-            Ok(opened) => opened,
+            Ok(Unsealed::Message(opened)) => opened,
+            Ok(Unsealed::Capsule(_)) => return Ok(Verdict::refused(RefusalReason::NotForMe)),
             Err(OpenError::UnknownSuite(_) | OpenError::OtherKey) => {
                 return Ok(Verdict::refused(RefusalReason::UnknownKey));
             }

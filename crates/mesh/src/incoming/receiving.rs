@@ -3,8 +3,9 @@
 use tortalk_keys::card::Card;
 use tortalk_model::envelope::Envelope;
 use tortalk_model::limits::RECEIPT_AGAIN_AFTER;
-use tortalk_model::{EnvelopeId, IdentityKey, UnixMillis};
-use tortalk_seal::{Body, OpenError, OpenedMessage, open};
+use tortalk_model::{EnvelopeId, IdentityKey, Now, PurgeKey, UnixMillis};
+use tortalk_seal::capsule::ReceivedCapsule;
+use tortalk_seal::{Body, OpenError, OpenedMessage, Unsealed, unseal};
 use tortalk_wire::{Ack, AckResult, Frame, Msg, RefusalReason};
 
 use super::requests::EnvelopeSource;
@@ -14,7 +15,7 @@ use crate::delivery::remember_until;
 use crate::input::LinkId;
 use crate::links::Link;
 use crate::mesh::Mesh;
-use crate::ready::{Event, LinkAction};
+use crate::ready::LinkAction;
 use crate::step::Step;
 use crate::store_read::Read;
 use crate::store_write::{IncomingMessage, Write};
@@ -24,10 +25,8 @@ use crate::verdict::Verdict;
 const MALFORMED_MAX: u32 = 8;
 /// Retry delay for a peer that has hit the rate limit for opening envelopes.
 const BUSY_RETRY_AFTER_S: u32 = 1;
-/// Retry delay for a contact that has exceeded its storage quota.
-const OVER_QUOTA_RETRY_AFTER_S: u32 = 3600;
-/// Storage overhead charged per message.
-const STORAGE_OVERHEAD_BYTES: usize = 512;
+/// The answer to a contact that has exceeded its storage quota.
+pub(super) const OVER_QUOTA: Verdict = Verdict::refused_for(RefusalReason::Quota, 3600);
 
 impl Mesh {
     /// Handles an envelope received on a link. The acknowledgement is queued in the same step as
@@ -105,11 +104,22 @@ impl Mesh {
         // req: GSP-25
         if seen {
             // The sender may be retrying because it lacks the receipt.
-            if let Ok(opened) = self.open(envelope)
-                && self.contact_book.is_accepted(&opened.sender())
-            {
-                self.deliver(step, &opened)?;
-                self.send_purge_to_carrier(id, envelope.id(), &opened);
+            match self.open(envelope) {
+                Ok(Unsealed::Message(opened))
+                    if self.contact_book.is_accepted(&opened.sender()) =>
+                {
+                    self.deliver(step, &opened)?;
+                    self.send_purge_to_carrier(
+                        id,
+                        envelope.id(),
+                        opened.sender(),
+                        opened.purge_key(),
+                    );
+                }
+                Ok(Unsealed::Capsule(capsule)) => {
+                    self.receive_capsule_on_link(step, id, envelope, &capsule)?;
+                }
+                _ => {}
             }
             return Ok(Verdict::DUPLICATE);
         }
@@ -118,7 +128,10 @@ impl Mesh {
             return Ok(Verdict::refused_for(RefusalReason::Busy, BUSY_RETRY_AFTER_S));
         }
         let opened = match self.open(envelope) {
-            Ok(opened) => opened,
+            Ok(Unsealed::Message(opened)) => opened,
+            Ok(Unsealed::Capsule(capsule)) => {
+                return self.receive_capsule_on_link(step, id, envelope, &capsule);
+            }
             // req: GSP-29
             Err(OpenError::UnknownSuite(_) | OpenError::OtherKey) => {
                 return Ok(Verdict::refused(RefusalReason::UnknownKey));
@@ -130,7 +143,7 @@ impl Mesh {
             Err(_) => return Ok(self.reject_malformed(step, id)),
         };
         if matches!(opened.body(), Body::Group(_)) {
-            self.send_purge_to_carrier(id, envelope.id(), &opened);
+            self.send_purge_to_carrier(id, envelope.id(), opened.sender(), opened.purge_key());
             self.receive_packet(step, envelope, &opened);
             return Ok(Verdict::STORED);
         }
@@ -149,8 +162,22 @@ impl Mesh {
             return Ok(verdict);
         }
         let verdict = self.deliver_and_mark_seen(step, envelope, &opened)?;
-        if !matches!(verdict.result, AckResult::Refused(_)) {
-            self.send_purge_to_carrier(id, envelope.id(), &opened);
+        if !verdict.is_refusal() {
+            self.send_purge_to_carrier(id, envelope.id(), opened.sender(), opened.purge_key());
+        }
+        Ok(verdict)
+    }
+
+    fn receive_capsule_on_link<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        id: LinkId,
+        envelope: &Envelope,
+        capsule: &ReceivedCapsule,
+    ) -> Result<Verdict, R::Error> {
+        let verdict = self.receive_capsule(step, envelope, capsule)?;
+        if !verdict.is_refusal() {
+            self.send_purge_to_carrier(id, envelope.id(), capsule.sender, &capsule.purge_key);
         }
         Ok(verdict)
     }
@@ -162,20 +189,23 @@ impl Mesh {
         envelope: &Envelope,
         opened: &OpenedMessage,
     ) -> Result<Verdict, R::Error> {
+        if let Some(prekey) = opened.prekey()
+            && !step.seen(&envelope.id())?
+        {
+            self.on_prekey(step, &opened.sender(), prekey, &[]);
+        }
         let verdict = self.deliver(step, opened)?;
         // A replay has no effect, not even on the quota.
         if let Body::Signal(signal) = opened.body()
             && !step.seen(&envelope.id())?
         {
             if !self.charge_storage_quota(step, opened) {
-                return Ok(Verdict::refused_for(RefusalReason::Quota, OVER_QUOTA_RETRY_AFTER_S));
+                return Ok(OVER_QUOTA);
             }
             self.on_signal(step, &opened.sender(), signal, opened.sent_at());
         }
-        if !matches!(verdict.result, AckResult::Refused(_)) {
-            let (envelope_id, purge_key) = (envelope.id(), Some(opened.purge_key().clone()));
-            let until = remember_until(envelope.header().expires_at, step.now.wall);
-            step.write(Write::Seen { envelope_id, until, purge_key });
+        if !verdict.is_refusal() {
+            mark_seen(step, envelope, opened.purge_key());
         }
         Ok(verdict)
     }
@@ -187,17 +217,18 @@ impl Mesh {
         &mut self,
         id: LinkId,
         envelope_id: EnvelopeId,
-        opened: &OpenedMessage,
+        sender: IdentityKey,
+        purge_key: &PurgeKey,
     ) {
         let peer = self.links.get(&id).map(|link| link.peer.identity);
-        if peer.is_some_and(|peer| peer != opened.sender()) {
-            self.queue_purge(id, envelope_id, opened.purge_key().clone());
+        if peer.is_some_and(|peer| peer != sender) {
+            self.queue_purge(id, envelope_id, purge_key.clone());
         }
     }
 
-    pub(super) fn open(&self, envelope: &Envelope) -> Result<OpenedMessage, OpenError> {
+    pub(super) fn open(&self, envelope: &Envelope) -> Result<Unsealed, OpenError> {
         let secret = self.keyring.sealing_secret(envelope.header().key_id);
-        open(envelope, secret.ok_or(OpenError::OtherKey)?, &self.me())
+        unseal(envelope, secret.ok_or(OpenError::OtherKey)?, &self.me())
     }
 
     fn may_open_for<R: Read>(&mut self, id: LinkId, step: &Step<'_, R>) -> bool {
@@ -211,15 +242,19 @@ impl Mesh {
         link_allows && self.strangers_opens.take(now)
     }
 
-    fn deliver<R: Read>(
+    pub(super) fn record_activity(&mut self, contact: &IdentityKey, now: Now) {
+        self.relays.on_contact_active(contact, now.mono);
+        if let Some(known) = self.contact_book.get_mut(contact) {
+            known.heard_at = Some(now.wall);
+        }
+    }
+
+    pub(super) fn deliver<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         opened: &OpenedMessage,
     ) -> Result<Verdict, R::Error> {
-        self.relays.on_contact_active(&opened.sender(), step.now.mono);
-        if let Some(known) = self.contact_book.get_mut(&opened.sender()) {
-            known.heard_at = Some(step.now.wall);
-        }
+        self.record_activity(&opened.sender(), step.now);
         if let Body::Receipt(entries) = opened.body() {
             self.handle_receipts(step, opened, entries)?;
             return Ok(Verdict::STORED);
@@ -263,11 +298,11 @@ impl Mesh {
             return Ok(Verdict::DUPLICATE);
         }
         if !self.admit_action(step, opened)? {
-            return Ok(Verdict::refused_for(RefusalReason::Quota, OVER_QUOTA_RETRY_AFTER_S));
+            return Ok(OVER_QUOTA);
         }
         // req: GSP-52
         if !self.charge_storage_quota(step, opened) {
-            return Ok(Verdict::refused_for(RefusalReason::Quota, OVER_QUOTA_RETRY_AFTER_S));
+            return Ok(OVER_QUOTA);
         }
         if let Body::ContactAccept { request, .. } = opened.body() {
             self.handle_contact_accept(step, opened, request)?;
@@ -322,7 +357,7 @@ impl Mesh {
 
     /// Returns true if a message's last receipt is old, or went to an earlier card of the sender.
     // req: DLV-41
-    fn may_confirm_again(&self, now: UnixMillis, message: &IncomingMessage) -> bool {
+    pub(super) fn may_confirm_again(&self, now: UnixMillis, message: &IncomingMessage) -> bool {
         let card_at = self.contact_book.get(&message.contact).and_then(|known| known.card_at);
         message.receipt_at.is_none_or(|at| {
             now >= at.saturating_add(RECEIPT_AGAIN_AFTER) || now < at || Some(at) < card_at
@@ -355,15 +390,8 @@ impl Mesh {
         step: &mut Step<'_, R>,
         opened: &OpenedMessage,
     ) -> bool {
-        let contact = opened.sender();
-        let Some(known) = self.contact_book.get_mut(&contact) else { return true };
-        let bytes = (opened.bytes().len() + STORAGE_OVERHEAD_BYTES) as u64;
-        let is_allowed = known.storage_quota.take_many(bytes, step.now.mono);
-        if !is_allowed && !known.over_quota_reported {
-            step.ready.events.push(Event::TooMuch { contact });
-        }
-        known.over_quota_reported = !is_allowed;
-        is_allowed
+        let known = self.contact_book.get_mut(&opened.sender());
+        known.is_none_or(|known| known.charge_quota(step, opened.bytes().len()))
     }
 
     /// Accepts the card in a contact's message if it is valid. The message itself is accepted
@@ -382,6 +410,12 @@ impl Mesh {
         }
         Ok(())
     }
+}
+
+/// Records an envelope for us as processed.
+pub(super) fn mark_seen<R: Read>(step: &mut Step<'_, R>, envelope: &Envelope, key: &PurgeKey) {
+    let until = remember_until(envelope.header().expires_at, step.now.wall);
+    step.write(Write::Seen { envelope_id: envelope.id(), until, purge_key: Some(key.clone()) });
 }
 
 /// Returns true for equal bodies, two requests with the same text, and two deletions of one

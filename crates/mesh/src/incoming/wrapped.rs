@@ -2,8 +2,8 @@
 
 use tortalk_keys::card::Card;
 use tortalk_model::Envelope;
-use tortalk_seal::Body;
 use tortalk_seal::wrapping::{Contents, ReadKey, Unwrapped};
+use tortalk_seal::{Body, Unsealed};
 use tortalk_wire::Frame;
 
 use super::requests::EnvelopeSource;
@@ -49,7 +49,14 @@ impl Mesh {
         step: &mut Step<'_, R>,
         envelope: &Envelope,
     ) -> Result<(), R::Error> {
-        let Ok(opened) = self.open(envelope) else { return Ok(()) };
+        let opened = match self.open(envelope) {
+            Ok(Unsealed::Message(opened)) => opened,
+            Ok(Unsealed::Capsule(capsule)) if self.contact_book.is_accepted(&capsule.sender) => {
+                self.pool.record_wrapping_contact(capsule.sender);
+                return self.receive_capsule(step, envelope, &capsule).map(drop);
+            }
+            _ => return Ok(()),
+        };
         let (sender, is_new) = (opened.sender(), !step.seen(&envelope.id())?);
         match opened.body() {
             // It would be days old, and start an attempt that reveals our address.

@@ -3,7 +3,7 @@
 use tortalk_model::limits::{BODY_BYTES_MAX, CHANGEABLE_FOR, EMOJI_BYTES_MAX};
 use tortalk_model::message_id::message_id;
 use tortalk_model::{IdentityKey, MessageId, Nonce, UnixMillis};
-use tortalk_records::{Annotations, NOTE_TO_SELF, Revised};
+use tortalk_records::{Annotations, NOTE_TO_SELF, Protection, Revised};
 use tortalk_seal::{Body, BodyType, Content, stored_fields};
 
 use super::MessageAction;
@@ -26,6 +26,7 @@ pub(super) struct Target {
     /// Its current content.
     pub(super) content: Content,
     annotations: Annotations,
+    is_timed: bool,
     /// The message, if we wrote it.
     pub(super) ours: Option<OutgoingMessage>,
 }
@@ -36,20 +37,19 @@ impl Target {
         id: MessageId,
     ) -> Result<Option<Self>, R::Error> {
         let ours = step.outgoing(&id)?;
-        let (contact, content) = match &ours {
-            // The marker of a deleted message has no signed bytes.
-            Some(message) => match stored_fields(&message.signed) {
-                Some(fields) => (message.contact, fields.body.content()),
-                None => (message.contact, Some(Content::Deleted)),
-            },
+        let (contact, body) = match &ours {
+            Some(message) => (message.contact, stored_fields(&message.signed).map(|it| it.body)),
             None => match step.incoming(&id)? {
-                Some(message) => (message.contact, message.body.content()),
+                Some(message) => (message.contact, Some(message.body)),
                 None => return Ok(None),
             },
         };
+        let is_timed = body.as_ref().and_then(Body::lifetime).is_some();
+        // The marker of a deleted message has no signed bytes.
+        let content = body.map_or(Some(Content::Deleted), |body| body.content());
         let annotations = step.store.annotations(&id)?;
         let content = content.map(|content| annotations.applied_to(content));
-        Ok(content.map(|content| Self { id, contact, content, annotations, ours }))
+        Ok(content.map(|content| Self { id, contact, content, annotations, is_timed, ours }))
     }
 
     pub(super) fn check(&self, mesh: &Mesh, action: MessageAction) -> Result<(), CommandError> {
@@ -177,7 +177,8 @@ impl Mesh {
         target: &Target,
         body: Body,
     ) {
-        if let Some((action, _)) = self.compose_or_save(step, &target.contact, body) {
+        let protection = if target.is_timed { Protection::Chain } else { Protection::Seal };
+        if let Some((action, _)) = self.compose_or_save(step, &target.contact, body, protection) {
             step.write(Write::ApplyOwnAction { action, target: target.id });
         }
     }

@@ -8,7 +8,9 @@ use std::sync::Arc;
 use tortalk_keys::card::Card;
 use tortalk_model::hash::{self, label};
 use tortalk_model::limits::{RECEIPT_IDS_MAX, RESEND_MESSAGES_MAX};
-use tortalk_model::{ChainId, IdentityKey, MessageId, MonoMillis, Nonce, UnixMillis, entropy};
+use tortalk_model::{
+    ChainId, IdentityKey, MessageId, MonoMillis, Nonce, SignedHash, UnixMillis, entropy,
+};
 use tortalk_seal::{
     Body, BodyType, Draft, OpenedMessage, ReceiptEntry, ReceiptKind, SignedMessage,
 };
@@ -103,12 +105,18 @@ impl Messages {
         if !needs_receipt(opened.body()) {
             return;
         }
-        let entry = ReceiptEntry {
-            message_id: opened.message_id(),
-            signed_hash: opened.signed_hash(),
-            kind: ReceiptKind::Delivered,
-        };
-        self.receipts.add(opened.sender(), entry);
+        self.confirm(opened.sender(), opened.message_id(), opened.signed_hash());
+    }
+
+    /// Queues a delivery receipt.
+    pub(crate) fn confirm(
+        &mut self,
+        to: IdentityKey,
+        message_id: MessageId,
+        signed_hash: SignedHash,
+    ) {
+        self.receipts
+            .add(to, ReceiptEntry { message_id, signed_hash, kind: ReceiptKind::Delivered });
     }
 }
 
@@ -154,8 +162,7 @@ impl Mesh {
             for &message_id in &known.repair.owed_receipts {
                 // A backup or a repair may have left the message out.
                 let Some(message) = step.incoming(&message_id)? else { continue };
-                let (signed_hash, kind) = (message.signed_hash, ReceiptKind::Delivered);
-                self.messages.receipts.add(contact, ReceiptEntry { message_id, signed_hash, kind });
+                self.messages.confirm(contact, message_id, message.signed_hash);
             }
         }
         Ok(())

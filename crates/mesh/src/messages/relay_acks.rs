@@ -1,8 +1,7 @@
 //! Handling of relays' responses to deposits and their effect on messages.
 
-use tortalk_keys::Signature;
 use tortalk_model::{EnvelopeId, RelayKey, UnixMillis};
-use tortalk_seal::{BodyType, SignedMessage};
+use tortalk_seal::BodyType;
 
 use crate::delivery::{DeliveryState, is_acknowledged};
 use crate::mesh::Mesh;
@@ -80,7 +79,7 @@ impl Mesh {
     // req: RLC-17
     fn reseal_for_relay_clock<R: Read>(
         &mut self,
-        step: &Step<'_, R>,
+        step: &mut Step<'_, R>,
         left: &InFlightDeposit,
         relay_now: UnixMillis,
     ) -> Result<Option<HeldEnvelope>, R::Error> {
@@ -88,11 +87,6 @@ impl Mesh {
         let message = step.outgoing(&message_id)?;
         let open = message.filter(|message| !DeliveryState::of(message).is_final());
         let (Some(message), false) = (open, left.resealed) else { return Ok(None) };
-        let signature = Signature::from_bytes(message.signature);
-        let Ok(signed) = SignedMessage::from_stored(message.signed, signature) else {
-            return Ok(None);
-        };
-        let clock = Some(relay_now);
-        Ok(self.seal_with_clock(step, &left.contact, &signed, left.purpose, clock))
+        self.seal_stored(step, &message, Some(relay_now))
     }
 }

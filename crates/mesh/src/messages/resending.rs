@@ -270,7 +270,7 @@ impl Mesh {
             }
             // Otherwise anyone with the contact's backup could obtain what the backup leaves out.
             // req: ACT-24
-            if first_receipt(&message).is_some() && message.body_type == BodyType::TIMED {
+            if DeliveryState::of(&message).is_final() && message.body_type == BodyType::TIMED {
                 cancelled.push(message.counter);
                 continue;
             }

@@ -13,7 +13,7 @@ use tortalk_model::hash::{self, label};
 use tortalk_model::limits::{EARLIER_MAX, RESEND_CONFIRMED_FOR, RESEND_MESSAGES_MAX};
 use tortalk_model::message_id::message_id;
 use tortalk_model::{ChainId, IdentityKey, MessageId, Nonce, SignedHash, UnixMillis};
-use tortalk_records::ResentMessage;
+use tortalk_records::{Protection, ResentMessage};
 use tortalk_seal::{
     Body, BodyType, Content, Draft, OpenedMessage, ReceiptEntry, ResendRequest, SignedMessage,
     stored_fields,
@@ -333,13 +333,16 @@ fn is_recently_confirmed(message: &OutgoingMessage, now: UnixMillis) -> bool {
 }
 
 impl Mesh {
-    /// Returns true for a disappearing message, or an edit of one.
+    /// Returns true for a disappearing message, or an edit of or a reaction to one.
     // req: ACT-24
     pub(super) fn disappears<R: Read>(
         &self,
         step: &Step<'_, R>,
         message: &OutgoingMessage,
     ) -> Result<bool, R::Error> {
+        if message.body_type == BodyType::REACTION {
+            return Ok(step.protection(&message.message_id)?.0 == Protection::Chain);
+        }
         let Some(Body::Edit { nonce, .. }) =
             signed_of(message).map(|signed| signed.fields().body.clone())
         else {

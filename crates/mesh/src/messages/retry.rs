@@ -140,7 +140,7 @@ impl Mesh {
             step.write(Write::LeaveAgain { contact });
         }
         let held = match (next, held) {
-            (NextAction::Seal, _) => self.reseal(step, message),
+            (NextAction::Seal, _) => self.reseal(step, message)?,
             (NextAction::Resend, Some(held)) => {
                 let envelope_id = held.envelope.id();
                 step.write(Write::HandOverAgain { peer: contact, envelope_id });

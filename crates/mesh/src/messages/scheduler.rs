@@ -103,7 +103,7 @@ pub(crate) fn next_action(facts: MessageFacts) -> NextAction {
     // A relay would not deliver the same envelope twice.
     // req: REQ-50
     let is_resync = facts.cause == RetryCause::Resync && (older || sealed.forwarded);
-    if is_resync || facts.cause == RetryCause::Copied {
+    if is_resync || matches!(facts.cause, RetryCause::Copied | RetryCause::Downgraded) {
         return in_new_envelope;
     }
     // A retry may have been missed while this node was offline or had no key.
@@ -250,7 +250,7 @@ impl Mesh {
             NextAction::Wait | NextAction::Seal | NextAction::Resend => {}
         }
         // req: DLV-38
-        let is_stranded = cause == RetryCause::Resync
+        let is_stranded = matches!(cause, RetryCause::Resync | RetryCause::Downgraded)
             || held.as_ref().is_some_and(|held| {
                 held.envelope.header().expires_at <= self.their_now(&held.contact, step.now)
                     || self.is_misaddressed(held, message.body_type)
@@ -262,7 +262,7 @@ impl Mesh {
             return self.run_retry(step, message, held, next);
         }
         if next == NextAction::Seal {
-            self.reseal(step, message);
+            self.reseal(step, message)?;
         }
         Ok(())
     }

@@ -1,29 +1,16 @@
-//! Composing, sealing and resealing outgoing messages.
+//! Composing and resealing outgoing messages.
 
-use core::time::Duration;
-
-use tortalk_keys::card::{Card, MailboxKind};
-use tortalk_keys::{Signature, stamp};
-use tortalk_model::entropy::{self, Entropy};
-use tortalk_model::envelope::Urgency;
-use tortalk_model::envelope::key_id;
-use tortalk_model::limits::nat::REQUEST_LIFE;
-use tortalk_model::limits::reach::TTL_OFF_GRID;
-use tortalk_model::limits::{
-    BODY_BYTES_MAX, ENVELOPE_LIFE_MAX, FEATURE_PUSH, RESEAL_FOR_CLOCK_AFTER, TTL_AGAIN,
-};
+use tortalk_model::limits::{BODY_BYTES_MAX, ENVELOPE_LIFE_MAX, RESEAL_FOR_CLOCK_AFTER};
 use tortalk_model::nat::Signal;
-use tortalk_model::{
-    ChainId, EnvelopeId, IdentityKey, KeyId, MailboxKey, MessageId, Nonce, Now, UnixMillis,
-};
-use tortalk_records::NOTE_TO_SELF;
-use tortalk_seal::{Body, BodyType, Content, Draft, SignedMessage, seal_marked};
+use tortalk_model::{ChainId, EnvelopeId, IdentityKey, MessageId, Nonce, UnixMillis, entropy};
+use tortalk_records::{NOTE_TO_SELF, Protection};
+use tortalk_seal::{Body, Content, Draft, SignedMessage};
 
 use super::actions::check_text;
+use super::key_chains::{payload_of, store_protection};
 use crate::contact_book::ActionSupport;
 use crate::delivery::DeliveryState;
 use crate::mesh::{CommandResult, Mesh};
-use crate::messages::precompute::Precomputed;
 use crate::ready::{CommandError, Outcome};
 use crate::step::Step;
 use crate::store_read::Read;
@@ -95,7 +82,9 @@ impl Mesh {
             Some(seconds) => Body::Timed { seconds, inner: Box::new(body) },
             None => body,
         };
-        let (message_id, state) = self.compose_or_save(step, &to, body).ok_or(too_long)?;
+        let protection = self.messages.timers.protection_for(&to, &body);
+        let (message_id, state) =
+            self.compose_or_save(step, &to, body, protection).ok_or(too_long)?;
         Ok(Outcome::Queued { message_id, state })
     }
 
@@ -132,9 +121,10 @@ impl Mesh {
         step: &mut Step<'_, R>,
         to: &IdentityKey,
         body: Body,
+        protection: Protection,
     ) -> Option<(MessageId, DeliveryState)> {
         if *to != NOTE_TO_SELF {
-            return self.compose(step, to, body);
+            return self.compose_with(step, *to, body, protection);
         }
         let signed = self.sign_new(step, *to, (ChainId::from_bytes([0; 8]), 0), body)?;
         let message_id = signed.message_id();
@@ -167,7 +157,7 @@ impl Mesh {
     /// Signs and seals a signal of NAT traversal, if the contact has a valid key.
     pub(crate) fn seal_signal<R: Read>(
         &mut self,
-        step: &Step<'_, R>,
+        step: &mut Step<'_, R>,
         to: &IdentityKey,
         signal: Signal,
     ) -> Option<HeldEnvelope> {
@@ -199,7 +189,17 @@ impl Mesh {
         to: &IdentityKey,
         body: Body,
     ) -> Option<(MessageId, DeliveryState)> {
-        let to = *to;
+        let protection = self.messages.timers.protection_for(to, &body);
+        self.compose_with(step, *to, body, protection)
+    }
+
+    fn compose_with<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        to: IdentityKey,
+        body: Body,
+        protection: Protection,
+    ) -> Option<(MessageId, DeliveryState)> {
         let known = self.contact_book.get(&to)?;
         let visible = body.is_user_visible();
         // req: SEA-52
@@ -215,12 +215,15 @@ impl Mesh {
             step.write(Write::PutContact(Box::new(known.contact.clone())));
         }
         let (message_id, mut message) = (signed.message_id(), unsealed(&signed));
-        let held = self.seal_to_contact(step, &to, &signed, Purpose::Message(message_id));
+        let keyed = self.choose_key(step, &signed, (protection, None));
+        let held = payload_of(&signed, &keyed)
+            .and_then(|it| self.seal_payload(step, &to, it, Purpose::Message(message_id), None));
         message.envelope_id = held.as_ref().map(|held| held.envelope.id());
         message.next_try = Some(self.next_check_at(step.now, held.as_ref()));
         self.messages.record_due(message.next_try);
         let state = DeliveryState::of(&message);
         step.write(Write::PutOutgoing(Box::new(message)));
+        store_protection(step, message_id, &signed, &keyed);
         step.state_changed(message_id, to, state);
         match held {
             Some(held) => self.hold_and_dispatch(step, held),
@@ -231,79 +234,6 @@ impl Mesh {
             }
         }
         Some((message_id, state))
-    }
-
-    /// Seals to a contact's newest valid key, if there is one.
-    pub(super) fn seal_to_contact<R: Read>(
-        &mut self,
-        step: &Step<'_, R>,
-        to: &IdentityKey,
-        signed: &SignedMessage,
-        purpose: Purpose,
-    ) -> Option<HeldEnvelope> {
-        self.seal_with_clock(step, to, signed, purpose, None)
-    }
-
-    /// Seals to a contact's newest valid key. If `clock` is given, the expiry is based on that
-    /// third party's time.
-    pub(super) fn seal_with_clock<R: Read>(
-        &mut self,
-        step: &Step<'_, R>,
-        to: &IdentityKey,
-        signed: &SignedMessage,
-        purpose: Purpose,
-        clock: Option<UnixMillis>,
-    ) -> Option<HeldEnvelope> {
-        let their_now = self.their_now(to, step.now);
-        let body_type = signed.fields().body.body_type();
-        if self.waits_for_own_relay(to, body_type) {
-            return None;
-        }
-        // A message addressed to the contact's former identity would not open for the new one.
-        if signed.fields().audience != *to {
-            return None;
-        }
-        let (card, mailbox) = self.contact_book.get(to)?.destination(body_type)?;
-        let newest = card.sealing_keys().iter().max_by_key(|key| key.not_before);
-        let has_ended = newest.is_some_and(|key| key.not_after <= their_now);
-        let held = seal_to_card(
-            (card, mailbox),
-            (their_now, clock),
-            signed,
-            purpose,
-            &mut self.messages.precomputed,
-            &mut *self.entropy,
-        );
-        // They may by now have a key that is erased sooner than the one we had left.
-        if has_ended {
-            self.relays.fetch_card_when_due(*to);
-        }
-        let mut held = held?;
-        // req: GSP-53
-        if !held.is_for_stranger() && !self.has_working_relay(to) {
-            held.ttl += TTL_OFF_GRID - TTL_AGAIN;
-        }
-        Some(held)
-    }
-
-    /// Seals to the card of a user who is not a contact yet.
-    pub(super) fn seal_to_stranger<R: Read>(
-        &mut self,
-        step: &Step<'_, R>,
-        card: &Card,
-        signed: &SignedMessage,
-        purpose: Purpose,
-    ) -> Option<HeldEnvelope> {
-        let their_now = self.their_now(&card.identity(), step.now);
-        let mailbox = MailboxKind::Contact;
-        seal_to_card(
-            (card, mailbox),
-            (their_now, None),
-            signed,
-            purpose,
-            &mut self.messages.precomputed,
-            &mut *self.entropy,
-        )
     }
 
     /// Stores an envelope and starts its delivery, handing it over at once if the recipient is
@@ -326,7 +256,7 @@ impl Mesh {
         &mut self,
         step: &mut Step<'_, R>,
         message: OutgoingMessage,
-    ) -> Option<HeldEnvelope> {
+    ) -> Result<Option<HeldEnvelope>, R::Error> {
         self.reseal_with_clock(step, message, None)
     }
 
@@ -348,7 +278,7 @@ impl Mesh {
         }
         let Some(message) = step.outgoing(message_id)? else { return Ok(()) };
         if message.envelope_id == Some(*refused)
-            && self.reseal_with_clock(step, message, Some(clock)).is_some()
+            && self.reseal_with_clock(step, message, Some(clock))?.is_some()
         {
             self.messages.sealed_for_clock.insert(*message_id, now);
         }
@@ -360,16 +290,13 @@ impl Mesh {
         step: &mut Step<'_, R>,
         mut message: OutgoingMessage,
         clock: Option<UnixMillis>,
-    ) -> Option<HeldEnvelope> {
+    ) -> Result<Option<HeldEnvelope>, R::Error> {
         // Never seal a message in a final state, including a cancelled one.
         if DeliveryState::of(&message).is_final() {
-            return None;
+            return Ok(None);
         }
-        let signature = Signature::from_bytes(message.signature);
-        // On failure the store's integrity checks report the damage; nothing can be sealed.
-        let signed = SignedMessage::from_stored(message.signed.clone(), signature).ok()?;
         let (id, to) = (message.message_id, message.contact);
-        let held = self.seal_with_clock(step, &to, &signed, Purpose::Message(id), clock)?;
+        let Some(held) = self.seal_stored(step, &message, clock)? else { return Ok(None) };
         if let Some(old) = message.envelope_id {
             self.drop_envelope(step, old);
             // A carrier may still hold the old envelope. Do not accept it back.
@@ -386,70 +313,7 @@ impl Mesh {
             message.envelope_id = Some(envelope_id);
             step.state_changed(id, to, DeliveryState::of(&message));
         }
-        Some(held)
-    }
-
-    /// Returns true if the recipient now has a newer key or a different mailbox than the envelope
-    /// uses.
-    pub(super) fn is_outdated(&self, now: Now, held: &HeldEnvelope, body_type: BodyType) -> bool {
-        let header = held.envelope.header();
-        self.has_newer_destination(now, &held.contact, (header.mailbox, header.key_id), body_type)
-    }
-
-    /// Like [`Self::is_outdated`], for an envelope with this mailbox and key.
-    pub(super) fn has_newer_destination(
-        &self,
-        now: Now,
-        to: &IdentityKey,
-        (used_mailbox, used_key): (MailboxKey, KeyId),
-        body_type: BodyType,
-    ) -> bool {
-        let Some((card, kind)) = self.destination(to, body_type) else { return false };
-        let mailbox = mailbox_of(card, kind);
-        let newest = card.newest_sealing_key(self.their_now(to, now));
-        let mut keys = card.sealing_keys().iter();
-        let used = keys.find(|entry| key_id(&entry.public[..]) == used_key);
-        // Compare start times: a day key expires before the long-lived key without being older.
-        newest.is_some_and(|newest| {
-            mailbox != used_mailbox || used.is_none_or(|used| used.not_before < newest.not_before)
-        })
-    }
-
-    /// Returns true if the recipient now has a different mailbox than the envelope uses.
-    pub(super) fn is_misaddressed(&self, held: &HeldEnvelope, body_type: BodyType) -> bool {
-        self.destination(&held.contact, body_type)
-            .is_some_and(|(card, kind)| mailbox_of(card, kind) != held.envelope.header().mailbox)
-    }
-
-    /// Returns true if we know a currently valid sealing key for this contact.
-    pub(crate) fn can_seal(&self, contact: &IdentityKey, now: Now) -> bool {
-        self.can_seal_body(contact, BodyType::TEXT, now)
-    }
-
-    /// Returns true if a body of this type can be sealed to this contact now.
-    pub(super) fn can_seal_body(
-        &self,
-        contact: &IdentityKey,
-        body_type: BodyType,
-        now: Now,
-    ) -> bool {
-        let their_now = self.their_now(contact, now);
-        let card = self.destination(contact, body_type);
-        card.is_some_and(|(card, _)| card.newest_sealing_key(their_now).is_some())
-            && !self.waits_for_own_relay(contact, body_type)
-    }
-
-    fn destination(&self, to: &IdentityKey, body_type: BodyType) -> Option<(&Card, MailboxKind)> {
-        self.contact_book.get(to)?.destination(body_type)
-    }
-
-    /// Returns true for a first request or a reintroduction that could not be answered yet.
-    // req: REQ-30
-    fn waits_for_own_relay(&self, to: &IdentityKey, body_type: BodyType) -> bool {
-        let known = self.contact_book.get(to);
-        body_type == BodyType::CONTACT_REQUEST
-            && known.is_some_and(|known| known.card.is_none() || known.repair.reintroducing)
-            && self.lacks_answer_route(to)
+        Ok(Some(held))
     }
 }
 
@@ -478,55 +342,4 @@ fn unsealed(signed: &SignedMessage) -> OutgoingMessage {
         next_try: None,
         evidence: Vec::new(),
     }
-}
-
-/// Returns the card's mailbox of this kind. An intro card has only the intro mailbox.
-fn mailbox_of(card: &Card, kind: MailboxKind) -> MailboxKey {
-    let contact = card.contact_mailbox().filter(|_| kind == MailboxKind::Contact);
-    contact.unwrap_or_else(|| card.intro_mailbox())
-}
-
-/// Seals a message for the card's owner: to the contact mailbox, or to the intro mailbox if this is
-/// an intro card or we are not a contact. `their_now` is the recipient's time. If `clock` is given,
-/// the expiry is based on it instead.
-fn seal_to_card(
-    (card, kind): (&Card, MailboxKind),
-    (their_now, clock): (UnixMillis, Option<UnixMillis>),
-    signed: &SignedMessage,
-    purpose: Purpose,
-    ahead: &mut Precomputed,
-    entropy: &mut dyn Entropy,
-) -> Option<HeldEnvelope> {
-    // req: GSP-22, SEA-40
-    let entry = card.newest_sealing_key(their_now)?;
-    let key = ahead.take(&entry.public[..], entropy)?;
-    let mailbox = mailbox_of(card, kind);
-    // One hour less than the maximum lifetime, because expiries are rounded up.
-    // req: ENV-11, SEA-41
-    let life = ENVELOPE_LIFE_MAX.saturating_sub(Duration::from_secs(3600));
-    let latest = entry.not_after.saturating_add(life);
-    // req: NAT-06
-    let life = if matches!(signed.fields().body, Body::Signal(_)) { REQUEST_LIFE } else { life };
-    let expires_at = clock.unwrap_or(their_now).saturating_add(life).min(latest);
-    let body_type = signed.fields().body.body_type();
-    let is_news = body_type.properties().shown || body_type == BodyType::CONTACT_ACCEPT;
-    // req: PSH-11
-    let urgency =
-        if card.has_feature(FEATURE_PUSH) && !is_news { Urgency::Quiet } else { Urgency::Normal };
-    let sealed = seal_marked(signed, (mailbox, urgency), key, expires_at, entropy);
-    let [random] = entropy::array::<1>(entropy);
-    let (stamp, ttl) = match card.contact().filter(|_| kind == MailboxKind::Contact) {
-        // req: GSP-17
-        Some(part) => (stamp(&part.deposit_key, &sealed.envelope.id()).to_vec(), 2 + (random & 1)),
-        // req: REQ-04, REQ-05
-        None => (Vec::new(), 0),
-    };
-    Some(HeldEnvelope {
-        stamp,
-        envelope: sealed.envelope,
-        contact: card.identity(),
-        purpose,
-        ttl,
-        purge_key: Some(sealed.purge_key),
-    })
 }

@@ -4,7 +4,7 @@ use core::time::Duration;
 use std::collections::BTreeMap;
 
 use tortalk_model::{IdentityKey, MonoMillis, Now, UnixMillis};
-use tortalk_records::NOTE_TO_SELF;
+use tortalk_records::{NOTE_TO_SELF, Protection};
 use tortalk_seal::{Body, TimerSetting};
 
 use super::actions::next_revision;
@@ -44,6 +44,18 @@ impl Timers {
     /// Returns the lifetime of new messages to this party, if they disappear.
     pub(super) fn lifetime(&self, contact: &IdentityKey) -> Option<u32> {
         self.settings.get(contact).map(|timer| timer.seconds).filter(|seconds| *seconds != 0)
+    }
+
+    /// Returns the protection for a body. An action whose target is not known may be on a
+    /// disappearing message if the conversation has ever had a timer.
+    pub(super) fn protection_for(&self, contact: &IdentityKey, body: &Body) -> Protection {
+        let may_act_on_one =
+            body.body_type().properties().modifies && self.settings.contains_key(contact);
+        if body.lifetime().is_some() || may_act_on_one {
+            Protection::Chain
+        } else {
+            Protection::Seal
+        }
     }
 
     /// Adopts a timer if it outranks the current one. Returns true if it does.
@@ -120,7 +132,7 @@ impl Mesh {
 
         self.messages.timers.merge(step, contact, timer);
         if support.is_ok() {
-            self.compose_or_save(step, &contact, Body::TimerChange(timer));
+            self.compose_or_save(step, &contact, Body::TimerChange(timer), Protection::Seal);
         }
         Ok(Outcome::Done)
     }

@@ -193,7 +193,12 @@ impl Mesh {
     }
 
     /// Without a valid key the signal is lost, like any other, and the attempt times out.
-    fn send_signal<R: Read>(&mut self, step: &Step<'_, R>, contact: &IdentityKey, signal: Signal) {
+    fn send_signal<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        contact: &IdentityKey,
+        signal: Signal,
+    ) {
         if let Some(held) = self.seal_signal(step, contact, signal) {
             self.deposit_signal(held, step.now.mono);
         }

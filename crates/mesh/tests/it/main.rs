@@ -22,6 +22,7 @@ mod interactions;
 mod invariants;
 mod invites;
 mod isolation;
+mod key_chains;
 mod liveness;
 mod many;
 mod names;

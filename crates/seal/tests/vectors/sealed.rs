@@ -96,7 +96,7 @@ fn run_hpke_open(vector: &Vector) -> Outcome {
 }
 
 /// Entropy source that returns fixed bytes.
-struct FixedEntropy(Vec<u8>);
+pub(crate) struct FixedEntropy(pub(crate) Vec<u8>);
 
 impl Entropy for FixedEntropy {
     fn fill(&mut self, out: &mut [u8]) {
@@ -165,13 +165,18 @@ fn run_open(vector: &Vector) -> Outcome {
     }
 }
 
-fn open_verdict(error: OpenError) -> Verdict {
+pub(crate) fn open_verdict(error: OpenError) -> Verdict {
     match error {
         OpenError::UnknownSuite(_) | OpenError::OtherKey | OpenError::Sealed => Verdict::Seal,
-        OpenError::PurgeHash | OpenError::Padding | OpenError::Bucket | OpenError::Chained => {
-            Verdict::Rule
-        }
-        OpenError::Length | OpenError::UnknownLayout(_) | OpenError::Layout(_) => Verdict::Decode,
+        OpenError::PurgeHash
+        | OpenError::Padding
+        | OpenError::Bucket
+        | OpenError::Chained
+        | OpenError::Capsule => Verdict::Rule,
+        OpenError::Length
+        | OpenError::UnknownLayout(_)
+        | OpenError::Layout(_)
+        | OpenError::CapsuleLayout => Verdict::Decode,
         OpenError::AudienceKind(_) | OpenError::Audience => Verdict::Audience,
         OpenError::Sender | OpenError::Signature => Verdict::Signature,
         OpenError::Body(error) => body_verdict(error),

@@ -1,27 +1,28 @@
 //! Layouts of messages and of their mutable state.
 
 use tortalk_model::{ChainId, EnvelopeId, SignedHash, UnixMillis};
-use tortalk_records::{IncomingMessage, OutgoingMessage};
+use tortalk_records::{IncomingMessage, OutgoingMessage, Protection};
+use tortalk_seal::key_chain::MessageKey;
 use tortalk_seal::{Body, BodyType};
 use zeroize::Zeroizing;
 
+use super::key_chains::{protection, read_protection};
 use super::{
     ANY, MalformedRow, Plaintext, finish, flag, maybe, read, read_optional, start_row, text, vec,
 };
 use crate::error::StoreError;
 
 /// The immutable part of an outgoing message: `written_at u64 ‖ body_type u16 ‖ counter u64 ‖ text
-/// bytes ‖ signed bytes ‖ signature 64`.
+/// bytes ‖ signed bytes ‖ signature 64 ‖ protection`.
 pub(crate) fn outgoing(message: &OutgoingFixed) -> Plaintext {
-    finish(
-        start_row(message.text.len() + message.signed.len())
-            .u64(message.written_at.0)
-            .u16(message.body_type.0)
-            .u64(message.counter)
-            .bytes32(message.text.as_bytes())
-            .bytes32(&message.signed)
-            .raw(&message.signature),
-    )
+    let writer = start_row(message.text.len() + message.signed.len())
+        .u64(message.written_at.0)
+        .u16(message.body_type.0)
+        .u64(message.counter)
+        .bytes32(message.text.as_bytes())
+        .bytes32(&message.signed)
+        .raw(&message.signature);
+    finish(protection(writer, message.protection, message.key.as_ref()))
 }
 
 /// The fields written by [`outgoing`].
@@ -32,25 +33,34 @@ pub(crate) struct OutgoingFixed {
     pub(crate) text: String,
     pub(crate) signed: Vec<u8>,
     pub(crate) signature: [u8; 64],
+    pub(crate) protection: Protection,
+    pub(crate) key: Option<MessageKey>,
 }
 
 impl OutgoingFixed {
     pub(crate) fn of(message: &OutgoingMessage) -> Self {
         let &OutgoingMessage { written_at, body_type, counter, signature, .. } = message;
         let (text, signed) = (message.text.clone(), message.signed.clone());
-        Self { written_at, body_type, counter, text, signed, signature }
+        let (protection, key) = (Protection::Seal, None);
+        Self { written_at, body_type, counter, text, signed, signature, protection, key }
     }
 }
 
 pub(crate) fn read_outgoing(bytes: &[u8]) -> Result<OutgoingFixed, MalformedRow> {
     read(bytes, |reader| {
+        let written_at = UnixMillis(reader.u64("written_at")?);
+        let (body_type, counter) = (BodyType(reader.u16("body_type")?), reader.u64("counter")?);
+        let (text, signed) = (text(reader, "text")?, vec(reader, "signed")?);
+        let (signature, (protection, key)) = (reader.array("signature")?, read_protection(reader)?);
         Ok(OutgoingFixed {
-            written_at: UnixMillis(reader.u64("written_at")?),
-            body_type: BodyType(reader.u16("body_type")?),
-            counter: reader.u64("counter")?,
-            text: text(reader, "text")?,
-            signed: vec(reader, "signed")?,
-            signature: reader.array("signature")?,
+            written_at,
+            body_type,
+            counter,
+            text,
+            signed,
+            signature,
+            protection,
+            key,
         })
     })
 }

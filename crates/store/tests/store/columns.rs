@@ -28,7 +28,7 @@ const TIMES: Range<i64> = 1_700_000_000_000..1_900_000_000_000;
 
 /// The columns that a key change keeps although they differ between profiles: the hashes of ids,
 /// which have their own key, the nonces, and the names of files.
-const UNCHANGED: [(&str, &str); 8] = [
+const UNCHANGED: [(&str, &str); 9] = [
     ("attachment", "name"),
     ("attachment", "tag"),
     ("message_id", "tag"),
@@ -37,6 +37,7 @@ const UNCHANGED: [(&str, &str); 8] = [
     ("seen", "tag"),
     ("owed", "seen"),
     ("nonce", "bytes"),
+    ("key_chain_nonce", "bytes"),
 ];
 
 /// The values of each column, by table and column name.
@@ -82,6 +83,7 @@ fn fill(path: &Path, key: ProfileKey) -> Store {
         Write::HandedOver { peer, envelope_id },
         Write::Group(Box::new(tortalk_records::GroupWrite::Record(vec![1], vec![2]))),
         pooled(),
+        tortalk_records::KeyChainWrite::Put(peer, Default::default()).into(),
         Write::Seen { envelope_id, until: NOW, purge_key: Some(purge_key(1)) },
         Write::Seen { envelope_id: envelope(2).id(), until: NOW, purge_key: None },
         Write::OwePurge { peer, envelope_id },

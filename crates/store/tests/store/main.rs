@@ -9,6 +9,7 @@ mod damage;
 mod deletion;
 mod envelopes;
 mod history;
+mod key_chains;
 mod lifecycle;
 mod oracle;
 mod order;

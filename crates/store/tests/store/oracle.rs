@@ -190,6 +190,7 @@ impl Oracle {
             | Write::PutPartings(_)
             | Write::Group(_)
             | Write::Pool(_)
+            | Write::KeyChain(_)
             | Write::PutOwnAvatar(_)
             | Write::PutSentAvatar(..)
             | Write::MailboxExposed(_)

@@ -1,7 +1,7 @@
 // The parts of the JSON protocol (docs/json.md) that the page uses, and the requests and events
 // that only its worker has.
 
-import type { ChatSummary, ChatView, Draft, EmojiCompletion, FileCategory, FileType, GroupAction, GroupLinkLine, GroupRole, JoinLine, MediaSection, MemberLine, MessageView, ReaderLine, Text } from "./views";
+import type { ChatSummary, ChatView, Draft, EmojiCompletion, FileCategory, FileType, GroupAction, GroupLinkLine, GroupRole, JoinLine, MediaSection, MemberLine, MessageView, ProtectionLine, ReaderLine, Text } from "./views";
 
 export interface Pool {
   wrappers: number;
@@ -62,6 +62,7 @@ export interface Item {
   timer_s?: number | null;
   view: MessageView;
   readers?: ReaderLine[];
+  protection?: ProtectionLine;
   file?: Attachment | null;
 }
 

@@ -115,6 +115,13 @@ export interface ReaderLine {
   label: Text;
 }
 
+export interface ProtectionLine {
+  kind: ProtectionKind;
+  label: Text;
+}
+
+export type ProtectionKind = "own_key" | "sealing_key" | "too_large" | "old_program" | "other";
+
 export interface GroupLinkLine {
   address: string;
   web_address?: string;

@@ -53,6 +53,7 @@ test("notes are selected, forwarded and deleted, and any emoji is a reaction", a
   await hana.item("Ann", "the reaction", ({ view }) => view.reactions[0]?.emoji === "🦊");
   await ann.actOn("one", "Delivery details");
   await ann.sees("You wrote it");
+  await ann.sees("keeps for several weeks");
   await ann.sees("On Hana's device");
   await ann.isAccessible();
 });

@@ -7,7 +7,8 @@ use tortalk_model::{IdentityKey, MessageId};
 use super::{Loss, World};
 use crate::device::{Device, Disk, PendingCommand};
 use crate::plan::{CrashPoint, Incident, RelayLoss};
-use crate::time::{HOUR, Moment};
+use crate::rng::SimRng;
+use crate::time::{HOUR, Moment, SECOND};
 use crate::violation::Violation;
 
 /// The network in which all devices meet at the end.
@@ -27,6 +28,16 @@ impl World {
                     CrashPoint::Idle => self.crash(device, gone_ms),
                     _ => self.devices[device].crash = Some((point, gone_ms)),
                 }
+            }
+            Incident::CrashLater { commits, point } => self.later_crash = Some((commits, point)),
+            Incident::Eavesdrop => self.adversary.dice = Some(SimRng::branch(self.plan.seed, 70)),
+            Incident::Timer { who: device, with } => {
+                let (who, seconds) = (self.devices[with].identity().to_string(), 28 * 24 * 3600);
+                self.submit_command(
+                    device,
+                    Request::SetTimer { who, seconds },
+                    PendingCommand::Other,
+                );
             }
             Incident::Carry { device, pool_kib } => self.switch_pool(device, pool_kib),
             Incident::Withhold { device } => self.devices[device].withholds_wrappers = true,
@@ -82,6 +93,14 @@ impl World {
             }
         }
         Ok(())
+    }
+
+    /// Counts a significant commit towards an [`Incident::CrashLater`].
+    pub(super) fn count_down_crash(&mut self, device: usize) {
+        match self.later_crash.take() {
+            Some((0, point)) => self.devices[device].crash = Some((point, SECOND)),
+            other => self.later_crash = other.map(|(commits, point)| (commits - 1, point)),
+        }
     }
 
     fn write(&mut self, from: usize, to: usize, len: usize) {

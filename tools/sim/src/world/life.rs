@@ -164,6 +164,7 @@ impl World {
         let last = self.plan.incidents.last().map_or(self.now, |(at, _)| *at);
         self.run_until(last.max(self.now) + PAUSE_MS)?;
         self.devices.iter_mut().for_each(|device| device.crash = None);
+        self.later_crash.iter_mut().for_each(|(commits, _)| *commits = u64::MAX);
         // Steps take time, so the failures may have ended later than planned.
         self.run_until(self.now + self.plan.heal_at.since(last))
     }

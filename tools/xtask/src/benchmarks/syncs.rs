@@ -21,6 +21,9 @@ pub(crate) struct Options {
     /// Number of sequential messages
     #[arg(long, default_value_t = 50)]
     messages: usize,
+    /// The chat's timer in seconds, or 0 for none
+    #[arg(long, default_value_t = 0)]
+    timer: u32,
     #[command(flatten)]
     build: Build,
 }
@@ -33,6 +36,7 @@ pub(crate) fn run(options: &Options) -> Result<bool, Problem> {
     let bob = program.init(&folder.path().join("bob"), "bob", LOOPBACK)?;
     let (mut a, mut b) = (program.run(&alice)?, program.run(&bob)?);
     befriend((&mut a, &alice), (&mut b, &bob))?;
+    a.request(json!({"do": "set_timer", "who": "other", "seconds": options.timer}))?;
     a.stop()?;
     b.stop()?;
     let mut a = program.run_under(&alice, &strace(&traces[0].display().to_string()))?;

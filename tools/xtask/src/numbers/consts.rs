@@ -13,6 +13,7 @@ const RELAY_LIMITS: &str = "crates/model/src/limits/relay.rs";
 const FILE_LIMITS: &str = "crates/model/src/limits/files.rs";
 const GROUP_LIMITS: &str = "crates/model/src/limits/groups.rs";
 const NAT_LIMITS: &str = "crates/model/src/limits/nat.rs";
+const KEY_CHAIN_LIMITS: &str = "crates/model/src/limits/key_chains.rs";
 const POOL_LIMITS: &str = "crates/model/src/limits/pool.rs";
 const REACH_LIMITS: &str = "crates/model/src/limits/reach.rs";
 const LABELS: &str = "crates/model/src/hash.rs";
@@ -63,6 +64,7 @@ impl Constants {
             ("nat::", NAT_LIMITS),
             ("groups::", GROUP_LIMITS),
             ("pool::", POOL_LIMITS),
+            ("key_chains::", KEY_CHAIN_LIMITS),
             ("reach::", REACH_LIMITS),
             ("label::", LABELS),
         ] {

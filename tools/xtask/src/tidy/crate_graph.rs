@@ -170,7 +170,7 @@ const SANS_IO_LIBRARIES: &[(&str, &[&str])] = &[
         ],
     ),
     ("files", &["blake3", "memchr", "ring", "thiserror", "zeroize"]),
-    ("seal", &["orion", "subtle", "thiserror", "zeroize"]),
+    ("seal", &["orion", "subtle", "thiserror", "x25519-dalek", "zeroize"]),
     ("wire", &["prost", "thiserror"]),
     (
         "link",
@@ -191,7 +191,7 @@ const SANS_IO_LIBRARIES: &[(&str, &[&str])] = &[
 const RESTRICTED_LIBRARIES: &[(&str, &[&str])] = &[
     ("blake2", &["model", "link", "testkit"]),
     ("ed25519-dalek", &["keys"]),
-    ("x25519-dalek", &["link"]),
+    ("x25519-dalek", &["link", "seal"]),
     ("snow", &["link"]),
     ("orion", &["link", "seal", "store"]),
     ("ring", &["link", "files", "relay"]),

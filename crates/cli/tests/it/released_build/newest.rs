@@ -5,6 +5,7 @@ use crate::common::{Home, Profile, wait_until};
 use crate::files::{create, read};
 use crate::groups::{GROUP, join, wait_for_text};
 use crate::relay_program::RelayProcess;
+use crate::secrecy::last_protection;
 
 const COMMIT: &str = "41e3284e";
 /// The size of a file that travels inside its message, which is all that a carrier takes.
@@ -21,6 +22,7 @@ fn over_a_link() {
     let _of_bob = bob.start();
     introduce(&alice, &bob);
     talk(&home, &alice, &bob, PIECES);
+    assert_eq!(send_timed(&alice, &bob), "old_program");
 }
 
 #[test]
@@ -112,6 +114,7 @@ fn the_released_program_carries_for_a_group_but_cannot_be_invited() {
     let old_client = bob.run_by(&released_program(COMMIT, "tortalk"));
     assert!(old_client.texts().is_empty());
     assert!(!old_client.run(&["conversations"]).ok().stdout.contains("Hikers"));
+    assert_eq!(send_timed(&alice, &old_client), "own_key");
 }
 
 #[test]
@@ -126,6 +129,7 @@ fn a_group_talks_through_the_released_relay() {
     import_cards(&alice, &bob);
     let _nodes = (alice.start(), bob.start());
     talk_in_group(&alice, &bob);
+    assert_eq!(send_timed(&alice, &bob), "own_key");
 }
 
 fn talk_in_group(alice: &Profile<'_>, bob: &Profile<'_>) {
@@ -135,6 +139,14 @@ fn talk_in_group(alice: &Profile<'_>, bob: &Profile<'_>) {
         from.send(GROUP, text);
         wait_for_text(to, text);
     }
+}
+
+/// Delivers a disappearing text, and returns its kind of protection.
+fn send_timed(alice: &Profile<'_>, bob: &Profile<'_>) -> serde_json::Value {
+    alice.run(&["timer", "bob", "1h", "--wait", "0"]).ok();
+    alice.send("bob", "brief");
+    assert_eq!(bob.texts().last().unwrap(), "brief");
+    last_protection(alice)
 }
 
 fn released_user<'h>(home: &'h Home, name: &str) -> Profile<'h> {
@@ -184,6 +196,7 @@ fn talk(home: &Home, alice: &Profile<'_>, bob: &Profile<'_>, file_bytes: usize) 
         to.run(&["files", "save", &to.last_id(), "--to", "saved"]).ok();
         assert!(read(home, &format!("saved/{file}")) == content);
         assert_eq!(effect_of(&["timer", name, "1h"])["timer_s"], 3_600);
+        assert_eq!(effect_of(&["send", name, "fleeting"])["text"], "fleeting");
         effect_of(&["timer", name, "off"]);
     }
 }

@@ -64,6 +64,7 @@ fn sent(
                     label(ui, Typography::Body, theme::of(ui).text, &tr.text(&reader.label));
                 }
             });
+            protection(ui, talk);
         });
     }
     let mut steps =
@@ -80,6 +81,7 @@ fn sent(
     let mut done = false;
     let close = popup(ui, "talk where", from, WIDTH, |ui| {
         timeline(ui, talk, &steps);
+        protection(ui, talk);
         if lacks_return_route {
             label(ui, Typography::Small, theme::of(ui).warn, &tr.tr("talk-no-own-relay"));
         }
@@ -114,6 +116,13 @@ fn sent(
         }
     });
     close || done
+}
+
+fn protection(ui: &mut Ui, talk: &ChatContext<'_>) {
+    if let Some(protection) = &talk.scene.state.protection {
+        ui.add_space(4.0);
+        label(ui, Typography::Small, theme::of(ui).soft, &talk.scene.words.text(&protection.label));
+    }
 }
 
 /// Renders the details of a message that the node rejected: the reason and the remedy.

@@ -31,8 +31,9 @@ const COMMANDS = [
 
 function DeliveryDetails({ id }: { id: string }): JSX.Element {
   const steps = useQuery(async (): Promise<Step[]> => {
-    const { message, readers = [] } = (await call("item", { message_id: id })).item;
-    return groups.value.has(message.identity) ? readers : call("delivery_steps", { message, isAccepted: chats.value.get(message.identity)?.standing !== "pending" });
+    const { message, protection, readers = [] } = (await call("item", { message_id: id })).item;
+    const progress = groups.value.has(message.identity) ? readers : await call("delivery_steps", { message, isAccepted: chats.value.get(message.identity)?.standing !== "pending" });
+    return protection ? [...progress, protection] : progress;
   });
   return (
     <div class="stack">

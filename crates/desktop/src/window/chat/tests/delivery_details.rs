@@ -38,6 +38,7 @@ fn details_list_past_and_next_steps() {
             "Handed to someone nearby for delivery",
             "Stored at the relay (signed confirmation)",
             "No read receipt",
+            "Encrypted with a key of its own",
         ],
     );
     press(&mut window, Modifiers::NONE, Key::Escape);

@@ -2,6 +2,7 @@
 
 use tortalk_node::control::protocol::{
     ContactLine, ConversationLine, ErrorKind, EvidenceLine, MessageLine, Queued, Request, Response,
+    Text, TimelineItem,
 };
 
 use crate::state::{BackendEvent, Effect, PersonId, RequestFailure, State};
@@ -140,7 +141,10 @@ impl FakeNode {
                 timeline(self.page(*before, *below, limit, search.as_deref()))
             }
             Request::Item { id } => {
-                Response::Item { item: Box::new(self.messages[find(id)].clone().into()) }
+                let mut item = TimelineItem::from(self.messages[find(id)].clone());
+                item.protection.get_or_insert_default().label =
+                    Text::new("view-protection-own-key");
+                Response::Item { item: Box::new(item) }
             }
             Request::Conversation { who } if self.is_last_late() => {
                 let mut line = ConversationLine::default();

@@ -1,0 +1,34 @@
+//! Tells the user which messages have a key of their own (spec/key-chains.md).
+
+use tortalk_api::protocol::{Notice, ProtectionKind, ProtectionLine, Severity, Text, TimelineItem};
+use tortalk_records::{Contact, Protection};
+use tortalk_store::TimelineEntry;
+
+use crate::{Driver, Engine};
+
+/// Returns the protection of an item that shows its delivery.
+// req: KCH-20
+pub(crate) fn protection_line(
+    item: &TimelineItem,
+    entry: &TimelineEntry,
+) -> Option<ProtectionLine> {
+    item.view().delivery.as_ref()?;
+    let in_group = entry.annotations.group.as_ref().map(|_| Protection::Seal);
+    let (kind, id) = match entry.protection.or(in_group)? {
+        Protection::Chain => (ProtectionKind::OwnKey, "view-protection-own-key"),
+        Protection::TooLarge => (ProtectionKind::TooLarge, "view-protection-too-large"),
+        Protection::OldProgram => (ProtectionKind::OldProgram, "view-protection-old-program"),
+        _ => (ProtectionKind::SealingKey, "view-protection-sealing-key"),
+    };
+    let mut line = ProtectionLine::default();
+    (line.kind, line.label) = (kind, Text::new(id).with("name", &*item.message.name));
+    Some(line)
+}
+
+impl<D: Driver> Engine<D> {
+    pub(super) fn protection_notice(&self, contact: &Contact) -> Option<Notice> {
+        let text = || Text::new("view-no-key-chains").with("name", &*contact.name);
+        let is_lacking = self.core.mesh.lacks_key_chains(&contact.identity);
+        is_lacking.then(|| Notice::new(Severity::Neutral, text()))
+    }
+}

@@ -1,0 +1,45 @@
+//! Key chains keep deleted messages from an adversary, and what they cost on slow routes.
+
+use tortalk_sim::secrecy::{self, Tally};
+use tortalk_sim::slow_routes::{Courier, History};
+use tortalk_sim::{Outcome, Plan, TraceRetention};
+
+#[track_caller]
+fn run(options: &str, plan: &Plan) -> Outcome {
+    let outcome = tortalk_sim::run(plan, TraceRetention::Last);
+    if let Some(violation) = outcome.violation {
+        panic!("cargo xtask sim {options} --trace\n  {violation}");
+    }
+    outcome
+}
+
+// req: KCH-09, KCH-12
+#[test]
+fn a_copy_opens_neither_deleted_nor_much_later_messages() {
+    let mut tally = Tally::default();
+    for seed in 1..=5 {
+        tally += run(&format!("--secrecy --seed {seed}"), &secrecy::plan(seed)).secrecy;
+    }
+    assert!(tally.deleted > 0 && tally.later > 0 && tally.opened > 0, "{tally}");
+}
+
+// req: KCH-15, KCH-16
+#[test]
+fn texts_arrive_after_a_restore_and_a_kill() {
+    let name = "relay/bob:restore:offline";
+    let plan = secrecy::timed(&name.parse().expect("a valid name"), Some(31));
+    let outcome = run(&format!("--case {name} --timed --kill 31"), &plan);
+    assert!(outcome.secrecy.stale > 0 && !outcome.has_unused_crash, "{}", outcome.secrecy);
+}
+
+/// This is why chats without a timer do not use key chains (spec/rationale.md).
+#[test]
+fn only_a_rollback_costs_further_visits() {
+    for courier in [Courier::Carrier, Courier::Stick] {
+        for has_rollback in [false, true] {
+            let delays = History { seed: 1, courier, has_rollback }.delays().expect("no violation");
+            assert!(delays.len() > 5, "{delays:?}");
+            assert_eq!(delays.iter().any(|days| *days != Some(0)), has_rollback, "{delays:?}");
+        }
+    }
+}
