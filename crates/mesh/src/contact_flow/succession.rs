@@ -339,13 +339,9 @@ impl Mesh {
         for message in &messages {
             // The new message has another nonce, so an edit of the old one would not apply to it.
             let edit = step.store.annotations(&message.message_id)?.edit;
-            bodies.push(match (body_for_successor(message), edit) {
-                (Body::Timed { seconds, .. }, Some(edit)) => {
-                    Body::Timed { seconds, inner: Box::new(Body::Text(edit.text)) }
-                }
-                (_, Some(edit)) => Body::Text(edit.text),
-                (body, None) => body,
-            });
+            bodies.push(
+                edit.map(|edit| edit.text).into_iter().fold(body_for_successor(message), with_text),
+            );
         }
         bodies.extend(deferred.map(Body::Text));
         Ok(bodies)
@@ -449,4 +445,37 @@ fn without_gaps(mut chain: PeerChain) -> PeerChain {
     chain.next = chain.first_absent();
     chain.missing.clear();
     chain
+}
+
+/// Returns a body with an edit's text in place of its text or caption.
+fn with_text(body: Body, text: String) -> Body {
+    match body {
+        Body::Timed { seconds, inner } => {
+            Body::Timed { seconds, inner: Box::new(with_text(*inner, text)) }
+        }
+        Body::File(mut manifest) => {
+            std::sync::Arc::make_mut(&mut manifest).caption = text;
+            Body::File(manifest)
+        }
+        _ => Body::Text(text),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use tortalk_files::{Contents, FileKey, Manifest};
+
+    use super::*;
+
+    #[test]
+    fn a_file_with_an_edited_caption_stays_a_file() {
+        let timed_file = |caption: &str| {
+            let contents =
+                Contents::with_pages(FileKey::from_bytes([4; 32]), 100_000, vec![[5; 32]]);
+            let mut manifest = Manifest::new("map.pdf".to_owned(), contents.expect("one page"));
+            manifest.caption = caption.to_owned();
+            Body::Timed { seconds: 30, inner: Box::new(Body::File(manifest.into())) }
+        };
+        assert_eq!(with_text(timed_file("old"), "new".to_owned()), timed_file("new"));
+    }
 }
