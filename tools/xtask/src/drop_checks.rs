@@ -1,8 +1,8 @@
 //! `cargo xtask drop-checks`: verifies that a requirement's test fails when its check is removed.
 //!
-//! A check is an `if` directly below a `req:` tag. For each sampled requirement, every such
-//! condition becomes `if false && (…)` in a copy of the tree, and the tests tagged with the same id
-//! must fail. The tests are first confirmed to pass on the unmodified copy.
+//! A check is an `if` directly below a `req:` tag. A copy of the tree is built in which each
+//! sampled requirement's checks can be switched off at run time. The tests tagged with the same id
+//! must pass with the checks, and fail without them.
 
 mod scratch;
 pub(crate) mod sites;
@@ -53,7 +53,7 @@ pub(crate) fn run(options: &Options) -> Outcome {
         return Ok(ExitCode::SUCCESS);
     }
     let drawn = choose(&candidates, options)?;
-    let scratch = Scratch::prepare(&root)?;
+    let scratch = Scratch::prepare(&root, &tree, checks(&drawn))?;
     let before = baseline_failures(&scratch, &drawn)?;
     println!("| id | check | test | verdict |");
     println!("|----|-------|------|---------|");
@@ -62,7 +62,7 @@ pub(crate) fn run(options: &Options) -> Outcome {
         let verdict = if candidate.tests.iter().any(|test| before.contains_key(test)) {
             Verdict::FailsAlready
         } else {
-            without_check(&scratch, &tree, candidate)?
+            without_check(&scratch, id, candidate)?
         };
         let (noticed, test, text) = verdict.describe(&candidate.tests);
         survivors += usize::from(!noticed);
@@ -77,7 +77,6 @@ enum Verdict {
     /// This test failed, as expected.
     Fails(String),
     Passes,
-    DoesNotBuild,
     TimesOut,
     /// A test fails, hangs or is missing even with the check in place.
     FailsAlready,
@@ -89,7 +88,6 @@ impl Verdict {
         match self {
             Self::Fails(test) => (true, test, "fails without the check"),
             Self::Passes => (false, names(tests), "PASSES WITHOUT IT"),
-            Self::DoesNotBuild => (false, names(tests), "does not compile without the check"),
             Self::TimesOut => (false, names(tests), "times out without the check"),
             Self::FailsAlready => (false, names(tests), "fails even with the check"),
         }
@@ -138,6 +136,10 @@ fn choose<'a>(
     Ok(all)
 }
 
+fn checks<'a>(drawn: &[(&'a Id, &'a Candidate)]) -> impl Iterator<Item = (&'a Id, &'a Site)> {
+    drawn.iter().flat_map(|&(id, candidate)| candidate.sites.iter().map(move |site| (id, site)))
+}
+
 /// Fisher-Yates shuffle driven by SplitMix64, so the order is stable across platforms and versions.
 pub(crate) fn shuffle<T>(items: &mut [T], seed: u64) {
     let mut state = seed;
@@ -165,10 +167,9 @@ fn baseline_failures(
         for name in names {
             let test = Test { package: target.0.clone(), target: target.1.clone(), name };
             let single: Vec<_> = test.name.clone().into_iter().collect();
-            let why = match scratch.run(&target.0, &target.1, &single)? {
+            let why = match scratch.run(None, &target, &single)? {
                 TestRun::Passes => continue,
                 TestRun::Fails(_) => "fails",
-                TestRun::DoesNotBuild(_) => "does not compile",
                 TestRun::TimesOut => "times out",
                 TestRun::Missing => "does not exist",
             };
@@ -180,35 +181,15 @@ fn baseline_failures(
 }
 
 /// Runs a candidate's tests with its checks disabled.
-fn without_check(scratch: &Scratch, tree: &Tree, candidate: &Candidate) -> Outcome<Verdict> {
-    let mut paths: BTreeMap<&str, Vec<&Site>> = BTreeMap::new();
-    for site in &candidate.sites {
-        paths.entry(&site.path).or_default().push(site);
-    }
-    for (path, sites) in &paths {
-        let text = tree.text(path).expect("sites lie in files of the tree");
-        scratch.write(path, &sites::disable_checks(text, sites))?;
-    }
-    let verdict = run_until_detected(scratch, &candidate.tests);
-    for path in paths.keys() {
-        scratch.write(path, tree.text(path).expect("sites lie in files of the tree"))?;
-    }
-    verdict
-}
-
-fn run_until_detected(scratch: &Scratch, tests: &BTreeSet<Test>) -> Outcome<Verdict> {
+fn without_check(scratch: &Scratch, id: &Id, candidate: &Candidate) -> Outcome<Verdict> {
     let mut verdict = Verdict::Passes;
-    for ((package, target), names) in by_target(tests) {
+    for (target, names) in by_target(&candidate.tests) {
         // Without a name, run all tests of the target.
         let names: Vec<String> = names.into_iter().collect::<Option<_>>().unwrap_or_default();
-        match scratch.run(&package, &target, &names)? {
+        match scratch.run(Some(id), &target, &names)? {
             TestRun::Fails(name) => {
-                let test = Test { package, target, name: Some(name) };
+                let test = Test { package: target.0, target: target.1, name: Some(name) };
                 return Ok(Verdict::Fails(test.to_string()));
-            }
-            TestRun::DoesNotBuild(why) => {
-                eprintln!("{why}");
-                verdict = Verdict::DoesNotBuild;
             }
             TestRun::TimesOut => verdict = Verdict::TimesOut,
             TestRun::Passes | TestRun::Missing => {}

@@ -5,22 +5,26 @@ use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitStatus, Stdio};
 use std::time::{Duration, Instant};
-use std::{env, io, thread};
+use std::{io, thread};
 
 use serde::Deserialize;
 
-use crate::repo;
+use super::sites::{Site, guard_checks};
+use crate::repo::{self, Tree};
 use crate::report::Outcome;
-use crate::trace::Target;
+use crate::trace::{Id, Target};
 
 /// A test that runs longer than this counts as hung.
 const TEST_TIME_MAX: Duration = Duration::from_secs(300);
 
-/// The scratch copy of the tree.
+/// The scratch copy of the tree, built once for all checks.
 pub(super) struct Scratch {
     tree: PathBuf,
-    build: PathBuf,
+    /// The file that names the dropped requirement. Tests clear their programs' environment.
+    switch: PathBuf,
     log: PathBuf,
+    /// The test binaries, by the package's folder and the target.
+    programs: BTreeMap<(PathBuf, Target), Vec<PathBuf>>,
 }
 
 /// The result of a test run.
@@ -28,43 +32,47 @@ pub(super) enum TestRun {
     Passes,
     /// The first failed test, or how the process ended.
     Fails(String),
-    /// The compiler's error output.
-    DoesNotBuild(String),
     TimesOut,
     /// No test has the given name.
     Missing,
 }
 
 impl Scratch {
-    /// Updates the copy under `target/drop-checks`.
-    ///
-    /// Unchanged files are not touched, so cargo rebuilds only what changed.
-    pub(super) fn prepare(root: &Path) -> Outcome<Self> {
+    /// Updates and builds the copy under `target/drop-checks`, with a switch for these checks.
+    pub(super) fn prepare<'a>(
+        root: &Path,
+        tree: &Tree,
+        checks: impl Iterator<Item = (&'a Id, &'a Site)>,
+    ) -> Outcome<Self> {
+        let root = root.canonicalize().map_err(|e| format!("{}: {e}", root.display()))?;
         let folder = root.join("target/drop-checks");
-        let scratch = Self {
-            tree: folder.join("tree"),
-            build: folder.join("target"),
-            log: folder.join("test.log"),
-        };
-        repo::mirror(root, &scratch.tree, &BTreeMap::new())
+        let (copy, switch) = (folder.join("tree"), folder.join("dropped"));
+        let mut by_file: BTreeMap<&str, Vec<_>> = BTreeMap::new();
+        for (id, site) in checks {
+            by_file.entry(&site.path).or_default().push((site, is_kept(&switch, id)));
+        }
+        let texts = by_file.iter().map(|(&path, checks)| {
+            (path.to_owned(), guard_checks(tree.text(path).unwrap_or_default(), checks))
+        });
+        repo::mirror(&root, &copy, &texts.collect())
             .map_err(|e| format!("cannot copy the tree: {e}"))?;
-        Ok(scratch)
+        let programs = build(&copy, &folder.join("target"))?;
+        Ok(Self { tree: copy, switch, log: folder.join("test.log"), programs })
     }
 
-    /// Replaces one file of the copy.
-    pub(super) fn write(&self, path: &str, text: &str) -> Outcome<()> {
-        fs::write(self.tree.join(path), text).map_err(|e| format!("cannot write {path}: {e}"))
-    }
-
-    /// Builds one target's tests and runs the named ones, or all if none are named.
-    pub(super) fn run(&self, package: &str, target: &Target, names: &[String]) -> Outcome<TestRun> {
-        let programs = match self.build(package, target)? {
-            Ok(programs) => programs,
-            Err(why) => return Ok(TestRun::DoesNotBuild(why)),
-        };
+    /// Runs a target's named tests, or all if none are named, without the checks of `dropped`.
+    pub(super) fn run(
+        &self,
+        dropped: Option<&Id>,
+        (package, target): &(String, Target),
+        names: &[String],
+    ) -> Outcome<TestRun> {
+        fs::write(&self.switch, dropped.map(Id::to_string).unwrap_or_default())
+            .map_err(|e| format!("cannot write {}: {e}", self.switch.display()))?;
+        let key = (self.tree.join(repo::crate_path(package)), target.clone());
         let mut ran = 0;
-        for program in programs {
-            let Some(status) = self.run_program(package, &program, names)? else {
+        for program in self.programs.get(&key).into_iter().flatten() {
+            let Some(status) = self.run_program(package, program, names)? else {
                 return Ok(TestRun::TimesOut);
             };
             let log = fs::read(&self.log).map_err(|e| format!("cannot read the log: {e}"))?;
@@ -76,34 +84,6 @@ impl Scratch {
             }
         }
         Ok(if ran == 0 || ran < names.len() { TestRun::Missing } else { TestRun::Passes })
-    }
-
-    /// Returns a target's test binaries, or the build error.
-    fn build(&self, package: &str, target: &Target) -> Outcome<Result<Vec<PathBuf>, String>> {
-        let cargo = env::var_os("CARGO").unwrap_or_else(|| "cargo".into());
-        let mut command = Command::new(cargo);
-        command
-            .current_dir(&self.tree)
-            .env("CARGO_TARGET_DIR", &self.build)
-            // A disabled check may cause warnings, which must not count as detection.
-            .env("RUSTFLAGS", "--cap-lints=warn")
-            .args(["test", "--locked", "--no-run", "--quiet", "--message-format=json"])
-            .args(["--package", &format!("tortalk-{package}")]);
-        match target {
-            Target::Library => command.arg("--lib"),
-            Target::Programs => command.arg("--bins"),
-            Target::Test(name) => command.args(["--test", name]),
-            Target::Browser(name) => return Err(format!("cargo cannot run {name}")),
-        };
-        let output = command.output().map_err(|e| format!("cannot run cargo: {e}"))?;
-        let messages = String::from_utf8_lossy(&output.stdout);
-        if !output.status.success() {
-            let rendered = messages.lines().filter_map(compiler_error);
-            let mut why: Vec<String> = rendered.collect();
-            why.push(String::from_utf8_lossy(&output.stderr).into_owned());
-            return Ok(Err(why.join("\n")));
-        }
-        Ok(Ok(messages.lines().filter_map(test_program).collect()))
     }
 
     /// Runs a test binary. Returns `None` if it timed out.
@@ -141,12 +121,49 @@ impl Scratch {
     }
 }
 
+/// Returns a self-contained expression that is true unless the switch names this requirement.
+fn is_kept(switch: &Path, id: &Id) -> String {
+    format!(
+        "!{{ static DROPPED: std::sync::LazyLock<bool> = std::sync::LazyLock::new(|| \
+         std::fs::read_to_string({:?}).is_ok_and(|id| id == \"{id}\")); *DROPPED }}",
+        switch.to_string_lossy()
+    )
+}
+
+/// Builds all tests, and the programs that they start.
+fn build(tree: &Path, folder: &Path) -> Outcome<BTreeMap<(PathBuf, Target), Vec<PathBuf>>> {
+    let output = repo::cargo()
+        .current_dir(tree)
+        .env("CARGO_TARGET_DIR", folder)
+        .args(["build", "--workspace", "--bins", "--tests"])
+        .args(["--locked", "--quiet", "--message-format=json"])
+        .output()
+        .map_err(|e| format!("cannot run cargo: {e}"))?;
+    let messages = String::from_utf8_lossy(&output.stdout);
+    if !output.status.success() {
+        let errors: String = messages.lines().filter_map(compiler_error).collect();
+        return Err(errors + &String::from_utf8_lossy(&output.stderr));
+    }
+    let mut programs: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    for (key, program) in messages.lines().filter_map(test_program) {
+        programs.entry(key).or_default().push(program);
+    }
+    Ok(programs)
+}
+
 #[derive(Deserialize)]
 struct Message {
-    reason: String,
+    manifest_path: PathBuf,
+    target: CargoTarget,
     executable: Option<PathBuf>,
     profile: Option<Profile>,
     message: Option<Diagnostic>,
+}
+
+#[derive(Deserialize)]
+struct CargoTarget {
+    kind: Vec<String>,
+    name: String,
 }
 
 #[derive(Deserialize)]
@@ -161,10 +178,15 @@ struct Diagnostic {
 }
 
 /// Returns the test binary announced by a cargo JSON message, if any.
-fn test_program(line: &str) -> Option<PathBuf> {
+fn test_program(line: &str) -> Option<((PathBuf, Target), PathBuf)> {
     let message: Message = serde_json::from_str(line).ok()?;
-    let tests = message.profile.is_some_and(|profile| profile.test);
-    message.executable.filter(|_| tests && message.reason == "compiler-artifact")
+    message.profile.filter(|profile| profile.test)?;
+    let target = match message.target.kind.first()?.as_str() {
+        "test" => Target::Test(message.target.name),
+        "bin" => Target::Programs,
+        _ => Target::Library,
+    };
+    Some(((message.manifest_path.parent()?.to_owned(), target), message.executable?))
 }
 
 fn compiler_error(line: &str) -> Option<String> {

@@ -51,16 +51,20 @@ pub(crate) fn check_below_tag(tree: &Tree, path: &str, line: usize) -> Option<Si
     Some(Site { path: path.to_owned(), line, start, end, binds })
 }
 
-/// Returns the file's text with these conditions forced to false.
-pub(super) fn disable_checks(text: &str, sites: &[&Site]) -> String {
-    let mut result = text.to_owned();
-    let mut sites: Vec<_> = sites.to_vec();
-    sites.sort_by_key(|site| std::cmp::Reverse(site.start));
-    sites.dedup_by_key(|site| site.start);
-    for site in sites {
-        let [(start, before), (end, behind)] = site.guards("false");
-        result.insert_str(end, &behind);
-        result.insert_str(start, &before);
+/// Returns the file's text in which each check also depends on its run-time condition.
+pub(super) fn guard_checks(text: &str, checks: &[(&Site, String)]) -> String {
+    let (code, mut result) = (Source::new(text).code, text.to_owned());
+    for (site, _) in checks {
+        // A `const fn` could not evaluate the condition. Blanks keep the offsets.
+        let function = words(&code[..site.start]).filter(|(_, word)| *word == "fn").last();
+        if let Some(before) = function.and_then(|(at, _)| code[..at].strip_suffix("const ")) {
+            result.replace_range(before.len()..before.len() + "const".len(), "     ");
+        }
+    }
+    let mut guards = Vec::from_iter(checks.iter().flat_map(|(site, only_if)| site.guards(only_if)));
+    guards.sort();
+    for (at, guard) in guards.iter().rev() {
+        result.insert_str(*at, guard);
     }
     result
 }

@@ -48,7 +48,8 @@ fn every_site_of_a_check_is_disabled() {
     let found = candidates(&tree());
     let without = |id: &str| {
         let candidate = &found[&id.parse::<Id>().expect("an id")];
-        sites::disable_checks(CODE, &candidate.sites.iter().collect::<Vec<_>>())
+        let checks = candidate.sites.iter().map(|site| (site, "false".to_owned()));
+        sites::guard_checks(CODE, &Vec::from_iter(checks))
     };
     let first = without("ENV-01");
     assert!(first.contains("if false && (a == 1 || (b && f(|x| { x }))) {"), "{first}");
@@ -77,7 +78,7 @@ fn sampling_depends_only_on_the_seed() {
 /// with a `let` binding.
 const LIBRARY: &str = "\
 //! A crate.
-pub fn half(x: u32) -> Option<u32> {
+pub const fn half(x: u32) -> Option<u32> {
     // req: ABC-01
     if x % 2 == 1 {
         return None;
@@ -128,12 +129,12 @@ fn test_that_misses_its_check_is_reported() {
     let tree = Tree::load(folder.path()).expect("readable");
     let found = candidates(&tree);
     let drawn: Vec<_> = found.iter().collect();
-    let scratch = Scratch::prepare(folder.path()).expect("copied");
+    let scratch = Scratch::prepare(folder.path(), &tree, checks(&drawn)).expect("copied");
     assert!(baseline_failures(&scratch, &drawn).expect("cargo runs").is_empty());
     let verdicts: Vec<_> = drawn
         .iter()
-        .map(|(_, candidate)| {
-            let verdict = without_check(&scratch, &tree, candidate).expect("cargo runs");
+        .map(|(id, candidate)| {
+            let verdict = without_check(&scratch, id, candidate).expect("cargo runs");
             let (noticed, _, text) = verdict.describe(&candidate.tests);
             (noticed, text)
         })
@@ -146,12 +147,10 @@ fn test_that_misses_its_check_is_reported() {
             (true, "fails without the check")
         ]
     );
-    // The copy is restored, and a nonexistent test is reported as missing.
-    let copy = folder.path().join("target/drop-checks/tree/crates/a/src/lib.rs");
-    assert_eq!(std::fs::read_to_string(copy).expect("there"), LIBRARY);
-    let missing = scratch.run("a", &Target::Library, &["tests::none".to_owned()]);
+    assert!(baseline_failures(&scratch, &drawn).expect("the tests run").is_empty());
+    let missing = scratch.run(None, &("a".to_owned(), Target::Library), &["none".to_owned()]);
     assert!(matches!(missing, Ok(TestRun::Missing)));
-    scratch.write("crates/a/src/lib.rs", "fn broken(").expect("written");
-    let broken = scratch.run("a", &Target::Library, &[]);
-    assert!(matches!(broken, Ok(TestRun::DoesNotBuild(why)) if why.contains("error")));
+    std::fs::write(folder.path().join("crates/a/src/lib.rs"), "fn broken(").expect("written");
+    let broken = Scratch::prepare(folder.path(), &tree, checks(&[]));
+    assert!(broken.is_err_and(|why| why.contains("unclosed delimiter")));
 }
