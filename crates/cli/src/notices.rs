@@ -2,7 +2,9 @@
 
 use tortalk_client::session::Session;
 use tortalk_client::views::{self, english};
-use tortalk_node::control::protocol::{ChatAction, ChatView, Notice, Severity};
+use tortalk_node::control::protocol::{
+    ChatAction, ChatView, DeliveryState, MessageLine, Notice, ProtectionKind, Severity,
+};
 
 use crate::output::{Output, Style};
 
@@ -34,6 +36,17 @@ pub(crate) async fn about_stranger(out: Output, session: &Session, identity: &st
         out,
         &views::fetch(session, identity).await.unwrap_or_else(|_| views::failed(identity)),
     )
+}
+
+/// Returns why a disappearing message waits for a key of its own, or has none.
+pub(crate) async fn about_protection(session: &Session, message: &MessageLine) -> Option<String> {
+    if message.delivery_state() == Some(DeliveryState::WaitingForKey) {
+        let view = views::fetch(session, &message.identity).await.ok()?;
+        return view.notices.iter().find(|notice| notice.text.id == "view-awaits-prekey").map(line);
+    }
+    let protection = crate::items::item(session, &message.message_id).await.ok()?.protection?;
+    matches!(protection.kind, ProtectionKind::TooLarge | ProtectionKind::OldProgram)
+        .then(|| english(&protection.label))
 }
 
 pub(crate) fn warnings(out: Output, view: &ChatView) -> Vec<String> {

@@ -23,7 +23,7 @@ use crate::context::Context;
 use crate::exit::{Exit, Failure};
 use crate::lines::{message_state_label, retry_hint, style_of};
 use crate::output::{Output, Style, warn};
-use crate::{items, text};
+use crate::{items, notices, text};
 
 pub(crate) async fn send(context: &Context, args: Send) -> Result<(), Failure> {
     if !args.attach.files.is_empty() || !args.attach.folders.is_empty() {
@@ -217,6 +217,7 @@ struct Recipient {
     is_claimed: bool,
     problem: Option<ContactProblem>,
     no_route: Option<NoRoute>,
+    protection_notice: Option<String>,
 }
 
 impl Recipient {
@@ -238,6 +239,7 @@ impl Recipient {
             is_claimed,
             problem,
             no_route: session.no_route(&message.identity).await,
+            protection_notice: notices::about_protection(session, message).await,
         }
     }
 
@@ -257,6 +259,9 @@ impl Recipient {
         }
         if self.is_claimed && !out.is_json() {
             out.line(&out.paint(Style::Bad, &strings::contacts::claimed(&self.name)))?;
+        }
+        if let Some(notice) = self.protection_notice.as_ref().filter(|_| !out.is_json()) {
+            out.line(&out.paint(Style::Waiting, &text::one_line(notice)))?;
         }
         Ok(())
     }

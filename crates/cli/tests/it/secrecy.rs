@@ -75,6 +75,23 @@ fn a_relays_folder_and_a_later_profile_recover_no_disappeared_message() {
     assert!(seized.json(&["files"]).is_empty());
 }
 
+#[test]
+#[ignore = "slow: needs the relay's binary"]
+fn send_says_that_a_message_waits_for_a_prekey() {
+    let home = Home::new();
+    let relay = RelayProcess::start(&home, &[]);
+    let (alice, bob) = (home.profile("alice"), home.profile("bob"));
+    for side in [&alice, &bob] {
+        side.run(&["relays", "add", &relay.url]).ok();
+    }
+    import_cards(&alice, &bob);
+    alice.run(&["timer", "bob", "1h", "--wait", "0"]).ok();
+    let printed = alice.run(&["send", "bob", "early", "--wait", "1"]).stdout;
+    assert!(printed.contains("Your torTalk must then be running"), "{printed}");
+    let _nodes = (alice.start(), bob.start());
+    wait_until("it arrives", || bob.texts() == ["early"]);
+}
+
 // req: KCH-10, KCH-20
 #[test]
 fn the_details_name_the_protection_of_each_message() {
@@ -85,7 +102,8 @@ fn the_details_name_the_protection_of_each_message() {
     alice.run(&["timer", "Bob", "1h", "--wait", "100"]).ok();
     for (length, kind) in [(65_061, "too_large"), (65_060, "own_key")] {
         let text = "x".repeat(length);
-        alice.send("Bob", &text);
+        let printed = alice.run(&["send", "Bob", &text, "--wait", "100"]).ok().stdout;
+        assert_eq!(printed.contains("Too large for a key of its own."), kind == "too_large");
         assert_eq!(last_protection(&alice), kind);
         assert!(bob.texts().last() == Some(&text));
     }
