@@ -345,7 +345,9 @@ def run_link(given: Input) -> Output:
 def run_hybrid(given: Input) -> Output:
     """link-hybrid.json (LNK-53)."""
     if "public" in given:
-        suite1.check_public(given.hex("public", 1216))
+        public = given.hex("public", 1216)
+        given.done()
+        suite1.check_public(public)
         return {}
     pair = suite1.KeyPair(given.hex("seed", 32))
     ciphertext = suite1.encapsulation(pair, given.hex("eseed", 64))

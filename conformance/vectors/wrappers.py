@@ -43,6 +43,7 @@ def _envelope(wrapper: bytes, read_key: bytes) -> bytes:
 
 def _open(given: Input) -> Output:
     read_key, wrapper = given.hex("read_key", 32), given.hex("wrapper")
+    given.done()
     if _size(wrapper) != len(wrapper):
         raise Refused("decode", "the layout or the length")
     proof = _proof(wrapper)
