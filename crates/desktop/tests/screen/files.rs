@@ -41,7 +41,9 @@ fn dropped_files_are_attached_in_a_chat_and_scanned_elsewhere() {
     app.wait_for_focus("Add a caption");
     app.type_text("Both\n");
     assert!(bob.wait_for_file("city map.pdf").1 == vec![7; 300_000]);
-    assert_eq!(bob.wait_for_file("form.txt").1, b"Name:");
+    let archive = bob.wait_for_file("forms.zip").1;
+    let archive = String::from_utf8_lossy(&archive);
+    assert!(archive.contains("form.txt") && archive.contains("Name:"), "{archive:?}");
     app.wait_for("You: city map.pdf · Both");
 }
 
