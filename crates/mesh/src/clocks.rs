@@ -40,14 +40,16 @@ impl OwnClock {
 
     /// Returns the size in milliseconds of a clock jump, if there was one.
     pub(crate) fn detect_jump(&mut self, now: Now) -> Option<i64> {
-        let since = *self.since.get_or_insert(now);
+        self.since.get_or_insert(now);
+        self.pending_jump(now).inspect(|_| self.since = Some(now))
+    }
+
+    /// Returns the jump that [`Self::detect_jump`] would report.
+    pub(crate) fn pending_jump(&self, now: Now) -> Option<i64> {
+        let since = self.since?;
         let passed = i64::try_from(now.mono.since(since.mono).as_millis()).unwrap_or(i64::MAX);
         let set_by = offset_ms(now.wall, since.wall).saturating_sub(passed);
-        if set_by.unsigned_abs() < JUMP_THRESHOLD_MS {
-            return None;
-        }
-        self.since = Some(now);
-        Some(set_by)
+        (set_by.unsigned_abs() >= JUMP_THRESHOLD_MS).then_some(set_by)
     }
 
     /// Returns true if the clock has run long enough without a jump (GSP-37).

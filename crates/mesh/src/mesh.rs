@@ -320,6 +320,10 @@ impl Mesh {
 
     /// Returns the latest time for the next [`Input::Tick`].
     pub fn next_deadline(&self, now: Now) -> MonoMillis {
+        // Until a step has corrected them, timers and retries would seem further away.
+        if self.clock.pending_jump(now).is_some_and(i64::is_negative) {
+            return now.mono;
+        }
         let until_due =
             self.messages.next_due().map_or(u64::MAX, |due| due.0.saturating_sub(now.wall.0));
         let due = MonoMillis(now.mono.0.saturating_add(until_due));

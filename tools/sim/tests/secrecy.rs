@@ -23,6 +23,17 @@ fn a_copy_opens_neither_deleted_nor_much_later_messages() {
     assert!(tally.deleted > 0 && tally.later > 0 && tally.opened > 0, "{tally}");
 }
 
+#[test]
+fn a_timer_ends_on_time_in_an_idle_node_whose_clock_is_set_back() {
+    run("--secrecy --seed 368", &secrecy::plan(368));
+}
+
+// req: DLV-40
+#[test]
+fn a_resend_request_is_answered_once_the_clock_is_corrected() {
+    run("--secrecy --seed 681", &secrecy::plan(681));
+}
+
 // req: KCH-15, KCH-16
 #[test]
 fn texts_arrive_after_a_restore_and_a_kill() {

@@ -207,6 +207,11 @@ impl Mesh {
             self.messages.review_queue.add(unfinished, cause);
         }
         if everybody {
+            // A corrected clock can make the key valid for which an answer has waited.
+            let asking = self.contact_book.all().filter(|it| it.repair.open_resend.is_some());
+            for contact in Vec::from_iter(asking.map(|known| known.contact.identity)) {
+                self.review_open_resend(step, &contact)?;
+            }
             self.messages.review_queue.add(step.store.unfinished(None)?, RetryCause::Change);
         }
         for _ in 0..PER_STEP {
