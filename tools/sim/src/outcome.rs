@@ -78,6 +78,8 @@ pub struct MessageResult {
     /// Time at which the recipient stored it. If a restore lost it, the time at which it arrived
     /// again.
     pub arrived: Option<Moment>,
+    /// True if a restore lost it after it had arrived.
+    pub was_lost: bool,
     /// The last state shown to the sender.
     pub state: DeliveryState,
     /// True if a relay holds it for the recipient.

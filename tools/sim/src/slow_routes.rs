@@ -43,10 +43,15 @@ impl History {
         let arrivals = |has_timer| {
             let outcome = crate::run(&self.plan(has_timer), TraceRetention::Last);
             let texts = outcome.messages.iter().filter(|text| text.written.0 > DAY);
-            let days = Vec::from_iter(texts.map(|text| text.arrived.map(|at| at.0 / DAY)));
+            let days = texts.map(|text| (text.arrived.map(|at| at.0 / DAY), text.was_lost));
+            let days = Vec::from_iter(days);
             outcome.violation.map_or(Ok(days), Err)
         };
         let both = arrivals(false)?.into_iter().zip(arrivals(true)?);
+        // A timer alone keeps a delivered text from being sent again (ACT-24).
+        let both = both.filter_map(|((plain, _), (chained, was_lost))| {
+            (!was_lost).then_some((plain, chained))
+        });
         let delay = |(plain, chained): (Option<u64>, Option<u64>)| {
             plain.map(|plain| chained.map(|day| day.saturating_sub(plain)))
         };

@@ -634,6 +634,7 @@ impl World {
                 to: fate.to,
                 written: fate.written,
                 arrived: fate.stored,
+                was_lost: fate.lost,
                 state: fate.state,
                 at_relay: self.relay_with(fate).is_some(),
                 waited: fate.stalls.waited(self.now),
