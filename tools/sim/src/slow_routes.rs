@@ -58,7 +58,8 @@ impl History {
         Ok(both.filter_map(delay).collect())
     }
 
-    fn plan(self, has_timer: bool) -> Plan {
+    /// Returns its plan.
+    pub fn plan(self, has_timer: bool) -> Plan {
         let mut dice = SimRng::branch(self.seed, 69);
         let at = |day, seconds: u64| Moment(day * DAY + seconds * 1000);
         let write = |from: usize| Incident::Write { from, to: 1 - from, len: 16 };

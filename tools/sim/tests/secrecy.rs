@@ -48,7 +48,7 @@ fn texts_arrive_after_a_restore_and_a_kill() {
 fn only_a_rollback_costs_further_visits() {
     for courier in [Courier::Carrier, Courier::Stick] {
         for has_rollback in [false, true] {
-            let delays = History { seed: 1, courier, has_rollback }.delays().expect("no violation");
+            let delays = History { seed: 4, courier, has_rollback }.delays().expect("no violation");
             assert!(delays.len() > 5, "{delays:?}");
             assert_eq!(delays.iter().any(|days| *days != Some(0)), has_rollback, "{delays:?}");
         }

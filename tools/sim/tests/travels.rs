@@ -1,5 +1,7 @@
 //! Delivery through friends alone, with real key rotation.
 
+use tortalk_sim::TraceRetention;
+use tortalk_sim::slow_routes::{Courier, History};
 use tortalk_sim::travels::{Tally, Travels};
 
 fn assert_all_confirmed(travels: &Travels) {
@@ -67,4 +69,15 @@ fn texts_and_receipts_cross_up_to_five_carriers() {
 #[test]
 fn keys_cross_a_chain_for_90_days() {
     assert_all_confirmed(&Travels { texts: vec![(42, 0, 4), (84, 0, 4)], ..chain(3, 91) });
+}
+
+// req: WRP-27
+#[test]
+fn texts_reach_a_restored_profile_by_stick_alone() {
+    // Person 1 loses four days, and the sealing keys of those days.
+    let plan = History { seed: 4, courier: Courier::Stick, has_rollback: true }.plan(false);
+    let outcome = tortalk_sim::run(&plan, TraceRetention::Last);
+    assert!(outcome.violation.is_none(), "{:?}", outcome.violation);
+    let missing = outcome.messages.iter().filter(|text| text.arrived.is_none() && !text.was_lost);
+    assert_eq!((outcome.messages.len(), missing.count()), (15, 0), "{:?}", outcome.messages);
 }

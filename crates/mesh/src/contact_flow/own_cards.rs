@@ -151,6 +151,23 @@ impl Mesh {
         self.sign_own_cards(step, &KINDS);
     }
 
+    /// Re-signs both cards if a contact's card confirms a later date than they have. No clock is
+    /// reported on a stick, so a restored profile would otherwise never outrank its lost cards.
+    // req: WRP-27
+    pub(crate) fn redate_own_cards<R: Read>(&mut self, step: &mut Step<'_, R>, theirs: &Card) {
+        let (last, now) = (UnixMillis(self.contact_book.own_seq(CardKind::Contact)), step.now.wall);
+        let Some(at) = theirs.newest_sealing_key(now).map(|key| key.not_before) else { return };
+        if at <= last || now <= last.saturating_add(CARD_AHEAD_MAX) {
+            return;
+        }
+        for kind in KINDS {
+            let floor = self.contact_flow.signing.floors[kind_index(kind)];
+            let seq = self.dated_seq(kind, Some(floor), at);
+            self.contact_flow.signing.raise_floor(kind, seq);
+        }
+        self.refresh_own_cards(step);
+    }
+
     /// Re-signs the cards of these kinds. An existing card of the other kind is kept.
     fn sign_own_cards<R: Read>(&mut self, step: &mut Step<'_, R>, kinds: &[CardKind]) {
         if kinds.is_empty() {
@@ -221,6 +238,11 @@ impl Mesh {
         if let Some(last) = last.filter(|last| self.doubts_clock(*last, now)) {
             return last.saturating_add(1);
         }
+        self.dated_seq(kind, last, now.wall)
+    }
+
+    /// Returns a sequence above `last` for a card that is dated `at`.
+    fn dated_seq(&mut self, kind: CardKind, last: Option<u64>, at: UnixMillis) -> u64 {
         let [hours, skipped] = entropy::array(&mut *self.entropy).map(u64::from);
         // req: IDN-51
         let later = match kind {
@@ -230,7 +252,7 @@ impl Mesh {
         // The exact time would show a relay our clock's error. The random step keeps two copies of
         // a profile from signing the same sequence.
         // req: IDN-63
-        let hour = UnixMillis(now.wall.0.saturating_add(later)).ceil_to_hour();
+        let hour = UnixMillis(at.0.saturating_add(later)).ceil_to_hour();
         card::next_seq(last, hour).saturating_add(skipped)
     }
 

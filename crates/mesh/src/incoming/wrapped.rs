@@ -100,6 +100,7 @@ impl Mesh {
             return Ok(());
         }
         self.record_answer_route(&owner);
+        self.redate_own_cards(step, &card);
         self.on_fetched_card(step, card, owner)
     }
 }
