@@ -11,7 +11,7 @@ use tortalk_keys::invite::Invite;
 use tortalk_keys::relay::RelayAddress;
 use tortalk_mesh::{
     Contact, ContactRequest, ContactStatus, DeliveryState, Event, Evidence, NOTE_TO_SELF,
-    RequestSource,
+    RequestSource, Retirement,
 };
 use tortalk_model::limits::CHAIN_GAP_SHOWN_AFTER;
 use tortalk_model::{IdentityKey, UnixMillis};
@@ -198,14 +198,36 @@ impl<D: Driver> Engine<D> {
     ) -> Result<Vec<EvidenceLine>, StoreError> {
         let mut lines = Vec::new();
         for evidence in &entry.evidence {
-            let name = match evidence {
-                Evidence::Handed { peer, .. } => self.core.contact_name(peer)?,
-                Evidence::AtRelay { relay, .. } => self.own_relay_address(relay)?,
-                _ => None,
-            };
-            lines.push(EvidenceLine { name, ..evidence_line(evidence, &entry.contact) });
+            let mut line = evidence_line(evidence, &entry.contact);
+            match evidence {
+                Evidence::Handed { peer, .. } => {
+                    let peer = self.successor_towards(*peer, &entry.contact)?;
+                    (line.peer, line.name) =
+                        (Some(peer.to_string()), self.core.contact_name(&peer)?);
+                }
+                Evidence::AtRelay { relay, .. } => line.name = self.own_relay_address(relay)?,
+                _ => {}
+            }
+            lines.push(line);
         }
         Ok(lines)
+    }
+
+    /// Follows a peer's key changes, up to `recipient`. Otherwise the recipient's earlier identity
+    /// would be shown as a carrier, and a carrier's without its name.
+    fn successor_towards(
+        &mut self,
+        mut peer: IdentityKey,
+        recipient: &IdentityKey,
+    ) -> Result<IdentityKey, StoreError> {
+        let mut passed = BTreeSet::from([*recipient]);
+        while passed.insert(peer)
+            && let Some(contact) = self.core.contact(&peer)?
+            && let Some(Retirement::Moved(heir)) = contact.recovery.ended
+        {
+            peer = heir;
+        }
+        Ok(peer)
     }
 }
 

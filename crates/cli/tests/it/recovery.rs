@@ -36,6 +36,7 @@ fn a_stolen_key_is_left_behind_and_contacts_follow() {
     bob.add(&alice, "Alice");
     let (mut of_alice, mut of_bob) = together(&alice, &bob);
     alice.run(&["send", "Bob", "before"]).ok();
+    bob.run(&["send", "Alice", "to the old key"]).ok();
     let line = "torTalk is running on this profile: stop it, then try again";
     alice.run(&["recovery", "stolen"]).fails(3, line);
     assert_eq!((of_alice.stop(), of_bob.stop()), (Some(0), Some(0)));
@@ -74,6 +75,9 @@ fn a_stolen_key_is_left_behind_and_contacts_follow() {
     assert_eq!(texts(&bob, "Alice").first().map(String::as_str), Some("before"));
     assert!(texts(&bob, "Alice").ends_with(&["after".to_owned(), "and back".to_owned()]));
     assert!(texts(&alice, "Bob").contains(&"before".to_owned()));
+    let details = bob.run(&["history", "Alice", "--where"]).ok().stdout;
+    assert_eq!(details.matches("Alice's device took it").count(), 2, "{details}");
+    assert!(!details.contains("Handed to"), "{details}");
     assert_eq!((of_alice.stop(), of_bob.stop()), (Some(0), Some(0)));
     // The old sheet is no longer valid.
     let line = "this recovery code was replaced or belongs to another profile: check that \
