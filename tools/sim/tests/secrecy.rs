@@ -28,6 +28,11 @@ fn a_timer_ends_on_time_in_an_idle_node_whose_clock_is_set_back() {
     run("--secrecy --seed 368", &secrecy::plan(368));
 }
 
+#[test]
+fn a_deletion_for_a_removed_contact_exposes_no_text() {
+    run("--secrecy --seed 549374636", &secrecy::plan(549_374_636));
+}
+
 // req: DLV-40
 #[test]
 fn a_resend_request_is_answered_once_the_clock_is_corrected() {

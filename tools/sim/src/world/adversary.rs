@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use tortalk_mesh::{Evidence, Read as _, RelayAction, Write};
 use tortalk_model::{Envelope, EnvelopeId, MessageId};
 use tortalk_seal::capsule::ReceivedCapsule;
-use tortalk_seal::{Unsealed, unseal};
+use tortalk_seal::{Body, Unsealed, unseal};
 
 use super::World;
 use crate::device::{Round, internal_error};
@@ -33,6 +33,8 @@ pub(super) struct Adversary {
     recording: Vec<Recorded>,
     /// The messages that each device has stored.
     received: BTreeSet<(usize, MessageId)>,
+    /// A deletion is sent again without a chain if its sender removes the contact (ACT-26).
+    unchained_deletions: BTreeSet<MessageId>,
     /// The users whose profiles were rolled back or duplicated.
     exempt: BTreeSet<usize>,
     copies: Vec<ProfileCopy>,
@@ -94,6 +96,12 @@ impl World {
             Some((_, Unsealed::Message(opened))) if opened.body().lifetime().is_some() => {
                 Err(exposed("a disappearing message has only the seal"))
             }
+            Some((_, Unsealed::Message(opened)))
+                if matches!(opened.body(), Body::Delete { .. }) =>
+            {
+                self.adversary.unchained_deletions.insert(opened.message_id());
+                Ok(())
+            }
             _ => Ok(()),
         }
     }
@@ -106,7 +114,10 @@ impl World {
         let (store, ids) = (core.store(), adversary.recording.iter().map(|one| one.id));
         let loot = Loot::take(store, ids).map_err(|error| internal_error(&*error))?;
         for Recorded { users: (from, to), id, capsule } in &adversary.recording {
-            if ![*from, *to].contains(&user) || adversary.is_exempt((*from, *to)) {
+            if ![*from, *to].contains(&user)
+                || adversary.is_exempt((*from, *to))
+                || adversary.unchained_deletions.contains(id)
+            {
                 continue;
             }
             let is_marker = store.annotations(id).map_err(|e| internal_error(&e))?.deleted;
