@@ -33,6 +33,11 @@ fn a_deletion_for_a_removed_contact_exposes_no_text() {
     run("--secrecy --seed 549374636", &secrecy::plan(549_374_636));
 }
 
+#[test]
+fn views_are_invalidated_when_a_silent_link_is_closed() {
+    run("--secrecy --seed 549375228", &secrecy::plan(549_375_228));
+}
+
 // req: DLV-40
 #[test]
 fn a_resend_request_is_answered_once_the_clock_is_corrected() {

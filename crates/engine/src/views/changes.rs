@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use tortalk_api::event::NodeEvent;
 use tortalk_api::protocol::ChatId;
-use tortalk_mesh::{Input, Ready};
+use tortalk_mesh::{Input, LinkAction, Ready};
 
 use crate::{Driver, Engine};
 
@@ -43,9 +43,11 @@ impl ViewChanges {
         );
     }
 
-    pub(crate) const fn record_output(&mut self, ready: &Ready) {
-        self.all |=
-            !(ready.writes.is_empty() && ready.events.is_empty() && ready.relays.is_empty());
+    pub(crate) fn record_output(&mut self, ready: &Ready) {
+        // A link stops being a route when a tick closes it, before the driver reports its end.
+        let closes = |action| matches!(action, &LinkAction::Close(..) | &LinkAction::Drop(_));
+        self.all |= ready.links.iter().any(closes)
+            || !(ready.writes.is_empty() && ready.events.is_empty() && ready.relays.is_empty());
     }
 }
 
