@@ -225,7 +225,11 @@ impl<D: Driver> Engine<D> {
     /// Handles one input and applies its writes before the next.
     pub(crate) fn step(&mut self, batch: &mut Batch<D>, input: Input) -> Result<(), StoreError> {
         self.views.record_input(&input);
-        let ready = self.core.mesh.handle(input, self.driver.now(), &self.core.store)?;
+        let now = self.driver.now();
+        if self.core.mesh.has_clock_jumped(now) {
+            self.views.invalidate_all();
+        }
+        let ready = self.core.mesh.handle(input, now, &self.core.store)?;
         self.absorb(batch, ready)
     }
 

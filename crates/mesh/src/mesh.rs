@@ -318,6 +318,12 @@ impl Mesh {
         Ok(step.ready)
     }
 
+    /// Returns true if the wall clock was set since the last input. The next one then changes the
+    /// estimates of contacts' clocks, possibly without an output.
+    pub fn has_clock_jumped(&self, now: Now) -> bool {
+        self.clock.pending_jump(now).is_some()
+    }
+
     /// Returns the latest time for the next [`Input::Tick`].
     pub fn next_deadline(&self, now: Now) -> MonoMillis {
         // Until a step has corrected them, timers and retries would seem further away.

@@ -38,6 +38,11 @@ fn views_are_invalidated_when_a_silent_link_is_closed() {
     run("--secrecy --seed 549375228", &secrecy::plan(549_375_228));
 }
 
+#[test]
+fn views_are_invalidated_when_the_clock_is_set_forward() {
+    run("--secrecy --seed 549375848", &secrecy::plan(549_375_848));
+}
+
 // req: DLV-40
 #[test]
 fn a_resend_request_is_answered_once_the_clock_is_corrected() {
