@@ -13,7 +13,7 @@ pub struct KeyChains {
     pub receiving: ReceivingChains,
 }
 
-/// What keeps an outgoing message secret if its envelope is recorded and a device is seized later.
+/// The protection of an outgoing message whose envelope is recorded, if a device is seized later.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Protection {

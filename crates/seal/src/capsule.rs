@@ -66,7 +66,7 @@ impl Slot {
     }
 }
 
-/// What an outgoing capsule holds.
+/// The contents of an outgoing capsule.
 #[derive(Debug, Clone, Copy)]
 #[non_exhaustive]
 pub enum Payload<'a> {

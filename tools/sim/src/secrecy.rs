@@ -11,7 +11,7 @@ use crate::plan::{CrashPoint, Incident, Plan};
 use crate::rng::SimRng;
 use crate::time::{MINUTE, Moment, SECOND};
 
-/// What the adversary has tried, which shows that its failure means something.
+/// The adversary's attempts, which show that its failure means something.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct Tally {
     /// Copies of profiles.

@@ -13,7 +13,7 @@ use crate::{Plan, TraceRetention, Violation};
 const DAYS: u64 = 10;
 const CARRIER: usize = 2;
 
-/// What takes the messages from one to the other.
+/// The route between the two people.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Courier {
     /// A mutual contact.

@@ -1,4 +1,4 @@
-//! What keeps a message secret if it was recorded on its way and a device is seized later.
+//! The protection of a message that was recorded on its way, if a device is seized later.
 
 use serde::{Deserialize, Serialize};
 

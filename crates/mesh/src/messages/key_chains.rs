@@ -20,7 +20,7 @@ use crate::step::Step;
 /// Maximum stale slots that wait for a contact's sealing key. A duplicate queues a slot again.
 const WAITING_SLOTS_MAX: usize = 4096;
 
-/// What key chains leave to do at the end of a step or a batch.
+/// The work that key chains defer to the end of a step or a batch.
 #[derive(Default)]
 pub(crate) struct KeyChainWork {
     /// The contacts for whose prekey a message has begun to wait.

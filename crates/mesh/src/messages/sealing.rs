@@ -19,7 +19,7 @@ use crate::step::Step;
 use crate::store_read::Read;
 use crate::store_write::{HeldEnvelope, Purpose};
 
-/// What an envelope holds.
+/// The contents of an envelope.
 enum Contents<'a> {
     Message(&'a SignedMessage),
     Capsule(Capsule<'a>),
