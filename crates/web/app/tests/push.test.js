@@ -21,7 +21,12 @@ async function subscribed(t, browser, allowed = PUSH_HOST) {
   await ann.tap("Back", "Notifications", "Notify me of new messages");
   await ann.sees(allowed === PUSH_HOST ? "This relay sends notifications" : `does not allow your push service, ${PUSH_HOST}`);
   const shown = () => ann.driver.run(async () => (await (await navigator.serviceWorker.ready).getNotifications()).map(({ title, body }) => title + body).join());
-  const isNotified = (title) => until(`the notification "${title}"`, async () => (await shown()) === title);
+  let seen = 0;
+  const isNotified = async (title) => {
+    // Chromium forgets a notification if it is asked for the list while it is still showing it.
+    if (title) seen = await until("the push", () => service.handled > seen && service.handled);
+    await until(`the notification "${title}"`, async () => (await shown()) === title);
+  };
   const [close, open] = [() => ann.driver.goto(`${relay.url}/licences.txt`), () => ann.driver.goto(relay.url)];
   return { network, relay, service, rita, ann, isNotified, close, open };
 }

@@ -37,6 +37,8 @@ export class PushService {
   subscriptions = new Map();
   /** The time of each request. */
   pushes = [];
+  /** The number of pushes that the browser has taken. In Chromium, its service worker is done with them. */
+  handled = 0;
 
   constructor(network, relay) {
     const [cert, key] = ["chain.pem", "key.pem"].map((name) => readFileSync(join(relay.folder, name)));
@@ -58,6 +60,7 @@ export class PushService {
       const { messageType, channelID, key } = JSON.parse(text);
       const pushEndpoint = `https://${PUSH_HOST}/${channelID}`;
       const deliver = (body) => send({ messageType: "notification", channelID, version: randomUUID(), data: body.toString("base64url"), headers: { encoding: "aes128gcm" } });
+      if (messageType === "ack") this.handled += 1;
       if (messageType === "register") this.subscriptions.set(pushEndpoint, { key: Buffer.from(key, "base64url"), deliver });
       if (messageType === "unregister") this.subscriptions.delete(pushEndpoint);
       if (["hello", "register", "unregister"].includes(messageType)) send({ messageType, channelID, pushEndpoint, status: 200, uaid: "0".repeat(32), use_webpush: true });
@@ -69,6 +72,9 @@ export class PushService {
     let registrationId;
     session.on("ServiceWorker.workerRegistrationUpdated", ({ registrations }) => (registrationId ??= registrations.find(({ scopeURL }) => scopeURL.startsWith(origin))?.registrationId));
     await session.send("ServiceWorker.enable");
+    session.on("BackgroundService.backgroundServiceEventReceived", ({ backgroundServiceEvent: { eventName } }) => (this.handled += Number(eventName === "Push event completed")));
+    await session.send("BackgroundService.startObserving", { service: "pushMessaging" });
+    await session.send("BackgroundService.setRecording", { service: "pushMessaging", shouldRecord: true });
     await context.grantPermissions(["notifications"]);
     const deliver = (body) => session.send("ServiceWorker.deliverPushMessage", { origin, registrationId, data: decrypt(body, own, auth) });
     await context.exposeFunction("pushService", (key) => {
