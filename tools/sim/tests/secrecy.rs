@@ -43,6 +43,11 @@ fn views_are_invalidated_when_the_clock_is_set_forward() {
     run("--secrecy --seed 549375848", &secrecy::plan(549_375_848));
 }
 
+#[test]
+fn a_request_is_resealed_for_a_restored_contact_after_a_restart() {
+    run("--secrecy --seed 549375530", &secrecy::plan(549_375_530));
+}
+
 // req: DLV-40
 #[test]
 fn a_resend_request_is_answered_once_the_clock_is_corrected() {

@@ -217,8 +217,9 @@ impl Mesh {
                 && (source == CardSource::Owner || !card.is_ahead_of(step.now.wall))
         });
         if newer {
-            // They may have restored a backup, which lacks the key of a pending request.
-            let is_kept = known.intro_card.as_ref().is_none_or(|held| held.shares_key_with(&card));
+            // They may have restored a backup, which lacks the key of a pending request. After a
+            // restart we cannot tell, because intro cards are not stored.
+            let is_kept = known.intro_card.as_ref().is_some_and(|held| held.shares_key_with(&card));
             let cause = if is_kept { RetryCause::Change } else { RetryCause::NewStore };
             known.intro_card = Some(card);
             if self.contact_book.learn_name(step, identity) || has_learned {
