@@ -161,6 +161,8 @@ pub(crate) struct Link {
     pub(crate) card: Option<Card>,
     /// Sequences of our intro card and contact card last sent to the peer.
     pub(crate) sent_card_seqs: [Option<u64>; 2],
+    /// True once a repeated hello has reported a card of ours that is newer than our own.
+    pub(crate) has_reported_again: bool,
     /// Rate limit for cards, whose signatures are costly to verify.
     pub(crate) card_limit: TokenBucket,
     pub(crate) open_limit: TokenBucket,
@@ -221,6 +223,7 @@ impl Link {
             store_id: None,
             card: None,
             sent_card_seqs: [None; 2],
+            has_reported_again: false,
             card_limit: TokenBucket::per_second(2),
             open_limit: TokenBucket::per_second(STRANGER_OPENS_PER_S),
             member_open_limit: TokenBucket::per(

@@ -92,6 +92,12 @@ fn an_answer_that_went_to_an_outdated_card_is_repeated() {
     ]);
 }
 
+// req: GSP-54
+#[test]
+fn a_linked_contact_reports_the_card_of_another_copy() {
+    assert_cases_pass(&["both/alice:move:alone/alice:restore:offline"]);
+}
+
 // req: DLV-41
 #[test]
 fn a_lost_receipt_is_sent_again() {

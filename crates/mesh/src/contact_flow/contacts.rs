@@ -274,6 +274,8 @@ impl Mesh {
             // req: ACT-19
             self.repeat_settings(step, identity);
             self.send_deferred_cancellation(step, identity);
+        } else {
+            self.report_unshown_card(step, &card);
         }
         // The read that we are waiting for may be stuck at a relay that they have left.
         if is_awaited && relays != kept {

@@ -110,13 +110,16 @@ impl Mesh {
         let Some(link) = self.links.get_mut(&id) else { return };
         let identity = link.peer.identity;
         let first = link.record_hello(hello, step.now.mono);
+        // Only once more per link, or a malicious peer could make us sign cards endlessly.
+        let is_reported = first
+            || hello.your_card_seq > self.contact_book.own_seq(CardKind::Contact)
+                && !core::mem::replace(&mut link.has_reported_again, true);
         let offset_ms = offset_ms(hello.now, step.now.wall);
         self.send_own_card(step, id, hello.your_card_seq);
         if !self.contact_book.is_accepted(&identity) {
             return;
         }
-        // Only once per link, or a malicious peer could make us sign cards endlessly.
-        if first {
+        if is_reported {
             self.on_own_card_reported(step, CardKind::Contact, hello.your_card_seq);
         }
         self.record_peer_clock(&identity, step.now);

@@ -46,6 +46,18 @@ impl Mesh {
         step.ready.links.push(LinkAction::Send(id, Frame::Hello(hello)));
     }
 
+    /// Tells a linked contact that we hold a card of theirs which they have not shown. Another copy
+    /// of their profile may have signed it, and we would refuse their own cards from now on.
+    // req: GSP-54
+    pub(crate) fn report_unshown_card<R: Read>(&self, step: &mut Step<'_, R>, card: &Card) {
+        for id in self.links.open_ids_for(&card.identity()) {
+            let shown = self.links.get(&id).and_then(|link| link.card.as_ref());
+            if shown.is_none_or(|shown| card.supersedes(shown)) {
+                self.send_hello(step, id);
+            }
+        }
+    }
+
     /// Sends the card that this peer is entitled to, unless it already has it.
     pub(crate) fn send_own_card<R: Read>(&mut self, step: &mut Step<'_, R>, id: LinkId, held: u64) {
         let Some(identity) = self.links.get(&id).map(|link| link.peer.identity) else { return };

@@ -235,6 +235,22 @@ fn newer_own_card_at_a_contact_reveals_a_clone() {
     assert_eq!(own_seq(&stage), signed);
 }
 
+// req: GSP-48
+#[test]
+fn repeated_hellos_cause_one_new_card() {
+    let puppet = Puppet::new(1);
+    let (mut stage, _) = Harness::with_contact(&puppet);
+    let (link, _) = stage.link(&puppet, Role::Responder);
+    let outranks = [0, HOUR_MS, HOUR_MS].map(|ahead| {
+        let Frame::Hello(mut hello) = puppet.hello() else { panic!("a hello") };
+        let seq = own_seq(&stage) + ahead;
+        hello.your_card_seq = seq;
+        stage.frame(link, Frame::Hello(hello));
+        own_seq(&stage) > seq
+    });
+    assert_eq!(outranks, [false, true, false]);
+}
+
 #[test]
 fn foreign_own_card_reveals_a_clone_despite_a_newer_one() {
     let puppet = Puppet::new(1);
