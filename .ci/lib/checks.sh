@@ -2,16 +2,16 @@
 # shellcheck shell=bash
 
 # --- Builds
-#
-# Always build with `--workspace` and an example. Otherwise cargo resolves different features for
-# the dependencies and builds them again.
 
+# Always build the debug profile with `--workspace` and an example. Otherwise cargo resolves
+# different features for the dependencies and builds them again.
 build_debug() {
     cargo build --workspace --bins --examples --tests --locked
 }
 
+# Without examples, this has the features of the README's commands, and shares their builds.
 build_release() {
-    cargo build --release --workspace --bins --example store_crashes --example relay_crashes --locked
+    cargo build --release --locked --bin tortalk --bin tortalk-relay --bin tortalk-sim
 }
 
 # Without Rust for WebAssembly, the standard library is compiled from source.
