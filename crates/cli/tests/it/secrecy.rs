@@ -16,17 +16,22 @@ pub(crate) fn last_protection(profile: &Profile<'_>) -> Value {
     profile.json(&["history", "--where", "--limit", "1"])[0]["protection"]["kind"].take()
 }
 
-// req: KCH-12
-#[test]
-#[ignore = "slow: needs the relay's binary, and waits for a timer"]
-fn a_relays_folder_and_a_later_profile_recover_no_disappeared_message() {
-    let home = Home::new();
-    let relay = RelayProcess::start(&home, &[]);
+fn contacts_at_a_relay(home: &Home) -> (RelayProcess, Profile<'_>, Profile<'_>) {
+    let relay = RelayProcess::start(home, &[]);
     let (alice, bob) = (home.profile("alice"), home.profile("bob"));
     for side in [&alice, &bob] {
         side.run(&["relays", "add", &relay.url]).ok();
     }
     import_cards(&alice, &bob);
+    (relay, alice, bob)
+}
+
+// req: KCH-12
+#[test]
+#[ignore = "slow: needs the relay's binary, and waits for a timer"]
+fn a_relays_folder_and_a_later_profile_recover_no_disappeared_message() {
+    let home = Home::new();
+    let (relay, alice, bob) = contacts_at_a_relay(&home);
     let (mut of_alice, mut of_bob) = (alice.start(), bob.start());
     alice.run(&["timer", "bob", "30s", "--wait", "100"]).ok();
     assert_eq!(of_bob.stop(), Some(0));
@@ -79,12 +84,7 @@ fn a_relays_folder_and_a_later_profile_recover_no_disappeared_message() {
 #[ignore = "slow: needs the relay's binary"]
 fn send_says_that_a_message_waits_for_a_prekey() {
     let home = Home::new();
-    let relay = RelayProcess::start(&home, &[]);
-    let (alice, bob) = (home.profile("alice"), home.profile("bob"));
-    for side in [&alice, &bob] {
-        side.run(&["relays", "add", &relay.url]).ok();
-    }
-    import_cards(&alice, &bob);
+    let (_relay, alice, bob) = contacts_at_a_relay(&home);
     alice.run(&["timer", "bob", "1h", "--wait", "0"]).ok();
     let printed = alice.run(&["send", "bob", "early", "--wait", "1"]).stdout;
     assert!(printed.contains("Your torTalk must then be running"), "{printed}");
