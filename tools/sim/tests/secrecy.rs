@@ -54,6 +54,14 @@ fn a_resend_request_is_answered_once_the_clock_is_corrected() {
     run("--secrecy --seed 681", &secrecy::plan(681));
 }
 
+// req: AVT-07
+#[test]
+fn a_picture_that_was_set_under_a_wrong_clock_is_sent_later() {
+    let name = "link/alice:clock-1970:offline/alice:picture:offline";
+    let plan = secrecy::timed(&name.parse().expect("a valid name"), None);
+    run(&format!("--case {name} --timed"), &plan);
+}
+
 // req: KCH-15, KCH-16
 #[test]
 fn texts_arrive_after_a_restore_and_a_kill() {

@@ -24,6 +24,8 @@ pub(crate) struct Avatars {
     own: Option<Avatar>,
     /// The contacts to check, with true for those who may have lost a delivered picture.
     due: BTreeMap<IdentityKey, bool>,
+    /// The contacts who had no valid key when they were checked.
+    lacking_key: BTreeSet<IdentityKey>,
 }
 
 impl Avatars {
@@ -31,7 +33,8 @@ impl Avatars {
         store: &R,
         contacts: &BTreeSet<IdentityKey>,
     ) -> Result<Self, R::Error> {
-        let mut avatars = Self { own: store.own_avatar()?, due: BTreeMap::new() };
+        let (due, lacking_key) = Default::default();
+        let mut avatars = Self { own: store.own_avatar()?, due, lacking_key };
         contacts.iter().for_each(|contact| avatars.review(*contact));
         Ok(avatars)
     }
@@ -48,6 +51,18 @@ impl Avatars {
         if self.own.is_some() {
             self.due.insert(contact, true);
         }
+    }
+
+    /// Schedules the picture if it waits for this contact's key. A clock can make that key valid.
+    pub(super) fn retry(&mut self, contact: IdentityKey) {
+        if self.lacking_key.remove(&contact) {
+            self.review(contact);
+        }
+    }
+
+    /// Like [`Self::retry`], for all contacts.
+    pub(super) fn retry_all(&mut self) {
+        core::mem::take(&mut self.lacking_key).into_iter().for_each(|contact| self.review(contact));
     }
 
     pub(super) fn is_done(&self) -> bool {
@@ -106,11 +121,10 @@ impl Mesh {
         if self.contact_book.support(&to, FEATURE_AVATARS) != ActionSupport::Available {
             return Ok(());
         }
-        // Without a key, their next card leads here again.
         let revision = own.revision;
-        if self.can_seal(&to, step.now)
-            && let Some((message_id, _)) = self.compose(step, &to, Body::Avatar(own))
-        {
+        if !self.can_seal(&to, step.now) {
+            self.messages.avatars.lacking_key.insert(to);
+        } else if let Some((message_id, _)) = self.compose(step, &to, Body::Avatar(own)) {
             step.write(Write::PutSentAvatar(to, SentAvatar::new(revision, message_id)));
         }
         Ok(())

@@ -193,6 +193,7 @@ impl Mesh {
         let ReviewQueue { contacts, everybody, .. } = &mut self.messages.review_queue;
         let (contacts, everybody) = (core::mem::take(contacts), core::mem::take(everybody));
         for (contact, cause) in contacts {
+            self.messages.avatars.retry(contact);
             self.review_open_resend(step, &contact)?;
             let mut unfinished = step.store.unfinished(Some(&contact))?;
             // Our new card goes first. It lets the contact confirm a duplicate (DLV-41).
@@ -207,6 +208,7 @@ impl Mesh {
             self.messages.review_queue.add(unfinished, cause);
         }
         if everybody {
+            self.messages.avatars.retry_all();
             // A corrected clock can make the key valid for which an answer has waited.
             let asking = self.contact_book.all().filter(|it| it.repair.open_resend.is_some());
             for contact in Vec::from_iter(asking.map(|known| known.contact.identity)) {
