@@ -53,14 +53,18 @@ async fn play(stage: Narrator, args: &DemoArgs) -> Result<(), Problem> {
         relayed::play(stage, &mut alice, &mut bob, &mut relay, &mut sent).await?;
         carol.start().await?;
         let people = &mut [&mut alice, &mut bob, &mut carol];
-        let secrets = blind::Secrets::collect(people, &sent, &picture).await?;
+        let secrets = blind::Secrets::collect(people, &picture).await?;
         carol.stop().await?;
-        // A relay drops a file once it is received, so the search comes first.
-        let id = picture.deposit(stage, &mut alice, &mut bob).await?;
-        blind::play(stage, &mut relay, &secrets).await?;
-        stage.scene("The relay restarts, and Bob fetches the picture")?;
+        // A relay erases what has been fetched, so both must still wait there during the search.
+        stage.scene("Bob goes offline; Alice sends a text and the picture, and goes offline")?;
+        bob.stop().await?;
+        relayed::leave_text(&mut alice, bob.name, &mut sent).await?;
+        let id = picture.deposit(stage, &mut alice, bob.name).await?;
+        blind::play(stage, &mut relay, secrets, &sent).await?;
+        stage.scene("The relay restarts, and Bob fetches both")?;
         relay.start().await?;
         bob.start().await?;
+        bob.wait_for_stored(alice.name, 1, |text| text == relayed::LEFT_TEXT).await?;
         picture.receive(stage, &bob, &id).await?;
     }
     bob.stop().await?;

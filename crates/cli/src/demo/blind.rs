@@ -19,10 +19,9 @@ pub(super) struct Secrets {
 }
 
 impl Secrets {
-    /// Collects every name, identity and text, and parts of the picture.
+    /// Collects every name and identity, and parts of the picture.
     pub(super) async fn collect(
         people: &mut [&mut Actor],
-        sent: &[Sent],
         picture: &DemoPicture,
     ) -> Result<Self, Problem> {
         let mut needles = Vec::new();
@@ -35,26 +34,26 @@ impl Secrets {
             needles.push(Needle::new(format!("{}'s identity", person.name), &identity));
             mailboxes.push(intro_mailbox(&own.address)?);
         }
-        for sent in sent {
-            needles.push(Needle::new(format!("“{}”", sent.text), sent.text.as_bytes()));
-        }
         needles.extend(picture.needles());
         Ok(Self { needles, mailboxes })
     }
 }
 
-/// Searches the directory of a killed relay, including its log file and its blobs, for the secrets.
-/// Then verifies that the search finds planted data.
+/// Searches the directory of a killed relay, including its log file and its blobs, for the secrets
+/// and the texts. Then verifies that the search finds planted data.
 pub(super) async fn play(
     stage: Narrator,
     relay: &mut Relay,
-    secrets: &Secrets,
+    Secrets { mut needles, mailboxes }: Secrets,
+    sent: &[Sent],
 ) -> Result<(), Problem> {
     stage.scene("Searching the relay's files for plaintext")?;
-    let Secrets { needles, mailboxes } = secrets;
+    for sent in sent {
+        needles.push(Needle::new(format!("“{}”", sent.text), sent.text.as_bytes()));
+    }
     // Killing it preserves the write-ahead log and the freed pages.
     relay.kill().await?;
-    let found = search(&relay.dir, needles)?;
+    let found = search(&relay.dir, &needles)?;
     if let Some(NeedleMatch { what, form, file, offset }) = found.first() {
         let name = file.file_name().unwrap_or_default().to_string_lossy();
         return Err(format!("the relay stored {what} ({form}, in {name} at byte {offset})"));
@@ -84,7 +83,7 @@ pub(super) async fn play(
         "control: the mailbox keys, which the relay does store, were found {} times",
         found.len()
     ))?;
-    find_canaries(stage, &relay.dir, needles)
+    find_canaries(stage, &relay.dir, &needles)
 }
 
 /// Plants each form of the needles in every file in turn, and checks that it is found.

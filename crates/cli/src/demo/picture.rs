@@ -68,16 +68,14 @@ impl DemoPicture {
         stage.step(&format!("alice: bob has confirmed it, {} after sending", ms(started.elapsed())))
     }
 
-    /// Leaves the picture at the relay, with both users offline. Returns its message id.
+    /// Leaves the picture at the relay, and stops Alice. Returns its message id.
     pub(super) async fn deposit(
         &self,
         stage: Narrator,
         alice: &mut Actor,
-        bob: &mut Actor,
+        to: &str,
     ) -> Result<String, Problem> {
-        stage.scene("Bob goes offline; Alice sends the picture again, and goes offline")?;
-        bob.stop().await?;
-        let id = self.send(alice, bob.name).await?;
+        let id = self.send(alice, to).await?;
         stage.step("alice: looks for bob for 10 s before she uploads it")?;
         wait_for_file(alice, &id, FileState::AtRelay).await?;
         alice.wait_until_nothing_waits().await?;

@@ -8,6 +8,8 @@ use super::stage::{Narrator, Sent, arrived_once, compare, send};
 
 /// Number of messages deposited at the relay.
 const DEPOSITED: usize = 24;
+/// The text that waits at the relay while its files are searched.
+pub(super) const LEFT_TEXT: &str = "Still at the relay, and nobody there can read it";
 
 /// Alice and Bob are never online at the same time, and no mutual contact is online.
 pub(super) async fn play(
@@ -77,4 +79,14 @@ pub(super) async fn play(
     stage.step(&format!("alice: {DEPOSITED} messages on bob's device"))?;
     bob.start().await?;
     compare(stage, alice, bob, sent).await
+}
+
+/// Leaves [`LEFT_TEXT`] at the relay for a recipient who is offline.
+pub(super) async fn leave_text(
+    alice: &mut Actor,
+    to: &'static str,
+    sent: &mut Vec<Sent>,
+) -> Result<(), Problem> {
+    let id = send(alice, to, LEFT_TEXT.to_owned(), sent).await?;
+    alice.wait_for_states(&[id], DeliveryState::AtRelay).await
 }
