@@ -420,6 +420,24 @@ async fn linked_from(ctx: &mut Ctx, person: &Person, device: u8) -> Option<Box<L
     }
 }
 
+/// Counts the links that answer a ping, until at most `most` do or the target has had time to close
+/// the others. It may first let them wait for 5 s (LIM-12).
+async fn count_kept(links: &mut Vec<Box<Link>>, most: usize, deadline: Duration) -> usize {
+    let until = Instant::now() + Duration::from_secs(5) + deadline;
+    loop {
+        let is_last = Instant::now() > until;
+        for mut link in std::mem::take(links) {
+            if link.ping().await.is_ok() {
+                links.push(link);
+            }
+        }
+        if links.len() <= most || is_last {
+            return links.len();
+        }
+        sleep(Duration::from_millis(500)).await;
+    }
+}
+
 /// Opens `tried` concurrent links, of which `most` may stay up. They come from strangers or from
 /// one person's devices.
 async fn concurrent_links(ctx: &mut Ctx, one: Option<&str>, tried: u8, most: usize) -> CaseResult {
@@ -428,10 +446,7 @@ async fn concurrent_links(ctx: &mut Ctx, one: Option<&str>, tried: u8, most: usi
         let person = one.map_or_else(|| Person::stranger(&mut ctx.fresh), Person::published);
         links.extend(linked_from(ctx, &person, number).await);
     }
-    let mut alive = 0;
-    for link in &mut links {
-        alive += usize::from(link.ping().await.is_ok());
-    }
+    let alive = count_kept(&mut links, most, ctx.deadline).await;
     check((1..=most).contains(&alive), || format!("{alive} of {tried} links are up"))?;
     // A contact is still served.
     let other = Person::published(if one == Some("ada") { "ben" } else { "ada" });

@@ -62,7 +62,8 @@ fn confirms(bytes: &[u8], text: &Text) -> bool {
 }
 
 async fn start(ctx: &mut Ctx) -> Result<(SpawnedTarget, Owner, PoolPeer), Verdict> {
-    let target = ctx.own_target(&json!({"carry_for_everyone": true})).await?;
+    // With beacons, the targets of concurrent cases would share their pools.
+    let target = ctx.own_target(&json!({"carry_for_everyone": true, "beacons": false})).await?;
     Ok((target, Owner::meet(ctx).await?, PoolPeer::dial(ctx).await?))
 }
 
