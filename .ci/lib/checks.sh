@@ -88,6 +88,16 @@ nat_released() {
     show release nat released --released "$TORTALK_RELEASED/b7452f4"
 }
 
+# The copy of the tree has its own build folder, which starts with our builds of the dependencies.
+drop_checks() {
+    local builds=target/drop-checks/target
+    if [ ! -e "$builds" ]; then
+        mkdir -p "$builds"
+        archive_dependencies | tar -x -C "$builds"
+    fi
+    xtask drop-checks "$@"
+}
+
 fuzz() {
     local version=0.13.1
     cached "cargo-fuzz-$version" cargo install "cargo-fuzz@$version" --locked --debug --root
