@@ -422,7 +422,7 @@ async fn linked_from(ctx: &mut Ctx, person: &Person, device: u8) -> Option<Box<L
 
 /// Counts the links that answer a ping, until at most `most` do or the target has had time to close
 /// the others. It may first let them wait for 5 s (LIM-12).
-async fn count_kept(links: &mut Vec<Box<Link>>, most: usize, deadline: Duration) -> usize {
+async fn count_kept(links: &mut Vec<Link>, most: usize, deadline: Duration) -> usize {
     let until = Instant::now() + Duration::from_secs(5) + deadline;
     loop {
         let is_last = Instant::now() > until;
@@ -444,7 +444,7 @@ async fn concurrent_links(ctx: &mut Ctx, one: Option<&str>, tried: u8, most: usi
     let mut links = Vec::new();
     for number in 0..tried {
         let person = one.map_or_else(|| Person::stranger(&mut ctx.fresh), Person::published);
-        links.extend(linked_from(ctx, &person, number).await);
+        links.extend(linked_from(ctx, &person, number).await.map(|link| *link));
     }
     let alive = count_kept(&mut links, most, ctx.deadline).await;
     check((1..=most).contains(&alive), || format!("{alive} of {tried} links are up"))?;
