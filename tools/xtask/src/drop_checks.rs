@@ -1,7 +1,7 @@
 //! `cargo xtask drop-checks`: verifies that a requirement's test fails when its check is removed.
 //!
 //! A check is an `if` directly below a `req:` tag. A copy of the tree is built in which each
-//! sampled requirement's checks can be switched off at run time. The tests tagged with the same id
+//! requirement's checks can be switched off at run time. One of the tests tagged with the same id
 //! must pass with the checks, and fail without them.
 
 mod scratch;
@@ -10,6 +10,7 @@ pub(crate) mod sites;
 use std::collections::{BTreeMap, BTreeSet};
 use std::process::ExitCode;
 
+use crate::parallel::in_parallel;
 use crate::repo::{self, Tree};
 use crate::report::{Outcome, Report};
 use crate::trace::{Id, Target, Test, Trace};
@@ -33,6 +34,9 @@ pub(crate) struct Options {
     /// List the eligible requirements and exit
     #[arg(long)]
     list: bool,
+    /// Number of requirements to try in parallel; more than one needs Linux and root
+    #[arg(long, default_value_t = 1, value_parser = clap::value_parser!(u8).range(1..))]
+    jobs: u8,
 }
 
 /// A requirement whose check can be removed, with the tests that should detect it.
@@ -53,20 +57,18 @@ pub(crate) fn run(options: &Options) -> Outcome {
         return Ok(ExitCode::SUCCESS);
     }
     let drawn = choose(&candidates, options)?;
-    let scratch = Scratch::prepare(&root, &tree, checks(&drawn))?;
-    let before = baseline_failures(&scratch, &drawn)?;
+    // With a switch for every check, another sample needs no new build.
+    let scratch = Scratch::prepare(&root, &tree, checks(&candidates), options.jobs > 1)?;
     println!("| id | check | test | verdict |");
     println!("|----|-------|------|---------|");
-    let mut survivors = 0;
-    for (id, candidate) in &drawn {
-        let verdict = if candidate.tests.iter().any(|test| before.contains_key(test)) {
-            Verdict::FailsAlready
-        } else {
-            without_check(&scratch, id, candidate)?
-        };
-        let (noticed, test, text) = verdict.describe(&candidate.tests);
-        survivors += usize::from(!noticed);
+    let detections = in_parallel(&drawn, options.jobs.into(), |(id, candidate)| -> Outcome<bool> {
+        let (noticed, test, text) = judge(&scratch, id, candidate)?.describe(&candidate.tests);
         println!("| {id} | {} | {test} | {text} |", format_sites(&candidate.sites));
+        Ok(noticed)
+    });
+    let mut survivors = 0;
+    for noticed in detections {
+        survivors += usize::from(!noticed?);
     }
     println!("{} checks removed, {} detected", drawn.len(), drawn.len() - survivors);
     Ok(if survivors == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE })
@@ -78,8 +80,8 @@ enum Verdict {
     Fails(String),
     Passes,
     TimesOut,
-    /// A test fails, hangs or is missing even with the check in place.
-    FailsAlready,
+    /// This test fails, hangs or is missing even with the check in place.
+    FailsAlready(String),
 }
 
 impl Verdict {
@@ -89,7 +91,7 @@ impl Verdict {
             Self::Fails(test) => (true, test, "fails without the check"),
             Self::Passes => (false, names(tests), "PASSES WITHOUT IT"),
             Self::TimesOut => (false, names(tests), "times out without the check"),
-            Self::FailsAlready => (false, names(tests), "fails even with the check"),
+            Self::FailsAlready(test) => (false, test, "fails even with the check"),
         }
     }
 }
@@ -136,8 +138,8 @@ fn choose<'a>(
     Ok(all)
 }
 
-fn checks<'a>(drawn: &[(&'a Id, &'a Candidate)]) -> impl Iterator<Item = (&'a Id, &'a Site)> {
-    drawn.iter().flat_map(|&(id, candidate)| candidate.sites.iter().map(move |site| (id, site)))
+fn checks(candidates: &BTreeMap<Id, Candidate>) -> impl Iterator<Item = (&Id, &Site)> {
+    candidates.iter().flat_map(|(id, candidate)| candidate.sites.iter().map(move |site| (id, site)))
 }
 
 /// Fisher-Yates shuffle driven by SplitMix64, so the order is stable across platforms and versions.
@@ -155,56 +157,27 @@ pub(crate) fn shuffle<T>(items: &mut [T], seed: u64) {
     }
 }
 
-/// Returns the tests that do not pass with all checks in place.
-fn baseline_failures(
-    scratch: &Scratch,
-    drawn: &[(&Id, &Candidate)],
-) -> Outcome<BTreeMap<Test, &'static str>> {
-    let tests: BTreeSet<Test> = drawn.iter().flat_map(|(_, c)| c.tests.iter().cloned()).collect();
-    let mut broken = BTreeMap::new();
-    for (target, names) in by_target(&tests) {
-        eprintln!("before: {} {:?}", target.0, target.1);
-        for name in names {
-            let test = Test { package: target.0.clone(), target: target.1.clone(), name };
-            let single: Vec<_> = test.name.clone().into_iter().collect();
-            let why = match scratch.run(None, &target, &single)? {
-                TestRun::Passes => continue,
-                TestRun::Fails(_) => "fails",
-                TestRun::TimesOut => "times out",
-                TestRun::Missing => "does not exist",
-            };
-            eprintln!("{test} {why} with every check in place");
-            broken.insert(test, why);
-        }
-    }
-    Ok(broken)
-}
-
-/// Runs a candidate's tests with its checks disabled.
-fn without_check(scratch: &Scratch, id: &Id, candidate: &Candidate) -> Outcome<Verdict> {
+/// Runs a candidate's tests without its checks until one fails, and then that test with them.
+fn judge(scratch: &Scratch, id: &Id, candidate: &Candidate) -> Outcome<Verdict> {
+    let mut tests = Vec::from_iter(&candidate.tests);
+    // The quickest come first: unit tests, and last whole targets.
+    tests.sort_by_key(|test| (test.name.is_none(), test.target != Target::Library));
     let mut verdict = Verdict::Passes;
-    for (target, names) in by_target(&candidate.tests) {
-        // Without a name, run all tests of the target.
-        let names: Vec<String> = names.into_iter().collect::<Option<_>>().unwrap_or_default();
-        match scratch.run(Some(id), &target, &names)? {
-            TestRun::Fails(name) => {
-                let test = Test { package: target.0, target: target.1, name: Some(name) };
-                return Ok(Verdict::Fails(test.to_string()));
-            }
+    for test in tests {
+        match scratch.run(Some(id), test)? {
+            TestRun::Passes => {}
             TestRun::TimesOut => verdict = Verdict::TimesOut,
-            TestRun::Passes | TestRun::Missing => {}
+            TestRun::Missing => return Ok(Verdict::FailsAlready(test.to_string())),
+            TestRun::Fails(name) => {
+                let failed = Test { name: name.or_else(|| test.name.clone()), ..test.clone() };
+                return Ok(match scratch.run(None, &failed)? {
+                    TestRun::Passes => Verdict::Fails(failed.to_string()),
+                    _ => Verdict::FailsAlready(failed.to_string()),
+                });
+            }
         }
     }
     Ok(verdict)
-}
-
-fn by_target(tests: &BTreeSet<Test>) -> BTreeMap<(String, Target), Vec<Option<String>>> {
-    let mut grouped: BTreeMap<_, Vec<_>> = BTreeMap::new();
-    for test in tests {
-        let key = (test.package.clone(), test.target.clone());
-        grouped.entry(key).or_default().push(test.name.clone());
-    }
-    grouped
 }
 
 fn format_sites(sites: &BTreeSet<Site>) -> String {

@@ -11,6 +11,7 @@ mod fuzz;
 mod mutants;
 mod numbers;
 mod package;
+mod parallel;
 #[path = "../../testkit/src/proxy.rs"]
 #[allow(dead_code, unreachable_pub, reason = "shared as a file, to depend on no torTalk crate")]
 mod proxy;

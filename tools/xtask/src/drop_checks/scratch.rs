@@ -12,7 +12,7 @@ use serde::Deserialize;
 use super::sites::{Site, guard_checks};
 use crate::repo::{self, Tree};
 use crate::report::Outcome;
-use crate::trace::{Id, Target};
+use crate::trace::{Id, Target, Test};
 
 /// A test that runs longer than this counts as hung.
 const TEST_TIME_MAX: Duration = Duration::from_secs(300);
@@ -22,7 +22,8 @@ pub(super) struct Scratch {
     tree: PathBuf,
     /// The file that names the dropped requirement. Tests clear their programs' environment.
     switch: PathBuf,
-    log: PathBuf,
+    /// Whether each run has its own switch, mounted over the common one in a namespace.
+    is_parallel: bool,
     /// The test binaries, by the package's folder and the target.
     programs: BTreeMap<(PathBuf, Target), Vec<PathBuf>>,
 }
@@ -30,8 +31,8 @@ pub(super) struct Scratch {
 /// The result of a test run.
 pub(super) enum TestRun {
     Passes,
-    /// The first failed test, or how the process ended.
-    Fails(String),
+    /// The first failed test, unless the process ended without naming one.
+    Fails(Option<String>),
     TimesOut,
     /// No test has the given name.
     Missing,
@@ -43,6 +44,7 @@ impl Scratch {
         root: &Path,
         tree: &Tree,
         checks: impl Iterator<Item = (&'a Id, &'a Site)>,
+        is_parallel: bool,
     ) -> Outcome<Self> {
         let root = root.canonicalize().map_err(|e| format!("{}: {e}", root.display()))?;
         let folder = root.join("target/drop-checks");
@@ -57,63 +59,76 @@ impl Scratch {
         repo::mirror(&root, &copy, &texts.collect())
             .map_err(|e| format!("cannot copy the tree: {e}"))?;
         let programs = build(&copy, &folder.join("target"))?;
-        Ok(Self { tree: copy, switch, log: folder.join("test.log"), programs })
+        let scratch = Self { tree: copy, switch, is_parallel, programs };
+        // A mount needs a file to cover.
+        File::create(&scratch.switch).map_err(|e| format!("cannot create the switch: {e}"))?;
+        Ok(scratch)
     }
 
-    /// Runs a target's named tests, or all if none are named, without the checks of `dropped`.
-    pub(super) fn run(
-        &self,
-        dropped: Option<&Id>,
-        (package, target): &(String, Target),
-        names: &[String],
-    ) -> Outcome<TestRun> {
-        fs::write(&self.switch, dropped.map(Id::to_string).unwrap_or_default())
-            .map_err(|e| format!("cannot write {}: {e}", self.switch.display()))?;
-        let key = (self.tree.join(repo::crate_path(package)), target.clone());
+    /// Runs a test without the checks of `dropped`.
+    pub(super) fn run(&self, dropped: Option<&Id>, test: &Test) -> Outcome<TestRun> {
+        let files = tempfile::tempdir().map_err(|e| format!("cannot create a folder: {e}"))?;
+        let (own_switch, log) = (files.path().join("dropped"), files.path().join("log"));
+        let switch = if self.is_parallel { &own_switch } else { &self.switch };
+        fs::write(switch, dropped.map(Id::to_string).unwrap_or_default())
+            .map_err(|e| format!("cannot write {}: {e}", switch.display()))?;
+        let key = (self.tree.join(repo::crate_path(&test.package)), test.target.clone());
         let mut ran = 0;
         for program in self.programs.get(&key).into_iter().flatten() {
-            let Some(status) = self.run_program(package, program, names)? else {
-                return Ok(TestRun::TimesOut);
-            };
-            let log = fs::read(&self.log).map_err(|e| format!("cannot read the log: {e}"))?;
+            let status = self
+                .run_program(program, test, switch, &log)
+                .map_err(|e| format!("cannot run {}: {e}", program.display()))?;
+            let Some(status) = status else { return Ok(TestRun::TimesOut) };
+            let log = fs::read(&log).map_err(|e| format!("cannot read the log: {e}"))?;
             let log = String::from_utf8_lossy(&log);
             ran += tests_started(&log);
-            if !status.success() {
-                let test = first_failed(&log).unwrap_or_else(|| status.to_string());
-                return Ok(TestRun::Fails(test));
+            match (status.success(), ran) {
+                (true, _) => {}
+                (false, 0) => return Err(format!("cannot start {test}: {}", log.trim())),
+                (false, _) => return Ok(TestRun::Fails(first_failed(&log))),
             }
         }
-        Ok(if ran == 0 || ran < names.len() { TestRun::Missing } else { TestRun::Passes })
+        Ok(if ran == 0 { TestRun::Missing } else { TestRun::Passes })
     }
 
     /// Runs a test binary. Returns `None` if it timed out.
     fn run_program(
         &self,
-        package: &str,
         program: &Path,
-        names: &[String],
-    ) -> Outcome<Option<ExitStatus>> {
-        let trouble = |e: io::Error| format!("cannot run {}: {e}", program.display());
-        let log = File::create(&self.log).map_err(trouble)?;
-        let folder = self.tree.join(repo::crate_path(package));
-        let mut child = Command::new(program)
+        test: &Test,
+        switch: &Path,
+        log: &Path,
+    ) -> io::Result<Option<ExitStatus>> {
+        let mut command = Command::new(program);
+        if switch != self.switch {
+            command = Command::new("unshare");
+            command.args([
+                "--mount",
+                "sh",
+                "-c",
+                r#"mount --bind "$0" "$1" && shift && exec "$@""#,
+            ]);
+            command.args([switch, &self.switch, program]);
+        }
+        let log = File::create(log)?;
+        let folder = self.tree.join(repo::crate_path(&test.package));
+        let mut child = command
             .env("CARGO_MANIFEST_DIR", &folder)
             .current_dir(&folder)
             .args(["--exact", "--include-ignored"])
-            .args(names)
+            .args(&test.name)
             .stdin(Stdio::null())
-            .stdout(log.try_clone().map_err(trouble)?)
+            .stdout(log.try_clone()?)
             .stderr(log)
-            .spawn()
-            .map_err(trouble)?;
+            .spawn()?;
         let started = Instant::now();
         loop {
-            if let Some(status) = child.try_wait().map_err(trouble)? {
+            if let Some(status) = child.try_wait()? {
                 return Ok(Some(status));
             }
             if started.elapsed() > TEST_TIME_MAX {
-                child.kill().map_err(trouble)?;
-                child.wait().map_err(trouble)?;
+                child.kill()?;
+                child.wait()?;
                 return Ok(None);
             }
             thread::sleep(Duration::from_millis(20));

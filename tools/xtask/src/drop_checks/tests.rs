@@ -74,8 +74,8 @@ fn sampling_depends_only_on_the_seed() {
     assert_eq!(sorted, (0..50).collect::<Vec<_>>());
 }
 
-/// A one-crate workspace with three checks: one with a good test, one whose test misses it, and one
-/// with a `let` binding.
+/// A one-crate workspace with four checks: one with a good test, one whose test misses it, one with
+/// a `let` binding, and one whose test always fails.
 const LIBRARY: &str = "\
 //! A crate.
 pub const fn half(x: u32) -> Option<u32> {
@@ -85,6 +85,10 @@ pub const fn half(x: u32) -> Option<u32> {
     }
     // req: ABC-02
     if x > 100 {
+        return None;
+    }
+    // req: ABC-04
+    if x == 0 {
         return None;
     }
     Some(x / 2)
@@ -108,11 +112,27 @@ mod tests {
         assert_eq!(half(3), None);
         assert_eq!(one(true), 1);
     }
+    // req: ABC-04
+    #[test]
+    fn wrong() {
+        assert_eq!(half(2), None);
+    }
 }
 ";
 
 #[test]
 fn test_that_misses_its_check_is_reported() {
+    judge_library(1);
+}
+
+#[cfg(target_os = "linux")]
+#[test]
+#[ignore = "mounting needs root"]
+fn parallel_runs_have_their_own_switches() {
+    judge_library(4);
+}
+
+fn judge_library(jobs: usize) {
     let folder = tempfile::tempdir().expect("a temporary folder");
     let manifest = "[package]\nname = \"tortalk-a\"\nversion = \"0.1.0\"\nedition = \"2024\"\n";
     let lock = "version = 4\n\n[[package]]\nname = \"tortalk-a\"\nversion = \"0.1.0\"\n";
@@ -128,29 +148,25 @@ fn test_that_misses_its_check_is_reported() {
     }
     let tree = Tree::load(folder.path()).expect("readable");
     let found = candidates(&tree);
-    let drawn: Vec<_> = found.iter().collect();
-    let scratch = Scratch::prepare(folder.path(), &tree, checks(&drawn)).expect("copied");
-    assert!(baseline_failures(&scratch, &drawn).expect("cargo runs").is_empty());
-    let verdicts: Vec<_> = drawn
-        .iter()
-        .map(|(id, candidate)| {
-            let verdict = without_check(&scratch, id, candidate).expect("cargo runs");
+    let verdicts = |jobs| {
+        let scratch = Scratch::prepare(folder.path(), &tree, checks(&found), jobs > 1);
+        let scratch = scratch.expect("copied");
+        let none = Test { package: "a".into(), target: Target::Library, name: Some("none".into()) };
+        assert!(matches!(scratch.run(None, &none), Ok(TestRun::Missing)));
+        in_parallel(&Vec::from_iter(&found), jobs, |(id, candidate)| {
+            let verdict = judge(&scratch, id, candidate).expect("the test runs");
             let (noticed, _, text) = verdict.describe(&candidate.tests);
             (noticed, text)
         })
-        .collect();
-    assert_eq!(
-        verdicts,
-        [
-            (true, "fails without the check"),
-            (false, "PASSES WITHOUT IT"),
-            (true, "fails without the check")
-        ]
-    );
-    assert!(baseline_failures(&scratch, &drawn).expect("the tests run").is_empty());
-    let missing = scratch.run(None, &("a".to_owned(), Target::Library), &["none".to_owned()]);
-    assert!(matches!(missing, Ok(TestRun::Missing)));
+    };
+    let expected = [
+        (true, "fails without the check"),
+        (false, "PASSES WITHOUT IT"),
+        (true, "fails without the check"),
+        (false, "fails even with the check"),
+    ];
+    assert_eq!(verdicts(jobs), expected);
     std::fs::write(folder.path().join("crates/a/src/lib.rs"), "fn broken(").expect("written");
-    let broken = Scratch::prepare(folder.path(), &tree, checks(&[]));
+    let broken = Scratch::prepare(folder.path(), &tree, std::iter::empty(), false);
     assert!(broken.is_err_and(|why| why.contains("unclosed delimiter")));
 }

@@ -10,12 +10,12 @@ mod speed;
 mod transfers;
 
 use std::path::PathBuf;
-use std::sync::Mutex;
 
 use clap::{Args, ValueEnum};
 
 use super::super::relay::RelayBuild;
 use super::super::{Build, Problem, argument, namespace, scratch};
+use crate::parallel::in_parallel;
 pub(super) use internet::Internet;
 
 #[derive(Args)]
@@ -86,29 +86,6 @@ pub(crate) fn run(options: &Options) -> Result<bool, Problem> {
         };
     }
     Ok(holds)
-}
-
-/// Applies `work` to each job on this many threads, and returns the results in order.
-fn in_parallel<J: Sync, R: Send>(
-    jobs: &[J],
-    workers: usize,
-    work: impl Fn(&J) -> R + Sync,
-) -> Vec<R> {
-    let (queue, results) = (Mutex::new(jobs.iter().enumerate()), Mutex::new(Vec::new()));
-    let next = || queue.lock().ok()?.next();
-    std::thread::scope(|scope| {
-        for _ in 0..workers.max(1) {
-            scope.spawn(|| {
-                while let Some((index, job)) = next() {
-                    let result = work(job);
-                    results.lock().expect("no panic while it is held").push((index, result));
-                }
-            });
-        }
-    });
-    let mut results = results.into_inner().expect("no panic while it is held");
-    results.sort_by_key(|(index, _)| *index);
-    results.into_iter().map(|(_, result)| result).collect()
 }
 
 /// A named check, which describes what it has observed.

@@ -5,10 +5,11 @@ use std::time::Duration;
 
 use super::pair::{Layout, Pair};
 use super::router::Nat;
-use super::{Internet, Options, in_parallel};
+use super::{Internet, Options};
 use crate::benchmarks::files::MIB;
 use crate::benchmarks::table::percentile;
 use crate::benchmarks::{Problem, files, random};
+use crate::parallel::in_parallel;
 
 const BASIC: [Nat; 6] = [
     Nat::FullCone,
