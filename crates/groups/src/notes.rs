@@ -50,15 +50,15 @@ impl Group {
         let (has_avatar, lacks_avatar) = (self.avatar().is_some(), self.missing_avatar().is_some());
         let Some(peer) = self.peers.get_mut(to) else { return Vec::new() };
         // req: AVT-08
-        peer.notes.retain(|note| {
-            are_members
-                && match note {
-                    Note::FileHere(_) => true,
-                    Note::FileWanted(id) => self.wanted_files.contains(id),
-                    Note::Request(id) => self.admission.forwarded.contains_key(id),
-                    Note::Avatar => has_avatar,
-                    Note::AvatarWanted => lacks_avatar,
-                }
+        if !are_members {
+            peer.notes.clear();
+        }
+        peer.notes.retain(|note| match note {
+            Note::FileHere(_) => true,
+            Note::FileWanted(id) => self.wanted_files.contains(id),
+            Note::Request(id) => self.admission.forwarded.contains_key(id),
+            Note::Avatar => has_avatar,
+            Note::AvatarWanted => lacks_avatar,
         });
         peer.notes.iter().take(FILE_ITEMS_MAX).copied().map(Part::Note).collect()
     }

@@ -86,6 +86,8 @@ pub enum Act {
     RemoveContact,
     /// Signs any event on any past, and gives it to the other person alone.
     Forge,
+    /// Asks the other person for the picture, even as an invitee or after a removal.
+    Pry,
     /// Lets this many milliseconds pass.
     Wait(u64),
     /// Checks that the members agree now.

@@ -160,6 +160,10 @@ impl World {
                 self.forge(device, other);
                 Ok(())
             }
+            Act::Pry => {
+                let asked = self.ask_for_picture(device, other);
+                self.check_equal(device, asked, Some(()))
+            }
             _ => self.request_in_group(device, act, other),
         }
     }

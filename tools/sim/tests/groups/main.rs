@@ -99,6 +99,15 @@ fn a_member_who_knows_of_a_removal_forwards_nothing_to_that_person() {
     );
 }
 
+// req: AVT-08
+#[test]
+fn an_invitee_who_asks_does_not_get_the_picture() {
+    play(
+        History::star(Local, 3, 2),
+        &[(0, Picture, 0), (0, Change(Add), 2), SETTLE, (2, Pry, 0), SETTLE],
+    );
+}
+
 // req: GRP-09
 #[test]
 fn a_removed_member_cannot_write_on_an_old_past() {

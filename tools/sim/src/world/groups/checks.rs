@@ -52,6 +52,10 @@ impl World {
                     || self
                         .group_at(user)
                         .is_none_or(|group| group.state().members.contains(&recipient));
+            if !is_member && packet.items.iter().any(|item| matches!(item, Item::Avatar(_))) {
+                let seen = format!("the picture was sealed to n{to}, who is no member");
+                return Err(CheckFailure::new(Invariant::Safety, seen));
+            }
             for event in packet.items.iter().filter_map(|item| {
                 if let Item::Event(bytes) = item { Event::parse(bytes).ok() } else { None }
             }) {

@@ -1,7 +1,7 @@
 //! Members who know every past, and sign what they like on any of them.
 
 use tortalk_groups::{Event, Item, Operation, Packet, Payload, Stamp};
-use tortalk_mesh::Input;
+use tortalk_mesh::{Input, LinkId};
 use tortalk_model::entropy::array;
 use tortalk_model::{ChainId, IdentityKey, Nonce, UnixMillis};
 use tortalk_seal::Body;
@@ -12,15 +12,28 @@ use crate::world::World;
 impl World {
     /// Gives `victim` a packet of forged events, if the two are linked.
     pub(super) fn forge(&mut self, user: usize, victim: usize) -> Option<()> {
-        let (id, link) = (
-            self.group.id?,
-            *self.devices[victim].peers.iter().find(|(_, peer)| **peer == user)?.0,
-        );
+        let id = self.group.id?;
+        self.link_from(user, victim)?;
         self.group.hostile.insert(user);
         let events = (0..4)
             .filter_map(|_| self.forged_event(id, user))
             .map(|event| Item::Event(event.as_bytes().to_vec()));
-        let body = Body::Group(Packet::new(id, events.collect()).to_bytes());
+        let packet = Packet::new(id, events.collect());
+        self.inject(user, victim, &packet)
+    }
+
+    /// Asks `victim` for the picture, if the two are linked and `victim` knows of one.
+    pub(super) fn ask_for_picture(&mut self, user: usize, victim: usize) -> Option<()> {
+        let wanted = Item::AvatarWanted(self.group_at(victim)?.state().avatar?);
+        self.inject(user, victim, &Packet::new(self.group.id?, vec![wanted]))
+    }
+
+    fn link_from(&self, user: usize, victim: usize) -> Option<LinkId> {
+        self.devices[victim].peers.iter().find(|(_, peer)| **peer == user).map(|(link, _)| *link)
+    }
+
+    fn inject(&mut self, user: usize, victim: usize, packet: &Packet) -> Option<()> {
+        let (link, body) = (self.link_from(user, victim)?, Body::Group(packet.to_bytes()));
         let (own, theirs, sent_at) =
             (self.devices[user].keyring(), self.devices[victim].keyring(), self.now.wall());
         let draft = tortalk_seal::Draft {
