@@ -105,18 +105,7 @@ impl Hub {
 
     /// Adds a phone, and tells it whom it can dial. Returns `None` if there is no room.
     pub(crate) fn join(&self, port: u16, notices: mpsc::Sender<Notice>) -> Option<Membership<'_>> {
-        let mut state = self.state();
-        // req: WEB-09
-        if state.phones.len() >= PHONES_MAX {
-            return None;
-        }
-        let phone = Phone { notices, instance: None, handshakes: handshakes() };
-        phone.notify(self.host_hint());
-        for (address, node) in &state.discovered {
-            phone.notify(Notice::Heard(*address, node.instance));
-        }
-        state.phones.insert(port, phone);
-        state.publish_count();
+        self.state().add_phone(port, notices, self.host_hint())?;
         Some(Membership { hub: self, address: self.address_of(port) })
     }
 
@@ -198,6 +187,21 @@ impl Hub {
 }
 
 impl State {
+    fn add_phone(&mut self, port: u16, notices: mpsc::Sender<Notice>, host: Notice) -> Option<()> {
+        // req: WEB-09
+        if self.phones.len() >= PHONES_MAX {
+            return None;
+        }
+        let phone = Phone { notices, instance: None, handshakes: handshakes() };
+        phone.notify(host);
+        for (address, node) in &self.discovered {
+            phone.notify(Notice::Heard(*address, node.instance));
+        }
+        self.phones.insert(port, phone);
+        self.publish_count();
+        Some(())
+    }
+
     fn publish(&self, change: impl FnOnce(&mut PhonesLine)) {
         let Some(status) = &self.status else { return };
         status.send_if_modified(|line| {
@@ -240,4 +244,19 @@ impl Drop for Membership<'_> {
 
 fn handshakes() -> Arc<Semaphore> {
     Arc::new(Semaphore::new(HANDSHAKES_MAX))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    // req: WEB-09
+    #[test]
+    fn phones_are_bounded() {
+        let (phones, beacons, discovered) = Default::default();
+        let mut state = State { phones, beacons, discovered, status: None };
+        let host = || Notice::Heard(SocketAddrV4::new([192, 0, 2, 1].into(), 1), None);
+        let added = (0..100).filter_map(|port| state.add_phone(port, mpsc::channel(1).0, host()));
+        assert_eq!(added.count(), PHONES_MAX);
+    }
 }

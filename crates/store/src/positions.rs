@@ -86,10 +86,10 @@ impl Conversations {
     ) -> Result<i64, StoreError> {
         self.pending.get_or_insert(new.row);
         let Author::Them(theirs) = &new.by else {
-            // req: DLV-25
             if let Some(known) = self.tails.get_mut(&person) {
                 known.messages.push(new);
             }
+            // req: DLV-25
             return db.position_at_end(person);
         };
         let known = match self.tails.entry(person) {

@@ -39,7 +39,7 @@ impl SettingsFile {
         Self::parse(records, text).map_err(Failure::damaged)
     }
 
-    fn parse(records: &Records, text: String) -> Result<Self, SetError> {
+    pub(crate) fn parse(records: &Records, text: String) -> Result<Self, SetError> {
         let values = Settings::parse(&text)?;
         let extra = ExtraSettings::parse(&text)?;
         let relays =

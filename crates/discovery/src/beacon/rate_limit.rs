@@ -103,6 +103,18 @@ mod tests {
 
     // req: DSC-24
     #[test]
+    fn sources_from_two_windows_do_not_overfill_the_table() {
+        let (mut budget, start) = (BeaconRateLimiter::default(), Instant::now());
+        for (ms, numbers) in [(0, 0..1), (999, 1..GLOBAL_LIMIT), (1000, 1000..2000)] {
+            for number in numbers {
+                budget.admit(source(number), start + Duration::from_millis(ms));
+            }
+        }
+        assert_eq!(budget.sources.len(), SOURCES_MAX);
+    }
+
+    // req: DSC-24
+    #[test]
     fn the_table_is_bounded_and_forgets_quiet_sources() {
         let mut budget = BeaconRateLimiter::default();
         let start = Instant::now();

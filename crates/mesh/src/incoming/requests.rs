@@ -98,6 +98,7 @@ impl Mesh {
         if self.contact_book.is_accepted(&sender) {
             return self.deliver_and_mark_seen(step, envelope, opened);
         }
+        // req: REQ-09
         if self.contact_book.is_blocked(&sender) {
             return Ok(Verdict::refused(RefusalReason::NotForMe));
         }

@@ -112,7 +112,7 @@ impl Mesh {
         contact: &IdentityKey,
         obstacle: Option<DirectObstacle>,
     ) {
-        // req: NAT-01, NAT-02
+        // req: NAT-01, NAT-02, NAT-03
         if obstacle.is_some() {
             self.end_attempt(step, contact);
         }

@@ -5,7 +5,7 @@ use core::time::Duration;
 use tortalk_mesh::{
     ActionSupport, Command, CommandError, DeliveryState, Event, NOTE_TO_SELF, Outcome, Read as _,
 };
-use tortalk_model::limits::{BODY_BYTES_MAX, CHANGEABLE_FOR, WAITING_ACTIONS_MAX};
+use tortalk_model::limits::{BODY_BYTES_MAX, CHANGEABLE_FOR, FEATURE_AVATARS, WAITING_ACTIONS_MAX};
 use tortalk_model::{MessageId, Nonce};
 use tortalk_seal::{Body, Content};
 use tortalk_store::Rows;
@@ -182,6 +182,7 @@ fn a_cancelled_text_is_purged_from_the_relay_with_its_edit() {
     assert_eq!(shown(&net.world.people[BOB]), [""; 0]);
 }
 
+// req: ACT-12
 #[test]
 fn clearing_stops_texts_but_still_delivers_deletions() {
     let (mut world, id) = with_text();
@@ -352,6 +353,21 @@ fn an_older_program_gets_plain_texts_and_no_actions() {
     let (_, actions) =
         stage.person.command(Command::Reply { target: id, text: "re".into() }, stage.now);
     assert_eq!(puppet.open(&handed(&actions)[0].0), Body::Text("re".into()));
+}
+
+// req: AVT-06
+#[test]
+fn a_picture_goes_only_to_a_card_with_the_feature() {
+    for (features, expected) in [(vec![0, 1 << (FEATURE_AVATARS - 8)], 1), (Vec::new(), 0)] {
+        let mut puppet = Puppet::new(1);
+        puppet.features = features;
+        let (mut stage, _) = Harness::with_contact(&puppet);
+        let picture = vec![0xff, 0xd8, 0xff, 0xc0, 0, 7, 8, 0, 1, 0, 1, 0xff, 0xd9];
+        let (_, mut actions) = stage.person.command(Command::SetAvatar { picture }, stage.now);
+        actions.extend(stage.wait(Duration::from_secs(1)));
+        let bodies = handed(&actions).into_iter().map(|(msg, _)| puppet.open(&msg));
+        assert_eq!(bodies.filter(|body| matches!(body, Body::Avatar(_))).count(), expected);
+    }
 }
 
 #[test]

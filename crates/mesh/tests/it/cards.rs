@@ -46,6 +46,8 @@ fn a_card_that_the_contact_holds_is_not_sent_again() {
     let Frame::Hello(mut hello) = puppet.hello() else { panic!("a hello") };
     let shown = cards(&stage.frame(link, Frame::Hello(hello.clone())));
     hello.your_card_seq = shown[0].seq();
+    stage.feed(tortalk_mesh::Input::LinkDown { link });
+    let (link, _) = stage.link(&puppet, Role::Responder);
     assert!(cards(&stage.frame(link, Frame::Hello(hello))).is_empty());
 }
 

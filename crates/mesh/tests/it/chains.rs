@@ -147,6 +147,9 @@ fn late_message_of_an_earlier_chain_opens_no_gap() {
     bring_in(&mut stage, link, &mut puppet, 4, 6);
     stage.wait(MINUTE);
     assert_eq!(reported_gaps(&stage), [2]);
+    bring_in(&mut stage, link, &mut puppet, 3, 9);
+    stage.wait(MINUTE);
+    assert_eq!(reported_gaps(&stage), [2]);
 }
 
 fn resend_requests(bodies: &[Body]) -> Vec<(u64, u64)> {
@@ -182,6 +185,22 @@ fn old_gap_is_requested_once_an_hour() {
 }
 
 /// The puppet confirms the resend request that is held for it.
+// req: DLV-22
+#[test]
+fn a_prompt_receipt_does_not_hasten_the_next_request() {
+    let mut puppet = Puppet::new(1);
+    let (mut stage, link) = Harness::with_contact(&puppet);
+    for counter in [1, 6] {
+        bring(&mut stage, link, &mut puppet, counter);
+    }
+    assert_eq!(resend_requests(&wait(&mut stage, link, &puppet, 10 * MINUTE)), [(2, 5)]);
+    confirm_resend_request(&mut stage, link, &mut puppet);
+    for _ in 0..59 {
+        assert_eq!(resend_requests(&wait(&mut stage, link, &puppet, MINUTE)), []);
+    }
+    assert_eq!(resend_requests(&wait(&mut stage, link, &puppet, 10 * MINUTE)), [(2, 5)]);
+}
+
 fn confirm_resend_request(stage: &mut Harness, link: LinkId, puppet: &mut Puppet) {
     use tortalk_mesh::Read as _;
     let chain = stage.person.mesh.contact(&puppet.identity.public()).expect("a contact");
@@ -401,7 +420,7 @@ fn a_text_that_was_cancelled_before_the_acceptance_is_not_reported_as_missing() 
     assert_eq!(gap_events(&world, 1), [] as [&Event; 0]);
 }
 
-// req: DLV-36
+// req: DLV-36, DLV-17
 #[test]
 fn a_resend_names_a_message_that_was_delivered_although_it_was_cancelled() {
     let mut world = World::pair();

@@ -133,6 +133,29 @@ fn former_contact_gets_no_receipt() {
     assert!(pending.is_empty());
 }
 
+// req: DLV-07
+#[test]
+fn reading_a_blocked_contacts_text_creates_no_receipt() {
+    for (blocked, receipts) in [(false, 1), (true, 0)] {
+        let mut world = World::pair();
+        world.people[1].set_read_receipts(true);
+        world.cut_all();
+        world.connect(0, 1);
+        world.run();
+        let message_id = world.send(0, 1, "hello");
+        world.run();
+        world.cut_all();
+        let identity = world.identity(0);
+        world.command(1, Command::SetBlocked { identity, blocked }).expect("a contact");
+        let pending = |world: &World| {
+            world.people[1].store.pending_for(&identity, None, 9).expect("readable").len()
+        };
+        let before = pending(&world);
+        world.command(1, Command::MarkRead { message_id }).expect("a message of theirs");
+        assert_eq!(pending(&world) - before, receipts);
+    }
+}
+
 // req: DLV-08, DLV-14
 #[test]
 fn a_receipt_is_neither_answered_nor_sealed_again() {

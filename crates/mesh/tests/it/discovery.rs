@@ -64,6 +64,26 @@ fn visibility_nobody_neither_beacons_nor_dials() {
     assert!(stage.person.beacons > 0 && stage.person.dials.len() == 1);
 }
 
+// req: DSC-36
+#[test]
+fn a_beacon_follows_the_end_of_a_local_link_only() {
+    let (mut stage, puppet) = (Harness::new(), Puppet::new(1));
+    stage.feed(Input::AddressUp);
+    stage.add(&puppet);
+    for _ in 0..30 {
+        stage.wait(Duration::from_secs(10));
+    }
+    let before = stage.person.beacons;
+    let (link, _) = stage.link_over_tor(&puppet, Role::Responder);
+    stage.feed(Input::LinkDown { link });
+    stage.wait(Duration::from_secs(1));
+    assert_eq!(stage.person.beacons, before);
+    let (link, _) = stage.link(&puppet, Role::Responder);
+    stage.feed(Input::LinkDown { link });
+    stage.wait(Duration::from_secs(1));
+    assert_eq!(stage.person.beacons, before + 1);
+}
+
 #[test]
 fn a_dial_that_fails_asks_for_a_beacon_so_that_they_can_dial_us() {
     let mut stage = Harness::new();

@@ -8,6 +8,7 @@ use tortalk_mesh::{
     Command, Event, Input, LinkAction, LinkId, Outcome, PoolTerms, Read as _, Transport,
     Visibility, Write,
 };
+use tortalk_model::limits::pool::ADDRESS_INTAKE_BYTES_MAX;
 use tortalk_model::wrapper::{Head, Wrapper, WrapperId};
 use tortalk_model::{UnixMillis, entropy};
 use tortalk_records::{PoolEntry, PoolWrite};
@@ -104,7 +105,24 @@ fn author(text: &str) -> (Harness, Puppet, tortalk_model::MessageId) {
     (node, puppet, message_id)
 }
 
-// req: WRP-17, WRP-18
+// req: WRP-18
+#[test]
+fn one_address_adds_only_its_hourly_share() {
+    let share = usize::try_from(ADDRESS_INTAKE_BYTES_MAX).expect("small") / Wrapper::LEN_MIN;
+    let mut node = carrier(0, 2 * share);
+    let (hostile, _) = link(&mut node, 1);
+    let flood = Vec::from_iter((1..=share as u64 * 3 / 2).map(|seed| junk(seed, 48, 0)));
+    let start = node.now.mono;
+    hand_over(&mut node, hostile, &flood);
+    let regained = share as f64 * node.now.mono.since(start).div_duration_f64(HOUR);
+    let count = held(&node).len();
+    assert!(count >= share && (count - share) as f64 <= regained, "{count} of {}", flood.len());
+    let ((other, _), late) = (link(&mut node, 2), junk(0, 48, 0));
+    hand_over(&mut node, other, std::slice::from_ref(&late));
+    assert!(holds(&node, &late));
+}
+
+// req: WRP-17
 #[test]
 fn a_flood_is_bounded_and_displaces_only_weaker_wrappers() {
     let mut node = carrier(0, FULL);

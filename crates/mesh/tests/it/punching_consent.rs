@@ -156,6 +156,11 @@ fn a_refusal_looks_like_absence() {
     rig.set_consent(BOB, Consent::Never);
     rig.signal(BOB, session(2), Request);
     assert_eq!(rig.state(BOB), DirectState::Unavailable(DirectObstacle::Never));
+    // Safety refuses in spite of a standing consent.
+    rig.drive(PunchInput::Allowed(false));
+    rig.set_consent(BOB, Consent::Always);
+    rig.wait(120);
+    rig.signal(BOB, session(3), Request);
     rig.wait(120);
     assert_eq!(rig.take_mail(BOB).len(), 0);
 }

@@ -9,7 +9,7 @@ use tortalk_model::{EnvelopeId, UnixMillis};
 use tortalk_seal::{Body, SealingSecret};
 use tortalk_wire::{AckResult, ByeReason, EnvelopeBytes, Frame, Msg, RefusalReason, StampBytes};
 
-use crate::puppet::{Harness, Puppet, closed, dropped, handed, refused};
+use crate::puppet::{Harness, Puppet, ack, closed, dropped, handed, msg, refused};
 use crate::test_node::{START_MS, TestNode, WEEK_MS};
 
 // req: GSP-28
@@ -209,8 +209,13 @@ fn duplicate_from_a_stranger_is_not_opened() {
     let (mut stage, link) = Harness::with_contact(&puppet);
     let message = puppet.text(&stage.person, "hello");
     let envelope = puppet.seal_for_intro(&stage.person, &message);
-    assert_eq!(stage.hand_over(link, envelope.as_bytes()).result, AckResult::Stored);
-    let (link, _) = stage.link(&Puppet::new(2), Role::Responder);
+    let receipts = handed(&stage.frame(link, msg(&envelope)));
+    stage.frame(link, ack(receipts[0].1, AckResult::Stored));
+    // From now on, opening a duplicate leads to a new receipt (DLV-09).
+    stage.wait(Duration::from_secs(3600));
+    let (own, (link, _)) = (link, stage.link(&Puppet::new(2), Role::Responder));
+    assert!(handed(&stage.frame(link, msg(&envelope))).is_empty());
+    assert_eq!(handed(&stage.frame(own, msg(&envelope))).len(), 1);
     for _ in 0..20 {
         // More than the rate limit allows, since duplicates consume none of it.
         assert_eq!(stage.hand_over(link, envelope.as_bytes()).result, AckResult::Duplicate);
@@ -312,7 +317,7 @@ fn a_seen_envelope_is_forgotten_after_its_expiry_and_a_day() {
     assert!(!stage.person.store.seen(&envelope.id()).expect("readable"));
 }
 
-// req: LIM-05
+// req: LIM-05, LIM-11
 #[test]
 fn links_with_strangers_are_limited_and_contacts_are_not() {
     let mut stage = Harness::new();
@@ -378,11 +383,7 @@ fn a_frame_on_a_link_that_is_gone_does_nothing() {
     let (mut stage, link) = Harness::with_contact(&puppet);
     stage.feed(Input::LinkDown { link });
     assert!(stage.frame(link, Frame::Pull).is_empty());
-    assert!(
-        stage
-            .frame(link, crate::puppet::ack(EnvelopeId::from_bytes([0; 32]), AckResult::Stored))
-            .is_empty()
-    );
+    assert!(stage.frame(link, ack(EnvelopeId::from_bytes([0; 32]), AckResult::Stored)).is_empty());
     assert!(handed(&stage.send_text(&puppet, "waits")).is_empty());
 }
 

@@ -3,8 +3,8 @@
 use core::time::Duration;
 
 use tortalk_keys::card::{Card, CardKind};
-use tortalk_keys::{MailboxSecret, relay_proof};
-use tortalk_mesh::relay_io::{CardDrop, PULLS_MAX};
+use tortalk_keys::{IdentitySecret, MailboxSecret, relay_proof};
+use tortalk_mesh::relay_io::{CardDrop, DepositRefusal, PULLS_MAX};
 use tortalk_mesh::{Command, DeliveryState, Keyring, SealingKey};
 use tortalk_model::entropy::Entropy as _;
 use tortalk_model::{IdentityKey, UnixMillis};
@@ -12,6 +12,7 @@ use tortalk_seal::SealingSecret;
 use tortalk_seal::card_drop::{self, Expected};
 use tortalk_testkit::Seeded;
 
+use crate::puppet::Puppet;
 use crate::relay_net::RelayNet;
 use crate::test_node::{START_MS, WEEK_MS};
 
@@ -236,6 +237,48 @@ fn a_drop_that_is_not_the_contacts_own_is_refused() {
             card_drop::seal(alice, &mailbox, &bob.contact_read_key, &mut Seeded::new(drop.seq));
         signed(net, alice.seq(), blob)
     }));
+}
+
+// req: IDN-46
+#[test]
+fn a_card_from_the_future_in_a_drop_does_not_replace_a_usable_one() {
+    for (days_ahead, replaces) in [(1, true), (10, false)] {
+        let mut net = after_three_weeks();
+        net.go_offline(1);
+        let (keys, mut bob) = (&net.world.people[1].keyring, Puppet::new(1));
+        bob.identity = IdentitySecret::from_seed(*keys.identity.seed());
+        bob.contact = MailboxSecret::from_seed(*keys.contact_mailbox.seed());
+        (bob.device_id, bob.not_before) = (keys.device_id, net.world.now.wall);
+        let seq = net.world.now.wall.saturating_add(days_ahead * DAY).0;
+        let card = bob.card_with_relays(seq, vec![net.relays[0].address.clone()]);
+        let mailbox = bob.contact.public();
+        let blob = card_drop::seal(&card, &mailbox, &keys.contact_read_key, &mut Seeded::new(1));
+        let drop = signed(&net, seq, blob);
+        net.relays[0].mailboxes.get_mut(&mailbox).expect("known").card = Some(drop);
+        net.advance(2 * DAY);
+        assert_eq!(held_card(&net, 0, card.identity()).seq() == seq, replaces);
+    }
+}
+
+// req: RLC-16
+#[test]
+fn a_card_in_a_drop_that_was_empty_ends_the_wait_after_a_refusal() {
+    let mut net = RelayNet::pair([&[], &[0]], 1);
+    net.world.pace = 60 * SECOND;
+    net.go_offline(1);
+    net.reset_relay(0);
+    net.relays[0].behaviour.refuses = Some((DepositRefusal::NoRoom, 24 * 3600));
+    net.world.send(0, 1, "hello");
+    net.advance(DAY / 24);
+    assert_eq!(net.relays[0].deposits.len(), 1);
+    net.relays[0].behaviour.refuses = None;
+    net.go_online(1);
+    net.advance(DAY / 24);
+    assert_eq!(net.relays[0].deposits.len(), 1);
+    // Bob cannot answer, so this text makes Alice read his drop again.
+    net.world.send(0, 1, "again");
+    net.advance(DAY / 24);
+    assert_eq!(net.world.people[1].received().len(), 2);
 }
 
 /// Returns a drop signed by Bob's mailbox key.

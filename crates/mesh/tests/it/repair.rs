@@ -140,6 +140,27 @@ fn adding_a_working_contact_again_does_not_prompt_them() {
 
 // req: REQ-48
 #[test]
+fn a_fresh_invite_moves_a_stored_request_to_the_new_relay() {
+    let mut net = RelayNet::new(&[("alice", &[0]), ("bob", &[1])], 2);
+    net.advance(SOON);
+    net.go_offline(ALICE);
+    send_request(&mut net, BOB, ALICE, "hello");
+    net.advance(SOON);
+    assert_eq!(net.relays[0].held(), 1);
+    net.world.people[ALICE].set_relays(vec![net.relays[1].address.clone()]);
+    net.go_online(ALICE);
+    net.advance(SOON);
+    assert_eq!(net.world.people[ALICE].mesh.requests().count(), 0);
+    send_request(&mut net, BOB, ALICE, "");
+    net.run();
+    let intro = net.world.people[ALICE].keyring.intro_mailbox.public();
+    assert!(net.relays[1].card_fetches.contains(&intro), "the new drop is read at once");
+    net.advance(SOON);
+    assert_eq!(net.world.people[ALICE].mesh.requests().count(), 1);
+}
+
+// req: REQ-48
+#[test]
 fn a_fresh_invite_replaces_a_withdrawn_one() {
     let mut net = RelayNet::new(&[("alice", &[0]), ("bob", &[0])], 1);
     let (identity, invite) = (net.world.identity(ALICE), Some(invite_of(&net, ALICE)));

@@ -424,7 +424,7 @@ fn a_waiting_notice_of_theft_is_read_before_anything_is_deposited() {
     assert_eq!(net.world.state(BOB, &id), DeliveryState::Delivered);
 }
 
-// req: RLC-38
+// req: RLC-38, REQ-49
 #[test]
 fn the_successor_of_a_lost_device_notices_that_a_contact_has_restored_a_backup() {
     let mut net = remote_friends();

@@ -420,7 +420,7 @@ fn web_pages_behind_one_address_have_slots_of_their_own() {
     assert_eq!(others, [AckResult::Stored, AckResult::Stored, quota]);
 }
 
-// req: REQ-22
+// req: REQ-22, REQ-14
 #[test]
 fn a_declined_request_is_forgotten_and_does_not_come_back() {
     let mut puppet = Puppet::new(1);
@@ -535,6 +535,7 @@ fn a_receipt_before_the_decision_is_for_those_who_switched_it_on() {
     texts_pass(&mut world);
 }
 
+// req: REQ-01
 #[test]
 fn adding_a_requester_accepts_and_sends_the_text() {
     let mut world = strangers();

@@ -41,9 +41,9 @@ pub(crate) struct Portal {
 impl Egress {
     /// Returns the portal that answers in place of a relay's host, if there is one. With Safety on,
     /// this sends nothing and finds none.
+    // req: TOR-01
     pub(crate) async fn find_portal(self: &Arc<Self>, relay: &Authority) -> Option<Portal> {
         let RelayHost::Name(host) = relay.host() else { return None };
-        // req: TOR-01
         if self.is_strict() || self.is_local_host(relay) {
             return None;
         }

@@ -356,3 +356,6 @@ const fn refusal_reason(
         From::Full => To::Full,
     }
 }
+
+#[cfg(test)]
+mod tests;

@@ -124,6 +124,21 @@ fn a_change_to_a_running_tor_needs_no_restart_once_that_tor_has_stopped() {
 
 // req: TOR-65
 #[test]
+fn a_peer_on_an_absent_interface_is_reported() -> io::Result<()> {
+    let home = Home::new();
+    let (profile, log) = (home.profile("p"), home.path().join("log"));
+    profile.settings("peers = [\"[fe80::1%absent0]:45454\"]\n");
+    let mut command = profile.command(&["run", "--json"]);
+    command.stderr(Stdio::from(fs::File::create(&log)?));
+    let mut node = RunningNode::start(command);
+    let line = "]:45454 in `peers` has no usable address now";
+    wait_until("the warning", || fs::read_to_string(&log).is_ok_and(|log| log.contains(line)));
+    assert_eq!(node.stop(), Some(0));
+    Ok(())
+}
+
+// req: TOR-65
+#[test]
 fn a_host_name_as_control_port_is_reported_at_start_and_by_doctor() -> io::Result<()> {
     let home = Home::new();
     let profile = home.profile("p");

@@ -12,6 +12,7 @@ fn restored(ids: &[&'static str]) -> NoticeText {
     NoticeText::Several(ids.iter().copied().map(NoticeText::Message).collect())
 }
 
+// req: REQ-29
 #[test]
 fn a_restore_notice_outlasts_other_notices_and_a_lock() {
     let mut state = open();

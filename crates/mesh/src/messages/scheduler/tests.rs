@@ -9,6 +9,7 @@ fn facts(sealed: Option<EnvelopeFacts>, cause: RetryCause) -> MessageFacts {
 }
 
 /// The table of gossip.md, section 5.
+// req: GSP-39
 #[test]
 fn each_row_of_the_table_holds() {
     let every = [

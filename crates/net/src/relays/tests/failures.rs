@@ -322,7 +322,7 @@ async fn accept_tls(
     TlsAcceptor::from(Arc::new(config)).accept(stream).await.unwrap()
 }
 
-// req: RLY-95, RLY-96
+// req: RLY-95, RLY-96, RLY-68
 #[tokio::test]
 async fn a_self_signed_certificate_must_be_the_relays_own() {
     let [own, other] =

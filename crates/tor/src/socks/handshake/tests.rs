@@ -64,6 +64,19 @@ proptest! {
 
 // req: TOR-22
 #[test]
+fn a_failure_is_known_without_the_rest_of_its_reply() {
+    let (handshake, credentials, to) =
+        (Handshake::default(), Credentials::generate(), destination());
+    let (script, (silence, _open)) = ([&AUTHENTICATED[..], &[5, 4]].concat(), tokio::io::duplex(1));
+    let stream = tokio::io::join(script.as_slice().chain(silence), Vec::new());
+    let polled = Box::pin(handshake.run(stream, &credentials, Command::Connect, &to))
+        .as_mut()
+        .poll(&mut Context::from_waker(Waker::noop()));
+    assert_eq!(polled, Poll::Ready(Err(RequestError::Failed(4))));
+}
+
+// req: TOR-22
+#[test]
 fn of_a_failure_only_the_code_counts() {
     for code in 1..=u8::MAX {
         for rest in [&[][..], &[0, 0], &[0, 1, 0], &[9; 20]] {
