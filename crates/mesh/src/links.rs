@@ -28,7 +28,7 @@ use tortalk_wire::Frame;
 
 use crate::clocks::PeerClock;
 use crate::input::{LinkId, PeerAuth, Transport};
-use crate::links::admission::{ACK_TIMEOUT, RETIRE_MAX};
+use crate::links::admission::ACK_TIMEOUT;
 use crate::links::handover::Unacked;
 use crate::mesh::Mesh;
 use crate::rate_limit::TokenBucket;
@@ -136,7 +136,7 @@ pub(crate) enum LinkState {
     /// In normal use.
     Active,
     /// A duplicate of another link, draining its unacknowledged envelopes.
-    Retiring { since: MonoMillis },
+    Retiring { until: MonoMillis },
     /// `Bye` was sent and the link is about to go down. Further input is ignored.
     Closing,
 }
@@ -283,7 +283,7 @@ impl Link {
 
     pub(crate) fn deadline(&self) -> Option<MonoMillis> {
         let retire = match self.state {
-            LinkState::Retiring { since } => Some(since + RETIRE_MAX),
+            LinkState::Retiring { until } => Some(until),
             LinkState::Active | LinkState::Closing => None,
         };
         let silent = self.awaiting_ack_since.map(|since| since + ACK_TIMEOUT);

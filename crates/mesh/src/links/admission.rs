@@ -15,7 +15,10 @@ use crate::step::Step;
 use crate::store_read::Read;
 
 /// Time allowed for a duplicate link to drain its unacknowledged envelopes.
-pub(crate) const RETIRE_MAX: Duration = Duration::from_secs(5);
+const RETIRE_MAX: Duration = Duration::from_secs(5);
+/// The same for a link that a later one replaces. It is usually dead, and its envelopes are held
+/// back until it closes.
+const REPLACED_MAX: Duration = Duration::from_secs(1);
 
 /// Timeout for a peer that acknowledges none of its outstanding envelopes.
 pub(crate) const ACK_TIMEOUT: Duration = Duration::from_secs(60);
@@ -54,15 +57,16 @@ impl Links {
         // req: GSP-34
         let loser = if keep_other { new } else { other.id };
         if let Some(link) = self.get_mut(&loser) {
-            link.state = LinkState::Retiring { since: now };
+            let wait = if at_once { RETIRE_MAX } else { REPLACED_MAX };
+            link.state = LinkState::Retiring { until: now + wait };
         }
     }
 
     pub(crate) fn close_retired_links<R: Read>(&mut self, step: &mut Step<'_, R>) {
         let now = step.now.mono;
         for link in self.values_mut() {
-            let LinkState::Retiring { since } = link.state else { continue };
-            if link.unacked.is_empty() || now >= since + RETIRE_MAX {
+            let LinkState::Retiring { until } = link.state else { continue };
+            if link.unacked.is_empty() || now >= until {
                 link.close(step, ByeReason::Duplicate);
             }
         }

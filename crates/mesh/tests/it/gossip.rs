@@ -41,6 +41,20 @@ fn whoever_is_blocked_is_not_let_in() {
     assert_eq!(actions, [LinkAction::Drop(link)], "not a byte, not even who we are");
 }
 
+// req: GSP-34
+#[test]
+fn a_text_on_a_replaced_link_moves_to_the_new_one_within_a_second() {
+    let puppet = Puppet::new(1);
+    let (mut stage, dead) = Harness::with_contact(&puppet);
+    stage.wait(Duration::from_secs(6));
+    let sent = handed(&stage.send_text(&puppet, "hello"));
+    stage.introduce(&puppet);
+    let mut actions = stage.wait(Duration::from_secs(1));
+    assert_eq!(closed(&actions, dead), Some(ByeReason::Duplicate));
+    actions.extend(stage.feed(Input::LinkDown { link: dead }));
+    assert!(handed(&actions).iter().any(|(_, id)| *id == sent[0].1));
+}
+
 // req: GSP-05, GSP-34
 #[test]
 fn duplicate_links_keep_lower_initiator_if_young_else_newer() {
