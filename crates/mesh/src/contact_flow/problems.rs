@@ -91,6 +91,16 @@ impl Mesh {
         requests.chain(linked.cloned())
     }
 
+    /// Returns true if the owner of this contact card presents their intro card on a link.
+    fn is_shown_as_stranger(&self, held: &Card) -> bool {
+        let identity = held.identity();
+        // They prove this mailbox once they accept us. Their contact card need not follow (GSP-09,
+        // LIM-07).
+        let is_proved = |mailbox| self.links.has_proved(&identity, &mailbox);
+        self.links.intro_card_shown_by(&identity).is_some()
+            && !held.contact_mailbox().is_some_and(is_proved)
+    }
+
     fn route_problem<R: Read>(
         &self,
         known: &ContactState,
@@ -98,7 +108,7 @@ impl Mesh {
         store: &R,
     ) -> Result<Option<Problem>, R::Error> {
         let identity = &known.contact.identity;
-        if known.card.is_some() && self.links.intro_card_shown_by(identity).is_some() {
+        if known.card.as_ref().is_some_and(|held| self.is_shown_as_stranger(held)) {
             return Ok(Some(Problem::NotAccepted));
         }
         // This comes first, because they may still write to a stolen key.

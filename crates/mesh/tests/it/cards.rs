@@ -36,6 +36,24 @@ fn strangers_get_the_intro_card_and_contacts_the_contact_card() {
     assert!(shown.len() == 1 && shown[0].contact().is_some(), "sent on acceptance");
 }
 
+// req: REQ-55
+#[test]
+fn a_proof_of_the_contact_mailbox_ends_the_warning_about_an_intro_card() {
+    let puppet = Puppet::new(1);
+    let (mut stage, link) = Harness::with_contact(&puppet);
+    stage.feed(tortalk_mesh::Input::LinkDown { link });
+    let (link, _) = stage.link(&puppet, Role::Responder);
+    stage.frame(link, puppet.hello());
+    let problems = |stage: &Harness| {
+        let all = stage.person.mesh.problems(stage.now, &stage.person.store).expect("readable");
+        Vec::from_iter(all.into_iter().map(|(_, problem)| problem))
+    };
+    stage.frame(link, crate::puppet::as_frame(&puppet.card(START_MS + 1, false)));
+    assert_eq!(problems(&stage), [tortalk_mesh::Problem::NotAccepted]);
+    stage.frame(link, puppet.proofs(Role::Initiator));
+    assert_eq!(problems(&stage), []);
+}
+
 // req: GSP-09
 #[test]
 fn a_card_that_the_contact_holds_is_not_sent_again() {
