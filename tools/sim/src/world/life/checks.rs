@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use tortalk_api::event::NodeEvent;
-use tortalk_api::protocol::{Request, Response};
+use tortalk_api::protocol::{ContactProblem, ProblemKind, Request, Response};
 use tortalk_engine::format_relay_address;
 use tortalk_keys::card::Card;
 use tortalk_mesh::{DeliveryState, HeldEnvelope, Purpose, Read as _, Visibility, Write};
@@ -166,8 +166,10 @@ impl World {
                 let seen = format!("a stolen identity of n{contact} is still a contact");
                 return Err(self.violation(user, Invariant::Truth, seen));
             }
-            if self.is_told_cut_off(user, contact)? {
-                let seen = format!("n{contact} is shown as cut off, but they talk");
+            let problems = self.problems_with(user, contact)?;
+            if let Some(problem) = problems.iter().find(|one| !self.is_about_old_key(one, contact))
+            {
+                let seen = format!("n{contact} is shown as cut off, but they talk: {problem:?}");
                 return Err(self.violation(user, Invariant::Truth, seen));
             }
         }
@@ -218,17 +220,28 @@ impl World {
         Err(self.violation(user, Invariant::Truth, seen))
     }
 
-    /// Returns true if a user's node reports that the contact is cut off.
-    pub(super) fn is_told_cut_off(
+    /// Returns true if a problem concerns an earlier key of a contact, and holds although the users
+    /// talk: only that key's conversation is left, or a thief claims to succeed it.
+    fn is_about_old_key(&self, problem: &ContactProblem, contact: usize) -> bool {
+        let is_thief = |key: &String| {
+            self.devices.iter().any(|one| one.is_thief() && one.identity().to_string() == *key)
+        };
+        let is_claimed = !problem.claimed_by.is_empty() && problem.claimed_by.iter().all(is_thief);
+        problem.identity != self.identity_of(contact).to_string()
+            && (problem.kind == ProblemKind::KeyRevoked || is_claimed)
+    }
+
+    /// Returns the problems that a user's node reports for any of the contact's keys.
+    pub(super) fn problems_with(
         &mut self,
         user: usize,
         contact: usize,
-    ) -> Result<bool, Violation> {
+    ) -> Result<Vec<ContactProblem>, Violation> {
         match self.command(user, Request::Problems)? {
             Response::Problems { problems } => {
-                let mut identities =
-                    self.life.users[contact].identities.iter().map(ToString::to_string);
-                Ok(identities.any(|one| problems.iter().any(|problem| problem.identity == one)))
+                let identities = &self.life.users[contact].identities;
+                let is_theirs = |key: &str| identities.iter().any(|one| one.to_string() == key);
+                Ok(problems.into_iter().filter(|problem| is_theirs(&problem.identity)).collect())
             }
             other => Err(self.unexpected(user, &other)),
         }

@@ -161,7 +161,7 @@ impl World {
             for &(from, to) in &late {
                 for (user, contact) in [(from, to), (to, from)] {
                     if !untold.contains(&user)
-                        && !self.is_told_cut_off(user, contact)?
+                        && self.problems_with(user, contact)?.is_empty()
                         && !self.cannot_be_told(user, contact)?
                     {
                         untold.push(user);
