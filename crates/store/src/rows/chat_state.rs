@@ -6,7 +6,8 @@ use super::{MalformedRow, Plaintext, finish, read, start_row, text};
 use crate::{ChatState, StoredNotice};
 
 /// `last_notice u64 ‖ count u32 ‖ [claimant 32]* ‖ [id u64 ‖ kind u8 ‖ fields]*`. The kinds 5 to 7
-/// are the mute, the reply and the draft, and have the id 0.
+/// are the mute, the reply and the draft, and have the id 0. Each comes at most once, in this
+/// order and after the notices.
 pub(crate) fn chat_state(state: &ChatState) -> Plaintext {
     let writer = start_row(size_of_val(&state.claimants[..]) + state.draft.len());
     let writer = writer.u64(state.last_notice).u32(state.claimants.len() as u32);
@@ -39,10 +40,16 @@ pub(crate) fn read_chat_state(bytes: &[u8]) -> Result<ChatState, MalformedRow> {
         for _ in 0..reader.u32("count")? {
             state.claimants.push(IdentityKey::from_bytes(reader.array("claimant")?));
         }
+        let mut previous = 0;
         while !reader.rest().is_empty() {
-            let id = reader.u64("id")?;
+            let (id, kind) = (reader.u64("id")?, reader.u8("kind")?);
+            let is_in_place = if kind < 5 { previous < 5 } else { previous < kind && id == 0 };
+            if !is_in_place {
+                return Err(MalformedRow);
+            }
+            previous = kind;
             let mut add = |notice| state.notices.push((id, notice));
-            match reader.u8("kind")? {
+            match kind {
                 0 => add(StoredNotice::Resent(reader.u64("count")?)),
                 1 => add(StoredNotice::Claimed),
                 2 => add(StoredNotice::Throttled),
@@ -57,6 +64,30 @@ pub(crate) fn read_chat_state(bytes: &[u8]) -> Result<ChatState, MalformedRow> {
                 _ => return Err(MalformedRow),
             }
         }
+        if previous == 7 && state.draft.is_empty() {
+            return Err(MalformedRow);
+        }
         Ok(state)
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_written_layout_is_read() {
+        let is_read = |items: &[(u64, &[u8])]| {
+            let mut bytes = chat_state(&ChatState::default()).to_vec();
+            for (id, item) in items {
+                bytes.extend(id.to_be_bytes().iter().chain(*item));
+            }
+            read_chat_state(&bytes).is_ok()
+        };
+        assert!(is_read(&[(3, &[1]), (0, &[5]), (0, &[7, 0, 0, 0, 1, b'x'])]));
+        assert!(!is_read(&[(0, &[5]), (3, &[1])]), "a notice after the mute");
+        assert!(!is_read(&[(0, &[5]), (0, &[5])]), "the mute twice");
+        assert!(!is_read(&[(3, &[5])]), "a mute with an id");
+        assert!(!is_read(&[(0, &[7, 0, 0, 0, 0])]), "an empty draft");
+    }
 }
