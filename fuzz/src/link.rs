@@ -95,7 +95,7 @@ pub fn records(bytes: &[u8]) {
             outstanding += want.pieces().len();
             outstanding > OUTSTANDING_PIECES_MAX as usize
         }
-        other => matches!(other, Frame::Auth(_) | Frame::File(_)),
+        other => matches!(other, Frame::Auth(_) | Frame::File(_) | Frame::Pool(_)),
     });
     let valid = &frames[..violation.unwrap_or(frames.len())];
     let bye = valid.iter().position(|frame| matches!(frame, Frame::Bye(_)));

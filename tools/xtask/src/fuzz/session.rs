@@ -14,6 +14,8 @@ const INPUT_BYTES_MAX: u64 = 8 * 1024;
 const CORPUS_BYTES_MAX: u64 = 60 * 1024;
 /// Time limit per input, in seconds; exceeding it counts as a crash.
 const TIMEOUT_S: u32 = 30;
+/// The same for `mesh_world`, where one input is a whole simulation.
+const WORLD_TIMEOUT_S: u32 = 300;
 /// Memory limit in MiB; exceeding it counts as a crash.
 const MEMORY_MB: u32 = 2048;
 
@@ -120,10 +122,7 @@ impl Session {
     fn fuzz(&self, duration: Duration) -> Result<ProcessOutput, String> {
         let mut command = self.command();
         command.arg(format!("-max_total_time={}", duration.as_secs().max(1)));
-        command.arg(format!("-timeout={TIMEOUT_S}")).arg(format!("-rss_limit_mb={MEMORY_MB}"));
-        // libFuzzer would otherwise save inputs that a busy host made slow, as if they were
-        // crashes.
-        command.arg(format!("-report_slow_units={TIMEOUT_S}"));
+        command.arg(format!("-rss_limit_mb={MEMORY_MB}"));
         command.args(["-print_final_stats=1", "-len_control=20", "-max_len=16384"]);
         if self.dictionary.exists() {
             command.arg(format!("-dict={}", self.dictionary.display()));
@@ -147,7 +146,8 @@ impl Session {
         // Merge by edges only; hit counts matter only to the fuzzer.
         command.args(["-set_cover_merge=1", "-use_counters=0"]);
         command.args([&fresh, &self.corpus, &self.work]);
-        command.arg(format!("-timeout={TIMEOUT_S}"));
+        // An input that fails here has already been saved by the run.
+        command.arg("-exact_artifact_path=/dev/null");
         let merged = run_to_end(&mut command)?;
         if !merged.success {
             return Err(format!("{}: cannot merge the corpus\n{}", self.name, merged.text));
@@ -177,6 +177,11 @@ impl Session {
     fn command(&self) -> Command {
         let mut command = Command::new("nice");
         command.args(["-n", "19"]).arg(&self.program).env("RUST_BACKTRACE", "0");
+        let timeout_s = if self.name == "mesh_world" { WORLD_TIMEOUT_S } else { TIMEOUT_S };
+        command.arg(format!("-timeout={timeout_s}"));
+        // libFuzzer would otherwise save inputs that a busy host made slow, as if they were
+        // crashes.
+        command.arg(format!("-report_slow_units={timeout_s}"));
         command
     }
 }
