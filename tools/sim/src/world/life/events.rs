@@ -189,6 +189,8 @@ impl World {
         for who in self.entries_with(user, contact, ContactStatus::Blocked) {
             self.life.users[user].refused.remove(&contact);
             self.command(user, Request::Unblock { who })?;
+            // The next step applies the statements of pending requests, which may revoke the key.
+            self.wake(user)?;
         }
         Ok(())
     }
