@@ -184,7 +184,6 @@ fn old_gap_is_requested_once_an_hour() {
     assert_eq!(resend_requests(&sent), [(2, 5)]);
 }
 
-/// The puppet confirms the resend request that is held for it.
 // req: DLV-22
 #[test]
 fn a_prompt_receipt_does_not_hasten_the_next_request() {
@@ -201,6 +200,7 @@ fn a_prompt_receipt_does_not_hasten_the_next_request() {
     assert_eq!(resend_requests(&wait(&mut stage, link, &puppet, 10 * MINUTE)), [(2, 5)]);
 }
 
+/// The puppet confirms the resend request that is held for it.
 fn confirm_resend_request(stage: &mut Harness, link: LinkId, puppet: &mut Puppet) {
     use tortalk_mesh::Read as _;
     let chain = stage.person.mesh.contact(&puppet.identity.public()).expect("a contact");

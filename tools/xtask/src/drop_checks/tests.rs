@@ -148,24 +148,22 @@ fn judge_library(jobs: usize) {
     }
     let tree = Tree::load(folder.path()).expect("readable");
     let found = candidates(&tree);
-    let verdicts = |jobs| {
-        let scratch = Scratch::prepare(folder.path(), &tree, checks(&found), jobs > 1);
-        let scratch = scratch.expect("copied");
-        let none = Test { package: "a".into(), target: Target::Library, name: Some("none".into()) };
-        assert!(matches!(scratch.run(None, &none), Ok(TestRun::Missing)));
-        in_parallel(&Vec::from_iter(&found), jobs, |(id, candidate)| {
-            let verdict = judge(&scratch, id, candidate).expect("the test runs");
-            let (noticed, _, text) = verdict.describe(&candidate.tests);
-            (noticed, text)
-        })
-    };
+    let scratch = Scratch::prepare(folder.path(), &tree, checks(&found), jobs > 1);
+    let scratch = scratch.expect("copied");
+    let none = Test { package: "a".into(), target: Target::Library, name: Some("none".into()) };
+    assert!(matches!(scratch.run(None, &none), Ok(TestRun::Missing)));
+    let verdicts = in_parallel(&Vec::from_iter(&found), jobs, |(id, candidate)| {
+        let verdict = judge(&scratch, id, candidate).expect("the test runs");
+        let (noticed, _, text) = verdict.describe(&candidate.tests);
+        (noticed, text)
+    });
     let expected = [
         (true, "fails without the check"),
         (false, "PASSES WITHOUT IT"),
         (true, "fails without the check"),
         (false, "fails even with the check"),
     ];
-    assert_eq!(verdicts(jobs), expected);
+    assert_eq!(verdicts, expected);
     std::fs::write(folder.path().join("crates/a/src/lib.rs"), "fn broken(").expect("written");
     let broken = Scratch::prepare(folder.path(), &tree, std::iter::empty(), false);
     assert!(broken.is_err_and(|why| why.contains("unclosed delimiter")));

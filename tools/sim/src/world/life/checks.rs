@@ -228,7 +228,11 @@ impl World {
         };
         let is_claimed = !problem.claimed_by.is_empty() && problem.claimed_by.iter().all(is_thief);
         problem.identity != self.identity_of(contact).to_string()
-            && (problem.kind == ProblemKind::KeyRevoked || is_claimed)
+            && match problem.kind {
+                ProblemKind::KeyRevoked => true,
+                ProblemKind::KeyDisowned => is_claimed,
+                _ => false,
+            }
     }
 
     /// Returns the problems that a user's node reports for any of the contact's keys.
