@@ -39,7 +39,7 @@ build_sysroot() (
 clippy_for() {
     use_target "$1" check
     env "CC_$1=$PWD/.ci/no-cc" "AR_$1=ar" \
-        cargo clippy --locked --target "$1" "${PROGRAM_CRATES[@]}" -- -D warnings
+        cargo clippy --locked --keep-going --target "$1" "${PROGRAM_CRATES[@]}" -- -D warnings
 }
 
 # wine_tests [CRATE…]: runs the quick tests of these crates, or of all in .ci/portable, under Wine.

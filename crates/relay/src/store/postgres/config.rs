@@ -125,17 +125,20 @@ impl PostgresConfig {
     }
 }
 
-/// Returns the hosts. The driver does not split the list in the parameter `host`.
 fn host_names(all: &Config) -> Vec<Host> {
     if all.get_hosts().is_empty() {
         return all.get_hostaddrs().iter().map(|address| Host::Tcp(address.to_string())).collect();
     }
-    let split = |host: &Host| match host {
+    all.get_hosts().iter().flat_map(split_host).collect()
+}
+
+/// The driver does not split the list in the parameter `host`.
+fn split_host(host: &Host) -> Vec<Host> {
+    match host {
         Host::Tcp(names) => names.split(',').map(|name| Host::Tcp(name.to_owned())).collect(),
         #[cfg(unix)]
         Host::Unix(_) => vec![host.clone()],
-    };
-    all.get_hosts().iter().flat_map(split).collect()
+    }
 }
 
 fn for_host(
