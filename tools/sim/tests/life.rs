@@ -67,6 +67,17 @@ fn a_contact_who_admits_only_contacts_follows_the_successor_of_a_lost_device() {
     assert!(!outcome.was_repaired, "no invites are needed");
 }
 
+// req: RLC-39
+#[test]
+fn two_contacts_who_replace_stolen_keys_at_once_find_each_other() {
+    for route in ["relay", "relays"] {
+        let name = format!("{route}/alice:stolen-thief:offline/bob:stolen-thief:offline");
+        let outcome = tortalk_sim::run(&name.parse::<Case>().unwrap().plan(), TraceRetention::Last);
+        assert!(outcome.violation.is_none(), "{name}: {:?}", outcome.violation);
+        assert!(!outcome.was_repaired, "{name}: both write to the thieves");
+    }
+}
+
 // req: DLV-39, DLV-42, REQ-50
 #[test]
 fn a_restore_catches_up_at_once() {

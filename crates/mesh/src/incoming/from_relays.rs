@@ -125,6 +125,12 @@ impl Mesh {
         if result == CardPutResult::Stored && is_for_contacts {
             self.on_card_published(step);
         }
+        let is_forwarding =
+            self.predecessors.iter().any(|earlier| earlier.contact_mailbox.public() == mailbox);
+        // req: RLC-39
+        if result == CardPutResult::Stored && is_forwarding {
+            self.relays.on_forwarding_card_stored();
+        }
         if let CardPutResult::Old { seq } = result
             && self.relays.has_newer_own_card(relay, mailbox, seq, step.now.mono)
         {

@@ -53,6 +53,8 @@ pub(super) struct CardFetches {
     unanswered: BTreeSet<IdentityKey>,
     /// Contacts whose round has ended in this pass.
     finished: Vec<IdentityKey>,
+    /// Contacts whose drop is read again once a relay has stored our forwarding card.
+    read_as_successor: BTreeSet<IdentityKey>,
 }
 
 /// Fetch state of one contact's drop.
@@ -106,6 +108,7 @@ impl CardFetches {
     fn forget(&mut self, contact: &IdentityKey) {
         self.active.remove(contact);
         self.unanswered.remove(contact);
+        self.read_as_successor.remove(contact);
         if let Some(reading) = self.by_contact.remove(contact) {
             self.agenda.remove(&(reading.check_at, *contact));
         }
@@ -187,6 +190,17 @@ impl Relays {
     pub(crate) fn retry_unanswered_card_fetches(&mut self) {
         for contact in core::mem::take(&mut self.card_fetches.unanswered) {
             self.restart_card_fetch(contact);
+        }
+    }
+
+    /// Repeats the reads that preceded our forwarding card. Of two contacts who replace their keys
+    /// at the same time, at least one then finds the other's, even if thieves answer both.
+    pub(crate) fn on_forwarding_card_stored(&mut self) {
+        for contact in core::mem::take(&mut self.card_fetches.read_as_successor) {
+            // A round in progress ends first, so that its answer is not taken for the new one's.
+            self.card_fetches.by_contact.entry(contact).or_default().fetch_now = true;
+            self.card_fetches.schedule_now(contact);
+            self.changed = true;
         }
     }
 
@@ -366,6 +380,9 @@ impl Mesh {
         let random = u64::from(u16::from_be_bytes([a, b]));
         let spread = Duration::from_secs(REFETCH_JITTER_S * random / u64::from(u16::MAX));
         self.relays.card_fetches.active.insert(*contact);
+        if self.contact_book.get(contact).is_some_and(|known| known.ask_by.is_some()) {
+            self.relays.card_fetches.read_as_successor.insert(*contact);
+        }
         let reading = self.relays.card_fetches.by_contact.entry(*contact).or_default();
         reading.queue = sources.into();
         reading.rounds += 1;
@@ -411,7 +428,7 @@ impl Mesh {
             relays.next = relays.next.min(reading.since + patience);
             return;
         }
-        let next = reading.next;
+        let next = if reading.fetch_now { now } else { reading.next };
         if reading.answered {
             relays.card_fetches.unanswered.remove(contact);
         } else {
