@@ -104,7 +104,7 @@ impl Mesh {
             self.purge_own(step, envelope_id)?;
         }
         let fields = signed.fields();
-        let message = OutgoingMessage {
+        let mut message = OutgoingMessage {
             contact: fields.audience,
             signed: signed.bytes().to_vec(),
             signature: *signed.signature().as_bytes(),
@@ -112,9 +112,9 @@ impl Mesh {
             counter: fields.counter,
             envelope_id: None,
             attempts: 0,
-            next_try: Some(self.next_check_at(step.now, None)),
             ..message
         };
+        message.next_try = Some(self.next_check_at(step.now, &message, None));
         self.messages.record_due(message.next_try);
         step.write(Write::ReplaceOutgoing(Box::new(message.clone())));
         step.state_changed(message.message_id, message.contact, DeliveryState::of(&message));

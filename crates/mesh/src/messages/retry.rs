@@ -140,7 +140,7 @@ impl Mesh {
             step.write(Write::LeaveAgain { contact });
         }
         let held = match (next, held) {
-            (NextAction::Seal, _) => self.reseal(step, message)?,
+            (NextAction::Seal, _) => self.reseal(step, message.clone())?,
             (NextAction::Resend, Some(held)) => {
                 let envelope_id = held.envelope.id();
                 step.write(Write::HandOverAgain { peer: contact, envelope_id });
@@ -154,7 +154,7 @@ impl Mesh {
         let mut at = if acknowledged {
             now.saturating_add(retry_backoff(attempts))
         } else {
-            self.next_check_at(step.now, held.as_ref())
+            self.next_check_at(step.now, &message, held.as_ref())
         };
         if over {
             at = at.min(now.saturating_add(steady_after(step.now, &self.keyring)));
@@ -175,14 +175,35 @@ impl Mesh {
     }
 
     /// Returns when, by our clock, to check an unacknowledged message: when its envelope is due for
-    /// replacement, or daily if it has none.
-    pub(crate) fn next_check_at(&self, now: Now, held: Option<&HeldEnvelope>) -> UnixMillis {
-        let daily = now.wall.saturating_add(DAILY);
-        match held {
+    /// replacement, or daily if it has none, but no later than when it can first be sealed.
+    pub(crate) fn next_check_at(
+        &self,
+        now: Now,
+        message: &OutgoingMessage,
+        held: Option<&HeldEnvelope>,
+    ) -> UnixMillis {
+        let at = match held {
             Some(held) => {
                 self.replace_at(now, held).max(now.wall.saturating_add(RETRY_POLL_INTERVAL))
             }
-            None => daily,
+            None => now.wall.saturating_add(DAILY),
+        };
+        // req: GSP-55
+        self.first_key_at(now, message).map_or(at, |valid| valid.min(at))
+    }
+
+    /// Brings a waiting message's retry forward to the time when it can first be sealed.
+    pub(super) fn retry_with_first_key<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        message: &OutgoingMessage,
+    ) {
+        let at = self.first_key_at(step.now, message);
+        // req: GSP-55
+        if at.is_some() && at < message.next_try {
+            let (message_id, attempts) = (message.message_id, message.attempts);
+            step.write(Write::NextTry { message_id, attempts, at });
+            self.messages.record_due(at);
         }
     }
 
@@ -196,7 +217,7 @@ impl Mesh {
         held: &HeldEnvelope,
     ) -> UnixMillis {
         if !is_acknowledged(message) {
-            return self.next_check_at(now, Some(held));
+            return self.next_check_at(now, message, Some(held));
         }
         let at = now.wall.saturating_add(retry_backoff(message.attempts));
         message.next_try.map_or(at, |before| at.min(before))
@@ -244,7 +265,7 @@ impl Mesh {
             let at = if is_acknowledged(&message) {
                 now.saturating_add(retry_backoff(message.attempts))
             } else {
-                self.next_check_at(step.now, held.as_ref())
+                self.next_check_at(step.now, &message, held.as_ref())
             };
             let (message_id, attempts) = (message.message_id, message.attempts);
             step.write(Write::NextTry { message_id, attempts, at: Some(at) });

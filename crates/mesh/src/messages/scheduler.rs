@@ -270,6 +270,8 @@ impl Mesh {
         }
         if next == NextAction::Seal {
             self.reseal(step, message)?;
+        } else if !facts.has_key {
+            self.retry_with_first_key(step, &message);
         }
         Ok(())
     }

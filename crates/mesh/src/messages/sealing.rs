@@ -17,7 +17,7 @@ use super::precompute::Precomputed;
 use crate::mesh::Mesh;
 use crate::step::Step;
 use crate::store_read::Read;
-use crate::store_write::{HeldEnvelope, Purpose};
+use crate::store_write::{HeldEnvelope, OutgoingMessage, Purpose};
 
 /// The contents of an envelope.
 enum Contents<'a> {
@@ -159,6 +159,17 @@ impl Mesh {
         let card = self.destination(contact, body_type);
         card.is_some_and(|(card, _)| card.newest_sealing_key(their_now).is_some())
             && !self.waits_for_own_relay(contact, body_type)
+    }
+
+    /// Returns when, by our clock, the recipient's card gets a valid key, if it has none now. Their
+    /// clock may have been ahead when they made it.
+    pub(super) fn first_key_at(&self, now: Now, message: &OutgoingMessage) -> Option<UnixMillis> {
+        let (card, _) = self.destination(&message.contact, message.body_type)?;
+        let their_now = self.their_now(&message.contact, now);
+        let starts = card.sealing_keys().iter().map(|key| key.not_before);
+        let start = starts.filter(|start| *start > their_now).min()?;
+        let at = now.wall.saturating_add(Duration::from_millis(start.0 - their_now.0));
+        card.newest_sealing_key(their_now).is_none().then_some(at)
     }
 
     fn destination(&self, to: &IdentityKey, body_type: BodyType) -> Option<(&Card, MailboxKind)> {

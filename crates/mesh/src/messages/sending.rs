@@ -219,7 +219,7 @@ impl Mesh {
         let held = payload_of(&signed, &keyed)
             .and_then(|it| self.seal_payload(step, &to, it, Purpose::Message(message_id), None));
         message.envelope_id = held.as_ref().map(|held| held.envelope.id());
-        message.next_try = Some(self.next_check_at(step.now, held.as_ref()));
+        message.next_try = Some(self.next_check_at(step.now, &message, held.as_ref()));
         self.messages.record_due(message.next_try);
         let state = DeliveryState::of(&message);
         step.write(Write::PutOutgoing(Box::new(message)));

@@ -204,6 +204,28 @@ fn a_message_that_waits_for_a_key_has_the_drop_read_at_once_and_then_hourly() {
     assert_eq!(net.world.state(0, &id), DeliveryState::AtRelay);
 }
 
+// req: GSP-55
+#[test]
+fn a_waiting_message_is_sent_when_the_contacts_key_becomes_valid() {
+    const HOUR: Duration = Duration::from_secs(3600);
+    for is_written_first in [true, false] {
+        let mut net = RelayNet::pair([&[], &[0]], 1);
+        net.world.pace = HOUR;
+        net.advance(29 * DAY + 12 * HOUR);
+        net.world.pace = 60 * SECOND;
+        let first = is_written_first.then(|| net.world.send(0, 1, "waiting"));
+        let rotated = net.world.people[1].rotated(key_from(30));
+        net.world.feed(1, vec![rotated]);
+        net.advance(2 * HOUR);
+        assert_eq!(held_card(&net, 0, net.world.identity(1)).seq(), own_seq(&net, 1));
+        let id = first.unwrap_or_else(|| net.world.send(0, 1, "waiting"));
+        net.advance(8 * HOUR);
+        assert_eq!(net.world.state(0, &id), DeliveryState::WaitingForKey);
+        net.advance(2 * HOUR + 60 * SECOND);
+        assert_eq!(net.world.people[1].received(), ["waiting"], "{is_written_first}");
+    }
+}
+
 // req: RLY-52, RLC-19
 #[test]
 fn a_drop_that_is_not_the_contacts_own_is_refused() {
