@@ -73,6 +73,12 @@ fn a_gap_of_deleted_messages_closes_if_their_notice_was_lost() {
     assert_seeds_pass([71, 126]);
 }
 
+// req: DLV-17
+#[test]
+fn texts_from_1970_do_not_hide_earlier_ones_from_a_restored_contact() {
+    assert_seeds_pass([549_375_065]);
+}
+
 #[test]
 fn a_seed_has_one_trace() {
     let trace = || tortalk_sim::run(&actions::plan(1), TraceRetention::Whole).trace;

@@ -41,6 +41,14 @@ fn may_resend(now: Now, message: &OutgoingMessage) -> bool {
     now.wall <= until
 }
 
+/// Returns true if a message is certainly too old to be resent. One that is still being delivered,
+/// or that was confirmed while our clock was unset, only seems to be.
+fn is_old(now: Now, message: &OutgoingMessage) -> bool {
+    DeliveryState::of(message).is_final()
+        && !first_receipt(message).unwrap_or(message.written_at).is_unset()
+        && !may_resend(now, message)
+}
+
 /// Tells the user that `count` confirmed messages were resent, with one event for a whole answer.
 // req: DLV-34
 pub(super) fn report_resent<R: Read>(step: &mut Step<'_, R>, contact: &IdentityKey, count: u64) {
@@ -98,7 +106,7 @@ impl Messages {
             let mut is_late = ids.is_empty();
             for id in ids {
                 let message = step.outgoing(&id)?;
-                is_late |= message.is_some_and(|message| may_resend(step.now, &message));
+                is_late |= message.is_some_and(|message| !is_old(step.now, &message));
             }
             if is_late { high = middle } else { low = middle + 1 }
         }
