@@ -15,6 +15,7 @@ use tortalk_groups::Groups;
 use tortalk_mesh::{Input, Keyring, PacketNews};
 use tortalk_model::{IdentityKey, MonoMillis};
 use tortalk_records::Write;
+use tortalk_seal::Body;
 use tortalk_store::{Change, Store, StoreError};
 
 use crate::{Batch, Driver, Engine};
@@ -41,14 +42,13 @@ impl<D: Driver> Engine<D> {
 
     pub(crate) fn queue_for_groups(&self, batch: &mut Batch<D>, writes: &[Write]) {
         if self.core.groups.iter().next().is_some() {
-            let matters = |write: &&Write| {
-                matches!(
-                    write,
-                    Write::DeleteMessage(_)
-                        | Write::ClearConversation(_)
-                        | Write::SetPlacement { .. }
-                        | Write::PutContact(_)
-                )
+            let matters = |write: &&Write| match write {
+                Write::DeleteMessage(_)
+                | Write::ClearConversation(_)
+                | Write::SetPlacement { .. }
+                | Write::PutContact(_) => true,
+                Write::PutIncoming(message) => matches!(message.body, Body::ResendRequest(_)),
+                _ => false,
             };
             batch.for_groups.extend(writes.iter().filter(matters).cloned());
         }

@@ -42,6 +42,8 @@ pub(crate) struct Peer {
     pub(crate) notes: BTreeSet<Note>,
     /// The messages whose files they wait for.
     pub(crate) wanted_files: BTreeSet<MessageId>,
+    /// The `seq` that their member card had when they showed signs of a restore.
+    pub(crate) doubted_card: Option<u64>,
     pub(crate) link: LinkState,
     pub(crate) accepted: Quota,
     pub(crate) served: Quota,

@@ -151,9 +151,10 @@ impl Group {
             peer.wake(now + HOUR);
             return false;
         }
-        let Some(id) =
-            cx.host.send(to, bytes, urgency, peer.retry.map_or(0, |(_, attempts)| attempts))
-        else {
+        // A profile that lacks the group does not read its member mailbox. Odd attempts avoid it.
+        let is_doubted = peer.doubted_card == Some(cx.shared.card_seq(&to));
+        let attempt = peer.retry.map_or(0, |(_, attempts)| attempts) | u8::from(is_doubted);
+        let Some(id) = cx.host.send(to, bytes, urgency, attempt) else {
             peer.wake(now + STALL_WAIT);
             return false;
         };

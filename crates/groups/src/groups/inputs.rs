@@ -4,7 +4,8 @@ use std::collections::BTreeSet;
 
 use tortalk_model::limits::groups::INVITATIONS_MAX;
 use tortalk_model::{EnvelopeId, IdentityKey};
-use tortalk_records::{ContactStatus, Placement, Write};
+use tortalk_records::{ContactStatus, IncomingMessage, Placement, Write};
+use tortalk_seal::Body;
 
 use crate::host::Context;
 use crate::packet::StatusKind;
@@ -135,6 +136,7 @@ impl Groups {
                         peer.wake(0);
                     }
                 }
+                Write::PutIncoming(message) => group.ask_if_restored(cx, message),
                 _ => {}
             }
         }
@@ -211,6 +213,19 @@ impl Groups {
 }
 
 impl Group {
+    /// Asks a member who requests all missed messages, because their backup may lack the group.
+    fn ask_if_restored(&mut self, cx: &Context<'_>, message: &IncomingMessage) {
+        let person = message.contact;
+        let is_open =
+            matches!(message.body, Body::ResendRequest(request) if request.to == u64::MAX);
+        // req: GRP-28
+        if is_open && self.is_member(&person) && self.is_member(&self.me) {
+            let peer = self.peers.entry(person).or_default();
+            peer.doubted_card = Some(cx.shared.card_seq(&person));
+            peer.owe(StatusKind::Ask, 0);
+        }
+    }
+
     /// Stores a candidate whose events admit the user.
     fn keep(&mut self, cx: &mut Context<'_>) {
         self.is_kept = true;

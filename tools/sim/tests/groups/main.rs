@@ -242,6 +242,7 @@ fn a_restore_brings_back_texts_but_none_that_could_have_disappeared() {
     }
 }
 
+// req: GRP-28
 #[test]
 fn a_backup_from_before_the_invitation_gets_the_group_back() {
     for network in [Local, Relays] {
@@ -257,8 +258,9 @@ fn a_backup_from_before_the_invitation_gets_the_group_back() {
                 SETTLE,
                 (1, Restore, 0),
                 SETTLE,
+                (1, Counts(2, 1), 0),
                 (0, Write, 0),
-                (0, Wait(3 * HOUR), 0),
+                SETTLE,
                 (1, Counts(2, 2), 0),
             ],
         );
