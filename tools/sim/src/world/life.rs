@@ -1,13 +1,14 @@
 //! Runs a plan with life events: the users, what they remember, and how they use their nodes.
 //!
 //! `events` and `recovery` perform the events, `reunion` ends the run and checks liveness, and
-//! `checks` has the checks of safety and truth. `conversations` performs and checks actions, and
-//! `direct` those on direct links.
+//! `exceptions` has the cases that it allows. `checks` has the checks of safety and truth.
+//! `conversations` performs and checks actions, and `direct` those on direct links.
 
 mod checks;
 mod conversations;
 mod direct;
 mod events;
+mod exceptions;
 mod offers;
 mod pictures;
 mod recovery;
@@ -61,6 +62,8 @@ pub(super) struct Life {
     model: Model,
     /// The sealing keys that a thief has or may have.
     stolen_keys: BTreeSet<KeyId>,
+    /// When a device has stored the open-ended resend requests of a user.
+    resend_requests: BTreeMap<(usize, usize), Vec<Moment>>,
     /// True once all users have had a route to each other for as long as a message may take.
     is_reunited: bool,
     /// True if users had to exchange invites.

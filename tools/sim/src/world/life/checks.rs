@@ -33,10 +33,11 @@ impl World {
             return Ok(());
         }
         for write in writes {
-            if let Write::PutIncoming(message) = write
-                && message.body.lifetime().is_some()
-            {
-                self.record_timed_arrival(message);
+            if let Write::PutIncoming(message) = write {
+                self.record_resend_request(device, message);
+                if message.body.lifetime().is_some() {
+                    self.record_timed_arrival(message);
+                }
             }
             let line = match write {
                 Write::PutOutgoing(message) => {

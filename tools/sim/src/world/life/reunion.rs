@@ -23,7 +23,7 @@ const POLL_MS: u64 = 100;
 const TOLD_WITHIN_MS: u64 = DAY + HOUR;
 /// Time for which users who are cut off keep their nodes running. It covers the first timed retry
 /// and the first regular read of a card drop.
-const KEPT_RUNNING_MS: u64 = 90 * MINUTE;
+pub(super) const KEPT_RUNNING_MS: u64 = 90 * MINUTE;
 /// Time in which a link times out after its users have left their common network.
 pub(super) const LINK_FADES_MS: u64 = 90 * SECOND;
 /// The backoff that dials to an onion service can reach during two events (TOR-49).
@@ -112,7 +112,7 @@ impl World {
     /// Runs until all owed texts have arrived. Returns the writer and recipient of a late one.
     fn wait_for_texts(&mut self) -> Result<Option<(usize, usize)>, Violation> {
         let mut since = self.now;
-        let mut linked_since = BTreeMap::new();
+        let (mut linked_since, mut excused_until) = (BTreeMap::new(), BTreeMap::new());
         let is_over_tor = self.plan.then == FinalPhase::Reunite(Route::Tor);
         let allowed = BY_ANY_MAX_MS + if is_over_tor { ONION_BACKOFF_MS } else { 0 };
         loop {
@@ -131,7 +131,12 @@ impl World {
                     let linked: Moment = *linked_since.entry((from, to)).or_insert(self.now);
                     deadline = deadline.min(linked + BY_LINK_MAX_MS);
                 }
-                if self.now >= deadline {
+                if self.now < deadline {
+                    continue;
+                }
+                let until = excused_until.entry((from, to));
+                let until = until.or_insert_with(|| self.may_be_late_until(from, to));
+                if until.is_none_or(|until| self.now >= until) {
                     return Ok(Some((from, to)));
                 }
             }
@@ -199,27 +204,6 @@ impl World {
         let texts = names.iter().map(|name| (name, &self.life.texts[name]));
         let mut texts = texts.filter(|(_, text)| (text.from, text.to) == pair);
         texts.all(|(name, text)| !text.is_there && self.life.model.is_removed(text.from, name))
-    }
-
-    /// Returns true if a thief answers `user` in the contact's name, and nothing that the contact's
-    /// new device sends can reach `user`: its invite is out of date, or it is not admitted to a
-    /// link. No protocol can warn such a user, so it is enough that the contact is told.
-    fn cannot_be_told(&mut self, user: usize, contact: usize) -> Result<bool, Violation> {
-        let known = self.entry(user, contact).map(|entry| entry.identity);
-        let mut thieves = self.devices.iter().filter(|device| device.is_thief());
-        if !thieves.any(|thief| Some(thief.identity()) == known) {
-            return Ok(false);
-        }
-        let invite = self.current_invite(user)?.address;
-        let is_outdated = self.life.users[contact].added_with.get(&user) != Some(&invite);
-        let is_hidden = |user: usize| self.devices[user].visibility != Visibility::Everyone;
-        let is_provable = self.entries(user, contact).any(|entry| self.is_provable(entry, contact));
-        let is_refused = is_hidden(user) && (is_hidden(contact) || !is_provable);
-        Ok(if self.plan.then == FinalPhase::Reunite(Route::Link) {
-            is_refused
-        } else {
-            is_outdated
-        })
     }
 
     /// Stops all running nodes, and starts them again at `until`.
