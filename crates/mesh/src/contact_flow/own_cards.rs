@@ -40,6 +40,8 @@ pub(super) struct CardSigning {
     known_until: Option<UnixMillis>,
     /// Since when the current contact card has been kept in place of one that would list no relay.
     held_since: Option<MonoMillis>,
+    /// When each card was last signed in this run.
+    signed_at: [Option<MonoMillis>; 2],
 }
 
 impl CardSigning {
@@ -179,6 +181,7 @@ impl Mesh {
             stays.or_else(|| {
                 let seq = self.next_seq(kind, step.now);
                 self.contact_flow.clones.record_signed(kind, seq);
+                self.contact_flow.signing.signed_at[kind_index(kind)] = Some(step.now.mono);
                 self.sign_card(kind, seq)
             })
         }) else {
@@ -372,8 +375,12 @@ impl Mesh {
             return;
         }
         let is_old = |kind: &CardKind| {
-            let signed_at = UnixMillis(self.contact_book.own_seq(*kind));
-            step.now.wall >= signed_at.saturating_add(CARD_AGAIN_AFTER)
+            let seq = self.contact_book.own_seq(*kind);
+            // Under a doubted clock, a new card gets no date (IDN-50) and would seem old at once.
+            let is_recent = self.contact_flow.signing.signed_at[kind_index(*kind)]
+                .is_some_and(|at| step.now.mono.since(at) < CARD_AGAIN_AFTER);
+            step.now.wall >= UnixMillis(seq).saturating_add(CARD_AGAIN_AFTER)
+                && !(is_recent && self.doubts_clock(seq, step.now))
         };
         let old: Vec<CardKind> = KINDS.into_iter().filter(is_old).collect();
         self.sign_own_cards(step, &old);

@@ -164,6 +164,19 @@ fn cards_are_signed_again_before_drops_forget_them() {
     assert!(put[0] > before[0] && put[1] == own_seq(&net, 0));
 }
 
+// req: RLC-07, IDN-50
+#[test]
+fn cards_are_signed_only_every_30_days_under_a_doubted_clock() {
+    let mut net = RelayNet::new(&[("alice", &[0])], 1);
+    net.world.pace = Duration::from_secs(3600);
+    let before = own_seq(&net, 0);
+    net.world.people[0].clock_offset_ms = 365 * 24 * 3_600_000;
+    net.advance(29 * DAY);
+    assert_eq!(own_seq(&net, 0), before);
+    net.advance(29 * DAY);
+    assert_eq!(own_seq(&net, 0), before + 1, "the drop still has to be renewed");
+}
+
 // req: RLC-18
 #[test]
 fn a_contacts_card_is_read_when_its_key_is_about_to_end() {
