@@ -158,7 +158,8 @@ async fn errors_are_distinguished() {
     assert_eq!(fails(socks, &nowhere).await, ConnectError::NotReached);
     assert_eq!(fails(plain, &nowhere).await, ConnectError::NotReached);
     // F6.
-    let misspelt = to(service.host.replacen(&service.host[..1], "b", 1).replace("bb", "bc"), 80);
+    let other = if service.host.starts_with('b') { 'c' } else { 'b' };
+    let misspelt = to(format!("{other}{}", &service.host[1..]), 80);
     assert_eq!(fails(socks, &misspelt).await, ConnectError::BadName);
     assert_eq!(fails(socks, &to("", 80)).await, ConnectError::BadName);
     assert_eq!(fails(socks, &to("a".repeat(256), 80)).await, ConnectError::BadName);
