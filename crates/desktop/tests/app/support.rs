@@ -13,7 +13,7 @@ use tortalk_client::profiles;
 use tortalk_client::session::{Reach, Session};
 use tortalk_desktop::app::{App, Options};
 use tortalk_desktop::backend::EventSender;
-use tortalk_desktop::state::{Action, BackendEvent, Unsent};
+use tortalk_desktop::state::{Action, BackendEvent, Page, Unsent};
 use tortalk_node::control::protocol::{Request, Response, TimelineItem};
 use tortalk_node::entropy::OsEntropy;
 use tortalk_node::profile::{Argon2Cost, Passphrase, Profile};
@@ -122,11 +122,17 @@ impl Window {
     /// Waits for a widget with this name and clicks it.
     #[track_caller]
     pub(crate) fn click(&mut self, name: &str) {
-        self.until(name, |window| window.named(name).is_some());
+        self.until(name, |window| window.named(name).is_some() && !window.awaits_warnings());
         // Let a widget that has just appeared settle in position.
         self.0.run_steps(4);
         self.named(name).expect("it was there just now").click();
         self.0.step();
+    }
+
+    /// A stranger's page adds nobody until the warnings about them have loaded.
+    fn awaits_warnings(&self) -> bool {
+        let state = self.app().state();
+        matches!(&state.page, Page::Hello(who) | Page::Request(who) if state.view_of(who).is_none())
     }
 
     /// Clicks the last widget whose name contains a text.
