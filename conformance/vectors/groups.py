@@ -76,7 +76,8 @@ def _packet(given: Input) -> Output:
         if code == 83:
             _status(Reader(item))
         _require(code not in (86, 87, 88) or len(item) == 32, "an id or a hash")
-        items += code in (80, 81, 82, 83, 85, 86, 87, 88, 89)
+        _require(code != 90 or len(item) == 12, "a chain and a number")
+        items += code in (80, 81, 82, 83, 85, 86, 87, 88, 89, 90)
     return {"group": group.hex(), "items": items}
 
 
@@ -140,14 +141,19 @@ def _link(given: Input) -> Output:
     check_key(reader.take(32))
     check_key(reader.take(32))
     reader.take(32)
-    for relay in read_relays(reader, 2):
+    relays = read_relays(reader, 2)
+    for relay in relays:
         check_key(bytes.fromhex(relay["key"]))
     group, token, hours = reader.take(32).hex(), reader.take(12).hex(), reader.uint(4)
+    output: Output = {"group": group, "token": token, "expires_at": hours * 3_600_000}
+    rest = reader.rest()
+    if not relays and len(rest) >= 75 and rest[0] == 0xFF and any(rest[33:35]):
+        output["service"], rest = rest[1:33].hex(), rest[75:]
     try:
-        name = _name(reader.rest(), "rule") if reader.left <= 64 else ""
+        output["name"] = _name(rest, "rule") if len(rest) <= 64 else ""
     except Refused:
-        name = ""
-    return {"group": group, "token": token, "expires_at": hours * 3_600_000, "name": name}
+        output["name"] = ""
+    return output
 
 
 def _request(given: Input) -> Output:

@@ -38,6 +38,7 @@ fn link(body: &[u8]) {
     let Ok(link) = GroupLink::parse(&bytes) else { return };
     let again = GroupLink::find(&link.to_text()).expect("what was encoded can be found");
     assert_eq!((link.group, link.token, link.relays), (again.group, again.token, again.relays));
+    assert_eq!(link.service, again.service);
 }
 
 fn event(bytes: &[u8]) {

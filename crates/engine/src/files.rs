@@ -76,8 +76,7 @@ pub struct FileJob {
 #[derive(Clone)]
 pub(crate) struct GroupFile {
     author: IdentityKey,
-    /// It admits the readers.
-    past: Arc<tortalk_groups::State>,
+    origin: tortalk_groups::Origin,
     is_timed: bool,
 }
 
@@ -103,6 +102,9 @@ pub struct Route {
     pub own_relays: Vec<RelayAddress>,
     /// The other members of a group with their links, apart from blocked ones and retired keys.
     pub(crate) members: BTreeMap<IdentityKey, Option<LinkId>>,
+    /// The people whom a group admits, and the rule for which of them may read a file.
+    pub(crate) admitted: Vec<IdentityKey>,
+    pub(crate) readers: Arc<tortalk_groups::Readers>,
     /// The member cards of those whom a group names. An author's blob outlasts their membership.
     pub(crate) cards: BTreeMap<IdentityKey, Arc<MemberCard>>,
 }

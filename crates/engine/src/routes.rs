@@ -17,10 +17,7 @@ impl<D: Driver> Engine<D> {
         routes.tor = self.driver.tor_consent();
         routes.addresses = self.driver.own_addresses();
         routes.invite_page = self.invite_page(self.own_invite()?.relays());
-        let config = &self.core.config;
-        routes.has_relay = config.awaits_relays
-            || !config.relays.is_empty()
-            || !self.core.store.adopted_relays()?.is_empty();
+        routes.has_relay = self.has_relay()?;
         for invite in self.core.store.open_invites()? {
             routes.invites.push(self.tor_invite(&invite)?);
         }
@@ -43,6 +40,13 @@ impl<D: Driver> Engine<D> {
             ));
         }
         Ok(routes)
+    }
+
+    pub(crate) fn has_relay(&self) -> Result<bool, StoreError> {
+        let config = &self.core.config;
+        Ok(config.awaits_relays
+            || !config.relays.is_empty()
+            || !self.core.store.adopted_relays()?.is_empty())
     }
 
     /// Returns the invite without an onion service.

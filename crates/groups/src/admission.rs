@@ -43,6 +43,8 @@ pub struct OwnLink {
     pub expires_at: UnixMillis,
     /// Its mode.
     pub mode: LinkMode,
+    /// The key of its onion service, if it has one.
+    pub service: Option<[u8; 32]>,
     /// Its real end, which a wrong date does not move.
     pub(crate) until: u64,
     /// It ends with the invite that has this mailbox.
@@ -86,11 +88,14 @@ impl Groups {
                 token: cx.random(),
                 expires_at: cx.host.now().wall.saturating_add(LINK_LIFE),
                 mode,
+                service: None,
                 until: cx.shared.clock + LINK_LIFE.as_secs() * SECOND,
                 mailbox: cx.host.intro_mailbox(),
                 answered: VecDeque::new(),
             };
-            group.admission.link.get_or_insert_with(new).mode = mode;
+            let link = group.admission.link.get_or_insert_with(new);
+            link.mode = mode;
+            link.service = cx.host.open_service(link.service);
             group.save_link(cx);
         } else {
             group.end_link(cx);
@@ -122,6 +127,25 @@ impl Groups {
     pub fn close_request(&mut self, host: &mut dyn Host, id: &GroupId, person: IdentityKey) {
         if let Some(group) = self.all.get_mut(id) {
             group.close_requests(&mut self.shared.context(host), |_, one| *one == person);
+        }
+    }
+
+    /// Only contacts can link through Tor, so a person who has come that way has to become one.
+    // req: GRP-37
+    pub(crate) fn accept_applicants_as_contacts(&self, host: &mut dyn Host) {
+        for group in
+            self.iter().filter(|group| group.link().is_some_and(|one| one.service.is_some()))
+        {
+            for person in host.contact_requests() {
+                // The user can invite no other stranger but the successor of a member.
+                if group.invitees.contains(&person)
+                    && group.state.admitted.contains(&person)
+                    && !self.is_fellow(&person)
+                    && !group.readers.is_successor(&person)
+                {
+                    host.accept_contact(person);
+                }
+            }
         }
     }
 
@@ -185,7 +209,8 @@ impl Group {
     }
 
     pub(crate) fn end_link(&mut self, cx: &mut Context<'_>) {
-        if self.admission.link.take().is_some() {
+        if let Some(link) = self.admission.link.take() {
+            link.service.into_iter().for_each(|service| cx.host.close_service(service));
             self.save_link(cx);
         }
     }

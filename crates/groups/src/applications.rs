@@ -52,6 +52,8 @@ pub struct Application {
     pub(crate) is_taken: bool,
     /// A packet for the admin that is held.
     pub(crate) held: Option<EnvelopeId>,
+    /// True once a contact request has gone to the link's onion service.
+    pub(crate) has_used_tor: bool,
     // The rest is not stored.
     pub(crate) due: u64,
     on_link: Option<EnvelopeId>,
@@ -60,15 +62,21 @@ pub struct Application {
 }
 
 impl Groups {
-    /// Asks to join the group of a link. The user joins as soon as they are admitted.
+    /// Asks to join the group of a link. The user joins as soon as they are admitted. A member asks
+    /// in the same way to be reconnected.
     ///
     /// # Errors
     ///
-    /// If the link has expired or is the user's own, if they are a member, or at a limit.
+    /// If the link has expired or is the user's own, if it has nothing new for a member, or at a
+    /// limit.
     pub fn apply(&mut self, host: &mut dyn Host, link: GroupLink) -> Result<(), GroupError> {
         let id = link.group;
         match self.get(&id).map(Group::standing) {
-            Some(Standing::Member) => return Err(GroupError::AlreadyMember),
+            Some(Standing::Member) if self.is_in_touch(host, &link) => {
+                return Err(GroupError::AlreadyMember);
+            }
+            // req: GRP-38
+            Some(Standing::Member) => {}
             Some(Standing::Invited) => return self.change(host, &id, Operation::Join),
             _ => self.check_count()?,
         }
@@ -110,8 +118,8 @@ impl Groups {
         for (id, admin, since) in Vec::from_iter(
             self.applications.iter().map(|(id, one)| (*id, one.link.admin, one.since)),
         ) {
-            let is_admitted =
-                self.get(&id).is_some_and(|group| group.state.admitted.contains(&self.me));
+            // The request of a member ends with the admin's answer.
+            let is_admitted = self.get(&id).map(Group::standing) == Some(Standing::Invited);
             if is_admitted {
                 let _stays_an_invitation = self.change(host, &id, Operation::Join);
             }
@@ -122,6 +130,19 @@ impl Groups {
                 self.end_application(host, &id);
             }
         }
+        let cx = &mut self.shared.context(host);
+        self.applications.values_mut().for_each(|one| one.try_tor(cx));
+    }
+
+    /// Returns true if the admin of a link answers by the route that the link names.
+    fn is_in_touch(&self, host: &dyn Host, link: &GroupLink) -> bool {
+        let peer = self.get(&link.group).and_then(|group| group.peers.get(&link.admin));
+        let is_known = self.shared.cards.get(&link.admin).is_some_and(|card| {
+            link.relays.first().is_some_and(|relay| card.details.relays.contains(relay))
+        });
+        link.admin == self.me
+            || host.route(&link.admin) == PacketRoute::Link
+            || is_known && peer.is_some_and(|peer| peer.retry.is_none())
     }
 }
 
@@ -135,6 +156,7 @@ impl Application {
             round: 0,
             is_taken: false,
             held: None,
+            has_used_tor: false,
             due: 0,
             on_link: None,
             contacts_from: None,
@@ -151,7 +173,10 @@ impl Application {
             (self.state, self.due) = (ApplicationState::Ended, self.since + AWAITED_FOR);
         } else {
             if core::mem::replace(&mut self.round, round as u8) != self.round {
+                // A packet that waits for a stick cannot be sealed again without the admin's card.
+                let held = self.held.take();
                 self.repeat(cx);
+                self.held = held;
                 cx.host.fetch_card(&self.link.admin);
             }
             if !self.is_taken {
@@ -192,6 +217,19 @@ impl Application {
         self.due = 0;
     }
 
+    // req: GRP-37
+    fn try_tor(&mut self, cx: &mut Context<'_>) {
+        if self.link.service.is_some()
+            && !self.has_used_tor
+            && self.state < ApplicationState::Sent
+            && self.since + DISCOVERY_WAIT <= cx.shared.clock
+            && cx.host.request_contact(&self.link)
+        {
+            self.has_used_tor = true;
+            cx.save_application(&self.link.group, Some(self));
+        }
+    }
+
     fn send(&mut self, cx: &mut Context<'_>, me: &IdentityKey) -> Option<()> {
         let (admin, now) = (self.link.admin, cx.shared.clock);
         let (card, route) = (MemberCard::clone(cx.shared.cards.get(me)?), cx.host.route(&admin));
@@ -207,10 +245,8 @@ impl Application {
         if route != PacketRoute::Relay {
             cx.host.fetch_card(&admin);
         }
-        if can_be_answered
-            && self.held.is_none()
-            && (route == PacketRoute::Relay || self.link.relays.is_empty())
-        {
+        // The answer to a request that strangers or a stick carry comes back the same way.
+        if self.held.is_none() && (can_be_answered || route == PacketRoute::Deferred) {
             self.held = cx.host.send(admin, packet.clone(), Urgency::Normal, self.round);
         }
         let wait = if self.link.relays.is_empty() { DISCOVERY_WAIT } else { RELAY_WAIT };

@@ -13,6 +13,7 @@ use tortalk_seal::{Body, TimerSetting};
 
 use crate::host::Context;
 use crate::packet::StatusKind;
+use crate::peer::HOUR;
 use crate::{Event, Group, Operation, Payload, Stamp, Standing, Stored};
 
 /// An admin merges the heads before writing if there are more, because every message lists them.
@@ -99,6 +100,9 @@ pub enum GroupError {
     /// The person has not asked to join.
     #[error("this person has not asked to join")]
     NoSuchRequest,
+    /// Members would refuse more from the user for up to this many hours.
+    #[error("you have reached the daily limit of this group: you can write again within {0} h")]
+    DailyLimit(u64),
 }
 
 /// Content that the user writes.
@@ -223,7 +227,12 @@ impl Group {
         author: IdentityKey,
         operation: Operation,
     ) -> Result<(), GroupError> {
-        let (stamp, joins) = (self.stamp(cx), operation == Operation::Join);
+        let (mut stamp, joins) = (self.stamp(cx), operation == Operation::Join);
+        // Whatever the clocks say, an admission must not seem older than content that is here.
+        // req: GRP-29
+        if cx.shared.clock < self.meta.newest.1 {
+            stamp.sent_at = stamp.sent_at.max(UnixMillis(self.meta.newest.0));
+        }
         let secret = cx.host.secret(&author).ok_or(GroupError::NotAMember)?;
         let event = Event::sign(&secret, &stamp, &Payload::Control(operation))
             .map_err(|_| GroupError::LogFull)?;
@@ -245,7 +254,13 @@ impl Group {
         post: Post,
     ) -> Result<MessageId, GroupError> {
         let reported = post.target().filter(|_| matches!(post, Post::Report(..)));
-        let (payload, me) = (self.compose(cx, post)?, self.me);
+        let is_limited = !matches!(post, Post::Delete(_) | Post::Report(..));
+        let (payload, me, now) = (self.compose(cx, post)?, self.me, cx.shared.clock);
+        let until = self.meta.allowance.exhausted_until().unwrap_or(0);
+        // req: GRP-19
+        if is_limited && now < until {
+            return Err(GroupError::DailyLimit((until - now).div_ceil(HOUR)));
+        }
         let secret = cx.host.secret(&me).ok_or(GroupError::NotAMember)?;
         if self.state.is_staff(&me) && self.log.heads().len() > HEADS_UNMERGED_MAX {
             let _is_optional = self.sign_control(cx, me, Operation::Merge);
@@ -260,6 +275,10 @@ impl Group {
         let event = Event::sign(&secret, &stamp, &payload).map_err(|_| GroupError::BadEmoji)?;
         self.accept_content(cx, &me, &event).map_err(|_| GroupError::NotAMember)?;
         self.meta.counter += 1;
+        self.meta.allowance.charge(&event, now);
+        if self.is_over_daily_limit() {
+            self.report_change(cx.shared);
+        }
         self.publish(cx);
         Ok(event.id())
     }

@@ -10,13 +10,12 @@ use tortalk_records::{
 };
 use tortalk_seal::{Body, Content};
 
+use crate::allowance::cost_of;
 use crate::group::Entry;
 use crate::host::Context;
 use crate::peer::SECOND;
+use crate::readers::Past;
 use crate::{Event, Group, Line, LineKind, Payload, Rejection, Stored};
-
-/// The cost of an event beyond its bytes, which bounds their number.
-const OVERHEAD_BYTES: usize = 1024;
 
 impl Group {
     /// Returns true if this content has been accepted. After an undetected restore, two messages
@@ -66,7 +65,7 @@ impl Group {
         ) {
             return Err(Rejection::Early);
         }
-        let cost = event.as_bytes().len() + OVERHEAD_BYTES;
+        let cost = cost_of(event);
         // req: GRP-19
         if self
             .peers
@@ -81,12 +80,18 @@ impl Group {
             author,
             id: event.id(),
             target,
-            pasts: vec![event.stamp.heads.clone()],
+            pasts: vec![Past::of(event, cx.host.now().wall)],
             number: self.meta.entry_count,
             until: now + SERVED_FOR.as_secs() * SECOND,
             is_timed: false,
             deletion: Vec::new(),
         };
+        let (sent_at, (newest, until)) = (event.stamp.sent_at.0, self.meta.newest);
+        if newest <= sent_at || until <= now {
+            self.meta.newest = (sent_at, entry.until);
+        } else if cx.host.now().wall.0 < sent_at {
+            self.meta.newest.1 = entry.until;
+        }
         let entry = match (payload, stored) {
             (Payload::AdminDelete(..) | Payload::Content(Body::Delete { .. }), stored) => {
                 Some(self.apply_deletion(cx, event, entry, stored))
@@ -145,6 +150,8 @@ impl Group {
             if let Some(&(oldest, _)) = theirs.nth(CHAINS_PER_AUTHOR_MAX) {
                 meta.chains.retain(|(chain, _)| *chain != oldest);
                 meta.received.0.retain(|start, _| start.0 != oldest);
+                self.lapsed.remove(&oldest);
+                self.save_lapsed(cx, oldest);
             }
         }
         if let Some(entry) = entry {
@@ -265,7 +272,7 @@ impl Group {
         }
         cx.write(GroupWrite::Annotate(entry.target, annotations, cx.host.now().wall));
         // req: GRP-07
-        entry.pasts.push(original.stamp.heads);
+        entry.pasts.push(self.stored_past(&original));
         let Payload::Content(body) = &original.payload else { return None };
         Some(self.limit_to_lifetime(cx, entry, body))
     }

@@ -31,6 +31,7 @@ impl Group {
         inserted?;
         self.index_newest();
         let old = core::mem::replace(&mut self.state, self.log.state());
+        self.review_readers(&cx.shared.statements);
         let Some(node) = self.log.node(&event.hash) else { return Ok(()) };
 
         if let Some(author) = self.peers.get_mut(&event.author) {

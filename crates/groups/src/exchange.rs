@@ -10,13 +10,18 @@ use crate::peer::{DAY, HOUR, SECOND};
 use crate::{Group, Stored};
 
 /// The wait before each round. The first rounds run only while something is known to be missing.
-const WAITS: [u64; 11] = [60 * SECOND, 300 * SECOND, HOUR, HOUR, DAY, DAY, DAY, DAY, DAY, DAY, DAY];
+const WAITS: [u64; 11] = [5 * SECOND, 300 * SECOND, HOUR, HOUR, DAY, DAY, DAY, DAY, DAY, DAY, DAY];
 const FIRST_ROUTINE: u8 = 4;
 
 impl Group {
     pub(crate) fn record_activity(&mut self, cx: &Context<'_>) {
         let (at, round) = self.meta.exchange.unwrap_or((cx.shared.clock + DAY, FIRST_ROUTINE));
         self.meta.exchange = Some((at, round.min(FIRST_ROUTINE)));
+    }
+
+    /// Asks a member at once, and others in the following hours.
+    pub(crate) const fn start_exchange(&mut self) {
+        (self.meta.exchange, self.doubt) = (Some((0, 0)), None);
     }
 
     pub(crate) fn record_doubt(&mut self, cx: &Context<'_>, sender: IdentityKey, doubt: Doubt) {

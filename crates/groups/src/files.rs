@@ -86,7 +86,7 @@ impl Group {
             .min(CONTENT_BYTES_MAX - MANIFEST_RESERVE)
     }
 
-    /// Returns the state in which a message was written. Those whom it admits may read the message.
+    /// Returns the state that the author of a message knew. [`Self::readers`] can include others.
     pub fn past_of(&self, message: &GroupPart) -> Option<Arc<State>> {
         self.log.state_at(&Event::parse(&message.event).ok()?.stamp.heads).ok()
     }
@@ -113,7 +113,9 @@ impl Group {
             let Some(part) = part else { continue };
             // A holder may have changed their key since. The manifest verifies what they serve.
             let is_offer = matches!(news, FileNews::HeldBy(_)) && !part.is_own;
-            if is_offer || self.past_of(&part).is_some_and(|past| past.admitted.contains(&sender)) {
+            if is_offer
+                || self.origin_of(&part).is_some_and(|one| self.readers.include(&sender, &one))
+            {
                 if let (FileNews::WantedBy(_), Some(peer)) = (&news, self.peers.get_mut(&sender)) {
                     insert_bounded(&mut peer.wanted_files, id);
                 }

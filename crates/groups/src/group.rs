@@ -1,14 +1,17 @@
 //! The state of one group at one node.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::sync::Arc;
 
 use tortalk_model::{IdentityKey, MessageId, SignedHash};
 
 use crate::admission::Admission;
+use crate::allowance::Allowance;
 use crate::groups::Shared;
 use crate::peer::Peer;
+use crate::readers::Past;
 use crate::sets::{Ranges, Slot};
-use crate::{Event, GroupId, Log, Operation, State};
+use crate::{Event, GroupId, Log, Operation, Readers, State};
 
 /// A group that the user is in, was in or is invited to.
 pub struct Group {
@@ -17,10 +20,13 @@ pub struct Group {
     pub(crate) me: IdentityKey,
     pub(crate) log: Log,
     pub(crate) state: State,
+    pub(crate) readers: Arc<Readers>,
     /// Everybody else whom the log names.
     pub(crate) peers: BTreeMap<IdentityKey, Peer>,
     /// The content that can still be passed on.
     pub(crate) entries: BTreeMap<Slot, Entry>,
+    /// The last message of each chain that is no longer passed on.
+    pub(crate) lapsed: BTreeMap<[u8; 8], (u32, Past)>,
     pub(crate) meta: Meta,
     /// Those whom the user has admitted.
     pub(crate) invitees: BTreeSet<IdentityKey>,
@@ -62,6 +68,13 @@ pub(crate) struct Meta {
     pub(crate) is_split: bool,
     /// True if the group is to be erased once our departure is delivered.
     pub(crate) is_discarded: bool,
+    /// The latest `sent_at` of accepted content, and the time until which that may be passed on.
+    pub(crate) newest: (u64, u64),
+    pub(crate) allowance: Allowance,
+    /// The content that members have reported as lapsed.
+    pub(crate) gaps: Ranges,
+    /// The earliest time for another line about a gap.
+    pub(crate) next_gap_line: u64,
 }
 
 #[derive(Clone, Copy)]
@@ -77,8 +90,8 @@ pub(crate) struct Entry {
     pub(crate) id: MessageId,
     /// The message that it is or acts on.
     pub(crate) target: MessageId,
-    /// The heads of the pasts that a reader must be admitted in.
-    pub(crate) pasts: Vec<Vec<SignedHash>>,
+    /// Its past and that of its target. A reader must have been invited at the time of each.
+    pub(crate) pasts: Vec<Past>,
     pub(crate) number: u64,
     pub(crate) until: u64,
     pub(crate) is_timed: bool,
@@ -93,7 +106,9 @@ impl Group {
             me,
             log: Log::default(),
             state: State::default(),
+            readers: Arc::default(),
             peers: BTreeMap::new(),
+            lapsed: BTreeMap::new(),
             entries: BTreeMap::new(),
             meta: Meta::default(),
             invitees: BTreeSet::new(),
@@ -146,14 +161,6 @@ impl Group {
         self.is_member(&self.me) || self.attendance(self.me).any(|joins| joins)
     }
 
-    /// Returns true if a person was admitted when this content was written.
-    pub(crate) fn is_reader(&self, person: &IdentityKey, entry: &Entry) -> bool {
-        entry
-            .pasts
-            .iter()
-            .all(|heads| self.log.state_at(heads).is_ok_and(|past| past.admitted.contains(person)))
-    }
-
     pub(crate) fn entries_in<'a>(
         &'a self,
         ranges: &'a Ranges,
@@ -163,7 +170,11 @@ impl Group {
 
     /// Returns the content that was accepted from one author.
     pub(crate) fn received_from(&self, author: &IdentityKey) -> Ranges {
-        let chains = self.meta.chains.iter().filter(|(_, one)| one == author);
+        self.received_from_any(|one| one == author)
+    }
+
+    pub(crate) fn received_from_any(&self, is_selected: impl Fn(&IdentityKey) -> bool) -> Ranges {
+        let chains = self.meta.chains.iter().filter(|(_, one)| is_selected(one));
         Ranges(
             chains
                 .flat_map(|(chain, _)| self.meta.received.0.range((*chain, 0)..=(*chain, u32::MAX)))
@@ -187,6 +198,7 @@ impl Group {
             .map(|(at, _)| at)
             .into_iter()
             .chain(self.needs_upkeep.then_some(0))
+            .chain(self.meta.allowance.exhausted_until())
             .chain(self.link().map(|link| link.until));
         self.peers.values().filter_map(|peer| peer.due).chain(own).fold(self.next_expiry, u64::min)
     }

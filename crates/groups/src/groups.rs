@@ -1,6 +1,7 @@
 //! All groups of a node, and the entry points.
 
 mod inputs;
+mod invitations;
 mod people;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -20,6 +21,8 @@ use crate::{Group, GroupError, GroupId, Host, Operation, Post, Standing};
 const PACKETS_PER_FLUSH: usize = 32;
 /// The most that one step of the wall clock counts, so that a wrong date expires nothing.
 const CLOCK_STEP_MAX: u64 = 7 * DAY;
+/// After a pause this long, packets may have expired on their way.
+const ABSENCE: u64 = 12 * DAY;
 
 /// The groups of one user. Each method that takes a [`Host`] must be followed by [`Self::flush`]
 /// in the same transaction.
@@ -46,6 +49,9 @@ pub(crate) struct Shared {
     pub(crate) former: Vec<IdentityKey>,
     /// An older card of ours than this does not lead to us.
     pub(crate) urgent_seq: u64,
+    /// The same for other people.
+    pub(crate) rerouted: BTreeMap<IdentityKey, u64>,
+    pub(crate) was_absent: bool,
     /// The earliest time to answer another card from a copy of this profile.
     pub(crate) outranks_from: u64,
     pub(crate) has_renewed_chain: bool,
@@ -78,7 +84,9 @@ impl Shared {
         let (now, (wall, mono)) = (host.now(), self.read_at);
         let running = mono.map_or(0, |then| now.mono.0.saturating_sub(then.0));
         // The monotonic clock stands still between runs, and perhaps during a suspend.
-        let dated = now.wall.0.saturating_sub(wall).min(CLOCK_STEP_MAX);
+        let pause = now.wall.0.saturating_sub(wall);
+        let dated = pause.min(CLOCK_STEP_MAX);
+        self.was_absent |= wall > 0 && pause >= ABSENCE;
         self.clock += if dated > running + SECOND { dated } else { running };
         self.read_at = (now.wall.0, Some(now.mono));
         Context { host, shared: self }
@@ -164,7 +172,14 @@ impl Groups {
     /// Signs the events that follow from the inputs so far. [`Self::needs_card`] may change.
     pub fn keep_up(&mut self, host: &mut dyn Host) {
         self.review_applications(host);
+        self.accept_applicants_as_contacts(host);
         let cx = &mut self.shared.context(host);
+        // A new card makes every author send again, and one member is asked for the rest.
+        // req: GRP-35
+        if core::mem::take(&mut cx.shared.was_absent) {
+            (cx.shared.urgent_seq, cx.shared.saved_clock) = (u64::MAX, None);
+            self.all.values_mut().for_each(Group::start_exchange);
+        }
         for group in self.all.values_mut() {
             group.review_link(cx);
             if group.needs_upkeep {

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use tortalk_keys::IdentitySecret;
+use tortalk_keys::invite::GroupLink;
 use tortalk_model::entropy::Entropy;
 use tortalk_model::envelope::Urgency;
 use tortalk_model::{EnvelopeId, IdentityKey, MessageId, Now};
@@ -52,6 +53,28 @@ pub trait Host {
     fn withdraw(&mut self, packet: EnvelopeId);
     /// Looks for a person's newer card.
     fn fetch_card(&mut self, of: &IdentityKey);
+
+    /// Returns the onion service for a link, if the user is reachable only through Tor. That is
+    /// `current` while it is open, and otherwise a new one.
+    fn open_service(&mut self, _current: Option<[u8; 32]>) -> Option<[u8; 32]> {
+        None
+    }
+
+    /// Ends such a service.
+    fn close_service(&mut self, _service: [u8; 32]) {}
+
+    /// Sends a contact request to the service of a link. Returns false if Tor is not allowed.
+    fn request_contact(&mut self, _link: &GroupLink) -> bool {
+        false
+    }
+
+    /// Returns the people whose contact requests wait for the user.
+    fn contact_requests(&self) -> Vec<IdentityKey> {
+        Vec::new()
+    }
+
+    /// Accepts one of those.
+    fn accept_contact(&mut self, _person: IdentityKey) {}
 }
 
 /// The store's knowledge of a message.
@@ -87,6 +110,11 @@ impl Context<'_> {
     pub(crate) fn is_unwelcome(&self, person: &IdentityKey) -> bool {
         self.retirement(person).is_some()
             || self.host.contact(person).is_some() && !self.is_contact(person)
+    }
+
+    /// Returns true if the user has blocked a person, as opposed to their key having ended.
+    pub(crate) fn is_blocked(&self, person: &IdentityKey) -> bool {
+        self.is_unwelcome(person) && self.retirement(person).is_none()
     }
 
     /// Returns how a key has ended, by a statement in a group or the node's own contacts.

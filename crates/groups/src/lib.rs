@@ -8,8 +8,10 @@
 //! | `event`, `packet`, `line` | formats |
 //! | `log`, `membership` | the graph of control events, and the state that follows from it |
 //! | `receiving`, `control`, `content` | accepting events |
+//! | `readers` | who may read a piece of content |
 //! | `selection`, `sending`, `exchange` | what a person lacks, and when it is sent |
 //! | `commands`, `succession` | the events that this node signs |
+//! | `allowance`, `gaps` | telling the user what will not arrive |
 //! | `files`, `notes` | finding a member who has a file |
 //! | `applications`, `admission` | joining by link: asking, and answering |
 //! | `storage`, `views` | the stored records, and queries |
@@ -17,6 +19,7 @@
 #![deny(missing_docs)]
 
 mod admission;
+mod allowance;
 mod applications;
 mod avatar;
 mod commands;
@@ -25,6 +28,7 @@ mod control;
 mod event;
 mod exchange;
 mod files;
+mod gaps;
 mod group;
 mod groups;
 mod host;
@@ -34,6 +38,7 @@ mod membership;
 mod notes;
 mod packet;
 mod peer;
+mod readers;
 mod receiving;
 mod selection;
 mod sending;
@@ -54,6 +59,7 @@ pub use line::{Line, LineKind};
 pub use log::{Log, Rejection};
 pub use membership::State;
 pub use packet::{Item, Packet, Status};
+pub use readers::{Origin, Readers};
 pub use views::{Progress, Standing};
 
 /// A group's id. It has the type of an identity, because it takes the place of one as the audience

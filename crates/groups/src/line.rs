@@ -59,9 +59,13 @@ pub enum LineKind {
     TimerUndone,
     /// The picture was replaced or removed.
     Avatar,
+    /// Messages have passed their time without reaching the user.
+    Gap,
+    /// The subject has made a change that needs a newer version.
+    UnknownChange,
 }
 
-const KINDS: [LineKind; 24] = [
+const KINDS: [LineKind; 26] = [
     LineKind::Created,
     LineKind::Invited,
     LineKind::Joined,
@@ -86,6 +90,8 @@ const KINDS: [LineKind; 24] = [
     LineKind::NameUndone,
     LineKind::TimerUndone,
     LineKind::Avatar,
+    LineKind::Gap,
+    LineKind::UnknownChange,
 ];
 
 /// A line that is shown in place of a message.
@@ -153,6 +159,9 @@ pub(crate) fn describe(node: &Node, old: &State, new: &State) -> Vec<Line> {
     }
     if old.avatar != new.avatar && matches!(node.operation, Operation::Avatar(_)) {
         lines.push(setting(LineKind::Avatar, String::new()));
+    }
+    if matches!(node.operation, Operation::Unknown(_)) && new.counts(node.index) {
+        lines.push(setting(LineKind::UnknownChange, String::new()));
     }
     if old.timer_s != new.timer_s {
         lines.push(setting(LineKind::Timer, new.timer_s.to_string()));

@@ -30,7 +30,8 @@ pub struct State {
     pub is_announcement_only: bool,
     /// The hash of the picture.
     pub avatar: Option<[u8; 32]>,
-    /// True if an operation of a later version is in force, so that the members may be others.
+    /// True if the owner has signed an operation of a later version, so that the members may be
+    /// others.
     pub needs_update: bool,
     counted: EventSet,
 }
@@ -66,6 +67,11 @@ impl State {
                 | Operation::Merge
                 | Operation::Unknown(_) => is_staff,
             }
+    }
+
+    /// Returns true if the event at this index of the log is in force.
+    pub(crate) fn counts(&self, index: usize) -> bool {
+        self.counted.contains(index)
     }
 
     /// Returns true if an admitted person has the rank for this content.
@@ -179,7 +185,10 @@ pub(crate) fn evaluate(log: &Log, events: &EventSet) -> State {
             Operation::Timer(seconds) => state.timer_s = *seconds,
             Operation::Announcements(on) => state.is_announcement_only = *on,
             Operation::Avatar(hash) => state.avatar = *hash,
-            Operation::Unknown(_) => state.needs_update = true,
+            // req: GRP-30
+            Operation::Unknown(_) if node.is_by_owner && node.term == handovers.len() => {
+                state.needs_update = true
+            }
             Operation::Promote(one)
                 if owner != Some(*one) && ranks.demotions.of(one).all(|cut| node.follows(cut)) =>
             {
@@ -192,7 +201,16 @@ pub(crate) fn evaluate(log: &Log, events: &EventSet) -> State {
     state
 }
 
-/// Returns the events that decide the standing of somebody who is no member, with their pasts.
+/// Returns the admits that follow all the ends of the person whom they admit.
+pub(crate) fn lasting_admissions<'a>(log: &'a Log, state: &State) -> Vec<&'a Node> {
+    let counted = || log.nodes.iter().filter(|node| state.counted.contains(node.index));
+    let mut ends = ByPerson::default();
+    counted().filter(|node| is_end(node)).for_each(|node| ends.add(node.subject, node));
+    let admits = counted().filter(|node| matches!(node.operation, Operation::Admit(_)));
+    admits.filter(|node| ends.of(&node.subject).all(|end| node.follows(end))).collect()
+}
+
+/// Returns the events that decide the standing of somebody who is not admitted, with their pasts.
 // req: GRP-08
 pub(crate) fn standing_events(log: &Log, state: &State, person: &IdentityKey) -> EventSet {
     let counted = || log.nodes.iter().filter(|node| state.counted.contains(node.index));

@@ -8,10 +8,12 @@ use tortalk_records::PacketRoute;
 use crate::admission::RequestId;
 use crate::host::Context;
 use crate::selection::Part;
+use crate::sets::Slot;
 use crate::{Group, Item};
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Note {
+    Lapsed(Slot),
     FileHere(MessageId),
     FileWanted(MessageId),
     Request(RequestId),
@@ -44,8 +46,16 @@ impl Group {
         }
     }
 
+    /// Adds the notes that are due to the parts of a packet. A gap is marked above what follows it.
+    pub(crate) fn with_notes(&mut self, to: &IdentityKey, parts: Vec<Part>) -> Vec<Part> {
+        let notes = self.due_notes(to).into_iter();
+        let (gaps, rest): (Vec<_>, _) =
+            notes.partition(|part| matches!(part, Part::Note(Note::Lapsed(_))));
+        [gaps, parts, rest].concat()
+    }
+
     /// Returns the notes for the next packet, and forgets those that are outdated.
-    pub(crate) fn due_notes(&mut self, to: &IdentityKey) -> Vec<Part> {
+    fn due_notes(&mut self, to: &IdentityKey) -> Vec<Part> {
         let are_members = self.is_member(to) && self.is_member(&self.me);
         let (has_avatar, lacks_avatar) = (self.avatar().is_some(), self.missing_avatar().is_some());
         let Some(peer) = self.peers.get_mut(to) else { return Vec::new() };
@@ -54,6 +64,7 @@ impl Group {
             peer.notes.clear();
         }
         peer.notes.retain(|note| match note {
+            Note::Lapsed(slot) => !peer.confirmed.content.contains(*slot),
             Note::FileHere(_) => true,
             Note::FileWanted(id) => self.wanted_files.contains(id),
             Note::Request(id) => self.admission.forwarded.contains_key(id),
@@ -65,6 +76,7 @@ impl Group {
 
     pub(crate) fn note_item(&self, note: Note) -> Option<Item> {
         Some(match note {
+            Note::Lapsed((chain, number)) => Item::Lapsed(chain, number),
             Note::FileHere(id) => Item::FileHere(id),
             Note::FileWanted(id) => Item::FileWanted(id),
             Note::Avatar => Item::Avatar(self.avatar()?.to_vec()),

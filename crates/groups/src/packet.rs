@@ -20,6 +20,7 @@ const FILE_WANTED: u8 = 86;
 const FILE_HERE: u8 = 87;
 const AVATAR_WANTED: u8 = 88;
 const AVATAR: u8 = 89;
+const LAPSED: u8 = 90;
 
 /// The items that one node sends another about one group.
 #[derive(Clone, PartialEq, Eq)]
@@ -54,6 +55,8 @@ pub enum Item {
     AvatarWanted([u8; 32]),
     /// A picture of the group.
     Avatar(Vec<u8>),
+    /// The sender no longer passes on the message with this chain and number.
+    Lapsed([u8; 8], u32),
 }
 
 /// The list of what a node has stored. The default is a full status that lists nothing.
@@ -114,6 +117,11 @@ impl Packet {
                     Item::AvatarWanted(item.try_into().map_err(|_| FormatError::Field("hash"))?)
                 }
                 AVATAR => Item::Avatar(item.to_vec()),
+                LAPSED => {
+                    let mut item = Reader::new(item);
+                    let lapsed = Item::Lapsed(item.array("chain")?, item.u32("number")?);
+                    item.finish().map(|()| lapsed)?
+                }
                 _ => continue,
             });
         }
@@ -144,6 +152,9 @@ impl Item {
             Self::FileHere(id) => writer.u8(FILE_HERE).bytes16(id.as_bytes()),
             Self::AvatarWanted(hash) => writer.u8(AVATAR_WANTED).bytes16(hash),
             Self::Avatar(picture) => writer.u8(AVATAR).bytes16(picture),
+            Self::Lapsed(chain, number) => {
+                writer.u8(LAPSED).bytes16(Writer::new().raw(chain).u32(*number).as_slice())
+            }
             Self::Status(status) => writer.u8(STATUS).bytes16(status.write().as_slice()),
         }
     }

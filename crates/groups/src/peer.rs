@@ -44,6 +44,8 @@ pub(crate) struct Peer {
     pub(crate) wanted_files: BTreeSet<MessageId>,
     /// The `seq` that their member card had when they showed signs of a restore.
     pub(crate) doubted_card: Option<u64>,
+    /// The length of the log when they were last asked which joins they know.
+    pub(crate) asked_for_joins: usize,
     pub(crate) link: LinkState,
     pub(crate) accepted: Quota,
     pub(crate) served: Quota,

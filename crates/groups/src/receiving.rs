@@ -157,6 +157,9 @@ impl Group {
         if peer.link.is_synced && !was_synced {
             self.repeat_notes(&sender);
         }
+        if status.kind != StatusKind::Receipt {
+            self.report_lapsed(&sender, None);
+        }
     }
 
     pub(crate) fn owe_receipt(&mut self, cx: &mut Context<'_>, to: &IdentityKey) {
@@ -186,6 +189,7 @@ impl Group {
         let is_known_chain = self.meta.received.last(chain) > 0;
         self.accept_content(cx, &sender, event)?;
         self.owe_receipt(cx, &event.author);
+        self.ask_for_joins(&event.author);
         let gap = (is_known_chain && counter > 1).then_some(Doubt::Gap((chain, counter - 1)));
         let after =
             Some(event.stamp.after).filter(|id| id.as_bytes() != &[0; 32]).map(Doubt::After);

@@ -12,12 +12,16 @@ use crate::packet::StatusKind;
 use crate::sets::{EventSet, Ranges, Slot, Summary, prefix};
 use crate::{Group, Item, Operation, Packet, Status};
 
+/// The newest control events of others that go with our own events, unless the recipient has them.
+const CONTEXT_EVENTS_MAX: usize = 8;
+
 /// The authors whose events and cards are selected. Each includes those before it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Scope {
     /// Ours. Only these are retried.
     Own,
-    /// Also the answers of those whom we have invited, whom other members may not know yet.
+    /// Also what those whom we have invited and the other members cannot send each other yet, and
+    /// recovery statements.
     Invitees,
     /// Also all control events.
     Control,
@@ -52,6 +56,11 @@ impl Group {
         known: &Summary,
         mut scope: Scope,
     ) -> Vec<Part> {
+        let mut content = Vec::new();
+        // req: GRP-07
+        if self.is_member(to) && (self.is_member(&self.me) || self.owes_departure(known)) {
+            content = self.select_content(to, known, scope);
+        }
         let is_own = |person: &IdentityKey| *person == self.me || cx.shared.former.contains(person);
         let lacking = Vec::from_iter(
             self.entitlement(to)
@@ -74,12 +83,19 @@ impl Group {
         let is_ours = |person: &IdentityKey| {
             is_own(person) || scope >= Scope::Invitees && self.invitees.contains(person)
         };
-        let control = lacking.into_iter().filter(|node| {
+        let is_due = |node: &Node| {
             scope >= Scope::Control
                 || is_own(&node.event.author)
                 || matches!(node.operation, Operation::Join | Operation::Leave)
                     && is_ours(&node.subject)
-        });
+        };
+        // Our events wait for their past, whose author may be unable to reach the recipient.
+        let has_events = !content.is_empty() || lacking.iter().any(|node| is_due(node));
+        let context = lacking.iter().rev().filter(|node| node.operation != Operation::Join);
+        let context = context.take(CONTEXT_EVENTS_MAX).filter(|_| has_events);
+        let context = Vec::from_iter(context.map(|node| node.index));
+        let control =
+            lacking.into_iter().filter(|node| is_due(node) || context.contains(&node.index));
         // Our last words are accepted only before our departure.
         let (departure, control): (Vec<_>, Vec<_>) = control.partition(|node| {
             node.operation == Operation::Leave
@@ -89,20 +105,63 @@ impl Group {
         let as_parts =
             |nodes: Vec<&Node>| Vec::from_iter(nodes.iter().map(|node| Part::Control(node.index)));
         let (mut parts, departure) = (as_parts(control), as_parts(departure));
-        for (of, seq) in self.roster(cx, to, |person| scope == Scope::All || is_ours(person)) {
+        // req: GRP-31
+        let is_warning = |person: &IdentityKey| {
+            let is_removal = |node: &Node| {
+                node.operation == Operation::Remove(*person) && node.event.author == self.me
+            };
+            scope >= Scope::Invitees
+                && cx.shared.statements.contains_key(person)
+                && (self.state.admitted.contains(person) || self.log.nodes.iter().any(is_removal))
+        };
+        let is_selected =
+            |one: &IdentityKey| scope == Scope::All || is_ours(one) || is_warning(one);
+        for (of, seq) in self.roster(cx, to, is_selected) {
             let theirs = known.card_seq(&of);
-            let is_urgent =
-                theirs == 0 || seq == u64::MAX || of == self.me && theirs < cx.shared.urgent_seq;
+            let is_urgent = theirs == 0 || seq == u64::MAX || theirs < self.urgent_seq(cx, &of);
             if theirs < seq && (is_urgent || scope == Scope::All || of == self.me) {
                 parts.push(Part::Card { of, is_urgent: is_urgent && of != *to });
             }
         }
-        // req: GRP-07
-        if self.is_member(to) && (self.is_member(&self.me) || !departure.is_empty()) {
-            parts.extend(self.select_content(to, known, scope));
+        [parts, content, departure].concat()
+    }
+
+    /// Asks an author whose content we pass on which joins they know, so that this can end.
+    pub(crate) fn ask_for_joins(&mut self, author: &IdentityKey) {
+        let (count, mut joins) = (self.log.nodes.len(), self.log.nodes.iter());
+        let is_due = !self.invitees.is_empty()
+            && self.peers.get(author).is_some_and(|peer| peer.asked_for_joins < count)
+            && joins.any(|node| self.has_missed(author, node));
+        if let Some(peer) = self.peers.get_mut(author).filter(|_| is_due) {
+            peer.asked_for_joins = count;
+            peer.owe(StatusKind::Ask, 0);
         }
-        parts.extend(departure);
-        parts
+    }
+
+    /// Returns true if an author may not know of another member's join, and we have invited one of
+    /// the two.
+    fn has_missed(&self, author: &IdentityKey, join: &Node) -> bool {
+        join.operation == Operation::Join
+            && ![self.me, *author].contains(&join.subject)
+            && self.is_member(&join.subject)
+            && (self.invitees.contains(author) || self.invitees.contains(&join.subject))
+            && self.peers.get(author).is_some_and(|one| !one.confirmed.control.contains(join.index))
+    }
+
+    fn owes_departure(&self, known: &Summary) -> bool {
+        self.log.nodes.iter().any(|node| {
+            node.operation == Operation::Leave
+                && node.subject == self.me
+                && !known.control.contains(node.index)
+        })
+    }
+
+    /// Returns the `seq` below which a person's card does not lead to them.
+    fn urgent_seq(&self, cx: &Context<'_>, person: &IdentityKey) -> u64 {
+        match *person == self.me {
+            true => cx.shared.urgent_seq,
+            false => cx.shared.rerouted.get(person).copied().unwrap_or(0),
+        }
     }
 
     /// Builds a packet from as many parts as fit. Returns it, its contents, and their number.
@@ -158,19 +217,10 @@ impl Group {
 
     /// Returns the control events that a person may have.
     fn entitlement(&self, to: &IdentityKey) -> EventSet {
-        if self.is_member(to) {
+        if self.state.admitted.contains(to) {
             return self.log.all.clone();
         }
-        let mut events = standing_events(&self.log, &self.state, to);
-        // An invitee sees who has joined.
-        for node in
-            self.log.nodes.iter().filter(|node| {
-                node.operation == Operation::Join && self.state.admitted.contains(to)
-            })
-        {
-            events.merge(&node.closure);
-        }
-        events
+        standing_events(&self.log, &self.state, to)
     }
 
     /// Returns the selected people whose cards or statements `to` may have, with the sequences.
@@ -211,14 +261,25 @@ impl Group {
         let ours = if scope == Scope::All && self.is_member(&self.me) {
             self.meta.received.clone()
         } else {
-            self.received_from(&self.me)
+            let mut joins = self.log.nodes.iter().rev().filter(|_| !self.invitees.is_empty());
+            let join = joins.find(|node| node.subject == *to && node.operation == Operation::Join);
+            let join = join.filter(|_| scope >= Scope::Invitees && self.is_member(&self.me));
+            // req: GRP-36
+            self.received_from_any(|author| {
+                *author == self.me || join.is_some_and(|join| self.has_missed(author, join))
+            })
         };
         let lacking = ours.minus(&known.content).minus(&peer.skipped);
         let (mut selected, mut skipped) = (BTreeMap::new(), Ranges::default());
         for (slot, entry) in self.entries_in(&lacking) {
             // req: GRP-07
-            if !self.is_reader(to, entry) {
+            if !self.is_reader(to, *slot, entry) {
                 skipped.insert(*slot);
+                continue;
+            }
+            // An update must not make an inviter repeat the last 30 days.
+            let is_old = entry.pasts.first().is_some_and(|past| past.at.0 == 0);
+            if is_old && entry.author != self.me && scope < Scope::All {
                 continue;
             }
             // An author lacks its own events only after a restore.

@@ -17,6 +17,8 @@ use crate::{Group, Progress};
 const RETRIES: [u64; 5] = [HOUR, DAY, 7 * DAY, 14 * DAY, 28 * DAY];
 /// A held packet gets this long to leave before a fuller one replaces it.
 const REPLACE_AFTER: u64 = 12 * SECOND;
+/// The same if it waits for a carrier, who must not leave with an old one.
+const REPLACE_DEFERRED_AFTER: u64 = 3 * SECOND;
 /// The wait when there is no route, or a link has refused a packet.
 pub(crate) const STALL_WAIT: u64 = 30 * SECOND;
 const ASKS_PER_LINK: u32 = 5;
@@ -27,9 +29,13 @@ impl Group {
         let now = cx.shared.clock;
         if self.next_expiry <= now {
             self.settle_messages(cx);
-            self.drop_entries(cx, |entry| entry.until <= now);
+            self.expire_entries(cx);
             self.next_expiry =
                 self.entries.values().map(|entry| entry.until).min().unwrap_or(u64::MAX);
+        }
+        if self.meta.allowance.exhausted_until().is_some_and(|until| until <= now) {
+            self.meta.allowance.release(now);
+            self.report_change(cx.shared);
         }
         self.run_exchange(cx);
         let due = Vec::from_iter(
@@ -91,8 +97,8 @@ impl Group {
         let timer = timers.into_iter().flatten().min();
         self.peer(to).due = timer;
         let (scope, known) = (self.scope_for(cx, &to, route), self.peer(to).known());
-        let mut parts = self.select(cx, &to, &known, scope);
-        parts.extend(self.due_notes(&to));
+        let parts = self.select(cx, &to, &known, scope);
+        let mut parts = self.with_notes(&to, parts);
         let peer = self.peer(to);
         let has_news = parts.iter().any(|part| part.is_urgent() || is_linked || peer.is_served);
         peer.is_stalled = has_news;
@@ -123,9 +129,9 @@ impl Group {
             peer.due = timer;
             let known = peer.known();
             parts = self.select(cx, &to, &known, self.scope_for(cx, &to, route));
-            parts.extend(self.due_notes(&to));
+            parts = self.with_notes(&to, parts);
         }
-        self.send_parts(cx, to, &parts, is_linked)
+        self.send_parts(cx, to, &parts, route)
     }
 
     fn send_parts(
@@ -133,8 +139,9 @@ impl Group {
         cx: &mut Context<'_>,
         to: IdentityKey,
         parts: &[Part],
-        is_on_link: bool,
+        route: PacketRoute,
     ) -> bool {
+        let is_on_link = route == PacketRoute::Link;
         let (now, status, is_member) = (cx.shared.clock, self.peer(to).owed, self.is_member(&to));
         let listing = status.map(|kind| self.status_for(cx, &to, kind));
         let (packet, contents, count) = self.pack(cx, listing, parts);
@@ -158,8 +165,9 @@ impl Group {
             peer.wake(now + STALL_WAIT);
             return false;
         };
-        let replaceable_at = match (is_on_link, is_whole) {
-            (true, _) => u64::MAX,
+        let replaceable_at = match (route, is_whole) {
+            (PacketRoute::Link, _) => u64::MAX,
+            (PacketRoute::Deferred, true) => now + REPLACE_DEFERRED_AFTER,
             (_, true) => now + REPLACE_AFTER,
             _ => now + 7 * DAY,
         };
@@ -299,7 +307,7 @@ impl Group {
         for slot in self.unsettled.clone() {
             let Some(entry) = self.entries.get(&slot) else { continue };
             let progress =
-                entry.pasts.first().map(|heads| self.progress_at(slot, heads)).unwrap_or_default();
+                entry.pasts.first().map(|past| self.progress_at(slot, past)).unwrap_or_default();
             let is_confirmed =
                 progress.is_empty() || progress.iter().any(|(_, one)| *one == Progress::Confirmed);
             if entry.until <= cx.shared.clock

@@ -8,7 +8,7 @@ use tortalk_keys::join_request::JoinRequest;
 use tortalk_keys::member_card::MemberCard;
 use tortalk_keys::recovery::Statement;
 use tortalk_model::bytes::{LayoutError, Reader, Writer};
-use tortalk_model::{EnvelopeId, IdentityKey, MessageId, RecoveryHash, SignedHash};
+use tortalk_model::{EnvelopeId, IdentityKey, MessageId, RecoveryHash, SignedHash, UnixMillis};
 use tortalk_records::GroupWrite;
 
 use crate::event::{read_heads, require};
@@ -17,6 +17,7 @@ use crate::groups::Shared;
 use crate::host::Context;
 use crate::packet::{StatusKind, read_cards, read_ranges, write_cards, write_ranges};
 use crate::peer::{Flight, Peer, SECOND};
+use crate::readers::Past;
 use crate::sets::{EventSet, Slot, Summary};
 use crate::{Event, FormatError, Group, Groups, Log};
 
@@ -30,6 +31,11 @@ const LINK: u8 = 6;
 const REQUEST: u8 = 7;
 const APPLICATION: u8 = 8;
 const AVATAR: u8 = 9;
+const REROUTED: u8 = 10;
+const LAPSED: u8 = 11;
+
+/// The bit in a record's flag that announces the fields which its first layout lacks.
+const EXTENDED: u8 = 2;
 
 impl Groups {
     /// Loads the records in the order of their first writes. `earlier` leads from the user's first
@@ -54,6 +60,7 @@ impl Groups {
             .shared
             .statements
             .extend(earlier.iter().map(|statement| (statement.identity, *statement)));
+        groups.all.values_mut().for_each(|group| group.review_readers(&groups.shared.statements));
         groups.shared.has_new_people = true;
         groups
     }
@@ -83,6 +90,10 @@ impl Groups {
                 .extend(MemberCard::parse_trusted(value.rest()).map(|card| (id, Arc::new(card))));
             return Ok(());
         }
+        if kind == REROUTED {
+            shared.rerouted.insert(id, value.u64("seq")?);
+            return Ok(());
+        }
         if kind == APPLICATION {
             self.applications.insert(id, joining::read_application(value)?);
             return Ok(());
@@ -98,6 +109,10 @@ impl Groups {
                 group.index_newest();
             }
             AVATAR => group.avatar.hold(value.rest()),
+            LAPSED => {
+                let message = (value.u32("number")?, read_past(value, EXTENDED)?);
+                group.lapsed.insert(key.array("chain")?, message);
+            }
             LINK => group.admission.link = Some(joining::read_link(value)?),
             REQUEST => group
                 .admission
@@ -111,7 +126,8 @@ impl Groups {
             }
             _ => {
                 let slot = (key.array("chain")?, key.u32("counter")?);
-                let (is_unsettled, entry) = (value.u8("unsettled")? == 1, read_entry(value)?);
+                let flags = value.u8("unsettled")?;
+                let (is_unsettled, entry) = (flags & 1 == 1, read_entry(value, flags)?);
                 group.unsettled.extend(is_unsettled.then_some(slot));
                 group.next_expiry = group.next_expiry.min(entry.until);
                 group.meta.entry_count = group.meta.entry_count.max(entry.number);
@@ -138,6 +154,11 @@ impl Context<'_> {
             .map(|card| Writer::new().bytes8(pin).bytes8(&statement).raw(card.as_bytes()));
         self.shared.has_new_people = true;
         self.save(PERSON, person, &[], value);
+    }
+
+    pub(crate) fn save_rerouting(&mut self, person: &IdentityKey) {
+        let value = self.shared.rerouted.get(person).map(|seq| Writer::new().u64(*seq));
+        self.save(REROUTED, person, &[], value);
     }
 
     fn save(&mut self, kind: u8, id: &IdentityKey, item: &[u8], value: Option<Writer>) {
@@ -185,9 +206,15 @@ impl Group {
     /// Stores the entry of a slot, or that it has none.
     pub(crate) fn save_entry(&self, cx: &mut Context<'_>, slot: Slot) {
         let value = self.entries.get(&slot).map(|entry| {
-            write_entry(Writer::new().u8(self.unsettled.contains(&slot).into()), entry)
+            let flags = u8::from(self.unsettled.contains(&slot)) | EXTENDED;
+            write_entry(Writer::new().u8(flags), entry)
         });
         cx.save(ENTRY, &self.id, Writer::new().raw(&slot.0).u32(slot.1).as_slice(), value);
+    }
+
+    pub(crate) fn save_lapsed(&self, cx: &mut Context<'_>, chain: [u8; 8]) {
+        let write = |(number, past): &(u32, Past)| write_past(Writer::new().u32(*number), past);
+        cx.save(LAPSED, &self.id, &chain, self.lapsed.get(&chain).map(write));
     }
 
     pub(crate) fn save_avatar(&self, cx: &mut Context<'_>, picture: Option<&[u8]>) {
@@ -200,6 +227,7 @@ impl Group {
             self.drop_entries(cx, |_| true);
             self.end_link(cx);
             self.save_avatar(cx, None);
+            self.lapsed.keys().for_each(|chain| cx.save(LAPSED, &self.id, chain, None));
             self.close_requests(cx, |_, _| true);
             self.peers.keys().for_each(|person| cx.save(PEER, &self.id, person.as_bytes(), None));
             self.log
@@ -218,8 +246,12 @@ fn write_meta(meta: &Meta) -> Writer {
         .u64(meta.entry_count)
         .u32(meta.turn)
         .u8(meta.is_split.into())
-        .u8(meta.is_discarded.into());
+        .u8(u8::from(meta.is_discarded) | EXTENDED);
     let writer = write_ranges(write_schedule(writer, meta.exchange), &meta.received);
+    let writer = writer.u64(meta.newest.0).u64(meta.newest.1).u64(meta.next_gap_line);
+    let writer = write_ranges(writer, &meta.gaps).u8(meta.allowance.0.len() as u8);
+    let writer =
+        meta.allowance.0.iter().fold(writer, |writer, (at, cost)| writer.u64(*at).u64(*cost));
     meta.chains
         .iter()
         .fold(writer, |writer, (chain, author)| writer.raw(chain).raw(author.as_bytes()))
@@ -232,11 +264,18 @@ fn read_meta(reader: &mut Reader<'_>) -> Result<Meta, FormatError> {
         entry_count: reader.u64("entry_count")?,
         turn: reader.u32("turn")?,
         is_split: reader.u8("split")? == 1,
-        is_discarded: reader.u8("discarded")? == 1,
-        exchange: read_schedule(reader)?,
-        received: read_ranges(reader)?,
-        chains: Vec::new(),
+        ..Meta::default()
     };
+    let flags = reader.u8("discarded")?;
+    meta.is_discarded = flags & 1 == 1;
+    (meta.exchange, meta.received) = (read_schedule(reader)?, read_ranges(reader)?);
+    if flags & EXTENDED != 0 {
+        meta.newest = (reader.u64("newest")?, reader.u64("until")?);
+        (meta.next_gap_line, meta.gaps) = (reader.u64("next_gap_line")?, read_ranges(reader)?);
+        for _ in 0..reader.u8("hours")? {
+            meta.allowance.0.push((reader.u64("hour")?, reader.u64("cost")?));
+        }
+    }
     while !reader.rest().is_empty() {
         meta.chains
             .push((reader.array("chain")?, IdentityKey::from_bytes(reader.array("author")?)));
@@ -313,7 +352,7 @@ fn read_schedule(reader: &mut Reader<'_>) -> Result<Option<(u64, u8)>, LayoutErr
 }
 
 fn write_entry(writer: Writer, entry: &Entry) -> Writer {
-    let mut writer = writer
+    let writer = writer
         .raw(entry.author.as_bytes())
         .raw(entry.id.as_bytes())
         .raw(entry.target.as_bytes())
@@ -321,15 +360,20 @@ fn write_entry(writer: Writer, entry: &Entry) -> Writer {
         .u64(entry.until)
         .u8(entry.is_timed.into())
         .u8(entry.pasts.len() as u8);
-    for heads in &entry.pasts {
-        writer = heads
-            .iter()
-            .fold(writer.u8(heads.len() as u8), |writer, head| writer.raw(head.as_bytes()));
-    }
-    writer.raw(&entry.deletion)
+    entry.pasts.iter().fold(writer, write_past).raw(&entry.deletion)
 }
 
-fn read_entry(reader: &mut Reader<'_>) -> Result<Entry, LayoutError> {
+fn write_past(writer: Writer, past: &Past) -> Writer {
+    let writer = writer.u8(past.heads.len() as u8);
+    past.heads.iter().fold(writer, |writer, head| writer.raw(head.as_bytes())).u64(past.at.0)
+}
+
+fn read_past(reader: &mut Reader<'_>, flags: u8) -> Result<Past, LayoutError> {
+    let heads = read_heads(reader)?;
+    Ok(Past { heads, at: UnixMillis(if flags & EXTENDED == 0 { 0 } else { reader.u64("at")? }) })
+}
+
+fn read_entry(reader: &mut Reader<'_>, flags: u8) -> Result<Entry, LayoutError> {
     Ok(Entry {
         author: IdentityKey::from_bytes(reader.array("author")?),
         id: MessageId::from_bytes(reader.array("id")?),
@@ -337,7 +381,9 @@ fn read_entry(reader: &mut Reader<'_>) -> Result<Entry, LayoutError> {
         number: reader.u64("number")?,
         until: reader.u64("until")?,
         is_timed: reader.u8("timed")? == 1,
-        pasts: (0..reader.u8("pasts")?).map(|_| read_heads(reader)).collect::<Result<_, _>>()?,
+        pasts: (0..reader.u8("pasts")?)
+            .map(|_| read_past(reader, flags))
+            .collect::<Result<_, _>>()?,
         deletion: reader.rest().to_vec(),
     })
 }

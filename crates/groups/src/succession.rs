@@ -12,7 +12,7 @@ use crate::{Group, Operation, Stored};
 use crate::{Line, LineKind};
 
 /// The key changes that are followed at once.
-const SUCCESSIONS_MAX: usize = 8;
+pub(crate) const SUCCESSIONS_MAX: usize = 8;
 /// A node signs the removal of a key and the admission of its successor within this time.
 const REPLACEMENT_MS: u64 = 1000;
 
@@ -38,6 +38,10 @@ impl Group {
             for person in Vec::from_iter(self.state.admitted.union(&self.state.admins).copied()) {
                 if !self.state.admitted.contains(&person) {
                     self.sign_allowed(cx, me, [Operation::Demote(person)]);
+                } else if self.state.owner == Some(person) {
+                    // Nobody can remove an owner's lost key, but its successor still belongs.
+                    let heir = heir_of(cx, person).filter(|heir| !self.names(heir));
+                    self.sign_allowed(cx, me, heir.map(Operation::Admit));
                 } else if cx.retirement(&person).is_some()
                     && self.state.allows(&me, &Operation::Remove(person))
                 {
@@ -141,7 +145,8 @@ impl Group {
             }
         }
         self.meta.received = self.meta.received.minus(&lost);
-        (self.meta.chain_id, self.meta.exchange, self.doubt) = ([0; 8], Some((0, 0)), None);
+        self.meta.chain_id = [0; 8];
+        self.start_exchange();
         for peer in self.peers.values_mut() {
             peer.rewind(cx);
             peer.link = LinkState::default();

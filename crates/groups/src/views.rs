@@ -1,11 +1,12 @@
 //! Queries about a group.
 
 use tortalk_model::ChainId;
-use tortalk_model::{IdentityKey, MessageId, SignedHash};
+use tortalk_model::{IdentityKey, MessageId};
 
 use crate::event::chain_name;
 use crate::group::Entry;
 use crate::peer::Peer;
+use crate::readers::Past;
 use crate::sets::Slot;
 use crate::{Event, Group, GroupId, Log, Operation, State};
 
@@ -99,14 +100,17 @@ impl Group {
             .map(|(person, _)| person)
     }
 
-    /// Returns the readers of one of the user's events, each with its progress.
+    /// Returns the readers of one of the user's events, each with its progress. They include those
+    /// who have not answered their invitation.
     pub fn progress(&self, event: &Event) -> Vec<(IdentityKey, Progress)> {
-        self.progress_at(event.slot(), &event.stamp.heads)
+        self.progress_at(event.slot(), &self.stored_past(event))
     }
 
     /// Returns true if this node still passes an event on.
     pub fn is_sending(&self, event: &Event) -> bool {
         self.entries.contains_key(&event.slot())
+            // Members refuse what an earlier key has signed.
+            && !self.readers.is_retired(&event.author)
             && self.standing() != Standing::Out
             && !self.is_held_back(event)
     }
@@ -126,7 +130,8 @@ impl Group {
         self.entries.get(&event.slot()).is_some_and(|entry| {
             self.progress(event)
                 .iter()
-                .any(|(to, one)| *one != Progress::Confirmed && self.is_reader(to, entry))
+                .filter(|(to, one)| *one != Progress::Confirmed && self.is_member(to))
+                .any(|(to, _)| self.is_reader(to, event.slot(), entry))
         })
     }
 
@@ -154,21 +159,17 @@ impl Group {
         slot: Slot,
         entry: &Entry,
     ) -> impl Iterator<Item = IdentityKey> {
-        let progress = entry.pasts.first().map(|heads| self.progress_at(slot, heads));
+        let progress = entry.pasts.first().map(|past| self.progress_at(slot, past));
         progress
             .into_iter()
             .flatten()
-            .filter(move |(to, one)| *one == Progress::Waiting && self.is_reader(to, entry))
+            .filter(|(to, one)| *one == Progress::Waiting && self.is_member(to))
+            .filter(move |(to, _)| self.is_reader(to, slot, entry))
             .map(|(to, _)| to)
     }
 
     // req: GRP-14
-    pub(crate) fn progress_at(
-        &self,
-        slot: Slot,
-        heads: &[SignedHash],
-    ) -> Vec<(IdentityKey, Progress)> {
-        let Ok(past) = self.log.state_at(heads) else { return Vec::new() };
+    pub(crate) fn progress_at(&self, slot: Slot, past: &Past) -> Vec<(IdentityKey, Progress)> {
         let of = |peer: &Peer| match (
             peer.confirmed.content.contains(slot),
             peer.sent.content.contains(slot),
@@ -177,9 +178,8 @@ impl Group {
             (_, true) => Progress::Sent,
             _ => Progress::Waiting,
         };
-        past.admitted
-            .intersection(&self.state.members)
-            .filter_map(|person| Some((*person, of(self.peers.get(person)?))))
+        self.readers_of(slot, past)
+            .filter_map(|person| Some((person, of(self.peers.get(&person)?))))
             .collect()
     }
 }

@@ -9,6 +9,7 @@ mod routes;
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
+use tortalk_keys::card::Card;
 use tortalk_keys::invite::GroupLink;
 
 use tortalk_keys::member_card::MemberCard;
@@ -27,7 +28,8 @@ const REMEMBERED_PER_DAY: u64 = 16_384;
 /// An event of the packet service.
 #[non_exhaustive]
 pub enum PacketNews {
-    /// A packet has arrived from this sender, who may be anybody but a blocked person.
+    /// A packet has arrived from this sender, who may be anybody but a blocked person outside our
+    /// groups.
     Received(IdentityKey, Vec<u8>),
     /// This recipient, or their relay, has taken a packet.
     Taken(IdentityKey, EnvelopeId),
@@ -47,6 +49,8 @@ pub(crate) struct Packets {
     remembered: TokenBucket,
     /// The intro mailbox from which the member mailbox in use derives.
     intro_mailbox: Option<MailboxKey>,
+    /// True if a relay has lost the member mailbox since the card was signed.
+    pub(crate) is_mailbox_lost: bool,
 }
 
 impl Default for Packets {
@@ -58,6 +62,7 @@ impl Default for Packets {
             links: BTreeSet::new(),
             remembered,
             intro_mailbox: None,
+            is_mailbox_lost: false,
         }
     }
 }
@@ -90,10 +95,15 @@ impl Mesh {
         }
     }
 
-    /// Adopts a link's relays if the user has none, so that an answer can arrive (REQ-29).
+    /// Adopts a link's relays if the user has none, so that an answer can arrive (REQ-29). The
+    /// adopted relays of a member who needs a link may be gone (REQ-48).
     pub fn adopt_link_relays<R: Read>(&mut self, link: &GroupLink, now: Now, store: &R) -> Ready {
         let mut step = Step::new(now, store);
-        self.adopt_relays(&mut step, &link.relays);
+        if self.contact_book.members.fellows.contains(&link.admin) {
+            self.adopt_more_relays(&mut step, &link.admin_invite());
+        } else {
+            self.adopt_relays(&mut step, &link.relays);
+        }
         step.ready
     }
 
@@ -116,8 +126,9 @@ impl Mesh {
             );
             self.packets.links = ready;
         }
-        let lost =
-            self.packets.unacked.extract_if(.., |_, (_, link)| self.links.get(link).is_none());
+        let lost = self.packets.unacked.extract_if(.., |_, (_, link)| {
+            self.links.get(link).is_none() && !self.links.invites.links.contains_key(link)
+        });
         lost.map(|(id, (to, _))| PacketNews::Lost(to, id))
             .chain(news)
             .chain(self.packets.news.drain(..))
@@ -152,6 +163,17 @@ impl Mesh {
         Ok(step.ready)
     }
 
+    /// Keeps the intro card that the admin of a link has shown at its onion service.
+    pub(crate) fn on_admin_card(&mut self, card: &Card) {
+        let admin = self.contact_book.members.admins.get_mut(&card.identity());
+        if let Some((link, known)) =
+            admin.filter(|(link, _)| link.intro_mailbox == card.intro_mailbox())
+        {
+            *known = Some(card.clone());
+            self.packets.news.push(PacketNews::LinkChanged(link.admin));
+        }
+    }
+
     /// Hands up a packet.
     pub(crate) fn receive_packet<R: Read>(
         &mut self,
@@ -160,7 +182,9 @@ impl Mesh {
         opened: &OpenedMessage,
     ) {
         let (sender, Body::Group(packet)) = (opened.sender(), opened.body()) else { return };
-        if !self.contact_book.is_blocked(&sender) {
+        if !self.contact_book.is_blocked(&sender)
+            || self.contact_book.members.fellows.contains(&sender)
+        {
             self.packets.news.push(PacketNews::Received(sender, packet.clone()));
             self.relays.on_contact_active(&sender, step.now.mono);
         }
@@ -177,10 +201,12 @@ impl Mesh {
     /// Handles an acknowledgement and returns true, if it is that of a packet which is not held.
     pub(crate) fn on_packet_ack(&mut self, id: LinkId, ack: &Ack, now: MonoMillis) -> bool {
         let sent = self.packets.unacked.get(&ack.id).filter(|(_, link)| *link == id);
-        let (Some(&(to, _)), Some(link)) = (sent, self.links.get_mut(&id)) else { return false };
+        let Some(&(to, _)) = sent else { return false };
         self.packets.unacked.remove(&ack.id);
-        link.remove_unacked(&ack.id, now);
-        self.carrying.serve_stalled(id);
+        if let Some(link) = self.links.get_mut(&id) {
+            link.remove_unacked(&ack.id, now);
+            self.carrying.serve_stalled(id);
+        }
         self.packets.news.push(match ack.result {
             AckResult::Refused(_) => PacketNews::Lost(to, ack.id),
             _ => PacketNews::Taken(to, ack.id),

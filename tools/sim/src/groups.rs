@@ -96,6 +96,10 @@ pub enum Act {
     Counts(usize, usize),
     /// Checks that this many members have confirmed their last text.
     Confirmed(u32),
+    /// Checks that their last text is shown as on this many devices, of that many.
+    Delivered(u32, u32),
+    /// Checks that they see this many lines about lapsed messages.
+    Gaps(usize),
     /// Checks the state in which they see the other person's last file.
     Sees(FileState),
     /// Checks that this many requests to join wait for them.

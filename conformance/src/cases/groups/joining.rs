@@ -23,7 +23,7 @@ enum Fault {
     NotOpen,
 }
 
-async fn token(group: &mut Group, is_open: bool) -> Result<Vec<u8>, Verdict> {
+pub(super) async fn token(group: &mut Group, is_open: bool) -> Result<Vec<u8>, Verdict> {
     let answer = group
         .user
         .control
@@ -38,7 +38,7 @@ async fn token(group: &mut Group, is_open: bool) -> Result<Vec<u8>, Verdict> {
         .ok_or_else(|| Verdict::Fail("the link is malformed".to_owned()))
 }
 
-fn request(ctx: &mut Ctx, group: &Group, who: usize, token: &[u8]) -> Item {
+pub(super) fn request(ctx: &mut Ctx, group: &Group, who: usize, token: &[u8]) -> Item {
     let (person, nonce) = (Person::contact(who), ctx.fresh.array::<16>());
     let proof = hash("join-proof", &[token, &group.id, &person.identity(), &nonce]);
     let head = join(&[&group.ada.card.identity, &nonce, &proof]);

@@ -2,7 +2,9 @@
 
 use serde_json::json;
 
-use super::{ADA, BEN, CYR, Contact, Group, REMOVE, SET, link, receive_until};
+use super::{
+    ADA, ADMIT, BEN, CYR, Contact, Group, JOIN, PROMOTE, Person, REMOVE, SET, link, receive_until,
+};
 use crate::cases::{Script, script};
 use crate::control::hex;
 use crate::ctx::Ctx;
@@ -10,6 +12,8 @@ use crate::stack::body::{kind, timed};
 use crate::stack::group::{Event, Item, ask, packet};
 use crate::stage::{LinkOptions, settle};
 use crate::verdict::{CaseResult, Verdict, check};
+
+const MINUTE_MS: u64 = 60_000;
 
 fn expect_absent(items: &[Item], event: &Event, what: &str) -> CaseResult {
     check(!items.contains(&event.item()), || format!("the target sends {what}"))
@@ -39,6 +43,56 @@ async fn newcomer(ctx: &mut Ctx) -> CaseResult {
         &earlier,
         "a text from before the admission",
     )
+}
+
+/// Ben writes without knowing that Ada admits Cyr, a minute before or after she does.
+async fn crossing(ctx: &mut Ctx, is_earlier: bool) -> CaseResult {
+    let mut group = Group::joined(ctx).await?;
+    let text = group.text(ctx, BEN);
+    let admission = group.control(ctx, ADA, ADMIT, &Person::contact(CYR).identity());
+    let at = ctx.now() - 2 * MINUTE_MS;
+    let text = dated(text, BEN, if is_earlier { at - MINUTE_MS } else { at + MINUTE_MS });
+    let admission = dated(admission, ADA, at);
+    group.heads = vec![admission.hash()];
+    let join = group.control(ctx, CYR, JOIN, &[]);
+    group.send(ctx, &[text.item(), admission.item(), join.item()]).await?;
+    let (marker, mut cyr) = (group.say(ctx).await?, link(ctx, CYR).await?);
+    let is_sent = group.fetch(ctx, &mut cyr, &marker).await?.contains(&text.item());
+    check(is_sent != is_earlier, || format!("the text is sent: {is_sent}"))
+}
+
+fn dated(mut event: Event, author: usize, sent_at: u64) -> Event {
+    event.signed.sent_at = sent_at;
+    Event::sign(&Person::contact(author).identity_seed, event.signed)
+}
+
+async fn admission_date(ctx: &mut Ctx) -> CaseResult {
+    let mut group = Group::joined(ctx).await?;
+    let user = group.ada.card.identity;
+    let promotion = group.control(ctx, ADA, PROMOTE, &user);
+    let text = group.text(ctx, ADA);
+    let text = dated(text, ADA, ctx.now() + 60 * MINUTE_MS);
+    group.send(ctx, &[promotion.item(), text.item()]).await?;
+    let token = super::joining::token(&mut group, true).await?;
+    let request = super::joining::request(ctx, &group, CYR, &token);
+    group.send(ctx, &[request]).await?;
+    let read = |item: &Item| {
+        let admit = [&[ADMIT], &Person::contact(CYR).identity()[..]].concat();
+        Event::of(item).filter(|event| event.signed.body.ends_with(&admit))
+    };
+    let items = receive_until(&mut group.ada, |item| read(item).is_some()).await?;
+    let admission = items.iter().find_map(read).expect("it ended the wait");
+    check(admission.signed.sent_at >= text.signed.sent_at, || {
+        "the admission is dated before the text".to_owned()
+    })
+}
+
+async fn unknown_operation(ctx: &mut Ctx) -> CaseResult {
+    let mut group = Group::joined(ctx).await?;
+    group.change(ctx, ADA, PROMOTE, BEN).await?;
+    let unknown = group.control(ctx, BEN, 95, &[]);
+    group.send(ctx, &[unknown.item()]).await?;
+    write(&mut group).await.map(drop)
 }
 
 async fn removed(ctx: &mut Ctx, is_content: bool) -> CaseResult {
@@ -140,6 +194,18 @@ pub(crate) const SCRIPTS: &[Script] = &[
     script!("group.newcomer", "GRP-07",
         "A new member asks for everything. They get no text from before their admission.",
         newcomer).shim(),
+    script!("group.crossing-earlier", "GRP-07",
+        "A text and an admission cross, and the text is dated earlier. The newcomer lacks it.",
+        crossing, true).shim(),
+    script!("group.crossing-later", "GRP-13",
+        "A text and an admission cross, and the text is dated later. The newcomer gets it.",
+        crossing, false).shim(),
+    script!("group.admission-date", "GRP-29",
+        "A text from an hour ahead, and a request to an open link. The admission is no older.",
+        admission_date).shim(),
+    script!("group.unknown-operation", "GRP-30",
+        "An admin signs an unknown operation. The user can still write.",
+        unknown_operation).shim(),
     script!("group.removed-content", "GRP-07",
         "A removed member asks for everything. They get their removal, and no text.",
         removed, true).shim(),

@@ -17,6 +17,7 @@ mod direct;
 mod doctor;
 mod export;
 mod files;
+mod group_incidents;
 mod groups;
 mod key_change;
 mod latency;

@@ -15,7 +15,7 @@ use serde_json::Value;
 use crate::common::{Home, Outcome, Profile};
 
 /// Exchanges with a stick, and returns the report.
-fn bundle(profile: &Profile<'_>, stick: &Path) -> Value {
+pub(crate) fn bundle(profile: &Profile<'_>, stick: &Path) -> Value {
     profile.json(&["bundle", stick.to_str().unwrap()]).remove(0)
 }
 

@@ -156,10 +156,10 @@ impl<D: Driver> Engine<D> {
 
     pub(super) fn group_file(&self, file: &StoredFile) -> Option<GroupFile> {
         let part = file.group.as_deref()?;
-        let past = self.core.groups.get(&file.party).and_then(|group| group.past_of(part));
+        let origin = self.core.groups.get(&file.party).and_then(|group| group.origin_of(part));
         Some(GroupFile {
             author: part.author,
-            past: past.unwrap_or_default(),
+            origin: origin.unwrap_or_default(),
             is_timed: file.is_timed,
         })
     }
@@ -232,6 +232,8 @@ pub(super) fn route(core: &crate::Core, group: &Group) -> Route {
         let (links, members) =
             (BTreeMap::from_iter(mesh.packet_links()), group.state().members.iter());
         route.support = Support::Available;
+        route.admitted = group.state().admitted.iter().copied().collect();
+        route.readers = Arc::clone(group.readers());
         route.members = members
             .filter(|one| **one != mesh.me() && is_welcome(one))
             .map(|one| (*one, links.get(one).copied()))

@@ -264,8 +264,9 @@ impl Scheduler {
         let all = (want.file_id(), TransferId(0))..=(want.file_id(), TransferId(u64::MAX));
         self.shared.range(all).find_map(|(_, id)| {
             let job = &self.tasks[id].0.job;
-            let is_reader = job.group.as_ref()?.past.admitted.contains(&peer)
-                && self.routes[&job.party].members.contains_key(&peer);
+            let route = &self.routes[&job.party];
+            let is_reader = route.readers.include(&peer, &job.group.as_ref()?.origin)
+                && route.members.contains_key(&peer);
             let exists = super::groups::is_offered(&job.record)
                 && want.pieces().end <= job.record.layout.pieces();
             (is_reader && exists).then(|| (*id, Arc::clone(job)))

@@ -2,10 +2,12 @@
 
 use std::sync::Arc;
 
+use tortalk_api::protocol::TorConsent;
 use tortalk_files::{ReportState, Role};
 use tortalk_groups::{Groups, Host, Stored};
 use tortalk_keys::IdentitySecret;
-use tortalk_mesh::Ready;
+use tortalk_keys::invite::GroupLink;
+use tortalk_mesh::{Command, Input, Outcome, Read as _, Ready};
 use tortalk_model::MailboxKey;
 use tortalk_model::entropy::Entropy;
 use tortalk_model::envelope::Urgency;
@@ -51,6 +53,16 @@ impl<D: Driver> GroupHost<'_, D> {
             return None;
         }
         work(self.engine, self.batch).map_err(|error| self.error = Some(error)).ok()
+    }
+
+    /// Runs a command for which no client waits.
+    fn run(&mut self, command: Command) -> Option<Outcome> {
+        self.attempt(|engine, batch| {
+            let id = engine.next_request_id();
+            engine.step(batch, Input::Command(id, command))?;
+            Ok(batch.outcome_of(id))
+        })??
+        .ok()
     }
 }
 
@@ -153,5 +165,48 @@ impl<D: Driver> Host for GroupHost<'_, D> {
 
     fn fetch_card(&mut self, of: &IdentityKey) {
         self.engine.core.mesh.fetch_member_card(of, self.engine.driver.now());
+    }
+
+    // req: TOR-54
+    fn open_service(&mut self, current: Option<[u8; 32]>) -> Option<[u8; 32]> {
+        let (open, has_relay) =
+            self.attempt(|engine, _| Ok((engine.core.store.open_invites()?, engine.has_relay()?)))?;
+        if open.iter().any(|invite| Some(invite.public) == current) {
+            return current;
+        }
+        if has_relay || self.engine.driver.tor_consent() != TorConsent::On {
+            return None;
+        }
+        match self.run(Command::OpenInvite)? {
+            Outcome::Invite(invite) => Some(invite.public),
+            _ => None,
+        }
+    }
+
+    fn close_service(&mut self, service: [u8; 32]) {
+        self.run(Command::CloseInvite(service));
+    }
+
+    // req: TOR-54
+    fn request_contact(&mut self, link: &GroupLink) -> bool {
+        let is_allowed = self.engine.driver.tor_consent() == TorConsent::On;
+        if is_allowed && self.contact(&link.admin).is_none_or(|known| known.card.is_none()) {
+            let (identity, invite) = (link.admin, Some(link.admin_invite().to_bytes()));
+            self.run(Command::AddContact {
+                identity,
+                name: String::new(),
+                invite,
+                text: String::new(),
+            });
+        }
+        is_allowed
+    }
+
+    fn contact_requests(&self) -> Vec<IdentityKey> {
+        self.engine.core.mesh.applicant_cards().map(|card| card.identity()).collect()
+    }
+
+    fn accept_contact(&mut self, identity: IdentityKey) {
+        self.run(Command::AcceptRequest { identity, name: String::new() });
     }
 }

@@ -91,6 +91,7 @@ impl<D: Driver> Engine<D> {
                 }
                 Progress::Confirmed => "view-delivery-on-device",
                 _ if !group.is_sending(&event) => "view-delivery-no-word",
+                _ if !group.state().members.contains(&person) => "view-group-not-joined",
                 Progress::Sent => "view-group-sent-to",
                 Progress::Waiting => "view-delivery-waiting",
             };
@@ -186,6 +187,8 @@ impl<D: Driver> Engine<D> {
             LineKind::DeletedBy => "view-group-deleted-by",
             LineKind::Blocked => "view-group-blocked",
             LineKind::Unsupported => "view-newer-version",
+            LineKind::Gap => "view-group-gap",
+            LineKind::UnknownChange => "view-group-unknown-change",
         };
         let text = Text::new(id)
             .with("name", self.member_name(&line.subject))

@@ -2,10 +2,11 @@
 
 use tortalk_api::protocol::{
     ErrorKind, GroupAction, GroupLine, GroupLinkLine, GroupRole, JoinLine, JoinState, MemberLine,
-    Text,
+    Text, TorConsent,
 };
-use tortalk_groups::{ApplicationState, Group, LinkMode};
+use tortalk_groups::{ApplicationState, Group, LinkMode, Standing};
 use tortalk_keys::invite::GroupLink;
+use tortalk_mesh::Read as _;
 use tortalk_store::StoreError;
 
 use crate::batch::Batch;
@@ -20,6 +21,9 @@ impl<D: Driver> Engine<D> {
         text: &str,
     ) -> Result<(), PlanError> {
         let link = find_link(text)?;
+        if link.service.is_some() {
+            self.apply_implied_consent()?;
+        }
         self.with_groups(batch, |groups, host| groups.apply(host, link.clone()))??;
         let ready = self.core.mesh.adopt_link_relays(&link, self.driver.now(), &self.core.store);
         Ok(self.absorb(batch, ready)?)
@@ -64,9 +68,19 @@ impl<D: Driver> Engine<D> {
         let lacks_mailbox = self.core.mesh.is_member_mailbox_refused();
         let lines = self.core.groups.applications().map(|one| {
             let mut line = join_line(&one.link, one.state);
-            if lacks_mailbox {
-                line.label = Text::new("view-group-no-mailbox");
-            }
+            let is_member = (self.core.groups.get(&one.link.group))
+                .is_some_and(|group| group.standing() == Standing::Member);
+            let label = match (one.state, &one.link.service, self.driver.tor_consent()) {
+                _ if lacks_mailbox => Some("view-group-no-mailbox"),
+                (ApplicationState::Sent, ..) if is_member => Some("view-group-reconnecting"),
+                (ApplicationState::Waiting, Some(_), TorConsent::On) => {
+                    Some("view-group-join-by-tor")
+                }
+                (_, _, TorConsent::Unavailable) => None,
+                (ApplicationState::Waiting, Some(_), _) => Some("view-group-join-needs-tor"),
+                _ => None,
+            };
+            line.label = label.map_or(line.label, Text::new);
             line
         });
         lines.collect()
@@ -98,12 +112,17 @@ impl<D: Driver> Engine<D> {
                 GroupLink::new(self.own_invite()?, group.id(), own.token, own.expires_at)
         {
             link.name.clone_from(&line.name);
+            let open = self.core.store.open_invites()?;
+            let invite = open.iter().find(|invite| Some(invite.public) == own.service);
+            link.service = invite.and_then(|invite| self.core.mesh.invite_service(invite));
             let shown = line.link.insert(GroupLinkLine::default());
             (shown.address, shown.open, shown.expires_at) =
                 (link.to_text(), own.mode == LinkMode::Open, own.expires_at.0);
             shown.web_address = self.invite_page(&link.relays).map(|page| page + &shown.address);
             let mode = if shown.open { "view-group-link-open" } else { "view-group-link-approval" };
-            let reach = if self.core.config.visibility == tortalk_mesh::Visibility::Everyone {
+            let reach = if link.service.is_some() {
+                "view-group-link-tor"
+            } else if self.core.config.visibility == tortalk_mesh::Visibility::Everyone {
                 "view-group-link-near"
             } else {
                 "view-group-link-contacts"
@@ -119,8 +138,12 @@ impl<D: Driver> Engine<D> {
 }
 
 pub(crate) fn describe_link(text: &str) -> Result<JoinLine, PlanError> {
-    let mut line = join_line(&find_link(text)?, ApplicationState::Waiting);
-    line.label = Text::new("view-group-join-means");
+    let link = find_link(text)?;
+    let mut line = join_line(&link, ApplicationState::Waiting);
+    line.label = Text::new(match link.service {
+        Some(_) => "view-group-join-means-tor",
+        None => "view-group-join-means",
+    });
     Ok(line)
 }
 

@@ -62,6 +62,13 @@ impl<D: Driver> Engine<D> {
         line.members.sort_by_cached_key(|one| (one.role as u8, one.name.to_lowercase()));
         line.sending = group.awaited().filter(|person| self.is_within_reach(person)).count() as u32;
         (line.waiting, line.unread) = (group.awaited().count() as u32, store.unread_from(id)?);
+        // The members have yet to get the card that names the user's relay.
+        if self.core.mesh.is_member_mailbox_pending() && group.standing() == Standing::Member {
+            let others = group.people().filter(|one| state.members.contains(one));
+            let reachable = others.filter(|one| self.is_within_reach(one)).count() as u32;
+            (line.waiting, line.sending) =
+                (line.waiting.max(reachable), line.sending.max(reachable));
+        }
         line.connected = group.has_synced_link() || self.core.mesh.is_member_mailbox_open();
         self.add_admission(group, &mut line)?;
         Ok(Some(line))
@@ -94,6 +101,7 @@ impl<D: Driver> Engine<D> {
             (group.is_split(), Severity::Danger, "view-group-split"),
             (standing == Standing::Invited, Severity::Warning, "view-group-exposure"),
             (state.needs_update, Severity::Warning, "view-group-needs-update"),
+            (is_member && group.is_over_daily_limit(), Severity::Warning, "view-group-daily-limit"),
             (is_member && is_slow, Severity::Neutral, "view-group-slow"),
             (
                 is_member && self.core.mesh.is_member_mailbox_refused(),

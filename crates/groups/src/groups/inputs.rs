@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use tortalk_model::limits::groups::INVITATIONS_MAX;
 use tortalk_model::{EnvelopeId, IdentityKey};
 use tortalk_records::{ContactStatus, IncomingMessage, Placement, Write};
 use tortalk_seal::Body;
@@ -11,7 +10,7 @@ use crate::host::Context;
 use crate::packet::StatusKind;
 use crate::peer::{LinkState, SECOND};
 use crate::sending::STALL_WAIT;
-use crate::{Group, GroupId, Groups, Host, Item, Line, LineKind, Packet, Standing};
+use crate::{Event, Group, GroupId, Groups, Host, Item, Line, LineKind, Packet, Payload};
 
 /// The groups whose events are collected before any admits the user.
 const CANDIDATES_MAX: usize = 4;
@@ -24,6 +23,9 @@ impl Groups {
         // req: GRP-16
         if cx.retirement(&sender).is_some() {
             return;
+        }
+        if cx.is_unwelcome(&sender) {
+            return self.receive_from_blocked(host, &id, sender, items);
         }
         let asked = self.applications.get(&id).map(|one| one.link.admin);
         let may_invite = cx.is_contact(&sender) || asked == Some(sender) || self.is_fellow(&sender);
@@ -47,17 +49,20 @@ impl Groups {
                 self.learn_statement(host, statement);
             }
         }
-        let has_room = self.count(Standing::Invited) < INVITATIONS_MAX || asked.is_some();
         let (cx, Some(group)) = (&mut self.shared.context(host), self.all.get_mut(&id)) else {
             return;
         };
+        group.receive_lapsed(cx, sender, &items);
         group.receive_events(cx, sender, &items);
+        let is_stored = group.is_kept
+            || group.state.admitted.contains(&self.me)
+                && (asked.is_some() || self.make_room_for(host, &id));
+        let Some(group) = self.all.get_mut(&id).filter(|_| is_stored) else { return };
+        let cx = &mut self.shared.context(host);
         if !group.is_kept {
-            if !group.state.admitted.contains(&self.me) || !has_room {
-                return;
-            }
             group.keep(cx);
         }
+        let is_reconnected = asked == Some(sender) && group.is_member(&self.me);
         // Somebody who is out learns why.
         if let Some(peer) =
             group.peers.get_mut(&sender).filter(|_| !group.state.members.contains(&sender))
@@ -75,6 +80,9 @@ impl Groups {
         group.receive_avatar_items(cx, sender, &items);
         self.receive_people(host, &id, sender, &items);
         self.receive_requests(host, &id, sender, &items);
+        if is_reconnected {
+            self.end_application(host, &id);
+        }
     }
 
     /// Records that a recipient or their relay has taken a packet.
@@ -128,6 +136,9 @@ impl Groups {
                 Write::PutContact(contact) => {
                     cx.shared.revision += 1;
                     group.needs_upkeep |= group.admission.pending.contains_key(&contact.identity);
+                    if cx.is_blocked(&contact.identity) {
+                        group.drop_if_invited_by(cx, &contact.identity);
+                    }
                     if let Some(peer) = group.peers.get_mut(&contact.identity) {
                         if contact.standing != ContactStatus::Accepted {
                             peer.withdraw(cx);
@@ -172,6 +183,30 @@ impl Groups {
             .flat_map(|group| &group.peers)
             .filter_map(|(to, peer)| Some((*to, peer.flight.as_ref()?.id)))
             .chain(self.applications().filter_map(|one| Some((one.link.admin, one.held?))))
+    }
+
+    /// Takes only the changes to the group from a blocked member, who may be its only admin.
+    // req: GRP-32
+    fn receive_from_blocked(
+        &mut self,
+        host: &mut dyn Host,
+        id: &GroupId,
+        sender: IdentityKey,
+        mut items: Vec<Item>,
+    ) {
+        let are_members =
+            |group: &&mut Group| group.is_member(&sender) && group.is_member(&self.me);
+        let Some(group) = self.all.get_mut(id).filter(are_members).filter(|one| one.is_kept) else {
+            return;
+        };
+        items.retain(|item| match item {
+            Item::Event(bytes) => {
+                Event::parse(bytes).is_ok_and(|event| matches!(event.payload, Payload::Control(_)))
+            }
+            item => matches!(item, Item::Card(_) | Item::Statement(_)),
+        });
+        group.receive_events(&mut self.shared.context(host), sender, &items);
+        self.receive_people(host, id, sender, &items);
     }
 
     /// Begins to collect an unknown group's events, unless the packet only confirms something.

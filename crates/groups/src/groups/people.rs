@@ -7,6 +7,7 @@ use tortalk_keys::member_card::MemberCard;
 use tortalk_keys::recovery::Statement;
 use tortalk_model::IdentityKey;
 
+use crate::packet::StatusKind;
 use crate::peer::HOUR;
 use crate::sets::prefix;
 use crate::succession::heir_of;
@@ -55,6 +56,8 @@ impl Groups {
         if self.shared.urgent_seq == u64::MAX
             || old.is_none_or(|old| {
                 is_rerouted(old, &card)
+                    // It is signed again when a relay has lost the mailbox.
+                    || old.details == card.details && old.seq != card.seq
                     || old.details.name != card.details.name
                     || old.details.has_push != card.details.has_push
                     || old.details.recovery != card.details.recovery
@@ -152,6 +155,7 @@ impl Groups {
         cx.save_person(&person);
         for group in self.all.values_mut() {
             group.needs_upkeep = true;
+            group.review_readers(&cx.shared.statements);
             let Some(peer) = group.peers.get_mut(&person) else { continue };
             peer.withdraw(cx);
             group.wake_members(0);
@@ -174,6 +178,8 @@ impl Groups {
                 cx.shared.cards.remove(&person);
                 cx.shared.pins.remove(&person);
                 cx.shared.statements.remove(&person);
+                cx.shared.rerouted.remove(&person);
+                cx.save_rerouting(&person);
                 cx.save_person(&person);
             }
         }
@@ -189,6 +195,13 @@ impl Groups {
             cx.shared.pins.entry(person).or_insert(hash);
         }
         cx.save_person(&person);
+        if person != self.me && old.as_ref().is_some_and(|old| is_rerouted(old, &card)) {
+            cx.shared.rerouted.insert(person, card.seq);
+            cx.save_rerouting(&person);
+        }
+        // Contacts find each other again. Members who are not may then need us to do so.
+        let has_moved =
+            cx.is_contact(&person) && old.as_ref().is_some_and(|old| has_moved(old, &card));
         for group in self
             .all
             .values_mut()
@@ -199,12 +212,21 @@ impl Groups {
                 if old.is_some() {
                     peer.rewind(cx);
                 }
+                if has_moved && group.state.members.contains(&person) {
+                    peer.owe(StatusKind::Ask, 0);
+                }
                 peer.wake(0);
             }
+            group.report_lapsed(&person, Some(self.me));
             group.spread(cx);
             group.report_change(cx.shared);
         }
     }
+}
+
+fn has_moved(old: &MemberCard, new: &MemberCard) -> bool {
+    let (old, new) = (&old.details.relays, &new.details.relays);
+    !old.is_empty() && !new.is_empty() && new.iter().all(|relay| !old.contains(relay))
 }
 
 fn is_rerouted(old: &MemberCard, new: &MemberCard) -> bool {

@@ -7,14 +7,16 @@ use std::sync::Arc;
 
 use node::{Node, OWNER, card, item, key, recovery_secret, secret};
 use tortalk_files::{Contents, FileKey, Manifest, Report, ReportState};
-use tortalk_groups::{Event, Host as _, Item, LinkMode, Operation, Payload, Post};
+use tortalk_groups::{
+    Event, GroupError, Host as _, Item, Line, LineKind, LinkMode, Operation, Payload, Post,
+};
 use tortalk_keys::invite::{GroupLink, Invite};
 use tortalk_keys::join_request::JoinRequest;
 use tortalk_keys::recovery::Statement;
 use tortalk_model::bytes::Writer;
 use tortalk_model::hash::{label, labelled};
 use tortalk_model::limits::groups::{ACCEPTED_BYTES_PER_DAY, JOIN_REQUESTS_MAX};
-use tortalk_model::{ChainId, Nonce};
+use tortalk_model::{ChainId, Nonce, UnixMillis};
 use tortalk_seal::Body;
 
 const HOUR_MS: u64 = 3_600_000;
@@ -139,6 +141,83 @@ fn a_removed_person_cannot_fill_the_log() {
     }
     // The removal is one head. Each admission allows four joins and leaves.
     assert_eq!(node.heads().len(), 1 + 3);
+}
+
+fn write(node: &mut Node) -> Result<Event, GroupError> {
+    let id = node.groups.post(&mut node.host, &node.id, Post::Text("hello".to_owned(), None))?;
+    Ok(Event::parse(&node.host.messages[&id].1.group.as_ref().unwrap().event).unwrap())
+}
+
+fn lines(node: &Node, kind: LineKind) -> usize {
+    let parts = node.host.messages.values().filter_map(|(_, one)| one.group.as_deref());
+    parts.filter_map(Line::of).filter(|line| line.kind == kind).count()
+}
+
+// req: GRP-30
+#[test]
+fn only_the_present_owners_unknown_operation_stops_the_writing() {
+    let unknown = Payload::Control(Operation::Unknown(99));
+    let mut node = Node::new();
+    node.change(Operation::Promote(key(1)));
+    let by_admin = node.sign(1, node.heads(), &unknown);
+    node.receive(1, vec![item(&by_admin)]);
+    assert!(write(&mut node).is_ok());
+    assert_eq!(lines(&node, LineKind::UnknownChange), 1);
+
+    node.change(Operation::Handover(key(1)));
+    let by_owner = node.sign(1, node.heads(), &unknown);
+    node.receive(1, vec![item(&by_owner)]);
+    assert_eq!(write(&mut node).err(), Some(GroupError::NeedsUpdate));
+    let handover = node.sign(1, node.heads(), &Payload::Control(Operation::Handover(key(2))));
+    node.receive(1, vec![item(&handover)]);
+    assert!(write(&mut node).is_ok());
+}
+
+// req: GRP-07
+#[test]
+fn a_backdated_admission_gives_no_more_than_its_signer_may_read() {
+    let mut node = Node::new();
+    let before = write(&mut node).unwrap();
+    node.wait(HOUR_MS);
+    node.add(3);
+    node.change(Operation::Promote(key(3)));
+    let after = write(&mut node).unwrap();
+    let admit = Payload::Control(Operation::Admit(key(4)));
+    let mut stamp = node.stamp(3, node.heads(), &admit);
+    stamp.sent_at = UnixMillis(stamp.sent_at.0 - 2 * HOUR_MS);
+    node.receive(3, vec![item(&Event::sign(&secret(3), &stamp, &admit).unwrap())]);
+    let is_read = |text| node.group().progress(text).iter().any(|(reader, _)| *reader == key(4));
+    assert_eq!([is_read(&before), is_read(&after)], [false, true]);
+}
+
+// req: GRP-34
+#[test]
+fn a_member_can_cause_one_line_about_a_gap_per_day() {
+    let mut node = Node::new();
+    node.change(Operation::Admit(key(3)));
+    node.receive(3, vec![Item::Lapsed([9; 8], 1)]);
+    assert_eq!(lines(&node, LineKind::Gap), 0, "an invitee is no member");
+    for day in 1..=2 {
+        (0..5).for_each(|number| node.receive(1, vec![Item::Lapsed([day; 8], number)]));
+        assert_eq!(lines(&node, LineKind::Gap), usize::from(day));
+        node.wait(24 * HOUR_MS);
+    }
+    node.receive(2, vec![Item::Lapsed([1; 8], 3)]);
+    assert_eq!(lines(&node, LineKind::Gap), 2, "that gap is marked already");
+}
+
+// req: GRP-19
+#[test]
+fn the_users_own_limit_ends_after_a_day() {
+    let mut node = Node::new();
+    let long = |node: &mut Node| {
+        node.groups.post(&mut node.host, &node.id, Post::Text("x".repeat(47_000), None))
+    };
+    let first = long(&mut node).unwrap();
+    assert_eq!((0..400).find_map(|_| long(&mut node).err()), Some(GroupError::DailyLimit(25)));
+    assert!(node.groups.post(&mut node.host, &node.id, Post::Delete(first)).is_ok());
+    node.wait(25 * HOUR_MS);
+    assert!(!node.group().is_over_daily_limit() && long(&mut node).is_ok());
 }
 
 // req: GRP-21

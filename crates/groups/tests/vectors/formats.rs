@@ -18,7 +18,8 @@ use crate::person;
 
 const ABOUT: &str = "The formats of groups (groups.md). Validate `bytes` as the member card, \
     packet, event, link or request that `op` names. `items` counts the items with known codes, of \
-    which only a status and a message_id are validated. Every error in an event, link or request \
+    which only a status, a message_id and a lapsed message are validated. `service` is the onion \
+    key of a link that names one. Every error in an event, link or request \
     but a signature has the class `decode`. A request is for the group of 32 bytes 0x07, and \
     `proves` says whether it proves the token of 12 bytes 0x05.";
 const GROUP: [u8; 32] = [7; 32];
@@ -79,6 +80,9 @@ fn packets() -> Vec<Case> {
         ("avatar-wanted", Valid, packet(88, &[7; 32])),
         ("short-avatar-wanted", Decode, packet(88, &[7; 31])),
         ("avatar", Valid, packet(89, &[7; 9])),
+        ("lapsed", Valid, packet(90, &[7; 12])),
+        ("short-lapsed", Decode, packet(90, &[7; 11])),
+        ("long-lapsed", Decode, packet(90, &[7; 13])),
         ("empty", Valid, GROUP.to_vec()),
         ("short-id", Decode, GROUP[1..].to_vec()),
         ("unparsed-event", Valid, packet(80, b"any")),
@@ -165,7 +169,14 @@ fn links() -> Vec<Case> {
     let (body, summed) = (&bytes[..bytes.len() - 4], |body: &[u8]| {
         [body, &labelled(label::INVITE_SUM, &[body])[..4]].concat()
     });
+    let service = |port| {
+        let onion = Writer::new().raw(body).u8(0xff).raw(person(2).public().as_bytes()).u16(port);
+        summed(onion.raw(&[6; 32]).u64(1_800_000_000_000).raw(b"Hikers").as_slice())
+    };
     vec![
+        ("with-service", Valid, service(7400)),
+        ("service-with-port-0", Valid, service(0)),
+        ("short-service", Valid, summed(&[body, &[0xff; 40]].concat())),
         ("without-name", Valid, bytes.clone()),
         ("with-name", Valid, summed(&[body, b"Hikers"].concat())),
         ("line-break-in-name", Valid, summed(&[body, b"a\nb"].concat())),
@@ -231,7 +242,8 @@ fn run(vector: &Vector) -> Outcome {
             Err(_) => Decode.into(),
         },
         "link" => match GroupLink::parse(&bytes) {
-            Ok(link) => Outcome::ok()
+            Ok(link) => (link.service.iter())
+                .fold(Outcome::ok(), |outcome, one| outcome.hex("service", one.onion.public))
                 .hex("group", link.group.as_bytes())
                 .hex("token", link.token)
                 .value("expires_at", link.expires_at.0)

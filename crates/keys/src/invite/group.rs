@@ -7,8 +7,8 @@ use tortalk_model::limits::INVITE_BYTES_MAX;
 use tortalk_model::{IdentityKey, MailboxKey, UnixMillis};
 
 use super::{
-    CHECKSUM_BYTES, Invite, InviteError, checked_body, checksum_of, pasted, read_routes,
-    relays_that_fit, text,
+    CHECKSUM_BYTES, Invite, InviteError, InviteService, checked_body, checksum_of, pasted,
+    read_routes, relays_that_fit, text,
 };
 use crate::identity_from_bytes;
 use crate::relay::RelayAddress;
@@ -16,6 +16,8 @@ use crate::relay::RelayAddress;
 const LAYOUT: u8 = 4;
 /// The group's id, the token and the expiry.
 const TAIL_BYTES: usize = 48;
+/// Announces a service before the name. A reader without Tor invites sees a name that is no UTF-8.
+const SERVICE_MARK: u8 = 0xff;
 const HOUR_MS: u64 = 3_600_000;
 
 /// A link to a group. It is not signed, and `Debug` omits its secrets.
@@ -38,6 +40,8 @@ pub struct GroupLink {
     pub expires_at: UnixMillis,
     /// The group's name, which is cut to fit and may be empty.
     pub name: String,
+    /// The admin's onion service for requests. It is encoded only if there is no relay.
+    pub service: Option<InviteService>,
 }
 
 impl GroupLink {
@@ -62,7 +66,20 @@ impl GroupLink {
             token,
             expires_at,
             name: String::new(),
+            service: None,
         })
+    }
+
+    /// Returns the admin's own invite, which every link contains.
+    pub fn admin_invite(&self) -> Invite {
+        let (intro_mailbox, read_key) = (self.intro_mailbox, self.read_key);
+        let invite = Invite::Full {
+            identity: self.admin,
+            intro_mailbox,
+            read_key,
+            relays: self.relays.clone(),
+        };
+        self.service.iter().cloned().fold(invite, Invite::with_service)
     }
 
     /// Finds a link in pasted text.
@@ -104,6 +121,8 @@ impl GroupLink {
             .raw(self.group.as_bytes())
             .raw(&self.token)
             .u32(u32::try_from(self.expires_at.0 / HOUR_MS).unwrap_or(u32::MAX));
+        let service = self.service.iter().filter(|_| self.relays.is_empty());
+        let body = service.fold(body, |body, one| body.u8(SERVICE_MARK).raw(&one.to_bytes()));
         let room = (INVITE_BYTES_MAX - CHECKSUM_BYTES).saturating_sub(body.as_slice().len());
         let body = body.raw(self.name[..self.name.floor_char_boundary(room)].trim_end().as_bytes());
         let checksum = checksum_of(body.as_slice());
@@ -127,8 +146,11 @@ impl GroupLink {
         let (group, token) =
             (IdentityKey::from_bytes(reader.array("group")?), reader.array("token")?);
         let expires_at = UnixMillis(u64::from(reader.u32("expiry")?) * HOUR_MS);
-        let name =
-            str::from_utf8(reader.rest()).ok().filter(|name| crate::name::check(name).is_ok());
+        let mut marked =
+            Reader::new(reader.rest().strip_prefix(&[SERVICE_MARK]).unwrap_or_default());
+        let service = InviteService::read(&mut marked).ok().filter(|_| relays.is_empty());
+        let name = if service.is_some() { marked.rest() } else { reader.rest() };
+        let name = str::from_utf8(name).ok().filter(|name| crate::name::check(name).is_ok());
         Ok(Self {
             admin,
             intro_mailbox,
@@ -138,6 +160,7 @@ impl GroupLink {
             token,
             expires_at,
             name: name.unwrap_or_default().to_owned(),
+            service,
         })
     }
 }

@@ -42,7 +42,9 @@ impl Mesh {
         let peer = link.peer;
         match (link.role, frame) {
             (Role::Responder, Frame::Msg(msg)) => {
-                self.answer_invite_request(step, id, peer, msg)?
+                if self.answer_invite_request(step, id, peer, msg)? {
+                    return Ok(());
+                }
             }
             (Role::Initiator, Frame::Card(frame)) => {
                 let is_first = !core::mem::replace(&mut link.has_card, true);
@@ -55,7 +57,11 @@ impl Mesh {
                 }
             }
             (Role::Initiator, Frame::Ack(ack)) => {
-                if let Some((message_id, _)) = link.unacked.take_if(|(_, sent)| *sent == ack.id) {
+                let request = link.unacked.take_if(|(_, sent)| *sent == ack.id);
+                if self.on_packet_ack(id, &ack, step.now.mono) {
+                    return Ok(());
+                }
+                if let Some((message_id, _)) = request {
                     if let AckResult::Refused(_) = ack.result {
                         self.messages.queue_messages(vec![message_id], RetryCause::Refused);
                     } else {
@@ -114,7 +120,10 @@ impl Mesh {
         self.record_answer_route(&peer);
         self.mark_checked(step, &peer);
         match kind {
-            CardKind::Intro => self.handle_intro_card(step, &peer, card, CardSource::Owner),
+            CardKind::Intro => {
+                self.on_admin_card(&card);
+                self.handle_intro_card(step, &peer, card, CardSource::Owner)
+            }
             CardKind::Contact => {
                 self.handle_contact_card(step, &peer, card, CardSource::Owner);
                 self.dial_onion_soon(peer);
@@ -123,32 +132,40 @@ impl Mesh {
         Ok(kind == CardKind::Intro)
     }
 
+    /// Returns true if it was a packet, which a contact request follows.
     fn answer_invite_request<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         id: LinkId,
         peer: IdentityKey,
         msg: Msg,
-    ) -> Result<(), R::Error> {
+    ) -> Result<bool, R::Error> {
+        let has_packet =
+            |mesh: &Self| mesh.links.invites.links.get(&id).is_some_and(|link| link.has_packet);
+        let had_packet = has_packet(self);
         let envelope_id = Envelope::id_of(&msg.envelope);
         let Verdict { result, retry_after_s } = match Envelope::parse(msg.envelope.into_vec()) {
-            Ok(envelope) => self.process_invite_request(step, peer, &envelope)?,
+            Ok(envelope) => self.process_invite_request(step, id, peer, &envelope)?,
             Err(_) => Verdict::refused(RefusalReason::Malformed),
         };
         let ack = Ack { id: envelope_id, result, retry_after_s, now: step.now.wall };
         step.ready.links.push(LinkAction::Send(id, Frame::Ack(ack)));
+        if has_packet(self) && !had_packet {
+            return Ok(true);
+        }
         // They may have been offline when we dialled them with the acceptance.
         // req: INV-06
         if self.contact_book.is_accepted(&peer) {
             self.show_card(step, id, CardKind::Contact);
             self.dial_onion_soon(peer);
         }
-        Ok(())
+        Ok(false)
     }
 
     fn process_invite_request<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
+        id: LinkId,
         peer: IdentityKey,
         envelope: &Envelope,
     ) -> Result<Verdict, R::Error> {
@@ -167,6 +184,14 @@ impl Mesh {
             }
             Err(_) => return Ok(Verdict::refused(RefusalReason::Malformed)),
         };
+        if opened.sender() == peer
+            && matches!(opened.body(), Body::Group(_))
+            && let Some(link) = self.links.invites.links.get_mut(&id).filter(|one| !one.has_packet)
+        {
+            link.has_packet = true;
+            self.receive_packet(step, envelope, &opened);
+            return Ok(Verdict::STORED);
+        }
         // req: INV-05
         if opened.sender() != peer || !matches!(opened.body(), Body::ContactRequest { .. }) {
             return Ok(Verdict::refused(RefusalReason::NotForMe));

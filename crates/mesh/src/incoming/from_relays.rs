@@ -24,6 +24,7 @@ impl Mesh {
             }
             RelayInput::Anew { relay, now, epoch } => {
                 if self.on_relay_epoch_changed(step, relay, epoch, now)? {
+                    self.packets.is_mailbox_lost = true;
                     self.contact_flow.send_card_to_all(step);
                 }
             }
@@ -67,6 +68,7 @@ impl Mesh {
                 self.on_card_put(step, relay, mailbox, result);
             }
             RelayInput::CardFound { relay, mailbox, drop } => {
+                self.relays.on_member_drop_read(relay, mailbox);
                 if let Some(card) =
                     drop.as_ref().and_then(|drop| self.open_member_drop(mailbox, drop))
                 {
@@ -98,6 +100,7 @@ impl Mesh {
         // Contacts found no mailbox of ours there and would otherwise retry late.
         // req: RLC-29
         if is_back {
+            self.packets.is_mailbox_lost = true;
             self.contact_flow.send_card_to_all(step);
         }
         Ok(())

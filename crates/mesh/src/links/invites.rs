@@ -54,6 +54,8 @@ pub(crate) struct InviteLink {
     /// The request that we have sent and that is not acknowledged yet.
     pub(crate) unacked: Option<(MessageId, EnvelopeId)>,
     pub(crate) is_sent: bool,
+    /// True once a request to join a group has crossed it.
+    pub(crate) has_packet: bool,
     until: MonoMillis,
 }
 
@@ -167,7 +169,15 @@ impl Mesh {
             return false;
         }
         let until = now + INVITE_LINK_LIFE;
-        let link = InviteLink { role, peer, has_card: false, unacked: None, is_sent: false, until };
+        let link = InviteLink {
+            role,
+            peer,
+            has_card: false,
+            unacked: None,
+            is_sent: false,
+            has_packet: false,
+            until,
+        };
         self.links.invites.links.insert(id, link);
         true
     }

@@ -38,13 +38,14 @@ impl Mesh {
         let read_key =
             kept.map_or_else(|| entropy::array(&mut *self.entropy), |card| card.details.read_key);
         let mut details = MemberDetails::new(self.config.name.trim().to_owned(), key, read_key);
-        (details.relays, details.recovery) = (self.relays_for_card(), keys.recovery.hash);
-        details.has_push = self.has_push;
-        if details.relays.is_empty() {
-            // The contact mailbox is being replaced.
-            details.relays = self.relays.own_relays_with(intro);
-        }
-        let current = kept.filter(|card| card.details == details);
+        (details.recovery, details.has_push) = (keys.recovery.hash, self.has_push);
+        // A relay refuses packets for a mailbox that it has not registered.
+        // req: GRP-39
+        details.relays =
+            kept.map(|card| self.relays.own_relays_with(card.mailbox)).unwrap_or_default();
+        // A new card makes the members send again what they have left there.
+        let is_lost = core::mem::take(&mut self.packets.is_mailbox_lost);
+        let current = kept.filter(|card| card.details == details && !is_lost);
         if current.is_some() && is_checked {
             return None;
         }

@@ -11,11 +11,12 @@ use tortalk_model::limits::{ENVELOPE_LIFE_MAX, FEATURE_GROUPS, FEATURE_PUSH, TTL
 use tortalk_model::{ChainId, EnvelopeId, IdentityKey, MailboxKey, Now, entropy};
 use tortalk_records::PacketRoute;
 use tortalk_seal::{Body, BodyType, Encapsulation, SealingPublic, seal_marked};
+use tortalk_wire::{EnvelopeBytes, Frame, Msg, StampBytes};
 
 use crate::links::Link;
 use crate::links::handover::HandoverKind;
 use crate::step::Step;
-use crate::{Event, HeldEnvelope, LinkId, Mesh, Purpose, Read, Ready};
+use crate::{Event, HeldEnvelope, LinkAction, LinkId, Mesh, Purpose, Read, Ready};
 
 pub(super) struct Destination<'a> {
     route: PacketRoute,
@@ -27,6 +28,8 @@ pub(super) struct Destination<'a> {
 #[derive(Clone, Copy)]
 enum Way {
     Link(LinkId),
+    /// A link at the onion service that a link to a group names.
+    Invite(LinkId),
     /// An intro mailbox has no deposit key.
     Held {
         deposit_key: Option<[u8; 32]>,
@@ -102,6 +105,15 @@ impl Mesh {
                 self.packets.unacked.insert(id, (to, link));
                 step.ready.events.push(Event::PacketSent(id));
             }
+            Way::Invite(link) => {
+                self.links.invites.links.get_mut(&link)?.has_packet = true;
+                let (stamp, envelope) =
+                    (StampBytes::default(), EnvelopeBytes::from(&held.envelope));
+                let frame = Frame::Msg(Msg { ttl: 0, stamp, envelope });
+                step.ready.links.push(LinkAction::Send(link, frame));
+                self.packets.unacked.insert(id, (to, link));
+                step.ready.events.push(Event::PacketSent(id));
+            }
             Way::Held { deposit_key } => {
                 if let Some(deposit_key) = deposit_key {
                     let [random] = entropy::array(&mut *self.entropy);
@@ -135,6 +147,18 @@ impl Mesh {
         Some(Destination { route: PacketRoute::Link, key, mailbox, way: Way::Link(link.id) })
     }
 
+    /// The admin closes such a link after the contact request, so a packet has to come before it.
+    fn destination_at_service(&self, admin: &IdentityKey, now: Now) -> Option<Destination<'_>> {
+        let (link, card) = self.contact_book.members.admins.get(admin)?;
+        let mut links = self.links.invites.links.iter();
+        let (id, _) = links.find(|(_, one)| {
+            one.peer == *admin && one.has_card && !one.is_sent && !one.has_packet
+        })?;
+        let key = card.as_ref()?.newest_sealing_key(self.their_now(admin, now))?;
+        let (mailbox, way) = (link.intro_mailbox, Way::Invite(*id));
+        link.service.as_ref().map(|_| Destination { route: PacketRoute::Link, key, mailbox, way })
+    }
+
     fn packet_destination(
         &self,
         to: &IdentityKey,
@@ -145,7 +169,8 @@ impl Mesh {
             return None;
         }
         let mut links = self.links.values().filter(|link| link.peer.identity == *to);
-        if let Some(found) = links.find_map(|link| self.destination_on(link, now)) {
+        let linked = links.find_map(|link| self.destination_on(link, now));
+        if let Some(found) = linked.or_else(|| self.destination_at_service(to, now)) {
             return Some(found);
         }
         let contact = self.contact_book.accepted(to);
@@ -198,8 +223,19 @@ impl Mesh {
                 &link.relays,
             ))
         });
+        let members = &self.contact_book.members;
+        // A link with a new relay shows that the member card leads nowhere.
+        let is_new = |relay: &RelayAddress| {
+            !self.relays.has_failed(&relay.key())
+                && members.cards.get(to).is_some_and(|card| !card.details.relays.contains(relay))
+        };
+        if contact.is_none()
+            && members.admins.get(to).is_some_and(|(link, _)| link.relays.iter().any(is_new))
+        {
+            return as_admin;
+        }
         // The card of an admin whose group the user has left may be outdated.
-        let is_current = contact.is_some() || self.contact_book.members.fellows.contains(to);
+        let is_current = contact.is_some() || members.fellows.contains(to);
         if is_current { known.or(as_admin) } else { as_admin.or(known) }
     }
 }

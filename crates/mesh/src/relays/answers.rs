@@ -5,7 +5,7 @@ use core::time::Duration;
 use tortalk_keys::Signature;
 use tortalk_keys::relay_proof::receipt::{self, ReceiptClaim};
 use tortalk_model::limits::relay::DEPOSIT_TIMEOUT;
-use tortalk_model::{EnvelopeId, RelayKey, UnixMillis};
+use tortalk_model::{Backoff, EnvelopeId, RelayKey, UnixMillis};
 
 use super::{InFlightDeposit, Relays};
 use crate::clocks::offset_ms;
@@ -18,6 +18,8 @@ use crate::store_write::{HeldEnvelope, Write};
 /// Retry delay after a refusal that gives no hint.
 const RETRY_AFTER_S: u32 = 60;
 const RETRY_AFTER_S_MAX: u32 = 24 * 3600;
+/// The first delay after `NO_ROOM`, which often means that the mailbox is about to be registered.
+const NO_ROOM_WAIT_MIN: Duration = Duration::from_secs(2);
 
 /// A relay's refusal of an envelope, with its retry hint and clock.
 #[derive(Clone, Copy)]
@@ -73,11 +75,13 @@ impl Relays {
                     0 => RETRY_AFTER_S,
                     hint => hint.min(RETRY_AFTER_S_MAX),
                 };
-                let from = now + Duration::from_secs(u64::from(seconds));
-                self.deposits.defer(&left.held_id, &relay, from, now);
+                let mut wait = Duration::from_secs(u64::from(seconds));
                 if refusal.reason == DepositRefusal::NoRoom {
+                    let earlier = self.deposits.count_refusal(&left.held_id, &relay);
+                    wait = wait.min(Backoff::new(NO_ROOM_WAIT_MIN, wait).nth(earlier));
                     self.expect_receipt(left.contact, now);
                 }
+                self.deposits.defer(&left.held_id, &relay, now + wait, now);
                 if refusal.reason != DepositRefusal::Busy {
                     self.deposits.record_no_room(&left.held_id, &relay, step.now.wall);
                 }

@@ -243,6 +243,7 @@ impl Mesh {
                 from,
                 state: TargetState::Waiting,
                 no_room_at: None,
+                refusals: 0,
             });
             // req: RLC-15
             if !everywhere && !self.relays.has_failed(&address.key()) {

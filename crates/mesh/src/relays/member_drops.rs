@@ -10,7 +10,7 @@ use tortalk_model::IdentityKey;
 use tortalk_keys::member_card::MemberCard;
 use tortalk_keys::relay::RelayAddress;
 use tortalk_keys::relay_proof;
-use tortalk_model::{MailboxKey, MonoMillis, RelayKey};
+use tortalk_model::{Backoff, MailboxKey, MonoMillis, RelayKey};
 use tortalk_seal::card_drop;
 
 use super::Relays;
@@ -19,6 +19,8 @@ use crate::relay_io::CardDrop;
 use crate::step::Step;
 use crate::{Mesh, Read, RelayAction};
 
+/// The interval between the first reads of a drop. It doubles up to the two limits below.
+const FETCH_INTERVAL_MIN: Duration = Duration::from_secs(5);
 const FETCH_INTERVAL: Duration = Duration::from_secs(3600);
 const ADMIN_FETCH_INTERVAL: Duration = Duration::from_secs(300);
 /// The time for which the relays are kept connected.
@@ -33,7 +35,9 @@ pub(super) enum DropKind {
 pub(super) struct Fetch {
     mailbox: MailboxKey,
     since: MonoMillis,
-    /// Each relay, and whether it has been asked.
+    /// The number of reads before this one.
+    earlier: u32,
+    /// Each relay that has not answered, and whether it has been asked on this connection.
     relays: Vec<(RelayAddress, bool)>,
 }
 
@@ -58,9 +62,12 @@ impl Relays {
             (owner, kind),
             if kind == DropKind::Admin { ADMIN_FETCH_INTERVAL } else { FETCH_INTERVAL },
         );
-        if self.member_fetches.get(&key).is_none_or(|last| now >= last.since + interval) {
+        let last = self.member_fetches.get(&key);
+        let wait = |last: &Fetch| Backoff::new(FETCH_INTERVAL_MIN, interval).nth(last.earlier);
+        if last.is_none_or(|last| now >= last.since + wait(last)) {
+            let earlier = last.map_or(0, |last| last.earlier.saturating_add(1));
             let relays = relays.iter().map(|relay| (relay.clone(), false)).collect();
-            self.member_fetches.insert(key, Fetch { mailbox, since: now, relays });
+            self.member_fetches.insert(key, Fetch { mailbox, since: now, earlier, relays });
             self.changed = true;
         }
     }
@@ -70,20 +77,27 @@ impl Relays {
         self.member_fetches.remove(&(admin, DropKind::Admin));
     }
 
+    pub(crate) fn on_member_drop_read(&mut self, relay: RelayKey, mailbox: MailboxKey) {
+        for fetch in self.member_fetches.values_mut().filter(|fetch| fetch.mailbox == mailbox) {
+            fetch.relays.retain(|(address, is_asked)| !is_asked || address.key() != relay);
+        }
+    }
+
     pub(super) fn run_member_fetches<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         wanted: &mut BTreeSet<RelayKey>,
     ) {
         let (now, mut fetches) = (step.now.mono, core::mem::take(&mut self.member_fetches));
-        fetches.retain(|_, fetch| now < fetch.since + FETCH_INTERVAL);
+        fetches.retain(|_, fetch| now < fetch.since + 2 * FETCH_INTERVAL);
         for fetch in fetches.values_mut().filter(|fetch| now < fetch.since + FETCH_TIMEOUT) {
             self.wake(fetch.since + FETCH_TIMEOUT);
             for (address, is_asked) in &mut fetch.relays {
                 let relay = address.key();
                 self.learn_relay(address);
                 wanted.insert(relay);
-                if self.up(&relay).is_some() && !core::mem::replace(is_asked, true) {
+                let is_up = self.up(&relay).is_some();
+                if !core::mem::replace(is_asked, is_up) && is_up {
                     step.ready.relays.push(RelayAction::GetCard { relay, mailbox: fetch.mailbox });
                 }
             }
@@ -145,14 +159,26 @@ impl Mesh {
 
     /// Returns true if our relays know us, but all of them refuse the member mailbox.
     pub fn is_member_mailbox_refused(&self) -> bool {
-        self.contact_book.members.own.as_ref().is_some_and(|(card, _)| {
-            let is_full = |relay: &RelayAddress| {
-                self.relays.known.get(&relay.key()).is_some_and(|known| {
-                    known.pulls.get(&card.mailbox).is_some_and(|pull| pull.is_refused)
-                })
-            };
-            !card.details.relays.is_empty() && card.details.relays.iter().all(is_full)
-        })
+        self.relays.has_own()
+            && self.relays.own.iter().all(|relay| self.refuses_member_mailbox(relay))
+    }
+
+    /// Returns true if our member card names no relay yet, and one is about to register it.
+    pub fn is_member_mailbox_pending(&self) -> bool {
+        let may_register =
+            |relay| !self.relays.has_failed(relay) && !self.refuses_member_mailbox(relay);
+        self.contact_book
+            .members
+            .own
+            .as_ref()
+            .is_some_and(|(card, _)| card.details.relays.is_empty())
+            && self.relays.own.iter().any(may_register)
+    }
+
+    fn refuses_member_mailbox(&self, relay: &RelayKey) -> bool {
+        let own = self.contact_book.members.own.as_ref().zip(self.relays.known.get(relay));
+        own.and_then(|((card, _), known)| known.pulls.get(&card.mailbox))
+            .is_some_and(|pull| pull.is_refused)
     }
 
     pub(super) fn put_member_card<R: Read>(&mut self, step: &mut Step<'_, R>) {

@@ -230,7 +230,7 @@ fn a_slow_line_is_not_a_silent_relay() {
 // req: RLC-16, RLC-24
 #[test]
 fn a_relay_that_has_no_room_is_asked_again_later_and_the_next_one_at_once() {
-    for reason in [DepositRefusal::Full, DepositRefusal::NoRoom, DepositRefusal::Busy] {
+    for reason in [DepositRefusal::Full, DepositRefusal::Busy] {
         let mut net = RelayNet::pair([&[], &[0, 1]], 2);
         net.relays[0].behaviour.refuses = Some((reason, 300));
         net.relays[1].behaviour.refuses = Some((reason, 0));
@@ -249,6 +249,23 @@ fn a_relay_that_has_no_room_is_asked_again_later_and_the_next_one_at_once() {
         assert_eq!(net.relays[0].deposits.len(), 2);
         assert_eq!(net.world.state(0, &id), DeliveryState::AtRelay);
     }
+}
+
+// req: RLC-16
+#[test]
+fn a_missing_mailbox_is_tried_again_with_a_backoff_up_to_the_hint() {
+    let mut net = RelayNet::pair([&[], &[0]], 1);
+    net.relays[0].behaviour.refuses = Some((DepositRefusal::NoRoom, 20));
+    let id = net.world.send(0, 1, "too early");
+    net.run();
+    for (earlier, wait) in [2, 4, 8, 16, 20, 20].into_iter().enumerate() {
+        net.advance((wait - 1) * SECOND);
+        assert_eq!(net.relays[0].deposits.len(), earlier + 1);
+        net.advance(SECOND);
+    }
+    net.relays[0].behaviour.refuses = None;
+    net.advance(20 * SECOND);
+    assert_eq!(net.world.state(0, &id), DeliveryState::AtRelay);
 }
 
 // req: RLC-17, RLC-25

@@ -14,7 +14,7 @@ use crate::device::{PendingCommand, SealingKeys, internal_error};
 use crate::groups::{Act, History, Network};
 use crate::plan::Incident;
 use crate::time::{DAY, HOUR, MINUTE};
-use crate::world::World;
+use crate::world::{AUDIT_EVERY, SimEvent, World};
 use crate::{Outcome, Plan, TraceRetention, Violation};
 
 /// The waits after which the members are compared, until they agree.
@@ -35,6 +35,11 @@ pub(super) struct Model {
     codes: BTreeMap<usize, tortalk_keys::recovery::Code>,
     /// The members that each node knew before its current batch.
     members: BTreeMap<usize, BTreeSet<IdentityKey>>,
+    /// The users whom each node takes for admitted.
+    admitted: BTreeMap<usize, BTreeSet<usize>>,
+    /// The keys that a hostile member has admitted, with any date.
+    backdated: BTreeSet<IdentityKey>,
+    has_wrong_clock: bool,
     /// Every state of every log, as its heads.
     pasts: Vec<Vec<SignedHash>>,
     envelopes: BTreeSet<EnvelopeId>,
@@ -46,7 +51,11 @@ struct Text {
     author: IdentityKey,
     /// The people on its author's screen.
     readers: BTreeSet<IdentityKey>,
-    /// Those of them who were also readers of every action on it.
+    /// The users whom anybody had invited, whether its author knew it or not.
+    invited: BTreeSet<usize>,
+    /// The users who were invited later by somebody who had it.
+    barred: BTreeSet<usize>,
+    /// Those of the readers who were also readers of every action on it.
     followers: BTreeSet<IdentityKey>,
     erased_by: BTreeSet<usize>,
     is_timed: bool,
@@ -75,6 +84,8 @@ impl World {
         }
         self.run_until(self.now + MINUTE)?;
         self.befriend()?;
+        // Relays delete expired envelopes during the audit.
+        self.queue.add(self.now + AUDIT_EVERY, SimEvent::Audit);
         self.run_until(self.now + MINUTE)?;
         self.call(
             0,
@@ -109,6 +120,8 @@ impl World {
             Act::Agree => self.check_group(),
             Act::Counts(members, texts) => self.check_counts(device, (members, texts)),
             Act::Confirmed(count) => self.check_confirmed(device, count),
+            Act::Delivered(count, total) => self.check_delivered(device, (count, total)),
+            Act::Gaps(count) => self.check_gaps(device, count),
             Act::Sees(state) => self.check_file(device, other, state),
             Act::Blobs(count, pieces) => {
                 self.check_equal(device, self.transfers.blob_counts(), (count, pieces))
@@ -121,7 +134,10 @@ impl World {
             Act::Idle(ms) => self.check_idle(ms),
             Act::Move => self.incident(Incident::Move { device, place: Some(other) }),
             Act::Crash(point, gone_ms) => self.incident(Incident::Crash { device, point, gone_ms }),
-            Act::Clock(offset_ms) => self.incident(Incident::Clock { device, offset_ms }),
+            Act::Clock(offset_ms) => {
+                self.group.has_wrong_clock = true;
+                self.incident(Incident::Clock { device, offset_ms })
+            }
             Act::Block => {
                 // Edits are hidden like the member's new messages.
                 let (user, author) =
@@ -241,6 +257,11 @@ impl World {
                 (Act::Clear | Act::Discard, _) | (Act::DeleteHere, true) => {
                     known.erased_by.extend([user])
                 }
+                (Act::Change(GroupAction::Add | GroupAction::Approve), _)
+                    if !state.admitted.contains(&self.devices[other].identity()) =>
+                {
+                    known.barred.insert(other);
+                }
                 (Act::Delete, true) => known.is_deleted = true,
                 (Act::React | Act::Edit, true) => {
                     known.followers.retain(|one| state.admitted.contains(one))
@@ -255,6 +276,8 @@ impl World {
             let text = Text {
                 author: self.devices[user].identity(),
                 readers: state.admitted.clone(),
+                invited: self.group.admitted.values().flatten().copied().collect(),
+                barred: BTreeSet::new(),
                 followers: state.admitted,
                 erased_by: BTreeSet::new(),
                 is_timed: state.timer_s > 0,

@@ -52,6 +52,29 @@ fn a_request_and_its_answer_cross_two_members() {
     );
 }
 
+// req: GRP-37, INV-05
+#[test]
+fn a_stranger_joins_with_only_tor() {
+    for (link, approvals) in [(Link, 1), (OpenLink, 0)] {
+        play(
+            with_stranger(Tor),
+            &[
+                (0, Change(link), 0),
+                SETTLE,
+                (2, Ask, 0),
+                (0, Wait(MINUTE), 0),
+                (0, Requests(approvals), 0),
+                (0, Change(Approve), 2),
+                (0, Wait(MINUTE), 0),
+                (0, Change(RevokeLink), 0),
+                (2, Write, 0),
+                (0, Wait(30 * SECOND), 0),
+                (1, Counts(3, 1), 0),
+            ],
+        );
+    }
+}
+
 // req: GRP-26
 #[test]
 fn a_link_ends() {

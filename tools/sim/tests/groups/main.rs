@@ -2,6 +2,7 @@
 
 mod files;
 mod joining;
+mod newcomers;
 
 use tortalk_api::protocol::GroupAction::{
     Accept, Add, Decline, Demote, Handover, Leave, Promote, Remove,
@@ -44,8 +45,6 @@ fn a_text_reaches_everybody_and_is_confirmed_on_every_network() {
                 (0, Agree, 0),
                 SETTLE,
                 (1, Confirmed(4), 0),
-                // A join that has overtaken its admission is confirmed at the first retry.
-                (0, Wait(HOUR), 0),
                 (0, Idle(12 * HOUR), 0),
             ],
         );
@@ -65,6 +64,8 @@ fn both_halves_change_the_members_and_agree_afterwards() {
             (2, Move, 1),
             SETTLE,
             (1, Change(Remove), 3),
+            (1, Write, 0),
+            SETTLE,
             (0, Change(Add), 5),
             SETTLE,
             (5, Change(Accept), 0),
@@ -74,9 +75,9 @@ fn both_halves_change_the_members_and_agree_afterwards() {
             (1, Move, 0),
             (2, Move, 0),
             SETTLE,
-            (0, Counts(5, 3), 0),
-            (2, Counts(5, 3), 0),
-            (5, Counts(5, 1), 0),
+            (0, Counts(5, 4), 0),
+            (2, Counts(5, 4), 0),
+            (5, Counts(5, 2), 0),
         ],
     );
 }

@@ -86,7 +86,8 @@ fn needs_blob(job: &FileJob, route: &Route) -> bool {
     route.support == Support::Available
         && !route.their_relays.is_empty()
         && job.group.as_ref().is_some_and(|file| {
-            let mut readers = file.past.admitted.iter().filter(|one| **one != file.author);
+            let others = route.admitted.iter().filter(|one| **one != file.author);
+            let mut readers = others.filter(|one| route.readers.include(one, &file.origin));
             readers.any(|one| file.is_timed || route.members.get(one).is_none_or(Option::is_none))
         })
 }

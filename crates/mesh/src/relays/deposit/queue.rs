@@ -62,6 +62,8 @@ pub(in crate::relays) struct DepositTarget {
     pub(super) state: TargetState,
     /// When the relay last had no room.
     pub(super) no_room_at: Option<UnixMillis>,
+    /// How often it has answered `NO_ROOM`.
+    pub(super) refusals: u32,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -284,6 +286,14 @@ impl DepositQueue {
                 place.no_room_at = Some(at);
             }
         });
+    }
+
+    /// Counts a `NO_ROOM`, and returns the number of earlier ones.
+    pub(in crate::relays) fn count_refusal(&mut self, id: &EnvelopeId, relay: &RelayKey) -> u32 {
+        let entry = self.numbers.get(id).and_then(|number| self.entries.get_mut(number));
+        let Some(place) = entry.and_then(|entry| entry.target_mut(relay)) else { return 0 };
+        place.refusals = place.refusals.saturating_add(1);
+        place.refusals - 1
     }
 
     /// Records that a relay has stored an envelope.

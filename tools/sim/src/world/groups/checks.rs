@@ -65,9 +65,7 @@ impl World {
                     _ if !is_member && !matches!(event.payload, Payload::Control(_)) => {
                         "is no member"
                     }
-                    Some(text) if !text.readers.contains(&recipient) => {
-                        "was not admitted when it was written"
-                    }
+                    Some(text) if !self.may_read(to, text) => "was not invited when it was written",
                     _ => continue,
                 };
                 return Err(CheckFailure::new(
@@ -79,9 +77,22 @@ impl World {
         Ok(())
     }
 
+    /// The threat model names the two cases in which nothing shows the order: an admin who lies,
+    /// and a wrong clock when neither the author nor the inviter knew of the other's action.
+    fn may_read(&self, user: usize, text: &super::Text) -> bool {
+        let key = self.devices[user].identity();
+        text.readers.contains(&key)
+            || text.invited.contains(&user)
+            || self.group.backdated.contains(&key)
+            || self.group.has_wrong_clock && !text.barred.contains(&user)
+    }
+
     pub(in crate::world) fn record_members(&mut self, user: usize) {
         let Some(group) = self.group_at(user) else { return };
         let (members, heads) = (group.state().members.clone(), group.log().heads());
+        let admitted = group.state().admitted.iter().filter_map(|one| self.people.get(one));
+        let admitted = admitted.copied().collect();
+        self.group.admitted.insert(user, admitted);
         if self.group.members.insert(user, members.clone()).as_ref() != Some(&members) {
             let numbers =
                 BTreeSet::from_iter(members.iter().filter_map(|one| self.people.get(one)).copied());
@@ -147,6 +158,25 @@ impl World {
                 format!("{found:?} confirmations, not {expected}"),
             ))
         }
+    }
+
+    pub(super) fn check_delivered(
+        &mut self,
+        user: usize,
+        expected: (u32, u32),
+    ) -> Result<(), Violation> {
+        let items = self.items_at(user)?;
+        let last = self.group.last_texts.get(&user).and_then(|id| items.get(id));
+        let delivery = last.and_then(|item| item.view().delivery.clone());
+        self.check_equal(user, delivery.map(|one| (one.confirmed, one.recipients)), Some(expected))
+    }
+
+    pub(super) fn check_gaps(&mut self, user: usize, expected: usize) -> Result<(), Violation> {
+        let is_gap = |item: &TimelineItem| {
+            item.view().placeholder.as_ref().is_some_and(|line| line.id == "view-group-gap")
+        };
+        let found = self.items_at(user)?.into_values().filter(is_gap).count();
+        self.check_equal(user, found, expected)
     }
 
     pub(super) fn check_idle(&mut self, ms: u64) -> Result<(), Violation> {

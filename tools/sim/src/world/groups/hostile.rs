@@ -85,6 +85,9 @@ impl World {
             (stamp.counter, payload) =
                 (*dice.pick(&[1, 2, u32::MAX]), Payload::Content(Body::Text("forged".to_owned())));
         }
+        if payload == Payload::Control(Admit(one)) {
+            self.group.backdated.insert(one);
+        }
         self.record_trace(format_args!("step: n{user} forges {payload:?}"));
         Event::sign(&self.devices[user].keyring().identity, &stamp, &payload).ok()
     }

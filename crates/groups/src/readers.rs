@@ -1,0 +1,171 @@
+//! Who may read a piece of content (spec/groups.md, section 5).
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use tortalk_keys::recovery::Statement;
+use tortalk_model::limits::groups::ADMITTED_MAX;
+use tortalk_model::{IdentityKey, SignedHash, UnixMillis};
+use tortalk_records::GroupPart;
+
+use crate::group::Entry;
+use crate::membership::lasting_admissions;
+use crate::sets::Slot;
+use crate::succession::SUCCESSIONS_MAX;
+use crate::{Event, Group, Log, State};
+
+/// The rule that says who may read content, as of a group's current state.
+#[derive(Default)]
+pub struct Readers {
+    /// The admissions that are in force.
+    admissions: BTreeMap<IdentityKey, Vec<Admit>>,
+    /// The key that each new one has replaced.
+    predecessors: BTreeMap<IdentityKey, IdentityKey>,
+    retired: BTreeSet<IdentityKey>,
+}
+
+/// What the author of some content knew of the group, and when they wrote.
+#[derive(Clone, Default)]
+pub struct Origin {
+    past: Arc<State>,
+    at: UnixMillis,
+}
+
+/// The stored form of an [`Origin`].
+#[derive(Clone)]
+pub(crate) struct Past {
+    pub(crate) heads: Vec<SignedHash>,
+    /// 0 if a program without this field has stored it.
+    pub(crate) at: UnixMillis,
+}
+
+struct Admit {
+    index: usize,
+    inviter: IdentityKey,
+    at: UnixMillis,
+}
+
+impl Readers {
+    /// Returns true if a person was invited when content was written, under this key or an earlier
+    /// one. They may have left since.
+    pub fn include(&self, person: &IdentityKey, origin: &Origin) -> bool {
+        [*person]
+            .into_iter()
+            .chain(self.earlier_keys(person))
+            .any(|key| self.was_invited(key, origin))
+    }
+
+    /// Returns true if this key has replaced another.
+    pub(crate) fn is_successor(&self, person: &IdentityKey) -> bool {
+        self.predecessors.contains_key(person)
+    }
+
+    pub(crate) fn is_retired(&self, person: &IdentityKey) -> bool {
+        self.retired.contains(person)
+    }
+
+    fn new(log: &Log, state: &State, statements: &BTreeMap<IdentityKey, Statement>) -> Self {
+        let mut readers = Self::default();
+        for node in lasting_admissions(log, state) {
+            let (inviter, at) = (node.event.author, node.event.stamp.sent_at);
+            let admit = Admit { index: node.index, inviter, at };
+            readers.admissions.entry(node.subject).or_default().push(admit);
+        }
+        let succession = |one: &Statement| Some((one.heir?.identity, one.identity));
+        readers.predecessors.extend(statements.values().filter_map(succession));
+        readers.retired.extend(statements.keys());
+        readers
+    }
+
+    fn earlier_keys(&self, person: &IdentityKey) -> impl Iterator<Item = IdentityKey> {
+        let before = |key: &IdentityKey| self.predecessors.get(key).copied();
+        core::iter::successors(before(person), before).take(SUCCESSIONS_MAX)
+    }
+
+    /// Only the clocks can order an admission that the author had not seen. Its inviter has to be a
+    /// reader too, or an admin could backdate one to get at what was written before their own.
+    // req: GRP-07
+    fn was_invited(&self, mut person: IdentityKey, origin: &Origin) -> bool {
+        let is_earlier = |admit: &&Admit| {
+            !origin.past.counts(admit.index) && !admit.at.is_unset() && admit.at < origin.at
+        };
+        for _ in 0..ADMITTED_MAX {
+            if origin.past.admitted.contains(&person) {
+                return true;
+            }
+            let earlier = self.admissions.get(&person).into_iter().flatten().filter(is_earlier);
+            match earlier.min_by_key(|admit| (admit.at, admit.inviter)) {
+                Some(admit) => person = admit.inviter,
+                None => break,
+            }
+        }
+        false
+    }
+}
+
+impl Past {
+    /// Describes an event that is accepted now. It cannot have been written later than that.
+    pub(crate) fn of(event: &Event, now: UnixMillis) -> Self {
+        Self { heads: event.stamp.heads.clone(), at: event.stamp.sent_at.min(now) }
+    }
+}
+
+impl Group {
+    /// Returns the rule for its readers.
+    pub const fn readers(&self) -> &Arc<Readers> {
+        &self.readers
+    }
+
+    /// Returns the origin of a message.
+    pub fn origin_of(&self, message: &GroupPart) -> Option<Origin> {
+        self.origin(&self.stored_past(&Event::parse(&message.event).ok()?))
+    }
+
+    pub(crate) fn review_readers(&mut self, statements: &BTreeMap<IdentityKey, Statement>) {
+        self.readers = Arc::new(Readers::new(&self.log, &self.state, statements));
+        self.peers.values_mut().for_each(|peer| peer.skipped = Default::default());
+    }
+
+    /// Returns true if a person is to get this content.
+    pub(crate) fn is_reader(&self, person: &IdentityKey, slot: Slot, entry: &Entry) -> bool {
+        entry.pasts.iter().all(|past| self.reads(person, slot, past))
+    }
+
+    pub(crate) fn reads(&self, person: &IdentityKey, slot: Slot, past: &Past) -> bool {
+        self.origin(past).is_some_and(|origin| self.is_meant_for(person, slot, &origin))
+    }
+
+    /// Returns the readers who still belong. A retired key gives way to an admitted successor.
+    pub(crate) fn readers_of(&self, slot: Slot, past: &Past) -> impl Iterator<Item = IdentityKey> {
+        let (origin, admitted) = (self.origin(past), &self.state.admitted);
+        let is_replaced = |person: &IdentityKey| {
+            self.readers.is_retired(person)
+                && admitted
+                    .iter()
+                    .any(|one| self.readers.earlier_keys(one).any(|old| old == *person))
+        };
+        admitted.iter().copied().filter(move |person| {
+            !is_replaced(person)
+                && origin.as_ref().is_some_and(|origin| self.is_meant_for(person, slot, origin))
+        })
+    }
+
+    /// A new key gets only what its owner is not known to have had under an earlier one.
+    fn is_meant_for(&self, person: &IdentityKey, slot: Slot, origin: &Origin) -> bool {
+        let has_had =
+            |key| self.peers.get(&key).is_some_and(|one| one.confirmed.content.contains(slot));
+        self.readers.was_invited(*person, origin)
+            || self.readers.include(person, origin)
+                && !self.readers.earlier_keys(person).any(has_had)
+    }
+
+    pub(crate) fn stored_past(&self, event: &Event) -> Past {
+        let entry = self.entries.get(&event.slot()).filter(|entry| entry.id == event.id());
+        let stored = entry.and_then(|entry| entry.pasts.first()).cloned();
+        stored.unwrap_or_else(|| Past::of(event, event.stamp.sent_at))
+    }
+
+    fn origin(&self, past: &Past) -> Option<Origin> {
+        Some(Origin { past: self.log.state_at(&past.heads).ok()?, at: past.at })
+    }
+}
