@@ -2,6 +2,7 @@
 
 mod chat_list;
 mod conversations;
+mod delays;
 mod delivery;
 mod diagnosis;
 mod direct;
@@ -31,6 +32,7 @@ pub use conversations::{
     ActionSupport, ContentKind, ConversationLine, MessageChange, NOTE_TO_SELF,
     NOTE_TO_SELF_IDENTITY, Quote, ReactionLine, SHORT_ID_DIGITS, TimelineItem,
 };
+pub use delays::ChatDelay;
 pub use delivery::DeliveryState;
 pub use diagnosis::{
     BeaconLine, ClockLine, Diagnosis, DialLine, DialOutcome, LinkLine, NeighbourLine, Unreached,
@@ -186,6 +188,12 @@ pub enum Request {
     },
     /// List the contacts whom messages may not reach: [`Response::Problems`].
     Problems,
+    /// List the notices that say why messages wait: [`Response::Delays`].
+    Delays {
+        /// One conversation, or the id of a group that the user asks to join. By default, all.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        who: Option<String>,
+    },
     /// List the currently linked peers: [`Response::Nearby`].
     Nearby,
     /// Send a text message to a contact: [`Queued`].

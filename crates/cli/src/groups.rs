@@ -8,13 +8,13 @@ use tortalk_client::session::Session;
 use tortalk_client::views::english;
 use tortalk_node::control::protocol::RelayState;
 use tortalk_node::control::protocol::{
-    DeliveryState, GROUP_PREFIX, GroupLine, GroupRole, Request, Response, TimelineItem,
+    ChatDelay, DeliveryState, GROUP_PREFIX, GroupLine, GroupRole, Request, Response, TimelineItem,
 };
 
 use crate::exit::{Exit, Failure};
 use crate::lines::retry_hint;
 use crate::output::Output;
-use crate::{items, text};
+use crate::{items, notices, text};
 
 /// A node that has just started gets this long to find the members on its network.
 const DISCOVERY_TIME: Duration = Duration::from_secs(2);
@@ -120,20 +120,36 @@ pub(crate) async fn report_text(
     }
     let delivery = item.view().delivery.clone().unwrap_or_default();
     let label = english(&delivery.label);
+    // Without a wait, no route has been looked for.
+    let delays = match seconds {
+        0 => Vec::new(),
+        _ => notices::delays(session, &item.message.identity).await,
+    };
     if out.is_json() {
         let (id, state) = (&item.message.message_id, &item.message.state);
-        out.object(&json!({ "message_id": id, "state": state, "readers": item.readers }))?;
+        let mut line = json!({ "message_id": id, "state": state, "readers": item.readers });
+        if !delays.is_empty() {
+            line["delays"] = json!(delays);
+        }
+        out.object(&line)?;
     } else if !is_late(&item) {
         out.line(&label)?;
         item.readers
             .iter()
             .filter(|one| !one.confirmed)
             .try_for_each(|one| out.line(&format!("  {}", text::one_line(&english(&one.label)))))?;
+        for ChatDelay { notice, .. } in &delays {
+            out.line(&out.paint(notices::style(notice), &notices::line(notice)))?;
+        }
     }
     if is_late(&item) {
         return Err(Failure::new(
             Exit::NotDelivered,
-            format!("not delivered yet ({label}): {}", retry_hint(session.is_running())),
+            format!(
+                "not delivered yet ({label}): {}{}",
+                retry_hint(session.is_running()),
+                notices::clauses(&delays)
+            ),
         ));
     }
     Ok(())

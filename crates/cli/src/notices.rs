@@ -3,19 +3,22 @@
 use tortalk_client::session::Session;
 use tortalk_client::views::{self, english};
 use tortalk_node::control::protocol::{
-    ChatAction, ChatView, DeliveryState, MessageLine, Notice, ProtectionKind, Severity,
+    ChatDelay, ChatView, DeliveryState, MessageLine, Notice, ProtectionKind, Severity,
 };
 
 use crate::output::{Output, Style};
 
-/// Formats a notice, its details and its remedies as one line.
-pub(crate) fn line(notice: &Notice) -> String {
-    let sentences = [&notice.text].into_iter().chain(&notice.details).map(english);
-    let remedies = notice.actions.iter().filter_map(|offer| {
-        Some(format!("{}: {}", english(&offer.label).trim_end_matches('…'), command(offer.action)?))
-    });
-    let parts = sentences.chain(remedies).map(|part| format!("{}.", part.trim_end_matches('.')));
-    parts.collect::<Vec<_>>().join(" ")
+pub(crate) use tortalk_client::views::notice_line as line;
+
+/// Returns the reasons why messages wait in one chat. A failure to ask must not hide that they do.
+pub(crate) async fn delays(session: &Session, identity: &str) -> Vec<ChatDelay> {
+    views::delays(session, Some(identity)).await.unwrap_or_default()
+}
+
+/// Formats delays as the end of an error line.
+pub(crate) fn clauses(delays: &[ChatDelay]) -> String {
+    let lines = Vec::from_iter(delays.iter().map(|delay| line(&delay.notice)));
+    if lines.is_empty() { String::new() } else { format!(". {}", lines.join(" ")) }
 }
 
 pub(crate) const fn style(notice: &Notice) -> Style {
@@ -54,27 +57,9 @@ pub(crate) fn warnings(out: Output, view: &ChatView) -> Vec<String> {
     dangers.map(|notice| out.paint(Style::Bad, &format!("Warning: {}", line(notice)))).collect()
 }
 
-const fn command(action: ChatAction) -> Option<&'static str> {
-    Some(match action {
-        ChatAction::Verify => "`tortalk contacts verify`",
-        ChatAction::Block => "`tortalk contacts block`",
-        ChatAction::ExchangeInvites => {
-            "`tortalk address` (from afar, with `--tor`), then `tortalk add`"
-        }
-        ChatAction::UseTor => "`tortalk tor on`",
-        ChatAction::ShowTor => "`tortalk tor`",
-        ChatAction::CarryForEveryone => "`tortalk carry on`",
-        ChatAction::UseDrive => "`tortalk bundle FOLDER`",
-        ChatAction::AddRelay => "`tortalk relays add`",
-        ChatAction::ShowRelays => "`tortalk doctor`",
-        ChatAction::ChangeVisibility => "`network.visibility` in settings.toml",
-        _ => return None,
-    })
-}
-
 #[cfg(test)]
 mod tests {
-    use tortalk_node::control::protocol::Text;
+    use tortalk_node::control::protocol::{ChatAction, Text};
 
     use super::*;
 

@@ -24,6 +24,7 @@ pub fn state<'a>(
     name: &'a str,
     identity: &str,
 ) -> Sentence<'a> {
+    let has = |kind| evidence.iter().any(|line| line.kind == kind);
     match DeliveryState::parse(word) {
         DeliveryState::Handed => {
             let carriers = carriers(evidence);
@@ -43,6 +44,8 @@ pub fn state<'a>(
         DeliveryState::Read => Sentence::Read(name),
         DeliveryState::NotConfirmed => Sentence::NoWord(name),
         DeliveryState::Cancelled => Sentence::Stopped,
+        DeliveryState::Queued if has("on_drive") => Sentence::OnDrive,
+        DeliveryState::Queued if has("in_pool") => Sentence::InPool,
         _ => Sentence::Waiting(name),
     }
 }
@@ -143,11 +146,16 @@ pub fn relay(state: RelayState, reason: Option<Unreached>) -> String {
         }
         RelayState::Unreachable | RelayState::Full if let Some(words) = refusal(reason) => words,
         RelayState::Unreachable => {
+            let advice = match reason {
+                Some(Unreached::NoRoute | Unreached::NoAddress | Unreached::TimedOut) => {
+                    "check the internet connection, and then the relay and its address; without \
+                     internet, use `tortalk carry on` or `tortalk bundle FOLDER`"
+                }
+                _ => "check that it is running and that its address is correct",
+            };
             let reason = reason.map(unreached).filter(|reason| !reason.is_empty());
             let reason = reason.map(|reason| format!(" ({reason})")).unwrap_or_default();
-            return format!(
-                "is unreachable{reason}: check that it is running and that its address is correct"
-            );
+            return format!("is unreachable{reason}: {advice}");
         }
         RelayState::OtherKey => {
             "has a different key from the one on record: if its operator confirms the change, \
@@ -290,7 +298,8 @@ mod tests {
         let rest = ": check that it is running and that its address is correct";
         assert_eq!(down(None), format!("is unreachable{rest}"));
         assert_eq!(down(Some(Unreached::Other)), format!("is unreachable{rest}"));
-        assert_eq!(down(Some(Unreached::TimedOut)), format!("is unreachable (timed out){rest}"));
+        let silent = down(Some(Unreached::TimedOut));
+        assert!(silent.starts_with("is unreachable (timed out)") && silent.contains("bundle"));
         // It was not dialled, so it is unknown if it runs.
         assert!(!down(Some(Unreached::NotDialled)).contains("check that it is running"));
     }

@@ -7,8 +7,8 @@ use fluent_bundle::{FluentArgs, FluentResource, FluentValue};
 use tortalk_node::Clock;
 use tortalk_node::control::claims;
 use tortalk_node::control::protocol::{
-    ChatAction, ChatStatus, ChatSummary, ChatView, ErrorKind, NOTE_TO_SELF_IDENTITY, Notice,
-    Request, Response, Severity, Text, view_messages,
+    ChatAction, ChatDelay, ChatStatus, ChatSummary, ChatView, ErrorKind, NOTE_TO_SELF_IDENTITY,
+    Notice, Request, Response, Severity, Text, view_messages,
 };
 
 use crate::session::{Session, SessionError};
@@ -75,6 +75,72 @@ pub fn english(text: &Text) -> String {
     let pattern = ENGLISH.get_message(&text.id).and_then(|message| message.value());
     let line = pattern.map(|pattern| ENGLISH.format_pattern(pattern, Some(&args), &mut Vec::new()));
     crate::text::one_line(line.as_deref().unwrap_or(&text.id))
+}
+
+/// Formats a notice, its details and its remedies as one line, with a command in place of each
+/// button.
+pub fn notice_line(notice: &Notice) -> String {
+    let sentences = [&notice.text].into_iter().chain(&notice.details).map(english);
+    let remedies = notice.actions.iter().filter_map(|offer| {
+        Some(format!("{}: {}", english(&offer.label).trim_end_matches('…'), command(offer.action)?))
+    });
+    let parts = sentences.chain(remedies).map(|part| format!("{}.", part.trim_end_matches('.')));
+    parts.collect::<Vec<_>>().join(" ")
+}
+
+/// Returns the reasons why messages wait, in the chat with an identity or in all. An older node
+/// tells only those of private chats.
+///
+/// # Errors
+/// As [`Session::request`].
+pub async fn delays(
+    session: &Session,
+    identity: Option<&str>,
+) -> Result<Vec<ChatDelay>, SessionError> {
+    match session.request(Request::Delays { who: identity.map(str::to_owned) }).await {
+        Ok(Response::Delays { delays }) => return Ok(delays),
+        Err(error) if error.kind() != Some(ErrorKind::BadRequest) => return Err(error),
+        _ => {}
+    }
+    let problems = session.problems().await?.into_iter().map(|one| {
+        let mut delay = ChatDelay::default();
+        (delay.notice, delay.problem) = (one.kind.notice(&one.name), Some(one.kind));
+        (delay.identity, delay.name) = (one.identity, one.name);
+        delay
+    });
+    let routes = session.routes().await?.unwrap_or_default().waiting.into_iter().map(|one| {
+        let mut delay = ChatDelay::default();
+        (delay.notice, delay.reason) = (one.reason.notice(&one.name), Some(one.reason));
+        (delay.identity, delay.name) = (one.identity, one.name);
+        delay
+    });
+    let is_meant = |delay: &ChatDelay| identity.is_none_or(|who| who == delay.identity);
+    Ok(routes.chain(problems).filter(is_meant).collect())
+}
+
+/// Formats a delay for a list of all chats, in which a group needs its name.
+pub fn delay_line(delay: &ChatDelay) -> String {
+    let line = notice_line(&delay.notice);
+    if delay.is_group { format!("{}: {line}", crate::text::one_line(&delay.name)) } else { line }
+}
+
+/// No command shows the state of another person's relays, and the notice names the one at fault.
+const fn command(action: ChatAction) -> Option<&'static str> {
+    Some(match action {
+        ChatAction::Verify => "`tortalk contacts verify`",
+        ChatAction::Block => "`tortalk contacts block`",
+        ChatAction::ExchangeInvites => {
+            "`tortalk address` (from afar, `tortalk address --tor`), then `tortalk add`"
+        }
+        ChatAction::UseTor => "`tortalk tor on`",
+        ChatAction::ShowTor => "`tortalk tor`",
+        ChatAction::CarryForEveryone => "`tortalk carry on`",
+        ChatAction::UseDrive => "`tortalk bundle FOLDER`",
+        ChatAction::TrustNetwork => "`tortalk safety trust INTERFACE`",
+        ChatAction::AddRelay => "`tortalk relays add`",
+        ChatAction::ChangeVisibility => "`network.visibility` in settings.toml",
+        _ => return None,
+    })
 }
 
 async fn from_older_node(session: &Session, identity: &str) -> ChatView {

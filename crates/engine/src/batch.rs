@@ -252,6 +252,7 @@ impl<D: Driver> Engine<D> {
         }
         self.driver.apply(&mut self.core.store, &mut ready)?;
         self.views.record_output(&ready);
+        self.places.record_output(&ready);
         self.store_notices(batch, &ready.events)?;
         let writes = core::mem::take(&mut ready.writes);
         batch.ready.merge(ready);

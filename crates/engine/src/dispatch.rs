@@ -35,6 +35,7 @@ impl<D: Driver> Engine<D> {
         self.dispatch_ready(batch.ready, &mut batch.commands);
         self.emit_group_changes();
         self.emit_changes(changes);
+        self.emit_place_changes();
         files.append(&mut batch.progressed);
         files.dedup();
         self.emit_file_changes(files);

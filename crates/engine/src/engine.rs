@@ -16,7 +16,7 @@ use crate::restore::RestoreState;
 use crate::rotation::KeySchedule;
 use crate::state::EngineHealth;
 use crate::tor_status::TorReplayState;
-use crate::views::{Appearances, ViewChanges};
+use crate::views::{Appearances, Places, ViewChanges};
 use crate::{Core, Driver};
 
 /// A node's protocol state machine and store, run by the driver `D`.
@@ -47,6 +47,7 @@ pub struct Engine<D: Driver> {
     /// True if an adopted relay was removed, and the state machine still uses it.
     pub(crate) has_removed_relay: bool,
     pub(crate) views: ViewChanges,
+    pub(crate) places: Places,
     pub(crate) appearances: Appearances,
 }
 
@@ -88,6 +89,7 @@ impl<D: Driver> Engine<D> {
             transfers: JobTable::default(),
             has_removed_relay: false,
             views: ViewChanges::default(),
+            places: Places::default(),
             appearances: Appearances::default(),
         })
     }

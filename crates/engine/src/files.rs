@@ -160,6 +160,9 @@ pub enum FileInput<R> {
     /// Processes what a bundle's wrappers hold, and seals all that is then due. Answered with an
     /// empty response after the commit.
     Unwrapped(Vec<tortalk_seal::wrapping::Unwrapped>, R),
+    /// Records that a drive now holds these envelopes of this node, and no others. Answered with an
+    /// empty response after the commit.
+    LeftOnDrive(Vec<tortalk_model::EnvelopeId>, R),
 }
 
 impl<R> FileInput<R> {
@@ -177,6 +180,7 @@ impl<R> FileInput<R> {
             Self::Progress(name, progress) => FileInput::Progress(name, progress),
             Self::Bundle(query) => FileInput::Bundle(query),
             Self::Unwrapped(all, responder) => FileInput::Unwrapped(all, convert(responder)),
+            Self::LeftOnDrive(ids, responder) => FileInput::LeftOnDrive(ids, convert(responder)),
         }
     }
 }

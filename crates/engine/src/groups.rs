@@ -20,7 +20,7 @@ use tortalk_store::{Change, Store, StoreError};
 
 use crate::{Batch, Driver, Engine};
 
-pub(crate) use joining::describe_link;
+pub(crate) use joining::{describe_link, link_title};
 pub(crate) use requests::answer;
 
 pub(crate) fn load(store: &Store, keyring: &Keyring) -> Result<Groups, StoreError> {

@@ -123,6 +123,9 @@ impl<D: Driver> Engine<D> {
                 Ok(Response::ContactRelays { relays })
             }
             Request::Problems => Ok(Response::Problems { problems: self.problem_lines()? }),
+            Request::Delays { who } => {
+                Ok(Response::Delays { delays: self.delays(who.as_deref())? })
+            }
             Request::Routes => Ok(Response::Routes(self.routes()?)),
             Request::ChatList => Ok(Response::ChatList { chats: self.chat_list()? }),
             Request::ChatView { who } => Ok(Response::ChatView(Box::new(self.chat_view(who)?))),
@@ -165,7 +168,7 @@ impl<D: Driver> Engine<D> {
                 let entry = self.resolve_entry(id)?;
                 let mut item = self.render_item(&entry)?;
                 item.message.evidence = self.all_evidence(&entry.message)?;
-                item.readers = self.reader_lines(&entry);
+                item.readers = self.reader_lines(&entry)?;
                 item.protection = crate::views::protection_line(&item, &entry).map(Box::new);
                 Ok(Response::Item { item: Box::new(item) })
             }
@@ -408,6 +411,7 @@ impl<D: Driver> Engine<D> {
     /// Returns a message's stored evidence and the relays that have no room for it, oldest first.
     fn all_evidence(&mut self, entry: &HistoryEntry) -> Result<Vec<EvidenceLine>, StoreError> {
         let mut lines = self.evidence_lines(entry)?;
+        lines.extend(self.place_lines(entry)?);
         for (relay, at) in
             self.core.mesh.relays_without_room(&entry.message_id, &self.core.store)?
         {

@@ -96,6 +96,7 @@ pub(crate) const fn is_query(request: &Request) -> bool {
             | Request::ContactRelays { .. }
             | Request::Successor { .. }
             | Request::Problems
+            | Request::Delays { .. }
             | Request::Routes
             | Request::ChatList
             | Request::Groups

@@ -9,13 +9,15 @@ mod facts;
 mod messages;
 mod namesakes;
 mod notices;
+mod places;
 mod protection;
+mod readers;
 mod status;
 
 #[cfg(test)]
 mod tests;
 
-use tortalk_api::protocol::{ChatId, ChatStatus, ChatView, Severity};
+use tortalk_api::protocol::{ChatDelay, ChatId, ChatStatus, ChatView, Severity};
 use tortalk_mesh::{Contact, NOTE_TO_SELF};
 use tortalk_model::IdentityKey;
 
@@ -26,6 +28,7 @@ use crate::{Driver, Engine, QueryError};
 pub(crate) use changes::ViewChanges;
 pub(crate) use namesakes::Appearances;
 pub(crate) use notices::CLAIMED_NOTE;
+pub(crate) use places::Places;
 pub(crate) use protection::protection_line;
 
 impl<D: Driver> Engine<D> {
@@ -50,7 +53,10 @@ impl<D: Driver> Engine<D> {
                 view.valid_until = facts.valid_until.map(|at| at.0);
             }
             None if let Some(group) = self.core.groups.get(&party) => {
-                self.describe_group(group, &mut view)?
+                self.describe_group(group, &mut view)?;
+                let (delays, valid_until) = self.group_delays(group)?;
+                view.notices.extend(delays.into_iter().map(|delay| delay.notice));
+                view.valid_until = valid_until.map(|at| at.0);
             }
             None if party == NOTE_TO_SELF => {
                 view.status = ChatStatus::new(Severity::Neutral, "view-notes")
@@ -66,6 +72,42 @@ impl<D: Driver> Engine<D> {
             _ => 2,
         });
         Ok(view)
+    }
+
+    /// Answers the request `delays` with the notices that [`Self::chat_view`] has too. Call it
+    /// between batches.
+    ///
+    /// # Errors
+    /// If `who` selects no one, or the store cannot be read.
+    // req: INV-10
+    pub fn delays(&mut self, who: Option<&str>) -> Result<Vec<ChatDelay>, QueryError> {
+        let asked = Vec::from_iter(self.core.groups.applications().map(|one| one.link.group));
+        let only = match who {
+            Some(who) if let Some(group) = asked.iter().find(|id| id.to_string() == who) => {
+                Some(*group)
+            }
+            Some(who) => Some(self.resolve_chat(who)?.0),
+            None => None,
+        };
+        let is_meant = |party| only.is_none_or(|only| only == party);
+        let mut delays = Vec::new();
+        for contact in self.troubled_contacts(only.as_ref())? {
+            let facts = self.facts_about(&contact)?;
+            delays.extend(facts.delay().map(|notice| {
+                let mut delay = ChatDelay::default();
+                (delay.identity, delay.name) = (contact.identity.to_string(), contact.name);
+                (delay.notice, delay.problem, delay.reason) =
+                    (notice, facts.problem, facts.no_route);
+                delay
+            }));
+        }
+        for group in self.core.groups.iter().filter(|group| is_meant(group.id())) {
+            delays.extend(self.group_delays(group)?.0);
+        }
+        for one in self.core.groups.applications().filter(|one| is_meant(one.link.group)) {
+            delays.extend(self.join_delay(one)?);
+        }
+        Ok(delays)
     }
 
     /// Returns a chat's current party, and their record if they are a contact.

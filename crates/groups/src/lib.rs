@@ -28,6 +28,7 @@ mod control;
 mod event;
 mod exchange;
 mod files;
+mod flights;
 mod gaps;
 mod group;
 mod groups;

@@ -136,6 +136,12 @@ impl Mesh {
         Some(status)
     }
 
+    /// Returns true if the pool holds a wrapper of one of our envelopes.
+    pub fn is_pooled(&self, id: &tortalk_model::EnvelopeId) -> bool {
+        let mark = || self.keyring.author_mark(id.as_bytes());
+        self.pool.pool.as_ref().is_some_and(|pool| pool.index.marked(mark()).next().is_some())
+    }
+
     /// Does the pool's work for this batch.
     pub(crate) fn serve_pool<R: Read>(&mut self, step: &mut Step<'_, R>) -> Result<(), R::Error> {
         // req: WRP-12

@@ -41,6 +41,7 @@ mod contact_meta;
 mod conversations;
 mod db;
 mod deletion;
+mod drive;
 mod error;
 mod evidence;
 #[cfg(fuzzing)]
@@ -72,6 +73,7 @@ pub mod vault;
 pub use attachments::{FileUsage, StoredFile};
 pub use changes::Change;
 pub use chat_state::{ChatState, StoredNotice};
+pub use drive::LeftOnDrive;
 pub use error::StoreError;
 pub use history::{HistoryEntry, Rows, is_late};
 pub use ids::ID_PREFIX_BYTES;

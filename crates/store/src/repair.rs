@@ -161,6 +161,7 @@ impl Store {
             PARTINGS,
             RESTORED,
             PROOFS_DELETED_UP_TO,
+            crate::drive::ON_DRIVE,
         ] {
             let sealed = meta(&self.db, name)?;
             let opens = sealed.is_none_or(|sealed| {

@@ -70,6 +70,11 @@ pub enum Sentence<'a> {
     NotPickedUp(&'a str),
     /// There is no read receipt.
     NotRead(&'a str),
+
+    /// It was written to a drive. A label and a step.
+    OnDrive,
+    /// It is in this node's pool, from which strangers can take it. A label and a pending step.
+    InPool,
 }
 
 impl fmt::Display for Sentence<'_> {
@@ -87,6 +92,8 @@ impl fmt::Display for Sentence<'_> {
             Self::Read(name) => write!(f, "{} has read it", safe(name)),
             Self::NoWord(name) => write!(f, "No word from {}", safe(name)),
             Self::Stopped => f.write_str("Stopped"),
+            Self::OnDrive => f.write_str("Copied to a USB stick"),
+            Self::InPool => f.write_str("Offered to people who carry for everyone"),
 
             Self::Wrote => f.write_str("You wrote it"),
             Self::Took(carrier) => write!(f, "Handed to {} for delivery", safe(carrier)),
@@ -144,6 +151,8 @@ impl Sentence<'_> {
             Self::Read(name) => of("view-delivery-read", name),
             Self::NoWord(name) => of("view-delivery-no-word", name),
             Self::Stopped => Text::new("view-delivery-stopped"),
+            Self::OnDrive => Text::new("view-delivery-on-drive"),
+            Self::InPool => Text::new("view-delivery-in-pool"),
 
             Self::Wrote => Text::new("view-step-wrote"),
             Self::Took(name) => of("view-step-took", name),

@@ -33,6 +33,7 @@ pub fn steps<'a>(message: &'a MessageLine, name: &'a str, accepted: bool) -> Vec
                 relays += 1;
                 if relays == 1 { Sentence::RelayHas } else { Sentence::AnotherRelayHas }
             }
+            "on_drive" => Sentence::OnDrive,
             "no_room" => Sentence::NoRoom(name),
             "delivered" => Sentence::OnDevice(name),
             "read" => Sentence::Read(name),
@@ -44,7 +45,9 @@ pub fn steps<'a>(message: &'a MessageLine, name: &'a str, accepted: bool) -> Vec
         steps.push(Step { said, at: Some(line.at) });
     }
     let has_reached = |step: &Step<'_>| matches!(step.said, Sentence::Reached(_));
+    let is_pooled = message.evidence.iter().any(|line| line.kind == "in_pool");
     let next = match message.delivery_state() {
+        Some(DeliveryState::Queued) if is_pooled => Some(Sentence::InPool),
         Some(DeliveryState::Queued) => Some(Sentence::NobodyYet),
         Some(DeliveryState::WaitingForKey) if accepted || message.request => {
             Some(Sentence::NeedsDevice(name))

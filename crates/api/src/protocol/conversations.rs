@@ -257,7 +257,7 @@ pub enum MessageChange {
     ActionState,
     /// The state or the progress of its file has changed.
     File,
-    /// Its delivery to a group has made progress.
+    /// Its delivery has made progress that no `state` event describes.
     Delivery,
     /// A value unknown to this version.
     #[serde(other)]

@@ -11,7 +11,7 @@ use super::{MessageLine, Queued};
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum DeliveryState {
-    /// Sealed, and stored only on this device.
+    /// Sealed, and not acknowledged by any peer or relay.
     #[serde(rename = "queued")]
     Queued,
     /// Not sealed yet, because no valid key of the recipient is known.

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{ConversationLine, Text};
+use super::{ConversationLine, Notice, Text};
 
 /// The start of a `who`, `to` or `with` that selects a group by its name or id.
 pub const GROUP_PREFIX: &str = "group:";
@@ -82,6 +82,9 @@ pub struct JoinLine {
     pub state: JoinState,
     /// The words for that.
     pub label: Text,
+    /// The reason that it has no route to the admin, and the remedies.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub notice: Option<Notice>,
 }
 
 /// The progress of a request to join.

@@ -96,6 +96,11 @@ pub enum Response {
         /// In the order of the card.
         relays: Vec<ContactRelay>,
     },
+    /// Response to `delays`.
+    Delays {
+        /// Those of contacts, of groups, and of requests to join, in this order.
+        delays: Vec<super::ChatDelay>,
+    },
     /// Response to `problems`.
     Problems {
         /// At most one for each contact, sorted by identity.
@@ -503,6 +508,10 @@ impl Response {
             relays: Vec<ContactRelay>,
         }
         #[derive(Deserialize)]
+        struct Delays {
+            delays: Vec<super::ChatDelay>,
+        }
+        #[derive(Deserialize)]
         struct Problems {
             problems: Vec<ContactProblem>,
         }
@@ -651,6 +660,7 @@ impl Response {
             Request::ContactRelays { .. } => {
                 Self::ContactRelays { relays: from_value::<ContactRelays>(ok)?.relays }
             }
+            Request::Delays { .. } => Self::Delays { delays: from_value::<Delays>(ok)?.delays },
             Request::Problems => Self::Problems { problems: from_value::<Problems>(ok)?.problems },
             Request::Nearby => Self::Nearby { people: from_value::<Nearby>(ok)?.people },
             Request::Send { .. }

@@ -116,6 +116,7 @@ impl Notice {
             ChatAction::ChangeVisibility => "view-action-visibility",
             ChatAction::CarryForEveryone => "view-action-carry",
             ChatAction::UseDrive => "view-action-drive",
+            ChatAction::TrustNetwork => "view-action-trust",
             ChatAction::Other => return self,
         };
         self.actions.push(Offer { action, label: Text::new(id) });
@@ -158,6 +159,8 @@ pub enum ChatAction {
     CarryForEveryone,
     /// Exchange messages with a drive.
     UseDrive,
+    /// Choose the local networks that Safety allows.
+    TrustNetwork,
     /// A value of a newer node.
     #[default]
     #[serde(other)]

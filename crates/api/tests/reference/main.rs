@@ -75,9 +75,11 @@ fn each_request_has_the_documented_response() {
 fn values_of_string_fields_are_documented() {
     let (source, page) = (Source::read("engine"), Page::read());
     assert_documented(&source.match_literals("accepted"), &page.values("Contact standing"));
-    // `no_room` is not stored evidence: the query appends it.
+    // These three are not stored evidence: the query appends them.
     let mut kinds = source.match_literals("gave_up");
-    kinds.extend(source.literals().take("no_room"));
+    kinds.extend(
+        ["no_room", "on_drive", "in_pool"].iter().filter_map(|&kind| source.literals().take(kind)),
+    );
     assert_documented(&kinds, &page.values("Evidence kind"));
 }
 

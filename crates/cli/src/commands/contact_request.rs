@@ -7,7 +7,7 @@ use tortalk_client::session::{EventStream, Reach, Session, SessionError};
 use tortalk_node::control::client::ClientError;
 use tortalk_node::control::event::NodeEvent;
 use tortalk_node::control::protocol::{
-    ContactLine, DeliveryState, ErrorKind, NoRoute, NoRouteReason, Request, Response,
+    ChatDelay, ContactLine, DeliveryState, ErrorKind, NoRouteReason, Request, Response,
 };
 
 use crate::args::Add;
@@ -40,7 +40,7 @@ pub(super) struct Added {
     /// The URLs of the invite's relays that the node has adopted.
     pub(super) adopted: Vec<String>,
     /// Why the request has no route, if the user can do something about it.
-    pub(super) no_route: Option<NoRoute>,
+    pub(super) no_route: Option<ChatDelay>,
 }
 
 /// Adds a contact. One given by digits must be nearby, and is searched for.
@@ -76,14 +76,10 @@ pub(super) async fn add(context: &Context, add: &Add) -> Result<Added, Failure> 
         };
         let mut adopted = adopted_relays(session).await?;
         adopted.retain(|url| !earlier.contains(url));
-        let no_route = session.no_route(&contact.identity).await.filter(|why| {
-            matches!(
-                why.reason,
-                NoRouteReason::LocalInvite
-                    | NoRouteReason::InviteExpired
-                    | NoRouteReason::NeedsTor
-                    | NoRouteReason::Invisible
-            )
+        let delays = crate::notices::delays(session, &contact.identity).await;
+        let no_route = delays.into_iter().find(|why| {
+            use NoRouteReason::{Invisible, InviteExpired, LocalInvite, NeedsTor};
+            matches!(why.reason, Some(LocalInvite | InviteExpired | NeedsTor | Invisible))
         });
         Ok(Attempt::Complete(Ok(Added { contact, request: asked, adopted, no_route })))
     });

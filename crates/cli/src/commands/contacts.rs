@@ -152,7 +152,9 @@ async fn add_contact(context: &Context, add: &Add) -> Result<(), Failure> {
     };
     out.line(&out.paint(Style::Faint, &line))?;
     no_route.iter().try_for_each(|why| {
-        out.line(&out.paint(Style::Waiting, &format!("Note: {}", strings::routes::no_route(why))))
+        out.line(
+            &out.paint(Style::Waiting, &format!("Note: {}", crate::notices::line(&why.notice))),
+        )
     })
 }
 

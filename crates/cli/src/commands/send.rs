@@ -13,8 +13,8 @@ use tortalk_client::strings;
 use tortalk_media::Worker;
 use tortalk_node::control::event::NodeEvent;
 use tortalk_node::control::protocol::{
-    ActionSupport, ContactProblem, DeliveryState, ErrorKind, MessageLine, NOTE_TO_SELF, NoRoute,
-    Queued, Request, RequestError, Response,
+    ActionSupport, ChatDelay, DeliveryState, ErrorKind, MessageLine, NOTE_TO_SELF, Queued, Request,
+    RequestError, Response,
 };
 
 use super::text_argument;
@@ -129,13 +129,9 @@ async fn report(
 
     let state = sent.delivery_state();
     let delivered = state.is_delivered() || state == DeliveryState::Saved;
-    let problem = recipient.problem.as_ref().filter(|_| !delivered);
+    let mut delays = recipient.delays.clone();
     // Without a wait, no route has been looked for.
-    let remedy = if wait == 0 || delivered {
-        problem.map(strings::contacts::problem)
-    } else {
-        recipient.remedy()
-    };
+    delays.retain(|delay| !delivered && (wait > 0 || delay.problem.is_some()));
     recipient.warn(out)?;
     if let Some(reason) = plain_text.filter(|_| !out.is_json()) {
         let name = text::one_line(&recipient.name);
@@ -150,8 +146,11 @@ async fn report(
         if let Some(before) = recipient.identity_before {
             line["identity_before"] = before.into();
         }
-        if let Some(problem) = problem {
-            line["problem"] = json!(problem.kind);
+        if let Some(problem) = delays.iter().find_map(|delay| delay.problem) {
+            line["problem"] = json!(problem);
+        }
+        if !delays.is_empty() {
+            line["delays"] = json!(delays);
         }
         if plain_text.is_some() {
             line["plain_text"] = true.into();
@@ -159,12 +158,14 @@ async fn report(
         out.object(&line)?;
     } else if delivered || wait == 0 {
         out.line(&out.paint(style_of(sent.delivery_state()), &said))?;
-        remedy.iter().try_for_each(|line| out.line(&out.paint(Style::Waiting, line)))?;
+        for delay in &delays {
+            out.line(&out.paint(Style::Waiting, &notices::line(&delay.notice)))?;
+        }
     }
     if delivered || wait == 0 {
         return Ok(());
     }
-    let remedy = remedy.map(|line| format!("; {line}")).unwrap_or_default();
+    let remedy = notices::clauses(&delays);
     let line = if sent.delivery_state().is_final() {
         format!("{said}: send it again if needed{remedy}")
     } else {
@@ -215,8 +216,7 @@ struct Recipient {
     identity_before: Option<String>,
     /// True if a second identity has used their recovery code, until they are next verified.
     is_claimed: bool,
-    problem: Option<ContactProblem>,
-    no_route: Option<NoRoute>,
+    delays: Vec<ChatDelay>,
     protection_notice: Option<String>,
 }
 
@@ -228,8 +228,6 @@ impl Recipient {
             // They were removed in the meantime, which the message's state shows.
             _ => (true, None),
         };
-        let problems = session.problems().await.unwrap_or_default();
-        let problem = problems.into_iter().find(|problem| problem.identity == message.identity);
         let claimed = session.claimed_contacts().await.unwrap_or_default();
         let is_claimed = claimed.iter().any(|contact| contact.identity == message.identity);
         Self {
@@ -237,19 +235,9 @@ impl Recipient {
             has_card,
             identity_before,
             is_claimed,
-            problem,
-            no_route: session.no_route(&message.identity).await,
+            delays: notices::delays(session, &message.identity).await,
             protection_notice: notices::about_protection(session, message).await,
         }
-    }
-
-    /// Returns why messages may not arrive, and what would help.
-    fn remedy(&self) -> Option<String> {
-        let route = self.no_route.as_ref().map(strings::routes::no_route);
-        let lines = Vec::from_iter(
-            route.into_iter().chain(self.problem.as_ref().map(strings::contacts::problem)),
-        );
-        (!lines.is_empty()).then(|| lines.join("; "))
     }
 
     /// Prints the warnings about their key.

@@ -2,8 +2,8 @@
 
 use serde_json::json;
 use tortalk_client::session::Reach;
-use tortalk_client::{strings, time_format};
-use tortalk_node::control::protocol::{Request, Response, Safety};
+use tortalk_client::{strings, time_format, views};
+use tortalk_node::control::protocol::{Request, Response, Safety, Severity};
 
 use super::relays::relay_status;
 use super::safety::style as style_of;
@@ -14,14 +14,18 @@ use crate::lines::direct_link_line;
 use crate::output::Style;
 use crate::text;
 
-/// Maximum contacts with a problem that are listed.
-const PROBLEMS_SHOWN_MAX: usize = 5;
+/// Maximum reasons for waiting messages that are listed.
+const DELAYS_SHOWN_MAX: usize = 5;
 
 pub(crate) async fn status(context: &Context) -> Result<(), Failure> {
-    let (status, safety, problems, claimed, direct, pool, running) = context
+    let (status, safety, (problems, delays), claimed, direct, pool, running) = context
         .with_node(Reach::Profile, async |session| {
             let status = session.request(Request::Status).await?;
             let (safety, problems) = (session.safety().await?, session.problems().await?);
+            let mut delays = views::delays(session, None).await?;
+            // A stolen key must not be among those that are only counted.
+            delays.sort_by_key(|delay| delay.notice.severity != Severity::Danger);
+            let problems = (problems, delays);
             let claimed = session.claimed_contacts().await.unwrap_or_default();
             let mut direct = session.direct_links().await?;
             direct.retain(strings::direct::is_noteworthy);
@@ -41,6 +45,9 @@ pub(crate) async fn status(context: &Context) -> Result<(), Failure> {
         }
         if !problems.is_empty() {
             line["problems"] = json!(problems);
+        }
+        if !delays.is_empty() {
+            line["delays"] = json!(delays);
         }
         if !direct.is_empty() {
             line["direct_links"] = json!(direct);
@@ -119,11 +126,12 @@ pub(crate) async fn status(context: &Context) -> Result<(), Failure> {
     for contact in &claimed {
         lines.push(("contact", out.paint(Style::Bad, &strings::contacts::claimed(&contact.name))));
     }
-    for problem in problems.iter().take(PROBLEMS_SHOWN_MAX) {
-        lines.push(("contact", out.paint(Style::Waiting, &strings::contacts::problem(problem))));
+    for delay in delays.iter().take(DELAYS_SHOWN_MAX) {
+        let what = if delay.is_group { "group" } else { "contact" };
+        lines.push((what, out.paint(Style::Waiting, &views::delay_line(delay))));
     }
-    if problems.len() > PROBLEMS_SHOWN_MAX {
-        let more = problems.len() - PROBLEMS_SHOWN_MAX;
+    if delays.len() > DELAYS_SHOWN_MAX {
+        let more = delays.len() - DELAYS_SHOWN_MAX;
         lines.push(("contact", format!("{more} more may be out of reach: see `tortalk doctor`")));
     }
     if let Some(how) = status.elsewhere {

@@ -183,10 +183,11 @@ fn a_message_to_an_offline_contact_is_queued() {
     let (alice, bob) = (home.profile("alice"), home.profile("bob"));
     alice.add(&bob, "Bob");
     let line = "not delivered within 1 s (Waiting for Bob, who has not accepted you yet): `tortalk \
-                run` will keep trying; the invite of Bob works only on the same network, through \
-                people who carry messages, or by stick: if they are far away, ask for one from \
-                `tortalk address --tor`, or send them yours; without internet, `tortalk carry` and \
-                `tortalk bundle` are further ways";
+                run` will keep trying. The invite of Bob works only on the same network, through \
+                people who carry messages, or by stick. Ask for a new invite with Tor or a relay. \
+                Exchange invites: `tortalk address` (from afar, `tortalk address --tor`), then \
+                `tortalk add`. Carry for everyone: `tortalk carry on`. Use a USB stick: `tortalk \
+                bundle FOLDER`.";
     alice.run(&["send", "Bob", "one", "two", "--wait", "1"]).fails(6, line);
     let sent = alice.run_with_input(&["send", "bob", "-", "--wait", "0", "--json"], b"a\nb\n").ok();
     let sent: Value = serde_json::from_str(&sent.stdout).unwrap();

@@ -2,6 +2,7 @@
 #![allow(clippy::unwrap_used, reason = "a failed unwrap is a failed test")]
 
 mod actions;
+mod advice;
 mod backup;
 mod bad_input;
 mod bad_networks;

@@ -152,7 +152,7 @@ fn fresh_invites_reconnect_contacts_whose_relay_is_gone() {
     assert!(stranded.stderr.contains("exchange fresh invites"), "{stranded:?}");
     wait_for_problem(&friends.bob, "relays_unreachable");
     let found = friends.bob.run(&["doctor"]).stdout;
-    assert!(found.contains("no relay of Alice can be used"), "{found}");
+    assert!(found.contains("Alice's relay (") && found.contains("Exchange invites: `"), "{found}");
 
     friends.exchange_invites();
     friends.assert_both_can_write("after");

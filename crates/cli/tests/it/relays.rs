@@ -51,6 +51,12 @@ impl TestRelay {
         Self::with(SECRET, Some(quotas), |address| address)
     }
 
+    /// Starts a relay that is full after a few long texts.
+    pub(crate) fn with_little_room() -> Self {
+        let small = |config: &mut Config| config.quotas.total_bytes = 300_000;
+        Self::configured(SECRET, None, |address| address, small)
+    }
+
     /// Starts a relay with files, at the far end of a network path.
     pub(crate) fn behind(path: NetworkPath) -> Self {
         Self::with(SECRET, Some(BlobQuotas::default()), |address| path.proxy(address))

@@ -1,42 +1,36 @@
-//! Reports the contacts whom messages may not reach.
+//! Reports the contacts and groups that messages may not reach.
 
 use std::collections::BTreeSet;
 
 use tortalk_node::control::protocol::{
-    FileWait, NoRouteReason, ProblemKind, Request, Response, Text,
+    ChatDelay, FileWait, NoRouteReason, ProblemKind, Request, Response, Text,
 };
 
-use super::{Check, Findings, says};
+use super::{Check, FindingText, Findings, Value, Verdict, says};
 use crate::session::Session;
-use crate::strings;
+use crate::views;
 
 const FILES_PER_PAGE: usize = 500;
 
 pub(super) async fn check(session: &Session, found: &mut Findings) {
-    check_routes(session, found).await;
     check_files(session, found).await;
     // A store that cannot be read is reported by the check of the messages.
-    for problem in session.problems().await.unwrap_or_default() {
-        let (line, who) = (strings::contacts::problem(&problem), problem.name.as_str());
-        let said = match problem.kind {
-            ProblemKind::KeyRevoked => continue,
-            ProblemKind::KeyDisowned => says!("contact-key-disowned", "{line}", name = who),
-            ProblemKind::UnprovedSuccessor => says!("contact-unproved", "{line}", name = who),
-            ProblemKind::NotAccepted => says!("contact-not-accepted", "{line}", name = who),
-            ProblemKind::RelaysUnreachable => says!("contact-no-relay", "{line}", name = who),
-            ProblemKind::NoOnionAddress => says!("contact-no-onion", "{line}", name = who),
-            ProblemKind::NewKeyUnconfirmed => says!("contact-unconfirmed", "{line}", name = who),
-            ProblemKind::NoKey => says!("contact-no-key", "{line}", name = who),
-            _ => says!("contact-unanswered", "{line}", name = who),
-        };
-        match problem.kind {
-            ProblemKind::KeyDisowned
-            | ProblemKind::NotAccepted
-            | ProblemKind::NoOnionAddress
-            | ProblemKind::RelaysUnreachable => found.wrong(Check::Contacts, said),
-            // The contact may only be offline, and any stranger can make a claim.
-            _ => found.note(Check::Contacts, said),
-        }
+    let delays = views::delays(session, None).await.unwrap_or_default();
+    for delay in delays.into_iter().filter(|one| one.problem != Some(ProblemKind::KeyRevoked)) {
+        let (id, verdict, line) = (finding_id(&delay), verdict(&delay), views::delay_line(&delay));
+        let values = [("name", delay.name.into()), ("notice", Value::Notice(delay.notice))];
+        found.add(Check::Contacts, verdict, FindingText { id, line, values: values.into() });
+    }
+}
+
+const fn verdict(delay: &ChatDelay) -> Verdict {
+    use NoRouteReason::{InviteExpired, NeedsTor, RelayFull};
+    use ProblemKind::{KeyDisowned, NoOnionAddress, NotAccepted, RelaysUnreachable};
+    match (delay.problem, delay.reason) {
+        (Some(KeyDisowned | NotAccepted | NoOnionAddress | RelaysUnreachable), _)
+        | (_, Some(InviteExpired | NeedsTor | RelayFull)) => Verdict::Wrong,
+        // The recipient may only be offline, and any stranger can make a claim.
+        _ => Verdict::Note,
     }
 }
 
@@ -57,7 +51,7 @@ async fn check_files(session: &Session, found: &mut Findings) {
         let who = who.as_str();
         let id = if is_mine { "view-file-no-room" } else { "view-file-no-room-here" };
         let line = [id, "view-file-no-room-advice"]
-            .map(|id| crate::views::english(&Text::new(id).with("name", who)))
+            .map(|id| views::english(&Text::new(id).with("name", who)))
             .join(" ");
         let said = match is_mine {
             true => says!("file-no-room", "{line}", name = who),
@@ -67,28 +61,28 @@ async fn check_files(session: &Session, found: &mut Findings) {
     }
 }
 
-async fn check_routes(session: &Session, found: &mut Findings) {
-    for waiting in session.routes().await.ok().flatten().unwrap_or_default().waiting {
-        let (line, who) = (strings::routes::no_route(&waiting), waiting.name.as_str());
-        let said = match waiting.reason {
-            NoRouteReason::LocalInvite => says!("route-local-invite", "{line}", name = who),
-            NoRouteReason::InviteExpired => says!("route-invite-expired", "{line}", name = who),
-            NoRouteReason::NeedsTor => says!("route-needs-tor", "{line}", name = who),
-            NoRouteReason::NoRelay => says!("route-no-relay", "{line}", name = who),
-            NoRouteReason::TorNotReady => says!("route-tor-not-ready", "{line}", name = who),
-            NoRouteReason::InviteSilent => says!("route-invite-silent", "{line}", name = who),
-            NoRouteReason::Offline => says!("route-offline", "{line}", name = who),
-            NoRouteReason::NoWayBack => says!("route-no-way-back", "{line}", name = who),
-            NoRouteReason::Invisible => says!("route-invisible", "{line}", name = who),
-            NoRouteReason::RelayFull => says!("route-relay-full", "{line}", name = who),
-            _ => says!("route-no-address", "{line}", name = who),
-        };
-        match waiting.reason {
-            NoRouteReason::InviteExpired | NoRouteReason::NeedsTor | NoRouteReason::RelayFull => {
-                found.wrong(Check::Contacts, said)
-            }
-            // The contact may only be offline.
-            _ => found.note(Check::Contacts, said),
-        }
+const fn finding_id(delay: &ChatDelay) -> &'static str {
+    match (delay.problem, delay.reason) {
+        _ if delay.is_group => "group-delay",
+        (Some(ProblemKind::KeyDisowned), _) => "contact-key-disowned",
+        (Some(ProblemKind::UnprovedSuccessor), _) => "contact-unproved",
+        (Some(ProblemKind::NotAccepted), _) => "contact-not-accepted",
+        (Some(ProblemKind::NoOnionAddress), _) => "contact-no-onion",
+        (Some(ProblemKind::NewKeyUnconfirmed), _) => "contact-unconfirmed",
+        (Some(ProblemKind::NoKey), _) => "contact-no-key",
+        (_, Some(NoRouteReason::LocalInvite)) => "route-local-invite",
+        (_, Some(NoRouteReason::InviteExpired)) => "route-invite-expired",
+        (_, Some(NoRouteReason::NeedsTor)) => "route-needs-tor",
+        (_, Some(NoRouteReason::NoRelay)) => "route-no-relay",
+        (_, Some(NoRouteReason::TorNotReady)) => "route-tor-not-ready",
+        (_, Some(NoRouteReason::InviteSilent)) => "route-invite-silent",
+        (_, Some(NoRouteReason::Offline)) => "route-offline",
+        (_, Some(NoRouteReason::NoWayBack)) => "route-no-way-back",
+        (_, Some(NoRouteReason::Invisible)) => "route-invisible",
+        (_, Some(NoRouteReason::RelayFull)) => "route-relay-full",
+        (_, Some(_)) => "route-no-address",
+        (Some(ProblemKind::RelaysUnreachable), _) => "contact-no-relay",
+        (Some(_), _) => "contact-unanswered",
+        (None, None) => "contact-delay",
     }
 }

@@ -4,6 +4,8 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
+use tortalk_node::control::protocol::Notice;
+
 /// A value interpolated into a finding.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
@@ -14,6 +16,8 @@ pub enum Value {
     Number(u64),
     /// A duration in milliseconds, displayed in words.
     Span(u64),
+    /// The notice of a chat that the finding repeats.
+    Notice(Notice),
 }
 
 impl fmt::Display for Value {
@@ -21,6 +25,7 @@ impl fmt::Display for Value {
         match self {
             Self::Text(text) => f.write_str(text),
             Self::Number(number) => number.fmt(f),
+            Self::Notice(notice) => f.write_str(&crate::views::notice_line(notice)),
             // Round to the nearest minute, since the compared times include network latency.
             Self::Span(ms) => f.write_str(&crate::time_format::span(ms.saturating_add(30_000))),
         }

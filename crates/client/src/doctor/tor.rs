@@ -60,7 +60,8 @@ fn stall_finding(tor: &TorLine, held_up: HeldUp) -> FindingText {
             says!(
                 "tor-no-network",
                 "Tor has no route to the internet: connect this computer to a network that has \
-                 internet access"
+                 internet access; without one, reach people nearby with `tortalk safety trust \
+                 INTERFACE` if Safety is on, and others with `tortalk bundle FOLDER`"
             )
         }
         HeldUp::Blocked => says!(

@@ -16,42 +16,9 @@ routes-found-expired = انتهت هذه الدعوة ولم تعد تعمل ع�
 routes-last-relay = هذا آخر مرحّل لديك. لن يصل إليك البعيدون إلا عبر جهات اتصال مشتركة، أو عبر Tor حين تكونان متصلين.
 routes-own-addresses = عناوينك
 routes-crowded = هذه الشبكة مزدحمة وقد لا يظهر بعض الأشخاص. دعواتهم ما زالت تعمل.
-doctor-route-local-invite =
-    { view-route-local-invite }
-    إن كنتما بعيدين، فليختر أحدكما «دعوة شخص بعيد».
-doctor-route-invite-expired =
-    { view-route-invite-expired }
-    { view-route-invite-expired-advice }
-doctor-route-needs-tor =
-    { view-route-needs-tor }
-    فعّل «استخدام Tor للأشخاص البعيدين» في الإعدادات.
-doctor-route-no-relay =
-    { view-route-no-relay }
-    للتحدث عن بعد، فعّلا «استخدام Tor للأشخاص البعيدين» في الإعدادات.
-doctor-route-tor-not-ready =
-    { view-route-tor-not-ready }
-    أبقِ torTalk مفتوحًا.
-doctor-route-invite-silent =
-    { view-route-invite-silent }
-    { view-route-invite-silent-advice }
-doctor-route-offline =
-    { view-route-offline }
-    { view-route-offline-advice }
-doctor-route-no-way-back =
-    { view-route-no-way-back }
-    أضف واحدًا، أو فعّلا «استخدام Tor للأشخاص البعيدين» في الإعدادات.
-doctor-route-invisible =
-    { view-route-invisible }
-    غيّر ظهورك في الإعدادات.
 doctor-file-no-room =
     { view-file-no-room }
     { view-file-no-room-advice }
 doctor-file-no-room-here =
     { view-file-no-room-here }
     { view-file-no-room-advice }
-doctor-route-relay-full =
-    { view-route-relay-full }
-    { view-keeps-trying }
-doctor-route-no-address =
-    { view-route-no-address }
-    { view-route-no-address-advice }

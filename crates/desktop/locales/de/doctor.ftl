@@ -137,7 +137,7 @@ doctor-tor-clock =
     Stelle Datum und Uhrzeit richtig ein.
 doctor-tor-no-network =
     Tor hat keinen Weg ins Internet
-    Verbinde diesen Computer mit einem Netz, das Internetzugang hat.
+    Verbinde diesen Computer mit einem Netz, das Internetzugang hat. { view-no-internet-advice }
 doctor-tor-blocked =
     Tor ist von hier aus nicht erreichbar, vielleicht sperrt dieses Netz es
     Hol dir Brücken von { $bridges } und trag sie unter Schutz ein. Nutzt du schon Brücken, probier andere.

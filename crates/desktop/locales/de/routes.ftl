@@ -16,42 +16,9 @@ routes-found-expired = Diese Einladung ist abgelaufen und funktioniert nicht meh
 routes-last-relay = Das ist dein letztes Relay. Weit entfernte Personen erreichen dich dann nur über gemeinsame Kontakte oder über Tor, während ihr beide online seid.
 routes-own-addresses = Deine Adressen
 routes-crowded = Dieses Netzwerk ist voll, daher fehlen vielleicht Personen. Ihre Einladungen funktionieren trotzdem.
-doctor-route-local-invite =
-    { view-route-local-invite }
-    Seid ihr weit entfernt, wählt einer von euch „Jemanden in der Ferne einladen“.
-doctor-route-invite-expired =
-    { view-route-invite-expired }
-    { view-route-invite-expired-advice }
-doctor-route-needs-tor =
-    { view-route-needs-tor }
-    Schalte in den Einstellungen „Tor für weit entfernte Personen nutzen“ ein.
-doctor-route-no-relay =
-    { view-route-no-relay }
-    Aus der Ferne schaltet ihr beide in den Einstellungen „Tor für weit entfernte Personen nutzen“ ein.
-doctor-route-tor-not-ready =
-    { view-route-tor-not-ready }
-    Lass torTalk geöffnet.
-doctor-route-invite-silent =
-    { view-route-invite-silent }
-    { view-route-invite-silent-advice }
-doctor-route-offline =
-    { view-route-offline }
-    { view-route-offline-advice }
-doctor-route-no-way-back =
-    { view-route-no-way-back }
-    Füge eines hinzu, oder schaltet beide in den Einstellungen „Tor für weit entfernte Personen nutzen“ ein.
-doctor-route-invisible =
-    { view-route-invisible }
-    Ändere deine Sichtbarkeit in den Einstellungen.
 doctor-file-no-room =
     { view-file-no-room }
     { view-file-no-room-advice }
 doctor-file-no-room-here =
     { view-file-no-room-here }
     { view-file-no-room-advice }
-doctor-route-relay-full =
-    { view-route-relay-full }
-    { view-keeps-trying }
-doctor-route-no-address =
-    { view-route-no-address }
-    { view-route-no-address-advice }

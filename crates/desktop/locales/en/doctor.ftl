@@ -141,7 +141,7 @@ doctor-tor-clock =
     Set the correct date and time.
 doctor-tor-no-network =
     Tor has no route to the internet
-    Connect this computer to a network that has internet access.
+    Connect this computer to a network that has internet access. { view-no-internet-advice }
 doctor-tor-blocked =
     Cannot connect to Tor, possibly because this network blocks it
     Get bridges at { $bridges } and add them on the Safety page. If you already use bridges, try others.

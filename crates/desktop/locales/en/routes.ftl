@@ -16,42 +16,9 @@ routes-found-expired = This invite has expired and no longer works through Tor. 
 routes-last-relay = This is your last relay. People who are far away will reach you only through mutual contacts, or through Tor while both of you are online.
 routes-own-addresses = Your addresses
 routes-crowded = This network is crowded, so some people may be missing. Their invites still work.
-doctor-route-local-invite =
-    { view-route-local-invite }
-    If they are far away, one of you chooses “Invite someone far away”.
-doctor-route-invite-expired =
-    { view-route-invite-expired }
-    { view-route-invite-expired-advice }
-doctor-route-needs-tor =
-    { view-route-needs-tor }
-    Turn on “Use Tor for people who are far away” in Settings.
-doctor-route-no-relay =
-    { view-route-no-relay }
-    To talk from afar, both turn on “Use Tor for people who are far away” in Settings.
-doctor-route-tor-not-ready =
-    { view-route-tor-not-ready }
-    Keep torTalk open.
-doctor-route-invite-silent =
-    { view-route-invite-silent }
-    { view-route-invite-silent-advice }
-doctor-route-offline =
-    { view-route-offline }
-    { view-route-offline-advice }
-doctor-route-no-way-back =
-    { view-route-no-way-back }
-    Add one, or both turn on “Use Tor for people who are far away” in Settings.
-doctor-route-invisible =
-    { view-route-invisible }
-    Change your visibility in Settings.
 doctor-file-no-room =
     { view-file-no-room }
     { view-file-no-room-advice }
 doctor-file-no-room-here =
     { view-file-no-room-here }
     { view-file-no-room-advice }
-doctor-route-relay-full =
-    { view-route-relay-full }
-    { view-keeps-trying }
-doctor-route-no-address =
-    { view-route-no-address }
-    { view-route-no-address-advice }

@@ -137,7 +137,7 @@ doctor-tor-clock =
     Corrige la fecha y la hora.
 doctor-tor-no-network =
     Tor no tiene salida a internet
-    Conecta este equipo a una red con acceso a internet.
+    Conecta este equipo a una red con acceso a internet. { view-no-internet-advice }
 doctor-tor-blocked =
     Desde aquí no se llega a Tor, quizá porque esta red lo bloquea
     Consigue puentes en { $bridges } y escríbelos en Seguridad. Si ya usas puentes, prueba otros.

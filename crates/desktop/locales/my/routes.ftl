@@ -16,42 +16,9 @@ routes-found-expired = ဤဖိတ်စာ သက်တမ်းကုန်�
 routes-last-relay = ဤသည် သင့်နောက်ဆုံး ရီလေး ဖြစ်သည်။ အဝေးရှိသူများသည် ဘုံအဆက်အသွယ်မှ သို့မဟုတ် နှစ်ဦးစလုံး အွန်လိုင်းရှိစဉ် Tor မှသာ ဆက်သွယ်နိုင်မည်။
 routes-own-addresses = သင့်လိပ်စာများ
 routes-crowded = ဤကွန်ရက်တွင် လူများသဖြင့် အချို့ မပေါ်နိုင်ပါ။ သူတို့၏ ဖိတ်စာများ အလုပ်လုပ်ဆဲဖြစ်သည်။
-doctor-route-local-invite =
-    { view-route-local-invite }
-    ဝေးနေလျှင် တစ်ဦးက “အဝေးရှိသူကို ဖိတ်ရန်” ကို ရွေးပါ။
-doctor-route-invite-expired =
-    { view-route-invite-expired }
-    { view-route-invite-expired-advice }
-doctor-route-needs-tor =
-    { view-route-needs-tor }
-    ဆက်တင်တွင် “အဝေးရှိသူများအတွက် Tor သုံးရန်” ကို ဖွင့်ပါ။
-doctor-route-no-relay =
-    { view-route-no-relay }
-    အဝေးမှ ပြောရန် နှစ်ဦးစလုံး ဆက်တင်တွင် “အဝေးရှိသူများအတွက် Tor သုံးရန်” ကို ဖွင့်ပါ။
-doctor-route-tor-not-ready =
-    { view-route-tor-not-ready }
-    torTalk ကို ဖွင့်ထားပါ။
-doctor-route-invite-silent =
-    { view-route-invite-silent }
-    { view-route-invite-silent-advice }
-doctor-route-offline =
-    { view-route-offline }
-    { view-route-offline-advice }
-doctor-route-no-way-back =
-    { view-route-no-way-back }
-    တစ်ခုထည့်ပါ သို့မဟုတ် နှစ်ဦးစလုံး ဆက်တင်တွင် “အဝေးရှိသူများအတွက် Tor သုံးရန်” ကို ဖွင့်ပါ။
-doctor-route-invisible =
-    { view-route-invisible }
-    ဆက်တင်တွင် မြင်နိုင်မှုကို ပြောင်းပါ။
 doctor-file-no-room =
     { view-file-no-room }
     { view-file-no-room-advice }
 doctor-file-no-room-here =
     { view-file-no-room-here }
     { view-file-no-room-advice }
-doctor-route-relay-full =
-    { view-route-relay-full }
-    { view-keeps-trying }
-doctor-route-no-address =
-    { view-route-no-address }
-    { view-route-no-address-advice }

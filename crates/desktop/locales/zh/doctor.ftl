@@ -137,7 +137,7 @@ doctor-tor-clock =
     请设置正确的日期和时间。
 doctor-tor-no-network =
     Tor 无法连接互联网
-    请把这台电脑连接到可以访问互联网的网络。
+    请把这台电脑连接到可以访问互联网的网络。 { view-no-internet-advice }
 doctor-tor-blocked =
     从这里连不上 Tor，也许是这个网络封锁了它
     请到 { $bridges } 获取网桥，并填到“防护”里。如果已在使用网桥，请换其他网桥。

@@ -16,42 +16,9 @@ routes-found-expired = 此邀请已过期，无法再通过 Tor 使用。请对�
 routes-last-relay = 这是你的最后一个中继。远方的人将只能通过共同联系人，或在双方都在线时通过 Tor 联系你。
 routes-own-addresses = 你的地址
 routes-crowded = 此网络人数较多，列表可能不完整。他们的邀请仍然有效。
-doctor-route-local-invite =
-    { view-route-local-invite }
-    如果对方在远方，请其中一人选择“邀请远方的人”。
-doctor-route-invite-expired =
-    { view-route-invite-expired }
-    { view-route-invite-expired-advice }
-doctor-route-needs-tor =
-    { view-route-needs-tor }
-    请在设置中打开“通过 Tor 联系远方的人”。
-doctor-route-no-relay =
-    { view-route-no-relay }
-    要远程联系，双方都需在设置中打开“通过 Tor 联系远方的人”。
-doctor-route-tor-not-ready =
-    { view-route-tor-not-ready }
-    请保持 torTalk 打开。
-doctor-route-invite-silent =
-    { view-route-invite-silent }
-    { view-route-invite-silent-advice }
-doctor-route-offline =
-    { view-route-offline }
-    { view-route-offline-advice }
-doctor-route-no-way-back =
-    { view-route-no-way-back }
-    请添加中继，或双方都在设置中打开“通过 Tor 联系远方的人”。
-doctor-route-invisible =
-    { view-route-invisible }
-    请在设置中更改可见性。
 doctor-file-no-room =
     { view-file-no-room }
     { view-file-no-room-advice }
 doctor-file-no-room-here =
     { view-file-no-room-here }
     { view-file-no-room-advice }
-doctor-route-relay-full =
-    { view-route-relay-full }
-    { view-keeps-trying }
-doctor-route-no-address =
-    { view-route-no-address }
-    { view-route-no-address-advice }

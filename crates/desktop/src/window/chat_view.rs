@@ -22,6 +22,14 @@ pub(super) fn status(t: &Tokens, scene: ViewContext<'_>, who: &PersonId) -> (Str
     }
 }
 
+/// Returns a notice's details and remedies as one text, for a place that has no buttons.
+pub(super) fn advice(words: &crate::i18n::Translator, notice: &Notice) -> String {
+    let details = notice.details.iter().map(|detail| words.text(detail));
+    let remedies = Vec::from_iter(notice.actions.iter().map(|offer| words.text(&offer.label)));
+    let parts = Vec::from_iter(details.chain([remedies.join(" · ")]));
+    parts.join(" ").trim_end().to_owned()
+}
+
 /// Draws a chat's notices at the top of `all`, and returns the rest.
 pub(super) fn notice_bars(
     ui: &mut Ui,
@@ -139,6 +147,7 @@ fn destination(
         ChatAction::Block => dialog(Dialog::Block(who.clone())),
         ChatAction::ExchangeInvites => dialog(Dialog::Add),
         ChatAction::ShowTor if scene.state.safety.on => page(Page::Safety),
+        ChatAction::TrustNetwork => page(Page::Safety),
         ChatAction::UseTor | ChatAction::ShowTor => setting(SettingId::Tor),
         ChatAction::AddRelay => setting(SettingId::Relays),
         ChatAction::CarryForEveryone | ChatAction::UseDrive => page(Page::OffGrid),

@@ -21,6 +21,9 @@ pub(super) fn answer(words: &Translator, finding: &Finding) -> (String, String) 
 
 /// Returns the two lines of a finding's translation. Without one, callers fall back to English.
 pub(super) fn translated(words: &Translator, finding: &Finding) -> Option<(String, String)> {
+    if let Some(Value::Notice(notice)) = finding.values.get("notice") {
+        return Some((words.text(&notice.text), super::chat_view::advice(words, notice)));
+    }
     if finding.id.starts_with("relay-")
         && let Some(Value::Text(url)) = finding.values.get("url")
     {

@@ -34,6 +34,10 @@ impl<D: Driver> Engine<D> {
                 batch.confirmations.push(responder);
                 self.receive_bundle(batch, all)?;
             }
+            FileInput::LeftOnDrive(ids, responder) => {
+                batch.confirmations.push(responder);
+                self.record_left_on_drive(batch, &ids)?;
+            }
             FileInput::Progress(name, progress) => {
                 batch.progressed.extend(self.record_progress(name, progress));
             }

@@ -11,10 +11,17 @@ use tortalk_api::protocol::{FileState, FileWait};
 use tortalk_groups::{Event, Group, Line, LineKind, Post, Progress};
 use tortalk_model::{IdentityKey, MessageId, UnixMillis};
 use tortalk_records::{ContactStatus, GroupPart};
-use tortalk_store::{StoreError, TimelineEntry};
+use tortalk_store::{LeftOnDrive, StoreError, TimelineEntry};
 
 use crate::conversations::preview;
 use crate::{Driver, Engine};
+
+/// Where a waiting message is. The later one is named, because it is known to have left.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum Place {
+    Pool,
+    Drive,
+}
 
 impl<D: Driver> Engine<D> {
     pub(crate) fn add_group_view(
@@ -63,6 +70,7 @@ impl<D: Driver> Engine<D> {
             item.action_state = view.change.as_ref().map(|_| DeliveryState::Queued);
             if view.author.is_me && matches!(item.kind, ContentKind::Text | ContentKind::File) {
                 add_delivery(group, item, &mut view, part);
+                self.add_place(item, &mut view, entry)?;
             }
         }
         item.view = Some(Box::new(view));
@@ -80,8 +88,12 @@ impl<D: Driver> Engine<D> {
         progress.into_iter().flatten().map(|(person, _)| person).collect()
     }
 
-    pub(crate) fn reader_lines(&self, entry: &TimelineEntry) -> Vec<ReaderLine> {
-        let Some((group, event)) = self.own_event(entry) else { return Vec::new() };
+    pub(crate) fn reader_lines(
+        &self,
+        entry: &TimelineEntry,
+    ) -> Result<Vec<ReaderLine>, StoreError> {
+        let Some((group, event)) = self.own_event(entry) else { return Ok(Vec::new()) };
+        let drive = self.core.store.left_on_drive()?;
         let line = |(person, progress): (IdentityKey, Progress)| {
             let id = match progress {
                 Progress::Confirmed
@@ -93,7 +105,11 @@ impl<D: Driver> Engine<D> {
                 _ if !group.is_sending(&event) => "view-delivery-no-word",
                 _ if !group.state().members.contains(&person) => "view-group-not-joined",
                 Progress::Sent => "view-group-sent-to",
-                Progress::Waiting => "view-delivery-waiting",
+                Progress::Waiting => match self.place(group, (entry, &event), &person, &drive) {
+                    Some(Place::Drive) => "view-group-on-drive",
+                    Some(Place::Pool) => "view-group-in-pool",
+                    None => "view-delivery-waiting",
+                },
             };
             let mut line = ReaderLine::default();
             (line.identity, line.label) =
@@ -101,7 +117,44 @@ impl<D: Driver> Engine<D> {
             line.confirmed = progress == Progress::Confirmed;
             line
         };
-        group.progress(&event).into_iter().map(line).collect()
+        Ok(group.progress(&event).into_iter().map(line).collect())
+    }
+
+    /// Names the place of a message that no reader or relay has acknowledged.
+    // req: INV-13
+    fn add_place(
+        &self,
+        item: &TimelineItem,
+        view: &mut MessageView,
+        entry: &TimelineEntry,
+    ) -> Result<(), StoreError> {
+        if item.message.delivery_state() == Some(DeliveryState::Queued)
+            && let (Some(delivery), Some((group, event))) =
+                (&mut view.delivery, self.own_event(entry))
+        {
+            let (drive, readers) = (self.core.store.left_on_drive()?, group.progress(&event));
+            let places =
+                readers.iter().filter_map(|(to, _)| self.place(group, (entry, &event), to, &drive));
+            (delivery.icon, delivery.label) = match places.max() {
+                Some(Place::Drive) => (DeliveryIcon::Carried, Text::new("view-delivery-on-drive")),
+                Some(Place::Pool) => (DeliveryIcon::Waiting, Text::new("view-delivery-in-pool")),
+                None => return Ok(()),
+            };
+        }
+        Ok(())
+    }
+
+    fn place(
+        &self,
+        group: &Group,
+        (entry, event): (&TimelineEntry, &Event),
+        to: &IdentityKey,
+        drive: &LeftOnDrive,
+    ) -> Option<Place> {
+        if drive.time_of(&entry.message.message_id, to).is_some() {
+            return Some(Place::Drive);
+        }
+        self.core.mesh.is_pooled(&group.packet_with(event, to)?).then_some(Place::Pool)
     }
 
     /// Takes the label and the actions of a file from the rules of a private chat.

@@ -64,7 +64,7 @@ impl<D: Driver> Engine<D> {
         Ok(true)
     }
 
-    pub(super) fn join_lines(&self) -> Vec<JoinLine> {
+    pub(super) fn join_lines(&self) -> Result<Vec<JoinLine>, StoreError> {
         let lacks_mailbox = self.core.mesh.is_member_mailbox_refused();
         let lines = self.core.groups.applications().map(|one| {
             let mut line = join_line(&one.link, one.state);
@@ -76,12 +76,11 @@ impl<D: Driver> Engine<D> {
                 (ApplicationState::Waiting, Some(_), TorConsent::On) => {
                     Some("view-group-join-by-tor")
                 }
-                (_, _, TorConsent::Unavailable) => None,
-                (ApplicationState::Waiting, Some(_), _) => Some("view-group-join-needs-tor"),
                 _ => None,
             };
             line.label = label.map_or(line.label, Text::new);
-            line
+            line.notice = self.join_delay(one)?.map(|delay| delay.notice);
+            Ok(line)
         });
         lines.collect()
     }
@@ -162,9 +161,12 @@ fn join_line(link: &GroupLink, state: ApplicationState) -> JoinLine {
     };
     let mut line = JoinLine::default();
     (line.identity, line.state, line.label) = (link.group.to_string(), state, Text::new(id));
-    line.name =
-        if link.name.is_empty() { format!("{:.8}", line.identity) } else { link.name.clone() };
+    line.name = link_title(link);
     line
+}
+
+pub(crate) fn link_title(link: &GroupLink) -> String {
+    if link.name.is_empty() { format!("{:.8}", link.group.to_string()) } else { link.name.clone() }
 }
 
 const fn mode_of(action: GroupAction) -> Option<LinkMode> {

@@ -56,7 +56,7 @@ impl<D: Driver> Engine<D> {
     }
 
     /// Returns a contact's name. Anybody else has chosen theirs, so their identity goes with it.
-    pub(super) fn member_name(&self, person: &IdentityKey) -> String {
+    pub(crate) fn member_name(&self, person: &IdentityKey) -> String {
         let is_known = self.contact_name(person).is_some() || self.is_me(person);
         match self.plain_name(person) {
             name if is_known && !name.is_empty() => name.to_owned(),

@@ -33,7 +33,7 @@ impl<D: Driver> Engine<D> {
         };
         let mut invitable = Vec::from_iter(people.into_iter().map(line));
         invitable.sort_by_cached_key(|one| one.name.to_lowercase());
-        Ok(Response::Groups { groups: lines, requested: self.join_lines(), invitable })
+        Ok(Response::Groups { groups: lines, requested: self.join_lines()?, invitable })
     }
 
     pub(crate) fn group_line(

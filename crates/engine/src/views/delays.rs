@@ -1,8 +1,7 @@
 //! The notice that says why messages may not arrive, and what would help.
 
 use tortalk_api::protocol::ChatAction::{
-    AddRelay, CarryForEveryone, ChangeVisibility, ExchangeInvites, ShowRelays, ShowTor, UseDrive,
-    UseTor,
+    AddRelay, CarryForEveryone, ExchangeInvites, ShowRelays, TrustNetwork, UseDrive, UseTor,
 };
 use tortalk_api::protocol::{
     NoRouteReason, Notice, ProblemKind, RelayState, Severity, Text, TorConsent, Unreached,
@@ -14,118 +13,96 @@ impl Facts {
     /// Returns the notice about the most specific cause.
     // req: REQ-55, INV-09
     pub(super) fn delay(&self) -> Option<Notice> {
-        let danger = |id| Notice::new(Severity::Danger, self.text(id));
         let stale = |id| self.warning(id).with_action(ExchangeInvites);
         Some(match self.problem {
-            Some(ProblemKind::KeyDisowned) => {
-                danger("view-contact-key-disowned").with_detail("view-contact-key-disowned-advice")
-            }
-            _ if self.is_revoked => danger("view-key-revoked"),
+            Some(kind @ ProblemKind::KeyDisowned) => kind.notice(&self.name),
+            _ if self.is_revoked => ProblemKind::KeyRevoked.notice(&self.name),
             _ if self.is_blocked => return None,
-            Some(ProblemKind::UnprovedSuccessor) => {
-                danger("view-contact-unproved").with_detail("view-contact-unproved-advice")
-            }
+            Some(kind @ ProblemKind::UnprovedSuccessor) => kind.notice(&self.name),
             _ if self.has_no_shared_route() => stale("view-no-shared-route"),
             _ if self.is_unasked => stale("view-no-request"),
-            Some(ProblemKind::NotAccepted) => self
-                .warning("view-contact-not-accepted")
-                .with_detail("view-contact-not-accepted-advice"),
-            Some(ProblemKind::NoOnionAddress) => {
-                stale("view-contact-no-onion").with_detail("view-route-no-address-advice")
+            Some(kind @ (ProblemKind::NotAccepted | ProblemKind::NoOnionAddress)) => {
+                kind.notice(&self.name)
             }
-            Some(ProblemKind::NewKeyUnconfirmed) => {
-                stale("view-contact-unconfirmed").with_detail("view-if-online")
+            Some(ProblemKind::NoKey) if self.awaits_new_card() => {
+                self.off_grid_if_cut_off(stale("view-awaits-new-key"))
             }
-            Some(ProblemKind::NoKey) if self.awaits_new_card() => stale("view-awaits-new-key"),
-            Some(ProblemKind::NoKey) => stale("view-contact-no-key")
-                .with_detail("view-check-clock")
-                .with_detail("view-if-online"),
+            Some(kind @ (ProblemKind::NewKeyUnconfirmed | ProblemKind::NoKey)) => {
+                self.off_grid_if_cut_off(kind.notice(&self.name))
+            }
             // A missing route is the cause of the remaining problems.
-            _ if self.has_no_network() => {
-                let notice = self.warning("view-no-network").with_detail("view-no-network-hotspot");
-                notice
-                    .with_detail("view-no-network-cable")
-                    .with_detail("view-no-network-drive")
-                    .with_action(UseDrive)
-            }
-            _ if let Some(reason @ (NoRouteReason::NoWayBack | NoRouteReason::RelayFull)) =
-                self.no_route =>
-            {
-                self.missing_route(reason)
-            }
-            _ if let Some(reason) = self.no_route => {
-                self.with_strangers(self.missing_route(reason))
-            }
-            _ if let Some(notice) = self.relay_failure() => self.with_strangers(notice),
+            _ if let Some(notice) = self.route_delay() => notice,
             _ if self.lacks_mailbox() => self.warning("view-no-mailbox").with_action(AddRelay),
             None if self.lacks_prekey && !self.is_linked => {
                 Notice::new(Severity::Neutral, self.text("view-awaits-prekey"))
             }
             None | Some(ProblemKind::RelaysUnreachable) => return None,
-            Some(_) => stale("view-contact-unanswered").with_detail("view-if-online"),
+            Some(kind) => kind.notice(&self.name),
+        })
+    }
+
+    /// Returns the notice about a missing route, to a contact or to anybody else.
+    // req: INV-11
+    pub(super) fn route_delay(&self) -> Option<Notice> {
+        Some(match self.no_route {
+            _ if self.has_no_network() => self
+                .warning("view-no-network")
+                .with_detail("view-no-network-hotspot")
+                .with_detail("view-no-network-cable")
+                .with_detail("view-no-network-drive")
+                .with_action(UseDrive),
+            Some(reason @ NoRouteReason::NoWayBack) => self.missing_route(reason),
+            // A message is not wrapped for strangers while its relay answers.
+            Some(reason @ NoRouteReason::RelayFull) => self.with_drive(self.missing_route(reason)),
+            Some(reason) => self.with_off_grid(self.missing_route(reason)),
+            None if self.is_waiting && !self.is_linked && self.waits_for_tor() => {
+                self.with_off_grid(self.missing_route(NoRouteReason::TorNotReady))
+            }
+            None => self.with_off_grid(self.relay_failure()?),
         })
     }
 
     /// A page is also offline when only its gateway has stopped, and it cannot use a drive.
-    fn has_no_network(&self) -> bool {
+    pub(super) fn has_no_network(&self) -> bool {
         self.is_offline() && self.is_waiting && !self.is_linked && !self.is_web_page
     }
 
-    /// Offers carrying for everyone where it can work, or says that it is in use.
-    fn with_strangers(&self, notice: Notice) -> Notice {
+    /// Fresh invites help only where the request that follows them has a route.
+    fn off_grid_if_cut_off(&self, notice: Notice) -> Notice {
+        let is_cut_off = self.is_offline() || self.waits_for_tor() || self.failed_relay().is_some();
+        if is_cut_off && !self.is_linked { self.with_off_grid(notice) } else { notice }
+    }
+
+    /// Adds the ways that need no internet, as far as they can work on this host.
+    pub(super) fn with_off_grid(&self, notice: Notice) -> Notice {
         let is_untrusted = self.network.has_safety && !self.network.has_trusted_network;
-        match self.has_pool {
-            _ if !self.is_waiting
-                || self.is_invisible
-                || self.network.needs_relays
-                || is_untrusted =>
-            {
-                notice
+        self.with_drive(match self.has_pool {
+            _ if !self.is_waiting || self.is_invisible || self.network.needs_relays => notice,
+            _ if is_untrusted && self.network.waits_for_tor => {
+                notice.with_detail("view-trust-advice").with_action(TrustNetwork)
             }
+            _ if is_untrusted => notice,
             true => notice.with_detail("view-carried-by-strangers"),
             false => notice.with_action(CarryForEveryone),
-        }
+        })
+    }
+
+    fn with_drive(&self, notice: Notice) -> Notice {
+        if self.is_waiting && !self.is_web_page { notice.with_action(UseDrive) } else { notice }
     }
 
     fn missing_route(&self, reason: NoRouteReason) -> Notice {
-        let invite = |id| {
-            self.warning(id)
-                .with_detail("view-route-no-address-advice")
-                .with_action(ExchangeInvites)
-        };
-        let has_tor = self.tor != TorConsent::Unavailable;
+        let (notice, has_tor) = (reason.notice(&self.name), self.tor != TorConsent::Unavailable);
         match reason {
-            NoRouteReason::LocalInvite => invite("view-route-local-invite"),
-            NoRouteReason::InviteExpired => self
-                .warning("view-route-invite-expired")
-                .with_detail("view-route-invite-expired-advice")
-                .with_action(ExchangeInvites),
-            NoRouteReason::NeedsTor => self.warning("view-route-needs-tor").with_action(UseTor),
-            NoRouteReason::NoRelay => self
-                .warning("view-route-no-relay")
-                .with_detail("view-route-offline-advice")
-                .with_action(UseTor),
-            NoRouteReason::TorNotReady => {
-                self.warning("view-route-tor-not-ready").with_action(ShowTor)
+            NoRouteReason::NoWayBack if has_tor => notice.with_action(UseTor),
+            NoRouteReason::RelayFull if self.is_relay_busy => self
+                .warning("view-route-relay-busy")
+                .with_detail("view-route-relay-busy-advice")
+                .with_detail("view-keeps-trying"),
+            NoRouteReason::NoAddress | NoRouteReason::Other if !has_tor => {
+                self.warning("view-no-tor-here").with_action(AddRelay)
             }
-            NoRouteReason::InviteSilent => self
-                .warning("view-route-invite-silent")
-                .with_detail("view-route-invite-silent-advice"),
-            NoRouteReason::Offline => {
-                self.warning("view-route-offline").with_detail("view-route-offline-advice")
-            }
-            NoRouteReason::NoWayBack => {
-                let notice = self.warning("view-route-no-way-back").with_action(AddRelay);
-                if has_tor { notice.with_action(UseTor) } else { notice }
-            }
-            NoRouteReason::Invisible => {
-                self.warning("view-route-invisible").with_action(ChangeVisibility)
-            }
-            NoRouteReason::RelayFull => {
-                self.warning("view-route-relay-full").with_detail("view-keeps-trying")
-            }
-            _ if has_tor => invite("view-route-no-address"),
-            _ => self.warning("view-no-tor-here").with_action(AddRelay),
+            _ => notice,
         }
     }
 
@@ -155,9 +132,18 @@ impl Facts {
                     false => notice.with_detail("view-own-relay-needed").with_action(AddRelay),
                 }
             }
+            // A refused connection, in contrast, shows that the way to the relay's host works.
+            (_, Some(Unreached::NoRoute | Unreached::NoAddress | Unreached::TimedOut))
+                if self.network.own_relays.iter().all(|own| own.state != RelayState::Up) =>
+            {
+                about("view-no-internet")
+                    .with_detail("view-no-internet-advice")
+                    .with_detail("view-relay-gone")
+            }
             _ => unusable
                 .with_detail("view-keeps-trying")
                 .with_detail("view-if-online")
+                .with_action(ExchangeInvites)
                 .with_action(ShowRelays),
         })
     }
@@ -169,7 +155,7 @@ impl Facts {
         is_refused && !(self.has_card || self.is_linked || self.awaits_new_card())
     }
 
-    fn warning(&self, id: &str) -> Notice {
+    pub(super) fn warning(&self, id: &str) -> Notice {
         Notice::new(Severity::Warning, self.text(id))
     }
 

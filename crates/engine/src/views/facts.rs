@@ -6,8 +6,10 @@ use core::time::Duration;
 use tortalk_api::protocol::{
     ContactRelay, DirectState, NoRouteReason, ProblemKind, RelayState, TorConsent,
 };
+use tortalk_mesh::relay_io::DepositRefusal;
 use tortalk_mesh::{Contact, ContactStatus, DeliveryState, Read as _, Visibility};
-use tortalk_model::{Now, UnixMillis};
+use tortalk_model::{IdentityKey, Now, UnixMillis};
+use tortalk_seal::BodyType;
 use tortalk_store::StoreError;
 
 use crate::render::relays_of;
@@ -20,7 +22,10 @@ const DEPOSIT_TIME_MAX: Duration = Duration::from_secs(5);
 /// length. A view then holds for the whole period.
 const PERIOD_MS: u64 = 60_000;
 
-#[derive(Default)]
+/// The most pending messages of a contact that are searched for one that the user has written.
+const EXAMINED_MAX: usize = 8;
+
+#[derive(Clone, Default)]
 pub(super) struct Facts {
     pub(super) name: String,
     pub(super) is_blocked: bool,
@@ -41,6 +46,8 @@ pub(super) struct Facts {
     pub(super) direct: DirectState,
     pub(super) problem: Option<ProblemKind>,
     pub(super) no_route: Option<NoRouteReason>,
+    /// Their relay refuses everybody's messages, not only theirs.
+    pub(super) is_relay_busy: bool,
     /// The user is visible to nobody.
     pub(super) is_invisible: bool,
     /// Some contact is linked.
@@ -58,8 +65,8 @@ pub(super) struct Facts {
 impl<D: Driver> Engine<D> {
     pub(super) fn facts_about(&mut self, contact: &Contact) -> Result<Facts, StoreError> {
         let (party, now) = (&contact.identity, self.driver.now());
-        let period_end = UnixMillis((now.wall.0 / PERIOD_MS + 1).saturating_mul(PERIOD_MS));
-        let later = Now { wall: period_end, ..now };
+        let later = end_of_period(now);
+        let period_end = later.wall;
         let (nearby, tor) = (self.core.nearby(), self.driver.tor_consent());
         let (store, is_blocked) = (&self.core.store, contact.standing != ContactStatus::Accepted);
         let obstacle = match self.core.state.is_stale() {
@@ -91,16 +98,53 @@ impl<D: Driver> Engine<D> {
             direct: self.direct_link(party)?.state,
             problem: self.problems_of(Some(party), later)?.remove(party),
             no_route: obstacle.map(|(_, obstacle)| routes::reason(obstacle, tor)),
-            is_invisible: self.core.config.visibility == Visibility::Nobody,
+            is_relay_busy: self.core.mesh.relay_refusal(party) == Some(DepositRefusal::Busy),
             has_carrier: nearby.iter().any(|peer| peer.contact && peer.accepted_us),
-            has_pool: self.driver.pool_terms().is_some(),
             is_waiting,
-            is_web_page: self.driver.is_web_page(),
-            tor,
-            network: self.driver.network_state(&self.core)?,
             valid_until: deadlines.filter(|at| *at > now.wall).min(),
+            ..self.host_facts()?
         })
     }
+
+    /// Returns the facts that are the same for every recipient.
+    pub(super) fn host_facts(&self) -> Result<Facts, StoreError> {
+        Ok(Facts {
+            is_invisible: self.core.config.visibility == Visibility::Nobody,
+            has_pool: self.driver.pool_terms().is_some(),
+            is_web_page: self.driver.is_web_page(),
+            tor: self.driver.tor_consent(),
+            network: self.driver.network_state(&self.core)?,
+            ..Facts::default()
+        })
+    }
+
+    /// Returns the contacts who have a problem, or for whom a request or something that the user
+    /// has written waits. A card update alone would list every contact who is away.
+    pub(super) fn troubled_contacts(
+        &mut self,
+        only: Option<&IdentityKey>,
+    ) -> Result<Vec<Contact>, StoreError> {
+        let problems = self.problems_of(only, end_of_period(self.driver.now()))?;
+        let all = Vec::from_iter(self.core.contacts()?.one_or_all(only).into_iter().cloned());
+        let mut troubled = Vec::new();
+        for contact in all {
+            let mut is_troubled = problems.contains_key(&contact.identity);
+            if contact.standing == ContactStatus::Accepted {
+                is_troubled |= contact.card.is_none() && contact.requested.is_none();
+                for id in self.core.store.oldest_unfinished(&contact.identity, EXAMINED_MAX)? {
+                    is_troubled |= self.core.store.outgoing(&id)?.is_some_and(|message| {
+                        message.counter > 0 || message.body_type == BodyType::CONTACT_REQUEST
+                    });
+                }
+            }
+            troubled.extend(is_troubled.then_some(contact));
+        }
+        Ok(troubled)
+    }
+}
+
+pub(super) const fn end_of_period(now: Now) -> Now {
+    Now { wall: UnixMillis((now.wall.0 / PERIOD_MS + 1).saturating_mul(PERIOD_MS)), ..now }
 }
 
 impl Facts {

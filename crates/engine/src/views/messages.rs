@@ -16,6 +16,7 @@ impl<D: Driver> Engine<D> {
         if item.message.peers.is_some() {
             item.message.evidence = self.evidence_lines(&entry.message)?;
         }
+        item.message.evidence.extend(self.place_lines(&entry.message)?);
         let mut view = item.view().into_owned();
         item.message.evidence.clear();
         view.actions.retain_mut(|offer| {

@@ -169,6 +169,28 @@ fn tor_is_offered_only_where_it_can_run() {
     assert!(shown(&one_way(TorConsent::Unavailable)).ends_with("action-add-relay"));
 }
 
+// req: INV-11
+#[test]
+fn without_internet_the_remedies_need_none() {
+    let cut_off = with_relay(Some(RelayState::Unreachable), Some(Unreached::NoRoute));
+    let mut facts = Facts { is_waiting: true, ..cut_off };
+    assert_eq!(
+        shown(&facts),
+        "relay-failed no-internet no-internet-advice relay-gone action-carry action-drive"
+    );
+    facts.network = own_relay(RelayState::Up);
+    assert!(
+        shown(&facts).contains("relay-unusable"),
+        "another relay shows that the internet works"
+    );
+    facts.network = NetworkState { has_safety: true, waits_for_tor: true, ..Default::default() };
+    assert!(shown(&facts).ends_with("trust-advice action-show-tor action-trust action-drive"));
+    facts.network.has_trusted_network = true;
+    assert!(shown(&facts).ends_with("tor-not-ready action-show-tor action-carry action-drive"));
+    facts.problem = Some(ProblemKind::NoKey);
+    assert!(shown(&facts).ends_with("action-invites action-carry action-drive"));
+}
+
 #[test]
 fn every_text_has_a_message() {
     let sources = [
@@ -176,7 +198,9 @@ fn every_text_has_a_message() {
         include_str!("delays.rs"),
         include_str!("namesakes.rs"),
         include_str!("notices.rs"),
+        include_str!("readers.rs"),
         include_str!("status.rs"),
+        include_str!("../../../api/src/protocol/delays.rs"),
         include_str!("../groups/items.rs"),
         include_str!("../groups/joining.rs"),
         include_str!("../groups/views.rs"),

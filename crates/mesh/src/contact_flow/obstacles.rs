@@ -91,6 +91,11 @@ impl Mesh {
         Ok(obstacles)
     }
 
+    /// Returns what would keep a message from a contact who is not linked, even if none waits.
+    pub fn obstacle_to(&self, contact: &IdentityKey, now: Now) -> Option<Obstacle> {
+        self.obstacle(self.contact_book.accepted(contact)?, &[], now)
+    }
+
     /// `holders` are the peers who have stored our pending request.
     fn obstacle(
         &self,

@@ -68,6 +68,7 @@ impl Relays {
     ) -> Option<InFlightDeposit> {
         let now = step.now.mono;
         let left = self.up(&relay).and_then(|known| known.remove_answered(&id, now))?;
+        let earlier = self.deposits.record_refusal(&left.held_id, &relay, refusal.reason);
         match refusal.reason {
             // req: RLC-16
             DepositRefusal::Busy | DepositRefusal::NoRoom | DepositRefusal::Full => {
@@ -77,7 +78,6 @@ impl Relays {
                 };
                 let mut wait = Duration::from_secs(u64::from(seconds));
                 if refusal.reason == DepositRefusal::NoRoom {
-                    let earlier = self.deposits.count_refusal(&left.held_id, &relay);
                     wait = wait.min(Backoff::new(NO_ROOM_WAIT_MIN, wait).nth(earlier));
                     self.expect_receipt(left.contact, now);
                 }

@@ -17,7 +17,7 @@ use tortalk_model::{EnvelopeId, IdentityKey, MessageId, MonoMillis, RelayKey, Un
 use super::{InFlightDeposit, RelayState, Relays, Window};
 use crate::contact_book::ContactState;
 use crate::mesh::Mesh;
-use crate::relay_io::RelayAction;
+use crate::relay_io::{DepositRefusal, RelayAction};
 use crate::step::Step;
 use crate::store_read::Read;
 use crate::store_write::{HeldEnvelope, Purpose};
@@ -145,11 +145,25 @@ impl Mesh {
     /// Returns true if a relay has had no room for a message to this contact, and none has taken
     /// it.
     pub(crate) fn lacks_room_at_relays(&self, contact: &IdentityKey) -> bool {
-        self.relays.deposits.entries_for(contact).any(|entry| {
-            matches!(entry.purpose, Purpose::Message(_))
-                && entry.targets.iter().any(|target| target.no_room_at.is_some())
-                && entry.targets.iter().all(|target| target.state != TargetState::Done)
+        let mut entries = self.relays.deposits.entries_for(contact);
+        entries.any(|entry| {
+            matches!(entry.purpose, Purpose::Message(_)) && entry.lack_of_room().is_some()
         })
+    }
+
+    /// Returns the refusal with which a relay has turned away a message or a packet for this
+    /// person for lack of room, if no relay has taken it since.
+    pub fn relay_refusal(&self, to: &IdentityKey) -> Option<DepositRefusal> {
+        let packets = &self.contact_book.members.held;
+        let mut entries = self.relays.deposits.entries_for(to).filter(|entry| {
+            matches!(entry.purpose, Purpose::Message(_)) || packets.contains_key(&entry.id)
+        });
+        entries.find_map(DepositEntry::lack_of_room)
+    }
+
+    /// Returns true if the last attempt to connect to this relay has failed.
+    pub fn has_relay_failed(&self, relay: &RelayAddress) -> bool {
+        self.relays.has_failed(&relay.key())
     }
 
     /// Returns the relays at which to deposit for a contact's mailbox of this kind.
@@ -243,6 +257,7 @@ impl Mesh {
                 from,
                 state: TargetState::Waiting,
                 no_room_at: None,
+                refusal: None,
                 refusals: 0,
             });
             // req: RLC-15

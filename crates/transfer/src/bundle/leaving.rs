@@ -5,8 +5,8 @@ use std::io::{self, Write as _};
 use std::sync::Arc;
 
 use tortalk_api::protocol::{BundleLine, RequestError};
-use tortalk_engine::files::FileJob;
 use tortalk_engine::files::bundle::{BundleQuery, Waiting};
+use tortalk_engine::files::{FileInput, FileJob};
 use tortalk_mesh::Keyring;
 use tortalk_model::wrapper::{Wrapper, pack_head};
 use tortalk_model::{EnvelopeId, entropy};
@@ -74,7 +74,9 @@ impl Transfers {
         let name = Name::new(Kind::Messages, entropy::array(&mut OsEntropy), 0, &keyring);
         let content = (&cards[..], &envelopes[..]);
         let mut written = self.write_pack(folder, name, content, &packs, None).await;
-        if matches!(&written, Err(PackError::Drive(e)) if e.kind() == io::ErrorKind::StorageFull) {
+        let is_full =
+            matches!(&written, Err(PackError::Drive(e)) if e.kind() == io::ErrorKind::StorageFull);
+        if is_full {
             // The earlier file can have a message that the user has deleted since.
             let (writer, packs) = (Arc::clone(folder), packs.clone());
             let free = move || writer.remove(&packs).map(|()| writer.free_bytes());
@@ -82,6 +84,14 @@ impl Transfers {
                 Ok(room) => self.write_pack(folder, name, content, &[], Some(room)).await,
                 Err(error) => Err(error.into()),
             };
+        }
+        let is_whole = matches!(written, Ok((_, true)));
+        if is_whole || is_full {
+            // Of a part, no message is claimed to be there.
+            let left = if is_whole { envelopes } else { Vec::new() };
+            // The drive is written, so a full disk here must not fail the exchange.
+            let _only_labels_lag =
+                self.context.request(|answer| FileInput::LeftOnDrive(left, answer)).await;
         }
         line.failure = match written {
             Ok((count, is_complete)) => {

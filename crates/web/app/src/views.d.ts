@@ -26,7 +26,7 @@ export interface Offer {
   label: Text;
 }
 
-export type ChatAction = "verify" | "block" | "exchange_invites" | "use_tor" | "show_tor" | "add_relay" | "show_relays" | "change_visibility" | "carry_for_everyone" | "use_drive" | "other";
+export type ChatAction = "verify" | "block" | "exchange_invites" | "use_tor" | "show_tor" | "add_relay" | "show_relays" | "change_visibility" | "carry_for_everyone" | "use_drive" | "trust_network" | "other";
 
 export type Severity = "good" | "neutral" | "warning" | "danger" | "other";
 
@@ -135,6 +135,7 @@ export interface JoinLine {
   name: string;
   state: JoinState;
   label: Text;
+  notice?: Notice;
 }
 
 export type JoinState = "waiting" | "with_contacts" | "sent" | "ended" | "other";

@@ -7,7 +7,7 @@ import { test } from "node:test";
 import { ROOT } from "./support/network.js";
 
 const IMPOSSIBLE = {
-  "a browser has no Tor": "use_tor show_tor safety set_safety new_circuits trust open_invite close_invite",
+  "a browser has no Tor": "use_tor show_tor trust_network safety set_safety new_circuits trust open_invite close_invite",
   "a browser has no sockets": "dial add_peer remove_peer direct_links direct_link set_direct_consent connect disconnect phones set_phones diagnose login_page",
   "a page has no folders": "use_drive bundle packages save_file",
   "a page is no process with clients and a settings file": "events stop unsaved_settings",
@@ -17,7 +17,7 @@ const EQUIVALENT = {
   timeline: "history",
   item: "message",
   chat_list: "chats successor",
-  chat_view: "problems contact_relays",
+  chat_view: "problems delays contact_relays",
   groups: "group",
   all_storage: "storage",
   file_bytes_max: "file_limits",

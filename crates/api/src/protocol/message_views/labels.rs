@@ -23,6 +23,7 @@ pub(super) fn placeholder(item: &TimelineItem) -> Option<Text> {
 pub(super) fn delivery(item: &TimelineItem) -> Option<Delivery> {
     let state = item.message.delivery_state().filter(|_| item.kind != ContentKind::Deleted)?;
     let text = |id| named(id, &item.message);
+    let has = |kind| item.message.evidence.iter().any(|line| line.kind == kind);
     let (icon, label) = match state {
         DeliveryState::Saved => return None,
         DeliveryState::Handed => handover(&item.message),
@@ -31,6 +32,13 @@ pub(super) fn delivery(item: &TimelineItem) -> Option<Delivery> {
         DeliveryState::Read => (DeliveryIcon::Read, text("view-delivery-read")),
         DeliveryState::NotConfirmed => (DeliveryIcon::Failed, text("view-delivery-no-word")),
         DeliveryState::Cancelled => (DeliveryIcon::Failed, text("view-delivery-stopped")),
+        DeliveryState::Queued if has("on_drive") => {
+            (DeliveryIcon::Carried, Text::new("view-delivery-on-drive"))
+        }
+        // Nobody acknowledges a wrapper, so it is not known to have left.
+        DeliveryState::Queued if has("in_pool") => {
+            (DeliveryIcon::Waiting, Text::new("view-delivery-in-pool"))
+        }
         _ => (DeliveryIcon::Waiting, text("view-delivery-waiting")),
     };
     Some(Delivery { icon, label, confirmed: state.is_delivered().into(), recipients: 1 })

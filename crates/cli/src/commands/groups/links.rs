@@ -17,7 +17,7 @@ use crate::exit::{Exit, Failure};
 use crate::groups::{POLL_INTERVAL, fetch, wait_until_sent};
 use crate::lines::retry_hint;
 use crate::output::{Output, Style};
-use crate::{items, qr, text, web_link};
+use crate::{items, notices, qr, text, web_link};
 
 /// The wait for the answer to an open link, once the request has left.
 const ANSWER_TIME: Duration = Duration::from_secs(2);
@@ -114,7 +114,10 @@ pub(super) fn print_request(out: Output, line: &JoinLine) -> Result<(), Failure>
         return out.object(line);
     }
     let name = out.paint(Style::Strong, &text::one_line(&line.name));
-    out.line(&format!("{name}  {}  {}", items::short_id(&line.identity), english(&line.label)))
+    out.line(&format!("{name}  {}  {}", items::short_id(&line.identity), english(&line.label)))?;
+    line.notice.iter().try_for_each(|notice| {
+        out.line(&format!("  {}", out.paint(notices::style(notice), &notices::line(notice))))
+    })
 }
 
 async fn follow(session: &Session, out: Output, id: &str, seconds: u64) -> Result<(), Failure> {

@@ -291,8 +291,7 @@ impl Transfers<'_> {
             let warning = safety.and_then(|safety| strings::safety::warning(&safety));
             line.extend(warning.map(|warning| format!("; {warning}")));
         }
-        let remedy = recipient.and_then(|recipient| recipient.remedy());
-        line.extend(remedy.map(|remedy| format!("; {remedy}")));
+        line.extend(recipient.map(|recipient| crate::notices::clauses(&recipient.delays)));
         Err(Failure::new(Exit::NotDelivered, line))
     }
 }

@@ -59,6 +59,7 @@ pub(super) fn steps(
 const fn step_icon(step: Sentence<'_>) -> Sign {
     match step {
         Sentence::Took(_) | Sentence::SomebodyTook | Sentence::OthersTook(_) => Sign::WithCarrier,
+        Sentence::OnDrive => Sign::WithCarrier,
         Sentence::Reached(_) => Sign::Sent,
         Sentence::RelayHas | Sentence::AnotherRelayHas => Sign::AtRelay,
         Sentence::OnDevice(_) => Sign::Delivered,
@@ -80,7 +81,7 @@ mod tests {
     use super::*;
 
     /// Every sentence, in singular and plural where it has both.
-    const ALL: [Sentence<'static>; 31] = [
+    const ALL: [Sentence<'static>; 33] = [
         Sentence::Waiting("Bob"),
         Sentence::With("Carol"),
         Sentence::WithOthers("Carol", 1),
@@ -92,6 +93,8 @@ mod tests {
         Sentence::Read("Bob"),
         Sentence::NoWord("Bob"),
         Sentence::Stopped,
+        Sentence::OnDrive,
+        Sentence::InPool,
         Sentence::Wrote,
         Sentence::Took("Carol"),
         Sentence::SomebodyTook,

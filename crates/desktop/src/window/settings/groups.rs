@@ -89,6 +89,10 @@ pub fn join_requests_page(
                 ui.push_id(&one.identity, |ui| {
                     group(ui, "", |ui| {
                         row(ui, &one.name, &scene.words.text(&one.label), 0.0);
+                        if let Some(notice) = &one.notice {
+                            let advice = crate::window::chat_view::advice(scene.words, notice);
+                            row(ui, &scene.words.text(&notice.text), &advice, 0.0);
+                        }
                         action_row(ui, desk, &one.identity, GroupAction::Withdraw);
                     })
                 });

@@ -9,6 +9,7 @@ use tortalk_keys::card::MailboxKind;
 use tortalk_model::limits::relay::{LEAVING_MAX, LEAVING_PER_CONTACT_MAX};
 use tortalk_model::{EnvelopeId, IdentityKey, MonoMillis, RelayKey, UnixMillis};
 
+use crate::relay_io::DepositRefusal;
 use crate::store_write::Purpose;
 
 /// Envelopes to deposit, in insertion order.
@@ -62,7 +63,9 @@ pub(in crate::relays) struct DepositTarget {
     pub(super) state: TargetState,
     /// When the relay last had no room.
     pub(super) no_room_at: Option<UnixMillis>,
-    /// How often it has answered `NO_ROOM`.
+    /// The relay's last refusal.
+    pub(super) refusal: Option<DepositRefusal>,
+    /// The number of its refusals.
     pub(super) refusals: u32,
 }
 
@@ -288,11 +291,16 @@ impl DepositQueue {
         });
     }
 
-    /// Counts a `NO_ROOM`, and returns the number of earlier ones.
-    pub(in crate::relays) fn count_refusal(&mut self, id: &EnvelopeId, relay: &RelayKey) -> u32 {
+    /// Records why a relay has refused an envelope. Returns the number of earlier refusals.
+    pub(in crate::relays) fn record_refusal(
+        &mut self,
+        id: &EnvelopeId,
+        relay: &RelayKey,
+        reason: DepositRefusal,
+    ) -> u32 {
         let entry = self.numbers.get(id).and_then(|number| self.entries.get_mut(number));
         let Some(place) = entry.and_then(|entry| entry.target_mut(relay)) else { return 0 };
-        place.refusals = place.refusals.saturating_add(1);
+        (place.refusal, place.refusals) = (Some(reason), place.refusals.saturating_add(1));
         place.refusals - 1
     }
 
@@ -338,6 +346,14 @@ impl DepositQueue {
 }
 
 impl DepositEntry {
+    /// Returns a relay's refusal for lack of room, unless another relay has taken the envelope.
+    pub(super) fn lack_of_room(&self) -> Option<DepositRefusal> {
+        use DepositRefusal::{Busy, Full, NoRoom};
+        let mut refusals = self.targets.iter().filter_map(|place| place.refusal);
+        let is_open = self.targets.iter().all(|place| place.state != TargetState::Done);
+        refusals.find(|reason| is_open && matches!(reason, Busy | Full | NoRoom))
+    }
+
     fn target_mut(&mut self, relay: &RelayKey) -> Option<&mut DepositTarget> {
         self.targets.iter_mut().find(|place| place.relay == *relay)
     }

@@ -50,7 +50,7 @@ export function Notices({ view }: { view?: ChatView }): JSX.Element | null {
   return <div class="notices">{view.notices.map((notice) => <Bar key={JSON.stringify(notice.text)} who={view.identity} notice={notice} />)}</div>;
 }
 
-function Bar({ who, notice: { id, severity, text, details, actions } }: { who: string; notice: Notice }): JSX.Element {
+export function Bar({ who, notice: { id, severity, text, details, actions } }: { who: string; notice: Notice }): JSX.Element {
   const isOpen = useSignal(severity === "danger");
   const routes: Partial<Record<ChatAction, Route>> = {
     verify: { screen: "verify", who },

@@ -5,7 +5,7 @@ import { Check, Circle, Eraser, Link, LogOut, Pencil, Timer, Trash2, User, UserP
 import type { JSX } from "preact";
 import { actionLabel } from "../chat/labels";
 import { discardUnsent } from "../chat/outbox";
-import { words } from "../chat/view";
+import { Bar, words } from "../chat/view";
 import { t } from "../i18n";
 import { replace } from "../navigation";
 import { call } from "../node";
@@ -113,10 +113,11 @@ export function LinkPreview({ target }: { target: JoinLine }): JSX.Element {
 export function JoinRequests(): JSX.Element {
   return (
     <>
-      {joinRequests.value.map(({ identity: group, name, label }) => (
+      {joinRequests.value.map(({ identity: group, name, label, notice }) => (
         <section key={group} class="card stack">
           <h2><bdi>{name}</bdi></h2>
           <p class="soft">{words(label)}</p>
+          {notice && <Bar who={group} notice={notice} />}
           <button type="button" class="button" onClick={() => act(() => call("group_change", { group, action: "withdraw" }))}>{actionLabel("withdraw")}</button>
         </section>
       ))}
