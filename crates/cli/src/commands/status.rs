@@ -22,7 +22,7 @@ pub(crate) async fn status(context: &Context) -> Result<(), Failure> {
         .with_node(Reach::Profile, async |session| {
             let status = session.request(Request::Status).await?;
             let (safety, problems) = (session.safety().await?, session.problems().await?);
-            let mut delays = views::delays(session, None).await?;
+            let mut delays = views::delays(session, None).await.unwrap_or_default();
             // A stolen key must not be among those that are only counted.
             delays.sort_by_key(|delay| delay.notice.severity != Severity::Danger);
             let problems = (problems, delays);

@@ -1,6 +1,7 @@
 //! The delays of a group and of a request to join. Each recipient is put to the rules of a private
 //! chat, and only those who are not contacts need words of their own.
 
+use core::time::Duration;
 use std::collections::BTreeSet;
 
 use tortalk_api::protocol::{
@@ -21,6 +22,9 @@ use crate::{Driver, Engine, routes};
 /// The most people whom a notice names beside the first.
 const NAMES_MAX: usize = 5;
 
+/// The time within which a linked member normally passes a message on and brings its receipts.
+const FORWARDING_TIME_MAX: Duration = Duration::from_secs(30);
+
 impl<D: Driver> Engine<D> {
     /// Returns one delay for each cause that keeps the user's content or invitation from somebody,
     /// and the time until which they hold.
@@ -34,10 +38,20 @@ impl<D: Driver> Engine<D> {
             return Ok((Vec::new(), None));
         }
         let (host, mut causes) = (self.host_facts()?, Vec::<(ChatDelay, Vec<String>)>::new());
+        let now = self.driver.now();
+        let newest = self.core.store.newest_entry(&group.id())?.filter(|_| group.has_synced_link());
+        let forwarded_until = newest
+            .filter(|entry| entry.annotations.group.as_ref().is_some_and(|part| part.is_own))
+            .map(|entry| entry.message.at.saturating_add(FORWARDING_TIME_MAX))
+            .filter(|until| now.wall < *until);
         for person in waiting {
             let Some((mut notice, facts)) = self.reader_notice(group, &person, &host) else {
                 continue;
             };
+            // Otherwise a remark would flash up after every message.
+            if notice.severity == Severity::Neutral && forwarded_until.is_some() {
+                continue;
+            }
             // That page exists only for a contact.
             notice.actions.retain(|offer| offer.action != ChatAction::ShowRelays);
             let is_same = |delay: &ChatDelay| {
@@ -63,7 +77,7 @@ impl<D: Driver> Engine<D> {
             }
             delay
         });
-        Ok((delays.collect(), Some(end_of_period(self.driver.now()).wall)))
+        Ok((delays.collect(), forwarded_until.into_iter().chain([end_of_period(now).wall]).min()))
     }
 
     /// Returns the reason that a request to join has no route to the admin.
