@@ -162,9 +162,11 @@ fn without_a_way_to_the_relay_a_stick_is_offered() {
     for person in [&alice, &bob] {
         person.settings(&format!("[[relays]]\nurl = \"http://{address}\"\ninsecure = true\n"));
     }
-    import_cards(&alice.profile, &bob.profile);
-    let (mut of_alice, mut of_bob) = meet(&alice, &bob);
-    wait_until("his relay", || alice.profile.json(&["contacts"])[0]["relays"] == 1);
+    let (mut of_alice, mut of_bob) = (alice.start(), bob.start());
+    wait_until("a card that names his relay", || {
+        import_cards(&alice.profile, &bob.profile);
+        alice.profile.json(&["contacts"])[0]["relays"] == 1
+    });
     assert_eq!((of_alice.stop(), of_bob.stop()), (Some(0), Some(0)));
     alice.host.shell(&format!("ip route add unreachable {}", bob.host.ip()));
     let (mut node, run) = (alice.start(), |words: &[&str]| alice.host.run(&alice.profile, words));
