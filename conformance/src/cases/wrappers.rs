@@ -134,7 +134,9 @@ async fn delivered(ctx: &mut Ctx, hours: i64, padding: &[u8]) -> CaseResult {
         "the text before the padding is confirmed".to_owned()
     })?;
     let is_kept = pool.contains(&bytes);
-    check(is_kept == (hours > 0), || format!("the text's wrapper is offered: {is_kept}"))
+    check(is_kept == (1..=240).contains(&hours), || {
+        format!("the text's wrapper is offered: {is_kept}")
+    })
 }
 
 async fn own_card(ctx: &mut Ctx) -> CaseResult {
@@ -205,6 +207,9 @@ pub(crate) const SCRIPTS: &[Script] = &[
     script!("pool.expired", "WRP-16",
         "A text in an expired wrapper. It is confirmed, and the wrapper is not offered.",
         delivered, -2, &[]).managed(),
+    script!("pool.too-early", "WRP-16",
+        "A text in a wrapper that expires in 250 hours. It is confirmed, and not offered.",
+        delivered, 250, &[]).managed(),
     script!("pool.passed-on", "WRP-21",
         "A text for the target. Its wrapper is offered on another link all the same.",
         delivered, 48, &[]).managed(),

@@ -29,6 +29,7 @@ impl<D: Driver> Engine<D> {
             let mut line = PoolLine::default();
             (line.wrappers, line.bytes) = (status.wrappers as u64, status.bytes as u64);
             (line.neighbours, line.preparing) = (status.neighbours as u64, status.preparing as u64);
+            line.clock_offset_ms = status.clock_offset_ms;
             line
         });
         for (identity, obstacle) in self.core.mesh.obstacles(now, &self.core.store)? {

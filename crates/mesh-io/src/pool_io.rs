@@ -31,4 +31,6 @@ pub struct PoolStatus {
     pub neighbours: usize,
     /// The own envelopes and cards that are due to be wrapped.
     pub preparing: usize,
+    /// The least by which most neighbours' clocks are ahead of ours, or behind if it is negative.
+    pub clock_offset_ms: Option<i64>,
 }

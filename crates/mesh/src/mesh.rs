@@ -255,7 +255,7 @@ impl Mesh {
                 self.has_push = has_push;
                 self.refresh_own_cards(&mut step);
             }
-            Input::Unwrapped(all) => self.receive_unwrapped(&mut step, all)?,
+            Input::Unwrapped(all) => self.receive_bundled(&mut step, all)?,
         }
         if is_woken {
             let cards = self.find_pooled_cards(&step)?;
@@ -479,6 +479,7 @@ impl Mesh {
             self.address_up(step);
         }
         let Some(set_by) = self.clock.detect_jump(step.now) else { return Ok(()) };
+        self.pool.review_soon(step.now.mono);
         // Linked peers choose a sealing key by the time that we last reported.
         if self
             .own_contact_card()

@@ -4,8 +4,10 @@
 //! - `exchange`: the frames on one pool link
 //! - `neighbours`: dialling, and the limit on links
 //! - `wrapping`: our own wrappers
+//! - `clock`: what neighbours' wrappers show about the time
 //! - `keys`: the read keys, and recognising wrappers by them
 
+mod clock;
 mod exchange;
 mod index;
 mod keys;
@@ -49,6 +51,7 @@ struct Pool {
     links: BTreeMap<LinkId, Exchange>,
     own: wrapping::OwnWrappers,
     cards: keys::CardSearch,
+    clocks: clock::NeighbourClocks,
     next_review: MonoMillis,
 }
 
@@ -64,10 +67,11 @@ impl Pooling {
             write(step, PoolWrite::Clear);
         }
         self.pool = terms.map(|terms| Pool {
-            index: Index::load(terms, entries, step.now.mono),
+            index: Index::load(terms, entries, step.now),
             links: BTreeMap::new(),
             own: wrapping::OwnWrappers::default(),
             cards: keys::CardSearch::default(),
+            clocks: clock::NeighbourClocks::default(),
             next_review: step.now.mono,
         });
         Ok(())
@@ -103,7 +107,7 @@ impl Pooling {
         links.chain(dial).chain([if is_due { MonoMillis(0) } else { pool.next_review }]).min()
     }
 
-    fn review_soon(&mut self, now: MonoMillis) {
+    pub(crate) fn review_soon(&mut self, now: MonoMillis) {
         if let Some(pool) = &mut self.pool {
             pool.next_review = pool.next_review.min(now + REVIEW_DELAY);
         }
@@ -133,6 +137,7 @@ impl Mesh {
         }
         status.neighbours = kinds.values().map(BTreeSet::len).max().unwrap_or(0);
         status.preparing = pool.own.waiting();
+        status.clock_offset_ms = pool.clocks.offset_ms;
         Some(status)
     }
 
@@ -160,6 +165,7 @@ impl Mesh {
         if pool.next_review <= step.now.mono {
             pool.next_review = step.now.mono + REVIEW_INTERVAL;
             pool.index.expire(step);
+            pool.clocks.review(step.now);
             self.review_card_search(step)?;
             self.review_own_wrappers(step)?;
         }

@@ -14,6 +14,9 @@ pub struct PoolLine {
     pub neighbours: u64,
     /// The user's own messages and cards whose proof of work is still to be done.
     pub preparing: u64,
+    /// The least by which most neighbours' clocks are ahead of ours, or behind if it is negative.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub clock_offset_ms: Option<i64>,
 }
 
 /// The result of an exchange with a drive. Messages include requests and receipts.

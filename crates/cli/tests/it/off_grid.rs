@@ -1,6 +1,8 @@
 //! No internet at all: strangers who carry, USB sticks, and passing the program on.
 
 #[cfg(target_os = "linux")]
+mod clocks;
+#[cfg(target_os = "linux")]
 mod flood;
 mod sticks;
 #[cfg(target_os = "linux")]
@@ -12,7 +14,13 @@ use std::process::Command;
 
 use serde_json::Value;
 
-use crate::common::{Home, Outcome, Profile};
+use crate::common::{Home, Outcome, Profile, RunningNode};
+
+/// Makes a profile carry for everyone. It meets only the node that it dials.
+pub(crate) fn carry(profile: &Profile<'_>, dialled: Option<&RunningNode>) {
+    let peers = dialled.map(|node| format!("peers = [\"127.0.0.1:{}\"]\n", node.port));
+    profile.settings(&format!("carry_for_everyone = true\n{}", peers.unwrap_or_default()));
+}
 
 /// Exchanges with a stick, and returns the report.
 pub(crate) fn bundle(profile: &Profile<'_>, stick: &Path) -> Value {

@@ -54,6 +54,11 @@ pub(super) fn check(
         );
         return found.wrong(Check::Clock, said);
     }
+    // Strangers prove nothing, so any contact or relay overrules them.
+    let carriers = node.and_then(|node| node.carriers_offset_ms).filter(|_| clocks.is_empty());
+    if let Some(offset_ms) = carriers.filter(|offset| offset.unsigned_abs() > TOLERANCE_MS) {
+        return found.wrong(Check::Clock, carriers_finding(offset_ms));
+    }
     let newest = latest_message.max(newest_file(dir)).unwrap_or(0);
     let behind = newest.saturating_sub(now);
     if behind > TOLERANCE_MS {
@@ -137,6 +142,25 @@ fn compare_clocks(clocks: &[ClockLine]) -> ClockComparison {
         });
     }
     ClockComparison::PeersOff(off.into_iter().map(peer_clock_finding).collect())
+}
+
+fn carriers_finding(offset_ms: i64) -> FindingText {
+    let off = Value::Span(offset_ms.unsigned_abs());
+    if offset_ms > 0 {
+        says!(
+            "clock-behind-carriers",
+            "the system clock is at least {off_ms} behind the devices that carry for everyone, \
+             which may drop your messages: correct whichever clock is wrong",
+            off_ms = off,
+        )
+    } else {
+        says!(
+            "clock-ahead-carriers",
+            "the system clock is at least {off_ms} ahead of the devices that carry for everyone, \
+             which may drop your messages: correct whichever clock is wrong",
+            off_ms = off,
+        )
+    }
 }
 
 fn peer_clock_finding(clock: &ClockLine) -> FindingText {

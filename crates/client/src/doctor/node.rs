@@ -48,6 +48,8 @@ pub(super) struct NodeSnapshot {
     pub(super) phones: PhonesLine,
     /// Empty for an older node.
     pub(super) direct_links: Vec<DirectLink>,
+    /// The least offset of the clocks of the strangers who carry, if they differ from ours.
+    pub(super) carriers_offset_ms: Option<i64>,
 }
 
 pub(super) async fn check(dir: &Path, found: &mut Findings) -> NodePresence {
@@ -142,6 +144,10 @@ async fn query_node(session: &Session) -> Result<NodeSnapshot, SessionError> {
         Ok(Response::Phones(line)) => *line,
         _ => PhonesLine::default(),
     };
+    let carriers_offset_ms = match session.request(Request::Routes).await {
+        Ok(Response::Routes(routes)) => routes.pool.and_then(|pool| pool.clock_offset_ms),
+        _ => None,
+    };
     let (status, direct_links) = (*status, session.direct_links().await?);
     Ok(NodeSnapshot {
         status,
@@ -152,6 +158,7 @@ async fn query_node(session: &Session) -> Result<NodeSnapshot, SessionError> {
         login_page,
         phones,
         direct_links,
+        carriers_offset_ms,
     })
 }
 

@@ -55,6 +55,12 @@ doctor-clock-behind-one =
 doctor-clock-ahead-one =
     Die Systemuhr geht { $off_ms } vor, verglichen mit der von { $whose }
     Stell die richtig, die falsch geht.
+doctor-clock-behind-carriers =
+    Die Systemuhr geht mindestens { $off_ms } nach, verglichen mit den Geräten, die für alle weitertragen
+    Sie verwerfen vielleicht deine Nachrichten. Stell die Uhr richtig, die falsch geht.
+doctor-clock-ahead-carriers =
+    Die Systemuhr geht mindestens { $off_ms } vor, verglichen mit den Geräten, die für alle weitertragen
+    Sie verwerfen vielleicht deine Nachrichten. Stell die Uhr richtig, die falsch geht.
 doctor-clock-of-ahead =
     Die Systemuhr von { $whose } geht { $off_ms } vor
     Sag es ihnen, oder schau, ob deine stimmt.

@@ -59,6 +59,12 @@ doctor-clock-behind-one =
 doctor-clock-ahead-one =
     The system clock is { $off_ms } ahead of the clock of { $whose }
     Correct whichever clock is wrong.
+doctor-clock-behind-carriers =
+    The system clock is at least { $off_ms } behind the devices that carry for everyone
+    They may drop your messages. Correct whichever clock is wrong.
+doctor-clock-ahead-carriers =
+    The system clock is at least { $off_ms } ahead of the devices that carry for everyone
+    They may drop your messages. Correct whichever clock is wrong.
 doctor-clock-of-ahead =
     The clock of { $whose } is { $off_ms } ahead
     Let them know, or check your own clock.

@@ -55,6 +55,12 @@ doctor-clock-behind-one =
 doctor-clock-ahead-one =
     El reloj va { $off_ms } por delante del de { $whose }
     Pon en hora el que esté mal.
+doctor-clock-behind-carriers =
+    El reloj va al menos { $off_ms } por detrás de los dispositivos que llevan mensajes para todos
+    Pueden descartar tus mensajes. Pon en hora el reloj que esté mal.
+doctor-clock-ahead-carriers =
+    El reloj va al menos { $off_ms } por delante de los dispositivos que llevan mensajes para todos
+    Pueden descartar tus mensajes. Pon en hora el reloj que esté mal.
 doctor-clock-of-ahead =
     El reloj de { $whose } va { $off_ms } adelantado
     Avisa, o mira si el tuyo está en hora.

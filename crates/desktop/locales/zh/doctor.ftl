@@ -55,6 +55,12 @@ doctor-clock-behind-one =
 doctor-clock-ahead-one =
     时钟比 { $whose } 的快 { $off_ms }
     哪个不准就调哪个。
+doctor-clock-behind-carriers =
+    时钟比为所有人捎带消息的设备至少慢 { $off_ms }
+    它们可能会丢弃你的消息。哪个时钟不准就调哪个。
+doctor-clock-ahead-carriers =
+    时钟比为所有人捎带消息的设备至少快 { $off_ms }
+    它们可能会丢弃你的消息。哪个时钟不准就调哪个。
 doctor-clock-of-ahead =
     { $whose } 的时钟快了 { $off_ms }
     告诉对方，或看看你的准不准。

@@ -160,6 +160,11 @@ impl Mesh {
             CardKind::Contact => self.handle_fetched_contact_card(step, card)?,
             CardKind::Intro => self.handle_fetched_intro_card(step, card)?,
         }
+        // A carrier's copy may be older than the drop, so it counts only if the relays have failed.
+        // req: REQ-51
+        if !self.has_working_relay(&owner) {
+            self.mark_checked(step, &owner);
+        }
         Ok(())
     }
 }

@@ -1,7 +1,7 @@
 //! Processing of what wrappers hold, whether a pool or a bundle has brought them.
 
 use tortalk_keys::card::Card;
-use tortalk_model::Envelope;
+use tortalk_model::{Envelope, IdentityKey};
 use tortalk_seal::wrapping::{Contents, ReadKey, Unwrapped};
 use tortalk_seal::{Body, Unsealed};
 use tortalk_wire::Frame;
@@ -20,25 +20,42 @@ impl Mesh {
     ) -> Result<(), R::Error> {
         let Frame::Pool(frame) = frame else { return Ok(()) };
         let unwrapped = self.exchange(step, link, frame);
-        self.receive_unwrapped(step, unwrapped)
+        self.receive_unwrapped(step, unwrapped).map(drop)
     }
 
-    pub(crate) fn receive_unwrapped<R: Read>(
+    /// A drive leaves before any relay could be asked, so its cards stand in for the drops.
+    // req: REQ-51
+    pub(crate) fn receive_bundled<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         all: Vec<Unwrapped>,
     ) -> Result<(), R::Error> {
+        for owner in self.receive_unwrapped(step, all)? {
+            self.mark_checked(step, &owner);
+        }
+        Ok(())
+    }
+
+    /// Returns the contacts whose cards were among the contents.
+    pub(crate) fn receive_unwrapped<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        all: Vec<Unwrapped>,
+    ) -> Result<Vec<IdentityKey>, R::Error> {
+        let mut owners = Vec::new();
         for Unwrapped { contents, read_key, .. } in all {
             match contents {
                 // A contact's key opens what others send to them, which is not ours to process.
                 Contents::Envelope(envelope) if self.own_read_keys().contains(&read_key) => {
                     self.receive_wrapped_envelope(step, &envelope)?;
                 }
-                Contents::Card(card) => self.receive_wrapped_card(step, *card, &read_key)?,
+                Contents::Card(card) => {
+                    owners.extend(self.receive_wrapped_card(step, *card, &read_key)?);
+                }
                 _ => {}
             }
         }
-        Ok(())
+        Ok(owners)
     }
 
     /// Nobody can be asked to retry. The origin gets no receipt for an envelope that is refused,
@@ -75,12 +92,13 @@ impl Mesh {
         Ok(())
     }
 
+    /// Returns the card's owner, if that is a contact.
     fn receive_wrapped_card<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         card: Card,
         read_key: &ReadKey,
-    ) -> Result<(), R::Error> {
+    ) -> Result<Option<IdentityKey>, R::Error> {
         let owner = card.identity();
         let is_of = |key, mailbox| {
             ReadKey::new(&key) == *read_key
@@ -97,10 +115,11 @@ impl Mesh {
         // A contact card would pass for an acceptance, whoever had forwarded it.
         // req: WRP-06
         if !drops.iter().flatten().any(|drop| is_of(drop.read_key, drop.mailbox)) {
-            return Ok(());
+            return Ok(None);
         }
         self.record_answer_route(&owner);
         self.redate_own_cards(step, &card);
-        self.on_fetched_card(step, card, owner)
+        self.on_fetched_card(step, card, owner)?;
+        Ok(Some(owner))
     }
 }

@@ -15,6 +15,7 @@ use tortalk_seal::wrapping::Unwrapped;
 use tortalk_wire::{ByeReason, Frame, PoolFrame};
 
 use super::Pool;
+use super::clock::Expiries;
 use super::index::Index;
 use crate::step::Step;
 use crate::{LinkAction, LinkId, Mesh, Read};
@@ -46,6 +47,7 @@ pub(super) struct Exchange {
     /// The token of the peer's last answer, or `None` before the first.
     their_token: Option<u64>,
     to_fetch: VecDeque<WrapperId>,
+    expiries: Expiries,
 }
 
 impl Exchange {
@@ -67,6 +69,7 @@ impl Exchange {
             asked: None,
             their_token: None,
             to_fetch: VecDeque::new(),
+            expiries: Expiries::default(),
         }
     }
 
@@ -95,6 +98,7 @@ impl Exchange {
         token: u64,
         ids: Vec<WrapperId>,
         summary: &[u64],
+        now: MonoMillis,
     ) -> Option<()> {
         // req: WRP-14
         if self.wanted.is_some()
@@ -107,12 +111,20 @@ impl Exchange {
             let own = index.summary(&self.salt);
             // Starting elsewhere on each link keeps a newcomer from fetching everything twice.
             let buckets = (0..=u8::MAX).map(|bucket| bucket.wrapping_add(self.salt[0]));
-            let differing = buckets
-                .filter(|&bucket| own.get(usize::from(bucket)) != summary.get(usize::from(bucket)));
-            self.to_offer = Some(differing.flat_map(|bucket| index.bucket(bucket)).collect());
+            let (equal, differing): (Vec<_>, Vec<_>) = buckets.partition(|&bucket| {
+                own.get(usize::from(bucket)) == summary.get(usize::from(bucket))
+            });
+            let ids_in = |buckets: Vec<u8>| buckets.into_iter().flat_map(|one| index.bucket(one));
+            ids_in(equal).for_each(|id| _ = self.note_shared(index, id, now));
+            self.to_offer = Some(ids_in(differing).collect());
         }
         self.wanted = Some(ids);
         Some(())
+    }
+
+    /// Notes that the peer has a wrapper. Returns true if we have it too.
+    fn note_shared(&mut self, index: &Index, id: WrapperId, now: MonoMillis) -> bool {
+        index.expiry_of(id).inspect(|expiry| self.expiries.note(*expiry, now)).is_some()
     }
 
     /// Returns the wrappers of an answer, or `None` if it violates a rule.
@@ -144,9 +156,13 @@ impl Exchange {
     /// Another link may be fetching the same wrapper. Waiting for it would let its peer hold the
     /// wrapper back.
     // req: WRP-20
-    fn next_request(&mut self, index: &Index) -> PoolFrame {
-        let offered = core::iter::from_fn(|| self.to_fetch.pop_front());
-        let ids = Vec::from_iter(offered.filter(|id| !index.contains(*id)).take(POOL_WANT_IDS_MAX));
+    fn next_request(&mut self, index: &Index, now: MonoMillis) -> PoolFrame {
+        let mut ids = Vec::new();
+        while ids.len() < POOL_WANT_IDS_MAX
+            && let Some(id) = self.to_fetch.pop_front()
+        {
+            ids.extend((!self.note_shared(index, id, now)).then_some(id));
+        }
         self.asked = Some(ids.clone());
         let summary =
             if self.their_token.is_none() { index.summary(&self.salt) } else { Vec::new() };
@@ -203,7 +219,7 @@ impl Pool {
             if link.asked.is_none() {
                 step.ready
                     .links
-                    .push(LinkAction::Send(*id, Frame::Pool(link.next_request(&self.index))));
+                    .push(LinkAction::Send(*id, Frame::Pool(link.next_request(&self.index, now))));
             }
             if link.has_answer() {
                 let token = u64::from_be_bytes(array(entropy));
@@ -238,11 +254,11 @@ impl Mesh {
         frame: PoolFrame,
     ) -> Option<Vec<Unwrapped>> {
         let (own_keys, pool) = (self.own_read_keys(), self.pool.pool.as_mut()?);
-        let count = pool.links.len();
+        let (count, now) = (pool.links.len(), step.now.mono);
         let link = pool.links.get_mut(&id)?;
         let (wrappers, offers) = match frame {
             PoolFrame::Want { token, ids, summary } => {
-                return link.on_want(&pool.index, token, ids, &summary).map(|()| Vec::new());
+                return link.on_want(&pool.index, token, ids, &summary, now).map(|()| Vec::new());
             }
             PoolFrame::Give { token, answered, wrappers, offers } => {
                 link.their_token = Some(token);
@@ -251,8 +267,17 @@ impl Mesh {
             _ => return None,
         };
         let mut bytes = size_of_val(&offers[..]);
-        link.to_fetch.extend(offers.into_iter().filter(|id| !pool.index.contains(*id)));
+        let has_offered_all = offers.len() < POOL_OFFER_IDS_MAX;
+        for id in offers {
+            if !link.note_shared(&pool.index, id, now) {
+                link.to_fetch.push_back(id);
+            }
+        }
         link.to_fetch.truncate(QUEUED_MAX);
+        wrappers.iter().for_each(|one| link.expiries.note(one.head().expires_at(), now));
+        if has_offered_all && link.to_fetch.is_empty() {
+            pool.clocks.record(link.address.ip(), &link.expiries, step.now);
+        }
         let (from, mut unwrapped) = (link.address.ip(), Vec::new());
         for wrapper in wrappers {
             let wrapper_id = wrapper.id();
@@ -273,7 +298,7 @@ impl Mesh {
             }
             unwrapped.extend(opened);
         }
-        pool.links.get_mut(&id)?.charge(bytes, count, step.now.mono);
+        pool.links.get_mut(&id)?.charge(bytes, count, now);
         Some(unwrapped)
     }
 }

@@ -5,9 +5,11 @@ use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
 use tortalk_model::hash::{self, label};
-use tortalk_model::limits::pool::{ADDRESS_INTAKE_BYTES_MAX, INTAKE_BYTES_MAX, WRAPPER_AHEAD_MAX};
-use tortalk_model::wrapper::{Head, Wrapper, WrapperId};
-use tortalk_model::{MonoMillis, Now};
+use tortalk_model::limits::pool::{
+    ADDRESS_INTAKE_BYTES_MAX, INTAKE_BYTES_MAX, WRAPPER_AHEAD_MAX, WRAPPER_EARLY_MAX,
+};
+use tortalk_model::wrapper::{Wrapper, WrapperId};
+use tortalk_model::{MonoMillis, Now, UnixMillis};
 use tortalk_records::{PoolEntry, PoolWrite};
 
 use super::write;
@@ -24,7 +26,7 @@ const EFFORT_MAX: u64 = 16;
 pub(super) struct Index {
     pub(super) terms: PoolTerms,
     held: BTreeMap<WrapperId, Held>,
-    by_work: BTreeSet<(u64, WrapperId)>,
+    by_rank: BTreeSet<Rank>,
     by_mark: BTreeSet<(u64, WrapperId)>,
     bytes: usize,
     intake: TokenBucket,
@@ -33,16 +35,34 @@ pub(super) struct Index {
 
 pub(super) struct Held {
     pub(super) entry: PoolEntry,
+    rank: Rank,
     since: MonoMillis,
     /// True once a peer has fetched it in this run.
     pub(super) is_given: bool,
 }
 
+/// The lowest gives way first. An early wrapper lives longer for the same work, so it displaces
+/// none that is timely.
+// req: WRP-17
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Rank {
+    is_timely: bool,
+    work: u64,
+    id: WrapperId,
+}
+
+impl Rank {
+    fn of(entry: &PoolEntry, now: Now) -> Self {
+        let is_timely = expires_within(entry.head.expires_at(), WRAPPER_AHEAD_MAX, now);
+        Self { is_timely, work: entry.work, id: entry.id }
+    }
+}
+
 impl Index {
-    pub(super) fn load(terms: PoolTerms, entries: Vec<PoolEntry>, now: MonoMillis) -> Self {
-        let (held, by_work, by_mark, bytes, intake_by_address) = Default::default();
+    pub(super) fn load(terms: PoolTerms, entries: Vec<PoolEntry>, now: Now) -> Self {
+        let (held, by_rank, by_mark, bytes, intake_by_address) = Default::default();
         let intake = TokenBucket::per(HOUR, INTAKE_BYTES_MAX);
-        let mut index = Self { terms, held, by_work, by_mark, bytes, intake, intake_by_address };
+        let mut index = Self { terms, held, by_rank, by_mark, bytes, intake, intake_by_address };
         entries.into_iter().for_each(|entry| index.insert(entry, now));
         index
     }
@@ -57,6 +77,10 @@ impl Index {
 
     pub(super) fn contains(&self, id: WrapperId) -> bool {
         self.held.contains_key(&id)
+    }
+
+    pub(super) fn expiry_of(&self, id: WrapperId) -> Option<UnixMillis> {
+        self.held.get(&id).map(|held| held.entry.head.expires_at())
     }
 
     pub(super) fn get_mut(&mut self, id: WrapperId) -> Option<&mut Held> {
@@ -93,7 +117,11 @@ impl Index {
     // req: WRP-22
     pub(super) fn work_needed(&self) -> u64 {
         let is_full = self.bytes >= self.terms.bytes_max / 8 * 7;
-        let weakest = self.by_work.first().filter(|_| is_full).map_or(0, |(work, _)| *work);
+        let weakest = self
+            .by_rank
+            .first()
+            .filter(|rank| is_full && rank.is_timely)
+            .map_or(0, |rank| rank.work);
         weakest.saturating_mul(2).clamp(self.terms.work_min, self.terms.work_min * EFFORT_MAX)
     }
 
@@ -107,23 +135,23 @@ impl Index {
     ) -> bool {
         let entry = PoolEntry::new(wrapper.id(), *wrapper.head(), wrapper.work(), mark);
         // req: WRP-16
-        if self.contains(entry.id) || !is_current(&entry.head, step.now) {
+        if self.contains(entry.id) || !is_keepable(entry.head.expires_at(), step.now) {
             return false;
         }
-        let Some(evicted) = self.room_for(&entry) else { return false };
+        let Some(evicted) = self.room_for(&entry, step.now) else { return false };
         // req: WRP-18
         if from.is_some_and(|from| !self.charge(from, entry.head.size() as u64, step.now.mono)) {
             return false;
         }
         evicted.into_iter().for_each(|id| self.remove(step, id));
-        self.insert(entry, step.now.mono);
+        self.insert(entry, step.now);
         write(step, PoolWrite::Put(entry, wrapper));
         true
     }
 
     pub(super) fn remove<R: Read>(&mut self, step: &mut Step<'_, R>, id: WrapperId) {
-        let Some(Held { entry, .. }) = self.held.remove(&id) else { return };
-        self.by_work.remove(&(entry.work, id));
+        let Some(Held { entry, rank, .. }) = self.held.remove(&id) else { return };
+        self.by_rank.remove(&rank);
         self.by_mark.remove(&(entry.mark, id));
         self.bytes -= entry.head.size();
         write(step, PoolWrite::Drop(id));
@@ -133,20 +161,28 @@ impl Index {
     pub(super) fn expire<R: Read>(&mut self, step: &mut Step<'_, R>) {
         let now = step.now;
         let ended = self.held.values().filter(|held| {
-            !is_current(&held.entry.head, now) || now.mono.since(held.since) > WRAPPER_AHEAD_MAX
+            !is_keepable(held.entry.head.expires_at(), now)
+                || now.mono.since(held.since) > WRAPPER_AHEAD_MAX
         });
         for id in Vec::from_iter(ended.map(|held| held.entry.id)) {
             self.remove(step, id);
+        }
+        for held in self.held.values_mut() {
+            let rank = Rank::of(&held.entry, now);
+            if rank != held.rank {
+                self.by_rank.remove(&core::mem::replace(&mut held.rank, rank));
+                self.by_rank.insert(rank);
+            }
         }
     }
 
     /// Returns the weaker wrappers that have to go for this one, or `None` if they are too few.
     // req: WRP-17
-    fn room_for(&self, entry: &PoolEntry) -> Option<Vec<WrapperId>> {
-        let (mut weaker, mut evicted) = (self.by_work.range(..(entry.work, entry.id)), Vec::new());
+    fn room_for(&self, entry: &PoolEntry, now: Now) -> Option<Vec<WrapperId>> {
+        let (mut weaker, mut evicted) = (self.by_rank.range(..Rank::of(entry, now)), Vec::new());
         let mut bytes = self.bytes + entry.head.size();
         while bytes > self.terms.bytes_max {
-            let (_, id) = weaker.next()?;
+            let Rank { id, .. } = weaker.next()?;
             bytes -= self.held[id].entry.head.size();
             evicted.push(*id);
         }
@@ -163,17 +199,22 @@ impl Index {
             && self.intake.take_many(bytes, now)
     }
 
-    fn insert(&mut self, entry: PoolEntry, since: MonoMillis) {
-        self.by_work.insert((entry.work, entry.id));
+    fn insert(&mut self, entry: PoolEntry, now: Now) {
+        let rank = Rank::of(&entry, now);
+        self.by_rank.insert(rank);
         self.by_mark.insert((entry.mark, entry.id));
         self.bytes += entry.head.size();
-        self.held.insert(entry.id, Held { entry, since, is_given: false });
+        self.held.insert(entry.id, Held { entry, rank, since: now.mono, is_given: false });
     }
+}
+
+/// Returns true if a pool keeps a wrapper with this expiry, given room.
+pub(super) fn is_keepable(expires_at: UnixMillis, now: Now) -> bool {
+    expires_within(expires_at, WRAPPER_EARLY_MAX, now)
 }
 
 /// An unattended board without a battery starts in 1970, and a shutdown leaves it no time server.
 /// It judges no expiry, and keeps a wrapper by its running time.
-fn is_current(head: &Head, now: Now) -> bool {
-    now.wall.is_unset()
-        || (now.wall..=now.wall.saturating_add(WRAPPER_AHEAD_MAX)).contains(&head.expires_at())
+fn expires_within(expires_at: UnixMillis, span: Duration, now: Now) -> bool {
+    now.wall.is_unset() || (now.wall..=now.wall.saturating_add(span)).contains(&expires_at)
 }

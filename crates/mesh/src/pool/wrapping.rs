@@ -6,13 +6,14 @@ use std::collections::{BTreeMap, VecDeque};
 use tortalk_keys::card::CardKind;
 use tortalk_model::entropy::array;
 use tortalk_model::limits::ENVELOPE_LIFE_MAX;
-use tortalk_model::limits::pool::{OWN_BYTES_MAX, WRAPPER_LIFE};
+use tortalk_model::limits::pool::{OWN_BYTES_MAX, WRAPPER_AHEAD_MAX, WRAPPER_LIFE};
 use tortalk_model::wrapper::Wrapper;
-use tortalk_model::{EnvelopeId, IdentityKey, MonoMillis, UnixMillis};
+use tortalk_model::{EnvelopeId, IdentityKey, MonoMillis, Now, UnixMillis};
 use tortalk_records::PacketRoute;
 use tortalk_seal::wrapping::{Contents, ReadKey};
 
-use super::Pooling;
+use super::index::is_keepable;
+use super::{Pool, Pooling};
 use crate::contact_book::KINDS;
 use crate::rate_limit::TokenBucket;
 use crate::step::Step;
@@ -24,7 +25,9 @@ const PENDING_MAX: usize = 4096;
 /// A wrapper's life is shortened by up to this many hours, so that a new one does not stand out.
 const JITTER_HOURS: u8 = 12;
 /// A waiting envelope is wrapped again when its wrapper has less than this left.
-const RENEW_WITHIN: Duration = Duration::from_secs(24 * 3600);
+pub(super) const RENEW_WITHIN: Duration = Duration::from_secs(24 * 3600);
+/// Carriers keep a wrapper whose author's clock is wrong by less than this.
+const CLOCK_TOLERANCE: Duration = Duration::from_secs(24 * 3600);
 /// Nothing confirms a receipt, and a repeated message brings a new one. So it is wrapped once.
 const RECEIPT_AGE_MAX: Duration = Duration::from_secs(30 * 3600);
 /// A group makes new packets for what is unconfirmed, after a day and after a week.
@@ -35,10 +38,10 @@ const TRIES_PER_STEP: u64 = 8192;
 pub(super) struct OwnWrappers {
     /// The envelopes of the last review, so that the next one need not read them again.
     pending: BTreeMap<EnvelopeId, Pending>,
-    due: VecDeque<Subject>,
+    due: VecDeque<(Subject, Dating)>,
     job: Option<Job>,
-    /// When each mark was last mined. A wrapper that a full pool drops is not remade at once.
-    made_at: BTreeMap<u64, MonoMillis>,
+    /// When each mark was mined, by expiry. A wrapper that a full pool drops is not remade at once.
+    made_at: BTreeMap<(u64, UnixMillis), MonoMillis>,
     /// The contacts who have written through a wrapper, and so may not reach their relay.
     wrapping_contacts: std::collections::BTreeSet<IdentityKey>,
     budget: TokenBucket,
@@ -63,7 +66,7 @@ struct Pending {
     to: IdentityKey,
     is_message: bool,
     len: usize,
-    /// The end of the hour in which it was sealed.
+    /// The end of the hour in which it was sealed, by the recipient's clock.
     sealed_at: UnixMillis,
 }
 
@@ -71,6 +74,13 @@ struct Pending {
 enum Subject {
     Envelope(EnvelopeId),
     Card(CardKind),
+}
+
+/// The clock by which a wrapper expires.
+#[derive(Clone, Copy)]
+enum Dating {
+    Own,
+    Recipient(IdentityKey),
 }
 
 struct Job {
@@ -96,6 +106,20 @@ impl Pending {
         let sealed_at = held.envelope.header().expires_at.saturating_sub(ENVELOPE_LIFE_MAX - HOUR);
         let is_message = matches!(held.purpose, Purpose::Message(_));
         Self { to: held.contact, is_message, len: held.envelope.as_bytes().len(), sealed_at }
+    }
+}
+
+impl Pool {
+    /// Returns true if a wrapper with this mark has enough life left for a carrier at `time`.
+    fn has_wrapper(&self, mark: u64, time: UnixMillis) -> bool {
+        let wanted = time.saturating_add(RENEW_WITHIN)..=time.saturating_add(WRAPPER_AHEAD_MAX);
+        let held = self.index.marked(mark).map(|held| held.entry.head.expires_at());
+        let job = self.own.job.iter().filter(|job| job.mark == mark);
+        let mut made = self.own.made_at.range((mark, *wanted.start())..=(mark, *wanted.end()));
+        made.next().is_some()
+            || held
+                .chain(job.map(|job| job.wrapper.head().expires_at()))
+                .any(|at| wanted.contains(&at))
     }
 }
 
@@ -162,6 +186,8 @@ impl Mesh {
         &mut self,
         step: &Step<'_, R>,
     ) -> Result<(), R::Error> {
+        let Some(pool) = &mut self.pool.pool else { return Ok(()) };
+        pool.own.made_at.retain(|_, at| step.now.mono.since(*at) < HOUR);
         let Some(pool) = &self.pool.pool else { return Ok(()) };
         let (now, mut pending, mut due) = (step.now, BTreeMap::new(), Vec::new());
         for id in step.store.own_pending(PENDING_MAX)? {
@@ -172,24 +198,21 @@ impl Mesh {
             let Some(known) = known else { continue };
             let may_lack_relay = pool.own.wrapping_contacts.contains(&known.to);
             if self.needs_wrapper(step, (id, known), may_lack_relay) {
-                due.push((known.len, Subject::Envelope(id)));
+                let datings = [Dating::Own].into_iter().chain(self.second_dating(known.to, now));
+                due.extend(datings.map(|dating| (known.len, (Subject::Envelope(id), dating))));
             }
             pending.insert(id, known);
         }
         due.sort_by_key(|(len, _)| *len);
-        let renew_at = now.wall.saturating_add(RENEW_WITHIN);
-        let is_due = |subject: &Subject| {
-            self.mark_of(*subject).is_some_and(|mark| {
-                pool.index.marked(mark).all(|held| held.entry.head.expires_at() < renew_at)
-                    && pool.own.made_at.get(&mark).is_none_or(|at| now.mono.since(*at) >= HOUR)
-                    && pool.own.job.as_ref().is_none_or(|job| job.mark != mark)
-            })
+        let is_due = |&(subject, dating): &(Subject, Dating)| {
+            self.mark_of(subject)
+                .is_some_and(|mark| !pool.has_wrapper(mark, self.time_by(dating, now)))
         };
-        let due = due.into_iter().map(|(_, subject)| subject).chain(KINDS.map(Subject::Card));
+        let cards = KINDS.map(|kind| (Subject::Card(kind), Dating::Own));
+        let due = due.into_iter().map(|(_, task)| task).chain(cards);
         let due = due.filter(is_due).collect();
         if let Some(pool) = &mut self.pool.pool {
             (pool.own.pending, pool.own.due) = (pending, due);
-            pool.own.made_at.retain(|_, at| now.mono.since(*at) < HOUR);
         }
         Ok(())
     }
@@ -202,16 +225,16 @@ impl Mesh {
         let Some(pool) = &mut self.pool.pool else { return Ok(()) };
         if let Some(Job { wrapper, mark, .. }) = pool.own.job.take_if(|job| job.is_mined) {
             let id = wrapper.id();
-            pool.own.made_at.insert(mark, step.now.mono);
+            pool.own.made_at.insert((mark, wrapper.head().expires_at()), step.now.mono);
             if pool.index.admit(step, (wrapper, mark), None) {
                 pool.offer(id, None);
             }
         }
         while let Some(own) = self.pool.pool.as_mut().map(|pool| &mut pool.own)
             && own.job.is_none()
-            && let Some(subject) = own.due.pop_front()
+            && let Some(task) = own.due.pop_front()
         {
-            if !self.begin_job(step, subject)? {
+            if !self.begin_job(step, task)? {
                 break;
             }
         }
@@ -237,7 +260,8 @@ impl Mesh {
         (id, known): (EnvelopeId, Pending),
         may_lack_relay: bool,
     ) -> bool {
-        let is_younger = |age| step.now.wall < known.sealed_at.saturating_add(age);
+        let their_now = self.their_now(&known.to, step.now);
+        let is_younger = |age| their_now < known.sealed_at.saturating_add(age);
         if self.contact_book.members.held.contains_key(&id) {
             return is_younger(PACKET_AGE_MAX)
                 && self.packet_route(&known.to, step.now) == PacketRoute::Deferred;
@@ -250,12 +274,30 @@ impl Mesh {
             }
     }
 
+    /// Of two clocks that differ, either may be the one that the carriers agree with.
+    // req: WRP-28
+    fn second_dating(&self, to: IdentityKey, now: Now) -> Option<Dating> {
+        let theirs = self.their_now(&to, now);
+        let lives = [WRAPPER_LIFE - HOUR * u32::from(JITTER_HOURS), WRAPPER_LIFE];
+        (Duration::from_millis(theirs.0.abs_diff(now.wall.0)) > CLOCK_TOLERANCE
+            && lives.iter().all(|life| is_keepable(theirs.saturating_add(*life), now)))
+        .then_some(Dating::Recipient(to))
+    }
+
+    fn time_by(&self, dating: Dating, now: Now) -> UnixMillis {
+        match dating {
+            Dating::Own => now.wall,
+            Dating::Recipient(to) => self.their_now(&to, now),
+        }
+    }
+
     /// Returns false if the hour's budget is used up. The next review tries again.
     fn begin_job<R: Read>(
         &mut self,
         step: &Step<'_, R>,
-        subject: Subject,
+        (subject, dating): (Subject, Dating),
     ) -> Result<bool, R::Error> {
+        let time = self.time_by(dating, step.now);
         let parts = match subject {
             Subject::Envelope(id) => step.envelope(&id)?.and_then(|held| self.envelope_parts(held)),
             Subject::Card(kind) => self.card_parts(kind),
@@ -267,12 +309,12 @@ impl Mesh {
         };
         let [random] = array(&mut *self.entropy);
         let life = WRAPPER_LIFE - HOUR * u32::from(random % JITTER_HOURS);
-        let wrapper = key.wrap(&contents, step.now.wall.saturating_add(life), &mut *self.entropy);
+        let wrapper = key.wrap(&contents, time.saturating_add(life), &mut *self.entropy);
         let work = pool.index.work_needed();
         let cost = wrapper.head().size() as u64 * work / pool.index.terms.work_min.max(1);
         // req: WRP-09
         if !pool.own.budget.take_many(cost, step.now.mono) {
-            pool.own.due.push_front(subject);
+            pool.own.due.push_front((subject, dating));
             return Ok(false);
         }
         pool.own.job = Some(Job { subject, wrapper, mark, work, is_mined: false });

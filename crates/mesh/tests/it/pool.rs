@@ -3,10 +3,12 @@
 use std::net::SocketAddr;
 use std::time::Duration;
 
+use tortalk_keys::card::Card;
 use tortalk_keys::link_auth::Role;
+use tortalk_mesh::relay::RelayDown;
 use tortalk_mesh::{
-    Command, Event, Input, LinkAction, LinkId, Outcome, PoolTerms, Read as _, Transport,
-    Visibility, Write,
+    Command, DeliveryState, Event, Input, LinkAction, LinkId, Outcome, PoolTerms, Read as _,
+    RelayInput, Transport, Visibility, Write,
 };
 use tortalk_model::limits::pool::ADDRESS_INTAKE_BYTES_MAX;
 use tortalk_model::wrapper::{Head, Wrapper, WrapperId};
@@ -149,7 +151,7 @@ fn a_flood_is_bounded_and_displaces_only_weaker_wrappers() {
 // req: WRP-16
 #[test]
 fn a_wrapper_is_kept_only_within_its_time_unless_the_clock_is_unset() {
-    let wrappers = [-1, 48, 97].map(|hours| junk(1, hours, 0));
+    let wrappers = [-1, 48, 241].map(|hours| junk(1, hours, 0));
     let mut unset =
         Harness::of(TestNode::with_clock("board", 7, 3_600_000 - START_MS.cast_signed()));
     switch_on(&mut unset, 0, 64);
@@ -161,6 +163,92 @@ fn a_wrapper_is_kept_only_within_its_time_unless_the_clock_is_unset() {
         assert!(holds(&node, &wrappers[1]));
         node.wait(HOUR * 50);
         assert!(!wrappers.iter().any(|one| holds(&node, one)));
+    }
+}
+
+// req: WRP-16, WRP-17
+#[test]
+fn an_early_wrapper_is_kept_only_in_spare_room() {
+    let mut node = carrier(0, 2);
+    let (link, _) = link(&mut node, 1);
+    let [early, later, one, other] =
+        [(1, 120, 4096), (2, 240, 4096), (3, 90, 0), (4, 90, 0)].map(|(a, b, c)| junk(a, b, c));
+    hand_over(&mut node, link, &[early.clone(), later.clone()]);
+    assert!(holds(&node, &early) && holds(&node, &later));
+    node.wait(HOUR * 25);
+    hand_over(&mut node, link, std::slice::from_ref(&one));
+    assert!(holds(&node, &one) && !holds(&node, &later));
+    hand_over(&mut node, link, &[other, later.clone()]);
+    assert!(holds(&node, &early), "it has become timely, and has the most work");
+    assert!(!holds(&node, &later));
+}
+
+// req: WRP-07, WRP-28
+#[test]
+fn a_wrong_clock_still_wraps_texts_and_receipts_for_carriers() {
+    for hours in [48, -96] {
+        let mut puppet = Puppet::new(1);
+        let mut node = Harness::of(TestNode::with_clock("alice", 1, hours * 3_600_000));
+        node.add(&puppet);
+        let link = node.introduce(&puppet);
+        node.feed(Input::LinkDown { link });
+        switch_on(&mut node, 16, 64);
+        node.send_text(&puppet, "out");
+        let message = puppet.text(&node.person, "in");
+        let contents = Contents::Envelope(Box::new(puppet.seal(&node.person, &message)));
+        let own = ReadKey::new(&node.person.keyring.contact_read_key);
+        let wrapper = own.wrap(&contents, UnixMillis(0), &mut Seeded::new(1));
+        node.feed(Input::Unwrapped(Vec::from_iter(own.open(&wrapper))));
+        (0..5).for_each(|_| finish_mining(&mut node));
+        let key = ReadKey::new(&puppet.card(1, true).contact().expect("a contact card").read_key);
+        let timely = node.now.wall..node.now.wall.saturating_add(HOUR * 96);
+        let is_timely = |entry: &PoolEntry| {
+            key.recognises(&entry.head) && timely.contains(&entry.head.expires_at())
+        };
+        let waiting = node.person.store.own_pending(64).expect("a readable store").len();
+        assert!(waiting >= 2, "the text and the receipt");
+        assert_eq!(held(&node).into_iter().filter(is_timely).count(), waiting, "{hours}");
+    }
+}
+
+// req: WRP-07
+#[test]
+fn correcting_the_clock_replaces_the_wrappers_at_once() {
+    for hours in [120, -120] {
+        let mut node = Harness::of(TestNode::with_clock("alice", 1, hours * 3_600_000));
+        switch_on(&mut node, 16, 64);
+        finish_mining(&mut node);
+        node.person.clock_offset_ms = 0;
+        (0..2).for_each(|_| finish_mining(&mut node));
+        let timely = node.now.wall..node.now.wall.saturating_add(HOUR * 96);
+        assert!(held(&node).iter().any(|one| timely.contains(&one.head.expires_at())), "{hours}");
+    }
+}
+
+// req: WRP-29
+#[test]
+fn the_wrappers_of_most_neighbours_reveal_a_wrong_clock() {
+    for (neighbours, expected) in [
+        (&[&[25][..]][..], None),
+        (&[&[1, 30, 200]], None),
+        (&[&[72, 200]], None),
+        (&[&[3, 18]], Some(-6)),
+        (&[&[-40, 60]], Some(-40)),
+        (&[&[100, 160]], Some(28)),
+        (&[&[-40], &[60]], None),
+        (&[&[100], &[60], &[110]], Some(28)),
+    ] {
+        let mut node = carrier(0, 64);
+        // Expiries are whole hours.
+        node.wait(Duration::from_millis(3_600_000 - START_MS % 3_600_000));
+        for (host, hours) in (1..).zip(neighbours) {
+            let (link, _) = link(&mut node, host);
+            let wrappers = Vec::from_iter(hours.iter().map(|left| junk(host.into(), left + 1, 0)));
+            hand_over(&mut node, link, &wrappers);
+        }
+        let offset = node.person.mesh.pool_status().expect("it is on").clock_offset_ms;
+        let hours = offset.map(|offset| (offset + 1_800_000).div_euclid(3_600_000));
+        assert_eq!(hours, expected, "{neighbours:?}");
     }
 }
 
@@ -263,6 +351,39 @@ fn a_card_counts_only_under_its_owners_key() {
             key.wrap(&Contents::Card(Box::new(card.clone())), UnixMillis(0), &mut Seeded::new(1));
         node.feed(Input::Unwrapped(Vec::from_iter(key.open(&wrapper))));
         assert_eq!(stored(&node).as_deref() == Some(card.as_bytes()), counts);
+    }
+}
+
+// req: REQ-51
+#[test]
+fn after_a_restore_a_pooled_card_counts_once_the_relays_have_failed() {
+    for has_failed in [false, true] {
+        let (mut node, puppet, _) = author("before");
+        puppet.announce_relay(&mut node.person, node.now);
+        let copy = node.person.copy_store();
+        let copied = node.person.restore(copy, node.now);
+        node.person.step(vec![Input::Started, copied], node.now);
+        switch_on(&mut node, 16, 64);
+        let to = puppet.identity.public();
+        let card = node.person.mesh.contact(&to).and_then(|one| one.card.clone()).expect("a card");
+        let card = Card::parse(&card).expect("it is valid");
+        let part = card.contact().expect("a contact card").clone();
+        if has_failed {
+            let (relay, why) = (part.relays[0].key(), RelayDown::Unreachable);
+            node.feed(Input::Relay(RelayInput::Down { relay, why }));
+        }
+        let send = Command::SendText { to, text: "after".to_owned() };
+        let Ok(Outcome::Queued { message_id, .. }) = node.person.command(send, node.now).0 else {
+            panic!("it is refused")
+        };
+        node.wait(Duration::from_secs(1));
+        let (contents, expires_at) = (Contents::Card(Box::new(card)), UnixMillis(0));
+        let wrapper = ReadKey::new(&part.read_key).wrap(&contents, expires_at, &mut Seeded::new(1));
+        let (link, _) = link(&mut node, 1);
+        hand_over(&mut node, link, &[mined(wrapper, 16)]);
+        let message = node.person.store.outgoing(&message_id).expect("a readable store");
+        let state = DeliveryState::of(&message.expect("it waits"));
+        assert_eq!(state != DeliveryState::WaitingForKey, has_failed);
     }
 }
 

@@ -8,8 +8,10 @@ pub const POOL_LINK_VERSION: u16 = 1024;
 pub const WORK_MIN: u64 = 1024 * 1024;
 /// The longest life that an author gives a wrapper.
 pub const WRAPPER_LIFE: Duration = Duration::from_secs(72 * 3600);
-/// A wrapper that expires later than this from now is not kept.
+/// A wrapper that expires later than this from now is early, and is kept only in spare room.
 pub const WRAPPER_AHEAD_MAX: Duration = Duration::from_secs(96 * 3600);
+/// A wrapper that expires later than this from now is not kept.
+pub const WRAPPER_EARLY_MAX: Duration = Duration::from_secs(240 * 3600);
 /// Maximum total size of a pool.
 pub const POOL_BYTES_MAX: usize = 32 * 1024 * 1024;
 /// Maximum size of the wrappers that are kept from one address per hour.

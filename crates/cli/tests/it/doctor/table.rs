@@ -12,6 +12,7 @@ const TESTED: &[&str] = &[
     "client isolation",
     "clock skew",
     "clock skew, with one peer",
+    "clock skew, among strangers",
     "relay down",
     "captive portal",
     "relay key changed",

@@ -10,6 +10,8 @@ use tortalk_testkit::Seeded;
 
 use super::{bundle, introduce, last_state, texts_in};
 use crate::common::{ChildGuard, Home, Profile, wait_until};
+use crate::relays::TestRelay;
+use crate::released_build::import_cards;
 
 const MIB: usize = 1024 * 1024;
 
@@ -171,6 +173,34 @@ fn a_group_talks_and_shares_a_file_by_stick() {
         assert_eq!(pass_round()[1]["files_left"], 0);
         assert!(files_on(&stick, "pieces").is_empty());
     }
+}
+
+// req: REQ-51
+#[test]
+fn a_restored_profile_writes_by_stick_once_it_finds_the_card() {
+    let (home, relay) = (Home::new(), TestRelay::start());
+    let (ana, ben, stick) = (home.profile("Ana"), home.profile("Ben"), home.path().join("stick"));
+    ana.run(&["relays", "add", &relay.url()]).ok();
+    drop(relay);
+    import_cards(&ana, &ben);
+    fs::create_dir(&stick).unwrap();
+    ana.run(&["groups", "create", "Street", "Ben", "--wait", "0"]).ok();
+    let trip = |from, to| [from, to].map(|profile| bundle(profile, &stick));
+    trip(&ana, &ben);
+    ben.run(&["groups", "accept", "Street", "--wait", "0"]).ok();
+    trip(&ben, &ana);
+    fs::write(home.path().join("secret"), "correct horse battery").unwrap();
+    let secret = ["--backup-passphrase-file", "secret"];
+    ben.run(&[&["backup", "saved"][..], &secret].concat()).ok();
+
+    let ben = Profile::at(&home, "restored");
+    ben.run(&[&["restore", "saved"][..], &secret].concat()).ok();
+    queue(&ben, &["Ana", "I am back"]);
+    queue(&ben, &["group:Street", "hello again"]);
+    assert_eq!(bundle(&ben, home.path())["awaited"], json!(["Ana"]), "her key may be stolen");
+    assert_eq!(trip(&ben, &ana)[0]["awaited"], json!([]));
+    assert_eq!(texts_in(&ana, "Ben").pop().unwrap(), "I am back");
+    assert!(texts_in(&ana, "group:Street").contains(&"hello again".to_owned()));
 }
 
 #[test]
