@@ -2,7 +2,7 @@
 # shellcheck shell=bash
 
 DISK_GB_MIN=16
-RELEASED_COMMITS=(0751eda b7452f4 41e3284e)
+RELEASED_COMMITS=(0751eda b7452f4 41e3284e 5a8ccff2)
 export TORTALK_RELEASED=$CACHE
 # The conda-forge toolchain whose sources provide the standard library of other targets.
 CONDA_RUST_VERSION=1.95.0

@@ -25,7 +25,7 @@ use probes::Probe;
 use record::Record;
 
 /// The released commits whose APIs are checked.
-const RELEASED: [&str; 2] = ["41e3284e", "b7452f4"];
+const RELEASED: [&str; 3] = ["5a8ccff2", "41e3284e", "b7452f4"];
 
 #[derive(clap::Args)]
 pub(crate) struct Options {

@@ -6,6 +6,7 @@
 //! | `0751eda` | 1 | 1 | |
 //! | `b7452f4` | 4 | 2 | recovery sheets and a note |
 //! | `41e3284e` | 7 | 3 | message actions, files, a backup and a PostgreSQL dump |
+//! | `5a8ccff2` | 11 | 4 | a group, a pool, a stick and the relay's journal |
 
 mod newest;
 
@@ -23,7 +24,7 @@ use tortalk_relay::store::{Backend as _, Reader as _};
 use crate::common::{ChildGuard, Home, Outcome, Profile, TIMEOUT};
 use crate::key_change::run_killed;
 
-pub(crate) const COMMITS: [&str; 3] = ["0751eda", "b7452f4", "41e3284e"];
+pub(crate) const COMMITS: [&str; 4] = ["0751eda", "b7452f4", "41e3284e", "5a8ccff2"];
 
 /// Unpacks the directories with their original modes. The programs run shortly after the archive
 /// was made, because its waiting messages expire after 14 days.
@@ -41,11 +42,19 @@ fn unpack(commit: &str) -> Home {
 /// Asserts that the output still contains everything that the released build printed.
 #[track_caller]
 fn assert_same_output(profile: &Profile<'_>, arguments: &[&str], released: &Path) {
-    let now = profile.json(arguments);
+    assert_output(profile, arguments, &lines_of(released));
+}
+
+fn lines_of(released: &Path) -> Vec<Value> {
     let then = fs::read_to_string(released).unwrap();
-    let then: Vec<Value> = then.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
+    then.lines().map(|line| serde_json::from_str(line).unwrap()).collect()
+}
+
+#[track_caller]
+fn assert_output(profile: &Profile<'_>, arguments: &[&str], then: &[Value]) {
+    let now = profile.json(arguments);
     assert_eq!(now.len(), then.len(), "{arguments:?}");
-    for (now, then) in now.iter().zip(&then) {
+    for (now, then) in now.iter().zip(then) {
         assert!(extends(now, then), "{now} lacks something of {then}");
     }
 }

@@ -1,7 +1,9 @@
 //! This build talks to the programs of the released commits, which `.ci/step released_programs`
 //! builds. The tests in this file use `b7452f4`, which has neither actions nor files.
 
+mod before_groups;
 mod newest;
+mod scenarios;
 
 use std::path::PathBuf;
 
@@ -13,6 +15,9 @@ use crate::common::{Home, Profile, wait_until};
 use crate::files::{create, send_queued, state_of};
 use crate::key_change::copy;
 use crate::relays::TestRelay;
+
+/// The newest release, which is the only one whose programs the gate builds.
+pub(crate) const NEWEST: &str = "5a8ccff2";
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Route {

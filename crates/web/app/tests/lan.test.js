@@ -80,7 +80,7 @@ for (const [name, browser] of Object.entries(BROWSERS)) {
   });
 }
 
-for (const commit of [undefined, "41e3284e", ...(IS_GATE ? [] : ["b7452f4"])]) {
+for (const commit of [undefined, "5a8ccff2", ...(IS_GATE ? [] : ["41e3284e", "b7452f4"])]) {
   const skip = commit && !process.env.TORTALK_RELEASED && "needs `.ci/step browser_tests`";
   test(`a node of ${commit ?? "this build"} on another computer talks to a phone`, { skip }, async (t) => {
     const network = new Network(t);

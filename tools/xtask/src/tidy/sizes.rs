@@ -9,8 +9,11 @@ const RUST_LINES: (usize, usize) = (400, 800);
 const RUST_COLUMNS: usize = 100;
 /// Maximum size of any file.
 const FILE_BYTES_MAX: u64 = 1024 * 1024;
-/// Encrypted data of a release, which does not compress and never changes.
-const LARGE_FIXTURE: &str = "crates/cli/tests/it/released/41e3284e.tar.gz";
+/// Encrypted data of the releases, which does not compress and never changes.
+const LARGE_FIXTURES: [&str; 2] = [
+    "crates/cli/tests/it/released/41e3284e.tar.gz",
+    "crates/cli/tests/it/released/5a8ccff2.tar.gz",
+];
 
 pub(super) fn check(tree: &Tree, report: &mut Report) {
     let mut long = Vec::new();
@@ -34,7 +37,7 @@ pub(super) fn check(tree: &Tree, report: &mut Report) {
         report.note(format!("longer than {} lines: {}", RUST_LINES.0, long.join(", ")));
     }
     for (path, bytes) in tree.sizes() {
-        if bytes > FILE_BYTES_MAX && path != LARGE_FIXTURE {
+        if bytes > FILE_BYTES_MAX && !LARGE_FIXTURES.contains(&path) {
             let text = format!("{bytes} bytes, more than {FILE_BYTES_MAX}; keep it out of git");
             report.error(path, 0, text);
         }

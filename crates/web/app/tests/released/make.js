@@ -24,6 +24,13 @@ test("record a profile", async (t) => {
   const path = join(network.folder, "notes.bin");
   writeFileSync(path, Buffer.alloc(100_000, "torTalk"));
   await hana.cli("send", "Ann", "a file", "--file", path);
+  await hana.call("group_create", { name: "Hikers", people: ["Ann"] });
+  await ann.tap("Back", "Hikers", "Join group");
+  await ann.send("hello, hikers");
+  await hana.item("group:Hikers", "the greeting", ({ message }) => message.text === "hello, hikers");
+  await hana.call("send", { to: "group:Hikers", text: "welcome" });
+  await ann.sees("welcome");
+  await ann.tap("Back", "Hana");
   await ann.type("Message Hana", "half a thought");
   // Hiding the page saves the draft.
   await ann.driver.run(() => document.dispatchEvent(new Event("visibilitychange")));
