@@ -18,6 +18,7 @@ mod direct;
 mod doctor;
 mod export;
 mod files;
+mod greetings;
 mod group_incidents;
 mod groups;
 mod key_change;
