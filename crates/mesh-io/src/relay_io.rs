@@ -286,6 +286,8 @@ pub enum PullEnd {
     NoPlace,
     /// The stream expired, the relay is stopping or the connection broke. Open a new one.
     Again,
+    /// The relay wants an invite code, which the driver presents with the next stream.
+    CodeWanted,
 }
 
 /// The result of uploading a card.

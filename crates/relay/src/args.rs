@@ -80,8 +80,8 @@ pub(crate) enum InviteCommand {
         /// A note for yourself, such as the group that gets the code
         #[arg(long, value_name = "TEXT")]
         label: Option<String>,
-        /// Number of mailboxes that it may register. Allow about ten per person [default: any]
-        #[arg(long, value_name = "COUNT", value_parser = clap::value_parser!(u32).range(2..))]
+        /// Number of people. Each may register 32 mailboxes, replacements included [default: any]
+        #[arg(long, value_name = "COUNT", value_parser = clap::value_parser!(u32).range(1..))]
         uses: Option<u32>,
         #[command(flatten)]
         at: Location,

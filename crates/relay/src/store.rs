@@ -277,8 +277,8 @@ pub trait Group {
     /// Empties drops that were filled before `before`.
     fn sweep_cards(&mut self, before: UnixMillis, limit: usize) -> Result<usize, StoreError>;
 
-    /// Counts one use of the invite code with this hash. Returns false if it is unknown, revoked or
-    /// used up.
+    /// Counts a mailbox for the invite code with this hash. Returns false if it is unknown,
+    /// revoked or used up.
     fn use_invite(&mut self, _hash: &[u8; 32]) -> Result<bool, StoreError> {
         Ok(false)
     }

@@ -7,8 +7,9 @@ use std::process::{Child, Command, Stdio};
 use tortalk_testkit::postgres::{PASSWORD, Postgres};
 
 use crate::common::{Home, Outcome, Profile, wait_until};
+use crate::groups::{GROUP, join, wait_for_text};
 use crate::released::COMMITS;
-use crate::released_build::released_program;
+use crate::released_build::{NEWEST, import_cards, released_program};
 
 /// A relay process, killed on drop.
 pub(crate) struct RelayProcess {
@@ -106,6 +107,47 @@ fn a_user_is_told_why_a_relay_refuses_and_gets_in_with_a_code() {
     wait_until("both mailboxes are counted", || invites("list").contains("  2  "));
     assert_eq!(alice.json(&["relays"]).len(), 1);
     assert!(!alice.run(&["relays"]).ok().stdout.contains(&code));
+}
+
+// req: RLY-97
+#[test]
+#[ignore = "slow: needs the released commit and PostgreSQL"]
+fn a_released_relays_code_admits_a_whole_person_on_sqlite_and_postgres() {
+    let (postgres, old_relay) = (Postgres::start(1, ""), released_program(NEWEST, "tortalk-relay"));
+    for store in ["sqlite".to_owned(), postgres.url("relay")] {
+        let (home, options) = (Home::new(), ["--registration", "invite", "--store", &store]);
+        let before = RelayProcess::start_program(&old_relay, &home, &options);
+        let codes = [(); 2].map(|()| {
+            let create = ["invite", "create", "--uses", "2", "--data", "relay", "--store", &store];
+            let mut create = home.command_of(&old_relay, &create);
+            create.env("PGPASSWORD", PASSWORD);
+            Outcome::of(create).ok().stdout.split_whitespace().last().unwrap().to_owned()
+        });
+        drop(before);
+        let relay = RelayProcess::run(&relay_program(), &home, &options);
+        let alice = home.profile("alice");
+        let bob = home.folder("bob").run_by(&released_program(NEWEST, "tortalk"));
+        bob.run(&["init"]).ok();
+        let _nodes = (alice.start(), bob.start());
+        for (user, code) in [&alice, &bob].into_iter().zip(codes) {
+            user.run(&["relays", "add", &format!("{}#{code}", relay.url)]);
+            wait_for_relay(user, "up", None);
+            user.run(&["address", "--new"]).ok();
+        }
+        import_cards(&alice, &bob);
+        alice.run(&["groups", "create", "Hikers", "bob"]).ok();
+        join(&bob);
+        for (from, to, text) in [(&bob, &alice, "hello"), (&alice, &bob, "welcome")] {
+            from.send(GROUP, text);
+            wait_for_text(to, text);
+        }
+        let list = ["invite", "list", "--store", &store];
+        wait_until("four mailboxes each", || {
+            let mut list = relay_command(&relay.data, &list);
+            list.env("PGPASSWORD", PASSWORD);
+            Outcome::of(list).ok().stdout.matches(" 4       64  active").count() == 2
+        });
+    }
 }
 
 #[test]

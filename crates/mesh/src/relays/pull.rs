@@ -39,6 +39,7 @@ pub(super) struct MailboxPull {
     pub(super) uploaded_card_seq: Option<u64>,
     /// True if the relay had no place for the mailbox at the last attempt.
     pub(super) is_refused: bool,
+    was_asked_for_code: bool,
     /// Number of consecutive short-lived streams.
     failures: u32,
 }
@@ -93,6 +94,9 @@ impl Relays {
         let wait = match why {
             PullEnd::Superseded => WAIT_SUPERSEDED,
             PullEnd::NoPlace => WAIT_RELAY_FULL,
+            PullEnd::CodeWanted if !core::mem::replace(&mut fetching.was_asked_for_code, true) => {
+                Duration::ZERO
+            }
             // `PullEnd::Again`, and any reason that is added later.
             _ => match fetching.failures {
                 0 => Duration::ZERO,

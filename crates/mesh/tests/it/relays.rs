@@ -336,6 +336,17 @@ fn own_relays_stay_in_the_card_over_restarts_until_they_leave_the_settings() {
 
 // req: RLC-11
 #[test]
+fn an_invite_code_is_presented_at_once_but_only_once() {
+    let mut net = RelayNet::pair([&[], &[0]], 1);
+    let mailbox = net.world.people[1].keyring.contact_mailbox.public();
+    for is_reopened in [true, false] {
+        net.end_stream(1, 0, mailbox, PullEnd::CodeWanted);
+        assert_eq!(net.has_stream(1, 0, mailbox), is_reopened);
+    }
+}
+
+// req: RLC-11
+#[test]
 fn streams_are_reopened_with_backoff() {
     let mut net = RelayNet::pair([&[], &[0]], 1);
     let mailbox = net.world.people[1].keyring.contact_mailbox.public();

@@ -171,7 +171,7 @@ impl PullTask {
         };
         // req: RLY-90
         if is_asked && self.admission.want_code(self.mailbox, self.invite_code.as_ref()).await {
-            return PullEnd::Again;
+            return PullEnd::CodeWanted;
         }
         self.admission.record_refusal(self.mailbox, status);
         PullEnd::NoPlace

@@ -10,13 +10,13 @@ use super::storage::Store;
 use super::{Failure, StoreOptions, print_line};
 use crate::env::OsEntropy;
 use crate::key_file;
-use crate::rules::access::invite_hash;
+use crate::rules::access::{MAILBOXES_PER_USE, invite_hash};
 use crate::store::admin::Invite;
 
 /// Bytes of a code's hash that identify it to the operator.
 const ID_BYTES: usize = 4;
 
-/// Creates and prints a code that admits `uses` mailboxes, or any number.
+/// Creates and prints a code that admits the mailboxes of `uses` people, or any number.
 ///
 /// # Errors
 ///
@@ -40,7 +40,7 @@ pub fn create(
     Ok(print_line(&format!("id {}\ncode {code}", id_of(&invite)))?)
 }
 
-/// Prints all codes with their counts.
+/// Prints all codes, with the mailboxes that each has admitted and may admit.
 ///
 /// # Errors
 ///
@@ -50,10 +50,11 @@ pub fn list(folder: &Path, options: &StoreOptions) -> Result<(), Failure> {
     print_line(&format!("{:8}  {:>7}  {:>7}  {:7}  label", "id", "used", "limit", "state"))?;
     for invite in invites {
         let Invite { label, used, uses_max, is_revoked, .. } = &invite;
-        let limit = uses_max.map_or_else(|| "-".to_owned(), |max| max.to_string());
-        let state = match uses_max {
+        let mailboxes_max = uses_max.map(|uses| uses.saturating_mul(MAILBOXES_PER_USE.into()));
+        let limit = mailboxes_max.map_or_else(|| "-".to_owned(), |max| max.to_string());
+        let state = match mailboxes_max {
             _ if *is_revoked => "revoked",
-            Some(max) if used >= max => "used-up",
+            Some(max) if *used >= max => "used-up",
             _ => "active",
         };
         print_line(

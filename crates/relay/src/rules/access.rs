@@ -13,6 +13,10 @@ use super::origin::Origin;
 pub(crate) const UPLOADS_MAX: usize = 64;
 /// The same per address.
 pub(crate) const UPLOADS_PER_SOURCE_MAX: usize = 8;
+/// The mailboxes that one use of an invite code admits: a person's three, and their replacements.
+/// Counting people instead would need a record of which mailboxes belong together.
+// req: RLY-97
+pub(crate) const MAILBOXES_PER_USE: u32 = 32;
 
 /// The settings that [`Config`](super::config::Config) has no fields for, because its layout is
 /// public and fixed.

@@ -34,6 +34,7 @@ pub(crate) struct Invite {
     pub(crate) label: String,
     /// The number of mailboxes that it has admitted.
     pub(crate) used: u64,
+    /// The number of people for whom it is meant.
     pub(crate) uses_max: Option<u64>,
     pub(crate) is_revoked: bool,
 }

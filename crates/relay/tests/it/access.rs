@@ -59,7 +59,7 @@ pub(crate) async fn info(
     client.get_info(question).await.expect("an answer")
 }
 
-// req: RLY-88, RLY-89
+// req: RLY-88, RLY-89, RLY-97
 #[tokio::test(flavor = "multi_thread")]
 async fn invite_codes_are_created_counted_and_revoked_beside_a_running_relay() {
     let (relay, folder) =
@@ -77,13 +77,13 @@ async fn invite_codes_are_created_counted_and_revoked_beside_a_running_relay() {
         (words[1].clone(), words[3].clone())
     };
     let ((small_id, small), (open_id, open)) =
-        (create(&["--uses", "2", "--label", "7b"]), create(&[]));
+        (create(&["--uses", "1", "--label", "7b"]), create(&[]));
     let mut with = async |owner, code: &str| {
         register(&relay, &mut client, owner, |to| set_invite_code(to, code)).await.map(drop)
     };
     assert_eq!(register_from(&relay, 1, 1).await.err(), Some(RefusalReason::InviteRequired));
     assert_eq!(with(1, "not-a-code").await, Err(RefusalReason::InviteInvalid));
-    for owner in [1, 1, 2] {
+    for owner in [1, 1, 2].into_iter().chain(10..40) {
         assert_eq!(with(owner, &small.to_uppercase()).await, Ok(()));
     }
     assert_eq!(with(3, &small).await, Err(RefusalReason::InviteInvalid));
@@ -92,7 +92,10 @@ async fn invite_codes_are_created_counted_and_revoked_beside_a_running_relay() {
     fails(data, &["invite", "revoke", "00000000"], "invite list");
     assert_eq!(with(4, &open).await, Err(RefusalReason::InviteInvalid));
     let list = succeeds(data, &["invite", "list"]).split_whitespace().collect::<Vec<_>>().join(" ");
-    assert!(list.ends_with(&format!("{open_id} 1 - revoked {small_id} 2 2 used-up 7b")), "{list}");
+    assert!(
+        list.ends_with(&format!("{open_id} 1 - revoked {small_id} 32 32 used-up 7b")),
+        "{list}"
+    );
     assert_eq!(relay.metric("limit_hits_total{limit=\"invite_invalid\"}"), Some(3.0));
     relay.kill();
 

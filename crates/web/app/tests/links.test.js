@@ -80,7 +80,7 @@ test("a group's link and a name lead into the group", FULL_ONLY, async (t) => {
 test("a relay's code in the address registers, and each refusal has its reason", async (t) => {
   const network = new Network(t);
   const relay = await network.relay({ more: "--registration invite --contact help@relay.example" });
-  const [, code] = /^code (.*)/m.exec(relay.admin("invite", "create", "--uses", "6"));
+  const [, code] = /^code (.*)/m.exec(relay.admin("invite", "create", "--uses", "1"));
   const ann = await Phone.start(network, "Ann", `${relay.url}/#${code}`);
   await until("her mailboxes", () => relay.admin("status").startsWith("mailboxes 2"));
 

@@ -251,7 +251,7 @@ impl Session {
                 return Err(RelayDown::Unreachable);
             }
             (Ok(PullAnswer::End(PullEndReason::Superseded)), ..) => Some(PullEnd::Superseded),
-            (Err(_), true, false) if sends_code => Some(PullEnd::Again),
+            (Err(_), true, false) if sends_code => Some(PullEnd::CodeWanted),
             // A rate limit before the challenge is retried here.
             (Err(code::RESOURCE_EXHAUSTED), false, _) => None,
             (Err(code::RESOURCE_EXHAUSTED), true, false) => Some(PullEnd::NoPlace),

@@ -12,6 +12,7 @@ use super::rows::{self, MailboxRow, State, array, get, number, only};
 use super::session::{Query, query};
 use super::space::Space;
 use super::sql;
+use crate::rules::access::MAILBOXES_PER_USE;
 use crate::rules::quota::{Class, Mailbox};
 use crate::store::admin::EnvelopeRecord;
 use crate::store::columns::{PURGE_HASH_OFFSET, prefix, signed};
@@ -356,7 +357,8 @@ impl Group for PostgresGroup<'_> {
     }
 
     fn use_invite(&mut self, hash: &[u8; 32]) -> Result<bool, StoreError> {
-        Ok(!self.read(query!(sql::USE_INVITE, hash.to_vec()))?.is_empty())
+        let per_use = i64::from(MAILBOXES_PER_USE);
+        Ok(!self.read(query!(sql::USE_INVITE, hash.to_vec(), per_use))?.is_empty())
     }
 
     fn claim(&mut self, mailbox: MailboxId) -> Result<u64, StoreError> {

@@ -240,7 +240,8 @@ pub(super) const SWEEP_CARDS: &str = with_card_bytes!(
 );
 pub(super) const USE_INVITE: &str = "
     UPDATE invite SET used = used + 1
-    WHERE hash = $1 AND NOT is_revoked AND (uses_max IS NULL OR used < uses_max) RETURNING used";
+    WHERE hash = $1 AND NOT is_revoked AND (uses_max IS NULL OR used < uses_max * $2)
+    RETURNING used";
 
 // --- Maintenance
 

@@ -19,6 +19,7 @@ use super::values::number;
 use super::view::{View, read_bytes, scan_by_expiry};
 use super::{query_one, time};
 use crate::engine::ACKNOWLEDGED_REMEMBERED;
+use crate::rules::access::MAILBOXES_PER_USE;
 use crate::rules::quota::{Class, Mailbox};
 use crate::store::admin::EnvelopeRecord;
 use crate::store::columns::{PURGE_HASH_OFFSET, prefix, signed};
@@ -334,16 +335,16 @@ impl Group for SqliteGroup<'_> {
     }
 
     fn use_invite(&mut self, hash: &[u8; 32]) -> Result<bool, StoreError> {
-        let sql = "SELECT used, coalesce(uses_max, ?2) FROM invite
+        let sql = "SELECT used, coalesce(uses_max * ?3, ?2) FROM invite
                    WHERE hash = ?1 AND NOT is_revoked";
         let read = |row: &rusqlite::Row<'_>| Ok((number(row, 0)?, number(row, 1)?));
-        let found = query_one(&self.snapshot, sql, (&hash[..], i64::MAX), read)?;
-        let Some((indexed, uses_max)) = found else { return Ok(false) };
+        let found = query_one(&self.snapshot, sql, (&hash[..], i64::MAX, MAILBOXES_PER_USE), read)?;
+        let Some((indexed, mailboxes_max)) = found else { return Ok(false) };
         let used = self.view().invite_uses(hash, indexed);
-        if used < uses_max {
+        if used < mailboxes_max {
             self.draft.changes.invites.insert(*hash, used + 1);
         }
-        Ok(used < uses_max)
+        Ok(used < mailboxes_max)
     }
 
     fn commit(mut self: Box<Self>) -> Result<(), StoreError> {
