@@ -159,6 +159,7 @@ impl Mesh {
         let mut step = Step::new(now, store);
         if self.contact_book.members.held.remove(&id).is_some() {
             self.purge_own(&mut step, id)?;
+            self.track_pool_writes(&mut step);
         }
         Ok(step.ready)
     }
