@@ -2,6 +2,7 @@
 
 mod direct;
 mod driver;
+mod network;
 pub(crate) mod off_grid;
 mod onions;
 mod outbox;
@@ -107,7 +108,14 @@ pub(crate) struct Device {
     /// The visibility in the settings.
     pub(crate) visibility: Visibility,
     pub(crate) direct: DirectSettings,
-    tor: bool,
+    /// True if the user has switched Tor on. It applies from the next start.
+    pub(crate) tor: bool,
+    /// True if its network has no way to Tor or a relay.
+    pub(crate) lacks_internet: bool,
+    /// True for a computer that tells its engine about its network, Tor and relays.
+    pub(crate) reports_network: bool,
+    /// The number of its commits.
+    pub(crate) commits: u64,
     onion: Option<onions::OnionIdentity>,
     /// Clients authorised to connect to its onion service.
     pub(crate) access: Access,
@@ -177,6 +185,9 @@ impl Device {
             relays,
             direct: DirectSettings::default(),
             tor: person.tor,
+            lacks_internet: false,
+            reports_network: false,
+            commits: 0,
             onion: None,
             access: Access::Nobody,
             invites: Vec::new(),
@@ -205,7 +216,9 @@ impl Device {
     /// page. Runs with direct links have fewer, because a page has no such links.
     pub(crate) const fn is_web_page(&self) -> bool {
         let turn = self.index as u64 + self.location;
-        !self.tor && if self.direct.is_simulated { turn % 4 == 3 } else { turn % 3 == 1 }
+        !self.tor
+            && !self.reports_network
+            && if self.direct.is_simulated { turn % 4 == 3 } else { turn % 3 == 1 }
     }
 
     /// The keyring that the engine had last.
@@ -309,6 +322,12 @@ impl Device {
             location: self.location,
             is_web_page: self.is_web_page(),
             direct_link_obstacle: self.direct.obstacle(self.is_web_page()),
+            network: self.reports_network.then(|| network::NetworkReport {
+                is_offline: self.place.is_none(),
+                lacks_internet: self.lacks_internet,
+                has_tor: self.tor,
+                relays: BTreeMap::new(),
+            }),
             acquaintances: Arc::default(),
             inbox: VecDeque::new(),
             outbox: Rc::default(),
@@ -354,7 +373,7 @@ impl Device {
     /// Returns the inputs for the state machine when this device regains a network.
     pub(crate) fn tor_reconnect_inputs(&self) -> Vec<Input> {
         let Some(onion) = &self.onion else { return Vec::new() };
-        vec![Input::OnionUp(onion.address.clone()), Input::Tor { works: true }]
+        vec![Input::OnionUp(onion.address.clone()), Input::Tor { works: !self.lacks_internet }]
     }
 
     /// Queues an input for the engine, if the process runs.
@@ -433,6 +452,7 @@ impl Device {
         let crashed_for_ms = self.crash.filter(|_| driver.has_crashed).map(|(_, ms)| ms);
         self.crash = self.crash.filter(|_| driver.crash_point.is_some());
         let outbox = driver.outbox.take();
+        self.commits += outbox.rounds.iter().filter(|one| !one.writes.is_empty()).count() as u64;
         if let Some(broken) = outbox.broken {
             return Err(broken);
         }

@@ -21,6 +21,7 @@
 //! - [`actions`]: plans in which they also reply, react, edit, delete and set timers
 //! - [`files`]: plans in which they also send files and control the transfers
 //! - [`direct`]: plans in which they open direct links through NATs
+//! - [`delivery`]: what users expect of each kind of chat, on each route
 //! - [`secrecy`], [`slow_routes`]: what key chains protect, and what they cost
 //! - [`shrink`]: smaller plans that fail likewise
 //!
@@ -32,6 +33,7 @@
 pub mod actions;
 mod byzantine;
 pub mod checks;
+pub mod delivery;
 mod device;
 pub mod direct;
 pub mod files;

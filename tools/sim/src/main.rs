@@ -4,6 +4,7 @@
 //! Exit codes: 0 no violation, 1 violation, 2 usage error.
 #![forbid(unsafe_code)]
 
+mod delivery_report;
 mod life_report;
 mod slow_routes_report;
 mod stall_report;
@@ -34,7 +35,7 @@ use life_report::Run;
     group(ArgGroup::new("one").args(["seed", "case"])),
     group(ArgGroup::new("mode")
         .args(["table", "waits", "life", "pairs", "case", "travels", "town", "groups"])
-        .arg("slow_routes"))
+        .args(["slow_routes", "delivery"]))
 )]
 struct Arguments {
     /// Number of seeds
@@ -74,6 +75,10 @@ struct Arguments {
     /// Sample histories of a group, with partitions, failures, life events and hostile members
     #[arg(long)]
     groups: bool,
+    /// Check what users expect in every cell of the delivery table, or in those whose name contains
+    /// this text, such as group/stick
+    #[arg(long, value_name = "TEXT", conflicts_with_all = ["shrink", "actions"])]
+    delivery: Option<Option<String>>,
     /// Sample message actions from the seeds, mixed with life events and failures. With --pairs:
     /// run the pairs that have an action
     #[arg(long, conflicts_with_all = ["table", "waits", "life", "case"])]
@@ -109,7 +114,7 @@ struct Arguments {
     /// Run one sequence of events, such as relay/bob:new-invite:online/alice:stolen:alone
     #[arg(long, value_name = "CASE")]
     case: Option<Case>,
-    /// With --life, --actions, --files, --direct or --pairs: run this many, by --sample-seed
+    /// With --life, --actions, --files, --direct, --pairs or --delivery: run this many
     #[arg(long, value_name = "N")]
     sample: Option<usize>,
     /// Seed that chooses the sample
@@ -154,6 +159,9 @@ fn main() -> ExitCode {
     let arguments = Arguments::parse();
     let held = match (arguments.life_run(), arguments.seed) {
         (Some(run), _) => run_one(&run.plan(), &run.options(), &arguments),
+        _ if let Some(text) = &arguments.delivery => {
+            delivery_report::run(&arguments, text.as_deref().unwrap_or_default())
+        }
         _ if arguments.groups => run_groups(&arguments),
         _ if let Some(plot) = &arguments.town => {
             town_report::run(arguments.seed.unwrap_or(1), plot, arguments.hostile)

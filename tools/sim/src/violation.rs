@@ -61,6 +61,14 @@ pub enum Invariant {
     /// A copy of a profile opens no chained message that was deleted before it, or sent two round
     /// trips after it (KCH-09, KCH-12).
     Secrecy,
+    /// A message reaches everybody who was a contact or invited when it was written.
+    Complete,
+    /// A hop that is possible is made within 10 s, plus the network's delay.
+    Prompt,
+    /// "On n of m" counts those readers, and those of them who have the message.
+    Truthful,
+    /// A chat in which a message waits offers a remedy, and following it delivers the message.
+    Advice,
 }
 
 impl Invariant {
@@ -87,6 +95,10 @@ impl Invariant {
             Self::Consent => "consent",
             Self::Addresses => "addresses",
             Self::Secrecy => "secrecy",
+            Self::Complete => "complete",
+            Self::Prompt => "prompt",
+            Self::Truthful => "truthful",
+            Self::Advice => "advice",
         }
     }
 }

@@ -1,6 +1,7 @@
 //! The simulated world: devices, the network between them, and a shared virtual clock.
 
 mod adversary;
+pub(crate) mod delivery;
 mod effects;
 pub(crate) mod groups;
 mod incidents;

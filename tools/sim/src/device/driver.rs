@@ -7,19 +7,23 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use tortalk_api::event::{EventLine, NodeEvent};
-use tortalk_api::protocol::{ChatId, DirectReason, RequestError, Response, TorConsent};
+use tortalk_api::protocol::{
+    ChatId, ContactRelay, DirectReason, RelayState, RequestError, Response, TorConsent,
+};
 use tortalk_engine::files::TransferUpdate;
-use tortalk_engine::{Core, Driver, EngineInput, Host};
+use tortalk_engine::{Core, Driver, EngineInput, Host, NetworkState};
 use tortalk_keys::acquaintance::Acquaintances;
+use tortalk_keys::relay::RelayAddress;
 use tortalk_mesh::{
     Access, Dial, LinkAction, LinkId, OnionDial, PunchAction, Ready, RelayAction, Write,
 };
-use tortalk_model::Now;
 use tortalk_model::entropy::Entropy;
+use tortalk_model::{Now, RelayKey};
 use tortalk_profile::KeySet;
 use tortalk_sqlite::SqliteError;
 use tortalk_store::{Store, StoreError};
 
+use super::network::NetworkReport;
 use super::outbox::{Outbox, Round, SimResponder};
 use super::{Disk, Owners};
 use crate::byzantine::ByzantineCarrier;
@@ -41,6 +45,7 @@ pub(crate) struct SimDriver {
     pub(super) has_push: bool,
     pub(super) pool: Option<tortalk_mesh::PoolTerms>,
     pub(super) direct_link_obstacle: Option<DirectReason>,
+    pub(super) network: Option<NetworkReport>,
     pub(super) acquaintances: Arc<Acquaintances>,
     pub(super) inbox: VecDeque<EngineInput<SimResponder>>,
     pub(super) outbox: Rc<RefCell<Outbox>>,
@@ -77,9 +82,30 @@ impl Host for SimDriver {
         self.direct_link_obstacle
     }
 
-    /// Only the users who have Tor are made to open invites.
+    /// Without a report, only the users who have Tor are made to open invites.
     fn tor_consent(&self) -> TorConsent {
-        TorConsent::On
+        match &self.network {
+            Some(report) if !report.has_tor => TorConsent::Unasked,
+            _ => TorConsent::On,
+        }
+    }
+
+    fn network_state(&self, core: &Core) -> Result<NetworkState, StoreError> {
+        Ok(self.network.as_ref().map(|report| report.state(core)).unwrap_or_default())
+    }
+
+    fn record_relay_state(
+        &mut self,
+        _: &Core,
+        relay: &RelayKey,
+        state: RelayState,
+    ) -> Option<NodeEvent> {
+        self.network.as_mut()?.relays.insert(*relay, state);
+        None
+    }
+
+    fn contact_relay_status(&self, _: &Core, relay: &RelayAddress) -> ContactRelay {
+        self.network.as_ref().unwrap_or(&NetworkReport::default()).contact_relay(relay)
     }
 
     fn pool_terms(&self) -> Option<tortalk_mesh::PoolTerms> {

@@ -380,7 +380,7 @@ impl World {
         Ok(self.life.response.take())
     }
 
-    fn ensure_running(&mut self, device: usize) -> Result<(), Violation> {
+    pub(super) fn ensure_running(&mut self, device: usize) -> Result<(), Violation> {
         if self.devices[device].is_on() {
             return Ok(());
         }
@@ -397,7 +397,7 @@ impl World {
         Ok(())
     }
 
-    fn stop_node(&mut self, device: usize) {
+    pub(super) fn stop_node(&mut self, device: usize) {
         self.record_trace(format_args!("n{device} quits"));
         self.devices[device].stop();
         self.lose_links(device, Loss::Notified);

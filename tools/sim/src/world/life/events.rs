@@ -303,7 +303,7 @@ impl World {
         self.command(user, Request::Visibility { value }).map(drop)
     }
 
-    pub(super) fn add_new_relay(&mut self, user: usize) -> Result<(), Violation> {
+    pub(in crate::world) fn add_new_relay(&mut self, user: usize) -> Result<(), Violation> {
         let relay = Relay::new(self.relays.len(), self.relay_dice());
         let address = self.open_relay(relay);
         self.change_relays(user, None, Some(address))
@@ -326,7 +326,7 @@ impl World {
         Ok(self.relay_number(&self.devices[user].relays()[0]))
     }
 
-    pub(super) fn relay_number(&self, address: &RelayAddress) -> usize {
+    pub(in crate::world) fn relay_number(&self, address: &RelayAddress) -> usize {
         let found = self.relays.iter().position(|relay| relay.key() == address.key());
         found.expect("users configure only simulated relays")
     }
@@ -358,7 +358,7 @@ impl World {
         address
     }
 
-    pub(super) fn change_relays(
+    pub(in crate::world) fn change_relays(
         &mut self,
         user: usize,
         removed: Option<usize>,
