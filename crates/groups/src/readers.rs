@@ -136,7 +136,7 @@ impl Group {
     }
 
     /// Returns the readers who still belong. A retired key gives way to an admitted successor.
-    pub(crate) fn readers_of(&self, slot: Slot, past: &Past) -> impl Iterator<Item = IdentityKey> {
+    pub(crate) fn readers_of(&self, past: &Past) -> impl Iterator<Item = IdentityKey> {
         let (origin, admitted) = (self.origin(past), &self.state.admitted);
         let is_replaced = |person: &IdentityKey| {
             self.readers.is_retired(person)
@@ -146,17 +146,21 @@ impl Group {
         };
         admitted.iter().copied().filter(move |person| {
             !is_replaced(person)
-                && origin.as_ref().is_some_and(|origin| self.is_meant_for(person, slot, origin))
+                && self.readers.earlier_keys(&self.me).all(|own| own != *person)
+                && origin.as_ref().is_some_and(|origin| self.readers.include(person, origin))
         })
     }
 
     /// A new key gets only what its owner is not known to have had under an earlier one.
     fn is_meant_for(&self, person: &IdentityKey, slot: Slot, origin: &Origin) -> bool {
-        let has_had =
-            |key| self.peers.get(&key).is_some_and(|one| one.confirmed.content.contains(slot));
         self.readers.was_invited(*person, origin)
-            || self.readers.include(person, origin)
-                && !self.readers.earlier_keys(person).any(has_had)
+            || self.readers.include(person, origin) && !self.has_had(person, slot)
+    }
+
+    /// Returns true if a person has confirmed this content under an earlier key.
+    pub(crate) fn has_had(&self, person: &IdentityKey, slot: Slot) -> bool {
+        let mut earlier = self.readers.earlier_keys(person).filter_map(|key| self.peers.get(&key));
+        earlier.any(|one| one.confirmed.content.contains(slot))
     }
 
     pub(crate) fn stored_past(&self, event: &Event) -> Past {

@@ -111,9 +111,16 @@ impl Group {
             Some(StatusKind::Receipt) if !is_linked => peer.receipt_at,
             Some(_) => 0,
         };
-        let ready_at = ready_at.max(peer.replaceable_at());
+        // A packet need not be given time to reach a relay that has failed since.
+        let is_soon =
+            |at: u64| (now + REPLACE_DEFERRED_AFTER + 1..=now + REPLACE_AFTER).contains(&at);
+        let replaceable_at = match peer.replaceable_at() {
+            at if is_soon(at) && route == PacketRoute::Deferred => now,
+            at => at,
+        };
+        let ready_at = ready_at.max(replaceable_at);
         if now < ready_at {
-            peer.wake(ready_at);
+            peer.wake(if is_soon(ready_at) { now + REPLACE_DEFERRED_AFTER } else { ready_at });
             return false;
         }
         if route == PacketRoute::Missing {

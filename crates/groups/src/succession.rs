@@ -6,6 +6,7 @@ use tortalk_records::{Retirement, Write};
 use crate::groups::Shared;
 use crate::host::Context;
 use crate::log::Node;
+use crate::packet::StatusKind;
 use crate::peer::LinkState;
 use crate::sets::Ranges;
 use crate::{Group, Operation, Stored};
@@ -13,6 +14,8 @@ use crate::{Line, LineKind};
 
 /// The key changes that are followed at once.
 pub(crate) const SUCCESSIONS_MAX: usize = 8;
+/// The members whom a restored node asks at once. Each answers with all that it lacks.
+const ASKED_AFTER_RESTORE_MAX: usize = 3;
 /// A node signs the removal of a key and the admission of its successor within this time.
 const REPLACEMENT_MS: u64 = 1000;
 
@@ -150,6 +153,12 @@ impl Group {
         for peer in self.peers.values_mut() {
             peer.rewind(cx);
             peer.link = LinkState::default();
+        }
+        // A single member may be the last to come online, which costs days by carrier or stick.
+        let mut members = Vec::from_iter(self.state.members.iter().filter(|one| **one != self.me));
+        members.sort_by_key(|one| !cx.is_contact(one));
+        for member in members.into_iter().take(ASKED_AFTER_RESTORE_MAX) {
+            self.peers.entry(*member).or_default().owe(StatusKind::Ask, 0);
         }
     }
 

@@ -170,16 +170,16 @@ impl Group {
 
     // req: GRP-14
     pub(crate) fn progress_at(&self, slot: Slot, past: &Past) -> Vec<(IdentityKey, Progress)> {
-        let of = |peer: &Peer| match (
-            peer.confirmed.content.contains(slot),
+        let of = |person: &IdentityKey, peer: &Peer| match (
+            peer.confirmed.content.contains(slot) || self.has_had(person, slot),
             peer.sent.content.contains(slot),
         ) {
             (true, _) => Progress::Confirmed,
             (_, true) => Progress::Sent,
             _ => Progress::Waiting,
         };
-        self.readers_of(slot, past)
-            .filter_map(|person| Some((person, of(self.peers.get(&person)?))))
+        self.readers_of(past)
+            .filter_map(|person| Some((person, of(&person, self.peers.get(&person)?))))
             .collect()
     }
 }

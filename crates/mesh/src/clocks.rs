@@ -11,6 +11,9 @@ use tortalk_mesh_io::keyring::Keyring;
 use tortalk_model::{MonoMillis, Now, UnixMillis};
 pub(crate) use tortalk_records::has_passed;
 
+/// The most by which a card or a refusal can correct our idea of somebody's time.
+pub(crate) const CLOCK_ERROR_MAX: Duration = Duration::from_secs(7 * 24 * 3600);
+
 /// Drift between the wall and monotonic clocks that counts as a clock jump.
 const JUMP_THRESHOLD_MS: u64 = 60_000;
 /// A gap this long means that the host was suspended. The state machine is polled at least once a

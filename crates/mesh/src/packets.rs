@@ -9,9 +9,9 @@ mod routes;
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
-use tortalk_keys::card::Card;
 use tortalk_keys::invite::GroupLink;
 
+use tortalk_keys::card::{Card, CardKind};
 use tortalk_keys::member_card::MemberCard;
 use tortalk_model::{Envelope, EnvelopeId, IdentityKey, MailboxKey, MonoMillis, Now};
 use tortalk_seal::{Body, OpenedMessage};
@@ -35,7 +35,9 @@ pub enum PacketNews {
     Taken(IdentityKey, EnvelopeId),
     /// A packet on a link was refused, or the link has closed.
     Lost(IdentityKey, EnvelopeId),
-    /// A link with this person is ready or has closed, or their intro card has arrived.
+    /// A held packet was refused for its expiry, and is gone. A new one expires earlier.
+    Misdated(IdentityKey, EnvelopeId),
+    /// A link with this person is ready or has closed, or another route may have opened.
     LinkChanged(IdentityKey),
     /// A drop held this card.
     Card(Box<MemberCard>),
@@ -87,11 +89,23 @@ impl Mesh {
             });
             if known.is_none() {
                 self.relays.forget_admin_fetch(link.admin);
+                self.carrying.drops.rescan();
             }
             self.contact_book
                 .members
                 .admins
                 .insert(link.admin, (link.clone(), known.and_then(|(_, card)| card.clone())));
+        }
+    }
+
+    /// Takes the intro card of an admin whom the user asks to join, if it is that of their link.
+    pub(crate) fn learn_admin_card(&mut self, card: &Card) {
+        if let Some((link, known)) = self.contact_book.members.admins.get_mut(&card.identity())
+            && (card.kind(), card.intro_mailbox()) == (CardKind::Intro, link.intro_mailbox)
+            && known.as_ref().is_none_or(|old| card.supersedes(old))
+        {
+            *known = Some(card.clone());
+            self.packets.news.push(PacketNews::LinkChanged(link.admin));
         }
     }
 
@@ -217,7 +231,20 @@ impl Mesh {
 
     /// Reports the held packets whose delivery this step has ended.
     pub(crate) fn track_packet_writes<R: Read>(&mut self, step: &mut Step<'_, R>) {
+        for id in core::mem::take(&mut self.contact_book.members.misdated) {
+            if let Some(to) = self.contact_book.members.held.remove(&id) {
+                self.drop_envelope(step, id);
+                self.packets.news.push(PacketNews::Misdated(to, id));
+            }
+        }
         for at in 0..step.ready.writes.len() {
+            // After a restore, a contact has no route until their card is checked (REQ-51).
+            if let Write::PutRepairState { contact, .. } = step.ready.writes[at]
+                && self.contact_book.members.own.is_some()
+                && self.links.open_ids_for(&contact).is_empty()
+            {
+                self.packets.news.push(PacketNews::LinkChanged(contact));
+            }
             if let Write::DropEnvelope(id) | Write::LeftAtRelay(id) = step.ready.writes[at]
                 && let Some(to) = self.contact_book.members.held.remove(&id)
             {

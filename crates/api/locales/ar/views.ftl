@@ -253,6 +253,7 @@ view-group-undone-admission = دعوة { $name } لاغية
 view-group-undone-name = عاد اسم المجموعة إلى «{ $title }»
 view-group-undone-timer = عادت الرسائل المختفية إلى إعدادها السابق
 view-group-held-back = غير مؤكدة: الكتابة الآن للمشرفين فقط
+view-group-old-key = أكّدها { $count } من { $total } من الأعضاء. يرفض الآخرون مفتاحك السابق: أرسلها مجددًا
 view-no-network = هذا الحاسوب بلا شبكة، لذا تنتظر الرسائل إلى { $name }.
 view-no-network-hotspot = تكفي أي شبكة Wi-Fi، حتى نقطة اتصال هاتف بلا إنترنت. اتصلا بها كلاكما.
 view-no-network-cable = يعمل أيضًا كابل شبكة بين حاسوبين، دون موجّه.

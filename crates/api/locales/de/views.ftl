@@ -241,6 +241,7 @@ view-group-undone-admission = Die Einladung von { $name } ist ungültig
 view-group-undone-name = Die Gruppe heißt wieder „{ $title }“
 view-group-undone-timer = Für verschwindende Nachrichten gilt wieder die frühere Einstellung
 view-group-held-back = Nicht bestätigt: Jetzt können nur Administratoren schreiben
+view-group-old-key = Von { $count } von { $total } Mitgliedern bestätigt. Die anderen lehnen deinen früheren Schlüssel ab: Sende sie noch einmal
 view-no-network = Dieser Computer hat kein Netz, daher warten Nachrichten an { $name }.
 view-no-network-hotspot = Jedes WLAN genügt, auch der Hotspot eines Telefons ohne Internet. Verbindet euch beide damit.
 view-no-network-cable = Auch ein Netzwerkkabel zwischen zwei Computern genügt, ohne Router.

@@ -241,6 +241,7 @@ view-group-undone-admission = The invitation of { $name } is void
 view-group-undone-name = The group is named “{ $title }” again
 view-group-undone-timer = Disappearing messages have their earlier setting again
 view-group-held-back = Not confirmed: only admins can write now
+view-group-old-key = Confirmed by { $count } of { $total } members. The others refuse your earlier key: send it again
 view-no-network = This computer has no network, so messages to { $name } wait.
 view-no-network-hotspot = Any Wi-Fi will do, even a phone's hotspot without internet. Both of you join it.
 view-no-network-cable = A network cable between two computers works too, without a router.

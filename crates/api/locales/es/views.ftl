@@ -241,6 +241,7 @@ view-group-undone-admission = La invitación de { $name } es nula
 view-group-undone-name = El grupo vuelve a llamarse «{ $title }»
 view-group-undone-timer = Los mensajes temporales vuelven a su ajuste anterior
 view-group-held-back = Sin confirmar: ahora solo escriben los administradores
+view-group-old-key = Confirmado por { $count } de { $total } miembros. Los demás rechazan tu clave anterior: envíalo de nuevo
 view-no-network = Este equipo no tiene red, así que los mensajes para { $name } esperan.
 view-no-network-hotspot = Sirve cualquier wifi, incluso el punto de acceso de un teléfono sin internet. Ambos deben conectarse a él.
 view-no-network-cable = También sirve un cable de red entre dos equipos, sin router.

@@ -241,6 +241,7 @@ view-group-undone-admission = دعوت { $name } باطل است
 view-group-undone-name = نام گروه دوباره «{ $title }» است
 view-group-undone-timer = پیام‌های ناپدیدشونده به تنظیم پیشین برگشتند
 view-group-held-back = تأیید نشده: اکنون فقط مدیران می‌نویسند
+view-group-old-key = { $count } از { $total } عضو تأیید کرده‌اند. دیگران کلید پیشین شما را نمی‌پذیرند: دوباره بفرستید
 view-no-network = این رایانه شبکه ندارد، پس پیام‌های { $name } منتظر می‌مانند.
 view-no-network-hotspot = هر وای‌فای کافی است، حتی هات‌اسپات تلفنی که اینترنت ندارد. هر دو به آن وصل شوید.
 view-no-network-cable = یک کابل شبکه میان دو رایانه هم بدون روتر کار می‌کند.

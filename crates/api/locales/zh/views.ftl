@@ -238,6 +238,7 @@ view-group-undone-admission = 对 { $name } 的邀请已作废
 view-group-undone-name = 群组名称恢复为“{ $title }”
 view-group-undone-timer = 限时消息已恢复为之前的设置
 view-group-held-back = 未确认：现在只有管理员可以发言
+view-group-old-key = { $total } 位成员中有 { $count } 位已确认。其他人会拒绝你的旧密钥：请重新发送
 view-no-network = 这台电脑没有网络，发给 { $name } 的消息正在等待。
 view-no-network-hotspot = 任何 Wi-Fi 都可以，即使是没有互联网的手机热点。双方都连接它即可。
 view-no-network-cable = 用一根网线连接两台电脑也可以，无需路由器。

@@ -69,7 +69,8 @@ impl<D: Driver> Engine<D> {
             view.change = change(group, entry, part, &self.core.mesh.me());
             item.action_state = view.change.as_ref().map(|_| DeliveryState::Queued);
             if view.author.is_me && matches!(item.kind, ContentKind::Text | ContentKind::File) {
-                add_delivery(group, item, &mut view, part);
+                let has_old_key = part.author != self.core.mesh.me();
+                add_delivery(group, item, &mut view, (part, has_old_key));
                 self.add_place(item, &mut view, entry)?;
             }
         }
@@ -295,7 +296,12 @@ fn change(
     group.is_unconfirmed(&event).then(|| ChatStatus::new(Severity::Neutral, id))
 }
 
-fn add_delivery(group: &Group, item: &mut TimelineItem, view: &mut MessageView, part: &GroupPart) {
+fn add_delivery(
+    group: &Group,
+    item: &mut TimelineItem,
+    view: &mut MessageView,
+    (part, has_old_key): (&GroupPart, bool),
+) {
     let event = Event::parse(&part.event).ok();
     let progress = event.as_ref().map(|event| group.progress(event)).unwrap_or_default();
     let count = |wanted| progress.iter().filter(|(_, one)| *one == wanted).count() as u32;
@@ -306,7 +312,8 @@ fn add_delivery(group: &Group, item: &mut TimelineItem, view: &mut MessageView, 
         _ if confirmed > 0 && confirmed == total => {
             (DeliveryState::Delivered, DeliveryIcon::Delivered)
         }
-        Some(event) if confirmed == 0 && !group.is_sending(event) => {
+        // req: GRP-41
+        Some(event) if has_old_key || confirmed == 0 && !group.is_sending(event) => {
             (DeliveryState::NotConfirmed, DeliveryIcon::Failed)
         }
         _ if confirmed + sent > 0 => (DeliveryState::Handed, DeliveryIcon::Sent),
@@ -318,6 +325,7 @@ fn add_delivery(group: &Group, item: &mut TimelineItem, view: &mut MessageView, 
             "view-group-held-back"
         }
         (_, 0) => "view-group-no-readers",
+        (DeliveryState::NotConfirmed, _) if has_old_key => "view-group-old-key",
         _ if item.file.as_ref().is_some_and(|file| !file.inline) => "view-group-offered",
         _ => "view-group-delivery",
     };

@@ -95,6 +95,18 @@ impl Groups {
     /// Records that a packet on a link did not arrive.
     pub fn on_lost(&mut self, host: &mut dyn Host, to: &IdentityKey, packet: EnvelopeId) {
         let again = self.shared.context(host).shared.clock + STALL_WAIT;
+        self.lose_packet(to, packet, again);
+    }
+
+    /// Records that a packet was refused for its expiry, and can be sent again at once.
+    pub fn on_misdated(&mut self, to: &IdentityKey, packet: EnvelopeId) {
+        self.lose_packet(to, packet, 0);
+        for one in self.applications.values_mut().filter(|one| one.held == Some(packet)) {
+            (one.held, one.due) = (None, 0);
+        }
+    }
+
+    fn lose_packet(&mut self, to: &IdentityKey, packet: EnvelopeId, again: u64) {
         self.applications.values_mut().for_each(|one| one.on_lost(packet));
         for peer in self.all.values_mut().filter_map(|group| group.peers.get_mut(to)) {
             if peer.flight.as_ref().is_some_and(|flight| flight.id == packet) {

@@ -6,7 +6,7 @@
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
-use tortalk_keys::card::Card;
+use tortalk_keys::card::{Card, CardKind};
 use tortalk_keys::{Signature, relay_proof};
 use tortalk_model::limits::FEATURE_DROPS;
 use tortalk_model::limits::reach::{DROP_QUERIES_MAX, HELD_DROP_LIFE};
@@ -123,6 +123,17 @@ impl Mesh {
             {
                 queries.extend(known.card_drops());
             }
+        }
+        // req: CAR-44
+        for (link, _) in self.contact_book.members.admins.values().filter(|_| !is_scanned) {
+            let is_reached = link.relays.iter().any(|relay| !self.relays.has_failed(&relay.key()))
+                || !self.links.open_ids_for(&link.admin).is_empty();
+            queries.extend((!is_reached).then_some(DropAddress {
+                owner: link.admin,
+                kind: CardKind::Intro,
+                mailbox: link.intro_mailbox,
+                read_key: link.read_key,
+            }));
         }
         // If they exceed the limit, others get their turn in the next hour.
         shuffle(&mut queries, &mut *self.entropy);

@@ -9,7 +9,10 @@ use tortalk_keys::invite::GroupLink;
 use tortalk_keys::member_card::MemberCard;
 use tortalk_keys::relay::RelayAddress;
 use tortalk_model::MailboxKey;
-use tortalk_model::{EnvelopeId, IdentityKey};
+use tortalk_model::limits::CARRY_AHEAD_MAX;
+use tortalk_model::{Envelope, EnvelopeId, IdentityKey, Now, UnixMillis};
+
+use crate::clocks::{CLOCK_ERROR_MAX, PeerClock};
 
 #[derive(Default)]
 pub(crate) struct Members {
@@ -22,6 +25,10 @@ pub(crate) struct Members {
     pub(crate) admins: BTreeMap<IdentityKey, (GroupLink, Option<Card>)>,
     /// The held envelopes that are packets, with their recipients.
     pub(crate) held: BTreeMap<EnvelopeId, IdentityKey>,
+    /// The earliest clock that has refused a packet for each recipient in this run.
+    slow_clocks: BTreeMap<IdentityKey, PeerClock>,
+    /// The held packets that have to be sealed again by such a clock.
+    pub(crate) misdated: Vec<EnvelopeId>,
 }
 
 impl Members {
@@ -36,6 +43,35 @@ impl Members {
             (_, Some((link, _))) if link.intro_mailbox == mailbox => Some(&link.relays),
             _ => None,
         }
+    }
+
+    /// Notes that a relay or a carrier, whose clock shows `reported`, has refused an envelope for
+    /// its expiry. Each repetition needs a clock that is a day earlier, so a liar causes few.
+    // req: GRP-40
+    pub(crate) fn record_expiry_refusal(
+        &mut self,
+        envelope: &Envelope,
+        reported: UnixMillis,
+        now: Now,
+    ) {
+        let Some(to) = self.held.get(&envelope.id()).copied() else { return };
+        if now.wall.saturating_sub(CLOCK_ERROR_MAX) <= reported
+            && reported.saturating_add(CARRY_AHEAD_MAX) < envelope.header().expires_at
+        {
+            let reported = self.time_for_expiry(&to, reported, now);
+            self.slow_clocks.insert(to, PeerClock { reported, at: now.mono });
+            self.misdated.push(envelope.id());
+        }
+    }
+
+    /// Returns the time from which the life of a packet for this person counts.
+    pub(crate) fn time_for_expiry(
+        &self,
+        to: &IdentityKey,
+        theirs: UnixMillis,
+        now: Now,
+    ) -> UnixMillis {
+        self.slow_clocks.get(to).map_or(theirs, |clock| theirs.min(clock.now(now)))
     }
 
     pub(crate) fn own_mailbox(&self) -> Option<&MailboxSecret> {

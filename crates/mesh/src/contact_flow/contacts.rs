@@ -379,7 +379,9 @@ impl Mesh {
                 self.links.close(step, id, ByeReason::Policy);
             }
         } else {
-            self.messages.queue_review(&identity, RetryCause::Change);
+            // We have discarded their receipts, and only a new envelope brings another.
+            // req: REQ-50
+            self.messages.queue_review(&identity, RetryCause::Copied);
             self.introduce_ourselves(step, &identity);
             // We have discarded any card that they sent meanwhile.
             self.relays.fetch_card_soon(identity);

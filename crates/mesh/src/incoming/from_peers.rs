@@ -87,6 +87,7 @@ impl Mesh {
             Frame::Drop(frame) => {
                 if let Some(card) = self.on_drop_frame(step, link, frame) {
                     let owner = card.identity();
+                    self.learn_admin_card(&card);
                     self.record_answer_route(&owner);
                     self.on_fetched_card(step, card, owner)?;
                 }

@@ -179,6 +179,9 @@ impl Mesh {
                 step.ready.events.push(Event::ClockDiffers { contact, offset_ms });
                 self.reseal_for_carrier_clock(step, &message_id, &ack.id, ack.now)?;
             }
+            (RefusalReason::Expired, _) if let Some(held) = step.envelope(&ack.id)? => {
+                self.contact_book.members.record_expiry_refusal(&held.envelope, ack.now, step.now);
+            }
             _ => {}
         }
         Ok(())

@@ -68,6 +68,10 @@ impl Mesh {
         refusal: RelayRefusal,
     ) -> Result<(), R::Error> {
         if let Some(left) = self.relays.handle_refusal(step, relay, id, refusal) {
+            if let Some(held) = step.envelope(&id)? {
+                let members = &mut self.contact_book.members;
+                members.record_expiry_refusal(&held.envelope, refusal.now, step.now);
+            }
             let sealed = self.reseal_for_relay_clock(step, &left, refusal.now)?;
             self.relays.deposit_resealed(step, relay, left, sealed);
         }

@@ -198,8 +198,19 @@ impl Mesh {
                     .contains(&message.message_id))
             && !self.disappears(step, message)?
             && let Some(signed) = signed_of(message)
+            && let Some(last) = self.resend_confirmed(step, contact, &signed)
+            && let Some(known) = self.contact_book.get_mut(contact)
         {
-            self.resend_confirmed(step, contact, &signed);
+            // Their new card may be slower still, and then this copy is sealed to a lost key.
+            // req: DLV-40
+            let ResendRequest { chain_id, from, to } =
+                known.repair.open_resend.unwrap_or(ResendRequest {
+                    chain_id: known.contact.chain_id,
+                    from: known.contact.next_counter,
+                    to: u64::MAX,
+                });
+            let from = if message.counter > 0 { from.min(message.counter) } else { from };
+            known.set_open_resend(step, Some(ResendRequest { chain_id, from, to }), Some(last));
         }
         Ok(())
     }

@@ -75,8 +75,8 @@ impl Mesh {
         let signed =
             self.sign_new(&step, to, (ChainId::from_bytes([0; 8]), 0), Body::Group(packet))?;
         // Expiries are rounded up to the hour.
-        let expires_at =
-            self.their_now(&to, now).saturating_add(ENVELOPE_LIFE_MAX - Duration::from_secs(3600));
+        let start = self.contact_book.members.time_for_expiry(&to, self.their_now(&to, now), now);
+        let expires_at = start.saturating_add(ENVELOPE_LIFE_MAX - Duration::from_secs(3600));
         let (member, contact) =
             (self.contact_book.members.cards.get(&to), self.contact_book.accepted(&to));
         let contact = contact.and_then(|known| known.card.as_ref());

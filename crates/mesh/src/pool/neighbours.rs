@@ -22,6 +22,9 @@ const NEIGHBOURS_MAX: usize = 256;
 const HEARD_WITHIN: Duration = Duration::from_secs(60);
 const DIAL_BACKOFF: Backoff = Backoff::new(Duration::from_secs(10), Duration::from_secs(600));
 const DIAL_INTERVAL: Duration = Duration::from_millis(250);
+/// The links to one address. Those with an earlier instance there may be dead, but only a beacon
+/// says so, and anybody can forge that.
+const LINKS_PER_ADDRESS_MAX: usize = 3;
 const ACCEPTS_PER_S: u32 = 8;
 /// A link may be replaced once it is this old, so that everybody in a crowd gets a turn.
 const TURN: Duration = Duration::from_secs(60);
@@ -42,6 +45,8 @@ impl Default for Neighbours {
 #[derive(Default)]
 struct Neighbour {
     instance: Option<InstanceId>,
+    /// The time at which that instance replaced another.
+    replaced_at: Option<MonoMillis>,
     heard_at: Option<MonoMillis>,
     /// The time of the last dial, and the wait after it.
     dialled: Option<(MonoMillis, Duration)>,
@@ -60,7 +65,8 @@ impl Neighbours {
             oldest.map(|(address, _)| *address).and_then(|oldest| self.known.remove(&oldest));
         }
         let known = self.known.entry(address).or_default();
-        if instance.is_some() && core::mem::replace(&mut known.instance, instance) != instance {
+        if instance.is_some() && known.instance != instance {
+            known.replaced_at = core::mem::replace(&mut known.instance, instance).map(|_| now);
             known.dialled = None;
         }
         known.heard_at = Some(now);
@@ -87,9 +93,14 @@ impl Neighbours {
         let has_room = place_among(links, true, now).is_some();
         for (address, known) in self.known.iter_mut().filter(|(_, known)| known.is_due) {
             known.is_due = false;
+            let theirs = links.values().filter(|link| link.is_dialled && link.address == *address);
+            let is_current = |link: &Exchange| known.replaced_at.is_none_or(|at| at <= link.since);
+            // req: WRP-30
+            let is_linked =
+                theirs.clone().any(is_current) || theirs.count() >= LINKS_PER_ADDRESS_MAX;
             if has_room
                 && known.heard_at.is_some_and(|at| now.since(at) <= HEARD_WITHIN)
-                && !links.values().any(|link| link.is_dialled && link.address == *address)
+                && !is_linked
             {
                 known.dialled =
                     Some((now, DIAL_BACKOFF.after(known.dialled.map(|(_, wait)| wait))));

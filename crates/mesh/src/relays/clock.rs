@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use tortalk_keys::card::Card;
 use tortalk_model::{IdentityKey, Now, RelayKey, UnixMillis};
 
-use crate::clocks::{PeerClock, offset_ms};
+use crate::clocks::{CLOCK_ERROR_MAX, PeerClock, offset_ms};
 use crate::mesh::Mesh;
 
 /// The owner of a clock.
@@ -67,7 +68,21 @@ impl Mesh {
         let at = |offset| UnixMillis(now.wall.0.saturating_add_signed(offset));
         // Only the contact would accept an envelope that expires in 1970.
         let reported = offset.map(at).filter(|theirs| !theirs.is_unset());
-        reported.unwrap_or_else(|| at(self.median_offset_ms(now)))
+        reported.unwrap_or_else(|| self.not_before_keys(contact, at(self.median_offset_ms(now))))
+    }
+
+    /// Advances an estimate of a person's clock that is too early for every key in one of their
+    /// cards. Their clock had reached that time when they signed it.
+    // req: RLC-40
+    fn not_before_keys(&self, person: &IdentityKey, estimate: UnixMillis) -> UnixMillis {
+        let (known, members) = (self.contact_book.get(person), &self.contact_book.members);
+        let cards = known.into_iter().flat_map(|known| [&known.card, &known.intro_card]);
+        let cards = cards.chain(members.admins.get(person).map(|(_, card)| card)).flatten();
+        let first_key = |card: &Card| card.sealing_keys().iter().map(|key| key.not_before).min();
+        let member_key = members.cards.get(person).map(|card| card.details.key.not_before);
+        let latest = estimate.saturating_add(CLOCK_ERROR_MAX);
+        let starts = cards.filter_map(first_key).chain(member_key);
+        starts.filter(|start| *start <= latest).fold(estimate, UnixMillis::max)
     }
 
     /// Returns the contact's clock minus ours, in milliseconds.

@@ -64,6 +64,19 @@ fn a_clock_that_was_wrong_for_a_minute_holds_nothing_up() {
     }
 }
 
+// req: RLC-40
+#[test]
+fn a_sender_whose_clock_is_up_to_a_week_slow_can_write() {
+    for (days, arrives) in [(-2, true), (-6, true), (-9, false)] {
+        let mut net = pair();
+        net.world.people[ALICE].clock_offset_ms = days * DAY_MS;
+        net.restart(ALICE);
+        net.world.send(ALICE, BOB, "early");
+        net.advance(SOON);
+        assert_eq!(net.world.people[BOB].received() == ["early"], arrives, "{days}");
+    }
+}
+
 // req: RLC-29
 #[test]
 fn relay_with_corrected_clock_gets_rejected_and_expired_envelopes_again() {

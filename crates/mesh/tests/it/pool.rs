@@ -314,6 +314,24 @@ fn links_are_limited_and_need_the_switch_and_visibility() {
     );
 }
 
+// req: WRP-30
+#[test]
+fn a_carrier_who_returns_is_dialled_despite_a_dead_link() {
+    let (mut node, address) = (carrier(0, 64), SocketAddr::from(([192, 0, 2, 7], 4000)));
+    let mut is_dialled = |instance: u8| {
+        node.wait(Duration::from_secs(1));
+        node.person.events.clear();
+        let instance_id = tortalk_model::InstanceId::from_bytes([instance; _]);
+        node.feed(Input::Heard { address, instance_id });
+        let dials = node.person.events.iter().any(|event| matches!(event, Event::DialPool(_)));
+        if dials {
+            node.link_by(&Puppet::new(9), Role::Initiator, HASH, Transport::Pool(address));
+        }
+        dials
+    };
+    assert_eq!([1, 1, 2, 2, 3, 4].map(&mut is_dialled), [true, false, true, false, true, false]);
+}
+
 // req: WRP-04, WRP-21
 #[test]
 fn a_text_is_delivered_from_any_wrapper_and_under_a_retired_key() {
