@@ -55,6 +55,10 @@ impl Group {
         if may_write(&self.state) && !may_write(&old) {
             self.peers.values_mut().for_each(|peer| peer.rewind(cx));
         }
+        // This admission may be dated earlier than the one that was known.
+        if let Some(peer) = self.peers.get_mut(&node.subject) {
+            peer.skipped = Default::default();
+        }
         // Somebody who was out may have deleted the group.
         if matches!(node.operation, Operation::Admit(one) if !old.admitted.contains(&one))
             && let Some(peer) = self.peers.get_mut(&node.subject)

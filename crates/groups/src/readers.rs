@@ -123,7 +123,6 @@ impl Group {
 
     pub(crate) fn review_readers(&mut self, statements: &BTreeMap<IdentityKey, Statement>) {
         self.readers = Arc::new(Readers::new(&self.log, &self.state, statements));
-        self.peers.values_mut().for_each(|peer| peer.skipped = Default::default());
     }
 
     /// Returns true if a person is to get this content.

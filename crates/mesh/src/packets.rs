@@ -178,17 +178,6 @@ impl Mesh {
         Ok(step.ready)
     }
 
-    /// Keeps the intro card that the admin of a link has shown at its onion service.
-    pub(crate) fn on_admin_card(&mut self, card: &Card) {
-        let admin = self.contact_book.members.admins.get_mut(&card.identity());
-        if let Some((link, known)) =
-            admin.filter(|(link, _)| link.intro_mailbox == card.intro_mailbox())
-        {
-            *known = Some(card.clone());
-            self.packets.news.push(PacketNews::LinkChanged(link.admin));
-        }
-    }
-
     /// Hands up a packet.
     pub(crate) fn receive_packet<R: Read>(
         &mut self,

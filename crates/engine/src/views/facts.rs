@@ -125,7 +125,7 @@ impl<D: Driver> Engine<D> {
         only: Option<&IdentityKey>,
     ) -> Result<Vec<Contact>, StoreError> {
         let problems = self.problems_of(only, end_of_period(self.driver.now()))?;
-        let all = Vec::from_iter(self.core.contacts()?.one_or_all(only).into_iter().cloned());
+        let all = Vec::from_iter(self.core.contacts()?.one_or_all(only).iter().cloned());
         let mut troubled = Vec::new();
         for contact in all {
             let mut is_troubled = problems.contains_key(&contact.identity);

@@ -67,6 +67,21 @@ impl Groups {
             let cx = &mut self.shared.context(host);
             self.applications.values_mut().for_each(|one| one.repeat(cx));
         }
+        // Two members whose cards change at once cannot reach each other. A released inviter passes
+        // the new cards on only when asked.
+        if self
+            .shared
+            .cards
+            .get(&self.me)
+            .is_some_and(|old| old.details.relays != card.details.relays)
+        {
+            for group in self.all.values_mut().filter(|group| group.is_member(&self.me)) {
+                let inviter = group.inviter().filter(|one| group.is_member(one));
+                if let Some(peer) = inviter.and_then(|one| group.peers.get_mut(&one)) {
+                    peer.owe(StatusKind::Ask, 0);
+                }
+            }
+        }
         self.store_card(host, card);
     }
 
@@ -156,6 +171,7 @@ impl Groups {
         for group in self.all.values_mut() {
             group.needs_upkeep = true;
             group.review_readers(&cx.shared.statements);
+            group.peers.values_mut().for_each(|peer| peer.skipped = Default::default());
             let Some(peer) = group.peers.get_mut(&person) else { continue };
             peer.withdraw(cx);
             group.wake_members(0);

@@ -11,6 +11,7 @@ use tortalk_wire::{
 use super::requests::EnvelopeSource;
 use crate::contact_book::CardSource;
 use crate::delivery::RetryCause;
+use crate::packets::PacketNews;
 use crate::step::Step;
 use crate::verdict::Verdict;
 use crate::{LinkAction, LinkId, Mesh, Read};
@@ -42,7 +43,8 @@ impl Mesh {
         let peer = link.peer;
         match (link.role, frame) {
             (Role::Responder, Frame::Msg(msg)) => {
-                if self.answer_invite_request(step, id, peer, msg)? {
+                let was_packet = self.answer_invite_request(step, id, peer, msg)?;
+                if was_packet {
                     return Ok(());
                 }
             }
@@ -121,7 +123,9 @@ impl Mesh {
         self.mark_checked(step, &peer);
         match kind {
             CardKind::Intro => {
-                self.on_admin_card(&card);
+                // A request to join has to use this link before the contact request does.
+                self.learn_admin_card(&card);
+                self.packets.news.push(PacketNews::LinkChanged(peer));
                 self.handle_intro_card(step, &peer, card, CardSource::Owner)
             }
             CardKind::Contact => {

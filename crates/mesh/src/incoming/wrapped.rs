@@ -7,7 +7,6 @@ use tortalk_seal::{Body, Unsealed};
 use tortalk_wire::Frame;
 
 use super::requests::EnvelopeSource;
-use crate::packets::PacketNews;
 use crate::step::Step;
 use crate::{LinkId, Mesh, Read};
 
@@ -104,12 +103,9 @@ impl Mesh {
             ReadKey::new(&key) == *read_key
                 && card.contact_mailbox().unwrap_or_else(|| card.intro_mailbox()) == mailbox
         };
-        if let Some((link, known)) = self.contact_book.members.admins.get_mut(&owner)
-            && is_of(link.read_key, link.intro_mailbox)
-            && known.as_ref().is_none_or(|old| card.supersedes(old))
-        {
-            *known = Some(card.clone());
-            self.packets.news.push(PacketNews::LinkChanged(owner));
+        let admin = self.contact_book.members.admins.get(&owner);
+        if admin.is_some_and(|(link, _)| is_of(link.read_key, link.intro_mailbox)) {
+            self.learn_admin_card(&card);
         }
         let drops = self.contact_book.accepted(&owner).map(|known| known.card_drops());
         // A contact card would pass for an acceptance, whoever had forwarded it.

@@ -76,7 +76,7 @@ impl NeighbourClocks {
         offsets.sort_unstable();
         self.offset_ms = offsets.get(offsets.len() / 2).and_then(|&high| {
             let low = offsets[(offsets.len() - 1) / 2];
-            (low > 0).then_some(low).or((high < 0).then_some(high))
+            (low > 0).then_some(low).or_else(|| (high < 0).then_some(high))
         });
     }
 }

@@ -337,8 +337,7 @@ async fn a_group_of_the_creators_contacts_talks_without_a_relay() {
         other.until("the invitation", |event| matches!(event, NodeEvent::Group { .. })).await;
         other.ask(change(GroupAction::Accept, None)).await.unwrap();
     }
-    // The last to be invited writes first, so that each author knows of all the others.
-    for author in (0..names.len()).rev() {
+    for author in 0..names.len() {
         nodes[author]
             .ask(Request::Send { to: "group:Hikers".into(), text: names[author].into() })
             .await
@@ -357,4 +356,36 @@ async fn a_group_of_the_creators_contacts_talks_without_a_relay() {
         assert!(node.routes().await.iter().all(|(_, way)| *way == Way::Onion));
         node.stop().await;
     }
+}
+
+// req: GRP-37
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "slow: a Tor network"]
+async fn a_group_link_admits_a_stranger_who_has_only_tor() {
+    let network = TorNetwork::shared();
+    let people = ["alice", "bob"].map(|name| person(name, network));
+    let (mut alice, mut bob) = (start(&people[0]).await, start(&people[1]).await);
+    alice.onion().await;
+    bob.onion().await;
+    let group = || "Hikers".to_owned();
+    alice
+        .ask(Request::GroupCreate { name: group(), people: Vec::new(), from: None })
+        .await
+        .unwrap();
+    let open = Request::GroupChange { group: group(), action: GroupAction::OpenLink, who: None };
+    alice.ask(open).await.unwrap();
+    let Ok(Response::Group(line)) = alice.ask(Request::Group { group: group() }).await else {
+        panic!("the group is missing");
+    };
+    bob.ask(Request::GroupJoin { link: line.link.unwrap().address }).await.unwrap();
+    let is_member = |event: &NodeEvent| matches!(event, NodeEvent::Group { group: Some(line), .. } if line.can_write);
+    bob.until("the admission", is_member).await;
+    bob.ask(Request::Send { to: "group:Hikers".into(), text: "hello".into() }).await.unwrap();
+    let is_text = |event: &NodeEvent| match event {
+        NodeEvent::GroupItem { item, .. } => item.message.text.as_deref() == Some("hello"),
+        _ => false,
+    };
+    alice.until("the text", is_text).await;
+    alice.stop().await;
+    bob.stop().await;
 }

@@ -70,6 +70,7 @@ pub(super) async fn join(context: &Context, words: &[String], seconds: u64) -> R
         session.request(Request::GroupJoin { link }).await?;
         if !out.is_json() {
             out.line(&english(&Text::new("view-group-exposure")))?;
+            out.line(&english(&target.label))?;
             for url in contact_request::adopted_relays(session)
                 .await?
                 .iter()
