@@ -142,6 +142,11 @@ pub(crate) async fn report_text(
             out.line(&out.paint(notices::style(notice), &notices::line(notice)))?;
         }
     }
+    if is_late(&item) && item.readers.is_empty() {
+        let cause = "not delivered: nobody else is in this group, and people who are invited later \
+                     do not get earlier messages";
+        return Err(Failure::new(Exit::NotDelivered, cause));
+    }
     if is_late(&item) {
         return Err(Failure::new(
             Exit::NotDelivered,

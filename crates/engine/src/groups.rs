@@ -67,7 +67,7 @@ impl<D: Driver> Engine<D> {
                     PacketNews::Received(sender, packet) => groups.receive(host, sender, &packet),
                     PacketNews::Taken(to, id) => groups.on_taken(host, &to, id),
                     PacketNews::Lost(to, id) => groups.on_lost(host, &to, id),
-                    PacketNews::Misdated(to, id) => groups.on_misdated(&to, id),
+                    PacketNews::Outdated(to, id) => groups.on_outdated(&to, id),
                     PacketNews::LinkChanged(person) => groups.on_link_changed(&person),
                     PacketNews::Card(card) => groups.learn_card(host, *card),
                     _ => {}

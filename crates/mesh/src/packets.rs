@@ -14,6 +14,7 @@ use tortalk_keys::invite::GroupLink;
 use tortalk_keys::card::{Card, CardKind};
 use tortalk_keys::member_card::MemberCard;
 use tortalk_model::{Envelope, EnvelopeId, IdentityKey, MailboxKey, MonoMillis, Now};
+use tortalk_records::PacketRoute;
 use tortalk_seal::{Body, OpenedMessage};
 use tortalk_wire::{Ack, AckResult};
 
@@ -35,8 +36,8 @@ pub enum PacketNews {
     Taken(IdentityKey, EnvelopeId),
     /// A packet on a link was refused, or the link has closed.
     Lost(IdentityKey, EnvelopeId),
-    /// A held packet was refused for its expiry, and is gone. A new one expires earlier.
-    Misdated(IdentityKey, EnvelopeId),
+    /// A held packet is gone, because a new one gets an expiry or a relay that works.
+    Outdated(IdentityKey, EnvelopeId),
     /// A link with this person is ready or has closed, or another route may have opened.
     LinkChanged(IdentityKey),
     /// A drop held this card.
@@ -218,12 +219,32 @@ impl Mesh {
         true
     }
 
+    /// Gives up the held packets that no relay can take, if a new one would have a relay.
+    // req: GRP-43
+    pub(crate) fn reroute_packets(&mut self, now: Now, is_selected: impl Fn(&IdentityKey) -> bool) {
+        let stranded = self.contact_book.members.held.iter().filter(|(id, to)| {
+            is_selected(to)
+                && !self.relays.can_deposit(id)
+                && self.packet_route(to, now) == PacketRoute::Relay
+        });
+        let stranded = Vec::from_iter(stranded.map(|(id, _)| *id));
+        self.contact_book.members.outdated.extend(stranded);
+    }
+
     /// Reports the held packets whose delivery this step has ended.
     pub(crate) fn track_packet_writes<R: Read>(&mut self, step: &mut Step<'_, R>) {
-        for id in core::mem::take(&mut self.contact_book.members.misdated) {
+        let changed = step.ready.writes.iter().filter_map(|write| match write {
+            Write::PutContact(contact) => Some(contact.identity),
+            _ => None,
+        });
+        let changed = BTreeSet::from_iter(changed);
+        if !changed.is_empty() {
+            self.reroute_packets(step.now, |to| changed.contains(to));
+        }
+        for id in core::mem::take(&mut self.contact_book.members.outdated) {
             if let Some(to) = self.contact_book.members.held.remove(&id) {
                 self.drop_envelope(step, id);
-                self.packets.news.push(PacketNews::Misdated(to, id));
+                self.packets.news.push(PacketNews::Outdated(to, id));
             }
         }
         for at in 0..step.ready.writes.len() {

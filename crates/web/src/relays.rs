@@ -13,6 +13,7 @@ use tortalk_engine::{EngineInput, relay_state};
 use tortalk_keys::relay::Authority;
 use tortalk_mesh::relay_io::RelayDown;
 use tortalk_mesh::{RelayAction, RelayInput};
+use tortalk_model::limits::relay::{PROMPT_RECONNECTS, RECONNECT_WAIT_MAX};
 use tortalk_model::{Backoff, MailboxKey, MonoMillis, RelayKey};
 use tortalk_rpc::admission::RefusalReason;
 
@@ -25,6 +26,7 @@ use channel::{Channel, ChannelEvent};
 use session::Session;
 
 const RECONNECT: Backoff = Backoff::new(Duration::from_secs(1), Duration::from_secs(60));
+const RECONNECT_PROMPTLY: Backoff = Backoff::new(Duration::from_secs(1), RECONNECT_WAIT_MAX);
 /// A connection that lasts this long resets the backoff.
 const STABLE_AFTER: Duration = Duration::from_secs(5);
 /// Relays whose last state is remembered. Contacts choose their relays, so this is bounded.
@@ -227,7 +229,9 @@ impl Relays {
         {
             connection.retry = Retry::default();
         }
-        connection.retry.fail(RECONNECT, now.mono);
+        // req: RLC-41
+        let is_recent = connection.retry.failures < PROMPT_RECONNECTS;
+        connection.retry.fail(if is_recent { RECONNECT_PROMPTLY } else { RECONNECT }, now.mono);
         let authority = connection.authority.clone();
         if let Some(relay) = connection.key {
             inputs.push_back(EngineInput::Relay {

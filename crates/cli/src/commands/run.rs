@@ -194,12 +194,9 @@ fn event_line(out: Output, line: &EventLine, carriers: &[EvidenceLine]) -> Optio
         NodeEvent::Ready { port, identity, .. } => {
             out.paint(Style::Good, &format!("ready on port {port} as {}", short(identity)))
         }
-        NodeEvent::GroupItem { change: MessageChange::Added, item } => format!(
-            "group {}: {}: {}",
-            name(&item.message.name),
-            if item.is_mine() { "you".to_owned() } else { name(&item.view().author.name) },
-            crate::lines::preview(item)
-        ),
+        NodeEvent::GroupItem { change: MessageChange::Added, item } => {
+            messages::group_line(out, item)
+        }
         NodeEvent::MessageChanged { change, item } => messages::change_line(out, *change, item)?,
         NodeEvent::MessageDeleted { message_id, .. } => {
             format!("message {} was deleted from this profile", short_id(message_id))

@@ -259,7 +259,7 @@ impl Recipient {
         let said = message_state_label(message);
         let waits = message.state.as_deref().map(DeliveryState::parse)
             == Some(DeliveryState::WaitingForKey);
-        let why = if waits && !self.has_card { ", who has not accepted you yet" } else { "" };
+        let why = if waits && !self.has_card { ", whose acceptance has not arrived" } else { "" };
         format!("{said}{why}")
     }
 }

@@ -182,8 +182,9 @@ fn a_message_to_an_offline_contact_is_queued() {
     let home = Home::new();
     let (alice, bob) = (home.profile("alice"), home.profile("bob"));
     alice.add(&bob, "Bob");
-    let line = "not delivered within 1 s (Waiting for Bob, who has not accepted you yet): `tortalk \
-                run` will keep trying. The invite of Bob works only on the same network, through \
+    let line = "not delivered within 1 s (Waiting for Bob, whose acceptance has not arrived): \
+                `tortalk run` will keep trying. \
+                The invite of Bob works only on the same network, through \
                 people who carry messages, or by stick. Ask for a new invite with Tor or a relay. \
                 Exchange invites: `tortalk address` (from afar, `tortalk address --tor`), then \
                 `tortalk add`. Carry for everyone: `tortalk carry on`. Use a USB stick: `tortalk \

@@ -100,6 +100,67 @@ fn a_fresh_link_reconnects_a_member_after_the_relay_is_gone() {
     assert_eq!(dave.json(&["groups"]).len(), 1, "the request has ended");
 }
 
+// req: GRP-43
+#[test]
+fn what_waits_for_a_dead_relay_follows_an_exchange_of_invites() {
+    let (home, old, new) = (Home::new(), TestRelay::start(), TestRelay::with_secret([9; 32]));
+    let (alice, dave) = (at_relay(&home, "alice", &old), at_relay(&home, "dave", &old));
+    alice.run(&["groups", "create", "Hikers"]).ok();
+    let _nodes = [&alice, &dave].map(Profile::start);
+    dave.run(&["groups", "join", &link_of(&alice)]).ok();
+    wait_until("the admission", || dave.json(&["groups"])[0]["role"] == "member");
+    dave.send(GROUP, "before");
+    wait_for_text(&alice, "before");
+    let url = old.url();
+    drop(old);
+
+    for user in [&alice, &dave] {
+        user.run(&["relays", "add", &new.url()]).ok();
+        user.run(&["relays", "remove", &url]).ok();
+    }
+    for user in [&alice, &dave] {
+        // The wait outlasts the time in which a newer packet would replace this one anyway.
+        let text = format!("from {}", user.identity());
+        let advice = user.run(&["send", GROUP, &text, "--wait", "4"]).stderr;
+        assert!(advice.contains("Exchange invites"), "{advice}");
+    }
+    alice.add(&dave, "dave");
+    dave.add(&alice, "alice");
+    wait_for_text(&alice, &format!("from {}", dave.identity()));
+    wait_for_text(&dave, &format!("from {}", alice.identity()));
+}
+
+#[test]
+fn the_members_are_told_if_nobody_can_admit_the_owners_new_key() {
+    let (home, relay) = (Home::new(), TestRelay::start());
+    let (alice, successor) = (home.folder("alice"), home.folder("successor"));
+    let created = alice.json(&["init", "--name", "alice"]).remove(0);
+    alice.run(&["relays", "add", &relay.url()]).ok();
+    let bob = at_relay(&home, "bob", &relay);
+    let _nodes = found(&alice, &[(&bob, "bob")]);
+    let code = created["recovery_code"].as_str().unwrap().as_bytes();
+    successor.run_with_input(&["init", "--name", "alice", "--lost", &alice.address()], code).ok();
+    successor.run(&["relays", "add", &relay.url()]).ok();
+    let _of_successor = successor.start();
+    successor.add(&bob, "bob");
+    wait_until("the advice", || bob.run(&["status"]).stdout.contains("Create a new group"));
+    wait_until("her card", || bob.json(&["contacts"]).iter().all(|one| one["has_card"] == true));
+    bob.run(&["groups", "create", "Walkers", "--from", "Hikers"]).ok();
+    wait_until("the invitation", || !successor.json(&["groups"]).is_empty());
+}
+
+#[test]
+fn send_says_why_a_group_has_no_reader() {
+    let (home, relay) = (Home::new(), TestRelay::start());
+    let (alice, bob) = (at_relay(&home, "alice", &relay), at_relay(&home, "bob", &relay));
+    import_cards(&alice, &bob);
+    alice.run(&["groups", "create", "Hikers"]).ok();
+    let cause = || alice.run(&["send", GROUP, "hello", "--wait", "1"]).stderr;
+    assert!(cause().contains("nobody else is in this group"));
+    alice.run(&["groups", "add", "Hikers", "bob"]).ok();
+    assert!(cause().contains("Nobody has joined yet"));
+}
+
 // req: GRP-19
 #[test]
 fn one_member_cannot_use_up_the_invitations() {
@@ -142,6 +203,7 @@ fn the_timer_of_a_blocked_admin_applies() {
     let is_timed = |item: &Value| item["text"] == "fleeting" && item["timer_s"] == 3600;
     assert!(carol.json(&["history", GROUP]).iter().any(is_timed));
     assert!(!has_line(&bob, "unwanted"));
+    assert!(bob.run(&["send", GROUP, "more"]).ok().stdout.contains("You have blocked alice"));
 }
 
 // req: GRP-19

@@ -250,9 +250,14 @@ fn a_log_of_a_headless_node_has_no_text_in_it() {
     alice.settings(&format!("peers = [\"127.0.0.1:{port}\"]\n"));
     alice.run(&["send", "Bob", "very", "secret"]).ok();
     bob.run(&["send", "Alice", "secret", "too", "--wait", "0"]).ok();
+    bob.run(&["groups", "create", "Hikers"]).ok();
+    std::fs::write(home.path().join("secret.txt"), "plans").unwrap();
+    bob.run(&["send", "group:Hikers", "a secret", "--wait", "0"]).ok();
+    bob.run(&["send", "group:Hikers", "--file", "secret.txt", "--wait", "0"]).ok();
     rustix::process::kill_process(rustix::process::Pid::from_child(&child), Signal::TERM).unwrap();
     let log = Outcome::wait_for(child).ok().stdout;
     assert!(log.contains("message from Alice") && log.contains("ready on port"), "{log}");
+    assert!(log.contains("group Hikers: message from you"), "{log}");
     assert!(!log.contains("secret"), "{log}");
 }
 

@@ -104,6 +104,15 @@ impl<D: Driver> Engine<D> {
                 }
                 Progress::Confirmed => "view-delivery-on-device",
                 _ if !group.is_sending(&event) => "view-delivery-no-word",
+                _ if self.core.groups.is_retired(&person) => "view-group-key-retired",
+                _ if self
+                    .core
+                    .mesh
+                    .contact(&person)
+                    .is_some_and(|one| one.standing != ContactStatus::Accepted) =>
+                {
+                    "view-group-blocked-reader"
+                }
                 _ if !group.state().members.contains(&person) => "view-group-not-joined",
                 Progress::Sent => "view-group-sent-to",
                 Progress::Waiting => match self.place(group, (entry, &event), &person, &drive) {

@@ -120,7 +120,8 @@ impl<D: Driver> Engine<D> {
                     .and_then(|id| self.core.groups.get(&id))
                     .into_iter()
                     .flat_map(|group| &group.state().members);
-                invited.extend(others.filter(|one| self.check_invitee(one).is_ok()));
+                let current = |one| self.current_contact(one).map_or(*one, |known| known.identity);
+                invited.extend(others.map(current).filter(|one| self.check_invitee(one).is_ok()));
                 return Ok(Some(self.with_groups(batch, |groups, host| {
                     groups.create(host, name.trim(), &invited)
                 })??));

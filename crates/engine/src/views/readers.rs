@@ -33,9 +33,9 @@ impl<D: Driver> Engine<D> {
         &self,
         group: &Group,
     ) -> Result<(Vec<ChatDelay>, Option<UnixMillis>), StoreError> {
-        let waiting = self.waiting_readers(group);
+        let (waiting, absence) = (self.waiting_readers(group), self.absence_in(group)?);
         if waiting.is_empty() {
-            return Ok((Vec::new(), None));
+            return Ok((Vec::from_iter(absence), None));
         }
         let (host, mut causes) = (self.host_facts()?, Vec::<(ChatDelay, Vec<String>)>::new());
         let now = self.driver.now();
@@ -77,6 +77,7 @@ impl<D: Driver> Engine<D> {
             }
             delay
         });
+        let delays = delays.chain(absence);
         Ok((delays.collect(), forwarded_until.into_iter().chain([end_of_period(now).wall]).min()))
     }
 
@@ -104,6 +105,28 @@ impl<D: Driver> Engine<D> {
             facts.route_delay()
         };
         Ok(notice.map(|notice| delay_of(&link.group, &title, notice, &facts)))
+    }
+
+    /// Returns the reason that messages wait for people who are not in the group.
+    fn absence_in(&self, group: &Group) -> Result<Option<ChatDelay>, StoreError> {
+        let state = group.state();
+        let has_admin = state.admins.iter().any(|one| state.members.contains(one));
+        let lost = state.owner.filter(|owner| self.core.groups.is_retired(owner) && !has_admin);
+        let notice = match lost {
+            _ if group.standing() != Standing::Member => None,
+            Some(owner) => Some(Notice::new(
+                Severity::Warning,
+                Text::new("view-group-owner-lost").with("name", self.member_name(&owner)),
+            )),
+            None if state.members.len() == 1 && state.admitted.len() > 1 => {
+                let newest = self.core.store.newest_entry(&group.id())?;
+                let part = newest.and_then(|entry| entry.annotations.group);
+                part.filter(|part| part.is_own && !part.event.is_empty())
+                    .map(|_| Notice::new(Severity::Neutral, Text::new("view-group-nobody-joined")))
+            }
+            None => None,
+        };
+        Ok(notice.map(|notice| delay_of(&group.id(), &state.name, notice, &Facts::default())))
     }
 
     /// An invitee gets content only after joining, so only their invitation can lack a route.

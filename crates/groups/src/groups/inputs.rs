@@ -98,8 +98,8 @@ impl Groups {
         self.lose_packet(to, packet, again);
     }
 
-    /// Records that a packet was refused for its expiry, and can be sent again at once.
-    pub fn on_misdated(&mut self, to: &IdentityKey, packet: EnvelopeId) {
+    /// Records that a packet is gone, and that a new one can be sent at once.
+    pub fn on_outdated(&mut self, to: &IdentityKey, packet: EnvelopeId) {
         self.lose_packet(to, packet, 0);
         for one in self.applications.values_mut().filter(|one| one.held == Some(packet)) {
             (one.held, one.due) = (None, 0);

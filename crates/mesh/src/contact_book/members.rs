@@ -27,8 +27,8 @@ pub(crate) struct Members {
     pub(crate) held: BTreeMap<EnvelopeId, IdentityKey>,
     /// The earliest clock that has refused a packet for each recipient in this run.
     slow_clocks: BTreeMap<IdentityKey, PeerClock>,
-    /// The held packets that have to be sealed again by such a clock.
-    pub(crate) misdated: Vec<EnvelopeId>,
+    /// The held packets that have to be sealed again, by such a clock or for another relay.
+    pub(crate) outdated: Vec<EnvelopeId>,
 }
 
 impl Members {
@@ -60,7 +60,7 @@ impl Members {
         {
             let reported = self.time_for_expiry(&to, reported, now);
             self.slow_clocks.insert(to, PeerClock { reported, at: now.mono });
-            self.misdated.push(envelope.id());
+            self.outdated.push(envelope.id());
         }
     }
 

@@ -33,6 +33,7 @@ impl Mesh {
                     self.on_relay_replaced(step, relay)?;
                 }
                 self.relays.on_relay_down(step, relay, why);
+                self.reroute_packets(step.now, |_| true);
                 // Carriers take that relay's place.
                 self.carrying.rescan_offers();
                 self.carrying.drops.rescan();

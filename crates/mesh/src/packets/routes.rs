@@ -210,10 +210,10 @@ impl Mesh {
                 &card.details.relays,
             )
         });
+        let prefers_member = attempt.is_multiple_of(2)
+            || as_contact.as_ref().is_none_or(|found| found.route != PacketRoute::Relay);
         let known = match as_member {
-            Some(found) if found.route == PacketRoute::Relay && attempt.is_multiple_of(2) => {
-                Some(found)
-            }
+            Some(found) if found.route == PacketRoute::Relay && prefers_member => Some(found),
             as_member => as_contact.or(as_member),
         };
         let as_admin = self.contact_book.members.admins.get(to).and_then(|(link, card)| {

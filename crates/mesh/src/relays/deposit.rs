@@ -118,6 +118,12 @@ impl Relays {
         }
     }
 
+    /// Returns true if an envelope waits for a relay that has not failed.
+    pub(crate) fn can_deposit(&self, id: &EnvelopeId) -> bool {
+        let mut targets = self.deposits.get(id).into_iter().flat_map(|entry| &entry.targets);
+        targets.any(|target| !self.has_failed(&target.relay))
+    }
+
     /// Schedules a store scan for envelopes to deposit for this contact.
     pub(crate) fn queue_store_scan(&mut self, contact: IdentityKey) {
         self.unread.add(contact);

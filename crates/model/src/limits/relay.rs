@@ -6,6 +6,11 @@ use core::time::Duration;
 
 use super::DAY;
 
+/// Maximum delay between the first attempts to reconnect to a relay without Tor.
+pub const RECONNECT_WAIT_MAX: Duration = Duration::from_secs(8);
+/// The number of those attempts. They cover a restart or an outage of about ten minutes.
+pub const PROMPT_RECONNECTS: u32 = 100;
+
 /// Size of the challenge nonces that client and relay send each other to sign.
 pub const NONCE_BYTES: usize = 32;
 /// Maximum protocol versions that a relay advertises.

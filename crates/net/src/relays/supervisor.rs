@@ -62,7 +62,10 @@ impl RelaySupervisor {
             let through_tor = common.dialler.is_through_tor(&authority);
             let mut attempts = Attempts {
                 through_tor,
-                backoff: ReconnectBackoff::new(common.timeouts_for(through_tor)),
+                backoff: ReconnectBackoff::for_connection(
+                    common.timeouts_for(through_tor),
+                    through_tor,
+                ),
                 onion: OnionAttempts::default(),
                 streams: Streams::new(),
             };

@@ -378,7 +378,10 @@ async fn a_group_link_admits_a_stranger_who_has_only_tor() {
         panic!("the group is missing");
     };
     bob.ask(Request::GroupJoin { link: line.link.unwrap().address }).await.unwrap();
-    let is_member = |event: &NodeEvent| matches!(event, NodeEvent::Group { group: Some(line), .. } if line.can_write);
+    let is_member = |event: &NodeEvent| match event {
+        NodeEvent::Group { group: Some(line), .. } => line.can_write,
+        _ => false,
+    };
     bob.until("the admission", is_member).await;
     bob.ask(Request::Send { to: "group:Hikers".into(), text: "hello".into() }).await.unwrap();
     let is_text = |event: &NodeEvent| match event {

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use tortalk_mesh::relay_io::RelayDown;
 use tortalk_mesh::{Input, RelayAction, RelayInput};
+use tortalk_model::limits::relay::{PROMPT_RECONNECTS, RECONNECT_WAIT_MAX};
 use tortalk_model::{Envelope, RelayKey};
 
 use super::{SimEvent, World};
@@ -31,6 +32,7 @@ struct ConnectRequest {
     relay: usize,
     call: Option<CallId>,
     wait: u64,
+    failures: u32,
     /// End of the driver's backoff.
     backoff_until: Moment,
     /// Generation number; attempts with an earlier one are ignored.
@@ -77,6 +79,7 @@ impl World {
             relay,
             call: None,
             wait: BACKOFF_INITIAL_MS,
+            failures: 0,
             backoff_until: rests_until,
             tries,
         };
@@ -97,7 +100,11 @@ impl World {
         let number = wanted.relay;
         if !reachable || !self.relays[number].is_up {
             let again = self.now + DIAL_MS + wanted.wait;
-            wanted.wait = (wanted.wait * 2).min(BACKOFF_MAX_MS);
+            wanted.failures += 1;
+            let is_recent = wanted.failures < PROMPT_RECONNECTS;
+            let limit =
+                if is_recent { RECONNECT_WAIT_MAX.as_secs() * SECOND } else { BACKOFF_MAX_MS };
+            wanted.wait = (wanted.wait * 2).min(limit);
             wanted.backoff_until = again;
             self.queue.add(again, SimEvent::CallRelay { device, key, tries });
             self.queue.add(self.now + DIAL_MS, SimEvent::RelayUnreachable { device, key, tries });
@@ -106,7 +113,7 @@ impl World {
         let id = CallId(self.calls.next);
         self.calls.next += 1;
         wanted.call = Some(id);
-        wanted.wait = BACKOFF_INITIAL_MS;
+        (wanted.wait, wanted.failures) = (BACKOFF_INITIAL_MS, 0);
         self.routes_dirty = true;
         let last = [self.now; 2];
         self.calls.up.insert(id, Call { device, relay: number, last });
@@ -235,7 +242,7 @@ impl World {
         for ((of, key), wanted) in &mut self.calls.wanted {
             if *of == device && wanted.call.is_none() {
                 (wanted.tries, wanted.wait) = (self.calls.next, BACKOFF_INITIAL_MS);
-                wanted.backoff_until = self.now;
+                (wanted.backoff_until, wanted.failures) = (self.now, 0);
                 self.calls.next += 1;
                 calls.push(SimEvent::CallRelay { device, key: *key, tries: wanted.tries });
             }

@@ -1,5 +1,6 @@
 //! The log lines for new and changed messages. They contain no text, emoji or file name.
 
+use tortalk_client::views::english;
 use tortalk_client::{strings, time_format};
 use tortalk_node::control::protocol::{ContentKind, MessageChange, TimelineItem};
 
@@ -30,6 +31,19 @@ pub(super) fn added_line(out: Output, item: &TimelineItem) -> Option<String> {
             format!("{}{what} from {name}", if disappears(item) { "disappearing " } else { "" })
         }
     })
+}
+
+/// Describes a message or a line that has just been stored in a group.
+pub(super) fn group_line(out: Output, item: &TimelineItem) -> String {
+    let name = |name: &str| out.paint(Style::Strong, &text::one_line(name));
+    let view = item.view();
+    let author = if item.is_mine() { "you".to_owned() } else { name(&view.author.name) };
+    let what = match (&view.placeholder, item.kind) {
+        (Some(line), _) => text::one_line(&english(line)),
+        (_, ContentKind::File) => format!("file from {author}"),
+        _ => format!("message from {author}"),
+    };
+    format!("group {}: {what}", name(&item.message.name))
 }
 
 pub(super) fn change_line(
