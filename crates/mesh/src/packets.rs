@@ -54,6 +54,8 @@ pub(crate) struct Packets {
     intro_mailbox: Option<MailboxKey>,
     /// True if a relay has lost the member mailbox since the card was signed.
     pub(crate) is_mailbox_lost: bool,
+    /// The packets that were held or withdrawn since the last batch, in steps of their own.
+    pub(crate) held_changes: Vec<EnvelopeId>,
 }
 
 impl Default for Packets {
@@ -66,6 +68,7 @@ impl Default for Packets {
             remembered,
             intro_mailbox: None,
             is_mailbox_lost: false,
+            held_changes: Vec::new(),
         }
     }
 }
@@ -174,7 +177,7 @@ impl Mesh {
         let mut step = Step::new(now, store);
         if self.contact_book.members.held.remove(&id).is_some() {
             self.purge_own(&mut step, id)?;
-            self.track_pool_writes(&mut step);
+            self.packets.held_changes.push(id);
         }
         Ok(step.ready)
     }

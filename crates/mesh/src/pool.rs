@@ -173,8 +173,16 @@ impl Mesh {
     }
 
     pub(crate) fn track_pool_writes<R: Read>(&mut self, step: &mut Step<'_, R>) {
+        let packets = core::mem::take(&mut self.packets.held_changes);
         if self.pool.pool.is_none() {
             return;
+        }
+        for id in packets {
+            if self.contact_book.members.held.contains_key(&id) {
+                self.pool.review_soon(step.now.mono);
+            } else {
+                self.withdraw_wrappers(step, id);
+            }
         }
         for at in 0..step.ready.writes.len() {
             match step.ready.writes[at] {

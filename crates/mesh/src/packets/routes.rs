@@ -124,7 +124,7 @@ impl Mesh {
                 self.contact_book.members.held.insert(id, to);
                 self.hold_and_dispatch(&mut step, held);
                 self.track_onion_writes(&step);
-                self.track_pool_writes(&mut step);
+                self.packets.held_changes.push(id);
             }
         }
         Some((id, step.ready))
