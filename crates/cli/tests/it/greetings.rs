@@ -40,9 +40,14 @@ fn six_people_who_are_never_online_together_get_every_greeting() {
         let sent = user.run(&["send", GROUP, name]);
         assert!(matches!(sent.code, Some(0 | 6)), "{sent:?}");
     }
-    // The creator stays away until the others have everything.
+    // Only the creator knows where the others are, so she is the first to come back.
     let has_all = |node: &mut RunningNode| names.iter().all(|name| has_text(node, name));
-    let lacking = users.iter().zip(names).rev().filter(|(user, _)| !visit(user, has_all));
+    let has_forwarded = |node: &mut RunningNode| {
+        let group = ask(node, json!({"do": "group", "group": "Hikers"}));
+        has_all(node) && group["sending"] == 0
+    };
+    assert!(visit(&users[0], has_forwarded), "the creator lacks a greeting");
+    let lacking = users.iter().zip(names).skip(1).filter(|(user, _)| !visit(user, has_all));
     assert_eq!(Vec::from_iter(lacking.map(|(_, name)| name)), [""; 0], "they lack a greeting");
 }
 
