@@ -116,6 +116,15 @@ impl Group {
             self.meta.chain_id = [0; 8];
         }
         let Some(peer) = self.peers.get(&sender) else { return };
+        // Carriers reorder packets, so a status from before a restore can follow the one after it.
+        // req: GRP-42
+        let own_seq = listed.card_seq(&sender);
+        if (1..cx.shared.card_seq(&sender)).contains(&own_seq)
+            && status.kind == StatusKind::Full
+            && (peer.is_served || peer.flight.as_ref().is_some_and(|flight| flight.serves))
+        {
+            return;
+        }
         let new = listed.content.minus(&peer.confirmed.content);
         let own = Vec::from_iter(
             self.entries_in(&new)

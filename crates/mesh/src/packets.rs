@@ -147,7 +147,8 @@ impl Mesh {
         let lost = self.packets.unacked.extract_if(.., |_, (_, link)| {
             self.links.get(link).is_none() && !self.links.invites.links.contains_key(link)
         });
-        lost.map(|(id, (to, _))| PacketNews::Lost(to, id))
+        // Another link may have replaced it, and has been reported before.
+        lost.flat_map(|(id, (to, _))| [PacketNews::Lost(to, id), PacketNews::LinkChanged(to)])
             .chain(news)
             .chain(self.packets.news.drain(..))
             .collect()

@@ -37,3 +37,35 @@ fn a_member_whose_clock_is_ahead_reaches_relays_and_carriers() {
     passes("group/relay/wrong-clock", &[6]);
     passes("group/friends/wrong-clock", &[6, 7, 8]);
 }
+
+#[test]
+fn a_packet_lost_with_a_duplicate_link_follows_at_once() {
+    passes("group/tor/established", &[17]);
+}
+
+// req: CAR-44
+#[test]
+fn a_friend_outside_the_group_carries_a_request_to_join() {
+    passes("group/friends/first-contact", &[1, 2]);
+}
+
+// req: GRP-42
+#[test]
+fn a_restored_member_writes_and_catches_up_at_once() {
+    passes("group/relay/restore", &[2]);
+    passes("group/friends/restore", &[3]);
+    passes("group/strangers/restore", &[1]);
+}
+
+#[test]
+fn a_packet_for_a_failed_relay_holds_no_text_back() {
+    passes("group/friends/relay-loss", &[2]);
+    passes("group/relay/relay-loss", &[7, 10]);
+}
+
+// req: GRP-14, GRP-41
+#[test]
+fn counts_stay_true_through_a_key_change() {
+    passes("group/relay/key-change", &[1, 2, 3, 4]);
+    passes("group/stick/key-change", &[1, 6]);
+}

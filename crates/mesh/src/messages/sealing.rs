@@ -14,6 +14,7 @@ use tortalk_seal::capsule::{Capsule, Payload};
 use tortalk_seal::{BodyType, SignedMessage, seal_marked};
 
 use super::precompute::Precomputed;
+use crate::clocks::CLOCK_ERROR_MAX;
 use crate::mesh::Mesh;
 use crate::step::Step;
 use crate::store_read::Read;
@@ -166,7 +167,9 @@ impl Mesh {
     pub(super) fn first_key_at(&self, now: Now, message: &OutgoingMessage) -> Option<UnixMillis> {
         let (card, _) = self.destination(&message.contact, message.body_type)?;
         let their_now = self.their_now(&message.contact, now);
+        // Unless their clock is known, a key can be used that much earlier (RLC-40).
         let starts = card.sealing_keys().iter().map(|key| key.not_before);
+        let starts = starts.flat_map(|start| [start.saturating_sub(CLOCK_ERROR_MAX), start]);
         let start = starts.filter(|start| *start > their_now).min()?;
         let at = now.wall.saturating_add(Duration::from_millis(start.0 - their_now.0));
         card.newest_sealing_key(their_now).is_none().then_some(at)

@@ -307,8 +307,10 @@ fn what_is_for_somebody_blocked_goes_nowhere() {
     let blocked = |blocked| Command::SetBlocked { identity: bob.identity.public(), blocked };
     stage.person.command(blocked(true), stage.now).0.expect("a contact");
     assert!(handed(&stage.frame(links[0], want(&[id]))).is_empty());
-    let (_, actions) = stage.person.command(blocked(false), stage.now);
-    assert_eq!(handed(&actions).len(), 1, "and then it does");
+    let (_, mut actions) = stage.person.command(blocked(false), stage.now);
+    actions.extend(stage.wait(Duration::from_secs(2)));
+    let again = want(&offered(&actions, links[0]));
+    assert_eq!(handed(&stage.frame(links[0], again)).len(), 2, "and then it does, with our card");
 }
 
 // req: CAR-11

@@ -155,7 +155,7 @@ fn a_clock_that_is_wrong_for_a_moment_gives_nothing_up() {
 #[test]
 fn a_receipt_that_waits_for_the_clock_outlasts_a_restart() {
     let mut net = RelayNet::pair([&[0], &[0]], 1);
-    net.world.people[1].clock_offset_ms = -3 * 3_600_000;
+    net.world.people[1].clock_offset_ms = -8 * 24 * 3_600_000;
     net.restart(1);
     let id = net.world.send(0, 1, "hello");
     net.run();

@@ -227,7 +227,8 @@ fn a_waiting_message_is_sent_when_the_contacts_key_becomes_valid() {
         net.advance(29 * DAY + 12 * HOUR);
         net.world.pace = 60 * SECOND;
         let first = is_written_first.then(|| net.world.send(0, 1, "waiting"));
-        let rotated = net.world.people[1].rotated(key_from(30));
+        // It can be used from day 30 on (RLC-40).
+        let rotated = net.world.people[1].rotated(key_from(37));
         net.world.feed(1, vec![rotated]);
         net.advance(2 * HOUR);
         assert_eq!(held_card(&net, 0, net.world.identity(1)).seq(), own_seq(&net, 1));

@@ -111,7 +111,11 @@ impl Trial {
             Some(Route::Relay) | None => alone,
             Some(Route::Lan | Route::Tor) => {
                 let mut pairs = Vec::from_iter(self.users().skip(1).map(|user| vec![OWNER, user]));
-                pairs.extend(self.users().skip(2).map(|user| vec![user - 1, user]));
+                // No member passes a confirmation on, so in the end everybody meets everybody.
+                let first = |user: usize| if self.is_timed { user - 1 } else { 1 };
+                for user in self.users().skip(2) {
+                    pairs.extend((first(user)..user).map(|other| vec![other, user]));
+                }
                 self.dice.shuffle(&mut pairs);
                 alone.retain(|one| !self.intents[one[0]].is_empty());
                 [alone, pairs].concat()

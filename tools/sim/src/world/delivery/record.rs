@@ -278,15 +278,21 @@ impl Record {
 
     fn can_hand_over(&self, id: ItemId, from: usize, to: usize) -> bool {
         let item = self.item(id);
-        let has_joined = |user| {
-            self.members.contains(&user) && self.acceptances.get(&user).is_none_or(Option::is_some)
-        };
+        // A new key has joined once it has heard of its admission.
+        let is_given = |one: &Option<ItemId>| one.is_some_and(|id| self.has_cause(id));
+        let has_joined =
+            |user| self.members.contains(&user) && self.acceptances.get(&user).is_none_or(is_given);
         let is_greeting = item.kind == Kind::Acceptance
             && item.author == from
             && has_joined(to)
             && self.knows_invitation(from, to)
             && self.knows_invitation(to, from);
         is_greeting || (item.author == from || has_joined(from)) && self.can_send(id, from, to)
+    }
+
+    fn has_cause(&self, id: ItemId) -> bool {
+        let Item { cause, author, .. } = self.item(id);
+        cause.is_none_or(|cause| self.item(cause).holders.contains(author))
     }
 
     fn can_send(&self, id: ItemId, from: usize, to: usize) -> bool {
@@ -304,7 +310,7 @@ impl Record {
         };
         is_ready
             && holds(id)
-            && item.cause.is_none_or(|cause| self.item(cause).holders.contains(&item.author))
+            && self.has_cause(id)
             && self.resends.get(&(id, to)).is_none_or(|request| holds(*request))
             && !(item.kind.is_visible() && self.told.contains(&from))
     }

@@ -29,14 +29,23 @@ impl World {
     }
 
     /// Returns until when the texts from one user to another may be late.
-    pub(super) fn may_be_late_until(&self, from: usize, to: usize) -> Option<Moment> {
+    pub(super) fn may_be_late_until(
+        &mut self,
+        from: usize,
+        to: usize,
+    ) -> Result<Option<Moment>, Violation> {
         // The only cards that they can fetch have keys that are not valid yet.
         if self.life.model.had_wrong_clock()
             && self.has_dead_card(from, to)
             && self.has_dead_card(to, from)
+            && !self.problems_with(from, to)?.is_empty()
         {
-            return Some(self.now + KEPT_RUNNING_MS);
+            return Ok(Some(self.now + KEPT_RUNNING_MS));
         }
+        Ok(self.resends_limited_until(from, to))
+    }
+
+    fn resends_limited_until(&self, from: usize, to: usize) -> Option<Moment> {
         let requests = self.life.resend_requests.get(&(from, to))?;
         let last = *requests.last()?;
         let recent = requests.iter().filter(|at| last.since(**at) < RESENDS_COUNTED_MS);

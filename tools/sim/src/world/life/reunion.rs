@@ -134,8 +134,11 @@ impl World {
                 if self.now < deadline {
                     continue;
                 }
-                let until = excused_until.entry((from, to));
-                let until = until.or_insert_with(|| self.may_be_late_until(from, to));
+                let until = match excused_until.get(&(from, to)) {
+                    Some(known) => *known,
+                    None => self.may_be_late_until(from, to)?,
+                };
+                excused_until.insert((from, to), until);
                 if until.is_none_or(|until| self.now >= until) {
                     return Ok(Some((from, to)));
                 }
