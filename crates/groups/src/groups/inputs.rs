@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use tortalk_model::{EnvelopeId, IdentityKey};
-use tortalk_records::{ContactStatus, IncomingMessage, PacketRoute, Placement, Write};
+use tortalk_records::{ContactStatus, IncomingMessage, Placement, Write};
 use tortalk_seal::Body;
 
 use crate::host::Context;
@@ -155,9 +155,6 @@ impl Groups {
                         if contact.standing != ContactStatus::Accepted {
                             peer.withdraw(cx);
                             group.needs_upkeep = true;
-                        } else if cx.host.route(&contact.identity) == PacketRoute::Relay {
-                            // A held packet may wait for a relay that their card has replaced.
-                            peer.withdraw(cx);
                         }
                         peer.wake(0);
                     }
