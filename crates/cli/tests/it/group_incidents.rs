@@ -110,7 +110,8 @@ fn what_waits_for_a_dead_relay_follows_an_exchange_of_invites() {
     dave.run(&["groups", "join", &link_of(&alice)]).ok();
     wait_until("the admission", || dave.json(&["groups"])[0]["role"] == "member");
     dave.send(GROUP, "before");
-    wait_for_text(&alice, "before");
+    // A receipt that is still due would replace the stranded packet by itself.
+    wait_until("the receipt", || has_line(&dave, "On 1 of 1"));
     let url = old.url();
     drop(old);
 
@@ -119,7 +120,6 @@ fn what_waits_for_a_dead_relay_follows_an_exchange_of_invites() {
         user.run(&["relays", "remove", &url]).ok();
     }
     for user in [&alice, &dave] {
-        // The wait outlasts the time in which a newer packet would replace this one anyway.
         let text = format!("from {}", user.identity());
         let advice = user.run(&["send", GROUP, &text, "--wait", "4"]).stderr;
         assert!(advice.contains("Exchange invites"), "{advice}");
