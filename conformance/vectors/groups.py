@@ -145,7 +145,7 @@ def _link(given: Input) -> Output:
     for relay in relays:
         check_key(bytes.fromhex(relay["key"]))
     group, token, hours = reader.take(32).hex(), reader.take(12).hex(), reader.uint(4)
-    output: Output = {"group": group, "token": token, "expires_at": hours * 3_600_000}
+    output: dict[str, object] = {"group": group, "token": token, "expires_at": hours * 3_600_000}
     rest = reader.rest()
     if not relays and len(rest) >= 75 and rest[0] == 0xFF and any(rest[33:35]):
         output["service"], rest = rest[1:33].hex(), rest[75:]

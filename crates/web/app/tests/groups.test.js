@@ -68,7 +68,9 @@ test("both halves of a split group talk, change its members and agree afterwards
     const { members } = await node.call("group", { group });
     assert.deepEqual(Object.fromEntries(members.map(({ identity, role }) => [identity, role])), { [hana.identity]: "owner", [ann.identity]: "admin", [bob.identity]: "admin", [dave.identity]: "member" });
   }
-  assert.ok(!(await dave.texts(to)).includes("from the valley"), "its author had not admitted him");
+  // He had been invited when it was written, although its author did not know.
+  await receives(dave, "from the valley");
+  assert.ok(!(await dave.texts(to)).includes("here"), "it was written before his invitation");
 });
 
 test("a phone joins by link through a relay, exchanges files, and archives the group", async (t) => {

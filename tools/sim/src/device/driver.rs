@@ -105,7 +105,8 @@ impl Host for SimDriver {
     }
 
     fn contact_relay_status(&self, _: &Core, relay: &RelayAddress) -> ContactRelay {
-        self.network.as_ref().unwrap_or(&NetworkReport::default()).contact_relay(relay)
+        let unreported = NetworkReport::default();
+        self.network.as_ref().unwrap_or(&unreported).contact_relay(relay)
     }
 
     fn pool_terms(&self) -> Option<tortalk_mesh::PoolTerms> {
