@@ -1,4 +1,4 @@
-//! Who may read a piece of content (spec/groups.md, section 5).
+//! The readers of a piece of content (spec/groups.md, section 5).
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -24,7 +24,7 @@ pub struct Readers {
     retired: BTreeSet<IdentityKey>,
 }
 
-/// What the author of some content knew of the group, and when they wrote.
+/// The group's state as the author of some content knew it, and the time of writing.
 #[derive(Clone, Default)]
 pub struct Origin {
     past: Arc<State>,

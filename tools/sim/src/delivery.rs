@@ -32,7 +32,7 @@ pub enum Route {
     Stick,
 }
 
-/// What happens while the users write.
+/// The event that occurs while the users write.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum Situation {

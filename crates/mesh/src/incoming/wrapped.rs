@@ -22,7 +22,7 @@ impl Mesh {
         self.receive_unwrapped(step, unwrapped).map(drop)
     }
 
-    /// A drive leaves before any relay could be asked, so its cards stand in for the drops.
+    /// A drive leaves before any relay could be asked, so its cards replace the drops.
     // req: REQ-51
     pub(crate) fn receive_bundled<R: Read>(
         &mut self,

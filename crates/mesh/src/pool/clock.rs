@@ -1,4 +1,4 @@
-//! What the wrappers that neighbours hold show about their clocks.
+//! Estimates the neighbours' clocks from the wrappers that they hold.
 //!
 //! A pool link reports no time. But a neighbour holds nothing that has expired, and it holds its
 //! own card, which has one to three days left. Anybody can forge this, so it is only reported.

@@ -1,4 +1,4 @@
-//! What a host tells its engine about its network, Tor and relays.
+//! A host's reports to its engine about its network, Tor and relays.
 
 use std::collections::BTreeMap;
 

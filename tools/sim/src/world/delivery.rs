@@ -43,7 +43,7 @@ struct Trial {
     /// The way between the users now, if there is one.
     route: Option<Route>,
     record: Record,
-    /// What each user does as soon as their screen lets them.
+    /// The actions that each user takes as soon as their screen allows.
     intents: Vec<Vec<Intent>>,
     screens: Vec<Screen>,
     /// The user of each identity, also of earlier ones.

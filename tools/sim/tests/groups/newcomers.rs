@@ -1,4 +1,4 @@
-//! What people get who are invited while others write, or who return after a long time.
+//! Delivery to people who are invited while others write, or who return after a long time.
 
 use super::*;
 

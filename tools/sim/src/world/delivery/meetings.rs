@@ -1,4 +1,4 @@
-//! Who is online, where, and for how long.
+//! The times and places at which users are online.
 
 use core::ops::Range;
 
@@ -131,7 +131,7 @@ impl Trial {
         for step in 0.. {
             let has_acted = self.act(present)?;
             let goes_on = !self.variation.is_brief && self.record.clone().advance(&hops);
-            // An item that is overdue could move for ever.
+            // An item that is overdue could move indefinitely.
             if step > 0 && !has_acted && !(goes_on && (self.is_timed || step < 2)) {
                 break;
             }

@@ -1,4 +1,4 @@
-//! What the users have done, and how far it could have travelled by now.
+//! The users' actions, and how far each could have travelled by now.
 //!
 //! An item takes every hop that is open. Only three things hold it up, and each is an item too: a
 //! sender needs the reader's current key and address, content waits until the sender has heard that
@@ -300,7 +300,7 @@ impl Record {
         let has_address = holds(self.addresses[to]);
         let is_accepted = self.acceptances.get(&to).is_none_or(|one| one.is_some_and(holds));
         let is_ready = match &item.kind {
-            // Whoever has the invite can pick up the key.
+            // Anyone with the invite can pick up the key.
             Kind::Address if self.invites.contains(&(to, item.author)) => item.author == from,
             Kind::Address => has_address && is_accepted && self.members.contains(&to),
             Kind::Answer | Kind::ContactRequest | Kind::JoinRequest => has_address,

@@ -15,7 +15,7 @@ use crate::delivery::{Chat, Situation};
 /// The notices which say that messages wait until the other side has answered to a new key.
 const AWAITS_ANSWER: [&str; 2] = ["view-contact-unconfirmed", "view-awaits-new-key"];
 
-/// What a user saw when they last looked.
+/// A user's screen when they last looked.
 #[derive(Default)]
 pub(super) struct Screen {
     /// The selector of the chat, if it is listed.

@@ -1,4 +1,4 @@
-//! What the users do in each situation.
+//! The users' actions in each situation.
 
 use std::collections::BTreeSet;
 
