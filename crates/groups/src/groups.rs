@@ -21,6 +21,8 @@ use crate::{Group, GroupError, GroupId, Host, Operation, Post, Standing};
 const PACKETS_PER_FLUSH: usize = 32;
 /// The most that one step of the wall clock counts, so that a wrong date expires nothing.
 const CLOCK_STEP_MAX: u64 = 7 * DAY;
+/// The most by which a stored time was read later than the stored clock.
+pub(crate) const STORED_CLOCK_LAG_MAX: u64 = SECOND;
 /// After a pause this long, packets may have expired on their way.
 const ABSENCE: u64 = 12 * DAY;
 
@@ -82,12 +84,14 @@ impl Shared {
 
     pub(crate) fn context<'a>(&'a mut self, host: &'a mut dyn Host) -> Context<'a> {
         let (now, (wall, mono)) = (host.now(), self.read_at);
-        let running = mono.map_or(0, |then| now.mono.0.saturating_sub(then.0));
+        // The last run may have been ahead of the stored clock.
+        let running = mono.map_or(STORED_CLOCK_LAG_MAX, |then| now.mono.0.saturating_sub(then.0));
         // The monotonic clock stands still between runs, and perhaps during a suspend.
         let pause = now.wall.0.saturating_sub(wall);
         let dated = pause.min(CLOCK_STEP_MAX);
         self.was_absent |= wall > 0 && pause >= ABSENCE;
-        self.clock += if dated > running + SECOND { dated } else { running };
+        let is_dated = dated > running + mono.map_or(0, |_| SECOND);
+        self.clock += if is_dated { dated } else { running };
         self.read_at = (now.wall.0, Some(now.mono));
         Context { host, shared: self }
     }

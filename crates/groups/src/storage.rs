@@ -13,10 +13,10 @@ use tortalk_records::GroupWrite;
 
 use crate::event::{read_heads, require};
 use crate::group::{Entry, Meta};
-use crate::groups::Shared;
+use crate::groups::{STORED_CLOCK_LAG_MAX, Shared};
 use crate::host::Context;
 use crate::packet::{StatusKind, read_cards, read_ranges, write_cards, write_ranges};
-use crate::peer::{Flight, Peer, SECOND};
+use crate::peer::{Flight, Peer};
 use crate::readers::Past;
 use crate::sets::{EventSet, Slot, Summary};
 use crate::{Event, FormatError, Group, Groups, Log};
@@ -166,7 +166,7 @@ impl Context<'_> {
         self.write(GroupWrite::Record(key, value.map(Writer::into_vec).unwrap_or_default()));
         // No stored time may be far ahead of the stored clock.
         let Shared { clock, read_at, urgent_seq, saved_clock, .. } = *self.shared;
-        if saved_clock.is_none_or(|saved| saved + SECOND < clock) {
+        if saved_clock.is_none_or(|saved| saved + STORED_CLOCK_LAG_MAX < clock) {
             self.shared.saved_clock = Some(clock);
             self.save(
                 SHARED,

@@ -2,6 +2,7 @@
 #![allow(clippy::unwrap_used, reason = "helpers of tests")]
 
 mod node;
+mod restarts;
 
 use std::sync::Arc;
 

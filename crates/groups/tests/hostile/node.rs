@@ -63,6 +63,8 @@ impl Node {
             random: Seeded::new(1),
             messages: BTreeMap::new(),
             recipients: BTreeSet::new(),
+            records: BTreeMap::new(),
+            held: None,
         };
         let id = groups.create(&mut host, "Hikers", &BTreeSet::new()).unwrap();
         let mut node = Self { groups, host, id, counters: BTreeMap::new() };
@@ -126,10 +128,17 @@ impl Node {
     }
 
     pub(crate) fn wait(&mut self, ms: u64) {
-        self.host.now.wall.0 += ms;
-        self.host.now.mono.0 += ms;
+        self.host.advance(ms);
         self.groups.keep_up(&mut self.host);
         self.groups.flush(&mut self.host);
+    }
+
+    /// Loads the stored groups as a new process does, with the wall clock moved by `pause_ms`.
+    pub(crate) fn restart(&mut self, pause_ms: i64) {
+        self.groups = Groups::load(key(OWNER), &[], &Vec::from_iter(self.host.records.clone()));
+        let wall = UnixMillis(self.host.now.wall.0.strict_add_signed(pause_ms));
+        self.host.now = Now { wall, mono: MonoMillis(0) };
+        self.wait(0);
     }
 }
 
@@ -139,6 +148,16 @@ pub(crate) struct Memory {
     random: Seeded,
     pub(crate) messages: BTreeMap<MessageId, (IdentityKey, Annotations)>,
     pub(crate) recipients: BTreeSet<IdentityKey>,
+    records: BTreeMap<Vec<u8>, Vec<u8>>,
+    /// If set, there are no links, and these packets wait for relays.
+    pub(crate) held: Option<BTreeMap<EnvelopeId, Vec<u8>>>,
+}
+
+impl Memory {
+    pub(crate) const fn advance(&mut self, ms: u64) {
+        self.now.wall.0 += ms;
+        self.now.mono.0 += ms;
+    }
 }
 
 impl Host for Memory {
@@ -182,6 +201,8 @@ impl Host for Memory {
     fn write(&mut self, write: Write) {
         let Write::Group(write) = write else { return };
         match *write {
+            GroupWrite::Record(key, value) if value.is_empty() => drop(self.records.remove(&key)),
+            GroupWrite::Record(key, value) => drop(self.records.insert(key, value)),
             GroupWrite::Message(message, part, _) => {
                 let mut annotations = Annotations::default();
                 annotations.group = Some(part.into());
@@ -195,16 +216,20 @@ impl Host for Memory {
     }
 
     fn route(&self, _: &IdentityKey) -> PacketRoute {
-        PacketRoute::Link
+        if self.held.is_some() { PacketRoute::Relay } else { PacketRoute::Link }
     }
 
-    // The packet is not taken, so that nothing waits for its acknowledgement.
-    fn send(&mut self, to: IdentityKey, _: Vec<u8>, _: Urgency, _: u8) -> Option<EnvelopeId> {
+    // A link does not take the packet, so that nothing waits for its acknowledgement.
+    fn send(&mut self, to: IdentityKey, packet: Vec<u8>, _: Urgency, _: u8) -> Option<EnvelopeId> {
         self.recipients.insert(to);
-        None
+        let (held, id) = (self.held.as_mut()?, EnvelopeId::from_bytes(array(&mut self.random)));
+        held.insert(id, packet);
+        Some(id)
     }
 
-    fn withdraw(&mut self, _: EnvelopeId) {}
+    fn withdraw(&mut self, packet: EnvelopeId) {
+        self.held.as_mut().and_then(|held| held.remove(&packet));
+    }
 
     fn fetch_card(&mut self, _: &IdentityKey) {}
 }
