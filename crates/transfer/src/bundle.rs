@@ -1,10 +1,12 @@
 //! The exchange with a drive: taking what is there for this profile, and leaving what waits
 //! (spec/wrappers.md, section 5).
 //!
+//! - `envelopes`: wrapping the envelopes that wait, in batches
 //! - `folder`: the files of a bundle, and writing one so that a pulled drive loses nothing
 //! - `leaving`: writing what waits, and deleting what does not
 //! - `pieces`: the parts that hold a file's pieces
 
+mod envelopes;
 mod folder;
 mod leaving;
 mod pieces;

@@ -34,6 +34,8 @@ pub enum BundleQuery {
     Waiting(Reply<Waiting>),
     /// The wrappers of those of these envelopes that can be left.
     Wrappers(Vec<EnvelopeId>, Reply<Vec<Wrapper>>),
+    /// The current [`Waiting::envelopes`].
+    Envelopes(Reply<Vec<EnvelopeId>>),
 }
 
 /// A node's contribution to a bundle.
@@ -92,6 +94,9 @@ impl<D: Driver> Engine<D> {
                 reply(files.map(|file| Ok(file.map_err(failed)?.record.status)).collect());
             }
             BundleQuery::Waiting(reply) => reply(self.waiting_for_bundle().map_err(failed)),
+            BundleQuery::Envelopes(reply) => {
+                reply(Mesh::waiting_envelopes(&core.store).map_err(failed));
+            }
             BundleQuery::Wrappers(ids, reply) => {
                 let all = ids
                     .iter()

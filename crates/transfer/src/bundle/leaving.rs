@@ -12,8 +12,9 @@ use tortalk_model::wrapper::{Wrapper, pack_head};
 use tortalk_model::{EnvelopeId, entropy};
 use tortalk_profile::entropy::OsEntropy;
 
+use super::envelopes::EnvelopeQueue;
 use super::folder::{BundleFolder, Kind, Name, NewFile, describe};
-use super::{BATCH_WRAPPERS, pieces};
+use super::pieces;
 use crate::Transfers;
 use crate::disk::{DiskError, PieceStore};
 use crate::requests::CancelOnDrop;
@@ -46,7 +47,7 @@ impl Transfers {
         keyring: Arc<Keyring>,
         line: &mut BundleLine,
     ) -> Result<(), RequestError> {
-        let Waiting { cards, envelopes, mut files, mut taken, awaited, .. } =
+        let Waiting { cards, mut envelopes, mut files, mut taken, awaited, .. } =
             self.ask(BundleQuery::Waiting).await?;
         line.awaited = awaited;
         files.retain(|file| !file.taken_ids.iter().all(|id| folder.has(Kind::Taken, *id)));
@@ -72,8 +73,8 @@ impl Transfers {
         };
         let tidied = self.context.blocking(tidy).await;
         let name = Name::new(Kind::Messages, entropy::array(&mut OsEntropy), 0, &keyring);
-        let content = (&cards[..], &envelopes[..]);
-        let mut written = self.write_pack(folder, name, content, &packs, None).await;
+        let mut written =
+            self.write_pack(folder, name, (&cards, &mut envelopes), &packs, None).await;
         let is_full =
             matches!(&written, Err(PackError::Drive(e)) if e.kind() == io::ErrorKind::StorageFull);
         if is_full {
@@ -81,7 +82,9 @@ impl Transfers {
             let (writer, packs) = (Arc::clone(folder), packs.clone());
             let free = move || writer.remove(&packs).map(|()| writer.free_bytes());
             written = match self.context.blocking(free).await {
-                Ok(room) => self.write_pack(folder, name, content, &[], Some(room)).await,
+                Ok(room) => {
+                    self.write_pack(folder, name, (&cards, &mut envelopes), &[], Some(room)).await
+                }
                 Err(error) => Err(error.into()),
             };
         }
@@ -127,7 +130,7 @@ impl Transfers {
         &self,
         folder: &Arc<BundleFolder>,
         name: Name,
-        (cards, envelopes): (&[Wrapper], &[EnvelopeId]),
+        (cards, envelopes): (&[Wrapper], &mut Vec<EnvelopeId>),
         earlier: &[Name],
         room: Option<u64>,
     ) -> Result<(u64, bool), PackError> {
@@ -138,9 +141,8 @@ impl Transfers {
             NewPack { file, room: room.unwrap_or(u64::MAX), is_complete: true }.append(&cards)
         };
         let (mut pack, mut count) = (self.context.blocking(begin).await?.0, 0);
-        for ids in envelopes.chunks(BATCH_WRAPPERS) {
-            let wrappers = self.ask(|reply| BundleQuery::Wrappers(ids.to_vec(), reply)).await;
-            let wrappers = wrappers.map_err(PackError::Node)?;
+        let mut queue = EnvelopeQueue::new(envelopes);
+        while let Some(wrappers) = queue.next_batch(self).await.map_err(PackError::Node)? {
             let (longer, added) = self.context.blocking(move || pack.append(&wrappers)).await?;
             (pack, count) = (longer, count + added);
         }
