@@ -27,7 +27,7 @@ mod views;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-pub use chat_list::{ChatStanding, ChatSummary, Draft};
+pub use chat_list::{ChatStanding, ChatSummary, Draft, Notification};
 pub use conversations::{
     ActionSupport, ContentKind, ConversationLine, MessageChange, NOTE_TO_SELF,
     NOTE_TO_SELF_IDENTITY, Quote, ReactionLine, SHORT_ID_DIGITS, TimelineItem,

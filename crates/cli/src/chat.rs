@@ -10,8 +10,8 @@ use tokio::time::{Instant, timeout_at};
 use tortalk_client::strings;
 use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::protocol::{
-    ChatSummary, ChatView, ContactLine, DirectState, MessageChange, MessageLine, Queued, Request,
-    Response, TimelineItem,
+    ChatView, ContactLine, DirectState, MessageChange, MessageLine, Queued, Request, Response,
+    TimelineItem,
 };
 
 use crate::args;
@@ -74,7 +74,6 @@ async fn run_chat(
         sink,
         is_group: crate::groups::is_selector(&who),
         view: ChatView::default(),
-        chats: None,
         pending_outgoing: BTreeMap::new(),
         shown: BTreeSet::new(),
         held: Vec::new(),
@@ -100,8 +99,6 @@ struct Chat<'l, 'c> {
     sink: ChatSink,
     /// The view whose notices have been shown.
     view: ChatView,
-    /// The chat list, and when it was fetched.
-    chats: Option<(Instant, Vec<ChatSummary>)>,
     /// Outgoing messages whose state can still change.
     pending_outgoing: BTreeMap<String, TimelineItem>,
     /// Ids of the messages already shown.
@@ -416,7 +413,7 @@ impl Chat<'_, '_> {
                 }
             }
             NodeEvent::Received { message } => {
-                if !self.is_muted(&message.identity).await {
+                if self.item(&message.message_id).await?.is_some_and(|item| item.view().notifies) {
                     self.sink
                         .notice(&format!("New message from {}", text::one_line(&message.name)))?;
                 }
@@ -470,9 +467,7 @@ impl Chat<'_, '_> {
             NodeEvent::GroupItem { change: MessageChange::Added, item }
                 if item.message.identity != me =>
             {
-                if item.message.read == Some(false)
-                    && (item.mentions_me || !self.is_muted(&item.message.identity).await)
-                {
+                if item.view().notifies {
                     self.sink.notice(&format!(
                         "New message in {}",
                         text::one_line(&item.message.name)

@@ -111,6 +111,7 @@ impl From<RequestError> for Failure {
             | ErrorKind::BadTimer
             | ErrorKind::FileTooLarge
             | ErrorKind::LocationRemains
+            | ErrorKind::TimerChanged
             | ErrorKind::NoFile
             | ErrorKind::CardOutdated => Exit::Data,
             _ => Exit::Environment,

@@ -40,7 +40,7 @@ pub(crate) fn message_lines(out: Output, margin: &str, item: &TimelineItem) -> V
         (None, ContentKind::Deleted) => vec![out.paint(Style::Faint, &placeholder(item))],
         (None, _) => vec![out.paint(Style::Waiting, &placeholder(item))],
     };
-    let columns = margin.len();
+    let columns = text::columns(margin).unwrap_or(margin.len());
     let mut lines: Vec<String> = Vec::with_capacity(body.len());
     for (index, line) in body.iter().enumerate() {
         let line = match index {

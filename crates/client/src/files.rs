@@ -24,7 +24,7 @@ use crate::{strings, time_format};
 
 pub use folders::{Expansion, FOLDER_FILES_MAX, download_folder, expand};
 pub use location::{find_location, has_location, message_has_location};
-pub use outgoing::{Album, Outgoing, avatar_data, is_picture, send};
+pub use outgoing::{Album, Outgoing, avatar_data, check_timer, is_picture, send};
 
 /// The first interval between two looks at a download. It doubles, so small files finish quickly.
 const POLL_INTERVAL_MIN: Duration = Duration::from_millis(2);

@@ -102,6 +102,7 @@ impl NoticeText {
             ErrorKind::KeysFailed | ErrorKind::NoteFailed => detailed("error-profile-file"),
             ErrorKind::SettingsFailed => detailed("error-settings-save"),
             ErrorKind::BadSetting => detailed("error-setting"),
+            ErrorKind::TimerChanged => Self::Message("files-error-timer"),
             ErrorKind::LocationRemains => Self::Message("files-error-location"),
             ErrorKind::FileTooLarge => detailed("files-error-too-large"),
             ErrorKind::FileFailed => detailed("files-error-file"),

@@ -214,12 +214,7 @@ impl<D: Driver> Engine<D> {
             }
         }
         item.action_state = entry.action_state.map(api_state);
-        match &annotations.group {
-            Some(part) => self.add_group_view(&mut item, entry, part)?,
-            None => self.add_view(&mut item, entry)?,
-        }
-        crate::markup::add_markup(&mut item);
-        crate::media::mark_tile(&mut item);
+        self.add_view(&mut item, entry)?;
         Ok(item)
     }
 
@@ -251,7 +246,10 @@ impl<D: Driver> Engine<D> {
         self.render_conversation(&party, settings, last.as_ref()).map(Box::new)
     }
 
-    fn render_preview(&mut self, entry: &TimelineEntry) -> Result<TimelineItem, StoreError> {
+    pub(crate) fn render_preview(
+        &mut self,
+        entry: &TimelineEntry,
+    ) -> Result<TimelineItem, StoreError> {
         let mut item = self.render_item(entry)?;
         item.message.text = item.message.text.as_deref().map(preview);
         crate::markup::add_markup(&mut item);
@@ -274,7 +272,7 @@ impl<D: Driver> Engine<D> {
         }))
     }
 
-    fn render_conversation(
+    pub(crate) fn render_conversation(
         &mut self,
         party: &IdentityKey,
         settings: Conversation,
@@ -363,7 +361,10 @@ impl<D: Driver> Engine<D> {
         let (id, change) = match change {
             Change::Added(id) => (id, MessageChange::Added),
             Change::Edited(id) => (id, MessageChange::Edited),
-            Change::Reacted(id, Party::Them) => (id, MessageChange::Reacted),
+            Change::Reacted(id, Party::Them) => {
+                self.record_reaction(&id)?;
+                (id, MessageChange::Reacted)
+            }
             Change::Reacted(id, Party::Us) => (id, MessageChange::OwnReaction),
             Change::DeletedForEveryone(id) => (id, MessageChange::Deleted),
             Change::TimerStarted(id) => (id, MessageChange::TimerStarted),
@@ -417,7 +418,7 @@ impl<D: Driver> Engine<D> {
 
 /// The `changeable_until` of a text without a time limit: the largest integer that JavaScript
 /// represents exactly.
-const NO_DEADLINE: u64 = (1 << 53) - 1;
+pub(crate) const NO_DEADLINE: u64 = (1 << 53) - 1;
 
 /// A group's message has an event of its own, which no older client knows.
 pub(crate) fn item_event(change: MessageChange, item: TimelineItem) -> NodeEvent {

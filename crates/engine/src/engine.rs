@@ -16,7 +16,7 @@ use crate::restore::RestoreState;
 use crate::rotation::KeySchedule;
 use crate::state::EngineHealth;
 use crate::tor_status::TorReplayState;
-use crate::views::{Appearances, Places, ViewChanges};
+use crate::views::{Appearances, Places, Reactions, ViewChanges};
 use crate::{Core, Driver};
 
 /// A node's protocol state machine and store, run by the driver `D`.
@@ -48,6 +48,7 @@ pub struct Engine<D: Driver> {
     pub(crate) has_removed_relay: bool,
     pub(crate) views: ViewChanges,
     pub(crate) places: Places,
+    pub(crate) reactions: Reactions,
     pub(crate) appearances: Appearances,
 }
 
@@ -90,6 +91,7 @@ impl<D: Driver> Engine<D> {
             has_removed_relay: false,
             views: ViewChanges::default(),
             places: Places::default(),
+            reactions: Reactions::default(),
             appearances: Appearances::default(),
         })
     }

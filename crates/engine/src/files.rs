@@ -163,6 +163,9 @@ pub enum FileInput<R> {
     /// Records that a drive now holds these envelopes of this node, and no others. Answered with an
     /// empty response after the commit.
     LeftOnDrive(Vec<tortalk_model::EnvelopeId>, R),
+    /// Like [`Self::Send`], but a file that was meant to disappear is refused if the chat's timer
+    /// has changed since the recipient was resolved, because reading a file can take minutes.
+    SendTo(Box<Recipient>, Box<(Manifest, Attachment)>, R),
 }
 
 impl<R> FileInput<R> {
@@ -174,6 +177,7 @@ impl<R> FileInput<R> {
             }
             Self::Locate(id, reply) => FileInput::Locate(id, reply),
             Self::Send(to, file, responder) => FileInput::Send(to, file, convert(responder)),
+            Self::SendTo(to, file, responder) => FileInput::SendTo(to, file, convert(responder)),
             Self::Event(name, event, responder) => {
                 FileInput::Event(name, event, convert(responder))
             }
@@ -199,6 +203,8 @@ pub struct Recipient {
     /// The largest file that can travel inside its message.
     pub inline_bytes: u64,
     pub(crate) is_group: bool,
+    /// True if the client has said which timer it expects.
+    pub(crate) is_timer_stated: bool,
 }
 
 /// The result of [`FileInput::Locate`].

@@ -222,14 +222,7 @@ impl<D: Driver> Engine<D> {
         let accepted =
             |contact: &&tortalk_mesh::Contact| contact.standing == ContactStatus::Accepted;
         let contacts = self.core.contacts()?.all().iter().filter(accepted).count();
-        let unread = self
-            .core
-            .store
-            .unread()?
-            .into_iter()
-            .filter(|(party, _)| self.core.groups.get(party).is_none())
-            .map(|(_, count)| count)
-            .sum();
+        let unread = self.core.store.unread()?.into_iter().map(|(_, count)| count).sum();
         let mut carried = CarriedLine::default();
         for of_giver in self.core.store.carried()? {
             carried.envelopes += of_giver.envelopes;
@@ -360,12 +353,13 @@ impl<D: Driver> Engine<D> {
             let message = "`below` and `after` use different sort orders: give only one of them";
             return Err(QueryError::Refused(RequestError::new(ErrorKind::BadRequest, message)));
         }
-        let is_everywhere = search.is_some() && with == Some(tortalk_api::protocol::ALL_CHATS);
+        let is_everywhere = with == Some(tortalk_api::protocol::ALL_CHATS);
         let with = with
             .filter(|_| !is_everywhere)
             .map(|who| self.resolve_conversation(who))
             .transpose()?;
         let mut entries = match search {
+            None if is_everywhere => self.core.store.timeline_everywhere(rows, limit)?,
             None => self.core.store.timeline(with.as_ref(), rows, limit)?,
             Some(words) if is_everywhere => {
                 self.core.store.search_everywhere(words, rows, limit)?

@@ -1,6 +1,7 @@
 //! The engine on a real profile, with a driver that the test controls.
 #![expect(clippy::disallowed_methods, reason = "the tests inspect the profile's files")]
 
+mod chat_list;
 mod conversations;
 mod driver;
 mod files;

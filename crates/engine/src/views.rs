@@ -9,6 +9,7 @@ mod facts;
 mod messages;
 mod namesakes;
 mod notices;
+mod notifications;
 mod places;
 mod protection;
 mod readers;
@@ -28,6 +29,7 @@ use crate::{Driver, Engine, QueryError};
 pub(crate) use changes::ViewChanges;
 pub(crate) use namesakes::Appearances;
 pub(crate) use notices::CLAIMED_NOTE;
+pub(crate) use notifications::Reactions;
 pub(crate) use places::Places;
 pub(crate) use protection::protection_line;
 

@@ -173,13 +173,35 @@ impl Store {
     ) -> Result<Vec<TimelineEntry>, StoreError> {
         self.db.in_read_transaction(|| {
             let Some(whose) = self.scope_of(contact)? else { return Ok(Vec::new()) };
-            let mut found = Vec::new();
-            self.each_row(whose, rows, column_of_limit(limit), |row| {
-                found.push(row);
-                Ok(ControlFlow::Continue(()))
-            })?;
-            self.entries(found, rows)
+            self.page(whose, rows, limit)
         })
+    }
+
+    /// Like [`Store::timeline`], for all conversations including groups.
+    ///
+    /// # Errors
+    ///
+    /// See [`Store::history`].
+    pub fn timeline_everywhere(
+        &self,
+        rows: Rows,
+        limit: usize,
+    ) -> Result<Vec<TimelineEntry>, StoreError> {
+        self.db.in_read_transaction(|| self.page(Scope::All, rows, limit))
+    }
+
+    fn page(
+        &self,
+        whose: Scope,
+        rows: Rows,
+        limit: usize,
+    ) -> Result<Vec<TimelineEntry>, StoreError> {
+        let mut found = Vec::new();
+        self.each_row(whose, rows, column_of_limit(limit), |row| {
+            found.push(row);
+            Ok(ControlFlow::Continue(()))
+        })?;
+        self.entries(found, rows)
     }
 
     /// Calls `visit` for up to `limit` messages in page order, until it breaks.
@@ -240,10 +262,25 @@ impl Store {
     ///
     /// See [`Store::history`].
     pub fn newest_entry(&self, contact: &IdentityKey) -> Result<Option<TimelineEntry>, StoreError> {
+        self.entry_stored_before(contact, None)
+    }
+
+    /// Returns the last message of a conversation that was stored before a row, or at all.
+    ///
+    /// # Errors
+    ///
+    /// See [`Store::history`].
+    pub fn entry_stored_before(
+        &self,
+        contact: &IdentityKey,
+        row: Option<u64>,
+    ) -> Result<Option<TimelineEntry>, StoreError> {
         let Some(id) = self.db.person(contact)? else { return Ok(None) };
-        let last =
-            message_columns!("WHERE conversation = ?1 AND shown = 1 ORDER BY id DESC LIMIT 1");
-        self.db.row(last, [id], MessageRow::from_row)?.map(|row| self.entry(&row)).transpose()
+        let last = message_columns!(
+            "WHERE conversation = ?1 AND shown = 1 AND id < ?2 ORDER BY id DESC LIMIT 1"
+        );
+        let found = self.db.row(last, [id, Rows::from(row).columns().0], MessageRow::from_row)?;
+        found.map(|row| self.entry(&row)).transpose()
     }
 
     /// Returns the message at the end of `last`'s conversation, unless that is `last` itself.

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::ChatId;
+use super::{ChatId, ContactLine, ConversationLine, ReactionView, TimelineItem};
 
 /// A chat with a contact, a group, or "Note to self".
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -32,6 +32,50 @@ pub struct ChatSummary {
     /// hues that are as far apart as possible.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub hue: Option<u16>,
+    /// Its name, last message, placement and timer. Empty from an older node, like the fields below.
+    #[serde(default)]
+    pub conversation: ConversationLine,
+    /// The other party of a private chat.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub contact: Option<Box<ContactLine>>,
+    /// True if the node would accept a message for it.
+    #[serde(default)]
+    pub can_write: bool,
+    /// True if only a search lists it: it has no draft and no pin, and is deleted, or else is empty
+    /// and is "Note to self" or blocked.
+    #[serde(default, skip_serializing_if = "core::ops::Not::not")]
+    pub hidden: bool,
+    /// The notification that it should show now.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub notification: Option<Box<Notification>>,
+}
+
+impl ChatSummary {
+    /// Returns the message that the list shows.
+    pub fn preview(&self) -> Option<&TimelineItem> {
+        self.conversation.final_item.as_ref().or(self.conversation.last.as_ref())
+    }
+}
+
+/// The one notification of a chat: its newest unread message that notifies, or else a contact's
+/// latest reaction to a message of the user.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Notification {
+    /// The message, with its text truncated to 200 characters.
+    pub item: TimelineItem,
+    /// The reaction, if that is the news.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub reaction: Option<ReactionView>,
+    /// The time at which this device learnt of it.
+    pub at: u64,
+}
+
+impl Notification {
+    /// Creates a notification.
+    pub const fn new(item: TimelineItem, reaction: Option<ReactionView>, at: u64) -> Self {
+        Self { item, reaction, at }
+    }
 }
 
 /// A message that the user has not sent yet.

@@ -98,6 +98,8 @@ pub enum ErrorKind {
     GroupRefused,
     /// The picture is no JPEG of at most 512 pixels per side and 12 KiB.
     BadPicture,
+    /// A file was meant to disappear, and the chat's timer has changed since.
+    TimerChanged,
     /// A kind unknown to this version.
     #[serde(other)]
     Other,

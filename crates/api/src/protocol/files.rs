@@ -208,6 +208,10 @@ pub struct FileMedia {
     /// Sixteen random hexadecimal digits that the pictures and videos of one album share.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub album: String,
+    /// The chat's timer as the user saw it, in seconds. Unless it is 0, the file is refused with
+    /// `timer_changed` if the chat has another by the time that it is sent.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub timer_s: Option<u32>,
 }
 
 /// The limits that apply to a file for one recipient.

@@ -6,7 +6,7 @@ use super::{ConversationLine, Notice, Text};
 
 /// The start of a `who`, `to` or `with` that selects a group by its name or id.
 pub const GROUP_PREFIX: &str = "group:";
-/// The `with` of a search, or of a list of files, in private chats and groups alike.
+/// The `with` of a timeline, a search or a list of files, in private chats and groups alike.
 pub const ALL_CHATS: &str = "@all";
 
 /// A group.

@@ -7,9 +7,9 @@ use std::borrow::Cow;
 
 use serde::{Deserialize, Serialize};
 
-use super::{ChatStatus, Text, TimelineItem};
+use super::{ChatStatus, ContentKind, Text, TimelineItem};
 
-/// Everything that a client draws of a message, apart from its content and times.
+/// Everything that a client draws of a message, apart from its content.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct MessageView {
@@ -44,6 +44,15 @@ pub struct MessageView {
     /// if that has the same `album`.
     #[serde(default, skip_serializing_if = "core::ops::Not::not")]
     pub tile: bool,
+    /// The time to show: when it was written, or its arrival if the author's clock is far ahead.
+    #[serde(default)]
+    pub time: u64,
+    /// The time of its arrival, if that has to be shown beside the message's `sent_at`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub arrived: Option<u64>,
+    /// True if it is unread and should be announced. Mutes, mentions and albums are accounted for.
+    #[serde(default, skip_serializing_if = "core::ops::Not::not")]
+    pub notifies: bool,
 }
 
 /// The author of a message or a reaction.
@@ -189,7 +198,22 @@ impl TimelineItem {
     /// Returns the node's view. An older node sends none, and one is then derived from the other
     /// fields. The engine starts from that too, and disables the actions that it would refuse.
     pub fn view(&self) -> Cow<'_, MessageView> {
-        self.view.as_deref().map_or_else(|| Cow::Owned(self.derive_view()), Cow::Borrowed)
+        let mut view = match self.view.as_deref() {
+            Some(view) if view.time != 0 => return Cow::Borrowed(view),
+            Some(without_times) => without_times.clone(),
+            None => self.derive_view(),
+        };
+        (view.time, view.arrived) =
+            (self.time(), self.message.late.then_some(self.message.stored_at));
+        view.notifies = self.message.read == Some(false)
+            && !matches!(self.kind, ContentKind::Timer | ContentKind::Deleted);
+        Cow::Owned(view)
+    }
+
+    /// Returns [`MessageView::time`].
+    pub fn time(&self) -> u64 {
+        let message = &self.message;
+        if message.late { message.sent_at.min(message.stored_at) } else { message.sent_at }
     }
 
     /// Returns true if the user is the author.

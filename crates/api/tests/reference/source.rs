@@ -204,7 +204,7 @@ fn typescript_type(ty: &Type) -> String {
         _ => panic!("no type argument"),
     };
     match segment.ident.to_string().as_str() {
-        "Option" => inner(),
+        "Option" | "Box" => inner(),
         "Vec" => format!("{}[]", inner()),
         "BTreeMap" => format!("Record<string, {}>", inner()),
         "String" => "string".to_owned(),

@@ -34,6 +34,7 @@ fn the_typescript_types_are_current() {
         "ChatSummary",
         "ChatStanding",
         "Draft",
+        "Notification",
         "MessageView",
         "Author",
         "ReactionView",
@@ -59,7 +60,9 @@ fn the_typescript_types_are_current() {
     ];
     let types = names.map(|name| source.typescript(name)).join("\n");
     let header = "// Generated from crates/api/src/protocol by that crate's tests.";
-    assert_generated("../web/app/src/views.d.ts", &format!("{header}\n\n{types}"));
+    let imports = "import type { Contact as ContactLine, Conversation as ConversationLine, \
+                   Item as TimelineItem } from \"./protocol\";";
+    assert_generated("../web/app/src/views.d.ts", &format!("{header}\n\n{imports}\n\n{types}"));
 }
 
 /// Every front end draws this view in a test.

@@ -128,7 +128,7 @@ impl ChatSink {
     }
 
     fn lines(&self, item: &TimelineItem) -> Vec<String> {
-        let at = item.message.sent_at;
+        let at = item.time();
         let day = now() / DAY_MS == at / DAY_MS;
         let time = if day { time_format::time(at) } else { time_format::day_and_time(at) };
         message_lines(self.out, &time, item)

@@ -2,15 +2,12 @@
 
 use std::time::Duration;
 
-use tortalk_node::control::protocol::{Request, Response};
+use tortalk_node::control::protocol::Request;
 
 use super::Chat;
 use super::connection::RequestFailure;
 use crate::clock::now;
 use crate::notices;
-
-/// A burst of messages shares one chat list, which can be long.
-const LIST_AGE_MAX: Duration = Duration::from_secs(1);
 
 impl Chat<'_, '_> {
     pub(super) async fn refresh_view(&mut self) -> Result<(), RequestFailure> {
@@ -29,18 +26,6 @@ impl Chat<'_, '_> {
             self.on_contact_moved(self.view.identity.clone()).await?;
         }
         Ok(())
-    }
-
-    pub(super) async fn is_muted(&mut self, identity: &str) -> bool {
-        if self.chats.as_ref().is_none_or(|(at, _)| at.elapsed() >= LIST_AGE_MAX)
-            && let Ok(Response::ChatList { chats }) = self.link.request(Request::ChatList).await
-        {
-            self.chats = Some((tokio::time::Instant::now(), chats));
-        }
-        self.chats
-            .iter()
-            .flat_map(|(_, chats)| chats)
-            .any(|chat| chat.identity == identity && chat.muted)
     }
 
     /// Dismisses the stored notices that the chat has shown.

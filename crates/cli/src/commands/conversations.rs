@@ -1,10 +1,14 @@
 //! `tortalk conversations`
 
+use std::collections::BTreeSet;
+
 use serde_json::json;
 use tortalk_client::session::{Reach, Session};
 use tortalk_client::time_format;
 use tortalk_client::views;
-use tortalk_node::control::protocol::{ChatSummary, ConversationLine, Draft, Request, Response};
+use tortalk_node::control::protocol::{
+    ChatSummary, ContentKind, ConversationLine, Draft, Request, Response,
+};
 
 use super::confirm;
 use crate::args::{Conversations, Removal, Who};
@@ -118,34 +122,43 @@ async fn remove(
 }
 
 async fn list(context: &Context, archived: bool) -> Result<(), Failure> {
+    let out = context.out;
     let load = async |session: &Session| {
-        let listed = items::request(session, Request::Conversations).await?;
-        let contacts = session.request(Request::Contacts).await?;
-        let (Response::Conversations { mut conversations }, Response::Contacts { contacts }) =
-            (listed, contacts)
+        // A released script would take a group for a person.
+        let mut chats = if out.is_json() { Vec::new() } else { views::list(session).await? };
+        chats.retain(|chat| !chat.hidden && !chat.conversation.identity.is_empty());
+        let Response::Conversations { conversations } =
+            items::request(session, Request::Conversations).await?
         else {
             return Err(Failure::unexpected_response());
         };
-        for conversation in &mut conversations {
-            hide_disappearing_text(session, conversation).await;
+        // Only this request has the conversations with former contacts.
+        let listed = BTreeSet::from_iter(chats.iter().map(|chat| chat.identity.clone()));
+        let is_missing = |line: &ConversationLine| {
+            let has_content = out.is_json() || line.last.is_some();
+            has_content && !line.deleted && !listed.contains(&line.identity)
+        };
+        chats.extend(conversations.into_iter().filter(is_missing).map(|line| {
+            let mut chat = ChatSummary::default();
+            chat.conversation = line;
+            chat
+        }));
+        for chat in &mut chats {
+            hide_disappearing_text(session, &mut chat.conversation).await;
         }
-        Ok((conversations, contacts, views::list(session).await?))
+        Ok(chats)
     };
-    let (all, contacts, chats) = context.with_node(Reach::Profile, load).await?;
+    let all = context.with_node(Reach::Profile, load).await?;
     let (mut shown, others): (Vec<_>, Vec<_>) =
-        all.iter().filter(|one| !one.deleted).partition(|one| one.archived == archived);
-    shown.sort_by_key(|conversation| !conversation.pinned);
-    let out = context.out;
+        all.iter().partition(|chat| chat.conversation.archived == archived);
+    shown.sort_by_key(|chat| !chat.conversation.pinned);
     if out.is_json() {
-        return shown.iter().try_for_each(|conversation| out.object(conversation));
+        return shown.iter().try_for_each(|chat| out.object(&chat.conversation));
     }
-    let width = |one: &ConversationLine| text::columns(&text::one_line(&one.name));
-    let widest = shown.iter().filter_map(|one| width(one)).max().unwrap_or(0);
-    for conversation in &shown {
-        let contact = contacts.iter().find(|contact| contact.identity == conversation.identity);
-        let gap = widest.saturating_sub(width(conversation).unwrap_or(widest));
-        let chat = chats.iter().find(|chat| chat.identity == conversation.identity);
-        out.line(&list_line(out, conversation, chat, gap, contact.map_or(0, |one| one.unread)))?;
+    let width = |chat: &ChatSummary| text::columns(&text::one_line(&chat.conversation.name));
+    let widest = shown.iter().filter_map(|chat| width(chat)).max().unwrap_or(0);
+    for chat in &shown {
+        out.line(&list_line(out, chat, widest.saturating_sub(width(chat).unwrap_or(widest))))?;
     }
     if !archived && !others.is_empty() {
         let line =
@@ -158,25 +171,26 @@ async fn list(context: &Context, archived: bool) -> Result<(), Failure> {
     }
 }
 
-fn list_line(
-    out: Output,
-    conversation: &ConversationLine,
-    chat: Option<&ChatSummary>,
-    gap: usize,
-    unread: u64,
-) -> String {
+fn list_line(out: Output, chat: &ChatSummary, gap: usize) -> String {
+    let (conversation, unread) = (&chat.conversation, chat.unread);
     let name = out.paint(Style::Strong, &text::one_line(&conversation.name));
     let mut line = format!("{name}{:gap$}", "");
-    if let Some(last) = conversation.final_item.as_ref().or(conversation.last.as_ref()) {
-        let time = out.paint(Style::Faint, &time_format::day_and_time(last.message.sent_at));
-        let own = if items::is_incoming(last) { "" } else { "you: " };
-        line += &format!("  {time}  {own}{}", preview(last));
+    if let Some(last) = chat.preview() {
+        let time = out.paint(Style::Faint, &time_format::day_and_time(last.time()));
+        let author = match &last.view().author {
+            _ if last.kind == ContentKind::Notice => String::new(),
+            author if author.is_me => "you: ".to_owned(),
+            author if chat.is_group => format!("{}: ", text::one_line(&author.name)),
+            _ => String::new(),
+        };
+        line += &format!("  {time}  {author}{}", preview(last));
     }
     let timer = conversation.timer_s;
     let notes = [
+        chat.is_group.then(|| "group".to_owned()),
         conversation.pinned.then(|| "pinned".to_owned()),
-        chat.filter(|chat| chat.muted).map(|_| "muted".to_owned()),
-        chat.filter(|chat| chat.draft.is_some()).map(|_| "draft".to_owned()),
+        chat.muted.then(|| "muted".to_owned()),
+        chat.draft.is_some().then(|| "draft".to_owned()),
         conversation.web.then(|| "uses a web page".to_owned()),
         (unread > 0).then(|| format!("{unread} unread")),
         (timer > 0).then(|| format!("timer {}", time_format::timer(timer))),

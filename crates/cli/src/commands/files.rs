@@ -166,7 +166,7 @@ fn print(out: Output, item: &TimelineItem) -> Result<(), Failure> {
     }
     let (Some(file), Some((style, state))) = (&item.file, file_state(item)) else { return Ok(()) };
     let message = &item.message;
-    let (day, id) = (time_format::day_and_time(message.sent_at), short_id(&message.message_id));
+    let (day, id) = (time_format::day_and_time(item.time()), short_id(&message.message_id));
     let direction = match (items::is_incoming(item), &item.author) {
         (true, Some(_)) => format!("from {} in", text::one_line(&item.view().author.name)),
         (true, None) => "from".to_owned(),

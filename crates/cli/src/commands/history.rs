@@ -5,15 +5,15 @@ use std::collections::BTreeSet;
 use tortalk_client::session::{Reach, Session};
 use tortalk_client::{strings, time_format};
 use tortalk_node::control::protocol::{
-    ContentKind, DeliveryState, MessageLine, Request, Response, Text, TimelineItem,
+    ALL_CHATS, ContentKind, DeliveryState, MessageLine, Request, Response, Text, TimelineItem,
 };
 
-use crate::args;
 use crate::context::Context;
 use crate::exit::Failure;
 use crate::items::{self, FlatItem, short_id};
 use crate::lines::{carriers_of, message_lines};
 use crate::output::{Output, Style};
+use crate::{args, text};
 
 /// Messages per response from the node.
 const PAGE: usize = 500;
@@ -22,12 +22,18 @@ pub(crate) async fn history(context: &Context, args: args::History) -> Result<()
     let out = context.out;
     let (messages, contacts) = context
         .with_node(Reach::Profile, async |session| {
+            let with = match &args.who {
+                None if !out.is_json() && lists_all_chats(session, &args).await => {
+                    Some(ALL_CHATS.to_owned())
+                }
+                who => who.clone(),
+            };
             let mut messages: Vec<TimelineItem> = Vec::new();
             while messages.len() < args.limit {
                 let before = messages.last().map(|item| item.message.row);
                 let limit = PAGE.min(args.limit - messages.len());
                 let request = Request::Timeline {
-                    with: args.who.clone(),
+                    with: with.clone(),
                     before,
                     below: None,
                     after: None,
@@ -81,8 +87,15 @@ pub(crate) async fn history(context: &Context, args: args::History) -> Result<()
             out.object(&FlatItem::new(item))?;
             continue;
         }
-        let (day, id) = (time_format::day_and_time(message.sent_at), short_id(&message.message_id));
-        for line in message_lines(out, &format!("{day}  {id}"), item) {
+        let (day, id) = (time_format::day_and_time(item.time()), short_id(&message.message_id));
+        let mut margin = format!("{day}  {id}");
+        // The user's own line names its chat already.
+        let is_anonymous =
+            item.author.is_some() && (!item.is_mine() || item.kind == ContentKind::Notice);
+        if is_anonymous && args.who.as_deref().is_none_or(|who| who == ALL_CHATS) {
+            margin += &format!("  [{}]", text::one_line(&message.name));
+        }
+        for line in message_lines(out, &margin, item) {
             out.line(&line)?;
         }
         let travels = message.delivery_state().is_some_and(|state| state != DeliveryState::Saved);
@@ -106,6 +119,13 @@ pub(crate) async fn history(context: &Context, args: args::History) -> Result<()
     Ok(())
 }
 
+/// Returns false for an older node, which can list only its private chats together.
+async fn lists_all_chats(session: &Session, args: &args::History) -> bool {
+    let (with, search) = (Some(ALL_CHATS.to_owned()), args.search.clone());
+    let (before, below, after, limit) = (None, None, None, Some(0));
+    session.request(Request::Timeline { with, before, below, after, limit, search }).await.is_ok()
+}
+
 /// Starts the timers of the disappearing messages that are about to be shown or quoted.
 async fn start_timers(session: &Session, shown: &mut [TimelineItem]) -> Result<(), Failure> {
     for item in shown.iter_mut() {
@@ -125,7 +145,7 @@ async fn start_timers(session: &Session, shown: &mut [TimelineItem]) -> Result<(
 }
 
 fn detail_line(out: Output, label: &Text) -> String {
-    let words = crate::text::one_line(&tortalk_client::views::english(label));
+    let words = text::one_line(&tortalk_client::views::english(label));
     out.paint(Style::Faint, &format!("{:18}{words}", ""))
 }
 

@@ -91,6 +91,55 @@ fn strangers_talk_through_their_common_contact() {
 }
 
 #[test]
+fn lists_and_searches_include_groups_except_in_json() {
+    let home = Home::new();
+    let (alice, bob, _of_alice, _of_bob) = linked(&home);
+    found(&alice, &bob);
+    let unread = || alice.json(&["status"])[0]["unread"].as_u64().unwrap();
+    bob.send(GROUP, "first");
+    wait_for_text(&alice, "first");
+    let before = unread();
+    bob.send(GROUP, "bring boots");
+    wait_for_text(&alice, "bring boots");
+    assert_eq!(unread(), before + 1);
+
+    let list = alice.run(&["conversations"]).ok().stdout;
+    let row = list.lines().next().unwrap();
+    assert!(row.starts_with("Hikers") && row.contains("bob: bring boots  [group, "), "{list}");
+    let found = alice.run(&["history", "--search", "boots"]).ok().stdout;
+    assert!(found.contains("[Hikers]  bob: bring boots"), "{found}");
+    assert!(alice.json(&["conversations"]).iter().all(|chat| chat["name"] != "Hikers"));
+    assert!(alice.json(&["history", "--search", "boots"]).is_empty());
+}
+
+#[test]
+fn only_a_mention_notifies_in_a_muted_group_and_a_reaction_only_in_a_private_chat() {
+    let home = Home::new();
+    let (alice, bob, mut of_alice, _of_bob) = linked(&home);
+    found(&alice, &bob);
+    let mut notification = |name: &str| {
+        let list = of_alice.request(json!({ "do": "chat_list" }));
+        let mut chats = list["ok"]["chats"].as_array().unwrap().iter();
+        chats.find(|chat| chat["conversation"]["name"] == name).unwrap()["notification"].clone()
+    };
+    alice.run(&["conversations", "mute", GROUP]).ok();
+    let own = alice.send(GROUP, "boots");
+    wait_for_text(&bob, "boots");
+    bob.run(&["react", &own, "👍"]).ok();
+    bob.send(GROUP, "chatter");
+    wait_for_text(&alice, "chatter");
+    assert_eq!(notification("Hikers"), Value::Null);
+    let mention = bob.send(GROUP, "@alice ready?");
+    bob.send(GROUP, "more chatter");
+    wait_for_text(&alice, "more chatter");
+    assert_eq!(notification("Hikers")["item"]["message"]["message_id"], mention);
+
+    let own = alice.send("bob", "lunch?");
+    bob.run(&["react", &own, "👍"]).ok();
+    wait_until("the reaction", || notification("bob")["reaction"]["emoji"] == "👍");
+}
+
+#[test]
 fn refusals_name_their_cause() {
     let home = Home::new();
     let (alice, bob, _of_alice, _of_bob) = linked(&home);

@@ -15,12 +15,12 @@ use tortalk_media::{
 use tortalk_node::Entropy as _;
 use tortalk_node::FolderListing;
 use tortalk_node::control::protocol::{
-    FILE_PART_BYTES_MAX, FileKind, FileMedia, Queued, Request, Response,
+    ErrorKind, FILE_PART_BYTES_MAX, FileKind, FileMedia, Queued, Request, RequestError, Response,
 };
 use tortalk_node::entropy::OsEntropy;
 
 use super::{FileError, unicode};
-use crate::session::Session;
+use crate::session::{Session, SessionError};
 
 /// The largest file that is read into memory because its path is not UTF-8.
 const STAGED_PATH_BYTES_MAX: usize = 64 << 20;
@@ -157,6 +157,16 @@ impl Outgoing {
         self
     }
 
+    /// Makes [`send`] fail if the file is meant to disappear after this time, and the chat has
+    /// another timer by then.
+    #[must_use]
+    pub fn expecting_timer(mut self, timer_s: u32) -> Self {
+        if timer_s > 0 {
+            self.media.get_or_insert_default().timer_s = Some(timer_s);
+        }
+        self
+    }
+
     fn is_video(&self) -> bool {
         Category::of_name(&self.name) == Some(Category::Video)
     }
@@ -240,18 +250,43 @@ pub async fn send(
         media.large_preview.clear();
         media.album.clear();
     }
-    let request = Request::SendFile {
+    let request = |media| Request::SendFile {
         to: to.to_owned(),
-        path,
+        path: path.clone(),
         stage,
         name: Some(file.name.clone()),
         caption: caption.to_owned(),
         reply_to: reply_to.map(str::to_owned),
         media,
     };
-    match session.request(request).await? {
+    let mut sent = session.request(request(media.clone())).await;
+    // A released node refuses the field before it reads anything.
+    if sent.as_ref().is_err_and(|error| error.kind() == Some(ErrorKind::BadRequest))
+        && let Some(timer_s) = media.as_mut().and_then(|media| media.timer_s.take())
+    {
+        check_timer(session, to, timer_s).await?;
+        sent = session.request(request(media)).await;
+    }
+    match sent? {
         Response::Queued(queued) => Ok(queued),
         _ => Err(FileError::unexpected_response()),
+    }
+}
+
+/// Fails if something that was prepared to disappear after `timer_s` would get another timer now.
+///
+/// # Errors
+/// [`ErrorKind::TimerChanged`], or as [`Session::request`].
+pub async fn check_timer(session: &Session, to: &str, timer_s: u32) -> Result<(), FileError> {
+    if timer_s == 0 {
+        return Ok(());
+    }
+    match session.request(Request::Conversation { who: to.to_owned() }).await? {
+        Response::Conversation { conversation } if conversation.timer_s == timer_s => Ok(()),
+        _ => {
+            let message = "the timer for disappearing messages has changed, so nothing was sent";
+            Err(SessionError::Refused(RequestError::new(ErrorKind::TimerChanged, message)).into())
+        }
     }
 }
 

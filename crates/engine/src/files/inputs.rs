@@ -25,6 +25,12 @@ impl<D: Driver> Engine<D> {
             }
             FileInput::Locate(id, reply) => reply(self.locate(&id).map_err(to_request_error)),
             FileInput::Send(to, file, responder) => self.send_file(batch, to, *file, responder)?,
+            FileInput::SendTo(to, file, responder) => {
+                match to.check_timer(self.lifetime_in(&to.party)?) {
+                    Ok(()) => self.send_file(batch, to.party, *file, responder)?,
+                    Err(error) => batch.refused.push((error, responder)),
+                }
+            }
             FileInput::Event(name, event, responder) => {
                 batch.confirmations.push(responder);
                 self.apply_event(batch, name, event)?;
@@ -83,33 +89,31 @@ impl<D: Driver> Engine<D> {
     ) -> Result<Recipient, PlanError> {
         let party = self.resolve_conversation(who)?;
         let group = self.core.groups.get(&party);
-        if let Some(group) = group {
-            group.check_post(&tortalk_groups::Post::Text(String::new(), None), None)?;
-        } else if let Err(error) = self.core.mesh.check_recipient(&party) {
-            return Err(PlanError::Refused(command_error(&error)));
-        }
+        self.check_writing(&party)?;
         let target = reply_to.map(|id| self.resolve_entry(id)).transpose()?;
         if target.as_ref().is_some_and(|target| target.message.contact != party) {
             return Err(PlanError::Refused(command_error(&CommandError::NoSuchMessage)));
         }
         let reply_to = target.map(|target| target.message.message_id);
-        let (lifetime, inline_bytes) = match group {
-            Some(group) => (
-                Some(group.state().timer_s).filter(|seconds| *seconds > 0),
-                group.inline_bytes_max(),
-            ),
-            None => (
-                self.core.store.conversation(&party)?.lifetime(),
-                tortalk_model::limits::files::INLINE_BYTES_MAX,
-            ),
-        };
+        let inline_bytes = group.map_or(
+            tortalk_model::limits::files::INLINE_BYTES_MAX,
+            tortalk_groups::Group::inline_bytes_max,
+        );
         Ok(Recipient {
             party,
             route: route(&self.core, &party),
             reply_to,
-            lifetime,
+            lifetime: self.lifetime_in(&party)?,
             inline_bytes: inline_bytes as u64,
             is_group: group.is_some(),
+            is_timer_stated: false,
+        })
+    }
+
+    fn lifetime_in(&self, party: &IdentityKey) -> Result<Option<u32>, StoreError> {
+        Ok(match self.core.groups.get(party) {
+            Some(group) => Some(group.state().timer_s).filter(|seconds| *seconds > 0),
+            None => self.core.store.conversation(party)?.lifetime(),
         })
     }
 

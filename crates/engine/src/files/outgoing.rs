@@ -105,6 +105,29 @@ pub fn complete_manifest(manifest: &mut Manifest, contents: Contents) {
 }
 
 impl Recipient {
+    /// Applies [`FileMedia::timer_s`].
+    ///
+    /// # Errors
+    /// If the file was meant to disappear, and the chat has another timer now.
+    pub fn expecting_timer(mut self, timer_s: Option<u32>) -> Result<Self, RequestError> {
+        let current = self.lifetime;
+        self.lifetime = timer_s.filter(|seconds| *seconds > 0).or(current);
+        self.is_timer_stated = timer_s.is_some();
+        self.check_timer(current).map(|()| self)
+    }
+
+    pub(super) fn check_timer(&self, current: Option<u32>) -> Result<(), RequestError> {
+        if self.lifetime.is_none() || self.lifetime == current {
+            return Ok(());
+        }
+        // A client that states no timer may predate the newer kind.
+        let kind =
+            if self.is_timer_stated { ErrorKind::TimerChanged } else { ErrorKind::FileFailed };
+        let message = "the timer for disappearing messages has changed, so the file was not sent: \
+                       check the timer, and send it again";
+        Err(RequestError::new(kind, message))
+    }
+
     /// Returns true, and charges the day's allowance, if a file travels inside its message.
     pub fn takes_inline(&self, size: u64, budget: &mut DailyBudget, now: MonoMillis) -> bool {
         // Members accept less per day than a contact does (GRP-19).

@@ -9,11 +9,11 @@ use tortalk_api::protocol::{
 };
 use tortalk_api::protocol::{FileState, FileWait};
 use tortalk_groups::{Event, Group, Line, LineKind, Post, Progress};
-use tortalk_model::{IdentityKey, MessageId, UnixMillis};
+use tortalk_model::IdentityKey;
 use tortalk_records::{ContactStatus, GroupPart};
 use tortalk_store::{LeftOnDrive, StoreError, TimelineEntry};
 
-use crate::conversations::preview;
+use crate::conversations::{NO_DEADLINE, preview};
 use crate::{Driver, Engine};
 
 /// Where a waiting message is. The later one is named, because it is known to have left.
@@ -24,23 +24,42 @@ enum Place {
 }
 
 impl<D: Driver> Engine<D> {
-    pub(crate) fn add_group_view(
+    /// Takes the labels and the candidate actions of a private chat, and adds the group's facts.
+    pub(crate) fn group_view(
         &self,
         item: &mut TimelineItem,
         entry: &TimelineEntry,
         part: &GroupPart,
-    ) -> Result<(), StoreError> {
-        let (party, mut view) = (&entry.message.contact, MessageView::default());
-        (item.author, view.author) = (Some(part.author.to_string()), self.author(&part.author));
-        Self::add_transfer(item, &mut view, entry);
-        if view.author.is_me {
-            (item.message.direction, item.message.read) = (direction(&view.author), None);
+    ) -> Result<MessageView, StoreError> {
+        let (party, author, line) =
+            (&entry.message.contact, self.author(&part.author), Line::of(part));
+        (item.author, item.mentions_me) = (Some(part.author.to_string()), self.mentions_me(entry));
+        item.message.text = item.message.text.take().map(|text| self.show_mentions(party, &text));
+        if let Some(line) = &line {
+            item.message.text = None;
+            item.kind = match line.kind {
+                LineKind::DeletedBy => ContentKind::Deleted,
+                LineKind::Blocked | LineKind::Unsupported => ContentKind::Unsupported,
+                _ => ContentKind::Notice,
+            };
         }
-        if let Some(text) = &mut item.message.text {
-            item.mentions_me =
-                !view.author.is_me && text.contains(&format!("@{}", self.core.mesh.me()));
-            *text = self.show_mentions(party, text);
+        let transfer = entry.attachment.as_ref().filter(|record| !record.is_inline);
+        // After a restore, the user fetches their own file like any reader.
+        if transfer.is_some_and(|record| record.role == tortalk_files::Role::Sender) {
+            item.message.direction = direction(&author);
         }
+        // An admin can delete any message. `check_group_offer` finds the real deadlines.
+        item.changeable_until = Some(NO_DEADLINE);
+        let mut view = item.view().into_owned();
+        view.transfer = match item.file.as_ref().and_then(|file| file.waiting_for) {
+            _ if transfer.is_none() => None,
+            Some(FileWait::Contact) => Some(Text::new("view-group-out")),
+            _ => view.transfer.map(|text| text.with("name", &*author.name)),
+        };
+        if author.is_me {
+            (item.message.direction, item.message.read) = (direction(&author), None);
+        }
+        (view.author, view.quoted) = (author, None);
         if let (Some(quote), Some(target)) = (&mut item.reply_to, &entry.quote) {
             let quoted =
                 tortalk_mesh::Read::annotations(&self.core.store, &target.message_id)?.group;
@@ -49,23 +68,12 @@ impl<D: Driver> Engine<D> {
             quote.text =
                 target.content.text().map(|text| preview(&self.show_mentions(party, text)));
         }
-        view.placeholder = entry.annotations.deleted.then(|| Text::new("view-deleted"));
-        if let Some(line) = Line::of(part) {
-            item.kind = match line.kind {
-                LineKind::DeletedBy => ContentKind::Deleted,
-                LineKind::Blocked | LineKind::Unsupported => ContentKind::Unsupported,
-                _ => ContentKind::Notice,
-            };
-            (item.message.text, view.placeholder) =
-                (None, Some(self.line_text(&line, &part.author)));
-        }
+        view.placeholder = match line {
+            Some(line) => Some(self.line_text(&line, &part.author)),
+            None => entry.annotations.deleted.then(|| Text::new("view-deleted")),
+        };
         self.add_reactions(item, &mut view, part);
         if let Some(group) = self.core.groups.get(party) {
-            let forwards =
-                item.file.as_ref().map_or(item.kind == ContentKind::Text, |file| file.readable);
-            view.actions.splice(..0, offers(group, forwards, entry.message.message_id, part));
-            item.changeable_until =
-                view.offer(MessageAction::Edit, 0).and_then(|offer| offer.until);
             view.change = change(group, entry, part, &self.core.mesh.me());
             item.action_state = view.change.as_ref().map(|_| DeliveryState::Queued);
             if view.author.is_me && matches!(item.kind, ContentKind::Text | ContentKind::File) {
@@ -74,8 +82,34 @@ impl<D: Driver> Engine<D> {
                 self.add_place(item, &mut view, entry)?;
             }
         }
-        item.view = Some(Box::new(view));
-        Ok(())
+        Ok(view)
+    }
+
+    /// Returns false if the group would refuse an action, and otherwise sets its deadline.
+    pub(crate) fn check_group_offer(
+        &self,
+        offer: &mut MessageOffer,
+        entry: &TimelineEntry,
+        part: &GroupPart,
+    ) -> bool {
+        let id = entry.message.message_id;
+        let post = match offer.action {
+            MessageAction::Reply => Post::Text(String::new(), Some(id)),
+            MessageAction::React => Post::React(id, String::new()),
+            MessageAction::Edit => Post::Edit(id, String::new()),
+            MessageAction::DeleteForEveryone => Post::Delete(id),
+            action => return action == MessageAction::Delete,
+        };
+        let group = self.core.groups.get(&entry.message.contact);
+        let until = group.and_then(|group| group.check_post(&post, Some(part)).ok());
+        offer.until = until.flatten().map(|at| at.0);
+        until.is_some()
+    }
+
+    pub(crate) fn mentions_me(&self, entry: &TimelineEntry) -> bool {
+        let is_mention = |text: &str| text.contains(&format!("@{}", self.core.mesh.me()));
+        entry.annotations.group.as_ref().is_some_and(|part| !self.is_me(&part.author))
+            && entry.content.text().is_some_and(is_mention)
     }
 
     /// Returns the group and the event of an own message.
@@ -167,28 +201,6 @@ impl<D: Driver> Engine<D> {
         self.core.mesh.is_pooled(&group.packet_with(event, to)?).then_some(Place::Pool)
     }
 
-    /// Takes the label and the actions of a file from the rules of a private chat.
-    fn add_transfer(item: &mut TimelineItem, view: &mut MessageView, entry: &TimelineEntry) {
-        use MessageAction::{CancelFile, Download, Pause, RemoveFile, Resume, Retry};
-        let Some(record) = entry.attachment.as_ref().filter(|record| !record.is_inline) else {
-            return;
-        };
-        // After a restore, the user fetches their own file like any reader.
-        if record.role == tortalk_files::Role::Sender {
-            item.message.direction = direction(&view.author);
-        }
-        let MessageView { transfer, mut actions, .. } = item.view().into_owned();
-        actions.retain(|offer| {
-            matches!(offer.action, CancelFile | Download | Pause | RemoveFile | Resume | Retry)
-                && crate::files::permits(entry, offer.action)
-        });
-        view.actions = actions;
-        view.transfer = match item.file.as_ref().and_then(|file| file.waiting_for) {
-            Some(FileWait::Contact) => Some(Text::new("view-group-out")),
-            _ => transfer.map(|text| text.with("name", &*view.author.name)),
-        };
-    }
-
     fn author(&self, person: &IdentityKey) -> Author {
         let mut author = Author::default();
         author.is_me = self.is_me(person);
@@ -265,25 +277,6 @@ impl<D: Driver> Engine<D> {
 
 fn direction(author: &Author) -> String {
     if author.is_me { "out" } else { "in" }.to_owned()
-}
-
-/// Puts each action to the rule that would validate its request.
-fn offers(group: &Group, forwards: bool, id: MessageId, part: &GroupPart) -> Vec<MessageOffer> {
-    let rule = |post| group.check_post(&post, Some(part)).ok();
-    let all = [
-        (MessageAction::Reply, rule(Post::Text(String::new(), Some(id)))),
-        (MessageAction::React, rule(Post::React(id, String::new()))),
-        (MessageAction::Edit, rule(Post::Edit(id, String::new()))),
-        (MessageAction::Forward, forwards.then_some(None)),
-        (MessageAction::Delete, Some(None)),
-        (MessageAction::DeleteForEveryone, rule(Post::Delete(id))),
-    ];
-    let offer = |(action, until): (_, Option<Option<UnixMillis>>)| {
-        let mut offer = MessageOffer::default();
-        (offer.action, offer.until) = (action, until?.map(|at| at.0));
-        Some(offer)
-    };
-    all.into_iter().filter_map(offer).collect()
 }
 
 /// Says if the user's deletion, edit or reaction has yet to reach a reader.

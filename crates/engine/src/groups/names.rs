@@ -100,7 +100,7 @@ impl<D: Driver> Engine<D> {
         only(found.map(|one| one.link.group), wanted, "group that you ask to join")
     }
 
-    pub(super) fn is_me(&self, person: &IdentityKey) -> bool {
+    pub(crate) fn is_me(&self, person: &IdentityKey) -> bool {
         *person == self.core.mesh.me()
             || self.core.keyring.recovery.earlier.iter().any(|one| one.identity == *person)
     }

@@ -1,11 +1,11 @@
-//! Attachments while the store fails, which the simulator does not cover.
+//! Attachments while the store fails or the timer changes, which the simulator does not cover.
 
 use tortalk_api::protocol::FileState;
 use tortalk_files::{Contents, FileKey, Manifest};
 use tortalk_records::{Attachment, StorageName};
 
 use super::*;
-use crate::files::{FileInput, TransferEvent, TransferUpdate};
+use crate::files::{FileInput, Recipient, TransferEvent, TransferUpdate};
 
 type Answer = Result<Response, RequestError>;
 
@@ -17,13 +17,28 @@ impl Bench {
     }
 
     fn offer_file(&mut self, to: IdentityKey) -> (StorageName, Answer) {
+        self.offer_with(|file, responder| FileInput::Send(to, file, responder))
+    }
+
+    fn offer_with(
+        &mut self,
+        input: impl FnOnce(Box<(Manifest, Attachment)>, TestResponder) -> FileInput<TestResponder>,
+    ) -> (StorageName, Answer) {
         let key = FileKey::generate(&mut OsEntropy);
         let contents = Contents::with_pages(key, 1 << 20, vec![[7; 32]]).unwrap();
         let role = tortalk_files::Role::Sender;
         let record = Attachment::generate(role, contents.layout(), false, &mut OsEntropy);
         let name = record.name;
         let file = Box::new((Manifest::new("map.pdf".to_owned(), contents), record));
-        (name, self.submit(|responder| FileInput::Send(to, file, responder)))
+        (name, self.submit(|responder| input(file, responder)))
+    }
+
+    fn find_notes(&mut self) -> Recipient {
+        let (found, result) = mpsc::channel();
+        let reply = Box::new(move |recipient| drop(found.send(recipient)));
+        let input = FileInput::Recipient { who: "@self".into(), reply_to: None, reply };
+        self.engine.run_batch_with(Some(EngineInput::File(input))).unwrap();
+        result.try_recv().unwrap().unwrap()
     }
 
     fn file_states(&mut self) -> Vec<FileState> {
@@ -89,4 +104,29 @@ fn a_blobs_expiry_shows_the_clock_only_to_the_hour() {
         crate::files::blob_expiry(tortalk_model::UnixMillis(1_800_000_000_000 + error))
     };
     assert_eq!(expiry(137_000), expiry(3_599_999));
+}
+
+#[test]
+fn a_file_that_was_meant_to_disappear_is_refused_once_the_timer_has_changed() {
+    let mut bench = Bench::new();
+    let set_timer = |bench: &mut Bench, seconds| {
+        bench.ask(Request::SetTimer { who: "@self".into(), seconds }).unwrap();
+    };
+    let send = |bench: &mut Bench, to: Recipient| {
+        let sent = bench.offer_with(|file, answer| FileInput::SendTo(Box::new(to), file, answer));
+        sent.1.map(drop).map_err(|error| error.kind)
+    };
+    let lasting = bench.find_notes().expecting_timer(Some(0)).unwrap();
+    set_timer(&mut bench, 60);
+    let [unchanged, stated] = [(); 2].map(|()| bench.find_notes().expecting_timer(Some(60)));
+    let unstated = bench.find_notes();
+    assert_eq!(send(&mut bench, lasting), Ok(()));
+    assert_eq!(send(&mut bench, unchanged.unwrap()), Ok(()));
+
+    set_timer(&mut bench, 0);
+    assert_eq!(send(&mut bench, stated.unwrap()), Err(ErrorKind::TimerChanged));
+    assert_eq!(send(&mut bench, unstated), Err(ErrorKind::FileFailed));
+    let late = bench.find_notes().expecting_timer(Some(60));
+    assert_eq!(late.err().map(|error| error.kind), Some(ErrorKind::TimerChanged));
+    assert_eq!(bench.file_states().len(), 2);
 }

@@ -40,10 +40,8 @@ impl Mesh {
         let is_under_way = state.is_some_and(|state| !state.is_final());
         let is_written = matches!(content, Content::Text { .. } | Content::File(_));
         match (action, content) {
-            // The contact's node would disagree with ours without them.
-            (Delete, Content::Request(_) | Content::TimerChange(_)) if is_under_way => {
-                Err(CommandError::UnderWay)
-            }
+            // The contact's node would disagree with ours without it.
+            (Delete, Content::TimerChange(_)) if is_under_way => Err(CommandError::UnderWay),
             (Delete, _) => Ok(()),
             (Reply | React, _) if !content.can_be_answered() => Err(CommandError::NotAText),
             (Reply, _) => self.check_sending(party),

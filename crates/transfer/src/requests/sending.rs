@@ -56,7 +56,7 @@ impl Requests {
         description: Description,
     ) -> Result<Response, RequestError> {
         let Description { name, caption, reply_to, media } = description;
-        let recipient = self.recipient(who, reply_to).await?;
+        let recipient = self.recipient(who, reply_to).await?.expecting_timer(media.timer_s)?;
         let is_named = name.is_some();
         let name = match (&name, &origin) {
             (Some(name), _) | (None, Origin::Path(name)) => name,
@@ -162,30 +162,13 @@ impl Requests {
         complete_manifest(&mut manifest, contents);
         manifest.reply_to = recipient.reply_to;
         let file = Box::new((manifest, record));
-        let sent = match self.check_timer(&recipient).await {
-            Ok(()) => {
-                context.request(|answer| FileInput::Send(recipient.party, file, answer)).await
-            }
-            Err(error) => Err(error),
-        };
+        let send = |answer| FileInput::SendTo(Box::new(recipient), file, answer);
+        let sent = context.request(send).await;
         // Without an answer the message may be stored. The next start removes the file otherwise.
         if sent.as_ref().is_err_and(|error| error.kind != ErrorKind::Stopping) {
             context.blocking(move || folder.erase(name)).await;
         }
         sent
-    }
-
-    /// Refuses a file that was meant to disappear if the timer has changed while it was read, which
-    /// can take minutes.
-    async fn check_timer(&self, before: &Recipient) -> Result<(), RequestError> {
-        let who = before.party.to_string();
-        if before.lifetime.is_none() || self.recipient(who, None).await?.lifetime == before.lifetime
-        {
-            return Ok(());
-        }
-        let message = "the timer for disappearing messages has changed, so the file was not sent: \
-                       check the timer, and send it again";
-        Err(RequestError::new(ErrorKind::FileFailed, message))
     }
 }
 

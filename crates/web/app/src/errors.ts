@@ -28,6 +28,7 @@ const MESSAGES: Record<string, string> = {
   store_failed: "web-store-failed",
   text_empty: "error-text-empty",
   text_too_long: "error-text-too-long",
+  timer_changed: "files-error-timer",
   unsupported: "error-unsupported",
   wrong_passphrase: "people-lock-wrong",
   yourself: "people-add-found-mine",

@@ -68,6 +68,7 @@ export interface Item {
 
 export interface Conversation {
   identity: string;
+  name: string;
   last?: Item | null;
   final_item?: Item | null;
   pinned: boolean;
@@ -161,6 +162,7 @@ export interface Media {
   large_preview?: string;
   duration_ms?: number;
   album?: string;
+  timer_s?: number;
 }
 
 /** A JPEG quality in per cent, or `null` for PNG. */

@@ -4,23 +4,22 @@ import { batch, computed, signal } from "@preact/signals";
 import { t } from "./i18n";
 import { replace, route } from "./navigation";
 import { call, coalesced, onEvent } from "./node";
-import type { Contact, ContactRequest, Conversation, Group, Neighbour, Pool, PushState, Status, StoreState } from "./protocol";
+import type { Contact, ContactRequest, Group, Neighbour, Pool, PushState, Status, StoreState } from "./protocol";
 import type { ChatSummary, JoinLine, MemberLine } from "./views";
 
 /** The identity of "Note to self". */
 export const NOTES = "0".repeat(64);
 
 export const status = signal<Status | undefined>(undefined);
-/** By id. Each also stands among the contacts, so that its chat is listed and drawn like theirs. */
+/** By id. */
 export const groups = signal(new Map<string, Group>());
 export const joinRequests = signal<JoinLine[]>([]);
 export const invitable = signal<MemberLine[]>([]);
-export const contacts = signal<Contact[]>([]);
-export const conversations = signal(new Map<string, Conversation>());
 export const requests = signal<ContactRequest[]>([]);
 export const nearby = signal<Neighbour[]>([]);
 /** In the order of the list, by identity. */
 export const chats = signal(new Map<string, ChatSummary>());
+export const contacts = computed(() => [...chats.value.values()].flatMap(({ contact }) => contact ?? []));
 /** True if the nearby list may lack people. */
 export const isCrowded = signal(false);
 /** What is carried for everyone, if that is switched on. */
@@ -39,9 +38,14 @@ export const invitePage = signal<string | null>(null);
 export const hasPassphrase = signal(false);
 export const isOnline = computed(() => gateway.value === "up" || !!status.value?.relays.some(({ state }) => state === "up"));
 
+export function nameOf({ identity, conversation }: ChatSummary): string {
+  return identity === NOTES ? t("chat-note-to-self") : conversation.name;
+}
+
+/** Returns the other party of any chat, in the shape of a contact. */
 export function contactOf(identity: string): Contact | undefined {
-  if (identity === NOTES) return standIn({ identity, name: t("chat-note-to-self"), unread: 0 });
-  return contacts.value.find((contact) => contact.identity === identity);
+  const chat = chats.value.get(identity);
+  return chat && (chat.contact ?? { identity, name: nameOf(chat), unread: chat.unread, standing: "accepted", verified: false, has_card: false, relays: 0, linked: false, missing: 0 });
 }
 
 /** Selects a chat by its id, which outlasts a change of the contact's key. */
@@ -49,33 +53,24 @@ export function selectorOf(identity: string): string {
   return identity === NOTES ? "@self" : `@chat:${chats.value.get(identity)?.id}`;
 }
 
-function standIn({ identity, name, unread }: Pick<Group, "identity" | "name" | "unread">): Contact {
-  return { identity, name, unread, standing: "accepted", verified: false, has_card: false, relays: 0, linked: false, missing: 0 };
-}
-
 export const refresh: () => Promise<void> = coalesced(async () => {
-  const all = await Promise.all([call("status"), call("contacts"), call("conversations"), call("requests"), call("nearby"), call("chat_list"), call("routes"), call("groups"), call("push_state")]);
-  const listed = new Set(all[5].chats.map(({ identity }) => identity));
-  // A contact has changed between the two answers.
-  if ([...all[1].contacts, ...all[7].groups].some(({ identity }) => !listed.has(identity))) return void refresh();
+  const [ownStatus, list, asking, around, routes, memberships, pushState] = await Promise.all([call("status"), call("chat_list"), call("requests"), call("nearby"), call("routes"), call("groups"), call("push_state")]);
   batch(() => {
-    status.value = { relays: [], ...all[0] };
-    groups.value = new Map(all[7].groups.map((group) => [group.identity, group]));
-    contacts.value = [...all[1].contacts, ...all[7].groups.map(standIn)];
-    conversations.value = new Map([...all[2].conversations, ...all[7].groups.map(({ conversation }) => conversation)].map((line) => [line.identity, line]));
-    joinRequests.value = all[7].requested;
-    invitable.value = all[7].invitable;
-    requests.value = all[3].requests;
-    nearby.value = all[4].people;
+    status.value = { relays: [], ...ownStatus };
+    groups.value = new Map(memberships.groups.map((group) => [group.identity, group]));
+    joinRequests.value = memberships.requested;
+    invitable.value = memberships.invitable;
+    requests.value = asking.requests;
+    nearby.value = around.people;
     // A chat keeps its id when the contact's key changes.
     const shown = route.value;
-    const open = "who" in shown && all[5].chats.find(({ id }) => id && id === chats.value.get(shown.who)?.id);
+    const open = "who" in shown && list.chats.find(({ id }) => id && id === chats.value.get(shown.who)?.id);
     if (open && open.identity !== shown.who) replace({ ...shown, who: open.identity });
-    chats.value = new Map(all[5].chats.map((chat) => [chat.identity, chat]));
-    isCrowded.value = all[6].nearby_incomplete;
-    pool.value = all[6].pool;
-    invitePage.value = all[6].invite_page ?? null;
-    push.value = all[8];
+    chats.value = new Map(list.chats.map((chat) => [chat.identity, chat]));
+    isCrowded.value = routes.nearby_incomplete;
+    pool.value = routes.pool;
+    invitePage.value = routes.invite_page ?? null;
+    push.value = pushState;
   });
 });
 

@@ -1,5 +1,7 @@
 // Generated from crates/api/src/protocol by that crate's tests.
 
+import type { Contact as ContactLine, Conversation as ConversationLine, Item as TimelineItem } from "./protocol";
+
 export interface ChatView {
   id?: number;
   identity: string;
@@ -45,6 +47,11 @@ export interface ChatSummary {
   is_group?: boolean;
   avatar?: string;
   hue?: u16;
+  conversation: ConversationLine;
+  contact?: ContactLine;
+  can_write: boolean;
+  hidden?: boolean;
+  notification?: Notification;
 }
 
 export type ChatStanding = "accepted" | "pending" | "blocked" | "revoked" | "other";
@@ -52,6 +59,12 @@ export type ChatStanding = "accepted" | "pending" | "blocked" | "revoked" | "oth
 export interface Draft {
   text: string;
   reply_to?: string;
+}
+
+export interface Notification {
+  item: TimelineItem;
+  reaction?: ReactionView;
+  at: number;
 }
 
 export interface MessageView {
@@ -66,6 +79,9 @@ export interface MessageView {
   spans?: Span[];
   large_emoji?: boolean;
   tile?: boolean;
+  time: number;
+  arrived?: number;
+  notifies?: boolean;
 }
 
 export interface Author {

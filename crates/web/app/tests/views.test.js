@@ -59,6 +59,51 @@ test("a look-alike name and a copied key warn on a phone and in the CLI, also af
   await ann.sees("so this one is shown as \u0410lice (2)");
 });
 
+test("a message that took days shows when it was written", async (t) => {
+  const network = new Network(t);
+  const [hana, alice] = [await network.node("Hana"), await network.node("Alice")];
+  const ann = await Phone.start(network, "Ann", await hana.letPhonesJoin());
+  await ann.tap("Alice", "Say hello");
+  await alice.accept("Ann");
+  await ann.sees("Connected");
+  await alice.stop();
+  execFileSync("faketime", ["-f", "-3d", ...alice.command, "send", "Ann", "Dinner tomorrow at 7?", "--wait", "0"]);
+  await alice.start();
+  await ann.sees("Dinner tomorrow at 7?");
+  const { message } = await alice.item("Ann", "the text", (item) => item.message.text?.startsWith("Dinner"));
+  const day = new Date(message.sent_at).toLocaleDateString("en", { dateStyle: "medium" });
+  assert.ok(Date.now() - message.sent_at > 2 * 86_400_000);
+  await ann.sees(", received ");
+  await ann.sees(day);
+  await ann.tap("Back");
+  await ann.sees(day);
+});
+
+test("a file that was meant to disappear is not sent after the timer has changed", async (t) => {
+  const network = new Network(t);
+  const hana = await network.node("Hana");
+  const ann = await Phone.join(network, "Ann", hana);
+  await hana.call("set_timer", { who: "Ann", seconds: 3600 });
+  await ann.sees("1 hour");
+  // A large file takes this long to prepare.
+  await ann.driver.run(() => {
+    const post = Worker.prototype.postMessage;
+    Worker.prototype.postMessage = function hold(request) {
+      if (request.do === "send_file") globalThis.release = () => post.call(this, request);
+      else post.call(this, request);
+    };
+  });
+  await ann.tap("Attach files");
+  await ann.choose("File", join(ROOT, "LICENSE-MIT"));
+  await ann.tap("Send");
+  await ann.expect("the request", () => ann.driver.run(() => !!globalThis.release));
+  await hana.call("set_timer", { who: "Ann", seconds: 0 });
+  await ann.sees("turned off");
+  await ann.driver.run(() => globalThis.release());
+  await ann.sees("The timer for disappearing messages has changed");
+  assert.equal(await ann.driver.run(() => document.querySelectorAll(".message.out").length), 0);
+});
+
 test("every text of a view is drawn", async (t) => {
   const network = new Network(t);
   const ann = await Phone.join(network, "Ann", await network.node("Hana"));

@@ -28,7 +28,8 @@ pub(super) struct Requests {
 }
 
 enum Pending {
-    Send(Lookup<Recipient>, Box<Manifest>, Vec<u8>),
+    /// The recipient, and the timer that the page expects.
+    Send(Lookup<Recipient>, Option<u32>, Box<Manifest>, Vec<u8>),
     Locate {
         file: Lookup<LocatedFile>,
         offset: u64,
@@ -94,6 +95,7 @@ impl Requests {
                 media,
             } => {
                 let media = *media.unwrap_or_default();
+                let timer_s = media.timer_s;
                 let staged = self.take_stage(stage).and_then(|mut bytes| {
                     if media.remove_location {
                         files::location_edits(Some(Findings::of(&bytes)))?.remove(0, &mut bytes);
@@ -101,7 +103,9 @@ impl Requests {
                     Ok((bytes, draft_manifest(&name.unwrap_or_default(), caption, media)?))
                 });
                 match staged {
-                    Ok((bytes, draft)) => self.send((to, reply_to), draft, bytes, inputs, reply),
+                    Ok((bytes, draft)) => {
+                        self.send((to, reply_to, timer_s), draft, bytes, inputs, reply)
+                    }
                     Err(error) => reply.respond(Err(error)),
                 }
             }
@@ -121,19 +125,18 @@ impl Requests {
     pub(super) fn poll(&mut self, loader: &mut Loader, inputs: &mut Inputs) {
         for (pending, reply) in core::mem::take(&mut self.pending) {
             match pending {
-                Pending::Send(recipient, draft, bytes) => match recipient.take() {
-                    Some(Ok(recipient)) => {
-                        let (party, file) =
-                            (recipient.party, self.import(&recipient, *draft, bytes));
-                        inputs.push_back(EngineInput::File(FileInput::Send(
-                            party,
-                            Box::new(file),
-                            reply,
-                        )));
+                Pending::Send(recipient, timer_s, draft, bytes)
+                    if let Some(found) = recipient.take() =>
+                {
+                    match found.and_then(|found| found.expecting_timer(timer_s)) {
+                        Ok(to) => {
+                            let file = Box::new(self.import(&to, *draft, bytes));
+                            let send = FileInput::SendTo(Box::new(to), file, reply);
+                            inputs.push_back(EngineInput::File(send));
+                        }
+                        Err(error) => reply.respond(Err(error)),
                     }
-                    Some(Err(error)) => reply.respond(Err(error)),
-                    None => self.pending.push((Pending::Send(recipient, draft, bytes), reply)),
-                },
+                }
                 Pending::Locate { ref file, offset, is_preview }
                     if let Some(file) = file.take() =>
                 {
@@ -170,7 +173,7 @@ impl Requests {
                         let mut bytes = Vec::with_capacity(size + PIECE_BYTES);
                         pieces.into_iter().for_each(|(_, piece)| bytes.extend_from_slice(&piece));
                         bytes.truncate(size);
-                        self.send((to, None), *draft, bytes, inputs, reply);
+                        self.send((to, None, None), *draft, bytes, inputs, reply);
                     }
                     Some(Err(_)) => reply.respond(Err(missing())),
                     None => self.pending.push((Pending::Copy(load, draft, to), reply)),
@@ -182,7 +185,7 @@ impl Requests {
 
     fn send(
         &mut self,
-        (who, reply_to): (String, Option<String>),
+        (who, reply_to, timer_s): (String, Option<String>, Option<u32>),
         draft: Manifest,
         bytes: Vec<u8>,
         inputs: &mut Inputs,
@@ -190,7 +193,7 @@ impl Requests {
     ) {
         let recipient =
             Lookup::start(inputs, |reply| FileInput::Recipient { who, reply_to, reply });
-        self.pending.push((Pending::Send(recipient, Box::new(draft), bytes), reply));
+        self.pending.push((Pending::Send(recipient, timer_s, Box::new(draft), bytes), reply));
     }
 
     fn forward(
@@ -204,8 +207,10 @@ impl Requests {
         let (draft, contents) = (forwarded_manifest(&file.manifest), &file.manifest.contents);
         let layout = contents.layout();
         match (contents.inline(), file.record.as_ref().filter(|record| record.is_readable())) {
-            (Some(bytes), _) => self.send((to, None), draft, bytes.to_vec(), inputs, reply),
-            _ if layout.size() == 0 => self.send((to, None), draft, Vec::new(), inputs, reply),
+            (Some(bytes), _) => self.send((to, None, None), draft, bytes.to_vec(), inputs, reply),
+            _ if layout.size() == 0 => {
+                self.send((to, None, None), draft, Vec::new(), inputs, reply)
+            }
             _ if layout.size() > FILE_BYTES_MAX => reply.respond(Err(too_large())),
             (None, Some(record)) => {
                 let end = layout.pages() + layout.size().div_ceil(PIECE_BYTES as u64) as u32;

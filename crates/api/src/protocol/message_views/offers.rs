@@ -20,7 +20,7 @@ pub(super) fn applicable(item: &TimelineItem) -> Vec<MessageOffer> {
             matches!(state, Some(DeliveryState::NotConfirmed | DeliveryState::Cancelled)),
         ),
         (Action::Delete, true),
-        (Action::DeleteForEveryone, has_content && is_changeable),
+        (Action::DeleteForEveryone, (has_content || item.author.is_some()) && is_changeable),
         (
             Action::CancelFile,
             transfer.is_some_and(|file| {

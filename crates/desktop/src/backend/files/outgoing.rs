@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use tortalk_client::files::{self, FileError, Outgoing};
 use tortalk_media::Worker;
-use tortalk_node::control::protocol::{Request, Response};
+use tortalk_node::control::protocol::Request;
 use tortalk_node::invite::Invite;
 use tortalk_qr::Gray;
 
@@ -66,7 +66,7 @@ pub(super) async fn send(job: &JobContext, mut unsent: Unsent) {
 }
 
 async fn send_text(job: &JobContext, batch: &Batch) -> Result<(), NoticeText> {
-    check_timer(job, batch).await?;
+    files::check_timer(&job.session, &batch.to.selector(), batch.timer_s).await.map_err(explain)?;
     let text = batch.caption.clone();
     let request = match batch.reply_to.clone() {
         Some(id) => Request::Reply { id, text },
@@ -105,7 +105,7 @@ async fn send_one(
     if unsent.is_stopped() {
         return Err(None);
     }
-    check_timer(job, batch).await?;
+    let file = file.expecting_timer(batch.timer_s);
     let (to, reply_to) = (batch.to.selector(), batch.reply_to.as_deref());
     let caption = if batch.caption.trim().is_empty() { "" } else { &batch.caption };
     files::send(&job.session, &to, &file, caption, reply_to).await.map_err(
@@ -115,17 +115,6 @@ async fn send_one(
         },
     )?;
     Ok(())
-}
-
-/// Fails if the batch was meant to disappear, and either side has changed the timer since.
-async fn check_timer(job: &JobContext, batch: &Batch) -> Result<(), NoticeText> {
-    if batch.timer_s == 0 {
-        return Ok(());
-    }
-    match send_request(&job.session, Request::Conversation { who: batch.to.selector() }).await? {
-        Response::Conversation { conversation } if conversation.timer_s == batch.timer_s => Ok(()),
-        _ => Err(NoticeText::Message("files-error-timer")),
-    }
 }
 
 fn prepare(worker: &Worker, item: &Attachment, as_file: bool) -> Result<Outgoing, FileError> {

@@ -7,7 +7,7 @@ import { formatDay, formatTime, t } from "../i18n";
 import { call } from "../node";
 import type { Item, Step } from "../protocol";
 import { removeFile } from "../space";
-import { chats, conversations, groups } from "../state";
+import { chats, groups } from "../state";
 import { IconButton } from "../ui/icon";
 import { Field, Form, Option } from "../ui/layout";
 import { act, closeSheet, confirm, copy, openSheet } from "../ui/overlays";
@@ -68,7 +68,7 @@ function resend({ message: { message_id, identity: to, text }, kind, file, reply
     if (kind === "request") return call("add", { address: to, text: text ?? "" });
     return !file && (reply_to?.text || reply_to?.file) ? call("reply", { message_id: reply_to.message_id, text: text ?? "" }) : call("forward", { message_id, to });
   };
-  const lastsLonger = !!timer_s && (conversations.value.get(to)?.timer_s || Infinity) > timer_s;
+  const lastsLonger = !!timer_s && (chats.value.get(to)?.conversation.timer_s || Infinity) > timer_s;
   if (lastsLonger) confirm(t("talk-again"), [t("talk-again-timer")], { [t("talk-again")]: send });
   else void act(send);
 }
@@ -96,7 +96,7 @@ export function showActions(item: Item, target: Signal<Target | undefined>, isAl
           <IconButton shape={SmilePlus} label={t("chat-react-more")} onClick={() => chooseReaction(message_id)} />
         </div>
       )}
-      <p class="hint">{dayAndTime(message.sent_at)}{view.delivery && ` · ${words(view.delivery.label)}`}</p>
+      <p class="hint">{dayAndTime(view.time)}{view.delivery && ` · ${words(view.delivery.label)}`}</p>
       {view.delivery && <Option shape={Info} label={t("talk-where")} onClick={() => openSheet(t("talk-where"), <DeliveryDetails id={message_id} />)} />}
       {permits(item, "resend") && <Option shape={RotateCcw} label={t("talk-again")} onClick={() => resend(item)} />}
       {permits(item, "reply") && <Option shape={Reply} label={t("chat-reply")} onClick={choose("reply")} />}

@@ -3,7 +3,7 @@
 import { Timer } from "lucide";
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
-import { formatTime, t } from "../i18n";
+import { formatDay, formatTime, t } from "../i18n";
 import type { Item } from "../protocol";
 import { Icon } from "../ui/icon";
 import { Album, AttachmentView } from "./attachment";
@@ -21,8 +21,16 @@ function progress({ view: { delivery } }: Item): number {
   return delivery ? delivery.confirmed * PROGRESS.length + PROGRESS.indexOf(delivery.icon) : 0;
 }
 
+/** A time names its day unless the divider above has it. */
+function timeOf({ message, view }: Item, day: string): string {
+  const say = (at: number): string => (formatDay(at) === day ? formatTime(at) : t("day-and-time", { day: formatDay(at), time: formatTime(at) }));
+  return view.arrived ? t("talk-late", { written: say(message.sent_at), came: say(view.arrived) }) : say(view.time);
+}
+
 interface Props {
   items: Item[];
+  /** The text of the divider above it. */
+  day: string;
   isMarked: boolean;
   /** With `isAlbum`, an action applies to the whole album. */
   onOpen: (item: Item, isAlbum?: boolean) => void;
@@ -30,10 +38,10 @@ interface Props {
 }
 
 export function Bubble(props: Props): JSX.Element {
-  return useMemo(() => <Content {...props} />, [props.isMarked, ...props.items]);
+  return useMemo(() => <Content {...props} />, [props.isMarked, props.day, ...props.items]);
 }
 
-function Content({ items, isMarked, onOpen, onJump }: Props): JSX.Element {
+function Content({ items, day, isMarked, onOpen, onJump }: Props): JSX.Element {
   const item = items[0]!;
   const { message, kind, reply_to: quote, file, view: { author, reactions, change } } = item;
   // An album is only as far as its slowest picture.
@@ -43,7 +51,7 @@ function Content({ items, isMarked, onOpen, onJump }: Props): JSX.Element {
   const data = { "data-id": ids(items), "data-unread": ids(items.filter((one) => one.message.read === false)) };
   if (kind === "timer" || kind === "notice" || (kind === "request" && !message.text)) return <li class="note" {...data}>{summary(item)}</li>;
   const isNamed = !author.is_me && author.identity !== message.identity;
-  const time = item.edited ? t("chat-edited", { time: formatTime(message.stored_at) }) : formatTime(message.stored_at);
+  const time = item.edited ? t("chat-edited", { time: timeOf(item, day) }) : timeOf(item, day);
   const tap = (event: MouseEvent): void => {
     const isControl = (event.target as Element).closest("a, button, input");
     if (!isControl && getSelection()?.isCollapsed !== false) onOpen(item, items.length > 1);

@@ -8,7 +8,7 @@ import { formatDuration, t } from "../i18n";
 import { go } from "../navigation";
 import { call, onEvent } from "../node";
 import type { Contact } from "../protocol";
-import { chats, conversations, groups, selectorOf } from "../state";
+import { chats, groups, selectorOf } from "../state";
 import { Avatar } from "../ui/avatar";
 import { ConnectionWarning } from "../ui/connection";
 import { Icon, IconButton } from "../ui/icon";
@@ -31,8 +31,8 @@ export function Chat({ contact, around }: { contact: Contact; around?: string })
     return onEvent(() => void timeline.reload());
   }, [timeline]);
   const view = useView(chat);
-  const conversation = conversations.value.get(who);
-  const [timer, standing] = [conversation?.timer_s ?? 0, chats.value.get(who)?.standing];
+  const { conversation, standing, can_write: canWrite } = chats.value.get(who) ?? {};
+  const timer = conversation?.timer_s ?? 0;
   const group = groups.value.get(who);
   const details = (): void => go({ screen: "contact", who });
   return (
@@ -56,14 +56,12 @@ export function Chat({ contact, around }: { contact: Contact; around?: string })
       <Messages contact={contact} timeline={timeline} around={around} target={target} />
       {selection.value.length > 0 ? (
         <SelectionBar />
-      ) : group?.can_write === false ? (
-        group.role === "invited" && (
-          <div class="stack padded">
-            {group.actions.map((action) => <button key={action} type="button" class="button" onClick={() => act(() => call("group_change", { group: who, action }))}>{actionLabel(action)}</button>)}
-          </div>
-        )
-      ) : contact.standing === "accepted" ? (
-        <Composer to={chat} name={name} timeline={timeline} target={target} />
+      ) : canWrite ? (
+        <Composer to={chat} name={name} timer={timer} timeline={timeline} target={target} />
+      ) : group?.role === "invited" ? (
+        <div class="stack padded">
+          {group.actions.map((action) => <button key={action} type="button" class="button" onClick={() => act(() => call("group_change", { group: who, action }))}>{actionLabel(action)}</button>)}
+        </div>
       ) : (
         standing === "blocked" && <div class="stack padded"><button type="button" class="button" onClick={() => act(() => call("unblock", { who }))}>{t("talk-unblock")}</button></div>
       )}

@@ -47,7 +47,7 @@ function newAlbum(): string {
   return [...crypto.getRandomValues(new Uint8Array(8))].map((byte) => byte.toString(16).padStart(2, "0")).join("");
 }
 
-export function Composer({ to, name, timeline, target }: { to: string; name: string; timeline: Timeline; target: Signal<Target | undefined> }): JSX.Element {
+export function Composer({ to, name, timer, timeline, target }: { to: string; name: string; timer: number; timeline: Timeline; target: Signal<Target | undefined> }): JSX.Element {
   const field = useRef<HTMLTextAreaElement>(null);
   const [{ files, isBusy }, isOriginal, isRecording] = [outboxOf(to), useSignal(false), useSignal(false)];
   const aim = target.value;
@@ -138,6 +138,7 @@ export function Composer({ to, name, timeline, target }: { to: string; name: str
     const send = async (file: File, caption: string, replyTo?: string): Promise<void> => {
       const outgoing = await prepare(file, isOriginal.value);
       if (outgoing.media.kind === "picture" || file.type.startsWith("video/")) outgoing.media.album = album;
+      outgoing.media.timer_s = timer;
       await sendFile(to, outgoing, caption, replyTo);
       files.value = files.value.filter((other) => other !== file);
     };

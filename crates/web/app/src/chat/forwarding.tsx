@@ -7,7 +7,7 @@ import { Refusal, describe } from "../errors";
 import { t } from "../i18n";
 import { call } from "../node";
 import type { Contact, Item } from "../protocol";
-import { NOTES, chats, contactOf, groups } from "../state";
+import { NOTES, chats, contactOf } from "../state";
 import { Form, Switch } from "../ui/layout";
 import { closeSheet, openSheet, showToast } from "../ui/overlays";
 import { useQuery } from "../ui/query";
@@ -18,7 +18,7 @@ export function forward(items: Item[], onDone?: () => void): void {
 }
 
 function writableChats(): Contact[] {
-  const writable = [...chats.value.values()].filter(({ identity, standing }) => standing === "accepted" && groups.value.get(identity)?.can_write !== false);
+  const writable = [...chats.value.values()].filter(({ standing, can_write }) => standing === "accepted" && can_write);
   return writable.flatMap(({ identity }) => contactOf(identity) ?? []);
 }
 

@@ -4,7 +4,7 @@ import { Check, CheckCheck, CircleAlert, Clock, Cloud, type IconNode, Users } fr
 import type { JSX } from "preact";
 import { t } from "../i18n";
 import type { Attachment, Contact, Item } from "../protocol";
-import { conversations } from "../state";
+import { chats } from "../state";
 import { Icon } from "../ui/icon";
 import type { DeliveryIcon, GroupAction, MessageAction } from "../views";
 import { words } from "./view";
@@ -41,6 +41,6 @@ export function summary({ kind, message: { name, text: typed }, file, view }: It
 
 /** Returns why the timer cannot be set, if it cannot. */
 export function whyNoActions({ identity, name }: Contact): string | undefined {
-  const support = conversations.value.get(identity)?.actions ?? "";
+  const support = chats.value.get(identity)?.conversation.actions ?? "";
   return support === "available" ? undefined : t(OBSTACLES[support] ?? "view-needs-contact", { name });
 }

@@ -33,6 +33,16 @@ function toBubbles(items: Item[]): Item[][] {
   return runs;
 }
 
+/** Returns the day of each bubble. A late message that is shown below newer ones starts none. */
+function toDays(runs: Item[][]): string[] {
+  let time = 0;
+  return runs.map((run) => {
+    const { view } = run[0]!;
+    time = view.arrived ? Math.max(time, view.time) : view.time;
+    return formatDay(time);
+  });
+}
+
 interface Props {
   contact: Contact;
   timeline: Timeline;
@@ -108,18 +118,19 @@ export function Messages({ contact, timeline, around, target }: Props): JSX.Elem
   const open = useMemo(() => (item: Item, isAlbum = false): void => showActions(item, target, isAlbum), [target]);
 
   const isPending = chats.value.get(contact.identity)?.standing === "pending";
+  const runs = toBubbles(items ?? []);
+  const days = toDays(runs);
   return (
     <div class="messages">
       <div ref={list} class="scroll" onScroll={observe}>
         <ol aria-label={t("side-messages")}>
           {items?.length === 0 && !isPending && <li class="note">{t(contact.identity === NOTES ? "chat-notes-empty" : "talk-nothing", { name: contact.name })}</li>}
-          {toBubbles(items ?? []).map((run, at, runs) => {
-            const { message_id: id, stored_at: time } = run[0]!.message;
-            const day = formatDay(time);
+          {runs.map((run, at) => {
+            const day = days[at]!;
             return (
-              <Fragment key={id}>
-                {(at === 0 || formatDay(runs[at - 1]![0]!.message.stored_at) !== day) && <li class="note day">{day}</li>}
-                <Bubble items={run} isMarked={run.some(({ message }) => message.message_id === marked.value)} onOpen={open} onJump={jump} />
+              <Fragment key={run[0]!.message.message_id}>
+                {days[at - 1] !== day && <li class="note day">{day}</li>}
+                <Bubble items={run} day={day} isMarked={run.some(({ message }) => message.message_id === marked.value)} onOpen={open} onJump={jump} />
               </Fragment>
             );
           })}

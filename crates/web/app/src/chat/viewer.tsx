@@ -31,12 +31,12 @@ function markRead({ message: { message_id, read } }: Item): void {
 }
 
 function Bar({ item, onMore }: { item: Item; onMore: OnMore }): JSX.Element {
-  const { message: { message_id, identity, sent_at }, file, view: { author } } = item;
+  const { message: { message_id, identity }, file, view: { author, time } } = item;
   useDeletion(message_id, closeSheet);
   return (
     <div class="bar">
       <IconButton shape={X} label={t("close")} onClick={closeSheet} />
-      <small class="lines cut"><bdi>{author.is_me ? t("talk-you") : author.name}</bdi> · {t("day-and-time", { day: formatDay(sent_at), time: formatTime(sent_at) })}</small>
+      <small class="lines cut"><bdi>{author.is_me ? t("talk-you") : author.name}</bdi> · {t("day-and-time", { day: formatDay(time), time: formatTime(time) })}</small>
       {file!.readable && <IconButton shape={Download} label={t("files-save")} onClick={() => saveAttachment(message_id, file!)} />}
       {(permits(item, "download") || permits(item, "resume")) && <IconButton shape={Download} label={t("files-download")} onClick={() => act(() => call("start_file", { message_id }))} />}
       {onMore ? <IconButton shape={Ellipsis} label={t("chat-more")} onClick={() => onMore(item)} /> : <IconButton shape={MessageSquare} label={t("files-show-in-chat")} onClick={() => go({ screen: "chat", who: identity, around: message_id })} />}

@@ -11,7 +11,7 @@ import { formatDuration, t } from "../i18n";
 import { back, go } from "../navigation";
 import { call } from "../node";
 import type { Contact } from "../protocol";
-import { NOTES, chats, conversations, push, refresh, selectorOf } from "../state";
+import { NOTES, chats, push, refresh, selectorOf } from "../state";
 import { Avatar } from "../ui/avatar";
 import { Field, Form, Option, Screen } from "../ui/layout";
 import { act, closeSheet, confirm, openSheet, showToast } from "../ui/overlays";
@@ -56,7 +56,7 @@ function block({ identity: who, name }: Contact): void {
 /** The options that every kind of chat has. */
 export function ListOptions({ who }: { who: string }): JSX.Element {
   const muted = chats.value.get(who)?.muted;
-  const { pinned, archived } = conversations.value.get(who) ?? {};
+  const { pinned, archived } = chats.value.get(who)?.conversation ?? {};
   return (
     <>
       {who !== NOTES && <Option shape={muted ? Bell : BellOff} label={t(muted ? "side-unmute" : "side-mute")} detail={push.value ? t("web-push-muted") : undefined} onClick={() => act(() => call("set_muted", { who, yes: !muted }))} />}
@@ -79,7 +79,7 @@ function deleteChat({ identity: who, name }: Contact): void {
 }
 
 export function NotesDetails({ contact }: { contact: Contact }): JSX.Element {
-  const timer = conversations.value.get(NOTES)?.timer_s ?? 0;
+  const timer = chats.value.get(NOTES)?.conversation.timer_s ?? 0;
   return (
     <Screen title={contact.name}>
       <div>
@@ -94,7 +94,7 @@ export function NotesDetails({ contact }: { contact: Contact }): JSX.Element {
 
 export function ContactDetails({ contact }: { contact: Contact }): JSX.Element {
   const { identity: who, name, verified } = contact;
-  const conversation = conversations.value.get(who);
+  const conversation = chats.value.get(who)?.conversation;
   const { standing } = chats.value.get(who) ?? {};
   const timer = conversation?.timer_s ?? 0;
   const clear = (): void =>

@@ -10,13 +10,14 @@ import { Thumbnail } from "../chat/thumbnail";
 import { formatNumber, formatRecent, t } from "../i18n";
 import { go } from "../navigation";
 import { call } from "../node";
-import type { Contact, Item } from "../protocol";
-import { NOTES, chats as summaries, contactOf, contacts, conversations, gateway, host, isCrowded, nearby, requests, selectorOf, status } from "../state";
+import type { Item } from "../protocol";
+import { chats as summaries, contactOf, contacts, gateway, host, isCrowded, nameOf, nearby, requests, selectorOf, status } from "../state";
 import { Avatar } from "../ui/avatar";
 import { ConnectionWarning } from "../ui/connection";
 import { Icon, IconButton } from "../ui/icon";
 import { Title } from "../ui/layout";
 import { act } from "../ui/overlays";
+import type { ChatSummary } from "../views";
 import { JoinRequests } from "./group";
 import { Reminders } from "./reminders";
 
@@ -41,7 +42,7 @@ export function Home(): JSX.Element {
           <Icon shape={Search} />
           <input type="search" dir={query.value ? "auto" : undefined} aria-label={t("search")} placeholder={t("search")} value={query.value} onInput={(event) => (query.value = event.currentTarget.value)} />
         </label>
-        {contacts.value.length > 0 && <IconButton shape={Users} label={t("view-group-new")} onClick={() => go({ screen: "new_group" })} />}
+        {summaries.value.size > 1 && <IconButton shape={Users} label={t("view-group-new")} onClick={() => go({ screen: "new_group" })} />}
         <IconButton shape={UserPlus} label={t("side-add")} onClick={() => go({ screen: "add" })} />
       </header>
       <ConnectionWarning />
@@ -50,17 +51,9 @@ export function Home(): JSX.Element {
   );
 }
 
-function lastOf(contact: Contact): Item | undefined {
-  const conversation = conversations.value.get(contact.identity);
-  return conversation?.final_item ?? conversation?.last ?? undefined;
-}
-
 function Lists(): JSX.Element {
-  const known = new Map([...contacts.value, contactOf(NOTES)!].map((contact) => [contact.identity, contact]));
-  const ordered = [...summaries.value.keys()].flatMap((identity) => known.get(identity) ?? []);
-  const isDormant = ({ identity }: Contact): boolean => identity === NOTES || summaries.value.get(identity)?.standing === "blocked" || !!conversations.value.get(identity)?.deleted;
-  const chats = ordered.filter((contact) => !isDormant(contact) || lastOf(contact) || draftOf(selectorOf(contact.identity)).text);
-  const archived = new Set(chats.filter(({ identity }) => conversations.value.get(identity)?.archived));
+  const chats = [...summaries.value.values()].filter((chat) => !chat.hidden || draftOf(selectorOf(chat.identity)).text);
+  const archived = chats.filter(({ conversation }) => conversation.archived);
   const isListed = (identity: string): boolean => !!contactOf(identity) || requests.value.some((request) => request.identity === identity);
   const strangers = nearby.value.filter(({ identity }) => !isListed(identity));
   const owner = strangers.find(({ identity }) => identity === host.value);
@@ -80,10 +73,10 @@ function Lists(): JSX.Element {
             <span class="accent">{t("side-says-hello")}</span>
           </Row>
         ))}
-        {chats.filter((contact) => !archived.has(contact)).map((contact) => <ChatRow key={contact.identity} contact={contact} />)}
+        {chats.filter(({ conversation }) => !conversation.archived).map((chat) => <ChatRow key={chat.identity} chat={chat} />)}
       </ul>
-      {archived.size > 0 && <button type="button" class="button wide" aria-expanded={showsArchive.value} onClick={() => (showsArchive.value = !showsArchive.value)}>{t("chat-archived", { count: archived.size })}</button>}
-      {showsArchive.value && <ul>{[...archived].map((contact) => <ChatRow key={contact.identity} contact={contact} />)}</ul>}
+      {archived.length > 0 && <button type="button" class="button wide" aria-expanded={showsArchive.value} onClick={() => (showsArchive.value = !showsArchive.value)}>{t("chat-archived", { count: archived.length })}</button>}
+      {showsArchive.value && <ul>{archived.map((chat) => <ChatRow key={chat.identity} chat={chat} />)}</ul>}
       {chats.length === 0 && !owner && !contacts.value.some(({ standing }) => standing === "accepted") && (
         <div class="empty stack">
           <p>{t("talk-empty")}</p>
@@ -130,7 +123,7 @@ function Row({ identity, name, isOnline, isVerified, at, lead, end, children, on
             <bdi class="name">{name || t("side-somebody")}</bdi>
             {isVerified && <Icon shape={BadgeCheck} class="good" label={t("side-verified")} />}
             {summaries.value.get(identity)?.muted && <Icon shape={BellOff} class="soft" label={t("side-muted")} />}
-            {conversations.value.get(identity)?.pinned && <Icon shape={Pin} class="soft" label={t("chat-pinned")} />}
+            {summaries.value.get(identity)?.conversation.pinned && <Icon shape={Pin} class="soft" label={t("chat-pinned")} />}
             {isOnline && <span class="unseen">{t("side-here")}</span>}
             {at !== undefined && <small class="end">{formatRecent(at)}</small>}
           </span>
@@ -144,15 +137,14 @@ function Row({ identity, name, isOnline, isVerified, at, lead, end, children, on
   );
 }
 
-function ChatRow({ contact }: { contact: Contact }): JSX.Element {
-  const { identity, name, unread } = contact;
-  const [last, draft] = [lastOf(contact), draftOf(selectorOf(identity)).text];
-  const standing = summaries.value.get(identity)?.standing;
+function ChatRow({ chat }: { chat: ChatSummary }): JSX.Element {
+  const { identity, unread, standing, contact, conversation } = chat;
+  const [last, draft] = [conversation.final_item ?? conversation.last, draftOf(selectorOf(identity)).text];
   const badge = (
     <span class="badge" role="img" aria-label={t("side-unread", { count: unread })}>{formatNumber(unread)}</span>
   );
   return (
-    <Row identity={identity} name={name} isOnline={contact.linked} isVerified={contact.verified} at={last?.message.stored_at} end={unread > 0 ? badge : last && <StateIcon item={last} />} onClick={() => go({ screen: "chat", who: identity })}>
+    <Row identity={identity} name={nameOf(chat)} isOnline={contact?.linked} isVerified={contact?.verified} at={last?.view.time} end={unread > 0 ? badge : last && <StateIcon item={last} />} onClick={() => go({ screen: "chat", who: identity })}>
       {draft && unread === 0 && <span class="accent">{t("side-draft")} </span>}
       <bdi>{standing === "revoked" ? t("view-revoked") : standing === "blocked" ? t("people-request-blocked") : draft && unread === 0 ? draft : standing === "pending" ? t("side-not-accepted") : last ? summary(last) : t("side-nothing-yet")}</bdi>
     </Row>
@@ -174,17 +166,17 @@ function Results({ words }: { words: string }): JSX.Element {
       clearTimeout(timer);
     };
   }, [words, found]);
-  const people = [...contacts.value, contactOf(NOTES)!].filter(({ name }) => name.toLocaleLowerCase().includes(words.toLocaleLowerCase()));
+  const people = [...summaries.value.values()].filter((chat) => nameOf(chat).toLocaleLowerCase().includes(words.toLocaleLowerCase()));
   return (
     <>
       {people.length > 0 && <h2 class="section">{t("side-people")}</h2>}
-      <ul>{people.map((contact) => <ChatRow key={contact.identity} contact={contact} />)}</ul>
+      <ul>{people.map((chat) => <ChatRow key={chat.identity} chat={chat} />)}</ul>
       <h2 class="section">{t("side-messages")}</h2>
       <ul>
         {found.value?.map((item) => {
-          const { identity, name, message_id, stored_at } = item.message;
+          const { identity, name, message_id } = item.message;
           return (
-            <Row key={message_id} identity={identity} name={contactOf(identity)?.name ?? name} at={stored_at} lead={item.file && <Thumbnail id={message_id} file={item.file} />} onClick={() => go({ screen: "chat", who: identity, around: message_id })}>
+            <Row key={message_id} identity={identity} name={contactOf(identity)?.name ?? name} at={item.view.time} lead={item.file && <Thumbnail id={message_id} file={item.file} />} onClick={() => go({ screen: "chat", who: identity, around: message_id })}>
               <bdi>{summary(item)}</bdi>
             </Row>
           );

@@ -49,8 +49,8 @@ export function FindOptions({ who }: { who: string }): JSX.Element {
   );
 }
 
-function origin({ message, view: { author } }: Item): string {
-  return `${author.is_me ? t("talk-you") : `\u2068${author.name}\u2069`} · ${formatDay(message.sent_at)}`;
+function origin({ view: { author, time } }: Item): string {
+  return `${author.is_me ? t("talk-you") : `\u2068${author.name}\u2069`} · ${formatDay(time)}`;
 }
 
 function showInChat({ message }: Item): void {

@@ -60,7 +60,7 @@ export function StoredFiles({ contact }: { contact: Contact }): JSX.Element {
         <div key={item.message.message_id} class="switch">
           <span>
             <bdi>{title(item.file!)}</bdi>
-            <small>{formatSize(item.file!.stored_bytes)} · {formatDay(item.message.stored_at)}</small>
+            <small>{formatSize(item.file!.stored_bytes)} · {formatDay(item.view.time)}</small>
           </span>
           <IconButton shape={Trash2} label={`${t("files-remove-go")}: ${title(item.file!)}`} onClick={() => remove(t("files-remove-title"), [item])} />
         </div>

@@ -117,8 +117,16 @@ onBack(() => {
   return wasOpen;
 });
 
+/** The time of the latest notification that was announced. */
+let announcedUntil = Date.now();
+
+effect(() => {
+  for (const { notification, conversation } of chats.value.values()) {
+    if (!notification || notification.reaction || notification.at <= announcedUntil) continue;
+    [announcedUntil, announcement.value] = [notification.at, `${t("notify-new")}: ${conversation.name}`];
+  }
+});
+
 onEvent((event) => {
-  // The text is the same for all pictures of an album, so it is announced once.
-  if (event.event === "received" && !chats.value.get(event.message.identity)?.muted) announcement.value = `${t("notify-new")}: ${event.message.name}`;
   if (event.event === "store" && event.state === "no_room_for_files") showToast(t("web-no-room"));
 });

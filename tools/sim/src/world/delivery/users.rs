@@ -167,7 +167,7 @@ impl Trial {
             manifest.caption = caption.to_owned();
             self.world.devices[user].submit_input(PendingCommand::Awaited, |responder| {
                 let file = Box::new((manifest, record));
-                EngineInput::File(FileInput::Send(recipient.party, file, responder))
+                EngineInput::File(FileInput::SendTo(Box::new(recipient), file, responder))
             });
             self.world.wake(user)?;
         }

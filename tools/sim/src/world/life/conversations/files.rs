@@ -123,7 +123,7 @@ impl World {
         (manifest.caption, manifest.reply_to) = (name, recipient.reply_to);
         let file = Box::new((manifest, record));
         let input =
-            |responder| EngineInput::File(FileInput::Send(recipient.party, file, responder));
+            |responder| EngineInput::File(FileInput::SendTo(Box::new(recipient), file, responder));
         self.devices[user].submit_input(PendingCommand::Awaited, input);
         match self.await_response(user)? {
             Some(Ok(Response::Queued(_))) => Ok(()),
