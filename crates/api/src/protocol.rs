@@ -18,6 +18,7 @@ mod off_grid;
 mod phones;
 mod problems;
 mod protection;
+mod request_table;
 mod responses;
 mod routes;
 mod safety;
@@ -26,6 +27,8 @@ mod views;
 
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
+
+use request_table::requests;
 
 pub use chat_list::{ChatStanding, ChatSummary, Draft, Notification};
 pub use conversations::{
@@ -59,6 +62,7 @@ pub use off_grid::{BundleLine, PackageLine, PoolLine};
 pub use phones::{PhonesLine, PhonesState};
 pub use problems::{ContactProblem, ProblemKind};
 pub use protection::{ProtectionKind, ProtectionLine};
+pub use request_table::RequestClass;
 pub use responses::{
     Address, CarriedLine, ContactLine, ContactRelay, Dialled, Elsewhere, NearbyLine, OwnCard,
     Queued, RelayLine, RelayOperator, RelayState, RequestedLine, Response, SafetyNumber, Status,
@@ -76,6 +80,8 @@ pub use views::{
 /// Maximum text in one response to [`Request::History`]. The rest follows on the next page.
 pub const HISTORY_BYTES_MAX: usize = 4 * 1024 * 1024;
 
+// Each request is listed under its `[RequestClass]`, as `Name { fields } -> Response`.
+requests! {
 /// A request to a node.
 ///
 /// `who` and `to` accept a contact's name (case-insensitive, must be unique), a `mesh:` address, or
@@ -85,128 +91,59 @@ pub const HISTORY_BYTES_MAX: usize = 4 * 1024 * 1024;
 #[serde(tag = "do", rename_all = "snake_case", deny_unknown_fields)]
 #[non_exhaustive]
 pub enum Request {
-    /// Get the node's status: [`Status`].
-    Status,
-    /// Get network diagnostics: [`Diagnosis`].
-    Diagnose,
-    /// Get the login page of the captive portal that blocks a relay: [`Response::LoginPage`].
-    LoginPage,
-    /// Get the contact details and terms of the user's relays: [`Response::RelayOperators`].
-    RelayOperators,
-    /// Ask if a changed setting still has to be written: [`Response::UnsavedSettings`].
-    UnsavedSettings,
-    /// Get the local address to share with others: [`Address`].
-    Address,
-    /// Replace the local address, invalidating those already shared. Same response.
-    RenewAddress,
-    /// Get the local contact card: [`OwnCard`].
-    OwnCard,
-    /// List current and former contacts: [`Response::Contacts`].
-    Contacts,
-    /// Get one contact: [`Response::Contact`].
+    [Query]
+    /// Get the node's status.
+    Status -> Status,
+    /// Get network diagnostics.
+    Diagnose -> Diagnosis,
+    /// Get the login page of the captive portal that blocks a relay.
+    LoginPage -> LoginPage,
+    /// Get the contact details and terms of the user's relays.
+    RelayOperators -> RelayOperators,
+    /// Ask if a changed setting still has to be written.
+    UnsavedSettings -> UnsavedSettings,
+    /// Get the local address to share with others.
+    Address -> Address,
+    /// Get the local contact card.
+    OwnCard -> OwnCard,
+    /// List current and former contacts.
+    Contacts -> Contacts,
+    /// Get one contact.
     Contact {
         /// The contact.
         who: String,
-    },
-    /// Add a contact: [`Response::Contact`].
-    Add {
-        /// A `mesh:` address, or hexadecimal digits of a nearby peer's identity.
-        address: String,
-        /// The local name. Defaults to the name in their card.
-        #[serde(default)]
-        name: String,
-        /// A message to send with the request, at most 1,024 bytes.
-        #[serde(default, skip_serializing_if = "String::is_empty")]
-        text: String,
-    },
-    /// List incoming contact requests: [`Response::Requests`].
-    Requests,
-    /// Accept a contact request: [`Response::Contact`].
-    Accept {
-        /// At least eight digits of the requester's identity.
-        who: String,
-        /// The local name. Defaults to the name in their card.
-        #[serde(default)]
-        name: String,
-    },
-    /// Discard a contact request without notifying the requester: [`Response::Done`].
-    Decline {
-        /// At least eight digits of the requester's identity.
-        who: String,
-    },
-    /// Import a contact card from a file: [`Response::Contact`].
-    Import {
-        /// The card's bytes in base64.
-        card: String,
-        /// The local name. Defaults to the name in the card.
-        #[serde(default)]
-        name: String,
-    },
-    /// Rename a contact: [`Response::Contact`].
-    Rename {
-        /// The contact.
-        who: String,
-        /// The new name.
-        name: String,
-    },
-    /// Block everything from an identity: [`Response::Contact`].
-    Block {
-        /// The identity to block. Need not be a contact.
-        who: String,
-    },
-    /// Unblock an identity: [`Response::Contact`], or [`Response::Done`] if it was not a contact.
-    Unblock {
-        /// The contact.
-        who: String,
-    },
-    /// Remove a contact: [`Response::Done`].
-    Remove {
-        /// The contact.
-        who: String,
-    },
-    /// Mark a contact's safety number as verified or unverified: [`Response::Contact`].
-    Verify {
-        /// The contact.
-        who: String,
-        /// True if the number matches on both sides.
-        yes: bool,
-    },
-    /// Get the safety number to compare with a contact: [`SafetyNumber`].
+    } -> Contact,
+    /// List incoming contact requests.
+    Requests -> Requests,
+    /// Get the safety number to compare with a contact.
     SafetyNumber {
         /// The contact.
         who: String,
-    },
-    /// The relays in a contact's card and their state: [`Response::ContactRelays`].
+    } -> SafetyNumber,
+    /// The relays in a contact's card and their state.
     ContactRelays {
         /// The contact.
         who: String,
-    },
-    /// Get the contact who has or once had an identity: [`Response::Contact`].
+    } -> ContactRelays,
+    /// Get the contact who has or once had an identity.
     Successor {
         /// The identity, which may have been replaced several times since.
         who: String,
-    },
-    /// List the contacts whom messages may not reach: [`Response::Problems`].
-    Problems,
-    /// List the notices that say why messages wait: [`Response::Delays`].
+    } -> Contact,
+    /// List the contacts whom messages may not reach.
+    Problems -> Problems,
+    /// List the notices that say why messages wait.
     Delays {
         /// One conversation, or the id of a group that the user asks to join. By default, all.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         who: Option<String>,
-    },
-    /// List the currently linked peers: [`Response::Nearby`].
-    Nearby,
-    /// Send a text message to a contact: [`Queued`].
-    Send {
-        /// The recipient.
-        to: String,
-        /// The text.
-        text: String,
-    },
-    /// List the newest message of each conversation: [`Response::Chats`].
-    Chats,
-    /// List messages, newest first: [`Response::History`]. A conversation is returned in
-    /// conversation order. Without `with`, or with `after`, messages are in storage order, by row.
+    } -> Delays,
+    /// List the currently linked peers.
+    Nearby -> Nearby,
+    /// List the newest message of each conversation.
+    Chats -> Chats,
+    /// List messages, newest first. A conversation is returned in conversation order. Without
+    /// `with`, or with `after`, messages are in storage order, by row.
     History {
         /// The contact. Defaults to all conversations.
         #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -227,105 +164,30 @@ pub enum Request {
         /// Only messages with all of these words.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         search: Option<String>,
-    },
-    /// Get one message with its delivery evidence: [`Response::Message`].
+    } -> History,
+    /// Get one message with its delivery evidence.
     Message {
         /// The message id. Serialised as `message_id`, because `id` is the request id.
         #[serde(rename = "message_id")]
         id: String,
-    },
-    /// Stop trying to deliver a message: [`Response::Done`].
-    Cancel {
-        /// The message id. Serialised as `message_id`, because `id` is the request id.
-        #[serde(rename = "message_id")]
-        id: String,
-    },
-    /// Mark a message as read: [`Response::Done`].
-    MarkRead {
-        /// The message id. Serialised as `message_id`, because `id` is the request id.
-        #[serde(rename = "message_id")]
-        id: String,
-    },
-    /// Change the user's name in cards: [`Response::Done`].
-    SetName {
-        /// The new name; may be empty.
-        name: String,
-    },
-    /// Change who may see this node: [`Response::Done`].
-    Visibility {
-        /// The new visibility.
-        value: Visible,
-    },
-    /// Store a client-defined note, sealed, in the profile, replacing any previous value:
-    /// [`Response::Done`].
-    Keep {
-        /// The note's key: 1 to 64 characters from `a` to `z`, `0` to `9`, `.`, `_` and `-`.
-        key: String,
-        /// The note, at most 256 KiB. An empty text deletes it.
-        text: String,
-    },
-    /// Get a stored note: [`Response::Kept`].
+    } -> Message,
+    /// Get a stored note.
     Kept {
         /// The note's key.
         key: String,
-    },
-    /// Get the contents of `settings.toml`: [`SettingsLine`].
-    Settings,
-    /// Change one value in `settings.toml`: [`SettingsLine`].
-    Set {
-        /// Section and key, such as `network.tcp_port`.
-        key: String,
-        /// A value that is valid for the key, or null for the default.
-        #[serde(deserialize_with = "settings::deserialize_without_floats")]
-        value: Value,
-    },
-    /// Add a relay to the settings: [`SettingsLine`].
-    AddRelay {
-        /// The relay's URL, such as `https://relay.example:8443`.
-        url: String,
-        /// True to allow a connection that is open to eavesdropping.
-        #[serde(default)]
-        insecure: bool,
-    },
-    /// Remove a relay from the settings: [`SettingsLine`].
-    RemoveRelay {
-        /// The URL as written in the settings.
-        url: String,
-    },
-    /// Get the state of Safety: [`Safety`].
-    Safety,
-    /// Switch Safety on or off and persist the choice: [`Safety`] with the state at that moment.
-    /// Connections are closed afterwards, and an event signals completion.
-    SetSafety {
-        /// True to switch it on.
-        on: bool,
-    },
-    /// Restart every Tor connection on a new circuit: [`Safety`].
-    NewCircuits,
-    /// Trust or distrust an interface's current network: [`Safety`].
-    Trust {
-        /// The interface, such as `wlan0`.
-        interface: String,
-        /// True to trust it.
-        yes: bool,
-    },
-    /// Connect to an address now: [`Dialled`].
-    Dial {
-        /// An IP address and a port, `192.0.2.7:45454` or `[2001:db8::7]:45454`.
-        address: String,
-    },
-    /// Subscribe this connection to events: [`Response::Done`].
-    Events,
-    /// Stop the node: [`Response::Done`], then the connection closes.
-    Stop,
-    /// List the conversations: [`Response::Conversations`].
-    Conversations,
-    /// Get one conversation: [`Response::Conversation`].
+    } -> Kept,
+    /// Get the contents of `settings.toml`.
+    Settings -> Settings,
+    /// Get the state of Safety.
+    Safety -> Safety,
+    /// List the conversations.
+    Conversations -> Conversations,
+    /// Get one conversation.
     Conversation {
         /// The conversation.
         who: String,
-    },
-    /// Like [`Request::History`], with replies, reactions and timers: [`Response::Timeline`].
+    } -> Conversation,
+    /// Like [`Request::History`], with replies, reactions and timers.
     Timeline {
         /// The conversation. Defaults to all.
         #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -345,104 +207,457 @@ pub enum Request {
         /// Only messages with all of these words.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         search: Option<String>,
-    },
-    /// Like [`Request::Message`], with the reply, reactions and timer: [`Response::Item`].
+    } -> Timeline,
+    /// Like [`Request::Message`], with the reply, reactions and timer.
     Item {
         /// The message id, or at least its first eight digits.
         #[serde(rename = "message_id")]
         id: String,
-    },
-    /// Send a text that replies to a message: [`Queued`].
+    } -> Item,
+    /// List the messages with a file, newest first.
+    Files {
+        /// Only this conversation.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        with: Option<String>,
+        /// Only messages with a lower row.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        before: Option<u64>,
+        /// The page size: 50 by default, at most 500.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        limit: Option<usize>,
+    } -> Timeline,
+    /// Get the space that files take in the profile.
+    Storage -> Storage,
+    /// List the state of direct links with each accepted contact.
+    DirectLinks -> DirectLinks,
+    /// Get the state of direct links with one contact.
+    DirectLink {
+        /// The contact.
+        who: String,
+    } -> DirectLink,
+    /// Get the routes to and from this node.
+    Routes -> Routes,
+    /// Returns the status and the notices of a chat, or of a stranger.
+    ChatView {
+        /// The chat. A contact's former identity selects it too.
+        who: String,
+    } -> ChatView,
+    /// Lists the chats: pinned ones first, then the most recent.
+    ChatList -> ChatList,
+    /// Lists the groups and the invitations to groups.
+    Groups -> Groups,
+    /// Describes one group.
+    Group {
+        /// Its name or id.
+        group: String,
+    } -> Group,
+    /// Describes a link to a group without using it.
+    GroupLink {
+        /// The link, which other text may surround.
+        link: String,
+    } -> Join,
+    /// Like [`Self::Storage`], with groups.
+    AllStorage -> Storage,
+    /// Lists a chat's pictures and videos, files or links, newest first.
+    Media {
+        /// The chat.
+        with: String,
+        /// The messages to list.
+        section: MediaSection,
+        /// Only messages with a lower row.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        before: Option<u64>,
+        /// The page size: 50 by default, at most 500.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        limit: Option<usize>,
+    } -> Timeline,
+    /// Lists the messages of a message's album, oldest first.
+    Album {
+        /// The message, which is listed alone if it is in no album.
+        #[serde(rename = "message_id")]
+        id: String,
+    } -> Timeline,
+    /// Finds a chat's first message from a time on, or else its last.
+    ItemAt {
+        /// The chat.
+        with: String,
+        /// The time.
+        at: u64,
+    } -> Item,
+    /// Decides by its content whether a file may be opened.
+    IdentifyFile {
+        /// The first response to `read_file`.
+        data: String,
+    } -> FileType,
+    /// Reads the picture of a contact, a group or the user.
+    Avatar {
+        /// The chat, or [`NOTE_TO_SELF`] for the user.
+        who: String,
+    } -> FileData,
+    /// Completes the name of an emoji, such as `:smi`.
+    CompleteEmoji {
+        /// The text before the cursor.
+        text: String,
+    } -> Emoji,
+
+    [Command]
+    /// Replace the local address, invalidating those already shared.
+    RenewAddress -> Address,
+    /// Add a contact.
+    Add {
+        /// A `mesh:` address, or hexadecimal digits of a nearby peer's identity.
+        address: String,
+        /// The local name. Defaults to the name in their card.
+        #[serde(default)]
+        name: String,
+        /// A message to send with the request, at most 1,024 bytes.
+        #[serde(default, skip_serializing_if = "String::is_empty")]
+        text: String,
+    } -> Contact,
+    /// Accept a contact request.
+    Accept {
+        /// At least eight digits of the requester's identity.
+        who: String,
+        /// The local name. Defaults to the name in their card.
+        #[serde(default)]
+        name: String,
+    } -> Contact,
+    /// Discard a contact request without notifying the requester.
+    Decline {
+        /// At least eight digits of the requester's identity.
+        who: String,
+    } -> Done,
+    /// Import a contact card from a file.
+    Import {
+        /// The card's bytes in base64.
+        card: String,
+        /// The local name. Defaults to the name in the card.
+        #[serde(default)]
+        name: String,
+    } -> Contact,
+    /// Rename a contact.
+    Rename {
+        /// The contact.
+        who: String,
+        /// The new name.
+        name: String,
+    } -> Contact,
+    /// Block everything from an identity.
+    Block {
+        /// The identity to block. Need not be a contact.
+        who: String,
+    } -> Contact,
+    /// Unblock an identity. The response is empty if it was not a contact.
+    Unblock {
+        /// The contact.
+        who: String,
+    } -> Contact | Done,
+    /// Remove a contact.
+    Remove {
+        /// The contact.
+        who: String,
+    } -> Done,
+    /// Mark a contact's safety number as verified or unverified.
+    Verify {
+        /// The contact.
+        who: String,
+        /// True if the number matches on both sides.
+        yes: bool,
+    } -> Contact,
+    /// Send a text message to a contact.
+    Send {
+        /// The recipient.
+        to: String,
+        /// The text.
+        text: String,
+    } -> Queued,
+    /// Stop trying to deliver a message.
+    Cancel {
+        /// The message id. Serialised as `message_id`, because `id` is the request id.
+        #[serde(rename = "message_id")]
+        id: String,
+    } -> Done,
+    /// Mark a message as read.
+    MarkRead {
+        /// The message id. Serialised as `message_id`, because `id` is the request id.
+        #[serde(rename = "message_id")]
+        id: String,
+    } -> Done,
+    /// Change the user's name in cards.
+    SetName {
+        /// The new name; may be empty.
+        name: String,
+    } -> Done,
+    /// Change who may see this node.
+    Visibility {
+        /// The new visibility.
+        value: Visible,
+    } -> Done,
+    /// Store a client-defined note, sealed, in the profile, replacing any previous value.
+    Keep {
+        /// The note's key: 1 to 64 characters from `a` to `z`, `0` to `9`, `.`, `_` and `-`.
+        key: String,
+        /// The note, at most 256 KiB. An empty text deletes it.
+        text: String,
+    } -> Done,
+    /// Change one value in `settings.toml`.
+    Set {
+        /// Section and key, such as `network.tcp_port`.
+        key: String,
+        /// A value that is valid for the key, or null for the default.
+        #[serde(deserialize_with = "settings::deserialize_without_floats")]
+        value: Value,
+    } -> Settings,
+    /// Add a relay to the settings.
+    AddRelay {
+        /// The relay's URL, such as `https://relay.example:8443`.
+        url: String,
+        /// True to allow a connection that is open to eavesdropping.
+        #[serde(default)]
+        insecure: bool,
+    } -> Settings,
+    /// Remove a relay from the settings.
+    RemoveRelay {
+        /// The URL as written in the settings.
+        url: String,
+    } -> Settings,
+    /// Switch Safety on or off and persist the choice. The response has the state at that moment.
+    /// Connections are closed afterwards, and an event signals completion.
+    SetSafety {
+        /// True to switch it on.
+        on: bool,
+    } -> Safety,
+    /// Restart every Tor connection on a new circuit.
+    NewCircuits -> Safety,
+    /// Trust or distrust an interface's current network.
+    Trust {
+        /// The interface, such as `wlan0`.
+        interface: String,
+        /// True to trust it.
+        yes: bool,
+    } -> Safety,
+    /// Send a text that replies to a message.
     Reply {
         /// The message id, or at least its first eight digits.
         #[serde(rename = "message_id")]
         id: String,
         /// The text.
         text: String,
-    },
-    /// Send a message's text as a new message: [`Queued`].
+    } -> Queued,
+    /// Send a message's text as a new message.
     Forward {
         /// The message id, or at least its first eight digits.
         #[serde(rename = "message_id")]
         id: String,
         /// The recipient.
         to: String,
-    },
-    /// Set or remove our reaction to a message: [`Response::Item`].
+    } -> Queued,
+    /// Set or remove our reaction to a message.
     React {
         /// The message id, or at least its first eight digits.
         #[serde(rename = "message_id")]
         id: String,
         /// The emoji; empty to remove the reaction.
         emoji: String,
-    },
-    /// Replace the text of one of our messages: [`Response::Item`].
+    } -> Item,
+    /// Replace the text of one of our messages.
     Edit {
         /// The message id, or at least its first eight digits.
         #[serde(rename = "message_id")]
         id: String,
         /// The new text.
         text: String,
-    },
-    /// Delete a message from this profile, and stop its delivery: [`Response::Done`].
+    } -> Item,
+    /// Delete a message from this profile, and stop its delivery.
     Delete {
         /// The message id, or at least its first eight digits.
         #[serde(rename = "message_id")]
         id: String,
-    },
-    /// Replace one of our messages with a marker on both sides: [`Response::Item`].
+    } -> Done,
+    /// Replace one of our messages with a marker on both sides.
     DeleteForEveryone {
         /// The message id, or at least its first eight digits.
         #[serde(rename = "message_id")]
         id: String,
-    },
-    /// Set the lifetime of new messages for both sides: [`Response::Conversation`].
+    } -> Item,
+    /// Set the lifetime of new messages for both sides.
     SetTimer {
         /// The conversation.
         who: String,
         /// From 30 seconds to 4 weeks, or 0 for off.
         seconds: u32,
-    },
-    /// Pin or unpin a conversation: [`Response::Conversation`].
+    } -> Conversation,
+    /// Pin or unpin a conversation.
     Pin {
         /// The conversation.
         who: String,
         /// True to pin it, which also unarchives it.
         yes: bool,
-    },
-    /// Archive or unarchive a conversation: [`Response::Conversation`].
+    } -> Conversation,
+    /// Archive or unarchive a conversation.
     Archive {
         /// The conversation.
         who: String,
         /// True to archive it, which also unpins it.
         yes: bool,
-    },
-    /// Delete all messages of a conversation from this profile: [`Response::Done`].
+    } -> Conversation,
+    /// Delete all messages of a conversation from this profile.
     ClearConversation {
         /// The conversation.
         who: String,
-    },
-    /// Clear a conversation and mark it as deleted: [`Response::Done`].
+    } -> Done,
+    /// Clear a conversation and mark it as deleted.
     DeleteConversation {
         /// The conversation.
         who: String,
-    },
-    /// Get the size limits for a recipient, which may ask their relays: [`FileLimits`].
+    } -> Done,
+    /// Download a file, or resume or retry a transfer in either direction.
+    StartFile {
+        /// The message.
+        #[serde(rename = "message_id")]
+        id: String,
+        /// The absolute path of a folder to download into, instead of the profile. It is ignored if
+        /// the download has begun or the message has a timer.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        to: Option<String>,
+    } -> Item,
+    /// Pause a transfer.
+    PauseFile {
+        /// The message.
+        #[serde(rename = "message_id")]
+        id: String,
+    } -> Item,
+    /// Stop offering a file, or decline one and discard its partial download.
+    CancelFile {
+        /// The message.
+        #[serde(rename = "message_id")]
+        id: String,
+    } -> Item,
+    /// Erase a file from the profile and keep its message.
+    RemoveFile {
+        /// The message.
+        #[serde(rename = "message_id")]
+        id: String,
+    } -> Item,
+    /// Set the consent to direct links with a contact.
+    SetDirectConsent {
+        /// The contact.
+        who: String,
+        /// The new setting.
+        consent: DirectConsent,
+    } -> DirectLink,
+    /// Consent to one attempt at a direct link, which reveals this host's IP address to the
+    /// contact, and start it or accept their request.
+    Connect {
+        /// The contact.
+        who: String,
+    } -> DirectLink,
+    /// Decline a direct link, end an attempt or close the link.
+    Disconnect {
+        /// The contact.
+        who: String,
+    } -> DirectLink,
+    /// Open an invite with an onion service of its own. It needs consent to Tor.
+    OpenInvite -> TorInvite,
+    /// Close a Tor invite.
+    CloseInvite {
+        /// The invite's id.
+        invite: String,
+    } -> Done,
+    /// Add an address to `network.peers` and dial it.
+    AddPeer {
+        /// A host, with an optional port.
+        address: String,
+    } -> Settings,
+    /// Remove an address from `network.peers`.
+    RemovePeer {
+        /// A host, with an optional port.
+        address: String,
+    } -> Settings,
+    /// Dismisses a stored notice. One that is gone already is no error.
+    DismissNotice {
+        /// The chat.
+        who: String,
+        /// The notice's id.
+        notice: u64,
+    } -> Done,
+    /// Replaces a chat's draft. An empty one removes it, as does sending its text.
+    SetDraft {
+        /// The chat.
+        who: String,
+        /// The draft.
+        draft: Draft,
+    } -> Done,
+    /// Mutes or unmutes a chat.
+    SetMuted {
+        /// The chat.
+        who: String,
+        /// True to mute it.
+        yes: bool,
+    } -> Done,
+    /// Creates a group.
+    GroupCreate {
+        /// Its name.
+        name: String,
+        /// The people to invite.
+        #[serde(default)]
+        people: Vec<String>,
+        /// A group whose members are invited too.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        from: Option<String>,
+    } -> Group,
+    /// Changes the standing of the user or of another person in a group.
+    GroupChange {
+        /// Its name or id.
+        group: String,
+        /// The change.
+        action: GroupAction,
+        /// The other person.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        who: Option<String>,
+    } -> Done,
+    /// Changes a group's settings.
+    GroupSet {
+        /// Its name or id.
+        group: String,
+        /// The new name.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        name: Option<String>,
+        /// True if only the owner and admins may write.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        announcements: Option<bool>,
+    } -> Done,
+    /// Asks to join the group of a link.
+    GroupJoin {
+        /// The link, which other text may surround.
+        link: String,
+    } -> Done,
+    /// Replaces or removes the picture of the user, or of a group.
+    SetAvatar {
+        /// The group. Absent for the user's own picture.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        group: Option<String>,
+        /// A JPEG in base64, from which the node removes all metadata. Empty removes the picture.
+        data: String,
+    } -> Done,
+
+    [File]
+    /// Get the size limits for a recipient, which may ask their relays.
     FileLimits {
         /// The conversation.
         who: String,
-    },
-    /// Hand content that is in no file to the node, in parts: [`Response::Staged`]. It is kept in
-    /// memory until `send_file` takes it, or for a minute after the last part.
+    } -> FileLimits,
+    /// Hand content that is in no file to the node, in parts. It is kept in memory until
+    /// `send_file` takes it, or for a minute after the last part.
     StageFile {
         /// The content to append to; absent for the first part.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         stage: Option<u64>,
         /// At most [`FILE_PART_BYTES_MAX`] bytes, in base64.
         data: String,
-    },
-    /// Send a file: [`Queued`]. The response follows once the whole file has been read, and later
-    /// requests can overtake this one.
+    } -> Staged,
+    /// Send a file. The response follows once the whole file has been read, and later requests can
+    /// overtake this one.
     SendFile {
         /// The conversation.
         to: String,
@@ -464,36 +679,8 @@ pub enum Request {
         /// The description of a picture or voice message.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         media: Option<Box<FileMedia>>,
-    },
-    /// Download a file, or resume or retry a transfer in either direction: [`Response::Item`].
-    StartFile {
-        /// The message.
-        #[serde(rename = "message_id")]
-        id: String,
-        /// The absolute path of a folder to download into, instead of the profile. It is ignored if
-        /// the download has begun or the message has a timer.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        to: Option<String>,
-    },
-    /// Pause a transfer: [`Response::Item`].
-    PauseFile {
-        /// The message.
-        #[serde(rename = "message_id")]
-        id: String,
-    },
-    /// Stop offering a file, or decline one and discard its partial download: [`Response::Item`].
-    CancelFile {
-        /// The message.
-        #[serde(rename = "message_id")]
-        id: String,
-    },
-    /// Erase a file from the profile and keep its message: [`Response::Item`].
-    RemoveFile {
-        /// The message.
-        #[serde(rename = "message_id")]
-        id: String,
-    },
-    /// Write a copy of a file into a folder, without overwriting anything: [`Response::Saved`].
+    } -> Queued,
+    /// Write a copy of a file into a folder, without overwriting anything.
     SaveFile {
         /// The message.
         #[serde(rename = "message_id")]
@@ -503,8 +690,8 @@ pub enum Request {
         /// The name to use instead of the file's own.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         name: Option<String>,
-    },
-    /// Read up to [`FILE_PART_BYTES_MAX`] bytes of a file: [`Response::FileData`].
+    } -> Saved,
+    /// Read up to [`FILE_PART_BYTES_MAX`] bytes of a file.
     ReadFile {
         /// The message.
         #[serde(rename = "message_id")]
@@ -515,24 +702,26 @@ pub enum Request {
         /// Read the preview instead of the content.
         #[serde(default, skip_serializing_if = "core::ops::Not::not")]
         preview: bool,
-    },
-    /// List the messages with a file, newest first: [`Response::Timeline`].
-    Files {
-        /// Only this conversation.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        with: Option<String>,
-        /// Only messages with a lower row.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        before: Option<u64>,
-        /// The page size: 50 by default, at most 500.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        limit: Option<usize>,
-    },
-    /// Get the space that files take in the profile: [`Response::Storage`].
-    Storage,
-    /// Get the state of the gateway for phones: [`PhonesLine`].
-    Phones,
-    /// Switch the gateway for phones on or off, until the node stops: [`PhonesLine`].
+    } -> FileData,
+    /// Take what a drive holds for this profile, and leave what waits.
+    Bundle {
+        /// The absolute path of a folder on the drive.
+        folder: String,
+    } -> Bundle,
+
+    [Host]
+    /// Connect to an address now.
+    Dial {
+        /// An IP address and a port, `192.0.2.7:45454` or `[2001:db8::7]:45454`.
+        address: String,
+    } -> Dialled,
+    /// Subscribe this connection to events.
+    Events -> Done,
+    /// Stop the node. The connection closes after the response.
+    Stop -> Done,
+    /// Get the state of the gateway for phones.
+    Phones -> Phones,
+    /// Switch the gateway for phones on or off, until the node stops.
     SetPhones {
         /// True to switch it on.
         on: bool,
@@ -542,190 +731,14 @@ pub enum Request {
         /// True to replace the secret, which disconnects all phones until they scan the new code.
         #[serde(default, skip_serializing_if = "core::ops::Not::not")]
         renew: bool,
-    },
-    /// Take what a drive holds for this profile, and leave what waits: [`BundleLine`].
-    Bundle {
-        /// The absolute path of a folder on the drive.
-        folder: String,
-    },
-    /// List the programs that this node passes on: [`Response::Packages`].
+    } -> Phones,
+    /// List the programs that this node passes on.
     Packages {
         /// The absolute path of a folder to copy them to.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         copy_to: Option<String>,
-    },
-    /// List the state of direct links with each accepted contact: [`Response::DirectLinks`].
-    DirectLinks,
-    /// Get the state of direct links with one contact: [`Response::DirectLink`].
-    DirectLink {
-        /// The contact.
-        who: String,
-    },
-    /// Set the consent to direct links with a contact: [`Response::DirectLink`].
-    SetDirectConsent {
-        /// The contact.
-        who: String,
-        /// The new setting.
-        consent: DirectConsent,
-    },
-    /// Consent to one attempt at a direct link, which reveals this host's IP address to the
-    /// contact, and start it or accept their request: [`Response::DirectLink`].
-    Connect {
-        /// The contact.
-        who: String,
-    },
-    /// Decline a direct link, end an attempt or close the link: [`Response::DirectLink`].
-    Disconnect {
-        /// The contact.
-        who: String,
-    },
-    /// Get the routes to and from this node: [`Routes`].
-    Routes,
-    /// Open an invite with an onion service of its own: [`TorInvite`]. It needs consent to Tor.
-    OpenInvite,
-    /// Close a Tor invite.
-    CloseInvite {
-        /// The invite's id.
-        invite: String,
-    },
-    /// Add an address to `network.peers` and dial it: [`SettingsLine`].
-    AddPeer {
-        /// A host, with an optional port.
-        address: String,
-    },
-    /// Remove an address from `network.peers`: [`SettingsLine`].
-    RemovePeer {
-        /// A host, with an optional port.
-        address: String,
-    },
-    /// Returns the status and the notices of a chat, or of a stranger.
-    ChatView {
-        /// The chat. A contact's former identity selects it too.
-        who: String,
-    },
-    /// Dismisses a stored notice. One that is gone already is no error.
-    DismissNotice {
-        /// The chat.
-        who: String,
-        /// The notice's id.
-        notice: u64,
-    },
-    /// Lists the chats: pinned ones first, then the most recent.
-    ChatList,
-    /// Replaces a chat's draft. An empty one removes it, as does sending its text.
-    SetDraft {
-        /// The chat.
-        who: String,
-        /// The draft.
-        draft: Draft,
-    },
-    /// Mutes or unmutes a chat.
-    SetMuted {
-        /// The chat.
-        who: String,
-        /// True to mute it.
-        yes: bool,
-    },
-    /// Lists the groups and the invitations to groups: [`Response::Groups`].
-    Groups,
-    /// Describes one group: [`Response::Group`].
-    Group {
-        /// Its name or id.
-        group: String,
-    },
-    /// Creates a group: [`Response::Group`].
-    GroupCreate {
-        /// Its name.
-        name: String,
-        /// The people to invite.
-        #[serde(default)]
-        people: Vec<String>,
-        /// A group whose members are invited too.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        from: Option<String>,
-    },
-    /// Changes the standing of the user or of another person in a group.
-    GroupChange {
-        /// Its name or id.
-        group: String,
-        /// The change.
-        action: GroupAction,
-        /// The other person.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        who: Option<String>,
-    },
-    /// Changes a group's settings.
-    GroupSet {
-        /// Its name or id.
-        group: String,
-        /// The new name.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        name: Option<String>,
-        /// True if only the owner and admins may write.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        announcements: Option<bool>,
-    },
-    /// Describes a link to a group without using it: [`Response::Join`].
-    GroupLink {
-        /// The link, which other text may surround.
-        link: String,
-    },
-    /// Asks to join the group of a link.
-    GroupJoin {
-        /// The link, which other text may surround.
-        link: String,
-    },
-    /// Like [`Self::Storage`], with groups.
-    AllStorage,
-    /// Lists a chat's pictures and videos, files or links, newest first: [`Response::Timeline`].
-    Media {
-        /// The chat.
-        with: String,
-        /// The messages to list.
-        section: MediaSection,
-        /// Only messages with a lower row.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        before: Option<u64>,
-        /// The page size: 50 by default, at most 500.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        limit: Option<usize>,
-    },
-    /// Lists the messages of a message's album, oldest first: [`Response::Timeline`].
-    Album {
-        /// The message, which is listed alone if it is in no album.
-        #[serde(rename = "message_id")]
-        id: String,
-    },
-    /// Finds a chat's first message from a time on, or else its last: [`Response::Item`].
-    ItemAt {
-        /// The chat.
-        with: String,
-        /// The time.
-        at: u64,
-    },
-    /// Decides by its content whether a file may be opened: [`Response::FileType`].
-    IdentifyFile {
-        /// The first response to `read_file`.
-        data: String,
-    },
-    /// Replaces or removes the picture of the user, or of a group: [`Response::Done`].
-    SetAvatar {
-        /// The group. Absent for the user's own picture.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        group: Option<String>,
-        /// A JPEG in base64, from which the node removes all metadata. Empty removes the picture.
-        data: String,
-    },
-    /// Reads the picture of a contact, a group or the user: [`Response::FileData`].
-    Avatar {
-        /// The chat, or [`NOTE_TO_SELF`] for the user.
-        who: String,
-    },
-    /// Completes the name of an emoji, such as `:smi`: [`Response::Emoji`].
-    CompleteEmoji {
-        /// The text before the cursor.
-        text: String,
-    },
+    } -> Packages,
+}
 }
 
 /// The visibility of a node on the network.

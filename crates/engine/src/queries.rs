@@ -5,7 +5,8 @@ use std::collections::BTreeMap;
 use data_encoding::BASE64;
 use tortalk_api::protocol::{
     Address, CarriedLine, ChatLine, ErrorKind, EvidenceLine, HISTORY_BYTES_MAX, MessageLine,
-    NearbyLine, OwnCard, Request, RequestError, Response, SafetyNumber, Status, TimelineItem,
+    NearbyLine, OwnCard, Query, Request, RequestError, Response, SafetyNumber, Status,
+    TimelineItem,
 };
 use tortalk_keys::invite::Invite;
 use tortalk_keys::safety_number;
@@ -88,32 +89,40 @@ impl<D: Driver> Engine<D> {
         request: &Request,
         responder: D::Responder,
     ) -> Result<(), StoreError> {
-        let answered = self.query(request);
+        let answered = match Query::of(request) {
+            Some(query) => self.query(query, request),
+            None if *request == Request::RenewAddress => self.renew_address(),
+            None => self.driver.handle_request(&mut self.core, request),
+        };
         let fatal = answered.as_ref().err().and_then(QueryError::fatal);
         responder.respond(answered.map_err(Into::into));
         fatal.map_or(Ok(()), Err)
     }
 
-    fn query(&mut self, request: &Request) -> Result<Response, QueryError> {
-        match request {
-            Request::Status => self.status(),
-            Request::Address => Ok(self.address()?),
-            Request::RenewAddress => self.renew_address(),
-            Request::OwnCard => self.own_card(),
-            Request::Contacts => Ok(Response::Contacts { contacts: self.contact_lines()? }),
-            Request::Contact { who } => {
+    #[deny(
+        clippy::wildcard_enum_match_arm,
+        clippy::match_wildcard_for_single_variants,
+        reason = "a query without a handler must not compile"
+    )]
+    fn query(&mut self, query: Query<'_>, request: &Request) -> Result<Response, QueryError> {
+        match query {
+            Query::Status => self.status(),
+            Query::Address => Ok(self.address()?),
+            Query::OwnCard => self.own_card(),
+            Query::Contacts => Ok(Response::Contacts { contacts: self.contact_lines()? }),
+            Query::Contact { who } => {
                 let identity = self.resolve_identity(who)?;
                 let contact = self.contact_line(&identity)?.ok_or_else(not_a_contact)?;
                 Ok(Response::Contact { contact })
             }
-            Request::Successor { who } => self.successor(who),
-            Request::Requests => {
+            Query::Successor { who } => self.successor(who),
+            Query::Requests => {
                 let requests = self.core.store.requests()?;
                 let requests = requests.iter().map(crate::render::requested_line).collect();
                 Ok(Response::Requests { requests })
             }
-            Request::SafetyNumber { who } => self.safety_number(who),
-            Request::ContactRelays { who } => {
+            Query::SafetyNumber { who } => self.safety_number(who),
+            Query::ContactRelays { who } => {
                 let identity = self.resolve_identity(who)?;
                 let relays = relays_of(self.core.contact(&identity)?.ok_or_else(not_a_contact)?);
                 let relays = relays
@@ -122,37 +131,33 @@ impl<D: Driver> Engine<D> {
                     .collect();
                 Ok(Response::ContactRelays { relays })
             }
-            Request::Problems => Ok(Response::Problems { problems: self.problem_lines()? }),
-            Request::Delays { who } => {
-                Ok(Response::Delays { delays: self.delays(who.as_deref())? })
-            }
-            Request::Routes => Ok(Response::Routes(self.routes()?)),
-            Request::ChatList => Ok(Response::ChatList { chats: self.chat_list()? }),
-            Request::ChatView { who } => Ok(Response::ChatView(Box::new(self.chat_view(who)?))),
-            Request::Kept { key } if key == CLAIMED_NOTE => {
+            Query::Problems => Ok(Response::Problems { problems: self.problem_lines()? }),
+            Query::Delays { who } => Ok(Response::Delays { delays: self.delays(who.as_deref())? }),
+            Query::Routes => Ok(Response::Routes(self.routes()?)),
+            Query::ChatList => Ok(Response::ChatList { chats: self.chat_list()? }),
+            Query::ChatView { who } => Ok(Response::ChatView(Box::new(self.chat_view(who)?))),
+            Query::Kept { key } if key == CLAIMED_NOTE => {
                 Ok(Response::Kept { text: self.claimed_note()? })
             }
-            Request::Groups => Ok(self.group_lines()?),
-            Request::GroupLink { link } => Ok(Response::Join(crate::groups::describe_link(link)?)),
-            Request::Group { group } => {
+            Query::Groups => Ok(self.group_lines()?),
+            Query::GroupLink { link } => Ok(Response::Join(crate::groups::describe_link(link)?)),
+            Query::Group { group } => {
                 let id = self.resolve_group(group)?;
                 Ok(self.group_line(&id)?.map_or(Response::Done {}, Response::Group))
             }
-            Request::Nearby => Ok(self.people()),
-            Request::Chats => self.chats(),
-            Request::History { with, before, below, after, limit, search }
-            | Request::Timeline { with, before, below, after, limit, search } => {
+            Query::Nearby => Ok(self.people()),
+            Query::Chats => self.chats(),
+            Query::History { with, before, below, after, limit, search }
+            | Query::Timeline { with, before, below, after, limit, search } => {
                 let limit = limit.unwrap_or(HISTORY_DEFAULT).min(HISTORY_MAX);
                 let rows = Rows { before: *before, below: *below, after: *after };
                 let items = self.timeline(with.as_deref(), rows, limit, search.as_deref())?;
-                Ok(match request {
-                    Request::Timeline { .. } => Response::Timeline { items },
-                    _ => Response::History {
-                        messages: items.into_iter().map(plain_message).collect(),
-                    },
-                })
+                if matches!(query, Query::Timeline { .. }) {
+                    return Ok(Response::Timeline { items });
+                }
+                Ok(Response::History { messages: items.into_iter().map(plain_message).collect() })
             }
-            Request::Message { id } => {
+            Query::Message { id } => {
                 let entry = self.core.store.message(&self.resolve_message(id)?)?;
                 let entry = entry.ok_or_else(no_such_message)?;
                 if self.core.groups.get(&entry.contact).is_some()
@@ -164,7 +169,7 @@ impl<D: Driver> Engine<D> {
                 message.evidence = self.all_evidence(&entry)?;
                 Ok(Response::Message { message: Box::new(message) })
             }
-            Request::Item { id } => {
+            Query::Item { id } => {
                 let entry = self.resolve_entry(id)?;
                 let mut item = self.render_item(&entry)?;
                 item.message.evidence = self.all_evidence(&entry.message)?;
@@ -172,14 +177,14 @@ impl<D: Driver> Engine<D> {
                 item.protection = crate::views::protection_line(&item, &entry).map(Box::new);
                 Ok(Response::Item { item: Box::new(item) })
             }
-            Request::Conversations => {
+            Query::Conversations => {
                 Ok(Response::Conversations { conversations: self.conversation_lines()? })
             }
-            Request::Conversation { who } => {
+            Query::Conversation { who } => {
                 let party = self.resolve_conversation(who)?;
                 Ok(Response::Conversation { conversation: self.conversation_line(&party)? })
             }
-            Request::Files { with, before, limit } => {
+            Query::Files { with, before, limit } => {
                 let limit = limit.unwrap_or(HISTORY_DEFAULT).min(HISTORY_MAX);
                 let entries = match with.as_deref() {
                     Some(tortalk_api::protocol::ALL_CHATS) => {
@@ -193,26 +198,32 @@ impl<D: Driver> Engine<D> {
                 let items = entries.iter().map(|entry| self.render_item(entry));
                 Ok(Response::Timeline { items: items.collect::<Result<_, _>>()? })
             }
-            Request::DirectLinks => Ok(Response::DirectLinks { links: self.direct_links()? }),
-            Request::DirectLink { who } => {
+            Query::DirectLinks => Ok(Response::DirectLinks { links: self.direct_links()? }),
+            Query::DirectLink { who } => {
                 let identity = self.resolve_identity(who)?;
                 self.core.contact(&identity)?.ok_or_else(not_a_contact)?;
                 Ok(Response::DirectLink { link: self.direct_link(&identity)? })
             }
-            Request::Storage => Ok(self.storage(false)?),
-            Request::AllStorage => Ok(self.storage(true)?),
-            Request::Media { with, section, before, limit } => {
+            Query::Storage => Ok(self.storage(false)?),
+            Query::AllStorage => Ok(self.storage(true)?),
+            Query::Media { with, section, before, limit } => {
                 let page = (*before, limit.unwrap_or(HISTORY_DEFAULT).min(HISTORY_MAX));
                 Ok(Response::Timeline { items: self.media(with, *section, page)? })
             }
-            Request::Album { id } => Ok(Response::Timeline { items: self.album(id)? }),
-            Request::ItemAt { with, at } => Ok(self.item_at(with, *at)?),
-            Request::IdentifyFile { data } => Ok(crate::media::identify_file(data)?),
-            Request::Avatar { who } => Ok(self.read_avatar(who)?),
-            Request::CompleteEmoji { text } => {
+            Query::Album { id } => Ok(Response::Timeline { items: self.album(id)? }),
+            Query::ItemAt { with, at } => Ok(self.item_at(with, *at)?),
+            Query::IdentifyFile { data } => Ok(crate::media::identify_file(data)?),
+            Query::Avatar { who } => Ok(self.read_avatar(who)?),
+            Query::CompleteEmoji { text } => {
                 Ok(Response::Emoji(crate::markup::complete_emoji(text)))
             }
-            _ => self.driver.handle_request(&mut self.core, request),
+            Query::Diagnose
+            | Query::LoginPage
+            | Query::RelayOperators
+            | Query::Kept { .. }
+            | Query::Settings
+            | Query::UnsavedSettings
+            | Query::Safety => self.driver.handle_request(&mut self.core, request),
         }
     }
 

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use data_encoding::BASE64;
 use tortalk_api::protocol::{
-    ContactLine, ErrorKind, Queued, Request, RequestError, Response, Visible,
+    ContactLine, ErrorKind, Queued, Request, RequestClass, RequestError, Response, Visible,
 };
 use tortalk_keys::invite::Invite;
 use tortalk_mesh::{
@@ -14,7 +14,7 @@ use tortalk_model::{IdentityKey, MessageId};
 use tortalk_store::StoreError;
 
 use crate::input_text::message_text;
-use crate::query_queue::{ClientId, is_query};
+use crate::query_queue::ClientId;
 use crate::render::api_state;
 use crate::resolve::{self, ResolveError};
 use crate::{Batch, Driver, Engine};
@@ -93,7 +93,7 @@ impl<D: Driver> Engine<D> {
         request: Request,
         responder: D::Responder,
     ) -> Result<(), StoreError> {
-        if is_query(&request) {
+        if request.class() == RequestClass::Query {
             self.query_queue.add(asker, (request, responder));
             return Ok(());
         }

@@ -9,196 +9,211 @@ use super::{
     Unreached, Visible,
 };
 
-/// The response to a successful [`Request`].
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-#[serde(untagged)]
-#[non_exhaustive]
-pub enum Response {
-    /// Success without data: an empty object.
-    Done {},
-    /// Response to `status`.
-    Status(Box<Status>),
-    /// Response to `diagnose`.
-    Diagnosis(Box<Diagnosis>),
-    /// Response to `address`.
-    Address(Address),
-    /// Response to `own_card`.
-    OwnCard(OwnCard),
-    /// Response to `contacts`.
-    Contacts {
-        /// In the order in which they were added.
-        contacts: Vec<ContactLine>,
-    },
-    /// Response to `contact` and to requests that change a contact.
-    Contact {
-        /// The contact's current state.
-        contact: ContactLine,
-    },
-    /// Response to `requests`.
-    Requests {
-        /// Sorted by identity.
-        requests: Vec<RequestedLine>,
-    },
-    /// Response to `safety_number`.
-    SafetyNumber(SafetyNumber),
-    /// Response to `nearby`.
-    Nearby {
-        /// All linked peers.
-        people: Vec<NearbyLine>,
-    },
-    /// Response to `send`, `reply` and `forward`.
-    Queued(Queued),
-    /// Response to `chats`.
-    Chats {
-        /// Sorted by latest message, newest first.
-        chats: Vec<ChatLine>,
-    },
-    /// Response to `history`.
-    History {
-        /// Newest first.
-        messages: Vec<MessageLine>,
-    },
-    /// Response to `message`.
-    Message {
-        /// The message.
-        message: Box<MessageLine>,
-    },
-    /// Response to `login_page`.
-    LoginPage {
-        /// The URL as the network gave it, without its query; absent if none is known.
-        #[serde(skip_serializing_if = "Option::is_none")]
-        url: Option<String>,
-    },
-    /// Response to `unsaved_settings`.
-    UnsavedSettings {
-        /// True if a changed setting is in effect but could not be written yet.
-        unsaved: bool,
-    },
-    /// Response to `kept`.
-    Kept {
-        /// The note; absent where there is none.
-        #[serde(skip_serializing_if = "Option::is_none")]
-        text: Option<String>,
-    },
-    /// Response to `settings` and to requests that change them.
-    Settings(Box<SettingsLine>),
-    /// Response to `safety` and to requests that change it.
-    Safety(Box<Safety>),
-    /// Response to `dial`.
-    Dialled(Dialled),
-    /// Response to `relay_operators`.
-    RelayOperators {
-        /// The relays that have published details since the node started.
-        operators: Vec<RelayOperator>,
-    },
-    /// Response to `contact_relays`.
-    ContactRelays {
-        /// In the order of the card.
-        relays: Vec<ContactRelay>,
-    },
-    /// Response to `delays`.
-    Delays {
-        /// Those of contacts, of groups, and of requests to join, in this order.
-        delays: Vec<super::ChatDelay>,
-    },
-    /// Response to `problems`.
-    Problems {
-        /// At most one for each contact, sorted by identity.
-        problems: Vec<ContactProblem>,
-    },
-    /// Response to `conversations`.
-    Conversations {
-        /// Sorted by latest message, newest first; empty conversations come last.
-        conversations: Vec<ConversationLine>,
-    },
-    /// Response to `conversation` and to requests that change its settings.
-    Conversation {
-        /// The conversation's current state.
-        conversation: Box<ConversationLine>,
-    },
-    /// Response to `timeline`.
-    Timeline {
-        /// Newest first.
-        items: Vec<TimelineItem>,
-    },
-    /// Response to `item` and to requests that change a message.
-    Item {
-        /// The message's current state.
-        item: Box<TimelineItem>,
-    },
-    /// Response to `file_limits`.
-    FileLimits(FileLimits),
-    /// Response to `stage_file`.
-    Staged {
-        /// The value for the next `stage_file` and for `send_file`.
-        stage: u64,
-    },
-    /// Response to `save_file`.
-    Saved {
-        /// The new file.
-        path: String,
-    },
-    /// Response to `read_file`.
-    FileData {
-        /// The bytes in base64; empty at the end of the file.
-        data: String,
-    },
-    /// Response to `storage`.
-    Storage {
-        /// The conversations whose files take space, largest first.
-        conversations: Vec<StorageLine>,
-    },
-    /// Response to `phones` and `set_phones`.
-    Phones(Box<PhonesLine>),
-    /// Response to `bundle`.
-    Bundle(Box<super::BundleLine>),
-    /// Response to `packages`.
-    Packages {
-        /// This installation first, and then the packages that the user has stored.
-        packages: Vec<super::PackageLine>,
-    },
-    /// Response to `direct_links`.
-    DirectLinks {
-        /// In the order in which the contacts were added.
-        links: Vec<DirectLink>,
-    },
-    /// Response to `direct_link` and to requests that change one.
-    DirectLink {
-        /// The current state.
-        link: DirectLink,
-    },
-    /// Response to `routes`.
-    Routes(Routes),
-    /// Response to `open_invite`.
-    TorInvite(TorInvite),
-    /// The view of a chat.
-    ChatView(Box<super::ChatView>),
-    /// Response to `chat_list`.
-    ChatList {
-        /// Pinned ones first, then the most recent.
-        chats: Vec<super::ChatSummary>,
-    },
-    /// Response to `groups`.
-    Groups {
-        /// By name.
-        groups: Vec<super::GroupLine>,
-        /// The user's requests to join that have no answer yet.
-        requested: Vec<super::JoinLine>,
-        /// The contacts and the members of the user's groups, by name.
-        invitable: Vec<super::MemberLine>,
-    },
-    /// The group that a link names.
-    Join(super::JoinLine),
-    /// Response to `group` and `group_create`.
-    Group(Box<super::GroupLine>),
-    /// Response to `identify_file`.
-    FileType {
-        /// Absent if the file may only be saved.
-        #[serde(skip_serializing_if = "Option::is_none")]
-        file_type: Option<super::FileType>,
-    },
-    /// Response to `complete_emoji`.
-    Emoji(super::EmojiCompletion),
+/// Declares `Response`, and an externally tagged twin that parses a variant chosen by name. The
+/// JSON has no tag, and several variants have the same fields, so the request has to choose.
+macro_rules! responses {
+    ($(#[$attribute:meta])* pub enum Response $variants:tt) => {
+        $(#[$attribute])*
+        pub enum Response $variants
+
+        #[derive(Deserialize)]
+        #[serde(remote = "Response")]
+        enum TaggedResponse $variants
+    };
+}
+
+responses! {
+    /// The response to a successful [`Request`].
+    #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+    #[serde(untagged)]
+    #[non_exhaustive]
+    pub enum Response {
+        /// Success without data: an empty object.
+        Done {},
+        /// Response to `status`.
+        Status(Box<Status>),
+        /// Response to `diagnose`.
+        Diagnosis(Box<Diagnosis>),
+        /// Response to `address`.
+        Address(Address),
+        /// Response to `own_card`.
+        OwnCard(OwnCard),
+        /// Response to `contacts`.
+        Contacts {
+            /// In the order in which they were added.
+            contacts: Vec<ContactLine>,
+        },
+        /// Response to `contact` and to requests that change a contact.
+        Contact {
+            /// The contact's current state.
+            contact: ContactLine,
+        },
+        /// Response to `requests`.
+        Requests {
+            /// Sorted by identity.
+            requests: Vec<RequestedLine>,
+        },
+        /// Response to `safety_number`.
+        SafetyNumber(SafetyNumber),
+        /// Response to `nearby`.
+        Nearby {
+            /// All linked peers.
+            people: Vec<NearbyLine>,
+        },
+        /// Response to `send`, `reply` and `forward`.
+        Queued(Queued),
+        /// Response to `chats`.
+        Chats {
+            /// Sorted by latest message, newest first.
+            chats: Vec<ChatLine>,
+        },
+        /// Response to `history`.
+        History {
+            /// Newest first.
+            messages: Vec<MessageLine>,
+        },
+        /// Response to `message`.
+        Message {
+            /// The message.
+            message: Box<MessageLine>,
+        },
+        /// Response to `login_page`.
+        LoginPage {
+            /// The URL as the network gave it, without its query; absent if none is known.
+            #[serde(skip_serializing_if = "Option::is_none")]
+            url: Option<String>,
+        },
+        /// Response to `unsaved_settings`.
+        UnsavedSettings {
+            /// True if a changed setting is in effect but could not be written yet.
+            unsaved: bool,
+        },
+        /// Response to `kept`.
+        Kept {
+            /// The note; absent where there is none.
+            #[serde(skip_serializing_if = "Option::is_none")]
+            text: Option<String>,
+        },
+        /// Response to `settings` and to requests that change them.
+        Settings(Box<SettingsLine>),
+        /// Response to `safety` and to requests that change it.
+        Safety(Box<Safety>),
+        /// Response to `dial`.
+        Dialled(Dialled),
+        /// Response to `relay_operators`.
+        RelayOperators {
+            /// The relays that have published details since the node started.
+            operators: Vec<RelayOperator>,
+        },
+        /// Response to `contact_relays`.
+        ContactRelays {
+            /// In the order of the card.
+            relays: Vec<ContactRelay>,
+        },
+        /// Response to `delays`.
+        Delays {
+            /// Those of contacts, of groups, and of requests to join, in this order.
+            delays: Vec<super::ChatDelay>,
+        },
+        /// Response to `problems`.
+        Problems {
+            /// At most one for each contact, sorted by identity.
+            problems: Vec<ContactProblem>,
+        },
+        /// Response to `conversations`.
+        Conversations {
+            /// Sorted by latest message, newest first; empty conversations come last.
+            conversations: Vec<ConversationLine>,
+        },
+        /// Response to `conversation` and to requests that change its settings.
+        Conversation {
+            /// The conversation's current state.
+            conversation: Box<ConversationLine>,
+        },
+        /// Response to `timeline`.
+        Timeline {
+            /// Newest first.
+            items: Vec<TimelineItem>,
+        },
+        /// Response to `item` and to requests that change a message.
+        Item {
+            /// The message's current state.
+            item: Box<TimelineItem>,
+        },
+        /// Response to `file_limits`.
+        FileLimits(FileLimits),
+        /// Response to `stage_file`.
+        Staged {
+            /// The value for the next `stage_file` and for `send_file`.
+            stage: u64,
+        },
+        /// Response to `save_file`.
+        Saved {
+            /// The new file.
+            path: String,
+        },
+        /// Response to `read_file`.
+        FileData {
+            /// The bytes in base64; empty at the end of the file.
+            data: String,
+        },
+        /// Response to `storage`.
+        Storage {
+            /// The conversations whose files take space, largest first.
+            conversations: Vec<StorageLine>,
+        },
+        /// Response to `phones` and `set_phones`.
+        Phones(Box<PhonesLine>),
+        /// Response to `bundle`.
+        Bundle(Box<super::BundleLine>),
+        /// Response to `packages`.
+        Packages {
+            /// This installation first, and then the packages that the user has stored.
+            packages: Vec<super::PackageLine>,
+        },
+        /// Response to `direct_links`.
+        DirectLinks {
+            /// In the order in which the contacts were added.
+            links: Vec<DirectLink>,
+        },
+        /// Response to `direct_link` and to requests that change one.
+        DirectLink {
+            /// The current state.
+            link: DirectLink,
+        },
+        /// Response to `routes`.
+        Routes(Routes),
+        /// Response to `open_invite`.
+        TorInvite(TorInvite),
+        /// The view of a chat.
+        ChatView(Box<super::ChatView>),
+        /// Response to `chat_list`.
+        ChatList {
+            /// Pinned ones first, then the most recent.
+            chats: Vec<super::ChatSummary>,
+        },
+        /// Response to `groups`.
+        Groups {
+            /// By name.
+            groups: Vec<super::GroupLine>,
+            /// The user's requests to join that have no answer yet.
+            requested: Vec<super::JoinLine>,
+            /// The contacts and the members of the user's groups, by name.
+            invitable: Vec<super::MemberLine>,
+        },
+        /// The group that a link names.
+        Join(super::JoinLine),
+        /// Response to `group` and `group_create`.
+        Group(Box<super::GroupLine>),
+        /// Response to `identify_file`.
+        FileType {
+            /// Absent if the file may only be saved.
+            #[serde(skip_serializing_if = "Option::is_none")]
+            file_type: Option<super::FileType>,
+        },
+        /// Response to `complete_emoji`.
+        Emoji(super::EmojiCompletion),
+    }
 }
 
 /// A node's status.
@@ -490,255 +505,12 @@ impl Response {
     ///
     /// If it is not the response type of that request.
     pub fn from_value(request: &Request, ok: Value) -> Result<Self, serde_json::Error> {
-        use serde_json::from_value;
-        #[derive(Deserialize)]
-        struct Contacts {
-            contacts: Vec<ContactLine>,
+        let parse = |variant: &str, ok| {
+            TaggedResponse::deserialize(Value::from_iter([(variant.to_owned(), ok)]))
+        };
+        match request.response_variants() {
+            (variant, None) => parse(variant, ok),
+            (variant, Some(other)) => parse(variant, ok.clone()).or_else(|_| parse(other, ok)),
         }
-        #[derive(Deserialize)]
-        struct Contact {
-            contact: ContactLine,
-        }
-        #[derive(Deserialize)]
-        struct Requests {
-            requests: Vec<RequestedLine>,
-        }
-        #[derive(Deserialize)]
-        struct ContactRelays {
-            relays: Vec<ContactRelay>,
-        }
-        #[derive(Deserialize)]
-        struct Delays {
-            delays: Vec<super::ChatDelay>,
-        }
-        #[derive(Deserialize)]
-        struct Problems {
-            problems: Vec<ContactProblem>,
-        }
-        #[derive(Deserialize)]
-        struct Nearby {
-            people: Vec<NearbyLine>,
-        }
-        #[derive(Deserialize)]
-        struct Chats<T> {
-            chats: Vec<T>,
-        }
-        #[derive(Deserialize)]
-        struct RelayOperators {
-            operators: Vec<RelayOperator>,
-        }
-        #[derive(Deserialize)]
-        struct UnsavedSettings {
-            unsaved: bool,
-        }
-        #[derive(Deserialize)]
-        struct LoginPage {
-            #[serde(default)]
-            url: Option<String>,
-        }
-        #[derive(Deserialize)]
-        struct Kept {
-            #[serde(default)]
-            text: Option<String>,
-        }
-        #[derive(Deserialize)]
-        struct History {
-            messages: Vec<MessageLine>,
-        }
-        #[derive(Deserialize)]
-        struct Message {
-            message: Box<MessageLine>,
-        }
-        #[derive(Deserialize)]
-        struct Conversations {
-            conversations: Vec<ConversationLine>,
-        }
-        #[derive(Deserialize)]
-        struct Conversation {
-            conversation: Box<ConversationLine>,
-        }
-        #[derive(Deserialize)]
-        struct Timeline {
-            items: Vec<TimelineItem>,
-        }
-        #[derive(Deserialize)]
-        struct Item {
-            item: Box<TimelineItem>,
-        }
-        #[derive(Deserialize)]
-        struct Staged {
-            stage: u64,
-        }
-        #[derive(Deserialize)]
-        struct Saved {
-            path: String,
-        }
-        #[derive(Deserialize)]
-        struct Groups {
-            requested: Vec<super::JoinLine>,
-            invitable: Vec<super::MemberLine>,
-            groups: Vec<super::GroupLine>,
-        }
-        #[derive(Deserialize)]
-        struct FileData {
-            data: String,
-        }
-        #[derive(Deserialize)]
-        struct Identified {
-            file_type: Option<super::FileType>,
-        }
-        #[derive(Deserialize)]
-        struct Storage {
-            conversations: Vec<StorageLine>,
-        }
-        #[derive(Deserialize)]
-        struct Links {
-            links: Vec<DirectLink>,
-        }
-        #[derive(Deserialize)]
-        struct Link {
-            link: DirectLink,
-        }
-        Ok(match request {
-            Request::DirectLinks => Self::DirectLinks { links: from_value::<Links>(ok)?.links },
-            Request::DirectLink { .. }
-            | Request::SetDirectConsent { .. }
-            | Request::Connect { .. }
-            | Request::Disconnect { .. } => Self::DirectLink { link: from_value::<Link>(ok)?.link },
-            Request::FileLimits { .. } => Self::FileLimits(from_value(ok)?),
-            Request::StageFile { .. } => Self::Staged { stage: from_value::<Staged>(ok)?.stage },
-            Request::SaveFile { .. } => Self::Saved { path: from_value::<Saved>(ok)?.path },
-            Request::ReadFile { .. } | Request::Avatar { .. } => {
-                Self::FileData { data: from_value::<FileData>(ok)?.data }
-            }
-            Request::IdentifyFile { .. } => {
-                Self::FileType { file_type: from_value::<Identified>(ok)?.file_type }
-            }
-            Request::CompleteEmoji { .. } => Self::Emoji(from_value(ok)?),
-            Request::Storage | Request::AllStorage => {
-                Self::Storage { conversations: from_value::<Storage>(ok)?.conversations }
-            }
-            Request::Phones | Request::SetPhones { .. } => Self::Phones(from_value(ok)?),
-            Request::Bundle { .. } => Self::Bundle(from_value(ok)?),
-            Request::Packages { .. } => {
-                #[derive(Deserialize)]
-                struct Packages {
-                    packages: Vec<super::PackageLine>,
-                }
-                Self::Packages { packages: from_value::<Packages>(ok)?.packages }
-            }
-            Request::Routes => Self::Routes(from_value(ok)?),
-            Request::OpenInvite => Self::TorInvite(from_value(ok)?),
-            Request::ChatView { .. } => Self::ChatView(from_value(ok)?),
-            Request::DismissNotice { .. }
-            | Request::SetDraft { .. }
-            | Request::SetMuted { .. }
-            | Request::SetAvatar { .. }
-            | Request::CloseInvite { .. } => Self::Done {},
-            Request::Status => Self::Status(from_value(ok)?),
-            Request::Diagnose => Self::Diagnosis(from_value(ok)?),
-            Request::Address | Request::RenewAddress => Self::Address(from_value(ok)?),
-            Request::OwnCard => Self::OwnCard(from_value(ok)?),
-            Request::Contacts => Self::Contacts { contacts: from_value::<Contacts>(ok)?.contacts },
-            Request::Contact { .. }
-            | Request::Successor { .. }
-            | Request::Add { .. }
-            | Request::Import { .. }
-            | Request::Rename { .. }
-            | Request::Accept { .. }
-            | Request::Block { .. }
-            | Request::Verify { .. } => {
-                Self::Contact { contact: from_value::<Contact>(ok)?.contact }
-            }
-            // The response is an empty object if the identity was not a contact.
-            Request::Unblock { .. } => match from_value::<Contact>(ok) {
-                Ok(Contact { contact }) => Self::Contact { contact },
-                Err(_) => Self::Done {},
-            },
-            Request::Requests => Self::Requests { requests: from_value::<Requests>(ok)?.requests },
-            Request::SafetyNumber { .. } => Self::SafetyNumber(from_value(ok)?),
-            Request::ContactRelays { .. } => {
-                Self::ContactRelays { relays: from_value::<ContactRelays>(ok)?.relays }
-            }
-            Request::Delays { .. } => Self::Delays { delays: from_value::<Delays>(ok)?.delays },
-            Request::Problems => Self::Problems { problems: from_value::<Problems>(ok)?.problems },
-            Request::Nearby => Self::Nearby { people: from_value::<Nearby>(ok)?.people },
-            Request::Send { .. }
-            | Request::SendFile { .. }
-            | Request::Reply { .. }
-            | Request::Forward { .. } => Self::Queued(from_value(ok)?),
-            Request::Conversations => Self::Conversations {
-                conversations: from_value::<Conversations>(ok)?.conversations,
-            },
-            Request::Conversation { .. }
-            | Request::SetTimer { .. }
-            | Request::Pin { .. }
-            | Request::Archive { .. } => {
-                Self::Conversation { conversation: from_value::<Conversation>(ok)?.conversation }
-            }
-            Request::Timeline { .. }
-            | Request::Files { .. }
-            | Request::Media { .. }
-            | Request::Album { .. } => Self::Timeline { items: from_value::<Timeline>(ok)?.items },
-            Request::Item { .. }
-            | Request::ItemAt { .. }
-            | Request::StartFile { .. }
-            | Request::PauseFile { .. }
-            | Request::CancelFile { .. }
-            | Request::RemoveFile { .. }
-            | Request::React { .. }
-            | Request::Edit { .. }
-            | Request::DeleteForEveryone { .. } => {
-                Self::Item { item: from_value::<Item>(ok)?.item }
-            }
-            Request::Chats => Self::Chats { chats: from_value::<Chats<_>>(ok)?.chats },
-            Request::ChatList => Self::ChatList { chats: from_value::<Chats<_>>(ok)?.chats },
-            Request::Groups => {
-                let Groups { groups, requested, invitable } = from_value(ok)?;
-                Self::Groups { groups, requested, invitable }
-            }
-            Request::GroupLink { .. } => Self::Join(from_value(ok)?),
-            Request::Group { .. } | Request::GroupCreate { .. } => Self::Group(from_value(ok)?),
-            Request::RelayOperators => {
-                Self::RelayOperators { operators: from_value::<RelayOperators>(ok)?.operators }
-            }
-            Request::UnsavedSettings => {
-                Self::UnsavedSettings { unsaved: from_value::<UnsavedSettings>(ok)?.unsaved }
-            }
-            Request::LoginPage => Self::LoginPage { url: from_value::<LoginPage>(ok)?.url },
-            Request::Kept { .. } => Self::Kept { text: from_value::<Kept>(ok)?.text },
-            Request::Settings
-            | Request::Set { .. }
-            | Request::AddRelay { .. }
-            | Request::AddPeer { .. }
-            | Request::RemovePeer { .. }
-            | Request::RemoveRelay { .. } => Self::Settings(from_value(ok)?),
-            Request::History { .. } => {
-                Self::History { messages: from_value::<History>(ok)?.messages }
-            }
-            Request::Message { .. } => {
-                Self::Message { message: from_value::<Message>(ok)?.message }
-            }
-            Request::Safety
-            | Request::SetSafety { .. }
-            | Request::NewCircuits
-            | Request::Trust { .. } => Self::Safety(from_value(ok)?),
-            Request::Dial { .. } => Self::Dialled(from_value(ok)?),
-            Request::Cancel { .. }
-            | Request::Decline { .. }
-            | Request::Remove { .. }
-            | Request::MarkRead { .. }
-            | Request::SetName { .. }
-            | Request::Visibility { .. }
-            | Request::Keep { .. }
-            | Request::Delete { .. }
-            | Request::ClearConversation { .. }
-            | Request::DeleteConversation { .. }
-            | Request::GroupChange { .. }
-            | Request::GroupSet { .. }
-            | Request::GroupJoin { .. }
-            | Request::Events
-            | Request::Stop => Self::Done {},
-        })
     }
 }

@@ -118,6 +118,38 @@ fn a_response_is_parsed_according_to_its_request() {
 }
 
 #[test]
+fn unblocking_a_stranger_has_an_empty_response() {
+    let unblock = Request::Unblock { who: "01234567".into() };
+    assert_eq!(Response::from_value(&unblock, json!({})).ok(), Some(Response::Done {}));
+    assert!(Response::from_value(&Request::Block { who: "01234567".into() }, json!({})).is_err());
+}
+
+#[test]
+fn changes_of_groups_are_ordered_with_messages() {
+    use RequestClass::{Command, File, Host};
+
+    for (fields, class) in [
+        (r#""send","to":"b","text":"t""#, Command),
+        (r#""group_create","name":"g""#, Command),
+        (r#""group_change","group":"g","action":"remove","who":"b""#, Command),
+        (r#""group_set","group":"g""#, Command),
+        (r#""group_join","link":"l""#, Command),
+        (r#""set_avatar","group":"g","data":"""#, Command),
+        (r#""set_safety","on":true"#, Command),
+        (r#""group_link","link":"l""#, RequestClass::Query),
+        (r#""settings""#, RequestClass::Query),
+        // These can take long, and would hold up the commands behind them.
+        (r#""send_file","to":"b""#, File),
+        (r#""bundle","folder":"/f""#, File),
+        (r#""dial","address":"a""#, Host),
+    ] {
+        let request = parse(&format!(r#"{{"id":1,"do":{fields}}}"#)).expect(fields).request;
+        assert_eq!(request.class(), class, "{fields}");
+        assert_eq!(Query::of(&request).is_some(), class == RequestClass::Query, "{fields}");
+    }
+}
+
+#[test]
 fn responses_round_trip() {
     let settings = SettingsLine {
         tcp_port: None,

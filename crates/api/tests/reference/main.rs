@@ -1,24 +1,28 @@
-//! Compares `docs/json.md` with the code.
+//! Generates the tables of `docs/json.md` and the web app's types, and compares the rest of that
+//! page with the code. `UPDATE_VECTORS=1` writes the generated files.
 //!
-//! Both sides are flattened to lines such as `send.to: string`, so a failure lists exactly the
-//! fields and values that differ. The code is read as source, because serde cannot enumerate the
-//! fields of tagged enums.
+//! The code is read as source, because serde cannot enumerate the fields of tagged enums.
 
 #![expect(clippy::disallowed_methods, reason = "the test reads the source files")]
 
 mod page;
+mod schema;
 mod source;
+mod tables;
+mod typescript;
 mod views;
 
 use std::collections::BTreeSet;
+use std::path::Path;
 
 use serde_json::{Value, json};
 use tortalk_api::protocol::{RequestLine, Response};
 
 use crate::page::Page;
+use crate::schema::Schema;
 use crate::source::Source;
 
-/// A flattened description of JSON types.
+/// A set of names or values.
 type Lines = BTreeSet<String>;
 
 #[track_caller]
@@ -32,27 +36,31 @@ fn assert_documented(code: &Lines, page: &Lines) {
     );
 }
 
-#[test]
-fn requests_are_documented() {
-    assert_documented(&Source::read("api").describe("Request"), &Page::read().requests());
+#[track_caller]
+fn assert_generated(path: &str, expected: &str) {
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(path);
+    if std::env::var_os("UPDATE_VECTORS").is_some() {
+        std::fs::write(&path, expected).expect("the generated file");
+    }
+    let found = std::fs::read_to_string(&path).expect("the generated file");
+    let difference = found.lines().zip(expected.lines()).find(|(old, new)| old != new);
+    assert!(found == expected, "run with UPDATE_VECTORS=1: {path:?} differs at {difference:#?}");
 }
 
 #[test]
-fn events_are_documented() {
-    assert_documented(&Source::read("api").describe("NodeEvent"), &Page::read().events());
+fn the_tables_are_current() {
+    assert_generated("../../docs/json.md", tables::page());
 }
 
 #[test]
-fn errors_and_delivery_states_are_documented() {
-    let (source, page) = (Source::read("api"), Page::read());
-    assert_documented(&source.describe("RequestError"), &page.describe("Error"));
-    assert_documented(&source.describe("DeliveryState"), &page.describe("Delivery state"));
+fn the_typescript_types_are_current() {
+    assert_generated("../web/app/src/views.d.ts", &typescript::declarations(&Schema::read()));
 }
 
 /// Builds each request and its response from the page, and has the real parser pick the variant.
 #[test]
 fn each_request_has_the_documented_response() {
-    let (source, page) = (Source::read("api"), Page::read());
+    let page = Page::read();
     let mut variants = Lines::new();
     for request in page.variants("Requests") {
         let mut line = page.sample_object(&request.fields);
@@ -64,11 +72,9 @@ fn each_request_has_the_documented_response() {
 
         let variant: String =
             format!("{response:?}").chars().take_while(char::is_ascii_alphanumeric).collect();
-        let code = source.describe_variant("Response", &variant);
-        assert_documented(&code, &page.describe_type(request.kind));
         variants.insert(variant);
     }
-    assert_documented(&source.variant_names("Response"), &variants);
+    assert_documented(&Schema::read().responses.into_keys().collect(), &variants);
 }
 
 #[test]
@@ -95,7 +101,4 @@ fn command_output_is_documented() {
     kinds.remove("done");
     kinds.extend(cli.match_literals("backup_damaged"));
     assert_documented(&kinds, &page.values("Command error kind"));
-
-    assert_documented(&Source::read("client").describe("Finding"), &page.describe("Finding"));
-    assert_documented(&Source::read("node").describe("Issue"), &page.describe("Setting issue"));
 }

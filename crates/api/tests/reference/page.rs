@@ -21,7 +21,6 @@ pub(crate) struct Variant {
 
 pub(crate) struct Field {
     pub(crate) name: &'static str,
-    optional: bool,
     kind: &'static str,
 }
 
@@ -30,7 +29,7 @@ impl Field {
     fn parse(cells: &[&'static str]) -> Self {
         assert!(!cells[2].is_empty(), "{} has no description", cells[0]);
         let name = cells[0].trim_matches(['`', '?']);
-        Self { name, optional: cells[0].ends_with('?'), kind: cells[1] }
+        Self { name, kind: cells[1] }
     }
 }
 
@@ -46,7 +45,7 @@ impl Page {
     pub(crate) fn read() -> Self {
         let mut tables = BTreeMap::<_, Vec<Row>>::new();
         let mut heading = "";
-        for line in include_str!("../../../../docs/json.md").lines() {
+        for line in crate::tables::page().lines() {
             if line.starts_with('#') {
                 heading = line.trim_start_matches(['#', ' ']);
             } else if line.starts_with("| ") {
@@ -55,38 +54,6 @@ impl Page {
             }
         }
         Self(tables)
-    }
-
-    pub(crate) fn requests(&self) -> Lines {
-        let mut lines = Lines::new();
-        for request in self.variants("Requests") {
-            self.flatten(request.name, Kind::Object(request.fields), &mut lines);
-        }
-        lines
-    }
-
-    pub(crate) fn events(&self) -> Lines {
-        let mut lines = Lines::new();
-        for event in self.variants("Events") {
-            self.flatten(event.name, Kind::Object(event.fields), &mut lines);
-            if !event.kind.is_empty() {
-                self.flatten(event.name, self.parse(event.kind), &mut lines);
-            }
-        }
-        lines
-    }
-
-    /// Describes the object or enumeration below a heading.
-    pub(crate) fn describe(&self, heading: &str) -> Lines {
-        let mut lines = Lines::new();
-        self.flatten("", self.section(heading), &mut lines);
-        lines
-    }
-
-    pub(crate) fn describe_type(&self, cell: &'static str) -> Lines {
-        let mut lines = Lines::new();
-        self.flatten("", self.parse(cell), &mut lines);
-        lines
     }
 
     pub(crate) fn values(&self, heading: &str) -> Lines {
@@ -145,21 +112,6 @@ impl Page {
             Kind::Object(Vec::new())
         } else {
             Kind::Scalar(cell.split_once(' ').map_or(cell, |(scalar, _)| scalar))
-        }
-    }
-
-    fn flatten(&self, path: &str, kind: Kind, lines: &mut Lines) {
-        match kind {
-            Kind::Scalar(scalar) => lines.extend([format!("{path}: {scalar}")]),
-            Kind::Array(element) => self.flatten(&format!("{path}[]"), self.parse(element), lines),
-            Kind::Enum(values) => lines.extend(values.iter().map(|v| format!("{path} = {v}"))),
-            Kind::Object(fields) => {
-                lines.insert(format!("{path}: object"));
-                for Field { name, optional, kind } in fields {
-                    let path = format!("{path}.{name}{}", if optional { "?" } else { "" });
-                    self.flatten(&path, self.parse(kind), lines);
-                }
-            }
         }
     }
 }

@@ -1,11 +1,10 @@
-//! Extracts JSON types, keys and values from a crate's source.
+//! Extracts items, JSON keys and values from a crate's source.
 
-use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
 use syn::visit::{self, Visit};
-use syn::{Attribute, Expr, Fields, GenericArgument, Item, Lit, LitStr, PathArguments, Type};
+use syn::{Expr, Item, Lit, LitStr};
 
 use crate::Lines;
 
@@ -32,39 +31,8 @@ impl Source {
         Self(items)
     }
 
-    /// Describes the JSON form of a struct or enum.
-    pub(crate) fn describe(&self, name: &str) -> Lines {
-        let mut lines = Lines::new();
-        self.flatten_item("", name, &mut lines);
-        lines
-    }
-
-    /// Describes one variant of an untagged enum.
-    pub(crate) fn describe_variant(&self, name: &str, variant: &str) -> Lines {
-        let found = self.variants(name).find(|found| found.ident == variant).expect(variant);
-        let mut lines = Lines::new();
-        self.flatten_fields("", &found.fields, false, &mut lines);
-        lines
-    }
-
-    /// Declares a struct, or an enum without fields, in TypeScript.
-    pub(crate) fn typescript(&self, name: &str) -> String {
-        let Item::Struct(item) = self.item(name) else {
-            let values =
-                self.variants(name).map(|one| format!("{:?}", snake_case(&one.ident.to_string())));
-            return format!("export type {name} = {};\n", values.collect::<Vec<_>>().join(" | "));
-        };
-        let fields = item.fields.iter().map(|field| {
-            let is_optional = serde_options(&field.attrs).contains_key("skip_serializing_if");
-            let (name, mark) =
-                (field.ident.as_ref().expect("a named field"), if is_optional { "?" } else { "" });
-            format!("  {name}{mark}: {};\n", typescript_type(&field.ty))
-        });
-        format!("export interface {name} {{\n{}}}\n", fields.collect::<String>())
-    }
-
-    pub(crate) fn variant_names(&self, name: &str) -> Lines {
-        self.variants(name).map(|variant| variant.ident.to_string()).collect()
+    pub(crate) fn items(&self) -> &[Item] {
+        &self.0
     }
 
     pub(crate) fn literals(&self) -> Lines {
@@ -87,143 +55,6 @@ impl Source {
         self.0.iter().for_each(|item| scan.visit_item(item));
         scan
     }
-
-    fn item(&self, name: &str) -> &Item {
-        let found = self.0.iter().find(|item| match item {
-            Item::Struct(item) => item.ident == name,
-            Item::Enum(item) => item.ident == name,
-            _ => false,
-        });
-        found.unwrap_or_else(|| panic!("the type {name} was not found"))
-    }
-
-    fn variants(&self, name: &str) -> impl Iterator<Item = &syn::Variant> {
-        let Item::Enum(item) = self.item(name) else { panic!("{name} is not an enum") };
-        item.variants.iter()
-    }
-
-    fn flatten_item(&self, path: &str, name: &str, lines: &mut Lines) {
-        let item = match self.item(name) {
-            Item::Struct(item) => return self.flatten_fields(path, &item.fields, false, lines),
-            Item::Enum(item) => item,
-            _ => unreachable!("only structs and enums are looked up"),
-        };
-        let container = serde_options(&item.attrs);
-        for variant in &item.variants {
-            let mut options = serde_options(&variant.attrs);
-            // `FileKind::File` is a real value that unknown ones fall back to.
-            if options.contains_key("other") && variant.ident == "Other" {
-                continue;
-            }
-            let value = options.remove("rename").unwrap_or_else(|| {
-                assert_eq!(container["rename_all"], "snake_case");
-                snake_case(&variant.ident.to_string())
-            });
-            match container.get("tag") {
-                Some(tag) => self.flatten_fields(&value, &variant.fields, tag == "do", lines),
-                None => lines.extend([format!("{path} = {value}")]),
-            }
-        }
-    }
-
-    /// A request's field is optional if it has a default, and any other if it can be skipped.
-    fn flatten_fields(&self, path: &str, fields: &Fields, is_request: bool, lines: &mut Lines) {
-        lines.insert(format!("{path}: object"));
-        for field in fields {
-            let Some(ident) = &field.ident else {
-                return self.flatten_type(path, &field.ty, lines);
-            };
-            let mut options = serde_options(&field.attrs);
-            if options.contains_key("skip") {
-                continue;
-            }
-            let name = options.remove("rename").unwrap_or_else(|| ident.to_string());
-            let optional = if is_request { "default" } else { "skip_serializing_if" };
-            let suffix = if options.contains_key(optional) { "?" } else { "" };
-            self.flatten_type(&format!("{path}.{name}{suffix}"), &field.ty, lines);
-        }
-    }
-
-    fn flatten_type(&self, path: &str, ty: &Type, lines: &mut Lines) {
-        let segment = match ty {
-            Type::Reference(reference) => return self.flatten_type(path, &reference.elem, lines),
-            Type::Path(ty) => ty.path.segments.last().expect("a type name"),
-            _ => panic!("{path} has an unsupported type"),
-        };
-        let name = segment.ident.to_string();
-        if name == "BTreeMap" {
-            return lines.extend([format!("{path}: object")]);
-        }
-        if let PathArguments::AngleBracketed(generics) = &segment.arguments
-            && let Some(GenericArgument::Type(inner)) = generics.args.first()
-        {
-            let suffix = match name.as_str() {
-                "Vec" => "[]",
-                "Box" | "Option" => "",
-                _ => panic!("{path} has the unsupported type {name}"),
-            };
-            return self.flatten_type(&format!("{path}{suffix}"), inner, lines);
-        }
-        let scalar = match name.as_str() {
-            "String" | "str" => "string",
-            "bool" => "boolean",
-            "u8" | "u16" | "u32" | "u64" | "usize" | "i64" | "ChatId" => "integer",
-            "Value" => "any",
-            _ => return self.flatten_item(path, &name, lines),
-        };
-        lines.insert(format!("{path}: {scalar}"));
-    }
-}
-
-/// The options in `#[serde(…)]` attributes. An option without a value maps to an empty string.
-fn serde_options(attributes: &[Attribute]) -> BTreeMap<String, String> {
-    let mut options = BTreeMap::new();
-    for attribute in attributes.iter().filter(|attribute| attribute.path().is_ident("serde")) {
-        let parsed = attribute.parse_nested_meta(|meta| {
-            let value = match meta.value() {
-                Ok(value) => value.parse::<LitStr>()?.value(),
-                Err(_) => String::new(),
-            };
-            options.insert(meta.path.require_ident()?.to_string(), value);
-            Ok(())
-        });
-        parsed.expect("serde options");
-    }
-    options
-}
-
-fn typescript_type(ty: &Type) -> String {
-    let Type::Path(ty) = ty else { panic!("an unsupported type") };
-    let segment = ty.path.segments.last().expect("a type name");
-    let inner = || match &segment.arguments {
-        PathArguments::AngleBracketed(generics)
-            if let Some(GenericArgument::Type(inner)) = generics.args.last() =>
-        {
-            typescript_type(inner)
-        }
-        _ => panic!("no type argument"),
-    };
-    match segment.ident.to_string().as_str() {
-        "Option" | "Box" => inner(),
-        "Vec" => format!("{}[]", inner()),
-        "BTreeMap" => format!("Record<string, {}>", inner()),
-        "String" => "string".to_owned(),
-        "bool" => "boolean".to_owned(),
-        "u32" | "u64" | "ChatId" => "number".to_owned(),
-        "Value" => "string | number".to_owned(),
-        other => other.to_owned(),
-    }
-}
-
-fn snake_case(name: &str) -> String {
-    let mut snake = String::new();
-    for character in name.chars() {
-        if character.is_uppercase() && !snake.is_empty() {
-            snake.push('_');
-        }
-        snake.push(character.to_ascii_lowercase());
-    }
-    snake
 }
 
 /// The string literals of a crate, grouped by where they occur.

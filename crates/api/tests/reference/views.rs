@@ -1,69 +1,9 @@
-//! The files that are generated from the views. `UPDATE_VECTORS=1` writes them.
-
-use std::path::Path;
+//! The fixture that is generated from the views.
 
 use serde_json::json;
 use tortalk_api::protocol::{ChatStatus, Notice, Severity, Text, TimelineItem, view_messages};
 
-use crate::source::Source;
-
-#[track_caller]
-fn assert_generated(path: &str, expected: &str) {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(path);
-    if std::env::var_os("UPDATE_VECTORS").is_some() {
-        std::fs::write(&path, expected).expect("the generated file");
-    }
-    assert_eq!(
-        std::fs::read_to_string(path).expect("the generated file"),
-        expected,
-        "run with UPDATE_VECTORS=1"
-    );
-}
-
-#[test]
-fn the_typescript_types_are_current() {
-    let source = Source::read("api");
-    let names = [
-        "ChatView",
-        "ChatStatus",
-        "Notice",
-        "Offer",
-        "ChatAction",
-        "Severity",
-        "Text",
-        "ChatSummary",
-        "ChatStanding",
-        "Draft",
-        "Notification",
-        "MessageView",
-        "Author",
-        "ReactionView",
-        "Delivery",
-        "DeliveryIcon",
-        "MessageOffer",
-        "MessageAction",
-        "GroupRole",
-        "GroupAction",
-        "MemberLine",
-        "ReaderLine",
-        "ProtectionLine",
-        "ProtectionKind",
-        "GroupLinkLine",
-        "JoinLine",
-        "JoinState",
-        "Span",
-        "EmojiCompletion",
-        "EmojiChoice",
-        "MediaSection",
-        "FileCategory",
-        "FileType",
-    ];
-    let types = names.map(|name| source.typescript(name)).join("\n");
-    let header = "// Generated from crates/api/src/protocol by that crate's tests.";
-    let imports = "import type { Contact as ContactLine, Conversation as ConversationLine, \
-                   Item as TimelineItem } from \"./protocol\";";
-    assert_generated("../web/app/src/views.d.ts", &format!("{header}\n\n{imports}\n\n{types}"));
-}
+use crate::assert_generated;
 
 /// Every front end draws this view in a test.
 #[test]
