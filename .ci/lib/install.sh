@@ -143,6 +143,18 @@ released_programs() {
     done
 }
 
+# optimised_release COMMIT: provides its CLI and relay as users built them, and its generator of
+# large profiles, in $TORTALK_RELEASED/COMMIT-optimised.
+optimised_release() {
+    cached "$1-optimised" build_optimised_release "$1"
+}
+
+# weight_beside COMMIT: compares our CPU time per event with that of an optimised release.
+weight_beside() {
+    show release weight --released "$TORTALK_RELEASED/$1-optimised" \
+        --generator target/debug/examples/large_profile
+}
+
 # Builds the web app of the first release that had one.
 released_page() {
     cached 41e3284e-page build_released_page 41e3284e
@@ -172,5 +184,16 @@ build_released() {
     unpack_released "$1" "$tree"
     env -C "$tree" cargo build --locked --workspace --example seal_speed --bin tortalk --bin tortalk-relay
     mv "$tree"/target/debug/tortalk{,-relay} "$2"
+    rm -rf "$tree"
+}
+
+# This keeps the release's own profiles, because they are part of what is compared.
+build_optimised_release() {
+    local tree=$2/tree
+    mkdir -p "$tree"
+    git -c safe.directory='*' archive "$1" | tar -x -C "$tree"
+    env -C "$tree" cargo build --locked --release --bin tortalk --bin tortalk-relay
+    env -C "$tree" cargo build --locked -p tortalk-node --example large_profile
+    mv "$tree"/target/release/tortalk{,-relay} "$tree/target/debug/examples/large_profile" "$2"
     rm -rf "$tree"
 }

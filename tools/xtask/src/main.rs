@@ -5,20 +5,17 @@
 #![forbid(unsafe_code)]
 
 mod api;
-mod benchmarks;
 mod drop_checks;
 mod fuzz;
 mod mutants;
 mod numbers;
 mod package;
 mod parallel;
-#[path = "../../testkit/src/proxy.rs"]
-#[allow(dead_code, unreachable_pub, reason = "shared as a file, to depend on no torTalk crate")]
-mod proxy;
 mod repo;
 mod report;
 mod rust;
 mod screenshots;
+mod show;
 mod sim;
 mod tidy;
 mod tour;
@@ -63,8 +60,7 @@ enum Command {
     /// Build a .deb for each program and an archive of all, with stripped binaries
     Package(package::Options),
     /// Run a benchmark or demonstration of one of torTalk's claims
-    #[command(subcommand)]
-    Show(benchmarks::Show),
+    Show(show::Options),
 }
 
 fn main() -> ExitCode {
@@ -81,7 +77,7 @@ fn main() -> ExitCode {
         Command::Shots(options) => screenshots::run(&options),
         Command::Web(options) => web::run(&options),
         Command::Package(options) => package::run(&options),
-        Command::Show(show) => benchmarks::run(&show),
+        Command::Show(options) => show::run(&options),
     };
     match outcome {
         Ok(code) => code,

@@ -37,8 +37,3 @@ pub(crate) fn run(options: &Options) -> Outcome {
     report.note(format!("{} mutants", declared.mutants.len()));
     Ok(report.finish("mutants"))
 }
-
-/// Returns true if child processes run with a mutant, so that timeouts can be short.
-pub(crate) fn is_mutant_active() -> bool {
-    std::env::var_os(MUTANT_ENV_VAR).is_some()
-}

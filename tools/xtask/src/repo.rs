@@ -1,6 +1,7 @@
 //! An in-memory snapshot of the repository's text, the only input of every rule.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{env, fs, io};
@@ -98,7 +99,8 @@ impl Tree {
 }
 
 /// The development crates, which are in `tools/`. The crates that ship are in `crates/`.
-pub(crate) const TOOLS: &[&str] = &["bindgen", "relay-memory", "shim", "sim", "testkit", "xtask"];
+pub(crate) const TOOLS: &[&str] =
+    &["bench", "bindgen", "relay-memory", "shim", "sim", "testkit", "xtask"];
 
 /// Turns a crate name, or a path that starts with one, into a path relative to the root.
 pub(crate) fn crate_path(path: &str) -> String {
@@ -130,10 +132,15 @@ pub(crate) fn root() -> Outcome<PathBuf> {
 /// features would differ and force a rebuild.
 pub(crate) const AS_TESTED: [&str; 3] = ["--workspace", "--example", "relay_crashes"];
 
-/// Returns a cargo command without the package variables that `cargo xtask` sets. Dependencies that
-/// read them would be rebuilt each time, along with their dependents.
+/// Returns a [`command`] for cargo.
 pub(crate) fn cargo() -> Command {
-    let mut command = Command::new("cargo");
+    command("cargo")
+}
+
+/// Returns a command without the package variables that `cargo xtask` sets. Dependencies that read
+/// them would be rebuilt each time, along with their dependents.
+pub(crate) fn command(program: impl AsRef<OsStr>) -> Command {
+    let mut command = Command::new(program);
     let own = |name: &str| name.starts_with("CARGO_PKG_") || name.starts_with("CARGO_MANIFEST_");
     for (name, _) in env::vars_os().filter(|(name, _)| name.to_str().is_some_and(own)) {
         command.env_remove(name);

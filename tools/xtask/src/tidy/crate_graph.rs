@@ -135,6 +135,7 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
     ("desktop", &["client", "node", "qr", "media", "markup"]),
     ("shim", &["node", "relay"]),
     ("testkit", &["model"]),
+    ("bench", &["testkit"]),
     ("bindgen", &[]),
     ("xtask", &[]),
 ];
@@ -224,7 +225,7 @@ const RESTRICTED_LIBRARIES: &[(&str, &[&str])] = &[
             "shim",
         ],
     ),
-    ("clap*", &["cli", "relay", "sim", "desktop", "shim", "xtask"]),
+    ("clap*", &["cli", "relay", "sim", "desktop", "shim", "bench", "xtask"]),
     ("egui*", &["desktop"]),
     ("eframe", &["desktop"]),
     ("icu_casemap", &["textnorm"]),
