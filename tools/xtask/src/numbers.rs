@@ -31,8 +31,8 @@ pub(crate) fn run(_options: &Options) -> Outcome {
 const REGISTRY: &str = "spec/registry.md";
 
 fn check(tree: &Tree, report: &mut Report) {
-    let constants = Constants::read(tree);
-    let protos = Protos::read(tree);
+    let constants = Constants::read(tree, report);
+    let protos = Protos::read(tree, report);
     rows::check(tree, &constants, &protos, report);
     names::check(tree, &constants, &protos, report);
 }

@@ -3,9 +3,13 @@
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 
+use syn::visit::{self, Visit};
+use syn::{Expr, Ident, Type, Visibility};
+
 use super::expr::{Value, evaluate};
 use crate::repo::Tree;
-use crate::rust::{Source, body_start, closing, is_test_path, words};
+use crate::report::Report;
+use crate::rust::{Source, is_test_path};
 
 /// Files in which every constant must have a row.
 pub(super) const LIMITS: &str = "crates/model/src/limits.rs";
@@ -36,18 +40,17 @@ const CRATES: &[(&str, &str)] = &[
 const CODES: &[(&str, &str)] = &[("files", "FileKind"), ("seal", "BodyType")];
 
 /// A constant, or an enum variant with an explicit discriminant.
-#[derive(Debug)]
 pub(super) struct Constant {
     pub(super) file: String,
     pub(super) line: usize,
     /// True if it must have a row in the registry.
     pub(super) needs_row: bool,
-    expression: String,
+    expression: Expr,
 }
 
 /// All constants by path: `OFFERS_MAX`, `relay::WINDOW_MAX`, `label::SEAL`,
 /// `seal::BodyType::TEXT`.
-#[derive(Debug, Default)]
+#[derive(Default)]
 pub(super) struct Constants {
     by_path: BTreeMap<String, Constant>,
     /// Cache of evaluated values.
@@ -55,7 +58,7 @@ pub(super) struct Constants {
 }
 
 impl Constants {
-    pub(super) fn read(tree: &Tree) -> Self {
+    pub(super) fn read(tree: &Tree, report: &mut Report) -> Self {
         let mut constants = Self::default();
         for (prefix, file) in [
             ("", LIMITS),
@@ -69,13 +72,13 @@ impl Constants {
             ("label::", LABELS),
         ] {
             if let Some(text) = tree.text(file) {
-                constants.add_file(prefix, file, text);
+                constants.add_file(prefix, file, text, report);
             }
         }
         for (name, folder) in CRATES {
             for (file, text) in tree.matching(folder, ".rs") {
                 if !is_test_path(file) {
-                    constants.add_file(&format!("{name}::"), file, text);
+                    constants.add_file(&format!("{name}::"), file, text, report);
                 }
             }
         }
@@ -100,10 +103,7 @@ impl Constants {
         // Placeholder that stops infinite recursion on a cycle.
         let circle = Err(format!("{path} is defined in terms of itself"));
         self.cache.borrow_mut().insert(path.to_owned(), circle);
-        let value = match label_of(&constant.expression) {
-            Some(label) => Ok(Value::Bytes(label)),
-            None => evaluate(&constant.expression, &|name| self.resolve_from(path, name)),
-        };
+        let value = evaluate(&constant.expression, &|name| self.resolve_from(path, name));
         self.cache.borrow_mut().insert(path.to_owned(), value.clone());
         value
     }
@@ -122,123 +122,98 @@ impl Constants {
         self.value(&place).ok()
     }
 
-    fn add_file(&mut self, prefix: &str, file: &str, text: &str) {
-        let source = Source::new(text);
-        let tests = source.test_regions();
-        let blocks = named_blocks(&source.code);
-        let all: Vec<(usize, &str)> = source.words().collect();
-        for (index, &(offset, word)) in all.iter().enumerate() {
-            if word != "const" || tests.iter().any(|region| region.contains(&offset)) {
-                continue;
+    fn add_file(&mut self, prefix: &str, file: &str, text: &str, report: &mut Report) {
+        match syn::parse_file(text) {
+            Ok(syntax) => {
+                let (source, by_path) = (Source::new(text), &mut self.by_path);
+                Collector { by_path, prefix, file, source, owner: None }.visit_file(&syntax);
             }
-            let Some(&(name_at, name)) = all.get(index + 1) else { continue };
-            if name == "fn" || !name.starts_with(|c: char| c.is_ascii_uppercase()) {
-                continue;
-            }
-            let Some((from, to)) = initializer(&source.code, name_at + name.len()) else {
-                continue;
-            };
-            let owner = blocks.iter().rev().find(|block| block.2.contains(&offset));
-            let owner = owner.filter(|block| block.0 == "impl").map(|block| block.1);
-            let public = index > 0 && all[index - 1].1 == "pub";
-            let (path, owed) = match owner {
-                Some(owner) => {
-                    let code = CODES
-                        .iter()
-                        .any(|(at, of)| prefix.strip_suffix("::") == Some(*at) && owner == *of);
-                    (format!("{prefix}{owner}::{name}"), public && code)
-                }
-                None => {
-                    let model = ["", "relay::", "files::", "label::"].contains(&prefix);
-                    // The list of all labels is not itself a label.
-                    let table = prefix == "label::" && name == "ALL";
-                    (format!("{prefix}{name}"), public && model && !table)
-                }
-            };
-            let expression = text[from..to].trim().to_owned();
-            let line = source.line(offset);
-            self.add(path, Constant { file: file.to_owned(), line, needs_row: owed, expression });
+            Err(error) => report.error(file, 0, format!("{error}; fix the syntax")),
         }
-        for (kind, name, body) in &blocks {
-            if *kind == "enum" {
-                self.add_variants(&format!("{prefix}{name}"), file, &source, body.clone());
-            }
-        }
-    }
-
-    /// Adds the variants with an explicit discriminant, such as `Delivered = 1`.
-    fn add_variants(
-        &mut self,
-        path: &str,
-        file: &str,
-        source: &Source<'_>,
-        body: std::ops::Range<usize>,
-    ) {
-        let mut at = body.start + 1;
-        for part in source.code[at..body.end.saturating_sub(1).max(at)].split(',') {
-            if let Some((name, number)) = part.split_once('=') {
-                let last = words(name).last().map(|(_, word)| word);
-                let plain = number.trim().bytes().all(|b| b.is_ascii_alphanumeric() || b == b'_');
-                if let (Some(name), true) = (last, plain) {
-                    let line = source.line(at + part.find('=').unwrap_or(0));
-                    let expression = number.trim().to_owned();
-                    let file = file.to_owned();
-                    self.add(
-                        format!("{path}::{name}"),
-                        Constant { file, line, needs_row: false, expression },
-                    );
-                }
-            }
-            at += part.len() + 1;
-        }
-    }
-
-    fn add(&mut self, path: String, constant: Constant) {
-        self.by_path.entry(path).or_insert(constant);
     }
 }
 
-/// Returns the kind, type name and body of each `impl` and `enum` block.
-fn named_blocks(code: &str) -> Vec<(&'static str, &str, std::ops::Range<usize>)> {
-    let mut found = Vec::new();
-    for (offset, word) in words(code) {
-        let Some(kind) = ["impl", "enum"].into_iter().find(|kind| *kind == word) else { continue };
-        let Some(open) = body_start(code, offset + word.len()) else { continue };
-        let head = &code[offset + word.len()..open];
-        let head = head.rsplit(" for ").next().unwrap_or(head);
-        // Words in angle brackets are not the block's type.
-        let name = words(head)
-            .filter(|(at, _)| head[..*at].matches('<').count() == head[..*at].matches('>').count())
-            .map(|(_, word)| word)
-            .last();
-        if let Some(name) = name {
-            found.push((kind, name, open..closing(code, open)));
-        }
-    }
-    found
+/// Collects the constants of one file, outside its test modules.
+struct Collector<'a> {
+    by_path: &'a mut BTreeMap<String, Constant>,
+    prefix: &'a str,
+    file: &'a str,
+    source: Source<'a>,
+    /// The type of the enclosing `impl` block.
+    owner: Option<String>,
 }
 
-/// Returns the range of the initialiser of a constant whose name ends at `from`.
-fn initializer(code: &str, from: usize) -> Option<(usize, usize)> {
-    let mut at = from;
-    let mut equals = None;
-    while at < code.len() {
-        match code.as_bytes()[at] {
-            b'=' if equals.is_none() => {
-                equals = Some(at + 1);
-                at += 1;
+impl Collector<'_> {
+    fn add_constant(&mut self, visibility: &Visibility, name: &Ident, expression: &Expr) {
+        let prefix = self.prefix;
+        let (path, is_listed) = match &self.owner {
+            Some(owner) => {
+                let is_code = CODES.contains(&(prefix.trim_end_matches("::"), owner));
+                (format!("{prefix}{owner}::{name}"), is_code)
             }
-            b';' => return equals.map(|start| (start, at)),
-            b'(' | b'[' | b'{' => at = closing(code, at),
-            b'}' | b')' => return None,
-            _ => at += 1,
-        }
+            None => {
+                let model = ["", "relay::", "files::", "label::"].contains(&prefix);
+                // The list of all labels is not itself a label.
+                let table = prefix == "label::" && name == "ALL";
+                (format!("{prefix}{name}"), model && !table)
+            }
+        };
+        let needs_row = is_listed && matches!(visibility, Visibility::Public(_));
+        self.add(path, &format!("const {name}:"), needs_row, expression);
     }
-    None
+
+    /// Adds the constant that the code declares with the text `declaration`.
+    fn add(&mut self, path: String, declaration: &str, needs_row: bool, expression: &Expr) {
+        // syn keeps no positions outside a macro. Blanking each declaration lets the next one with
+        // the same name find its own.
+        let at = self.source.code.find(declaration);
+        if let Some(at) = at {
+            self.source
+                .code
+                .replace_range(at..at + declaration.len(), &" ".repeat(declaration.len()));
+        }
+        let (file, line) = (self.file.to_owned(), at.map_or(0, |at| self.source.line(at)));
+        let expression = expression.clone();
+        self.by_path.entry(path).or_insert(Constant { file, line, needs_row, expression });
+    }
 }
 
-/// Returns the content of a `b"…\0"` literal.
-fn label_of(expression: &str) -> Option<String> {
-    let inside = expression.strip_prefix("b\"")?.strip_suffix('"')?;
-    Some(inside.replace("\\0", "\0"))
+impl Visit<'_> for Collector<'_> {
+    fn visit_item_const(&mut self, item: &syn::ItemConst) {
+        self.add_constant(&item.vis, &item.ident, &item.expr);
+    }
+
+    fn visit_impl_item_const(&mut self, item: &syn::ImplItemConst) {
+        self.add_constant(&item.vis, &item.ident, &item.expr);
+    }
+
+    fn visit_item_enum(&mut self, item: &syn::ItemEnum) {
+        for syn::Variant { ident, discriminant, .. } in &item.variants {
+            if let Some((_, expression)) = discriminant {
+                let path = format!("{}{}::{ident}", self.prefix, item.ident);
+                self.add(path, &format!(" {ident} = "), false, expression);
+            }
+        }
+    }
+
+    fn visit_item_impl(&mut self, item: &syn::ItemImpl) {
+        let owner = match &*item.self_ty {
+            Type::Path(name) => name.path.segments.last().map(|last| last.ident.to_string()),
+            _ => None,
+        };
+        let outer = std::mem::replace(&mut self.owner, owner);
+        visit::visit_item_impl(self, item);
+        self.owner = outer;
+    }
+
+    fn visit_item_mod(&mut self, item: &syn::ItemMod) {
+        let is_test = |attribute: &syn::Attribute| {
+            let Ok(list) = attribute.meta.require_list() else { return false };
+            let condition = list.tokens.to_string().replace(' ', "");
+            list.path.is_ident("cfg") && (condition == "test" || condition.starts_with("all(test,"))
+        };
+        if !item.attrs.iter().any(is_test) {
+            visit::visit_item_mod(self, item);
+        }
+    }
 }

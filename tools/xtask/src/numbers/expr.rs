@@ -5,7 +5,7 @@
 
 use std::fmt;
 
-use crate::rust::is_word;
+use syn::{BinOp, Expr, ExprLit, ExprPath, Lit};
 
 /// The value of a constant or a table cell.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -35,147 +35,73 @@ impl fmt::Display for Value {
     }
 }
 
-/// Evaluates `text`. `named` looks up other constants by path.
-pub(super) fn evaluate(text: &str, named: &dyn Fn(&str) -> Option<Value>) -> Result<Value, String> {
-    let mut parser = Parser { rest: text.trim(), named };
-    let value = parser.sum()?;
-    if parser.rest.is_empty() { Ok(value) } else { Err(parser.syntax_error()) }
-}
-
-struct Parser<'a> {
-    rest: &'a str,
-    named: &'a dyn Fn(&str) -> Option<Value>,
-}
-
-impl<'a> Parser<'a> {
-    fn sum(&mut self) -> Result<Value, String> {
-        let mut left = self.product()?;
-        loop {
-            if self.eat("+") {
-                left = join(left, self.product()?, i128::checked_add)?;
-            } else if self.eat("-") {
-                left = join(left, self.product()?, i128::checked_sub)?;
-            } else {
-                return Ok(left);
-            }
+/// Evaluates an expression. `named` looks up other constants by path.
+pub(super) fn evaluate(
+    expr: &Expr,
+    named: &dyn Fn(&str) -> Option<Value>,
+) -> Result<Value, String> {
+    let value = |inner: &Expr| evaluate(inner, named);
+    match expr {
+        Expr::Lit(ExprLit { lit: Lit::Int(int), .. }) => {
+            number(int.base10_digits()).map(Value::Number)
         }
-    }
-
-    fn product(&mut self) -> Result<Value, String> {
-        let mut left = self.primary()?;
-        loop {
-            if self.eat("*") {
-                left = join(left, self.primary()?, i128::checked_mul)?;
-            } else if self.eat("/") {
-                left = join(left, self.primary()?, i128::checked_div)?;
-            } else if let Some(rest) = self.rest.strip_prefix("as ") {
-                self.rest = rest;
-                self.word();
-            } else {
-                return Ok(left);
-            }
+        Expr::Lit(ExprLit { lit: Lit::ByteStr(label), .. }) => {
+            Ok(Value::Bytes(String::from_utf8_lossy(&label.value()).into_owned()))
         }
-    }
-
-    fn primary(&mut self) -> Result<Value, String> {
-        if self.eat("&") {
-            return self.primary();
+        Expr::Paren(inner) => value(&inner.expr),
+        Expr::Reference(inner) => value(&inner.expr),
+        Expr::Cast(inner) => value(&inner.expr),
+        Expr::Path(path) => {
+            let name = name_of(path);
+            named(&name).ok_or_else(|| format!("unknown name {name}"))
         }
-        if self.eat("(") {
-            let value = self.sum()?;
-            return self.expect(")").map(|()| value);
+        Expr::Binary(binary) => {
+            let with = match binary.op {
+                BinOp::Add(_) => i128::checked_add,
+                BinOp::Sub(_) => i128::checked_sub,
+                BinOp::Mul(_) => i128::checked_mul,
+                BinOp::Div(_) => i128::checked_div,
+                _ => return Err("unsupported operator".to_owned()),
+            };
+            join(value(&binary.left)?, value(&binary.right)?, with)
         }
-        if self.eat("[") {
-            return self.list();
+        Expr::Array(array) => {
+            let numbers = array.elems.iter().map(|element| match value(element)? {
+                Value::Number(number) => Ok(number),
+                other => Err(format!("unexpected {other} in a list of numbers")),
+            });
+            numbers.collect::<Result<_, _>>().map(Value::List)
         }
-        let word = self.word();
-        match word.bytes().next() {
-            None => Err(self.syntax_error()),
-            Some(b'0'..=b'9') => number(word).map(Value::Number),
-            Some(_) if self.eat("(") => {
-                let inner = self.sum()?;
-                self.expect(")")?;
-                call(word, inner)
-            }
-            Some(_) => {
-                let value = (self.named)(word).ok_or_else(|| format!("unknown name {word}"))?;
-                if self.eat("[") { self.element(&value) } else { Ok(value) }
-            }
+        Expr::Index(index) => element(&value(&index.expr)?, &value(&index.index)?),
+        Expr::Call(it)
+            if it.args.len() == 1
+                && let Expr::Path(function) = &*it.func =>
+        {
+            call(&name_of(function), value(&it.args[0])?)
         }
-    }
-
-    fn list(&mut self) -> Result<Value, String> {
-        let mut numbers = Vec::new();
-        while !self.eat("]") {
-            match self.sum()? {
-                Value::Number(number) => numbers.push(number),
-                other => return Err(format!("unexpected {other} in a list of numbers")),
-            }
-            if !self.eat(",") {
-                self.expect("]")?;
-                break;
-            }
-        }
-        Ok(Value::List(numbers))
-    }
-
-    fn element(&mut self, of: &Value) -> Result<Value, String> {
-        let at = self.sum()?;
-        self.expect("]")?;
-        match (of, &at) {
-            (Value::List(numbers), Value::Number(at)) => usize::try_from(*at)
-                .ok()
-                .and_then(|at| numbers.get(at))
-                .map(|number| Value::Number(*number))
-                .ok_or_else(|| format!("no element {at}")),
-            _ => Err(format!("{of} has no element {at}")),
-        }
-    }
-
-    /// Consumes a number or a path.
-    fn word(&mut self) -> &'a str {
-        let end = self
-            .rest
-            .bytes()
-            .position(|byte| !is_word(byte) && byte != b':')
-            .unwrap_or(self.rest.len());
-        let (word, rest) = self.rest.split_at(end);
-        self.rest = rest.trim_start();
-        word
-    }
-
-    fn eat(&mut self, sign: &str) -> bool {
-        match self.rest.strip_prefix(sign) {
-            Some(rest) => {
-                self.rest = rest.trim_start();
-                true
-            }
-            None => false,
-        }
-    }
-
-    fn expect(&mut self, sign: &str) -> Result<(), String> {
-        if self.eat(sign) { Ok(()) } else { Err(self.syntax_error()) }
-    }
-
-    fn syntax_error(&self) -> String {
-        match self.rest.lines().next() {
-            Some(rest) => format!("cannot parse `{rest}`"),
-            None => "unexpected end of expression".to_owned(),
-        }
+        _ => Err("unsupported expression".to_owned()),
     }
 }
 
-/// Parses a Rust or protobuf integer literal: `65_536`, `0x8001`, `1u16`.
+fn name_of(path: &ExprPath) -> String {
+    Vec::from_iter(path.path.segments.iter().map(|segment| segment.ident.to_string())).join("::")
+}
+
+fn element(of: &Value, at: &Value) -> Result<Value, String> {
+    let found = match (of, at) {
+        (Value::List(all), Value::Number(at)) => {
+            usize::try_from(*at).ok().and_then(|at| all.get(at))
+        }
+        _ => None,
+    };
+    found.map(|number| Value::Number(*number)).ok_or_else(|| format!("{of} has no element {at}"))
+}
+
+/// Parses a decimal or hexadecimal number: `65536`, `0x8001`.
 pub(super) fn number(word: &str) -> Result<i128, String> {
-    let plain = word.replace('_', "");
-    let bare = ["usize", "u8", "u16", "u32", "u64"]
-        .iter()
-        .find_map(|suffix| plain.strip_suffix(suffix))
-        .unwrap_or(&plain);
-    match bare.strip_prefix("0x") {
+    match word.strip_prefix("0x") {
         Some(digits) => i128::from_str_radix(digits, 16),
-        None => bare.parse(),
+        None => word.parse(),
     }
     .map_err(|_| format!("`{word}` is not a number"))
 }

@@ -1,12 +1,18 @@
-//! Parses the parts of `proto/` that the registry repeats.
+//! The parts of `proto/` that the registry repeats.
 
 use std::collections::BTreeMap;
 
-use super::expr::number;
+use protox::file::File;
+use protox::prost_reflect::prost_types::{DescriptorProto, EnumDescriptorProto};
+
 use crate::repo::Tree;
+use crate::report::Report;
 
 /// A file and line.
 pub(super) type SourceLocation = (String, usize);
+
+/// Returns the location of the item with a path of field numbers and indices in `descriptor.proto`.
+type Locate<'a> = &'a dyn Fn(&[i32]) -> SourceLocation;
 
 /// Enum values, fields and methods of all files.
 #[derive(Debug, Default)]
@@ -15,8 +21,8 @@ pub(super) struct Protos {
     pub(super) values: BTreeMap<String, (i128, SourceLocation)>,
     /// The prefix of each enum's values: `FRAME_TYPE_`.
     pub(super) prefixes: Vec<String>,
-    /// Fields by message and number.
-    pub(super) fields: BTreeMap<(String, i128), (String, SourceLocation)>,
+    /// Field names by message and number.
+    pub(super) fields: BTreeMap<(String, i128), String>,
     /// All messages, including those without fields.
     pub(super) messages: BTreeMap<String, SourceLocation>,
     /// Methods by service and name, with their streaming kind.
@@ -24,90 +30,60 @@ pub(super) struct Protos {
 }
 
 impl Protos {
-    pub(super) fn read(tree: &Tree) -> Self {
+    pub(super) fn read(tree: &Tree, report: &mut Report) -> Self {
         let mut protos = Self::default();
         for (path, text) in tree.matching("proto/", ".proto") {
-            protos.add_file(path, text);
+            match File::from_source(path, text) {
+                Ok(file) => protos.add_file(&file),
+                Err(error) => report.error(path, 0, format!("{error}; fix the syntax")),
+            }
         }
         protos
     }
 
-    fn add_file(&mut self, path: &str, text: &str) {
-        // Open blocks, innermost last. A oneof's fields are those of its message.
-        let mut open: Vec<(String, String)> = Vec::new();
-        for (line, statement) in statements(text) {
-            let place = (path.to_owned(), line);
-            let words: Vec<&str> = statement
-                .split(|c: char| !c.is_ascii_alphanumeric() && !"_.".contains(c))
-                .filter(|word| !word.is_empty())
-                .collect();
-            let first = words.first().copied().unwrap_or("");
-            if statement.ends_with('{') {
-                let kind = if ["message", "enum", "service", "oneof"].contains(&first) {
-                    first
-                } else {
-                    "other"
+    fn add_file(&mut self, file: &File) {
+        let file = file.file_descriptor_proto();
+        let locate = |path: &[i32]| {
+            let mut all = file.source_code_info.iter().flat_map(|info| &info.location);
+            let line = all.find(|found| found.path == path).map_or(0, |found| found.span[0] + 1);
+            (file.name().to_owned(), line as usize)
+        };
+        self.add_messages(&file.message_type, &[4], &locate);
+        self.add_enums(&file.enum_type, &[5], &locate);
+        for (service, at) in file.service.iter().zip(0..) {
+            for (method, index) in service.method.iter().zip(0..) {
+                let kind = match (method.client_streaming(), method.server_streaming()) {
+                    (false, false) => "unary",
+                    (false, true) => "down",
+                    (true, false) => "up",
+                    (true, true) => "bidirectional streaming",
                 };
-                let name = match (kind, open.last()) {
-                    ("oneof", Some((_, around))) => around.clone(),
-                    _ => words.get(1).copied().unwrap_or("").to_owned(),
-                };
-                if kind == "message" {
-                    self.messages.insert(name.clone(), place.clone());
-                }
-                if kind == "enum" {
-                    self.prefixes.push(prefix(&name));
-                }
-                open.push((kind.to_owned(), name));
-            } else if statement == "}" {
-                open.pop();
-            } else if let Some((kind, name)) = open.last() {
-                match kind.as_str() {
-                    "enum" => self.add_value(&words, place),
-                    "message" | "oneof" if first == "reserved" => {}
-                    "message" | "oneof" => self.add_field(name, &statement, place),
-                    "service" => self.add_method(name, &statement, &words, place),
-                    _ => {}
-                }
+                let key = (service.name().to_owned(), method.name().to_owned());
+                self.methods.insert(key, (kind, locate(&[6, at, 2, index])));
             }
         }
     }
 
-    fn add_value(&mut self, words: &[&str], place: SourceLocation) {
-        if let [name, digits] = words
-            && let Ok(value) = number(digits)
-            && value != 0
-        {
-            self.values.insert((*name).to_owned(), (value, place));
+    fn add_messages(&mut self, messages: &[DescriptorProto], list: &[i32], locate: Locate<'_>) {
+        for (message, at) in messages.iter().zip(0..) {
+            let name = message.name().to_owned();
+            for field in &message.field {
+                self.fields.insert((name.clone(), field.number().into()), field.name().to_owned());
+            }
+            self.messages.insert(name, locate(&[list, &[at]].concat()));
+            self.add_messages(&message.nested_type, &[list, &[at, 3]].concat(), locate);
+            self.add_enums(&message.enum_type, &[list, &[at, 4]].concat(), locate);
         }
     }
 
-    fn add_field(&mut self, message: &str, statement: &str, place: SourceLocation) {
-        let Some((left, right)) = statement.split_once('=') else { return };
-        let name = left.split_whitespace().last().unwrap_or("");
-        let digits: String = right.trim().chars().take_while(char::is_ascii_digit).collect();
-        if let Ok(number) = digits.parse() {
-            self.fields.insert((message.to_owned(), number), (name.to_owned(), place));
+    fn add_enums(&mut self, enums: &[EnumDescriptorProto], list: &[i32], locate: Locate<'_>) {
+        for (item, at) in enums.iter().zip(0..) {
+            self.prefixes.push(prefix(item.name()));
+            for (value, index) in item.value.iter().zip(0..).filter(|(it, _)| it.number() != 0) {
+                let place = locate(&[list, &[at, 2, index]].concat());
+                self.values.insert(value.name().to_owned(), (value.number().into(), place));
+            }
         }
-    }
-
-    fn add_method(
-        &mut self,
-        service: &str,
-        statement: &str,
-        words: &[&str],
-        place: SourceLocation,
-    ) {
-        let Some(("rpc", name)) = words.first().copied().zip(words.get(1)) else { return };
-        let (request, response) = statement.split_once("returns").unwrap_or((statement, ""));
-        let kind = match (request.contains("stream "), response.contains("stream ")) {
-            (false, false) => "unary",
-            (false, true) => "down",
-            (true, false) => "up",
-            (true, true) => "bidirectional streaming",
-        };
-        let key = (service.to_owned(), (*name).to_owned());
-        self.methods.insert(key, (kind, place));
     }
 }
 
@@ -121,30 +97,4 @@ fn prefix(name: &str) -> String {
         prefix.push(letter.to_ascii_uppercase());
     }
     prefix + "_"
-}
-
-/// Splits text into statements ending in `;`, `{` or `}`, without comments and newlines, each with
-/// its first line number.
-fn statements(text: &str) -> Vec<(usize, String)> {
-    let mut found = Vec::new();
-    let mut current = String::new();
-    let mut start = 0;
-    for (index, line) in text.lines().enumerate() {
-        let line = line.split("//").next().unwrap_or("");
-        for letter in line.chars() {
-            if current.trim().is_empty() {
-                start = index + 1;
-            }
-            current.push(letter);
-            if "{};".contains(letter) {
-                let statement = current.trim().trim_end_matches(';').to_owned();
-                if !statement.is_empty() {
-                    found.push((start, statement));
-                }
-                current.clear();
-            }
-        }
-        current.push(' ');
-    }
-    found
 }

@@ -60,7 +60,7 @@ impl<'a> Shapes<'a> {
             .protos
             .fields
             .range(of(0)..=of(i128::MAX))
-            .map(|((_, number), (name, _))| (*number, name.as_str()))
+            .map(|((_, number), name)| (*number, name.as_str()))
             .collect();
         let last = fields.last().map_or(0, |(number, _)| *number);
         let texts: Vec<_> = fields.iter().map(|(n, name)| format!("{n} {name}")).collect();

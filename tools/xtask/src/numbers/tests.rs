@@ -317,3 +317,15 @@ fn unparsable_values_are_reported() {
         "unsupported call hours(1)",
     );
 }
+
+#[test]
+fn files_with_syntax_errors_are_reported() {
+    for (path, from) in
+        [("crates/seal/src/body.rs", "impl"), ("proto/tortalk/v1/link.proto", "rpc")]
+    {
+        let found = errors_after(path, from, "= =");
+        let is_reported =
+            |line: &String| line.starts_with(path) && line.ends_with("fix the syntax");
+        assert!(found.iter().any(is_reported), "{found:#?}");
+    }
+}

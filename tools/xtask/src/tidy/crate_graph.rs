@@ -198,7 +198,7 @@ const RESTRICTED_LIBRARIES: &[(&str, &[&str])] = &[
     ("ring", &["link", "files", "relay"]),
     ("blake3", &["files"]),
     ("prost*", &["wire", "rpc", "web"]),
-    ("protox", &["wire", "rpc"]),
+    ("protox", &["wire", "rpc", "xtask"]),
     ("tonic*", &["rpc", "net", "relay"]),
     ("rusqlite", &["sqlite", "store", "relay"]),
     ("getrandom", &["discovery", "profile", "relay", "tor", "web"]),
