@@ -1,0 +1,4 @@
+//! Test vectors and property tests of keys and signed objects.
+
+mod laws;
+mod vectors;

@@ -1,0 +1,4 @@
+//! Test vectors and property tests of envelopes.
+
+mod laws;
+mod vectors;

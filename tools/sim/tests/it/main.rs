@@ -1,0 +1,13 @@
+//! Fixed histories and small samples of the simulator's scenarios.
+
+mod actions;
+mod delivery;
+mod determinism;
+mod direct;
+mod files;
+mod groups;
+mod life;
+mod secrecy;
+mod town;
+mod travels;
+mod ways;
