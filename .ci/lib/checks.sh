@@ -9,9 +9,10 @@ build_debug() {
     cargo build --workspace --bins --examples --tests --locked
 }
 
-# Without examples, this has the features of the README's commands, and shares their builds.
+# `--workspace` selects the simulator. Unlike `-p`, it keeps the features that the desktop app enables,
+# and so shares builds with the README's commands.
 build_release() {
-    cargo build --release --locked --bin tortalk --bin tortalk-relay --bin tortalk-sim
+    cargo build --release --locked --workspace --bin tortalk --bin tortalk-relay --bin tortalk-sim
 }
 
 # Without Rust for WebAssembly, the standard library is compiled from source.
@@ -22,6 +23,11 @@ use_wasm_sources() {
 build_web() {
     use_wasm_sources
     xtask web "$@"
+}
+
+# Link-time optimisation only makes the engine smaller. `.ci/full` tests the build that ships.
+build_web_for_gate() {
+    CARGO_PROFILE_WEB_LTO=false build_web --lint
 }
 
 xtask() {
