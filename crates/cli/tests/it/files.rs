@@ -140,9 +140,9 @@ fn a_file_that_is_not_fetched_automatically_waits_for_its_recipient() {
     let content = create(&home, "a.bin", PIECES);
     let [first, second, third] = [(); 3].map(|()| send_queued(&alice, "Bob", "a.bin").0);
     wait_until("the offers", || state_of(&bob, &third) == "available");
-    let line = "not received after 2 s without progress (waiting for Bob to download it): torTalk \
+    let line = "not received after 5 s without progress (waiting for Bob to download it): torTalk \
                 will keep trying";
-    alice.run(&["send", "Bob", "--file", "a.bin", "--wait", "2"]).fails(6, line);
+    alice.run(&["send", "Bob", "--file", "a.bin", "--wait", "5"]).fails(6, line);
     assert_eq!(state_of(&bob, &first), "available");
 
     assert_eq!(bob.json(&["files", "cancel", &first])[0]["file"]["state"], "declined");

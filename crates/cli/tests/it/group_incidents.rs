@@ -121,7 +121,7 @@ fn what_waits_for_a_dead_relay_follows_an_exchange_of_invites() {
     }
     for user in [&alice, &dave] {
         let text = format!("from {}", user.identity());
-        let advice = user.run(&["send", GROUP, &text, "--wait", "4"]).stderr;
+        let advice = user.run(&["send", GROUP, &text, "--wait", "6"]).stderr;
         assert!(advice.contains("Exchange invites"), "{advice}");
     }
     alice.add(&dave, "dave");

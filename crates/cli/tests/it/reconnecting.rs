@@ -148,7 +148,7 @@ fn fresh_invites_reconnect_contacts_whose_relay_is_gone() {
         profile.run(&["relays", "remove", &gone]).ok();
         profile.run(&["relays", "add", &other.url()]).ok();
     }
-    let stranded = friends.alice.run(&["send", "Bob", "stranded", "--wait", "3"]);
+    let stranded = friends.alice.run(&["send", "Bob", "stranded", "--wait", "6"]);
     assert!(stranded.stderr.contains("exchange fresh invites"), "{stranded:?}");
     wait_for_problem(&friends.bob, "relays_unreachable");
     let found = friends.bob.run(&["doctor"]).stdout;

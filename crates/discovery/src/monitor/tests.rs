@@ -7,7 +7,7 @@ async fn a_watch_knows_the_interfaces_at_once() {
     assert!(watch.subscribe().borrow().iter().any(|i| i.kind == InterfaceKind::Loopback));
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_watch_follows_safety_at_once() {
     let (safety, followed) = watch::channel(true);
     let watch = InterfaceWatch::start(InterfaceChoice::Usual, followed, &[]);

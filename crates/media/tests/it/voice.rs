@@ -118,9 +118,13 @@ fn a_recording_is_decoded_by_libopus_and_played_back() {
 fn a_file_from_libopus_is_played_paused_and_sought() {
     let server = Server::start(&[NULL_SINK]);
     let player = server.audio().open(fixture("tones.opus"));
-    player.play();
-    wait_until(|| player.position() >= Duration::from_millis(300));
-    player.pause();
+    // On a busy host, the file may end before this thread runs again.
+    wait_until(|| {
+        player.play();
+        wait_until(|| player.position() >= Duration::from_millis(300));
+        player.pause();
+        player.position() < Duration::from_secs(2)
+    });
     let paused = player.position();
     wait_until(|| server.streams("sink-inputs") == 0);
     assert_eq!(
@@ -134,8 +138,11 @@ fn a_file_from_libopus_is_played_paused_and_sought() {
     assert!((400..=550).contains(&low) && (900..=1050).contains(&high), "{low} and {high} ms");
     assert_eq!((player.position(), player.is_playing()), (Duration::from_secs(3), false));
 
-    player.play();
-    assert!(player.position() < Duration::from_secs(1) && !player.is_finished());
+    wait_until(|| {
+        wait_until(|| player.is_finished());
+        player.play();
+        player.position() < Duration::from_secs(1) && !player.is_finished()
+    });
     wait_until(|| player.position() > Duration::ZERO);
     // What remains is shorter than the server's buffer.
     player.seek(Duration::from_millis(2990));

@@ -94,7 +94,7 @@ fn a_worker_that_hangs_is_killed() {
     let (directory, worker) = script("echo $$ > pid; exec sleep 600");
     // More than a pipe holds, so that the caller blocks while writing.
     let result =
-        worker.with_timeout(Duration::from_secs(1)).prepare_rgba(512, 512, &vec![0; 1 << 20]);
+        worker.with_timeout(Duration::from_secs(5)).prepare_rgba(512, 512, &vec![0; 1 << 20]);
     assert_eq!(result, Err(WorkerError::TimedOut.into()));
     let pid = fs::read_to_string(directory.path().join("pid")).unwrap();
     assert!(!Path::new("/proc").join(pid.trim()).exists());

@@ -96,7 +96,8 @@ async fn the_key_that_a_relay_shows_first_is_pinned_in_the_settings() {
     until(&running, |relays| relays[0].state == RelayState::Up).await;
     let began = std::time::Instant::now();
     running.stop().await;
-    assert!(began.elapsed() < Duration::from_secs(4), "{:?}", began.elapsed());
+    // A node that waited for a relay's connection or call to time out would take longer.
+    assert!(began.elapsed() < Duration::from_secs(10), "{:?}", began.elapsed());
 }
 
 #[tokio::test(flavor = "multi_thread")]

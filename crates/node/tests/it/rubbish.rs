@@ -167,17 +167,28 @@ async fn a_thousand_idle_sockets_do_not_block_peers() {
     .await;
     assert!(sockets.len() > 500, "only {} sockets", sockets.len());
     serves_an_honest_peer(&a).await;
+    drop(sockets);
     // All but this address's newest sockets are evicted before their timeout.
-    let started = Instant::now();
     let is_open = |mut socket: &TcpStream| {
         socket.set_nonblocking(true).unwrap();
         let read = socket.read(&mut [0]);
         read.is_err_and(|error| error.kind() == std::io::ErrorKind::WouldBlock)
     };
-    while sockets.iter().filter(|socket| is_open(socket)).count() > HANDSHAKES_PER_ADDRESS_MAX {
-        assert!(started.elapsed() < AUTH_TIMEOUT / 2, "the first are not closed");
-        tokio::task::yield_now().await;
-    }
+    let are_evicted = move |_| {
+        let started = Instant::now();
+        let connect = |_| TcpStream::connect(("127.0.0.1", port)).unwrap();
+        let sockets = Vec::from_iter((0..4 * HANDSHAKES_PER_ADDRESS_MAX).map(connect));
+        loop {
+            let open = sockets.iter().filter(|socket| is_open(socket)).count();
+            let is_early = started.elapsed() < AUTH_TIMEOUT * 9 / 10;
+            if open <= HANDSHAKES_PER_ADDRESS_MAX || !is_early {
+                return is_early;
+            }
+            std::thread::sleep(Duration::from_millis(10));
+        }
+    };
+    // A busy host can delay one attempt until the timeout closes them all.
+    assert!(blocking(move || (0..4).any(are_evicted)).await, "the first are not closed");
     a.stop().await;
 }
 

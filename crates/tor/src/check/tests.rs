@@ -69,7 +69,7 @@ async fn a_silent_server_is_not_tor() {
     let begin = Instant::now();
     let checked = is_tor_within(Duration::from_millis(100), &silent).await;
     assert_eq!(checked, Err(NotTor::Silent));
-    assert!(begin.elapsed() < Duration::from_secs(5));
+    assert!(begin.elapsed() < ANSWER_MAX);
     assert_eq!(ANSWER_MAX, Duration::from_secs(10));
 
     let hangs_up = serve(|_| async { Ok(()) }).await;

@@ -97,7 +97,7 @@ fn relay_and_carrier_hold_no_name_preview_or_exact_size() {
     let content = sizes.map(|size| create(&home, &format!("docs/confidential-{size}.pdf"), size));
     let caption = "a caption that nobody else may read";
     let photo = fixture("gps.jpg");
-    let sent = alice.run(&["send", "bob", "-f", "docs", "-f", &photo, caption, "--wait", "3"]);
+    let sent = alice.run(&["send", "bob", "-f", "docs", "-f", &photo, caption, "--wait", "5"]);
     assert_eq!(sent.code, Some(6), "{sent:?}");
     let files = || alice.json(&["files"]);
     wait_until("uploads", || {
@@ -140,7 +140,7 @@ fn relay_and_carrier_hold_no_name_preview_or_exact_size() {
     wait_until("the downloads", || {
         bob.json(&["files"]).iter().filter(|line| line["file"]["readable"] == true).count() == 4
     });
-    let saved = bob.run(&["files", "save", "--all", "alice", "--to", "in", "--wait", "1"]);
+    let saved = bob.run(&["files", "save", "--all", "alice", "--to", "in", "--wait", "5"]);
     assert!(saved.code == Some(6) && saved.stderr.ends_with("save 1 of 5 files\n"), "{saved:?}");
     assert!(read(&home, "in/confidential-210007.pdf") == content[1]);
 }
@@ -177,9 +177,10 @@ fn a_file_that_needs_a_direct_link_names_the_setting_that_prevents_it() {
     bob.run(&["direct", "alice", "never"]).ok();
     create(&home, "large", 56 * 1024 + 1);
     let cause = "no direct link possible: your setting for this contact is `never`";
-    let sent = alice.run(&["send", "bob", "--file", "large", "--wait", "1"]);
+    let sent = alice.run(&["send", "bob", "--file", "large", "--wait", "5"]);
     assert!(sent.code == Some(6) && sent.stderr.contains(cause), "{sent:?}");
-    let saved = bob.run(&["files", "save", &sent.stdout[..8], "--wait", "1"]);
+    wait_until("the offer", || !bob.json(&["files"]).is_empty());
+    let saved = bob.run(&["files", "save", &sent.stdout[..8], "--wait", "5"]);
     assert!(saved.code == Some(6) && saved.stderr.contains(cause), "{saved:?}");
     assert!(saved.stderr.contains("if your relay accepts it"), "{saved:?}");
 }

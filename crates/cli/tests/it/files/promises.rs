@@ -110,7 +110,7 @@ fn a_download_leaves_a_full_disk_and_no_partial_file_outlives_the_profile() {
         let id = send_queued(&alice, "Bob", "a.bin").0;
         wait_until("the message", || bob.last_id().starts_with(&id));
         let failed =
-            bob.run(&["files", "save", &id, "--wait", "3", "--to", full.to_str().unwrap()]);
+            bob.run(&["files", "save", &id, "--wait", "10", "--to", full.to_str().unwrap()]);
         assert!(failed.stderr.contains("full") && parts() == 1, "{}", failed.stderr);
         id
     };

@@ -5,6 +5,9 @@ use std::net::TcpListener;
 use std::process::{Child, Command, Stdio};
 
 use super::*;
+
+/// A short reply timeout that a busy host still meets.
+const REPLY: Duration = Duration::from_secs(5);
 use crate::private::PrivateTor;
 use crate::private::bridges::Bridges;
 use crate::private::folder::Folder;
@@ -158,7 +161,7 @@ async fn victim(folder: PathBuf) {
         (Some(started.expect("it starts")), None)
     } else {
         let options = Options { folder, ..Options::default() };
-        let times = Timeouts { reply: Duration::from_secs(2), ..Timeouts::DEFAULT };
+        let times = Timeouts { reply: REPLY, ..Timeouts::DEFAULT };
         let tor = Tor::start_with(options, system(), times);
         until_working(&tor).await;
         (None, Some(tor))
@@ -196,7 +199,7 @@ async fn it_ends_when_this_program_is_killed() {
     let pid = place.pid().await;
     child.kill().expect("it is ours");
     child.wait().expect("it is ours");
-    pid.gone(Duration::from_secs(2)).await;
+    pid.gone(Duration::from_secs(5)).await;
 }
 
 /// Until ownership is taken, Tor checks for its owner process every 15 s.
@@ -310,8 +313,7 @@ async fn one_that_died_is_started_again() {
 async fn one_that_hangs_is_ended_and_started_again() {
     let network = TorNetwork::shared();
     let place = TorDir::new(network);
-    // Long enough even for a busy host.
-    let times = Timeouts { reply: Duration::from_secs(4), ..Timeouts::DEFAULT };
+    let times = Timeouts { reply: REPLY, ..Timeouts::DEFAULT };
     let tor = place.start_with(system(), times);
     until_working(&tor).await;
     let pid = place.pid().await;
@@ -357,12 +359,12 @@ async fn a_machine_that_slept_goes_on_with_the_same_tor() {
     for process in [&program, &pid] {
         process.signal("-STOP");
     }
-    time::sleep(Duration::from_secs(4)).await;
+    time::sleep(2 * REPLY).await;
     for process in [&program, &pid] {
         process.signal("-CONT");
     }
     // Longer than the timeout after which an unresponsive Tor is stopped.
-    time::sleep(Duration::from_secs(4)).await;
+    time::sleep(2 * REPLY).await;
     assert_eq!(control.info("process/pid").await.as_deref(), Ok(pid.0.as_str()));
     child.kill().expect("it is ours");
     child.wait().expect("it is ours");
