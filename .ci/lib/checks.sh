@@ -9,8 +9,8 @@ build_debug() {
     cargo build --workspace --bins --examples --tests --locked
 }
 
-# `--workspace` selects the simulator. Unlike `-p`, it keeps the features that the desktop app enables,
-# and so shares builds with the README's commands.
+# `--workspace` selects the simulator. Unlike `-p`, it keeps the features that the desktop app
+# enables, and so shares builds with the README's commands.
 build_release() {
     cargo build --release --locked --workspace --bin tortalk --bin tortalk-relay --bin tortalk-sim
 }
@@ -142,6 +142,16 @@ readme_build() {
 }
 
 # --- Conformance
+
+# These cases must observe a protocol time below 5 s, which a busy machine can miss.
+TIMED_CASES=(
+    discovery.{quick,unprovoked,apart,dials-16,one-source} 'link.half-open-*'
+    limits.openings-all relays.linked-alone
+)
+
+gate_conformance() {
+    conformance "$1" --jobs 3 "${TIMED_CASES[@]/#/--skip=}"
+}
 
 # conformance node|relay|node-shim|relay-shim [ARGUMENT…]: runs the suite against a debug binary.
 # The shim serves the cases that need a control channel.

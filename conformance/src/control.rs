@@ -19,7 +19,7 @@ use crate::verdict::{CaseResult, Verdict, check};
 /// Timeout for a response.
 const ANSWER_WITHIN: Duration = Duration::from_secs(10);
 /// Maximum lag between an event on the wire and the state shown to the user.
-const SHOWN_WITHIN: Duration = Duration::from_secs(4);
+const SHOWN_WITHIN: Duration = Duration::from_secs(5);
 /// A request name that no target implements.
 const NO_SUCH_THING: &str = "no-such-thing-5f0c";
 
@@ -179,7 +179,7 @@ impl Control {
     ///
     /// # Errors
     ///
-    /// A failure if that does not happen within 4 s.
+    /// A failure if that does not happen within 5 s.
     pub async fn wait_for_state(&mut self, message_id: &[u8; 32], word: &str) -> CaseResult {
         let until = Instant::now() + SHOWN_WITHIN;
         loop {

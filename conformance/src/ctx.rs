@@ -6,9 +6,10 @@ use std::sync::Arc;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use serde_json::{Value, json};
+use tokio::time::Instant;
 
 use crate::control::{Control, ControlledTarget};
-use crate::peer::{InitiatorProgress, Link, LinkPlan, Log, ReadError, dial};
+use crate::peer::{HANDSHAKE_ATTEMPTS, InitiatorProgress, Link, LinkPlan, Log, ReadError, dial};
 use crate::people::Person;
 use crate::stack::crypto::Rng;
 use crate::target::{SpawnedTarget, TargetLauncher};
@@ -133,9 +134,23 @@ impl Ctx {
     ///
     /// A verdict if the TCP connection fails.
     pub async fn dial(&mut self, plan: &LinkPlan<'_>) -> Result<InitiatorProgress, Verdict> {
-        dial(self.target, plan, &mut self.fresh, self.deadline, &self.log)
-            .await
-            .map_err(|error| Verdict::Fail(format!("cannot connect: {error}")))
+        let mut attempts_left = HANDSHAKE_ATTEMPTS;
+        loop {
+            let began = Instant::now();
+            let mut progress = dial(self.target, plan, &mut self.fresh, self.deadline, &self.log)
+                .await
+                .map_err(|error| Verdict::Fail(format!("cannot connect: {error}")))?;
+            let is_late = match &mut progress {
+                InitiatorProgress::Up(_) => false,
+                InitiatorProgress::First(ended, _) | InitiatorProgress::Second(ended, _) => {
+                    ended.discard_late_close(began)
+                }
+            };
+            attempts_left -= 1;
+            if !is_late || attempts_left == 0 {
+                return Ok(progress);
+            }
+        }
     }
 
     /// Establishes an honest link.

@@ -50,6 +50,9 @@ struct Cli {
     /// Run only cases whose id matches; `*` is a wildcard
     #[arg(long, value_name = "GLOB")]
     run: Vec<String>,
+    /// Leave out the cases whose id matches
+    #[arg(long, value_name = "GLOB")]
+    skip: Vec<String>,
     /// List the cases
     #[arg(long)]
     list: bool,

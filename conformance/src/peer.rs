@@ -13,5 +13,5 @@ pub use codec::{CASE_LOG, Codec};
 pub use deviation::Deviation;
 pub use dial::{InitiatorProgress, LinkPlan, dial, dial_over, second_message};
 pub(crate) use dial::{add_order, any_signature_of_neutral as signature_of_neutral};
-pub use link::{Link, LinkState, ReadError};
+pub use link::{HANDSHAKE_ATTEMPTS, Link, LinkState, ReadError};
 pub use transcript::{Direction, Entry, Log};

@@ -30,6 +30,8 @@ pub struct Options {
     pub profile: Profile,
     /// Patterns that select cases; an empty list selects all.
     pub globs: Vec<String>,
+    /// Patterns of cases to leave out.
+    pub skipped: Vec<String>,
     /// True to run only cases that need exactly `profile`.
     pub only_profile: bool,
     /// Cases that are known to fail, with the reason.
@@ -109,6 +111,7 @@ pub fn selected(options: &Options) -> Vec<Case> {
         case.role == options.role
             && (!options.only_profile || case.profile == options.profile)
             && (options.globs.is_empty() || options.globs.iter().any(|g| matches(g, case.id)))
+            && !options.skipped.iter().any(|g| matches(g, case.id))
     };
     cases::all().into_iter().filter(wanted).collect()
 }
@@ -134,9 +137,8 @@ pub fn self_check(wrong_vector: bool) -> Result<usize, Vec<String>> {
     if differing.is_empty() { Ok(all.len()) } else { Err(differing) }
 }
 
-/// Less than the 5 s after which a target closes a connection that has not come up (LNK-45).
-const DEADLINE_MAX: Duration = Duration::from_secs(4);
-const DEADLINE_MIN: Duration = Duration::from_secs(2);
+/// The timeout for one response.
+const DEADLINE: Duration = Duration::from_secs(5);
 
 /// Runs the cases, each with the isolation it needs. `each` is called in list order, except that
 /// cases needing an exclusive target come last.
@@ -167,7 +169,7 @@ pub async fn run(
         return report;
     }
     let (role, seed) = (report.options.role, report.options.seed);
-    let mut ctx = Ctx::new(target, seed, DEADLINE_MAX, "sanity.first");
+    let mut ctx = Ctx::new(target, seed, DEADLINE, "sanity.first");
     let first = sanity(&mut ctx, role).await;
     if first != Verdict::Pass {
         report.remark =
@@ -175,8 +177,7 @@ pub async fn run(
         return report;
     }
     report.rtt = began.elapsed();
-    let deadline = (report.rtt * 100).clamp(DEADLINE_MIN, DEADLINE_MAX);
-    let mut ctx = Ctx::new(target, seed, deadline, "sanity.probe");
+    let mut ctx = Ctx::new(target, seed, DEADLINE, "sanity.probe");
     let has_control = report.options.profile == Profile::Shim;
     let control = started.as_ref().filter(|_| has_control);
     let control = control.map(|started| started.process.control.as_path());
@@ -199,11 +200,11 @@ pub async fn run(
     }
     let targets = std::iter::once(target).chain(more.iter().map(|more| more.address)).collect();
     let program = started.as_ref().map(|started| Arc::clone(&started.program));
-    let bench = Arc::new(Scheduler::new(targets, program, deadline, invented, options));
+    let bench = Arc::new(Scheduler::new(targets, program, DEADLINE, invented, options));
     report.outcomes = LocalSet::new().run_until(bench.cases(chosen, each)).await;
     report.exit = Exit::of(report.outcomes.iter().map(|outcome| &outcome.verdict));
     flag_unneeded_excuses(&mut report);
-    let mut ctx = Ctx::new(target, seed, DEADLINE_MAX, "sanity.last");
+    let mut ctx = Ctx::new(target, seed, DEADLINE, "sanity.last");
     let last = sanity(&mut ctx, role).await;
     if last != Verdict::Pass {
         report.exit = Exit::Unreachable;

@@ -39,6 +39,7 @@ pub(crate) async fn test(cli: &Cli) -> CommandResult {
         role,
         profile,
         globs: cli.run.clone(),
+        skipped: cli.skip.clone(),
         known_failing,
         strict: cli.strict,
         only_profile: cli.only_profile,

@@ -5,6 +5,7 @@ use std::net::{Ipv4Addr, SocketAddr, TcpListener, TcpStream};
 use std::process::{Command, Output};
 use std::sync::atomic::{AtomicU8, Ordering};
 use std::thread;
+use std::time::Duration;
 
 use conformance::nulls::{self, Kind};
 use conformance::stack::link::{EndpointIdentity, LinkEndpoint};
@@ -53,6 +54,8 @@ enum Refusal {
     Respond,
     /// Waits indefinitely.
     Wait,
+    /// Closes only when its timeout for a handshake ends.
+    TimeOut,
 }
 
 /// A node built from the suite's own stack that implements only links.
@@ -74,6 +77,10 @@ fn node_with(mut stream: TcpStream, refusal: Refusal, secret: [u8; 32]) -> std::
             Ok(answer) => stream.write_all(&answer)?,
             Err(_) if refusal == Refusal::Close => return Ok(()),
             Err(_) if refusal == Refusal::Respond => return stream.write_all(b"no"),
+            Err(_) if refusal == Refusal::TimeOut => {
+                thread::sleep(Duration::from_millis(4_500));
+                return Ok(());
+            }
             Err(_) => {
                 while stream.read(&mut buffer)? > 0 {}
                 return Ok(());
@@ -120,6 +127,13 @@ fn a_node_that_answers_what_it_refuses_fails() {
 #[ignore = "slow: it waits out the suite's patience"]
 fn a_node_that_neither_refuses_nor_answers_has_not_passed() {
     assert_eq!(code(&against(serve(waiting), "link.share-zero")), 3);
+}
+
+#[test]
+#[ignore = "slow: it waits out the suite's patience"]
+fn a_close_by_the_handshake_timeout_is_no_refusal() {
+    let target = serve(|stream| drop(node(stream, Refusal::TimeOut)));
+    assert_eq!(code(&against(target, "link.share-zero")), 3);
 }
 
 fn null(kind: Kind) -> String {

@@ -1,10 +1,14 @@
 //! The target as initiator: it receives a beacon from the suite and dials (`spec/link.md` sections
 //! 3 to 4.3, `spec/discovery.md` section 5.2).
 
+use tokio::time::Instant;
+
 use crate::case::{CaseFuture, Row};
 use crate::ctx::{Ctx, unserved_verdict};
 use crate::nearby::Host;
-use crate::peer::{Deviation, Link, LinkPlan, ReadError, ResponderProgress, answer};
+use crate::peer::{
+    Deviation, HANDSHAKE_ATTEMPTS, Link, LinkPlan, ReadError, ResponderProgress, answer,
+};
 use crate::people::Person;
 use crate::verdict::{CaseResult, Verdict, check, verdict};
 
@@ -129,12 +133,26 @@ async fn answered(
     plan: LinkPlan<'_>,
 ) -> Result<ResponderProgress, Verdict> {
     let plan = LinkPlan { instance_id: host.instance_id, ..plan };
-    let Some(stream) = host.solicit_dial(ctx.deadline).await else {
-        let text =
-            "the target dialled none of the suite's beacons (DSC-28): check that UDP reaches it";
-        return Err(Verdict::Inconclusive(text.to_owned()));
-    };
-    Ok(answer(stream, &plan, &mut ctx.fresh, ctx.deadline, &ctx.log).await)
+    let mut attempts_left = HANDSHAKE_ATTEMPTS;
+    loop {
+        let Some(stream) = host.solicit_dial(ctx.deadline).await else {
+            let text = "the target dialled none of the suite's beacons (DSC-28): check that UDP \
+                        reaches it";
+            return Err(Verdict::Inconclusive(text.to_owned()));
+        };
+        let began = Instant::now();
+        let mut progress = answer(stream, &plan, &mut ctx.fresh, ctx.deadline, &ctx.log).await;
+        let is_late = match &mut progress {
+            ResponderProgress::Up(_) => false,
+            ResponderProgress::First(ended)
+            | ResponderProgress::Second(ended, _)
+            | ResponderProgress::Auth(ended) => ended.discard_late_close(began),
+        };
+        attempts_left -= 1;
+        if !is_late || attempts_left == 0 {
+            return Ok(progress);
+        }
+    }
 }
 
 /// Establishes an honest link that the target dials.

@@ -147,7 +147,7 @@ async fn unopened_of_stranger(ctx: &mut Ctx) -> CaseResult {
         link.send(&parcels[8].frame(0)).await;
         match wait_for_ack(&mut link, &parcels[8]).await {
             Ok(ack)
-                if ack.reason == RefusalReason::Busy as i32 && begun.elapsed().as_secs() < 4 =>
+                if ack.reason == RefusalReason::Busy as i32 && begun.elapsed().as_secs() < 5 =>
             {
                 tokio::time::sleep(Duration::from_millis(200)).await;
             }

@@ -23,6 +23,21 @@ pub enum ReadError {
     Violation(StackError),
 }
 
+/// The attempts at a handshake whose end is [ambiguous](ReadError::discard_late_close).
+pub const HANDSHAKE_ATTEMPTS: usize = 3;
+
+impl ReadError {
+    /// Turns a close into a timeout and returns true if it came so late in a handshake that the
+    /// target's own timeout of 5 s (LNK-45) may have caused it. Such a close proves no refusal.
+    pub fn discard_late_close(&mut self, began: Instant) -> bool {
+        let is_late = *self == Self::Closed && began.elapsed() >= Duration::from_secs(4);
+        if is_late {
+            *self = Self::TimedOut;
+        }
+        is_late
+    }
+}
+
 impl std::fmt::Display for ReadError {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         match self {

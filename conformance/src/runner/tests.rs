@@ -7,6 +7,7 @@ fn options() -> Options {
         role: Role::Node,
         profile: Profile::Wire,
         globs: Vec::new(),
+        skipped: Vec::new(),
         known_failing: BTreeMap::new(),
         strict: false,
         slow: false,
@@ -27,6 +28,13 @@ fn globs() {
     assert!(matches("*auth*", "link.auth-split"));
     assert!(!matches("link", "link.early"));
     assert!(!matches("gossip.*", "link.early"));
+}
+
+#[test]
+fn skipped_cases_are_not_selected() {
+    let (globs, skipped) = (vec!["link.half-open-*".to_owned()], vec!["*-64".to_owned()]);
+    let chosen = selected(&Options { globs, skipped, ..options() });
+    assert_eq!(Vec::from_iter(chosen.iter().map(|case| case.id)), ["link.half-open-8"]);
 }
 
 #[test]

@@ -179,7 +179,7 @@ async fn retry_after(ctx: &mut Ctx) -> CaseResult {
     let mut seen = 0;
     let mut early = None;
     for (relay, reason) in relays.iter().zip(reasons) {
-        let tries = relay.wait(2, Duration::from_secs(4), receipt_of(&ada, &text)).await;
+        let tries = relay.wait(2, AFTER + ctx.deadline, receipt_of(&ada, &text)).await;
         for pair in tries.windows(2) {
             seen += 1;
             let after = pair[1].0.duration_since(pair[0].0);
