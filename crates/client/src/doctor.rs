@@ -238,8 +238,7 @@ async fn check_environment(
         }
         // Without a node, a missing or unopenable profile was already reported.
         Err(error) if running.is_some() => {
-            let said = says!("settings-wrong", "{error}", error = error.to_string());
-            found.wrong(Check::Settings, said);
+            found.wrong(Check::Settings, says!("settings-wrong", error = error.to_string()));
         }
         Err(_) => {}
     }

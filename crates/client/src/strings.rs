@@ -1,11 +1,13 @@
 //! User-facing strings for a node's states and events.
 
 use tortalk_node::control::protocol::{
-    DeliveryState, Elsewhere, EvidenceLine, MessageLine, RelayState, Unreached, Visible,
+    ContentKind, DeliveryState, Elsewhere, EvidenceLine, MessageLine, RelayState, TimelineItem,
+    Unreached, Visible,
 };
 
 use tortalk_wording::carriers;
 
+pub(crate) mod catalogue;
 pub mod contacts;
 pub mod direct;
 pub mod files;
@@ -24,30 +26,43 @@ pub fn state<'a>(
     name: &'a str,
     identity: &str,
 ) -> Sentence<'a> {
-    let has = |kind| evidence.iter().any(|line| line.kind == kind);
-    match DeliveryState::parse(word) {
-        DeliveryState::Handed => {
-            let carriers = carriers(evidence);
-            // The recipient is not a carrier.
-            if carriers.iter().any(|carrier| carrier.peer.as_deref() == Some(identity)) {
-                return Sentence::Reached(name);
-            }
-            let count = carriers.len().max(peers.unwrap_or(1) as usize);
-            match carriers.iter().find_map(|carrier| carrier.name.as_deref()) {
-                Some(carrier) if count == 1 => Sentence::With(carrier),
-                Some(carrier) => Sentence::WithOthers(carrier, count - 1),
-                None => Sentence::WithPeople(count),
-            }
-        }
-        DeliveryState::AtRelay => Sentence::AtRelay,
-        DeliveryState::Delivered => Sentence::OnDevice(name),
-        DeliveryState::Read => Sentence::Read(name),
-        DeliveryState::NotConfirmed => Sentence::NoWord(name),
-        DeliveryState::Cancelled => Sentence::Stopped,
-        DeliveryState::Queued if has("on_drive") => Sentence::OnDrive,
-        DeliveryState::Queued if has("in_pool") => Sentence::InPool,
-        _ => Sentence::Waiting(name),
-    }
+    let carriers = carriers(evidence);
+    let carrier = carriers.iter().find_map(|carrier| carrier.name.as_deref()).unwrap_or_default();
+    let count = u32::try_from(carriers.len()).unwrap_or(u32::MAX).max(peers.unwrap_or(1));
+    let message = MessageLine {
+        direction: "out".to_owned(),
+        identity: identity.to_owned(),
+        state: Some(word.to_owned()),
+        peers: Some(count),
+        evidence: evidence.to_vec(),
+        row: 0,
+        under: None,
+        message_id: String::new(),
+        name: String::new(),
+        request: false,
+        text: None,
+        sent_at: 0,
+        stored_at: 0,
+        late: false,
+        read: None,
+    };
+    // The view chooses the label, and the released return type has one phrase for each.
+    let delivery = TimelineItem::new(message, ContentKind::Text).view().into_owned().delivery;
+    let id = delivery.map(|delivery| delivery.label.id).unwrap_or_default();
+    let phrases = [
+        Sentence::Read(name),
+        Sentence::OnDevice(name),
+        Sentence::Reached(name),
+        Sentence::AtRelay,
+        Sentence::With(carrier),
+        Sentence::WithOthers(carrier, count.saturating_sub(1) as usize),
+        Sentence::WithPeople(count as usize),
+        Sentence::NoWord(name),
+        Sentence::Stopped,
+        Sentence::OnDrive,
+        Sentence::InPool,
+    ];
+    phrases.into_iter().find(|phrase| phrase.text().id == id).unwrap_or(Sentence::Waiting(name))
 }
 
 /// Returns the label for an outgoing message. `name` is the recipient's display name.
@@ -91,21 +106,14 @@ pub fn waiting(count: u64) -> String {
 
 /// Returns the warning about [`unprotected_copies`](crate::profiles::unprotected_copies).
 pub fn unprotected_copy(folder: &std::path::Path) -> String {
-    format!(
-        "a restore has left an earlier copy of your chats and keys in {}, which opens without a \
-         passphrase: delete that folder if you no longer need it",
-        folder.display()
-    )
+    catalogue::line("doctor-unprotected-copy", [("folder", folder.to_string_lossy().into())])
 }
 
 /// Returns the warning about a copy that a restore has moved aside and that has a passphrase of its
 /// own, which no later change reaches.
 pub fn copy_with_own_passphrase(folder: &std::path::Path) -> String {
-    format!(
-        "a restore has left an earlier copy of your chats and keys in {}, which opens with the \
-         passphrase that it had then: delete that folder if you no longer need it",
-        folder.display()
-    )
+    let folder = folder.to_string_lossy();
+    catalogue::line("doctor-copy-with-own-passphrase", [("folder", folder.into())])
 }
 
 /// Describes the number of messages this computer carries for others.
@@ -128,120 +136,19 @@ pub const fn visible_to(visible: Visible) -> &'static str {
 
 /// Describes a relay's state, with the remedy for a problem. The text follows the relay's address.
 pub fn relay(state: RelayState, reason: Option<Unreached>) -> String {
-    let words = match state {
-        RelayState::Up => "is up",
-        RelayState::Connecting => "is connecting",
-        _ if reason == Some(Unreached::CaptivePortal) => {
-            "is unreachable, and this network seems to require a login: log in with a web browser"
+    // The state of a pending connection has no cause yet.
+    let id = state.text_id(reason.filter(|_| state != RelayState::Connecting));
+    let (id, cause) = match (state, id) {
+        (RelayState::Safety, "relay-safety" | "relay-clock" | "relay-no-authorities") => {
+            ("relay-safety", relay(RelayState::NotPrivate, reason))
         }
-        RelayState::Unreachable if reason == Some(Unreached::NotDialled) => {
-            "is reachable only through Tor, which `tortalk tor on` allows"
+        (RelayState::Other, "relay-unreachable") => ("relay-unknown", String::new()),
+        _ => {
+            let cause = reason.map(unreached).filter(|cause| !cause.is_empty());
+            (id, cause.map(|cause| format!(" ({cause})")).unwrap_or_default())
         }
-        RelayState::Unreachable if reason == Some(Unreached::Standby) => {
-            "is on standby: another address of the same relay is in use"
-        }
-        _ if reason == Some(Unreached::PrivateAddress) => {
-            "is on a local network, which Tor cannot reach: trust that network and name the \
-             relay by its IP address, or use a relay on the internet"
-        }
-        RelayState::Unreachable | RelayState::Full if let Some(words) = refusal(reason) => words,
-        RelayState::Unreachable => {
-            let advice = match reason {
-                Some(Unreached::NoRoute | Unreached::NoAddress | Unreached::TimedOut) => {
-                    "check the internet connection, and then the relay and its address; without \
-                     internet, use `tortalk carry on` or `tortalk bundle FOLDER`"
-                }
-                _ => "check that it is running and that its address is correct",
-            };
-            let reason = reason.map(unreached).filter(|reason| !reason.is_empty());
-            let reason = reason.map(|reason| format!(" ({reason})")).unwrap_or_default();
-            return format!("is unreachable{reason}: {advice}");
-        }
-        RelayState::OtherKey => {
-            "has a different key from the one on record: if its operator confirms the change, \
-             remove the relay and add it again"
-        }
-        RelayState::NotARelay => {
-            "is not a compatible relay, or does not serve this host name: check its address, and \
-             check for updates"
-        }
-        RelayState::Full => {
-            "is not accepting new users, so it cannot store messages for you: use another relay, \
-             or ask its operator"
-        }
-        RelayState::NoTor => "needs Tor, which is not working: nothing was sent",
-        RelayState::Safety => {
-            return format!("is not used while Safety is on, because it {}", not_private(reason));
-        }
-        RelayState::NotPrivate => not_private(reason),
-        _ => "is in a state that this version does not recognise",
     };
-    words.to_owned()
-}
-
-/// Describes the reason that a relay gave for refusing this node, with the remedy.
-const fn refusal(reason: Option<Unreached>) -> Option<&'static str> {
-    Some(match reason {
-        Some(Unreached::AddressLimit) => {
-            "has too many users from your IP address: wait, or ask its operator to exempt your \
-             network"
-        }
-        Some(Unreached::Overloaded) => "is overloaded: wait, or use another relay",
-        Some(Unreached::InviteRequired) => {
-            "needs an invite code from its operator: add the relay again as URL#CODE"
-        }
-        Some(Unreached::InviteInvalid) => {
-            "does not accept your invite code, which is mistyped, revoked or used up: ask its \
-             operator, and add the relay again as URL#CODE"
-        }
-        Some(Unreached::RegistrationClosed) => {
-            "is closed to new mailboxes: use another relay, or ask its operator"
-        }
-        _ => return None,
-    })
-}
-
-/// Describes why a relay's TLS was rejected, with the remedy. The text follows the relay's address
-/// and never suggests `insecure`.
-const fn not_private(reason: Option<Unreached>) -> &'static str {
-    match reason {
-        Some(Unreached::Clock) => {
-            "has a certificate that appears invalid because the system clock is wrong: correct the \
-             clock"
-        }
-        Some(Unreached::Expired) => {
-            "has an expired certificate: check the system clock; if it is correct, ask the \
-             operator to renew the certificate"
-        }
-        Some(Unreached::NotYetValid) => {
-            "has a certificate that is not valid yet: ask the operator to check the relay's clock"
-        }
-        Some(Unreached::OtherName) => {
-            "has a certificate for a different host name: enter its address exactly as the \
-             operator gave it"
-        }
-        Some(Unreached::UnknownIssuer) => {
-            "has a certificate from an authority that this computer does not trust: ask the \
-             operator for a publicly trusted certificate or an onion address"
-        }
-        Some(Unreached::NoTls) => {
-            "does not use TLS, so the connection could be intercepted: check the port, and ask the \
-             operator for a certificate or an onion address; on this computer, add it with http://"
-        }
-        Some(Unreached::OtherTls) => {
-            "does not support HTTP/2 over TLS 1.3: ask the operator to enable it in the relay's \
-             front end"
-        }
-        Some(Unreached::InTheClear) => {
-            "has an http:// address, so the connection could be intercepted: use https:// if it \
-             has a certificate, or ask its operator for an onion address"
-        }
-        Some(Unreached::NoAuthorities) => {
-            "cannot be verified because this computer trusts no certificate authority: install the \
-             CA certificates, usually the ca-certificates package"
-        }
-        _ => "has no valid TLS certificate: nothing was sent; ask the operator",
-    }
+    catalogue::line(id, [("cause", cause.into())])
 }
 
 /// Returns the warning for messages resent to a contact who had already confirmed them.

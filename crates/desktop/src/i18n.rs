@@ -1,6 +1,8 @@
 //! Localisation: all UI strings in the user's language.
 //!
-//! The strings are in `locales/LANGUAGE/*.ftl` (Project Fluent), one file per area of the UI.
+//! The strings are in `locales/LANGUAGE/*.ftl` (Project Fluent), one file per area of the UI,
+//! and in the catalogue of `api` if another front end uses them too.
+//!
 //! English is complete and is the fallback for other languages. Interpolated names are
 //! bidi-isolated, so that a Hebrew name does not reorder the words around it.
 

@@ -78,38 +78,8 @@ impl NoticeText {
 
     /// The text for a request that the node rejected with `kind` and the English `message`.
     pub fn rejected(kind: ErrorKind, message: &str) -> Self {
-        let detailed = |id| Self::detailed(id, message);
-        match kind {
-            ErrorKind::UnknownWho | ErrorKind::NotAContact => Self::Message("error-not-a-contact"),
-            ErrorKind::Yourself => Self::Message("people-add-found-mine"),
-            ErrorKind::TextEmpty => Self::Message("error-text-empty"),
-            ErrorKind::CardOutdated => Self::Message("error-card-outdated"),
-            ErrorKind::NoSuchMessage => Self::Message("error-no-message"),
-            ErrorKind::NoSuchRequest => Self::Message("people-request-gone"),
-            ErrorKind::Offline => Self::Message("error-offline"),
-            ErrorKind::Stopping => Self::Message("error-stopping"),
-            ErrorKind::NotAllowed => Self::Message("error-not-allowed"),
-            ErrorKind::Unsupported => detailed("error-unsupported"),
-            ErrorKind::GroupRefused => detailed("view-group-refused"),
-            ErrorKind::Busy => Self::Message("error-busy"),
-            ErrorKind::BadAddress | ErrorKind::BadCard => detailed("people-invite-made-wrongly"),
-            ErrorKind::Blocked => detailed("error-blocked"),
-            ErrorKind::TextTooLong | ErrorKind::TooLong => detailed("error-text-too-long"),
-            ErrorKind::BadName => detailed("error-name"),
-            ErrorKind::NotReached => detailed("error-unreachable"),
-            ErrorKind::NoSuchNetwork => detailed("error-no-network"),
-            ErrorKind::StoreFailed => detailed("error-database"),
-            ErrorKind::KeysFailed | ErrorKind::NoteFailed => detailed("error-profile-file"),
-            ErrorKind::SettingsFailed => detailed("error-settings-save"),
-            ErrorKind::BadSetting => detailed("error-setting"),
-            ErrorKind::TimerChanged => Self::Message("files-error-timer"),
-            ErrorKind::LocationRemains => Self::Message("files-error-location"),
-            ErrorKind::FileTooLarge => detailed("files-error-too-large"),
-            ErrorKind::FileFailed => detailed("files-error-file"),
-            ErrorKind::NoWebApp => Self::Message("phones-not-built"),
-            ErrorKind::NoFile => Self::Message("files-error-no-file"),
-            _ => detailed("error-unexpected"),
-        }
+        let id = kind.text_id();
+        if kind.needs_detail() { Self::detailed(id, message) } else { Self::Message(id) }
     }
 
     /// The text in the language of `words`.

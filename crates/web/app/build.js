@@ -8,6 +8,7 @@ import { basename, join, resolve } from "node:path";
 import { brotliCompressSync, gzipSync } from "node:zlib";
 import { build } from "esbuild";
 
+const CATALOGUE = "../../api/locales";
 const DESKTOP = "../../desktop";
 const ICONS = { "icon.png": "128.png", "icon256.png": "256.png", "icon512.png": "512.png" };
 
@@ -49,10 +50,10 @@ async function bundle(entry, options) {
   return basename(Object.entries(metafile?.outputs ?? {}).find(([, output]) => output.entryPoint === entry)?.[0] ?? "");
 }
 
-/** Returns the source of each message in these Fluent files, by id. @type {(paths: string[]) => Map<string, string>} */
+/** Returns the source of each message in these Fluent files, by id, without the CLI's attributes. @type {(paths: string[]) => Map<string, string>} */
 function readMessages(paths) {
   const text = paths.map((path) => readFileSync(path, "utf8")).join("\n");
-  return new Map([...text.matchAll(/^([a-z][\w-]*) *=.*(?:\n(?:[ }].*|(?=\n ))$)*/gm)].map(([source, id]) => [id, source]));
+  return new Map([...text.matchAll(/^([a-z][\w-]*) *=.*(?:\n(?:[ }].*|(?=\n ))$)*/gm)].map(([source, id]) => [id, source.split("\n    .")[0]]));
 }
 
 /** Adds a file per language, with the texts of views and the messages whose ids the source has as strings. @type {() => Record<string, string>} */
@@ -60,15 +61,16 @@ function addLocales() {
   const sources = readdirSync("src", { recursive: true, encoding: "utf8" }).filter((path) => /\.tsx?$/.test(path));
   const code = sources.map((path) => readFileSync(join("src", path), "utf8")).join("\n");
   const literals = [...new Set([...code.matchAll(/"([a-z][a-z-]*)"/g)].map(([, id]) => id))];
-  const languages = readdirSync(`${DESKTOP}/locales`).map((language) => {
-    const folder = `${DESKTOP}/locales/${language}`;
-    const messages = readMessages([...readdirSync(folder).map((name) => `${folder}/${name}`), `locales/${language}.ftl`, `../../api/locales/${language}/views.ftl`]);
+  const languages = readdirSync(CATALOGUE).map((language) => {
+    const folder = `${CATALOGUE}/${language}`;
+    const messages = readMessages([...readdirSync(folder).map((name) => `${folder}/${name}`), `locales/${language}.ftl`]);
     return { language, messages };
   });
   const english = languages.find(({ language }) => language === "en")?.messages ?? new Map();
   const prefixes = new Set([...english.keys()].filter((id) => id.includes("-")).map((id) => id.split("-")[0]));
   const chosenByEngine = [...english.keys()].filter((id) => id.startsWith("view-"));
-  const ids = [...new Set([...literals, ...chosenByEngine])].filter((id) => english.has(id) || (id.includes("-") && prefixes.has(id.split("-")[0])));
+  const translated = new Set([...code.matchAll(/\bt\("([a-z-]+)"/g)].map(([, id]) => id));
+  const ids = [...new Set([...literals, ...chosenByEngine])].filter((id) => translated.has(id) || english.has(id) || (id.includes("-") && prefixes.has(id.split("-")[0])));
   return Object.fromEntries(
     languages.map(({ language, messages }) => {
       const missing = ids.filter((id) => !messages.has(id));

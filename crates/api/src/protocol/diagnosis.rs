@@ -1,5 +1,8 @@
 //! Raw network statistics of a node. Interpreting them is left to the client.
 
+mod catalogue;
+mod relay_text;
+
 use serde::{Deserialize, Serialize};
 
 /// The response to `diagnose`.

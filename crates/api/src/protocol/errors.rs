@@ -104,3 +104,64 @@ pub enum ErrorKind {
     #[serde(other)]
     Other,
 }
+
+impl ErrorKind {
+    /// Returns the id of the message in the [catalogue](super::Text::catalogue) that describes this
+    /// kind. The message has no arguments.
+    pub const fn text_id(self) -> &'static str {
+        match self {
+            Self::UnknownWho | Self::NotAContact => "error-not-a-contact",
+            Self::Yourself => "people-add-found-mine",
+            Self::TextEmpty => "error-text-empty",
+            Self::CardOutdated => "error-card-outdated",
+            Self::NoSuchMessage => "error-no-message",
+            Self::NoSuchRequest => "people-request-gone",
+            Self::Offline => "error-offline",
+            Self::Stopping => "error-stopping",
+            Self::NotAllowed => "error-not-allowed",
+            Self::Unsupported => "error-unsupported",
+            Self::GroupRefused => "view-group-refused",
+            Self::Busy => "error-busy",
+            Self::BadAddress | Self::BadCard => "people-invite-made-wrongly",
+            Self::Blocked => "error-blocked",
+            Self::TextTooLong | Self::TooLong => "error-text-too-long",
+            Self::BadName => "error-name",
+            Self::NotReached => "error-unreachable",
+            Self::NoSuchNetwork => "error-no-network",
+            Self::StoreFailed => "error-database",
+            Self::KeysFailed | Self::NoteFailed => "error-profile-file",
+            Self::SettingsFailed => "error-settings-save",
+            Self::BadSetting => "error-setting",
+            Self::TimerChanged => "files-error-timer",
+            Self::LocationRemains => "files-error-location",
+            Self::FileTooLarge => "files-error-too-large",
+            Self::FileFailed => "files-error-file",
+            Self::NoWebApp => "phones-not-built",
+            Self::NoFile => "files-error-no-file",
+            _ => "error-unexpected",
+        }
+    }
+
+    /// True if [`RequestError::message`] may say more than the translated text, such as a path, a
+    /// limit or the cause, so that a client shows both.
+    pub const fn needs_detail(self) -> bool {
+        !matches!(
+            self,
+            Self::UnknownWho
+                | Self::NotAContact
+                | Self::Yourself
+                | Self::TextEmpty
+                | Self::CardOutdated
+                | Self::NoSuchMessage
+                | Self::NoSuchRequest
+                | Self::Offline
+                | Self::Stopping
+                | Self::NotAllowed
+                | Self::Busy
+                | Self::TimerChanged
+                | Self::LocationRemains
+                | Self::NoWebApp
+                | Self::NoFile
+        )
+    }
+}

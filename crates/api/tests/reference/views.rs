@@ -1,5 +1,7 @@
 //! The fixture that is generated from the views.
 
+mod texts;
+
 use serde_json::json;
 use tortalk_api::protocol::{ChatStatus, Notice, Severity, Text, TimelineItem, view_messages};
 

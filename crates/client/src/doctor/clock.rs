@@ -37,21 +37,12 @@ pub(super) fn check(
         ClockComparison::InSync | ClockComparison::NoPeers => {}
     }
     if now < EARLIEST_MS {
-        let said = says!(
-            "clock-long-ago",
-            "the system clock is far in the past ({time}): correct it",
-            time = time_format::day_and_time(now),
-        );
+        let said = says!("clock-long-ago", time = time_format::day_and_time(now));
         return found.wrong(Check::Clock, said);
     }
     if let Some(relay) = judged {
-        let said = says!(
-            "clock-certificate",
-            "the certificate of relay {url} is not valid according to the system clock: correct \
-             the clock",
-            time = time_format::day_and_time(now),
-            url = &*relay.url,
-        );
+        let said =
+            says!("clock-certificate", time = time_format::day_and_time(now), url = &*relay.url);
         return found.wrong(Check::Clock, said);
     }
     // Strangers prove nothing, so any contact or relay overrules them.
@@ -62,21 +53,12 @@ pub(super) fn check(
     let newest = latest_message.max(newest_file(dir)).unwrap_or(0);
     let behind = newest.saturating_sub(now);
     if behind > TOLERANCE_MS {
-        let said = says!(
-            "clock-behind-stored",
-            "the system clock is {off_ms} behind the newest data in this profile: check the clock",
-            off_ms = Value::Span(behind),
-        );
+        let said = says!("clock-behind-stored", off_ms = Value::Span(behind));
         return found.wrong(Check::Clock, said);
     }
-    let beside = match clocks.len() {
-        0 => "; no one is connected to compare it with".to_owned(),
-        1 => "; compared with 1 other clock".to_owned(),
-        count => format!("; compared with {count} other clocks"),
-    };
     let others = clocks.len();
     let time = time_format::day_and_time(now);
-    found.good(Check::Clock, says!("clock-right", "{time}{beside}", time = time, others = others));
+    found.good(Check::Clock, says!("clock-right", time = time, others = others));
 }
 
 /// The result of comparing our clock with others.
@@ -106,39 +88,17 @@ fn compare_clocks(clocks: &[ClockLine]) -> ClockComparison {
         offsets.sort_unstable();
         let off = Value::Span(offsets[offsets.len() / 2]);
         return ClockComparison::LocalOff(if is_behind {
-            says!(
-                "clock-behind",
-                "the system clock is {off_ms} behind {count} other clocks: correct it",
-                off_ms = off,
-                count = most.len(),
-            )
+            says!("clock-behind", off_ms = off, count = most.len())
         } else {
-            says!(
-                "clock-ahead",
-                "the system clock is {off_ms} ahead of {count} other clocks: correct it",
-                off_ms = off,
-                count = most.len(),
-            )
+            says!("clock-ahead", off_ms = off, count = most.len())
         });
     }
     if clocks.len() == 1 {
-        let (off, named) = (Value::Span(first.offset_ms.unsigned_abs()), named(first));
+        let (off, owner) = (Value::Span(first.offset_ms.unsigned_abs()), named(first));
         return ClockComparison::LocalOff(if is_behind {
-            says!(
-                "clock-behind-one",
-                "the system clock is {off_ms} behind the clock of {named}: correct whichever is \
-                 wrong",
-                off_ms = off,
-                whose = &*first.whose,
-            )
+            says!("clock-behind-one", off_ms = off, whose = &*first.whose, owner = owner)
         } else {
-            says!(
-                "clock-ahead-one",
-                "the system clock is {off_ms} ahead of the clock of {named}: correct whichever is \
-                 wrong",
-                off_ms = off,
-                whose = &*first.whose,
-            )
+            says!("clock-ahead-one", off_ms = off, whose = &*first.whose, owner = owner)
         });
     }
     ClockComparison::PeersOff(off.into_iter().map(peer_clock_finding).collect())
@@ -147,40 +107,18 @@ fn compare_clocks(clocks: &[ClockLine]) -> ClockComparison {
 fn carriers_finding(offset_ms: i64) -> FindingText {
     let off = Value::Span(offset_ms.unsigned_abs());
     if offset_ms > 0 {
-        says!(
-            "clock-behind-carriers",
-            "the system clock is at least {off_ms} behind the devices that carry for everyone, \
-             which may drop your messages: correct whichever clock is wrong",
-            off_ms = off,
-        )
+        says!("clock-behind-carriers", off_ms = off)
     } else {
-        says!(
-            "clock-ahead-carriers",
-            "the system clock is at least {off_ms} ahead of the devices that carry for everyone, \
-             which may drop your messages: correct whichever clock is wrong",
-            off_ms = off,
-        )
+        says!("clock-ahead-carriers", off_ms = off)
     }
 }
 
 fn peer_clock_finding(clock: &ClockLine) -> FindingText {
-    let (off, named) = (Value::Span(clock.offset_ms.unsigned_abs()), named(clock));
+    let (off, owner) = (Value::Span(clock.offset_ms.unsigned_abs()), named(clock));
     if clock.offset_ms > 0 {
-        says!(
-            "clock-of-ahead",
-            "the clock of {named} is {off_ms} ahead of this computer's: tell them, or check your \
-             own clock",
-            off_ms = off,
-            whose = &*clock.whose,
-        )
+        says!("clock-of-ahead", off_ms = off, whose = &*clock.whose, owner = owner)
     } else {
-        says!(
-            "clock-of-behind",
-            "the clock of {named} is {off_ms} behind this computer's: tell them, or check your own \
-             clock",
-            off_ms = off,
-            whose = &*clock.whose,
-        )
+        says!("clock-of-behind", off_ms = off, whose = &*clock.whose, owner = owner)
     }
 }
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use tortalk_node::control::protocol::{
-    ChatDelay, FileWait, NoRouteReason, ProblemKind, Request, Response, Text,
+    ChatDelay, FileWait, NoRouteReason, ProblemKind, Request, Response,
 };
 
 use super::{Check, FindingText, Findings, Value, Verdict, says};
@@ -48,14 +48,9 @@ async fn check_files(session: &Session, found: &mut Findings) {
         waiting.extend(stalled.map(|item| (item.message.name.clone(), item.is_mine())));
     }
     for (who, is_mine) in waiting {
-        let who = who.as_str();
-        let id = if is_mine { "view-file-no-room" } else { "view-file-no-room-here" };
-        let line = [id, "view-file-no-room-advice"]
-            .map(|id| views::english(&Text::new(id).with("name", who)))
-            .join(" ");
         let said = match is_mine {
-            true => says!("file-no-room", "{line}", name = who),
-            false => says!("file-no-room-here", "{line}", name = who),
+            true => says!("file-no-room", name = who),
+            false => says!("file-no-room-here", name = who),
         };
         found.wrong(Check::Contacts, said);
     }

@@ -11,8 +11,7 @@ pub(super) fn check(links: &[DirectLink], found: &mut Findings) {
     for link in links {
         let name = text::one_line(&link.name);
         if link.state == DirectState::Up {
-            let said = says!("direct-up", "a direct link to {name} is up", name = name);
-            found.good(Check::Direct, said);
+            found.good(Check::Direct, says!("direct-up", name = name));
         } else if link.reason == Some(DirectReason::NoPath) {
             found.note(Check::Direct, explain(link, name));
         }
@@ -22,42 +21,12 @@ pub(super) fn check(links: &[DirectLink], found: &mut Findings) {
 /// Names the first cause that the user can change, or else the contact's.
 fn explain(link: &DirectLink, name: String) -> FindingText {
     match (link.own_nat, link.their_nat) {
-        (Some(Nat::NoServer), _) => says!(
-            "direct-no-server",
-            "no direct link to {name}, because no STUN server has seen a public address of yours: \
-             ask your relay's operator to enable STUN, or set `network.stun` to a server outside \
-             your private network",
-            name = name,
-        ),
-        (Some(Nat::NoResponse), _) => says!(
-            "direct-udp-blocked",
-            "no direct link to {name}, because no STUN server replied: this network, or the \
-             server's firewall, blocks UDP",
-            name = name,
-        ),
-        (_, Some(Nat::NoServer | Nat::NoResponse)) => says!(
-            "direct-peer-no-address",
-            "no direct link to {name}, because no STUN server has seen a public address of \
-             theirs, or they cannot use UDP",
-            name = name,
-        ),
-        (Some(Nat::Symmetric), _) => says!(
-            "direct-symmetric",
-            "no direct link to {name}, because you are behind a symmetric NAT, as is common on \
-             mobile and company networks: try another network",
-            name = name,
-        ),
-        (_, Some(Nat::Symmetric)) => says!(
-            "direct-peer-symmetric",
-            "no direct link to {name}, because they are behind a symmetric NAT: they could try \
-             another network",
-            name = name,
-        ),
-        _ => says!(
-            "direct-no-path",
-            "no direct link to {name}: a router or firewall between you dropped the probes",
-            name = name,
-        ),
+        (Some(Nat::NoServer), _) => says!("direct-no-server", name = name),
+        (Some(Nat::NoResponse), _) => says!("direct-udp-blocked", name = name),
+        (_, Some(Nat::NoServer | Nat::NoResponse)) => says!("direct-peer-no-address", name = name),
+        (Some(Nat::Symmetric), _) => says!("direct-symmetric", name = name),
+        (_, Some(Nat::Symmetric)) => says!("direct-peer-symmetric", name = name),
+        _ => says!("direct-no-path", name = name),
     }
 }
 

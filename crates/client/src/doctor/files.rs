@@ -23,37 +23,18 @@ pub(super) fn check_access(dir: &Path) -> Result<(), FindingText> {
     let metadata = match fs::metadata(dir) {
         Ok(metadata) => metadata,
         Err(error) if error.kind() == ErrorKind::PermissionDenied => {
-            return Err(says!(
-                "profile-out-of-reach",
-                "{dir}: permission denied on a parent folder: run this as the profile's owner, or \
-                 choose another --profile",
-                dir = shown(),
-            ));
+            return Err(says!("profile-out-of-reach", dir = shown()));
         }
         Err(_) => return Ok(()),
     };
     if !metadata.is_dir() {
-        return Err(says!(
-            "profile-no-folder",
-            "{dir}: not a folder: specify the profile's folder",
-            dir = shown(),
-        ));
+        return Err(says!("profile-no-folder", dir = shown()));
     }
     if let Some(user) = system::belongs_to_another(&metadata) {
-        return Err(says!(
-            "profile-of-another",
-            "{dir}: this profile belongs to another user (uid {user}): run this as that user, or \
-             choose another --profile",
-            dir = shown(),
-            user = u64::from(user),
-        ));
+        return Err(says!("profile-of-another", dir = shown(), user = u64::from(user)));
     }
     if fs::read_dir(dir).is_err() || fs::metadata(dir.join(".")).is_err() {
-        return Err(says!(
-            "profile-closed",
-            "{dir}: permission denied: chmod 700 '{dir}'",
-            dir = shown(),
-        ));
+        return Err(says!("profile-closed", dir = shown()));
     }
     Ok(())
 }
@@ -67,11 +48,9 @@ pub(super) fn check_copies(dir: &Path, found: &mut Findings) {
     for copy in profiles::copies_before_restore(dir) {
         let folder = copy.display().to_string();
         let finding = if unprotected.contains(&copy) {
-            let line = crate::strings::unprotected_copy(&copy);
-            says!("unprotected-copy", "{line}", folder = folder)
+            says!("unprotected-copy", folder = folder)
         } else {
-            let line = crate::strings::copy_with_own_passphrase(&copy);
-            says!("copy-with-own-passphrase", "{line}", folder = folder)
+            says!("copy-with-own-passphrase", folder = folder)
         };
         found.note(Check::Rights, finding);
     }
@@ -86,18 +65,16 @@ pub(super) async fn check_profile(
     let profile = match profiles::open(dir, ask) {
         Ok(profile) => profile,
         Err(OpenProfileError::NeedsPassphrase { .. }) => {
-            let said = says!("profile-locked", "not checked because it needs a passphrase");
-            found.note(Check::Profile, said);
+            found.note(Check::Profile, says!("profile-locked"));
             return None;
         }
         Err(error) => {
-            let said = says!("profile-fails", "{error}", error = error.to_string());
-            found.wrong(Check::Profile, said);
+            found.wrong(Check::Profile, says!("profile-fails", error = error.to_string()));
             return None;
         }
     };
     let shown = dir.display().to_string();
-    found.good(Check::Profile, says!("profile-opens", "{dir} can be opened", dir = shown));
+    found.good(Check::Profile, says!("profile-opens", dir = shown));
     let latest = async {
         let session = Session::start(profile, Reach::Profile).await?;
         session
@@ -135,12 +112,11 @@ async fn latest_message(session: &Session) -> Result<Option<u64>, SessionError> 
 fn report_messages(latest: Result<Option<u64>, SessionError>, found: &mut Findings) -> Option<u64> {
     match latest {
         Ok(latest) => {
-            found.good(Check::Messages, says!("messages-readable", "readable"));
+            found.good(Check::Messages, says!("messages-readable"));
             latest
         }
         Err(error) => {
-            let said = says!("messages-fail", "{error}", error = error.to_string());
-            found.wrong(Check::Messages, said);
+            found.wrong(Check::Messages, says!("messages-fail", error = error.to_string()));
             None
         }
     }
@@ -149,14 +125,9 @@ fn report_messages(latest: Result<Option<u64>, SessionError>, found: &mut Findin
 pub(super) fn check_folder(dir: &Path, settings: Option<&Settings>, found: &mut Findings) {
     let Ok(metadata) = fs::metadata(dir) else { return };
     if system::is_closed_to_others(&metadata) {
-        found.good(Check::Rights, says!("folder-closed", "only you can access the profile folder"));
+        found.good(Check::Rights, says!("folder-closed"));
     } else {
-        let said = says!(
-            "folder-open",
-            "other users can access the profile folder: chmod 700 '{dir}'",
-            dir = dir.display().to_string(),
-        );
-        found.wrong(Check::Rights, said);
+        found.wrong(Check::Rights, says!("folder-open", dir = dir.display().to_string()));
     }
     // The database may be on another disk.
     let store = settings.and_then(|settings| settings.storage.path.parent());
@@ -167,27 +138,15 @@ pub(super) fn check_folder(dir: &Path, settings: Option<&Settings>, found: &mut 
         Ok(free) => {
             let free = free.unwrap_or(u64::MAX);
             if free < DISK_BYTES_MIN {
-                let full = if free < MIB { "full" } else { "nearly full" };
-                let said = says!(
-                    "disk-full",
-                    "the profile's disk is {full}, with only {free_mib} MiB left: free some space",
-                    free_mib = free / MIB,
-                );
-                found.wrong(Check::Disk, said);
+                found.wrong(Check::Disk, says!("disk-full", free_mib = free / MIB));
                 // That the last small write has succeeded says nothing about the next message.
                 found.0.retain(|finding| free >= MIB || finding.id != "store-works");
             } else {
-                let said = says!("disk-free", "{free_mib} MiB free", free_mib = free / MIB);
-                found.good(Check::Disk, said);
+                found.good(Check::Disk, says!("disk-free", free_mib = free / MIB));
             }
         }
         Err(error) => {
-            let said = says!(
-                "disk-unknown",
-                "cannot determine the free space ({error})",
-                error = error.to_string(),
-            );
-            found.note(Check::Disk, said);
+            found.note(Check::Disk, says!("disk-unknown", error = error.to_string()));
         }
     }
 }

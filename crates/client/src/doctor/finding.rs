@@ -6,6 +6,8 @@ use std::fmt;
 
 use tortalk_node::control::protocol::Notice;
 
+use crate::strings::catalogue;
+
 /// A value interpolated into a finding.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
@@ -70,18 +72,26 @@ pub(super) struct FindingText {
     pub(super) values: BTreeMap<&'static str, Value>,
 }
 
-/// Builds a finding's text from a stable id, a format string and its values: `says!("disk-free",
-/// "{free_mib} MiB are free", free_mib = free / MIB)`. Values that clients do not need can be
-/// captured from the surrounding scope.
+impl FindingText {
+    /// Words a finding with the catalogue's message `doctor-ID`.
+    pub(super) fn new(id: &'static str, values: BTreeMap<&'static str, Value>) -> Self {
+        let args = values.iter().map(|(name, value)| match value {
+            Value::Number(number) => (*name, number.into()),
+            other => (*name, other.to_string().into()),
+        });
+        Self { id, line: catalogue::line(&format!("doctor-{id}"), args), values }
+    }
+}
+
+/// Builds a finding's text from a stable id and the arguments of its message:
+/// `says!("disk-free", free_mib = free / MIB)`.
 macro_rules! says {
-    ($id:literal, $line:literal $(, $name:ident = $value:expr)* $(,)?) => {{
-        $(let $name = $crate::doctor::Value::from($value);)*
-        $crate::doctor::finding::FindingText {
-            id: $id,
-            line: format!($line),
-            values: [$((stringify!($name), $name)),*].into(),
-        }
-    }};
+    ($id:literal $(, $name:ident = $value:expr)* $(,)?) => {
+        $crate::doctor::finding::FindingText::new(
+            $id,
+            [$((stringify!($name), $crate::doctor::Value::from($value))),*].into(),
+        )
+    };
 }
 
 pub(super) use says;

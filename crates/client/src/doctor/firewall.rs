@@ -63,12 +63,11 @@ pub(super) fn check(
     };
     Some(says!(
         "firewall-on",
-        "{name} is active, so others can connect only if it allows TCP port {port} and UDP port \
-         {udp}: `{command}`",
+        clients = "peers",
         name = name,
         port = port,
         udp = udp,
-        command = command,
+        command = command
     ))
 }
 

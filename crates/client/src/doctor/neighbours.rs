@@ -133,32 +133,14 @@ impl NeighbourCheck<'_> {
             match reach {
                 Reachability::Connected => {}
                 Reachability::Refused => {
-                    let said = says!(
-                        "neighbour-refuses",
-                        "{address} sends beacons, but nothing is listening on its port {port}",
-                        address = ip,
-                        port = port,
-                    );
+                    let said = says!("neighbour-refuses", address = ip, port = port);
                     found.note(Check::Neighbours, said);
                 }
                 Reachability::Forbidden => {
-                    let said = says!(
-                        "firewall-keeps-in",
-                        "this computer's firewall blocks connections to {address}: allow outgoing \
-                         TCP",
-                        address = ip,
-                    );
-                    found.wrong(Check::Firewall, said);
+                    found.wrong(Check::Firewall, says!("firewall-keeps-in", address = ip));
                 }
                 Reachability::PortFiltered => {
-                    let said = says!(
-                        "neighbour-blocked",
-                        "{address} responds, but not on TCP port {port}: a firewall on either side \
-                         is dropping the connection; allow that port on their side, and outgoing \
-                         TCP on yours",
-                        address = ip,
-                        port = port,
-                    );
+                    let said = says!("neighbour-blocked", address = ip, port = port);
                     // Dials to other peers work, so the firewall is on that peer.
                     if self.is_dialled_from_here(&interface) {
                         found.note(Check::Neighbours, said);
@@ -176,22 +158,9 @@ impl NeighbourCheck<'_> {
                     && self.interface_of(&tried.address) == interface
             };
             if self.has_link(&interface) || tried.iter().any(other) {
-                let said = says!(
-                    "neighbours-silent",
-                    "only beacons arrive from {addresses}, although other peers are reachable: a \
-                     firewall on their side may be dropping all traffic",
-                    addresses = shown,
-                );
-                found.note(Check::Neighbours, said);
+                found.note(Check::Neighbours, says!("neighbours-silent", addresses = shown));
             } else {
-                let said = says!(
-                    "neighbours-apart",
-                    "beacons from {addresses} arrive on {interface}, but no other traffic gets \
-                     through: either this network uses client isolation or firewalls drop \
-                     everything; use another network or a relay",
-                    addresses = shown,
-                    interface = interface,
-                );
+                let said = says!("neighbours-apart", addresses = shown, interface = interface);
                 found.wrong(Check::Neighbours, said);
             }
         }
@@ -211,13 +180,7 @@ impl NeighbourCheck<'_> {
             }
             let ip = link.address.parse::<SocketAddr>().map(|address| address.ip().to_string());
             let ip = ip.unwrap_or_else(|_| link.address.clone());
-            let line = says!(
-                "multicast-lost",
-                "{address} is connected, but no beacons arrive on {interface}: either this network \
-                 drops multicast or that peer is hidden; add addresses with `tortalk peers add`",
-                address = ip,
-                interface = interface,
-            );
+            let line = says!("multicast-lost", address = ip, interface = interface);
             found.wrong(Check::Multicast, line);
             said = true;
         }
@@ -232,27 +195,11 @@ impl NeighbourCheck<'_> {
         let dialled = self.diagnosis.links.iter().filter(|link| link.dialled).count();
         let is_loopback = |interface: &Interface| interface.kind == InterfaceKind::Loopback;
         if heard == 0 && links == 0 && self.chosen.iter().all(is_loopback) {
-            let said = says!(
-                "neighbours-loopback",
-                "no beacons received: only the loopback interface is selected, so other computers \
-                 are not discovered; see `interfaces` in settings.toml"
-            );
-            found.note(Check::Neighbours, said);
+            found.note(Check::Neighbours, says!("neighbours-loopback"));
         } else if heard == 0 && links == 0 && settings.network.beacons {
-            let said = says!(
-                "neighbours-none",
-                "no beacons received: either no one is nearby or this network drops multicast; you \
-                 can add addresses with `tortalk peers add`"
-            );
-            found.note(Check::Neighbours, said);
+            found.note(Check::Neighbours, says!("neighbours-none"));
         } else {
-            let said = says!(
-                "neighbours-here",
-                "{heard} discovered, {linked} connected ({dialled} outgoing)",
-                heard = heard,
-                linked = links,
-                dialled = dialled,
-            );
+            let said = says!("neighbours-here", heard = heard, linked = links, dialled = dialled);
             found.good(Check::Neighbours, said);
         }
     }

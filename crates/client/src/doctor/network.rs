@@ -32,8 +32,7 @@ pub(super) async fn check(
     let status = node.map(|node| &node.status);
     match status {
         Some(status) => {
-            let said = says!("port-open", "{port} is in use by torTalk", port = status.port);
-            found.good(Check::Port, said);
+            found.good(Check::Port, says!("port-open", port = status.port));
             check_firewall(status.port, &chosen, node, found).await;
         }
         None => {
@@ -83,37 +82,19 @@ fn check_port(settings: &Settings, found: &mut Findings) -> Option<(Vec<TcpListe
     let port = set.unwrap_or(DEFAULT_PORT);
     match (listen(port), set) {
         (Ok((listeners, port)), _) => {
-            found.good(Check::Port, says!("port-free", "{port} is free", port = port));
+            found.good(Check::Port, says!("port-free", port = port));
             return Some((listeners, port));
         }
         (Err(error), None) if error.kind() == ErrorKind::AddrInUse => {
-            let said = says!(
-                "port-in-use",
-                "{port} is in use: torTalk will pick a free port",
-                port = port
-            );
-            found.good(Check::Port, said);
+            found.good(Check::Port, says!("port-in-use", port = port));
         }
         (Err(error), _) if error.kind() == ErrorKind::AddrInUse => {
             let by = holder::listener(port);
             let by = by.map_or_else(|| "another program".to_owned(), holder::process);
-            let said = says!(
-                "port-taken",
-                "port {port} is in use by {by}: stop that program, or choose another `tcp_port` in \
-                 settings.toml",
-                port = port,
-                by = by,
-            );
-            found.wrong(Check::Port, said);
+            found.wrong(Check::Port, says!("port-taken", port = port, by = by));
         }
         (Err(error), _) => {
-            let said = says!(
-                "port-unusable",
-                "cannot listen on port {port} ({error}): choose another `tcp_port` in \
-                 settings.toml",
-                port = port,
-                error = error.to_string(),
-            );
+            let said = says!("port-unusable", port = port, error = error.to_string());
             found.wrong(Check::Port, said);
         }
     }
@@ -142,12 +123,7 @@ fn check_interfaces(choice: &InterfaceChoice, found: &mut Findings) -> Vec<Inter
     let all = match interfaces::all() {
         Ok(all) => all,
         Err(error) => {
-            let said = says!(
-                "interfaces-unknown",
-                "cannot list the network interfaces ({error})",
-                error = error.to_string(),
-            );
-            found.wrong(Check::Interfaces, said);
+            found.wrong(Check::Interfaces, says!("interfaces-unknown", error = error.to_string()));
             return Vec::new();
         }
     };
@@ -158,18 +134,12 @@ fn check_interfaces(choice: &InterfaceChoice, found: &mut Findings) -> Vec<Inter
     };
     let named = |names: &BTreeSet<String>| names.iter().cloned().collect::<Vec<_>>().join(", ");
     let here = names(&chosen);
-    let used = |here| says!("interfaces-used", "{names}", names = named(here));
+    let used = |here| says!("interfaces-used", names = named(here));
     match choice {
         InterfaceChoice::Named(wanted) => {
             match wanted.iter().find(|name| !here.contains(name.as_str())) {
                 Some(name) => {
-                    let said = says!(
-                        "interface-missing",
-                        "interface `{name}` from settings.toml is not up: connect it or remove it \
-                         from the list",
-                        name = &**name,
-                    );
-                    found.wrong(Check::Interfaces, said);
+                    found.wrong(Check::Interfaces, says!("interface-missing", name = &**name));
                 }
                 None => found.good(Check::Interfaces, used(&here)),
             }
@@ -179,22 +149,9 @@ fn check_interfaces(choice: &InterfaceChoice, found: &mut Findings) -> Vec<Inter
             if chosen.iter().any(|interface| interface.kind != InterfaceKind::Loopback) {
                 found.good(Check::Interfaces, used(&here));
             } else if others.is_empty() {
-                let said = says!(
-                    "interfaces-none",
-                    "this computer is not connected to a network: any Wi-Fi will do, even a \
-                     phone's hotspot without internet, and so will a network cable between two \
-                     computers; or carry messages on a USB stick with `tortalk bundle FOLDER`"
-                );
-                found.wrong(Check::Interfaces, said);
+                found.wrong(Check::Interfaces, says!("interfaces-none"));
             } else {
-                let said = says!(
-                    "interfaces-virtual",
-                    "this computer is connected only through {names}, and tunnels, bridges and \
-                     virtual interfaces are skipped: connect to a network, or list them under \
-                     `interfaces` in settings.toml",
-                    names = named(&others),
-                );
-                found.wrong(Check::Interfaces, said);
+                found.wrong(Check::Interfaces, says!("interfaces-virtual", names = named(&others)));
             }
         }
     }
@@ -235,18 +192,16 @@ async fn check_firewall(
         None => match firewall::check(Path::new("/"), port, chosen, diagnosis) {
             Some(said) => found.note(Check::Firewall, said),
             None => {
-                let said = says!("firewall-lets", "this computer can connect to its own port");
-                found.good(Check::Firewall, said);
+                found.good(Check::Firewall, says!("firewall-lets"));
             }
         },
         Some((interface, kind)) => {
-            let what = if kind == ErrorKind::TimedOut { "dropped" } else { "refused" };
+            let outcome = if kind == ErrorKind::TimedOut { "dropped" } else { "refused" };
             let said = says!(
                 "firewall-blocks",
-                "connections to {address} on TCP port {port} are {what} by this computer's \
-                 firewall: allow that port",
                 address = interface.ip.to_string(),
                 port = port,
+                outcome = outcome
             );
             found.wrong(Check::Firewall, said);
         }
@@ -266,15 +221,10 @@ fn address_of(interface: &Interface, port: u16) -> SocketAddr {
 fn check_visibility(settings: &Settings, is_hidden: bool, found: &mut Findings) {
     let network = &settings.network;
     if is_hidden {
-        let said = says!(
-            "hidden",
-            "you are hidden: no one on this network can see you, and you cannot discover anyone"
-        );
-        found.note(Check::Visibility, said);
+        found.note(Check::Visibility, says!("hidden"));
     }
     if !network.beacons && !network.mdns {
-        let said =
-            says!("discovery-off", "beacons and mDNS are off: only known addresses are dialled");
+        let said = says!("discovery-off");
         found.note(Check::Discovery, said);
     }
 }
@@ -296,8 +246,7 @@ fn report_multicast(probed: &[Probed], found: &mut Findings) {
         }
     }
     if back {
-        let said = says!("multicast-works", "this computer receives its own beacons");
-        found.good(Check::Multicast, said);
+        found.good(Check::Multicast, says!("multicast-works"));
     }
 }
 
@@ -306,46 +255,39 @@ fn partly_lost(probed: &Probed) -> FindingText {
     let line = lost(&format!("from {}", probed.ip), probed).line;
     says!(
         "multicast-partial",
-        "{line}",
+        error = line,
         interface = &*probed.interface,
-        address = probed.ip.to_string(),
+        address = probed.ip.to_string()
     )
 }
 
 /// Describes a failed probe. `place` starts the message.
 fn lost(place: &str, probed: &Probed) -> FindingText {
     let (port, interface) = (Groups::PROTOCOL.port, &*probed.interface);
-    let came = match probed.outcome {
+    let cause = match probed.outcome {
         Outcome::Refused(ErrorKind::PermissionDenied) => {
             "cannot be sent: this computer's firewall blocks it"
         }
         Outcome::Refused(kind) => {
             return says!(
                 "multicast-unsent",
-                "multicast {place} cannot be sent ({error}): check that this network supports \
-                 multicast",
+                place = place,
                 interface = interface,
-                error = kind.to_string(),
+                error = kind.to_string()
             );
         }
         Outcome::NoSocket(kind) => {
             return says!(
                 "multicast-unheard",
-                "multicast {place} cannot be received ({error}): check what else is using UDP port \
-                 {port}",
+                place = place,
                 interface = interface,
                 error = kind.to_string(),
-                port = port,
+                port = port
             );
         }
         Outcome::Lost | Outcome::Back => "is not received back: this computer's firewall drops it",
     };
-    says!(
-        "multicast-blocked",
-        "multicast {place} {came}; allow UDP port {port} in both directions",
-        interface = interface,
-        port = port,
-    )
+    says!("multicast-blocked", place = place, cause = cause, interface = interface, port = port)
 }
 
 #[cfg(test)]

@@ -67,8 +67,7 @@ pub(super) async fn check(dir: &Path, found: &mut Findings) -> NodePresence {
             }
             Ok(Err(SessionError::Client(ClientError::NotRunning))) => {}
             Ok(Err(error)) => {
-                let said = says!("node-fails", "{error}", error = error.to_string());
-                found.wrong(Check::Node, said);
+                found.wrong(Check::Node, says!("node-fails", error = error.to_string()));
                 return NodePresence::None;
             }
             Err(_) => {
@@ -87,11 +86,7 @@ pub(super) async fn check(dir: &Path, found: &mut Findings) -> NodePresence {
                 return NodePresence::Silent;
             }
             None => {
-                let said = says!(
-                    "node-off",
-                    "torTalk is not running, so no messages can arrive: start it with `tortalk run`"
-                );
-                found.note(Check::Node, said);
+                found.note(Check::Node, says!("node-off"));
                 return NodePresence::None;
             }
         }
@@ -106,15 +101,10 @@ pub(super) async fn check_session(session: &Session, found: &mut Findings) -> Op
             return Some(running);
         }
         Ok(Err(error)) => {
-            let said = says!("node-fails", "{error}", error = error.to_string());
-            found.wrong(Check::Node, said);
+            found.wrong(Check::Node, says!("node-fails", error = error.to_string()));
         }
         Err(_) => {
-            let said = says!(
-                "node-silent",
-                "torTalk is not responding: check whether this computer or its disk is overloaded"
-            );
-            found.wrong(Check::Node, said);
+            found.wrong(Check::Node, says!("node-silent"));
         }
     }
     None
@@ -165,34 +155,26 @@ async fn query_node(session: &Session) -> Result<NodeSnapshot, SessionError> {
 fn report_node(running: &NodeSnapshot, found: &mut Findings) {
     let status = &running.status;
     let pid = u64::from(status.pid);
-    found.good(Check::Node, says!("node-runs", "running as process {pid}", pid = pid));
+    found.good(Check::Node, says!("node-runs", pid = pid));
     if running.diagnosis.is_none() || running.safety.is_none() {
-        let said = says!(
-            "node-older",
-            "an older version is running, so some checks were skipped: restart it"
-        );
-        found.note(Check::Node, said);
+        found.note(Check::Node, says!("node-older"));
     }
     if let Some(how) = status.elsewhere {
         let line = strings::elsewhere(how);
         let said = match how {
-            Elsewhere::Card => says!("copies-before", "{line}"),
-            _ => says!("copies", "{line}"),
+            Elsewhere::Card => says!("copies-before", error = line),
+            _ => says!("copies", error = line),
         };
         found.wrong(Check::Copies, said);
     }
     if running.has_unsaved_settings {
-        let said = says!(
-            "settings-unsaved",
-            "a changed setting cannot be saved yet, and is undone if torTalk stops before then"
-        );
-        found.wrong(Check::Node, said);
+        found.wrong(Check::Node, says!("settings-unsaved"));
     }
     match &status.store_failed {
         Some(failed) => {
-            found.wrong(Check::Store, says!("store-fails", "{error}", error = &**failed));
+            found.wrong(Check::Store, says!("store-fails", error = &**failed));
         }
-        None => found.good(Check::Store, says!("store-works", "writable")),
+        None => found.good(Check::Store, says!("store-works")),
     }
 }
 
@@ -206,10 +188,5 @@ fn holder_of(dir: &Path) -> Option<Option<u32>> {
 
 fn report_unresponsive(pid: Option<u32>, found: &mut Findings) {
     let who = pid.map_or_else(|| "another process".to_owned(), holder::process);
-    let said = says!(
-        "profile-in-use",
-        "{who} has this profile open and is not responding: wait for it to exit, or stop it",
-        who = who,
-    );
-    found.wrong(Check::Process, said);
+    found.wrong(Check::Process, says!("profile-in-use", who = who));
 }

@@ -10,33 +10,24 @@ use crate::strings;
 
 pub(super) fn check(line: &PhonesLine, found: &mut Findings) {
     if let Some(error) = strings::phones::obstacle(line.state) {
-        return found.wrong(Check::Phones, says!("phones-waiting", "{error}", error = error));
+        return found.wrong(Check::Phones, says!("phones-waiting", error = error));
     }
     let address = line.address.as_ref().and_then(|address| address.parse::<SocketAddr>().ok());
     let (PhonesState::On, Some(address)) = (line.state, address) else { return };
     if line.reached {
-        let said =
-            says!("phones-reached", "a phone has reached {address}", address = address.to_string());
+        let said = says!("phones-reached", address = address.to_string());
         return found.good(Check::Phones, said);
     }
     if let Some((name, command)) = firewall::command_for_tcp(Path::new("/"), address.port()) {
         let said = says!(
             "firewall-on",
-            "{name} is active, so phones can join only if it allows TCP port {port}: `{command}`",
+            clients = "phones",
             name = name,
             port = address.port(),
-            command = command,
+            command = command
         );
         found.note(Check::Phones, said);
     }
-    let said = says!(
-        "phones-unreached",
-        "no phone has reached {address} with this code yet: if the page does not load, join the \
-         same Wi-Fi and allow TCP port {port} in the firewall. Guest and public Wi-Fi often \
-         isolates devices; then start a hotspot on this computer or on a phone, and join that with \
-         all of them",
-        port = address.port(),
-        address = address.to_string(),
-    );
+    let said = says!("phones-unreached", port = address.port(), address = address.to_string());
     found.note(Check::Phones, said);
 }

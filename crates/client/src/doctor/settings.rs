@@ -25,17 +25,14 @@ pub(super) fn check(
             continue;
         }
         if severity == Severity::Error {
-            found.wrong(Check::Settings, says!("setting-unusable", "{error}", error = message));
+            found.wrong(Check::Settings, says!("setting-unusable", error = message));
         } else {
-            found.note(Check::Settings, says!("setting-unused", "{error}", error = message));
+            found.note(Check::Settings, says!("setting-unused", error = message));
         }
     }
     if node.is_some_and(|node| node.needs_restart) {
         let at_risk = safety.is_some_and(|now| may_lack_protection(settings, now));
-        let said = says!(
-            "settings-restart",
-            "settings.toml differs from the settings in use: restart torTalk to apply it"
-        );
+        let said = says!("settings-restart");
         found.add(Check::Settings, if at_risk { Verdict::Wrong } else { Verdict::Note }, said);
     }
 }

@@ -36,64 +36,22 @@ fn problem_finding(tor: &TorLine, by: Option<String>) -> Option<Finding> {
 fn clock(ahead_s: Option<i64>) -> FindingText {
     let off = Value::Span(ahead_s.unwrap_or(0).unsigned_abs().saturating_mul(1000));
     match ahead_s.map(i64::signum) {
-        Some(1) => says!(
-            "tor-clock-ahead",
-            "the system clock is {off_ms} fast, and Tor needs the correct time: set the clock",
-            off_ms = off,
-        ),
-        Some(-1) => says!(
-            "tor-clock-behind",
-            "the system clock is {off_ms} slow, and Tor needs the correct time: set the clock",
-            off_ms = off,
-        ),
-        _ => says!(
-            "tor-clock",
-            "the system clock is wrong, and Tor needs the correct time: set the clock"
-        ),
+        Some(1) => says!("tor-clock-ahead", off_ms = off),
+        Some(-1) => says!("tor-clock-behind", off_ms = off),
+        _ => says!("tor-clock"),
     }
 }
 
 fn stall_finding(tor: &TorLine, held_up: HeldUp) -> FindingText {
     let name = tor.transport.clone().unwrap_or_default();
     match held_up {
-        HeldUp::NoNetwork => {
-            says!(
-                "tor-no-network",
-                "Tor has no route to the internet: connect this computer to a network that has \
-                 internet access; without one, reach people nearby with `tortalk safety trust \
-                 INTERFACE` if Safety is on, and others with `tortalk bundle FOLDER`"
-            )
-        }
-        HeldUp::Blocked => says!(
-            "tor-blocked",
-            "Tor cannot connect, possibly because this network blocks it: get bridges from \
-             {bridges} (other ones, if you use some already), add them to `bridges` under [tor] in \
-             settings.toml, and restart torTalk",
-            bridges = BRIDGES,
-        ),
+        HeldUp::NoNetwork => says!("tor-no-network"),
+        HeldUp::Blocked => says!("tor-blocked", bridges = BRIDGES),
         HeldUp::Transport => match install::transport(&name) {
-            Some(command) => says!(
-                "tor-transport",
-                "your bridges need the {name} transport program, which is missing or failing: \
-                 `{command}`",
-                name = name,
-                command = command,
-            ),
-            None => says!(
-                "tor-transport-unknown",
-                "your bridges need the {name} transport program, which is missing or failing: \
-                 install it, add it to `transports` under [tor] in settings.toml, and restart \
-                 torTalk",
-                name = name,
-            ),
+            Some(command) => says!("tor-transport", name = name, command = command),
+            None => says!("tor-transport-unknown", name = name),
         },
-        HeldUp::Unproved => says!(
-            "tor-unproved",
-            "no connection through the Tor at {socks} has succeeded yet, and its status is \
-             unknown: add a relay, or give torTalk its control port (`control` under [tor] in \
-             settings.toml) and restart torTalk",
-            socks = tor.socks.clone().unwrap_or_default(),
-        ),
+        HeldUp::Unproved => says!("tor-unproved", socks = tor.socks.clone().unwrap_or_default()),
         _ => unknown(tor),
     }
 }
@@ -103,55 +61,25 @@ fn missing_finding(tor: &TorLine, missing: MissingTor, by: Option<String>) -> Fi
     let error = tor.said.clone().unwrap_or_default();
     match missing {
         MissingTor::NotInstalled => match install::tor() {
-            Some(command) => {
-                says!("tor-missing", "Tor is not installed: `{command}`", command = command)
-            }
-            None => says!(
-                "tor-missing-here",
-                "Tor is not installed: download it from {page}",
-                page = install::TOR_PAGE,
-            ),
+            Some(command) => says!("tor-missing", command = command),
+            None => says!("tor-missing-here", page = install::TOR_PAGE),
         },
         MissingTor::NotTor => {
             let by = by.unwrap_or_else(|| "another program".to_owned());
-            says!(
-                "tor-other-program",
-                "{by} is listening at {socks} instead of Tor: stop it, or set `tor_socks` under \
-                 [server] in settings.toml to Tor's address and restart torTalk",
-                socks = socks,
-                by = by,
-            )
+            says!("tor-other-program", socks = socks, by = by)
         }
-        MissingTor::NotRunning if tor.socks.is_none() => says!(
-            "tor-system-silent",
-            "the system's Tor is not running, and torTalk may not start its own here (Tails, or \
-             TOR_SKIP_LAUNCH=1): start the system's Tor"
-        ),
-        MissingTor::NotRunning => says!(
-            "tor-silent",
-            "nothing is listening at {socks}, the Tor address in settings.toml: start Tor there, \
-             or remove `tor_socks` and restart torTalk",
-            socks = socks,
-        ),
-        MissingTor::FolderInUse => {
-            says!("tor-folder", "another program is using this profile's Tor: stop it",)
-        }
-        MissingTor::Settings => says!("tor-settings", "{error}", error = error),
+        MissingTor::NotRunning if tor.socks.is_none() => says!("tor-system-silent"),
+        MissingTor::NotRunning => says!("tor-silent", socks = socks),
+        MissingTor::FolderInUse => says!("tor-folder"),
+        MissingTor::Settings => says!("tor-settings", error = error),
         _ => unknown(tor),
     }
 }
 
 fn unknown(tor: &TorLine) -> FindingText {
     match &tor.said {
-        Some(said) => {
-            says!("tor-fails", "Tor is not making progress; it reports: {error}", error = &**said)
-        }
-        None => {
-            says!(
-                "tor-unknown",
-                "Tor is not working, and this version cannot tell why: update torTalk"
-            )
-        }
+        Some(said) => says!("tor-fails", error = &**said),
+        None => says!("tor-unknown"),
     }
 }
 
@@ -170,16 +98,11 @@ pub(super) fn check(safety: &Safety, found: &mut Findings) {
                 Some(WhichTor::Running) => tor.socks.as_deref().unwrap_or("?"),
                 _ => "started by torTalk",
             };
-            found.good(Check::Tor, says!("tor-works", "working, {how}", how = how));
+            found.good(Check::Tor, says!("tor-works", how = how));
         }
         TorState::Looking | TorState::Starting if tor.held_up.is_none() => {
             let percent = u64::from(tor.percent.unwrap_or(0));
-            let said = says!(
-                "tor-starting",
-                "starting, {percent} %: no traffic goes through it until it is ready",
-                percent = percent,
-            );
-            found.note(Check::Tor, said);
+            found.note(Check::Tor, says!("tor-starting", percent = percent));
         }
         _ => {}
     }
@@ -187,34 +110,16 @@ pub(super) fn check(safety: &Safety, found: &mut Findings) {
         return;
     }
     if tor.state != TorState::Working {
-        let said = says!("safety-on", "Safety is on: nothing outside this network is reachable");
-        found.note(Check::Safety, said);
+        found.note(Check::Safety, says!("safety-on"));
     }
     if tor.held_up == Some(HeldUp::Blocked) {
-        let said = says!(
-            "portal-unknown",
-            "a network that requires a login also blocks Tor, and with Safety on torTalk cannot \
-             check for that: if this one has a login page, log in with a web browser first"
-        );
-        found.note(Check::Safety, said);
+        found.note(Check::Safety, says!("portal-unknown"));
     }
     for network in safety.networks.iter().filter(|network| !network.trusted) {
-        let said = says!(
-            "network-not-trusted",
-            "Safety is on, so discovery is disabled on {interface}: if you trust this network, run \
-             `tortalk safety trust {interface}`",
-            interface = &*network.interface,
-        );
-        found.note(Check::Safety, said);
+        found.note(Check::Safety, says!("network-not-trusted", interface = &*network.interface));
     }
     for relay in safety.ways.iter().filter(|way| is_private_relay_over_tor(way)) {
-        let said = says!(
-            "local-relay",
-            "relay {url} is on a local network, which Tor cannot reach: trust that network and \
-             name the relay by its IP address, or use a relay on the internet",
-            url = &*relay.name,
-        );
-        found.wrong(Check::Relay, said);
+        found.wrong(Check::Relay, says!("local-relay", url = &*relay.name));
     }
 }
 

@@ -50,33 +50,9 @@ direct-nat-no-response = لم يرد أي خادم STUN، فالأرجح أن UD
 direct-nat-no-server = غير معروفة، لأنه لا يوجد خادم STUN أو لم يرَ إلا عنوانًا خاصًا
 direct-nat-unknown = نوع NAT غير معروف
 
-## The line below the contact's name
-
 ## A contact's request, in the chat list and in a notification
 
 direct-preview-lead = طلب:
 direct-preview = اتصال مباشر
 direct-asks = يطلب اتصالًا مباشرًا
 direct-asks-anonymous = تطلب جهة اتصال اتصالًا مباشرًا
-
-## Findings of `doctor`
-
-doctor-direct-up = يوجد اتصال مباشر مع { $name }
-doctor-direct-no-server =
-    لا يوجد اتصال مباشر مع { $name }
-    لم يرَ أي خادم STUN عنوانًا عامًا لك. اطلب من مشغّل مرحّلك تفعيل STUN، أو اضبط network.stun في settings.toml. لا يفيد خادم في شبكتك الخاصة.
-doctor-direct-udp-blocked =
-    لا يوجد اتصال مباشر مع { $name }
-    لم يرد أي خادم STUN. هذه الشبكة أو جدار حماية الخادم يحجب UDP.
-doctor-direct-peer-no-address =
-    لا يوجد اتصال مباشر مع { $name }
-    لم يرَ أي خادم STUN عنوانًا عامًا للطرف الآخر، أو لا يمكنه استخدام UDP.
-doctor-direct-symmetric =
-    لا يوجد اتصال مباشر مع { $name }
-    أنت خلف NAT متماثل، وهذا شائع في شبكات الجوال والشركات. جرّب شبكة أخرى.
-doctor-direct-peer-symmetric =
-    لا يوجد اتصال مباشر مع { $name }
-    الطرف الآخر خلف NAT متماثل. يمكنه تجربة شبكة أخرى.
-doctor-direct-no-path =
-    لا يوجد اتصال مباشر مع { $name }
-    أسقط موجّه أو جدار حماية بينكما حزم الاختبار.

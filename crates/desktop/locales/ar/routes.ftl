@@ -13,12 +13,4 @@ routes-open-invite = دعوة مفتوحة
 routes-close-invite = إغلاق هذه الدعوة
 routes-found = تعمل هذه الدعوة عبر Tor. يجب أن تكونا متصلين في الوقت نفسه.
 routes-found-expired = انتهت هذه الدعوة ولم تعد تعمل عبر Tor. اطلب دعوة جديدة أو أرسل دعوتك.
-routes-last-relay = هذا آخر مرحّل لديك. لن يصل إليك البعيدون إلا عبر جهات اتصال مشتركة، أو عبر Tor حين تكونان متصلين.
 routes-own-addresses = عناوينك
-routes-crowded = هذه الشبكة مزدحمة وقد لا يظهر بعض الأشخاص. دعواتهم ما زالت تعمل.
-doctor-file-no-room =
-    { view-file-no-room }
-    { view-file-no-room-advice }
-doctor-file-no-room-here =
-    { view-file-no-room-here }
-    { view-file-no-room-advice }

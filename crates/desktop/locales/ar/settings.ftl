@@ -1,31 +1,17 @@
 # model-translated
 
-settings-save = حفظ
-
 settings-restart = تسري بعض التغييرات بعد إعادة التشغيل.
 settings-restart-now = إعادة تشغيل torTalk
 settings-restart-other = تستخدم عملية torTalk أخرى هذا الملف الشخصي. تسري بعض التغييرات بعد إعادة تشغيلها.
 
-settings-name = اسمك
-settings-name-means = يظهر للأشخاص الجدد. تحتفظ جهات الاتصال بالاسم الذي حفظته.
 settings-own-id = يبدأ معرّفك في torTalk بـ { $digits }
 settings-own-id-means = يراه من ترسل إليهم طلب اتصال.
-settings-invite = استبدال دعوتك
-settings-invite-means = استخدم هذا إذا وصلت دعوتك إلى أشخاص غير مقصودين.
-settings-invite-old = لن تصلك عبر المرحّل طلبات الاتصال التي تستخدم دعوة سابقة. يشمل ذلك رموز QR المطبوعة، ولا يمكن التراجع عنه.
-settings-invite-contacts = تبقى جهات اتصالك ومحادثاتك كما هي.
-settings-invite-nearby = يظل بإمكان الأشخاص على شبكتك المحلية إرسال طلب إليك ما دمت مرئيًا للجميع.
-settings-invite-go = استبدال
 settings-name-long = هذا الاسم طويل جدًا
 settings-name-letters = يحتوي هذا الاسم على حرف غير مرئي
 settings-no-name = لا اسم بعد
 
 settings-people = الخصوصية
-settings-visible = من يمكنه رؤيتي بالقرب مني
 settings-visible-also = إخفاء مخفي خفي خصوصية ظهور
-settings-visible-everyone = الجميع
-settings-visible-contacts = جهات الاتصال
-settings-visible-nobody = لا أحد
 settings-visible-everyone-means = كل من لديه torTalk على هذه الشبكة يرى اسمك.
 settings-visible-contacts-means = جهات الاتصال وحدها ترى من أنت. يمكن للآخرين رؤية أن torTalk يعمل على هذا الحاسوب.
 settings-visible-nobody-means = لا يجدك أحد على هذه الشبكة، ولا تجد أنت أحدًا. تبقى جهات الاتصال المتصلة حاليًا متصلة.
@@ -39,10 +25,6 @@ settings-carry-means = تخزين الرسائل المشفّرة وتمريره
 }
 settings-carry-count = يشمل العدد الإيصالات وتحديثات المفاتيح.
 settings-carry-off = يستمر تمرير الرسائل المخزّنة، لكن لا تُقبل رسائل جديدة.
-settings-read = إيصالات القراءة
-settings-read-on = ترى جهات الاتصال أنك قرأت رسائلها.
-settings-read-off = ترى جهات الاتصال أن الرسالة وصلت، لا أنك قرأتها.
-settings-blocked = المستخدمون المحظورون
 settings-blocked-means = { $count ->
     [0] لا أحد
     [one] شخص واحد لا تصلك رسائله
@@ -51,7 +33,6 @@ settings-blocked-means = { $count ->
     [many] { $count } شخصًا لا تصلك رسائلهم
    *[other] { $count } شخص لا تصلك رسائلهم
 }
-settings-unblock = إلغاء الحظر
 
 settings-further = الاتصالات
 settings-security = الحماية
@@ -69,13 +50,10 @@ settings-animations-off = إيقاف
 settings-size = مستوى التكبير
 settings-size-also = حجم تصغير أكبر أصغر نص خط
 settings-size-means = يمكن ذلك أيضًا بـ Ctrl + وCtrl −.
-settings-language = اللغة
-settings-language-system = افتراضي النظام
 settings-clock = تنسيق الوقت
 settings-clock-system = افتراضي النظام
 settings-clock-12 = 12 ساعة
 settings-clock-24 = 24 ساعة
-settings-notifications = الإشعارات
 settings-notifications-also = صوت جرس تنبيه رسالة
 settings-notifications-means = يمكن لكل من يرى شاشتك قراءتها.
 settings-notifications-all = الاسم والرسالة
@@ -86,7 +64,6 @@ settings-autostart = الفتح عند تسجيل الدخول
 settings-background = مواصلة العمل في الخلفية
 settings-background-means = مواصلة استلام الرسائل وتمريرها بعد إغلاق النافذة.
 
-settings-passphrase = كلمة السر
 settings-passphrase-also = كلمة مرور باسورد قفل حماية تشفير
 settings-passphrase-not-set = غير معيّنة: كل من يحوز هذا الحاسوب يستطيع قراءة محادثاتك.
 settings-passphrase-is-set = معيّنة: محادثاتك محمية ما دام torTalk مغلقًا أو مقفلًا.
@@ -97,111 +74,40 @@ settings-passphrase-other = تستخدم عملية torTalk أخرى هذا ال
 settings-passphrase-set = تعيين…
 settings-passphrase-change = تغيير…
 settings-passphrase-old = كلمة السر الحالية
-settings-passphrase-new = كلمة السر الجديدة
-settings-passphrase-again = تأكيد كلمة السر
-settings-passphrase-differs = كلمتا السر غير متطابقتين
 settings-passphrase-weak = سهلة التخمين. الأفضل بضع كلمات لا علاقة بينها.
 settings-passphrase-fair = صعبة التخمين. أضف كلمة أخرى لتقويتها.
 settings-passphrase-strong = صعبة التخمين جدًا
-settings-passphrase-lost = إذا نسيتها فلن يتمكن أحد من فتح محادثاتك.
 settings-passphrase-removing = من دون كلمة سر يستطيع كل من يحوز هذا الحاسوب قراءة محادثاتك.
-settings-passphrase-set-now = تعيين كلمة السر
-settings-passphrase-change-now = تغيير كلمة السر
-settings-passphrase-remove = إزالة كلمة السر
-settings-passphrase-saved = تم تعيين كلمة السر الجديدة. تبقى النسخ الاحتياطية الموجودة تُفتح كما كانت.
-settings-passphrase-removed = تمت إزالة كلمة السر.
 settings-passphrase-remove-it = إزالة…
 settings-passphrase-show = إظهار
 settings-passphrase-hide = إخفاء
 settings-lock = القفل
-settings-lock-now = اقفل الآن
-settings-lock-means = لا يُرسل شيء ولا يُستقبل حتى تُدخل كلمة السر مجددًا.
 
 settings-recovery-title = الاستعادة
-settings-recovery = رمز الاستعادة
 settings-recovery-also = ضياع سرقة ورقة مفتاح جهاز جديد
 settings-recovery-none = لم يُنشأ بعد. يثبت هويتك لجهات اتصالك إذا ضاع هذا الحاسوب أو سُرق.
-settings-recovery-earlier = إن استعدت نسخة أقدم من ورقة الاستعادة فاحتفظ بتلك الورقة: لا تقبل جهات اتصالك الحالية إلا رمزها.
 settings-recovery-there = تم إنشاؤه. احفظ ورقة الاستعادة في مكان آمن بعيدًا عن هذا الحاسوب.
 settings-recovery-other = تستخدم عملية torTalk أخرى هذا الملف الشخصي. أنهِها أولًا.
-settings-recovery-make = إنشاء رمز
-settings-recovery-another = استبدال…
-settings-recovery-another-means = جهات الاتصال التي تعرف رمزك الأول لن تقبل رمزًا جديدًا، فهو يصلح فقط لمن تضيفهم من الآن. استبدل الرمز فقط إذا فقدت ورقة الاستعادة.
-settings-recovery-another-now = إنشاء رمز جديد
-settings-recovery-code = رمز الاستعادة
-settings-recovery-address = دعوتك
 settings-recovery-begin = استعادة…
 settings-recovery-group = تحقق من المجموعة { $group } من الرمز
-settings-recovery-wrong = قارن الرمز كله بورقة الاستعادة
-settings-stolen = سُرق مفتاحي
 settings-stolen-means = وصل أحدهم إلى هذا الحاسوب أو لديه نسخة من ملفك الشخصي، وقد ينتحل شخصيتك.
 settings-stolen-none = من دون رمز استعادة لا يمكنك إثبات هويتك لجهات اتصالك. حذّر كلًّا منهم بنفسك، وأنشئ ملفًا شخصيًا جديدًا.
 settings-stolen-text = تحصل على مفتاح ودعوة ورمز استعادة جديدة، وتبقى جهات اتصالك ومحادثاتك. تنتقل جهات الاتصال التي تواصلت معك منذ إنشاء ورقة الاستعادة إلى المفتاح الجديد تلقائيًا. ويتلقى الآخرون طلبًا، ومنهم من عرفك برمز استبدلته. عند تشغيل وضع الأمان، يتطلب هذا الطلب مرحّلًا أو شبكة يثق بها كلاكما. أدخل الرمز من ورقة الاستعادة.
 settings-stolen-now = استبدال مفتاحي
 settings-stolen-greeting = سُرق مفتاحي القديم. هذا مفتاحي الجديد.
 settings-stolen-sends = لا تُبلَّغ جهات الاتصال المحظورة، وقد تظل تثق بالمفتاح القديم. تصل كل جهة اتصال أخرى هذه الرسالة منك، بلا مؤقت: «{ $text }»
-settings-lost = أضعت جهازًا آخر
 settings-lost-means = تتعرف عليك هنا جهات الاتصال التي كانت لديك هناك.
-settings-lost-text = أدخل بيانات ورقة استعادة الجهاز المفقود. ثم أضف جهات اتصالك من جديد، بدعوة أو عن قرب.
-settings-lost-address = الدعوة التي على الورقة
-settings-lost-now = استعادة الهوية
 
-settings-relays = المرحّلات
 settings-relays-also = خادم سيرفر إنترنت
-settings-relays-none = تخزّن المرحّلات الرسائل حتى يتصل المستلم. لم تضف أيًّا منها.
-settings-relays-means = تخزّن المرحّلات الرسائل حتى يتصل المستلم. { $count ->
-    [0] لا يوجد مرحّل متصل.
-   *[other] المتصل منها: { $count }.
-}
-settings-relays-most = أربعة مرحّلات هي الحد الأقصى.
-settings-relay-address = عنوان المرحّل
-settings-relay-wrong = أدخل عنوانًا مثل https://relay.example:8443
 settings-relay-wrong-onion = أدخل عنوان onion كاملًا مع المنفذ، من دون https://
 settings-relay-plain = هذا العنوان غير مشفّر. استخدم https:// أو اسمح باتصال غير مشفّر أدناه.
-settings-relay-twice = لديك هذا المرحّل بالفعل
-settings-relay-add = إضافة
-settings-relay-remove = إزالة { $url }
-settings-relay-remove-means = لن تتلقى رسائل عبر هذا المرحّل بعد الآن. قد تتوقف الدعوات التي شاركتها سابقًا عن العمل.
-settings-relay-remove-now = إزالة المرحّل
 settings-relay-key = المفتاح المثبّت: { $key }…
 settings-relay-insecure = الاتصال غير المشفّر مسموح به
 settings-relay-open = السماح باتصال غير مشفّر
 settings-relay-open-means = يرى الآخرون على الشبكة أنك تستخدم هذا المرحّل، لكن لا يرون ما تكتبه.
-settings-relay-adopted = { $how }. جاء مع دعوة.
 settings-relay-fill-in = أدخل هذا العنوان أدناه
 settings-relay-superseded = تتوقف جهات الاتصال عن استخدامه متى قبلك مرحّل أضفته بنفسك.
-settings-relay-up = متصل
-settings-relay-connecting = جارٍ الاتصال…
-settings-relay-safety = ليست لديه شهادة صالحة، لذلك لا يُستخدم والأمان يعمل
-settings-relay-no-tor = لا يمكن الوصول إليه إلا عبر Tor، وهو لا يعمل الآن
-settings-relay-not-dialled = لا يمكن الوصول إليه إلا عبر Tor. فعّل «استخدام Tor للأشخاص البعيدين» في الإعدادات
-settings-relay-refused = رُفض الاتصال: لا يعمل مرحّل على هذا العنوان
-settings-relay-silent = لا يردّ
-settings-relay-no-way = يتعذّر الوصول إليه من هذه الشبكة
-settings-relay-no-address = هذا العنوان غير معروف. تأكد أنه مكتوب بشكل صحيح.
-settings-relay-unreachable = لا يمكن الوصول إليه
-settings-relay-other-key = تغيّر مفتاح المرحّل. إذا أكّد المشغّل ذلك، فأزل المرحّل ثم أضفه من جديد.
-settings-relay-standby = احتياطي: يُستخدم عنوان آخر للمرحّل نفسه
-settings-relay-no-relay = الخادم على هذا العنوان ليس مرحّلًا
-settings-relay-not-private = غير مستخدم لأن الاتصال غير آمن
-settings-relay-clock = ساعة هذا الحاسوب غير صحيحة، فلا يمكن الحكم على شهادته. اضبط الساعة.
-settings-relay-expired = انتهت صلاحية شهادته. تأكد من أن ساعة هذا الحاسوب صحيحة؛ فإن كانت كذلك فاطلب من المشغّل تجديد الشهادة.
-settings-relay-not-yet-valid = شهادته لم تصبح صالحة بعد. اسأل المشغّل هل ساعته صحيحة.
-settings-relay-other-name = شهادته لاسم آخر. اكتب العنوان تمامًا كما أُعطي لك.
-settings-relay-unknown-issuer = شهادته ليست من جهة موثوقة. اطلب من المشغّل شهادة موثوقة أو عنوان onion.
-settings-relay-no-tls = لا يدعم الاتصالات المشفّرة. تحقق من العنوان أو اطلب من المشغّل عنوان onion. لاستخدامه بلا تشفير، أزله ثم أضفه من جديد بعنوان يبدأ بـ http.
 settings-relay-adopted-no-tls = لا يدعم الاتصالات المشفّرة. تحقق من العنوان أو اطلب من المشغّل عنوان onion. لاستخدامه بلا تشفير، أضفه بعنوان يبدأ بـ http.
-settings-relay-other-tls = إصدار TLS لديه قديم جدًا. اطلب من المشغّل تحديثه.
-settings-relay-in-the-clear = غير مستخدم لأن http:// غير مشفّر. استخدم https:// إن كانت للمرحّل شهادة.
-settings-relay-no-authorities = لا يثق هذا الحاسوب بأي شهادة. ثبّت الشهادات، وغالبًا ما تكون في الحزمة ca-certificates.
-settings-relay-full = لا يقبل مزيدًا من الأشخاص. استخدم مرحّلًا آخر أو اسأل المشغّل
-settings-relay-address-limit = يستخدم هذا المرحّل أشخاص كثيرون من عنوان IP الخاص بك. انتظر أو اسأل المشغّل
-settings-relay-overloaded = هذا المرحّل مثقل. انتظر أو استخدم مرحّلًا آخر
-settings-relay-invite-required = يتطلب هذا المرحّل رمز دعوة من مشغّله. أضف العنوان مرة أخرى متبوعًا بالعلامة # ثم الرمز
-settings-relay-invite-invalid = رمز الدعوة خاطئ أو ملغى أو مستنفد. اطلب رمزًا جديدًا من المشغّل
-settings-relay-closed = هذا المرحّل مغلق أمام المستخدمين الجدد. استخدم مرحّلًا آخر أو اسأل المشغّل
-settings-relay-contact = المشغّل: { $text }
-settings-relay-terms = الشروط: { $text }
 settings-ways = الاتصالات
 settings-way-onion = عبر Tor، وعنوانا IP مخفيان
 settings-way-tor = عبر Tor
@@ -211,6 +117,7 @@ settings-way-other = مسار آخر
 settings-way-stranger = { $name } (ليس جهة اتصال)
 settings-way-other-relay = { $name } (مرحّل شخص آخر)
 settings-way-down = غير متصل. { $way }
+settings-way-none = لا يُسمح بأي مسار
 settings-other-ways = استخدام دوائر Tor جديدة
 settings-tor-off = غير مستخدم الآن
 settings-tor-starting = جارٍ الاتصال · { $percent } %
@@ -258,8 +165,6 @@ settings-hello-off = لا يتلقى المرسلون إيصالًا حتى تق
 settings-about = حول torTalk
 settings-folder = مجلد الملف الشخصي
 settings-folder-show = فتح
-settings-version = الإصدار { $version }
-settings-credits = التراخيص
 settings-credits-own = torTalk برنامج حر بموجب أي من هذين الترخيصين
 settings-credits-others = الخطوط والأيقونات
 settings-credits-parts = مكتبات الجهات الخارجية
@@ -298,12 +203,9 @@ settings-network-carried = { $count ->
 }
 settings-network-waiting = بانتظار الإرسال من هذا الحاسوب: { $count } (رسائل وإيصالات وتحديثات مفاتيح).
 
-settings-erase = حذف كل شيء
 settings-erase-means = محو هذا الملف الشخصي من هذا الحاسوب: المفاتيح وجهات الاتصال والرسائل
-settings-erase-title = حذف كل شيء؟
 settings-erase-what = تُمحى مفاتيحك وجهات اتصالك ورسائلك ومسوداتك وإعدادات هذا الملف الشخصي من هذا الحاسوب، ولا يمكن التراجع عن ذلك.
 settings-erase-forgot = لا يمكن فتح هذا الملف الشخصي دون كلمة سره. إن كانت لديك نسخة احتياطية فألغِ واستعدها. وإلا فيمكنك حذف الملف الشخصي والبدء من جديد. ومع ورقة الاستعادة، اختر بعد ذلك «{ $lost }» في الإعدادات.
-settings-erase-contacts = لا تُبلَّغ جهات اتصالك، وتحتفظ بنسخها من المحادثات. لن تُرسل الرسائل غير المسلَّمة. قد تصل رسالة موجودة بالفعل لدى مرحّل أو جهة اتصال.
 settings-erase-backups = لا تُحذف النسخ الاحتياطية والمحادثات المصدَّرة والملفات الشخصية الأخرى، ولا ما حفظته من ملفات ودعوات ورموز استعادة.
 settings-erase-copy = يُمحى أيضًا الملف الشخصي الذي نقلته الاستعادة إلى { $folder }.
 settings-erase-shared = يُوقَف البرنامج الآخر الذي يفتح هذا الملف الشخصي.

@@ -21,38 +21,13 @@ talk-hits = { $at } من { $count }
 talk-no-hits = لا نتائج
 talk-words-only = كلمات فقط
 
-talk-rename = إعادة التسمية
 talk-mark-read = تعليم كمقروءة
-talk-unblock = إلغاء الحظر
-talk-remove = إزالة من جهات الاتصال…
 
 talk-new = جديد
-talk-missing = { $count ->
-    [zero] لا رسائل ناقصة قبل هذه
-    [one] رسالة واحدة قبل هذه لم تصل بعد
-    [two] رسالتان قبل هذه لم تصلا بعد
-    [few] { $count } رسائل قبل هذه لم تصل بعد
-    [many] { $count } رسالة قبل هذه لم تصل بعد
-   *[other] { $count } رسالة قبل هذه لم تصل بعد
-}
-talk-late = أُرسلت { $written }، واستُلمت { $came }
-talk-asked-them = طلب إضافة إلى { $name }
-talk-asked-me = أرسل إليك { $name } طلب إضافة
 talk-reconnect-them = طلب لإعادة الاتصال مع { $name }
 talk-reconnect-me = طلب من { $name } لإعادة الاتصال
-talk-you = أنت
 talk-said = { $name }: { $text }، { $time }
-talk-nothing = لا رسائل مع { $name } بعد
-talk-nothing-accepted = لم يقبل { $name } طلبك بعد. ستُرسل رسائلك فور قبوله.
 
-talk-down = { $count ->
-    [0] إلى أحدث رسالة
-    [one] رسالة جديدة بالأسفل
-    [two] رسالتان جديدتان بالأسفل
-    [few] { $count } رسائل جديدة بالأسفل
-    [many] { $count } رسالة جديدة بالأسفل
-   *[other] { $count } رسالة جديدة بالأسفل
-}
 talk-up = { $count ->
     [one] رسالة جديدة بالأعلى
     [two] رسالتان جديدتان بالأعلى
@@ -61,9 +36,6 @@ talk-up = { $count ->
    *[other] { $count } رسالة جديدة بالأعلى
 }
 
-talk-write-to = رسالة إلى { $name }
-talk-send = إرسال
-talk-emoji = رموز تعبيرية
 talk-emoji-search = ابحث عن رمز (بالإنجليزية)
 talk-emoji-none = لا نتائج
 talk-emoji-tone = لون البشرة
@@ -88,33 +60,19 @@ talk-too-long = { $count ->
 talk-not-sent = لم تُرسل
 talk-not-sent-long = أطول من أن تُرسل
 
-talk-where = تفاصيل التسليم
-
 talk-no-own-relay = ربما وصلت بالفعل. ليس لديك مرحّل يعمل، لذا لا تصلك الإيصالات والردود إلا مباشرة أو عبر جهة اتصال مشتركة. راجع المرحّلات في الإعدادات.
 
-talk-stop = إلغاء الإرسال
-talk-stop-late = قد تصل النسخ التي سبق تمريرها.
-talk-again = إعادة الإرسال
-talk-again-timer = تغيّر المؤقت. ستختفي الرسالة الجديدة في وقت لاحق أو لن تختفي.
 talk-shorten = اختصارها وإرسالها مجددًا
-talk-forget = حذف
 
-talk-copy = نسخ
 talk-copy-marked = نسخ المحدد
 talk-copy-link = نسخ الرابط
 talk-where-short = تفاصيل التسليم
 
-talk-link = هل تريد فتح هذا الرابط؟
-talk-link-host = تقود إلى { $host }
-talk-link-open-net = يفتحه متصفحك عبر الإنترنت، دون حماية torTalk.
 talk-link-doubt = بعض حروف هذا الاسم قد تشبه حروفًا أخرى. دقّق فيها جيدًا.
-talk-link-open = فتح في المتصفح
-talk-link-copy = نسخ الرابط
 
 talk-choose = اختر محادثة
 talk-choose-hint = أو ألقِ التحية على شخص قريب.
 talk-choose-alone = محادثاتك في الشريط الجانبي.
-talk-empty = لا جهات اتصال بعد
 talk-empty-hint =
     يظهر مستخدمو torTalk على هذه الشبكة تلقائيًا.
     أضف غيرهم بدعوة.

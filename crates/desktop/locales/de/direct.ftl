@@ -50,33 +50,9 @@ direct-nat-no-response = kein STUN-Server hat geantwortet, UDP ist also wohl ges
 direct-nat-no-server = unbekannt, weil kein STUN-Server eingerichtet ist oder er nur eine private Adresse sah
 direct-nat-unknown = NAT unbekannter Art
 
-## The line below the contact's name
-
 ## A contact's request, in the chat list and in a notification
 
 direct-preview-lead = Anfrage:
 direct-preview = Direktverbindung
 direct-asks = Bittet um eine Direktverbindung
 direct-asks-anonymous = Ein Kontakt bittet um eine Direktverbindung
-
-## Findings of `doctor`
-
-doctor-direct-up = Eine Direktverbindung zu { $name } besteht
-doctor-direct-no-server =
-    Keine Direktverbindung zu { $name }
-    Kein STUN-Server hat eine öffentliche Adresse von dir gesehen. Bitte den Betreiber deines Relays, STUN einzuschalten, oder setze network.stun in settings.toml. Ein Server in deinem privaten Netzwerk hilft nicht.
-doctor-direct-udp-blocked =
-    Keine Direktverbindung zu { $name }
-    Kein STUN-Server hat geantwortet. Dieses Netzwerk oder die Firewall des Servers sperrt UDP.
-doctor-direct-peer-no-address =
-    Keine Direktverbindung zu { $name }
-    Kein STUN-Server hat eine öffentliche Adresse der Gegenseite gesehen, oder sie kann UDP nicht nutzen.
-doctor-direct-symmetric =
-    Keine Direktverbindung zu { $name }
-    Du bist hinter einem symmetrischen NAT, wie es in Mobilfunk- und Firmennetzen üblich ist. Versuche ein anderes Netzwerk.
-doctor-direct-peer-symmetric =
-    Keine Direktverbindung zu { $name }
-    Die Gegenseite ist hinter einem symmetrischen NAT und könnte ein anderes Netzwerk versuchen.
-doctor-direct-no-path =
-    Keine Direktverbindung zu { $name }
-    Ein Router oder eine Firewall zwischen euch hat die Testpakete verworfen.

@@ -1,23 +1,7 @@
 # model-translated
 
-error-with-detail = { $summary } Details: { $detail }
-error-unexpected = Ein Fehler ist aufgetreten.
-error-not-a-contact = Diese Person ist kein Kontakt von dir.
-error-blocked = Dieser Kontakt ist blockiert oder hat seinen Schlüssel widerrufen.
-error-text-too-long = Diese Nachricht ist zu lang.
-error-text-empty = Diese Nachricht ist leer.
-error-name = Dieser Name kann nicht verwendet werden.
-error-card-outdated = Du hast bereits neuere Daten zu diesem Kontakt.
-error-no-message = Diese Nachricht existiert nicht mehr.
-error-unreachable = Von dieser Adresse kam keine Antwort.
-error-offline = torTalk läuft ohne Netzwerkzugriff.
-error-no-network = Dieses Netzwerk kann nicht verwendet werden.
 error-port = torTalk kann seinen Netzwerkport nicht öffnen.
 error-disk-full = Der Speicher ist voll. Gib Platz frei und versuche es erneut.
-error-database = Nachrichten konnten nicht gelesen oder gespeichert werden. Prüfe, ob der Datenträger beschreibbar und nicht voll ist.
-error-profile-file = Eine Datei oder ein Ordner dieses Profils konnte nicht gelesen oder geschrieben werden.
-error-settings-save = Die Einstellungen konnten nicht gespeichert werden.
-error-setting = Diese Einstellung kann nicht übernommen werden.
 error-settings-file = Die Einstellungsdatei ist nicht lesbar oder enthält einen Fehler.
 error-profile-missing = In diesem Ordner liegt kein vollständiges Profil.
 error-profile-in-use = Ein anderer torTalk-Prozess verwendet dieses Profil. Beende ihn und versuche es erneut.
@@ -30,11 +14,7 @@ error-passphrase-unfinished = Das Passwort wurde geändert, aber die Neuverschl�
 error-start = torTalk fehlen Systemressourcen. Schließe andere Apps und versuche es erneut.
 error-connection = Keine Verbindung zum torTalk-Prozess, der dieses Profil verwendet.
 error-version = Eine andere Version von torTalk verwendet dieses Profil. Aktualisiere die ältere.
-error-stopping = torTalk wird beendet.
-error-busy = Zu viele Programme sind mit torTalk verbunden. Beende eines und versuche es erneut.
 error-recovery-other-code = Das ist nicht der aktuelle Wiederherstellungscode dieses Profils. Prüfe, ob du das richtige Blatt hast. Eine Sicherung, die älter als das Blatt ist, kennt seinen Code nicht.
-error-recovery-itself = Dieses Profil hat diese Identität bereits. Wenn du es aus einer Sicherung wiederhergestellt hast und jemand das verlorene Gerät haben könnte, wähle „Mein Schlüssel wurde gestohlen“.
-error-recovery-taken = Dieses Profil hat bereits eine andere Identität wiederhergestellt. Erstelle für diese ein neues Profil.
 error-recovery-unfinished = Der Schlüsselwechsel wurde unterbrochen. Bewahre beide Wiederherstellungsblätter auf, bis du weißt, welches gültig ist.
 error-recovery-unchanged = Dein Schlüssel wurde nicht geändert. Behalte das alte Wiederherstellungsblatt und vernichte das neue.
 error-save-file = Die Datei konnte nicht gespeichert werden.
@@ -43,8 +23,6 @@ error-print = Das Drucken ist fehlgeschlagen.
 error-open-folder = Der Ordner konnte nicht geöffnet werden.
 error-autostart = Die Einstellung „Bei der Anmeldung öffnen“ konnte nicht geändert werden.
 
-error-not-allowed = Das geht bei dieser Nachricht nicht. Eine Nachricht lässt sich 7 Tage lang bearbeiten oder für alle löschen.
 error-profile-change = Deine Änderung des Passworts, des Schlüssels oder des Wiederherstellungscodes wurde nicht abgeschlossen.
 error-save-cancelled = Ein Export oder eine Datei wurde nicht gespeichert, weil das Profil inzwischen gesperrt oder neu geöffnet wurde. Speichere erneut.
-error-unsupported = Es ist nicht bekannt, dass das torTalk des Kontakts das unterstützt. Sind verschwindende Nachrichten an, schalte sie zum Senden aus.
 error-erase = Das Profil wurde nicht vollständig gelöscht.

@@ -1,9 +1,5 @@
 offgrid-title = Ohne Internet
 offgrid-means = Für alle weiterleiten, einen USB-Stick nutzen oder torTalk weitergeben
-offgrid-carry = Für alle weiterleiten
-offgrid-carry-means = Verschlüsselte Nachrichten mit Fremden in der Nähe austauschen, die das eingeschaltet haben, damit deine und ihre weiterreisen. Auch der Empfänger braucht es. Wer weiterleitet, kann die Nachrichten nicht lesen, und sie nennen niemanden. Andere in deinem Netz können erkennen, dass du weiterleitest. Das braucht bis zu 70 MiB und etwas Rechenzeit für jede Nachricht, die du sendest.
-offgrid-carry-status = Gespeichert: { $count } ({ $size }). Weiterleitende in der Nähe: { $nearby }.
-offgrid-carry-invisible = Solange du für niemanden sichtbar bist, wird nichts ausgetauscht.
 offgrid-carry-safety = Mit Schutz werden nur vertrauenswürdige Netze genutzt.
 offgrid-drive = USB-Stick
 offgrid-drive-means = Übernimmt, was der Stick für dich enthält, und hinterlegt, was wartet, auch Dateien. Viele können sich einen Stick teilen.

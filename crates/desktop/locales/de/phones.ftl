@@ -14,14 +14,4 @@ phones-renew-means = Telefone behalten ihre Chats und müssen den neuen Code sca
 phones-no-network = Warte auf ein lokales Netzwerk. Verbinde dich mit einem WLAN oder starte einen Hotspot.
 phones-untrusted = Schutz ist an, daher können Telefone nur in einem Netzwerk beitreten, dem du vertraust.
 phones-no-port = Andere Programme belegen die TCP-Ports 45480 bis 45487. Beende eines davon.
-phones-not-built = Die Web-App ist nicht installiert. Installiere ein torTalk-Paket oder führe „cargo xtask web --install“ im Quellordner aus.
-contact-web = Nutzt eine Webseite
-contact-web-means = Nachrichten kommen nur an, solange sie geöffnet ist, und wer sie ausliefert, könnte eine gefälschte ausliefern, die mitliest.
-doctor-phones-waiting =
-    Telefone können nicht beitreten
-    { $error }
-doctor-phones-reached = Ein Telefon hat { $address } erreicht
-doctor-phones-unreached =
-    Noch kein Telefon hat { $address } mit diesem Code erreicht
-    Lädt die Seite nicht, nutze dasselbe WLAN und erlaube TCP-Port { $port } in der Firewall. Gast- und öffentliche WLANs trennen Geräte oft. Starte dann einen Hotspot auf diesem Computer oder einem Telefon und verbinde alle damit.
 phones-other-network = Dieser Computer ist jetzt in einem anderen Netz. Telefone können hier erst beitreten, wenn es unten gewählt wird.

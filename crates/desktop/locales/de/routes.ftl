@@ -13,12 +13,4 @@ routes-open-invite = Offene Einladung
 routes-close-invite = Diese Einladung schließen
 routes-found = Diese Einladung funktioniert über Tor. Ihr müsst gleichzeitig online sein.
 routes-found-expired = Diese Einladung ist abgelaufen und funktioniert nicht mehr über Tor. Bitte um eine neue oder schicke deine.
-routes-last-relay = Das ist dein letztes Relay. Weit entfernte Personen erreichen dich dann nur über gemeinsame Kontakte oder über Tor, während ihr beide online seid.
 routes-own-addresses = Deine Adressen
-routes-crowded = Dieses Netzwerk ist voll, daher fehlen vielleicht Personen. Ihre Einladungen funktionieren trotzdem.
-doctor-file-no-room =
-    { view-file-no-room }
-    { view-file-no-room-advice }
-doctor-file-no-room-here =
-    { view-file-no-room-here }
-    { view-file-no-room-advice }

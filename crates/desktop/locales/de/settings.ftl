@@ -1,31 +1,17 @@
 # model-translated
 
-settings-save = Speichern
-
 settings-restart = Einige Änderungen werden nach einem Neustart wirksam.
 settings-restart-now = torTalk neu starten
 settings-restart-other = Ein anderer torTalk-Prozess verwendet dieses Profil. Einige Änderungen werden nach dessen Neustart wirksam.
 
-settings-name = Dein Name
-settings-name-means = Für neue Personen. Kontakte behalten den gespeicherten Namen.
 settings-own-id = Deine torTalk-ID beginnt mit { $digits }
 settings-own-id-means = Das sehen andere, wenn du ihnen eine Kontaktanfrage sendest.
-settings-invite = Einladung ersetzen
-settings-invite-means = Falls deine Einladung an die Falschen geraten ist.
-settings-invite-old = Kontaktanfragen mit einer früheren Einladung erreichen dich nicht mehr über ein Relay. Das gilt auch für gedruckte QR-Codes und lässt sich nicht rückgängig machen.
-settings-invite-contacts = Deine Kontakte und Chats bleiben, wie sie sind.
-settings-invite-nearby = Leute in deinem lokalen Netzwerk können dir weiterhin Anfragen senden, solange du für alle sichtbar bist.
-settings-invite-go = Ersetzen
 settings-name-long = Dieser Name ist zu lang
 settings-name-letters = Darin steckt ein unsichtbares Zeichen
 settings-no-name = Noch kein Name
 
 settings-people = Datenschutz
-settings-visible = Wer mich in der Nähe sehen kann
 settings-visible-also = verbergen versteckt unsichtbar privat sichtbar
-settings-visible-everyone = Alle
-settings-visible-contacts = Kontakte
-settings-visible-nobody = Niemand
 settings-visible-everyone-means = Alle mit torTalk in diesem Netzwerk sehen deinen Namen.
 settings-visible-contacts-means = Nur Kontakte sehen, wer du bist. Andere können sehen, dass torTalk auf diesem Computer läuft.
 settings-visible-nobody-means = Niemand in diesem Netzwerk findet dich, und du findest niemanden. Bereits verbundene Kontakte bleiben verbunden.
@@ -40,16 +26,11 @@ settings-carry-means = Verschlüsselte Nachrichten speichern und weiterleiten, w
 }
 settings-carry-count = Die Zahl enthält auch Bestätigungen und Schlüsselaktualisierungen.
 settings-carry-off = Gespeicherte Nachrichten werden noch weitergeleitet, neue werden nicht angenommen.
-settings-read = Lesebestätigungen
-settings-read-on = Kontakte sehen, wenn du ihre Nachrichten gelesen hast.
-settings-read-off = Kontakte sehen, dass eine Nachricht ankam, aber nicht, ob du sie gelesen hast.
-settings-blocked = Blockierte Nutzer
 settings-blocked-means = { $count ->
     [0] Niemand
     [one] Eine Person, deren Nachrichten nicht ankommen
    *[other] { $count } Personen, deren Nachrichten nicht ankommen
 }
-settings-unblock = Nicht mehr blockieren
 
 settings-further = Verbindungen
 settings-security = Schutz
@@ -67,13 +48,10 @@ settings-animations-off = Aus
 settings-size = Zoomstufe
 settings-size-also = Größe Schrift größer kleiner Text
 settings-size-means = Geht auch mit Strg + und Strg −.
-settings-language = Sprache
-settings-language-system = Systemstandard
 settings-clock = Zeitformat
 settings-clock-system = Systemstandard
 settings-clock-12 = 12 Stunden
 settings-clock-24 = 24 Stunden
-settings-notifications = Benachrichtigungen
 settings-notifications-also = Benachrichtigung Ton Klingel Hinweis Nachricht
 settings-notifications-means = Wer deinen Bildschirm sieht, kann sie lesen.
 settings-notifications-all = Name und Nachricht
@@ -84,7 +62,6 @@ settings-autostart = Bei der Anmeldung öffnen
 settings-background = Im Hintergrund weiterlaufen
 settings-background-means = Nachrichten auch bei geschlossenem Fenster empfangen und weiterleiten.
 
-settings-passphrase = Passwort
 settings-passphrase-also = Passphrase Kennwort Sperre sperren verschlüsseln
 settings-passphrase-not-set = Nicht gesetzt: Wer diesen Computer hat, kann deine Chats lesen.
 settings-passphrase-is-set = Gesetzt: Deine Chats sind geschützt, solange torTalk beendet oder gesperrt ist.
@@ -95,112 +72,40 @@ settings-passphrase-other = Ein anderer torTalk-Prozess verwendet dieses Profil.
 settings-passphrase-set = Festlegen…
 settings-passphrase-change = Ändern…
 settings-passphrase-old = Aktuelles Passwort
-settings-passphrase-new = Neues Passwort
-settings-passphrase-again = Passwort bestätigen
-settings-passphrase-differs = Die Passwörter stimmen nicht überein
 settings-passphrase-weak = Leicht zu erraten. Besser sind ein paar Wörter, die nichts miteinander zu tun haben.
 settings-passphrase-fair = Schwer zu erraten. Ein weiteres Wort macht es stärker.
 settings-passphrase-strong = Sehr schwer zu erraten
-settings-passphrase-lost = Wenn du es vergisst, kann niemand mehr deine Chats öffnen.
 settings-passphrase-removing = Ohne Passwort kann jeder, der diesen Computer hat, deine Chats lesen.
-settings-passphrase-set-now = Passwort festlegen
-settings-passphrase-change-now = Passwort ändern
-settings-passphrase-remove = Passwort entfernen
-settings-passphrase-saved = Dein neues Passwort ist gesetzt. Vorhandene Sicherungen lassen sich weiterhin wie bisher öffnen.
-settings-passphrase-removed = Dein Passwort wurde entfernt.
 settings-passphrase-remove-it = Entfernen…
 settings-passphrase-show = Zeigen
 settings-passphrase-hide = Verbergen
 settings-lock = Sperren
-settings-lock-now = Jetzt sperren
-settings-lock-means = Bis du das Passwort wieder eingibst, wird nichts gesendet oder empfangen.
 
 settings-recovery-title = Wiederherstellung
-settings-recovery = Wiederherstellungscode
 settings-recovery-also = verloren gestohlen Zettel Papier Schlüssel neues Gerät Notfall
 settings-recovery-none = Noch nicht erstellt. Er beweist deinen Kontakten deine Identität, wenn dieser Computer verloren geht oder gestohlen wird.
-settings-recovery-earlier = Wenn du eine Sicherung wiederhergestellt hast, die älter als dein Wiederherstellungsblatt ist, bewahre das Blatt auf: Deine bisherigen Kontakte akzeptieren nur seinen Code.
 settings-recovery-there = Erstellt. Bewahre das Wiederherstellungsblatt sicher und getrennt von diesem Computer auf.
 settings-recovery-other = Ein anderer torTalk-Prozess verwendet dieses Profil. Beende ihn zuerst.
-settings-recovery-make = Erstellen
-settings-recovery-another = Ersetzen…
-settings-recovery-another-means = Kontakte, die deinen ersten Code kennen, akzeptieren keinen neuen; er gilt nur für künftige Kontakte. Ersetze den Code nur, wenn du das Wiederherstellungsblatt verloren hast.
-settings-recovery-another-now = Neuen Code erstellen
-settings-recovery-code = Wiederherstellungscode
-settings-recovery-address = Deine Einladung
 settings-recovery-begin = Wiederherstellen…
 settings-recovery-group = Prüfe Gruppe { $group } des Codes
-settings-recovery-wrong = Vergleiche den ganzen Code mit deinem Wiederherstellungsblatt
-settings-stolen = Mein Schlüssel wurde gestohlen
 settings-stolen-means = Jemand hatte Zugriff auf diesen Computer oder hat eine Kopie deines Profils und könnte sich als du ausgeben.
 settings-stolen-none = Ohne Wiederherstellungscode kannst du deinen Kontakten deine Identität nicht beweisen. Warne sie selbst und erstelle ein neues Profil.
 settings-stolen-text = Schlüssel, Einladung und Wiederherstellungscode werden erneuert; Kontakte und Chats bleiben. Kontakte, mit denen du seit dem Erstellen des Wiederherstellungsblatts verbunden warst, wechseln automatisch zum neuen Schlüssel. Die anderen, auch wer dich schon mit einem inzwischen ersetzten Code kannte, erhalten eine Anfrage. Bei eingeschaltetem Schutz braucht diese ein Relay oder ein Netzwerk, dem ihr beide vertraut. Gib den Code von deinem Wiederherstellungsblatt ein.
 settings-stolen-now = Schlüssel ersetzen
 settings-stolen-greeting = Mein alter Schlüssel wurde gestohlen. Das ist mein neuer.
 settings-stolen-sends = Blockierte Kontakte erfahren nichts davon und vertrauen womöglich weiter dem alten Schlüssel. Jeder andere Kontakt erhält von dir diese Nachricht, ohne Timer: „{ $text }“
-settings-lost = Ich habe ein anderes Gerät verloren
 settings-lost-means = Die Kontakte, die du dort hattest, erkennen dich hier wieder.
-settings-lost-text = Gib die Daten vom Wiederherstellungsblatt des verlorenen Geräts ein. Füge dann deine Kontakte erneut hinzu, per Einladung oder in der Nähe.
-settings-lost-address = Einladung auf dem Blatt (mesh:…)
-settings-lost-now = Identität wiederherstellen
 
-settings-relays = Relays
 settings-relays-also = Server Internet
-settings-relays-none = Relays speichern Nachrichten, bis der Empfänger online ist. Du hast noch keines hinzugefügt.
-settings-relays-means = Relays speichern Nachrichten, bis der Empfänger online ist. { $count ->
-    [0] Keines ist verbunden.
-    [one] { $count } ist verbunden.
-   *[other] { $count } sind verbunden.
-}
-settings-relays-most = Mehr als vier Relays gehen nicht.
-settings-relay-address = Relay-Adresse
-settings-relay-wrong = Gib eine Adresse ein wie https://relay.example:8443
 settings-relay-wrong-onion = Gib die vollständige Onion-Adresse mit Port ein, ohne https://
 settings-relay-plain = Diese Adresse ist unverschlüsselt. Verwende https:// oder erlaube unten eine unverschlüsselte Verbindung.
-settings-relay-twice = Dieses Relay hast du schon
-settings-relay-add = Hinzufügen
-settings-relay-remove = { $url } entfernen
-settings-relay-remove-means = Über dieses Relay erhältst du keine Nachrichten mehr. Bereits geteilte Einladungen funktionieren dann vielleicht nicht mehr.
-settings-relay-remove-now = Relay entfernen
 settings-relay-key = Hinterlegter Schlüssel: { $key }…
 settings-relay-insecure = Unverschlüsselte Verbindung erlaubt
 settings-relay-open = Unverschlüsselte Verbindung erlauben
 settings-relay-open-means = Andere im Netz sehen, dass du dieses Relay nutzt, aber nicht, was du schreibst.
-settings-relay-adopted = { $how }. Kam mit einer Einladung.
 settings-relay-fill-in = Diese Adresse unten eintragen
 settings-relay-superseded = Kontakte nutzen es nicht mehr, sobald dich ein selbst hinzugefügtes Relay angenommen hat.
-settings-relay-up = Verbunden
-settings-relay-connecting = Wird verbunden…
-settings-relay-safety = Es hat kein gültiges Zertifikat, deshalb wird es nicht benutzt, solange der Schutz an ist
-settings-relay-no-tor = Nur über Tor erreichbar, und Tor ist nicht verbunden
-settings-relay-not-dialled = Nur über Tor erreichbar. Schalte in den Einstellungen „Tor für weit entfernte Personen nutzen“ ein
-settings-relay-refused = Verbindung abgelehnt: Unter dieser Adresse läuft kein Relay
-settings-relay-silent = Keine Antwort
-settings-relay-no-way = Aus diesem Netzwerk nicht erreichbar
-settings-relay-no-address = Adresse nicht gefunden. Prüfe die Schreibweise.
-settings-relay-unreachable = Nicht erreichbar
-settings-relay-other-key = Der Schlüssel des Relays hat sich geändert. Wenn der Betreiber das bestätigt, entferne das Relay und füge es neu hinzu.
-settings-relay-standby = In Reserve: Eine andere Adresse desselben Relays wird verwendet
-settings-relay-no-relay = Der Server unter dieser Adresse ist kein Relay
-settings-relay-not-private = Nicht verwendet, weil die Verbindung nicht sicher ist
-settings-relay-clock = Das Zertifikat lässt sich nicht prüfen, weil die Systemuhr falsch geht. Stelle Datum und Uhrzeit richtig ein.
-settings-relay-expired = Das Zertifikat ist abgelaufen. Wenn die Systemuhr stimmt, bitte den Betreiber, es zu erneuern.
-settings-relay-not-yet-valid = Sein Zertifikat gilt noch nicht. Frag den Betreiber, ob dessen Uhr stimmt.
-settings-relay-other-name = Sein Zertifikat ist für einen anderen Namen. Schreib die Adresse genau so, wie du sie bekommen hast.
-settings-relay-unknown-issuer = Das Zertifikat stammt von keiner vertrauenswürdigen Stelle. Bitte den Betreiber um ein vertrauenswürdiges Zertifikat oder eine Onion-Adresse.
-settings-relay-no-tls = Es unterstützt keine verschlüsselten Verbindungen. Prüfe die Adresse oder bitte den Betreiber um eine Onion-Adresse. Um es unverschlüsselt zu nutzen, entferne es und füge es mit einer http://-Adresse erneut hinzu.
 settings-relay-adopted-no-tls = Es unterstützt keine verschlüsselten Verbindungen. Prüfe die Adresse oder bitte den Betreiber um eine Onion-Adresse. Um es unverschlüsselt zu nutzen, füge es mit einer http://-Adresse hinzu.
-settings-relay-other-tls = Die TLS-Version ist zu alt. Bitte den Betreiber um ein Update.
-settings-relay-in-the-clear = Nicht verwendet, weil http:// unverschlüsselt ist. Verwende https://, wenn das Relay ein Zertifikat hat.
-settings-relay-no-authorities = Dieser Computer vertraut gar keinen Zertifikaten. Installier sie, oft als Paket ca-certificates.
-settings-relay-full = Dieses Relay ist voll. Verwende ein anderes oder wende dich an den Betreiber
-settings-relay-address-limit = Zu viele nutzen dieses Relay von deiner IP-Adresse aus. Warte oder wende dich an den Betreiber
-settings-relay-overloaded = Dieses Relay ist überlastet. Warte oder verwende ein anderes
-settings-relay-invite-required = Dieses Relay verlangt einen Einladungscode des Betreibers. Füge es erneut hinzu, als Adresse#Code
-settings-relay-invite-invalid = Der Einladungscode ist falsch, widerrufen oder aufgebraucht. Bitte den Betreiber um einen neuen
-settings-relay-closed = Dieses Relay nimmt niemanden mehr auf. Verwende ein anderes oder wende dich an den Betreiber
-settings-relay-contact = Betreiber: { $text }
-settings-relay-terms = Bedingungen: { $text }
 settings-ways = Verbindungen
 settings-way-onion = Über Tor, beide IP-Adressen verborgen
 settings-way-tor = Über Tor
@@ -210,6 +115,7 @@ settings-way-other = Andere Route
 settings-way-stranger = { $name } (kein Kontakt)
 settings-way-other-relay = { $name } (Relay einer anderen Person)
 settings-way-down = Nicht verbunden. { $way }
+settings-way-none = Keine Route ist erlaubt
 settings-other-ways = Neue Tor-Kanäle verwenden
 settings-tor-off = Nicht in Verwendung
 settings-tor-starting = Wird verbunden · { $percent } %
@@ -257,8 +163,6 @@ settings-hello-off = Absender erhalten keine Bestätigung, bis du annimmst. Sie 
 settings-about = Über torTalk
 settings-folder = Profilordner
 settings-folder-show = Öffnen
-settings-version = Version { $version }
-settings-credits = Lizenzen
 settings-credits-own = torTalk ist freie Software, wahlweise unter einer dieser Lizenzen
 settings-credits-others = Schriften und Symbole
 settings-credits-parts = Bibliotheken von Dritten
@@ -292,12 +196,9 @@ settings-network-carried = { $count ->
 }
 settings-network-waiting = Noch von diesem Computer zu senden: { $count } (Nachrichten, Bestätigungen und Schlüsselaktualisierungen).
 
-settings-erase = Alles löschen
 settings-erase-means = Dieses Profil von diesem Computer löschen: Schlüssel, Kontakte und Nachrichten
-settings-erase-title = Alles löschen?
 settings-erase-what = Deine Schlüssel, Kontakte, Nachrichten, Entwürfe und die Einstellungen dieses Profils werden von diesem Computer gelöscht. Das lässt sich nicht rückgängig machen.
 settings-erase-forgot = Ohne das Passwort lässt sich dieses Profil nicht öffnen. Wenn du eine Sicherung hast, brich ab und stelle sie wieder her. Sonst kannst du das Profil löschen und neu anfangen. Mit deinem Wiederherstellungsblatt wählst du danach „{ $lost }“ in den Einstellungen.
-settings-erase-contacts = Deine Kontakte erfahren nichts davon und behalten ihre Kopien eurer Chats. Nicht zugestellte Nachrichten werden nicht gesendet. Was ein Relay oder Kontakt schon hat, kann noch ankommen.
 settings-erase-backups = Sicherungen, exportierte Chats, andere Profile sowie gespeicherte Dateien, Einladungen und Wiederherstellungscodes werden nicht gelöscht.
 settings-erase-copy = Das Profil, das eine Wiederherstellung nach { $folder } verschoben hat, wird ebenfalls gelöscht.
 settings-erase-shared = Das andere Programm, das dieses Profil geöffnet hat, wird beendet.

@@ -1,37 +1,19 @@
 # model-translated
 
-side-add = Kontakt hinzufügen
 side-profile = Dein Profil
-side-somebody = Unbekannte Person
 
-side-says-hello = Kontaktanfrage
 side-request-accepted = Anfrage angenommen
 side-ask-more = { $count ->
     [one] { $count } weitere Anfrage
    *[other] { $count } weitere Anfragen
 }
 
-side-draft = Entwurf:
 side-unsent = Nicht gesendet:
-side-nothing-yet = Noch keine Nachrichten
-side-not-accepted = Anfrage ausstehend
 
-side-unread = { $count ->
-    [one] { $count } ungelesene Nachricht
-   *[other] { $count } ungelesene Nachrichten
-}
-side-muted = stumm
-side-here = verbunden
-side-verified = überprüft
 side-asks = Kontaktanfrage
 
-side-nearby = In der Nähe
-side-say-hello = Hallo sagen
 side-add-back = Hinzufügen
-side-nobody-near = Sonst niemand in der Nähe
 side-looking = Wer torTalk in deinem Netzwerk öffnet, erscheint hier.
-side-hidden = Deine Sichtbarkeit steht auf „Niemand“, daher werden keine Personen in der Nähe angezeigt.
-side-contacts-only = Du bist nur für Kontakte sichtbar, daher werden andere in der Nähe nicht angezeigt.
 side-no-discovery = Deine Netzwerkeinstellungen schalten die Suche in diesem Netzwerk ab, daher wird niemand in der Nähe gefunden.
 side-change = Sichtbarkeit ändern
 side-why-nobody = Netzwerkdiagnose
@@ -40,10 +22,6 @@ side-near-below = { $count ->
    *[other] { $count } neue Personen in der Nähe
 }
 
-side-people = Personen
-side-messages = Nachrichten
-side-searching = Deine Nachrichten werden durchsucht
-side-nothing-found = Keine Nachrichten gefunden
 side-words-only = Die Suche findet Wörter und Zahlen, keine Emojis oder Symbole.
 side-removed-found = Treffer in Chats mit entfernten Kontakten sind ausgeblendet.
 side-more-found = Nur die neuesten Treffer werden angezeigt.
@@ -52,9 +30,6 @@ side-you = Du:
 
 side-menu = Optionen für { $name }
 side-really = { $name } überprüfen
-side-mute = Stummschalten
-side-unmute = Stummschaltung aufheben
-side-block = Blockieren…
 
 side-safety = Schutz
 side-safety-off = Aus · Relays sehen deine IP
@@ -80,7 +55,6 @@ side-safety-turning-off = Wird ausgeschaltet · einen Moment
 side-safety-turning-on-means = Verbindungen, die deine IP-Adresse verraten könnten, werden geschlossen.
 side-safety-turning-off-means = Der Schutz ist noch an. Sobald er aus ist, sehen Relays deine IP-Adresse.
 side-safety-failed-means = Keine Verbindung verlässt dein lokales Netz, bis Tor verbunden ist.
-side-safety-details = Mehr dazu
 side-untrusted = Der Schutz ist an, daher sucht torTalk nur in vertrauenswürdigen Netzwerken nach Personen.
 side-relays-down = Keines deiner Relays funktioniert. Nachrichten, die darüber gesendet werden, verzögern sich.
 side-trust = Diesem Netzwerk vertrauen
@@ -106,8 +80,6 @@ side-keys-close-window = Fenster schließen
 side-keys-size = Vergrößern, verkleinern, zurücksetzen
 side-keys-this = Tastenkürzel anzeigen
 
-side-elsewhere = Dieses Profil wird auch auf einem anderen Computer verwendet. Jede Nachricht erreicht nur einen davon: Beende torTalk auf einem. Lass den verbleibenden laufen, bis diese Warnung verschwindet. Wenn dieser Computer nicht dir gehört, wähle in den Einstellungen „Mein Schlüssel wurde gestohlen“.
-side-elsewhere-before = Dieses Profil wurde auf einem anderen Computer verwendet oder aus einer älteren Kopie wiederhergestellt. Nutze es nur auf einem Computer: Jede Nachricht erreicht nur einen.
 side-drafts-unsaved = Deine Entwürfe sind zu lang zum Speichern und gehen beim Beenden verloren. Sende oder kürze einige.
 side-drafts-failed = Entwürfe und nicht gesendete Nachrichten können gerade nicht gespeichert werden. Sie gehen verloren, wenn du torTalk beendest oder sperrst.
 side-drafts-unreadable = Deine gespeicherten Entwürfe, nicht gesendeten Nachrichten und stummgeschalteten Chats lassen sich nicht lesen. Neue werden erst gespeichert, wenn sie wieder lesbar sind oder du sie verwirfst.
@@ -116,7 +88,6 @@ side-node-stalled = Das Programm, das dieses Profil ausführt, antwortet nicht. 
 side-settings-unsaved = Eine geänderte Einstellung kann noch nicht gespeichert werden. Sie geht verloren, wenn torTalk vorher beendet oder gesperrt wird. Das gilt auch für den Schutz.
 side-key-change = Deine Chats werden mit einem neuen Schlüssel verschlüsselt: { $percent } %
 side-key-replaced = Du hast einen neuen Schlüssel; Kontakte wechseln zu ihm, sobald sie erreicht werden. Setze jetzt ein neues Passwort, erstelle eine neue Sicherung und vernichte das alte Wiederherstellungsblatt.
-side-code-created = Dein Wiederherstellungscode ist bereit. Frühere Sicherungen akzeptieren ihn nicht, erstelle also eine neue Sicherung.
 side-lost-claimed = Der Code ist gespeichert, aber nur deine Kontakte können ihn prüfen. Füge sie erneut hinzu: Stammt der Code nicht von deinem neuesten Blatt, erkennen sie dich nicht. Erstelle dann eine neue Sicherung.
 side-sheet-void = Das abgebrochene Wiederherstellungsblatt ist ungültig. Lösche oder vernichte deine Kopien davon.
 side-sheet-interrupted = torTalk wurde beendet, während ein neues Wiederherstellungsblatt geöffnet war. Wenn du es nicht bestätigt hast, ist es ungültig und nichts wurde geändert.

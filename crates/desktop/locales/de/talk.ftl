@@ -21,39 +21,18 @@ talk-hits = { $at } von { $count }
 talk-no-hits = Keine Ergebnisse
 talk-words-only = Nur Wörter
 
-talk-rename = Umbenennen
 talk-mark-read = Als gelesen markieren
-talk-unblock = Nicht mehr blockieren
-talk-remove = Aus Kontakten entfernen…
 
 talk-new = Neu
-talk-missing = { $count ->
-    [one] { $count } Nachricht vor dieser ist noch nicht da
-   *[other] { $count } Nachrichten vor dieser sind noch nicht da
-}
-talk-late = Gesendet { $written }, empfangen { $came }
-talk-asked-them = Kontaktanfrage an { $name }
-talk-asked-me = { $name } hat dir eine Kontaktanfrage gesendet
 talk-reconnect-them = Anfrage, den Kontakt mit { $name } wiederherzustellen
 talk-reconnect-me = Anfrage von { $name }, den Kontakt wiederherzustellen
-talk-you = Du
 talk-said = { $name }: { $text }, { $time }
-talk-nothing = Noch keine Nachrichten mit { $name }
-talk-nothing-accepted = { $name } hat deine Anfrage noch nicht angenommen. Deine Nachrichten werden danach gesendet.
 
-talk-down = { $count ->
-    [0] Zur neuesten Nachricht
-    [one] { $count } neue Nachricht weiter unten
-   *[other] { $count } neue Nachrichten weiter unten
-}
 talk-up = { $count ->
     [one] { $count } neue Nachricht weiter oben
    *[other] { $count } neue Nachrichten weiter oben
 }
 
-talk-write-to = Nachricht an { $name }
-talk-send = Senden
-talk-emoji = Emoji
 talk-emoji-search = Emoji suchen (auf Englisch)
 talk-emoji-none = Keine Ergebnisse
 talk-emoji-tone = Hautton
@@ -74,33 +53,19 @@ talk-too-long = { $count ->
 talk-not-sent = Nicht gesendet
 talk-not-sent-long = Zu lang zum Senden
 
-talk-where = Zustelldetails
-
 talk-no-own-relay = Sie ist vielleicht schon angekommen. Du hast kein funktionierendes Relay, daher erreichen dich Bestätigungen und Antworten nur direkt oder über einen gemeinsamen Kontakt. Prüfe deine Relays in den Einstellungen.
 
-talk-stop = Senden abbrechen
-talk-stop-late = Bereits übergebene Kopien können noch ankommen.
-talk-again = Noch einmal senden
-talk-again-timer = Der Timer wurde geändert. Die neue Nachricht verschwindet später oder gar nicht.
 talk-shorten = Kürzen und noch einmal senden
-talk-forget = Löschen
 
-talk-copy = Kopieren
 talk-copy-marked = Auswahl kopieren
 talk-copy-link = Link kopieren
 talk-where-short = Zustelldetails
 
-talk-link = Diesen Link öffnen?
-talk-link-host = Er führt zu { $host }
-talk-link-open-net = Dein Browser öffnet ihn über das Internet, ohne den Schutz von torTalk.
 talk-link-doubt = Manche Buchstaben in diesem Namen sehen anderen ähnlich. Schau genau hin.
-talk-link-open = Im Browser öffnen
-talk-link-copy = Link kopieren
 
 talk-choose = Wähl einen Chat
 talk-choose-hint = Oder sag jemandem in der Nähe Hallo.
 talk-choose-alone = Deine Chats stehen in der Seitenleiste.
-talk-empty = Noch keine Kontakte
 talk-empty-hint =
     Personen mit torTalk in diesem Netzwerk erscheinen automatisch.
     Alle anderen fügst du per Einladung hinzu.

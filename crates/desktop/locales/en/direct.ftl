@@ -50,33 +50,9 @@ direct-nat-no-response = no STUN server responded, so UDP is probably blocked
 direct-nat-no-server = unknown, because no STUN server is set, or it saw only a private address
 direct-nat-unknown = NAT of an unknown kind
 
-## The line below the contact's name
-
 ## A contact's request, in the chat list and in a notification
 
 direct-preview-lead = Request:
 direct-preview = direct link
 direct-asks = Asks for a direct link
 direct-asks-anonymous = A contact asks for a direct link
-
-## Findings of `doctor`
-
-doctor-direct-up = A direct link to { $name } is up
-doctor-direct-no-server =
-    No direct link to { $name }
-    No STUN server has seen a public address of yours. Ask your relay's operator to enable STUN, or set network.stun in settings.toml. A server in your own private network does not help.
-doctor-direct-udp-blocked =
-    No direct link to { $name }
-    No STUN server replied. This network, or the server's firewall, blocks UDP.
-doctor-direct-peer-no-address =
-    No direct link to { $name }
-    No STUN server has seen a public address of theirs, or they cannot use UDP.
-doctor-direct-symmetric =
-    No direct link to { $name }
-    You are behind a symmetric NAT, as is common on mobile and company networks. Try another network.
-doctor-direct-peer-symmetric =
-    No direct link to { $name }
-    They are behind a symmetric NAT. They could try another network.
-doctor-direct-no-path =
-    No direct link to { $name }
-    A router or firewall between you dropped the probes.

@@ -1,9 +1,5 @@
 offgrid-title = Without internet
 offgrid-means = Carry for everyone, use a USB stick, or pass torTalk on
-offgrid-carry = Carry for everyone
-offgrid-carry-means = Exchange encrypted messages with strangers nearby who have this on, so that yours and theirs travel on. The recipient needs it too. Carriers cannot read the messages, which name nobody. People on your network can tell that you carry. It takes up to 70 MiB, and some computing for each message that you send.
-offgrid-carry-status = Carried: { $count } ({ $size }). Carriers nearby: { $nearby }.
-offgrid-carry-invisible = Nothing is exchanged while you are visible to nobody.
 offgrid-carry-safety = With Safety on, only trusted networks are used.
 offgrid-drive = USB stick
 offgrid-drive-means = Takes what the stick holds for you, and leaves what is waiting, including files. Many people can share one stick.

@@ -13,12 +13,4 @@ routes-open-invite = Open invite
 routes-close-invite = Close this invite
 routes-found = This invite works through Tor. Both of you must be online at once.
 routes-found-expired = This invite has expired and no longer works through Tor. Ask for a new one, or send yours.
-routes-last-relay = This is your last relay. People who are far away will reach you only through mutual contacts, or through Tor while both of you are online.
 routes-own-addresses = Your addresses
-routes-crowded = This network is crowded, so some people may be missing. Their invites still work.
-doctor-file-no-room =
-    { view-file-no-room }
-    { view-file-no-room-advice }
-doctor-file-no-room-here =
-    { view-file-no-room-here }
-    { view-file-no-room-advice }

@@ -2,33 +2,19 @@
 # An id ending in -means is the description below a setting. An id ending in -also holds extra
 # search keywords for the command palette, which are not displayed.
 
-settings-save = Save
-
 # Banner shown while a changed setting needs a restart.
 settings-restart = Some changes take effect after a restart.
 settings-restart-now = Restart torTalk
 settings-restart-other = Another torTalk process is running this profile. Some changes take effect when that process is restarted.
 
-settings-name = Your name
-settings-name-means = Shown to new people. Contacts keep the name they saved.
 settings-own-id = Your torTalk ID starts with { $digits }
 settings-own-id-means = People see this when you send them a contact request.
-settings-invite = Replace your invite
-settings-invite-means = Use this if your invite has reached the wrong people.
-settings-invite-old = Contact requests that use an earlier invite no longer reach you through a relay. This includes printed QR codes, and cannot be undone.
-settings-invite-contacts = Your contacts and chats stay as they are.
-settings-invite-nearby = People on your local network can still send you a request while you are visible to everyone.
-settings-invite-go = Replace invite
 settings-name-long = This name is too long
 settings-name-letters = This name contains an invisible character
 settings-no-name = No name yet
 
 settings-people = Privacy
-settings-visible = Who can see me nearby
 settings-visible-also = hide hidden invisible privacy visible visibility
-settings-visible-everyone = Everybody
-settings-visible-contacts = Contacts
-settings-visible-nobody = Nobody
 settings-visible-everyone-means = Everybody using torTalk on this network can see your name.
 settings-visible-contacts-means = Only contacts can see who you are. Others can see that this computer runs torTalk.
 settings-visible-nobody-means = Nobody on this network can find you, and you cannot find them. Contacts who are already connected stay connected.
@@ -43,16 +29,11 @@ settings-carry-means = Store encrypted messages and forward them to recipients w
 }
 settings-carry-count = The count includes receipts and key updates.
 settings-carry-off = Stored messages are still forwarded, but no new ones are accepted.
-settings-read = Read receipts
-settings-read-on = Contacts see when you have read their messages.
-settings-read-off = Contacts see that a message arrived, but not that you read it.
-settings-blocked = Blocked users
 settings-blocked-means = { $count ->
     [0] None
     [one] { $count } person cannot message you
    *[other] { $count } people cannot message you
 }
-settings-unblock = Unblock
 
 settings-further = Connections
 settings-security = Security
@@ -70,13 +51,10 @@ settings-animations-off = Off
 settings-size = Zoom level
 settings-size-also = size scale larger smaller text font
 settings-size-means = You can also press Ctrl + and Ctrl −.
-settings-language = Language
-settings-language-system = System default
 settings-clock = Time format
 settings-clock-system = System default
 settings-clock-12 = 12-hour
 settings-clock-24 = 24-hour
-settings-notifications = Notifications
 settings-notifications-also = sound bell alert message
 settings-notifications-means = Anyone who can see your screen can read them.
 settings-notifications-all = Name and message
@@ -87,7 +65,6 @@ settings-autostart = Open at login
 settings-background = Keep running in the background
 settings-background-means = Keep receiving messages, and forwarding them for your contacts, when the window is closed.
 
-settings-passphrase = Passphrase
 settings-passphrase-also = change set password lock protect encrypt
 settings-passphrase-not-set = Not set: anyone with this computer can read your chats.
 settings-passphrase-is-set = Set: your chats are protected after you quit or lock torTalk.
@@ -98,45 +75,24 @@ settings-passphrase-other = Another torTalk process is running this profile. Qui
 settings-passphrase-set = Set…
 settings-passphrase-change = Change…
 settings-passphrase-old = Current passphrase
-settings-passphrase-new = New passphrase
-settings-passphrase-again = Confirm passphrase
-settings-passphrase-differs = The passphrases do not match
 settings-passphrase-weak = Easy to guess. Use several unrelated words.
 settings-passphrase-fair = Hard to guess. Add another word to make it stronger.
 settings-passphrase-strong = Very hard to guess
-settings-passphrase-lost = If you forget it, your chats cannot be recovered.
 settings-passphrase-removing = Without a passphrase, anyone with this computer can read your chats.
-settings-passphrase-set-now = Set passphrase
-settings-passphrase-change-now = Change passphrase
-settings-passphrase-remove = Remove passphrase
-settings-passphrase-saved = Your new passphrase is set. Existing backups still open as before.
-settings-passphrase-removed = Your passphrase was removed.
 # Opens the confirmation for removing the passphrase.
 settings-passphrase-remove-it = Remove…
 settings-passphrase-show = Show
 settings-passphrase-hide = Hide
 settings-lock = Lock
-settings-lock-now = Lock now
-settings-lock-means = Nothing is sent or received until you enter the passphrase again.
 
 settings-recovery-title = Recovery
-settings-recovery = Recovery code
 settings-recovery-also = lost stolen sheet paper key backup new device
 settings-recovery-none = Not created yet. It proves your identity to your contacts if this computer is lost or stolen.
-settings-recovery-earlier = If you restored a backup that is older than your recovery sheet, keep that sheet: your existing contacts accept only its code.
 settings-recovery-there = Created. Keep the recovery sheet in a safe place, away from this computer.
 settings-recovery-other = Another torTalk process is running this profile. Quit it first.
-settings-recovery-make = Create
-settings-recovery-another = Replace…
-settings-recovery-another-means = A new code works only with contacts you add from now on. Existing contacts still accept only the old one. Replace the code only if you have lost the recovery sheet.
-settings-recovery-another-now = Create new code
-settings-recovery-code = Recovery code
-settings-recovery-address = Your invite
 settings-recovery-begin = Recover…
 # The recovery code is written in groups of characters; $group is the position of one.
 settings-recovery-group = Check group { $group } of the code
-settings-recovery-wrong = Check the whole code against your recovery sheet
-settings-stolen = My key was stolen
 settings-stolen-means = Someone had access to this computer or has a copy of your profile, and could impersonate you.
 settings-stolen-none = Without a recovery code you cannot prove your identity to your contacts. Warn each of them yourself, and create a new profile.
 settings-stolen-text = You get a new key, invite and recovery code, and keep your contacts and chats. Contacts who have been in touch since you created your recovery sheet switch to the new key automatically. The others, including those who knew you with a code that you have replaced, get a request, which with Safety on needs a relay or a network that you both trust. Enter the code from your recovery sheet.
@@ -144,71 +100,19 @@ settings-stolen-now = Replace my key
 # Sent to contacts; older versions of torTalk display it as a message.
 settings-stolen-greeting = My old key was stolen. This is my new one.
 settings-stolen-sends = Blocked contacts are not told, and may keep trusting the old key. Every other contact gets this message from you, without a timer: “{ $text }”
-settings-lost = I lost my previous device
 settings-lost-means = Use the lost device's recovery code to prove to your contacts that this is still you.
-settings-lost-text = Enter the details from the lost device's recovery sheet. Then add your contacts again, with their invites or from the Nearby list.
-settings-lost-address = Invite on the sheet (mesh:…)
-settings-lost-now = Recover identity
 
-settings-relays = Relays
 settings-relays-also = server internet
-settings-relays-none = Relays store messages until the recipient is online. You have not added any.
-settings-relays-means = Relays store messages until the recipient is online. { $count ->
-    [0] None is connected.
-    [one] { $count } is connected.
-   *[other] { $count } are connected.
-}
-settings-relays-most = You can add up to four relays.
-settings-relay-address = Relay address
-settings-relay-wrong = Enter an address like https://relay.example:8443
 settings-relay-wrong-onion = Enter the whole onion address and its port, without https://
 settings-relay-plain = This address is not encrypted. Use https://, or allow an unencrypted connection below.
-settings-relay-twice = This relay has already been added
-settings-relay-add = Add
-settings-relay-remove = Remove { $url }
-settings-relay-remove-means = You will no longer receive messages through this relay. Invites that you have already shared may stop working.
-settings-relay-remove-now = Remove relay
 # The key that the relay presented on first contact and must present from then on.
 settings-relay-key = Saved relay key: { $key }…
 settings-relay-insecure = Unencrypted connection allowed
 settings-relay-open = Allow an unencrypted connection
 settings-relay-open-means = Others on the network can see that you use this relay, but cannot read your messages.
-# $how is one of the relay states below.
-settings-relay-adopted = { $how }. Added automatically from someone's invite.
 settings-relay-fill-in = Enter this address below
 settings-relay-superseded = Contacts stop using it once a relay that you added has accepted you.
-settings-relay-up = Connected
-settings-relay-connecting = Connecting…
-settings-relay-safety = Not used while Safety is on, because it has no valid certificate
-settings-relay-no-tor = Reachable only through Tor, which is not connected
-settings-relay-not-dialled = Reachable only through Tor. Turn on “Use Tor for people who are far away” in Settings
-settings-relay-refused = Connection refused: no relay is running at this address
-settings-relay-silent = Not responding
-settings-relay-no-way = Not reachable from this network
-settings-relay-no-address = Address not found. Check the spelling.
-settings-relay-unreachable = Not reachable
-settings-relay-other-key = The relay's key has changed. If its operator confirms that, remove the relay and add it again.
-settings-relay-standby = On standby: another address of the same relay is in use
-settings-relay-no-relay = The server at this address is not a relay
-settings-relay-not-private = Not used, because the connection is not secure
-settings-relay-clock = Its certificate cannot be checked because this computer's clock is wrong. Set the correct date and time.
-settings-relay-expired = Its certificate has expired. If this computer's clock is correct, ask the operator to renew the certificate.
-settings-relay-not-yet-valid = Its certificate is not valid yet. Ask the operator to check the relay's clock.
-settings-relay-other-name = Its certificate is for a different host name. Enter the address exactly as the operator gave it.
-settings-relay-unknown-issuer = Its certificate is not from a trusted authority. Ask the operator for a trusted certificate or an onion address.
-settings-relay-no-tls = It does not support encrypted connections. Check the address, or ask the operator for an onion address. To use it unencrypted, remove it and add it again with an http:// address.
 settings-relay-adopted-no-tls = It does not support encrypted connections. Check the address, or ask the operator for an onion address. To use it unencrypted, add it with an http:// address.
-settings-relay-other-tls = Its TLS version is too old. Ask the operator to update it.
-settings-relay-in-the-clear = Not used, because http:// is not encrypted. Use https:// if the relay has a certificate.
-settings-relay-no-authorities = This computer has no trusted root certificates. Install them (usually the ca-certificates package).
-settings-relay-full = This relay is full. Use another one, or contact its operator
-settings-relay-address-limit = Too many people use this relay from your IP address. Wait, or contact its operator
-settings-relay-overloaded = This relay is overloaded. Wait, or use another one
-settings-relay-invite-required = This relay needs an invite code from its operator. Add it again as address#code
-settings-relay-invite-invalid = The invite code is mistyped, revoked or used up. Ask the operator for a new one
-settings-relay-closed = This relay is closed to new users. Use another one, or contact its operator
-settings-relay-contact = Operator: { $text }
-settings-relay-terms = Terms: { $text }
 
 ## The Safety page
 
@@ -222,6 +126,7 @@ settings-way-stranger = { $name } (not a contact)
 settings-way-other-relay = { $name } (someone else's relay)
 # $way is one of the routes above.
 settings-way-down = Not connected. { $way }
+settings-way-none = No route is allowed
 settings-other-ways = Use new Tor circuits
 settings-tor-off = Not in use
 settings-tor-starting = Connecting · { $percent } %
@@ -274,8 +179,6 @@ settings-hello-off = Senders get no receipt until you accept. They may still see
 settings-about = About
 settings-folder = Profile folder
 settings-folder-show = Open
-settings-version = Version { $version }
-settings-credits = Licences
 settings-credits-own = torTalk is free software, under either of these licences
 settings-credits-others = Fonts and icons
 settings-credits-parts = Third-party libraries
@@ -311,12 +214,9 @@ settings-network-carried = { $count ->
 }
 settings-network-waiting = Waiting to be sent from this computer: { $count } (messages, receipts and key updates).
 
-settings-erase = Delete everything
 settings-erase-means = Erase this profile from this computer: keys, contacts and messages
-settings-erase-title = Delete everything?
 settings-erase-what = Your keys, contacts, messages, drafts and this profile's settings are erased from this computer. This cannot be undone.
 settings-erase-forgot = Without its passphrase, this profile cannot be opened. If you have a backup, cancel and restore it. Otherwise you can delete the profile and start again. With your recovery sheet, then choose “{ $lost }” in the settings.
-settings-erase-contacts = Your contacts are not told, and keep their copies of your chats. Undelivered messages are not sent. One that a relay or a contact already has may still arrive.
 settings-erase-backups = Backups, exported chats, other profiles, and the files, invites and recovery codes that you have saved are not deleted.
 settings-erase-copy = The profile that a restore moved to { $folder } is erased too.
 settings-erase-shared = The other program that has this profile open is stopped.

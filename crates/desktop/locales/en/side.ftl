@@ -1,13 +1,7 @@
 # The sidebar (chat list, search, Safety switch), the command palette and keyboard shortcuts.
 
-# Opens the dialog for exchanging invites.
-side-add = Add contact
 side-profile = Your profile
-# Shown in place of a name that is not known.
-side-somebody = Unknown person
 
-# Subtitle of a contact request in the chat list.
-side-says-hello = Contact request
 side-request-accepted = Request accepted
 # Row that expands the remaining contact requests.
 side-ask-more = { $count ->
@@ -15,35 +9,13 @@ side-ask-more = { $count ->
    *[other] { $count } more requests
 }
 
-# Prefix of the preview of a draft.
-side-draft = Draft:
 # Prefix of the preview of a message that could not be sent.
 side-unsent = Not sent:
-# Shown in place of the message preview.
-side-nothing-yet = No messages yet
-# The contact has not accepted the user's request yet.
-side-not-accepted = Request pending
 
-# Screen reader additions to a row's name, preview and time.
-side-unread = { $count ->
-    [one] { $count } unread message
-   *[other] { $count } unread messages
-}
-side-muted = muted
-side-here = connected
-side-verified = verified
 side-asks = contact request
 
-# Heading above people on the local network who are not contacts.
-side-nearby = Nearby
-# Opens the page for sending a contact request to a person nearby.
-side-say-hello = Say hello
 side-add-back = Add contact
-side-nobody-near = Nobody else nearby
 side-looking = People who open torTalk appear here if they are on your network.
-# Shown while visibility is set to "Nobody".
-side-hidden = Your visibility is set to Nobody, so people nearby are not shown.
-side-contacts-only = Your visibility is set to Contacts, so other people nearby are not shown.
 side-no-discovery = Your network settings turn off discovery on this network, so people nearby are not found.
 side-change = Change visibility
 side-why-nobody = Network diagnostics
@@ -53,11 +25,6 @@ side-near-below = { $count ->
    *[other] { $count } new people nearby
 }
 
-# Search results.
-side-people = People
-side-messages = Messages
-side-searching = Searching messages…
-side-nothing-found = No messages found
 side-words-only = Search finds words and numbers, not emoji or symbols.
 side-removed-found = Matches in chats with removed contacts are hidden.
 side-more-found = Only the newest matches are shown.
@@ -68,9 +35,6 @@ side-you = You:
 # Context menu of a chat. side-menu is its screen reader label.
 side-menu = Options for { $name }
 side-really = Verify { $name }
-side-mute = Mute
-side-unmute = Unmute
-side-block = Block…
 
 # Safety is the mode that routes all traffic leaving the local network through Tor.
 # The status lines below it have room for about 32 characters.
@@ -99,7 +63,6 @@ side-safety-turning-off = Turning off · please wait
 side-safety-turning-on-means = Closing the connections that could reveal your IP address.
 side-safety-turning-off-means = Safety is still on. Once it is off, relays can see your IP address.
 side-safety-failed-means = No connection leaves your local network until Tor is connected.
-side-safety-details = Details
 side-untrusted = Safety is on, so torTalk does not look for people on untrusted networks.
 side-relays-down = None of your relays is working. Messages sent through them are delayed.
 side-trust = Trust this network
@@ -127,9 +90,6 @@ side-keys-close-window = Close the window
 side-keys-size = Zoom in, zoom out, reset zoom
 side-keys-this = Show keyboard shortcuts
 
-# Banners at the top of the window.
-side-elsewhere = This profile is also in use on another computer. Each message reaches only one of them, so quit torTalk on one. Leave the remaining one running until this warning is gone. If that computer is not yours, choose “My key was stolen” in Settings.
-side-elsewhere-before = This profile was used on another computer, or restored from an older copy. Use it on one computer only: each message reaches just one.
 side-drafts-unsaved = Your drafts are too long to be saved and will be lost when you quit. Send or shorten some of them.
 side-drafts-failed = Drafts and messages marked “Not sent” cannot be saved right now. They will be lost if you quit or lock torTalk.
 side-drafts-unreadable = Your saved drafts, unsent messages and muted chats cannot be read. New ones are not saved until they can be read again or you discard them.
@@ -138,7 +98,6 @@ side-node-stalled = The program that runs this profile is not responding. Your l
 side-settings-unsaved = A changed setting cannot be saved yet. It is undone if torTalk stops or is locked before then, even if it is Safety.
 side-key-change = Encrypting your chats with a new key: { $percent } %
 side-key-replaced = You have a new key; contacts switch to it once they are reached. Now set a new passphrase, make a new backup and destroy the old recovery sheet.
-side-code-created = Your recovery code is ready. Earlier backups do not accept it, so make a new backup.
 side-lost-claimed = The code is saved, but only your contacts can check it. Add them again: if the code is not from your latest sheet, they will not recognise you. Then make a new backup.
 side-sheet-void = The recovery sheet that you cancelled is not valid. Delete or destroy the copies that you made.
 side-sheet-interrupted = torTalk stopped while a new recovery sheet was open. Unless you had confirmed that sheet, it is not valid and nothing has changed.

@@ -1,39 +1,25 @@
 # model-translated
 
-today = Hoy
-yesterday = Ayer
-day-and-time = { $day } { $time }
-
-back = Atrás
-close = Cerrar
-cancel = Cancelar
 more = Más
-search = Buscar
-settings = Ajustes
 edit-cut = Cortar
 edit-copy = Copiar
 edit-paste = Pegar
 edit-select-all = Seleccionar todo
 edit-too-long = No se insertó nada: este campo admite como máximo { $limit } KiB de texto. Pega una parte más corta.
 
-title-unread = ({ $count }) torTalk
-notify-new = Mensaje nuevo
 notify-somebody = Tienes un mensaje nuevo
-notify-hello = Nueva solicitud de contacto
 tray-open = Abrir torTalk
 tray-pause = Pausar notificaciones
 tray-quit = Salir de torTalk
 
 machine-invite-file = Invitación de torTalk
 machine-saved = Guardado en { $file }
-machine-sheet-file = Hoja de recuperación de torTalk
 machine-sheet-saved = Guardada en { $file }. Saca el archivo de este equipo.
 machine-sheet-copied = Copiada. Otras aplicaciones pueden leer el portapapeles: pégala ahora en un lugar seguro.
 machine-no-printer = No se encontró un diálogo de impresión ni un visor de PDF. Guarda la hoja o cópiala a mano.
 machine-no-browser = No se pudo abrir ningún navegador. Elige uno predeterminado o copia el enlace.
 machine-not-copied = Aquí no se pueden copiar imágenes: guárdala
 machine-no-dialog = No hay ningún diálogo de archivos disponible. Copia la imagen y pégala aquí.
-machine-no-camera = No hay cámara: abre una imagen o pega la invitación
 machine-file-gone = Este archivo ya no está.
 machine-file-denied = No tienes permiso para abrir este archivo.
 machine-file-unread = Este archivo no se puede leer.
@@ -41,10 +27,7 @@ machine-file-no-picture = No es una imagen PNG, JPEG o WebP.
 machine-file-large = Esta imagen es demasiado grande.
 machine-nothing-copied = No hay ninguna imagen en el portapapeles.
 machine-camera-gone = Se ha desconectado la cámara.
-machine-camera-busy = Otro programa está usando la cámara. Ciérralo e inténtalo de nuevo.
-machine-camera-denied = torTalk no tiene permiso para usar la cámara.
 machine-camera-unknown = El formato de vídeo de esta cámara no es compatible.
 
 notify-reaction = Reaccionó con { $emoji } a tu mensaje
 notify-reacted = Reaccionó a tu mensaje
-machine-export-file = Chat de torTalk

@@ -50,33 +50,9 @@ direct-nat-no-response = ningún servidor STUN respondió, así que UDP probable
 direct-nat-no-server = desconocida, porque no hay servidor STUN o solo vio una dirección privada
 direct-nat-unknown = NAT de tipo desconocido
 
-## The line below the contact's name
-
 ## A contact's request, in the chat list and in a notification
 
 direct-preview-lead = Solicitud:
 direct-preview = enlace directo
 direct-asks = Pide un enlace directo
 direct-asks-anonymous = Un contacto pide un enlace directo
-
-## Findings of `doctor`
-
-doctor-direct-up = Hay un enlace directo con { $name }
-doctor-direct-no-server =
-    No hay enlace directo con { $name }
-    Ningún servidor STUN ha visto una dirección pública tuya. Pide al operador de tu relé que active STUN o define network.stun en settings.toml. Un servidor de tu red privada no sirve.
-doctor-direct-udp-blocked =
-    No hay enlace directo con { $name }
-    Ningún servidor STUN respondió. Esta red, o el cortafuegos del servidor, bloquea UDP.
-doctor-direct-peer-no-address =
-    No hay enlace directo con { $name }
-    Ningún servidor STUN ha visto una dirección pública suya, o no puede usar UDP.
-doctor-direct-symmetric =
-    No hay enlace directo con { $name }
-    Estás detrás de un NAT simétrico, algo habitual en redes móviles y de empresa. Prueba con otra red.
-doctor-direct-peer-symmetric =
-    No hay enlace directo con { $name }
-    Está detrás de un NAT simétrico. Podría probar con otra red.
-doctor-direct-no-path =
-    No hay enlace directo con { $name }
-    Un router o un cortafuegos intermedio descartó los paquetes de prueba.

@@ -1,23 +1,7 @@
 # model-translated
 
-error-with-detail = { $summary } Detalles: { $detail }
-error-unexpected = Se ha producido un error.
-error-not-a-contact = Esta persona no está en tus contactos.
-error-blocked = Este contacto está bloqueado o ha revocado su clave.
-error-text-too-long = Este mensaje es demasiado largo.
-error-text-empty = Este mensaje está vacío.
-error-name = No se puede usar este nombre.
-error-card-outdated = Ya tienes datos más recientes de este contacto.
-error-no-message = Este mensaje ya no existe.
-error-unreachable = No hubo respuesta de esta dirección.
-error-offline = torTalk se está ejecutando sin acceso a la red.
-error-no-network = No se puede usar esta red.
 error-port = torTalk no puede escuchar en su puerto de red.
 error-disk-full = El disco está lleno. Libera espacio e inténtalo de nuevo.
-error-database = No se pudieron leer o guardar los mensajes. Comprueba que el disco admita escritura y no esté lleno.
-error-profile-file = No se pudo leer o escribir un archivo o una carpeta de este perfil.
-error-settings-save = No se pudieron guardar los ajustes.
-error-setting = No se puede aplicar este ajuste.
 error-settings-file = El archivo de ajustes no se puede leer o contiene un error.
 error-profile-missing = No hay un perfil completo en esta carpeta.
 error-profile-in-use = Otro proceso de torTalk está usando este perfil. Ciérralo e inténtalo de nuevo.
@@ -30,11 +14,7 @@ error-passphrase-unfinished = Se cambió la contraseña, pero el nuevo cifrado n
 error-start = torTalk no pudo obtener los recursos del sistema que necesita. Cierra otras aplicaciones e inténtalo de nuevo.
 error-connection = No se pudo comunicar con el proceso de torTalk que usa este perfil.
 error-version = Otra versión de torTalk está usando este perfil. Actualiza la más antigua.
-error-stopping = torTalk se está cerrando.
-error-busy = Hay demasiados programas conectados a torTalk. Cierra uno e inténtalo de nuevo.
 error-recovery-other-code = Este no es el código de recuperación actual de este perfil. Comprueba que tienes la hoja correcta. Una copia de seguridad anterior a la hoja no conoce su código.
-error-recovery-itself = Este perfil ya tiene esa identidad. Si lo restauraste de una copia y alguien puede tener el dispositivo perdido, elige «Me han robado la clave».
-error-recovery-taken = Este perfil ya ha recuperado otra identidad. Crea un perfil nuevo para esta.
 error-recovery-unfinished = El cambio de clave se interrumpió. Conserva ambas hojas de recuperación hasta saber cuál es válida.
 error-recovery-unchanged = Tu clave no ha cambiado. Conserva la hoja de recuperación anterior y desecha la nueva.
 error-save-file = No se pudo guardar el archivo.
@@ -43,8 +23,6 @@ error-print = No se pudo imprimir.
 error-open-folder = No se pudo abrir la carpeta.
 error-autostart = No se pudo cambiar el ajuste «Abrir al iniciar sesión».
 
-error-not-allowed = No es posible con este mensaje. Un mensaje se puede editar o eliminar para todos durante 7 días.
 error-profile-change = Tu cambio de contraseña, clave o código de recuperación no se completó.
 error-save-cancelled = No se guardó una exportación o un archivo porque el perfil se bloqueó o se volvió a abrir mientras tanto. Guárdalo de nuevo.
-error-unsupported = No consta que el torTalk del contacto lo admita. Si los mensajes temporales están activados, desactívalos para enviar.
 error-erase = El perfil no se eliminó por completo.

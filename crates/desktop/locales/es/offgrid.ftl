@@ -1,9 +1,5 @@
 offgrid-title = Sin internet
 offgrid-means = Llevar mensajes de todos, usar una memoria USB o compartir torTalk
-offgrid-carry = Llevar mensajes de todos
-offgrid-carry-means = Intercambia mensajes cifrados con desconocidos cercanos que lo tengan activado, para que los tuyos y los suyos sigan viajando. El destinatario también lo necesita. Quienes los llevan no pueden leerlos, y los mensajes no nombran a nadie. En tu red se puede saber que llevas mensajes. Ocupa hasta 70 MiB y algo de cálculo por cada mensaje que envías.
-offgrid-carry-status = Guardados: { $count } ({ $size }). Portadores cerca: { $nearby }.
-offgrid-carry-invisible = No se intercambia nada mientras no seas visible para nadie.
 offgrid-carry-safety = Con Seguridad activada solo se usan redes de confianza.
 offgrid-drive = Memoria USB
 offgrid-drive-means = Recoge lo que la memoria tiene para ti y deja lo que está en espera, incluidos los archivos. Muchas personas pueden compartir una memoria.

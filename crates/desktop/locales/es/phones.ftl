@@ -14,14 +14,4 @@ phones-renew-means = Los teléfonos conservan sus chats y deben escanear el nuev
 phones-no-network = Esperando una red local. Conéctate a una wifi o crea un punto de acceso.
 phones-untrusted = La Seguridad está activada, así que los teléfonos solo pueden unirse en una red de confianza.
 phones-no-port = Otros programas usan los puertos TCP 45480 a 45487. Cierra uno.
-phones-not-built = La aplicación web no está instalada. Instala un paquete de torTalk o ejecuta «cargo xtask web --install» en el código fuente.
-contact-web = Usa una página web
-contact-web-means = Los mensajes solo llegan mientras está abierta, y quien la sirve podría servir una falsa que los lea.
-doctor-phones-waiting =
-    Los teléfonos no pueden unirse
-    { $error }
-doctor-phones-reached = Un teléfono ha llegado a { $address }
-doctor-phones-unreached =
-    Ningún teléfono ha llegado aún a { $address } con este código
-    Si la página no carga, usa la misma wifi y permite el puerto TCP { $port } en el cortafuegos. Las wifis públicas y de invitados suelen aislar los dispositivos. En ese caso, crea un punto de acceso en este ordenador o en un teléfono y conéctalos todos a él.
 phones-other-network = Este equipo está ahora en otra red. Los teléfonos solo podrán unirse tras elegirla abajo.

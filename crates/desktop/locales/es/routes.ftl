@@ -13,12 +13,4 @@ routes-open-invite = Invitación abierta
 routes-close-invite = Cerrar esta invitación
 routes-found = Esta invitación funciona por Tor. Ambos deben estar en línea a la vez.
 routes-found-expired = Esta invitación ha caducado y ya no funciona por Tor. Pide otra o envía la tuya.
-routes-last-relay = Este es tu último relé. Quienes están lejos solo podrán escribirte mediante contactos en común, o por Tor mientras ambos estén en línea.
 routes-own-addresses = Tus direcciones
-routes-crowded = Esta red está llena y pueden faltar personas. Sus invitaciones siguen funcionando.
-doctor-file-no-room =
-    { view-file-no-room }
-    { view-file-no-room-advice }
-doctor-file-no-room-here =
-    { view-file-no-room-here }
-    { view-file-no-room-advice }

@@ -1,31 +1,17 @@
 # model-translated
 
-settings-save = Guardar
-
 settings-restart = Algunos cambios se aplicarán al reiniciar.
 settings-restart-now = Reiniciar torTalk
 settings-restart-other = Otro proceso de torTalk está usando este perfil. Algunos cambios se aplicarán cuando se reinicie ese proceso.
 
-settings-name = Tu nombre
-settings-name-means = Lo ven las personas nuevas. Tus contactos conservan el que guardaron.
 settings-own-id = Tu ID de torTalk empieza por { $digits }
 settings-own-id-means = Lo ven las personas a las que envías una solicitud de contacto.
-settings-invite = Reemplazar tu invitación
-settings-invite-means = Úsalo si tu invitación ha llegado a quien no debía.
-settings-invite-old = Las solicitudes de contacto que usen una invitación anterior ya no te llegarán por un relé. Esto incluye los códigos QR impresos y no se puede deshacer.
-settings-invite-contacts = Tus contactos y chats no cambian.
-settings-invite-nearby = Las personas de tu red local aún pueden enviarte una solicitud mientras seas visible para todos.
-settings-invite-go = Reemplazar
 settings-name-long = Este nombre es demasiado largo
 settings-name-letters = Este nombre contiene un carácter invisible
 settings-no-name = Aún sin nombre
 
 settings-people = Privacidad
-settings-visible = Quién puede verme cerca
 settings-visible-also = ocultar escondido invisible privacidad visible
-settings-visible-everyone = Todos
-settings-visible-contacts = Contactos
-settings-visible-nobody = Nadie
 settings-visible-everyone-means = Todos los que tienen torTalk en esta red ven tu nombre.
 settings-visible-contacts-means = Solo tus contactos ven quién eres. Los demás pueden ver que torTalk funciona en este equipo.
 settings-visible-nobody-means = Nadie en esta red te encuentra, y tú no encuentras a nadie. Los contactos que ya están conectados siguen conectados.
@@ -40,16 +26,11 @@ settings-carry-means = Guarda mensajes cifrados y los reenvía si el destinatari
 }
 settings-carry-count = El recuento incluye confirmaciones y actualizaciones de claves.
 settings-carry-off = Los mensajes guardados se siguen reenviando, pero no se aceptan nuevos.
-settings-read = Confirmaciones de lectura
-settings-read-on = Tus contactos ven cuándo has leído sus mensajes.
-settings-read-off = Tus contactos ven que un mensaje llegó, pero no que lo leíste.
-settings-blocked = Usuarios bloqueados
 settings-blocked-means = { $count ->
     [0] Nadie
     [one] Una persona, cuyos mensajes no te llegan
    *[other] { $count } personas, cuyos mensajes no te llegan
 }
-settings-unblock = Desbloquear
 
 settings-further = Conexiones
 settings-security = Protección
@@ -67,13 +48,10 @@ settings-animations-off = No
 settings-size = Nivel de zoom
 settings-size-also = tamaño escala más grande más pequeño texto letra
 settings-size-means = También con Ctrl + y Ctrl −.
-settings-language = Idioma
-settings-language-system = Del sistema
 settings-clock = Formato de hora
 settings-clock-system = Del sistema
 settings-clock-12 = 12 horas
 settings-clock-24 = 24 horas
-settings-notifications = Notificaciones
 settings-notifications-also = sonido timbre aviso alerta mensaje
 settings-notifications-means = Cualquiera que vea tu pantalla puede leerlas.
 settings-notifications-all = Nombre y mensaje
@@ -84,7 +62,6 @@ settings-autostart = Abrir al iniciar sesión
 settings-background = Seguir en segundo plano
 settings-background-means = Sigue recibiendo y reenviando mensajes con la ventana cerrada.
 
-settings-passphrase = Contraseña
 settings-passphrase-also = clave frase bloqueo bloquear proteger cifrar
 settings-passphrase-not-set = Sin definir: cualquiera con este equipo puede leer tus chats.
 settings-passphrase-is-set = Definida: tus chats están protegidos mientras torTalk está cerrado o bloqueado.
@@ -95,112 +72,40 @@ settings-passphrase-other = Otro proceso de torTalk está usando este perfil. Ci
 settings-passphrase-set = Poner…
 settings-passphrase-change = Cambiar…
 settings-passphrase-old = Contraseña actual
-settings-passphrase-new = Contraseña nueva
-settings-passphrase-again = Confirmar contraseña
-settings-passphrase-differs = Las contraseñas no coinciden
 settings-passphrase-weak = Fácil de adivinar. Mejor unas cuantas palabras que no tengan nada que ver entre sí.
 settings-passphrase-fair = Difícil de adivinar. Añade otra palabra para reforzarla.
 settings-passphrase-strong = Muy difícil de adivinar
-settings-passphrase-lost = Si la olvidas, nadie podrá volver a abrir tus chats.
 settings-passphrase-removing = Sin contraseña, cualquiera con este equipo puede leer tus chats.
-settings-passphrase-set-now = Poner contraseña
-settings-passphrase-change-now = Cambiar contraseña
-settings-passphrase-remove = Quitar contraseña
-settings-passphrase-saved = Tu nueva contraseña está definida. Las copias existentes se siguen abriendo como antes.
-settings-passphrase-removed = Se ha quitado tu contraseña.
 settings-passphrase-remove-it = Quitarla…
 settings-passphrase-show = Mostrar
 settings-passphrase-hide = Ocultar
 settings-lock = Bloqueo
-settings-lock-now = Bloquear ahora
-settings-lock-means = No se envía ni se recibe nada hasta que vuelvas a escribir la contraseña.
 
 settings-recovery-title = Recuperación
-settings-recovery = Código de recuperación
 settings-recovery-also = perdido robado papel clave nuevo dispositivo emergencia
 settings-recovery-none = Aún no creado. Demuestra tu identidad a tus contactos si pierdes este equipo o te lo roban.
-settings-recovery-earlier = Si restauraste una copia anterior a tu hoja de recuperación, conserva esa hoja: tus contactos actuales solo aceptan su código.
 settings-recovery-there = Creado. Guarda la hoja de recuperación en un lugar seguro, lejos de este equipo.
 settings-recovery-other = Otro proceso de torTalk está usando este perfil. Ciérralo primero.
-settings-recovery-make = Crear
-settings-recovery-another = Reemplazar…
-settings-recovery-another-means = Los contactos que conocen tu primer código no aceptarán uno nuevo: solo servirá para los que añadas a partir de ahora. Reemplázalo solo si has perdido la hoja de recuperación.
-settings-recovery-another-now = Crear código nuevo
-settings-recovery-code = Código de recuperación
-settings-recovery-address = Tu invitación
 settings-recovery-begin = Recuperar…
 settings-recovery-group = Comprueba el grupo { $group } del código
-settings-recovery-wrong = Compara todo el código con tu hoja de recuperación
-settings-stolen = Me han robado la clave
 settings-stolen-means = Alguien tuvo acceso a este equipo o tiene una copia de tu perfil, y podría suplantarte.
 settings-stolen-none = Sin código de recuperación no puedes demostrar tu identidad a tus contactos. Avisa tú a cada uno y crea un perfil nuevo.
 settings-stolen-text = Obtienes una clave, una invitación y un código de recuperación nuevos, y conservas tus contactos y chats. Los contactos con los que has hablado desde que creaste la hoja de recuperación pasan automáticamente a la clave nueva. Los demás, incluidos quienes te conocían con un código que has reemplazado, reciben una solicitud, para la que, con Seguridad activada, hace falta un relé o una red en la que ambos confiéis. Introduce el código de tu hoja de recuperación.
 settings-stolen-now = Reemplazar mi clave
 settings-stolen-greeting = Me han robado la clave anterior. Esta es la nueva.
 settings-stolen-sends = Los contactos bloqueados no reciben aviso y pueden seguir confiando en la clave antigua. Los demás reciben de tu parte este mensaje, sin temporizador: «{ $text }»
-settings-lost = He perdido otro dispositivo
 settings-lost-means = Los contactos que tenías allí te reconocen aquí.
-settings-lost-text = Introduce los datos de la hoja de recuperación del dispositivo perdido. Después vuelve a añadir a tus contactos, por invitación o estando cerca.
-settings-lost-address = Invitación de la hoja (mesh:…)
-settings-lost-now = Recuperar identidad
 
-settings-relays = Relés
 settings-relays-also = servidor internet relay repetidor
-settings-relays-none = Los relés guardan los mensajes hasta que el destinatario se conecta. No has añadido ninguno.
-settings-relays-means = Los relés guardan los mensajes hasta que el destinatario se conecta. { $count ->
-    [0] Ninguno está conectado.
-    [one] { $count } está conectado.
-   *[other] { $count } están conectados.
-}
-settings-relays-most = Cuatro relés es el máximo.
-settings-relay-address = Dirección del relé
-settings-relay-wrong = Introduce una dirección como https://relay.example:8443
 settings-relay-wrong-onion = Escribe la dirección onion completa y su puerto, sin https://
 settings-relay-plain = Esta dirección no está cifrada. Usa https:// o permite abajo una conexión sin cifrar.
-settings-relay-twice = Ya tienes este relé
-settings-relay-add = Añadir
-settings-relay-remove = Quitar { $url }
-settings-relay-remove-means = Dejarás de recibir mensajes a través de este relé. Las invitaciones que ya compartiste pueden dejar de funcionar.
-settings-relay-remove-now = Quitar relé
 settings-relay-key = Clave fijada: { $key }…
 settings-relay-insecure = Conexión sin cifrar permitida
 settings-relay-open = Permitir una conexión sin cifrar
 settings-relay-open-means = Otros en la red ven que usas este relé, pero no lo que escribes.
-settings-relay-adopted = { $how }. Llegó con una invitación.
 settings-relay-fill-in = Introducir esta dirección abajo
 settings-relay-superseded = Tus contactos dejan de usarlo en cuanto te acepta un relé añadido por ti.
-settings-relay-up = Conectado
-settings-relay-connecting = Conectando…
-settings-relay-safety = No tiene un certificado válido, así que no se usa con la seguridad activada
-settings-relay-no-tor = Solo accesible por Tor, que no está conectado
-settings-relay-not-dialled = Solo accesible por Tor. Activa «Usar Tor con personas que están lejos» en Ajustes
-settings-relay-refused = Conexión rechazada: no hay ningún relé en esta dirección
-settings-relay-silent = No responde
-settings-relay-no-way = No accesible desde esta red
-settings-relay-no-address = Dirección no encontrada. Comprueba que esté bien escrita.
-settings-relay-unreachable = No disponible
-settings-relay-other-key = La clave del relé ha cambiado. Si el operador lo confirma, quita el relé y vuelve a añadirlo.
-settings-relay-standby = En reserva: se está usando otra dirección del mismo relé
-settings-relay-no-relay = El servidor de esta dirección no es un relé
-settings-relay-not-private = No se usa porque la conexión no es segura
-settings-relay-clock = El reloj de este equipo está mal, así que no se puede comprobar su certificado. Corrige la fecha y la hora.
-settings-relay-expired = Su certificado ha caducado. Comprueba si el reloj de este equipo está bien; si lo está, pide al operador que lo renueve.
-settings-relay-not-yet-valid = Su certificado aún no es válido. Pregunta al operador si su reloj está bien.
-settings-relay-other-name = Su certificado es para otro nombre. Escribe la dirección tal como te la dieron.
-settings-relay-unknown-issuer = Su certificado no es de una autoridad de confianza. Pide al operador un certificado de confianza o una dirección onion.
-settings-relay-no-tls = No admite conexiones cifradas. Comprueba la dirección o pide al operador una dirección onion. Para usarlo sin cifrar, quítalo y añádelo de nuevo con una dirección http://.
 settings-relay-adopted-no-tls = No admite conexiones cifradas. Comprueba la dirección o pide al operador una dirección onion. Para usarlo sin cifrar, añádelo con una dirección http://.
-settings-relay-other-tls = Su versión de TLS es demasiado antigua. Pide al operador que la actualice.
-settings-relay-in-the-clear = No se usa porque http:// no está cifrado. Usa https:// si el relé tiene certificado.
-settings-relay-no-authorities = Este equipo no confía en ningún certificado. Instálalos, a menudo con el paquete ca-certificates.
-settings-relay-full = No admite a más personas. Usa otro relé o pregunta al operador
-settings-relay-address-limit = Demasiadas personas usan este relé desde tu dirección IP. Espera o pregunta al operador
-settings-relay-overloaded = Este relé está sobrecargado. Espera o usa otro
-settings-relay-invite-required = Este relé exige un código de invitación del operador. Añádelo de nuevo como dirección#código
-settings-relay-invite-invalid = El código de invitación es incorrecto, se revocó o se agotó. Pide otro al operador
-settings-relay-closed = Este relé está cerrado a nuevos usuarios. Usa otro o pregunta al operador
-settings-relay-contact = Operador: { $text }
-settings-relay-terms = Condiciones: { $text }
 settings-ways = Conexiones
 settings-way-onion = Por Tor, ambas direcciones IP ocultas
 settings-way-tor = Por Tor
@@ -210,6 +115,7 @@ settings-way-other = Otra ruta
 settings-way-stranger = { $name } (no es un contacto)
 settings-way-other-relay = { $name } (relé de otra persona)
 settings-way-down = Sin conexión. { $way }
+settings-way-none = No se permite ninguna ruta
 settings-other-ways = Usar circuitos de Tor nuevos
 settings-tor-off = Ahora no se usa
 settings-tor-starting = Conectando · { $percent } %
@@ -257,8 +163,6 @@ settings-hello-off = Los remitentes no reciben confirmación hasta que aceptes. 
 settings-about = Acerca de torTalk
 settings-folder = Carpeta del perfil
 settings-folder-show = Abrir
-settings-version = Versión { $version }
-settings-credits = Licencias
 settings-credits-own = torTalk es software libre, bajo cualquiera de estas licencias
 settings-credits-others = Fuentes e iconos
 settings-credits-parts = Bibliotecas de terceros
@@ -292,12 +196,9 @@ settings-network-carried = { $count ->
 }
 settings-network-waiting = Pendientes de envío desde este equipo: { $count } (mensajes, confirmaciones y actualizaciones de claves).
 
-settings-erase = Eliminarlo todo
 settings-erase-means = Borrar este perfil de este ordenador: claves, contactos y mensajes
-settings-erase-title = ¿Eliminarlo todo?
 settings-erase-what = Tus claves, contactos, mensajes, borradores y los ajustes de este perfil se borran de este ordenador. No se puede deshacer.
 settings-erase-forgot = Sin su contraseña, este perfil no se puede abrir. Si tienes una copia de seguridad, cancela y restáurala. Si no, puedes borrar el perfil y empezar de nuevo. Con tu hoja de recuperación, elige después «{ $lost }» en los ajustes.
-settings-erase-contacts = No se avisa a tus contactos, que conservan sus copias de los chats. Los mensajes no entregados no se envían. Los que ya tenga un relé o un contacto aún pueden llegar.
 settings-erase-backups = No se eliminan las copias de seguridad, los chats exportados, otros perfiles ni los archivos, invitaciones y códigos de recuperación que hayas guardado.
 settings-erase-copy = También se borra el perfil que una restauración movió a { $folder }.
 settings-erase-shared = Se detiene el otro programa que tiene abierto este perfil.

@@ -1,37 +1,19 @@
 # model-translated
 
-side-add = Añadir contacto
 side-profile = Tu perfil
-side-somebody = Persona desconocida
 
-side-says-hello = Solicitud de contacto
 side-request-accepted = Solicitud aceptada
 side-ask-more = { $count ->
     [one] { $count } solicitud más
    *[other] { $count } solicitudes más
 }
 
-side-draft = Borrador:
 side-unsent = No enviado:
-side-nothing-yet = Aún no hay mensajes
-side-not-accepted = Solicitud pendiente
 
-side-unread = { $count ->
-    [one] { $count } mensaje sin leer
-   *[other] { $count } mensajes sin leer
-}
-side-muted = en silencio
-side-here = con conexión
-side-verified = verificado
 side-asks = solicitud de contacto
 
-side-nearby = Cerca
-side-say-hello = Saludar
 side-add-back = Añadir
-side-nobody-near = No hay nadie más cerca
 side-looking = Quien abra torTalk en tu red aparecerá aquí.
-side-hidden = Tu visibilidad está en «Nadie», así que no se muestran personas cercanas.
-side-contacts-only = Solo tus contactos pueden verte, así que no se muestran otras personas cercanas.
 side-no-discovery = Tus ajustes de red desactivan la detección en esta red, así que no se encuentra a nadie cerca.
 side-change = Cambiar visibilidad
 side-why-nobody = Diagnóstico de red
@@ -40,10 +22,6 @@ side-near-below = { $count ->
    *[other] { $count } personas nuevas cerca
 }
 
-side-people = Personas
-side-messages = Mensajes
-side-searching = Buscando en tus mensajes
-side-nothing-found = No se encontraron mensajes
 side-words-only = La búsqueda encuentra palabras y números, no emojis ni símbolos.
 side-removed-found = Las coincidencias en chats con contactos eliminados están ocultas.
 side-more-found = Solo se muestran las coincidencias más recientes.
@@ -52,9 +30,6 @@ side-you = Tú:
 
 side-menu = Opciones de { $name }
 side-really = Verificar a { $name }
-side-mute = Silenciar
-side-unmute = Dejar de silenciar
-side-block = Bloquear…
 
 side-safety = Seguridad
 side-safety-off = Apagada · los relés ven tu IP
@@ -80,7 +55,6 @@ side-safety-turning-off = Desactivando · un momento
 side-safety-turning-on-means = Cerrando las conexiones que podrían revelar tu dirección IP.
 side-safety-turning-off-means = La seguridad sigue activada. Cuando se desactive, los relés verán tu dirección IP.
 side-safety-failed-means = Ninguna conexión sale de tu red local hasta que Tor se conecte.
-side-safety-details = Detalles
 side-untrusted = La seguridad está activada, así que no se busca a nadie en una red en la que no confías.
 side-relays-down = Ninguno de tus relés funciona. Los mensajes enviados a través de ellos se retrasan.
 side-trust = Confiar en esta red
@@ -106,8 +80,6 @@ side-keys-close-window = Cerrar la ventana
 side-keys-size = Ampliar, reducir, restablecer el zoom
 side-keys-this = Mostrar atajos de teclado
 
-side-elsewhere = Este perfil también está en uso en otro equipo. Cada mensaje llega solo a uno de los dos: cierra torTalk en uno. Deja el que quede en marcha hasta que desaparezca este aviso. Si ese equipo no es tuyo, elige «Me han robado la clave» en los ajustes.
-side-elsewhere-before = Este perfil se usó en otro equipo o se restauró de una copia antigua. Úsalo en un solo equipo: cada mensaje llega solo a uno.
 side-drafts-unsaved = Tus borradores son demasiado largos para guardarse y se perderán al salir. Envía o acorta algunos.
 side-drafts-failed = Ahora no se pueden guardar los borradores ni los mensajes sin enviar. Se perderán si cierras o bloqueas torTalk.
 side-drafts-unreadable = No se pueden leer tus borradores, mensajes sin enviar y chats silenciados guardados. Los nuevos no se guardarán hasta que puedan leerse o los descartes.
@@ -116,7 +88,6 @@ side-node-stalled = El programa que ejecuta este perfil no responde. Tus último
 side-settings-unsaved = Un ajuste modificado aún no se puede guardar. Se deshará si torTalk se detiene o se bloquea antes, aunque se trate de Seguridad.
 side-key-change = Cifrando tus chats con una clave nueva: { $percent } %
 side-key-replaced = Tienes una clave nueva; tus contactos la usarán en cuanto se les localice. Ahora define una contraseña nueva, haz otra copia de seguridad y destruye la hoja de recuperación antigua.
-side-code-created = Tu código de recuperación está listo. Las copias anteriores no lo aceptan, así que haz otra copia de seguridad.
 side-lost-claimed = El código está guardado, pero solo tus contactos pueden comprobarlo. Vuelve a añadirlos: si el código no es de tu hoja más reciente, no te reconocerán. Después haz otra copia de seguridad.
 side-sheet-void = La hoja de recuperación que cancelaste no es válida. Borra o destruye las copias que hiciste.
 side-sheet-interrupted = torTalk se detuvo con una nueva hoja de recuperación abierta. Si no la confirmaste, no es válida y no ha cambiado nada.

@@ -21,39 +21,18 @@ talk-hits = { $at } de { $count }
 talk-no-hits = Sin resultados
 talk-words-only = Solo palabras
 
-talk-rename = Cambiar nombre
 talk-mark-read = Marcar como leído
-talk-unblock = Desbloquear
-talk-remove = Quitar de los contactos…
 
 talk-new = Nuevo
-talk-missing = { $count ->
-    [one] Falta por llegar { $count } mensaje anterior a este
-   *[other] Faltan por llegar { $count } mensajes anteriores a este
-}
-talk-late = Enviado: { $written }; recibido: { $came }
-talk-asked-them = Solicitud de contacto para { $name }
-talk-asked-me = { $name } te envió una solicitud de contacto
 talk-reconnect-them = Solicitud para volver a conectar con { $name }
 talk-reconnect-me = Solicitud de { $name } para volver a conectar
-talk-you = Tú
 talk-said = { $name }: { $text }, { $time }
-talk-nothing = Aún no hay mensajes con { $name }
-talk-nothing-accepted = { $name } aún no ha aceptado tu solicitud. Tus mensajes se enviarán cuando lo haga.
 
-talk-down = { $count ->
-    [0] Ir al mensaje más nuevo
-    [one] { $count } mensaje nuevo abajo
-   *[other] { $count } mensajes nuevos abajo
-}
 talk-up = { $count ->
     [one] { $count } mensaje nuevo arriba
    *[other] { $count } mensajes nuevos arriba
 }
 
-talk-write-to = Mensaje para { $name }
-talk-send = Enviar
-talk-emoji = Emoji
 talk-emoji-search = Buscar emoji (en inglés)
 talk-emoji-none = Sin resultados
 talk-emoji-tone = Tono de piel
@@ -74,33 +53,19 @@ talk-too-long = { $count ->
 talk-not-sent = No enviado
 talk-not-sent-long = Demasiado largo para enviarlo
 
-talk-where = Detalles de entrega
-
 talk-no-own-relay = Puede que ya haya llegado. No tienes ningún relé que funcione, así que las confirmaciones y respuestas solo te llegan directamente o por un contacto común. Revisa tus relés en Ajustes.
 
-talk-stop = Cancelar envío
-talk-stop-late = Las copias que ya salieron aún pueden llegar.
-talk-again = Enviar de nuevo
-talk-again-timer = El temporizador ha cambiado. El mensaje nuevo desaparecerá más tarde, o no desaparecerá.
 talk-shorten = Acortar y enviar de nuevo
-talk-forget = Eliminar
 
-talk-copy = Copiar
 talk-copy-marked = Copiar texto seleccionado
 talk-copy-link = Copiar enlace
 talk-where-short = Detalles de entrega
 
-talk-link = ¿Abrir este enlace?
-talk-link-host = Lleva a { $host }
-talk-link-open-net = Tu navegador lo abre por internet, sin la protección de torTalk.
 talk-link-doubt = Algunas letras de este nombre se parecen a otras. Míralas bien.
-talk-link-open = Abrir en el navegador
-talk-link-copy = Copiar enlace
 
 talk-choose = Elige un chat
 talk-choose-hint = O saluda a alguien cercano.
 talk-choose-alone = Tus chats están en la barra lateral.
-talk-empty = Aún no hay contactos
 talk-empty-hint =
     Las personas con torTalk en esta red aparecen automáticamente.
     Añade a las demás con una invitación.

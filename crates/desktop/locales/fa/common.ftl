@@ -1,39 +1,25 @@
 # model-translated
 
-today = امروز
-yesterday = دیروز
-day-and-time = { $day } { $time }
-
-back = بازگشت
-close = بستن
-cancel = لغو
 more = بیشتر
-search = جستجو
-settings = تنظیمات
 edit-cut = برش
 edit-copy = کپی
 edit-paste = جای‌گذاری
 edit-select-all = انتخاب همه
 edit-too-long = چیزی درج نشد: این کادر حداکثر { $limit } کیلوبایت متن می‌گیرد. بخش کوتاه‌تری را جای‌گذاری کنید.
 
-title-unread = ({ $count }) torTalk
-notify-new = پیام تازه
 notify-somebody = پیام جدیدی دارید
-notify-hello = درخواست مخاطب جدید
 tray-open = باز کردن torTalk
 tray-pause = توقف موقت اعلان‌ها
 tray-quit = خروج از torTalk
 
 machine-invite-file = دعوت‌نامه torTalk
 machine-saved = در { $file } ذخیره شد
-machine-sheet-file = برگه بازیابی torTalk
 machine-sheet-saved = در { $file } ذخیره شد. فایل را به جایی بیرون از این رایانه منتقل کنید.
 machine-sheet-copied = کپی شد. برنامه‌های دیگر می‌توانند بریده‌دان را بخوانند، پس همین حالا آن را در جای امنی جای‌گذاری کنید.
 machine-no-printer = پنجره چاپ یا نمایشگر PDF پیدا نشد. برگه را ذخیره کنید یا رونویسی کنید.
 machine-no-browser = مرورگری باز نشد. یک مرورگر پیش‌فرض تعیین کنید یا پیوند را کپی کنید.
 machine-not-copied = اینجا نمی‌شود تصویر را کپی کرد؛ به‌جایش ذخیره‌اش کنید
 machine-no-dialog = پنجرهٔ انتخاب پرونده در دسترس نیست. تصویر را کپی کنید و اینجا بچسبانید.
-machine-no-camera = دوربینی پیدا نشد؛ یک تصویر باز کنید یا دعوت‌نامه را بچسبانید
 machine-file-gone = این فایل دیگر آنجا نیست.
 machine-file-denied = اجازه باز کردن این فایل را ندارید.
 machine-file-unread = این فایل خوانده نمی‌شود.
@@ -41,10 +27,7 @@ machine-file-no-picture = این تصویر PNG، JPEG یا WebP نیست.
 machine-file-large = این تصویر خیلی بزرگ است.
 machine-nothing-copied = هیچ تصویری کپی نشده است.
 machine-camera-gone = دوربین دیگر وصل نیست.
-machine-camera-busy = برنامه دیگری از دوربین استفاده می‌کند. آن را ببندید و دوباره امتحان کنید.
-machine-camera-denied = این رایانه به torTalk اجازه استفاده از دوربین را نمی‌دهد.
 machine-camera-unknown = قالب ویدیوی این دوربین پشتیبانی نمی‌شود.
 
 notify-reaction = به پیام شما با { $emoji } واکنش داد
 notify-reacted = به پیام شما واکنش داد
-machine-export-file = گفتگوی torTalk

@@ -50,33 +50,9 @@ direct-nat-no-response = هیچ سرور STUN پاسخ نداد، پس احتم�
 direct-nat-no-server = نامعلوم، چون سرور STUN نیست یا فقط نشانی خصوصی دیده است
 direct-nat-unknown = نوع NAT نامشخص
 
-## The line below the contact's name
-
 ## A contact's request, in the chat list and in a notification
 
 direct-preview-lead = درخواست:
 direct-preview = پیوند مستقیم
 direct-asks = درخواست پیوند مستقیم دارد
 direct-asks-anonymous = یک مخاطب درخواست پیوند مستقیم دارد
-
-## Findings of `doctor`
-
-doctor-direct-up = پیوند مستقیم با { $name } برقرار است
-doctor-direct-no-server =
-    پیوند مستقیم با { $name } برقرار نشد
-    هیچ سرور STUN نشانی عمومی شما را ندیده است. از گردانندهٔ رله بخواهید STUN را فعال کند، یا network.stun را در settings.toml تنظیم کنید. سروری در شبکهٔ خصوصی خودتان کمکی نمی‌کند.
-doctor-direct-udp-blocked =
-    پیوند مستقیم با { $name } برقرار نشد
-    هیچ سرور STUN پاسخ نداد. این شبکه یا دیوار آتش سرور UDP را مسدود می‌کند.
-doctor-direct-peer-no-address =
-    پیوند مستقیم با { $name } برقرار نشد
-    هیچ سرور STUN نشانی عمومی طرف مقابل را ندیده است، یا او نمی‌تواند از UDP استفاده کند.
-doctor-direct-symmetric =
-    پیوند مستقیم با { $name } برقرار نشد
-    شما پشت NAT متقارن هستید که در شبکه‌های همراه و سازمانی رایج است. شبکهٔ دیگری را امتحان کنید.
-doctor-direct-peer-symmetric =
-    پیوند مستقیم با { $name } برقرار نشد
-    طرف مقابل پشت NAT متقارن است و می‌تواند شبکهٔ دیگری را امتحان کند.
-doctor-direct-no-path =
-    پیوند مستقیم با { $name } برقرار نشد
-    یک روتر یا دیوار آتش میان شما بسته‌های آزمایشی را دور انداخت.

@@ -13,12 +13,4 @@ routes-open-invite = دعوت‌نامهٔ باز
 routes-close-invite = بستن این دعوت‌نامه
 routes-found = این دعوت‌نامه از راه Tor کار می‌کند. هر دو باید هم‌زمان آنلاین باشید.
 routes-found-expired = این دعوت‌نامه منقضی شده و دیگر از راه Tor کار نمی‌کند. دعوت‌نامهٔ تازه بخواهید یا مال خودتان را بفرستید.
-routes-last-relay = این آخرین رلهٔ شماست. افراد دور فقط از راه مخاطبان مشترک، یا وقتی هر دو آنلاین هستید از راه Tor، به شما دسترسی خواهند داشت.
 routes-own-addresses = نشانی‌های شما
-routes-crowded = این شبکه شلوغ است و شاید برخی افراد دیده نشوند. دعوت‌نامه‌هایشان همچنان کار می‌کند.
-doctor-file-no-room =
-    { view-file-no-room }
-    { view-file-no-room-advice }
-doctor-file-no-room-here =
-    { view-file-no-room-here }
-    { view-file-no-room-advice }

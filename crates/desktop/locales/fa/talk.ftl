@@ -21,39 +21,18 @@ talk-hits = { $at } از { $count }
 talk-no-hits = نتیجه‌ای پیدا نشد
 talk-words-only = فقط واژه
 
-talk-rename = تغییر نام
 talk-mark-read = علامت‌گذاری به‌عنوان خوانده‌شده
-talk-unblock = رفع مسدودی
-talk-remove = حذف از مخاطبان…
 
 talk-new = تازه
-talk-missing = { $count ->
-    [one] { $count } پیام پیش از این هنوز نرسیده است
-   *[other] { $count } پیام پیش از این هنوز نرسیده‌اند
-}
-talk-late = ارسال { $written }، دریافت { $came }
-talk-asked-them = درخواست مخاطب برای { $name }
-talk-asked-me = { $name } برای شما درخواست مخاطب فرستاد
 talk-reconnect-them = درخواست اتصال دوباره با { $name }
 talk-reconnect-me = درخواست { $name } برای اتصال دوباره
-talk-you = شما
 talk-said = { $name }: { $text }، { $time }
-talk-nothing = هنوز پیامی با { $name } ندارید
-talk-nothing-accepted = { $name } هنوز نپذیرفته است. آنچه می‌نویسید همین که بپذیرد فرستاده می‌شود.
 
-talk-down = { $count ->
-    [0] به تازه‌ترین پیام
-    [one] { $count } پیام تازه پایین‌تر
-   *[other] { $count } پیام تازه پایین‌تر
-}
 talk-up = { $count ->
     [one] { $count } پیام تازه بالاتر
    *[other] { $count } پیام تازه بالاتر
 }
 
-talk-write-to = پیام به { $name }
-talk-send = فرستادن
-talk-emoji = شکلک
 talk-emoji-search = جستجوی شکلک (به انگلیسی)
 talk-emoji-none = نتیجه‌ای نیست
 talk-emoji-tone = رنگ پوست
@@ -73,33 +52,19 @@ talk-too-long = { $count ->
 talk-not-sent = فرستاده نشد
 talk-not-sent-long = برای فرستادن زیادی بلند است
 
-talk-where = جزئیات تحویل
-
 talk-no-own-relay = شاید رسیده باشد. رلهٔ فعالی ندارید، پس رسیدها و پاسخ‌ها فقط مستقیم یا از راه مخاطب مشترک به شما می‌رسند. رله‌ها را در تنظیمات بررسی کنید.
 
-talk-stop = لغو ارسال
-talk-stop-late = نسخه‌هایی که قبلاً سپرده شده‌اند ممکن است هنوز برسند.
-talk-again = فرستادن دوباره
-talk-again-timer = زمان‌سنج تغییر کرده است. پیام تازه دیرتر ناپدید می‌شود یا اصلاً ناپدید نمی‌شود.
 talk-shorten = کوتاه کردن و فرستادن دوباره
-talk-forget = حذف پیام
 
-talk-copy = کپی
 talk-copy-marked = کپی بخش انتخاب‌شده
 talk-copy-link = کپی پیوند
 talk-where-short = جزئیات تحویل
 
-talk-link = این پیوند باز شود؟
-talk-link-host = به { $host } می‌رود
-talk-link-open-net = مرورگرتان آن را از راه اینترنت باز می‌کند و torTalk آنجا مراقب شما نیست.
 talk-link-doubt = بعضی حرف‌های این نام شبیه حرف‌های دیگرند. خوب نگاهشان کنید.
-talk-link-open = باز کردن در مرورگر
-talk-link-copy = کپی پیوند
 
 talk-choose = یک گفتگو انتخاب کنید
 talk-choose-hint = یا به کسی در نزدیکی سلام کنید.
 talk-choose-alone = گفتگوهای شما در نوار کناری هستند.
-talk-empty = هنوز مخاطبی ندارید
 talk-empty-hint =
     کاربران torTalk در این شبکه خودکار نمایش داده می‌شوند.
     بقیه را با دعوت‌نامه اضافه کنید.

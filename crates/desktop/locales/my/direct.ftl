@@ -50,33 +50,9 @@ direct-nat-no-response = STUN ဆာဗာ မဖြေသဖြင့် UDP �
 direct-nat-no-server = မသိရပါ၊ STUN ဆာဗာ မရှိ သို့မဟုတ် သီးသန့်လိပ်စာကိုသာ မြင်သောကြောင့်
 direct-nat-unknown = အမျိုးအစားမသိသော NAT
 
-## The line below the contact's name
-
 ## A contact's request, in the chat list and in a notification
 
 direct-preview-lead = တောင်းဆိုချက်:
 direct-preview = တိုက်ရိုက်လင့်ခ်
 direct-asks = တိုက်ရိုက်လင့်ခ် တောင်းဆိုနေသည်
 direct-asks-anonymous = အဆက်အသွယ်တစ်ဦးက တိုက်ရိုက်လင့်ခ် တောင်းဆိုနေသည်
-
-## Findings of `doctor`
-
-doctor-direct-up = { $name } နှင့် တိုက်ရိုက်လင့်ခ် ရှိနေသည်
-doctor-direct-no-server =
-    { $name } နှင့် တိုက်ရိုက်လင့်ခ် မရပါ
-    မည်သည့် STUN ဆာဗာကမျှ သင့်အများသုံးလိပ်စာကို မမြင်ပါ။ ရီလေးလည်ပတ်သူကို STUN ဖွင့်ပေးရန် တောင်းဆိုပါ သို့မဟုတ် settings.toml တွင် network.stun ကို သတ်မှတ်ပါ။ သင့်သီးသန့်ကွန်ရက်ရှိ ဆာဗာက မကူညီနိုင်ပါ။
-doctor-direct-udp-blocked =
-    { $name } နှင့် တိုက်ရိုက်လင့်ခ် မရပါ
-    STUN ဆာဗာ မဖြေပါ။ ဤကွန်ရက် သို့မဟုတ် ဆာဗာ၏ firewall က UDP ကို ပိတ်ထားသည်။
-doctor-direct-peer-no-address =
-    { $name } နှင့် တိုက်ရိုက်လင့်ခ် မရပါ
-    မည်သည့် STUN ဆာဗာကမျှ ၎င်း၏ အများသုံးလိပ်စာကို မမြင်ပါ သို့မဟုတ် UDP မသုံးနိုင်ပါ။
-doctor-direct-symmetric =
-    { $name } နှင့် တိုက်ရိုက်လင့်ခ် မရပါ
-    သင်သည် မိုဘိုင်းနှင့် ကုမ္ပဏီကွန်ရက်များတွင် တွေ့ရလေ့ရှိသော symmetric NAT နောက်တွင် ရှိနေသည်။ အခြားကွန်ရက်ကို စမ်းကြည့်ပါ။
-doctor-direct-peer-symmetric =
-    { $name } နှင့် တိုက်ရိုက်လင့်ခ် မရပါ
-    တစ်ဖက်သည် symmetric NAT နောက်တွင် ရှိနေသည်။ အခြားကွန်ရက်ကို စမ်းကြည့်နိုင်သည်။
-doctor-direct-no-path =
-    { $name } နှင့် တိုက်ရိုက်လင့်ခ် မရပါ
-    ကြားရှိ router သို့မဟုတ် firewall က စမ်းသပ်ပက်ကက်များကို ပယ်ချလိုက်သည်။

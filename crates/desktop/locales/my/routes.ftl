@@ -13,12 +13,4 @@ routes-open-invite = ဖွင့်ထားသော ဖိတ်စာ
 routes-close-invite = ဤဖိတ်စာကို ပိတ်ရန်
 routes-found = ဤဖိတ်စာသည် Tor မှ အလုပ်လုပ်သည်။ နှစ်ဦးစလုံး တစ်ချိန်တည်း အွန်လိုင်းရှိရမည်။
 routes-found-expired = ဤဖိတ်စာ သက်တမ်းကုန်၍ Tor မှ အလုပ်မလုပ်တော့ပါ။ အသစ်တောင်းပါ သို့မဟုတ် သင့်ဖိတ်စာကို ပို့ပါ။
-routes-last-relay = ဤသည် သင့်နောက်ဆုံး ရီလေး ဖြစ်သည်။ အဝေးရှိသူများသည် ဘုံအဆက်အသွယ်မှ သို့မဟုတ် နှစ်ဦးစလုံး အွန်လိုင်းရှိစဉ် Tor မှသာ ဆက်သွယ်နိုင်မည်။
 routes-own-addresses = သင့်လိပ်စာများ
-routes-crowded = ဤကွန်ရက်တွင် လူများသဖြင့် အချို့ မပေါ်နိုင်ပါ။ သူတို့၏ ဖိတ်စာများ အလုပ်လုပ်ဆဲဖြစ်သည်။
-doctor-file-no-room =
-    { view-file-no-room }
-    { view-file-no-room-advice }
-doctor-file-no-room-here =
-    { view-file-no-room-here }
-    { view-file-no-room-advice }

@@ -50,33 +50,9 @@ direct-nat-no-response = ни один сервер STUN не ответил, в
 direct-nat-no-server = неизвестна: STUN-сервера нет или он увидел только частный адрес
 direct-nat-unknown = NAT неизвестного типа
 
-## The line below the contact's name
-
 ## A contact's request, in the chat list and in a notification
 
 direct-preview-lead = Запрос:
 direct-preview = прямое соединение
 direct-asks = Запрашивает прямое соединение
 direct-asks-anonymous = Контакт запрашивает прямое соединение
-
-## Findings of `doctor`
-
-doctor-direct-up = Прямое соединение с контактом { $name } установлено
-doctor-direct-no-server =
-    Нет прямого соединения с контактом { $name }
-    Ни один STUN-сервер не увидел ваш публичный адрес. Попросите оператора релея включить STUN или задайте network.stun в settings.toml. Сервер в вашей частной сети не поможет.
-doctor-direct-udp-blocked =
-    Нет прямого соединения с контактом { $name }
-    Ни один сервер STUN не ответил. Эта сеть или брандмауэр сервера блокирует UDP.
-doctor-direct-peer-no-address =
-    Нет прямого соединения с контактом { $name }
-    Ни один STUN-сервер не увидел публичный адрес контакта, или у него не работает UDP.
-doctor-direct-symmetric =
-    Нет прямого соединения с контактом { $name }
-    Вы за симметричным NAT, что обычно для мобильных и корпоративных сетей. Попробуйте другую сеть.
-doctor-direct-peer-symmetric =
-    Нет прямого соединения с контактом { $name }
-    Другая сторона находится за симметричным NAT. Ей стоит попробовать другую сеть.
-doctor-direct-no-path =
-    Нет прямого соединения с контактом { $name }
-    Маршрутизатор или брандмауэр между вами отбросил пробные пакеты.

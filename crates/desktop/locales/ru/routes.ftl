@@ -13,12 +13,4 @@ routes-open-invite = Открытое приглашение
 routes-close-invite = Закрыть это приглашение
 routes-found = Это приглашение работает через Tor. Нужно быть в сети одновременно.
 routes-found-expired = Приглашение истекло и больше не работает через Tor. Попросите новое или отправьте своё.
-routes-last-relay = Это ваш последний релей. Те, кто далеко, смогут писать вам только через общие контакты или через Tor, пока вы оба в сети.
 routes-own-addresses = Ваши адреса
-routes-crowded = В этой сети много людей, поэтому видны могут быть не все. Их приглашения работают.
-doctor-file-no-room =
-    { view-file-no-room }
-    { view-file-no-room-advice }
-doctor-file-no-room-here =
-    { view-file-no-room-here }
-    { view-file-no-room-advice }

@@ -1,31 +1,17 @@
 # model-translated
 
-settings-save = Сохранить
-
 settings-restart = Часть изменений заработает после перезапуска torTalk.
 settings-restart-now = Перезапустить torTalk
 settings-restart-other = Этот профиль использует другой процесс torTalk. Часть изменений вступит в силу после его перезапуска.
 
-settings-name = Ваше имя
-settings-name-means = Его видят новые люди. У контактов остаётся сохранённое имя.
 settings-own-id = Ваш ID в torTalk начинается с { $digits }
 settings-own-id-means = Его видят те, кому вы отправляете запрос на общение.
-settings-invite = Заменить приглашение
-settings-invite-means = Если ваше приглашение попало не к тем людям.
-settings-invite-old = Запросы по прежним приглашениям больше не дойдут до вас через релей. Это касается и напечатанных QR-кодов; отменить замену нельзя.
-settings-invite-contacts = Ваши контакты и чаты не изменятся.
-settings-invite-nearby = Люди в вашей локальной сети по-прежнему могут отправить запрос, пока вы видны всем.
-settings-invite-go = Заменить
 settings-name-long = Имя слишком длинное
 settings-name-letters = В имени есть невидимый символ
 settings-no-name = Имени пока нет
 
 settings-people = Конфиденциальность
-settings-visible = Кто видит меня рядом
 settings-visible-also = скрыть спрятать невидимый приватность видимость
-settings-visible-everyone = Все
-settings-visible-contacts = Контакты
-settings-visible-nobody = Никто
 settings-visible-everyone-means = Все, у кого есть torTalk в этой сети, видят ваше имя.
 settings-visible-contacts-means = Кто вы, видят только контакты. Остальные могут видеть, что на этом компьютере работает torTalk.
 settings-visible-nobody-means = Никто в этой сети не находит вас, и вы никого не находите. Уже подключённые контакты остаются на связи.
@@ -39,10 +25,6 @@ settings-carry-means = Хранить зашифрованные сообщен�
 }
 settings-carry-count = В это число входят также подтверждения и обновления ключей.
 settings-carry-off = Сохранённые сообщения ещё пересылаются, но новые не принимаются.
-settings-read = Отчёты о прочтении
-settings-read-on = Контакты видят, что вы прочитали их сообщения.
-settings-read-off = Контакты видят, что сообщение дошло, но не видят, что вы его прочитали.
-settings-blocked = Заблокированные
 settings-blocked-means = { $count ->
     [0] Никого
     [one] { $count } человек, чьи сообщения не приходят
@@ -50,7 +32,6 @@ settings-blocked-means = { $count ->
     [many] { $count } человек, чьи сообщения не приходят
    *[other] { $count } человека, чьи сообщения не приходят
 }
-settings-unblock = Разблокировать
 
 settings-further = Соединения
 settings-security = Защита
@@ -68,13 +49,10 @@ settings-animations-off = Выкл.
 settings-size = Масштаб
 settings-size-also = размер крупнее мельче текст шрифт
 settings-size-means = Можно и клавишами Ctrl + и Ctrl −.
-settings-language = Язык
-settings-language-system = Как в системе
 settings-clock = Формат времени
 settings-clock-system = Как в системе
 settings-clock-12 = 12 часов
 settings-clock-24 = 24 часа
-settings-notifications = Уведомления
 settings-notifications-also = звук звонок оповещение сообщение
 settings-notifications-means = Их может прочитать любой, кто видит ваш экран.
 settings-notifications-all = Имя и сообщение
@@ -85,7 +63,6 @@ settings-autostart = Запускать при входе в систему
 settings-background = Работать в фоновом режиме
 settings-background-means = Получать и передавать сообщения при закрытом окне.
 
-settings-passphrase = Пароль
 settings-passphrase-also = фраза блокировка замок защитить шифрование
 settings-passphrase-not-set = Не задан: любой, у кого есть этот компьютер, может читать ваши чаты.
 settings-passphrase-is-set = Задан: чаты защищены, пока torTalk закрыт или заблокирован.
@@ -96,111 +73,40 @@ settings-passphrase-other = Этот профиль использует дру�
 settings-passphrase-set = Задать…
 settings-passphrase-change = Изменить…
 settings-passphrase-old = Текущий пароль
-settings-passphrase-new = Новый пароль
-settings-passphrase-again = Подтвердите пароль
-settings-passphrase-differs = Пароли не совпадают
 settings-passphrase-weak = Легко угадать. Лучше несколько слов, никак не связанных между собой.
 settings-passphrase-fair = Трудно угадать. Ещё одно слово сделает его надёжнее.
 settings-passphrase-strong = Очень трудно угадать
-settings-passphrase-lost = Если вы его забудете, никто больше не откроет ваши чаты.
 settings-passphrase-removing = Без пароля любой, у кого есть этот компьютер, сможет читать ваши чаты.
-settings-passphrase-set-now = Задать пароль
-settings-passphrase-change-now = Изменить пароль
-settings-passphrase-remove = Убрать пароль
-settings-passphrase-saved = Новый пароль задан. Существующие резервные копии открываются как прежде.
-settings-passphrase-removed = Пароль убран.
 settings-passphrase-remove-it = Убрать…
 settings-passphrase-show = Показать
 settings-passphrase-hide = Скрыть
 settings-lock = Блокировка
-settings-lock-now = Заблокировать
-settings-lock-means = Пока вы снова не введёте пароль, ничего не отправляется и не принимается.
 
 settings-recovery-title = Восстановление
-settings-recovery = Код восстановления
 settings-recovery-also = потеря кража украли бумага ключ новое устройство
 settings-recovery-none = Ещё не создан. Он подтвердит контактам вашу личность, если компьютер будет потерян или украден.
-settings-recovery-earlier = Если вы восстановили копию, которая старше вашего листа восстановления, сохраните этот лист: прежние контакты принимают только его код.
 settings-recovery-there = Создан. Храните лист восстановления в надёжном месте, отдельно от компьютера.
 settings-recovery-other = Этот профиль использует другой процесс torTalk. Сначала завершите его.
-settings-recovery-make = Создать
-settings-recovery-another = Заменить…
-settings-recovery-another-means = Контакты, которым известен первый код, не примут новый: он подойдёт только для тех, кого вы добавите позже. Заменяйте код, только если лист восстановления потерян.
-settings-recovery-another-now = Создать новый код
-settings-recovery-code = Код восстановления
-settings-recovery-address = Ваше приглашение
 settings-recovery-begin = Восстановить…
 settings-recovery-group = Проверьте ещё раз группу { $group }
-settings-recovery-wrong = Сверьте весь код с листом восстановления
-settings-stolen = Мой ключ украден
 settings-stolen-means = Кто-то имел доступ к этому компьютеру или скопировал ваш профиль и может выдать себя за вас.
 settings-stolen-none = Без кода восстановления нельзя подтвердить контактам свою личность. Предупредите каждого сами и создайте новый профиль.
 settings-stolen-text = Вы получите новые ключ, приглашение и код восстановления; контакты и чаты сохранятся. Контакты, которые были на связи после создания листа восстановления, перейдут на новый ключ автоматически. Остальные, включая тех, кто знал вас с кодом, который вы заменили, получат запрос; при включённой Защите для него нужен релей или сеть, которой доверяете вы оба. Введите код с листа восстановления.
 settings-stolen-now = Заменить ключ
 settings-stolen-greeting = Мой старый ключ украден. Это мой новый.
 settings-stolen-sends = Заблокированные контакты не уведомляются и могут по-прежнему доверять старому ключу. Остальные получат от вас это сообщение, без таймера: «{ $text }»
-settings-lost = У меня пропало другое устройство
 settings-lost-means = Контакты, которые были там, узнают вас здесь.
-settings-lost-text = Введите данные с листа восстановления потерянного устройства. Затем снова добавьте контакты: по приглашению или находясь рядом.
-settings-lost-address = Приглашение с листа (mesh:…)
-settings-lost-now = Восстановить личность
 
-settings-relays = Релеи
 settings-relays-also = сервер интернет ретранслятор
-settings-relays-none = Релеи хранят сообщения, пока получатель не появится в сети. Вы не добавили ни одного.
-settings-relays-means = Релеи хранят сообщения, пока получатель не появится в сети. { $count ->
-    [0] Ни один не подключён.
-   *[other] Подключено: { $count }.
-}
-settings-relays-most = Релеев может быть не больше четырёх.
-settings-relay-address = Адрес релея
-settings-relay-wrong = Введите адрес вида https://relay.example:8443
 settings-relay-wrong-onion = Введите onion-адрес целиком и порт, без https://
 settings-relay-plain = Соединение с этим адресом не шифруется. Используйте https:// или разрешите ниже незашифрованное соединение.
-settings-relay-twice = Этот релей у вас уже есть
-settings-relay-add = Добавить
-settings-relay-remove = Удалить { $url }
-settings-relay-remove-means = Вы больше не будете получать сообщения через этот релей. Уже отправленные приглашения могут перестать работать.
-settings-relay-remove-now = Удалить релей
 settings-relay-key = Закреплённый ключ: { $key }…
 settings-relay-insecure = Разрешено незашифрованное соединение
 settings-relay-open = Разрешить незашифрованное соединение
 settings-relay-open-means = Другие в сети видят, что вы используете этот релей, но не видят, что вы пишете.
-settings-relay-adopted = { $how }. Из приглашения.
 settings-relay-fill-in = Вставить этот адрес ниже
 settings-relay-superseded = Контакты перестают им пользоваться, как только вас примет релей, добавленный вами.
-settings-relay-up = Подключён
-settings-relay-connecting = Подключение…
-settings-relay-safety = У него нет действительного сертификата, поэтому при включённой защите он не используется
-settings-relay-no-tor = Доступен только через Tor, а он сейчас не работает
-settings-relay-not-dialled = Доступен только через Tor. Включите в настройках «Использовать Tor для тех, кто далеко»
-settings-relay-refused = Соединение отклонено: по этому адресу нет релея
-settings-relay-silent = Не отвечает
-settings-relay-no-way = Недоступен из этой сети
-settings-relay-no-address = Адрес не найден. Проверьте написание.
-settings-relay-unreachable = Недоступен
-settings-relay-other-key = Ключ релея изменился. Если оператор это подтвердит, удалите релей и добавьте его снова.
-settings-relay-standby = В резерве: используется другой адрес того же релея
-settings-relay-no-relay = Сервер по этому адресу не является релеем
-settings-relay-not-private = Не используется: соединение небезопасно
-settings-relay-clock = Часы этого компьютера идут неверно, поэтому его сертификат нельзя проверить. Поставьте часы правильно.
-settings-relay-expired = Срок его сертификата истёк. Проверьте, верны ли часы этого компьютера; если да, попросите оператора обновить сертификат.
-settings-relay-not-yet-valid = Сертификат ещё не действует. Попросите оператора проверить часы релея.
-settings-relay-other-name = Его сертификат выдан на другое имя. Напишите адрес точно так, как вам его дали.
-settings-relay-unknown-issuer = Сертификат выдан недоверенным центром. Попросите у оператора доверенный сертификат или onion-адрес.
-settings-relay-no-tls = Не поддерживает шифрование соединения. Проверьте адрес или попросите у оператора onion-адрес. Чтобы использовать его без шифрования, удалите его и добавьте заново с адресом http://.
 settings-relay-adopted-no-tls = Не поддерживает шифрование соединения. Проверьте адрес или попросите у оператора onion-адрес. Чтобы использовать его без шифрования, добавьте его с адресом http://.
-settings-relay-other-tls = Версия TLS устарела. Попросите оператора обновить её.
-settings-relay-in-the-clear = Не используется: http:// не шифруется. Укажите https://, если у релея есть сертификат.
-settings-relay-no-authorities = Этот компьютер не доверяет никаким сертификатам. Установите их, обычно это пакет ca-certificates.
-settings-relay-full = Релей заполнен. Используйте другой или обратитесь к оператору
-settings-relay-address-limit = С вашего IP-адреса слишком много подключений. Подождите или обратитесь к оператору
-settings-relay-overloaded = Релей перегружен. Подождите или используйте другой
-settings-relay-invite-required = Релей требует код приглашения от оператора. Добавьте его снова в виде адрес#код
-settings-relay-invite-invalid = Код приглашения неверен, отозван или исчерпан. Попросите у оператора новый
-settings-relay-closed = Релей закрыт для новых пользователей. Используйте другой или обратитесь к оператору
-settings-relay-contact = Оператор: { $text }
-settings-relay-terms = Условия: { $text }
 settings-ways = Соединения
 settings-way-onion = Через Tor, оба IP-адреса скрыты
 settings-way-tor = Через Tor
@@ -210,6 +116,7 @@ settings-way-other = Другой маршрут
 settings-way-stranger = { $name } (не в контактах)
 settings-way-other-relay = { $name } (чужой релей)
 settings-way-down = Не подключено. { $way }
+settings-way-none = Нет разрешённого маршрута
 settings-other-ways = Новые цепочки Tor
 settings-tor-off = Сейчас не используется
 settings-tor-starting = Подключение · { $percent } %
@@ -257,8 +164,6 @@ settings-hello-off = Отправители не получают отчёта, 
 settings-about = О программе
 settings-folder = Папка профиля
 settings-folder-show = Открыть
-settings-version = Версия { $version }
-settings-credits = Лицензии
 settings-credits-own = torTalk — свободное ПО под любой из этих лицензий
 settings-credits-others = Шрифты и значки
 settings-credits-parts = Сторонние библиотеки
@@ -294,12 +199,9 @@ settings-network-carried = { $count ->
 }
 settings-network-waiting = Ожидают отправки с этого компьютера: { $count } (сообщения, подтверждения и обновления ключей).
 
-settings-erase = Удалить всё
 settings-erase-means = Стереть этот профиль с компьютера: ключи, контакты и сообщения
-settings-erase-title = Удалить всё?
 settings-erase-what = Ваши ключи, контакты, сообщения, черновики и настройки профиля стираются с этого компьютера. Отменить это нельзя.
 settings-erase-forgot = Без пароля этот профиль открыть нельзя. Если есть резервная копия, нажмите «Отмена» и восстановите её. Иначе можно удалить профиль и начать заново. Если есть лист восстановления, затем выберите в настройках «{ $lost }».
-settings-erase-contacts = Контакты не получают уведомления и сохраняют свои копии чатов. Недоставленные сообщения не отправляются. То, что уже есть у релея или контакта, ещё может дойти.
 settings-erase-backups = Резервные копии, экспортированные чаты, другие профили, а также сохранённые файлы, приглашения и коды восстановления не удаляются.
 settings-erase-copy = Профиль, перемещённый при восстановлении в { $folder }, тоже стирается.
 settings-erase-shared = Другая программа, открывшая этот профиль, останавливается.

@@ -50,33 +50,9 @@ direct-nat-no-response = 没有 STUN 服务器回应，UDP 可能被屏蔽
 direct-nat-no-server = 未知，因为没有 STUN 服务器，或它只看到了私有地址
 direct-nat-unknown = 类型未知的 NAT
 
-## The line below the contact's name
-
 ## A contact's request, in the chat list and in a notification
 
 direct-preview-lead = 请求：
 direct-preview = 直连
 direct-asks = 请求直连
 direct-asks-anonymous = 有联系人请求直连
-
-## Findings of `doctor`
-
-doctor-direct-up = 已与 { $name } 建立直连
-doctor-direct-no-server =
-    无法与 { $name } 直连
-    没有 STUN 服务器看到你的公网地址。请让中继运营者启用 STUN，或在 settings.toml 中设置 network.stun。位于你私有网络内的服务器不起作用。
-doctor-direct-udp-blocked =
-    无法与 { $name } 直连
-    没有 STUN 服务器回应。此网络或服务器的防火墙屏蔽了 UDP。
-doctor-direct-peer-no-address =
-    无法与 { $name } 直连
-    没有 STUN 服务器看到对方的公网地址，或对方无法使用 UDP。
-doctor-direct-symmetric =
-    无法与 { $name } 直连
-    你位于对称型 NAT 之后，这在移动网络和公司网络中很常见。请换一个网络试试。
-doctor-direct-peer-symmetric =
-    无法与 { $name } 直连
-    对方位于对称型 NAT 之后，可以请对方换一个网络试试。
-doctor-direct-no-path =
-    无法与 { $name } 直连
-    双方之间的路由器或防火墙丢弃了探测包。

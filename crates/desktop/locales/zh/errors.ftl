@@ -1,23 +1,7 @@
 # model-translated
 
-error-with-detail = { $summary }详情：{ $detail }
-error-unexpected = 出错了。
-error-not-a-contact = 此人不在你的联系人中。
-error-blocked = 此联系人已被屏蔽或已撤销其密钥。
-error-text-too-long = 消息太长。
-error-text-empty = 消息为空。
-error-name = 无法使用此名字。
-error-card-outdated = 你已有此联系人更新的信息。
-error-no-message = 此消息已不存在。
-error-unreachable = 此地址没有响应。
-error-offline = torTalk 正在无网络模式下运行。
-error-no-network = 无法使用此网络。
 error-port = torTalk 无法监听其网络端口。
 error-disk-full = 磁盘已满。请释放空间后重试。
-error-database = 无法读取或保存消息。请确认磁盘可写且未满。
-error-profile-file = 无法读取或写入此个人资料的文件或文件夹。
-error-settings-save = 无法保存设置。
-error-setting = 无法应用此设置。
 error-settings-file = 设置文件无法读取或含有错误。
 error-profile-missing = 此文件夹中没有完整的个人资料。
 error-profile-in-use = 另一个 torTalk 进程正在使用此个人资料。请退出它后重试。
@@ -30,11 +14,7 @@ error-passphrase-unfinished = 密码已更改，但重新加密尚未完成，�
 error-start = torTalk 无法获得所需的系统资源。请关闭其他应用后重试。
 error-connection = 无法与使用此个人资料的 torTalk 进程通信。
 error-version = 另一版本的 torTalk 正在使用此个人资料。请更新较旧的版本。
-error-stopping = torTalk 正在退出。
-error-busy = 连接到 torTalk 的程序过多。请退出一个后重试。
 error-recovery-other-code = 这不是此个人资料当前的恢复码。请确认恢复单是否正确。早于恢复单的备份无法识别该恢复码。
-error-recovery-itself = 当前个人资料已经是该身份。如果你是从备份恢复的，且丢失的设备可能在他人手中，请选择“我的密钥被盗”。
-error-recovery-taken = 此个人资料已恢复过另一个身份。请为这个身份新建个人资料。
 error-recovery-unfinished = 密钥更换被中断。在确定哪张有效之前，请保留两张恢复单。
 error-recovery-unchanged = 密钥未更改。请保留旧恢复单，销毁新恢复单。
 error-save-file = 无法保存文件。
@@ -43,8 +23,6 @@ error-print = 打印失败。
 error-open-folder = 无法打开文件夹。
 error-autostart = 无法更改“登录时打开”设置。
 
-error-not-allowed = 无法对此消息执行该操作。消息只能在 7 天内编辑或为所有人删除。
 error-profile-change = 密码、密钥或恢复码的更改未完成。
 error-save-cancelled = 导出或文件未保存，因为其间个人资料被锁定或重新打开。请重新保存。
-error-unsupported = 尚不确定对方的 torTalk 支持此功能。如果已开启限时消息，请关闭后再发送。
 error-erase = 个人资料未被完全删除。

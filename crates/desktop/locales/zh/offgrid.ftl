@@ -1,9 +1,5 @@
 offgrid-title = 没有互联网时
 offgrid-means = 为所有人转发、使用 U 盘或分享 torTalk
-offgrid-carry = 为所有人转发
-offgrid-carry-means = 与附近同样开启此功能的陌生人交换加密消息，让你和他们的消息继续传递。收件人也需要开启。转发者无法阅读消息，消息也不会显示任何人的身份。同一网络上的人能看出你在转发。最多占用 70 MiB，你每发一条消息都需要少量计算。
-offgrid-carry-status = 已存储：{ $count }（{ $size }）。附近的转发者：{ $nearby }。
-offgrid-carry-invisible = 当你对所有人不可见时，不会交换任何内容。
 offgrid-carry-safety = 开启防护后，只使用受信任的网络。
 offgrid-drive = U 盘
 offgrid-drive-means = 取走 U 盘上给你的内容，并留下等待发送的内容，包括文件。多人可以共用一个 U 盘。

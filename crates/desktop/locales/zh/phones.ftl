@@ -14,14 +14,4 @@ phones-renew-means = 手机会保留聊天，但需扫描新的二维码。
 phones-no-network = 正在等待本地网络。请连接 Wi-Fi 或开启热点。
 phones-untrusted = 防护已开启，手机只能在你信任的网络上加入。
 phones-no-port = TCP 端口 45480 至 45487 被其他程序占用。请退出其中一个。
-phones-not-built = 未安装网页应用。请安装 torTalk 软件包，或在源码目录中运行“cargo xtask web --install”。
-contact-web = 使用网页版
-contact-web-means = 仅在页面打开时才能收到消息，且提供页面的人可能用假页面读取消息。
-doctor-phones-waiting =
-    手机无法加入
-    { $error }
-doctor-phones-reached = 已有手机访问 { $address }
-doctor-phones-unreached =
-    还没有手机用此二维码访问 { $address }
-    如果页面无法加载，请连接同一 Wi-Fi，并在防火墙中允许 TCP 端口 { $port }。访客和公共 Wi-Fi 常会隔离设备，此时请在此电脑或某部手机上开启热点，并让所有设备连接它。
 phones-other-network = 这台电脑现在位于另一个网络。在下方选择它之后，手机才能加入。

@@ -13,12 +13,4 @@ routes-open-invite = 有效的邀请
 routes-close-invite = 关闭此邀请
 routes-found = 此邀请通过 Tor 使用。双方必须同时在线。
 routes-found-expired = 此邀请已过期，无法再通过 Tor 使用。请对方发送新邀请，或发送你的邀请。
-routes-last-relay = 这是你的最后一个中继。远方的人将只能通过共同联系人，或在双方都在线时通过 Tor 联系你。
 routes-own-addresses = 你的地址
-routes-crowded = 此网络人数较多，列表可能不完整。他们的邀请仍然有效。
-doctor-file-no-room =
-    { view-file-no-room }
-    { view-file-no-room-advice }
-doctor-file-no-room-here =
-    { view-file-no-room-here }
-    { view-file-no-room-advice }

@@ -1,35 +1,18 @@
 # model-translated
 
-side-add = 添加联系人
 side-profile = 你的个人资料
-side-somebody = 未知用户
 
-side-says-hello = 联系人请求
 side-request-accepted = 已接受请求
 side-ask-more = { $count ->
    *[other] 还有 { $count } 个请求
 }
 
-side-draft = 草稿：
 side-unsent = 没有发出：
-side-nothing-yet = 暂无消息
-side-not-accepted = 请求待接受
 
-side-unread = { $count ->
-   *[other] { $count } 条未读消息
-}
-side-muted = 已静音
-side-here = 已连接
-side-verified = 已验证
 side-asks = 联系人请求
 
-side-nearby = 附近
-side-say-hello = 打招呼
 side-add-back = 添加
-side-nobody-near = 附近没有其他人
 side-looking = 在你的网络中打开 torTalk 的人会显示在这里。
-side-hidden = 你的可见性设为“没有人”，因此不显示附近的人。
-side-contacts-only = 你仅对联系人可见，因此不显示附近的其他人。
 side-no-discovery = 你的网络设置关闭了此网络上的发现功能，因此找不到附近的人。
 side-change = 更改可见性
 side-why-nobody = 网络诊断
@@ -37,10 +20,6 @@ side-near-below = { $count ->
    *[other] 附近有 { $count } 位新用户
 }
 
-side-people = 联系人
-side-messages = 消息
-side-searching = 正在查找你的消息
-side-nothing-found = 未找到消息
 side-words-only = 搜索只能找到文字和数字，不包括表情或符号。
 side-removed-found = 与已移除联系人的聊天中的匹配结果已隐藏。
 side-more-found = 仅显示最新的匹配项。
@@ -49,9 +28,6 @@ side-you = 你：
 
 side-menu = 对 { $name } 的操作
 side-really = 验证 { $name }
-side-mute = 静音
-side-unmute = 取消静音
-side-block = 屏蔽…
 
 side-safety = 防护
 side-safety-off = 已关闭 · 中继能看到你的 IP 地址
@@ -77,7 +53,6 @@ side-safety-turning-off = 正在关闭 · 请稍等
 side-safety-turning-on-means = 正在断开可能暴露你 IP 地址的连接。
 side-safety-turning-off-means = 防护仍然生效。关闭后，中继将能看到你的 IP 地址。
 side-safety-failed-means = Tor 连接前，不会有连接离开你的本地网络。
-side-safety-details = 详情
 side-untrusted = 防护已开启，因此 torTalk 不会在不受信任的网络上查找用户。
 side-relays-down = 你的中继都无法使用。通过它们发送的消息会延迟。
 side-trust = 信任此网络
@@ -103,8 +78,6 @@ side-keys-close-window = 关闭窗口
 side-keys-size = 放大、缩小、重置缩放
 side-keys-this = 显示快捷键
 
-side-elsewhere = 此个人资料也在另一台电脑上使用。每条消息只会送达其中一台：请在一台上退出 torTalk。请让留下的那台保持运行，直到此警告消失。如果那台电脑不是你的，请在设置中选择“我的密钥被盗”。
-side-elsewhere-before = 此个人资料曾在另一台电脑上使用，或是从较旧的副本恢复的。请只在一台电脑上使用：每条消息只会送达一台。
 side-drafts-unsaved = 草稿太长，无法保存，退出后会丢失。请发送或缩短其中一些。
 side-drafts-failed = 目前无法保存草稿和未发送的消息。退出或锁定 torTalk 后它们将丢失。
 side-drafts-unreadable = 无法读取已保存的草稿、未发送的消息和静音的聊天。在恢复读取或你将其丢弃之前，新内容不会保存。
@@ -113,7 +86,6 @@ side-node-stalled = 运行此个人资料的程序没有响应。你最新的消
 side-settings-unsaved = 有一项已更改的设置暂时无法保存。如果 torTalk 在此之前停止或被锁定，更改将被撤销，防护也不例外。
 side-key-change = 正在用新密钥加密你的聊天：{ $percent } %
 side-key-replaced = 你已有新密钥；联系人连上后会改用它。现在请设置新密码、重新备份，并销毁旧的恢复单。
-side-code-created = 恢复码已生效。以前的备份不接受此码，请重新备份。
 side-lost-claimed = 恢复码已保存，但只有你的联系人才能验证它。请重新添加他们：如果此码不是来自最新的恢复单，他们将无法认出你。然后请重新备份。
 side-sheet-void = 你取消的恢复单无效。请删除或销毁已制作的副本。
 side-sheet-interrupted = torTalk 在新的恢复单打开时停止了运行。如果你当时没有确认，该恢复单无效，一切均未更改。

@@ -1,5 +1,7 @@
 //! The Fluent files, embedded in the binary.
 
+use tortalk_node::control::protocol::Text;
+
 macro_rules! files {
     ($($code:literal),+ $(,)?) => {
         /// Returns a language's sources, one per area of the UI.
@@ -13,8 +15,6 @@ macro_rules! files {
                     include_str!(concat!("../../locales/", $code, "/chat.ftl")),
                     include_str!(concat!("../../locales/", $code, "/reconnect.ftl")),
                     include_str!(concat!("../../locales/", $code, "/settings.ftl")),
-                    include_str!(concat!("../../locales/", $code, "/doctor.ftl")),
-                    include_str!(concat!("../../locales/", $code, "/network.ftl")),
                     include_str!(concat!("../../locales/", $code, "/system.ftl")),
                     include_str!(concat!("../../locales/", $code, "/errors.ftl")),
                     include_str!(concat!("../../locales/", $code, "/backup.ftl")),
@@ -32,7 +32,7 @@ macro_rules! files {
 
 files!("en", "de", "es", "fa", "ar", "ru", "zh", "my");
 
-/// Returns a language's sources: the app's own, and those of the engine's views.
+/// Returns a language's sources: the app's own, and those that the front ends share.
 pub(super) fn of(code: &str) -> Vec<&'static str> {
-    [of_app(code), &[tortalk_node::control::protocol::view_messages(code)]].concat()
+    [of_app(code), Text::catalogue(code)].concat()
 }

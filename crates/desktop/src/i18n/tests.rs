@@ -8,18 +8,32 @@ use super::*;
 
 /// Returns every message id of a language with the names of its arguments.
 fn texts(code: &str) -> BTreeMap<String, BTreeSet<String>> {
+    let mut texts = patterns(code);
+    texts.retain(|id, _| !id.contains('.'));
+    texts
+}
+
+/// The same, and also every attribute as `id.attribute`.
+fn patterns(code: &str) -> BTreeMap<String, BTreeSet<String>> {
     let mut texts = BTreeMap::new();
     for file in files::of(code) {
-        let mut current: Option<String> = None;
-        for line in file.lines().filter(|line| !line.starts_with('#')) {
+        let mut current = String::new();
+        let mut lines = file.lines().filter(|line| !line.starts_with('#')).peekable();
+        let is_attribute = |line: &str| line.starts_with("    .");
+        while let Some(line) = lines.next() {
             let begins = line.chars().next().is_some_and(char::is_alphabetic);
-            if let Some((id, _)) = line.split_once('=').filter(|_| begins) {
-                let id = id.trim().to_owned();
-                assert!(!texts.contains_key(&id), "{code}: {id} stands there twice");
-                texts.insert(id.clone(), BTreeSet::new());
-                current = Some(id);
+            if let Some((id, value)) = line.split_once('=').filter(|_| begins || is_attribute(line))
+            {
+                let message = current.split('.').next().filter(|_| !begins).unwrap_or_default();
+                current = format!("{message}{}", id.trim());
+                // A message that only the CLI shows has no value.
+                if value.is_empty() && lines.peek().is_some_and(|next| is_attribute(next)) {
+                    continue;
+                }
+                let earlier = texts.insert(current.clone(), BTreeSet::new());
+                assert!(earlier.is_none(), "{code}: {current} stands there twice");
             }
-            let Some(with) = current.as_ref().and_then(|id| texts.get_mut(id)) else { continue };
+            let Some(with) = texts.get_mut(&current) else { continue };
             for after in line.split('$').skip(1) {
                 let name =
                     after.chars().take_while(|c| c.is_alphanumeric() || matches!(c, '-' | '_'));
@@ -160,24 +174,11 @@ fn every_message_is_used() {
     used.strings.insert("view-delivery-some".to_owned());
     let UsedIds { ids, strings, composed } = used;
     let found = findings().into_keys().map(|id| format!("doctor-{id}")).collect();
-    let all = [ids, strings, composed, found, relay_states()];
+    let all = [ids, strings, composed, found];
     let english = texts("en");
     let idle: Vec<_> =
         english.keys().filter(|id| !all.iter().any(|asked| asked.contains(*id))).collect();
     assert!(idle.is_empty(), "nothing says {idle:?}");
-}
-
-/// Returns the ids of the texts for relay states, which `doctor` chooses.
-fn relay_states() -> BTreeSet<String> {
-    let source = include_str!("../../../client/src/doctor/relays.rs");
-    let ids = source.split('"').filter(|part| part.starts_with("relay-") && is_id(part));
-    ids.map(|id| format!("settings-{id}")).collect()
-}
-
-#[test]
-fn every_relay_state_has_a_message() {
-    let english = texts("en");
-    assert_eq!(relay_states().into_iter().find(|id| !english.contains_key(id)), None);
 }
 
 /// Returns the ids of all `doctor` findings, with the names of their arguments.
@@ -211,13 +212,16 @@ fn findings() -> BTreeMap<String, BTreeSet<String>> {
 
 #[test]
 fn every_doctor_finding_has_a_message_with_its_arguments() {
-    let english = texts("en");
+    let english = patterns("en");
     // The app always has an open profile and a running node.
     let elsewhere = |id: &str| id.starts_with("profile-") || id == "node-off";
-    for (id, known) in findings().into_iter().filter(|(id, _)| !elsewhere(id)) {
-        let with = english.get(&format!("doctor-{id}"));
-        let with = with.unwrap_or_else(|| panic!("there is no text for {id}"));
-        assert!(with.is_subset(&known), "{id}: {with:?} of {known:?}");
+    for (id, known) in findings() {
+        let needed = if elsewhere(&id) { ".cli" } else { "" };
+        assert!(english.contains_key(&format!("doctor-{id}{needed}")), "there is no text for {id}");
+        for attribute in ["", ".cli", ".cli-remedy"] {
+            let Some(with) = english.get(&format!("doctor-{id}{attribute}")) else { continue };
+            assert!(with.is_subset(&known), "{id}{attribute}: {with:?} of {known:?}");
+        }
     }
 }
 

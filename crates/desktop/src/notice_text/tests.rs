@@ -2,6 +2,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use tortalk_client::profiles;
+use tortalk_node::control::protocol::Text;
 
 use super::*;
 use crate::i18n::LANGUAGES;
@@ -69,9 +70,12 @@ fn a_failed_key_change_says_which_recovery_sheet_to_keep() {
 
 #[test]
 fn no_language_shows_an_error_in_english() {
-    let errors = include_str!("../../locales/en/errors.ftl");
-    let ids = errors.lines().filter_map(|line| Some(line.split_once(" = ")?.0));
-    let ids: Vec<_> = ids.filter(|id| *id != "error-with-detail").collect();
+    let sources = [&[include_str!("../../locales/en/errors.ftl")], Text::catalogue("en")].concat();
+    let lines = sources.iter().flat_map(|source| source.lines());
+    let ids = lines.filter_map(|line| Some(line.split_once(" = ")?.0));
+    let is_error = |id: &&str| id.starts_with("error-") && *id != "error-with-detail";
+    let ids: Vec<_> = ids.filter(is_error).collect();
+    assert!(ids.contains(&"error-blocked"));
     assert!(ids.contains(&"error-disk-full"));
     let english = Translator::for_language("en");
     for language in LANGUAGES.iter().filter(|language| language.code != "en") {

@@ -28,7 +28,7 @@ pub(super) fn translated(words: &Translator, finding: &Finding) -> Option<(Strin
         && let Some(Value::Text(url)) = finding.values.get("url")
     {
         // Relay states share their strings with the settings page.
-        return Some((url.clone(), words.find(&format!("settings-{}", finding.id), &[])?));
+        return Some((url.clone(), words.find(finding.id, &[])?));
     }
     let texts: Vec<(&'static str, String)> = finding
         .values

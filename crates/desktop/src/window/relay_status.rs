@@ -1,6 +1,5 @@
 //! The connection state of a relay, as text and icon.
 
-use tortalk_client::doctor::relay_finding_id;
 use tortalk_node::control::protocol::{RelayState, Unreached};
 
 use super::ViewContext;
@@ -28,7 +27,7 @@ pub(super) fn describe(
         }
         _ => Icon::TriangleAlert,
     };
-    (scene.words.tr(&format!("settings-{}", relay_finding_id(state, reason))).into_owned(), glyph)
+    (scene.words.tr(state.text_id(reason)).into_owned(), glyph)
 }
 
 /// Prepares a description for a sentence that adds its own full stop.

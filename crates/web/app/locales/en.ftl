@@ -1,4 +1,4 @@
-# The messages that only the web app has. It shares the others with the desktop app.
+# The messages that only the web app has. The others are in crates/api/locales.
 
 web-limits = Limits of a web page
 web-limit-page = This page's host could serve a modified page that reads your messages. If the address starts with http://, so could an attacker who controls the Wi-Fi.

@@ -1,4 +1,4 @@
-# The messages that only the web app has. It shares the others with the desktop app.
+# The messages that only the web app has. The others are in crates/api/locales.
 # Model-translated.
 
 web-limits = 网页版的限制

@@ -100,11 +100,11 @@ export function relayUrl(typed: string): string {
   }
   // Chromium percent-encodes a space in a host name instead of rejecting it.
   if (!/^[a-z0-9.:[\]-]+$/.test(url.hostname)) throw new Refusal(t("settings-relay-wrong"));
-  if (url.hostname.endsWith(".onion")) throw new Refusal(t("settings-relay-no-tor"));
+  if (url.hostname.endsWith(".onion")) throw new Refusal(t("relay-no-tor"));
   const isLoopback = ["localhost", "127.0.0.1", "[::1]"].includes(url.hostname);
   if (url.protocol !== "https:" && !(isLoopback && url.protocol === "http:")) throw new Refusal(t("settings-relay-wrong"));
   const code = INVITE.test(url.hash) ? "" : url.hash;
-  if (!/^(#[a-z0-9-]{1,64})?$/i.test(code)) throw new Refusal(t("settings-relay-invite-invalid"));
+  if (!/^(#[a-z0-9-]{1,64})?$/i.test(code)) throw new Refusal(t("relay-invite-invalid"));
   return url.origin + code;
 }
 

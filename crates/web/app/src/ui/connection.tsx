@@ -6,6 +6,7 @@ import { t } from "../i18n";
 import { go } from "../navigation";
 import type { Relay } from "../protocol";
 import { gateway, isOnline, status, store } from "../state";
+import { RELAY_TEXTS } from "../texts";
 import { hasUpdate, update } from "../updates";
 import { Warning } from "./layout";
 import { act, showToast } from "./overlays";
@@ -17,24 +18,8 @@ const GATEWAY: Record<string, string> = {
   full: "web-gateway-full",
 };
 
-const RELAY_STATES: Record<string, string> = {
-  connecting: "settings-relay-connecting",
-  up: "settings-relay-up",
-  other_key: "settings-relay-other-key",
-  not_a_relay: "settings-relay-no-relay",
-  no_tor: "settings-relay-no-tor",
-  full: "settings-relay-full",
-};
-const REFUSALS: Record<string, string> = {
-  address_limit: "settings-relay-address-limit",
-  overloaded: "settings-relay-overloaded",
-  invite_required: "settings-relay-invite-required",
-  invite_invalid: "settings-relay-invite-invalid",
-  registration_closed: "settings-relay-closed",
-};
-
 export function describeRelay({ state, reason }: Relay): string {
-  return t(REFUSALS[reason ?? ""] ?? RELAY_STATES[state] ?? "settings-relay-unreachable");
+  return t(RELAY_TEXTS[`${state} ${reason}`] ?? RELAY_TEXTS[state] ?? "relay-unreachable");
 }
 
 export function ConnectionWarning(): JSX.Element {

@@ -1,3 +1,41 @@
+# The states of relays, and the findings of `doctor`.
+
+## Relays
+
+relay-up = 已连接
+relay-captive-portal = 此网络似乎需要登录。请用浏览器登录。
+relay-connecting = 正在连接…
+relay-private-address = 位于 Tor 无法到达的本地网络。请信任该网络，或使用互联网上的中继。在受信任的网络中，请使用其 IP 地址。
+relay-other-key = 中继的密钥已更改。如果运营者确认此事，请移除该中继后重新添加。
+relay-no-relay = 此地址的服务器不是中继
+relay-not-private = 连接不安全，因此未使用
+relay-no-tor = 只能通过 Tor 访问，而 Tor 未连接
+relay-safety = 它没有有效的证书，所以防护开启时不使用
+relay-full = 它不再接收新用户。请换用其他中继，或问问运营者
+relay-refused = 连接被拒绝：此地址没有运行中继
+relay-silent = 没有回应
+relay-no-way = 无法从此网络访问
+relay-no-address = 找不到此地址。请检查拼写。
+relay-not-dialled = 只能通过 Tor 访问。请在设置中打开“通过 Tor 联系远方的人”
+relay-standby = 备用：正在使用同一中继的另一个地址
+relay-unreachable = 连不上
+relay-address-limit = 从你的 IP 地址使用此中继的人太多。请稍候，或联系运营者
+relay-overloaded = 此中继已过载。请稍候，或换用其他中继
+relay-invite-required = 此中继需要运营者提供的邀请码。请按“地址#邀请码”的格式重新添加
+relay-invite-invalid = 邀请码有误、已撤销或已用完。请向运营者索取新的邀请码
+relay-closed = 此中继已停止接收新用户。请换用其他中继，或联系运营者
+relay-clock = 这台电脑的时钟不对，无法判断它的证书。请把时钟调准。
+relay-no-authorities = 这台电脑不信任任何证书。请安装证书，通常是软件包 ca-certificates。
+relay-expired = 它的证书已过期。先看看这台电脑的时钟对不对；如果对，请运营者更新证书。
+relay-not-yet-valid = 它的证书还没有生效。问问运营者，那边的时钟对不对。
+relay-other-name = 它的证书属于另一个名称。请完全照对方给你的写法填写地址。
+relay-unknown-issuer = 这台电脑信任的机构都没有为它的证书担保。请运营者换一个证书，或索取它的 onion 地址。
+relay-no-tls = 不支持加密连接。请检查地址，或向运营者索取 onion 地址。如需不加密使用，请先移除它，再用 http:// 地址重新添加。
+relay-other-tls = 其 TLS 版本过旧。请运营者更新。
+relay-in-the-clear = http:// 未加密，因此未使用。如果中继有证书，请使用 https://。
+
+## Findings
+
 doctor-node-silent =
     torTalk 没有回应
     看看这台电脑或它的硬盘是不是正忙。
@@ -204,9 +242,45 @@ doctor-settings-unsaved =
 doctor-settings-wrong =
     设置文件里有错误
     { $error }
-
+doctor-captive-portal =
+    此网络把网页流量重定向到 { $page }，这可能是它的登录页面
+    请用浏览器登录。
+doctor-portal-unknown =
+    需要登录的网络也会阻断 Tor，而开启防护时 torTalk 无法检查这一点
+    如果此网络有登录页面，请先用浏览器登录。
+doctor-phones-waiting =
+    手机无法加入
+    { $error }
+doctor-phones-reached = 已有手机访问 { $address }
+doctor-phones-unreached =
+    还没有手机用此二维码访问 { $address }
+    如果页面无法加载，请连接同一 Wi-Fi，并在防火墙中允许 TCP 端口 { $port }。访客和公共 Wi-Fi 常会隔离设备，此时请在此电脑或某部手机上开启热点，并让所有设备连接它。
+doctor-direct-up = 已与 { $name } 建立直连
+doctor-direct-no-server =
+    无法与 { $name } 直连
+    没有 STUN 服务器看到你的公网地址。请让中继运营者启用 STUN，或在 settings.toml 中设置 network.stun。位于你私有网络内的服务器不起作用。
+doctor-direct-udp-blocked =
+    无法与 { $name } 直连
+    没有 STUN 服务器回应。此网络或服务器的防火墙屏蔽了 UDP。
+doctor-direct-peer-no-address =
+    无法与 { $name } 直连
+    没有 STUN 服务器看到对方的公网地址，或对方无法使用 UDP。
+doctor-direct-symmetric =
+    无法与 { $name } 直连
+    你位于对称型 NAT 之后，这在移动网络和公司网络中很常见。请换一个网络试试。
+doctor-direct-peer-symmetric =
+    无法与 { $name } 直连
+    对方位于对称型 NAT 之后，可以请对方换一个网络试试。
+doctor-direct-no-path =
+    无法与 { $name } 直连
+    双方之间的路由器或防火墙丢弃了探测包。
+doctor-file-no-room =
+    { view-file-no-room }
+    { view-file-no-room-advice }
+doctor-file-no-room-here =
+    { view-file-no-room-here }
+    { view-file-no-room-advice }
 doctor-minutes = { $count } 分钟
 doctor-hours = { $count } 小时
 doctor-days = { $count } 天
-
 doctor-relay = 某个中继

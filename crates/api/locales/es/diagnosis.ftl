@@ -1,3 +1,41 @@
+# The states of relays, and the findings of `doctor`.
+
+## Relays
+
+relay-up = Conectado
+relay-captive-portal = Parece que esta red exige iniciar sesión. Hazlo desde un navegador.
+relay-connecting = Conectando…
+relay-private-address = Está en una red local, adonde Tor no llega. Confía en esa red o usa un relé de internet. En una red de confianza, indícalo por su dirección IP.
+relay-other-key = La clave del relé ha cambiado. Si el operador lo confirma, quita el relé y vuelve a añadirlo.
+relay-no-relay = El servidor de esta dirección no es un relé
+relay-not-private = No se usa porque la conexión no es segura
+relay-no-tor = Solo accesible por Tor, que no está conectado
+relay-safety = No tiene un certificado válido, así que no se usa con la seguridad activada
+relay-full = No admite a más personas. Usa otro relé o pregunta al operador
+relay-refused = Conexión rechazada: no hay ningún relé en esta dirección
+relay-silent = No responde
+relay-no-way = No accesible desde esta red
+relay-no-address = Dirección no encontrada. Comprueba que esté bien escrita.
+relay-not-dialled = Solo accesible por Tor. Activa «Usar Tor con personas que están lejos» en Ajustes
+relay-standby = En reserva: se está usando otra dirección del mismo relé
+relay-unreachable = No disponible
+relay-address-limit = Demasiadas personas usan este relé desde tu dirección IP. Espera o pregunta al operador
+relay-overloaded = Este relé está sobrecargado. Espera o usa otro
+relay-invite-required = Este relé exige un código de invitación del operador. Añádelo de nuevo como dirección#código
+relay-invite-invalid = El código de invitación es incorrecto, se revocó o se agotó. Pide otro al operador
+relay-closed = Este relé está cerrado a nuevos usuarios. Usa otro o pregunta al operador
+relay-clock = El reloj de este equipo está mal, así que no se puede comprobar su certificado. Corrige la fecha y la hora.
+relay-no-authorities = Este equipo no confía en ningún certificado. Instálalos, a menudo con el paquete ca-certificates.
+relay-expired = Su certificado ha caducado. Comprueba si el reloj de este equipo está bien; si lo está, pide al operador que lo renueve.
+relay-not-yet-valid = Su certificado aún no es válido. Pregunta al operador si su reloj está bien.
+relay-other-name = Su certificado es para otro nombre. Escribe la dirección tal como te la dieron.
+relay-unknown-issuer = Su certificado no es de una autoridad de confianza. Pide al operador un certificado de confianza o una dirección onion.
+relay-no-tls = No admite conexiones cifradas. Comprueba la dirección o pide al operador una dirección onion. Para usarlo sin cifrar, quítalo y añádelo de nuevo con una dirección http://.
+relay-other-tls = Su versión de TLS es demasiado antigua. Pide al operador que la actualice.
+relay-in-the-clear = No se usa porque http:// no está cifrado. Usa https:// si el relé tiene certificado.
+
+## Findings
+
 doctor-node-silent =
     torTalk no responde
     Comprueba si este equipo o su disco están ocupados.
@@ -204,7 +242,44 @@ doctor-settings-unsaved =
 doctor-settings-wrong =
     Hay un error en el archivo de los ajustes
     { $error }
-
+doctor-captive-portal =
+    Esta red redirige el tráfico web a { $page }, probablemente su página de acceso
+    Inicia sesión desde un navegador.
+doctor-portal-unknown =
+    Una red que exige iniciar sesión también bloquea Tor, y con la seguridad activada torTalk no puede comprobarlo
+    Si esta red tiene página de acceso, inicia sesión primero desde un navegador.
+doctor-phones-waiting =
+    Los teléfonos no pueden unirse
+    { $error }
+doctor-phones-reached = Un teléfono ha llegado a { $address }
+doctor-phones-unreached =
+    Ningún teléfono ha llegado aún a { $address } con este código
+    Si la página no carga, usa la misma wifi y permite el puerto TCP { $port } en el cortafuegos. Las wifis públicas y de invitados suelen aislar los dispositivos. En ese caso, crea un punto de acceso en este ordenador o en un teléfono y conéctalos todos a él.
+doctor-direct-up = Hay un enlace directo con { $name }
+doctor-direct-no-server =
+    No hay enlace directo con { $name }
+    Ningún servidor STUN ha visto una dirección pública tuya. Pide al operador de tu relé que active STUN o define network.stun en settings.toml. Un servidor de tu red privada no sirve.
+doctor-direct-udp-blocked =
+    No hay enlace directo con { $name }
+    Ningún servidor STUN respondió. Esta red, o el cortafuegos del servidor, bloquea UDP.
+doctor-direct-peer-no-address =
+    No hay enlace directo con { $name }
+    Ningún servidor STUN ha visto una dirección pública suya, o no puede usar UDP.
+doctor-direct-symmetric =
+    No hay enlace directo con { $name }
+    Estás detrás de un NAT simétrico, algo habitual en redes móviles y de empresa. Prueba con otra red.
+doctor-direct-peer-symmetric =
+    No hay enlace directo con { $name }
+    Está detrás de un NAT simétrico. Podría probar con otra red.
+doctor-direct-no-path =
+    No hay enlace directo con { $name }
+    Un router o un cortafuegos intermedio descartó los paquetes de prueba.
+doctor-file-no-room =
+    { view-file-no-room }
+    { view-file-no-room-advice }
+doctor-file-no-room-here =
+    { view-file-no-room-here }
+    { view-file-no-room-advice }
 doctor-minutes = { $count ->
     [one] { $count } minuto
    *[other] { $count } minutos
@@ -217,5 +292,4 @@ doctor-days = { $count ->
     [one] { $count } día
    *[other] { $count } días
 }
-
 doctor-relay = un relé

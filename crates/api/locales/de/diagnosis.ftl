@@ -1,3 +1,41 @@
+# The states of relays, and the findings of `doctor`.
+
+## Relays
+
+relay-up = Verbunden
+relay-captive-portal = Dieses Netzwerk verlangt offenbar eine Anmeldung. Melde dich in einem Browser an.
+relay-connecting = Wird verbunden…
+relay-private-address = Liegt in einem lokalen Netzwerk, das Tor nicht erreicht. Vertraue diesem Netzwerk oder verwende ein Relay im Internet. In einem vertrauten Netzwerk muss es mit seiner IP-Adresse angegeben sein.
+relay-other-key = Der Schlüssel des Relays hat sich geändert. Wenn der Betreiber das bestätigt, entferne das Relay und füge es neu hinzu.
+relay-no-relay = Der Server unter dieser Adresse ist kein Relay
+relay-not-private = Nicht verwendet, weil die Verbindung nicht sicher ist
+relay-no-tor = Nur über Tor erreichbar, und Tor ist nicht verbunden
+relay-safety = Es hat kein gültiges Zertifikat, deshalb wird es nicht benutzt, solange der Schutz an ist
+relay-full = Dieses Relay ist voll. Verwende ein anderes oder wende dich an den Betreiber
+relay-refused = Verbindung abgelehnt: Unter dieser Adresse läuft kein Relay
+relay-silent = Keine Antwort
+relay-no-way = Aus diesem Netzwerk nicht erreichbar
+relay-no-address = Adresse nicht gefunden. Prüfe die Schreibweise.
+relay-not-dialled = Nur über Tor erreichbar. Schalte in den Einstellungen „Tor für weit entfernte Personen nutzen“ ein
+relay-standby = In Reserve: Eine andere Adresse desselben Relays wird verwendet
+relay-unreachable = Nicht erreichbar
+relay-address-limit = Zu viele nutzen dieses Relay von deiner IP-Adresse aus. Warte oder wende dich an den Betreiber
+relay-overloaded = Dieses Relay ist überlastet. Warte oder verwende ein anderes
+relay-invite-required = Dieses Relay verlangt einen Einladungscode des Betreibers. Füge es erneut hinzu, als Adresse#Code
+relay-invite-invalid = Der Einladungscode ist falsch, widerrufen oder aufgebraucht. Bitte den Betreiber um einen neuen
+relay-closed = Dieses Relay nimmt niemanden mehr auf. Verwende ein anderes oder wende dich an den Betreiber
+relay-clock = Das Zertifikat lässt sich nicht prüfen, weil die Systemuhr falsch geht. Stelle Datum und Uhrzeit richtig ein.
+relay-no-authorities = Dieser Computer vertraut gar keinen Zertifikaten. Installier sie, oft als Paket ca-certificates.
+relay-expired = Das Zertifikat ist abgelaufen. Wenn die Systemuhr stimmt, bitte den Betreiber, es zu erneuern.
+relay-not-yet-valid = Sein Zertifikat gilt noch nicht. Frag den Betreiber, ob dessen Uhr stimmt.
+relay-other-name = Sein Zertifikat ist für einen anderen Namen. Schreib die Adresse genau so, wie du sie bekommen hast.
+relay-unknown-issuer = Das Zertifikat stammt von keiner vertrauenswürdigen Stelle. Bitte den Betreiber um ein vertrauenswürdiges Zertifikat oder eine Onion-Adresse.
+relay-no-tls = Es unterstützt keine verschlüsselten Verbindungen. Prüfe die Adresse oder bitte den Betreiber um eine Onion-Adresse. Um es unverschlüsselt zu nutzen, entferne es und füge es mit einer http://-Adresse erneut hinzu.
+relay-other-tls = Die TLS-Version ist zu alt. Bitte den Betreiber um ein Update.
+relay-in-the-clear = Nicht verwendet, weil http:// unverschlüsselt ist. Verwende https://, wenn das Relay ein Zertifikat hat.
+
+## Findings
+
 doctor-node-silent =
     torTalk antwortet nicht
     Prüfe, ob dieser Computer oder seine Festplatte beschäftigt ist.
@@ -204,7 +242,44 @@ doctor-settings-unsaved =
 doctor-settings-wrong =
     In der Datei mit den Einstellungen ist ein Fehler
     { $error }
-
+doctor-captive-portal =
+    Dieses Netzwerk leitet Webzugriffe auf { $page } um, vermutlich seine Anmeldeseite
+    Melde dich in einem Browser an.
+doctor-portal-unknown =
+    Auch ein Netzwerk mit Anmeldepflicht blockiert Tor, und mit eingeschaltetem Schutz kann torTalk das nicht prüfen
+    Falls dieses Netzwerk eine Anmeldeseite hat, melde dich zuerst in einem Browser an.
+doctor-phones-waiting =
+    Telefone können nicht beitreten
+    { $error }
+doctor-phones-reached = Ein Telefon hat { $address } erreicht
+doctor-phones-unreached =
+    Noch kein Telefon hat { $address } mit diesem Code erreicht
+    Lädt die Seite nicht, nutze dasselbe WLAN und erlaube TCP-Port { $port } in der Firewall. Gast- und öffentliche WLANs trennen Geräte oft. Starte dann einen Hotspot auf diesem Computer oder einem Telefon und verbinde alle damit.
+doctor-direct-up = Eine Direktverbindung zu { $name } besteht
+doctor-direct-no-server =
+    Keine Direktverbindung zu { $name }
+    Kein STUN-Server hat eine öffentliche Adresse von dir gesehen. Bitte den Betreiber deines Relays, STUN einzuschalten, oder setze network.stun in settings.toml. Ein Server in deinem privaten Netzwerk hilft nicht.
+doctor-direct-udp-blocked =
+    Keine Direktverbindung zu { $name }
+    Kein STUN-Server hat geantwortet. Dieses Netzwerk oder die Firewall des Servers sperrt UDP.
+doctor-direct-peer-no-address =
+    Keine Direktverbindung zu { $name }
+    Kein STUN-Server hat eine öffentliche Adresse der Gegenseite gesehen, oder sie kann UDP nicht nutzen.
+doctor-direct-symmetric =
+    Keine Direktverbindung zu { $name }
+    Du bist hinter einem symmetrischen NAT, wie es in Mobilfunk- und Firmennetzen üblich ist. Versuche ein anderes Netzwerk.
+doctor-direct-peer-symmetric =
+    Keine Direktverbindung zu { $name }
+    Die Gegenseite ist hinter einem symmetrischen NAT und könnte ein anderes Netzwerk versuchen.
+doctor-direct-no-path =
+    Keine Direktverbindung zu { $name }
+    Ein Router oder eine Firewall zwischen euch hat die Testpakete verworfen.
+doctor-file-no-room =
+    { view-file-no-room }
+    { view-file-no-room-advice }
+doctor-file-no-room-here =
+    { view-file-no-room-here }
+    { view-file-no-room-advice }
 doctor-minutes = { $count ->
     [one] { $count } Minute
    *[other] { $count } Minuten
@@ -217,5 +292,4 @@ doctor-days = { $count ->
     [one] { $count } Tag
    *[other] { $count } Tage
 }
-
 doctor-relay = einem Relay
