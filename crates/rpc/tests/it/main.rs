@@ -1,0 +1,5 @@
+//! Integration tests of the messages and their conversions.
+
+mod blobs;
+mod convert;
+mod laws;
