@@ -98,10 +98,10 @@ async fn an_address_that_swallows_packets_does_not_keep_the_next_one_from_being_
 #[tokio::test]
 async fn without_tor_there_is_no_direct_fallback() {
     let outlet = egress(true);
-    // A real attempt would take seconds to time out.
+    // A real attempt would fail with another error.
     let (far, credentials) = (relay("198.51.100.1"), Credentials::generate());
     let dialling = outlet.connect(&far, &far, &credentials);
-    let refused = timeout(Duration::from_secs(1), dialling).await.expect("at once").err();
+    let refused = timeout(DEADLINE, dialling).await.expect("no attempt").err();
     assert_eq!(refused.map(|error| error.kind()), Some(io::ErrorKind::Unsupported));
     let link = outlet.connect_link("198.51.100.1:45454".parse().unwrap()).await;
     assert_eq!(link.err().map(|error| error.kind()), Some(io::ErrorKind::Unsupported));

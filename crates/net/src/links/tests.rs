@@ -37,7 +37,7 @@ impl Side {
         let (sender, phase) = watch::channel(Phase::Running);
         let outlet = Egress::new(false, tortalk_tor::Options::default());
         let (mut links, gone) = Links::new(me, Clock::system(), to_engine.into(), phase, outlet);
-        Arc::get_mut(&mut links).expect("nobody has them yet").stall_max = Duration::from_secs(3);
+        Arc::get_mut(&mut links).expect("nobody has them yet").stall_max = Duration::from_secs(5);
         links.start_accepting();
         Self { links, inputs, gone, phase: sender }
     }

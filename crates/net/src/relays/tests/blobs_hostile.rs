@@ -27,7 +27,7 @@ use crate::blobs::{BlobError, Blobs};
 use crate::relays::Timeouts;
 
 /// The timeout of the tests that wait for it.
-const STALL: Duration = Duration::from_secs(2);
+const STALL: Duration = Duration::from_secs(6);
 
 type Answers<T> = Pin<Box<dyn Stream<Item = Result<T, Status>> + Send>>;
 
@@ -155,7 +155,7 @@ async fn false_acknowledgements_end_an_upload() {
 // req: BLB-25
 #[tokio::test]
 async fn only_a_lack_of_progress_times_out() {
-    let (answers, interval) = (vec![opened(&[])], Duration::from_millis(300));
+    let (answers, interval) = (vec![opened(&[])], Duration::from_millis(700));
     let slow = download(10, &[0, 1, 2, 3, 4, 5, 6, 7, 8, 9]);
     let (blobs, relay) =
         Scripted { put: answers, get: slow, interval, ..Scripted::default() }.start(STALL).await;

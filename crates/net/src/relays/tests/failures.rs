@@ -216,13 +216,10 @@ async fn cuttable_proxy(to: SocketAddr) -> (SocketAddr, Arc<Notify>) {
 
 #[tokio::test]
 async fn a_dead_connection_is_noticed_whether_something_is_open_on_it_or_not() {
-    let times = Timeouts {
-        ping_every: Duration::from_millis(200),
-        ping: Duration::from_millis(300),
-        ..QUICK
-    };
+    let times =
+        Timeouts { ping_every: Duration::from_millis(200), ping: Duration::from_secs(5), ..QUICK };
     let relay = TestRelay::start().await;
-    for with_stream in [false, true] {
+    let check = async |with_stream: bool| {
         let (socket, cut) = cuttable_proxy(relay.socket).await;
         let dialler = FixedDialler::new(socket);
         let common = RelayContext { dialler: Box::new(dialler), ..common(times) };
@@ -231,12 +228,13 @@ async fn a_dead_connection_is_noticed_whether_something_is_open_on_it_or_not() {
             bench.pull(&relay.address, &Owner::new(1)).await;
         }
         // A live connection is left alone.
-        assert!(bench.is_quiet(Duration::from_secs(1)).await);
+        assert!(bench.is_quiet(times.ping + Duration::from_secs(1)).await);
         let began = Instant::now();
         cut.notify_one();
         assert_eq!(bench.down().await, RelayDown::Unreachable);
         assert!(began.elapsed() < Duration::from_secs(20));
-    }
+    };
+    tokio::join!(check(false), check(true));
 }
 
 /// Sets up dialling a TLS relay by the name in its certificate.

@@ -299,11 +299,11 @@ async fn a_receipt_for_an_unknown_deposit_is_ignored() {
 
 #[tokio::test]
 async fn malformed_cards_and_unanswered_calls_end_the_connection() {
-    let times = Timeouts { call: Duration::from_millis(500), ..QUICK };
+    let impatient = Timeouts { call: Duration::from_millis(500), ..QUICK };
     let mailbox = Owner::new(1).mailbox();
-    for (trick, why) in [
-        (Misbehaviour::None, RelayDown::Protocol),
-        (Misbehaviour::NeverAnswers, RelayDown::Unreachable),
+    for (trick, times, why) in [
+        (Misbehaviour::None, QUICK, RelayDown::Protocol),
+        (Misbehaviour::NeverAnswers, impatient, RelayDown::Unreachable),
     ] {
         let (address, _) = fake(trick).await;
         let mut bench = Bench::up(common(times), &address).await;
@@ -311,7 +311,7 @@ async fn malformed_cards_and_unanswered_calls_end_the_connection() {
         assert_eq!(bench.down().await, why, "{trick:?}");
     }
     let (address, _) = fake(Misbehaviour::None).await;
-    let mut bench = Bench::up(common(times), &address).await;
+    let mut bench = Bench::up(common(QUICK), &address).await;
     let drop = tortalk_mesh::relay_io::CardDrop { seq: 1, blob: vec![1], signature: [0; 64] };
     bench.relays.apply(RelayAction::PutCard { relay: address.key(), mailbox, drop });
     assert_eq!(bench.down().await, RelayDown::Unreachable);

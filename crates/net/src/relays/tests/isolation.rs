@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 use std::net::SocketAddr;
 use std::sync::atomic::Ordering;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
-use tokio::time::{sleep, timeout};
+use tokio::time::{Instant, pause, resume, sleep, timeout};
 use tokio_rustls::rustls::RootCertStore;
 use tortalk_keys::relay::{RelayAddress, RelayHost};
 use tortalk_keys::relay_proof::card_drop;
@@ -17,7 +17,9 @@ use tortalk_settings::Scheme;
 
 use super::failures::{by_name, called, test_roots};
 use super::hostile::{Misbehaviour, fake};
-use super::support::{Bench, DEADLINE, Owner, QUICK, TestRelay, common, onion};
+use super::support::{
+    Bench, DEADLINE, Owner, PATIENT_CLOSE, QUICK, TestRelay, WITHOUT_PINGS, common, onion,
+};
 use super::tor::{FakeTor, TorBehaviour, TorStream};
 use crate::relays::{RelayContext, Timeouts};
 
@@ -221,13 +223,15 @@ async fn a_relay_that_is_gone_is_down_and_comes_back() {
 // req: TOR-17
 #[tokio::test]
 async fn a_password_grows_old_and_its_connection_with_it() {
-    let password = Duration::from_secs(2);
-    let (relay, tor, mut bench) = up(Timeouts { password, ..QUICK }).await;
+    let password = Duration::from_secs(40);
+    let (relay, tor, mut bench) = up(Timeouts { password, ..WITHOUT_PINGS }).await;
     let owner = Owner::new(1);
-    let began = Instant::now();
     bench.pull(&relay.address, &owner).await;
+    pause();
+    let began = Instant::now();
     assert!(matches!(bench.next().await, RelayInput::PullEnded { why: PullEnd::Again, .. }));
-    assert!(began.elapsed() <= password + Duration::from_secs(1), "{:?}", began.elapsed());
+    assert!(began.elapsed() <= password + 2 * QUICK.close, "{:?}", began.elapsed());
+    resume();
     bench.pull(&relay.address, &owner).await;
     let streams = tor.about(&owner.mailbox());
     assert_ne!(streams[0].credentials, streams[1].credentials);
@@ -237,12 +241,13 @@ async fn a_password_grows_old_and_its_connection_with_it() {
 // req: TOR-58
 #[tokio::test]
 async fn new_circuits_come_one_after_the_other() {
-    let renewal = Duration::from_secs(2);
-    let (relay, tor, mut bench) = up(Timeouts { renewal, ..QUICK }).await;
+    let renewal = Duration::from_secs(50);
+    let (relay, tor, mut bench) = up(Timeouts { renewal, ..WITHOUT_PINGS }).await;
     let owners: Vec<Owner> = (1..=5).map(Owner::new).collect();
     for owner in &owners {
         bench.pull(&relay.address, owner).await;
     }
+    pause();
     let began = Instant::now();
     tor.want_new_circuits();
     let mut ended = Vec::new();
@@ -250,8 +255,10 @@ async fn new_circuits_come_one_after_the_other() {
         assert!(matches!(bench.next().await, RelayInput::PullEnded { .. }));
         ended.push(began.elapsed());
     }
-    assert!(ended[4] <= renewal + Duration::from_secs(1), "{ended:?}");
-    assert!(ended[4] - ended[0] >= Duration::from_millis(100), "{ended:?}");
+    resume();
+    assert!(ended[4] <= renewal + 2 * QUICK.close, "{ended:?}");
+    // Connections that close together may still end one close timeout apart.
+    assert!(ended[4] - ended[0] > QUICK.close + Duration::from_millis(100), "{ended:?}");
     for owner in &owners {
         bench.pull(&relay.address, owner).await;
         let streams = tor.about(&owner.mailbox());
@@ -535,7 +542,7 @@ async fn the_onion_service_of_an_own_relay_is_dialled_from_the_start_on_next_tim
 
 #[tokio::test]
 async fn the_last_acknowledgement_is_flushed_at_shutdown() {
-    let (relay, tor, mut bench) = up(QUICK).await;
+    let (relay, tor, mut bench) = up(PATIENT_CLOSE).await;
     let (key, owner) = (relay.address.key(), Owner::new(1));
     bench.pull(&relay.address, &owner).await;
     let (envelope, _) = owner.envelope();

@@ -10,7 +10,9 @@ use tortalk_mesh::relay_io::{CardDrop, CardPutResult, PullEnd, RelayDown, RelayI
 use tortalk_model::limits::relay::WINDOW_MAX;
 use tortalk_rpc::v1::relay_service_client::RelayServiceClient;
 
-use super::support::{Bench, DEADLINE, FixedDialler, Owner, QUICK, TestRelay, common};
+use super::support::{
+    Bench, DEADLINE, FixedDialler, Owner, PATIENT_CLOSE, QUICK, TestRelay, common,
+};
 use crate::relays::{RelayContext, pin};
 
 #[tokio::test]
@@ -236,7 +238,7 @@ async fn more_than_a_window_goes_both_ways_a_window_at_a_time() {
 async fn the_last_acknowledgement_is_flushed_at_shutdown() {
     let relay = TestRelay::start().await;
     let (key, owner) = (relay.address.key(), Owner::new(1));
-    let mut bench = Bench::up(common(QUICK), &relay.address).await;
+    let mut bench = Bench::up(common(PATIENT_CLOSE), &relay.address).await;
     bench.pull(&relay.address, &owner).await;
     let ((one, _), (two, _)) = (owner.envelope(), owner.envelope());
     for envelope in [&one, &two] {
@@ -254,10 +256,8 @@ async fn the_last_acknowledgement_is_flushed_at_shutdown() {
     let ack = RelayAction::Ack { relay: key, mailbox: owner.mailbox(), up_to: last };
     bench.relays.apply(ack);
     let Bench { relays, inputs, mut gone } = bench;
-    let began = Instant::now();
     drop((relays, inputs));
     timeout(DEADLINE, gone.recv()).await.unwrap();
-    assert!(began.elapsed() < Duration::from_secs(2), "{:?}", began.elapsed());
 
     let mut bench = Bench::up(common(QUICK), &relay.address).await;
     bench.pull(&relay.address, &owner).await;

@@ -48,6 +48,12 @@ pub(in crate::relays) const QUICK: Timeouts = Timeouts {
     backoff_max: Duration::from_millis(100),
     ..Timeouts::DIRECT
 };
+/// For a test that pauses the clock, during which a ping would time out at once.
+pub(in crate::relays) const WITHOUT_PINGS: Timeouts =
+    Timeouts { ping_every: Duration::from_secs(24 * 3_600), ..QUICK };
+/// Only the relay's confirmation ends a graceful close before the test's deadline.
+pub(in crate::relays) const PATIENT_CLOSE: Timeouts =
+    Timeouts { close: DEADLINE.saturating_mul(2), ..QUICK };
 /// The secret key of the relay in most tests.
 pub(in crate::relays) const SECRET: [u8; 32] = [0x77; 32];
 
