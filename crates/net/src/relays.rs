@@ -2,10 +2,10 @@
 //!
 //! Each requested relay has one task from `Connect` to `Disconnect`. The task connects, verifies
 //! the relay's key (RLY-08), transfers data and reconnects after a failure. The state machine alone
-//! decides what is sent to which relay.
+//! decides what is sent to which relay, and `tortalk_relay_client` speaks the protocol.
 //!
 //! ```text
-//! engine ─ RelayAction ─► Relays ─ RelayCommand ─► supervisor ─► connection ─► sync, pull, calls
+//! engine ─ RelayAction ─► Relays ─ RelayCommand ─► supervisor ─► connection ─► calls
 //! engine ◄─ RelayReport ───────────────────────────────┴─────────────┴──────────────┘
 //! ```
 //!
@@ -22,7 +22,6 @@
 //! Logs identify a relay only by its task number.
 
 mod admission;
-mod backoff;
 pub(crate) mod bulk;
 mod calls;
 mod connection;
@@ -34,11 +33,9 @@ mod open;
 mod own;
 pub(crate) mod pin;
 mod portals;
-mod pull;
 mod reasons;
 mod slots;
 mod supervisor;
-mod sync;
 mod target;
 mod tls;
 mod tls_policy;
@@ -56,6 +53,7 @@ use tortalk_mesh::RelayAction;
 use tortalk_mesh::relay_io::{RelayDown, RelayInput};
 use tortalk_model::limits::relay::DEPOSIT_TIMEOUT;
 use tortalk_model::{MailboxKey, PurgeKey, RelayKey, UnixMillis};
+use tortalk_relay_client::Timing;
 use tortalk_settings::Settings;
 
 use crate::blobs::Blobs;
@@ -115,13 +113,13 @@ impl Timeouts {
     pub(crate) const DIRECT: Self = Self {
         connect: Duration::from_secs(10),
         proof: Duration::from_secs(10),
-        call: Duration::from_secs(30),
+        call: Timing::DEFAULT.call,
         ping_every: Duration::from_secs(20),
         ping: Duration::from_secs(10),
-        backoff_min: Duration::from_secs(1),
-        backoff_max: Duration::from_secs(60),
-        stable_after: Duration::from_secs(5),
-        close: Duration::from_secs(1),
+        backoff_min: Timing::DEFAULT.backoff_min,
+        backoff_max: Timing::DEFAULT.backoff_max,
+        stable_after: Timing::DEFAULT.stable_after,
+        close: Timing::DEFAULT.close,
         answer: DEPOSIT_TIMEOUT,
         idle: Duration::from_secs(50),
         password: Duration::from_secs(24 * 3_600),
@@ -138,6 +136,15 @@ impl Timeouts {
         backoff_max: Duration::from_secs(15 * 60),
         ..Self::DIRECT
     };
+
+    /// Returns the values that the protocol logic needs.
+    const fn timing(&self) -> Timing {
+        let mut timing = Timing::DEFAULT;
+        (timing.call, timing.close) = (self.call, self.close);
+        (timing.backoff_min, timing.backoff_max) = (self.backoff_min, self.backoff_max);
+        timing.stable_after = self.stable_after;
+        timing
+    }
 }
 
 /// State shared by all relay connections of a node.
@@ -391,7 +398,7 @@ impl Relays {
     /// because the code may be new.
     pub fn retry_refused(&self) {
         for wanted in self.wanted.values() {
-            if self.common.admissions.prepare_retry(&wanted.address.authority()) {
+            if self.common.admissions.needs_retry(&wanted.address.authority()) {
                 wanted.reconnect.notify_one();
             }
         }

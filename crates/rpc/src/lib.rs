@@ -19,6 +19,7 @@ mod purge;
 mod sync;
 
 pub use cards::{CardBlob, CardDrop, PutCard, PutCardAnswer, PutCardResult, requested_mailbox};
+pub use codec::EncodedCodec;
 pub use field::AuthorityBytes;
 pub use info::{Info, InfoQuestion, RelayLimits};
 pub use pull::{PullAck, PullAnswer, PullEndReason, PullProof, PullStep};

@@ -1,7 +1,6 @@
 //! The page's relays: connecting, reconnecting, and pinning the keys of the user's own.
 
 pub(crate) mod channel;
-mod push;
 mod session;
 
 use core::time::Duration;
@@ -13,22 +12,19 @@ use tortalk_engine::{EngineInput, relay_state};
 use tortalk_keys::relay::Authority;
 use tortalk_mesh::relay_io::RelayDown;
 use tortalk_mesh::{RelayAction, RelayInput};
-use tortalk_model::limits::relay::{PROMPT_RECONNECTS, RECONNECT_WAIT_MAX};
-use tortalk_model::{Backoff, MailboxKey, MonoMillis, RelayKey};
+use tortalk_model::{MailboxKey, MonoMillis, RelayKey};
+use tortalk_profile::entropy::OsEntropy;
+use tortalk_relay_client::{ReconnectBackoff, Timing, explain};
 use tortalk_rpc::admission::RefusalReason;
 
 use crate::driver::Inputs;
-use crate::io::{Io, Retry};
+use crate::io::Io;
 use crate::push::Subscriptions;
 use crate::settings::SettingsFile;
 use crate::{Output, SocketId};
 use channel::{Channel, ChannelEvent};
 use session::Session;
 
-const RECONNECT: Backoff = Backoff::new(Duration::from_secs(1), Duration::from_secs(60));
-const RECONNECT_PROMPTLY: Backoff = Backoff::new(Duration::from_secs(1), RECONNECT_WAIT_MAX);
-/// A connection that lasts this long resets the backoff.
-const STABLE_AFTER: Duration = Duration::from_secs(5);
 /// Relays whose last state is remembered. Contacts choose their relays, so this is bounded.
 const STATES_MAX: usize = 256;
 
@@ -45,7 +41,9 @@ struct Connection {
     /// `None` while the key is fetched on first use.
     key: Option<RelayKey>,
     session: Option<(Session, MonoMillis)>,
-    retry: Retry,
+    backoff: ReconnectBackoff,
+    /// The earliest time for the next attempt.
+    not_before: MonoMillis,
     /// The reason for which the relay refused the last session as a whole.
     refusal: Option<RefusalReason>,
 }
@@ -76,14 +74,7 @@ impl Relays {
     pub(crate) fn refusal(&self, authority: &Authority) -> Option<Unreached> {
         let of_session =
             || self.connections.iter().find(|known| known.authority == *authority)?.refusal;
-        Some(match self.session(authority).map_or_else(of_session, Session::refusal)? {
-            RefusalReason::AddressLimit => Unreached::AddressLimit,
-            RefusalReason::Overloaded => Unreached::Overloaded,
-            RefusalReason::InviteRequired => Unreached::InviteRequired,
-            RefusalReason::InviteInvalid => Unreached::InviteInvalid,
-            RefusalReason::Closed => Unreached::RegistrationClosed,
-            _ => return None,
-        })
+        explain(self.session(authority).map_or_else(of_session, Session::refusal)?)
     }
 
     pub(crate) fn test_push(&mut self, mailbox: &MailboxKey) {
@@ -106,7 +97,10 @@ impl Relays {
     }
 
     pub(crate) fn wake(&mut self) {
-        self.connections.iter_mut().for_each(|connection| connection.retry = Retry::default());
+        for connection in &mut self.connections {
+            connection.backoff.reset();
+            connection.not_before = MonoMillis(0);
+        }
     }
 
     pub(crate) fn disconnect_all(&mut self) {
@@ -139,7 +133,7 @@ impl Relays {
                 self.connections.retain(|connection| connection.key != key)
             }
             (action, Some(Connection { session: Some((session, _)), .. })) => {
-                session.apply(action, &self.subscriptions)
+                session.apply(action, self.io.now().mono, &self.subscriptions)
             }
             _ => {}
         }
@@ -159,24 +153,27 @@ impl Relays {
         }
         let now = self.io.now().mono;
         for index in 0..self.connections.len() {
-            let Connection { authority, key, session, retry, .. } = &mut self.connections[index];
+            let Connection { authority, key, session, not_before, .. } =
+                &mut self.connections[index];
             let code = settings.invite_code(authority);
             let result = match session {
                 // The engine waits a long time after a refusal, but not after a reconnection.
                 Some((session, _)) if session.invite_code.as_ref() != code => {
                     session.invite_code = code.cloned();
-                    session.refusal().map_or(Ok(()), |_| Err(RelayDown::Unreachable))
+                    session
+                        .refusal()
+                        .map_or_else(|| Ok(Vec::new()), |_| Err(RelayDown::Unreachable))
                 }
                 Some((session, _)) => session.poll(now, &self.subscriptions),
-                None if retry.is_due(now) => {
-                    Channel::open(&self.io, authority.clone(), *key, settings)
-                        .map(|channel| *session = Some((Session::new(channel, code.cloned()), now)))
+                None if now >= *not_before => {
+                    Channel::open(&self.io, authority.clone(), *key, settings).map(|channel| {
+                        *session = Some((Session::new(channel, code.cloned()), now));
+                        Vec::new()
+                    })
                 }
-                None => Ok(()),
+                None => Ok(Vec::new()),
             };
-            if let Err(why) = result {
-                self.fail(index, why, inputs);
-            }
+            self.report(index, result, 0, inputs);
         }
     }
 
@@ -192,11 +189,11 @@ impl Relays {
             let Connection { authority, key, session, .. } = &mut self.connections[index];
             let Some((session, _)) = session else { continue };
             let result = match (session.channel.on_message(socket, bytes), *key) {
-                (Ok(Some(event)), Some(relay)) => session.on_event(relay, event, now),
-                (Ok(Some(ChannelEvent::Up(info))), None) => {
+                (Ok(Some(event)), Some(_)) => session.on_event(event, now),
+                (Ok(Some(ChannelEvent::Up(relay))), None) => {
                     let own = settings.relays.iter().find(|own| own.authority == *authority);
                     let url = own.map(|own| own.url.clone());
-                    let pinned = url.map(|url| settings.pin(&url, &info.relay_key));
+                    let pinned = url.map(|url| settings.pin(&url, &relay.key));
                     pinned.and_then(Result::ok).map(|()| Vec::new()).ok_or(RelayDown::Protocol)
                 }
                 (other, _) => other.map(|_| Vec::new()),
@@ -204,15 +201,23 @@ impl Relays {
             if core::mem::take(&mut session.has_push_news) {
                 self.announce_change();
             }
-            match result {
-                Ok(reports) => {
-                    let weight = bytes.map_or(0, <[u8]>::len);
-                    inputs.extend(
-                        reports.into_iter().map(|input| EngineInput::Relay { input, weight }),
-                    );
-                }
-                Err(why) => self.fail(index, why, inputs),
+            self.report(index, result, bytes.map_or(0, <[u8]>::len), inputs);
+        }
+    }
+
+    fn report(
+        &mut self,
+        index: usize,
+        result: Result<Vec<RelayInput>, RelayDown>,
+        weight: usize,
+        inputs: &mut Inputs,
+    ) {
+        match result {
+            Ok(reports) => {
+                inputs
+                    .extend(reports.into_iter().map(|input| EngineInput::Relay { input, weight }));
             }
+            Err(why) => self.fail(index, why, inputs),
         }
     }
 
@@ -223,15 +228,9 @@ impl Relays {
             .as_ref()
             .filter(|(it, _)| !it.channel.is_up())
             .and_then(|(it, _)| it.channel.reason);
-        if let Some((session, since)) = connection.session.take()
-            && session.channel.is_up()
-            && now.mono.since(since) >= STABLE_AFTER
-        {
-            connection.retry = Retry::default();
-        }
-        // req: RLC-41
-        let is_recent = connection.retry.failures < PROMPT_RECONNECTS;
-        connection.retry.fail(if is_recent { RECONNECT_PROMPTLY } else { RECONNECT }, now.mono);
+        let up = connection.session.take().filter(|(session, _)| session.channel.is_up());
+        let uptime = up.map_or(Duration::ZERO, |(_, since)| now.mono.since(since));
+        connection.not_before = now.mono + connection.backoff.delay_after(uptime, &mut OsEntropy);
         let authority = connection.authority.clone();
         if let Some(relay) = connection.key {
             inputs.push_back(EngineInput::Relay {
@@ -251,6 +250,7 @@ impl Relays {
 
 impl Connection {
     fn new(authority: Authority, key: Option<RelayKey>) -> Self {
-        Self { authority, key, session: None, retry: Retry::default(), refusal: None }
+        let backoff = ReconnectBackoff::for_direct_connection(&Timing::DEFAULT);
+        Self { authority, key, session: None, backoff, not_before: MonoMillis(0), refusal: None }
     }
 }

@@ -4,10 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use tonic::Status;
 use tortalk_api::protocol::{RelayOperator, Unreached};
 use tortalk_keys::relay::Authority;
 use tortalk_model::MailboxKey;
+use tortalk_relay_client::explain;
 use tortalk_rpc::admission::{Operator, RefusalReason};
 use tortalk_settings::{ExtraSettings, InviteCode};
 
@@ -25,14 +25,11 @@ struct Tables {
     /// The mailbox whose registration each relay refused last.
     refusals: BTreeMap<Authority, (MailboxKey, Unreached)>,
     operators: BTreeMap<Authority, Operator>,
-    /// The code for the next stream of each mailbox for which a relay has asked for one.
-    codes: BTreeMap<(Authority, MailboxKey), InviteCode>,
     /// The relays that have asked for a code and have not judged it yet.
     undecided: BTreeSet<Authority>,
 }
 
 /// One relay's part of [`Admissions`].
-#[derive(Clone)]
 pub(super) struct Admission {
     pub(super) all: Arc<Admissions>,
     /// The relay's address in the settings.
@@ -49,11 +46,9 @@ impl Admissions {
         self.lock().undecided.contains(relay)
     }
 
-    /// Discards the codes that were prepared from earlier settings. Returns true if the relay has
-    /// refused a mailbox or may yet do so.
-    pub(super) fn prepare_retry(&self, relay: &Authority) -> bool {
-        let Tables { refusals, codes, undecided, .. } = &mut *self.lock();
-        codes.retain(|(of, _), _| of != relay);
+    /// Returns true if the relay has refused a mailbox or may yet do so.
+    pub(super) fn needs_retry(&self, relay: &Authority) -> bool {
+        let Tables { refusals, undecided, .. } = &*self.lock();
         refusals.contains_key(relay) || undecided.contains(relay)
     }
 
@@ -87,30 +82,10 @@ impl Admissions {
 }
 
 impl Admission {
-    /// Prepares the invite code for the mailbox's next stream. Returns false if the settings have
-    /// none, or only the one that the relay has just `refused`.
-    pub(super) async fn want_code(
-        &self,
-        mailbox: MailboxKey,
-        refused: Option<&InviteCode>,
-    ) -> bool {
-        // Before the settings are read, so that a later change to them causes a retry.
-        self.all.lock().undecided.insert(self.relay.clone());
-        let is_new = |code: &InviteCode| Some(code) != refused;
-        let Some(code) = self.invite_code().await.filter(is_new) else { return false };
-        let mut tables = self.all.lock();
-        tables.codes.insert((self.relay.clone(), mailbox), code);
-        tables.undecided.insert(self.relay.clone());
-        true
-    }
-
-    /// Returns the code that [`Self::want_code`] has prepared.
-    pub(super) fn take_code(&self, mailbox: MailboxKey) -> Option<InviteCode> {
-        self.all.lock().codes.remove(&(self.relay.clone(), mailbox))
-    }
-
     /// Reads the relay's invite code from the settings, which the user may just have edited.
-    async fn invite_code(&self) -> Option<InviteCode> {
+    pub(super) async fn load_code(&self) -> Option<InviteCode> {
+        // Before the settings are read, so that a later change to them causes a retry.
+        self.record_undecided();
         let file = self.settings_file.clone();
         let settings = tokio::task::spawn_blocking(move || ExtraSettings::load(&file)).await;
         let mut codes = settings.ok()?.ok()?.invite_codes.into_iter();
@@ -119,11 +94,15 @@ impl Admission {
             .map(|(_, code)| code)
     }
 
-    pub(super) fn record_refusal(&self, mailbox: MailboxKey, status: &Status) {
+    pub(super) fn record_undecided(&self) {
+        self.all.lock().undecided.insert(self.relay.clone());
+    }
+
+    pub(super) fn record_refusal(&self, mailbox: MailboxKey, reason: Option<RefusalReason>) {
         let Tables { refusals, undecided, .. } = &mut *self.all.lock();
         undecided.remove(&self.relay);
         refusals.remove(&self.relay);
-        if let Some(reason) = reason_of(status).filter(|_| refusals.len() < RELAYS_MAX) {
+        if let Some(reason) = reason.and_then(explain).filter(|_| refusals.len() < RELAYS_MAX) {
             refusals.insert(self.relay.clone(), (mailbox, reason));
         }
     }
@@ -135,18 +114,6 @@ impl Admission {
             refusals.remove(&self.relay);
         }
     }
-}
-
-/// Returns the reason to show for a refused call, if the relay gave one.
-pub(super) fn reason_of(status: &Status) -> Option<Unreached> {
-    Some(match RefusalReason::of(status)? {
-        RefusalReason::AddressLimit => Unreached::AddressLimit,
-        RefusalReason::Overloaded => Unreached::Overloaded,
-        RefusalReason::InviteRequired => Unreached::InviteRequired,
-        RefusalReason::InviteInvalid => Unreached::InviteInvalid,
-        RefusalReason::Closed => Unreached::RegistrationClosed,
-        _ => return None,
-    })
 }
 
 #[cfg(test)]
@@ -165,14 +132,12 @@ mod tests {
         let is_undecided = || admission.all.is_undecided(&admission.relay);
         let mailbox = MailboxKey::from_bytes([1; 32]);
         for is_accepted in [false, true] {
-            assert!(admission.want_code(mailbox, None).await);
-            let code = admission.take_code(mailbox).expect("it is prepared");
-            assert!(!admission.want_code(mailbox, Some(&code)).await, "a code is tried once");
+            assert_eq!(admission.load_code().await.expect("it is configured").as_str(), "code");
             assert!(is_undecided());
             if is_accepted {
                 admission.record_registration(mailbox);
             } else {
-                admission.record_refusal(mailbox, &RefusalReason::InviteInvalid.status(""));
+                admission.record_refusal(mailbox, Some(RefusalReason::InviteInvalid));
             }
             assert!(!is_undecided());
         }

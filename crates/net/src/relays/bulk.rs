@@ -105,7 +105,7 @@ async fn open_at(
     let (close_on_drop, dropped) = oneshot::channel();
     let closed = wait_for_close(Arc::clone(context), named.clone(), through_tor, dropped);
     let traffic = Traffic::Blobs(CloseGuard(Some(Box::pin(closed))));
-    let (_, channel) = open_for(context, &to, slot, traffic).await?;
+    let channel = open_for(context, &to, slot, traffic).await?.channel;
     Ok(BlobConnection {
         client: BlobServiceClient::new(channel).max_decoding_message_size(MESSAGE_BYTES_MAX),
         stall: 2 * context.timeouts_for(through_tor).call,

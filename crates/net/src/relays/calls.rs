@@ -1,134 +1,201 @@
-//! Unary calls: cards and purges.
+//! Carries a session's calls over gRPC. Each call has a task that reads its responses, so a full
+//! engine queue pauses only the calls that have something to report.
 
-use std::sync::Arc;
+use std::collections::BTreeMap;
+use std::error::Error as _;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
 
-use tokio::sync::Semaphore;
-use tokio::time::{sleep, timeout};
-use tonic::{Code, Status};
-use tortalk_mesh::relay_io::{CardDrop, CardPutResult, RelayDown, RelayInput};
-use tortalk_model::{MailboxKey, PurgeKey};
-use tortalk_rpc::{CardBlob, PurgeKeys, PutCard, PutCardAnswer, PutCardResult, v1};
+use tokio::sync::{Notify, mpsc, oneshot};
+use tokio::task::JoinSet;
+use tokio::time::Instant;
+use tokio_stream::wrappers::ReceiverStream;
+use tonic::client::Grpc;
+use tonic::codegen::Bytes;
+use tonic::transport::Channel;
+use tonic::{Code, Request, Streaming};
+use tortalk_mesh::relay_io::{PullEnd, RelayInput};
+use tortalk_model::MonoMillis;
+use tortalk_model::limits::relay::WINDOW_MAX;
+use tortalk_profile::entropy::OsEntropy;
+use tortalk_relay_client::{CallId, Event, Refusal, Response, Session, Status, Transport, code};
+use tortalk_rpc::EncodedCodec;
+use tortalk_rpc::admission::{RefusalReason, set_invite_code};
 
-use super::backoff::ReconnectBackoff;
-use super::error::{RelayTaskError, classify_status, malformed};
-use super::open::Client;
-use super::{Reporter, Timeouts};
+use super::admission::Admission;
+use super::error::RelayTaskError;
+use super::open::MESSAGE_BYTES_MAX;
+use super::{EngineGone, Reporter};
 
-/// Maximum attempts at a call that the relay rate-limits.
-const TRIES: u32 = 5;
+/// Maximum requests of a call that the relay has not read. An honest relay leaves at most one
+/// window of deposits or acknowledgements unread.
+const REQUESTS_WAITING_MAX: usize = 2 * WINDOW_MAX;
 
-pub(super) enum Call {
-    PutCard(MailboxKey, CardDrop),
-    GetCard(MailboxKey),
-    /// Purge keys with the mailboxes of their envelopes.
-    Purge(Vec<(MailboxKey, PurgeKey)>),
-}
-
-pub(super) struct Calls {
-    pub(super) client: Client,
+/// The state that a connection shares with the tasks of its calls.
+pub(super) struct Shared {
+    session: Mutex<Session>,
+    /// The zero of the session's clock.
+    began: Instant,
+    /// Notified when a response has changed the session.
+    pub(super) changed: Notify,
     pub(super) reporter: Reporter,
-    /// Limits the number of concurrent calls.
-    pub(super) permits: Arc<Semaphore>,
-    pub(super) timeouts: Timeouts,
+    admission: Admission,
 }
 
-impl Calls {
-    /// Waits for a permit, makes the call and reports the result.
-    pub(super) async fn run(self, call: Call) -> Result<(), RelayTaskError> {
-        let turns = Arc::clone(&self.permits);
-        let Ok(_turn) = turns.acquire().await else { return Ok(()) };
-        match call {
-            Call::PutCard(mailbox, drop) => self.put_card(mailbox, drop).await,
-            Call::GetCard(mailbox) => self.get_card(mailbox).await,
-            Call::Purge(keys) => self.purge(keys).await,
+pub(super) struct GrpcCalls {
+    shared: Arc<Shared>,
+    channel: Channel,
+    last_id: u32,
+    open: BTreeMap<CallId, OpenCall>,
+    pub(super) tasks: JoinSet<Result<CallId, RelayTaskError>>,
+    /// True once a request was dropped because the relay does not read.
+    pub(super) is_overrun: bool,
+}
+
+struct OpenCall {
+    /// `None` once the call is half-closed.
+    requests: Option<mpsc::Sender<Vec<u8>>>,
+    _cancel_on_drop: oneshot::Sender<()>,
+}
+
+impl GrpcCalls {
+    pub(super) fn new(shared: Arc<Shared>, channel: Channel) -> Self {
+        let (open, tasks) = Default::default();
+        Self { shared, channel, last_id: 0, open, tasks, is_overrun: false }
+    }
+}
+
+impl Transport for GrpcCalls {
+    fn start(&mut self, method: &'static str, invite_code: Option<&str>) -> CallId {
+        self.last_id = self.last_id.wrapping_add(1);
+        let id = CallId(self.last_id);
+        let (requests, outgoing) = mpsc::channel(REQUESTS_WAITING_MAX);
+        let (cancel_on_drop, cancelled) = oneshot::channel();
+        self.open
+            .insert(id, OpenCall { requests: Some(requests), _cancel_on_drop: cancel_on_drop });
+        let mut request = Request::new(ReceiverStream::new(outgoing));
+        if let Some(code) = invite_code {
+            set_invite_code(request.metadata_mut(), code);
         }
+        let opening = open(self.channel.clone(), method, request);
+        let shared = Arc::clone(&self.shared);
+        self.tasks.spawn(async move { shared.read(id, opening, cancelled).await.map(|()| id) });
+        id
     }
 
-    async fn put_card(&self, mailbox: MailboxKey, drop: CardDrop) -> Result<(), RelayTaskError> {
-        let Ok(blob) = CardBlob::try_from(drop.blob) else { return Ok(()) };
-        let CardDrop { seq, signature, .. } = drop;
-        let put = PutCard { mailbox, card: tortalk_rpc::CardDrop { seq, blob, signature } };
-        let request = v1::PutCardRequest::from(put);
-        let answer = self
-            .call_with_retry(|mut client| {
-                let request = request.clone();
-                async move { client.put_card(request).await }
-            })
-            .await?
-            .map_err(|status| classify_status(&status))?;
-        let answer = PutCardAnswer::try_from(answer).map_err(malformed)?;
-        let result = match answer.result {
-            PutCardResult::Stored => CardPutResult::Stored,
-            PutCardResult::Old => CardPutResult::Old { seq: answer.seq },
-            PutCardResult::Unregistered => CardPutResult::Unregistered,
+    fn send(&mut self, call: CallId, request: Vec<u8>) {
+        let Some(requests) = self.open.get(&call).and_then(|call| call.requests.as_ref()) else {
+            return;
         };
-        let relay = self.reporter.relay;
-        Ok(self.reporter.send(RelayInput::CardPut { relay, mailbox, result }).await?)
+        // A closed stream reports its error on the response side.
+        self.is_overrun |=
+            matches!(requests.try_send(request), Err(mpsc::error::TrySendError::Full(_)));
     }
 
-    async fn get_card(&self, mailbox: MailboxKey) -> Result<(), RelayTaskError> {
-        let request = v1::GetCardRequest { mailbox: mailbox.as_bytes().to_vec() };
-        let answer = self
-            .call_with_retry(|mut client| {
-                let request = request.clone();
-                async move { client.get_card(request).await }
-            })
-            .await?;
-        let drop = match answer {
-            Ok(answer) => {
-                let found = tortalk_rpc::CardDrop::try_from(answer).map_err(malformed)?;
-                let tortalk_rpc::CardDrop { seq, blob, signature } = found;
-                Some(CardDrop { seq, blob: blob.into_vec(), signature })
+    fn end(&mut self, call: CallId) {
+        self.open.entry(call).and_modify(|call| call.requests = None);
+    }
+
+    fn cancel(&mut self, call: CallId) {
+        self.open.remove(&call);
+    }
+}
+
+impl Shared {
+    pub(super) fn new(session: Session, reporter: Reporter, admission: Admission) -> Self {
+        let (session, began) = (Mutex::new(session), Instant::now());
+        Self { session, began, changed: Notify::new(), reporter, admission }
+    }
+
+    pub(super) fn session(&self) -> MutexGuard<'_, Session> {
+        self.session.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    pub(super) fn now(&self) -> MonoMillis {
+        MonoMillis(0) + self.began.elapsed()
+    }
+
+    pub(super) fn next_deadline(&self) -> Option<Instant> {
+        self.session().next_deadline().map(|at| self.began + Duration::from_millis(at.0))
+    }
+
+    /// Passes a call's responses to the session. A cancellation never interrupts a report.
+    async fn read(
+        &self,
+        call: CallId,
+        opening: impl Future<Output = Result<Streaming<Bytes>, tonic::Status>>,
+        mut cancelled: oneshot::Receiver<()>,
+    ) -> Result<(), RelayTaskError> {
+        let mut responses = tokio::select! {
+            _ = &mut cancelled => return Ok(()),
+            opened = opening => match opened {
+                Ok(responses) => responses,
+                Err(status) => return self.handle(call, convert_status(&status)).await,
+            },
+        };
+        let end = loop {
+            tokio::select! {
+                biased;
+                _ = &mut cancelled => return Ok(()),
+                response = responses.message() => match response {
+                    Ok(Some(bytes)) => self.handle(call, Response::Message(&bytes)).await?,
+                    Ok(None) => break Response::Status(Status::new(code::OK, None)),
+                    Err(status) => break convert_status(&status),
+                },
             }
-            Err(status) if status.code() == Code::NotFound => None,
-            Err(status) => return Err(classify_status(&status).into()),
         };
-        let relay = self.reporter.relay;
-        Ok(self.reporter.send(RelayInput::CardFound { relay, mailbox, drop }).await?)
+        self.handle(call, end).await
     }
 
-    async fn purge(&self, purged: Vec<(MailboxKey, PurgeKey)>) -> Result<(), RelayTaskError> {
-        let keys = purged.iter().map(|(_, key)| key.clone()).collect();
-        let Ok(keys) = PurgeKeys::new(keys) else { return Ok(()) };
-        let request = v1::PurgeRequest::from(keys);
-        self.call_with_retry(|mut client| {
-            let request = request.clone();
-            async move { client.purge(request).await }
-        })
-        .await?
-        .map_err(|status| classify_status(&status))?;
-        self.reporter.purged(&purged);
+    async fn handle(&self, call: CallId, response: Response<'_>) -> Result<(), RelayTaskError> {
+        let events = self.session().on_response(call, response, self.now(), &mut OsEntropy)?;
+        self.changed.notify_one();
+        for event in events {
+            match event {
+                Event::Input(input) => {
+                    if let RelayInput::PullOpened { mailbox, .. } = input {
+                        self.admission.record_registration(mailbox);
+                    }
+                    self.reporter.send(input).await?;
+                }
+                Event::Refused(refusal) => self.report_refusal(refusal).await?,
+                Event::Purged(keys) => self.reporter.purged(&keys),
+                // A node subscribes to no push.
+                _ => {}
+            }
+        }
         Ok(())
     }
 
-    /// Makes a call, retrying with backoff while the relay rate-limits it.
-    async fn call_with_retry<T, F>(
-        &self,
-        call: impl Fn(Client) -> F,
-    ) -> Result<Result<T, Status>, RelayTaskError>
-    where
-        F: Future<Output = Result<tonic::Response<T>, Status>>,
-    {
-        let mut waits = ReconnectBackoff::new(&self.timeouts);
-        for _ in 1..TRIES {
-            match self.call_once(&call).await? {
-                Err(status) if status.code() == Code::ResourceExhausted => {}
-                answer => return Ok(answer),
+    async fn report_refusal(&self, refusal: Refusal) -> Result<(), EngineGone> {
+        let code = if refusal.asks_for_code() { self.admission.load_code().await } else { None };
+        let ended = self.session().settle_refusal(&refusal, code.as_ref().map(|it| it.as_str()));
+        match ended {
+            RelayInput::PullEnded { why: PullEnd::CodeWanted, .. } => {
+                self.admission.record_undecided();
             }
-            sleep(waits.next_delay()).await;
+            _ => self.admission.record_refusal(refusal.mailbox, refusal.reason),
         }
-        self.call_once(&call).await
+        self.reporter.send(ended).await
     }
+}
 
-    async fn call_once<T, F>(
-        &self,
-        call: impl Fn(Client) -> F,
-    ) -> Result<Result<T, Status>, RelayTaskError>
-    where
-        F: Future<Output = Result<tonic::Response<T>, Status>>,
-    {
-        let answer = timeout(self.timeouts.call, call(self.client.clone())).await;
-        let answer = answer.map_err(|_| RelayDown::Unreachable)?;
-        Ok(answer.map(tonic::Response::into_inner))
-    }
+/// Starts a call and waits for the headers of its response. The relay may delay them until its
+/// first message, so requests do not wait for them.
+async fn open(
+    channel: Channel,
+    method: &'static str,
+    request: Request<ReceiverStream<Vec<u8>>>,
+) -> Result<Streaming<Bytes>, tonic::Status> {
+    let mut grpc = Grpc::new(channel).max_decoding_message_size(MESSAGE_BYTES_MAX);
+    grpc.ready().await.map_err(|_| tonic::Status::unavailable("the connection is closed"))?;
+    let path = format!("/tortalk.v1.{method}").try_into().expect("a method's name is a path");
+    Ok(grpc.streaming(request, path, EncodedCodec::default()).await?.into_inner())
+}
+
+fn convert_status(status: &tonic::Status) -> Response<'static> {
+    // Only an error of the transport has a source.
+    let is_broken = status.code() == Code::Internal && status.source().is_some();
+    let code = if is_broken { code::UNAVAILABLE } else { status.code() as u8 };
+    Response::Status(Status::new(code, RefusalReason::of(status)))
 }

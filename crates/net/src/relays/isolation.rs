@@ -85,7 +85,7 @@ impl<'a> IsolatedRelay<'a> {
         first: (RelayChannel, LaneState),
     ) -> Self {
         let (opened, kept) = first;
-        let (epoch, tries) = (opened.info.epoch, kept.tries);
+        let (epoch, tries) = (opened.relay.info.epoch, kept.tries);
         let until = Instant::now() + target.idle_timeout(&common.tor_timeouts);
         let (to_self, news) = mpsc::channel(EVENTS_WAITING_MAX);
         Self {
@@ -278,7 +278,7 @@ impl<'a> IsolatedRelay<'a> {
     }
 
     async fn confirm_epoch(&mut self, newcomer: &RelayChannel) -> Result<(), EngineGone> {
-        let (now, epoch) = (newcomer.info.now, newcomer.info.epoch);
+        let (now, epoch) = (newcomer.relay.info.now, newcomer.relay.info.epoch);
         let told = self.health.new_epoch(self.epoch);
         // req: TOR-63
         if told != Some(epoch) {

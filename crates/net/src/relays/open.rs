@@ -11,23 +11,19 @@ use tokio::time::timeout;
 use tonic::transport::{Channel, Endpoint, Uri};
 use tortalk_api::protocol::Unreached;
 use tortalk_keys::relay::{Authority, RelayHost};
-use tortalk_keys::relay_proof::info::{self, InfoClaim};
-use tortalk_keys::{Signature, relay_proof};
 use tortalk_mesh::relay_io::RelayDown;
 use tortalk_model::RelayKey;
-use tortalk_model::entropy::Entropy as _;
-use tortalk_model::limits::relay::NONCE_BYTES;
 use tortalk_profile::entropy::OsEntropy;
-use tortalk_rpc::admission::{Operator, tls_proof};
+use tortalk_relay_client::{Handshake, Status, VerifiedRelay, code, explain};
+use tortalk_rpc::admission::{Operator, RefusalReason, tls_proof};
 use tortalk_rpc::blobs::BLOB_WINDOW_BYTES;
 use tortalk_rpc::v1::relay_service_client::RelayServiceClient;
-use tortalk_rpc::{AuthorityBytes, Info, InfoQuestion, v1};
 use tortalk_tor::socks::Credentials;
 
-use super::admission::{Admission, reason_of};
+use super::admission::Admission;
 use super::bulk::CloseGuard;
 use super::dial::{DropNotifyingStream, Stream, watch_end};
-use super::error::classify_unauthenticated_status;
+use super::error::is_io_error;
 use super::reasons;
 use super::slots::TorSlot;
 use super::tls::Untrusted;
@@ -35,8 +31,6 @@ use super::tls_policy::TlsMode;
 use super::{RelayContext, Timeouts};
 use crate::egress::{Guarded, is_private_host};
 
-/// The supported version of the relay service.
-const VERSION: u16 = 1;
 /// The maximum size of a relay's message.
 pub(super) const MESSAGE_BYTES_MAX: usize = 128 * 1024;
 /// The HTTP/2 flow control window per call.
@@ -48,15 +42,10 @@ const HEADER_BYTES_MAX: u32 = 8 * 1024;
 /// The maximum backoff while Tor is unavailable, since such attempts never leave this host.
 const BACKOFF_WITHOUT_TOR_MAX: Duration = Duration::from_secs(60);
 
-pub(super) type Client = RelayServiceClient<Channel>;
-
 /// An authenticated connection, ready for calls other than `GetInfo`.
 pub(super) struct RelayChannel {
-    pub(super) client: Client,
-    /// The relay's verified info.
-    pub(super) info: Info,
-    /// The dialled authority, for which the relay has proved its key.
-    pub(super) authority: Authority,
+    pub(super) channel: Channel,
+    pub(super) relay: VerifiedRelay,
     /// Resolves when the connection closes.
     pub(super) gone: oneshot::Receiver<()>,
     pub(super) admission: Admission,
@@ -122,16 +111,16 @@ pub(super) async fn open(
     to: &DialParams<'_>,
     place: Option<TorSlot>,
 ) -> Result<RelayChannel, RelayOpenError> {
-    open_for(common, to, place, Traffic::Envelopes).await.map(|(opened, _)| opened)
+    open_for(common, to, place, Traffic::Envelopes).await
 }
 
-/// Like [`open`], for any traffic. Also returns the connection itself, for other services.
+/// Like [`open`], for any traffic.
 pub(super) async fn open_for(
     common: &RelayContext,
     to: &DialParams<'_>,
     place: Option<TorSlot>,
     traffic: Traffic,
-) -> Result<(RelayChannel, Channel), RelayOpenError> {
+) -> Result<RelayChannel, RelayOpenError> {
     let times = common.timeouts_for(to.through_tor);
     let way = common.tls_policies.mode_for(to.dialled, to.through_tor).inspect_err(|_| {
         common.failure_reasons.record(to.named, to.explain(Unreached::InTheClear));
@@ -154,14 +143,13 @@ pub(super) async fn open_for(
     let (stream, gone) = watch_end(stream, place);
     let proved = async {
         let channel = channel(times, &endpoint, stream).await?;
-        let mut client = Client::new(channel.clone()).max_decoding_message_size(MESSAGE_BYTES_MAX);
-        let info = timeout(times.proof, prove(common, &mut client, to, untrusted.as_ref()))
+        let relay = timeout(times.proof, prove(common, channel.clone(), to, untrusted.as_ref()))
             .await
             .map_err(|_| RelayDown::Unreachable)??;
-        Ok((channel, client, info))
+        Ok((channel, relay))
     };
     // Nothing that was said under an untrusted certificate counts as the relay's answer.
-    let (channel, client, info) = proved.await.map_err(|why| {
+    let (channel, relay) = proved.await.map_err(|why| {
         untrusted.as_ref().map_or(why, |tls| tls_failure(common, to, way, &tls.error))
     })?;
     common.portals.clear(to.named);
@@ -170,7 +158,7 @@ pub(super) async fn open_for(
         relay: to.named.clone(),
         settings_file: common.settings_file.clone(),
     };
-    Ok((RelayChannel { client, info, authority: to.dialled.clone(), gone, admission }, channel))
+    Ok(RelayChannel { channel, relay, gone, admission })
 }
 
 async fn connect(
@@ -274,60 +262,28 @@ fn uri(scheme: &str, authority: &Authority) -> Result<Uri, RelayDown> {
 
 async fn prove(
     common: &RelayContext,
-    client: &mut Client,
+    channel: Channel,
     to: &DialParams<'_>,
     untrusted: Option<&Untrusted>,
-) -> Result<Info, RelayDown> {
-    let (authority, pinned) = (to.dialled, to.pinned);
-    let nonce: [u8; NONCE_BYTES] = OsEntropy.bytes();
-    let bytes = AuthorityBytes::try_from(authority.to_bytes()).expect("an authority's length");
-    let question = InfoQuestion { nonce, authority: bytes };
-    let answer = client.get_info(v1::GetInfoRequest::from(question)).await.map_err(|status| {
+) -> Result<VerifiedRelay, RelayDown> {
+    let handshake = Handshake::new(to.dialled.clone(), to.pinned.copied(), &mut OsEntropy);
+    let mut client = RelayServiceClient::new(channel).max_decoding_message_size(MESSAGE_BYTES_MAX);
+    let answer = client.get_info(handshake.request()).await.map_err(|status| {
         let is_limit =
             |reason: &_| matches!(reason, Unreached::AddressLimit | Unreached::Overloaded);
-        if let Some(reason) = reason_of(&status).filter(is_limit) {
+        if let Some(reason) = RefusalReason::of(&status).and_then(explain).filter(is_limit) {
             common.failure_reasons.record(to.named, reason);
         }
-        classify_unauthenticated_status(&status)
+        let code = if is_io_error(&status) { code::UNAVAILABLE } else { status.code() as u8 };
+        Status::new(code, None).failure_before_proof()
     })?;
-    let proof = tls_proof(answer.metadata()).map(Signature::from_bytes);
-    let is_signed = |tls: &Untrusted| {
-        pinned.zip(proof).is_some_and(|(key, proof)| {
-            relay_proof::tls::verify(key, &nonce, &tls.certificate, &proof).is_ok()
-        })
-    };
+    let proof = tls_proof(answer.metadata());
     // req: RLY-68, RLY-95
-    if !untrusted.is_none_or(is_signed) {
+    if !untrusted.is_none_or(|tls| handshake.vouches_for(&tls.certificate, proof)) {
         return Err(RelayDown::NotPrivate);
     }
     let operator = Operator::read(answer.metadata());
-    let info = Info::try_from(answer.into_inner()).map_err(|_| RelayDown::Protocol)?;
-    let pinned = *pinned.unwrap_or(&info.relay_key);
-    // req: RLY-08, TOR-35, TOR-39
-    if !is_proved(&info, &pinned, &nonce, authority) {
-        return Err(RelayDown::OtherKey);
-    }
-    // req: VER-02
-    if !info.versions.contains(&VERSION) {
-        return Err(RelayDown::Protocol);
-    }
-    common.admissions.record_operator(to.named, operator);
-    Ok(info)
-}
-
-fn is_proved(
-    info: &Info,
-    pinned: &RelayKey,
-    nonce: &[u8; NONCE_BYTES],
-    authority: &Authority,
-) -> bool {
-    let claim = InfoClaim {
-        nonce,
-        authority,
-        now: info.now,
-        epoch: info.epoch,
-        versions: &info.versions,
-        onion: info.onion,
-    };
-    info::verify(pinned, &claim, &Signature::from_bytes(info.signature)).is_ok()
+    let relay = handshake.verify(answer.into_inner(), operator)?;
+    common.admissions.record_operator(to.named, relay.operator.clone());
+    Ok(relay)
 }

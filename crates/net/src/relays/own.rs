@@ -8,10 +8,11 @@ use tortalk_api::protocol::RelayState;
 use tortalk_keys::relay::{Authority, RelayAddress, RelayHost};
 use tortalk_mesh::relay_io::RelayDown;
 use tortalk_model::RelayKey;
+use tortalk_profile::entropy::OsEntropy;
+use tortalk_relay_client::ReconnectBackoff;
 use tortalk_settings::{HostPort, RelayUrl, Settings};
 use tortalk_tor::onion_name;
 
-use super::backoff::ReconnectBackoff;
 use super::{RelayContext, RelayTlsPolicy, Relays, TlsPolicies, pin};
 use crate::event::{EventSender, NetEvent};
 
@@ -135,7 +136,7 @@ async fn pin_own(
     to_engine: EventSender,
 ) {
     let OwnRelay { url, authority, .. } = own;
-    let mut waits = ReconnectBackoff::new(&common.timeouts);
+    let mut waits = ReconnectBackoff::new(&common.timeouts.timing());
     let mut told = None;
     loop {
         let through_tor = common.dialler.is_through_tor(&authority);
@@ -164,10 +165,10 @@ async fn pin_own(
         }
         let Err(why) = outcome else { return };
         tokio::select! {
-            () = tokio::time::sleep(waits.next_delay()) => {}
+            () = tokio::time::sleep(waits.next_delay(&mut OsEntropy)) => {}
             () = common.connectivity_recovered(), if through_tor => {}
             () = common.portal_passed(&authority, true, why) => {}
-            () = path_changed => waits = ReconnectBackoff::new(&common.timeouts),
+            () = path_changed => waits = ReconnectBackoff::new(&common.timeouts.timing()),
         }
     }
 }

@@ -27,7 +27,7 @@ pub(crate) async fn fetch_key(
             Err(RelayOpenError::RouteChanged) => {}
         }
     };
-    let key = opened.info.relay_key;
+    let key = opened.relay.key;
     RelayAddress::new(authority.host().clone(), authority.port(), key)
         .map_err(|_| RelayDown::Protocol)
 }

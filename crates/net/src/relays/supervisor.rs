@@ -5,8 +5,9 @@ use std::time::{Duration, Instant};
 
 use tokio::sync::{Notify, mpsc};
 use tortalk_mesh::relay_io::{RelayDown, RelayInput};
+use tortalk_profile::entropy::OsEntropy;
+use tortalk_relay_client::ReconnectBackoff;
 
-use super::backoff::ReconnectBackoff;
 use super::connection::Connection;
 use super::isolation::{IsolatedRelay, LaneState, Streams};
 use super::names::OnionAttempts;
@@ -60,12 +61,14 @@ impl RelaySupervisor {
         let mut reported = Reported::Connecting;
         loop {
             let through_tor = common.dialler.is_through_tor(&authority);
+            let timing = common.timeouts_for(through_tor).timing();
             let mut attempts = Attempts {
                 through_tor,
-                backoff: ReconnectBackoff::for_connection(
-                    common.timeouts_for(through_tor),
-                    through_tor,
-                ),
+                backoff: if through_tor {
+                    ReconnectBackoff::new(&timing)
+                } else {
+                    ReconnectBackoff::for_direct_connection(&timing)
+                },
                 onion: OnionAttempts::default(),
                 streams: Streams::new(),
             };
@@ -104,7 +107,7 @@ impl RelaySupervisor {
                 self.report_down(why).await?;
                 *reported = Reported::Down(why);
             }
-            let wait = attempts.backoff.delay_after(uptime);
+            let wait = attempts.backoff.delay_after(uptime, &mut OsEntropy);
             let (authority, own) = (self.target.address.authority(), self.target.own);
             tokio::select! {
                 () = tokio::time::sleep(RelayOpenError::Down(why).cap_backoff(wait)) => {}
@@ -155,7 +158,7 @@ impl RelaySupervisor {
     }
 
     async fn report_up(&self, opened: &RelayChannel, through_tor: bool) -> Result<(), EngineGone> {
-        let (now, epoch) = (opened.info.now, opened.info.epoch);
+        let (now, epoch) = (opened.relay.info.now, opened.relay.info.epoch);
         let relay = self.reporter.relay;
         self.reporter.send(RelayInput::Up { relay, now, epoch, through_tor }).await
     }

@@ -10,6 +10,7 @@ use tortalk_files::PieceCipher;
 use tortalk_keys::relay::RelayAddress;
 use tortalk_mesh::relay_io::RelayDown;
 use tortalk_model::{MailboxKey, RelayKey, UnixMillis};
+use tortalk_relay_client::{code, decode};
 use tortalk_rpc::blobs::{
     BlobId, BlobOpen, BlobRefusal, DropToken, GetAnswer, GetBlob, Piece, PieceSet, PutAnswer,
     PutStep, WriteToken,
@@ -20,7 +21,7 @@ use super::pieces::{BATCH_PIECES, Load, Loader, Lost};
 use super::{Ending, Report};
 use crate::SocketId;
 use crate::io::Io;
-use crate::relays::channel::{Channel, ChannelEvent, code, decode};
+use crate::relays::channel::{Channel, ChannelEvent};
 use crate::settings::SettingsFile;
 
 /// Maximum pieces under way. A browser's WebSocket has no backpressure in either direction.

@@ -4,49 +4,33 @@ use core::net::IpAddr;
 use std::collections::BTreeMap;
 
 use prost::Message;
-use tortalk_keys::Signature;
 use tortalk_keys::relay::{Authority, RelayHost};
-use tortalk_keys::relay_proof::info::{self, InfoClaim};
 use tortalk_mesh::relay_io::RelayDown;
-use tortalk_model::limits::relay::{CALLS_PER_CONNECTION_MAX, NONCE_BYTES};
-use tortalk_model::{RelayKey, entropy};
+use tortalk_model::RelayKey;
+use tortalk_model::limits::relay::CALLS_PER_CONNECTION_MAX;
 use tortalk_profile::entropy::OsEntropy;
+use tortalk_relay_client::{CallId, Handshake, Status, Transport, VerifiedRelay, decode};
 use tortalk_rpc::admission::{self, Operator, RefusalReason};
-use tortalk_rpc::{AuthorityBytes, Info, InfoQuestion, v1};
-use tortalk_settings::InviteCode;
+use tortalk_rpc::v1;
 use tortalk_wire::call::{CallMessage, SOCKET_PATH};
 
 use crate::SocketId;
 use crate::io::{Io, Socket};
 use crate::settings::SettingsFile;
 
-/// The supported version of the relay service.
-const VERSION: u16 = 1;
 const INFO_CALL: u32 = 1;
-
-/// The gRPC status codes that a client tells apart.
-pub(crate) mod code {
-    pub(crate) const OK: u8 = 0;
-    pub(crate) const NOT_FOUND: u8 = 5;
-    pub(crate) const RESOURCE_EXHAUSTED: u8 = 8;
-    pub(crate) const UNIMPLEMENTED: u8 = 12;
-    pub(crate) const UNAVAILABLE: u8 = 14;
-}
 
 pub(crate) enum ChannelEvent<'a> {
     /// The relay has proved its key.
-    Up(Box<Info>),
+    Up(Box<VerifiedRelay>),
     Message(u32, &'a [u8]),
     Status(u32, u8),
 }
 
 pub(crate) struct Channel {
     socket: Socket,
-    authority: Authority,
-    /// `None` to trust the key on first use.
-    pinned: Option<RelayKey>,
     /// `None` once the relay has proved its key.
-    nonce: Option<[u8; NONCE_BYTES]>,
+    handshake: Option<Handshake>,
     last_call: u32,
     pub(crate) operator: Operator,
     /// The reasons that the relay has given for statuses that are about to follow, by call.
@@ -75,35 +59,18 @@ impl Channel {
             if ip.is_some_and(|ip| ip.is_ipv6()) { format!("[{name}]") } else { name.clone() };
         let socket =
             Socket::open(io, format!("{scheme}://{host}:{}{SOCKET_PATH}", authority.port()));
-        let nonce = entropy::array(&mut OsEntropy);
+        let handshake = Handshake::new(authority, pinned, &mut OsEntropy);
+        let (request, handshake) = (handshake.request(), Some(handshake));
         let (operator, reasons, reason) = Default::default();
-        let mut channel = Self {
-            socket,
-            authority,
-            pinned,
-            nonce: Some(nonce),
-            last_call: 0,
-            operator,
-            reasons,
-            reason,
-        };
-        let question = InfoQuestion { nonce, authority: channel.authority_bytes() };
+        let mut channel = Self { socket, handshake, last_call: 0, operator, reasons, reason };
         channel.send_metadata(None);
-        channel.call("RelayService/GetInfo", &v1::GetInfoRequest::from(question));
+        channel.call("RelayService/GetInfo", &request);
         Ok(channel)
-    }
-
-    pub(crate) const fn authority(&self) -> &Authority {
-        &self.authority
-    }
-
-    pub(crate) fn authority_bytes(&self) -> AuthorityBytes {
-        AuthorityBytes::try_from(self.authority.to_bytes()).expect("an authority's length")
     }
 
     /// True once calls other than `GetInfo` may be made.
     pub(crate) const fn is_up(&self) -> bool {
-        self.nonce.is_none()
+        self.handshake.is_none()
     }
 
     pub(crate) fn is_silent(&self) -> bool {
@@ -111,9 +78,9 @@ impl Channel {
     }
 
     /// Gives the next call metadata, which also makes the relay send its own.
-    pub(crate) fn send_metadata(&self, code: Option<&InviteCode>) {
+    fn send_metadata(&self, code: Option<&str>) {
         let mut metadata = Default::default();
-        code.iter().for_each(|code| admission::set_invite_code(&mut metadata, code.as_str()));
+        code.iter().for_each(|code| admission::set_invite_code(&mut metadata, code));
         self.socket.send(
             CallMessage::Metadata(self.last_call + 1, &admission::encode_metadata(metadata))
                 .to_bytes(),
@@ -137,8 +104,8 @@ impl Channel {
     /// Starts a call that has one request.
     pub(crate) fn call(&mut self, method: &str, request: &impl Message) -> u32 {
         let call = self.start(method);
-        self.send(call, request);
-        self.end(call);
+        Self::send(self, call, request);
+        Self::end(self, call);
         call
     }
 
@@ -154,18 +121,17 @@ impl Channel {
         let message = CallMessage::parse(bytes.ok_or(RelayDown::Unreachable)?);
         let message = message.map_err(|_| RelayDown::Protocol)?;
         self.track_metadata(message);
-        let event = match (message, self.nonce) {
-            (CallMessage::Message(INFO_CALL, bytes), Some(nonce)) => {
-                let info = self.verify(decode::<v1::GetInfoResponse, _>(bytes)?, &nonce)?;
-                self.nonce = None;
-                Some(ChannelEvent::Up(Box::new(info)))
+        let event = match (message, &self.handshake) {
+            (CallMessage::Message(INFO_CALL, bytes), Some(handshake)) => {
+                let response = decode::<v1::GetInfoResponse, _>(bytes)?;
+                let relay = handshake.verify(response, self.operator.clone())?;
+                self.handshake = None;
+                Some(ChannelEvent::Up(Box::new(relay)))
             }
-            (CallMessage::Status(_, code::RESOURCE_EXHAUSTED | code::UNAVAILABLE), Some(_)) => {
-                return Err(RelayDown::Unreachable);
+            (CallMessage::Status(_, code), Some(_)) => {
+                return Err(Status::new(code, self.reason).failure_before_proof());
             }
-            (CallMessage::Message(..) | CallMessage::Status(..), Some(_)) => {
-                return Err(RelayDown::Protocol);
-            }
+            (CallMessage::Message(..), Some(_)) => return Err(RelayDown::Protocol),
             // Keepalives do not extend the time for the proof.
             (_, Some(_)) => return Ok(None),
             (CallMessage::Status(INFO_CALL, _), None) => None,
@@ -193,26 +159,24 @@ impl Channel {
             _ => {}
         }
     }
-
-    fn verify(&self, info: Info, nonce: &[u8; NONCE_BYTES]) -> Result<Info, RelayDown> {
-        let Info { now, epoch, onion, ref versions, .. } = info;
-        let claim = InfoClaim { nonce, authority: &self.authority, now, epoch, versions, onion };
-        let (key, signature) =
-            (self.pinned.unwrap_or(info.relay_key), Signature::from_bytes(info.signature));
-        // req: RLY-08
-        if info::verify(&key, &claim, &signature).is_err() {
-            return Err(RelayDown::OtherKey);
-        }
-        if !versions.contains(&VERSION) {
-            return Err(RelayDown::Protocol);
-        }
-        Ok(info)
-    }
 }
 
-/// Decodes a response as `Raw`, and validates it.
-pub(crate) fn decode<Raw: Message + Default, T: TryFrom<Raw>>(
-    bytes: &[u8],
-) -> Result<T, RelayDown> {
-    Raw::decode(bytes).ok().and_then(|raw| raw.try_into().ok()).ok_or(RelayDown::Protocol)
+impl Transport for Channel {
+    fn start(&mut self, method: &'static str, invite_code: Option<&str>) -> CallId {
+        self.send_metadata(invite_code);
+        CallId(Self::start(self, method))
+    }
+
+    fn send(&mut self, call: CallId, request: Vec<u8>) {
+        self.socket.send(CallMessage::Message(call.0, &request).to_bytes());
+    }
+
+    fn end(&mut self, call: CallId) {
+        Self::end(self, call.0);
+    }
+
+    fn cancel(&mut self, call: CallId) {
+        self.reasons.remove(&call.0);
+        self.socket.send(CallMessage::Cancel(call.0).to_bytes());
+    }
 }

@@ -153,8 +153,8 @@ impl Lane {
     /// Serves a connection until it ends. Returns true if another may be needed.
     async fn run_connection(&mut self, opened: RelayChannel) -> Result<bool, EngineGone> {
         let began = Instant::now();
-        self.target.on_info(&self.common, self.key, &opened.info);
-        self.emit(LaneEvent::Up(opened.info.epoch)).await;
+        self.target.on_info(&self.common, self.key, &opened.relay.info);
+        self.emit(LaneEvent::Up(opened.relay.info.epoch)).await;
         let times = self.common.tor_timeouts;
         let mut connection = Connection::new(&times, &self.reporter, opened);
         match self.serve_requests(&mut connection).await? {

@@ -8,10 +8,10 @@ use tortalk_mesh::RelayAction;
 use tortalk_model::MailboxKey;
 use tortalk_model::entropy::Entropy as _;
 use tortalk_profile::entropy::OsEntropy;
+use tortalk_relay_client::ReconnectBackoff;
 use tortalk_tor::socks::Credentials;
 
 use crate::relays::Timeouts;
-use crate::relays::backoff::ReconnectBackoff;
 use crate::relays::names::OnionAttempts;
 use crate::relays::open::RelayOpenError;
 
@@ -79,7 +79,7 @@ struct Password {
 
 impl LaneState {
     pub(in crate::relays) fn new(times: &Timeouts, tries: OnionAttempts) -> Self {
-        let (waits, not_before) = (ReconnectBackoff::new(times), Instant::now());
+        let (waits, not_before) = (ReconnectBackoff::new(&times.timing()), Instant::now());
         Self { password: None, backoff: waits, not_before, failures: 0, tries }
     }
 
@@ -115,7 +115,7 @@ impl LaneState {
 
     /// Records a connection lost after `lived` and schedules the backoff.
     pub(super) fn lost(&mut self, lived: Duration) {
-        self.not_before = Instant::now() + self.backoff.delay_after(lived);
+        self.not_before = Instant::now() + self.backoff.delay_after(lived, &mut OsEntropy);
         self.failures = 0;
     }
 
@@ -127,7 +127,7 @@ impl LaneState {
 
     /// Records a failed attempt and schedules the backoff.
     pub(super) fn failed(&mut self, why: RelayOpenError) {
-        self.not_before = Instant::now() + why.cap_backoff(self.backoff.next_delay());
+        self.not_before = Instant::now() + why.cap_backoff(self.backoff.next_delay(&mut OsEntropy));
         self.failures += 1;
     }
 
