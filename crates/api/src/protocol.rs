@@ -178,6 +178,8 @@ pub enum Request {
     } -> Kept,
     /// Get the contents of `settings.toml`.
     Settings -> Settings,
+    /// Returns the value of every setting, including those that `settings` lacks.
+    SettingValues -> SettingValues,
     /// Get the state of Safety.
     Safety -> Safety,
     /// List the conversations.

@@ -58,6 +58,7 @@ mod restore;
 mod rotation;
 mod routes;
 mod searches;
+pub mod settings;
 mod state;
 mod tor_status;
 mod views;

@@ -222,6 +222,7 @@ impl<D: Driver> Engine<D> {
             | Query::RelayOperators
             | Query::Kept { .. }
             | Query::Settings
+            | Query::SettingValues
             | Query::UnsavedSettings
             | Query::Safety => self.driver.handle_request(&mut self.core, request),
         }

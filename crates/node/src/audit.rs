@@ -44,8 +44,9 @@ pub fn check(settings: &Settings, dir: &Path, tor: Option<&TorLine>) -> Vec<Issu
     let mut audit = Audit { settings, issues: Vec::new() };
     audit.tor_choice(dir, tor);
     audit.tor_ports(tor);
-    audit.tor_without_safety(dir);
-    audit.save_data(dir);
+    let extra = ExtraSettings::load(&dir.join(SETTINGS_FILE)).unwrap_or_default();
+    audit.tor_without_safety(&extra);
+    audit.save_data(&extra);
     audit.relays();
     audit.peers();
     audit.trusted_networks();
@@ -157,12 +158,11 @@ impl Audit<'_> {
     }
 
     /// `tor_socks` and `bridges` look like protection, but do not switch Safety on.
-    fn tor_without_safety(&mut self, dir: &Path) {
+    fn tor_without_safety(&mut self, extra: &ExtraSettings) {
         let Settings { server, tor, .. } = self.settings;
         if server.safety_mode {
             return;
         }
-        let extra = ExtraSettings::load(&dir.join(SETTINGS_FILE)).unwrap_or_default();
         let effect = if extra.far_contacts == Some(true) {
             "applies only to onion services"
         } else if relays::has_onion(&relays::own_relays(self.settings)) {
@@ -180,9 +180,8 @@ impl Audit<'_> {
         }
     }
 
-    fn save_data(&mut self, dir: &Path) {
-        let is_set = ExtraSettings::load(&dir.join(SETTINGS_FILE)).is_ok_and(|all| all.save_data);
-        if is_set && relays::own_relays(self.settings).is_empty() {
+    fn save_data(&mut self, extra: &ExtraSettings) {
+        if extra.save_data && relays::own_relays(self.settings).is_empty() {
             let message = "`save_data` has no effect without a relay, because contacts could not \
                            reach you";
             self.unused("tor.save_data", message.to_owned());

@@ -31,7 +31,7 @@ use tortalk_net::links::Links;
 use tortalk_net::onions::Onions;
 use tortalk_net::relays::{OwnRelay, Relays};
 use tortalk_net::safety::SafetySwitch;
-use tortalk_settings::Settings;
+use tortalk_settings::{ExtraSettings, Settings};
 use tortalk_store::{Store, StoreError};
 use tortalk_transfer::{EngineRequest, ResponseSender, Transfers};
 
@@ -42,7 +42,6 @@ use crate::handle::Phase;
 use crate::profile::Profile;
 use links::LinkTable;
 pub(crate) use safety::tor_line;
-pub(crate) use settings::mesh_visibility;
 
 /// The time slice for queries before the engine checks for other work.
 const QUERY_SLICE: Duration = Duration::from_millis(10);
@@ -117,19 +116,14 @@ pub(crate) struct NodeDriver {
     profile: Profile,
     /// The settings in effect for this run, regardless of later changes to the file.
     active_settings: Settings,
+    extra_settings: ExtraSettings,
     unsaved: unsaved::UnsavedChanges,
     /// True if the driver has reported a change of a relay, of Safety or of the settings.
     has_network_changed: bool,
     /// The Tor settings have changed and apply to the next Tor instance.
     tor_change_pending: bool,
-    /// The setting `tor.far_contacts`.
-    far_contacts: Option<bool>,
-    /// The setting `network.carry_for_everyone`.
-    carries_for_everyone: bool,
     table: LinkTable,
     attempts: tortalk_net::punch::Attempts,
-    /// The STUN servers in the settings.
-    stun_servers: Vec<tortalk_settings::HostPort>,
     /// The input that ended the wait, until the engine takes it.
     received: Option<DriverEvent>,
     /// The buffer quota of the frames that the engine is handling.
@@ -170,15 +164,13 @@ impl EventLoop {
         let mut driver = NodeDriver {
             context,
             active_settings: profile.settings().clone(),
+            extra_settings: ExtraSettings::default(),
             profile,
             unsaved: unsaved::UnsavedChanges::default(),
             has_network_changed: false,
             tor_change_pending: false,
-            far_contacts: None,
-            carries_for_everyone: false,
             table: LinkTable::default(),
             attempts: Default::default(),
-            stun_servers: Vec::new(),
             received: None,
             room: None,
         };

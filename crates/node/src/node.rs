@@ -29,9 +29,7 @@ use crate::audit;
 use crate::control::event::{EventLine, NodeEvent};
 use crate::control::server::{ControlError, ControlSocket};
 use crate::discovery::beacon::Groups;
-use crate::driver::{
-    DriverEvent, EngineContext, EventLoop, INPUTS_WAITING_MAX, NodeInfo, mesh_visibility,
-};
+use crate::driver::{DriverEvent, EngineContext, EventLoop, INPUTS_WAITING_MAX, NodeInfo};
 use crate::entropy::OsEntropy;
 use crate::handle::{EVENT_BUFFER_LEN, Events, Handle, Phase, Shared, unix_now};
 use crate::profile::{MigrationProgress, Profile};
@@ -288,16 +286,7 @@ impl Parts {
         clock: Clock,
     ) -> Self {
         let instance_id = InstanceId::from_bytes(entropy::array(&mut OsEntropy));
-        let config = MeshConfig {
-            name: settings.user.username.clone().unwrap_or_default(),
-            visibility: mesh_visibility(settings.network.visibility),
-            read_receipts: settings.messages.read_receipts,
-            request_receipts: settings.messages.request_receipts,
-            carry: settings.network.carry,
-            instance_id,
-            relays: Vec::new(),
-            awaits_relays: false,
-        };
+        let config = tortalk_engine::settings::mesh_config(settings, instance_id);
         let keyring = profile.keyring(store_id);
         let (to_engine, inputs) = mpsc::channel(INPUTS_WAITING_MAX);
         let (phase_sender, phase) = watch::channel(Phase::Running);

@@ -14,8 +14,8 @@ use toml::de::{DeTable, DeValue};
 
 use crate::document::{excerpt, find, find_key, section_spans, table};
 use crate::safety_marker;
-use crate::settings::{SCHEMA, SETTINGS_BYTES_MAX, read_text};
-use crate::{Encoding, HostPort, RelayUrl, Settings, SettingsError, TrustedNetwork};
+use crate::settings::{SETTINGS_BYTES_MAX, read_text};
+use crate::{Applies, Encoding, HostPort, RelayUrl, Settings, SettingsError, TrustedNetwork};
 
 /// A value to write.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -72,6 +72,14 @@ pub enum Change {
 }
 
 impl Change {
+    /// Returns the section and the key that this sets or resets.
+    pub fn key(&self) -> Option<(&str, &str)> {
+        let (Self::Set { section, key, .. } | Self::Reset { section, key }) = self else {
+            return None;
+        };
+        Some((section, key))
+    }
+
     /// Returns the settings that would result, without writing anything.
     ///
     /// # Errors
@@ -257,7 +265,7 @@ pub(crate) fn with_value(
 /// Returns the text with one value's line removed, keeping any comment.
 fn without_value(old: &str, section: &str, key: &str) -> Result<String, SetError> {
     Settings::parse(old)?;
-    if !SCHEMA.iter().any(|(known, keys)| *known == section && keys.contains(&key)) {
+    if Applies::of(section, key).is_none() {
         // Set a dummy value to get the error for the unknown name.
         return with_value(old, section, key, &Value::Flag(false));
     }

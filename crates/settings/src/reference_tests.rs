@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::settings::SCHEMA;
-use crate::{Settings, Visibility, relays};
+use crate::keys::SCHEMA;
+use crate::{AllSettings, Applies, Settings, Visibility, relays};
 
 /// The rows of the table below a heading, without backticks around the cells.
 fn rows(heading: &str) -> Vec<Vec<&'static str>> {
@@ -31,18 +31,18 @@ fn every_key_is_documented() {
 fn documented_defaults_are_the_real_ones() {
     let relay = "[[relays]]\nurl = \"https://relay.example\"\n";
     for (heading, base) in [("Node settings", ""), ("Relays", relay)] {
-        let defaults = Settings::parse_all(base).expect("valid settings");
+        let defaults = AllSettings::parse(base).expect("valid settings");
         for row in rows(heading) {
             let (key, default) = (row[0], row[2]);
             match default {
                 "required" => assert!(Settings::parse("[[relays]]\n").is_err(), "{key}"),
-                "unset" if key == "invite" => assert_eq!(defaults.1.invite_codes, []),
+                "unset" if key == "invite" => assert_eq!(defaults.extra.invite_codes, []),
                 "unset" => {
                     let field = key.rsplit_once('.').map_or(key, |(_, field)| field);
                     assert!(format!("{defaults:?}").contains(&format!(" {field}: None")), "{key}");
                 }
                 _ => {
-                    let parsed = Settings::parse_all(&format!("{base}{key} = {default}\n"));
+                    let parsed = AllSettings::parse(&format!("{base}{key} = {default}\n"));
                     assert_eq!(parsed.expect(key), defaults, "{key}");
                 }
             }
@@ -63,4 +63,18 @@ fn every_visibility_is_documented() {
         position(settings.expect(row[0]).network.visibility)
     });
     assert_eq!(positions.collect::<Vec<_>>(), [0, 1, 2]);
+}
+
+#[test]
+fn documented_times_of_effect_are_the_declared_ones() {
+    for row in rows("Node settings") {
+        let (section, key) = row[0].split_once('.').expect("a section");
+        let declared = match Applies::of(section, key).expect(key) {
+            Applies::Immediately => "immediately",
+            Applies::TorIdle => "Tor idle",
+            Applies::Restart => "restart",
+            Applies::ByHand => "by hand",
+        };
+        assert_eq!(row[3], declared, "{key}");
+    }
 }

@@ -203,11 +203,6 @@ impl Engine {
         Some(entry.ok()??.attachment?.name.to_string())
     }
 
-    #[wasm_bindgen(js_name = downloadsAutomatically)]
-    pub fn downloads_automatically(&mut self) -> bool {
-        self.page.running().is_ok_and(|engine| engine.driver().settings.downloads_automatically())
-    }
-
     #[wasm_bindgen(js_name = hasRecovery)]
     pub fn has_recovery(&mut self) -> bool {
         self.page.has_recovery()

@@ -9,6 +9,7 @@ use tortalk_api::protocol::{
     Status,
 };
 use tortalk_engine::files::TransferUpdate;
+use tortalk_engine::settings::{change_of, command_for, configure, mesh_config};
 use tortalk_engine::{
     ClientId, Core, Driver, EngineInput, Host, NetworkState, QueryError, format_authority,
     format_relay_address,
@@ -39,8 +40,9 @@ use crate::{Output, Records, SocketId};
 
 /// The longest note of the front end.
 const NOTE_BYTES_MAX: usize = 256 * 1024;
-const CARRY_FOR_EVERYONE: &str = "network.carry_for_everyone";
-const AUTO_DOWNLOAD: &str = "files.auto_download";
+/// The keys that `set` accepts. The others have no effect in a page, or a request of their own.
+pub(crate) const SETTABLE_KEYS: [&str; 3] =
+    ["messages.read_receipts", "network.carry_for_everyone", "files.auto_download"];
 
 /// The inputs that wait for the engine.
 pub(crate) type Inputs = VecDeque<EngineInput<Reply>>;
@@ -70,16 +72,8 @@ impl PageDriver {
         let (keyring, values) = (keys.keyring(store.store_id()), &settings.values);
         let me = LinkSelf { identity: keyring.identity, device_id: keyring.device_id, instance_id };
         let (relays, configured) = settings.relay_addresses();
-        let config = MeshConfig {
-            name: values.user.username.clone().unwrap_or_default(),
-            visibility: settings.visibility().0,
-            read_receipts: values.messages.read_receipts,
-            request_receipts: values.messages.request_receipts,
-            carry: values.network.carry,
-            instance_id,
-            awaits_relays: relays.len() < configured,
-            relays,
-        };
+        let awaits_relays = relays.len() < configured;
+        let config = MeshConfig { awaits_relays, relays, ..mesh_config(values, instance_id) };
         let driver = Self {
             io: io.clone(),
             records: records.clone(),
@@ -89,7 +83,7 @@ impl PageDriver {
             relays: Relays::new(io),
             push: PushSetting::load(records),
             network: NetworkState::default(),
-            files: Files::new(io, settings.downloads_automatically()),
+            files: Files::new(io, settings.extra.auto_download),
             settings,
         };
         (driver, config)
@@ -199,33 +193,36 @@ impl PageDriver {
     fn settings_response(&self) -> Response {
         Response::Settings(Box::new(self.settings.line()))
     }
+
+    /// Stores a change and puts it into effect.
+    fn apply_change(&mut self, core: &mut Core, change: &Change) -> Result<Response, RequestError> {
+        // The state machine already has the change, even if it cannot be stored.
+        configure(core.config_mut(), change, &self.settings.check(change)?);
+        self.settings.change(change)?;
+        self.files.set_auto_download(self.settings.extra.auto_download);
+        Ok(self.settings_response())
+    }
 }
 
 impl Host for PageDriver {
-    /// The new value of `messages.read_receipts`, the only setting of a page that needs a command.
-    type SettingsChange = bool;
+    type SettingsChange = Change;
 
-    fn plan_change(&self, request: &Request) -> Result<Option<(Command, bool)>, RequestError> {
-        let Request::Set { key, value } = request else { return Ok(None) };
-        if [CARRY_FOR_EVERYONE, AUTO_DOWNLOAD].contains(&key.as_str()) && value.is_boolean() {
-            return Ok(None);
+    fn plan_change(&self, request: &Request) -> Result<Option<(Command, Change)>, RequestError> {
+        let Request::Set { key, .. } = request else { return Ok(None) };
+        if !SETTABLE_KEYS.contains(&key.as_str()) {
+            let message = "a web page cannot change this setting";
+            return Err(RequestError::new(ErrorKind::BadSetting, message));
         }
-        let read =
-            value.as_bool().filter(|_| key == "messages.read_receipts").ok_or_else(|| {
-                RequestError::new(ErrorKind::BadSetting, "a web page cannot change this setting")
-            })?;
-        let requests = self.settings.values.messages.request_receipts;
-        Ok(Some((Command::SetReceipts { read, requests }, read)))
+        let change = change_of(request)?;
+        Ok(command_for(&change, &self.settings.check(&change)?).map(|command| (command, change)))
     }
 
     fn finish_settings_change(
         &mut self,
         core: &mut Core,
-        read: bool,
+        change: Change,
     ) -> Result<Response, RequestError> {
-        core.config_mut().read_receipts = read;
-        self.settings.set("messages", "read_receipts", Value::Flag(read))?;
-        Ok(self.settings_response())
+        self.apply_change(core, &change)
     }
 
     fn save_name(&mut self, name: String) -> Result<(), RequestError> {
@@ -246,28 +243,18 @@ impl Host for PageDriver {
         core: &mut Core,
         request: &Request,
     ) -> Result<Response, QueryError> {
-        let changed = match request.clone() {
-            Request::Keep { key, text } => {
-                return self.note(&key, Some(&text)).map_err(QueryError::Refused);
+        let response = match request {
+            Request::Keep { key, text } => self.note(key, Some(text)),
+            Request::Kept { key } => self.note(key, None),
+            Request::RelayOperators => Ok(self.relay_operators(core)?),
+            Request::Settings => Ok(self.settings_response()),
+            Request::SettingValues => Ok(self.settings.setting_values()),
+            Request::Set { .. } | Request::AddRelay { .. } | Request::RemoveRelay { .. } => {
+                change_of(request).and_then(|change| self.apply_change(core, &change))
             }
-            Request::Kept { key } => return self.note(&key, None).map_err(QueryError::Refused),
-            Request::Set { key, value } if key == CARRY_FOR_EVERYONE => {
-                self.settings.set("network", "carry_for_everyone", Value::Flag(value == true))
-            }
-            Request::Set { key, value } if key == AUTO_DOWNLOAD => {
-                let changed =
-                    self.settings.set("files", "auto_download", Value::Flag(value == true));
-                changed.inspect(|()| self.files.set_auto_download(value == true))
-            }
-            Request::RelayOperators => return Ok(self.relay_operators(core)?),
-            Request::Settings => Ok(()),
-            Request::AddRelay { url, insecure } => {
-                self.settings.change(&Change::AddRelay { url, insecure })
-            }
-            Request::RemoveRelay { url } => self.settings.change(&Change::RemoveRelay { url }),
             _ => return Err(QueryError::unsupported()),
         };
-        changed.map(|()| self.settings_response()).map_err(QueryError::Refused)
+        response.map_err(QueryError::Refused)
     }
 
     fn complete_status(&self, core: &Core, status: &mut Status) -> Result<(), StoreError> {
@@ -319,7 +306,7 @@ impl Host for PageDriver {
     }
 
     fn pool_terms(&self) -> Option<tortalk_mesh::PoolTerms> {
-        self.settings.carries_for_everyone.then(Default::default)
+        self.settings.extra.carry_for_everyone.then(Default::default)
     }
 
     fn has_push(&self) -> bool {

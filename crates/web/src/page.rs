@@ -281,3 +281,6 @@ fn run(engine: &mut Engine<PageDriver>, io: &Io) -> Result<Duration, tortalk_sto
     }
     Ok(engine.next_deadline().since(io.now().mono).min(POLL_INTERVAL))
 }
+
+#[cfg(test)]
+mod tests;

@@ -1,13 +1,14 @@
 //! The page's `settings.toml`. It is kept as text, so that a backup returns it to a desktop whole.
 
-use tortalk_api::protocol::{ErrorKind, RelaySetting, RequestError, SettingsLine, Visible};
+use tortalk_api::protocol::{
+    ErrorKind, RelaySetting, RequestError, Response, SettingsLine, Visible,
+};
 use tortalk_keys::onion_name;
 use tortalk_keys::relay::{Authority, RelayAddress, RelayHost};
-use tortalk_mesh::Visibility;
 use tortalk_model::RelayKey;
 use tortalk_settings::{
-    Change, Encoding, ExtraSettings, InviteCode, Relay, RelayUrl, SETTINGS_FILE, Scheme, SetError,
-    Settings, Value,
+    AllSettings, Change, Encoding, ExtraSettings, InviteCode, Relay, RelayUrl, SETTINGS_FILE,
+    Scheme, SetError, Settings, Value,
 };
 
 use crate::records::Damaged;
@@ -17,7 +18,7 @@ pub(crate) struct SettingsFile {
     records: Records,
     text: String,
     pub(crate) values: Settings,
-    pub(crate) carries_for_everyone: bool,
+    pub(crate) extra: ExtraSettings,
     /// The configured relays that a card can name.
     pub(crate) relays: Vec<OwnRelay>,
 }
@@ -40,12 +41,16 @@ impl SettingsFile {
     }
 
     pub(crate) fn parse(records: &Records, text: String) -> Result<Self, SetError> {
-        let values = Settings::parse(&text)?;
-        let extra = ExtraSettings::parse(&text)?;
+        let AllSettings { base: values, extra, .. } = AllSettings::parse(&text)?;
         let relays =
             values.all_relays().into_iter().filter_map(|it| own_relay(it, &extra)).collect();
-        let carries_for_everyone = extra.carry_for_everyone;
-        Ok(Self { records: records.clone(), text, values, carries_for_everyone, relays })
+        Ok(Self { records: records.clone(), text, values, extra, relays })
+    }
+
+    /// Returns the settings that a change would result in.
+    pub(crate) fn check(&self, change: &Change) -> Result<Settings, RequestError> {
+        let text = change.apply(&self.text);
+        text.and_then(|text| Ok(Settings::parse(&text)?)).map_err(bad_setting)
     }
 
     pub(crate) fn change(&mut self, change: &Change) -> Result<(), RequestError> {
@@ -79,8 +84,7 @@ impl SettingsFile {
 
     fn replace(&mut self, text: Result<String, SetError>) -> Result<(), RequestError> {
         let new = text.and_then(|text| Self::parse(&self.records, text));
-        let new =
-            new.map_err(|error| RequestError::new(ErrorKind::BadSetting, error.to_string()))?;
+        let new = new.map_err(bad_setting)?;
         let stored = self.records.put(SETTINGS_FILE, Some(new.text.as_bytes()));
         stored.map_err(|error| RequestError::new(ErrorKind::StoreFailed, error.to_string()))?;
         *self = new;
@@ -104,15 +108,17 @@ impl SettingsFile {
         Change::RemoveRelay { url: address.to_owned() }.apply(&self.text).is_ok()
     }
 
-    pub(crate) fn downloads_automatically(&self) -> bool {
-        ExtraSettings::parse(&self.text).is_ok_and(|extra| extra.auto_download)
+    pub(crate) fn setting_values(&self) -> Response {
+        let mut all = AllSettings::default();
+        (all.base, all.extra) = (self.values.clone(), self.extra.clone());
+        tortalk_engine::settings::setting_values(&all)
     }
 
-    pub(crate) const fn visibility(&self) -> (Visibility, Visible) {
+    const fn visibility(&self) -> Visible {
         match self.values.network.visibility {
-            tortalk_settings::Visibility::Everyone => (Visibility::Everyone, Visible::Everyone),
-            tortalk_settings::Visibility::Contacts => (Visibility::Contacts, Visible::Contacts),
-            tortalk_settings::Visibility::Nobody => (Visibility::Nobody, Visible::Nobody),
+            tortalk_settings::Visibility::Everyone => Visible::Everyone,
+            tortalk_settings::Visibility::Contacts => Visible::Contacts,
+            tortalk_settings::Visibility::Nobody => Visible::Nobody,
         }
     }
 
@@ -130,7 +136,7 @@ impl SettingsFile {
             beacons: true,
             mdns: false,
             peers: Vec::new(),
-            visibility: self.visibility().1,
+            visibility: self.visibility(),
             carry: self.values.network.carry,
             read_receipts: self.values.messages.read_receipts,
             request_receipts: self.values.messages.request_receipts,
@@ -141,6 +147,10 @@ impl SettingsFile {
             restart: false,
         }
     }
+}
+
+fn bad_setting(error: SetError) -> RequestError {
+    RequestError::new(ErrorKind::BadSetting, error.to_string())
 }
 
 fn own_relay(Relay { url, key, insecure, .. }: Relay, extra: &ExtraSettings) -> Option<OwnRelay> {

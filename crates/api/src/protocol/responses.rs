@@ -1,5 +1,7 @@
 //! Response types.
 
+use std::collections::BTreeMap;
+
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
@@ -96,6 +98,12 @@ responses! {
         },
         /// Response to `settings` and to requests that change them.
         Settings(Box<SettingsLine>),
+        /// Response to `setting_values`.
+        SettingValues {
+            /// By key, such as `network.stun`: the value in the form that `set` takes, which is
+            /// the default if the file has none, or `null` if the key is unset.
+            values: BTreeMap<String, Value>,
+        },
         /// Response to `safety` and to requests that change it.
         Safety(Box<Safety>),
         /// Response to `dial`.

@@ -6,7 +6,8 @@ use serde_json::Value;
 
 use super::Visible;
 
-/// The settings from the file, with defaults filled in.
+/// The settings from the file, with defaults filled in. Its fields are fixed, so it lacks some
+/// keys, which [`super::Request::SettingValues`] returns.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SettingsLine {
     /// The port for links. If absent, 45454 or any free port.

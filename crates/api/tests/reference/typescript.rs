@@ -48,7 +48,11 @@ fn members(schema: &Schema, owner: &str, fields: &[Field]) -> Vec<String> {
         let is_optional = field.is_optional && !ALWAYS_PRESENT.contains(&(owner, &field.name));
         let mark = if is_optional { "?" } else { "" };
         let null = if field.is_nullable { " | null" } else { "" };
-        format!("{}{mark}: {}{null}", field.name, type_of(schema, &field.shape))
+        match (owner, field.name.as_str()) {
+            // The Rust type allows any value, but the engine uses only those that Fluent formats.
+            ("api::Text", "args") => "args: Record<string, string | number>".to_owned(),
+            (_, name) => format!("{name}{mark}: {}{null}", type_of(schema, &field.shape)),
+        }
     };
     fields.iter().map(member).collect()
 }
@@ -60,10 +64,6 @@ fn type_of(schema: &Schema, shape: &Shape) -> String {
         Shape::Integer => "number".to_owned(),
         Shape::Any => "unknown".to_owned(),
         Shape::Empty => "object".to_owned(),
-        // The arguments of a `Text`, which Fluent must be able to format.
-        Shape::Map(value) if matches!(**value, Shape::Any) => {
-            "Record<string, string | number>".to_owned()
-        }
         Shape::Map(value) => format!("Record<string, {}>", type_of(schema, value)),
         Shape::Array(element) => format!("{}[]", type_of(schema, element)),
         Shape::Named(key) => match &schema.types[key] {

@@ -11,7 +11,7 @@ impl NodeDriver {
             return;
         };
         let mut servers = relays.stun_servers();
-        servers.extend(self.stun_servers.iter().filter_map(authority));
+        servers.extend(self.extra_settings.stun.iter().filter_map(authority));
         let _runtime = self.context.runtime.enter();
         self.attempts.apply(links, action, servers);
     }

@@ -36,7 +36,7 @@ impl Host for NodeDriver {
         core: &mut Core,
         change: Self::SettingsChange,
     ) -> Result<Response, RequestError> {
-        self.save_change(core.config_mut(), *change)
+        self.save_change(core, *change)
     }
 
     fn save_name(&mut self, name: String) -> Result<(), RequestError> {
@@ -68,6 +68,7 @@ impl Host for NodeDriver {
                 Ok(Response::Kept { text: self.profile.note(key).map_err(note_error)? })
             }
             Request::Settings => self.settings(),
+            Request::SettingValues => self.setting_values(),
             Request::UnsavedSettings => {
                 Ok(Response::UnsavedSettings { unsaved: !self.unsaved.is_empty() })
             }
@@ -125,7 +126,7 @@ impl Host for NodeDriver {
     }
 
     fn pool_terms(&self) -> Option<PoolTerms> {
-        self.carries_for_everyone.then(PoolTerms::default)
+        self.extra_settings.carry_for_everyone.then(PoolTerms::default)
     }
 
     fn has_configured_relay(&self, address: &str) -> bool {
@@ -133,7 +134,7 @@ impl Host for NodeDriver {
     }
 
     fn tor_consent(&self) -> TorConsent {
-        match self.far_contacts {
+        match self.extra_settings.far_contacts {
             _ if self.context.safety.desired().on => TorConsent::On,
             Some(true) => TorConsent::On,
             Some(false) => TorConsent::Off,

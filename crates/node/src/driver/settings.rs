@@ -1,18 +1,15 @@
 //! Reads and changes `settings.toml`.
-//!
-//! Name, visibility, receipts, carrying, relays, peers, downloads, Safety and the use of Tor take
-//! effect immediately, as does the choice of Tor while none is in use. Everything else needs a
-//! restart, because sockets and discovery are built from it.
 
 use std::path::PathBuf;
 use std::time::Instant;
 
-use serde_json::Value as Json;
+use tortalk_engine::settings::{change_of, command_for, configure, setting_values};
 use tortalk_engine::{Core, Host, QueryError};
-use tortalk_mesh::{Command, MeshConfig, Visibility};
+use tortalk_mesh::{Command, Visibility};
 use tortalk_net::tor_settings::tor_options;
 use tortalk_settings::{
-    Change, ExtraSettings, Relay, SETTINGS_FILE, SetError, Settings, SettingsError, Tor, Value,
+    AllSettings, Change, ExtraSettings, Relay, SETTINGS_FILE, SetError, Settings, SettingsError,
+    Tor, Value,
 };
 use tortalk_tor::check_bridge;
 use tortalk_transfer::AutoDownload;
@@ -24,46 +21,20 @@ use crate::control::protocol::{
 use crate::discovery::interfaces;
 use crate::profile::check_onions;
 
-/// The category of a settings change.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum ChangeKind {
-    Name,
-    Visibility,
-    Receipts,
-    Carrying,
-    Peers,
-    Relays,
-    Safety,
-    /// A setting that takes effect after a restart.
-    NeedsRestart,
-}
-
-impl ChangeKind {
-    fn of(change: &Change) -> Self {
-        let (section, key) = match change {
-            Change::Set { section, key, .. } | Change::Reset { section, key } => (section, key),
-            Change::AddRelay { .. } | Change::RemoveRelay { .. } => return Self::Relays,
-            Change::Trust(_) | Change::Distrust(_) => return Self::NeedsRestart,
-        };
-        match (section.as_str(), key.as_str()) {
-            ("user", "username") => Self::Name,
-            ("network", "visibility") => Self::Visibility,
-            ("network", "carry") => Self::Carrying,
-            ("network", "peers") => Self::Peers,
-            ("messages", _) => Self::Receipts,
-            ("server", "url") => Self::Relays,
-            ("server", "safety_mode") => Self::Safety,
-            _ => Self::NeedsRestart,
-        }
-    }
-}
-
 impl NodeDriver {
     /// Returns the settings in the file, with the changes that could not be written to it.
     pub(super) fn settings(&self) -> Result<Response, QueryError> {
         let settings = Settings::load(&self.settings_file());
         let settings = settings.map_err(|error| QueryError::Refused(refused(&error.into())))?;
         Ok(self.settings_line(&settings))
+    }
+
+    /// Like [`Self::settings`], with every key.
+    pub(super) fn setting_values(&self) -> Result<Response, QueryError> {
+        let all = AllSettings::load(&self.settings_file());
+        let mut all = all.map_err(|error| QueryError::Refused(refused(&error.into())))?;
+        self.unsaved.overlay(&mut all.base, &self.active_settings, None);
+        Ok(setting_values(&all))
     }
 
     /// Validates a change and returns its state machine command, or `None` if it only needs to be
@@ -91,55 +62,18 @@ impl NodeDriver {
         for bridge in settings.tor.bridges.iter().filter(|bridge| !known.contains(bridge)) {
             check_bridge(bridge).map_err(|error| bad(&error))?;
         }
-        let command = match ChangeKind::of(&change) {
-            ChangeKind::Name => {
-                Command::SetOwnName { name: settings.user.username.clone().unwrap_or_default() }
-            }
-            ChangeKind::Visibility => {
-                Command::SetVisibility(mesh_visibility(settings.network.visibility))
-            }
-            ChangeKind::Carrying => Command::SetCarry(settings.network.carry),
-            ChangeKind::Receipts => Command::SetReceipts {
-                read: settings.messages.read_receipts,
-                requests: settings.messages.request_receipts,
-            },
-            ChangeKind::Peers if let Some(forget) = forget => forget,
-            ChangeKind::Peers
-            | ChangeKind::Relays
-            | ChangeKind::Safety
-            | ChangeKind::NeedsRestart => return Ok(None),
-        };
-        Ok(Some((command, Box::new((change, settings)))))
+        let command = forget.or_else(|| command_for(&change, &settings));
+        Ok(command.map(|command| (command, Box::new((change, settings)))))
     }
 
     /// Persists a change that the state machine has applied, for rebuilt state machines and for the
     /// next start.
     pub(super) fn save_change(
         &mut self,
-        config: &mut MeshConfig,
+        core: &mut Core,
         (change, settings): (Change, Settings),
     ) -> Result<Response, RequestError> {
-        match ChangeKind::of(&change) {
-            ChangeKind::Name => {
-                config.name = settings.user.username.clone().unwrap_or_default();
-                self.active_settings.user = settings.user;
-            }
-            ChangeKind::Visibility => {
-                config.visibility = mesh_visibility(settings.network.visibility);
-                self.publish_visibility(config.visibility);
-            }
-            ChangeKind::Carrying => {
-                config.carry = settings.network.carry;
-                self.active_settings.network.carry = settings.network.carry;
-            }
-            ChangeKind::Receipts => {
-                config.read_receipts = settings.messages.read_receipts;
-                config.request_receipts = settings.messages.request_receipts;
-                self.active_settings.messages = settings.messages;
-            }
-            ChangeKind::Peers => self.apply_peers(&settings),
-            ChangeKind::Relays | ChangeKind::Safety | ChangeKind::NeedsRestart => {}
-        }
+        self.apply_change(core, &change, &settings);
         let written = self.unsaved.write_or_keep(change, &self.settings_file());
         written.map(|settings| self.settings_line(&settings)).map_err(|error| not_persisted(&error))
     }
@@ -153,24 +87,40 @@ impl NodeDriver {
         let change = change_of(request).map_err(QueryError::Refused)?;
         let settings = self.unsaved.write(&change, &self.settings_file());
         let mut settings = settings.map_err(|error| QueryError::Refused(refused(&error)))?;
-        self.apply_tor_settings(&settings);
-        match ChangeKind::of(&change) {
-            ChangeKind::Relays => {
-                for (url, key) in self.keys_of_adopted(core, &settings)? {
-                    let pinned =
-                        tortalk_settings::pin_relay(&self.settings_file(), &url, key.as_bytes());
-                    settings = pinned.map_err(|error| QueryError::Refused(refused(&error)))?;
-                }
-                self.change_own_relays(&settings);
+        if changes_relays(&change) {
+            for (url, key) in self.keys_of_adopted(core, &settings)? {
+                let pinned =
+                    tortalk_settings::pin_relay(&self.settings_file(), &url, key.as_bytes());
+                settings = pinned.map_err(|error| QueryError::Refused(refused(&error)))?;
+            }
+        }
+        self.apply_change(core, &change, &settings);
+        Ok(self.settings_line(&settings))
+    }
+
+    /// Puts a change into effect, unless it needs a restart. `settings` already have it.
+    fn apply_change(&mut self, core: &mut Core, change: &Change, settings: &Settings) {
+        configure(core.config_mut(), change, settings);
+        self.apply_tor_settings(settings);
+        match change.key() {
+            Some(("user", _)) => self.active_settings.user.clone_from(&settings.user),
+            Some(("messages", _)) => self.active_settings.messages.clone_from(&settings.messages),
+            Some(("network", "visibility")) => self.publish_visibility(core.config().visibility),
+            Some(("network", "carry")) => {
+                self.active_settings.network.carry = settings.network.carry;
+            }
+            Some(("network", "peers")) => self.apply_peers(settings),
+            Some(("server", "safety_mode")) => {
+                self.request_safety(core, settings.server.safety_mode);
+            }
+            _ if changes_relays(change) => {
+                self.change_own_relays(settings);
                 self.active_settings.relays.clone_from(&settings.relays);
                 self.active_settings.server.url.clone_from(&settings.server.url);
             }
-            ChangeKind::Peers => self.apply_peers(&settings),
-            ChangeKind::Safety => self.request_safety(core, settings.server.safety_mode),
             _ => {}
         }
         self.apply_extra_settings();
-        Ok(self.settings_line(&settings))
     }
 
     /// Applies `auto_download`, `stun`, `far_contacts`, `carry_for_everyone` and `save_data`.
@@ -179,14 +129,12 @@ impl NodeDriver {
         let Ok(extra) = ExtraSettings::load(&self.settings_file()) else { return };
         let auto = if extra.auto_download { AutoDownload::default() } else { AutoDownload::OFF };
         self.context.transfers.set_auto_download(auto);
-        self.stun_servers = extra.stun;
-        self.far_contacts = extra.far_contacts;
-        self.carries_for_everyone = extra.carry_for_everyone;
         if let Some(links) = &self.context.links {
             links.set_save_data(extra.save_data && !self.context.own_relays.is_empty());
             let _runtime = self.context.runtime.enter();
             links.egress().set_far_contacts(extra.far_contacts == Some(true));
         }
+        self.extra_settings = extra;
     }
 
     /// Passes changed Tor settings on. Without this, bridges that were added after the start
@@ -294,62 +242,9 @@ fn comparable(settings: &Settings) -> Settings {
     settings
 }
 
-/// Converts a request to a settings change.
-fn change_of(request: &Request) -> Result<Change, RequestError> {
-    let bad = |message: &str| RequestError::new(ErrorKind::BadSetting, message);
-    Ok(match request {
-        Request::AddRelay { url, insecure } => {
-            Change::AddRelay { url: url.clone(), insecure: *insecure }
-        }
-        Request::RemoveRelay { url } => Change::RemoveRelay { url: url.clone() },
-        Request::Set { key, value } => {
-            let (section, key) = key.split_once('.').ok_or_else(|| {
-                bad("name the setting with its section, such as `network.tcp_port`")
-            })?;
-            if key == "path" {
-                return Err(bad(
-                    "file paths can only be changed by hand while torTalk is stopped: move the \
-                     file, then update settings.toml",
-                ));
-            }
-            let (section, key) = (section.to_owned(), key.to_owned());
-            match value_of(value) {
-                Some(Some(value)) => Change::Set { section, key, value },
-                Some(None) => Change::Reset { section, key },
-                None => {
-                    return Err(bad(
-                        "a setting must be a boolean, an integer, a string, a list of strings, or \
-                         null for the default",
-                    ));
-                }
-            }
-        }
-        _ => return Err(bad("this request does not change a setting")),
-    })
-}
-
-/// Converts JSON to a setting's value. `Some(None)` means the default.
-fn value_of(json: &Json) -> Option<Option<Value>> {
-    Some(Some(match json {
-        Json::Null => return Some(None),
-        Json::Bool(flag) => Value::Flag(*flag),
-        Json::Number(number) => Value::Number(number.as_i64()?),
-        Json::String(text) => Value::Text(text.clone()),
-        Json::Array(values) => {
-            let texts = values.iter().map(|value| value.as_str().map(ToOwned::to_owned));
-            Value::List(texts.collect::<Option<_>>()?)
-        }
-        Json::Object(_) => return None,
-    }))
-}
-
-/// Converts the configured visibility to the state machine's type.
-pub(crate) const fn mesh_visibility(visibility: tortalk_settings::Visibility) -> Visibility {
-    match visibility {
-        tortalk_settings::Visibility::Everyone => Visibility::Everyone,
-        tortalk_settings::Visibility::Contacts => Visibility::Contacts,
-        tortalk_settings::Visibility::Nobody => Visibility::Nobody,
-    }
+fn changes_relays(change: &Change) -> bool {
+    matches!(change, Change::AddRelay { .. } | Change::RemoveRelay { .. })
+        || change.key() == Some(("server", "url"))
 }
 
 /// Returns the visibility's string in the settings file.

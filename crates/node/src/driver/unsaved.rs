@@ -71,11 +71,9 @@ impl UnsavedChanges {
         newer: Option<&Change>,
     ) {
         for change in &self.changes {
-            let (Change::Set { section, key, .. } | Change::Reset { section, key }) = change else {
-                continue;
-            };
+            let Some(key) = change.key() else { continue };
             let (network, messages) = (&mut settings.network, &mut settings.messages);
-            match (section.as_str(), key.as_str()) {
+            match key {
                 _ if newer.is_some_and(|newer| is_same_setting(change, newer)) => {}
                 ("network", "visibility") => network.visibility = active.network.visibility,
                 ("network", "carry") => network.carry = active.network.carry,
@@ -96,14 +94,9 @@ impl UnsavedChanges {
 }
 
 fn is_same_setting(a: &Change, b: &Change) -> bool {
-    use Change::{Distrust, Reset, Set, Trust};
+    use Change::{Distrust, Trust};
     match (a, b) {
-        (
-            Set { section, key, .. } | Reset { section, key },
-            Set { section: other_section, key: other_key, .. }
-            | Reset { section: other_section, key: other_key },
-        ) => (section, key) == (other_section, other_key),
         (Trust(a) | Distrust(a), Trust(b) | Distrust(b)) => a == b,
-        _ => false,
+        _ => a.key().is_some() && a.key() == b.key(),
     }
 }

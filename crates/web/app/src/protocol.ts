@@ -85,7 +85,6 @@ export interface WorkerRequests {
   /** Starts the engine again, which then publishes a changed recovery code. */
   restart: [object, Done];
   free_file: [Target, Done];
-  downloads_automatically: [object, boolean];
   strip_picture: [{ file: Blob }, Blob | undefined];
   voice_format: [object, { rate: number; seconds_max: number }];
   encode_voice: [{ samples: Int16Array }, { content: Blob; waveform: Blob } | undefined];

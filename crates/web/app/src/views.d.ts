@@ -23,6 +23,7 @@ export interface EngineRequests {
   message: [{ message_id: string }, { message: MessageLine }];
   kept: [{ key: string }, { text?: string }];
   settings: [object, SettingsLine];
+  setting_values: [object, { values: Record<string, unknown> }];
   safety: [object, Safety];
   conversations: [object, { conversations: ConversationLine[] }];
   conversation: [{ who: string }, { conversation: ConversationLine }];

@@ -5,7 +5,7 @@ use tortalk_keys::RelaySecret;
 use tortalk_mesh::Evidence;
 use tortalk_model::MessageId;
 use tortalk_net::relays::own_relays;
-use tortalk_settings::{SETTINGS_FILE, keep_onion, pin_relay};
+use tortalk_settings::{Applies, SETTINGS_FILE, keep_onion, pin_relay};
 
 use super::*;
 use crate::control::protocol::{SettingsLine, Visible};
@@ -126,6 +126,42 @@ fn live_settings_apply_immediately_and_others_need_a_restart() {
     let file = bench.driver().profile.dir().join(SETTINGS_FILE);
     std::fs::write(file, bench.file().replace("carry = false", "carry = true")).unwrap();
     assert!(bench.settings(Request::Settings).restart);
+}
+
+#[test]
+fn every_settable_key_is_read_back_and_applies_as_declared() {
+    let samples = json!({
+        "network.tcp_port": 5001, "network.interfaces": ["lo"], "network.visibility": "nobody",
+        "network.peers": ["127.0.0.1:9"], "network.stun": ["127.0.0.1:3478"],
+        "network.trusted": ["wlan0 00:11:22:33:44:55"], "server.url": "https://relay.test:1",
+        "server.tor_socks": "127.0.0.1:9", "tor.control": "127.0.0.1:9",
+        "tor.listen": "127.0.0.1:9", "tor.bridges": ["192.0.2.1:443"],
+        "tor.transports": ["obfs4 exec /none"], "tor.far_contacts": false, "user.username": "Ann",
+    });
+    let values = |bench: &mut Bench| match bench.ask(Request::SettingValues) {
+        Ok(Response::SettingValues { values }) => values,
+        other => panic!("{other:?}"),
+    };
+    let mut bench = Bench::new();
+    let before = values(&mut bench);
+    assert!(samples.as_object().unwrap().keys().all(|key| before.contains_key(key)));
+    for (key, old) in &before {
+        let (section, name) = key.split_once('.').unwrap();
+        let applies = Applies::of(section, name).unwrap();
+        if applies == Applies::ByHand {
+            continue;
+        }
+        let new = old.as_bool().map_or_else(|| samples[key].clone(), |on| json!(!on));
+        assert_ne!(new, *old, "{key} needs a sample");
+        let restart = bench.set(key, new.clone()).restart;
+        let mut expected = before.clone();
+        expected.insert(key.clone(), new);
+        assert_eq!(values(&mut bench), expected, "{key}");
+        if applies != Applies::TorIdle {
+            assert_eq!(restart, applies == Applies::Restart, "{key}");
+        }
+        assert!(!bench.set(key, old.clone()).restart, "{key}");
+    }
 }
 
 #[test]

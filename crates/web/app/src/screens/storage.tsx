@@ -21,7 +21,7 @@ const SHOWN_MAX = 200;
 export function Storage(): JSX.Element {
   const revision = useSignal(0);
   const lines = useQuery(() => call("all_storage"))?.conversations;
-  const isAutomatic = useQuery(() => call("downloads_automatically"), revision.value);
+  const isAutomatic = useQuery(() => call("setting_values"), revision.value)?.values["files.auto_download"];
   const setAutomatic = (value: boolean): Promise<boolean> => act(() => call("set", { key: "files.auto_download", value }).then(() => (revision.value += 1)));
   return (
     <Screen title={t("files-storage")}>

@@ -37,7 +37,6 @@ declare module "engine" {
     betterPassphrase(typed: string): string | undefined;
     restore(passphrase: string, withoutTor: boolean, send: string[] | undefined, blobs: Blobs): void;
     storageName(messageId: string): string | undefined;
-    downloadsAutomatically(): boolean;
     setPush(setting: string | undefined): void;
     pushState(): string;
     testPush(): void;

@@ -137,8 +137,6 @@ addEventListener("message", ({ data: request }: MessageEvent<Own>) => {
       return runner.restart(id);
     case "free_file":
       return runner.perform(id, () => database.erasePieces(engine.storageName(request.message_id) ?? ""));
-    case "downloads_automatically":
-      return runner.perform(id, () => engine.downloadsAutomatically());
     case "strip_picture":
       return answer(id, strip(request.file));
     case "voice_format":
