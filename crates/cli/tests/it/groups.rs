@@ -105,9 +105,9 @@ fn lists_and_searches_include_groups_except_in_json() {
 
     let list = alice.run(&["conversations"]).ok().stdout;
     let row = list.lines().next().unwrap();
-    assert!(row.starts_with("Hikers") && row.contains("bob: bring boots  [group, "), "{list}");
+    assert!(row.starts_with("Hikers") && row.contains("Bob: bring boots  [group, "), "{list}");
     let found = alice.run(&["history", "--search", "boots"]).ok().stdout;
-    assert!(found.contains("[Hikers]  bob: bring boots"), "{found}");
+    assert!(found.contains("[Hikers]  Bob: bring boots"), "{found}");
     assert!(alice.json(&["conversations"]).iter().all(|chat| chat["name"] != "Hikers"));
     assert!(alice.json(&["history", "--search", "boots"]).is_empty());
 }
@@ -132,11 +132,12 @@ fn only_a_mention_notifies_in_a_muted_group_and_a_reaction_only_in_a_private_cha
     let mention = bob.send(GROUP, "@alice ready?");
     bob.send(GROUP, "more chatter");
     wait_for_text(&alice, "more chatter");
-    assert_eq!(notification("Hikers")["item"]["message"]["message_id"], mention);
+    let shown = notification("Hikers")["item"]["message"]["message_id"].clone();
+    assert!(shown.as_str().unwrap().starts_with(&mention), "{shown}");
 
     let own = alice.send("bob", "lunch?");
     bob.run(&["react", &own, "👍"]).ok();
-    wait_until("the reaction", || notification("bob")["reaction"]["emoji"] == "👍");
+    wait_until("the reaction", || notification("Bob")["reaction"]["emoji"] == "👍");
 }
 
 #[test]

@@ -147,7 +147,9 @@ fn an_album_notifies_once_and_again_for_a_caption() {
 #[test]
 fn deleting_a_pending_contact_request_cancels_it() {
     let mut bench = Bench::new();
-    let identity = bench.add(7);
+    let identity = tortalk_keys::IdentitySecret::from_seed([7; 32]).public();
+    let (address, name) = (identity.to_string(), "p7".to_owned());
+    bench.ask(Request::Add { address, name, text: "hello".into() }).unwrap();
     let chat = bench.summary("p7");
     let request = chat.preview().unwrap();
     assert!(request.message.request && !chat.conversation.request_ended);
