@@ -253,6 +253,11 @@ pub enum Request {
         /// Its name or id.
         group: String,
     } -> Group,
+    /// Says whether a group's news may still be arriving, as after a start.
+    CatchUp {
+        /// Its name or id.
+        group: String,
+    } -> CatchUp,
     /// Describes a link to a group without using it.
     GroupLink {
         /// The link, which other text may surround.

@@ -6,7 +6,6 @@ use serde_json::json;
 use tokio::time::Instant;
 use tortalk_client::session::Session;
 use tortalk_client::views::english;
-use tortalk_node::control::protocol::RelayState;
 use tortalk_node::control::protocol::{
     ChatDelay, DeliveryState, GROUP_PREFIX, GroupLine, GroupRole, Request, Response, TimelineItem,
 };
@@ -20,8 +19,6 @@ use crate::{items, notices, text};
 const DISCOVERY_TIME: Duration = Duration::from_secs(2);
 /// No event says that a route has appeared or failed.
 pub(crate) const POLL_INTERVAL: Duration = Duration::from_millis(50);
-/// The pause after which a relay or a member is taken to have no more news.
-const QUIET_TIME: Duration = Duration::from_millis(300);
 
 pub(crate) fn is_selector(who: &str) -> bool {
     who.trim().to_ascii_lowercase().starts_with(GROUP_PREFIX)
@@ -36,30 +33,18 @@ pub(crate) async fn catch_up(session: &Session, who: &str, seconds: u64) -> Resu
     let Ok(id) = items::conversation(session, who).await.map(|chat| chat.identity) else {
         return Ok(());
     };
-    let (started, mut last) = (Instant::now(), (None, Instant::now()));
-    while let Ok(group) = fetch(session, &id).await
-        && started.elapsed() < Duration::from_secs(seconds) / 2
+    let deadline = Instant::now() + Duration::from_secs(seconds) / 2;
+    let mut events = session.events().await?;
+    while let Ok(Response::CatchUp { wait_ms: wait_ms @ 1.. }) =
+        session.request(Request::CatchUp { group: id.clone() }).await
+        && Instant::now() < deadline
     {
-        let is_connected = group.connected;
-        if last.0.replace(group) != last.0 {
-            last.1 = Instant::now();
-        }
-        let is_hopeful = started.elapsed() < DISCOVERY_TIME || has_usable_relay(session).await?;
-        let is_done = if is_connected { last.1.elapsed() >= QUIET_TIME } else { !is_hopeful };
-        if is_done {
+        let until = deadline.min(Instant::now() + Duration::from_millis(wait_ms));
+        if let Ok(None) = tokio::time::timeout_at(until, events.next()).await {
             break;
         }
-        tokio::time::sleep(POLL_INTERVAL).await;
     }
     Ok(())
-}
-
-async fn has_usable_relay(session: &Session) -> Result<bool, Failure> {
-    let Response::Status(status) = session.request(Request::Status).await? else {
-        return Ok(false);
-    };
-    let mut states = status.relays.iter().map(|relay| &relay.state);
-    Ok(states.any(|state| matches!(state, RelayState::Connecting | RelayState::Up)))
 }
 
 /// Waits until everything has left for the members who can be reached. Returns the group, unless

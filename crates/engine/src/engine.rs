@@ -11,6 +11,7 @@ use tortalk_store::{Store, StoreError};
 use tortalk_wire::ByeReason;
 
 use crate::files::JobTable;
+use crate::groups::CatchingUp;
 use crate::query_queue::{ClientId, PendingQuery, QueryQueue};
 use crate::restore::RestoreState;
 use crate::rotation::KeySchedule;
@@ -49,6 +50,7 @@ pub struct Engine<D: Driver> {
     pub(crate) views: ViewChanges,
     pub(crate) places: Places,
     pub(crate) reactions: Reactions,
+    pub(crate) catching_up: CatchingUp,
     pub(crate) appearances: Appearances,
 }
 
@@ -92,6 +94,7 @@ impl<D: Driver> Engine<D> {
             views: ViewChanges::default(),
             places: Places::default(),
             reactions: Reactions::default(),
+            catching_up: CatchingUp::new(now.mono),
             appearances: Appearances::default(),
         })
     }

@@ -1,5 +1,6 @@
 //! Runs the groups beside the state machine, in the same transaction.
 
+mod catching_up;
 mod host;
 mod items;
 mod joining;
@@ -20,6 +21,7 @@ use tortalk_store::{Change, Store, StoreError};
 
 use crate::{Batch, Driver, Engine};
 
+pub(crate) use catching_up::CatchingUp;
 pub(crate) use joining::{describe_link, link_title};
 pub(crate) use requests::answer;
 

@@ -140,6 +140,7 @@ impl<D: Driver> Engine<D> {
                 Ok(Response::Kept { text: self.claimed_note()? })
             }
             Query::Groups => Ok(self.group_lines()?),
+            Query::CatchUp { group } => Ok(self.catch_up(group)?),
             Query::GroupLink { link } => Ok(Response::Join(crate::groups::describe_link(link)?)),
             Query::Group { group } => {
                 let id = self.resolve_group(group)?;

@@ -221,6 +221,12 @@ responses! {
         },
         /// Response to `complete_emoji`.
         Emoji(super::EmojiCompletion),
+        /// Response to `catch_up`.
+        CatchUp {
+            /// 0 if the group has caught up, or nothing can bring its news. Otherwise, ask again
+            /// after this time, or after `views_changed`.
+            wait_ms: u64,
+        },
     }
 }
 

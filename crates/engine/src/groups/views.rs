@@ -69,7 +69,7 @@ impl<D: Driver> Engine<D> {
             (line.waiting, line.sending) =
                 (line.waiting.max(reachable), line.sending.max(reachable));
         }
-        line.connected = group.has_synced_link() || self.core.mesh.is_member_mailbox_open();
+        line.connected = self.is_connected(group);
         self.add_admission(group, &mut line)?;
         Ok(Some(line))
     }
@@ -117,6 +117,10 @@ impl<D: Driver> Engine<D> {
                 .map(|(_, severity, id)| Notice::new(severity, Text::new(id))),
         );
         Ok(())
+    }
+
+    pub(super) fn is_connected(&self, group: &Group) -> bool {
+        group.has_synced_link() || self.core.mesh.is_member_mailbox_open()
     }
 
     /// Returns true if a packet for this person would leave without waiting for anybody.

@@ -160,3 +160,14 @@ fn deleting_a_pending_contact_request_cancels_it() {
     let waiting = tortalk_mesh::Read::unfinished(&bench.engine.core.store, Some(&identity));
     assert_eq!(waiting.unwrap(), []);
 }
+
+#[test]
+fn a_group_without_a_route_has_caught_up_once_discovery_has_had_its_time() {
+    let mut bench = Bench::new();
+    bench.ask(Request::GroupCreate { name: "Hikers".into(), people: vec![], from: None }).unwrap();
+    for wait_ms in [2_000, 500, 0] {
+        let answer = bench.ask(Request::CatchUp { group: "Hikers".into() });
+        assert_eq!(answer, Ok(Response::CatchUp { wait_ms }));
+        bench.engine.driver.advance(Duration::from_millis(1_500));
+    }
+}

@@ -38,6 +38,7 @@ export interface EngineRequests {
   chat_list: [object, { chats: ChatSummary[] }];
   groups: [object, { groups: GroupLine[]; requested: JoinLine[]; invitable: MemberLine[] }];
   group: [{ group: string }, GroupLine];
+  catch_up: [{ group: string }, { wait_ms: number }];
   group_link: [{ link: string }, JoinLine];
   all_storage: [object, { conversations: StorageLine[] }];
   media: [{ with: string; section: MediaSection; before?: number; limit?: number }, { items: TimelineItem[] }];
