@@ -1,6 +1,6 @@
 //! Vectors, seeded randomness, crashes and a Tor network for the tests of the torTalk crates.
 //!
-//! This crate is a dev-dependency only. It never ends up in a program that
+//! This crate is for tests and benchmarks only. It never ends up in a program that
 //! people run: everything in it panics where a test should fail, also if a program is missing.
 //!
 //! - [`Seeded`]: repeatable randomness behind the model's `Entropy`

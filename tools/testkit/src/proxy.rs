@@ -2,8 +2,6 @@
 //!
 //! The application protocols see the delay, including TLS handshakes and HTTP/2 flow control. TCP's
 //! own handshake and slow start do not.
-//!
-//! `xtask` compiles this file too, so it uses only the standard library.
 
 use std::io::{self, Read as _, Write as _};
 use std::net::{Ipv4Addr, Shutdown, SocketAddr, TcpListener, TcpStream};

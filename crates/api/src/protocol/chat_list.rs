@@ -32,7 +32,7 @@ pub struct ChatSummary {
     /// hues that are as far apart as possible.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub hue: Option<u16>,
-    /// Its name, last message, placement and timer. Empty from an older node, like the fields below.
+    /// Its name, last message, placement and timer. An older node omits it and the fields below.
     #[serde(default)]
     pub conversation: ConversationLine,
     /// The other party of a private chat.
