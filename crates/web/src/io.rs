@@ -152,12 +152,10 @@ impl Drop for Socket {
 pub(crate) struct Retry {
     delay: Option<Duration>,
     until: Option<MonoMillis>,
-    pub(crate) failures: u32,
 }
 
 impl Retry {
     pub(crate) fn fail(&mut self, backoff: Backoff, now: MonoMillis) {
-        self.failures = self.failures.saturating_add(1);
         let delay = *self.delay.insert(backoff.after(self.delay));
         let [random] = tortalk_model::entropy::array(&mut OsEntropy);
         self.until = Some(now + delay * (256 + u32::from(random)) / 512);

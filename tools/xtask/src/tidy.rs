@@ -52,8 +52,21 @@ fn check(tree: &Tree, report: &mut Report) {
 
 /// The sans-IO crates: state machines without sockets, clocks, files or OS randomness.
 const SANS_IO: &[&str] = &[
-    "model", "keys", "seal", "wire", "link", "records", "mesh-io", "groups", "mesh", "textnorm",
-    "api", "engine", "files", "markup",
+    "model",
+    "keys",
+    "seal",
+    "wire",
+    "link",
+    "records",
+    "mesh-io",
+    "groups",
+    "mesh",
+    "textnorm",
+    "api",
+    "engine",
+    "files",
+    "markup",
+    "relay-client",
 ];
 
 /// The manifest section that lists a dependency.

@@ -22,6 +22,7 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
     ("mesh", &["files", "mesh-io", "records", "wire", "seal", "keys", "model", "textnorm"]),
     ("groups", &["records", "seal", "files", "keys", "model"]),
     ("rpc", &["wire", "model"]),
+    ("relay-client", &["api", "keys", "mesh-io", "model", "rpc"]),
     ("sqlite", &[]),
     ("settings", &[]),
     ("qr", &[]),
@@ -53,6 +54,7 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
             "keys",
             "model",
             "settings",
+            "relay-client",
             "rpc",
             "stun",
             "tor",
@@ -95,8 +97,24 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
     (
         "web",
         &[
-            "voice", "wording", "api", "archive", "engine", "files", "keys", "link", "mesh",
-            "model", "profile", "records", "rpc", "settings", "sqlite", "store", "wire",
+            "voice",
+            "wording",
+            "api",
+            "archive",
+            "engine",
+            "files",
+            "keys",
+            "link",
+            "mesh",
+            "model",
+            "profile",
+            "records",
+            "relay-client",
+            "rpc",
+            "settings",
+            "sqlite",
+            "store",
+            "wire",
         ],
     ),
     (
@@ -157,6 +175,7 @@ const EXTRA_DEV_DEPENDENCIES: &[(&str, &[&str])] = &[
 
 /// All libraries that each sans-IO crate may depend on.
 const SANS_IO_LIBRARIES: &[(&str, &[&str])] = &[
+    ("relay-client", &["prost"]),
     ("model", &["blake2", "thiserror", "zeroize"]),
     (
         "keys",
@@ -197,7 +216,7 @@ const RESTRICTED_LIBRARIES: &[(&str, &[&str])] = &[
     ("orion", &["link", "seal", "store"]),
     ("ring", &["link", "files", "relay"]),
     ("blake3", &["files"]),
-    ("prost*", &["wire", "rpc", "web"]),
+    ("prost*", &["wire", "rpc", "relay-client", "web"]),
     ("protox", &["wire", "rpc", "xtask"]),
     ("tonic*", &["rpc", "net", "relay"]),
     ("rusqlite", &["sqlite", "store", "relay"]),
