@@ -11,12 +11,13 @@ const IMPOSSIBLE = {
   "a browser has no sockets": "dial add_peer remove_peer direct_links direct_link set_direct_consent connect disconnect phones set_phones diagnose login_page",
   "a page has no folders": "use_drive bundle packages save_file",
   "a page is no process with clients and a settings file": "events stop unsaved_settings",
+  "a page stays open, and shows the news as it arrives": "catch_up",
 };
 /** Requests for scripts and older clients, by the one that gives the page the same. */
 const EQUIVALENT = {
   timeline: "history",
   item: "message",
-  chat_list: "chats successor",
+  chat_list: "chats successor contacts conversations",
   chat_view: "problems delays contact_relays",
   groups: "group",
   all_storage: "storage",

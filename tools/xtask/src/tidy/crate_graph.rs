@@ -64,7 +64,7 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
         "engine",
         &[
             "groups", "files", "records", "api", "profile", "store", "mesh", "link", "sqlite",
-            "wire", "seal", "keys", "model", "textnorm", "markup",
+            "wire", "seal", "keys", "model", "textnorm", "markup", "settings",
         ],
     ),
     (
