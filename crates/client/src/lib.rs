@@ -1,6 +1,7 @@
 //! Code shared by all user-facing clients.
 //!
 //! - [`session`]: access to a node, either already running or started in this process
+//! - [`older_node`]: a running node of an earlier release, presented as a current one
 //! - [`profiles`]: locating, creating, opening and deleting profiles
 //! - [`files`]: sending, reading and saving attachments
 //! - [`export`]: a conversation as text, JSON or HTML
@@ -18,6 +19,7 @@ mod compat;
 pub mod doctor;
 pub mod export;
 pub mod files;
+pub mod older_node;
 pub mod process;
 pub mod profiles;
 pub mod session;

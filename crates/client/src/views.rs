@@ -5,16 +5,15 @@ use std::sync::LazyLock;
 use fluent_bundle::concurrent::FluentBundle;
 use fluent_bundle::{FluentArgs, FluentResource, FluentValue};
 use tortalk_node::Clock;
-use tortalk_node::control::claims;
 use tortalk_node::control::protocol::{
-    ChatAction, ChatDelay, ChatStatus, ChatSummary, ChatView, ErrorKind, NOTE_TO_SELF_IDENTITY,
-    Notice, Request, Response, Severity, Text, view_messages,
+    ChatAction, ChatDelay, ChatSummary, ChatView, ErrorKind, Notice, Request, Response, Severity,
+    Text, view_messages,
 };
 
 use crate::session::{Session, SessionError};
 
 /// An older node does not announce changes of a view, so it is asked at this interval.
-const POLL_INTERVAL_MS: u64 = 2_000;
+pub(crate) const POLL_INTERVAL_MS: u64 = 2_000;
 
 static ENGLISH: LazyLock<FluentBundle<FluentResource>> = LazyLock::new(|| {
     let mut bundle = FluentBundle::new_concurrent(vec!["en".parse().expect("a language code")]);
@@ -33,7 +32,7 @@ pub async fn fetch(session: &Session, identity: &str) -> Result<ChatView, Sessio
     match session.request(Request::ChatView { who: identity.to_owned() }).await {
         Ok(Response::ChatView(view)) => Ok(*view),
         Err(error) if error.kind() != Some(ErrorKind::BadRequest) => Err(error),
-        _ => Ok(from_older_node(session, identity).await),
+        _ => Ok(crate::older_node::chat_view(session, identity).await),
     }
 }
 
@@ -141,38 +140,4 @@ const fn command(action: ChatAction) -> Option<&'static str> {
         ChatAction::ChangeVisibility => "`network.visibility` in settings.toml",
         _ => return None,
     })
-}
-
-async fn from_older_node(session: &Session, identity: &str) -> ChatView {
-    let mut view = ChatView::default();
-    view.identity = identity.to_owned();
-    if identity == NOTE_TO_SELF_IDENTITY {
-        view.status = ChatStatus::new(Severity::Neutral, "view-notes");
-        return view;
-    }
-    view.status = ChatStatus::new(Severity::Neutral, "view-stranger");
-    view.valid_until = Some(Clock::system().wall().0 + POLL_INTERVAL_MS);
-    if let Ok(Response::Contact { contact }) =
-        session.request(Request::Contact { who: identity.to_owned() }).await
-    {
-        view.status = match contact.standing.as_str() {
-            "accepted" if contact.linked && contact.has_card => {
-                ChatStatus::new(Severity::Good, "view-connected")
-            }
-            "accepted" => ChatStatus::new(Severity::Neutral, "view-not-connected"),
-            _ => ChatStatus::new(Severity::Danger, "view-blocked"),
-        };
-        let notice = |severity, id| {
-            Notice::new(severity, Text::new(id).with("name", &*contact.name))
-                .with_action(ChatAction::Verify)
-        };
-        let claimed = session.request(claims::request()).await;
-        if claimed.is_ok_and(|claimed| claims::identities(&claimed).contains(identity)) {
-            view.notices.push(notice(Severity::Danger, "view-claimed"));
-        } else if contact.identity_before.is_some() {
-            view.notices.push(notice(Severity::Warning, "view-key-changed"));
-        }
-    }
-    view.notices.push(Notice::new(Severity::Warning, Text::new("view-older-node")));
-    view
 }
