@@ -16,13 +16,15 @@ use tortalk_desktop::i18n::Translator;
 use tortalk_desktop::state::{self, Action, Page};
 use tortalk_desktop::window::{self, ViewState};
 use tortalk_node::control::event::{EventLine, NodeEvent};
-use tortalk_node::control::protocol::{FileState, MessageChange};
+use tortalk_node::control::protocol::{FileLine, FileState, MessageChange};
 
+#[path = "../src/test_chats.rs"]
+mod test_chats;
 #[allow(dead_code, reason = "the tests use all of it")]
-#[path = "../src/window/chat/tests/node.rs"]
-mod node;
+#[path = "../src/test_node.rs"]
+mod test_node;
 
-use node::{FakeNode, NOW, bob, bob_id, message_line};
+use test_node::{FakeNode, NOW, bob, bob_id, message_line};
 
 /// Frames per run.
 const FRAMES: usize = 2_000;
@@ -67,6 +69,9 @@ fn measure(count: usize) -> Vec<f64> {
         let text = format!("{} {at}", TEXTS[at * 31 % TEXTS.len()]);
         message_line(direction, &text, (count - at) as u64)
     }));
+    let mut file = FileLine::default();
+    (file.state, file.size) = (FileState::Transferring, 1 << 31);
+    node.file = Some((node.last_row, file));
     let mut state = node.open(bob());
     let (ctx, words, mut memory) =
         (Context::default(), Translator::for_language("en"), ViewState::default());
@@ -99,14 +104,12 @@ fn measure(count: usize) -> Vec<f64> {
 
     // Scroll up and back down, across many pages.
     let wheel = |at| if at % 1_000 < 500 { 120.0 } else { -120.0 };
-    let mut newest = Box::new(state.threads[&bob_id()].messages.back().expect("a page").clone());
+    let mut newest = Box::new(state.thread.messages.back().expect("a page").clone());
     times.extend((0..FRAMES).map(|at| {
         let start = Instant::now();
         // The node reports progress four times a second.
         if at % 15 == 0 {
-            let file = newest.file.get_or_insert_default();
-            (file.state, file.size, file.done) =
-                (FileState::Transferring, 1 << 31, (at as u64) << 20);
+            newest.file.get_or_insert_default().done = (at as u64) << 20;
             let event =
                 NodeEvent::MessageChanged { change: MessageChange::File, item: newest.clone() };
             state.handle_event(state::BackendEvent::Node(EventLine { at: NOW, event }));

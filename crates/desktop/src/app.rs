@@ -1,6 +1,5 @@
 //! The application loop: processes backend events, executes the resulting effects and renders.
 
-mod backlog;
 mod close_prompt;
 mod closing;
 mod focus;
@@ -33,7 +32,6 @@ use crate::system::sheet;
 use crate::system::single_instance::InstanceGuard;
 use crate::tr;
 use crate::window::{self, ViewState};
-use backlog::Backlog;
 use focus::Focus;
 use held::HeldRequests;
 use idle::Idle;
@@ -64,7 +62,6 @@ pub struct App {
     focus: Focus,
     #[cfg(target_os = "linux")]
     primary_selection: primary_selection::PrimarySelection,
-    backlog: Backlog,
     /// The context that background threads wake: the current window's, if there is one.
     wake_context: Arc<Mutex<Context>>,
     /// The app was started hidden or closed to the tray, and has not reported a closed profile.
@@ -102,7 +99,7 @@ impl App {
             let ctx = wake.lock().unwrap_or_else(PoisonError::into_inner).clone();
             ctx.request_repaint();
         });
-        let backlog = Backlog::new(now());
+        let state = State::new(now());
         let around = PlatformServices::new(&options, sender.clone());
         let (prefs_file, prefs) =
             prefs_file(options.folder.as_deref()).map(PrefsFile::open).unzip();
@@ -117,7 +114,7 @@ impl App {
             sender.send(BackendEvent::Invite(invite));
         }
         let mut app = Self {
-            state: State::default(),
+            state,
             view_state: ViewState::default(),
             words: Arc::new(Translator::for_language("")),
             backend,
@@ -133,7 +130,6 @@ impl App {
             focus: Focus::default(),
             #[cfg(target_os = "linux")]
             primary_selection: Default::default(),
-            backlog,
             wake_context: awake,
             is_in_background: options.hidden,
             reduced_motion: false,
@@ -264,7 +260,6 @@ impl App {
                     let name = self.sender_title(&who, &name);
                     let how = self.refresh_notification_setting();
                     let text = match self.describe_file(&who, &message_id).unwrap_or(text) {
-                        // A file is described by the event after this one.
                         text if text.is_empty() => self.words.tr("notify-new").into_owned(),
                         text => window::file_text::plain(&text),
                     };
@@ -356,7 +351,7 @@ impl App {
             && self.focus == Focus::Settled
             && self.visibility.is_on_screen(ctx)
             && !self.idle.is_idle();
-        if looking != self.state.is_attended {
+        if looking != self.state.host.is_attended {
             self.refresh_notification_setting();
             let orders = self.state.handle_action(Action::SetAttended(looking));
             self.execute(ctx, orders);
@@ -365,12 +360,13 @@ impl App {
 
     /// Keeps the window, the tray icon and the camera watch in step with the state.
     fn sync_platform(&mut self, ctx: &Context) {
-        self.state.notifications_paused = self.platform.is_paused();
-        self.state.tray_missing = !self.platform.has_tray();
-        self.state.drop_unsupported = self.visibility.is_on_wayland();
+        self.state.host.notifications_paused = self.platform.is_paused();
+        self.state.host.tray_missing = !self.platform.has_tray();
+        self.state.host.drop_unsupported = self.visibility.is_on_wayland();
         let went_to_tray = self.handle_close_button(ctx);
         self.visibility.reopen_if_tray_is_missing(ctx, self.platform.has_tray());
-        self.is_in_background = went_to_tray || self.is_in_background && !self.state.is_attended;
+        self.is_in_background =
+            went_to_tray || self.is_in_background && !self.state.host.is_attended;
         if self.is_in_background && self.state.is_not_receiving() {
             self.is_in_background = false;
             self.platform.notify_not_receiving(&self.words);
@@ -433,7 +429,6 @@ impl App {
         self.update_attention(ctx);
         self.held.update(ctx, self.visibility.is_open());
         while let Some(news) = self.held.next_event(ctx, &self.events) {
-            self.backlog.observe(&news, &self.state);
             match news {
                 BackendEvent::Raise(token) => {
                     // Not for every new window: without a tray, one opens minimised and unseen.
@@ -457,8 +452,6 @@ impl App {
                 }
             }
         }
-        let orders = self.backlog.take_ready(&self.state);
-        self.execute(ctx, orders);
         self.sync_platform(ctx);
         #[cfg(target_os = "linux")]
         self.primary_selection.clear_if_outdated(&self.state);

@@ -12,12 +12,13 @@ use std::time::{Duration, Instant};
 use tokio::sync::mpsc::{UnboundedReceiver, UnboundedSender, unbounded_channel};
 use tokio::task::{JoinHandle, JoinSet};
 use tortalk_client::doctor;
+use tortalk_client::older_node::Adapter;
 use tortalk_client::profiles::{self, OpenProfileError, Passphrase};
 use tortalk_client::session::{Reach, Session, SessionError};
 use tortalk_client::system::stop_signal;
 use tortalk_node::control::client::ClientError;
 use tortalk_node::control::event::NodeEvent;
-use tortalk_node::control::protocol::{ErrorKind, Request, Response};
+use tortalk_node::control::protocol::{ErrorKind, Request, RequestClass};
 use tortalk_node::profile::{self, OpenError};
 use tortalk_node::{NodeError, StartError};
 use tortalk_node::{SETTINGS_FILE, SettingsChange};
@@ -35,14 +36,15 @@ mod event_sender;
 mod export;
 mod files;
 mod key_changes;
-mod legacy;
 mod migration;
 mod recover;
+mod requests;
 
 use backup::BackupJobs;
 pub use event_sender::EventSender;
 use files::{Closing, SendQueue};
 use recover::PendingRecovery;
+use requests::{Requester, send_request};
 
 /// Time allowed for queued writes to finish when the profile is closed.
 const FLUSH_TIMEOUT: Duration = Duration::from_secs(5);
@@ -137,6 +139,7 @@ impl Drop for Backend {
 struct OpenSession {
     number: u64,
     session: Arc<Session>,
+    requester: Arc<Requester>,
     /// Queries, the event subscription and doctor runs.
     tasks: JoinSet<()>,
     writes: UnboundedSender<(Request, RequestTag)>,
@@ -409,27 +412,30 @@ impl BackendLoop {
 
     async fn attach_session(&mut self, session: Session) -> Result<(), SessionError> {
         let mut events = session.events().await?;
+        let adapter = Adapter::new(&session).await;
+        let lacks_chat_state = !adapter.has_chat_state();
+        let requester = Arc::new(Requester::new(adapter, self.sender.clone()));
         self.sessions_opened += 1;
         let (number, shared) = (self.sessions_opened, session.is_running());
         let session = Arc::new(session);
         let mut tasks = JoinSet::new();
-        let (sender, to_self) = (self.sender.clone(), self.to_self.clone());
+        let (forwarder, to_self) = (Arc::clone(&requester), self.to_self.clone());
         tasks.spawn(async move {
             while let Some(event) = events.next().await {
                 if event.event == NodeEvent::Stopped {
                     break;
                 }
-                sender.send_node_event(event);
+                forwarder.forward_event(event);
             }
             let _closing = to_self.send(Task::NodeStopped(number));
         });
         let (writes, mut to_write) = unbounded_channel();
         let (asked, sender) = (Arc::clone(&session), self.sender.clone());
-        let dir = self.dir.clone();
+        let (dir, in_order) = (self.dir.clone(), Arc::clone(&requester));
         let writer = tokio::spawn(async move {
             while let Some((request, why)) = to_write.recv().await {
                 let is_setting = matches!(request, Request::Set { .. });
-                let write = request_and_report(&asked, request, why, &sender);
+                let write = in_order.request_and_report(&asked, request, why);
                 if shared {
                     report_stall(write, &sender).await
                 } else {
@@ -441,12 +447,16 @@ impl BackendLoop {
             }
         });
         let batches = SendQueue::default();
-        self.open = Some(OpenSession { number, session, tasks, writes, writer, batches });
+        self.open =
+            Some(OpenSession { number, session, requester, tasks, writes, writer, batches });
         // A profile without a passphrase opens with any, and another program may have removed it.
         self.passphrase.take_if(|_| matches!(profile::needs_passphrase(&self.dir), Ok(false)));
         self.sender.send(BackendEvent::HasPassphrase(self.passphrase.is_some()));
         self.report_replaced_profiles();
         self.sender.send(BackendEvent::Opened { shared });
+        if lacks_chat_state {
+            self.sender.send(BackendEvent::NodeLacksChatState);
+        }
         Ok(())
     }
 
@@ -468,15 +478,15 @@ impl BackendLoop {
         };
         // Reap finished tasks.
         while open.tasks.try_join_next().is_some() {}
-        if is_mutation(&request) {
+        if runs_in_order(&request) {
             let _ended = open.writes.send((request, why));
             return;
         }
         if request == Request::Settings {
             open.tasks.spawn(files::report_settings(self.dir.clone(), self.sender.clone()));
         }
-        let (session, sender) = (Arc::clone(&open.session), self.sender.clone());
-        open.tasks.spawn(async move { request_and_report(&session, request, why, &sender).await });
+        let (session, requester) = (Arc::clone(&open.session), Arc::clone(&open.requester));
+        open.tasks.spawn(async move { requester.request_and_report(&session, request, why).await });
     }
 
     fn run_doctor(&mut self) {
@@ -573,126 +583,10 @@ async fn report_stall(write: impl Future<Output = ()>, sender: &EventSender) {
     }
 }
 
-async fn request_and_report(
-    session: &Session,
-    request: Request,
-    why: RequestTag,
-    sender: &EventSender,
-) {
-    match why {
-        RequestTag::ChatList(delay) => tokio::time::sleep(delay).await,
-        // Notifications wait for the notes, and so for the mutes in this list.
-        RequestTag::LoadNotes => {
-            let list = send_request(session, Request::ChatList).await;
-            sender.send(BackendEvent::Response(RequestTag::ChatList(Duration::ZERO), list));
-        }
-        RequestTag::SaveNotesAfter(earlier) => {
-            // One draft that is refused does not hold up the others.
-            let mut outcome = Ok(Response::Done {});
-            for request in earlier.into_iter().chain([request]) {
-                if outcome.is_ok() || !matches!(request, Request::Keep { .. }) {
-                    outcome = outcome.and(send_request(session, request).await);
-                }
-            }
-            return sender.send(BackendEvent::Response(RequestTag::SaveNotes, outcome));
-        }
-        _ => {}
-    }
-    // A view is fetched again after the next event anyway.
-    if is_snapshot_query(&request) && !matches!(why, RequestTag::MessageView(_)) {
-        let ask = || {
-            let (request, why) = (request.clone(), why.clone());
-            async move { BackendEvent::Response(why, send_request(session, request).await) }
-        };
-        return sender.send_snapshot(ask).await;
-    }
-    let outcome = send_request(session, request).await;
-    // A long conversation causes many mark-as-read requests; report only the failures.
-    if let (RequestTag::Read(..), Ok(Response::Done {})) = (&why, &outcome) {
-        return;
-    }
-    sender.send(BackendEvent::Response(why, outcome));
-}
-
-async fn send_request(session: &Session, request: Request) -> Result<Response, RequestFailure> {
-    legacy::request(session, request).await.map_err(|error| RequestFailure {
-        kind: error.kind().unwrap_or(ErrorKind::Other),
-        line: error.to_string(),
-    })
-}
-
-/// True if the request reads a snapshot of state that events also update.
-const fn is_snapshot_query(request: &Request) -> bool {
-    matches!(
-        request,
-        Request::Status
-            | Request::Contacts
-            | Request::Contact { .. }
-            | Request::ContactRelays { .. }
-            | Request::Problems
-            | Request::DirectLinks
-            | Request::DirectLink { .. }
-            | Request::RelayOperators
-            | Request::UnsavedSettings
-            | Request::Requests
-            | Request::Nearby
-            | Request::Groups
-            | Request::Conversations
-            | Request::Conversation { .. }
-            | Request::Timeline { .. }
-            | Request::Item { .. }
-            | Request::Files { .. }
-            | Request::Media { .. }
-            | Request::Album { .. }
-            | Request::ItemAt { .. }
-    )
-}
-
-/// True if the request mutates state and must therefore run in order.
-const fn is_mutation(request: &Request) -> bool {
-    matches!(
-        request,
-        Request::Send { .. }
-            | Request::Reply { .. }
-            | Request::Forward { .. }
-            | Request::React { .. }
-            | Request::Edit { .. }
-            | Request::Delete { .. }
-            | Request::DeleteForEveryone { .. }
-            | Request::SetTimer { .. }
-            | Request::StartFile { .. }
-            | Request::PauseFile { .. }
-            | Request::CancelFile { .. }
-            | Request::RemoveFile { .. }
-            | Request::Pin { .. }
-            | Request::Archive { .. }
-            | Request::ClearConversation { .. }
-            | Request::DeleteConversation { .. }
-            | Request::Add { .. }
-            | Request::Accept { .. }
-            | Request::Decline { .. }
-            | Request::Rename { .. }
-            | Request::Block { .. }
-            | Request::Unblock { .. }
-            | Request::Remove { .. }
-            | Request::Verify { .. }
-            | Request::DismissNotice { .. }
-            | Request::Cancel { .. }
-            | Request::Keep { .. }
-            | Request::SetDraft { .. }
-            | Request::SetMuted { .. }
-            | Request::Set { .. }
-            | Request::SetName { .. }
-            | Request::Visibility { .. }
-            | Request::AddRelay { .. }
-            | Request::RemoveRelay { .. }
-            | Request::SetSafety { .. }
-            | Request::NewCircuits
-            | Request::Trust { .. }
-            | Request::SetDirectConsent { .. }
-            | Request::Connect { .. }
-            | Request::Disconnect { .. }
-    )
+/// True if the request must wait for the earlier ones of its kind. Read marks are exempt, because
+/// a text would otherwise wait for hundreds of commits.
+const fn runs_in_order(request: &Request) -> bool {
+    matches!(request.class(), RequestClass::Command) && !matches!(request, Request::MarkRead { .. })
 }
 
 /// Returns `None` for an empty secret, which means no passphrase.

@@ -27,6 +27,10 @@ mod shell;
 mod start;
 pub mod state;
 pub mod system;
+#[cfg(test)]
+mod test_chats;
+#[cfg(test)]
+mod test_node;
 pub mod window;
 
 pub use start::run;

@@ -6,7 +6,8 @@
 //! user, views ──── Action ────────► State::handle_action ─┘
 //! ```
 //!
-//! Views read [`State`], render it and return [`Action`]s. They never modify it.
+//! Views read [`State`], render it and return [`Action`]s. They never modify it. The chats
+//! and messages in it are the engine's, and are fetched again whenever they change.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,8 +15,8 @@ use tortalk_client::doctor::{self, Value};
 use tortalk_client::strings::first_name;
 use tortalk_client::strings::safety::{SafetySummary, summary};
 use tortalk_node::control::protocol::{
-    ContactRelay, DirectLink, ErrorKind, GroupLine, MessageLine, NetworkLine, ProtectionLine,
-    ReaderLine, RelayLine, RelayOperator, Request, RequestedLine, Safety, SettingsLine, Status,
+    DirectLink, NetworkLine, RelayLine, RelayOperator, Request, RequestedLine, Safety,
+    SettingsLine, Status,
 };
 use tortalk_node::profile::Salvaged;
 use zeroize::Zeroizing;
@@ -25,23 +26,24 @@ use crate::options::DEFAULT_PROFILE;
 use crate::prefs::Prefs;
 
 mod actions;
-mod albums;
 mod avatars;
 mod backend_event;
 mod backup;
 mod chat_list;
 mod conversations;
+mod deletions;
 mod direct_links;
+mod drafts;
+mod environment;
 mod events;
 pub mod files;
 mod groups;
-mod jump;
 mod key_changes;
 mod message_actions;
 mod notes;
 mod notes_storage;
+mod notifications;
 mod off_grid;
-mod older_node;
 mod paging;
 mod person;
 mod phones;
@@ -54,9 +56,8 @@ mod responses;
 mod retries;
 mod routes;
 mod search;
+mod strangers;
 mod thread;
-mod timeline;
-mod unseen;
 mod views;
 
 #[cfg(test)]
@@ -70,12 +71,13 @@ pub use backup::{
 };
 pub use conversations::{ConversationAction, ExportFormat, ExportJob};
 pub use direct_links::DirectLinkAction;
+pub use environment::{HostState, NodeState, PassphraseStatus, ProfileState};
 pub use message_actions::{Composing, DeleteScope, Edit, MessageAction};
 pub(crate) use notes::KEY as NOTES_KEY;
 pub use notes::{Notes, Unsent};
 pub use off_grid::{DriveUse, OffGridAction, OffGridState};
-pub use person::{Conversation, NearbyPeer, Person, PersonId};
-pub use phones::PhonesAction;
+pub use person::{NearbyPeer, Person, PersonId};
+pub use phones::{PhonesAction, PhonesStatus};
 pub use platform::{
     CameraState, DroppedImage, Export, GreyFrame, ImageContent, PlatformCommand, Scan,
 };
@@ -84,165 +86,92 @@ pub use reminders::Reminder;
 pub use routes::{RoutesAction, RoutesState};
 pub use search::Search;
 pub use thread::{LoadState, PageDirection, Thread};
+pub use views::OpenViews;
 
 /// The whole application state.
 #[derive(Debug, Default)]
 pub struct State {
     /// Progress in opening a profile.
     pub stage: ProfileStage,
-    /// True if another program has the profile open while the app is locked.
-    pub is_open_elsewhere: bool,
-    /// True if the lock screen has replaced the chats because another program's node has stopped,
-    /// until the user tries to unlock.
-    pub has_lost_shared_node: bool,
-    /// The percentage done, while a slow migration of the database delays opening.
-    pub migration: Option<u8>,
-    /// Directory of the profile that was last opened or tried.
-    pub folder: Option<std::path::PathBuf>,
-    /// The earlier profiles that a restore has moved aside. Erasing deletes them too.
-    pub replaced_profiles: Vec<std::path::PathBuf>,
-    /// Those of them that open without a passphrase.
-    pub unprotected_profiles: Vec<std::path::PathBuf>,
+    /// The profile's folder and protection.
+    pub profile: ProfileState,
+    /// The recovery sheet for a lost or stolen device.
+    pub recovery: Recovery,
+    /// The backup or restore in progress, or its result.
+    pub backup: Backup,
     /// The local user.
     pub me: LocalUser,
-    /// Contacts, including blocked ones.
+
+    /// The chats with contacts, including blocked ones, and with groups.
     pub people: BTreeMap<PersonId, Person>,
-    /// The conversation "Note to self".
-    note_to_self: person::NoteToSelf,
+    /// The rest of the chat list.
+    list: chat_list::ChatList,
+    groups: groups::Groups,
     /// Linked peers that are not contacts.
     pub nearby: BTreeMap<PersonId, NearbyPeer>,
     /// Incoming contact requests.
     pub requests: Vec<RequestedLine>,
-    /// Conversations opened since startup.
-    pub threads: BTreeMap<PersonId, Thread>,
+    /// The messages of the open conversation; see [`Self::thread_of`].
+    pub thread: Thread,
+    /// The other views of the open page or dialog.
+    pub views: OpenViews,
+    /// The search query and its results.
+    pub search: Search,
+    notifications: notifications::Notifications,
+    /// The number of times that each chat has lost messages since the profile was opened.
+    deletions: BTreeMap<PersonId, u64>,
+
     /// The replies and edits in progress.
     pub composing: BTreeMap<PersonId, Composing>,
     /// The ids of the selected messages of the open conversation, in selection mode.
     pub selection: Option<BTreeSet<String>>,
     /// Attachments and their pictures and sound.
     pub files: files::Files,
-    /// The gateway for phones, as of the last time that a page needed it.
-    pub phones: tortalk_node::control::protocol::PhonesLine,
-    /// The request that switches the gateway on as the user has chosen, while it is on.
-    phones_request: Option<Request>,
-    /// The work with a drive.
-    pub off_grid: OffGridState,
-    /// Tor invites, the consent to Tor, and the contacts without a route.
-    pub routes: RoutesState,
-    /// The page shown next to the sidebar.
-    pub page: Page,
-    /// The back stack for settings and similar pages, most recent last.
-    back_stack: Vec<Page>,
-    /// The chat that was open when the user locked the app, until it is open again.
-    chat_before_lock: Option<PersonId>,
-    /// True if another page covered that chat.
-    was_chat_covered: bool,
-    /// The number of times that each chat has lost messages since the profile was opened.
-    deletions: BTreeMap<PersonId, u64>,
-    /// The ids of messages that were read while the store could not be written.
-    unsaved_reads: BTreeMap<PersonId, BTreeSet<String>>,
-    /// The open modal dialog.
-    pub dialog: Option<Dialog>,
     /// Drafts, muted contacts and unsent messages. The node stores them encrypted.
     pub notes: Notes,
-    /// True once the notes were read from the profile.
-    has_loaded_notes: bool,
-    /// The failed attempts to read them.
-    notes_retries: notes_storage::Retries,
-    /// The attempts to save them.
-    notes_writes: notes_storage::Writes,
-    /// The error of the last attempt to save the drafts, which would be lost on exit.
-    pub drafts_unsaved: Option<ErrorKind>,
-    /// The contacts' former identities.
-    successors: key_changes::Successors,
-    /// The notices that wait to be dismissed, oldest first.
-    pub reminders: Vec<Reminder>,
+    /// The progress of loading and saving them.
+    pub(crate) notes_storage: notes_storage::NotesStorage,
+    pending: environment::Pending,
+
+    /// The condition of the node.
+    pub node: NodeState,
     /// The node's last reported status.
     pub status: Option<Box<Status>>,
     /// The profile's settings.
     pub settings: Option<Box<SettingsLine>>,
-    /// True while a setting is in effect that the node has not been able to write.
-    pub(crate) settings_unsaved: bool,
-    /// The profile's passphrase status.
-    pub passphrase: PassphraseStatus,
-    /// True if the user locked the app during a restart, a passphrase change or a recovery
-    /// operation.
-    pub lock_is_pending: bool,
-    /// True from "Restart torTalk" until the profile is open again, or has failed to open.
-    is_restarting: bool,
-    /// The percentage done, while the profile is re-encrypted under a new key.
-    pub key_change: Option<u8>,
-    /// The recovery sheet for a lost or stolen device.
-    pub recovery: Recovery,
-    /// The backup or restore in progress, or its result.
-    pub backup: Backup,
     /// Status of Safety, Tor and the networks, as reported by the node.
     pub safety: Box<Safety>,
-    /// True if the node predates Safety, so that changes apply only from its next start.
-    pub node_predates_safety: bool,
-    /// Delivery details of one message, fetched by id on demand.
-    pub evidence: Option<Box<MessageLine>>,
-    /// Its delivery to each member, if it is in a group.
-    pub readers: Vec<ReaderLine>,
-    /// Its protection.
-    pub protection: Option<Box<ProtectionLine>>,
-    /// The groups, each of which also has an entry in `people`.
-    groups: BTreeMap<PersonId, GroupLine>,
-    group_lists: groups::Lists,
-    /// The relays of the contact in view, with their last known state.
-    contact_relays: Option<(PersonId, Vec<ContactRelay>)>,
+    /// Tor invites, the consent to Tor, and the contacts without a route.
+    pub routes: RoutesState,
     /// The state of direct links with each contact.
     direct_links: BTreeMap<PersonId, DirectLink>,
     /// The operators of the user's relays.
     pub relay_operators: Vec<RelayOperator>,
-    /// The engine's chat list.
-    list: chat_list::ChatList,
-    avatars: avatars::Avatars,
-    /// The substitute for that list with an older node.
-    problems: older_node::Problems,
-    /// The status and the notices of the person on screen.
-    view: views::OpenView,
-    /// The safety number for the contact in the open dialog.
-    pub safety_number: Option<(PersonId, String)>,
-    /// The search query and its results.
-    pub search: Search,
+    /// The gateway for phones.
+    pub phones: PhonesStatus,
+    /// The work with a drive.
+    pub off_grid: OffGridState,
     /// The findings of `doctor` about this host and its network.
     pub findings: Findings,
+
+    /// The page shown next to the sidebar.
+    pub page: Page,
+    /// The back stack for settings and similar pages, most recent last.
+    back_stack: Vec<Page>,
+    /// The open modal dialog.
+    pub dialog: Option<Dialog>,
     /// A one-line notice, shown until it is dismissed, expires or an operation succeeds.
     pub notice: Option<Notice>,
     /// The origin of the error in `notice`, so that a retry removes it.
     attempts: retries::Attempts,
-    /// The number of texts from the composer that the node has not answered for.
-    texts_in_flight: usize,
-    /// The number of forwards of large files that wait for the profile to reopen.
-    queued_forwards: u32,
+    /// The notices that wait to be dismissed, oldest first.
+    pub reminders: Vec<Reminder>,
     /// State of scanning an invite from an image or camera.
     pub scan: Scan,
-    /// True if a camera is available for scanning.
-    pub has_camera: bool,
     /// The UI preferences.
     pub prefs: Prefs,
-    /// True if torTalk starts at login; `None` if that is unsupported.
-    pub autostart: Option<bool>,
-    /// True while notifications are paused from the tray menu.
-    pub notifications_paused: bool,
-    /// The desktop had no notification service when the settings were last opened.
-    pub notifier_missing: bool,
-    /// The desktop has no tray to hide in.
-    pub tray_missing: bool,
-    /// The window receives no dropped files, as on Wayland.
-    pub drop_unsupported: bool,
-    /// True if another process runs the node, which then outlives the window.
-    pub node_is_shared: bool,
-    /// True while a shared node is overdue with the answer to a write.
-    pub(crate) node_is_stalled: bool,
-    /// True if the user is looking at the window.
-    pub is_attended: bool,
-    /// New messages of the open conversation, which notify if they are out of view.
-    arrivals: unseen::Arrivals,
-    albums: albums::Announced,
-    /// Contacts with a lookup in flight.
-    pending_lookups: BTreeSet<PersonId>,
+    /// The condition of the desktop.
+    pub host: HostState,
 }
 
 /// Progress in opening a profile.
@@ -315,15 +244,6 @@ pub struct LocalUser {
     pub invite_is_lan_only: bool,
     /// The number of times that a replaced invite is still withheld if it lacks its relay.
     invite_retries: u8,
-}
-
-/// A profile's passphrase status.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub struct PassphraseStatus {
-    /// True if the profile has a passphrase.
-    pub is_set: bool,
-    /// True while the passphrase is being set, changed or removed.
-    pub is_changing: bool,
 }
 
 /// The page shown next to the sidebar.
@@ -651,10 +571,17 @@ impl std::fmt::Debug for Secret {
 }
 
 impl State {
+    /// Creates the state of an app that has started at this Unix time in milliseconds.
+    pub fn new(started_at: u64) -> Self {
+        let mut state = Self::default();
+        state.notifications.since = started_at;
+        state
+    }
+
     /// Returns the profile's name. Most users have only the default profile, whose name would mean
     /// nothing to them.
     pub(crate) fn profile_name(&self) -> Option<String> {
-        let name = self.folder.as_deref()?.file_name()?;
+        let name = self.profile.folder.as_deref()?.file_name()?;
         (name != DEFAULT_PROFILE).then(|| name.to_string_lossy().into_owned())
     }
 
@@ -708,13 +635,6 @@ impl State {
         if is_nickname || self.people.values().any(shares) { &person.name } else { first }
     }
 
-    /// Returns the relays in a contact's card or invite; empty unless that contact is in view.
-    pub fn relays_of(&self, id: &PersonId) -> &[ContactRelay] {
-        let has_any = self.people.get(id).is_some_and(Person::may_have_relays);
-        let known = self.contact_relays.as_ref().filter(|(of, _)| of == id && has_any);
-        known.map_or(&[], |(_, relays)| relays)
-    }
-
     /// Returns the users nearby who have sent no request, and so can be greeted.
     pub fn nearby_without_request(&self) -> impl Iterator<Item = &NearbyPeer> {
         let asks =
@@ -730,7 +650,7 @@ impl State {
 
     /// True if locking would protect the profile. It would not if another process has it open.
     pub const fn can_lock(&self) -> bool {
-        self.passphrase.is_set && !self.node_is_shared
+        self.profile.passphrase.is_set && !self.node.is_shared
     }
 
     /// Returns the configured relays and their status.

@@ -144,7 +144,7 @@ pub fn show(
     if Command::CloseWindow.take(ui, state) {
         ui.ctx().send_viewport_cmd(ViewportCommand::Close);
     }
-    if state.stage == ProfileStage::Open && !state.lock_is_pending {
+    if state.stage == ProfileStage::Open && !state.profile.lock_is_pending {
         show_profile(ui, all, scene, memory, out);
         // "Today" must change in an idle window too. egui wakes slightly early.
         if let Some(left) = time_format::until_tomorrow(now) {
@@ -323,7 +323,7 @@ fn handle_shortcuts(
     }
     if pressed(Command::Lock) {
         // The first passphrase may be about to take effect.
-        if scene.state.can_lock() || scene.state.passphrase.is_changing {
+        if scene.state.can_lock() || scene.state.profile.passphrase.is_changing {
             out.push(Action::Lock);
         } else if scene.state.dialog != Some(Dialog::Sheet) {
             // Staying in the chat could send a passphrase that is typed next as a message.

@@ -2,33 +2,28 @@
 
 use serde_json::json;
 use tortalk_node::control::protocol::{
-    Author, ChatStanding, ChatSummary, GroupLine, ReactionLine, TimelineItem,
+    Author, ChatStanding, ChatSummary, ReactionLine, TimelineItem,
 };
 
 use crate::{files, people};
 
 pub(crate) const HIKERS: &str = "41c3e25541c3e255";
 
-pub(crate) fn line() -> GroupLine {
-    let mut line = GroupLine::default();
-    (line.identity, line.name, line.can_write) = (HIKERS.into(), "Hikers".into(), true);
-    line.conversation.identity = HIKERS.into();
-    line.conversation.last = timeline().pop();
-    line
+pub(crate) fn summary() -> ChatSummary {
+    let mut chat = ChatSummary::default();
+    (chat.identity, chat.standing) = (HIKERS.into(), ChatStanding::Accepted);
+    (chat.is_group, chat.can_write) = (true, true);
+    (chat.conversation.name, chat.conversation.last) = ("Hikers".into(), timeline().pop());
+    chat
 }
 
-/// Returns a chat list in which the group and Carol have pictures.
-pub(crate) fn summaries<'a>(identities: impl Iterator<Item = &'a str>) -> Vec<ChatSummary> {
-    let summary = |(id, identity): (u16, &str)| {
-        let mut chat = ChatSummary::default();
-        (chat.identity, chat.is_group) = (identity.into(), identity == HIKERS);
-        chat.id = serde_json::from_value(id.into()).expect("a number");
-        chat.standing = ChatStanding::Accepted;
+/// Gives each chat a hue, and the group and Carol pictures.
+pub(crate) fn add_avatars(chats: &mut [ChatSummary]) {
+    for (id, chat) in (0_u16..).zip(chats) {
         chat.hue = Some((265 + 160 * id) % 360);
-        chat.avatar = [HIKERS, people::CAROL].contains(&identity).then(|| (2 * id - 1).to_string());
-        chat
-    };
-    (0..).zip(identities).map(summary).collect()
+        let has_picture = [HIKERS, people::CAROL].contains(&&*chat.identity);
+        chat.avatar = has_picture.then(|| (2 * id - 1).to_string());
+    }
 }
 
 /// Returns a conversation around an album of four pictures and a video.

@@ -6,6 +6,8 @@ mod files;
 mod group;
 mod people;
 mod scenes;
+#[path = "../../src/test_chats.rs"]
+mod test_chats;
 
 use std::collections::VecDeque;
 use std::path::{Path, PathBuf};

@@ -1,8 +1,8 @@
 //! Fixture contacts and their messages.
 
 use tortalk_node::control::protocol::{
-    ActionSupport, ContactLine, ConversationLine, EvidenceLine, MessageLine, NearbyLine, Quote,
-    ReactionLine, RequestedLine, TimelineItem,
+    ContactLine, EvidenceLine, MessageLine, NearbyLine, Quote, ReactionLine, RequestedLine,
+    TimelineItem,
 };
 
 /// A day in 2026, 16:00 UTC.
@@ -122,14 +122,6 @@ pub(crate) fn conversation() -> Vec<MessageLine> {
     ]
 }
 
-/// Returns the conversation that ends with this message.
-pub(crate) fn conversation_line(last: MessageLine) -> ConversationLine {
-    let mut line = ConversationLine::default();
-    (line.identity, line.actions) = (last.identity.clone(), ActionSupport::Available);
-    line.last = Some(last.into());
-    line
-}
-
 /// Gives messages their rows, from `first_row`, and their ids.
 pub(crate) fn numbered(messages: Vec<MessageLine>, first_row: u64) -> Vec<TimelineItem> {
     let item = |(row, mut message): (u64, MessageLine)| {
@@ -176,9 +168,9 @@ pub(crate) fn scripts() -> Vec<MessageLine> {
 }
 
 /// Returns the other conversations in the chat list.
-pub(crate) fn other_chats() -> Vec<(ContactLine, ConversationLine)> {
+pub(crate) fn other_chats() -> Vec<(ContactLine, MessageLine)> {
     let line = |identity: &str, name: &str, here, text: &str, ago, state: Option<&str>| {
-        (contact(identity, name, here), conversation_line(message_line(identity, text, ago, state)))
+        (contact(identity, name, here), message_line(identity, text, ago, state))
     };
     let mut all = vec![
         line(CAROL, "Carol", true, "I have your note for Bob with me", 29, None),

@@ -9,12 +9,14 @@ use tortalk_desktop::state::{
 };
 use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::protocol::{
-    Address, CarriedLine, ChatStatus, ChatView, ContentKind, DeliveryState, DirectLink,
-    DirectReason, DirectState, HeldUp, Nat, NetworkLine, Notice, OnionServiceState, RelayLine,
-    RelaySetting, RelayState, Request, Response, Safety, SafetyNumber, SettingsLine, Severity,
-    Status, Text, TimelineItem, TorLine, TorState, Visible, Way, WayLine, WayTo, WhichTor,
+    Address, CarriedLine, ChatStatus, ChatSummary, ChatView, ContentKind, DeliveryState,
+    DirectLink, DirectReason, DirectState, HeldUp, Nat, NetworkLine, Notice, OnionServiceState,
+    RelayLine, RelaySetting, RelayState, Request, Response, Safety, SafetyNumber, SettingsLine,
+    Severity, Status, Text, TimelineItem, TorLine, TorState, Visible, Way, WayLine, WayTo,
+    WhichTor,
 };
 
+use crate::test_chats::{chat_list, summary};
 use crate::{files, group, people};
 
 /// Default screenshot size.
@@ -55,15 +57,7 @@ impl Scene {
     /// Opens the profile and loads all fixture contacts.
     fn open(&mut self) {
         self.handle_event(BackendEvent::Opened { shared: false });
-        let mut contacts = vec![people::contact(people::BOB, "Bob", false)];
-        contacts[0].unread = 2;
-        let (others, mut chats): (Vec<_>, Vec<_>) = people::other_chats().into_iter().unzip();
-        contacts.extend(others);
-        self.answer(RequestTag::Contacts, Response::Contacts { contacts });
-        chats.extend(
-            self.messages.last().map(|last| people::conversation_line(last.message.clone())),
-        );
-        self.answer(RequestTag::Chats, Response::Conversations { conversations: chats });
+        self.answer(RequestTag::ChatList, chat_list(Self::chats()));
         let nearby = [("0da10da10da10da1", "Dana"), ("70a5470a5470a547", "Tomás")];
         let nearby = nearby.map(|(identity, name)| people::nearby_line(identity, name)).into();
         self.answer(RequestTag::Nearby, Response::Nearby { people: nearby });
@@ -80,7 +74,16 @@ impl Scene {
         );
         self.state.me.name = "Alice".into();
         self.state.me.id = PersonId::new(people::ALICE);
-        self.state.is_attended = true;
+        self.state.host.is_attended = true;
+    }
+
+    fn chats() -> Vec<ChatSummary> {
+        let mut bob = people::contact(people::BOB, "Bob", false);
+        bob.unread = 2;
+        let last = people::timeline().pop().map(|last| last.message.into());
+        let others =
+            people::other_chats().into_iter().map(|(who, last)| summary(who, Some(last.into())));
+        others.chain([summary(bob, last)]).collect()
     }
 
     /// Applies a user action and answers the resulting requests.
@@ -223,20 +226,18 @@ impl Scene {
     fn open_chat_with_files(&mut self) {
         self.messages = files::timeline();
         if let Some(bob) = self.state.people.get_mut(&PersonId::new(people::BOB)) {
-            (bob.chat.last, bob.unread) = (self.messages.last().cloned().map(Box::new), 0);
+            (bob.chat.last, bob.unread) = (self.messages.last().cloned(), 0);
         }
         self.open_chat_with_bob();
     }
 
     fn open_group(&mut self) {
         self.messages = group::timeline();
-        let event = NodeEvent::Group {
-            identity: group::HIKERS.into(),
-            group: Some(Box::new(group::line())),
-        };
-        self.handle_event(BackendEvent::Node(EventLine { at: people::NOW, event }));
-        let chats = group::summaries(self.state.chats().iter().map(|person| person.id.as_str()));
-        self.answer(RequestTag::ChatList(Default::default()), Response::ChatList { chats });
+        let mut list = chat_list(Self::chats().into_iter().chain([group::summary()]));
+        if let Response::ChatList { chats } = &mut list {
+            group::add_avatars(chats);
+        }
+        self.answer(RequestTag::ChatList, list);
         self.act(Action::Navigate(Page::Chat(PersonId::new(group::HIKERS))));
     }
 

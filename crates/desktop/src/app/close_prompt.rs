@@ -57,9 +57,9 @@ pub(super) fn show(
 
 fn effect_of_closing(state: &State) -> &'static str {
     match state.stage {
-        ProfileStage::Open if state.node_is_shared => "system-close-shared",
+        ProfileStage::Open if state.node.is_shared => "system-close-shared",
         ProfileStage::Open => "system-close-text",
-        _ if state.is_open_elsewhere => "system-close-shared",
+        _ if state.profile.is_open_elsewhere => "system-close-shared",
         _ => "system-close-locked",
     }
 }

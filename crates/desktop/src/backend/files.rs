@@ -12,7 +12,7 @@ use tortalk_node::control::protocol::{FileLine, Request, Response};
 use tortalk_node::{ExtraSettings, SETTINGS_FILE};
 
 use super::abort_guard::AbortGuard;
-use super::{BackendLoop, EventSender, request_and_report, send_request};
+use super::{BackendLoop, EventSender, send_request};
 use crate::notice_text::NoticeText;
 use crate::picture::Shared;
 use crate::state::files::{FileEvent, FileJob, FileTag, Media, is_removable, is_unfinished};
@@ -143,7 +143,8 @@ impl JobContext {
                 for id in ids.into_iter().take_while(|_| !is_cancelled.load(Ordering::Relaxed)) {
                     let request = Request::Forward { id, to: to.selector() };
                     let tag = RequestTag::Forwarded(to.clone());
-                    request_and_report(&self.session, request, tag, &self.sender).await;
+                    let outcome = send_request(&self.session, request).await;
+                    self.sender.send(BackendEvent::Response(tag, outcome));
                 }
                 self.report(FileEvent::ForwardEnded);
             }

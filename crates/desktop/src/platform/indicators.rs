@@ -23,7 +23,7 @@ impl Indicators {
             unread: state.unread(),
             has_request: state.stage == ProfileStage::Open && !state.requests.is_empty(),
             is_waiting_for_user: state.is_not_receiving(),
-            is_paused: state.notifications_paused,
+            is_paused: state.host.notifications_paused,
             profile: state.profile_name(),
         }
     }

@@ -8,11 +8,10 @@ use tortalk_node::control::protocol::{Request, Safety, Visible};
 use super::files::{FileAction, FileJob, StorageQuery};
 use super::message_actions::send;
 use super::thread::PageDirection;
-use super::timeline::request_evidence;
 use super::{
-    Backup, BackupAction, ConversationAction, Dialog, Effect, Findings, LoadState, MessageAction,
-    Notice, NoticeKind, NoticeScope, Page, Person, PersonId, PlatformCommand, ProfileStage,
-    RecoveryOp, Reminder, RequestTag, Secret, State, Unsent,
+    Backup, BackupAction, ConversationAction, Dialog, Effect, Findings, MessageAction, NodeState,
+    Notice, NoticeKind, NoticeScope, Page, PersonId, PlatformCommand, ProfileStage, ProfileState,
+    RecoveryOp, Reminder, RequestTag, Secret, State, Thread, Unsent,
 };
 use crate::notice_text::NoticeText;
 
@@ -83,8 +82,6 @@ pub enum Action {
     MarkRead(PersonId, u64),
     /// Mark all messages of a conversation as read, at the user's request.
     MarkAllRead(PersonId),
-    /// Fetch the view of a message on the screen.
-    RefreshMessage(String),
     /// Show the delivery details of a message.
     ShowDeliveryDetails(String),
     /// Close the delivery details.
@@ -195,6 +192,12 @@ impl State {
     /// Handles a user action and returns the resulting effects.
     pub fn handle_action(&mut self, action: Action) -> Vec<Effect> {
         self.begin_attempt(&action);
+        let effects = self.apply_action(action);
+        self.drop_closed_chats();
+        effects
+    }
+
+    fn apply_action(&mut self, action: Action) -> Vec<Effect> {
         match action {
             Action::ChooseProfile(dir) => {
                 self.stage = ProfileStage::Opening;
@@ -205,7 +208,7 @@ impl State {
                 vec![Effect::Create { name: name.trim().to_owned() }]
             }
             Action::Unlock(passphrase) => {
-                self.has_lost_shared_node = false;
+                self.node.was_lost = false;
                 self.stage = ProfileStage::Locked { busy: true, wrong: false };
                 vec![Effect::Open(PathBuf::new(), Some(passphrase))]
             }
@@ -219,7 +222,7 @@ impl State {
             Action::Navigate(page) => self.navigate(page),
             Action::Back => {
                 let page = self.back_stack.pop().unwrap_or_default();
-                let trail = std::mem::take(&mut self.back_stack);
+                let trail = self.back_stack.clone();
                 let orders = self.navigate(page);
                 self.back_stack = trail;
                 orders
@@ -233,7 +236,7 @@ impl State {
             }
             Action::CloseDialog => {
                 self.dialog = None;
-                self.safety_number = None;
+                self.views.safety_number = None;
                 self.drop_full_picture();
                 self.drop_unused_gallery();
                 self.drop_notice(&NoticeScope::Dialog);
@@ -261,15 +264,11 @@ impl State {
                 Vec::new()
             }
             Action::SetAttended(looking) => {
-                self.is_attended = looking;
+                self.host.is_attended = looking;
                 let open = self.open_chat().cloned();
-                if !looking
-                    && let Some(thread) = open.as_ref().and_then(|who| self.threads.get_mut(who))
-                {
-                    // Messages that arrive from now on are new to the user on return.
-                    thread.first_unread = None;
-                }
                 if !looking {
+                    // Messages that arrive from now on are new to the user on return.
+                    self.thread.first_unread = None;
                     return Vec::new();
                 }
                 let mut orders = self.request_status_and_settings();
@@ -286,11 +285,11 @@ impl State {
                 vec![Effect::RunDoctor]
             }
             Action::Restart => {
-                self.is_restarting = true;
+                self.profile.is_restarting = true;
                 self.after_saving_notes(Effect::Restart)
             }
             Action::Lock if self.is_reopening() => {
-                self.lock_is_pending = true;
+                self.profile.lock_is_pending = true;
                 Vec::new()
             }
             Action::Lock => self.lock(),
@@ -315,7 +314,7 @@ impl State {
             Action::Platform(machine) => self.handle_platform_command(machine),
             Action::ChangePassphrase { old, new } => {
                 self.drop_notice(&NoticeScope::Page);
-                self.passphrase.is_changing = true;
+                self.profile.passphrase.is_changing = true;
                 self.after_saving_notes(Effect::ChangePassphrase { old, new })
             }
             Action::Recover(what) => self.recover(what),
@@ -351,22 +350,21 @@ impl State {
             }
             Action::Cancel(id) => {
                 self.announce(NoticeText::Message("talk-stop-late"));
-                vec![Effect::Request(Request::Cancel { id: id.clone() }, RequestTag::Evidence(id))]
+                vec![Effect::Request(Request::Cancel { id }, RequestTag::Cancelled)]
             }
-            Action::LoadPage(who, toward) => self.request_page(&who, toward),
+            Action::LoadPage(who, toward) => Vec::from_iter(self.request_page(&who, toward)),
             Action::JumpToLatest(who) => {
                 self.selection = None;
-                self.load_latest(&who)
+                Vec::from_iter(self.load_range(&who, Thread::latest()))
             }
             Action::MarkRead(who, row) => self.mark_row_read(&who, row),
             Action::MarkAllRead(who) => self.mark_all_read(&who),
-            Action::RefreshMessage(id) => vec![self.request_message_view(id)],
             Action::ShowDeliveryDetails(id) => {
-                self.evidence = None;
-                vec![request_evidence(id)]
+                (self.views.delivery_of, self.views.delivery) = (Some(id), None);
+                Vec::from_iter(self.views.request_delivery())
             }
             Action::CloseDeliveryDetails => {
-                self.evidence = None;
+                self.views.close_delivery();
                 Vec::new()
             }
             Action::Invite(invite) => {
@@ -393,7 +391,7 @@ impl State {
             }
             Action::Ignore(who) => {
                 let request = Request::Decline { who: who.as_str().to_owned() };
-                vec![Effect::Request(request, RequestTag::Ignored(who))]
+                vec![Effect::Request(request, RequestTag::Ignored)]
             }
             Action::Group(request) => self.request_group_change(request),
             Action::Mute(who, muted) => {
@@ -469,20 +467,12 @@ impl State {
     pub(super) fn navigate(&mut self, page: Page) -> Vec<Effect> {
         let mut orders = Vec::new();
         match &page {
-            Page::Chat(who) => {
-                self.reset_unread_divider(who);
-                // Discard a range from the middle of the history that a search jumped to.
-                if self.threads.get(who).is_none_or(|thread| thread.newer == LoadState::MayHaveMore)
-                {
-                    orders.extend(self.load_latest(who));
-                }
-            }
+            Page::Chat(who) => orders.extend(self.open_thread(who)),
             Page::Settings => orders.extend([
                 Effect::Request(Request::Settings, RequestTag::Settings),
                 Effect::Request(Request::Status, RequestTag::Status),
                 super::phones::request(),
             ]),
-            page if self.shows_group_lists(page) => orders.push(super::groups::request()),
             Page::Phones => orders.push(super::phones::request()),
             Page::Safety => orders.push(Effect::Request(Request::Safety, RequestTag::Safety)),
             Page::Network if !self.findings.busy => {
@@ -510,7 +500,7 @@ impl State {
             }
         }
         self.update_back_stack(&page);
-        self.evidence = None;
+        self.views.close_delivery();
         let mut orders = Vec::new();
         if let Page::Chat(who) | Page::Request(who) = &page {
             orders.push(Effect::WithdrawNotification(who.clone()));
@@ -521,18 +511,11 @@ impl State {
         orders.extend(self.request_relay_operators());
         orders.extend(self.request_view());
         orders.extend(self.routes.refresh());
-        orders.extend(self.request_open_conversation());
+        orders.extend(self.request_groups_in_view());
+        orders.extend(self.request_composer_targets());
         orders.extend(self.follow_page_with_files());
         orders.extend(self.check_copies());
         orders
-    }
-
-    /// Requests the relays of the contact in view.
-    pub(super) fn request_contact_relays(&self) -> Option<Effect> {
-        let Page::Contact(who) = &self.page else { return None };
-        let request = Request::ContactRelays { who: who.as_str().to_owned() };
-        let has_relays = self.people.get(who).is_some_and(Person::may_have_relays);
-        has_relays.then(|| Effect::Request(request, RequestTag::ContactRelays(who.clone())))
     }
 
     fn lock(&mut self) -> Vec<Effect> {
@@ -547,7 +530,7 @@ impl State {
         let is_covered = !matches!(self.page, Page::Chat(_));
         let locked = ProfileStage::Locked { busy: false, wrong: false };
         let effects = self.close_profile(Effect::Lock, locked);
-        (self.chat_before_lock, self.was_chat_covered) = (chat, is_covered);
+        (self.profile.chat_before_lock, self.profile.was_chat_covered) = (chat, is_covered);
         effects
     }
 
@@ -557,10 +540,13 @@ impl State {
         self.record_open_sheet(self.recovery.has_unconfirmed_copies());
         let mut effects = self.after_saving_notes(close);
         self.release_batches();
-        let kept =
-            (self.passphrase, std::mem::take(&mut self.reminders), self.recovery.after_lock());
+        let kept = (
+            self.profile.passphrase,
+            std::mem::take(&mut self.reminders),
+            self.recovery.after_lock(),
+        );
         effects.extend(self.forget_profile(stage));
-        (self.passphrase, self.reminders, self.recovery) = kept;
+        (self.profile.passphrase, self.reminders, self.recovery) = kept;
         effects
     }
 
@@ -568,24 +554,13 @@ impl State {
     pub(super) fn reopen_chat_after_unlock(&mut self) -> Vec<Effect> {
         let is_idle = self.page == Page::Empty && self.dialog.is_none();
         // Opening a chat that the user had left would read its messages and start their timers.
-        let chat = self.chat_before_lock.take().filter(|who| {
+        let chat = self.profile.chat_before_lock.take().filter(|who| {
             is_idle
                 && self
                     .person(who)
-                    .is_some_and(|person| !self.was_chat_covered || person.unread == 0)
+                    .is_some_and(|person| !self.profile.was_chat_covered || person.unread == 0)
         });
         chat.map(|who| self.navigate(Page::Chat(who))).unwrap_or_default()
-    }
-
-    /// Withdraws every notification that the profile may have caused.
-    pub(super) fn withdraw_notifications(&self) -> Vec<Effect> {
-        let requesters = self.requests.iter().map(|request| PersonId::new(&request.identity));
-        // A reaction or a request for a direct link notifies without being unread.
-        let senders = self.people.values().filter(|one| {
-            one.unread > 0 || one.chat.last.is_some() || self.asks_for_direct_link(&one.id)
-        });
-        let senders = senders.map(|person| person.id.clone());
-        senders.chain(requesters).map(Effect::WithdrawNotification).collect()
     }
 
     /// Forgets everything that came from the profile, and withdraws its notifications.
@@ -595,10 +570,10 @@ impl State {
         orders.push(Effect::Platform(PlatformCommand::DiscardSheet));
         *self = Self {
             stage,
-            folder: self.folder.take(),
+            profile: ProfileState { folder: self.profile.folder.take(), ..ProfileState::default() },
             prefs: std::mem::take(&mut self.prefs),
-            autostart: self.autostart,
-            is_attended: self.is_attended,
+            host: self.host,
+            notifications: self.notifications_after_closing(),
             ..Self::default()
         };
         orders
@@ -702,7 +677,7 @@ impl State {
 
     /// Resets the state for a newly opened profile and requests everything that the UI shows.
     pub(super) fn on_profile_opened(&mut self) -> Vec<Effect> {
-        (self.stage, self.is_open_elsewhere, self.is_restarting) =
+        (self.stage, self.profile.is_open_elsewhere, self.profile.is_restarting) =
             (ProfileStage::Open, false, false);
         self.drop_notice(&NoticeScope::Start);
         self.findings = Findings::default();
@@ -710,15 +685,14 @@ impl State {
         let resume_phones = self.reset_phones();
         self.off_grid = Default::default();
         self.direct_links.clear();
-        (self.node_predates_safety, self.settings_unsaved) = (false, false);
-        self.pending_lookups.clear();
-        self.view = Default::default();
+        self.node = NodeState { is_shared: self.node.is_shared, ..NodeState::default() };
+        (self.views, self.groups, self.search.refresh) = Default::default();
         self.list.reset();
-        self.avatars = Default::default();
-        self.successors.asked.clear();
-        (self.texts_in_flight, self.node_is_stalled) = (0, false);
-        self.threads.clear();
-        let mut orders = vec![self.load_notes()];
+        self.pending.texts = 0;
+        self.notes_storage.reset();
+        self.thread.switch(None, Thread::default());
+        let open = self.open_chat().cloned();
+        let mut orders = Vec::from_iter(open.and_then(|who| self.open_thread(&who)));
         orders.extend(self.refresh_all());
         orders.extend(resume_phones);
         orders
@@ -734,25 +708,21 @@ impl State {
     pub(super) fn refresh_all(&mut self) -> Vec<Effect> {
         let mut orders = vec![
             Effect::Request(Request::Status, RequestTag::Status),
-            Effect::Request(Request::Contacts, RequestTag::Contacts),
             Effect::Request(Request::DirectLinks, RequestTag::DirectLinks),
             super::routes::request(),
-            Effect::Request(Request::Requests, RequestTag::Requests),
-            Effect::Request(Request::Nearby, RequestTag::Nearby),
             Effect::Request(Request::Settings, RequestTag::Settings),
             Effect::Request(Request::UnsavedSettings, RequestTag::SettingsPoll),
             Effect::Request(Request::Safety, RequestTag::Safety),
             Effect::Request(Request::Address, RequestTag::Address),
         ];
-        orders.extend(self.reload_messages());
-        orders.extend((!self.groups.is_empty()).then(super::groups::request));
-        orders.extend(self.request_problems());
+        // Any missed event may have been a deletion.
+        self.files.forget_content();
         orders.extend(self.on_views_changed());
         orders
     }
 }
 
-pub(super) fn set_setting(key: &str, value: Value, why: RequestTag) -> Vec<Effect> {
+fn set_setting(key: &str, value: Value, why: RequestTag) -> Vec<Effect> {
     vec![Effect::Request(Request::Set { key: key.to_owned(), value }, why)]
 }
 

@@ -20,16 +20,17 @@ pub(super) struct Avatars {
 impl State {
     /// Returns the hue and the picture of a chat. "Note to self" has the user's own picture.
     pub fn avatar_of(&self, who: &PersonId) -> (Option<u16>, Option<&Frames>) {
-        let picture = self.avatars.loaded.get(who).and_then(|(_, frames)| frames.as_ref());
-        (self.list.summary(who).and_then(|chat| chat.hue), picture)
+        let picture = self.list.avatars.loaded.get(who).and_then(|(_, frames)| frames.as_ref());
+        (self.person(who).and_then(|chat| chat.avatar.0), picture)
     }
 
     /// Drops the pictures that the chat list no longer names, and loads the first that is missing.
     pub(super) fn follow_avatars(&mut self) -> Option<Effect> {
-        let all = self.list.in_order().into_iter();
-        let wanted = all.filter_map(|(who, chat)| Some((who, chat.avatar.as_ref()?)));
+        let mut all = Vec::from_iter(self.people.values().chain([&self.list.note_to_self]));
+        all.sort_by_key(|chat| chat.position);
+        let wanted = all.into_iter().filter_map(|chat| Some((&chat.id, chat.avatar.1.as_ref()?)));
         let wanted = Vec::from_iter(wanted.take(PICTURES_MAX));
-        let Avatars { loaded, is_loading } = &mut self.avatars;
+        let Avatars { loaded, is_loading } = &mut self.list.avatars;
         loaded.retain(|who, (version, _)| wanted.contains(&(who, version)));
         let (who, version) = wanted.into_iter().find(|(who, _)| !loaded.contains_key(who))?;
         let job = FileJob::LoadAvatar(who.clone(), version.clone());
@@ -41,8 +42,8 @@ impl State {
         who: PersonId,
         loaded: (String, Option<Frames>),
     ) -> Option<Effect> {
-        self.avatars.loaded.insert(who, loaded);
-        self.avatars.is_loading = false;
+        self.list.avatars.loaded.insert(who, loaded);
+        self.list.avatars.is_loading = false;
         self.follow_avatars()
     }
 }

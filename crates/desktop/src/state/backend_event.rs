@@ -4,8 +4,8 @@ use tortalk_node::control::event::EventLine;
 use tortalk_node::control::protocol::{ErrorKind, Response};
 
 use super::{
-    BackupEvent, Edit, ExportJob, Finding, GreyFrame, NoticeScope, PageDirection, PersonId,
-    ProfileStage, RecoverySheet,
+    BackupEvent, Edit, ExportJob, Finding, GreyFrame, NoticeScope, PersonId, ProfileStage,
+    RecoverySheet,
 };
 use crate::notice_text::NoticeText;
 use crate::system::tray;
@@ -22,6 +22,8 @@ pub enum BackendEvent {
         /// True if another process runs the node.
         shared: bool,
     },
+    /// The node of the open profile is too old to store drafts, mutes and notices.
+    NodeLacksChatState,
     /// True if the profile being opened has a passphrase.
     HasPassphrase(bool),
     /// An event from the node.
@@ -113,12 +115,8 @@ pub enum RequestTag {
     JoinRequested,
     /// The node's status.
     Status,
-    /// All contacts.
-    Contacts,
-    /// One contact.
-    Person(PersonId),
-    /// The settings and the newest message of one conversation or of all.
-    Chats,
+    /// The members and settings of the groups.
+    Groups,
     /// The contact requests.
     Requests,
     /// The linked peers.
@@ -153,11 +151,15 @@ pub enum RequestTag {
     SaveNotes,
     /// Saving them with these earlier requests. The result of all has the tag above.
     SaveNotesAfter(Vec<tortalk_node::control::protocol::Request>),
-    /// The chat list, requested after this delay.
-    ChatList(std::time::Duration),
-    /// A page of a conversation, with the number of messages requested and the generation of the
-    /// loaded range.
-    Page(PersonId, PageDirection, usize, u32),
+    /// The chat list.
+    ChatList,
+    /// Messages of the open conversation.
+    Page {
+        /// The generation of the loaded range.
+        generation: u32,
+        /// True if they replace loaded ones, instead of extending the range.
+        is_refresh: bool,
+    },
     /// A text was sent, as a reply if there is the id of a target.
     Sent(PersonId, String, Option<String>),
     /// A message was edited.
@@ -168,8 +170,8 @@ pub enum RequestTag {
     MessageAction(PersonId),
     /// The target of a reply, to scroll to.
     Quoted(PersonId),
-    /// The message with this id, whose events may have been missed.
-    Recheck(PersonId, String),
+    /// The message with this id, which a composer quotes or edits.
+    ComposerTarget(PersonId, String),
     /// A setting of a conversation was changed.
     ConversationChanged,
     /// A conversation was cleared.
@@ -179,15 +181,13 @@ pub enum RequestTag {
     /// A request about files.
     File(super::files::FileTag),
     /// The delivery details of a message.
-    Evidence(String),
-    /// The current view of the message with this id.
-    MessageView(String),
+    Delivery(String),
+    /// The delivery of a message was cancelled.
+    Cancelled,
     /// The relays of a contact.
     ContactRelays(PersonId),
     /// The present identity of the contact who had this one.
     Successor(PersonId),
-    /// The contacts whom messages may not reach.
-    Problems,
     /// The view of a chat or a stranger.
     View(PersonId),
     /// A contact's safety number.
@@ -201,15 +201,11 @@ pub enum RequestTag {
     /// A contact's invite was added again.
     Reconnected,
     /// A contact request was discarded.
-    Ignored(PersonId),
+    Ignored,
     /// A contact was changed.
     Changed(PersonId),
     /// The message with this id was marked as read.
-    Read(PersonId, String),
-    /// The same for the last message of a run.
-    LastRead(PersonId, String),
-    /// The unread count was requested.
-    Unread(PersonId),
+    Read(String),
     /// Messages to mark as read, with the number of unread ones that are still to be found.
     UnreadPage(PersonId, u64),
     /// The user's invite was replaced.

@@ -147,7 +147,7 @@ impl State {
 
     /// True if the open profile can be closed for a restore.
     pub const fn can_close_for_restore(&self) -> bool {
-        !self.node_is_shared && !self.is_reopening() && !self.backup.is_running()
+        !self.node.is_shared && !self.is_reopening() && !self.backup.is_running()
     }
 
     fn open_restore_form(&mut self) -> Vec<Effect> {
@@ -179,7 +179,7 @@ impl State {
             BackupEvent::Picked(file) => self.backup.picked = Some(file),
             BackupEvent::Restored(line) => {
                 (self.backup, self.stage) = (Backup::default(), ProfileStage::Opening);
-                (self.notes, self.has_loaded_notes) = (Notes::default(), false);
+                (self.notes, self.notes_storage.is_loaded) = (Notes::default(), false);
                 // What was reported about the replaced profile does not apply to this one.
                 self.recovery.outcome.take_if(|shown| *shown != RecoveryOutcome::SheetVoid);
                 (self.notice, self.reminders) = (None, vec![Reminder::Restored(line)]);

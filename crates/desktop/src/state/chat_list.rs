@@ -1,120 +1,53 @@
-//! The engine's chat list, and the drafts and mutes that the engine stores.
-//!
-//! The window edits its own copy of a draft, in the notes. A list replaces that copy only if the
-//! user has not changed it, so that it never overwrites what is being typed.
+//! The engine's chat list, and the consequences of the differences between two of them.
 
 use std::collections::BTreeMap;
-use std::time::Duration;
 
-use tortalk_node::control::protocol::{ChatStanding, ChatSummary, Draft, Request};
+use tortalk_node::control::protocol::{ChatStanding, ChatSummary, ErrorKind, Request};
 
-use super::{Effect, Notes, Person, PersonId, RequestTag, State};
+use super::avatars::Avatars;
+use super::drafts::StoredDrafts;
+use super::key_changes::Successors;
+use super::views::Refresh;
+use super::{Action, Dialog, Effect, Page, Person, PersonId, RequestFailure, RequestTag, State};
 
-/// A list is fetched this much later for each chat, so that a long one leaves the node time for
-/// messages.
-const DELAY_PER_CHAT: Duration = Duration::from_micros(500);
-
-#[derive(Debug, Default)]
+/// The state of the chat list, apart from the contacts and groups in [`State::people`].
+#[derive(Debug)]
 pub(super) struct ChatList {
-    /// False for an older node, whose drafts and mutes stay in the notes.
-    pub(super) is_supported: bool,
-    /// The chats with their positions.
-    chats: BTreeMap<PersonId, (usize, ChatSummary)>,
-    stored: BTreeMap<PersonId, (Stored<Draft>, Stored<bool>)>,
-    is_in_flight: bool,
-    /// True if the list in flight has to be fetched again.
-    is_outdated: bool,
-    /// True if it may also predate a change that the window has applied.
-    is_overtaken: bool,
+    pub(super) note_to_self: Person,
+    pub(super) drafts: StoredDrafts,
+    pub(super) avatars: Avatars,
+    pub(super) successors: Successors,
+    pub(super) refresh: Refresh,
+    /// True once the current node has sent a list.
+    is_loaded: bool,
+    /// True once the notes were requested from that node.
+    are_notes_requested: bool,
+    /// The chats that the user has added, which open when a list has them.
+    added: Vec<PersonId>,
 }
 
-/// The value that the node has, or was last sent.
-#[derive(Debug, Default)]
-struct Stored<T> {
-    value: T,
-    is_unconfirmed: bool,
-}
-
-impl<T: Clone + PartialEq> Stored<T> {
-    /// Returns the window's value if it has to be written.
-    fn write(&mut self, own: T) -> Option<T> {
-        self.is_unconfirmed |= self.value != own;
-        self.value = own;
-        self.is_unconfirmed.then(|| self.value.clone())
-    }
-
-    /// Returns the node's value if it replaces the window's.
-    fn read(&mut self, own: &T, theirs: T) -> Option<T> {
-        if self.is_unconfirmed {
-            return None;
+impl Default for ChatList {
+    fn default() -> Self {
+        let id = PersonId::note_to_self();
+        Self {
+            note_to_self: Person { id, has_card: true, hidden: true, ..Person::default() },
+            drafts: StoredDrafts::default(),
+            avatars: Avatars::default(),
+            successors: Successors::default(),
+            refresh: Refresh::Idle,
+            is_loaded: false,
+            are_notes_requested: false,
+            added: Vec::new(),
         }
-        let is_untouched = core::mem::replace(&mut self.value, theirs) == *own;
-        (is_untouched && self.value != *own).then(|| self.value.clone())
     }
 }
 
 impl ChatList {
-    /// Forgets the node. The stored values stay, to tell the user's changes from the next node's.
+    /// Forgets the node. The stored drafts stay, to tell the user's changes from the next node's.
     pub(super) fn reset(&mut self) {
-        *self = Self { stored: std::mem::take(&mut self.stored), ..Self::default() };
-    }
-
-    pub(super) fn position(&self, who: &PersonId) -> Option<usize> {
-        self.chats.get(who).map(|(position, _)| *position)
-    }
-
-    pub(super) fn summary(&self, who: &PersonId) -> Option<&ChatSummary> {
-        self.chats.get(who).map(|(_, chat)| chat)
-    }
-
-    pub(super) fn in_order(&self) -> Vec<(&PersonId, &ChatSummary)> {
-        let mut all = Vec::from_iter(&self.chats);
-        all.sort_by_key(|(_, (position, _))| *position);
-        all.into_iter().map(|(who, (_, chat))| (who, chat)).collect()
-    }
-
-    /// Follows a contact to a new identity, or without one forgets them.
-    pub(super) fn transfer(&mut self, from: &PersonId, to: Option<&PersonId>) {
-        let stored = self.stored.remove(from);
-        self.is_overtaken |= self.is_in_flight && stored.is_some();
-        self.stored.extend(to.cloned().zip(stored));
-    }
-
-    /// Returns the requests that store the user's changes.
-    pub(super) fn writes(&mut self, notes: &Notes) -> Vec<Request> {
-        let mut requests = Vec::new();
-        for (chat, (draft, muted)) in &mut self.stored {
-            let (draft, muted) =
-                (draft.write(notes.whole_draft(chat)), muted.write(notes.is_muted(chat)));
-            requests.extend(draft.map(|draft| Request::SetDraft { who: chat.selector(), draft }));
-            requests.extend(muted.map(|yes| Request::SetMuted { who: chat.selector(), yes }));
-        }
-        requests
-    }
-
-    pub(super) fn confirm_writes(&mut self) {
-        for (draft, muted) in self.stored.values_mut() {
-            self.is_overtaken |=
-                self.is_in_flight && (draft.is_unconfirmed || muted.is_unconfirmed);
-            (draft.is_unconfirmed, muted.is_unconfirmed) = (false, false);
-        }
-    }
-
-    /// Copies the drafts and mutes that the engine stores from one set of notes to another.
-    pub(super) fn copy_stored(&self, from: &Notes, to: &mut Notes) {
-        for who in self.stored.keys() {
-            to.put_draft(who, from.whole_draft(who));
-            to.put_muted(who, from.is_muted(who));
-        }
-    }
-
-    /// True if the node may lack one of these drafts or mutes.
-    pub(super) fn differs_from(&self, notes: &Notes) -> bool {
-        self.stored.iter().any(|(who, (draft, muted))| {
-            let is_same =
-                draft.value == notes.whole_draft(who) && muted.value == notes.is_muted(who);
-            !is_same || draft.is_unconfirmed || muted.is_unconfirmed
-        })
+        let Self { note_to_self, drafts, mut successors, .. } = std::mem::take(self);
+        successors.asked.clear();
+        *self = Self { note_to_self, drafts, successors, ..Self::default() };
     }
 }
 
@@ -122,9 +55,7 @@ impl State {
     /// True for a contact whose key is revoked. Their chat stays listed, so that its warning is
     /// seen, and they cannot be unblocked.
     pub fn is_revoked(&self, person: &Person) -> bool {
-        person.is_blocked()
-            && (self.standing(person) == Some(ChatStanding::Revoked)
-                || self.problems.is_revoked(&person.id))
+        person.standing == ChatStanding::Revoked
     }
 
     /// True for a contact whom the user has blocked and can unblock.
@@ -134,9 +65,7 @@ impl State {
 
     /// True unless messages wait for the contact to accept a request.
     pub fn has_accepted(&self, person: &Person) -> bool {
-        let without_list = || self.problems.awaits_new_card(person);
-        person.has_card
-            || self.standing(person).map_or_else(without_list, |one| one == ChatStanding::Accepted)
+        person.has_card || person.standing == ChatStanding::Accepted
     }
 
     /// True if the contact's key is verified and still valid.
@@ -144,85 +73,131 @@ impl State {
         person.verified && !self.is_revoked(person)
     }
 
-    /// The backend fetches the first list together with the notes.
     pub(super) fn request_chat_list(&mut self) -> Option<Effect> {
-        let list = Some(&mut self.list).filter(|list| list.is_supported)?;
-        list.is_outdated = std::mem::replace(&mut list.is_in_flight, true);
-        let tag = RequestTag::ChatList(DELAY_PER_CHAT * list.chats.len() as u32);
-        (!list.is_outdated).then_some(Effect::Request(Request::ChatList, tag))
+        let is_due = self.list.refresh.start();
+        self.list.drafts.is_overtaken &= !is_due;
+        is_due.then_some(Effect::Request(Request::ChatList, RequestTag::ChatList))
     }
 
-    /// Takes the response, or `None` if the request has failed.
-    pub(super) fn on_chat_list(&mut self, chats: Option<Vec<ChatSummary>>) -> Vec<Effect> {
-        // An event may have overtaken the first list, and no other would follow it.
-        let is_first = !std::mem::replace(&mut self.list.is_supported, true);
-        let is_overtaken = std::mem::take(&mut self.list.is_overtaken);
-        self.list.is_in_flight = false;
-        let mut effects = chats
-            .filter(|_| !is_overtaken)
-            .map(|chats| self.replace_chats(chats))
-            .unwrap_or_default();
-        if is_first || is_overtaken || self.list.is_outdated {
-            effects.extend(self.request_chat_list());
+    pub(super) fn on_chat_list(
+        &mut self,
+        outcome: Result<Vec<ChatSummary>, RequestFailure>,
+    ) -> Vec<Effect> {
+        let mut is_outdated = self.list.refresh.finish();
+        let mut effects = Vec::new();
+        match outcome {
+            Ok(chats) => {
+                is_outdated |= self.list.drafts.is_overtaken;
+                effects = self.replace_chats(chats);
+            }
+            // The node has not seen the request, and would announce no further change.
+            Err(refusal) => is_outdated |= refusal.kind == ErrorKind::Busy,
         }
+        for who in std::mem::take(&mut self.list.added) {
+            if self.people.contains_key(&who) {
+                effects.extend(self.open_new_chat(who));
+            } else if is_outdated {
+                self.list.added.push(who);
+            }
+        }
+        // The notes are merged with the drafts and mutes of a list.
+        if !std::mem::replace(&mut self.list.are_notes_requested, true) {
+            effects.push(super::notes_storage::request_notes());
+        }
+        effects.extend(is_outdated.then(|| self.request_chat_list()).flatten());
+        effects.extend(self.refresh_after_list());
+        effects.extend(self.continue_loading());
+        effects
+    }
+
+    /// Opens a chat that the user has added or joined, as soon as the list has it.
+    pub(super) fn open_new_chat(&mut self, who: PersonId) -> Vec<Effect> {
+        if !self.people.contains_key(&who) {
+            self.list.added.push(who);
+            return Vec::from_iter(self.request_chat_list());
+        }
+        let mut effects = Vec::new();
+        if self.group(&who).is_none() {
+            // If several invites were dropped, the dialog moves on to the next one.
+            if self.dialog == Some(Dialog::Add) && self.next_dropped_invite() {
+                return effects;
+            }
+            self.dialog = None;
+            effects = self.reset_scan();
+        }
+        effects.extend(self.handle_action(Action::Navigate(Page::Chat(who))));
         effects
     }
 
     fn replace_chats(&mut self, chats: Vec<ChatSummary>) -> Vec<Effect> {
-        let known = std::mem::take(&mut self.list.chats).into_iter();
-        let known: BTreeMap<_, _> = known.map(|(who, (_, chat))| (chat.id, who)).collect();
-        let mut effects = self.follow_listed_groups(&chats);
-        for (position, mut chat) in chats.into_iter().enumerate() {
-            let who = PersonId::new(&chat.identity);
-            if let Some(before) =
-                known.get(&chat.id).filter(|before| **before != who && !self.has_successor(before))
-            {
-                effects.extend(self.on_contact_moved(before, &who));
+        let is_first = !std::mem::replace(&mut self.list.is_loaded, true);
+        let was_open = self.open_chat().cloned();
+        let formers = self.follow_listed_key_changes(&chats, is_first);
+        self.read_drafts(&chats);
+
+        let (mut before, mut effects) = (std::mem::take(&mut self.people), Vec::new());
+        let mut greeted = None;
+        for (position, chat) in chats.into_iter().enumerate() {
+            let mut person = Person::from_summary(position, chat);
+            let who = person.id.clone();
+            if who.is_note_to_self() {
+                // Views supply its translated name.
+                person.name.clear();
+                self.list.note_to_self = person;
+                continue;
             }
-            effects.extend(self.read_stored(&who, &chat));
-            // A second copy would outlast the deletion of the draft.
-            chat.draft = None;
-            self.list.chats.insert(who, (position, chat));
+            let known = before.remove(&who);
+            if known.is_none() {
+                effects.extend(self.forget_stranger(&who));
+                // Another client can add the stranger whose page is open.
+                if self.page == Page::Hello(who.clone()) {
+                    greeted =
+                        Some(if person.blocked { Page::Empty } else { Page::Chat(who.clone()) });
+                }
+            }
+            let known = known.as_ref().or_else(|| before.get(formers.get(&who)?));
+            effects.extend(self.follow_notification(known, &person));
+            if self.is_blocked_by_user(&person) && known.is_some_and(|known| !known.blocked) {
+                effects.push(Effect::WithdrawNotification(who.clone()));
+            }
+            self.people.insert(who, person);
+        }
+
+        let moved = formers.into_iter().find(|(_, former)| Some(former) == was_open.as_ref());
+        let page = greeted.or_else(|| moved.map(|(who, _)| Page::Chat(who)));
+        effects.extend(page.into_iter().flat_map(|page| self.navigate(page)));
+        for who in before.into_keys() {
+            // A chat that a new node lacks may have had key changes, which its notes still follow.
+            if !is_first || self.has_successor(&who) {
+                self.release_chat(&who);
+            }
+            effects.push(Effect::WithdrawNotification(who));
+        }
+        if is_first {
+            effects.extend(self.follow_key_changes());
+            effects.extend(self.reopen_chat_after_unlock());
         }
         effects.extend(self.follow_avatars());
-        // The chats whose removal or key change the window has missed.
-        for (who, (draft, _)) in
-            self.list.stored.extract_if(.., |who, _| !self.list.chats.contains_key(who))
-        {
-            self.notes.put_muted(&who, false);
-            if !draft.is_unconfirmed && draft.value == self.notes.whole_draft(&who) {
-                self.notes.put_draft(&who, Draft::default());
-            }
-        }
-        self.notes.changed |= self.are_writes_answered()
-            && self.drafts_unsaved.is_none()
-            && self.list.differs_from(&self.notes);
         effects
     }
 
-    fn read_stored(&mut self, who: &PersonId, chat: &ChatSummary) -> Option<Effect> {
-        let (own, theirs) = (self.notes.whole_draft(who), chat.draft.clone().unwrap_or_default());
-        // The user has typed before the stored draft was known.
-        if !self.list.stored.contains_key(who)
-            && !own.text.is_empty()
-            && !own.text.contains(&theirs.text)
-        {
-            self.notes.prepend_to_draft(who, &theirs.text);
-        }
-        let (draft, muted) = self.list.stored.entry(who.clone()).or_default();
-        if let Some(is_muted) = muted.read(&self.notes.is_muted(who), chat.muted) {
-            self.notes.put_muted(who, is_muted);
-        }
-        let draft = draft.read(&own, theirs)?;
-        self.notes.put_draft(who, draft.clone());
-        if draft.reply_to == own.reply_to {
-            return None;
-        }
-        self.composing.entry(who.clone()).or_default().reply = None;
-        Some(self.resume_reply(who.clone(), draft.reply_to?))
-    }
-
-    fn standing(&self, person: &Person) -> Option<ChatStanding> {
-        self.list.chats.get(&person.id).map(|(_, chat)| chat.standing)
+    /// Moves what the app holds to the new identities in a list. Returns their former ones.
+    fn follow_listed_key_changes(
+        &mut self,
+        chats: &[ChatSummary],
+        is_first: bool,
+    ) -> BTreeMap<PersonId, PersonId> {
+        // After a restore, the same number can belong to another chat.
+        let known = self.people.values().filter(|_| !is_first);
+        let by_id = BTreeMap::from_iter(known.filter_map(|one| Some((one.chat_id?, &one.id))));
+        let changes = chats.iter().filter_map(|chat| {
+            let listed = chat.id.and_then(|id| by_id.get(&id)).map(|who| who.as_str());
+            let named = || chat.contact.as_ref()?.identity_before.as_deref();
+            let former = listed.filter(|former| *former != chat.identity).or_else(named)?;
+            Some((PersonId::new(&chat.identity), PersonId::new(former)))
+        });
+        let changes = BTreeMap::from_iter(changes);
+        changes.iter().for_each(|(now, former)| self.follow_key_change(former, now));
+        changes
     }
 }

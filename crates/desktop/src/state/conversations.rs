@@ -62,11 +62,11 @@ pub struct ExportJob {
 impl State {
     /// Returns a contact, or the other party of "Note to self".
     pub fn person(&self, id: &PersonId) -> Option<&Person> {
-        if id.is_note_to_self() { Some(&self.note_to_self.0) } else { self.people.get(id) }
+        if id.is_note_to_self() { Some(&self.list.note_to_self) } else { self.people.get(id) }
     }
 
-    /// Returns every conversation that the user can write in, including archived and deleted ones:
-    /// pinned ones first, then the most recent, and otherwise by name.
+    /// Returns every conversation that is not blocked, including archived and deleted ones, in the
+    /// order of the engine's list.
     pub fn all_chats(&self) -> Vec<&Person> {
         self.sorted_chats(|_| true)
     }
@@ -83,10 +83,6 @@ impl State {
     /// Returns the archived conversations, in the order of [`Self::all_chats`].
     pub fn archived_chats(&self) -> Vec<&Person> {
         self.sorted_chats(|person| person.chat.archived)
-    }
-
-    pub(super) fn person_mut(&mut self, id: &PersonId) -> Option<&mut Person> {
-        if id.is_note_to_self() { Some(&mut self.note_to_self.0) } else { self.people.get_mut(id) }
     }
 
     pub(super) fn handle_conversation_action(
@@ -150,23 +146,17 @@ impl State {
 
     /// False for a deleted conversation and for an unused "Note to self", unless it is in use.
     fn is_listed(&self, person: &Person) -> bool {
-        let chat = &person.chat;
-        let is_empty = chat.last.is_none() && chat.placeholder_at.is_none();
-        let is_hidden = chat.deleted || person.id.is_note_to_self() && is_empty;
-        !is_hidden
-            || chat.pinned
+        !person.hidden
             || self.open_chat() == Some(&person.id)
             || !self.notes.draft(&person.id).is_empty()
             || self.files.attached(&person.id) > 0
     }
 
     fn sorted_chats(&self, wanted: impl Fn(&Person) -> bool) -> Vec<&Person> {
-        let everybody = self.people.values().chain([&self.note_to_self.0]);
+        let everybody = self.people.values().chain([&self.list.note_to_self]);
         let mut all: Vec<&Person> =
             everybody.filter(|person| !self.is_blocked_by_user(person) && wanted(person)).collect();
-        all.sort_by(|a, b| b.sort_key().cmp(&a.sort_key()).then_with(|| a.name.cmp(&b.name)));
-        // That order stays only with an older node.
-        all.sort_by_cached_key(|person| self.list.position(&person.id));
+        all.sort_by_key(|person| person.position);
         all
     }
 }

@@ -1,13 +1,12 @@
 //! Handling of events from the node and the platform.
 
 use tortalk_node::control::event::{EventLine, NodeEvent};
-use tortalk_node::control::protocol::{ContactLine, ErrorKind, Request};
+use tortalk_node::control::protocol::{ErrorKind, MessageChange, Request, TimelineItem};
 
-use super::timeline::request_conversation;
 use super::{
-    Action, BackendEvent, Backup, CameraState, Dialog, Effect, Findings, NearbyPeer, Notice,
-    NoticeKind, NoticeScope, Page, Person, PersonId, PlatformCommand, ProfileStage,
-    RecoveryOutcome, Reminder, RequestTag, State, direct_links,
+    Action, BackendEvent, Backup, CameraState, Dialog, Effect, Findings, Notice, NoticeKind,
+    NoticeScope, Page, PersonId, PlatformCommand, ProfileStage, RecoveryOutcome, Reminder,
+    RequestTag, State, direct_links,
 };
 use crate::notice_text::NoticeText;
 
@@ -15,9 +14,14 @@ impl State {
     /// Handles a backend event and returns the resulting effects.
     pub fn handle_event(&mut self, news: BackendEvent) -> Vec<Effect> {
         let mut effects = self.apply_event(news);
+        self.drop_closed_chats();
+        effects.extend(self.take_notifications(false));
         self.record_replies();
         self.record_unsent_files();
-        if !self.is_reopening() && std::mem::take(&mut self.lock_is_pending) && self.can_lock() {
+        if !self.is_reopening()
+            && std::mem::take(&mut self.profile.lock_is_pending)
+            && self.can_lock()
+        {
             effects.extend(self.handle_action(Action::Lock));
         }
         effects
@@ -37,12 +41,13 @@ impl State {
             BackendEvent::Stage(stage) => {
                 // A shared node has stopped. The state stays, because it may have unsaved drafts.
                 let is_locked = matches!(stage, ProfileStage::Locked { .. });
-                self.passphrase.is_set |= is_locked;
+                self.profile.passphrase.is_set |= is_locked;
                 // The profile has not reopened, so they were dropped.
-                self.queued_forwards = 0;
-                self.has_lost_shared_node =
-                    is_locked && self.node_is_shared && self.stage == ProfileStage::Open;
-                (self.stage, self.migration, self.is_restarting) = (stage, None, false);
+                self.pending.forwards = 0;
+                self.node.was_lost =
+                    is_locked && self.node.is_shared && self.stage == ProfileStage::Open;
+                (self.stage, self.profile.migration, self.profile.is_restarting) =
+                    (stage, None, false);
                 self.files.opened.clear();
                 if is_locked { self.withdraw_notifications() } else { Vec::new() }
             }
@@ -51,15 +56,15 @@ impl State {
                 vec![Effect::Platform(PlatformCommand::RemoveAutostart)]
             }
             BackendEvent::OpenElsewhere(is_open) => {
-                self.is_open_elsewhere = is_open;
+                self.profile.is_open_elsewhere = is_open;
                 Vec::new()
             }
             BackendEvent::Migration(percent) => {
-                self.migration = Some(percent);
+                self.profile.migration = Some(percent);
                 Vec::new()
             }
             BackendEvent::ReplacedProfiles { all, unprotected } => {
-                (self.replaced_profiles, self.unprotected_profiles) = (all, unprotected);
+                (self.profile.replaced, self.profile.unprotected) = (all, unprotected);
                 Vec::new()
             }
             BackendEvent::Repaired { keeps_copy } => {
@@ -85,13 +90,13 @@ impl State {
                 Vec::new()
             }
             BackendEvent::KeyChange(percent) => {
-                self.key_change = Some(percent);
+                self.profile.key_change = Some(percent);
                 Vec::new()
             }
             BackendEvent::File(event) => self.on_file_event(event),
             BackendEvent::Backup(event) => self.on_backup_event(event),
             BackendEvent::HasPassphrase(is_set) => {
-                self.passphrase.is_set = is_set;
+                self.profile.passphrase.is_set = is_set;
                 Vec::new()
             }
             // These were in flight when the profile was locked, closed or erased.
@@ -109,12 +114,16 @@ impl State {
                 Vec::new()
             }
             BackendEvent::Opening(folder) => {
-                self.folder = Some(folder);
+                self.profile.folder = Some(folder);
                 Vec::new()
             }
             BackendEvent::Opened { shared } => {
-                (self.node_is_shared, self.migration) = (shared, None);
+                (self.node.is_shared, self.profile.migration) = (shared, None);
                 self.on_profile_opened()
+            }
+            BackendEvent::NodeLacksChatState => {
+                self.node.lacks_chat_state = true;
+                Vec::new()
             }
             BackendEvent::Node(line) => {
                 let affects_routes = self.may_change_routes(&line.event);
@@ -135,9 +144,9 @@ impl State {
             BackendEvent::Response(RequestTag::RouteStep, Ok(response)) => {
                 self.on_route_step(response)
             }
-            // Stale page: the user has since jumped to another part of the conversation.
-            BackendEvent::Response(RequestTag::Page(who, .., part), _)
-                if self.threads.get(&who).is_none_or(|thread| thread.generation != part) =>
+            // Stale page: the user has since jumped to another range or conversation.
+            BackendEvent::Response(RequestTag::Page { generation, .. }, _)
+                if generation != self.thread.generation =>
             {
                 Vec::new()
             }
@@ -154,7 +163,7 @@ impl State {
                 self.findings.busy = false;
                 // The error of a page is not seen after the user has left it or locked the app.
                 let is_unseen = self.is_changing_profile()
-                    && (self.page != Page::Settings || self.lock_is_pending);
+                    && (self.page != Page::Settings || self.profile.lock_is_pending);
                 if about == NoticeScope::Page {
                     self.end_profile_change();
                 }
@@ -182,15 +191,15 @@ impl State {
                 Vec::new()
             }
             BackendEvent::HasCamera(has_camera) => {
-                self.has_camera = has_camera;
+                self.host.has_camera = has_camera;
                 Vec::new()
             }
             BackendEvent::CanNotify(can_notify) => {
-                self.notifier_missing = !can_notify;
+                self.host.notifier_missing = !can_notify;
                 Vec::new()
             }
             BackendEvent::NodeStalled(is_stalled) => {
-                self.node_is_stalled = is_stalled;
+                self.node.is_stalled = is_stalled;
                 Vec::new()
             }
             BackendEvent::ScanFinished => {
@@ -208,13 +217,13 @@ impl State {
                 let newest = newest.filter(|_| self.open_chat() == Some(&who));
                 let mut effects = self.bring_up_chat(who.clone());
                 if let Some(item) = newest {
-                    effects.extend(self.load_around(&who, item.message.row, Some(*item)));
+                    effects.extend(self.load_around(&who, item.message.row, Some(item)));
                 }
                 effects
             }
             BackendEvent::Invite(invite) => self.handle_action(Action::Invite(invite)),
             BackendEvent::Autostart(autostart) => {
-                self.autostart = autostart;
+                self.host.autostart = autostart;
                 Vec::new()
             }
             BackendEvent::Sheet(sheet) => {
@@ -244,8 +253,7 @@ impl State {
             Some(_) => self.handle_action(Action::CloseDialog),
             None => Vec::new(),
         };
-        let asks = self.requests.iter().any(|request| request.identity == who.as_str());
-        let page = if asks { Page::Request(who) } else { Page::Chat(who) };
+        let page = if self.has_request_from(&who) { Page::Request(who) } else { Page::Chat(who) };
         effects.extend(self.handle_action(Action::Navigate(page)));
         effects
     }
@@ -266,13 +274,13 @@ impl State {
     /// Returns true while the backend works on the profile's keys. It reopens the profile or shows
     /// a sheet when it is done, either of which would replace the lock screen.
     pub(super) const fn is_changing_profile(&self) -> bool {
-        self.passphrase.is_changing || (self.recovery.busy && self.recovery.sheet.is_none())
+        self.profile.passphrase.is_changing || (self.recovery.busy && self.recovery.sheet.is_none())
     }
 
     /// Returns true while the backend closes and reopens the profile. Another such operation has to
     /// wait, because their results cannot be told apart.
     pub const fn is_reopening(&self) -> bool {
-        self.is_restarting || self.is_changing_profile()
+        self.profile.is_restarting || self.is_changing_profile()
     }
 
     /// Reports the success of a passphrase change or a recovery operation.
@@ -286,9 +294,9 @@ impl State {
             self.drop_restore_advice("backup-restored-sheet");
         }
         self.recovery.outcome = self.recovery.on_success.or(self.recovery.outcome);
-        if self.passphrase.is_changing {
+        if self.profile.passphrase.is_changing {
             self.drop_restore_advice("backup-restored-passphrase");
-            let line = NoticeText::Message(if self.passphrase.is_set {
+            let line = NoticeText::Message(if self.profile.passphrase.is_set {
                 "settings-passphrase-saved"
             } else {
                 "settings-passphrase-removed"
@@ -299,127 +307,42 @@ impl State {
 
     /// Clears the busy flags after a passphrase change or a recovery operation.
     const fn end_profile_change(&mut self) {
-        self.passphrase.is_changing = false;
+        self.profile.passphrase.is_changing = false;
         (self.recovery.busy, self.recovery.on_success) = (false, None);
-        self.key_change = None;
+        self.profile.key_change = None;
     }
 
     fn on_node_event(&mut self, line: EventLine) -> Vec<Effect> {
         // req: REQ-29
-        if matches!(line.event, NodeEvent::RelayAdopted { .. }) && !self.list.is_supported {
+        if matches!(line.event, NodeEvent::RelayAdopted { .. }) && self.node.lacks_chat_state {
             self.remind(Reminder::RelayAdopted);
         }
-        match line.event {
-            NodeEvent::Received { message } => {
-                let effects = self.on_message_received(*message);
-                self.hold_for_album(effects)
+        match line.event.for_any_chat() {
+            NodeEvent::ViewsChanged { .. } => self.on_views_changed(),
+            NodeEvent::MessageChanged { change, item } => {
+                self.on_message_changed(change, &item);
+                Vec::new()
             }
-            NodeEvent::MessageChanged { change, item } => self.on_message_changed(change, &item),
             NodeEvent::MessageDeleted { identity, message_id } => {
-                self.on_message_deleted(&PersonId::new(&identity), &message_id)
-            }
-            NodeEvent::Conversation { conversation } => {
-                self.on_conversation(*conversation);
+                self.release_message(&PersonId::new(&identity), &message_id);
+                self.selection.iter_mut().for_each(|selection| _ = selection.remove(&message_id));
                 Vec::new()
             }
             NodeEvent::ConversationCleared { identity } => {
-                self.on_conversation_cleared(&PersonId::new(&identity))
-            }
-            NodeEvent::State { message_id, identity, state, peers, .. } => {
-                let who = PersonId::new(&identity);
-                let mut orders = self.fetch_if_unknown(&who, &message_id);
-                orders.extend(self.on_delivery_state(&who, &message_id, &state, peers));
-                // The contact request may have ended, or a new one may have begun.
-                let is_pending = self.people.get(&who).is_some_and(|person| !person.has_card);
-                orders.extend(is_pending.then(|| request_conversation(&who)));
-                orders
-            }
-            NodeEvent::PeerUp { identity, contact } => {
-                let mut orders =
-                    self.on_presence(&PersonId::new(&identity), contact.is_some(), true);
-                orders.extend(self.refresh_routes());
-                orders
-            }
-            NodeEvent::PeerDown { identity, contact } => {
-                let mut orders =
-                    self.on_presence(&PersonId::new(&identity), contact.is_some(), false);
-                orders.extend(self.refresh_routes());
-                orders
-            }
-            NodeEvent::PeerNamed { identity, own_name } => {
-                if let Some(near) = self.nearby.get_mut(&PersonId::new(&identity)) {
-                    near.name = own_name;
-                }
+                self.release_messages(&PersonId::new(&identity));
                 Vec::new()
             }
-            NodeEvent::ViewsChanged { .. } => self.on_views_changed(),
-            NodeEvent::WantsContact { .. } => {
-                vec![Effect::Request(Request::Nearby, RequestTag::Nearby)]
-            }
-            NodeEvent::ContactRequest { request } => {
-                let who = PersonId::new(&request.identity);
-                // The sender's node repeats a request by itself when its card changes.
-                let is_repeated = self.requests.iter().any(|other| {
-                    (&other.identity, &other.text) == (&request.identity, &request.text)
-                        && other.stored_at < request.stored_at
-                });
-                self.requests.retain(|other| other.identity != request.identity);
-                self.requests.push(request);
-                if self.page == Page::Hello(who.clone()) {
-                    self.page = Page::Request(who.clone());
-                }
-                Vec::from_iter((!is_repeated).then(|| Effect::notify_of_request(who)))
-            }
-            NodeEvent::RequestRemoved { identity } => {
-                let who = PersonId::new(&identity);
-                self.requests.retain(|request| request.identity != identity);
-                if self.page == Page::Request(who.clone()) {
-                    self.page = Page::Empty;
-                }
-                vec![Effect::WithdrawNotification(who)]
+            // The link and the relays in the card decide where a file can be stored.
+            NodeEvent::PeerUp { identity, .. } | NodeEvent::PeerDown { identity, .. } => {
+                let limits = self.request_file_limits(&PersonId::new(&identity));
+                limits.into_iter().chain(self.refresh_routes()).collect()
             }
             NodeEvent::Contact { contact } => {
-                let who = self.upsert_contact(&contact);
-                let before = contact.identity_before.as_deref().map(PersonId::new);
-                let before = before
-                    .filter(|one| self.people.contains_key(one) || self.open_chat() == Some(one));
-                let moved = before.map(|before| self.on_contact_moved(&before, &who));
-                // Standing and card decide which actions are available.
-                let is_blocked =
-                    self.people.get(&who).is_some_and(|one| self.is_blocked_by_user(one));
-                // Another client can add the stranger whose page is open.
-                let chat = (self.page == Page::Hello(who.clone())).then(|| {
-                    self.navigate(if is_blocked { Page::Empty } else { Page::Chat(who.clone()) })
-                });
-                [request_conversation(&who)]
-                    .into_iter()
-                    .chain(moved.into_iter().chain(chat).flatten())
-                    .chain(self.request_contact_relays())
-                    // The card names the relays that can store a file.
-                    .chain(self.request_file_limits(&who))
-                    .chain(is_blocked.then_some(Effect::WithdrawNotification(who)))
-                    .collect()
+                Vec::from_iter(self.request_file_limits(&PersonId::new(&contact.identity)))
             }
             // This is also the only event about the state of an adopted relay.
             NodeEvent::ContactRelay {} if !self.relays().iter().any(|relay| relay.adopted) => {
                 self.request_contact_relays().into_iter().collect()
-            }
-            NodeEvent::ContactRevoked { identity, .. } => {
-                self.problems.on_revoked(PersonId::new(&identity));
-                Vec::new()
-            }
-            NodeEvent::ContactRemoved { identity } => {
-                let who = PersonId::new(&identity);
-                self.on_contact_removed(&who);
-                // After a key change, nothing would refer to the old identity's notification.
-                let nearby = Effect::Request(Request::Nearby, RequestTag::Nearby);
-                vec![nearby, Effect::WithdrawNotification(who)]
-            }
-            NodeEvent::Gap { identity, missing, .. } => {
-                if let Some(person) = self.people.get_mut(&PersonId::new(&identity)) {
-                    person.missing = missing;
-                }
-                Vec::new()
             }
             NodeEvent::Safety(safety) => {
                 self.safety = safety;
@@ -452,32 +375,39 @@ impl State {
             }
             NodeEvent::StoreWorks => {
                 self.drop_notice(&NoticeScope::Store);
-                self.retry_reads().into_iter().chain(self.request_problems()).collect()
+                self.retry_reads()
             }
             NodeEvent::SettingsUnsaved => {
-                self.settings_unsaved = true;
+                self.node.settings_unsaved = true;
                 Vec::new()
             }
             NodeEvent::SettingsSaved => {
-                self.settings_unsaved = false;
+                self.node.settings_unsaved = false;
                 self.notice.take_if(|notice| {
                     matches!(notice.line, NoticeText::Detailed("error-settings-save", _))
                 });
                 Vec::new()
             }
-            NodeEvent::Group { group: Some(group), .. } => {
-                self.on_group(*group);
-                Vec::new()
-            }
-            NodeEvent::Group { identity, .. } => vec![self.on_group_gone(PersonId::new(&identity))],
-            NodeEvent::GroupItem { change, item } => self.on_group_item(change, &item),
-            event @ NodeEvent::GroupItemDeleted { .. } => {
-                self.on_node_event(EventLine { at: line.at, event: event.for_any_chat() })
-            }
             NodeEvent::Phones {} => vec![super::phones::request()],
             NodeEvent::DirectLink { link } => self.on_direct_link(link),
             NodeEvent::Missed { .. } => self.refresh_all(),
             _ => Vec::new(),
+        }
+    }
+
+    fn on_message_changed(&mut self, change: MessageChange, new: &TimelineItem) {
+        self.files.on_item_changed(new);
+        if change == MessageChange::Deleted {
+            self.release_message(&PersonId::new(&new.message.identity), &new.message.message_id);
+        }
+        // The progress of a transfer is too frequent for `views_changed`, so its event has the new
+        // view. A late event cannot undo a deletion or the transfer's end, which change the state.
+        let stage = |item: &TimelineItem| Some((item.message.row, item.file.as_ref()?.state));
+        if change == MessageChange::File && new.file.is_some() {
+            let listed = self.files.gallery.iter_mut().flat_map(|gallery| &mut gallery.items);
+            let shown = self.thread.messages.iter_mut().chain(listed);
+            shown.filter(|item| stage(item) == stage(new)).for_each(|item| item.clone_from(new));
+            self.thread.apply_marks();
         }
     }
 
@@ -498,7 +428,7 @@ impl State {
         effects.extend(self.refresh_routes());
         effects.extend(self.request_relay_operators());
         // The settings ask the user to delete them.
-        if !self.replaced_profiles.is_empty() {
+        if !self.profile.replaced.is_empty() {
             effects.push(Effect::ListReplacedProfiles);
         }
         effects
@@ -519,87 +449,5 @@ impl State {
     /// when connections open or close.
     fn refresh_routes(&self) -> Option<Effect> {
         (self.page == Page::Safety).then_some(Effect::Request(Request::Safety, RequestTag::Safety))
-    }
-
-    fn on_presence(&mut self, who: &PersonId, is_contact: bool, here: bool) -> Vec<Effect> {
-        if let Some(person) = self.people.get_mut(who) {
-            person.linked = here;
-            return self.request_file_limits(who).into_iter().collect();
-        }
-        if is_contact {
-            return self.request_contact(who);
-        }
-        if here {
-            let near = NearbyPeer { id: who.clone(), name: String::new(), wants_contact: false };
-            self.nearby.entry(who.clone()).or_insert(near);
-        } else {
-            self.nearby.remove(who);
-        }
-        Vec::new()
-    }
-
-    pub(super) fn request_contact(&mut self, who: &PersonId) -> Vec<Effect> {
-        if !self.pending_lookups.insert(who.clone()) {
-            return Vec::new();
-        }
-        let request = Request::Contact { who: who.as_str().to_owned() };
-        vec![Effect::Request(request, RequestTag::Person(who.clone()))]
-    }
-
-    pub(super) fn upsert_contact(&mut self, line: &ContactLine) -> PersonId {
-        let who = PersonId::new(&line.identity);
-        let before = self.people.remove(&who);
-        let chat = before.map(|person| person.chat).unwrap_or_default();
-        self.people.insert(who.clone(), Person::from_line(line, chat));
-        // The event that reports the change can be later than the first message, or be missed.
-        if let Some(before) = &line.identity_before {
-            self.follow_key_change(&PersonId::new(before), &who);
-        }
-        self.nearby.remove(&who);
-        self.requests.retain(|request| request.identity != who.as_str());
-        who
-    }
-
-    pub(super) fn on_contact_removed(&mut self, who: &PersonId) {
-        self.people.remove(who);
-        self.list.transfer(who, None);
-        self.direct_links.remove(who);
-
-        self.notes.resend_warnings.remove(who.as_str());
-        self.threads.remove(who);
-        self.files.forget_conversation(who);
-        self.composing.remove(who);
-        self.notes.drafts.remove(who.as_str());
-        self.notes.muted.remove(who.as_str());
-        self.notes.used.remove(who.as_str());
-        self.notes.blocked_names.remove(who.as_str());
-        self.notes.changed = true;
-        let is_theirs = |page: &Page| match page {
-            Page::Chat(of) | Page::Contact(of) | Page::Media(of) => of == who,
-            _ => false,
-        };
-        self.back_stack.retain(|page| !is_theirs(page));
-        // A key change removes the old identity too, whose safety number must not stay on screen.
-        if let Some(
-            Dialog::Verify(of)
-            | Dialog::Rename(of)
-            | Dialog::Remove(of)
-            | Dialog::Block(of)
-            | Dialog::Timer(of),
-        ) = &self.dialog
-            && of == who
-        {
-            let reason = match self.dialog {
-                Some(Dialog::Rename(_)) => Some("chat-interrupted-contact"),
-                _ if self.has_successor(who) => Some("chat-interrupted-key"),
-                // The event can precede the response to the user's own removal.
-                Some(Dialog::Remove(_)) => None,
-                _ => Some("chat-interrupted-removed"),
-            };
-            self.dialog = reason.map(Dialog::Interrupted);
-        }
-        if is_theirs(&self.page) {
-            self.page = Page::Empty;
-        }
     }
 }

@@ -11,8 +11,8 @@ use tortalk_node::control::protocol::{
 
 use super::retries::Operation;
 use super::{
-    DeleteScope, Dialog, Effect, NoticeScope, Page, PersonId, PlatformCommand, ProfileStage,
-    RequestFailure, RequestTag, State,
+    Action, DeleteScope, Dialog, Effect, NoticeScope, Page, PersonId, PlatformCommand,
+    ProfileStage, RequestFailure, RequestTag, State,
 };
 use crate::notice_text::NoticeText;
 use crate::picture::{Frames, Shared};
@@ -297,8 +297,10 @@ pub enum FileTag {
     Gallery {
         /// The list that has asked for it.
         number: u64,
-        /// True for its first page.
-        is_newest: bool,
+        /// The row above the page; `None` for the newest.
+        before: Option<u64>,
+        /// True if it replaces loaded items.
+        is_refresh: bool,
     },
 }
 
@@ -316,11 +318,6 @@ pub const fn is_unfinished(file: &FileLine) -> bool {
 /// True if removing a file would erase its content, which is not so for one kept in a folder.
 pub const fn is_erasable(file: &FileLine) -> bool {
     is_removable(file) && file.path.is_none()
-}
-
-/// True for a download that the app has found missing from its folder.
-pub(super) fn is_displaced(file: &FileLine) -> bool {
-    file.state == FileState::Removed && file.path.is_some()
 }
 
 impl Files {
@@ -354,9 +351,6 @@ impl Files {
         self.media.retain(|key| key.id != id);
         self.saved.remove(id);
         self.opened.remove(id);
-        if let Some(gallery) = &mut self.gallery {
-            gallery.items.retain(|item| item.message.message_id != id);
-        }
         self.playback.take_if(|playback| playback.id == id);
         self.storage.items.retain(|item| item.message.message_id != id);
     }
@@ -367,7 +361,6 @@ impl Files {
         self.playback.take_if(|playback| playback.who == *who);
         self.saved.retain(|_, saved| saved.who != *who);
         self.opened.retain(|_, opened| opened.who != *who);
-        self.gallery.take_if(|gallery| gallery.who == *who);
         self.storage.items.retain(|item| item.message.identity != who.as_str());
     }
 
@@ -416,13 +409,13 @@ impl Files {
 }
 
 impl State {
-    /// Finds a message in the loaded range, in the gallery, or as the newest of its conversation.
+    /// Finds a message in the loaded range, in the gallery, or in the notification of its chat.
     pub fn find_item(&self, who: &PersonId, id: &str) -> Option<&TimelineItem> {
-        let newest = || self.person(who)?.chat.last.as_deref();
-        let loaded = self.threads.get(who).and_then(|thread| thread.in_view().0.find(id));
-        let listed =
-            || self.gallery_of(who)?.items.iter().find(|item| item.message.message_id == id);
-        loaded.or_else(listed).or_else(newest).filter(|item| item.message.message_id == id)
+        let loaded = self.thread_of(who).and_then(|thread| thread.in_view().0.find(id));
+        let listed = self.gallery_of(who).into_iter().flat_map(|gallery| &gallery.items);
+        let notified = self.person(who).and_then(|person| person.notification.as_ref());
+        let mut others = listed.chain(notified.map(|notification| &notification.item));
+        loaded.or_else(|| others.find(|item| item.message.message_id == id))
     }
 
     /// Returns those of the open chat's messages that have a file.
@@ -487,6 +480,22 @@ impl State {
             }
         };
         vec![Effect::Request(request, tag)]
+    }
+
+    fn use_album(
+        &mut self,
+        who: PersonId,
+        purpose: AlbumUse,
+        items: Vec<TimelineItem>,
+    ) -> Vec<Effect> {
+        let ids = Vec::from_iter(items.into_iter().map(|item| item.message.message_id));
+        let has_moved_on = self.dialog.is_some() || self.open_chat() != Some(&who);
+        self.handle_action(match purpose {
+            AlbumUse::Save => Action::File(who, FileAction::SaveAll(ids)),
+            _ if has_moved_on => return Vec::new(),
+            AlbumUse::Forward => Action::OpenDialog(Dialog::Forward(ids)),
+            AlbumUse::Delete(scope) => Action::OpenDialog(Dialog::DeleteMessages(who, ids, scope)),
+        })
     }
 
     /// Drops the reason for which a paste did nothing, once the user has gone on.
@@ -573,8 +582,8 @@ impl State {
         let is_storage = self.page == Page::Storage;
         match (tag, outcome) {
             (FileTag::Limits(who), outcome) => self.on_file_limits(who, outcome),
-            (FileTag::Gallery { number, is_newest }, outcome) => {
-                self.on_gallery_page((number, is_newest), outcome);
+            (FileTag::Gallery { number, before, is_refresh }, outcome) => {
+                return Vec::from_iter(self.on_gallery_page((number, before, is_refresh), outcome));
             }
             (FileTag::Control(who), Ok(_)) => {
                 self.drop_file_error(&who);
@@ -613,22 +622,11 @@ impl State {
             return Vec::new();
         }
         let query = self.files.storage.query.clone();
-        // An older node has no groups, and does not know the requests that include them.
-        let has_groups = !self.groups.is_empty();
-        let list = Request::Files {
-            with: query
-                .with
-                .as_ref()
-                .map(PersonId::selector)
-                .or_else(|| has_groups.then(|| ALL_CHATS.to_owned())),
-            before: query.before,
-            limit: Some(STORAGE_PAGE_SIZE),
-        };
+        let with = query.with.as_ref().map_or_else(|| ALL_CHATS.to_owned(), PersonId::selector);
+        let (with, limit) = (Some(with), Some(STORAGE_PAGE_SIZE));
+        let list = Request::Files { with, before: query.before, limit };
         vec![
-            Effect::Request(
-                if has_groups { Request::AllStorage } else { Request::Storage },
-                RequestTag::File(FileTag::Usage),
-            ),
+            Effect::Request(Request::AllStorage, RequestTag::File(FileTag::Usage)),
             Effect::Request(list, RequestTag::File(FileTag::List(query))),
         ]
     }
@@ -675,7 +673,7 @@ impl State {
     }
 }
 
-impl From<FileCommand> for super::Action {
+impl From<FileCommand> for Action {
     fn from(command: FileCommand) -> Self {
         Self::Platform(PlatformCommand::File(command))
     }

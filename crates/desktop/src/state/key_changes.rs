@@ -4,8 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use tortalk_node::control::protocol::Request;
 
-use super::timeline::request_unread;
-use super::{Action, Dialog, Effect, Page, PersonId, RequestTag, State};
+use super::{Dialog, Effect, PersonId, RequestTag, State};
 
 /// The key changes that this session knows of.
 #[derive(Debug, Default)]
@@ -17,23 +16,9 @@ pub(super) struct Successors {
 }
 
 impl State {
-    /// Moves the open page and all else to a contact's new identity.
-    pub(super) fn on_contact_moved(&mut self, before: &PersonId, now: &PersonId) -> Vec<Effect> {
-        self.follow_key_change(before, now);
-
-        let chats = Effect::Request(Request::Conversations, RequestTag::Chats);
-        let mut orders = vec![chats, request_unread(now.clone())];
-        // The results name the old identity.
-        orders.extend(self.request_search());
-        if self.open_chat() == Some(before) {
-            orders.extend(self.handle_action(Action::Navigate(Page::Chat(now.clone()))));
-        }
-        orders
-    }
-
     /// True if `who` is a former identity of a contact.
     pub(super) fn has_successor(&self, who: &PersonId) -> bool {
-        self.successors.known.contains_key(who)
+        self.list.successors.known.contains_key(who)
     }
 
     /// True if the contact who had the identity `before` has changed it to `now`.
@@ -46,7 +31,7 @@ impl State {
     /// Updates the identity in the result of a request, a file dialog or background work, during
     /// which the contact's key may have changed.
     pub(crate) fn follow_successor(&self, who: &mut PersonId) {
-        let known = &self.successors.known;
+        let known = &self.list.successors.known;
         let later = std::iter::successors(known.get(who), |who| known.get(who));
         if let Some(latest) = later.take(known.len()).last() {
             who.clone_from(latest);
@@ -56,15 +41,15 @@ impl State {
     /// Moves the notes of contacts whose key changed before the notes were loaded. A contact line
     /// names one former identity at most, so the node is asked about any that remain unknown.
     pub(super) fn follow_key_changes(&mut self) -> Vec<Effect> {
-        for before in self.successors.known.clone().into_keys() {
+        for before in self.list.successors.known.clone().into_keys() {
             let mut now = before.clone();
             self.follow_successor(&mut now);
             self.follow_key_change(&before, &now);
         }
         let held = self.notes.identities().chain(self.files.outboxes.keys().cloned());
         let unknown: Vec<_> = held.filter(|who| self.person(who).is_none()).collect();
-        let is_new =
-            |who: &PersonId| !who.is_note_to_self() && self.successors.asked.insert(who.clone());
+        let asked = &mut self.list.successors.asked;
+        let is_new = |who: &PersonId| asked.insert(who.clone());
         let request = |who: PersonId| {
             Effect::Request(Request::Successor { who: who.selector() }, RequestTag::Successor(who))
         };
@@ -73,7 +58,7 @@ impl State {
 
     /// Applies the node's answer about an identity. It is `None` for one that is not a contact's.
     pub(super) fn on_successor(&mut self, before: &PersonId, now: Option<PersonId>) {
-        self.successors.asked.remove(before);
+        self.list.successors.asked.remove(before);
         match now {
             Some(now) => self.follow_key_change(before, &now),
             None if self.person(before).is_none() => drop(self.files.outboxes.remove(before)),
@@ -83,7 +68,7 @@ impl State {
 
     /// True while a muted contact may turn out to have another identity.
     pub(super) fn is_following_muted(&self) -> bool {
-        self.successors.asked.iter().any(|who| self.notes.is_muted(who))
+        self.list.successors.asked.iter().any(|who| self.notes.is_muted(who))
     }
 
     /// Moves what only the app knows of a contact to their new identity.
@@ -91,9 +76,9 @@ impl State {
         if before == now {
             return;
         }
-        self.successors.known.insert(before.clone(), now.clone());
+        self.list.successors.known.insert(before.clone(), now.clone());
         self.notes.transfer(before, now);
-        self.list.transfer(before, Some(now));
+        self.list.drafts.transfer(before, now);
         self.files.transfer_unsent(before, now);
         if let Some(composing) = self.composing.remove(before) {
             self.composing.insert(now.clone(), composing);
@@ -113,7 +98,7 @@ impl State {
             ) => Some(who),
             _ => None,
         };
-        let all = [in_dialog, self.chat_before_lock.as_mut(), self.search.with.as_mut()];
+        let all = [in_dialog, self.profile.chat_before_lock.as_mut(), self.search.with.as_mut()];
         for who in all.into_iter().flatten().filter(|who| *who == before) {
             who.clone_from(now);
         }

@@ -1,16 +1,14 @@
 //! User actions on messages: reply, react, edit, forward, select and delete.
 //!
-//! The node reports the result of each as an event, so a successful response changes nothing here.
+//! The node announces that its views have changed, so a successful response changes nothing here.
 
 use std::collections::BTreeSet;
 
 use tortalk_node::control::protocol::{
-    Author, ContentKind, DeliveryState, ErrorKind, Quote, Request, TimelineItem,
+    Author, ContentKind, ErrorKind, MessageAction as Offered, Quote, Request, TimelineItem,
 };
 
-use super::{
-    Effect, LoadState, Notice, NoticeKind, NoticeScope, PersonId, RequestFailure, RequestTag, State,
-};
+use super::{Effect, Notice, NoticeKind, NoticeScope, PersonId, RequestFailure, RequestTag, State};
 use crate::notice_text::NoticeText;
 
 /// A forward with a larger file runs in the background, so that later messages need not wait while
@@ -87,10 +85,20 @@ pub struct Edit {
 }
 
 impl Composing {
-    /// Returns the ids of the messages whose text the composer shows.
-    pub(super) fn target_ids(&self) -> impl Iterator<Item = &str> {
-        let reply = self.reply.iter().map(|reply| reply.message_id.as_str());
-        reply.chain(self.edit.iter().map(|edit| edit.message_id.as_str()))
+    /// Makes the draft a reply to a message whose quote has yet to be fetched, or no reply.
+    pub(super) fn reply_to_id(&mut self, id: Option<String>) {
+        self.reply = id.map(|id| {
+            let mut quote = Quote::default();
+            quote.message_id = id;
+            quote
+        });
+    }
+
+    /// Drops the text of the quote, which a closed chat does not keep up to date.
+    pub(super) fn drop_quote(&mut self) {
+        if let Some(quote) = self.reply.take_if(|quote| quote.row.is_some()) {
+            self.reply_to_id(Some(quote.message_id));
+        }
     }
 }
 
@@ -147,7 +155,7 @@ impl State {
             MessageAction::React { id, emoji } => {
                 return vec![tagged(Request::React { id, emoji })];
             }
-            MessageAction::ShowQuoted(id) => return self.jump_to_quote(&who, id),
+            MessageAction::ShowQuoted(id) => return Vec::from_iter(self.jump_to_quote(&who, id)),
             MessageAction::ToggleSelected(id) => {
                 let selection = self.selection.get_or_insert_with(BTreeSet::new);
                 if !selection.remove(&id) {
@@ -159,8 +167,8 @@ impl State {
             MessageAction::Forward(ids, recipients) => return self.forward(&ids, &recipients),
             MessageAction::Delete(ids) => {
                 (self.dialog, self.selection) = (None, None);
-                let requests = ids.into_iter().flat_map(|id| self.deletion_requests(&who, id));
-                return requests.map(tagged).collect();
+                let requests = ids.into_iter().filter(|id| self.check_deletion(&who, id));
+                return requests.map(|id| tagged(Request::Delete { id })).collect();
             }
             MessageAction::DeleteForEveryone(ids) => {
                 (self.dialog, self.selection) = (None, None);
@@ -173,24 +181,15 @@ impl State {
         Vec::new()
     }
 
-    /// Returns the requests that delete a message here. The node refuses to delete a contact
-    /// request or a timer change that it is still sending.
-    fn deletion_requests(&mut self, who: &PersonId, id: String) -> Vec<Request> {
-        use DeliveryState::{AtRelay, Handed, Queued, WaitingForKey};
-        let undelivered = self.loaded(who, &id).filter(|item| {
-            matches!(item.message.delivery_state(), Some(Queued | WaitingForKey | Handed | AtRelay))
-        });
-        match undelivered {
-            Some(item) if item.message.request => {
-                vec![Request::Cancel { id: id.clone() }, Request::Delete { id }]
-            }
-            Some(item) if item.kind == ContentKind::Timer => {
-                let line = NoticeText::Message("view-delete-timer-pending");
-                self.show_error(NoticeScope::Chat(who.clone()), line);
-                Vec::new()
-            }
-            _ => vec![Request::Delete { id }],
+    /// Returns false, and shows the reason, for a timer change that the node refuses to delete.
+    fn check_deletion(&mut self, who: &PersonId, id: &str) -> bool {
+        let timer = self.loaded(who, id).filter(|item| item.kind == ContentKind::Timer);
+        let is_refused = timer.is_some_and(|item| !item.view().permits(Offered::Delete, 0));
+        if is_refused {
+            let line = NoticeText::Message("view-delete-timer-pending");
+            self.show_error(NoticeScope::Chat(who.clone()), line);
         }
+        !is_refused
     }
 
     /// Copies the targets of the replies in progress to the notes.
@@ -203,31 +202,57 @@ impl State {
         self.notes.replies = replies;
     }
 
-    /// Resumes the replies in the notes, and requests the messages that they quote.
-    pub(super) fn resume_replies(&mut self) -> Vec<Effect> {
-        let replies = self.notes.replies.clone().into_iter();
-        replies.map(|(who, id)| self.resume_reply(PersonId::new(&who), id)).collect()
+    /// Resumes the replies in the notes.
+    pub(super) fn resume_replies(&mut self) {
+        for (who, id) in &self.notes.replies {
+            self.composing.entry(PersonId::new(who)).or_default().reply_to_id(Some(id.clone()));
+        }
     }
 
-    /// Makes a draft a reply to a message of which only the id is known, and requests its quote.
-    pub(super) fn resume_reply(&mut self, who: PersonId, id: String) -> Effect {
-        let reply = &mut self.composing.entry(who.clone()).or_default().reply;
-        reply.get_or_insert_default().message_id.clone_from(&id);
-        Effect::Request(Request::Item { id: id.clone() }, RequestTag::Recheck(who, id))
+    /// Requests the messages whose text a composer holds: those being edited, and the open chat's
+    /// quote.
+    pub(super) fn request_composer_targets(&self) -> Vec<Effect> {
+        let requests = self.composing.iter().flat_map(|(who, Composing { reply, edit, .. })| {
+            let reply = reply.iter().filter(|_| self.thread_of(who).is_some());
+            let ids =
+                reply.map(|one| &one.message_id).chain(edit.iter().map(|one| &one.message_id));
+            ids.map(|id| {
+                let tag = RequestTag::ComposerTarget(who.clone(), id.clone());
+                Effect::Request(Request::Item { id: id.clone() }, tag)
+            })
+        });
+        requests.collect()
+    }
+
+    /// Replaces the composer's copy of a message.
+    pub(super) fn on_composer_target(&mut self, who: &PersonId, item: &TimelineItem) {
+        let id = &item.message.message_id;
+        if item.kind == ContentKind::Deleted {
+            return self.release_message(who, id);
+        }
+        let Some(Composing { reply, reply_author, edit }) = self.composing.get_mut(who) else {
+            return;
+        };
+        if let Some(reply) = reply.as_mut().filter(|reply| reply.message_id == *id) {
+            (*reply, *reply_author) = (item.quote(), item.view().author.clone());
+        }
+        if let Some(edit) = edit.as_mut().filter(|edit| edit.message_id == *id) {
+            edit.original = item.message.text.clone().unwrap_or_default();
+        }
     }
 
     /// Returns the request that sends the composer's text, as a reply if it is one.
     pub(super) fn send_draft(&mut self, to: PersonId, text: String) -> Effect {
-        self.texts_in_flight += 1;
+        self.pending.texts += 1;
         let reply = self.composing.get_mut(&to).and_then(|composing| composing.reply.take());
         send(to, text, reply.map(|reply| reply.message_id))
     }
 
     /// True if a message that the user has sent may not be in the loaded conversation yet.
     pub fn is_storing(&self, who: &PersonId) -> bool {
-        self.texts_in_flight > 0
+        self.pending.texts > 0
             || self.files.outboxes.get(who).is_some_and(|outbox| outbox.sending() > 0)
-            || self.threads.get(who).is_some_and(|thread| thread.since == LoadState::Loading)
+            || self.thread_of(who).is_some_and(|thread| thread.is_refreshing())
     }
 
     /// Puts a rejected edit back into the composer, so that its text is not lost.
@@ -255,7 +280,7 @@ impl State {
             let count = u32::try_from(recipients.len()).unwrap_or(u32::MAX);
             self.notes.forwarding = self.notes.forwarding.saturating_add(count);
             if self.is_reopening() {
-                self.queued_forwards = self.queued_forwards.saturating_add(count);
+                self.pending.forwards = self.pending.forwards.saturating_add(count);
             }
             self.notes.changed = true;
             let save = self.write_notes();
@@ -273,7 +298,7 @@ impl State {
     }
 
     pub(super) fn on_slow_forward_ended(&mut self) -> Vec<Effect> {
-        self.queued_forwards = self.queued_forwards.saturating_sub(1);
+        self.pending.forwards = self.pending.forwards.saturating_sub(1);
         (self.notes.forwarding, self.notes.changed) =
             (self.notes.forwarding.saturating_sub(1), true);
         self.write_notes().into_iter().collect()
@@ -281,7 +306,7 @@ impl State {
 
     /// Reports the forwards that the closing of the profile has cut short.
     pub(super) fn report_interrupted_forwards(&mut self) {
-        let queued = std::mem::take(&mut self.queued_forwards);
+        let queued = std::mem::take(&mut self.pending.forwards);
         if self.notes.forwarding > queued {
             self.notes.forwarding = queued;
             self.notes.changed = true;
@@ -320,7 +345,7 @@ impl State {
     }
 
     fn loaded(&self, who: &PersonId, id: &str) -> Option<&TimelineItem> {
-        self.threads.get(who)?.in_view().0.find(id)
+        self.thread_of(who)?.in_view().0.find(id)
     }
 }
 

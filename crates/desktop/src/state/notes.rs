@@ -123,6 +123,17 @@ impl Notes {
         }
     }
 
+    /// Drops what is noted about a contact or group that is gone.
+    pub(super) fn forget(&mut self, who: &PersonId) {
+        let who = who.as_str();
+        self.resend_warnings.remove(who);
+        self.drafts.remove(who);
+        self.muted.remove(who);
+        self.used.remove(who);
+        self.blocked_names.remove(who);
+        self.changed = true;
+    }
+
     /// Adds what the user has entered while these notes were not loaded yet.
     pub(super) fn merge(&mut self, later: Self) {
         let before = self.clone();

@@ -1,100 +1,97 @@
-//! Conversation paging: requesting pages, merging them and marking messages as read.
+//! The messages of the open conversation: loading them, jumping, and marking them as read.
 
 use tortalk_node::control::protocol::{Request, TimelineItem};
 
-use super::thread::{PAGE_SIZE, PageDirection};
-use super::{Effect, LoadState, Page, PersonId, RequestTag, State, Thread};
+use super::retries::Operation;
+use super::thread::{PAGE_SIZE, PageDirection, is_unread};
+use super::views::Refresh;
+use super::{
+    Effect, LoadState, NoticeScope, Page, PersonId, RequestFailure, RequestTag, State, Thread,
+};
 
 impl State {
-    /// Requests the next page of a conversation, unless one is in flight or none is left.
-    pub(super) fn request_page(&mut self, who: &PersonId, toward: PageDirection) -> Vec<Effect> {
-        let unread = self.people.get(who).map_or(0, |person| person.unread);
-        let thread = self.threads.entry(who.clone()).or_default();
-        if !thread.start_request(toward) {
-            return Vec::new();
-        }
-        let (mut before, mut below, mut after, mut limit) = (None, None, None, PAGE_SIZE);
-        match toward {
-            PageDirection::Older => before = thread.first_row(),
-            PageDirection::Newer => {
-                below = thread.last_row();
-                if below.is_none() {
-                    // Load all unread messages, plus some context before them.
-                    limit += usize::try_from(unread).unwrap_or(PAGE_SIZE).min(4 * PAGE_SIZE);
-                }
-            }
-            PageDirection::Since => after = thread.loaded_up_to,
-        }
-        let (with, search) = (Some(who.selector()), None);
-        let request = Request::Timeline { with, before, below, after, limit: Some(limit), search };
-        vec![Effect::Request(
-            request,
-            RequestTag::Page(who.clone(), toward, limit, thread.generation),
-        )]
+    /// Returns the loaded messages of a conversation that is open, or to which Back leads.
+    pub fn thread_of(&self, who: &PersonId) -> Option<&Thread> {
+        (self.thread.who.as_ref() == Some(who)).then_some(&self.thread)
     }
 
-    /// Requests the messages stored since the conversation was loaded.
-    pub(super) fn catch_up(&mut self, who: &PersonId) -> Vec<Effect> {
-        let known = self.threads.get(who).is_some_and(|thread| thread.loaded_up_to.is_some());
-        self.request_page(who, if known { PageDirection::Since } else { PageDirection::Newer })
+    /// Loads a conversation that is about to be shown.
+    pub(super) fn open_thread(&mut self, who: &PersonId) -> Option<Effect> {
+        self.reset_unread_divider(who);
+        // Discard a range from the middle of the history that a search jumped to.
+        let is_loaded = self.thread_of(who).is_some_and(|it| it.newer != LoadState::MayHaveMore);
+        if is_loaded { None } else { self.load_range(who, Thread::latest()) }
     }
 
-    /// Reloads the conversation from the newest message.
-    pub(super) fn load_latest(&mut self, who: &PersonId) -> Vec<Effect> {
-        self.threads.entry(who.clone()).or_default().start_jump(Thread::default());
-        self.request_page(who, PageDirection::Newer)
-    }
-
-    /// Merges a received page.
-    pub(super) fn on_page(
-        &mut self,
-        who: &PersonId,
-        toward: PageDirection,
-        asked: usize,
-        page: Vec<TimelineItem>,
-    ) -> Vec<Effect> {
-        let thread = self.threads.entry(who.clone()).or_default();
-        let first = thread.messages.is_empty() && toward == PageDirection::Newer;
-        let is_unread = |item: &TimelineItem| item.message.read == Some(false);
-        let has_unread = page.iter().any(is_unread);
-        let again = thread.merge_page(page, toward, asked);
-        // A late message may sort above messages already read, so move the unread divider there.
-        let moves = match toward {
-            PageDirection::Newer => first,
-            PageDirection::Older => has_unread,
-            PageDirection::Since => thread.came_late,
-        };
-        if moves || (!self.is_attended && thread.first_unread.is_none()) {
-            thread.update_unread_divider();
-        }
-        let unread = thread.messages.iter().filter(|item| is_unread(item)).count() as u64;
-        let person = if who.is_note_to_self() {
-            Some(&mut self.note_to_self.0)
-        } else {
-            self.people.get_mut(who)
-        };
-        // A late unread message may be above the loaded range.
-        let is_above = !again
-            && person.as_ref().is_some_and(|person| person.unread > unread)
-            && (thread.older, thread.newer) == (LoadState::MayHaveMore, LoadState::Complete)
-            && thread.has_room();
-        if let Some(person) = person
-            && thread.newer == LoadState::Complete
-            && let Some(last) = thread.messages.iter().max_by_key(|item| item.message.row)
-            && person.chat.last.as_ref().is_none_or(|known| known.message.row < last.message.row)
+    /// Drops the messages and the quotes of the chats that the user has left.
+    pub(super) fn drop_closed_chats(&mut self) {
+        let mut pages = self.back_stack.iter().chain([&self.page]);
+        if let Some(who) = &self.thread.who
+            && !pages.any(|page| matches!(page, Page::Chat(open) if open == who))
         {
-            let end = thread.messages.back().filter(|end| end.message.row != last.message.row);
-            person.chat.final_item = end.cloned().map(Box::new);
-            person.chat.last = Some(Box::new(last.clone()));
+            self.thread.switch(None, Thread::default());
         }
-        let mut orders = Vec::new();
-        if again {
-            orders.extend(if first { self.catch_up(who) } else { self.request_page(who, toward) });
+        for (who, composing) in &mut self.composing {
+            if self.thread.who.as_ref() != Some(who) {
+                composing.drop_quote();
+            }
         }
-        if is_above {
-            orders.extend(self.request_page(who, PageDirection::Older));
+    }
+
+    /// Requests the next page of a conversation, unless one is in flight or none is left.
+    pub(super) fn request_page(&mut self, who: &PersonId, toward: PageDirection) -> Option<Effect> {
+        self.thread_of(who)?;
+        self.thread.extend(toward);
+        self.continue_loading()
+    }
+
+    /// Fetches the loaded range again.
+    pub(super) fn refresh_thread(&mut self) -> Option<Effect> {
+        self.thread.is_outdated = self.thread.who.is_some();
+        self.continue_loading()
+    }
+
+    /// Fetches a message that the node has stored, without waiting for `views_changed`.
+    pub(super) fn refresh_after_sending(&mut self, to: &PersonId) -> Vec<Effect> {
+        Vec::from_iter(self.thread_of(to).is_some().then(|| self.refresh_thread()).flatten())
+    }
+
+    pub(super) fn load_range(&mut self, who: &PersonId, range: Thread) -> Option<Effect> {
+        self.thread.switch(Some(who.clone()), range);
+        self.continue_loading()
+    }
+
+    pub(super) fn on_page(&mut self, page: Vec<TimelineItem>, is_refresh: bool) -> Vec<Effect> {
+        if !is_refresh || self.thread.messages.is_empty() {
+            self.drop_error_of(Operation::LoadMessages);
         }
-        orders
+        if let Some(next) = self.thread.receive(page) {
+            return vec![next];
+        }
+        if !self.host.is_attended && self.thread.first_unread.is_none() {
+            self.thread.update_unread_divider();
+        }
+        self.continue_loading().into_iter().chain(self.check_copies()).collect()
+    }
+
+    pub(super) fn on_page_failed(&mut self, refusal: RequestFailure) -> Option<Effect> {
+        self.thread.fail();
+        self.show_error(NoticeScope::Chat(self.thread.who.clone()?), refusal.into());
+        self.attempts.failed = Some(Operation::LoadMessages);
+        self.thread.next_request(0)
+    }
+
+    /// Returns the next request for messages that is due.
+    pub(super) fn continue_loading(&mut self) -> Option<Effect> {
+        let unread = self.people.get(self.thread.who.as_ref()?).map_or(0, |person| person.unread);
+        // A late unread message may be above the range. The counts compare only if both are current.
+        let is_current = [self.list.refresh, self.views.chat_refresh] == [Refresh::Idle; 2]
+            && self.thread.is_idle()
+            && !self.thread.is_outdated;
+        if is_current && self.thread.lacks_unread(unread) {
+            self.thread.extend(PageDirection::Older);
+        }
+        self.thread.next_request(unread)
     }
 
     /// Marks the loaded messages whose rows are `chosen` as read. Those that the user has skipped
@@ -104,26 +101,19 @@ impl State {
         who: &PersonId,
         chosen: impl Fn(u64) -> bool,
     ) -> Vec<Effect> {
-        let Some(thread) = self.threads.get_mut(who) else { return Vec::new() };
-        let mut ids = Vec::new();
-        let messages = thread.messages.iter_mut().map(|item| &mut item.message);
-        for message in messages.filter(|message| message.read == Some(false) && chosen(message.row))
-        {
-            message.read = Some(true);
-            ids.push(message.message_id.clone());
-        }
-        let orders = request_reads(who, ids);
+        let is_loaded = self.thread_of(who).is_some();
+        let ids = if is_loaded { self.thread.mark_read(chosen) } else { Vec::new() };
+        // Until the next list, they would count as unread messages below the view.
         if let Some(person) = self.people.get_mut(who) {
-            person.unread = person.unread.saturating_sub(orders.len() as u64);
+            person.unread = person.unread.saturating_sub(ids.len() as u64);
         }
-        orders
+        ids.into_iter().map(request_read).collect()
     }
 
     /// Repeats the requests to mark messages as read that failed with the store. The messages
     /// already show as read, and their timers have not started.
     pub(super) fn retry_reads(&mut self) -> Vec<Effect> {
-        let failed = std::mem::take(&mut self.unsaved_reads).into_iter();
-        failed.flat_map(|(who, ids)| request_reads(&who, ids)).collect()
+        std::mem::take(&mut self.pending.reads).into_iter().map(request_read).collect()
     }
 
     /// Marks a whole conversation as read, including the messages that are not loaded.
@@ -142,25 +132,16 @@ impl State {
         left: u64,
         page: &[TimelineItem],
     ) -> Vec<Effect> {
-        let unread = page.iter().map(|item| &item.message).filter(|one| one.read == Some(false));
+        let unread = page.iter().filter(|item| is_unread(item)).map(|item| &item.message);
         let mut unread: Vec<_> = unread.collect();
         let mut effects = self.mark_read(who, |row| unread.iter().any(|one| one.row == row));
-        let thread = self.threads.get(who);
+        let thread = self.thread_of(who);
         unread.retain(|one| thread.is_none_or(|thread| thread.find(&one.message_id).is_none()));
-        effects.extend(request_reads(who, unread.iter().map(|one| one.message_id.clone())));
+        effects.extend(unread.iter().map(|one| request_read(one.message_id.clone())));
         let left = left.saturating_sub(effects.len() as u64);
         let oldest = page.last().map(|item| item.message.row);
         effects.extend(oldest.and_then(|row| request_unread_page(who, Some(row), left)));
         effects
-    }
-
-    /// Moves the unread divider of a conversation that is about to be opened to what is unread now.
-    pub(super) fn reset_unread_divider(&mut self, who: &PersonId) {
-        if self.page != Page::Chat(who.clone())
-            && let Some(thread) = self.threads.get_mut(who)
-        {
-            thread.update_unread_divider();
-        }
     }
 
     /// Shows a search result, or an item of the gallery, in its conversation.
@@ -169,7 +150,7 @@ impl State {
         let mut hits = self.search.hits.iter().flatten().chain(listed);
         let hit = hits.find(|hit| hit.message.row == row).cloned();
         self.reset_unread_divider(&who);
-        let mut orders = self.load_around(&who, row, hit);
+        let mut orders = Vec::from_iter(self.load_around(&who, row, hit));
         if self.open_chat() != Some(&who) {
             orders.extend(self.enter_page(Page::Chat(who)));
         }
@@ -177,10 +158,10 @@ impl State {
     }
 
     /// Shows the target of a reply, fetching it first if it is not loaded.
-    pub(super) fn jump_to_quote(&mut self, who: &PersonId, id: String) -> Vec<Effect> {
-        match self.threads.get(who).and_then(|thread| thread.find(&id)) {
+    pub(super) fn jump_to_quote(&mut self, who: &PersonId, id: String) -> Option<Effect> {
+        match self.thread_of(who).and_then(|thread| thread.find(&id)) {
             Some(item) => self.load_around(who, item.message.row, None),
-            None => vec![Effect::Request(Request::Item { id }, RequestTag::Quoted(who.clone()))],
+            None => Some(Effect::Request(Request::Item { id }, RequestTag::Quoted(who.clone()))),
         }
     }
 
@@ -190,20 +171,27 @@ impl State {
         who: &PersonId,
         row: u64,
         item: Option<TimelineItem>,
-    ) -> Vec<Effect> {
+    ) -> Option<Effect> {
         self.search.jump = Some(row);
         let has_row = |thread: &Thread| thread.messages.iter().any(|item| item.message.row == row);
-        if self.threads.get(who).is_some_and(has_row) {
-            return Vec::new();
+        if self.thread_of(who).is_some_and(has_row) {
+            return None;
         }
         // The actions on a selection cover only loaded messages.
         self.selection = None;
-        let Some(item) = item else { return self.load_latest(who) };
-        let last = self.person(who).and_then(|person| person.chat.last.as_ref());
-        let last = last.map_or(row, |last| last.message.row.max(row));
-        self.threads.entry(who.clone()).or_default().start_jump(Thread::around(item, last));
-        self.request_page(who, PageDirection::Older)
+        self.load_range(who, item.map_or_else(Thread::latest, Thread::around))
     }
+
+    /// Moves the unread divider of a covered conversation to what is unread now.
+    fn reset_unread_divider(&mut self, who: &PersonId) {
+        if self.open_chat() != Some(who) {
+            self.thread.update_unread_divider();
+        }
+    }
+}
+
+pub(super) fn request_read(id: String) -> Effect {
+    Effect::Request(Request::MarkRead { id: id.clone() }, RequestTag::Read(id))
 }
 
 /// Requests the messages before a row, unless no unread one is `left` to find.
@@ -211,15 +199,4 @@ fn request_unread_page(who: &PersonId, before: Option<u64>, left: u64) -> Option
     let (with, limit) = (Some(who.selector()), Some(PAGE_SIZE));
     let request = Request::Timeline { with, before, below: None, after: None, limit, search: None };
     (left > 0).then(|| Effect::Request(request, RequestTag::UnreadPage(who.clone(), left)))
-}
-
-/// Returns the requests that mark these messages as read. The last one refreshes the unread count.
-pub(super) fn request_reads(who: &PersonId, ids: impl IntoIterator<Item = String>) -> Vec<Effect> {
-    let mut ids = ids.into_iter().peekable();
-    let mut effects = Vec::new();
-    while let Some(id) = ids.next() {
-        let tag = if ids.peek().is_some() { RequestTag::Read } else { RequestTag::LastRead };
-        effects.push(Effect::Request(Request::MarkRead { id: id.clone() }, tag(who.clone(), id)));
-    }
-    effects
 }

@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use tortalk_node::control::protocol::{
-    ActionSupport, ContactLine, ConversationLine, NOTE_TO_SELF, NOTE_TO_SELF_IDENTITY, NearbyLine,
-    TimelineItem,
+    ActionSupport, ChatId, ChatStanding, ChatSummary, ConversationLine, NOTE_TO_SELF,
+    NOTE_TO_SELF_IDENTITY, NearbyLine, Notification, TimelineItem,
 };
 
 /// A user's identity, as a string of digits.
@@ -44,7 +44,7 @@ impl Default for PersonId {
     }
 }
 
-/// A contact, or the user as the other party of "Note to self".
+/// An entry of the chat list: a contact, a group or "Note to self".
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Person {
     /// The contact's identity.
@@ -55,9 +55,6 @@ pub struct Person {
     pub blocked: bool,
     /// True if the safety numbers were compared.
     pub verified: bool,
-    /// True if the contact replaced their key after a loss or theft, and the safety numbers have
-    /// not been compared since.
-    pub moved: bool,
     /// True if the contact has accepted us too.
     pub has_card: bool,
     /// Number of relays through which the contact is reachable.
@@ -71,91 +68,25 @@ pub struct Person {
     /// The time at which the contact was added.
     pub added_at: u64,
     /// The conversation with this contact.
-    pub chat: Conversation,
-}
-
-/// The summary and the settings of a conversation.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Conversation {
-    /// The most recently stored message.
-    pub last: Option<Box<TimelineItem>>,
-    /// The message at the end, if `last` arrived late and is placed above it.
-    pub final_item: Option<Box<TimelineItem>>,
-    /// True if it is listed above the others.
-    pub pinned: bool,
-    /// True if it is listed in the archive.
-    pub archived: bool,
-    /// True if the user has deleted it, so that only a search finds it.
-    pub deleted: bool,
-    /// The lifetime of new messages in seconds; 0 if they do not disappear.
-    pub timer_s: u32,
-    /// The availability of reactions, edits, deletion for everyone and timers.
-    pub actions: ActionSupport,
-    /// True if the contact runs torTalk in a web page.
-    pub is_web: bool,
-    /// The name that the contact has chosen.
-    pub own_name: Option<String>,
-    /// True if the contact has not accepted the user, and no request is being sent any more.
-    pub request_ended: bool,
-    /// The storage time of a deleted `last`. It holds the conversation's place in the list until
-    /// the node has named the message before it.
-    pub(super) placeholder_at: Option<u64>,
-}
-
-impl Conversation {
-    /// Returns the message that the chat list shows.
-    pub fn preview(&self) -> Option<&TimelineItem> {
-        self.final_item.as_deref().or(self.last.as_deref())
-    }
-
-    /// Records a newly stored message. Returns true if it may be placed above an earlier one, which
-    /// only the node can tell.
-    pub(super) fn add(&mut self, item: TimelineItem) -> bool {
-        if self.last.as_ref().is_some_and(|last| last.message.row > item.message.row) {
-            return false;
-        }
-        let new = &item.message;
-        let may_be_above = !item.is_mine()
-            && self.preview().map_or(new.late, |end| {
-                end.message.row != new.row && (new.late || new.sent_at <= end.message.sent_at)
-            });
-        let before = self.last.replace(Box::new(item));
-        self.final_item = self.final_item.take().or(before).filter(|_| may_be_above);
-        may_be_above
-    }
-
-    /// True if reactions, edits, deletion for everyone and timers are available.
-    pub fn has_actions(&self) -> bool {
-        self.actions == ActionSupport::Available
-    }
-}
-
-impl From<ConversationLine> for Conversation {
-    fn from(line: ConversationLine) -> Self {
-        Self {
-            last: line.last.map(Box::new),
-            final_item: line.final_item.map(Box::new),
-            pinned: line.pinned,
-            archived: line.archived,
-            deleted: line.deleted,
-            timer_s: line.timer_s,
-            actions: line.actions,
-            is_web: line.web,
-            own_name: line.own_name,
-            request_ended: line.request_ended,
-            placeholder_at: None,
-        }
-    }
-}
-
-/// The other party of the conversation "Note to self". Views supply its translated name.
-#[derive(Debug)]
-pub(super) struct NoteToSelf(pub(super) Person);
-
-impl Default for NoteToSelf {
-    fn default() -> Self {
-        Self(Person { id: PersonId::note_to_self(), has_card: true, ..Person::default() })
-    }
+    pub chat: ConversationLine,
+    /// The chat's place in the list.
+    pub position: usize,
+    /// Whether the two can write to each other.
+    pub standing: ChatStanding,
+    /// True for a group.
+    pub is_group: bool,
+    /// True if the user may write in this chat.
+    pub can_write: bool,
+    /// True if only a search lists it.
+    pub(super) hidden: bool,
+    /// True if the node has it as muted.
+    pub(super) muted: bool,
+    /// The chat's number, which outlasts a key change.
+    pub(super) chat_id: Option<ChatId>,
+    /// The hue of its colour, and the version of its picture.
+    pub(super) avatar: (Option<u16>, Option<String>),
+    /// The notification that it should show.
+    pub(super) notification: Option<Box<Notification>>,
 }
 
 impl Person {
@@ -164,22 +95,41 @@ impl Person {
         self.relays > 0 || !self.has_card
     }
 
-    /// Converts the node's contact line, which does not include the conversation.
-    pub fn from_line(line: &ContactLine, chat: Conversation) -> Self {
+    /// Converts the engine's summary, apart from its draft.
+    pub(super) fn from_summary(position: usize, chat: ChatSummary) -> Self {
+        let contact = chat.contact.as_deref();
         Self {
-            id: PersonId::new(&line.identity),
-            name: line.name.clone(),
-            blocked: line.standing == "blocked",
-            verified: line.verified,
-            moved: line.identity_before.is_some(),
-            has_card: line.has_card,
-            relays: line.relays,
-            linked: line.linked,
-            unread: line.unread,
-            missing: line.missing,
-            added_at: line.added_at,
-            chat,
+            id: PersonId::new(&chat.identity),
+            name: contact.map_or(&chat.conversation.name, |line| &line.name).clone(),
+            blocked: matches!(chat.standing, ChatStanding::Blocked | ChatStanding::Revoked),
+            verified: contact.is_some_and(|line| line.verified),
+            has_card: contact.is_none_or(|line| line.has_card),
+            relays: contact.map_or(0, |line| line.relays),
+            linked: contact.is_some_and(|line| line.linked),
+            unread: chat.unread,
+            missing: contact.map_or(0, |line| line.missing),
+            added_at: contact.map_or(0, |line| line.added_at),
+            chat: chat.conversation,
+            position,
+            standing: chat.standing,
+            is_group: chat.is_group,
+            can_write: chat.can_write,
+            hidden: chat.hidden,
+            muted: chat.muted,
+            chat_id: chat.id,
+            avatar: (chat.hue, chat.avatar),
+            notification: chat.notification,
         }
+    }
+
+    /// Returns the message that the chat list shows.
+    pub fn preview(&self) -> Option<&TimelineItem> {
+        self.chat.final_item.as_ref().or(self.chat.last.as_ref())
+    }
+
+    /// True if reactions, edits, deletion for everyone and timers are available.
+    pub fn has_actions(&self) -> bool {
+        self.chat.actions == ActionSupport::Available
     }
 
     /// True if the contact is blocked.
@@ -195,12 +145,6 @@ impl Person {
     /// True if the contact is linked and has accepted us, so that a message arrives immediately.
     pub const fn is_online(&self) -> bool {
         self.linked && self.has_card && !self.blocked
-    }
-
-    /// Returns the sort key for the chat list.
-    pub(super) fn sort_key(&self) -> (bool, u64) {
-        let last_at = self.chat.last.as_ref().map(|last| last.message.stored_at);
-        (self.chat.pinned, last_at.or(self.chat.placeholder_at).unwrap_or(self.added_at))
     }
 }
 

@@ -6,9 +6,9 @@ use crate::notice_text::NoticeText;
 impl State {
     /// True if quitting now may lose drafts or sent texts.
     pub(crate) fn has_unsaved_text(&self) -> bool {
-        let is_pending = self.texts_in_flight > 0 || self.are_notes_pending();
-        let awaits_node = self.node_is_stalled || self.node_is_shared && is_pending;
-        self.stage == ProfileStage::Open && (awaits_node || self.drafts_unsaved.is_some())
+        let is_pending = self.pending.texts > 0 || self.are_notes_pending();
+        let awaits_node = self.node.is_stalled || self.node.is_shared && is_pending;
+        self.stage == ProfileStage::Open && (awaits_node || self.notes_storage.error.is_some())
     }
 
     /// Returns true, and tells the user, if the window must stay open. Closing it would void a

@@ -77,7 +77,12 @@ impl State {
 
     /// True if no messages can arrive until the user does something.
     pub const fn is_not_receiving(&self) -> bool {
-        self.stage.waits_for_user() && !self.is_open_elsewhere
+        self.stage.waits_for_user() && !self.profile.is_open_elsewhere
+    }
+
+    /// True if a change of Safety applies only from the node's next start.
+    pub(crate) fn awaits_restart_for_safety(&self) -> bool {
+        self.node.lacks_chat_state && self.settings.as_ref().is_some_and(|all| all.restart)
     }
 
     /// True if the visibility is Nobody.

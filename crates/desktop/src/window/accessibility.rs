@@ -20,6 +20,7 @@ use crate::state::{
     Action, BackendEvent, CameraState, Dialog, Effect, GreyFrame, Page, PersonId, ProfileEntry,
     ProfileStage, RecoverySheet, RequestTag, Secret, State,
 };
+use crate::test_chats::{chat_list, summary};
 
 /// `invite-no-relay` and `invite-bare` from `spec/vectors/invite.json`, which belong to one
 /// identity.
@@ -100,6 +101,12 @@ pub(super) fn contact(identity: &str, name: &str) -> ContactLine {
     }
 }
 
+/// Replaces the chat list with the empty chats of these contacts.
+pub(super) fn put_contacts(state: &mut State, contacts: impl IntoIterator<Item = ContactLine>) {
+    let list = chat_list(contacts.into_iter().map(|contact| summary(contact, None)));
+    state.handle_event(BackendEvent::Response(RequestTag::ChatList, Ok(list)));
+}
+
 fn message(row: u64, direction: &str, text: &str) -> MessageLine {
     MessageLine {
         row,
@@ -159,16 +166,9 @@ pub(super) fn safety_without_tor() -> Safety {
 pub(super) fn populated_state() -> State {
     let mut state = State::default();
     state.handle_event(BackendEvent::Opened { shared: false });
-    let contacts = vec![contact(BOB, "Bob"), contact(CAROL, "Carol")];
-    state.handle_event(BackendEvent::Response(
-        RequestTag::Contacts,
-        Ok(Response::Contacts { contacts }),
-    ));
-    let request = request_from("Bob");
-    state.handle_event(BackendEvent::Node(EventLine {
-        at: NOW,
-        event: NodeEvent::ContactRequest { request },
-    }));
+    put_contacts(&mut state, [contact(BOB, "Bob"), contact(CAROL, "Carol")]);
+    let requests = Response::Requests { requests: vec![request_from("Bob")] };
+    state.handle_event(BackendEvent::Response(RequestTag::Requests, Ok(requests)));
     let near = NearbyLine {
         identity: DANA.into(),
         own_name: Some("Dana".into()),
@@ -218,7 +218,7 @@ fn scenes() -> Vec<(&'static str, State)> {
         (reply.reply_to, reply.timer_s) = (Some(Quote::default()), Some(30));
         reply.reactions.push(ReactionLine::new("in".into(), "👍".into()));
         let items = vec![reply, message(1, "in", "Coming?").into()];
-        let why = RequestTag::Page(PersonId::new(BOB), crate::state::PageDirection::Newer, 100, 1);
+        let why = RequestTag::Page { generation: state.thread.generation, is_refresh: false };
         state.handle_event(BackendEvent::Response(why, Ok(Response::Timeline { items })));
     });
     let asked_for_link = |shown: Page| {
@@ -231,7 +231,7 @@ fn scenes() -> Vec<(&'static str, State)> {
     let camera = at(&|state| {
         state.handle_action(Action::OpenDialog(Dialog::Add));
         let picture = GreyFrame { width: 4, height: 3, grey: vec![128; 12].into() };
-        state.has_camera = true;
+        state.host.has_camera = true;
         state.scan.camera = CameraState::On(Some(picture));
     });
     let found = at(&|state| {
@@ -314,7 +314,7 @@ fn scenes() -> Vec<(&'static str, State)> {
         ("note to self", page(Page::Chat(PersonId::note_to_self()))),
         (
             "migrating",
-            at(&|state| (state.stage, state.migration) = (ProfileStage::Opening, Some(40))),
+            at(&|state| (state.stage, state.profile.migration) = (ProfileStage::Opening, Some(40))),
         ),
         ("block", dialog(Dialog::Block(bob))),
         ("palette", dialog(Dialog::Palette)),

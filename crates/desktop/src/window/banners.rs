@@ -58,14 +58,14 @@ pub(super) fn notices(
     };
     let all = drafts_error(ui, all, scene, out);
     let warnings = [
-        scene.state.settings_unsaved.then_some("side-settings-unsaved"),
-        scene.state.node_is_stalled.then_some("side-node-stalled"),
+        scene.state.node.settings_unsaved.then_some("side-settings-unsaved"),
+        scene.state.node.is_stalled.then_some("side-node-stalled"),
     ];
     let all = warnings
         .into_iter()
         .flatten()
         .fold(all, |all, id| warning_bar(ui, all, &scene.words.tr(id)).1);
-    let all = scene.state.key_change.map_or(all, |percent| {
+    let all = scene.state.profile.key_change.map_or(all, |percent| {
         let line = crate::tr!(scene.words, "side-key-change", percent = u64::from(percent));
         let (bar, rest) = notice_bar(ui, all, (theme::of(ui).accent, Icon::Info), &line);
         widgets::progress(
@@ -111,7 +111,7 @@ pub(super) fn notices(
     }
     let is_pointed_at = toast(ui, all, &line, scene, out);
     // The time starts again while the user is away or points at the toast, so that it can be read.
-    if scene.state.is_attended && !is_pointed_at {
+    if scene.state.host.is_attended && !is_pointed_at {
         let now = ui.input(|input| input.time);
         let lifetime = CONFIRMATION_SECONDS + SECONDS_PER_CHAR * line.chars().count() as f64;
         let end = running.filter(|(shown, _)| *shown == line).map_or(now + lifetime, |(_, at)| at);
@@ -127,7 +127,7 @@ pub(super) fn notices(
 
 /// Renders the bar for drafts that cannot be loaded or saved, and returns the rest of `all`.
 fn drafts_error(ui: &mut Ui, all: Rect, scene: ViewContext<'_>, out: &mut Vec<Action>) -> Rect {
-    let Some(error) = scene.state.drafts_unsaved else { return all };
+    let Some(error) = scene.state.notes_storage.error else { return all };
     let tr = |id| scene.words.tr(id);
     if !scene.state.are_notes_unreadable() {
         let too_long = error == ErrorKind::TextTooLong;

@@ -194,7 +194,7 @@ impl<'a> ChatContext<'a> {
 
     /// True if no change of the timer follows this one.
     fn is_latest_timer_change(&self, item: &TimelineItem) -> bool {
-        let thread = self.scene.state.threads.get(self.who).map(|thread| thread.in_view().0);
+        let thread = self.scene.state.thread_of(self.who).map(|thread| thread.in_view().0);
         let mut all = thread
             .filter(|thread| thread.newer == LoadState::Complete)
             .into_iter()

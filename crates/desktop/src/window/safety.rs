@@ -22,7 +22,7 @@ impl SafetyIndicator {
     pub(super) fn of(t: &Tokens, scene: ViewContext<'_>) -> Self {
         let (id, glyph, ink) = match scene.state.safety_status() {
             // The other process must be restarted before this applies.
-            SafetySummary::TurningOn if scene.state.node_predates_safety => {
+            SafetySummary::TurningOn if scene.state.awaits_restart_for_safety() => {
                 ("later", Icon::ShieldAlert, t.warn)
             }
             SafetySummary::Off if scene.state.may_reveal_address() => {

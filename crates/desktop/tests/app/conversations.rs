@@ -212,16 +212,14 @@ fn the_latest_timer_line_names_the_timer_in_effect_if_that_differs() {
     bob.wait_for_event(&["message_changed", "timer"]);
     alice.wait_for_absence("(now:");
     // As after a restore, when a timer state has replaced the timer without a line.
-    let Response::Conversation { mut conversation } =
-        bob.request(Request::Conversation { who: "Alice".into() })
-    else {
-        panic!("no conversation")
+    let Response::ChatList { mut chats } = bob.request(Request::ChatList) else {
+        panic!("no list")
     };
-    (conversation.identity, conversation.timer_s) = (who.as_str().to_owned(), 0);
+    (chats[0].identity, chats[0].conversation.timer_s) = (who.as_str().to_owned(), 0);
     // It is repeated, because a real response that is still in flight would replace it.
     alice.until("the timer in effect", |alice| {
-        let response = Ok(Response::Conversation { conversation: conversation.clone() });
-        alice.queue_event(BackendEvent::Response(RequestTag::Chats, response));
+        let response = Ok(Response::ChatList { chats: chats.clone() });
+        alice.queue_event(BackendEvent::Response(RequestTag::ChatList, response));
         alice.shows("You set disappearing messages to 1 hour (now: Off)")
     });
 }

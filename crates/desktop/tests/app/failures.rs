@@ -26,7 +26,7 @@ pub(crate) fn friends(home: &Path, profile: &str) -> (Window, TestPeer) {
     let identity = asked.split("\"identity\":\"").nth(1).and_then(|rest| rest.split('"').next());
     let who = identity.expect("an identity").to_owned();
     bob.request(Request::Accept { who, name: String::new() });
-    alice.until("Bob's answer", |alice| alice.app().state().chats()[0].has_card);
+    alice.until("Bob's answer", |alice| alice.app().state().chats().iter().any(|bob| bob.has_card));
     (alice, bob)
 }
 
@@ -238,8 +238,8 @@ fn on_a_full_disk_a_text_stays_with_the_reason_and_is_taken_later() {
     alice.until("the text in the conversation", |alice| {
         let state = alice.app().state();
         assert!(state.notes.unsent.is_empty(), "{:?}", state.notes.unsent[0].why);
-        let mut last = state.threads.values().filter_map(|thread| thread.messages.back());
-        last.any(|item| item.message.text.as_deref() == Some(&text))
+        let last = state.thread.messages.back();
+        last.is_some_and(|item| item.message.text.as_deref() == Some(&text))
     });
 }
 

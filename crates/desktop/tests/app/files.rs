@@ -256,7 +256,7 @@ fn a_picture_that_only_the_viewer_has_shown_is_read() {
     let ids: Vec<_> = (0..6).map(|_| send_file(&bob, &photo, FileKind::Picture, "")).collect();
     alice.until("all pictures", |alice| alice.app().state().unread() == 6);
     alice.act(Action::Navigate(Page::Chat(who.clone())));
-    let last = |alice: &Window| alice.app().state().threads.get(&who)?.find(&ids[5]).cloned();
+    let last = |alice: &Window| alice.app().state().thread_of(&who)?.find(&ids[5]).cloned();
     alice.until("the last one", |alice| {
         last(alice).and_then(|item| item.file).is_some_and(|file| file.readable)
     });

@@ -12,7 +12,7 @@ use crate::support::{TestPeer, Window, settings};
 /// Returns Alice's window with Bob's chat open and all actions available, and Bob's node.
 pub(crate) fn chat(home: &Path) -> (Window, TestPeer) {
     let (mut alice, bob) = friends(home, "alice");
-    alice.until("message actions", |alice| alice.app().state().chats()[0].chat.has_actions());
+    alice.until("message actions", |alice| alice.app().state().chats()[0].has_actions());
     (alice, bob)
 }
 
@@ -212,7 +212,7 @@ fn selected_messages_are_forwarded_in_order_and_deleted_together() {
     alice.wait_for("You: First");
     alice.wait_for("You: Third");
     let state = alice.app().state();
-    let notes = &state.threads[state.open_chat().expect("the notes are open")].messages;
+    let notes = &state.thread.messages;
     let notes: Vec<_> = notes.iter().filter_map(|item| item.message.text.as_deref()).collect();
     assert_eq!(notes, ["First", "Third"]);
 
@@ -285,7 +285,7 @@ fn a_reply_that_is_sent_again_keeps_its_quote() {
     alice.wait_for("Stopped");
     alice.choose("You: Yes", "Send again");
     alice.until("two replies", |alice| {
-        let items = alice.app().state().threads.values().flat_map(|thread| &thread.messages);
+        let items = alice.app().state().thread.messages.iter();
         let quotes = items.filter_map(|item| item.reply_to.as_ref());
         quotes.filter(|quote| quote.message_id == question).count() == 2
     });

@@ -181,6 +181,35 @@ fn quitting_waits_for_a_text_that_was_sent_to_a_suspended_node() {
 }
 
 #[test]
+fn a_change_of_a_group_stays_between_the_texts_around_it() {
+    let home = tempfile::tempdir().expect("a folder");
+    let node = TestPeer::start(home.path(), "alice", None);
+    let mut alice = Window::open(home.path(), "alice");
+    alice.wait_for("No contacts yet");
+    alice.act(Action::Group(Request::GroupCreate {
+        name: "Hikers".into(),
+        people: Vec::new(),
+        from: None,
+    }));
+    alice.until("the group", |alice| alice.app().state().open_chat().is_some());
+    let group = alice.app().state().open_chat().expect("it is open").clone();
+
+    let suspended = node.suspend();
+    let rename = json!({ "do": "group_set", "group": group.as_str(), "name": "Climbers" });
+    alice.act(Action::Send(group.clone(), "one".into()));
+    alice.act(Action::Send(group.clone(), "two".into()));
+    alice.act(Action::Group(serde_json::from_value(rename).expect("a request")));
+    alice.act(Action::Send(group, "three".into()));
+    drop(suspended);
+    alice.wait_for("Climbers");
+    alice.until("the texts around the change", |alice| {
+        let items = alice.app().state().thread.messages.iter().rev().take(4);
+        let texts = items.map(|item| item.message.text.as_deref());
+        texts.eq([Some("three"), None, Some("two"), Some("one")])
+    });
+}
+
+#[test]
 fn a_setting_that_was_unsaved_before_the_app_connected_is_reported() {
     let home = tempfile::tempdir().expect("a folder");
     let (_node, dir) = (TestPeer::start(home.path(), "alice", None), home.path().join("alice"));

@@ -34,5 +34,5 @@ fn paused_notifications_are_resumed_in_the_settings() {
     alice.act(Action::Navigate(Page::Settings));
     alice.wait_for("Notifications are paused");
     alice.activate("Resume notifications");
-    alice.until("the end of the pause", |alice| !alice.app().state().notifications_paused);
+    alice.until("the end of the pause", |alice| !alice.app().state().host.notifications_paused);
 }

@@ -85,10 +85,10 @@ fn an_undelivered_timer_change_says_why_it_stays() {
     drop(bob);
     alice.act(Action::Conversation(who.clone(), ConversationAction::SetTimer(3_600)));
     alice.until("the timer change", |alice| {
-        let last = alice.app().state().threads[&who].messages.back();
+        let last = alice.app().state().thread.messages.back();
         last.is_some_and(|item| item.message.direction == "out")
     });
-    let timer = alice.app().state().threads[&who].messages.back().expect("it is loaded");
+    let timer = alice.app().state().thread.messages.back().expect("it is loaded");
     let ids = vec![timer.message.message_id.clone(), text];
     alice.act(Action::Message(who, MessageAction::Delete(ids)));
     alice.wait_for_absence("Old news");
@@ -110,7 +110,7 @@ fn a_contact_who_is_added_again_after_a_deletion_is_listed() {
     });
     alice.act(Action::Add { invite: invite_of(&bob), name: String::new(), text: String::new() });
     alice.until("the chat", |alice| {
-        alice.app().state().person(&who).is_some_and(|person| person.chat.has_actions())
+        alice.app().state().person(&who).is_some_and(|person| person.has_actions())
     });
     alice.act(Action::Navigate(Page::Settings));
     assert_eq!(alice.app().state().chats().len(), 1);

@@ -70,7 +70,7 @@ fn the_view_names_each_author_and_the_delivery() {
         serde_json::from_str(include_str!("../../../api/tests/every-text.json")).expect("JSON");
     let items: Vec<_> = serde_json::from_value(fixture["items"].take()).expect("items");
     let mut state = chat(ChatView::default());
-    state.threads.entry(id(BOB)).or_default().messages = items.into_iter().rev().collect();
+    state.thread.messages = items.into_iter().rev().collect();
     let window = open(state);
     for text in
         ["Dara: When?", "Erin: At six", "You: From my phone", "2 of 3 delivered", "Dara reacted"]

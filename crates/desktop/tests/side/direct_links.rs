@@ -74,7 +74,7 @@ fn chat_with_waiting_file(direction: &str, reason: FileWait) -> Window {
     let mut item = TimelineItem::from(message(BOB, 1, "", 1, Some("delivered")));
     (item.kind, item.file) = (ContentKind::File, Some(Box::new(file)));
     item.message.direction = direction.into();
-    let thread = state.threads.get_mut(&id(BOB)).expect("it is open");
+    let thread = &mut state.thread;
     (thread.older, thread.newer) = (LoadState::Complete, LoadState::Complete);
     thread.messages.push_back(item);
     open(state)

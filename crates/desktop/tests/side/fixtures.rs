@@ -6,9 +6,11 @@ use tortalk_desktop::state::{
     BackendEvent, Finding, PersonId, ProfileStage, RequestTag, State, Verdict,
 };
 use tortalk_node::control::protocol::{
-    ActionSupport, CarriedLine, ChatView, ContactLine, ConversationLine, MessageLine, NearbyLine,
-    RelayLine, RelaySetting, RelayState, RequestedLine, Response, SettingsLine, Status, Visible,
+    CarriedLine, ChatSummary, ChatView, ContactLine, MessageLine, NearbyLine, RelayLine,
+    RelaySetting, RelayState, RequestedLine, Response, SettingsLine, Status, Visible,
 };
+
+use crate::test_chats::{chat_list, summary};
 
 /// A Thursday, 15:59 UTC.
 pub(crate) const NOW: u64 = 1_773_331_140_000;
@@ -150,7 +152,19 @@ pub(crate) fn put_status(state: &mut State, status: Status) {
 }
 
 pub(crate) fn put_contacts(state: &mut State, contacts: Vec<ContactLine>) {
-    answer(state, RequestTag::Contacts, Response::Contacts { contacts });
+    put_chats(state, contacts.into_iter().map(|contact| summary(contact, None)).collect());
+}
+
+pub(crate) fn put_chats(state: &mut State, chats: Vec<ChatSummary>) {
+    answer(state, RequestTag::ChatList, chat_list(chats));
+}
+
+/// Gives Bob of [`chats`] a new identity.
+pub(crate) fn change_bobs_key(state: &mut State, digits: &str) {
+    let (mut chats, mut bob) = (chats(), contact(digits, "Bob"));
+    bob.identity_before = Some(id(BOB).as_str().into());
+    chats[0] = summary(bob, chats[0].conversation.last.take());
+    put_chats(state, chats);
 }
 
 pub(crate) fn put_view(state: &mut State, digits: &str, view: ChatView) {
@@ -177,24 +191,20 @@ pub(crate) const LONG: &str = "12349ac2";
 pub(crate) const LONG_NAME: &str =
     "Aleksandra-Wilhelmina from the bicycle repair café on the corner";
 
-/// Returns a profile with the contacts from the design mock-ups.
-pub(crate) fn populated_state() -> State {
-    let mut state = empty();
+/// Returns the chats from the design mock-ups, the most recent first.
+pub(crate) fn chats() -> Vec<ChatSummary> {
     let here = |line: ContactLine| ContactLine { linked: true, ..line };
     let known = |line: ContactLine| ContactLine { verified: true, ..line };
-    put_contacts(
-        &mut state,
-        vec![
-            known(contact(BOB, "Bob")),
-            ContactLine { unread: 2, ..known(here(contact(CAROL, "Carol"))) },
-            here(contact("6e1031b4", "Mira")),
-            here(contact(LONG, LONG_NAME)),
-            known(contact("2a440d19", "美玲")),
-            contact("0d3371ee", "Jonas"),
-            ContactLine { has_card: false, ..contact("aa3371ee", "Tomás") },
-        ],
-    );
-    let chats = [
+    let contacts = [
+        known(contact(BOB, "Bob")),
+        ContactLine { unread: 2, ..known(here(contact(CAROL, "Carol"))) },
+        here(contact("6e1031b4", "Mira")),
+        here(contact(LONG, LONG_NAME)),
+        known(contact("2a440d19", "美玲")),
+        contact("0d3371ee", "Jonas"),
+        ContactLine { has_card: false, ..contact("aa3371ee", "Tomás") },
+    ];
+    let last = [
         message(BOB, 90, "I'm at the north entrance now.", 0, None),
         message(CAROL, 80, "I have your note for Bob with me", 28, None),
         message("6e1031b4", 70, "See you at the workshop", 72, Some("read")),
@@ -202,8 +212,14 @@ pub(crate) fn populated_state() -> State {
         message("2a440d19", 50, "谢谢，明天见", 24 * 60, None),
         message("0d3371ee", 40, "Is the relay at the school up again?", 50 * 60, Some("at relay")),
     ];
-    let conversations = chats.map(conversation_line).into();
-    answer(&mut state, RequestTag::Chats, Response::Conversations { conversations });
+    let mut last = last.into_iter().map(Into::into);
+    contacts.into_iter().map(|contact| summary(contact, last.next())).collect()
+}
+
+/// Returns a profile with those chats.
+pub(crate) fn populated_state() -> State {
+    let mut state = empty();
+    put_chats(&mut state, chats());
     let requests = vec![requested("39f17105", "Bob")];
     answer(&mut state, RequestTag::Requests, Response::Requests { requests });
     put_near(
@@ -215,14 +231,6 @@ pub(crate) fn populated_state() -> State {
         ],
     );
     state
-}
-
-/// Returns the conversation that ends with this message.
-pub(crate) fn conversation_line(last: MessageLine) -> ConversationLine {
-    let mut line = ConversationLine::default();
-    (line.identity, line.actions) = (last.identity.clone(), ActionSupport::Available);
-    line.last = Some(last.into());
-    line
 }
 
 pub(crate) fn finding(verdict: Verdict, check: &str, line: &str) -> Finding {

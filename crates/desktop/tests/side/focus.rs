@@ -13,7 +13,7 @@ use crate::view::{Window, click, open, type_into};
 fn chat_with_bob() -> Window {
     let mut state = populated_state();
     state.handle_action(Action::Navigate(Page::Chat(id(BOB))));
-    let thread = state.threads.get_mut(&id(BOB)).expect("it is open");
+    let thread = &mut state.thread;
     (thread.older, thread.newer) = (LoadState::Complete, LoadState::Complete);
     thread.messages.push_back(fixtures::message(BOB, 1, "An earlier text", 90, None).into());
     open(state)
@@ -150,15 +150,8 @@ fn a_key_change_neither_drops_nor_redirects_a_keystroke() {
         }
         window.event(Event::Text("az".into()));
         press(&mut window, Key::ArrowLeft);
-        let (identity, before) = (now.as_str().to_owned(), id(BOB).as_str().to_owned());
-        let mut contact = fixtures::contact("b1b1b1b1", "Bob");
-        contact.identity_before = Some(before.clone());
-        for event in [
-            NodeEvent::Contact { contact },
-            NodeEvent::ContactMoved { identity, name: "Bob".into(), before: before.clone() },
-            NodeEvent::ContactRemoved { identity: before },
-        ] {
-            window.state_mut().state.handle_event(BackendEvent::Node(EventLine { at: 0, event }));
+        for _ in 0..3 {
+            fixtures::change_bobs_key(&mut window.state_mut().state, "b1b1b1b1");
             window.event(Event::Text("o".into()));
             window.step();
         }
@@ -209,17 +202,16 @@ fn a_greeting_continues_when_a_link_returns() {
 
 #[test]
 fn a_dialog_that_loses_its_subject_keeps_keys_from_the_composer() {
-    let (identity, message_id) = (id(BOB).as_str().to_owned(), "0a".to_owned());
-    let other = fixtures::contact("c0c0", "Cora");
-    for (dialog, event) in [
-        (Dialog::Picture(id(BOB), "0a".into()), NodeEvent::MessageDeleted { identity, message_id }),
-        (Dialog::Block(id("c0c0")), NodeEvent::ContactRemoved { identity: other.identity }),
-    ] {
+    for dialog in [Dialog::Picture(id(BOB), "0a".into()), Dialog::Block(id(fixtures::CAROL))] {
         let mut window = chat_with_bob();
         let state = &mut window.state_mut().state;
         state.dialog = Some(dialog);
+        let (identity, message_id) = (id(BOB).as_str().to_owned(), "0a".to_owned());
+        let event = NodeEvent::MessageDeleted { identity, message_id };
         state.handle_event(BackendEvent::Node(EventLine { at: 0, event }));
+        fixtures::put_contacts(state, vec![fixtures::contact(BOB, "Bob")]);
         window.run();
+        assert!(matches!(window.state().state.dialog, Some(Dialog::Interrupted(_))));
         assert_eq!(type_letter(&mut window), ("", ""));
     }
 }
@@ -231,11 +223,7 @@ fn a_key_change_keeps_the_recipients_of_a_forward() {
     window.run();
     type_into(&mut window, "Search contacts", "Bob");
     press(&mut window, Key::Enter);
-    let (before, mut contact) = (id(BOB).as_str().to_owned(), fixtures::contact("b1b1", "Bob"));
-    contact.identity_before = Some(before.clone());
-    for event in [NodeEvent::Contact { contact }, NodeEvent::ContactRemoved { identity: before }] {
-        window.state_mut().state.handle_event(BackendEvent::Node(EventLine { at: 0, event }));
-    }
+    fixtures::change_bobs_key(&mut window.state_mut().state, "b1b1");
     window.run();
     press(&mut window, Key::Enter);
     let forward = MessageAction::Forward(ids, vec![id("b1b1")]);

@@ -4,11 +4,11 @@ use eframe::egui::accesskit::Role;
 use eframe::egui::{Event, Key, Rect, Shape, vec2};
 use egui_kittest::kittest::Queryable as _;
 use tortalk_desktop::i18n::Translator;
-use tortalk_desktop::state::{Action, BackendEvent, Dialog, Page, ProfileStage, RequestTag, State};
-use tortalk_node::control::protocol::{Response, SettingsLine, Visible};
+use tortalk_desktop::state::{Action, Dialog, Page, ProfileStage, State};
+use tortalk_node::control::protocol::{SettingsLine, Visible};
 
 use crate::fixtures::{
-    self, BOB, CAROL, conversation_line, id, message, near, populated_state, put_near, put_settings,
+    self, BOB, CAROL, id, message, near, populated_state, put_near, put_settings,
 };
 use crate::view::{Window, click, open, shows_text, sized};
 
@@ -25,8 +25,10 @@ fn with_dialog(dialog: Dialog) -> Window {
 fn receive_from_jonas(window: &mut Window) {
     let mut last = message(JONAS, 99, "Hello", 0, None);
     last.stored_at += 1;
-    let response = Response::Conversation { conversation: Box::new(conversation_line(last)) };
-    window.state_mut().state.handle_event(BackendEvent::Response(RequestTag::Chats, Ok(response)));
+    let mut chats = fixtures::chats();
+    let jonas = chats.iter_mut().find(|chat| chat.identity == last.identity).expect("Jonas");
+    jonas.conversation.last = Some(last.into());
+    fixtures::put_chats(&mut window.state_mut().state, chats);
     window.run();
 }
 

@@ -26,12 +26,12 @@ fn conversations_show_their_last_message() {
 }
 
 #[test]
-fn the_list_shows_the_time_of_arrival_only_for_a_late_message() {
-    for (is_late, time) in [(false, "15:31"), (true, "15:32")] {
+fn the_list_shows_the_time_of_arrival_only_for_a_message_from_the_future() {
+    for (ahead, time) in [(-3_600_000, "14:31"), (3_600_000, "15:31")] {
         let mut state = populated_state();
         let last = state.people.get_mut(&id(CAROL)).and_then(|carol| carol.chat.last.as_mut());
         let last = &mut last.expect("a message").message;
-        (last.stored_at, last.late) = (last.sent_at + 60_000, is_late);
+        (last.sent_at, last.late) = (last.stored_at.saturating_add_signed(ahead), true);
         assert!(names(&open(state), "Carol,")[0].contains(time), "{time}");
     }
 }
@@ -168,11 +168,11 @@ fn a_search_finds_people_without_accents_and_asks_for_messages() {
     assert_eq!(names(&window, "Tomás ").len(), 2, "a contact and somebody nearby");
     assert!(!shows_text(&window, "Carol,"));
     let asked = window.state().effects.last().cloned();
-    let Some(Effect::Request(Request::Timeline { with: None, search: Some(words), .. }, why)) =
-        asked
+    let Some(Effect::Request(Request::Timeline { with, search: Some(words), .. }, why)) = asked
     else {
         panic!("{asked:?}")
     };
+    assert_eq!(with.as_deref(), Some(tortalk_node::control::protocol::ALL_CHATS));
     assert_eq!((words.as_str(), why), ("tomas", RequestTag::Search("tomas".into())));
 
     let mut hit = fixtures::message(BOB, 12, "Ask Tomás about the key", 90, None);
@@ -461,14 +461,14 @@ fn a_change_of_order_does_not_move_the_results_of_a_search() {
     let mut state = populated_state();
     for (who, name) in [(BOB, "Anna Weber"), (CAROL, "Anna Schmidt")] {
         let person = state.people.get_mut(&id(who)).expect("a contact");
-        (person.name, person.chat.pinned) = (name.into(), who == BOB);
+        person.name = name.into();
     }
     let mut window = open(state);
     // The second search follows the order that changed during the first.
     for (top, other) in [(BOB, CAROL), (CAROL, BOB)] {
         type_into(&mut window, "Search", "anna");
         for person in window.state_mut().state.people.values_mut() {
-            person.chat.pinned = person.id == id(other);
+            person.position = usize::from(person.id != id(other));
         }
         window.run();
         window.key_press(Key::Enter);

@@ -21,4 +21,6 @@ mod secrets;
 mod setting_states;
 mod settings;
 mod status;
+#[path = "../../src/test_chats.rs"]
+mod test_chats;
 mod view;

@@ -19,7 +19,7 @@ fn only_a_confirmation_that_the_user_could_see_expires() {
         (NoticeKind::Problem, true, true),
     ] {
         let mut state = populated_state();
-        state.is_attended = is_attended;
+        state.host.is_attended = is_attended;
         state.notice = Some(Notice { scope: NoticeScope::App, line: "A notice".into(), tone });
         let mut window = open(state);
         assert!(shows_text(&window, "A notice"), "{tone:?}");
@@ -31,7 +31,7 @@ fn only_a_confirmation_that_the_user_could_see_expires() {
 #[test]
 fn a_confirmation_does_not_move_the_page_and_stays_under_the_pointer() {
     let mut state = populated_state();
-    state.is_attended = true;
+    state.host.is_attended = true;
     let mut window = open(state);
     let before = window.get_by_label("Select a chat").rect();
     let (scope, tone) = (NoticeScope::App, NoticeKind::Success);

@@ -188,7 +188,7 @@ fn a_blocked_contact_without_messages_is_found_and_promised_nothing() {
     window.key_press(Key::Enter);
     window.run();
     let state = &mut window.state_mut().state;
-    let thread = state.threads.get_mut(&id(BOB)).expect("the chat is open");
+    let thread = &mut state.thread;
     thread.newer = tortalk_desktop::state::LoadState::Complete;
     window.run();
     assert!(!shows_text(&window, "will be sent"));

@@ -74,7 +74,7 @@ fn sharing_outlasts_a_passphrase_change_but_not_a_lock() {
     ] {
         let mut state = populated_state();
         state.handle_action(Action::Phones(PhonesAction::UseInterface("eth0".into())));
-        state.phones.state = phones;
+        state.phones.line.state = phones;
         state.handle_action(action);
         let effects = state.handle_event(BackendEvent::Opened { shared: false });
         let again = Request::SetPhones { on: true, interface: Some("eth0".into()), renew: false };

@@ -17,7 +17,7 @@ fn first_passphrase() -> Action {
 fn a_lock_waits_for_the_reopening_and_hides_the_chats_meanwhile() {
     for (action, had_passphrase) in [(Action::Restart, true), (first_passphrase(), false)] {
         let mut state = populated_state();
-        state.passphrase.is_set = had_passphrase;
+        state.profile.passphrase.is_set = had_passphrase;
         state.handle_action(Action::Navigate(Page::Chat(id(BOB))));
         state.handle_action(action);
         let mut window = open(state);

@@ -217,22 +217,19 @@ fn an_empty_nearby_list_offers_to_trust_the_network() {
 }
 
 #[test]
-fn an_older_node_gets_the_legacy_setting() {
+fn safety_on_an_older_node_says_that_it_needs_a_restart() {
     let mut state = populated_state();
-    state.node_is_shared = true;
-    let refused = || RequestFailure { kind: ErrorKind::BadRequest, line: "unknown variant".into() };
-    let orders =
-        state.handle_event(BackendEvent::Response(RequestTag::SafetyToggled(true), Err(refused())));
-    let set = Request::Set { key: "server.safety_mode".into(), value: true.into() };
-    assert_eq!(orders, [Effect::Request(set, RequestTag::Settings)]);
+    state.handle_event(BackendEvent::NodeLacksChatState);
+    let report =
+        |safety| BackendEvent::Response(RequestTag::Safety, Ok(Response::Safety(Box::new(safety))));
     // On that node it applies from the next start.
     put_settings(&mut state, SettingsLine { safety_mode: true, restart: true, ..settings() });
-    state.handle_event(BackendEvent::Response(RequestTag::Safety, Err(refused())));
+    state.handle_event(report(Safety { switching: true, ..Safety::default() }));
     let mut window = open(state);
     assert!(shows_text(&window, "Safety: Not on yet · restart needed"));
     let state = &mut window.state_mut().state;
     put_settings(state, SettingsLine { safety_mode: true, ..settings() });
-    state.handle_event(BackendEvent::Response(RequestTag::Safety, Err(refused())));
+    state.handle_event(report(Safety { on: true, ..Safety::default() }));
     window.run();
     assert!(shows_text(&window, "Safety: No Tor · messages stay here"), "it knows no Tor");
 }
@@ -240,7 +237,7 @@ fn an_older_node_gets_the_legacy_setting() {
 #[test]
 fn a_pending_restart_does_not_block_safety() {
     let mut state = populated_state();
-    state.node_is_shared = true;
+    state.node.is_shared = true;
     put_settings(&mut state, SettingsLine { restart: true, ..settings() });
     send_safety_event(&mut state, Safety { switching: true, ..Safety::default() });
     let window = open(state);

@@ -417,7 +417,7 @@ fn a_pending_restart_offers_a_button_or_names_the_other_process() {
     let mut window = settings(state);
     click(&mut window, "Restart torTalk");
     assert_eq!(window.state().effects.last(), Some(&Effect::Restart));
-    window.state_mut().state.node_is_shared = true;
+    window.state_mut().state.node.is_shared = true;
     window.run();
     assert!(!shows_text(&window, "Restart torTalk"));
     assert!(shows_text(&window, "when that process is restarted"));
@@ -528,7 +528,7 @@ fn a_manual_host_name_is_marked_as_unused_with_safety_on() {
 #[test]
 fn paused_notifications_are_named() {
     let mut state = populated_state();
-    state.notifications_paused = true;
+    state.host.notifications_paused = true;
     assert!(shows_text(&settings(state), "Notifications are paused"));
 }
 
@@ -627,8 +627,8 @@ fn keyboard_zoom_is_persisted() {
 fn the_passphrase_row_names_every_earlier_copy() {
     let mut state = populated_state();
     state.handle_event(BackendEvent::HasPassphrase(true));
-    state.replaced_profiles = vec!["a.before-restore".into(), "a.before-restore-2".into()];
-    state.unprotected_profiles = vec!["a.before-restore".into()];
+    state.profile.replaced = vec!["a.before-restore".into(), "a.before-restore-2".into()];
+    state.profile.unprotected = vec!["a.before-restore".into()];
     assert!(shows_text(&settings(state), "a.before-restore, a.before-restore-2"));
 }
 

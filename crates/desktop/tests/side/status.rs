@@ -9,11 +9,12 @@ use tortalk_desktop::state::{
     State,
 };
 use tortalk_node::control::protocol::{
-    ChatView, ContactLine, ContactProblem, ProblemKind, RelayState, Request, Response, Safety,
-    Severity, Status, TorState, Unreached, Way, WayLine, WayTo,
+    ChatStanding, ChatView, ContactLine, RelayState, Request, Response, Safety, Severity, Status,
+    TorState, Unreached, Way, WayLine, WayTo,
 };
 
 use crate::fixtures::{self, BOB, contact, id, populated_state, put_contacts, put_status};
+use crate::test_chats::summary;
 use crate::view::{Window, click, open, shows_text, sized, type_into};
 
 fn contact_with_relay(relay: serde_json::Value) -> Window {
@@ -78,7 +79,7 @@ fn the_end_of_a_recovery_operation_says_what_is_left_to_do() {
 #[test]
 fn the_lock_shortcut_explains_why_it_cannot_lock() {
     let mut state = populated_state();
-    (state.passphrase.is_set, state.node_is_shared) = (true, true);
+    (state.profile.passphrase.is_set, state.node.is_shared) = (true, true);
     state.handle_action(Action::Navigate(Page::Chat(id(BOB))));
     let mut window = open(state);
     window.key_press_modifiers(Modifiers::COMMAND, Key::L);
@@ -147,7 +148,7 @@ fn the_result_of_an_action_in_a_dialog_scrolls_into_view() {
 #[test]
 fn a_refused_backup_shows_its_error_and_the_button_that_replaces_the_file() {
     let mut state = populated_state();
-    state.passphrase.is_set = true;
+    state.profile.passphrase.is_set = true;
     state.handle_action(Action::Navigate(Page::Settings));
     let mut window = low_window(state);
     window.get_by_label("Back up…").scroll_to_me();
@@ -276,12 +277,10 @@ fn an_invite_with_a_loopback_relay_is_not_said_to_work_everywhere() {
 #[test]
 fn an_unconfirmed_new_key_is_not_called_a_request() {
     let mut state = populated_state();
-    put_contacts(&mut state, vec![ContactLine { has_card: false, ..contact(BOB, "Bob") }]);
+    let mut chat = summary(ContactLine { has_card: false, ..contact(BOB, "Bob") }, None);
+    chat.standing = ChatStanding::Accepted;
+    fixtures::put_chats(&mut state, vec![chat]);
     state.handle_action(Action::Navigate(Page::Chat(id(BOB))));
-    let kind = ProblemKind::NewKeyUnconfirmed;
-    let problems = vec![ContactProblem::new(id(BOB).as_str().into(), "Bob".into(), kind)];
-    let response = Ok(Response::Problems { problems });
-    state.handle_event(BackendEvent::Response(RequestTag::Problems, response));
     let window = open(state);
 
     assert!(!shows_text(&window, "equest pending") && !shows_text(&window, "not accepted"));
@@ -369,7 +368,7 @@ fn delivery_details_say_that_a_receipt_needs_an_own_relay() {
         let mut window = open(state);
         window.get_by_label("At the relay").click();
         window.run();
-        window.state_mut().state.evidence = Some(Box::new(message));
+        window.state_mut().state.views.delivery = Some(Box::new(message.into()));
         window.run();
         assert!(shows_text(&window, "to pick it up and confirm it"));
         assert_eq!(shows_text(&window, "It may have arrived already"), is_said);

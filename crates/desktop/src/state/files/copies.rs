@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use tortalk_node::control::protocol::{FileState, Request, TimelineItem};
+use tortalk_node::control::protocol::{Request, TimelineItem};
 
 use super::{FileJob, Saved};
 use crate::state::{Effect, PersonId, State};
@@ -11,8 +11,7 @@ impl State {
     /// Returns the job that looks for the saved copies, and for the files in the open chat that
     /// were downloaded into a folder.
     pub(in crate::state) fn check_copies(&self) -> Option<Effect> {
-        let thread = self.open_chat().and_then(|who| self.threads.get(who));
-        let downloads = thread.into_iter().flat_map(|thread| &thread.messages);
+        let downloads = self.thread.messages.iter();
         let saved = self.files.saved.values().filter_map(|saved| saved.path.clone());
         let paths: Vec<_> = saved.chain(downloads.filter_map(download_path)).collect();
         (!paths.is_empty()).then_some(Effect::File(FileJob::CheckCopies(paths)))
@@ -21,20 +20,18 @@ impl State {
     pub(super) fn on_copies_gone(&mut self, paths: &[PathBuf]) {
         let is_gone = |saved: &Saved| saved.path.as_ref().is_some_and(|at| paths.contains(at));
         self.files.saved.retain(|_, saved| !is_gone(saved));
-        let Some(who) = self.open_chat().cloned() else { return };
-        self.for_each_item(&who, |item| {
-            let is_gone = download_path(item).is_some_and(|at| paths.contains(&at));
-            if let Some(file) = item.file.as_mut().filter(|_| is_gone) {
-                // The node is told only when the user downloads it again, as it may come back.
-                (file.state, file.readable, item.view) = (FileState::Removed, false, None);
-            }
-        });
+        // The node is told only when the user downloads it again, as it may come back.
+        let is_gone =
+            |item: &&TimelineItem| download_path(item).is_some_and(|at| paths.contains(&at));
+        let gone = self.thread.messages.iter().filter(is_gone);
+        self.thread.displaced.extend(gone.map(|item| item.message.row));
+        self.thread.apply_marks();
     }
 
     /// Returns the request that makes the node forget a download that is gone from its folder.
-    pub(super) fn forget_displaced(&self, who: &PersonId, id: &str) -> Option<Request> {
-        let file = self.find_item(who, id)?.file.as_ref()?;
-        super::is_displaced(file).then(|| Request::RemoveFile { id: id.to_owned() })
+    pub(super) fn forget_displaced(&mut self, who: &PersonId, id: &str) -> Option<Request> {
+        let row = self.find_item(who, id)?.message.row;
+        self.thread.displaced.remove(&row).then(|| Request::RemoveFile { id: id.to_owned() })
     }
 }
 

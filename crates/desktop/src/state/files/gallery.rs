@@ -6,8 +6,9 @@ use tortalk_node::control::protocol::{ErrorKind, MediaSection, Request, Response
 
 use super::{FileTag, Files};
 use crate::notice_text::NoticeText;
-use crate::state::paging::request_reads;
-use crate::state::timeline::request_unread;
+use crate::state::paging::request_read;
+use crate::state::thread::{PAGE_SIZE_MAX, is_unread};
+use crate::state::views::Refresh;
 use crate::state::{
     Effect, LoadState, NoticeScope, Page, PersonId, RequestFailure, RequestTag, State,
 };
@@ -27,8 +28,9 @@ pub struct Gallery {
     pub items: Vec<TimelineItem>,
     /// The state of its older end.
     pub older: LoadState,
-    /// The state of its newer end.
-    newer: LoadState,
+    refresh: Refresh,
+    /// True if a refresh has to follow the page in flight.
+    is_outdated: bool,
     /// Tells its pages from those of an earlier list.
     number: u64,
 }
@@ -37,9 +39,7 @@ impl Gallery {
     /// True if a page has to be requested, given that the view shows the item at `index`.
     pub fn wants_page(&self, index: usize) -> bool {
         let is_near_end = index + FIRST_PAGE_SIZE / 4 >= self.items.len();
-        ![self.older, self.newer].contains(&LoadState::Loading)
-            && (self.newer == LoadState::MayHaveMore
-                || self.older == LoadState::MayHaveMore && is_near_end)
+        self.older == LoadState::MayHaveMore && is_near_end
     }
 
     /// True until the first page has arrived.
@@ -47,29 +47,33 @@ impl Gallery {
         self.items.is_empty() && self.older != LoadState::Complete
     }
 
-    fn merge(&mut self, page: Vec<TimelineItem>, is_newest: bool) {
+    fn request(&self, before: Option<u64>, limit: usize, is_refresh: bool) -> Effect {
+        let (with, limit) = (self.who.selector(), Some(limit));
+        let request = Request::Media { with, section: self.section, before, limit };
+        let tag = FileTag::Gallery { number: self.number, before, is_refresh };
+        Effect::Request(request, RequestTag::File(tag))
+    }
+
+    /// Requests the loaded items below a row again.
+    fn refresh_from(&self, before: Option<u64>) -> Effect {
+        let left = self.items.iter().filter(|item| before.is_none_or(|row| item.message.row < row));
+        self.request(before, left.count().clamp(FIRST_PAGE_SIZE, PAGE_SIZE_MAX), true)
+    }
+
+    /// Replaces the rows that a page covers. Returns its oldest row if loaded items follow it.
+    fn replace(&mut self, page: Vec<TimelineItem>, before: Option<u64>) -> Option<u64> {
         // A page of long texts is cut short, so only an empty one proves the end.
-        let end = if page.is_empty() { LoadState::Complete } else { LoadState::MayHaveMore };
-        let oldest = page.last().map_or(0, |item| item.message.row);
-        if !is_newest {
-            self.older = end;
-        } else if self.items.first().is_none_or(|known| known.message.row < oldest) {
-            // There may be a gap between the page and the known items.
-            (self.items, self.older) = (Vec::new(), end);
-        } else {
-            self.items.retain(|item| item.message.row < oldest);
+        let oldest = page.last().map(|item| item.message.row);
+        if oldest.is_none() {
+            self.older = LoadState::Complete;
+        } else if self.items.is_empty() {
+            self.older = LoadState::MayHaveMore;
         }
+        let covered = oldest.unwrap_or(0)..before.unwrap_or(u64::MAX);
+        self.items.retain(|item| !covered.contains(&item.message.row));
         self.items.extend(page);
         self.items.sort_by_key(|item| Reverse(item.message.row));
-    }
-}
-
-impl Files {
-    /// Makes the view request the newest page again.
-    pub(in crate::state) fn refresh_gallery(&mut self, who: &PersonId) {
-        if let Some(gallery) = self.gallery.as_mut().filter(|gallery| gallery.who == *who) {
-            gallery.newer = LoadState::MayHaveMore;
-        }
+        oldest.filter(|row| self.items.last().is_some_and(|last| last.message.row < *row))
     }
 }
 
@@ -85,42 +89,58 @@ impl State {
         gallery.take_if(|known| known.who != who || known.section != section);
         let gallery = gallery.get_or_insert_with(|| {
             *lists_started += 1;
-            let (older, newer) = Default::default();
-            Gallery { who, section, items: Vec::new(), older, newer, number: *lists_started }
+            let (items, older, refresh, is_outdated) = Default::default();
+            Gallery { who, section, items, older, refresh, is_outdated, number: *lists_started }
         });
-        let last = gallery.items.last().filter(|_| gallery.newer != LoadState::MayHaveMore);
-        let before = last.map(|item| item.message.row);
-        *if before.is_some() { &mut gallery.older } else { &mut gallery.newer } =
-            LoadState::Loading;
-        let limit = Some(if before.is_some() { PAGE_SIZE } else { FIRST_PAGE_SIZE });
-        let request = Request::Media { with: gallery.who.selector(), section, before, limit };
-        let tag = FileTag::Gallery { number: gallery.number, is_newest: before.is_none() };
-        Effect::Request(request, RequestTag::File(tag))
+        gallery.older = LoadState::Loading;
+        let before = gallery.items.last().map(|item| item.message.row);
+        gallery.request(before, if before.is_some() { PAGE_SIZE } else { FIRST_PAGE_SIZE }, false)
+    }
+
+    pub(in crate::state) fn refresh_gallery(&mut self) -> Option<Effect> {
+        let gallery = self.files.gallery.as_mut()?;
+        // A page in flight may predate the change, so the refresh waits for it.
+        if gallery.older == LoadState::Loading {
+            gallery.is_outdated = true;
+            return None;
+        }
+        gallery.refresh.start().then(|| gallery.refresh_from(None))
     }
 
     pub(super) fn on_gallery_page(
         &mut self,
-        (number, is_newest): (u64, bool),
+        (number, before, is_refresh): (u64, Option<u64>, bool),
         outcome: Result<Response, RequestFailure>,
-    ) {
-        let Some(gallery) = self.files.gallery.as_mut().filter(|one| one.number == number) else {
-            return;
-        };
-        if gallery.newer == LoadState::Loading {
-            gallery.newer = LoadState::Complete;
+    ) -> Option<Effect> {
+        let gallery = self.files.gallery.as_mut().filter(|one| one.number == number)?;
+        if !is_refresh {
+            gallery.older = LoadState::MayHaveMore;
         }
         match outcome {
-            Ok(Response::Timeline { items }) => gallery.merge(items, is_newest),
+            Ok(Response::Timeline { items }) => {
+                if let Some(row) = gallery.replace(items, before).filter(|_| is_refresh) {
+                    return Some(gallery.refresh_from(Some(row)));
+                }
+            }
             failure => {
-                (gallery.older, gallery.newer) = (LoadState::Complete, LoadState::Complete);
+                // After a failed refresh, any of the items may have been deleted.
+                gallery.items.retain(|_| !is_refresh);
+                (gallery.older, gallery.refresh) = (LoadState::Complete, Refresh::Idle);
                 let error = failure.err().filter(|error| error.kind != ErrorKind::BadRequest);
                 // The viewer falls back to the loaded messages.
                 if matches!(self.page, Page::Media(_)) {
                     let error = error.map_or(NoticeText::Message("error-version"), Into::into);
                     self.show_error(NoticeScope::App, error);
                 }
+                return None;
             }
         }
+        let is_outdated = if is_refresh {
+            gallery.refresh.finish()
+        } else {
+            std::mem::take(&mut gallery.is_outdated)
+        };
+        is_outdated.then(|| self.refresh_gallery()).flatten()
     }
 
     pub(in crate::state) fn drop_unused_gallery(&mut self) {
@@ -129,17 +149,12 @@ impl State {
 
     /// Marks a message as read, which may be listed here without being loaded in its chat.
     pub(in crate::state) fn mark_row_read(&mut self, who: &PersonId, row: u64) -> Vec<Effect> {
-        let effects = self.mark_read(who, |other| other == row);
-        let listed = self.files.gallery.iter_mut().flat_map(|gallery| &mut gallery.items);
-        let mut lines = listed.map(|item| &mut item.message);
-        let Some(line) = lines.find(|line| line.row == row && line.read == Some(false)) else {
-            return effects;
-        };
-        line.read = Some(true);
-        if !effects.is_empty() {
-            return effects;
+        let mut effects = self.mark_read(who, |other| other == row);
+        let mut listed = self.files.gallery.iter().flat_map(|gallery| &gallery.items);
+        let listed = listed.find(|item| item.message.row == row && is_unread(item));
+        if effects.is_empty() {
+            effects.extend(listed.map(|item| request_read(item.message.message_id.clone())));
         }
-        let reads = request_reads(who, [line.message_id.clone()]);
-        reads.into_iter().chain([request_unread(who.clone())]).collect()
+        effects
     }
 }

@@ -9,7 +9,6 @@ use tortalk_node::control::protocol::{ErrorKind, FileLimits, Request, Response};
 use super::{FileJob, FileTag, Recorded, Variant};
 use crate::notice_text::NoticeText;
 use crate::picture::{Pixels, Shared};
-use crate::state::timeline::request_conversation;
 use crate::state::{Effect, PersonId, RequestFailure, RequestTag, State};
 
 /// The most attachments that can wait in one conversation.
@@ -406,9 +405,7 @@ impl State {
                 effects.extend(self.write_notes());
             }
         }
-        if self.threads.contains_key(who) {
-            effects.extend(self.catch_up(who));
-        }
+        effects.extend(self.refresh_after_sending(who));
         effects
     }
 
@@ -440,12 +437,12 @@ impl State {
         if !outbox.batches.is_empty() {
             outbox.returned = returned;
         }
-        let mut effects = vec![request_conversation(&to)];
-        effects.extend(self.request_file_limits(&to));
+        let mut effects = Vec::from_iter(self.request_file_limits(&to));
         if let Some(id) = reply_to
             && self.composing.get(&to).is_none_or(|composing| composing.reply.is_none())
         {
-            effects.push(self.resume_reply(to.clone(), id));
+            self.composing.entry(to.clone()).or_default().reply_to_id(Some(id));
+            effects.extend(self.request_composer_targets());
         }
         if let Some(error) = error {
             self.show_file_error(to, error);

@@ -4,11 +4,15 @@ use tortalk_node::control::protocol::{ChatId, ChatSummary, Draft};
 
 use super::*;
 
+fn open() -> State {
+    Chat::closed(FakeNode::default()).state
+}
+
 fn list(state: &mut State, identity: &str, draft: &str) {
     let mut chat = ChatSummary::default();
     (chat.id, chat.identity) = (Some(ChatId::new(1)), identity.into());
     chat.draft = Some(Draft::new(draft.into(), None));
-    let (tag, chats) = (RequestTag::ChatList(Default::default()), vec![chat]);
+    let (tag, chats) = (RequestTag::ChatList, vec![chat]);
     state.handle_event(BackendEvent::Response(tag, Ok(Response::ChatList { chats })));
 }
 

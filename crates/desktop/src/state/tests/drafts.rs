@@ -84,19 +84,16 @@ fn a_restarted_node_does_not_roll_the_notes_back() {
 
 #[test]
 fn a_key_change_before_the_notes_arrive_does_not_overwrite_them() {
-    const NOW: &str = "b1b1b1b1b1b1b1b1";
     let mut state = open_without_notes();
-    state.chat_before_lock = Some(bob());
-    let contact = ContactLine { identity_before: Some(BOB.into()), ..contact(NOW, "Bob", 0) };
-    state.handle_event(event(NodeEvent::Contact { contact }));
-    state.handle_event(event(NodeEvent::ContactRemoved { identity: BOB.into() }));
+    state.profile.chat_before_lock = Some(bob());
+    change_key(&mut state);
     assert_eq!(state.write_notes(), None);
 
     let mut stored = Notes::default();
     stored.drafts.extend([BOB, CAROL].map(|who| (who.to_owned(), "See you".to_owned())));
     load(&mut state, &stored);
     assert_eq!(state.notes.drafts.keys().collect::<Vec<_>>(), [NOW, CAROL]);
-    assert_eq!(state.chat_before_lock, Some(PersonId::new(NOW)));
+    assert_eq!(state.profile.chat_before_lock, Some(PersonId::new(NOW)));
 }
 
 /// Fails an attempt to load the notes, and returns what the timer then asks of the node.
@@ -113,12 +110,15 @@ fn notes_survive_a_passing_error_along_with_what_was_typed_meanwhile() {
         let mut state = open_without_notes();
         state.handle_action(Action::Draft(bob(), "at noon".into()));
         assert!(matches!(fail_to_load(&mut state, kind), Some(Request::Kept { .. })), "{kind:?}");
-        assert_eq!((state.write_notes(), state.drafts_unsaved), (None, Some(kind)));
+        assert_eq!((state.write_notes(), state.notes_storage.error), (None, Some(kind)));
 
         let mut stored = Notes::default();
         stored.drafts.insert(BOB.into(), "See you".into());
         load(&mut state, &stored);
-        assert_eq!((state.notes.draft(&bob()), state.drafts_unsaved), ("See you\nat noon", None));
+        assert_eq!(
+            (state.notes.draft(&bob()), state.notes_storage.error),
+            ("See you\nat noon", None)
+        );
         assert!(matches!(state.write_notes(), Some(Effect::Request(Request::Keep { .. }, _))));
     }
 }
@@ -183,19 +183,13 @@ fn a_restore_by_another_program_replaces_only_notes_that_were_saved() {
 
 #[test]
 fn a_batch_that_a_key_change_stops_returns_to_the_composer() {
-    const NOW: &str = "b1b1b1b1b1b1b1b1";
     let outbox = |action| Action::File(bob(), files::FileAction::Outbox(action));
     let mut state = open();
     let pixels = crate::picture::Shared::new(crate::picture::Pixels::example());
     state.handle_action(outbox(files::OutboxAction::Paste(pixels)));
     let sent = state.handle_action(outbox(files::OutboxAction::Send("caption".into()))).pop();
     let Some(Effect::File(files::FileJob::Send(batch))) = sent else { panic!("{sent:?}") };
-    let contact = ContactLine { identity_before: Some(BOB.into()), ..contact(NOW, "Bob", 0) };
-    let (identity, name) = (NOW.to_owned(), "Bob".to_owned());
-    let moved = NodeEvent::ContactMoved { identity, name, before: BOB.into() };
-    for event in [NodeEvent::Contact { contact }, moved] {
-        state.handle_event(BackendEvent::Node(EventLine { at: 1, event }));
-    }
+    change_key(&mut state);
     state.handle_event(BackendEvent::File(files::FileEvent::BatchEnded(batch, None)));
     let now = PersonId::new(NOW);
     let outbox = &state.files.outboxes[&now];
@@ -289,20 +283,15 @@ fn a_text_waits_for_at_most_100_files() {
 
 #[test]
 fn mute_and_reply_follow_a_key_change_whose_event_is_late() {
-    const NOW: &str = "b1b1b1b1b1b1b1b1";
     let mut stored = Notes::default();
     stored.muted.insert(BOB.into());
     stored.replies.insert(BOB.into(), "id".into());
     for notes_first in [true, false] {
         let mut state = open_without_notes();
-        let contact = ContactLine { identity_before: Some(BOB.into()), ..contact(NOW, "Bob", 0) };
         if notes_first {
             load(&mut state, &stored);
         }
-        state.handle_event(BackendEvent::Node(EventLine {
-            at: 1,
-            event: NodeEvent::Contact { contact },
-        }));
+        change_key(&mut state);
         if !notes_first {
             load(&mut state, &stored);
         }

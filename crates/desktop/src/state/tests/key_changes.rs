@@ -3,19 +3,6 @@
 use super::*;
 use crate::state::files::{FileAction, FileEvent, FileJob, OutboxAction};
 
-const NOW: &str = "b1b1b1b1b1b1b1b1";
-
-/// Gives Bob the identity [`NOW`], and returns the effects.
-fn change_key(state: &mut State) -> Vec<Effect> {
-    let contact = ContactLine { identity_before: Some(BOB.into()), ..contact(NOW, "Bob", 0) };
-    let events = [
-        NodeEvent::Contact { contact },
-        NodeEvent::ContactMoved { identity: NOW.into(), name: "Bob".into(), before: BOB.into() },
-        NodeEvent::ContactRemoved { identity: BOB.into() },
-    ];
-    events.into_iter().flat_map(|one| state.handle_event(event(one))).collect()
-}
-
 #[test]
 fn a_file_dialog_follows_a_key_change() {
     let (mut state, now) = (open(), PersonId::new(NOW));
@@ -33,6 +20,7 @@ fn a_confirmation_a_search_and_a_rejected_text_follow_a_key_change() {
     let (mut state, now) = (open(), PersonId::new(NOW));
     state.handle_action(Action::Navigate(Page::Chat(bob())));
     state.handle_action(Action::Search("key".into(), Some(bob())));
+    state.on_search_results("key", Vec::new());
     state.handle_action(Action::OpenDialog(Dialog::Clear(bob())));
     let effects = change_key(&mut state);
     assert_eq!(state.dialog, Some(Dialog::Clear(now.clone())));

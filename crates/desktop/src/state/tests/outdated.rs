@@ -7,7 +7,7 @@ fn a_blocked_contact_has_no_notification_and_is_not_shown_as_online() {
     let mut state = open();
     let (standing, linked) = ("blocked".to_owned(), true);
     let contact = ContactLine { standing, linked, ..contact(BOB, "Bob", 1) };
-    let effects = state.handle_event(event(NodeEvent::Contact { contact }));
+    let effects = put_contacts(&mut state, [contact]);
     assert!(effects.contains(&Effect::WithdrawNotification(bob())));
     assert!(!state.people[&bob()].is_online());
 }
@@ -16,7 +16,7 @@ fn a_blocked_contact_has_no_notification_and_is_not_shown_as_online() {
 fn only_a_stricter_notification_setting_withdraws_what_is_shown() {
     use crate::prefs::Notifications::{All, Names, Off};
     let mut state = open();
-    state.handle_event(event(NodeEvent::Contact { contact: contact(BOB, "Bob", 1) }));
+    put_contacts(&mut state, [contact(BOB, "Bob", 1)]);
     for (notifications, withdraws) in [(All, false), (Names, true), (Names, false), (Off, true)] {
         let prefs = Box::new(crate::prefs::Prefs { notifications, ..state.prefs.clone() });
         let effects = state.handle_action(Action::Platform(PlatformCommand::Prefs(prefs)));
@@ -69,7 +69,7 @@ fn playing_again_drops_the_earlier_error() {
 fn a_rename_of_a_removed_contact_keeps_keys_from_the_window() {
     let mut state = open();
     state.handle_action(Action::OpenDialog(Dialog::Rename(bob())));
-    state.handle_event(event(NodeEvent::ContactRemoved { identity: BOB.into() }));
+    put_contacts(&mut state, []);
     assert_eq!(state.dialog, Some(Dialog::Interrupted("chat-interrupted-contact")));
 }
 
@@ -103,14 +103,17 @@ fn a_start_reports_both_an_interrupted_forward_and_unsent_attachments() {
 }
 
 #[test]
-fn a_late_event_about_a_replaced_key_does_not_list_it_as_blocked() {
-    let mut state = open();
-    state.handle_event(event(NodeEvent::ContactRemoved { identity: BOB.into() }));
-    let contact = ContactLine { standing: "blocked".into(), ..contact(BOB, "", 0) };
-    let tombstone = Ok(Response::Contact { contact });
-    let effects = state.handle_event(BackendEvent::Response(RequestTag::Person(bob()), tombstone));
-    assert!(state.person(&bob()).is_none());
-    assert_eq!(effects, [Effect::Request(Request::Contacts, RequestTag::Contacts)]);
+fn an_added_contact_opens_once_it_is_listed() {
+    let (mut state, dana) = (open(), contact("da4a", "Dana", 0));
+    state.handle_action(Action::OpenDialog(Dialog::Add));
+    state.handle_event(event(NodeEvent::ViewsChanged { chats: None }));
+    let added = Ok(Response::Contact { contact: dana.clone() });
+    state.handle_event(BackendEvent::Response(RequestTag::Added, added));
+    // This list was requested before she was added.
+    put_contacts(&mut state, []);
+    assert_eq!((&state.page, &state.dialog), (&Page::Empty, &Some(Dialog::Add)));
+    put_contacts(&mut state, [dana]);
+    assert_eq!((state.page, state.dialog), (Page::Chat(PersonId::new("da4a")), None));
 }
 
 #[test]
@@ -118,7 +121,7 @@ fn the_page_of_a_stranger_becomes_their_chat_when_another_client_adds_them() {
     const DANA: &str = "da4ada4ada4ada4a";
     let mut state = open();
     state.handle_action(Action::Navigate(Page::Hello(PersonId::new(DANA))));
-    state.handle_event(event(NodeEvent::Contact { contact: contact(DANA, "Dana", 0) }));
+    put_contacts(&mut state, [contact(DANA, "Dana", 0)]);
     assert_eq!(state.page, Page::Chat(PersonId::new(DANA)));
 }
 
@@ -139,26 +142,8 @@ fn a_view_has_one_request_in_flight_and_misses_no_change() {
 
 #[test]
 fn an_opened_profile_is_not_said_to_be_open_elsewhere() {
-    let mut state = State { is_open_elsewhere: true, ..State::default() };
+    let mut state = State::default();
+    state.handle_event(BackendEvent::OpenElsewhere(true));
     state.handle_event(BackendEvent::Opened { shared: false });
-    assert!(!state.is_open_elsewhere);
-}
-
-#[test]
-fn a_problem_outlasts_a_full_disk() {
-    let mut state = open();
-    state.handle_action(Action::Navigate(Page::Chat(bob())));
-    let report = |state: &mut State, problems| {
-        let problems = Ok(Response::Problems { problems });
-        state.handle_event(BackendEvent::Response(RequestTag::Problems, problems));
-    };
-    report(
-        &mut state,
-        vec![ContactProblem::new(BOB.into(), "Bob".into(), ProblemKind::KeyRevoked)],
-    );
-    state.show_error(NoticeScope::Store, NoticeText::Message("error-disk-full"));
-    report(&mut state, Vec::new());
-    assert!(state.problems.is_revoked(&bob()));
-    let request = Effect::Request(Request::Problems, RequestTag::Problems);
-    assert!(state.handle_event(event(NodeEvent::StoreWorks)).contains(&request));
+    assert!(!state.profile.is_open_elsewhere);
 }

@@ -13,8 +13,7 @@ fn unlocking_reads_no_messages_in_a_chat_that_the_user_had_left() {
         state.handle_action(Action::Navigate(page));
         state.handle_action(Action::Lock);
         state.handle_event(BackendEvent::Opened { shared: false });
-        let contacts = Response::Contacts { contacts: vec![contact(BOB, "Bob", unread)] };
-        state.handle_event(BackendEvent::Response(RequestTag::Contacts, Ok(contacts)));
+        put_contacts(&mut state, [contact(BOB, "Bob", unread)]);
         assert_eq!(state.page == Page::Chat(bob()), is_reopened, "{unread} unread");
     }
 }
@@ -23,7 +22,8 @@ fn unlocking_reads_no_messages_in_a_chat_that_the_user_had_left() {
 fn messages_read_on_a_full_disk_are_marked_again_when_there_is_space() {
     let mut state = open();
     let messages = [(7, "a"), (8, "b")].map(|(row, text)| message(BOB, row, "in", text).into());
-    state.threads.entry(bob()).or_default().messages.extend(messages);
+    state.handle_action(Action::Navigate(Page::Chat(bob())));
+    state.thread.messages.extend(messages);
     let marks = |effects: &[Effect]| {
         let marks = effects.iter().filter_map(|effect| match effect {
             Effect::Request(Request::MarkRead { id }, tag) => Some((id.clone(), tag.clone())),

@@ -21,6 +21,7 @@ fn a_restore_notice_outlasts_other_notices_and_a_lock() {
     state.handle_event(BackendEvent::Backup(BackupEvent::Restored(line.clone())));
     state.handle_event(BackendEvent::Opened { shared: false });
     assert_eq!(state.recovery.outcome, None, "it was about the replaced profile");
+    state.handle_event(BackendEvent::NodeLacksChatState);
     state.handle_event(event(NodeEvent::RelayAdopted { relay: "relay.example".into() }));
     state.announce(NoticeText::Message("people-code-copied"));
     lock_and_unlock(&mut state);

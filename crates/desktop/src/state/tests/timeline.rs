@@ -1,8 +1,6 @@
 //! Tests that edits and deletions reach every copy of a message.
 
-use tortalk_node::control::protocol::{
-    ContentKind, FileLine, MessageChange, ReactionLine, TimelineItem,
-};
+use tortalk_node::control::protocol::MediaSection;
 
 use super::*;
 
@@ -13,91 +11,95 @@ fn target() -> TimelineItem {
     MessageLine { message_id: ID.into(), ..message(BOB, 2, "in", SECRET) }.into()
 }
 
-/// Returns a state in which the target's text is in every place that can hold it.
-fn state_with_copies() -> State {
-    let mut state = open();
-    state.handle_action(Action::Navigate(Page::Chat(bob())));
-    let mut reply = TimelineItem::from(message(BOB, 1, "out", "reply"));
-    reply.reply_to = Some(TimelineItem::quote(&target()));
-    let why =
-        RequestTag::Page(bob(), PageDirection::Newer, PAGE_SIZE, state.threads[&bob()].generation);
-    let items = vec![target(), reply.clone()];
-    state.handle_event(BackendEvent::Response(why, Ok(Response::Timeline { items })));
-    state.evidence = Some(Box::new(target().message));
-    state.handle_action(Action::Message(bob(), MessageAction::StartReply(ID.into())));
-    // A jump keeps the previous range in view.
-    state.search.hits = Some(vec![target(), reply, message(BOB, 500, "in", "far").into()]);
-    state.handle_action(Action::Jump(bob(), 500));
-    assert_eq!(format!("{state:?}").matches(SECRET).count(), 7);
-    state
+/// Returns a chat in which the text of message 1 is in every place that can hold it.
+fn chat_with_copies() -> Chat {
+    let mut node = FakeNode::with([message_line("in", SECRET, 1), message_line("out", "reply", 0)]);
+    (node.reply, node.messages[0].read) = (Some((2, 1)), Some(false));
+    let mut chat = Chat::open(node);
+    chat.act(Action::ShowDeliveryDetails("m1".into()));
+    chat.act(Action::Message(bob(), MessageAction::StartReply("m1".into())));
+    chat.act(Action::Search("e".into(), None));
+    assert_eq!(copies(&chat, SECRET), 8);
+    chat
 }
 
-fn changed(change: MessageChange, item: TimelineItem) -> BackendEvent {
-    event(NodeEvent::MessageChanged { change, item: Box::new(item) })
+fn copies(chat: &Chat, text: &str) -> usize {
+    format!("{:?}", chat.state).matches(text).count()
 }
 
 #[test]
 fn deleted_or_replaced_text_stays_nowhere() {
-    let (mut marker, mut edited) = (target(), target());
-    (marker.kind, marker.message.text) = (ContentKind::Deleted, None);
-    (edited.edited, edited.message.text) = (true, Some("new".into()));
-    for (news, replacements) in [
-        (event(NodeEvent::MessageDeleted { identity: BOB.into(), message_id: ID.into() }), 0),
-        (event(NodeEvent::ConversationCleared { identity: BOB.into() }), 0),
-        (changed(MessageChange::Deleted, marker), 0),
-        (changed(MessageChange::Edited, edited), 7),
-    ] {
-        let (mut state, name) = (state_with_copies(), format!("{news:?}"));
-        let effects = state.handle_event(news);
-        let memory = format!("{state:?}");
-        assert!(!memory.contains(SECRET), "{name}: {memory}");
-        assert_eq!(memory.matches("\"new\"").count(), replacements, "{name}");
-        let revises = |effect: &Effect| {
-            matches!(effect, Effect::ReviseNotification { .. } | Effect::WithdrawNotification(_))
-        };
-        assert!(effects.iter().any(revises), "{name}");
+    type Change = fn(&mut Vec<MessageLine>);
+    let changes: [(Change, _); 3] = [
+        (|all| drop(all.remove(0)), 0),
+        (Vec::clear, 0),
+        (|all| all[0].text = Some("rewritten".into()), 8),
+    ];
+    for (change, replacements) in changes {
+        for news in [NodeEvent::ViewsChanged { chats: None }, NodeEvent::Missed { count: 1 }] {
+            let mut chat = chat_with_copies();
+            change(&mut chat.node.messages);
+            chat.handle(event(news));
+            assert_eq!([SECRET, "rewritten"].map(|text| copies(&chat, text)), [0, replacements]);
+            assert_eq!(chat.state.composing[&bob()].reply.is_some(), replacements > 0);
+        }
     }
 }
 
 #[test]
-fn a_change_to_a_message_that_is_not_loaded_is_ignored() {
-    let mut state = open();
-    state.handle_action(Action::Navigate(Page::Chat(bob())));
-    answer_page(&mut state, PageDirection::Newer, vec![message(BOB, 9, "in", "newest")]);
-    assert_eq!(pages(&state.handle_event(changed(MessageChange::Edited, target()))), [""; 0]);
-    assert!(!format!("{state:?}").contains(SECRET));
-    assert_eq!(pages(&state.handle_event(changed(MessageChange::Added, target()))), ["since 9"]);
+fn a_response_that_a_deletion_overtakes_is_followed_by_another() {
+    let mut chat = chat_with_copies();
+    let items = Vec::from_iter(chat.state.thread.messages.iter().rev().cloned());
+    let Some(Effect::Request(_, tag)) = chat.state.refresh_thread() else { panic!("no request") };
+    chat.node.messages.remove(0);
+    chat.changed();
+    chat.handle(BackendEvent::Response(tag, Ok(Response::Timeline { items })));
+    assert_eq!(copies(&chat, SECRET), 0);
 }
 
 #[test]
-fn missed_events_reload_what_may_have_been_deleted() {
-    let mut state = state_with_copies();
-    let effects = state.handle_event(event(NodeEvent::Missed { count: 1 }));
-    assert_eq!(pages(&effects), ["newest"]);
-    let recheck = RequestTag::Recheck(bob(), ID.into());
-    assert!(effects.contains(&Effect::Request(Request::Item { id: ID.into() }, recheck.clone())));
-    let gone = RequestFailure { kind: ErrorKind::NoSuchMessage, line: String::new() };
-    state.handle_event(BackendEvent::Response(recheck, Err(gone)));
-    assert_eq!(state.composing[&bob()].reply, None);
+fn a_covered_chat_is_refreshed_and_a_closed_one_holds_only_its_preview() {
+    for (page, is_deleted) in [(Page::Settings, true), (Page::Empty, false)] {
+        let mut chat = chat_with_copies();
+        chat.act(Action::MarkAllRead(bob()));
+        chat.node.put(message_line("in", "newest", 0));
+        chat.act(Action::Search(String::new(), None));
+        chat.act(Action::Navigate(page));
+        chat.node.messages.retain(|message| !is_deleted || message.row != 1);
+        chat.changed();
+        assert_eq!(copies(&chat, SECRET), 0);
+        chat.act(Action::Navigate(Page::Chat(bob())));
+        let quote = chat.state.composing[&bob()].reply.clone().and_then(|quote| quote.text);
+        assert_eq!(quote.as_deref(), (!is_deleted).then_some(SECRET));
+    }
 }
 
 #[test]
-fn a_quoted_message_outside_the_loaded_range_is_fetched() {
+fn a_deletion_reaches_the_last_page_of_a_long_gallery() {
+    let mut chat = Chat::closed(numbers(600));
+    chat.node.messages[0].text = Some(SECRET.into());
+    chat.act(Action::Navigate(Page::Media(bob())));
+    let links = files::FileAction::ListMedia(MediaSection::Links);
+    (0..4).for_each(|_| chat.act(Action::File(bob(), links.clone())));
+    assert_eq!(copies(&chat, SECRET), 1);
+    chat.node.messages.remove(0);
+    chat.changed();
+    let listed = chat.state.gallery_of(&bob()).map(|gallery| gallery.items.len());
+    assert_eq!((copies(&chat, SECRET), listed), (0, Some(599)));
+}
+
+/// Returns a state whose open chat has these messages.
+fn open_with(items: impl IntoIterator<Item = TimelineItem>) -> State {
     let mut state = open();
     state.handle_action(Action::Navigate(Page::Chat(bob())));
-    answer_page(&mut state, PageDirection::Newer, vec![message(BOB, 900, "in", "newest")]);
-    let effects = state.handle_action(Action::Message(bob(), MessageAction::ShowQuoted(ID.into())));
-    let [Effect::Request(Request::Item { .. }, why)] = &effects[..] else { panic!("{effects:?}") };
-    let found = Ok(Response::Item { item: Box::new(target()) });
-    assert_eq!(pages(&state.handle_event(BackendEvent::Response(why.clone(), found))), ["above 2"]);
-    assert_eq!(state.search.jump, Some(2));
+    state.thread.messages.extend(items);
+    state
 }
 
 #[test]
 fn a_reply_ends_an_edit_only_if_nothing_was_changed() {
     for changed in [None, Some("new")] {
-        let mut state = open();
-        state.threads.entry(bob()).or_default().messages.push_back(target());
+        let mut state = open_with([target()]);
         let edit = changed.map(|text| MessageAction::SetEditText(text.into()));
         let start = [MessageAction::StartEdit(ID.into())];
         for action in start.into_iter().chain(edit).chain([MessageAction::StartReply(ID.into())]) {
@@ -111,8 +113,7 @@ fn a_reply_ends_an_edit_only_if_nothing_was_changed() {
 
 #[test]
 fn a_rejected_edit_returns_to_the_composer() {
-    let mut state = open();
-    state.threads.entry(bob()).or_default().messages.push_back(target());
+    let mut state = open_with([target()]);
     state.handle_action(Action::Message(bob(), MessageAction::StartEdit(ID.into())));
     let effects =
         state.handle_action(Action::Message(bob(), MessageAction::SaveEdit("new".into())));
@@ -124,20 +125,8 @@ fn a_rejected_edit_returns_to_the_composer() {
 }
 
 #[test]
-fn a_reaction_notifies_only_for_the_users_own_message() {
-    for (direction, notifies) in [("out", true), ("in", false)] {
-        let mut item = TimelineItem::from(message(BOB, 1, direction, "hi"));
-        item.reactions.push(ReactionLine::new("in".into(), "👍".into()));
-        let effects = open().handle_event(changed(MessageChange::Reacted, item));
-        assert_eq!(matches!(effects[..], [Effect::NotifyReaction { .. }]), notifies);
-    }
-}
-
-#[test]
 fn a_second_edit_does_not_discard_a_changed_one() {
-    let mut state = open();
-    state.handle_action(Action::Navigate(Page::Chat(bob())));
-    answer_page(&mut state, PageDirection::Newer, vec![target().message]);
+    let mut state = open_with([target()]);
     let start = || MessageAction::StartEdit(ID.into());
     for action in [start(), MessageAction::SetEditText("rewritten".into()), start()] {
         state.handle_action(Action::Message(bob(), action));
@@ -153,9 +142,7 @@ fn a_chat_that_another_client_clears_keeps_keys_from_the_composer() {
     for (actions, interrupts) in
         [(vec![edit()], true), (vec![forward], true), (vec![edit(), own_clear], false)]
     {
-        let mut state = open();
-        state.handle_action(Action::Navigate(Page::Chat(bob())));
-        answer_page(&mut state, PageDirection::Newer, vec![target().message]);
+        let mut state = open_with([target()]);
         for action in actions {
             state.handle_action(action);
         }
@@ -173,7 +160,7 @@ fn a_forward_of_a_large_file_keeps_its_order_and_is_reported_if_interrupted() {
     large.file = Some(Box::new(file));
     let text = TimelineItem::from(message(BOB, 3, "in", "comment"));
     let ids = vec![ID.to_owned(), text.message.message_id.clone()];
-    state.threads.entry(bob()).or_default().messages.extend([large, text]);
+    state.thread.messages.extend([large, text]);
     let forward = MessageAction::Forward(ids.clone(), vec![bob()]);
     let effects = state.handle_action(Action::Message(bob(), forward));
     let [Effect::Request(Request::Keep { text, .. }, _), job] = &effects[..] else {
@@ -205,7 +192,7 @@ fn a_forward_that_waits_for_a_restart_is_not_reported_as_interrupted() {
     let (mut large, mut file) = (target(), FileLine::default());
     file.size = 1 << 30;
     large.file = Some(Box::new(file));
-    state.threads.entry(bob()).or_default().messages.push_back(large);
+    state.thread.messages.push_back(large);
     state.handle_action(Action::Restart);
     let forward = MessageAction::Forward(vec![ID.to_owned()], vec![bob()]);
     state.handle_action(Action::Message(bob(), forward));

@@ -265,7 +265,7 @@ fn request(talk: &ChatContext<'_>, entry: ChatEntry<'_>) -> Option<String> {
     let message = &entry.item()?.message;
     let words = || {
         // After a key change, the node sends a request by itself in the middle of a chat.
-        let thread = talk.scene.state.threads.get(talk.who).into_iter();
+        let thread = talk.scene.state.thread_of(talk.who).into_iter();
         let mut above = (thread.flat_map(|thread| &thread.messages))
             .take_while(|item| item.message.message_id != message.message_id);
         // Texts that waited for the first request can be above it too.
@@ -295,13 +295,11 @@ fn time(talk: &ChatContext<'_>, entry: ChatEntry<'_>, day: u64) -> String {
             time_format::full(scene.words, at, scene.now)
         }
     };
-    match entry {
-        ChatEntry::Message(item) if item.message.late => {
-            let (written, came) = (said(item.message.sent_at), said(item.message.stored_at));
-            tr!(scene.words, "talk-late", written = &written, came = &came)
+    match entry.item().and_then(|item| Some((item.message.sent_at, item.view().arrived?))) {
+        Some((written, came)) => {
+            tr!(scene.words, "talk-late", written = &said(written), came = &said(came))
         }
-        ChatEntry::Message(item) => time_format::time(scene.words, item.message.sent_at),
-        ChatEntry::Unsent(unsent) => time_format::time(scene.words, unsent.at),
+        None => time_format::time(scene.words, entry.time()),
     }
 }
 

@@ -138,7 +138,7 @@ pub(super) fn show(
     memory.focus |= compose_extras::show(ui, column.with_max_y(top), talk, out);
     let begun = talk.draft();
     let place = column.with_min_y(top + PADDING - 4.0).with_max_y(rect.bottom() - PADDING - 4.0);
-    if let Some(group) = talk.scene.state.group(talk.who).filter(|group| !group.can_write) {
+    if let Some(group) = talk.scene.state.group(talk.who).filter(|_| !talk.person.can_write) {
         invitation(ui, place, talk, group, out);
         return Sent::No;
     }
@@ -247,7 +247,7 @@ fn edit_last(talk: &ChatContext<'_>, memory: &mut ComposerState, out: &mut Vec<A
     if let Some(unsent) = state.notes.unsent_to(talk.who).last() {
         return memory.edit_unsent(talk, unsent, out);
     }
-    let thread = state.threads.get(talk.who).filter(|thread| thread.newer == LoadState::Complete);
+    let thread = state.thread_of(talk.who).filter(|thread| thread.newer == LoadState::Complete);
     let own = thread.iter().flat_map(|thread| thread.messages.iter());
     let last = own.filter(|item| item.is_mine()).rfind(|item| item.message.text.is_some());
     if let Some(last) = last.filter(|last| talk.permits(last, Offered::Edit)) {

@@ -35,7 +35,7 @@ pub(super) fn show(
         }
         BubbleKey::Row(row) => {
             // There is nothing to show until the node responds.
-            let message = talk.scene.state.evidence.as_deref();
+            let message = talk.scene.state.views.delivery.as_ref().map(|item| &item.message);
             let message = message.filter(|message| message.row == row);
             message.is_some_and(|message| sent(ui, from, talk, message, out))
         }
@@ -60,7 +60,8 @@ fn sent(
         return popup(ui, "talk where", from, WIDTH, |ui| {
             timeline(ui, talk, &[]);
             eframe::egui::ScrollArea::vertical().max_height(WIDTH).show(ui, |ui| {
-                for reader in &talk.scene.state.readers {
+                for reader in talk.scene.state.views.delivery.iter().flat_map(|item| &item.readers)
+                {
                     label(ui, Typography::Body, theme::of(ui).text, &tr.text(&reader.label));
                 }
             });
@@ -119,7 +120,8 @@ fn sent(
 }
 
 fn protection(ui: &mut Ui, talk: &ChatContext<'_>) {
-    if let Some(protection) = &talk.scene.state.protection {
+    let item = talk.scene.state.views.delivery.as_ref();
+    if let Some(protection) = item.and_then(|item| item.protection.as_ref()) {
         ui.add_space(4.0);
         label(ui, Typography::Small, theme::of(ui).soft, &talk.scene.words.text(&protection.label));
     }

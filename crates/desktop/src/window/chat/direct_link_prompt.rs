@@ -62,7 +62,7 @@ pub(super) fn show(ui: &mut Ui, all: Rect, talk: &ChatContext<'_>, out: &mut Vec
 
 /// True if a loaded message has a file that no relay takes.
 fn is_required(talk: &ChatContext<'_>) -> bool {
-    let thread = talk.scene.state.threads.get(talk.who);
+    let thread = talk.scene.state.thread_of(talk.who);
     let items = thread.into_iter().flat_map(|thread| &thread.messages);
     let mut reasons = items.filter_map(|item| item.file.as_ref()?.waiting_for);
     reasons.any(|reason| matches!(reason, FileWait::Link | FileWait::RelayLimit))

@@ -60,7 +60,7 @@ pub(in crate::window) fn show(
     let (first, last) = items(&mut body_ui, margin, &talk, gallery, out);
     let soft = theme::of(ui).soft;
     if let Some(item) = gallery.items.get(first) {
-        let day = time_format::day(scene.words, item.message.sent_at, scene.now);
+        let day = time_format::day(scene.words, item.time(), scene.now);
         line_label(
             ui,
             side.start(tabs, 0.0),
@@ -165,7 +165,7 @@ fn cells(gallery: &Gallery) -> Vec<(usize, Option<&str>)> {
 
 /// Returns the author and the time of a message.
 fn origin(talk: &ChatContext<'_>, item: &TimelineItem) -> String {
-    let time = time_format::full(talk.scene.words, item.message.sent_at, talk.scene.now);
+    let time = time_format::full(talk.scene.words, item.time(), talk.scene.now);
     format!("{} · {time}", talk.author(&ChatEntry::Message(item)))
 }
 

@@ -112,8 +112,7 @@ pub(super) fn show(
         .with_min_y(rect.center().y + 1.0)
         .with_max_y(rect.center().y + 21.0);
     let taken = timer(ui, row, talk, out);
-    let web =
-        if person.chat.is_web { format!("{} · ", tr.tr("contact-web")) } else { String::new() };
+    let web = if person.chat.web { format!("{} · ", tr.tr("contact-web")) } else { String::new() };
     line_label(
         ui,
         side.start(row, taken),

@@ -58,14 +58,11 @@ impl<'a> ChatEntry<'a> {
             .is_some_and(|item| matches!(item.kind, ContentKind::Timer | ContentKind::Notice))
     }
 
-    /// Returns the time of writing, plus the time of arrival for a late message.
-    const fn times(&self) -> (u64, Option<u64>) {
+    /// Returns the time to show.
+    pub(super) fn time(&self) -> u64 {
         match self {
-            Self::Message(item) if item.message.late => {
-                (item.message.sent_at, Some(item.message.stored_at))
-            }
-            Self::Message(item) => (item.message.sent_at, None),
-            Self::Unsent(unsent) => (unsent.at, None),
+            Self::Message(item) => item.time(),
+            Self::Unsent(unsent) => unsent.at,
         }
     }
 
@@ -163,16 +160,15 @@ impl<'a> MessageList<'a> {
             .filter(|ids| ids.len() > 1)
     }
 
-    /// Returns each bubble's time of writing. An implausible timestamp does not start a new day.
+    /// Returns each bubble's time. A late message does not return to an earlier day.
     fn days(&self) -> Vec<u64> {
         let mut before = 0;
         let entries = (0..self.len()).filter_map(|index| self.get(index));
         let days = entries.map(|entry| {
-            before = match entry.times() {
-                (written, Some(came)) if written > came && before == 0 => came,
-                (written, Some(came)) if written > came || written < before => before,
-                (written, _) => written,
-            };
+            let is_late = || entry.item().is_some_and(|item| item.view().arrived.is_some());
+            if entry.time() >= before || !is_late() {
+                before = entry.time();
+            }
             before
         });
         days.collect()

@@ -95,7 +95,7 @@ pub(super) fn bar(
     out: &mut Vec<Action>,
 ) {
     let (t, side, words) = (theme::of(ui), LayoutDirection::of(ui), talk.scene.words);
-    let thread = talk.scene.state.threads.get(talk.who).map(|thread| thread.in_view().0);
+    let thread = talk.scene.state.thread_of(talk.who).map(|thread| thread.in_view().0);
     let loaded = thread.into_iter().flat_map(|thread| &thread.messages);
     let items: Vec<_> = loaded.filter(|item| selected.contains(&item.message.message_id)).collect();
     let ids = || items.iter().map(|item| item.message.message_id.clone()).collect();

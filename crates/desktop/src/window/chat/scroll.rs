@@ -98,7 +98,7 @@ fn unread_above(talk: &ChatContext<'_>, view: &Viewport) -> (u64, Option<u64>) {
 
 /// Returns the number of unread messages that end above `y`, and the row of the first.
 fn unread_ending_above(talk: &ChatContext<'_>, view: &Viewport, y: f32) -> (u64, Option<u64>) {
-    let thread = talk.scene.state.threads.get(talk.who).map(|thread| thread.in_view().0);
+    let thread = talk.scene.state.thread_of(talk.who).map(|thread| thread.in_view().0);
     let is_above = |spot: &&VisibleBubble| spot.bottom() < y;
     let first = view.spots.front().map_or(0, |spot| spot.index);
     let first = first + view.spots.iter().take_while(is_above).count();

@@ -138,11 +138,7 @@ pub(super) fn clipboard_text(
 
 /// Returns the time and author that precede each of several copied messages.
 pub(super) fn clipboard_prefix(entry: &ChatEntry<'_>, talk: &ChatContext<'_>) -> String {
-    let written = match entry {
-        ChatEntry::Message(item) => item.message.sent_at,
-        ChatEntry::Unsent(unsent) => unsent.at,
-    };
-    let time = time_format::full(talk.scene.words, written, talk.scene.now);
+    let time = time_format::full(talk.scene.words, entry.time(), talk.scene.now);
     format!("[{time}] {}", talk.author(entry))
 }
 

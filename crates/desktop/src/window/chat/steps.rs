@@ -31,12 +31,6 @@ pub(in crate::window) fn message_icon(item: &TimelineItem) -> Option<Sign> {
     })
 }
 
-/// True if the message has a carrier whose name has not been fetched yet.
-pub(super) fn needs_carrier_names(message: &MessageLine) -> bool {
-    let word = message.state.as_deref().unwrap_or_default();
-    strings::asks_for_carriers(word, message.peers, &message.evidence)
-}
-
 /// Returns a message's delivery steps, oldest first, followed by the next one. `accepted` is true
 /// if the recipient has accepted us.
 pub(super) fn steps(

@@ -9,12 +9,11 @@ use egui_kittest::kittest::{NodeT as _, Queryable as _};
 use crate::design::theme;
 use crate::i18n::Translator;
 use crate::state::{Action, Page, State};
+use crate::test_node::{self as node, FakeNode, NOW, bob_id};
 use crate::window;
-use node::{FakeNode, NOW, bob_id};
 
 mod delivery_details;
 mod files;
-mod node;
 mod reading;
 mod unread;
 mod writing;

@@ -11,7 +11,7 @@ use super::list::{BubbleKey, ChatEntry, MessageList};
 use super::selection_input::{self, VisibleText};
 use super::view_state::{MessageViewState, column};
 use super::virtual_list::{self, ScrollAnchor, Viewport, VisibleBubble};
-use super::{ChatContext, hover_buttons, menu, multi_select, reaction_picker, scroll, steps};
+use super::{ChatContext, hover_buttons, menu, multi_select, reaction_picker, scroll};
 use crate::design::keys::is_menu_key_pressed;
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{galley, wrapped_label};
@@ -40,7 +40,7 @@ pub(super) fn show(
         // Behind everything else, so that a drag between messages also selects text.
         let id = ui.scope_id().with("area");
         let area = ui.interact(rect, id, Sense::DRAG);
-        let Some(thread) = talk.scene.state.threads.get(talk.who) else { return };
+        let Some(thread) = talk.scene.state.thread_of(talk.who) else { return };
         let (thread, is_leaving) = thread.in_view();
         if memory.part != thread.generation {
             memory.part = thread.generation;
@@ -118,7 +118,7 @@ fn lay_out<'a>(
         })
     };
     let height = rect.height();
-    let thread = talk.scene.state.threads.get(talk.who);
+    let thread = talk.scene.state.thread_of(talk.who);
     // A new window has no position, and the divider was removed when the old one closed.
     let unread = thread.and_then(|thread| thread.first_unread).or_else(|| first_unread(list, 0));
     let first =
@@ -205,14 +205,6 @@ fn paint(
             is_search_result: memory.highlight.is_some_and(|(lit, _)| lit == key),
             open,
         };
-        for item in &bubble.items {
-            let lacks_carriers = item.view.is_none()
-                && steps::needs_carrier_names(&item.message)
-                && memory.carriers_requested.insert((key, item.message.peers));
-            if lacks_carriers || talk.scene.state.is_outdated(item) {
-                out.push(Action::RefreshMessage(item.message.message_id.clone()));
-            }
-        }
         let top = column.top() + spot.top;
         let done = bubble.show(ui, talk, column, top, &look, out);
         if talk.scene.state.selection.is_none() {
@@ -354,7 +346,7 @@ fn mark_visible_as_read(
     out: &mut Vec<Action>,
 ) {
     let state = talk.scene.state;
-    if !state.is_attended || state.dialog.is_some() {
+    if !state.host.is_attended || state.dialog.is_some() {
         return;
     }
     let seen = view.spots.iter().rev().filter_map(|spot| {

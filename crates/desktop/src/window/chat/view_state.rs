@@ -1,7 +1,5 @@
 //! State and geometry of the message list, shared by the modules that paint it and handle input.
 
-use std::collections::BTreeSet;
-
 use eframe::egui::Rect;
 
 use super::ChatContext;
@@ -51,8 +49,6 @@ pub(super) struct MessageViewState {
     pub(super) following: Option<(BubbleKey, Option<u64>)>,
     /// True if the view was scrolled in this frame.
     pub(super) moved: bool,
-    /// Messages whose carriers were requested, with the carrier count at that time.
-    pub(super) carriers_requested: BTreeSet<(BubbleKey, Option<u32>)>,
 }
 
 impl MessageViewState {

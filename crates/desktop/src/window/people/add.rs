@@ -428,7 +428,7 @@ fn scan(ui: &mut Ui, scene: ViewContext<'_>, memory: &mut AddDialogState, out: &
         }
         return;
     }
-    if scene.state.has_camera {
+    if scene.state.host.has_camera {
         if wide_button(ui, Icon::Camera, &tr("people-add-camera")) {
             machine(out, PlatformCommand::Camera(true));
         }
@@ -447,7 +447,7 @@ fn scan(ui: &mut Ui, scene: ViewContext<'_>, memory: &mut AddDialogState, out: &
     } else if scan.found_nothing {
         inline_notice(ui, NoticeKind::Problem, &tr("people-add-nothing"));
     } else {
-        if !scene.state.drop_unsupported {
+        if !scene.state.host.drop_unsupported {
             label(ui, Typography::Small, t.soft, &tr("people-add-drop-hint"));
         }
         if !scene.state.nearby.is_empty() {

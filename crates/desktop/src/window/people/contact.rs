@@ -51,7 +51,7 @@ pub(super) fn verify(
             avatar_pair(ui, who, name, scene);
             dialog_title(ui, &title, 4.0);
             paragraph(ui, Typography::Body, true, &scene.words.tr("people-verify-text"), 20.0);
-            let number = scene.state.safety_number.as_ref().filter(|(of, _)| of == who);
+            let number = scene.state.views.safety_number.as_ref().filter(|(of, _)| of == who);
             numbers(ui, number.map(|(_, number)| number.as_str()), scene);
             ui.add_space(20.0);
             notice(ui, scene);

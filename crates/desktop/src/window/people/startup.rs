@@ -55,10 +55,10 @@ pub(super) fn show(
     }
     column(ui, rect, WIDTH, top, |ui| {
         logo(ui);
-        if let Some(percent) = scene.state.migration {
+        if let Some(percent) = scene.state.profile.migration {
             return migration(ui, percent, scene);
         }
-        if scene.state.lock_is_pending {
+        if scene.state.profile.lock_is_pending {
             return paragraph(ui, Typography::Body, true, &scene.words.tr("people-locking"), 0.0);
         }
         if shows_restore {
@@ -173,10 +173,10 @@ fn locked(
         paragraph(ui, Typography::Body, false, &line, 4.0);
     }
     paragraph(ui, Typography::Body, true, &tr("people-lock-text"), 28.0);
-    if scene.state.is_open_elsewhere {
+    if scene.state.profile.is_open_elsewhere {
         inline_notice(ui, NoticeKind::Problem, &tr("people-lock-elsewhere"));
         ui.add_space(16.0);
-    } else if scene.state.has_lost_shared_node {
+    } else if scene.state.node.was_lost {
         inline_notice(ui, NoticeKind::Info, &tr("people-lock-node-stopped"));
         ui.add_space(16.0);
     }
@@ -188,7 +188,7 @@ fn locked(
     let field =
         if memory.passphrase_visible { field.secret() } else { field.password() }.show_in(ui, rect);
     // The user may still be typing a message.
-    if !scene.state.has_lost_shared_node {
+    if !scene.state.node.was_lost {
         focus_by_default(&field);
     }
     let (glyph, eye) = if memory.passphrase_visible {
@@ -262,7 +262,7 @@ fn damaged(
     ui.add_space(24.0);
     ui.add_enabled_ui(!busy, |ui| restore::offer(ui, scene, out));
     ui.add_space(12.0);
-    let folder = scene.state.folder.clone().unwrap_or_default();
+    let folder = scene.state.profile.folder.clone().unwrap_or_default();
     let (show, again) = (tr("people-broken-folder"), tr("people-broken-again"));
     let all = [
         (ButtonKind::Secondary, Some(Icon::Folder), &*show),
@@ -288,7 +288,7 @@ fn broken(ui: &mut Ui, error: &NoticeText, scene: ViewContext<'_>, out: &mut Vec
         ui.add_space(8.0);
     }
     // With an empty path, the backend retries the profile that it was opening.
-    let tried = scene.state.folder.clone().unwrap_or_default();
+    let tried = scene.state.profile.folder.clone().unwrap_or_default();
     let (again, copy, folder) =
         (tr("people-broken-again"), tr("people-broken-copy"), tr("people-broken-folder"));
     let mut all = vec![

@@ -8,7 +8,7 @@ use egui_kittest::Harness;
 use egui_kittest::kittest::{NodeT as _, Queryable as _};
 
 use tortalk_node::control::event::{EventLine, NodeEvent};
-use tortalk_node::control::protocol::Response;
+use tortalk_node::control::protocol::{ChatStanding, Response};
 use tortalk_node::profile::{Count, Salvaged};
 
 use crate::state::{
@@ -150,7 +150,7 @@ fn ctrl_q_quits_with_and_without_an_open_profile() {
 #[test]
 fn a_message_does_not_become_a_passphrase_when_a_shared_node_stops() {
     let mut state = on(Page::Chat(bob()));
-    state.node_is_shared = true;
+    state.node.is_shared = true;
     let mut window = window(state, "en", USUAL);
     window.run();
     let locked = ProfileStage::Locked { busy: false, wrong: false };
@@ -351,9 +351,8 @@ fn with_invite_of_contact() -> State {
 #[test]
 fn the_invite_of_a_revoked_key_is_not_said_to_be_blocked() {
     let (mut state, who) = (with_invite_of_contact(), PersonId::new(INVITED));
-    state.people.get_mut(&who).expect("the contact").blocked = true;
-    let event = NodeEvent::ContactRevoked { identity: INVITED.into(), name: "Bob".into() };
-    state.handle_event(BackendEvent::Node(EventLine { at: 0, event }));
+    let revoked = state.people.get_mut(&who).expect("the contact");
+    (revoked.blocked, revoked.standing) = (true, ChatStanding::Revoked);
     let mut window = window(state, "en", USUAL);
     window.run();
     assert!(
@@ -391,10 +390,12 @@ fn adopting_a_relay_is_announced_before_and_after() {
         assert_eq!(shows_text(&window, "so torTalk will try to receive"), adopts);
     }
     let mut state = with(Dialog::Add);
+    state.handle_event(BackendEvent::NodeLacksChatState);
     let event = NodeEvent::RelayAdopted { relay: "relay.example".into() };
     state.handle_event(BackendEvent::Node(EventLine { at: 0, event }));
     let added = Ok(Response::Contact { contact: contact(INVITED, "Bob") });
     state.handle_event(BackendEvent::Response(RequestTag::Added, added));
+    put_contacts(&mut state, [contact(INVITED, "Bob")]);
     assert!(shows_text(&window(state, "en", USUAL), "tries to use the invite's relay"));
 }
 
@@ -547,11 +548,14 @@ fn dropped_images_are_listed_and_added_in_turn() {
         BackendEvent::Response(RequestTag::Added, Ok(Response::Contact { contact }))
     };
     window.state_mut().state.handle_event(added(INVITED));
+    put_contacts(&mut window.state_mut().state, [contact(INVITED, "Eve")]);
     window.run();
     assert!(shows_text(&window, "already a contact"));
     click(&mut window, "Say hello");
     assert_eq!(adds(&window), [INVITE, OTHER_INVITE]);
     window.state_mut().state.handle_event(added(OTHER_INVITED));
+    let both = [INVITED, OTHER_INVITED].map(|identity| contact(identity, "Eve"));
+    put_contacts(&mut window.state_mut().state, both);
     let state = &window.state().state;
     assert_eq!((&state.dialog, &state.page), (&None, &Page::Chat(PersonId::new(OTHER_INVITED))));
 }
@@ -589,7 +593,7 @@ fn a_result_is_shown_where_the_action_was_taken() {
 fn mismatched_numbers_clear_verification_and_show_advice() {
     let mut state = with(Dialog::Verify(bob()));
     let number = "40718 25936 81204 63577 19042 77385 50261 94813 36670 08159 72498 61530";
-    state.safety_number = Some((bob(), number.into()));
+    state.views.safety_number = Some((bob(), number.into()));
     state.people.get_mut(&bob()).expect("a contact").verified = true;
     let mut window = window(state, "en", SMALL);
     window.run();

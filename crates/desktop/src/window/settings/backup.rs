@@ -83,7 +83,7 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
 pub(super) fn restore_row(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     let (state, tr) = (desk.scene.state, |id| desk.scene.words.tr(id));
     let title = tr(SettingId::Restore.title());
-    if state.node_is_shared {
+    if state.node.is_shared {
         widgets::row(ui, &title, &tr("settings-recovery-other"), 0.0);
         return;
     }
@@ -109,7 +109,7 @@ fn form_fields(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, form: &mut Backu
     let tr = |id| scene.words.tr(id);
     let cause = scene.state.backup.failure().map(|failure| failure.cause);
     form.needs_own |=
-        scene.state.passphrase.is_set || cause == Some(FailureCause::ProfilePassphrase);
+        scene.state.profile.passphrase.is_set || cause == Some(FailureCause::ProfilePassphrase);
     let fresh = !std::mem::replace(&mut form.has_focused, true);
     let file_is_first = matches!(cause, Some(FailureCause::NameTaken | FailureCause::Other));
 

@@ -128,7 +128,9 @@ fn notifications(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     let now = desk.scene.state.prefs.notifications;
     let chosen = NOTIFICATIONS.iter().position(|what| *what == now).unwrap_or(0);
     let means = match now {
-        _ if desk.scene.state.notifier_missing => desk.scene.words.tr("system-no-notifications"),
+        _ if desk.scene.state.host.notifier_missing => {
+            desk.scene.words.tr("system-no-notifications")
+        }
         Notifications::All | Notifications::Names => {
             desk.scene.words.tr("settings-notifications-means")
         }
@@ -141,7 +143,7 @@ fn notifications(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     }
     // The tray, in whose menu they are paused, may be gone.
     let tr = |id| desk.scene.words.tr(id);
-    if desk.scene.state.notifications_paused
+    if desk.scene.state.host.notifications_paused
         && button_row(ui, &tr("system-paused"), "", &tr("system-resume"))
     {
         desk.out.push(Action::Platform(PlatformCommand::ResumeNotifications));
@@ -150,7 +152,7 @@ fn notifications(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
 
 fn autostart(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     // Some systems do not support autostart.
-    let Some(mut on) = desk.scene.state.autostart else { return };
+    let Some(mut on) = desk.scene.state.host.autostart else { return };
     if switch_row(ui, &desk.scene.words.tr(SettingId::Autostart.title()), "", &mut on) {
         desk.change(SettingId::Autostart, Action::Platform(PlatformCommand::Autostart(on)));
     }
@@ -158,7 +160,7 @@ fn autostart(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
 
 fn background(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     let mut on = desk.scene.state.prefs.background;
-    let means = desk.scene.words.tr(match (on, desk.scene.state.tray_missing) {
+    let means = desk.scene.words.tr(match (on, desk.scene.state.host.tray_missing) {
         (false, _) => "system-background-off",
         (true, true) => "system-background-no-tray",
         (true, false) => "settings-background-means",

@@ -33,7 +33,7 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, person: &Per
             &tr("people-rename-text"),
             Action::OpenDialog(Dialog::Rename(who())),
         );
-        if person.chat.is_web {
+        if person.chat.web {
             row(ui, &tr("contact-web"), &tr("contact-web-means"), 0.0);
         }
         if scene.state.is_revoked(person) {

@@ -23,15 +23,15 @@ pub fn confirm_erase(ui: &Ui, scene: ViewContext<'_>, out: &mut Vec<Action>) {
         let lost = words.tr("settings-lost");
         says.insert(0, (Icon::Info, tr!(words, "settings-erase-forgot", lost = &*lost)));
     }
-    if let Some(folder) = &state.folder {
+    if let Some(folder) = &state.profile.folder {
         let name = folder.display().to_string();
         says.insert(0, (Icon::Folder, tr!(words, "people-lock-profile", name = &name)));
     }
-    for copy in &state.replaced_profiles {
+    for copy in &state.profile.replaced {
         let folder = copy.display().to_string();
         says.push((Icon::Folder, tr!(words, "settings-erase-copy", folder = &folder)));
     }
-    if state.node_is_shared || state.is_open_elsewhere {
+    if state.node.is_shared || state.profile.is_open_elsewhere {
         says.push(plain(Icon::Power, "settings-erase-shared"));
     }
     let (title, go) = (words.tr("settings-erase-title"), words.tr("settings-erase"));

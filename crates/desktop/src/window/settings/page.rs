@@ -96,7 +96,7 @@ pub(super) fn restart_bar(ui: &mut Ui, rect: Rect, desk: &mut SettingsContext<'_
     }
     let t = theme::of(ui);
     let side = LayoutDirection::of(ui);
-    let shared = state.node_is_shared;
+    let shared = state.node.is_shared;
     let id = if shared { "settings-restart-other" } else { "settings-restart" };
     let words = desk.scene.words.tr(id);
     let room = rect.width() - 56.0 - 24.0;

@@ -36,18 +36,18 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     let state = desk.scene.state;
     let tr = |id| desk.scene.words.tr(id);
     let title = tr(SettingId::Passphrase.title());
-    if state.node_is_shared {
+    if state.node.is_shared {
         row(ui, &title, &tr("settings-passphrase-other"), 0.0);
         return;
     }
-    let set = state.passphrase.is_set;
+    let set = state.profile.passphrase.is_set;
     let (means, does) = if set {
         ("settings-passphrase-is-set", "settings-passphrase-change")
     } else {
         ("settings-passphrase-not-set", "settings-passphrase-set")
     };
-    let copies = &state.replaced_profiles;
-    let id = match (copies.len(), state.unprotected_profiles.len()) {
+    let copies = &state.profile.replaced;
+    let id = match (copies.len(), state.profile.unprotected.len()) {
         (1, 0) => "settings-passphrase-old-copy",
         (1, _) => "settings-passphrase-copy",
         _ => "settings-passphrase-copies",
@@ -63,7 +63,7 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
         desk.memory.passphrase = open.is_none().then(PassphraseForm::default);
     }
     let Some(mut form) = desk.memory.passphrase.take() else { return };
-    let busy = state.passphrase.is_changing;
+    let busy = state.profile.passphrase.is_changing;
     let wrong = desk.error_for(SettingId::Passphrase);
     if form.submitted && !busy && wrong.is_none() {
         // The change succeeded: close the form.

@@ -14,7 +14,7 @@ const CODE_SIDE: f32 = 264.0;
 
 /// Renders the group on the settings page.
 pub(super) fn settings(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
-    let (words, phones) = (desk.scene.words, &desk.scene.state.phones);
+    let (words, phones) = (desk.scene.words, &desk.scene.state.phones.line);
     let means = match phones.state {
         PhonesState::On => tr!(words, "phones-connected", count = phones.phones),
         _ => words.tr("phones-means").into_owned(),
@@ -29,7 +29,7 @@ pub(super) fn settings(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
 }
 
 pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
-    let (words, phones) = (desk.scene.words, &desk.scene.state.phones);
+    let (words, phones) = (desk.scene.words, &desk.scene.state.phones.line);
     page::notice(ui, desk);
     let mut is_on = phones.state != PhonesState::Off;
     group(ui, "", |ui| {

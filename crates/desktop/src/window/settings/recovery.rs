@@ -37,7 +37,7 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     let Some(has_one) = state.status.as_ref().and_then(|status| status.recovery) else { return };
     let words = desk.scene.words;
     group(ui, &words.tr("settings-recovery-title"), |ui| {
-        if state.node_is_shared {
+        if state.node.is_shared {
             let title = words.tr(SettingId::Recovery.title());
             row(ui, &title, &words.tr("settings-recovery-other"), 0.0);
             return;

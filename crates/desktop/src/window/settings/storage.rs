@@ -93,7 +93,7 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
 fn file_row(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, who: &PersonId, item: &TimelineItem) {
     let (Some(file), words) = (&item.file, desk.scene.words) else { return };
     let title = file_text::title(words, file);
-    let time = time_format::full(words, item.message.sent_at, desk.scene.now);
+    let time = time_format::full(words, item.time(), desk.scene.now);
     let mut means = format!("{} · {time}", file_text::size(words, file.size));
     // Of a file that has a path, the profile holds only a little.
     let is_erasable = files::is_erasable(file);

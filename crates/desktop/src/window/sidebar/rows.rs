@@ -193,9 +193,7 @@ fn chat(ui: &mut Ui, person: &Person, scene: ViewContext<'_>) -> Response {
     let muted = scene.state.notes.is_muted(&person.id);
     let last = ChatPreview::of(t, person, scene);
     let (title, pinned) = (scene.title_of(&person.id), person.chat.pinned);
-    // The chat shows the time of arrival only for a late message.
-    let time = person.chat.preview().map(|last| &last.message);
-    let time = time.map(|last| if last.late { last.stored_at } else { last.sent_at });
+    let time = person.preview().map(|last| last.time());
     let time = previewed_unsent(person, scene).map(|unsent| unsent.at).or(time);
     let time = time.map(|at| time_format::short(scene.words, at, scene.now));
     let open = scene.state.open_chat() == Some(&person.id);
@@ -295,7 +293,7 @@ impl ChatPreview {
             let state = Some(icons::DeliveryIcon::Failed);
             return Self { lead, text: one_line(&unsent.text), state };
         }
-        let Some(last) = person.chat.preview() else {
+        let Some(last) = person.preview() else {
             let id = match (scene.state.has_accepted(person), person.is_unasked()) {
                 (_, true) => "view-request-ended",
                 (true, false) => "side-nothing-yet",

@@ -95,7 +95,7 @@ fn picture(
     };
     // The arrows reach pictures that are not in view in the chat.
     let line = &message.item.message;
-    if line.read == Some(false) && talk.scene.state.is_attended {
+    if line.read == Some(false) && talk.scene.state.host.is_attended {
         out.push(Action::MarkRead(talk.who.clone(), line.row));
     }
     let response = ui.interact(rect, ui.scope_id().with("picture"), Sense::CLICK | Sense::DRAG);
@@ -153,7 +153,7 @@ fn neighbours<'a>(talk: &ChatContext<'a>, id: &str, out: &mut Vec<Action>) -> Ve
     if index.is_some() {
         return listed.iter().rev().filter_map(picture_id).collect();
     }
-    let thread = state.threads.get(talk.who).map(|thread| thread.in_view().0);
+    let thread = state.thread_of(talk.who).map(|thread| thread.in_view().0);
     thread.into_iter().flat_map(|thread| &thread.messages).filter_map(picture_id).collect()
 }
 
@@ -189,7 +189,7 @@ fn toolbar(
     out: &mut Vec<Action>,
 ) {
     let (t, side, words) = (theme::of(ui), LayoutDirection::of(ui), talk.scene.words);
-    let time = time_format::full(words, message.item.message.sent_at, talk.scene.now);
+    let time = time_format::full(words, message.item.time(), talk.scene.now);
     let title = format!("{} · {time}", talk.author(&ChatEntry::Message(message.item)));
     let room = rect.width() - 308.0;
     line_label(ui, side.start(rect, 16.0), Anchor::Start, Typography::Strong, t.text, &title, room);

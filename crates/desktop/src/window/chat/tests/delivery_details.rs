@@ -43,7 +43,7 @@ fn details_list_past_and_next_steps() {
     );
     press(&mut window, Modifiers::NONE, Key::Escape);
     assert_eq!(place(&window, "You wrote it"), None);
-    assert_eq!(window.state().state.evidence, None);
+    assert_eq!(window.state().state.views.delivery, None);
 }
 
 #[test]
@@ -85,7 +85,7 @@ fn resending_warns_if_the_message_would_last_longer() {
         click(&mut window, "With \u{2068}Carol");
         click(&mut window, "Cancel sending");
         let state = &mut window.state_mut().state;
-        state.threads.get_mut(&bob_id()).expect("it is open").messages[0].timer_s = Some(300);
+        state.thread.messages[0].timer_s = Some(300);
         state.people.get_mut(&bob_id()).expect("Bob").chat.timer_s = timer_s;
         window.run();
         assert_eq!(place(&window, "The timer has changed").is_some(), warns, "{timer_s}");

@@ -26,7 +26,7 @@ fn set_file(window: &mut Window, direction: &str, fields: &Value) {
     for (key, value) in fields.as_object().expect("an object") {
         file[key] = value.clone();
     }
-    let thread = window.state_mut().state.threads.get_mut(&bob_id()).expect("it is open");
+    let thread = &mut window.state_mut().state.thread;
     let item = &mut thread.messages[0];
     (item.kind, item.file) = (ContentKind::File, Some(from_value(file).expect("a file")));
     item.message.direction = direction.to_owned();
@@ -206,7 +206,7 @@ fn deleting_a_file_names_only_the_consequences_that_apply() {
         let mut window = open_chat(numbers(1, 0));
         set_file(&mut window, direction, &json!({ "state": "complete" }));
         let state = &mut window.state_mut().state;
-        let ids = vec![state.threads[&bob_id()].messages[0].message.message_id.clone()];
+        let ids = vec![state.thread.messages[0].message.message_id.clone()];
         let dialog = Dialog::DeleteMessages(bob_id(), ids, DeleteScope::Me);
         state.handle_action(Action::OpenDialog(dialog));
         window.run();

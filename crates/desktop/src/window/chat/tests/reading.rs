@@ -1,6 +1,5 @@
 use super::*;
 use crate::state::{BackendEvent, Dialog};
-use tortalk_node::control::event::{EventLine, NodeEvent};
 
 /// Delivers a message from Bob while the window is open.
 fn receive(window: &mut Window, text: &str) {
@@ -13,9 +12,8 @@ pub(super) fn receive_between_frames(window: &mut Window, text: &str) {
     let stage = window.state_mut();
     let mut message = message_line("in", text, 0);
     message.read = Some(false);
-    stage.node.put(message.clone());
-    let event = NodeEvent::Received { message: Box::new(message) };
-    stage.node.handle_event(&mut stage.state, BackendEvent::Node(EventLine { at: NOW, event }));
+    stage.node.put(message);
+    stage.node.announce(&mut stage.state);
 }
 
 #[test]
@@ -88,10 +86,8 @@ fn a_late_message_is_reachable_from_the_end() {
     let stage = window.state_mut();
     let mut message = message_line("in", "Long under way.", 54);
     (message.stored_at, message.late, message.read) = (NOW, true, Some(false));
-    stage.node.put_late(5, message.clone());
-    message.row = 61;
-    let event = NodeEvent::Received { message: Box::new(message) };
-    stage.node.handle_event(&mut stage.state, BackendEvent::Node(EventLine { at: NOW, event }));
+    stage.node.put_late(5, message);
+    stage.node.announce(&mut stage.state);
     window.run();
     assert!(is_in_view(&window, "Number 60.") && !is_in_view(&window, "Long under way."));
     assert_eq!(window.state().state.unread(), 1);
@@ -410,8 +406,7 @@ fn the_chat_list_previews_the_newest_message_and_not_a_late_one() {
     let mut message = message_line("in", "Sent again.", 54);
     (message.stored_at, message.late) = (NOW, true);
     node.put_late(0, message);
-    let event = NodeEvent::Received { message: Box::new(node.messages[0].clone()) };
-    node.handle_event(&mut state, BackendEvent::Node(EventLine { at: NOW, event }));
+    node.announce(&mut state);
     let window = window(state, node);
     assert!(window.query_by_label_contains("Number 3.").is_some());
 }
@@ -434,6 +429,8 @@ fn a_reply_keeps_its_quote_across_a_restart() {
     let mut node = numbers(3, 0);
     let mut state = node.open(node::bob());
     node.handle_event(&mut state, loaded(Some(text)));
+    let orders = state.handle_action(Action::Navigate(Page::Chat(bob_id())));
+    node.execute(&mut state, orders);
     let quote = state.composing[&bob_id()].reply.clone();
     assert_eq!(quote.and_then(|quote| quote.text).as_deref(), Some("Number 2."));
 }
@@ -444,7 +441,7 @@ fn forwarding_a_selection_skips_deleted_messages() {
 
     let mut window = open_chat(numbers(3, 0));
     let state = &mut window.state_mut().state;
-    let messages = &mut state.threads.get_mut(&bob_id()).expect("it is open").messages;
+    let messages = &mut state.thread.messages;
     messages[1].kind = tortalk_node::control::protocol::ContentKind::Deleted;
     let ids: Vec<_> = messages.iter().map(|item| item.message.message_id.clone()).collect();
     state.handle_action(Action::Message(bob_id(), MessageAction::Select(ids.clone())));

@@ -124,7 +124,7 @@ fn a_picture_is_read_when_most_of_it_is_in_view() {
         let mut window = open_chat_with(numbers(40 + texts + 1, texts + 1), |state| {
             state.handle_action(Action::SetAttended(false));
         });
-        let thread = window.state_mut().state.threads.get_mut(&bob_id()).expect("it is open");
+        let thread = &mut window.state_mut().state.thread;
         let item = thread.messages.back_mut().expect("a message");
         item.kind = tortalk_node::control::protocol::ContentKind::File;
         item.file = Some(serde_json::from_value(picture.clone()).expect("a file"));

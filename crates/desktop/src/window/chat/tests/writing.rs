@@ -207,7 +207,7 @@ fn undo_does_not_bring_back_a_sent_message() {
 fn escape_ends_only_what_is_on_top() {
     let mut window = open_chat(numbers(1, 0));
     let state = &mut window.state_mut().state;
-    let id = state.threads[&bob_id()].messages[0].message.message_id.clone();
+    let id = state.thread.messages[0].message.message_id.clone();
     state.handle_action(Action::Message(bob_id(), crate::state::MessageAction::StartReply(id)));
     window.run();
     let is_replying = |window: &Window| place(window, "Replying to").is_some();
@@ -252,19 +252,17 @@ fn keys_stay_in_the_search_of_the_emoji_picker() {
 
 #[test]
 fn a_key_change_leaves_typing_in_the_search_bar() {
-    use tortalk_node::control::event::{EventLine, NodeEvent};
     let mut window = open_chat(numbers(2, 0));
     press(&mut window, Modifiers::COMMAND, Key::F);
     window.event(Event::Text("Num".into()));
     window.run();
 
-    let (now, state) = (crate::state::PersonId::new("b1b1b1b1"), &mut window.state_mut().state);
-    let mut bob = state.people[&bob_id()].clone();
-    bob.id = now.clone();
-    state.people.insert(now.clone(), bob);
-    let (identity, before) = (now.as_str().into(), bob_id().as_str().into());
-    let event = NodeEvent::ContactMoved { identity, name: "Bob".into(), before };
-    state.handle_event(crate::state::BackendEvent::Node(EventLine { at: 0, event }));
+    let now = crate::state::PersonId::new("b1b1b1b1");
+    let ChatFixture { state, node, .. } = window.state_mut();
+    let bob = node.contact.as_mut().expect("Bob");
+    bob.identity_before = Some(std::mem::replace(&mut bob.identity, now.as_str().into()));
+    node.announce(state);
+    assert_eq!(state.open_chat(), Some(&now));
     window.run_steps(2);
     window.event(Event::Text("ber".into()));
     window.run_steps(2);

@@ -4,7 +4,8 @@ use super::*;
 
 fn with_pending_request() -> Harness<'static, TestWindow> {
     let mut state = with_invite_of_contact();
-    state.people.get_mut(&PersonId::new(INVITED)).expect("the contact").has_card = false;
+    let invited = state.people.get_mut(&PersonId::new(INVITED)).expect("the contact");
+    (invited.has_card, invited.standing) = (false, ChatStanding::Pending);
     let mut window = window(state, "en", USUAL);
     window.run();
     window

@@ -1,11 +1,13 @@
 //! A fake node that holds one conversation in memory and answers the UI's requests.
 
+use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::protocol::{
-    ContactLine, ConversationLine, ErrorKind, EvidenceLine, MessageLine, Queued, Request, Response,
-    Text, TimelineItem,
+    ChatStatus, ChatSummary, ChatView, ContactLine, ErrorKind, EvidenceLine, FileLine, MessageLine,
+    Notification, Queued, Request, Response, Severity, Text, TimelineItem,
 };
 
 use crate::state::{BackendEvent, Effect, PersonId, RequestFailure, State};
+use crate::test_chats::{chat_list, summary};
 
 pub(crate) const BOB: &str = "b0b0b0b0b0b0b0b0";
 /// A day in 2026, 16:00 UTC.
@@ -17,6 +19,15 @@ const MINUTE: u64 = 60_000;
 pub(crate) struct FakeNode {
     /// The messages in display order. Rows start at 1.
     pub(crate) messages: Vec<MessageLine>,
+    /// The row of a message that has a file, and that file.
+    pub(crate) file: Option<(u64, FileLine)>,
+    /// The rows of a reply and of its target.
+    pub(crate) reply: Option<(u64, u64)>,
+    /// The contact.
+    pub(crate) contact: Option<ContactLine>,
+    pub(crate) last_row: u64,
+    /// All effects that are not requests.
+    pub(crate) effects: Vec<Effect>,
     /// All requests received.
     pub(crate) requests: Vec<Request>,
     /// If set, sending fails with this error.
@@ -90,7 +101,8 @@ impl FakeNode {
 
     /// Stores a late message with `above` messages before it.
     pub(crate) fn put_late(&mut self, above: usize, mut message: MessageLine) {
-        message.row = self.messages.len() as u64 + 1;
+        self.last_row += 1;
+        message.row = self.last_row;
         message.message_id = format!("m{}", message.row);
         self.messages.insert(above, message);
     }
@@ -98,13 +110,15 @@ impl FakeNode {
     /// Returns an open profile with Bob as a contact.
     pub(crate) fn open(&mut self, bob: ContactLine) -> State {
         let mut state = State::default();
+        self.contact = Some(bob);
         self.handle_event(&mut state, BackendEvent::Opened { shared: false });
-        let contacts = Response::Contacts { contacts: vec![bob] };
-        self.handle_event(
-            &mut state,
-            BackendEvent::Response(crate::state::RequestTag::Contacts, Ok(contacts)),
-        );
         state
+    }
+
+    /// Announces that the views have changed.
+    pub(crate) fn announce(&mut self, state: &mut State) {
+        let event = NodeEvent::ViewsChanged { chats: None };
+        self.handle_event(state, BackendEvent::Node(EventLine { at: NOW, event }));
     }
 
     /// Passes an event to the state and answers the resulting requests.
@@ -120,42 +134,55 @@ impl FakeNode {
                 late.push(order);
                 continue;
             }
-            let Effect::Request(request, why) = order else { continue };
+            let Effect::Request(request, why) = order else {
+                self.effects.push(order);
+                continue;
+            };
             let answer = self.answer(&request);
+            let is_change = matches!(request, Request::Send { .. } | Request::Cancel { .. });
             self.requests.push(request);
             if let Some(answer) = answer {
                 self.handle_event(state, BackendEvent::Response(why, answer));
+            }
+            if is_change {
+                self.announce(state);
             }
         }
     }
 
     fn answer(&mut self, request: &Request) -> Option<Result<Response, RequestFailure>> {
-        let find = |id: &str| self.find(id[1..].parse().expect("an id of ours"));
+        let find = |id: &str| self.find(id.get(1..)?.parse().ok()?);
         Some(Ok(match request {
-            Request::Timeline { after: Some(row), limit, .. } => {
-                let limit = limit.expect("the window says how many");
-                timeline(self.since(*row, limit))
+            Request::ChatList => chat_list(self.summary()),
+            Request::ChatView { .. } => {
+                let mut view = ChatView::default();
+                view.status = ChatStatus::new(Severity::Neutral, "view-not-connected");
+                Response::ChatView(Box::new(view))
             }
             Request::Timeline { before, below, limit, search, .. } => {
                 let limit = limit.expect("the window says how many");
-                timeline(self.page(*before, *below, limit, search.as_deref()))
+                Response::Timeline { items: self.page(*before, *below, limit, search.as_deref()) }
+            }
+            Request::Media { before, limit, .. } => {
+                Response::Timeline { items: self.page(*before, None, (*limit)?, None) }
             }
             Request::Item { id } => {
-                let mut item = TimelineItem::from(self.messages[find(id)].clone());
+                let Some(at) = find(id) else {
+                    let (kind, line) = (ErrorKind::NoSuchMessage, String::new());
+                    return Some(Err(RequestFailure { kind, line }));
+                };
+                let mut item = self.item(&self.messages[at]);
                 item.protection.get_or_insert_default().label =
                     Text::new("view-protection-own-key");
                 Response::Item { item: Box::new(item) }
             }
-            Request::Conversation { who } if self.is_last_late() => {
-                let mut line = ConversationLine::default();
-                line.identity.clone_from(who);
-                line.last =
-                    Some(self.messages[self.find(self.messages.len() as u64)].clone().into());
-                line.final_item = self.messages.last().cloned().map(Into::into);
-                Response::Conversation { conversation: Box::new(line) }
+            Request::MarkRead { id } => {
+                let at = find(id)?;
+                self.messages[at].read = Some(true);
+                Response::Done {}
             }
             Request::Cancel { id } => {
-                let at = find(id);
+                let at = find(id)?;
                 self.messages[at].state = Some("cancelled".into());
                 Response::Done {}
             }
@@ -167,49 +194,57 @@ impl FakeNode {
                     }));
                 }
                 self.put(message_line("out", text, 0));
-                let message_id = format!("m{}", self.messages.len());
+                let message_id = format!("m{}", self.last_row);
                 Response::Queued(Queued { message_id, state: "queued".into() })
             }
             _ => return None,
         }))
     }
 
-    fn is_last_late(&self) -> bool {
-        self.messages.last().is_some_and(|end| end.row != self.messages.len() as u64)
+    fn summary(&self) -> Option<ChatSummary> {
+        let unread = self.messages.iter().filter(|message| message.read == Some(false));
+        let contact =
+            ContactLine { unread: unread.clone().count() as u64, ..self.contact.clone()? };
+        let last = self.messages.iter().max_by_key(|message| message.row);
+        let end = self.messages.last().filter(|end| Some(*end) != last);
+        let mut chat = summary(contact, last.map(|last| self.item(last)));
+        chat.conversation.final_item = end.map(|end| self.item(end));
+        let notification =
+            |new: &MessageLine| Notification::new(self.item(new), None, new.stored_at);
+        chat.notification = unread.max_by_key(|new| new.row).map(notification).map(Box::new);
+        Some(chat)
+    }
+
+    fn item(&self, message: &MessageLine) -> TimelineItem {
+        let mut item = TimelineItem::from(message.clone());
+        let file = self.file.as_ref().filter(|(row, _)| *row == message.row);
+        item.file = file.map(|(_, file)| Box::new(file.clone()));
+        let target = self.reply.filter(|(row, _)| *row == message.row);
+        let target = target.and_then(|(_, target)| self.find(target));
+        item.reply_to = target.map(|at| self.item(&self.messages[at]).quote());
+        item
     }
 
     /// Returns the index of a row.
-    fn find(&self, row: u64) -> usize {
+    fn find(&self, row: u64) -> Option<usize> {
         let is_it = |at: &usize| self.messages.get(*at).is_some_and(|message| message.row == row);
         // Without late messages, the index follows from the row.
         let usual = Some(row as usize - 1).filter(is_it);
-        usual.or_else(|| (0..self.messages.len()).find(is_it)).expect("a row of ours")
+        usual.or_else(|| (0..self.messages.len()).find(is_it))
     }
 
-    /// Returns the messages stored after a row, latest first, each with the row that precedes it in
-    /// display order.
-    fn since(&self, row: u64, limit: usize) -> Vec<MessageLine> {
-        let last = (row + limit as u64).min(self.messages.len() as u64);
-        let line = |row| {
-            let at = self.find(row);
-            let above = self.messages[..at].iter().rev().find(|message| message.row < row);
-            let under = Some(above.map_or(0, |message| message.row));
-            MessageLine { under, ..self.messages[at].clone() }
-        };
-        (row + 1..=last).rev().map(line).collect()
-    }
-
-    /// Returns a page as the node does: newest first and without evidence.
+    /// Returns a page as the node does: newest first.
     fn page(
         &self,
         before: Option<u64>,
         below: Option<u64>,
         limit: usize,
         search: Option<&str>,
-    ) -> Vec<MessageLine> {
+    ) -> Vec<TimelineItem> {
         let len = self.messages.len();
-        let end = before.map_or(len, |row| self.find(row));
-        let start = below.map_or(0, |row| self.find(row) + 1);
+        let index = |row| self.find(row).expect("a row of ours");
+        let end = before.map_or(len, index);
+        let start = below.map_or(0, |row| index(row) + 1);
         let range = match below {
             Some(_) => start..(start + limit).min(len),
             None => 0..end,
@@ -218,13 +253,8 @@ impl FakeNode {
             search
                 .is_none_or(|words| message.text.as_ref().is_some_and(|text| text.contains(words)))
         });
-        let bare = |message: &MessageLine| MessageLine { evidence: Vec::new(), ..message.clone() };
-        found.take(limit).map(bare).collect()
+        found.take(limit).map(|message| self.item(message)).collect()
     }
-}
-
-fn timeline(messages: Vec<MessageLine>) -> Response {
-    Response::Timeline { items: messages.into_iter().map(Into::into).collect() }
 }
 
 /// Returns Bob's id.
