@@ -8,15 +8,16 @@ mod chat_list;
 mod tests;
 
 use std::collections::{BTreeSet, VecDeque};
+use std::path::Path;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
-use tortalk_node::Clock;
 use tortalk_node::control::claims;
 use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::protocol::{
     ALL_CHATS, ChatAction, ChatStatus, ChatView, ErrorKind, MessageChange, NOTE_TO_SELF_IDENTITY,
     Notice, Request, Response, Safety, Severity, Text, TimelineItem,
 };
+use tortalk_node::{Clock, ExtraSettings, SETTINGS_FILE};
 
 use crate::session::{Session, SessionError};
 use crate::strings::asks_for_carriers;
@@ -185,6 +186,12 @@ async fn request_or_predecessor(
             let switching = settings.safety_mode != on;
             Response::Safety(Box::new(Safety { on, switching, ..Safety::default() }))
         }
+        // Of the keys that `settings` lacks, this is the one that a front end shows.
+        Response::Status(status) => {
+            let file = ExtraSettings::load(&Path::new(&status.profile).join(SETTINGS_FILE));
+            let value = file.map(|it| ("files.auto_download".to_owned(), it.auto_download.into()));
+            Response::SettingValues { values: value.into_iter().collect() }
+        }
         other => other,
     })
 }
@@ -201,6 +208,7 @@ fn predecessor(request: &Request) -> Option<Request> {
             search: search.clone(),
         },
         Request::AllStorage => Request::Storage,
+        Request::SettingValues => Request::Status,
         Request::Safety => Request::Settings,
         Request::SetSafety { on } => {
             Request::Set { key: "server.safety_mode".to_owned(), value: (*on).into() }

@@ -18,13 +18,13 @@ use tortalk_desktop::window::{self, ViewState};
 use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::protocol::{FileLine, FileState, MessageChange};
 
-#[path = "../src/test_chats.rs"]
-mod test_chats;
+#[path = "../src/tests/chats.rs"]
+mod chats;
 #[allow(dead_code, reason = "the tests use all of it")]
-#[path = "../src/test_node.rs"]
-mod test_node;
+#[path = "../src/tests/node.rs"]
+mod node;
 
-use test_node::{FakeNode, NOW, bob, bob_id, message_line};
+use node::{FakeNode, NOW, bob, bob_id, message_line};
 
 /// Frames per run.
 const FRAMES: usize = 2_000;

@@ -431,19 +431,11 @@ impl BackendLoop {
         });
         let (writes, mut to_write) = unbounded_channel();
         let (asked, sender) = (Arc::clone(&session), self.sender.clone());
-        let (dir, in_order) = (self.dir.clone(), Arc::clone(&requester));
+        let in_order = Arc::clone(&requester);
         let writer = tokio::spawn(async move {
             while let Some((request, why)) = to_write.recv().await {
-                let is_setting = matches!(request, Request::Set { .. });
                 let write = in_order.request_and_report(&asked, request, why);
-                if shared {
-                    report_stall(write, &sender).await
-                } else {
-                    write.await
-                }
-                if is_setting {
-                    files::report_settings(dir.clone(), sender.clone()).await;
-                }
+                if shared { report_stall(write, &sender).await } else { write.await }
             }
         });
         let batches = SendQueue::default();
@@ -481,9 +473,6 @@ impl BackendLoop {
         if runs_in_order(&request) {
             let _ended = open.writes.send((request, why));
             return;
-        }
-        if request == Request::Settings {
-            open.tasks.spawn(files::report_settings(self.dir.clone(), self.sender.clone()));
         }
         let (session, requester) = (Arc::clone(&open.session), Arc::clone(&open.requester));
         open.tasks.spawn(async move { requester.request_and_report(&session, request, why).await });

@@ -28,9 +28,7 @@ mod start;
 pub mod state;
 pub mod system;
 #[cfg(test)]
-mod test_chats;
-#[cfg(test)]
-mod test_node;
+mod tests;
 pub mod window;
 
 pub use start::run;

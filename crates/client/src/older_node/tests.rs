@@ -122,7 +122,8 @@ async fn a_chat_list_without_conversations_is_completed() {
         "chat_view" => json!(ChatView::default()),
         "chat_list" => json!({ "chats": [
             { "identity": "bo", "standing": "accepted", "unread": 1, "muted": true },
-            { "identity": "gr", "standing": "accepted", "unread": 1, "muted": false, "is_group": true },
+            { "identity": "gr", "standing": "accepted", "unread": 1, "muted": false,
+              "is_group": true },
         ] }),
         "contacts" => json!({ "contacts": [contact("bo")] }),
         "conversations" => {
@@ -248,4 +249,21 @@ async fn a_node_without_safety_gets_the_setting_for_its_next_start() {
     assert_eq!(node.request(Request::SetSafety { on: true }).await, pending);
     assert_eq!(node.last_request()["key"], "server.safety_mode");
     assert_eq!(node.request(Request::Safety).await, pending);
+}
+
+#[tokio::test]
+async fn the_setting_that_an_older_node_does_not_report_is_read_from_its_file() {
+    let profile = TempDir::new().expect("a folder");
+    let file = profile.path().join(SETTINGS_FILE);
+    std::fs::write(file, "[files]\nauto_download = false\n").expect("a file");
+    let status = json!({
+        "version": "", "pid": 1, "name": "", "identity": "", "instance": "", "port": 1,
+        "visibility": "everyone", "profile": profile.path(), "started_at": 1, "now": 1,
+        "contacts": 0, "contacts_linked": 0, "strangers_linked": 0, "unread": 0, "waiting": 0,
+        "carried": { "envelopes": 0, "bytes": 0 },
+    });
+    let script = move |name: &str, _: &Value| json!((name == "status").then_some(&status));
+    let values = [("files.auto_download".to_owned(), json!(false))].into();
+    let node = ScriptedNode::start(script).await;
+    assert_eq!(node.request(Request::SettingValues).await, Response::SettingValues { values });
 }

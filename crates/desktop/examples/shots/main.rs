@@ -2,12 +2,12 @@
 //! `cargo xtask shots` runs it on a virtual display.
 #![forbid(unsafe_code)]
 
+#[path = "../../src/tests/chats.rs"]
+mod chats;
 mod files;
 mod group;
 mod people;
 mod scenes;
-#[path = "../../src/test_chats.rs"]
-mod test_chats;
 
 use std::collections::VecDeque;
 use std::path::{Path, PathBuf};

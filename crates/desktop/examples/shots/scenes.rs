@@ -16,7 +16,7 @@ use tortalk_node::control::protocol::{
     WhichTor,
 };
 
-use crate::test_chats::{chat_list, summary};
+use crate::chats::{chat_list, summary};
 use crate::{files, group, people};
 
 /// Default screenshot size.

@@ -9,7 +9,6 @@ use tortalk_client::files::{self, FileError};
 use tortalk_client::session::Session;
 use tortalk_media::{INPUT_BYTES_MAX, PictureError, Worker};
 use tortalk_node::control::protocol::{FileLine, Request, Response};
-use tortalk_node::{ExtraSettings, SETTINGS_FILE};
 
 use super::abort_guard::AbortGuard;
 use super::{BackendLoop, EventSender, send_request};
@@ -226,14 +225,6 @@ impl JobContext {
                     .await?;
             }
         }
-    }
-}
-
-/// Reads the settings for files, which the node's response does not include.
-pub(super) async fn report_settings(profile: PathBuf, sender: EventSender) {
-    let load = move || ExtraSettings::load(&profile.join(SETTINGS_FILE));
-    if let Ok(Ok(settings)) = tokio::task::spawn_blocking(load).await {
-        sender.send(BackendEvent::File(FileEvent::AutoDownload(settings.auto_download)));
     }
 }
 

@@ -238,8 +238,6 @@ pub enum FileEvent {
     VoiceRead(PersonId, String, Result<Shared<Vec<u8>>, NoticeText>),
     /// A recording has ended.
     Recorded(Result<Recorded, NoticeText>),
-    /// The current value of the setting for automatic downloads.
-    AutoDownload(bool),
     /// A picture could not be copied or set.
     Failed(PersonId, NoticeText),
     /// The file of this message has location data.
@@ -270,7 +268,6 @@ impl FileEvent {
             | Self::BatchEnded(..)
             | Self::Loaded(..)
             | Self::Recorded(_)
-            | Self::AutoDownload(_)
             | Self::Located(_)
             | Self::Saved(..)
             | Self::Opened(..)
@@ -554,7 +551,6 @@ impl State {
             FileEvent::Loaded(key, media) => self.files.media.finish(&key, media),
             FileEvent::VoiceRead(who, id, content) => self.on_voice_read(who, &id, content),
             FileEvent::Recorded(result) => return self.on_recorded(result),
-            FileEvent::AutoDownload(is_on) => self.files.auto_download = Some(is_on),
             FileEvent::Located(id) => self.files.located = Some(id),
             FileEvent::Failed(who, error) => self.show_file_error(who, error),
             FileEvent::Opened(id, result) => return self.on_opened(id, result),

@@ -84,7 +84,7 @@ impl State {
     /// Returns the next request for messages that is due.
     pub(super) fn continue_loading(&mut self) -> Option<Effect> {
         let unread = self.people.get(self.thread.who.as_ref()?).map_or(0, |person| person.unread);
-        // A late unread message may be above the range. The counts compare only if both are current.
+        // A late unread message may be above the range. Only current counts can be compared.
         let is_current = [self.list.refresh, self.views.chat_refresh] == [Refresh::Idle; 2]
             && self.thread.is_idle()
             && !self.thread.is_outdated;

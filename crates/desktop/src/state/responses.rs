@@ -12,6 +12,8 @@ use crate::notice_text::NoticeText;
 
 /// The number of polls for which a replaced invite waits until a relay has registered its mailbox.
 const INVITE_RETRIES: u8 = 5;
+/// Requests the settings that the response to `settings` lacks.
+const REQUEST_VALUES: Effect = Effect::Request(Request::SettingValues, RequestTag::SettingsPoll);
 
 impl State {
     pub(super) fn on_response(&mut self, why: RequestTag, response: Response) -> Vec<Effect> {
@@ -40,6 +42,11 @@ impl State {
                     settings.visibility = status.visibility;
                 }
                 self.settings = Some(settings);
+                return vec![REQUEST_VALUES];
+            }
+            (_, Response::SettingValues { values }) => {
+                let value = values.get("files.auto_download");
+                self.files.auto_download = value.and_then(serde_json::Value::as_bool);
             }
             (_, Response::ChatList { chats }) => return self.on_chat_list(Ok(chats)),
             (RequestTag::Successor(before), Response::Contact { contact }) => {
@@ -197,6 +204,7 @@ impl State {
         vec![
             Effect::Request(Request::Status, RequestTag::Status),
             Effect::Request(Request::Safety, RequestTag::Safety),
+            REQUEST_VALUES,
         ]
     }
 

@@ -5,8 +5,8 @@ use tortalk_node::control::protocol::{
 };
 
 use super::*;
-use crate::test_chats::{chat_list, summary};
-use crate::test_node::{self, FakeNode, message_line};
+use crate::tests::chats::{chat_list, summary};
+use crate::tests::node::{FakeNode, message_line};
 
 mod chat_list;
 mod drafts;
@@ -111,7 +111,7 @@ struct Chat {
 
 impl Chat {
     fn closed(mut node: FakeNode) -> Self {
-        let mut chat = Self { state: node.open(test_node::bob()), node };
+        let mut chat = Self { state: node.open(crate::tests::node::bob()), node };
         let none = Ok(Response::Kept { text: None });
         chat.handle(BackendEvent::Response(RequestTag::LoadNotes, none));
         chat.act(Action::SetAttended(true));

@@ -1,7 +1,7 @@
 //! Fetching the engine's views again. They are replaced, never patched.
 //!
 //! ```text
-//!                 ┌─► chat list ──► requests, nearby users, groups, search, gallery, details, quotes
+//!                 ┌─► chat list ──► strangers, groups, search, gallery, details, quotes
 //! views_changed ──┤
 //!                 └─► chat view ──► loaded messages
 //! ```

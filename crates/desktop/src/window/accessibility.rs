@@ -20,7 +20,7 @@ use crate::state::{
     Action, BackendEvent, CameraState, Dialog, Effect, GreyFrame, Page, PersonId, ProfileEntry,
     ProfileStage, RecoverySheet, RequestTag, Secret, State,
 };
-use crate::test_chats::{chat_list, summary};
+use crate::tests::chats::{chat_list, summary};
 
 /// `invite-no-relay` and `invite-bare` from `spec/vectors/invite.json`, which belong to one
 /// identity.

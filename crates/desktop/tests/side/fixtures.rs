@@ -10,7 +10,7 @@ use tortalk_node::control::protocol::{
     RelaySetting, RelayState, RequestedLine, Response, SettingsLine, Status, Visible,
 };
 
-use crate::test_chats::{chat_list, summary};
+use crate::chats::{chat_list, summary};
 
 /// A Thursday, 15:59 UTC.
 pub(crate) const NOW: u64 = 1_773_331_140_000;

@@ -2,6 +2,8 @@
 //! tree, clicks and keys.
 
 mod chat_view;
+#[path = "../../src/tests/chats.rs"]
+mod chats;
 mod direct_links;
 mod fixtures;
 mod focus;
@@ -21,6 +23,4 @@ mod secrets;
 mod setting_states;
 mod settings;
 mod status;
-#[path = "../../src/test_chats.rs"]
-mod test_chats;
 mod view;

@@ -13,8 +13,8 @@ use tortalk_node::control::protocol::{
     TorState, Unreached, Way, WayLine, WayTo,
 };
 
+use crate::chats::summary;
 use crate::fixtures::{self, BOB, contact, id, populated_state, put_contacts, put_status};
-use crate::test_chats::summary;
 use crate::view::{Window, click, open, shows_text, sized, type_into};
 
 fn contact_with_relay(relay: serde_json::Value) -> Window {

@@ -9,7 +9,7 @@ use egui_kittest::kittest::{NodeT as _, Queryable as _};
 use crate::design::theme;
 use crate::i18n::Translator;
 use crate::state::{Action, Page, State};
-use crate::test_node::{self as node, FakeNode, NOW, bob_id};
+use crate::tests::node::{self, FakeNode, NOW, bob_id};
 use crate::window;
 
 mod delivery_details;

@@ -6,8 +6,8 @@ use tortalk_node::control::protocol::{
     Notification, Queued, Request, Response, Severity, Text, TimelineItem,
 };
 
+use super::chats::{chat_list, summary};
 use crate::state::{BackendEvent, Effect, PersonId, RequestFailure, State};
-use crate::test_chats::{chat_list, summary};
 
 pub(crate) const BOB: &str = "b0b0b0b0b0b0b0b0";
 /// A day in 2026, 16:00 UTC.
