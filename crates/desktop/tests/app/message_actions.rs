@@ -29,7 +29,8 @@ pub(crate) fn send(alice: &mut Window, bob: &TestPeer, text: &str) {
 #[track_caller]
 pub(crate) fn wait_until_gone(alice: &mut Window, text: &str) {
     alice.wait_for_absence(text);
-    assert!(!format!("{:?}", alice.app().state()).contains(text), "{text} is still in memory");
+    // The views that are not on screen arrive separately.
+    alice.until("its end in memory", |alice| !format!("{:?}", alice.app().state()).contains(text));
 }
 
 #[test]
@@ -223,7 +224,9 @@ fn selected_messages_are_forwarded_in_order_and_deleted_together() {
     assert!(!alice.shows("Delete for everyone"), "they are Bob's");
     alice.click("Delete for me");
     alice.wait_for("Bob, Second");
-    assert!(!alice.shows("Bob: First") && !alice.shows("Bob: Third") && !alice.shows("selected"));
+    for text in ["Bob: First", "Bob: Third", "selected"] {
+        alice.wait_for_absence(text);
+    }
 }
 
 #[test]
