@@ -210,7 +210,7 @@ fn markers(item: &TimelineItem) -> Vec<(Style, String)> {
             markers.push((style_of(state), state_label(state, &message.name)))
         }
         (None, Some(_)) => {}
-        (None, None) => markers.extend(late(message).map(|words| (Style::Waiting, words))),
+        (None, None) => markers.extend(late(item).map(|words| (Style::Waiting, words))),
     }
     if let Some(state) = item.action_state {
         let what = if item.kind == ContentKind::Deleted { "deletion" } else { "your change" };
@@ -220,10 +220,9 @@ fn markers(item: &TimelineItem) -> Vec<(Style, String)> {
 }
 
 /// For a message that is late or has a wrong timestamp, formats both times and marks it if unread.
-fn late(message: &MessageLine) -> Option<String> {
-    let times = || time_format::written_and_came(message.sent_at, message.stored_at);
-    let new = if message.read == Some(false) { ", new" } else { "" };
-    message.late.then(|| times() + new)
+fn late(item: &TimelineItem) -> Option<String> {
+    let times = time_format::written_and_came(item.message.sent_at, item.view().arrived?);
+    Some(times + if item.message.read == Some(false) { ", new" } else { "" })
 }
 
 /// Formats a contact request and its greeting, if any.

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use serde_json::json;
+use tortalk_client::older_node::Adapter;
 use tortalk_client::session::{Reach, Session};
 use tortalk_client::time_format;
 use tortalk_client::views;
@@ -125,8 +126,8 @@ async fn list(context: &Context, archived: bool) -> Result<(), Failure> {
     let out = context.out;
     let load = async |session: &Session| {
         // A released script would take a group for a person.
-        let mut chats = if out.is_json() { Vec::new() } else { views::list(session).await? };
-        chats.retain(|chat| !chat.hidden && !chat.conversation.identity.is_empty());
+        let mut chats = if out.is_json() { Vec::new() } else { all_chats(session).await? };
+        chats.retain(|chat| !chat.hidden);
         let Response::Conversations { conversations } =
             items::request(session, Request::Conversations).await?
         else {
@@ -168,6 +169,13 @@ async fn list(context: &Context, archived: bool) -> Result<(), Failure> {
         out.line(if archived { "No archived conversations" } else { "No conversations" })
     } else {
         Ok(())
+    }
+}
+
+async fn all_chats(session: &Session) -> Result<Vec<ChatSummary>, Failure> {
+    match Adapter::new(session).await.request(session, Request::ChatList).await? {
+        Response::ChatList { chats } => Ok(chats),
+        _ => Err(Failure::unexpected_response()),
     }
 }
 

@@ -31,7 +31,7 @@ fn patterns(code: &str) -> BTreeMap<String, BTreeSet<String>> {
                     continue;
                 }
                 let earlier = texts.insert(current.clone(), BTreeSet::new());
-                assert!(earlier.is_none(), "{code}: {current} stands there twice");
+                assert!(earlier.is_none(), "{code}: {current} occurs twice");
             }
             let Some(with) = texts.get_mut(&current) else { continue };
             for after in line.split('$').skip(1) {

@@ -1,5 +1,11 @@
 //! The newest release as contact, group member, carrier and relay.
 
+use tortalk_client::files::{self, FileError, Outgoing};
+use tortalk_client::older_node::Adapter;
+use tortalk_client::profiles::NoPassphrase;
+use tortalk_client::session::{Reach, Session};
+use tortalk_node::control::protocol::{ErrorKind, Request, Response};
+
 use super::scenarios::{self, released_user};
 use super::{NEWEST, import_cards};
 use crate::common::{Home, Profile, wait_until};
@@ -118,5 +124,41 @@ fn wait_for_roles(user: &Profile<'_>, expected: &[&str]) {
         let mut roles = Vec::from_iter(members.map(|one| one["role"].as_str().unwrap()));
         roles.sort_unstable();
         roles == expected
+    });
+}
+
+#[test]
+#[ignore = "slow: needs a build of the released commit"]
+fn a_running_released_node_yields_whole_chats_and_the_rule_for_timers() {
+    let home = Home::new();
+    let (alice, bob) = (home.profile("alice"), released_user(&home, NEWEST, "bob"));
+    import_cards(&alice, &bob);
+    let of_alice = alice.start();
+    bob.dials(&of_alice);
+    let _of_bob = bob.start();
+    alice.send("bob", "hello");
+    alice.run(&["groups", "create", "Hikers", "bob"]).ok();
+    join(&bob);
+    bob.send(GROUP, "boots");
+    let list = Profile::of(&home, bob.dir.clone()).run(&["conversations"]).ok().stdout;
+    assert!(list.contains("you: boots  [group") && list.contains("hello  [1 unread]"), "{list}");
+
+    tokio::runtime::Runtime::new().unwrap().block_on(async {
+        let session = Session::open(&bob.dir, Reach::Profile, |_| Err(NoPassphrase::None));
+        let session = session.await.unwrap();
+        let list = Adapter::new(&session).await.request(&session, Request::ChatList).await;
+        let Ok(Response::ChatList { chats }) = list else { panic!("{list:?}") };
+        let private = chats.iter().find(|chat| chat.conversation.name == "alice").unwrap();
+        let shown = &private.notification.as_ref().unwrap().item;
+        assert_eq!(shown.message.text.as_deref(), Some("hello"));
+        assert_eq!(shown.view().time, shown.message.sent_at);
+        assert!(chats.iter().all(|chat| chat.can_write));
+
+        let file = Outgoing::bytes("note.txt", vec![7; 9]).expecting_timer(3600);
+        let refused = files::send(&session, "alice", &file, "", None).await;
+        let Err(FileError::Session(error)) = refused else { panic!("{refused:?}") };
+        assert_eq!(error.kind(), Some(ErrorKind::TimerChanged));
+        session.request(Request::SetTimer { who: "alice".into(), seconds: 3600 }).await.unwrap();
+        files::send(&session, "alice", &file, "", None).await.unwrap();
     });
 }
