@@ -59,7 +59,8 @@ fn picture(album: u8, caption: &str) -> Body {
     let name = tortalk_files::name::in_album(&format!("{album:016x}"), "a.jpg").unwrap();
     let contents = Contents::with_inline(FileKey::from_bytes([1; 32]), vec![7; 9]).unwrap();
     let mut manifest = Manifest::new(name, contents);
-    manifest.caption = caption.into();
+    (manifest.kind, manifest.caption) = (tortalk_files::FileKind::PICTURE, caption.into());
+    (manifest.width, manifest.height, manifest.media_type) = (1, 1, "image/jpeg".into());
     Body::File(Arc::new(manifest))
 }
 

@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use tortalk_api::event::NodeEvent;
 use tortalk_api::protocol::ChatId;
 use tortalk_mesh::{Input, LinkAction, Ready};
+use tortalk_model::UnixMillis;
 
 use crate::{Driver, Engine};
 
@@ -16,6 +17,9 @@ pub(crate) struct ViewChanges {
     is_watched: bool,
     all: bool,
     chats: BTreeSet<ChatId>,
+    /// The earliest time at which a rendered message changes by itself.
+    expiry: Option<UnixMillis>,
+    checked_at: Option<UnixMillis>,
 }
 
 impl ViewChanges {
@@ -29,6 +33,10 @@ impl ViewChanges {
 
     pub(super) fn invalidate(&mut self, chat: ChatId) {
         self.chats.insert(chat);
+    }
+
+    pub(super) fn invalidate_at(&mut self, time: UnixMillis) {
+        self.expiry = Some(self.expiry.map_or(time, |earlier| earlier.min(time)));
     }
 
     /// The exceptions are the inputs of an idle node, which matter only if they have an output.
@@ -53,8 +61,13 @@ impl ViewChanges {
 
 impl<D: Driver> Engine<D> {
     pub(crate) fn announce_view_changes(&mut self) {
-        let ViewChanges { is_watched, all, chats } = core::mem::take(&mut self.views);
-        let all = self.driver.take_network_change(&self.core) || all;
+        let ViewChanges { is_watched, all, chats, expiry, checked_at } =
+            core::mem::take(&mut self.views);
+        let now = self.driver.now().wall;
+        let has_expired = expiry.is_some_and(|at| at <= now);
+        let is_set_back = checked_at.is_some_and(|at| now < at);
+        let all = self.driver.take_network_change(&self.core) || all || has_expired || is_set_back;
+        (self.views.expiry, self.views.checked_at) = (expiry.filter(|_| !has_expired), Some(now));
         self.views.is_watched = is_watched && !all;
         if is_watched && (all || !chats.is_empty()) {
             self.emit(NodeEvent::ViewsChanged { chats: (!all).then(|| Vec::from_iter(chats)) });

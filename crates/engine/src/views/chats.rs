@@ -3,7 +3,9 @@
 use core::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use tortalk_api::protocol::{ChatId, ChatStanding, ChatSummary, Draft};
+use tortalk_api::protocol::{
+    ChatId, ChatStanding, ChatSummary, ConversationLine, Draft, FileState,
+};
 use tortalk_groups::{Group, Post};
 use tortalk_mesh::{Contact, ContactStatus, NOTE_TO_SELF};
 use tortalk_model::IdentityKey;
@@ -55,6 +57,7 @@ impl<D: Driver> Engine<D> {
             let is_unused = chat.conversation.deleted || is_dormant && last.is_none();
             chat.hidden = is_unused && !chat.conversation.pinned && chat.draft.is_none();
             chat.notification = self.notification_of(&party, &chat)?;
+            self.remove_unannounced(&party, &mut chat);
             chats.push((party, chat));
         }
         chats.sort_by_cached_key(|(party, chat)| {
@@ -65,6 +68,22 @@ impl<D: Driver> Engine<D> {
         });
         self.add_avatars(&mut chats)?;
         Ok(chats.into_iter().map(|(_, chat)| chat).collect())
+    }
+
+    /// A summary must stay true until `views_changed`, which neither the progress of a transfer nor
+    /// the passing of time causes.
+    fn remove_unannounced(&self, party: &IdentityKey, chat: &mut ChatSummary) {
+        if let Some(contact) = &mut chat.contact {
+            contact.missing = self.core.mesh.reported_gap(party);
+        }
+        let ConversationLine { last, final_item, .. } = &mut chat.conversation;
+        let notified = chat.notification.as_mut().map(|notification| &mut notification.item);
+        let items = last.iter_mut().chain(final_item).chain(notified);
+        for file in items.filter_map(|item| item.file.as_mut()) {
+            if file.state == FileState::Transferring {
+                (file.done, file.bytes_per_s, file.route) = (0, None, None);
+            }
+        }
     }
 
     /// Checks that a chat accepts a new message.

@@ -1,7 +1,9 @@
 //! The view of a message, in any kind of chat. Each action is put to the rule that would validate
 //! its request.
 
-use tortalk_api::protocol::{MessageAction, MessageOffer, MessageView, Text, TimelineItem};
+use tortalk_api::protocol::{
+    FileState, MessageAction, MessageOffer, MessageView, Text, TimelineItem,
+};
 use tortalk_mesh::{CommandError, MessageAction as Rule};
 use tortalk_store::{StoreError, TimelineEntry};
 
@@ -31,6 +33,11 @@ impl<D: Driver> Engine<D> {
         });
         if part.is_some() {
             item.changeable_until = view.offer(MessageAction::Edit, 0).and_then(|edit| edit.until);
+        }
+        if item.file.as_ref().is_some_and(|file| file.state == FileState::AtRelay)
+            && let Some((_, expires)) = entry.attachment.as_ref().and_then(|record| record.upload)
+        {
+            self.views.invalidate_at(expires);
         }
         view.notifies = self.notifies(entry)?;
         item.view = Some(Box::new(view));

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use tortalk_api::protocol::{ChatSummary, Notification, TimelineItem};
+use tortalk_api::protocol::{ChatSummary, MediaSection, Notification, TimelineItem};
 use tortalk_model::{IdentityKey, MessageId, UnixMillis};
 use tortalk_seal::Content;
 use tortalk_store::{Direction, StoreError, TimelineEntry};
@@ -112,5 +112,7 @@ impl<D: Driver> Engine<D> {
 fn album_of(entry: &TimelineEntry) -> Option<(&str, Direction, Option<IdentityKey>)> {
     let Content::File(manifest) = &entry.content else { return None };
     let author = entry.annotations.group.as_ref().map(|part| part.author);
-    Some((tortalk_files::name::split_album(&manifest.name).0?, entry.message.direction, author))
+    let album = tortalk_files::name::split_album(&manifest.name).0?;
+    let is_tile = crate::files::describe(manifest).section() == MediaSection::Pictures;
+    is_tile.then_some((album, entry.message.direction, author))
 }

@@ -77,6 +77,11 @@ impl Mesh {
         Ok(())
     }
 
+    /// Returns the number of a contact's missing messages that the last [`Event::Gap`] reported.
+    pub fn reported_gap(&self, contact: &IdentityKey) -> u64 {
+        self.contact_book.get(contact).map_or(0, |known| known.gap_shown)
+    }
+
     /// Emits the number of messages missing from a contact's chain, if it has changed.
     fn emit_gap<R: Read>(&mut self, step: &mut Step<'_, R>, contact: &IdentityKey) {
         let Some(known) = self.contact_book.get_mut(contact) else { return };
