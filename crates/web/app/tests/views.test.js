@@ -76,6 +76,7 @@ test("a message that took days shows when it was written", async (t) => {
   await ann.sees(", received ");
   await ann.sees(day);
   await ann.tap("Back");
+  await ann.type("Search", "Dinner");
   await ann.sees(day);
 });
 
