@@ -53,6 +53,10 @@ impl<D: Driver> Engine<D> {
         if chat.unread == 0 || chat.muted && !chat.is_group {
             return Ok(None);
         }
+        if let Some(last) = chat.conversation.last.as_ref().filter(|last| last.view().notifies) {
+            let at = last.message.stored_at;
+            return Ok(Some(Box::new(Notification::new(last.clone(), None, at))));
+        }
         let (mut before, mut unread) = (None, chat.unread);
         for _ in 0..SEARCHED_MAX {
             let Some(entry) = self.core.store.entry_stored_before(party, before)? else { break };
