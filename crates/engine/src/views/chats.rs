@@ -71,7 +71,7 @@ impl<D: Driver> Engine<D> {
     }
 
     /// A summary must stay true until `views_changed`, which neither the progress of a transfer nor
-    /// the passing of time causes.
+    /// the ageing of a gap causes.
     fn remove_unannounced(&self, party: &IdentityKey, chat: &mut ChatSummary) {
         if let Some(contact) = &mut chat.contact {
             contact.missing = self.core.mesh.reported_gap(party);
