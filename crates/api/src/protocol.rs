@@ -8,6 +8,7 @@ mod diagnosis;
 mod direct;
 mod errors;
 mod files;
+mod group_offers;
 mod groups;
 mod lines;
 mod markup;
@@ -15,6 +16,7 @@ mod media;
 mod message_views;
 mod messages;
 mod off_grid;
+mod people;
 mod phones;
 mod problems;
 mod protection;
@@ -46,6 +48,7 @@ pub use files::{
     FILE_PART_BYTES_MAX, FileKind, FileLimits, FileLine, FileMedia, FileRoute, FileState, FileWait,
     STAGED_BYTES_MAX, StorageLine,
 };
+pub use group_offers::{Confirmation, GroupOffer, PinLine};
 pub use groups::{
     ALL_CHATS, GROUP_PREFIX, GroupAction, GroupLine, GroupLinkLine, GroupRole, JoinLine, JoinState,
     MemberLine, ReaderLine,
@@ -59,6 +62,7 @@ pub use message_views::{
 };
 pub use messages::{ChatLine, EvidenceLine, MessageLine};
 pub use off_grid::{BundleLine, PackageLine, PoolLine};
+pub use people::{Face, LineTopic, LineView, MentionChoice, MentionCompletion, MentionRange};
 pub use phones::{PhonesLine, PhonesState};
 pub use problems::{ContactProblem, ProblemKind};
 pub use protection::{ProtectionKind, ProtectionLine};
@@ -306,6 +310,15 @@ pub enum Request {
         /// The text before the cursor.
         text: String,
     } -> Emoji,
+    /// Completes the name in a mention, such as `@Ca`, and finds the mentions in a draft.
+    CompleteMention {
+        /// The group's name or id.
+        group: String,
+        /// The whole draft.
+        text: String,
+        /// The number of Unicode scalar values before the cursor.
+        cursor: usize,
+    } -> Mentions,
 
     [Command]
     /// Replace the local address, invalidating those already shared.
@@ -609,7 +622,7 @@ pub enum Request {
         /// The people to invite.
         #[serde(default)]
         people: Vec<String>,
-        /// A group whose members are invited too.
+        /// A group whose members are invited too, and whose timer is kept.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         from: Option<String>,
     } -> Group,
@@ -634,6 +647,25 @@ pub enum Request {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         announcements: Option<bool>,
     } -> Done,
+    /// Sets a group's description.
+    GroupDescribe {
+        /// Its name or id.
+        group: String,
+        /// The description. Empty removes it.
+        description: String,
+    } -> Done,
+    /// Pins a message of a group for everybody, or unpins it.
+    GroupPin {
+        /// The message.
+        message_id: String,
+        /// False unpins it.
+        pinned: bool,
+    } -> Done,
+    /// Carries a group on in a new one that the user owns, with its settings, admins and members.
+    GroupContinue {
+        /// Its name or id.
+        group: String,
+    } -> Group,
     /// Asks to join the group of a link.
     GroupJoin {
         /// The link, which other text may surround.

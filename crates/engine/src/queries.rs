@@ -215,6 +215,9 @@ impl<D: Driver> Engine<D> {
             Query::ItemAt { with, at } => Ok(self.item_at(with, *at)?),
             Query::IdentifyFile { data } => Ok(crate::media::identify_file(data)?),
             Query::Avatar { who } => Ok(self.read_avatar(who)?),
+            Query::CompleteMention { group, text, cursor } => {
+                Ok(self.complete_mention(group, text, *cursor)?)
+            }
             Query::CompleteEmoji { text } => {
                 Ok(Response::Emoji(crate::markup::complete_emoji(text)))
             }

@@ -116,6 +116,9 @@ impl<D: Driver> Engine<D> {
             Request::GroupCreate { .. }
                 | Request::GroupChange { .. }
                 | Request::GroupSet { .. }
+                | Request::GroupDescribe { .. }
+                | Request::GroupPin { .. }
+                | Request::GroupContinue { .. }
                 | Request::GroupJoin { .. }
                 | Request::SetAvatar { group: Some(_), .. }
         ) {

@@ -74,6 +74,11 @@ impl Group {
         {
             return Err(Rejection::Forbidden);
         }
+        let is_deletion =
+            matches!(payload, Payload::AdminDelete(..) | Payload::Content(Body::Delete { .. }));
+        if author != self.me && !is_deletion && !cx.host.reserve_room(&self.id, &author, cost) {
+            return Err(Rejection::Forbidden);
+        }
 
         self.meta.entry_count += 1;
         let entry = Entry {

@@ -75,6 +75,12 @@ pub trait Host {
 
     /// Accepts one of those.
     fn accept_contact(&mut self, _person: IdentityKey) {}
+
+    /// Counts the bytes of another member's content against the limits of storage. Returns false
+    /// if there is no room, and the content is then not accepted.
+    fn reserve_room(&mut self, _group: &GroupId, _author: &IdentityKey, _bytes: usize) -> bool {
+        true
+    }
 }
 
 /// The store's knowledge of a message.

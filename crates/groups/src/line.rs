@@ -17,7 +17,7 @@ pub enum LineKind {
     Invited,
     /// The subject has joined.
     Joined,
-    /// The subject has left or declined.
+    /// The subject has left.
     Left,
     /// The subject was removed.
     Removed,
@@ -47,7 +47,7 @@ pub enum LineKind {
     Unsupported,
     /// The subject, whose name is the value, has asked to join.
     Requested,
-    /// The subject is the new key of a person who was admitted.
+    /// The subject has a new key, or is one.
     Succeeded,
     /// The subject's removal is void.
     RemovalUndone,
@@ -57,15 +57,37 @@ pub enum LineKind {
     NameUndone,
     /// The timer has an earlier value again.
     TimerUndone,
-    /// The picture was replaced or removed.
+    /// The picture was replaced.
     Avatar,
     /// Messages have passed their time without reaching the user.
     Gap,
     /// The subject has made a change that needs a newer version.
     UnknownChange,
+    /// The subject has declined their invitation.
+    Declined,
+    /// The subject has joined after asking to.
+    JoinedByLink,
+    /// The picture was removed.
+    AvatarRemoved,
+    /// The description was changed.
+    Described,
+    /// Newcomers get the messages from here on.
+    HistoryOn,
+    /// Newcomers get no earlier messages.
+    HistoryOff,
+    /// The subject's messages were erased.
+    Purged,
+    /// The owner has ended the group.
+    Closed,
+    /// The subject carries the group on in a new one.
+    Continued,
+    /// The value is the timer that the group had when the user came in.
+    TimerStated,
+    /// Newcomers were getting earlier messages when the user came in.
+    HistoryStated,
 }
 
-const KINDS: [LineKind; 26] = [
+const KINDS: [LineKind; 37] = [
     LineKind::Created,
     LineKind::Invited,
     LineKind::Joined,
@@ -92,6 +114,17 @@ const KINDS: [LineKind; 26] = [
     LineKind::Avatar,
     LineKind::Gap,
     LineKind::UnknownChange,
+    LineKind::Declined,
+    LineKind::JoinedByLink,
+    LineKind::AvatarRemoved,
+    LineKind::Described,
+    LineKind::HistoryOn,
+    LineKind::HistoryOff,
+    LineKind::Purged,
+    LineKind::Closed,
+    LineKind::Continued,
+    LineKind::TimerStated,
+    LineKind::HistoryStated,
 ];
 
 /// A line that is shown in place of a message.

@@ -106,6 +106,13 @@ impl Group {
         self.progress_at(event.slot(), &self.stored_past(event))
     }
 
+    /// Returns true if earlier content of this event's author has arrived. The message that the
+    /// author had last seen was then written for the user too.
+    pub fn has_earlier_content(&self, event: &Event) -> bool {
+        let (chain, number) = event.slot();
+        self.meta.received.0.range((chain, 0)..(chain, number)).next().is_some()
+    }
+
     /// Returns true if this node still passes an event on.
     pub fn is_sending(&self, event: &Event) -> bool {
         self.entries.contains_key(&event.slot())

@@ -152,7 +152,10 @@ view-file-wait-disk-full = Your disk is full
 view-file-wait-disk-write = The file cannot be written
 view-file-wait-disk-read = The file cannot be read
 
-view-group-members = Members: { $count }
+view-group-members = { $count ->
+    [one] 1 member
+   *[other] { $count } members
+}
 view-group-invitation = You are invited to this group
 view-group-out = You are not in this group
 view-group-exposure = Members learn your name and your relays. Without Safety, a member who runs a relay also learns your IP address.
@@ -297,3 +300,121 @@ view-protection-too-large = Too large for a key of its own. Encrypted with a key
 view-protection-old-program = { $name }'s last known version of torTalk was too old for a key per message. Encrypted with a key that a recipient's device keeps for several weeks, even if the message is deleted.
 view-no-key-chains = { $name }'s last known version of torTalk keeps the key for disappearing messages for several weeks.
 view-awaits-prekey = Disappearing messages wait until { $name }'s device has answered once, so that each gets a key of its own. Your torTalk must then be running to send them.
+
+## Lines in a group
+
+view-group-declined = { $name } declined the invitation
+view-group-joined-by-link = { $name } joined by link
+view-group-avatar-removed = { $by } removed the group’s picture
+view-group-described = { $by } changed the description
+view-group-history-on = { $by } turned on history: people who join later get the messages from here on, for 30 days
+view-group-history-off = { $by } turned off history: people who join later get no earlier messages
+view-group-purged = { $by } deleted all messages of { $name }
+view-group-closed-by = { $by } ended the group
+view-group-continued-by = { $by } carries this group on in a new one
+view-group-fold-joined = { $count ->
+    [0] { $name } joined
+    [one] { $name } and 1 other joined
+   *[other] { $name } and { $count } others joined
+}
+view-group-fold-invited = { $count ->
+    [0] { $name } was invited
+    [one] { $name } and 1 other were invited
+   *[other] { $name } and { $count } others were invited
+}
+view-group-fold-show = Show
+view-group-missing = Messages have not arrived here yet
+view-group-you = You
+view-group-not-contact = Not your contact { $name }
+view-group-not-you = Not you
+view-group-any-name = Anyone can choose any name.
+
+## The state of a group
+
+view-group-fact-timer = Messages in this group disappear { $time } after they are read
+view-group-fact-history = People who join later get the messages of the last 30 days
+view-group-closed = This group has ended
+view-group-continued = This group goes on in a new chat.
+view-action-open-successor = Open it
+view-group-owner-gone = The owner’s key was lost, so the admins cannot be changed. An admin can carry the group on in a new one.
+view-group-storage-full = This group has reached its storage limit of { $limit }, so new messages are not accepted. Delete some, or raise the limit in the settings.
+view-group-storage-total = Your groups have reached their storage limit of { $limit }, so new messages are not accepted. Delete some, or raise the limit in the settings.
+view-group-erase-owned = You own these groups, which would be left without an owner: { $title }. Hand them over or end them first.
+view-group-request-via = { $name } is in your group “{ $title }”.
+
+## Pins
+
+view-group-pinned-by = Pinned by { $name }
+view-group-pinned-by-you = Pinned by you
+view-group-pin = Pin for everyone
+view-group-unpin = Unpin
+view-group-pins-full = Three messages are pinned. Unpin one first
+
+## The menus of a group and of its members
+
+view-group-admitted-by = Admitted by { $name }
+view-group-admitted-by-you = Admitted by you
+view-group-offer-message = Message
+view-group-offer-message-hint = Sends a contact request
+view-group-offer-promote = Make admin
+view-group-offer-demote = Dismiss as admin
+view-group-offer-approve = Admit
+view-group-offer-reject = Decline
+view-group-offer-handover = Make owner…
+view-group-handover-title = Make { $name } the owner?
+view-group-handover-text = { $name } will choose the admins, and you become an ordinary member. Only { $name } can give the group back.
+view-group-handover-button = Make owner
+view-group-offer-block = Block…
+view-group-block-title = Block { $name }?
+view-group-block-text = Their new messages are hidden in all your groups, and they cannot write to you. They can still read what you write here.
+view-group-block-button = Block
+view-group-offer-remove = Remove from group…
+view-group-remove-title = Remove { $name }?
+view-group-remove-text = They get no further messages, and keep those that they have. Only an admin can let them back in.
+view-group-remove-button = Remove
+view-group-offer-purge = Remove as spammer…
+view-group-purge-title = Remove { $name } as a spammer?
+view-group-purge-text = All their messages are deleted for every member, and the link that they used stops working. This cannot be undone.
+view-group-purge-button = Remove and delete
+view-group-leave-title = Leave “{ $title }”?
+view-group-leave-text = You keep the messages, and get no new ones. Only an admin can let you back in.
+view-group-leave-button = Leave
+view-group-successor-title = Choose a new owner
+view-group-successor-text = “{ $title }” needs an owner before you can leave.
+view-group-successor-button = Hand over and leave
+view-group-offer-close = End group…
+view-group-close-title = End “{ $title }” for everybody?
+view-group-close-text = Nobody can write or join any more. Everybody keeps the messages. This cannot be undone.
+view-group-close-button = End group
+view-group-offer-continue = Carry on without the owner…
+view-group-continue-title = Carry “{ $title }” on in a new group?
+view-group-continue-text = You become the owner of a new group with the same settings, admins and members. Earlier messages stay in this chat, which points to the new one.
+view-group-continue-button = Carry on
+view-group-delete-member = Its messages are erased on this device only. You stay a member, and the chat returns with the next message.
+view-group-delete-invited = The invitation stays open until you decline it.
+view-group-delete-ended = Its messages are erased on this device only.
+view-group-delete-and-leave = Leave and delete
+
+## The screens of groups
+
+view-group-edit = Edit
+view-group-description = Description
+view-group-timer = Disappearing messages
+view-group-link-row = Group link
+view-group-link-until = Until { $title }
+view-group-link-title = Link to { $title }
+view-group-link-approve = Approve new members
+view-group-link-revoke = Revoke link
+view-group-link-copy = Copy link
+view-group-history = History for newcomers
+view-group-history-hint = People who join get what was written in the last 30 days while this was on, except disappearing messages.
+view-group-show-all = Show all
+view-group-view-contact = View contact
+view-group-asks = { $name } asks to join
+view-group-ask-count = { $count ->
+    [one] 1 request to join
+   *[other] { $count } requests to join
+}
+view-group-review = Review
+view-group-join-title = Join “{ $title }”?
+view-group-new-hint = Up to 200 people

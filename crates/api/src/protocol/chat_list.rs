@@ -48,6 +48,9 @@ pub struct ChatSummary {
     /// The notification that it should show now.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub notification: Option<Box<Notification>>,
+    /// True if an unread message mentions the user.
+    #[serde(default, skip_serializing_if = "core::ops::Not::not")]
+    pub mentioned: bool,
 }
 
 impl ChatSummary {

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{ConversationLine, Notice, Text};
+use super::{ConversationLine, Face, GroupOffer, Notice, Text};
 
 /// The start of a `who`, `to` or `with` that selects a group by its name or id.
 pub const GROUP_PREFIX: &str = "group:";
@@ -26,7 +26,7 @@ pub struct GroupLine {
     /// The changes that the user may make, apart from those of one member. With `add`, they may
     /// also change the settings.
     pub actions: Vec<GroupAction>,
-    /// The members and those who are invited, by role and name.
+    /// The user, the owner, admins, contacts, other members, and those who are invited.
     pub members: Vec<MemberLine>,
     /// The user's link, with which others ask to join.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -45,6 +45,31 @@ pub struct GroupLine {
     pub conversation: ConversationLine,
     /// The number of unread messages.
     pub unread: u64,
+    /// Its description.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub description: String,
+    /// True if newcomers get recent messages.
+    #[serde(default, skip_serializing_if = "core::ops::Not::not")]
+    pub shares_history: bool,
+    /// True if its owner has ended it.
+    #[serde(default, skip_serializing_if = "core::ops::Not::not")]
+    pub closed: bool,
+    /// The id of the group that carries it on, if the user has that one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub continued_in: Option<String>,
+    /// The user's ways into and out of it: accept, decline, leave, hand over and leave, close and
+    /// continue. `hand_over_and_leave` takes one of the members who have that action.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub offers: Vec<GroupOffer>,
+    /// The facts to know before the first message, such as its timer.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub facts: Vec<Text>,
+    /// The consequences of deleting its chat.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub deletion: Option<Text>,
+    /// True if erasing the profile would leave its other members without an owner.
+    #[serde(default, skip_serializing_if = "core::ops::Not::not")]
+    pub needs_user: bool,
 }
 
 /// The user's link to a group. `Debug` omits it.
@@ -112,7 +137,7 @@ pub enum JoinState {
 pub struct MemberLine {
     /// Their identity.
     pub identity: String,
-    /// A contact's name, or else their own in quotation marks, with the start of their identity.
+    /// Their name with its marks, as plain text.
     pub name: String,
     /// True for the user.
     pub is_me: bool,
@@ -120,8 +145,17 @@ pub struct MemberLine {
     pub role: GroupRole,
     /// The words for their role, and for anything that is wrong.
     pub labels: Vec<Text>,
-    /// The changes that the user may make to them.
+    /// The changes that the user may make to their place in the group.
     pub actions: Vec<GroupAction>,
+    /// Their name and picture. An older node omits it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub face: Option<Face>,
+    /// Their menu, with those changes.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub offers: Vec<GroupOffer>,
+    /// The words for how they came in.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub origin: Option<Text>,
 }
 
 /// A person's place in a group.
@@ -178,6 +212,22 @@ pub enum GroupAction {
     Reject,
     /// Stop asking to join.
     Withdraw,
+    /// Send a member a contact request, unless they are a contact. Their chat can then be opened.
+    Message,
+    /// Block a member.
+    Block,
+    /// Remove a person with all their messages, and end the link that they have used.
+    Purge,
+    /// Make a member the owner, and leave.
+    HandOverAndLeave,
+    /// End the group for everybody.
+    Close,
+    /// Offered for `group_continue`.
+    Continue,
+    /// Give newcomers the messages that are written from now on.
+    ShareHistory,
+    /// Stop that.
+    StopSharingHistory,
     /// A value of a newer node.
     #[default]
     #[serde(other)]
@@ -202,6 +252,13 @@ impl GroupAction {
             Self::Approve => "view-group-action-approve",
             Self::Reject => "view-group-action-reject",
             Self::Withdraw => "view-group-action-withdraw",
+            Self::Message => "view-group-offer-message",
+            Self::Block => "view-group-offer-block",
+            Self::Purge => "view-group-offer-purge",
+            Self::HandOverAndLeave => "view-group-successor-button",
+            Self::Close => "view-group-offer-close",
+            Self::Continue => "view-group-offer-continue",
+            Self::ShareHistory | Self::StopSharingHistory => "view-group-history",
             Self::Other => "view-group-needs-update",
         };
         Text::new(id).with("name", name)

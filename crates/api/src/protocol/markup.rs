@@ -26,6 +26,12 @@ pub struct Span {
     /// True if it is a whole invite or link to a group, which the app opens itself.
     #[serde(default, skip_serializing_if = "core::ops::Not::not")]
     pub invite: bool,
+    /// The identity of the person whom it mentions, if it is a whole mention.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub mention: Option<String>,
+    /// True if that is the user.
+    #[serde(default, skip_serializing_if = "core::ops::Not::not")]
+    pub mentions_me: bool,
 }
 
 /// The emoji that can replace a name that is being typed.

@@ -53,6 +53,12 @@ pub struct MessageView {
     /// True if it is unread and should be announced. Mutes, mentions and albums are accounted for.
     #[serde(default, skip_serializing_if = "core::ops::Not::not")]
     pub notifies: bool,
+    /// Present if it is a line about a group. `placeholder` has its words.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub line: Option<super::LineView>,
+    /// The words for messages that are missing directly above it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub gap: Option<Text>,
 }
 
 /// The author of a message or a reaction.
@@ -65,6 +71,9 @@ pub struct Author {
     pub name: String,
     /// True for the user.
     pub is_me: bool,
+    /// Their name and picture, in a group.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub face: Option<Box<super::Face>>,
 }
 
 /// One emoji on a message.
@@ -163,6 +172,10 @@ pub enum MessageAction {
     CancelFile,
     /// `remove_file`.
     RemoveFile,
+    /// `group_pin`.
+    Pin,
+    /// `group_pin` for a pinned message.
+    Unpin,
     /// A value of a newer node.
     #[default]
     #[serde(other)]
@@ -226,7 +239,7 @@ impl TimelineItem {
             "in" => Author {
                 identity: self.message.identity.clone(),
                 name: self.message.name.clone(),
-                is_me: false,
+                ..Author::default()
             },
             _ => Author { is_me: true, ..Author::default() },
         };

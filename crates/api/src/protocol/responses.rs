@@ -211,7 +211,7 @@ responses! {
         },
         /// The group that a link names.
         Join(super::JoinLine),
-        /// Response to `group` and `group_create`.
+        /// Response to `group`, `group_create` and `group_continue`.
         Group(Box<super::GroupLine>),
         /// Response to `identify_file`.
         FileType {
@@ -221,6 +221,8 @@ responses! {
         },
         /// Response to `complete_emoji`.
         Emoji(super::EmojiCompletion),
+        /// Response to `complete_mention`.
+        Mentions(super::MentionCompletion),
         /// Response to `catch_up`.
         CatchUp {
             /// 0 if the group has caught up, or nothing can bring its news. Otherwise, ask again

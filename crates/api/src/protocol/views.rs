@@ -53,6 +53,9 @@ pub struct ChatView {
     /// The time at which the view must be fetched again, even without an event.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub valid_until: Option<u64>,
+    /// A group's pinned messages, the latest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub pins: Vec<super::PinLine>,
 }
 
 /// A chat's status line.
@@ -117,6 +120,8 @@ impl Notice {
             ChatAction::CarryForEveryone => "view-action-carry",
             ChatAction::UseDrive => "view-action-drive",
             ChatAction::TrustNetwork => "view-action-trust",
+            ChatAction::OpenSuccessor => "view-action-open-successor",
+            ChatAction::ShowGroup => "view-group-details",
             ChatAction::Other => return self,
         };
         self.actions.push(Offer { action, label: Text::new(id) });
@@ -161,6 +166,10 @@ pub enum ChatAction {
     UseDrive,
     /// Choose the local networks that Safety allows.
     TrustNetwork,
+    /// Open the group that carries this one on.
+    OpenSuccessor,
+    /// Show the group's details.
+    ShowGroup,
     /// A value of a newer node.
     #[default]
     #[serde(other)]

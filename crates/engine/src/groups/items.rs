@@ -264,12 +264,25 @@ impl<D: Driver> Engine<D> {
             LineKind::Unsupported => "view-newer-version",
             LineKind::Gap => "view-group-gap",
             LineKind::UnknownChange => "view-group-unknown-change",
+            LineKind::Declined => "view-group-declined",
+            LineKind::JoinedByLink => "view-group-joined-by-link",
+            LineKind::AvatarRemoved => "view-group-avatar-removed",
+            LineKind::Described => "view-group-described",
+            LineKind::HistoryOn => "view-group-history-on",
+            LineKind::HistoryOff => "view-group-history-off",
+            LineKind::Purged => "view-group-purged",
+            LineKind::Closed => "view-group-closed-by",
+            LineKind::Continued => "view-group-continued-by",
+            LineKind::TimerStated => "view-group-fact-timer",
+            LineKind::HistoryStated => "view-group-fact-history",
         };
         let text = Text::new(id)
             .with("name", self.member_name(&line.subject))
             .with("by", self.member_name(author));
         match line.kind {
-            LineKind::Timer => text.with("time", line.value.parse::<u32>().unwrap_or(0)),
+            LineKind::Timer | LineKind::TimerStated => {
+                text.with("time", line.value.parse::<u32>().unwrap_or(0))
+            }
             _ => text.with("title", &*line.value),
         }
     }

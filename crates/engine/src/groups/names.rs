@@ -64,6 +64,24 @@ impl<D: Driver> Engine<D> {
         }
     }
 
+    /// Returns a person's name with its marks. `claimed` is their name if no card of theirs is stored.
+    pub(crate) fn face(&self, person: &IdentityKey, claimed: &str) -> tortalk_api::protocol::Face {
+        let mut face = tortalk_api::protocol::Face::default();
+        (face.name, face.is_contact) =
+            (self.applicant_name(person, claimed), self.contact_name(person).is_some());
+        face
+    }
+
+    pub(crate) fn complete_mention(
+        &self,
+        group: &str,
+        _text: &str,
+        _cursor: usize,
+    ) -> Result<tortalk_api::protocol::Response, PlanError> {
+        self.resolve_group(group)?;
+        Ok(tortalk_api::protocol::Response::Mentions(Default::default()))
+    }
+
     /// Like [`Self::member_name`], for a person of whom only this name may be known.
     pub(super) fn applicant_name(&self, person: &IdentityKey, name: &str) -> String {
         if self.plain_name(person).is_empty() {

@@ -139,6 +139,7 @@ impl<D: Driver> Engine<D> {
             *person == mesh.me(),
             role_of(group, person),
         );
+        line.face = Some(self.face(person, ""));
         let role = match line.role {
             GroupRole::Owner => Some("view-group-role-owner"),
             GroupRole::Admin => Some("view-group-role-admin"),
