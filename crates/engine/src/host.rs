@@ -12,6 +12,7 @@ use tortalk_mesh::{Command, PoolTerms, Visibility};
 use tortalk_model::RelayKey;
 use tortalk_store::StoreError;
 
+use crate::settings::GroupSettings;
 use crate::{Core, QueryError, format_relay_address};
 
 /// Host features that the engine does not implement: the settings file, notes, Tor, network
@@ -113,6 +114,11 @@ pub trait Host {
     /// The terms on which this host carries for everyone, if the user has switched that on.
     fn pool_terms(&self) -> Option<PoolTerms> {
         None
+    }
+
+    /// The user's settings for groups.
+    fn group_settings(&self) -> GroupSettings {
+        GroupSettings::default()
     }
 
     /// True if a typed address names a relay in the settings.

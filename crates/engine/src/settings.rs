@@ -4,7 +4,35 @@
 use tortalk_api::protocol::{ErrorKind, Request, RequestError, Response};
 use tortalk_mesh::{Command, MeshConfig, Visibility};
 use tortalk_model::InstanceId;
-use tortalk_settings::{AllSettings, Applies, Change, Settings, Value};
+use tortalk_settings::{AllSettings, Applies, Change, ExtraSettings, Settings, Value};
+
+/// The settings under `[groups]`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct GroupSettings {
+    /// True if fellow members may send contact requests through a group.
+    pub member_requests: bool,
+    /// The limit for the stored messages of one group.
+    pub storage_bytes_max: u64,
+    /// The limit for the stored messages of all groups together.
+    pub total_storage_bytes_max: u64,
+}
+
+impl From<&ExtraSettings> for GroupSettings {
+    fn from(settings: &ExtraSettings) -> Self {
+        Self {
+            member_requests: settings.member_requests,
+            storage_bytes_max: u64::from(settings.storage_mib) << 20,
+            total_storage_bytes_max: u64::from(settings.total_storage_mib) << 20,
+        }
+    }
+}
+
+impl Default for GroupSettings {
+    fn default() -> Self {
+        Self::from(&ExtraSettings::default())
+    }
+}
 
 /// Returns the state machine's configuration, without relays.
 pub fn mesh_config(settings: &Settings, instance_id: InstanceId) -> MeshConfig {

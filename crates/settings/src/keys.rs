@@ -211,4 +211,14 @@ keys! {
         /// `auto_download` under `[files]`: fetch contacts' small files without being asked.
         auto_download: bool = true, Immediately, FLAG;
     }
+
+    [groups]
+    extra {
+        /// `member_requests` under `[groups]`: take contact requests that come through a group.
+        member_requests: bool = true, Immediately, FLAG;
+        /// `storage_mib` under `[groups]`: the limit for the stored messages of one group.
+        storage_mib: u32 = 1024, Immediately, MEBIBYTES;
+        /// `total_storage_mib` under `[groups]`: the same for all groups together.
+        total_storage_mib: u32 = 4096, Immediately, MEBIBYTES;
+    }
 }

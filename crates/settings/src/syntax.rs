@@ -46,6 +46,10 @@ pub(crate) const PORT: Syntax<Option<u16>> = Syntax {
     allowed: "a whole number from 1024 to 65535",
     read: |value| integer(value, 1024..65_536).map(|port| u16::try_from(port).ok()),
 };
+pub(crate) const MEBIBYTES: Syntax<u32> = Syntax {
+    allowed: "a whole number of MiB from 1 to 1048576",
+    read: |value| u32::try_from(integer(value, 1..1_048_577)?).or(Err(Hint::None)),
+};
 pub(crate) const INTERFACES: Syntax<Option<Vec<String>>> = Syntax {
     allowed: "a list of names such as [\"wlan0\", \"lo\"]",
     read: |value| list(value, LIST_MAX, interface).map(Some),
@@ -133,7 +137,7 @@ macro_rules! to_value {
 
 to_value! {
     bool: |flag| Value::Flag(*flag);
-    u16: |number| Value::Number((*number).into());
+    u16, u32: |number| Value::Number((*number).into());
     String, HostPort, TorPort: |text| Value::Text(text.to_string());
     PathBuf: |path| Value::Text(path.display().to_string());
 }

@@ -41,8 +41,14 @@ use crate::{Output, Records, SocketId};
 /// The longest note of the front end.
 const NOTE_BYTES_MAX: usize = 256 * 1024;
 /// The keys that `set` accepts. The others have no effect in a page, or a request of their own.
-pub(crate) const SETTABLE_KEYS: [&str; 3] =
-    ["messages.read_receipts", "network.carry_for_everyone", "files.auto_download"];
+pub(crate) const SETTABLE_KEYS: [&str; 6] = [
+    "messages.read_receipts",
+    "network.carry_for_everyone",
+    "files.auto_download",
+    "groups.member_requests",
+    "groups.storage_mib",
+    "groups.total_storage_mib",
+];
 
 /// The inputs that wait for the engine.
 pub(crate) type Inputs = VecDeque<EngineInput<Reply>>;
@@ -307,6 +313,10 @@ impl Host for PageDriver {
 
     fn pool_terms(&self) -> Option<tortalk_mesh::PoolTerms> {
         self.settings.extra.carry_for_everyone.then(Default::default)
+    }
+
+    fn group_settings(&self) -> tortalk_engine::settings::GroupSettings {
+        (&self.settings.extra).into()
     }
 
     fn has_push(&self) -> bool {

@@ -82,6 +82,7 @@ pub(crate) struct Device {
     /// The terms on which it carries for everyone, if it does.
     pub(crate) pool: Option<tortalk_mesh::PoolTerms>,
     pub(crate) has_push: bool,
+    pub(crate) group_settings: tortalk_engine::settings::GroupSettings,
     /// True if it answers each request on a pool link without the wrappers.
     pub(crate) withholds_wrappers: bool,
     /// True if inbox processing is already scheduled.
@@ -167,6 +168,7 @@ impl Device {
             drops_envelopes: false,
             pool: None,
             has_push: false,
+            group_settings: Default::default(),
             withholds_wrappers: false,
             peers: BTreeMap::new(),
             woken: false,
@@ -334,6 +336,7 @@ impl Device {
             disk: self.disk,
             pool: self.pool,
             has_push: self.has_push,
+            group_settings: self.group_settings,
             crash_point: None,
             has_crashed: false,
             judge: CheckContext::default(),
@@ -435,7 +438,7 @@ impl Device {
         let Some(engine) = &mut self.running else { return Ok(None) };
         let driver = engine.driver_mut();
         (driver.now, driver.disk, driver.pool) = (now, self.disk, self.pool);
-        driver.has_push = self.has_push;
+        (driver.has_push, driver.group_settings) = (self.has_push, self.group_settings);
         driver.direct_link_obstacle = self.direct.obstacle(driver.is_web_page);
         driver.crash_point = self.crash.map(|(point, _)| point);
         // The driver borrows these for the duration of the run.

@@ -1,6 +1,7 @@
 //! The node's implementation of [`Host`]: routes requests to settings, notes, Safety and relays.
 
 use tortalk_api::protocol::TorConsent;
+use tortalk_engine::settings::GroupSettings;
 use tortalk_engine::{Core, Host, NetworkState, NotedWarnings, QueryError};
 use tortalk_keys::relay::RelayAddress;
 use tortalk_mesh::{Command, PoolTerms, Visibility};
@@ -127,6 +128,10 @@ impl Host for NodeDriver {
 
     fn pool_terms(&self) -> Option<PoolTerms> {
         self.extra_settings.carry_for_everyone.then(PoolTerms::default)
+    }
+
+    fn group_settings(&self) -> GroupSettings {
+        GroupSettings::from(&self.extra_settings)
     }
 
     fn has_configured_relay(&self, address: &str) -> bool {

@@ -123,8 +123,8 @@ impl NodeDriver {
         self.apply_extra_settings();
     }
 
-    /// Applies `auto_download`, `stun`, `far_contacts`, `carry_for_everyone` and `save_data`.
-    /// Without a relay `save_data` is ignored, because no contact could reach this node.
+    /// Applies the [`ExtraSettings`]. Without a relay `save_data` is ignored, because no contact
+    /// could reach this node.
     pub(super) fn apply_extra_settings(&mut self) {
         let Ok(extra) = ExtraSettings::load(&self.settings_file()) else { return };
         let auto = if extra.auto_download { AutoDownload::default() } else { AutoDownload::OFF };

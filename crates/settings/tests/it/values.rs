@@ -2,7 +2,9 @@
 
 use std::path::Path;
 
-use tortalk_settings::{HostPort, Relay, Settings, SettingsError, TEMPLATE, Visibility};
+use tortalk_settings::{
+    ExtraSettings, HostPort, Relay, Settings, SettingsError, TEMPLATE, Visibility,
+};
 
 #[test]
 fn an_empty_file_and_the_template_mean_the_defaults() {
@@ -47,7 +49,7 @@ fn every_line_of_the_template_can_be_switched_on() {
     assert_eq!(settings.relays.len(), 1);
     settings.relays.clear();
     assert_eq!(settings, Settings::default());
-    assert_eq!(on.lines().filter(|line| line.contains(" = ")).count(), 29);
+    assert_eq!(on.lines().filter(|line| line.contains(" = ")).count(), 32);
 }
 
 #[test]
@@ -238,4 +240,16 @@ insecure = true
     // The same relay in both places counts once, with the list's key.
     let text = "[server]\nurl = \"http://[::1]:7\"\n[[relays]]\nurl = \"http://[::1]:7\"\n";
     assert_eq!(Settings::parse(text).unwrap().all_relays().len(), 1);
+}
+
+#[test]
+fn a_storage_limit_is_a_positive_number_of_mebibytes() {
+    let limit = |value: &str| {
+        let settings = ExtraSettings::parse(&format!("[groups]\nstorage_mib = {value}\n"));
+        settings.ok().map(|settings| settings.storage_mib)
+    };
+    assert_eq!([limit("1"), limit("\"1048576\"")], [Some(1), Some(1_048_576)]);
+    for value in ["0", "-1", "1048577", "1.5", "\"1 GiB\""] {
+        assert_eq!(limit(value), None, "{value}");
+    }
 }

@@ -40,7 +40,8 @@ fn every_settable_key_is_read_back_and_applied() {
     let values = |page: &mut Page| ask(page, json!({ "do": "setting_values" }))["ok"].take();
     let mut expected = values(page);
     for key in SETTABLE_KEYS {
-        let value = json!(!expected["values"][key].as_bool().expect(key));
+        let value =
+            expected["values"][key].as_bool().map_or_else(|| json!(2), |is_on| json!(!is_on));
         let answer = ask(page, json!({ "do": "set", "key": key, "value": value }));
         assert!(answer["ok"].is_object(), "{answer}");
         expected["values"][key] = value;
@@ -49,6 +50,9 @@ fn every_settable_key_is_read_back_and_applied() {
     let engine = page.running().unwrap();
     assert!(engine.core().config().read_receipts);
     assert!(tortalk_engine::Host::pool_terms(engine.driver()).is_some());
+    let groups = tortalk_engine::Host::group_settings(engine.driver());
+    assert!(!groups.member_requests);
+    assert_eq!([groups.storage_bytes_max, groups.total_storage_bytes_max], [2 << 20; 2]);
 
     for (key, value) in [("server.safety_mode", json!(true)), ("files.auto_download", json!(7))] {
         let answer = ask(page, json!({ "do": "set", "key": key, "value": value }));

@@ -11,6 +11,7 @@ use tortalk_api::protocol::{
     ChatId, ContactRelay, DirectReason, RelayState, RequestError, Response, TorConsent,
 };
 use tortalk_engine::files::TransferUpdate;
+use tortalk_engine::settings::GroupSettings;
 use tortalk_engine::{Core, Driver, EngineInput, Host, NetworkState};
 use tortalk_keys::acquaintance::Acquaintances;
 use tortalk_keys::relay::RelayAddress;
@@ -43,6 +44,7 @@ pub(crate) struct SimDriver {
     pub(super) location: u64,
     pub(super) is_web_page: bool,
     pub(super) has_push: bool,
+    pub(super) group_settings: GroupSettings,
     pub(super) pool: Option<tortalk_mesh::PoolTerms>,
     pub(super) direct_link_obstacle: Option<DirectReason>,
     pub(super) network: Option<NetworkReport>,
@@ -111,6 +113,10 @@ impl Host for SimDriver {
 
     fn pool_terms(&self) -> Option<tortalk_mesh::PoolTerms> {
         self.pool
+    }
+
+    fn group_settings(&self) -> GroupSettings {
+        self.group_settings
     }
 
     fn has_push(&self) -> bool {
