@@ -12,6 +12,7 @@ import bodies
 import card
 import envelope
 import frames
+import group_settings
 import groups
 import identity
 import key_chains
@@ -55,6 +56,7 @@ OBJECTS: dict[str, Operation] = {
     "wrapper": wrappers.run_wrapper,
     "frame": frames.run_frame,
     "groups": by("op", groups.OPERATIONS),
+    "group-settings": group_settings.run_settings,
     "membership": membership.run_history,
     "invite": identity.run_invite,
     "tor-invite": identity.run_invite,

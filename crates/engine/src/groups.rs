@@ -5,6 +5,8 @@ mod host;
 mod items;
 mod joining;
 mod names;
+mod offers;
+mod pins;
 mod requests;
 mod views;
 

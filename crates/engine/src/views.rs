@@ -59,6 +59,7 @@ impl<D: Driver> Engine<D> {
                 let (delays, valid_until) = self.group_delays(group)?;
                 view.notices.extend(delays.into_iter().map(|delay| delay.notice));
                 view.valid_until = valid_until.map(|at| at.0);
+                view.pins = self.pin_lines(&party)?;
             }
             None if party == NOTE_TO_SELF => {
                 view.status = ChatStatus::new(Severity::Neutral, "view-notes")

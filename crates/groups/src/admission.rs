@@ -251,7 +251,7 @@ impl Group {
     }
 
     fn may_admit(&self) -> bool {
-        self.is_member(&self.me) && self.state.is_staff(&self.me)
+        self.is_member(&self.me) && self.state.is_staff(&self.me) && !self.state.is_closed
     }
 
     /// Stores a request that was made with our link. Returns true if it needs no approval.
@@ -272,7 +272,8 @@ impl Group {
         // New identities that join and leave must not use up the control events.
         let has_room = link.answered.len().max(self.state.admitted.len()) < ADMITTED_MAX;
         let was_removed =
-            self.log.nodes.iter().any(|node| node.operation == Operation::Remove(person));
+            self.log.nodes.iter().any(|node| node.operation == Operation::Remove(person))
+                || self.state.purges.iter().any(|(purged, _)| *purged == person);
         // req: GRP-27
         let is_welcome = link.mode == LinkMode::Open && has_room && !was_removed;
         let line = Line {

@@ -14,7 +14,8 @@ use tortalk_seal::{Body, TimerSetting};
 use crate::host::Context;
 use crate::packet::StatusKind;
 use crate::peer::HOUR;
-use crate::{Event, Group, Operation, Payload, Stamp, Standing, Stored};
+use crate::settings::{DESCRIPTION_BYTES_MAX, PINS_MAX};
+use crate::{Event, Group, Operation, Payload, Setting, Stamp, Standing, Stored};
 
 /// An admin merges the heads before writing if there are more, because every message lists them.
 const HEADS_UNMERGED_MAX: usize = 4;
@@ -38,7 +39,7 @@ pub enum GroupError {
     #[error("only the owner of this group can do that")]
     NotTheOwner,
     /// The owner would leave or lose their rank.
-    #[error("a group needs its owner: hand it over to another member first")]
+    #[error("a group needs its owner: hand it over to another member first, or end the group")]
     OwnerStays,
     /// The person has not joined.
     #[error("this person is not a member of the group")]
@@ -103,6 +104,15 @@ pub enum GroupError {
     /// Members would refuse more from the user for up to this many hours.
     #[error("you have reached the daily limit of this group: you can write again within {0} h")]
     DailyLimit(u64),
+    /// The owner has ended the group.
+    #[error("this group has ended")]
+    Closed,
+    /// The description has this many bytes.
+    #[error("the description has {0} bytes, and the limit is {DESCRIPTION_BYTES_MAX}: shorten it")]
+    DescriptionTooLong(usize),
+    /// The most messages are pinned.
+    #[error("{PINS_MAX} messages are pinned: unpin one first")]
+    TooManyPins,
 }
 
 /// Content that the user writes.
@@ -142,6 +152,8 @@ impl Group {
     pub fn check_operation(&self, operation: &Operation) -> Result<bool, GroupError> {
         let (state, me) = (&self.state, &self.me);
         let refuse_if = |is_so, error| if is_so { Err(error) } else { Ok(()) };
+        // req: GRP-49
+        refuse_if(state.is_closed && *operation != Operation::Leave, GroupError::Closed)?;
         if matches!(operation, Operation::Join | Operation::Leave) {
             refuse_if(!state.admitted.contains(me), GroupError::NotAMember)?;
         } else {
@@ -176,6 +188,10 @@ impl Group {
             Operation::Timer(seconds) => *seconds != state.timer_s,
             Operation::Announcements(on) => *on != state.is_announcement_only,
             Operation::Avatar(hash) => *hash != state.avatar,
+            Operation::Set(Setting::History(on)) => *on != state.shares_history,
+            Operation::Set(Setting::Close) if state.owner != Some(*me) => {
+                return Err(GroupError::NotTheOwner);
+            }
             _ => true,
         };
         refuse_if(has_effect && !state.allows(me, operation), GroupError::NotTheOwner)?;
@@ -193,6 +209,10 @@ impl Group {
         target: Option<&GroupPart>,
     ) -> Result<Option<UnixMillis>, GroupError> {
         self.check_membership()?;
+        // req: GRP-49
+        if self.state.is_closed && !matches!(post, Post::Delete(_) | Post::Report(..)) {
+            return Err(GroupError::Closed);
+        }
         let is_staff = self.state.is_staff(&self.me);
         if !matches!(post, Post::React(..) | Post::Delete(_))
             && self.state.is_announcement_only
@@ -212,7 +232,7 @@ impl Group {
                 Err(GroupError::CaptionTooLong(text.len()))
             }
             Post::Delete(_) if is_staff => Ok(None),
-            _ if event.author == self.me => Ok(Some(event.stamp.sent_at)
+            _ if self.readers.succeeds(&self.me, &event.author) => Ok(Some(event.stamp.sent_at)
                 .filter(|at| !at.is_unset())
                 .map(|at| at.saturating_add(CHANGEABLE_FOR))),
             Post::Delete(_) => Err(GroupError::NotAnAdmin),
@@ -228,6 +248,8 @@ impl Group {
         operation: Operation,
     ) -> Result<(), GroupError> {
         let (mut stamp, joins) = (self.stamp(cx), operation == Operation::Join);
+        stamp.is_requested =
+            matches!(&operation, Operation::Admit(one) if self.admission.pending.contains_key(one));
         // Whatever the clocks say, an admission must not seem older than content that is here.
         // req: GRP-29
         if cx.shared.clock < self.meta.newest.1 {
@@ -255,6 +277,7 @@ impl Group {
     ) -> Result<MessageId, GroupError> {
         let reported = post.target().filter(|_| matches!(post, Post::Report(..)));
         let is_limited = !matches!(post, Post::Delete(_) | Post::Report(..));
+        let is_history = self.is_for_newcomers(cx, &post);
         let (payload, me, now) = (self.compose(cx, post)?, self.me, cx.shared.clock);
         let until = self.meta.allowance.exhausted_until().unwrap_or(0);
         // req: GRP-19
@@ -271,6 +294,7 @@ impl Group {
         let mut stamp = self.stamp(cx);
         (stamp.chain_id, stamp.counter) =
             (ChainId::from_bytes(self.meta.chain_id), self.meta.counter + 1);
+        stamp.is_history = is_history;
         stamp.after = reported.or_else(|| cx.host.last_message(&self.id)).unwrap_or(stamp.after);
         let event = Event::sign(&secret, &stamp, &payload).map_err(|_| GroupError::BadEmoji)?;
         self.accept_content(cx, &me, &event).map_err(|_| GroupError::NotAMember)?;
@@ -281,6 +305,21 @@ impl Group {
         }
         self.publish(cx);
         Ok(event.id())
+    }
+
+    /// An edit or a report goes wherever its message may, or a newcomer would get a stale one.
+    // req: GRP-46
+    fn is_for_newcomers(&self, cx: &mut Context<'_>, post: &Post) -> bool {
+        match post {
+            Post::Text(..) | Post::File(_) => self.state.shares_history && self.state.timer_s == 0,
+            Post::React(..) => self.state.shares_history,
+            Post::Edit(id, _) | Post::Report(id, _) => {
+                let Stored::Found(_, found) = cx.host.message(id) else { return false };
+                let original = found.group.and_then(|part| Event::parse(&part.event).ok());
+                original.is_some_and(|event| event.stamp.is_history)
+            }
+            Post::Delete(_) => false,
+        }
     }
 
     fn compose(&self, cx: &mut Context<'_>, post: Post) -> Result<Payload, GroupError> {

@@ -15,7 +15,7 @@ use crate::group::Entry;
 use crate::host::Context;
 use crate::peer::SECOND;
 use crate::readers::Past;
-use crate::{Event, Group, Line, LineKind, Payload, Rejection, Stored};
+use crate::{Event, Group, Line, LineKind, Payload, Rejection, State, Stored};
 
 impl Group {
     /// Returns true if this content has been accepted. After an undetected restore, two messages
@@ -35,15 +35,20 @@ impl Group {
         event: &Event,
     ) -> Result<(), Rejection> {
         let (author, payload, now) = (event.author, &event.payload, cx.shared.clock);
+        let past = self.log.state_at(&event.stamp.heads)?;
         // req: GRP-09
-        if !self.log.state_at(&event.stamp.heads)?.allows_content(&author, payload) {
+        if !self.permits(&past, &author, event) {
+            return Err(Rejection::Forbidden);
+        }
+        // req: GRP-49
+        if past.is_closed && !event.is_deletion() && !event.is_report() {
             return Err(Rejection::Forbidden);
         }
         // req: GRP-16
         if cx.retirement(&author).is_some() {
             return Err(Rejection::Forbidden);
         }
-        let vouches = |person| self.is_member(person) && self.state.allows_content(person, payload);
+        let vouches = |person| self.is_member(person) && self.permits(&self.state, person, event);
         // req: GRP-09
         if !vouches(&author) && !vouches(sender) {
             return Err(Rejection::Early);
@@ -51,8 +56,9 @@ impl Group {
         if !self.is_kept || !self.is_member(&self.me) {
             return Err(Rejection::Early);
         }
-        let target = self.target_of(event);
+        let (target, is_purged) = (self.target_of(cx, event), self.is_purged(&author, &past));
         let stored = match cx.host.message(&target) {
+            _ if is_purged && !event.is_deletion() => Stored::Gone,
             Stored::Found(party, ..) if party != self.id => Stored::Unknown,
             stored => stored,
         };
@@ -74,9 +80,8 @@ impl Group {
         {
             return Err(Rejection::Forbidden);
         }
-        let is_deletion =
-            matches!(payload, Payload::AdminDelete(..) | Payload::Content(Body::Delete { .. }));
-        if author != self.me && !is_deletion && !cx.host.reserve_room(&self.id, &author, cost) {
+        let takes_room = author != self.me && !event.is_deletion() && !is_purged;
+        if takes_room && !cx.host.reserve_room(&self.id, &author, cost) {
             return Err(Rejection::Forbidden);
         }
 
@@ -106,8 +111,24 @@ impl Group {
             // req: GRP-15
             _ => None,
         };
+        if is_purged && target == event.id() && matches!(cx.host.message(&target), Stored::Unknown)
+        {
+            cx.write(GroupWrite::Tombstone(target));
+        }
         self.record(cx, event, entry);
         Ok(())
+    }
+
+    /// Returns true if a person has the rank for this content in a state. A new key needs none to
+    /// delete the messages of those that it has replaced.
+    // req: GRP-53
+    pub(crate) fn permits(&self, state: &State, person: &IdentityKey, event: &Event) -> bool {
+        match &event.payload {
+            Payload::AdminDelete(of, _) if self.readers.succeeds(&event.author, of) => {
+                state.admitted.contains(person)
+            }
+            payload => state.allows_content(person, payload),
+        }
     }
 
     /// Stops passing on the selected events.
@@ -133,11 +154,18 @@ impl Group {
         }
     }
 
-    fn target_of(&self, event: &Event) -> MessageId {
+    fn target_of(&self, cx: &mut Context<'_>, event: &Event) -> MessageId {
         match &event.payload {
             Payload::AdminDelete(author, nonce) => message_id(author, &self.id, nonce),
-            Payload::Content(Body::Delete { nonce, .. } | Body::Edit { nonce, .. }) => {
+            Payload::Content(Body::Delete { nonce, .. }) => {
                 message_id(&event.author, &self.id, nonce)
+            }
+            // req: GRP-53
+            Payload::Content(Body::Edit { nonce, .. }) => {
+                let earlier = self.readers.keys_replaced_by(&event.author);
+                let mut ids = earlier.map(|key| message_id(key, &self.id, nonce));
+                ids.find(|id| !matches!(cx.host.message(id), Stored::Unknown))
+                    .unwrap_or_else(|| message_id(&event.author, &self.id, nonce))
             }
             Payload::Content(Body::Reaction { target, .. }) => *target,
             Payload::Content(Body::FileReport(_)) => event.stamp.after,
@@ -237,11 +265,13 @@ impl Group {
             Payload::Content(Body::FileReport(report)) => (false, Some(report)),
             payload => (matches!(payload, Payload::Content(Body::Reaction { .. })), None),
         };
-        // Only the author edits a message or reports on its file.
+        // Only the author edits a message, under any of their keys, or reports on its file.
+        let is_authors = match report {
+            Some(report) => (event.author, Some(report.file_id)) == (original.author, file),
+            None => self.readers.succeeds(&event.author, &original.author),
+        };
         // req: GRP-21
-        if !is_reaction
-            && (event.author, report.map(|one| one.file_id).or(file)) != (original.author, file)
-        {
+        if !is_reaction && !is_authors {
             return None;
         }
         if let Payload::Content(Body::Edit { text, .. }) = &event.payload
@@ -273,7 +303,7 @@ impl Group {
         if let Some(report) = report {
             cx.shared.file_news.push((entry.target, crate::FileNews::Reported(report.clone())));
         } else if !is_reaction && part.line.is_empty() && !is_blocked {
-            annotations.edit = new;
+            annotations.edit = new.max(annotations.edit);
         }
         cx.write(GroupWrite::Annotate(entry.target, annotations, cx.host.now().wall));
         // req: GRP-07
@@ -294,7 +324,7 @@ impl Group {
             Stored::Found(_, Annotations { deleted: false, group: Some(old), .. }) => {
                 let (mut marker, mut part) =
                     (Annotations::default(), GroupPart::new(old.author, old.is_own, Vec::new()));
-                if old.author != event.author {
+                if !self.readers.succeeds(&event.author, &old.author) {
                     part.line = Line::new(LineKind::DeletedBy, event.author).to_bytes();
                 }
                 (marker.deleted, marker.group) = (true, Some(Box::new(part)));

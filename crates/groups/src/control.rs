@@ -1,13 +1,14 @@
 //! Accepting control events.
 
 use tortalk_model::limits::groups::{CONTROL_EVENTS_MAX, OWNER_RESERVE};
-use tortalk_model::{ChainId, IdentityKey, MessageId, SignedHash};
+use tortalk_model::{ChainId, IdentityKey, MessageId, SignedHash, UnixMillis};
 use tortalk_records::{GroupPart, GroupWrite, IncomingMessage};
 use tortalk_seal::Body;
 
 use crate::State;
 use crate::host::Context;
 use crate::line::describe;
+use crate::log::Node;
 use crate::membership::admitted_by;
 use crate::peer::LinkState;
 use crate::{Event, Group, Line, LineKind, Operation, Payload, Rejection};
@@ -32,6 +33,8 @@ impl Group {
         self.index_newest();
         let old = core::mem::replace(&mut self.state, self.log.state());
         self.review_readers(&cx.shared.statements);
+        let purged = self.apply_purges(cx, &old);
+        self.follow_settings(cx, &old);
         let Some(node) = self.log.node(&event.hash) else { return Ok(()) };
 
         if let Some(author) = self.peers.get_mut(&event.author) {
@@ -68,7 +71,9 @@ impl Group {
         }
         let is_inside = old.members.contains(&self.me) || self.is_member(&self.me);
         let mut lines = describe(node, &old, &self.state);
+        lines.extend(purged.into_iter().map(|person| Line::new(LineKind::Purged, person)));
         self.describe_succession(cx, node, &mut lines);
+        self.describe_arrival(node, &mut lines);
         lines.retain(|line| self.is_kept && (is_inside || line.subject == self.me));
         if !old.admitted.contains(&self.me) && self.state.admitted.contains(&self.me) {
             self.meta.is_discarded = false;
@@ -76,7 +81,12 @@ impl Group {
         if !old.members.contains(&self.me) {
             self.peers.values_mut().for_each(|peer| peer.link = LinkState::default());
         }
-        lines.iter().for_each(|line| self.show_line(cx, event.author, line));
+        for line in &lines {
+            // The admission is the news for somebody who has waited for it.
+            let is_answer = (line.kind, line.subject) == (LineKind::JoinedByLink, self.me);
+            let admit = self.admission_of(&self.me).filter(|_| is_answer);
+            self.show_change(cx, admit.map_or(event, |node| &node.event), line);
+        }
         self.needs_upkeep = true;
         self.report_change(cx.shared);
         cx.shared.has_new_people = true;
@@ -84,6 +94,52 @@ impl Group {
     }
 
     pub(crate) fn show_line(&self, cx: &mut Context<'_>, author: IdentityKey, line: &Line) {
+        self.store_line(cx, author, cx.host.now().wall, line);
+    }
+
+    /// Shows a line with the author and the time of its event.
+    pub(crate) fn show_change(&self, cx: &mut Context<'_>, event: &Event, line: &Line) {
+        let (at, now) = (event.stamp.sent_at, cx.host.now().wall);
+        self.store_line(cx, event.author, if at.is_unset() { now } else { at.min(now) }, line);
+    }
+
+    fn follow_settings(&mut self, cx: &mut Context<'_>, old: &State) {
+        // A packet that is still held may have history.
+        // req: GRP-07
+        if old.shares_history != self.state.shares_history {
+            for peer in self.peers.values_mut() {
+                peer.withdraw(cx);
+                peer.skipped = Default::default();
+            }
+        }
+        if old.pins != self.state.pins {
+            let both = old.pins.iter().chain(&self.state.pins);
+            cx.shared.changes.messages.extend(both.map(|(id, _)| *id));
+        }
+    }
+
+    /// Words an admission by link as one step, and tells the user the settings that they join under.
+    fn describe_arrival(&self, node: &Node, lines: &mut Vec<Line>) {
+        let is_requested = |line: &Line| {
+            self.admission_of(&line.subject).is_some_and(|admit| admit.event.stamp.is_requested)
+        };
+        lines.retain(|line| line.kind != LineKind::Invited || !is_requested(line));
+        let Some(joined) = lines.iter_mut().find(|line| line.kind == LineKind::Joined) else {
+            return;
+        };
+        if is_requested(joined) {
+            joined.kind = LineKind::JoinedByLink;
+        }
+        if joined.subject == self.me && node.operation == Operation::Join {
+            let value = self.state.timer_s.to_string();
+            let timer = Line { value, ..Line::new(LineKind::TimerStated, self.me) };
+            lines.extend((self.state.timer_s > 0).then_some(timer));
+            let history = Line::new(LineKind::HistoryStated, self.me);
+            lines.extend(self.state.shares_history.then_some(history));
+        }
+    }
+
+    fn store_line(&self, cx: &mut Context<'_>, author: IdentityKey, at: UnixMillis, line: &Line) {
         if self.meta.is_discarded {
             return;
         }
@@ -94,14 +150,16 @@ impl Group {
             message_id: MessageId::from_bytes(cx.random()),
             contact: self.id,
             signed_hash: SignedHash::from_bytes([0; 32]),
-            sent_at: now,
+            sent_at: at,
             received_at: now,
             chain_id: ChainId::from_bytes([0; 8]),
             counter: 0,
             body: Body::Text(String::new()),
             receipt_at: None,
-            read: (line.kind, line.subject) != (LineKind::Invited, self.me)
-                && line.kind != LineKind::Requested,
+            read: match line.kind {
+                LineKind::Invited | LineKind::JoinedByLink => line.subject != self.me,
+                kind => kind != LineKind::Requested,
+            },
         };
         cx.write(GroupWrite::Message(Box::new(message), part, None));
     }

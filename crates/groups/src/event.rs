@@ -12,12 +12,15 @@ use tortalk_model::{ChainId, IdentityKey, MessageId, Nonce, SignedHash, UnixMill
 use tortalk_seal::Content;
 use tortalk_seal::{Body, BodyType, TimerSetting};
 
-use crate::GroupId;
 use crate::sets::{Slot, prefix};
+use crate::{GroupId, Setting};
 
 const LAYOUT: u8 = 1;
 const AUDIENCE_GROUP: u8 = 1;
 const ADMIN_DELETE: BodyType = BodyType(0x8017);
+/// The bits of an event's flags.
+const HISTORY: u8 = 1;
+const REQUESTED: u8 = 2;
 /// The most bytes of a control event's arguments.
 const ARGUMENT_BYTES_MAX: usize = 256;
 
@@ -65,6 +68,8 @@ pub enum Operation {
     Leave,
     /// An operation of a later version.
     Unknown(u8),
+    /// Sets one of the other fields.
+    Set(Setting),
 }
 
 /// The meaning of an event.
@@ -97,6 +102,10 @@ pub struct Stamp {
     pub counter: u32,
     /// The last message that the author was shown, or zeros. In a report, its manifest.
     pub after: MessageId,
+    /// True if its author lets newcomers have this content.
+    pub is_history: bool,
+    /// True if this admission answers a request to join.
+    pub is_requested: bool,
 }
 
 impl Stamp {
@@ -115,6 +124,8 @@ impl Stamp {
             chain_id: ChainId::from_bytes([0; 8]),
             counter: 0,
             after: MessageId::from_bytes([0; 32]),
+            is_history: false,
+            is_requested: false,
         }
     }
 }
@@ -161,7 +172,8 @@ impl Event {
             .u8(AUDIENCE_GROUP)
             .raw(stamp.group.as_bytes())
             .raw(author.public().as_bytes())
-            .raw(&[0; 8])
+            .u8((u8::from(stamp.is_history) * HISTORY) | (u8::from(stamp.is_requested) * REQUESTED))
+            .raw(&[0; 7])
             .raw(stamp.nonce.as_bytes())
             .u64(stamp.sent_at.0)
             .raw(stamp.chain_id.as_bytes())
@@ -191,13 +203,14 @@ impl Event {
             GroupId::from_bytes(reader.array("audience")?),
             IdentityKey::from_bytes(reader.array("sender")?),
         );
-        reader.take("device_id", 8)?;
+        let [flags, ..] = reader.array::<8>("device_id")?;
         let mut stamp = Stamp::new(
             group,
             Vec::new(),
             Nonce::from_bytes(reader.array("nonce")?),
             UnixMillis(reader.u64("sent_at")?),
         );
+        (stamp.is_history, stamp.is_requested) = (flags & HISTORY != 0, flags & REQUESTED != 0);
         stamp.chain_id = ChainId::from_bytes(reader.array("chain_id")?);
         stamp.counter =
             reader.u64("counter")?.try_into().map_err(|_| FormatError::Field("counter"))?;
@@ -251,6 +264,10 @@ impl Event {
         matches!(self.payload, Payload::Content(Body::FileReport(_)))
     }
 
+    pub(crate) const fn is_deletion(&self) -> bool {
+        matches!(self.payload, Payload::AdminDelete(..) | Payload::Content(Body::Delete { .. }))
+    }
+
     pub(crate) fn takes_edit(&self, text: &str) -> bool {
         self.manifest().is_none() || text.len() <= tortalk_model::limits::files::CAPTION_BYTES_MAX
     }
@@ -292,6 +309,7 @@ impl Operation {
             Self::Timer(seconds) => op(70).u8(2).u32(*seconds),
             Self::Announcements(on) => op(70).u8(3).u8((*on).into()),
             Self::Avatar(hash) => op(70).u8(4).raw(hash.as_slice().as_flattened()),
+            Self::Set(setting) => setting.write(op(70)),
             Self::Join => op(71),
             Self::Leave => op(72),
             Self::Unknown(code) => op(*code),
@@ -325,7 +343,9 @@ impl Operation {
             (70, [3, on @ (0 | 1)]) => Self::Announcements(*on == 1),
             (70, [4]) => Self::Avatar(None),
             (70, [4, hash @ ..]) => Self::Avatar(Some(hash.try_into().map_err(|_| invalid)?)),
-            (70, [0 | 5.., ..]) => Self::Merge,
+            (70, [field @ (0 | 5..), value @ ..]) => {
+                Setting::read(*field, value).map_or(Self::Merge, Self::Set)
+            }
             (71, []) => Self::Join,
             (72, []) => Self::Leave,
             (70..=72, _) => return Err(invalid),

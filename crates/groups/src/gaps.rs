@@ -6,6 +6,7 @@ use tortalk_model::limits::groups::STATUS_ENTRIES_MAX;
 use crate::host::Context;
 use crate::notes::Note;
 use crate::peer::DAY;
+use crate::readers::Past;
 use crate::{Group, Item, Line, LineKind};
 
 /// The messages that are named at once. One is enough for the line.
@@ -24,7 +25,9 @@ impl Group {
                 && self.meta.received.contains((*chain, *number))
                 && self.lapsed.get(chain).is_none_or(|(known, _)| known < number)
             {
-                last.extend(entry.pasts.first().map(|past| (*chain, (*number, past.clone()))));
+                // A newcomer has not missed what was never addressed to them.
+                let addressed = |past: &Past| Past { is_history: false, ..past.clone() };
+                last.extend(entry.pasts.first().map(|past| (*chain, (*number, addressed(past)))));
             }
         }
         for (chain, message) in last {

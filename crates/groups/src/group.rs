@@ -158,7 +158,7 @@ impl Group {
     }
 
     pub(crate) fn has_ever_joined(&self) -> bool {
-        self.is_member(&self.me) || self.attendance(self.me).any(|joins| joins)
+        self.has_joined(&self.me)
     }
 
     pub(crate) fn entries_in<'a>(

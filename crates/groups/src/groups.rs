@@ -123,6 +123,17 @@ impl Groups {
         name: &str,
         people: &BTreeSet<IdentityKey>,
     ) -> Result<GroupId, GroupError> {
+        self.create_with(host, name, Vec::new(), people)
+    }
+
+    /// The settings come first, so that they are in the past of every invitation.
+    pub(crate) fn create_with(
+        &mut self,
+        host: &mut dyn Host,
+        name: &str,
+        settings: Vec<Operation>,
+        people: &BTreeSet<IdentityKey>,
+    ) -> Result<GroupId, GroupError> {
         check_name(name)?;
         self.check_count()?;
         if people.len() >= ADMITTED_MAX {
@@ -132,6 +143,7 @@ impl Groups {
             (&mut self.shared.context(host), Group::new(GroupId::from_bytes([0; 32]), self.me));
         group.is_kept = true;
         group.sign_control(cx, self.me, Operation::Create(name.to_owned()))?;
+        group.sign_all(cx, settings)?;
         for person in people.iter().filter(|person| **person != self.me) {
             group.sign_control(cx, self.me, Operation::Admit(*person))?;
         }
@@ -176,6 +188,7 @@ impl Groups {
     /// Signs the events that follow from the inputs so far. [`Self::needs_card`] may change.
     pub fn keep_up(&mut self, host: &mut dyn Host) {
         self.review_applications(host);
+        self.join_successors(host);
         self.accept_applicants_as_contacts(host);
         let cx = &mut self.shared.context(host);
         // A new card makes every author send again, and one member is asked for the rest.
@@ -251,8 +264,10 @@ impl Groups {
         core::mem::take(&mut self.shared.changes)
     }
 
-    fn count(&self, standing: Standing) -> usize {
-        self.iter().filter(|group| group.standing() == standing).count()
+    pub(crate) fn count(&self, standing: Standing) -> usize {
+        // A group that has ended must not keep the user out of others.
+        let has_ended = |group: &Group| standing == Standing::Member && group.state.is_closed;
+        self.iter().filter(|group| group.standing() == standing && !has_ended(group)).count()
     }
 
     pub(crate) fn check_count(&self) -> Result<(), GroupError> {

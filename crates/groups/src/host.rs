@@ -76,6 +76,11 @@ pub trait Host {
     /// Accepts one of those.
     fn accept_contact(&mut self, _person: IdentityKey) {}
 
+    /// Returns the messages of a group that a person has written or reacted to, newest first.
+    fn messages_touched_by(&mut self, _group: &GroupId, _person: &IdentityKey) -> Vec<MessageId> {
+        Vec::new()
+    }
+
     /// Counts the bytes of another member's content against the limits of storage. Returns false
     /// if there is no room, and the content is then not accepted.
     fn reserve_room(&mut self, _group: &GroupId, _author: &IdentityKey, _bytes: usize) -> bool {

@@ -5,12 +5,12 @@
 //!
 //! | modules | responsibility |
 //! |---|---|
-//! | `event`, `packet`, `line` | formats |
+//! | `event`, `settings`, `packet`, `line` | formats |
 //! | `log`, `membership` | the graph of control events, and the state that follows from it |
 //! | `receiving`, `control`, `content` | accepting events |
 //! | `readers` | who may read a piece of content |
 //! | `selection`, `sending`, `exchange` | what a person lacks, and when it is sent |
-//! | `commands`, `succession` | the events that this node signs |
+//! | `commands`, `organising`, `purging`, `succession` | the events that this node signs |
 //! | `allowance`, `gaps` | telling the user what will not arrive |
 //! | `files`, `notes` | finding a member who has a file |
 //! | `applications`, `admission` | joining by link: asking, and answering |
@@ -37,13 +37,16 @@ mod line;
 mod log;
 mod membership;
 mod notes;
+mod organising;
 mod packet;
 mod peer;
+mod purging;
 mod readers;
 mod receiving;
 mod selection;
 mod sending;
 mod sets;
+mod settings;
 mod storage;
 mod succession;
 mod views;
@@ -61,6 +64,7 @@ pub use log::{Log, Rejection};
 pub use membership::State;
 pub use packet::{Item, Packet, Status};
 pub use readers::{Origin, Readers};
+pub use settings::{PINS_MAX, Setting};
 pub use views::{Progress, Standing};
 
 /// A group's id. It has the type of an identity, because it takes the place of one as the audience

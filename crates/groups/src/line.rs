@@ -166,6 +166,10 @@ pub(crate) fn describe(node: &Node, old: &State, new: &State) -> Vec<Line> {
     if old.owner.is_none() {
         return vec![setting(LineKind::Created, new.name.clone())];
     }
+    if new.is_closed {
+        // The changes that follow it are only for programs that ignore it.
+        return Vec::from_iter((!old.is_closed).then(|| setting(LineKind::Closed, String::new())));
+    }
     let mut lines = Vec::new();
     for one in old.admitted.union(&new.admitted) {
         let change = |set: fn(&State) -> &BTreeSet<IdentityKey>| {
@@ -176,7 +180,8 @@ pub(crate) fn describe(node: &Node, old: &State, new: &State) -> Vec<Line> {
             change(|state| &state.members),
             change(|state| &state.admins),
         ) {
-            ((_, false), ..) if node.operation == Operation::Leave => LineKind::Left,
+            ((_, false), (true, _), _) if node.operation == Operation::Leave => LineKind::Left,
+            ((_, false), ..) if node.operation == Operation::Leave => LineKind::Declined,
             ((_, false), ..) => LineKind::Removed,
             _ if new.owner == Some(*one) && new.owner != old.owner => LineKind::Owner,
             (_, (false, true), _) => LineKind::Joined,
@@ -191,7 +196,18 @@ pub(crate) fn describe(node: &Node, old: &State, new: &State) -> Vec<Line> {
         lines.push(setting(LineKind::Renamed, new.name.clone()));
     }
     if old.avatar != new.avatar && matches!(node.operation, Operation::Avatar(_)) {
-        lines.push(setting(LineKind::Avatar, String::new()));
+        let kind = new.avatar.map_or(LineKind::AvatarRemoved, |_| LineKind::Avatar);
+        lines.push(setting(kind, String::new()));
+    }
+    if old.description != new.description && matches!(node.operation, Operation::Set(_)) {
+        lines.push(setting(LineKind::Described, String::new()));
+    }
+    if old.shares_history != new.shares_history {
+        let kind = if new.shares_history { LineKind::HistoryOn } else { LineKind::HistoryOff };
+        lines.push(setting(kind, String::new()));
+    }
+    if old.successor != new.successor && matches!(node.operation, Operation::Set(_)) {
+        lines.push(setting(LineKind::Continued, String::new()));
     }
     if matches!(node.operation, Operation::Unknown(_)) && new.counts(node.index) {
         lines.push(setting(LineKind::UnknownChange, String::new()));

@@ -2,13 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use tortalk_model::IdentityKey;
 use tortalk_model::limits::groups::ADMITTED_MAX;
+use tortalk_model::{IdentityKey, MessageId};
 use tortalk_seal::Body;
 
 use crate::log::Node;
 use crate::sets::EventSet;
-use crate::{Log, Operation, Payload};
+use crate::{GroupId, Log, Operation, Payload};
 
 /// The members and settings of a group.
 #[derive(Clone, Default, PartialEq, Eq)]
@@ -33,6 +33,18 @@ pub struct State {
     /// True if the owner has signed an operation of a later version, so that the members may be
     /// others.
     pub needs_update: bool,
+    /// The description.
+    pub description: String,
+    /// The pinned messages, the latest first, each with the person who has pinned it.
+    pub pins: Vec<(MessageId, IdentityKey)>,
+    /// True if newcomers get recent messages.
+    pub shares_history: bool,
+    /// True if the owner has ended the group.
+    pub is_closed: bool,
+    /// The group that carries this one on, and the person who says so.
+    pub(crate) successor: Option<(GroupId, IdentityKey)>,
+    /// The subjects of purges, each with the index of its event.
+    pub(crate) purges: Vec<(IdentityKey, usize)>,
     counted: EventSet,
 }
 
@@ -64,6 +76,7 @@ impl State {
                 | Operation::Timer(_)
                 | Operation::Announcements(_)
                 | Operation::Avatar(_)
+                | Operation::Set(_)
                 | Operation::Merge
                 | Operation::Unknown(_) => is_staff,
             }
@@ -185,6 +198,7 @@ pub(crate) fn evaluate(log: &Log, events: &EventSet) -> State {
             Operation::Timer(seconds) => state.timer_s = *seconds,
             Operation::Announcements(on) => state.is_announcement_only = *on,
             Operation::Avatar(hash) => state.avatar = *hash,
+            Operation::Set(setting) => setting.apply(log, node, &mut state),
             // req: GRP-30
             Operation::Unknown(_) if node.is_by_owner && node.term == handovers.len() => {
                 state.needs_update = true

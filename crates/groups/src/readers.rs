@@ -1,10 +1,10 @@
 //! The readers of a piece of content (spec/groups.md, section 5).
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use tortalk_keys::recovery::Statement;
-use tortalk_model::limits::groups::ADMITTED_MAX;
+use tortalk_model::limits::groups::{ADMITTED_MAX, SERVED_FOR};
 use tortalk_model::{IdentityKey, SignedHash, UnixMillis};
 use tortalk_records::GroupPart;
 
@@ -12,7 +12,7 @@ use crate::group::Entry;
 use crate::membership::lasting_admissions;
 use crate::sets::Slot;
 use crate::succession::SUCCESSIONS_MAX;
-use crate::{Event, Group, Log, State};
+use crate::{Event, Group, Log, Payload, State};
 
 /// The rule that says who may read content, as of a group's current state.
 #[derive(Default)]
@@ -21,7 +21,9 @@ pub struct Readers {
     admissions: BTreeMap<IdentityKey, Vec<Admit>>,
     /// The key that each new one has replaced.
     predecessors: BTreeMap<IdentityKey, IdentityKey>,
-    retired: BTreeSet<IdentityKey>,
+    /// The retired keys, each with its successor.
+    retired: BTreeMap<IdentityKey, Option<IdentityKey>>,
+    shares_history: bool,
 }
 
 /// The group's state as the author of some content knew it, and the time of writing.
@@ -29,6 +31,7 @@ pub struct Readers {
 pub struct Origin {
     past: Arc<State>,
     at: UnixMillis,
+    is_history: bool,
 }
 
 /// The stored form of an [`Origin`].
@@ -37,6 +40,8 @@ pub(crate) struct Past {
     pub(crate) heads: Vec<SignedHash>,
     /// 0 if a program without this field has stored it.
     pub(crate) at: UnixMillis,
+    /// True if newcomers may have the content.
+    pub(crate) is_history: bool,
 }
 
 struct Admit {
@@ -47,8 +52,33 @@ struct Admit {
 
 impl Readers {
     /// Returns true if a person was invited when content was written, under this key or an earlier
-    /// one. They may have left since.
+    /// one, or gets it as a newcomer. They may have left since.
     pub fn include(&self, person: &IdentityKey, origin: &Origin) -> bool {
+        self.was_addressed(person, origin) || self.gets_history(person, origin)
+    }
+
+    /// Returns true if `person` is this key, or has replaced it.
+    pub(crate) fn succeeds(&self, person: &IdentityKey, key: &IdentityKey) -> bool {
+        let heir = |key: &IdentityKey| self.retired.get(key).copied().flatten();
+        core::iter::successors(Some(*key), heir).take(SUCCESSIONS_MAX + 1).any(|one| one == *person)
+    }
+
+    pub(crate) fn keys_replaced_by(
+        &self,
+        person: &IdentityKey,
+    ) -> impl Iterator<Item = &IdentityKey> {
+        self.retired.keys().filter(move |key| *key != person && self.succeeds(person, key))
+    }
+
+    // req: GRP-07
+    fn gets_history(&self, person: &IdentityKey, origin: &Origin) -> bool {
+        let mut admissions = self.admissions.get(person).into_iter().flatten();
+        self.shares_history
+            && origin.is_history
+            && admissions.any(|admit| admit.at <= origin.at.saturating_add(SERVED_FOR))
+    }
+
+    fn was_addressed(&self, person: &IdentityKey, origin: &Origin) -> bool {
         [*person]
             .into_iter()
             .chain(self.earlier_keys(person))
@@ -61,11 +91,11 @@ impl Readers {
     }
 
     pub(crate) fn is_retired(&self, person: &IdentityKey) -> bool {
-        self.retired.contains(person)
+        self.retired.contains_key(person)
     }
 
     fn new(log: &Log, state: &State, statements: &BTreeMap<IdentityKey, Statement>) -> Self {
-        let mut readers = Self::default();
+        let mut readers = Self { shares_history: state.shares_history, ..Self::default() };
         for node in lasting_admissions(log, state) {
             let (inviter, at) = (node.event.author, node.event.stamp.sent_at);
             let admit = Admit { index: node.index, inviter, at };
@@ -73,7 +103,8 @@ impl Readers {
         }
         let succession = |one: &Statement| Some((one.heir?.identity, one.identity));
         readers.predecessors.extend(statements.values().filter_map(succession));
-        readers.retired.extend(statements.keys());
+        let heir = |one: &Statement| (one.identity, one.heir.map(|heir| heir.identity));
+        readers.retired.extend(statements.values().map(heir));
         readers
     }
 
@@ -106,7 +137,10 @@ impl Readers {
 impl Past {
     /// Describes an event that is accepted now. It cannot have been written later than that.
     pub(crate) fn of(event: &Event, now: UnixMillis) -> Self {
-        Self { heads: event.stamp.heads.clone(), at: event.stamp.sent_at.min(now) }
+        let (stamp, payload) = (&event.stamp, &event.payload);
+        let is_timed = matches!(payload, Payload::Content(body) if body.lifetime().is_some());
+        let is_history = stamp.is_history && !is_timed;
+        Self { heads: stamp.heads.clone(), at: stamp.sent_at.min(now), is_history }
     }
 }
 
@@ -146,7 +180,7 @@ impl Group {
         admitted.iter().copied().filter(move |person| {
             !is_replaced(person)
                 && self.readers.earlier_keys(&self.me).all(|own| own != *person)
-                && origin.as_ref().is_some_and(|origin| self.readers.include(person, origin))
+                && origin.as_ref().is_some_and(|origin| self.readers.was_addressed(person, origin))
         })
     }
 
@@ -169,6 +203,7 @@ impl Group {
     }
 
     fn origin(&self, past: &Past) -> Option<Origin> {
-        Some(Origin { past: self.log.state_at(&past.heads).ok()?, at: past.at })
+        let (at, is_history) = (past.at, past.is_history);
+        Some(Origin { past: self.log.state_at(&past.heads).ok()?, at, is_history })
     }
 }

@@ -36,6 +36,8 @@ const LAPSED: u8 = 11;
 
 /// The bit in a record's flag that announces the fields which its first layout lacks.
 const EXTENDED: u8 = 2;
+/// The bit in an entry's flags for its first past being history. The next is for its second.
+const HISTORY: u8 = 4;
 
 impl Groups {
     /// Loads the records in the order of their first writes. `earlier` leads from the user's first
@@ -206,7 +208,9 @@ impl Group {
     /// Stores the entry of a slot, or that it has none.
     pub(crate) fn save_entry(&self, cx: &mut Context<'_>, slot: Slot) {
         let value = self.entries.get(&slot).map(|entry| {
-            let flags = u8::from(self.unsettled.contains(&slot)) | EXTENDED;
+            let pasts = entry.pasts.iter().zip([HISTORY, HISTORY << 1]);
+            let history: u8 = pasts.map(|(past, bit)| u8::from(past.is_history) * bit).sum();
+            let flags = u8::from(self.unsettled.contains(&slot)) | EXTENDED | history;
             write_entry(Writer::new().u8(flags), entry)
         });
         cx.save(ENTRY, &self.id, Writer::new().raw(&slot.0).u32(slot.1).as_slice(), value);
@@ -370,7 +374,8 @@ fn write_past(writer: Writer, past: &Past) -> Writer {
 
 fn read_past(reader: &mut Reader<'_>, flags: u8) -> Result<Past, LayoutError> {
     let heads = read_heads(reader)?;
-    Ok(Past { heads, at: UnixMillis(if flags & EXTENDED == 0 { 0 } else { reader.u64("at")? }) })
+    let at = UnixMillis(if flags & EXTENDED == 0 { 0 } else { reader.u64("at")? });
+    Ok(Past { heads, at, is_history: flags & HISTORY != 0 })
 }
 
 fn read_entry(reader: &mut Reader<'_>, flags: u8) -> Result<Entry, LayoutError> {
@@ -382,7 +387,9 @@ fn read_entry(reader: &mut Reader<'_>, flags: u8) -> Result<Entry, LayoutError> 
         until: reader.u64("until")?,
         is_timed: reader.u8("timed")? == 1,
         pasts: (0..reader.u8("pasts")?)
-            .map(|_| read_past(reader, flags))
+            .map(|index| {
+                read_past(reader, (flags & EXTENDED) | ((flags >> index.min(2)) & HISTORY))
+            })
             .collect::<Result<_, _>>()?,
         deletion: reader.rest().to_vec(),
     })

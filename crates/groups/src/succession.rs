@@ -109,24 +109,52 @@ impl Group {
         })
     }
 
-    /// Words the removal of a retired key and the admission of its successor as a key change.
+    /// Leaves one line for a key change, which takes up to five events.
     pub(crate) fn describe_succession(&self, cx: &Context<'_>, node: &Node, lines: &mut Vec<Line>) {
-        // The statement has had its own line.
-        lines.retain(|line| {
-            line.kind != LineKind::Removed || !cx.shared.statements.contains_key(&line.subject)
-        });
-        for line in lines {
-            let succeeds = |old: &Node| {
-                old.subject != line.subject && heir_of(cx, old.subject) == Some(line.subject)
-            };
-            line.kind = match line.kind {
-                LineKind::Removed if cx.retirement(&line.subject).is_some() => LineKind::KeyRetired,
-                LineKind::Invited if self.replaced_by(node).is_some_and(succeeds) => {
-                    LineKind::Succeeded
+        lines.retain_mut(|line| {
+            let subject = line.subject;
+            if line.kind == LineKind::Removed {
+                line.kind = match cx.retirement(&subject) {
+                    Some(Retirement::Moved(_)) => LineKind::Succeeded,
+                    Some(Retirement::Revoked) => LineKind::KeyRetired,
+                    None => line.kind,
+                };
+                // The statement has had its own line.
+                return !cx.shared.statements.contains_key(&subject);
+            }
+            let Some((admit, old)) = self.succession_to(cx, &subject) else { return true };
+            match line.kind {
+                LineKind::Invited => node.index != admit.index,
+                LineKind::Promoted => {
+                    !node.event.stamp.heads.contains(&admit.event.hash)
+                        || self.replaced_by(admit).is_none()
+                        || node.event.stamp.sent_at.0.abs_diff(admit.event.stamp.sent_at.0)
+                            >= REPLACEMENT_MS
                 }
-                kind => kind,
-            };
-        }
+                LineKind::Owner => node.event.author != old,
+                LineKind::Joined if self.attendance(subject).count() == 1 => {
+                    line.kind = LineKind::Succeeded;
+                    subject == self.me
+                }
+                _ => true,
+            }
+        });
+    }
+
+    /// Returns a person's admission and their earlier key, if they take that member's place.
+    fn succession_to(
+        &self,
+        cx: &Context<'_>,
+        person: &IdentityKey,
+    ) -> Option<(&Node, IdentityKey)> {
+        let admit = self.admission_of(person)?;
+        let heads = &self.replaced_by(admit).unwrap_or(admit).event.stamp.heads;
+        // A past has no joins, so it says only who was admitted.
+        let past = self.log.state_at(heads).ok()?;
+        let is_replaced = |old: &&IdentityKey| {
+            *old != person && heir_of(cx, **old) == Some(*person) && self.has_joined(old)
+        };
+        Some((admit, *past.admitted.iter().find(is_replaced)?))
     }
 
     pub(crate) fn discard(&mut self, cx: &mut Context<'_>) {

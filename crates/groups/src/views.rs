@@ -5,6 +5,7 @@ use tortalk_model::{IdentityKey, MessageId};
 
 use crate::event::chain_name;
 use crate::group::Entry;
+use crate::log::Node;
 use crate::peer::Peer;
 use crate::readers::Past;
 use crate::sets::Slot;
@@ -85,11 +86,28 @@ impl Group {
 
     /// Returns the person who has last admitted the user.
     pub fn inviter(&self) -> Option<IdentityKey> {
-        self.log
-            .nodes
-            .iter()
-            .rfind(|node| node.operation == Operation::Admit(self.me))
-            .map(|node| node.event.author)
+        self.inviter_of(&self.me)
+    }
+
+    /// Returns the person who has last admitted another.
+    pub fn inviter_of(&self, person: &IdentityKey) -> Option<IdentityKey> {
+        self.admission_of(person).map(|node| node.event.author)
+    }
+
+    /// Returns true if a person is or was a member.
+    pub fn has_joined(&self, person: &IdentityKey) -> bool {
+        self.is_member(person) || self.attendance(*person).any(|joins| joins)
+    }
+
+    /// Returns true if content of a person has arrived that no purge has erased.
+    pub fn has_content_of(&self, person: &IdentityKey) -> bool {
+        self.meta.chains.iter().any(|(_, author)| author == person)
+            && (self.state.purges.iter().all(|(purged, _)| purged != person)
+                || self.entries.values().any(|one| one.author == *person && one.id == one.target))
+    }
+
+    pub(crate) fn admission_of(&self, person: &IdentityKey) -> Option<&Node> {
+        self.log.nodes.iter().rfind(|node| node.operation == Operation::Admit(*person))
     }
 
     /// Returns the people for whom a packet is due or under way.
@@ -124,7 +142,7 @@ impl Group {
 
     /// Returns true if members refuse an event of the user, who may no longer write.
     pub fn is_held_back(&self, event: &Event) -> bool {
-        self.is_member(&self.me) && !self.state.allows_content(&self.me, &event.payload)
+        self.is_member(&self.me) && !self.permits(&self.state, &self.me, event)
     }
 
     /// Returns true if a linked member has sent their status, after which news follows at once.

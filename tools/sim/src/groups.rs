@@ -8,6 +8,8 @@ use crate::rng::SimRng;
 use crate::time::{HOUR, MINUTE, SECOND};
 use crate::{Outcome, Plan, TraceRetention};
 
+pub use crate::world::groups::stage::Stage;
+
 /// The routes between the people.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Network {
@@ -219,6 +221,10 @@ impl History {
     /// Runs the steps, ends all failures, and waits until all agree. Also returns the number
     /// of copies of messages that were then compared.
     pub fn run(&self, keep: TraceRetention) -> (Outcome, u64) {
+        crate::world::groups::run(&self.plan(), self, keep)
+    }
+
+    pub(crate) fn plan(&self) -> Plan {
         let person = |one: usize| Person {
             place: Some(if matches!(self.network, Network::Relays | Network::Tor) {
                 10 + one
@@ -234,15 +240,11 @@ impl History {
         };
         let friends =
             self.contacts.iter().map(|&(a, b)| Friends { a, b, cards: Cards::Exchanged }).collect();
-        crate::world::groups::run(
-            &Plan {
-                people: (0..self.people).map(person).collect(),
-                relays: 2,
-                ..quiet(self.seed, friends, 0)
-            },
-            self,
-            keep,
-        )
+        Plan {
+            people: (0..self.people).map(person).collect(),
+            relays: 2,
+            ..quiet(self.seed, friends, 0)
+        }
     }
 }
 

@@ -45,6 +45,10 @@ pub struct GroupLine {
     pub conversation: ConversationLine,
     /// The number of unread messages.
     pub unread: u64,
+    /// The people who have written to it and are no longer in it. Their names in the conversation
+    /// open their menus too, so that a spammer cannot escape by leaving.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub former: Vec<MemberLine>,
     /// Its description.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub description: String,

@@ -20,6 +20,8 @@ use crate::{Batch, Driver, Engine};
 
 /// The rows that are searched for the last message, among lines about the members.
 const LAST_ROWS: usize = 4;
+/// The rows that are in memory at once while a whole conversation is read.
+const SCANNED_ROWS: usize = 256;
 
 struct GroupHost<'a, D: Driver> {
     engine: &'a mut Engine<D>,
@@ -128,6 +130,25 @@ impl<D: Driver> Host for GroupHost<'_, D> {
                 || entry.annotations.group.as_ref().is_some_and(|part| !part.event.is_empty())
         };
         rows.iter().find(is_shared).map(|entry| entry.message.message_id)
+    }
+
+    fn messages_touched_by(&mut self, group: &IdentityKey, person: &IdentityKey) -> Vec<MessageId> {
+        let is_touched = |entry: &&TimelineEntry| {
+            entry.annotations.group.as_ref().is_some_and(|part| {
+                let is_message = entry.annotations.deleted || !part.event.is_empty();
+                is_message && part.author == *person
+                    || part.actions.iter().any(|action| action.author == *person)
+            })
+        };
+        let (mut found, mut rows) = (Vec::new(), Rows::ALL);
+        while let Some(page) =
+            self.attempt(|engine, _| engine.core.store.timeline(Some(group), rows, SCANNED_ROWS))
+            && let Some(oldest) = page.last()
+        {
+            rows = Rows::before(oldest.message.row);
+            found.extend(page.iter().filter(is_touched).map(|entry| entry.message.message_id));
+        }
+        found
     }
 
     fn write(&mut self, write: Write) {

@@ -9,6 +9,7 @@ use tortalk_keys::invite::GroupLink;
 use tortalk_mesh::Read as _;
 use tortalk_store::StoreError;
 
+use super::offers::offer;
 use crate::batch::Batch;
 use crate::conversations::refused;
 use crate::requests::PlanError;
@@ -104,6 +105,8 @@ impl<D: Driver> Engine<D> {
             (one.role, one.actions) =
                 (GroupRole::Out, vec![GroupAction::Approve, GroupAction::Reject]);
             one.labels = vec![Text::new("view-group-role-asking")];
+            one.face = Some(self.face(&card.identity, &card.details.name));
+            one.offers = one.actions.iter().map(|action| offer(*action, &one.name, "")).collect();
             line.requests.push(one);
         }
         if let Some(own) = group.link()

@@ -39,6 +39,13 @@ impl<D: Driver> Engine<D> {
         if found.iter().any(|group| group.standing() == standing) && !is_digits(wanted) {
             found.retain(|group| group.standing() == standing);
         }
+        // A group that carries another on has its name.
+        let is_over = |group: &&tortalk_groups::Group| {
+            group.state().is_closed || self.core.groups.successor_of(group).is_some()
+        };
+        if !found.iter().all(is_over) && !is_digits(wanted) {
+            found.retain(|group| !is_over(group));
+        }
         only(found.iter().map(|group| group.id()), wanted, "group")
     }
 
@@ -53,6 +60,21 @@ impl<D: Driver> Engine<D> {
                 || is_meant(wanted, one, &self.member_name(one))
         };
         only(self.people_of(group).filter(is_named), wanted, "person in this group")
+    }
+
+    /// Like [`Self::resolve_member`], but also finds a person who is no longer in the group.
+    pub(super) fn resolve_author(
+        &self,
+        group: &IdentityKey,
+        who: &str,
+    ) -> Result<IdentityKey, PlanError> {
+        let (wanted, group) = (who.trim(), self.core.groups.get(group));
+        let all = group.into_iter().flat_map(tortalk_groups::Group::people).copied();
+        only(
+            all.filter(|one| is_meant(wanted, one, self.plain_name(one))),
+            wanted,
+            "person in this group",
+        )
     }
 
     /// Returns a contact's name. Anybody else has chosen theirs, so their identity goes with it.

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use tortalk_api::protocol::{ErrorKind, GroupAction, Request};
-use tortalk_groups::{GroupError, Operation, Post, Standing};
+use tortalk_groups::{GroupError, Operation, Post, Setting, Standing};
 use tortalk_mesh::{Answer, Command, CommandError, Outcome, RequestId};
 use tortalk_model::IdentityKey;
 use tortalk_store::StoreError;
@@ -19,8 +19,9 @@ impl From<GroupError> for PlanError {
             GroupError::BadTimer => ErrorKind::BadTimer,
             GroupError::BadEmoji => ErrorKind::BadEmoji,
             GroupError::TextEmpty => ErrorKind::TextEmpty,
-            GroupError::TextTooLong(_) | GroupError::CaptionTooLong(_) => ErrorKind::TextTooLong,
-
+            GroupError::TextTooLong(_)
+            | GroupError::CaptionTooLong(_)
+            | GroupError::DescriptionTooLong(_) => ErrorKind::TextTooLong,
             _ => ErrorKind::GroupRefused,
         };
         refused(kind, &error.to_string())
@@ -28,7 +29,7 @@ impl From<GroupError> for PlanError {
 }
 
 impl<D: Driver> Engine<D> {
-    /// Handles `group_create`, `group_change`, `group_set`, `group_join` or a group's `set_avatar`.
+    /// Handles a command that creates or changes a group.
     pub(crate) fn handle_group_request(
         &mut self,
         batch: &mut Batch<D>,
@@ -115,16 +116,34 @@ impl<D: Driver> Engine<D> {
                     .iter()
                     .map(|who| self.resolve_invitee(who))
                     .collect::<Result<BTreeSet<_>, _>>()?;
-                let from = from.as_deref().map(|from| self.resolve_group(from)).transpose()?;
-                let others = from
-                    .and_then(|id| self.core.groups.get(&id))
-                    .into_iter()
-                    .flat_map(|group| &group.state().members);
-                let current = |one| self.current_contact(one).map_or(*one, |known| known.identity);
-                invited.extend(others.map(current).filter(|one| self.check_invitee(one).is_ok()));
-                return Ok(Some(self.with_groups(batch, |groups, host| {
-                    groups.create(host, name.trim(), &invited)
-                })??));
+                let name = name.trim();
+                let id = match from.as_deref().map(|from| self.resolve_group(from)).transpose()? {
+                    Some(old) => {
+                        invited.extend(self.members_to_invite(batch, &old)?);
+                        self.with_groups(batch, |groups, host| {
+                            groups.create_from(host, &old, name, &invited)
+                        })
+                    }
+                    None => {
+                        self.with_groups(batch, |groups, host| groups.create(host, name, &invited))
+                    }
+                };
+                return Ok(Some(id??));
+            }
+            Request::GroupContinue { group } => return self.carry_on(batch, group).map(Some),
+            Request::GroupDescribe { group, description } => {
+                let (id, text) = (self.resolve_group(group)?, description.replace("\r\n", "\n"));
+                self.with_groups(batch, |groups, host| groups.describe(host, &id, text.trim()))??;
+            }
+            Request::GroupPin { message_id, pinned } => self.pin(batch, message_id, *pinned)?,
+            Request::GroupChange { group, action: GroupAction::Close, who: None } => {
+                let id = self.resolve_group(group)?;
+                self.with_groups(batch, |groups, host| groups.close(host, &id))??;
+            }
+            Request::GroupChange { group, action: GroupAction::Purge, who: Some(who) } => {
+                let id = self.resolve_group(group)?;
+                let person = self.resolve_author(&id, who)?;
+                self.with_groups(batch, |groups, host| groups.purge(host, &id, person))??;
             }
             Request::GroupJoin { link } => self.ask_to_join(batch, link)?,
             Request::GroupChange { group, action, who } => {
@@ -157,6 +176,9 @@ impl<D: Driver> Engine<D> {
                     refused(ErrorKind::BadRequest, "`action` is unknown, or does not go with `who`")
                 })?;
                 self.operate(batch, &id, operation)?;
+                if *action == GroupAction::HandOverAndLeave {
+                    self.operate(batch, &id, Operation::Leave)?;
+                }
             }
             Request::SetAvatar { group: Some(group), data } => {
                 let (id, picture) = (self.resolve_group(group)?, crate::avatars::picture_of(data)?);
@@ -183,6 +205,37 @@ impl<D: Driver> Engine<D> {
         operation: Operation,
     ) -> Result<(), PlanError> {
         Ok(self.with_groups(batch, |groups, host| groups.change(host, id, operation))??)
+    }
+
+    fn carry_on(&mut self, batch: &mut Batch<D>, group: &str) -> Result<IdentityKey, PlanError> {
+        let old = self.resolve_group(group)?;
+        let mut people = self.members_to_invite(batch, &old)?;
+        // Somebody else may hold the lost owner's key.
+        let owner = self.core.groups.get(&old).and_then(|group| group.state().owner);
+        people.retain(|person| Some(*person) != owner);
+        Ok(self.with_groups(batch, |groups, host| groups.carry_on(host, &old, &people))??)
+    }
+
+    /// Returns the present keys of a group's other members, as far as they can be invited.
+    fn members_to_invite(
+        &mut self,
+        batch: &mut Batch<D>,
+        id: &IdentityKey,
+    ) -> Result<BTreeSet<IdentityKey>, StoreError> {
+        let members = self.core.groups.get(id).map(|group| group.state().members.clone());
+        let members = members.unwrap_or_default();
+        let mut people = self.with_groups(batch, |groups, host| {
+            BTreeSet::from_iter(members.iter().filter_map(|one| groups.current_key(host, *one)))
+        })?;
+        // A new key that no admin could admit is no fellow member, but has sent its card.
+        let is_heir = |one: &IdentityKey| {
+            !members.contains(one)
+                && !self.is_me(one)
+                && self.core.mesh.contact(one).is_none()
+                && self.core.groups.cards().contains_key(one)
+        };
+        people.retain(|one| self.check_invitee(one).is_ok() || is_heir(one));
+        Ok(people)
     }
 
     fn resolve_invitee(&mut self, who: &str) -> Result<IdentityKey, PlanError> {
@@ -237,7 +290,11 @@ pub(super) const fn operation_of(
         (GroupAction::Remove, Some(one)) => Operation::Remove(one),
         (GroupAction::Promote, Some(one)) => Operation::Promote(one),
         (GroupAction::Demote, Some(one)) => Operation::Demote(one),
-        (GroupAction::Handover, Some(one)) => Operation::Handover(one),
+        (GroupAction::Handover | GroupAction::HandOverAndLeave, Some(one)) => {
+            Operation::Handover(one)
+        }
+        (GroupAction::ShareHistory, None) => Operation::Set(Setting::History(true)),
+        (GroupAction::StopSharingHistory, None) => Operation::Set(Setting::History(false)),
         _ => return None,
     })
 }

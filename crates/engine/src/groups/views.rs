@@ -4,7 +4,8 @@ use std::collections::BTreeSet;
 
 use tortalk_api::protocol::Response;
 use tortalk_api::protocol::{
-    ChatStatus, ChatView, GroupAction, GroupLine, GroupRole, MemberLine, Notice, Severity, Text,
+    ChatAction, ChatStatus, ChatView, GroupAction, GroupLine, GroupRole, MemberLine, Notice,
+    Severity, Text,
 };
 use tortalk_groups::{Group, Operation, Post, Standing};
 use tortalk_model::IdentityKey;
@@ -29,6 +30,7 @@ impl<D: Driver> Engine<D> {
             let mut line = MemberLine::default();
             (line.identity, line.name, line.role) =
                 (person.to_string(), self.member_name(&person), GroupRole::Out);
+            line.face = Some(self.face(&person, ""));
             line
         };
         let mut invitable = Vec::from_iter(people.into_iter().map(line));
@@ -59,7 +61,16 @@ impl<D: Driver> Engine<D> {
         line.actions.extend(group.check_operation(&Operation::Merge).map(|_| GroupAction::Add));
         line.members =
             state.admitted.iter().map(|person| self.member_line(group, person)).collect();
-        line.members.sort_by_cached_key(|one| (one.role as u8, one.name.to_lowercase()));
+        line.members.sort_by_cached_key(|one| {
+            let is_contact = one.face.as_ref().is_some_and(|face| face.is_contact);
+            (!one.is_me, one.role as u8, !is_contact, one.name.to_lowercase())
+        });
+        let former = group.people().filter(|one| {
+            !state.admitted.contains(one) && !self.is_me(one) && group.has_content_of(one)
+        });
+        line.former = former.map(|person| self.member_line(group, person)).collect();
+        self.add_settings(group, &mut line);
+        line.offers = self.group_offers(group, &line);
         line.sending = group.awaited().filter(|person| self.is_within_reach(person)).count() as u32;
         (line.waiting, line.unread) = (group.awaited().count() as u32, store.unread_from(id)?);
         // The members have yet to get the card that names the user's relay.
@@ -74,6 +85,25 @@ impl<D: Driver> Engine<D> {
         Ok(Some(line))
     }
 
+    fn add_settings(&self, group: &Group, line: &mut GroupLine) {
+        let state = group.state();
+        line.description.clone_from(&state.description);
+        (line.shares_history, line.closed) = (state.shares_history, state.is_closed);
+        line.continued_in = self.core.groups.successor_of(group).map(|new| new.id().to_string());
+        if !state.is_closed {
+            let timer = Text::new("view-group-fact-timer").with("time", state.timer_s);
+            line.facts.extend((state.timer_s > 0).then_some(timer));
+            line.facts.extend(state.shares_history.then(|| Text::new("view-group-fact-history")));
+        }
+        let has_others = state.admitted.len() > 1 && !state.is_closed;
+        line.deletion = Some(Text::new(match group.standing() {
+            Standing::Member if has_others => "view-group-delete-member",
+            Standing::Invited if has_others => "view-group-delete-invited",
+            _ => "view-group-delete-ended",
+        }));
+        line.needs_user = line.role == GroupRole::Owner && has_others && state.members.len() > 1;
+    }
+
     pub(crate) fn describe_group(
         &self,
         group: &Group,
@@ -84,6 +114,7 @@ impl<D: Driver> Engine<D> {
         let is_slow = state.members.len() > FAST_OVER_TOR_MAX
             && self.driver.network_state(&self.core)?.has_safety;
         let id = match standing {
+            _ if state.is_closed => "view-group-closed",
             Standing::Member
                 if self.driver.is_web_page()
                     && group.unserved().iter().any(|one| self.is_within_reach(one)) =>
@@ -116,7 +147,21 @@ impl<D: Driver> Engine<D> {
                 .filter(|(applies, ..)| *applies)
                 .map(|(_, severity, id)| Notice::new(severity, Text::new(id))),
         );
+        view.notices.extend(self.succession_notice(group));
         Ok(())
+    }
+
+    /// Points to the group that carries this one on, or says that one is needed.
+    fn succession_notice(&self, group: &Group) -> Option<Notice> {
+        let state = group.state();
+        if self.core.groups.successor_of(group).is_some() {
+            let notice = Notice::new(Severity::Neutral, Text::new("view-group-continued"));
+            return Some(notice.with_action(ChatAction::OpenSuccessor));
+        }
+        let is_lost = state.owner.is_some_and(|owner| self.core.groups.is_retired(&owner));
+        let notice = Notice::new(Severity::Neutral, Text::new("view-group-owner-gone"));
+        (is_lost && group.check_operation(&Operation::Merge).is_ok())
+            .then(|| notice.with_action(ChatAction::ShowGroup))
     }
 
     pub(super) fn is_connected(&self, group: &Group) -> bool {
@@ -146,8 +191,9 @@ impl<D: Driver> Engine<D> {
             GroupRole::Invited => Some("view-group-role-invited"),
             _ => None,
         };
-        let is_written_to =
-            !line.is_me && line.role != GroupRole::Invited && group.standing() == Standing::Member;
+        let is_written_to = !line.is_me
+            && group.state().members.contains(person)
+            && group.standing() == Standing::Member;
         let problem = match mesh.packet_route(person, self.driver.now()) {
             _ if self.core.groups.is_retired(person) => Some("view-group-key-retired"),
             _ if mesh.contact(person).is_some_and(|one| {
@@ -175,6 +221,11 @@ impl<D: Driver> Engine<D> {
             ],
             Some(*person),
         );
+        line.offers = self.member_offers(group, person, &line);
+        line.origin = group.inviter_of(person).map(|by| match self.is_me(&by) {
+            true => Text::new("view-group-admitted-by-you"),
+            false => Text::new("view-group-admitted-by").with("name", self.member_name(&by)),
+        });
         line
     }
 }

@@ -32,6 +32,7 @@ impl<D: Driver> Engine<D> {
             }
         });
         if part.is_some() {
+            view.actions.extend(self.pin_offer(entry)?);
             item.changeable_until = view.offer(MessageAction::Edit, 0).and_then(|edit| edit.until);
         }
         if item.file.as_ref().is_some_and(|file| file.state == FileState::AtRelay)

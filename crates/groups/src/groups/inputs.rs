@@ -10,7 +10,9 @@ use crate::host::Context;
 use crate::packet::StatusKind;
 use crate::peer::{LinkState, SECOND};
 use crate::sending::STALL_WAIT;
-use crate::{Event, Group, GroupId, Groups, Host, Item, Line, LineKind, Packet, Payload};
+use crate::{
+    Event, Group, GroupId, Groups, Host, Item, Line, LineKind, Operation, Packet, Payload,
+};
 
 /// The groups whose events are collected before any admits the user.
 const CANDIDATES_MAX: usize = 4;
@@ -28,7 +30,8 @@ impl Groups {
             return self.receive_from_blocked(host, &id, sender, items);
         }
         let asked = self.applications.get(&id).map(|one| one.link.admin);
-        let may_invite = cx.is_contact(&sender) || asked == Some(sender) || self.is_fellow(&sender);
+        let may_invite =
+            cx.is_contact(&sender) || asked == Some(sender) || self.was_fellow(&sender);
         // req: GRP-10
         if self.get(&id).is_none() && !may_invite {
             return;
@@ -44,7 +47,8 @@ impl Groups {
         for item in &items {
             if let Item::Statement(bytes) = item
                 && let Ok(statement) = tortalk_keys::recovery::Statement::parse(bytes)
-                && self.get(&id).is_some_and(|group| group.is_member(&sender))
+                && let Some(group) = self.get(&id)
+                && (group.is_member(&sender) || group.is_member(&statement.identity))
             {
                 self.learn_statement(host, statement);
             }
@@ -60,7 +64,7 @@ impl Groups {
         let Some(group) = self.all.get_mut(&id).filter(|_| is_stored) else { return };
         let cx = &mut self.shared.context(host);
         if !group.is_kept {
-            group.keep(cx);
+            group.keep(cx, asked.is_some());
         }
         let is_reconnected = asked == Some(sender) && group.is_member(&self.me);
         // Somebody who is out learns why.
@@ -145,6 +149,12 @@ impl Groups {
                 {
                     group.discard(cx)
                 }
+                // Nothing will be written that would bring the chat back.
+                Write::SetPlacement { contact, placement: Placement::Deleted }
+                    if *contact == group.id && group.state.is_closed =>
+                {
+                    group.leave_and_discard(cx)
+                }
                 Write::PutContact(contact) => {
                     cx.shared.revision += 1;
                     group.needs_upkeep |= group.admission.pending.contains_key(&contact.identity);
@@ -195,6 +205,12 @@ impl Groups {
             .flat_map(|group| &group.peers)
             .filter_map(|(to, peer)| Some((*to, peer.flight.as_ref()?.id)))
             .chain(self.applications().filter_map(|one| Some((one.link.admin, one.held?))))
+    }
+
+    /// Returns true if a person is a fellow member of the user's key, or of an earlier one.
+    fn was_fellow(&self, person: &IdentityKey) -> bool {
+        let has_old_key = |group: &Group| group.predecessor(&self.shared).is_some();
+        self.is_fellow(person) || self.iter().any(|one| one.is_member(person) && has_old_key(one))
     }
 
     /// Takes only the changes to the group from a blocked member, who may be its only admin.
@@ -273,19 +289,30 @@ impl Group {
         }
     }
 
+    /// The owner cannot leave, and keeps the group without its messages.
+    fn leave_and_discard(&mut self, cx: &mut Context<'_>) {
+        if self.check_operation(&Operation::Leave).is_ok()
+            && self.sign_all(cx, [Operation::Leave]).is_ok()
+        {
+            self.discard(cx);
+        }
+    }
+
     /// Stores a candidate whose events admit the user.
-    fn keep(&mut self, cx: &mut Context<'_>) {
+    fn keep(&mut self, cx: &mut Context<'_>, has_asked: bool) {
         self.is_kept = true;
         self.peers.retain(|person, peer| {
             peer.withdraw(cx);
             self.log.nodes.iter().any(|node| node.subject == *person)
         });
-        let kind = if self.is_member(&self.me) { LineKind::Joined } else { LineKind::Invited };
-        self.show_line(
-            cx,
-            self.inviter().filter(|_| kind == LineKind::Invited).unwrap_or(self.me),
-            &Line::new(kind, self.me),
-        );
+        match self.admission_of(&self.me).filter(|_| !self.is_member(&self.me)) {
+            // The user's join follows at once, with a line of its own.
+            Some(_) if has_asked && !self.state.is_closed => {}
+            Some(admit) => {
+                self.show_change(cx, &admit.event, &Line::new(LineKind::Invited, self.me))
+            }
+            None => self.show_line(cx, self.me, &Line::new(LineKind::Joined, self.me)),
+        }
         self.retry_early(cx, BTreeSet::new());
         if self.is_member(&self.me) {
             self.meta.exchange = Some((cx.shared.clock + 60 * SECOND, 0));

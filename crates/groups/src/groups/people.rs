@@ -176,7 +176,8 @@ impl Groups {
             peer.withdraw(cx);
             group.wake_members(0);
             if group.is_member(&self.me) && group.is_member(&person) {
-                group.show_line(cx, person, &Line::new(LineKind::KeyRetired, person));
+                let kind = statement.heir.map_or(LineKind::KeyRetired, |_| LineKind::Succeeded);
+                group.show_line(cx, person, &Line::new(kind, person));
             }
             group.report_change(cx.shared);
         }

@@ -2,6 +2,7 @@
 
 mod formats;
 mod membership;
+mod settings;
 
 use tortalk_groups::Stamp;
 use tortalk_keys::IdentitySecret;

@@ -3,6 +3,7 @@
 mod checks;
 mod files;
 mod hostile;
+pub(crate) mod stage;
 
 use std::collections::{BTreeMap, BTreeSet};
 

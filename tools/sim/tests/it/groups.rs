@@ -3,6 +3,7 @@
 mod files;
 mod joining;
 mod newcomers;
+mod organising;
 
 use tortalk_api::protocol::GroupAction::{
     Accept, Add, Decline, Demote, Handover, Leave, Promote, Remove,
