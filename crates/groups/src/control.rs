@@ -118,7 +118,7 @@ impl Group {
         }
     }
 
-    /// Words an admission by link as one step, and tells the user the settings that they join under.
+    /// Words an admission by link as one step, and tells the user under which settings they join.
     fn describe_arrival(&self, node: &Node, lines: &mut Vec<Line>) {
         let is_requested = |line: &Line| {
             self.admission_of(&line.subject).is_some_and(|admit| admit.event.stamp.is_requested)

@@ -132,7 +132,8 @@ fn description_up_to(log: &Log, node: &Node) -> Option<String> {
         head.event.author == node.event.author
             && matches!(
                 head.operation,
-                Operation::Set(Setting::Description { index, is_last: false, .. }) if index == wanted
+                Operation::Set(Setting::Description { index, is_last: false, .. })
+                    if index == wanted
             )
     };
     let mut heads = node.event.stamp.heads.iter().filter_map(|hash| log.node(hash));

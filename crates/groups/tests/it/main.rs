@@ -4,4 +4,5 @@
 mod hostile;
 mod node;
 mod restarts;
+mod settings;
 mod vectors;
