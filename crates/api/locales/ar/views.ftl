@@ -164,7 +164,14 @@ view-file-wait-disk-full = قرصك ممتلئ
 view-file-wait-disk-write = تتعذر كتابة الملف
 view-file-wait-disk-read = تتعذر قراءة الملف
 
-view-group-members = الأعضاء: { $count }
+view-group-members = { $count ->
+    [zero] لا أعضاء
+    [one] عضو واحد
+    [two] عضوان
+    [few] { $count } أعضاء
+    [many] { $count } عضوًا
+   *[other] { $count } عضو
+}
 view-group-invitation = أنت مدعو إلى هذه المجموعة
 view-group-out = لست في هذه المجموعة
 view-group-exposure = يعرف الأعضاء اسمك ومرحّلاتك. ومن دون الأمان، يعرف العضو الذي يشغّل مرحّلًا عنوان IP الخاص بك أيضًا.
@@ -309,3 +316,121 @@ view-protection-too-large = أكبر من أن يكون لها مفتاح خاص
 view-protection-old-program = كان آخر إصدار معروف من torTalk لدى { $name } أقدم من أن يدعم مفتاحًا لكل رسالة. مشفّرة بمفتاح يحتفظ به جهاز المستلم عدة أسابيع، حتى لو حُذفت الرسالة.
 view-no-key-chains = يحتفظ آخر إصدار معروف من torTalk لدى { $name } بمفتاح الرسائل المؤقتة عدة أسابيع.
 view-awaits-prekey = تنتظر الرسائل المؤقتة حتى يرد جهاز { $name } مرة واحدة، لتحصل كل رسالة على مفتاح خاص بها. ويجب بعد ذلك أن يكون torTalk لديك قيد التشغيل لإرسالها.
+
+view-group-declined = رفض { $name } الدعوة
+view-group-joined-by-link = انضم { $name } عبر رابط
+view-group-avatar-removed = أزال { $by } صورة المجموعة
+view-group-described = غيّر { $by } الوصف
+view-group-history-on = فعّل { $by } السجل: من ينضم لاحقًا يستلم الرسائل بدءًا من هنا، لمدة 30 يومًا
+view-group-history-off = أوقف { $by } السجل: من ينضم لاحقًا لا يستلم الرسائل السابقة
+view-group-purged = حذف { $by } كل رسائل { $name }
+view-group-closed-by = أنهى { $by } المجموعة
+view-group-continued-by = يواصل { $by } هذه المجموعة في مجموعة جديدة
+view-group-fold-joined = { $count ->
+    [0] انضم { $name }
+    [one] انضم { $name } وشخص آخر
+    [two] انضم { $name } وشخصان آخران
+    [few] انضم { $name } و{ $count } أشخاص آخرين
+    [many] انضم { $name } و{ $count } شخصًا آخر
+   *[other] انضم { $name } و{ $count } شخص آخر
+}
+view-group-fold-invited = { $count ->
+    [0] دُعي { $name }
+    [one] دُعي { $name } وشخص آخر
+    [two] دُعي { $name } وشخصان آخران
+    [few] دُعي { $name } و{ $count } أشخاص آخرين
+    [many] دُعي { $name } و{ $count } شخصًا آخر
+   *[other] دُعي { $name } و{ $count } شخص آخر
+}
+view-group-fold-show = عرض
+view-group-missing = هناك رسائل لم تصل إلى هنا بعد
+view-group-you = أنت
+view-group-not-contact = ليس جهة اتصالك { $name }
+view-group-not-you = ليس أنت
+view-group-any-name = يمكن لأي شخص اختيار أي اسم.
+
+view-group-fact-timer = تختفي رسائل هذه المجموعة بعد قراءتها بمدة: { $time }
+view-group-fact-history = من ينضم لاحقًا يستلم رسائل آخر 30 يومًا
+view-group-closed = انتهت هذه المجموعة
+view-group-continued = تستمر هذه المجموعة في محادثة جديدة.
+view-action-open-successor = فتحها
+view-group-owner-gone = فُقد مفتاح المالك، لذا لا يمكن تغيير المشرفين. يمكن لمشرف مواصلة المجموعة في مجموعة جديدة.
+view-group-storage-full = بلغت هذه المجموعة حد التخزين البالغ { $limit }، لذا لا تُقبل رسائل جديدة. احذف بعض الرسائل أو ارفع الحد في الإعدادات.
+view-group-storage-total = بلغت مجموعاتك حد التخزين البالغ { $limit }، لذا لا تُقبل رسائل جديدة. احذف بعض الرسائل أو ارفع الحد في الإعدادات.
+view-group-erase-owned = أنت مالك هذه المجموعات، وستبقى بلا مالك: { $title }. انقل ملكيتها أو أنهِها أولًا.
+view-group-request-via = { $name } عضو في مجموعتك «{ $title }».
+
+view-group-pinned-by = ثبّتها { $name }
+view-group-pinned-by-you = ثبّتَّها أنت
+view-group-pin = تثبيت للجميع
+view-group-unpin = إلغاء التثبيت
+view-group-pins-full = هناك ثلاث رسائل مثبّتة. ألغِ تثبيت إحداها أولًا
+
+view-group-admitted-by = قبِله { $name }
+view-group-admitted-by-you = قبِلتَه أنت
+view-group-offer-message = مراسلة
+view-group-offer-message-hint = يرسل طلب إضافة
+view-group-offer-promote = جعله مشرفًا
+view-group-offer-demote = إعفاء من الإشراف
+view-group-offer-approve = قبول
+view-group-offer-reject = رفض
+view-group-offer-handover = جعله المالك…
+view-group-handover-title = هل تريد جعل { $name } المالك؟
+view-group-handover-text = سيختار { $name } المشرفين، وتصبح أنت عضوًا عاديًا. ولا يمكن لأحد غير { $name } إعادة المجموعة إليك.
+view-group-handover-button = جعله المالك
+view-group-offer-block = حظر…
+view-group-block-title = هل تريد حظر { $name }؟
+view-group-block-text = تُخفى رسائله الجديدة في كل مجموعاتك، ولن يمكنه مراسلتك. ويظل بإمكانه قراءة ما تكتبه هنا.
+view-group-block-button = حظر
+view-group-offer-remove = إزالة من المجموعة…
+view-group-remove-title = هل تريد إزالة { $name }؟
+view-group-remove-text = لن تصله رسائل أخرى، ويحتفظ بما لديه منها. ولا يعيد إدخاله إلا مشرف.
+view-group-remove-button = إزالة
+view-group-offer-purge = إزالة بسبب الرسائل المزعجة…
+view-group-purge-title = هل تريد إزالة { $name } بسبب الرسائل المزعجة؟
+view-group-purge-text = تُحذف كل رسائله لدى جميع الأعضاء، ويتوقف الرابط الذي استخدمه عن العمل. لا يمكن التراجع عن ذلك.
+view-group-purge-button = إزالة وحذف
+view-group-leave-title = هل تريد مغادرة «{ $title }»؟
+view-group-leave-text = تحتفظ بالرسائل، ولن تصلك رسائل جديدة. ولا يعيد إدخالك إلا مشرف.
+view-group-leave-button = مغادرة
+view-group-successor-title = اختر مالكًا جديدًا
+view-group-successor-text = تحتاج «{ $title }» إلى مالك قبل أن تتمكن من المغادرة.
+view-group-successor-button = نقل الملكية والمغادرة
+view-group-offer-close = إنهاء المجموعة…
+view-group-close-title = هل تريد إنهاء «{ $title }» للجميع؟
+view-group-close-text = لن يتمكن أحد من الكتابة أو الانضمام بعد ذلك. يحتفظ الجميع بالرسائل. لا يمكن التراجع عن ذلك.
+view-group-close-button = إنهاء المجموعة
+view-group-offer-continue = المواصلة من دون المالك…
+view-group-continue-title = هل تريد مواصلة «{ $title }» في مجموعة جديدة؟
+view-group-continue-text = تصبح مالك مجموعة جديدة لها الإعدادات نفسها والمشرفون والأعضاء أنفسهم. تبقى الرسائل السابقة في هذه المحادثة، وهي تشير إلى المحادثة الجديدة.
+view-group-continue-button = مواصلة
+view-group-delete-member = تُمحى رسائلها من هذا الجهاز فقط. تبقى عضوًا، وتعود المحادثة مع الرسالة التالية.
+view-group-delete-invited = تبقى الدعوة قائمة حتى ترفضها.
+view-group-delete-ended = تُمحى رسائلها من هذا الجهاز فقط.
+view-group-delete-and-leave = مغادرة وحذف
+
+view-group-edit = تعديل
+view-group-description = الوصف
+view-group-timer = الرسائل المؤقتة
+view-group-link-row = رابط المجموعة
+view-group-link-until = حتى { $title }
+view-group-link-title = رابط { $title }
+view-group-link-approve = الموافقة على الأعضاء الجدد
+view-group-link-revoke = إلغاء الرابط
+view-group-link-copy = نسخ الرابط
+view-group-history = السجل للأعضاء الجدد
+view-group-history-hint = من ينضم يستلم ما كُتب في آخر 30 يومًا في أثناء تفعيل هذا الخيار، ما عدا الرسائل المؤقتة.
+view-group-show-all = عرض الكل
+view-group-view-contact = عرض جهة الاتصال
+view-group-asks = يطلب { $name } الانضمام
+view-group-ask-count = { $count ->
+    [zero] لا طلبات انضمام
+    [one] طلب انضمام واحد
+    [two] طلبا انضمام
+    [few] { $count } طلبات انضمام
+    [many] { $count } طلبًا للانضمام
+   *[other] { $count } طلب انضمام
+}
+view-group-review = مراجعة
+view-group-join-title = هل تريد الانضمام إلى «{ $title }»؟
+view-group-new-hint = حتى 200 شخص

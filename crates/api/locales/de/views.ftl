@@ -152,7 +152,10 @@ view-file-wait-disk-full = Dein Speicher ist voll
 view-file-wait-disk-write = Die Datei kann nicht geschrieben werden
 view-file-wait-disk-read = Die Datei kann nicht gelesen werden
 
-view-group-members = Mitglieder: { $count }
+view-group-members = { $count ->
+    [one] { $count } Mitglied
+   *[other] { $count } Mitglieder
+}
 view-group-invitation = Du bist in diese Gruppe eingeladen
 view-group-out = Du bist nicht in dieser Gruppe
 view-group-exposure = Mitglieder erfahren deinen Namen und deine Relays. Ohne Schutz erfährt ein Mitglied, das ein Relay betreibt, auch deine IP-Adresse.
@@ -297,3 +300,111 @@ view-protection-too-large = Zu groß für einen eigenen Schlüssel. Mit einem Sc
 view-protection-old-program = Die zuletzt bekannte torTalk-Version von { $name } war zu alt für einen Schlüssel pro Nachricht. Mit einem Schlüssel verschlüsselt, den das Empfängergerät mehrere Wochen behält, auch wenn die Nachricht gelöscht wird.
 view-no-key-chains = Die zuletzt bekannte torTalk-Version von { $name } behält den Schlüssel für verschwindende Nachrichten mehrere Wochen.
 view-awaits-prekey = Verschwindende Nachrichten warten, bis das Gerät von { $name } einmal geantwortet hat, damit jede einen eigenen Schlüssel bekommt. Zum Senden muss torTalk danach auf diesem Gerät laufen.
+
+view-group-declined = { $name } hat die Einladung abgelehnt
+view-group-joined-by-link = { $name } ist per Link beigetreten
+view-group-avatar-removed = { $by } hat das Gruppenbild entfernt
+view-group-described = { $by } hat die Beschreibung geändert
+view-group-history-on = { $by } hat den Verlauf eingeschaltet: Wer später beitritt, erhält die Nachrichten ab hier, jeweils 30 Tage lang
+view-group-history-off = { $by } hat den Verlauf ausgeschaltet: Wer später beitritt, erhält keine früheren Nachrichten
+view-group-purged = { $by } hat alle Nachrichten von { $name } gelöscht
+view-group-closed-by = { $by } hat die Gruppe beendet
+view-group-continued-by = { $by } führt diese Gruppe in einer neuen fort
+view-group-fold-joined = { $count ->
+    [0] { $name } ist beigetreten
+    [one] { $name } und 1 weitere Person sind beigetreten
+   *[other] { $name } und { $count } weitere sind beigetreten
+}
+view-group-fold-invited = { $count ->
+    [0] { $name } wurde eingeladen
+    [one] { $name } und 1 weitere Person wurden eingeladen
+   *[other] { $name } und { $count } weitere wurden eingeladen
+}
+view-group-fold-show = Anzeigen
+view-group-missing = Hier sind Nachrichten noch nicht angekommen
+view-group-you = Du
+view-group-not-contact = Nicht dein Kontakt { $name }
+view-group-not-you = Nicht du
+view-group-any-name = Alle können ihren Namen frei wählen.
+
+view-group-fact-timer = Nachrichten in dieser Gruppe verschwinden { $time } nach dem Lesen
+view-group-fact-history = Wer später beitritt, erhält die Nachrichten der letzten 30 Tage
+view-group-closed = Diese Gruppe wurde beendet
+view-group-continued = Diese Gruppe geht in einem neuen Chat weiter.
+view-action-open-successor = Öffnen
+view-group-owner-gone = Der Schlüssel des Inhabers ging verloren, daher lassen sich die Administratoren nicht ändern. Ein Administrator kann die Gruppe in einer neuen fortführen.
+view-group-storage-full = Diese Gruppe hat ihr Speicherlimit von { $limit } erreicht, daher werden keine neuen Nachrichten angenommen. Lösche einige oder erhöhe das Limit in den Einstellungen.
+view-group-storage-total = Deine Gruppen haben ihr Speicherlimit von { $limit } erreicht, daher werden keine neuen Nachrichten angenommen. Lösche einige oder erhöhe das Limit in den Einstellungen.
+view-group-erase-owned = Diese Gruppen gehören dir und blieben ohne Inhaber: { $title }. Übergib oder beende sie zuerst.
+view-group-request-via = { $name } ist in deiner Gruppe „{ $title }“.
+
+view-group-pinned-by = Von { $name } angeheftet
+view-group-pinned-by-you = Von dir angeheftet
+view-group-pin = Für alle anheften
+view-group-unpin = Lösen
+view-group-pins-full = Drei Nachrichten sind angeheftet. Löse zuerst eine
+
+view-group-admitted-by = Von { $name } aufgenommen
+view-group-admitted-by-you = Von dir aufgenommen
+view-group-offer-message = Schreiben
+view-group-offer-message-hint = Sendet eine Kontaktanfrage
+view-group-offer-promote = Zum Administrator machen
+view-group-offer-demote = Als Administrator absetzen
+view-group-offer-approve = Aufnehmen
+view-group-offer-reject = Ablehnen
+view-group-offer-handover = Zum Inhaber machen…
+view-group-handover-title = { $name } zum Inhaber machen?
+view-group-handover-text = { $name } bestimmt dann die Administratoren, und du wirst einfaches Mitglied. Nur { $name } kann die Gruppe zurückgeben.
+view-group-handover-button = Zum Inhaber machen
+view-group-offer-block = Blockieren…
+view-group-block-title = { $name } blockieren?
+view-group-block-text = Neue Nachrichten dieser Person werden in allen deinen Gruppen ausgeblendet, und sie kann dir nicht schreiben. Was du hier schreibst, kann sie weiterhin lesen.
+view-group-block-button = Blockieren
+view-group-offer-remove = Aus der Gruppe entfernen…
+view-group-remove-title = { $name } entfernen?
+view-group-remove-text = Die Person erhält keine weiteren Nachrichten und behält die bisherigen. Nur ein Administrator kann sie wieder aufnehmen.
+view-group-remove-button = Entfernen
+view-group-offer-purge = Wegen Spam entfernen…
+view-group-purge-title = { $name } wegen Spam entfernen?
+view-group-purge-text = Alle Nachrichten dieser Person werden für alle Mitglieder gelöscht, und der Link, den sie benutzt hat, wird ungültig. Das lässt sich nicht rückgängig machen.
+view-group-purge-button = Entfernen und löschen
+view-group-leave-title = „{ $title }“ verlassen?
+view-group-leave-text = Du behältst die Nachrichten und erhältst keine neuen. Nur ein Administrator kann dich wieder aufnehmen.
+view-group-leave-button = Verlassen
+view-group-successor-title = Neuen Inhaber wählen
+view-group-successor-text = „{ $title }“ braucht einen Inhaber, bevor du gehen kannst.
+view-group-successor-button = Übergeben und verlassen
+view-group-offer-close = Gruppe beenden…
+view-group-close-title = „{ $title }“ für alle beenden?
+view-group-close-text = Niemand kann mehr schreiben oder beitreten. Alle behalten die Nachrichten. Das lässt sich nicht rückgängig machen.
+view-group-close-button = Gruppe beenden
+view-group-offer-continue = Ohne den Inhaber fortführen…
+view-group-continue-title = „{ $title }“ in einer neuen Gruppe fortführen?
+view-group-continue-text = Du wirst Inhaber einer neuen Gruppe mit denselben Einstellungen, Administratoren und Mitgliedern. Frühere Nachrichten bleiben in diesem Chat, der auf den neuen verweist.
+view-group-continue-button = Fortführen
+view-group-delete-member = Die Nachrichten werden nur auf diesem Gerät gelöscht. Du bleibst Mitglied, und der Chat erscheint mit der nächsten Nachricht wieder.
+view-group-delete-invited = Die Einladung bleibt offen, bis du sie ablehnst.
+view-group-delete-ended = Die Nachrichten werden nur auf diesem Gerät gelöscht.
+view-group-delete-and-leave = Verlassen und löschen
+
+view-group-edit = Bearbeiten
+view-group-description = Beschreibung
+view-group-timer = Verschwindende Nachrichten
+view-group-link-row = Gruppenlink
+view-group-link-until = Bis { $title }
+view-group-link-title = Link zu { $title }
+view-group-link-approve = Neue Mitglieder bestätigen
+view-group-link-revoke = Link widerrufen
+view-group-link-copy = Link kopieren
+view-group-history = Verlauf für neue Mitglieder
+view-group-history-hint = Wer beitritt, erhält, was in den letzten 30 Tagen geschrieben wurde, während dies eingeschaltet war, außer verschwindenden Nachrichten.
+view-group-show-all = Alle anzeigen
+view-group-view-contact = Kontakt anzeigen
+view-group-asks = { $name } möchte beitreten
+view-group-ask-count = { $count ->
+    [one] { $count } Beitrittsanfrage
+   *[other] { $count } Beitrittsanfragen
+}
+view-group-review = Prüfen
+view-group-join-title = „{ $title }“ beitreten?
+view-group-new-hint = Bis zu 200 Personen

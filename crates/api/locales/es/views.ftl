@@ -152,7 +152,10 @@ view-file-wait-disk-full = Tu disco está lleno
 view-file-wait-disk-write = No se puede escribir el archivo
 view-file-wait-disk-read = No se puede leer el archivo
 
-view-group-members = Miembros: { $count }
+view-group-members = { $count ->
+    [one] { $count } miembro
+   *[other] { $count } miembros
+}
 view-group-invitation = Te han invitado a este grupo
 view-group-out = No estás en este grupo
 view-group-exposure = Los miembros conocerán tu nombre y tus relés. Sin Seguridad, un miembro que gestione un relé conocerá también tu dirección IP.
@@ -297,3 +300,111 @@ view-protection-too-large = Demasiado grande para tener una clave propia. Cifrad
 view-protection-old-program = La última versión conocida de torTalk de { $name } era demasiado antigua para usar una clave por mensaje. Cifrado con una clave que el dispositivo del destinatario conserva varias semanas, aunque se elimine el mensaje.
 view-no-key-chains = La última versión conocida de torTalk de { $name } conserva varias semanas la clave de los mensajes temporales.
 view-awaits-prekey = Los mensajes temporales esperan a que el dispositivo de { $name } responda una vez, para que cada uno tenga su propia clave. Después, torTalk debe estar abierto en este dispositivo para enviarlos.
+
+view-group-declined = { $name } rechazó la invitación
+view-group-joined-by-link = { $name } se unió con un enlace
+view-group-avatar-removed = { $by } quitó la imagen del grupo
+view-group-described = { $by } cambió la descripción
+view-group-history-on = { $by } activó el historial: quienes se unan después recibirán los mensajes a partir de aquí, durante 30 días
+view-group-history-off = { $by } desactivó el historial: quienes se unan después no recibirán mensajes anteriores
+view-group-purged = { $by } eliminó todos los mensajes de { $name }
+view-group-closed-by = { $by } cerró el grupo
+view-group-continued-by = { $by } continúa este grupo en uno nuevo
+view-group-fold-joined = { $count ->
+    [0] { $name } se unió
+    [one] { $name } y 1 persona más se unieron
+   *[other] { $name } y { $count } personas más se unieron
+}
+view-group-fold-invited = { $count ->
+    [0] Se invitó a { $name }
+    [one] Se invitó a { $name } y a 1 persona más
+   *[other] Se invitó a { $name } y a { $count } personas más
+}
+view-group-fold-show = Mostrar
+view-group-missing = Hay mensajes que aún no han llegado aquí
+view-group-you = Tú
+view-group-not-contact = No es tu contacto { $name }
+view-group-not-you = No eres tú
+view-group-any-name = Cualquiera puede ponerse cualquier nombre.
+
+view-group-fact-timer = Los mensajes de este grupo desaparecen { $time } después de leerse
+view-group-fact-history = Quienes se unan después recibirán los mensajes de los últimos 30 días
+view-group-closed = Este grupo se ha cerrado
+view-group-continued = Este grupo continúa en un chat nuevo.
+view-action-open-successor = Abrirlo
+view-group-owner-gone = La clave del propietario se perdió, así que no se puede cambiar a los administradores. Un administrador puede continuar el grupo en uno nuevo.
+view-group-storage-full = Este grupo ha alcanzado su límite de almacenamiento de { $limit }, así que no se aceptan mensajes nuevos. Elimina algunos o sube el límite en los ajustes.
+view-group-storage-total = Tus grupos han alcanzado su límite de almacenamiento de { $limit }, así que no se aceptan mensajes nuevos. Elimina algunos o sube el límite en los ajustes.
+view-group-erase-owned = Estos grupos son tuyos y se quedarían sin propietario: { $title }. Traspásalos o ciérralos antes.
+view-group-request-via = { $name } está en tu grupo «{ $title }».
+
+view-group-pinned-by = Fijado por { $name }
+view-group-pinned-by-you = Fijado por ti
+view-group-pin = Fijar para todos
+view-group-unpin = Desfijar
+view-group-pins-full = Hay tres mensajes fijados. Desfija uno antes
+
+view-group-admitted-by = Le admitió { $name }
+view-group-admitted-by-you = Le admitiste tú
+view-group-offer-message = Escribir
+view-group-offer-message-hint = Envía una solicitud de contacto
+view-group-offer-promote = Hacer administrador
+view-group-offer-demote = Quitar de administrador
+view-group-offer-approve = Admitir
+view-group-offer-reject = Rechazar
+view-group-offer-handover = Hacer propietario…
+view-group-handover-title = ¿Hacer propietario a { $name }?
+view-group-handover-text = { $name } elegirá a los administradores y tú pasarás a ser un miembro más. Solo { $name } podrá devolverte el grupo.
+view-group-handover-button = Hacer propietario
+view-group-offer-block = Bloquear…
+view-group-block-title = ¿Bloquear a { $name }?
+view-group-block-text = Sus mensajes nuevos se ocultarán en todos tus grupos y no podrá escribirte. Aún podrá leer lo que escribas aquí.
+view-group-block-button = Bloquear
+view-group-offer-remove = Eliminar del grupo…
+view-group-remove-title = ¿Eliminar a { $name }?
+view-group-remove-text = No recibirá más mensajes y conservará los que ya tiene. Solo un administrador podrá readmitirle.
+view-group-remove-button = Eliminar
+view-group-offer-purge = Eliminar por spam…
+view-group-purge-title = ¿Eliminar a { $name } por spam?
+view-group-purge-text = Todos sus mensajes se eliminarán para todos los miembros y el enlace que usó dejará de funcionar. Esto no se puede deshacer.
+view-group-purge-button = Eliminar con sus mensajes
+view-group-leave-title = ¿Salir de «{ $title }»?
+view-group-leave-text = Conservarás los mensajes y no recibirás otros nuevos. Solo un administrador podrá readmitirte.
+view-group-leave-button = Salir
+view-group-successor-title = Elige un nuevo propietario
+view-group-successor-text = «{ $title }» necesita un propietario para que puedas salir.
+view-group-successor-button = Traspasar y salir
+view-group-offer-close = Cerrar el grupo…
+view-group-close-title = ¿Cerrar «{ $title }» para todos?
+view-group-close-text = Ya nadie podrá escribir ni unirse. Todos conservarán los mensajes. Esto no se puede deshacer.
+view-group-close-button = Cerrar el grupo
+view-group-offer-continue = Continuar sin el propietario…
+view-group-continue-title = ¿Continuar «{ $title }» en un grupo nuevo?
+view-group-continue-text = Serás el propietario de un grupo nuevo con los mismos ajustes, administradores y miembros. Los mensajes anteriores se quedan en este chat, que remite al nuevo.
+view-group-continue-button = Continuar
+view-group-delete-member = Sus mensajes se borran solo en este dispositivo. Sigues siendo miembro y el chat volverá con el próximo mensaje.
+view-group-delete-invited = La invitación sigue abierta hasta que la rechaces.
+view-group-delete-ended = Sus mensajes se borran solo en este dispositivo.
+view-group-delete-and-leave = Salir y eliminar
+
+view-group-edit = Editar
+view-group-description = Descripción
+view-group-timer = Mensajes temporales
+view-group-link-row = Enlace del grupo
+view-group-link-until = Hasta: { $title }
+view-group-link-title = Enlace a { $title }
+view-group-link-approve = Aprobar a los nuevos miembros
+view-group-link-revoke = Revocar enlace
+view-group-link-copy = Copiar enlace
+view-group-history = Historial para nuevos miembros
+view-group-history-hint = Quienes se unan recibirán lo escrito en los últimos 30 días mientras esto estaba activado, salvo los mensajes temporales.
+view-group-show-all = Mostrar todos
+view-group-view-contact = Ver contacto
+view-group-asks = { $name } pide unirse
+view-group-ask-count = { $count ->
+    [one] { $count } solicitud para unirse
+   *[other] { $count } solicitudes para unirse
+}
+view-group-review = Revisar
+view-group-join-title = ¿Unirse a «{ $title }»?
+view-group-new-hint = Hasta 200 personas

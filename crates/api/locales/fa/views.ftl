@@ -152,7 +152,7 @@ view-file-wait-disk-full = دیسک شما پر است
 view-file-wait-disk-write = نوشتن پرونده ممکن نیست
 view-file-wait-disk-read = خواندن پرونده ممکن نیست
 
-view-group-members = اعضا: { $count }
+view-group-members = { $count } عضو
 view-group-invitation = به این گروه دعوت شده‌اید
 view-group-out = شما در این گروه نیستید
 view-group-exposure = اعضا نام و رله‌های شما را می‌فهمند. بدون ایمنی، عضوی که رله دارد نشانی IP شما را هم می‌فهمد.
@@ -297,3 +297,106 @@ view-protection-too-large = برای داشتن کلید مخصوص بیش از 
 view-protection-old-program = آخرین نسخهٔ شناخته‌شدهٔ torTalk در دستگاه { $name } برای کلید جداگانهٔ هر پیام بیش از حد قدیمی بود. با کلیدی رمزگذاری شده که دستگاه گیرنده آن را چند هفته نگه می‌دارد، حتی اگر پیام حذف شود.
 view-no-key-chains = آخرین نسخهٔ شناخته‌شدهٔ torTalk در دستگاه { $name } کلید پیام‌های ناپدیدشونده را چند هفته نگه می‌دارد.
 view-awaits-prekey = پیام‌های ناپدیدشونده منتظر می‌مانند تا دستگاه { $name } یک بار پاسخ دهد و هر کدام کلید مخصوص خود را بگیرد. سپس برای ارسال آن‌ها torTalk شما باید در حال اجرا باشد.
+
+view-group-declined = { $name } دعوت را رد کرد
+view-group-joined-by-link = { $name } با پیوند به گروه پیوست
+view-group-avatar-removed = { $by } تصویر گروه را برداشت
+view-group-described = { $by } توضیحات را تغییر داد
+view-group-history-on = { $by } تاریخچه را روشن کرد: کسانی که بعداً می‌پیوندند پیام‌های از اینجا به بعد را تا ۳۰ روز می‌گیرند
+view-group-history-off = { $by } تاریخچه را خاموش کرد: کسانی که بعداً می‌پیوندند پیام‌های پیشین را نمی‌گیرند
+view-group-purged = { $by } همهٔ پیام‌های { $name } را حذف کرد
+view-group-closed-by = { $by } به گروه پایان داد
+view-group-continued-by = { $by } این گروه را در گروهی تازه ادامه می‌دهد
+view-group-fold-joined = { $count ->
+    [0] { $name } پیوست
+   *[other] { $name } و { $count } نفر دیگر پیوستند
+}
+view-group-fold-invited = { $count ->
+    [0] { $name } دعوت شد
+   *[other] { $name } و { $count } نفر دیگر دعوت شدند
+}
+view-group-fold-show = نمایش
+view-group-missing = پیام‌هایی هنوز به اینجا نرسیده‌اند
+view-group-you = شما
+view-group-not-contact = مخاطب شما { $name } نیست
+view-group-not-you = شما نیستید
+view-group-any-name = هر کسی می‌تواند هر نامی روی خود بگذارد.
+
+view-group-fact-timer = پیام‌های این گروه { $time } پس از خوانده شدن ناپدید می‌شوند
+view-group-fact-history = کسانی که بعداً می‌پیوندند پیام‌های ۳۰ روز گذشته را می‌گیرند
+view-group-closed = این گروه پایان یافته است
+view-group-continued = این گروه در گفتگویی تازه ادامه دارد.
+view-action-open-successor = باز کردن
+view-group-owner-gone = کلید مالک گم شده است، پس نمی‌توان مدیران را تغییر داد. یک مدیر می‌تواند گروه را در گروهی تازه ادامه دهد.
+view-group-storage-full = این گروه به سقف ذخیره‌سازی خود ({ $limit }) رسیده است، پس پیام تازه پذیرفته نمی‌شود. چند پیام را حذف کنید یا سقف را در تنظیمات بالا ببرید.
+view-group-storage-total = گروه‌های شما به سقف ذخیره‌سازی خود ({ $limit }) رسیده‌اند، پس پیام تازه پذیرفته نمی‌شود. چند پیام را حذف کنید یا سقف را در تنظیمات بالا ببرید.
+view-group-erase-owned = شما مالک این گروه‌ها هستید و آن‌ها بی‌مالک می‌مانند: { $title }. نخست آن‌ها را واگذار کنید یا پایان دهید.
+view-group-request-via = { $name } در گروه «{ $title }» شماست.
+
+view-group-pinned-by = { $name } سنجاق کرد
+view-group-pinned-by-you = شما سنجاق کردید
+view-group-pin = سنجاق کردن برای همه
+view-group-unpin = برداشتن سنجاق
+view-group-pins-full = سه پیام سنجاق شده است. نخست سنجاق یکی را بردارید
+
+view-group-admitted-by = { $name } او را پذیرفت
+view-group-admitted-by-you = شما او را پذیرفتید
+view-group-offer-message = پیام دادن
+view-group-offer-message-hint = درخواست مخاطب می‌فرستد
+view-group-offer-promote = مدیر کردن
+view-group-offer-demote = برداشتن مدیریت
+view-group-offer-approve = پذیرفتن
+view-group-offer-reject = رد کردن
+view-group-offer-handover = مالک کردن…
+view-group-handover-title = { $name } مالک شود؟
+view-group-handover-text = { $name } مدیران را انتخاب خواهد کرد و شما عضو عادی می‌شوید. فقط { $name } می‌تواند گروه را پس بدهد.
+view-group-handover-button = مالک کردن
+view-group-offer-block = مسدود کردن…
+view-group-block-title = { $name } مسدود شود؟
+view-group-block-text = پیام‌های تازه‌اش در همهٔ گروه‌های شما پنهان می‌شود و نمی‌تواند به شما پیام بدهد. همچنان می‌تواند آنچه را اینجا می‌نویسید بخواند.
+view-group-block-button = مسدود کردن
+view-group-offer-remove = حذف از گروه…
+view-group-remove-title = { $name } حذف شود؟
+view-group-remove-text = دیگر پیامی نمی‌گیرد و پیام‌هایی که دارد برایش می‌ماند. فقط یک مدیر می‌تواند او را بازگرداند.
+view-group-remove-button = حذف
+view-group-offer-purge = حذف به‌دلیل هرزنامه…
+view-group-purge-title = { $name } به‌دلیل هرزنامه حذف شود؟
+view-group-purge-text = همهٔ پیام‌هایش برای همهٔ اعضا حذف می‌شود و پیوندی که به کار برده از کار می‌افتد. این کار برگشت‌پذیر نیست.
+view-group-purge-button = حذف عضو و پیام‌ها
+view-group-leave-title = «{ $title }» را ترک می‌کنید؟
+view-group-leave-text = پیام‌ها برایتان می‌ماند و پیام تازه‌ای نمی‌گیرید. فقط یک مدیر می‌تواند شما را بازگرداند.
+view-group-leave-button = ترک
+view-group-successor-title = مالک تازه‌ای انتخاب کنید
+view-group-successor-text = پیش از رفتن شما، «{ $title }» به یک مالک نیاز دارد.
+view-group-successor-button = واگذاری و ترک
+view-group-offer-close = پایان دادن به گروه…
+view-group-close-title = «{ $title }» برای همه پایان یابد؟
+view-group-close-text = دیگر کسی نمی‌تواند بنویسد یا بپیوندد. پیام‌ها برای همه می‌ماند. این کار برگشت‌پذیر نیست.
+view-group-close-button = پایان دادن به گروه
+view-group-offer-continue = ادامه بدون مالک…
+view-group-continue-title = «{ $title }» در گروهی تازه ادامه یابد؟
+view-group-continue-text = شما مالک گروهی تازه با همین تنظیمات، مدیران و اعضا می‌شوید. پیام‌های پیشین در این گفتگو می‌ماند و این گفتگو به گفتگوی تازه ارجاع می‌دهد.
+view-group-continue-button = ادامه
+view-group-delete-member = پیام‌هایش فقط از این دستگاه پاک می‌شود. شما عضو می‌مانید و گفتگو با پیام بعدی برمی‌گردد.
+view-group-delete-invited = دعوت تا وقتی آن را رد نکنید برقرار می‌ماند.
+view-group-delete-ended = پیام‌هایش فقط از این دستگاه پاک می‌شود.
+view-group-delete-and-leave = ترک و حذف
+
+view-group-edit = ویرایش
+view-group-description = توضیحات
+view-group-timer = پیام‌های ناپدیدشونده
+view-group-link-row = پیوند گروه
+view-group-link-until = تا { $title }
+view-group-link-title = پیوند { $title }
+view-group-link-approve = تأیید اعضای تازه
+view-group-link-revoke = لغو پیوند
+view-group-link-copy = کپی پیوند
+view-group-history = تاریخچه برای تازه‌واردان
+view-group-history-hint = کسانی که می‌پیوندند آنچه را در ۳۰ روز گذشته و هنگام روشن بودن این گزینه نوشته شده می‌گیرند، به‌جز پیام‌های ناپدیدشونده.
+view-group-show-all = نمایش همه
+view-group-view-contact = دیدن مخاطب
+view-group-asks = { $name } درخواست پیوستن دارد
+view-group-ask-count = { $count } درخواست پیوستن
+view-group-review = بررسی
+view-group-join-title = به «{ $title }» می‌پیوندید؟
+view-group-new-hint = تا ۲۰۰ نفر

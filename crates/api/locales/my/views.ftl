@@ -149,7 +149,7 @@ view-file-wait-disk-full = သင့်ဒစ်ခ် ပြည့်နေသ�
 view-file-wait-disk-write = ဖိုင်ကို ရေး၍မရပါ
 view-file-wait-disk-read = ဖိုင်ကို ဖတ်၍မရပါ
 
-view-group-members = အဖွဲ့ဝင်- { $count }
+view-group-members = အဖွဲ့ဝင် { $count } ဦး
 view-group-invitation = ဤအဖွဲ့သို့ သင့်ကို ဖိတ်ထားသည်
 view-group-out = သင်သည် ဤအဖွဲ့တွင် မရှိပါ
 view-group-exposure = အဖွဲ့ဝင်များသည် သင့်အမည်နှင့် ရီလေးများကို သိမည်။ လုံခြုံရေး မဖွင့်ထားလျှင် ရီလေးပိုင်သော အဖွဲ့ဝင်သည် သင့် IP လိပ်စာကိုပါ သိမည်။
@@ -294,3 +294,106 @@ view-protection-too-large = သီးသန့်သော့သုံးရန�
 view-protection-old-program = { $name } ၏ နောက်ဆုံးသိထားသော torTalk ဗားရှင်းသည် စာတစ်စောင်လျှင် သော့တစ်ခုသုံးရန် ဟောင်းလွန်းခဲ့သည်။ စာကို ဖျက်လိုက်သော်လည်း လက်ခံသူ၏စက်တွင် ရက်သတ္တပတ်အတော်ကြာ ကျန်နေမည့်သော့ဖြင့် ကုဒ်ဝှက်ထားသည်။
 view-no-key-chains = { $name } ၏ နောက်ဆုံးသိထားသော torTalk ဗားရှင်းသည် ပျောက်ကွယ်မည့်စာများ၏ သော့ကို ရက်သတ္တပတ်အတော်ကြာ သိမ်းထားသည်။
 view-awaits-prekey = စာတစ်စောင်စီ သီးသန့်သော့ရစေရန် ပျောက်ကွယ်မည့်စာများသည် { $name } ၏စက်က တစ်ကြိမ် ပြန်ကြားသည်အထိ စောင့်မည်။ ထို့နောက် ပို့နိုင်ရန် သင့် torTalk ကို ဖွင့်ထားရမည်။
+
+view-group-declined = { $name } က ဖိတ်ကြားချက်ကို ငြင်းခဲ့သည်
+view-group-joined-by-link = { $name } လင့်ခ်ဖြင့် ဝင်လာသည်
+view-group-avatar-removed = { $by } က အဖွဲ့ပုံကို ဖယ်ရှားခဲ့သည်
+view-group-described = { $by } က ဖော်ပြချက်ကို ပြောင်းခဲ့သည်
+view-group-history-on = { $by } က မှတ်တမ်းကို ဖွင့်ခဲ့သည်၊ နောက်မှဝင်သူများသည် ဤနေရာမှစသော စာများကို ရက် ၃၀ အထိ ရရှိမည်
+view-group-history-off = { $by } က မှတ်တမ်းကို ပိတ်ခဲ့သည်၊ နောက်မှဝင်သူများသည် ယခင်စာများကို မရပါ
+view-group-purged = { $by } က { $name } ၏ စာအားလုံးကို ဖျက်ခဲ့သည်
+view-group-closed-by = { $by } က အဖွဲ့ကို အဆုံးသတ်ခဲ့သည်
+view-group-continued-by = { $by } က ဤအဖွဲ့ကို အဖွဲ့သစ်ဖြင့် ဆက်လုပ်သည်
+view-group-fold-joined = { $count ->
+    [0] { $name } ဝင်လာသည်
+   *[other] { $name } နှင့် အခြား { $count } ဦး ဝင်လာသည်
+}
+view-group-fold-invited = { $count ->
+    [0] { $name } ကို ဖိတ်ခဲ့သည်
+   *[other] { $name } နှင့် အခြား { $count } ဦးကို ဖိတ်ခဲ့သည်
+}
+view-group-fold-show = ပြရန်
+view-group-missing = ဤနေရာသို့ စာအချို့ မရောက်သေးပါ
+view-group-you = သင်
+view-group-not-contact = သင့်အဆက်အသွယ် { $name } မဟုတ်ပါ
+view-group-not-you = သင် မဟုတ်ပါ
+view-group-any-name = မည်သူမဆို မည်သည့်အမည်ကိုမဆို သုံးနိုင်သည်။
+
+view-group-fact-timer = ဤအဖွဲ့ရှိ စာများသည် ဖတ်ပြီး { $time } အကြာတွင် ပျောက်ကွယ်မည်
+view-group-fact-history = နောက်မှဝင်သူများသည် နောက်ဆုံး ရက် ၃၀ အတွင်းက စာများကို ရရှိမည်
+view-group-closed = ဤအဖွဲ့ ပြီးဆုံးသွားပြီ
+view-group-continued = ဤအဖွဲ့သည် စကားဝိုင်းအသစ်တွင် ဆက်ရှိနေသည်။
+view-action-open-successor = ဖွင့်ရန်
+view-group-owner-gone = ပိုင်ရှင်၏ သော့ ပျောက်ဆုံးသဖြင့် စီမံသူများကို ပြောင်း၍ မရပါ။ စီမံသူတစ်ဦးက ဤအဖွဲ့ကို အဖွဲ့သစ်ဖြင့် ဆက်လုပ်နိုင်သည်။
+view-group-storage-full = ဤအဖွဲ့၏ သိုလှောင်မှု ကန့်သတ်ချက် { $limit } ပြည့်သွားသဖြင့် စာအသစ်များကို လက်မခံပါ။ အချို့ကို ဖျက်ပါ၊ သို့မဟုတ် ဆက်တင်များတွင် ကန့်သတ်ချက်ကို တိုးပါ။
+view-group-storage-total = သင့်အဖွဲ့များ၏ သိုလှောင်မှု ကန့်သတ်ချက် { $limit } ပြည့်သွားသဖြင့် စာအသစ်များကို လက်မခံပါ။ အချို့ကို ဖျက်ပါ၊ သို့မဟုတ် ဆက်တင်များတွင် ကန့်သတ်ချက်ကို တိုးပါ။
+view-group-erase-owned = သင်ပိုင်သော ဤအဖွဲ့များသည် ပိုင်ရှင်မဲ့ ဖြစ်သွားမည်- { $title }။ ၎င်းတို့ကို အရင် လွှဲပြောင်းပါ သို့မဟုတ် အဆုံးသတ်ပါ။
+view-group-request-via = { $name } သည် သင့် “{ $title }” အဖွဲ့တွင် ရှိသည်။
+
+view-group-pinned-by = { $name } က ပင်ထိုးထားသည်
+view-group-pinned-by-you = သင်က ပင်ထိုးထားသည်
+view-group-pin = လူတိုင်းအတွက် ပင်ထိုးရန်
+view-group-unpin = ပင်ဖြုတ်ရန်
+view-group-pins-full = စာသုံးစောင် ပင်ထိုးထားပြီးဖြစ်သည်။ တစ်စောင်ကို အရင် ပင်ဖြုတ်ပါ
+
+view-group-admitted-by = { $name } က လက်ခံခဲ့သည်
+view-group-admitted-by-you = သင်က လက်ခံခဲ့သည်
+view-group-offer-message = စာပို့ရန်
+view-group-offer-message-hint = အဆက်အသွယ် တောင်းဆိုချက် ပို့မည်
+view-group-offer-promote = စီမံသူ ခန့်ရန်
+view-group-offer-demote = စီမံသူအဖြစ်မှ ရုပ်သိမ်းရန်
+view-group-offer-approve = လက်ခံရန်
+view-group-offer-reject = ငြင်းရန်
+view-group-offer-handover = ပိုင်ရှင်အဖြစ် လွှဲရန်…
+view-group-handover-title = { $name } ကို ပိုင်ရှင်အဖြစ် လွှဲမလား။
+view-group-handover-text = { $name } က စီမံသူများကို ရွေးမည်ဖြစ်ပြီး သင်သည် သာမန်အဖွဲ့ဝင် ဖြစ်သွားမည်။ { $name } ကသာ အဖွဲ့ကို ပြန်လွှဲပေးနိုင်သည်။
+view-group-handover-button = ပိုင်ရှင်အဖြစ် လွှဲရန်
+view-group-offer-block = ပိတ်ဆို့ရန်…
+view-group-block-title = { $name } ကို ပိတ်ဆို့မလား။
+view-group-block-text = သူ့စာအသစ်များကို သင့်အဖွဲ့အားလုံးတွင် ဖျောက်ထားမည်ဖြစ်ပြီး သူက သင့်ထံ စာရေး၍ မရပါ။ ဤနေရာတွင် သင်ရေးသည်များကိုမူ သူ ဖတ်နိုင်သေးသည်။
+view-group-block-button = ပိတ်ဆို့ရန်
+view-group-offer-remove = အဖွဲ့မှ ဖယ်ရှားရန်…
+view-group-remove-title = { $name } ကို ဖယ်ရှားမလား။
+view-group-remove-text = သူ နောက်ထပ်စာများ မရတော့ဘဲ ရပြီးသားစာများ သူ့ထံ ကျန်နေမည်။ စီမံသူကသာ သူ့ကို ပြန်ထည့်ပေးနိုင်သည်။
+view-group-remove-button = ဖယ်ရှားရန်
+view-group-offer-purge = စပမ်းပို့သူအဖြစ် ဖယ်ရှားရန်…
+view-group-purge-title = { $name } ကို စပမ်းပို့သူအဖြစ် ဖယ်ရှားမလား။
+view-group-purge-text = သူ့စာအားလုံးကို အဖွဲ့ဝင်တိုင်းထံမှ ဖျက်မည်ဖြစ်ပြီး သူသုံးခဲ့သော လင့်ခ်လည်း အလုပ်မလုပ်တော့ပါ။ ပြန်ပြင်၍ မရပါ။
+view-group-purge-button = ဖယ်ရှားပြီး ဖျက်ရန်
+view-group-leave-title = “{ $title }” မှ ထွက်မလား။
+view-group-leave-text = စာများ သင့်ထံ ကျန်နေမည်ဖြစ်ပြီး စာအသစ် မရတော့ပါ။ စီမံသူကသာ သင့်ကို ပြန်ထည့်ပေးနိုင်သည်။
+view-group-leave-button = ထွက်ရန်
+view-group-successor-title = ပိုင်ရှင်အသစ် ရွေးပါ
+view-group-successor-text = သင် မထွက်မီ “{ $title }” အတွက် ပိုင်ရှင် လိုသည်။
+view-group-successor-button = လွှဲပြောင်းပြီး ထွက်ရန်
+view-group-offer-close = အဖွဲ့ကို အဆုံးသတ်ရန်…
+view-group-close-title = “{ $title }” ကို လူတိုင်းအတွက် အဆုံးသတ်မလား။
+view-group-close-text = မည်သူမျှ ရေး၍ သို့မဟုတ် ဝင်၍ မရတော့ပါ။ စာများ လူတိုင်းထံ ကျန်နေမည်။ ပြန်ပြင်၍ မရပါ။
+view-group-close-button = အဖွဲ့ကို အဆုံးသတ်ရန်
+view-group-offer-continue = ပိုင်ရှင်မပါဘဲ ဆက်လုပ်ရန်…
+view-group-continue-title = “{ $title }” ကို အဖွဲ့သစ်ဖြင့် ဆက်လုပ်မလား။
+view-group-continue-text = သင်သည် ဆက်တင်၊ စီမံသူနှင့် အဖွဲ့ဝင်များ တူညီသော အဖွဲ့သစ်၏ ပိုင်ရှင် ဖြစ်လာမည်။ ယခင်စာများ ဤစကားဝိုင်းတွင် ကျန်နေမည်ဖြစ်ပြီး ဤစကားဝိုင်းက အသစ်ကို ညွှန်ပြမည်။
+view-group-continue-button = ဆက်လုပ်ရန်
+view-group-delete-member = စာများကို ဤစက်မှသာ ဖျက်မည်။ သင် အဖွဲ့ဝင်အဖြစ် ဆက်ရှိနေပြီး နောက်စာရောက်လျှင် စကားဝိုင်း ပြန်ပေါ်လာမည်။
+view-group-delete-invited = သင် မငြင်းမချင်း ဖိတ်ကြားချက် ဆက်ရှိနေမည်။
+view-group-delete-ended = စာများကို ဤစက်မှသာ ဖျက်မည်။
+view-group-delete-and-leave = ထွက်ပြီး ဖျက်ရန်
+
+view-group-edit = ပြင်ရန်
+view-group-description = ဖော်ပြချက်
+view-group-timer = ပျောက်ကွယ်မည့်စာများ
+view-group-link-row = အဖွဲ့လင့်ခ်
+view-group-link-until = { $title } အထိ
+view-group-link-title = { $title } ၏ လင့်ခ်
+view-group-link-approve = အဖွဲ့ဝင်သစ်များကို အတည်ပြုရန်
+view-group-link-revoke = လင့်ခ်ကို ရုပ်သိမ်းရန်
+view-group-link-copy = လင့်ခ် ကူးယူရန်
+view-group-history = အဖွဲ့ဝင်သစ်များအတွက် မှတ်တမ်း
+view-group-history-hint = ဝင်လာသူများသည် နောက်ဆုံး ရက် ၃၀ အတွင်း ဤဆက်တင် ဖွင့်ထားစဉ် ရေးခဲ့သည်များကို ရရှိမည်။ ပျောက်ကွယ်မည့်စာများ မပါဝင်ပါ။
+view-group-show-all = အားလုံး ပြရန်
+view-group-view-contact = အဆက်အသွယ်ကို ကြည့်ရန်
+view-group-asks = { $name } က ဝင်ခွင့်တောင်းနေသည်
+view-group-ask-count = ဝင်ခွင့်တောင်းဆိုချက် { $count } ခု
+view-group-review = စိစစ်ရန်
+view-group-join-title = “{ $title }” သို့ ဝင်မလား။
+view-group-new-hint = လူ ၂၀၀ အထိ

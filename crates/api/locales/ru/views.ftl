@@ -159,7 +159,12 @@ view-file-wait-disk-full = Ваш диск заполнен
 view-file-wait-disk-write = Не удаётся записать файл
 view-file-wait-disk-read = Не удаётся прочитать файл
 
-view-group-members = Участников: { $count }
+view-group-members = { $count ->
+    [one] { $count } участник
+    [few] { $count } участника
+    [many] { $count } участников
+   *[other] { $count } участника
+}
 view-group-invitation = Вас пригласили в эту группу
 view-group-out = Вы не состоите в этой группе
 view-group-exposure = Участники узнают ваше имя и ваши релеи. Без режима «Защита» участник, владеющий релеем, узнает и ваш IP-адрес.
@@ -304,3 +309,117 @@ view-protection-too-large = Слишком велико для отдельно�
 view-protection-old-program = Последняя известная версия torTalk у контакта { $name } была слишком старой для отдельных ключей. Зашифровано ключом, который хранится на устройстве получателя несколько недель, даже если сообщение удалено.
 view-no-key-chains = Последняя известная версия torTalk у контакта { $name } хранит ключ исчезающих сообщений несколько недель.
 view-awaits-prekey = Исчезающие сообщения ждут одного ответа от устройства контакта { $name }, чтобы каждое получило отдельный ключ. Затем для их отправки ваш torTalk должен быть запущен.
+
+view-group-declined = { $name } отклоняет приглашение
+view-group-joined-by-link = { $name } вступает по ссылке
+view-group-avatar-removed = { $by } удаляет изображение группы
+view-group-described = { $by } меняет описание
+view-group-history-on = { $by } включает историю: сообщения с этого места 30 дней доступны тем, кто вступит позже
+view-group-history-off = { $by } выключает историю: вступившие позже не получат прежних сообщений
+view-group-purged = { $by } удаляет все сообщения участника { $name }
+view-group-closed-by = { $by } закрывает группу
+view-group-continued-by = { $by } продолжает эту группу в новой
+view-group-fold-joined = { $count ->
+    [0] { $name } теперь в группе
+    [one] { $name } и ещё { $count } человек теперь в группе
+    [few] { $name } и ещё { $count } человека теперь в группе
+    [many] { $name } и ещё { $count } человек теперь в группе
+   *[other] { $name } и ещё { $count } человека теперь в группе
+}
+view-group-fold-invited = { $count ->
+    [0] { $name } получает приглашение
+    [one] Приглашены { $name } и ещё { $count } человек
+    [few] Приглашены { $name } и ещё { $count } человека
+    [many] Приглашены { $name } и ещё { $count } человек
+   *[other] Приглашены { $name } и ещё { $count } человека
+}
+view-group-fold-show = Показать
+view-group-missing = Некоторые сообщения сюда ещё не дошли
+view-group-you = Вы
+view-group-not-contact = Это не ваш контакт { $name }
+view-group-not-you = Это не вы
+view-group-any-name = Кто угодно может выбрать любое имя.
+
+view-group-fact-timer = Сообщения в этой группе исчезают после прочтения, срок: { $time }
+view-group-fact-history = Вступившие позже получат сообщения за последние 30 дней
+view-group-closed = Эта группа закрыта
+view-group-continued = Эта группа продолжается в новом чате.
+view-action-open-successor = Открыть
+view-group-owner-gone = Ключ владельца утерян, поэтому сменить администраторов нельзя. Администратор может продолжить группу в новой.
+view-group-storage-full = Эта группа достигла лимита хранилища ({ $limit }), поэтому новые сообщения не принимаются. Удалите часть сообщений или увеличьте лимит в настройках.
+view-group-storage-total = Ваши группы достигли лимита хранилища ({ $limit }), поэтому новые сообщения не принимаются. Удалите часть сообщений или увеличьте лимит в настройках.
+view-group-erase-owned = Эти группы принадлежат вам и останутся без владельца: { $title }. Сначала передайте или закройте их.
+view-group-request-via = { $name } состоит в вашей группе «{ $title }».
+
+view-group-pinned-by = Закреплено участником { $name }
+view-group-pinned-by-you = Закреплено вами
+view-group-pin = Закрепить для всех
+view-group-unpin = Открепить
+view-group-pins-full = Закреплено три сообщения. Сначала открепите одно
+
+view-group-admitted-by = Вступление одобрено участником { $name }
+view-group-admitted-by-you = Вступление одобрено вами
+view-group-offer-message = Написать
+view-group-offer-message-hint = Отправит запрос на добавление в контакты
+view-group-offer-promote = Назначить администратором
+view-group-offer-demote = Снять с должности администратора
+view-group-offer-approve = Принять
+view-group-offer-reject = Отклонить
+view-group-offer-handover = Сделать владельцем…
+view-group-handover-title = Сделать участника { $name } владельцем?
+view-group-handover-text = { $name } будет назначать администраторов, а вы станете обычным участником. Вернуть группу сможет только { $name }.
+view-group-handover-button = Сделать владельцем
+view-group-offer-block = Заблокировать…
+view-group-block-title = Заблокировать участника { $name }?
+view-group-block-text = Новые сообщения этого человека будут скрыты во всех ваших группах, и он не сможет вам писать. Он по-прежнему сможет читать то, что вы пишете здесь.
+view-group-block-button = Заблокировать
+view-group-offer-remove = Исключить из группы…
+view-group-remove-title = Исключить участника { $name }?
+view-group-remove-text = Этот человек перестанет получать сообщения, но сохранит уже полученные. Вернуть его сможет только администратор.
+view-group-remove-button = Исключить
+view-group-offer-purge = Исключить за спам…
+view-group-purge-title = Исключить участника { $name } за спам?
+view-group-purge-text = Все сообщения этого человека будут удалены у всех участников, а ссылка, по которой он вступил, перестанет работать. Это нельзя отменить.
+view-group-purge-button = Исключить и удалить
+view-group-leave-title = Покинуть группу «{ $title }»?
+view-group-leave-text = Сообщения останутся у вас, но новые приходить не будут. Вернуть вас сможет только администратор.
+view-group-leave-button = Покинуть
+view-group-successor-title = Выберите нового владельца
+view-group-successor-text = Чтобы вы могли выйти, группе «{ $title }» нужен владелец.
+view-group-successor-button = Передать и покинуть
+view-group-offer-close = Закрыть группу…
+view-group-close-title = Закрыть группу «{ $title }» для всех?
+view-group-close-text = Никто больше не сможет писать или вступать. Сообщения останутся у всех. Это нельзя отменить.
+view-group-close-button = Закрыть группу
+view-group-offer-continue = Продолжить без владельца…
+view-group-continue-title = Продолжить «{ $title }» в новой группе?
+view-group-continue-text = Вы станете владельцем новой группы с теми же настройками, администраторами и участниками. Прежние сообщения останутся в этом чате, а он будет указывать на новый.
+view-group-continue-button = Продолжить
+view-group-delete-member = Сообщения стираются только на этом устройстве. Вы остаётесь участником, и чат вернётся со следующим сообщением.
+view-group-delete-invited = Приглашение действует, пока вы его не отклоните.
+view-group-delete-ended = Сообщения стираются только на этом устройстве.
+view-group-delete-and-leave = Покинуть и удалить
+
+view-group-edit = Изменить
+view-group-description = Описание
+view-group-timer = Исчезающие сообщения
+view-group-link-row = Ссылка на группу
+view-group-link-until = До: { $title }
+view-group-link-title = Ссылка на группу { $title }
+view-group-link-approve = Одобрять новых участников
+view-group-link-revoke = Отозвать ссылку
+view-group-link-copy = Копировать ссылку
+view-group-history = История для новых участников
+view-group-history-hint = Вступившие получают написанное за последние 30 дней, пока эта настройка была включена, кроме исчезающих сообщений.
+view-group-show-all = Показать всех
+view-group-view-contact = Открыть контакт
+view-group-asks = { $name } просит принять в группу
+view-group-ask-count = { $count ->
+    [one] { $count } запрос на вступление
+    [few] { $count } запроса на вступление
+    [many] { $count } запросов на вступление
+   *[other] { $count } запроса на вступление
+}
+view-group-review = Рассмотреть
+view-group-join-title = Вступить в группу «{ $title }»?
+view-group-new-hint = До 200 человек

@@ -149,7 +149,7 @@ view-file-wait-disk-full = 你的磁盘已满
 view-file-wait-disk-write = 无法写入文件
 view-file-wait-disk-read = 无法读取文件
 
-view-group-members = 成员：{ $count }
+view-group-members = { $count } 位成员
 view-group-invitation = 你受邀加入此群组
 view-group-out = 你不在此群组中
 view-group-exposure = 成员会得知你的名字和中继。未开启防护时，运行中继的成员还会得知你的 IP 地址。
@@ -294,3 +294,106 @@ view-protection-too-large = 消息过大，无法使用单独的密钥。加密�
 view-protection-old-program = { $name } 最近已知的 torTalk 版本过旧，不支持每条消息使用单独的密钥。加密所用的密钥会在接收方的设备上保留数周，即使消息已被删除。
 view-no-key-chains = { $name } 最近已知的 torTalk 版本会将限时消息的密钥保留数周。
 view-awaits-prekey = 限时消息会等到 { $name } 的设备应答一次后再发送，以便每条消息都有单独的密钥。之后本设备上的 torTalk 必须处于运行状态才能发送。
+
+view-group-declined = { $name } 拒绝了邀请
+view-group-joined-by-link = { $name } 通过链接加入
+view-group-avatar-removed = { $by } 移除了群组头像
+view-group-described = { $by } 更改了简介
+view-group-history-on = { $by } 开启了历史消息：从此处起的消息会在 30 天内提供给之后加入的人
+view-group-history-off = { $by } 关闭了历史消息：之后加入的人不会收到更早的消息
+view-group-purged = { $by } 删除了 { $name } 的所有消息
+view-group-closed-by = { $by } 结束了群组
+view-group-continued-by = { $by } 在新群组中延续此群组
+view-group-fold-joined = { $count ->
+    [0] { $name } 已加入
+   *[other] { $name } 和另外 { $count } 人已加入
+}
+view-group-fold-invited = { $count ->
+    [0] { $name } 已受邀
+   *[other] { $name } 和另外 { $count } 人已受邀
+}
+view-group-fold-show = 显示
+view-group-missing = 此处有消息尚未到达
+view-group-you = 你
+view-group-not-contact = 不是你的联系人 { $name }
+view-group-not-you = 不是你本人
+view-group-any-name = 任何人都可以使用任何名字。
+
+view-group-fact-timer = 此群组的消息会在阅读 { $time }后消失
+view-group-fact-history = 之后加入的人会收到最近 30 天的消息
+view-group-closed = 此群组已结束
+view-group-continued = 此群组在新的聊天中延续。
+view-action-open-successor = 打开
+view-group-owner-gone = 群主的密钥已丢失，因此无法更改管理员。管理员可以在新群组中延续此群组。
+view-group-storage-full = 此群组已达到 { $limit } 的存储上限，因此不再接收新消息。请删除一些消息，或在设置中提高上限。
+view-group-storage-total = 你的群组总共已达到 { $limit } 的存储上限，因此不再接收新消息。请删除一些消息，或在设置中提高上限。
+view-group-erase-owned = 你是以下群组的群主，它们将没有群主：{ $title }。请先转让或结束这些群组。
+view-group-request-via = { $name } 在你的群组“{ $title }”中。
+
+view-group-pinned-by = 由 { $name } 置顶
+view-group-pinned-by-you = 由你置顶
+view-group-pin = 为所有人置顶
+view-group-unpin = 取消置顶
+view-group-pins-full = 已置顶三条消息。请先取消一条
+
+view-group-admitted-by = 由 { $name } 批准加入
+view-group-admitted-by-you = 由你批准加入
+view-group-offer-message = 发消息
+view-group-offer-message-hint = 会发送联系人请求
+view-group-offer-promote = 设为管理员
+view-group-offer-demote = 取消管理员身份
+view-group-offer-approve = 批准
+view-group-offer-reject = 拒绝
+view-group-offer-handover = 转让群主…
+view-group-handover-title = 要将群主转让给 { $name } 吗？
+view-group-handover-text = 管理员将由 { $name } 指定，你会成为普通成员。只有 { $name } 能把群组转让回来。
+view-group-handover-button = 转让群主
+view-group-offer-block = 屏蔽…
+view-group-block-title = 要屏蔽 { $name } 吗？
+view-group-block-text = 对方的新消息会在你的所有群组中隐藏，对方也不能给你发消息。对方仍能看到你在这里写的内容。
+view-group-block-button = 屏蔽
+view-group-offer-remove = 从群组中移除…
+view-group-remove-title = 要移除 { $name } 吗？
+view-group-remove-text = 对方不会再收到消息，已有的消息会保留。只有管理员能让其重新加入。
+view-group-remove-button = 移除
+view-group-offer-purge = 因垃圾消息移除…
+view-group-purge-title = 要因垃圾消息移除 { $name } 吗？
+view-group-purge-text = 将为所有成员删除对方的全部消息，对方使用的链接也会失效。此操作无法撤销。
+view-group-purge-button = 移除并删除
+view-group-leave-title = 要退出“{ $title }”吗？
+view-group-leave-text = 已有的消息会保留，但你不会再收到新消息。只有管理员能让你重新加入。
+view-group-leave-button = 退出
+view-group-successor-title = 选择新群主
+view-group-successor-text = “{ $title }”需要有群主，你才能退出。
+view-group-successor-button = 转让并退出
+view-group-offer-close = 结束群组…
+view-group-close-title = 要为所有人结束“{ $title }”吗？
+view-group-close-text = 任何人都不能再发言或加入。所有人的消息都会保留。此操作无法撤销。
+view-group-close-button = 结束群组
+view-group-offer-continue = 在没有群主的情况下延续…
+view-group-continue-title = 要在新群组中延续“{ $title }”吗？
+view-group-continue-text = 你会成为新群组的群主，设置、管理员和成员都不变。之前的消息留在此聊天中，此聊天会指向新的聊天。
+view-group-continue-button = 延续
+view-group-delete-member = 消息只会从本设备上清除。你仍是成员，有新消息时聊天会重新出现。
+view-group-delete-invited = 在你拒绝之前，邀请一直有效。
+view-group-delete-ended = 消息只会从本设备上清除。
+view-group-delete-and-leave = 退出并删除
+
+view-group-edit = 编辑
+view-group-description = 简介
+view-group-timer = 限时消息
+view-group-link-row = 群组链接
+view-group-link-until = 有效期至 { $title }
+view-group-link-title = { $title } 的链接
+view-group-link-approve = 新成员需批准
+view-group-link-revoke = 撤销链接
+view-group-link-copy = 复制链接
+view-group-history = 向新成员提供历史消息
+view-group-history-hint = 加入的人会收到最近 30 天内、此选项开启期间所写的消息，限时消息除外。
+view-group-show-all = 显示全部
+view-group-view-contact = 查看联系人
+view-group-asks = { $name } 申请加入
+view-group-ask-count = { $count } 个加入申请
+view-group-review = 查看
+view-group-join-title = 要加入“{ $title }”吗？
+view-group-new-hint = 最多 200 人
