@@ -78,6 +78,8 @@ pub(crate) struct GroupFile {
     author: IdentityKey,
     origin: tortalk_groups::Origin,
     is_timed: bool,
+    /// True if a limit of storage keeps it from being fetched automatically.
+    is_held_back: bool,
 }
 
 impl core::fmt::Debug for GroupFile {

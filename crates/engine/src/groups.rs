@@ -8,6 +8,7 @@ mod names;
 mod offers;
 mod pins;
 mod requests;
+mod room;
 mod views;
 
 use std::sync::Arc;
@@ -41,7 +42,13 @@ impl<D: Driver> Engine<D> {
     }
 
     pub(crate) fn groups_deadline(&self, now: MonoMillis) -> MonoMillis {
-        if self.core.mesh.has_packet_news() { now } else { self.core.groups.deadline() }
+        // A new limit, or the clearing of a long chat, makes room outside a batch.
+        let has_new_room = || self.groups_with_new_room().is_ok_and(|found| !found.is_empty());
+        if self.core.mesh.has_packet_news() || has_new_room() {
+            now
+        } else {
+            self.core.groups.deadline()
+        }
     }
 
     pub(crate) fn queue_for_groups(&self, batch: &mut Batch<D>, writes: &[Write]) {
@@ -79,6 +86,7 @@ impl<D: Driver> Engine<D> {
             }
             groups.keep_up(host);
         })?;
+        self.use_new_room(batch)?;
         self.follow_file_news(batch)?;
         if self.core.groups.needs_card() {
             self.refresh_member_card(batch)?;

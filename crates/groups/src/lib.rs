@@ -43,6 +43,7 @@ mod peer;
 mod purging;
 mod readers;
 mod receiving;
+mod refused;
 mod selection;
 mod sending;
 mod sets;

@@ -18,6 +18,7 @@ use crate::changes::Change;
 use crate::db::Db;
 use crate::error::{StoreError, sql};
 use crate::evidence::Proofs;
+use crate::group_usage::Tally;
 use crate::ids::{NO_ROW, Tag};
 use crate::messages::{Direction, MessageRow, message_columns};
 use crate::reads::column_of_limit;
@@ -267,6 +268,7 @@ impl Store {
     // req: ATT-09
     pub(crate) fn delete_attachment(&mut self, row: i64) -> Result<(), StoreError> {
         if let Some(name) = self.db.attachment_name(row)? {
+            self.db.tally_file(row, Tally::Subtract)?;
             self.db.execute("DELETE FROM attachment WHERE message = ?1", [row])?;
             self.changes.push(Change::File(name));
         }
@@ -280,10 +282,12 @@ impl Store {
     ) -> Result<(), StoreError> {
         let Some(before) = self.db.attachment_name(row)? else { return Ok(()) };
         let sealed = self.seal_attachment(row, record);
+        self.db.tally_file(row, Tally::Subtract)?;
         self.db.execute(
             "UPDATE attachment SET name = ?2, pending = ?3, sealed = ?4 WHERE message = ?1",
             (row, record.name.0, record.is_pending(), sealed),
         )?;
+        self.db.tally_file(row, Tally::Add)?;
         self.changes.extend([before, record.name].map(Change::File));
         if record.role == Role::Sender && !record.is_pending() {
             self.end_offer(row)?;

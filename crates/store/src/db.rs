@@ -11,6 +11,7 @@ use tortalk_model::entropy::Entropy;
 use tortalk_sqlite::SqliteError;
 
 use crate::error::{StoreError, sql};
+use crate::group_usage::UsageCache;
 use crate::ids::IdKey;
 use crate::rows;
 use crate::sealed_column::{ColumnAad, Table};
@@ -25,6 +26,7 @@ pub(crate) struct Db {
     people: RefCell<PersonCache>,
     /// Cache of the last proof stored or read. Neighbouring evidence usually shares it.
     pub(crate) last_proof: RefCell<Option<SharedProof>>,
+    pub(crate) usage: RefCell<UsageCache>,
 }
 
 /// A proof shared by several pieces of evidence.
@@ -43,7 +45,8 @@ struct PersonCache {
 impl Db {
     pub(crate) fn new(connection: Connection, key: ProfileKey) -> Self {
         let ids = IdKey::derive(&key);
-        Self { connection, key, ids, people: RefCell::default(), last_proof: RefCell::default() }
+        let (people, last_proof, usage) = Default::default();
+        Self { connection, key, ids, people, last_proof, usage }
     }
 
     /// Switches to the stored key for ids, which exists once the profile key has been changed.
@@ -203,6 +206,7 @@ impl Db {
     pub(crate) fn clear_caches(&self) {
         self.people.replace(PersonCache::default());
         self.last_proof.replace(None);
+        self.usage.take();
     }
 
     fn remember(&self, identity: IdentityKey, number: i64) {

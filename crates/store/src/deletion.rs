@@ -9,6 +9,7 @@ use tortalk_seal::BodyType;
 use crate::actions::OWN_ON;
 use crate::changes::Change;
 use crate::error::StoreError;
+use crate::group_usage::Tally;
 use crate::messages::{Direction, Fixed, MessageRow, message_columns};
 use crate::store::Store;
 
@@ -101,6 +102,7 @@ impl Store {
             }
         }
         self.db.execute("DELETE FROM timer WHERE message = ?1", [row])?;
+        self.db.tally_message(row, Tally::Subtract)?;
         self.db.execute("DELETE FROM message WHERE id = ?1", [row])?;
         self.db.execute("UPDATE nonce SET bytes = zeroblob(24) WHERE message = ?1", [row])?;
         Ok(())

@@ -8,6 +8,7 @@ use tortalk_records::{Annotations, GroupPart, GroupWrite, IncomingMessage, Party
 use zeroize::Zeroizing;
 
 use crate::error::sql;
+use crate::group_usage::Tally;
 use crate::ids::{NO_ROW, Tag};
 use crate::messages::{Fixed, MessageRow, OpenedRow, message_columns};
 use crate::positions::TAIL;
@@ -85,6 +86,7 @@ impl Store {
 
     fn put_group_record(&mut self, key: &[u8], value: &[u8]) -> Result<(), StoreError> {
         let tag = record_tag(&self.db.key, key);
+        self.db.tally_record(key, &tag, Tally::Subtract)?;
         if value.is_empty() {
             return self.db.execute("DELETE FROM group_record WHERE tag = ?1", [tag]).map(drop);
         }
@@ -92,7 +94,8 @@ impl Store {
         let sealed = record_aad(&tag).seal(&self.db.key, &mut *self.entropy, &plaintext);
         let put = "INSERT INTO group_record (tag, sealed) VALUES (?1, ?2)
                    ON CONFLICT (tag) DO UPDATE SET sealed = excluded.sealed";
-        self.db.execute(put, (tag, sealed)).map(drop)
+        self.db.execute(put, (tag, sealed))?;
+        self.db.tally_record(key, &tag, Tally::Add)
     }
 
     fn put_group_message(

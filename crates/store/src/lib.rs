@@ -18,6 +18,7 @@
 //! - `conversations`, `actions`, `timers`, `deletion`: settings, reactions and edits,
 //!   disappearing messages, and erasure
 //! - `attachments`: the state of each message's file
+//! - `groups`, `group_usage`: the rows of groups, and the space that they take
 //! - `evidence`: delivery evidence, with deduplicated proofs
 //! - `history`, `timeline`, `search`: user queries
 //! - `order`, `positions`: the position of a message in its conversation
@@ -46,6 +47,7 @@ mod error;
 mod evidence;
 #[cfg(fuzzing)]
 pub mod fuzzing;
+mod group_usage;
 mod groups;
 mod history;
 mod ids;
@@ -75,6 +77,7 @@ pub use changes::Change;
 pub use chat_state::{ChatState, StoredNotice};
 pub use drive::LeftOnDrive;
 pub use error::StoreError;
+pub use group_usage::GroupUsage;
 pub use history::{HistoryEntry, Rows, is_late};
 pub use ids::ID_PREFIX_BYTES;
 pub use messages::Direction;

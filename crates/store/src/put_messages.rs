@@ -6,6 +6,7 @@ use tortalk_seal::{Body, BodyKind, BodyType, stored_fields};
 
 use crate::changes::Change;
 use crate::error::StoreError;
+use crate::group_usage::Tally;
 use crate::ids::ALIAS;
 use crate::messages::{
     Direction, Fixed, MessageRow, OpenedRow, delivery_aad, incoming_aad, message_aad,
@@ -180,6 +181,7 @@ impl Store {
              VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7)",
             (row, conversation, direction as i64, is_shown, number, place, sealed),
         )?;
+        self.db.tally_message(row, Tally::Add)?;
         self.db.execute("INSERT INTO nonce (message, bytes) VALUES (?1, ?2)", (row, nonce))?;
         self.db.put_id(&id, direction as i64, row)?;
         if body_type == BodyType::TIMED
@@ -205,7 +207,9 @@ impl Store {
         let plaintext = message.plaintext()?;
         let (nonce, sealed) = aad.seal_detached(&self.db.key, &mut *self.entropy, &plaintext);
         let update = "UPDATE message SET number = ?2, sealed = ?3 WHERE id = ?1";
+        self.db.tally_message(old.row, Tally::Subtract)?;
         self.db.execute(update, (old.row, number, sealed))?;
+        self.db.tally_message(old.row, Tally::Add)?;
         self.db.execute("UPDATE nonce SET bytes = ?2 WHERE message = ?1", (old.row, nonce))?;
         Ok(())
     }

@@ -162,6 +162,7 @@ impl Store {
             RESTORED,
             PROOFS_DELETED_UP_TO,
             crate::drive::ON_DRIVE,
+            crate::group_usage::FULL_GROUPS,
         ] {
             let sealed = meta(&self.db, name)?;
             let opens = sealed.is_none_or(|sealed| {

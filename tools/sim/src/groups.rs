@@ -38,6 +38,12 @@ pub enum Act {
     Timer(u32),
     /// Writes a text.
     Write,
+    /// Writes a text of 20 KiB.
+    WriteLong,
+    /// Sets their limits of storage in KiB, for the group and for all groups.
+    Limits(u64, u64),
+    /// Checks the id of the first notice in their chat.
+    Notice(Option<&'static str>),
     /// Sends a file of this many chunks, which then counts as their last text. 0 is inline.
     Attach(u64),
     /// Starts or resumes the other person's last file.

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use tortalk_model::{IdentityKey, MonoMillis};
+use tortalk_records::{Attachment, SEALED_PIECE_BYTES};
 
 const MIB: u64 = 1024 * 1024;
 const DAY: Duration = Duration::from_secs(24 * 3600);
@@ -58,6 +59,11 @@ impl DailyBudget {
         }
         fits
     }
+}
+
+/// Returns the space that a whole file takes in the profile.
+pub(super) fn sealed_bytes(record: &Attachment) -> u64 {
+    u64::from(record.layout.pieces()) * SEALED_PIECE_BYTES as u64
 }
 
 #[cfg(test)]

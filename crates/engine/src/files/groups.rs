@@ -12,6 +12,7 @@ use tortalk_model::{IdentityKey, UnixMillis};
 use tortalk_records::{Attachment, ContactStatus, FileStatus, PacketRoute};
 use tortalk_store::{StoreError, StoredFile};
 
+use super::budget::sealed_bytes;
 use super::inputs::next_report;
 use crate::batch::Batch;
 use crate::conversations::refused;
@@ -161,7 +162,23 @@ impl<D: Driver> Engine<D> {
             author: part.author,
             origin: origin.unwrap_or_default(),
             is_timed: file.is_timed,
+            // A failure to read is reported when the download is about to start.
+            is_held_back: self.is_held_back(file).unwrap_or(false),
         })
+    }
+
+    /// Returns true if a file is from a member who is not a contact, and its group has no room for
+    /// it. The limits are on the files that are stored, so neither time nor a new key adds to them.
+    pub(super) fn is_held_back(&self, file: &StoredFile) -> Result<bool, StoreError> {
+        let is_contact = |author| {
+            self.core
+                .mesh
+                .contact(author)
+                .is_some_and(|one| one.standing == ContactStatus::Accepted)
+        };
+        Ok(file.record.status == FileStatus::Undecided
+            && file.group.as_ref().is_some_and(|part| !is_contact(&part.author))
+            && self.exceeded_file_limit(&file.party, sealed_bytes(&file.record))?.is_some())
     }
 
     /// Returns true if the record now asks for an upload.

@@ -168,6 +168,12 @@ impl<D: Driver> Engine<D> {
             }
             _ => {}
         }
+        // Other files may have taken the room since the service was given this one.
+        // req: GRP-67
+        if event == TransferEvent::Started && self.is_held_back(&file)? {
+            self.transfers.renew(name);
+            return Ok(());
+        }
         let record = &mut file.record;
         let held = record.held;
         let is_cancelled = record.their_state() == Some(&ReportState::Cancelled);

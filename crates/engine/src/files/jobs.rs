@@ -15,6 +15,7 @@ use tortalk_model::{IdentityKey, MessageId};
 use tortalk_records::{FileStatus, StorageName};
 use tortalk_store::{Change, StoreError};
 
+use super::budget::{AutoDownload, sealed_bytes};
 use super::{FileJob, Progress, Route, Support, TransferUpdate};
 use crate::{Driver, Engine};
 
@@ -32,7 +33,7 @@ pub(crate) struct JobTable {
     pub(super) hints: Vec<TransferUpdate>,
     /// The whole files of groups that have a job only so that members can fetch them, oldest first.
     served: VecDeque<StorageName>,
-    /// The files that the current batch has added to those, or taken from them.
+    /// The files whose jobs the current batch has changed without changing their records.
     touched: Vec<StorageName>,
 }
 
@@ -44,6 +45,8 @@ struct Tracked {
     is_large: bool,
     /// The time of the upload and the expiry, if the user's file in a group is at a relay.
     blob: Option<(UnixMillis, UnixMillis)>,
+    /// The space that it needs, if it is small enough to be fetched automatically but has no room.
+    held_back: Option<u64>,
 }
 
 #[derive(Default)]
@@ -82,6 +85,16 @@ impl JobTable {
         }
     }
 
+    /// Gives the service a file's job again after the commit.
+    pub(super) fn renew(&mut self, name: StorageName) {
+        self.touched.push(name);
+    }
+
+    /// Returns the bytes of the smallest file in a group that a limit of storage has held back.
+    pub(crate) fn smallest_held_back(&self, group: &IdentityKey) -> Option<u64> {
+        self.jobs.values().filter(|job| job.party == *group).filter_map(|job| job.held_back).min()
+    }
+
     /// Returns the user's files in groups that are at a relay, by the time of upload and expiry.
     pub(super) fn blobs(&self) -> BTreeSet<((UnixMillis, UnixMillis), StorageName)> {
         self.jobs.iter().filter_map(|(name, job)| Some((job.blob?, *name))).collect()
@@ -109,9 +122,20 @@ impl JobTable {
         entry.large_jobs += usize::from(is_large);
         let blob = super::groups::blob_of(&job.record);
         let progress = self.remove(name).and_then(|before| before.progress);
+        let is_held_back = job.group.as_ref().is_some_and(|file| file.is_held_back)
+            && job.record.layout.size() <= AutoDownload::default().local_bytes;
+        let held_back = is_held_back.then(|| sealed_bytes(&job.record));
         self.jobs.insert(
             name,
-            Tracked { party, message_id, role: job.record.role, progress, is_large, blob },
+            Tracked {
+                party,
+                message_id,
+                role: job.record.role,
+                progress,
+                is_large,
+                blob,
+                held_back,
+            },
         );
     }
 

@@ -230,4 +230,8 @@ impl<D: Driver> Host for GroupHost<'_, D> {
     fn accept_contact(&mut self, identity: IdentityKey) {
         self.run(Command::AcceptRequest { identity, name: String::new() });
     }
+
+    fn reserve_room(&mut self, group: &IdentityKey, _: &IdentityKey, _: usize) -> bool {
+        self.attempt(|engine, batch| engine.admit_content(batch, group)).unwrap_or(false)
+    }
 }

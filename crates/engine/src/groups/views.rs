@@ -141,6 +141,7 @@ impl<D: Driver> Engine<D> {
             ),
             (group.applicants().next().is_some(), Severity::Neutral, "view-group-requests"),
         ];
+        view.notices.extend(self.storage_notice(&group.id()));
         view.notices.extend(
             notices
                 .into_iter()

@@ -8,6 +8,7 @@ mod consent;
 mod damage;
 mod deletion;
 mod envelopes;
+mod group_usage;
 mod history;
 mod key_chains;
 mod lifecycle;

@@ -4,6 +4,7 @@ mod checks;
 mod files;
 mod hostile;
 pub(crate) mod stage;
+mod storage;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -124,6 +125,8 @@ impl World {
             Act::Delivered(count, total) => self.check_delivered(device, (count, total)),
             Act::Gaps(count) => self.check_gaps(device, count),
             Act::Sees(state) => self.check_file(device, other, state),
+            Act::Limits(group, total) => self.limit_storage(device, [group, total]),
+            Act::Notice(id) => self.check_notice(device, id),
             Act::Blobs(count, pieces) => {
                 self.check_equal(device, self.transfers.blob_counts(), (count, pieces))
             }
@@ -221,6 +224,7 @@ impl World {
             Act::PauseFile => Request::PauseFile { id: file },
             Act::CancelFile => Request::CancelFile { id: file },
             Act::RemoveFile => Request::RemoveFile { id: file },
+            Act::WriteLong => Request::Send { to: group, text: format!("{text:.<20480}") },
             Act::Reply => Request::Reply { id, text },
             Act::React => {
                 Request::React { id, emoji: (*self.net.pick(&["👍", "🌍", ""])).to_owned() }

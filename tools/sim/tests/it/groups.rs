@@ -4,6 +4,7 @@ mod files;
 mod joining;
 mod newcomers;
 mod organising;
+mod storage;
 
 use tortalk_api::protocol::GroupAction::{
     Accept, Add, Decline, Demote, Handover, Leave, Promote, Remove,

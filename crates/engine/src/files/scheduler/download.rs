@@ -6,14 +6,13 @@ use std::sync::Arc;
 use tortalk_api::protocol::{FileRoute, FileWait};
 use tortalk_files::ReportState;
 use tortalk_model::{Backoff, MonoMillis};
-use tortalk_records::{FileStatus, SEALED_PIECE_BYTES};
+use tortalk_records::FileStatus;
 use tortalk_wire::FileStopReason;
 
 use super::holders::Holders;
 use super::task::{Basis, CHECKPOINT_INTERVAL, Conditions, Next, Retry, Task, UNREACHABLE};
 use super::{Action, Failure, Feedback, LinkScope, Source};
-use crate::files::budget::AutoDownload;
-use crate::files::budget::DailyBudget;
+use crate::files::budget::{AutoDownload, DailyBudget, sealed_bytes};
 use crate::files::{FileJob, Progress, Support, TransferEvent};
 
 /// After a link has closed, the missing pieces are reported this much later: after a quick
@@ -360,7 +359,7 @@ fn admit(
     let (layout, auto) = (job.record.layout, conditions.options.auto);
     let is_local = matches!(conditions.link, Some((_, LinkScope::Local)));
     let limit = match &job.group {
-        Some(file) if !conditions.route.cards.contains_key(&file.author) => 0,
+        Some(file) if file.is_held_back || !conditions.route.cards.contains_key(&file.author) => 0,
         // The user has asked for what the drive holds. The daily allowance still applies.
         _ if download.drive.is_some() && auto != AutoDownload::OFF => u64::MAX,
         _ if download.holders.as_ref().is_some_and(|all| all.is_awaited)
@@ -375,5 +374,5 @@ fn admit(
     if conditions.route.support == Support::NotAContact || layout.size() > limit {
         return false;
     }
-    budget.take(job.party, u64::from(layout.pieces()) * SEALED_PIECE_BYTES as u64, conditions.now)
+    budget.take(job.party, sealed_bytes(&job.record), conditions.now)
 }

@@ -147,7 +147,12 @@ fn in_group(change: impl FnOnce(&mut Attachment, &[RelayAddress])) -> Scheduler 
         &MailboxSecret::from_seed([2; 32]),
     );
     route.cards.insert(PEER, Arc::new(card.unwrap()));
-    job.group = Some(GroupFile { author: PEER, origin: Default::default(), is_timed: false });
+    job.group = Some(GroupFile {
+        author: PEER,
+        origin: Default::default(),
+        is_timed: false,
+        is_held_back: false,
+    });
     (job.record.is_in_group, job.record.role) = (true, Role::Recipient);
     change(&mut job.record, &route.their_relays);
     let mut scheduler = Scheduler::new(START);
