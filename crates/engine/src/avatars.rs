@@ -13,8 +13,8 @@ use crate::conversations::refused;
 use crate::requests::PlanError;
 use crate::{Driver, Engine};
 
-/// Hues that are told apart at one lightness, in the order of the colour wheel.
-const HUES: [u16; 9] = [25, 65, 105, 145, 185, 225, 265, 305, 345];
+/// Hues that are told apart at one lightness, without the muddy ones after orange.
+const HUES: [u16; 12] = [5, 28, 52, 140, 165, 190, 215, 240, 265, 290, 315, 340];
 
 impl<D: Driver> Engine<D> {
     pub(crate) fn read_avatar(&mut self, who: &str) -> Result<Response, PlanError> {
@@ -32,10 +32,6 @@ impl<D: Driver> Engine<D> {
         chats: &mut [(IdentityKey, ChatSummary)],
     ) -> Result<(), StoreError> {
         let revisions = BTreeMap::from_iter(self.core.store.avatar_revisions()?);
-        let mut chats = Vec::from_iter(chats);
-        // In the order of their creation, so that a new chat changes no other's colour.
-        chats.sort_by_key(|(_, chat)| chat.id);
-        let mut uses = [0; HUES.len()];
         for (party, chat) in chats {
             let group = self.core.groups.get(party).filter(|group| group.avatar().is_some());
             chat.avatar = match group.map(Group::state) {
@@ -43,7 +39,7 @@ impl<D: Driver> Engine<D> {
                 None if chat.standing != ChatStanding::Accepted => None,
                 None => revisions.get(party).map(u64::to_string),
             };
-            chat.hue = (*party != NOTE_TO_SELF).then(|| choose_hue(&mut uses, party));
+            chat.hue = (*party != NOTE_TO_SELF).then(|| hue_of(party));
         }
         Ok(())
     }
@@ -62,25 +58,25 @@ pub(crate) fn picture_of(data: &str) -> Result<Vec<u8>, PlanError> {
     })
 }
 
-/// Takes the least used hue, and of those one with the least used neighbours.
-fn choose_hue(uses: &mut [usize; HUES.len()], party: &IdentityKey) -> u16 {
-    let (count, first) = (HUES.len(), usize::from(party.as_bytes()[0]));
-    let cost = |at: &usize| (uses[*at], uses[(at + 1) % count] + uses[(at + count - 1) % count]);
-    let best = (first..first + count).map(|at| at % count).min_by_key(cost).unwrap_or_default();
-    uses[best] += 1;
-    HUES[best]
+/// Returns the hue of a person or a group, which is the same on every screen and every device. The
+/// apps compute the same one for somebody who is only nearby: FNV-1a of the digits, with a mix.
+pub(crate) fn hue_of(identity: &IdentityKey) -> u16 {
+    let hash = identity.to_string().bytes().fold(0xCBF2_9CE4_8422_2325_u64, |hash, byte| {
+        (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01B3)
+    });
+    let hash = (hash ^ (hash >> 32)).wrapping_mul(0x9E37_79B9_7F4A_7C15);
+    HUES[(hash >> 48) as usize % HUES.len()]
 }
 
 #[cfg(test)]
 mod tests {
+    use std::collections::BTreeSet;
+
     use super::*;
 
     #[test]
-    fn nine_chats_differ_and_three_are_far_apart() {
-        let (mut uses, alike) = ([0; HUES.len()], IdentityKey::from_bytes([3; 32]));
-        let mut hues = HUES.map(|_| choose_hue(&mut uses, &alike));
-        assert_eq!(hues[..3], [145, 225, 305]);
-        hues.sort_unstable();
-        assert_eq!(hues, HUES);
+    fn keys_spread_over_all_hues() {
+        let hues = (0..100).map(|byte| hue_of(&IdentityKey::from_bytes([byte; 32])));
+        assert_eq!(BTreeSet::from_iter(hues), HUES.into());
     }
 }

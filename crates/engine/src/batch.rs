@@ -250,7 +250,10 @@ impl<D: Driver> Engine<D> {
         if !ready.writes.is_empty() {
             self.begin(batch)?;
         }
+        self.follow_edited_mentions(&ready.writes)?;
         self.driver.apply(&mut self.core.store, &mut ready)?;
+        self.core.appearances.record_writes(&ready.writes);
+        self.gaps.record_writes(&ready.writes);
         self.views.record_output(&ready);
         self.places.record_output(&ready);
         self.store_notices(batch, &ready.events)?;

@@ -251,8 +251,7 @@ impl<D: Driver> Engine<D> {
         entry: &TimelineEntry,
     ) -> Result<TimelineItem, StoreError> {
         let mut item = self.render_item(entry)?;
-        item.message.text = item.message.text.as_deref().map(preview);
-        crate::markup::add_markup(&mut item);
+        crate::markup::shorten(&mut item);
         // Only the evidence shows whether the recipient or a carrier has taken it.
         if item.message.peers.is_some() {
             item.message.evidence = self.evidence_lines(&entry.message)?;

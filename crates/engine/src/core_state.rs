@@ -9,6 +9,7 @@ use tortalk_model::{IdentityKey, InstanceId, MonoMillis, Now};
 use tortalk_store::{Store, StoreError};
 
 use crate::contacts::ContactCache;
+use crate::groups::Appearances;
 use crate::render::stranger_name;
 use crate::state::EngineHealth;
 
@@ -23,6 +24,7 @@ pub struct Core {
     pub(crate) links: BTreeMap<LinkId, LinkPeer>,
     /// Loaded lazily.
     pub(crate) contacts: Option<ContactCache>,
+    pub(crate) appearances: Appearances,
     pub(crate) state: EngineHealth,
 }
 
@@ -91,10 +93,13 @@ impl Core {
         if self.state.is_stale() { Vec::new() } else { self.mesh.clocks(now) }
     }
 
-    /// Returns a contact's local name, or a prefix of the identity for a stranger.
+    /// Returns a contact's local name, a member's marked name, or a prefix of the identity for a stranger.
     pub fn name_of(&mut self, identity: &IdentityKey) -> Result<String, StoreError> {
         if let Some(group) = self.groups.get(identity) {
             return Ok(group.state().name.clone());
+        }
+        if let Some(name) = self.fellow_name(identity) {
+            return Ok(name);
         }
         let name = self.contact(identity)?.map(|contact| contact.name.clone());
         Ok(name.unwrap_or_else(|| stranger_name(identity)))

@@ -11,13 +11,13 @@ use tortalk_store::{Store, StoreError};
 use tortalk_wire::ByeReason;
 
 use crate::files::JobTable;
-use crate::groups::CatchingUp;
+use crate::groups::{Appearances, CatchingUp};
 use crate::query_queue::{ClientId, PendingQuery, QueryQueue};
 use crate::restore::RestoreState;
 use crate::rotation::KeySchedule;
 use crate::state::EngineHealth;
 use crate::tor_status::TorReplayState;
-use crate::views::{Appearances, Places, Reactions, ViewChanges};
+use crate::views::{Gaps, Places, Reactions, UnreadMentions, ViewChanges};
 use crate::{Core, Driver};
 
 /// A node's protocol state machine and store, run by the driver `D`.
@@ -51,7 +51,8 @@ pub struct Engine<D: Driver> {
     pub(crate) places: Places,
     pub(crate) reactions: Reactions,
     pub(crate) catching_up: CatchingUp,
-    pub(crate) appearances: Appearances,
+    pub(crate) gaps: Gaps,
+    pub(crate) unread_mentions: UnreadMentions,
 }
 
 impl<D: Driver> Engine<D> {
@@ -75,8 +76,19 @@ impl<D: Driver> Engine<D> {
         }
         let groups = crate::groups::load(&store, &keyring)?;
         let (links, state) = (BTreeMap::new(), EngineHealth::new());
+        let (contacts, appearances) = (None, Appearances::default());
         Ok(Self {
-            core: Core { mesh, groups, store, keyring, config, links, contacts: None, state },
+            core: Core {
+                mesh,
+                groups,
+                store,
+                keyring,
+                config,
+                links,
+                contacts,
+                appearances,
+                state,
+            },
             driver,
             entropy,
             last_request: 0,
@@ -95,7 +107,8 @@ impl<D: Driver> Engine<D> {
             places: Places::default(),
             reactions: Reactions::default(),
             catching_up: CatchingUp::new(now.mono),
-            appearances: Appearances::default(),
+            gaps: Gaps::default(),
+            unread_mentions: UnreadMentions::default(),
         })
     }
 

@@ -1,9 +1,14 @@
 //! Runs the groups beside the state machine, in the same transaction.
 
+mod appearances;
 mod catching_up;
+mod faces;
 mod host;
 mod items;
 mod joining;
+mod lines;
+mod mention_input;
+mod mentions;
 mod names;
 mod offers;
 mod pins;
@@ -24,8 +29,10 @@ use tortalk_store::{Change, Store, StoreError};
 
 use crate::{Batch, Driver, Engine};
 
+pub(crate) use appearances::{Appearances, Look};
 pub(crate) use catching_up::CatchingUp;
 pub(crate) use joining::{describe_link, link_title};
+pub(crate) use mentions::replace;
 pub(crate) use requests::answer;
 
 pub(crate) fn load(store: &Store, keyring: &Keyring) -> Result<Groups, StoreError> {

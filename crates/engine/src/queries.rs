@@ -377,10 +377,10 @@ impl<D: Driver> Engine<D> {
         let mut entries = match search {
             None if is_everywhere => self.core.store.timeline_everywhere(rows, limit)?,
             None => self.core.store.timeline(with.as_ref(), rows, limit)?,
-            Some(words) if is_everywhere => {
-                self.core.store.search_everywhere(words, rows, limit)?
+            Some(words) if with.is_none() && !is_everywhere => {
+                self.core.store.search_timeline(words, None, rows, limit)?
             }
-            Some(words) => self.core.store.search_timeline(words, with.as_ref(), rows, limit)?,
+            Some(words) => self.search_with_mentions(words, with.as_ref(), rows, limit)?,
         };
         // Truncate at the end where the next page begins.
         let forward = rows.is_forward();

@@ -184,8 +184,11 @@ impl<D: Driver> Engine<D> {
     }
 
     fn contact_context_with(&self, unread: BTreeMap<IdentityKey, u64>) -> ContactContext {
+        let members = self.core.groups.cards().keys();
+        let listed = members.filter(|one| self.core.mesh.contact(one).is_some());
         ContactContext {
             unread,
+            names: listed.filter_map(|one| Some((*one, self.core.fellow_name(one)?))).collect(),
             linked: self.core.nearby().into_iter().map(|person| person.identity).collect(),
             now: self.driver.now().wall,
         }
@@ -257,6 +260,8 @@ fn evidence_line(evidence: &Evidence, recipient: &IdentityKey) -> EvidenceLine {
 /// Data that is shown with contacts but not stored in them.
 struct ContactContext {
     unread: BTreeMap<IdentityKey, u64>,
+    /// The names of members who were added or blocked without one.
+    names: BTreeMap<IdentityKey, String>,
     linked: BTreeSet<IdentityKey>,
     now: UnixMillis,
 }
@@ -293,7 +298,7 @@ pub(crate) fn is_tombstone(contact: &Contact) -> bool {
 fn render_contact(contact: &Contact, around: &ContactContext) -> ContactLine {
     ContactLine {
         identity: contact.identity.to_string(),
-        name: contact.name.clone(),
+        name: around.names.get(&contact.identity).unwrap_or(&contact.name).clone(),
         standing: match contact.standing {
             ContactStatus::Accepted => "accepted",
             ContactStatus::Blocked | ContactStatus::Unwanted => "blocked",

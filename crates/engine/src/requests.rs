@@ -178,7 +178,11 @@ impl<D: Driver> Engine<D> {
                     self.apply_implied_consent()?;
                 }
                 let invite = resolve::full_invite(address);
-                Command::AddContact { identity, name: name.clone(), invite, text: text.clone() }
+                let name = match name.trim() {
+                    "" => self.name_for_new_contact(&identity),
+                    _ => name.clone(),
+                };
+                Command::AddContact { identity, name, invite, text: text.clone() }
             }
             Request::OpenInvite => self.plan_open_invite()?,
             Request::CloseInvite { invite } => self.plan_close_invite(invite)?,
@@ -292,7 +296,10 @@ impl<D: Driver> Engine<D> {
             self.core.nearby().into_iter().map(|person| person.identity).collect();
         others.extend(self.core.store.requests()?.iter().map(|request| request.identity));
         others.extend(self.core.groups.cards().keys());
-        let found = resolve::resolve(who, self.core.contacts()?, &others);
+        let found = match resolve::resolve(who, self.core.contacts()?, &others) {
+            Err(ResolveError::Unknown(_)) => self.resolve_fellow(who),
+            found => found,
+        };
         let is_group = found.as_ref().is_ok_and(|found| self.core.groups.get(found).is_some());
         Ok(if is_group { Err(ResolveError::Unknown(who.to_owned())) } else { found })
     }

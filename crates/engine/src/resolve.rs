@@ -122,7 +122,7 @@ fn unknown(who: &str) -> ResolveError {
     }
 }
 
-fn ambiguous(who: &str, found: &[IdentityKey]) -> ResolveError {
+pub(crate) fn ambiguous(who: &str, found: &[IdentityKey]) -> ResolveError {
     let mut names: Vec<String> = found
         .iter()
         .take(CANDIDATES_MAX)

@@ -3,7 +3,11 @@
 //! After startup the history texts are loaded into memory incrementally. An earlier search would
 //! have to decrypt every message and would block all other work.
 
+use std::collections::BTreeSet;
+
 use tortalk_api::protocol::{MediaSection, Request};
+use tortalk_model::IdentityKey;
+use tortalk_store::{Rows, StoreError, TimelineEntry};
 
 use crate::{Driver, Engine};
 
@@ -16,6 +20,21 @@ impl<D: Driver> Engine<D> {
                 | Request::Timeline { search: Some(_), .. }
                 | Request::Media { section: MediaSection::Links, .. }
         ) && self.core.store.is_reading_texts()
+    }
+
+    /// Searches one chat or all. A mention is found by the name that it shows.
+    pub(crate) fn search_with_mentions(
+        &self,
+        words: &str,
+        chat: Option<&IdentityKey>,
+        rows: Rows,
+        limit: usize,
+    ) -> Result<Vec<TimelineEntry>, StoreError> {
+        let groups = self.core.groups.iter().filter(|one| chat.is_none_or(|id| *id == one.id()));
+        let people = groups.flat_map(|one| one.people().copied().chain([self.core.mesh.me()]));
+        let people = BTreeSet::from_iter(people).into_iter();
+        let names = Vec::from_iter(people.map(|one| (one, self.member_name(&one))));
+        self.core.store.search_with_names(words, &names, chat, rows, limit)
     }
 
     /// True if [`Self::do_background_work`] has something to do.

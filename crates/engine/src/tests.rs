@@ -4,9 +4,13 @@
 mod chat_list;
 mod conversations;
 mod driver;
+mod faces;
 mod files;
+mod group_lines;
+mod hikers;
 mod history;
 mod keys;
+mod mentions;
 mod names;
 mod views;
 

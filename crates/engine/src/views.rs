@@ -6,6 +6,7 @@ mod chats;
 mod delays;
 mod drafts;
 mod facts;
+mod gaps;
 mod messages;
 mod namesakes;
 mod notices;
@@ -14,6 +15,7 @@ mod places;
 mod protection;
 mod readers;
 mod status;
+mod unread_mentions;
 
 #[cfg(test)]
 mod tests;
@@ -27,11 +29,12 @@ use crate::requests::PlanError;
 use crate::{Driver, Engine, QueryError};
 
 pub(crate) use changes::ViewChanges;
-pub(crate) use namesakes::Appearances;
+pub(crate) use gaps::Gaps;
 pub(crate) use notices::CLAIMED_NOTE;
 pub(crate) use notifications::Reactions;
 pub(crate) use places::Places;
 pub(crate) use protection::protection_line;
+pub(crate) use unread_mentions::UnreadMentions;
 
 impl<D: Driver> Engine<D> {
     /// Answers the request `chat_view`. Call it between batches.

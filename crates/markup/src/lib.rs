@@ -7,6 +7,7 @@
 
 pub mod emoji;
 pub mod links;
+pub mod mentions;
 mod styles;
 
 pub use styles::{Run, Style, Styled};

@@ -52,7 +52,7 @@ pub struct Styled {
 }
 
 #[derive(Clone, Copy)]
-enum Kind {
+pub(crate) enum Kind {
     Bold,
     Italic,
     Strike,
@@ -60,10 +60,10 @@ enum Kind {
 }
 
 /// The bytes that open and close one style.
-struct Pair {
-    kind: Kind,
-    open: Range<usize>,
-    close: Range<usize>,
+pub(crate) struct Pair {
+    pub(crate) kind: Kind,
+    pub(crate) open: Range<usize>,
+    pub(crate) close: Range<usize>,
 }
 
 impl Styled {
@@ -104,7 +104,7 @@ fn link_at(links: &[Link], at: usize) -> Option<usize> {
     links.get(index)?.range.contains(&at).then_some(index)
 }
 
-fn find_pairs(source: &str) -> Vec<Pair> {
+pub(crate) fn find_pairs(source: &str) -> Vec<Pair> {
     let mut pairs = Vec::new();
     if !source.contains(['*', '_', '~', '`']) {
         return pairs;

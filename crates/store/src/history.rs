@@ -353,7 +353,7 @@ impl Store {
         limit: usize,
     ) -> Result<Vec<TimelineEntry>, StoreError> {
         let Some(whose) = self.scope_of(contact)? else { return Ok(Vec::new()) };
-        self.search_in(whose, words, rows, limit)
+        self.search_in(whose, &SearchQuery::parse(words), rows, limit)
     }
 
     /// Like [`Store::search_timeline`] without a contact, but including groups.
@@ -366,33 +366,50 @@ impl Store {
         rows: Rows,
         limit: usize,
     ) -> Result<Vec<TimelineEntry>, StoreError> {
-        self.search_in(Scope::All, words, rows, limit)
+        self.search_with_names(words, &[], None, rows, limit)
+    }
+
+    /// Searches one conversation, or else all, including groups. An identity in a text is also
+    /// found by the name that `names` gives it.
+    ///
+    /// # Errors
+    /// See [`Store::history`].
+    pub fn search_with_names(
+        &self,
+        words: &str,
+        names: &[(IdentityKey, String)],
+        party: Option<&IdentityKey>,
+        rows: Rows,
+        limit: usize,
+    ) -> Result<Vec<TimelineEntry>, StoreError> {
+        let whose = if party.is_some() { self.scope_of(party)? } else { Some(Scope::All) };
+        let Some(whose) = whose else { return Ok(Vec::new()) };
+        self.search_in(whose, &SearchQuery::parse(words).with_names(names), rows, limit)
     }
 
     fn search_in(
         &self,
         whose: Scope,
-        words: &str,
+        words: &SearchQuery,
         rows: Rows,
         limit: usize,
     ) -> Result<Vec<TimelineEntry>, StoreError> {
-        let words = SearchQuery::parse(words);
         if words.is_empty() || limit == 0 {
             return Ok(Vec::new());
         }
         if !self.index.is_complete() {
-            return self.search_on_disk(&words, whose, rows, limit);
+            return self.search_on_disk(words, whose, rows, limit);
         }
         match whose {
             Scope::Person(person) if rows.after.is_none() => {
-                self.search_conversation(&words, person, rows, limit)
+                self.search_conversation(words, person, rows, limit)
             }
             whose => {
                 let (before, after) = rows.columns();
                 let groups = self.db.rows(crate::groups::ALL, [], |row| row.get(0))?;
                 let wanted =
                     |row, person| after < row && row < before && whose.includes(person, &groups);
-                let found = self.index.find(&words, wanted);
+                let found = self.index.find(words, wanted);
                 let page: Vec<i64> = if rows.is_forward() {
                     let all: Vec<i64> = found.collect();
                     all[all.len().saturating_sub(limit)..].to_vec()

@@ -69,6 +69,7 @@ mod search;
 mod store;
 mod timeline;
 mod timers;
+mod unread;
 mod upgrade;
 pub mod vault;
 

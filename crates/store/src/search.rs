@@ -15,6 +15,7 @@
 
 use std::collections::BTreeMap;
 
+use tortalk_model::IdentityKey;
 use tortalk_textnorm::{composed, is_unspaced, letters};
 use zeroize::Zeroizing;
 
@@ -54,8 +55,13 @@ pub(crate) struct IndexEntry {
     pub(crate) person: i64,
 }
 
-/// A search query: words as produced by [`normalise`], longest first.
-pub(crate) struct SearchQuery(Vec<Zeroizing<String>>);
+/// A search query.
+pub(crate) struct SearchQuery {
+    /// The words as produced by [`normalise`], longest first.
+    words: Vec<Zeroizing<String>>,
+    /// The normalised names that contain one of the words, by the digits that stand for them.
+    names: BTreeMap<String, Zeroizing<String>>,
+}
 
 impl SearchQuery {
     pub(crate) fn parse(query: &str) -> Self {
@@ -63,12 +69,23 @@ impl SearchQuery {
             query.split_whitespace().map(normalise).filter(|word| !word.is_empty()).collect();
         // The longest word is usually the rarest.
         words.sort_by_key(|word| std::cmp::Reverse(word.len()));
-        Self(words)
+        Self { words, names: BTreeMap::new() }
+    }
+
+    /// Also finds an identity in a text by its name. Names change, so they are not indexed.
+    pub(crate) fn with_names(mut self, names: &[(IdentityKey, String)]) -> Self {
+        for (person, name) in names {
+            let name = normalise(name);
+            if self.words.iter().any(|word| name.contains(word.as_str())) {
+                self.names.insert(person.to_string(), name);
+            }
+        }
+        self
     }
 
     /// Returns true if the query had no letter or digit.
     pub(crate) const fn is_empty(&self) -> bool {
-        self.0.is_empty()
+        self.words.is_empty()
     }
 
     /// Returns true if `text` contains all the words.
@@ -77,7 +94,13 @@ impl SearchQuery {
     }
 
     fn matches_normalised(&self, text: &str) -> bool {
-        self.0.iter().all(|word| text.contains(word.as_str()))
+        const DIGITS: usize = 2 * IdentityKey::LEN;
+        let is_in_name = |word: &str| {
+            let identities = text.split(' ').filter(|one| one.len() == DIGITS);
+            identities.filter_map(|one| self.names.get(one)).any(|name| name.contains(word))
+        };
+        let may_name = !self.names.is_empty() && text.len() > DIGITS;
+        self.words.iter().all(|word| text.contains(word.as_str()) || may_name && is_in_name(word))
     }
 }
 

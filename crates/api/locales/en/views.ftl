@@ -329,6 +329,42 @@ view-group-not-contact = Not your contact { $name }
 view-group-not-you = Not you
 view-group-any-name = Anyone can choose any name.
 
+## Lines about a change that the user has made
+
+view-group-you-created = You created the group “{ $title }”
+view-group-you-invited = You invited { $name }
+view-group-you-removed = You removed { $name }
+view-group-you-purged = You deleted all messages of { $name }
+view-group-you-promoted = You made { $name } an admin
+view-group-you-demoted = You dismissed { $name } as admin
+view-group-you-handed-over = You made { $name } the owner
+view-group-you-renamed = You renamed the group to “{ $title }”
+view-group-you-changed-avatar = You changed the group’s picture
+view-group-you-removed-avatar = You removed the group’s picture
+view-group-you-described = You changed the description
+view-group-you-history-on = You turned on history: people who join later get the messages from here on, for 30 days
+view-group-you-history-off = You turned off history: people who join later get no earlier messages
+view-group-you-closed = You ended the group
+view-group-you-continued = You carry this group on in a new one
+view-group-you-deleted = You deleted this message
+
+## Lines about the user
+
+view-group-invited-you = { $by } invited you
+view-group-joined-you = You joined
+view-group-joined-by-link-you = You joined by link
+view-group-left-you = You left
+view-group-declined-you = You declined the invitation
+view-group-removed-you = { $by } removed you
+view-group-purged-you = { $by } deleted all your messages
+view-group-promoted-you = You are now an admin
+view-group-demoted-you = You are no longer an admin
+view-group-new-owner-you = You are now the owner
+view-group-succeeded-you = You have a new key
+view-group-key-retired-you = Your earlier key is no longer used
+view-group-undone-removal-you = Your removal is void. You lack what was written without you
+view-group-undone-admission-you = Your invitation is void
+
 ## The state of a group
 
 view-group-fact-timer = Messages in this group disappear { $time } after they are read

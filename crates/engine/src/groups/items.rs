@@ -13,7 +13,7 @@ use tortalk_model::IdentityKey;
 use tortalk_records::{ContactStatus, GroupPart};
 use tortalk_store::{LeftOnDrive, StoreError, TimelineEntry};
 
-use crate::conversations::{NO_DEADLINE, preview};
+use crate::conversations::NO_DEADLINE;
 use crate::{Driver, Engine};
 
 /// Where a waiting message is. The later one is named, because it is known to have left.
@@ -34,7 +34,6 @@ impl<D: Driver> Engine<D> {
         let (party, author, line) =
             (&entry.message.contact, self.author(&part.author), Line::of(part));
         (item.author, item.mentions_me) = (Some(part.author.to_string()), self.mentions_me(entry));
-        item.message.text = item.message.text.take().map(|text| self.show_mentions(party, &text));
         if let Some(line) = &line {
             item.message.text = None;
             item.kind = match line.kind {
@@ -42,6 +41,11 @@ impl<D: Driver> Engine<D> {
                 LineKind::Blocked | LineKind::Unsupported => ContentKind::Unsupported,
                 _ => ContentKind::Notice,
             };
+        }
+        if item.kind == ContentKind::Notice {
+            // A line shows only the time of its change.
+            (item.message.sent_at, item.message.late) =
+                (item.message.sent_at.min(item.message.stored_at), false);
         }
         let transfer = entry.attachment.as_ref().filter(|record| !record.is_inline);
         // After a restore, the user fetches their own file like any reader.
@@ -65,9 +69,9 @@ impl<D: Driver> Engine<D> {
                 tortalk_mesh::Read::annotations(&self.core.store, &target.message_id)?.group;
             view.quoted = quoted.map(|part| self.author(&part.author));
             quote.direction = view.quoted.as_ref().map(direction);
-            quote.text =
-                target.content.text().map(|text| preview(&self.show_mentions(party, text)));
         }
+        let notice = line.as_ref().filter(|_| item.kind == ContentKind::Notice);
+        view.line = notice.map(|line| self.line_view(party, line));
         view.placeholder = match line {
             Some(line) => Some(self.line_text(&line, &part.author)),
             None => entry.annotations.deleted.then(|| Text::new("view-deleted")),
@@ -104,12 +108,6 @@ impl<D: Driver> Engine<D> {
         let until = group.and_then(|group| group.check_post(&post, Some(part)).ok());
         offer.until = until.flatten().map(|at| at.0);
         until.is_some()
-    }
-
-    pub(crate) fn mentions_me(&self, entry: &TimelineEntry) -> bool {
-        let is_mention = |text: &str| text.contains(&format!("@{}", self.core.mesh.me()));
-        entry.annotations.group.as_ref().is_some_and(|part| !self.is_me(&part.author))
-            && entry.content.text().is_some_and(is_mention)
     }
 
     /// Returns the group and the event of an own message.
@@ -202,10 +200,10 @@ impl<D: Driver> Engine<D> {
     }
 
     fn author(&self, person: &IdentityKey) -> Author {
-        let mut author = Author::default();
-        author.is_me = self.is_me(person);
+        let (mut author, marked) = (Author::default(), self.core.marked(person, ""));
+        (author.is_me, author.face) = (self.is_me(person), Some(Box::new(marked.face)));
         if !author.is_me {
-            (author.identity, author.name) = (person.to_string(), self.member_name(person));
+            (author.identity, author.name) = (person.to_string(), marked.plain);
         }
         author
     }
@@ -230,61 +228,6 @@ impl<D: Driver> Engine<D> {
             shown.authors.push(author);
         }
         view.reactions = by_emoji.into_values().collect();
-    }
-
-    fn line_text(&self, line: &Line, author: &IdentityKey) -> Text {
-        let id = match line.kind {
-            LineKind::Requested => {
-                return Text::new("view-group-requested")
-                    .with("name", self.applicant_name(&line.subject, &line.value));
-            }
-            LineKind::Created => "view-group-created",
-            LineKind::Invited => "view-group-invited",
-            LineKind::Joined => "view-group-joined",
-            LineKind::Left => "view-group-left",
-            LineKind::Removed => "view-group-removed",
-            LineKind::Promoted => "view-group-promoted",
-            LineKind::Demoted => "view-group-demoted",
-            LineKind::Owner => "view-group-new-owner",
-            LineKind::Renamed => "view-group-renamed",
-            LineKind::Avatar => "view-group-avatar",
-            LineKind::Timer if line.value == "0" => "view-timer-unset",
-            LineKind::Timer => "view-timer-set",
-            LineKind::AnnouncementsOn => "view-group-announcements-on",
-            LineKind::AnnouncementsOff => "view-group-announcements-off",
-            LineKind::Succeeded => "view-group-succeeded",
-            LineKind::RemovalUndone => "view-group-undone-removal",
-            LineKind::AdmissionUndone => "view-group-undone-admission",
-            LineKind::NameUndone => "view-group-undone-name",
-            LineKind::TimerUndone => "view-group-undone-timer",
-            LineKind::Undone => "view-group-undone",
-            LineKind::KeyRetired => "view-group-key-retired",
-            LineKind::DeletedBy => "view-group-deleted-by",
-            LineKind::Blocked => "view-group-blocked",
-            LineKind::Unsupported => "view-newer-version",
-            LineKind::Gap => "view-group-gap",
-            LineKind::UnknownChange => "view-group-unknown-change",
-            LineKind::Declined => "view-group-declined",
-            LineKind::JoinedByLink => "view-group-joined-by-link",
-            LineKind::AvatarRemoved => "view-group-avatar-removed",
-            LineKind::Described => "view-group-described",
-            LineKind::HistoryOn => "view-group-history-on",
-            LineKind::HistoryOff => "view-group-history-off",
-            LineKind::Purged => "view-group-purged",
-            LineKind::Closed => "view-group-closed-by",
-            LineKind::Continued => "view-group-continued-by",
-            LineKind::TimerStated => "view-group-fact-timer",
-            LineKind::HistoryStated => "view-group-fact-history",
-        };
-        let text = Text::new(id)
-            .with("name", self.member_name(&line.subject))
-            .with("by", self.member_name(author));
-        match line.kind {
-            LineKind::Timer | LineKind::TimerStated => {
-                text.with("time", line.value.parse::<u32>().unwrap_or(0))
-            }
-            _ => text.with("title", &*line.value),
-        }
     }
 }
 

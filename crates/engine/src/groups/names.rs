@@ -1,15 +1,14 @@
-//! The names of groups and members: showing them, resolving them, and mentions.
+//! Resolves the selectors of groups and members.
 
 use tortalk_api::protocol::{ErrorKind, GROUP_PREFIX};
 use tortalk_groups::Standing;
 use tortalk_model::IdentityKey;
 
+use super::faces::{DIGITS, without_tildes};
 use crate::conversations::refused;
 use crate::requests::PlanError;
+use crate::resolve::{ResolveError, ambiguous};
 use crate::{Driver, Engine};
-
-/// The digits of an identity that are shown, and the fewest that select one.
-const DIGITS: usize = 8;
 
 impl<D: Driver> Engine<D> {
     /// Returns true if the selector of a conversation means a group, whatever a contact is named.
@@ -49,17 +48,13 @@ impl<D: Driver> Engine<D> {
         only(found.iter().map(|group| group.id()), wanted, "group")
     }
 
-    pub(super) fn resolve_member(
+    pub(crate) fn resolve_member(
         &self,
         group: &IdentityKey,
         who: &str,
     ) -> Result<IdentityKey, PlanError> {
-        let wanted = who.trim();
-        let is_named = |one: &IdentityKey| {
-            is_meant(wanted, one, self.plain_name(one))
-                || is_meant(wanted, one, &self.member_name(one))
-        };
-        only(self.people_of(group).filter(is_named), wanted, "person in this group")
+        let found = self.select(who, self.people_of(group).map(|one| (one, "")));
+        only(found.into_iter(), who.trim(), "person in this group")
     }
 
     /// Like [`Self::resolve_member`], but also finds a person who is no longer in the group.
@@ -68,49 +63,9 @@ impl<D: Driver> Engine<D> {
         group: &IdentityKey,
         who: &str,
     ) -> Result<IdentityKey, PlanError> {
-        let (wanted, group) = (who.trim(), self.core.groups.get(group));
-        let all = group.into_iter().flat_map(tortalk_groups::Group::people).copied();
-        only(
-            all.filter(|one| is_meant(wanted, one, self.plain_name(one))),
-            wanted,
-            "person in this group",
-        )
-    }
-
-    /// Returns a contact's name. Anybody else has chosen theirs, so their identity goes with it.
-    pub(crate) fn member_name(&self, person: &IdentityKey) -> String {
-        let is_known = self.contact_name(person).is_some() || self.is_me(person);
-        match self.plain_name(person) {
-            name if is_known && !name.is_empty() => name.to_owned(),
-            name => quoted(name, person),
-        }
-    }
-
-    /// Returns a person's name with its marks. `claimed` is their name if no card of theirs is stored.
-    pub(crate) fn face(&self, person: &IdentityKey, claimed: &str) -> tortalk_api::protocol::Face {
-        let mut face = tortalk_api::protocol::Face::default();
-        (face.name, face.is_contact) =
-            (self.applicant_name(person, claimed), self.contact_name(person).is_some());
-        face
-    }
-
-    pub(crate) fn complete_mention(
-        &self,
-        group: &str,
-        _text: &str,
-        _cursor: usize,
-    ) -> Result<tortalk_api::protocol::Response, PlanError> {
-        self.resolve_group(group)?;
-        Ok(tortalk_api::protocol::Response::Mentions(Default::default()))
-    }
-
-    /// Like [`Self::member_name`], for a person of whom only this name may be known.
-    pub(super) fn applicant_name(&self, person: &IdentityKey, name: &str) -> String {
-        if self.plain_name(person).is_empty() {
-            quoted(name, person)
-        } else {
-            self.member_name(person)
-        }
+        let all = self.core.groups.get(group).into_iter().flat_map(tortalk_groups::Group::people);
+        let found = self.select(who, all.map(|one| (*one, "")));
+        only(found.into_iter(), who.trim(), "person in this group")
     }
 
     pub(super) fn resolve_applicant(
@@ -118,16 +73,28 @@ impl<D: Driver> Engine<D> {
         group: &IdentityKey,
         who: &str,
     ) -> Result<IdentityKey, PlanError> {
-        let (wanted, all) = (
-            who.trim(),
-            self.core.groups.get(group).into_iter().flat_map(tortalk_groups::Group::applicants),
-        );
-        let found = all.filter(|card| {
-            [&card.details.name, &self.applicant_name(&card.identity, &card.details.name)]
-                .iter()
-                .any(|name| is_meant(wanted, &card.identity, name))
+        let all =
+            self.core.groups.get(group).into_iter().flat_map(tortalk_groups::Group::applicants);
+        let found = self.select(who, all.map(|card| (card.identity, &*card.details.name)));
+        only(found.into_iter(), who.trim(), "person who asks to join")
+    }
+
+    /// Resolves the name of a member of any group, after no contact has had it.
+    pub(crate) fn resolve_fellow(&self, who: &str) -> Result<IdentityKey, ResolveError> {
+        let (who, cards) = (who.trim(), self.core.groups.cards());
+        let others =
+            cards.keys().filter(|one| !self.is_me(one) && self.core.nickname(one).is_none());
+        let mut found = self.select(who, others.map(|one| (*one, "")));
+        // Without a mark, the name of a look-alike is meant as that of the contact.
+        found.retain(|one| {
+            let is_bare = is_meant(who, one, self.core.chosen_name(one)) && !who.starts_with('~');
+            !is_bare || self.face(one, "").warning.is_none()
         });
-        only(found.map(|card| card.identity), wanted, "person who asks to join")
+        match found[..] {
+            [] => Err(ResolveError::Unknown(who.to_owned())),
+            [one] => Ok(one),
+            _ => Err(ambiguous(who, &found)),
+        }
     }
 
     pub(super) fn resolve_application(&self, selector: &str) -> Result<IdentityKey, PlanError> {
@@ -140,104 +107,51 @@ impl<D: Driver> Engine<D> {
         only(found.map(|one| one.link.group), wanted, "group that you ask to join")
     }
 
-    pub(crate) fn is_me(&self, person: &IdentityKey) -> bool {
-        *person == self.core.mesh.me()
-            || self.core.keyring.recovery.earlier.iter().any(|one| one.identity == *person)
-    }
-
-    /// Replaces each `@Name` that means one member with their identity, so that every reader sees
-    /// their own name for them.
-    pub(crate) fn encode_mentions(&self, group: &IdentityKey, text: &str) -> String {
-        replace_mentions(text, |rest| {
-            let fits = |name: &str| {
-                !name.is_empty()
-                    && rest.split_at_checked(name.len()).is_some_and(|(start, end)| {
-                        start.to_lowercase() == name.to_lowercase()
-                            && !end.starts_with(char::is_alphanumeric)
-                    })
-            };
-            let mut found = Vec::from_iter(
-                self.people_of(group)
-                    .map(|one| (self.plain_name(&one), one))
-                    .filter(|(name, _)| fits(name))
-                    .map(|(name, one)| (name.len(), one)),
-            );
-            // An edit starts from the shown text, with the private name of somebody who has left.
-            if found.is_empty()
-                && let Some(group) = self.core.groups.get(group)
-            {
-                let name_of = |one: &IdentityKey| {
-                    Some((self.contact_name(one).filter(|name| fits(name))?.len(), *one))
-                };
-                found.extend(group.people().filter_map(name_of).max());
-            }
-            found.sort_unstable();
-            let (len, person) = found.pop()?;
-            found.last().is_none_or(|(other, _)| *other < len).then(|| (len, person.to_string()))
-        })
-    }
-
-    /// Replaces the identities in mentions with names, if `party` is a group.
-    pub(crate) fn show_mentions(&self, party: &IdentityKey, text: &str) -> String {
-        replace_mentions(text, |rest| {
-            let (group, digits) = (self.core.groups.get(party)?, rest.get(..2 * IdentityKey::LEN)?);
-            // The name of a contact outside the group is not for its members to probe.
-            let name = identity_of(digits)
-                .filter(|one| group.names(one))
-                .map_or("", |one| self.plain_name(&one));
-            (!name.is_empty()).then(|| (digits.len(), name.to_owned()))
-        })
-    }
-
-    /// Like [`Self::show_mentions`], for a text that goes to others. They must learn neither a
-    /// member's identity nor the user's private name for them.
-    pub(crate) fn publish_mentions(&self, party: &IdentityKey, text: &str) -> String {
-        replace_mentions(text, |rest| {
-            let (group, digits) = (self.core.groups.get(party)?, rest.get(..2 * IdentityKey::LEN)?);
-            let person = identity_of(digits).filter(|one| group.names(one))?;
-            Some((digits.len(), self.chosen_name(&person).to_owned()))
-        })
-    }
-
-    fn people_of(&self, group: &IdentityKey) -> impl Iterator<Item = IdentityKey> {
+    pub(super) fn people_of(&self, group: &IdentityKey) -> impl Iterator<Item = IdentityKey> {
         self.core.groups.get(group).into_iter().flat_map(|group| &group.state().admitted).copied()
     }
 
-    fn plain_name(&self, person: &IdentityKey) -> &str {
-        self.contact_name(person).unwrap_or_else(|| self.chosen_name(person))
-    }
-
-    /// Returns the user's private name for a person, whose key may have changed since.
-    fn contact_name(&self, person: &IdentityKey) -> Option<&str> {
-        self.current_contact(person).map(|contact| &*contact.name).filter(|name| !name.is_empty())
-    }
-
-    fn chosen_name(&self, person: &IdentityKey) -> &str {
-        if self.is_me(person) {
-            &self.core.config.name
-        } else {
-            self.core.groups.cards().get(person).map_or("", |card| &card.details.name)
+    /// Returns the people whom a selector fits best. Each comes with the name that they claim.
+    fn select<'a>(
+        &self,
+        who: &str,
+        people: impl Iterator<Item = (IdentityKey, &'a str)>,
+    ) -> Vec<IdentityKey> {
+        let wanted = tortalk_textnorm::name(who);
+        let (mut shown, mut others) = (Vec::new(), Vec::new());
+        for (person, claimed) in people {
+            let name = self.face(&person, claimed).name;
+            let bare = without_tildes(&name);
+            // A name that looks like digits must not win over the identity that has them.
+            if !is_digits(&wanted) && tortalk_textnorm::name(&name) == wanted {
+                shown.push(person);
+            } else if is_meant(&wanted, &person, bare) || has_marks(&wanted, &person, bare) {
+                others.push(person);
+            }
         }
+        // A name that imitates another's digits does not win over them either.
+        let has_digits = others.iter().any(|one| ends_with_digits(&wanted, one));
+        if has_digits || shown.is_empty() { others } else { shown }
     }
 }
 
-/// Calls `replace` with the text after each `@` that starts a word. It returns the number of bytes
-/// to replace, and their replacement.
-fn replace_mentions(mut text: &str, replace: impl Fn(&str) -> Option<(usize, String)>) -> String {
-    let mut result = String::new();
-    while let Some((before, rest)) = text.split_once('@') {
-        result.push_str(before);
-        let starts_word = !result.ends_with(|c: char| c.is_ascii_alphanumeric() || c == '/');
-        let (len, replacement) = starts_word.then(|| replace(rest)).flatten().unwrap_or_default();
-        result.extend(["@", &replacement]);
-        text = &rest[len..];
-    }
-    result + text
+/// Returns true for `~dana 8a59 e3b6`, with or without the tilde, and for `“dana” 8a59e3b6`.
+fn has_marks(wanted: &str, person: &IdentityKey, name: &str) -> bool {
+    let name = tortalk_textnorm::name(name);
+    let quoted =
+        || without_tildes(wanted.strip_prefix('“')?).strip_prefix(&name)?.strip_prefix('”');
+    let digits = without_tildes(wanted).strip_prefix(&name).or_else(quoted);
+    digits.and_then(|digits| digits.strip_prefix(' ')).is_some_and(|one| starts(person, one))
 }
 
-fn quoted(name: &str, person: &IdentityKey) -> String {
-    let digits = &person.to_string()[..DIGITS];
-    if name.is_empty() { digits.to_owned() } else { format!("“{name}” {digits}") }
+fn ends_with_digits(wanted: &str, person: &IdentityKey) -> bool {
+    wanted.match_indices(' ').any(|(at, _)| starts(person, &wanted[at..]))
+}
+
+/// Returns true if these digits, which may be in groups, select an identity.
+fn starts(person: &IdentityKey, digits: &str) -> bool {
+    let digits = digits.replace(' ', "");
+    is_digits(&digits) && person.to_string().starts_with(&digits)
 }
 
 fn strip_selector(who: &str) -> Option<&str> {
@@ -245,7 +159,7 @@ fn strip_selector(who: &str) -> Option<&str> {
     start.eq_ignore_ascii_case(GROUP_PREFIX).then_some(rest)
 }
 
-fn identity_of(digits: &str) -> Option<IdentityKey> {
+pub(super) fn identity_of(digits: &str) -> Option<IdentityKey> {
     crate::hex::decode(digits).map(IdentityKey::from_bytes)
 }
 

@@ -61,6 +61,7 @@ impl ViewChanges {
 
 impl<D: Driver> Engine<D> {
     pub(crate) fn announce_view_changes(&mut self) {
+        self.announce_closed_gaps();
         let ViewChanges { is_watched, all, chats, expiry, checked_at } =
             core::mem::take(&mut self.views);
         let now = self.driver.now().wall;

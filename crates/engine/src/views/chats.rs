@@ -56,7 +56,12 @@ impl<D: Driver> Engine<D> {
             let is_dormant = party == NOTE_TO_SELF || standing == ChatStanding::Blocked;
             let is_unused = chat.conversation.deleted || is_dormant && last.is_none();
             chat.hidden = is_unused && !chat.conversation.pinned && chat.draft.is_none();
-            chat.notification = self.notification_of(&party, &chat)?;
+            let mention = match chat.is_group && chat.unread > 0 {
+                true => self.unread_mention(&party)?,
+                false => None,
+            };
+            chat.mentioned = mention.is_some();
+            chat.notification = self.notification_of(&party, &chat, mention)?;
             self.remove_unannounced(&party, &mut chat);
             chats.push((party, chat));
         }

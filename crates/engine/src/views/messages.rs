@@ -40,9 +40,9 @@ impl<D: Driver> Engine<D> {
         {
             self.views.invalidate_at(expires);
         }
-        view.notifies = self.notifies(entry)?;
+        (view.notifies, view.gap) = (self.notifies(entry)?, self.gap_above(entry)?);
         item.view = Some(Box::new(view));
-        crate::markup::add_markup(item);
+        self.add_markup(item, entry);
         crate::media::mark_tile(item);
         Ok(())
     }

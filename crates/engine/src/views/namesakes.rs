@@ -1,24 +1,20 @@
 //! Warnings about a stranger who could be taken for a contact.
 
-use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 
 use tortalk_api::protocol::{Notice, Severity, Text};
 use tortalk_mesh::{Contact, Read as _, Retirement};
 use tortalk_model::IdentityKey;
 use tortalk_store::StoreError;
-use tortalk_textnorm::Appearance;
 
 use crate::contacts::ContactCache;
+use crate::groups::Look;
 use crate::problems::succeeds;
 use crate::render::is_tombstone;
 use crate::{Driver, Engine};
 
 /// More warnings would bury the buttons of a request.
 const NOTICES_MAX: usize = 3;
-
-/// The appearances of the contacts' names at the last comparison. They are slow to compute.
-#[derive(Default)]
-pub(crate) struct Appearances(BTreeMap<String, Appearance>);
 
 impl<D: Driver> Engine<D> {
     /// Warns about the contacts whom a stranger claims to succeed, or whose name looks like theirs.
@@ -27,24 +23,16 @@ impl<D: Driver> Engine<D> {
         stranger: &IdentityKey,
     ) -> Result<Vec<Notice>, StoreError> {
         let names = self.names_used_by(stranger)?;
-        let looks: Vec<_> = names.iter().map(|name| Appearance::of(name)).collect();
+        let looks: Vec<_> = names.iter().map(|name| Look::of(name)).collect();
         let cards = self.core.mesh.applicant_cards();
         let cards: Vec<_> = cards.filter(|card| card.identity() == *stranger).collect();
         self.core.contacts()?;
-        let (mut earlier, mut current) =
-            (core::mem::take(&mut self.appearances.0), BTreeMap::new());
-        let mut is_alike = |name: String| {
-            let compute =
-                |name: &String| earlier.remove(name).unwrap_or_else(|| Appearance::of(name));
-            let known = current.entry(name).or_insert_with_key(compute);
-            looks.iter().any(|look| look.resembles(known))
-        };
+        let indexes = self.core.appearances();
+        let namesakes =
+            BTreeSet::from_iter(looks.iter().flat_map(|one| indexes.contacts.alike(one)));
         let (mut claimed, mut alike) = (Vec::new(), Vec::new());
         for contact in self.core.contacts.iter().flat_map(ContactCache::all) {
             let is_claimed = cards.iter().any(|card| succeeds(card, contact.identity));
-            // An impostor knows the name that the contact has chosen, not the user's name for them.
-            let mut known =
-                [contact.name.clone()].into_iter().chain(self.own_name_of(&contact.identity));
             if is_tombstone(contact) {
                 // Removing the contact must not remove the warning from a request in their name.
                 if is_claimed && contact.recovery.ended == Some(Retirement::Revoked) {
@@ -52,11 +40,10 @@ impl<D: Driver> Engine<D> {
                 }
             } else if is_claimed {
                 claimed.push(notice(contact, &contact.name));
-            } else if known.any(&mut is_alike) {
+            } else if namesakes.contains(&contact.identity) {
                 alike.push(notice(contact, &contact.name));
             }
         }
-        self.appearances.0 = current;
         Ok(claimed.into_iter().chain(alike).take(NOTICES_MAX).collect())
     }
 

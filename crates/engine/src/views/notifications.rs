@@ -41,7 +41,23 @@ impl<D: Driver> Engine<D> {
         Ok(())
     }
 
+    /// Takes the latest unread mention of the user. One in an edit can be newer than every message.
     pub(super) fn notification_of(
+        &mut self,
+        party: &IdentityKey,
+        chat: &ChatSummary,
+        mention: Option<(TimelineEntry, UnixMillis)>,
+    ) -> Result<Option<Box<Notification>>, StoreError> {
+        let newest = self.newest_notification(party, chat)?;
+        match mention {
+            Some((entry, at)) if newest.as_ref().is_none_or(|newest| newest.at < at.0) => {
+                Ok(Some(Box::new(Notification::new(self.render_preview(&entry)?, None, at.0))))
+            }
+            _ => Ok(newest),
+        }
+    }
+
+    fn newest_notification(
         &mut self,
         party: &IdentityKey,
         chat: &ChatSummary,
@@ -50,7 +66,7 @@ impl<D: Driver> Engine<D> {
             return self.reaction_notification(party);
         }
         self.reactions.0.remove(party);
-        if chat.unread == 0 || chat.muted && !chat.is_group {
+        if chat.muted {
             return Ok(None);
         }
         if let Some(last) = chat.conversation.last.as_ref().filter(|last| last.view().notifies) {
@@ -60,7 +76,7 @@ impl<D: Driver> Engine<D> {
         let (mut before, mut unread) = (None, chat.unread);
         for _ in 0..SEARCHED_MAX {
             let Some(entry) = self.core.store.entry_stored_before(party, before)? else { break };
-            if (!chat.muted || self.mentions_me(&entry)) && self.notifies(&entry)? {
+            if self.notifies(&entry)? {
                 let item = self.render_preview(&entry)?;
                 return Ok(Some(Box::new(Notification::new(item, None, entry.message.at.0))));
             }

@@ -224,13 +224,30 @@ impl<'a> Document<'a> {
             let whose = if reaction.direction == "in" { "Their" } else { "Your" };
             format!("{whose} reaction: {}", self.inline(&reaction.emoji))
         };
+        let reactions = match item.author {
+            Some(_) => self.named_reactions(item),
+            None => item.reactions.iter().map(reaction).collect(),
+        };
         kind.into_iter()
             .chain(item.edited.then(|| "Edited".to_owned()))
             .chain(unconfirmed.then(|| "Delivery not confirmed".to_owned()))
             .chain(is_unreceived.then(|| "Download not confirmed".to_owned()))
             .chain(action)
-            .chain(item.reactions.iter().map(reaction))
+            .chain(reactions)
             .collect()
+    }
+
+    /// The line starts with a word of ours, so that no name can claim a reaction as the user's.
+    fn named_reactions(&self, item: &TimelineItem) -> Vec<String> {
+        let mut lines = Vec::new();
+        for reaction in &item.view().reactions {
+            let emoji = self.inline(&reaction.emoji);
+            lines.extend(reaction.authors.iter().map(|author| match author.is_me {
+                true => format!("Your reaction: {emoji}"),
+                false => format!("Reaction from {}: {emoji}", self.inline(&author.name)),
+            }));
+        }
+        lines
     }
 
     fn name(&self) -> String {
@@ -293,6 +310,19 @@ mod tests {
         let mut item = TimelineItem::from(line);
         item.kind = kind;
         item
+    }
+
+    #[test]
+    fn a_group_names_those_who_have_reacted() {
+        let mut item = own(ContentKind::Text, "delivered", json!("hi"));
+        let author = |name: &str| json!({"identity": name, "name": name, "is_me": name.is_empty()});
+        let reactions = json!([{"emoji": "👍", "authors": [author("~<Dana>"), author("")]}]);
+        let view = json!({"author": author(""), "reactions": reactions, "actions": []});
+        (item.author, item.view) = (Some("me".into()), serde_json::from_value(view).unwrap());
+        let (entry, conversation) = (Entry::new(String::new(), item), ConversationLine::default());
+        let notes = |format| Document::new(format, &conversation).notes(&entry);
+        assert_eq!(notes(Format::Text), ["Reaction from ~<Dana>: 👍", "Your reaction: 👍"]);
+        assert!(notes(Format::Html)[0].contains("<bdi>~&lt;Dana&gt;</bdi>"));
     }
 
     #[test]
