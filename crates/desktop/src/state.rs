@@ -39,6 +39,7 @@ mod events;
 pub mod files;
 mod groups;
 mod key_changes;
+mod mentions;
 mod message_actions;
 mod notes;
 mod notes_storage;
@@ -72,6 +73,8 @@ pub use backup::{
 pub use conversations::{ConversationAction, ExportFormat, ExportJob};
 pub use direct_links::DirectLinkAction;
 pub use environment::{HostState, NodeState, PassphraseStatus, ProfileState};
+pub use groups::{GroupDialog, GroupPicture};
+pub use mentions::{MentionQuery, Mentions};
 pub use message_actions::{Composing, DeleteScope, Edit, MessageAction};
 pub(crate) use notes::KEY as NOTES_KEY;
 pub use notes::{Notes, Unsent};
@@ -107,6 +110,8 @@ pub struct State {
     /// The rest of the chat list.
     list: chat_list::ChatList,
     groups: groups::Groups,
+    /// The mentions in the composer of the open group.
+    pub mentions: Option<Mentions>,
     /// Linked peers that are not contacts.
     pub nearby: BTreeMap<PersonId, NearbyPeer>,
     /// Incoming contact requests.
@@ -139,6 +144,8 @@ pub struct State {
     pub status: Option<Box<Status>>,
     /// The profile's settings.
     pub settings: Option<Box<SettingsLine>>,
+    /// The values of the settings that `settings` lacks, by key. An older node has fewer.
+    pub setting_values: BTreeMap<String, serde_json::Value>,
     /// Status of Safety, Tor and the networks, as reported by the node.
     pub safety: Box<Safety>,
     /// Tor invites, the consent to Tor, and the contacts without a route.
@@ -276,8 +283,7 @@ pub enum Page {
     Phones,
     /// Carrying for everyone, drives, and passing the program on.
     OffGrid,
-    /// The form that creates a group.
-    NewGroup,
+
     /// The user's requests to join groups.
     JoinRequests,
 }
@@ -303,6 +309,10 @@ impl Page {
 /// A modal dialog.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Dialog {
+    /// Leads to a new contact, a new group or a contact's chat.
+    New,
+    /// Creates, joins or changes a group.
+    Group(GroupDialog),
     /// Shows the user's invite and accepts another user's.
     Add,
     /// Compares safety numbers.

@@ -27,10 +27,12 @@ mod file_input;
 pub(crate) mod file_text;
 mod finding_text;
 mod form;
+mod groups;
 mod keyboard;
 mod list_order;
 mod matching;
 pub mod names;
+mod new;
 pub mod people;
 mod playback;
 pub mod quick;
@@ -97,6 +99,8 @@ pub struct ViewState {
     chat: chat::ChatViewState,
     chat_dialogs: chat::dialogs::DialogState,
     people: people::PeopleViewState,
+    groups: groups::GroupViewState,
+    new: new::NewDialogState,
     settings: settings::SettingsViewState,
     quick: quick::QuickViewState,
     file_input: file_input::FileInput,
@@ -220,15 +224,13 @@ fn show_profile(
             Page::Empty => chat::show_empty_state(ui, page, scene, out),
             Page::Chat(who) => chat::show(ui, page, who, scene, &mut memory.chat, out),
             Page::Contact(who) if state.group(who).is_some() => {
-                settings::group_page(ui, page, Some(who), scene, &mut memory.settings, out)
+                groups::details(ui, page, who, scene, &mut memory.groups, out)
             }
             Page::Media(who) => chat::gallery::show(ui, page, who, scene, out),
             Page::JoinRequests => {
                 settings::join_requests_page(ui, page, scene, &mut memory.settings, out)
             }
-            Page::NewGroup => {
-                settings::group_page(ui, page, None, scene, &mut memory.settings, out)
-            }
+
             Page::Contact(who) => settings::contact(ui, page, who, scene, out),
             Page::Request(who) => {
                 people::request(ui, page, who, scene, &mut memory.people, out);
@@ -251,6 +253,8 @@ fn show_profile(
         memory.people.closed();
     }
     chat::dialogs::show(ui, scene, &mut memory.chat_dialogs, out);
+    groups::dialog(ui, scene, &mut memory.groups, out);
+    new::show(ui, scene, &mut memory.new, out);
     match &state.dialog {
         None => {}
         Some(Dialog::Palette | Dialog::Shortcuts) => quick::show(ui, scene, &mut memory.quick, out),
@@ -306,7 +310,7 @@ fn handle_shortcuts(
     let pressed = |command: Command| command.take(ui, scene.state);
     for (command, dialog) in [
         (Command::Palette, Dialog::Palette),
-        (Command::AddContact, Dialog::Add),
+        (Command::New, Dialog::New),
         (Command::Shortcuts, Dialog::Shortcuts),
     ] {
         if pressed(command) {

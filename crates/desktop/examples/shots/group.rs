@@ -1,59 +1,29 @@
-//! A group that shares photos.
+//! The pictures of a group.
 
 use serde_json::json;
-use tortalk_node::control::protocol::{
-    Author, ChatStanding, ChatSummary, ReactionLine, TimelineItem,
-};
+use tortalk_node::control::protocol::{ChatSummary, TimelineItem};
 
-use crate::{files, people};
+pub(crate) use crate::groups::{HIKERS, line, summary, view};
+use crate::{files, groups, people};
 
-pub(crate) const HIKERS: &str = "41c3e25541c3e255";
-
-pub(crate) fn summary() -> ChatSummary {
-    let mut chat = ChatSummary::default();
-    (chat.identity, chat.standing) = (HIKERS.into(), ChatStanding::Accepted);
-    (chat.is_group, chat.can_write) = (true, true);
-    (chat.conversation.name, chat.conversation.last) = ("Hikers".into(), timeline().pop());
-    chat
-}
-
-/// Gives each chat a hue, and the group and Carol pictures.
+/// Gives each chat a hue, and the group a picture.
 pub(crate) fn add_avatars(chats: &mut [ChatSummary]) {
     for (id, chat) in (0_u16..).zip(chats) {
-        chat.hue = Some((265 + 160 * id) % 360);
-        let has_picture = [HIKERS, people::CAROL].contains(&&*chat.identity);
-        chat.avatar = has_picture.then(|| (2 * id - 1).to_string());
+        let member =
+            line().members.into_iter().find(|member| member.name == chat.conversation.name);
+        chat.hue = Some(
+            member.and_then(|member| member.face).map_or((265 + 160 * id) % 360, |face| face.hue),
+        );
+        let has_picture = chat.identity == HIKERS;
+        chat.avatar = has_picture.then(|| "1".to_owned());
     }
 }
 
-/// Returns a conversation around an album of four pictures and a video.
+/// Returns the conversation, with a photo.
 pub(crate) fn timeline() -> Vec<TimelineItem> {
-    let (bob, carol) = (Some((people::BOB, "Bob")), Some((people::CAROL, "Carol")));
-    let mut all = vec![
-        (None, "Is the path to the hut **open** again?"),
-        (carol, "Yes, we walked it this morning"),
-    ];
-    all.extend([(carol, ""); 4]);
-    all.extend([
-        (bob, "Then we leave at ~~eight~~ seven. The gate's code is `4711`"),
-        (None, "🥾"),
-    ]);
-    let lines = all.iter().map(|(author, text)| {
-        people::message_line(HIKERS, text, 1, author.is_none().then_some("read"))
-    });
-    let mut items = people::numbered(lines.collect(), 1);
-    items[1].reactions.push(ReactionLine::new("out".into(), "❤️".into()));
-    for (index, (item, (author, text))) in items.iter_mut().zip(all).enumerate() {
-        if (1..=5).contains(&index) {
-            add_picture(item, index == 4);
-        }
-        let mut view = item.view().into_owned();
-        if let Some((identity, name)) = author {
-            view.author = Author::default();
-            (view.author.identity, view.author.name) = (identity.into(), name.into());
-        }
-        (view.tile, view.large_emoji) = (text.is_empty(), text == "🥾");
-        item.view = Some(view.into());
+    let mut items = groups::timeline();
+    for item in items.iter_mut().filter(|item| item.message.row == 8) {
+        files::add_file(item, json!({ "kind": "picture", "width": 256, "height": 144 }));
     }
     items
 }

@@ -6,6 +6,8 @@
 mod chats;
 mod files;
 mod group;
+#[path = "../../src/tests/groups.rs"]
+mod groups;
 mod people;
 mod scenes;
 

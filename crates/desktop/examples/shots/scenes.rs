@@ -100,10 +100,7 @@ impl Scene {
     fn view(&self, who: &PersonId) -> ChatView {
         let mut view = ChatView::default();
         match self.state.person(who) {
-            Some(_) if who.as_str() == group::HIKERS => {
-                view.status = ChatStatus::new(Severity::Neutral, "view-group-members");
-                view.status.text = view.status.text.with("count", 5_u64);
-            }
+            Some(_) if who.as_str() == group::HIKERS => view = group::view(),
             Some(person) if person.linked => {
                 view.status = ChatStatus::new(Severity::Good, "view-connected")
             }
@@ -168,6 +165,7 @@ impl Scene {
                 Request::ChatView { who } => {
                     Response::ChatView(Box::new(self.view(&PersonId::new(&who))))
                 }
+                Request::Group { .. } => Response::Group(Box::new(group::line())),
                 Request::FileLimits { .. } => files::limits(),
                 Request::Storage => files::storage(),
                 Request::Files { .. } => Response::Timeline { items: self.messages.clone() },
@@ -357,6 +355,10 @@ pub(crate) fn all() -> Vec<Scene> {
         }),
         Scene::new("files", Scene::open_chat_with_files),
         Scene::new("group", Scene::open_group),
+        Scene::new("group-details", |scene| {
+            scene.open_group();
+            scene.act(Action::Navigate(Page::Contact(PersonId::new(group::HIKERS))));
+        }),
         Scene::new("grid", Scene::open_grid),
         Scene::new("editor-dark", |scene| {
             scene.dark = true;

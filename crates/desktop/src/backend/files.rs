@@ -106,6 +106,10 @@ impl JobContext {
                 let frames = decode::avatar(&self, &who).await;
                 self.report(FileEvent::Avatar(who, (version, frames)));
             }
+            FileJob::PreviewAvatar(path) => {
+                let frames = decode::avatar_file(&self, path.clone()).await;
+                self.report(FileEvent::AvatarPreview(path, frames));
+            }
             FileJob::SetAvatar(who, path) => {
                 if let Err(error) = self.set_avatar(&who, path).await {
                     self.report(FileEvent::Failed(who, error));

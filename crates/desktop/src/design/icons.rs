@@ -26,6 +26,7 @@ impl Icon {
                 | Self::Forward
                 | Self::List
                 | Self::LogOut
+                | Self::Megaphone
                 | Self::MessageSquareText
                 | Self::Reply
                 | Self::Send

@@ -9,15 +9,15 @@ mod menu_keys;
 mod rows;
 mod surface;
 
-pub use avatar::{AvatarSeed, avatar, online_dot};
+pub use avatar::{AvatarSeed, avatar, name_color, online_dot};
 pub use button::{ButtonKind, button, check_mark, icon_button, is_first_click, switch};
 pub use field::{Field, enter_pressed, select_all};
 pub use labels::{
     Anchor, galley, label, line, line_label, paint, result_label, reveal, tooltip, wrapped_label,
 };
 pub use rows::{
-    MenuIcon, badge, choice_row, group, list_row, menu_row, menu_separator, progress, progress_of,
-    row, row_button, segmented_control, shortcut_label, switch_row,
+    MenuIcon, badge, badge_in, choice_row, group, list_row, menu_row, menu_separator, progress,
+    progress_of, row, row_button, segmented_control, shortcut_label, switch_row,
 };
 pub use surface::{card, close_button, dialog, is_stray_click, menu, popup, toolbar};
 pub(crate) use surface::{dialog_title, is_menu_open};

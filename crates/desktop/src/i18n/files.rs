@@ -23,6 +23,7 @@ macro_rules! files {
                     include_str!(concat!("../../locales/", $code, "/offgrid.ftl")),
                     include_str!(concat!("../../locales/", $code, "/direct.ftl")),
                     include_str!(concat!("../../locales/", $code, "/routes.ftl")),
+                    include_str!(concat!("../../locales/", $code, "/groups.ftl")),
                 ],)+
                 _ => &[],
             }

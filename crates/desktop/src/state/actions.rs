@@ -6,12 +6,13 @@ use serde_json::Value;
 use tortalk_node::control::protocol::{Request, Safety, Visible};
 
 use super::files::{FileAction, FileJob, StorageQuery};
+use super::groups::is_group_link;
 use super::message_actions::send;
 use super::thread::PageDirection;
 use super::{
-    Backup, BackupAction, ConversationAction, Dialog, Effect, Findings, MessageAction, NodeState,
-    Notice, NoticeKind, NoticeScope, Page, PersonId, PlatformCommand, ProfileStage, ProfileState,
-    RecoveryOp, Reminder, RequestTag, Secret, State, Thread, Unsent,
+    Backup, BackupAction, ConversationAction, Dialog, Effect, Findings, GroupDialog, MessageAction,
+    NodeState, Notice, NoticeKind, NoticeScope, Page, PersonId, PlatformCommand, ProfileStage,
+    ProfileState, RecoveryOp, Reminder, RequestTag, Secret, State, Thread, Unsent,
 };
 use crate::notice_text::NoticeText;
 
@@ -64,6 +65,10 @@ pub enum Action {
     Draft(PersonId, String),
     /// Create or change a group.
     Group(Request),
+    /// Fetch the members and settings of a group again.
+    RefreshGroup(PersonId),
+    /// Find the mentions in the composer. `None` forgets them.
+    FindMentions(Option<super::MentionQuery>),
     /// Retry a message that the node rejected, with its current text.
     RetryUnsent(Unsent, String),
     /// Discard a rejected message.
@@ -367,6 +372,9 @@ impl State {
                 self.views.close_delivery();
                 Vec::new()
             }
+            Action::Invite(link) if self.dialog != Some(Dialog::Add) && is_group_link(&link) => {
+                self.open_dialog(Dialog::Group(GroupDialog::Join(link)))
+            }
             Action::Invite(invite) => {
                 self.scan.invite = Some(invite);
                 self.open_dialog(Dialog::Add)
@@ -394,6 +402,8 @@ impl State {
                 vec![Effect::Request(request, RequestTag::Ignored)]
             }
             Action::Group(request) => self.request_group_change(request),
+            Action::RefreshGroup(who) => Vec::from_iter(self.request_group(&who)),
+            Action::FindMentions(query) => Vec::from_iter(self.find_mentions(query)),
             Action::Mute(who, muted) => {
                 self.notes.put_muted(&who, muted);
                 self.notes.changed = true;
@@ -488,6 +498,8 @@ impl State {
     pub(super) fn enter_page(&mut self, page: Page) -> Vec<Effect> {
         self.drop_notice(&NoticeScope::Page);
         if self.page != page {
+            self.drop_refusal();
+            self.mentions = None;
             let is_same_chat = matches!((&self.page, &page), (Page::Chat(before), Page::Chat(now))
                 if self.is_succeeded_by(before, now));
             // The chat reloads after a key change, and the composer replaces the selection's bar.
@@ -612,7 +624,13 @@ impl State {
                 orders
                     .extend((!ids.is_empty()).then_some(Effect::File(FileJob::FindLocation(ids))));
             }
-            Dialog::Erase => orders.push(Effect::ListReplacedProfiles),
+            Dialog::Erase => {
+                orders.push(Effect::ListReplacedProfiles);
+                let has_groups = self.people.values().any(|person| person.is_group);
+                orders.extend(has_groups.then_some(super::groups::REQUEST_ALL));
+            }
+            Dialog::DeleteConversation(who) => orders.extend(self.request_group(who)),
+            Dialog::Group(dialog) => orders.extend(self.begin_group_dialog(dialog)),
             Dialog::Add | Dialog::Palette => {
                 orders.push(Effect::Request(Request::Address, RequestTag::Address));
                 // The routes to the relays decide who can use the invite.

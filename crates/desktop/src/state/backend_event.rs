@@ -109,8 +109,23 @@ pub enum BackendEvent {
 /// The purpose of a request, returned with its response.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum RequestTag {
-    /// A group is created or changed.
-    GroupChanged,
+    /// This group is changed.
+    GroupChanged(PersonId),
+    /// This dialog has sent a request.
+    GroupDialog(super::GroupDialog),
+    /// The user has left this group, and its chat is deleted next.
+    GroupLeft(PersonId),
+    /// The user wants to write privately to a member.
+    MemberMessaged {
+        /// The group.
+        group: PersonId,
+        /// The member.
+        member: PersonId,
+    },
+    /// The members and settings of the group on screen.
+    Group,
+    /// The mentions in a draft.
+    Mentions(super::MentionQuery),
     /// The user has asked to join a group.
     JoinRequested,
     /// The node's status.

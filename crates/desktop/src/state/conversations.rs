@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use tortalk_node::control::protocol::Request;
+use tortalk_node::control::protocol::{GroupAction, Request};
 
 use super::{Effect, Page, Person, PersonId, PlatformCommand, RequestTag, State};
 
@@ -19,6 +19,8 @@ pub enum ConversationAction {
     Clear,
     /// Delete its messages and its draft, and take it off the list.
     Delete,
+    /// Leave the group, and then delete the conversation.
+    LeaveAndDelete,
     /// Remove the contact and delete the conversation.
     RemoveContactAndDelete,
     /// Ask for a file, and export the conversation to it.
@@ -121,6 +123,11 @@ impl State {
                 Effect::Request(request, RequestTag::ConversationCleared(who))
             }
             ConversationAction::Delete => delete(who),
+            ConversationAction::LeaveAndDelete => {
+                let leave =
+                    Request::GroupChange { group: chat, action: GroupAction::Leave, who: None };
+                Effect::Request(leave, RequestTag::GroupLeft(who))
+            }
             // The contact goes first, so that no message can arrive after the deletion.
             ConversationAction::RemoveContactAndDelete => {
                 return vec![Effect::Request(Request::Remove { who: chat }, changed), delete(who)];

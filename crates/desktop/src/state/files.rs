@@ -11,8 +11,8 @@ use tortalk_node::control::protocol::{
 
 use super::retries::Operation;
 use super::{
-    Action, DeleteScope, Dialog, Effect, NoticeScope, Page, PersonId, PlatformCommand,
-    ProfileStage, RequestFailure, RequestTag, State,
+    Action, DeleteScope, Dialog, Effect, GroupPicture, NoticeScope, Page, PersonId,
+    PlatformCommand, ProfileStage, RequestFailure, RequestTag, State,
 };
 use crate::notice_text::NoticeText;
 use crate::picture::{Frames, Shared};
@@ -181,6 +181,8 @@ pub enum FileJob {
     },
     /// Decode a chat's picture, which has this version.
     LoadAvatar(PersonId, String),
+    /// Decode the picture that the user has chosen in a group's dialog.
+    PreviewAvatar(PathBuf),
     /// Prepare and set a picture, or remove it.
     SetAvatar(PersonId, Option<PathBuf>),
     /// Decode a picture at its full size, and copy it to the clipboard.
@@ -248,6 +250,8 @@ pub enum FileEvent {
     Opened(String, Result<Option<OpenedCopy>, NoticeText>),
     /// This version of a chat's picture was decoded, or is damaged.
     Avatar(PersonId, (String, Option<Frames>)),
+    /// The file of a [`FileJob::PreviewAvatar`] was decoded, or is no picture.
+    AvatarPreview(PathBuf, Option<Frames>),
     /// These saved copies were deleted or moved.
     CopiesGone(Vec<PathBuf>),
 }
@@ -272,6 +276,7 @@ impl FileEvent {
             | Self::Saved(..)
             | Self::Opened(..)
             | Self::Avatar(..)
+            | Self::AvatarPreview(..)
             | Self::CopiesGone(_) => None,
         }
     }
@@ -457,6 +462,9 @@ impl State {
                 effects.push(Effect::Request(request, RequestTag::Quoted(who)));
                 return effects;
             }
+            FileAction::SetAvatar(Some(path)) if who == GroupPicture::owner() => {
+                return vec![Effect::File(FileJob::PreviewAvatar(path))];
+            }
             FileAction::SetAvatar(path) => {
                 return vec![Effect::File(FileJob::SetAvatar(who, path))];
             }
@@ -555,6 +563,7 @@ impl State {
             FileEvent::Failed(who, error) => self.show_file_error(who, error),
             FileEvent::Opened(id, result) => return self.on_opened(id, result),
             FileEvent::Avatar(who, loaded) => return Vec::from_iter(self.on_avatar(who, loaded)),
+            FileEvent::AvatarPreview(path, frames) => self.on_group_picture(path, frames),
             FileEvent::CopiesGone(paths) => self.on_copies_gone(&paths),
             FileEvent::Saved(id, Ok(path)) => {
                 if let Some(saved) = self.files.saved.get_mut(&id) {

@@ -1,10 +1,63 @@
 //! The members and settings of groups. Their chats are in the chat list, like any other.
 
 use std::collections::BTreeMap;
+use std::path::PathBuf;
 
-use tortalk_node::control::protocol::{GroupLine, JoinLine, MemberLine, Request};
+use tortalk_node::control::protocol::{
+    GroupAction, GroupLine, GroupOffer, JoinLine, MemberLine, Request, Response,
+};
+use tortalk_node::invite::{GroupLink, Invite};
 
-use super::{Effect, NoticeScope, Page, PersonId, RequestTag, State};
+use super::files::FileJob;
+use super::{
+    Action, Dialog, Effect, NoticeScope, Page, PersonId, RequestFailure, RequestTag, State,
+};
+use crate::notice_text::NoticeText;
+use crate::picture::Frames;
+
+pub(super) const REQUEST_ALL: Effect = Effect::Request(Request::Groups, RequestTag::Groups);
+
+/// A dialog about a group. It stays open until the node has accepted its requests.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum GroupDialog {
+    /// Creates a group.
+    Create,
+    /// Confirms asking to join with this link.
+    Join(String),
+    /// Changes the picture, the name and the description.
+    Edit(PersonId),
+    /// Invites people.
+    AddPeople(PersonId),
+    /// Shows and changes the link.
+    Link(PersonId),
+    /// Chooses the next owner, so that the user can leave.
+    Successor(PersonId),
+    /// Asks the question of an offer.
+    Confirm {
+        /// The group.
+        group: PersonId,
+        /// The identity of the member whom it concerns.
+        member: Option<String>,
+        /// The offer.
+        offer: Box<GroupOffer>,
+    },
+}
+
+/// A picture that the user has chosen in the open dialog. It is set when that is submitted.
+#[derive(Debug)]
+pub struct GroupPicture {
+    /// Its file.
+    pub path: PathBuf,
+    /// Its preview.
+    pub frames: Frames,
+}
+
+impl GroupPicture {
+    /// Returns the id for which the file chooser is opened. No chat has it.
+    pub fn owner() -> PersonId {
+        PersonId::new("group picture")
+    }
+}
 
 #[derive(Debug, Default)]
 pub(super) struct Groups {
@@ -14,6 +67,9 @@ pub(super) struct Groups {
     is_requested: bool,
     /// The line of a listed group whose own has not arrived yet.
     placeholder: GroupLine,
+    picture: Option<GroupPicture>,
+    /// The number of requests of dialogs that have no response yet.
+    pending: usize,
 }
 
 impl State {
@@ -33,34 +89,137 @@ impl State {
         &self.groups.requested
     }
 
-    /// Requests the groups if the page shows something that the chat list lacks.
+    /// Returns the groups that erasing the profile would leave without an owner.
+    pub fn groups_needing_user(&self) -> impl Iterator<Item = &GroupLine> {
+        self.groups.lines.values().filter(|line| line.needs_user)
+    }
+
+    /// Returns the picture that was chosen in the open dialog.
+    pub const fn group_picture(&self) -> Option<&GroupPicture> {
+        self.groups.picture.as_ref()
+    }
+
+    /// True while a group's dialog waits for the node, and must not be submitted again.
+    pub const fn is_group_dialog_busy(&self) -> bool {
+        self.groups.pending > 0
+    }
+
+    pub(super) fn request_group(&self, who: &PersonId) -> Option<Effect> {
+        self.group(who)?;
+        Some(Effect::Request(Request::Group { group: who.selector() }, RequestTag::Group))
+    }
+
+    /// Requests what the page shows of groups and the chat list lacks.
     pub(super) fn request_groups_in_view(&self) -> Option<Effect> {
-        let is_shown = match &self.page {
-            Page::NewGroup | Page::JoinRequests => true,
-            Page::Contact(who) => self.group(who).is_some(),
-            // The answers to an invitation take the composer's place.
-            Page::Chat(who) => self.person(who).is_some_and(|one| one.is_group && !one.can_write),
-            _ => false,
-        };
-        is_shown.then_some(REQUEST)
+        match &self.page {
+            Page::JoinRequests => Some(REQUEST_ALL),
+            Page::Chat(who) | Page::Contact(who) => self.request_group(who),
+            _ => None,
+        }
     }
 
     pub(super) fn refresh_groups(&mut self) -> Option<Effect> {
         let is_first = !std::mem::replace(&mut self.groups.is_requested, true);
         let listed = self.people.values().filter(|person| person.is_group).map(|one| &one.id);
-        let is_due =
-            is_first || !listed.eq(self.groups.lines.keys()) || !self.groups.requested.is_empty();
-        is_due.then_some(REQUEST).or_else(|| self.request_groups_in_view())
+        let is_due = is_first
+            || !listed.eq(self.groups.lines.keys())
+            || !self.groups.requested.is_empty()
+            || matches!(self.dialog, Some(Dialog::Group(_)));
+        is_due.then_some(REQUEST_ALL).or_else(|| self.request_groups_in_view())
+    }
+
+    pub(super) fn begin_group_dialog(&mut self, dialog: &GroupDialog) -> Option<Effect> {
+        self.groups.picture = None;
+        matches!(dialog, GroupDialog::Create | GroupDialog::AddPeople(_)).then_some(REQUEST_ALL)
     }
 
     pub(super) fn request_group_change(&mut self, request: Request) -> Vec<Effect> {
-        self.drop_notice(&NoticeScope::App);
-        let tag = if matches!(request, Request::GroupJoin { .. }) {
-            RequestTag::JoinRequested
-        } else {
-            RequestTag::GroupChanged
+        let group = match &request {
+            Request::GroupChange { group, .. } | Request::GroupSet { group, .. } => {
+                PersonId::new(group)
+            }
+            _ => self.open_chat().cloned().unwrap_or_default(),
+        };
+        self.drop_refusal();
+        self.drop_notice(&NoticeScope::Chat(group.clone()));
+        self.drop_notice(&NoticeScope::Dialog);
+        let tag = match (&request, &self.dialog) {
+            (Request::GroupJoin { .. }, _) => RequestTag::JoinRequested,
+            (Request::GroupChange { action: GroupAction::Message, who: Some(member), .. }, _) => {
+                RequestTag::MemberMessaged { group, member: PersonId::new(member) }
+            }
+            (_, Some(Dialog::Group(dialog))) => {
+                self.groups.pending += 1;
+                RequestTag::GroupDialog(dialog.clone())
+            }
+            _ => RequestTag::GroupChanged(group),
         };
         vec![Effect::Request(request, tag)]
+    }
+
+    pub(super) fn on_group_refusal(&mut self, group: PersonId, refusal: RequestFailure) {
+        if self.open_chat() == Some(&group) {
+            self.show_error(NoticeScope::Chat(group), refusal.into());
+        } else {
+            self.show_refusal(refusal);
+        }
+    }
+
+    pub(super) fn on_group_dialog_refusal(
+        &mut self,
+        dialog: &GroupDialog,
+        refusal: RequestFailure,
+    ) {
+        if self.end_dialog_request(dialog) {
+            self.show_error(NoticeScope::Dialog, refusal.into());
+        } else {
+            self.show_refusal(refusal);
+        }
+    }
+
+    pub(super) fn on_group_dialog_response(
+        &mut self,
+        dialog: &GroupDialog,
+        response: Response,
+    ) -> Vec<Effect> {
+        let is_open = self.end_dialog_request(dialog);
+        let has_failed = self.notice.as_ref().is_some_and(|one| one.scope == NoticeScope::Dialog);
+        let mut effects = Vec::new();
+        if let Response::Group(line) = response {
+            let who = PersonId::new(&line.identity);
+            let picture = self.groups.picture.take().filter(|_| *dialog == GroupDialog::Create);
+            effects.extend(
+                picture.map(|one| Effect::File(FileJob::SetAvatar(who.clone(), Some(one.path)))),
+            );
+            effects.extend(self.handle_action(Action::CloseDialog));
+            effects.extend(self.open_new_chat(who));
+        } else if matches!(dialog, GroupDialog::Link(_)) {
+            effects.extend(self.request_groups_in_view());
+        } else if is_open && !has_failed && self.groups.pending == 0 {
+            effects.extend(self.handle_action(Action::CloseDialog));
+        }
+        effects
+    }
+
+    /// Returns true if the dialog is still open.
+    fn end_dialog_request(&mut self, dialog: &GroupDialog) -> bool {
+        self.groups.pending = self.groups.pending.saturating_sub(1);
+        matches!(&self.dialog, Some(Dialog::Group(open)) if open == dialog)
+    }
+
+    pub(super) fn on_group_picture(&mut self, path: PathBuf, frames: Option<Frames>) {
+        if !matches!(self.dialog, Some(Dialog::Group(GroupDialog::Create | GroupDialog::Edit(_)))) {
+            return;
+        }
+        self.drop_notice(&NoticeScope::Dialog);
+        match frames {
+            Some(frames) => self.groups.picture = Some(GroupPicture { path, frames }),
+            None => self.show_error(NoticeScope::Dialog, NoticeText::Message("files-undecodable")),
+        }
+    }
+
+    pub(super) fn on_group(&mut self, line: GroupLine) {
+        self.groups.lines.extend([entry(line)]);
     }
 
     pub(super) fn on_groups(
@@ -69,11 +228,7 @@ impl State {
         requested: Vec<JoinLine>,
         invitable: Vec<MemberLine>,
     ) -> Vec<Effect> {
-        let lines = lines.into_iter().map(|mut line| {
-            // This copy of the newest message would outlast its deletion.
-            line.conversation = Default::default();
-            (PersonId::new(&line.identity), line)
-        });
+        let lines = lines.into_iter().map(entry);
         (self.groups.lines, self.groups.invitable) = (lines.collect(), invitable);
         let before = std::mem::replace(&mut self.groups.requested, requested);
         if self.page != Page::JoinRequests || !self.groups.requested.is_empty() {
@@ -87,4 +242,13 @@ impl State {
     }
 }
 
-const REQUEST: Effect = Effect::Request(Request::Groups, RequestTag::Groups);
+/// True if a text has a link to a group, and no person's invite.
+pub(super) fn is_group_link(text: &str) -> bool {
+    Invite::find(text).is_err() && GroupLink::find(text).is_ok()
+}
+
+fn entry(mut line: GroupLine) -> (PersonId, GroupLine) {
+    // This copy of the newest message would outlast its deletion.
+    line.conversation = Default::default();
+    (PersonId::new(&line.identity), line)
+}

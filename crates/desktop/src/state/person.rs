@@ -77,6 +77,8 @@ pub struct Person {
     pub is_group: bool,
     /// True if the user may write in this chat.
     pub can_write: bool,
+    /// True if an unread message mentions the user.
+    pub mentioned: bool,
     /// True if only a search lists it.
     pub(super) hidden: bool,
     /// True if the node has it as muted.
@@ -114,6 +116,7 @@ impl Person {
             standing: chat.standing,
             is_group: chat.is_group,
             can_write: chat.can_write,
+            mentioned: chat.mentioned,
             hidden: chat.hidden,
             muted: chat.muted,
             chat_id: chat.id,

@@ -5,8 +5,8 @@ use std::time::{SystemTime, UNIX_EPOCH};
 use tortalk_node::control::protocol::{ErrorKind, Request, Response, SettingsLine};
 
 use super::{
-    Action, Dialog, Effect, Notes, NoticeScope, Page, PersonId, RequestFailure, RequestTag, State,
-    Unsent, direct_links,
+    Action, ConversationAction, Dialog, Effect, Notes, NoticeScope, Page, PersonId, RequestFailure,
+    RequestTag, State, Unsent, direct_links,
 };
 use crate::notice_text::NoticeText;
 
@@ -47,6 +47,7 @@ impl State {
             (_, Response::SettingValues { values }) => {
                 let value = values.get("files.auto_download");
                 self.files.auto_download = value.and_then(serde_json::Value::as_bool);
+                self.setting_values = values.into_iter().collect();
             }
             (_, Response::ChatList { chats }) => return self.on_chat_list(Ok(chats)),
             (RequestTag::Successor(before), Response::Contact { contact }) => {
@@ -141,6 +142,17 @@ impl State {
                 let mut effects = self.handle_action(Action::CloseDialog);
                 effects.extend(self.handle_action(Action::Navigate(Page::JoinRequests)));
                 return effects;
+            }
+            (RequestTag::Group, Response::Group(line)) => self.on_group(*line),
+            (RequestTag::GroupDialog(dialog), response) => {
+                return self.on_group_dialog_response(&dialog, response);
+            }
+            (RequestTag::MemberMessaged { member, .. }, _) => return self.open_new_chat(member),
+            (RequestTag::GroupLeft(who), _) => {
+                return self.handle_conversation_action(who, ConversationAction::Delete);
+            }
+            (RequestTag::Mentions(query), Response::Mentions(found)) => {
+                self.on_mentions(query, found)
             }
             (_, Response::Group(line)) => return self.open_new_chat(PersonId::new(&line.identity)),
             (_, Response::Phones(line)) => self.phones.line = *line,
@@ -244,9 +256,14 @@ impl State {
             }
             // The conversation need not be in view.
             RequestTag::Forwarded(_)
-            | RequestTag::UnreadPage(..)
             | RequestTag::ConversationChanged
-            | RequestTag::GroupChanged
+            | RequestTag::GroupLeft(_) => self.show_refusal(refusal),
+            RequestTag::GroupChanged(group) | RequestTag::MemberMessaged { group, .. } => {
+                self.on_group_refusal(group, refusal)
+            }
+            RequestTag::GroupDialog(dialog) => self.on_group_dialog_refusal(&dialog, refusal),
+            RequestTag::Mentions(query) => self.on_mentions(query, Default::default()),
+            RequestTag::UnreadPage(..)
             | RequestTag::ConversationCleared(_)
             | RequestTag::ConversationDeleted(_) => {
                 self.show_error(NoticeScope::App, refusal.into())
@@ -274,6 +291,7 @@ impl State {
             }
             // The user has not asked for these, and the next refresh repeats them.
             RequestTag::Groups
+            | RequestTag::Group
             | RequestTag::Requests
             | RequestTag::Nearby
             | RequestTag::ComposerTarget(..)

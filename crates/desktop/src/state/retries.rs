@@ -2,7 +2,10 @@
 //! its own error appears.
 
 use super::files::{FileAction, OutboxAction};
-use super::{Action, BackupAction, MessageAction, NoticeKind, NoticeScope, PlatformCommand, State};
+use super::{
+    Action, BackupAction, MessageAction, Notice, NoticeKind, NoticeScope, PlatformCommand,
+    RequestFailure, State,
+};
 
 /// An operation whose error is shown in a place that unrelated errors share.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -22,6 +25,8 @@ pub(super) struct Attempts {
     latest: Option<Operation>,
     /// The operation behind the last error.
     pub(super) failed: Option<Operation>,
+    /// The refusal that is shown at the top of the window until the user leaves the page.
+    refusal: Option<Notice>,
 }
 
 impl Attempts {
@@ -40,6 +45,17 @@ impl State {
         self.notice.take_if(|notice| {
             notice.tone == NoticeKind::Problem && reports_in(action, &notice.scope)
         });
+    }
+
+    /// Shows a refusal about a chat that need not be in view. It does not follow the user to others.
+    pub(super) fn show_refusal(&mut self, refusal: RequestFailure) {
+        self.show_error(NoticeScope::App, refusal.into());
+        self.attempts.refusal.clone_from(&self.notice);
+    }
+
+    pub(super) fn drop_refusal(&mut self) {
+        let refusal = self.attempts.refusal.take();
+        self.notice.take_if(|notice| Some(&*notice) == refusal.as_ref());
     }
 
     pub(super) fn drop_error_of(&mut self, operation: Operation) {

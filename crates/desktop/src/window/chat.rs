@@ -29,10 +29,13 @@ mod emoji_picker;
 mod empty_state;
 mod find;
 pub(super) mod gallery;
+mod group_bars;
 mod header;
 mod hover_buttons;
+mod invitation;
 mod links;
 mod list;
+mod mention_picker;
 mod menu;
 mod multi_select;
 mod outbox;
@@ -62,6 +65,8 @@ pub struct ChatViewState {
     opened_as: PersonId,
     /// True if the header's menu is open.
     menu: bool,
+    /// The number of clicks on the bar of pinned messages, each of which shows the next.
+    pin_clicks: usize,
     find: find::FindBarState,
     view: view_state::MessageViewState,
     compose: compose::ComposerState,
@@ -242,7 +247,9 @@ pub fn show(
     }
     let (head, mut middle) = rect.split_top_bottom_at_y(rect.top() + HEAD);
     header::show(ui, head, &talk, memory, out);
-    middle = chat_view::notice_bars(ui, middle, who, scene, out);
+    middle = group_bars::pins(ui, middle, &talk, &mut memory.pin_clicks, out);
+    middle = group_bars::requests(ui, middle, &talk, out)
+        .unwrap_or_else(|| chat_view::notice_bars(ui, middle, who, scene, out));
     middle = direct_link_prompt::show(ui, middle, &talk, out);
     if memory.find.open {
         let (bar, rest) = middle.split_top_bottom_at_y(middle.top() + find::HEIGHT);

@@ -69,6 +69,11 @@ pub(super) fn notice_cards(
 fn notices(ui: &mut Ui, who: &PersonId, scene: ViewContext<'_>, out: &mut Vec<Action>) -> bool {
     let (t, side) = (theme::of(ui), LayoutDirection::of(ui));
     let all = scene.state.view_of(who).map_or(&[][..], |view| &view.notices);
+    // A group's details list the requests themselves.
+    let is_listed = |notice: &Notice| {
+        notice.text.id == "view-group-requests" && scene.state.open_chat().is_none()
+    };
+    let all = Vec::from_iter(all.iter().filter(|notice| !is_listed(notice)));
     let (left, right) = if side.is_rtl() { (12, 44) } else { (44, 12) };
     for (index, notice) in all.iter().enumerate() {
         let ink = ink(t, notice.severity);
@@ -152,6 +157,10 @@ fn destination(
         ChatAction::AddRelay => setting(SettingId::Relays),
         ChatAction::CarryForEveryone | ChatAction::UseDrive => page(Page::OffGrid),
         ChatAction::ShowRelays => page(Page::Contact(who.clone())),
+        ChatAction::ShowGroup => page(Page::Contact(who.clone())),
+        ChatAction::OpenSuccessor => {
+            page(Page::Chat(PersonId::new(scene.state.group(who)?.continued_in.as_ref()?)))
+        }
         ChatAction::ChangeVisibility => setting(SettingId::Visible),
         _ => None,
     }

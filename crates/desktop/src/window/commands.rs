@@ -7,7 +7,7 @@ use eframe::egui::{Key, KeyboardShortcut, Modifiers};
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Command {
     Palette,
-    AddContact,
+    New,
     Settings,
     Find,
     Emoji,
@@ -72,7 +72,7 @@ pub(super) const BINDINGS: &[Binding] = {
     use Scope::{Everywhere, Navigation, Page, Palette, Viewer};
     &[
         bind(Command::Palette, Navigation, CTRL, &[Key::K]).listed("side-keys-find"),
-        bind(Command::AddContact, Navigation, CTRL, &[Key::N]).listed("side-add"),
+        bind(Command::New, Navigation, CTRL, &[Key::N]).listed("side-new"),
         bind(Command::Settings, Navigation, CTRL, &[Key::Comma]).listed("settings"),
         bind(Command::Find, Page, CTRL, &[Key::F]).listed("side-keys-search"),
         bind(Command::Emoji, Page, CTRL, &[Key::E]).listed("talk-emoji"),

@@ -4,6 +4,7 @@ use eframe::egui::Ui;
 use tortalk_node::control::protocol::{ActionSupport, TimelineItem};
 
 use super::ViewContext;
+use super::groups::offers;
 use crate::design::icons::Icon;
 use crate::design::widgets::{MenuIcon, menu_row, menu_separator};
 use crate::i18n::Translator;
@@ -34,10 +35,18 @@ pub(super) fn menu_rows(ui: &mut Ui, person: &Person, scene: ViewContext<'_>) ->
         chosen.extend(show_rows(ui, words, MenuIcon::Icon, rows));
         chosen.extend(mark_read_row(ui, person, words));
     }
-    for rows in [organize_rows, delete_rows] {
-        menu_separator(ui);
-        chosen.extend(rows(ui, person, words));
+    let group = scene.state.group(&person.id);
+    menu_separator(ui);
+    if group.is_none_or(offers::can_manage) {
+        let timer = ((Icon::Timer, "chat-timer-menu"), Action::OpenDialog(Dialog::Timer(who())));
+        chosen.extend(show_rows(ui, words, MenuIcon::Icon, [timer]));
     }
+    chosen.extend(organize_rows(ui, person, words));
+    menu_separator(ui);
+    let leave = group.and_then(offers::leave);
+    let leave = leave.map(|action| ((Icon::LogOut, "view-group-action-leave"), action));
+    chosen.extend(show_rows(ui, words, MenuIcon::Danger, leave));
+    chosen.extend(delete_rows(ui, person, words));
     chosen.pop()
 }
 
@@ -65,7 +74,6 @@ fn organize_rows(ui: &mut Ui, person: &Person, words: &Translator) -> Option<Act
         (Icon::Archive, "chat-archive")
     };
     let rows = [
-        ((Icon::Timer, "chat-timer-menu"), Action::OpenDialog(Dialog::Timer(who()))),
         (pin, Action::Conversation(who(), ConversationAction::Pin(!chat.pinned))),
         (archive, Action::Conversation(who(), ConversationAction::Archive(!chat.archived))),
         ((Icon::Download, "chat-export-menu"), Action::OpenDialog(Dialog::Export(who()))),

@@ -24,8 +24,9 @@ mod stranger;
 #[cfg(test)]
 mod tests;
 
-pub(super) use contact::confirm_dialog;
-pub(super) use parts::{buttons, digits, icon_list, paragraph};
+pub(super) use contact::{confirm_dialog, notice};
+pub(super) use parts::{button_responses, buttons, digits, icon_list, paragraph};
+pub(super) use paste::invite_error_id;
 pub(super) use qr_view::QrView;
 
 /// State of these views that persists between frames.

@@ -17,6 +17,8 @@ pub enum SettingId {
     Carry,
     /// Read receipts.
     ReadReceipts,
+    /// Contact requests from the members of groups.
+    MemberRequests,
     /// Blocked contacts.
     Blocked,
     /// The colour theme.
@@ -39,6 +41,10 @@ pub enum SettingId {
     AutoDownload,
     /// The space that files take.
     Storage,
+    /// The limit for one group's messages.
+    GroupStorage,
+    /// The limit for the messages of all groups.
+    TotalGroupStorage,
     /// The passphrase.
     Passphrase,
     /// Making a backup.
@@ -87,6 +93,7 @@ impl SettingId {
         Self::NewInvite,
         Self::Carry,
         Self::ReadReceipts,
+        Self::MemberRequests,
         Self::Blocked,
         Self::Theme,
         Self::Animations,
@@ -98,6 +105,8 @@ impl SettingId {
         Self::Background,
         Self::AutoDownload,
         Self::Storage,
+        Self::GroupStorage,
+        Self::TotalGroupStorage,
         Self::Passphrase,
         Self::Backup,
         Self::Restore,
@@ -137,6 +146,9 @@ impl SettingId {
             Self::Background => "settings-background",
             Self::AutoDownload => "files-auto-download",
             Self::Storage => "files-storage",
+            Self::MemberRequests => "group-member-requests",
+            Self::GroupStorage => "group-storage",
+            Self::TotalGroupStorage => "group-storage-total",
             Self::Passphrase => "settings-passphrase",
             Self::Backup => "backup-title",
             Self::Restore => "backup-restore",

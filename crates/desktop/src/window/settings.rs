@@ -20,8 +20,8 @@ mod direct_link;
 mod erase;
 mod far_away;
 mod finding;
-mod groups;
 mod invite;
+mod join_requests;
 mod network;
 mod off_grid;
 mod page;
@@ -37,13 +37,12 @@ mod storage;
 
 pub use super::setting_id::{SettingId, open_at};
 pub use erase::confirm_erase;
-pub use groups::{group_page, join_requests_page};
 pub use invite::confirm_new_invite;
+pub use join_requests::join_requests_page;
 
 /// State of these pages that persists between frames.
 #[derive(Default)]
 pub struct SettingsViewState {
-    group_form: groups::Form,
     /// The setting changed last. Any error is shown there.
     changed: Option<SettingId>,
     /// Message id of a local validation error, for a change that was not sent to the node.

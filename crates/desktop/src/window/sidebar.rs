@@ -9,7 +9,7 @@ use super::list_order::ListOrder;
 use crate::design::LayoutDirection;
 use crate::design::icons::{Icon, icon};
 use crate::design::theme::{self, Typography};
-use crate::design::widgets::{self, Anchor, Field};
+use crate::design::widgets::{self, Anchor, ButtonKind, Field};
 use crate::state::{Action, Dialog, Page, PersonId, State};
 use crate::window::commands::Command;
 use crate::window::keyboard::{self, TypingTarget};
@@ -89,7 +89,7 @@ pub fn show(
     menu::show(ui, scene, &mut memory.menu, out);
 }
 
-/// Renders the user's avatar, the search field, and the Add and Settings buttons.
+/// Renders the user's avatar, the search field, and the New and Settings buttons.
 fn head(
     ui: &mut Ui,
     rect: Rect,
@@ -110,7 +110,9 @@ fn head(
         out.push(Action::Navigate(Page::Settings));
     }
 
-    let place = side.between(rect, 60.0, rect.width() - 88.0);
+    let new = scene.words.tr("side-new");
+    let new_width = super::groups::parts::button_width(ui, &new) + 10.0;
+    let place = side.between(rect, 60.0, rect.width() - 58.0 - new_width);
     let place = Rect::from_center_size(place.center(), vec2(place.width(), 36.0));
     let words = scene.words.tr("search");
     let room = if memory.typed.is_empty() { 0.0 } else { 24.0 };
@@ -160,9 +162,13 @@ fn head(
         memory.scroll_to = Some(0.0);
     }
 
-    let add = scene.words.tr("side-add");
-    if widgets::icon_button(ui, side.end(rect, 64.0), Icon::UserRoundPlus, &add).clicked() {
-        out.push(Action::OpenDialog(Dialog::Add));
+    let place =
+        Rect::from_center_size(side.end(rect, 50.0 + new_width / 2.0), vec2(new_width, 36.0));
+    let mut inner = ui.new_child(UiBuilder::new().id_salt("new").max_rect(place));
+    if widgets::button(&mut inner, ButtonKind::Tonal, Some(Icon::Plus), &new, Some(new_width))
+        .clicked()
+    {
+        out.push(Action::OpenDialog(Dialog::New));
     }
     let settings = scene.words.tr("settings");
     if widgets::icon_button(ui, side.end(rect, 28.0), Icon::Settings, &settings).clicked() {

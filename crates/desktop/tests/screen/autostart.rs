@@ -23,7 +23,7 @@ fn command_for(profile: &Profile) -> String {
 
 fn open_settings<'a>(desktop: &'a Desktop, profile: &Profile) -> App<'a> {
     let app = desktop.launch(profile);
-    app.wait_for("Add contact");
+    app.wait_for("Settings");
     app.key("ctrl+comma");
     app
 }
@@ -62,7 +62,7 @@ fn a_profile_has_one_entry_whether_or_not_the_start_names_it() {
 
     let app = desktop.spawn(&mut desktop.command(env!("CARGO_BIN_EXE_tortalk-desktop")));
     app.focus();
-    app.wait_for("Add contact");
+    app.wait_for("Settings");
     app.key("ctrl+comma");
     assert!(app.wait_for(SWITCH).is_on());
     app.click(SWITCH);

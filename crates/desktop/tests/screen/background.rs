@@ -17,7 +17,7 @@ fn is_minimized(app: &App<'_>) -> bool {
 
 /// Opens the settings and waits until the app knows of the tray.
 fn wait_for_tray(app: &App<'_>) {
-    app.wait_for("Add contact");
+    app.wait_for("Settings");
     app.key("ctrl+comma");
     app.wait_for("Keep receiving");
 }
@@ -51,7 +51,7 @@ fn hidden_without_a_tray_starts_minimized() {
 
     assert!(desktop.spawn(&mut desktop.app_command(&alice)).wait_for_exit().success());
     wait_until("the window to be raised", || app.is_mapped() && app.is_active());
-    app.wait_for("Add contact");
+    app.wait_for("Settings");
 }
 
 #[test]
@@ -238,7 +238,7 @@ fn the_question_takes_the_focus_during_a_recording() {
 fn the_background_setting_describes_what_closing_does() {
     let desktop = Desktop::new();
     let app = desktop.launch(&desktop.profile("Alice"));
-    app.wait_for("Add contact");
+    app.wait_for("Settings");
     app.key("ctrl+comma");
     app.wait_for("This desktop has no StatusNotifier tray");
     let _tray = desktop.tray();

@@ -15,14 +15,14 @@ const COMPOSER: &str = "Message Bob";
 fn an_invite_is_exchanged_as_text() {
     let desktop = Desktop::new();
     let app = desktop.launch(&desktop.profile("Alice"));
-    app.key("ctrl+n");
+    app.open_add_contact();
     app.wait_for("Enlarge QR code");
     app.click("Copy image");
     app.wait_for("Copied");
     // The notice moves the buttons a frame later, so the next click could hit another one.
     app.key("Escape");
     app.wait_for_absence("Enlarge QR code");
-    app.key("ctrl+n");
+    app.open_add_contact();
     app.wait_for("Enlarge QR code");
     app.click("Copy invite");
     let copied = || Some(desktop.selection(Selection::Clipboard));
@@ -47,7 +47,7 @@ fn an_invite_is_scanned_from_a_copied_jpeg_or_file() {
     let desktop = Desktop::new();
     let alice = desktop.profile("Alice");
     let app = desktop.launch(&alice);
-    app.key("ctrl+n");
+    app.open_add_contact();
     app.wait_for("Enlarge QR code");
     let Response::Address(own) = alice.ask(Request::Address) else { panic!("no invite") };
     let picture = Code::new(&own.address).expect("it fits").picture(6);
@@ -64,7 +64,7 @@ fn an_invite_is_scanned_from_a_copied_jpeg_or_file() {
     let file = desktop.home().join("invite.jpg");
     std::fs::write(&file, jpeg.get_ref()).expect("a file");
     desktop.copy_data("text/uri-list", format!("file://{}\r\n", file.display()).as_bytes());
-    app.key("ctrl+n");
+    app.open_add_contact();
     app.wait_for_focus("Their invite");
     app.key("ctrl+v");
     app.wait_for("This is your own invite");

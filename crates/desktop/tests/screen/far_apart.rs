@@ -25,7 +25,7 @@ fn five_actions_each_lead_to_a_conversation() {
         app.type_text(name);
         app.wait_for_value("Your name", name);
         app.key("Return");
-        app.click("Add contact");
+        app.open_add_contact();
         app.wait_for("Invite someone far away");
         app
     };

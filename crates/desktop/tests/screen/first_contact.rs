@@ -81,7 +81,7 @@ fn printing_or_saving_an_invite_replaces_no_file() {
     let desktop = Desktop::new();
     let app = desktop.launch(&desktop.profile("Alice"));
     for (button, extension) in [("Print", "pdf"), ("Save image", "png")] {
-        app.key("ctrl+n");
+        app.open_add_contact();
         app.wait_for("Enlarge QR code");
         let file = |stem| desktop.home().join(format!("{stem}.{extension}"));
         fs::write(file("torTalk invite"), "a friend's").expect("the folder is writable");

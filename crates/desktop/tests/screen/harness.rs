@@ -27,7 +27,7 @@ pub(crate) use accessibility::{Rect, Widget};
 pub(crate) use app::{App, Button};
 pub(crate) use desktop::{Desktop, Selection};
 pub(crate) use drag::{Drag, uri_list};
-pub(crate) use nodes::Profile;
+pub(crate) use nodes::{Peer, Profile};
 pub(crate) use services::{Notifications, TrayHost};
 
 /// Limit for every wait; long enough for two busy cores.

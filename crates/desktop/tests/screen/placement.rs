@@ -7,7 +7,7 @@ const PANEL: i32 = 48;
 
 /// The window with its title bar and borders, once it shows the contact list.
 fn frame(app: &App<'_>) -> Rect {
-    app.bounds("Add contact");
+    app.bounds("Settings");
     let extents = app.window_property("_NET_FRAME_EXTENTS");
     let extents: Vec<i32> = extents.split(", ").filter_map(|side| side.parse().ok()).collect();
     let [left, right, top, bottom] = extents[..] else { panic!("the window has no frame") };
@@ -80,7 +80,7 @@ fn geometry_and_maximized_state_are_remembered() {
     let desktop = Desktop::new();
     let alice = desktop.profile("Alice");
     let app = desktop.launch(&alice);
-    app.wait_for("Add contact");
+    app.wait_for("Settings");
     app.wmctrl("-r", &["-e", "0,120,90,900,600"]);
     wait_eq(|| app.geometry().height, 600);
     wait_for_layout(&app);
@@ -105,7 +105,7 @@ fn the_geometry_is_remembered_if_the_window_is_never_closed() {
     let desktop = Desktop::new();
     let alice = desktop.profile("Alice");
     let app = desktop.launch(&alice);
-    app.wait_for("Add contact");
+    app.wait_for("Settings");
     app.wmctrl("-r", &["-e", "0,120,90,900,600"]);
     wait_eq(|| desktop.prefs().size, Some([900.0, 600.0]));
     app.wmctrl("-r", &["-e", "0,200,150,-1,-1"]);
@@ -125,7 +125,7 @@ fn the_geometry_is_remembered_if_the_window_is_never_closed() {
 fn full_screen_does_not_replace_the_saved_size() {
     let desktop = Desktop::new();
     let app = desktop.launch(&desktop.profile("Alice"));
-    app.wait_for("Add contact");
+    app.wait_for("Settings");
     app.wmctrl("-r", &["-e", "0,120,90,900,600"]);
     wait_eq(|| desktop.prefs().size, Some([900.0, 600.0]));
     app.wmctrl("-r", &["-b", "add,fullscreen"]);

@@ -7,6 +7,9 @@ mod chats;
 mod direct_links;
 mod fixtures;
 mod focus;
+#[path = "../../src/tests/groups.rs"]
+mod group_views;
+mod groups;
 mod layout;
 mod list;
 mod network;

@@ -52,7 +52,7 @@ fn reopens_empty_and_focused_after_a_shortcut_closed_it() {
         window.key_press_modifiers(Modifiers::COMMAND, key);
         window.run();
         // A shortcut does not replace this dialog, which may have input.
-        if window.state().state.dialog == Some(Dialog::Add) {
+        if window.state().state.dialog == Some(Dialog::New) {
             press(&mut window, Key::Escape);
         }
         open_palette(&mut window);

@@ -2,7 +2,7 @@
 
 use std::fs::File;
 use std::io::Read as _;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use image::RgbaImage;
 use tortalk_client::files;
@@ -59,6 +59,12 @@ pub(super) async fn avatar(job: &JobContext, who: &PersonId) -> Option<Frames> {
     let bytes = files::read_avatar(&job.session, &who.selector()).await.ok()?;
     let decode = move |worker: &Worker| worker.decode_preview(&bytes, AVATAR_SIDE, AVATAR_SIDE);
     Some(Frames::still(to_pixels(&job.blocking(decode).await.ok()?.ok()?)))
+}
+
+/// Returns `None` if a file that the user has chosen as an avatar is no picture.
+pub(super) async fn avatar_file(job: &JobContext, path: PathBuf) -> Option<Frames> {
+    let decode = move |worker: &Worker| decode_file(worker, &path, 2 * AVATAR_SIDE);
+    Some(Frames::still(to_pixels(&job.blocking(decode).await.ok()??)))
 }
 
 /// Decodes a picture file to fit a square.

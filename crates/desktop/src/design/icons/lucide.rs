@@ -24,6 +24,7 @@ icons! {
     ArrowDown = 0xE042, "arrow-down";
     ArrowForward = 0xE049, "arrow-right";
     ArrowUp = 0xE04A, "arrow-up";
+    AtSign = 0xE04E, "at-sign";
     BadgeCheck = 0xE241, "badge-check";
     Ban = 0xE051, "ban";
     Battery = 0xE053, "battery";
@@ -41,6 +42,7 @@ icons! {
     Circle = 0xE076, "circle";
     CircleAlert = 0xE077, "circle-alert";
     CircleCheck = 0xE226, "circle-check";
+    CircleDashed = 0xE4B0, "circle-dashed";
     CircleQuestionMark = 0xE082, "circle-question-mark";
     CircleX = 0xE084, "circle-x";
     ClipboardPaste = 0xE3E8, "clipboard-paste";
@@ -48,6 +50,7 @@ icons! {
     Cloud = 0xE088, "cloud";
     CloudOff = 0xE08D, "cloud-off";
     Copy = 0xE09E, "copy";
+    Crown = 0xE1D6, "crown";
     Download = 0xE0B2, "download";
     Ellipsis = 0xE0B6, "ellipsis";
     EllipsisVertical = 0xE0B7, "ellipsis-vertical";
@@ -81,6 +84,7 @@ icons! {
     LogOut = 0xE10E, "log-out";
     Mail = 0xE10F, "mail";
     MapPin = 0xE111, "map-pin";
+    Megaphone = 0xE235, "megaphone";
     Menu = 0xE115, "menu";
     MessageCircle = 0xE116, "message-circle";
     MessageSquare = 0xE117, "message-square";

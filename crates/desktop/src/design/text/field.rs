@@ -8,6 +8,7 @@
 //! * **Arrow keys.** Left and right are swapped while the caret is in a right-to-left paragraph.
 //! * **Selection.** In a mixed line a range can span several rectangles, which are painted here.
 //! * **Emoji.** The caret does not stop inside one, and Backspace deletes it whole.
+use std::ops::Range;
 use std::sync::Arc;
 
 use eframe::egui::{
@@ -31,7 +32,10 @@ use super::{
     replacement,
     selection::selection,
 };
-use crate::design::{direction::LayoutDirection, theme::Typography};
+use crate::design::{
+    direction::LayoutDirection,
+    theme::{self, Typography},
+};
 
 /// The editing core of a text field. Views use [`super::super::widgets::Field`].
 pub struct TextEditor<'a> {
@@ -53,11 +57,37 @@ pub struct TextEditor<'a> {
     pub key: &'a str,
     /// The text colour.
     pub color: Color32,
+    /// The character ranges that a multi-line field emphasises, in order.
+    pub highlights: &'a [Range<usize>],
 }
 
-/// Lays out the text of a multi-line field at `width`.
-pub fn layout_multiline(ui: &Ui, text: &str, color: Color32, width: f32) -> Arc<Galley> {
-    bidi::layout(ui, Typography::Body.job(text, color, width, usize::MAX), RtlAlign::Fill)
+/// Lays out the text of a multi-line field at `width`, and emphasises these character ranges.
+pub fn layout_multiline(
+    ui: &Ui,
+    text: &str,
+    highlights: &[Range<usize>],
+    color: Color32,
+    width: f32,
+) -> Arc<Galley> {
+    let mut job = Typography::Body.job(
+        if highlights.is_empty() { text } else { "" },
+        color,
+        width,
+        usize::MAX,
+    );
+    if !highlights.is_empty() {
+        job.sections.clear();
+        let (mut letters, mut at) = (text.chars(), 0);
+        for range in highlights {
+            let before = String::from_iter(letters.by_ref().take(range.start.saturating_sub(at)));
+            let inside = String::from_iter(letters.by_ref().take(range.len()));
+            job.append(&before, 0.0, Typography::Body.format(color));
+            job.append(&inside, 0.0, Typography::Strong.format(theme::of(ui).accent));
+            at = range.end;
+        }
+        job.append(letters.as_str(), 0.0, Typography::Body.format(color));
+    }
+    bidi::layout(ui, job, RtlAlign::Fill)
 }
 
 impl TextEditor<'_> {
@@ -128,7 +158,7 @@ impl TextEditor<'_> {
         );
         let lay = |ui: &Ui, text: &str, wrap: f32| {
             if self.multiline {
-                return layout_multiline(ui, text, self.color, wrap);
+                return layout_multiline(ui, text, self.highlights, self.color, wrap);
             }
             // Text longer than the field shows its beginning until the field is focused.
             let wrap = if writing || self.masked { f32::INFINITY } else { wrap };

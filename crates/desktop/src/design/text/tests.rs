@@ -195,7 +195,7 @@ fn a_word_longer_than_a_line_breaks() {
 fn an_empty_line_begins_where_the_one_above_it_did() {
     with_ui(|ui| {
         for (text, x) in [("שלום\n", 300.0), ("hello\n", 0.0), ("hello\nשלום\n\n", 300.0)] {
-            let galley = field::layout_multiline(ui, text, Color32::WHITE, 300.0);
+            let galley = field::layout_multiline(ui, text, &[], Color32::WHITE, 300.0);
             let caret = galley.pos_from_cursor(galley.end()).center();
             assert!((caret.x - x).abs() < 2.0, "{text:?}: {caret}");
         }

@@ -64,6 +64,11 @@ pub fn avatar(ui: &Ui, center: Pos2, size: f32, who: &AvatarSeed<'_>) {
     p.galley(center - letter.size() / 2.0, letter, Color32::WHITE);
 }
 
+/// Returns the colour of the name of a person whose avatar has this hue.
+pub fn name_color(is_dark: bool, hue: u16) -> Color32 {
+    if is_dark { oklch(0.8, 0.1, hue.into()) } else { oklab_color(hue.into(), 0.46) }
+}
+
 /// Returns the first user-perceived letter (grapheme) of a name.
 fn initial(name: &str) -> String {
     let first = name.graphemes(true).find(|g| g.chars().any(char::is_alphanumeric));
@@ -99,7 +104,10 @@ const HUES: [f32; 12] =
 /// Converts a hue and lightness to RGB via Oklab. White is legible on each result, and adjacent
 /// hues go together.
 fn oklab_color(hue: f32, l: f32) -> Color32 {
-    let c = 0.12_f32;
+    oklch(l, 0.12, hue)
+}
+
+fn oklch(l: f32, c: f32, hue: f32) -> Color32 {
     let (a, b) = (c * hue.to_radians().cos(), c * hue.to_radians().sin());
     let l_ = (l + 0.396_337_78 * a + 0.215_803_76 * b).powi(3);
     let m_ = (l - 0.105_561_346 * a - 0.063_854_17 * b).powi(3);
@@ -153,6 +161,18 @@ mod tests {
                 assert!(
                     theme::tests::contrast(Color32::WHITE, oklab_color(hue, l)) >= 4.5,
                     "{hue} {l}"
+                );
+            }
+        }
+    }
+
+    #[test]
+    fn every_name_is_legible_in_a_bubble() {
+        for hue in 0..360 {
+            for (is_dark, t) in [(false, &theme::LIGHT), (true, &theme::DARK)] {
+                assert!(
+                    theme::tests::contrast(name_color(is_dark, hue), t.incoming) >= 5.5,
+                    "{hue}"
                 );
             }
         }

@@ -21,6 +21,12 @@ pub enum ButtonKind {
     Secondary,
     /// An irreversible action.
     Danger,
+    /// The irreversible action that a dialog asks about.
+    Destructive,
+    /// An action that is highlighted in a view that has a primary one elsewhere.
+    Tonal,
+    /// The alternative beside a highlighted action.
+    Quiet,
 }
 
 /// Shows a 36 px button, sized to its text or to `width`. Disable it with `ui.add_enabled_ui`.
@@ -36,6 +42,9 @@ pub fn button(
         ButtonKind::Primary => (t.accent_fill, t.accent_hover, t.on_accent),
         ButtonKind::Secondary => (t.field, mix(t.field, t.text, 0.07), t.text),
         ButtonKind::Danger => (t.field, mix(t.field, t.bad, 0.06), t.bad),
+        ButtonKind::Destructive => (t.bad, mix(t.bad, t.text, 0.15), t.page),
+        ButtonKind::Tonal => (t.selected, mix(t.selected, t.accent, 0.06), t.accent),
+        ButtonKind::Quiet => (Color32::TRANSPARENT, t.field, t.soft),
     };
     let lead = if glyph.is_some() { 24.0 } else { 0.0 };
     let room = width.unwrap_or_else(|| ui.available_width().max(96.0));

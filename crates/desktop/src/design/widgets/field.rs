@@ -1,5 +1,7 @@
 //! Text fields.
 
+use std::ops::Range;
+
 use eframe::egui::{
     CornerRadius, Event, Key, Rect, Response, Sense, Shape, Stroke, StrokeKind, Ui, Vec2,
     epaint::RectShape, text::CCursorRange, vec2,
@@ -35,6 +37,8 @@ pub struct Field<'a> {
     limit: usize,
     enter_submits: bool,
     end_space: f32,
+    highlights: Vec<Range<usize>>,
+    is_bare: bool,
 }
 
 impl<'a> Field<'a> {
@@ -56,6 +60,8 @@ impl<'a> Field<'a> {
             limit: BYTES_MAX,
             enter_submits: false,
             end_space: 0.0,
+            highlights: Vec::new(),
+            is_bare: false,
         }
     }
 
@@ -127,11 +133,24 @@ impl<'a> Field<'a> {
         self
     }
 
+    /// Emphasises these character ranges of a multi-line field.
+    pub fn highlights(mut self, ranges: Vec<Range<usize>>) -> Self {
+        self.highlights = ranges;
+        self
+    }
+
+    /// Omits the background and the outline, for a field inside a box that the caller paints.
+    pub const fn bare(mut self) -> Self {
+        self.is_bare = true;
+        self
+    }
+
     /// Returns the field's height at `width` with its current text.
     pub fn height(&self, ui: &Ui, width: f32) -> f32 {
         let rows = if self.max_rows > 1 {
             let words = (width - self.start() - self.padding().x - self.end_space).max(0.0);
-            let galley = field::layout_multiline(ui, self.text, theme::of(ui).text, words);
+            let galley =
+                field::layout_multiline(ui, self.text, &self.highlights, theme::of(ui).text, words);
             galley.rows.len().clamp(self.rows, self.max_rows)
         } else {
             1
@@ -195,8 +214,12 @@ impl<'a> Field<'a> {
             name: self.name,
             key: self.key,
             color: t.text,
+            highlights: &self.highlights,
         };
         let response = edit.show_in(ui, inner, self.text);
+        if self.is_bare {
+            return response;
+        }
         let edge = match (self.error, response.has_focus()) {
             (Some(_), _) => Stroke::new(2.0, t.bad),
             (None, true) => Stroke::new(2.0, t.accent),

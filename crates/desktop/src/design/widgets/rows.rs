@@ -34,11 +34,16 @@ pub fn list_row(ui: &mut Ui, height: f32, name: &str, chosen: bool) -> (Rect, Re
 /// end edge.
 pub fn badge(ui: &Ui, end: Pos2, words: &str) -> Rect {
     let t = theme::of(ui);
-    let words = galley(ui, Typography::Label, t.on_accent, words, 40.0, 1);
+    badge_in(ui, end, words, (t.accent_fill, t.on_accent))
+}
+
+/// Paints a [`badge`] with another background and text colour.
+pub fn badge_in(ui: &Ui, end: Pos2, words: &str, (fill, ink): (Color32, Color32)) -> Rect {
+    let words = galley(ui, Typography::Label, ink, words, 40.0, 1);
     let width = (words.size().x + 12.0).max(20.0);
     let middle = end - LayoutDirection::of(ui).v(width / 2.0, 0.0);
     let rect = Rect::from_center_size(middle, vec2(width, 20.0));
-    ui.painter().rect_filled(rect, 10, t.accent_fill);
+    ui.painter().rect_filled(rect, 10, fill);
     paint(ui, middle - words.size() / 2.0, words);
     rect
 }

@@ -25,10 +25,12 @@ use crate::window::conversation::timer_change;
 use crate::window::file_text;
 
 mod annex;
+mod group_parts;
 mod paint;
 mod styles;
 
 use annex::Annex;
+use group_parts::{Byline, FACE_ROOM};
 pub(super) use paint::{BubbleHighlight, BubbleResponse};
 
 /// Maximum width of a bubble.
@@ -63,8 +65,12 @@ pub(super) struct Bubble<'a> {
     above: Dividers,
     /// True if the next message is grouped with this one.
     joins: bool,
-    /// The line above the text: who sent a request to whom, or an author among several.
+    /// The line above the text that says who sent a request to whom.
     head: Option<Arc<Galley>>,
+    /// Its author, if that is another member of a group.
+    byline: Option<Byline>,
+    /// The link that unfolds it, if it stands for several lines.
+    unfold: Option<Arc<Galley>>,
     quote: Option<QuoteBlock>,
     attachment: Option<Block<'a>>,
     annex: Annex,
@@ -96,21 +102,35 @@ impl<'a> Bubble<'a> {
     ) -> Option<Self> {
         let entry = list.get(index)?;
         let soft = theme::of(ui).soft;
-        let room = (column * 0.82).min(WIDTH_MAX) - 24.0;
+        let author = entry
+            .item()
+            .filter(|item| talk.person.is_group && !item.is_mine() && !entry.is_timer_change());
+        let indent = if author.is_some() { FACE_ROOM } else { 0.0 };
+        let room = ((column - indent / 2.0) * 0.82).min(WIDTH_MAX) - 24.0;
         let items = Vec::from_iter(list.items(index));
         let attachment = Block::new(ui, talk, &items, room);
         // The file sets the width, so that the bubble keeps it while the state changes.
         let room = attachment.as_ref().map_or(room, |block| block.size().x);
         let styled = entry.styled();
-        let text = text_of(ui, talk, (entry, &styled), room);
-        let author = entry.item().map(|item| item.view().author.clone());
-        let author = author.filter(|one| !one.is_me && one.identity != talk.who.as_str());
-        let head = request(talk, entry)
-            .or_else(|| Some(author?.name))
-            .map(|asks| galley(ui, Typography::Small, soft, &asks, room, 3));
+        let above = list.above(index);
+        let fold = list.fold(index).map(|fold| talk.scene.words.text(&fold));
+        let unfold = fold.as_ref().map(|_| {
+            let show = talk.scene.words.tr("view-group-fold-show");
+            galley(ui, Typography::Label, theme::of(ui).accent, &show, room / 2.0, 1)
+        });
+        let unfold_width = unfold.as_ref().map_or(0.0, |link| link.size().x + GAP);
+        let text = match fold {
+            Some(fold) => {
+                galley(ui, Typography::Small, soft, &fold, room - unfold_width, usize::MAX)
+            }
+            None => text_of(ui, talk, (entry, &styled), room),
+        };
+        let head =
+            request(talk, entry).map(|asks| galley(ui, Typography::Small, soft, &asks, room, 3));
+        let byline =
+            author.map(|item| Byline::new(ui, talk, item, (!above.joined).then_some(room)));
         let quote = entry.item().and_then(|item| QuoteBlock::of_reply(ui, talk, item, room));
         let annex = Annex::new(ui, talk, entry, column);
-        let above = list.above(index);
         let time = time(talk, entry, above.at);
         let foot = BubbleFooter::new(ui, talk, least_delivered(entry, &items), &time, room);
 
@@ -118,6 +138,7 @@ impl<'a> Bubble<'a> {
         let beside = last_line(&text, LayoutDirection::of(ui)) + GAP + foot.width;
         let fits = beside <= room;
         let caption = head.as_ref().map_or(Vec2::ZERO, |head| head.size());
+        let caption = caption.max(byline.as_ref().map_or(Vec2::ZERO, Byline::size));
         let quoted =
             quote.as_ref().map_or(Vec2::ZERO, |quote| quote.size() + vec2(0.0, QUOTE_GAP + 2.0));
         let file = attachment
@@ -127,7 +148,7 @@ impl<'a> Bubble<'a> {
         let width = text.size().x.max(top.x).max(if fits { beside } else { foot.width });
         let below = if fits { 0.0 } else { foot.time.size().y + 2.0 };
         let size = if entry.is_timer_change() {
-            text.size() + vec2(TIMER_WIDTH + 24.0, 8.0)
+            text.size() + vec2(TIMER_WIDTH + 24.0 + unfold_width, 8.0)
         } else {
             vec2(width + 24.0, top.y + text.size().y + below + 16.0)
         };
@@ -138,6 +159,8 @@ impl<'a> Bubble<'a> {
             selected: 0..0,
             joins: index + 1 < list.len() && list.above(index + 1).joined,
             head,
+            byline,
+            unfold,
             quote,
             attachment,
             annex,
@@ -164,7 +187,9 @@ impl<'a> Bubble<'a> {
             return format!("{text}, {}", self.foot.time.text());
         }
         let head = request(talk, self.entry).map(|head| format!("{head}. ")).unwrap_or_default();
-        let (name, text) = (talk.author(&self.entry), head + text);
+        let name =
+            self.byline.as_ref().map_or_else(|| talk.author(&self.entry), |one| one.label().into());
+        let text = head + text;
         let time = self.foot.time.text();
         tr!(talk.scene.words, "talk-said", name = &*name, text = &text, time = time)
     }
@@ -172,9 +197,18 @@ impl<'a> Bubble<'a> {
     /// Returns its height, including the dividers above it.
     pub(super) fn size(&self) -> BubbleHeight {
         let above = &self.above;
-        let lines = [above.day, above.missing > 0, above.new].into_iter().filter(|line| *line);
+        let lines = [above.day, above.missing > 0, self.entry.gap().is_some(), above.new]
+            .into_iter()
+            .filter(|line| *line);
         let lines = lines.count() as f32 * DIVIDER_HEIGHT;
-        let gap = if above.joined { JOINED_GAP } else { 12.0 };
+        let gap = if above.joined
+            || self.entry.is_timer_change()
+                && self.entry.item().is_some_and(|item| item.author.is_some())
+        {
+            JOINED_GAP
+        } else {
+            12.0
+        };
         BubbleHeight {
             above: if lines > 0.0 { lines } else { gap },
             body: self.size.y + self.annex.height(),
@@ -255,6 +289,9 @@ fn text_of(
             _ => (Typography::Body, talk.text(placeholder)),
         };
         return galley(ui, style, t.soft, &text, room, usize::MAX);
+    }
+    if let Some(spans) = entry.spans_with_mentions() {
+        return styles::layout_spans(ui, spans, room);
     }
     let is_large = entry.item().is_some_and(|item| item.view().large_emoji);
     styles::layout(ui, styled, is_large, room)

@@ -5,11 +5,11 @@ use eframe::egui::text_edit::TextEditState;
 use eframe::egui::{Id, Rect, Response, TextBuffer as _, Ui, pos2, vec2};
 use tortalk_node::TEXT_BYTES_MAX;
 use tortalk_node::control::protocol::MessageAction as Offered;
-use tortalk_node::control::protocol::{GroupAction, GroupLine, Request};
 
 use super::emoji_picker::{Picker, PickerOutcome};
+use super::mention_picker::MentionPicker;
 use super::view_state::column;
-use super::{ChatContext, compose_extras, emoji_completion, outbox, recorder};
+use super::{ChatContext, compose_extras, emoji_completion, invitation, outbox, recorder};
 use crate::design::LayoutDirection;
 use crate::design::icons::{Icon, icon};
 use crate::design::text::selection::{select, selection};
@@ -47,6 +47,7 @@ pub(super) struct ComposerState {
     picker: Option<Picker>,
     /// True if emoji were offered for a typed name in the last frame.
     is_completing: bool,
+    mentions: MentionPicker,
     /// The ids of the messages that were being edited and replied to in the last frame.
     targets: (Option<String>, Option<String>),
 }
@@ -101,12 +102,17 @@ pub(super) fn height(ui: &Ui, rect: Rect, talk: &ChatContext<'_>) -> f32 {
 
 /// Returns the height of the field, including padding.
 fn field_height(ui: &Ui, column: Rect, talk: &ChatContext<'_>) -> f32 {
+    if let Some(group) = talk.scene.state.group(talk.who).filter(|_| !talk.person.can_write) {
+        return invitation::height(ui, column.width(), talk, group) + 2.0 * PADDING;
+    }
     let mut text = if talk.person.is_blocked() { "" } else { talk.draft() }.to_owned();
     field(talk, &mut text, "").height(ui, column.width()).max(44.0) + 2.0 * PADDING
 }
 
 fn field<'a>(talk: &ChatContext<'_>, text: &'a mut String, name: &'a str) -> Field<'a> {
+    let mentions = talk.scene.state.mentions.as_ref().map(|known| known.ranges_in(text));
     Field::new(text, name)
+        .highlights(mentions.unwrap_or_default())
         .rows(1, LINES_MAX)
         .enter_submits()
         .end_space(recorder::buttons_width(talk))
@@ -139,7 +145,7 @@ pub(super) fn show(
     let begun = talk.draft();
     let place = column.with_min_y(top + PADDING - 4.0).with_max_y(rect.bottom() - PADDING - 4.0);
     if let Some(group) = talk.scene.state.group(talk.who).filter(|_| !talk.person.can_write) {
-        invitation(ui, place, talk, group, out);
+        invitation::show(ui, place, talk, group, out);
         return Sent::No;
     }
     if talk.person.is_blocked() {
@@ -176,6 +182,7 @@ pub(super) fn show(
     // An edit has its own undo history, which ends with it.
     let key = talk.edit().map_or("draft", |edit| &edit.message_id);
     let mut text = begun.to_owned();
+    memory.mentions.take_keys(ui);
     let has_tab = emoji_completion::take_tab(ui, memory.is_completing);
     let response = field(talk, &mut text, &name).key(key).show_in(ui, place);
     // Text that was moved here from elsewhere must not end up behind the caret.
@@ -198,6 +205,7 @@ pub(super) fn show(
     }
     memory.is_completing = !is_covered
         && emoji_completion::show(ui, tr, (&response, &mut text), (memory.is_completing, has_tab));
+    memory.mentions.show(ui, talk, (&response, &mut text), place, out);
     memory.length = text.len();
     let is_idle = text.is_empty() && begun.is_empty() && response.has_focus();
     if is_idle
@@ -334,35 +342,6 @@ fn blocked(ui: &mut Ui, place: Rect, talk: &ChatContext<'_>, out: &mut Vec<Actio
             && button(ui, ButtonKind::Secondary, None, &tr.tr("chat-copy-draft"), None).clicked()
         {
             out.push(Action::Platform(PlatformCommand::Copy(draft.to_owned())));
-        }
-    });
-}
-
-/// Renders the answers to an invitation, in the field's place. The header says why there is none.
-fn invitation(
-    ui: &mut Ui,
-    place: Rect,
-    talk: &ChatContext<'_>,
-    group: &GroupLine,
-    out: &mut Vec<Action>,
-) {
-    let inside =
-        eframe::egui::UiBuilder::new().max_rect(place).layout(LayoutDirection::of(ui).row());
-    ui.scope_builder(inside, |ui| {
-        ui.spacing_mut().item_spacing.x = 8.0;
-        for (action, kind) in [
-            (GroupAction::Accept, ButtonKind::Primary),
-            (GroupAction::Decline, ButtonKind::Secondary),
-        ] {
-            if group.actions.contains(&action)
-                && button(ui, kind, None, &talk.scene.words.text(&action.label("")), None).clicked()
-            {
-                out.push(Action::Group(Request::GroupChange {
-                    group: group.identity.clone(),
-                    action,
-                    who: None,
-                }));
-            }
         }
     });
 }

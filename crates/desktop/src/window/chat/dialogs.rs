@@ -48,7 +48,9 @@ pub(in crate::window) fn show(
         Some(Dialog::OpenFile(who, id)) => confirm_opening(ui, (who, id), scene, out),
         Some(Dialog::RemoveFiles(who, removal)) => delete::files(ui, who, removal, scene, out),
         Some(Dialog::Clear(who)) => delete::clear(ui, who, scene, out),
-        Some(Dialog::DeleteConversation(who)) => delete::conversation(ui, who, scene, out),
+        Some(Dialog::DeleteConversation(who)) if scene.state.group(who).is_none() => {
+            delete::conversation(ui, who, scene, out)
+        }
         Some(Dialog::Timer(who)) => options::timer(ui, who, scene, out),
         Some(Dialog::Export(who)) => {
             options::export(ui, who, scene, &mut memory.export_format, out)

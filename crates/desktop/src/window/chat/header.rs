@@ -1,6 +1,6 @@
 //! The chat header: the contact's name, presence and menu.
 
-use eframe::egui::{CursorIcon, Pos2, Rect, Stroke, Ui, vec2};
+use eframe::egui::{Color32, CursorIcon, Pos2, Rect, Stroke, Ui, vec2};
 
 use super::{ChatContext, ChatViewState};
 use crate::design::LayoutDirection;
@@ -16,6 +16,7 @@ use crate::tr;
 use crate::window::chat_view;
 use crate::window::commands::Command;
 use crate::window::conversation::menu_rows;
+use crate::window::groups::offers;
 use crate::window::safety::SafetyIndicator;
 
 /// The space between a name and its digits.
@@ -111,7 +112,26 @@ pub(super) fn show(
         .between(rect, from, from + room)
         .with_min_y(rect.center().y + 1.0)
         .with_max_y(rect.center().y + 21.0);
-    let taken = timer(ui, row, talk, out);
+    if person.is_group {
+        let (at, most) =
+            (side.start(row, 0.0), if person.chat.timer_s > 0 { room * 0.6 } else { room });
+        let width =
+            line_label(ui, at, Anchor::Start, Typography::Small, ink, &status, most).rect.width();
+        if person.chat.timer_s > 0 {
+            widgets::line(
+                ui,
+                side.start(row, width + 5.0),
+                Anchor::Middle,
+                Typography::Small,
+                t.soft,
+                "·",
+                10.0,
+            );
+            timer(ui, side.split(row, width + 10.0).1, (Typography::Small, t.soft), talk, out);
+        }
+        return;
+    }
+    let taken = timer(ui, row, (Typography::Label, t.accent), talk, out);
     let web = if person.chat.web { format!("{} · ", tr.tr("contact-web")) } else { String::new() };
     line_label(
         ui,
@@ -141,22 +161,31 @@ fn name(ui: &Ui, at: Pos2, room: f32, talk: &ChatContext<'_>) -> f32 {
 }
 
 /// Renders the current timer, if it is on, at the start of `row`. Returns the width taken.
-fn timer(ui: &Ui, row: Rect, talk: &ChatContext<'_>, out: &mut Vec<Action>) -> f32 {
-    let (t, side, words) = (theme::of(ui), LayoutDirection::of(ui), talk.scene.words);
+fn timer(
+    ui: &Ui,
+    row: Rect,
+    (style, ink): (Typography, Color32),
+    talk: &ChatContext<'_>,
+    out: &mut Vec<Action>,
+) -> f32 {
+    let (side, words) = (LayoutDirection::of(ui), talk.scene.words);
     if talk.person.chat.timer_s == 0 {
         return 0.0;
     }
     let time = duration(words, talk.person.chat.timer_s);
-    icon(ui, side.start(row, 7.0), 14.0, Icon::Timer, t.accent);
+    icon(ui, side.start(row, 7.0), 14.0, Icon::Timer, ink);
     let (at, room) = (side.start(row, 18.0), row.width() * 0.6);
-    let width = 18.0
-        + widgets::line(ui, at, Anchor::Start, Typography::Label, t.accent, &time, room).width();
+    let width = 18.0 + widgets::line(ui, at, Anchor::Start, style, ink, &time, room).width();
     let (place, name) =
         (side.between(row, -2.0, width + 2.0), tr!(words, "chat-timer-current", time = &time));
     let response = click_area(ui, place, "timer", &name);
     widgets::focus_ring(ui, &response, place, 4);
     if tooltip(response, &name).clicked() {
-        out.push(Action::OpenDialog(Dialog::Timer(talk.who.clone())));
+        let is_offered = talk.scene.state.group(talk.who).is_none_or(offers::can_manage);
+        out.push(match is_offered {
+            true => Action::OpenDialog(Dialog::Timer(talk.who.clone())),
+            false => Action::Navigate(Page::Contact(talk.who.clone())),
+        });
     }
     width + 12.0
 }

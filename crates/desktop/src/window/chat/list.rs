@@ -1,16 +1,19 @@
 //! The items of a conversation in display order: messages, then those that the node rejected, and
 //! the dividers between them.
 
+use std::collections::BTreeSet;
 use std::ops::Range;
 
 use tortalk_markup::Styled;
-use tortalk_node::control::protocol::{ContentKind, TimelineItem};
+use tortalk_node::control::protocol::{ContentKind, LineView, Span, Text, TimelineItem};
 
 use crate::i18n::time_format;
 use crate::state::{Thread, Unsent};
 
 /// A longer album continues in another bubble, so that one fits the window.
 const TILES_MAX: usize = 24;
+/// A pause after which a member's next message starts a new run, with their name.
+const RUN_PAUSE_MS: u64 = 5 * 60_000;
 
 /// A key for a bubble that stays stable while pages are loaded and evicted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -76,7 +79,24 @@ impl<'a> ChatEntry<'a> {
 
     /// Returns that text as it is displayed.
     pub(super) fn styled(&self) -> Styled {
-        Styled::parse(self.text())
+        let mut styled = Styled::parse(self.text());
+        if let Some(spans) = self.spans_with_mentions() {
+            // A mentioned name keeps the characters that would be markers elsewhere.
+            styled.text = spans.iter().map(|span| &*span.text).collect();
+            (styled.runs, styled.links) = (Vec::new(), tortalk_markup::links::find(&styled.text));
+        }
+        styled
+    }
+
+    /// Returns the parts of the text if it has mentions, which only the engine can find.
+    pub(super) fn spans_with_mentions(&self) -> Option<&'a [Span]> {
+        let spans = &self.item()?.view.as_ref()?.spans;
+        spans.iter().any(|span| span.mention.is_some()).then_some(spans)
+    }
+
+    /// Returns the words for the messages that are missing directly above it.
+    pub(super) fn gap(&self) -> Option<&'a Text> {
+        self.item()?.view.as_ref()?.gap.as_ref()
     }
 }
 
@@ -138,6 +158,30 @@ impl<'a> MessageList<'a> {
         });
         self.days = self.days();
         self
+    }
+
+    /// Puts adjacent lines that fold into one bubble, unless the user has unfolded them.
+    pub(super) fn with_folds(mut self, unfolded: &BTreeSet<u64>) -> Self {
+        let messages = &self.thread.messages;
+        let folds = |at: usize| {
+            line_of(&messages[at]).is_some_and(|line| line.folds.is_some())
+                && !unfolded.contains(&messages[at].message.row)
+        };
+        self.runs.dedup_by(|next, run| {
+            let joins = folds(run.start)
+                && folds(next.start)
+                && ChatEntry::Message(&messages[next.start]).gap().is_none()
+                && time_format::same_day(messages[run.start].time(), messages[next.start].time());
+            run.end = if joins { next.end } else { run.end };
+            joins
+        });
+        self.days = self.days();
+        self
+    }
+
+    /// Returns the one line for a bubble of several.
+    pub(super) fn fold(&self, index: usize) -> Option<Text> {
+        LineView::fold(self.items(index).filter_map(line_of))
     }
 
     /// Returns the messages of a bubble.
@@ -237,7 +281,12 @@ impl<'a> MessageList<'a> {
         let is_here =
             |(at, _): &(usize, u64)| self.runs.get(index).is_some_and(|run| run.contains(at));
         let missing = self.missing.filter(is_here).map_or(0, |(_, count)| count);
+        let is_in_group = entry.item().is_some_and(|item| item.author.is_some());
+        let has_paused =
+            before.is_some_and(|before| entry.time().abs_diff(before.time()) > RUN_PAUSE_MS);
+        let ends_run = entry.gap().is_some() || is_in_group && has_paused;
         let joined = !day
+            && !ends_run
             && !new
             && missing == 0
             && !entry.is_timer_change()
@@ -246,4 +295,9 @@ impl<'a> MessageList<'a> {
             });
         Dividers { day, at, new, missing, joined }
     }
+}
+
+/// Returns the view of a line about a group.
+pub(super) fn line_of(item: &TimelineItem) -> Option<&LineView> {
+    item.view.as_ref()?.line.as_ref()
 }

@@ -2,7 +2,7 @@
 
 use eframe::egui::{Frame, Margin, Ui};
 use tortalk_node::control::protocol::MessageAction as Offered;
-use tortalk_node::control::protocol::{ContentKind, TimelineItem};
+use tortalk_node::control::protocol::{ContentKind, Request, TimelineItem};
 
 use super::attachment::{FileMessage, controls};
 use super::list::{ChatEntry, MessageList};
@@ -32,7 +32,8 @@ pub(super) fn show(
     let marked = memory.selection.filter(|marked| !marked.is_empty());
     let marked = marked.map(|marked| selection_input::clipboard_text(&marked, list, talk));
     let album = entry.item().and_then(|item| list.album_of(item));
-    let is_for_album = !memory.is_menu_on_tile && list.items(list.find(key)).count() > 1;
+    let is_for_album =
+        !memory.is_menu_on_tile && album.is_some() && list.items(list.find(key)).count() > 1;
     let mut rows = Rows {
         talk,
         album,
@@ -162,6 +163,16 @@ impl Rows<'_, '_> {
             let loses_edit = action == Offered::Edit && talk.scene.state.has_changed_edit(talk.who);
             if let Some(offer) = talk.offer(item, action).filter(|_| !loses_edit) {
                 self.add(ui, MenuIcon::Icon(glyph), name, offer, choice);
+            }
+        }
+        for (action, glyph, name) in [
+            (Offered::Pin, Icon::Pin, "view-group-pin"),
+            (Offered::Unpin, Icon::PinOff, "view-group-unpin"),
+        ] {
+            if let Some(offer) = talk.offer(item, action) {
+                let request =
+                    Request::GroupPin { message_id: id(), pinned: action == Offered::Pin };
+                self.add(ui, MenuIcon::Icon(glyph), name, offer, Action::Group(request).into());
             }
         }
         self.row(

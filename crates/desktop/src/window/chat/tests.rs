@@ -81,10 +81,14 @@ fn numbers(count: u64, unread: u64) -> FakeNode {
 }
 
 /// Finds a widget whose name contains these words. Skips the sidebar, which also shows the newest
-/// message.
+/// message, and a button with the name of the divider "New".
 fn find<'a>(window: &'a Window, words: &'a str) -> Option<egui_kittest::Node<'a>> {
     let mut all = window.query_all_by_label_contains(words);
-    all.find(|node| node.accesskit_node().role() != Role::ListBoxOption)
+    all.find(|node| {
+        let node = node.accesskit_node();
+        let is_new_button = node.role() == Role::Button && node.label().as_deref() == Some("New");
+        node.role() != Role::ListBoxOption && !is_new_button
+    })
 }
 
 /// Returns the rectangle of the widget whose name contains these words, if any.

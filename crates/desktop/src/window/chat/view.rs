@@ -16,6 +16,7 @@ use crate::design::keys::is_menu_key_pressed;
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{galley, wrapped_label};
 use crate::state::{Action, Dialog, LoadState, MessageAction, PageDirection, Thread};
+use crate::window::groups::member_menu::{self, MemberMenu};
 
 /// The next page is prefetched when fewer messages than this remain beyond the view.
 const PREFETCH_MARGIN: usize = 40;
@@ -55,7 +56,11 @@ pub(super) fn show(
         let unsent = talk.scene.state.notes.unsent_to(talk.who);
         let list = MessageList::new(thread, unsent, talk.person.missing, memory.has_newest);
         // Each picture of an album can be selected by itself.
-        let list = if talk.scene.state.selection.is_some() { list } else { list.with_albums() };
+        let list = if talk.scene.state.selection.is_some() {
+            list
+        } else {
+            list.with_albums().with_folds(&memory.unfolded)
+        };
         if list.len() == 0 {
             (memory.menu, memory.selection) = (None, None);
             reaction_picker::interrupt(memory, out);
@@ -86,6 +91,7 @@ pub(super) fn show(
         }
         reaction_picker::show(ui, talk, &list, memory, out);
         menu::show(ui, talk, &list, memory, out);
+        member_menu::show(ui, talk.scene, talk.who, &mut memory.member_menu, out);
         scroll::bar(ui, rect, &list, &view, memory);
         scroll::unread_above_button(ui, rect, talk, &view, memory);
         scroll::jump_to_latest_button(ui, rect, talk, &view, memory, out);
@@ -261,7 +267,15 @@ fn handle_clicks(
         let dialog = || Action::OpenDialog(Dialog::Link(tortalk_markup::links::url(url)));
         out.push(if *invite { Action::Invite(url.clone()) } else { dialog() });
     }
+    if done.unfold_clicked {
+        memory.unfolded.extend(bubble.items.iter().map(|item| item.message.row));
+        done.bubble.ctx.request_repaint();
+    }
     if let Some(item) = bubble.entry.item() {
+        if let Some(from) = &done.author_clicked {
+            memory.member_menu =
+                Some(MemberMenu::new(&item.view().author.identity, from.rect, from));
+        }
         let quoted = item.reply_to.as_ref().filter(|_| done.quote_clicked);
         out.extend(
             quoted.map(|quote| talk.action(MessageAction::ShowQuoted(quote.message_id.clone()))),

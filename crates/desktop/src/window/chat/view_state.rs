@@ -1,5 +1,7 @@
 //! State and geometry of the message list, shared by the modules that paint it and handle input.
 
+use std::collections::BTreeSet;
+
 use eframe::egui::Rect;
 
 use super::ChatContext;
@@ -8,6 +10,7 @@ use super::reaction_picker::ReactionPicker;
 use super::select::Selection;
 use super::virtual_list::ScrollAnchor;
 use crate::state::Action;
+use crate::window::groups::member_menu::MemberMenu;
 
 /// Maximum width of the message column. Longer lines would be hard to read.
 const COLUMN_MAX: f32 = 760.0;
@@ -37,6 +40,10 @@ pub(super) struct MessageViewState {
     pub(super) menu_takes_focus: bool,
     /// True if the menu was opened on one picture of an album.
     pub(super) is_menu_on_tile: bool,
+    /// The open menu of a message's author.
+    pub(super) member_menu: Option<MemberMenu>,
+    /// The rows of the lines that the user has unfolded.
+    pub(super) unfolded: BTreeSet<u64>,
     /// The open choice of reactions.
     pub(super) reaction_picker: Option<ReactionPicker>,
     /// The message that was last selected or deselected, from which Shift extends the selection.

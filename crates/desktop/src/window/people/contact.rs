@@ -326,7 +326,7 @@ fn confirm_with_option(
 }
 
 /// Shows the dialog's notice, if any.
-pub(super) fn notice(ui: &mut Ui, scene: ViewContext<'_>) {
+pub(in crate::window) fn notice(ui: &mut Ui, scene: ViewContext<'_>) {
     if let Some(notice) = scene.state.notice.as_ref().filter(|n| n.scope == NoticeScope::Dialog) {
         inline_notice(ui, notice.tone, &notice.line.localize(scene.words));
         ui.add_space(12.0);

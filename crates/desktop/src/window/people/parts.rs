@@ -1,7 +1,8 @@
 //! Widgets shared by these views.
 
 use eframe::egui::{
-    Align, Layout, Rect, Role, ScrollArea, Sense, Stroke, Ui, UiBuilder, WidgetInfo, pos2, vec2,
+    Align, Layout, Rect, Response, Role, ScrollArea, Sense, Stroke, Ui, UiBuilder, WidgetInfo,
+    pos2, vec2,
 };
 
 use crate::design::{
@@ -71,6 +72,14 @@ pub(in crate::window) fn buttons(
     ui: &mut Ui,
     all: &[(ButtonKind, Option<Icon>, &str)],
 ) -> Option<usize> {
+    button_responses(ui, all).iter().position(Response::clicked)
+}
+
+/// Like [`buttons`], and returns the response of each.
+pub(in crate::window) fn button_responses(
+    ui: &mut Ui,
+    all: &[(ButtonKind, Option<Icon>, &str)],
+) -> Vec<Response> {
     let width = ui.available_width();
     let color = theme::of(ui).text;
     let needs = |&(_, glyph, words): &(ButtonKind, Option<Icon>, &str)| {
@@ -79,12 +88,10 @@ pub(in crate::window) fn buttons(
     };
     let widest = all.iter().map(needs).fold(0.0, f32::max);
     let each = (width - GAP * (all.len() - 1) as f32) / all.len() as f32;
-    let mut pressed = None;
+    let mut responses = Vec::new();
     let mut one = |ui: &mut Ui, at: usize, width| {
         let (kind, glyph, words) = all[at];
-        if button(ui, kind, glyph, words, Some(width)).clicked() {
-            pressed = Some(at);
-        }
+        responses.push(button(ui, kind, glyph, words, Some(width)));
     };
     if widest <= each {
         ui.allocate_ui_with_layout(vec2(width, 36.0), LayoutDirection::of(ui).row(), |ui| {
@@ -103,7 +110,7 @@ pub(in crate::window) fn buttons(
             one(ui, at, width);
         }
     }
-    pressed
+    responses
 }
 
 /// Renders a list of statements, each with an icon.

@@ -90,6 +90,15 @@ pub(super) fn find(text: &str) -> Pasted {
     }
 }
 
+/// Returns the message id of the advice for a text that has neither an invite nor a group's link.
+pub(in crate::window) fn invite_error_id(text: &str) -> Option<&'static str> {
+    match find(text) {
+        Pasted::Invite(_) | Pasted::Group(_) => None,
+        Pasted::Nothing => Some("people-invite-none"),
+        Pasted::Invalid(id) => Some(id),
+    }
+}
+
 /// Returns the message id of the advice for a parse error.
 const fn advice(error: InviteError) -> &'static str {
     match error {

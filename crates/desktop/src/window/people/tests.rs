@@ -286,9 +286,10 @@ fn somebody_is_added_by_the_keyboard_alone() {
     window.run();
     window.key_press_modifiers(Modifiers::COMMAND, Key::N);
     window.run();
-    assert_eq!(window.state().state.dialog, Some(Dialog::Add));
+    assert_eq!(window.state().state.dialog, Some(Dialog::New));
     window.event(Event::Paste(format!("Here is mine:\n<{INVITE}>\nSee you")));
     window.run();
+    assert_eq!(window.state().state.dialog, Some(Dialog::Add));
     tab_to(&mut window, "Nickname");
     write(&mut window, "Eve");
     tab_to(&mut window, "Message");
@@ -314,6 +315,8 @@ fn somebody_is_added_by_the_keyboard_alone() {
     assert_eq!(window.state().state.dialog, None);
     window.key_press_modifiers(Modifiers::COMMAND, Key::N);
     window.run();
+    press(&mut window, Key::Enter);
+    assert_eq!(window.state().state.dialog, Some(Dialog::Add));
     assert!(!shows_text(&window, "Nickname"), "what was typed is over");
 }
 

@@ -4,7 +4,7 @@ use tortalk_client::strings::safety::SafetySummary;
 
 use crate::design::icons::Icon;
 use crate::design::widgets::MenuIcon;
-use crate::state::{Action, Dialog, Page, PersonId, PlatformCommand};
+use crate::state::{Action, Dialog, GroupDialog, Page, PersonId, PlatformCommand};
 use crate::tr;
 use crate::window::ViewContext;
 use crate::window::commands::Command;
@@ -142,12 +142,7 @@ fn actions(scene: ViewContext<'_>) -> Vec<PaletteItem> {
     let off = matches!(state.safety_status(), SafetySummary::Off | SafetySummary::TurningOff);
     let safety = if off { "side-palette-safety-on" } else { "side-palette-safety-off" };
     let mut all = vec![
-        thing(
-            Icon::UserRoundPlus,
-            "side-add",
-            Some(Command::AddContact),
-            Action::OpenDialog(Dialog::Add),
-        ),
+        thing(Icon::UserRoundPlus, "side-add", None, Action::OpenDialog(Dialog::Add)),
         thing(Icon::Shield, safety, None, Action::Safety(off)),
         thing(Icon::Shield, "side-safety", None, Action::Navigate(Page::Safety)),
         thing(Icon::Wifi, "side-why-nobody", None, Action::Navigate(Page::Network)),
@@ -174,7 +169,12 @@ fn actions(scene: ViewContext<'_>) -> Vec<PaletteItem> {
         let copy = Action::Platform(PlatformCommand::Copy(state.me.invite.clone()));
         all.push(thing(Icon::Copy, "side-palette-copy-invite", None, copy));
     }
-    all.push(thing(Icon::Users, "view-group-new", None, Action::Navigate(Page::NewGroup)));
+    all.push(thing(
+        Icon::Users,
+        "view-group-new",
+        None,
+        Action::OpenDialog(Dialog::Group(GroupDialog::Create)),
+    ));
     if state.can_lock() {
         all.push(thing(Icon::Lock, "settings-lock-now", Some(Command::Lock), Action::Lock));
     }

@@ -19,6 +19,10 @@ pub fn confirm_erase(ui: &Ui, scene: ViewContext<'_>, out: &mut Vec<Action>) {
         plain(Icon::Users, "settings-erase-contacts"),
         plain(Icon::HardDrive, "settings-erase-backups"),
     ];
+    let owned = Vec::from_iter(state.groups_needing_user().map(|group| &*group.name)).join(", ");
+    if !owned.is_empty() {
+        says.push((Icon::Crown, tr!(words, "view-group-erase-owned", title = &owned)));
+    }
     if state.stage != ProfileStage::Open {
         let lost = words.tr("settings-lost");
         says.insert(0, (Icon::Info, tr!(words, "settings-erase-forgot", lost = &*lost)));

@@ -25,7 +25,7 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     group(ui, "", |ui| {
         desk.show_setting(ui, SettingId::Name, |ui, desk| {
             me(ui, desk);
-            super::avatar::rows(ui, desk, &crate::state::PersonId::note_to_self());
+            super::avatar::rows(ui, desk);
         });
         let (words, digits) = (desk.scene.words, digits(&desk.scene.state.me.id));
         let own_id = tr!(words, "settings-own-id", digits = &digits);
@@ -73,6 +73,11 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
         let on = settings.read_receipts;
         let means = desk.scene.words.tr(if on { "settings-read-on" } else { "settings-read-off" });
         switch(ui, desk, SettingId::ReadReceipts, &means, on, "messages.read_receipts");
+        let key = "groups.member_requests";
+        if let Some(on) = desk.scene.state.setting_values.get(key).and_then(Value::as_bool) {
+            let means = desk.scene.words.tr("group-member-requests-means");
+            switch(ui, desk, SettingId::MemberRequests, &means, on, key);
+        }
         desk.show_setting(ui, SettingId::Blocked, blocked);
     });
 }

@@ -3,7 +3,7 @@
 use eframe::egui::{Rect, Ui, UiBuilder, Vec2};
 use tortalk_node::control::protocol::{StorageLine, TimelineItem};
 
-use super::controls::button_row;
+use super::controls::{FieldLabels, button_row, field, group_content};
 use super::{SettingId, SettingsContext, page, people};
 use crate::design::icons::Icon;
 use crate::design::widgets::{group, row, row_button};
@@ -32,6 +32,32 @@ pub(super) fn settings(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
                 desk.out.push(Action::Navigate(Page::Storage));
             }
         });
+        limit(ui, desk, SettingId::GroupStorage, "groups.storage_mib");
+        limit(ui, desk, SettingId::TotalGroupStorage, "groups.total_storage_mib");
+    });
+}
+
+/// Renders a limit in MiB, unless the node lacks the setting. The node checks its range.
+fn limit(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, part: SettingId, key: &'static str) {
+    let Some(stored) = desk.scene.state.setting_values.get(key).map(ToString::to_string) else {
+        return;
+    };
+    desk.show_setting(ui, part, |ui, desk| {
+        let words = desk.scene.words;
+        let (name, save) = (words.tr(part.title()), words.tr("settings-save"));
+        row(ui, &name, &words.tr("group-storage-means"), 0.0);
+        let mut typed = desk.take_typed(part).unwrap_or_else(|| stored.clone());
+        let parse =
+            |typed: &str| typed.trim().parse::<u64>().ok().filter(|_| typed.trim() != stored);
+        let labels = FieldLabels { name: &name, hint: &stored, button: &save, fresh: false };
+        let mut is_submitted = false;
+        group_content(ui, |ui| {
+            is_submitted = field(ui, &mut typed, &labels, None, |typed| parse(typed).is_some())
+        });
+        match parse(&typed).filter(|_| is_submitted) {
+            Some(mib) => desk.change(part, Action::Set(key, mib.into())),
+            None => desk.memory.typed.extend((typed != stored).then_some((part, typed))),
+        }
     });
 }
 

@@ -161,9 +161,7 @@ fn people<'a>(
             all.push(SidebarEntry::Link("side-add", Action::OpenDialog(Dialog::Add)));
         }
     }
-    if state.people.values().any(|person| person.has_card) {
-        all.push(SidebarEntry::Link("view-group-new", Action::Navigate(Page::NewGroup)));
-    }
+
     if !state.join_requests().is_empty() {
         all.push(SidebarEntry::Link(
             "view-group-join-requests",

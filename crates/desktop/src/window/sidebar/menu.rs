@@ -29,6 +29,10 @@ pub(super) fn show(
 ) {
     let Some(open) = menu else { return };
     let fresh = std::mem::take(&mut open.fresh);
+    // The user's role may have changed while the group was not on screen.
+    if fresh && scene.state.group(&open.who).is_some() {
+        out.push(Action::RefreshGroup(open.who.clone()));
+    }
     let name = tr!(scene.words, "side-menu", name = &*scene.title_of(&open.who));
     let mut done = None;
     let close = widgets::menu(ui, &name, open.from, |ui| {

@@ -20,6 +20,7 @@ use crate::tr;
 use crate::window::chat::steps;
 use crate::window::conversation::timer_change;
 use crate::window::file_text;
+use crate::window::groups::portrait::Portrait;
 use crate::window::matching::excerpt;
 use crate::window::settings;
 use crate::window::thumbnail::Thumbnail;
@@ -48,6 +49,7 @@ pub(super) fn show(
                 ui,
                 LayoutDirection::of(ui).end(response.rect, 12.0),
                 scene.state.unread_archived(),
+                false,
             );
             response
         }
@@ -147,11 +149,13 @@ fn icon_row(ui: &mut Ui, glyph: Icon, text: &str) -> Response {
 }
 
 /// Renders the number of unread messages, if there are any, and returns the badge's width.
-fn unread_badge(ui: &mut Ui, at: eframe::egui::Pos2, unread: u64) -> f32 {
+fn unread_badge(ui: &mut Ui, at: eframe::egui::Pos2, unread: u64, is_muted: bool) -> f32 {
+    let t = theme::of(ui);
+    let colors = if is_muted { (t.soft, t.page) } else { (t.accent_fill, t.on_accent) };
     match unread {
         0 => 0.0,
-        1..=999 => widgets::badge(ui, at, &unread.to_string()).width(),
-        _ => widgets::badge(ui, at, "999+").width(),
+        1..=999 => widgets::badge_in(ui, at, &unread.to_string(), colors).width(),
+        _ => widgets::badge_in(ui, at, "999+", colors).width(),
     }
 }
 
@@ -196,7 +200,8 @@ fn chat(ui: &mut Ui, person: &Person, scene: ViewContext<'_>) -> Response {
     let time = person.preview().map(|last| last.time());
     let time = previewed_unsent(person, scene).map(|unsent| unsent.at).or(time);
     let time = time.map(|at| time_format::short(scene.words, at, scene.now));
-    let open = scene.state.open_chat() == Some(&person.id);
+    let shows_details = person.is_group && scene.state.page == Page::Contact(person.id.clone());
+    let open = shows_details || scene.state.open_chat() == Some(&person.id);
     let said = chat_accessible_name(person, &last, time.as_deref(), muted, scene);
     let (row, response, fill) = widgets::list_row(ui, 64.0, &said, open && !scene.narrow);
 
@@ -230,7 +235,13 @@ fn chat(ui: &mut Ui, person: &Person, scene: ViewContext<'_>) -> Response {
 
     let mut end = 12.0;
     if person.unread > 0 {
-        end += unread_badge(ui, side.at_end(row, end, bottom), person.unread) + 8.0;
+        end += unread_badge(ui, side.at_end(row, end, bottom), person.unread, muted) + 8.0;
+    }
+    if person.mentioned {
+        let at = side.at_end(row, end + 6.0, bottom);
+        ui.painter().circle_filled(at, 10.0, t.accent_fill);
+        icon(ui, at, 13.0, Icon::AtSign, t.on_accent);
+        end += 24.0;
     }
     // Also beside a badge, because it marks the preview as the user's own message.
     if let Some(state) = last.state {
@@ -241,13 +252,16 @@ fn chat(ui: &mut Ui, person: &Person, scene: ViewContext<'_>) -> Response {
     let mut start = TEXT_OFFSET;
     if let Some((lead, ink)) = &last.lead {
         let at = side.at(row, start, bottom);
-        let put = widgets::line(ui, at, Anchor::Start, Typography::Label, *ink, lead, 120.0);
+        let room = row.width() - start - end;
+        let put = widgets::line(ui, at, Anchor::Start, Typography::Label, *ink, lead, room);
         start += put.width() + 4.0;
     }
     let ink = if person.unread > 0 { t.text } else { t.soft };
     let room = row.width() - start - end;
     let at = side.at(row, start, bottom);
-    widgets::line(ui, at, Anchor::Start, Typography::Small, ink, &last.text, room);
+    if room > 16.0 {
+        widgets::line(ui, at, Anchor::Start, Typography::Small, ink, &last.text, room);
+    }
     if cut { widgets::tooltip(response, &title) } else { response }
 }
 
@@ -316,8 +330,14 @@ impl ChatPreview {
             _ if let Some(text) = &last.view().placeholder => scene.words.text(text),
             _ => one_line(&file_text::plain(last.message.text.as_deref().unwrap_or_default())),
         };
-        let state = steps::message_icon(last);
-        Self { lead: None, text, state }
+        let is_line = matches!(last.kind, ContentKind::Timer | ContentKind::Notice);
+        let lead = (person.is_group && !is_line && !last.is_mine()).then(|| {
+            let view = last.view();
+            let author = Portrait::of_author(scene, &view.author);
+            let ink = if author.warning.is_some() { t.warn } else { t.text };
+            (tr!(scene.words, "group-preview-author", name = &author.short_label()), ink)
+        });
+        Self { lead, text, state: steps::message_icon(last) }
     }
 }
 
@@ -339,6 +359,7 @@ fn chat_accessible_name(
     for (so, id) in [
         (person.is_online(), "side-here"),
         (scene.state.is_verified(person), "side-verified"),
+        (person.mentioned, "group-mentioned"),
         (muted, "side-muted"),
         (person.chat.pinned, "chat-pinned"),
     ] {

@@ -218,6 +218,13 @@ impl App<'_> {
         names.filter(|name| !name.is_empty()).collect()
     }
 
+    /// Opens "Add contact", which is the first choice of "New".
+    pub(crate) fn open_add_contact(&self) {
+        self.key("ctrl+n");
+        self.wait_for_focus("Search contacts, or paste an invite");
+        self.key("Return");
+    }
+
     /// The best match for `name`: equal before prefix before substring, then controls before
     /// plain text, then the first in tree order.
     pub(crate) fn find(&self, name: &str) -> Option<Widget> {

@@ -7,6 +7,7 @@ use eframe::egui::{
     WidgetInfo, pos2, vec2,
 };
 
+use super::group_parts::{self, FACE_ROOM};
 use super::{ATTACHMENT_GAP, Bubble, DIVIDER_HEIGHT, QUOTE_GAP, TIMER_WIDTH, chars};
 use crate::design::LayoutDirection;
 use crate::design::icons::{self, Icon, icon};
@@ -17,6 +18,7 @@ use crate::i18n::time_format;
 use crate::state::Action;
 use crate::tr;
 use crate::window::chat::ChatContext;
+use crate::window::chat::list::line_of;
 
 /// A bubble's current highlight state.
 #[derive(Debug, Clone, Default)]
@@ -37,6 +39,10 @@ pub(in crate::window::chat) struct BubbleResponse {
     pub(in crate::window::chat) link: Option<(String, bool)>,
     /// True if its quote was clicked.
     pub(in crate::window::chat) quote_clicked: bool,
+    /// The author's name or face, if it was clicked.
+    pub(in crate::window::chat) author_clicked: Option<Response>,
+    /// True if the link that unfolds it was clicked.
+    pub(in crate::window::chat) unfold_clicked: bool,
     /// The emoji of the clicked reaction.
     pub(in crate::window::chat) reaction_clicked: Option<String>,
     /// The row of the picture under the pointer, in an album.
@@ -65,7 +71,7 @@ impl Bubble<'_> {
         let from = match (self.entry.is_timer_change(), mine) {
             (true, _) => spare / 2.0,
             (false, true) => spare,
-            (false, false) => 0.0,
+            (false, false) => self.byline.as_ref().map_or(0.0, |_| FACE_ROOM),
         };
         let rect = side.between(row, from, from + self.size.x);
         let bubble = ui.interact(rect, ui.scope_id().with(self.key), Sense::click());
@@ -78,15 +84,24 @@ impl Bubble<'_> {
             foot: None,
             link: None,
             quote_clicked: false,
+            author_clicked: None,
+            unfold_clicked: false,
             reaction_clicked: None,
             pointed: None,
             text: rect.min,
         };
         if self.entry.is_timer_change() {
             self.paint_timer_change(ui, rect);
+            done.unfold_clicked = self
+                .unfold
+                .as_ref()
+                .is_some_and(|link| group_parts::unfold_link(ui, self.key, rect, link));
         } else {
             ui.painter().rect_filled(rect, side.corners(self.corners(mine)), fill);
             self.paint_content(ui, talk, fill, &mut done, out);
+            if let Some(byline) = &self.byline {
+                done.author_clicked = byline.show(ui, talk, self.key, rect, !self.joins);
+            }
             done.foot = self.foot(ui, rect, fill, look.open);
         }
         done.reaction_clicked = self.annex.show(ui, self.key, self.entry, rect);
@@ -98,7 +113,9 @@ impl Bubble<'_> {
         let is_on =
             self.entry.item().and_then(|item| item.timer_s).is_some_and(|seconds| seconds > 0);
         let is_in_group = self.entry.item().is_some_and(|item| item.author.is_some());
-        let glyph = if is_in_group {
+        let glyph = if let Some(line) = self.entry.item().and_then(line_of) {
+            group_parts::topic_icon(line.topic)
+        } else if is_in_group {
             Icon::Users
         } else if is_on {
             Icon::Timer
@@ -106,7 +123,7 @@ impl Bubble<'_> {
             Icon::TimerOff
         };
         icon(ui, side.at(rect, 18.0, 12.0), 14.0, glyph, theme::of(ui).soft);
-        let place = side.between(rect, 12.0 + TIMER_WIDTH, rect.width() - 12.0);
+        let place = side.between(rect, 12.0 + TIMER_WIDTH, 12.0 + TIMER_WIDTH + self.text.size().x);
         paint(ui, place.min + vec2(0.0, 4.0), Arc::clone(&self.text));
     }
 
@@ -129,6 +146,7 @@ impl Bubble<'_> {
             paint(ui, start(head, inner), Arc::clone(head));
             inner.min.y += head.size().y;
         }
+        inner.min.y += self.byline.as_ref().map_or(0.0, |byline| byline.size().y);
         if let Some(quote) = &self.quote {
             let place = Rect::from_min_size(
                 inner.min + vec2(0.0, 2.0),
@@ -157,6 +175,9 @@ impl Bubble<'_> {
             inner.min.y = place.bottom() + ATTACHMENT_GAP;
         }
         let text = start(&self.text, inner);
+        if let Some(spans) = self.entry.spans_with_mentions() {
+            group_parts::fill_own_mentions(ui, spans, &self.text, text);
+        }
         if !self.selected.is_empty() {
             let marked = ui.visuals().selection.bg_fill;
             for rect in hit_test::rects(&self.text, self.selected.clone()) {
@@ -203,6 +224,9 @@ impl Bubble<'_> {
                 ui.painter().hline(word.right() + 12.0..=column.right(), y, pale);
             }
             y += DIVIDER_HEIGHT;
+        }
+        if let Some(gap) = self.entry.gap() {
+            group_parts::gap_marker(ui, (column, y), &words.text(gap));
         }
     }
 

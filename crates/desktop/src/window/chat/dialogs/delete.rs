@@ -28,14 +28,21 @@ pub(super) fn messages(
             |id: &String| scene.state.find_item(who, id).is_none_or(|item| item.is_mine());
         if !who.is_note_to_self() && ids.iter().any(may_be_outgoing) {
             says.push((Icon::Clock, words.tr("chat-delete-undelivered").into_owned()));
-            if scene.state.with_files(ids).any(may_be_outgoing) {
+            if scene.state.group(who).is_none() && scene.state.with_files(ids).any(may_be_outgoing)
+            {
                 says.push((Icon::File, tr!(words, "chat-delete-files", name = name)));
             }
         }
         choices.push((words.tr("chat-delete-me"), MessageAction::Delete(ids.to_vec())));
     }
     if scope != DeleteScope::Me {
-        says.push((Icon::Users, tr!(words, "chat-delete-everyone-means", name = name)));
+        says.push((
+            Icon::Users,
+            match scene.state.group(who) {
+                Some(_) => words.tr("group-delete-everyone-means").into_owned(),
+                None => tr!(words, "chat-delete-everyone-means", name = name),
+            },
+        ));
         says.push((Icon::TriangleAlert, words.tr("chat-delete-copies").into_owned()));
         choices.push((
             words.tr("chat-delete-everyone"),
@@ -115,7 +122,7 @@ pub(super) fn conversation(ui: &Ui, who: &PersonId, scene: ViewContext<'_>, out:
 fn consequences(who: &PersonId, scene: ViewContext<'_>) -> Vec<(Icon, String)> {
     let words = scene.words;
     let mut says = vec![(Icon::Laptop, words.tr("chat-clear-means").into_owned())];
-    if !who.is_note_to_self() {
+    if !who.is_note_to_self() && scene.state.group(who).is_none() {
         says.push((Icon::Users, tr!(words, "chat-clear-kept", name = scene.state.name_of(who))));
         says.push((Icon::Clock, words.tr("chat-delete-undelivered").into_owned()));
         says.push((Icon::Hand, words.tr("chat-clear-still-sent").into_owned()));

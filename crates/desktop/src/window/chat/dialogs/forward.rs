@@ -11,7 +11,7 @@ use crate::design::widgets::{
     ButtonKind, Field, MenuIcon, check_mark, dialog, enter_pressed, focus_by_default, galley,
     is_stray_click, label, menu_row, wrapped_label,
 };
-use crate::state::{Action, MessageAction, PersonId, State};
+use crate::state::{Action, MessageAction, Person, PersonId, State};
 use crate::tr;
 use crate::window::ViewContext;
 use crate::window::matching::{fold, match_quality};
@@ -34,7 +34,11 @@ impl ForwardState {
     /// Appends the chats that are not listed yet.
     fn update_order(&mut self, state: &State) {
         let listed: BTreeSet<_> = self.order.iter().collect();
-        let all = state.all_chats().into_iter().map(|person| &person.id);
+        let all = state
+            .all_chats()
+            .into_iter()
+            .filter(|person| can_write(person))
+            .map(|person| &person.id);
         let new: Vec<_> = all.filter(|who| !listed.contains(who)).cloned().collect();
         self.order.extend(new);
     }
@@ -144,7 +148,12 @@ fn location_note(ui: &mut Ui, ids: &[String], scene: ViewContext<'_>) {
 
 /// False for a contact who was removed or blocked while the dialog was open.
 fn is_available(state: &State, who: &PersonId) -> bool {
-    state.person(who).is_some_and(|person| !state.is_blocked_by_user(person))
+    state.person(who).is_some_and(|person| !state.is_blocked_by_user(person) && can_write(person))
+}
+
+/// "Note to self" can be written to before a list has named it.
+fn can_write(person: &Person) -> bool {
+    person.can_write || person.id.is_note_to_self()
 }
 
 /// Lays out only the visible rows, because there may be thousands.
