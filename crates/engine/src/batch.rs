@@ -137,6 +137,7 @@ impl<D: Driver> Engine<D> {
             self.core.groups = crate::groups::load(&self.core.store, &self.core.keyring)?;
             self.core.state.mark_rebuilt();
         }
+        self.core.mesh.set_member_requests(self.driver.group_settings().member_requests);
         let fresh = self.core.state.is_fresh();
         if fresh {
             self.import_noted_warnings(batch)?;

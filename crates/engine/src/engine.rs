@@ -138,6 +138,8 @@ impl<D: Driver> Engine<D> {
         let running = || match self.is_punching_outdated()
             || self.is_pool_outdated()
             || self.is_push_outdated()
+            || self.core.mesh.takes_member_requests()
+                != self.driver.group_settings().member_requests
         {
             true => now.mono,
             false => self.core.mesh.next_deadline(now).min(self.groups_deadline(now.mono)),

@@ -7,6 +7,7 @@ mod host;
 mod items;
 mod joining;
 mod lines;
+mod members;
 mod mention_input;
 mod mentions;
 mod names;
@@ -46,6 +47,8 @@ impl<D: Driver> Engine<D> {
         for (to, id) in self.core.groups.held_packets() {
             self.core.mesh.resume_packet(to, id);
         }
+        // Contact requests to members may be due at once.
+        self.supply_members();
     }
 
     pub(crate) fn groups_deadline(&self, now: MonoMillis) -> MonoMillis {
@@ -98,11 +101,15 @@ impl<D: Driver> Engine<D> {
         if self.core.groups.needs_card() {
             self.refresh_member_card(batch)?;
         }
+        self.supply_members();
+        self.with_groups(batch, |groups, host| groups.flush(host))
+    }
+
+    fn supply_members(&mut self) {
         if let Some(fellows) = self.core.groups.take_fellows() {
             self.core.mesh.set_members(self.core.groups.cards().clone(), fellows);
             self.core.mesh.set_join_links(self.core.groups.applications().map(|one| &one.link));
         }
-        self.with_groups(batch, |groups, host| groups.flush(host))
     }
 
     pub(crate) fn emit_group_changes(&mut self) {

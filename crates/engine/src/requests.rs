@@ -46,7 +46,7 @@ pub(crate) enum PostCommit<C> {
 }
 
 /// A command and its follow-up actions.
-struct PlannedCommand<C> {
+pub(crate) struct PlannedCommand<C> {
     command: Command,
     post_commit: PostCommit<C>,
     /// True if the state machine needs the profile's new secrets directly after the command.
@@ -147,8 +147,7 @@ impl<D: Driver> Engine<D> {
                     self.settle_claim(batch, &contact)?;
                 }
                 if rekeyed {
-                    let keyring = Arc::clone(&self.core.keyring);
-                    self.step(batch, Input::KeyringChanged(keyring))?;
+                    self.supply_keyring(batch)?;
                 }
             }
             Err(PlanError::Refused(error)) => batch.refused.push((error, responder)),
@@ -158,6 +157,27 @@ impl<D: Driver> Engine<D> {
             }
         }
         Ok(())
+    }
+
+    /// Runs a command as part of a request that has its own response.
+    pub(crate) fn run_unawaited(
+        &mut self,
+        batch: &mut Batch<D>,
+        planned: PlannedCommand<D::SettingsChange>,
+    ) -> Result<(), PlanError> {
+        let id = self.next_request_id();
+        self.step(batch, Input::Command(id, planned.command))?;
+        if planned.rekeyed {
+            self.supply_keyring(batch)?;
+        }
+        match batch.outcome_of(id) {
+            Some(Err(error)) => Err(PlanError::Refused(command_error(&error))),
+            _ => Ok(()),
+        }
+    }
+
+    fn supply_keyring(&mut self, batch: &mut Batch<D>) -> Result<(), StoreError> {
+        self.step(batch, Input::KeyringChanged(Arc::clone(&self.core.keyring)))
     }
 
     pub(crate) const fn next_request_id(&mut self) -> RequestId {
@@ -172,8 +192,7 @@ impl<D: Driver> Engine<D> {
     ) -> Result<Option<PlannedCommand<D::SettingsChange>>, PlanError> {
         let command = match request {
             Request::Add { address, name, text } => {
-                let identity =
-                    self.try_resolve_identity(address)?.map_err(ResolveError::of_address)?;
+                let identity = self.resolve_person(address, ResolveError::of_address)?;
                 if Invite::find(address).is_ok_and(|invite| invite.service().is_some()) {
                     self.apply_implied_consent()?;
                 }
@@ -199,12 +218,12 @@ impl<D: Driver> Engine<D> {
                 Command::Rename { identity: self.resolve_identity(who)?, name: name.clone() }
             }
             Request::Block { who } => {
-                let identity = self.resolve_identity(who)?;
-                let block = Command::SetBlocked { identity, blocked: true };
-                return self.plan_revocation(identity, block, "blocked").map(Some);
+                let identity = self.resolve_person(who, |error| error)?;
+                return self.plan_block(identity).map(Some);
             }
             Request::Unblock { who } => {
-                Command::SetBlocked { identity: self.resolve_identity(who)?, blocked: false }
+                let identity = self.resolve_person(who, |error| error)?;
+                Command::SetBlocked { identity, blocked: false }
             }
             Request::Verify { who, yes } => {
                 let identity = self.resolve_identity(who)?;
@@ -259,6 +278,13 @@ impl<D: Driver> Engine<D> {
         Ok(Some((command, PostCommit::Answer).into()))
     }
 
+    pub(crate) fn plan_block(
+        &mut self,
+        identity: IdentityKey,
+    ) -> Result<PlannedCommand<D::SettingsChange>, PlanError> {
+        self.plan_revocation(identity, Command::SetBlocked { identity, blocked: true }, "blocked")
+    }
+
     /// Plans removing or blocking a contact. The contact secrets they know are first rotated on
     /// disk. If the command then fails, the rotation was merely unnecessary.
     // req: REQ-26
@@ -286,6 +312,19 @@ impl<D: Driver> Engine<D> {
     /// Resolves a name, address or identity prefix to an identity.
     pub(crate) fn resolve_identity(&mut self, who: &str) -> Result<IdentityKey, PlanError> {
         Ok(self.try_resolve_identity(who)??)
+    }
+
+    /// Like [`Self::resolve_identity`], but then tries the names in the user's groups. `adapt`
+    /// changes the error if nobody is found.
+    fn resolve_person(
+        &mut self,
+        who: &str,
+        adapt: fn(ResolveError) -> ResolveError,
+    ) -> Result<IdentityKey, PlanError> {
+        match self.try_resolve_identity(who)? {
+            Err(error) if error.is_unknown() => self.resolve_in_groups(who, adapt(error)),
+            found => Ok(found?),
+        }
     }
 
     fn try_resolve_identity(

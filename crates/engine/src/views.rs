@@ -70,6 +70,7 @@ impl<D: Driver> Engine<D> {
             None => {
                 view.status = ChatStatus::new(Severity::Neutral, "view-stranger");
                 view.notices = self.namesake_notices(&party)?;
+                view.notices.extend(self.shared_group_notice(&party));
             }
         }
         view.notices.sort_by_key(|notice| match notice.severity {

@@ -7,7 +7,8 @@ use core::fmt;
 use tortalk_model::bytes::{Reader, Writer};
 use tortalk_model::hash::{self, label};
 use tortalk_model::limits::{
-    CARD_EXT_BYTES_MAX, CARD_EXT_PUSH, CARD_RELAYS_MAX, NAME_BYTES_MAX, SEALING_KEY_LIFE,
+    CARD_EXT_BYTES_MAX, CARD_EXT_PUSH, CARD_EXT_REQUESTS, CARD_RELAYS_MAX, NAME_BYTES_MAX,
+    SEALING_KEY_LIFE,
 };
 use tortalk_model::{DeviceId, IdentityKey, MailboxKey, RecoveryHash, UnixMillis};
 
@@ -34,12 +35,23 @@ pub struct MemberDetails {
     pub recovery: Option<RecoveryHash>,
     /// True if the user gets Web Push, and so asks for quiet envelopes.
     pub has_push: bool,
+    /// True if the user takes contact requests from fellow members in this mailbox. `None` in the
+    /// card of an older program, which does not.
+    pub takes_requests: Option<bool>,
 }
 
 impl MemberDetails {
     /// Creates details without relays or a recovery hash.
     pub const fn new(name: String, key: SealingKeyEntry, read_key: [u8; 32]) -> Self {
-        Self { name, key, read_key, relays: Vec::new(), recovery: None, has_push: false }
+        Self {
+            name,
+            key,
+            read_key,
+            relays: Vec::new(),
+            recovery: None,
+            has_push: false,
+            takes_requests: None,
+        }
     }
 
     /// Returns the key that stamps envelopes for the mailbox.
@@ -84,9 +96,13 @@ impl MemberCard {
         identity: &IdentitySecret,
         mailbox: &MailboxSecret,
     ) -> Result<Self, CardError> {
-        let MemberDetails { name, key, read_key, relays, recovery, has_push } = details;
-        let ext =
+        let MemberDetails { name, key, read_key, relays, recovery, has_push, takes_requests } =
+            details;
+        let mut ext =
             if *has_push { Writer::new().u16(CARD_EXT_PUSH).bytes16(&[]) } else { Writer::new() };
+        if let Some(takes_requests) = takes_requests {
+            ext = ext.u16(CARD_EXT_REQUESTS).bytes16(&[u8::from(*takes_requests)]);
+        }
         name::check(name)?;
         let writer = Writer::new()
             .u8(LAYOUT)
@@ -163,6 +179,8 @@ impl MemberCard {
             .map(RecoveryHash::from_bytes);
         let ext = reader.bytes16("ext", CARD_EXT_BYTES_MAX)?;
         details.has_push = items::find(ext, CARD_EXT_PUSH).is_some();
+        // req: REQ-59
+        details.takes_requests = items::find(ext, CARD_EXT_REQUESTS).map(|value| value == [1]);
         reader.take("signatures", 128)?;
         reader.finish()?;
         Ok(Self { identity, seq, mailbox, details, bytes: bytes.to_vec() })

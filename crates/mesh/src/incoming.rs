@@ -5,9 +5,11 @@
 //! - `wrapped`: envelopes and cards from pools and bundles
 //! - `capsules`: chained messages and stale notices, from any of these
 //! - `requests`: messages from senders who are not contacts
+//! - `early_requests`: requests from people who are not yet known to be fellow members
 
 mod actions;
 mod capsules;
+mod early_requests;
 mod fetched;
 mod from_invites;
 mod from_peers;
@@ -15,3 +17,5 @@ mod from_relays;
 mod receiving;
 mod requests;
 mod wrapped;
+
+pub(crate) use early_requests::EarlyRequests;

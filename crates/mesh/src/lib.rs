@@ -64,7 +64,7 @@ pub use tortalk_records::{store_read, store_write};
 pub use tortalk_records::{Consent, Conversation, NOTE_TO_SELF, OpenInvite, Party, Placement};
 
 pub use contact_book::ActionSupport;
-pub use contact_flow::{Obstacle, Problem};
+pub use contact_flow::{MemberRequest, Obstacle, Problem};
 pub use delivery::DeliveryState;
 pub use input::{Command, Input, LinkId, PeerAuth, RequestId, Transport, Visibility};
 pub use keyring::{Keyring, Predecessor, Published, RetiredMailbox, SealingKey};

@@ -15,6 +15,7 @@ use crate::carrying::Carrying;
 use crate::clocks::OwnClock;
 use crate::contact_book::ContactBook;
 use crate::contact_flow::ContactFlow;
+use crate::incoming::EarlyRequests;
 use crate::input::{Command, Input, RequestId, Transport, Visibility};
 use crate::keyring::{Keyring, Predecessor};
 use crate::links::hints::AddressSource;
@@ -84,6 +85,7 @@ pub struct Mesh {
     pub(crate) contact_flow: ContactFlow,
     pub(crate) punching: Punching,
     pub(crate) packets: Packets,
+    pub(crate) early_requests: EarlyRequests,
     pub(crate) pool: Pooling,
 }
 
@@ -127,6 +129,7 @@ impl Mesh {
             contact_flow,
             punching: Punching::default(),
             packets: Packets::default(),
+            early_requests: EarlyRequests::default(),
             pool: Pooling::default(),
         };
         mesh.load_onion_clients();
@@ -264,6 +267,8 @@ impl Mesh {
         // Do this before the driver settles, so that store queries there include what is sealed
         // here.
         self.run_card_broadcast(&mut step, is_woken)?;
+        self.receive_early_requests(&mut step)?;
+        self.review_member_requests(&mut step);
         self.advance_messages(&mut step)?;
         self.send_avatars(&mut step)?;
         self.track_onion_writes(&step);
@@ -344,7 +349,10 @@ impl Mesh {
         let others = self.carrying_deadline().min(self.relays.deadline(now.mono));
         let others = self.punching.deadline().map_or(others, |due| due.min(others));
         let others = self.pool.deadline().map_or(others, |due| due.min(others));
-        let is_idle = self.messages.is_review_done() && !self.has_unexamined_requests();
+        let is_idle = self.messages.is_review_done()
+            && !self.has_unexamined_requests()
+            && self.contact_book.members.changed_routes.is_empty()
+            && self.due_early_request().is_none();
         let others = if is_idle { others } else { now.mono };
         let onions = self.onions_deadline().unwrap_or(MonoMillis(u64::MAX));
         let telling = self.card_broadcast_deadline(now.mono).unwrap_or(MonoMillis(u64::MAX));

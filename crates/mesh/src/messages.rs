@@ -7,6 +7,7 @@ mod actions;
 mod avatars;
 mod chains;
 mod deleting;
+mod destination;
 mod files;
 mod key_chains;
 mod partings;

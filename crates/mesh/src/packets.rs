@@ -80,8 +80,26 @@ impl Mesh {
         cards: BTreeMap<IdentityKey, Arc<MemberCard>>,
         fellows: BTreeSet<IdentityKey>,
     ) {
-        let members = &mut self.contact_book.members;
-        (members.cards, members.fellows) = (cards, fellows);
+        let book = &mut self.contact_book;
+        for person in Vec::from_iter(book.members.fellows.union(&fellows).copied()) {
+            let before = book.members.fellow_card(&person).map(|card| card.seq);
+            let after =
+                cards.get(&person).filter(|_| fellows.contains(&person)).map(|card| card.seq);
+            if before != after && book.is_known_by_identity(&person) {
+                book.members.changed_routes.insert(person, before.and(after).is_some());
+            }
+        }
+        (book.members.cards, book.members.fellows) = (cards, fellows);
+    }
+
+    /// Sets if the user takes contact requests through groups. The next member card says so.
+    pub const fn set_member_requests(&mut self, takes_requests: bool) {
+        self.contact_book.members.refuses_requests = !takes_requests;
+    }
+
+    /// Returns the value of [`Self::set_member_requests`], which is true at first.
+    pub const fn takes_member_requests(&self) -> bool {
+        !self.contact_book.members.refuses_requests
     }
 
     /// Supplies the links with which the user asks to join groups.

@@ -283,6 +283,11 @@ pub const FEATURE_PUSH: usize = 14;
 pub const FEATURE_KEY_CHAINS: usize = 15;
 /// The type of the `ext` item of a member card that stands for [`FEATURE_PUSH`].
 pub const CARD_EXT_PUSH: u16 = 6;
+/// The type of the `ext` item of a member card that says whether its owner takes contact requests
+/// in the member mailbox.
+pub const CARD_EXT_REQUESTS: u16 = 7;
+/// Maximum requests in the member mailbox that wait in memory for their senders to be known.
+pub const EARLY_REQUESTS_MAX: usize = 16;
 /// The type of the `ext` item of an envelope that needs no notification.
 pub const ENVELOPE_EXT_QUIET: u16 = 1;
 /// Maximum size of a reaction's emoji.

@@ -147,7 +147,9 @@ impl<D: Driver> Engine<D> {
             }
             Request::GroupJoin { link } => self.ask_to_join(batch, link)?,
             Request::GroupChange { group, action, who } => {
-                if self.change_admission(batch, group, *action, who.as_deref())? {
+                if self.change_admission(batch, group, *action, who.as_deref())?
+                    || self.act_on_member(batch, group, *action, who.as_deref())?
+                {
                     return Ok(None);
                 }
                 let id = match action {

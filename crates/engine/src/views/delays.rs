@@ -6,6 +6,7 @@ use tortalk_api::protocol::ChatAction::{
 use tortalk_api::protocol::{
     NoRouteReason, Notice, ProblemKind, RelayState, Severity, Text, TorConsent, Unreached,
 };
+use tortalk_mesh::MemberRequest;
 
 use super::facts::Facts;
 
@@ -19,6 +20,9 @@ impl Facts {
             _ if self.is_revoked => ProblemKind::KeyRevoked.notice(&self.name),
             _ if self.is_blocked => return None,
             Some(kind @ ProblemKind::UnprovedSuccessor) => kind.notice(&self.name),
+            _ if let Some(id) = self.member_obstacle() => {
+                stale(id).with_detail("view-member-request-advice")
+            }
             _ if self.has_no_shared_route() => stale("view-no-shared-route"),
             _ if self.is_unasked => stale("view-no-request"),
             Some(kind @ (ProblemKind::NotAccepted | ProblemKind::NoOnionAddress)) => {
@@ -39,6 +43,17 @@ impl Facts {
             None | Some(ProblemKind::RelaysUnreachable) => return None,
             Some(kind) => kind.notice(&self.name),
         })
+    }
+
+    /// Returns the text that says why a contact request cannot arrive through a group.
+    // req: REQ-63
+    pub(super) fn member_obstacle(&self) -> Option<&'static str> {
+        match self.member_request? {
+            MemberRequest::Refused => Some("view-member-request-refused"),
+            MemberRequest::NeedsLink => Some("view-member-request-old"),
+            MemberRequest::NoGroup => Some("view-member-request-no-group"),
+            _ => None,
+        }
     }
 
     /// Returns the notice about a missing route, to a contact or to anybody else.
@@ -94,6 +109,10 @@ impl Facts {
     fn missing_route(&self, reason: NoRouteReason) -> Notice {
         let (notice, has_tor) = (reason.notice(&self.name), self.tor != TorConsent::Unavailable);
         match reason {
+            // They have given us no invite.
+            NoRouteReason::LocalInvite if self.member_request.is_some() => {
+                self.warning("view-route-no-relay").with_action(ExchangeInvites)
+            }
             NoRouteReason::NoWayBack if has_tor => notice.with_action(UseTor),
             NoRouteReason::RelayFull if self.is_relay_busy => self
                 .warning("view-route-relay-busy")

@@ -7,7 +7,7 @@ use tortalk_api::protocol::{
     ContactRelay, DirectState, NoRouteReason, ProblemKind, RelayState, TorConsent,
 };
 use tortalk_mesh::relay_io::DepositRefusal;
-use tortalk_mesh::{Contact, ContactStatus, DeliveryState, Read as _, Visibility};
+use tortalk_mesh::{Contact, ContactStatus, DeliveryState, MemberRequest, Read as _, Visibility};
 use tortalk_model::{IdentityKey, Now, UnixMillis};
 use tortalk_seal::BodyType;
 use tortalk_store::StoreError;
@@ -37,6 +37,8 @@ pub(super) struct Facts {
     pub(super) is_linked: bool,
     /// They have not accepted us, and no request is being sent.
     pub(super) is_unasked: bool,
+    /// They have not accepted us, and are known only from groups.
+    pub(super) member_request: Option<MemberRequest>,
     /// The newest message has not left for a while.
     pub(super) is_stuck: bool,
     /// A disappearing message would wait for an answer from their device.
@@ -81,7 +83,13 @@ impl<D: Driver> Engine<D> {
         let queued = newest.filter(|message| message.state == Some(DeliveryState::Queued));
         let stuck_from = queued.map(|message| message.at.saturating_add(DEPOSIT_TIME_MAX));
         let deadlines = stuck_from.into_iter().chain(is_waiting.then_some(period_end));
-        let relays = relays_of(contact).into_iter();
+        let member_request = self.core.mesh.member_request(party, store)?;
+        let relays = match (member_request, self.core.groups.cards().get(party)) {
+            (Some(_), Some(card)) if self.core.groups.is_fellow(party) => {
+                card.details.relays.clone()
+            }
+            _ => relays_of(contact),
+        };
         Ok(Facts {
             name: contact.name.clone(),
             is_blocked,
@@ -92,7 +100,9 @@ impl<D: Driver> Engine<D> {
             is_unasked: !is_blocked && self.has_request_ended(party)?,
             lacks_prekey: needs_prekey && self.core.mesh.lacks_prekey(party),
             is_stuck: stuck_from.is_some_and(|from| from <= now.wall),
+            member_request,
             relays: relays
+                .into_iter()
                 .map(|relay| self.driver.contact_relay_status(&self.core, &relay))
                 .collect(),
             direct: self.direct_link(party)?.state,

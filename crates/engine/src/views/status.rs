@@ -12,6 +12,7 @@ impl Facts {
             _ if self.is_blocked => (Danger, "view-blocked"),
             _ if self.has_no_shared_route() => (Warning, "view-unreachable"),
             _ if self.is_unasked => (Warning, "view-request-ended"),
+            _ if self.member_obstacle().is_some() => (Warning, "view-unreachable"),
             _ if self.awaits_new_card() => (Neutral, "view-not-connected"),
             _ if !self.has_card => (Neutral, "view-request-pending"),
             _ if !self.is_linked => self.status_without_link(),

@@ -12,6 +12,7 @@ use tortalk_model::MailboxKey;
 use tortalk_model::limits::CARRY_AHEAD_MAX;
 use tortalk_model::{Envelope, EnvelopeId, IdentityKey, Now, UnixMillis};
 
+use super::ContactBook;
 use crate::clocks::{CLOCK_ERROR_MAX, PeerClock};
 
 #[derive(Default)]
@@ -29,9 +30,43 @@ pub(crate) struct Members {
     slow_clocks: BTreeMap<IdentityKey, PeerClock>,
     /// The held packets that have to be sealed again, by such a clock or for another relay.
     pub(crate) outdated: Vec<EnvelopeId>,
+    /// True if the user takes no contact requests through groups.
+    pub(crate) refuses_requests: bool,
+    /// The contacts whose [`ContactBook::member_route`] has changed since the last input. True if
+    /// one card has replaced another.
+    pub(crate) changed_routes: BTreeMap<IdentityKey, bool>,
+}
+
+impl ContactBook {
+    /// Returns true for a person whom the user has added by nothing but their identity, and who has
+    /// not accepted yet.
+    pub(crate) fn is_known_by_identity(&self, person: &IdentityKey) -> bool {
+        self.accepted(person).is_some_and(|known| {
+            known.contact_card().is_none()
+                && known.contact.invite.is_none()
+                && known.contact.recovery.before.is_none()
+        })
+    }
+
+    /// Returns the member card that takes the place of an invite for our request to this person.
+    // req: REQ-60
+    pub(crate) fn member_route(&self, to: &IdentityKey) -> Option<&MemberCard> {
+        self.members.fellow_card(to).filter(|_| self.is_known_by_identity(to))
+    }
 }
 
 impl Members {
+    pub(crate) fn fellow_card(&self, person: &IdentityKey) -> Option<&MemberCard> {
+        self.cards.get(person).filter(|_| self.fellows.contains(person)).map(Arc::as_ref)
+    }
+
+    /// Returns the name under which a fellow member appears in our groups, if they have one.
+    // req: REQ-66
+    pub(crate) fn name_of(&self, person: &IdentityKey) -> Option<&str> {
+        let name = self.fellow_card(person).map(|card| &*card.details.name);
+        name.filter(|name| !super::names::is_blank(name))
+    }
+
     /// Returns the relays of a person's mailbox, if we know it from a member card or a link.
     pub(crate) fn relays_of(
         &self,

@@ -87,6 +87,7 @@ impl ContactBook {
             return false;
         }
         let called = known.any_card().map(Card::display_name).filter(|name| !is_blank(name));
+        let called = self.members.name_of(identity).or(called);
         let Some(free) = called.map(|name| self.distinct_name(identity, name)) else {
             return false;
         };

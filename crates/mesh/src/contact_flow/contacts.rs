@@ -419,13 +419,14 @@ impl Mesh {
         Ok(Outcome::Contact(identity))
     }
 
-    /// Chooses a contact's name: the user's choice, else the name on their card, else a
-    /// placeholder.
+    /// Chooses a contact's name: the user's choice, else their name in our groups or on their card,
+    /// else a placeholder.
     fn name_for(&self, identity: &IdentityKey, wanted: &str, card: Option<&Card>) -> UniqueName {
         if !is_blank(wanted) {
             return self.contact_book.unique_name(identity, wanted);
         }
         let known = card.map(Card::display_name).filter(|name| !is_blank(name));
+        let known = self.contact_book.members.name_of(identity).or(known);
         let known =
             known.or_else(|| self.links.name_shown_by(identity).filter(|name| !is_blank(name)));
         match known {

@@ -111,7 +111,7 @@ impl Mesh {
             return (!has_tor && !self.relays.has_own() && !self.config.awaits_relays)
                 .then_some(Obstacle::NoWayBack);
         }
-        let relays = known.relays(MailboxKind::Intro);
+        let relays = self.relays_of(identity, MailboxKind::Intro);
         let has_onion =
             known.contact_card().and_then(Card::contact).map(|part| part.onion.is_some());
         let is_delivered = holders.contains(identity);

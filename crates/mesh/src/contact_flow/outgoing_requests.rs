@@ -42,11 +42,14 @@ impl Mesh {
             }
             return Ok(());
         }
-        let (asks, has_intro) = (known.contact.asking.is_some(), known.intro_card.is_some());
+        let asks = known.contact.asking.is_some();
+        let has_intro =
+            known.intro_card.is_some() || self.contact_book.member_route(identity).is_some();
         let invite = known.contact.invite.as_deref().and_then(|bytes| Invite::parse(bytes).ok());
         if let Some(invite) = invite {
             self.adopt_relays(step, invite.relays());
         }
+        self.fetch_member_route(identity, step.now);
         let open = self.open_request(step, identity)?;
         if text.is_empty() && !has_intro {
             // Let the intro card trigger a new request if the previous one has ended.
@@ -153,8 +156,12 @@ impl Mesh {
         Ok(())
     }
 
-    /// Sends the deferred request to one contact, for whom we have an intro card or a text.
-    fn send_deferred_request<R: Read>(&mut self, step: &mut Step<'_, R>, identity: &IdentityKey) {
+    /// Sends the deferred request to one contact, for whom we have a key or a text.
+    pub(super) fn send_deferred_request<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        identity: &IdentityKey,
+    ) {
         let Some(known) = self.contact_book.get_mut(identity) else { return };
         let text = known.contact.asking.take();
         if self.contact_book.is_accepted(identity)

@@ -38,8 +38,11 @@ impl Mesh {
         let Some(peer) = self.remove_link(step, id) else { return };
         self.remove_carrying_link(step, id);
         self.on_peer_unlinked(&peer, step.now.mono);
-        // What was sealed by a clock of 1970 is of no use to relays and carriers.
-        if clock.is_some_and(|clock| clock.now(step.now).is_unset()) {
+        // What was sealed by a clock of 1970, or to a fellow member's intro card, is of no use to
+        // relays and carriers.
+        let is_unset = clock.is_some_and(|clock| clock.now(step.now).is_unset());
+        // req: REQ-60
+        if is_unset || self.contact_book.member_route(&peer).is_some() {
             self.messages.queue_review(&peer, RetryCause::Change);
         }
         // Envelopes reserved for this peer may now take indirect routes.
@@ -163,13 +166,16 @@ impl Mesh {
             link.card = Some(card.clone());
         }
         step.ready.events.push(Event::PeerNamed { identity, name: name.clone() });
+        let members = &self.contact_book.members;
+        // req: REQ-64
+        let is_unwanted = members.refuses_requests && members.fellows.contains(&identity);
         if self.contact_book.is_accepted(&identity) {
             if for_contacts {
                 self.handle_contact_card(step, &identity, card, CardSource::Owner);
             } else {
                 self.handle_intro_card(step, &identity, card, CardSource::Owner);
             }
-        } else if for_contacts {
+        } else if for_contacts && !is_unwanted {
             step.ready.events.push(Event::WantsContact { identity, name });
         }
         Ok(())

@@ -62,14 +62,25 @@ impl Mesh {
                 return self.deliver_and_mark_seen(step, envelope, opened);
             }
         }
+        let mailbox = envelope.header().mailbox;
+        let is_through_group = self.is_member_mailbox(&mailbox);
         // req: REQ-10
-        if envelope.header().mailbox != self.keyring.intro_mailbox.public() {
+        if mailbox != self.keyring.intro_mailbox.public() && !is_through_group {
             return Ok(Verdict::refused(RefusalReason::NotForMe));
         }
         let Body::ContactRequest { card, text } = opened.body() else {
             // req: REQ-11
             return Ok(Verdict::refused(RefusalReason::NotForMe));
         };
+        // req: REQ-64
+        if is_through_group && self.contact_book.members.refuses_requests {
+            return Ok(Verdict::refused(RefusalReason::NotForMe));
+        }
+        // req: REQ-65
+        if is_through_group && !self.contact_book.members.fellows.contains(&sender) {
+            self.early_requests.keep(sender, bringer, envelope);
+            return Ok(Verdict::refused(RefusalReason::NotForMe));
+        }
         let source = match bringer {
             // req: CAR-46
             EnvelopeSource::Peer { identity, .. } if self.contact_book.is_accepted(&identity) => {
@@ -126,9 +137,11 @@ impl Mesh {
         if before.is_none() && self.lacks_request_slot(source, &card) {
             return Ok(Verdict::refused_for(RefusalReason::Quota, REQUEST_RETRY_AFTER_S));
         }
+        let name =
+            self.contact_book.members.name_of(&sender).unwrap_or_else(|| card.display_name());
         let request = ContactRequest {
             identity: sender,
-            name: card.display_name().to_owned(),
+            name: name.to_owned(),
             card: card.as_bytes().to_vec(),
             text: text.clone(),
             message_id,

@@ -245,7 +245,15 @@ impl Mesh {
     ) -> Result<(), R::Error> {
         let held = self.messages.held_for(step, &message)?;
         let facts = self.facts(step.now, &message, held.as_ref(), cause);
+        let is_member_request = message.body_type == BodyType::CONTACT_REQUEST
+            && self.contact_book.member_route(&message.contact).is_some();
+        if is_member_request && (cause == RetryCause::Time || !facts.has_key) {
+            self.fetch_member_route(&message.contact, step.now);
+        }
         let next = match next_action(facts) {
+            // The recipient has discarded it if they did not know yet that we are in their group.
+            // req: REQ-62
+            NextAction::Resend if facts.has_key && is_member_request => NextAction::Seal,
             // A relay would not deliver the same envelope again, so no receipt would follow.
             // req: REQ-50
             NextAction::Resend if facts.has_key && self.was_fetched(&message) => NextAction::Seal,

@@ -8,17 +8,22 @@ use tortalk_model::entropy::{self, Entropy};
 use tortalk_model::envelope::{Urgency, key_id};
 use tortalk_model::limits::nat::REQUEST_LIFE;
 use tortalk_model::limits::reach::TTL_OFF_GRID;
-use tortalk_model::limits::{ENVELOPE_LIFE_MAX, FEATURE_PUSH, TTL_AGAIN};
+use tortalk_model::limits::{ENVELOPE_LIFE_MAX, TTL_AGAIN};
 use tortalk_model::{IdentityKey, KeyId, MailboxKey, Now, UnixMillis};
 use tortalk_seal::capsule::{Capsule, Payload};
 use tortalk_seal::{BodyType, SignedMessage, seal_marked};
 
+use super::destination::Destination;
 use super::precompute::Precomputed;
 use crate::clocks::CLOCK_ERROR_MAX;
 use crate::mesh::Mesh;
 use crate::step::Step;
 use crate::store_read::Read;
 use crate::store_write::{HeldEnvelope, OutgoingMessage, Purpose};
+
+/// A request to a member mailbox notifies only at first, because it is repeated even after it was
+/// declined.
+const REQUEST_NEWS_FOR: Duration = Duration::from_secs(1800);
 
 /// The contents of an envelope.
 enum Contents<'a> {
@@ -69,13 +74,20 @@ impl Mesh {
                 Contents::Capsule(Capsule::new(&self.keyring.identity, *to, &prekey?, payload)?)
             }
         };
-        let (card, mailbox) = self.contact_book.get(to)?.destination(body_type)?;
-        let newest = card.sealing_keys().iter().max_by_key(|key| key.not_before);
+        let destination = Destination::find((&self.contact_book, &self.links), to, body_type)?;
+        // req: REQ-62
+        let is_repeated = match (destination, payload) {
+            (Destination::Member(_), Payload::Plain(signed)) => {
+                signed.fields().sent_at.saturating_add(REQUEST_NEWS_FOR) < step.now.wall
+            }
+            _ => false,
+        };
+        let newest = destination.keys().iter().max_by_key(|key| key.not_before);
         let has_ended = newest.is_some_and(|key| key.not_after <= their_now);
         let held = seal_to_card(
-            (card, mailbox),
+            destination,
             (their_now, clock),
-            (contents, body_type),
+            (contents, body_type, is_repeated),
             purpose,
             &mut self.messages.precomputed,
             &mut *self.entropy,
@@ -101,11 +113,10 @@ impl Mesh {
         purpose: Purpose,
     ) -> Option<HeldEnvelope> {
         let their_now = self.their_now(&card.identity(), step.now);
-        let mailbox = MailboxKind::Contact;
         seal_to_card(
-            (card, mailbox),
+            Destination::Card(card, MailboxKind::Contact),
             (their_now, None),
-            (Contents::Message(signed), signed.fields().body.body_type()),
+            (Contents::Message(signed), signed.fields().body.body_type(), false),
             purpose,
             &mut self.messages.precomputed,
             &mut *self.entropy,
@@ -127,10 +138,10 @@ impl Mesh {
         (used_mailbox, used_key): (MailboxKey, KeyId),
         body_type: BodyType,
     ) -> bool {
-        let Some((card, kind)) = self.destination(to, body_type) else { return false };
-        let mailbox = mailbox_of(card, kind);
-        let newest = card.newest_sealing_key(self.their_now(to, now));
-        let mut keys = card.sealing_keys().iter();
+        let Some(destination) = self.destination(to, body_type) else { return false };
+        let mailbox = destination.mailbox();
+        let newest = destination.newest_key(self.their_now(to, now));
+        let mut keys = destination.keys().iter();
         let used = keys.find(|entry| key_id(&entry.public[..]) == used_key);
         // Compare start times: a day key expires before the long-lived key without being older.
         newest.is_some_and(|newest| {
@@ -141,7 +152,7 @@ impl Mesh {
     /// Returns true if the recipient now has a different mailbox than the envelope uses.
     pub(super) fn is_misaddressed(&self, held: &HeldEnvelope, body_type: BodyType) -> bool {
         self.destination(&held.contact, body_type)
-            .is_some_and(|(card, kind)| mailbox_of(card, kind) != held.envelope.header().mailbox)
+            .is_some_and(|destination| destination.mailbox() != held.envelope.header().mailbox)
     }
 
     /// Returns true if we know a currently valid sealing key for this contact.
@@ -157,26 +168,26 @@ impl Mesh {
         now: Now,
     ) -> bool {
         let their_now = self.their_now(contact, now);
-        let card = self.destination(contact, body_type);
-        card.is_some_and(|(card, _)| card.newest_sealing_key(their_now).is_some())
+        let destination = self.destination(contact, body_type);
+        destination.is_some_and(|destination| destination.newest_key(their_now).is_some())
             && !self.waits_for_own_relay(contact, body_type)
     }
 
     /// Returns when, by our clock, the recipient's card gets a valid key, if it has none now. Their
     /// clock may have been ahead when they made it.
     pub(super) fn first_key_at(&self, now: Now, message: &OutgoingMessage) -> Option<UnixMillis> {
-        let (card, _) = self.destination(&message.contact, message.body_type)?;
+        let destination = self.destination(&message.contact, message.body_type)?;
         let their_now = self.their_now(&message.contact, now);
         // Unless their clock is known, a key can be used that much earlier (RLC-40).
-        let starts = card.sealing_keys().iter().map(|key| key.not_before);
+        let starts = destination.keys().iter().map(|key| key.not_before);
         let starts = starts.flat_map(|start| [start.saturating_sub(CLOCK_ERROR_MAX), start]);
         let start = starts.filter(|start| *start > their_now).min()?;
         let at = now.wall.saturating_add(Duration::from_millis(start.0 - their_now.0));
-        card.newest_sealing_key(their_now).is_none().then_some(at)
+        destination.newest_key(their_now).is_none().then_some(at)
     }
 
-    fn destination(&self, to: &IdentityKey, body_type: BodyType) -> Option<(&Card, MailboxKind)> {
-        self.contact_book.get(to)?.destination(body_type)
+    fn destination(&self, to: &IdentityKey, body_type: BodyType) -> Option<Destination<'_>> {
+        Destination::find((&self.contact_book, &self.links), to, body_type)
     }
 
     /// Returns true for a first request or a reintroduction that could not be answered yet.
@@ -189,27 +200,20 @@ impl Mesh {
     }
 }
 
-/// Returns the card's mailbox of this kind. An intro card has only the intro mailbox.
-fn mailbox_of(card: &Card, kind: MailboxKind) -> MailboxKey {
-    let contact = card.contact_mailbox().filter(|_| kind == MailboxKind::Contact);
-    contact.unwrap_or_else(|| card.intro_mailbox())
-}
-
-/// Seals a message for the card's owner: to the contact mailbox, or to the intro mailbox if this is
-/// an intro card or we are not a contact. `their_now` is the recipient's time. If `clock` is given,
-/// the expiry is based on it instead.
+/// Seals a message for a mailbox. `their_now` is the recipient's time. If `clock` is given, the
+/// expiry is based on it instead.
 fn seal_to_card(
-    (card, kind): (&Card, MailboxKind),
+    destination: Destination<'_>,
     (their_now, clock): (UnixMillis, Option<UnixMillis>),
-    (contents, body_type): (Contents<'_>, BodyType),
+    (contents, body_type, is_repeated): (Contents<'_>, BodyType, bool),
     purpose: Purpose,
     ahead: &mut Precomputed,
     entropy: &mut dyn Entropy,
 ) -> Option<HeldEnvelope> {
     // req: GSP-22, SEA-40
-    let entry = card.newest_sealing_key(their_now)?;
+    let entry = destination.newest_key(their_now)?;
     let key = ahead.take(&entry.public[..], entropy)?;
-    let mailbox = mailbox_of(card, kind);
+    let mailbox = destination.mailbox();
     // One hour less than the maximum lifetime, because expiries are rounded up.
     // req: ENV-11, SEA-41
     let life = ENVELOPE_LIFE_MAX.saturating_sub(Duration::from_secs(3600));
@@ -219,8 +223,11 @@ fn seal_to_card(
     let expires_at = clock.unwrap_or(their_now).saturating_add(life).min(latest);
     let is_news = body_type.properties().shown || body_type == BodyType::CONTACT_ACCEPT;
     // req: PSH-11
-    let urgency =
-        if card.has_feature(FEATURE_PUSH) && !is_news { Urgency::Quiet } else { Urgency::Normal };
+    let urgency = if destination.has_push() && (is_repeated || !is_news) {
+        Urgency::Quiet
+    } else {
+        Urgency::Normal
+    };
     let sealed = match contents {
         Contents::Message(signed) => {
             seal_marked(signed, (mailbox, urgency), key, expires_at, entropy)
@@ -228,16 +235,16 @@ fn seal_to_card(
         Contents::Capsule(capsule) => capsule.seal((mailbox, urgency), key, expires_at, entropy),
     };
     let [random] = entropy::array::<1>(entropy);
-    let (stamp, ttl) = match card.contact().filter(|_| kind == MailboxKind::Contact) {
+    let (stamp, ttl) = match destination.deposit_key() {
         // req: GSP-17
-        Some(part) => (stamp(&part.deposit_key, &sealed.envelope.id()).to_vec(), 2 + (random & 1)),
+        Some(key) => (stamp(&key, &sealed.envelope.id()).to_vec(), 2 + (random & 1)),
         // req: REQ-04, REQ-05
         None => (Vec::new(), 0),
     };
     Some(HeldEnvelope {
         stamp,
         envelope: sealed.envelope,
-        contact: card.identity(),
+        contact: destination.owner(),
         purpose,
         ttl,
         purge_key: Some(sealed.purge_key),

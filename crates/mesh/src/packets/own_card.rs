@@ -39,6 +39,8 @@ impl Mesh {
             kept.map_or_else(|| entropy::array(&mut *self.entropy), |card| card.details.read_key);
         let mut details = MemberDetails::new(self.config.name.trim().to_owned(), key, read_key);
         (details.recovery, details.has_push) = (keys.recovery.hash, self.has_push);
+        // req: REQ-59
+        details.takes_requests = Some(!self.contact_book.members.refuses_requests);
         // A relay refuses packets for a mailbox that it has not registered.
         // req: GRP-39
         details.relays =

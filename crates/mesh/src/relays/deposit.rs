@@ -173,9 +173,12 @@ impl Mesh {
     }
 
     /// Returns the relays at which to deposit for a contact's mailbox of this kind.
-    fn relays_of(&self, contact: &IdentityKey, kind: MailboxKind) -> Vec<RelayAddress> {
+    pub(crate) fn relays_of(&self, contact: &IdentityKey, kind: MailboxKind) -> Vec<RelayAddress> {
         if let Some(routes) = self.contact_book.parting_routes(contact) {
             return routes.relays.clone();
+        }
+        if let Some(card) = self.contact_book.member_route(contact) {
+            return card.details.relays.clone();
         }
         self.contact_book.get(contact).map_or_else(Vec::new, |known| known.relays(kind))
     }
@@ -233,7 +236,9 @@ impl Mesh {
             return;
         };
         let kind = if held.is_for_stranger() { MailboxKind::Intro } else { MailboxKind::Contact };
+        // A request to a member mailbox has relays only while its recipient is a fellow member.
         let members = Some(&self.contact_book.members)
+            .filter(|_| !matches!(held.purpose, Purpose::Message(_)))
             .filter(|members| kind == MailboxKind::Contact || members.held.contains_key(&id));
         let relays = members
             .and_then(|members| members.relays_of(&contact, held.envelope.header().mailbox))

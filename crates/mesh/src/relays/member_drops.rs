@@ -10,7 +10,7 @@ use tortalk_model::IdentityKey;
 use tortalk_keys::member_card::MemberCard;
 use tortalk_keys::relay::RelayAddress;
 use tortalk_keys::relay_proof;
-use tortalk_model::{Backoff, MailboxKey, MonoMillis, RelayKey};
+use tortalk_model::{Backoff, MailboxKey, MonoMillis, Now, RelayKey};
 use tortalk_seal::card_drop;
 
 use super::Relays;
@@ -107,6 +107,13 @@ impl Relays {
 }
 
 impl Mesh {
+    /// Looks for a newer card of a fellow member for whom our contact request waits.
+    pub(crate) fn fetch_member_route(&mut self, to: &IdentityKey, now: Now) {
+        if let Some(card) = self.contact_book.member_route(to) {
+            self.relays.fetch_member_card(card, now.mono);
+        }
+    }
+
     /// Returns the card in a drop, if it is a member's that we have asked for.
     pub(crate) fn open_member_drop(
         &self,

@@ -189,6 +189,7 @@ impl Mesh {
     // req: REQ-30
     pub(crate) fn lacks_answer_route(&self, to: &IdentityKey) -> bool {
         self.waits_for_registration()
+            && self.contact_book.member_route(to).is_none()
             && self.links.open_ids_for(to).is_empty()
             && !self.contact_book.get(to).is_some_and(|known| known.can_answer_without_relay)
     }

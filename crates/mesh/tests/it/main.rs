@@ -25,6 +25,7 @@ mod isolation;
 mod key_chains;
 mod liveness;
 mod many;
+mod member_requests;
 mod names;
 mod networks;
 mod off_grid;

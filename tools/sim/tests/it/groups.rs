@@ -4,6 +4,7 @@ mod files;
 mod joining;
 mod newcomers;
 mod organising;
+mod private;
 mod storage;
 
 use tortalk_api::protocol::GroupAction::{

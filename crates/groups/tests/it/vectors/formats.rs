@@ -40,12 +40,17 @@ fn cards() -> Vec<Case> {
         not_after: UnixMillis(1),
         public: Box::new([2; 1216]),
     };
-    let details = MemberDetails::new("Ada".to_owned(), key, [3; 32]);
-    let card =
-        MemberCard::sign(&details, 9, &person(0), &MailboxSecret::from_seed([4; 32])).unwrap();
+    let sign = |takes_requests| {
+        let mut details = MemberDetails::new("Ada".to_owned(), key.clone(), [3; 32]);
+        details.takes_requests = takes_requests;
+        MemberCard::sign(&details, 9, &person(0), &MailboxSecret::from_seed([4; 32])).unwrap()
+    };
+    let card = sign(None);
     let (card, len) = (card.as_bytes(), card.as_bytes().len());
     vec![
         ("valid", Valid, card.to_vec()),
+        ("takes-requests", Valid, sign(Some(true)).as_bytes().to_vec()),
+        ("takes-no-requests", Valid, sign(Some(false)).as_bytes().to_vec()),
         ("layout-2", Decode, changed(card, 0, 3)),
         ("truncated", Decode, card[..len - 1].to_vec()),
         ("trailing-byte", Decode, [card, &[0]].concat()),

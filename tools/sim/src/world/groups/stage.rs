@@ -5,6 +5,7 @@ use tortalk_api::protocol::{Request, RequestError, Response};
 use crate::TraceRetention;
 use crate::device::PendingCommand;
 use crate::groups::{Act, History};
+use crate::plan::Incident;
 use crate::world::World;
 
 /// The world after a history. Its methods panic if an invariant of the simulator is broken.
@@ -22,6 +23,22 @@ impl Stage {
     /// Runs one more step.
     pub fn act(&mut self, user: usize, act: Act, other: usize) {
         self.0.act_in_group(user, act, other).expect("the step breaks no invariant");
+    }
+
+    /// Causes an incident.
+    pub fn cause(&mut self, incident: Incident) {
+        self.0.incident(incident).expect("the incident breaks no invariant");
+    }
+
+    /// Changes the setting `groups.member_requests`.
+    pub fn set_member_requests(&mut self, user: usize, is_on: bool) {
+        self.0.devices[user].group_settings.member_requests = is_on;
+        self.0.wake(user).expect("the setting breaks no invariant");
+    }
+
+    /// Returns the mailbox that a person's contacts know.
+    pub fn contact_mailbox(&self, user: usize) -> tortalk_model::MailboxKey {
+        self.0.devices[user].keyring().contact_mailbox.public()
     }
 
     /// Sends a request to a node that is on.
