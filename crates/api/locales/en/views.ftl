@@ -377,6 +377,11 @@ view-group-storage-full = This group has reached its storage limit of { $limit }
 view-group-storage-total = Your groups have reached their storage limit of { $limit }, so new messages are not accepted. Delete some, or raise the limit in the settings.
 view-group-erase-owned = You own these groups, which would be left without an owner: { $title }. Hand them over or end them first.
 view-group-request-via = { $name } is in your group “{ $title }”.
+view-group-files-full = Downloaded files have reached the storage limit of { $limit }, so files from people who are not your contacts wait until you download them.
+view-member-request-refused = { $name } takes no contact requests through groups.
+view-member-request-old = { $name } last used an older torTalk, which gets your request only when you are on the same network.
+view-member-request-no-group = You share no group with { $name } now, so your request cannot go through one.
+view-member-request-advice = Ask for their invite, or give them yours.
 
 ## Pins
 
@@ -424,7 +429,7 @@ view-group-close-text = Nobody can write or join any more. Everybody keeps the m
 view-group-close-button = End group
 view-group-offer-continue = Carry on without the owner…
 view-group-continue-title = Carry “{ $title }” on in a new group?
-view-group-continue-text = You become the owner of a new group with the same settings, admins and members. Earlier messages stay in this chat, which points to the new one.
+view-group-continue-text = You become the owner of a new group with the same settings, admins and members. Earlier messages stay in this chat, which points to the new one. The present owner is invited only under a new key.
 view-group-continue-button = Carry on
 view-group-delete-member = Its messages are erased on this device only. You stay a member, and the chat returns with the next message.
 view-group-delete-invited = The invitation stays open until you decline it.
