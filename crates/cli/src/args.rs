@@ -378,7 +378,8 @@ pub(crate) struct Init {
 
 #[derive(Debug, Clone, Args)]
 pub(crate) struct Add {
-    /// A `mesh:` invite, or a torTalk number as shown by `nearby`, such as 5f0c2a91
+    /// A `mesh:` invite, a torTalk number as shown by `nearby`, such as 5f0c2a91, or the name of a
+    /// member of one of your groups
     pub(crate) address: String,
 
     /// Name for the contact [default: the name they chose]
@@ -512,14 +513,14 @@ pub(crate) enum Contacts {
         "tortalk contacts block 5f0c2a91      someone who is not a contact"
     ))]
     Block {
-        /// A contact's name, an invite, or a torTalk number (a hexadecimal ID such as 5f0c2a91)
+        /// A contact's or group member's name, an invite, or a torTalk number such as 5f0c2a91
         who: String,
     },
 
     /// Unblock someone
     #[command(after_help = examples!("tortalk contacts unblock Bob"))]
     Unblock {
-        /// A contact's name, an invite, or a torTalk number (a hexadecimal ID such as 5f0c2a91)
+        /// A contact's or group member's name, an invite, or a torTalk number such as 5f0c2a91
         who: String,
     },
 }

@@ -500,20 +500,22 @@ impl Chat<'_, '_> {
     }
 
     async fn show_message(&mut self, mut item: TimelineItem) -> Result<(), RequestFailure> {
-        let message = &mut item.message;
-        let unseen = message.read == Some(false);
-        self.shown.insert(message.message_id.clone());
         if !self.sink.is_json() {
-            self.link.name_carriers(message).await;
+            self.link.name_carriers(&mut item.message).await;
         }
         self.sink.message(&item)?;
-        let id = item.message.message_id.clone();
         if !self.is_group
             && item.message.state.as_deref().is_some_and(|state| !strings::is_final(state))
         {
-            self.pending_outgoing.insert(id.clone(), item);
+            self.pending_outgoing.insert(item.message.message_id.clone(), item.clone());
         }
-        if unseen {
+        self.record_shown(&item.message).await
+    }
+
+    async fn record_shown(&mut self, message: &MessageLine) -> Result<(), RequestFailure> {
+        let id = message.message_id.clone();
+        self.shown.insert(id.clone());
+        if message.read == Some(false) {
             // This starts the timer of a disappearing message.
             match self.link.request(Request::MarkRead { id }).await {
                 Err(RequestFailure::Failed(failure)) if failure.exit == Exit::NotFound => {}

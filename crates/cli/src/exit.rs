@@ -77,6 +77,11 @@ impl Failure {
         Self::environment(ClientError::Answer.to_string())
     }
 
+    /// Creates the failure for a command that the running node is too old for.
+    pub(crate) fn older_node() -> Self {
+        Self::environment("an older torTalk runs this profile: restart it with this version")
+    }
+
     /// Creates the failure for a write error on stdout.
     pub(crate) fn output(error: &io::Error) -> Self {
         if error.kind() == io::ErrorKind::BrokenPipe {

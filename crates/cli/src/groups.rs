@@ -1,4 +1,4 @@
-//! Waiting for what was written to a group.
+//! The parts of other commands that concern groups, such as waiting for what was written to one.
 
 use std::time::Duration;
 
@@ -7,12 +7,13 @@ use tokio::time::Instant;
 use tortalk_client::session::Session;
 use tortalk_client::views::english;
 use tortalk_node::control::protocol::{
-    ChatDelay, DeliveryState, GROUP_PREFIX, GroupLine, GroupRole, Request, Response, TimelineItem,
+    ChatDelay, ContentKind, DeliveryState, GROUP_PREFIX, GroupAction, GroupLine, GroupRole,
+    Request, Response, TimelineItem,
 };
 
 use crate::exit::{Exit, Failure};
 use crate::lines::retry_hint;
-use crate::output::Output;
+use crate::output::{Output, Style};
 use crate::{items, notices, text};
 
 /// A node that has just started gets this long to find the members on its network.
@@ -45,6 +46,40 @@ pub(crate) async fn catch_up(session: &Session, who: &str, seconds: u64) -> Resu
         }
     }
     Ok(())
+}
+
+/// Prints a group's timer and other facts, unless the user has written there recently.
+pub(crate) async fn state_facts(session: &Session, out: Output, who: &str) -> Result<(), Failure> {
+    if out.is_json() || !is_selector(who) {
+        return Ok(());
+    }
+    let group = fetch(session, who).await.ok();
+    let Some(group) = group.filter(|one| one.can_write && !one.facts.is_empty()) else {
+        return Ok(());
+    };
+    let (with, (before, below, after, limit, search)) = (Some(who.to_owned()), Default::default());
+    let recent = session.request(Request::Timeline { with, before, below, after, limit, search });
+    let is_own = |item: &TimelineItem| item.is_mine() && item.kind != ContentKind::Notice;
+    if matches!(recent.await?, Response::Timeline { items } if items.iter().any(is_own)) {
+        return Ok(());
+    }
+    group.facts.iter().try_for_each(|fact| out.line(&out.paint(Style::Waiting, &english(fact))))
+}
+
+/// Returns the sentence with the commands by which the user can leave a group, if there are any.
+pub(crate) fn how_to_leave(group: &GroupLine) -> Option<String> {
+    let id = items::short_id(&group.identity);
+    let ways = group.offers.iter().filter_map(|offer| match offer.action {
+        GroupAction::Decline => Some(format!("decline with `tortalk groups decline {id}`")),
+        GroupAction::Leave => Some(format!("leave with `tortalk groups leave {id}`")),
+        GroupAction::HandOverAndLeave => {
+            Some(format!("leave with `tortalk groups leave {id} --hand-over PERSON`"))
+        }
+        GroupAction::Close => Some(format!("end the group with `tortalk groups close {id}`")),
+        _ => None,
+    });
+    let ways = Vec::from_iter(ways);
+    (!ways.is_empty()).then(|| format!("You can {}", ways.join(", or ")))
 }
 
 /// Waits until everything has left for the members who can be reached. Returns the group, unless
@@ -127,7 +162,9 @@ pub(crate) async fn report_text(
             out.line(&out.paint(notices::style(notice), &notices::line(notice)))?;
         }
     }
-    if is_late(&item) && item.readers.is_empty() {
+    let shares_history =
+        async || fetch(session, &item.message.identity).await.is_ok_and(|one| one.shares_history);
+    if is_late(&item) && item.readers.is_empty() && !shares_history().await {
         let cause = "not delivered: nobody else is in this group, and people who are invited later \
                      do not get earlier messages";
         return Err(Failure::new(Exit::NotDelivered, cause));

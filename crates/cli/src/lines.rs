@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use tortalk_client::views::english;
 use tortalk_client::{strings, time_format};
 use tortalk_node::control::protocol::{
-    Author, ContentKind, DeliveryState, DirectLink, DirectState, FileState, FileWait, MessageLine,
-    Quote, Request, RequestedLine, TimelineItem,
+    Author, ContentKind, DeliveryState, DirectLink, DirectState, FileState, FileWait, LineView,
+    MessageLine, Quote, Request, RequestedLine, TimelineItem,
 };
 
 use crate::items::{disappears, is_incoming, short_id};
@@ -41,7 +41,8 @@ pub(crate) fn message_lines(out: Output, margin: &str, item: &TimelineItem) -> V
         (None, _) => vec![out.paint(Style::Waiting, &placeholder(item))],
     };
     let columns = text::columns(margin).unwrap_or(margin.len());
-    let mut lines: Vec<String> = Vec::with_capacity(body.len());
+    let gap = view.gap.iter().map(|gap| format!("{:>columns$}  {}", "⋯", english(gap)));
+    let mut lines = Vec::from_iter(gap.map(|line| out.paint(Style::Waiting, &line)));
     for (index, line) in body.iter().enumerate() {
         let line = match index {
             0 => format!("{}  {who} {line}", out.paint(Style::Faint, margin)),
@@ -73,6 +74,26 @@ pub(crate) fn message_lines(out: Output, margin: &str, item: &TimelineItem) -> V
         lines.push(out.paint(Style::Faint, &format!("{:>columns$}  {note}", "↳")));
     }
     lines
+}
+
+/// Returns true if two adjacent lines about a group's members are shown as one.
+pub(crate) fn folds_with(above: &TimelineItem, below: &TimelineItem) -> bool {
+    let folds =
+        |item: &TimelineItem| item.view().line.as_ref().is_some_and(|it| it.folds.is_some());
+    folds(above)
+        && folds(below)
+        && below.view().gap.is_none()
+        && above.message.identity == below.message.identity
+}
+
+/// Gives the first of a run of such lines the words for all of them.
+pub(crate) fn fold(run: &[TimelineItem]) -> Option<TimelineItem> {
+    let mut first = run.first()?.clone();
+    let words = LineView::fold(run.iter().filter_map(|item| item.view.as_ref()?.line.as_ref()));
+    if let Some((view, words)) = first.view.as_mut().zip(words) {
+        view.placeholder = Some(words);
+    }
+    Some(first)
 }
 
 /// Returns the start of a message for a line about it. The text of a disappearing message is
@@ -289,6 +310,7 @@ impl DirectLinkChanges {
 #[cfg(test)]
 mod tests {
     use clap::ColorChoice;
+    use tortalk_node::control::protocol::{LineTopic, Text};
 
     use super::*;
     use crate::output::Format;
@@ -328,6 +350,30 @@ mod tests {
             "↳  Dara reacted 👍",
         ];
         assert_eq!(lines, expected);
+    }
+
+    #[test]
+    fn a_gap_is_shown_above_its_message_and_ends_a_fold() {
+        let item = |name: &str, gap: Option<&str>| {
+            let message = serde_json::json!({
+                "row": 2, "message_id": "ab", "direction": "in", "identity": "cd", "name": "Hikers",
+                "sent_at": 0, "stored_at": 0,
+            });
+            let item = serde_json::json!({ "message": message, "kind": "notice", "author": "ef" });
+            let mut item: TimelineItem = serde_json::from_value(item).unwrap();
+            let (mut view, mut line) = (item.view().into_owned(), LineView::default());
+            (line.topic, line.folds) = (LineTopic::Joined, Some(name.to_owned()));
+            view.placeholder = Some(Text::new("view-group-joined").with("name", name));
+            (view.line, view.gap) = (Some(line), gap.map(Text::new));
+            item.view = Some(view.into());
+            item
+        };
+        let items = [item("Ann", None), item("Bob", None), item("Cy", Some("view-group-missing"))];
+        let out = Output::new(Format::Human, ColorChoice::Never);
+        let folded = items.chunk_by(folds_with).filter_map(fold);
+        let lines = Vec::from_iter(folded.flat_map(|item| message_lines(out, "-", &item)));
+        let gap = "⋯  Messages have not arrived here yet";
+        assert_eq!(lines, ["-  * (Ann and 1 other joined)", gap, "-  * (Cy joined)"]);
     }
 
     // req: DLV-29

@@ -29,16 +29,14 @@ pub(crate) const fn style(notice: &Notice) -> Style {
     }
 }
 
-/// Returns the warnings to print below a stranger. They are unindented, unlike the stranger's text.
+/// Returns the notices to print below a stranger. They are unindented, unlike the stranger's text.
 pub(crate) async fn about_stranger(out: Output, session: &Session, identity: &str) -> Vec<String> {
     if out.is_json() {
         return Vec::new();
     }
-
-    warnings(
-        out,
-        &views::fetch(session, identity).await.unwrap_or_else(|_| views::failed(identity)),
-    )
+    let view = views::fetch(session, identity).await.unwrap_or_else(|_| views::failed(identity));
+    let facts = view.notices.iter().filter(|notice| notice.severity == Severity::Neutral);
+    warnings(out, &view).into_iter().chain(facts.map(line)).collect()
 }
 
 /// Returns why a disappearing message waits for a key of its own, or has none.

@@ -138,6 +138,8 @@ const fn command(action: ChatAction) -> Option<&'static str> {
         ChatAction::TrustNetwork => "`tortalk safety trust INTERFACE`",
         ChatAction::AddRelay => "`tortalk relays add`",
         ChatAction::ChangeVisibility => "`network.visibility` in settings.toml",
+        ChatAction::OpenSuccessor => "`tortalk groups` lists it",
+        ChatAction::ShowGroup => "`tortalk groups show GROUP`",
         _ => return None,
     })
 }

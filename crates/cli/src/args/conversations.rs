@@ -323,4 +323,8 @@ pub(crate) struct History {
     /// Below each sent message, show its delivery steps so far and what it is waiting for
     #[arg(long = "where")]
     pub(crate) steps: bool,
+
+    /// In a group, show each join and invitation on a line of its own
+    #[arg(long)]
+    pub(crate) unfold: bool,
 }

@@ -2,7 +2,7 @@
 
 use clap::{Args, Subcommand};
 
-use super::Wait;
+use super::{Confirmation, Wait};
 
 /// Create and manage groups
 ///
@@ -27,7 +27,7 @@ pub(crate) enum GroupsCommand {
         /// The people to invite
         #[arg(value_name = "PERSON")]
         people: Vec<String>,
-        /// Also invite the members of this group
+        /// Also invite the members of this group, and take its timer
         #[arg(long, value_name = "GROUP")]
         from: Option<String>,
         #[command(flatten)]
@@ -46,14 +46,70 @@ pub(crate) enum GroupsCommand {
     #[command(after_help = examples!("tortalk groups decline Hikers"))]
     Decline(InGroup),
     /// Leave a group; its messages are kept
-    #[command(after_help = examples!("tortalk groups leave Hikers"))]
-    Leave(InGroup),
-    /// Invite a person, who will see no earlier messages
+    ///
+    /// An owner has to hand the group over, or close it.
+    #[command(after_help = examples!(
+        "tortalk groups leave Hikers",
+        "tortalk groups leave Hikers --hand-over bob"
+    ))]
+    Leave {
+        #[command(flatten)]
+        target: InGroup,
+        /// Make this member the owner first
+        #[arg(long, value_name = "PERSON")]
+        hand_over: Option<String>,
+        #[command(flatten)]
+        confirmation: Confirmation,
+    },
+    /// End a group that you own, for everybody; its messages are kept
+    #[command(after_help = examples!("tortalk groups close Hikers"))]
+    Close {
+        #[command(flatten)]
+        target: InGroup,
+        #[command(flatten)]
+        confirmation: Confirmation,
+    },
+    /// Carry a group on in a new one that you own, after its owner was lost
+    ///
+    /// The new group has the same name, picture, description, timer, admins and members. Only an
+    /// admin can do this.
+    #[command(after_help = examples!("tortalk groups continue Hikers"))]
+    Continue {
+        #[command(flatten)]
+        target: InGroup,
+        #[command(flatten)]
+        confirmation: Confirmation,
+    },
+    /// Invite a person, who gets earlier messages only if history is on
     #[command(after_help = examples!("tortalk groups add Hikers dave"))]
     Add(OfMember),
     /// Remove a member, or withdraw an invitation
     #[command(after_help = examples!("tortalk groups remove Hikers dave"))]
-    Remove(OfMember),
+    Remove {
+        #[command(flatten)]
+        member: OfMember,
+        #[command(flatten)]
+        confirmation: Confirmation,
+    },
+    /// Remove a spammer, delete all their messages, and end the link that they used
+    #[command(after_help = examples!("tortalk groups purge Hikers mallory"))]
+    Purge {
+        #[command(flatten)]
+        member: OfMember,
+        #[command(flatten)]
+        confirmation: Confirmation,
+    },
+    /// Send a member a contact request, to write to them privately
+    #[command(after_help = examples!("tortalk groups message Hikers dave"))]
+    Message(OfMember),
+    /// Block a member, in all groups and in private
+    #[command(after_help = examples!("tortalk groups block Hikers mallory"))]
+    Block {
+        /// The group's name or id
+        group: String,
+        /// The person's name or torTalk number
+        person: String,
+    },
     /// Make a member an admin
     #[command(after_help = examples!("tortalk groups promote Hikers bob"))]
     Promote(OfMember),
@@ -62,7 +118,12 @@ pub(crate) enum GroupsCommand {
     Demote(OfMember),
     /// Make a member the owner, and become a plain member
     #[command(after_help = examples!("tortalk groups handover Hikers bob"))]
-    Handover(OfMember),
+    Handover {
+        #[command(flatten)]
+        member: OfMember,
+        #[command(flatten)]
+        confirmation: Confirmation,
+    },
     /// Change a group's name, or who may write
     #[command(after_help = examples!("tortalk groups set Hikers --announcements on"))]
     Set {
@@ -74,6 +135,41 @@ pub(crate) enum GroupsCommand {
         /// Let only the owner and the admins write
         #[arg(long, value_parser = ["on", "off"])]
         announcements: Option<String>,
+    },
+    /// Set or remove a group's description
+    #[command(after_help = examples!(
+        "tortalk groups describe Hikers \"Sundays at nine, by the bridge\"",
+        "tortalk groups describe Hikers --remove"
+    ))]
+    Describe {
+        #[command(flatten)]
+        target: InGroup,
+        /// The description (at most 2,000 bytes), or `-` to read it from standard input
+        #[arg(required_unless_present = "remove")]
+        text: Vec<String>,
+        /// Remove the description
+        #[arg(long, conflicts_with = "text")]
+        remove: bool,
+    },
+    /// Pin a message for every member (at most three)
+    ///
+    /// `tortalk conversations pin group:NAME` pins the group in your own list instead.
+    #[command(after_help = examples!("tortalk groups pin 3fa85c10"))]
+    Pin(OfMessage),
+    /// Unpin a message
+    #[command(after_help = examples!("tortalk groups unpin 3fa85c10"))]
+    Unpin(OfMessage),
+    /// Choose whether people who join get earlier messages
+    ///
+    /// They get what was written in the last 30 days while this was on, except disappearing
+    /// messages. Every member sees the change.
+    #[command(after_help = examples!("tortalk groups history Hikers on"))]
+    History {
+        #[command(flatten)]
+        target: InGroup,
+        /// The new state
+        #[arg(value_parser = ["on", "off"])]
+        switch: String,
     },
     /// Show your link to a group, which is created if you have none
     #[command(after_help = examples!("tortalk groups link Hikers --qr"))]
@@ -145,4 +241,12 @@ pub(crate) struct OfMember {
     pub(crate) target: InGroup,
     /// The person's name or torTalk number
     pub(crate) person: String,
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct OfMessage {
+    /// The message's id, as shown by `history`
+    pub(crate) id: String,
+    #[command(flatten)]
+    pub(crate) wait: Wait,
 }

@@ -8,6 +8,7 @@ use super::connection::RequestFailure;
 use super::{Chat, QueuedText};
 use crate::clock::now;
 use crate::exit::Failure;
+use crate::lines::{fold, folds_with};
 
 /// Number of earlier messages shown at the start, in addition to unread ones.
 const HISTORY_SHOWN: u64 = 10;
@@ -25,13 +26,20 @@ impl Chat<'_, '_> {
         self.add_late_unread(&mut messages).await?;
         self.read_to = Some(latest);
         let mut left: BTreeSet<u64> = messages.iter().map(|item| item.message.row).collect();
-        for item in messages.into_iter().rev() {
-            // Advance one message at a time, because the node may exit before the last. Storage
+        messages.reverse();
+        let is_json = self.sink.is_json();
+        for run in messages.chunk_by(|above, below| !is_json && folds_with(above, below)) {
+            // Advance one line at a time, because the node may exit before the last. Storage
             // order can differ from display order.
-            left.remove(&item.message.row);
+            left.retain(|row| run.iter().all(|item| item.message.row != *row));
             let next = left.first().map_or(latest, |row| row.saturating_sub(1));
             self.read_to = Some(next.min(latest));
-            self.show_message(item).await?;
+            if let Some(item) = fold(run) {
+                self.show_message(item).await?;
+            }
+            for item in run.iter().skip(1) {
+                self.record_shown(&item.message).await?;
+            }
         }
         Ok(())
     }

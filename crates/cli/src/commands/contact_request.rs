@@ -31,6 +31,8 @@ pub(super) enum RequestStatus {
     Soon,
     /// It waits until a node runs.
     Later,
+    /// It is for a member of a group, and cannot go through the group.
+    Obstructed,
 }
 
 /// The result of adding a contact.
@@ -65,25 +67,41 @@ pub(super) async fn add(context: &Context, add: &Add) -> Result<Added, Failure> 
         {
             super::tor::ask_once(session, context.out).await?;
         }
-        let asked = if contact.has_card && !has_pending_request(session, &contact).await? {
-            RequestStatus::Unnecessary
-        } else if session.is_running() {
-            RequestStatus::Soon
-        } else if reach == Reach::Network {
-            wait_for_delivery(&mut events, &contact).await
-        } else {
-            RequestStatus::Later
-        };
-        let mut adopted = adopted_relays(session).await?;
-        adopted.retain(|url| !earlier.contains(url));
-        let delays = crate::notices::delays(session, &contact.identity).await;
-        let no_route = delays.into_iter().find(|why| {
-            use NoRouteReason::{Invisible, InviteExpired, LocalInvite, NeedsTor};
-            matches!(why.reason, Some(LocalInvite | InviteExpired | NeedsTor | Invisible))
-        });
-        Ok(Attempt::Complete(Ok(Added { contact, request: asked, adopted, no_route })))
+        let mut added = follow(session, reach, &mut events, contact).await?;
+        added.adopted = adopted_relays(session).await?;
+        added.adopted.retain(|url| !earlier.contains(url));
+        Ok(Attempt::Complete(Ok(added)))
     });
     added.await?
+}
+
+/// Finds out what has become of the request to a contact who was just added.
+pub(super) async fn follow(
+    session: &Session,
+    reach: Reach,
+    events: &mut EventStream,
+    contact: ContactLine,
+) -> Result<Added, Failure> {
+    let mut request = if contact.has_card && !has_pending_request(session, &contact).await? {
+        RequestStatus::Unnecessary
+    } else if session.is_running() {
+        RequestStatus::Soon
+    } else if reach == Reach::Network {
+        wait_for_delivery(events, &contact).await
+    } else {
+        RequestStatus::Later
+    };
+    let concerns_member = |why: &ChatDelay| why.notice.text.id.starts_with("view-member-request-");
+    let delays = crate::notices::delays(session, &contact.identity).await;
+    let no_route = delays.into_iter().find(|why| {
+        use NoRouteReason::{Invisible, InviteExpired, LocalInvite, NeedsTor};
+        concerns_member(why)
+            || matches!(why.reason, Some(LocalInvite | InviteExpired | NeedsTor | Invisible))
+    });
+    if no_route.as_ref().is_some_and(concerns_member) {
+        request = RequestStatus::Obstructed;
+    }
+    Ok(Added { contact, request, adopted: Vec::new(), no_route })
 }
 
 pub(super) async fn adopted_relays(session: &Session) -> Result<Vec<String>, Failure> {

@@ -9,7 +9,7 @@ use serde_json::json;
 use tortalk_client::session::{Reach, Session};
 use tortalk_client::strings;
 use tortalk_node::RelayUrl;
-use tortalk_node::control::protocol::{ContactLine, Request, Response};
+use tortalk_node::control::protocol::{ContactLine, GroupRole, MemberLine, Request, Response};
 use tortalk_node::textnorm;
 
 use super::contact_request::{self, Added, RequestStatus};
@@ -45,8 +45,16 @@ pub(crate) async fn contacts(context: &Context, command: Option<Contacts>) -> Re
         Request::Block { .. } => "is blocked",
         _ => "is no longer blocked",
     };
-    let answer = context.request(request).await?;
-    let out = context.out;
+    let blocks = matches!(request, Request::Block { .. });
+    let ask = async |session: &Session| {
+        let answer = session.request(request).await?;
+        let member = match &answer {
+            Response::Contact { contact } if blocks => find_member(session, contact).await,
+            _ => None,
+        };
+        Ok((answer, member))
+    };
+    let ((answer, member), out) = (context.with_node(Reach::Profile, ask).await?, context.out);
     let contact = match answer {
         Response::Contact { contact } => contact,
         Response::Done {} if out.is_json() => return out.object(&json!({})),
@@ -57,9 +65,24 @@ pub(crate) async fn contacts(context: &Context, command: Option<Contacts>) -> Re
     if out.is_json() {
         return out.object(&contact);
     }
-    let name = out.paint(Style::Strong, &text::one_line(&contact.name));
-    out.line(&format!("{name} {said}"))?;
+    let name = member.as_ref().map_or(&contact.name, |member| &member.name);
+    out.line(&format!("{} {said}", out.paint(Style::Strong, &text::one_line(name))))?;
+    if member.is_some() {
+        out.line(
+            "Their new messages are hidden in your groups. They can still read what you write there.",
+        )?;
+    }
     show_name_conflict(out, &contact)
+}
+
+/// Finds a person in the groups that the user is in.
+async fn find_member(session: &Session, person: &ContactLine) -> Option<MemberLine> {
+    let Ok(Response::Groups { groups, .. }) = session.request(Request::Groups).await else {
+        return None;
+    };
+    let is_joined = |role| !matches!(role, GroupRole::Invited | GroupRole::Out);
+    let joined = groups.into_iter().filter(|one| is_joined(one.role));
+    joined.flat_map(|one| one.members).find(|member| member.identity == person.identity)
 }
 
 /// Removes a contact. Without a choice in `delete_history`, it asks on a terminal.
@@ -101,9 +124,11 @@ async fn remove(
 
 /// Adds a contact and explains what must happen before the two can talk.
 async fn add_contact(context: &Context, add: &Add) -> Result<(), Failure> {
-    let Added { contact, request: asked, adopted, no_route } =
-        contact_request::add(context, add).await?;
-    let out = context.out;
+    print_added(context.out, contact_request::add(context, add).await?)
+}
+
+pub(super) fn print_added(out: Output, added: Added) -> Result<(), Failure> {
+    let Added { contact, request: asked, adopted, no_route } = added;
     if out.is_json() {
         return out.object(&contact);
     }
@@ -135,6 +160,7 @@ async fn add_contact(context: &Context, add: &Add) -> Result<(), Failure> {
             "{name} accepted you earlier. In case that has changed, a new contact request is on \
              its way."
         ),
+        RequestStatus::Obstructed => "The contact request has not been sent.".to_owned(),
         RequestStatus::Done => "Contact request sent. They still need to accept it.".to_owned(),
         RequestStatus::AtRelay => {
             "The contact request is stored at their relay. They still need to accept it.".to_owned()

@@ -17,7 +17,7 @@ use crate::context::Context;
 use crate::exit::{Exit, Failure};
 use crate::lines::preview;
 use crate::output::{Output, Style};
-use crate::{items, text};
+use crate::{groups, items, text};
 
 pub(crate) async fn conversations(
     context: &Context,
@@ -83,9 +83,7 @@ async fn summary_after(
 ) -> Result<(String, ChatSummary), Failure> {
     let load = async |session: &Session| {
         if views::list(session).await?.is_empty() {
-            return Err(Failure::environment(
-                "an older torTalk runs this profile: restart it with this version",
-            ));
+            return Err(Failure::older_node());
         }
         let line = items::conversation(session, who).await?;
         if let Some(change) = change {
@@ -109,17 +107,23 @@ async fn remove(
     let remove = async |session: &Session| {
         let conversation = items::conversation(session, &args.who).await?;
         let name = text::one_line(&conversation.name);
+        let mut notes = Vec::new();
+        if let Ok(group) = groups::fetch(session, &conversation.identity).await {
+            notes.extend(group.deletion.iter().map(views::english));
+            notes.extend(groups::how_to_leave(&group));
+        }
         let question = format!("Delete all messages of “{name}” from this profile?");
-        confirm(out, args.confirmation, &[question])?;
+        confirm(out, args.confirmation, &[&notes[..], &[question]].concat())?;
         // Use the identity: the name could have been reassigned in the meantime.
         items::request(session, request(conversation.identity)).await?;
-        Ok(name)
+        Ok((name, notes))
     };
-    let name = context.with_node(Reach::Profile, remove).await?;
+    let (name, notes) = context.with_node(Reach::Profile, remove).await?;
     if out.is_json() {
         return out.object(&json!({}));
     }
-    out.line(&format!("Deleted the messages of “{name}” from this profile"))
+    out.line(&format!("Deleted the messages of “{name}” from this profile"))?;
+    notes.iter().filter(|_| args.confirmation.yes).try_for_each(|note| out.line(note))
 }
 
 async fn list(context: &Context, archived: bool) -> Result<(), Failure> {

@@ -3,7 +3,10 @@
 use std::path::{Path, PathBuf};
 
 use serde_json::json;
-use tortalk_client::profiles::{self, DeleteError};
+use tortalk_client::profiles::{self, DeleteError, NoPassphrase};
+use tortalk_client::session::{Reach, Session};
+use tortalk_client::views::english;
+use tortalk_node::control::protocol::{Request, Response, Text};
 use tortalk_node::profile::can_be_deleted;
 
 use super::{ask, declined, needs_yes};
@@ -31,8 +34,14 @@ pub(crate) async fn delete_everything(
         for folder in std::iter::once(dir).chain(&copies) {
             question += &format!("  {}\n", shown(folder));
         }
+        let owned = describe_owned_groups(context).await;
+        question.extend(owned.iter().map(|line| format!("{line}\n")));
         question += &format!("Type “{CONFIRMATION_WORD}” to continue: ");
-        if ask(out, &question)?.ok_or_else(needs_yes)? != CONFIRMATION_WORD {
+        let unasked = || {
+            let lines = Vec::from_iter([needs_yes().line].into_iter().chain(owned));
+            Failure { line: lines.join(". "), ..needs_yes() }
+        };
+        if ask(out, &question)?.ok_or_else(unasked)? != CONFIRMATION_WORD {
             return Err(declined(out));
         }
     }
@@ -54,6 +63,22 @@ pub(crate) async fn delete_everything(
     let linked = "These files have other hard links, under which their content remains:";
     list(out, linked, &deleted.hard_linked)?;
     out.line("Backups, saved recovery sheets, exports and your contacts' copies are not affected.")
+}
+
+/// Names the groups that would lose their owner. Erasing needs no passphrase, so none is asked for.
+async fn describe_owned_groups(context: &Context) -> Option<String> {
+    let mut source = context.passphrase_file.as_ref().map(|_| context.passphrase_source());
+    let passphrase = |attempt| source.as_mut().map_or(Err(NoPassphrase::None), |ask| ask(attempt));
+    let groups = match Session::open(&context.dir, Reach::Profile, passphrase).await {
+        Ok(session) => session.with(async |session| session.request(Request::Groups).await).await,
+        Err(error) => Err(error),
+    };
+    let Ok(Response::Groups { groups, .. }) = groups else {
+        return Some("Any group that you own would be left without an owner.".to_owned());
+    };
+    let owned = groups.iter().filter(|group| group.needs_user);
+    let names = Vec::from_iter(owned.map(|group| format!("“{}”", group.name))).join(", ");
+    (!names.is_empty()).then(|| english(&Text::new("view-group-erase-owned").with("title", names)))
 }
 
 fn list(out: Output, heading: &str, paths: &[PathBuf]) -> Result<(), Failure> {

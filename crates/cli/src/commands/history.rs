@@ -11,7 +11,7 @@ use tortalk_node::control::protocol::{
 use crate::context::Context;
 use crate::exit::Failure;
 use crate::items::{self, FlatItem, short_id};
-use crate::lines::{carriers_of, message_lines};
+use crate::lines::{carriers_of, fold, folds_with, message_lines};
 use crate::output::{Output, Style};
 use crate::{args, text};
 
@@ -20,7 +20,7 @@ const PAGE: usize = 500;
 
 pub(crate) async fn history(context: &Context, args: args::History) -> Result<(), Failure> {
     let out = context.out;
-    let (messages, contacts) = context
+    let (mut messages, contacts) = context
         .with_node(Reach::Profile, async |session| {
             let with = match &args.who {
                 None if !out.is_json() && lists_all_chats(session, &args).await => {
@@ -81,7 +81,12 @@ pub(crate) async fn history(context: &Context, args: args::History) -> Result<()
         .filter(|contact| contact.has_card)
         .map(|contact| &contact.identity)
         .collect();
-    for item in messages.iter().rev() {
+    messages.reverse();
+    // Search results are not adjacent in their chat.
+    if !out.is_json() && !args.unfold && args.search.is_none() {
+        messages = messages.chunk_by(folds_with).filter_map(fold).collect();
+    }
+    for item in &messages {
         let message = &item.message;
         if out.is_json() {
             out.object(&FlatItem::new(item))?;

@@ -32,6 +32,7 @@ pub(crate) async fn send(context: &Context, args: Send) -> Result<(), Failure> {
     let text = text_argument(&args.text)?;
     let queue = async |session: &Session| -> Result<_, Failure> {
         crate::groups::catch_up(session, &args.who, args.wait.seconds).await?;
+        crate::groups::state_facts(session, context.out, &args.who).await?;
         let Some(id) = &args.reply_to else {
             return Ok((
                 session.request(Request::Send { to: args.who.clone(), text }).await?,
@@ -63,6 +64,7 @@ pub(crate) async fn forward(context: &Context, args: Forward) -> Result<(), Fail
     let (out, wait) = (context.out, args.wait.seconds);
     let work = async |session: &Session| {
         crate::groups::catch_up(session, &args.who, wait).await?;
+        crate::groups::state_facts(session, out, &args.who).await?;
         let source = items::item(session, &args.id).await?;
         let (id, to) = (source.message.message_id.clone(), args.who.clone());
         if let Some(file) = source.file.as_ref().filter(|file| file.readable) {

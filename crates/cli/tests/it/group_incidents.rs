@@ -11,14 +11,14 @@ use crate::off_grid::bundle;
 use crate::relays::TestRelay;
 use crate::released_build::import_cards;
 
-fn at_relay<'h>(home: &'h Home, name: &str, relay: &TestRelay) -> Profile<'h> {
+pub(crate) fn at_relay<'h>(home: &'h Home, name: &str, relay: &TestRelay) -> Profile<'h> {
     let user = home.profile(name);
     user.run(&["relays", "add", &relay.url()]).ok();
     user
 }
 
 /// Starts a group whose members are contacts only of its owner, and returns everybody's node.
-fn found(owner: &Profile<'_>, members: &[(&Profile<'_>, &str)]) -> Vec<RunningNode> {
+pub(crate) fn found(owner: &Profile<'_>, members: &[(&Profile<'_>, &str)]) -> Vec<RunningNode> {
     members.iter().for_each(|(member, _)| import_cards(owner, member));
     let everybody = || [owner].into_iter().chain(members.iter().map(|(member, _)| *member));
     let nodes = everybody().map(Profile::start).collect();
@@ -33,11 +33,11 @@ fn found(owner: &Profile<'_>, members: &[(&Profile<'_>, &str)]) -> Vec<RunningNo
     nodes
 }
 
-fn has_line(user: &Profile<'_>, words: &str) -> bool {
+pub(crate) fn has_line(user: &Profile<'_>, words: &str) -> bool {
     user.run(&["history", GROUP]).ok().stdout.contains(words)
 }
 
-fn link_of(admin: &Profile<'_>) -> String {
+pub(crate) fn link_of(admin: &Profile<'_>) -> String {
     let link = admin.json(&["groups", "link", "Hikers", "--open"]).remove(0);
     link["address"].as_str().unwrap().to_owned()
 }
@@ -59,7 +59,7 @@ fn every_member_learns_at_once_that_the_owners_key_is_lost() {
     successor.run(&["relays", "add", &relay.url()]).ok();
     let _of_successor = successor.start();
     successor.add(&bob, "bob");
-    wait_until("the warning", || has_line(&carol, "was lost or stolen"));
+    wait_until("the warning", || has_line(&carol, "alice has a new key"));
 
     carol.send(GROUP, "not for the thief");
     wait_until("the successor's group", || !successor.json(&["groups"]).is_empty());

@@ -25,6 +25,7 @@ mod key_change;
 mod latency;
 mod moving;
 mod off_grid;
+mod organisers;
 mod reconnecting;
 mod recovery;
 #[cfg(unix)]

@@ -42,6 +42,12 @@ impl RelayProcess {
         Self::run_at(&relay_program(), home, &address, &[])
     }
 
+    /// Returns a new invite code.
+    pub(crate) fn create_invite(&self) -> String {
+        let created = Outcome::of(relay_command(&self.data, &["invite", "create"])).ok().stdout;
+        created.split_whitespace().last().unwrap().to_owned()
+    }
+
     fn run_at(program: &Path, home: &Home, address: &str, options: &[&str]) -> Self {
         let data = home.path().join("relay");
         let mut run = home.command_of(program, &["run", "--listen", address, "--data", "relay"]);

@@ -3,6 +3,7 @@
 
 mod before_groups;
 mod newest;
+mod organisers;
 mod scenarios;
 
 use std::path::PathBuf;

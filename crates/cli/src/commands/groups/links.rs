@@ -2,15 +2,15 @@
 
 use std::time::{Duration, Instant};
 
-use serde_json::json;
 use tortalk_client::session::{Reach, Session};
 use tortalk_client::views::english;
 use tortalk_node::control::protocol::{
-    GroupAction, GroupRole, JoinLine, JoinState, Request, Response, Text,
+    GroupAction, GroupRole, JoinLine, JoinState, Request, Response, Text, Unreached,
 };
 
-use super::{all, show};
+use super::{all, done, show};
 use crate::args::GroupLink;
+use crate::commands::relays::relay_status;
 use crate::commands::{contact_request, text_argument};
 use crate::context::Context;
 use crate::exit::{Exit, Failure};
@@ -140,6 +140,7 @@ async fn follow(session: &Session, out: Output, id: &str, seconds: u64) -> Resul
             || has_left && left_at.get_or_insert_with(Instant::now).elapsed() >= ANSWER_TIME
         {
             print_request(out, &line)?;
+            print_missing_codes(session, out).await?;
             if !has_left && seconds > 0 {
                 return Err(Failure::new(
                     Exit::NotDelivered,
@@ -155,6 +156,19 @@ async fn follow(session: &Session, out: Output, id: &str, seconds: u64) -> Resul
     }
 }
 
-fn done(out: Output, line: &str) -> Result<(), Failure> {
-    if out.is_json() { out.object(&json!({})) } else { out.line(line) }
+/// Names the relays that need an invite code before they hold the admin's answer.
+async fn print_missing_codes(session: &Session, out: Output) -> Result<(), Failure> {
+    let Response::Status(status) = session.request(Request::Status).await? else {
+        return Err(Failure::unexpected_response());
+    };
+    for relay in status.relays.iter().filter(|_| !out.is_json()) {
+        if matches!(relay.reason, Some(Unreached::InviteRequired | Unreached::InviteInvalid)) {
+            out.line(&format!(
+                "Relay {} {}",
+                text::one_line(&relay.url),
+                relay_status(out, relay)
+            ))?;
+        }
+    }
+    Ok(())
 }

@@ -37,7 +37,7 @@ pub(super) fn confirm(
     let question = Vec::from_iter(texts.iter().map(line)).join("\n");
     match ask(out, &format!("{question} [y/N] "))?.as_deref() {
         Some("y" | "yes") => Ok(()),
-        Some(_) => out.line("Nothing was changed").and(Err(Failure::quiet(Exit::Done))),
+        Some(_) => out.line("Nothing was changed").and_then(|()| Err(Failure::quiet(Exit::Done))),
         None => Err(Failure::new(
             Exit::Usage,
             "nothing was changed, because confirmation needs a terminal and text output: add \

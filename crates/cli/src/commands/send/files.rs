@@ -34,6 +34,7 @@ pub(super) async fn send(context: &Context, args: Send) -> Result<(), Failure> {
     let (out, wait) = (context.out, args.wait.seconds);
     let work = async |session: &Session| {
         crate::groups::catch_up(session, &args.who, wait).await?;
+        crate::groups::state_facts(session, out, &args.who).await?;
         let conversation = items::conversation(session, &args.who).await?;
         let mut queue = Queue {
             session,
