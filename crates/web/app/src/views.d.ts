@@ -47,6 +47,7 @@ export interface EngineRequests {
   identify_file: [{ data: string }, { file_type?: FileType }];
   avatar: [{ who: string }, { data: string }];
   complete_emoji: [{ text: string }, EmojiCompletion];
+  complete_mention: [{ group: string; text: string; cursor: number }, MentionCompletion];
   renew_address: [object, Address];
   add: [{ address: string; name?: string; text?: string }, { contact: ContactLine }];
   accept: [{ who: string; name?: string }, { contact: ContactLine }];
@@ -97,6 +98,9 @@ export interface EngineRequests {
   group_create: [{ name: string; people?: string[]; from?: string }, GroupLine];
   group_change: [{ group: string; action: GroupAction; who?: string }, object];
   group_set: [{ group: string; name?: string; announcements?: boolean }, object];
+  group_describe: [{ group: string; description: string }, object];
+  group_pin: [{ message_id: string; pinned: boolean }, object];
+  group_continue: [{ group: string }, GroupLine];
   group_join: [{ link: string }, object];
   set_avatar: [{ group?: string; data: string }, object];
   file_limits: [{ who: string }, FileLimits];
@@ -171,6 +175,7 @@ export interface Author {
   identity: string;
   name: string;
   is_me: boolean;
+  face?: Face;
 }
 
 export interface BeaconLine {
@@ -200,7 +205,7 @@ export interface CarriedLine {
   bytes: number;
 }
 
-export type ChatAction = "verify" | "block" | "exchange_invites" | "use_tor" | "show_tor" | "add_relay" | "show_relays" | "change_visibility" | "carry_for_everyone" | "use_drive" | "trust_network" | "other";
+export type ChatAction = "verify" | "block" | "exchange_invites" | "use_tor" | "show_tor" | "add_relay" | "show_relays" | "change_visibility" | "carry_for_everyone" | "use_drive" | "trust_network" | "open_successor" | "show_group" | "other";
 
 export interface ChatDelay {
   identity: string;
@@ -238,6 +243,7 @@ export interface ChatSummary {
   can_write: boolean;
   hidden?: boolean;
   notification?: Notification;
+  mentioned?: boolean;
 }
 
 export interface ChatView {
@@ -246,12 +252,19 @@ export interface ChatView {
   status: ChatStatus;
   notices: Notice[];
   valid_until?: number;
+  pins?: PinLine[];
 }
 
 export interface ClockLine {
   whose: string;
   relay: boolean;
   offset_ms: number;
+}
+
+export interface Confirmation {
+  title: Text;
+  text: Text;
+  button: Text;
 }
 
 export interface ContactLine {
@@ -377,6 +390,15 @@ export interface EvidenceLine {
   name?: string;
 }
 
+export interface Face {
+  name: string;
+  digits?: string;
+  warning?: Text;
+  hue: number;
+  is_contact?: boolean;
+  verified?: boolean;
+}
+
 export type FileCategory = "picture" | "video" | "audio" | "document" | "archive" | "other";
 
 export type FileKind = "picture" | "animation" | "voice" | "file";
@@ -442,7 +464,7 @@ export interface FileType {
 
 export type FileWait = "turn" | "link" | "upload" | "recipient" | "peer_paused" | "peer_disk_full" | "old_version" | "contact" | "relay_limit" | "relay_full" | "relay" | "not_offered" | "bad_data" | "disk_full" | "disk_error" | "member" | "other";
 
-export type GroupAction = "accept" | "decline" | "leave" | "add" | "remove" | "promote" | "demote" | "handover" | "link" | "open_link" | "revoke_link" | "approve" | "reject" | "withdraw" | "other";
+export type GroupAction = "accept" | "decline" | "leave" | "add" | "remove" | "promote" | "demote" | "handover" | "link" | "open_link" | "revoke_link" | "approve" | "reject" | "withdraw" | "message" | "block" | "purge" | "hand_over_and_leave" | "close" | "continue" | "share_history" | "stop_sharing_history" | "other";
 
 export interface GroupLine {
   identity: string;
@@ -460,6 +482,14 @@ export interface GroupLine {
   connected: boolean;
   conversation: ConversationLine;
   unread: number;
+  description?: string;
+  shares_history?: boolean;
+  closed?: boolean;
+  continued_in?: string;
+  offers?: GroupOffer[];
+  facts?: Text[];
+  deletion?: Text;
+  needs_user?: boolean;
 }
 
 export interface GroupLinkLine {
@@ -468,6 +498,13 @@ export interface GroupLinkLine {
   open: boolean;
   expires_at: number;
   labels: Text[];
+}
+
+export interface GroupOffer {
+  action: GroupAction;
+  label: Text;
+  hint?: Text;
+  confirmation?: Confirmation;
 }
 
 export type GroupRole = "owner" | "admin" | "member" | "invited" | "out" | "other";
@@ -483,6 +520,13 @@ export interface JoinLine {
 }
 
 export type JoinState = "waiting" | "with_contacts" | "sent" | "ended" | "other";
+
+export type LineTopic = "joined" | "invited" | "left" | "role" | "key" | "timer" | "gap" | "other";
+
+export interface LineView {
+  topic: LineTopic;
+  folds?: string;
+}
 
 export interface LinkLine {
   address: string;
@@ -500,9 +544,29 @@ export interface MemberLine {
   role: GroupRole;
   labels: Text[];
   actions: GroupAction[];
+  face?: Face;
+  offers?: GroupOffer[];
+  origin?: Text;
 }
 
-export type MessageAction = "reply" | "react" | "edit" | "forward" | "cancel" | "resend" | "delete" | "delete_for_everyone" | "download" | "resume" | "retry" | "pause" | "cancel_file" | "remove_file" | "other";
+export interface MentionChoice {
+  identity: string;
+  face: Face;
+  text: string;
+}
+
+export interface MentionCompletion {
+  start: number;
+  choices: MentionChoice[];
+  mentions: MentionRange[];
+}
+
+export interface MentionRange {
+  start: number;
+  end: number;
+}
+
+export type MessageAction = "reply" | "react" | "edit" | "forward" | "cancel" | "resend" | "delete" | "delete_for_everyone" | "download" | "resume" | "retry" | "pause" | "cancel_file" | "remove_file" | "pin" | "unpin" | "other";
 
 export type MessageChange = "added" | "edited" | "reacted" | "own_reaction" | "deleted" | "timer_started" | "read" | "action_state" | "file" | "delivery" | "other";
 
@@ -545,6 +609,8 @@ export interface MessageView {
   time: number;
   arrived?: number;
   notifies?: boolean;
+  line?: LineView;
+  gap?: Text;
 }
 
 export type MissingTor = "not_installed" | "not_tor" | "not_running" | "does_not_start" | "folder_in_use" | "settings" | "other";
@@ -623,6 +689,11 @@ export interface PhonesLine {
 }
 
 export type PhonesState = "off" | "on" | "no_network" | "untrusted" | "no_port" | "other_network" | "other";
+
+export interface PinLine {
+  label: Text;
+  item: TimelineItem;
+}
 
 export interface PoolLine {
   wrappers: number;
@@ -762,6 +833,8 @@ export interface Span {
   code?: boolean;
   link?: string;
   invite?: boolean;
+  mention?: string;
+  mentions_me?: boolean;
 }
 
 export interface Status {
