@@ -61,6 +61,11 @@ export function formatDay(at: number): string {
   return days === 0 ? t("today") : days === 1 ? t("yesterday") : format(at, { dateStyle: "medium" });
 }
 
+/** The day without its year. */
+export function formatDate(at: number): string {
+  return format(at, { day: "numeric", month: "short" });
+}
+
 /** The time for today, and the day otherwise. */
 export function formatRecent(at: number): string {
   return daysAgo(at) === 0 ? formatTime(at) : formatDay(at);

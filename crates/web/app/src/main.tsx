@@ -5,14 +5,16 @@ import { type JSX, render } from "preact";
 import { useErrorBoundary } from "preact/hooks";
 import { Chat } from "./chat/chat";
 import { PlaybackBar } from "./chat/voice";
+import { GroupDetails } from "./group/details";
+import { EditGroup, NewGroup } from "./group/forms";
 import { formatNumber, loadLanguage, t } from "./i18n";
 import { route } from "./navigation";
 import { AddContact } from "./screens/add-contact";
 import { Backup, Passphrase } from "./screens/backup";
 import { ContactDetails, NotesDetails, Verify } from "./screens/contact";
-import { GroupDetails, NewGroup } from "./screens/group";
 import { Home } from "./screens/home";
 import { MediaScreen } from "./screens/media";
+import { New } from "./screens/new";
 import { Notifications } from "./screens/notifications";
 import { Recovery } from "./screens/recovery";
 import { Relays, Settings } from "./screens/settings";
@@ -23,7 +25,7 @@ import { open, phase } from "./session";
 import { NOTES, chats, contactOf, groups, selectorOf } from "./state";
 import { Overlays } from "./ui/overlays";
 
-const PLAIN_SCREENS = { home: Home, add: AddContact, new_group: NewGroup, settings: Settings, relays: Relays, backup: Backup, passphrase: Passphrase, notifications: Notifications, storage: Storage, recovery: Recovery };
+const PLAIN_SCREENS = { home: Home, new: New, add: AddContact, new_group: NewGroup, settings: Settings, relays: Relays, backup: Backup, passphrase: Passphrase, notifications: Notifications, storage: Storage, recovery: Recovery };
 
 function Current(): JSX.Element | null {
   const [now, shown] = [phase.value, route.value];
@@ -45,7 +47,7 @@ function Current(): JSX.Element | null {
   if (shown.screen === "files") return <StoredFiles contact={contact} />;
   if (shown.who === NOTES) return <NotesDetails contact={contact} />;
   const group = groups.value.get(shown.who);
-  if (group) return <GroupDetails group={group} contact={contact} />;
+  if (group) return shown.screen === "edit_group" ? <EditGroup group={group} /> : <GroupDetails key={shown.who} group={group} contact={contact} />;
   return shown.screen === "verify" ? <Verify contact={contact} /> : <ContactDetails contact={contact} />;
 }
 

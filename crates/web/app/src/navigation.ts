@@ -3,9 +3,9 @@
 import { signal } from "@preact/signals";
 
 export type Route =
-  | { screen: "home" | "add" | "new_group" | "settings" | "relays" | "backup" | "passphrase" | "notifications" | "storage" | "recovery" }
+  | { screen: "home" | "new" | "add" | "new_group" | "settings" | "relays" | "backup" | "passphrase" | "notifications" | "storage" | "recovery" }
   | { screen: "chat"; who: string; around?: string }
-  | { screen: "contact" | "media" | "files" | "verify" | "stranger"; who: string };
+  | { screen: "contact" | "edit_group" | "media" | "files" | "verify" | "stranger"; who: string };
 
 /** An entry of the history, with the number of entries below it. */
 type Entry = Route & { depth: number; isRepeat?: boolean };
@@ -34,6 +34,11 @@ export function go(next: Route): void {
 export function replace(next: Route): void {
   history.replaceState({ ...next, depth: route.value.depth }, "");
   route.value = currentEntry();
+}
+
+/** Returns the chat to which the current screen belongs. */
+export function currentChat(): string | undefined {
+  return "who" in route.value ? route.value.who : undefined;
 }
 
 export function back(): void {

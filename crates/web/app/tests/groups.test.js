@@ -27,12 +27,12 @@ test("both halves of a split group talk, change its members and agree afterwards
     await bob.call("add", { address: node.identity, name });
     await node.accept("Bob");
   }
-  await ann.tap("Back", "New group", "Hana");
+  await ann.tap("Back", "New", "New group", "Hana");
   await ann.type("Group name", group);
   await ann.tap("Create group");
   await join(hana);
   await ann.sees("Hana joined");
-  await ann.tap("Group details", "Hana", "Make Hana the owner");
+  await ann.tap("More", "Group details", "Hana", "Make owner…", "Make owner");
   await until("the handover", async () => (await hana.call("group", { group })).role === "owner");
   await ann.tap("Back");
   await hana.call("group_change", { group, action: "add", who: "Bob" });
@@ -61,7 +61,7 @@ test("both halves of a split group talk, change its members and agree afterwards
   await ann.sees("from the hut");
   await ann.sees("typed in the window");
   await receives(bob, "from the valley");
-  await ann.sees("Members: 4");
+  await ann.sees("4 members");
   await ann.send("together again");
   for (const node of [hana, bob, dave]) {
     await receives(node, "together again");
@@ -81,8 +81,10 @@ test("a phone joins by link through a relay, exchanges files, and archives the g
   await hana.call("group_create", { name: group });
   const { address } = await hana.cli("groups", "link", group);
   const ann = await Phone.start(network, "Ann", relay.url);
-  await ann.tap("Add contact");
-  await ann.type("Their invite", address);
+  await ann.tap("New");
+  await ann.type("Search contacts, or paste an invite", address);
+  await ann.sees("Join “Hikers”?");
+  await ann.isAccessible();
   await ann.tap("Ask to join");
   await ann.sees("Request sent");
   await until("the request", () => hana.call("group_change", { group, action: "approve", who: "Ann" }));
@@ -94,6 +96,6 @@ test("a phone joins by link through a relay, exchanges files, and archives the g
   await hana.call("send_file", { to, path, caption: "your map" });
   await ann.save("your map");
   await ann.download(/map/, (bytes) => bytes.equals(content));
-  await ann.tap("Group details", "Archive chat", "Back", "Back");
+  await ann.tap("More", "Archive chat", "Back");
   await ann.sees("Archived (");
 });

@@ -53,13 +53,14 @@ test("the page offers every action of the engine that a browser can perform", ()
 
 test("the page has a place for every action of a group", () => {
   const places = {
-    "group.actions.map(": "accept decline",
-    'actions.includes("leave")': "leave",
-    'actions.includes("add")': "add",
-    "choose(one.name, one.actions": "remove promote demote handover approve reject",
-    "link_actions.map(": "link open_link revoke_link",
+    'action: "add"': "add",
+    '"link" : "open_link"': "link open_link",
+    'action: "revoke_link"': "revoke_link",
     'action: "withdraw"': "withdraw",
+    '"share_history" : "stop_sharing_history"': "share_history stop_sharing_history",
   };
-  const offered = Object.entries(places).flatMap(([place, names]) => (code.includes(place) ? names.split(" ") : []));
+  // The page draws each of the engine's offers for which it has an icon.
+  const drawn = /const ICONS[^{]*\{([^}]*)/.exec(read("group/offers.tsx"))[1].match(/\w+(?=:)/g);
+  const offered = [...drawn, ...Object.entries(places).flatMap(([place, names]) => (code.includes(place) ? names.split(" ") : []))];
   assert.deepEqual(offered.toSorted(), actions("GroupAction").toSorted());
 });

@@ -3,6 +3,7 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
+import { Hikers, group, to } from "./support/hikers.js";
 import { Network, ROOT } from "./support/network.js";
 import { PHOTO, Phone } from "./support/phone.js";
 
@@ -65,7 +66,9 @@ test("screenshots", async (t) => {
     await ann.driver.run(() => history.go(-2));
     await ann.sees("Dana");
     await shoot(ann, `${language}-home`);
-    await press(".bar > .round:last-child");
+    await press(".bar > .new");
+    await shoot(ann, `${language}-new`);
+    await press(".entries > :first-child");
     await shoot(ann, `${language}-add`);
     await press(".bar > .round:first-child");
     await press(".home .bar > .round:first-child");
@@ -73,5 +76,74 @@ test("screenshots", async (t) => {
     await ann.driver.page.locator("select").last().selectOption("fa");
     await press(".bar > .round:first-child");
     await ann.tap("Hana");
+  }
+});
+
+test("screenshots of a group", async (t) => {
+  mkdirSync(OUT, { recursive: true });
+  const network = new Network(t);
+  const hikers = await (await Hikers.meet(network, { viewport: { width: 390, height: 780 } })).foundedByAnn();
+  const { ann, hana } = hikers;
+  const { page } = ann.driver;
+  const [dana, , impostor] = [await hikers.add("Dana"), await hikers.add("Jonas"), await hikers.add("Hana", "Impostor")];
+  await hana.call("group_describe", { group, description: "Day walks, every second Saturday" });
+  await hana.call("set_timer", { who: to, seconds: 604_800 });
+  await ann.tap("More", "Group details", "Group link", "Use a link with approval");
+  const link = await ann.copy("Copy link");
+  await ann.tap("Back");
+  await (await network.node("Noor")).call("group_join", { link });
+  await ann.sees("Asks to join");
+  const pinned = await hana.call("send", { to, text: "Saturday, 7:00 at the north gate. Bring water and a lamp." });
+  await hana.call("group_pin", { message_id: pinned.message_id, pinned: true });
+  await hana.call("send", { to, text: "The footbridge is open" });
+  await ann.sees("footbridge");
+  await ann.send("Then we take the short way");
+  await dana.call("send", { to, text: "@Ann can you bring the spare radio? @Jonas has the maps." });
+  await ann.sees("spare radio");
+  await impostor.call("send", { to, text: "Is there room for one more?" });
+  await ann.sees("one more");
+  await ann.doesNotSee("Copied");
+
+  const press = (selector) => page.locator(selector).last().tap();
+  const back = () => press(".bar > .round:first-child");
+  for (const language of ["en", "fa"]) {
+    const shoot = async (name, selector) => {
+      await page.locator(selector).first().waitFor();
+      for (const colorScheme of ["light", "dark"]) {
+        await page.emulateMedia({ colorScheme });
+        await page.screenshot({ path: join(OUT, `group-${language}-${name}-${colorScheme}.png`) });
+      }
+    };
+    await shoot("chat", ".pin");
+    await page.locator("textarea").fill("Thanks @Dana and @Ha");
+    await shoot("picker", ".picker");
+    await page.locator("textarea").fill("");
+    await press("header .lines");
+    await shoot("details", ".panel");
+    await press(".panel button:has(.doubt)");
+    await shoot("member", ".member");
+    await press(".handle");
+    await press(".hero + .panel button:nth-child(3)");
+    await shoot("link", ".qr");
+    await page.keyboard.press("Escape");
+    await page.locator(".panel:last-child:not(.people) button").first().tap();
+    await shoot("owner", "dialog");
+    await page.keyboard.press("Escape");
+    await back();
+    await back();
+    await shoot("home", ".home");
+    await press(".new");
+    await shoot("new", ".entries");
+    await page.locator("input").fill(link);
+    await shoot("join", "dialog");
+    await page.keyboard.press("Escape");
+    await press(".entries > :last-child");
+    await press("label.option");
+    await shoot("create", ".chips button");
+    await back();
+    await press(".home .bar > .round:first-child");
+    await page.locator("select").last().selectOption("fa");
+    await back();
+    await ann.tap(group);
   }
 });

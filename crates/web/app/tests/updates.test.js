@@ -64,7 +64,7 @@ test("reloading the installed app of 41e3284e leads to this build, with its draf
   const relay = await network.relay({ web });
   const rita = await network.nodeAt(relay, "Rita");
   const ann = await Phone.start(network, "Ann", relay.url);
-  await ann.openAddContact();
+  await ann.driver.page.locator("header").getByLabel("Add contact").tap();
   await ann.type("Their invite", (await rita.cli("address")).address);
   await ann.tap("Say hello");
   await ann.expect("the chat", () => ann.driver.fill("half a thought", () => document.querySelector(".entry textarea")).then(() => true));

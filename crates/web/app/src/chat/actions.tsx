@@ -1,7 +1,7 @@
 // The sheet of actions for a message.
 
 import type { Signal } from "@preact/signals";
-import { Ban, CircleCheck, Copy, Download, FileX, Forward, Info, Pause, Pencil, Play, Reply, RotateCcw, SmilePlus, Trash2, X } from "lucide";
+import { Ban, CircleCheck, Copy, Download, FileX, Forward, Info, Pause, Pencil, Pin, PinOff, Play, Reply, RotateCcw, SmilePlus, Trash2, X } from "lucide";
 import type { JSX } from "preact";
 import { formatDay, formatTime, t } from "../i18n";
 import { call } from "../node";
@@ -104,6 +104,8 @@ export function showActions(item: Item, target: Signal<Target | undefined>, isAl
       <Option shape={CircleCheck} label={t("chat-select")} onClick={withAlbum((items) => select(items, true))} />
       {text && <Option shape={Copy} label={t("talk-copy")} onClick={() => copy(text)} />}
       {permits(item, "edit") && <Option shape={Pencil} label={t("chat-edit")} onClick={choose("edit")} />}
+      {permits(item, "pin") && <Option shape={Pin} label={t("view-group-pin")} onClick={() => act(() => call("group_pin", { message_id, pinned: true }))} />}
+      {permits(item, "unpin") && <Option shape={PinOff} label={t("view-group-unpin")} onClick={() => act(() => call("group_pin", { message_id, pinned: false }))} />}
       {file?.readable && <Option shape={Download} label={t("files-save")} onClick={() => saveAttachment(message_id, file)} />}
       {COMMANDS.map(([action, request, shape, label]) => permits(item, action) && <Option key={action} shape={shape} label={t(label)} onClick={() => act(() => call(request, { message_id }))} />)}
       {permits(item, "cancel") && <Option shape={Ban} label={t("talk-stop")} onClick={() => confirm(t("talk-stop"), [t("talk-stop-late")], { [t("talk-stop")]: () => call("cancel", { message_id }) })} />}

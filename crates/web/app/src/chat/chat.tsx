@@ -4,6 +4,8 @@ import { useSignal } from "@preact/signals";
 import { BadgeCheck, Ellipsis, Timer } from "lucide";
 import type { JSX } from "preact";
 import { useEffect, useMemo } from "preact/hooks";
+import { GroupBars, Invitation } from "../group/bars";
+import { showGroupMenu } from "../group/menu";
 import { formatDuration, t } from "../i18n";
 import { go } from "../navigation";
 import { call, onEvent } from "../node";
@@ -15,7 +17,6 @@ import { Icon, IconButton } from "../ui/icon";
 import { BackButton, Title } from "../ui/layout";
 import { act } from "../ui/overlays";
 import { Composer, type Target } from "./composer";
-import { actionLabel } from "./labels";
 import { Messages } from "./messages";
 import { SelectionBar, selection } from "./selection";
 import { Timeline } from "./timeline";
@@ -44,24 +45,26 @@ export function Chat({ contact, around }: { contact: Contact; around?: string })
           <div class="line">
             <Title><bdi>{name}</bdi></Title>
             {contact.verified && <Icon shape={BadgeCheck} class="good" label={t("side-verified")} />}
-            {timer > 0 && <Icon shape={Timer} class="soft" label={t("chat-timer-current", { time: formatDuration(timer) })} />}
+            {timer > 0 && !group && <Icon shape={Timer} class="soft" label={t("chat-timer-current", { time: formatDuration(timer) })} />}
           </div>
-          <small class={view?.status.severity === "good" ? "good" : undefined}>{conversation?.web && `${t("contact-web")} · `}{view && words(view.status.text)}</small>
+          <small class={view?.status.severity === "good" ? "good" : undefined}>
+            {conversation?.web && `${t("contact-web")} · `}
+            {view && words(view.status.text)}
+            {timer > 0 && group && <> · <Icon shape={Timer} label={t("chat-timer")} />{formatDuration(timer)}</>}
+          </small>
         </div>
-        <IconButton shape={Ellipsis} label={t(group ? "view-group-details" : "contact-title")} onClick={details} />
+        <IconButton shape={Ellipsis} label={t(group ? "web-more" : "contact-title")} onClick={group ? () => showGroupMenu(group) : details} />
       </header>
       <ConnectionWarning />
-      <Notices view={view} />
+      {group ? <GroupBars group={group} view={view} onJump={(id) => timeline.onJump(id)} /> : <Notices view={view} />}
       {contact.missing > 0 && <p class="hint center">{t("talk-missing", { count: contact.missing })}</p>}
       <Messages contact={contact} timeline={timeline} around={around} target={target} />
       {selection.value.length > 0 ? (
         <SelectionBar />
       ) : canWrite ? (
-        <Composer to={chat} name={name} timer={timer} timeline={timeline} target={target} />
+        <Composer to={chat} group={group?.identity} name={name} timer={timer} timeline={timeline} target={target} />
       ) : group?.role === "invited" ? (
-        <div class="stack padded">
-          {group.actions.map((action) => <button key={action} type="button" class="button" onClick={() => act(() => call("group_change", { group: who, action }))}>{actionLabel(action)}</button>)}
-        </div>
+        <Invitation group={group} />
       ) : (
         standing === "blocked" && <div class="stack padded"><button type="button" class="button" onClick={() => act(() => call("unblock", { who }))}>{t("talk-unblock")}</button></div>
       )}

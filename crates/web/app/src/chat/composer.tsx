@@ -7,7 +7,9 @@ import { useEffect, useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import { Refusal, describe } from "../errors";
 import { type Outgoing, limits, sendFile } from "../files";
 import { folders, packFolder } from "../folders";
+import { useMentions } from "../group/mentions";
 import { formatSize, t } from "../i18n";
+import { currentChat } from "../navigation";
 import { call } from "../node";
 import { describeVideo, edited as editedPixels, findAnimation, isPicture, preparePicture } from "../pictures";
 import { isCanvasReadable } from "../platform";
@@ -47,7 +49,17 @@ function newAlbum(): string {
   return [...crypto.getRandomValues(new Uint8Array(8))].map((byte) => byte.toString(16).padStart(2, "0")).join("");
 }
 
-export function Composer({ to, name, timer, timeline, target }: { to: string; name: string; timer: number; timeline: Timeline; target: Signal<Target | undefined> }): JSX.Element {
+interface Props {
+  to: string;
+  /** The id of the chat, if it is a group. */
+  group: string | undefined;
+  name: string;
+  timer: number;
+  timeline: Timeline;
+  target: Signal<Target | undefined>;
+}
+
+export function Composer({ to, group, name, timer, timeline, target }: Props): JSX.Element {
   const field = useRef<HTMLTextAreaElement>(null);
   const [{ files, isBusy }, isOriginal, isRecording] = [outboxOf(to), useSignal(false), useSignal(false)];
   const aim = target.value;
@@ -58,6 +70,10 @@ export function Composer({ to, name, timer, timeline, target }: { to: string; na
   const hasFiles = files.value.length > 0 && !isEditing;
   const setText = (value: string): void => void (isEditing ? (edited.value = value) : setDraft(to, { text: value }));
   const completion = useCompletion(field, text, setText);
+  const mentions = useMentions(group, field, text, setText);
+  // Sending can fail after the user has opened another chat.
+  const chat = currentChat();
+  const refuse = (error: unknown): void => showToast(describe(error), chat);
 
   useEffect(() => {
     if (aim) field.current?.focus();
@@ -91,7 +107,7 @@ export function Composer({ to, name, timer, timeline, target }: { to: string; na
       files.value = files.value.filter((other) => other !== former);
       return attach([archive]);
     };
-    packFolder(entries, withHidden).then(replace, (error: unknown) => showToast(describe(error))).finally(() => (isBusy.value = false));
+    packFolder(entries, withHidden).then(replace, refuse).finally(() => (isBusy.value = false));
   };
   const hiddenFiles = (file: File, at: number): JSX.Element | null => {
     const folder = folders.get(file);
@@ -159,9 +175,10 @@ export function Composer({ to, name, timer, timeline, target }: { to: string; na
   const canSend = !isBusy.value && (hasFiles || text.trim() !== "");
   const submit = (event: Event): void => {
     event.preventDefault();
-    if (canSend) (isEditing ? saveEdit(aim.item) : hasFiles ? sendFiles() : sendText()).catch((error: unknown) => showToast(describe(error)));
+    if (canSend) (isEditing ? saveEdit(aim.item) : hasFiles ? sendFiles() : sendText()).catch(refuse);
   };
   const onKeyDown = (event: KeyboardEvent): void => {
+    if (mentions.onKeyDown(event)) return event.preventDefault();
     // On a touch keyboard, Enter is the only way to a new line. Safari reports composition as 229.
     const isPlainEnter = event.key === "Enter" && !event.shiftKey && !event.isComposing && event.keyCode !== 229;
     if (isPlainEnter && matchMedia("(pointer: fine)").matches) submit(event);
@@ -180,7 +197,7 @@ export function Composer({ to, name, timer, timeline, target }: { to: string; na
   const onRecorded = (recording: File | undefined, sends: boolean): void => {
     isRecording.value = false;
     if (recording) files.value = [...files.value, recording];
-    if (recording && sends && target.value?.mode !== "edit") sendLatest.current().catch((error: unknown) => showToast(describe(error)));
+    if (recording && sends && target.value?.mode !== "edit") sendLatest.current().catch(refuse);
   };
   const placeholder = hasFiles ? t("files-caption") : t(to === "@self" ? "chat-notes-write" : "talk-write-to", { name });
   return (
@@ -232,20 +249,27 @@ export function Composer({ to, name, timer, timeline, target }: { to: string; na
         </div>
       )}
       {completion.choices}
+      {mentions.picker}
       {isRecording.value && <Recorder onEnd={onRecorded} />}
       <div class="entry" hidden={isRecording.value}>
         {!isEditing && <IconButton shape={Paperclip} label={t("files-attach")} onClick={offer} />}
-        <textarea
-          ref={field}
-          rows={1}
-          dir={text ? "auto" : undefined}
-          aria-label={placeholder}
-          placeholder={placeholder}
-          value={text}
-          onInput={(event) => (setText(event.currentTarget.value), completion.onInput(event))}
-          onKeyDown={onKeyDown}
-          onPaste={({ clipboardData }) => attach([...(clipboardData?.files ?? [])])}
-        />
+        <div class="draft">
+          {mentions.highlights}
+          <textarea
+            ref={field}
+            rows={1}
+            dir={text ? "auto" : undefined}
+            aria-label={placeholder}
+            placeholder={placeholder}
+            value={text}
+            onInput={(event) => (setText(event.currentTarget.value), mentions.track(), completion.onInput(event))}
+            onKeyDown={onKeyDown}
+            onKeyUp={mentions.track}
+            onClick={mentions.track}
+            onScroll={mentions.track}
+            onPaste={({ clipboardData }) => attach([...(clipboardData?.files ?? [])])}
+          />
+        </div>
         {CAN_RECORD && !text && !hasFiles && !isEditing && <IconButton shape={Mic} label={t("files-record")} onClick={() => (isRecording.value = true)} />}
         {/* The field keeps the focus, so that the keyboard stays open. */}
         <button type="submit" class={`round ${canSend ? "primary" : ""}`} aria-label={t(isEditing ? "chat-edit-save" : "talk-send")} aria-disabled={!canSend} onMouseDown={(event) => event.preventDefault()}>

@@ -4,44 +4,22 @@ import { type Signal, useSignal } from "@preact/signals";
 import { ArrowDown } from "lucide";
 import { Fragment, type JSX } from "preact";
 import { useEffect, useLayoutEffect, useMemo, useRef } from "preact/hooks";
-import { formatDay, t } from "../i18n";
+import { FoldedLines, Gap } from "../group/lines";
+import { t } from "../i18n";
 import { call } from "../node";
 import type { Contact, Item } from "../protocol";
 import { NOTES, chats } from "../state";
 import { IconButton } from "../ui/icon";
 import { showActions } from "./actions";
-import { Bubble } from "./bubble";
+import { Bubble, idAttributes } from "./bubble";
 import type { Target } from "./composer";
+import { isSameRun, toRows } from "./rows";
 import type { Timeline } from "./timeline";
 
 /** The distance from the bottom within which the list follows new messages. */
 const BOTTOM_PX = 60;
 /** The distance from either end at which the next page is loaded. */
 const PRELOAD_PX = 600;
-
-/** A longer album continues in another bubble, so that one fits the screen. */
-const TILES_MAX = 15;
-
-/** Puts the pictures of each album into one bubble. */
-function toBubbles(items: Item[]): Item[][] {
-  const runs: Item[][] = [];
-  for (const item of items) {
-    const run = runs.at(-1);
-    if (run && item.view.tile && run.length < TILES_MAX && run[0]!.file?.album === item.file!.album) run.push(item);
-    else runs.push([item]);
-  }
-  return runs;
-}
-
-/** Returns the day of each bubble. A late message that is shown below newer ones starts none. */
-function toDays(runs: Item[][]): string[] {
-  let time = 0;
-  return runs.map((run) => {
-    const { view } = run[0]!;
-    time = view.arrived ? Math.max(time, view.time) : view.time;
-    return formatDay(time);
-  });
-}
 
 interface Props {
   contact: Contact;
@@ -54,6 +32,7 @@ export function Messages({ contact, timeline, around, target }: Props): JSX.Elem
   const list = useRef<HTMLDivElement>(null);
   const isAtBottom = useSignal(!around && contact.unread === 0);
   const marked = useSignal(around);
+  const unfolded = useSignal<string[]>([]);
   /** The message to hold in place, and its distance from the top. Safari does not do this itself. */
   const held = useRef<{ id: string; offset: number } | undefined>(around ? { id: around, offset: 120 } : undefined);
   const reported = useRef(new Set<string>());
@@ -114,23 +93,28 @@ export function Messages({ contact, timeline, around, target }: Props): JSX.Elem
       position();
     });
   }, [timeline]);
-  timeline.onSent = jump;
+  timeline.onSent = timeline.onJump = jump;
   const open = useMemo(() => (item: Item, isAlbum = false): void => showActions(item, target, isAlbum), [target]);
 
   const isPending = chats.value.get(contact.identity)?.standing === "pending";
-  const runs = toBubbles(items ?? []);
-  const days = toDays(runs);
+  const rows = toRows(items ?? [], unfolded.value);
   return (
     <div class="messages">
       <div ref={list} class="scroll" onScroll={observe}>
         <ol aria-label={t("side-messages")}>
           {items?.length === 0 && !isPending && <li class="note">{t(contact.identity === NOTES ? "chat-notes-empty" : "talk-nothing", { name: contact.name })}</li>}
-          {runs.map((run, at) => {
-            const day = days[at]!;
+          {rows.map((row, at) => {
+            const { message, view } = row.items[0]!;
+            const ids = row.items.map((item) => item.message.message_id);
             return (
-              <Fragment key={run[0]!.message.message_id}>
-                {days[at - 1] !== day && <li class="note day">{day}</li>}
-                <Bubble items={run} day={day} isMarked={run.some(({ message }) => message.message_id === marked.value)} onOpen={open} onJump={jump} />
+              <Fragment key={message.message_id}>
+                {rows[at - 1]?.day !== row.day && <li class="note day">{row.day}</li>}
+                {view.gap && <Gap text={view.gap} />}
+                {view.line && ids.length > 1 ? (
+                  <li class="note" {...idAttributes(row.items)}><FoldedLines items={row.items} onShow={() => (unfolded.value = [...unfolded.value, ...ids])} /></li>
+                ) : (
+                  <Bubble {...row} isMarked={ids.some((id) => id === marked.value)} startsRun={!isSameRun(rows[at - 1], row)} endsRun={!isSameRun(row, rows[at + 1])} onOpen={open} onJump={jump} />
+                )}
               </Fragment>
             );
           })}

@@ -32,10 +32,11 @@ export function isWebAddress(href: string): boolean {
   }
 }
 
-function styled({ text, bold, italic, strike, code, link, invite }: Span): ComponentChildren {
+function styled({ text, bold, italic, strike, code, link, invite, mention, mentions_me }: Span): ComponentChildren {
   let part: ComponentChildren = text.replace(EXCESS_MARKS, "$1");
   if (link && isWebAddress(link)) part = <a href={link} dir="ltr" rel="noopener noreferrer" onClick={(event) => (event.preventDefault(), confirmLink(link))}>{part}</a>;
   if (invite) part = <button type="button" class="invite" dir="ltr" onClick={() => showInvite(text)}>{part}</button>;
+  if (mention) part = <bdi class={`mention ${mentions_me ? "me" : ""}`}>{part}</bdi>;
   if (code) part = <code>{part}</code>;
   if (strike) part = <s>{part}</s>;
   if (italic) part = <em>{part}</em>;

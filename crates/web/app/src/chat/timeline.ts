@@ -15,6 +15,8 @@ export class Timeline {
   hasNewer = false;
   /** Scrolls to the end. The list sets it, and the composer calls it. */
   onSent: () => unknown = () => {};
+  /** Scrolls to a message. The list sets it, and the pin bar calls it. */
+  onJump: (id: string) => unknown = () => {};
   private above: number;
   private below = PAGE;
   private isExtending = false;

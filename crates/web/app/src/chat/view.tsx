@@ -6,6 +6,7 @@ import { useEffect } from "preact/hooks";
 import { formatDuration, formatSize, t } from "../i18n";
 import { type Route, go } from "../navigation";
 import { call, coalesced, onEvent } from "../node";
+import { groups } from "../state";
 import { Warning } from "../ui/layout";
 import { act } from "../ui/overlays";
 import type { ChatAction, ChatView, Notice, Text } from "../views";
@@ -60,6 +61,8 @@ export function Bar({ who, notice: { id, severity, text, details, actions } }: {
     show_relays: { screen: "relays" },
     change_visibility: { screen: "settings" },
     carry_for_everyone: { screen: "settings" },
+    show_group: { screen: "contact", who },
+    open_successor: { screen: "chat", who: groups.value.get(who)?.continued_in ?? who },
   };
   return (
     <Warning severity={severity}>

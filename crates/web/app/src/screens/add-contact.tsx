@@ -5,8 +5,9 @@ import type { JSX } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import { Refusal } from "../errors";
 import { INVITE } from "../fragment";
+import { JoinQuestion, LinkPreview } from "../group/link";
 import { t } from "../i18n";
-import { go, replace } from "../navigation";
+import { back, go, replace } from "../navigation";
 import { call } from "../node";
 import { requireCanvas } from "../pictures";
 import { isCanvasReadable } from "../platform";
@@ -16,7 +17,6 @@ import { Field, Form, Screen, Warning, chooseFiles } from "../ui/layout";
 import { act, closeSheet, openSheet, showToast } from "../ui/overlays";
 import { Sharing } from "../ui/sharing";
 import type { JoinLine } from "../views";
-import { LinkPreview } from "./group";
 import { openNew } from "./stranger";
 
 const FRAME_INTERVAL_MS = 120;
@@ -25,9 +25,9 @@ const FRAME_INTERVAL_MS = 120;
 let handedOver = "";
 
 /** Shows an invite from a link or a message. Nothing is sent until the user agrees. */
-export function showInvite(text: string): void {
+export function showInvite(text: string, navigate = go): void {
   handedOver = text;
-  go({ screen: "add" });
+  navigate({ screen: "add" });
 }
 
 /** Returns the contact or the blocked person whose invite is in a text. */
@@ -84,6 +84,7 @@ export function AddContact(): JSX.Element {
     await openNew(call("add", { address: theirs.value.trim(), name: text("name").trim(), text: text("text").trim() }));
   };
   const reach = gateway.value === "none" ? "web-no-relay" : status.value?.visibility === "everyone" ? "people-add-mine-near" : "people-add-mine-hidden";
+  if (given && target.value) return <Screen title={t("view-group-link-row")}><JoinQuestion target={target.value} link={link} onCancel={back} onAsked={back} /></Screen>;
   return (
     <Screen title={t("people-add-title")}>
       {!given && <h2>{t("people-add-mine")}</h2>}

@@ -1,24 +1,26 @@
 // The list of requests, chats and people nearby, and the search.
 
 import { signal, useSignal } from "@preact/signals";
-import { BadgeCheck, BellOff, Pin, Search, UserPlus, Users } from "lucide";
+import { AtSign, BadgeCheck, BellOff, Pin, Plus, Search, TriangleAlert } from "lucide";
 import type { ComponentChildren, JSX } from "preact";
 import { useEffect } from "preact/hooks";
 import { draftOf } from "../chat/drafts";
 import { StateIcon, summary } from "../chat/labels";
 import { Thumbnail } from "../chat/thumbnail";
+import { words as wordsOf } from "../chat/view";
+import { Name } from "../group/face";
+import { JoinRequests } from "../group/link";
 import { formatNumber, formatRecent, t } from "../i18n";
 import { go } from "../navigation";
 import { call } from "../node";
 import type { Item } from "../protocol";
-import { chats as summaries, contactOf, contacts, gateway, host, isCrowded, nameOf, nearby, requests, selectorOf, status } from "../state";
+import { chats as summaries, contactOf, contacts, gateway, groups, host, isCrowded, nameOf, nearby, requests, selectorOf, status } from "../state";
 import { Avatar } from "../ui/avatar";
 import { ConnectionWarning } from "../ui/connection";
-import { Icon, IconButton } from "../ui/icon";
+import { Icon } from "../ui/icon";
 import { Title } from "../ui/layout";
 import { act } from "../ui/overlays";
 import type { ChatSummary } from "../views";
-import { JoinRequests } from "./group";
 import { Reminders } from "./reminders";
 
 const SEARCH_DELAY_MS = 150;
@@ -42,8 +44,7 @@ export function Home(): JSX.Element {
           <Icon shape={Search} />
           <input type="search" dir={query.value ? "auto" : undefined} aria-label={t("search")} placeholder={t("search")} value={query.value} onInput={(event) => (query.value = event.currentTarget.value)} />
         </label>
-        {summaries.value.size > 1 && <IconButton shape={Users} label={t("view-group-new")} onClick={() => go({ screen: "new_group" })} />}
-        <IconButton shape={UserPlus} label={t("side-add")} onClick={() => go({ screen: "add" })} />
+        <button type="button" class="new" onClick={() => go({ screen: "new" })}><Icon shape={Plus} />{t("web-new")}</button>
       </header>
       <ConnectionWarning />
       <div class="scroll">{words ? <Results words={words} /> : <Lists />}</div>
@@ -137,15 +138,26 @@ function Row({ identity, name, isOnline, isVerified, at, lead, end, children, on
   );
 }
 
+/** Names the author of a message in a group. */
+function Byline({ item: { message, view: { author, line } } }: { item: Item }): JSX.Element | null {
+  if (line || author.is_me || !groups.value.has(message.identity)) return null;
+  const warning = author.face?.warning;
+  return <><span class="byline"><Name person={author} />{warning && <Icon shape={TriangleAlert} class="doubt" label={wordsOf(warning)} />}:</span> </>;
+}
+
 function ChatRow({ chat }: { chat: ChatSummary }): JSX.Element {
   const { identity, unread, standing, contact, conversation } = chat;
   const [last, draft] = [conversation.final_item ?? conversation.last, draftOf(selectorOf(identity)).text];
   const badge = (
-    <span class="badge" role="img" aria-label={t("side-unread", { count: unread })}>{formatNumber(unread)}</span>
+    <>
+      {chat.mentioned && <span class="badge at"><Icon shape={AtSign} label={t("web-mentioned")} /></span>}
+      <span class={`badge ${chat.muted ? "muted" : ""}`} role="img" aria-label={t("side-unread", { count: unread })}>{formatNumber(unread)}</span>
+    </>
   );
   return (
     <Row identity={identity} name={nameOf(chat)} isOnline={contact?.linked} isVerified={contact?.verified} at={last?.view.time} end={unread > 0 ? badge : last && <StateIcon item={last} />} onClick={() => go({ screen: "chat", who: identity })}>
       {draft && unread === 0 && <span class="accent">{t("side-draft")} </span>}
+      {last && !(draft && unread === 0) && <Byline item={last} />}
       <bdi>{standing === "revoked" ? t("view-revoked") : standing === "blocked" ? t("people-request-blocked") : draft && unread === 0 ? draft : standing === "pending" ? t("side-not-accepted") : last ? summary(last) : t("side-nothing-yet")}</bdi>
     </Row>
   );
@@ -177,6 +189,7 @@ function Results({ words }: { words: string }): JSX.Element {
           const { identity, name, message_id } = item.message;
           return (
             <Row key={message_id} identity={identity} name={contactOf(identity)?.name ?? name} at={item.view.time} lead={item.file && <Thumbnail id={message_id} file={item.file} />} onClick={() => go({ screen: "chat", who: identity, around: message_id })}>
+              <Byline item={item} />
               <bdi>{summary(item)}</bdi>
             </Row>
           );

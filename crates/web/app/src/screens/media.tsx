@@ -39,11 +39,16 @@ function chooseDate(who: string): void {
   );
 }
 
+export function showMedia(who: string): void {
+  section.value = "pictures";
+  go({ screen: "media", who });
+}
+
 /** The ways to find something in a chat, for its page of details. */
 export function FindOptions({ who }: { who: string }): JSX.Element {
   return (
     <>
-      <Option shape={Images} label={t("files-media")} onClick={() => ((section.value = "pictures"), go({ screen: "media", who }))} />
+      <Option shape={Images} label={t("files-media")} onClick={() => showMedia(who)} />
       <Option shape={Calendar} label={t("files-jump-date")} onClick={() => chooseDate(who)} />
     </>
   );

@@ -15,24 +15,13 @@ import { NOTES, contacts, gateway, hasPassphrase, refresh, status } from "../sta
 import { Avatar, AvatarOptions } from "../ui/avatar";
 import { describeRelay } from "../ui/connection";
 import { IconButton } from "../ui/icon";
-import { Field, Form, Option, Screen, Switch } from "../ui/layout";
+import { Choice, Field, Form, Option, Screen, Switch } from "../ui/layout";
 import { act, closeSheet, confirm, openSheet } from "../ui/overlays";
-import { useQuery } from "../ui/query";
+import { useQuery, useSettings } from "../ui/query";
 import { CarrySwitch, Downloads } from "./off-grid";
 import { Limits, checkName, confirmErase } from "./start";
 
 const RELAYS_MAX = 4;
-
-function Choice({ label, value, options, onChange }: { label: string; value: string; options: Record<string, string>; onChange: (value: string) => Promise<unknown> }): JSX.Element {
-  return (
-    <label class="field">
-      {label}
-      <select value={value} onChange={({ currentTarget: { value: chosen } }) => act(() => onChange(chosen))}>
-        {Object.entries(options).map(([key, text]) => <option key={key} value={key}>{text}</option>)}
-      </select>
-    </label>
-  );
-}
 
 function replaceInvite(): void {
   const texts = ["settings-invite-old", "settings-invite-contacts", ...(gateway.value === "none" ? [] : ["settings-invite-nearby"])];
@@ -41,6 +30,7 @@ function replaceInvite(): void {
 
 export function Settings(): JSX.Element {
   const { identity, name, visibility, version, relays } = status.value!;
+  const [values, set] = useSettings();
   const receipts = useSignal(false);
   useEffect(() => void call("settings").then((settings) => (receipts.value = settings.read_receipts), () => {}), [receipts]);
   const setReceipts = (value: boolean): Promise<boolean> => act(() => call("set", { key: "messages.read_receipts", value }).then(() => (receipts.value = value)));
@@ -70,9 +60,10 @@ export function Settings(): JSX.Element {
         <Option shape={RefreshCw} label={t("settings-invite")} detail={t("settings-invite-means")} onClick={replaceInvite} />
         <Option shape={Cloud} label={t("settings-relays")} detail={relays.length > 0 ? t("settings-relays-means", { count: relays.filter(({ state }) => state === "up").length }) : t("settings-relays-none")} onClick={() => go({ screen: "relays" })} />
       </div>
-      {gateway.value !== "none" && <Choice label={t("settings-visible")} value={visibility} options={visibilities} onChange={(value) => call("visibility", { value })} />}
-      <Choice label={t("settings-language")} value={preference("language") ?? ""} options={{ "": t("settings-language-system"), ...LANGUAGES }} onChange={(code) => (setPreference("language", code || null), loadLanguage(code || null).then(checkPush))} />
+      {gateway.value !== "none" && <Choice label={t("settings-visible")} value={visibility} options={visibilities} onChange={(value) => act(() => call("visibility", { value }))} />}
+      <Choice label={t("settings-language")} value={preference("language") ?? ""} options={{ "": t("settings-language-system"), ...LANGUAGES }} onChange={(code) => act(() => (setPreference("language", code || null), loadLanguage(code || null).then(checkPush)))} />
       <Switch label={t("settings-read")} detail={t(receipts.value ? "settings-read-on" : "settings-read-off")} isOn={receipts.value} onChange={setReceipts} />
+      <Switch label={t("web-member-requests")} detail={t("web-member-requests-means")} isOn={!!values["groups.member_requests"]} onChange={(isOn) => set("groups.member_requests", isOn)} />
       <CarrySwitch />
       {blocked.length > 0 && <h2>{t("settings-blocked")}</h2>}
       {blocked.map((contact) => (

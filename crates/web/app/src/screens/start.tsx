@@ -11,7 +11,7 @@ import { NEEDS_INSTALLING } from "../platform";
 import { preference } from "../preferences";
 import type { Failure } from "../protocol";
 import { erase, restore, takeOver, unlock } from "../session";
-import { gateway } from "../state";
+import { gateway, groups } from "../state";
 import { Field, Form, Title, Warning, chooseFiles } from "../ui/layout";
 import { confirm, copy, showToast } from "../ui/overlays";
 import { Downloads } from "./off-grid";
@@ -41,7 +41,9 @@ export function Limits(): JSX.Element {
 }
 
 export function confirmErase(): void {
-  confirm(t("settings-erase-title"), [t("web-erase"), t("settings-erase-contacts")], { [t("settings-erase")]: erase });
+  const owned = [...groups.value.values()].filter(({ needs_user }) => needs_user).map(({ name }) => `\u2068${name}\u2069`);
+  const warnings = owned.length > 0 ? [t("view-group-erase-owned", { title: owned.join(", ") })] : [];
+  confirm(t("settings-erase-title"), [...warnings, t("web-erase"), t("settings-erase-contacts")], { [t("settings-erase")]: erase });
 }
 
 export function Start(): JSX.Element {

@@ -1,6 +1,5 @@
-// The space that files take, by chat, and the switch for automatic downloads.
+// The space that files take, by chat, the switch for automatic downloads, and the limits of groups.
 
-import { useSignal } from "@preact/signals";
 import { FolderOpen, Trash2 } from "lucide";
 import type { JSX } from "preact";
 import { permits, title } from "../chat/labels";
@@ -11,21 +10,29 @@ import type { Contact, Item } from "../protocol";
 import { freed, removeFile } from "../space";
 import { contactOf } from "../state";
 import { IconButton } from "../ui/icon";
-import { Option, Screen, Switch } from "../ui/layout";
-import { act, confirm } from "../ui/overlays";
-import { useQuery } from "../ui/query";
+import { Choice, Option, Screen, Switch } from "../ui/layout";
+import { confirm } from "../ui/overlays";
+import { useQuery, useSettings } from "../ui/query";
 
 const PAGE = 500;
 const SHOWN_MAX = 200;
+const LIMITS_MIB = [64, 256, 1024, 4096, 16_384];
+
+/** A backup can bring a limit that is not in the list. */
+function Limit({ label, mib, onChange }: { label: string; mib: unknown; onChange: (mib: number) => void }): JSX.Element | null {
+  if (typeof mib !== "number") return null;
+  const options = Object.fromEntries([...LIMITS_MIB, mib].map((size) => [size, formatSize(size * 1024 * 1024)]));
+  return <Choice label={label} value={String(mib)} options={options} onChange={(chosen) => onChange(Number(chosen))} />;
+}
 
 export function Storage(): JSX.Element {
-  const revision = useSignal(0);
+  const [values, set] = useSettings();
   const lines = useQuery(() => call("all_storage"))?.conversations;
-  const isAutomatic = useQuery(() => call("setting_values"), revision.value)?.values["files.auto_download"];
-  const setAutomatic = (value: boolean): Promise<boolean> => act(() => call("set", { key: "files.auto_download", value }).then(() => (revision.value += 1)));
   return (
     <Screen title={t("files-storage")}>
-      <Switch label={t("files-auto-download")} detail={t("files-auto-download-means")} isOn={!!isAutomatic} onChange={setAutomatic} />
+      <Switch label={t("files-auto-download")} detail={t("files-auto-download-means")} isOn={!!values["files.auto_download"]} onChange={(isOn) => set("files.auto_download", isOn)} />
+      <Limit label={t("web-group-storage")} mib={values["groups.storage_mib"]} onChange={(mib) => set("groups.storage_mib", mib)} />
+      <Limit label={t("web-groups-storage")} mib={values["groups.total_storage_mib"]} onChange={(mib) => set("groups.total_storage_mib", mib)} />
       {lines && <h2>{t("files-storage-total", { size: formatSize(lines.reduce((sum, { bytes }) => sum + bytes, 0)) })}</h2>}
       <p class="soft">{t("files-storage-about")}</p>
       <div>

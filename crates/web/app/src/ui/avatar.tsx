@@ -3,7 +3,7 @@
 import { useSignal } from "@preact/signals";
 import { ImageOff, ImagePlus } from "lucide";
 import type { JSX } from "preact";
-import { useEffect } from "preact/hooks";
+import { useEffect, useMemo } from "preact/hooks";
 import { Refusal } from "../errors";
 import { fromBase64 } from "../files";
 import { t } from "../i18n";
@@ -26,39 +26,60 @@ function colors(identity: string, given: number | undefined): [string, string, n
   return [`oklch(54% 0.12 ${hue(base)})`, `oklch(46% 0.12 ${hue(other)})`, Number((hash >> 16n) & 0xffffn) / 65536];
 }
 
+/** Returns an address for a JPEG in Base64, which lasts while the component shows it. */
+export function usePictureUrl(data: string): string | undefined {
+  const url = useMemo(() => (data ? URL.createObjectURL(new Blob([fromBase64(data)], { type: "image/jpeg" })) : undefined), [data]);
+  useEffect(() => () => void (url && URL.revokeObjectURL(url)), [url]);
+  return url;
+}
+
 function usePicture(who: string, version: string | undefined): string | undefined {
-  const url = useSignal<string | undefined>(undefined);
+  const picture = useSignal("");
   useEffect(() => {
     let isCurrent = true;
-    const show = ({ data }: { data: string }): unknown => isCurrent && (url.value = URL.createObjectURL(new Blob([fromBase64(data)], { type: "image/jpeg" })));
-    if (version) call("avatar", { who: who === NOTES ? "@self" : who }).then(show, () => {});
-    return () => {
-      if (url.value) URL.revokeObjectURL(url.value);
-      [isCurrent, url.value] = [false, undefined];
-    };
+    if (version) call("avatar", { who: who === NOTES ? "@self" : who }).then(({ data }) => isCurrent && (picture.value = data), () => {});
+    return () => void ([isCurrent, picture.value] = [false, ""]);
   }, [who, version]);
-  return url.value;
+  return usePictureUrl(picture.value);
+}
+
+/** Asks for a picture, and passes it on in the form that `set_avatar` takes. */
+export function chooseAvatar(onChosen: (data: string) => unknown): void {
+  const prepare = (file: File): Promise<string> => prepareAvatar(file).catch((error: unknown) => Promise.reject(error instanceof Refusal ? error : new Refusal(t("files-undecodable"))));
+  chooseFiles({ accept: "image/*" }, ([file]) => act(() => prepare(file!).then(onChosen)));
 }
 
 /** The options that change the picture of a group, or without one that of the user. */
 export function AvatarOptions({ group }: { group?: string }): JSX.Element {
-  const set = async (file: File): Promise<unknown> => call("set_avatar", { group, data: await prepareAvatar(file).catch((error: unknown) => Promise.reject(error instanceof Refusal ? error : new Refusal(t("files-undecodable")))) });
   return (
     <>
-      <Option shape={ImagePlus} label={t("files-avatar-choose")} detail={t(group ? "files-avatar-group" : "files-avatar-own")} onClick={() => chooseFiles({ accept: "image/*" }, ([file]) => act(() => set(file!)))} />
+      <Option shape={ImagePlus} label={t("files-avatar-choose")} detail={t(group ? "files-avatar-group" : "files-avatar-own")} onClick={() => chooseAvatar((data) => call("set_avatar", { group, data }))} />
       {chats.value.get(group ?? NOTES)?.avatar && <Option shape={ImageOff} label={t("files-avatar-remove")} onClick={() => act(() => call("set_avatar", { group, data: "" }))} />}
     </>
   );
 }
 
-export function Avatar({ identity, name, isOnline, size = "" }: { identity: string; name: string; isOnline?: boolean; size?: "" | "small" | "large" }): JSX.Element {
+export type AvatarSize = "" | "tiny" | "small" | "large";
+
+interface Props {
+  identity: string;
+  name: string;
+  /** It replaces the hue of the person's chat. */
+  hue?: number;
+  size?: AvatarSize;
+  isOnline?: boolean;
+  /** True for a person who looks like a contact. */
+  isDoubtful?: boolean;
+}
+
+export function Avatar({ identity, name, hue, size = "", isOnline, isDoubtful }: Props): JSX.Element {
   const who = identity === status.value?.identity ? NOTES : identity;
   const chat = chats.value.get(who);
-  const [[one, two, turn], picture] = [colors(identity, chat?.hue), usePicture(who, chat?.avatar)];
+  const [[one, two, turn], picture] = [colors(identity, hue ?? chat?.hue), usePicture(who, chat?.avatar)];
   const initial = /[\p{L}\p{N}]\p{M}*/u.exec(name)?.[0] ?? [...name.trim()][0] ?? "";
   const upper = initial.toUpperCase();
   return (
-    <span class={`avatar ${size} ${isOnline ? "online" : ""}`} aria-hidden="true" style={{ backgroundImage: `linear-gradient(${turn + 0.25}turn, ${one} 69%, ${two} 69.5%)` }}>
+    <span class={`avatar ${size} ${isOnline ? "online" : ""} ${isDoubtful ? "doubtful" : ""}`} aria-hidden="true" style={{ backgroundImage: `linear-gradient(${turn + 0.25}turn, ${one} 69%, ${two} 69.5%)` }}>
       {upper.length > initial.length ? initial : upper}
       {picture && <img key={picture} src={picture} alt="" onError={(event) => (event.currentTarget.hidden = true)} />}
     </span>

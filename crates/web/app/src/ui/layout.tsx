@@ -62,15 +62,38 @@ export function Option({ shape, label, detail, isDanger, onClick }: OptionProps)
   );
 }
 
+interface SwitchProps {
+  shape?: IconNode;
+  label: string;
+  detail?: string;
+  isOn: boolean;
+  isDisabled?: boolean;
+  /** Draws a sliding switch in place of the box. */
+  isToggle?: boolean;
+  onChange: (isOn: boolean) => void;
+}
+
 /** The box shows `isOn` alone, so a change that fails leaves it as it was. */
-export function Switch({ label, detail, isOn, isDisabled, onChange }: { label: string; detail?: string; isOn: boolean; isDisabled?: boolean; onChange: (isOn: boolean) => void }): JSX.Element {
+export function Switch({ shape, label, detail, isOn, isDisabled, isToggle, onChange }: SwitchProps): JSX.Element {
   return (
-    <label class="switch">
-      <span>
+    <label class={shape ? "option" : "switch"}>
+      {shape && <Icon shape={shape} />}
+      <span class="lines">
         <bdi>{label}</bdi>
         {detail && <small>{detail}</small>}
       </span>
-      <input type="checkbox" checked={isOn} disabled={isDisabled} onChange={(event) => ((event.currentTarget.checked = isOn), onChange(!isOn))} />
+      <input type="checkbox" role={isToggle ? "switch" : undefined} checked={isOn} disabled={isDisabled} onChange={(event) => ((event.currentTarget.checked = isOn), onChange(!isOn))} />
+    </label>
+  );
+}
+
+export function Choice({ label, value, options, onChange }: { label: string; value: string; options: Record<string, string>; onChange: (value: string) => unknown }): JSX.Element {
+  return (
+    <label class="field">
+      {label}
+      <select value={value} onChange={({ currentTarget: { value: chosen } }) => onChange(chosen)}>
+        {Object.entries(options).map(([key, text]) => <option key={key} value={key}>{text}</option>)}
+      </select>
     </label>
   );
 }
@@ -99,11 +122,13 @@ interface FormProps {
   /** The label while `onSubmit` runs. */
   busy?: string;
   onSubmit: (text: (name: string) => string) => Promise<unknown>;
+  /** Puts "Cancel" beside the button. */
+  onCancel?: () => void;
   children?: ComponentChildren;
 }
 
 /** A form that keeps its input and shows the reason if `onSubmit` fails. */
-export function Form({ submit, busy = submit, onSubmit, children }: FormProps): JSX.Element {
+export function Form({ submit, busy = submit, onSubmit, onCancel, children }: FormProps): JSX.Element {
   const [isBusy, problem] = [useSignal(false), useSignal("")];
   const run = async (form: HTMLFormElement): Promise<void> => {
     if (isBusy.value) return;
@@ -116,7 +141,10 @@ export function Form({ submit, busy = submit, onSubmit, children }: FormProps): 
     <form class="stack" onSubmit={(event) => (event.preventDefault(), run(event.currentTarget))}>
       {children}
       {problem.value && <p class="bad" role="alert">{problem.value}</p>}
-      <button type="submit" class="button primary" aria-disabled={isBusy.value}>{isBusy.value ? busy : submit}</button>
+      <div class="pair">
+        {onCancel && <button type="button" class="button" onClick={onCancel}>{t("cancel")}</button>}
+        <button type="submit" class="button primary" aria-disabled={isBusy.value}>{isBusy.value ? busy : submit}</button>
+      </div>
     </form>
   );
 }

@@ -1,23 +1,24 @@
 // Sheets, toasts and announcements, which appear above any screen.
 
 import { effect, signal } from "@preact/signals";
+import { X } from "lucide";
 import type { ComponentChildren, JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { describe } from "../errors";
 import { t } from "../i18n";
-import { onBack, route } from "../navigation";
+import { currentChat, onBack, route } from "../navigation";
 import { onEvent } from "../node";
 import { phase } from "../session";
 import { chats, refresh } from "../state";
+import { IconButton } from "./icon";
 
 const TOAST_MS = 6000;
 /** Keeps a long toast until a slow reader has finished it. */
 const TOAST_MS_PER_CHARACTER = 80;
 
 const sheet = signal<{ label: string; content: ComponentChildren; kind: string } | undefined>(undefined);
-const toast = signal("");
+const toast = signal<{ text: string; chat: string | undefined } | undefined>(undefined);
 const announcement = signal("");
-let toastTimer: number | undefined;
 
 export function openSheet(label: string, content: ComponentChildren, kind: "sheet" | "viewer" = "sheet"): void {
   sheet.value = { label, content, kind };
@@ -27,36 +28,40 @@ export function closeSheet(): void {
   sheet.value = undefined;
 }
 
-export function showToast(text: string): void {
-  toast.value = text;
-  clearTimeout(toastTimer);
-  toastTimer = setTimeout(() => (toast.value = ""), Math.max(TOAST_MS, text.length * TOAST_MS_PER_CHARACTER));
+/** A sheet's heading, with the button that closes it. */
+export function SheetTitle({ children }: { children: ComponentChildren }): JSX.Element {
+  return <div class="switch"><h2>{children}</h2><IconButton shape={X} label={t("close")} onClick={closeSheet} /></div>;
+}
+
+/** A toast belongs to its chat, and is never shown above another. */
+export function showToast(text: string, chat = currentChat()): void {
+  toast.value = { text, chat };
 }
 
 /** Closes any sheet and runs a user's action. Its failure is shown. Resolves with its success. */
 export async function act(action: () => Promise<unknown>): Promise<boolean> {
+  const chat = currentChat();
   closeSheet();
   try {
     await action();
     await refresh();
     return true;
   } catch (error) {
-    showToast(describe(error));
+    showToast(describe(error), chat);
     return false;
   }
 }
 
 /** Asks before an action that cannot be undone, or that has a risk. */
 export function confirm(title: string, texts: string[], choices: Record<string, () => Promise<unknown>>): void {
+  const buttons = Object.entries(choices).map(([label, action]) => <button key={label} type="button" class="button danger" onClick={() => act(action)}>{label}</button>);
+  const cancel = <button type="button" class="button" autofocus onClick={closeSheet}>{t(buttons.length > 0 ? "cancel" : "close")}</button>;
   openSheet(
     title,
     <div class="stack">
       <h2>{title}</h2>
       {texts.map((text) => <p key={text} class="soft">{text}</p>)}
-      {Object.entries(choices).map(([label, action]) => (
-        <button key={label} type="button" class="button danger" onClick={() => act(action)}>{label}</button>
-      ))}
-      <button type="button" class="button" autofocus onClick={closeSheet}>{t(Object.keys(choices).length > 0 ? "cancel" : "close")}</button>
+      {buttons.length === 1 ? <div class="pair">{cancel}{buttons}</div> : <>{buttons}{cancel}</>}
     </div>,
   );
 }
@@ -98,12 +103,25 @@ function Dialog({ label, kind, children }: { label: string; kind: string; childr
   );
 }
 
+/** A toast that arrives while another chat is open waits until the user leaves that chat. */
+function Toast(): JSX.Element {
+  const [latest, open] = [toast.value, currentChat()];
+  const shown = latest && (!latest.chat || !open || latest.chat === open) ? latest : undefined;
+  useLayoutEffect(() => {
+    if (!shown) return;
+    const dismiss = (): unknown => toast.value === shown && (toast.value = undefined);
+    const timer = setTimeout(dismiss, Math.max(TOAST_MS, shown.text.length * TOAST_MS_PER_CHARACTER));
+    return () => void (clearTimeout(timer), dismiss());
+  }, [shown]);
+  return <div role="status">{shown && <p class="toast">{shown.text}</p>}</div>;
+}
+
 export function Overlays(): JSX.Element {
   const shown = sheet.value;
   return (
     <>
       {shown && <Dialog key={shown.label} label={shown.label} kind={shown.kind}>{shown.content}</Dialog>}
-      <div role="status">{toast.value && <p class="toast">{toast.value}</p>}</div>
+      <Toast />
       <div class="unseen" aria-live="polite">{announcement.value}</div>
     </>
   );

@@ -2,7 +2,8 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { coalesced, onEvent } from "../node";
+import { call, coalesced, onEvent } from "../node";
+import { act } from "./overlays";
 
 /** Runs `read` at first, after every event, and when `key` changes. */
 export function useQuery<Result>(read: () => Promise<Result>, key?: unknown): Result | undefined {
@@ -13,4 +14,11 @@ export function useQuery<Result>(read: () => Promise<Result>, key?: unknown): Re
     return onEvent(() => void load());
   }, [key]);
   return result.value;
+}
+
+/** Returns the settings by key, and the function that changes one. */
+export function useSettings(): [Record<string, unknown>, (key: string, value: unknown) => void] {
+  const revision = useSignal(0);
+  const values = useQuery(() => call("setting_values"), revision.value)?.values ?? {};
+  return [values, (key, value) => void act(() => call("set", { key, value }).then(() => (revision.value += 1)))];
 }

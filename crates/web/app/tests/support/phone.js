@@ -110,14 +110,16 @@ export class Phone {
     for (const label of labels) await this.expect(`the button "${label}"`, () => this.driver.tap(control, "button, label", label).then(() => true));
   }
 
-  /** The card is gone for a moment if both sides have dialled, and the header has a button of that name. */
+  /** The card is gone for a moment if both sides have dialled. */
   addHost() {
     return this.expect("the host's card", () => this.driver.tap(control, ".card button", "Add contact").then(() => true));
   }
 
-  /** Uses the button in the header. The list can have others of the same name, which move. */
-  openAddContact() {
-    return this.expect("the header's button", () => this.driver.tap(control, "header button", "Add contact").then(() => true));
+  async openAddContact() {
+    await this.tap("New");
+    // The chat list can have a button of the same name.
+    await this.sees("Share your invite");
+    await this.tap("Add contact");
   }
 
   /** Taps a button that copies, and returns its text. */
@@ -164,6 +166,21 @@ export class Phone {
     const isReadable = `(text) => !!(${actionsOf})(text).closest(".message").querySelector("[aria-label='Save to Downloads']")`;
     await this.expect(`the file "${caption}"`, () => this.driver.run(isReadable, caption));
     await this.actOn(caption, "Save to Downloads");
+  }
+
+  /** Returns the text of each element that matches, on one line. */
+  all(selector) {
+    return this.driver.run((wanted) => [...document.querySelectorAll(wanted)].map(({ innerText }) => innerText.replace(/[\u2066-\u2069]/g, "").replace(/\s+/g, " ").trim()), selector);
+  }
+
+  shows(selector, texts) {
+    return this.expect(selector, async () => (assert.deepEqual(await this.all(selector), texts), true));
+  }
+
+  /** Waits for a question whose button is red, and whose focus is on "Cancel". */
+  async asks(question) {
+    await this.shows("dialog h2, dialog :focus", [question, "Cancel"]);
+    assert.equal((await this.all("dialog .danger")).length, 1);
   }
 
   texts() {
