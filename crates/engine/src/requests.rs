@@ -192,21 +192,20 @@ impl<D: Driver> Engine<D> {
     ) -> Result<Option<PlannedCommand<D::SettingsChange>>, PlanError> {
         let command = match request {
             Request::Add { address, name, text } => {
-                let identity = self.resolve_person(address, ResolveError::of_address)?;
+                let identity =
+                    self.try_resolve_identity(address)?.map_err(ResolveError::of_address)?;
                 if Invite::find(address).is_ok_and(|invite| invite.service().is_some()) {
                     self.apply_implied_consent()?;
                 }
                 let invite = resolve::full_invite(address);
-                let name = match name.trim() {
-                    "" => self.name_for_new_contact(&identity),
-                    _ => name.clone(),
-                };
+                let name = self.name_or_default(&identity, name);
                 Command::AddContact { identity, name, invite, text: text.clone() }
             }
             Request::OpenInvite => self.plan_open_invite()?,
             Request::CloseInvite { invite } => self.plan_close_invite(invite)?,
             Request::Accept { who, name } => {
-                Command::AcceptRequest { identity: self.resolve_identity(who)?, name: name.clone() }
+                let identity = self.resolve_identity(who)?;
+                Command::AcceptRequest { identity, name: self.name_or_default(&identity, name) }
             }
             Request::Decline { who } => {
                 Command::DeclineRequest { identity: self.resolve_identity(who)? }
@@ -218,12 +217,11 @@ impl<D: Driver> Engine<D> {
                 Command::Rename { identity: self.resolve_identity(who)?, name: name.clone() }
             }
             Request::Block { who } => {
-                let identity = self.resolve_person(who, |error| error)?;
+                let identity = self.resolve_identity(who)?;
                 return self.plan_block(identity).map(Some);
             }
             Request::Unblock { who } => {
-                let identity = self.resolve_person(who, |error| error)?;
-                Command::SetBlocked { identity, blocked: false }
+                Command::SetBlocked { identity: self.resolve_identity(who)?, blocked: false }
             }
             Request::Verify { who, yes } => {
                 let identity = self.resolve_identity(who)?;
@@ -278,6 +276,10 @@ impl<D: Driver> Engine<D> {
         Ok(Some((command, PostCommit::Answer).into()))
     }
 
+    fn name_or_default(&self, person: &IdentityKey, typed: &str) -> String {
+        if typed.trim().is_empty() { self.name_for_new_contact(person) } else { typed.to_owned() }
+    }
+
     pub(crate) fn plan_block(
         &mut self,
         identity: IdentityKey,
@@ -312,19 +314,6 @@ impl<D: Driver> Engine<D> {
     /// Resolves a name, address or identity prefix to an identity.
     pub(crate) fn resolve_identity(&mut self, who: &str) -> Result<IdentityKey, PlanError> {
         Ok(self.try_resolve_identity(who)??)
-    }
-
-    /// Like [`Self::resolve_identity`], but then tries the names in the user's groups. `adapt`
-    /// changes the error if nobody is found.
-    fn resolve_person(
-        &mut self,
-        who: &str,
-        adapt: fn(ResolveError) -> ResolveError,
-    ) -> Result<IdentityKey, PlanError> {
-        match self.try_resolve_identity(who)? {
-            Err(error) if error.is_unknown() => self.resolve_in_groups(who, adapt(error)),
-            found => Ok(found?),
-        }
     }
 
     fn try_resolve_identity(

@@ -36,11 +36,6 @@ pub(crate) enum ResolveError {
 }
 
 impl ResolveError {
-    /// Returns true if the input could be a name, and nobody has it.
-    pub(crate) const fn is_unknown(&self) -> bool {
-        matches!(self, Self::Unknown(_) | Self::UnknownDigits(_) | Self::FewDigits(_))
-    }
-
     /// Adapts the error for input that had to be an address, not a name.
     pub(crate) fn of_address(self) -> Self {
         match self {

@@ -1,16 +1,12 @@
-//! The user's dealings with one member: writing to them privately, blocking them, and finding them
-//! by name.
-
-use std::collections::BTreeSet;
+//! The user's dealings with one member: writing to them privately, and blocking them.
 
 use tortalk_api::protocol::{ErrorKind, GroupAction, Notice, Severity, Text};
 use tortalk_groups::{Group, Standing};
-use tortalk_mesh::{Command, CommandError, ContactStatus};
+use tortalk_mesh::{Command, CommandError};
 use tortalk_model::IdentityKey;
 
 use crate::conversations::refused;
 use crate::requests::{PlanError, PostCommit, command_error};
-use crate::resolve::{self, ResolveError};
 use crate::{Batch, Driver, Engine};
 
 impl<D: Driver> Engine<D> {
@@ -36,38 +32,6 @@ impl<D: Driver> Engine<D> {
             },
         };
         self.run_unawaited(batch, planned).map(|()| true)
-    }
-
-    /// Finds the one person in the user's groups who is shown under this name. `unknown` is the
-    /// error if there is none.
-    pub(crate) fn resolve_in_groups(
-        &self,
-        who: &str,
-        unknown: ResolveError,
-    ) -> Result<IdentityKey, PlanError> {
-        let mut found = BTreeSet::new();
-        // Anybody can send an invitation to a group whose members have any names.
-        for group in self.core.groups.iter().filter(|group| group.standing() == Standing::Member) {
-            match self.resolve_member(&group.id(), who) {
-                Ok(person) => found.extend([person]),
-                Err(PlanError::Refused(error)) if error.kind == ErrorKind::UnknownWho => {}
-                Err(error) => return Err(error),
-            }
-        }
-        // A blocked stranger's record has no name, and they may have left since.
-        let wanted = tortalk_textnorm::name(who);
-        let blocked = self.core.groups.cards().values().filter(|card| {
-            let contact = self.core.mesh.contact(&card.identity);
-            contact.is_some_and(|contact| contact.standing == ContactStatus::Unwanted)
-                && !wanted.is_empty()
-                && tortalk_textnorm::name(&card.details.name) == wanted
-        });
-        found.extend(blocked.map(|card| card.identity));
-        match Vec::from_iter(found)[..] {
-            [person] => Ok(person),
-            [] => Err(unknown.into()),
-            ref several => Err(resolve::ambiguous(who.trim(), several).into()),
-        }
     }
 
     /// Names a group that a stranger shares with the user. The smallest says the most about them.
@@ -98,7 +62,7 @@ impl<D: Driver> Engine<D> {
                 CommandError::Blocked
             }
             Err(CommandError::NotAContact) if is_fellow => {
-                let (name, text) = Default::default();
+                let (name, text) = (self.name_for_new_contact(&identity), String::new());
                 return Ok(Some(Command::AddContact { identity, name, invite: None, text }));
             }
             Err(CommandError::NotAContact) => {
