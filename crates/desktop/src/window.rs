@@ -27,6 +27,7 @@ mod file_input;
 pub(crate) mod file_text;
 mod finding_text;
 mod form;
+mod group_offers;
 mod groups;
 mod keyboard;
 mod list_order;

@@ -58,7 +58,7 @@ pub(crate) fn message_line(
         message_id: String::new(),
         direction: if state.is_some() { "out" } else { "in" }.into(),
         identity: who.into(),
-        name: String::new(),
+        name: if who == BOB { "Bob" } else { "" }.into(),
         request: false,
         text: Some(text.into()),
         sent_at: at,

@@ -410,9 +410,10 @@ pub(crate) fn all() -> Vec<Scene> {
             scene.act(Action::OpenDialog(Dialog::Add));
         }),
         Scene::new("request", |scene| {
-            let request = people::request();
-            let event = NodeEvent::ContactRequest { request };
-            scene.handle_event(BackendEvent::Node(EventLine { at: people::NOW, event }));
+            scene.answer(
+                RequestTag::Requests,
+                Response::Requests { requests: vec![people::request()] },
+            );
             scene.act(Action::Navigate(Page::Request(PersonId::new(people::OTHER_BOB))));
         }),
         Scene::new("verify", |scene| {

@@ -47,7 +47,7 @@ impl State {
         });
     }
 
-    /// Shows a refusal about a chat that need not be in view. It does not follow the user to others.
+    /// Shows a refusal about a chat that need not be in view. It ends when the user moves on.
     pub(super) fn show_refusal(&mut self, refusal: RequestFailure) {
         self.show_error(NoticeScope::App, refusal.into());
         self.attempts.refusal.clone_from(&self.notice);

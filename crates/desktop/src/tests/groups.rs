@@ -21,7 +21,7 @@ const MEMBERS: [(&str, &str, u16); 9] = [
     (ALICE, "Alice", 340),
     (CAROL, "Carol", 28),
     (BOB, "Bob", 265),
-    ("0d3371ee0d3371ee", "Jonas", 215),
+    ("c0ffee12c0ffee12", "Jonas", 215),
     ("6e1031b46e1031b4", "Mira", 140),
     (OTHER_BOB, "~Bob", 165),
     (DANA, "~Dana", 315),
@@ -115,6 +115,7 @@ pub(crate) fn offer(action: GroupAction, name: &str, topic: Option<&str>) -> Gro
         GroupAction::Remove => Text::new("view-group-offer-remove"),
         GroupAction::Approve => Text::new("view-group-offer-approve"),
         GroupAction::Reject => Text::new("view-group-offer-reject"),
+        GroupAction::HandOverAndLeave => GroupAction::Leave.label(name),
         _ => action.label(name),
     };
     (offer.action, offer.label) = (action, label);

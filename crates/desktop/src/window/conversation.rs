@@ -4,7 +4,7 @@ use eframe::egui::Ui;
 use tortalk_node::control::protocol::{ActionSupport, TimelineItem};
 
 use super::ViewContext;
-use super::groups::offers;
+use super::group_offers as offers;
 use crate::design::icons::Icon;
 use crate::design::widgets::{MenuIcon, menu_row, menu_separator};
 use crate::i18n::Translator;

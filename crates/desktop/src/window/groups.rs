@@ -2,7 +2,7 @@
 
 use eframe::egui::{Rect, Ui};
 
-use super::ViewContext;
+use super::{ViewContext, group_offers as offers};
 use crate::state::{Action, Dialog, GroupDialog, PersonId};
 
 mod confirmations;
@@ -12,7 +12,7 @@ mod join;
 mod link;
 pub(super) mod member_menu;
 mod members;
-pub(super) mod offers;
+
 pub(super) mod parts;
 mod picker;
 pub(super) mod portrait;

@@ -76,10 +76,21 @@ impl NameIndex {
     /// Returns digits of an identity that no other user with a similar name has, or `None` if the
     /// name is unique. "Note to self" has none.
     pub fn digits<'b>(&self, name: &str, id: &'b str) -> Option<&'b str> {
+        self.digits_among(name, id, |_| true)
+    }
+
+    /// Like [`Self::digits`], and compares only with the identities that are selected.
+    pub(super) fn digits_among<'b>(
+        &self,
+        name: &str,
+        id: &'b str,
+        is_selected: impl Fn(&str) -> bool,
+    ) -> Option<&'b str> {
         let cached = self.appearances.get(name).map(Cow::Borrowed);
         let appearance = cached.unwrap_or_else(|| Cow::Owned(Appearance::of(name)));
         let similar = appearance.keys().filter_map(|key| self.by_key.get(key)).flatten();
-        let others: Vec<&String> = similar.filter(|other| *other != id).collect();
+        let others: Vec<&String> =
+            similar.filter(|other| *other != id && is_selected(other)).collect();
         if others.is_empty() || id == NOTE_TO_SELF_IDENTITY {
             return None;
         }

@@ -2,7 +2,7 @@
 
 use tortalk_node::control::protocol::{GroupAction, GroupLine, GroupRole, Request, Response};
 
-use crate::harness::{Button, Desktop, Peer, Selection, wait_for, wait_until};
+use crate::harness::{Button, Desktop, Peer, Profile, Selection, wait_for, wait_until};
 
 #[test]
 #[ignore = "slow: real windows"]
@@ -176,4 +176,78 @@ fn a_newcomer_is_told_the_timer_and_leaves_by_deleting_the_chat() {
     app.click("Leave and delete");
     wait_until("one member", || count() == Some(1));
     app.wait_for_absence("Hikers");
+}
+
+/// Lets these people into a new group of the profile, by an open link.
+fn gather(owner: &Profile, people: &[&Peer]) {
+    owner.ask(Request::SetName { name: "Alice".into() });
+    owner.ask(Request::GroupCreate { name: "Hikers".into(), people: Vec::new(), from: None });
+    owner.ask(Request::GroupChange {
+        group: "Hikers".into(),
+        action: GroupAction::OpenLink,
+        who: None,
+    });
+    let Response::Group(group) = owner.ask(Request::Group { group: "Hikers".into() }) else {
+        panic!("no group")
+    };
+    for person in people {
+        person.ask(Request::GroupJoin { link: group.link.clone().expect("a link").address });
+        wait_until("the admission", || hikers(person).is_some_and(|group| group.can_write));
+    }
+}
+
+#[test]
+#[ignore = "slow: real windows"]
+fn members_are_told_apart_and_mentioned() {
+    let desktop = Desktop::new();
+    let alice = desktop.profile("Alice");
+    let (bob, other_bob, carol) =
+        (alice.add_contact("Bob"), alice.add_stranger("Bob"), alice.add_stranger("Carol Meier"));
+    let app = desktop.launch(&alice);
+    gather(&alice, &[&bob, &carol, &other_bob]);
+    let send = |peer: &Peer, text: &str| {
+        peer.ask(Request::Send { to: "group:Hikers".into(), text: text.into() })
+    };
+    send(&carol, "@Alice ask @bob_bikes");
+    app.wait_for("mentions you");
+    app.wait_for("~Carol Meier: @Alice ask @bob_bikes");
+    app.click("Hikers");
+    app.wait_for("and 1 other joined");
+    send(&other_bob, "It is me");
+    app.wait_for("~Bob (Not your contact Bob): It is me");
+
+    app.click("Message Hikers");
+    app.type_text("Thanks @Ca");
+    // Her name and her face in the chat are the other two.
+    wait_until("the picker", || {
+        app.widgets().iter().filter(|one| one.name == "~Carol Meier").count() == 3
+    });
+    app.key("Return");
+    wait_until("the completion", || app.value("Message Hikers").ends_with("Meier "));
+    app.type_text("for the map\n");
+    wait_until("the mention", || {
+        let last = hikers(&carol).and_then(|group| group.conversation.last);
+        last.is_some_and(|item| item.mentions_me)
+    });
+}
+
+#[test]
+#[ignore = "slow: real windows"]
+fn a_member_is_written_to_privately() {
+    let desktop = Desktop::new();
+    let alice = desktop.profile("Alice");
+    let dana = alice.add_stranger("Dana");
+    let app = desktop.launch(&alice);
+    gather(&alice, &[&dana]);
+    app.click("Hikers");
+    app.click("Group details");
+    app.wait_for("You, Owner");
+    app.click("~Dana");
+    app.wait_for("Sends a contact request");
+    app.click("Message");
+    app.wait_for("Message Dana");
+    wait_until("her request", || match dana.ask(Request::Requests) {
+        Response::Requests { requests } => requests.len() == 1,
+        _ => false,
+    });
 }

@@ -243,7 +243,11 @@ fn the_settings_for_groups_are_shown_if_the_node_has_them() {
     state.handle_action(Action::Navigate(Page::Settings));
     let mut window = crate::view::sized(state, eframe::egui::vec2(1280.0, 4000.0));
     assert!(!shows_text(&window, "group members") && !shows_text(&window, "Storage limit"));
-    let values = serde_json::json!({ "groups.member_requests": true, "groups.storage_mib": 1024, "groups.total_storage_mib": 4096 });
+    let values = serde_json::json!({
+        "groups.member_requests": true,
+        "groups.storage_mib": 1024,
+        "groups.total_storage_mib": 4096,
+    });
     let values = serde_json::from_value(values).expect("a map");
     answer(
         &mut window.state_mut().state,

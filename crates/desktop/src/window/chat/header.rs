@@ -16,7 +16,7 @@ use crate::tr;
 use crate::window::chat_view;
 use crate::window::commands::Command;
 use crate::window::conversation::menu_rows;
-use crate::window::groups::offers;
+use crate::window::group_offers as offers;
 use crate::window::safety::SafetyIndicator;
 
 /// The space between a name and its digits.

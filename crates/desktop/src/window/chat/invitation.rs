@@ -9,7 +9,7 @@ use crate::design::icons::Icon;
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{ButtonKind, button, galley};
 use crate::state::Action;
-use crate::window::groups::offers;
+use crate::window::group_offers as offers;
 use crate::window::people::icon_list;
 
 const BUTTONS_HEIGHT: f32 = 44.0;

@@ -14,7 +14,7 @@ use crate::design::text::selection::{select, selection};
 use crate::design::theme::{self, R_CONTROL};
 use crate::design::widgets::{card, hover};
 use crate::state::{Action, MentionQuery};
-use crate::window::groups::offers;
+use crate::window::group_offers as offers;
 use crate::window::groups::portrait::{NameTag, Portrait};
 
 const WIDTH: f32 = 292.0;

@@ -78,10 +78,10 @@ pub(super) fn unread_above_button(
     ui: &Ui,
     rect: Rect,
     talk: &ChatContext<'_>,
-    view: &Viewport,
+    (list, view): (&MessageList<'_>, &Viewport),
     memory: &mut MessageViewState,
 ) {
-    let (count, Some(first)) = unread_above(talk, view) else { return };
+    let (count, Some(first)) = unread_above(talk, (list, view)) else { return };
     let name = tr!(talk.scene.words, "talk-up", count = count);
     let row = column(rect).with_max_y(rect.top() + 60.0);
     let center = LayoutDirection::of(ui).at_end(row, 20.0, 30.0);
@@ -92,16 +92,23 @@ pub(super) fn unread_above_button(
 }
 
 /// Returns the number of unread messages above the view, and the row of the first.
-fn unread_above(talk: &ChatContext<'_>, view: &Viewport) -> (u64, Option<u64>) {
-    unread_ending_above(talk, view, LAST_LINE)
+fn unread_above(
+    talk: &ChatContext<'_>,
+    (list, view): (&MessageList<'_>, &Viewport),
+) -> (u64, Option<u64>) {
+    unread_ending_above(talk, (list, view), LAST_LINE)
 }
 
 /// Returns the number of unread messages that end above `y`, and the row of the first.
-fn unread_ending_above(talk: &ChatContext<'_>, view: &Viewport, y: f32) -> (u64, Option<u64>) {
+fn unread_ending_above(
+    talk: &ChatContext<'_>,
+    (list, view): (&MessageList<'_>, &Viewport),
+    y: f32,
+) -> (u64, Option<u64>) {
     let thread = talk.scene.state.thread_of(talk.who).map(|thread| thread.in_view().0);
     let is_above = |spot: &&VisibleBubble| spot.bottom() < y;
     let first = view.spots.front().map_or(0, |spot| spot.index);
-    let first = first + view.spots.iter().take_while(is_above).count();
+    let first = list.messages_before(first + view.spots.iter().take_while(is_above).count());
     let above = thread.into_iter().flat_map(|thread| thread.messages.iter().take(first));
     let mut unread = above.map(|item| &item.message).filter(|message| message.read == Some(false));
     let row = unread.next().map(|message| message.row);
@@ -113,7 +120,7 @@ pub(super) fn jump_to_latest_button(
     ui: &Ui,
     rect: Rect,
     talk: &ChatContext<'_>,
-    view: &Viewport,
+    (list, view): (&MessageList<'_>, &Viewport),
     memory: &mut MessageViewState,
     out: &mut Vec<Action>,
 ) {
@@ -123,7 +130,7 @@ pub(super) fn jump_to_latest_button(
     let row = column(rect).with_min_y(rect.bottom() - 60.0);
     let center = LayoutDirection::of(ui).at_end(row, 20.0, 30.0);
     // Visible messages stay unread while the user is away.
-    let (not_below, _) = unread_ending_above(talk, view, rect.height() + 1.0);
+    let (not_below, _) = unread_ending_above(talk, (list, view), rect.height() + 1.0);
     let unread = talk.person.unread.saturating_sub(not_below);
     let name = tr!(talk.scene.words, "talk-down", count = unread);
     if round_button(ui, center, Icon::ArrowDown, &name, unread) {

@@ -93,8 +93,8 @@ pub(super) fn show(
         menu::show(ui, talk, &list, memory, out);
         member_menu::show(ui, talk.scene, talk.who, &mut memory.member_menu, out);
         scroll::bar(ui, rect, &list, &view, memory);
-        scroll::unread_above_button(ui, rect, talk, &view, memory);
-        scroll::jump_to_latest_button(ui, rect, talk, &view, memory, out);
+        scroll::unread_above_button(ui, rect, talk, (&list, &view), memory);
+        scroll::jump_to_latest_button(ui, rect, talk, (&list, &view), memory, out);
         if !is_leaving {
             prefetch(talk, thread, &view, &list, memory, out);
         }

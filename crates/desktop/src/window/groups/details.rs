@@ -202,16 +202,13 @@ fn exits(ui: &mut Ui, group: &GroupLine, scene: ViewContext<'_>, out: &mut Vec<A
     }
     parts::card(ui, "", |ui| {
         for offer in &all {
-            let (label, ink) = match offer.action {
-                GroupAction::HandOverAndLeave => (&GroupAction::Leave.label(""), t.bad),
-                GroupAction::Accept | GroupAction::Continue => (&offer.label, t.accent),
-                _ => (&offer.label, t.bad),
-            };
+            let is_way_in = matches!(offer.action, GroupAction::Accept | GroupAction::Continue);
+            let ink = if is_way_in { t.accent } else { t.bad };
             let hint = offer.hint.as_ref().map(|hint| scene.words.text(hint)).unwrap_or_default();
             if row(
                 ui,
                 offers::icon(offer.action),
-                (&scene.words.text(label), &hint),
+                (&scene.words.text(&offer.label), &hint),
                 Control::Button(ink),
             ) {
                 out.push(offers::choose(group, None, offer));

@@ -87,7 +87,7 @@ pub(in crate::window) fn show(
 }
 
 fn find<'a>(group: &'a GroupLine, person: &PersonId) -> Option<&'a MemberLine> {
-    group.members.iter().find(|member| member.identity == person.as_str())
+    group.members.iter().chain(&group.former).find(|member| member.identity == person.as_str())
 }
 
 fn entries(scene: ViewContext<'_>, group: &GroupLine, person: &PersonId) -> Vec<Entry> {

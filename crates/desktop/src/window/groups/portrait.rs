@@ -43,8 +43,12 @@ pub(in crate::window) struct NameTag {
 impl Portrait {
     pub(in crate::window) fn of_face(scene: ViewContext<'_>, identity: &str, face: &Face) -> Self {
         let id = PersonId::new(identity);
+        // The engine marks strangers. The user may also have given two contacts one name.
+        let is_contact = |other: &str| {
+            scene.state.people.get(&PersonId::new(other)).is_some_and(|one| !one.is_group)
+        };
         let namesake =
-            || scene.names.digits(&scene.state.people.get(&id)?.name, identity).map(str::to_owned);
+            || scene.names.digits_among(&face.name, identity, is_contact).map(str::to_owned);
         Self {
             name: face.name.clone(),
             digits: face.digits.clone().or_else(|| namesake().filter(|_| face.is_contact)),

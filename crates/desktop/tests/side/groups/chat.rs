@@ -241,3 +241,14 @@ fn a_notice_leads_to_the_successor_or_to_the_details() {
         assert_eq!(window.state().state.page, page);
     }
 }
+
+#[test]
+fn a_spammer_who_has_left_can_still_be_purged() {
+    let mut group = views::line();
+    group.former = group.members.extract_if(.., |member| member.identity == DANA).collect();
+    let mut window = chat_of(group);
+    ["~Dana", "Remove as spammer…", "Remove and delete"]
+        .into_iter()
+        .for_each(|name| click(&mut window, name));
+    assert_eq!(requests(&window), [change(GroupAction::Purge, Some(DANA))]);
+}

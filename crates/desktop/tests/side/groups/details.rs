@@ -76,7 +76,7 @@ fn the_owner_hands_over_or_ends_the_group_in_order_to_leave() {
     click(&mut window, "Hand over and leave");
     assert_eq!(
         requests(&window),
-        [change(GroupAction::HandOverAndLeave, Some("0d3371ee0d3371ee"))]
+        [change(GroupAction::HandOverAndLeave, Some("c0ffee12c0ffee12"))]
     );
 
     let mut window = chat_of(views::line());

@@ -8,17 +8,17 @@ use crate::design::icons::Icon;
 use crate::state::{Action, Dialog, GroupDialog, PersonId};
 
 /// True if the user may change the group's settings.
-pub(in crate::window) fn can_manage(group: &GroupLine) -> bool {
+pub(super) fn can_manage(group: &GroupLine) -> bool {
     group.actions.contains(&GroupAction::Add)
 }
 
 /// False for an older node, which has no descriptions, no history and no completion of mentions.
-pub(in crate::window) fn has_current_node(group: &GroupLine) -> bool {
+pub(super) fn has_current_node(group: &GroupLine) -> bool {
     group.members.iter().any(|member| member.face.is_some())
 }
 
 /// Returns the user's ways into and out of a group.
-pub(in crate::window) fn of_group(group: &GroupLine) -> Vec<GroupOffer> {
+pub(super) fn of_group(group: &GroupLine) -> Vec<GroupOffer> {
     known(&group.offers, &group.actions, "", &group.name)
 }
 
@@ -28,7 +28,7 @@ pub(super) fn of_member(member: &MemberLine) -> Vec<GroupOffer> {
 }
 
 /// Returns the first step of leaving, if the user can leave.
-pub(in crate::window) fn leave(group: &GroupLine) -> Option<Action> {
+pub(super) fn leave(group: &GroupLine) -> Option<Action> {
     let leaves = |offer: &GroupOffer| {
         matches!(offer.action, GroupAction::Leave | GroupAction::HandOverAndLeave)
     };
@@ -36,11 +36,7 @@ pub(in crate::window) fn leave(group: &GroupLine) -> Option<Action> {
 }
 
 /// Returns the action for a click on an offer: its question, or else its request.
-pub(in crate::window) fn choose(
-    group: &GroupLine,
-    member: Option<&str>,
-    offer: &GroupOffer,
-) -> Action {
+pub(super) fn choose(group: &GroupLine, member: Option<&str>, offer: &GroupOffer) -> Action {
     let id = PersonId::new(&group.identity);
     let dialog = match (offer.action, &offer.confirmation) {
         (GroupAction::HandOverAndLeave, _) if member.is_none() => GroupDialog::Successor(id),
