@@ -81,7 +81,7 @@ impl Group {
             return Err(Rejection::Forbidden);
         }
         let takes_room = author != self.me && !event.is_deletion() && !is_purged;
-        if takes_room && !cx.host.reserve_room(&self.id, &author, cost) {
+        if takes_room && !cx.host.has_room(&self.id) {
             return Err(Rejection::Forbidden);
         }
 

@@ -81,9 +81,8 @@ pub trait Host {
         Vec::new()
     }
 
-    /// Counts the bytes of another member's content against the limits of storage. Returns false
-    /// if there is no room, and the content is then not accepted.
-    fn reserve_room(&mut self, _group: &GroupId, _author: &IdentityKey, _bytes: usize) -> bool {
+    /// Returns false if a limit of storage keeps a group from accepting another member's content.
+    fn has_room(&mut self, _group: &GroupId) -> bool {
         true
     }
 }

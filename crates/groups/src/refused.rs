@@ -4,7 +4,7 @@ use crate::packet::StatusKind;
 use crate::{GroupId, Groups};
 
 impl Groups {
-    /// Asks members for the content that [`Host::reserve_room`](crate::Host::reserve_room) has
+    /// Asks members for the content that [`Host::has_room`](crate::Host::has_room) has
     /// refused. Call [`Self::flush`] afterwards.
     // req: GRP-66
     pub fn ask_for_refused(&mut self, id: &GroupId) {

@@ -170,13 +170,11 @@ impl Group {
 
     /// Returns the readers for whom the user's latest content has yet to leave.
     pub fn unserved(&self) -> Vec<IdentityKey> {
-        let slot =
-            (chain_name(&self.me, &ChainId::from_bytes(self.meta.chain_id)), self.meta.counter);
-        self.entries
-            .get(&slot)
-            .into_iter()
-            .flat_map(|entry| self.waiting_for(slot, entry))
-            .collect()
+        let chain = chain_name(&self.me, &ChainId::from_bytes(self.meta.chain_id));
+        // A deletion has no readers of its own, and must not hide the messages before it.
+        let mut own = self.entries.range((chain, 0)..=(chain, self.meta.counter)).rev();
+        let latest = own.find(|(_, entry)| !entry.pasts.is_empty());
+        latest.into_iter().flat_map(|(slot, entry)| self.waiting_for(*slot, entry)).collect()
     }
 
     pub(crate) fn waiting_for(

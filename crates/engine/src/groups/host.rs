@@ -231,7 +231,7 @@ impl<D: Driver> Host for GroupHost<'_, D> {
         self.run(Command::AcceptRequest { identity, name: String::new() });
     }
 
-    fn reserve_room(&mut self, group: &IdentityKey, _: &IdentityKey, _: usize) -> bool {
+    fn has_room(&mut self, group: &IdentityKey) -> bool {
         self.attempt(|engine, batch| engine.admit_content(batch, group)).unwrap_or(false)
     }
 }
