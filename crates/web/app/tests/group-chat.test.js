@@ -27,9 +27,9 @@ test("authors have names and marks, and arrivals are folded", async (t) => {
   await ann.sees("Anyone can choose any name");
   assert.deepEqual(await ann.all("dialog .option"), ["Message Sends a contact request", "Block…"]);
   await ann.isAccessible();
-  await ann.tap("Block…", "Block");
-  await ann.doesNotSee("Anyone can choose any name");
-  assert.match((await ann.all(".author"))[1], /Hana/);
+  await ann.tap("Block…", "Block", "More", "Group details");
+  await ann.expect("the name of the blocked member", async () => (await ann.all(".people .option")).some((row) => /~Hana.*Blocked/.test(row)));
+  await ann.tap("Back");
 
   await carol.cli("send", to, "--file", PHOTO);
   await ann.expect("the photo below its author's whole name", () => ann.driver.run(() => {

@@ -118,7 +118,7 @@ test("every text of a view is drawn", async (t) => {
   const lines = await ann.driver.run(() => [...document.querySelectorAll(".notices p")].map((line) => line.textContent));
   assert.equal(lines.filter((line) => !/view-|\{/.test(line)).length, view.notices.length);
   await ann.sees("2 of 3 delivered");
-  const bubbles = await ann.driver.run(() => [...document.querySelectorAll(".message")].map((one) => [one.classList[1], one.querySelector("small:not(.unseen) bdi")?.textContent ?? "", one.querySelector(".text").textContent].join(" ")));
+  const bubbles = await ann.driver.run(() => [...document.querySelectorAll(".message")].map((one) => [one.classList[1], one.querySelector(".author bdi")?.textContent ?? "", one.querySelector(".text").textContent].join(" ")));
   assert.deepEqual(bubbles, ["in Dara When?", "in Erin At six", "out  From my phone", "out  From here"]);
 });
 
