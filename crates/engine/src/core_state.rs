@@ -93,7 +93,7 @@ impl Core {
         if self.state.is_stale() { Vec::new() } else { self.mesh.clocks(now) }
     }
 
-    /// Returns a contact's local name, a member's marked name, or a prefix of the identity for a stranger.
+    /// Returns a contact's local name, a member's marked name, or else a prefix of the identity.
     pub fn name_of(&mut self, identity: &IdentityKey) -> Result<String, StoreError> {
         if let Some(group) = self.groups.get(identity) {
             return Ok(group.state().name.clone());

@@ -23,6 +23,7 @@ mod group_incidents;
 mod groups;
 mod key_change;
 mod latency;
+mod mentions;
 mod moving;
 mod off_grid;
 mod organisers;

@@ -24,7 +24,7 @@ pub(super) struct Marked {
 }
 
 impl<D: Driver> Engine<D> {
-    /// Returns a person's name with its marks. `claimed` is their name if no card of theirs is stored.
+    /// Returns a person's name with its marks. `claimed` is used if no card of theirs is stored.
     pub(crate) fn face(&self, person: &IdentityKey, claimed: &str) -> Face {
         self.core.marked(person, claimed).face
     }
