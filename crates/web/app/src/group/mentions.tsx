@@ -44,8 +44,10 @@ export function useMentions(group: string | undefined, field: RefObject<HTMLText
   const [answer, cursor, selected] = [useSignal<Answer | undefined>(undefined), useSignal(0), useSignal(0)];
   const [copy, list] = [useRef<HTMLDivElement>(null), useRef<HTMLDivElement>(null)];
   const track = (): void => {
-    cursor.value = field.current!.selectionStart;
-    if (copy.current) copy.current.scrollTop = field.current!.scrollTop;
+    // A scroll event can arrive after the chat was closed.
+    if (!field.current) return;
+    cursor.value = field.current.selectionStart;
+    copy.current?.scrollTo(0, field.current.scrollTop);
   };
   const isWanted = !!group && text.includes("@");
   useLayoutEffect(() => {
