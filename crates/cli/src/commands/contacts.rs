@@ -69,7 +69,8 @@ pub(crate) async fn contacts(context: &Context, command: Option<Contacts>) -> Re
     out.line(&format!("{} {said}", out.paint(Style::Strong, &text::one_line(name))))?;
     if member.is_some() {
         out.line(
-            "Their new messages are hidden in your groups. They can still read what you write there.",
+            "Their new messages are hidden in your groups. They can still read what you write \
+             there.",
         )?;
     }
     show_name_conflict(out, &contact)

@@ -116,9 +116,8 @@ fn files_of_all_strangers_share_one_limit_that_time_does_not_renew() {
                 SETTLE,
                 (2, Sees(Complete), 1),
                 (2, Notice(None), 0),
-                // Both arrive in one batch, and each would fit alone.
-                off(2, MINUTE),
                 (1, Attach(2), 0),
+                SETTLE,
                 (1, Attach(2), 0),
                 SETTLE,
                 (2, Sees(Available), 1),
@@ -144,4 +143,24 @@ fn files_of_all_strangers_share_one_limit_that_time_does_not_renew() {
             ],
         );
     }
+}
+
+// req: GRP-67
+#[test]
+fn files_that_arrive_together_do_not_share_the_last_room() {
+    play(
+        History::star(Local, 3, 3),
+        &[
+            (2, Limits(200, AMPLE), 0),
+            (2, Move, 1),
+            SETTLE,
+            (1, Attach(2), 0),
+            (1, Attach(2), 0),
+            SETTLE,
+            (2, Move, 0),
+            SETTLE,
+            // Either file may start first, and the notice shows that the other one waits.
+            (2, FILES_FULL, 0),
+        ],
+    );
 }
