@@ -167,7 +167,7 @@ impl Scene {
                 }
                 Request::Group { .. } => Response::Group(Box::new(group::line())),
                 Request::FileLimits { .. } => files::limits(),
-                Request::Storage => files::storage(),
+                Request::AllStorage => files::storage(),
                 Request::Files { .. } => Response::Timeline { items: self.messages.clone() },
                 Request::Media { with, before: None, .. } if with == group::HIKERS => {
                     Response::Timeline { items: group::pictures() }
