@@ -13,6 +13,8 @@ use crate::sets::{Ranges, Summary};
 pub(crate) const SECOND: u64 = 1000;
 pub(crate) const HOUR: u64 = 3600 * SECOND;
 pub(crate) const DAY: u64 = 24 * HOUR;
+/// Much shorter than the wait for the first retry, which must get a receipt again.
+const CROSSING_MS: u64 = 60 * SECOND;
 
 /// Times are those of [`Shared::clock`](crate::groups::Shared::clock).
 #[derive(Default)]
@@ -37,6 +39,10 @@ pub(crate) struct Peer {
     pub(crate) is_stalled: bool,
     /// Without a link, a receipt alone is not sent before this time.
     pub(crate) receipt_at: u64,
+    /// News of newcomers waits for more until this time.
+    pub(crate) gathers_until: Option<u64>,
+    /// Our last status to them, unless it may have been lost.
+    pub(crate) listed: Option<Listed>,
     /// Content that is known not to be for them.
     pub(crate) skipped: Ranges,
     pub(crate) notes: BTreeSet<Note>,
@@ -49,6 +55,14 @@ pub(crate) struct Peer {
     pub(crate) link: LinkState,
     pub(crate) accepted: Quota,
     pub(crate) served: Quota,
+}
+
+/// The state in which a status was sent. It lists the recipient's own events and card.
+#[derive(Clone, Copy)]
+pub(crate) struct Listed {
+    pub(crate) at: u64,
+    pub(crate) log_len: usize,
+    pub(crate) card_seq: u64,
 }
 
 /// The exchange of statuses on the current link.
@@ -101,7 +115,12 @@ impl Peer {
     /// Sends again whatever they have not confirmed.
     pub(crate) fn rewind(&mut self, cx: &mut Context<'_>) {
         self.withdraw(cx);
-        (self.sent, self.is_dirty) = (Summary::default(), true);
+        (self.sent, self.listed, self.is_dirty) = (Summary::default(), None, true);
+    }
+
+    /// Returns our last status if a packet that arrives now may have crossed it.
+    pub(crate) fn crossed_status(&self, now: u64) -> Option<Listed> {
+        self.listed.filter(|listed| now < listed.at + CROSSING_MS)
     }
 
     pub(crate) fn known(&self) -> Summary {

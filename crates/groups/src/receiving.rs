@@ -10,9 +10,9 @@ use crate::event::chain_name;
 use crate::group::Doubt;
 use crate::host::Context;
 use crate::packet::StatusKind;
-use crate::peer::SECOND;
+use crate::peer::{HOUR, Peer, SECOND};
 use crate::sets::Summary;
-use crate::{Event, Group, Item, Payload, Rejection, Status};
+use crate::{Event, Group, Item, Operation, Payload, Rejection, Status};
 
 /// The events that wait for others in memory. They are not confirmed, so they come again if lost.
 const EARLY_MAX: usize = 256;
@@ -22,6 +22,8 @@ const EARLY_BYTES_MAX: usize = 1024 * 1024;
 const FORWARD_DELAY_MS: u64 = 25;
 /// The longest wait of a receipt without a link, per member.
 const RECEIPT_DELAY_MS: u64 = 2 * SECOND;
+/// The wait of a receipt for the admission of others. It only has to precede the first retry.
+const ADMISSION_RECEIPT_DELAY_MS: u64 = HOUR / 2;
 
 impl Group {
     /// Accepts the events of a packet, in order.
@@ -172,9 +174,16 @@ impl Group {
     }
 
     pub(crate) fn owe_receipt(&mut self, cx: &mut Context<'_>, to: &IdentityKey) {
-        let Some(peer) = self.peers.get_mut(to).filter(|peer| peer.owed.is_none()) else { return };
-        let longest = RECEIPT_DELAY_MS * self.state.members.len() as u64;
-        peer.receipt_at = cx.shared.clock + u64::from_be_bytes(cx.random()) % (longest + 1);
+        self.owe_receipt_after(cx, to, 0);
+    }
+
+    fn owe_receipt_after(&mut self, cx: &mut Context<'_>, to: &IdentityKey, wait: u64) {
+        let (from, longest) =
+            (cx.shared.clock + wait, RECEIPT_DELAY_MS * self.state.members.len() as u64);
+        let is_too_late =
+            |peer: &&mut Peer| peer.owed.is_none() || peer.receipt_at > from + longest;
+        let Some(peer) = self.peers.get_mut(to).filter(is_too_late) else { return };
+        peer.receipt_at = from + u64::from_be_bytes(cx.random()) % (longest + 1);
         peer.owe(StatusKind::Receipt, 0);
     }
 
@@ -211,12 +220,21 @@ impl Group {
     /// Notes that the sender has an event that is stored here.
     fn record_brought(&mut self, cx: &mut Context<'_>, sender: IdentityKey, event: &Event) {
         let Some(peer) = self.peers.get_mut(&sender) else { return };
-        match self.log.node(&event.hash) {
+        let node = self.log.node(&event.hash);
+        match node {
             Some(node) => peer.sent.control.merge(&node.closure),
             None => peer.sent.content.insert(event.slot()),
         }
-        if event.author == sender || cx.shared.statements.contains_key(&event.author) {
-            self.owe_receipt(cx, &sender);
+        if event.author != sender && !cx.shared.statements.contains_key(&event.author) {
+            return;
+        }
+        let listed = peer.crossed_status(cx.shared.clock).map_or(0, |listed| listed.log_len);
+        match node.map(|node| (&node.operation, node.index)) {
+            Some((Operation::Join, index)) if event.author == sender && index < listed => {}
+            Some((Operation::Admit(one), _)) if *one != self.me => {
+                self.owe_receipt_after(cx, &sender, ADMISSION_RECEIPT_DELAY_MS);
+            }
+            _ => self.owe_receipt(cx, &sender),
         }
     }
 

@@ -13,7 +13,7 @@ use crate::sets::{EventSet, Ranges, Slot, Summary, prefix};
 use crate::{Group, Item, Operation, Packet, Status};
 
 /// The newest control events of others that go with our own events, unless the recipient has them.
-const CONTEXT_EVENTS_MAX: usize = 8;
+pub(crate) const CONTEXT_EVENTS_MAX: usize = 8;
 
 /// The authors whose events and cards are selected. Each includes those before it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -91,7 +91,14 @@ impl Group {
         };
         // Our events wait for their past, whose author may be unable to reach the recipient.
         let has_events = !content.is_empty() || lacking.iter().any(|node| is_due(node));
-        let context = lacking.iter().rev().filter(|node| node.operation != Operation::Join);
+        // A greeting needs only its own past. Later admissions come with their newcomers.
+        let mut due = lacking.iter().filter(|node| is_due(node));
+        let greeting = due.next().filter(|node| {
+            node.operation == Operation::Join && content.is_empty() && due.next().is_none()
+        });
+        let context = lacking.iter().rev().filter(|node| {
+            node.operation != Operation::Join && greeting.is_none_or(|join| join.follows(node))
+        });
         let context = context.take(CONTEXT_EVENTS_MAX).filter(|_| has_events);
         let context = Vec::from_iter(context.map(|node| node.index));
         let control =

@@ -8,10 +8,11 @@ use tortalk_records::{PacketRoute, Write};
 use tortalk_seal::ReceiptKind;
 
 use crate::host::Context;
+use crate::log::Node;
 use crate::packet::StatusKind;
-use crate::peer::{DAY, Flight, HOUR, Peer, SECOND};
-use crate::selection::{Part, Scope};
-use crate::{Group, Progress};
+use crate::peer::{DAY, Flight, HOUR, Listed, Peer, SECOND};
+use crate::selection::{CONTEXT_EVENTS_MAX, Part, Scope};
+use crate::{Group, Operation, Progress};
 
 /// The times of the retries, from the first attempt.
 const RETRIES: [u64; 5] = [HOUR, DAY, 7 * DAY, 14 * DAY, 28 * DAY];
@@ -19,6 +20,8 @@ const RETRIES: [u64; 5] = [HOUR, DAY, 7 * DAY, 14 * DAY, 28 * DAY];
 const REPLACE_AFTER: u64 = 12 * SECOND;
 /// The same if it waits for a carrier, who must not leave with an old one.
 const REPLACE_DEFERRED_AFTER: u64 = 3 * SECOND;
+/// An admission is usually followed by a join and a card within this time.
+const GATHER_FOR: u64 = 3 * SECOND;
 /// The wait when there is no route, or a link has refused a packet.
 pub(crate) const STALL_WAIT: u64 = 30 * SECOND;
 const ASKS_PER_LINK: u32 = 5;
@@ -99,14 +102,17 @@ impl Group {
         let (scope, known) = (self.scope_for(cx, &to, route), self.peer(to).known());
         let parts = self.select(cx, &to, &known, scope);
         let mut parts = self.with_notes(&to, parts);
+        let can_wait = route == PacketRoute::Relay && self.is_about_newcomers(&to, &parts);
         let peer = self.peer(to);
         let has_news = parts.iter().any(|part| part.is_urgent() || is_linked || peer.is_served);
         peer.is_stalled = has_news;
         if !has_news {
             peer.is_dirty |= core::mem::take(&mut peer.is_served);
         }
+        let gathers = has_news && can_wait && !peer.is_served && peer.owed < Some(StatusKind::Full);
+        peer.gathers_until = gathers.then(|| peer.gathers_until.unwrap_or(now + GATHER_FOR));
         let ready_at = match peer.owed {
-            _ if has_news => 0,
+            _ if has_news => peer.gathers_until.unwrap_or(0),
             None => return false,
             Some(StatusKind::Receipt) if !is_linked => peer.receipt_at,
             Some(_) => 0,
@@ -149,8 +155,13 @@ impl Group {
         route: PacketRoute,
     ) -> bool {
         let is_on_link = route == PacketRoute::Link;
-        let (now, status, is_member) = (cx.shared.clock, self.peer(to).owed, self.is_member(&to));
+        let (now, is_member) = (cx.shared.clock, self.is_member(&to));
+        // Our greeting confirms theirs, which they then need not send.
+        let greets = is_member && parts.iter().any(|part| self.is_own_join(part));
+        let status = self.peer(to).owed.or_else(|| greets.then_some(StatusKind::Receipt));
         let listing = status.map(|kind| self.status_for(cx, &to, kind));
+        let listed =
+            Listed { at: now, log_len: self.log.nodes.len(), card_seq: cx.shared.card_seq(&to) };
         let (packet, contents, count) = self.pack(cx, listing, parts);
         let is_news = parts[..count].iter().any(|part| self.is_news(part, &to));
         let urgency = if is_news { Urgency::Normal } else { Urgency::Quiet };
@@ -194,9 +205,36 @@ impl Group {
             is_on_link,
         });
         peer.is_served = !is_whole && (peer.is_served || !is_member);
-        (peer.owed, peer.is_stalled) = (None, false);
+        (peer.owed, peer.is_stalled, peer.gathers_until) = (None, false, None);
+        peer.listed = status.map(|_| listed).or(peer.listed);
         peer.is_dirty |= !is_on_link;
         true
+    }
+
+    fn is_own_join(&self, part: &Part) -> bool {
+        let Part::Control(index) = part else { return false };
+        let node = &self.log.nodes[*index];
+        node.operation == Operation::Join && node.subject == self.me
+    }
+
+    /// Returns true if the parts only tell a member that others have come, and if a newcomer's own
+    /// packet would bring all the admissions among them.
+    fn is_about_newcomers(&self, to: &IdentityKey, parts: &[Part]) -> bool {
+        let mut admissions = 0;
+        let is_arrival = |part: &Part| match part {
+            Part::Control(index) => match &self.log.nodes[*index] {
+                Node { operation: Operation::Admit(_), .. } => {
+                    admissions += 1;
+                    true
+                }
+                node => node.operation == Operation::Join && node.subject != self.me,
+            },
+            Part::Card { of, is_urgent } => {
+                !is_urgent || self.invitees.contains(of) && !self.readers.is_retired(of)
+            }
+            Part::Content(_) | Part::Note(_) => false,
+        };
+        self.is_member(to) && parts.iter().all(is_arrival) && admissions <= CONTEXT_EVENTS_MAX
     }
 
     /// Returns true for a message, an invitation of `to`, or a request to join.
@@ -205,9 +243,7 @@ impl Group {
             Part::Content(slot) => {
                 self.entries.get(slot).is_some_and(|entry| entry.id == entry.target)
             }
-            Part::Control(index) => {
-                self.log.nodes[*index].operation == crate::Operation::Admit(*to)
-            }
+            Part::Control(index) => self.log.nodes[*index].operation == Operation::Admit(*to),
             Part::Note(note) => matches!(note, crate::notes::Note::Request(_)),
             Part::Card { .. } => false,
         }
@@ -349,7 +385,7 @@ impl Peer {
 
     /// Ends the waits that gather several events or receipts into one packet.
     pub(crate) fn stop_gathering(&mut self, now: u64) {
-        self.receipt_at = 0;
+        (self.receipt_at, self.gathers_until) = (0, Some(0));
         if let Some(flight) = &mut self.flight
             && flight.replaceable_at <= now + REPLACE_AFTER
         {

@@ -153,6 +153,17 @@ impl History {
         }
     }
 
+    /// Returns a history in which strangers at relays join by an open link, `gap_ms` apart. It
+    /// lasts beyond the first retries.
+    pub fn crowd(people: usize, gap_ms: u64) -> Self {
+        let mut steps = vec![(0, Act::Change(GroupAction::OpenLink), 0), (0, Act::Wait(MINUTE), 0)];
+        steps.extend((1..people).flat_map(|one| [(one, Act::Ask, 0), (0, Act::Wait(gap_ms), 0)]));
+        steps.push((0, Act::Wait(10 * SECOND), 0));
+        steps.extend((0..people).map(|one| (one, Act::Counts(people, 0), 0)));
+        steps.push((0, Act::Wait(70 * MINUTE), 0));
+        Self { contacts: Vec::new(), steps, ..Self::star(Network::Relays, people, 1) }
+    }
+
     /// Draws a history of four to six people, up to two of them hostile.
     pub fn random(seed: u64) -> Self {
         let mut dice = SimRng::branch(seed, 70);

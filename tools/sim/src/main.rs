@@ -19,8 +19,10 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Instant;
 
 use clap::{ArgGroup, Parser};
+use tortalk_sim::groups::History;
 use tortalk_sim::life::Case;
 use tortalk_sim::scenarios::Scenario;
+use tortalk_sim::time::MINUTE;
 use tortalk_sim::travels::{Tally, Travels};
 use tortalk_sim::{Outcome, Plan, TraceRetention, measured, shrink, swarm};
 
@@ -35,7 +37,7 @@ use life_report::Run;
     group(ArgGroup::new("one").args(["seed", "case"])),
     group(ArgGroup::new("mode")
         .args(["table", "waits", "life", "pairs", "case", "travels", "town", "groups"])
-        .args(["slow_routes", "delivery"]))
+        .args(["slow_routes", "delivery", "joins"]))
 )]
 struct Arguments {
     /// Number of seeds
@@ -75,6 +77,9 @@ struct Arguments {
     /// Sample histories of a group, with partitions, failures, life events and hostile members
     #[arg(long)]
     groups: bool,
+    /// Measure what it costs when this many people come together in a group by its link
+    #[arg(long, value_name = "N")]
+    joins: Option<usize>,
     /// Check what users expect in every cell of the delivery table, or in those whose name contains
     /// this text, such as group/stick
     #[arg(long, value_name = "TEXT", conflicts_with_all = ["shrink", "actions"])]
@@ -163,6 +168,7 @@ fn main() -> ExitCode {
             delivery_report::run(&arguments, text.as_deref().unwrap_or_default())
         }
         _ if arguments.groups => run_groups(&arguments),
+        _ if let Some(people) = arguments.joins => print_join_costs(people, &arguments),
         _ if let Some(plot) = &arguments.town => {
             town_report::run(arguments.seed.unwrap_or(1), plot, arguments.hostile)
         }
@@ -375,7 +381,7 @@ fn run_groups(arguments: &Arguments) -> bool {
     let totals = Mutex::new((0, 0, 0));
     in_parallel(seeds, arguments.jobs, |seed| {
         let keep = if arguments.trace { TraceRetention::Whole } else { TraceRetention::Last };
-        let (outcome, compared) = tortalk_sim::groups::History::random(seed).run(keep);
+        let (outcome, compared) = History::random(seed).run(keep);
         outcome.trace.iter().for_each(|line| println!("{line}"));
         outcome
             .violation
@@ -389,6 +395,21 @@ fn run_groups(arguments: &Arguments) -> bool {
     let (runs, failed, compared) = *lock(&totals);
     println!("{runs} histories, {failed} failed, {compared} copies of messages compared");
     failed == 0
+}
+
+/// Prints the envelopes that a group's joins leave at relays. Returns true if all have joined.
+fn print_join_costs(people: usize, arguments: &Arguments) -> bool {
+    let keep = if arguments.trace { TraceRetention::Whole } else { TraceRetention::Last };
+    [("at once", 0), ("3 minutes apart", 3 * MINUTE)].into_iter().all(|(name, gap_ms)| {
+        let seed = arguments.seed.unwrap_or(1);
+        let (outcome, _) = History { seed, ..History::crowd(people, gap_ms) }.run(keep);
+        outcome.trace.iter().for_each(|line| println!("{line}"));
+        let (count, megabytes) =
+            (outcome.figures.deposits, outcome.figures.deposited_bytes as f64 / 1e6);
+        println!("{people} people, {name}: {count} envelopes, {megabytes:.1} MB");
+        report(&outcome, &format!("--joins {people} --seed {seed}"));
+        outcome.violation.is_none()
+    })
 }
 
 #[cfg(test)]

@@ -105,11 +105,15 @@ pub struct Metrics {
     pub message_bytes: u64,
     /// Total bytes sent on links.
     pub bytes: u64,
+    /// Number of envelopes left at relays.
+    pub deposits: u64,
+    /// Total size of those envelopes.
+    pub deposited_bytes: u64,
 }
 
 impl Metrics {
-    pub(crate) fn of(ledger: &Ledger, bytes: u64) -> Self {
-        let mut figures = Self { bytes, ..Self::default() };
+    pub(crate) fn of(ledger: &Ledger, bytes: u64, (deposits, deposited_bytes): (u64, u64)) -> Self {
+        let mut figures = Self { bytes, deposits, deposited_bytes, ..Self::default() };
         for fate in ledger.messages.values() {
             figures.written += 1;
             figures.copies += fate.copies;

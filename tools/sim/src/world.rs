@@ -127,6 +127,8 @@ pub(crate) struct World {
     shown_keys: BTreeMap<usize, UnixMillis>,
     /// Total bytes sent on links.
     bytes: u64,
+    /// Number and total size of the envelopes left at relays.
+    deposits: (u64, u64),
     happenings: u64,
     commits: u64,
     dir: TempDir,
@@ -193,6 +195,7 @@ impl World {
             routes_dirty: false,
             shown_keys: BTreeMap::new(),
             bytes: 0,
+            deposits: (0, 0),
             happenings: 0,
             commits: 0,
             dir,
@@ -657,7 +660,7 @@ impl World {
             lines: self.trace.lines(),
             last: self.trace.last(),
             trace: self.trace.take_whole(),
-            figures: Metrics::of(&self.ledger, self.bytes),
+            figures: Metrics::of(&self.ledger, self.bytes, self.deposits),
             happenings: self.happenings,
             commits: self.commits,
             ended: self.now,

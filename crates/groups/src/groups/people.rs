@@ -141,7 +141,8 @@ impl Groups {
             };
             if let Some(peer) = group.peers.get_mut(&sender).filter(|_| is_stored) {
                 peer.sent.cards.insert(prefix(person.as_bytes()), seq);
-                if person == sender || seq == u64::MAX {
+                let listed = peer.crossed_status(self.shared.clock).map_or(0, |one| one.card_seq);
+                if person == sender && seq != listed || seq == u64::MAX {
                     group.owe_receipt(&mut self.shared.context(host), &sender);
                 }
             }

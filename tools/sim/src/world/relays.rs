@@ -154,7 +154,9 @@ impl World {
             let name = self.ledger.envelope_name(&envelope.id());
             self.record_trace(format_args!("n{device} r{number} deposit {name}"));
             self.ledger.record_sent(&envelope.id(), envelope.as_bytes().len());
-            self.bytes += envelope.as_bytes().len() as u64;
+            let len = envelope.as_bytes().len() as u64;
+            self.bytes += len;
+            self.deposits = (self.deposits.0 + 1, self.deposits.1 + len);
         }
         let now = self.now;
         let answers = self.relays[number].handle_request(id, action, now.wall());

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use tortalk_api::protocol::FileState;
 use tortalk_api::protocol::{ContentKind, Request, Response, TimelineItem};
-use tortalk_groups::{Event, Group, Item, Packet, Payload, Standing};
+use tortalk_groups::{Event, Group, Item, Operation, Packet, Payload, Standing};
 use tortalk_mesh::LinkAction;
 use tortalk_model::Envelope;
 use tortalk_records::Write;
@@ -46,7 +46,8 @@ impl World {
             };
             let recipient = self.devices[to].identity();
             self.group.packets += 1;
-            self.record_trace(format_args!("n{user} seals {} items to n{to}", packet.items.len()));
+            let (len, items) = (envelope.as_bytes().len(), describe(&packet));
+            self.record_trace(format_args!("n{user} seals {len} bytes to n{to}: {items}"));
             let is_member =
                 self.group.members.get(&user).is_none_or(|all| all.contains(&recipient))
                     || self
@@ -331,6 +332,27 @@ impl World {
         let Body::Group(bytes) = opened.body() else { return None };
         Some((to.index, Packet::parse(bytes).ok()?))
     }
+}
+
+/// Counts the items of a packet by kind, for the trace.
+fn describe(packet: &Packet) -> String {
+    let mut counts = BTreeMap::<_, usize>::new();
+    for item in &packet.items {
+        let kind = match item {
+            Item::Event(bytes) => match Event::parse(bytes).map(|event| event.payload) {
+                Ok(Payload::Control(Operation::Admit(_))) => "admit",
+                Ok(Payload::Control(Operation::Join)) => "join",
+                Ok(Payload::Control(_)) => "control",
+                _ => "content",
+            },
+            Item::Card(_) => "card",
+            Item::Status(_) => "status",
+            Item::JoinRequest(_) => "request",
+            _ => "other",
+        };
+        *counts.entry(kind).or_default() += 1;
+    }
+    Vec::from_iter(counts.iter().map(|(kind, count)| format!("{count} {kind}"))).join(", ")
 }
 
 /// Returns true if one member offers the file that another is still fetching.

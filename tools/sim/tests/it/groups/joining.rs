@@ -178,3 +178,52 @@ fn a_link_brings_back_a_group_that_a_backup_lacks() {
         );
     }
 }
+
+#[test]
+fn thirty_people_join_with_few_envelopes() {
+    for (gap, envelopes, bytes) in [(0, 1100, 7_500_000), (3 * MINUTE, 1450, 8_000_000)] {
+        let (outcome, _) = History::crowd(30, gap).run(TraceRetention::Last);
+        assert_eq!(outcome.violation, None);
+        let cost = (outcome.figures.deposits, outcome.figures.deposited_bytes);
+        assert!(cost.0 <= envelopes && cost.1 <= bytes, "{cost:?} with {gap} ms between joins");
+    }
+}
+
+#[test]
+fn newcomers_and_members_meet_although_the_inviter_vanishes() {
+    for (newcomers, delay) in [(1, 200), (3, 200), (3, 2 * SECOND), (10, 500)] {
+        let people = 3 + newcomers;
+        let mut steps = vec![(0, Change(OpenLink), 0), SETTLE];
+        steps.extend((3..people).map(|one| (one, Ask, 0)));
+        steps.extend([(0, Wait(delay), 0), off(0, HOUR), (0, Wait(10 * SECOND), 0)]);
+        steps.extend((1..people).map(|one| (one, Write, 0)));
+        steps.push((0, Wait(10 * SECOND), 0));
+        steps.extend((1..people).map(|one| (one, Counts(people, people - 1), 0)));
+        steps.push((0, Wait(HOUR), 0));
+        play(
+            History { contacts: vec![(0, 1), (0, 2)], ..History::star(Relays, people, 3) },
+            &steps,
+        );
+    }
+}
+
+#[test]
+fn members_hear_of_a_newcomer_who_vanishes_after_asking() {
+    play(
+        with_stranger(Relays),
+        &[
+            (0, Change(Link), 0),
+            (2, Ask, 0),
+            SETTLE,
+            off(2, 10 * MINUTE),
+            (0, Wait(SECOND), 0),
+            (0, Change(Approve), 2),
+            (0, Wait(5 * SECOND), 0),
+            (1, Write, 0),
+            SETTLE,
+            (1, Delivered(1, 2), 0),
+            (0, Wait(10 * MINUTE), 0),
+            (2, Counts(3, 1), 0),
+        ],
+    );
+}
