@@ -30,6 +30,12 @@ pub enum Act {
     Change(GroupAction),
     /// Renames the group.
     Rename,
+    /// Changes its description.
+    Describe,
+    /// Pins the other person's last text, or unpins it.
+    Pin(bool),
+    /// Carries the group on in a new one.
+    Continue,
     /// Changes the picture.
     Picture,
     /// Sets whether only admins may write.
@@ -187,22 +193,42 @@ impl History {
             (0, Act::Wait(MINUTE), 0),
         ]);
         let hostile = Vec::from_iter((0..dice.index(3)).map(|_| dice.index(people)));
-        for _ in 0..dice.between(20..=50) {
-            let (mut actor, mut other, act) =
+        if dice.chance(300) {
+            history.steps.push((0, Act::Change(GroupAction::ShareHistory), 0));
+        }
+        for remaining in (0..dice.between(20..=50)).rev() {
+            let (mut actor, mut other, mut act) =
                 (dice.index(people), dice.index(people), random_act(&mut dice));
+            // Little can follow it, so it comes late.
+            if remaining < 8 && dice.chance(25) {
+                (actor, act) = (0, Act::Change(GroupAction::Close));
+            }
             match act {
                 Act::Forge if hostile.is_empty() => continue,
                 Act::Forge => actor = *dice.pick(&hostile),
-                Act::Move | Act::Block if network == Network::Relays => continue,
-                Act::Move | Act::Ask => other %= 3,
-                Act::Change(GroupAction::Add | GroupAction::Remove | GroupAction::RevokeLink) => {
-                    actor %= 3
-                }
-                Act::Change(GroupAction::Promote | GroupAction::Demote | GroupAction::Handover)
-                    if dice.chance(700) =>
+                Act::Move | Act::Block | Act::Change(GroupAction::Block)
+                    if network == Network::Relays =>
                 {
-                    actor = 0
+                    continue;
                 }
+                Act::Move | Act::Ask => other %= 3,
+                Act::Change(
+                    GroupAction::Add
+                    | GroupAction::Remove
+                    | GroupAction::RevokeLink
+                    | GroupAction::Purge
+                    | GroupAction::ShareHistory
+                    | GroupAction::StopSharingHistory,
+                )
+                | Act::Describe
+                | Act::Pin(_)
+                | Act::Continue => actor %= 3,
+                Act::Change(
+                    GroupAction::Promote
+                    | GroupAction::Demote
+                    | GroupAction::Handover
+                    | GroupAction::HandOverAndLeave,
+                ) if dice.chance(700) => actor = 0,
                 _ => {}
             }
             if matches!(act, Act::Ask) {
@@ -228,6 +254,7 @@ impl History {
                     ])),
                     actor,
                 )),
+                Act::NewKey => Some((actor, *dice.pick(&[Act::Edit, Act::Delete]), actor)),
                 Act::Attach(_) => Some((other, Act::Fetch, actor)),
                 _ => None,
             });
@@ -274,7 +301,7 @@ fn random_act(dice: &mut SimRng) -> Act {
         CrashPoint::Idle,
     ]);
     let offset = *dice.pick(&[-40 * 24, -3, 5, 400 * 24]) * HOUR as i64;
-    match dice.below(24) {
+    match dice.below(28) {
         0..5 => Act::Write,
         5..9 => Act::Change(*dice.pick(&[
             Accept, Accept, Add, Add, Add, Add, Remove, Remove, Promote, Demote, Handover, Leave,
@@ -318,6 +345,18 @@ fn random_act(dice: &mut SimRng) -> Act {
             Act::Attach(2),
             Act::Change(GroupAction::RevokeLink),
             Act::Change(GroupAction::Withdraw),
+        ]),
+        22..24 => *dice.pick(&[Act::Describe, Act::Pin(true), Act::Pin(true), Act::Pin(false)]),
+        24..26 => *dice.pick(&[
+            Act::Change(GroupAction::ShareHistory),
+            Act::Change(GroupAction::StopSharingHistory),
+            Act::Change(GroupAction::Purge),
+            Act::Change(GroupAction::Purge),
+            Act::Change(GroupAction::HandOverAndLeave),
+            Act::Change(GroupAction::Message),
+            Act::Change(GroupAction::Message),
+            Act::Change(GroupAction::Block),
+            Act::Continue,
         ]),
         _ => *dice.pick(&[
             Act::BackUp,

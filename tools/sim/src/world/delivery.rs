@@ -1,11 +1,13 @@
 //! Runs a cell of the delivery table.
 //!
-//! `stories` decides what the users do, and `meetings` who can reach whom. `record` notes both, and
-//! works out what must have arrived where. `screens` compares that with what the users see, and
-//! `advice` follows the remedies of a chat. None of them reads the state of the protocol.
+//! `stories` and `organising` decide what the users do, and `meetings` who can reach whom. `record`
+//! notes both, and works out what must have arrived where. `screens` compares that with what the
+//! users see, and `advice` follows the remedies of a chat. None of them reads the state of the
+//! protocol.
 
 mod advice;
 mod meetings;
+mod organising;
 mod record;
 mod screens;
 mod stories;
@@ -179,6 +181,10 @@ impl Trial {
 
     fn trace(&mut self, line: core::fmt::Arguments<'_>) {
         self.world.record_trace(format_args!("--- {line}"));
+    }
+
+    fn selector(&self) -> String {
+        self.group.clone().unwrap_or_default()
     }
 
     const fn carrier(&self) -> usize {

@@ -3,6 +3,7 @@
 mod checks;
 mod files;
 mod hostile;
+mod organising;
 pub(crate) mod stage;
 mod storage;
 
@@ -42,6 +43,9 @@ pub(super) struct Model {
     /// The keys that a hostile member has admitted, with any date.
     backdated: BTreeSet<IdentityKey>,
     has_wrong_clock: bool,
+    /// The users whose nodes had history on before their current batch.
+    sharing: BTreeSet<usize>,
+    promises: organising::Promises,
     /// Every state of every log, as its heads.
     pasts: Vec<Vec<SignedHash>>,
     envelopes: BTreeSet<EnvelopeId>,
@@ -60,6 +64,11 @@ struct Text {
     /// Those of the readers who were also readers of every action on it.
     followers: BTreeSet<IdentityKey>,
     erased_by: BTreeSet<usize>,
+    /// The users who had it when the group was closed.
+    kept_by: BTreeSet<usize>,
+    /// True if newcomers may get it, and true if nobody has switched history off since.
+    is_shared: bool,
+    is_owed_to_all: bool,
     is_timed: bool,
     is_deleted: bool,
 }
@@ -117,6 +126,7 @@ impl World {
     }
 
     fn act_in_group(&mut self, device: usize, act: Act, other: usize) -> Result<(), Violation> {
+        self.note_disturbance(device, act, other);
         match act {
             Act::Wait(ms) => self.run_until(self.now + ms),
             Act::Agree => self.check_group(),
@@ -142,12 +152,15 @@ impl World {
                 self.group.has_wrong_clock = true;
                 self.incident(Incident::Clock { device, offset_ms })
             }
-            Act::Block => {
+            Act::Block | Act::Change(GroupAction::Block) => {
                 // Edits are hidden like the member's new messages.
                 let (user, author) =
                     (self.devices[device].identity(), self.devices[other].identity());
                 for text in self.group.texts.values_mut().filter(|text| text.author == author) {
                     text.followers.remove(&user);
+                }
+                if matches!(act, Act::Change(_)) {
+                    return self.request_in_group(device, act, other);
                 }
                 self.incident(Incident::Block { who: device, whom: other, blocked: true })
             }
@@ -210,10 +223,18 @@ impl World {
                 | GroupAction::Link
                 | GroupAction::OpenLink
                 | GroupAction::RevokeLink
-                | GroupAction::Withdraw),
+                | GroupAction::Withdraw
+                | GroupAction::Close
+                | GroupAction::ShareHistory
+                | GroupAction::StopSharingHistory),
             ) => Request::GroupChange { group, action, who: None },
             Act::Change(action) => Request::GroupChange { group, action, who: Some(who) },
             Act::Rename => Request::GroupSet { group, name: Some(text), announcements: None },
+            Act::Describe => {
+                Request::GroupDescribe { group, description: text.repeat(self.net.index(30)) }
+            }
+            Act::Pin(pinned) => Request::GroupPin { message_id: id, pinned },
+            Act::Continue => Request::GroupContinue { group },
             Act::Picture => Request::SetAvatar { group: Some(group), data: self.random_picture() },
             Act::Announce(on) => Request::GroupSet { group, name: None, announcements: Some(on) },
             Act::Timer(seconds) => Request::SetTimer { who: group, seconds },
@@ -274,19 +295,25 @@ impl World {
                 _ => {}
             }
         }
+        self.record_organising((user, act, other), &state, response.as_ref())?;
         if response.is_none() {
             self.group.restored.insert(user);
         }
         if let Some(Response::Queued(queued)) = response {
+            let (author, is_shared) =
+                (self.devices[user].identity(), state.shares_history && state.timer_s == 0);
             let text = Text {
-                author: self.devices[user].identity(),
+                author,
                 readers: state.admitted.clone(),
                 invited: self.group.admitted.values().flatten().copied().collect(),
                 barred: BTreeSet::new(),
                 followers: state.admitted,
                 erased_by: BTreeSet::new(),
+                kept_by: BTreeSet::new(),
+                is_shared,
+                is_owed_to_all: is_shared,
                 is_timed: state.timer_s > 0,
-                is_deleted: false,
+                is_deleted: self.group.promises.unaware.contains(&author),
             };
             self.record_trace(format_args!("step: n{user} wrote {:.8}", queued.message_id));
             self.group.last_texts.insert(user, queued.message_id.clone());

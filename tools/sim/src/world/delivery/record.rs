@@ -4,6 +4,7 @@
 //! sender needs the reader's current key and address, content waits until the sender has heard that
 //! the reader has accepted, and a reader who has lost a message has to ask for it.
 
+use core::mem::discriminant;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::OWNER;
@@ -30,6 +31,26 @@ pub(super) enum Kind {
     Message(String),
     Edit(String),
     Deletion(String),
+    /// An earlier message that the inviter gives to a newcomer.
+    History(String),
+    Change(Change),
+    /// A contact request to a fellow member.
+    PrivateRequest,
+}
+
+/// An organiser's change to a group.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) enum Change {
+    Description(String),
+    /// A message, and whether it is pinned.
+    Pin(String, bool),
+    History(bool),
+    Purge(usize),
+    Admin(usize),
+    /// The owner has handed over to this user, and left.
+    Owner(usize),
+    Closed,
+    Continued,
 }
 
 #[derive(Clone)]
@@ -40,6 +61,10 @@ pub(super) struct Item {
     pub(super) readers: Users,
     /// The users whom it must not reach.
     pub(super) outsiders: Users,
+    /// True if its author saw that newcomers get the history.
+    pub(super) is_shared: bool,
+    /// The newcomers who get it for that reason. Its author does not count them.
+    pub(super) late_readers: Users,
     /// The users who have it, or could have it.
     pub(super) holders: Users,
     /// The users who have ever seen it.
@@ -120,6 +145,8 @@ impl Record {
             author,
             readers: readers.into_iter().filter(|reader| *reader != author).collect(),
             outsiders: Users::new(),
+            is_shared: false,
+            late_readers: Users::new(),
             holders: Users::from([author]),
             witnesses: Users::new(),
             cause: None,
@@ -133,6 +160,25 @@ impl Record {
         let id = self.add(Kind::Answer, author, self.members.clone());
         self.item_mut(id).cause = Some(cause);
         id
+    }
+
+    /// Adds a change, which replaces an earlier one of its kind.
+    pub(super) fn add_change(&mut self, author: usize, change: Change) {
+        for item in &mut self.items {
+            if matches!(&item.kind, Kind::Change(old) if discriminant(old) == discriminant(&change))
+            {
+                item.readers.clear();
+            }
+        }
+        self.add(Kind::Change(change), author, self.members.clone());
+    }
+
+    /// Returns the changes that are in force, oldest first.
+    pub(super) fn changes(&self) -> impl Iterator<Item = &Change> {
+        self.items.iter().filter_map(|item| match &item.kind {
+            Kind::Change(change) if !item.readers.is_empty() => Some(change),
+            _ => None,
+        })
     }
 
     pub(super) fn item(&self, id: ItemId) -> &Item {
@@ -306,6 +352,10 @@ impl Record {
             Kind::Answer | Kind::ContactRequest | Kind::JoinRequest => has_address,
             // A stranger cannot invite anybody.
             Kind::Invitation(invitees) if invitees.contains(&to) => has_address && from == OWNER,
+            // Other members have no part in these.
+            Kind::History(_) | Kind::PrivateRequest | Kind::Change(Change::Continued) => {
+                has_address && is_accepted && from == item.author
+            }
             _ => has_address && is_accepted,
         };
         is_ready

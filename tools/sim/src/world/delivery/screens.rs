@@ -3,10 +3,11 @@
 use std::collections::BTreeMap;
 
 use tortalk_api::protocol::{
-    ChatStanding, Delivery, DeliveryIcon, GroupRole, Notice, Request, Response, TimelineItem,
+    ChatStanding, Delivery, DeliveryIcon, GroupLine, GroupRole, Notice, Request, Response,
+    TimelineItem,
 };
 
-use super::record::{Item, ItemId, Kind, Users};
+use super::record::{Change, Item, ItemId, Kind, Users};
 use super::{Step, Stop, Trial};
 use crate::Invariant;
 use crate::actions::unedited;
@@ -27,6 +28,14 @@ pub(super) struct Screen {
     pub(super) applicants: Users,
     /// The messages, by their original text.
     pub(super) messages: BTreeMap<String, TimelineItem>,
+    /// The group, and the one that carries it on.
+    pub(super) line: Option<Box<GroupLine>>,
+    pub(super) successor: Option<Box<GroupLine>>,
+    /// The pinned messages, by their original text.
+    pub(super) pins: Vec<String>,
+    /// Beside a group: the user's contacts, and those who ask to be one.
+    pub(super) contacts: BTreeMap<usize, GroupRole>,
+    requests: Users,
     /// The device's commits at that time. Without a new one, nothing here has changed.
     commits: u64,
 }
@@ -59,10 +68,18 @@ impl Trial {
         }
         screen.commits = self.world.devices[user].commits;
         self.screens[user] = screen;
+        self.check_pins(user);
         for id in self.record.ids() {
             // A message that is absent does not show when its deletion has arrived.
             let is_evident = match &self.record.item(id).kind {
-                Kind::Deletion(_) | Kind::Removal(_) => !self.is_timed,
+                Kind::Deletion(_)
+                | Kind::Removal(_)
+                | Kind::Change(Change::Purge(_) | Change::History(false) | Change::Pin(_, false)) => {
+                    !self.is_timed
+                }
+                Kind::Change(Change::Pin(text, _)) => {
+                    !self.is_timed || self.screens[user].pins.contains(text)
+                }
                 kind => kind.is_visible(),
             };
             if is_evident && self.shows(user, id) {
@@ -118,6 +135,23 @@ impl Trial {
         );
         screen.applicants.extend(line.requests.iter().filter_map(|one| user_of(&one.identity)));
         (screen.chat, screen.can_write) = (self.group.clone(), line.can_write);
+        if let Some(group) = line.continued_in.as_ref().map(|id| format!("group:{id}"))
+            && let Response::Group(successor) = self.command(user, Request::Group { group })?
+        {
+            screen.successor = Some(successor);
+        }
+        screen.line = Some(line);
+        if self.record.changes().any(|change| matches!(change, Change::Pin(..)))
+            && let Response::ChatView(view) =
+                self.command(user, Request::ChatView { who: self.selector() })?
+        {
+            let texts = view.pins.iter().map(|pin| pin.item.message.text.as_deref());
+            screen.pins.extend(texts.map(|text| unedited(text.unwrap_or_default()).to_owned()));
+        }
+        if self.record.find(&Kind::PrivateRequest).is_some() {
+            let private = self.read_contact(user)?;
+            (screen.contacts, screen.requests) = (private.roles, private.applicants);
+        }
         Ok(screen)
     }
 
@@ -155,9 +189,11 @@ impl Trial {
             Kind::Invitation(invitees) => invitees.iter().all(is_listed),
             Kind::Acceptance => is_listed(author) && screen.roles[author] != GroupRole::Invited,
             Kind::Removal(removed) => !is_listed(removed),
-            Kind::Message(text) => screen.messages.contains_key(text),
+            Kind::Message(text) | Kind::History(text) => screen.messages.contains_key(text),
             Kind::Edit(text) => screen.messages.get(text).is_some_and(|item| item.edited),
             Kind::Deletion(text) => !screen.messages.contains_key(text),
+            Kind::Change(change) => self.shows_change(user, change),
+            Kind::PrivateRequest => screen.requests.contains(author),
         }
     }
 
@@ -167,7 +203,8 @@ impl Trial {
         for (id, user) in self.record.ids().flat_map(|id| present.iter().map(move |u| (id, *u))) {
             let Item { author, readers, holders, witnesses, kind, .. } = self.record.item(id);
             // A later event may have changed the list of members again.
-            let is_past = !kind.is_content() && witnesses.contains(&user);
+            let is_past =
+                !kind.is_content() && !matches!(kind, Kind::Change(_)) && witnesses.contains(&user);
             if *author == user {
                 self.check_count(id);
             } else if readers.contains(&user)
@@ -184,14 +221,15 @@ impl Trial {
 
     fn check_count(&mut self, id: ItemId) {
         let Some(Delivery { confirmed, recipients, .. }) = self.delivery_of(id) else { return };
-        let Item { author, readers, outsiders, witnesses, .. } = self.record.item(id);
+        let Item { author, readers, outsiders, late_readers, witnesses, .. } = self.record.item(id);
         // It may be on the device of one who hides it, or who has been removed since.
-        let others = self.users().filter(|user| user != author);
+        let others = self.users().filter(|user| user != author && !late_readers.contains(user));
         let have = others.filter(|user| witnesses.contains(user) || self.is_hiding(*user, *author));
         // Those who will refuse it still count.
         let readers = self.refused.get(&id).unwrap_or(readers);
         let known = readers.iter().filter(|reader| self.record.knows_invitation(*author, **reader));
-        let (have, least, most) = (have.count(), known.count(), self.people - 1 - outsiders.len());
+        let (have, least) = (have.count(), known.count());
+        let most = self.people - 1 - outsiders.len() - late_readers.len();
         if confirmed as usize > have || !(least..=most.max(1)).contains(&(recipients as usize)) {
             let seen = format!(
                 "{} is said to be on {confirmed} of {recipients} devices, but is on {have} of {}",

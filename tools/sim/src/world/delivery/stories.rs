@@ -43,9 +43,18 @@ impl Trial {
         self.plan_messages();
         self.intents[self.actor].push(*self.dice.pick(&[Intent::Edit, Intent::Delete]));
         self.intents[self.dice.index(people)].push(Intent::Edit);
+        if cell.chat == Chat::Group {
+            let changes = [Intent::Describe, Intent::Pin, Intent::Pin, Intent::ShareHistory];
+            self.intents[OWNER].push(*self.dice.pick(&changes[..if is_first { 3 } else { 4 }]));
+        }
         self.deliver_all()?;
         self.check_confirmations()?;
-        if cell.situation == Situation::Established { self.lose_route() } else { Ok(()) }
+        self.check_history()?;
+        match (cell.situation, cell.chat) {
+            (Situation::Established, _) => self.lose_route(),
+            (_, Chat::Group) => self.end_group_story(),
+            _ => Ok(()),
+        }
     }
 
     /// Makes the first `contacts` users contacts of the owner, and everybody one of a friend.
@@ -97,6 +106,9 @@ impl Trial {
             Chat::Private => self.record.members.extend(self.users()),
             Chat::Group => self.create_group(self.people)?,
         }
+        if (self.cell.chat, self.cell.situation) == (Chat::Group, Situation::KeyChange) {
+            self.intents[self.actor].push(Intent::Write);
+        }
         self.deliver_all()?;
         self.variation = variation;
         Ok(())
@@ -131,12 +143,12 @@ impl Trial {
     }
 
     /// Runs until everything has arrived, with the chat's advice where the route is not enough.
-    fn deliver_all(&mut self) -> Step {
+    pub(super) fn deliver_all(&mut self) -> Step {
         if self.settle()? { Ok(()) } else { self.follow_advice() }
     }
 
     /// Ends the programs that the users have started only for a command.
-    fn end_commands(&mut self) -> Step {
+    pub(super) fn end_commands(&mut self) -> Step {
         if self.variation.is_apart || self.variation.is_brief {
             let ms = self.dice.between(0..=SECOND);
             self.wait(ms)?;
@@ -163,12 +175,19 @@ impl Trial {
     fn found_group(&mut self, joins_by_link: bool) -> Step {
         let last = self.people - 1;
         self.create_group(last)?;
+        let shares_history = self.dice.chance(600);
+        if shares_history {
+            self.share_history(true)?;
+        }
         self.end_commands()?;
         self.plan_messages();
         for _ in 0..self.dice.below(3) {
             self.hold_round(|_| false)?;
         }
         self.begin_round()?;
+        if shares_history && self.dice.chance(250) {
+            self.share_history(false)?;
+        }
         if joins_by_link {
             self.join_by_link(last)?;
         } else {
@@ -192,7 +211,7 @@ impl Trial {
 
     fn make_link(&mut self) -> Step<String> {
         self.change_group(OWNER, GroupAction::Link, None)?;
-        let group = self.group.clone().unwrap_or_default();
+        let group = self.selector();
         match self.command(OWNER, Request::Group { group })? {
             Response::Group(ref line) if let Some(link) = &line.link => Ok(link.address.clone()),
             _ => Err(self.failure(OWNER, Invariant::Complete, "no link is shown".to_owned())),
@@ -253,12 +272,9 @@ impl Trial {
         self.begin_talking()?;
         self.trace(format_args!("n{OWNER} removes n{removed}"));
         self.change_group(OWNER, GroupAction::Remove, Some(removed))?;
-        self.intents[removed].clear();
-        for item in self.record.items_mut() {
-            item.readers.retain(|reader| *reader != removed && item.author != removed);
-        }
-        self.record.add(Kind::Removal(removed), OWNER, self.record.members.clone());
-        self.record.members.remove(&removed);
+        let readers = self.record.members.clone();
+        self.record_departure(removed);
+        self.record.add(Kind::Removal(removed), OWNER, readers);
         self.actor = OWNER;
         self.end_commands()
     }
@@ -273,7 +289,11 @@ impl Trial {
         self.trace(format_args!("n{user} {} n{other}", if removes { "removes" } else { "blocks" }));
         let (remove, block) =
             (Request::Remove { who: who.clone() }, Request::Block { who: who.clone() });
-        self.command(user, if removes { remove } else { block })?;
+        if self.cell.chat == Chat::Group && self.dice.chance(500) {
+            self.change_group(user, GroupAction::Block, Some(other))?;
+        } else {
+            self.command(user, if removes { remove } else { block })?;
+        }
         if removes {
             // The chat is no longer listed, and its unconfirmed messages show as stopped.
             let content = self.record.items_mut().filter(|item| item.kind.is_content());

@@ -12,7 +12,7 @@ use super::record::{Kind, Users};
 use super::{OWNER, Step, Trial};
 use crate::Invariant;
 use crate::actions::EDIT_MARK;
-use crate::delivery::Chat;
+use crate::delivery::{Chat, Situation};
 use crate::device::PendingCommand;
 use crate::time::SECOND;
 
@@ -26,6 +26,10 @@ pub(super) enum Intent {
     Edit,
     /// Delete their first message for everyone.
     Delete,
+    React,
+    Describe,
+    Pin,
+    ShareHistory,
 }
 
 impl Trial {
@@ -95,7 +99,8 @@ impl Trial {
                 item.readers.extend(&invitees);
             }
         }
-        self.record.add(Kind::Invitation(invitees), OWNER, self.record.members.clone());
+        self.record.add(Kind::Invitation(invitees.clone()), OWNER, self.record.members.clone());
+        self.record_history(&invitees);
     }
 
     pub(super) fn change_group(
@@ -104,7 +109,7 @@ impl Trial {
         action: GroupAction,
         other: Option<usize>,
     ) -> Step {
-        let group = self.group.clone().unwrap_or_default();
+        let group = self.selector();
         let who = other.map(|other| self.world.identity_text(other));
         self.command(user, Request::GroupChange { group, action, who }).map(drop)
     }
@@ -114,11 +119,17 @@ impl Trial {
             Intent::Write | Intent::Attach => self.write(user, intent),
             Intent::Edit => self.change_message(user, MessageAction::Edit),
             Intent::Delete => self.change_message(user, MessageAction::DeleteForEveryone),
+            Intent::React => self.react(user),
+            Intent::Describe => self.describe(),
+            Intent::Pin => self.pin(),
+            Intent::ShareHistory => self.share_history(true),
         }
     }
 
     fn write(&mut self, user: usize, intent: Intent) -> Step {
         let text = format!("t{:02}", self.record.ids().count());
+        self.look(user)?;
+        let is_shared = self.screens[user].line.as_ref().is_some_and(|line| line.shares_history);
         let to = self.screens[user].chat.clone().unwrap_or_default();
         self.trace(format_args!("n{user} writes {text} ({intent:?})"));
         if intent == Intent::Attach {
@@ -146,7 +157,7 @@ impl Trial {
         let id = self.record.add(Kind::Message(text), user, readers);
         let cause = cause.and_then(|acceptance| self.record.item(acceptance).cause);
         let item = self.record.item_mut(id);
-        (item.outsiders, item.cause) = (outsiders, cause);
+        (item.outsiders, item.is_shared, item.cause) = (outsiders, is_shared, cause);
         Ok(())
     }
 
@@ -182,6 +193,17 @@ impl Trial {
     /// Edits or deletes the user's first message that offers it.
     fn change_message(&mut self, user: usize, action: MessageAction) -> Step {
         let now = self.world.devices[user].now(self.world.now).wall.0;
+        // A member who changes their key has written the first message, with the old one.
+        let is_heir = (self.cell.chat, self.cell.situation, user)
+            == (Chat::Group, Situation::KeyChange, self.actor);
+        if let Some((text, item)) = self.screens[user].messages.first_key_value()
+            && is_heir
+            && item.is_mine()
+            && !item.view().permits(action, now)
+        {
+            let seen = format!("{text} does not offer {action:?} after the key change");
+            self.note_failure(user, Invariant::Complete, seen);
+        }
         let mut messages = self.screens[user].messages.iter();
         let Some((text, item)) = messages.find(|(_, item)| {
             item.is_mine()
@@ -199,7 +221,9 @@ impl Trial {
             Kind::Edit(text)
         } else {
             self.command(user, Request::DeleteForEveryone { id })?;
-            self.record.item_mut(target).readers.clear();
+            for id in self.record.find(&Kind::History(text.clone())).into_iter().chain([target]) {
+                self.record.item_mut(id).readers.clear();
+            }
             Kind::Deletion(text)
         };
         self.trace(format_args!("n{user} makes the {kind:?}"));

@@ -11,12 +11,13 @@ use tortalk_records::Write;
 use tortalk_seal::Body;
 use tortalk_wire::Frame;
 
+use super::organising::{Details, is_readable};
 use crate::device::Round;
 use crate::violation::{CheckFailure, CheckResult};
 use crate::world::World;
 use crate::{Invariant, Violation};
 
-type Items = BTreeMap<String, TimelineItem>;
+pub(super) type Items = BTreeMap<String, TimelineItem>;
 
 impl World {
     /// Opens each new packet with its recipient's key, and checks that they may read its content.
@@ -48,6 +49,11 @@ impl World {
             self.group.packets += 1;
             let (len, items) = (envelope.as_bytes().len(), describe(&packet));
             self.record_trace(format_args!("n{user} seals {len} bytes to n{to}: {items}"));
+            if Some(packet.group) != self.group.id {
+                continue;
+            }
+            let shares_history = self.group.sharing.contains(&user)
+                || self.group_at(user).is_none_or(|group| group.state().shares_history);
             let is_member =
                 self.group.members.get(&user).is_none_or(|all| all.contains(&recipient))
                     || self
@@ -66,6 +72,7 @@ impl World {
                     _ if !is_member && !matches!(event.payload, Payload::Control(_)) => {
                         "is no member"
                     }
+                    Some(text) if text.is_shared && shares_history => continue,
                     Some(text) if !self.may_read(to, text) => "was not invited when it was written",
                     _ => continue,
                 };
@@ -93,7 +100,19 @@ impl World {
         let (members, heads) = (group.state().members.clone(), group.log().heads());
         let admitted = group.state().admitted.iter().filter_map(|one| self.people.get(one));
         let admitted = admitted.copied().collect();
+        let (is_out, shares_history) = (
+            !group.state().admitted.contains(&self.devices[user].identity()),
+            group.state().shares_history,
+        );
         self.group.admitted.insert(user, admitted);
+        if shares_history {
+            self.group.sharing.insert(user);
+        } else {
+            self.group.sharing.remove(&user);
+        }
+        if is_out {
+            self.group.promises.unaware.remove(&self.devices[user].identity());
+        }
         if self.group.members.insert(user, members.clone()).as_ref() != Some(&members) {
             let numbers =
                 BTreeSet::from_iter(members.iter().filter_map(|one| self.people.get(one)).copied());
@@ -108,15 +127,19 @@ impl World {
         let screens = (0..self.devices.len())
             .map(|user| self.items_at(user))
             .collect::<Result<Vec<_>, _>>()?;
+        let details = (0..screens.len())
+            .map(|user| self.details_at(user, &screens[user]))
+            .collect::<Result<Vec<_>, _>>()?;
+        let screen = |user: usize| (user, &screens[user], details[user].as_ref());
         let honest = || (0..screens.len()).filter(|user| !self.group.hostile.contains(user));
         let mut compared = 0;
         for (a, b) in honest().flat_map(|a| honest().map(move |b| (a, b))) {
-            compared += self.compare((a, &screens[a]), (b, &screens[b])).map_err(|seen| {
+            compared += self.compare(screen(a), screen(b)).map_err(|seen| {
                 self.violation(b, Invariant::Agreement, format!("{seen}, unlike n{a}"))
             })?;
         }
         self.group.compared = compared;
-        Ok(())
+        self.check_requests()
     }
 
     pub(super) fn check_counts(
@@ -216,8 +239,8 @@ impl World {
     /// Checks `b` against `a`, if `a` takes both for members. Returns the messages compared.
     fn compare(
         &self,
-        (a, ours): (usize, &Items),
-        (b, theirs): (usize, &Items),
+        (a, ours, our_details): (usize, &Items, Option<&Details>),
+        (b, theirs, their_details): (usize, &Items, Option<&Details>),
     ) -> Result<u64, String> {
         let person = self.devices[b].identity();
         let Some(group) = self.group_at(a).filter(|group| {
@@ -266,22 +289,36 @@ impl World {
             }
             _ => {}
         }
+        if let Some((one, other)) = our_details.zip(their_details) {
+            one.compare(ours, other, theirs)?;
+        }
+        self.check_effects(a, (b, theirs))?;
+        // A wrong clock can make a text seem older than 30 days.
+        let has_history = group.state().shares_history && !self.group.has_wrong_clock;
         let mut compared = 0;
         for (id, text) in self.group.texts.iter().filter(|(_, text)| !text.is_timed) {
             let (original, copy, is_restored) =
                 (ours.get(id), theirs.get(id), self.group.restored.contains(&b));
             let is_current = self.devices.iter().any(|one| one.identity() == text.author);
-            let is_owed = text.readers.contains(&person)
+            let is_owed = (text.readers.contains(&person) || text.is_owed_to_all && has_history)
                 && is_current
                 && !text.is_deleted
                 && !group.state().is_announcement_only;
-            let is_text =
-                |item: &TimelineItem| matches!(item.kind, ContentKind::Text | ContentKind::File);
+            let counted = original.and_then(|item| item.view().delivery.clone());
+            let readers = (0..self.devices.len())
+                .filter(|one| *one != a && self.may_read(*one, text))
+                .count();
             let is_author = text.author == self.devices[a].identity();
             let fault = match (original, copy) {
                 (_, Some(_)) if text.erased_by.contains(&b) && !is_restored => "has come back",
                 _ if text.erased_by.contains(&b) => continue,
                 (Some(_), None) if is_owed => "is missing",
+                (_, None) if text.kept_by.contains(&b) && !text.is_deleted && !is_restored => {
+                    "has ended with the group"
+                }
+                _ if counted.is_some_and(|one| one.recipients as usize > readers.max(1)) => {
+                    "counts a later reader"
+                }
                 (Some(one), Some(other))
                     if is_owed
                         && is_withheld(one, other)
@@ -293,7 +330,7 @@ impl World {
                 (None, None) if is_owed && text.author == person && !is_restored => "is lost",
                 (Some(one), Some(other))
                     if is_current
-                        && is_text(other)
+                        && is_readable(other)
                         && one
                             .view()
                             .placeholder
@@ -304,8 +341,8 @@ impl World {
                 }
                 (Some(one), Some(other))
                     if is_owed
-                        && is_text(one)
-                        && is_text(other)
+                        && is_readable(one)
+                        && is_readable(other)
                         && [a, b].iter().all(|user| {
                             text.followers.contains(&self.devices[*user].identity())
                         })
