@@ -464,8 +464,10 @@ impl Chat<'_, '_> {
                 self.catch_up().await?;
                 self.refresh_view().await?;
             }
-            NodeEvent::GroupItem { change: MessageChange::Added, item }
-                if item.message.identity != me =>
+            NodeEvent::GroupItem { change, item }
+                if item.message.identity != me
+                    && (change == MessageChange::Added
+                        || change == MessageChange::Edited && item.mentions_me) =>
             {
                 if item.view().notifies {
                     self.sink.notice(&format!(

@@ -54,7 +54,10 @@ export function Messages({ contact, timeline, around, target }: Props): JSX.Elem
     if (top < PRELOAD_PX) timeline.extend("older");
     if (view.scrollHeight - bottom < PRELOAD_PX) timeline.extend("newer");
     const seen = document.hidden ? [] : bubbles().filter(({ offsetTop }) => offsetTop < bottom);
-    for (const id of seen.flatMap(({ dataset }) => dataset.unread?.split(" ") ?? [])) {
+    const unread = new Set(seen.flatMap(({ dataset }) => dataset.unread?.split(" ") ?? []));
+    // An edit that mentions the user makes a message unread again.
+    for (const id of reported.current) if (!unread.has(id)) reported.current.delete(id);
+    for (const id of unread) {
       if (reported.current.has(id)) continue;
       reported.current.add(id);
       call("mark_read", { message_id: id }).catch(() => reported.current.delete(id));

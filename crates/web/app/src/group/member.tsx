@@ -15,9 +15,10 @@ export function showMember(group: string, person: Person): void {
   openSheet(person.name, <MemberSheet group={group} known={person} />);
 }
 
-/** An author who has left the group has no offers. */
+/** An author who has left is found too, so that a spammer cannot escape by leaving. */
 function MemberSheet({ group, known }: { group: string; known: Person }): JSX.Element {
-  const member = groups.value.get(group)?.members.find(({ identity }) => identity === known.identity);
+  const line = groups.value.get(group);
+  const member = [...(line?.members ?? []), ...(line?.former ?? [])].find(({ identity }) => identity === known.identity);
   const person = member ?? known;
   const [who, warning, offers] = [person.identity, person.face?.warning, member?.offers ?? []];
   const facts = [...(member?.labels ?? []), ...(member?.origin ? [member.origin] : [])];
