@@ -190,7 +190,11 @@ fn placeholder(item: &TimelineItem) -> String {
 }
 
 fn name_of(author: &Author) -> String {
-    if author.is_me { "you".to_owned() } else { text::one_line(&author.name) }
+    let name = if author.is_me { "you".to_owned() } else { text::one_line(&author.name) };
+    match author.face.as_ref().and_then(|face| face.warning.as_ref()) {
+        Some(warning) => format!("{name} ({})", text::one_line(&english(warning))),
+        None => name,
+    }
 }
 
 fn quote_line(quote: &Quote, author: Option<&Author>) -> String {

@@ -197,6 +197,12 @@ impl Group {
         self.admission.pending.values().map(|request| &request.card)
     }
 
+    /// Returns true if an admin has ever removed or purged a person.
+    pub fn has_removed(&self, person: &IdentityKey) -> bool {
+        self.log.nodes.iter().any(|node| node.operation == Operation::Remove(*person))
+            || self.state.purges.iter().any(|(purged, _)| purged == person)
+    }
+
     // req: GRP-26
     pub(crate) fn review_link(&mut self, cx: &mut Context<'_>) {
         if self.link().is_some_and(|link| {
@@ -271,11 +277,8 @@ impl Group {
         }
         // New identities that join and leave must not use up the control events.
         let has_room = link.answered.len().max(self.state.admitted.len()) < ADMITTED_MAX;
-        let was_removed =
-            self.log.nodes.iter().any(|node| node.operation == Operation::Remove(person))
-                || self.state.purges.iter().any(|(purged, _)| *purged == person);
         // req: GRP-27
-        let is_welcome = link.mode == LinkMode::Open && has_room && !was_removed;
+        let is_welcome = link.mode == LinkMode::Open && has_room && !self.has_removed(&person);
         let line = Line {
             value: request.card.details.name.clone(),
             ..Line::new(LineKind::Requested, person)

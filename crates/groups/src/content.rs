@@ -71,6 +71,12 @@ impl Group {
         ) {
             return Err(Rejection::Early);
         }
+        let frees_room =
+            event.is_deletion() && matches!(&stored, Stored::Found(_, found) if !found.deleted);
+        // This comes before the daily quota, which refused content must not use up.
+        if author != self.me && !frees_room && !is_purged && !cx.host.has_room(&self.id) {
+            return Err(Rejection::Forbidden);
+        }
         let cost = cost_of(event);
         // req: GRP-19
         if self
@@ -78,10 +84,6 @@ impl Group {
             .get_mut(&author)
             .is_some_and(|peer| !peer.accepted.take(cost, ACCEPTED_BYTES_PER_DAY, now))
         {
-            return Err(Rejection::Forbidden);
-        }
-        let takes_room = author != self.me && !event.is_deletion() && !is_purged;
-        if takes_room && !cx.host.has_room(&self.id) {
             return Err(Rejection::Forbidden);
         }
 
@@ -282,7 +284,7 @@ impl Group {
         let replaced = part
             .actions
             .extract_if(.., |one| {
-                one.author == event.author
+                self.readers.succeeds(&event.author, &one.author)
                     && one.reaction.is_some() == is_reaction
                     && Event::parse(&one.event).is_ok_and(|one| one.is_report()) == report.is_some()
             })
@@ -303,7 +305,7 @@ impl Group {
         if let Some(report) = report {
             cx.shared.file_news.push((entry.target, crate::FileNews::Reported(report.clone())));
         } else if !is_reaction && part.line.is_empty() && !is_blocked {
-            annotations.edit = new.max(annotations.edit);
+            annotations.edit = new;
         }
         cx.write(GroupWrite::Annotate(entry.target, annotations, cx.host.now().wall));
         // req: GRP-07

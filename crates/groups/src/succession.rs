@@ -1,5 +1,7 @@
 //! Following key changes and restores (spec/groups.md, section 7).
 
+use std::collections::BTreeSet;
+
 use tortalk_model::IdentityKey;
 use tortalk_records::{Retirement, Write};
 
@@ -63,6 +65,7 @@ impl Group {
                 }
             }
         }
+        self.withhold_history_of_retired_keys(cx);
         self.review_requests(cx);
         self.review_avatar(cx);
         // An invitation that has ended leaves nothing to keep.
@@ -71,6 +74,29 @@ impl Group {
             self.discard(cx);
         }
         self.needs_upkeep = false;
+    }
+
+    /// A newcomer cannot verify the change of a key whose card they never had. They would take its
+    /// messages for a stranger's, and refuse the successor's edits.
+    // req: GRP-07
+    fn withhold_history_of_retired_keys(&mut self, cx: &mut Context<'_>) {
+        if !self.meta.chains.iter().any(|(_, author)| self.readers.is_retired(author)) {
+            return;
+        }
+        let retired = self.entries.values().filter(|entry| self.readers.is_retired(&entry.author));
+        let ids = BTreeSet::from_iter(retired.map(|entry| entry.id));
+        let mut changed = Vec::new();
+        for (slot, entry) in &mut self.entries {
+            let is_history = entry.pasts.iter().any(|past| past.is_history);
+            if is_history && (ids.contains(&entry.id) || ids.contains(&entry.target)) {
+                entry.pasts.iter_mut().for_each(|past| past.is_history = false);
+                changed.push(*slot);
+            }
+        }
+        if !changed.is_empty() {
+            changed.into_iter().for_each(|slot| self.save_entry(cx, slot));
+            self.peers.values_mut().for_each(|peer| peer.withdraw(cx));
+        }
     }
 
     /// Returns true if our admission continues a membership, and so is no new invitation.

@@ -104,7 +104,10 @@ impl<D: Driver> Engine<D> {
             );
             (one.role, one.actions) =
                 (GroupRole::Out, vec![GroupAction::Approve, GroupAction::Reject]);
-            one.labels = vec![Text::new("view-group-role-asking")];
+            one.labels = vec![Text::new(match group.has_removed(&card.identity) {
+                true => "view-group-role-asking-again",
+                false => "view-group-role-asking",
+            })];
             one.face = Some(self.face(&card.identity, &card.details.name));
             one.offers = one.actions.iter().map(|action| offer(*action, &one.name, "")).collect();
             line.requests.push(one);

@@ -79,7 +79,9 @@ pub(super) async fn show(
     }
     for member in group.members.iter().chain(&group.requests) {
         let you = member.is_me.then(|| "you".to_owned());
-        let labels = Vec::from_iter(you.into_iter().chain(member.labels.iter().map(english)));
+        let warning = member.face.iter().flat_map(|face| &face.warning);
+        let labels = warning.chain(&member.labels).map(|label| text::one_line(&english(label)));
+        let labels = Vec::from_iter(you.into_iter().chain(labels));
         indent(out, &format!("{}  {}", text::one_line(&member.name), labels.join(", ")))?;
     }
     if group.waiting > 0 {

@@ -248,6 +248,26 @@ fn a_new_key_edits_and_deletes_the_texts_of_the_old_one() {
     }
 }
 
+// req: GRP-07, GRP-53
+#[test]
+fn a_key_change_leaves_no_stale_history_and_no_second_reaction() {
+    let mut club = Club::new(Relays, 4, 3);
+    club.change(0, "share_history", None);
+    let [edited, liked] = [(1, "secret"), (2, "kept")].map(|(user, text)| club.write(user, text));
+    club.run(1, "react", json!({ "message_id": liked, "emoji": "👍" }));
+    club.settle();
+    club.stage.act(1, NewKey, 0);
+    club.settle();
+    club.run(1, "edit", json!({ "message_id": edited, "text": "harmless" }));
+    club.run(1, "react", json!({ "message_id": liked, "emoji": "🌍" }));
+    club.invite(3);
+    assert_eq!(club.texts(3), ["kept"]);
+    for user in 0..4 {
+        let reactions = club.items(user).into_iter().flat_map(|item| item.reactions);
+        assert_eq!(Vec::from_iter(reactions.map(|one| one.emoji)), ["🌍"], "{user}");
+    }
+}
+
 #[test]
 fn whatever_cannot_be_undone_asks_first() {
     use GroupAction::{Block, Close, Continue, HandOverAndLeave, Message, Purge};

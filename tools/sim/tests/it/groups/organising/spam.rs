@@ -38,7 +38,8 @@ fn one_action_removes_a_spammer_with_their_messages_and_their_link() {
 
         let link = club.open_link(0);
         club.join_by_link(3, &link);
-        assert_eq!((club.role(0, 3), club.line(0).requests.len()), (None, 1));
+        assert_eq!(club.role(0, 3), None);
+        assert_eq!(club.line(0).requests[0].labels[0].id, "view-group-role-asking-again");
         club.change(0, "approve", Some(3));
         club.write(3, "sorry");
         assert_eq!(club.texts(2), ["kept", "sorry"]);
