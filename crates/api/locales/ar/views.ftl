@@ -211,7 +211,6 @@ view-group-action-handover = جعل { $name } المالك
 view-group-new = مجموعة جديدة
 view-group-name = اسم المجموعة
 view-group-create = إنشاء المجموعة
-view-group-rename = إعادة تسمية المجموعة
 view-group-details = تفاصيل المجموعة
 view-group-add-people = إضافة أشخاص
 view-group-refused = هذا غير ممكن في هذه المجموعة.

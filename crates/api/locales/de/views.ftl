@@ -195,7 +195,6 @@ view-group-action-handover = { $name } zum Inhaber machen
 view-group-new = Neue Gruppe
 view-group-name = Gruppenname
 view-group-create = Gruppe erstellen
-view-group-rename = Gruppe umbenennen
 view-group-details = Gruppendetails
 view-group-add-people = Personen hinzufügen
 view-group-refused = Das ist in dieser Gruppe nicht möglich.

@@ -195,7 +195,6 @@ view-group-action-handover = Make { $name } the owner
 view-group-new = New group
 view-group-name = Group name
 view-group-create = Create group
-view-group-rename = Rename group
 view-group-details = Group details
 view-group-add-people = Add people
 view-group-refused = This is not possible in this group.

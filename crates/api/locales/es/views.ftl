@@ -195,7 +195,6 @@ view-group-action-handover = Hacer propietario a { $name }
 view-group-new = Nuevo grupo
 view-group-name = Nombre del grupo
 view-group-create = Crear grupo
-view-group-rename = Cambiar el nombre del grupo
 view-group-details = Detalles del grupo
 view-group-add-people = Añadir personas
 view-group-refused = Esto no es posible en este grupo.

@@ -192,7 +192,6 @@ view-group-action-handover = مالک کردن { $name }
 view-group-new = گروه تازه
 view-group-name = نام گروه
 view-group-create = ساختن گروه
-view-group-rename = تغییر نام گروه
 view-group-details = جزئیات گروه
 view-group-add-people = افزودن افراد
 view-group-refused = این کار در این گروه ممکن نیست.

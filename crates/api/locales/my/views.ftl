@@ -189,7 +189,6 @@ view-group-action-handover = { $name } ကို ပိုင်ရှင်အ�
 view-group-new = အဖွဲ့သစ်
 view-group-name = အဖွဲ့အမည်
 view-group-create = အဖွဲ့ဖွဲ့ရန်
-view-group-rename = အဖွဲ့အမည် ပြောင်းရန်
 view-group-details = အဖွဲ့ အသေးစိတ်
 view-group-add-people = လူထည့်ရန်
 view-group-refused = ဤအဖွဲ့တွင် ဤသို့ မလုပ်နိုင်ပါ။

@@ -204,7 +204,6 @@ view-group-action-handover = Сделать владельцем: { $name }
 view-group-new = Новая группа
 view-group-name = Название группы
 view-group-create = Создать группу
-view-group-rename = Переименовать группу
 view-group-details = Сведения о группе
 view-group-add-people = Добавить людей
 view-group-refused = В этой группе это невозможно.

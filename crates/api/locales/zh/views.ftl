@@ -189,7 +189,6 @@ view-group-action-handover = 将群主转让给 { $name }
 view-group-new = 新建群组
 view-group-name = 群组名称
 view-group-create = 创建群组
-view-group-rename = 重命名群组
 view-group-details = 群组详情
 view-group-add-people = 添加成员
 view-group-refused = 在此群组中无法这样做。

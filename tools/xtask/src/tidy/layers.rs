@@ -51,7 +51,7 @@ const CRATES: &[Layers] = &[
     },
     Layers {
         folder: "crates/desktop/src/window/",
-        parts: &["people", "settings", "chat", "sidebar", "quick"],
+        parts: &["people", "groups", "new", "settings", "chat", "sidebar", "quick"],
         joining: &["accessibility"],
         shared: None,
     },
