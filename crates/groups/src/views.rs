@@ -124,6 +124,11 @@ impl Group {
         self.progress_at(event.slot(), &self.stored_past(event))
     }
 
+    /// Returns the number of people who have confirmed an event, whether or not they have left.
+    pub fn confirmations(&self, event: &Event) -> usize {
+        self.peers.values().filter(|peer| peer.confirmed.content.contains(event.slot())).count()
+    }
+
     /// Returns true if earlier content of this event's author has arrived. The message that the
     /// author had last seen was then written for the user too.
     pub fn has_earlier_content(&self, event: &Event) -> bool {

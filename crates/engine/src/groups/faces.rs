@@ -56,7 +56,9 @@ impl<D: Driver> Engine<D> {
         if let Some(taken) = taken.find(|taken| Look::of(taken).resembles(&look)) {
             return taken.to_owned();
         }
-        if self.face(person, "").warning.is_none() {
+        // One tap must not give a look-alike the plain name that another member uses too.
+        let face = self.face(person, "");
+        if face.warning.is_none() && face.digits.is_none() {
             return name.to_owned();
         }
         let digits = digits_among(person, []);

@@ -263,8 +263,13 @@ fn add_delivery(
     let event = Event::parse(&part.event).ok();
     let progress = event.as_ref().map(|event| group.progress(event)).unwrap_or_default();
     let count = |wanted| progress.iter().filter(|(_, one)| *one == wanted).count() as u32;
-    let (confirmed, sent, total) =
+    let (mut confirmed, sent, mut total) =
         (count(Progress::Confirmed), count(Progress::Sent), progress.len() as u32);
+    // A message does not become undelivered because its readers have left.
+    if let Some(event) = event.as_ref().filter(|_| total == 0) {
+        confirmed = group.confirmations(event) as u32;
+        total = confirmed;
+    }
     let (state, icon) = match &event {
         None => (DeliveryState::Cancelled, DeliveryIcon::Failed),
         _ if confirmed > 0 && confirmed == total => {

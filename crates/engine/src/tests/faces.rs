@@ -128,3 +128,11 @@ fn the_bare_name_of_a_renamed_contact_never_selects_their_look_alike() {
     assert_eq!(hikers.users[1].ask(create("alice")).unwrap_err().kind, ErrorKind::UnknownWho);
     hikers.ask(1, create("~Alice"));
 }
+
+#[test]
+fn writing_to_one_of_two_look_alikes_does_not_give_them_the_plain_name() {
+    let mut hikers = Hikers::new(&["Alice", "Bob", "Sam", "Sam"]);
+    let (group, action) = ("Hikers".to_owned(), tortalk_api::protocol::GroupAction::Message);
+    hikers.ask(1, Request::GroupChange { group, action, who: Some(hikers.id(3)) });
+    assert_eq!(hikers.member(1, 3).name, format!("Sam {}", hikers.digits(3)));
+}

@@ -482,6 +482,7 @@ export interface GroupLine {
   connected: boolean;
   conversation: ConversationLine;
   unread: number;
+  former?: MemberLine[];
   description?: string;
   shares_history?: boolean;
   closed?: boolean;

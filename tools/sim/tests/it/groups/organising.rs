@@ -269,6 +269,15 @@ fn a_key_change_leaves_no_stale_history_and_no_second_reaction() {
 }
 
 #[test]
+fn a_message_stays_delivered_when_its_only_reader_leaves() {
+    let mut club = Club::new(Relays, 2, 2);
+    let id = club.write(0, "hello");
+    club.change(1, "leave", None);
+    let item = club.items(0).into_iter().find(|item| item.message.message_id == id).unwrap();
+    assert_eq!(item.message.state.as_deref(), Some("delivered"));
+}
+
+#[test]
 fn whatever_cannot_be_undone_asks_first() {
     use GroupAction::{Block, Close, Continue, HandOverAndLeave, Message, Purge};
     let mut club = Club::new(Relays, 3, 3);
