@@ -111,7 +111,9 @@ pub enum GroupError {
     #[error("the description has {0} bytes, and the limit is {DESCRIPTION_BYTES_MAX}: shorten it")]
     DescriptionTooLong(usize),
     /// The most messages are pinned.
-    #[error("{PINS_MAX} messages are pinned: unpin one first")]
+    #[error(
+        "{PINS_MAX} messages are pinned: unpin one first, or ask the admin who has pinned them"
+    )]
     TooManyPins,
 }
 

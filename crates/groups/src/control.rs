@@ -35,6 +35,9 @@ impl Group {
         self.review_readers(&cx.shared.statements);
         let purged = self.apply_purges(cx, &old);
         self.follow_settings(cx, &old);
+        if !old.members.contains(&event.author) {
+            self.inherit_block(cx, &event.author);
+        }
         let Some(node) = self.log.node(&event.hash) else { return Ok(()) };
 
         if let Some(author) = self.peers.get_mut(&event.author) {

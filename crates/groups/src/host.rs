@@ -76,6 +76,9 @@ pub trait Host {
     /// Accepts one of those.
     fn accept_contact(&mut self, _person: IdentityKey) {}
 
+    /// Blocks a person who is no contact.
+    fn block(&mut self, _person: IdentityKey) {}
+
     /// Returns the messages of a group that a person has written or reacted to, newest first.
     fn messages_touched_by(&mut self, _group: &GroupId, _person: &IdentityKey) -> Vec<MessageId> {
         Vec::new()

@@ -46,24 +46,31 @@ impl Groups {
         is_pinned: bool,
     ) -> Result<(), GroupError> {
         let (cx, group) = &mut self.administered(host, id)?;
-        let pins = Vec::from_iter(group.state.pins.iter().map(|(id, _)| *id));
-        if pins.contains(&message) == is_pinned {
+        let pins = &group.state.pins;
+        if pins.iter().any(|(pinned, _)| *pinned == message) == is_pinned {
             return Ok(());
         }
+        // `None` if it has never arrived.
         let mut is_here = |message: &MessageId| match cx.host.message(message) {
-            Stored::Found(party, found) if party == *id => {
-                found.group.is_some_and(|part| part.line.is_empty() && !part.event.is_empty())
-            }
-            _ => false,
+            Stored::Found(party, found) => Some(
+                party == *id
+                    && found
+                        .group
+                        .is_some_and(|part| part.line.is_empty() && !part.event.is_empty()),
+            ),
+            Stored::Gone => Some(false),
+            Stored::Unknown => None,
         };
-        if is_pinned && !is_here(&message) {
+        if is_pinned && is_here(&message) != Some(true) {
             return Err(GroupError::NotAText);
         }
         // A pin ends with its message, but keeps its place in the state.
         let mut changes = vec![Setting::Pin(message, is_pinned)];
         if is_pinned && pins.len() == PINS_MAX {
-            let ended = pins.iter().rfind(|pinned| !is_here(pinned));
-            changes.insert(0, Setting::Pin(*ended.ok_or(GroupError::TooManyPins)?, false));
+            let ended = pins.iter().rfind(|(pinned, by)| {
+                !is_here(pinned).unwrap_or_else(|| group.keeps_missing_pin(by))
+            });
+            changes.insert(0, Setting::Pin(ended.ok_or(GroupError::TooManyPins)?.0, false));
         }
         group.sign_all(cx, changes.into_iter().map(Operation::Set))
     }
@@ -175,6 +182,12 @@ impl Groups {
 }
 
 impl Group {
+    /// Returns true if a pin whose message has never arrived must not be replaced. The admin who
+    /// has pinned it can unpin it, and without a timer the others probably still see it.
+    pub fn keeps_missing_pin(&self, pinned_by: &IdentityKey) -> bool {
+        *pinned_by != self.me && self.state.is_staff(pinned_by) && self.state.timer_s == 0
+    }
+
     pub(crate) fn sign_all(
         &mut self,
         cx: &mut Context<'_>,

@@ -11,7 +11,8 @@ use crate::{Group, GroupError, GroupId, Groups, Host, Operation, Post, Setting, 
 const DELETIONS_MAX: usize = 256;
 
 impl Groups {
-    /// Removes a person, unless they are out already, and erases their content for everybody.
+    /// Removes a person, unless they are out already, and erases their content for everybody, under
+    /// each of their keys.
     ///
     /// # Errors
     /// As [`Group::check_purge`].
@@ -23,22 +24,11 @@ impl Groups {
         person: IdentityKey,
     ) -> Result<(), GroupError> {
         let (cx, group) = &mut self.administered(host, id)?;
+        let person = group.present_key(cx, person);
         group.check_purge(&person)?;
-        if group.state.admitted.contains(&person) {
-            group.sign_all(cx, [Operation::Remove(person)])?;
-        }
-        // A program that ignores the field follows these.
-        let mut messages = cx.host.messages_touched_by(id, &person);
-        messages.retain(|id| match cx.host.message(id) {
-            Stored::Found(_, found) => {
-                !found.deleted && found.group.is_some_and(|part| part.author == person)
-            }
-            _ => false,
-        });
-        for message in messages.into_iter().take(DELETIONS_MAX) {
-            group.post(cx, Post::Delete(message))?;
-        }
-        group.sign_all(cx, [Operation::Set(Setting::Purge(person))])
+        let earlier = group.readers.keys_replaced_by(&person).copied();
+        let earlier = Vec::from_iter(earlier.filter(|key| group.check_purge(key).is_ok()));
+        [person].into_iter().chain(earlier).try_for_each(|key| group.purge_key(cx, key))
     }
 }
 
@@ -79,6 +69,24 @@ impl Group {
             }
         }
         people
+    }
+
+    fn purge_key(&mut self, cx: &mut Context<'_>, person: IdentityKey) -> Result<(), GroupError> {
+        if self.state.admitted.contains(&person) {
+            self.sign_all(cx, [Operation::Remove(person)])?;
+        }
+        // A program that ignores the field follows these.
+        let mut messages = cx.host.messages_touched_by(&self.id, &person);
+        messages.retain(|id| match cx.host.message(id) {
+            Stored::Found(_, found) => {
+                !found.deleted && found.group.is_some_and(|part| part.author == person)
+            }
+            _ => false,
+        });
+        for message in messages.into_iter().take(DELETIONS_MAX) {
+            self.post(cx, Post::Delete(message))?;
+        }
+        self.sign_all(cx, [Operation::Set(Setting::Purge(person))])
     }
 
     /// Returns true if a person is not admitted in the past of the event at this index.

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use tortalk_model::IdentityKey;
-use tortalk_records::{Retirement, Write};
+use tortalk_records::{ContactStatus, Retirement, Write};
 
 use crate::groups::Shared;
 use crate::host::Context;
@@ -165,6 +165,27 @@ impl Group {
                 _ => true,
             }
         });
+    }
+
+    /// Blocks a key that has joined in the place of a blocked one. A statement alone is not enough,
+    /// because it can name anybody.
+    // req: GRP-54
+    pub(crate) fn inherit_block(&self, cx: &mut Context<'_>, heir: &IdentityKey) {
+        let is_new = cx.host.contact(heir).is_none() && *heir != self.me && self.is_member(heir);
+        let old = self.succession_to(cx, heir).filter(|_| is_new);
+        let old = old.and_then(|(_, old)| cx.host.contact(&old));
+        if old.is_some_and(|old| {
+            old.standing != ContactStatus::Accepted && old.recovery.ended.is_none()
+        }) {
+            cx.host.block(*heir);
+        }
+    }
+
+    /// Returns the key that has joined in the place of this one, or else this one.
+    pub(crate) fn present_key(&self, cx: &Context<'_>, person: IdentityKey) -> IdentityKey {
+        let has_replaced =
+            |heir: &IdentityKey| self.has_joined(heir) && self.succession_to(cx, heir).is_some();
+        heir_of(cx, person).filter(has_replaced).unwrap_or(person)
     }
 
     /// Returns a person's admission and their earlier key, if they take that member's place.

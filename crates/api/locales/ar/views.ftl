@@ -402,6 +402,7 @@ view-group-pinned-by-you = ثبّتَّها أنت
 view-group-pin = تثبيت للجميع
 view-group-unpin = إلغاء التثبيت
 view-group-pins-full = هناك ثلاث رسائل مثبّتة. ألغِ تثبيت إحداها أولًا
+view-group-pins-missing = هناك ثلاث رسائل مثبّتة وليست كلها لديك. اطلب من المشرف الذي ثبّتها إلغاء تثبيت إحداها
 
 view-group-admitted-by = قبِله { $name }
 view-group-admitted-by-you = قبِلتَه أنت

@@ -380,6 +380,7 @@ view-group-pinned-by-you = Von dir angeheftet
 view-group-pin = Für alle anheften
 view-group-unpin = Lösen
 view-group-pins-full = Drei Nachrichten sind angeheftet. Löse zuerst eine
+view-group-pins-missing = Drei Nachrichten sind angeheftet, und du hast nicht alle davon. Bitte den Administrator, der sie angeheftet hat, eine zu lösen
 
 view-group-admitted-by = Von { $name } aufgenommen
 view-group-admitted-by-you = Von dir aufgenommen

@@ -390,6 +390,7 @@ view-group-pinned-by-you = Pinned by you
 view-group-pin = Pin for everyone
 view-group-unpin = Unpin
 view-group-pins-full = Three messages are pinned. Unpin one first
+view-group-pins-missing = Three messages are pinned, and you do not have all of them. Ask the admin who pinned them to unpin one
 
 ## The menus of a group and of its members
 

@@ -380,6 +380,7 @@ view-group-pinned-by-you = Fijado por ti
 view-group-pin = Fijar para todos
 view-group-unpin = Desfijar
 view-group-pins-full = Hay tres mensajes fijados. Desfija uno antes
+view-group-pins-missing = Hay tres mensajes fijados y no los tienes todos. Pide al administrador que los fijó que quite uno
 
 view-group-admitted-by = Le admitió { $name }
 view-group-admitted-by-you = Le admitiste tú

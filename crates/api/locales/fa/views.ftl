@@ -375,6 +375,7 @@ view-group-pinned-by-you = شما سنجاق کردید
 view-group-pin = سنجاق کردن برای همه
 view-group-unpin = برداشتن سنجاق
 view-group-pins-full = سه پیام سنجاق شده است. نخست سنجاق یکی را بردارید
+view-group-pins-missing = سه پیام سنجاق شده است و شما همهٔ آن‌ها را ندارید. از مدیری که سنجاقشان کرده بخواهید یکی را بردارد
 
 view-group-admitted-by = { $name } او را پذیرفت
 view-group-admitted-by-you = شما او را پذیرفتید

@@ -372,6 +372,7 @@ view-group-pinned-by-you = သင်က ပင်ထိုးထားသည်
 view-group-pin = လူတိုင်းအတွက် ပင်ထိုးရန်
 view-group-unpin = ပင်ဖြုတ်ရန်
 view-group-pins-full = စာသုံးစောင် ပင်ထိုးထားပြီးဖြစ်သည်။ တစ်စောင်ကို အရင် ပင်ဖြုတ်ပါ
+view-group-pins-missing = စာသုံးစောင် ပင်ထိုးထားပြီး အားလုံး သင့်ထံတွင် မရှိပါ။ ပင်ထိုးခဲ့သော စီမံသူကို တစ်စောင် ဖြုတ်ပေးရန် ပြောပါ
 
 view-group-admitted-by = { $name } က လက်ခံခဲ့သည်
 view-group-admitted-by-you = သင်က လက်ခံခဲ့သည်

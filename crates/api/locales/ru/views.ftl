@@ -393,6 +393,7 @@ view-group-pinned-by-you = Закреплено вами
 view-group-pin = Закрепить для всех
 view-group-unpin = Открепить
 view-group-pins-full = Закреплено три сообщения. Сначала открепите одно
+view-group-pins-missing = Закреплены три сообщения, и не все они есть у вас. Попросите закрепившего их администратора открепить одно
 
 view-group-admitted-by = Вступление одобрено участником { $name }
 view-group-admitted-by-you = Вступление одобрено вами

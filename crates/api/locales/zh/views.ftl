@@ -372,6 +372,7 @@ view-group-pinned-by-you = 由你置顶
 view-group-pin = 为所有人置顶
 view-group-unpin = 取消置顶
 view-group-pins-full = 已置顶三条消息。请先取消一条
+view-group-pins-missing = 已置顶三条消息，其中有你没有的。请让置顶它们的管理员取消一条
 
 view-group-admitted-by = 由 { $name } 批准加入
 view-group-admitted-by-you = 由你批准加入

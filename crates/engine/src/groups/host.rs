@@ -231,6 +231,10 @@ impl<D: Driver> Host for GroupHost<'_, D> {
         self.run(Command::AcceptRequest { identity, name: String::new() });
     }
 
+    fn block(&mut self, identity: IdentityKey) {
+        self.run(Command::SetBlocked { identity, blocked: true });
+    }
+
     fn has_room(&mut self, group: &IdentityKey) -> bool {
         self.attempt(|engine, batch| engine.admit_content(batch, group)).unwrap_or(false)
     }

@@ -64,7 +64,11 @@ impl<D: Driver> Engine<D> {
         who: &str,
     ) -> Result<IdentityKey, PlanError> {
         let all = self.core.groups.get(group).into_iter().flat_map(tortalk_groups::Group::people);
-        let found = self.select(who, all.map(|one| (*one, "")));
+        let mut found = self.select(who, all.map(|one| (*one, "")));
+        // A key and its successor are one person with one name.
+        if !found.iter().all(|one| self.core.groups.is_retired(one)) {
+            found.retain(|one| !self.core.groups.is_retired(one));
+        }
         only(found.into_iter(), who.trim(), "person in this group")
     }
 

@@ -50,8 +50,15 @@ impl<D: Driver> Engine<D> {
         let (mut offer, pins) = (MessageOffer::default(), &group.state().pins);
         let is_pinned = pins.iter().any(|(pinned, _)| *pinned == id);
         offer.action = if is_pinned { MessageAction::Unpin } else { MessageAction::Pin };
-        if !is_pinned && pins.len() == PINS_MAX && self.pinned(party)?.len() == PINS_MAX {
-            offer.disabled = Some(Text::new("view-group-pins-full"));
+        if !is_pinned && pins.len() == PINS_MAX {
+            let (store, shown, mut missing) = (&self.core.store, self.pinned(party)?.len(), 0);
+            for (message, _) in pins.iter().filter(|(_, by)| group.keeps_missing_pin(by)) {
+                let is_known = tortalk_mesh::Read::is_deleted(store, message)?
+                    || store.timeline_entry(message)?.is_some();
+                missing += usize::from(!is_known);
+            }
+            let id = if missing == 0 { "view-group-pins-full" } else { "view-group-pins-missing" };
+            offer.disabled = (shown + missing == PINS_MAX).then(|| Text::new(id));
         }
         Ok(Some(offer))
     }

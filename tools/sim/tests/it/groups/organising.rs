@@ -278,6 +278,22 @@ fn a_message_stays_delivered_when_its_only_reader_leaves() {
 }
 
 #[test]
+fn a_new_admin_does_not_displace_pins_that_they_cannot_see() {
+    let mut club = Club::new(Relays, 2, 1);
+    let ids = ["a", "b", "c"].map(|text| club.write(0, text));
+    ids.iter().for_each(|id| club.pin(0, id, true).unwrap());
+    club.invite(1);
+    club.change(0, "promote", Some(1));
+    let own = club.write(1, "d");
+    assert!(club.pin(1, &own, true).unwrap_err().contains("ask the admin"));
+    let view = club.items(1).pop().unwrap().view.unwrap();
+    let reason = view.offer(MessageAction::Pin, 0).unwrap().disabled.clone();
+    assert_eq!(reason.unwrap().id, "view-group-pins-missing");
+    club.change(0, "hand_over_and_leave", Some(1));
+    club.pin(1, &own, true).unwrap();
+}
+
+#[test]
 fn whatever_cannot_be_undone_asks_first() {
     use GroupAction::{Block, Close, Continue, HandOverAndLeave, Message, Purge};
     let mut club = Club::new(Relays, 3, 3);

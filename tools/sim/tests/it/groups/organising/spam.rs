@@ -60,3 +60,39 @@ fn a_purge_spares_a_link_that_was_not_used_and_needs_the_rank_for_a_removal() {
     assert!(club.line(0).link.is_some());
     assert_eq!(club.texts(1), ["the owner's"]);
 }
+
+// req: GRP-48
+#[test]
+fn a_new_key_does_not_save_a_spammer() {
+    for names_old_key in [false, true] {
+        let mut club = Club::new(Relays, 3, 2);
+        let link = club.open_link(0);
+        club.join_by_link(2, &link);
+        club.write(2, "old spam");
+        let old = club.stage.identity(2);
+        club.stage.act(2, NewKey, 0);
+        club.settle();
+        club.write(2, "new spam");
+        let who = if names_old_key { old } else { club.stage.identity(2) };
+        club.run(0, "group_change", json!({ "action": "purge", "who": who }));
+        club.settle();
+        assert!(club.texts(0).is_empty() && club.texts(1).is_empty());
+        assert_eq!((club.line(0).link, club.role(1, 2)), (None, None));
+    }
+}
+
+// req: GRP-54
+#[test]
+fn a_new_key_does_not_lift_a_block() {
+    let mut club = Club::new(Relays, 3, 3);
+    club.change(1, "block", Some(2));
+    club.stage.act(2, NewKey, 0);
+    club.settle();
+    club.write(2, "me again");
+    club.settle();
+    assert_eq!((club.texts(0).len(), club.texts(1).len()), (1, 0));
+    club.run(1, "unblock", json!({ "who": club.stage.identity(2) }));
+    club.change(0, "share_history", None);
+    club.write(2, "forgiven");
+    assert_eq!(club.texts(1).last().unwrap(), "forgiven");
+}
