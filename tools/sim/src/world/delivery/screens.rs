@@ -74,9 +74,8 @@ impl Trial {
             let is_evident = match &self.record.item(id).kind {
                 Kind::Deletion(_)
                 | Kind::Removal(_)
-                | Kind::Change(Change::Purge(_) | Change::History(false) | Change::Pin(_, false)) => {
-                    !self.is_timed
-                }
+                | Kind::Change(Change::Purge(_) | Change::History(false))
+                | Kind::Change(Change::Pin(_, false)) => !self.is_timed,
                 Kind::Change(Change::Pin(text, _)) => {
                     !self.is_timed || self.screens[user].pins.contains(text)
                 }

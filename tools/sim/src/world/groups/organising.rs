@@ -191,7 +191,7 @@ impl World {
         Ok(())
     }
 
-    /// Checks that a new group has the old one's settings, and its admins and members but the owner.
+    /// Checks that a new group has the old one's settings, admins and members, but not its owner.
     fn check_continued(
         &mut self,
         user: usize,
