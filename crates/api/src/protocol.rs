@@ -10,6 +10,7 @@ mod errors;
 mod files;
 mod group_offers;
 mod groups;
+mod invites;
 mod lines;
 mod markup;
 mod media;
@@ -26,6 +27,7 @@ mod routes;
 mod safety;
 mod settings;
 mod views;
+mod visibility;
 
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -53,6 +55,7 @@ pub use groups::{
     ALL_CHATS, GROUP_PREFIX, GroupAction, GroupLine, GroupLinkLine, GroupRole, JoinLine, JoinState,
     MemberLine, ReaderLine,
 };
+pub use invites::{CardAction, InviteReach, InviteView, LinkCard};
 pub(crate) use lines::to_line;
 pub use lines::{AnswerLine, RequestLine};
 pub use markup::{EmojiChoice, EmojiCompletion, Span};
@@ -78,8 +81,10 @@ pub use safety::{
 };
 pub use settings::{RelaySetting, SettingsLine};
 pub use views::{
-    ChatAction, ChatId, ChatStatus, ChatView, Notice, Offer, Severity, Text, view_messages,
+    ChatAction, ChatId, ChatStatus, ChatView, Notice, NoticeTopic, Offer, Severity, Text, Waiting,
+    view_messages,
 };
+pub use visibility::Visible;
 
 /// Maximum text in one response to [`Request::History`]. The rest follows on the next page.
 pub const HISTORY_BYTES_MAX: usize = 4 * 1024 * 1024;
@@ -579,6 +584,14 @@ pub enum Request {
     } -> DirectLink,
     /// Open an invite with an onion service of its own. It needs consent to Tor.
     OpenInvite -> TorInvite,
+    /// Returns the best invite. With consent to Tor, it opens a Tor invite if it needs one.
+    Invite {
+        /// True to include Tor although the user has a relay.
+        #[serde(default, skip_serializing_if = "core::ops::Not::not")]
+        tor: bool,
+    } -> Invite,
+    /// Connects to the relays that are down, without waiting for the backoff.
+    TryAgain -> Done,
     /// Close a Tor invite.
     CloseInvite {
         /// The invite's id.
@@ -778,18 +791,6 @@ pub enum Request {
         copy_to: Option<String>,
     } -> Packages,
 }
-}
-
-/// The visibility of a node on the network.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Visible {
-    /// Everyone on the network.
-    Everyone,
-    /// Contacts only.
-    Contacts,
-    /// Hidden from everyone.
-    Nobody,
 }
 
 #[cfg(test)]

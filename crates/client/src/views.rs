@@ -64,6 +64,7 @@ pub fn english(text: &Text) -> String {
             ("time", Some(seconds)) => {
                 crate::time_format::timer(seconds.try_into().unwrap_or(u32::MAX)).into()
             }
+            ("date", Some(ms)) => crate::time_format::day_and_time(ms).into(),
             ("limit", Some(bytes)) => crate::strings::files::size(bytes).into(),
             (_, Some(number)) => FluentValue::from(number),
             (_, None) => value.as_str().unwrap_or_default().into(),

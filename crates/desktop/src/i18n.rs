@@ -81,6 +81,7 @@ impl Translator {
                 ("time", Some(seconds)) => {
                     units::duration(self, seconds.try_into().unwrap_or(u32::MAX)).into()
                 }
+                ("date", Some(at)) => time_format::date(self, at).into(),
                 ("limit", Some(bytes)) => units::size(self, bytes).into(),
                 (_, Some(number)) => FluentValue::from(number),
                 (_, None) => value.as_str().unwrap_or_default().into(),

@@ -44,6 +44,7 @@ mod groups;
 mod hex;
 mod host;
 mod input_text;
+mod invites;
 mod markup;
 mod media;
 mod network_change;

@@ -47,6 +47,12 @@ impl<D: Driver> Engine<D> {
 pub(crate) fn shorten(item: &mut TimelineItem) {
     item.message.text = item.message.text.as_deref().map(preview);
     let Some(view) = &mut item.view else { return };
+    for span in &mut view.spans {
+        // A card takes the place of its text, which would fill the preview.
+        if span.card.is_some() {
+            (span.text, span.invite) = ("mesh:…".to_owned(), false);
+        }
+    }
     let mut room = preview(&String::from_iter(view.spans.iter().map(|span| &*span.text))).len();
     view.spans.retain_mut(|span| {
         if room < span.text.len() {

@@ -92,6 +92,9 @@ impl<D: Driver> Engine<D> {
         let answered = match Query::of(request) {
             Some(query) => self.query(query, request),
             None if *request == Request::RenewAddress => self.renew_address(),
+            None if let Request::Invite { tor } = request => {
+                self.invite_view(*tor).map_err(Into::into)
+            }
             None => self.driver.handle_request(&mut self.core, request),
         };
         let fatal = answered.as_ref().err().and_then(QueryError::fatal);

@@ -43,6 +43,8 @@ pub(crate) enum PostCommit<C> {
     Verified(IdentityKey),
     /// Answer with this group.
     Group(IdentityKey),
+    /// Answer with the best invite. True if the user has asked for Tor in it.
+    Invite(bool),
 }
 
 /// A command and its follow-up actions.
@@ -202,6 +204,10 @@ impl<D: Driver> Engine<D> {
                 Command::AddContact { identity, name, invite, text: text.clone() }
             }
             Request::OpenInvite => self.plan_open_invite()?,
+            Request::Invite { tor } => {
+                let command = self.plan_invite(*tor)?;
+                return Ok(command.map(|command| (command, PostCommit::Invite(*tor)).into()));
+            }
             Request::CloseInvite { invite } => self.plan_close_invite(invite)?,
             Request::Accept { who, name } => {
                 let identity = self.resolve_identity(who)?;
@@ -356,6 +362,9 @@ impl<D: Driver> Engine<D> {
             PostCommit::Group(id) => {
                 let line = self.group_line(&id).map_err(|error| self.unreadable_result(error))?;
                 return Ok(line.map_or(Response::Done {}, Response::Group));
+            }
+            PostCommit::Invite(tor) => {
+                return self.invite_view(tor).map_err(|error| self.unreadable_result(error));
             }
             PostCommit::DirectLink(contact) => {
                 let link = self.direct_link(&contact);

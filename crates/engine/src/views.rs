@@ -1,6 +1,8 @@
 //! Chat views: the one place that decides the chat list, a chat's status and notices, and
 //! the actions on a message.
 
+mod albums;
+mod cards;
 mod changes;
 mod chats;
 mod delays;
@@ -29,6 +31,7 @@ use crate::requests::PlanError;
 use crate::{Driver, Engine, QueryError};
 
 pub(crate) use changes::ViewChanges;
+pub(crate) use facts::{is_on_this_host, is_private};
 pub(crate) use gaps::Gaps;
 pub(crate) use notices::CLAIMED_NOTE;
 pub(crate) use notifications::Reactions;

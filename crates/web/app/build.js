@@ -62,8 +62,8 @@ function addLocales() {
   const code = sources.map((path) => readFileSync(join("src", path), "utf8")).join("\n");
   const literals = [...new Set([...code.matchAll(/"([a-z][a-z-]*)"/g)].map(([, id]) => id))];
   const languages = readdirSync(CATALOGUE).map((language) => {
-    const folder = `${CATALOGUE}/${language}`;
-    const messages = readMessages([...readdirSync(folder).map((name) => `${folder}/${name}`), `locales/${language}.ftl`]);
+    const folders = [`${CATALOGUE}/${language}`, `locales/${language}`];
+    const messages = readMessages(folders.flatMap((folder) => readdirSync(folder).map((name) => `${folder}/${name}`)));
     return { language, messages };
   });
   const english = languages.find(({ language }) => language === "en")?.messages ?? new Map();

@@ -26,6 +26,9 @@ pub struct Span {
     /// True if it is a whole invite or link to a group, which the app opens itself.
     #[serde(default, skip_serializing_if = "core::ops::Not::not")]
     pub invite: bool,
+    /// The card that is shown in place of its text, if it is a valid invite or link to a group.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub card: Option<Box<super::LinkCard>>,
     /// The identity of the person whom it mentions, if it is a whole mention.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub mention: Option<String>,

@@ -44,6 +44,10 @@ pub struct MessageView {
     /// if that has the same `album`.
     #[serde(default, skip_serializing_if = "core::ops::Not::not")]
     pub tile: bool,
+    /// True if it belongs in the bubble of the nearest earlier message with the same `album`, even
+    /// if others lie between them. Unlike a `tile`, it can have reactions, a caption or a failure.
+    #[serde(default, skip_serializing_if = "core::ops::Not::not")]
+    pub joins_album: bool,
     /// The time to show: when it was written, or its arrival if the author's clock is far ahead.
     #[serde(default)]
     pub time: u64,

@@ -193,6 +193,8 @@ responses! {
         Routes(Routes),
         /// Response to `open_invite`.
         TorInvite(TorInvite),
+        /// Response to `invite`.
+        Invite(Box<super::InviteView>),
         /// The view of a chat.
         ChatView(Box<super::ChatView>),
         /// Response to `chat_list`.
@@ -327,6 +329,9 @@ pub struct RelayOperator {
     /// The terms of use, or their URL.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub terms: Option<String>,
+    /// The relay's new URL, if its operator is giving up this one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub moved_to: Option<String>,
 }
 
 /// A relay that a contact's card names.

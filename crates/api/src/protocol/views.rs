@@ -56,6 +56,19 @@ pub struct ChatView {
     /// A group's pinned messages, the latest first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub pins: Vec<super::PinLine>,
+    /// The panel below the messages, while the other party has not accepted the user's request.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub waiting: Option<Waiting>,
+}
+
+/// The progress of the user's contact request.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Waiting {
+    /// The heading.
+    pub title: Text,
+    /// The place of the request, and whether the user may close the app.
+    pub text: Text,
 }
 
 /// A chat's status line.
@@ -88,8 +101,29 @@ pub struct Notice {
     pub text: Text,
     /// Further sentences. Those of a [`Severity::Danger`] are always shown, and others on request.
     pub details: Vec<Text>,
-    /// The remedies. A client leaves out those that it cannot perform.
+    /// The remedies. The first that a client can perform is the notice's button, and the others
+    /// are shown with the details.
     pub actions: Vec<Offer>,
+    /// Its symbol, if that is not the one of its severity.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub topic: Option<NoticeTopic>,
+}
+
+/// The cause that a notice names.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum NoticeTopic {
+    /// This device has no network, or no internet.
+    Internet,
+    /// A relay does not work.
+    Relay,
+    /// This device's clock is wrong.
+    Clock,
+    /// A value of a newer node.
+    #[default]
+    #[serde(other)]
+    Other,
 }
 
 impl Notice {
@@ -122,6 +156,10 @@ impl Notice {
             ChatAction::TrustNetwork => "view-action-trust",
             ChatAction::OpenSuccessor => "view-action-open-successor",
             ChatAction::ShowGroup => "view-group-details",
+            ChatAction::TryAgain => "view-action-try-again",
+            ChatAction::NetworkSettings => "view-action-network-settings",
+            ChatAction::SetClock => "view-action-set-clock",
+            ChatAction::HowToFix => "view-action-how-to-fix",
             ChatAction::Other => return self,
         };
         self.actions.push(Offer { action, label: Text::new(id) });
@@ -170,6 +208,14 @@ pub enum ChatAction {
     OpenSuccessor,
     /// Show the group's details.
     ShowGroup,
+    /// Send `try_again`.
+    TryAgain,
+    /// Open the system's network settings.
+    NetworkSettings,
+    /// Open the system's settings for the date and time.
+    SetClock,
+    /// Show the notice's details.
+    HowToFix,
     /// A value of a newer node.
     #[default]
     #[serde(other)]
@@ -201,8 +247,8 @@ pub enum Severity {
 pub struct Text {
     /// The message's id.
     pub id: String,
-    /// Its arguments, which are strings or integers. A client formats `time`, in seconds, and
-    /// `limit`, in bytes.
+    /// Its arguments, which are strings or integers. A client formats `time`, in seconds,
+    /// `limit`, in bytes, and `date`, in milliseconds since 1970.
     pub args: BTreeMap<String, Value>,
 }
 

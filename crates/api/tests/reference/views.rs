@@ -21,6 +21,7 @@ fn the_fixture_has_every_text() {
             .with("total", 5)
             .with("time", 60)
             .with("limit", 1024)
+            .with("date", 1_799_668_800_000_u64)
             .with("address", "relay.example:443");
         serde_json::to_string(&Notice::new(Severity::Warning, text)).unwrap()
     });

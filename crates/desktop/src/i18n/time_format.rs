@@ -91,6 +91,12 @@ pub fn short(words: &Translator, unix_ms: u64, now: u64) -> String {
     }
 }
 
+/// Formats a day in the near future: `12 Mar`.
+pub(super) fn date(words: &Translator, unix_ms: u64) -> String {
+    let date = local(unix_ms).and_then(|at| to_icu(at.date()));
+    date.map(|date| words.formats.date.format(&date).to_string()).unwrap_or_default()
+}
+
 /// Formats a date divider: Today, Yesterday, `Thu 12 Mar`.
 pub fn day(words: &Translator, unix_ms: u64, now: u64) -> String {
     let Some((day, today)) = days(unix_ms, now) else { return String::new() };

@@ -203,12 +203,12 @@ impl Facts {
     }
 }
 
-fn is_on_this_host(address: &str) -> bool {
+pub(crate) fn is_on_this_host(address: &str) -> bool {
     address.starts_with("localhost:")
         || address.parse::<SocketAddr>().is_ok_and(|at| at.ip().is_loopback())
 }
 
-fn is_private(address: &str) -> bool {
+pub(crate) fn is_private(address: &str) -> bool {
     match address.parse::<SocketAddr>().map(|at| at.ip()) {
         Ok(IpAddr::V4(ip)) => ip.is_private() || ip.is_link_local(),
         Ok(IpAddr::V6(ip)) => ip.is_unique_local() || ip.is_unicast_link_local(),

@@ -41,8 +41,10 @@ impl<D: Driver> Engine<D> {
             self.views.invalidate_at(expires);
         }
         (view.notifies, view.gap) = (self.notifies(entry)?, self.gap_above(entry)?);
+        view.joins_album = self.joins_album(entry)?;
         item.view = Some(Box::new(view));
         self.add_markup(item, entry);
+        self.add_cards(item);
         crate::media::mark_tile(item);
         Ok(())
     }

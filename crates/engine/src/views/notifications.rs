@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use tortalk_api::protocol::{ChatSummary, MediaSection, Notification, TimelineItem};
+use tortalk_api::protocol::{ChatSummary, Notification, TimelineItem};
 use tortalk_model::{IdentityKey, MessageId, UnixMillis};
 use tortalk_seal::Content;
 use tortalk_store::{Direction, StoreError, TimelineEntry};
@@ -11,9 +11,6 @@ use crate::{Driver, Engine};
 
 /// The latest messages of a chat among which its notification is sought.
 const SEARCHED_MAX: usize = 128;
-/// The messages before a picture among which its album is sought. In a group, several albums and
-/// texts can arrive at once.
-const ALBUM_GAP_MAX: usize = 32;
 
 /// The reaction that each private chat announces. A restart forgets them, as they are not unread.
 #[derive(Default)]
@@ -114,25 +111,6 @@ impl<D: Driver> Engine<D> {
 
     /// Returns true if an earlier picture has announced this one's album, and it adds no caption.
     fn continues_album(&self, entry: &TimelineEntry) -> Result<bool, StoreError> {
-        let album = album_of(entry).filter(|_| entry.content.text().is_none_or(str::is_empty));
-        let Some(album) = album else { return Ok(false) };
-        let mut row = entry.message.row;
-        for _ in 0..ALBUM_GAP_MAX {
-            match self.core.store.entry_stored_before(&entry.message.contact, Some(row))? {
-                Some(earlier) if album_of(&earlier) == Some(album) => return Ok(true),
-                Some(earlier) => row = earlier.message.row,
-                None => break,
-            }
-        }
-        Ok(false)
+        Ok(entry.content.text().is_none_or(str::is_empty) && self.joins_album(entry)?)
     }
-}
-
-/// An album belongs to one author, so that nobody can hide a picture's arrival behind another's.
-fn album_of(entry: &TimelineEntry) -> Option<(&str, Direction, Option<IdentityKey>)> {
-    let Content::File(manifest) = &entry.content else { return None };
-    let author = entry.annotations.group.as_ref().map(|part| part.author);
-    let album = tortalk_files::name::split_album(&manifest.name).0?;
-    let is_tile = crate::files::describe(manifest).section() == MediaSection::Pictures;
-    is_tile.then_some((album, entry.message.direction, author))
 }

@@ -3,7 +3,7 @@
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
-import { formatDuration, formatSize, t } from "../i18n";
+import { formatDate, formatDuration, formatSize, t } from "../i18n";
 import { type Route, go } from "../navigation";
 import { call, coalesced, onEvent } from "../node";
 import { groups } from "../state";
@@ -14,7 +14,7 @@ import type { ChatAction, ChatView, Notice, Text } from "../views";
 const RETRY_MS = 2000;
 
 export function words({ id, args }: Text): string {
-  return t(id, { ...args, time: formatDuration(Number(args.time ?? 0)), limit: formatSize(Number(args.limit ?? 0)) });
+  return t(id, { ...args, time: formatDuration(Number(args.time ?? 0)), limit: formatSize(Number(args.limit ?? 0)), date: formatDate(Number(args.date ?? 0)) });
 }
 
 /** Stands in for a view that cannot be loaded, so that no warning is missing unnoticed. */
