@@ -14,6 +14,7 @@ import { call } from "../node";
 import { describeVideo, edited as editedPixels, findAnimation, isPicture, preparePicture } from "../pictures";
 import { isCanvasReadable } from "../platform";
 import type { Item } from "../protocol";
+import { selectorOf } from "../state";
 import { Icon, IconButton } from "../ui/icon";
 import { Option, chooseFiles } from "../ui/layout";
 import { closeSheet, openSheet, showToast } from "../ui/overlays";
@@ -34,6 +35,21 @@ const FIELD_HEIGHT_MAX_PX = 160;
 export interface Target {
   mode: "reply" | "edit";
   item: Item;
+}
+
+/** Puts what another app has shared into the composer of the chat with the identity `who`, unsent. */
+export function offerShared(who: string, text: string, files: File[]): void {
+  const chat = selectorOf(who);
+  if (text) setDraft(chat, { text: [draftOf(chat).text, text].filter(Boolean).join("\n") });
+  void attachTo(chat, files);
+}
+
+async function attachTo(chat: string, chosen: File[]): Promise<void> {
+  await Promise.allSettled(chosen.map(findAnimation));
+  const large = chosen.find((file) => file.size > limits.fileBytes);
+  if (large) showToast(t("files-too-large", { file: large.name, limit: formatSize(limits.fileBytes) }));
+  const { files } = outboxOf(chat);
+  files.value = [...files.value, ...chosen.filter((file) => file.size <= limits.fileBytes)];
 }
 
 async function prepare(file: File, isOriginal: boolean): Promise<Outgoing> {
@@ -94,12 +110,7 @@ export function Composer({ to, group, name, timer, timeline, target }: Props): J
     if (text) style.height = `${Math.min(field.current!.scrollHeight, FIELD_HEIGHT_MAX_PX)}px`;
   }, [text]);
 
-  const attach = async (chosen: File[]): Promise<void> => {
-    await Promise.allSettled(chosen.map(findAnimation));
-    const large = chosen.find((file) => file.size > limits.fileBytes);
-    if (large) showToast(t("files-too-large", { file: large.name, limit: formatSize(limits.fileBytes) }));
-    files.value = [...files.value, ...chosen.filter((file) => file.size <= limits.fileBytes)];
-  };
+  const attach = (chosen: File[]): Promise<void> => attachTo(to, chosen);
   /** Nothing can be sent meanwhile, so that the former choice of hidden files cannot leave. */
   const attachFolder = (entries: File[], withHidden = false, former?: File): void => {
     isBusy.value = true;
