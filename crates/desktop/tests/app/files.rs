@@ -410,7 +410,7 @@ fn an_attached_invite_can_still_be_added() {
     image::save_buffer(&path, &code.rgba, width, height, image::ColorType::Rgba8).expect("a PNG");
     attach(&mut alice, &path);
     alice.click("Add the contact whose invite is in this picture");
-    alice.wait_for("Their invite");
+    alice.wait_for("Say hello");
 }
 
 #[test]

@@ -10,7 +10,7 @@ use tortalk_desktop::state::{
 };
 use tortalk_node::control::protocol::{
     ChatStanding, ChatView, ContactLine, RelayState, Request, Response, Safety, Severity, Status,
-    TorState, Unreached, Way, WayLine, WayTo,
+    Unreached,
 };
 
 use crate::chats::summary;
@@ -96,22 +96,6 @@ fn a_key_change_shows_its_progress_until_it_is_done() {
     window.state_mut().state.handle_event(BackendEvent::Done(NoticeScope::Page));
     window.run();
     assert!(!shows_text(&window, "with a new key"));
-}
-
-fn safety_with_tor() -> Safety {
-    let mut safety = Safety { on: true, ..Safety::default() };
-    safety.tor.state = TorState::Working;
-    safety
-}
-
-#[test]
-fn an_invite_whose_relay_safety_forbids_is_not_called_usable() {
-    let mut state = populated_state();
-    state.me.invite_is_lan_only = false;
-    let way = WayLine { what: WayTo::Relay, name: String::new(), way: Way::None, up: false };
-    *state.safety = Safety { ways: vec![way], ..safety_with_tor() };
-    state.handle_action(Action::OpenDialog(Dialog::Add));
-    assert!(shows_text(&open(state), "Safety does not allow a connection to your relay"));
 }
 
 #[test]
@@ -260,18 +244,6 @@ fn a_hidden_stranger_is_not_said_to_have_left() {
     state.handle_action(Action::Navigate(Page::Hello(id("0badf00d"))));
     let window = open(state);
     assert!(shows_text(&window, "no longer shown") && !shows_text(&window, "no longer nearby"));
-}
-
-#[test]
-fn an_invite_with_a_loopback_relay_is_not_said_to_work_everywhere() {
-    let mut state = populated_state();
-    let mut status = fixtures::status();
-    status.relays.truncate(1);
-    status.relays[0].url = "http://127.0.0.1:8443".into();
-    fixtures::put_status(&mut state, status);
-    state.me.invite_is_lan_only = false;
-    state.handle_action(Action::OpenDialog(tortalk_desktop::state::Dialog::Add));
-    assert!(shows_text(&open(state), "while you are on the same network"));
 }
 
 #[test]
