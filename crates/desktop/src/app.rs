@@ -321,6 +321,7 @@ impl App {
         if let Some(event) = self.voice.sync(&mut self.state, is_shown) {
             let effects = self.state.handle_event(BackendEvent::File(event));
             self.execute(ctx, effects);
+            ctx.request_repaint();
         }
         if let Some(delay) = self.voice.next_poll() {
             ctx.request_repaint_after(delay);
@@ -363,6 +364,7 @@ impl App {
         self.state.host.notifications_paused = self.platform.is_paused();
         self.state.host.tray_missing = !self.platform.has_tray();
         self.state.host.drop_unsupported = self.visibility.is_on_wayland();
+        self.state.host.has_system_settings = crate::system::settings::is_available();
         let went_to_tray = self.handle_close_button(ctx);
         self.visibility.reopen_if_tray_is_missing(ctx, self.platform.has_tray());
         self.is_in_background =

@@ -293,6 +293,13 @@ impl PlatformServices {
                     }
                 });
             }
+            PlatformCommand::OpenSettings(panel) => {
+                let (sender, line) =
+                    (self.sender.clone(), tr!(words, "chat-settings-failed").into_owned());
+                crate::system::settings::open(panel, move || {
+                    sender.send(BackendEvent::Failed(NoticeScope::App, line.into()));
+                });
+            }
             PlatformCommand::Browse(url) => {
                 let (sender, line) =
                     (self.sender.clone(), tr!(words, "machine-no-browser").into_owned());

@@ -14,6 +14,7 @@ pub mod notify;
 pub mod print;
 pub(crate) mod private_folder;
 pub mod qr;
+pub mod settings;
 pub mod sheet;
 pub mod single_instance;
 pub mod tray;

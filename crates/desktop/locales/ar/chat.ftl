@@ -29,3 +29,5 @@ chat-clear-still-sent = استثناء: يبقى طلب الاتصال أو تغ
 chat-remove-history = حذف سجل المحادثة أيضًا
 chat-remove-history-means = يُحذف سجل المحادثة نهائيًا من هذا الحاسوب، ويبقى على جهاز { $name }.
 chat-export-omitted = حُفظ في { $file }. الرسائل المؤقتة المستثناة: { $count }
+
+chat-settings-failed = تعذّر فتح إعدادات النظام.

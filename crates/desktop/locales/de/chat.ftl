@@ -29,3 +29,5 @@ chat-clear-still-sent = Ausnahme: Nicht zugestellte Kontaktanfragen, Timer-Ände
 chat-remove-history = Auch den Chatverlauf löschen
 chat-remove-history-means = Der Chatverlauf wird endgültig von diesem Computer gelöscht. Auf dem Gerät von { $name } bleibt er.
 chat-export-omitted = Gespeichert unter { $file }. Ausgelassene verschwindende Nachrichten: { $count }
+
+chat-settings-failed = Die Systemeinstellungen konnten nicht geöffnet werden.

@@ -30,3 +30,5 @@ chat-clear-still-sent = Exception: an undelivered contact request, timer change 
 chat-remove-history = Also delete the chat history
 chat-remove-history-means = The chat history is permanently deleted from this computer. It stays on { $name }'s device.
 chat-export-omitted = Saved to { $file }. Disappearing messages left out: { $count }
+
+chat-settings-failed = The system's settings could not be opened.

@@ -29,3 +29,5 @@ chat-clear-still-sent = Excepción: una solicitud de contacto, un cambio de temp
 chat-remove-history = Eliminar también el historial
 chat-remove-history-means = El historial se elimina definitivamente de este ordenador. Se conserva en el dispositivo de { $name }.
 chat-export-omitted = Guardado en { $file }. Mensajes temporales omitidos: { $count }
+
+chat-settings-failed = No se han podido abrir los ajustes del sistema.

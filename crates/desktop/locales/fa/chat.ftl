@@ -29,3 +29,5 @@ chat-clear-still-sent = استثنا: درخواست تماس، تغییر زم�
 chat-remove-history = تاریخچهٔ گفتگو هم حذف شود
 chat-remove-history-means = تاریخچهٔ گفتگو برای همیشه از این رایانه حذف می‌شود و در دستگاه { $name } می‌ماند.
 chat-export-omitted = در { $file } ذخیره شد. پیام‌های ناپدیدشوندهٔ کنارگذاشته: { $count }
+
+chat-settings-failed = تنظیمات سیستم باز نشد.

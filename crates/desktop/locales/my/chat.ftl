@@ -29,3 +29,5 @@ chat-clear-still-sent = ခြွင်းချက်- မရောက်သေ
 chat-remove-history = စကားဝိုင်းမှတ်တမ်းကိုပါ ဖျက်ရန်
 chat-remove-history-means = စကားဝိုင်းမှတ်တမ်းကို ဤကွန်ပျူတာမှ အပြီးဖျက်မည်။ { $name } ၏ စက်တွင် ကျန်နေမည်။
 chat-export-omitted = { $file } တွင် သိမ်းပြီး။ မပါဝင်သော ပျောက်ကွယ်မည့်စာ- { $count }
+
+chat-settings-failed = စနစ်ဆက်တင်များကို ဖွင့်၍ မရပါ။

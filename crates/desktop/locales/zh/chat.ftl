@@ -29,3 +29,5 @@ chat-clear-still-sent = 例外：未送达的联系人请求、定时器更改�
 chat-remove-history = 同时删除聊天记录
 chat-remove-history-means = 聊天记录会从这台电脑上永久删除，但仍保留在 { $name } 的设备上。
 chat-export-omitted = 已保存到 { $file }。未包含的限时消息：{ $count } 条
+
+chat-settings-failed = 无法打开系统设置。

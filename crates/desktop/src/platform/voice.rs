@@ -33,7 +33,7 @@ impl Voice {
         (self.recorder.is_some() || is_playing).then_some(POLL_INTERVAL)
     }
 
-    /// Starts, stops and polls the devices. Returns the result of a recording that has ended.
+    /// Starts, stops and polls the devices. Reports the end of a recording or a playback.
     pub(crate) fn sync(&mut self, state: &mut State, has_window: bool) -> Option<FileEvent> {
         // No device stays on without its controls.
         let is_shown = has_window && state.stage == ProfileStage::Open;
@@ -43,7 +43,9 @@ impl Voice {
         let is_blocked =
             in_view.as_ref().and_then(|who| state.person(who)).is_some_and(Person::is_blocked);
         state.files.playback.take_if(|_| !is_shown);
-        self.sync_player(state);
+        if self.sync_player(state) {
+            return Some(FileEvent::Played);
+        }
         let Some(recording) = &mut state.files.recording else {
             self.recorder = None;
             return None;
@@ -72,24 +74,26 @@ impl Voice {
         Some(FileEvent::Recorded(result.map(Shared::new).map_err(explain)))
     }
 
-    fn sync_player(&mut self, state: &mut State) {
+    /// Returns true if the message has played to its end.
+    fn sync_player(&mut self, state: &mut State) -> bool {
         let wanted = state.files.playback.as_ref().map(|playback| &playback.id);
         self.player.take_if(|(_, id, _)| Some(&*id) != wanted);
-        let Some(playback) = &mut state.files.playback else { return };
+        let Some(playback) = &mut state.files.playback else { return false };
         if playback.is_playing
             && let Some(content) = playback.content.take()
         {
             self.player = Some((self.audio.open(content.to_vec()), playback.id.clone(), false));
         }
-        let Some((player, _, was_playing)) = &mut self.player else { return };
+        let Some((player, _, was_playing)) = &mut self.player else { return false };
         if let Some(error) = player.error() {
             let who = playback.who.clone();
             (state.files.playback, self.player) = (None, None);
-            return state.show_file_error(who, explain(error));
+            state.show_file_error(who, explain(error));
+            return false;
         }
         if *was_playing && player.is_finished() && !playback.is_seeking {
-            (state.files.playback, self.player) = (None, None);
-            return;
+            self.player = None;
+            return true;
         }
         player.set_speed(100 + state.files.speedup);
         if std::mem::take(&mut playback.is_seeking) {
@@ -101,6 +105,7 @@ impl Voice {
             _ => {}
         }
         (playback.position, playback.duration) = (player.position(), player.duration());
+        false
     }
 }
 

@@ -86,4 +86,6 @@ pub struct HostState {
     pub tray_missing: bool,
     /// True if the window receives no dropped files, as on Wayland.
     pub drop_unsupported: bool,
+    /// True if the system's settings can be opened.
+    pub has_system_settings: bool,
 }

@@ -240,6 +240,8 @@ pub enum FileEvent {
     VoiceRead(PersonId, String, Result<Shared<Vec<u8>>, NoticeText>),
     /// A recording has ended.
     Recorded(Result<Recorded, NoticeText>),
+    /// The voice message has played to its end.
+    Played,
     /// A picture could not be copied or set.
     Failed(PersonId, NoticeText),
     /// The file of this message has location data.
@@ -272,6 +274,7 @@ impl FileEvent {
             | Self::BatchEnded(..)
             | Self::Loaded(..)
             | Self::Recorded(_)
+            | Self::Played
             | Self::Located(_)
             | Self::Saved(..)
             | Self::Opened(..)
@@ -559,6 +562,7 @@ impl State {
             FileEvent::Loaded(key, media) => self.files.media.finish(&key, media),
             FileEvent::VoiceRead(who, id, content) => self.on_voice_read(who, &id, content),
             FileEvent::Recorded(result) => return self.on_recorded(result),
+            FileEvent::Played => return self.play_next(),
             FileEvent::Located(id) => self.files.located = Some(id),
             FileEvent::Failed(who, error) => self.show_file_error(who, error),
             FileEvent::Opened(id, result) => return self.on_opened(id, result),

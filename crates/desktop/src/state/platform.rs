@@ -43,6 +43,8 @@ pub enum PlatformCommand {
     Camera(bool),
     /// Open a URL in the browser.
     Browse(String),
+    /// Open a panel of the system's settings.
+    OpenSettings(crate::system::settings::Panel),
     /// Save and apply these preferences.
     Prefs(Box<Prefs>),
     /// End the pause of notifications.

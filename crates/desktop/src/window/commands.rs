@@ -31,6 +31,8 @@ pub(super) enum Command {
     PictureRight,
     ZoomIn,
     ZoomOut,
+    Undo,
+    Redo,
 }
 
 /// The layers in which a command works.
@@ -42,6 +44,7 @@ pub(super) enum Scope {
     /// The page, unless a dialog covers it.
     Page,
     Palette,
+    /// The viewer and the editor of pictures.
     Viewer,
 }
 
@@ -98,6 +101,8 @@ pub(super) const BINDINGS: &[Binding] = {
         bind(Command::PictureRight, Viewer, PLAIN, &[Key::ArrowRight]),
         bind(Command::ZoomIn, Viewer, PLAIN, &[Key::Plus, Key::Equals]),
         bind(Command::ZoomOut, Viewer, PLAIN, &[Key::Minus]),
+        bind(Command::Undo, Viewer, CTRL, &[Key::Z]),
+        bind(Command::Redo, Viewer, CTRL.plus(Modifiers::SHIFT), &[Key::Z]),
     ]
 };
 

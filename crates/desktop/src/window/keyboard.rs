@@ -23,7 +23,7 @@ impl Layer {
             None => Self::Page,
             Some(Dialog::Palette) => Self::Palette,
             Some(Dialog::Shortcuts) => Self::Shortcuts,
-            Some(Dialog::Picture(..)) => Self::Viewer,
+            Some(Dialog::Picture(..) | Dialog::EditPicture(..)) => Self::Viewer,
             Some(_) => Self::Dialog,
         }
     }

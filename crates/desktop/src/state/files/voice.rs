@@ -4,6 +4,8 @@
 use std::collections::VecDeque;
 use std::time::Duration;
 
+use tortalk_node::control::protocol::FileKind;
+
 use super::{Attachment, FileJob, Source};
 use crate::notice_text::NoticeText;
 use crate::picture::Shared;
@@ -120,6 +122,23 @@ impl State {
             Some(position) => (playback.position, playback.is_seeking) = (position, true),
             None => playback.is_playing = !playback.is_playing,
         }
+        effects
+    }
+
+    /// Ends the playback, and starts the next message of the open chat if that is a voice message.
+    pub(super) fn play_next(&mut self) -> Vec<Effect> {
+        let Some(Playback { who, id, .. }) = self.files.playback.take() else { return Vec::new() };
+        // The microphone would pick it up.
+        let thread = self.thread_of(&who).filter(|_| self.files.recording.is_none());
+        let all = thread.into_iter().flat_map(|thread| &thread.in_view().0.messages);
+        let next = all.skip_while(|item| item.message.message_id != id).nth(1).filter(|item| {
+            item.file.as_ref().is_some_and(|file| file.kind == FileKind::Voice && file.readable)
+        });
+        let Some(next) = next else { return Vec::new() };
+        let (id, row) = (next.message.message_id.clone(), next.message.row);
+        // It can be out of view, and a disappearing message must not be heard without its timer.
+        let mut effects = self.mark_row_read(&who, row);
+        effects.extend(self.handle_voice_action(who, VoiceAction::Toggle(id)));
         effects
     }
 
