@@ -126,7 +126,7 @@ impl Look {
         Self(keys)
     }
 
-    pub(super) fn resembles(&self, other: &Self) -> bool {
+    pub(crate) fn resembles(&self, other: &Self) -> bool {
         !self.0.is_disjoint(&other.0)
     }
 }

@@ -178,7 +178,7 @@ pub(super) fn without_tildes(name: &str) -> &str {
 }
 
 /// Returns the start of an identity, with enough digits to differ from those of the others.
-pub(super) fn digits_among<'a>(
+pub(crate) fn digits_among<'a>(
     person: &IdentityKey,
     others: impl IntoIterator<Item = &'a IdentityKey>,
 ) -> String {

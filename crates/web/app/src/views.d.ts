@@ -89,6 +89,8 @@ export interface EngineRequests {
   connect: [{ who: string }, { link: DirectLink }];
   disconnect: [{ who: string }, { link: DirectLink }];
   open_invite: [object, TorInvite];
+  invite: [{ tor?: boolean }, InviteView];
+  try_again: [object, object];
   close_invite: [{ invite: string }, object];
   add_peer: [{ address: string }, SettingsLine];
   remove_peer: [{ address: string }, SettingsLine];
@@ -200,12 +202,14 @@ export interface BundleLine {
   failure: string | null;
 }
 
+export type CardAction = "add_contact" | "view_group" | "open_chat" | "other";
+
 export interface CarriedLine {
   envelopes: number;
   bytes: number;
 }
 
-export type ChatAction = "verify" | "block" | "exchange_invites" | "use_tor" | "show_tor" | "add_relay" | "show_relays" | "change_visibility" | "carry_for_everyone" | "use_drive" | "trust_network" | "open_successor" | "show_group" | "other";
+export type ChatAction = "verify" | "block" | "exchange_invites" | "use_tor" | "show_tor" | "add_relay" | "show_relays" | "change_visibility" | "carry_for_everyone" | "use_drive" | "trust_network" | "open_successor" | "show_group" | "try_again" | "network_settings" | "set_clock" | "how_to_fix" | "other";
 
 export interface ChatDelay {
   identity: string;
@@ -253,6 +257,7 @@ export interface ChatView {
   notices: Notice[];
   valid_until?: number;
   pins?: PinLine[];
+  waiting?: Waiting;
 }
 
 export interface ClockLine {
@@ -512,6 +517,17 @@ export type GroupRole = "owner" | "admin" | "member" | "invited" | "out" | "othe
 
 export type HeldUp = "clock" | "no_network" | "blocked" | "transport" | "unproved" | "stalled" | "other";
 
+export type InviteReach = "far" | "tor_starting" | "relay_down" | "nearby" | "nowhere" | "other";
+
+export interface InviteView {
+  link: string;
+  address: string;
+  reach: InviteReach;
+  line: Text;
+  tor_invite?: string;
+  can_reach_further: boolean;
+}
+
 export interface JoinLine {
   identity: string;
   name: string;
@@ -527,6 +543,17 @@ export type LineTopic = "joined" | "invited" | "left" | "role" | "key" | "timer"
 export interface LineView {
   topic: LineTopic;
   folds?: string;
+}
+
+export interface LinkCard {
+  identity: string;
+  label: Text;
+  title: Text;
+  name: string;
+  hue: number;
+  summary: Text;
+  action: CardAction;
+  button?: Text;
 }
 
 export interface LinkLine {
@@ -607,6 +634,7 @@ export interface MessageView {
   spans?: Span[];
   large_emoji?: boolean;
   tile?: boolean;
+  joins_album?: boolean;
   time: number;
   arrived?: number;
   notifies?: boolean;
@@ -652,7 +680,10 @@ export interface Notice {
   text: Text;
   details: Text[];
   actions: Offer[];
+  topic?: NoticeTopic;
 }
+
+export type NoticeTopic = "internet" | "relay" | "clock" | "other";
 
 export interface Notification {
   item: TimelineItem;
@@ -755,6 +786,7 @@ export interface RelayOperator {
   url: string;
   contact?: string;
   terms?: string;
+  moved_to?: string;
 }
 
 export interface RelaySetting {
@@ -834,6 +866,7 @@ export interface Span {
   code?: boolean;
   link?: string;
   invite?: boolean;
+  card?: LinkCard;
   mention?: string;
   mentions_me?: boolean;
 }
@@ -918,6 +951,11 @@ export type TorState = "off" | "looking" | "starting" | "working" | "missing" | 
 export type Unreached = "refused" | "timed_out" | "no_route" | "no_address" | "not_dialled" | "no_tor" | "clock" | "expired" | "not_yet_valid" | "other_name" | "unknown_issuer" | "no_tls" | "other_tls" | "in_the_clear" | "no_authorities" | "private_address" | "captive_portal" | "address_limit" | "overloaded" | "invite_required" | "invite_invalid" | "registration_closed" | "standby" | "other";
 
 export type Visible = "everyone" | "contacts" | "nobody";
+
+export interface Waiting {
+  title: Text;
+  text: Text;
+}
 
 export type Way = "onion" | "tor" | "network" | "direct" | "none" | "other";
 
