@@ -28,6 +28,12 @@ def node(port, settings):
         f"read_receipts = {value('read_receipts', False)}",
         f"request_receipts = {value('request_receipts', True)}",
     ]
+    groups = {"member_requests": "member_requests", "group_mib": "storage_mib",
+              "all_groups_mib": "total_storage_mib"}
+    if groups.keys() & settings:
+        lines.append("[groups]")
+        for name in sorted(groups.keys() & settings):
+            lines.append(f"{groups[name]} = {value(name, None)}")
     if "safety" in settings:
         lines += ["[server]", f"safety_mode = {json.dumps(settings.pop('safety'))}"]
         if "tor_socks" in settings:

@@ -7,25 +7,33 @@ pub(super) mod accepting;
 pub(super) mod avatars;
 pub(super) mod files;
 pub(super) mod joining;
+pub(super) mod organising;
+pub(super) mod requests;
 pub(super) mod serving;
+pub(super) mod storage;
 
 use serde_json::{Value, json};
 
 use super::fixtures::Contact;
 use crate::control::{ControlledTarget, hex};
 use crate::ctx::Ctx;
-use crate::people::Person;
+use crate::peer::Link;
+use crate::people::{CONTACTS, Person};
 use crate::stack::body::kind;
-use crate::stack::bytes::{bytes8, join};
+use crate::stack::bytes::{bytes8, bytes16, join};
 use crate::stack::crypto::{public, sign};
-use crate::stack::group::{CARD, Event, Item, ask, packet, read_items};
+use crate::stack::group::{CARD, Event, Item, ask, is_listed, packet, read_items};
+use crate::stack::relay::RelayEntry;
 use crate::stack::seal::Signed;
-use crate::stage::LinkOptions;
+use crate::stage::{LinkOptions, send_initial_frames, settle};
 use crate::verdict::{CaseResult, Verdict, check};
 
 const ADA: usize = 0;
 const BEN: usize = 1;
 const CYR: usize = 2;
+/// Eve and Fay are not contacts of the target.
+const EVE: usize = 3;
+const FAY: usize = 4;
 
 const CREATE: u8 = 64;
 const ADMIT: u8 = 65;
@@ -46,25 +54,33 @@ struct Group {
     id: [u8; 32],
     /// The past of the next event.
     heads: Vec<[u8; 32]>,
-    counters: [u64; 3],
+    counters: [u64; 5],
 }
 
 impl Group {
     /// Starts a target and links Ada to it, without creating a group.
     async fn start(ctx: &mut Ctx) -> Result<Self, Verdict> {
-        let user = ctx.own_controlled_target(&json!({})).await?;
+        Self::start_with(ctx, &json!({})).await
+    }
+
+    async fn start_with(ctx: &mut Ctx, settings: &Value) -> Result<Self, Verdict> {
+        let user = ctx.own_controlled_target(settings).await?;
         Ok(Self {
             user,
             ada: link(ctx, ADA).await?,
             id: [0; 32],
             heads: Vec::new(),
-            counters: [0; 3],
+            counters: [0; 5],
         })
     }
 
     /// Starts a group with Ada, Ben and the target's user as members.
     async fn joined(ctx: &mut Ctx) -> Result<Self, Verdict> {
-        let mut group = Self::start(ctx).await?;
+        Self::joined_with(ctx, &json!({})).await
+    }
+
+    async fn joined_with(ctx: &mut Ctx, settings: &Value) -> Result<Self, Verdict> {
+        let mut group = Self::start_with(ctx, settings).await?;
         let invitation = group.create(ctx);
         group.send(ctx, &invitation).await?;
         group.accept().await?;
@@ -98,8 +114,14 @@ impl Group {
         op: u8,
         who: usize,
     ) -> Result<Event, Verdict> {
-        let event = self.control(ctx, author, op, &Person::contact(who).identity());
+        let event = self.control(ctx, author, op, &person(who).identity());
         self.send(ctx, &[event.item()]).await.map(|()| event)
+    }
+
+    /// Sets a field as Ada.
+    async fn set(&mut self, ctx: &mut Ctx, field: u8, value: &[u8]) -> CaseResult {
+        let event = self.control(ctx, ADA, SET, &join(&[&[field], value]));
+        self.send(ctx, &[event.item()]).await
     }
 
     /// Writes and delivers a text of Ada's.
@@ -133,7 +155,7 @@ impl Group {
         body_type: u16,
         body: &[u8],
     ) -> Event {
-        let author = Person::contact(author);
+        let author = person(author);
         let signed = Signed {
             layout: 1,
             audience_kind: 1,
@@ -165,10 +187,20 @@ impl Group {
         receive_until(reader, |item| *item == last.item()).await
     }
 
+    /// Checks whether the target's answer to an ask lists this content.
+    async fn expect_confirmed(&mut self, ctx: &mut Ctx, event: &Event, is_so: bool) -> CaseResult {
+        // A status that is older than the marker would say nothing about the event.
+        let marker = self.control(ctx, ADA, SET, &[0]);
+        self.send(ctx, &[marker.item(), ask()]).await?;
+        let is_answer = |item: &Item| item.1.first() != Some(&1) && is_listed(item, &marker);
+        let items = receive_until(&mut self.ada, is_answer).await?;
+        let found = items.iter().any(|item| is_listed(item, event));
+        check(found == is_so, || format!("the content is confirmed: {found}"))
+    }
+
     /// Checks a person's role as the user sees it. `None` also stands for an unknown group.
     async fn expect_role(&mut self, who: usize, role: Option<&str>) -> CaseResult {
-        let (groups, who) =
-            (self.user.control.execute("groups", json!({})).await?, Person::contact(who));
+        let (groups, who) = (self.user.control.execute("groups", json!({})).await?, person(who));
         let found = groups[hex(&self.id)][hex(&who.identity())].as_str();
         check(found == role, || format!("{} is shown as {found:?}, not as {role:?}", who.name))
     }
@@ -181,6 +213,23 @@ impl Group {
         let found = self.shown(event).await?;
         check(found.is_some() == is_shown, || format!("the text is shown as {found:?}"))
     }
+}
+
+fn person(who: usize) -> Person {
+    match who {
+        EVE => Person::published("eve"),
+        FAY => Person::published("fay"),
+        _ => Person::published(CONTACTS[who]),
+    }
+}
+
+/// Links as Eve, who shows her intro card.
+async fn link_eve(ctx: &mut Ctx) -> Result<Box<Link>, Verdict> {
+    let eve = person(EVE);
+    let mut link = ctx.link(&eve).await?;
+    let start = LinkOptions { card: Some(eve.card_bytes(0, ctx.now())), ..LinkOptions::default() };
+    send_initial_frames(ctx, &mut link, &eve, &start).await;
+    settle(&mut link).await.map(|()| link)
 }
 
 /// Links as a contact whose program has groups and message actions.
@@ -204,7 +253,22 @@ async fn receive_until(
 }
 
 fn member_card(ctx: &Ctx, who: usize, seq: u64, recovery_hash: [u8; 32]) -> Item {
-    let (person, mailbox_seed) = (Person::contact(who), [who as u8; 32]);
+    member_card_with(ctx, who, seq, recovery_hash, &[], &[])
+}
+
+const fn member_mailbox_seed(who: usize) -> [u8; 32] {
+    [who as u8; 32]
+}
+
+fn member_card_with(
+    ctx: &Ctx,
+    who: usize,
+    seq: u64,
+    recovery_hash: [u8; 32],
+    relays: &[RelayEntry],
+    ext: &[u8],
+) -> Item {
+    let (person, mailbox_seed) = (person(who), member_mailbox_seed(who));
     let key = person.card(1, ctx.now()).sealing.remove(0);
     let signed = join(&[
         &[1],
@@ -217,9 +281,10 @@ fn member_card(ctx: &Ctx, who: usize, seq: u64, recovery_hash: [u8; 32]) -> Item
         &key.not_after.to_be_bytes(),
         &key.public,
         &person.read_key,
-        &[0],
+        &[relays.len() as u8],
+        &Vec::from_iter(relays.iter().flat_map(RelayEntry::bytes)),
         &recovery_hash,
-        &[0, 0],
+        &bytes16(ext),
     ]);
     let ownership = sign(&mailbox_seed, "sign/member-mailbox", &[&signed]);
     (

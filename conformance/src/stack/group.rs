@@ -2,8 +2,9 @@
 
 use super::StackResult;
 use super::bytes::{Reader, bytes16, join};
+use super::card::SealingEntry;
 use super::crypto::hash;
-use super::seal::{Signed, sign_message, signed_hash};
+use super::seal::{PUBLIC_LEN, Signed, sign_message, signed_hash};
 
 pub(crate) const EVENT: u8 = 80;
 pub(crate) const CARD: u8 = 81;
@@ -43,14 +44,65 @@ impl Event {
         (EVENT, join(&[&self.signed.bytes(), &self.signature]))
     }
 
+    pub(crate) const fn is_history(&self) -> bool {
+        self.signed.device_id[0] & 1 == 1
+    }
+
+    fn chain(&self) -> Vec<u8> {
+        hash("group-chain", &[&self.signed.sender, &self.signed.chain_id])[..8].to_vec()
+    }
+
     /// Returns a full status that lists this event's chain up to a number.
     pub(crate) fn status_up_to(&self, counter: u32) -> Item {
-        let chain = hash("group-chain", &[&self.signed.sender, &self.signed.chain_id]);
-        (
-            STATUS,
-            join(&[&[2, 0, 0, 0, 1], &chain[..8], &[0, 0, 0, 1], &counter.to_be_bytes(), &[0, 0]]),
-        )
+        let chain = self.chain();
+        (STATUS, join(&[&[2, 0, 0, 0, 1], &chain, &[0, 0, 0, 1], &counter.to_be_bytes(), &[0, 0]]))
     }
+}
+
+/// The part of a member card that a sender needs.
+pub(crate) struct MemberAddress {
+    pub(crate) identity: [u8; 32],
+    pub(crate) mailbox: [u8; 32],
+    pub(crate) key: SealingEntry,
+}
+
+impl MemberAddress {
+    /// Reads an item if it is a member card. Its signatures are not checked.
+    pub(crate) fn of((code, bytes): &Item) -> Option<Self> {
+        Self::read(bytes).ok().filter(|_| *code == CARD)
+    }
+
+    fn read(bytes: &[u8]) -> StackResult<Self> {
+        let mut reader = Reader::new(bytes);
+        let (_layout, identity, _seq) = (reader.u8()?, reader.array()?, reader.u64()?);
+        let (mailbox, name_length) = (reader.array()?, reader.u8()?);
+        reader.take(name_length.into())?;
+        let key = SealingEntry {
+            device_id: reader.array()?,
+            not_before: reader.u64()?,
+            not_after: reader.u64()?,
+            public: reader.take(PUBLIC_LEN)?.to_vec(),
+        };
+        Ok(Self { identity, mailbox, key })
+    }
+}
+
+/// Returns true if an item is a status that names this event itself, and not only a later one.
+pub(crate) fn is_listed((code, bytes): &Item, event: &Event) -> bool {
+    let find = || -> StackResult<bool> {
+        let (mut reader, mut is_found) = (Reader::new(bytes), false);
+        reader.u8()?;
+        for _ in 0..reader.u16()? {
+            is_found |= reader.take(16)? == &event.hash()[..16];
+        }
+        for _ in 0..reader.u16()? {
+            let (chain, from, to) = (reader.take(8)?, reader.u32()?, reader.u32()?);
+            let range = u64::from(from)..=u64::from(to);
+            is_found |= chain == event.chain() && range.contains(&event.signed.counter);
+        }
+        Ok(is_found)
+    };
+    *code == STATUS && find().unwrap_or(false)
 }
 
 /// Returns an ask that lists nothing.

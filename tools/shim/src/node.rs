@@ -186,6 +186,7 @@ impl Target for NodeTarget {
             ControlRequest::RequestsDecline { identity } => {
                 self.execute(Request::Decline { who: identity }).await
             }
+            ControlRequest::RequestsStuck { identity } => self.stuck_request(identity).await,
             ControlRequest::Send { identity, text } => {
                 self.queue(Request::Send { to: identity, text }).await
             }
@@ -243,6 +244,7 @@ impl Target for NodeTarget {
                 self.execute(Request::Connect { who }).await
             }
             ControlRequest::Groups => self.groups().await,
+            ControlRequest::Group { group } => self.group(group).await,
             ControlRequest::GroupCreate { identity } => self.create_group(identity).await,
             ControlRequest::GroupAccept { group } => self.accept_group(group).await,
             ControlRequest::GroupLink { group, open } => self.group_link(group, open).await,

@@ -38,6 +38,8 @@ pub(crate) enum ControlRequest {
     RequestsAccept { identity: String },
     #[serde(rename = "requests.decline")]
     RequestsDecline { identity: String },
+    #[serde(rename = "requests.stuck")]
+    RequestsStuck { identity: String },
     #[serde(rename = "send")]
     Send { identity: String, text: String },
     #[serde(rename = "state")]
@@ -76,6 +78,8 @@ pub(crate) enum ControlRequest {
     AvatarSet { picture: String },
     #[serde(rename = "groups")]
     Groups,
+    #[serde(rename = "group")]
+    Group { group: String },
     #[serde(rename = "group.create")]
     GroupCreate { identity: String },
     #[serde(rename = "group.accept")]

@@ -20,7 +20,7 @@ fn expect_absent(items: &[Item], event: &Event, what: &str) -> CaseResult {
 }
 
 /// Makes the user write a text, and returns it as Ada receives it.
-async fn write(group: &mut Group) -> Result<Event, Verdict> {
+pub(super) async fn write(group: &mut Group) -> Result<Event, Verdict> {
     let sent = group
         .user
         .control

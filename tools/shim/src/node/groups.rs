@@ -1,7 +1,7 @@
 //! Control requests about groups (spec/groups.md).
 
 use serde_json::json;
-use tortalk_node::control::protocol::{GroupAction, GroupRole, Request, Response};
+use tortalk_node::control::protocol::{ChatView, GroupAction, GroupRole, Request, Response};
 
 use super::NodeTarget;
 use crate::protocol::{ControlError, ControlResult};
@@ -25,6 +25,28 @@ impl NodeTarget {
         self.execute(Request::GroupChange { group: group.clone(), action, who: None }).await?;
         match self.request(Request::Group { group }).await? {
             Response::Group(line) => Ok(json!({"link": line.link.map(|link| link.address)})),
+            _ => Err(ControlError::Unsupported),
+        }
+    }
+
+    pub(super) async fn group(&self, group: String) -> ControlResult {
+        let view = self.chat_view(format!("group:{group}")).await?;
+        let Response::Group(line) = self.request(Request::Group { group }).await? else {
+            return Err(ControlError::Unsupported);
+        };
+        let pins = Vec::from_iter(view.pins.iter().map(|pin| &pin.item.message.message_id));
+        Ok(json!({"description": line.description, "pins": pins}))
+    }
+
+    pub(super) async fn stuck_request(&self, identity: String) -> ControlResult {
+        let notices = self.chat_view(identity).await?.notices;
+        let is_shown = notices.iter().any(|one| one.text.id.starts_with("view-member-request-"));
+        Ok(json!({"shown": is_shown}))
+    }
+
+    async fn chat_view(&self, who: String) -> Result<Box<ChatView>, ControlError> {
+        match self.request(Request::ChatView { who }).await? {
+            Response::ChatView(view) => Ok(view),
             _ => Err(ControlError::Unsupported),
         }
     }
