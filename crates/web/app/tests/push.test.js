@@ -18,7 +18,7 @@ async function subscribed(t, browser, allowed = PUSH_HOST) {
   const ann = await Phone.open(network, "Ann", { browser, preferences: FIREFOX_PREFERENCES });
   if (browser === openChromium) await service.serveChromium(ann.driver, relay.url);
   await ann.follow(rita);
-  await ann.tap("Back", "Notifications", "Notify me of new messages");
+  await ann.tap("Back", "Notifications", "Notify me of messages and requests");
   await ann.sees(allowed === PUSH_HOST ? "This relay sends notifications" : `does not allow your push service, ${PUSH_HOST}`);
   const shown = () => ann.driver.run(async () => (await (await navigator.serviceWorker.ready).getNotifications()).map(({ title, body }) => title + body).join());
   let seen = 0;
@@ -63,7 +63,6 @@ for (const [name, browser, options] of [["Chromium", openChromium, {}], ["Firefo
 // req: PSH-11, PSH-12
 test("a group's text and a request notify, and a group's reaction and a blocked contact do not", FULL_ONLY, async (t) => {
   const { network, relay, service, rita, ann, isNotified, close, open } = await subscribed(t, openChromium);
-  await ann.tap("Notify me of contact requests");
   await ann.expect("both switches", () => ann.driver.run(() => document.querySelectorAll("input:checked:enabled").length === 2));
   const olga = await network.nodeAt(relay, "Olga");
   await olga.call("group_create", { name: "Choir" });
@@ -89,7 +88,7 @@ test("a group's text and a request notify, and a group's reaction and a blocked 
   await isNotified("");
   await close();
   await olga.call("add", { address: invite });
-  await isNotified("New contact request");
+  await isNotified("New request");
 });
 
 // req: PSH-13

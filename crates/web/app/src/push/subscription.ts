@@ -57,14 +57,14 @@ async function subscribe(withRequests: boolean): Promise<void> {
     private_key: [...fromBase64(d!.replaceAll("-", "+").replaceAll("_", "/"))],
     public_key: [...applicationServerKey],
     message: await encryptNotification(subscription, t("notify-new"), "message"),
-    request: withRequests ? await encryptNotification(subscription, t("notify-hello"), "request") : null,
+    request: withRequests ? await encryptNotification(subscription, t("web-notify-request"), "request") : null,
   };
   await call("set_push", { setting });
   await refresh();
 }
 
 /** Call it directly from a tap, as iOS requires for the permission. */
-export async function enablePush(withRequests: boolean): Promise<void> {
+export async function enablePush(withRequests = true): Promise<void> {
   if ((await Notification.requestPermission()) !== "granted") throw new Refusal(t("web-push-denied"));
   return inTurn(() => subscribe(withRequests));
 }

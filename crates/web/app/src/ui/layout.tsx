@@ -41,6 +41,16 @@ export function Warning({ children, severity }: { children: ComponentChildren; s
   );
 }
 
+/** Short statements, each with its symbol if it has one. */
+export function Facts({ lines }: { lines: (string | [IconNode, string])[] }): JSX.Element {
+  return <ul class="facts">{lines.map((line) => (typeof line === "string" ? <li key={line}>{line}</li> : <li key={line[1]}><Icon shape={line[0]} />{line[1]}</li>))}</ul>;
+}
+
+/** Content that opens on request. */
+export function Details({ label = t("side-safety-details"), children }: { label?: string; children: ComponentChildren }): JSX.Element {
+  return <details class="more"><summary>{label}</summary><div class="stack soft">{children}</div></details>;
+}
+
 interface OptionProps {
   shape: IconNode;
   label: string;

@@ -1,7 +1,7 @@
 // Sheets, toasts and announcements, which appear above any screen.
 
 import { effect, signal } from "@preact/signals";
-import { X } from "lucide";
+import { type IconNode, X } from "lucide";
 import type { ComponentChildren, JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { describe } from "../errors";
@@ -11,6 +11,7 @@ import { onEvent } from "../node";
 import { phase } from "../session";
 import { chats, refresh } from "../state";
 import { IconButton } from "./icon";
+import { Details, Facts } from "./layout";
 
 const TOAST_MS = 6000;
 /** Keeps a long toast until a slow reader has finished it. */
@@ -52,15 +53,16 @@ export async function act(action: () => Promise<unknown>): Promise<boolean> {
   }
 }
 
-/** Asks before an action that cannot be undone, or that has a risk. */
-export function confirm(title: string, texts: string[], choices: Record<string, () => Promise<unknown>>): void {
+/** Asks before an action that cannot be undone, or that has a risk, in at most three `lines`. The `details` open on request. */
+export function confirm(title: string, lines: (string | [IconNode, string])[], choices: Record<string, () => Promise<unknown>>, details: string[] = []): void {
   const buttons = Object.entries(choices).map(([label, action]) => <button key={label} type="button" class="button danger" onClick={() => act(action)}>{label}</button>);
   const cancel = <button type="button" class="button" autofocus onClick={closeSheet}>{t(buttons.length > 0 ? "cancel" : "close")}</button>;
   openSheet(
     title,
     <div class="stack">
       <h2>{title}</h2>
-      {texts.map((text) => <p key={text} class="soft">{text}</p>)}
+      {lines.length > 0 && <Facts lines={lines} />}
+      {details.length > 0 && <Details>{details.map((text) => <p key={text}>{text}</p>)}</Details>}
       {buttons.length === 1 ? <div class="pair">{cancel}{buttons}</div> : <>{buttons}{cancel}</>}
     </div>,
   );
