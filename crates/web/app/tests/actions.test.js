@@ -25,7 +25,7 @@ test("notes are selected, forwarded and deleted, and any emoji is a reaction", a
   await ann.tap("Back", "Settings", "Note to self");
   for (const text of ["one", "two"]) await ann.send(text);
   await ann.sendFile("File", path, "three");
-  await ann.actOn("three", "Select");
+  await ann.actOn("three", "More", "Select");
   await check(ann, "one");
   await ann.sees("2 selected");
   await ann.isAccessible();
@@ -35,7 +35,7 @@ test("notes are selected, forwarded and deleted, and any emoji is a reaction", a
   const { message_id } = (await hana.item("Ann", "the file", ({ file }) => file?.readable)).message;
   assert.ok(readFileSync((await hana.call("save_file", { message_id, to: network.folder })).path).equals(content));
   assert.deepEqual((await hana.call("timeline", { with: "Ann" })).items.flatMap(({ message }) => message.text || []), ["three", "one"]);
-  await ann.actOn("one", "Select");
+  await ann.actOn("one", "More", "Select");
   await check(ann, "three");
   await ann.tap("Delete", "Delete for me");
   await ann.expect("one note", async () => String(await ann.texts()) === "two");
@@ -51,7 +51,7 @@ test("notes are selected, forwarded and deleted, and any emoji is a reaction", a
   await ann.type("Emoji", "🦊");
   await ann.tap("React");
   await hana.item("Ann", "the reaction", ({ view }) => view.reactions[0]?.emoji === "🦊");
-  await ann.actOn("one", "Delivery details");
+  await ann.actOn("one", "More", "Delivery details");
   await ann.sees("You wrote it");
   await ann.sees("keeps for several weeks");
   await ann.sees("On Hana's device");
@@ -62,7 +62,7 @@ test("a text is sent again, downloads wait, and a chat is exported and deleted",
   const { hana, ann, path, content } = await chat(t);
   await hana.stop();
   await ann.send("<b>again</b>");
-  await ann.actOn("<b>again</b>", "Cancel sending", "Cancel sending");
+  await ann.actOn("<b>again</b>", "More", "Cancel sending", "Cancel sending");
   await ann.hasState("<b>again</b>", /stopped|cancel/i);
   await ann.actOn("<b>again</b>", "Send again");
   await (await hana.start()).letPhonesJoin();
@@ -103,7 +103,7 @@ test("a text is sent again, downloads wait, and a chat is exported and deleted",
   await ann.sees("the last");
   assert.doesNotMatch(await ann.screen(), /map\.bin/);
 
-  await ann.actOn("back again", "Select");
+  await ann.actOn("back again", "More", "Select");
   for (const text of ["withdrawn", "the last"]) await check(ann, text);
   await ann.tap("Forward", "Note to self");
   await hana.call("delete_for_everyone", { message_id: withdrawn.message_id });

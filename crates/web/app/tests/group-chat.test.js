@@ -67,7 +67,7 @@ test("the pin bar cycles through three pins, and a pin ends with its message", a
   const { ann, hana } = await (await Hikers.meet(new Network(t))).foundedByAnn();
   for (const text of ["north gate", "bring water", "seven sharp"]) {
     await ann.send(text);
-    await ann.actOn(text, "Pin for everyone");
+    await ann.actOn(text, "More", "Pin for everyone");
     await ann.shows(".pin bdi", [text]);
   }
   for (let count = 0; count < 30; count += 1) await hana.call("send", { to, text: `chatter ${count}` });
@@ -79,7 +79,7 @@ test("the pin bar cycles through three pins, and a pin ends with its message", a
     await ann.expect("the pinned message on the screen", () => ann.driver.run(() => document.querySelector(".marked").getBoundingClientRect().top > document.querySelector(".pin").getBoundingClientRect().bottom));
   }
   await ann.isAccessible();
-  await ann.actOn("seven sharp", "Unpin");
+  await ann.actOn("seven sharp", "More", "Unpin");
   await ann.shows(".pin bdi", ["bring water"]);
   await ann.actOn("bring water", "Delete", "Delete for everyone");
   await ann.shows(".pin bdi", ["north gate"]);

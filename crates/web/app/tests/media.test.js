@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { Network, ROOT, until } from "./support/network.js";
 import { PHOTO, Phone } from "./support/phone.js";
+import { touch } from "./support/touch.js";
 
 const FIXTURES = join(ROOT, "crates/media/tests/fixtures");
 
@@ -26,6 +27,8 @@ test("an album is one bubble, and the viewer, the grid and the search reach its 
   await hana.cli("send", "Ann", ...Array.from({ length: 12 }, () => ["--file", PHOTO]).flat());
   await has(".album img", 12);
   await has("[data-unread]", 0);
+  assert.doesNotMatch(await ann.screen(), /Save all/);
+  await ann.driver.page.locator(".meta").last().tap();
   await ann.tap("Save all");
   const names = (zip) => new Set(zip.toString("latin1").match(/\d{4}-\d\d-\d\d \d\d\.\d\d\.\d\d picture( \(\d+\))?\.jpg/g));
   await ann.download(/\.zip$/, (zip) => names(zip).size === 12);
@@ -49,7 +52,8 @@ test("the page plays a video, and opens nothing that only claims to be one", asy
   const [clip, fake] = ["clip.webm", "fake.mp4"].map((name) => join(network.folder, name));
   execFileSync("ffmpeg", ["-v", "error", "-f", "lavfi", "-i", "testsrc2=d=2:s=320x180:r=5", clip]);
   writeFileSync(fake, "<svg xmlns='http://www.w3.org/2000/svg' onload='alert(1)'/>");
-  await ann.sendFile("File", clip, "Mine");
+  await ann.sendFile("Picture", clip, "Mine");
+  assert.match(await ann.driver.run(() => document.querySelector("input[type=file]").accept), /video\/\*/);
   const { file } = await hana.item("Ann", "the video", ({ message }) => message.text === "Mine");
   assert.deepEqual([file.duration_ms, file.has_preview, file.width], [2000, true, 320]);
   await ann.sees("0:02");
@@ -96,6 +100,42 @@ test("what is covered or cropped is not sent, and a picture replaces the initial
   assert.ok(readFileSync(join(FIXTURES, "gps.jpg")).includes("Exif") && !Buffer.from(data, "base64").includes("Exif"));
 });
 
+test("the editor zooms by pinch, wheel and keys, and Ctrl+Z undoes a stroke", async (t) => {
+  const { network, hana, ann, page } = await start(t);
+  const white = join(network.folder, "white.png");
+  execFileSync("ffmpeg", ["-v", "error", "-f", "lavfi", "-i", "color=white:s=300x200", "-frames:v", "1", white]);
+  await ann.tap("Attach files");
+  await ann.choose("Picture", white);
+  await ann.tap("Crop or cover: white.png");
+  const box = () => page.locator("dialog canvas").boundingBox();
+  const whole = await box();
+  const isZoomed = (factor) => ann.expect(`a zoom of ${factor}`, async () => Math.abs((await box()).width / whole.width - factor) < 0.05);
+  const [x, y] = [whole.x + 75, whole.y + 50];
+  await ann.isAccessible();
+  await page.keyboard.press("+");
+  await isZoomed(1.5);
+  await page.keyboard.press("0");
+  await isZoomed(1);
+  await page.mouse.move(x, y);
+  await page.mouse.wheel(0, -600);
+  await ann.expect("a zoom", async () => (await box()).width > 1.2 * whole.width);
+  await page.keyboard.press("0");
+  await isZoomed(1);
+
+  // The stroke that is undone, and the fingers of the pinch, must leave no mark.
+  await page.mouse.click(whole.x + 225, whole.y + 150);
+  await page.keyboard.press("Control+z");
+  await touch(ann, ...[20, 40, 80].map((apart) => [[x - apart, y], [x + apart, y]]));
+  await isZoomed(4);
+  await page.mouse.click(x, y);
+  await ann.tap("Done", "Send");
+  const { message } = await hana.item("Ann", "the picture", (item) => item.file?.readable);
+  const { path } = await hana.call("save_file", { message_id: message.message_id, to: network.folder });
+  const grey = execFileSync("ffmpeg", ["-v", "error", "-i", path, "-f", "rawvideo", "-pix_fmt", "gray", "-"]);
+  const dark = [...grey.keys()].filter((at) => grey[at] < 128);
+  assert.ok(dark.length > 20 && dark.every((at) => Math.hypot((at % 300) - 75, Math.floor(at / 300) - 50) < 7), "one small spot, where the pinch was");
+});
+
 test("styles are sent as typed, no link hides its target, and emoji are completed", async (t) => {
   const { hana, ann, has, page } = await start(t);
   await hana.call("send", { to: "Ann", text: "**a** _b_ ~~c~~ `<i>d` [bank](https://evil.example)" });
@@ -109,13 +149,17 @@ test("styles are sent as typed, no link hides its target, and emoji are complete
   await has(".text.large", 1);
 });
 
-test("saving and deleting take the whole album, however little of it is loaded", async (t) => {
-  const { hana, ann, page } = await start(t);
+test("an album longer than a page is shown, saved and deleted whole", async (t) => {
+  const { hana, ann, has, page } = await start(t);
   await ann.tap("Attach files");
   await ann.choose("Picture", Array.from({ length: 60 }, () => join(FIXTURES, "gps.jpg")));
   await ann.tap("Back", "Hana", "Send");
   await until("the album", async () => (await hana.call("files", { with: "Ann", limit: 99 })).items.length === 60);
-  await ann.tap("Back", "Hana", "Save all");
+  await ann.tap("Back", "Hana");
+  await has(".album .thumbnail", 60);
+  await has(".album", 1);
+  await page.locator(".meta").last().tap();
+  await ann.tap("Save all");
   await ann.download(/\.zip$/, (zip) => new Set(zip.toString("latin1").match(/[\d.]+ picture[ ()\d]*\.jpg/g)).size === 60);
   await page.locator(".meta").last().tap();
   await ann.tap("Delete");

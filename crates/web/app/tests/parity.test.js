@@ -9,13 +9,14 @@ import { ROOT } from "./support/network.js";
 const IMPOSSIBLE = {
   "a browser has no Tor": "use_tor show_tor trust_network safety set_safety new_circuits trust open_invite close_invite",
   "a browser has no sockets": "dial add_peer remove_peer direct_links direct_link set_direct_consent connect disconnect phones set_phones diagnose login_page",
+  "a page cannot open the system's settings": "network_settings set_clock",
   "a page has no folders": "use_drive bundle packages save_file",
   "a page is no process with clients and a settings file": "events stop unsaved_settings",
   "a page stays open, and shows the news as it arrives": "catch_up",
 };
 /** Requests for scripts and older clients, by the one that gives the page the same. */
 const EQUIVALENT = {
-  timeline: "history",
+  timeline: "history album",
   item: "message",
   chat_list: "chats successor contacts conversations",
   chat_view: "problems delays contact_relays",
@@ -44,8 +45,8 @@ function requests() {
 test("the page offers every action of the engine that a browser can perform", () => {
   const unused = (names, pattern) => names.filter((name) => !new RegExp(pattern.replaceAll("NAME", name), "m").test(code));
   const missing = [
-    ...unused(actions("MessageAction"), String.raw`permits\(item, "NAME"\)|^  \["NAME", "`),
-    ...unused(actions("ChatAction"), String.raw`^    NAME: \{ screen:`),
+    ...unused(actions("MessageAction"), String.raw`(permits|permitting)\(\w+, "NAME"\)|^  \["NAME", "`),
+    ...unused(actions("ChatAction"), String.raw`^    NAME: (\{ screen:|\(\) =>|showDetails)`),
     ...unused([...requests(), ...Object.keys(EQUIVALENT)], String.raw`(call|each|leave)\("NAME"|^  \["\w+", "NAME"`),
   ];
   assert.deepEqual(missing.toSorted(), explained.toSorted());

@@ -115,7 +115,7 @@ test("every text of a view is drawn", async (t) => {
   }, view);
   await ann.tap("Back", "Hana");
   await ann.sees("Bob requested 3 messages");
-  const lines = await ann.driver.run(() => [...document.querySelectorAll(".notices p")].map((line) => line.textContent));
+  const lines = await ann.driver.run(() => [...document.querySelectorAll(".notice > div > p")].map((line) => line.textContent));
   assert.equal(lines.filter((line) => !/view-|\{/.test(line)).length, view.notices.length);
   await ann.sees("2 of 3 delivered");
   const bubbles = await ann.driver.run(() => [...document.querySelectorAll(".message")].map((one) => [one.classList[1], one.querySelector(".author bdi")?.textContent ?? "", one.querySelector(".text").textContent].join(" ")));

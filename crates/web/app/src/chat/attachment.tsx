@@ -10,15 +10,15 @@ import { call } from "../node";
 import type { Attachment, Item } from "../protocol";
 import { Icon, IconButton } from "../ui/icon";
 import { act } from "../ui/overlays";
-import { PICTURE_TYPE, isPictureKind, isSmall, isVideo, useContent } from "./content";
-import { permits, title } from "./labels";
-import { saveAll, saveAttachment } from "./saving";
-import { Thumbnail, VideoBadge, duration, typeIcon } from "./thumbnail";
+import { PICTURE_TYPE, VOICE_TYPE, isPictureKind, isSmall, isVideo, useContent } from "./content";
+import { permits } from "./labels";
+import { saveAttachment } from "./saving";
+import { VideoBadge, duration, typeIcon } from "./thumbnail";
 import { words } from "./view";
 import { openFile } from "./viewer";
 import { VoiceControls } from "./voice";
 
-function stateText({ view: { author, transfer } }: Item, file: Attachment): string | undefined {
+export function stateText({ view: { author, transfer } }: Item, file: Attachment): string | undefined {
   if (!transfer || file.state === "complete") return undefined;
   if (!author.is_me && file.size > limits.fileBytes) return t("files-too-large", { file: file.name, limit: formatSize(limits.fileBytes) });
   if (file.state === "transferring") return t("files-progress", { done: formatSize(file.done), total: formatSize(file.size) });
@@ -31,7 +31,7 @@ export function AttachmentView({ item, file, onMore }: { item: Item; file: Attac
   const [element, hasFailed] = [useRef<HTMLDivElement>(null), useSignal(false)];
   const hasPoster = isVideo(file) && !!file.has_preview;
   const part = (isPictureKind(file) || file.kind === "voice") && isSmall(file) ? "content" : (isPictureKind(file) && file.has_preview) || hasPoster ? "preview" : undefined;
-  const content = useContent(element, id, file.kind === "voice" ? "audio/ogg" : PICTURE_TYPE, part);
+  const content = useContent(element, id, file.kind === "voice" ? VOICE_TYPE : PICTURE_TYPE, part);
   const isBroken = hasFailed.value || !!content.isBroken;
   const [isVoice, isPicture] = [!!part && !isBroken && file.kind === "voice", !!part && !isBroken && file.kind !== "voice"];
   const isShown = part === "content" && !isBroken;
@@ -50,7 +50,7 @@ export function AttachmentView({ item, file, onMore }: { item: Item; file: Attac
           {hasPoster && file.readable && <span class="play"><Icon shape={Play} /></span>}
         </button>
       )}
-      {isVoice && <VoiceControls item={item} content={content.blob} onError={fail} />}
+      {isVoice && <VoiceControls source={item} content={content.blob} onError={fail} />}
       {!isShown && !(isPicture && hasPoster && file.readable) && (
         <div class="file">
           <button type="button" class="file" disabled={!file.readable || file.kind !== "file"} onClick={open}>
@@ -66,27 +66,6 @@ export function AttachmentView({ item, file, onMore }: { item: Item; file: Attac
       )}
       {isBroken && <small>{t(file.kind === "voice" ? "web-unplayable" : "files-undecodable")}</small>}
       {state && <small>{state}</small>}
-    </div>
-  );
-}
-
-/** Shows some of an album's messages as tiles. */
-export function Album({ tiles, onMore }: { tiles: Item[]; onMore: (item: Item) => void }): JSX.Element {
-  const columns = tiles.length > 4 ? 3 : 2;
-  // The first row takes the remainder, so that no row has a hole.
-  const first = tiles.length % columns || columns;
-  const state = tiles.map((item) => stateText(item, item.file!)).find(Boolean);
-  return (
-    <div class="attachment">
-      <div class="album">
-        {tiles.map((item, at) => (
-          <button key={item.message.message_id} type="button" data-span={6 / (at < first ? first : columns)} aria-label={t("files-tile", { file: title(item.file!), number: at + 1, count: tiles.length })} onClick={() => openFile(item, onMore)} onContextMenu={(event) => (event.preventDefault(), onMore(item))}>
-            <Thumbnail id={item.message.message_id} file={item.file!} isSharp={at < first && first === 1} />
-          </button>
-        ))}
-      </div>
-      {state && <small>{state}</small>}
-      <button type="button" class="link" onClick={() => saveAll(tiles[0]!.message.message_id)}>{t("files-save-all")}</button>
     </div>
   );
 }

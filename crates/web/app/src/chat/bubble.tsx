@@ -1,27 +1,32 @@
 // One message, or the pictures of an album.
 
+import { useSignal } from "@preact/signals";
 import { Timer } from "lucide";
 import type { JSX } from "preact";
-import { useMemo } from "preact/hooks";
+import { useEffect, useMemo } from "preact/hooks";
+import { INVITE } from "../fragment";
 import { LookAlikeWarning, Name, Portrait } from "../group/face";
 import { LineContent } from "../group/lines";
 import { showMember } from "../group/member";
 import { formatDay, formatTime, t } from "../i18n";
 import type { Item } from "../protocol";
 import { Icon } from "../ui/icon";
-import { Album, AttachmentView } from "./attachment";
+import type { Delivery, Quote } from "../views";
+import { Album, Captions } from "./album";
+import { AttachmentView } from "./attachment";
 import { isPictureKind, isVideo } from "./content";
-import { StateIcon, summary, title } from "./labels";
+import { reread } from "./deletion";
+import { StateIcon, permits, slowestOf, summary, title } from "./labels";
+import { Reactions } from "./reactions";
 import { select, selection } from "./selection";
+import { SwipeRow } from "./swipe";
 import { Text } from "./text";
 import { Thumbnail } from "./thumbnail";
 import { words } from "./view";
 
-/** In the order of a delivery's progress. */
-const PROGRESS = ["failed", "waiting", "carried", "sent", "at_relay", "delivered", "read"];
-
-function progress({ view: { delivery } }: Item): number {
-  return delivery ? delivery.confirmed * PROGRESS.length + PROGRESS.indexOf(delivery.icon) : 0;
+/** Ticks need no legend. The other states stand beside their icons. */
+function needsWords({ icon, confirmed, recipients }: Delivery): boolean {
+  return confirmed > 0 ? confirmed < recipients : !["sent", "delivered", "read"].includes(icon);
 }
 
 /** A time names its day unless the divider above has it. */
@@ -48,8 +53,9 @@ interface Props {
   /** In a group, the first bubble of an author's run has their name, and the last their picture. */
   startsRun: boolean;
   endsRun: boolean;
-  /** With `isAlbum`, an action applies to the whole album. */
-  onOpen: (item: Item, isAlbum?: boolean) => void;
+  /** Opens the actions that apply to these messages. */
+  onOpen: (items: Item[]) => void;
+  onReply: (item: Item) => void;
   onJump: (id: string) => void;
 }
 
@@ -57,62 +63,70 @@ export function Bubble(props: Props): JSX.Element {
   return useMemo(() => <Content {...props} />, [props.isMarked, props.startsRun, props.endsRun, props.day, ...props.items]);
 }
 
-function Content({ items, day, isMarked, startsRun, endsRun, onOpen, onJump }: Props): JSX.Element {
+function Quotation({ quote, onJump }: { quote: Quote; onJump: (id: string) => void }): JSX.Element {
+  const { message_id: id, file } = quote;
+  const text = quote.plain_text || quote.text || (file && title(file));
+  const [hasInvite, original] = [INVITE.test(text ?? ""), useSignal<Item | undefined>(undefined)];
+  // Only the message itself has the cards of its links.
+  useEffect(() => void (hasInvite && reread([id]).then(([item]) => (original.value = item))), [id, text]);
+  const shown = (hasInvite ? (original.value ? summary(original.value) : "…") : text) || t("chat-quote-missing");
+  return (
+    <button type="button" class="quote" dir="auto" aria-label={t("chat-quote", { quote: shown })} onClick={() => text && onJump(id)}>
+      {file && (isPictureKind(file) || isVideo(file)) && <Thumbnail id={id} file={file} />}
+      {shown}
+    </button>
+  );
+}
+
+function Content({ items, day, isMarked, startsRun, endsRun, onOpen, onReply, onJump }: Props): JSX.Element {
   const item = items[0]!;
-  const { message, reply_to: quote, file, view: { author, reactions, change } } = item;
-  // An album is only as far as its slowest picture.
-  const slowest = items.reduce((one, other) => (progress(other) < progress(one) ? other : one));
+  const { message, file, view: { author } } = item;
+  const slowest = slowestOf(items);
   const { delivery } = slowest.view;
   const data = idAttributes(items);
   if (isNote(item)) return <li class="note" {...data}><LineContent topic={item.view.line?.topic}>{summary(item)}</LineContent></li>;
   const isNamed = !author.is_me && author.identity !== message.identity;
   const showAuthor = (): void => showMember(message.identity, author);
-  const time = item.edited ? t("chat-edited", { time: timeOf(item, day) }) : timeOf(item, day);
+  const time = items.some(({ edited }) => edited) ? t("chat-edited", { time: timeOf(item, day) }) : timeOf(item, day);
   const tap = (event: MouseEvent): void => {
-    const isControl = (event.target as Element).closest("a, button, input");
-    if (!isControl && getSelection()?.isCollapsed !== false) onOpen(item, items.length > 1);
+    const isControl = (event.target as Element).closest("a, button, input, label");
+    if (!isControl && getSelection()?.isCollapsed !== false) onOpen(items);
   };
-  const [isSelecting, isSelected] = [selection.value.length > 0, selection.value.includes(message.message_id)];
-  const quoted = quote && (quote.plain_text || quote.text || (quote.file && title(quote.file)));
+  const isSelecting = selection.value.length > 0;
+  const selected = items.filter((one) => selection.value.includes(one.message.message_id)).length;
+  const quotes = new Map(items.flatMap(({ reply_to }) => (reply_to ? [[reply_to.message_id, reply_to] as const] : [])));
+  const changes = new Set(items.flatMap(({ view: { change } }) => (change ? words(change.text) : [])));
+  const onMore = (one: Item): void => onOpen([one]);
   return (
-    <li class={`message ${author.is_me ? "out" : "in"} ${isMarked ? "marked" : ""} ${isNamed ? "named" : ""} ${startsRun ? "first" : ""} ${endsRun ? "last" : ""}`} {...data}>
+    <SwipeRow class={`message ${author.is_me ? "out" : "in"} ${isMarked ? "marked" : ""} ${isNamed ? "named" : ""} ${startsRun ? "first" : ""} ${endsRun ? "last" : ""}`} {...data} onSwipe={!isSelecting && permits(item, "reply") ? () => onReply(item) : undefined}>
       {isSelecting && (
         <label class="selector">
-          <input type="checkbox" aria-label={`${t("chat-select")}: ${summary(item)}`} checked={isSelected} onChange={() => select(items, !isSelected)} />
+          <input type="checkbox" aria-label={`${t("chat-select")}: ${summary(item)}`} checked={selected === items.length} indeterminate={selected > 0 && selected < items.length} onChange={() => select(items, selected < items.length)} />
         </label>
       )}
       {isNamed && endsRun && <button type="button" class="face" inert={isSelecting} aria-label={author.name} onClick={showAuthor}><Portrait person={author} /></button>}
-      <div class="bubble" inert={isSelecting} onClick={tap}>
+      {/* The pictures of an album can be selected one by one. */}
+      <div class="bubble" inert={isSelecting && items.length === 1} onClick={tap}>
         {isNamed && startsRun ? (
           <button type="button" class="author" style={{ "--hue": author.face?.hue }} onClick={showAuthor}><Name person={author} /><LookAlikeWarning person={author} /></button>
         ) : (
           <small class="unseen"><bdi>{author.is_me ? t("talk-you") : author.name}</bdi>: </small>
         )}
         <div class="content">
-          {quote && (
-            <button type="button" class="quote" dir="auto" aria-label={t("chat-quote", { quote: quoted || t("chat-quote-missing") })} onClick={() => quoted && onJump(quote.message_id)}>
-              {quote.file && (isPictureKind(quote.file) || isVideo(quote.file)) && <Thumbnail id={quote.message_id} file={quote.file} />}
-              {quoted || t("chat-quote-missing")}
-            </button>
-          )}
-          {items.length > 1 ? <Album tiles={items} onMore={onOpen} /> : file && <AttachmentView item={item} file={file} onMore={onOpen} />}
-          {message.text ? <Text item={item} /> : !file && <p class="text soft">{summary(item)}</p>}
-          <button type="button" class="meta" aria-label={[time, ...(delivery ? [words(delivery.label)] : []), t("chat-more")].join(", ")} onClick={() => onOpen(item, items.length > 1)}>
-            {delivery && delivery.confirmed > 0 && delivery.confirmed < delivery.recipients && `${words(delivery.label)} · `}
+          {[...quotes].map(([id, quote]) => <Quotation key={id} quote={quote} onJump={onJump} />)}
+          {items.length > 1 ? <Album tiles={items} onMore={onMore} /> : file && <AttachmentView item={item} file={file} onMore={onMore} />}
+          {items.length === 1 && (message.text ? <Text item={item} /> : !file && <p class="text soft">{summary(item)}</p>)}
+          {items.length > 1 && <Captions tiles={items} />}
+          <button type="button" class="meta" inert={isSelecting} aria-label={[time, ...(delivery ? [words(delivery.label)] : []), t("chat-more")].join(", ")} onClick={() => onOpen(items)}>
+            {delivery && needsWords(delivery) && item.kind !== "request" && <span class="cut">{words(delivery.label)}</span>}
             {!!item.timer_s && <Icon shape={Timer} />}
-            {time}
+            <span>{time}</span>
             <StateIcon item={slowest} />
           </button>
         </div>
       </div>
-      {reactions.length > 0 && (
-        <p class="reactions">
-          {reactions.flatMap(({ authors, emoji }) => authors.map(({ identity, name, is_me }) => (
-            <bdi key={identity} role="img" aria-label={t(is_me ? "chat-reacted-you" : "chat-reacted", { name, emoji })}>{emoji}</bdi>
-          )))}
-        </p>
-      )}
-      {change && <small>{words(change.text)}</small>}
-    </li>
+      <Reactions item={item} />
+      {[...changes].map((change) => <small key={change}>{change}</small>)}
+    </SwipeRow>
   );
 }

@@ -10,13 +10,14 @@ import { formatDuration, t } from "../i18n";
 import { go } from "../navigation";
 import { call, onEvent } from "../node";
 import type { Contact } from "../protocol";
-import { chats, groups, selectorOf } from "../state";
+import { chats, gateway, groups, isOnline, selectorOf, status, store } from "../state";
 import { Avatar } from "../ui/avatar";
 import { ConnectionWarning } from "../ui/connection";
 import { Icon, IconButton } from "../ui/icon";
 import { BackButton, Title } from "../ui/layout";
 import { act } from "../ui/overlays";
 import { Composer, type Target } from "./composer";
+import { loadTools } from "./loading";
 import { Messages } from "./messages";
 import { SelectionBar, selection } from "./selection";
 import { Timeline } from "./timeline";
@@ -31,10 +32,15 @@ export function Chat({ contact, around }: { contact: Contact; around?: string })
     void timeline.reload();
     return onEvent(() => void timeline.reload());
   }, [timeline]);
+  // On plain http nothing keeps the page's files, so they are fetched while the host is in reach.
+  useEffect(() => void (isOnline.value && loadTools().catch(() => {})), [isOnline.value]);
   const view = useView(chat);
   const { conversation, standing, can_write: canWrite } = chats.value.get(who) ?? {};
   const timer = conversation?.timer_s ?? 0;
   const group = groups.value.get(who);
+  // One cause is shown. Only the page knows of its storage and of the computer that shares it.
+  const knowsCause = store.value === "fails" || !!status.value?.elsewhere || !["none", "connecting", "up"].includes(gateway.value);
+  const shown = view && knowsCause ? { ...view, notices: view.notices.filter(({ topic }) => !topic || topic === "clock") } : view;
   const details = (): void => go({ screen: "contact", who });
   return (
     <main class="screen">
@@ -48,17 +54,16 @@ export function Chat({ contact, around }: { contact: Contact; around?: string })
             {timer > 0 && !group && <Icon shape={Timer} class="soft" label={t("chat-timer-current", { time: formatDuration(timer) })} />}
           </div>
           <small class={view?.status.severity === "good" ? "good" : undefined}>
-            {conversation?.web && `${t("contact-web")} · `}
             {view && words(view.status.text)}
             {timer > 0 && group && <> · <Icon shape={Timer} label={t("chat-timer")} />{formatDuration(timer)}</>}
           </small>
         </div>
         <IconButton shape={Ellipsis} label={t(group ? "web-more" : "contact-title")} onClick={group ? () => showGroupMenu(group) : details} />
       </header>
-      <ConnectionWarning />
-      {group ? <GroupBars group={group} view={view} onJump={(id) => timeline.onJump(id)} /> : <Notices view={view} />}
+      {(knowsCause || !view?.notices.some(({ topic }) => topic)) && <ConnectionWarning />}
+      {group ? <GroupBars group={group} view={shown} onJump={(id) => timeline.onJump(id)} /> : <Notices view={shown} />}
       {contact.missing > 0 && <p class="hint center">{t("talk-missing", { count: contact.missing })}</p>}
-      <Messages contact={contact} timeline={timeline} around={around} target={target} />
+      <Messages contact={contact} timeline={timeline} around={around} target={target} waiting={view?.waiting} />
       {selection.value.length > 0 ? (
         <SelectionBar />
       ) : canWrite ? (

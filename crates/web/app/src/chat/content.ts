@@ -4,12 +4,14 @@ import { useSignal } from "@preact/signals";
 import type { RefObject } from "preact";
 import { useEffect } from "preact/hooks";
 import { readFile } from "../files";
-import type { Attachment } from "../protocol";
+import { call } from "../node";
+import type { Attachment, Item } from "../protocol";
 
 /** A larger picture or voice message is shown as a file, so that it is not read unasked. */
 const SHOWN_BYTES_MAX = 32 * 1024 * 1024;
 /** A browser finds the real format of a picture itself, and never takes one of this type for SVG. */
 export const PICTURE_TYPE = "image/jpeg";
+export const VOICE_TYPE = "audio/ogg";
 /** The limits of the desktop app's decoder. A small file can state a size that exhausts a phone. */
 const PIXELS_MAX = { content: 64 << 20, preview: 1280 * 1280 };
 
@@ -31,6 +33,11 @@ export function isVideo({ kind, category }: Attachment): boolean {
 
 export function isSmall(file: Attachment): boolean {
   return file.readable && file.size <= SHOWN_BYTES_MAX;
+}
+
+/** For a file that is viewed or played while its bubble may be out of sight. */
+export function markRead({ message: { message_id, read } }: Item): void {
+  if (read === false) call("mark_read", { message_id }).catch(() => {});
 }
 
 /** Loading reads only the header. The pixels are decoded when they are painted. */

@@ -4,27 +4,42 @@ import { useEffect } from "preact/hooks";
 import { t } from "../i18n";
 import { RequestError, call, coalesced, onEvent } from "../node";
 import type { Item } from "../protocol";
+import { groups } from "../state";
 import { closeSheet, confirm } from "../ui/overlays";
 import { permits } from "./labels";
 
 export function confirmDeletion(items: Item[], onDone?: () => void): void {
   const isChangeable = items.length > 0 && items.every((item) => permits(item, "delete_for_everyone"));
-  const each = (request: "delete" | "delete_for_everyone") => (): Promise<unknown> => Promise.all(items.map(({ message: { message_id } }) => call(request, { message_id }))).then(onDone);
-  confirm(t("chat-delete-title", { count: items.length }), [t("web-delete"), ...(isChangeable ? [t("chat-delete-everyone-means", { name: items[0]!.message.name }), t("chat-delete-copies")] : [])], {
-    [t("chat-delete-me")]: each("delete"),
-    ...(isChangeable && { [t("chat-delete-everyone")]: each("delete_for_everyone") }),
-  });
+  const ids = items.map(({ message }) => message.message_id);
+  // One that has disappeared meanwhile does not make the others fail.
+  const each = (request: "delete" | "delete_for_everyone") => (): Promise<unknown> => Promise.all(ids.map((message_id) => call(request, { message_id }).catch((error: unknown) => isMissing(error) || Promise.reject(error)))).then(onDone);
+  const title = t("chat-delete-title", { count: items.length });
+  const own = { [t("chat-delete-me")]: each("delete") };
+  if (!isChangeable) return confirm(title, [t("web-delete")], own);
+  const { identity, name } = items[0]!.message;
+  const means = t(groups.value.has(identity) ? "web-delete-members" : "chat-delete-everyone-means", { name });
+  confirm(title, [t("web-delete"), t("chat-delete-copies")], { ...own, [t("chat-delete-everyone")]: each("delete_for_everyone") }, [means]);
 }
 
 export function hasContent({ kind }: Item): boolean {
   return kind === "text" || kind === "file";
 }
 
+/** Returns the messages that still exist, as they are now, in the order of their chat. */
+export async function reread(ids: string[]): Promise<Item[]> {
+  const found = await Promise.all(ids.map((message_id) => call("item", { message_id }).then(({ item }) => [item], () => [])));
+  return found.flat().sort((one, other) => one.message.row - other.message.row);
+}
+
+function isMissing(error: unknown): boolean {
+  return error instanceof RequestError && error.kind === "no_such_message";
+}
+
 export async function isGone(id: string): Promise<boolean> {
   try {
     return !hasContent((await call("item", { message_id: id })).item);
   } catch (error) {
-    return error instanceof RequestError && error.kind === "no_such_message";
+    return isMissing(error);
   }
 }
 

@@ -11,14 +11,16 @@ import { crop, draw, edited, pixelsOf, sizeOf } from "../pictures";
 import { isCanvasReadable } from "../platform";
 import { Icon, IconButton } from "../ui/icon";
 import { closeSheet, openSheet, showToast } from "../ui/overlays";
+import { type Point, useZoom } from "./zoom";
 
 const PREVIEW_SIDE = 480;
 /** The widths of the brush on the screen. */
 const BRUSHES = [32, 72, 12];
 /** A shorter drag is a slip, not a crop. */
 const CROP_MIN_PX = 16;
+/** The distance that a wheel scrolls to double the size. */
+const WHEEL_PX = 300;
 
-type Point = [x: number, y: number];
 /** In the pixels of the picture that the earlier steps have left. Without a brush, it crops. */
 type Step = { points: Point[]; brush?: number };
 
@@ -55,9 +57,16 @@ function showOn(canvas: HTMLCanvasElement, picture: HTMLCanvasElement): CanvasRe
   return context;
 }
 
+/** The middle of the fingers on the screen, and the distance between them. */
+function spread(fingers: Map<number, Point>): { middle: Point; distance: number } {
+  const [[x, y], [otherX, otherY] = [x, y]] = [...fingers.values()] as [Point, Point?];
+  return { middle: [(x + otherX) / 2, (y + otherY) / 2], distance: Math.max(1, Math.hypot(x - otherX, y - otherY)) };
+}
+
 function Editor({ file, original }: { file: File; original: HTMLCanvasElement }): JSX.Element {
   const [element, drag, wasEdited] = [useRef<HTMLCanvasElement>(null), useRef<Point[]>([]), useRef(edited.has(file))];
   const [steps, isCropping, brush] = [useSignal<Step[]>([]), useSignal(false), useSignal(0)];
+  const [zoom, fingers] = [useZoom(element), useRef(new Map<number, Point>()).current];
   const current = (): HTMLCanvasElement => edited.get(file) ?? original;
   useLayoutEffect(() => void showOn(element.current!, current()), [steps.value]);
   const commit = (all: Step[]): void => {
@@ -82,20 +91,57 @@ function Editor({ file, original }: { file: File; original: HTMLCanvasElement })
     const isSlip = isCropping.value && Math.min(...box(current(), points).slice(2)) < Math.max(1, CROP_MIN_PX * scale());
     commit([...steps.value, ...(isSlip ? [] : [{ points, brush: isCropping.value ? undefined : BRUSHES[brush.value]! * scale() }])]);
   };
+  // What a crop leaves is shown whole.
+  useLayoutEffect(() => void zoom.change(0, [0, 0]), sizeOf(current()));
+  const undo = (): void => {
+    drag.current = [];
+    commit(steps.value.slice(0, -1));
+  };
+  const press = (event: PointerEvent): void => {
+    (event.currentTarget as Element).setPointerCapture(event.pointerId);
+    fingers.set(event.pointerId, [event.clientX, event.clientY]);
+    if (fingers.size === 1 && event.button === 0) return follow(event);
+    // The first finger of a pinch has not meant to draw.
+    drag.current = [];
+    showOn(element.current!, current());
+  };
+  const move = (event: PointerEvent): void => {
+    if (!fingers.has(event.pointerId)) return;
+    const before = spread(fingers);
+    fingers.set(event.pointerId, [event.clientX, event.clientY]);
+    const after = spread(fingers);
+    if (drag.current.length > 0) follow(event);
+    else zoom.change(after.distance / before.distance, before.middle, after.middle);
+  };
+  const release = ({ pointerId }: PointerEvent): void => {
+    fingers.delete(pointerId);
+    finish();
+  };
+  const onWheel = (event: WheelEvent): void => {
+    event.preventDefault();
+    // A touchpad's pinch arrives as small steps with Ctrl, and some wheels count in lines.
+    const distance = event.deltaY * (event.deltaMode ? 30 : event.ctrlKey ? 3 : 1);
+    zoom.change(2 ** (-distance / WHEEL_PX), [event.clientX, event.clientY]);
+  };
+  useLayoutEffect(() => {
+    const onKey = (event: KeyboardEvent): void => {
+      const { key, code, ctrlKey, metaKey, shiftKey, altKey } = event;
+      // A keyboard without Latin letters has the shortcut in its usual place.
+      const isUndo = (ctrlKey || metaKey) && !shiftKey && (/^[a-z]$/i.test(key) ? key.toLowerCase() === "z" : code === "KeyZ");
+      if (isUndo) undo();
+      if (isUndo || (!altKey && zoom.onKey(key))) event.preventDefault();
+    };
+    addEventListener("keydown", onKey);
+    return () => removeEventListener("keydown", onKey);
+  });
   return (
     <>
-      <p class="hint center">{t(isCropping.value ? "files-edit-crop-means" : "files-edit-cover-means")}</p>
-      <div
-        class="stage drawing"
-        onPointerDown={(event) => event.isPrimary && (event.currentTarget.setPointerCapture(event.pointerId), follow(event))}
-        onPointerMove={(event) => event.isPrimary && drag.current.length > 0 && follow(event)}
-        onPointerUp={finish}
-        onPointerCancel={finish}
-      >
-        <canvas ref={element} role="img" aria-label={t("files-picture")} />
+      <p class="hint center">{t(isCropping.value ? "files-edit-crop-means" : "files-edit-cover-means")} {t("web-zoom")}</p>
+      <div class="stage drawing" onPointerDown={press} onPointerMove={move} onPointerUp={release} onPointerCancel={release} onWheel={onWheel}>
+        <canvas ref={element} role="img" aria-label={t("files-picture")} style={{ transform: zoom.transform }} />
       </div>
       <div class="bar">
-        <IconButton shape={Undo} class="mirrored" label={t("files-edit-undo")} onClick={() => commit(steps.value.slice(0, -1))} />
+        <IconButton shape={Undo} class="mirrored" label={t("files-edit-undo")} onClick={undo} />
         <IconButton shape={Circle} class={`brush-${brush.value}`} label={t("files-edit-brush")} onClick={() => (brush.value = (brush.value + 1) % BRUSHES.length)} />
         <div class="tabs">
           <button type="button" aria-pressed={!isCropping.value} onClick={() => (isCropping.value = false)}>{t("files-edit-cover")}</button>

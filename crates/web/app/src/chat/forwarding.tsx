@@ -7,11 +7,14 @@ import { Refusal, describe } from "../errors";
 import { t } from "../i18n";
 import { call } from "../node";
 import type { Contact, Item } from "../protocol";
-import { NOTES, chats, contactOf } from "../state";
-import { Form, Switch } from "../ui/layout";
+import { NOTES, chats, contactOf, groups } from "../state";
+import { Avatar } from "../ui/avatar";
+import { Form } from "../ui/layout";
 import { closeSheet, openSheet, showToast } from "../ui/overlays";
 import { useQuery } from "../ui/query";
 import { isGone } from "./deletion";
+
+const COLLATOR = new Intl.Collator("en", { sensitivity: "base", ignorePunctuation: true });
 
 export function forward(items: Item[], onDone?: () => void): void {
   openSheet(t("chat-forward-title", { count: items.length }), <Recipients items={items} onDone={onDone} />);
@@ -20,6 +23,14 @@ export function forward(items: Item[], onDone?: () => void): void {
 function writableChats(): Contact[] {
   const writable = [...chats.value.values()].filter(({ standing, can_write }) => standing === "accepted" && can_write);
   return writable.flatMap(({ identity }) => contactOf(identity) ?? []);
+}
+
+/** A group is marked as one. Digits are added where that still leaves two chats that read alike. */
+function distinction(chat: Contact, all: Contact[]): string {
+  const group = groups.value.get(chat.identity);
+  const isAlike = (other: Contact): boolean => other !== chat && groups.value.has(other.identity) === !!group && COLLATOR.compare(other.name, chat.name) === 0;
+  const digits = chat.identity !== NOTES && all.some(isAlike) && `\u2066${chat.identity.slice(0, 4)} ${chat.identity.slice(4, 8)}\u2069`;
+  return [group && t("view-group-members", { count: group.members.filter(({ role }) => role !== "invited").length }), digits].filter(Boolean).join(" · ");
 }
 
 async function remaining(items: Item[]): Promise<Item[]> {
@@ -54,9 +65,16 @@ function Recipients({ items: selected, onDone }: { items: Item[]; onDone?: () =>
           {t("chat-forward-search")}
           <input type="search" dir="auto" value={query.value} onInput={(event) => (query.value = event.currentTarget.value)} />
         </label>
-        <div class="choices">
+        <div class="choices people">
           {all.filter(({ name }) => name.toLocaleLowerCase().includes(query.value.trim().toLocaleLowerCase())).map((chat) => (
-            <Switch key={chat.identity} label={chat.name} detail={chat.identity === NOTES ? undefined : chat.identity.slice(0, 8)} isOn={chosen.value.includes(chat)} onChange={(isOn) => (chosen.value = isOn ? [...chosen.value, chat] : chosen.value.filter((other) => other !== chat))} />
+            <label key={chat.identity} class="option">
+              <Avatar identity={chat.identity} name={chat.name} size="small" />
+              <span class="lines">
+                <bdi>{chat.name}</bdi>
+                <small>{distinction(chat, all)}</small>
+              </span>
+              <input type="checkbox" class="tick" checked={chosen.value.includes(chat)} onChange={({ currentTarget: { checked } }) => (chosen.value = checked ? [...chosen.value, chat] : chosen.value.filter((other) => other !== chat))} />
+            </label>
           ))}
         </div>
         {names && <p class="soft">{t("chat-forward-to", { names })}</p>}

@@ -1,20 +1,23 @@
 // The scrolling list of messages: its position, its paging, and what counts as read.
 
 import { type Signal, useSignal } from "@preact/signals";
-import { ArrowDown } from "lucide";
+import { ArrowDown, Hourglass } from "lucide";
 import { Fragment, type JSX } from "preact";
 import { useEffect, useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import { FoldedLines, Gap } from "../group/lines";
 import { t } from "../i18n";
 import { call } from "../node";
 import type { Contact, Item } from "../protocol";
+import { NotificationOffer } from "../screens/notifications";
 import { NOTES, chats } from "../state";
-import { IconButton } from "../ui/icon";
+import { Icon, IconButton } from "../ui/icon";
+import type { Waiting } from "../views";
 import { showActions } from "./actions";
 import { Bubble, idAttributes } from "./bubble";
 import type { Target } from "./composer";
-import { isSameRun, toRows } from "./rows";
+import { gapAbove, isSameRun, toRows } from "./rows";
 import type { Timeline } from "./timeline";
+import { words } from "./view";
 
 /** The distance from the bottom within which the list follows new messages. */
 const BOTTOM_PX = 60;
@@ -26,9 +29,10 @@ interface Props {
   timeline: Timeline;
   around: string | undefined;
   target: Signal<Target | undefined>;
+  waiting: Waiting | undefined;
 }
 
-export function Messages({ contact, timeline, around, target }: Props): JSX.Element {
+export function Messages({ contact, timeline, around, target, waiting }: Props): JSX.Element {
   const list = useRef<HTMLDivElement>(null);
   const isAtBottom = useSignal(!around && contact.unread === 0);
   const marked = useSignal(around);
@@ -97,7 +101,8 @@ export function Messages({ contact, timeline, around, target }: Props): JSX.Elem
     });
   }, [timeline]);
   timeline.onSent = timeline.onJump = jump;
-  const open = useMemo(() => (item: Item, isAlbum = false): void => showActions(item, target, isAlbum), [target]);
+  const open = useMemo(() => (chosen: Item[]): void => showActions(chosen, target), [target]);
+  const reply = (item: Item): void => void (target.value = { mode: "reply", item });
 
   const isPending = chats.value.get(contact.identity)?.standing === "pending";
   const rows = toRows(items ?? [], unfolded.value);
@@ -108,20 +113,29 @@ export function Messages({ contact, timeline, around, target }: Props): JSX.Elem
           {items?.length === 0 && !isPending && <li class="note">{t(contact.identity === NOTES ? "chat-notes-empty" : "talk-nothing", { name: contact.name })}</li>}
           {rows.map((row, at) => {
             const { message, view } = row.items[0]!;
-            const ids = row.items.map((item) => item.message.message_id);
+            const [ids, gap] = [row.items.map((item) => item.message.message_id), gapAbove(row)];
             return (
               <Fragment key={message.message_id}>
                 {rows[at - 1]?.day !== row.day && <li class="note day">{row.day}</li>}
-                {view.gap && <Gap text={view.gap} />}
+                {gap && <Gap text={gap} />}
                 {view.line && ids.length > 1 ? (
                   <li class="note" {...idAttributes(row.items)}><FoldedLines items={row.items} onShow={() => (unfolded.value = [...unfolded.value, ...ids])} /></li>
                 ) : (
-                  <Bubble {...row} isMarked={ids.some((id) => id === marked.value)} startsRun={!isSameRun(rows[at - 1], row)} endsRun={!isSameRun(row, rows[at + 1])} onOpen={open} onJump={jump} />
+                  <Bubble {...row} isMarked={ids.some((id) => id === marked.value)} startsRun={!isSameRun(rows[at - 1], row)} endsRun={!isSameRun(row, rows[at + 1])} onOpen={open} onReply={reply} onJump={jump} />
                 )}
               </Fragment>
             );
           })}
-          {isPending && <li class="note">{t("talk-nothing-accepted", { name: contact.name })}</li>}
+          {waiting && (
+            <li class="waiting">
+              <div>
+                <span class="disc"><Icon shape={Hourglass} /></span>
+                <h2>{words(waiting.title)}</h2>
+                <p class="soft" role="status">{words(waiting.text)}</p>
+              </div>
+              <NotificationOffer name={contact.name} />
+            </li>
+          )}
         </ol>
       </div>
       {!isAtBottom.value && items && <IconButton shape={ArrowDown} class={contact.unread > 0 ? "accent" : ""} label={t("talk-down", { count: contact.unread })} onClick={() => jump()} />}

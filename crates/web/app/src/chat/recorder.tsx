@@ -11,13 +11,8 @@ import { call } from "../node";
 import { IconButton } from "../ui/icon";
 import { showToast } from "../ui/overlays";
 import { stayAwake } from "../wake-lock";
-import { clock } from "./voice";
-
-/** Only a page on https gets the microphone. */
-export const CAN_RECORD: boolean = !!navigator.mediaDevices && "MediaRecorder" in window;
-
-/** The files that are recordings in the browser's own format. */
-export const recordings = new WeakSet<File>();
+import { recordings } from "./outbox";
+import { clock, pausePlayback } from "./voice";
 
 type Ending = "send" | "keep" | "discard";
 
@@ -47,14 +42,15 @@ export function Recorder({ onEnd }: { onEnd: (recording: File | undefined, sends
     try {
       if (ending.current) return;
       const [own, start] = [(recorder.current = new MediaRecorder(stream)), performance.now()];
+      pausePlayback();
       own.start();
       timer = setInterval(() => {
         stayAwake();
         if ((seconds.value = (performance.now() - start) / 1000) >= seconds_max) end("keep");
       }, 200);
       const { data } = await new Promise<BlobEvent>((done) => own.addEventListener("dataavailable", done));
-      const file = new File([data], t("files-voice"));
-      recordings.add(file);
+      const file = new File([data], t("files-voice"), { type: data.type.replace(/^video/, "audio") });
+      recordings.set(file, (performance.now() - start) / 1000);
       onEnd(ending.current === "discard" || data.size === 0 ? undefined : file, ending.current === "send");
     } finally {
       clearInterval(timer);

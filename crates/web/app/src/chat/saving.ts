@@ -5,8 +5,9 @@ import { readFile, save } from "../files";
 import { packFiles } from "../folders";
 import { t } from "../i18n";
 import { call } from "../node";
-import type { Attachment } from "../protocol";
+import type { Attachment, Item } from "../protocol";
 import { act } from "../ui/overlays";
+import { reread } from "./deletion";
 import { permits } from "./labels";
 
 export function saveAttachment(id: string, file: Attachment): Promise<boolean> {
@@ -19,10 +20,11 @@ function stamp(at: number): string {
   return new Date(time - new Date(time).getTimezoneOffset() * 60_000).toISOString().slice(0, 19).replace("T", " ").replaceAll(":", ".");
 }
 
-/** Saves an album as one zip file, because Safari keeps only the last of several downloads. */
-export function saveAll(id: string): Promise<boolean> {
+/** Saves several files as one zip file, because Safari keeps only the last of several downloads. */
+export function saveAll(shown: Item[]): Promise<boolean> {
   return act(async () => {
-    const { items } = await call("album", { message_id: id });
+    const items = await reread(shown.map(({ message }) => message.message_id)).then((all) => all.filter(({ file }) => file));
+    if (items.length === 0) throw new Refusal(t("error-no-message"));
     const coming = items.filter((item) => !item.file!.readable && (["download", "resume", "pause"] as const).some((action) => permits(item, action)));
     await Promise.all(coming.map(({ message: { message_id } }) => call("start_file", { message_id })));
     if (coming.length > 0) throw new Refusal(t("web-save-later", { count: coming.length }));

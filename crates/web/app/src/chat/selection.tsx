@@ -1,19 +1,19 @@
 // Several messages at once: the selection, and the bar that acts on it.
 
 import { signal } from "@preact/signals";
-import { Copy, Forward, Trash2, X } from "lucide";
+import { Copy, Download, Forward, Trash2, X } from "lucide";
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
 import { t } from "../i18n";
 import { onBack } from "../navigation";
-import { call } from "../node";
 import type { Item } from "../protocol";
 import { IconButton } from "../ui/icon";
 import { copy } from "../ui/overlays";
 import { useQuery } from "../ui/query";
-import { confirmDeletion } from "./deletion";
+import { confirmDeletion, reread } from "./deletion";
 import { forward } from "./forwarding";
 import { permits } from "./labels";
+import { saveAll } from "./saving";
 
 /** The ids of the selected messages. */
 export const selection = signal<string[]>([]);
@@ -30,9 +30,8 @@ function endSelection(): boolean {
 }
 
 /** Reads the messages again, because one may have been edited or have disappeared. */
-async function selectedItems(): Promise<Item[]> {
-  const found = await Promise.all(selection.value.map((message_id) => call("item", { message_id }).then(({ item }) => [item], () => [])));
-  return found.flat().sort((one, other) => one.message.row - other.message.row);
+function selectedItems(): Promise<Item[]> {
+  return reread(selection.value);
 }
 
 export function SelectionBar(): JSX.Element {
@@ -44,6 +43,7 @@ export function SelectionBar(): JSX.Element {
       <IconButton shape={X} label={t("chat-select-end")} onClick={endSelection} />
       <p class="lines" role="status">{t("chat-selected", { count: items.length })}</p>
       {texts.length > 0 && <IconButton shape={Copy} label={t("talk-copy")} onClick={() => (copy(texts.join("\n")), endSelection())} />}
+      {items.length > 1 && items.every(({ file }) => file) && <IconButton shape={Download} label={t("files-save-all")} onClick={async () => (await saveAll(await selectedItems())) && endSelection()} />}
       {items.every((item) => permits(item, "forward")) && <IconButton shape={Forward} class="mirrored" label={t("chat-forward")} onClick={async () => forward(await selectedItems(), endSelection)} />}
       {items.every((item) => permits(item, "delete")) && <IconButton shape={Trash2} label={t("talk-forget")} onClick={async () => confirmDeletion(await selectedItems(), endSelection)} />}
     </div>

@@ -1,11 +1,16 @@
 // A message's text, with the styles and links that the engine has found.
 
+import { UserRound } from "lucide";
 import type { ComponentChildren, JSX } from "preact";
 import { t } from "../i18n";
+import { currentChat, go } from "../navigation";
 import { showInvite } from "../screens/add-contact";
 import type { Item } from "../protocol";
+import { Avatar } from "../ui/avatar";
+import { Icon } from "../ui/icon";
 import { closeSheet, copy, openSheet } from "../ui/overlays";
-import type { Span } from "../views";
+import type { LinkCard, Span } from "../views";
+import { words } from "./view";
 
 /** Marks on one letter beyond these would paint over other messages. */
 const EXCESS_MARKS = /(\p{M}{8})\p{M}+/gu;
@@ -32,8 +37,27 @@ export function isWebAddress(href: string): boolean {
   }
 }
 
-function styled({ text, bold, italic, strike, code, link, invite, mention, mentions_me }: Span): ComponentChildren {
-  let part: ComponentChildren = text.replace(EXCESS_MARKS, "$1");
+function openChat(who: string): void {
+  if (who !== currentChat()) go({ screen: "chat", who });
+}
+
+function Card({ link, card: { identity, name, hue, label, title, action, button } }: { link: string; card: LinkCard }): JSX.Element {
+  return (
+    <span class="link-card" dir={document.dir === "rtl" ? "rtl" : "ltr"}>
+      {name ? <Avatar identity={identity} name={name} hue={hue} /> : <span class="disc"><Icon shape={UserRound} /></span>}
+      <span>
+        <small>{words(label)}</small>
+        <strong>{words(title).replace(EXCESS_MARKS, "$1")}</strong>
+      </span>
+      {button && <button type="button" class="button" onClick={() => (action === "open_chat" ? openChat(identity) : showInvite(link))}>{words(button)}</button>}
+    </span>
+  );
+}
+
+function styled({ text, bold, italic, strike, code, link, invite, card, mention, mentions_me }: Span, at: number, all: Span[]): ComponentChildren {
+  if (card) return <Card link={text} card={card} />;
+  // A card ends its line by itself.
+  let part: ComponentChildren = (all[at - 1]?.card ? text.trimStart() : text).replace(EXCESS_MARKS, "$1");
   if (link && isWebAddress(link)) part = <a href={link} dir="ltr" rel="noopener noreferrer" onClick={(event) => (event.preventDefault(), confirmLink(link))}>{part}</a>;
   if (invite) part = <button type="button" class="invite" dir="ltr" onClick={() => showInvite(text)}>{part}</button>;
   if (mention) part = <bdi class={`mention ${mentions_me ? "me" : ""}`}>{part}</bdi>;

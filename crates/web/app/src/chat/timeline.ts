@@ -7,6 +7,8 @@ import type { Item } from "../protocol";
 const PAGE = 50;
 const UNREAD_SHOWN_MAX = 250;
 const REQUEST_MAX = 500;
+/** The further messages that are loaded at either end, so that an album is whole. */
+const ALBUM_EXTRA_MAX = 500;
 
 export class Timeline {
   /** Oldest first. `undefined` until the first load. */
@@ -36,10 +38,13 @@ export class Timeline {
     const middle = anchor ? (await call("item", { message_id: anchor }).catch(() => undefined))?.item : undefined;
     const older = await this.read("before", middle, above);
     const newer = middle ? await this.read("below", middle, below) : [];
+    const loaded = [...older, ...(middle ? [middle] : []), ...newer];
+    if (older.length >= above) loaded.unshift(...(await this.albumStarts(loaded)));
+    if (newer.length >= below) loaded.push(...(await this.albumEnds(loaded)));
     if (anchor !== this.anchor) return;
     const known = new Map(this.items.value?.map((item) => [JSON.stringify(item), item]));
     // An unchanged item keeps its identity, so that its bubble is not rendered again.
-    const items = [...older, ...(middle ? [middle] : []), ...newer].map((item) => known.get(JSON.stringify(item)) ?? item);
+    const items = loaded.map((item) => known.get(JSON.stringify(item)) ?? item);
     batch(() => {
       [this.hasOlder, this.hasNewer, this.isExtending] = [older.length >= above, newer.length >= below, false];
       this.items.value = items;
@@ -71,6 +76,31 @@ export class Timeline {
       from = unread.length > 0 ? page[0] : undefined;
     }
   });
+
+  /** Returns the messages above `loaded`, back to the first picture of each album in it. */
+  private async albumStarts(loaded: Item[]): Promise<Item[]> {
+    const [headless, found] = [new Set<string | undefined>(), [] as Item[]];
+    const note = ({ file, view }: Item): unknown => (view.joins_album ? headless.add(file?.album) : headless.delete(file?.album));
+    for (let at = loaded.length - 1; at >= 0; at -= 1) note(loaded[at]!);
+    while (headless.size > 0 && found.length < ALBUM_EXTRA_MAX) {
+      const page = await this.read("before", found[0] ?? loaded[0], PAGE);
+      if (page.length === 0) break;
+      for (; page.length > 0 && headless.size > 0; note(found[0]!)) found.unshift(page.pop()!);
+    }
+    return found;
+  }
+
+  /** Returns the messages below `loaded`, up to the last picture of each album in it. */
+  private async albumEnds(loaded: Item[]): Promise<Item[]> {
+    const [albums, found] = [new Set(loaded.slice(-PAGE).flatMap(({ file }) => file?.album ?? [])), [] as Item[]];
+    while (albums.size > 0 && found.length < ALBUM_EXTRA_MAX) {
+      const page = await this.read("below", found.at(-1) ?? loaded.at(-1), PAGE);
+      const count = page.findLastIndex(({ file, view }) => view.joins_album && albums.has(file!.album!)) + 1;
+      if (count === 0) break;
+      found.push(...page.slice(0, count));
+    }
+    return found;
+  }
 
   private async read(side: "before" | "below", from: Item | undefined, count: number): Promise<Item[]> {
     const found: Item[] = [];

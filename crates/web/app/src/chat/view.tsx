@@ -1,17 +1,21 @@
 // Fetches the engine's view of a chat or a stranger, and draws its notices.
 
 import { useSignal } from "@preact/signals";
+import { ClockAlert, CloudOff, type IconNode, Info, TriangleAlert, WifiOff, X } from "lucide";
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
 import { formatDate, formatDuration, formatSize, t } from "../i18n";
 import { type Route, go } from "../navigation";
 import { call, coalesced, onEvent } from "../node";
 import { groups } from "../state";
-import { Warning } from "../ui/layout";
+import { Icon, IconButton } from "../ui/icon";
 import { act } from "../ui/overlays";
-import type { ChatAction, ChatView, Notice, Text } from "../views";
+import type { ChatAction, ChatView, Notice, NoticeTopic, Offer, Text } from "../views";
 
 const RETRY_MS = 2000;
+/** A longer sentence takes the whole width, and has its button below it. */
+const SHORT_MAX = 80;
+const ICONS: Partial<Record<NoticeTopic, IconNode>> = { internet: WifiOff, relay: CloudOff, clock: ClockAlert };
 
 export function words({ id, args }: Text): string {
   return t(id, { ...args, time: formatDuration(Number(args.time ?? 0)), limit: formatSize(Number(args.limit ?? 0)), date: formatDate(Number(args.date ?? 0)) });
@@ -51,9 +55,9 @@ export function Notices({ view }: { view?: ChatView }): JSX.Element | null {
   return <div class="notices">{view.notices.map((notice) => <Bar key={JSON.stringify(notice.text)} who={view.identity} notice={notice} />)}</div>;
 }
 
-export function Bar({ who, notice: { id, severity, text, details, actions } }: { who: string; notice: Notice }): JSX.Element {
-  const isOpen = useSignal(severity === "danger");
-  const routes: Partial<Record<ChatAction, Route>> = {
+/** Returns the effect of each action that a page can perform. */
+function remedies(who: string, showDetails: (() => void) | undefined): Partial<Record<ChatAction, Route | (() => unknown)>> {
+  return {
     verify: { screen: "verify", who },
     block: { screen: "contact", who },
     exchange_invites: { screen: "add" },
@@ -63,13 +67,38 @@ export function Bar({ who, notice: { id, severity, text, details, actions } }: {
     carry_for_everyone: { screen: "settings" },
     show_group: { screen: "contact", who },
     open_successor: { screen: "chat", who: groups.value.get(who)?.continued_in ?? who },
+    try_again: () => act(() => call("try_again")),
+    how_to_fix: showDetails,
+  };
+}
+
+/** One sentence and one button. The details and the other remedies open on request, except those of a danger. */
+export function Bar({ who, notice: { id, severity, topic, text, details, actions } }: { who: string; notice: Notice }): JSX.Element {
+  const isAsked = useSignal(false);
+  const toggle = (): void => void (isAsked.value = !isAsked.value);
+  const effects = remedies(who, details.length > 0 ? toggle : undefined);
+  const [first, ...rest] = actions.filter(({ action }) => effects[action]);
+  const others = rest.filter(({ action }) => action !== "how_to_fix");
+  const [sentence, isOpen] = [words(text), severity === "danger" || isAsked.value];
+  const hasMore = severity !== "danger" && details.length + others.length > 0;
+  const button = ({ action, label }: Offer, kind: string): JSX.Element => {
+    const effect = effects[action]!;
+    return <button key={action} type="button" class={kind} onClick={() => (typeof effect === "function" ? effect() : go(effect))}>{words(label)}</button>;
   };
   return (
-    <Warning severity={severity}>
-      {[text, ...(isOpen.value ? details : [])].map((line) => <p key={line.id}>{words(line)}</p>)}
-      {actions.map(({ action, label }) => routes[action] && <button key={action} type="button" class="link" onClick={() => go(routes[action]!)}>{words(label)}</button>)}
-      {id && <button type="button" class="link" onClick={() => act(() => call("dismiss_notice", { who, notice: id }))}>{t("close")}</button>}
-      {details.length > 0 && !isOpen.value && <button type="button" class="link" onClick={() => (isOpen.value = true)}>{t("side-safety-details")}</button>}
-    </Warning>
+    <div class={`warning notice ${sentence.length > SHORT_MAX ? "long" : ""}`} role="alert" data-severity={severity}>
+      <Icon shape={ICONS[topic ?? "other"] ?? (severity === "neutral" ? Info : TriangleAlert)} />
+      <div>
+        <p onClick={hasMore ? toggle : undefined}>{sentence} {hasMore && <button type="button" class="link disclose" aria-expanded={isOpen}>{t("side-safety-details")}</button>}</p>
+        {first && button(first, "button")}
+        {isOpen && details.length + others.length > 0 && (
+          <div>
+            {details.map((line) => <p key={line.id}>{words(line)}</p>)}
+            {others.map((offer) => button(offer, "link"))}
+          </div>
+        )}
+      </div>
+      {id && <IconButton shape={X} label={t("close")} onClick={() => act(() => call("dismiss_notice", { who, notice: id }))} />}
+    </div>
   );
 }
