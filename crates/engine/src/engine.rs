@@ -10,7 +10,7 @@ use tortalk_model::{IdentityKey, MonoMillis};
 use tortalk_store::{Store, StoreError};
 use tortalk_wire::ByeReason;
 
-use crate::files::JobTable;
+use crate::files::{ForwardedAlbums, JobTable};
 use crate::groups::{Appearances, CatchingUp};
 use crate::query_queue::{ClientId, PendingQuery, QueryQueue};
 use crate::restore::RestoreState;
@@ -45,6 +45,7 @@ pub struct Engine<D: Driver> {
     /// The fields `actions` and `web` that clients were last told for each conversation.
     pub(crate) reported_support: BTreeMap<IdentityKey, (ActionSupport, bool)>,
     pub(crate) transfers: JobTable,
+    pub(crate) forwarded_albums: ForwardedAlbums,
     /// True if an adopted relay was removed, and the state machine still uses it.
     pub(crate) has_removed_relay: bool,
     pub(crate) views: ViewChanges,
@@ -102,6 +103,7 @@ impl<D: Driver> Engine<D> {
             clears: Vec::new(),
             reported_support: BTreeMap::new(),
             transfers: JobTable::default(),
+            forwarded_albums: ForwardedAlbums::default(),
             has_removed_relay: false,
             views: ViewChanges::default(),
             places: Places::default(),

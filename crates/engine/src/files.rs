@@ -6,6 +6,7 @@
 
 pub mod budget;
 pub mod bundle;
+mod forwarding;
 mod groups;
 mod inputs;
 mod jobs;
@@ -27,6 +28,7 @@ use tortalk_mesh::LinkId;
 use tortalk_model::{IdentityKey, MailboxKey, MessageId, RelayKey, UnixMillis};
 use tortalk_records::{Attachment, StorageName};
 
+pub(crate) use forwarding::ForwardedAlbums;
 pub(crate) use jobs::JobTable;
 pub use outgoing::{
     blob_expiry, complete_manifest, draft_manifest, forwarded_manifest, location_edits,
@@ -168,6 +170,15 @@ pub enum FileInput<R> {
     /// Like [`Self::Send`], but a file that was meant to disappear is refused if the chat's timer
     /// has changed since the recipient was resolved, because reading a file can take minutes.
     SendTo(Box<Recipient>, Box<(Manifest, Attachment)>, R),
+    /// Like [`Self::Locate`], and drafts the manifest of a copy that keeps an album together.
+    LocateToForward {
+        /// The message id, as in a request.
+        id: String,
+        /// The conversation, as in a request.
+        to: String,
+        /// Gets the result.
+        reply: Reply<(LocatedFile, Manifest)>,
+    },
 }
 
 impl<R> FileInput<R> {
@@ -178,6 +189,7 @@ impl<R> FileInput<R> {
                 FileInput::Recipient { who, reply_to, reply }
             }
             Self::Locate(id, reply) => FileInput::Locate(id, reply),
+            Self::LocateToForward { id, to, reply } => FileInput::LocateToForward { id, to, reply },
             Self::Send(to, file, responder) => FileInput::Send(to, file, convert(responder)),
             Self::SendTo(to, file, responder) => FileInput::SendTo(to, file, convert(responder)),
             Self::Event(name, event, responder) => {

@@ -1,6 +1,7 @@
 //! The engine on a real profile, with a driver that the test controls.
 #![expect(clippy::disallowed_methods, reason = "the tests inspect the profile's files")]
 
+mod albums;
 mod chat_list;
 mod conversations;
 mod driver;
@@ -9,6 +10,7 @@ mod files;
 mod group_lines;
 mod hikers;
 mod history;
+mod invites;
 mod keys;
 mod mentions;
 mod names;

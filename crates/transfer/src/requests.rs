@@ -62,8 +62,8 @@ impl Transfers {
                 let description = Description { name, caption, reply_to, media };
                 self.requests.spawn(async move { this.send(to, origin?, description).await })
             }
-            Request::Forward { id, to } => match this.locate(id.clone()).await {
-                Ok(file) => self.requests.spawn(async move { this.forward(to, file).await }),
+            Request::Forward { id, to } => match this.locate_to_forward(&id, &to).await {
+                Ok(found) => self.requests.spawn(async move { this.forward(to, found).await }),
                 Err(_) => Submitted::Passed(Request::Forward { id, to }),
             },
             Request::SaveFile { id, to, name } => {
@@ -155,6 +155,15 @@ impl Requests {
 
     async fn locate(&self, id: String) -> Result<LocatedFile, RequestError> {
         self.context.look_up(|reply| FileInput::Locate(id, reply)).await
+    }
+
+    async fn locate_to_forward(
+        &self,
+        id: &str,
+        to: &str,
+    ) -> Result<(LocatedFile, tortalk_files::Manifest), RequestError> {
+        let (id, to) = (id.to_owned(), to.to_owned());
+        self.context.look_up(|reply| FileInput::LocateToForward { id, to, reply }).await
     }
 
     async fn open(&self, file: LocatedFile) -> Result<Content, RequestError> {

@@ -24,6 +24,9 @@ impl<D: Driver> Engine<D> {
                 reply(self.find_recipient(&who, reply_to.as_deref()).map_err(to_request_error));
             }
             FileInput::Locate(id, reply) => reply(self.locate(&id).map_err(to_request_error)),
+            FileInput::LocateToForward { id, to, reply } => {
+                reply(self.locate_to_forward(&id, &to).map_err(to_request_error));
+            }
             FileInput::Send(to, file, responder) => self.send_file(batch, to, *file, responder)?,
             FileInput::SendTo(to, file, responder) => {
                 match to.check_timer(self.lifetime_in(&to.party)?) {
@@ -117,7 +120,7 @@ impl<D: Driver> Engine<D> {
         })
     }
 
-    fn locate(&self, id: &str) -> Result<LocatedFile, PlanError> {
+    pub(super) fn locate(&self, id: &str) -> Result<LocatedFile, PlanError> {
         let entry = self.resolve_entry(id)?;
         let Content::File(mut manifest) = entry.content else { return Err(no_file()) };
         // The caption is used only for forwarding.

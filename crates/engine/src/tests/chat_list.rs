@@ -13,7 +13,13 @@ use super::*;
 const DAY_MS: u64 = 86_400_000;
 
 impl Bench {
-    fn receive(&mut self, contact: IdentityKey, number: u8, sent_at: u64, body: Body) -> String {
+    pub(super) fn receive(
+        &mut self,
+        contact: IdentityKey,
+        number: u8,
+        sent_at: u64,
+        body: Body,
+    ) -> String {
         let message_id = MessageId::from_bytes([number; 32]);
         let message = IncomingMessage {
             message_id,
@@ -43,7 +49,7 @@ impl Bench {
         self.summary("p7").notification.map(|shown| shown.item.message.message_id)
     }
 
-    fn fetch(&mut self, id: &str) -> TimelineItem {
+    pub(super) fn fetch(&mut self, id: &str) -> TimelineItem {
         match self.ask(Request::Item { id: id.into() }) {
             Ok(Response::Item { item }) => *item,
             other => panic!("{other:?}"),
@@ -55,7 +61,7 @@ fn text(words: &str) -> Body {
     Body::Text(words.into())
 }
 
-fn picture(album: u8, caption: &str) -> Body {
+pub(super) fn picture(album: u8, caption: &str) -> Body {
     let name = tortalk_files::name::in_album(&format!("{album:016x}"), "a.jpg").unwrap();
     let contents = Contents::with_inline(FileKey::from_bytes([1; 32]), vec![7; 9]).unwrap();
     let mut manifest = Manifest::new(name, contents);

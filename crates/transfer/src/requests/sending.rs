@@ -6,8 +6,7 @@ use std::time::Duration;
 
 use tortalk_api::protocol::{ErrorKind, FileLimits, FileMedia, RequestError, Response};
 use tortalk_engine::files::{
-    FileInput, LocatedFile, Recipient, Support, complete_manifest, draft_manifest,
-    forwarded_manifest, location_edits,
+    FileInput, LocatedFile, Recipient, Support, complete_manifest, draft_manifest, location_edits,
 };
 use tortalk_files::{FileKey, Layout, Manifest, Role};
 use tortalk_mesh::NOTE_TO_SELF;
@@ -90,11 +89,10 @@ impl Requests {
     pub(super) async fn forward(
         &self,
         who: String,
-        file: LocatedFile,
+        (file, draft): (LocatedFile, Manifest),
     ) -> Result<Response, RequestError> {
         let recipient = self.recipient(who, None).await?;
-        let (draft, size) =
-            (forwarded_manifest(&file.manifest), file.manifest.contents.layout().size());
+        let size = file.manifest.contents.layout().size();
         let path = file.record.as_ref().and_then(|record| record.path.clone());
         let source = Source::Content(self.open(file).await?);
         self.import_and_send(recipient, Opened { source, size, path }, draft).await

@@ -5,9 +5,7 @@ use std::sync::{Arc, Mutex};
 use data_encoding::BASE64;
 use tortalk_api::protocol::{ErrorKind, FILE_PART_BYTES_MAX, Request, RequestError, Response};
 use tortalk_engine::files::budget::{DailyBudget, INLINE_BYTES_PER_DAY};
-use tortalk_engine::files::{
-    FileInput, LocatedFile, Recipient, complete_manifest, draft_manifest, forwarded_manifest,
-};
+use tortalk_engine::files::{FileInput, LocatedFile, Recipient, complete_manifest, draft_manifest};
 use tortalk_engine::{ClientId, EngineInput, Responder as _, files};
 use tortalk_files::location::Findings;
 use tortalk_files::{FileKey, Layout, Manifest, Role};
@@ -36,7 +34,7 @@ enum Pending {
         is_preview: bool,
     },
     /// The message that is forwarded, and its recipient.
-    Forward(Lookup<LocatedFile>, String, String),
+    Forward(Lookup<(LocatedFile, Manifest)>, String, String),
     /// Its file, which is sent again under a new key.
     Copy(Load, Box<Manifest>, String),
     /// Answers with `len` bytes of the pieces, after the first `skip`.
@@ -114,7 +112,11 @@ impl Requests {
                 self.pending.push((Pending::Locate { file, offset, is_preview: preview }, reply));
             }
             Request::Forward { id, to } => {
-                let file = Lookup::start(inputs, |reply| FileInput::Locate(id.clone(), reply));
+                let file = Lookup::start(inputs, |reply| FileInput::LocateToForward {
+                    id: id.clone(),
+                    to: to.clone(),
+                    reply,
+                });
                 self.pending.push((Pending::Forward(file, id, to), reply));
             }
             request => return Some((request, reply)),
@@ -158,7 +160,7 @@ impl Requests {
                     reply.respond(bytes.map(|bytes| part(&bytes, skip as u64, len)));
                 }
                 Pending::Forward(file, id, to) => match file.take() {
-                    Some(Ok(file)) => self.forward(&file, to, loader, inputs, reply),
+                    Some(Ok(found)) => self.forward(found, to, loader, inputs, reply),
                     // The engine forwards a text, or says what is wrong.
                     Some(Err(_)) => inputs.push_back(EngineInput::Request(
                         ClientId::new(0),
@@ -198,13 +200,13 @@ impl Requests {
 
     fn forward(
         &mut self,
-        file: &LocatedFile,
+        (file, draft): (LocatedFile, Manifest),
         to: String,
         loader: &mut Loader,
         inputs: &mut Inputs,
         reply: Reply,
     ) {
-        let (draft, contents) = (forwarded_manifest(&file.manifest), &file.manifest.contents);
+        let contents = &file.manifest.contents;
         let layout = contents.layout();
         match (contents.inline(), file.record.as_ref().filter(|record| record.is_readable())) {
             (Some(bytes), _) => self.send((to, None, None), draft, bytes.to_vec(), inputs, reply),
