@@ -8,8 +8,8 @@ use tortalk_seal::{Body, OpenedMessage, ReceiptKind};
 
 use crate::contact_book::{CardSource, ContactState};
 use crate::delivery::{DeliveryState, RetryCause, proof_of};
-use crate::mesh::Mesh;
-use crate::ready::CommandError;
+use crate::mesh::{CommandResult, Mesh};
+use crate::ready::{CommandError, Outcome};
 use crate::step::Step;
 use crate::store_read::Read;
 use crate::store_write::{Evidence, OutgoingMessage, Write};
@@ -79,6 +79,53 @@ impl Mesh {
         }
         self.make_request(step, identity, text);
         Ok(())
+    }
+
+    /// Sends a text, as a new request if it would otherwise wait until the page is opened again.
+    // req: REQ-69
+    pub(crate) fn send_or_greet<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        to: IdentityKey,
+        text: String,
+    ) -> Result<CommandResult, R::Error> {
+        let fits = !text.trim().is_empty() && Self::check_request_text(&text).is_ok();
+        if !(self.is_web_page && fits && self.awaits_greeting(step, &to)?) {
+            return Ok(self.send_text(step, to, text));
+        }
+        let before = self.request_to(&to);
+        self.request_contact(step, &to, text.clone())?;
+        Ok(match self.open_request(step, &to)?.filter(|one| Some(one.message_id) != before) {
+            Some(request) => {
+                let state = DeliveryState::of(&request);
+                Ok(Outcome::Queued { message_id: request.message_id, state })
+            }
+            None => self.send_text(step, to, text),
+        })
+    }
+
+    /// Returns true if nothing but a request without a text waits for a person to accept.
+    fn awaits_greeting<R: Read>(
+        &self,
+        step: &Step<'_, R>,
+        to: &IdentityKey,
+    ) -> Result<bool, R::Error> {
+        let is_new = |known: &ContactState| {
+            known.card.is_none()
+                && known.contact.recovery.before.is_none()
+                && known.contact.asking.as_ref().is_none_or(String::is_empty)
+        };
+        // A request has no timer.
+        if !self.contact_book.is_accepted(to)
+            || !self.contact_book.get(to).is_some_and(is_new)
+            || self.has_timer(to)
+        {
+            return Ok(false);
+        }
+        let request = self.request_to(to);
+        let message = request.map(|id| step.outgoing(&id)).transpose()?.flatten();
+        Ok(message.is_none_or(|message| message.text.is_empty())
+            && step.store.unfinished(Some(to))?.iter().all(|id| Some(*id) == request))
     }
 
     /// Cancels an unanswered request that has left, and returns its text for a new one. If it was

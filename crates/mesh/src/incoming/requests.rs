@@ -125,7 +125,8 @@ impl Mesh {
             return Ok(Verdict::DUPLICATE);
         }
         let lately = before.is_some_and(|before| {
-            !has_passed(before.received_at, REQUEST_AGAIN_AFTER, step.now.wall)
+            let adds_text = before.text.is_empty() && !text.is_empty();
+            !adds_text && !has_passed(before.received_at, REQUEST_AGAIN_AFTER, step.now.wall)
         });
         // Each request leaves an id that is stored for two weeks.
         // req: REQ-32

@@ -88,6 +88,10 @@ impl Mesh {
         Ok(Outcome::Queued { message_id, state })
     }
 
+    pub(crate) fn has_timer(&self, party: &IdentityKey) -> bool {
+        self.messages.timers.lifetime(party).is_some()
+    }
+
     /// Checks that a text or a file can be sent to this party.
     pub(super) fn check_sending(&self, to: &IdentityKey) -> Result<(), CommandError> {
         let (support, lifetime) = (self.action_support(to), self.messages.timers.lifetime(to));

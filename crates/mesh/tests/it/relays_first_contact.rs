@@ -108,3 +108,30 @@ fn requests_over_the_relay_limit_are_kept_for_later() {
     assert_eq!(net.world.people[0].mesh.requests().count(), 16);
     assert_eq!(net.world.people[0].store.unopened().expect("readable").len(), 3);
 }
+
+// req: REQ-69, REQ-32
+#[test]
+fn the_first_text_of_a_page_travels_with_its_request() {
+    let mut net = RelayNet::new(&[("page", &[0]), ("node", &[0]), ("bob", &[0])], 1);
+    net.world.people[0].mesh.set_web_page(true);
+    for from in [0, 1] {
+        send_request(&mut net, from, 2, "");
+        net.run();
+    }
+    let texts = |net: &RelayNet, from| {
+        let all = net.world.people[2].mesh.requests();
+        let from_there = all.filter(|request| request.identity == net.world.identity(from));
+        Vec::from_iter(from_there.map(|request| request.text.clone()))
+    };
+    assert_eq!(texts(&net, 0), [""]);
+    let greeting = net.world.send(0, 2, "from the choir");
+    net.world.send(0, 2, "and more");
+    net.world.send(1, 2, "a node keeps running");
+    net.run();
+    assert_eq!([texts(&net, 0), texts(&net, 1)], [["from the choir"], [""]]);
+    let accept = Command::AcceptRequest { identity: net.world.identity(0), name: "Ann".into() };
+    net.world.command(2, accept).expect("a request");
+    net.run();
+    assert_eq!(net.world.state(0, &greeting), DeliveryState::Delivered);
+    assert_eq!(net.world.people[2].received(), ["and more"]);
+}
