@@ -2,11 +2,14 @@
 //!
 //! Each blob has a lock that is held across its storage calls. The index has a short one, which is
 //! never held while waiting for a blob's lock or for a write. Reads from S3 hold neither.
+//!
+//! No room is reserved, because announcing a size costs a stranger nothing. Instead, an upload
+//! proceeds only while all of its missing pieces fit. The one that wrote last can therefore finish,
+//! and concurrent uploads never fill a quota with halves that wait for each other.
 
 use std::io::{self, ErrorKind};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use tortalk_model::UnixMillis;
 use tortalk_rpc::blobs::{BlobId, BlobOpen, BlobRefusal, DropHash, PIECE_BYTES, Piece, PieceSet};
 
 use self::index::{Index, deadline};
@@ -79,7 +82,7 @@ impl Catalog {
         set(&metrics.blob_bytes_max, quotas.total_pieces.saturating_mul(PIECE_BYTES as u64));
         for record in scan.records {
             let account = Account { mailbox: record.mailbox, origin: None };
-            index.insert(&Blob::new(&record, account), &record, clock.now().wall);
+            index.insert(&Blob::new(&record, account), &record);
         }
         index.publish(&metrics);
         let (problems, index) = (ProblemLog::default(), Mutex::new(index));
@@ -125,10 +128,12 @@ impl Catalog {
         let mut record = BlobRecord::new(id, open.mailbox, open.drop_hash, open.count, expires);
         record.unfinished_since = Some(now);
         let blob = Blob::new(&record, account);
+        self.check_disk(blob.count)?;
+        self.evict_empty_blob()?;
         // Lock it before others can find it, so that they wait for its creation.
         let mut state = lock(&blob.state);
         state.days = days;
-        self.reserve(&blob, &record, days)?;
+        self.admit(&blob, &record, days)?;
         if let Err(error) = self.storage.create(&record) {
             // If this fails too, the next start deletes the remains.
             drop(self.storage.remove(&id));
@@ -152,15 +157,13 @@ impl Catalog {
         let mut next = self.live(blob, &mut state)?.clone();
         // req: BLB-11
         pieces.retain(|piece| next.held.insert(piece.index()));
-        // req: BLB-08
-        if !pieces.is_empty() && bytes_of(pieces.len() as u64) > self.storage.free_bytes() {
-            return Err(self.disk_is_full());
-        }
-        // An empty blob stays unfinished, so that it is deleted with its reservation.
+        // An empty blob stays unfinished, so that it is soon deleted.
         if is_last && !next.held.is_empty() || next.held.len() == next.count {
             next.unfinished_since = None;
         }
-        self.save(blob, &mut state, next, &pieces)?;
+        let needed = if pieces.is_empty() { 0 } else { pieces.len() as u32 + missing(&next) };
+        self.check_disk(needed)?;
+        self.save(blob, &mut state, next, &pieces, needed)?;
         add(&self.metrics.blob_bytes_uploaded, bytes_of(pieces.len() as u64));
         Ok(())
     }
@@ -222,7 +225,6 @@ impl Catalog {
     pub(crate) fn sweep(&self) -> bool {
         let now = self.clock.now();
         let _logged = self.refresh_all(now.mono);
-        self.end_reservations(now.wall);
         let index = lock(&self.index);
         let due = index.by_deadline.iter().take_while(|(deadline, _)| *deadline <= now.wall);
         let due = due.filter_map(|(_, id)| index.blobs.get(id).cloned());
@@ -240,21 +242,23 @@ impl Catalog {
         deleted == SWEPT_BLOBS_MAX
     }
 
-    // req: BLB-28
-    fn end_reservations(&self, now: UnixMillis) {
-        let lapsed = lock(&self.index).lapsed(now);
-        for blob in lapsed {
-            // Another process may have continued the upload.
-            let _logged = self.refresh(&blob.id);
-            if let Some(record) = &lock(&blob.state).record {
-                self.book(&blob, record);
-            }
+    /// Deletes the oldest blob without pieces if there are too many, so that none is refused.
+    // req: BLB-30
+    fn evict_empty_blob(&self) -> Result<(), CatalogError> {
+        let Some(blob) = lock(&self.index).surplus() else { return Ok(()) };
+        // Another process may have continued the upload.
+        self.refresh(&blob.id)?;
+        let mut state = lock(&blob.state);
+        if state.record.as_ref().is_some_and(|record| record.held.is_empty()) {
+            self.remove(&blob, &mut state)?;
+            add(&self.metrics.blobs_expired, 1);
         }
+        Ok(())
     }
 
     fn book(&self, blob: &Blob, record: &BlobRecord) {
         let mut index = lock(&self.index);
-        index.book(blob, record, self.clock.now().wall);
+        index.book(blob, record);
         index.publish(&self.metrics);
     }
 
@@ -271,28 +275,27 @@ impl Catalog {
             return Err(CatalogError::Refused(BlobRefusal::Conflict));
         }
         // A killed process may have written the record without syncing it.
-        self.save(blob, &mut state, record.clone(), &[])?;
+        self.save(blob, &mut state, record.clone(), &[], missing(&record))?;
         Ok(record)
     }
 
-    /// Charges a new blob to its quotas and adds it to the index.
-    fn reserve(
-        &self,
-        blob: &Arc<Blob>,
-        record: &BlobRecord,
-        days: u64,
-    ) -> Result<(), CatalogError> {
-        let (free, mut index) = (self.storage.free_bytes(), lock(&self.index));
+    /// Adds a new blob to the index, if it would fit its quotas.
+    fn admit(&self, blob: &Arc<Blob>, record: &BlobRecord, days: u64) -> Result<(), CatalogError> {
+        let mut index = lock(&self.index);
         if index.blobs.contains_key(&blob.id) {
             return Err(CatalogError::Unavailable);
         }
         self.check_room(&index, blob, days, blob.count)?;
+        index.insert(blob, record);
+        index.publish(&self.metrics);
+        Ok(())
+    }
+
+    fn check_disk(&self, pieces: u32) -> Result<(), CatalogError> {
         // req: BLB-08
-        if bytes_of(index.reserved + u64::from(blob.count)) > free {
+        if pieces > 0 && bytes_of(pieces.into()) > self.storage.free_bytes() {
             return Err(self.disk_is_full());
         }
-        index.insert(blob, record, self.clock.now().wall);
-        index.publish(&self.metrics);
         Ok(())
     }
 
@@ -327,20 +330,21 @@ impl Catalog {
         state.record.as_ref().ok_or(CatalogError::NotFound)
     }
 
-    /// Stores pieces and the next record of a live blob, which counts as an upload.
+    /// Stores pieces and the next record of a live blob, if the quotas have room for `needed` more.
     fn save(
         &self,
         blob: &Blob,
         state: &mut State,
         mut next: BlobRecord,
         pieces: &[Piece],
+        needed: u32,
     ) -> Result<(), CatalogError> {
         let now = self.clock.now().wall;
         next.unfinished_since = next.unfinished_since.map(|_| now);
         // Charged before the write, so that concurrent uploads cannot exceed a quota together.
         let mut index = lock(&self.index);
-        self.check_room(&index, blob, state.days, index.growth(&next, now))?;
-        index.book(blob, &next, now);
+        self.check_room(&index, blob, state.days, needed)?;
+        index.book(blob, &next);
         index.publish(&self.metrics);
         drop(index);
         if let Err(error) = self.storage.write(&next, pieces) {
@@ -416,6 +420,11 @@ impl Blob {
     pub(crate) const fn count(&self) -> u32 {
         self.count
     }
+}
+
+/// Returns the pieces that an upload has yet to send.
+fn missing(record: &BlobRecord) -> u32 {
+    record.unfinished_since.map_or(0, |_| record.count.saturating_sub(record.held.len()))
 }
 
 const fn bytes_of(pieces: u64) -> u64 {

@@ -65,7 +65,7 @@ pub(crate) struct Account {
     pub(crate) origin: Option<Origin>,
 }
 
-/// The held and reserved pieces of all blobs, by account.
+/// The held pieces of all blobs, by account.
 #[derive(Debug, Default)]
 pub(super) struct Usage(BTreeMap<Pool, u64>);
 
@@ -113,7 +113,7 @@ impl Usage {
     }
 
     pub(super) fn charge(&mut self, account: &Account, count: u32) {
-        for pool in account.pools() {
+        for pool in account.pools().filter(|_| count > 0) {
             *self.0.entry(pool).or_default() += u64::from(count);
         }
     }

@@ -14,6 +14,8 @@ use crate::support::blobs::{BlobClient, Ended};
 use crate::support::client::{DepositReply, deposit, register};
 use crate::support::{ClientRoute, EnvelopeFactory, Options, Owner, TEST_TIMEOUT, TestRelay};
 
+mod reservations;
+
 const FULL: Result<(), Ended> = Err(Ended::Refused(BlobRefusal::Full));
 
 pub(crate) fn with_quotas(edit: fn(&mut BlobQuotas)) -> Options {
@@ -63,7 +65,7 @@ async fn the_mailboxes_of_one_address_have_an_eighth_of_the_total() {
     let mut client = BlobClient::of(&test).await;
     for (blob, expected) in [(1, Ok(())), (2, Ok(())), (3, FULL)] {
         register(&test, &Owner::new(blob)).await;
-        assert_eq!(client.put(&Owner::new(blob), blob, 10, []).await, expected);
+        assert_eq!(client.put(&Owner::new(blob), blob, 10, 0..10).await, expected);
     }
 }
 

@@ -74,10 +74,10 @@ async fn a_full_disk_refuses_blobs_and_accepts_envelopes() {
     let mut relay = Process::start(&data, &[]);
     let mut client = connect(&relay, &owner).await;
     let full = Err(Ended::Refused(BlobRefusal::Full));
-    // A quarter of the disk is not for blobs, and an unfinished blob reserves its space.
+    // A quarter of the disk is not for blobs, and an unfinished blob reserves no space.
     assert_eq!(client.put(&owner, 1, 400, []).await, full);
     let mut running = client.open(&owner, 1, 300).await.unwrap();
-    assert_eq!(client.put(&owner, 2, 100, []).await, full);
+    assert_eq!(client.put(&owner, 3, 100, []).await, Ok(()));
     running.send_pieces(0..20).await;
     running.stored(20).await;
 

@@ -11,7 +11,6 @@ use tortalk_rpc::blobs::{
 };
 use tortalk_rpc::v1;
 
-use crate::blob_limits::with_quotas;
 use crate::support::blobs::{BlobClient, Ended, files, piece};
 use crate::support::client::register;
 use crate::support::{
@@ -36,7 +35,7 @@ pub(crate) async fn restart(test: TestRelay, later: Duration) -> (TestRelay, Blo
 }
 
 /// Waits until the relay's own sweep has left this many files.
-async fn wait_for_files(test: &TestRelay, count: usize) {
+pub(crate) async fn wait_for_files(test: &TestRelay, count: usize) {
     let started = Instant::now();
     while files(test.folder.path()) != count {
         assert!(started.elapsed() < TEST_TIMEOUT, "{} files", files(test.folder.path()));
@@ -256,25 +255,4 @@ async fn damaged_and_missing_files_can_be_uploaded_again() {
         client.put(&owner, blob, 2, [1]).await.unwrap();
         assert_eq!(client.get(blob, 0..2).await, Ok(if blob == 4 { vec![0, 1] } else { vec![1] }));
     }
-}
-
-// req: BLB-07, BLB-15, BLB-28
-#[tokio::test]
-async fn reservations_end_in_minutes_and_held_pieces_stay() {
-    const FULL: Result<(), Ended> = Err(Ended::Refused(BlobRefusal::Full));
-    let (test, mut client, owner) = start(with_quotas(|quotas| quotas.mailbox_pieces = 12)).await;
-    client.put(&owner, 1, 12, [0]).await.unwrap();
-    client.put(&owner, 2, 5, []).await.expect("a finished blob costs what it holds");
-    let mut stream = client.open(&owner, 3, 6).await.unwrap();
-    stream.send_pieces([0]).await;
-    stream.stored(1).await;
-    drop(stream);
-    assert_eq!(client.put(&owner, 4, 1, []).await.map(drop), FULL);
-    assert_eq!(client.put(&owner, 1, 12, [1]).await.map(drop), FULL, "further pieces need room");
-
-    test.clock.advance(HOUR / 10);
-    wait_for_files(&test, 2).await;
-    client.put(&owner, 4, 10, 0..5).await.expect("both reservations have ended");
-    client.put(&owner, 3, 6, 1..6).await.unwrap();
-    assert_eq!(client.get(3, 0..6).await, Ok((0..6).collect()));
 }

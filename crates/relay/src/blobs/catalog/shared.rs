@@ -90,7 +90,7 @@ impl Catalog {
         let mut index = lock(&self.index);
         if !index.blobs.contains_key(&record.id) {
             let account = Account { mailbox: record.mailbox, origin: None };
-            index.insert(&Blob::new(record, account), record, self.clock.now().wall);
+            index.insert(&Blob::new(record, account), record);
             index.publish(&self.metrics);
         }
     }

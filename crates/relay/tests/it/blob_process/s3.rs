@@ -113,9 +113,8 @@ async fn an_upload_writes_each_key_once() {
     }
     relay.kill();
 
-    // Only the unfinished blob is charged for its missing pieces.
     let relay = setup.start();
-    wait_for_count(&relay, 3, 80 + 4 + 7).await;
+    wait_for_count(&relay, 3, 80 + 4 + 3).await;
     let mut client = connect(&relay, owner).await;
     for blob in 1..=3 {
         client.drop_blob(blob).await;
@@ -144,9 +143,8 @@ async fn released_objects_are_served_resumed_and_expired() {
     assert!(!setup.s3.keys().contains(&earlier));
     relay.kill();
 
-    // Opening has renewed the reservation of the unfinished blob.
     let relay = setup.start();
-    wait_for_count(&relay, 3, 1 + 2 + 2).await;
+    wait_for_count(&relay, 3, 1 + 1 + 2).await;
     let mut client = connect(&relay, owner).await;
     assert_eq!(client.get(1, 0..2).await, Ok(vec![0]));
     assert_eq!(client.get(4, 0..2).await, Ok(vec![0, 1]));
