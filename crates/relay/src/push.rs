@@ -6,7 +6,7 @@
 //! - `hosts`: the endpoints that may be called
 //! - `subscription`, `schedule`: the stored data, and when a push is due
 //! - `worker`: the thread
-//! - `sender`: one request to a push service
+//! - `sender`, `vapid`, `retry_after`: one request to a push service, its token and its answer
 
 use std::sync::mpsc::{self, SyncSender};
 
@@ -17,15 +17,19 @@ use tortalk_rpc::v1::PushResult;
 use crate::store::{Reader, StoreError};
 
 mod hosts;
+mod retry_after;
 mod schedule;
 mod sender;
 mod subscription;
+mod vapid;
 mod worker;
 
 pub(crate) use hosts::{DEFAULT_HOSTS, PushHost, is_public};
+pub(crate) use retry_after::retry_after;
 pub(crate) use schedule::{Backlog, Progress};
 pub(crate) use sender::Sender;
 pub(crate) use subscription::Change;
+pub(crate) use vapid::Tokens;
 pub(crate) use worker::Worker;
 
 /// Maximum number of changes that wait for the thread.

@@ -6,9 +6,10 @@ use std::str::FromStr;
 use ipnet::IpNet;
 use url::Url;
 
-/// The services of Chrome, Safari, Firefox and Edge.
-pub(crate) const DEFAULT_HOSTS: [&str; 4] = [
+/// The services of Chrome, Chromium and Chrome's previews, Safari, Firefox and Edge.
+pub(crate) const DEFAULT_HOSTS: [&str; 5] = [
     "fcm.googleapis.com",
+    "jmt17.google.com",
     "*.push.apple.com",
     "updates.push.services.mozilla.com",
     "*.notify.windows.com",
@@ -111,12 +112,17 @@ mod tests {
     // req: PSH-03
     #[test]
     fn hosts_match_on_label_boundaries_with_scheme_and_port() {
-        for endpoint in ["https://FCM.googleapis.com:443/a", "https://a.b.push.apple.com/?c"] {
+        for endpoint in [
+            "https://FCM.googleapis.com:443/a",
+            "https://jmt17.google.com/fcm/send/a",
+            "https://a.b.push.apple.com/?c",
+        ] {
             assert!(permits(&DEFAULT_HOSTS, endpoint), "{endpoint}");
         }
         for endpoint in [
             "http://fcm.googleapis.com/",
             "https://fcm.googleapis.com:8443/",
+            "https://www.google.com/fcm/send/a",
             "https://x.fcm.googleapis.com/",
             "https://fcm.googleapis.com.example/",
             "https://fcm.googleapis.com@other.example/",

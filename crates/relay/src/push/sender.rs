@@ -1,10 +1,7 @@
-//! Sends one push (RFC 8030) with a VAPID token (RFC 8292).
+//! Sends one push (RFC 8030).
 
 use std::time::Duration;
 
-use data_encoding::BASE64URL_NOPAD;
-use ring::rand::SystemRandom;
-use ring::signature::KeyPair as _;
 use tortalk_model::UnixMillis;
 use ureq::Agent;
 use ureq::config::Config;
@@ -13,22 +10,23 @@ use ureq::unversioned::resolver::{DefaultResolver, ResolvedSocketAddrs, Resolver
 use ureq::unversioned::transport::{DefaultConnector, NextTimeout};
 
 use super::hosts::{PushHost, is_public};
-use super::schedule::PAUSE_MAX;
+use super::retry_after;
 use super::subscription::Subscription;
 use crate::trust::agent_config;
 
 pub(super) const TIMEOUT: Duration = Duration::from_secs(10);
 /// Maximum requests at once to one entry of the allow-list.
 pub(super) const REQUESTS_MAX: usize = 32;
-/// Half of what RFC 8292 allows, so that clocks may differ either way.
-const TOKEN_LIFE: Duration = Duration::from_hours(12);
-const RETRY_AFTER: Duration = Duration::from_mins(1);
+/// The wait after throttling without `Retry-After`, as Google asks.
+const THROTTLED_WAIT: Duration = Duration::from_mins(1);
 
 pub(super) enum Outcome {
     Sent,
     /// The subscription has ended.
     Gone,
-    /// The reason, which never quotes the endpoint, and the time until the next attempt.
+    /// The status with which the service would refuse the same request again.
+    Refused(u16),
+    /// The reason, which never quotes the endpoint, and the least time until the next attempt.
     Failed(String, Duration),
 }
 
@@ -37,12 +35,10 @@ pub(super) enum Outcome {
 pub(crate) struct Sender {
     pub(super) host: PushHost,
     agent: Agent,
-    /// The relay's URL. Apple refuses a token without one.
-    subject: String,
 }
 
 impl Sender {
-    pub(crate) fn for_hosts(hosts: &[PushHost], subject: &str) -> Result<Vec<Self>, String> {
+    pub(crate) fn for_hosts(hosts: &[PushHost]) -> Result<Vec<Self>, String> {
         let config = agent_config(None)?.timeout_global(Some(TIMEOUT));
         let config = config
             .max_idle_connections(REQUESTS_MAX)
@@ -53,15 +49,20 @@ impl Sender {
                 true => Agent::new_with_config(config.clone()),
                 false => Agent::with_parts(config.clone(), DefaultConnector::new(), PublicResolver),
             };
-            Self { host: host.clone(), agent, subject: subject.to_owned() }
+            Self { host: host.clone(), agent }
         };
         Ok(hosts.iter().map(sender).collect())
     }
 
     // req: PSH-05
-    pub(super) fn send(&self, subscription: &Subscription, now: UnixMillis) -> Outcome {
-        let Some(authorization) = self.authorization(subscription, now) else {
-            return Outcome::Failed("cannot sign".to_owned(), RETRY_AFTER);
+    pub(super) fn send(
+        &self,
+        subscription: &Subscription,
+        authorization: Option<String>,
+        now: UnixMillis,
+    ) -> Outcome {
+        let Some(authorization) = authorization else {
+            return Outcome::Failed("cannot sign".to_owned(), Duration::ZERO);
         };
         let request = self.agent.post(subscription.endpoint.as_str());
         let request = request
@@ -73,36 +74,21 @@ impl Sender {
             .header("Topic", "news");
         let response = match request.send(&subscription.payload[..]) {
             Ok(response) => response,
-            Err(error) => return Outcome::Failed(describe(&error), RETRY_AFTER),
+            Err(error) => return Outcome::Failed(describe(&error), Duration::ZERO),
         };
-        let hint =
-            response.headers().get("Retry-After").and_then(|it| it.to_str().ok()?.parse().ok());
-        let pause = match response.status().as_u16() {
+        let status = response.status().as_u16();
+        let default_wait = match status {
             200..=299 => return Outcome::Sent,
             // req: PSH-07
             404 | 410 => return Outcome::Gone,
-            429 | 500.. => hint.map_or(RETRY_AFTER, Duration::from_secs).min(PAUSE_MAX),
-            _ => PAUSE_MAX,
+            // Microsoft's service throttles with 406.
+            406 | 429 => THROTTLED_WAIT,
+            408 | 500.. => Duration::ZERO,
+            // req: PSH-16
+            _ => return Outcome::Refused(status),
         };
-        Outcome::Failed(format!("status {}", response.status().as_u16()), pause)
-    }
-
-    fn authorization(
-        &self,
-        Subscription { endpoint, key, .. }: &Subscription,
-        now: UnixMillis,
-    ) -> Option<String> {
-        let (audience, expiry) =
-            (endpoint.origin().ascii_serialization(), now.saturating_add(TOKEN_LIFE).0 / 1_000);
-        // Both are printable ASCII, which `Debug` quotes as JSON does.
-        let claims = format!(r#"{{"aud":{audience:?},"exp":{expiry},"sub":{:?}}}"#, self.subject);
-        let signed = [r#"{"typ":"JWT","alg":"ES256"}"#, &claims]
-            .map(|part| BASE64URL_NOPAD.encode(part.as_bytes()))
-            .join(".");
-        let signature = key.sign(&SystemRandom::new(), signed.as_bytes()).ok()?;
-        let [signature, public] = [signature.as_ref(), key.public_key().as_ref()]
-            .map(|bytes| BASE64URL_NOPAD.encode(bytes));
-        Some(format!("vapid t={signed}.{signature}, k={public}"))
+        let wait = retry_after(response.headers(), now).unwrap_or(default_wait);
+        Outcome::Failed(format!("status {status}"), wait)
     }
 }
 
@@ -144,7 +130,7 @@ mod tests {
     fn a_name_that_leads_to_loopback_is_not_dialled() {
         let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
         let url = format!("https://localhost:{}/", listener.local_addr().unwrap().port());
-        let senders = Sender::for_hosts(&["*.push.example".parse().unwrap()], "").unwrap();
+        let senders = Sender::for_hosts(&["*.push.example".parse().unwrap()]).unwrap();
         assert!(matches!(senders[0].agent.post(url).send_empty(), Err(ureq::Error::HostNotFound)));
     }
 }

@@ -7,13 +7,13 @@ use std::time::{Duration, Instant};
 
 use tokio::sync::oneshot;
 use tortalk_model::limits::relay::PUSH_DELAY;
-use tortalk_model::{Envelope, MailboxKey};
+use tortalk_model::{Envelope, MailboxKey, entropy};
 use tortalk_rpc::v1::PushResult;
 
 use super::sender::{Outcome, REQUESTS_MAX, Sender, TIMEOUT};
 use super::subscription::Subscription;
-use super::{Backlog, Command, Progress, PushStore};
-use crate::env::Clock;
+use super::{Backlog, Command, Progress, PushStore, Tokens};
+use crate::env::{Clock, OsEntropy};
 use crate::metrics::{Metrics, add};
 use crate::store::{Queued, StoreError};
 
@@ -31,6 +31,7 @@ pub(crate) struct Worker {
     store: Box<dyn PushStore>,
     /// Each with the number of its requests in flight.
     senders: Vec<(Sender, usize)>,
+    tokens: Tokens,
     clock: Clock,
     metrics: Arc<Metrics>,
     /// The last envelope that each mailbox had at a time, from which its delay counts.
@@ -43,7 +44,7 @@ struct Attempt {
     mailbox: MailboxKey,
     subscription: Subscription,
     sender: usize,
-    /// The progress during the attempt and after its success. A test has none.
+    /// The progress during the attempt and after its last try. A test has none.
     claim: Option<(Progress, Progress)>,
 }
 
@@ -53,6 +54,7 @@ impl Worker {
     pub(crate) fn new(
         store: Box<dyn PushStore>,
         senders: Vec<Sender>,
+        tokens: Tokens,
         clock: Clock,
         metrics: Arc<Metrics>,
     ) -> Self {
@@ -60,6 +62,7 @@ impl Worker {
         Self {
             store,
             senders,
+            tokens,
             clock,
             metrics,
             watched: BTreeMap::new(),
@@ -83,6 +86,7 @@ impl Worker {
                 Err(RecvTimeoutError::Disconnected) => return,
                 Err(RecvTimeoutError::Timeout) if next_sweep <= next_poll => {
                     next_sweep += SWEEP_INTERVAL;
+                    self.tokens.sweep(self.clock.now().wall);
                     self.store.sweep(self.clock.now().wall)
                 }
                 Err(RecvTimeoutError::Timeout) => {
@@ -218,12 +222,14 @@ impl Worker {
         let (sender, in_flight) = &mut self.senders[attempt.sender];
         let (sender, now, finished) =
             (sender.clone(), self.clock.now().wall, self.finished.0.clone());
+        let Subscription { key, endpoint, .. } = &attempt.subscription;
+        let authorization = self.tokens.authorization(key, endpoint, now);
         let thread = std::thread::Builder::new().spawn(move || {
-            let outcome = sender.send(&attempt.subscription, now);
+            let outcome = sender.send(&attempt.subscription, authorization, now);
             let result = match outcome {
                 Outcome::Sent => PushResult::Sent,
                 Outcome::Gone => PushResult::Gone,
-                Outcome::Failed(..) => PushResult::Failed,
+                Outcome::Refused(_) | Outcome::Failed(..) => PushResult::Failed,
             };
             let _stopping = finished.send((attempt, outcome));
             let _gone = reply.map(|reply| reply.send(result));
@@ -237,23 +243,30 @@ impl Worker {
         let recorded = match (&outcome, claim) {
             (Outcome::Gone, _) => self.store.unsubscribe(&mailbox, Some(&subscription.encoded)),
             (_, None) => Ok(()),
-            (Outcome::Sent, Some((claimed, pushed))) => {
+            (Outcome::Sent | Outcome::Refused(_), Some((claimed, pushed))) => {
                 self.store.advance(&mailbox, &claimed, &pushed).map(drop)
             }
-            (Outcome::Failed(_, pause), Some((claimed, _))) => {
-                let held = claimed.held_until(self.clock.now().wall.saturating_add(*pause));
-                self.store.advance(&mailbox, &claimed, &held).map(drop)
+            (Outcome::Failed(_, wait), Some((claimed, pushed))) => {
+                let [jitter] = entropy::array(&mut OsEntropy);
+                let next = claimed.failed(*wait, jitter, self.clock.now().wall).unwrap_or(pushed);
+                self.store.advance(&mailbox, &claimed, &next).map(drop)
             }
         };
         self.report(recorded);
-        match outcome {
-            Outcome::Sent => add(&self.metrics.pushes_sent, 1),
-            Outcome::Gone => add(&self.metrics.pushes_gone, 1),
-            Outcome::Failed(reason, _) => {
-                add(&self.metrics.pushes_failed, 1);
-                self.log(&format!("a push to {} failed: {reason}", self.senders[sender].0.host));
+        let reason = match outcome {
+            Outcome::Sent => return add(&self.metrics.pushes_sent, 1),
+            Outcome::Gone => return add(&self.metrics.pushes_gone, 1),
+            Outcome::Refused(status @ (401 | 403)) if !self.tokens.has_subject() => format!(
+                "status {status}. Apple serves only a relay with a public --domain or --authority"
+            ),
+            Outcome::Refused(status @ (401 | 403)) => {
+                format!("status {status}. If all fail, check this host's clock")
             }
-        }
+            Outcome::Refused(status) => format!("status {status}"),
+            Outcome::Failed(reason, _) => reason,
+        };
+        add(&self.metrics.pushes_failed, 1);
+        self.log(&format!("a push to {} failed: {reason}", self.senders[sender].0.host));
     }
 
     fn report(&mut self, result: Result<(), StoreError>) {

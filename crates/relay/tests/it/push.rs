@@ -1,5 +1,6 @@
 //! Web Push from real relay processes.
 
+mod retries;
 mod service;
 
 use std::path::{Path, PathBuf};
@@ -136,7 +137,7 @@ pub(crate) async fn check_pushes(folders: &[PathBuf]) {
     relays.into_iter().for_each(Process::kill);
     let _relays = start_all();
     eventually("the interrupted pushes", async || {
-        service.requests("hang").len() == 2 && service.requests("late").len() == 1
+        ["hang", "429", "late"].map(|path| service.requests(path).len()) == [2, 2, 1]
     })
     .await;
     assert_eq!(expected.map(|(path, _)| (path, service.requests(path).len())), expected);
@@ -165,7 +166,7 @@ async fn only_unacknowledged_news_is_pushed_and_a_kill_loses_none() {
     assert!(holds(folder.path(), "/secret/hundred"));
 }
 
-// req: PSH-01, PSH-03, PSH-05
+// req: PSH-01, PSH-03, PSH-05, PSH-15
 #[tokio::test(flavor = "multi_thread")]
 async fn a_test_push_is_signed_and_each_refusal_is_told() {
     let (folder, service) = (tempfile::tempdir().unwrap(), PushService::start());
@@ -188,6 +189,9 @@ async fn a_test_push_is_signed_and_each_refusal_is_told() {
     assert!(other.requests("good").is_empty());
 
     let [head] = &service.requests("good")[..] else { panic!("not one request") };
+    let again = SetPush { test: true, ..good.clone() };
+    assert_eq!(subscribe(&relay, &Owner::new(2), again).await.1, Ok(PushResult::Sent));
+    assert_eq!(&service.requests("good")[1], head, "the token is reused");
     for line in ["content-encoding: aes128gcm", "ttl: 86400", "urgency: high", "topic: news"] {
         assert!(head.lines().any(|it| it == line), "{head}");
     }
@@ -201,7 +205,7 @@ async fn a_test_push_is_signed_and_each_refusal_is_told() {
     let claims: serde_json::Value =
         serde_json::from_slice(&decode(signed.split_once('.').unwrap().1)).unwrap();
     assert_eq!(claims["aud"], format!("https://{}", service.address));
-    assert_eq!(claims["sub"], "https://127.0.0.1");
+    assert_eq!(claims.get("sub"), None, "the relay has only a local address");
     assert!(claims["exp"].as_u64().unwrap().abs_diff(now().0 / 1_000 + 12 * 3_600) < 600);
 
     let told = relay.counters() + &relay.stop();

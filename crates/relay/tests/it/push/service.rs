@@ -1,8 +1,10 @@
-//! A push service on loopback. A path that is a number is answered with that status.
+//! A push service on loopback. A path that is a number is answered with that status, and
+//! `date` once with 503 and a date.
 
 use std::io::{BufRead as _, BufReader, Read as _};
 use std::net::{SocketAddr, TcpListener};
 use std::sync::{Arc, Mutex};
+use std::time::Instant;
 
 use tokio_rustls::rustls::pki_types::pem::PemObject as _;
 use tokio_rustls::rustls::pki_types::{CertificateDer, PrivateKeyDer};
@@ -14,7 +16,7 @@ pub(super) const PAYLOAD: [u8; 9] = *b"encrypted";
 #[derive(Clone)]
 pub(super) struct PushService {
     pub(super) address: SocketAddr,
-    heads: Arc<Mutex<Vec<String>>>,
+    heads: Arc<Mutex<Vec<(Instant, String)>>>,
 }
 
 impl PushService {
@@ -44,8 +46,17 @@ impl PushService {
 
     /// Returns the heads of the requests for a path.
     pub(super) fn requests(&self, path: &str) -> Vec<String> {
-        let heads = self.heads.lock().expect("no panic");
-        heads.iter().filter(|head| head.contains(&format!(" /secret/{path} "))).cloned().collect()
+        self.find(path).into_iter().map(|(_, head)| head).collect()
+    }
+
+    /// Returns the seconds between the requests for a path.
+    pub(super) fn gaps(&self, path: &str) -> Vec<u64> {
+        self.find(path).windows(2).map(|pair| (pair[1].0 - pair[0].0).as_secs()).collect()
+    }
+
+    fn find(&self, path: &str) -> Vec<(Instant, String)> {
+        let (heads, target) = (self.heads.lock().expect("no panic"), format!(" /secret/{path} "));
+        heads.iter().filter(|(_, head)| head.contains(&target)).cloned().collect()
     }
 
     fn serve(&self, stream: impl std::io::Read + std::io::Write) -> std::io::Result<()> {
@@ -57,15 +68,22 @@ impl PushService {
             assert_eq!(body, PAYLOAD);
         }
         let path = head.split([' ', '/']).nth(3).unwrap_or_default().to_owned();
-        self.heads.lock().expect("no panic").push(head);
+        self.heads.lock().expect("no panic").push((Instant::now(), head));
         // Only the first request hangs or is throttled.
         let status = match (path.as_str(), self.requests(&path).len()) {
             ("hang", 1) => return stream.read_exact(&mut [0]),
             ("429", 2..) => 201,
+            ("date", 1) => 503,
             _ => path.parse().unwrap_or(201),
         };
-        let more =
-            "Location: /secret/moved\r\nRetry-After: 2\r\nContent-Length: 0\r\nConnection: close";
+        let wait = match path.as_str() {
+            "date" => "Sun, 06 Nov 1994 08:49:25 GMT\r\nDate: Sun, 06 Nov 1994 08:49:00 GMT",
+            _ => "2",
+        };
+        let more = format!(
+            "Location: /secret/moved\r\nRetry-After: {wait}\r\nContent-Length: 0\r\n\
+             Connection: close"
+        );
         write!(stream.get_mut(), "HTTP/1.1 {status} -\r\n{more}\r\n\r\n")?;
         stream.get_mut().flush()
     }
