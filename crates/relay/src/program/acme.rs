@@ -1,69 +1,81 @@
 //! Obtains the certificate for `--domain`, and renews it.
+//!
+//! - `schedule`: when to order, and for which names
+//! - `order`, `renewal_info`: the two conversations with a CA
+//! - `client`, `problem`: their transport and their errors
+//! - `folder`, `state`: what survives a restart
 
 use std::sync::Arc;
 use std::time::Duration;
 
+use instant_acme::CertificateIdentifier;
 use tokio::time::{Instant, sleep};
-use tokio_rustls::rustls::pki_types::ServerName;
-use tortalk_model::{Backoff, entropy};
 
 use super::Run;
 use super::certificate::Hangup;
 use super::link::Link;
 use super::validity::{Validity, format_time};
-use crate::env::{Clock, OsEntropy};
+use crate::env::Clock;
 use crate::metrics::{Metrics, set};
 use crate::server::{Tls, TlsFiles};
 use folder::AcmeFolder;
-use order::{Issuer, OrderError};
+use order::{Issuer, OrderError, Session};
+use schedule::{Issued, Schedule};
+use state::State;
 
+mod client;
 mod folder;
 mod options;
 mod order;
+mod problem;
+mod renewal_info;
+mod schedule;
+mod state;
 
 pub(super) use options::{AcmeOptions, HTTPS_PORT};
 
 /// Interval between looks at the wall clock, which can jump.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
-/// Backoff while the CA cannot be reached, as when the network is not up yet.
-const NOT_PLACED_BACKOFF: Backoff = Backoff::new(Duration::from_secs(2), Duration::from_secs(600));
-/// Backoff after a failed order. Let's Encrypt allows five failed checks of a name per hour.
-const FAILED_BACKOFF: Backoff =
-    Backoff::new(Duration::from_secs(120), Duration::from_secs(4 * 3_600));
-/// Minimum time between two certificates, or a third of a shorter life. Without it, a clock that is
-/// far ahead would use up the five certificates that Let's Encrypt issues for a name per week.
-const ORDER_INTERVAL_MIN: Duration = Duration::from_secs(2 * 24 * 3_600);
-/// Interval between attempts to store a certificate.
+/// Interval between attempts to write to the folder.
 const STORE_INTERVAL: Duration = Duration::from_secs(60);
 
 /// The certificate in use, with the CA that renews it.
 pub(super) struct Acme {
     pub(super) tls: Tls,
     pub(super) url: String,
+    /// The name in `url`.
+    first_name: String,
     issuer: Issuer,
     folder: AcmeFolder,
-    names: Vec<ServerName<'static>>,
-    validity: Option<Validity>,
-    /// A certificate that is only in memory, and the time of the next attempt to store it.
-    unstored: Option<(TlsFiles, Instant)>,
-    /// Consecutive failures: of orders that were not placed, and of the others.
-    failures: [u32; 2],
+    schedule: Schedule,
+    identifier: Option<CertificateIdentifier<'static>>,
+    /// Consecutive temporary failures to ask for advice.
+    advice_failures: u32,
+    /// A certificate that is only in memory.
+    unstored: Option<TlsFiles>,
+    stored: State,
+    /// The time of the next attempt to write, after one has failed.
+    store_at: Option<Instant>,
 }
 
 impl Acme {
     /// Loads the stored certificate, without writing or connecting. `None` without `--domain`.
     pub(super) fn load(run: &Run, options: &AcmeOptions) -> Result<Option<Self>, String> {
         let Some(url) = options.link(&run.authority) else { return Ok(None) };
-        let names = options.domain.iter().filter_map(|name| name.clone().try_into().ok());
+        let folder = AcmeFolder::new(&run.folder.data, &options.directory());
+        let stored = folder.read_state()?;
         let mut acme = Self {
             tls: Tls::for_acme().map_err(|error| error.to_string())?,
             url,
+            first_name: options.domain[0].clone(),
             issuer: Issuer::new(options)?,
-            folder: AcmeFolder::new(&run.folder.data, &options.directory()),
-            names: names.collect(),
-            validity: None,
+            folder,
+            schedule: Schedule::new(&options.domain, stored.clone()),
+            identifier: None,
+            advice_failures: 0,
             unstored: None,
-            failures: [0; 2],
+            stored,
+            store_at: None,
         };
         if let Some(Err(error)) = acme.folder.read_certificate()?.map(|files| acme.install(&files))
         {
@@ -73,20 +85,19 @@ impl Acme {
         Ok(Some(acme))
     }
 
-    /// Updates the readiness and the metrics, and returns true if clients can connect.
+    /// Updates the readiness and the metrics, and returns true if clients can use the link.
     pub(super) fn report(&self, clock: &Clock, metrics: &Metrics) -> bool {
-        let validity = self.validity.as_ref();
-        let is_usable = validity
-            .is_some_and(|it| it.covers.first() == Some(&true) && seconds(clock) <= it.until);
-        set(&metrics.certificate_expiry_s, validity.map_or(0, |validity| validity.until));
-        let is_failing = self.failures != [0; 2] || self.unstored.is_some();
+        let issued = self.schedule.issued.as_ref();
+        set(&metrics.certificate_expiry_s, issued.map_or(0, |issued| issued.until));
+        let is_failing = self.schedule.is_failing() || self.store_at.is_some();
         set(&metrics.certificate_failing, is_failing.into());
-        metrics.health.set_lacks_certificate(!is_usable);
-        is_usable
+        let valid = issued.filter(|issued| seconds(clock) <= issued.until);
+        metrics.health.set_lacks_certificate(valid.is_none_or(|valid| valid.names.is_empty()));
+        valid.is_some_and(|valid| valid.names.contains(&self.first_name))
     }
 
     /// Orders a certificate whenever one is due, and prints the link once it works. SIGHUP ends
-    /// the backoff. Never returns.
+    /// every wait that the CA has not asked for. Never returns.
     pub(super) async fn keep_renewed(
         mut self,
         link: Link,
@@ -94,92 +105,157 @@ impl Acme {
         clock: Clock,
         metrics: Arc<Metrics>,
     ) {
-        let (mut link, mut not_before) = (Some(link), Instant::now());
+        let (mut link, mut is_asked) = (Some(link), false);
+        self.log_retry_after(&clock);
         loop {
             self.store();
             if self.report(&clock, &metrics) {
                 link.take().iter().for_each(Link::print);
             }
-            let is_due = seconds(&clock) >= self.renewal_time();
-            if is_due && Instant::now() >= not_before {
-                let wait = self.renew(&clock).await;
-                not_before = Instant::now() + wait;
+            self.ask_for_advice(&clock).await;
+            let due = self.schedule.due(clock.now());
+            if std::mem::take(&mut is_asked) && due.is_none() && !self.log_retry_after(&clock) {
+                tracing::info!("SIGHUP: the certificate is not due for renewal");
+            }
+            if let Some(names) = due {
+                self.renew(names, &clock).await;
                 continue;
             }
             tokio::select! {
                 () = sleep(POLL_INTERVAL) => {}
-                () = hangup.recv() => match is_due {
-                    true => not_before = Instant::now(),
-                    false => tracing::info!("SIGHUP: the certificate is not due for renewal"),
-                },
+                () = hangup.recv() => {
+                    self.schedule.end_waits();
+                    is_asked = true;
+                }
             }
         }
     }
 
-    /// Returns the time at which a third of the certificate's life is left.
-    fn renewal_time(&self) -> u64 {
-        let complete = self.validity.as_ref().filter(|validity| !validity.covers.contains(&false));
-        complete.map_or(0, |it| it.until - it.until.saturating_sub(it.from) / 3)
+    /// Returns true if the CA has asked for a wait that is not over.
+    fn log_retry_after(&self, clock: &Clock) -> bool {
+        let time = self.schedule.retry_at(seconds(clock)).map(format_time);
+        time.inspect(|time| tracing::warn!("the CA has asked to wait until {time}")).is_some()
     }
 
-    /// Orders a certificate, and returns the minimum time until the next order.
-    async fn renew(&mut self, clock: &Clock) -> Duration {
-        tracing::info!("ordering a certificate");
-        let installed = self.issuer.order(&self.folder, &self.tls).await.and_then(|files| {
-            let unusable =
-                |error| OrderError::Failed(format!("the CA's answer is unusable: {error}"));
-            Ok((self.install(&files).map_err(unusable)?, files))
-        });
-        let ((from, until), files) = match installed {
-            Ok(installed) => installed,
-            Err(error) => return self.back_off(&error),
+    async fn ask_for_advice(&mut self, clock: &Clock) {
+        let now = seconds(clock);
+        if let Some(advice) = self.schedule.outdated_advice(now) {
+            let client = self.issuer.client(clock);
+            advice.update(&client, &self.issuer.directory, &mut self.advice_failures, now).await;
+            self.schedule.weigh_advice(now);
+            self.store();
+        }
+    }
+
+    /// Obtains a certificate for these names, or for those of them that the CA accepts.
+    async fn renew(&mut self, mut names: Vec<String>, clock: &Clock) {
+        let session = match self.issuer.log_in(&self.folder, clock).await {
+            Ok(session) => session,
+            Err(error) => return self.back_off(&names, &error, clock),
         };
-        (self.failures, self.unstored) = ([0; 2], Some((files, Instant::now())));
+        while let Err(error) = self.order(&session, &names, clock).await {
+            let Some(others) = self.schedule.without(&names, &error.refused, clock.now()) else {
+                return self.back_off(&names, &error, clock);
+            };
+            let refused = error.refused.join(", ");
+            tracing::error!("leaving {refused} out of the certificate for now: {error}");
+            names = others;
+        }
+    }
+
+    async fn order(
+        &mut self,
+        session: &Session,
+        names: &[String],
+        clock: &Clock,
+    ) -> Result<(), OrderError> {
+        let resumed = match self.schedule.resumable(names, seconds(clock)) {
+            Some(placed) => session.resume(placed).await?.map(|order| (order, placed.clone())),
+            None => None,
+        };
+        let (order, placed) = if let Some(resumed) = resumed {
+            tracing::info!("resuming the unfinished order");
+            resumed
+        } else {
+            tracing::info!("ordering a certificate");
+            session.place(names, self.identifier.clone(), seconds(clock)).await?
+        };
+        // Stored before the CA can issue anything, because its certificate needs this key.
+        self.schedule.state.order = Some(placed.clone());
         self.store();
-        let renewal = format_time(self.renewal_time());
-        tracing::info!(
-            "obtained a certificate until {}, to renew at {renewal}",
-            format_time(until)
-        );
+        let files = session.complete(order, &placed, &self.tls).await?;
+        self.schedule.state.order = None;
+        let unusable = |error| format!("the CA's answer is unusable: {error}");
+        let (from, until) = self.install(&files).map_err(unusable)?;
+        self.schedule.succeeded(clock.now());
+        (self.unstored, self.store_at) = (Some(files), None);
+        self.store();
+        let [end, renewal] = [until, self.schedule.renewal_period().0].map(format_time);
+        tracing::info!("obtained a certificate until {end}, to renew at {renewal}");
         if !(from..=until).contains(&seconds(clock)) {
             tracing::warn!(
                 "by this host's clock the new certificate is not valid: check the clock"
             );
         }
-        ORDER_INTERVAL_MIN.min(Duration::from_secs(until.saturating_sub(from) / 3))
+        Ok(())
     }
 
-    fn back_off(&mut self, error: &OrderError) -> Duration {
-        let (backoff, failures) = match error {
-            OrderError::NotPlaced(_) => (NOT_PLACED_BACKOFF, &mut self.failures[0]),
-            OrderError::Failed(_) => (FAILED_BACKOFF, &mut self.failures[1]),
+    fn back_off(&mut self, names: &[String], error: &OrderError, clock: &Clock) {
+        let wait = self.schedule.failed(names, error, clock.now()).as_secs();
+        self.store();
+        let sooner = match error.retry_after {
+            Some(asked) if asked.as_secs() >= wait => ", as the CA has asked",
+            Some(_) => "",
+            None => ", or after a restart",
         };
-        let ([random], wait) = (entropy::array(&mut OsEntropy), backoff.nth(*failures));
-        let wait = wait + wait * u32::from(random) / (4 * 255);
-        *failures = failures.saturating_add(1);
+        let subject = match error.refused.is_empty() {
+            true => String::new(),
+            false => format!("for {}, ", error.refused.join(", ")),
+        };
         tracing::error!(
-            "cannot obtain a certificate: {error}. Next attempt in {} s, or after a restart",
-            wait.as_secs()
+            "cannot obtain a certificate: {subject}{error}. Next attempt in {wait} s{sooner}"
         );
-        wait
     }
 
     /// Serves a certificate, and returns the period for which it is valid.
     fn install(&mut self, files: &TlsFiles) -> Result<(u64, u64), String> {
-        let validity = Validity::of(files, &self.names)?;
+        let all = self.schedule.state.names.iter();
+        let (all, parsed): (Vec<_>, Vec<_>) =
+            all.filter_map(|name| Some((name, name.clone().try_into().ok()?))).unzip();
+        let Validity { from, until, covers, .. } = Validity::of(files, &parsed)?;
         self.tls.replace(files).map_err(|error| error.to_string())?;
-        let validity = self.validity.insert(validity);
-        Ok((validity.from, validity.until))
+        let names = all.into_iter().zip(covers).filter(|(_, is_covered)| *is_covered);
+        let names = names.map(|(name, _)| name.clone()).collect();
+        self.identifier = renewal_info::identify(&files.certificate);
+        let identifier = self.identifier.as_ref().map(ToString::to_string);
+        self.schedule.install(Issued { from, until, names }, identifier);
+        // A crash can come between storing a certificate and forgetting its order.
+        self.schedule.state.order.take_if(|order| files.key.contains(order.key.as_str()));
+        Ok((from, until))
     }
 
+    /// Writes what has changed. The certificate goes first, so that its order is kept until then.
     fn store(&mut self) {
-        let Some((files, _)) = self.unstored.take_if(|(_, due)| *due <= Instant::now()) else {
+        if self.store_at.is_some_and(|due| Instant::now() < due) {
             return;
-        };
-        if let Err(error) = self.folder.write_certificate(&files) {
-            tracing::error!("cannot store the certificate, so a restart would lose it: {error}");
-            self.unstored = Some((files, Instant::now() + STORE_INTERVAL));
         }
+        let mut write = || {
+            if let Some(files) = &self.unstored {
+                self.folder.write_certificate(files)?;
+                self.unstored = None;
+            }
+            if self.stored != self.schedule.state {
+                self.folder.write_state(&self.schedule.state)?;
+                self.stored = self.schedule.state.clone();
+            }
+            Ok::<_, String>(())
+        };
+        self.store_at = write().err().map(|error| {
+            tracing::error!(
+                "cannot store the certificate or its order, so a restart would lose it: {error}"
+            );
+            Instant::now() + STORE_INTERVAL
+        });
     }
 }
 

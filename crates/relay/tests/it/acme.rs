@@ -14,7 +14,9 @@ use crate::process::{succeeds, text};
 use crate::support::{Client, eventually};
 use pebble::Pebble;
 
+mod mock;
 mod pebble;
+mod renewal;
 
 const NAME: &str = "relay.test";
 const DATA: &str = ".local/share/tortalk-relay";
@@ -42,6 +44,10 @@ async fn presented(ca: &Pebble, name: &str, root: &str) -> Option<Vec<u8>> {
     Some(stream.get_ref().1.peer_certificates()?[0].to_vec())
 }
 
+fn hang_up(relay: &Program) {
+    kill_process(Pid::from_child(&relay.child), Signal::HUP).expect("our own process");
+}
+
 fn stored(home: &Path, name: &str) -> PathBuf {
     let mut folders = fs::read_dir(home.join(DATA).join("acme")).expect("created");
     folders.next().expect("one CA").expect("readable").path().join(name)
@@ -67,14 +73,14 @@ async fn a_domain_is_enough_and_a_restart_needs_no_order() {
     assert!(!relay.output().contains("--acme-email"), "{}", relay.output());
     let mode =
         |name| fs::metadata(stored(home, name)).expect("stored").permissions().mode() & 0o777;
-    assert_eq!([".", "account.pem", "certificate.pem"].map(mode), [0o700, 0o600, 0o600]);
+    let files = [".", "account.pem", "certificate.pem", "state.json"];
+    assert_eq!(files.map(mode), [0o700, 0o600, 0o600, 0o600]);
     let (first, key) = (presented(&ca, NAME, &root).await, succeeds(&home.join(DATA), &["key"]));
     drop(relay);
 
     let relay = Program::start(&mut ca.relay(home, NAME));
     relay.wait_for("link ");
-    let pid = Pid::from_child(&relay.child);
-    kill_process(pid, Signal::HUP).expect("our own process");
+    hang_up(&relay);
     relay.wait_for("not due for renewal");
     assert_eq!(presented(&ca, NAME, &root).await, first);
     assert_eq!(succeeds(&home.join(DATA), &["key"]), key);
@@ -137,6 +143,30 @@ async fn a_failed_order_names_its_cause_and_waits() {
     assert!(closed.contains("Failed to connect") && closed.contains("port 443"), "{closed}");
     let wait = closed.split("Next attempt in ").nth(1).and_then(|rest| rest.split(' ').next());
     assert!(wait.and_then(|wait| wait.parse().ok()) >= Some(120), "{closed}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "slow: needs pebble, and waits for a renewal"]
+async fn a_lapsed_name_is_reported_while_the_others_renew() {
+    let (home, mut ca) = (tempfile::tempdir().expect("a folder"), Pebble::new());
+    let root = ca.start(18, false).await;
+    ca.add_name(NAME);
+    let relay = Program::start(&mut ca.relay(home.path(), "lapsed.test,relay.test"));
+    assert!(relay.wait_for("leaving lapsed.test out of the certificate").contains("DNS"));
+    let mut seen = std::collections::BTreeSet::new();
+    eventually("a second certificate", async || {
+        seen.extend(presented(&ca, NAME, &root).await);
+        seen.len() == 2
+    })
+    .await;
+    wait_for_state(&relay, "ready", true).await;
+    assert!(!relay.output().contains("link "), "the link has the lapsed name");
+
+    ca.add_name("lapsed.test");
+    hang_up(&relay);
+    assert_eq!(relay.wait_for("link "), "https://lapsed.test");
+    assert!(presented(&ca, "lapsed.test", &root).await.is_some());
+    wait_for_state(&relay, "ready", false).await;
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! The account key and the certificate of one CA, in the data directory.
+//! The account key, the certificate and the state of one CA, in the data directory.
 
 use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
@@ -9,6 +9,7 @@ use tokio_rustls::rustls::pki_types::{PrivateKeyDer, PrivatePkcs8KeyDer};
 use url::Url;
 use zeroize::Zeroizing;
 
+use super::state::State;
 use crate::key_file::{make_folder, write_atomically};
 use crate::server::TlsFiles;
 
@@ -16,6 +17,7 @@ const FOLDER: &str = "acme";
 const ACCOUNT_FILE: &str = "account.pem";
 /// The chain and its key share a file, so that a crash cannot leave halves of two pairs.
 const CERTIFICATE_FILE: &str = "certificate.pem";
+const STATE_FILE: &str = "state.json";
 
 pub(super) struct AcmeFolder(PathBuf);
 
@@ -35,6 +37,15 @@ impl AcmeFolder {
     pub(super) fn write_certificate(&self, files: &TlsFiles) -> Result<(), String> {
         let text = Zeroizing::new(format!("{}\n{}", files.certificate, files.key));
         self.write(CERTIFICATE_FILE, &text)
+    }
+
+    /// Returns the default if the file is missing or damaged, since the relay can do without it.
+    pub(super) fn read_state(&self) -> Result<State, String> {
+        Ok(self.read(STATE_FILE)?.and_then(|bytes| State::from_json(&bytes)).unwrap_or_default())
+    }
+
+    pub(super) fn write_state(&self, state: &State) -> Result<(), String> {
+        self.write(STATE_FILE, &state.to_json())
     }
 
     /// Returns the account key. A new one is stored before the CA sees it, so that repeated

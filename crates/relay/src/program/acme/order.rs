@@ -1,51 +1,66 @@
 //! Orders a certificate (RFC 8555), and proves each name on the relay's TLS port (RFC 8737).
 
-use std::error::Error as _;
 use std::sync::Arc;
 use std::time::Duration;
 
-use hyper_rustls::HttpsConnectorBuilder;
-use hyper_util::client::legacy::Client;
-use hyper_util::client::legacy::connect::HttpConnector;
-use hyper_util::rt::TokioExecutor;
 use instant_acme::{
-    Account, AuthorizationStatus, ChallengeType, Error, Identifier, NewOrder, Order, OrderStatus,
-    Problem, RetryPolicy,
+    Account, AuthorizationStatus, CertificateIdentifier, ChallengeStatus, ChallengeType, Error,
+    Identifier, NewOrder, Order, OrderStatus,
 };
-use rcgen::{CertificateParams, CertificateSigningRequest, DistinguishedName, KeyPair};
+use rcgen::{CertificateParams, DistinguishedName, KeyPair};
+use tokio::time::{Instant, sleep, timeout};
 use tokio_rustls::rustls::crypto::ring;
 use tokio_rustls::rustls::{ClientConfig, RootCertStore};
+use tortalk_model::Backoff;
 use url::Url;
+use zeroize::Zeroizing;
 
+use super::client::CaClient;
 use super::folder::AcmeFolder;
 use super::options::AcmeOptions;
+use super::problem::{describe, describe_challenge, is_about, kind};
+use super::state::PlacedOrder;
+use crate::env::Clock;
 use crate::server::{Tls, TlsFiles};
 use crate::trust::trusted_certificates;
 
-const CONNECT_TIMEOUT: Duration = Duration::from_secs(20);
-/// The time for a whole order. The library has no timeout for a response.
-const ORDER_TIMEOUT: Duration = Duration::from_secs(300);
-const POLLING: RetryPolicy = RetryPolicy::new().backoff(1.5).timeout(Duration::from_secs(120));
-const PROBLEM_PREFIX: &str = "urn:ietf:params:acme:error:";
-/// The length to which a CA's explanation is cut.
-const DETAIL_CHARS_MAX: usize = 500;
+/// The time for placing an order, and again for completing it. The library has no timeout.
+const STEP_TIMEOUT: Duration = Duration::from_secs(300);
+const POLL_BACKOFF: Backoff = Backoff::new(Duration::from_millis(250), Duration::from_secs(10));
+/// An order that takes longer is resumed later.
+const POLL_TIMEOUT: Duration = Duration::from_secs(120);
 
-/// The reason that an order has failed, with the remedy.
+/// The reason that an attempt has failed.
 #[derive(Debug, thiserror::Error)]
-pub(super) enum OrderError {
-    /// The CA has done no work, so another attempt counts against none of its rate limits.
-    #[error("{0}")]
-    NotPlaced(String),
-    #[error("{0}")]
-    Failed(String),
+#[error("{reason}")]
+pub(super) struct OrderError {
+    /// The cause and its remedy.
+    reason: String,
+    /// False if the CA has done no work, so that another attempt counts against no rate limit.
+    pub(super) is_counted: bool,
+    pub(super) retry_after: Option<Duration>,
+    /// The names without which an order may succeed.
+    pub(super) refused: Vec<String>,
 }
 
-/// A CA, and the names to order from it.
+impl From<String> for OrderError {
+    fn from(reason: String) -> Self {
+        Self { reason, is_counted: true, retry_after: None, refused: Vec::new() }
+    }
+}
+
+/// A CA.
 pub(super) struct Issuer {
-    directory: Url,
-    client: ClientConfig,
+    pub(super) directory: Url,
+    tls: ClientConfig,
     email: Option<String>,
-    names: Vec<String>,
+}
+
+/// The relay's account during one attempt.
+pub(super) struct Session {
+    directory: Url,
+    client: CaClient,
+    account: Account,
 }
 
 impl Issuer {
@@ -58,158 +73,222 @@ impl Issuer {
                         ca-certificates, or set --acme-ca"
                 .to_owned());
         }
-        let client = ClientConfig::builder_with_provider(Arc::new(ring::default_provider()))
+        let tls = ClientConfig::builder_with_provider(Arc::new(ring::default_provider()))
             .with_safe_default_protocol_versions()
             .map_err(|error| error.to_string())?
             .with_root_certificates(roots)
             .with_no_client_auth();
-        let mut names = options.domain.clone();
-        names.sort();
-        names.dedup();
-        let (directory, email) = (options.directory(), options.acme_email.clone());
-        Ok(Self { directory, client, email, names })
+        Ok(Self { directory: options.directory(), tls, email: options.acme_email.clone() })
     }
 
-    /// Obtains a certificate with a new key. Meanwhile `tls` answers the CA's challenges.
-    pub(super) async fn order(
-        &self,
-        folder: &AcmeFolder,
-        tls: &Tls,
-    ) -> Result<TlsFiles, OrderError> {
-        let ordered = tokio::time::timeout(ORDER_TIMEOUT, async {
-            let account = self.log_in(folder).await?;
-            self.place(&account, tls).await.map_err(OrderError::Failed)
-        });
-        let ordered = ordered.await;
-        tls.clear_challenges();
-        ordered.unwrap_or_else(|_| Err(OrderError::Failed(self.describe(&Error::Timeout(None)))))
+    pub(super) fn client(&self, clock: &Clock) -> CaClient {
+        CaClient::new(self.tls.clone(), clock.clone())
     }
 
     /// Finds the account of the stored key, or creates it.
-    async fn log_in(&self, folder: &AcmeFolder) -> Result<Account, OrderError> {
-        let key = folder.account_key().map_err(OrderError::NotPlaced)?;
-        let mut tcp = HttpConnector::new();
-        tcp.enforce_http(false);
-        tcp.set_connect_timeout(Some(CONNECT_TIMEOUT));
-        let https = HttpsConnectorBuilder::new().with_tls_config(self.client.clone());
-        let https = https.https_only().enable_http1().wrap_connector(tcp);
-        let http = Box::new(Client::builder(TokioExecutor::new()).build(https));
-        let found =
-            Account::builder_with_http(http).create_from_key(key, self.directory.to_string());
-        let (account, _) = found.await.map_err(|error| match error {
-            Error::Api(_) => OrderError::Failed(self.describe(&error)),
-            _ => OrderError::NotPlaced(self.describe(&error)),
+    pub(super) async fn log_in(
+        &self,
+        folder: &AcmeFolder,
+        clock: &Clock,
+    ) -> Result<Session, OrderError> {
+        let not_counted = |reason: String| OrderError { is_counted: false, ..reason.into() };
+        let key = folder.account_key().map_err(not_counted)?;
+        let (client, directory) = (self.client(clock), self.directory.clone());
+        let builder = Account::builder_with_http(Box::new(client.clone()));
+        let found = in_time(builder.create_from_key(key, directory.to_string())).await;
+        let (account, _) = found.map_err(|error| OrderError {
+            is_counted: matches!(error, Error::Api(_)),
+            retry_after: client.last_answer().retry_after,
+            ..describe(&error, client.last_answer(), &directory).into()
         })?;
+        let session = Session { directory, client, account };
         // A refused address must not cost the relay its certificate.
         if let Some(email) = &self.email
-            && let Err(error) = account.update_contacts(&[&format!("mailto:{email}")]).await
+            && let Err(error) =
+                in_time(session.account.update_contacts(&[&format!("mailto:{email}")])).await
         {
-            tracing::warn!("cannot register --acme-email: {}", self.describe(&error));
+            tracing::warn!("cannot register --acme-email: {}", session.failure(&error, &[]));
         }
-        Ok(account)
+        Ok(session)
+    }
+}
+
+impl Session {
+    /// Fetches an earlier order. Returns `None` if it has failed, or the CA no longer knows it.
+    pub(super) async fn resume(&self, placed: &PlacedOrder) -> Result<Option<Order>, OrderError> {
+        let error = match in_time(self.account.order(placed.url.clone())).await {
+            Ok(mut order) => {
+                return Ok((order.state().status != OrderStatus::Invalid).then_some(order));
+            }
+            Err(error) => error,
+        };
+        let is_gone = match &error {
+            Error::Api(problem) => kind(problem) != "badNonce",
+            other => matches!(other, Error::Json(_)),
+        };
+        match is_gone && !self.client.last_answer().is_temporary() {
+            true => Ok(None),
+            false => Err(self.failure(&error, &[])),
+        }
     }
 
-    async fn place(&self, account: &Account, tls: &Tls) -> Result<TlsFiles, String> {
-        let describe = |error| self.describe(&error);
-        let names: Vec<_> = self.names.iter().cloned().map(Identifier::Dns).collect();
-        let mut order = account.new_order(&NewOrder::new(&names)).await.map_err(describe)?;
+    /// Places an order with a new key, as the successor of the certificate `replaces`.
+    pub(super) async fn place(
+        &self,
+        names: &[String],
+        replaces: Option<CertificateIdentifier<'static>>,
+        now: u64,
+    ) -> Result<(Order, PlacedOrder), OrderError> {
+        // The library's own key is on P-384, which makes every handshake slower.
+        let key = KeyPair::generate_for(&rcgen::PKCS_ECDSA_P256_SHA256);
+        let key = Zeroizing::new(key.map_err(|error| error.to_string())?.serialize_pem());
+        let identifiers: Vec<_> = names.iter().cloned().map(Identifier::Dns).collect();
+        let order = in_time(async {
+            if let Some(replaces) = replaces {
+                let renewal = NewOrder::new(&identifiers).replaces(replaces);
+                match self.account.new_order(&renewal).await {
+                    Err(Error::Unsupported(_)) => {}
+                    // The CA may have another account or successor on record.
+                    Err(_) if !self.client.last_answer().is_temporary() => {}
+                    placed => return placed,
+                }
+            }
+            self.account.new_order(&NewOrder::new(&identifiers)).await
+        });
+        let order = order.await.map_err(|error| self.failure(&error, names))?;
+        let url = order.url().to_owned();
+        Ok((order, PlacedOrder { url, names: names.to_vec(), key, placed_at: now }))
+    }
+
+    /// Takes an order from any state to its certificate. Meanwhile `tls` answers the challenges.
+    pub(super) async fn complete(
+        &self,
+        mut order: Order,
+        placed: &PlacedOrder,
+        tls: &Tls,
+    ) -> Result<TlsFiles, OrderError> {
+        let fail = |error| self.failure(&error, &placed.names);
+        let completed = timeout(STEP_TIMEOUT, async {
+            if order.state().status == OrderStatus::Pending {
+                self.start_challenges(&mut order, tls).await?;
+                self.await_challenges(&mut order).await?;
+                self.poll(&mut order, OrderStatus::Pending).await.map_err(fail)?;
+            }
+            if order.state().status == OrderStatus::Ready {
+                let request = signing_request(placed).map_err(|error| error.to_string())?;
+                order.finalize_csr(&request).await.map_err(fail)?;
+            }
+            self.poll(&mut order, OrderStatus::Processing).await.map_err(fail)?;
+            let certificate = order.certificate().await.map_err(fail)?;
+            let certificate = certificate.ok_or_else(|| fail(Error::Timeout(None)))?;
+            Ok(TlsFiles { certificate, key: placed.key.to_string() })
+        });
+        let completed = completed.await;
+        tls.clear_challenges();
+        completed.unwrap_or_else(|_| Err(fail(Error::Timeout(None))))
+    }
+
+    async fn start_challenges(&self, order: &mut Order, tls: &Tls) -> Result<(), OrderError> {
         let mut authorizations = order.authorizations();
         while let Some(authorization) = authorizations.next().await {
-            let mut authorization = authorization.map_err(describe)?;
-            if authorization.status == AuthorizationStatus::Valid {
+            let mut authorization = authorization.map_err(|error| self.failure(&error, &[]))?;
+            if authorization.status != AuthorizationStatus::Pending {
                 continue;
             }
-            let challenge = authorization.challenge(ChallengeType::TlsAlpn01);
-            let mut challenge =
-                challenge.ok_or("the CA does not offer the tls-alpn-01 challenge")?;
+            let Some(mut challenge) = authorization.challenge(ChallengeType::TlsAlpn01) else {
+                return Err("the CA does not offer the tls-alpn-01 challenge".to_owned().into());
+            };
             let (name, proof) = (challenge.identifier().to_string(), challenge.key_authorization());
             tls.add_challenge(name, proof.digest().as_ref()).map_err(|error| error.to_string())?;
-            challenge.set_ready().await.map_err(|error| match error {
-                Error::Api(problem) => describe_challenge(&problem),
-                other => describe(other),
-            })?;
-        }
-        let status = order.poll_ready(&POLLING).await;
-        if !matches!(status, Ok(OrderStatus::Ready)) {
-            return Err(match (failed_challenge(&mut order).await, status) {
-                (Some(problem), _) => describe_challenge(&problem),
-                (None, Err(error)) => describe(error),
-                (None, Ok(_)) => "the CA has rejected the order without a reason".to_owned(),
-            });
-        }
-        let (key, request) = self.signing_request().map_err(|error| error.to_string())?;
-        order.finalize_csr(request.der()).await.map_err(describe)?;
-        let certificate = order.poll_certificate(&POLLING).await.map_err(describe)?;
-        Ok(TlsFiles { certificate, key: key.serialize_pem() })
-    }
-
-    /// The library's own request has a P-384 key, which makes every handshake slower.
-    fn signing_request(&self) -> Result<(KeyPair, CertificateSigningRequest), rcgen::Error> {
-        let key = KeyPair::generate_for(&rcgen::PKCS_ECDSA_P256_SHA256)?;
-        let mut params = CertificateParams::new(self.names.clone())?;
-        params.distinguished_name = DistinguishedName::new();
-        let request = params.serialize_request(&key)?;
-        Ok((key, request))
-    }
-
-    fn describe(&self, error: &Error) -> String {
-        let directory = &self.directory;
-        match error {
-            Error::Api(problem) if kind(problem) == "rateLimited" => {
-                format!("a rate limit of the CA was reached ({})", detail(problem))
+            if challenge.status == ChallengeStatus::Pending
+                && let Err(error) = challenge.set_ready().await
+                // A challenge that fails at once must not stop the others.
+                && !self.client.last_answer().status.is_some_and(|status| status.is_success())
+            {
+                return Err(self.failure(&error, &[]));
             }
-            Error::Api(problem) => format!("the CA has refused ({})", detail(problem)),
-            Error::Timeout(_) => format!("the CA at {directory} has not finished in time"),
-            Error::Json(_) => {
-                format!("{directory} does not answer as an ACME directory: check --acme-directory")
+        }
+        Ok(())
+    }
+
+    /// Waits for the verdict on every name, although the first failure already ends the order.
+    async fn await_challenges(&self, order: &mut Order) -> Result<(), OrderError> {
+        let (mut polling, mut failure) = (Polling::new(&self.client), None::<OrderError>);
+        let fail = |error| self.failure(&error, &[]);
+        let mut authorizations = order.authorizations();
+        while let Some(authorization) = authorizations.next().await {
+            let mut authorization = authorization.map_err(fail)?;
+            while authorization.status == AuthorizationStatus::Pending {
+                polling.wait().await.map_err(fail)?;
+                authorization.refresh().await.map_err(fail)?;
             }
-            Error::Other(_) | Error::Hyper(_) => {
-                let causes = std::iter::successors(error.source(), |cause| (*cause).source());
-                let cause = causes.last().map_or_else(|| error.to_string(), ToString::to_string);
-                let remedy = match cause.contains("certificate") {
-                    true => "check the system clock, or name a private CA's root in --acme-ca",
-                    false => "check this host's DNS and outgoing connections",
-                };
-                format!("cannot reach the CA at {directory} ({cause}): {remedy}")
+            if authorization.status != AuthorizationStatus::Valid {
+                let problem = authorization.challenges.iter().find_map(|one| one.error.as_ref());
+                let unknown = || "the CA has rejected a name without a reason".to_owned();
+                let reason = || problem.map_or_else(unknown, describe_challenge).into();
+                let name = authorization.identifier().to_string();
+                failure.get_or_insert_with(reason).refused.push(name);
             }
-            other => format!("unexpected answer from the CA at {directory} ({other})"),
+        }
+        failure.map_or(Ok(()), Err)
+    }
+
+    /// Waits until the order has left this status.
+    async fn poll(&self, order: &mut Order, status: OrderStatus) -> Result<(), Error> {
+        let mut polling = Polling::new(&self.client);
+        while order.state().status == status {
+            polling.wait().await?;
+            order.refresh().await?;
+        }
+        Ok(())
+    }
+
+    /// Describes the error of the last request, which may be about some of `names`.
+    fn failure(&self, error: &Error, names: &[String]) -> OrderError {
+        let answer = self.client.last_answer();
+        // A limit that ends by itself is no reason to give up a name.
+        let is_refused = |name: &&String| match (error, answer.retry_after) {
+            (Error::Api(problem), None) => is_about(problem, name),
+            _ => false,
+        };
+        OrderError {
+            retry_after: answer.retry_after,
+            refused: names.iter().filter(is_refused).cloned().collect(),
+            ..describe(error, answer, &self.directory).into()
         }
     }
 }
 
-async fn failed_challenge(order: &mut Order) -> Option<Problem> {
-    let mut authorizations = order.authorizations();
-    while let Some(Ok(mut authorization)) = authorizations.next().await {
-        let challenges = &authorization.refresh().await.ok()?.challenges;
-        if let Some(problem) = challenges.iter().find_map(|challenge| challenge.error.clone()) {
-            return Some(problem);
-        }
+/// The pauses between looks at something that the CA is working on.
+struct Polling<'a> {
+    client: &'a CaClient,
+    count: u32,
+    deadline: Instant,
+}
+
+impl<'a> Polling<'a> {
+    fn new(client: &'a CaClient) -> Self {
+        Self { client, count: 0, deadline: Instant::now() + POLL_TIMEOUT }
     }
-    None
-}
 
-fn describe_challenge(problem: &Problem) -> String {
-    let remedy = match kind(problem) {
-        "dns" => "check the spelling of --domain, and that its DNS records name this host",
-        "caa" => "allow this CA in the CAA record of --domain",
-        "tls" => {
-            "check that the DNS records of --domain name this host, and that the relay itself \
-             answers on port 443, not a web server or CDN"
+    async fn wait(&mut self) -> Result<(), Error> {
+        let asked = self.client.last_answer().retry_after.unwrap_or_default();
+        let pause = asked.max(POLL_BACKOFF.nth(self.count));
+        if pause > self.deadline.saturating_duration_since(Instant::now()) {
+            return Err(Error::Timeout(None));
         }
-        _ => {
-            "check that the DNS records (A and AAAA) of --domain name this host, and that TCP \
-             port 443 is open and leads to the relay"
-        }
-    };
-    format!("the CA could not verify the name ({}): {remedy}", detail(problem))
+        self.count += 1;
+        sleep(pause).await;
+        Ok(())
+    }
 }
 
-fn kind(problem: &Problem) -> &str {
-    problem.r#type.as_deref().unwrap_or_default().trim_start_matches(PROBLEM_PREFIX)
+async fn in_time<T>(step: impl Future<Output = Result<T, Error>>) -> Result<T, Error> {
+    timeout(STEP_TIMEOUT, step).await.unwrap_or(Err(Error::Timeout(None)))
 }
 
-/// Returns the CA's explanation as one line.
-fn detail(problem: &Problem) -> String {
-    let text = problem.detail.as_deref().unwrap_or_else(|| kind(problem));
-    text.chars().take(DETAIL_CHARS_MAX).map(|c| if c.is_control() { ' ' } else { c }).collect()
+fn signing_request(placed: &PlacedOrder) -> Result<Vec<u8>, rcgen::Error> {
+    let mut params = CertificateParams::new(placed.names.clone())?;
+    params.distinguished_name = DistinguishedName::new();
+    Ok(params.serialize_request(&KeyPair::from_pem(&placed.key)?)?.der().to_vec())
 }

@@ -1,6 +1,7 @@
 //! Debian's test CA with a DNS server of its own, both on loopback.
 
 use std::fs;
+use std::io::Write as _;
 use std::net::SocketAddr;
 use std::path::Path;
 use std::process::Command;
@@ -17,6 +18,7 @@ pub(super) struct Pebble {
     pub(super) relay: SocketAddr,
     api: SocketAddr,
     management: SocketAddr,
+    dns_management: SocketAddr,
     certificate: String,
     folder: TempDir,
     running: Option<[Program; 2]>,
@@ -25,7 +27,7 @@ pub(super) struct Pebble {
 impl Pebble {
     /// Reserves the addresses, without starting the CA.
     pub(super) fn new() -> Self {
-        let [relay, api, management] = [(); 3].map(|()| reserve_address());
+        let [relay, api, management, dns_management] = [(); 4].map(|()| reserve_address());
         let own = rcgen::generate_simple_self_signed([api.ip().to_string()]).expect("an address");
         let (folder, certificate) = (tempfile::tempdir().expect("a folder"), own.cert.pem());
         // The relay must read beyond the first certificate of `--acme-ca`.
@@ -34,12 +36,12 @@ impl Pebble {
         for (name, text) in [("api.pem", &certificate), ("key.pem", &key), ("ca.pem", &bundle)] {
             fs::write(folder.path().join(name), text).expect("our own folder");
         }
-        Self { relay, api, management, certificate, folder, running: None }
+        Self { relay, api, management, dns_management, certificate, folder, running: None }
     }
 
     /// Starts the CA, and returns its root. Its certificates last for `life_s`.
     pub(super) async fn start(&mut self, life_s: u64, names_resolve: bool) -> String {
-        let [dns, dns_management] = [(); 2].map(|()| reserve_address());
+        let (dns, dns_management) = (reserve_address(), self.dns_management);
         let answer = if names_resolve { self.relay.ip().to_string() } else { String::new() };
         let mut names = Command::new("pebble-challtestsrv");
         names.args(["-http01=", "-https01=", "-tlsalpn01=", "-defaultIPv6="]);
@@ -64,6 +66,21 @@ impl Pebble {
         })
         .await;
         get(open(self.management).await.expect("it listens"), &host, "/roots/0").await
+    }
+
+    /// Makes a name resolve to the relay.
+    pub(super) fn add_name(&self, name: &str) {
+        let body = json!({ "host": name, "addresses": [self.relay.ip()] }).to_string();
+        let request =
+            format!("POST /add-a HTTP/1.0\r\nContent-Length: {}\r\n\r\n{body}", body.len());
+        let mut stream = std::net::TcpStream::connect(self.dns_management).expect("it listens");
+        stream.write_all(request.as_bytes()).expect("open");
+        assert!(std::io::read_to_string(stream).expect("open").contains(" 200 "));
+    }
+
+    /// Returns the PEM certificate and key of the API, for a mock that takes its place.
+    pub(super) fn identity(&self) -> [Vec<u8>; 2] {
+        ["api.pem", "key.pem"].map(|name| fs::read(self.folder.path().join(name)).expect("ours"))
     }
 
     pub(super) fn stop(&mut self) {
