@@ -259,9 +259,9 @@ impl App {
                 Effect::Notify { who, name, text, message_id } => {
                     let name = self.sender_title(&who, &name);
                     let how = self.refresh_notification_setting();
-                    let text = match self.describe_file(&who, &message_id).unwrap_or(text) {
+                    let text = match self.notification_text(&who, &message_id, &text) {
                         text if text.is_empty() => self.words.tr("notify-new").into_owned(),
-                        text => window::file_text::plain(&text),
+                        text => text,
                     };
                     self.platform.notify(&self.words, how, (&who, &message_id), &name, &text);
                 }
@@ -291,12 +291,18 @@ impl App {
                     let text = self.words.tr(text);
                     self.platform.notify(&self.words, Notifications::All, (&who, id), title, &text);
                 }
+                Effect::NotifyInvite { who, name, news, message_id } => {
+                    let title = match self.refresh_notification_setting() {
+                        Notifications::All | Notifications::Names => self.sender_title(&who, &name),
+                        Notifications::Hidden => "torTalk".to_owned(),
+                        Notifications::Off => continue,
+                    };
+                    let (text, subject) = (self.words.tr(news.text_id()), (&who, &*message_id));
+                    self.platform.notify(&self.words, Notifications::All, subject, &title, &text);
+                }
                 Effect::ReviseNotification { who, message_id, text } => {
                     let shows_text = self.refresh_notification_setting() == Notifications::All;
-                    let text = text.map(|text| {
-                        self.describe_file(&who, &message_id)
-                            .unwrap_or_else(|| window::file_text::plain(&text))
-                    });
+                    let text = text.map(|text| self.notification_text(&who, &message_id, &text));
                     if shows_text || text.is_none() {
                         self.platform.revise(&who, &message_id, text);
                     }
@@ -312,8 +318,10 @@ impl App {
         self.view_state.current_names(&self.state, &self.words).disambiguate(name, who)
     }
 
-    fn describe_file(&self, who: &PersonId, id: &str) -> Option<String> {
-        window::file_text::summary(&self.words, self.state.find_item(who, id)?)
+    fn notification_text(&self, who: &PersonId, id: &str, text: &str) -> String {
+        let (item, is_in_group) = (self.state.find_item(who, id), self.state.group(who).is_some());
+        item.and_then(|item| window::preview::of_notification(&self.words, item, is_in_group))
+            .unwrap_or_else(|| window::file_text::plain(text))
     }
 
     fn sync_voice(&mut self, ctx: &Context) {

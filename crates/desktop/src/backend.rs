@@ -30,6 +30,7 @@ use crate::state::{
 };
 
 mod abort_guard;
+mod avatars;
 mod backup;
 mod erase;
 mod event_sender;
@@ -243,6 +244,7 @@ impl BackendLoop {
             Effect::Close => self.close_or_log(Closing::Lock).await,
             Effect::Erase => self.erase().await,
             Effect::Export(job) => self.start_export(job),
+            Effect::SetAvatar(of, square) => self.start_setting_avatar(of, square),
             Effect::File(job) => self.start_file_job(job),
             Effect::ListReplacedProfiles => self.report_replaced_profiles(),
             Effect::RunDoctor => self.run_doctor(),
@@ -250,6 +252,7 @@ impl BackendLoop {
             Effect::Notify { .. }
             | Effect::NotifyReaction { .. }
             | Effect::NotifyDirectRequest { .. }
+            | Effect::NotifyInvite { .. }
             | Effect::ReviseNotification { .. }
             | Effect::WithdrawNotification(_)
             | Effect::Platform(_) => {}

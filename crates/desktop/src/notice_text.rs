@@ -31,6 +31,8 @@ pub enum NoticeText {
     Message(&'static str),
     /// The id of a Fluent message, and the technical detail that follows it.
     Detailed(&'static str, String),
+    /// A text that the engine has chosen.
+    View(tortalk_node::control::protocol::Text),
     /// The confirmation of an export.
     Exported(ExportSummary),
     /// The confirmation of a forward, with the names of its recipients.
@@ -87,6 +89,7 @@ impl NoticeText {
         match self {
             Self::Literal(text) => text.clone(),
             Self::Message(id) => words.tr(id).into_owned(),
+            Self::View(text) => words.text(text),
             Self::Exported(summary) => summary.localize(words),
             Self::Forwarded(recipients) => {
                 let names: Vec<_> = recipients.iter().map(|name| name.localize(words)).collect();

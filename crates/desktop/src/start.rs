@@ -35,7 +35,7 @@ struct Args {
     /// Start in the background
     #[arg(long)]
     hidden: bool,
-    /// Invite to open in the "Add contact" dialog
+    /// Invite, or link to a group, to open
     #[arg(value_name = "mesh:…")]
     invite: Option<String>,
 }

@@ -26,6 +26,7 @@ use crate::options::DEFAULT_PROFILE;
 use crate::prefs::Prefs;
 
 mod actions;
+mod avatar_choice;
 mod avatars;
 mod backend_event;
 mod backup;
@@ -38,6 +39,7 @@ mod environment;
 mod events;
 pub mod files;
 mod groups;
+mod invite;
 mod key_changes;
 mod mentions;
 mod message_actions;
@@ -74,10 +76,12 @@ pub use conversations::{ConversationAction, ExportFormat, ExportJob};
 pub use direct_links::DirectLinkAction;
 pub use environment::{HostState, NodeState, PassphraseStatus, ProfileState};
 pub use groups::{GroupDialog, GroupPicture};
+pub use invite::InviteUse;
 pub use mentions::{MentionQuery, Mentions};
 pub use message_actions::{Composing, DeleteScope, Edit, MessageAction};
 pub(crate) use notes::KEY as NOTES_KEY;
 pub use notes::{Notes, Unsent};
+pub use notifications::InviteNews;
 pub use off_grid::{DriveUse, OffGridAction, OffGridState};
 pub use person::{NearbyPeer, Person, PersonId};
 pub use phones::{PhonesAction, PhonesStatus};
@@ -104,6 +108,8 @@ pub struct State {
     pub backup: Backup,
     /// The local user.
     pub me: LocalUser,
+    invite: invite::OwnInvite,
+    avatar_choice: avatar_choice::AvatarChoice,
 
     /// The chats with contacts, including blocked ones, and with groups.
     pub people: BTreeMap<PersonId, Person>,
@@ -154,6 +160,8 @@ pub struct State {
     direct_links: BTreeMap<PersonId, DirectLink>,
     /// The operators of the user's relays.
     pub relay_operators: Vec<RelayOperator>,
+    /// The new URLs of relays whose move the user has dismissed.
+    dismissed_moves: BTreeSet<String>,
     /// The gateway for phones.
     pub phones: PhonesStatus,
     /// The work with a drive.
@@ -245,12 +253,6 @@ pub struct LocalUser {
     pub name: String,
     /// The user's identity.
     pub id: PersonId,
-    /// The invite, `mesh:…`.
-    pub invite: String,
-    /// True if the invite names no relay, so it works only on the same network.
-    pub invite_is_lan_only: bool,
-    /// The number of times that a replaced invite is still withheld if it lacks its relay.
-    invite_retries: u8,
 }
 
 /// The page shown next to the sidebar.
@@ -313,8 +315,10 @@ pub enum Dialog {
     New,
     /// Creates, joins or changes a group.
     Group(GroupDialog),
-    /// Shows the user's invite and accepts another user's.
+    /// Shows the user's invite and takes another user's, or confirms the one in [`Scan::invite`].
     Add,
+    /// Positions the user's new picture.
+    OwnPicture,
     /// Compares safety numbers.
     Verify(PersonId),
     /// Renames a contact.
@@ -499,6 +503,8 @@ pub enum Effect {
     Erase,
     /// Write a conversation to a file.
     Export(ExportJob),
+    /// Set this square as the picture of a group or, for "Note to self", of the user.
+    SetAvatar(PersonId, crate::picture::Frames),
     /// Read, send or save files.
     File(files::FileJob),
     /// List the profiles that a restore has moved aside.
@@ -535,6 +541,17 @@ pub enum Effect {
         name: String,
         /// The id by which [`Self::ReviseNotification`] withdraws it.
         id: &'static str,
+    },
+    /// Show a desktop notification about a request that followed an invite or a link.
+    NotifyInvite {
+        /// The contact or the group.
+        who: PersonId,
+        /// Its name.
+        name: String,
+        /// The event.
+        news: InviteNews,
+        /// The line in the chat; empty if there is none.
+        message_id: String,
     },
     /// Update a contact's notification if it is about this message.
     ReviseNotification {

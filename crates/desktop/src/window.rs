@@ -16,6 +16,7 @@ use crate::i18n::{Translator, time_format};
 use crate::prefs::Prefs;
 use crate::state::{Action, Dialog, Page, PersonId, PlatformCommand, ProfileStage, State};
 
+mod avatar_position;
 mod backup;
 mod banners;
 pub mod chat;
@@ -36,6 +37,7 @@ pub mod names;
 mod new;
 pub mod people;
 mod playback;
+pub(crate) mod preview;
 pub mod quick;
 mod relay_status;
 mod route_text;
@@ -86,6 +88,15 @@ impl<'a> ViewContext<'a> {
         AvatarSeed { key: who.as_str().as_bytes(), name, hue, picture }
     }
 
+    /// True if somebody has no name, or one that looks like another person's.
+    fn could_be_confused(&self, who: &PersonId) -> bool {
+        let name = self.state.name_of(who);
+        let mut notices = self.state.view_of(who).into_iter().flat_map(|view| &view.notices);
+        name.trim().is_empty()
+            || self.names.digits(name, who.as_str()).is_some()
+            || notices.any(|notice| notice.text.id.starts_with("view-namesake"))
+    }
+
     /// Returns the title of a conversation, followed by digits if it looks like another one.
     fn distinct_title_of(&self, who: &PersonId) -> String {
         self.names.disambiguate(&self.title_of(who), who)
@@ -101,6 +112,7 @@ pub struct ViewState {
     chat_dialogs: chat::dialogs::DialogState,
     people: people::PeopleViewState,
     groups: groups::GroupViewState,
+    position: avatar_position::Position,
     new: new::NewDialogState,
     settings: settings::SettingsViewState,
     quick: quick::QuickViewState,
@@ -254,7 +266,12 @@ fn show_profile(
         memory.people.closed();
     }
     chat::dialogs::show(ui, scene, &mut memory.chat_dialogs, out);
-    groups::dialog(ui, scene, &mut memory.groups, out);
+    if let Some(picture) = state.picture_to_position() {
+        avatar_position::show(ui, picture, scene, &mut memory.position, out);
+    } else {
+        memory.position = avatar_position::Position::default();
+        groups::dialog(ui, scene, &mut memory.groups, out);
+    }
     new::show(ui, scene, &mut memory.new, out);
     match &state.dialog {
         None => {}

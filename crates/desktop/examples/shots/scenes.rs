@@ -9,11 +9,11 @@ use tortalk_desktop::state::{
 };
 use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::protocol::{
-    Address, CarriedLine, ChatStatus, ChatSummary, ChatView, ContentKind, DeliveryState,
-    DirectLink, DirectReason, DirectState, HeldUp, Nat, NetworkLine, Notice, OnionServiceState,
-    RelayLine, RelaySetting, RelayState, Request, Response, Safety, SafetyNumber, SettingsLine,
-    Severity, Status, Text, TimelineItem, TorLine, TorState, Visible, Way, WayLine, WayTo,
-    WhichTor,
+    CarriedLine, ChatStatus, ChatSummary, ChatView, ContentKind, DeliveryState, DirectLink,
+    DirectReason, DirectState, HeldUp, InviteReach, InviteView, Nat, NetworkLine, Notice,
+    OnionServiceState, RelayLine, RelaySetting, RelayState, Request, Response, Safety,
+    SafetyNumber, SettingsLine, Severity, Status, Text, TimelineItem, TorConsent, TorLine,
+    TorState, Visible, Way, WayLine, WayTo, WhichTor,
 };
 
 use crate::chats::{chat_list, summary};
@@ -61,17 +61,6 @@ impl Scene {
         let nearby = [("0da10da10da10da1", "Dana"), ("70a5470a5470a547", "Tomás")];
         let nearby = nearby.map(|(identity, name)| people::nearby_line(identity, name)).into();
         self.answer(RequestTag::Nearby, Response::Nearby { people: nearby });
-        let (address, identity) = (people::INVITE.to_owned(), people::ALICE.to_owned());
-        self.answer(
-            RequestTag::Address,
-            Response::Address(Address {
-                bare: address.clone(),
-                address,
-                identity,
-                relays: vec!["https://relay.example".to_owned()],
-                lacks: Vec::new(),
-            }),
-        );
         self.state.me.name = "Alice".into();
         self.state.me.id = PersonId::new(people::ALICE);
         self.state.host.is_attended = true;
@@ -115,6 +104,17 @@ impl Scene {
             }
             None => {}
         }
+        view
+    }
+
+    fn invite(&self) -> InviteView {
+        let mut view = InviteView::default();
+        (view.link, view.address) = (people::INVITE.into(), people::INVITE.into());
+        view.can_reach_further = self.state.routes.line.tor == TorConsent::Unasked;
+        (view.reach, view.line) = match view.can_reach_further {
+            true => (InviteReach::Nearby, Text::new("view-invite-near")),
+            false => (InviteReach::Far, Text::new("view-invite-anywhere")),
+        };
         view
     }
 
@@ -166,6 +166,7 @@ impl Scene {
                     Response::ChatView(Box::new(self.view(&PersonId::new(&who))))
                 }
                 Request::Group { .. } => Response::Group(Box::new(group::line())),
+                Request::Invite { .. } => Response::Invite(Box::new(self.invite())),
                 Request::FileLimits { .. } => files::limits(),
                 Request::AllStorage => files::storage(),
                 Request::Files { .. } => Response::Timeline { items: self.messages.clone() },
@@ -407,8 +408,10 @@ pub(crate) fn all() -> Vec<Scene> {
         }),
         Scene::new("add", |scene| {
             scene.handle_event(BackendEvent::HasCamera(true));
+            scene.state.routes.line.tor = TorConsent::Unasked;
             scene.act(Action::OpenDialog(Dialog::Add));
         }),
+        Scene::new("add-invite", |scene| scene.act(Action::Invite(people::INVITE.into()))),
         Scene::new("request", |scene| {
             scene.answer(
                 RequestTag::Requests,

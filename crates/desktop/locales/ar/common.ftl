@@ -29,5 +29,7 @@ machine-nothing-copied = لم تُنسخ أي صورة.
 machine-camera-gone = لم تعد الكاميرا موجودة.
 machine-camera-unknown = تنسيق فيديو هذه الكاميرا غير مدعوم.
 
+notify-join-request = طلب انضمام جديد
+notify-accepted = قُبل طلبك
 notify-reaction = تفاعل مع رسالتك بـ { $emoji }
 notify-reacted = تفاعل مع رسالتك

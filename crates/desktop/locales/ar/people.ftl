@@ -1,5 +1,7 @@
 # model-translated
 
+people-start-welcome = مرحبًا بك في torTalk
+people-start-what = تطبيق مراسلة خاص بتشفير تام بين الطرفين، للقريبين والبعيدين.
 people-start-text = بلا حساب ولا رقم هاتف ولا حاجة إلى إنترنت.
 people-name-unseen = في هذا الاسم حرف لا يُرى. اكتب الاسم من جديد.
 
@@ -31,28 +33,36 @@ people-broken-port = استخدام منفذ تلقائي
 people-broken-copy = نسخ تفاصيل الخطأ
 people-broken-folder = فتح مجلد الملف الشخصي
 
-people-add-mine-forbidden = لا يمكن لأحد استخدام هذه الدعوة الآن: وضع الأمان لا يسمح بالاتصال بمرحّلك، والغرباء القريبون لا يرونك.
-people-add-mine-plain = مرحّلك غير مشفّر. لا يصل إليك من هم على شبكات أخرى إلا إذا أمكنهم الاتصال به وأضافوه بأنفسهم.
-people-add-mine-local = تعمل هذه الدعوة على هذا الحاسوب فقط: عنوان مرحّلك محلي (loopback)، والغرباء القريبون لا يرونك.
-people-add-mine-down = مرحّلك لا يعمل الآن، لذا تصل الطلبات من الشبكات الأخرى لاحقًا أو لا تصل.
-people-add-theirs-text = الصق الدعوة التي وصلتك أو امسحها بالكاميرا.
+people-add-share = شارك دعوتك
+people-add-enter = أدخل دعوتهم
+people-add-paste = الصق دعوة أو رابط مجموعة
+people-add-ask = إضافة هذا الشخص؟
+people-add-ask-named = إضافة { $name }؟
+people-add-unusable = لا يمكنك استخدام هذه الدعوة
+people-add-name-offer = إعطاء لقب
+people-add-turn-round = مشاركة دعوتك بدلًا من ذلك
+people-invite-copied = نُسخت دعوتك.
+people-code-more = طرق أخرى للمشاركة
+people-code-copy-plain = نسخ دون رابط الويب
+people-code-replace = استبدال الدعوة…
 people-code-larger = تكبير رمز QR
 people-code-copy-picture = نسخ الصورة
-people-code-save = حفظ الصورة
+people-code-as-picture = نسخ كصورة
+people-code-save = حفظ الصورة…
 people-code-print = طباعة
+people-code-on-paper = طباعة…
 people-add-offered = استخدام الدعوة التي فتحتها للتو
 people-add-camera-wait = جارٍ تشغيل الكاميرا…
 people-add-clipboard = لصق صورة
-people-add-drop-hint = يمكنك أيضًا سحب صورة إلى هذه النافذة.
-people-add-found = هذه دعوة torTalk.
-people-add-found-local = هذه دعوة torTalk. لا تذكر مرحّلًا، فلا يصل طلبك إلا على الشبكة نفسها أو عبر من يمرّرون الرسائل أو بذاكرة USB.
+people-add-drop-hint = أو أفلت هنا صورة لرمز QR الخاص بها.
+people-add-found-local = لا تذكر هذه الدعوة أي مرحّل، لذا لا يصل طلبك إلا على الشبكة نفسها أو عبر من يحملون الرسائل أو بذاكرة USB.
 people-add-found-near = هذه دعوة قصيرة: لا تعمل إلا وصاحبها قريب.
 people-add-name = الاسم المستعار
 people-add-words = الرسالة
 people-add-words-long = هذه الرسالة أطول من أن تُرفق بطلب إضافة. أرسل الباقي بعد القبول.
 people-add-relay = ليس لديك مرحّل، لذا سيحاول torTalk استلام الرسائل عبر المرحّل المذكور في هذه الدعوة. عند إيقاف الأمان سيرى عنوان IP الخاص بك.
 people-add-relay-onion = لا يمكن الوصول إلى مرحّل هذه الدعوة إلا عبر Tor. إن لم يكن لديك مرحّل فقد يستخدمه torTalk لك.
-people-near-text = القريبون منك لا يحتاجون إلى دعوة. تجدهم في القائمة.
+people-near-text = بالقرب منك، لا حاجة إلى دعوة
 people-dropped-friend = { $name }، من جهات اتصالك بالفعل
 people-dropped-mine = دعوتك أنت
 people-dropped-blocked = شخص حظرته
@@ -106,3 +116,7 @@ contact-added = أُضيف: { $date }
 
 people-migrating = جارٍ تحديث سجل محادثاتك
 people-migrating-text = يحدث هذا مرة واحدة بعد التحديث. لن يضيع شيء إذا انقطع.
+
+people-position = ضبط موضع الصورة
+people-position-hint = اسحبها أو استخدم مفاتيح الأسهم.
+people-position-go = استخدام الصورة

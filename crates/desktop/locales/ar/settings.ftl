@@ -5,7 +5,7 @@ settings-restart-now = إعادة تشغيل torTalk
 settings-restart-other = تستخدم عملية torTalk أخرى هذا الملف الشخصي. تسري بعض التغييرات بعد إعادة تشغيلها.
 
 settings-own-id = يبدأ معرّفك في torTalk بـ { $digits }
-settings-own-id-means = يراه من ترسل إليهم طلب اتصال.
+settings-own-id-means = يراه الآخرون إذا كان اسمك يشبه اسم شخص آخر.
 settings-name-long = هذا الاسم طويل جدًا
 settings-name-letters = يحتوي هذا الاسم على حرف غير مرئي
 settings-no-name = لا اسم بعد

@@ -29,5 +29,7 @@ machine-nothing-copied = In der Zwischenablage ist kein Bild.
 machine-camera-gone = Die Kamera wurde getrennt.
 machine-camera-unknown = Das Videoformat dieser Kamera wird nicht unterstützt.
 
+notify-join-request = Neue Beitrittsanfrage
+notify-accepted = Deine Anfrage wurde angenommen
 notify-reaction = Hat mit { $emoji } auf deine Nachricht reagiert
 notify-reacted = Hat auf deine Nachricht reagiert

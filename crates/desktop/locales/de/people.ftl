@@ -1,5 +1,7 @@
 # model-translated
 
+people-start-welcome = Willkommen bei torTalk
+people-start-what = Ein privater Messenger mit Ende-zu-Ende-Verschlüsselung, für Menschen nah und fern.
 people-start-text = Kein Konto, keine Telefonnummer, kein Internet nötig.
 people-name-unseen = In diesem Namen steckt ein unsichtbares Zeichen. Tippe den Namen neu.
 
@@ -31,28 +33,36 @@ people-broken-port = Automatischen Port verwenden
 people-broken-copy = Fehlerdetails kopieren
 people-broken-folder = Profilordner öffnen
 
-people-add-mine-forbidden = Diese Einladung kann gerade niemand nutzen: Der Schutz erlaubt keine Verbindung zu deinem Relay, und Fremde in der Nähe sehen dich nicht.
-people-add-mine-plain = Dein Relay ist nicht verschlüsselt. Personen in anderen Netzwerken erreichen dich nur, wenn sie sich damit verbinden können und es selbst hinzufügen.
-people-add-mine-local = Diese Einladung funktioniert nur auf diesem Computer: Dein Relay hat eine Loopback-Adresse, und Fremde in der Nähe sehen dich nicht.
-people-add-mine-down = Dein Relay funktioniert gerade nicht. Anfragen aus anderen Netzwerken kommen daher später oder gar nicht an.
-people-add-theirs-text = Füg die Einladung ein, die du bekommen hast, oder scanne sie.
+people-add-share = Teile deine Einladung
+people-add-enter = Gib ihre Einladung ein
+people-add-paste = Einladung oder Gruppenlink einfügen
+people-add-ask = Diese Person hinzufügen?
+people-add-ask-named = { $name } hinzufügen?
+people-add-unusable = Diese Einladung kannst du nicht nutzen
+people-add-name-offer = Spitznamen vergeben
+people-add-turn-round = Stattdessen deine Einladung teilen
+people-invite-copied = Deine Einladung wurde kopiert.
+people-code-more = Weitere Wege zum Teilen
+people-code-copy-plain = Ohne Weblink kopieren
+people-code-replace = Einladung ersetzen…
 people-code-larger = QR-Code größer zeigen
 people-code-copy-picture = Bild kopieren
-people-code-save = Bild speichern
+people-code-as-picture = Als Bild kopieren
+people-code-save = Bild speichern…
 people-code-print = Drucken
+people-code-on-paper = Drucken…
 people-add-offered = Eben geöffnete Einladung verwenden
 people-add-camera-wait = Die Kamera startet…
 people-add-clipboard = Bild einfügen
-people-add-drop-hint = Du kannst auch ein Bild in dieses Fenster ziehen.
-people-add-found = Das ist eine torTalk-Einladung.
-people-add-found-local = Das ist eine torTalk-Einladung. Sie nennt kein Relay, deine Anfrage kommt also nur im selben Netzwerk, über Leute, die Nachrichten weiterleiten, oder per Stick an.
+people-add-drop-hint = Oder zieh ein Bild ihres QR-Codes hierher.
+people-add-found-local = Diese Einladung nennt kein Relay. Deine Anfrage kommt nur im selben Netzwerk an, über Personen, die Nachrichten mitnehmen, oder per Stick.
 people-add-found-near = Das ist eine kurze Einladung. Sie geht nur, solange die Person in der Nähe ist.
 people-add-name = Spitzname
 people-add-words = Nachricht
 people-add-words-long = Diese Nachricht ist zu lang für eine Kontaktanfrage. Sende den Rest, sobald sie angenommen wurde.
 people-add-relay = Du hast kein Relay, deshalb versucht torTalk, Nachrichten über das aus dieser Einladung zu empfangen. Bei ausgeschaltetem Schutz sieht es deine IP-Adresse.
 people-add-relay-onion = Das Relay dieser Einladung ist nur über Tor erreichbar. Hast du kein Relay, nutzt torTalk es vielleicht als deines.
-people-near-text = Personen in der Nähe brauchen keine Einladung. Sie erscheinen in der Chatliste.
+people-near-text = In der Nähe, keine Einladung nötig
 people-dropped-friend = { $name }, bereits ein Kontakt
 people-dropped-mine = Deine eigene Einladung
 people-dropped-blocked = Jemand, den du blockiert hast
@@ -106,3 +116,7 @@ contact-added = Hinzugefügt: { $date }
 
 people-migrating = Dein Chatverlauf wird aktualisiert
 people-migrating-text = Das geschieht einmal nach einem Update. Bei einer Unterbrechung geht nichts verloren.
+
+people-position = Bild ausrichten
+people-position-hint = Zieh es, oder nutze die Pfeiltasten.
+people-position-go = Bild verwenden

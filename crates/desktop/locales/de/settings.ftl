@@ -5,7 +5,7 @@ settings-restart-now = torTalk neu starten
 settings-restart-other = Ein anderer torTalk-Prozess verwendet dieses Profil. Einige Änderungen werden nach dessen Neustart wirksam.
 
 settings-own-id = Deine torTalk-ID beginnt mit { $digits }
-settings-own-id-means = Das sehen andere, wenn du ihnen eine Kontaktanfrage sendest.
+settings-own-id-means = Andere sehen das, wenn dein Name wie der einer anderen Person aussieht.
 settings-name-long = Dieser Name ist zu lang
 settings-name-letters = Darin steckt ein unsichtbares Zeichen
 settings-no-name = Noch kein Name

@@ -1,15 +1,15 @@
 # model-translated
 
 system-close-title = Soll torTalk weiterlaufen?
-system-close-text = Dieser Desktop hat keinen StatusNotifier-Infobereich, also zeigt kein Symbol an, dass torTalk läuft. Starte es erneut, um das Fenster zurückzuholen. Wenn du es beendest, warten Nachrichten bis zum nächsten Start.
-system-close-locked = Dieser Desktop hat keinen StatusNotifier-Infobereich, daher zeigt kein Symbol, dass torTalk läuft. Es empfängt keine Nachrichten, bis du es erneut startest und dein Profil öffnest.
-system-close-shared = Dieser Desktop hat keinen StatusNotifier-Infobereich, also zeigt kein Symbol, dass die App läuft. Wenn du sie beendest, empfängt ein anderer torTalk-Prozess weiter deine Nachrichten, aber du wirst nicht benachrichtigt.
+system-close-text = Dieser Desktop hat keinen Infobereich, also zeigt kein Symbol an, dass torTalk läuft. Starte es erneut, um das Fenster zurückzuholen. Wenn du es beendest, warten Nachrichten bis zum nächsten Start.
+system-close-locked = Dieser Desktop hat keinen Infobereich, daher zeigt kein Symbol, dass torTalk läuft. Es empfängt keine Nachrichten, bis du es erneut startest und dein Profil öffnest.
+system-close-shared = Dieser Desktop hat keinen Infobereich, also zeigt kein Symbol, dass die App läuft. Wenn du sie beendest, empfängt ein anderer torTalk-Prozess weiter deine Nachrichten, aber du wirst nicht benachrichtigt.
 system-close-keep = Weiterlaufen lassen
 system-close-sheet = Bestätige dieses Blatt oder brich ab, bevor du torTalk schließt. Sein Code gilt erst, wenn du es bestätigst.
 system-unsaved-title = Beenden, ohne zu speichern?
 system-unsaved-text = Deine letzten Entwürfe und Nachrichten sind noch nicht gespeichert und können verloren gehen, wenn du jetzt beendest. Werden sie gespeichert, solange diese Frage offen ist, beendet sich torTalk von selbst.
 system-background-off = Das Schließen des Fensters beendet torTalk.
-system-background-no-tray = Dieser Desktop hat keinen StatusNotifier-Infobereich. Beim Schließen des Fensters wirst du gefragt, ob torTalk weiterlaufen soll.
+system-background-no-tray = Dieser Desktop hat keinen Infobereich. Beim Schließen des Fensters wirst du gefragt, ob torTalk weiterlaufen soll.
 system-not-receiving = Es können noch keine Nachrichten ankommen. Öffne torTalk, um fortzufahren.
 system-paused = Benachrichtigungen sind pausiert
 system-resume = Benachrichtigungen fortsetzen

@@ -32,5 +32,7 @@ machine-nothing-copied = There is no image on the clipboard.
 machine-camera-gone = The camera was disconnected.
 machine-camera-unknown = This camera's video format is not supported.
 
+notify-join-request = New request to join
+notify-accepted = Your request was accepted
 notify-reaction = Reacted with { $emoji } to your message
 notify-reacted = Reacted to your message

@@ -3,6 +3,8 @@
 
 ## Start-up screens
 
+people-start-welcome = Welcome to torTalk
+people-start-what = A private messenger with end-to-end encryption, for people nearby and far away.
 people-start-text = No account, no phone number, no internet needed.
 people-name-unseen = This name contains an invisible character. Type it again.
 
@@ -36,28 +38,36 @@ people-broken-folder = Open profile folder
 
 ## Adding a contact
 
-people-add-mine-forbidden = Nobody can use this invite right now: Safety does not allow a connection to your relay, and strangers nearby cannot see you.
-people-add-mine-plain = Your relay is not encrypted. People on other networks can reach you only if they can connect to it and add it themselves.
-people-add-mine-local = This invite works only on this computer: your relay has a loopback address, and strangers nearby cannot see you.
-people-add-mine-down = Your relay is not working now, so requests from other networks arrive later or not at all.
-people-add-theirs-text = Paste or scan the invite you received.
+people-add-share = Share your invite
+people-add-enter = Enter their invite
+people-add-paste = Paste an invite or a group link
+people-add-ask = Add this person?
+people-add-ask-named = Add { $name }?
+people-add-unusable = You cannot use this invite
+people-add-name-offer = Give them a nickname
+people-add-turn-round = Share your invite instead
+people-invite-copied = Your invite was copied.
+people-code-more = More ways to share
+people-code-copy-plain = Copy without web link
+people-code-replace = Replace invite…
 people-code-larger = Enlarge QR code
 people-code-copy-picture = Copy image
-people-code-save = Save image
+people-code-as-picture = Copy as image
+people-code-save = Save image…
 people-code-print = Print
+people-code-on-paper = Print…
 people-add-offered = Use the invite you just opened
 people-add-camera-wait = Starting camera…
 people-add-clipboard = Paste image
-people-add-drop-hint = You can also drag an image into this window.
-people-add-found = This is a torTalk invite.
-people-add-found-local = This is a torTalk invite. It names no relay, so your request arrives only on the same network, through people who carry messages, or by stick.
+people-add-drop-hint = Or drop a picture of its QR code here.
+people-add-found-local = This invite names no relay, so your request arrives only on the same network, through people who carry messages, or by stick.
 people-add-found-near = This is a short invite: it works only while its owner is nearby.
 people-add-name = Nickname
 people-add-words = Message
 people-add-words-long = This message is too long for a contact request. Send the rest after they accept.
 people-add-relay = You have no relay, so torTalk will try to receive messages through the one in this invite. With Safety off, it sees your IP address.
 people-add-relay-onion = This invite's relay can be reached only through Tor. If you have no relay, torTalk may use it as yours.
-people-near-text = People nearby do not need an invite. They appear in the chat list.
+people-near-text = Nearby, no invite needed
 people-dropped-friend = { $name }, already a contact
 people-dropped-mine = Your own invite
 people-dropped-blocked = Someone you have blocked
@@ -126,3 +136,9 @@ contact-added = Added: { $date }
 
 people-migrating = Updating your chat history
 people-migrating-text = This happens once, after an update. Nothing is lost if it is interrupted.
+
+## A new picture for the user or a group
+
+people-position = Position the picture
+people-position-hint = Drag it, or use the arrow keys.
+people-position-go = Use picture

@@ -8,7 +8,7 @@ settings-restart-now = Restart torTalk
 settings-restart-other = Another torTalk process is running this profile. Some changes take effect when that process is restarted.
 
 settings-own-id = Your torTalk ID starts with { $digits }
-settings-own-id-means = People see this when you send them a contact request.
+settings-own-id-means = People see this if your name looks like somebody else's.
 settings-name-long = This name is too long
 settings-name-letters = This name contains an invisible character
 settings-no-name = No name yet

@@ -2,9 +2,9 @@
 
 # Asked when the window is closed on a desktop without a tray.
 system-close-title = Keep torTalk running?
-system-close-text = This desktop has no StatusNotifier tray, so no icon will show that torTalk is running. Start it again to get the window back. If you quit, messages wait until the next start.
-system-close-locked = This desktop has no StatusNotifier tray, so no icon will show that torTalk is running. It receives no messages until you start it again and open your profile.
-system-close-shared = This desktop has no StatusNotifier tray, so no icon will show that the app is running. If you quit, another torTalk process still receives your messages, but you get no notifications.
+system-close-text = This desktop has no system tray, so no icon will show that torTalk is running. Start it again to get the window back. If you quit, messages wait until the next start.
+system-close-locked = This desktop has no system tray, so no icon will show that torTalk is running. It receives no messages until you start it again and open your profile.
+system-close-shared = This desktop has no system tray, so no icon will show that the app is running. If you quit, another torTalk process still receives your messages, but you get no notifications.
 system-close-keep = Keep running
 system-close-sheet = Confirm or cancel this sheet before you close torTalk. Its code is not valid until you confirm it.
 system-unsaved-title = Quit without saving?
@@ -12,7 +12,7 @@ system-unsaved-text = Your latest drafts and messages are not saved yet, and may
 
 # Below the switch for running in the background.
 system-background-off = Closing the window quits torTalk.
-system-background-no-tray = This desktop has no StatusNotifier tray, so closing the window asks whether to keep running.
+system-background-no-tray = This desktop has no system tray, so closing the window asks whether to keep running.
 
 # A notification after a hidden start, when the profile needs a passphrase or does not open.
 system-not-receiving = No messages can arrive yet. Open torTalk to continue.

@@ -29,5 +29,7 @@ machine-nothing-copied = No hay ninguna imagen en el portapapeles.
 machine-camera-gone = Se ha desconectado la cámara.
 machine-camera-unknown = El formato de vídeo de esta cámara no es compatible.
 
+notify-join-request = Nueva solicitud para unirse
+notify-accepted = Tu solicitud fue aceptada
 notify-reaction = Reaccionó con { $emoji } a tu mensaje
 notify-reacted = Reaccionó a tu mensaje

@@ -1,5 +1,7 @@
 # model-translated
 
+people-start-welcome = Te damos la bienvenida a torTalk
+people-start-what = Una mensajería privada con cifrado de extremo a extremo, para gente cerca y lejos.
 people-start-text = Sin cuenta, sin número de teléfono y sin necesidad de internet.
 people-name-unseen = En este nombre hay un carácter que no se ve. Escríbelo de nuevo.
 
@@ -31,28 +33,36 @@ people-broken-port = Usar un puerto automático
 people-broken-copy = Copiar detalles del error
 people-broken-folder = Abrir carpeta del perfil
 
-people-add-mine-forbidden = Nadie puede usar esta invitación ahora: Seguridad no permite conectar con tu relé y los desconocidos cercanos no pueden verte.
-people-add-mine-plain = Tu relé no está cifrado. Desde otras redes solo podrán contactarte si pueden conectarse a él y lo añaden.
-people-add-mine-local = Esta invitación solo funciona en este equipo: tu relé tiene una dirección de bucle local y los desconocidos cercanos no te ven.
-people-add-mine-down = Tu relé no funciona ahora, así que las solicitudes de otras redes llegan más tarde o no llegan.
-people-add-theirs-text = Pega la invitación que te han enviado o escanéala.
+people-add-share = Comparte tu invitación
+people-add-enter = Introduce su invitación
+people-add-paste = Pega una invitación o un enlace de grupo
+people-add-ask = ¿Añadir a esta persona?
+people-add-ask-named = ¿Añadir a { $name }?
+people-add-unusable = No puedes usar esta invitación
+people-add-name-offer = Ponerle un apodo
+people-add-turn-round = Compartir tu invitación en su lugar
+people-invite-copied = Se copió tu invitación.
+people-code-more = Más formas de compartir
+people-code-copy-plain = Copiar sin enlace web
+people-code-replace = Reemplazar invitación…
 people-code-larger = Ver el código QR más grande
 people-code-copy-picture = Copiar imagen
-people-code-save = Guardar imagen
+people-code-as-picture = Copiar como imagen
+people-code-save = Guardar imagen…
 people-code-print = Imprimir
+people-code-on-paper = Imprimir…
 people-add-offered = Usar la invitación recién abierta
 people-add-camera-wait = Encendiendo la cámara…
 people-add-clipboard = Pegar imagen
-people-add-drop-hint = También puedes soltar una imagen en esta ventana.
-people-add-found = Esta es una invitación de torTalk.
-people-add-found-local = Es una invitación de torTalk. No indica ningún relé, así que tu solicitud solo llega en la misma red, mediante personas que llevan mensajes o con una memoria USB.
+people-add-drop-hint = O suelta aquí una imagen de su código QR.
+people-add-found-local = Esta invitación no indica ningún relé: tu solicitud solo llega en la misma red, con personas que llevan mensajes o en una memoria USB.
 people-add-found-near = Es una invitación corta: solo sirve mientras esa persona esté cerca.
 people-add-name = Apodo
 people-add-words = Mensaje
 people-add-words-long = El mensaje es demasiado largo para una solicitud de contacto. Envía el resto cuando la acepte.
 people-add-relay = No tienes relé, así que torTalk intentará recibir los mensajes por el de esta invitación. Con Seguridad desactivada, verá tu dirección IP.
 people-add-relay-onion = El relé de esta invitación solo es accesible por Tor. Si no tienes ninguno, torTalk puede usarlo como tuyo.
-people-near-text = Quien está cerca no necesita invitación. Aparece en la lista.
+people-near-text = Cerca, sin necesidad de invitación
 people-dropped-friend = { $name }, ya es tu contacto
 people-dropped-mine = Tu propia invitación
 people-dropped-blocked = Alguien a quien has bloqueado
@@ -106,3 +116,7 @@ contact-added = Añadido: { $date }
 
 people-migrating = Actualizando tu historial
 people-migrating-text = Ocurre una vez, tras una actualización. No se pierde nada si se interrumpe.
+
+people-position = Ajusta la imagen
+people-position-hint = Arrástrala o usa las teclas de flecha.
+people-position-go = Usar imagen

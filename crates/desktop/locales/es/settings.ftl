@@ -5,7 +5,7 @@ settings-restart-now = Reiniciar torTalk
 settings-restart-other = Otro proceso de torTalk está usando este perfil. Algunos cambios se aplicarán cuando se reinicie ese proceso.
 
 settings-own-id = Tu ID de torTalk empieza por { $digits }
-settings-own-id-means = Lo ven las personas a las que envías una solicitud de contacto.
+settings-own-id-means = Los demás lo ven si tu nombre se parece al de otra persona.
 settings-name-long = Este nombre es demasiado largo
 settings-name-letters = Este nombre contiene un carácter invisible
 settings-no-name = Aún sin nombre

@@ -1,15 +1,15 @@
 # model-translated
 
 system-close-title = ¿Dejar torTalk en ejecución?
-system-close-text = Este escritorio no tiene bandeja StatusNotifier, así que ningún icono indicará que torTalk sigue en ejecución. Ábrelo de nuevo para recuperar la ventana. Si sales, los mensajes esperan hasta el próximo inicio.
-system-close-locked = Este escritorio no tiene bandeja StatusNotifier, así que ningún icono indicará que torTalk está en marcha. No recibe mensajes hasta que lo inicies de nuevo y abras tu perfil.
-system-close-shared = Este escritorio no tiene bandeja StatusNotifier, así que ningún icono mostrará que la aplicación sigue abierta. Si sales, otro proceso de torTalk seguirá recibiendo tus mensajes, pero no tendrás notificaciones.
+system-close-text = Este escritorio no tiene bandeja del sistema, así que ningún icono indicará que torTalk sigue en ejecución. Ábrelo de nuevo para recuperar la ventana. Si sales, los mensajes esperan hasta el próximo inicio.
+system-close-locked = Este escritorio no tiene bandeja del sistema, así que ningún icono indicará que torTalk está en marcha. No recibe mensajes hasta que lo inicies de nuevo y abras tu perfil.
+system-close-shared = Este escritorio no tiene bandeja del sistema, así que ningún icono mostrará que la aplicación sigue abierta. Si sales, otro proceso de torTalk seguirá recibiendo tus mensajes, pero no tendrás notificaciones.
 system-close-keep = Dejar en ejecución
 system-close-sheet = Confirma o cancela esta hoja antes de cerrar torTalk. Su código no es válido hasta que la confirmes.
 system-unsaved-title = ¿Salir sin guardar?
 system-unsaved-text = Tus últimos borradores y mensajes aún no están guardados y pueden perderse si sales ahora. Si se guardan mientras esta pregunta está abierta, torTalk se cerrará solo.
 system-background-off = Al cerrar la ventana se sale de torTalk.
-system-background-no-tray = Este escritorio no tiene bandeja StatusNotifier: al cerrar la ventana se pregunta si torTalk debe seguir en ejecución.
+system-background-no-tray = Este escritorio no tiene bandeja del sistema: al cerrar la ventana se pregunta si torTalk debe seguir en ejecución.
 system-not-receiving = Aún no pueden llegar mensajes. Abre torTalk para continuar.
 system-paused = Las notificaciones están en pausa
 system-resume = Reanudar notificaciones

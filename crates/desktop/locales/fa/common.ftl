@@ -29,5 +29,7 @@ machine-nothing-copied = هیچ تصویری کپی نشده است.
 machine-camera-gone = دوربین دیگر وصل نیست.
 machine-camera-unknown = قالب ویدیوی این دوربین پشتیبانی نمی‌شود.
 
+notify-join-request = درخواست پیوستن جدید
+notify-accepted = درخواست شما پذیرفته شد
 notify-reaction = به پیام شما با { $emoji } واکنش داد
 notify-reacted = به پیام شما واکنش داد

@@ -1,5 +1,7 @@
 # model-translated
 
+people-start-welcome = به torTalk خوش آمدید
+people-start-what = پیام‌رسانی خصوصی با رمزنگاری سرتاسری، برای افراد نزدیک و دور.
 people-start-text = بدون حساب، بدون شماره تلفن، بدون نیاز به اینترنت.
 people-name-unseen = در این نام نویسه‌ای هست که دیده نمی‌شود. نام را از نو بنویسید.
 
@@ -31,28 +33,36 @@ people-broken-port = استفاده از درگاه خودکار
 people-broken-copy = کپی جزئیات خطا
 people-broken-folder = باز کردن پوشه نمایه
 
-people-add-mine-forbidden = اکنون کسی نمی‌تواند از این دعوت استفاده کند: ایمنی اتصال به رله شما را مجاز نمی‌داند و غریبه‌های نزدیک شما را نمی‌بینند.
-people-add-mine-plain = رلهٔ شما رمزگذاری نشده است. افراد در شبکه‌های دیگر فقط وقتی به شما می‌رسند که بتوانند به آن وصل شوند و خودشان آن را بیفزایند.
-people-add-mine-local = این دعوت‌نامه فقط روی همین رایانه کار می‌کند: نشانی رلهٔ شما محلی (loopback) است و غریبه‌های نزدیک شما را نمی‌بینند.
-people-add-mine-down = رلهٔ شما اکنون کار نمی‌کند، پس درخواست‌ها از شبکه‌های دیگر دیرتر می‌رسند یا نمی‌رسند.
-people-add-theirs-text = دعوت‌نامه‌ای را که برایتان فرستاده‌اند بچسبانید یا اسکن کنید.
+people-add-share = دعوت‌نامه‌تان را بفرستید
+people-add-enter = دعوت‌نامه او را وارد کنید
+people-add-paste = دعوت‌نامه یا پیوند گروه را بچسبانید
+people-add-ask = این شخص افزوده شود؟
+people-add-ask-named = { $name } افزوده شود؟
+people-add-unusable = نمی‌توانید از این دعوت‌نامه استفاده کنید
+people-add-name-offer = گذاشتن نام مستعار
+people-add-turn-round = به جای آن دعوت‌نامه خودتان را بفرستید
+people-invite-copied = دعوت‌نامه شما کپی شد.
+people-code-more = راه‌های دیگر هم‌رسانی
+people-code-copy-plain = کپی بدون پیوند وب
+people-code-replace = جایگزینی دعوت‌نامه…
 people-code-larger = نمایش بزرگ‌تر کد QR
 people-code-copy-picture = کپی تصویر
-people-code-save = ذخیره تصویر
+people-code-as-picture = کپی به‌صورت تصویر
+people-code-save = ذخیره تصویر…
 people-code-print = چاپ
+people-code-on-paper = چاپ…
 people-add-offered = استفاده از دعوت‌نامهٔ تازه‌بازشده
 people-add-camera-wait = دوربین دارد روشن می‌شود…
 people-add-clipboard = چسباندن تصویر
-people-add-drop-hint = می‌توانید تصویر را هم بکشید و در این پنجره رها کنید.
-people-add-found = این یک دعوت torTalk است.
-people-add-found-local = این دعوت‌نامهٔ torTalk است. رله‌ای ندارد، پس درخواست شما فقط در همان شبکه، از راه کسانی که پیام می‌رسانند یا با فلش می‌رسد.
+people-add-drop-hint = یا تصویر کد QR آن را اینجا رها کنید.
+people-add-found-local = این دعوت‌نامه رله‌ای ندارد، پس درخواست شما فقط در همان شبکه، با کسانی که پیام حمل می‌کنند یا با فلش می‌رسد.
 people-add-found-near = این دعوت‌نامه کوتاه است و فقط وقتی کار می‌کند که صاحبش نزدیک باشد.
 people-add-name = نام مستعار
 people-add-words = پیام
 people-add-words-long = این پیام برای درخواست مخاطب خیلی بلند است. بقیه را پس از پذیرش بفرستید.
 people-add-relay = شما رله ندارید، پس torTalk می‌کوشد پیام‌ها را از رلهٔ این دعوت‌نامه دریافت کند. وقتی ایمنی خاموش است نشانی IP شما را می‌بیند.
 people-add-relay-onion = رلهٔ این دعوت‌نامه فقط از راه Tor در دسترس است. اگر رله ندارید، torTalk شاید آن را رلهٔ شما کند.
-people-near-text = افراد نزدیک دعوت‌نامه لازم ندارند. آن‌ها را در فهرست می‌بینید.
+people-near-text = در نزدیکی، بدون نیاز به دعوت‌نامه
 people-dropped-friend = { $name }، از قبل در مخاطبان
 people-dropped-mine = دعوت‌نامه خودتان
 people-dropped-blocked = کسی که مسدودش کرده‌اید
@@ -106,3 +116,7 @@ contact-added = افزوده شده: { $date }
 
 people-migrating = در حال به‌روزرسانی تاریخچهٔ گفتگوها
 people-migrating-text = این کار یک بار پس از به‌روزرسانی انجام می‌شود. اگر قطع شود چیزی از دست نمی‌رود.
+
+people-position = تنظیم جای تصویر
+people-position-hint = آن را بکشید یا از کلیدهای جهت استفاده کنید.
+people-position-go = استفاده از تصویر

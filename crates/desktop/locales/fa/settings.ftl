@@ -5,7 +5,7 @@ settings-restart-now = اجرای دوباره torTalk
 settings-restart-other = فرایند دیگری از torTalk از این نمایه استفاده می‌کند. برخی تغییرات پس از اجرای دوباره آن اعمال می‌شوند.
 
 settings-own-id = شناسه torTalk شما با { $digits } شروع می‌شود
-settings-own-id-means = وقتی برای کسی درخواست تماس می‌فرستید، این را می‌بیند.
+settings-own-id-means = اگر نام شما شبیه نام دیگری باشد، دیگران این را می‌بینند.
 settings-name-long = این نام خیلی بلند است
 settings-name-letters = این نام نویسه‌ای نامرئی دارد
 settings-no-name = هنوز نامی ندارید

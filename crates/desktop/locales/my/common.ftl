@@ -29,5 +29,7 @@ machine-nothing-copied = ပုံ ကူးယူထားခြင်း မ�
 machine-camera-gone = ကင်မရာ မရှိတော့ပါ။
 machine-camera-unknown = ဒီကင်မရာက ပေးသော ပုံများကို torTalk မဖတ်နိုင်ပါ။
 
+notify-join-request = ဝင်ခွင့် တောင်းဆိုချက်အသစ်
+notify-accepted = သင့်တောင်းဆိုချက်ကို လက်ခံပြီးပြီ
 notify-reaction = သင့်စာကို { $emoji } ဖြင့် တုံ့ပြန်ခဲ့သည်
 notify-reacted = သင့်စာကို တုံ့ပြန်ခဲ့သည်

@@ -1,5 +1,7 @@
 # model-translated
 
+people-start-welcome = torTalk မှ ကြိုဆိုပါသည်
+people-start-what = အနီးအဝေးရှိသူများအတွက် အစအဆုံး ကုဒ်ဝှက်ထားသော သီးသန့် စာပို့အက်ပ်။
 people-start-text = အကောင့် မလို၊ ဖုန်းနံပါတ် မလို၊ အင်တာနက် မလိုပါ။
 people-name-unseen = ဒီအမည်ထဲတွင် မမြင်ရသော စာလုံးတစ်လုံး ပါနေသည်။ အမည်ကို အသစ် ပြန်ရိုက်ပါ။
 
@@ -31,28 +33,36 @@ people-broken-port = အလိုအလျောက် port သုံးရန�
 people-broken-copy = အမှားအသေးစိတ် ကူးယူရန်
 people-broken-folder = ပရိုဖိုင်ဖိုင်တွဲ ဖွင့်ရန်
 
-people-add-mine-forbidden = ဤဖိတ်စာကို ယခု မည်သူမျှ မသုံးနိုင်ပါ။ လုံခြုံရေးက သင့်ရီလေးသို့ ချိတ်ဆက်ခွင့်မပြုဘဲ အနီးရှိ သူစိမ်းများလည်း သင့်ကို မမြင်ရပါ။
-people-add-mine-plain = သင့်ရီလေးကို စာဝှက်မထားပါ။ အခြားကွန်ရက်မှ လူများသည် ၎င်းကို ချိတ်ဆက်နိုင်ပြီး ကိုယ်တိုင်ထည့်မှသာ သင့်ကို ဆက်သွယ်နိုင်သည်။
-people-add-mine-local = ဤဖိတ်စာသည် ဤကွန်ပျူတာတွင်သာ အလုပ်လုပ်သည်။ သင့်ရီလေးသည် loopback လိပ်စာဖြစ်ပြီး အနီးရှိ လူစိမ်းများ သင့်ကို မမြင်ရပါ။
-people-add-mine-down = သင့်ရီလေး ယခု အလုပ်မလုပ်သဖြင့် အခြားကွန်ရက်မှ တောင်းဆိုချက်များ နောက်ကျမည် သို့မဟုတ် မရောက်ပါ။
-people-add-theirs-text = သူတို့ ပို့ထားသော ဖိတ်စာကို ကူးထည့်ပါ သို့မဟုတ် စကန်ဖတ်ပါ။
+people-add-share = သင့်ဖိတ်စာကို မျှဝေပါ
+people-add-enter = သူ့ဖိတ်စာကို ထည့်ပါ
+people-add-paste = ဖိတ်စာ သို့မဟုတ် အဖွဲ့လင့်ခ် ကူးထည့်ပါ
+people-add-ask = ဤသူကို ထည့်မလား။
+people-add-ask-named = { $name } ကို ထည့်မလား။
+people-add-unusable = ဤဖိတ်စာကို သုံး၍ မရပါ
+people-add-name-offer = အမည်ပြောင် ပေးရန်
+people-add-turn-round = သင့်ဖိတ်စာကို အစား မျှဝေရန်
+people-invite-copied = သင့်ဖိတ်စာကို ကူးယူပြီးပြီ။
+people-code-more = အခြား မျှဝေနည်းများ
+people-code-copy-plain = ဝဘ်လင့်ခ်မပါဘဲ ကူးယူရန်
+people-code-replace = ဖိတ်စာ အစားထိုးရန်…
 people-code-larger = QR ကုဒ် ပိုကြီးအောင် ပြရန်
 people-code-copy-picture = ပုံ ကူးယူရန်
-people-code-save = ပုံ သိမ်းရန်
+people-code-as-picture = ပုံအဖြစ် ကူးယူရန်
+people-code-save = ပုံ သိမ်းရန်…
 people-code-print = ပုံနှိပ်ရန်
+people-code-on-paper = ပုံနှိပ်ရန်…
 people-add-offered = ယခုဖွင့်လိုက်သော ဖိတ်စာကို သုံးရန်
 people-add-camera-wait = ကင်မရာ ဖွင့်နေသည်…
 people-add-clipboard = ပုံ ကူးထည့်ရန်
-people-add-drop-hint = ပုံကို ဒီဝင်းဒိုးထဲ ဆွဲထည့်လည်း ရသည်။
-people-add-found = ဤသည်မှာ torTalk ဖိတ်စာဖြစ်သည်။
-people-add-found-local = ဤသည် torTalk ဖိတ်စာဖြစ်သည်။ ရီလေး မပါ၍ သင့်တောင်းဆိုချက်သည် ကွန်ရက်တူတွင်၊ စာသယ်ပေးသူများမှတစ်ဆင့် သို့မဟုတ် USB ဖြင့်သာ ရောက်မည်။
+people-add-drop-hint = သို့မဟုတ် QR ကုဒ်ပုံကို ဤနေရာသို့ ဆွဲချပါ။
+people-add-found-local = ဤဖိတ်စာတွင် ရီလေး မပါသဖြင့် သင့်တောင်းဆိုချက်သည် ကွန်ရက်တူ၊ စာသယ်ပေးသူများ သို့မဟုတ် USB ဖြင့်သာ ရောက်မည်။
 people-add-found-near = ဒါက ဖိတ်စာအတို ဖြစ်သည်။ ပိုင်ရှင် အနီးနားမှာ ရှိမှသာ သုံး၍ရသည်။
 people-add-name = အမည်ပြောင်
 people-add-words = မက်ဆေ့ချ်
 people-add-words-long = တောင်းဆိုချက်အတွက် စာ ရှည်လွန်းသည်။ ကျန်တာကို လက်ခံပြီးမှ ပို့ပါ။
 people-add-relay = သင့်တွင် ရီလေး မရှိသဖြင့် ဤဖိတ်စာပါ ရီလေးမှတစ်ဆင့် မက်ဆေ့ချ်များ ရယူရန် torTalk က ကြိုးစားမည်။ လုံခြုံရေး ပိတ်ထားလျှင် ၎င်းက သင့် IP လိပ်စာကို မြင်ရသည်။
 people-add-relay-onion = ဤဖိတ်စာ၏ ရီလေး ကို Tor မှသာ ဆက်သွယ်နိုင်သည်။ သင့်တွင် မရှိလျှင် torTalk က ၎င်းကို သုံးနိုင်သည်။
-people-near-text = အနီးနားက လူများအတွက် ဖိတ်စာ မလိုပါ။ စာရင်းထဲတွင် တွေ့နိုင်သည်။
+people-near-text = အနီးနားရှိသူများ၊ ဖိတ်စာ မလိုပါ
 people-dropped-friend = { $name }၊ သင့်စာရင်းထဲတွင် ရှိပြီးသား
 people-dropped-mine = သင့်ကိုယ်ပိုင် ဖိတ်စာ
 people-dropped-blocked = သင် ပိတ်ထားသူ တစ်ဦး
@@ -106,3 +116,7 @@ contact-added = ထည့်သည့်ရက် - { $date }
 
 people-migrating = စကားဝိုင်းမှတ်တမ်းကို အပ်ဒိတ်လုပ်နေသည်
 people-migrating-text = အပ်ဒိတ်ပြီးနောက် တစ်ကြိမ်သာ လုပ်သည်။ ပြတ်တောက်သွားလည်း ဘာမျှ မဆုံးရှုံးပါ။
+
+people-position = ပုံကို နေရာချပါ
+people-position-hint = ဆွဲရွှေ့ပါ သို့မဟုတ် မြားခလုတ်များ သုံးပါ။
+people-position-go = ပုံကို သုံးရန်

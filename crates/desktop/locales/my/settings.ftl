@@ -5,7 +5,7 @@ settings-restart-now = torTalk ကို ပြန်ဖွင့်ရန်
 settings-restart-other = အခြား torTalk ပရိုဂရမ်တစ်ခုက ဤပရိုဖိုင်ကို သုံးနေသည်။ တချို့အပြောင်းအလဲများ အဲဒီပရိုဂရမ် ပြန်ဖွင့်မှ အသက်ဝင်မည်။
 
 settings-own-id = သင့် torTalk ID သည် { $digits } ဖြင့် စသည်
-settings-own-id-means = အဆက်အသွယ်တောင်းဆိုချက် ပို့သည့်အခါ တစ်ဖက်လူက ၎င်းကို မြင်ရသည်။
+settings-own-id-means = သင့်အမည်သည် အခြားသူ၏အမည်နှင့် ဆင်တူလျှင် ဤအရာကို မြင်ရမည်။
 settings-name-long = အမည်အတွက် ရှည်လွန်းသည်
 settings-name-letters = ဘယ်သူမှ မမြင်ရသော စာလုံး ပါနေသည်
 settings-no-name = အမည် မရှိသေးပါ

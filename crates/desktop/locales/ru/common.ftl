@@ -29,5 +29,7 @@ machine-nothing-copied = В буфере обмена нет изображен�
 machine-camera-gone = Камера отключена.
 machine-camera-unknown = Формат видео этой камеры не поддерживается.
 
+notify-join-request = Новый запрос на вступление
+notify-accepted = Ваш запрос принят
 notify-reaction = Реакция { $emoji } на ваше сообщение
 notify-reacted = Реакция на ваше сообщение

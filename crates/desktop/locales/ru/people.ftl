@@ -1,5 +1,7 @@
 # model-translated
 
+people-start-welcome = Добро пожаловать в torTalk
+people-start-what = Приватный мессенджер со сквозным шифрованием — для тех, кто рядом и далеко.
 people-start-text = Без аккаунта, без номера телефона, и интернет не нужен.
 people-name-unseen = В этом имени есть невидимый знак. Наберите имя заново.
 
@@ -31,28 +33,36 @@ people-broken-port = Выбрать порт автоматически
 people-broken-copy = Копировать текст ошибки
 people-broken-folder = Открыть папку профиля
 
-people-add-mine-forbidden = Сейчас этим приглашением нельзя воспользоваться: Защита не разрешает соединение с вашим релеем, а незнакомые рядом вас не видят.
-people-add-mine-plain = Ваш релей не зашифрован. Из других сетей с вами свяжутся, только если смогут к нему подключиться и добавят его сами.
-people-add-mine-local = Это приглашение работает только на этом компьютере: у вашего релея loopback-адрес, а незнакомые люди поблизости вас не видят.
-people-add-mine-down = Ваш релей сейчас не работает, поэтому запросы из других сетей придут позже или не придут.
-people-add-theirs-text = Вставьте приглашение, которое вам прислали, или отсканируйте его.
+people-add-share = Поделитесь приглашением
+people-add-enter = Введите чужое приглашение
+people-add-paste = Приглашение или ссылка на группу
+people-add-ask = Добавить этого человека?
+people-add-ask-named = Добавить: { $name }?
+people-add-unusable = Это приглашение нельзя использовать
+people-add-name-offer = Задать прозвище
+people-add-turn-round = Поделиться своим приглашением
+people-invite-copied = Приглашение скопировано.
+people-code-more = Другие способы поделиться
+people-code-copy-plain = Копировать без веб-ссылки
+people-code-replace = Заменить приглашение…
 people-code-larger = Показать QR-код крупнее
 people-code-copy-picture = Копировать QR-код
-people-code-save = Сохранить QR-код
+people-code-as-picture = Копировать как картинку
+people-code-save = Сохранить QR-код…
 people-code-print = Напечатать
+people-code-on-paper = Напечатать…
 people-add-offered = Взять только что открытое приглашение
 people-add-camera-wait = Камера включается…
 people-add-clipboard = Вставить изображение
-people-add-drop-hint = Изображение можно перетащить в это окно.
-people-add-found = Это приглашение torTalk.
-people-add-found-local = Это приглашение torTalk. В нём нет релея, поэтому запрос дойдёт только в одной сети, через посредников или на флешке.
+people-add-drop-hint = Или перетащите сюда картинку с его QR-кодом.
+people-add-found-local = В этом приглашении нет релея, поэтому запрос дойдёт только в той же сети, через людей, переносящих сообщения, или на флешке.
 people-add-found-near = Это короткое приглашение. Оно работает, только пока его владелец рядом.
 people-add-name = Имя контакта
 people-add-words = Сообщение
 people-add-words-long = Сообщение слишком длинное для запроса. Отправьте остальное, когда его примут.
 people-add-relay = У вас нет релея, поэтому torTalk попробует получать сообщения через указанный в приглашении. При выключенной Защите он видит ваш IP-адрес.
 people-add-relay-onion = Релей этого приглашения доступен только через Tor. Если своего у вас нет, torTalk может использовать этот.
-people-near-text = Тем, кто рядом, приглашение не нужно. Они видны в списке.
+people-near-text = Рядом, приглашение не нужно
 people-dropped-friend = { $name }, уже в контактах
 people-dropped-mine = Ваше собственное приглашение
 people-dropped-blocked = Человек, которого вы заблокировали
@@ -106,3 +116,7 @@ contact-added = Добавлен: { $date }
 
 people-migrating = Обновление истории чатов
 people-migrating-text = Это делается один раз после обновления. При прерывании ничего не потеряется.
+
+people-position = Выберите область
+people-position-hint = Перетащите картинку или используйте стрелки.
+people-position-go = Использовать

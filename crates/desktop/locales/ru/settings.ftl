@@ -5,7 +5,7 @@ settings-restart-now = Перезапустить torTalk
 settings-restart-other = Этот профиль использует другой процесс torTalk. Часть изменений вступит в силу после его перезапуска.
 
 settings-own-id = Ваш ID в torTalk начинается с { $digits }
-settings-own-id-means = Его видят те, кому вы отправляете запрос на общение.
+settings-own-id-means = Другие видят это, если ваше имя похоже на чужое.
 settings-name-long = Имя слишком длинное
 settings-name-letters = В имени есть невидимый символ
 settings-no-name = Имени пока нет

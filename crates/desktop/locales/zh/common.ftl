@@ -29,5 +29,7 @@ machine-nothing-copied = 剪贴板中没有图片。
 machine-camera-gone = 摄像头已断开。
 machine-camera-unknown = 不支持此摄像头的视频格式。
 
+notify-join-request = 新的入群申请
+notify-accepted = 你的请求已被接受
 notify-reaction = 对你的消息回应了 { $emoji }
 notify-reacted = 回应了你的消息

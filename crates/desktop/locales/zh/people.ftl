@@ -1,5 +1,7 @@
 # model-translated
 
+people-start-welcome = 欢迎使用 torTalk
+people-start-what = 端到端加密的私密聊天工具，远近皆可联系。
 people-start-text = 不用账号，不用手机号，没有互联网也行。
 people-name-unseen = 名字里有一个看不见的字符，请重新输入。
 
@@ -31,28 +33,36 @@ people-broken-port = 使用自动端口
 people-broken-copy = 复制错误详情
 people-broken-folder = 打开个人资料文件夹
 
-people-add-mine-forbidden = 目前无人能使用此邀请：防护不允许连接你的中继，附近的陌生人也看不到你。
-people-add-mine-plain = 你的中继未加密。其他网络上的人只有能连上它并自行添加，才能联系到你。
-people-add-mine-local = 此邀请码只能在这台电脑上使用：你的中继使用回环地址，且附近的陌生人看不到你。
-people-add-mine-down = 你的中继目前无法使用，来自其他网络的请求会延迟到达或无法到达。
-people-add-theirs-text = 粘贴对方发来的邀请码，或者扫一扫。
+people-add-share = 分享你的邀请
+people-add-enter = 输入对方的邀请
+people-add-paste = 粘贴邀请或群组链接
+people-add-ask = 添加此人？
+people-add-ask-named = 添加 { $name }？
+people-add-unusable = 无法使用此邀请
+people-add-name-offer = 设置昵称
+people-add-turn-round = 改为分享你的邀请
+people-invite-copied = 已复制你的邀请。
+people-code-more = 更多分享方式
+people-code-copy-plain = 复制（不含网页链接）
+people-code-replace = 更换邀请…
 people-code-larger = 放大二维码
 people-code-copy-picture = 复制图片
-people-code-save = 保存图片
+people-code-as-picture = 复制为图片
+people-code-save = 保存图片…
 people-code-print = 打印
+people-code-on-paper = 打印…
 people-add-offered = 使用刚打开的邀请码
 people-add-camera-wait = 正在打开摄像头…
 people-add-clipboard = 粘贴图片
-people-add-drop-hint = 也可以把图片直接拖到这个窗口里。
-people-add-found = 这是一个 torTalk 邀请。
-people-add-found-local = 这是 torTalk 邀请。它没有中继，因此你的请求只能在同一网络、通过代为转发的人或 U 盘送达。
+people-add-drop-hint = 或把二维码图片拖到这里。
+people-add-found-local = 此邀请没有中继，你的请求只能通过同一网络、携带消息的人或 U 盘送达。
 people-add-found-near = 这是短邀请码，只有对方在附近时才能用。
 people-add-name = 备注名
 people-add-words = 消息
 people-add-words-long = 这条消息对联系人请求来说太长了。请在对方接受后再发送其余内容。
 people-add-relay = 你没有中继，因此 torTalk 将尝试通过此邀请码中的中继接收消息。关闭防护时，它能看到你的 IP 地址。
 people-add-relay-onion = 此邀请的中继只能通过 Tor 访问。如果你没有中继，torTalk 可能会把它用作你的中继。
-people-near-text = 附近的人不用邀请码，直接在列表里找。
+people-near-text = 附近的人，无需邀请
 people-dropped-friend = { $name }，已是联系人
 people-dropped-mine = 你自己的邀请码
 people-dropped-blocked = 你屏蔽的人
@@ -106,3 +116,7 @@ contact-added = 添加时间：{ $date }
 
 people-migrating = 正在更新聊天记录
 people-migrating-text = 更新后只需进行一次，即使中断也不会丢失任何内容。
+
+people-position = 调整图片位置
+people-position-hint = 拖动图片，或使用方向键。
+people-position-go = 使用图片

@@ -5,7 +5,7 @@ settings-restart-now = 重启 torTalk
 settings-restart-other = 另一个 torTalk 进程正在使用此个人资料。部分更改将在该进程重启后生效。
 
 settings-own-id = 你的 torTalk ID 以 { $digits } 开头
-settings-own-id-means = 你发送联系人请求时，对方会看到它。
+settings-own-id-means = 当你的名字与别人相似时，对方会看到这些字符。
 settings-name-long = 名字太长
 settings-name-letters = 名字中含有不可见字符
 settings-no-name = 还没有名字

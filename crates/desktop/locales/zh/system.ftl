@@ -1,15 +1,15 @@
 # model-translated
 
 system-close-title = 让 torTalk 继续运行吗？
-system-close-text = 此桌面没有 StatusNotifier 托盘，因此不会有图标显示 torTalk 正在运行。再次启动即可找回窗口。如果退出，消息要等到下次启动才能收到。
-system-close-locked = 此桌面没有 StatusNotifier 托盘，因此不会有图标显示 torTalk 正在运行。在你再次启动它并打开个人资料之前，它不会接收消息。
-system-close-shared = 此桌面没有 StatusNotifier 托盘，因此不会有图标显示应用正在运行。如果退出，另一个 torTalk 进程仍会接收消息，但你不会收到通知。
+system-close-text = 此桌面没有系统托盘，因此不会有图标显示 torTalk 正在运行。再次启动即可找回窗口。如果退出，消息要等到下次启动才能收到。
+system-close-locked = 此桌面没有系统托盘，因此不会有图标显示 torTalk 正在运行。在你再次启动它并打开个人资料之前，它不会接收消息。
+system-close-shared = 此桌面没有系统托盘，因此不会有图标显示应用正在运行。如果退出，另一个 torTalk 进程仍会接收消息，但你不会收到通知。
 system-close-keep = 继续运行
 system-close-sheet = 关闭 torTalk 之前，请先确认或取消此恢复单。确认之后，其中的代码才有效。
 system-unsaved-title = 不保存就退出？
 system-unsaved-text = 你最近的草稿和消息尚未保存，现在退出可能会丢失。如果它们在此提示打开期间保存完成，torTalk 会自动退出。
 system-background-off = 关闭窗口会退出 torTalk。
-system-background-no-tray = 此桌面没有 StatusNotifier 托盘，关闭窗口时会询问是否继续运行。
+system-background-no-tray = 此桌面没有系统托盘，关闭窗口时会询问是否继续运行。
 system-not-receiving = 目前还无法接收消息。请打开 torTalk 以继续。
 system-paused = 通知已暂停
 system-resume = 恢复通知

@@ -6,15 +6,16 @@ use serde_json::Value;
 use tortalk_node::control::protocol::{Request, Safety, Visible};
 
 use super::files::{FileAction, FileJob, StorageQuery};
-use super::groups::is_group_link;
 use super::message_actions::send;
+use super::reachability::REQUEST_OPERATORS;
 use super::thread::PageDirection;
 use super::{
-    Backup, BackupAction, ConversationAction, Dialog, Effect, Findings, GroupDialog, MessageAction,
+    Backup, BackupAction, ConversationAction, Dialog, Effect, Findings, InviteUse, MessageAction,
     NodeState, Notice, NoticeKind, NoticeScope, Page, PersonId, PlatformCommand, ProfileStage,
     ProfileState, RecoveryOp, Reminder, RequestTag, Secret, State, Thread, Unsent,
 };
 use crate::notice_text::NoticeText;
+use crate::picture::Frames;
 
 /// A user action, as returned by views.
 #[derive(Debug, Clone, PartialEq)]
@@ -91,8 +92,16 @@ pub enum Action {
     ShowDeliveryDetails(String),
     /// Close the delivery details.
     CloseDeliveryDetails,
-    /// Open an invite found in a text.
+    /// Open the confirmation for the invite, or the link to a group, in a text.
     Invite(String),
+    /// Copy the user's invite.
+    CopyInvite,
+    /// End the positioning of a picture with this square of it, or cancel it.
+    FinishPositioning(Option<Frames>),
+    /// Set this square as a group's picture.
+    SetAvatar(PersonId, Frames),
+    /// Dismiss the notice that a relay moves to this URL.
+    DismissRelayMove(String),
     /// Add a contact's invite again.
     Reconnect {
         /// The contact's invite, or their identity.
@@ -232,15 +241,12 @@ impl State {
                 self.back_stack = trail;
                 orders
             }
-            Action::OpenDialog(dialog) => {
-                self.routes.hide_invite();
-                self.open_dialog(dialog)
-            }
+            Action::OpenDialog(dialog) => self.open_dialog(dialog),
             Action::CloseDialog if self.dialog == Some(Dialog::Sheet) => {
                 self.finish_recovery(false)
             }
             Action::CloseDialog => {
-                self.dialog = None;
+                (self.dialog, self.avatar_choice.whole) = (None, None);
                 self.views.safety_number = None;
                 self.drop_full_picture();
                 self.drop_unused_gallery();
@@ -372,13 +378,7 @@ impl State {
                 self.views.close_delivery();
                 Vec::new()
             }
-            Action::Invite(link) if self.dialog != Some(Dialog::Add) && is_group_link(&link) => {
-                self.open_dialog(Dialog::Group(GroupDialog::Join(link)))
-            }
-            Action::Invite(invite) => {
-                self.scan.invite = Some(invite);
-                self.open_dialog(Dialog::Add)
-            }
+            Action::Invite(text) => self.open_invite(text),
             Action::Add { invite, name, text } => {
                 // The draft stays until the node has accepted it.
                 let is_draft = !text.is_empty() && self.notes.drafts.contains_key(&invite);
@@ -452,6 +452,13 @@ impl State {
             }
             Action::SetName(name) => {
                 vec![Effect::Request(Request::SetName { name }, RequestTag::Settings)]
+            }
+            Action::CopyInvite => vec![super::invite::request(false, InviteUse::Copy)],
+            Action::FinishPositioning(square) => Vec::from_iter(self.finish_positioning(square)),
+            Action::SetAvatar(group, square) => vec![Effect::SetAvatar(group, square)],
+            Action::DismissRelayMove(url) => {
+                self.dismissed_moves.insert(url);
+                Vec::new()
             }
             Action::RenewInvite => {
                 self.drop_notice(&NoticeScope::Dialog);
@@ -608,7 +615,7 @@ impl State {
         }
     }
 
-    fn open_dialog(&mut self, dialog: Dialog) -> Vec<Effect> {
+    pub(super) fn open_dialog(&mut self, dialog: Dialog) -> Vec<Effect> {
         if self.dialog == Some(Dialog::Sheet) {
             return Vec::new();
         }
@@ -631,16 +638,11 @@ impl State {
             }
             Dialog::DeleteConversation(who) => orders.extend(self.request_group(who)),
             Dialog::Group(dialog) => orders.extend(self.begin_group_dialog(dialog)),
-            Dialog::Add | Dialog::Palette => {
-                orders.push(Effect::Request(Request::Address, RequestTag::Address));
-                // The routes to the relays decide who can use the invite.
-                let routes = Effect::Request(Request::Safety, RequestTag::Safety);
-                orders.extend(self.safety.on.then_some(routes));
-                orders.extend(self.routes.refresh());
-            }
+            Dialog::Add => orders.extend(self.routes.refresh()),
             _ => {}
         }
-        self.dialog = Some(dialog);
+        (self.dialog, self.avatar_choice.whole) = (Some(dialog), None);
+        orders.extend(self.begin_showing_invite());
         orders
     }
 
@@ -719,7 +721,7 @@ impl State {
     /// Requests the details of the relays' operators while the page that shows them is open.
     pub(super) fn request_relay_operators(&self) -> Option<Effect> {
         let is_shown = self.page == Page::Settings && !self.relays().is_empty();
-        is_shown.then_some(Effect::Request(Request::RelayOperators, RequestTag::SettingsPoll))
+        is_shown.then_some(REQUEST_OPERATORS)
     }
 
     /// Requests all state that can be refreshed at any time, including after missed events.
@@ -731,7 +733,7 @@ impl State {
             Effect::Request(Request::Settings, RequestTag::Settings),
             Effect::Request(Request::UnsavedSettings, RequestTag::SettingsPoll),
             Effect::Request(Request::Safety, RequestTag::Safety),
-            Effect::Request(Request::Address, RequestTag::Address),
+            REQUEST_OPERATORS,
         ];
         // Any missed event may have been a deletion.
         self.files.forget_content();

@@ -137,7 +137,9 @@ pub enum RequestTag {
     /// The linked peers.
     Nearby,
     /// The user's invite.
-    Address,
+    Invite(super::InviteUse),
+    /// The same from a node that lacks that request.
+    Address(super::InviteUse),
     /// Settings were read or changed.
     Settings,
     /// Settings were read because another client may have changed them.

@@ -157,6 +157,7 @@ impl State {
             }
             let known = known.as_ref().or_else(|| before.get(formers.get(&who)?));
             effects.extend(self.follow_notification(known, &person));
+            effects.extend(known.and_then(|known| self.follow_acceptance(known, &person)));
             if self.is_blocked_by_user(&person) && known.is_some_and(|known| !known.blocked) {
                 effects.push(Effect::WithdrawNotification(who.clone()));
             }

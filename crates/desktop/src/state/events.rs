@@ -128,7 +128,10 @@ impl State {
             BackendEvent::Node(line) => {
                 let affects_routes = self.may_change_routes(&line.event);
                 let affects_links = direct_links::may_change_availability(&line.event);
+                let affects_invite = self.host.is_attended
+                    && (affects_routes || matches!(line.event, NodeEvent::ViewsChanged { .. }));
                 let mut orders = self.on_node_event(line);
+                orders.extend(self.refresh_invite().filter(|_| affects_invite));
                 orders.extend(self.request_direct_link_in_view().filter(|_| affects_links));
                 orders.extend(self.routes.refresh().filter(|_| affects_routes));
                 orders
@@ -141,8 +144,11 @@ impl State {
                     .for_each(|refusal| self.show_error(NoticeScope::Page, refusal.into()));
                 Vec::new()
             }
+            BackendEvent::Response(RequestTag::Invite(purpose), outcome) => {
+                self.on_invite(purpose, outcome)
+            }
             BackendEvent::Response(RequestTag::RouteStep, Ok(response)) => {
-                self.on_route_step(response)
+                self.on_route_step(&response)
             }
             // Stale page: the user has since jumped to another range or conversation.
             BackendEvent::Response(RequestTag::Page { generation, .. }, _)
@@ -359,11 +365,7 @@ impl State {
                 let mut orders = vec![Effect::Request(Request::Status, RequestTag::Status)];
                 orders.extend(self.refresh_routes());
                 orders.extend(self.request_contact_relays());
-                orders.extend(self.request_relay_operators());
-                // The invite names the relays that the node has reached.
-                if self.dialog == Some(Dialog::Add) {
-                    orders.push(Effect::Request(Request::Address, RequestTag::Address));
-                }
+                orders.push(super::reachability::REQUEST_OPERATORS);
                 orders
             }
             NodeEvent::StoreFailed { message } => {
@@ -413,9 +415,9 @@ impl State {
 
     /// Returns the requests that refresh the open page, if it shows counts or settings.
     pub fn status_poll(&self) -> Vec<Effect> {
-        // No event says that a relay has registered the mailbox of a new invite.
-        if self.dialog == Some(Dialog::Add) && self.stage == ProfileStage::Open {
-            return vec![Effect::Request(Request::Address, RequestTag::Address)];
+        // No event says that a relay has registered a new invite, or that Tor has published one.
+        if let Some(request) = self.refresh_invite() {
+            return vec![request];
         }
         if self.page == Page::Storage {
             return self.request_storage();

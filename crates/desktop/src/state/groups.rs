@@ -1,18 +1,15 @@
 //! The members and settings of groups. Their chats are in the chat list, like any other.
 
 use std::collections::BTreeMap;
-use std::path::PathBuf;
 
 use tortalk_node::control::protocol::{
     GroupAction, GroupLine, GroupOffer, JoinLine, MemberLine, Request, Response,
 };
 use tortalk_node::invite::{GroupLink, Invite};
 
-use super::files::FileJob;
 use super::{
     Action, Dialog, Effect, NoticeScope, Page, PersonId, RequestFailure, RequestTag, State,
 };
-use crate::notice_text::NoticeText;
 use crate::picture::Frames;
 
 pub(super) const REQUEST_ALL: Effect = Effect::Request(Request::Groups, RequestTag::Groups);
@@ -46,14 +43,12 @@ pub enum GroupDialog {
 /// A picture that the user has chosen in the open dialog. It is set when that is submitted.
 #[derive(Debug)]
 pub struct GroupPicture {
-    /// Its file.
-    pub path: PathBuf,
-    /// Its preview.
+    /// The square that the user has positioned.
     pub frames: Frames,
 }
 
 impl GroupPicture {
-    /// Returns the id for which the file chooser is opened. No chat has it.
+    /// Returns the id under which a chosen file is decoded, to be positioned. No chat has it.
     pub fn owner() -> PersonId {
         PersonId::new("group picture")
     }
@@ -188,9 +183,7 @@ impl State {
         if let Response::Group(line) = response {
             let who = PersonId::new(&line.identity);
             let picture = self.groups.picture.take().filter(|_| *dialog == GroupDialog::Create);
-            effects.extend(
-                picture.map(|one| Effect::File(FileJob::SetAvatar(who.clone(), Some(one.path)))),
-            );
+            effects.extend(picture.map(|one| Effect::SetAvatar(who.clone(), one.frames)));
             effects.extend(self.handle_action(Action::CloseDialog));
             effects.extend(self.open_new_chat(who));
         } else if matches!(dialog, GroupDialog::Link(_)) {
@@ -207,15 +200,8 @@ impl State {
         matches!(&self.dialog, Some(Dialog::Group(open)) if open == dialog)
     }
 
-    pub(super) fn on_group_picture(&mut self, path: PathBuf, frames: Option<Frames>) {
-        if !matches!(self.dialog, Some(Dialog::Group(GroupDialog::Create | GroupDialog::Edit(_)))) {
-            return;
-        }
-        self.drop_notice(&NoticeScope::Dialog);
-        match frames {
-            Some(frames) => self.groups.picture = Some(GroupPicture { path, frames }),
-            None => self.show_error(NoticeScope::Dialog, NoticeText::Message("files-undecodable")),
-        }
+    pub(super) fn keep_group_picture(&mut self, frames: Frames) {
+        self.groups.picture = Some(GroupPicture { frames });
     }
 
     pub(super) fn on_group(&mut self, line: GroupLine) {

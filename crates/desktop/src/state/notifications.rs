@@ -5,7 +5,7 @@
 
 use std::collections::BTreeSet;
 
-use tortalk_node::control::protocol::{Notification, RequestedLine};
+use tortalk_node::control::protocol::{ChatStanding, Notification, RequestedLine};
 
 use super::thread::is_unread;
 use super::views::Refresh;
@@ -17,6 +17,35 @@ pub(super) struct Notifications {
     pub(super) since: u64,
     /// The chats whose notification is new, and has been neither shown nor dropped.
     pending: BTreeSet<PersonId>,
+    /// The contacts whose acceptance was announced, which leaves nothing unread.
+    accepted: BTreeSet<PersonId>,
+}
+
+/// An event that follows from an invite or a link to a group.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum InviteNews {
+    /// Somebody asks to join the user's group.
+    JoinRequest,
+    /// The user's contact request, or their request to join, was accepted.
+    Accepted,
+}
+
+impl InviteNews {
+    /// Returns the message id of its text, which names nobody.
+    pub const fn text_id(self) -> &'static str {
+        match self {
+            Self::JoinRequest => "notify-join-request",
+            Self::Accepted => "notify-accepted",
+        }
+    }
+
+    fn of(notification: &Notification) -> Option<Self> {
+        match &*notification.item.view.as_ref()?.placeholder.as_ref()?.id {
+            "view-group-requested" => Some(Self::JoinRequest),
+            "view-group-joined-by-link-you" => Some(Self::Accepted),
+            _ => None,
+        }
+    }
 }
 
 impl State {
@@ -52,6 +81,18 @@ impl State {
         old.filter(|_| !is_replaced).map(|old| revise(&now.id, old, None))
     }
 
+    /// Announces that a contact has accepted the user's request, unless a message says so too.
+    pub(super) fn follow_acceptance(&mut self, before: &Person, now: &Person) -> Option<Effect> {
+        let is_news = before.standing == ChatStanding::Pending
+            && now.standing == ChatStanding::Accepted
+            && now.notification.is_none();
+        (is_news && self.should_notify(&now.id)).then(|| {
+            self.notifications.accepted.insert(now.id.clone());
+            let (who, name, message_id) = (now.id.clone(), now.name.clone(), String::new());
+            Effect::NotifyInvite { who, name, news: InviteNews::Accepted, message_id }
+        })
+    }
+
     /// Returns the notifications that can be shown now.
     pub(super) fn take_notifications(&mut self, is_after_frame: bool) -> Vec<Effect> {
         if !self.knows_muted() {
@@ -82,6 +123,9 @@ impl State {
                 Some(reaction) => {
                     Effect::NotifyReaction { who, name, emoji: reaction.emoji.clone(), message_id }
                 }
+                None if let Some(news) = InviteNews::of(new) => {
+                    Effect::NotifyInvite { who, name, news, message_id }
+                }
                 None => Effect::Notify { who, name, text: text(new, person), message_id },
             });
         }
@@ -106,7 +150,8 @@ impl State {
             one.unread > 0 || one.notification.is_some() || self.asks_for_direct_link(&one.id)
         });
         let senders = senders.map(|person| person.id.clone());
-        senders.chain(requesters).map(Effect::WithdrawNotification).collect()
+        let accepted = self.notifications.accepted.iter().cloned();
+        senders.chain(requesters).chain(accepted).map(Effect::WithdrawNotification).collect()
     }
 
     /// Returns the state with which to reopen the profile, so that nothing notifies twice.

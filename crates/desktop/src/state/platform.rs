@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use tortalk_node::invite::Invite;
+use tortalk_node::invite::{GroupLink, Invite};
 
 use super::{Effect, ExportFormat, NoticeScope, PersonId, RecoverySheet, State};
 use crate::prefs::Prefs;
@@ -75,7 +75,7 @@ pub enum Export {
 pub struct Scan {
     /// True while a scan is in progress.
     pub busy: bool,
-    /// The scanned invite, for the dialog's field.
+    /// The invite that the dialog asks about.
     pub invite: Option<String>,
     /// True if the last scan found no invite.
     pub found_nothing: bool,
@@ -139,6 +139,9 @@ impl State {
             PlatformCommand::Camera(on) => {
                 self.scan.camera = if *on { CameraState::On(None) } else { CameraState::Off };
             }
+            PlatformCommand::File(super::files::FileCommand::ChooseAvatar(of)) => {
+                self.avatar_choice.is_for_group = !of.is_note_to_self();
+            }
             PlatformCommand::ExportSheet(..) => self.recovery.is_exported = true,
             PlatformCommand::Prefs(prefs) => {
                 let before = std::mem::replace(&mut self.prefs, (**prefs).clone());
@@ -155,9 +158,14 @@ impl State {
 
     /// Resets the scan state and stops the camera.
     pub(super) fn reset_scan(&mut self) -> Vec<Effect> {
-        let camera = std::mem::take(&mut self.scan).camera;
-        let off = Effect::Platform(PlatformCommand::Camera(false));
-        if camera == CameraState::Off { Vec::new() } else { vec![off] }
+        let effects = Vec::from_iter(self.stop_camera());
+        self.scan = Scan::default();
+        effects
+    }
+
+    pub(super) fn stop_camera(&mut self) -> Option<Effect> {
+        let was_on = std::mem::take(&mut self.scan.camera) != CameraState::Off;
+        was_on.then_some(Effect::Platform(PlatformCommand::Camera(false)))
     }
 
     pub(super) fn on_scanned(&mut self, texts: Vec<String>) -> Vec<Effect> {
@@ -205,7 +213,7 @@ impl State {
 
     fn is_new(&self, dropped: &DroppedImage) -> bool {
         let ImageContent::Invite(text) = &dropped.content else { return false };
-        tortalk_node::invite::GroupLink::find(text).is_ok()
+        GroupLink::find(text).is_ok()
             || Invite::find(text).is_ok_and(|invite| {
                 let who = PersonId::new(&invite.identity().to_string());
                 who != self.me.id && !self.people.contains_key(&who)
@@ -213,6 +221,9 @@ impl State {
     }
 }
 
+/// A damaged invite counts too, so that its fault is explained.
 fn is_invite(text: &str) -> bool {
     text.trim().get(..5).is_some_and(|start| start.eq_ignore_ascii_case("mesh:"))
+        || Invite::find(text).is_ok()
+        || GroupLink::find(text).is_ok()
 }

@@ -1,9 +1,12 @@
 //! The ways in which others can find and reach the user.
 
 use tortalk_node::RelayUrl;
-use tortalk_node::control::protocol::{RelayLine, RelayState, Unreached, Visible};
+use tortalk_node::control::protocol::{RelayLine, RelayState, Request, Unreached, Visible};
 
-use super::State;
+use super::{Effect, RequestTag, State};
+
+pub(super) const REQUEST_OPERATORS: Effect =
+    Effect::Request(Request::RelayOperators, RequestTag::SettingsPoll);
 
 impl State {
     /// True if the node may connect to a relay without Tor, the user's own or a contact's.
@@ -22,13 +25,18 @@ impl State {
         !self.relays().is_empty() && self.relays().iter().all(is_onion)
     }
 
-    /// True if the user has relays, and all have a loopback address.
-    pub fn has_only_loopback_relays(&self) -> bool {
-        let is_loopback = |relay: &RelayLine| {
-            let url = relay.url.parse::<RelayUrl>();
-            url.is_ok_and(|url| url.is_loopback_or_onion() && !url.is_onion())
+    /// Returns the old and the new URL of a relay of the user that moves, until they have followed.
+    pub fn relay_move(&self) -> Option<(&str, &str)> {
+        let is_used = |url: &str| {
+            self.relays()
+                .iter()
+                .any(|one| one.url.trim_end_matches('/') == url.trim_end_matches('/'))
         };
-        !self.relays().is_empty() && self.relays().iter().all(is_loopback)
+        let all = self.relay_operators.iter();
+        let mut moves = all.filter_map(|one| Some((&*one.url, one.moved_to.as_deref()?)));
+        moves.find(|(old, new)| {
+            is_used(old) && !is_used(new) && !self.dismissed_moves.contains(*new)
+        })
     }
 
     /// True if the user has relays, and none of them works.
@@ -38,11 +46,6 @@ impl State {
         let is_standby = |relay: &&RelayLine| relay.reason == Some(Unreached::Standby);
         !self.relays().is_empty()
             && self.relays().iter().filter(|one| !is_standby(one)).all(is_down)
-    }
-
-    /// True if strangers on the local network can find the user.
-    pub fn is_visible_to_strangers(&self) -> bool {
-        self.reason_for_hiding().is_none()
     }
 
     /// Returns the id of the text that says why strangers nearby are not shown, if they are not.

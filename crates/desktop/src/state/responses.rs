@@ -10,8 +10,6 @@ use super::{
 };
 use crate::notice_text::NoticeText;
 
-/// The number of polls for which a replaced invite waits until a relay has registered its mailbox.
-const INVITE_RETRIES: u8 = 5;
 /// Requests the settings that the response to `settings` lacks.
 const REQUEST_VALUES: Effect = Effect::Request(Request::SettingValues, RequestTag::SettingsPoll);
 
@@ -75,26 +73,10 @@ impl State {
             }
             (_, Response::Requests { requests }) => return self.on_requests(requests),
             (_, Response::Nearby { people }) => self.on_nearby(&people),
-            (RequestTag::Address, Response::Address(address)) => {
-                let me = &mut self.me;
-                if address.relays.is_empty() && me.invite_retries > 0 {
-                    me.invite_retries -= 1;
-                    me.invite.clear();
-                } else {
-                    me.invite_is_lan_only = address.relays.is_empty();
-                    (me.invite, me.invite_retries) = (address.address, 0);
-                }
+            (RequestTag::Address(purpose), response) => {
+                return self.on_invite(purpose, Ok(response));
             }
-            (RequestTag::InviteRenewed, response @ Response::Address(_)) => {
-                if !self.me.invite_is_lan_only {
-                    self.me.invite_retries = INVITE_RETRIES;
-                }
-                self.on_response(RequestTag::Address, response);
-                // The new invite is shown, ready to be shared.
-                if self.dialog == Some(Dialog::RenewInvite) {
-                    return self.handle_action(Action::OpenDialog(Dialog::Add));
-                }
-            }
+            (RequestTag::InviteRenewed, _) => return self.on_invite_renewed(),
             (RequestTag::SaveNotes, _) => self.on_notes_saved(),
             (RequestTag::LoadNotes, Response::Kept { text }) => {
                 return self.on_notes_loaded(text.as_deref().map(Notes::parse).unwrap_or_default());

@@ -1,37 +1,33 @@
 //! Tor invites, the consent to Tor, and entered addresses.
 
 use tortalk_node::control::event::NodeEvent;
-use tortalk_node::control::protocol::{Request, Response, Routes, TorConsent, TorInvite};
+use tortalk_node::control::protocol::{Request, Response, Routes, TorConsent};
 
-use super::{Action, Dialog, Effect, NoticeScope, PersonId, PlatformCommand, RequestTag, State};
+use super::{Effect, NoticeScope, PersonId, RequestTag, State};
 
 /// The node's routes, and the change in progress.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct RoutesState {
     /// The node's last report.
     pub line: Routes,
-    /// The id of the Tor invite that the add dialog shows.
-    shown: Option<String>,
     /// The requests that follow if the current one succeeds, last first.
     steps: Vec<Request>,
+    /// True if the user's invite gets a route through Tor after the last of them.
+    adds_tor: bool,
 }
 
 /// A change of the routes.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum RoutesAction {
-    /// Asks the node again.
-    Refresh,
     /// Gives the consent to Tor.
     AllowTor {
         /// The bridges to add before Tor starts.
         bridges: Vec<String>,
-        /// True to open an invite afterwards.
+        /// True to add Tor to the user's invite afterwards.
         invite: bool,
     },
     /// Declines or withdraws it.
     RefuseTor,
-    /// Opens a Tor invite, shows it and copies it.
-    OpenInvite,
     /// Closes the Tor invite with this id.
     CloseInvite(String),
     /// Connects to an address from now on.
@@ -46,21 +42,8 @@ impl RoutesState {
         self.line.tor != TorConsent::Unavailable
     }
 
-    /// Returns the Tor invite that was opened in the add dialog.
-    pub fn shown_invite(&self) -> Option<&TorInvite> {
-        self.line.invites.iter().find(|invite| Some(&invite.id) == self.shown.as_ref())
-    }
-
     pub(super) fn refresh(&self) -> Option<Effect> {
         self.is_available().then(request)
-    }
-
-    pub(super) fn hide_invite(&mut self) {
-        self.shown = None;
-    }
-
-    fn next_step(&mut self) -> Effect {
-        self.steps.pop().map_or_else(request, |step| Effect::Request(step, RequestTag::RouteStep))
     }
 }
 
@@ -69,23 +52,12 @@ pub(super) fn request() -> Effect {
 }
 
 impl State {
-    /// Returns the invite that the add dialog shows.
-    pub fn shown_invite(&self) -> &str {
-        self.routes.shown_invite().map_or(&self.me.invite, |invite| &invite.address)
-    }
-
-    /// Returns that invite as a link to a relay's web app, if there is one. A page has no Tor.
-    pub fn shown_web_link(&self) -> Option<String> {
-        let is_usable = self.routes.shown_invite().is_none() && !self.me.invite.is_empty();
-        Some(self.routes.line.invite_page.clone().filter(|_| is_usable)? + &self.me.invite)
-    }
-
     pub(super) fn change_routes(&mut self, action: RoutesAction) -> Vec<Effect> {
         let set = |key: &str, value| Request::Set { key: key.to_owned(), value };
         let consent = |on: bool| set("tor.far_contacts", on.into());
         let setting = |request| vec![Effect::Request(request, RequestTag::Settings)];
+        self.routes.adds_tor = matches!(action, RoutesAction::AllowTor { invite: true, .. });
         self.routes.steps = match action {
-            RoutesAction::Refresh => return vec![request()],
             RoutesAction::AddPeer(address) => return setting(Request::AddPeer { address }),
             RoutesAction::RemovePeer(address) => return setting(Request::RemovePeer { address }),
             // Tor must not start if its bridges are refused.
@@ -94,35 +66,31 @@ impl State {
                 bridges.retain(|bridge| !known.contains(bridge));
                 let first = (!bridges.is_empty())
                     .then(|| set("tor.bridges", [known, &bridges].concat().into()));
-                [invite.then_some(Request::OpenInvite), Some(consent(true)), first]
-                    .into_iter()
-                    .flatten()
-                    .collect()
+                // A consent that comes from Safety ends with it.
+                let has_consent = invite && self.routes.line.tor == TorConsent::On;
+                [(!has_consent).then(|| consent(true)), first].into_iter().flatten().collect()
             }
             RoutesAction::RefuseTor => vec![consent(false)],
-            RoutesAction::OpenInvite => vec![Request::OpenInvite],
             RoutesAction::CloseInvite(invite) => vec![Request::CloseInvite { invite }],
         };
         self.drop_notice(&NoticeScope::Dialog);
-        vec![self.routes.next_step()]
+        self.next_route_step()
     }
 
-    pub(super) fn on_route_step(&mut self, response: Response) -> Vec<Effect> {
-        let mut effects = vec![self.routes.next_step()];
-        match response {
-            Response::TorInvite(invite) if self.dialog == Some(Dialog::Add) => {
-                effects.extend(self.handle_action(Action::Platform(PlatformCommand::Copy(
-                    invite.address.clone(),
-                ))));
-                self.routes.shown = Some(invite.id.clone());
-                self.routes.line.invites.push(invite);
-            }
-            Response::Settings(_) => {
-                effects.push(Effect::Request(Request::Settings, RequestTag::SettingsPoll))
-            }
-            _ => {}
+    pub(super) fn on_route_step(&mut self, response: &Response) -> Vec<Effect> {
+        let mut effects = self.next_route_step();
+        if matches!(response, Response::Settings(_)) {
+            effects.push(Effect::Request(Request::Settings, RequestTag::SettingsPoll));
         }
         effects
+    }
+
+    fn next_route_step(&mut self) -> Vec<Effect> {
+        if let Some(step) = self.routes.steps.pop() {
+            return vec![Effect::Request(step, RequestTag::RouteStep)];
+        }
+        let invite = std::mem::take(&mut self.routes.adds_tor).then(|| self.add_tor_to_invite());
+        invite.flatten().into_iter().chain([request()]).collect()
     }
 
     /// Returns true if the event may change what the window says about routes.

@@ -10,6 +10,7 @@ use crate::tests::node::{FakeNode, message_line};
 
 mod chat_list;
 mod drafts;
+mod invite;
 mod key_changes;
 mod notifications;
 mod outdated;
@@ -182,7 +183,7 @@ fn a_rejected_message_is_kept_with_the_reason() {
 }
 
 #[test]
-fn an_invite_in_a_message_opens_the_add_dialog() {
+fn an_invite_in_a_message_opens_its_confirmation() {
     let mut state = open();
     state.handle_action(Action::Invite("mesh:AB".into()));
     assert_eq!((state.dialog, state.scan.invite), (Some(Dialog::Add), Some("mesh:AB".into())));

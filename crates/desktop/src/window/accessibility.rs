@@ -6,9 +6,9 @@ use egui_kittest::Harness;
 use egui_kittest::kittest::NodeT as _;
 use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::protocol::{
-    Address, ContactLine, DirectLink, DirectState, MessageLine, MissingTor, NearbyLine,
-    NetworkLine, Quote, ReactionLine, RequestedLine, Response, Safety, TimelineItem, TorLine,
-    TorState, Way, WayLine, WayTo,
+    ContactLine, DirectLink, DirectState, InviteReach, InviteView, MessageLine, MissingTor,
+    NearbyLine, NetworkLine, Quote, ReactionLine, RequestedLine, Response, Safety, Text,
+    TimelineItem, TorLine, TorState, Way, WayLine, WayTo,
 };
 
 use tortalk_node::profile::Salvaged;
@@ -17,8 +17,8 @@ use super::ViewState;
 use crate::design::{LayoutDirection, theme};
 use crate::i18n::Translator;
 use crate::state::{
-    Action, BackendEvent, CameraState, Dialog, Effect, GreyFrame, Page, PersonId, ProfileEntry,
-    ProfileStage, RecoverySheet, RequestTag, Secret, State,
+    Action, BackendEvent, CameraState, Dialog, Effect, GreyFrame, InviteUse, Page, PersonId,
+    ProfileEntry, ProfileStage, RecoverySheet, RequestTag, Secret, State,
 };
 use crate::tests::chats::{chat_list, summary};
 
@@ -107,6 +107,16 @@ pub(super) fn put_contacts(state: &mut State, contacts: impl IntoIterator<Item =
     state.handle_event(BackendEvent::Response(RequestTag::ChatList, Ok(list)));
 }
 
+/// Answers the request for the user's invite, which is [`INVITE`].
+pub(super) fn put_invite(state: &mut State, link: &str, reach: InviteReach, line: &str) {
+    let mut view = InviteView::default();
+    (view.link, view.address) = (link.into(), INVITE.into());
+    (view.reach, view.line, view.can_reach_further) =
+        (reach, Text::new(line), reach == InviteReach::Nearby);
+    let tag = RequestTag::Invite(InviteUse::Show);
+    state.handle_event(BackendEvent::Response(tag, Ok(Response::Invite(Box::new(view)))));
+}
+
 fn message(row: u64, direction: &str, text: &str) -> MessageLine {
     MessageLine {
         row,
@@ -179,14 +189,6 @@ pub(super) fn populated_state() -> State {
         RequestTag::Nearby,
         Ok(Response::Nearby { people: vec![near] }),
     ));
-    let address = Address {
-        address: INVITE.into(),
-        bare: INVITE_BARE.into(),
-        identity: ME.into(),
-        relays: vec!["relay.example:8443".into()],
-        lacks: Vec::new(),
-    };
-    state.handle_event(BackendEvent::Response(RequestTag::Address, Ok(Response::Address(address))));
     state.me.name = "Alice".into();
     state.me.id = PersonId::new(ME);
     state
@@ -230,6 +232,7 @@ fn scenes() -> Vec<(&'static str, State)> {
     };
     let camera = at(&|state| {
         state.handle_action(Action::OpenDialog(Dialog::Add));
+        put_invite(state, INVITE, InviteReach::Nearby, "view-invite-near");
         let picture = GreyFrame { width: 4, height: 3, grey: vec![128; 12].into() };
         state.host.has_camera = true;
         state.scan.camera = CameraState::On(Some(picture));

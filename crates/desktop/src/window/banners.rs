@@ -57,6 +57,7 @@ pub(super) fn notices(
         Some(_) => warning_bar(ui, all, &scene.words.tr("side-elsewhere")).1,
     };
     let all = drafts_error(ui, all, scene, out);
+    let all = relay_move(ui, all, scene, out);
     let warnings = [
         scene.state.node.settings_unsaved.then_some("side-settings-unsaved"),
         scene.state.node.is_stalled.then_some("side-node-stalled"),
@@ -135,17 +136,42 @@ fn drafts_error(ui: &mut Ui, all: Rect, scene: ViewContext<'_>, out: &mut Vec<Ac
         return warning_bar(ui, all, &tr(id)).1;
     }
     let rest = warning_bar(ui, all, &tr("side-drafts-unreadable")).1;
+    let discard = (ButtonKind::Danger, &*tr("side-drafts-discard"));
+    let (is_clicked, rest) = button_strip(ui, rest, "drafts", discard);
+    out.extend(is_clicked.then_some(Action::DiscardUnreadableNotes));
+    rest
+}
+
+/// Renders the bar for a relay that changes its address, and returns the rest of `all`.
+fn relay_move(ui: &mut Ui, all: Rect, scene: ViewContext<'_>, out: &mut Vec<Action>) -> Rect {
+    let Some((old, new)) = scene.state.relay_move() else { return all };
+    let line = crate::tr!(scene.words, "routes-relay-moves", old = old, new = new);
+    let dismiss = Action::DismissRelayMove(new.to_owned());
+    let bar =
+        |ui: &mut Ui| closable_bar(ui, all, (NoticeKind::Problem, &line), scene, dismiss, out);
+    let rest = ui.push_id("relay move", bar).inner;
+    let follow = (ButtonKind::Secondary, &*scene.words.tr("routes-relay-follow"));
+    let (is_clicked, rest) = button_strip(ui, rest, "follow relay", follow);
+    if is_clicked {
+        super::open_relay_settings(ui, out);
+        out.push(Action::AddRelay { url: new.to_owned(), insecure: false });
+    }
+    rest
+}
+
+/// Renders a button below a warning bar. Returns true if it was clicked, and the area below it.
+fn button_strip(
+    ui: &mut Ui,
+    rest: Rect,
+    key: &str,
+    (kind, text): (ButtonKind, &str),
+) -> (bool, Rect) {
     let strip = rest.with_max_y(rest.top() + BUTTON_STRIP_HEIGHT);
     ui.painter().rect_filled(strip, 0, bar_fill(ui, theme::of(ui).warn));
     let side = LayoutDirection::of(ui);
     let place = side.between(strip, ICON_ROOM, strip.width() - CLOSE_ROOM);
-    let mut row = ui.new_child(UiBuilder::new().id_salt("drafts").max_rect(place));
-    if widgets::button(&mut row, ButtonKind::Danger, None, &tr("side-drafts-discard"), None)
-        .clicked()
-    {
-        out.push(Action::DiscardUnreadableNotes);
-    }
-    rest.with_min_y(strip.bottom())
+    let mut row = ui.new_child(UiBuilder::new().id_salt(key).max_rect(place));
+    (widgets::button(&mut row, kind, None, text, None).clicked(), rest.with_min_y(strip.bottom()))
 }
 
 /// Renders the bar for a storage error, and returns the rest of `all`.

@@ -9,10 +9,11 @@ use super::file_input::drop_hint;
 use crate::state::{Action, Dialog, PersonId, PlatformCommand};
 
 mod add;
+mod confirmation;
 mod contact;
 mod dropped;
-mod far_away;
-mod group_link;
+mod enter_invite;
+mod own_invite;
 mod parts;
 mod paste;
 mod qr_view;
@@ -20,6 +21,7 @@ mod recovery_sheet;
 mod restore;
 mod startup;
 mod stranger;
+mod tor_consent;
 
 #[cfg(test)]
 mod tests;

@@ -13,16 +13,20 @@ pub(super) fn tor_delay(scene: ViewContext<'_>) -> Option<String> {
     if scene.state.routes.line.tor != TorConsent::On {
         return None;
     }
+    let percent = u64::from(tor.percent.unwrap_or(0));
+    let progress =
+        || format!("Tor: {}", tr!(scene.words, "settings-tor-starting", percent = percent));
+    tor_trouble(scene).or_else(|| (tor.state != TorState::Working).then(progress))
+}
+
+/// Says why Tor fails, if it does.
+pub(super) fn tor_trouble(scene: ViewContext<'_>) -> Option<String> {
+    let tor = &scene.state.safety.tor;
     if let Some(trouble) = doctor::tor_trouble(tor) {
         let (cause, remedy) = finding_text::answer(scene.words, &trouble.into());
         return Some(format!("{cause}. {remedy}"));
     }
-    if tor.control == Some(false) {
-        return Some(scene.words.tr("settings-service-relays").into_owned());
-    }
-    let percent = u64::from(tor.percent.unwrap_or(0));
-    (tor.state != TorState::Working)
-        .then(|| format!("Tor: {}", tr!(scene.words, "settings-tor-starting", percent = percent)))
+    (tor.control == Some(false)).then(|| scene.words.tr("settings-service-relays").into_owned())
 }
 
 /// Says whether an invite works, and until when.

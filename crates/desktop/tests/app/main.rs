@@ -6,6 +6,7 @@ mod backup;
 mod conversations;
 mod failures;
 mod files;
+mod invites;
 mod key_change;
 mod media;
 mod message_actions;

@@ -2,7 +2,6 @@
 
 use std::path::Path;
 
-use eframe::egui::{Key, Modifiers};
 use serde_json::json;
 use tortalk_client::profiles;
 use tortalk_client::session::{Reach, Session, SessionError};
@@ -43,13 +42,16 @@ fn the_open_settings_page_follows_changes() {
 }
 
 #[test]
-fn the_palette_copies_the_current_invite() {
+fn the_dialog_follows_an_invite_that_another_client_replaces() {
     let home = tempfile::tempdir().expect("a folder");
     let (mut alice, _bob) = friends(home.path(), "alice");
+    alice.act(Action::OpenDialog(tortalk_desktop::state::Dialog::Add));
+    alice.wait_for("Enlarge QR code");
     let renewed = request(&home.path().join("alice"), Request::RenewAddress);
     let Response::Address(renewed) = renewed else { panic!("{renewed:?}") };
-    alice.press(Modifiers::COMMAND, Key::K);
-    alice.until("the new invite", |alice| alice.app().state().me.invite == renewed.address);
+    alice.until("the new invite", |alice| {
+        alice.app().state().own_invite().is_some_and(|invite| invite.link == renewed.address)
+    });
 }
 
 #[test]
@@ -66,9 +68,9 @@ fn an_invite_that_the_app_replaces_is_replaced_for_all_clients() {
     alice.wait_for("Your contacts and chats stay");
     assert_eq!(current(), old);
     alice.click("Replace invite");
-    alice.wait_for("Copy invite");
+    alice.wait_for("Enlarge QR code");
     assert_ne!(current(), old);
-    assert_eq!(alice.app().state().me.invite, current());
+    assert_eq!(alice.app().state().own_invite().map(|invite| invite.link.clone()), Some(current()));
 }
 
 #[test]

@@ -240,7 +240,7 @@ fn the_background_setting_describes_what_closing_does() {
     let app = desktop.launch(&desktop.profile("Alice"));
     app.wait_for("Settings");
     app.key("ctrl+comma");
-    app.wait_for("This desktop has no StatusNotifier tray");
+    app.wait_for("This desktop has no system tray");
     let _tray = desktop.tray();
     app.wait_for("Keep receiving");
     app.click(SWITCH);

@@ -134,7 +134,7 @@ fn an_invite_link_waits_for_a_backlog_of_input() {
         stream.shutdown(Shutdown::Write).expect("the socket is open");
     });
     wait_eq(|| bob.received(), ["one", "two", "three"]);
-    app.wait_for("Their invite");
+    app.wait_for("You cannot use this invite");
 }
 
 #[test]

@@ -17,7 +17,8 @@ fn an_invite_is_exchanged_as_text() {
     let app = desktop.launch(&desktop.profile("Alice"));
     app.open_add_contact();
     app.wait_for("Enlarge QR code");
-    app.click("Copy image");
+    app.click("More ways to share");
+    app.click("Copy as image");
     app.wait_for("Copied");
     // The notice moves the buttons a frame later, so the next click could hit another one.
     app.key("Escape");
@@ -26,7 +27,7 @@ fn an_invite_is_exchanged_as_text() {
     app.wait_for("Enlarge QR code");
     app.click("Copy invite");
     let copied = || Some(desktop.selection(Selection::Clipboard));
-    let invite = wait_for("the invite", || copied().filter(|text| text.starts_with("mesh:")));
+    wait_for("the invite", || copied().filter(|text| text.starts_with("mesh:")));
 
     // The menu of a field in a dialog: Esc closes only the menu.
     app.click_with(Button::Right, "Their invite");
@@ -37,7 +38,6 @@ fn an_invite_is_exchanged_as_text() {
     // Until the menu is open, "Paste" would match the "Paste image" button.
     app.wait_for("Select all");
     app.click("Paste");
-    app.wait_for_value("Their invite", &invite);
     app.wait_for("This is your own invite");
 }
 

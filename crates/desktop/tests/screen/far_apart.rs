@@ -26,16 +26,17 @@ fn five_actions_each_lead_to_a_conversation() {
         app.wait_for_value("Your name", name);
         app.key("Return");
         app.open_add_contact();
-        app.wait_for("Invite someone far away");
+        app.wait_for("Reach further");
         app
     };
     let (bob_app, alice_app) = (start(&hosts[1], &bob, "Bob"), start(&hosts[0], &alice, "Alice"));
     hosts::start_tor_for(&desktop.home(), &[alice.dir(), bob.dir()]);
 
-    alice_app.click("Invite someone far away");
-    alice_app.wait_for("This does not hide you");
+    alice_app.click("Reach further");
+    alice_app.wait_for("It does not hide your IP address");
     alice_app.click("Use Tor");
-    alice_app.wait_for("Online through Tor");
+    alice_app.wait_for("far away until");
+    alice_app.click("Copy invite");
     wait_until("the invite is copied", || {
         desktop.selection(Selection::Clipboard).starts_with("mesh:")
     });
@@ -44,7 +45,7 @@ fn five_actions_each_lead_to_a_conversation() {
     bob_app.key("ctrl+v");
     bob_app.wait_for("This invite works through Tor");
     bob_app.key("Return");
-    bob_app.wait_for("This does not hide you");
+    bob_app.wait_for("It does not hide your IP address");
     bob_app.click("Use Tor");
     bob_app.wait_for_focus("Message Alice");
     bob_app.type_text("Is the bridge open?\n");

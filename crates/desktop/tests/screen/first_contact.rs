@@ -85,6 +85,7 @@ fn printing_or_saving_an_invite_replaces_no_file() {
         app.wait_for("Enlarge QR code");
         let file = |stem| desktop.home().join(format!("{stem}.{extension}"));
         fs::write(file("torTalk invite"), "a friend's").expect("the folder is writable");
+        app.click("More ways to share");
         app.click(button);
         app.wait_for(&format!(".{extension}"));
         assert!(file("torTalk invite 2").exists());

@@ -105,6 +105,7 @@ fn an_owner_admits_describes_pins_and_hands_over() {
     app.click("Group details");
     app.click("Edit");
     app.click("Choose a picture");
+    app.click("Use picture");
     app.click("Description");
     app.type_text("Day walks");
     app.wait_for_value("Description", "Day walks");

@@ -5,7 +5,7 @@ use std::fs;
 use std::time::Instant;
 
 use tortalk_desktop::prefs::Notifications;
-use tortalk_node::control::protocol::Request;
+use tortalk_node::control::protocol::{GroupAction, Request, Response};
 
 use crate::harness::{Desktop, wait_eq, wait_until};
 
@@ -25,6 +25,35 @@ fn a_notification_requests_a_sound_and_opens_its_chat() {
     notifications.click(&notification, None);
     app.wait_for("Message Bob");
     wait_until("the notification to be withdrawn", || notifications.all()[0].closed);
+}
+
+#[test]
+#[ignore = "slow: real windows"]
+fn an_acceptance_and_a_request_to_join_notify() {
+    let desktop = Desktop::new();
+    let notifications = desktop.notifications();
+    let alice = desktop.profile("Alice");
+    let bob = alice.add_stranger("Bob");
+    let app = desktop.launch(&alice);
+    app.wait_for("Bob, connected");
+    let (address, name, text) = (bob.status().identity, String::new(), String::new());
+    alice.ask(Request::Add { address, name, text });
+    wait_until(
+        "the request",
+        || matches!(bob.ask(Request::Requests), Response::Requests { requests } if !requests.is_empty()),
+    );
+    app.wait_for("Bob, Contact request");
+    bob.ask(Request::Accept { who: alice.status().identity, name: String::new() });
+    let accepted = notifications.wait_for("Bob");
+    assert_eq!(accepted.body, "Your request was accepted");
+
+    alice.ask(Request::GroupCreate { name: "Choir".into(), people: Vec::new(), from: None });
+    let group = || "Choir".to_owned();
+    alice.ask(Request::GroupChange { group: group(), action: GroupAction::Link, who: None });
+    let Response::Group(choir) = alice.ask(Request::Group { group: group() }) else { panic!() };
+    let link = choir.link.expect("it was just made").address;
+    bob.ask(Request::GroupJoin { link });
+    assert_eq!(notifications.wait_for("Choir").body, "New request to join");
 }
 
 #[test]

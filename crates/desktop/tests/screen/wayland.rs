@@ -130,7 +130,7 @@ fn dragging_is_not_suggested() {
         desktop.run("wtype", &["-s", "500", "-M", "ctrl", "-k", "n", "-m", "ctrl", "-s", "500"]);
         app.shows("Paste image")
     });
-    assert!(!app.shows("drag an image"));
+    assert!(!app.shows("drop a picture"));
 }
 
 #[test]

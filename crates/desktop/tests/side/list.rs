@@ -326,17 +326,11 @@ fn an_empty_list_says_what_to_do() {
 }
 
 #[test]
-fn a_hidden_user_is_not_promised_requests_or_people_nearby() {
+fn a_hidden_user_is_not_promised_people_nearby() {
     use tortalk_node::control::protocol::Visible;
-    for (dialog, text) in [
-        (None, "Your visibility is set to Contacts"),
-        (Some(Dialog::Add), "Nobody can use this invite right now"),
-    ] {
-        let mut state = fixtures::empty();
-        state.settings.as_mut().expect("loaded").visibility = Visible::Contacts;
-        (state.me.invite_is_lan_only, state.dialog) = (true, dialog);
-        assert!(shows_text(&open(state), text), "{text}");
-    }
+    let mut state = fixtures::empty();
+    state.settings.as_mut().expect("loaded").visibility = Visible::Contacts;
+    assert!(shows_text(&open(state), "Your visibility is set to Contacts"));
 }
 
 #[test]

@@ -5,6 +5,7 @@ mod chat_view;
 #[path = "../../src/tests/chats.rs"]
 mod chats;
 mod direct_links;
+mod first_contact;
 mod fixtures;
 mod focus;
 #[path = "../../src/tests/groups.rs"]

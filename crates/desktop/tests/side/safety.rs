@@ -1,6 +1,6 @@
 use egui_kittest::kittest::Queryable as _;
 use tortalk_desktop::state::{
-    Action, BackendEvent, Dialog, Effect, Page, RequestFailure, RequestTag, State, Verdict,
+    Action, BackendEvent, Effect, Page, RequestFailure, RequestTag, State, Verdict,
 };
 use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::protocol::{
@@ -368,19 +368,6 @@ fn the_footer_distinguishes_own_adopted_and_other_relays() {
             shows_text(&open(with_relay(ONION, RelayState::Up, adopted, state)), line),
             "{line}"
         );
-    }
-}
-
-#[test]
-fn the_invite_is_not_said_to_work_everywhere_while_the_relay_is_down() {
-    for width in [1280.0, 600.0] {
-        for (relay, is_down) in [(RelayState::Up, false), (RelayState::Unreachable, true)] {
-            let mut state = with_relay("https://relay.example:8443", relay, false, empty());
-            state.dialog = Some(Dialog::Add);
-            let window = sized(state, eframe::egui::vec2(width, 860.0));
-            assert_eq!(shows_text(&window, "Anyone who scans this"), !is_down);
-            assert_eq!(shows_text(&window, "Your relay is not working now"), is_down);
-        }
     }
 }
 

@@ -3,8 +3,8 @@ use egui_kittest::kittest::Queryable as _;
 use serde_json::{Value, json};
 use tortalk_desktop::prefs::Theme;
 use tortalk_desktop::state::{
-    Action, BackendEvent, Dialog, Effect, NoticeScope, Page, PlatformCommand, RecoveryOp,
-    RecoverySheet, RequestFailure, RequestTag, Secret, State,
+    Action, BackendEvent, Effect, NoticeScope, Page, PlatformCommand, RecoveryOp, RecoverySheet,
+    RequestFailure, RequestTag, Secret, State,
 };
 use tortalk_node::control::protocol::{
     ContactLine, ErrorKind, RelayLine, RelayState, Request, SettingsLine, Status, Unreached,
@@ -554,17 +554,6 @@ fn a_blocked_stranger_is_listed_with_the_name_that_they_used() {
     window.get_by_label_contains("Blocked users").click();
     window.run();
     assert!(shows_text(&window, "Dana (not a contact)"));
-}
-
-#[test]
-fn an_invite_with_only_unencrypted_relays_is_not_said_to_work_for_anyone() {
-    let (mut state, mut all) = (populated_state(), fixtures::settings());
-    (all.relays[0].url, all.relays[0].insecure) = ("http://relay.example:8443".into(), true);
-    put_settings(&mut state, all);
-    state.handle_action(Action::OpenDialog(Dialog::Add));
-    let window = open(state);
-    assert!(shows_text(&window, "Your relay is not encrypted"));
-    assert!(!shows_text(&window, "Anyone who scans this"));
 }
 
 #[test]

@@ -39,10 +39,7 @@ pub fn avatar(ui: &Ui, center: Pos2, size: f32, who: &AvatarSeed<'_>) {
             (Id::unique(("avatar", who.key)), Rect::from_center_size(center, vec2(size, size)));
         return textures::cover(ui, id, picture, rect, (size / 2.0) as u8);
     }
-    let (mut one, mut two, turn) = colors(who.key);
-    if let Some(hue) = who.hue {
-        (one, two) = (oklab_color(hue.into(), 0.54), oklab_color(hue.into(), 0.46));
-    }
+    let (one, two, turn) = colors(who.key, who.hue);
     let r = size / 2.0;
     let p = ui.painter();
     p.circle_filled(center, r, one);
@@ -78,7 +75,9 @@ fn initial(name: &str) -> String {
     if upper.graphemes(true).count() > 1 { first.unwrap_or_default().to_owned() } else { upper }
 }
 
-fn colors(key: &[u8]) -> (Color32, Color32, f32) {
+/// The engine derives its hue from the key in the same way, so a stranger keeps both colours as a
+/// contact.
+fn colors(key: &[u8], given: Option<u16>) -> (Color32, Color32, f32) {
     // FNV-1a with a final mix, so that the last bytes matter as much as the first. It must be
     // stable across platforms and versions, but need not resist attacks.
     let hash = key.iter().fold(0xCBF2_9CE4_8422_2325_u64, |hash, byte| {
@@ -94,7 +93,8 @@ fn colors(key: &[u8]) -> (Color32, Color32, f32) {
     let far = (hue(base) - hue(base + step)).abs();
     let other = if far.min(360.0 - far) > 60.0 { n + base - step % n } else { base + step };
     let turn = turn as f32 / 65536.0 * std::f32::consts::TAU;
-    (oklab_color(hue(base), 0.54), oklab_color(hue(other), 0.46), turn)
+    let shift = given.map_or(0.0, |given| f32::from(given) - hue(base));
+    (oklab_color(hue(base) + shift, 0.54), oklab_color(hue(other) + shift, 0.46), turn)
 }
 
 /// Twelve distinguishable, nameable hues, without the muddy ones after orange.
@@ -179,13 +179,22 @@ mod tests {
     }
 
     #[test]
+    fn a_stranger_keeps_both_colours_as_a_contact() {
+        for key in (0..50).map(|last| [7, last]) {
+            let stranger = colors(&key, None);
+            let own = HUES.into_iter().find(|hue| oklab_color(*hue, 0.54) == stranger.0);
+            assert_eq!(colors(&key, own.map(|hue| hue as u16)), stranger);
+        }
+    }
+
+    #[test]
     fn avatar_colors_are_stable_for_a_key() {
-        assert_eq!(colors(b"alice"), colors(b"alice"));
+        assert_eq!(colors(b"alice", None), colors(b"alice", None));
         // Pinned, because other devices must compute the same colours.
-        let (one, two, _) = colors(b"alice");
+        let (one, two, _) = colors(b"alice", None);
         assert_eq!([one, two].map(|c| c.to_array()), [[76, 107, 180, 255], [0, 94, 147, 255]]);
         let hues: std::collections::BTreeSet<_> =
-            (0..100).map(|last| colors(&[7, last]).0.to_array()).collect();
+            (0..100).map(|last| colors(&[7, last], None).0.to_array()).collect();
         assert_eq!(hues.len(), HUES.len(), "the last byte alone leads to every hue");
     }
 }

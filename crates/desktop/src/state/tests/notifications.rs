@@ -1,6 +1,8 @@
 //! Tests that notifications follow the chat list.
 
-use tortalk_node::control::protocol::{ChatSummary, Notification, ReactionView};
+use tortalk_node::control::protocol::{
+    ChatStanding, ChatSummary, Notification, ReactionView, Text,
+};
 
 use super::*;
 
@@ -9,6 +11,7 @@ fn shown(effects: impl IntoIterator<Item = Effect>) -> Vec<String> {
     let described = effects.into_iter().filter_map(|effect| match effect {
         Effect::Notify { name, text, .. } => Some(format!("{name}: {text}")),
         Effect::NotifyReaction { emoji, .. } => Some(emoji),
+        Effect::NotifyInvite { name, news, .. } => Some(format!("{name}: {news:?}")),
         Effect::ReviseNotification { text, .. } => Some(text.unwrap_or_else(|| "withdrawn".into())),
         _ => None,
     });
@@ -130,4 +133,36 @@ fn a_contact_request_notifies_unless_it_is_old_or_repeated() {
     }
     let effects = state.handle_event(answer(Response::Requests { requests: Vec::new() }));
     assert_eq!(effects, [Effect::WithdrawNotification(PersonId::new(who))]);
+}
+
+#[test]
+fn an_acceptance_notifies_once_and_a_lock_withdraws_it() {
+    let mut state = open();
+    let mut list = |standing| {
+        let mut chat = summary(contact(BOB, "Bob", 0), None);
+        chat.standing = standing;
+        shown(
+            state.handle_event(BackendEvent::Response(RequestTag::ChatList, Ok(chat_list([chat])))),
+        )
+    };
+    assert_eq!(list(ChatStanding::Pending), [""; 0]);
+    assert_eq!(list(ChatStanding::Accepted), ["Bob: Accepted"]);
+    assert_eq!(list(ChatStanding::Accepted), [""; 0]);
+    assert!(state.handle_action(Action::Lock).contains(&Effect::WithdrawNotification(bob())));
+}
+
+#[test]
+fn a_request_to_join_and_its_acceptance_are_not_called_messages() {
+    for (line, news) in [
+        ("view-group-requested", "g: JoinRequest"),
+        ("view-group-joined-by-link-you", "g: Accepted"),
+    ] {
+        let (mut state, mut chat) = (open(), notifying("g", 5, None));
+        let item = &mut chat.notification.as_mut().expect("it notifies").item;
+        let mut view = item.view().into_owned();
+        view.placeholder = Some(Text::new(line));
+        item.view = Some(Box::new(view));
+        let list = BackendEvent::Response(RequestTag::ChatList, Ok(chat_list([chat])));
+        assert_eq!(shown(state.handle_event(list)), [news]);
+    }
 }

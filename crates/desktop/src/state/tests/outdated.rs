@@ -25,37 +25,6 @@ fn only_a_stricter_notification_setting_withdraws_what_is_shown() {
 }
 
 #[test]
-fn the_invite_on_screen_is_polled() {
-    let mut state = open();
-    let request = Effect::Request(Request::Address, RequestTag::Address);
-    assert!(!state.status_poll().contains(&request));
-    state.handle_action(Action::OpenDialog(Dialog::Add));
-    assert!(state.status_poll().contains(&request));
-}
-
-#[test]
-fn a_replaced_invite_waits_for_its_relay_but_not_for_long() {
-    let answer = |state: &mut State, tag, relays: &[&str]| {
-        let line = serde_json::json!({
-            "address": format!("mesh:{}", relays.len()), "identity": BOB, "bare": "",
-            "relays": relays,
-        });
-        let line = serde_json::from_value(line).expect("an address");
-        state.handle_event(BackendEvent::Response(tag, Ok(Response::Address(line))));
-        state.me.invite.clone()
-    };
-    let (state, relay) = (&mut open(), ["https://relay.example"]);
-    answer(state, RequestTag::Address, &relay);
-    assert_eq!(answer(state, RequestTag::InviteRenewed, &[]), "");
-    assert_eq!(answer(state, RequestTag::Address, &relay), "mesh:1");
-
-    answer(state, RequestTag::InviteRenewed, &[]);
-    let polls: Vec<_> = (0..5).map(|_| answer(state, RequestTag::Address, &[])).collect();
-    assert_eq!(polls, ["", "", "", "", "mesh:0"]);
-    assert_eq!(answer(state, RequestTag::InviteRenewed, &[]), "mesh:0");
-}
-
-#[test]
 fn playing_again_drops_the_earlier_error() {
     use crate::state::files::{FileAction, VoiceAction};
     let mut state = open();

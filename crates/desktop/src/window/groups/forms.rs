@@ -142,13 +142,15 @@ pub(super) fn edit(
         }
     });
     let requests = form.changes(group);
-    let picture =
-        chosen.map(|one| Some(one.path.clone())).or_else(|| form.removes_picture.then_some(None));
+    let picture = match chosen {
+        Some(chosen) => Some(Action::SetAvatar(id, chosen.frames.clone())),
+        None => form.removes_picture.then_some(Action::File(id, FileAction::SetAvatar(None))),
+    };
     if pressed == Some(0) || close && !is_stray_click(ui, !requests.is_empty() || picture.is_some())
     {
         out.push(Action::CloseDialog);
     } else if pressed.is_some() && !form.name.trim().is_empty() && !state.is_group_dialog_busy() {
-        out.extend(picture.map(|path| Action::File(id, FileAction::SetAvatar(path))));
+        out.extend(picture);
         out.extend(requests.is_empty().then_some(Action::CloseDialog));
         out.extend(requests.into_iter().map(Action::Group));
     }

@@ -9,7 +9,7 @@ use crate::tr;
 use crate::window::ViewContext;
 
 /// Lists the content of each dropped image. Returns the invite of a non-contact if one was clicked.
-/// `taken` is the invite already in the field.
+/// `taken` is the invite that the dialog asks about.
 pub(super) fn show(ui: &mut Ui, scene: ViewContext<'_>, taken: &str) -> Option<String> {
     let all = &scene.state.scan.dropped;
     if all.is_empty() {

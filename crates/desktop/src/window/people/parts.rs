@@ -1,8 +1,8 @@
 //! Widgets shared by these views.
 
 use eframe::egui::{
-    Align, Layout, Rect, Response, Role, ScrollArea, Sense, Stroke, Ui, UiBuilder, WidgetInfo,
-    pos2, vec2,
+    Align, CursorIcon, Layout, Rect, Response, Role, ScrollArea, Sense, Stroke, Ui, UiBuilder,
+    WidgetInfo, pos2, vec2,
 };
 
 use crate::design::{
@@ -10,7 +10,8 @@ use crate::design::{
     icons::{Icon, icon},
     theme::{self, Typography},
     widgets::{
-        Anchor, ButtonKind, button, galley, icon_button, label, line_label, mix, paint, reveal,
+        Anchor, ButtonKind, button, click_area, focus_ring, galley, icon_button, is_first_click,
+        label, line_label, mix, paint, reveal,
     },
 };
 use crate::state::{Action, NoticeKind, Page, PersonId};
@@ -111,6 +112,33 @@ pub(in crate::window) fn button_responses(
         }
     }
     responses
+}
+
+/// Renders links side by side, on as many rows as they need. Returns the index of the clicked one.
+pub(super) fn links(ui: &mut Ui, style: Typography, all: &[&str]) -> Option<usize> {
+    let (side, width) = (LayoutDirection::of(ui), ui.available_width());
+    let (mut row, mut x, mut clicked) = (Rect::NOTHING, f32::INFINITY, None);
+    for (index, text) in all.iter().enumerate() {
+        let needed = galley(ui, style, theme::of(ui).accent, text, width, 1).size().x;
+        if x + needed > width {
+            let size = vec2(width, style.line_height() + 12.0);
+            (row, x) = (ui.allocate_exact_size(size, Sense::hover()).0, 0.0);
+        }
+        if link(ui, side.between(row, x, x + needed), style, text) {
+            clicked = Some(index);
+        }
+        x += needed + 20.0;
+    }
+    clicked
+}
+
+/// Renders a button that looks like a link in the middle of `rect`. Returns true if it was clicked.
+pub(super) fn link(ui: &Ui, rect: Rect, style: Typography, text: &str) -> bool {
+    let words = galley(ui, style, theme::of(ui).accent, text, rect.width() + 1.0, 1);
+    paint(ui, rect.center() - words.size() / 2.0, words);
+    let response = click_area(ui, rect, text, text);
+    focus_ring(ui, &response, rect.expand2(vec2(4.0, 0.0)), theme::R_CONTROL);
+    is_first_click(&response.on_hover_cursor(CursorIcon::PointingHand))
 }
 
 /// Renders a list of statements, each with an icon.

@@ -110,13 +110,15 @@ fn welcome(
     out: &mut Vec<Action>,
 ) {
     let tr = |id| scene.words.tr(id);
-    paragraph(ui, Typography::Title, false, &tr("people-start-title"), 8.0);
+    paragraph(ui, Typography::Title, false, &tr("people-start-welcome"), 8.0);
+    paragraph(ui, Typography::Body, false, &tr("people-start-what"), 4.0);
     paragraph(ui, Typography::Body, true, &tr("people-start-text"), 28.0);
     if let Some(notice) = scene.state.notice.as_ref().filter(|one| one.scope == NoticeScope::Start)
     {
         inline_notice(ui, notice.tone, &notice.line.localize(scene.words));
         ui.add_space(16.0);
     }
+    paragraph(ui, Typography::Heading, false, &tr("people-start-title"), 8.0);
     let fault = name_error_id(&memory.name);
     let empty = memory.name.trim().is_empty();
     let fault = fault.or_else(|| (memory.tried && empty).then_some("people-start-empty"));

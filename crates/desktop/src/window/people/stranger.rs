@@ -1,5 +1,5 @@
 //! Pages for non-contacts: contact requests and nearby users. Their names are self-chosen, so each
-//! is shown in quotes, next to the first digits of the identity.
+//! is shown in quotes.
 
 use eframe::egui::{Rect, Role, Sense, Ui, WidgetInfo, vec2};
 use tortalk_node::control::protocol::RequestedLine;
@@ -272,15 +272,13 @@ fn stranger_avatar(ui: &mut Ui, who: &PersonId, name: &str, here: bool) {
     ui.add_space(if low { 8.0 } else { 16.0 });
 }
 
+/// Renders the first digits of the identity, if the name does not tell the person from others.
 fn number(ui: &mut Ui, who: &PersonId, scene: ViewContext<'_>) {
-    let digits = digits(who);
-    paragraph(
-        ui,
-        Typography::Small,
-        true,
-        &tr!(scene.words, "people-digits", digits = &digits),
-        20.0,
-    );
+    if scene.could_be_confused(who) {
+        let line = tr!(scene.words, "people-digits", digits = &digits(who));
+        paragraph(ui, Typography::Small, true, &line, 4.0);
+    }
+    ui.add_space(16.0);
 }
 
 fn bubble(ui: &mut Ui, text: &str) {

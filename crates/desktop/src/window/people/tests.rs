@@ -8,7 +8,7 @@ use egui_kittest::Harness;
 use egui_kittest::kittest::{NodeT as _, Queryable as _};
 
 use tortalk_node::control::event::{EventLine, NodeEvent};
-use tortalk_node::control::protocol::{ChatStanding, Response};
+use tortalk_node::control::protocol::{ChatStanding, InviteReach, Response};
 use tortalk_node::profile::{Count, Salvaged};
 
 use crate::state::{
@@ -17,6 +17,7 @@ use crate::state::{
 };
 use crate::window::accessibility::*;
 
+mod invites;
 mod reconnect;
 
 const USUAL: [f32; 2] = [1280.0, 860.0];
@@ -50,6 +51,7 @@ fn at(stage: ProfileStage) -> State {
 fn with(dialog: Dialog) -> State {
     let mut state = populated_state();
     state.handle_action(Action::OpenDialog(dialog));
+    put_invite(&mut state, INVITE, InviteReach::Nearby, "view-invite-near");
     state
 }
 
@@ -120,13 +122,10 @@ fn a_success_is_not_presented_as_a_warning() {
 
 #[test]
 fn a_click_beside_the_add_dialog_closes_it_only_while_it_is_empty() {
-    for (invite, closes) in [(None, true), (Some(INVITE), false)] {
-        let mut state = with(Dialog::Add);
-        if let Some(invite) = invite {
-            state.handle_event(BackendEvent::Invite(invite.into()));
-        }
-        let mut window = window(state, "en", USUAL);
+    for (text, closes) in [("", true), ("mesh:ag", false)] {
+        let mut window = window(with(Dialog::Add), "en", USUAL);
         window.run();
+        write(&mut window, text);
         for pressed in [true, false] {
             let (pos, button) = ([4.0, 4.0].into(), PointerButton::Primary);
             window.event(Event::PointerButton { pos, button, pressed, modifiers: Modifiers::NONE });
@@ -290,7 +289,8 @@ fn somebody_is_added_by_the_keyboard_alone() {
     window.event(Event::Paste(format!("Here is mine:\n<{INVITE}>\nSee you")));
     window.run();
     assert_eq!(window.state().state.dialog, Some(Dialog::Add));
-    tab_to(&mut window, "Nickname");
+    tab_to(&mut window, "Give them a nickname");
+    press(&mut window, Key::Enter);
     write(&mut window, "Eve");
     tab_to(&mut window, "Message");
     write(&mut window, "Hi");
@@ -369,17 +369,14 @@ fn a_link_does_not_discard_what_was_typed_for_another_invite() {
     state.handle_event(BackendEvent::Invite(INVITE.into()));
     let mut window = window(state, "en", USUAL);
     window.run();
-    tab_to(&mut window, "Nickname");
     write(&mut window, "Ferry Ben");
     window.state_mut().state.handle_event(BackendEvent::Invite(OTHER_INVITE.into()));
     window.run();
-    let typed = |window: &Harness<'_, TestWindow>| {
-        ["Their invite", "Nickname"]
-            .map(|name| window.get_by_label(name).value().unwrap_or_default())
-    };
-    assert_eq!(typed(&window), [INVITE, "Ferry Ben"]);
+    assert_eq!(window.get_by_label("Message").value().as_deref(), Some("Ferry Ben"));
     click(&mut window, "Use the invite you just opened");
-    assert_eq!(typed(&window), [OTHER_INVITE, ""]);
+    press(&mut window, Key::Enter);
+    let add = Action::Add { invite: OTHER_INVITE.into(), name: String::new(), text: String::new() };
+    assert_eq!(window.state().actions, [add]);
 }
 
 #[test]
@@ -412,7 +409,7 @@ fn no_relay_is_promised_from_the_invite_of_somebody_who_has_added_us() {
     state.handle_event(BackendEvent::Invite(INVITE_WITH_RELAY.into()));
     let mut window = window(state, "en", USUAL);
     window.run();
-    assert!(shows_text(&window, "This is a torTalk invite"));
+    assert!(shows_text(&window, "~Bob"));
     assert!(!shows_text(&window, "so torTalk will try to receive"));
 }
 
@@ -474,12 +471,10 @@ fn removing_a_contact_does_not_promise_that_they_will_not_know() {
 
 #[test]
 fn the_add_dialog_fits_a_short_window() {
-    let mut state = with(Dialog::Add);
-    state.me.invite_is_lan_only = true;
-    let mut window = window(state, "en", [920.0, 612.0]);
+    let mut window = window(with(Dialog::Add), "en", [920.0, 612.0]);
     window.run();
     // The window's and the dialog's margins.
-    assert!(window.get_by_label("Print").rect().bottom() <= 612.0 - 16.0 - 24.0);
+    assert!(window.get_by_label("Copy invite").rect().bottom() <= 612.0 - 16.0 - 24.0);
 }
 
 #[test]
@@ -512,7 +507,7 @@ fn a_dropped_picture_is_read_wherever_it_falls() {
     assert!(shows_text(&window, "No invite found in this image"));
     window.state_mut().state.handle_event(BackendEvent::Scanned(vec![INVITE.to_uppercase()]));
     window.run();
-    assert!(shows_text(&window, "This is a torTalk invite"));
+    assert!(shows_text(&window, "Add this person?"));
 }
 
 #[test]
@@ -576,7 +571,9 @@ fn the_camera_is_offered_where_there_is_one() {
 
 #[test]
 fn a_result_is_shown_where_the_action_was_taken() {
-    for (label, half) in [("Save image", "Your invite"), ("Open image", "Enter an invite")] {
+    for (label, half) in
+        [("Copy invite", "Share your invite"), ("Open image", "Enter their invite")]
+    {
         let mut window = window(with(Dialog::Add), "en", USUAL);
         window.run();
         click(&mut window, label);

@@ -165,10 +165,7 @@ fn actions(scene: ViewContext<'_>) -> Vec<PaletteItem> {
             Action::Navigate(Page::Chat(PersonId::note_to_self())),
         ),
     ];
-    if !state.me.invite.is_empty() {
-        let copy = Action::Platform(PlatformCommand::Copy(state.me.invite.clone()));
-        all.push(thing(Icon::Copy, "side-palette-copy-invite", None, copy));
-    }
+    all.push(thing(Icon::Copy, "side-palette-copy-invite", None, Action::CopyInvite));
     all.push(thing(
         Icon::Users,
         "view-group-new",

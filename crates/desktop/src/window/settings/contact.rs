@@ -77,7 +77,8 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, person: &Per
         group(ui, "", |ui| {
             let digits = tr!(scene.words, "people-digits", digits = &people::digits(&person.id));
             let date = time_format::day(scene.words, person.added_at, scene.now);
-            row(ui, &digits, &tr!(scene.words, "contact-added", date = &date), 0.0);
+            let digits = if scene.could_be_confused(&person.id) { &digits } else { "" };
+            row(ui, &tr!(scene.words, "contact-added", date = &date), digits, 0.0);
             if scene.state.is_blocked_by_user(person) {
                 button(ui, &tr("talk-unblock"), "", Action::Unblock(who()));
             } else if !person.is_blocked() {

@@ -7,7 +7,7 @@ use super::SettingsContext;
 use crate::design::LayoutDirection;
 use crate::design::icons::Icon;
 use crate::design::widgets::{icon_button, row, switch_row};
-use crate::state::{Action, PlatformCommand, RoutesAction};
+use crate::state::{Action, RoutesAction};
 use crate::window::route_text;
 
 pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
@@ -27,13 +27,9 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     }
     for invite in &routes.line.invites {
         ui.push_id(&invite.id, |ui| {
-            let title = format!("{} {}", tr("routes-open-invite"), invite.id);
-            let place = row(ui, &title, &route_text::invite_state(scene, invite), 88.0);
+            let state = route_text::invite_state(scene, invite);
+            let place = row(ui, &tr("routes-open-invite"), &state, 48.0);
             let side = LayoutDirection::of(ui);
-            if icon_button(ui, side.end(place, 64.0), Icon::Copy, &tr("people-code-copy")).clicked()
-            {
-                desk.act(Action::Platform(PlatformCommand::Copy(invite.address.clone())));
-            }
             if icon_button(ui, side.end(place, 28.0), Icon::Trash, &tr("routes-close-invite"))
                 .clicked()
             {

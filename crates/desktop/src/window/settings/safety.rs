@@ -177,9 +177,9 @@ fn bridges(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
             }
         }
         let means = tr!(words, "settings-bridges-means", page = doctor::BRIDGES);
-        let (hint, does) = ("obfs4 192.0.2.7:443 …", words.tr("settings-relay-add"));
+        let does = words.tr("settings-relay-add");
         let wrong = desk.error_for(SettingId::Bridges);
-        let says = FieldLabels { name: &title, hint, button: &does, fresh: false };
+        let says = FieldLabels { name: &title, hint: &title, button: &does, fresh: false };
         let (before, mut done) = (typed.clone(), false);
         group_content(ui, |ui| {
             ui.add_space(12.0);

@@ -22,8 +22,8 @@ use crate::window::conversation::timer_change;
 use crate::window::file_text;
 use crate::window::groups::portrait::Portrait;
 use crate::window::matching::excerpt;
-use crate::window::settings;
 use crate::window::thumbnail::Thumbnail;
+use crate::window::{preview, settings};
 
 /// Offset of the text, next to the avatars.
 const TEXT_OFFSET: f32 = 64.0;
@@ -328,6 +328,7 @@ impl ChatPreview {
                 tr(if is_accepted { "side-request-accepted" } else { "side-says-hello" })
             }
             _ if let Some(text) = &last.view().placeholder => scene.words.text(text),
+            _ if let Some(text) = preview::with_cards(scene.words, last) => one_line(&text),
             _ => one_line(&file_text::plain(last.message.text.as_deref().unwrap_or_default())),
         };
         let is_line = matches!(last.kind, ContentKind::Timer | ContentKind::Notice);
@@ -453,7 +454,8 @@ fn search_result_row(
     let t = theme::of(ui);
     let side = LayoutDirection::of(ui);
     let (line, file) = (&item.message, file_text::summary(scene.words, item));
-    let text = file.unwrap_or_else(|| file_text::plain(line.text.as_deref().unwrap_or_default()));
+    let text = file.or_else(|| preview::with_cards(scene.words, item));
+    let text = text.unwrap_or_else(|| file_text::plain(line.text.as_deref().unwrap_or_default()));
     let found = excerpt(&text, searched);
     let mine = item.is_mine();
     let id = PersonId::new(&line.identity);

@@ -60,7 +60,7 @@ fn opening_the_chat_keeps_the_greeting_as_its_draft() {
 }
 
 #[test]
-fn enter_in_the_invite_uses_it_while_the_request_is_pending() {
+fn enter_uses_the_invite_while_the_request_is_pending() {
     let mut window = with_pending_request();
     press(&mut window, Key::Enter);
     let reconnect = Action::Reconnect { invite: INVITE.into(), text: String::new() };
