@@ -177,10 +177,10 @@ async fn no_fellow(ctx: &mut Ctx, standing: Standing) -> CaseResult {
 
 #[rustfmt::skip]
 pub(crate) const SCRIPTS: &[Script] = &[
-    script!("ask.through-group", "REQ-60",
+    script!("relays.ask-member", "REQ-60",
         "The user adds a fellow member. The request reaches the relay of her member card, for its \
          key and mailbox and with its stamp.",
-        deposited).shim().needs(&["relays"]),
+        deposited).shim(),
     script!("ask.member-takes-none", "REQ-61",
         "The user adds a linked fellow member who takes no requests. She gets one only once her \
          card allows it.",
@@ -188,15 +188,15 @@ pub(crate) const SCRIPTS: &[Script] = &[
     script!("ask.member-takes-other", "REQ-61",
         "The same with the value 2 in her card, which also means no.",
         takes_none, 2).shim(),
-    script!("ask.stuck-refused", "REQ-63",
+    script!("relays.stuck-refused", "REQ-63",
         "A fellow member stops taking requests before she has the user's. The user is told.",
-        stuck, Obstacle::Card(Some(0))).shim().needs(&["relays"]),
-    script!("ask.stuck-older", "REQ-63",
+        stuck, Obstacle::Card(Some(0))).shim(),
+    script!("relays.stuck-older", "REQ-63",
         "Her new card is that of an older program, and she is not linked. The user is told.",
-        stuck, Obstacle::Card(None)).shim().needs(&["relays"]),
-    script!("ask.stuck-removed", "REQ-63",
+        stuck, Obstacle::Card(None)).shim(),
+    script!("relays.stuck-removed", "REQ-63",
         "She is removed from the group before she has the user's request. The user is told.",
-        stuck, Obstacle::Removal).shim().needs(&["relays"]),
+        stuck, Obstacle::Removal).shim(),
     script!("request.through-group-off", "REQ-64",
         "A fellow member's request for the member mailbox. NOT_FOR_ME if the user takes none.",
         turned_off).shim(),
@@ -204,7 +204,7 @@ pub(crate) const SCRIPTS: &[Script] = &[
         "Requests of a stranger and a fellow member for the member mailbox. NOT_FOR_ME, STORED.",
         no_fellow, Standing::Outsider).shim(),
     script!("request.of-invitee", "REQ-65",
-        "The same with a person who is invited and has not joined.",
+        "A request for the member mailbox from an invitee who has not joined. NOT_FOR_ME.",
         no_fellow, Standing::Invited).shim(),
     script!("request.of-removed", "REQ-65",
         "The same with a removed member.",
