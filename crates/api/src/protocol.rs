@@ -149,6 +149,8 @@ pub enum Request {
     } -> Delays,
     /// List the currently linked peers.
     Nearby -> Nearby,
+    /// Get the names to show for the people who ask to be a contact, and for linked strangers.
+    Strangers -> Strangers,
     /// List the newest message of each conversation.
     Chats -> Chats,
     /// List messages, newest first. A conversation is returned in conversation order. Without
@@ -590,8 +592,6 @@ pub enum Request {
         #[serde(default, skip_serializing_if = "core::ops::Not::not")]
         tor: bool,
     } -> Invite,
-    /// Connects to the relays that are down, without waiting for the backoff.
-    TryAgain -> Done,
     /// Close a Tor invite.
     CloseInvite {
         /// The invite's id.
@@ -762,6 +762,8 @@ pub enum Request {
     } -> Bundle,
 
     [Host]
+    /// Connect to the relays that are down, without waiting for the backoff.
+    TryAgain -> Done,
     /// Connect to an address now.
     Dial {
         /// An IP address and a port, `192.0.2.7:45454` or `[2001:db8::7]:45454`.

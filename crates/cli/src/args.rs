@@ -544,6 +544,10 @@ pub(crate) enum Relays {
         insecure: bool,
     },
 
+    /// Connect now to the relays that are down, including those of contacts
+    #[command(after_help = examples!("tortalk relays retry"))]
+    Retry,
+
     /// Remove a relay
     #[command(after_help = examples!("tortalk relays remove https://relay.example:8443"))]
     Remove {

@@ -137,6 +137,7 @@ const fn command(action: ChatAction) -> Option<&'static str> {
         ChatAction::CarryForEveryone => "`tortalk carry on`",
         ChatAction::UseDrive => "`tortalk bundle FOLDER`",
         ChatAction::TrustNetwork => "`tortalk safety trust INTERFACE`",
+        ChatAction::TryAgain => "`tortalk relays retry`",
         ChatAction::AddRelay => "`tortalk relays add`",
         ChatAction::ChangeVisibility => "`network.visibility` in settings.toml",
         ChatAction::OpenSuccessor => "`tortalk groups` lists it",

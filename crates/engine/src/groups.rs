@@ -32,6 +32,7 @@ use crate::{Batch, Driver, Engine};
 
 pub(crate) use appearances::{Appearances, Look};
 pub(crate) use catching_up::CatchingUp;
+pub(crate) use faces::digits_among;
 pub(crate) use joining::{describe_link, link_title};
 pub(crate) use mentions::replace;
 pub(crate) use requests::answer;

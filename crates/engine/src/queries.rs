@@ -149,6 +149,7 @@ impl<D: Driver> Engine<D> {
                 let id = self.resolve_group(group)?;
                 Ok(self.group_line(&id)?.map_or(Response::Done {}, Response::Group))
             }
+            Query::Strangers => self.strangers(),
             Query::Nearby => Ok(self.people()),
             Query::Chats => self.chats(),
             Query::History { with, before, below, after, limit, search }

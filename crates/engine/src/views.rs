@@ -3,12 +3,14 @@
 
 mod albums;
 mod cards;
+mod causes;
 mod changes;
 mod chats;
 mod delays;
 mod drafts;
 mod facts;
 mod gaps;
+mod marks;
 mod messages;
 mod namesakes;
 mod notices;
@@ -17,12 +19,14 @@ mod places;
 mod protection;
 mod readers;
 mod status;
+mod strangers;
 mod unread_mentions;
+mod waits;
 
 #[cfg(test)]
 mod tests;
 
-use tortalk_api::protocol::{ChatDelay, ChatId, ChatStatus, ChatView, Severity};
+use tortalk_api::protocol::{ChatDelay, ChatId, ChatStatus, ChatView, Notice, Severity, Text};
 use tortalk_mesh::{Contact, NOTE_TO_SELF};
 use tortalk_model::IdentityKey;
 
@@ -53,17 +57,17 @@ impl<D: Driver> Engine<D> {
         match contact {
             Some(contact) => {
                 let facts = self.facts_about(&contact)?;
-                view.status = facts.status();
+                (view.status, view.waiting) = (facts.status(), facts.waiting());
                 view.notices = self.contact_notices(&contact)?;
-                view.notices.extend(facts.delay());
+                view.notices.extend(facts.delay().and_then(|delay| facts.chat_notice(delay)));
                 view.notices.extend(self.transfer_notices(&contact));
                 view.notices.extend(self.protection_notice(&contact));
                 view.valid_until = facts.valid_until.map(|at| at.0);
             }
             None if let Some(group) = self.core.groups.get(&party) => {
                 self.describe_group(group, &mut view)?;
-                let (delays, valid_until) = self.group_delays(group)?;
-                view.notices.extend(delays.into_iter().map(|delay| delay.notice));
+                let (notices, valid_until) = self.group_notices(group)?;
+                view.notices.extend(notices);
                 view.valid_until = valid_until.map(|at| at.0);
                 view.pins = self.pin_lines(&party)?;
             }
@@ -72,9 +76,16 @@ impl<D: Driver> Engine<D> {
             }
             None => {
                 view.status = ChatStatus::new(Severity::Neutral, "view-stranger");
+                view.face = self.stranger_faces(Some(party))?.remove(&party);
                 view.notices = self.namesake_notices(&party)?;
                 view.notices.extend(self.shared_group_notice(&party));
             }
+        }
+        if self.driver.is_web_page() {
+            if self.is_uploading(&party)? {
+                view.notices.push(Notice::new(Severity::Neutral, Text::new("view-file-keep-open")));
+            }
+            view.notices.iter_mut().for_each(causes::word_for_page);
         }
         view.notices.sort_by_key(|notice| match notice.severity {
             Severity::Danger => 0,
@@ -84,8 +95,8 @@ impl<D: Driver> Engine<D> {
         Ok(view)
     }
 
-    /// Answers the request `delays` with the notices that [`Self::chat_view`] has too. Call it
-    /// between batches.
+    /// Answers the request `delays` at once and in full, while [`Self::chat_view`] waits and puts a
+    /// short sentence first. Call it between batches.
     ///
     /// # Errors
     /// If `who` selects no one, or the store cannot be read.
@@ -112,7 +123,7 @@ impl<D: Driver> Engine<D> {
             }));
         }
         for group in self.core.groups.iter().filter(|group| is_meant(group.id())) {
-            delays.extend(self.group_delays(group)?.0);
+            delays.extend(self.group_delays(group)?);
         }
         for one in self.core.groups.applications().filter(|one| is_meant(one.link.group)) {
             delays.extend(self.join_delay(one)?);

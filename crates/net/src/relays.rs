@@ -44,7 +44,7 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use tokio::sync::{Notify, OwnedSemaphorePermit, Semaphore, mpsc};
 use tortalk_api::protocol::{RelayOperator, Unreached};
@@ -75,6 +75,9 @@ pub(crate) use tls_policy::{RelayTlsPolicy, TlsPolicies};
 
 /// Capacity of one relay's command queue. A deposit window is 256.
 const COMMANDS_WAITING_MAX: usize = 2_048;
+
+/// The user's requests to try again are ignored for this long after one, to spare the relays.
+const TRY_AGAIN_INTERVAL: Duration = Timing::DEFAULT.backoff_min;
 
 /// Timeouts and intervals. Tests use shorter ones.
 #[derive(Debug, Clone, Copy)]
@@ -221,6 +224,7 @@ pub struct Relays {
     last_task_id: u64,
     wanted: BTreeMap<RelayKey, RelayEntry>,
     pinning: Vec<Pinning>,
+    tried_again_at: Option<Instant>,
 }
 
 struct RelayEntry {
@@ -279,7 +283,21 @@ impl Relays {
         let (alive, gone) = mpsc::channel(1);
         let room = Arc::new(Semaphore::new(WAITING_BYTES_MAX));
         let (wanted, pinning) = (BTreeMap::new(), Vec::new());
-        (Self { common, to_engine, runtime, room, alive, last_task_id: 0, wanted, pinning }, gone)
+        let (last_task_id, tried_again_at) = (0, None);
+        (
+            Self {
+                common,
+                to_engine,
+                runtime,
+                room,
+                alive,
+                last_task_id,
+                wanted,
+                pinning,
+                tried_again_at,
+            },
+            gone,
+        )
     }
 
     /// Returns a client for the blob service of any relay, under the same routing and TLS policies.
@@ -290,6 +308,23 @@ impl Relays {
     /// Skips long backoffs, because the host has regained a network.
     pub fn try_now(&self) {
         self.common.network_recovered.notify_waiters();
+    }
+
+    /// Skips the backoff of every relay that is down, because the user has asked for it.
+    pub fn try_again(&mut self) {
+        if self.tried_again_at.is_some_and(|at| at.elapsed() < TRY_AGAIN_INTERVAL) {
+            return;
+        }
+        self.tried_again_at = Some(Instant::now());
+        self.try_now();
+        // A new task would discard an attempt through Tor, which can take minutes.
+        let is_due = |_: &RelayKey, wanted: &mut RelayEntry| {
+            matches!(wanted.condition, RelayConnState::Down(_))
+                && !self.common.dialler.is_through_tor(&wanted.address.authority())
+        };
+        for (_, down) in Vec::from_iter(self.wanted.extract_if(.., is_due)) {
+            self.connect(down.address, down.is_own);
+        }
     }
 
     /// Executes an action of the state machine. Never blocks.

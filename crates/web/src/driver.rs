@@ -22,9 +22,10 @@ use tortalk_mesh::{
 };
 use tortalk_model::entropy::{self, Entropy};
 use tortalk_model::limits::INVITE_RELAYS_MAX;
-use tortalk_model::{InstanceId, Now, RelayKey};
+use tortalk_model::{InstanceId, MonoMillis, Now, RelayKey};
 use tortalk_profile::KeySet;
 use tortalk_profile::entropy::OsEntropy;
+use tortalk_relay_client::Timing;
 use tortalk_settings::{Change, Value};
 use tortalk_sqlite::SqliteError;
 use tortalk_store::{Store, StoreError};
@@ -63,6 +64,8 @@ pub(crate) struct PageDriver {
     pub(crate) push: Option<PushSetting>,
     /// The state at the last check for a change.
     network: NetworkState,
+    /// Earlier requests to try again are ignored, to spare the relays.
+    next_try_again: MonoMillis,
     pub(crate) settings: SettingsFile,
     pub(crate) files: Files,
 }
@@ -89,6 +92,7 @@ impl PageDriver {
             relays: Relays::new(io),
             push: PushSetting::load(records),
             network: NetworkState::default(),
+            next_try_again: MonoMillis(0),
             files: Files::new(io, settings.extra.auto_download),
             settings,
         };
@@ -196,6 +200,15 @@ impl PageDriver {
         Ok(Response::Done {})
     }
 
+    fn try_again(&mut self) -> Response {
+        let now = self.io.now().mono;
+        if now >= self.next_try_again {
+            self.next_try_again = now + Timing::DEFAULT.backoff_min;
+            self.wake();
+        }
+        Response::Done {}
+    }
+
     fn settings_response(&self) -> Response {
         Response::Settings(Box::new(self.settings.line()))
     }
@@ -253,6 +266,7 @@ impl Host for PageDriver {
             Request::Keep { key, text } => self.note(key, Some(text)),
             Request::Kept { key } => self.note(key, None),
             Request::RelayOperators => Ok(self.relay_operators(core)?),
+            Request::TryAgain => Ok(self.try_again()),
             Request::Settings => Ok(self.settings_response()),
             Request::SettingValues => Ok(self.settings.setting_values()),
             Request::Set { .. } | Request::AddRelay { .. } | Request::RemoveRelay { .. } => {

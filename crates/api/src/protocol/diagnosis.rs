@@ -121,6 +121,26 @@ pub struct ClockLine {
     pub offset_ms: i64,
 }
 
+impl ClockLine {
+    /// Smaller differences between clocks are not reported.
+    pub const TOLERANCE_MS: u64 = 5 * 60 * 1000;
+    /// 2026-01-01, before which this program did not exist.
+    pub const EARLIEST_MS: u64 = 1_767_225_600_000;
+
+    /// Returns the median offset and the number of the clocks that show ours to be wrong. One
+    /// differing clock does not, but a majority that differs in the same direction does.
+    pub fn majority(offsets_ms: &[i64]) -> Option<(i64, usize)> {
+        [1, -1].into_iter().find_map(|sign| {
+            let is_off =
+                |one: &i64| one.signum() == sign && one.unsigned_abs() > Self::TOLERANCE_MS;
+            let mut off = Vec::from_iter(offsets_ms.iter().copied().filter(is_off));
+            off.sort_unstable_by_key(|one| one.unsigned_abs());
+            let count = off.len();
+            (count > 1 && count * 2 > offsets_ms.len()).then(|| (off[count / 2], count))
+        })
+    }
+}
+
 /// The reason a relay is unreachable or, in state `not_private` or `safety`, unused.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]

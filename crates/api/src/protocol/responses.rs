@@ -62,6 +62,11 @@ responses! {
             /// All linked peers.
             people: Vec<NearbyLine>,
         },
+        /// Response to `strangers`.
+        Strangers {
+            /// The `Face` of each, by identity.
+            faces: BTreeMap<String, super::Face>,
+        },
         /// Response to `send`, `reply` and `forward`.
         Queued(Queued),
         /// Response to `chats`.

@@ -59,6 +59,9 @@ pub struct ChatView {
     /// The panel below the messages, while the other party has not accepted the user's request.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub waiting: Option<Waiting>,
+    /// A stranger's name, with the marks that tell look-alikes apart.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub face: Option<super::Face>,
 }
 
 /// The progress of the user's contact request.

@@ -79,7 +79,7 @@ impl Page {
         match self.parse(cell) {
             Kind::Scalar("integer") => json!(1),
             Kind::Scalar("boolean") => json!(true),
-            Kind::Scalar("object") => json!({ "key": "text" }),
+            Kind::Scalar("object") => json!({}),
             Kind::Scalar(_) => json!("text"),
             Kind::Array(element) => json!([self.sample(element)]),
             Kind::Object(fields) => self.sample_object(&fields),

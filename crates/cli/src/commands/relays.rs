@@ -28,6 +28,17 @@ pub(crate) async fn relays(context: &Context, command: Option<Relays>) -> Result
         Relays::Add { url, insecure } => {
             add(context, RelayUrl::with_default_scheme(&url), insecure).await
         }
+        Relays::Retry => {
+            let retry = async |session: &Session| {
+                session.request(Request::TryAgain).await?;
+                Ok(session.is_running())
+            };
+            match (context.with_node(Reach::Profile, retry).await?, context.out) {
+                (_, out) if out.is_json() => out.object(&json!({})),
+                (true, out) => out.line("Trying again. `tortalk status` shows the result."),
+                (false, out) => out.line("Nothing is being retried: start `tortalk run`."),
+            }
+        }
         Relays::Remove { url } => {
             let remove = async |session: &Session| {
                 session.request(Request::RemoveRelay { url }).await?;

@@ -2,7 +2,7 @@
 
 use serde_json::json;
 use tortalk_client::views::notice_line;
-use tortalk_node::control::protocol::Notice;
+use tortalk_node::control::protocol::ChatDelay;
 
 use crate::common::{Home, Outcome, Profile, RunningNode, linked, wait_until};
 use crate::doctor::lan::Lan;
@@ -12,14 +12,14 @@ use crate::groups::{GROUP, join, wait_for_text};
 use crate::relays::TestRelay;
 use crate::released_build::import_cards;
 
-/// Returns the chat's notice with this text, as a terminal shows it.
+/// Returns the chat's delay with this text, as a terminal shows it.
 fn notice(node: &mut RunningNode, chat: &str, id: &str) -> Option<String> {
-    let view = node.request(json!({"do": "chat_view", "who": chat}))["ok"]["notices"].take();
-    let notices: Vec<Notice> = serde_json::from_value(view).unwrap();
-    notices.iter().find(|notice| notice.text.id == id).map(notice_line)
+    let delays = node.request(json!({"do": "delays", "who": chat}))["ok"]["delays"].take();
+    let delays: Vec<ChatDelay> = serde_json::from_value(delays).unwrap();
+    delays.iter().map(|delay| &delay.notice).find(|notice| notice.text.id == id).map(notice_line)
 }
 
-/// Asserts that `send`, `status` and `doctor` print the chat's notice, and returns it.
+/// Asserts that `send`, `status` and `doctor` print the chat's delay, and returns it.
 #[track_caller]
 fn advice(
     run: impl Fn(&[&str]) -> Outcome,
@@ -80,6 +80,13 @@ fn a_relay_without_room_for_anybody_is_named() {
         assert!(line.contains("disk may be full"), "{line}");
     }
     assert_eq!(alice.run(&["doctor"]).code, Some(1));
+    for chat in ["Bob", GROUP] {
+        wait_until("the chat's notice", || {
+            let view = of_alice.request(json!({"do": "chat_view", "who": chat}));
+            view["ok"]["notices"][0]["text"]["id"] == "view-route-relay-busy"
+        });
+    }
+    assert!(alice.run(&["relays", "retry"]).ok().stdout.starts_with("Trying again"));
 }
 
 // req: INV-12
@@ -200,8 +207,8 @@ fn with_safety_and_no_tor_trusting_the_network_delivers() {
     let (mut node, run) = (alice.start(), |words: &[&str]| alice.host.run(&alice.profile, words));
     queue(&alice.profile, "Bob", "hello");
     wait_until("the advice", || run(&["status"]).stdout.contains("`tortalk safety trust INT"));
-    let notices = node.request(json!({"do": "chat_view", "who": "Bob"}))["ok"]["notices"].take();
-    advice(run, &mut node, "Bob", notices[0]["text"]["id"].as_str().unwrap());
+    let delays = node.request(json!({"do": "delays", "who": "Bob"}))["ok"]["delays"].take();
+    advice(run, &mut node, "Bob", delays[0]["notice"]["text"]["id"].as_str().unwrap());
     run(&["safety", "trust", "lan0"]).ok();
     wait_until("the text", || bob.profile.texts().contains(&"hello".to_owned()));
 }

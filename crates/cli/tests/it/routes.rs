@@ -55,7 +55,7 @@ fn each_missing_route_names_its_remedy() {
     alice.run(&["tor", "on"]).ok();
     assert_eq!((alice.address(), alice.json(&["invites"]).len()), (plain, 0));
     let invite = alice.run(&["address", "--tor"]).stdout;
-    says(&bob, &["add", &invite], "needs Tor. Use Tor: `tortalk tor on`");
+    says(&bob, &["add", &invite], "needs Tor. Connect through Tor: `tortalk tor on`");
     assert_eq!(bob.json(&["tor"])[0]["consent"], "unasked");
     let later = Home::new().at_time(SystemTime::now() + Duration::from_secs(8 * 24 * 3600));
     says(&Profile::of(&later, bob.dir.clone()), &["doctor"], "The invite of Alice has expired");

@@ -301,8 +301,9 @@ fn a_carried_message_names_its_carrier() {
     // Long enough for Carol to take it, even on a busy host.
     let line = "not delivered within 6 s (With Carol): torTalk will keep trying. Bob is not nearby \
                 and has no relay, so messages wait for them or a mutual contact. Without a relay, \
-                both of you must be online at once and use Tor. Use Tor: `tortalk tor on`. Carry \
-                for everyone: `tortalk carry on`. Use a USB stick: `tortalk bundle FOLDER`.";
+                both of you must be online at once and use Tor. Connect through Tor: `tortalk tor \
+                on`. Carry for everyone: `tortalk carry on`. Use a USB stick: `tortalk bundle \
+                FOLDER`.";
     alice.run(&["send", "Bob", "hello", "--wait", "6"]).fails(6, line);
     let shown = alice.run(&["history", "Bob"]).ok().stdout;
     assert!(shown.contains("you → Bob: see you  [With Carol]\n"), "{shown}");

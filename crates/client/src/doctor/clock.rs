@@ -11,10 +11,7 @@ use super::node::NodeSnapshot;
 use super::{Check, FindingText, Findings, Value, says};
 use crate::time_format;
 
-/// Smaller differences are not reported.
-const TOLERANCE_MS: u64 = 5 * 60 * 1000;
-/// 2026-01-01, before which this program did not exist.
-const EARLIEST_MS: u64 = 1_767_225_600_000;
+const TOLERANCE_MS: u64 = ClockLine::TOLERANCE_MS;
 
 pub(super) fn check(
     dir: &Path,
@@ -36,7 +33,7 @@ pub(super) fn check(
         }
         ClockComparison::InSync | ClockComparison::NoPeers => {}
     }
-    if now < EARLIEST_MS {
+    if now < ClockLine::EARLIEST_MS {
         let said = says!("clock-long-ago", time = time_format::day_and_time(now));
         return found.wrong(Check::Clock, said);
     }
@@ -72,30 +69,24 @@ enum ClockComparison {
     LocalOff(FindingText),
 }
 
-/// Compares our clock with others. One differing clock does not show which is right, but a majority
-/// that differs in the same direction does.
 fn compare_clocks(clocks: &[ClockLine]) -> ClockComparison {
     let is_off = |clock: &&ClockLine| clock.offset_ms.unsigned_abs() > TOLERANCE_MS;
     let off: Vec<&ClockLine> = clocks.iter().filter(is_off).collect();
     let Some(first) = off.first() else {
         return if clocks.is_empty() { ClockComparison::NoPeers } else { ClockComparison::InSync };
     };
-    let (behind, ahead): (Vec<&ClockLine>, _) = off.iter().partition(|clock| clock.offset_ms > 0);
-    let is_behind = behind.len() > ahead.len();
-    let most = if is_behind { behind } else { ahead };
-    if most.len() > 1 && most.len() * 2 > clocks.len() {
-        let mut offsets: Vec<u64> = most.iter().map(|c| c.offset_ms.unsigned_abs()).collect();
-        offsets.sort_unstable();
-        let off = Value::Span(offsets[offsets.len() / 2]);
-        return ClockComparison::LocalOff(if is_behind {
-            says!("clock-behind", off_ms = off, count = most.len())
+    let offsets = Vec::from_iter(clocks.iter().map(|clock| clock.offset_ms));
+    if let Some((offset_ms, count)) = ClockLine::majority(&offsets) {
+        let off = Value::Span(offset_ms.unsigned_abs());
+        return ClockComparison::LocalOff(if offset_ms > 0 {
+            says!("clock-behind", off_ms = off, count = count)
         } else {
-            says!("clock-ahead", off_ms = off, count = most.len())
+            says!("clock-ahead", off_ms = off, count = count)
         });
     }
     if clocks.len() == 1 {
         let (off, owner) = (Value::Span(first.offset_ms.unsigned_abs()), named(first));
-        return ClockComparison::LocalOff(if is_behind {
+        return ClockComparison::LocalOff(if first.offset_ms > 0 {
             says!("clock-behind-one", off_ms = off, whose = &*first.whose, owner = owner)
         } else {
             says!("clock-ahead-one", off_ms = off, whose = &*first.whose, owner = owner)

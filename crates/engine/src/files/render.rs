@@ -8,6 +8,7 @@ use tortalk_api::protocol::{
 use tortalk_files::opening::Category;
 use tortalk_files::{FileKind, Manifest, ReportState, Role};
 use tortalk_mesh::DeliveryState;
+use tortalk_model::IdentityKey;
 use tortalk_records::{Attachment, FileStatus};
 use tortalk_store::{Direction, StoreError, TimelineEntry};
 
@@ -86,6 +87,25 @@ impl<D: Driver> Engine<D> {
             line.done = line.size;
         }
         line
+    }
+
+    /// Returns true if a file for this party is on its way out, or would be with a connection.
+    pub(crate) fn is_uploading(&self, party: &IdentityKey) -> Result<bool, StoreError> {
+        for name in self.core.store.pending_files()? {
+            let is_due = matches!(
+                self.transfers.progress(name),
+                Some(Progress::Moving { .. } | Progress::Waiting(FileWait::Turn | FileWait::Relay))
+            );
+            if is_due
+                && let Some(file) = self.core.store.file(name)?
+                && (file.party, file.record.role) == (*party, Role::Sender)
+                && file.record.status == FileStatus::Active
+                && !self.is_at_relay(&file.record)
+            {
+                return Ok(true);
+            }
+        }
+        Ok(false)
     }
 
     pub(crate) fn storage(&mut self, with_groups: bool) -> Result<Response, StoreError> {

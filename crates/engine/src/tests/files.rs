@@ -1,11 +1,11 @@
 //! Attachments while the store fails or the timer changes, which the simulator does not cover.
 
-use tortalk_api::protocol::FileState;
+use tortalk_api::protocol::{FileState, FileWait};
 use tortalk_files::{Contents, FileKey, Manifest};
 use tortalk_records::{Attachment, StorageName};
 
 use super::*;
-use crate::files::{FileInput, Recipient, TransferEvent, TransferUpdate};
+use crate::files::{FileInput, Progress, Recipient, TransferEvent, TransferUpdate};
 
 type Answer = Result<Response, RequestError>;
 
@@ -95,6 +95,34 @@ fn an_event_that_cannot_be_stored_has_no_effect_until_it_is_repeated() {
     assert_eq!(bench.file_states(), [FileState::Gone]);
     let updates = bench.drain_transfers();
     assert!(matches!(updates[..], [TransferUpdate::Finished(ended)] if ended == name));
+}
+
+// req: INV-16
+#[test]
+fn a_file_is_not_at_the_relay_until_its_content_is() {
+    let mut bench = Bench::new();
+    let peer = bench.add(7);
+    let (name, sent) = bench.offer_file(peer);
+    let Ok(Response::Queued(queued)) = sent else { panic!("{sent:?}") };
+    let Ok(Response::Item { mut item }) = bench.ask(Request::Item { id: queued.message_id }) else {
+        panic!("no item")
+    };
+    (item.view, item.message.state) = (None, Some("at relay".into()));
+    for (state, label) in [
+        (FileState::Waiting, "view-delivery-unsent"),
+        (FileState::Transferring, "view-file-sending"),
+        (FileState::Cancelled, "view-delivery-stopped"),
+        (FileState::AtRelay, "view-delivery-at-relay"),
+    ] {
+        item.file.as_mut().unwrap().state = state;
+        assert_eq!(item.view().delivery.clone().unwrap().label.id, label);
+    }
+
+    for (reason, is_uploading) in [(FileWait::Relay, true), (FileWait::Recipient, false)] {
+        let progress = FileInput::Progress(name, Progress::Waiting(reason));
+        bench.engine.run_batch_with(Some(EngineInput::File(progress))).unwrap();
+        assert_eq!(bench.engine.is_uploading(&peer), Ok(is_uploading));
+    }
 }
 
 // req: BLB-29

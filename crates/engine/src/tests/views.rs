@@ -1,7 +1,9 @@
 //! Stored notices, and the event that outdates views.
 
-use tortalk_api::protocol::{Draft, MessageAction, Notice};
+use tortalk_api::protocol::{Draft, MessageAction, Notice, Severity};
 use tortalk_mesh::Event;
+use tortalk_model::{MessageId, SignedHash};
+use tortalk_records::{ContactRequest, RequestSource, Write};
 
 use super::*;
 
@@ -14,6 +16,24 @@ impl Bench {
 
     fn notice(&mut self, id: &str) -> Option<Notice> {
         self.engine.chat_view("p7").unwrap().notices.into_iter().find(|one| one.text.id == id)
+    }
+
+    fn store_request(&mut self, identity: IdentityKey, name: &str) {
+        let request = ContactRequest {
+            identity,
+            name: name.into(),
+            card: Vec::new(),
+            text: String::new(),
+            message_id: MessageId::from_bytes(*identity.as_bytes()),
+            signed_hash: SignedHash::from_bytes([0; 32]),
+            sent_at: START,
+            received_at: START,
+            source: RequestSource::Invite,
+        };
+        let store = &mut self.engine.core.store;
+        store.begin().unwrap();
+        store.apply(&[Write::PutRequest(Box::new(request))]).unwrap();
+        store.commit().unwrap();
     }
 
     fn dismiss(&mut self, notice: u64) {
@@ -143,4 +163,71 @@ fn a_disabled_action_has_the_reason_for_which_it_is_refused() {
         );
         bench.ask(Request::Block { who: "p7".into() }).unwrap();
     }
+}
+
+// req: INV-14
+#[test]
+fn the_chat_warns_after_ten_seconds_and_delays_explains_at_once() {
+    let mut bench = Bench::new();
+    bench.add(7);
+    let reason = bench.engine.delays(Some("p7")).unwrap().remove(0).notice.text;
+    let view = bench.engine.chat_view("p7").unwrap();
+    assert_eq!((view.notices, view.valid_until), (Vec::new(), Some(START.0 + 10_000)));
+    bench.engine.driver.advance(Duration::from_millis(9_999));
+    bench.ask(send("a later message does not restart the wait")).unwrap();
+    assert_eq!(bench.notice(&reason.id), None);
+    bench.engine.driver.advance(Duration::from_millis(1));
+    assert!(bench.notice(&reason.id).is_some());
+}
+
+// req: INV-17
+#[test]
+fn a_request_that_has_not_left_is_not_called_sent() {
+    let mut bench = Bench::new();
+    bench.add(7);
+    let view = bench.engine.chat_view("p7").unwrap();
+    assert_eq!(view.status.text.id, "view-request-pending");
+    assert_eq!(view.waiting.unwrap().text.id, "view-waiting-unsent");
+    bench.ask(Request::Block { who: "p7".into() }).unwrap();
+    assert_eq!(bench.engine.chat_view("p7").unwrap().waiting, None);
+}
+
+// req: INV-14, INV-15
+#[test]
+fn a_member_who_is_away_brings_no_warning() {
+    let mut hikers = hikers::Hikers::new(&["Ann", "Bob"]);
+    let ann = &mut hikers.users[0];
+    for link in Vec::from_iter(ann.engine.driver.links.keys().copied()) {
+        ann.engine.run_batch_with(Some(EngineInput::LinkDown { link })).unwrap();
+    }
+    for chat in ["Bob", hikers::GROUP] {
+        ann.ask(Request::Send { to: chat.into(), text: "anybody?".into() }).unwrap();
+        assert_eq!(ann.engine.delays(Some(chat)).unwrap().len(), 1);
+    }
+    assert_eq!(ann.engine.chat_view("Bob").unwrap().status.text.id, "view-away");
+    for (seconds, expected) in [(599, &[][..]), (1, &[Severity::Neutral])] {
+        ann.engine.driver.advance(Duration::from_secs(seconds));
+        for chat in ["Bob", hikers::GROUP] {
+            let notices = ann.engine.chat_view(chat).unwrap().notices;
+            assert_eq!(Vec::from_iter(notices.iter().map(|one| one.severity)), expected, "{chat}");
+        }
+    }
+}
+
+#[test]
+fn strangers_get_digits_only_if_they_look_alike() {
+    let mut bench = Bench::new();
+    let mut ask = |seed, name: &str| {
+        let identity = tortalk_keys::IdentitySecret::from_seed([seed; 32]).public();
+        bench.store_request(identity, name);
+        identity.to_string()
+    };
+    let people = [ask(1, "Tomás"), ask(2, "Sam"), ask(3, "sаm"), ask(4, "p7")];
+    bench.add(7);
+    let Ok(Response::Strangers { faces }) = bench.ask(Request::Strangers) else { panic!() };
+    let marks =
+        people.each_ref().map(|who| (faces[who].digits.is_some(), faces[who].warning.is_some()));
+    assert_eq!(marks, [(false, false), (true, false), (true, false), (false, true)]);
+    assert_eq!(faces[&people[0]].name, "~Tomás");
+    assert_eq!(bench.engine.chat_view(&people[1]).unwrap().face.as_ref(), faces.get(&people[1]));
 }

@@ -66,6 +66,9 @@ impl Facts {
                 .with_detail("view-no-network-cable")
                 .with_detail("view-no-network-drive")
                 .with_action(UseDrive),
+            _ if self.is_waiting && self.is_page_cut_off() => {
+                self.with_off_grid(self.warning("view-no-connection"))
+            }
             Some(reason @ NoRouteReason::NoWayBack) => self.missing_route(reason),
             // A message is not wrapped for strangers while its relay answers.
             Some(reason @ NoRouteReason::RelayFull) => self.with_drive(self.missing_route(reason)),
@@ -127,7 +130,8 @@ impl Facts {
 
     fn relay_failure(&self) -> Option<Notice> {
         // No relay is to blame without a network.
-        if self.is_linked || self.network.is_offline || self.waits_for_tor() {
+        let has_no_network = self.network.is_offline && !self.is_web_page;
+        if self.is_linked || has_no_network || self.waits_for_tor() {
             return None;
         }
         let relay = self.failed_relay()?;
@@ -141,6 +145,9 @@ impl Facts {
                 .with_action(ShowRelays),
             // Fresh invites would name the same address.
             (_, Some(Unreached::PrivateAddress)) => unusable.with_detail("view-relay-private"),
+            (_, Some(Unreached::Clock)) => {
+                unusable.with_detail("view-check-clock").with_action(ShowRelays)
+            }
             (Some(RelayState::OtherKey), _) => {
                 let notice =
                     unusable.with_detail("view-relay-other-key").with_action(ExchangeInvites);
@@ -178,7 +185,7 @@ impl Facts {
         Notice::new(Severity::Warning, self.text(id))
     }
 
-    fn text(&self, id: &str) -> Text {
+    pub(super) fn text(&self, id: &str) -> Text {
         Text::new(id).with("name", &*self.name)
     }
 }

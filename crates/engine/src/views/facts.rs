@@ -4,14 +4,16 @@ use core::net::{IpAddr, SocketAddr};
 use core::time::Duration;
 
 use tortalk_api::protocol::{
-    ContactRelay, DirectState, NoRouteReason, ProblemKind, RelayState, TorConsent,
+    ClockLine, ContactRelay, DirectState, NoRouteReason, ProblemKind, RelayState, TorConsent,
 };
 use tortalk_mesh::relay_io::DepositRefusal;
 use tortalk_mesh::{Contact, ContactStatus, DeliveryState, MemberRequest, Read as _, Visibility};
+use tortalk_model::limits::FEATURE_WEB;
 use tortalk_model::{IdentityKey, Now, UnixMillis};
 use tortalk_seal::BodyType;
 use tortalk_store::StoreError;
 
+use super::waits::{RequestPlace, Wait};
 use crate::render::relays_of;
 use crate::{Driver, Engine, NetworkState, routes};
 
@@ -23,7 +25,7 @@ const DEPOSIT_TIME_MAX: Duration = Duration::from_secs(5);
 const PERIOD_MS: u64 = 60_000;
 
 /// The most pending messages of a contact that are searched for one that the user has written.
-const EXAMINED_MAX: usize = 8;
+pub(super) const EXAMINED_MAX: usize = 8;
 
 #[derive(Clone, Default)]
 pub(super) struct Facts {
@@ -58,6 +60,14 @@ pub(super) struct Facts {
     pub(super) has_pool: bool,
     /// A message or a request has not been confirmed.
     pub(super) is_waiting: bool,
+    pub(super) wait: Wait,
+    pub(super) request: RequestPlace,
+    /// They use a web page, which receives nothing while it is closed.
+    pub(super) has_web_page: bool,
+    /// The offsets of the clocks of linked contacts and of relays, in milliseconds.
+    pub(super) clock_offsets: Vec<i64>,
+    /// Our clock shows a time before this program existed.
+    pub(super) is_clock_unset: bool,
     pub(super) is_web_page: bool,
     pub(super) tor: TorConsent,
     pub(super) network: NetworkState,
@@ -81,8 +91,13 @@ impl<D: Driver> Engine<D> {
         let needs_prekey = store.conversation(party)?.lifetime().is_some()
             || newest.as_ref().is_some_and(|it| it.state == Some(DeliveryState::WaitingForKey));
         let queued = newest.filter(|message| message.state == Some(DeliveryState::Queued));
-        let stuck_from = queued.map(|message| message.at.saturating_add(DEPOSIT_TIME_MAX));
+        let queued_at = queued.map(|message| message.at);
+        let stuck_from = queued_at.map(|at| at.saturating_add(DEPOSIT_TIME_MAX));
+        let wait = self.wait_for(contact, queued_at)?;
         let deadlines = stuck_from.into_iter().chain(is_waiting.then_some(period_end));
+        let deadlines = deadlines.chain(wait.deadlines());
+        let card = self.core.mesh.file_peer(party).and_then(|peer| peer.card);
+        let has_web_page = card.is_some_and(|card| card.has_feature(FEATURE_WEB));
         let member_request = self.core.mesh.member_request(party, store)?;
         let relays = match (member_request, self.core.groups.cards().get(party)) {
             (Some(_), Some(card)) if self.core.groups.is_fellow(party) => {
@@ -111,6 +126,9 @@ impl<D: Driver> Engine<D> {
             is_relay_busy: self.core.mesh.relay_refusal(party) == Some(DepositRefusal::Busy),
             has_carrier: nearby.iter().any(|peer| peer.contact && peer.accepted_us),
             is_waiting,
+            wait,
+            request: self.request_place(contact)?,
+            has_web_page,
             valid_until: deadlines.filter(|at| *at > now.wall).min(),
             ..self.host_facts()?
         })
@@ -118,7 +136,10 @@ impl<D: Driver> Engine<D> {
 
     /// Returns the facts that are the same for every recipient.
     pub(super) fn host_facts(&self) -> Result<Facts, StoreError> {
+        let now = self.driver.now();
         Ok(Facts {
+            clock_offsets: self.core.clock_offsets(now).into_iter().map(|(_, ms)| ms).collect(),
+            is_clock_unset: now.wall.0 < ClockLine::EARLIEST_MS,
             is_invisible: self.core.config.visibility == Visibility::Nobody,
             has_pool: self.driver.pool_terms().is_some(),
             is_web_page: self.driver.is_web_page(),
@@ -169,9 +190,11 @@ impl Facts {
         self.network.needs_relays && self.relays.is_empty()
     }
 
-    /// True if the host has no network, and they have no relay on this host.
+    /// True if the host has no network, and they have no relay on this host. A page only infers
+    /// that from the user's relays, so any other that works refutes it.
     pub(super) fn is_offline(&self) -> bool {
-        self.network.is_offline && !self.reached_relays().any(is_on_this_host)
+        let is_usable = |address| self.is_web_page || is_on_this_host(address);
+        self.network.is_offline && !self.reached_relays().any(is_usable)
     }
 
     /// True if Safety waits for Tor, and they have no relay that works without it.

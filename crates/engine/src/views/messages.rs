@@ -20,6 +20,7 @@ impl<D: Driver> Engine<D> {
             Some(part) => self.group_view(item, entry, part)?,
             None => self.private_view(item, entry)?,
         };
+        self.correct_mark(&mut view, item, &entry.message.contact)?;
         view.actions.retain_mut(|offer| {
             use MessageAction::{CancelFile, Download, Pause, RemoveFile, Resume, Retry};
             match (offer.action, part) {

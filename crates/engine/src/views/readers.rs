@@ -15,6 +15,7 @@ use tortalk_model::{IdentityKey, UnixMillis};
 use tortalk_records::PacketRoute;
 use tortalk_store::StoreError;
 
+use super::causes::merge;
 use super::facts::{Facts, end_of_period};
 use crate::render::relays_of;
 use crate::{Driver, Engine, routes};
@@ -25,19 +26,40 @@ const NAMES_MAX: usize = 5;
 /// The time within which a linked member normally passes a message on and brings its receipts.
 const FORWARDING_TIME_MAX: Duration = Duration::from_secs(30);
 
+/// A delay, with the facts about the first person whom it affects.
+type Cause = (ChatDelay, Facts);
+
 impl<D: Driver> Engine<D> {
-    /// Returns one delay for each cause that keeps the user's content or invitation from somebody,
-    /// and the time until which they hold.
-    // req: INV-12
-    pub(super) fn group_delays(
+    /// Returns every reason why the user's content or invitation waits.
+    pub(super) fn group_delays(&self, group: &Group) -> Result<Vec<ChatDelay>, StoreError> {
+        let causes = self.group_causes(group)?.0.into_iter().map(|(delay, _)| delay);
+        Ok(causes.chain(self.absence_in(group)?).collect())
+    }
+
+    /// Returns the notices about delays in a group's chat, and the time until which they hold. One
+    /// names the most serious cause, and has the others among its details.
+    // req: INV-14
+    pub(super) fn group_notices(
         &self,
         group: &Group,
-    ) -> Result<(Vec<ChatDelay>, Option<UnixMillis>), StoreError> {
-        let (waiting, absence) = (self.waiting_readers(group), self.absence_in(group)?);
+    ) -> Result<(Vec<Notice>, Option<UnixMillis>), StoreError> {
+        let (causes, valid_until) = self.group_causes(group)?;
+        let due = causes.into_iter().filter_map(|(delay, facts)| facts.chat_notice(delay.notice));
+        let absence = self.absence_in(group)?.map(|delay| delay.notice);
+        Ok((merge(due.collect()).into_iter().chain(absence).collect(), valid_until))
+    }
+
+    /// Returns each cause that keeps the user's content or invitation from somebody, and the time
+    /// until which they hold.
+    // req: INV-12
+    fn group_causes(&self, group: &Group) -> Result<(Vec<Cause>, Option<UnixMillis>), StoreError> {
+        let waiting = self.waiting_readers(group);
         if waiting.is_empty() {
-            return Ok((Vec::from_iter(absence), None));
+            return Ok((Vec::new(), None));
         }
-        let (host, mut causes) = (self.host_facts()?, Vec::<(ChatDelay, Vec<String>)>::new());
+        let wait = self.wait_in(group, &waiting)?;
+        let host = Facts { wait, has_card: true, ..self.host_facts()? };
+        let mut causes = Vec::<(Cause, Vec<String>)>::new();
         let now = self.driver.now();
         let newest = self.core.store.newest_entry(&group.id())?.filter(|_| group.has_synced_link());
         let forwarded_until = newest
@@ -59,15 +81,15 @@ impl<D: Driver> Engine<D> {
                 (&delay.notice.text.id, address(&delay.notice))
                     == (&notice.text.id, address(&notice))
             };
-            match causes.iter_mut().find(|(delay, _)| is_same(delay)) {
+            match causes.iter_mut().find(|((delay, _), _)| is_same(delay)) {
                 Some((_, others)) => others.push(facts.name),
                 None => {
                     let delay = delay_of(&group.id(), &group.state().name, notice, &facts);
-                    causes.push((delay, Vec::new()));
+                    causes.push(((delay, facts), Vec::new()));
                 }
             }
         }
-        let delays = causes.into_iter().map(|(mut delay, mut others)| {
+        let delays = causes.into_iter().map(|((mut delay, facts), mut others)| {
             if others.len() > NAMES_MAX {
                 others.splice(NAMES_MAX.., ["…".to_owned()]);
             }
@@ -75,10 +97,10 @@ impl<D: Driver> Engine<D> {
                 let also = Text::new("view-group-also-waiting").with("name", others.join(", "));
                 delay.notice.details.insert(0, also);
             }
-            delay
+            (delay, facts)
         });
-        let delays = delays.chain(absence);
-        Ok((delays.collect(), forwarded_until.into_iter().chain([end_of_period(now).wall]).min()))
+        let deadlines = wait.deadlines().chain(forwarded_until).chain([end_of_period(now).wall]);
+        Ok((delays.collect(), deadlines.min()))
     }
 
     /// Returns the reason that a request to join has no route to the admin.

@@ -4,6 +4,7 @@ use tortalk_api::protocol::Severity::{self, Danger, Good, Neutral, Warning};
 use tortalk_api::protocol::{ChatStatus, DirectState, NoRouteReason, ProblemKind};
 
 use super::facts::Facts;
+use super::waits::RequestPlace;
 
 impl Facts {
     pub(super) fn status(&self) -> ChatStatus {
@@ -14,25 +15,29 @@ impl Facts {
             _ if self.is_unasked => (Warning, "view-request-ended"),
             _ if self.member_obstacle().is_some() => (Warning, "view-unreachable"),
             _ if self.awaits_new_card() => (Neutral, "view-not-connected"),
+            _ if self.request >= RequestPlace::Device => (Neutral, "view-request-sent"),
             _ if !self.has_card => (Neutral, "view-request-pending"),
             _ if !self.is_linked => self.status_without_link(),
             Some(ProblemKind::NotAccepted) => (Warning, "view-not-their-contact"),
             _ if self.direct == DirectState::Up => (Good, "view-direct"),
             _ => (Good, "view-connected"),
         };
-        ChatStatus::new(severity, id)
+        let mut status = ChatStatus::new(severity, id);
+        status.text = self.text(id);
+        status
     }
 
-    // req: TOR-53
+    // req: TOR-53, INV-15
     fn status_without_link(&self) -> (Severity, &'static str) {
         let (network, has_relay) = (&self.network, !self.relays.is_empty());
         // An invisible user makes no links through Tor either, which leaves only a relay.
         let needs_tor = if self.is_invisible { has_relay } else { !network.has_trusted_network };
-        let needs_onion_service = network.has_safety
-            && !network.has_trusted_network
-            && self.problem != Some(ProblemKind::NoOnionAddress);
+        let lacks_route = self.waits_for_tor()
+            || self.lacks_internet()
+            || self.no_route == Some(NoRouteReason::TorNotReady)
+            || matches!(self.problem, Some(ProblemKind::NoOnionAddress | ProblemKind::NoKey));
         if self.is_offline() {
-            (Warning, "view-offline")
+            (Neutral, "view-not-connected")
         } else if self.waits_for_tor() && needs_tor {
             (Warning, if has_relay { "view-waits-for-tor" } else { "view-no-tor-no-network" })
         } else if self.is_invisible && (!has_relay || self.failed_relay().is_some()) {
@@ -42,10 +47,8 @@ impl Facts {
             } else {
                 (Warning, "view-invisible")
             }
-        } else if !has_relay && needs_onion_service {
-            (Neutral, "view-both-need-tor")
         } else if !has_relay || self.waits_for_tor() {
-            (Neutral, "view-waits-for-contact")
+            (Neutral, if lacks_route { "view-not-connected" } else { "view-away" })
         } else {
             self.relay_status()
         }
@@ -56,18 +59,19 @@ impl Facts {
             // Nothing can be encrypted, so nothing goes to a relay.
             _ if self.problem == Some(ProblemKind::NoKey) => (Warning, "view-not-connected"),
             _ if self.failed_relay().is_some()
-                || self.no_route == Some(NoRouteReason::RelayFull) =>
+                || self.no_route == Some(NoRouteReason::RelayFull)
+                || self.lacks_prekey
+                || self.is_stuck =>
             {
-                (Warning, "view-relay-failed")
+                (Neutral, "view-not-connected")
             }
-            _ if self.lacks_prekey => (Neutral, "view-not-connected"),
-            _ if self.is_stuck || self.reached_relays().next().is_none() => {
-                (Neutral, "view-relay-untried")
-            }
+            _ if self.reached_relays().next().is_none() => (Neutral, "view-relay-untried"),
             DirectState::Waiting | DirectState::Connecting => (Neutral, "view-direct-pending"),
             DirectState::Failed => (Neutral, "view-direct-failed"),
+            _ if self.problem == Some(ProblemKind::Unanswered) => (Neutral, "view-away"),
             // The relay works, but a notice doubts that they still read it.
             _ if self.problem.is_some() => (Neutral, "view-not-connected"),
+            _ if self.has_web_page => (Good, "view-through-page"),
             _ => (Good, "view-through-relay"),
         }
     }

@@ -1,5 +1,7 @@
 //! A status and its notice claim no more than is true.
 
+mod chat_notices;
+
 use tortalk_api::protocol::{
     ContactRelay, DirectState, NoRouteReason, ProblemKind, RelayLine, RelayState, TorConsent,
     Unreached, view_messages,
@@ -43,25 +45,26 @@ fn shown(facts: &Facts) -> String {
 #[test]
 fn a_relay_is_promised_only_while_it_takes_messages() {
     assert_eq!(shown(&relay_up()), "through-relay");
+    assert_eq!(shown(&Facts { has_web_page: true, ..relay_up() }), "through-page");
     assert_eq!(shown(&with_relay(None, None)), "relay-untried");
     assert_eq!(shown(&Facts { direct: DirectState::Failed, ..relay_up() }), "direct-failed");
     for direct in [DirectState::Idle, DirectState::Failed] {
-        assert_eq!(shown(&Facts { is_stuck: true, direct, ..relay_up() }), "relay-untried");
+        assert_eq!(shown(&Facts { is_stuck: true, direct, ..relay_up() }), "not-connected");
     }
     let full = Facts { no_route: Some(NoRouteReason::RelayFull), ..relay_up() };
-    assert_eq!(shown(&full), "relay-failed route-relay-full keeps-trying");
+    assert_eq!(shown(&full), "not-connected route-relay-full keeps-trying");
     let no_key = Facts { problem: Some(ProblemKind::NoKey), ..relay_up() };
     assert_eq!(shown(&no_key), "not-connected contact-no-key check-clock if-online action-invites");
 }
 
 #[test]
 fn a_failed_relay_gets_the_advice_for_its_cause() {
-    assert!(shown(&relay_down()).starts_with("relay-failed relay-unusable keeps-trying"));
+    assert!(shown(&relay_down()).starts_with("not-connected relay-unusable keeps-trying"));
     let plain = with_relay(Some(RelayState::NotPrivate), Some(Unreached::NoTls));
-    assert_eq!(shown(&plain), "relay-failed relay-plain relay-plain-advice action-show-relays");
+    assert_eq!(shown(&plain), "not-connected relay-plain relay-plain-advice action-show-relays");
     let private = with_relay(Some(RelayState::Unreachable), Some(Unreached::PrivateAddress));
     let private = Facts { problem: Some(ProblemKind::RelaysUnreachable), ..private };
-    assert_eq!(shown(&private), "relay-failed relay-unusable relay-private");
+    assert_eq!(shown(&private), "not-connected relay-unusable relay-private");
     for (network, is_needed) in [
         (own_relay(RelayState::Up), false),
         (own_relay(RelayState::OtherKey), true),
@@ -78,7 +81,7 @@ fn a_relay_is_not_blamed_for_the_state_of_this_host() {
     let usual = NetworkState::default;
     for (network, status) in [
         (NetworkState { is_closing_connections: true, ..usual() }, "relay-untried"),
-        (NetworkState { is_offline: true, ..usual() }, "offline"),
+        (NetworkState { is_offline: true, ..usual() }, "not-connected"),
         (NetworkState { waits_for_tor: true, ..usual() }, "waits-for-tor"),
     ] {
         let problem = Some(ProblemKind::RelaysUnreachable);
@@ -94,7 +97,7 @@ fn only_a_relay_on_a_trusted_network_takes_messages_without_tor() {
         ("192.168.1.7:8443", false, "waits-for-tor"),
         ("localhost:8443", false, "through-relay"),
         ("box.local:8443", true, "through-relay"),
-        ("198.51.100.7:8443", true, "waits-for-contact"),
+        ("198.51.100.7:8443", true, "not-connected"),
     ] {
         let mut facts = relay_up();
         facts.relays[0].address = address.into();
@@ -108,9 +111,9 @@ fn only_a_relay_on_a_trusted_network_takes_messages_without_tor() {
 fn with_safety_a_contact_without_a_relay_needs_tor() {
     let mut facts = away();
     facts.network.has_safety = true;
-    assert_eq!(shown(&facts), "both-need-tor");
+    assert_eq!(shown(&facts), "away");
     facts.problem = Some(ProblemKind::NoOnionAddress);
-    assert!(shown(&facts).starts_with("waits-for-contact contact-no-onion"));
+    assert!(shown(&facts).starts_with("not-connected contact-no-onion"));
     (facts.problem, facts.network.waits_for_tor) = (None, true);
     assert_eq!(shown(&facts), "no-tor-no-network");
 }
@@ -139,7 +142,7 @@ fn a_link_or_a_relay_does_not_hide_a_problem() {
     let removed = Facts { problem: Some(ProblemKind::NotAccepted), ..linked() };
     assert!(shown(&removed).starts_with("not-their-contact contact-not-accepted"));
     let silent = Facts { problem: Some(ProblemKind::Unanswered), ..relay_up() };
-    assert_eq!(shown(&silent), "not-connected contact-unanswered if-online action-invites");
+    assert_eq!(shown(&silent), "away contact-unanswered if-online action-invites");
 }
 
 #[test]
@@ -176,7 +179,7 @@ fn without_internet_the_remedies_need_none() {
     let mut facts = Facts { is_waiting: true, ..cut_off };
     assert_eq!(
         shown(&facts),
-        "relay-failed no-internet no-internet-advice relay-gone action-carry action-drive"
+        "not-connected no-internet no-internet-advice relay-gone action-carry action-drive"
     );
     facts.network = own_relay(RelayState::Up);
     assert!(
@@ -195,7 +198,10 @@ fn without_internet_the_remedies_need_none() {
 fn every_text_has_a_message() {
     let sources = [
         include_str!("../views.rs"),
+        include_str!("causes.rs"),
         include_str!("delays.rs"),
+        include_str!("marks.rs"),
+        include_str!("waits.rs"),
         include_str!("namesakes.rs"),
         include_str!("notices.rs"),
         include_str!("readers.rs"),
@@ -206,7 +212,8 @@ fn every_text_has_a_message() {
         include_str!("../groups/views.rs"),
     ];
     let strings = sources.iter().flat_map(|source| source.split('"'));
-    let ids: Vec<_> = strings.filter(|string| string.starts_with("view-")).collect();
+    let ids: Vec<_> =
+        strings.filter(|string| string.starts_with("view-") && !string.ends_with('-')).collect();
     assert!(ids.len() > 60);
     for id in ids {
         assert!(view_messages("en").contains(&format!("\n{id} =")), "{id}");

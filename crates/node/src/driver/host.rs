@@ -6,7 +6,7 @@ use tortalk_engine::{Core, Host, NetworkState, NotedWarnings, QueryError};
 use tortalk_keys::relay::RelayAddress;
 use tortalk_mesh::{Command, PoolTerms, Visibility};
 use tortalk_model::RelayKey;
-use tortalk_net::relays::has_onion;
+use tortalk_net::relays::{Relays, has_onion};
 use tortalk_settings::{Change, Settings, Value};
 use tortalk_store::StoreError;
 use tortalk_tor::state::State;
@@ -57,6 +57,10 @@ impl Host for NodeDriver {
     ) -> Result<Response, QueryError> {
         match request {
             Request::Diagnose => Ok(self.diagnosis(core)?),
+            Request::TryAgain => {
+                self.context.relays.iter_mut().for_each(Relays::try_again);
+                Ok(Response::Done {})
+            }
             Request::LoginPage => Ok(Response::LoginPage { url: self.login_page() }),
             Request::RelayOperators => {
                 Ok(Response::RelayOperators { operators: self.relay_operators(core)? })

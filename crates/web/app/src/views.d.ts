@@ -18,6 +18,7 @@ export interface EngineRequests {
   problems: [object, { problems: ContactProblem[] }];
   delays: [{ who?: string }, { delays: ChatDelay[] }];
   nearby: [object, { people: NearbyLine[] }];
+  strangers: [object, { faces: Record<string, Face> }];
   chats: [object, { chats: ChatLine[] }];
   history: [{ with?: string; before?: number; below?: number; after?: number; limit?: number; search?: string }, { messages: MessageLine[] }];
   message: [{ message_id: string }, { message: MessageLine }];
@@ -90,7 +91,6 @@ export interface EngineRequests {
   disconnect: [{ who: string }, { link: DirectLink }];
   open_invite: [object, TorInvite];
   invite: [{ tor?: boolean }, InviteView];
-  try_again: [object, object];
   close_invite: [{ invite: string }, object];
   add_peer: [{ address: string }, SettingsLine];
   remove_peer: [{ address: string }, SettingsLine];
@@ -111,6 +111,7 @@ export interface EngineRequests {
   save_file: [{ message_id: string; to: string; name?: string }, { path: string }];
   read_file: [{ message_id: string; offset?: number; preview?: boolean }, { data: string }];
   bundle: [{ folder: string }, BundleLine];
+  try_again: [object, object];
   dial: [{ address: string }, Dialled];
   events: [object, object];
   stop: [object, object];
@@ -258,6 +259,7 @@ export interface ChatView {
   valid_until?: number;
   pins?: PinLine[];
   waiting?: Waiting;
+  face?: Face;
 }
 
 export interface ClockLine {

@@ -27,7 +27,8 @@ pub(super) fn delivery(item: &TimelineItem) -> Option<Delivery> {
     let (icon, label) = match state {
         DeliveryState::Saved => return None,
         DeliveryState::Handed => handover(&item.message),
-        DeliveryState::AtRelay => (DeliveryIcon::AtRelay, text("view-delivery-at-relay")),
+        DeliveryState::AtRelay => missing_content(item)
+            .unwrap_or_else(|| (DeliveryIcon::AtRelay, text("view-delivery-at-relay"))),
         DeliveryState::Delivered => (DeliveryIcon::Delivered, text("view-delivery-on-device")),
         DeliveryState::Read => (DeliveryIcon::Read, text("view-delivery-read")),
         DeliveryState::NotConfirmed => (DeliveryIcon::Failed, text("view-delivery-no-word")),
@@ -42,6 +43,21 @@ pub(super) fn delivery(item: &TimelineItem) -> Option<Delivery> {
         _ => (DeliveryIcon::Waiting, text("view-delivery-waiting")),
     };
     Some(Delivery { icon, label, confirmed: state.is_delivered().into(), recipients: 1 })
+}
+
+/// Returns the mark of a file whose message is at the relay without its content.
+// req: INV-16
+fn missing_content(item: &TimelineItem) -> Option<(DeliveryIcon, Text)> {
+    let (icon, id) = match item.file.as_ref().filter(|file| !file.inline)?.state {
+        FileState::AtRelay | FileState::Complete | FileState::Shared => return None,
+        FileState::Transferring => (DeliveryIcon::Waiting, "view-file-sending"),
+        FileState::Paused => (DeliveryIcon::Waiting, "view-file-paused"),
+        FileState::Cancelled | FileState::Declined | FileState::Gone | FileState::Removed => {
+            (DeliveryIcon::Failed, "view-delivery-stopped")
+        }
+        _ => (DeliveryIcon::Waiting, "view-delivery-unsent"),
+    };
+    Some((icon, Text::new(id)))
 }
 
 pub(super) fn change(item: &TimelineItem) -> Option<ChatStatus> {

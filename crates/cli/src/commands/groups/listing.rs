@@ -45,7 +45,7 @@ pub(super) async fn list(session: &Session, out: Output) -> Result<(), Failure> 
     let chats = views::list(session).await?;
     for mut group in groups {
         let request = requested.extract_if(.., |one| one.identity == group.identity).next();
-        let view = views::fetch(session, &group.identity).await?;
+        let view = view_with_delays(session, &group.identity).await?;
         summarise(out, &mut group, &view, &chats, request.as_ref())?;
         if group.role == GroupRole::Invited && !out.is_json() {
             group.facts.iter().try_for_each(|fact| indent(out, &english(fact)))?;
@@ -59,7 +59,7 @@ pub(super) async fn show(
     out: Output,
     mut group: GroupLine,
 ) -> Result<(), Failure> {
-    let view = views::fetch(session, &group.identity).await?;
+    let view = view_with_delays(session, &group.identity).await?;
     summarise(out, &mut group, &view, &views::list(session).await?, None)?;
     if out.is_json() {
         return Ok(());
@@ -90,6 +90,20 @@ pub(super) async fn show(
         out.line(&out.paint(Style::Waiting, &line))?;
     }
     Ok(())
+}
+
+/// A chat waits before it names a delay, but a command has only this moment.
+async fn view_with_delays(session: &Session, group: &str) -> Result<ChatView, Failure> {
+    let mut view = views::fetch(session, group).await?;
+    for delay in notices::delays(session, group).await {
+        let text = &delay.notice.text;
+        if delay.is_group
+            && !view.notices.iter().any(|one| one.text == *text || one.details.contains(text))
+        {
+            view.notices.push(delay.notice);
+        }
+    }
+    Ok(view)
 }
 
 fn summarise(

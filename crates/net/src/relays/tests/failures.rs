@@ -403,3 +403,22 @@ async fn remote_plain_http_is_not_dialled() {
 pub(super) fn trusting(roots: RootCertStore) -> Tls {
     Tls { roots: Arc::new(roots).into() }
 }
+
+#[tokio::test]
+async fn trying_again_skips_the_backoff_but_not_twice_in_a_row() {
+    let socket = TcpListener::bind("127.0.0.1:0").await.unwrap().local_addr().unwrap();
+    let relay = TestRelay::start().await;
+    // A backoff would outlast the test.
+    let long = Duration::from_secs(300);
+    let times = Timeouts { backoff_min: long, backoff_max: long, ..Timeouts::DIRECT };
+    let dialler = Box::new(FixedDialler::new(socket));
+    let mut bench = Bench::new(RelayContext { dialler, ..common(times) });
+    bench.relays.apply(RelayAction::Connect { address: relay.address.clone(), own: false });
+    assert_eq!(bench.down().await, RelayDown::Unreachable);
+    bench.relays.try_again();
+    assert_eq!(bench.down().await, RelayDown::Unreachable, "a second attempt");
+    let tasks = bench.relays.last_task_id;
+    bench.relays.tried_again_at = Some(std::time::Instant::now() + long);
+    bench.relays.try_again();
+    assert_eq!(bench.relays.last_task_id, tasks);
+}

@@ -30,7 +30,8 @@ impl Promises {
                 .iter()
                 .find(|one| one.identity == identity && one.status.severity == Severity::Good);
             let is_kept = |view: &&ChatView| {
-                view.status.text.id == "view-through-relay" && state == DeliveryState::AtRelay
+                matches!(&*view.status.text.id, "view-through-relay" | "view-through-page")
+                    && state == DeliveryState::AtRelay
             };
             if let Some(view) = view.filter(|view| !is_kept(view)) {
                 let since = before.get(&last.message_id).copied().unwrap_or(now);

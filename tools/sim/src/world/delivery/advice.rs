@@ -14,6 +14,8 @@ use crate::time::SECOND;
 const REMEDIES_MAX: usize = 6;
 /// The rounds that a remedy gets. A first contact by stick takes four.
 const ROUNDS_PER_REMEDY: usize = 5;
+/// The times after which a chat warns, and after which it remarks on an absence.
+const ADVICE_WAITS_MS: [u64; 2] = [10 * SECOND, 600 * SECOND];
 /// Time for a program to register at a new relay.
 const REGISTRATION_MS: u64 = 5 * SECOND;
 
@@ -70,10 +72,14 @@ impl Trial {
         while let Some((user, what)) = self.wait_for_last_remedy()? {
             self.start(user)?;
             self.wait(self.hop_ms())?;
-            let notices = self.notices(user)?;
+            let notices = self.await_advice(user)?;
             let remedies = self.remedies(&notices);
-            let advice =
-                (user, Vec::from_iter(notices.iter().map(|one| one.text.id.clone())), remedies);
+            // It may have arrived in the meantime.
+            if remedies.is_empty() && self.wait_for_last_remedy()? != Some((user, what.clone())) {
+                continue;
+            }
+            let texts = notices.iter().flat_map(|one| [&one.text].into_iter().chain(&one.details));
+            let advice = (user, Vec::from_iter(texts.map(|text| text.id.clone())), remedies);
             let (_, ids, remedies) = &advice;
             let fault = match followed.iter().find(|(earlier, _)| *earlier == advice) {
                 Some((_, action)) => format!("{action:?} has not helped"),
@@ -93,6 +99,19 @@ impl Trial {
         }
         self.is_timed = true;
         Ok(())
+    }
+
+    /// Returns the chat's notices once they offer a remedy, which it may hold back at first.
+    // req: INV-14, INV-15
+    fn await_advice(&mut self, user: usize) -> Step<Vec<Notice>> {
+        for ms in ADVICE_WAITS_MS {
+            let notices = self.notices(user)?;
+            if !self.remedies(&notices).is_empty() {
+                return Ok(notices);
+            }
+            self.wait(ms)?;
+        }
+        self.notices(user)
     }
 
     /// Lets a remedy help the others too, and returns a user who still waits.

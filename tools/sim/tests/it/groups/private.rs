@@ -108,7 +108,7 @@ fn one_tap_reaches_a_member_on_every_network() {
             write_to_bob(stage);
             // The group sends nothing because of it.
             act(stage, &[(0, Idle(3 * MINUTE), 0)]);
-            assert_eq!(shown_to_ann(stage), ["view-request-pending"]);
+            assert_eq!(shown_to_ann(stage), ["view-request-sent"]);
             assert!(!has_text(stage, BOB, ANN));
             assert!(requests(stage, OWNER).is_empty());
             let notices = view(stage, BOB, ANN).notices;
@@ -169,6 +169,8 @@ fn a_stick_carries_the_request_and_the_acceptance() {
     run(Local, |stage| {
         act(stage, &[(ANN, Move, 1), (BOB, Move, 2), SETTLE]);
         write_to_bob(stage);
+        assert_eq!(shown_to_ann(stage), ["view-request-pending"]);
+        act(stage, &[SETTLE]);
         assert_eq!(shown_to_ann(stage), ["view-request-pending", "view-route-no-relay"]);
         pass(stage, ANN, BOB);
         accept_ann(stage);
@@ -279,7 +281,7 @@ fn a_declined_request_does_not_return() {
         write_to_bob(stage);
         act(stage, &[(0, Wait(8 * HOUR), 0)]);
         assert!(requests(stage, BOB).is_empty());
-        assert_eq!(shown_to_ann(stage), ["view-request-pending"]);
+        assert_eq!(shown_to_ann(stage), ["view-request-sent"]);
     });
 }
 
@@ -321,7 +323,7 @@ fn a_member_is_blocked_and_unblocked_by_name() {
         write_to_bob(stage);
         act(stage, &[SETTLE]);
         assert!(requests(stage, BOB).is_empty());
-        assert_eq!(shown_to_ann(stage), ["view-request-pending"]);
+        assert_eq!(shown_to_ann(stage), ["view-request-sent"]);
 
         let who = || "n1".to_owned();
         assert!(stage.call(BOB, Request::Unblock { who: who() }).is_ok());
