@@ -15,12 +15,14 @@
 
 mod backoff;
 mod handshake;
+mod relocation;
 mod session;
 mod status;
 mod transport;
 
 pub use backoff::{ReconnectBackoff, Timing};
 pub use handshake::{Handshake, VerifiedRelay};
+pub use relocation::new_address;
 pub use session::{Event, Refusal, Session};
 pub use status::{Status, code, explain};
 pub use transport::{CallId, Response, Transport, decode};

@@ -9,11 +9,13 @@ const REASON_KEY: &str = "tortalk-refusal";
 const INVITE_CODE_KEY: &str = "tortalk-invite";
 const CONTACT_KEY: &str = "tortalk-contact-bin";
 const TERMS_KEY: &str = "tortalk-terms-bin";
+const MOVED_TO_KEY: &str = "tortalk-moved-to-bin";
 const STUN_PORTS_KEY: &str = "tortalk-stun-ports";
 const FEATURES_KEY: &str = "tortalk-features";
 const TLS_PROOF_KEY: &str = "tortalk-tls-proof-bin";
 /// The keys that the WebSocket binding carries. Any other could pass for a proxy's header.
-const SOCKET_KEYS: [&str; 5] = [REASON_KEY, INVITE_CODE_KEY, CONTACT_KEY, TERMS_KEY, FEATURES_KEY];
+const SOCKET_KEYS: [&str; 6] =
+    [REASON_KEY, INVITE_CODE_KEY, CONTACT_KEY, TERMS_KEY, MOVED_TO_KEY, FEATURES_KEY];
 
 /// Maximum length of the operator's contact details, and of the terms.
 pub const OPERATOR_TEXT_BYTES_MAX: usize = 512;
@@ -97,6 +99,9 @@ pub struct Operator {
     pub contact: Option<String>,
     /// The terms of use, or their URL.
     pub terms: Option<String>,
+    /// The URL that is to replace the relay's other host names. A client shows it only after the
+    /// checks of RLY-98 and RLY-99.
+    pub moved_to: Option<String>,
     /// At most two UDP ports on the relay's host that answer STUN (spec/nat.md, section 6).
     pub stun_ports: Vec<u16>,
     /// True if the relay takes `SetPush` (spec/push.md).
@@ -128,7 +133,8 @@ impl Operator {
         let features = metadata.get(FEATURES_KEY).and_then(|features| features.to_str().ok());
         let [has_push, has_page] = ["push", "page"]
             .map(|name| features.unwrap_or_default().split(',').any(|it| it == name));
-        Self { contact: text(CONTACT_KEY), terms: text(TERMS_KEY), stun_ports, has_push, has_page }
+        let [contact, terms, moved_to] = [CONTACT_KEY, TERMS_KEY, MOVED_TO_KEY].map(text);
+        Self { contact, terms, moved_to, stun_ports, has_push, has_page }
     }
 
     /// Adds the details to a response.
@@ -142,7 +148,8 @@ impl Operator {
         if !features.is_empty() {
             metadata.insert(FEATURES_KEY, features.parse().expect("letters and commas"));
         }
-        for (key, text) in [(CONTACT_KEY, &self.contact), (TERMS_KEY, &self.terms)] {
+        let Self { contact, terms, moved_to, .. } = self;
+        for (key, text) in [(CONTACT_KEY, contact), (TERMS_KEY, terms), (MOVED_TO_KEY, moved_to)] {
             if let Some(text) = text {
                 metadata.insert_bin(key, BinaryMetadataValue::from_bytes(text.as_bytes()));
             }

@@ -7,7 +7,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use tortalk_api::protocol::{RelayOperator, Unreached};
 use tortalk_keys::relay::Authority;
 use tortalk_model::MailboxKey;
-use tortalk_relay_client::explain;
+use tortalk_relay_client::{explain, new_address};
 use tortalk_rpc::admission::{Operator, RefusalReason};
 use tortalk_settings::{ExtraSettings, InviteCode};
 
@@ -54,8 +54,9 @@ impl Admissions {
 
     pub(super) fn operator(&self, url: String, relay: &Authority) -> Option<RelayOperator> {
         let known = self.lock().operators.get(relay)?.clone();
-        known.contact.as_ref().or(known.terms.as_ref())?;
         let mut operator = RelayOperator::default();
+        operator.moved_to = new_address(&known, relay);
+        known.contact.as_ref().or(known.terms.as_ref()).or(operator.moved_to.as_ref())?;
         (operator.url, operator.contact, operator.terms) = (url, known.contact, known.terms);
         Some(operator)
     }
