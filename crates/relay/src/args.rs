@@ -23,10 +23,12 @@ Examples:
       --authority relay.example:8443 --tls-cert chain.pem --tls-key key.pem
   tortalk-relay run --data relay --onion
   tortalk-relay run --data relay --listen 127.0.0.1:0
+  tortalk-relay status
   tortalk-relay backup --data relay backups/monday
 
 Flags override the environment, which overrides relay.toml in the data directory.
-With --domain, the data directory defaults to ~/.local/share/tortalk-relay.
+With --domain, the data directory defaults to ~/.local/share/tortalk-relay. Without --data,
+the other commands use that relay, or the service of the Debian package.
 
 Exit codes: 0 success or clean shutdown, 1 failure, 2 invalid arguments.";
 
@@ -38,8 +40,8 @@ pub(crate) enum Command {
     Key(Directory),
     /// Run the relay
     Run(Box<RunArguments>),
-    /// Print the number of mailboxes, and the number and size of stored messages. Also works while
-    /// the relay is running
+    /// Print the number of mailboxes, the number and size of stored messages, and the certificate.
+    /// Also works while the relay is running
     Status(Location),
     /// Create, list and revoke the codes for `--registration invite`
     #[command(subcommand)]
@@ -83,6 +85,9 @@ pub(crate) enum InviteCommand {
         /// Number of people. Each may register 32 mailboxes, replacements included [default: any]
         #[arg(long, value_name = "COUNT", value_parser = clap::value_parser!(u32).range(1..))]
         uses: Option<u32>,
+        /// Also print the link and its QR code [default: on a terminal]
+        #[arg(long)]
+        link: bool,
         #[command(flatten)]
         at: Location,
     },

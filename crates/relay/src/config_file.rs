@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use clap::builder::Resettable;
 use clap::error::{ContextKind, ErrorKind as ParseErrorKind};
 use clap::parser::ValueSource;
-use clap::{Arg, ArgAction, Command};
+use clap::{Arg, ArgAction, ArgMatches, Command};
 use toml::Value;
 use tortalk_relay::program::admin::CONFIG_FILE;
 
@@ -25,6 +25,14 @@ pub(crate) struct FileArguments {
     pub(crate) arguments: Vec<OsString>,
 }
 
+impl FileArguments {
+    /// Adds the file's arguments to a command line.
+    pub(crate) fn add_to(&self, arguments: &mut Vec<OsString>) {
+        let end = arguments.iter().position(|argument| argument == "--").unwrap_or(arguments.len());
+        arguments.splice(end..end, self.arguments.iter().cloned());
+    }
+}
+
 /// Reads the file that `arguments` name, or else the one in their data directory.
 ///
 /// # Errors
@@ -33,11 +41,8 @@ pub(crate) struct FileArguments {
 pub(crate) fn load(command: &Command, arguments: &[OsString]) -> Result<FileArguments, String> {
     // The real parse reports errors, once the file has supplied what is missing.
     let lenient = command.clone().ignore_errors(true).try_get_matches_from(arguments);
-    let Ok(mut given) = lenient.as_ref() else { return Ok(FileArguments::default()) };
-    let mut chosen = command;
-    while let Some((name, matches)) = given.subcommand() {
-        (chosen, given) = (chosen.find_subcommand(name).unwrap_or(chosen), matches);
-    }
+    let Ok(given) = lenient.as_ref() else { return Ok(FileArguments::default()) };
+    let (chosen, given) = subcommand(command, given);
     let path_of = |id| given.try_get_one::<PathBuf>(id).ok().flatten();
     let path = path_of("config").cloned().or_else(|| Some(path_of("data")?.join(CONFIG_FILE)));
     let Some(path) = path else { return Ok(FileArguments::default()) };
@@ -56,12 +61,26 @@ pub(crate) fn load(command: &Command, arguments: &[OsString]) -> Result<FileArgu
         text => text.map_err(|error| format!("{}: {error}", path.display()))?,
     };
     let run = command.find_subcommand("run").expect("the run command");
-    let file = translate(&text, &path, run, |option| {
-        let is_known = chosen.get_arguments().any(|own| own.get_id() == option.get_id());
-        let source = is_known.then(|| given.value_source(option.get_id().as_str())).flatten();
-        is_known && source.is_none_or(|source| source == ValueSource::DefaultValue)
-    });
+    let file = translate(&text, &path, run, |option| is_open(option, chosen, given));
     file.map_err(|reason| format!("{}: {reason}", path.display()))
+}
+
+/// Returns the innermost subcommand that was given, with its arguments.
+pub(crate) fn subcommand<'a>(
+    mut chosen: &'a Command,
+    mut given: &'a ArgMatches,
+) -> (&'a Command, &'a ArgMatches) {
+    while let Some((name, matches)) = given.subcommand() {
+        (chosen, given) = (chosen.find_subcommand(name).unwrap_or(chosen), matches);
+    }
+    (chosen, given)
+}
+
+/// Returns true if the subcommand takes this option, and neither a flag nor a variable has set it.
+pub(crate) fn is_open(option: &Arg, chosen: &Command, given: &ArgMatches) -> bool {
+    let is_known = chosen.get_arguments().any(|own| own.get_id() == option.get_id());
+    let source = is_known.then(|| given.value_source(option.get_id().as_str())).flatten();
+    is_known && source.is_none_or(|source| source == ValueSource::DefaultValue)
 }
 
 /// Checks every key against `run`, and converts those for which `is_wanted` holds.

@@ -29,8 +29,7 @@ const BYTES: usize = 33;
 #[non_exhaustive]
 pub enum KeyFileError {
     /// The file does not exist.
-    #[error("{}: no relay key found: create one with `tortalk-relay init`, or restore it from a \
-             backup if the relay has been in use", path.display())]
+    #[error("{}: no relay key found", path.display())]
     Missing {
         /// The file.
         path: PathBuf,

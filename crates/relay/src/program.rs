@@ -15,6 +15,7 @@ use crate::env::Clock;
 use crate::service::Relay;
 
 mod acme;
+mod address;
 pub mod admin;
 mod blobs;
 mod certificate;
@@ -24,6 +25,8 @@ mod link;
 mod onion;
 mod options;
 mod push;
+mod redirect;
+mod served;
 mod serving;
 mod storage;
 mod unused;
@@ -31,6 +34,7 @@ mod validity;
 
 pub use blobs::BlobOptions;
 pub use options::Options;
+use served::CertificateSummary;
 use serving::Prepared;
 pub use storage::StoreOptions;
 
@@ -169,16 +173,26 @@ pub fn serve(
     Prepared::new(run, options)?.serve(clock, started)
 }
 
-/// Validates the options and the files that they name, and logs the warnings of a start. It works
-/// beside a running relay, and connects to nothing.
+/// Validates the options and the files that they name, prints the certificate's names and expiry,
+/// and logs the warnings of a start. It works beside a running relay, and connects to nothing.
 ///
 /// # Errors
 ///
-/// As [`run`], and for a certificate that clients would refuse.
+/// As [`run`], and for certificate files that clients would refuse.
 pub fn check(run: &Run, options: &Options) -> Result<(), Failure> {
-    let certificates = Prepared::new(run, options)?.certificates;
-    let now = Clock::system().now().wall;
-    let Some(certificates) = certificates else { return Ok(()) };
+    let (prepared, now) = (Prepared::new(run, options)?, Clock::system().now().wall);
+    let Some(tls) = prepared.tls() else { return Ok(()) };
+    let summary = CertificateSummary::of(&tls.certificate());
+    print_line(&summary.lines(now))?;
+    let Some(certificates) = prepared.certificates else {
+        // This is no error in the options, because a start orders another.
+        if let Some(defect) = summary.out_of_date(now) {
+            tracing::warn!(
+                "the stored certificate {defect}: the relay's log says why it was not renewed"
+            );
+        }
+        return Ok(());
+    };
     if let Some(defect) = certificates.defect(now) {
         return Err(defect.into());
     }

@@ -239,6 +239,10 @@ impl Relay {
         self.shared.web_app.get().cloned()
     }
 
+    pub(crate) fn authorities(&self) -> Vec<Authority> {
+        self.shared.config().authorities.clone()
+    }
+
     /// Returns the relay's metrics.
     pub fn metrics(&self) -> Arc<Metrics> {
         Arc::clone(&self.shared.metrics)

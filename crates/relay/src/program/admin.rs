@@ -7,10 +7,11 @@ use std::path::Path;
 use tortalk_model::RelayKey;
 use tortalk_sqlite::DirLock;
 
+use super::served::Served;
 use super::storage::{LiveStores, SQLITE, Store};
 use super::{Failure, StoreOptions, host, print_line};
 use crate::blobs::{BlobBackend, copy_blobs};
-use crate::env::OsEntropy;
+use crate::env::{Clock, OsEntropy};
 use crate::key_file::{self, KEY_FILE, KeyFileError};
 use crate::store::Totals;
 use crate::store::admin::{Admin, Summary, verify as verify_store};
@@ -34,7 +35,7 @@ const IDENTITY_FILES: [&str; 4] = [
 /// Marks a backup, and holds its public key, because the key file has no checksum.
 const BACKUP_FILE: &str = "backup.pub";
 
-/// Prints the totals.
+/// Prints the totals, and the certificate that the relay serves or has served last.
 ///
 /// # Errors
 ///
@@ -46,7 +47,14 @@ pub fn status(folder: &Path, options: &StoreOptions) -> Result<(), Failure> {
     let used = store.as_ref().map(Store::used_bytes).transpose()?.flatten().unwrap_or(0);
     let lines =
         format!("mailboxes {mailboxes}\nwaiting {waiting}\nbytes {bytes}\nstore-bytes {used}");
-    Ok(print_line(&lines)?)
+    print_line(&lines)?;
+    let Some(certificate) = Served::read(folder).certificate else { return Ok(()) };
+    let now = Clock::system().now().wall;
+    print_line(&certificate.lines(now))?;
+    if let Some(defect) = certificate.out_of_date(now) {
+        tracing::warn!("the certificate {defect}, so clients refuse it: see the relay's log");
+    }
+    Ok(())
 }
 
 /// Reads the whole store and checks every waiting envelope.

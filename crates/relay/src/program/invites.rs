@@ -1,11 +1,14 @@
 //! The operator's commands on invite codes.
 
+use std::io::IsTerminal as _;
 use std::path::Path;
 
 use data_encoding::{BASE32_NOPAD, HEXLOWER};
 use tortalk_model::entropy;
 use tortalk_rpc::admission::Operator;
 
+use super::link::qr_code;
+use super::served::Served;
 use super::storage::Store;
 use super::{Failure, StoreOptions, print_line};
 use crate::env::OsEntropy;
@@ -27,17 +30,30 @@ pub fn create(
     label: Option<&str>,
     uses: Option<u32>,
 ) -> Result<(), Failure> {
-    let label = label.unwrap_or_default().trim().to_owned();
-    if !label.is_empty() && !Operator::is_valid_text(&label) {
-        return Err("the label must be one short line".into());
-    }
-    let letters = BASE32_NOPAD.encode(&entropy::array::<15>(&mut OsEntropy)).to_ascii_lowercase();
-    let groups = letters.as_bytes().chunks(6).map(String::from_utf8_lossy);
-    let code = groups.collect::<Vec<_>>().join("-");
-    let (hash, uses_max) = (invite_hash(&code), uses.map(u64::from));
-    let invite = Invite { hash, label, used: 0, uses_max, is_revoked: false };
-    open(folder, options)?.admin().add_invite(&invite)?;
-    Ok(print_line(&format!("id {}\ncode {code}", id_of(&invite)))?)
+    create_code(folder, options, label, uses).map(drop)
+}
+
+/// Like [`create`], and also prints the link that contains the code, with its QR code.
+///
+/// # Errors
+///
+/// As [`create`].
+pub fn create_with_link(
+    folder: &Path,
+    options: &StoreOptions,
+    label: Option<&str>,
+    uses: Option<u32>,
+) -> Result<(), Failure> {
+    let code = create_code(folder, options, label, uses)?;
+    let Some(url) = Served::read(folder).link else {
+        tracing::warn!(
+            "there is no link, because the relay has not run with a public address yet: users \
+             add `#` and the code to its address"
+        );
+        return Ok(());
+    };
+    let link = format!("{url}#{code}");
+    Ok(print_line(&format!("{}link {link}", qr_code(&link, std::io::stdout().is_terminal())))?)
 }
 
 /// Prints all codes, with the mailboxes that each has admitted and may admit.
@@ -77,6 +93,26 @@ pub fn revoke(folder: &Path, options: &StoreOptions, id: &str) -> Result<(), Fai
     let invite = invite.ok_or("no invite code has this id: see `tortalk-relay invite list`")?;
     store.revoke_invite(&invite.hash)?;
     Ok(print_line("revoked")?)
+}
+
+fn create_code(
+    folder: &Path,
+    options: &StoreOptions,
+    label: Option<&str>,
+    uses: Option<u32>,
+) -> Result<String, Failure> {
+    let label = label.unwrap_or_default().trim().to_owned();
+    if !label.is_empty() && !Operator::is_valid_text(&label) {
+        return Err("the label must be one short line".into());
+    }
+    let letters = BASE32_NOPAD.encode(&entropy::array::<15>(&mut OsEntropy)).to_ascii_lowercase();
+    let groups = letters.as_bytes().chunks(6).map(String::from_utf8_lossy);
+    let code = groups.collect::<Vec<_>>().join("-");
+    let (hash, uses_max) = (invite_hash(&code), uses.map(u64::from));
+    let invite = Invite { hash, label, used: 0, uses_max, is_revoked: false };
+    open(folder, options)?.admin().add_invite(&invite)?;
+    print_line(&format!("id {}\ncode {code}", id_of(&invite)))?;
+    Ok(code)
 }
 
 fn open(folder: &Path, options: &StoreOptions) -> Result<Store, Failure> {

@@ -40,13 +40,18 @@ impl Link {
             (Registration::Open, true) => "open it in a browser, or add it as a relay in torTalk",
             (Registration::Open, false) => "add it as a relay in torTalk",
         };
-        // The light modules are drawn, because a terminal without colours is assumed to be dark.
-        let code = QrCode::with_error_correction_level(url, EcLevel::L).expect("a host name fits");
-        let mut renderer = code.render::<Dense1x2>();
-        let picture = renderer.dark_color(Dense1x2::Light).light_color(Dense1x2::Dark).build();
-        let (start, end) =
-            if has_colours { ("\x1b[38;5;231;48;5;16m", "\x1b[0m") } else { ("", "") };
-        let picture: String = picture.lines().map(|line| format!("{start}{line}{end}\n")).collect();
-        format!("{picture}link {url}\nUsers {advice}.")
+        format!("{}link {url}\nUsers {advice}.", qr_code(url, has_colours))
     }
+}
+
+/// Draws the QR code of a link, in lines that each end with a line feed.
+pub(super) fn qr_code(url: &str, has_colours: bool) -> String {
+    let Ok(code) = QrCode::with_error_correction_level(url, EcLevel::L) else {
+        return String::new();
+    };
+    // The light modules are drawn, because a terminal without colours is assumed to be dark.
+    let mut renderer = code.render::<Dense1x2>();
+    let picture = renderer.dark_color(Dense1x2::Light).light_color(Dense1x2::Dark).build();
+    let (start, end) = if has_colours { ("\x1b[38;5;231;48;5;16m", "\x1b[0m") } else { ("", "") };
+    picture.lines().map(|line| format!("{start}{line}{end}\n")).collect()
 }

@@ -11,9 +11,10 @@ use tortalk_keys::relay::{Authority, RelayHost};
 use tortalk_model::limits::nat::STUN_PORTS_MAX;
 use tortalk_rpc::admission::{OPERATOR_TEXT_BYTES_MAX, Operator};
 
-use super::acme::AcmeOptions;
+use super::acme::{AcmeOptions, HTTPS_PORT};
 use super::push::PushOptions;
-use super::{BlobOptions, Run, StoreOptions};
+use super::redirect::RedirectOptions;
+use super::{BlobOptions, Run, StoreOptions, address};
 use crate::authority_text::parse_authority;
 use crate::rules::access::{
     Access, Forwarding, Registration, Sources, UPLOADS_MAX, UPLOADS_PER_SOURCE_MAX,
@@ -34,6 +35,8 @@ const CALL_BURST_SECONDS: u32 = 4;
 pub struct Options {
     #[command(flatten)]
     pub(super) acme: AcmeOptions,
+    #[command(flatten)]
+    pub(super) redirect: RedirectOptions,
     #[command(flatten)]
     pub(super) blobs: BlobOptions,
     #[command(flatten)]
@@ -112,6 +115,10 @@ pub(super) struct AccessOptions {
     #[arg(long, value_name = "TEXT", value_parser = operator_text)]
     #[arg(env = "TORTALK_RELAY_TERMS", hide_env_values = true)]
     terms: Option<String>,
+    /// Tell the users of the relay's other host names to change to this one
+    #[arg(long, value_name = "URL", value_parser = address::parse_https)]
+    #[arg(env = "TORTALK_RELAY_MOVED_TO", hide_env_values = true)]
+    pub(super) moved_to: Option<Authority>,
     /// Network that is exempt from per-address limits, such as 192.0.2.0/24; may be repeated
     #[arg(long, value_name = "CIDR", value_parser = network)]
     #[arg(env = "TORTALK_RELAY_SHARED_NETWORK", hide_env_values = true, value_delimiter = ',')]
@@ -119,7 +126,7 @@ pub(super) struct AccessOptions {
     /// Address or network of a proxy that may name its clients; may be repeated
     #[arg(long, value_name = "CIDR", value_parser = network)]
     #[arg(env = "TORTALK_RELAY_TRUSTED_PROXY", hide_env_values = true, value_delimiter = ',')]
-    trusted_proxy: Vec<IpNet>,
+    pub(super) trusted_proxy: Vec<IpNet>,
     /// Trusted proxies start each connection with a PROXY protocol header, version 1 or 2
     #[arg(long, value_parser = BoolishValueParser::new())]
     #[arg(env = "TORTALK_RELAY_PROXY_PROTOCOL", hide_env_values = true)]
@@ -224,7 +231,13 @@ impl Options {
         if access.stun_listen.len() > STUN_PORTS_MAX {
             return Err("--stun-listen takes at most two addresses");
         }
+        let port = run.listen.map_or(HTTPS_PORT, |at| at.port());
+        let mut own = run.authority.iter().cloned().chain(self.acme.authorities(port));
+        if access.moved_to.as_ref().is_some_and(|new| !own.any(|own| own == *new)) {
+            return Err("the relay does not serve --moved-to: add it with --domain or --authority");
+        }
         let mut operator = Operator::default();
+        operator.moved_to = access.moved_to.as_ref().map(address::https_url);
         (operator.contact, operator.terms) = (access.contact.clone(), access.terms.clone());
         let pulls_per_source = run.connections_per_source.saturating_mul(2 * PULL_STREAMS);
         Ok(Access {

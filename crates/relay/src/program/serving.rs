@@ -10,17 +10,18 @@ use tortalk_keys::RelaySecret;
 use tortalk_sqlite::DirLock;
 
 use super::acme::{Acme, HTTPS_PORT};
+use super::address::Addresses;
 use super::certificate::{CertificatePaths, Certificates, Hangup};
 use super::link::Link;
 use super::storage::{SQLITE, Store};
-use super::{Failure, Options, Run, blobs, host, onion, print_line, push, unused};
+use super::{Failure, Options, Run, blobs, host, onion, print_line, push, served, unused};
 use crate::authority_text::authority_of;
 use crate::blobs::{BlobBackend, BlobQuotas};
 use crate::env::{Clock, OsEntropy, SharedEntropy};
 use crate::key_file::{self, KeyFileError};
 use crate::rules::access::Access;
 use crate::rules::config::{Config, Quotas};
-use crate::server::{Listeners, bind, bind_everywhere, serve_all, serve_metrics, stun};
+use crate::server::{Listeners, Tls, bind, bind_everywhere, serve_all, serve_metrics, stun};
 use crate::service::{Environment, Relay, WriterThread};
 use crate::store::sqlite::{SqliteBackend, Witness};
 
@@ -101,6 +102,11 @@ impl<'o> Prepared<'o> {
         })
     }
 
+    pub(super) fn tls(&self) -> Option<Tls> {
+        let of_files = self.certificates.as_ref().map(|certificates| certificates.tls.clone());
+        of_files.or_else(|| self.acme.as_ref().map(|acme| acme.tls.clone()))
+    }
+
     /// Serves until a stop signal.
     pub(super) fn serve(
         mut self,
@@ -166,9 +172,14 @@ impl<'o> Prepared<'o> {
         let address = port.as_ref().map(TcpListener::local_addr).transpose()?;
         let config = self.config(address)?;
         let subject = push::subject(&config.authorities, run.onion);
-        let tls = self.certificates.as_ref().map(|certificates| certificates.tls.clone());
-        let tls = tls.or_else(|| self.acme.as_ref().map(|acme| acme.tls.clone()));
-        let mut listeners = Listeners { port: port.map(|port| (port, tls)), onion: None };
+        let tls = self.tls();
+        let domain_url = self.acme.as_ref().map(|acme| acme.url.clone());
+        let is_plain = tls.is_none() && self.options.access.trusted_proxy.is_empty();
+        let addresses = Addresses {
+            preferred: self.access.operator.moved_to.clone().or(domain_url),
+            plain_port: address.filter(|_| is_plain).map(|at| at.port()),
+        };
+        let mut listeners = Listeners { port: port.map(|port| (port, tls.clone())), onion: None };
         let external_tor = listen(self.options.access.onion_listen).await?;
         let (stop, mut tor) = (stop_signal()?, None);
         if run.onion {
@@ -210,7 +221,10 @@ impl<'o> Prepared<'o> {
         if let Some(listener) = &external_tor {
             print_line(&format!("onion-listen {}", listener.local_addr()?))?;
         }
+        served::keep_recorded(&run.folder.data, addresses.clone(), relay.clone(), tls);
         if let Some(address) = address {
+            let origins = addresses.https_origins(&relay.authorities());
+            self.options.redirect.start(self.acme.is_some(), address, origins).await?;
             print_line(&format!("listening {address}"))?;
         }
         if let Some(tor) = &tor {
@@ -220,7 +234,8 @@ impl<'o> Prepared<'o> {
         match (self.certificates, self.acme) {
             (Some(files), _) => tokio::spawn(files.watch(hangup, clock, metrics)),
             (None, Some(acme)) => {
-                let link = Link::new(acme.url.clone(), &relay);
+                let link =
+                    Link::new(addresses.preferred.unwrap_or_else(|| acme.url.clone()), &relay);
                 tokio::spawn(acme.keep_renewed(link, hangup, clock, metrics))
             }
             (None, None) => tokio::spawn(hangup.ignore()),

@@ -34,6 +34,10 @@ pub(super) fn warnings(options: &Run, more: &Options) -> Vec<String> {
         onion_only && has_name,
         "--authority names a host, but with --onion no port is opened unless --listen is given",
     );
+    warn_if(
+        onion_only && more.redirect.redirect_listen.is_some(),
+        "--redirect-listen has no effect with --onion unless --listen is given",
+    );
     warn_if(more.acme.is_unused(), "--acme-… options have no effect without --domain");
     let is_uncertified = |host: &RelayHost| match host {
         RelayHost::Name(name) => !more.acme.domain.contains(name),

@@ -2,6 +2,7 @@
 
 mod access;
 mod acme;
+mod addresses;
 mod backups;
 mod blob_limits;
 mod blob_process;
@@ -20,6 +21,7 @@ mod limits;
 mod onion;
 mod operation;
 mod oracle;
+mod package;
 mod process;
 mod pull;
 mod push;

@@ -22,7 +22,7 @@ const MONITORING: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../packaging/m
 
 type TestIssuer = rcgen::CertifiedIssuer<'static, rcgen::KeyPair>;
 
-fn new_relay() -> tempfile::TempDir {
+pub(crate) fn new_relay() -> tempfile::TempDir {
     let folder = tempfile::tempdir().expect("a folder");
     init(folder.path());
     folder
@@ -81,7 +81,7 @@ fn flags_override_the_environment_which_overrides_the_file() {
 }
 
 /// Writes a certificate that is valid between these days from now, and returns its expiry.
-fn write_certificate(folder: &Path, name: &str, days: [i64; 2]) -> f64 {
+pub(crate) fn write_certificate(folder: &Path, name: &str, days: [i64; 2]) -> f64 {
     let today = crate::process::now().0 as i64 / 86_400_000;
     let [from, until] = days.map(|days| Duration::from_secs((today + days) as u64 * 86_400));
     let mut params = rcgen::CertificateParams::new([name.to_owned()]).expect("a name");
