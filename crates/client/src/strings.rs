@@ -183,6 +183,14 @@ pub const fn elsewhere(how: Elsewhere) -> &'static str {
     }
 }
 
+/// Says that a relay announces the address `new`, and how to follow it. The text follows the
+/// relay's address, which is `configured` unless it is adopted and so ends by itself.
+pub fn relay_moved(new: &str, configured: Option<&str>) -> String {
+    let then = configured.map(|url| format!(", and then `tortalk relays remove {url}`"));
+    let then = then.unwrap_or_default();
+    format!("says that it is moving to {new}: run `tortalk relays add {new}`{then}")
+}
+
 /// Describes why a relay is unreachable. Empty if there is no specific reason.
 pub const fn unreached(reason: Unreached) -> &'static str {
     match reason {

@@ -78,7 +78,8 @@ async fn list(context: &Context) -> Result<(), Failure> {
     for relay in &status.relays {
         let url = text::one_line(&relay.url);
         out.line(&if running { format!("{url} {}", relay_status(out, relay)) } else { url })?;
-        print_operator(out, operators.iter().find(|operator| operator.url == relay.url))?;
+        let operator = operators.iter().find(|operator| operator.url == relay.url);
+        print_operator(out, operator, (!relay.adopted).then_some(&relay.url))?;
     }
     if running {
         return Ok(());
@@ -95,14 +96,21 @@ async fn operators(session: &Session) -> Vec<RelayOperator> {
     }
 }
 
-fn print_operator(out: Output, operator: Option<&RelayOperator>) -> Result<(), Failure> {
-    let Some(RelayOperator { contact, terms, .. }) = operator else { return Ok(()) };
+/// `configured` is the relay's URL, unless it is adopted.
+fn print_operator(
+    out: Output,
+    operator: Option<&RelayOperator>,
+    configured: Option<&str>,
+) -> Result<(), Failure> {
+    let Some(RelayOperator { contact, terms, moved_to, .. }) = operator else { return Ok(()) };
     for (label, value) in [("operator", contact), ("terms", terms)] {
         if let Some(value) = value {
             out.line(&format!("  {label}: {}", text::one_line(value)))?;
         }
     }
-    Ok(())
+    let Some(new) = moved_to else { return Ok(()) };
+    let line = text::one_line(&strings::relay_moved(new, configured));
+    out.line(&format!("  {}", out.paint(Style::Waiting, &line)))
 }
 
 /// Formats a relay's status, for display after its URL.
@@ -172,7 +180,7 @@ async fn add(context: &Context, url: String, insecure: bool) -> Result<(), Failu
     let url = parsed.map(|url| url.to_string()).unwrap_or_default();
     if let Some(operator) = operators.iter().find(|operator| operator.url == url) {
         out.line(&url)?;
-        print_operator(out, Some(operator))?;
+        print_operator(out, Some(operator), Some(&url))?;
     }
     if !own.address.lacks.is_empty() || unfinished.is_some() {
         return out.line("Relay saved. torTalk will keep trying to connect whenever it runs.");

@@ -30,6 +30,7 @@ mod organisers;
 mod reconnecting;
 mod recovery;
 #[cfg(unix)]
+mod relay_move;
 mod relay_program;
 mod relays;
 mod released;

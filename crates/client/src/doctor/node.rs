@@ -7,7 +7,8 @@ use tokio::time::timeout;
 use tortalk_node::LockError;
 use tortalk_node::control::client::{Client, ClientError};
 use tortalk_node::control::protocol::{
-    Diagnosis, DirectLink, Elsewhere, ErrorKind, PhonesLine, Request, Response, Safety, Status,
+    Diagnosis, DirectLink, Elsewhere, ErrorKind, PhonesLine, RelayOperator, Request, Response,
+    Safety, Status,
 };
 use tortalk_node::profile::{self, OpenError};
 
@@ -44,6 +45,8 @@ pub(super) struct NodeSnapshot {
     pub(super) has_unsaved_settings: bool,
     /// The login page of a captive portal that blocks a relay.
     pub(super) login_page: Option<String>,
+    /// Empty for an older node.
+    pub(super) relay_operators: Vec<RelayOperator>,
     /// Off for an older node.
     pub(super) phones: PhonesLine,
     /// Empty for an older node.
@@ -130,6 +133,10 @@ async fn query_node(session: &Session) -> Result<NodeSnapshot, SessionError> {
         Ok(Response::LoginPage { url }) => url,
         _ => None,
     };
+    let relay_operators = match session.request(Request::RelayOperators).await {
+        Ok(Response::RelayOperators { operators }) => operators,
+        _ => Vec::new(),
+    };
     let phones = match session.request(Request::Phones).await {
         Ok(Response::Phones(line)) => *line,
         _ => PhonesLine::default(),
@@ -146,6 +153,7 @@ async fn query_node(session: &Session) -> Result<NodeSnapshot, SessionError> {
         needs_restart,
         has_unsaved_settings,
         login_page,
+        relay_operators,
         phones,
         direct_links,
         carriers_offset_ms,

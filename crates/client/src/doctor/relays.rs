@@ -1,7 +1,7 @@
 //! Reports the relay states of the running node.
 
 use tortalk_node::Settings;
-use tortalk_node::control::protocol::{RelayLine, RelayState, Unreached};
+use tortalk_node::control::protocol::{RelayLine, RelayOperator, RelayState, Unreached};
 
 use super::node::NodeSnapshot;
 use super::{Check, Finding, FindingText, Findings, Value, Verdict, says};
@@ -47,6 +47,17 @@ pub(super) fn check(settings: &Settings, node: Option<&NodeSnapshot>, found: &mu
             values: [("url", Value::from(&**url))].into(),
         };
         found.add(Check::Relay, verdict, said);
+    }
+    for RelayOperator { url, moved_to, .. } in &node.relay_operators {
+        let Some(new) = moved_to else { continue };
+        let configured = node.status.relays.iter().find(|own| own.url == *url && !own.adopted);
+        let advice = strings::relay_moved(new, configured.map(|own| &*own.url));
+        let said = FindingText {
+            id: "moved-relay",
+            line: format!("relay {url} {advice}"),
+            values: [("url", Value::from(&**url)), ("new", Value::from(&**new))].into(),
+        };
+        found.note(Check::Relay, said);
     }
 }
 
