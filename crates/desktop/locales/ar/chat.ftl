@@ -24,10 +24,11 @@ chat-timer-now = { $change } (الآن: { $time })
 
 chat-copy-draft = نسخ المسودة
 chat-archive-back = المؤرشفة: العودة إلى المحادثات
-chat-clear-means = تُحذف كل رسائل هذه المحادثة من هذا الحاسوب، ولا يمكن التراجع عن ذلك.
 chat-clear-still-sent = استثناء: يبقى طلب الاتصال أو تغيير المؤقت أو الحذف لدى الجميع الذي لم يُسلَّم، ويُرسَل.
 chat-remove-history = حذف سجل المحادثة أيضًا
 chat-remove-history-means = يُحذف سجل المحادثة نهائيًا من هذا الحاسوب، ويبقى على جهاز { $name }.
 chat-export-omitted = حُفظ في { $file }. الرسائل المؤقتة المستثناة: { $count }
 
 chat-settings-failed = تعذّر فتح إعدادات النظام.
+
+chat-menu-more = إجراءات أخرى

@@ -24,10 +24,11 @@ chat-timer-now = { $change } (jetzt: { $time })
 
 chat-copy-draft = Entwurf kopieren
 chat-archive-back = Archiv: zurück zu den Chats
-chat-clear-means = Alle Nachrichten dieses Chats werden von diesem Computer gelöscht. Das lässt sich nicht rückgängig machen.
 chat-clear-still-sent = Ausnahme: Nicht zugestellte Kontaktanfragen, Timer-Änderungen und Löschungen für alle bleiben erhalten und werden noch gesendet.
 chat-remove-history = Auch den Chatverlauf löschen
 chat-remove-history-means = Der Chatverlauf wird endgültig von diesem Computer gelöscht. Auf dem Gerät von { $name } bleibt er.
 chat-export-omitted = Gespeichert unter { $file }. Ausgelassene verschwindende Nachrichten: { $count }
 
 chat-settings-failed = Die Systemeinstellungen konnten nicht geöffnet werden.
+
+chat-menu-more = Weitere Aktionen

@@ -25,10 +25,11 @@ chat-timer-now = { $change } (now: { $time })
 
 chat-copy-draft = Copy draft
 chat-archive-back = Archived: back to chats
-chat-clear-means = All messages in this chat are deleted from this computer. This cannot be undone.
 chat-clear-still-sent = Exception: an undelivered contact request, timer change or deletion for everyone is kept and still sent.
 chat-remove-history = Also delete the chat history
 chat-remove-history-means = The chat history is permanently deleted from this computer. It stays on { $name }'s device.
 chat-export-omitted = Saved to { $file }. Disappearing messages left out: { $count }
 
 chat-settings-failed = The system's settings could not be opened.
+
+chat-menu-more = More actions

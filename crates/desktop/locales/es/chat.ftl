@@ -24,10 +24,11 @@ chat-timer-now = { $change } (ahora: { $time })
 
 chat-copy-draft = Copiar el borrador
 chat-archive-back = Archivados: volver a los chats
-chat-clear-means = Todos los mensajes de este chat se eliminan de este ordenador. No se puede deshacer.
 chat-clear-still-sent = Excepción: una solicitud de contacto, un cambio de temporizador o una eliminación para todos sin entregar se conserva y se envía.
 chat-remove-history = Eliminar también el historial
 chat-remove-history-means = El historial se elimina definitivamente de este ordenador. Se conserva en el dispositivo de { $name }.
 chat-export-omitted = Guardado en { $file }. Mensajes temporales omitidos: { $count }
 
 chat-settings-failed = No se han podido abrir los ajustes del sistema.
+
+chat-menu-more = Más acciones

@@ -24,10 +24,11 @@ chat-timer-now = { $change } (اکنون: { $time })
 
 chat-copy-draft = کپی پیش‌نویس
 chat-archive-back = بایگانی: بازگشت به گفتگوها
-chat-clear-means = همهٔ پیام‌های این گفتگو از این رایانه حذف می‌شوند. این کار برگشت‌پذیر نیست.
 chat-clear-still-sent = استثنا: درخواست تماس، تغییر زمان‌سنج یا حذف برای همه که تحویل نشده باشد، می‌ماند و فرستاده می‌شود.
 chat-remove-history = تاریخچهٔ گفتگو هم حذف شود
 chat-remove-history-means = تاریخچهٔ گفتگو برای همیشه از این رایانه حذف می‌شود و در دستگاه { $name } می‌ماند.
 chat-export-omitted = در { $file } ذخیره شد. پیام‌های ناپدیدشوندهٔ کنارگذاشته: { $count }
 
 chat-settings-failed = تنظیمات سیستم باز نشد.
+
+chat-menu-more = گزینه‌های بیشتر

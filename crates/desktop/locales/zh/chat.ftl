@@ -24,10 +24,11 @@ chat-timer-now = { $change } (现在：{ $time })
 
 chat-copy-draft = 复制草稿
 chat-archive-back = 已归档：返回聊天
-chat-clear-means = 此聊天中的所有消息都会从这台电脑上删除，且无法撤销。
 chat-clear-still-sent = 例外：未送达的联系人请求、定时器更改或“为所有人删除”会保留并继续发送。
 chat-remove-history = 同时删除聊天记录
 chat-remove-history-means = 聊天记录会从这台电脑上永久删除，但仍保留在 { $name } 的设备上。
 chat-export-omitted = 已保存到 { $file }。未包含的限时消息：{ $count } 条
 
 chat-settings-failed = 无法打开系统设置。
+
+chat-menu-more = 更多操作

@@ -11,8 +11,8 @@ use tortalk_node::control::protocol::{
 
 use super::retries::Operation;
 use super::{
-    Action, DeleteScope, Dialog, Effect, GroupPicture, NoticeScope, Page, PersonId,
-    PlatformCommand, ProfileStage, RequestFailure, RequestTag, State,
+    Action, Dialog, Effect, GroupPicture, NoticeScope, Page, PersonId, PlatformCommand,
+    ProfileStage, RequestFailure, RequestTag, State,
 };
 use crate::notice_text::NoticeText;
 use crate::picture::{Frames, Shared};
@@ -102,17 +102,6 @@ pub enum Removal {
     All,
 }
 
-/// An action on all messages of an album, of which some may not be loaded.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum AlbumUse {
-    /// Save its files.
-    Save,
-    /// Choose recipients for it.
-    Forward,
-    /// Confirm its deletion.
-    Delete(DeleteScope),
-}
-
 /// The reason for choosing a folder.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum FolderUse {
@@ -139,8 +128,6 @@ pub enum FileAction {
     Save(String, Option<PathBuf>),
     /// Save copies with dated names into the download folder.
     SaveAll(Vec<String>),
-    /// Act on the whole album of a message.
-    Album(String, AlbumUse),
     /// Open a file with the system's program.
     Open(String),
     /// Show a list of the chat's media, or load more of it.
@@ -296,8 +283,6 @@ pub enum FileTag {
     Usage,
     /// A page of the list of files.
     List(StorageQuery),
-    /// The messages of an album.
-    Album(PersonId, AlbumUse),
     /// A page of the [`Gallery`].
     Gallery {
         /// The list that has asked for it.
@@ -452,10 +437,6 @@ impl State {
                 self.files.saved.extend(ids.iter().map(saving));
                 return vec![Effect::File(FileJob::SaveAll(ids))];
             }
-            FileAction::Album(id, purpose) => {
-                let tag = RequestTag::File(FileTag::Album(who, purpose));
-                return vec![Effect::Request(Request::Album { id }, tag)];
-            }
             FileAction::Open(id) => return self.open_file(who, id),
             FileAction::ListMedia(section) => return vec![self.list_media(who, section)],
             FileAction::JumpTo(at) => {
@@ -488,22 +469,6 @@ impl State {
             }
         };
         vec![Effect::Request(request, tag)]
-    }
-
-    fn use_album(
-        &mut self,
-        who: PersonId,
-        purpose: AlbumUse,
-        items: Vec<TimelineItem>,
-    ) -> Vec<Effect> {
-        let ids = Vec::from_iter(items.into_iter().map(|item| item.message.message_id));
-        let has_moved_on = self.dialog.is_some() || self.open_chat() != Some(&who);
-        self.handle_action(match purpose {
-            AlbumUse::Save => Action::File(who, FileAction::SaveAll(ids)),
-            _ if has_moved_on => return Vec::new(),
-            AlbumUse::Forward => Action::OpenDialog(Dialog::Forward(ids)),
-            AlbumUse::Delete(scope) => Action::OpenDialog(Dialog::DeleteMessages(who, ids, scope)),
-        })
     }
 
     /// Drops the reason for which a paste did nothing, once the user has gone on.
@@ -598,10 +563,7 @@ impl State {
                 self.drop_file_error(&who);
                 return self.request_storage();
             }
-            (FileTag::Album(who, purpose), Ok(Response::Timeline { items })) => {
-                return self.use_album(who, purpose, items);
-            }
-            (FileTag::Control(who) | FileTag::Album(who, _), Err(error)) => {
+            (FileTag::Control(who), Err(error)) => {
                 self.show_file_error(who, NoticeText::detailed("files-error-action", error.line));
             }
             (FileTag::Usage, Ok(Response::Storage { conversations })) if is_storage => {

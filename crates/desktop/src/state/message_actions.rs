@@ -49,6 +49,8 @@ pub enum MessageAction {
     Delete(Vec<String>),
     /// Replace these messages with a marker on both sides.
     DeleteForEveryone(Vec<String>),
+    /// Connect to the relays now, for the messages that wait.
+    TryAgain,
 }
 
 /// The choices that the dialog for deleting messages offers.
@@ -155,6 +157,7 @@ impl State {
             MessageAction::React { id, emoji } => {
                 return vec![tagged(Request::React { id, emoji })];
             }
+            MessageAction::TryAgain => return vec![tagged(Request::TryAgain)],
             MessageAction::ShowQuoted(id) => return Vec::from_iter(self.jump_to_quote(&who, id)),
             MessageAction::ToggleSelected(id) => {
                 let selection = self.selection.get_or_insert_with(BTreeSet::new);

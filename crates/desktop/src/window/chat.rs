@@ -21,6 +21,7 @@ mod bubble;
 mod compose;
 mod compose_bar;
 mod compose_extras;
+mod content;
 mod delivery_details;
 pub(super) mod dialogs;
 mod direct_link_prompt;
@@ -49,6 +50,7 @@ pub(super) mod steps;
 mod view;
 mod view_state;
 mod virtual_list;
+mod waiting;
 
 #[cfg(test)]
 mod tests;
@@ -216,6 +218,18 @@ impl<'a> ChatContext<'a> {
     }
 }
 
+impl ViewContext<'_> {
+    /// Returns the digits that tell a chat from another one with a similar title. A stranger who
+    /// takes a contact's name gets the mark, and the contact does not.
+    fn chat_digits<'b>(&self, title: &str, who: &'b PersonId) -> Option<&'b str> {
+        let is_chat = |other: &str| {
+            let other = PersonId::new(other);
+            other.is_note_to_self() || self.state.people.contains_key(&other)
+        };
+        self.names.digits_among(title, who.as_str(), is_chat)
+    }
+}
+
 /// Renders the conversation with a contact.
 pub fn show(
     ui: &mut Ui,
@@ -261,6 +275,7 @@ pub fn show(
     let foot =
         selection.map_or_else(|| compose::height(ui, rect, &talk), |_| multi_select::BAR_HEIGHT);
     let (messages, foot) = middle.split_top_bottom_at_y((middle.bottom() - foot).max(middle.top()));
+    let messages = waiting::show(ui, messages, &talk);
     view::show(ui, messages, &talk, &mut memory.view, out);
     memory.compose.focus |= std::mem::take(&mut memory.view.focus_composer);
     if let Some(selection) = selection {

@@ -1,15 +1,17 @@
 //! Draws the engine's view of a chat: its status line and its notices.
 
-use eframe::egui::{Color32, Frame, Margin, Rect, ScrollArea, Ui, UiBuilder, vec2};
+use eframe::egui::{Color32, Rect, ScrollArea, Ui, UiBuilder, vec2};
 use tortalk_node::control::protocol::{ChatAction, Notice, Severity};
 
 use super::ViewContext;
-use super::setting_id::{SettingId, open_at};
+use super::setting_id::SettingId;
 use crate::design::LayoutDirection;
-use crate::design::icons::{Icon, icon};
-use crate::design::theme::{self, Tokens, Typography};
-use crate::design::widgets::{self, ButtonKind};
-use crate::state::{Action, Dialog, Page, PersonId};
+use crate::design::theme::Tokens;
+use crate::state::{Action, Dialog, MessageAction, Page, PersonId, PlatformCommand};
+use crate::system::settings::Panel;
+
+mod bar;
+pub(super) mod controls;
 
 /// The largest share of the window's height that the notices take. Beyond it they scroll.
 const HEIGHT_SHARE_MAX: f32 = 0.3;
@@ -25,7 +27,9 @@ pub(super) fn status(t: &Tokens, scene: ViewContext<'_>, who: &PersonId) -> (Str
 /// Returns a notice's details and remedies as one text, for a place that has no buttons.
 pub(super) fn advice(words: &crate::i18n::Translator, notice: &Notice) -> String {
     let details = notice.details.iter().map(|detail| words.text(detail));
-    let remedies = Vec::from_iter(notice.actions.iter().map(|offer| words.text(&offer.label)));
+    let needs_button = [ChatAction::TryAgain, ChatAction::HowToFix];
+    let remedies = notice.actions.iter().filter(|offer| !needs_button.contains(&offer.action));
+    let remedies = Vec::from_iter(remedies.map(|offer| words.text(&offer.label)));
     let parts = Vec::from_iter(details.chain([remedies.join(" · ")]));
     parts.join(" ").trim_end().to_owned()
 }
@@ -67,86 +71,41 @@ pub(super) fn notice_cards(
 }
 
 fn notices(ui: &mut Ui, who: &PersonId, scene: ViewContext<'_>, out: &mut Vec<Action>) -> bool {
-    let (t, side) = (theme::of(ui), LayoutDirection::of(ui));
     let all = scene.state.view_of(who).map_or(&[][..], |view| &view.notices);
     // A group's details list the requests themselves.
     let is_listed = |notice: &Notice| {
         notice.text.id == "view-group-requests" && scene.state.open_chat().is_none()
     };
     let all = Vec::from_iter(all.iter().filter(|notice| !is_listed(notice)));
-    let (left, right) = if side.is_rtl() { (12, 44) } else { (44, 12) };
     for (index, notice) in all.iter().enumerate() {
-        let ink = ink(t, notice.severity);
-        let frame = Frame::new().fill(widgets::mix(t.page, ink, 0.15)).inner_margin(Margin {
-            left,
-            right,
-            top: 12,
-            bottom: 12,
-        });
-        let bar = ui.push_id((index, &notice.text.id), |ui| {
-            frame.show(ui, |ui| content(ui, notice, who, scene, out)).response.rect
-        });
-        let glyph =
-            if notice.severity == Severity::Neutral { Icon::Info } else { Icon::TriangleAlert };
-        icon(ui, side.at(bar.inner, 24.0, 22.0), 20.0, glyph, ink);
+        ui.push_id((index, who, &notice.text.id), |ui| bar::show(ui, notice, who, scene, out));
     }
     !all.is_empty()
 }
 
-fn content(
-    ui: &mut Ui,
+/// The effect of a notice's button.
+enum Remedy {
+    /// An action, and the setting to scroll to.
+    Run(Box<Action>, Option<SettingId>),
+    ShowDetails,
+}
+
+/// Returns `None` if the app cannot perform an action here.
+fn remedy(
+    action: ChatAction,
     notice: &Notice,
     who: &PersonId,
     scene: ViewContext<'_>,
-    out: &mut Vec<Action>,
-) {
-    let (ink, words, key) = (theme::of(ui).text, scene.words, ui.scope_id().with("details"));
-    ui.set_width(ui.available_width());
-    widgets::label(ui, Typography::Body, ink, &words.text(&notice.text));
-    let is_open = notice.severity == Severity::Danger
-        || notice.details.is_empty()
-        || ui.data(|data| data.get_temp::<()>(key).is_some());
-    for detail in notice.details.iter().filter(|_| is_open) {
-        widgets::label(ui, Typography::Small, ink, &words.text(detail));
-    }
-    if is_open && notice.actions.is_empty() && notice.id.is_none() {
-        return;
-    }
-    ui.add_space(8.0);
-    ui.horizontal_wrapped(|ui| {
-        ui.spacing_mut().item_spacing = vec2(8.0, 8.0);
-        let button = |ui: &mut Ui, label: &str| {
-            widgets::is_first_click(&widgets::button(ui, ButtonKind::Secondary, None, label, None))
-        };
-        for offer in &notice.actions {
-            if let Some((action, setting)) = destination(offer.action, who, scene)
-                && button(ui, &words.text(&offer.label))
-            {
-                setting.into_iter().for_each(|setting| open_at(ui.ctx(), setting));
-                out.push(action);
-            }
-        }
-        if let Some(id) = notice.id
-            && button(ui, &words.tr("close"))
-        {
-            out.push(Action::DismissChatNotice(who.clone(), id));
-        }
-        if !is_open && button(ui, &words.tr("side-safety-details")) {
-            ui.data_mut(|data| data.insert_temp(key, ()));
-            ui.ctx().request_repaint();
-        }
-    });
-}
-
-/// Returns the action that opens a remedy, and the setting to scroll to.
-fn destination(
-    action: ChatAction,
-    who: &PersonId,
-    scene: ViewContext<'_>,
-) -> Option<(Action, Option<SettingId>)> {
-    let dialog = |dialog| Some((Action::OpenDialog(dialog), None));
-    let page = |page| (scene.state.page != page).then_some((Action::Navigate(page), None));
-    let setting = |setting: SettingId| Some((Action::Navigate(setting.page()), Some(setting)));
+) -> Option<Remedy> {
+    let run = |action| Some(Remedy::Run(Box::new(action), None));
+    let dialog = |dialog| run(Action::OpenDialog(dialog));
+    let page = |page| if scene.state.page == page { None } else { run(Action::Navigate(page)) };
+    let setting =
+        |id: SettingId| Some(Remedy::Run(Box::new(Action::Navigate(id.page())), Some(id)));
+    let system = |panel| {
+        let open = Action::Platform(PlatformCommand::OpenSettings(panel));
+        run(open).filter(|_| scene.state.host.has_system_settings)
+    };
     match action {
         ChatAction::Verify => dialog(Dialog::Verify(who.clone())),
         ChatAction::Block => dialog(Dialog::Block(who.clone())),
@@ -162,6 +121,13 @@ fn destination(
             page(Page::Chat(PersonId::new(scene.state.group(who)?.continued_in.as_ref()?)))
         }
         ChatAction::ChangeVisibility => setting(SettingId::Visible),
+        ChatAction::TryAgain => run(Action::Message(who.clone(), MessageAction::TryAgain)),
+        ChatAction::NetworkSettings => system(Panel::Network),
+        ChatAction::SetClock => system(Panel::Clock),
+        ChatAction::HowToFix => {
+            let has_hidden = !notice.details.is_empty() && notice.severity != Severity::Danger;
+            has_hidden.then_some(Remedy::ShowDetails)
+        }
         _ => None,
     }
 }

@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use tortalk_node::control::protocol::{FileKind, FileLine, FileState, TimelineItem};
 
+use super::preview::with_cards;
 use crate::i18n::Translator;
 pub(super) use crate::i18n::units::size;
 use crate::i18n::units::{HOUR, MINUTE, duration};
@@ -14,7 +15,25 @@ use crate::tr;
 /// Describes a message with a file in one line, as in the chat list and in notifications.
 pub(crate) fn summary(words: &Translator, item: &TimelineItem) -> Option<String> {
     let title = title(words, item.file.as_ref()?);
-    Some(with_caption(title, item.message.text.as_deref()))
+    Some(match with_cards(words, item) {
+        Some(caption) => format!("{title} · {caption}"),
+        None => with_caption(title, item.message.text.as_deref()),
+    })
+}
+
+/// Describes a message whose text alone would not: one with a file or a card.
+pub(super) fn description(words: &Translator, item: &TimelineItem) -> Option<String> {
+    summary(words, item).or_else(|| with_cards(words, item))
+}
+
+/// Returns the accessible name of the picture at an index in an album of a size.
+pub(super) fn tile(
+    words: &Translator,
+    item: &TimelineItem,
+    (index, count): (usize, usize),
+) -> String {
+    let title = item.file.as_ref().map(|file| title(words, file)).unwrap_or_default();
+    tr!(words, "files-tile", file = &title, number = index + 1, count = count)
 }
 
 /// Returns a message's text without the markers of styles, for a line that shows no styles.

@@ -64,16 +64,7 @@ pub(super) fn dialog(
         (memory.dialog, memory.input) = (scene.state.dialog.clone(), DialogInput::default());
     }
     let input = &mut memory.input;
-    let dialog = match &scene.state.dialog {
-        Some(Dialog::Group(dialog)) => dialog,
-        Some(Dialog::DeleteConversation(who)) => {
-            if let Some(group) = scene.state.group(who) {
-                confirmations::delete_chat(ui, (who, group), scene, input, out);
-            }
-            return;
-        }
-        _ => return,
-    };
+    let Some(Dialog::Group(dialog)) = &scene.state.dialog else { return };
     let id = match dialog {
         GroupDialog::Create => return forms::create(ui, scene, input, out),
         GroupDialog::Join(link) => return join::show(ui, link, scene, input, out),

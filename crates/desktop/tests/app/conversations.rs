@@ -92,6 +92,7 @@ fn clearing_keeps_the_draft_and_deleting_drops_it() {
     send(&mut alice, &bob, "Old news");
     alice.type_text("half a thought");
     choose_in_header(&mut alice, "Clear chat…");
+    alice.click("Details");
     alice.wait_for("Undelivered messages are not sent");
     alice.click("Clear chat");
     alice.wait_for("No messages with Bob yet");

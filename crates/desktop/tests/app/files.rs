@@ -171,6 +171,7 @@ fn a_picture_loses_its_location_unless_it_is_sent_as_a_file() {
     alice.wait_for("A file contains location data, which is forwarded");
     alice.click("Cancel");
     alice.choose("You: IMG_1.jpg", "Delete for me");
+    alice.click("Details");
     alice.wait_for("Files that Bob has not downloaded yet stay available");
     alice.click("Cancel");
 

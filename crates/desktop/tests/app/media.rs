@@ -35,7 +35,7 @@ fn picture(album: &str) -> Option<FileMedia> {
 }
 
 #[test]
-fn twelve_photos_are_one_album_until_one_has_something_to_say() {
+fn twelve_photos_stay_one_album_through_a_reaction_a_deletion_and_a_forward() {
     let home = tempfile::tempdir().expect("a folder");
     let (mut alice, bob) = chat(home.path());
     let paths =
@@ -51,18 +51,29 @@ fn twelve_photos_are_one_album_until_one_has_something_to_say() {
     alice.wait_for("Picture, 12 of 12");
 
     bob.request(Request::React { id: got[9].0.message.message_id.clone(), emoji: "👍".into() });
-    alice.wait_for("Picture, 9 of 9");
-    alice.wait_for("Picture, 3 of 3");
-    alice.choose("Picture, 8 of 9", "Select album");
-    alice.until("the selection", |alice| {
-        alice.app().state().selection.as_ref().is_some_and(|all| all.len() == 12)
-    });
+    alice.wait_for("Bob reacted");
+    alice.choose("Picture, 8 of 12", "Select album");
+    alice.wait_for("12 selected");
     alice.press(Modifiers::NONE, Key::Escape);
-    alice.choose("Picture, 2 of 3", "Delete for everyone");
+    alice.choose("Picture, 4 of 12", "Delete for everyone");
     alice.wait_for("Delete this message?");
-    alice.click("Cancel");
-    alice.choose("Save all", "Delete for everyone");
-    alice.wait_for("Delete 12 messages?");
+    alice.click_last("Delete for everyone");
+    alice.wait_for("Picture, 11 of 11");
+
+    alice.activate("You: Album of 11");
+    alice.click("Forward");
+    alice.wait_for("Forward 11 messages");
+    alice.write("Search contacts", "Note");
+    alice.press(Modifiers::NONE, Key::Enter);
+    alice.wait_for("To: Note to self");
+    alice.press(Modifiers::NONE, Key::Enter);
+    alice.act(Action::Navigate(Page::Chat(PersonId::note_to_self())));
+    alice.wait_for("Picture, 11 of 11");
+    alice.act(Action::Navigate(Page::Chat(bob_id(&alice))));
+
+    alice.activate("You: Album of 11");
+    alice.click("Delete for everyone");
+    alice.wait_for("Delete 11 messages?");
     alice.click_last("Delete for everyone");
     alice.until("the deletion at Bob", |_| bob.timeline().iter().all(|item| item.file.is_none()));
 }
@@ -170,6 +181,34 @@ fn what_is_covered_or_cropped_is_not_sent_even_as_a_file() {
     let sent = image::load_from_memory(&content).expect("a picture").to_rgb8();
     assert_eq!(sent.dimensions(), (200, 200));
     assert!(sent[(100, 50)].0[0] < 20 && sent[(100, 150)].0[0] > 230);
+}
+
+#[test]
+fn the_editor_covers_finely_when_zoomed_and_undoes_by_key() {
+    let home = tempfile::tempdir().expect("a folder");
+    let (mut alice, bob) = chat(home.path());
+    attach(&mut alice, &plain_picture(home.path().join("faces.png")));
+    alice.click("Send as file");
+    alice.click("Crop or cover: faces.png");
+    let picture = "Picture, 400 × 200";
+    let fitted = alice.height_of(picture);
+    alice.click("Zoom in");
+    alice.press(Modifiers::NONE, Key::Plus);
+    assert!((alice.height_of(picture) / fitted - 2.25).abs() < 0.01);
+    alice.click("Move the picture");
+    alice.drag(picture, [0.5, 0.5], [0.6, 0.5]);
+    alice.click("Move the picture");
+    for y in [0.4, 0.5, 0.6] {
+        alice.drag(picture, [0.25, y], [0.35, y]);
+    }
+    (0..2).for_each(|_| alice.press(Modifiers::COMMAND, Key::Z));
+    alice.press(Modifiers::COMMAND | Modifiers::SHIFT, Key::Z);
+    alice.press(Modifiers::NONE, Key::Escape);
+    alice.click("Send");
+    let content = received(&mut alice, &bob, 1).remove(0).1;
+    let sent = image::load_from_memory(&content).expect("a picture").to_rgb8();
+    let is_covered = [(120, 80), (120, 100), (120, 120), (120, 90), (200, 100)];
+    assert_eq!(is_covered.map(|at| sent[at].0[0] < 20), [true, true, false, false, false]);
 }
 
 #[test]

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use eframe::egui::{Key, Modifiers};
 use tortalk_desktop::state::{Action, MessageAction};
-use tortalk_node::control::protocol::{ContentKind, Request};
+use tortalk_node::control::protocol::{ContentKind, Request, Response};
 
 use crate::failures::friends;
 use crate::support::{TestPeer, Window, settings};
@@ -281,7 +281,7 @@ fn a_reply_that_is_sent_again_keeps_its_quote() {
     let question = bob.send("Tea or coffee?");
     alice.choose("Bob: Tea or coffee?", "Reply");
     drop(bob);
-    alice.wait_for("Not connected");
+    alice.wait_for("messages wait for Bob");
     alice.type_text("Yes");
     alice.press(Modifiers::NONE, Key::Enter);
     alice.choose("You: Yes", "Cancel sending");
@@ -292,4 +292,21 @@ fn a_reply_that_is_sent_again_keeps_its_quote() {
         let quotes = items.filter_map(|item| item.reply_to.as_ref());
         quotes.filter(|quote| quote.message_id == question).count() == 2
     });
+}
+
+#[test]
+fn an_invite_is_a_card_that_asks_to_add_a_stranger_and_opens_a_contact() {
+    let home = tempfile::tempdir().expect("a folder");
+    let (mut alice, bob) = chat(home.path());
+    let carol = TestPeer::start(home.path(), "Carol", None);
+    for peer in [&bob, &carol] {
+        let Response::Address(invite) = peer.request(Request::Address) else { panic!("no invite") };
+        bob.send(&invite.address);
+    }
+    alice.click("Open chat: Bob");
+    assert_eq!(alice.app().state().dialog, None);
+    alice.wait_for("Invite: Somebody new");
+    assert!(!alice.shows("mesh:"));
+    alice.click("Add contact: Somebody new");
+    alice.wait_for("Say hello");
 }

@@ -178,6 +178,7 @@ fn a_picture_is_copied_from_its_menu_and_from_the_viewer() {
     };
     desktop.set_selection(Selection::Clipboard, "text");
     app.click_with(Button::Right, "View picture");
+    app.click("More actions");
     app.click("Copy image");
     wait_until("the picture on the clipboard", is_copied);
 
@@ -217,6 +218,32 @@ fn a_received_file_notifies_and_is_saved_but_never_opened() {
     assert_eq!(fs::read(downloads.join("run.sh")).expect("it stays"), b"mine");
     app.click("Show in folder: run.sh");
     wait_eq(|| desktop.opened(), [downloads.display().to_string()]);
+}
+
+#[test]
+#[ignore = "slow: real windows"]
+fn the_next_voice_message_plays_by_itself() {
+    let mut desktop = Desktop::new();
+    desktop.start_sound_server();
+    let alice = desktop.profile("Alice");
+    let _bob = alice.add_contact("Bob");
+    let app = desktop.launch(&alice);
+    let buttons = || {
+        let all = app.labels().into_iter();
+        Vec::from_iter(all.filter(|name| name == "Play" || name == "Pause playback")).join(", ")
+    };
+    app.click("Bob");
+    for expected in ["Play", "Play, Play"] {
+        app.click("Record a voice message");
+        let seconds = |name: &str| name.strip_prefix("Recording 0:")?.parse::<u32>().ok();
+        wait_until("five seconds", || app.labels().iter().any(|name| seconds(name) >= Some(5)));
+        app.click("Send recording");
+        wait_eq(buttons, expected.to_owned());
+    }
+    app.click("Play");
+    for expected in ["Pause playback, Play", "Play, Pause playback", "Play, Play"] {
+        wait_eq(buttons, expected.to_owned());
+    }
 }
 
 #[test]

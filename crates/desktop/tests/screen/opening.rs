@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use tortalk_node::control::protocol::{FileKind, FileMedia, Request, Response};
 
-use crate::harness::{App, Desktop, wait_eq, wait_for, wait_until};
+use crate::harness::{App, Button, Desktop, wait_eq, wait_for, wait_until};
 
 const PDF: &[u8] = b"%PDF-1.7\nThe way to the hut";
 
@@ -120,6 +120,8 @@ fn an_album_notifies_once_and_is_saved_with_dated_names() {
     assert!((1..=2).contains(&calls), "{calls} calls");
 
     app.click("Bob");
+    app.click_with(Button::Right, "Picture, 12 of 12");
+    app.click("Select album");
     app.click("Save all");
     let names = || {
         let entries =

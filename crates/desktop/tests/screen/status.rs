@@ -17,7 +17,7 @@ fn status_text_follows_a_request_from_sending_to_removal() {
     app.click("Bob, connected");
     app.wait_for("is nearby");
     app.click("Say hello");
-    app.wait_for("Contact request pending");
+    app.wait_for("Waiting for Bob to accept");
     app.wait_for("Bob's device took it");
     assert!(!app.shows("Connected"));
     bob.ask(Request::Accept { who: alice.status().identity, name: String::new() });

@@ -189,7 +189,7 @@ fn deleting_a_groups_chat_says_that_one_stays_and_offers_to_leave() {
     let mut window = chat_of(as_plain_member());
     click(&mut window, "More");
     click(&mut window, "Delete chat…");
-    assert!(shows_text(&window, "You stay a member") && has_focus_on_cancel(&window));
+    assert!(shows_text(&window, "You stay in the group") && has_focus_on_cancel(&window));
     assert!(!shows_text(&window, "deleted on") && !shows_text(&window, "The contact"));
     click(&mut window, "Leave and delete");
     assert_eq!(requests(&window), [change(GroupAction::Leave, None)]);

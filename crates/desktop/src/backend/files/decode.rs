@@ -15,6 +15,8 @@ use crate::state::files::{Media, MediaKey, Source, Variant};
 
 /// The largest avatar on a dense screen, in pixels.
 const AVATAR_SIDE: u32 = 128;
+/// A chosen picture is cropped from this decoding.
+const AVATAR_SOURCE_SIDE: u32 = 1024;
 
 /// Returns `None` if the content cannot be read or decoded.
 pub(super) async fn load(
@@ -63,7 +65,7 @@ pub(super) async fn avatar(job: &JobContext, who: &PersonId) -> Option<Frames> {
 
 /// Returns `None` if a file that the user has chosen as an avatar is no picture.
 pub(super) async fn avatar_file(job: &JobContext, path: PathBuf) -> Option<Frames> {
-    let decode = move |worker: &Worker| decode_file(worker, &path, 2 * AVATAR_SIDE);
+    let decode = move |worker: &Worker| decode_file(worker, &path, AVATAR_SOURCE_SIDE);
     Some(Frames::still(to_pixels(&job.blocking(decode).await.ok()??)))
 }
 

@@ -108,21 +108,21 @@ impl<'a> Block<'a> {
         }
     }
 
-    /// Returns the row of the album's picture that is under the pointer.
+    /// Returns the row and the response of each picture of an album.
     pub(super) fn show(
         &self,
         ui: &Ui,
         talk: &ChatContext<'_>,
         rect: Rect,
         out: &mut Vec<Action>,
-    ) -> Option<u64> {
+    ) -> Vec<(u64, Response)> {
         match self {
             Self::Album(block) => return block.show(ui, talk, rect, out),
             Self::Picture(block) => block.show(ui, talk, rect, out),
             Self::Voice(block) => block.show(ui, talk, rect, out),
             Self::File(block) => block.show(ui, talk, rect, out),
         }
-        None
+        Vec::new()
     }
 }
 

@@ -5,11 +5,13 @@ use std::sync::Arc;
 
 use eframe::egui::{Galley, Ui, Vec2, vec2};
 
-use tortalk_markup::Styled;
 use tortalk_markup::links::Link;
-use tortalk_node::control::protocol::{ContentKind, DeliveryIcon, TimelineItem};
+use tortalk_node::control::protocol::{
+    ContentKind, DeliveryIcon, LinkCard, Span, Text, TimelineItem,
+};
 
 use super::attachment::Block;
+use super::content::Content;
 use super::list::{BubbleKey, ChatEntry, Dividers, MessageList};
 use super::quote::QuoteBlock;
 use super::virtual_list::BubbleHeight;
@@ -24,7 +26,8 @@ use crate::tr;
 use crate::window::conversation::timer_change;
 use crate::window::file_text;
 
-mod annex;
+pub(super) mod annex;
+mod card;
 mod group_parts;
 mod paint;
 mod styles;
@@ -75,6 +78,12 @@ pub(super) struct Bubble<'a> {
     attachment: Option<Block<'a>>,
     annex: Annex,
     links: Vec<Link>,
+    /// The parts of its text, if it was laid out from them.
+    spans: Option<Vec<Span>>,
+    /// The cards below its text, each with its link.
+    cards: Vec<(&'a LinkCard, &'a str)>,
+    /// The words for the messages that are missing above its own.
+    gaps: Vec<&'a Text>,
     foot: BubbleFooter,
     size: Vec2,
 }
@@ -111,7 +120,7 @@ impl<'a> Bubble<'a> {
         let attachment = Block::new(ui, talk, &items, room);
         // The file sets the width, so that the bubble keeps it while the state changes.
         let room = attachment.as_ref().map_or(room, |block| block.size().x);
-        let styled = entry.styled();
+        let content = Content::new(entry, &items);
         let above = list.above(index);
         let fold = list.fold(index).map(|fold| talk.scene.words.text(&fold));
         let unfold = fold.as_ref().map(|_| {
@@ -123,20 +132,25 @@ impl<'a> Bubble<'a> {
             Some(fold) => {
                 galley(ui, Typography::Small, soft, &fold, room - unfold_width, usize::MAX)
             }
-            None => text_of(ui, talk, (entry, &styled), room),
+            None => text_of(ui, talk, (entry, &content), room),
         };
         let head =
             request(talk, entry).map(|asks| galley(ui, Typography::Small, soft, &asks, room, 3));
         let byline =
             author.map(|item| Byline::new(ui, talk, item, (!above.joined).then_some(room)));
         let quote = entry.item().and_then(|item| QuoteBlock::of_reply(ui, talk, item, room));
-        let annex = Annex::new(ui, talk, entry, column);
+        let annex = Annex::new(ui, talk, &items, column);
         let time = time(talk, entry, above.at);
-        let foot = BubbleFooter::new(ui, talk, least_delivered(entry, &items), &time, room);
+        let time = match items.iter().any(|item| item.edited && item.kind != ContentKind::Deleted) {
+            true => tr!(talk.scene.words, "chat-edited", time = &time),
+            false => time,
+        };
+        let slowest = least_delivered(&items).map_or(entry, ChatEntry::Message);
+        let foot = BubbleFooter::new(ui, talk, slowest, &time, room);
 
         // The time goes on the last line if it fits, otherwise below.
         let beside = last_line(&text, LayoutDirection::of(ui)) + GAP + foot.width;
-        let fits = beside <= room;
+        let fits = beside <= room && content.cards.is_empty();
         let caption = head.as_ref().map_or(Vec2::ZERO, |head| head.size());
         let caption = caption.max(byline.as_ref().map_or(Vec2::ZERO, Byline::size));
         let quoted =
@@ -146,11 +160,19 @@ impl<'a> Bubble<'a> {
             .map_or(Vec2::ZERO, |block| block.size() + vec2(0.0, ATTACHMENT_GAP));
         let top = vec2(caption.x.max(quoted.x).max(file.x), caption.y + quoted.y + file.y);
         let width = text.size().x.max(top.x).max(if fits { beside } else { foot.width });
+        let (width, body) = match &content.cards[..] {
+            [] => (width, text.size().y),
+            all => {
+                let cards: f32 = all.iter().map(|(one, _)| card::height(one)).sum();
+                let above = if text.text().is_empty() { 0.0 } else { text.size().y };
+                (width.max(card::WIDTH.min(room)), above + cards)
+            }
+        };
         let below = if fits { 0.0 } else { foot.time.size().y + 2.0 };
         let size = if entry.is_timer_change() {
             text.size() + vec2(TIMER_WIDTH + 24.0 + unfold_width, 8.0)
         } else {
-            vec2(width + 24.0, top.y + text.size().y + below + 16.0)
+            vec2(width + 24.0, top.y + body + below + 16.0)
         };
         Some(Self {
             entry,
@@ -166,23 +188,28 @@ impl<'a> Bubble<'a> {
             annex,
             text,
             items,
-            shown: styled.text,
-            links: styled.links,
+            shown: content.styled.text,
+            links: content.styled.links,
+            spans: content.spans,
+            cards: content.cards,
+            gaps: list.gaps(index).collect(),
             foot,
             size,
         })
     }
 
-    /// Returns the message whose delivery the footer shows.
-    pub(super) fn least_delivered(&self) -> ChatEntry<'a> {
-        least_delivered(self.entry, &self.items)
-    }
-
     /// Returns the screen reader label: author, text and time.
     fn accessible_name(&self, talk: &ChatContext<'_>) -> String {
         let text = if self.shown.is_empty() { self.text.text() } else { &self.shown };
-        let file = self.entry.item().and_then(|item| file_text::summary(talk.scene.words, item));
-        let text = file.as_deref().unwrap_or(text);
+        let words = talk.scene.words;
+        let summary = match self.attachment {
+            Some(Block::Album(_)) => {
+                let title = tr!(words, "files-album", count = self.items.len());
+                Some(if text.is_empty() { title } else { format!("{title} · {text}") })
+            }
+            _ => self.entry.item().and_then(|item| file_text::description(words, item)),
+        };
+        let text = summary.as_deref().unwrap_or(text);
         if self.entry.is_timer_change() {
             return format!("{text}, {}", self.foot.time.text());
         }
@@ -197,10 +224,8 @@ impl<'a> Bubble<'a> {
     /// Returns its height, including the dividers above it.
     pub(super) fn size(&self) -> BubbleHeight {
         let above = &self.above;
-        let lines = [above.day, above.missing > 0, self.entry.gap().is_some(), above.new]
-            .into_iter()
-            .filter(|line| *line);
-        let lines = lines.count() as f32 * DIVIDER_HEIGHT;
+        let lines = [above.day, above.missing > 0, above.new].into_iter().filter(|line| *line);
+        let lines = (lines.count() + self.gaps.len()) as f32 * DIVIDER_HEIGHT;
         let gap = if above.joined
             || self.entry.is_timer_change()
                 && self.entry.item().is_some_and(|item| item.author.is_some())
@@ -235,11 +260,6 @@ impl BubbleFooter {
             }
         };
         let item = entry.item();
-        let time = if item.is_some_and(|item| item.edited && item.kind != ContentKind::Deleted) {
-            tr!(words, "chat-edited", time = time)
-        } else {
-            time.to_owned()
-        };
         let seconds = item.filter(|_| !entry.is_timer_change()).and_then(|item| item.timer_s);
         let timer = seconds.map(|seconds| match item.and_then(|item| item.expires_at) {
             Some(at) => {
@@ -249,7 +269,7 @@ impl BubbleFooter {
         });
         let icon = if sign.is_some() { 20.0 } else { 0.0 }
             + if timer.is_some() { TIMER_WIDTH } else { 0.0 };
-        let time = galley(ui, Typography::Small, t.soft, &time, room - icon, 2);
+        let time = galley(ui, Typography::Small, t.soft, time, room - icon, 2);
         let ink = if sign == Some(Sign::Failed) { t.bad } else { t.soft };
         let left = room - time.size().x - icon - 8.0;
         let note = note.map(|note| galley(ui, Typography::Small, ink, &note, left.max(0.0), 1));
@@ -259,19 +279,19 @@ impl BubbleFooter {
 }
 
 /// An album is only as far as its slowest picture.
-fn least_delivered<'a>(first: ChatEntry<'a>, items: &[&'a TimelineItem]) -> ChatEntry<'a> {
+pub(super) fn least_delivered<'a>(items: &[&'a TimelineItem]) -> Option<&'a TimelineItem> {
     let progress = |item: &&&TimelineItem| {
         let delivery = item.view.as_ref()?.delivery.as_ref()?;
         (delivery.icon != DeliveryIcon::Failed).then_some((delivery.confirmed, delivery.icon as u8))
     };
-    items.iter().min_by_key(progress).map_or(first, |item| ChatEntry::Message(item))
+    items.iter().min_by_key(progress).copied()
 }
 
 /// Lays out the message text with its styles, or a placeholder if there is no text.
 fn text_of(
     ui: &Ui,
     talk: &ChatContext<'_>,
-    (entry, styled): (ChatEntry<'_>, &Styled),
+    (entry, content): (ChatEntry<'_>, &Content<'_>),
     room: f32,
 ) -> Arc<Galley> {
     let t = theme::of(ui);
@@ -290,11 +310,11 @@ fn text_of(
         };
         return galley(ui, style, t.soft, &text, room, usize::MAX);
     }
-    if let Some(spans) = entry.spans_with_mentions() {
+    if let Some(spans) = &content.spans {
         return styles::layout_spans(ui, spans, room);
     }
     let is_large = entry.item().is_some_and(|item| item.view().large_emoji);
-    styles::layout(ui, styled, is_large, room)
+    styles::layout(ui, &content.styled, is_large, room)
 }
 
 /// Returns the caption for a message that is a contact request.

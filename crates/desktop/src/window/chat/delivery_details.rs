@@ -33,11 +33,11 @@ pub(super) fn show(
             let unsent = talk.scene.state.notes.unsent_to(talk.who).nth(at);
             unsent.is_none_or(|unsent| not_sent(ui, from, talk, unsent, compose, out))
         }
-        BubbleKey::Row(row) => {
+        BubbleKey::Row(_) => {
             // There is nothing to show until the node responds.
             let message = talk.scene.state.views.delivery.as_ref().map(|item| &item.message);
-            let message = message.filter(|message| message.row == row);
-            message.is_some_and(|message| sent(ui, from, talk, message, out))
+            let message = message.filter(|message| memory.detailed.contains(&message.message_id));
+            message.is_some_and(|message| sent(ui, from, talk, (message, &memory.detailed), out))
         }
     };
     if close {
@@ -48,11 +48,12 @@ pub(super) fn show(
     }
 }
 
+/// `message` is the least delivered of those with these `ids`. Its remedy applies to them all.
 fn sent(
     ui: &Ui,
     from: Rect,
     talk: &ChatContext<'_>,
-    message: &MessageLine,
+    (message, ids): (&MessageLine, &[String]),
     out: &mut Vec<Action>,
 ) -> bool {
     let (tr, person) = (talk.scene.words, talk.person);
@@ -76,6 +77,10 @@ fn sent(
         [Offered::Cancel, Offered::Resend].into_iter().find(|one| talk.permits(item, *one))
     });
     let state = talk.scene.state;
+    let affected = ids.iter().filter_map(|id| state.find_item(talk.who, id));
+    let affected = affected.filter(|item| remedy.is_some_and(|remedy| talk.permits(item, remedy)));
+    let affected = Vec::from_iter(affected.map(|item| &item.message));
+    let resends = || affected.iter().filter_map(|message| talk.resend(message));
     let lacks_return_route = message.delivery_state() == Some(DeliveryState::AtRelay)
         && !(person.linked || person.is_blocked())
         && (state.relays().is_empty() || state.are_relays_down());
@@ -93,23 +98,23 @@ fn sent(
                 if button(ui, ButtonKind::Secondary, None, &tr.tr("talk-stop"), Some(INSIDE))
                     .clicked()
                 {
-                    out.push(Action::Cancel(message.message_id.clone()));
+                    out.extend(affected.iter().map(|one| Action::Cancel(one.message_id.clone())));
                 }
                 // Even without evidence of it, a copy may be in a socket's send buffer.
                 ui.add_space(8.0);
                 label(ui, Typography::Small, theme::of(ui).soft, &tr.tr("talk-stop-late"));
             }
-            Some(_) if talk.resend(message).is_none() => {}
+            Some(_) if resends().next().is_none() => {}
             Some(_) => {
                 ui.add_space(12.0);
                 let again =
                     button(ui, ButtonKind::Primary, None, &tr.tr("talk-again"), Some(INSIDE));
                 // This button replaces "Cancel sending", so a double click on that one ends here.
                 if again.clicked() && !again.double_clicked() && !again.triple_clicked() {
-                    out.extend(talk.resend(message));
+                    out.extend(resends());
                     done = true;
                 }
-                if talk.resend_lasts_longer(message) {
+                if affected.iter().any(|one| talk.resend_lasts_longer(one)) {
                     ui.add_space(8.0);
                     label(ui, Typography::Small, theme::of(ui).warn, &tr.tr("talk-again-timer"));
                 }

@@ -15,11 +15,13 @@ mod editor;
 mod forward;
 mod options;
 mod viewer;
+mod zoom;
 
 /// The input of the open dialog.
 #[derive(Default)]
 pub(in crate::window) struct DialogState {
     forward: forward::ForwardState,
+    delete: delete::DeleteState,
     export_format: ExportFormat,
     viewer: viewer::ViewerState,
     editor: editor::EditorState,
@@ -36,7 +38,7 @@ pub(in crate::window) fn show(
     match &scene.state.dialog {
         Some(Dialog::Forward(ids)) => forward::show(ui, ids, scene, &mut memory.forward, out),
         Some(Dialog::DeleteMessages(who, ids, scope)) => {
-            delete::messages(ui, who, ids, *scope, scene, out)
+            delete::messages(ui, (who, ids, *scope), scene, &mut memory.delete, out)
         }
         Some(Dialog::Picture(who, id)) => {
             viewer::show(ui, (who, id), scene, &mut memory.viewer, out)
@@ -47,9 +49,9 @@ pub(in crate::window) fn show(
         Some(Dialog::JumpToDate(who)) => calendar::show(ui, who, scene, &mut memory.calendar, out),
         Some(Dialog::OpenFile(who, id)) => confirm_opening(ui, (who, id), scene, out),
         Some(Dialog::RemoveFiles(who, removal)) => delete::files(ui, who, removal, scene, out),
-        Some(Dialog::Clear(who)) => delete::clear(ui, who, scene, out),
-        Some(Dialog::DeleteConversation(who)) if scene.state.group(who).is_none() => {
-            delete::conversation(ui, who, scene, out)
+        Some(Dialog::Clear(who)) => delete::clear(ui, who, scene, &mut memory.delete, out),
+        Some(Dialog::DeleteConversation(who)) => {
+            delete::conversation(ui, who, scene, &mut memory.delete, out)
         }
         Some(Dialog::Timer(who)) => options::timer(ui, who, scene, out),
         Some(Dialog::Export(who)) => {

@@ -30,7 +30,7 @@ pub(super) fn pins(
     let (t, side, words) = (theme::of(ui), LayoutDirection::of(ui), talk.scene.words);
     let (bar, rest) = all.split_top_bottom_at_y(all.top() + HEIGHT);
     let (item, label) = (&pins[shown].item, words.text(&pins[shown].label));
-    let text = file_text::summary(words, item)
+    let text = file_text::description(words, item)
         .unwrap_or_else(|| file_text::plain(item.message.text.as_deref().unwrap_or_default()));
     let text = Vec::from_iter(text.split_whitespace()).join(" ");
     let response = widgets::click_area(ui, bar, "pin", &format!("{label}: {text}"));

@@ -132,14 +132,13 @@ pub(super) fn show(
         return;
     }
     let taken = timer(ui, row, (Typography::Label, t.accent), talk, out);
-    let web = if person.chat.web { format!("{} · ", tr.tr("contact-web")) } else { String::new() };
     line_label(
         ui,
         side.start(row, taken),
         Anchor::Start,
         Typography::Small,
         ink,
-        &(web + &status),
+        &status,
         room - taken,
     );
 }
@@ -152,7 +151,7 @@ fn name(ui: &Ui, at: Pos2, room: f32, talk: &ChatContext<'_>) -> f32 {
         line_label(ui, at, Anchor::Start, Typography::Heading, ink, text, room).rect.width()
     };
     let title = talk.scene.title_of(talk.who);
-    let Some(digits) = talk.scene.names.digits(&title, talk.who.as_str()) else {
+    let Some(digits) = talk.scene.chat_digits(&title, talk.who) else {
         return label(at, t.text, &title, room);
     };
     let tail = widgets::galley(ui, Typography::Heading, t.soft, digits, room / 2.0, 1).size().x;

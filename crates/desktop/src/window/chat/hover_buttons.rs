@@ -6,6 +6,7 @@ use tortalk_node::control::protocol::MessageAction as Offered;
 
 use super::ChatContext;
 use super::bubble::{Bubble, JOINED_GAP};
+use super::menu::MessageMenu;
 use super::reaction_picker::ReactionPicker;
 use super::view_state::MessageViewState;
 use crate::design::LayoutDirection;
@@ -44,7 +45,8 @@ pub(super) fn show(
     let key = bubble.key;
     let with_popup = memory
         .menu
-        .map(|(of, _)| of)
+        .as_ref()
+        .map(|open| open.key)
         .or_else(|| memory.reaction_picker.as_ref().map(|open| open.key));
     // The gap between two bubbles belongs to the upper one alone.
     let bottom = rect.bottom() + JOINED_GAP - 0.1;
@@ -74,9 +76,7 @@ pub(super) fn show(
             Button::React if !had_picker => {
                 memory.reaction_picker = Some(ReactionPicker::new(key, place))
             }
-            Button::More if !had_menu => {
-                (memory.menu, memory.is_menu_on_tile) = (Some((key, place)), false)
-            }
+            Button::More if !had_menu => memory.menu = Some(MessageMenu::new(key, place)),
             Button::React | Button::More => {}
             Button::Reply => {
                 out.push(talk.action(MessageAction::StartReply(item.message.message_id.clone())));

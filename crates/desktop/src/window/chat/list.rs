@@ -1,12 +1,12 @@
 //! The items of a conversation in display order: messages, then those that the node rejected, and
 //! the dividers between them.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
-use tortalk_markup::Styled;
-use tortalk_node::control::protocol::{ContentKind, LineView, Span, Text, TimelineItem};
+use tortalk_node::control::protocol::{ContentKind, LineView, Text, TimelineItem};
 
+use super::content::Content;
 use crate::i18n::time_format;
 use crate::state::{Thread, Unsent};
 
@@ -77,23 +77,6 @@ impl<'a> ChatEntry<'a> {
         }
     }
 
-    /// Returns that text as it is displayed.
-    pub(super) fn styled(&self) -> Styled {
-        let mut styled = Styled::parse(self.text());
-        if let Some(spans) = self.spans_with_mentions() {
-            // A mentioned name keeps the characters that would be markers elsewhere.
-            styled.text = spans.iter().map(|span| &*span.text).collect();
-            (styled.runs, styled.links) = (Vec::new(), tortalk_markup::links::find(&styled.text));
-        }
-        styled
-    }
-
-    /// Returns the parts of the text if it has mentions, which only the engine can find.
-    pub(super) fn spans_with_mentions(&self) -> Option<&'a [Span]> {
-        let spans = &self.item()?.view.as_ref()?.spans;
-        spans.iter().any(|span| span.mention.is_some()).then_some(spans)
-    }
-
     /// Returns the words for the messages that are missing directly above it.
     pub(super) fn gap(&self) -> Option<&'a Text> {
         self.item()?.view.as_ref()?.gap.as_ref()
@@ -118,7 +101,9 @@ pub(super) struct Dividers {
 /// The loaded part of a conversation, as a list of bubbles.
 pub(super) struct MessageList<'a> {
     thread: &'a Thread,
-    /// The messages of each bubble. An album has several.
+    /// The indices of the thread's messages, in the order in which they are shown.
+    order: Vec<usize>,
+    /// Each bubble's part of `order`. An album has several messages.
     runs: Vec<Range<usize>>,
     unsent: Vec<&'a Unsent>,
     missing: Option<(usize, u64)>,
@@ -140,19 +125,35 @@ impl<'a> MessageList<'a> {
         let missing = (whole && missing > 0).then(newest).flatten().map(|at| (at, missing));
         let unsent = if whole { unsent.collect() } else { Vec::new() };
         let runs = (0..thread.messages.len()).map(|at| at..at + 1).collect();
-        let mut list = Self { thread, runs, unsent, missing, days: Vec::new() };
+        let order = (0..thread.messages.len()).collect();
+        let mut list = Self { thread, order, runs, unsent, missing, days: Vec::new() };
         list.days = list.days();
         list
     }
 
-    /// Puts the pictures of each album into one bubble.
+    /// Puts the pictures of each album into the bubble of the first.
     pub(super) fn with_albums(mut self) -> Self {
         let messages = &self.thread.messages;
-        let album = |at: usize| messages[at].file.as_ref()?.album.as_ref();
+        let album = |at: usize| messages[at].file.as_ref()?.album.as_deref();
+        let quoted = |at: usize| messages[at].reply_to.as_ref().map(|quote| &quote.message_id);
+        // The first message and the size of each album's latest bubble.
+        let mut latest: BTreeMap<&str, (usize, usize)> = BTreeMap::new();
+        let firsts = Vec::from_iter((0..messages.len()).map(|at| {
+            let Some(name) = album(at) else { return at };
+            let (first, len) = latest.entry(name).or_insert((at, 0));
+            // An older node marks only tiles, and a download that was moved has no view.
+            let view = messages[at].view.as_ref();
+            let is_adjacent = at > 0 && album(at - 1) == Some(name);
+            let joins = view.is_some_and(|view| view.joins_album)
+                || is_adjacent && view.is_none_or(|view| view.tile);
+            // A bubble has room for one quote.
+            let fits = *len < TILES_MAX && (quoted(at).is_none() || quoted(at) == quoted(*first));
+            (*first, *len) = if joins && fits { (*first, *len + 1) } else { (at, 1) };
+            *first
+        }));
+        self.order.sort_by_key(|at| firsts[*at]);
         self.runs.dedup_by(|next, run| {
-            let joins = run.len() < TILES_MAX
-                && messages[next.start].view.as_ref().is_some_and(|view| view.tile)
-                && album(next.start) == album(run.start);
+            let joins = firsts[self.order[next.start]] == firsts[self.order[run.start]];
             run.end = if joins { next.end } else { run.end };
             joins
         });
@@ -162,16 +163,16 @@ impl<'a> MessageList<'a> {
 
     /// Puts adjacent lines that fold into one bubble, unless the user has unfolded them.
     pub(super) fn with_folds(mut self, unfolded: &BTreeSet<u64>) -> Self {
-        let messages = &self.thread.messages;
+        let item = |at: usize| &self.thread.messages[self.order[at]];
         let folds = |at: usize| {
-            line_of(&messages[at]).is_some_and(|line| line.folds.is_some())
-                && !unfolded.contains(&messages[at].message.row)
+            line_of(item(at)).is_some_and(|line| line.folds.is_some())
+                && !unfolded.contains(&item(at).message.row)
         };
         self.runs.dedup_by(|next, run| {
             let joins = folds(run.start)
                 && folds(next.start)
-                && ChatEntry::Message(&messages[next.start]).gap().is_none()
-                && time_format::same_day(messages[run.start].time(), messages[next.start].time());
+                && ChatEntry::Message(item(next.start)).gap().is_none()
+                && time_format::same_day(item(run.start).time(), item(next.start).time());
             run.end = if joins { next.end } else { run.end };
             joins
         });
@@ -185,23 +186,31 @@ impl<'a> MessageList<'a> {
     }
 
     /// Returns the messages of a bubble.
-    pub(super) fn items(&self, index: usize) -> impl Iterator<Item = &'a TimelineItem> + use<'a> {
-        self.thread.messages.range(self.runs.get(index).cloned().unwrap_or_default())
+    pub(super) fn items(&self, index: usize) -> impl Iterator<Item = &'a TimelineItem> {
+        self.range(self.runs.get(index).cloned().unwrap_or_default())
     }
 
-    /// Returns the number of messages in the bubbles above an index.
-    pub(super) fn messages_before(&self, index: usize) -> usize {
-        self.runs.get(index).map_or(self.thread.messages.len(), |run| run.start)
+    /// Returns the messages in the bubbles above an index.
+    pub(super) fn items_before(
+        &self,
+        index: usize,
+    ) -> impl ExactSizeIterator<Item = &'a TimelineItem> {
+        self.range(0..self.runs.get(index).map_or(self.order.len(), |run| run.start))
     }
 
-    /// Returns the ids of all loaded messages of an item's album, if it has more than one.
-    pub(super) fn album_of(&self, item: &TimelineItem) -> Option<Vec<String>> {
-        let album = item.file.as_ref()?.album.as_ref()?;
-        let all = self.thread.messages.iter();
-        let all = all
-            .filter(|one| one.file.as_ref().is_some_and(|file| file.album.as_ref() == Some(album)));
-        Some(Vec::from_iter(all.map(|one| one.message.message_id.clone())))
-            .filter(|ids| ids.len() > 1)
+    fn range(&self, range: Range<usize>) -> impl ExactSizeIterator<Item = &'a TimelineItem> {
+        let messages = &self.thread.messages;
+        self.order[range].iter().map(move |at| &messages[*at])
+    }
+
+    /// Returns the text and the cards of a bubble.
+    pub(super) fn content(&self, index: usize) -> Option<Content<'a>> {
+        Some(Content::new(self.get(index)?, &Vec::from_iter(self.items(index))))
+    }
+
+    /// Returns the words for the messages that are missing above those of a bubble.
+    pub(super) fn gaps(&self, index: usize) -> impl Iterator<Item = &'a Text> {
+        self.items(index).filter_map(|item| ChatEntry::Message(item).gap())
     }
 
     /// Returns each bubble's time. A late message does not return to an earlier day.
@@ -246,7 +255,9 @@ impl<'a> MessageList<'a> {
             BubbleKey::Row(row) => {
                 let here = messages.iter().position(|item| item.message.row == row);
                 let next = || messages.iter().position(|item| item.message.row > row);
-                let at = here.or_else(next).unwrap_or(messages.len());
+                let at = here.or_else(next);
+                let at =
+                    self.order.iter().position(|one| Some(*one) == at).unwrap_or(messages.len());
                 self.runs.partition_point(|run| run.end <= at)
             }
             BubbleKey::Unsent(at) => self.runs.len() + at,
@@ -278,13 +289,14 @@ impl<'a> MessageList<'a> {
         let at = self.days[index];
         let day = index == 0 || !time_format::same_day(self.days[index - 1], at);
         let new = self.items(index).any(|item| self.thread.first_unread == Some(item.message.row));
-        let is_here =
-            |(at, _): &(usize, u64)| self.runs.get(index).is_some_and(|run| run.contains(at));
+        let is_here = |(at, _): &(usize, u64)| {
+            self.runs.get(index).is_some_and(|run| self.order[run.clone()].contains(at))
+        };
         let missing = self.missing.filter(is_here).map_or(0, |(_, count)| count);
         let is_in_group = entry.item().is_some_and(|item| item.author.is_some());
         let has_paused =
             before.is_some_and(|before| entry.time().abs_diff(before.time()) > RUN_PAUSE_MS);
-        let ends_run = entry.gap().is_some() || is_in_group && has_paused;
+        let ends_run = self.gaps(index).next().is_some() || is_in_group && has_paused;
         let joined = !day
             && !ends_run
             && !new

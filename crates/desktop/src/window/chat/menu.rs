@@ -1,19 +1,110 @@
-//! The context menu of a message.
+//! The context menu of a message, of an album, or of one of its pictures.
 
-use eframe::egui::{Frame, Margin, Ui};
-use tortalk_node::control::protocol::MessageAction as Offered;
-use tortalk_node::control::protocol::{ContentKind, Request, TimelineItem};
+use eframe::egui::{FocusDirection, Frame, Key, Margin, Modifiers, Rect, Response, Ui};
 
-use super::attachment::{FileMessage, controls};
-use super::list::{ChatEntry, MessageList};
+use super::list::{BubbleKey, MessageList};
 use super::reaction_picker::ReactionPicker;
 use super::view_state::MessageViewState;
 use super::{ChatContext, selection_input};
-use crate::design::icons::Icon;
+use crate::design::LayoutDirection;
+use crate::design::icons::{Icon, icon};
 use crate::design::theme::{self, Typography};
-use crate::design::widgets::{MenuIcon, label, menu, menu_row, menu_separator};
-use crate::state::files::{AlbumUse, FileAction};
-use crate::state::{Action, DeleteScope, Dialog, MessageAction, PlatformCommand};
+use crate::design::widgets::{MenuIcon, is_first_click, label, menu, menu_row, menu_separator};
+use crate::state::{Action, MessageAction};
+
+mod rows;
+
+use rows::{Choice, Place, Row};
+
+/// An open menu.
+pub(super) struct MessageMenu {
+    /// Its bubble or picture.
+    pub(super) key: BubbleKey,
+    /// True if it is about one picture of an album.
+    pub(super) is_on_tile: bool,
+    anchor: Rect,
+    /// True if the next enabled row takes the keyboard focus.
+    takes_focus: bool,
+    /// True while the submenu has replaced the rows.
+    is_in_submenu: bool,
+}
+
+impl MessageMenu {
+    pub(super) const fn new(key: BubbleKey, anchor: Rect) -> Self {
+        Self { key, is_on_tile: false, anchor, takes_focus: false, is_in_submenu: false }
+    }
+
+    pub(super) const fn on_tile(self, is_on_tile: bool) -> Self {
+        Self { is_on_tile, ..self }
+    }
+
+    pub(super) const fn with_focus(self, takes_focus: bool) -> Self {
+        Self { takes_focus, ..self }
+    }
+
+    /// Returns the index of the chosen row.
+    fn show_rows(&mut self, ui: &mut Ui, talk: &ChatContext<'_>, rows: &[Row]) -> Option<usize> {
+        let has_submenu = rows.iter().any(|row| row.place == Place::Submenu);
+        let (mut chosen, mut reason, mut switches) = (None, None, false);
+        let places: &[Place] = if self.is_in_submenu {
+            let back = self.row(ui, talk, MenuIcon::Icon(Icon::ChevronBack), "back", true);
+            switches = is_first_click(&back) || takes_arrow(ui, false);
+            &[Place::Submenu]
+        } else {
+            &[Place::Main, Place::End]
+        };
+        for place in places {
+            if *place == Place::End && has_submenu {
+                let more =
+                    self.row(ui, talk, MenuIcon::Icon(Icon::Ellipsis), "chat-menu-more", true);
+                let at = LayoutDirection::of(ui).end(more.rect, 16.0);
+                icon(ui, at, 16.0, Icon::ChevronForward, theme::of(ui).soft);
+                switches = is_first_click(&more) || more.has_focus() && takes_arrow(ui, true);
+            }
+            if *place != Place::Main && rows.iter().any(|row| row.place == *place) {
+                menu_separator(ui);
+            }
+            for (index, row) in rows.iter().enumerate().filter(|(_, row)| row.place == *place) {
+                let response = self.row(ui, talk, row.icon, row.name, row.offer.is_ok());
+                reason = reason.or_else(|| row.offer.as_ref().err());
+                // The first click may have brought this row under the pointer.
+                if response.clicked() && (!has_submenu || is_first_click(&response)) {
+                    chosen = Some(index);
+                }
+            }
+        }
+        if let Some(reason) = reason {
+            menu_separator(ui);
+            Frame::new().inner_margin(Margin::symmetric(12, 4)).show(ui, |ui| {
+                label(ui, Typography::Small, theme::of(ui).soft, reason);
+            });
+        }
+        if switches {
+            self.is_in_submenu = !self.is_in_submenu;
+            self.takes_focus = !ui.input(|input| input.pointer.any_click());
+            ui.ctx().request_repaint();
+        }
+        chosen
+    }
+
+    fn row(
+        &mut self,
+        ui: &mut Ui,
+        talk: &ChatContext<'_>,
+        lead: MenuIcon<'_>,
+        id: &str,
+        is_enabled: bool,
+    ) -> Response {
+        let words = talk.scene.words.tr(id);
+        let row = |ui: &mut Ui| menu_row(ui, lead, &words, "", false);
+        let row = ui.push_id(id, |ui| ui.add_enabled_ui(is_enabled, row).inner).inner;
+        // A popup is measured invisibly first, and cannot take the focus then.
+        if is_enabled && ui.is_visible() && std::mem::take(&mut self.takes_focus) {
+            row.request_focus();
+        }
+        row
+    }
+}
 
 /// Renders the open menu, if any.
 pub(super) fn show(
@@ -23,232 +114,45 @@ pub(super) fn show(
     memory: &mut MessageViewState,
     out: &mut Vec<Action>,
 ) {
-    let Some((key, from)) = memory.menu else { return };
+    let Some(mut open) = memory.menu.take() else { return };
+    let (key, from) = (open.key, open.anchor);
     // If the message is deleted meanwhile, the menu must not pass to its neighbour.
-    let Some(entry) = list.entry(key) else {
-        memory.menu = None;
-        return;
-    };
+    let Some(entry) = list.entry(key) else { return };
     let marked = memory.selection.filter(|marked| !marked.is_empty());
     let marked = marked.map(|marked| selection_input::clipboard_text(&marked, list, talk));
-    let album = entry.item().and_then(|item| list.album_of(item));
-    let is_for_album =
-        !memory.is_menu_on_tile && album.is_some() && list.items(list.find(key)).count() > 1;
-    let mut rows = Rows {
-        talk,
-        album,
-        is_for_album,
-        takes_focus: memory.menu_takes_focus,
-        reason: None,
-        choice: None,
-    };
-    let close = menu(ui, "talk message", from, |ui| rows.show(ui, entry, marked));
-    memory.menu_takes_focus = rows.takes_focus;
-    if close || rows.choice.is_some() {
-        memory.menu = None;
-    }
-    match rows.choice {
+    let bubble = Vec::from_iter(list.items(list.find(key)));
+    let album = if bubble.len() > 1 && bubble[0].file.is_some() { &bubble[..] } else { &[] };
+    let own = Vec::from_iter(entry.item());
+    let items = if album.is_empty() || open.is_on_tile { &own } else { album };
+    let mut rows = rows::all(talk, entry, items, album, marked);
+    let mut chosen = None;
+    let close = menu(ui, "talk message", from, |ui| chosen = open.show_rows(ui, talk, &rows));
+    match chosen.map(|index| rows.swap_remove(index).choice) {
+        None => memory.menu = Some(open).filter(|_| !close),
         Some(Choice::React) => memory.reaction_picker = Some(ReactionPicker::new(key, from)),
-        Some(Choice::Action(action)) => {
-            match &*action {
-                Action::ShowDeliveryDetails(_) => memory.open_details = Some((key, from)),
-                Action::Message(_, MessageAction::ToggleSelected(_)) => {
-                    memory.last_toggled = Some(key)
+        Some(Choice::Delivery) => {
+            out.push(memory.show_delivery(list.key(list.find(key)), from, items));
+        }
+        Some(Choice::Actions(actions)) => {
+            match actions.first() {
+                Some(Action::Message(_, MessageAction::Select(_))) => {
+                    memory.last_toggled = Some(key);
                 }
-                Action::Message(..) => memory.focus_composer = true,
+                Some(Action::Message(..)) => memory.focus_composer = true,
                 _ => {}
             }
-            out.push(*action);
+            out.extend(actions);
         }
-        None => {}
     }
 }
 
-enum Choice {
-    /// Opens the choice of reactions.
-    React,
-    Action(Box<Action>),
-}
-
-impl From<Action> for Choice {
-    fn from(action: Action) -> Self {
-        Self::Action(Box::new(action))
+/// Consumes the arrow key that leads into a submenu, or out of it.
+fn takes_arrow(ui: &Ui, is_inward: bool) -> bool {
+    let is_left = is_inward == LayoutDirection::of(ui).is_rtl();
+    let key = if is_left { Key::ArrowLeft } else { Key::ArrowRight };
+    let is_pressed = ui.input_mut(|input| input.consume_key(Modifiers::NONE, key));
+    if is_pressed {
+        ui.memory_mut(|memory| memory.move_focus(FocusDirection::None));
     }
-}
-
-/// The menu's rows in one frame.
-struct Rows<'a, 'b> {
-    talk: &'b ChatContext<'a>,
-    /// The messages of the entry's album.
-    album: Option<Vec<String>>,
-    /// True for the menu of an album's bubble, which forwards and deletes all of it.
-    is_for_album: bool,
-    /// True if the next enabled row takes the keyboard focus.
-    takes_focus: bool,
-    /// The reason that rows are disabled.
-    reason: Option<String>,
-    choice: Option<Choice>,
-}
-
-impl Rows<'_, '_> {
-    fn show(&mut self, ui: &mut Ui, entry: ChatEntry<'_>, marked: Option<String>) {
-        if let Some(item) = entry.item() {
-            self.respond_rows(ui, item);
-        }
-        let copy = |text| Action::Platform(PlatformCommand::Copy(text));
-        if let Some(text) = marked {
-            self.row(ui, Icon::Copy, "talk-copy-marked", copy(text));
-        }
-        if !entry.text().is_empty() {
-            self.row(ui, Icon::Copy, "talk-copy", copy(entry.text().to_owned()));
-        }
-        // With several links, the row could not say which one it copies.
-        let styled = entry.styled();
-        if let [link] = &styled.links[..] {
-            let link = styled.text[link.range.clone()].to_owned();
-            self.row(ui, Icon::Copy, "talk-copy-link", copy(link));
-        }
-        match entry {
-            ChatEntry::Message(item) => {
-                for control in
-                    FileMessage::of(item).iter().flat_map(|file| controls::menu(self.talk, *file))
-                {
-                    self.row(ui, control.icon, control.name, control.action);
-                }
-                if let Some(ids) = self.album.take() {
-                    let save = self.album_action(item, AlbumUse::Save);
-                    self.row(ui, Icon::Save, "files-save-all", save);
-                    let select = self.talk.action(MessageAction::Select(ids));
-                    self.row(ui, Icon::Images, "files-select-album", select);
-                }
-                self.delivery_rows(ui, item);
-                self.delete_rows(ui, item);
-            }
-            ChatEntry::Unsent(unsent) => {
-                let again = Action::RetryUnsent(unsent.clone(), unsent.text.clone());
-                self.row(ui, Icon::RotateCcw, "talk-again", again);
-                self.row(ui, Icon::Trash, "talk-forget", Action::DiscardUnsent(unsent.clone()));
-            }
-        }
-        if let Some(reason) = self.reason.take() {
-            menu_separator(ui);
-            Frame::new().inner_margin(Margin::symmetric(12, 4)).show(ui, |ui| {
-                label(ui, Typography::Small, theme::of(ui).soft, &reason);
-            });
-        }
-    }
-
-    fn respond_rows(&mut self, ui: &mut Ui, item: &TimelineItem) {
-        let (talk, id) = (self.talk, || item.message.message_id.clone());
-        let forward = match self.is_for_album {
-            true => self.album_action(item, AlbumUse::Forward),
-            false => Action::OpenDialog(Dialog::Forward(vec![id()])),
-        };
-        for (action, glyph, name, choice) in [
-            (
-                Offered::Reply,
-                Icon::Reply,
-                "chat-reply",
-                talk.action(MessageAction::StartReply(id())).into(),
-            ),
-            (Offered::React, Icon::Smile, "chat-react", Choice::React),
-            (
-                Offered::Edit,
-                Icon::Pencil,
-                "chat-edit",
-                talk.action(MessageAction::StartEdit(id())).into(),
-            ),
-            (Offered::Forward, Icon::Forward, "chat-forward", forward.into()),
-        ] {
-            let loses_edit = action == Offered::Edit && talk.scene.state.has_changed_edit(talk.who);
-            if let Some(offer) = talk.offer(item, action).filter(|_| !loses_edit) {
-                self.add(ui, MenuIcon::Icon(glyph), name, offer, choice);
-            }
-        }
-        for (action, glyph, name) in [
-            (Offered::Pin, Icon::Pin, "view-group-pin"),
-            (Offered::Unpin, Icon::PinOff, "view-group-unpin"),
-        ] {
-            if let Some(offer) = talk.offer(item, action) {
-                let request =
-                    Request::GroupPin { message_id: id(), pinned: action == Offered::Pin };
-                self.add(ui, MenuIcon::Icon(glyph), name, offer, Action::Group(request).into());
-            }
-        }
-        self.row(
-            ui,
-            Icon::CircleCheck,
-            "chat-select",
-            talk.action(MessageAction::ToggleSelected(id())),
-        );
-    }
-
-    fn delivery_rows(&mut self, ui: &mut Ui, item: &TimelineItem) {
-        if item.view().delivery.is_none() || item.kind == ContentKind::Timer {
-            return;
-        }
-        let id = || item.message.message_id.clone();
-        self.row(ui, Icon::MapPin, "talk-where-short", Action::ShowDeliveryDetails(id()));
-        if self.talk.permits(item, Offered::Cancel) {
-            self.row(ui, Icon::Ban, "talk-stop", Action::Cancel(id()));
-        }
-        // The delivery details have room for the warning about the timer.
-        if self.talk.permits(item, Offered::Resend)
-            && !self.talk.resend_lasts_longer(&item.message)
-            && let Some(again) = self.talk.resend(&item.message)
-        {
-            self.row(ui, Icon::RotateCcw, "talk-again", again);
-        }
-    }
-
-    fn delete_rows(&mut self, ui: &mut Ui, item: &TimelineItem) {
-        let (talk, trash) = (self.talk, MenuIcon::Danger(Icon::Trash));
-        let [for_me, for_everyone] = [DeleteScope::Me, DeleteScope::Everyone].map(|scope| {
-            let ids = vec![item.message.message_id.clone()];
-            Choice::from(match self.is_for_album {
-                true => self.album_action(item, AlbumUse::Delete(scope)),
-                false => Action::OpenDialog(Dialog::DeleteMessages(talk.who.clone(), ids, scope)),
-            })
-        });
-        menu_separator(ui);
-        self.add(
-            ui,
-            trash,
-            "chat-delete-me",
-            talk.offer(item, Offered::Delete).unwrap_or(Ok(())),
-            for_me,
-        );
-        if let Some(offer) = talk.offer(item, Offered::DeleteForEveryone) {
-            self.add(ui, trash, "chat-delete-everyone", offer, for_everyone);
-        }
-    }
-
-    fn album_action(&self, item: &TimelineItem, purpose: AlbumUse) -> Action {
-        self.talk.file_action(FileAction::Album(item.message.message_id.clone(), purpose))
-    }
-
-    fn row(&mut self, ui: &mut Ui, glyph: Icon, id: &str, action: Action) {
-        self.add(ui, MenuIcon::Icon(glyph), id, Ok(()), action.into());
-    }
-
-    fn add(
-        &mut self,
-        ui: &mut Ui,
-        lead: MenuIcon<'_>,
-        id: &str,
-        offer: Result<(), String>,
-        choice: Choice,
-    ) {
-        let is_enabled = offer.is_ok();
-        let words = self.talk.scene.words.tr(id);
-        let row = ui.add_enabled_ui(is_enabled, |ui| menu_row(ui, lead, &words, "", false)).inner;
-        self.reason = self.reason.take().or_else(|| offer.err());
-        // A popup is measured invisibly first, and cannot take the focus then.
-        if is_enabled && ui.is_visible() && std::mem::take(&mut self.takes_focus) {
-            row.request_focus();
-        }
-        if row.clicked() {
-            self.choice = Some(choice);
-        }
-    }
+    is_pressed
 }

@@ -45,30 +45,30 @@ pub(super) fn rows(
 ) -> Vec<Shape> {
     let mut highlights = Vec::new();
     let (t, side, column) = (theme::of(ui), LayoutDirection::of(ui), column(ui.max_rect()));
-    let id_at = |index| Some(list.get(index)?.item()?.message.message_id.clone());
+    let ids_at = |index| list.items(index).map(|item| item.message.message_id.clone());
     for text in visible {
         let index = list.find(text.key);
-        let Some(id) = id_at(index) else { continue };
+        let Some(first) = list.items(index).next() else { continue };
         let row =
             Rect::from_x_y_ranges(column.x_range(), text.rect.y_range()).expand2(vec2(4.0, 2.0));
-        let is_on = selected.contains(&id);
+        let is_on = ids_at(index).all(|id| selected.contains(&id));
         // Above the bubble, so that its links and buttons do not take the click.
         let response = ui.interact(row, ui.scope_id().with((text.key, "select")), Sense::click());
         response.widget_info(|| {
-            let item = list.get(index).and_then(|entry| entry.item());
-            let file = item.and_then(|item| file_text::summary(talk.scene.words, item));
-            WidgetInfo::selected(
-                Role::CheckBox,
-                true,
-                is_on,
-                file.as_deref().unwrap_or_else(|| text.galley.text()),
-            )
+            let words = talk.scene.words;
+            let summary = match text.tiles.len() {
+                0 => file_text::description(words, first),
+                count => Some(tr!(words, "files-album", count = count)),
+            };
+            let name = summary.as_deref().unwrap_or_else(|| text.galley.text());
+            WidgetInfo::selected(Role::CheckBox, true, is_on, name)
         });
         if is_on {
             highlights.push(Shape::rect_filled(row, R_CONTROL, t.accent.gamma_multiply(0.16)));
         }
         check_mark(ui, side.start(row, 18.0), is_on);
         focus_ring(ui, &response, row, R_CONTROL);
+        tiles(ui, talk, list.items(index).zip(&text.tiles), selected, out);
         if !response.clicked() {
             continue;
         }
@@ -76,14 +76,45 @@ pub(super) fn rows(
             .last_toggled
             .replace(text.key)
             .filter(|_| ui.input(|input| input.modifiers.shift));
-        out.push(talk.action(match from.map(|key| list.find(key)) {
-            Some(from) => MessageAction::Select(
-                (from.min(index)..=from.max(index)).filter_map(id_at).collect(),
-            ),
-            None => MessageAction::ToggleSelected(id),
-        }));
+        match from.map(|key| list.find(key)) {
+            None if is_on => {
+                out.extend(ids_at(index).map(|id| talk.action(MessageAction::ToggleSelected(id))));
+            }
+            from => {
+                let from = from.unwrap_or(index);
+                let ids = (from.min(index)..=from.max(index)).flat_map(ids_at);
+                out.push(talk.action(MessageAction::Select(ids.collect())));
+            }
+        }
     }
     highlights
+}
+
+/// Turns each picture of an album into a check box of its own.
+fn tiles<'a>(
+    ui: &Ui,
+    talk: &ChatContext<'_>,
+    tiles: impl Iterator<Item = (&'a TimelineItem, &'a (u64, Rect))>,
+    selected: &BTreeSet<String>,
+    out: &mut Vec<Action>,
+) {
+    let tiles = Vec::from_iter(tiles);
+    for (index, (item, (row, tile))) in tiles.iter().enumerate() {
+        let (id, words) = (&item.message.message_id, talk.scene.words);
+        let is_on = selected.contains(id);
+        let response = ui.interact(*tile, ui.scope_id().with((row, "select tile")), Sense::click());
+        response.widget_info(|| {
+            let name = file_text::tile(words, item, (index, tiles.len()));
+            WidgetInfo::selected(Role::CheckBox, true, is_on, name)
+        });
+        let center = LayoutDirection::of(ui).at_end(*tile, 18.0, 18.0);
+        ui.painter().circle_filled(center, 12.0, theme::of(ui).page);
+        check_mark(ui, center, is_on);
+        focus_ring(ui, &response, *tile, 6);
+        if response.clicked() {
+            out.push(talk.action(MessageAction::ToggleSelected(id.clone())));
+        }
+    }
 }
 
 /// Renders the number of selected messages and the actions on them.
@@ -96,7 +127,9 @@ pub(super) fn bar(
 ) {
     let (t, side, words) = (theme::of(ui), LayoutDirection::of(ui), talk.scene.words);
     let thread = talk.scene.state.thread_of(talk.who).map(|thread| thread.in_view().0);
-    let loaded = thread.into_iter().flat_map(|thread| &thread.messages);
+    // In the order shown, so that a forwarded album has nothing between its pictures.
+    let list = thread.map(|all| MessageList::new(all, std::iter::empty(), 0, true).with_albums());
+    let loaded = list.iter().flat_map(|list| list.items_before(list.len()));
     let items: Vec<_> = loaded.filter(|item| selected.contains(&item.message.message_id)).collect();
     let ids = || items.iter().map(|item| item.message.message_id.clone()).collect();
     let all = |test: &dyn Fn(&TimelineItem) -> bool| {

@@ -55,7 +55,9 @@ impl QuoteBlock {
         let picture = file.filter(|file| file.section() == MediaSection::Pictures);
         let width = width - picture.map_or(0.0, |_| THUMBNAIL + END);
         let picture = picture.map(|file| (quote.message_id.clone(), file.clone()));
-        Self { picture, ..Self::new(ui, title, &text(talk, quote, file), width, rows) }
+        let summary = loaded.and_then(|item| file_text::description(talk.scene.words, item));
+        let text = summary.unwrap_or_else(|| text(talk, quote, file));
+        Self { picture, ..Self::new(ui, title, &text, width, rows) }
     }
 
     /// Lays out the target of a reply under the name of its author.
@@ -121,5 +123,11 @@ fn text(talk: &ChatContext<'_>, quote: &Quote, file: Option<&FileLine>) -> Strin
         let title = file.map_or_else(|| name.clone(), |file| file_text::title(words, file));
         return file_text::with_caption(title, text);
     }
-    text.map_or_else(|| words.tr("chat-quote-missing").into_owned(), file_text::plain)
+    let Some(text) = text else { return words.tr("chat-quote-missing").into_owned() };
+    // Only a loaded message has cards, and a quote may hold just the start of an invite.
+    let mut styled = tortalk_markup::Styled::parse(text);
+    for link in styled.links.iter().rev().filter(|link| link.invite) {
+        styled.text.replace_range(link.range.clone(), &words.tr("view-card-invite"));
+    }
+    styled.text
 }

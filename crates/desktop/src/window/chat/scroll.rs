@@ -81,7 +81,7 @@ pub(super) fn unread_above_button(
     (list, view): (&MessageList<'_>, &Viewport),
     memory: &mut MessageViewState,
 ) {
-    let (count, Some(first)) = unread_above(talk, (list, view)) else { return };
+    let (count, Some(first)) = unread_above((list, view)) else { return };
     let name = tr!(talk.scene.words, "talk-up", count = count);
     let row = column(rect).with_max_y(rect.top() + 60.0);
     let center = LayoutDirection::of(ui).at_end(row, 20.0, 30.0);
@@ -92,24 +92,15 @@ pub(super) fn unread_above_button(
 }
 
 /// Returns the number of unread messages above the view, and the row of the first.
-fn unread_above(
-    talk: &ChatContext<'_>,
-    (list, view): (&MessageList<'_>, &Viewport),
-) -> (u64, Option<u64>) {
-    unread_ending_above(talk, (list, view), LAST_LINE)
+fn unread_above((list, view): (&MessageList<'_>, &Viewport)) -> (u64, Option<u64>) {
+    unread_ending_above((list, view), LAST_LINE)
 }
 
 /// Returns the number of unread messages that end above `y`, and the row of the first.
-fn unread_ending_above(
-    talk: &ChatContext<'_>,
-    (list, view): (&MessageList<'_>, &Viewport),
-    y: f32,
-) -> (u64, Option<u64>) {
-    let thread = talk.scene.state.thread_of(talk.who).map(|thread| thread.in_view().0);
+fn unread_ending_above((list, view): (&MessageList<'_>, &Viewport), y: f32) -> (u64, Option<u64>) {
     let is_above = |spot: &&VisibleBubble| spot.bottom() < y;
     let first = view.spots.front().map_or(0, |spot| spot.index);
-    let first = list.messages_before(first + view.spots.iter().take_while(is_above).count());
-    let above = thread.into_iter().flat_map(|thread| thread.messages.iter().take(first));
+    let above = list.items_before(first + view.spots.iter().take_while(is_above).count());
     let mut unread = above.map(|item| &item.message).filter(|message| message.read == Some(false));
     let row = unread.next().map(|message| message.row);
     (u64::from(row.is_some()) + unread.count() as u64, row)
@@ -130,7 +121,7 @@ pub(super) fn jump_to_latest_button(
     let row = column(rect).with_min_y(rect.bottom() - 60.0);
     let center = LayoutDirection::of(ui).at_end(row, 20.0, 30.0);
     // Visible messages stay unread while the user is away.
-    let (not_below, _) = unread_ending_above(talk, (list, view), rect.height() + 1.0);
+    let (not_below, _) = unread_ending_above((list, view), rect.height() + 1.0);
     let unread = talk.person.unread.saturating_sub(not_below);
     let name = tr!(talk.scene.words, "talk-down", count = unread);
     if round_button(ui, center, Icon::ArrowDown, &name, unread) {

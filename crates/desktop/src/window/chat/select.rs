@@ -75,12 +75,15 @@ impl Selection {
         let [first, last] = self.ends(list);
         let mut parts = Vec::new();
         for index in first.0..=last.0 {
-            let Some(entry) = list.get(index) else { break };
-            let text = entry.styled().text;
+            let Some((entry, content)) = list.get(index).zip(list.content(index)) else { break };
+            let text = &content.styled.text;
             let range = self.range(list, index, text.chars().count());
-            if !range.is_empty() {
-                parts.push((entry, part(&text, &range).to_owned()));
-            }
+            // The cards are below the text, so a selection that goes past it includes their links.
+            let passes = index < last.0 || last.1 == usize::MAX;
+            let links = content.cards.iter().filter(|_| passes).map(|(_, link)| *link);
+            let all = [part(text, &range)].into_iter().filter(|text| !text.is_empty()).chain(links);
+            let text = Vec::from_iter(all).join(" ");
+            parts.extend((!text.is_empty()).then_some((entry, text)));
         }
         match &parts[..] {
             [] => String::new(),

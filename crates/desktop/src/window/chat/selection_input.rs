@@ -24,6 +24,8 @@ pub(super) struct VisibleText {
     pub(super) at: Pos2,
     /// The text.
     pub(super) galley: Arc<Galley>,
+    /// The row and the place of each picture, in an album.
+    pub(super) tiles: Vec<(u64, Rect)>,
     /// The number of consecutive clicks on it.
     pub(super) clicks: u32,
 }
@@ -78,8 +80,8 @@ pub(super) fn select(
 
 /// Selects the word on a double click and the message on a triple click.
 fn expand_selection(list: &MessageList<'_>, point: Point, clicks: u32) -> Selection {
-    let text = list.get(list.find(point.key)).map_or("", |entry| entry.text());
-    let range = if clicks == 2 { word(text, point.at) } else { 0..text.chars().count() };
+    let text = list.content(list.find(point.key)).map(|all| all.styled.text).unwrap_or_default();
+    let range = if clicks == 2 { word(&text, point.at) } else { 0..text.chars().count() };
     Selection::of(point.key, &range)
 }
 

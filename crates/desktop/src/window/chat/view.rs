@@ -7,7 +7,8 @@ use eframe::egui::{PointerButton, Rect, Sense, Shape, Ui, UiBuilder, vec2};
 use tortalk_node::control::protocol::MessageAction as Offered;
 
 use super::bubble::{Bubble, BubbleHighlight, BubbleResponse};
-use super::list::{BubbleKey, ChatEntry, MessageList};
+use super::list::{BubbleKey, MessageList};
+use super::menu::MessageMenu;
 use super::selection_input::{self, VisibleText};
 use super::view_state::{MessageViewState, column};
 use super::virtual_list::{self, ScrollAnchor, Viewport, VisibleBubble};
@@ -55,11 +56,10 @@ pub(super) fn show(
         };
         let unsent = talk.scene.state.notes.unsent_to(talk.who);
         let list = MessageList::new(thread, unsent, talk.person.missing, memory.has_newest);
-        // Each picture of an album can be selected by itself.
-        let list = if talk.scene.state.selection.is_some() {
-            list
-        } else {
-            list.with_albums().with_folds(&memory.unfolded)
+        // Each of the folded lines can be selected by itself.
+        let list = match talk.scene.state.selection {
+            Some(_) => list.with_albums(),
+            None => list.with_albums().with_folds(&memory.unfolded),
         };
         if list.len() == 0 {
             (memory.menu, memory.selection) = (None, None);
@@ -210,6 +210,7 @@ fn paint(
         let look = BubbleHighlight {
             is_search_result: memory.highlight.is_some_and(|(lit, _)| lit == key),
             open,
+            menu_tile: memory.menu.as_ref().filter(|menu| menu.is_on_tile).map(|menu| menu.key),
         };
         let top = column.top() + spot.top;
         let done = bubble.show(ui, talk, column, top, &look, out);
@@ -223,11 +224,9 @@ fn paint(
             }
             if foot.clicked() {
                 card = if open { None } else { Some((key, foot.rect)) };
-                out.push(match bubble.least_delivered() {
-                    ChatEntry::Message(item) if !open => {
-                        Action::ShowDeliveryDetails(item.message.message_id.clone())
-                    }
-                    _ => Action::CloseDeliveryDetails,
+                out.push(match open {
+                    true => Action::CloseDeliveryDetails,
+                    false => memory.show_delivery(key, foot.rect, &bubble.items),
                 });
             }
         }
@@ -240,6 +239,7 @@ fn paint(
             rect: done.bubble.rect,
             at: done.text,
             galley: Arc::clone(&bubble.text),
+            tiles: done.tiles.iter().map(|(row, tile)| (*row, tile.rect)).collect(),
             clicks: if done.bubble.triple_clicked() {
                 3
             } else {
@@ -288,13 +288,18 @@ fn handle_clicks(
     // The quote, the links and the delivery state lie above the bubble and take its clicks.
     let by_pointer = done.bubble.contains_pointer()
         && done.bubble.ctx.input(|input| input.pointer.secondary_clicked());
-    if by_pointer || by_key {
-        let at = done.bubble.ctx.pointer_interact_pos().filter(|_| !by_key);
-        let from = at.map_or(done.bubble.rect, |at| Rect::from_min_max(at, at));
-        let tile = done.pointed.filter(|_| !by_key).map(BubbleKey::Row);
-        let key = tile.unwrap_or(bubble.key);
-        memory.is_menu_on_tile = tile.is_some();
-        (memory.menu, memory.menu_takes_focus) = (Some((key, from)), by_key);
+    let tile = done.tiles.iter().find(|(_, tile)| match by_pointer {
+        true => tile.contains_pointer(),
+        false => tile.has_focus() && is_menu_key_pressed(&tile.ctx),
+    });
+    if by_pointer || by_key || tile.is_some() {
+        let (key, whole) = tile.map_or((bubble.key, done.bubble.rect), |(row, tile)| {
+            (BubbleKey::Row(*row), tile.rect)
+        });
+        let at = done.bubble.ctx.pointer_interact_pos().filter(|_| by_pointer);
+        let from = at.map_or(whole, |at| Rect::from_min_max(at, at));
+        memory.menu =
+            Some(MessageMenu::new(key, from).on_tile(tile.is_some()).with_focus(!by_pointer));
     }
 }
 
@@ -338,8 +343,8 @@ fn prefetch(
 ) {
     let (Some(first), Some(last)) = (view.spots.front(), view.spots.back()) else { return };
     // Not in bubbles: with albums, both ends would be near, and each page would evict the other.
-    let above = list.messages_before(first.index);
-    let below = thread.messages.len() - list.messages_before(last.index + 1);
+    let above = list.items_before(first.index).len();
+    let below = thread.messages.len() - list.items_before(last.index + 1).len();
     // After a failed page, retry only when the user scrolls.
     let troubled = talk.error().is_some() && !memory.moved;
     let more = |toward| Action::LoadPage(talk.who.clone(), toward);
@@ -371,7 +376,7 @@ fn mark_visible_as_read(
         let fills_view = spot.top <= UNREAD_TOP && spot.bottom() > height;
         // Most of a picture shows what it is. A caption would be in the hidden part.
         let shown = spot.bottom().min(height) - spot.top.max(0.0);
-        let is_bare_file = item.file.is_some() && ChatEntry::Message(item).text().is_empty();
+        let is_bare_file = item.file.is_some() && bubble.shown.is_empty();
         let is_recognisable = is_bare_file && shown >= (spot.bottom() - spot.top) * 2.0 / 3.0;
         (is_end_in_view || fills_view || is_recognisable).then_some(&bubble.items)
     });
@@ -383,6 +388,9 @@ fn mark_visible_as_read(
 fn empty_placeholder(ui: &mut Ui, rect: Rect, talk: &ChatContext<'_>, thread: &Thread) {
     // A banner or the composer's place says why nothing can be sent.
     if thread.newer != LoadState::Complete || talk.person.is_unasked() || talk.person.is_blocked() {
+        return;
+    }
+    if talk.scene.state.view_of(talk.who).is_some_and(|view| view.waiting.is_some()) {
         return;
     }
     let t = theme::of(ui);

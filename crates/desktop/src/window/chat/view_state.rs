@@ -3,9 +3,12 @@
 use std::collections::BTreeSet;
 
 use eframe::egui::Rect;
+use tortalk_node::control::protocol::TimelineItem;
 
 use super::ChatContext;
+use super::bubble::least_delivered;
 use super::list::BubbleKey;
+use super::menu::MessageMenu;
 use super::reaction_picker::ReactionPicker;
 use super::select::Selection;
 use super::virtual_list::ScrollAnchor;
@@ -34,12 +37,10 @@ pub(super) struct MessageViewState {
     pub(super) selection: Option<Selection>,
     /// The message whose delivery details are open, and the rectangle of its state.
     pub(super) open_details: Option<(BubbleKey, Rect)>,
-    /// The message whose menu is open, and the menu's anchor.
-    pub(super) menu: Option<(BubbleKey, Rect)>,
-    /// True if the menu was opened with the keyboard and has yet to take the focus.
-    pub(super) menu_takes_focus: bool,
-    /// True if the menu was opened on one picture of an album.
-    pub(super) is_menu_on_tile: bool,
+    /// The ids of the messages that those details are about.
+    pub(super) detailed: Vec<String>,
+    /// The open menu of a message.
+    pub(super) menu: Option<MessageMenu>,
     /// The open menu of a message's author.
     pub(super) member_menu: Option<MemberMenu>,
     /// The rows of the lines that the user has unfolded.
@@ -59,6 +60,20 @@ pub(super) struct MessageViewState {
 }
 
 impl MessageViewState {
+    /// Opens the delivery details of a bubble's messages. Returns the action that fetches them.
+    pub(super) fn show_delivery(
+        &mut self,
+        key: BubbleKey,
+        from: Rect,
+        items: &[&TimelineItem],
+    ) -> Action {
+        self.open_details = Some((key, from));
+        self.detailed = items.iter().map(|item| item.message.message_id.clone()).collect();
+        least_delivered(items).map_or(Action::CloseDeliveryDetails, |item| {
+            Action::ShowDeliveryDetails(item.message.message_id.clone())
+        })
+    }
+
     /// Scrolls to the newest message, loading it if necessary.
     pub(super) fn scroll_to_latest(&mut self, talk: &ChatContext<'_>, out: &mut Vec<Action>) {
         (self.jump_target, self.following) = (None, None);

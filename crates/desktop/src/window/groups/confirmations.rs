@@ -1,13 +1,13 @@
 //! The questions before a change of a group that cannot be undone.
 
 use eframe::egui::{Role, Ui};
-use tortalk_node::control::protocol::{GroupAction, GroupLine, GroupOffer, GroupRole, Text};
+use tortalk_node::control::protocol::{GroupAction, GroupLine, GroupOffer};
 
 use super::portrait::Portrait;
 use super::{DialogInput, members, offers, parts};
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{ButtonKind, dialog};
-use crate::state::{Action, ConversationAction, PersonId};
+use crate::state::Action;
 use crate::tr;
 use crate::window::ViewContext;
 use crate::window::people::paragraph;
@@ -28,40 +28,6 @@ pub(super) fn offer(
         [&question.title, &question.text, &question.button].map(|text| scene.words.text(text));
     let answer = (button, offers::request(group, offer.action, member));
     ask(ui, scene, (&title, &[text]), vec![answer], input, out);
-}
-
-pub(super) fn delete_chat(
-    ui: &Ui,
-    (who, group): (&PersonId, &GroupLine),
-    scene: ViewContext<'_>,
-    input: &mut DialogInput,
-    out: &mut Vec<Action>,
-) {
-    let words = scene.words;
-    let title = tr!(words, "chat-delete-chat-title", name = &scene.distinct_title_of(who));
-    let of_older_node = Text::new(match group.role {
-        GroupRole::Invited => "view-group-delete-invited",
-        GroupRole::Out => "view-group-delete-ended",
-        _ => "view-group-delete-member",
-    });
-    let mut texts = vec![words.text(group.deletion.as_ref().unwrap_or(&of_older_node))];
-    texts.extend(scene.state.has_draft(who).then(|| words.tr("people-remove-draft").into_owned()));
-    let delete = |action| Action::Conversation(who.clone(), action);
-    let mut answers =
-        vec![(words.tr("chat-delete-chat-go").into_owned(), delete(ConversationAction::Delete))];
-    for offer in offers::of_group(group) {
-        let (label, action) = match offer.action {
-            GroupAction::Leave => {
-                ("view-group-delete-and-leave", delete(ConversationAction::LeaveAndDelete))
-            }
-            GroupAction::HandOverAndLeave => {
-                ("view-group-action-leave", offers::choose(group, None, &offer))
-            }
-            _ => continue,
-        };
-        answers.push((words.tr(label).into_owned(), action));
-    }
-    ask(ui, scene, (&title, &texts), answers, input, out);
 }
 
 pub(super) fn successor(

@@ -66,7 +66,10 @@ pub(in crate::window::chat) fn on_click(
 }
 
 /// Returns the control that cancels the transfer.
-pub(super) fn cancel(talk: &ChatContext<'_>, message: FileMessage<'_>) -> Option<Control> {
+pub(in crate::window::chat) fn cancel(
+    talk: &ChatContext<'_>,
+    message: FileMessage<'_>,
+) -> Option<Control> {
     talk.permits(message.item, Offered::CancelFile).then(|| Control {
         icon: Icon::X,
         name: "files-cancel",

@@ -3,18 +3,17 @@
 use std::sync::Arc;
 
 use eframe::egui::{Galley, Rect, Role, Sense, Stroke, StrokeKind, Ui, WidgetInfo, pos2, vec2};
-use tortalk_node::control::protocol::{ReactionView, Severity, Text};
+use tortalk_node::control::protocol::{ReactionView, Severity, Text, TimelineItem};
 use unicode_segmentation::UnicodeSegmentation as _;
 
-use crate::design::LayoutDirection;
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{click_area, focus_ring, galley, hover, mix, paint, tooltip};
 use crate::window::chat::ChatContext;
-use crate::window::chat::list::{BubbleKey, ChatEntry};
+use crate::window::chat::list::BubbleKey;
 
-const PILL_HEIGHT: f32 = 26.0;
+pub(in crate::window::chat) const PILL_HEIGHT: f32 = 26.0;
 /// The part of a reaction that lies over its bubble.
-const OVERLAP: f32 = 6.0;
+pub(in crate::window::chat) const OVERLAP: f32 = 6.0;
 /// The widest reaction. A contact's program can send any text as one.
 const PILL_TEXT_WIDTH_MAX: f32 = 44.0;
 /// The distance from the bubble's edge to the first reaction.
@@ -22,7 +21,7 @@ const INSET: f32 = 8.0;
 
 /// The laid-out row.
 #[derive(Default)]
-pub(super) struct Annex {
+pub(in crate::window::chat) struct Annex {
     pills: Vec<Pill>,
     status: Option<Arc<Galley>>,
 }
@@ -37,12 +36,19 @@ struct Pill {
 }
 
 impl Annex {
-    pub(super) fn new(ui: &Ui, talk: &ChatContext<'_>, entry: ChatEntry<'_>, column: f32) -> Self {
-        let Some(item) = entry.item() else { return Self::default() };
-        let view = item.view();
-        let pills: Vec<_> = view.reactions.iter().map(|one| Pill::new(ui, talk, one)).collect();
+    /// Lays out the reactions to a bubble's first message, and the worst state of any.
+    pub(super) fn new(
+        ui: &Ui,
+        talk: &ChatContext<'_>,
+        items: &[&TimelineItem],
+        column: f32,
+    ) -> Self {
+        let Some(first) = items.first() else { return Self::default() };
+        let pills = Pill::all(ui, talk, first);
         let taken: f32 = pills.iter().map(Pill::width).sum();
-        let status = view.change.as_ref().map(|change| {
+        let changes = items.iter().filter_map(|item| item.view().change.clone());
+        let change = changes.min_by_key(|change| change.severity != Severity::Danger);
+        let status = change.map(|change| {
             let text = talk.text(&change.text);
             let t = theme::of(ui);
             let ink = if change.severity == Severity::Danger { t.bad } else { t.soft };
@@ -51,20 +57,40 @@ impl Annex {
         Self { pills, status }
     }
 
+    /// Lays out the reactions to a picture of an album. One pill counts those that do not fit.
+    pub(in crate::window::chat) fn of_tile(
+        ui: &Ui,
+        talk: &ChatContext<'_>,
+        item: &TimelineItem,
+        width: f32,
+    ) -> Self {
+        let (mut pills, mut hidden) = (Pill::all(ui, talk, item), Vec::new());
+        let mut rest: Option<Pill> = None;
+        while pills.iter().chain(&rest).map(|pill| pill.width() + 2.0).sum::<f32>() > width - INSET
+            && let Some(last) = pills.pop()
+        {
+            hidden.insert(0, last.name);
+            let (count, ink) = (format!("+{}", hidden.len()), theme::of(ui).text);
+            let text = galley(ui, Typography::Label, ink, &count, PILL_TEXT_WIDTH_MAX, 1);
+            rest = Some(Pill { emoji: count, text, name: hidden.join("\n"), is_own: false });
+        }
+        pills.extend(rest);
+        Self { pills, status: None }
+    }
+
     pub(super) fn height(&self) -> f32 {
         if self.pills.is_empty() && self.status.is_none() { 0.0 } else { PILL_HEIGHT - OVERLAP }
     }
 
-    /// Paints the row under `bubble`, from its author's side. Returns the clicked reaction.
-    pub(super) fn show(
+    /// Paints the row under `bubble`, from its right or left. Returns the clicked reaction.
+    pub(in crate::window::chat) fn show(
         &self,
         ui: &Ui,
         key: BubbleKey,
-        entry: ChatEntry<'_>,
+        is_right: bool,
         bubble: Rect,
     ) -> Option<String> {
         let t = theme::of(ui);
-        let is_right = entry.is_mine() != LayoutDirection::of(ui).is_rtl();
         let mut offset = INSET;
         let mut place = |width: f32, top: f32, height: f32| {
             let left =
@@ -100,6 +126,10 @@ impl Annex {
 }
 
 impl Pill {
+    fn all(ui: &Ui, talk: &ChatContext<'_>, item: &TimelineItem) -> Vec<Self> {
+        item.view().reactions.iter().map(|one| Self::new(ui, talk, one)).collect()
+    }
+
     fn new(ui: &Ui, talk: &ChatContext<'_>, reaction: &ReactionView) -> Self {
         let emoji = reaction.emoji.clone();
         let shown = emoji.graphemes(true).next().unwrap_or_default();

@@ -3,12 +3,12 @@
 use std::sync::Arc;
 
 use eframe::egui::{
-    Color32, CornerRadius, CursorIcon, Galley, Pos2, Rect, Response, Role, Sense, Stroke, Ui,
-    WidgetInfo, pos2, vec2,
+    Color32, CornerRadius, CursorIcon, Galley, Pos2, Rect, Response, Role, Sense, Stroke,
+    StrokeKind, Ui, WidgetInfo, pos2, vec2,
 };
 
 use super::group_parts::{self, FACE_ROOM};
-use super::{ATTACHMENT_GAP, Bubble, DIVIDER_HEIGHT, QUOTE_GAP, TIMER_WIDTH, chars};
+use super::{ATTACHMENT_GAP, Bubble, DIVIDER_HEIGHT, QUOTE_GAP, TIMER_WIDTH, card, chars};
 use crate::design::LayoutDirection;
 use crate::design::icons::{self, Icon, icon};
 use crate::design::text::hit_test;
@@ -18,7 +18,7 @@ use crate::i18n::time_format;
 use crate::state::Action;
 use crate::tr;
 use crate::window::chat::ChatContext;
-use crate::window::chat::list::line_of;
+use crate::window::chat::list::{BubbleKey, line_of};
 
 /// A bubble's current highlight state.
 #[derive(Debug, Clone, Default)]
@@ -27,6 +27,8 @@ pub(in crate::window::chat) struct BubbleHighlight {
     pub(in crate::window::chat) is_search_result: bool,
     /// True if its delivery details are open.
     pub(in crate::window::chat) open: bool,
+    /// The picture whose menu is open.
+    pub(in crate::window::chat) menu_tile: Option<BubbleKey>,
 }
 
 /// A bubble's position and the user's interaction with it.
@@ -45,8 +47,8 @@ pub(in crate::window::chat) struct BubbleResponse {
     pub(in crate::window::chat) unfold_clicked: bool,
     /// The emoji of the clicked reaction.
     pub(in crate::window::chat) reaction_clicked: Option<String>,
-    /// The row of the picture under the pointer, in an album.
-    pub(in crate::window::chat) pointed: Option<u64>,
+    /// The row and the response of each picture, in an album.
+    pub(in crate::window::chat) tiles: Vec<(u64, Response)>,
     /// The origin of its text.
     pub(in crate::window::chat) text: Pos2,
 }
@@ -87,7 +89,7 @@ impl Bubble<'_> {
             author_clicked: None,
             unfold_clicked: false,
             reaction_clicked: None,
-            pointed: None,
+            tiles: Vec::new(),
             text: rect.min,
         };
         if self.entry.is_timer_change() {
@@ -99,12 +101,23 @@ impl Bubble<'_> {
         } else {
             ui.painter().rect_filled(rect, side.corners(self.corners(mine)), fill);
             self.paint_content(ui, talk, fill, &mut done, out);
+            // The menu acts on this picture alone.
+            for (_, tile) in
+                done.tiles.iter().filter(|(row, _)| look.menu_tile == Some(BubbleKey::Row(*row)))
+            {
+                ui.painter().rect_stroke(
+                    tile.rect,
+                    6,
+                    Stroke::new(3.0, t.accent),
+                    StrokeKind::Inside,
+                );
+            }
             if let Some(byline) = &self.byline {
                 done.author_clicked = byline.show(ui, talk, self.key, rect, !self.joins);
             }
             done.foot = self.foot(ui, rect, fill, look.open);
         }
-        done.reaction_clicked = self.annex.show(ui, self.key, self.entry, rect);
+        done.reaction_clicked = self.annex.show(ui, self.key, mine != side.is_rtl(), rect);
         done
     }
 
@@ -127,7 +140,7 @@ impl Bubble<'_> {
         paint(ui, place.min + vec2(0.0, 4.0), Arc::clone(&self.text));
     }
 
-    /// Paints the caption, the quote, the file and the text.
+    /// Paints the caption, the quote, the file, the text and the cards.
     fn paint_content(
         &self,
         ui: &Ui,
@@ -171,11 +184,11 @@ impl Bubble<'_> {
         }
         if let Some(block) = &self.attachment {
             let place = inner.with_max_y(inner.top() + block.size().y);
-            done.pointed = block.show(ui, talk, place, out);
+            done.tiles = block.show(ui, talk, place, out);
             inner.min.y = place.bottom() + ATTACHMENT_GAP;
         }
         let text = start(&self.text, inner);
-        if let Some(spans) = self.entry.spans_with_mentions() {
+        if let Some(spans) = &self.spans {
             group_parts::fill_own_mentions(ui, spans, &self.text, text);
         }
         if !self.selected.is_empty() {
@@ -186,6 +199,13 @@ impl Bubble<'_> {
         }
         paint(ui, text, Arc::clone(&self.text));
         (done.link, done.text) = (self.links(ui, text), text);
+        inner.min.y += if self.text.text().is_empty() { 0.0 } else { self.text.size().y };
+        for (index, one) in self.cards.iter().enumerate() {
+            let place = inner.with_max_y(inner.top() + card::height(one.0));
+            let action = card::show(ui, talk, place, (self.key, index), *one);
+            out.extend(action.filter(|_| talk.scene.state.selection.is_none()));
+            inner.min.y = place.bottom();
+        }
     }
 
     /// Returns the corner radii. Grouped messages have tighter corners on the author's side.
@@ -225,8 +245,9 @@ impl Bubble<'_> {
             }
             y += DIVIDER_HEIGHT;
         }
-        if let Some(gap) = self.entry.gap() {
+        for gap in &self.gaps {
             group_parts::gap_marker(ui, (column, y), &words.text(gap));
+            y += DIVIDER_HEIGHT;
         }
     }
 

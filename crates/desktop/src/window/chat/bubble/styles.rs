@@ -36,7 +36,7 @@ pub(super) fn layout(ui: &Ui, styled: &Styled, is_large: bool, room: f32) -> Arc
     bidi::layout(ui, job, RtlAlign::Fit)
 }
 
-/// Lays out a text that has mentions.
+/// Lays out a text from its parts.
 pub(super) fn layout_spans(ui: &Ui, spans: &[Span], room: f32) -> Arc<Galley> {
     let t = theme::of(ui);
     let wrap = TextWrapping { max_width: room, ..TextWrapping::default() };

@@ -5,6 +5,7 @@ use eframe::egui::{
 };
 use tortalk_node::control::protocol::MediaSection;
 
+use super::zoom::{STEP, Zoom};
 use crate::design::LayoutDirection;
 use crate::design::icons::{Icon, icon};
 use crate::design::textures;
@@ -24,16 +25,12 @@ const BAR_HEIGHT: f32 = 56.0;
 const MARGIN: f32 = 48.0;
 /// The longest side that is decoded, in pixels.
 const SIDE_MAX: usize = 4096;
-const ZOOM_STEP: f32 = 1.5;
-const ZOOM_MAX: f32 = 16.0;
 
 /// The zoom and position of one picture.
 #[derive(Default)]
 pub(super) struct ViewerState {
     id: String,
-    /// The scale relative to the fitted picture.
-    zoom: f32,
-    offset: Vec2,
+    zoom: Zoom,
 }
 
 pub(super) fn show(
@@ -49,7 +46,7 @@ pub(super) fn show(
         return out.push(Action::CloseDialog);
     };
     if memory.id != id {
-        *memory = ViewerState { id: id.to_owned(), zoom: 1.0, offset: Vec2::ZERO };
+        *memory = ViewerState { id: id.to_owned(), zoom: Zoom::default() };
     }
     let talk = ChatContext { scene, who, person, short_name: state.short_name(person) };
     let (window, name) = (ui.ctx().content_rect(), scene.words.tr("files-viewer"));
@@ -110,30 +107,21 @@ fn picture(
     let natural = if is_final { size } else { size.max(stated) };
     let bounds = natural.min(rect.size() - vec2(2.0 * MARGIN, 0.0));
     let fitted = textures::fit(size, Rect::from_center_size(rect.center(), bounds)).size();
-    let mut factor = ui.input(|input| (input.smooth_scroll_delta().y / 200.0).exp());
+    let zoom = &mut memory.zoom;
+    zoom.follow_input(ui, talk.scene.state, rect);
     if response.double_clicked() {
-        factor = if memory.zoom > 1.0 { 1.0 / memory.zoom } else { ZOOM_STEP * ZOOM_STEP };
+        let factor = if zoom.scale > 1.0 { 1.0 / zoom.scale } else { STEP * STEP };
+        zoom.scale_by(factor, response.hover_pos().map_or(Vec2::ZERO, |at| at - rect.center()));
     }
-    memory.scale_by(factor, response.hover_pos().map_or(Vec2::ZERO, |at| at - rect.center()));
-    let slack = ((fitted * memory.zoom - rect.size()) / 2.0).max(Vec2::ZERO);
-    memory.offset = (memory.offset + response.drag_delta()).clamp(-slack, slack);
-    if slack != Vec2::ZERO {
+    zoom.offset += response.drag_delta();
+    let place = zoom.place(fitted, rect);
+    if !rect.contains_rect(place) {
         response.on_hover_cursor(CursorIcon::Grab);
     }
-    let place = Rect::from_center_size(rect.center() + memory.offset, fitted * memory.zoom);
     let clip = ui.clip_rect();
     ui.set_clip_rect(rect);
     textures::paint(ui, Id::unique(("viewer", message.id())), frames, place, 0);
     ui.set_clip_rect(clip);
-}
-
-impl ViewerState {
-    /// Zooms around a point relative to the middle of the view.
-    fn scale_by(&mut self, factor: f32, around: Vec2) {
-        let zoom = (self.zoom * factor).clamp(1.0, ZOOM_MAX);
-        self.offset = around + (self.offset - around) * (zoom / self.zoom);
-        self.zoom = zoom;
-    }
 }
 
 /// Returns the ids of the pictures around one, oldest first, and has more of them listed. Until the
@@ -198,15 +186,14 @@ fn toolbar(
         let button = plain_button(ui, center, &place.to_string(), glyph, &words.tr(name));
         button.clicked()
     };
-    let pressed = |command: Command| command.take(ui, talk.scene.state);
     if button(6, Icon::MessageSquare, "files-show-in-chat") {
         out.extend([Action::Jump(talk.who.clone(), message.item.message.row), Action::CloseDialog]);
     }
-    if button(5, Icon::ZoomOut, "files-zoom-out") || pressed(Command::ZoomOut) {
-        memory.scale_by(1.0 / ZOOM_STEP, Vec2::ZERO);
+    if button(5, Icon::ZoomOut, "files-zoom-out") {
+        memory.zoom.scale_by(1.0 / STEP, Vec2::ZERO);
     }
-    if button(4, Icon::ZoomIn, "files-zoom-in") || pressed(Command::ZoomIn) {
-        memory.scale_by(ZOOM_STEP, Vec2::ZERO);
+    if button(4, Icon::ZoomIn, "files-zoom-in") {
+        memory.zoom.scale_by(STEP, Vec2::ZERO);
     }
     if let Some(control) = controls::copy(talk, message)
         && (button(3, control.icon, control.name)

@@ -92,6 +92,7 @@ fn a_file_that_is_kept_in_a_folder_cannot_be_removed_in_the_app() {
         find(&window, "map.pdf, ").expect("the file").click_secondary();
         window.run();
         assert!(place(&window, "Forward").is_some(), "the menu is open");
+        click(&mut window, "More actions");
         assert_eq!(place(&window, "Remove from this device").is_some(), is_offered);
     }
 }
@@ -210,6 +211,7 @@ fn deleting_a_file_names_only_the_consequences_that_apply() {
         let dialog = Dialog::DeleteMessages(bob_id(), ids, DeleteScope::Me);
         state.handle_action(Action::OpenDialog(dialog));
         window.run();
+        click(&mut window, "Details");
         let text = names(&window).concat();
         assert!(text.contains("to a folder stay there"), "{text}");
         for sentence in ["stay available", "are not sent"] {
