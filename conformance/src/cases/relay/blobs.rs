@@ -50,11 +50,6 @@ impl Blob {
         Ok(Self { client, owner, write_token, drop_token, count, expires, deadline })
     }
 
-    /// Describes another blob for the same mailbox.
-    fn sibling(&self, ctx: &mut Ctx, count: u32) -> Self {
-        Self { write_token: ctx.fresh.array(), count, ..self.clone() }
-    }
-
     fn id(&self) -> [u8; 32] {
         hash("blob-id", &[&self.write_token])
     }
@@ -212,22 +207,16 @@ async fn resumed(ctx: &mut Ctx) -> CaseResult {
 async fn quota(ctx: &mut Ctx) -> CaseResult {
     let mut blob = Blob::new(ctx, 1).await?;
     let limits = blob.limits().await?;
-    let count = u64::from(limits.blob_pieces).min(limits.mailbox_pieces / 16).max(1);
-    if limits.mailbox_pieces / count > 64 {
-        return Err(Verdict::Inconclusive("the quota holds too many blobs to fill".to_owned()));
+    // RLY-78: an eighth of the quota, or 8 MiB.
+    let first_day = (limits.mailbox_pieces / 8).max(128);
+    if u64::from(limits.blob_pieces) <= first_day {
+        return Err(Verdict::Inconclusive("the largest blob fits a new mailbox".to_owned()));
     }
-    let mut refused = None;
-    for _ in 0..=limits.mailbox_pieces / count {
-        let next = blob.sibling(ctx, count as u32);
-        refused = next.send(next.open(), &[]).await.map_err(on_status("an upload"))?.refused;
-        if refused.is_some() {
-            break;
-        }
-    }
+    blob.count = first_day as u32 + 1;
+    let refused = blob.expect_refusal(blob.open(), BlobRefusal::Full).await;
     let envelope = good_deposit(ctx, &mut blob.client, &blob.owner).await;
     blob.delete(blob.drop_token).await?;
-    let is_full = refused.is_some_and(|refused| refused.reason() == BlobRefusal::Full);
-    check(is_full, || format!("{refused:?} beyond the mailbox's quota")).and(envelope)
+    refused.and(envelope)
 }
 
 async fn bad_piece(ctx: &mut Ctx, index: u32, length: usize) -> CaseResult {
@@ -293,7 +282,7 @@ pub const SCRIPTS: &[Script] = &[
     script!("blob.conflict", "BLB-06",
         "A blob is opened again with another count. CONFLICT; with its own, it resumes.", resumed),
     script!("blob.quota", "BLB-07",
-        "Blobs without pieces, beyond the mailbox's quota. FULL, and envelopes are still stored.",
+        "A blob beyond a new mailbox's quota. FULL, and envelopes are still stored.",
         quota),
     script!("blob.piece-short", "BLB-09",
         "A piece of 65,551 bytes. INVALID_ARGUMENT.", bad_piece, 0, PIECE_BYTES - 1),
