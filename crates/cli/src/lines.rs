@@ -18,8 +18,8 @@ const PREVIEW_COLUMNS: usize = 40;
 
 /// Formats a message for humans. The first line has the `margin`, such as the time, and the name.
 /// The text ends with its markers: the state of an outgoing message, and the arrival time of a late
-/// one. The file, the quote and the reactions follow, with an arrow in the margin, where no text
-/// can be.
+/// one. The file, the quote, what its invites are for and the reactions follow, with an arrow in
+/// the margin, where no text can be.
 pub(crate) fn message_lines(out: Output, margin: &str, item: &TimelineItem) -> Vec<String> {
     let message = &item.message;
     let name = text::one_line(&message.name);
@@ -68,9 +68,9 @@ pub(crate) fn message_lines(out: Output, margin: &str, item: &TimelineItem) -> V
         }
         lines.push(line);
     }
-    for note in
-        item.reply_to.iter().map(|quote| quote_line(quote, view.quoted.as_ref())).chain(reactions)
-    {
+    let quote = item.reply_to.iter().map(|quote| quote_line(quote, view.quoted.as_ref()));
+    let cards = view.spans.iter().filter_map(|span| Some(english(&span.card.as_ref()?.summary)));
+    for note in quote.chain(cards).chain(reactions) {
         lines.push(out.paint(Style::Faint, &format!("{:>columns$}  {note}", "↳")));
     }
     lines
@@ -336,6 +336,30 @@ mod tests {
         let notes: Vec<bool> = lines.iter().map(|line| line.starts_with("    ↳")).collect();
         assert_eq!(notes, [false, false, true, true], "{lines:?}");
         assert!(!lines.concat().contains(|c: char| c.is_control() || c == '\u{202e}'), "{lines:?}");
+    }
+
+    #[test]
+    fn an_invite_stays_whole_and_is_named_below() {
+        let text = |id| serde_json::json!({ "id": id, "args": { "name": "Choir" } });
+        let card = serde_json::json!({
+            "identity": "ef", "name": "Choir", "hue": 0, "action": "view_group",
+            "label": text("view-card-invite"), "title": text("view-card-name"),
+            "summary": text("view-card-group-of"),
+        });
+        let item = serde_json::json!({
+            "message": {
+                "row": 2, "message_id": "ab", "direction": "in", "identity": "cd", "name": "Bob",
+                "text": "mesh:ABC", "sent_at": 0, "stored_at": 0,
+            },
+            "kind": "text",
+            "view": {
+                "author": { "identity": "cd", "name": "Bob", "is_me": false },
+                "reactions": [], "actions": [], "spans": [{ "text": "mesh:ABC", "card": card }],
+            },
+        });
+        let item = serde_json::from_value(item).expect("an item");
+        let lines = message_lines(Output::new(Format::Human, ColorChoice::Never), "-", &item);
+        assert_eq!(lines, ["-  Bob: mesh:ABC", "↳  Link to Choir"]);
     }
 
     #[test]
