@@ -197,6 +197,8 @@ pub struct NetworkState {
     pub is_offline: bool,
     /// The host cannot make links, and so depends on relays.
     pub needs_relays: bool,
+    /// The settings rule out being found on a local network.
+    pub is_undiscoverable: bool,
     /// Safety is on.
     pub has_safety: bool,
     /// Safety is closing the connections, which makes every relay look failed.

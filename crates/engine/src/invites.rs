@@ -77,7 +77,7 @@ impl<D: Driver> Engine<D> {
         use InviteReach::{Far, Nearby, Nowhere, RelayDown, TorStarting};
         let network = self.driver.network_state(&self.core)?;
         let is_near = self.core.config.visibility == Visibility::Everyone
-            && !network.needs_relays
+            && !(network.needs_relays || network.is_undiscoverable)
             && (!network.has_safety || network.has_trusted_network);
         let is_up = |relay: &&RelayAddress| {
             let url = self.driver.relay_url(&relay.key());

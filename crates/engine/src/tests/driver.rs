@@ -7,6 +7,7 @@ use std::rc::{Rc, Weak};
 use std::sync::mpsc::TryRecvError;
 
 use tortalk_api::event::EventLine;
+use tortalk_api::protocol::{RelayLine, TorConsent};
 use tortalk_keys::acquaintance::Acquaintances;
 use tortalk_mesh::{Access, Dial, OnionDial, RelayAction};
 use tortalk_model::entropy::Entropy;
@@ -27,13 +28,25 @@ pub(super) struct TestDriver {
     pub(super) links: BTreeMap<LinkId, mpsc::Sender<LinkAction>>,
     pub(super) events: Vec<NodeEvent>,
     pub(super) transfers: Vec<TransferUpdate>,
+    pub(super) tor: TorConsent,
+    pub(super) own_relays: Vec<RelayLine>,
 }
 
 impl TestDriver {
     pub(super) fn new(profile: Profile) -> Self {
         let now = Now { wall: START, mono: MonoMillis(1_000) };
         let (inputs, links) = (VecDeque::new(), BTreeMap::new());
-        Self { profile, now, inputs, links, events: Vec::new(), transfers: Vec::new() }
+        let (tor, own_relays) = (TorConsent::Unavailable, Vec::new());
+        Self {
+            profile,
+            now,
+            inputs,
+            links,
+            events: Vec::new(),
+            transfers: Vec::new(),
+            tor,
+            own_relays,
+        }
     }
 
     pub(super) fn advance(&mut self, time: Duration) {
@@ -50,6 +63,14 @@ impl Host for TestDriver {
         change: Infallible,
     ) -> Result<Response, RequestError> {
         match change {}
+    }
+
+    fn tor_consent(&self) -> TorConsent {
+        self.tor
+    }
+
+    fn network_state(&self, _: &Core) -> Result<crate::NetworkState, tortalk_store::StoreError> {
+        Ok(crate::NetworkState { own_relays: self.own_relays.clone(), ..Default::default() })
     }
 }
 

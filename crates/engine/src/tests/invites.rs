@@ -1,6 +1,8 @@
-//! The cards of invites and of links to groups.
+//! The user's invite, and the cards of invites and of links to groups.
 
-use tortalk_api::protocol::{CardAction, GroupAction, InviteReach, InviteView, LinkCard};
+use tortalk_api::protocol::{
+    CardAction, GroupAction, InviteReach, InviteView, LinkCard, RelayLine, RelayState, TorConsent,
+};
 
 use super::hikers::{GROUP, Hikers};
 use super::*;
@@ -10,6 +12,14 @@ fn invite_of(bench: &mut Bench) -> InviteView {
         Ok(Response::Invite(view)) => *view,
         other => panic!("{other:?}"),
     }
+}
+
+fn with_onion_keys() -> Bench {
+    let mut bench = Bench::new();
+    let onion =
+        tortalk_keys::relay::OnionAddress { public: [9; 32], port: 1, client_auth: [9; 32] };
+    bench.engine.run_batch_with(Some(EngineInput::Mesh(Input::OnionUp(onion)))).unwrap();
+    bench
 }
 
 /// Returns the card that a user sees for a text in their notes.
@@ -65,4 +75,36 @@ fn the_card_of_a_group_offers_to_join_until_its_link_expires() {
     stranger.engine.driver.advance(Duration::from_secs(8 * 24 * 3600));
     let card = card_of(&mut stranger, &link).unwrap();
     assert_eq!((card.label.id.as_str(), card.button), ("view-card-group-expired", None));
+}
+
+#[test]
+fn a_tor_invite_needs_consent_and_is_reused_until_its_last_day() {
+    let mut bench = with_onion_keys();
+    let open = |bench: &mut Bench| bench.engine.routes().unwrap().invites.len();
+    bench.engine.driver.tor = TorConsent::Unasked;
+    bench.ask(Request::Invite { tor: true }).unwrap();
+    assert_eq!(open(&mut bench), 0);
+
+    bench.engine.driver.tor = TorConsent::On;
+    let first = invite_of(&mut bench);
+    assert!(first.tor_invite.is_some() && !first.can_reach_further);
+    assert_eq!(first.reach, InviteReach::TorStarting, "its service is not published");
+    bench.engine.driver.advance(Duration::from_secs(5 * 24 * 3600));
+    assert_eq!(invite_of(&mut bench).address, first.address);
+    bench.engine.driver.advance(Duration::from_secs(25 * 3600));
+    assert_ne!(invite_of(&mut bench).address, first.address);
+    assert_eq!(open(&mut bench), 2);
+}
+
+#[test]
+fn a_relay_takes_the_place_of_tor_unless_the_user_asks() {
+    let mut bench = with_onion_keys();
+    let (url, state) = ("https://relay.example".to_owned(), RelayState::Unreachable);
+    bench.engine.driver.own_relays = vec![RelayLine { url, state, reason: None, adopted: false }];
+    bench.engine.driver.tor = TorConsent::On;
+    let plain = invite_of(&mut bench);
+    assert_eq!((plain.reach, plain.tor_invite), (InviteReach::RelayDown, None));
+    let Ok(Response::Invite(asked)) = bench.ask(Request::Invite { tor: true }) else { panic!() };
+    assert!(asked.tor_invite.is_some());
+    assert_eq!(invite_of(&mut bench).address, plain.address);
 }

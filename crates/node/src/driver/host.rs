@@ -169,6 +169,10 @@ impl Host for NodeDriver {
         let mut state = NetworkState::default();
         state.is_offline =
             matches!(&local_interface_names()[..], [only] if only == "lo" || only == "lo0");
+        let network = &self.active_settings.network;
+        let is_usable = |name: &String| name != "lo" && name != "lo0";
+        state.is_undiscoverable = !(network.beacons || network.mdns)
+            || network.interfaces.as_ref().is_some_and(|named| !named.iter().any(is_usable));
         state.has_safety = shown.on;
         state.is_closing_connections = is_wanted && !shown.on;
         state.waits_for_tor = is_wanted && shown.on && !matches!(shown.tor, State::Working { .. });

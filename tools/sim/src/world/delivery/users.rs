@@ -236,10 +236,10 @@ impl Trial {
 
     /// Returns the invite that a user hands out. One who has Tor hands out a Tor invite.
     pub(super) fn show_invite(&mut self, user: usize) -> Step<String> {
-        let has_tor = self.world.devices[user].tor;
-        match self.command(user, if has_tor { Request::OpenInvite } else { Request::Address })? {
+        let tor = self.world.devices[user].tor;
+        match self.command(user, if tor { Request::Invite { tor } } else { Request::Address })? {
             Response::Address(invite) => Ok(invite.address),
-            Response::TorInvite(invite) => Ok(invite.address),
+            Response::Invite(invite) => Ok(invite.link),
             other => Err(self.failure(user, Invariant::NoInternalError, format!("{other:?}"))),
         }
     }
