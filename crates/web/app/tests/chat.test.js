@@ -85,6 +85,26 @@ test("a recording is heard before it is sent, and the next voice message follows
   assert.deepEqual(await ann.all("[aria-label='Pause playback']"), []);
 });
 
+test("the chat screen is fetched after the first screen, and again if that has failed", async (t) => {
+  const network = new Network(t);
+  const hana = await network.node("Hana");
+  const ann = await Phone.join(network, "Ann", hana);
+  const [other, fetched] = [await ann.newProfile("Bob"), []];
+  other.driver.page.on("request", (request) => fetched.push(request.url()));
+  await other.driver.goto(await hana.letPhonesJoin());
+  await other.sees("Your name");
+  assert.doesNotMatch(fetched.join(), /\/screen-/);
+
+  await ann.driver.page.route("**/screen-*.js", (route) => route.abort());
+  await ann.driver.reload();
+  await ann.sees("could not be loaded");
+  await ann.isAccessible();
+  await ann.driver.page.unroute("**/screen-*.js");
+  await ann.tap("Try again");
+  await ann.sees("Connected");
+  await ann.send("back again");
+});
+
 test("the forwarding list has digits only for chats that read alike, and deleting is asked briefly", async (t) => {
   const hikers = await (await Hikers.meet(new Network(t))).foundedByHana();
   const { ann, hana } = hikers;

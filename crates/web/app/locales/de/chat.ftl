@@ -2,3 +2,5 @@ web-album = Album mit { $count }
 web-remove-files = { $count } Dateien von diesem Gerät entfernen?
 web-zoom = Zoome mit zwei Fingern oder dem Mausrad.
 web-delete-members = „Für alle löschen“ hinterlässt hier einen Vermerk und bittet das torTalk jedes Mitglieds, dasselbe zu tun. Das lässt sich nicht rückgängig machen.
+
+web-chat-missing = Ein Teil dieser Seite konnte nicht geladen werden.

@@ -117,8 +117,8 @@ function Content({ items, day, isMarked, startsRun, endsRun, onOpen, onReply, on
           {items.length > 1 ? <Album tiles={items} onMore={onMore} /> : file && <AttachmentView item={item} file={file} onMore={onMore} />}
           {items.length === 1 && (message.text ? <Text item={item} /> : !file && <p class="text soft">{summary(item)}</p>)}
           {items.length > 1 && <Captions tiles={items} />}
-          <button type="button" class="meta" inert={isSelecting} aria-label={[time, ...(delivery ? [words(delivery.label)] : []), t("chat-more")].join(", ")} onClick={() => onOpen(items)}>
-            {delivery && needsWords(delivery) && item.kind !== "request" && <span class="cut">{words(delivery.label)}</span>}
+          <button type="button" class="meta" inert={isSelecting} aria-label={[...(delivery ? [words(delivery.label)] : []), time, t("chat-more")].join(", ")} onClick={() => onOpen(items)}>
+            {delivery && needsWords(delivery) && item.kind !== "request" && <span class="cut">{words(delivery.label)} </span>}
             {!!item.timer_s && <Icon shape={Timer} />}
             <span>{time}</span>
             <StateIcon item={slowest} />

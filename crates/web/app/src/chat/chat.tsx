@@ -1,78 +1,26 @@
-// The screen of one conversation.
+// Shows the chat screen once its file has been fetched.
 
-import { useSignal } from "@preact/signals";
-import { BadgeCheck, Ellipsis, Timer } from "lucide";
-import type { JSX } from "preact";
-import { useEffect, useMemo } from "preact/hooks";
-import { GroupBars, Invitation } from "../group/bars";
-import { showGroupMenu } from "../group/menu";
-import { formatDuration, t } from "../i18n";
-import { go } from "../navigation";
-import { call, onEvent } from "../node";
-import type { Contact } from "../protocol";
-import { chats, gateway, groups, isOnline, selectorOf, status, store } from "../state";
-import { Avatar } from "../ui/avatar";
+import type { ComponentProps, JSX } from "preact";
+import { useEffect } from "preact/hooks";
+import { t } from "../i18n";
 import { ConnectionWarning } from "../ui/connection";
-import { Icon, IconButton } from "../ui/icon";
-import { BackButton, Title } from "../ui/layout";
+import { Screen } from "../ui/layout";
 import { act } from "../ui/overlays";
-import { Composer, type Target } from "./composer";
-import { loadTools } from "./loading";
-import { Messages } from "./messages";
-import { SelectionBar, selection } from "./selection";
-import { Timeline } from "./timeline";
-import { Notices, useView, words } from "./view";
+import { update } from "../updates";
+import { hasFailed, loadScreen, loaded } from "./loading";
+import type { ChatScreen } from "./screen";
 
-export function Chat({ contact, around }: { contact: Contact; around?: string }): JSX.Element {
-  const { identity: who, name } = contact;
-  const chat = useMemo(() => selectorOf(who), []);
-  const timeline = useMemo(() => new Timeline(chat, contact.unread, around), []);
-  const target = useSignal<Target | undefined>(undefined);
-  useEffect(() => {
-    void timeline.reload();
-    return onEvent(() => void timeline.reload());
-  }, [timeline]);
-  // On plain http nothing keeps the page's files, so they are fetched while the host is in reach.
-  useEffect(() => void (isOnline.value && loadTools().catch(() => {})), [isOnline.value]);
-  const view = useView(chat);
-  const { conversation, standing, can_write: canWrite } = chats.value.get(who) ?? {};
-  const timer = conversation?.timer_s ?? 0;
-  const group = groups.value.get(who);
-  // One cause is shown. Only the page knows of its storage and of the computer that shares it.
-  const knowsCause = store.value === "fails" || !!status.value?.elsewhere || !["none", "connecting", "up"].includes(gateway.value);
-  const shown = view && knowsCause ? { ...view, notices: view.notices.filter(({ topic }) => !topic || topic === "clock") } : view;
-  const details = (): void => go({ screen: "contact", who });
+export function Chat(props: ComponentProps<typeof ChatScreen>): JSX.Element {
+  useEffect(() => void loadScreen().catch(() => {}), []);
+  const Loaded = loaded.value?.ChatScreen;
+  if (Loaded) return <Loaded {...props} />;
+  if (!hasFailed.value) return <p class="splash" role="status">{t("people-opening")}</p>;
+  // A browser may remember that an import has failed until the page is reloaded.
   return (
-    <main class="screen">
-      <header class="bar ruled">
-        <BackButton />
-        <Avatar identity={who} name={name} size="small" isOnline={contact.linked} />
-        <div class="lines" onClick={details}>
-          <div class="line">
-            <Title><bdi>{name}</bdi></Title>
-            {contact.verified && <Icon shape={BadgeCheck} class="good" label={t("side-verified")} />}
-            {timer > 0 && !group && <Icon shape={Timer} class="soft" label={t("chat-timer-current", { time: formatDuration(timer) })} />}
-          </div>
-          <small class={view?.status.severity === "good" ? "good" : undefined}>
-            {view && words(view.status.text)}
-            {timer > 0 && group && <> · <Icon shape={Timer} label={t("chat-timer")} />{formatDuration(timer)}</>}
-          </small>
-        </div>
-        <IconButton shape={Ellipsis} label={t(group ? "web-more" : "contact-title")} onClick={group ? () => showGroupMenu(group) : details} />
-      </header>
-      {(knowsCause || !view?.notices.some(({ topic }) => topic)) && <ConnectionWarning />}
-      {group ? <GroupBars group={group} view={shown} onJump={(id) => timeline.onJump(id)} /> : <Notices view={shown} />}
-      {contact.missing > 0 && <p class="hint center">{t("talk-missing", { count: contact.missing })}</p>}
-      <Messages contact={contact} timeline={timeline} around={around} target={target} waiting={view?.waiting} />
-      {selection.value.length > 0 ? (
-        <SelectionBar />
-      ) : canWrite ? (
-        <Composer to={chat} group={group?.identity} name={name} timer={timer} timeline={timeline} target={target} />
-      ) : group?.role === "invited" ? (
-        <Invitation group={group} />
-      ) : (
-        standing === "blocked" && <div class="stack padded"><button type="button" class="button" onClick={() => act(() => call("unblock", { who }))}>{t("talk-unblock")}</button></div>
-      )}
-    </main>
+    <Screen title={props.contact.name}>
+      <ConnectionWarning />
+      <p role="alert">{t("web-chat-missing")}</p>
+      <button type="button" class="button primary" onClick={() => act(update)}>{t("view-action-try-again")}</button>
+    </Screen>
   );
 }

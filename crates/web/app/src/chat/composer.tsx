@@ -22,16 +22,15 @@ import { useCompletion } from "./completion";
 import { isPictureKind, isVideo } from "./content";
 import { hasContent, useDeletion } from "./deletion";
 import { clearDraft, draftOf, setDraft } from "./drafts";
+import { Preview } from "./editor";
 import { permits, summary } from "./labels";
-import { loadTools, tools } from "./loading";
 import { outboxOf, recordings } from "./outbox";
+import { CAN_RECORD, Recorder, prepareVoice } from "./recorder";
 import { Thumbnail } from "./thumbnail";
 import type { Timeline } from "./timeline";
 import { RecordingPlayer } from "./voice";
 
 const FIELD_HEIGHT_MAX_PX = 160;
-/** Only a page on https gets the microphone. */
-const CAN_RECORD = !!navigator.mediaDevices && "MediaRecorder" in window;
 
 /** The message that the text in the field answers or replaces. */
 export interface Target {
@@ -47,7 +46,7 @@ export function offerShared(who: string, text: string, files: File[]): void {
 }
 
 async function attachTo(chat: string, chosen: File[]): Promise<void> {
-  await Promise.allSettled([...chosen.map(findAnimation), chosen.some(isPicture) && loadTools()]);
+  await Promise.allSettled(chosen.map(findAnimation));
   const large = chosen.find((file) => file.size > limits.fileBytes);
   if (large) showToast(t("files-too-large", { file: large.name, limit: formatSize(limits.fileBytes) }));
   const { files } = outboxOf(chat);
@@ -55,7 +54,7 @@ async function attachTo(chat: string, chosen: File[]): Promise<void> {
 }
 
 async function prepare(file: File, isOriginal: boolean): Promise<Outgoing> {
-  if (recordings.has(file)) return (await loadTools()).prepareVoice(file);
+  if (recordings.has(file)) return prepareVoice(file);
   if (!editedPixels.has(file) && (isOriginal || !isPicture(file))) {
     const video = file.type.startsWith("video/") && (await describeVideo(file));
     return { content: file, name: file.name, media: { kind: "file", media_type: "", remove_location: !isOriginal && !folders.has(file), ...video } };
@@ -212,9 +211,7 @@ export function Composer({ to, group, name, timer, timeline, target }: Props): J
     if (recording) files.value = [...files.value, recording];
     if (recording && sends && target.value?.mode !== "edit") sendLatest.current().catch(refuse);
   };
-  const { Preview, Recorder } = tools.value ?? {};
-  // Without the editor's file, a picture is listed by its name.
-  const pictures = Preview ? files.value.filter(isPicture) : [];
+  const pictures = files.value.filter(isPicture);
   const placeholder = hasFiles ? t("files-caption") : t(to === "@self" ? "chat-notes-write" : "talk-write-to", { name });
   return (
     <form class="composer" onSubmit={submit}>
@@ -229,7 +226,7 @@ export function Composer({ to, group, name, timer, timeline, target }: Props): J
           <IconButton shape={X} label={t(isEditing ? "chat-edit-cancel" : "chat-reply-cancel")} onClick={() => (target.value = undefined)} />
         </div>
       )}
-      {hasFiles && Preview && pictures.length > 0 && (
+      {hasFiles && pictures.length > 0 && (
         <div class="previews">
           {pictures.map((file) => (
             <div key={file}>
@@ -241,7 +238,7 @@ export function Composer({ to, group, name, timer, timeline, target }: Props): J
       )}
       {hasFiles && (
         <div class="pending">
-          {files.value.filter((file) => !pictures.includes(file)).map((file, at) => (
+          {files.value.filter((file) => !isPicture(file)).map((file, at) => (
             <div key={at} class="switch">
               {recordings.has(file) ? <RecordingPlayer file={file} /> : <span class="cut"><bdi>{file.name}</bdi> · {formatSize(file.size)}</span>}
               {detach(file)}
@@ -266,7 +263,7 @@ export function Composer({ to, group, name, timer, timeline, target }: Props): J
       )}
       {completion.choices}
       {mentions.picker}
-      {isRecording.value && Recorder && <Recorder onEnd={onRecorded} />}
+      {isRecording.value && <Recorder onEnd={onRecorded} />}
       <div class="entry" hidden={isRecording.value}>
         {!isEditing && <IconButton shape={Paperclip} label={t("files-attach")} onClick={offer} />}
         <div class="draft">
@@ -286,7 +283,7 @@ export function Composer({ to, group, name, timer, timeline, target }: Props): J
             onPaste={({ clipboardData }) => attach([...(clipboardData?.files ?? [])])}
           />
         </div>
-        {CAN_RECORD && !text && !hasFiles && !isEditing && <IconButton shape={Mic} label={t("files-record")} onClick={() => loadTools().then(() => (isRecording.value = true), refuse)} />}
+        {CAN_RECORD && !text && !hasFiles && !isEditing && <IconButton shape={Mic} label={t("files-record")} onClick={() => (isRecording.value = true)} />}
         {/* The field keeps the focus, so that the keyboard stays open. */}
         <button type="submit" class={`round ${canSend ? "primary" : ""}`} aria-label={t(isEditing ? "chat-edit-save" : "talk-send")} aria-disabled={!canSend} onMouseDown={(event) => event.preventDefault()}>
           <Icon shape={isEditing ? Check : ArrowUp} />

@@ -14,6 +14,9 @@ import { stayAwake } from "../wake-lock";
 import { recordings } from "./outbox";
 import { clock, pausePlayback } from "./voice";
 
+/** Only a page on https gets the microphone. */
+export const CAN_RECORD: boolean = !!navigator.mediaDevices && "MediaRecorder" in window;
+
 type Ending = "send" | "keep" | "discard";
 
 export async function prepareVoice(file: File): Promise<Outgoing> {
