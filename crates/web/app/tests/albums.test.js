@@ -82,6 +82,19 @@ test("the viewer and a tile act on one picture, and a selection on those that ar
   assert.equal((await received()).length, 1);
 });
 
+test("a forwarded album arrives as one album, with the pictures that were shown", async (t) => {
+  const { hana, ann, ids, hasAlbums, openMenu, received } = await start(t);
+  await hana.call("delete_for_everyone", { message_id: ids[2] });
+  await hasAlbums(4);
+  await openMenu();
+  await ann.tap("Forward");
+  await ann.sees("Forward 4 messages");
+  await ann.tap("Hana", "Forward");
+  await hasAlbums(4, 4);
+  await until("four pictures", async () => (await received()).length === 4);
+  assert.deepEqual((await received()).map(({ view }) => !!view.joins_album), [false, true, true, true]);
+});
+
 test("pictures that were not sent are marked in their album, and only they are sent again", async (t) => {
   const { hana, ann, hasAlbums, received } = await start(t);
   await hana.stop();
