@@ -91,7 +91,7 @@ impl Metrics {
             ("mailboxes_max", &self.mailboxes_max, "Limit on registered mailboxes."),
             ("certificate_failing", &self.certificate_failing, "1 while a renewal fails."),
             ("blobs", &self.blobs, "Stored attachments."),
-            ("blob_bytes", &self.blob_bytes, "Their full size."),
+            ("blob_bytes", &self.blob_bytes, "The size of their held pieces."),
             ("blob_bytes_max", &self.blob_bytes_max, "Quota for all attachments."),
             ("blob_uploads", &self.blob_uploads, "Running uploads."),
             ("blob_uploads_max", &self.blob_uploads_max, "Limit on running uploads."),
