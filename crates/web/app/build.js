@@ -5,7 +5,7 @@
 import { createHash } from "node:crypto";
 import { mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
-import { brotliCompressSync, gzipSync } from "node:zlib";
+import { brotliCompressSync, constants, gzipSync } from "node:zlib";
 import { build } from "esbuild";
 
 const CATALOGUE = "../../api/locales";
@@ -114,6 +114,6 @@ for (const [name, content] of files) {
   if (name.endsWith(".png")) continue;
   // Browsers accept Brotli only on https.
   writeFileSync(join(out, `${name}.gz`), gzipSync(content, { level: 9 }));
-  writeFileSync(join(out, `${name}.br`), brotliCompressSync(content));
+  writeFileSync(join(out, `${name}.br`), brotliCompressSync(content, { params: { [constants.BROTLI_PARAM_LGWIN]: 24 } }));
 }
 console.log(`built the web app in ${out}`);

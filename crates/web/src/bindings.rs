@@ -92,6 +92,10 @@ impl Engine {
         self.page.set_gateway(url, secret);
     }
 
+    pub fn preview(&mut self, text: &str, origin: &str) -> Result<String, String> {
+        self.page.preview(text, origin).map_err(Failure::into_json)
+    }
+
     pub fn create(&mut self, name: String) -> Result<(), String> {
         self.page.create(name).map_err(Failure::into_json)
     }

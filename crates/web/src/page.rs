@@ -1,5 +1,7 @@
 //! The life of a page's profile, and the loop that runs its engine.
 
+mod preview;
+
 use core::fmt::Display;
 use core::time::Duration;
 use std::path::Path;

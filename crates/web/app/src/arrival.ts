@@ -1,45 +1,58 @@
-// Acts on the link with which the page was opened, once the profile runs.
+// The link with which the page was opened: what the first screen says about it, and what follows
+// once the profile runs.
 
-import { effect } from "@preact/signals";
+import { effect, signal } from "@preact/signals";
 import { INVITE, fragment, setFragment } from "./fragment";
 import { t } from "./i18n";
-import { go } from "./navigation";
-import { call } from "./node";
-import { showInvite } from "./screens/add-contact";
+import { leaveRepeat } from "./navigation";
+import { RequestError, call, onEvent } from "./node";
+import type { LinkTarget } from "./protocol";
+import { askToJoin, sayHello, showInvite } from "./screens/invitation";
 import { relayUrl } from "./screens/settings";
-import { create, phase } from "./session";
-import { refresh } from "./state";
+import { create, phase, previewLink } from "./session";
 import { act, confirm } from "./ui/overlays";
 
-/** The fragment that the first screen has explained, and that the user has agreed to by starting. */
-let agreed = "";
+/** The person or the group of the link, once the engine has loaded. */
+export const linkTarget = signal<LinkTarget | "invalid" | undefined>(undefined);
 
-export async function createFromLink(name: string): Promise<void> {
-  agreed = fragment.value;
+/** What the first screen has explained, and the user has agreed to by starting. */
+let agreed: { link: string; isGroup: boolean; greeting: string } | undefined;
+
+export async function createFromLink(name: string, greeting: string): Promise<void> {
+  agreed = { link: fragment.value, isGroup: typeof linkTarget.value === "object" && !!linkTarget.value.is_group, greeting };
   await create(name);
 }
 
-async function follow(text: string): Promise<void> {
-  const isAgreed = text === agreed;
-  agreed = "";
-  if (!INVITE.test(text)) {
-    const add = async (): Promise<unknown> => call("add_relay", { url: relayUrl(`${location.origin}#${text}`), insecure: false });
-    return isAgreed ? void act(add) : confirm(t("web-code-title", { host: location.host }), [], { [t("settings-relay-add")]: add });
+// req: WEB-20
+async function follow(link: string): Promise<void> {
+  const consent = agreed?.link === link ? agreed : undefined;
+  agreed = undefined;
+  await leaveRepeat();
+  if (!INVITE.test(link)) {
+    const add = async (): Promise<unknown> => call("add_relay", { url: relayUrl(`${location.origin}#${link}`), insecure: false });
+    return consent ? void act(add) : confirm(t("web-code-title", { host: location.host }), [], { [t("settings-relay-add")]: add });
   }
-  // Any site can open a link, so an existing profile is asked. A group says first what its members learn.
-  const asks = !isAgreed || (await call("group_link", { link: text }).catch(() => undefined));
-  const add = async (): Promise<void> => {
-    const { contact } = await call("add", { address: text });
-    await refresh();
-    go({ screen: "chat", who: contact.identity });
-  };
-  if (asks || !(await act(add))) showInvite(text);
+  const isGroup = await call("group_link", { link }).then(() => true, () => false);
+  // Any site can open a link, so an existing profile is asked. So is a user who has started before
+  // the first screen could say what a group's members learn.
+  const isSent = consent?.isGroup === isGroup && (await act(() => (isGroup ? askToJoin(link) : sayHello(link, consent.greeting))));
+  if (!isSent) showInvite(link, consent?.greeting);
 }
 
 effect(() => {
-  const text = fragment.value;
-  if (phase.value !== "running" || !text) return;
+  const link = fragment.value;
+  linkTarget.value = undefined;
+  if (phase.value === "new" && INVITE.test(link)) {
+    const show = (target: LinkTarget | "invalid"): unknown => link === fragment.value && (linkTarget.value = target);
+    previewLink(link).then(show, (error: unknown) => error instanceof RequestError && error.kind === "bad_address" && show("invalid"));
+  }
+  if (phase.value !== "running" || !link) return;
   setFragment("");
   // After the other effects of the start, one of which closes any sheet.
-  queueMicrotask(() => void follow(text));
+  queueMicrotask(() => void follow(link));
+});
+
+onEvent((event) => {
+  const shown = linkTarget.value;
+  if (event.event === "inviter" && typeof shown === "object" && shown.identity === event.identity) linkTarget.value = { ...shown, name: event.name };
 });

@@ -13,6 +13,7 @@ interface ServiceWorkerEvent {
   request: Request;
   data: { text(): string } | null;
   notification: Notification;
+  ports: MessagePort[];
   waitUntil(work: Promise<unknown>): void;
   respondWith(response: Promise<Response>): void;
 }
@@ -21,7 +22,7 @@ interface ServiceWorkerScope {
   skipWaiting(): Promise<void>;
   clients: {
     claim(): Promise<void>;
-    matchAll(options: { type: "window" }): Promise<{ url: string; focus(): Promise<unknown> }[]>;
+    matchAll(options: { type: "window" }): Promise<{ url: string; focus(): Promise<unknown>; postMessage(word: string): void }[]>;
     openWindow(url: string): Promise<unknown>;
   };
 }

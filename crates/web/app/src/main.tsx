@@ -3,11 +3,12 @@
 import { effect } from "@preact/signals";
 import { type JSX, render } from "preact";
 import { useErrorBoundary } from "preact/hooks";
+import { Alerts } from "./alerts";
 import { Chat } from "./chat/chat";
 import { PlaybackBar } from "./chat/voice";
 import { GroupDetails } from "./group/details";
 import { EditGroup, NewGroup } from "./group/forms";
-import { formatNumber, loadLanguage, t } from "./i18n";
+import { loadLanguage, t } from "./i18n";
 import { route } from "./navigation";
 import { AddContact } from "./screens/add-contact";
 import { Backup, Passphrase } from "./screens/backup";
@@ -18,11 +19,14 @@ import { New } from "./screens/new";
 import { Notifications } from "./screens/notifications";
 import { Recovery } from "./screens/recovery";
 import { Relays, Settings } from "./screens/settings";
-import { Halted, Start, Unlock } from "./screens/start";
+import { receiveShare } from "./screens/share-target";
+import { Halted, Unlock } from "./screens/start";
 import { Storage, StoredFiles } from "./screens/storage";
 import { Stranger } from "./screens/stranger";
+import { Welcome } from "./screens/welcome";
 import { open, phase } from "./session";
-import { NOTES, chats, contactOf, groups, selectorOf } from "./state";
+import { NOTES, contactOf, groups, selectorOf } from "./state";
+import "./tabs";
 import { Overlays } from "./ui/overlays";
 
 const PLAIN_SCREENS = { home: Home, new: New, add: AddContact, new_group: NewGroup, settings: Settings, relays: Relays, backup: Backup, passphrase: Passphrase, notifications: Notifications, storage: Storage, recovery: Recovery };
@@ -32,7 +36,7 @@ function Current(): JSX.Element | null {
   const [failure] = useErrorBoundary((error) => reportError(error));
   if (failure) return <Halted error={{ kind: "crashed", message: String(failure) }} />;
   if (now === "opening") return <p class="splash" role="status">{t("people-opening")}</p>;
-  if (now === "new") return <Start />;
+  if (now === "new") return <Welcome />;
   if (now === "locked") return <Unlock />;
   if (now !== "running") return <Halted error={now} />;
   if (!("who" in shown)) {
@@ -66,10 +70,12 @@ async function main(): Promise<void> {
   void open(language);
   await language;
   document.body.replaceChildren();
-  render(<><Playback /><Current /><Overlays /></>, document.body);
+  render(<><Playback /><Current /><Alerts /><Overlays /></>, document.body);
   effect(() => {
-    const unread = [...chats.value.values()].reduce((sum, chat) => sum + (chat.muted ? 0 : chat.unread), 0);
-    document.title = unread > 0 ? t("title-unread", { count: formatNumber(unread) }) : "torTalk";
+    // The service worker has sent the page here with a share, which it keeps until the profile runs.
+    if (phase.value !== "running" || location.search !== "?shared") return;
+    history.replaceState(history.state, "", location.pathname);
+    void receiveShare();
   });
 }
 

@@ -45,6 +45,15 @@ export function back(): void {
   history.back();
 }
 
+export function goHome(): void {
+  if (route.value.depth > 0) history.go(-route.value.depth);
+}
+
+/** Drops the entry that a link to this page has added, so that going back does not show this screen twice. */
+export async function leaveRepeat(): Promise<void> {
+  if (route.value.isRepeat) await new Promise((done) => (addEventListener("popstate", done, { once: true }), back()));
+}
+
 addEventListener("popstate", () => {
   // A link to this page with a fragment has added an entry, which the next screen takes over.
   if (!history.state) history.replaceState({ ...route.value, depth: route.value.depth + 1, isRepeat: true }, "");

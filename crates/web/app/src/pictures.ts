@@ -11,7 +11,7 @@ type Source = HTMLImageElement | HTMLVideoElement | HTMLCanvasElement;
 
 /** A video that shows no frame by then is sent without a poster. */
 const POSTER_WAIT_MS = 5000;
-const AVATAR_SIDE = 640;
+const AVATAR_SOURCE_SIDE = 2048;
 
 /** The pixels that replace a file's own, after the user has cropped or covered them. */
 export const edited = new WeakMap<File, HTMLCanvasElement>();
@@ -119,11 +119,15 @@ export function crop(source: Source, [x, y, width, height]: [number, number, num
   return canvas;
 }
 
-/** Returns the square in the middle of a picture, for `set_avatar`. */
-export async function prepareAvatar(file: File): Promise<string> {
-  const whole = draw(await decode(file), AVATAR_SIDE);
-  const side = Math.min(whole.width, whole.height);
-  return smallPreview(crop(whole, [(whole.width - side) >> 1, (whole.height - side) >> 1, side, side]));
+/** Returns the picture from which the user cuts an avatar. */
+export async function openAvatar(file: File): Promise<HTMLCanvasElement> {
+  requireCanvas();
+  return draw(await decode(file), AVATAR_SOURCE_SIDE);
+}
+
+/** Encodes a square for `set_avatar`. */
+export function encodeAvatar(square: HTMLCanvasElement): Promise<string> {
+  return smallPreview(square);
 }
 
 /** Returns a video's duration and poster, as far as this browser can read them. */

@@ -6,6 +6,10 @@ export const IS_IOS: boolean = /iPhone|iPad|iPod/.test(navigator.userAgent) || (
 /** On iOS, only a Home Screen app gets notifications, and its storage is not the browser's. */
 export const NEEDS_INSTALLING: boolean = IS_IOS && isSecureContext && !matchMedia("(display-mode: standalone)").matches;
 
+export function registerServiceWorker(): void {
+  if (location.protocol === "https:") navigator.serviceWorker?.register("service-worker.js").catch(() => {});
+}
+
 /** Some browsers add invisible noise to a canvas, which does no harm. */
 const NOISE_MAX = 8;
 

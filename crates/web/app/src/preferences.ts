@@ -1,6 +1,6 @@
 // Settings of this browser that are needed before the profile is unlocked.
 
-export const PREFERENCES = ["language", "gateway", "backup_reminder", "had_profile", "push_offered"] as const;
+export const PREFERENCES = ["language", "gateway", "backup_reminder", "had_profile", "push_offered", "install_offered"] as const;
 
 type Key = (typeof PREFERENCES)[number];
 type TabKey = "take_over" | "fragment" | "freed_files";

@@ -41,6 +41,19 @@ export interface PushState {
   relays: PushRelay[];
 }
 
+/** The person or the group of a link. The name is unverified, and empty while it is unknown. */
+export interface LinkTarget {
+  identity: string;
+  name: string;
+  is_group?: boolean;
+}
+
+/** What another app has shared with this one. */
+export interface Shared {
+  text: string;
+  files: File[];
+}
+
 export interface Step {
   label: Text;
   at?: number | null;
@@ -67,6 +80,7 @@ export type ProfileState = "Empty" | "Unprotected" | "Protected";
 export interface WorkerRequests {
   open: [{ takeOver: boolean }, ProfileState];
   gateway: [{ url: string; secret: string }, Done];
+  preview: [{ link: string; origin: string }, LinkTarget];
   create: [{ name: string }, Done];
   unlock: [{ passphrase: string }, Done];
   set_passphrase: [{ passphrase: string }, Done];
@@ -118,6 +132,7 @@ export type StoreState = "works" | "fails" | "no_room_for_files";
 
 export type NodeEvent =
   | { event: "gateway"; state: "up" | "down" | "refused" | "outdated" | "full"; host: string | null }
+  | { event: "inviter"; identity: string; name: string }
   | { event: "store"; state: StoreState }
   // The worker has stopped: another tab has taken over, the storage was erased, or the engine failed.
   | { event: "halted"; error: Failure }

@@ -1,5 +1,11 @@
-// Lets the installed app start offline, and shows notifications. It never opens the profile.
+// Lets the installed app start offline, shows notifications and takes shares. It never opens the profile.
 
+import type { Shared } from "./protocol";
+
+/** Leaves time to enter a passphrase. Chromium ends an event after five minutes. */
+const SHARE_KEPT_MS = 240_000;
+const SHARED_FILES_MAX = 100;
+const SHARED_TEXT_LENGTH_MAX = 65_536;
 const CACHE = `tortalk ${BUILD_ID}`;
 const scope = self as unknown as ServiceWorkerScope;
 
@@ -26,6 +32,33 @@ async function answer(request: Request): Promise<Response> {
   return (await caches.match(url, { ...options, cacheName: CACHE })) ?? (await caches.match(url, options)) ?? fetch(request);
 }
 
+/** The latest share, which is never written to a cache. */
+let held: { shared: Shared; release: () => void } | undefined;
+
+// req: WEB-22
+async function holdShare(event: ServiceWorkerEvent): Promise<Response> {
+  const form = await event.request.formData().catch(() => new FormData());
+  const [title, text, url] = ["title", "text", "url"].map((name) => String(form.get(name) ?? "")) as [string, string, string];
+  const files = form.getAll("files").filter((file): file is File => file instanceof File && file.name !== "");
+  // Apps repeat the address in the text, and a file's name in the title.
+  const parts = [text || (files.length > 0 ? "" : title), text.includes(url) ? "" : url];
+  const shared = { text: parts.filter(Boolean).join("\n"), files };
+  held?.release();
+  if (files.length <= SHARED_FILES_MAX && shared.text.length <= SHARED_TEXT_LENGTH_MAX && (shared.text || files.length > 0)) {
+    event.waitUntil(new Promise<void>((done) => {
+      const timer = setTimeout(() => held?.release(), SHARE_KEPT_MS);
+      held = { shared, release: () => (clearTimeout(timer), (held = undefined), done()) };
+    }));
+  }
+  return Response.redirect("./?shared", 303);
+}
+
+function handOverShare({ ports: [port] }: ServiceWorkerEvent): void {
+  // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a port has no target
+  port?.postMessage(held?.shared);
+  held?.release();
+}
+
 /** Every push is shown, even to an open page: iOS revokes a subscription whose pushes are not. */
 // req: PSH-10
 function notify({ data }: ServiceWorkerEvent): Promise<void> {
@@ -35,6 +68,8 @@ function notify({ data }: ServiceWorkerEvent): Promise<void> {
   } catch {
     // A push without the page's payload gets the app's name.
   }
+  // The count is in the profile, so the icon gets only a mark.
+  navigator.setAppBadge?.().catch(() => {});
   const options = { lang: shown.lang, tag: shown.tag ?? "message", renotify: true, icon: "icon256.png" };
   return scope.registration.showNotification(shown.title ?? "torTalk", options);
 }
@@ -42,11 +77,14 @@ function notify({ data }: ServiceWorkerEvent): Promise<void> {
 async function openPage({ notification }: ServiceWorkerEvent): Promise<unknown> {
   notification.close();
   const page = (await scope.clients.matchAll({ type: "window" })).find(({ url }) => !url.endsWith(".txt"));
+  // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a client has no target
+  page?.postMessage("clicked");
   return page ? page.focus() : scope.clients.openWindow("./");
 }
 
 on("install", (event) => event.waitUntil(store()));
 on("activate", (event) => event.waitUntil(dropOlder()));
-on("fetch", (event) => event.respondWith(answer(event.request)));
+on("fetch", (event) => event.respondWith(event.request.method === "POST" ? holdShare(event) : answer(event.request)));
+on("message", handOverShare);
 on("push", (event) => event.waitUntil(notify(event)));
 on("notificationclick", (event) => event.waitUntil(openPage(event)));

@@ -5,8 +5,9 @@ import { importDrafts } from "./chat/drafts";
 import { limits } from "./files";
 import { setFragment } from "./fragment";
 import { RequestError, call, onEvent } from "./node";
+import { registerServiceWorker } from "./platform";
 import { PREFERENCES, preference, setPreference, setTabValue, tabValue } from "./preferences";
-import type { Failure, ProfileState } from "./protocol";
+import type { Failure, LinkTarget, ProfileState } from "./protocol";
 import { checkPush, unsubscribe } from "./push/subscription";
 import { recordFreedFiles } from "./space";
 import { gateway, hasPassphrase, isPersistent, refresh } from "./state";
@@ -54,6 +55,12 @@ export function takeOver(): void {
   location.reload();
 }
 
+/** Describes a link before there is a profile. Only the relay that has served this page is asked. */
+export async function previewLink(link: string): Promise<LinkTarget> {
+  await opening;
+  return call("preview", { link, origin: `${location.hostname}:${location.port || (location.protocol === "https:" ? 443 : 80)}` });
+}
+
 export async function create(name: string): Promise<void> {
   await opening;
   await call("create", { name });
@@ -77,6 +84,7 @@ export async function erase(): Promise<void> {
   await Promise.all([call("erase"), unsubscribe()]);
   for (const key of PREFERENCES) setPreference(key, null);
   setFragment("");
+  navigator.clearAppBadge?.().catch(() => {});
   history.replaceState(null, "");
   location.reload();
 }
@@ -89,9 +97,9 @@ async function start(state: ProfileState): Promise<void> {
   setPreference("had_profile", "");
   void recordFreedFiles();
   checkPush();
-  // Both exist only on https.
+  // It exists only on https.
   navigator.storage?.persist?.().then((isGranted) => (isPersistent.value = isGranted), () => {});
-  if (location.protocol === "https:") navigator.serviceWorker?.register("service-worker.js").catch(() => {});
+  registerServiceWorker();
 }
 
 /** A gateway's QR code has its secret after the `#`, which a browser never sends. */

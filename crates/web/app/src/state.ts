@@ -5,7 +5,7 @@ import { t } from "./i18n";
 import { replace, route } from "./navigation";
 import { call, coalesced, onEvent } from "./node";
 import type { Contact, ContactRequest, Group, Neighbour, Pool, PushState, Status, StoreState } from "./protocol";
-import type { ChatSummary, JoinLine, MemberLine } from "./views";
+import type { ChatSummary, Face, JoinLine, MemberLine, RelayOperator } from "./views";
 
 /** The identity of "Note to self". */
 export const NOTES = "0".repeat(64);
@@ -16,6 +16,8 @@ export const groups = signal(new Map<string, Group>());
 export const joinRequests = signal<JoinLine[]>([]);
 export const invitable = signal<MemberLine[]>([]);
 export const requests = signal<ContactRequest[]>([]);
+/** The names and marks of the people who ask or are nearby, by identity. */
+export const strangers = signal<Record<string, Face>>({});
 export const nearby = signal<Neighbour[]>([]);
 /** In the order of the list, by identity. */
 export const chats = signal(new Map<string, ChatSummary>());
@@ -33,8 +35,7 @@ export const store = signal<StoreState>("works");
 export const isPersistent = signal(false);
 /** Null while notifications are off. */
 export const push = signal<PushState | null>(null);
-/** The address that turns the user's invite into a link, if one of its relays serves the page. */
-export const invitePage = signal<string | null>(null);
+export const operators = signal<RelayOperator[]>([]);
 export const hasPassphrase = signal(false);
 export const isOnline = computed(() => gateway.value === "up" || !!status.value?.relays.some(({ state }) => state === "up"));
 
@@ -54,13 +55,14 @@ export function selectorOf(identity: string): string {
 }
 
 export const refresh: () => Promise<void> = coalesced(async () => {
-  const [ownStatus, list, asking, around, routes, memberships, pushState] = await Promise.all([call("status"), call("chat_list"), call("requests"), call("nearby"), call("routes"), call("groups"), call("push_state")]);
+  const [ownStatus, list, asking, around, routes, memberships, pushState, relays, { faces }] = await Promise.all([call("status"), call("chat_list"), call("requests"), call("nearby"), call("routes"), call("groups"), call("push_state"), call("relay_operators"), call("strangers")]);
   batch(() => {
     status.value = { relays: [], ...ownStatus };
     groups.value = new Map(memberships.groups.map((group) => [group.identity, group]));
     joinRequests.value = memberships.requested;
     invitable.value = memberships.invitable;
     requests.value = asking.requests;
+    strangers.value = faces;
     nearby.value = around.people;
     // A chat keeps its id when the contact's key changes.
     const shown = route.value;
@@ -69,7 +71,7 @@ export const refresh: () => Promise<void> = coalesced(async () => {
     chats.value = new Map(list.chats.map((chat) => [chat.identity, chat]));
     isCrowded.value = routes.nearby_incomplete;
     pool.value = routes.pool;
-    invitePage.value = routes.invite_page ?? null;
+    operators.value = relays.operators;
     push.value = pushState;
   });
 });

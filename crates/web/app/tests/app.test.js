@@ -195,17 +195,16 @@ test("an invite from a photo of its code, and the own one on the clipboard", asy
   const ann = await Phone.start(network, "Ann", await hana.letPhonesJoin());
   await ann.openAddContact();
   await ann.type("Their invite", "hello");
-  await ann.tap("Say hello");
+  await ann.driver.page.keyboard.press("Enter");
   await ann.sees("No invite found in this text");
   await ann.choose("Open image", PHOTO);
   await ann.sees("No invite found in this image");
 
   await ann.tap("Copy invite");
-  await ann.type("Nickname (optional)", "");
+  await ann.type("Their invite", "");
   await ann.driver.page.keyboard.press("Control+V");
   const invite = await ann.driver.run(() => document.activeElement.value);
   assert.equal((await hana.call("add", { address: invite, name: "By invite" })).contact.name, "By invite");
-  await ann.type("Nickname (optional)", "");
 
   const code = join(network.folder, "code.gif");
   writeFileSync(code, encodeQR((await olga.call("address")).address.toUpperCase(), "gif", { scale: 6, border: 4 }));
@@ -230,7 +229,7 @@ test("the live camera reads an invite on https", async (t) => {
   const ann = await Phone.start(network, "Ann", relay.url, { args });
   await ann.openAddContact();
   await ann.tap("Scan QR code");
-  await ann.sees("Invite found");
+  await ann.sees("Add this person?");
   await ann.tap("Say hello");
   await rita.accept("Ann");
   const { installabilityErrors } = await (await ann.driver.context.newCDPSession(ann.driver.page)).send("Page.getInstallabilityErrors");
@@ -248,6 +247,7 @@ test("a second tab is told, and only one tab ever writes", async (t) => {
   await second.tap("Hana");
   await second.send("from the second tab");
   await second.hasState("from the second tab", /device/);
+  await ann.driver.page.close();
 
   // A tab that was frozen hears of no takeover, and finds it out at its next write.
   await second.driver.run(() => new Promise((done) => {
@@ -260,7 +260,6 @@ test("a second tab is told, and only one tab ever writes", async (t) => {
   const sent = await hana.call("send", { to: "Ann", text: "to nobody" });
   await second.sees("torTalk is open in another tab");
   assert.notEqual((await hana.call("message", { message_id: sent.message_id })).message.state, "delivered");
-  await second.tap("Use it here");
   await second.sees("to nobody");
 });
 
@@ -321,7 +320,7 @@ test("stored data is encrypted, a passphrase locks it, and deleting erases it", 
   await ann.sees("Wrong passphrase");
   await ann.type("Passphrase", "correct horse");
   await ann.tap("Unlock", "Delete everything", "Delete everything");
-  await ann.sees("What is your name?");
+  await ann.sees("Welcome to torTalk");
   await until("the phone to leave", async () => !(await hana.call("contact", { who: "Ann" })).contact.linked);
 });
 

@@ -48,19 +48,20 @@ test("storage that may be evicted warns at once and weekly, and an eviction offe
   const network = new Network(t);
   const { url } = await network.relay();
   const ann = await Phone.start(network, "Ann", url);
-  await ann.sees("This browser may erase your keys");
+  await ann.sees("This browser may erase them");
   await ann.isAccessible();
   await ann.tap("Close");
   await ann.doesNotSee("This browser may erase");
   await ann.driver.run(() => (localStorage["tortalk.backup_reminder"] -= 8 * 86_400_000));
   await ann.driver.reload();
-  await ann.sees("This browser may erase your keys");
+  await ann.sees("This browser may erase them");
   for (const [storageTypes, text] of [["indexeddb", "The browser has erased your torTalk profile"], ["all", "may have erased your profile"]]) {
     await ann.driver.goto("about:blank");
     await debug(ann, "Storage.clearDataForOrigin", { origin: url, storageTypes });
     await ann.driver.goto(url);
-    await ann.sees(text);
     await ann.sees("Restore from a backup");
+    await ann.tap("Limits of a web page");
+    await ann.sees(text);
   }
 });
 
@@ -117,7 +118,9 @@ test("an iPhone is told to install first, saves through the share sheet, and lea
   await ann.driver.goto(url);
   await ann.sees("Install torTalk first");
   await ann.isAccessible();
-  await ann.begin(url);
+  await ann.tap("Continue in the browser");
+  await ann.type("Your name", "Ann");
+  await ann.tap("Start");
   await ann.tap("Settings", "Notifications");
   await ann.sees("Only the installed app can notify you");
   await ann.tap("Back", "Note to self");

@@ -104,7 +104,7 @@ test("deleting a group's chat says that one stays a member, and offers to leave"
   const hikers = await (await Hikers.meet(new Network(t))).foundedByHana();
   const { ann, hana } = hikers;
   await ann.tap("More", "Delete chat…");
-  await ann.sees("You stay a member");
+  await ann.sees("You stay in the group");
   assert.doesNotMatch((await ann.all("dialog")).join(), /'s device|contact/);
   await ann.tap("Delete chat");
   await ann.shows(".home .name", ["Hana"]);

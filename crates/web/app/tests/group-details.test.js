@@ -16,6 +16,7 @@ test("a new group gets its picture, people, description and switches", async (t)
   await ann.isAccessible();
   await ann.tap("New group");
   await ann.choose("Choose a picture", PHOTO);
+  await ann.tap("Save");
   await ann.type("Add people", "nobody");
   await ann.doesNotSee("Hana");
   await ann.type("Add people", "han");

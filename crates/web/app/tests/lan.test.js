@@ -50,7 +50,7 @@ for (const [name, browser] of Object.entries(BROWSERS)) {
     const hana = await network.node("Hana");
     const ann = await Phone.join(network, "Ann", hana, { browser });
     const bob = await Phone.join(network, "Bob", hana, { browser });
-    await ann.tap("Back", "Bob", "Say hello");
+    await ann.tap("Back", "~Bob", "Say hello");
     await bob.tap("Back", "Contact request", "Accept");
     await ann.send("one");
     await bob.sees("one");
@@ -87,7 +87,7 @@ for (const commit of [undefined, "5a8ccff2", ...(IS_GATE ? [] : ["41e3284e", "b7
     const hana = await network.node("Hana");
     const olga = await network.node("Olga", { program: commit && join(process.env.TORTALK_RELEASED, commit, "tortalk") });
     const ann = await Phone.start(network, "Ann", await hana.letPhonesJoin());
-    await ann.tap("Olga", "Say hello");
+    await ann.tap("~Olga", "Say hello");
     await olga.accept("Ann");
     await ann.send("across the room");
     await ann.hasState("across the room", /device/);

@@ -1,12 +1,10 @@
 // npm run measure: prints the figures in docs/phones.md. Set TORTALK_PROGRAMS to a release build.
 
 import { readFileSync } from "node:fs";
-import { connect, createServer } from "node:net";
 import { join } from "node:path";
 import { test } from "node:test";
-import { setTimeout as delay } from "node:timers/promises";
 import { processTree } from "./support/browsers.js";
-import { Network, WEB, until } from "./support/network.js";
+import { Network, WEB, slowLine, until } from "./support/network.js";
 import { Phone } from "./support/phone.js";
 
 const median = (values) => Math.round(values.toSorted((a, b) => a - b)[values.length >> 1]);
@@ -50,29 +48,6 @@ test("first visit", async (t) => {
   }
 });
 
-/** Forwards connections over one line of 4 Mbit/s each way, with a round trip of 100 ms. */
-function slowLine(network, { hostname, port }) {
-  const freeAt = [0, 0];
-  const forward = (from, to, way, opensAt) => {
-    let turn = Promise.resolve();
-    const later = (at, work) => (turn = turn.then(() => delay(at - performance.now())).then(work));
-    from.on("error", () => {}).on("close", () => later(0, () => to.destroy()));
-    from.on("data", (bytes) => {
-      freeAt[way] = Math.max(freeAt[way], performance.now()) + bytes.length / 500;
-      later(Math.max(freeAt[way], opensAt) + 50, () => to.write(bytes));
-      from.pause();
-      setTimeout(() => from.resume(), freeAt[way] - performance.now() - 5);
-    });
-  };
-  const server = createServer({ noDelay: true }, (near) => {
-    const far = connect({ host: hostname, port, noDelay: true });
-    forward(near, far, 0, performance.now() + 100);
-    forward(far, near, 1, 0);
-  }).listen(9000, "127.0.0.1");
-  network.atEnd(() => void server.close());
-  return `--host-resolver-rules=MAP ${hostname} 127.0.0.1:9000`;
-}
-
 test("from a link to a request", async (t) => {
   const network = new Network(t);
   const relay = await network.relay();
@@ -82,7 +57,7 @@ test("from a link to a request", async (t) => {
     const phone = await Phone.open(network, `Ann${run}`, { args });
     screens.push(await load(phone, address, "input[name=name]"));
     await phone.type("Your name", phone.name);
-    await phone.tap("Start");
+    await phone.tap("Say hello");
     await rita.accept(phone.name);
     requests.push(await phone.driver.run(() => performance.now()));
     await phone.driver.kill();
@@ -133,7 +108,7 @@ test("twenty phones", async (t) => {
   const [hana, olga] = [await network.node("Hana"), await network.node("Olga")];
   const [url, first, phones] = [await hana.letPhonesJoin(), await Phone.open(network, "first"), []];
   while (phones.length < 20) phones.push(await (await first.newProfile(`Phone ${phones.length}`)).begin(url));
-  for (const phone of phones) await phone.tap("Olga", "Say hello");
+  for (const phone of phones) await phone.tap("~Olga", "Say hello");
   await until("twenty requests", async () => (await olga.call("requests")).requests.length === 20);
   for (const phone of phones) await olga.accept(phone.name);
   const start = Date.now();

@@ -96,6 +96,7 @@ test("what is covered or cropped is not sent, and a picture replaces the initial
   await has("header .avatar img", 1);
   await ann.tap("Back", "Settings");
   await ann.choose("Choose a picture", join(FIXTURES, "gps.jpg"));
+  await ann.tap("Save");
   const data = await until("Ann's picture", async () => (await hana.call("avatar", { who: "Ann" })).data);
   assert.ok(readFileSync(join(FIXTURES, "gps.jpg")).includes("Exif") && !Buffer.from(data, "base64").includes("Exif"));
 });

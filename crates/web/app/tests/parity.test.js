@@ -23,7 +23,7 @@ const EQUIVALENT = {
   groups: "group",
   all_storage: "storage",
   file_bytes_max: "file_limits",
-  address: "own_card",
+  invite: "address own_card",
   add: "import",
 };
 

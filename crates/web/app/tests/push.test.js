@@ -18,14 +18,13 @@ async function subscribed(t, browser, allowed = PUSH_HOST) {
   const ann = await Phone.open(network, "Ann", { browser, preferences: FIREFOX_PREFERENCES });
   if (browser === openChromium) await service.serveChromium(ann.driver, relay.url);
   await ann.follow(rita);
-  await ann.tap("Back", "Notifications", "Notify me of messages and requests");
+  await ann.tap("Back", "Settings", "Notifications", "Notify me of messages and requests");
   await ann.sees(allowed === PUSH_HOST ? "This relay sends notifications" : `does not allow your push service, ${PUSH_HOST}`);
-  const shown = () => ann.driver.run(async () => (await (await navigator.serviceWorker.ready).getNotifications()).map(({ title, body }) => title + body).join());
   let seen = 0;
   const isNotified = async (title) => {
     // Chromium forgets a notification if it is asked for the list while it is still showing it.
     if (title) seen = await until("the push", () => service.handled > seen && service.handled);
-    await until(`the notification "${title}"`, async () => (await shown()) === title);
+    await ann.isNotified(title);
   };
   const [close, open] = [() => ann.driver.goto(`${relay.url}/licences.txt`), () => ann.driver.goto(relay.url)];
   return { network, relay, service, rita, ann, isNotified, close, open };
@@ -35,7 +34,7 @@ for (const [name, browser, options] of [["Chromium", openChromium, {}], ["Firefo
   // req: PSH-09, PSH-10, PSH-11
   test(`${name}: texts notify a closed page, and receipts, reactions and an open page do not`, options, async (t) => {
     const { service, rita, ann, isNotified, close, open } = await subscribed(t, browser);
-    await ann.tap("Back", "Rita");
+    await ann.tap("Back", "Back", "Rita");
     const first = await rita.call("send", { to: "Ann", text: "while it is open" });
     await rita.reaches(first, "delivered", "read");
     await rita.stop();
@@ -68,8 +67,7 @@ test("a group's text and a request notify, and a group's reaction and a blocked 
   await olga.call("group_create", { name: "Choir" });
   await ann.driver.goto((await olga.cli("groups", "link", "Choir", "--open")).web_address);
   await ann.tap("Ask to join");
-  await ann.sees("Send a test");
-  await ann.tap("Back", "Rita", "Contact details", "Block…", "Block Rita", "Back", "Back", "Choir");
+  await ann.tap("Rita", "Contact details", "Block…", "Block Rita", "Back", "Back", "Choir");
   await ann.send("hello all");
   await ann.hasState("hello all", /device/);
   await ann.tap("Back");
@@ -104,7 +102,7 @@ test("a dropped or exposed subscription is replaced, and erasing ends it", FULL_
   await isNotified("New message");
 
   const [before] = service.subscriptions.keys();
-  await ann.tap("Back", "Settings", "Relays", `Remove ${relay.url}`, "Remove relay");
+  await ann.tap("Back", "Relays", `Remove ${relay.url}`, "Remove relay");
   await until("another subscription", () => service.subscriptions.size === 1 && !service.subscriptions.has(before));
   await ann.tap("Back", "Delete everything", "Delete everything");
   await until("its end", () => service.subscriptions.size === 0);
@@ -112,6 +110,6 @@ test("a dropped or exposed subscription is replaced, and erasing ends it", FULL_
 
 test("a relay that refuses the push service names it", FULL_ONLY, async (t) => {
   const { ann } = await subscribed(t, openChromium, "10.77.0.1:9444");
-  await ann.tap("Back");
+  await ann.tap("Back", "Back");
   await ann.sees("Notifications are switched on, but do not work");
 });

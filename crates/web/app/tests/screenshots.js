@@ -27,7 +27,7 @@ test("screenshots", async (t) => {
   for (const locale of ["en", "fa"]) {
     const visitor = await Phone.open(network, `visitor-${locale}`, { locale });
     await visitor.driver.goto(await hana.letPhonesJoin());
-    await visitor.sees("Safari");
+    await visitor.sees("torTalk");
     await shoot(visitor, `${locale}-start`);
   }
 
@@ -43,7 +43,7 @@ test("screenshots", async (t) => {
   await ann.hasState("See you at seven", /device/);
   const press = (selector) => ann.driver.page.locator(selector).last().tap();
   await hana.cli("send", "Ann", "From the **hut**", ...Array.from({ length: 5 }, () => ["--file", PHOTO]).flat());
-  await ann.sees("Save all");
+  await ann.driver.page.locator(".album img").first().waitFor();
   await ann.tap("Attach files");
   await ann.choose("Picture", PHOTO);
   await shoot(ann, "attached");
@@ -55,7 +55,7 @@ test("screenshots", async (t) => {
   await ann.tap("Contact details", "Media, files and links", "Media");
   await shoot(ann, "grid");
   await ann.driver.run(() => history.go(-2));
-  await ann.sees("Save all");
+  await ann.driver.page.locator(".album img").first().waitFor();
   for (const language of ["en", "fa"]) {
     await shoot(ann, `${language}-chat`);
     await press(".meta");

@@ -17,7 +17,7 @@ test("a look-alike name and a copied key warn on a phone and in the CLI, also af
   const network = new Network(t);
   const [hana, alice] = [await network.node("Hana"), await network.node("Alice")];
   const ann = await Phone.start(network, "Ann", await hana.letPhonesJoin());
-  await ann.tap("Alice", "Say hello");
+  await ann.tap("~Alice", "Say hello");
   const identity = await alice.accept("Ann");
   await hana.call("add", { address: alice.identity, name: "Alice" });
   await alice.accept("Hana");
@@ -36,7 +36,7 @@ test("a look-alike name and a copied key warn on a phone and in the CLI, also af
   const impostor = await network.node("\u0410lice");
   for (const address of [identity, hana.identity]) await impostor.call("add", { address, text: "hello" });
   await until("the request", async () => (await hana.call("requests")).requests.length > 0);
-  await ann.tap("\u0410lice");
+  await ann.tap("~\u0410lice");
   await ann.sees("hello");
   await hana.stop();
   await hana.start();
@@ -55,7 +55,7 @@ test("a look-alike name and a copied key warn on a phone and in the CLI, also af
   await impostor.stop();
   assert.match(printed(hana, "chat", impostor.identity), new RegExp(alike));
   assert.match(printed(hana, "conversations"), /\u0410lice \(2\)/);
-  await ann.tap("Back", "\u0410lice", "Accept");
+  await ann.tap("Back", "~\u0410lice", "Accept");
   await ann.sees("so this one is shown as \u0410lice (2)");
 });
 
@@ -63,7 +63,7 @@ test("a message that took days shows when it was written", async (t) => {
   const network = new Network(t);
   const [hana, alice] = [await network.node("Hana"), await network.node("Alice")];
   const ann = await Phone.start(network, "Ann", await hana.letPhonesJoin());
-  await ann.tap("Alice", "Say hello");
+  await ann.tap("~Alice", "Say hello");
   await alice.accept("Ann");
   await ann.sees("Connected");
   await alice.stop();
@@ -157,7 +157,7 @@ test("typing goes on through the contact's key change", async (t) => {
   const network = new Network(t);
   const [hana, bob] = [await network.node("Hana"), await network.node("Bob")];
   const ann = await Phone.start(network, "Ann", await hana.letPhonesJoin());
-  await ann.tap("Bob", "Say hello");
+  await ann.tap("~Bob", "Say hello");
   await bob.accept("Ann");
   await ann.sees("Connected");
   const field = await ann.driver.page.$("textarea");

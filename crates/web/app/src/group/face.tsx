@@ -16,9 +16,9 @@ export function isLookAlike({ face }: Person): boolean {
   return !!(face?.warning ?? face?.digits);
 }
 
-export function Portrait({ person: { identity, name, face, is_me }, size = "small" }: { person: Person; size?: AvatarSize }): JSX.Element {
+export function Portrait({ person: { identity, name, face, is_me }, size = "small", isOnline }: { person: Person; size?: AvatarSize; isOnline?: boolean }): JSX.Element {
   if (is_me) return <Avatar identity={identity} name={status.value!.name} size={size} />;
-  return <Avatar identity={identity} name={face?.name ?? name} hue={face?.hue} size={size} isDoubtful={!!face?.warning} />;
+  return <Avatar identity={identity} name={face?.name ?? name} hue={face?.hue} size={size} isOnline={isOnline && !face?.warning} isDoubtful={!!face?.warning} />;
 }
 
 /** Only the name is shortened, so that a long one cannot push its marks out of sight. */

@@ -1,118 +1,100 @@
 // The user's invite, and three ways to enter another: text, a photo, and the live camera.
 
 import { useSignal } from "@preact/signals";
+import { CircleDashed, ClipboardPaste, Globe, type IconNode, RefreshCw, TriangleAlert, Wifi } from "lucide";
 import type { JSX } from "preact";
 import { useEffect, useRef } from "preact/hooks";
-import { Refusal } from "../errors";
+import { words } from "../chat/view";
+import { Refusal, describe } from "../errors";
 import { INVITE } from "../fragment";
-import { JoinQuestion, LinkPreview } from "../group/link";
 import { t } from "../i18n";
-import { back, go, replace } from "../navigation";
+import { go, route } from "../navigation";
 import { call } from "../node";
 import { requireCanvas } from "../pictures";
 import { isCanvasReadable } from "../platform";
-import type { Contact, Invite } from "../protocol";
-import { chats, gateway, invitePage, status } from "../state";
-import { Field, Form, Screen, Warning, chooseFiles } from "../ui/layout";
-import { act, closeSheet, openSheet, showToast } from "../ui/overlays";
+import { gateway, status } from "../state";
+import { Icon } from "../ui/icon";
+import { Option, Screen, chooseFiles } from "../ui/layout";
+import { act, closeSheet, confirm, openSheet, showToast } from "../ui/overlays";
+import { useQuery } from "../ui/query";
 import { Sharing } from "../ui/sharing";
-import type { JoinLine } from "../views";
-import { openNew } from "./stranger";
+import type { InviteReach } from "../views";
+import { askAbout, showInvite } from "./invitation";
+import { NotificationOffer } from "./notifications";
+
+export { showInvite };
 
 const FRAME_INTERVAL_MS = 120;
+const REACH_ICONS: Partial<Record<InviteReach, IconNode>> = { far: Globe, nearby: Wifi, nowhere: TriangleAlert };
 
-/** The invite for the next screen. The browser would write it to its disk as part of a route. */
-let handedOver = "";
-
-/** Shows an invite from a link or a message. Nothing is sent until the user agrees. */
-export function showInvite(text: string, navigate = go): void {
-  handedOver = text;
-  navigate({ screen: "add" });
+export function replaceInvite(): void {
+  const renew = (): Promise<unknown> => call("renew_address").then(() => route.value.screen === "add" || go({ screen: "add" }));
+  confirm(t("settings-invite"), [t("settings-invite-old"), t("settings-invite-contacts")], { [t("settings-invite-go")]: renew }, gateway.value === "none" ? [] : [t("settings-invite-nearby")]);
 }
 
-/** Returns the contact or the blocked person whose invite is in a text. */
-async function ownerOf(text: string): Promise<Contact | undefined> {
-  const found = INVITE.test(text) ? await call("contact", { who: text }).catch(() => undefined) : undefined;
-  return found && chats.value.has(found.contact.identity) ? found.contact : undefined;
+export function AddContact(): JSX.Element {
+  return (
+    <Screen title={t("people-add-title")}>
+      <h2>{t("web-share-mine")}</h2>
+      <OwnInvite />
+      <hr />
+      <h2>{t("web-enter-theirs")}</h2>
+      <TheirInvite />
+    </Screen>
+  );
 }
 
-function KnownOwner({ owner: { identity: who, name, standing } }: { owner: Contact }): JSX.Element {
-  if (standing !== "accepted") return <Warning>{t("people-add-found-blocked")}</Warning>;
-  const isPending = chats.value.get(who)?.standing === "pending";
+function OwnInvite(): JSX.Element {
+  // Every action refreshes the status, also one that replaces the invite.
+  const [invite, isShared] = [useQuery(() => call("invite"), status.value), useSignal(false)];
+  useEffect(() => document.querySelector(".offer")?.scrollIntoView({ block: "nearest" }), [isShared.value]);
+  if (!invite) return <div class="qr" />;
+  const { link, address, reach, line, can_reach_further: canReachFurther } = invite;
+  const more = <><hr /><Option shape={RefreshCw} label={t("settings-invite")} onClick={replaceInvite} /></>;
   return (
     <>
-      <p>{t(isPending ? "people-add-found-added" : "people-add-found-friend", { name })}</p>
-      <button type="button" class="button" onClick={() => replace({ screen: "chat", who })}>{t("contact-open-chat")}</button>
-      <p class="soft">{t(isPending ? "people-add-reconnect-pending" : "people-add-reconnect-text")}</p>
+      <Sharing link={link} address={address} label={t("people-code-name")} copyLabel={t("people-code-copy")} more={more} onShared={() => (isShared.value = true)}>
+        <p class="reach">
+          <Icon shape={REACH_ICONS[reach] ?? CircleDashed} class={reach === "far" ? "good" : "soft"} />
+          <span class="lines">{words(line)}</span>
+          {canReachFurther && <button type="button" class="link" onClick={() => go({ screen: "relays" })}>{t("view-action-add-relay")}</button>}
+        </p>
+      </Sharing>
+      {isShared.value && <NotificationOffer title={t("web-offer-invite")} />}
     </>
   );
 }
 
-export function AddContact(): JSX.Element {
-  const given = useRef(handedOver).current;
-  handedOver = "";
-  const [own, theirs] = [useSignal<Invite | undefined>(undefined), useSignal(given)];
-  const field = useRef<HTMLTextAreaElement>(null);
-  // An invite names a relay once that has answered.
-  const relays = status.value?.relays;
-  useEffect(() => void call("address").then((address) => (own.value = address), () => {}), [own, relays]);
-  const [target, link] = [useSignal<JoinLine | undefined>(undefined), theirs.value];
-  useEffect(() => void call("group_link", { link }).catch(() => undefined).then((found) => (target.value = found)), [target, link]);
-  const owner = useSignal<Contact | undefined>(undefined);
-  useEffect(() => void ownerOf(link).then((found) => link === theirs.value && (owner.value = found)), [link]);
-  const known = owner.value;
-  const join = (): Promise<void> => call("group_join", { link }).then(() => history.back());
-  const take = (text: string): void => {
-    closeSheet();
-    theirs.value = text;
-    field.current?.form?.scrollIntoView();
-    showToast(t("people-dropped-invite"));
+function TheirInvite(): JSX.Element {
+  const problem = useSignal("");
+  const read = (field: HTMLInputElement, isFinished: boolean): void => {
+    const text = field.value;
+    problem.value = isFinished && !INVITE.test(text) ? t("people-invite-none") : "";
+    if (INVITE.test(text)) askAbout(text).then(() => (field.value = ""), (error: unknown) => text === field.value && (problem.value = describe(error)));
   };
   const readPhoto = ([file]: File[]): Promise<boolean> => act(async () => {
     requireCanvas();
     showToast(t("people-add-reading"));
     const text = await (await import("../scanner")).scanPhoto(file!).catch(() => undefined);
     if (!text || !INVITE.test(text)) throw new Refusal(t("people-add-nothing"));
-    take(text);
+    showToast(t("people-dropped-invite"));
+    await askAbout(text);
   });
+  const onScanned = (text: string): void => (closeSheet(), showInvite(text));
   // Only a page on https may use the camera itself.
-  const scan = (): void => (!isCanvasReadable() ? showToast(t("web-no-canvas")) : navigator.mediaDevices ? openSheet(t("people-add-camera"), <Camera onFound={take} />) : chooseFiles({ accept: "image/*", capture: true }, readPhoto));
-  const add = async (text: (name: string) => string): Promise<void> => {
-    if (!INVITE.test(theirs.value)) throw new Refusal(t("people-invite-none"));
-    // The tap may have come before the screen said whose invite this is.
-    if ((owner.value = await ownerOf(theirs.value))?.identity !== known?.identity) return;
-    await openNew(call("add", { address: theirs.value.trim(), name: text("name").trim(), text: text("text").trim() }));
-  };
-  const reach = gateway.value === "none" ? "web-no-relay" : status.value?.visibility === "everyone" ? "people-add-mine-near" : "people-add-mine-hidden";
-  if (given && target.value) return <Screen title={t("view-group-link-row")}><JoinQuestion target={target.value} link={link} onCancel={back} onAsked={back} /></Screen>;
+  const scan = (): void => (!isCanvasReadable() ? showToast(t("web-no-canvas")) : navigator.mediaDevices ? openSheet(t("people-add-camera"), <Camera onFound={onScanned} />) : chooseFiles({ accept: "image/*", capture: true }, readPhoto));
   return (
-    <Screen title={t("people-add-title")}>
-      {!given && <h2>{t("people-add-mine")}</h2>}
-      {!given && own.value && (
-        <>
-          <p class="soft">{t(own.value.relays?.length ? "people-add-mine-text" : reach)}</p>
-          <Sharing address={own.value.address} webAddress={invitePage.value && invitePage.value + own.value.address} label={t("people-code-name")} copyLabel={t("people-code-copy")} />
-        </>
-      )}
-      <h2>{t("people-add-theirs")}</h2>
-      <div class="pair" hidden={!!given}>
+    <>
+      <label class="search">
+        <Icon shape={ClipboardPaste} />
+        <input type="text" autocomplete="off" autocapitalize="none" spellcheck={false} aria-label={t("people-add-invite")} placeholder={t("web-paste")} onInput={(event) => read(event.currentTarget, false)} onKeyDown={(event) => event.key === "Enter" && read(event.currentTarget, true)} />
+      </label>
+      {problem.value && <p class="bad" role="alert">{problem.value}</p>}
+      <div class="pair">
         <button type="button" class="button" onClick={scan}>{t("people-add-camera")}</button>
         <button type="button" class="button" onClick={() => chooseFiles({ accept: "image/*" }, readPhoto)}>{t("people-add-picture")}</button>
       </div>
-      <Form submit={t(target.value ? "view-group-join" : !known ? "people-add-go" : known.standing === "accepted" ? "people-add-reconnect" : "talk-unblock")} onSubmit={target.value ? join : add}>
-        <label class="field">
-          {t("people-add-invite")}
-          <textarea ref={field} dir="ltr" rows={3} placeholder="mesh:…" autocapitalize="none" spellcheck={false} value={theirs.value} onInput={(event) => (theirs.value = event.currentTarget.value)} />
-        </label>
-        {target.value ? <LinkPreview target={target.value} /> : known ? <KnownOwner owner={known} /> : (
-          <>
-            <Field label={t("people-add-name-hint")} name="name" isOptional />
-            <Field label={t("people-add-words-hint")} name="text" isOptional />
-            <p class="soft">{t("people-add-learn")}</p>
-          </>
-        )}
-      </Form>
-    </Screen>
+    </>
   );
 }
 

@@ -7,8 +7,8 @@ import { save } from "../files";
 import { t } from "../i18n";
 import { back } from "../navigation";
 import { call } from "../node";
-import { hasPassphrase } from "../state";
-import { Field, Form, Screen, Warning } from "../ui/layout";
+import { gateway, hasPassphrase, isPersistent } from "../state";
+import { Details, Field, Form, Screen, Warning } from "../ui/layout";
 import { act, showToast } from "../ui/overlays";
 import { dismissBackupReminder } from "./reminders";
 
@@ -51,6 +51,7 @@ export function Backup(): JSX.Element {
     <Screen title={t("backup-title")}>
       <p>{t("backup-means")}</p>
       <p class="soft">{t("web-backup-keep")}</p>
+      <Details>{t(gateway.value !== "none" ? "web-limit-address" : isPersistent.value ? "web-limit-storage" : "web-not-persistent")}</Details>
       {made.value ? (
         <>
           <p role="status">{t("web-backup-made", { file: made.value.name })}</p>

@@ -1,7 +1,7 @@
 // A contact's details and options, and the comparison of safety numbers.
 
 import { useSignal } from "@preact/signals";
-import { Archive, Ban, Bell, BellOff, Check, Circle, Eraser, FileDown, Pencil, Pin, Shield, ShieldCheck, Timer, Trash2, UserMinus } from "lucide";
+import { Archive, Ban, Bell, BellOff, Check, Circle, Eraser, FileDown, type IconNode, MessageCircle, Pencil, Pin, Shield, ShieldCheck, Smartphone, Timer, Trash2, UserMinus, Users } from "lucide";
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
 import { discardUnsent } from "../chat/outbox";
@@ -11,9 +11,9 @@ import { formatDuration, t } from "../i18n";
 import { back, go } from "../navigation";
 import { call } from "../node";
 import type { Contact } from "../protocol";
-import { NOTES, chats, push, refresh, selectorOf } from "../state";
+import { NOTES, chats, groups, push, refresh, selectorOf } from "../state";
 import { Avatar } from "../ui/avatar";
-import { Field, Form, Option, Screen } from "../ui/layout";
+import { Details, Field, Form, Option, Screen } from "../ui/layout";
 import { act, closeSheet, confirm, openSheet, showToast } from "../ui/overlays";
 import { checkName } from "./start";
 import { FindOptions } from "./media";
@@ -49,8 +49,7 @@ function rename({ identity: who, name }: Contact): void {
 }
 
 function block({ identity: who, name }: Contact): void {
-  const texts = ["people-block-in", "people-block-told", "people-block-kept"].map((id) => t(id, { name }));
-  confirm(t("people-block-title", { name }), texts, { [t("people-block-go", { name })]: () => call("block", { who }) });
+  confirm(t("people-block-title", { name }), [t("people-block-in", { name })], { [t("people-block-go", { name })]: () => call("block", { who }) }, [t("people-block-told"), t("people-block-kept", { name })]);
 }
 
 /** The options that every kind of chat has. */
@@ -67,15 +66,31 @@ export function ListOptions({ who }: { who: string }): JSX.Element {
   );
 }
 
-function deleteChat({ identity: who, name }: Contact): void {
-  const texts = ["web-delete", ...(who === NOTES ? [] : ["chat-clear-kept", "chat-delete-chat-means"])];
-  confirm(t("chat-delete-chat-title", { name }), texts.map((id) => t(id, { name })), {
-    [t("chat-delete-chat-go")]: async () => {
-      discardUnsent(selectorOf(who));
-      await call("delete_conversation", { who });
-      history.go(-2);
-    },
-  });
+/** The lines of "Clear chat" and "Delete chat" about the messages and their other copies. */
+export function erasureLines({ identity, name }: { identity: string; name: string }): [IconNode, string][] {
+  const others: [IconNode, string][] = identity === NOTES ? [] : [[Users, t(groups.value.has(identity) ? "chat-kept-by-members" : "chat-kept-by-contact", { name })]];
+  return [[Smartphone, t("chat-erased-here")], ...others];
+}
+
+export function erasureDetails({ identity, name }: { identity: string; name: string }): string[] {
+  const ofContact = identity === NOTES || groups.value.has(identity) ? [] : ["web-erase-undelivered", "web-erase-still-sent", "web-erase-files"];
+  return ["chat-kept-in-backups", ...ofContact].map((id) => t(id, { name }));
+}
+
+export function clearChat(chat: { identity: string; name: string }): void {
+  const { identity: who, name } = chat;
+  confirm(t("chat-clear-title", { name }), erasureLines(chat), { [t("chat-clear-go")]: () => call("clear_conversation", { who }) }, erasureDetails(chat));
+}
+
+function deleteChat(contact: Contact): void {
+  const { identity: who, name } = contact;
+  const erase = async (): Promise<void> => {
+    discardUnsent(selectorOf(who));
+    await call("delete_conversation", { who });
+    history.go(-2);
+  };
+  const stays: [IconNode, string][] = who === NOTES ? [] : [[MessageCircle, t("chat-delete-chat-means")]];
+  confirm(t("chat-delete-chat-title", { name }), [...erasureLines(contact), ...stays], { [t("chat-delete-chat-go")]: erase }, erasureDetails(contact));
 }
 
 export function NotesDetails({ contact }: { contact: Contact }): JSX.Element {
@@ -97,29 +112,26 @@ export function ContactDetails({ contact }: { contact: Contact }): JSX.Element {
   const conversation = chats.value.get(who)?.conversation;
   const { standing } = chats.value.get(who) ?? {};
   const timer = conversation?.timer_s ?? 0;
-  const clear = (): void =>
-    confirm(t("chat-clear-title", { name }), [t("web-delete"), t("chat-clear-kept", { name })], { [t("chat-clear-go")]: () => call("clear_conversation", { who }) });
-  const remove = (): void =>
-    confirm(t("people-remove-title", { name }), ["people-remove-talk", "people-remove-waiting", "people-remove-kept"].map((id) => t(id, { name })), {
-      [t("people-remove-go", { name })]: async () => {
-        discardUnsent(selectorOf(who));
-        await call("remove", { who });
-        history.go(-2);
-      },
-    });
+  const remove = (): void => {
+    const erase = async (): Promise<void> => {
+      discardUnsent(selectorOf(who));
+      await call("remove", { who });
+      history.go(-2);
+    };
+    confirm(t("people-remove-title", { name }), [t("people-remove-talk", { name })], { [t("people-remove-go", { name })]: erase }, [t("people-remove-waiting"), t("people-remove-kept", { name })]);
+  };
   return (
     <Screen title={t("contact-title")}>
       <Avatar identity={who} name={name} size="large" isOnline={contact.linked} />
       <h2 class="center"><bdi>{name}</bdi></h2>
-      <p class="soft center">{t("people-digits", { digits: who.slice(0, 8) })}</p>
-      {conversation?.web && <p class="card soft">{t("contact-web")}. {t("contact-web-means")}</p>}
+      {conversation?.web && <div class="hero"><Details label={t("contact-web")}>{t("contact-web-means")}</Details></div>}
       <div>
         <FindOptions who={who} />
         <Option shape={verified ? ShieldCheck : Shield} label={t("contact-safety-number")} detail={t(verified ? "contact-verified" : "contact-unverified")} onClick={() => go({ screen: "verify", who })} />
         <Option shape={Timer} label={t("chat-timer")} detail={timerLabel(timer)} onClick={() => chooseTimer(contact, timer)} />
         <ListOptions who={who} />
         <Option shape={Pencil} label={t("talk-rename")} onClick={() => rename(contact)} />
-        <Option shape={Eraser} label={t("chat-clear-menu")} onClick={clear} />
+        <Option shape={Eraser} label={t("chat-clear-menu")} onClick={() => clearChat(contact)} />
         <Option shape={Trash2} label={t("chat-delete-menu")} onClick={() => deleteChat(contact)} />
         {contact.standing === "accepted" ? (
           <Option shape={Ban} label={t("side-block")} isDanger onClick={() => block(contact)} />
@@ -149,6 +161,7 @@ export function Verify({ contact }: { contact: Contact }): JSX.Element {
       {contact.verified && <p class="good">{t("people-verify-done")}</p>}
       <button type="button" class="button primary" disabled={!number.value} onClick={() => act(() => call("verify", { who, yes: true }).then(back))}>{t("people-verify-same")}</button>
       <button type="button" class="button" disabled={!number.value} onClick={differ}>{t("people-verify-differ")}</button>
+      <Details>{t("people-digits", { digits: who.slice(0, 8) })}</Details>
     </Screen>
   );
 }

@@ -3,25 +3,25 @@
 import { signal, useSignal } from "@preact/signals";
 import { AtSign, BadgeCheck, BellOff, Pin, Plus, Search, TriangleAlert } from "lucide";
 import type { ComponentChildren, JSX } from "preact";
-import { useEffect } from "preact/hooks";
+import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
 import { draftOf } from "../chat/drafts";
 import { StateIcon, summary } from "../chat/labels";
 import { Thumbnail } from "../chat/thumbnail";
 import { words as wordsOf } from "../chat/view";
-import { Name } from "../group/face";
+import { LookAlikeWarning, Name, Portrait } from "../group/face";
 import { JoinRequests } from "../group/link";
 import { formatNumber, formatRecent, t } from "../i18n";
 import { go } from "../navigation";
 import { call } from "../node";
 import type { Item } from "../protocol";
-import { chats as summaries, contactOf, contacts, gateway, groups, host, isCrowded, nameOf, nearby, requests, selectorOf, status } from "../state";
+import { chats as summaries, contactOf, contacts, gateway, groups, host, isCrowded, joinRequests, nameOf, nearby, requests, selectorOf, status, strangers as faces } from "../state";
 import { Avatar } from "../ui/avatar";
 import { ConnectionWarning } from "../ui/connection";
 import { Icon } from "../ui/icon";
 import { Title } from "../ui/layout";
 import { act } from "../ui/overlays";
 import type { ChatSummary } from "../views";
-import { Reminders } from "./reminders";
+import { Reminder } from "./reminders";
 
 const SEARCH_DELAY_MS = 150;
 const RESULTS_MAX = 100;
@@ -29,10 +29,15 @@ const RESULTS_MAX = 100;
 /** It outlives the screen, so that going back from a result shows the others. */
 const query = signal("");
 const showsArchive = signal(false);
+/** The position of the list and of the results, by the words that are searched for. */
+let position = { words: "", top: 0 };
 
 export function Home(): JSX.Element {
   const { identity, name } = status.value!;
-  const words = query.value.trim();
+  const [words, list] = [query.value.trim(), useRef<HTMLDivElement>(null)];
+  useLayoutEffect(() => {
+    list.current!.scrollTop = position.words === words ? position.top : 0;
+  }, [words]);
   return (
     <main class="screen home">
       <Title class="unseen">torTalk</Title>
@@ -47,7 +52,7 @@ export function Home(): JSX.Element {
         <button type="button" class="new" onClick={() => go({ screen: "new" })}><Icon shape={Plus} />{t("web-new")}</button>
       </header>
       <ConnectionWarning />
-      <div class="scroll">{words ? <Results words={words} /> : <Lists />}</div>
+      <div ref={list} class="scroll" onScroll={({ currentTarget }) => (position = { words, top: currentTarget.scrollTop })}>{words ? <Results words={words} /> : <Lists />}</div>
     </main>
   );
 }
@@ -60,6 +65,7 @@ function Lists(): JSX.Element {
   const owner = strangers.find(({ identity }) => identity === host.value);
   return (
     <>
+      <Reminder hasChats={chats.length > 0} />
       {owner && (
         <section class="card stack">
           <h2>{t("web-host-title", { name: owner.own_name || t("side-somebody") })}</h2>
@@ -70,15 +76,13 @@ function Lists(): JSX.Element {
       <JoinRequests />
       <ul>
         {requests.value.map(({ identity, own_name }) => (
-          <Row key={identity} identity={identity} name={own_name} end={identity.slice(0, 8)} onClick={() => go({ screen: "stranger", who: identity })}>
-            <span class="accent">{t("side-says-hello")}</span>
-          </Row>
+          <StrangerRow key={identity} identity={identity} ownName={own_name} label={t("side-says-hello")} />
         ))}
         {chats.filter(({ conversation }) => !conversation.archived).map((chat) => <ChatRow key={chat.identity} chat={chat} />)}
       </ul>
       {archived.length > 0 && <button type="button" class="button wide" aria-expanded={showsArchive.value} onClick={() => (showsArchive.value = !showsArchive.value)}>{t("chat-archived", { count: archived.length })}</button>}
       {showsArchive.value && <ul>{archived.map((chat) => <ChatRow key={chat.identity} chat={chat} />)}</ul>}
-      {chats.length === 0 && !owner && !contacts.value.some(({ standing }) => standing === "accepted") && (
+      {chats.length === 0 && requests.value.length + joinRequests.value.length === 0 && !owner && !contacts.value.some(({ standing }) => standing === "accepted") && (
         <div class="empty stack">
           <p>{t("talk-empty")}</p>
           {gateway.value === "none" && <button type="button" class="button primary" onClick={() => go({ screen: "add" })}>{t("side-add")}</button>}
@@ -88,13 +92,10 @@ function Lists(): JSX.Element {
       {isCrowded.value && <p class="hint center">{t("routes-crowded")}</p>}
       <ul>
         {strangers.filter((stranger) => stranger !== owner).map(({ identity, own_name }) => (
-          <Row key={identity} identity={identity} name={own_name ?? ""} end={identity.slice(0, 8)} isOnline onClick={() => go({ screen: "stranger", who: identity })}>
-            <span class="accent">{t("side-say-hello")}</span>
-          </Row>
+          <StrangerRow key={identity} identity={identity} ownName={own_name} label={t("side-say-hello")} isOnline />
         ))}
       </ul>
       {gateway.value === "up" && strangers.every((stranger) => stranger === owner) && <p class="hint">{t(NOBODY[status.value!.visibility] ?? "side-nobody-near")}</p>}
-      <Reminders hasChats={chats.length > 0} />
     </>
   );
 }
@@ -135,6 +136,17 @@ function Row({ identity, name, isOnline, isVerified, at, lead, end, children, on
         </span>
       </button>
     </li>
+  );
+}
+
+function StrangerRow({ identity, ownName = "", label, isOnline }: { identity: string; ownName?: string; label: string; isOnline?: boolean }): JSX.Element {
+  const face = faces.value[identity];
+  const person = { identity, name: ownName, face };
+  return (
+    <Row identity={identity} name={face?.name ?? ownName} lead={<Portrait person={person} size="" isOnline={isOnline} />} end={face?.digits} isOnline={isOnline} onClick={() => go({ screen: "stranger", who: identity })}>
+      <LookAlikeWarning person={person} />
+      <span class="accent">{label}</span>
+    </Row>
   );
 }
 

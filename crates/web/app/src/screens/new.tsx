@@ -5,16 +5,13 @@ import { type IconNode, Search, UserPlus, Users } from "lucide";
 import type { JSX } from "preact";
 import { INVITE } from "../fragment";
 import { Identity } from "../group/face";
-import { JoinQuestion } from "../group/link";
 import { matches } from "../group/people";
 import { t } from "../i18n";
-import { back, replace } from "../navigation";
-import { call } from "../node";
+import { replace } from "../navigation";
 import { contacts } from "../state";
 import { Icon } from "../ui/icon";
 import { Screen } from "../ui/layout";
-import { closeSheet, openSheet } from "../ui/overlays";
-import { showInvite } from "./add-contact";
+import { showInvite } from "./invitation";
 
 function Entry({ shape, label, detail, onClick }: { shape: IconNode; label: string; detail: string; onClick: () => void }): JSX.Element {
   return (
@@ -25,20 +22,13 @@ function Entry({ shape, label, detail, onClick }: { shape: IconNode; label: stri
   );
 }
 
-/** Nothing is sent until the user agrees. */
-async function follow(link: string): Promise<void> {
-  const target = await call("group_link", { link }).catch(() => undefined);
-  if (!target) return showInvite(link, replace);
-  openSheet(t("view-group-join-title", { title: target.name }), <JoinQuestion target={target} link={link} onCancel={closeSheet} onAsked={() => (closeSheet(), back())} />);
-}
-
 /** Each choice replaces this screen, so that going back leads to the chats. */
 export function New(): JSX.Element {
   const query = useSignal("");
   const found = contacts.value.filter(({ name, standing }) => standing === "accepted" && matches(name, query.value)).toSorted((one, other) => one.name.localeCompare(other.name));
   const onInput = (input: HTMLInputElement): void => {
     if (INVITE.test(input.value)) {
-      void follow(input.value);
+      showInvite(input.value);
       input.value = "";
     }
     query.value = input.value;

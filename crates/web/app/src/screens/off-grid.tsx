@@ -6,6 +6,7 @@ import { useEffect } from "preact/hooks";
 import { formatSize, t } from "../i18n";
 import { call } from "../node";
 import { gateway, pool, refresh, status } from "../state";
+import { Details } from "../ui/layout";
 import { act } from "../ui/overlays";
 
 const DOWNLOADS = "downloads/";
@@ -35,20 +36,20 @@ async function listDownloads(): Promise<{ name: string; size: number }[]> {
 }
 
 /** It shows no checksum, because whoever could change the file could change that too. */
-export function Downloads(): JSX.Element | null {
+export function Downloads({ isFolded }: { isFolded?: boolean }): JSX.Element | null {
   const files = useSignal<Awaited<ReturnType<typeof listDownloads>>>([]);
   const hasGateway = gateway.value !== "none";
   useEffect(() => void (hasGateway && listDownloads().then((all) => (files.value = all), () => {})), [files, hasGateway]);
   if (files.value.length === 0) return null;
-  return (
-    <section class="limits">
-      <h2>{t("web-download")}</h2>
+  const list = (
+    <>
       {files.value.map(({ name, size }) => (
         <p key={name}>
           <a href={DOWNLOADS + name} download={name} dir="ltr">{name}</a> · {formatSize(size)}
         </p>
       ))}
       <p>{t("web-download-warning")}</p>
-    </section>
+    </>
   );
+  return isFolded ? <Details label={t("web-download")}>{list}</Details> : <section class="limits"><h2>{t("web-download")}</h2>{list}</section>;
 }

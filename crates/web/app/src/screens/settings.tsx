@@ -1,32 +1,29 @@
 // The settings, and the list of relays.
 
 import { useSignal } from "@preact/signals";
-import { Archive, Bell, Cloud, HardDrive, KeyRound, LifeBuoy, Lock, NotebookPen, Pencil, RefreshCw, Trash2, X } from "lucide";
+import { Archive, Bell, Cloud, HardDrive, KeyRound, LifeBuoy, Lock, NotebookPen, Pencil, RefreshCw, Smartphone, Trash2, X } from "lucide";
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
 import { Refusal } from "../errors";
 import { INVITE } from "../fragment";
 import { LANGUAGES, loadLanguage, t } from "../i18n";
+import { canInstall, install } from "../installation";
 import { go } from "../navigation";
 import { call } from "../node";
 import { preference, setPreference } from "../preferences";
 import { checkPush } from "../push/subscription";
-import { NOTES, contacts, gateway, hasPassphrase, refresh, status } from "../state";
+import { NOTES, contacts, gateway, hasPassphrase, operators, refresh, status } from "../state";
 import { Avatar, AvatarOptions } from "../ui/avatar";
 import { describeRelay } from "../ui/connection";
 import { IconButton } from "../ui/icon";
-import { Choice, Field, Form, Option, Screen, Switch } from "../ui/layout";
+import { Choice, Details, Field, Form, Option, Screen, Switch } from "../ui/layout";
 import { act, closeSheet, confirm, openSheet } from "../ui/overlays";
-import { useQuery, useSettings } from "../ui/query";
+import { useSettings } from "../ui/query";
+import { replaceInvite } from "./add-contact";
 import { CarrySwitch, Downloads } from "./off-grid";
 import { Limits, checkName, confirmErase } from "./start";
 
 const RELAYS_MAX = 4;
-
-function replaceInvite(): void {
-  const texts = ["settings-invite-old", "settings-invite-contacts", ...(gateway.value === "none" ? [] : ["settings-invite-nearby"])];
-  confirm(t("settings-invite"), texts.map((id) => t(id)), { [t("settings-invite-go")]: () => call("renew_address").then(() => go({ screen: "add" })) });
-}
 
 export function Settings(): JSX.Element {
   const { identity, name, visibility, version, relays } = status.value!;
@@ -52,6 +49,7 @@ export function Settings(): JSX.Element {
         <AvatarOptions />
         <Option shape={NotebookPen} label={t("chat-note-to-self")} onClick={() => go({ screen: "chat", who: NOTES })} />
         <Option shape={Bell} label={t("settings-notifications")} onClick={() => go({ screen: "notifications" })} />
+        {canInstall.value && <Option shape={Smartphone} label={t("web-install-title")} detail={t("web-install-means")} onClick={install} />}
         <Option shape={HardDrive} label={t("files-storage")} detail={t("files-storage-means")} onClick={() => go({ screen: "storage" })} />
         <Option shape={Archive} label={t("backup-title")} detail={t("backup-means")} onClick={() => go({ screen: "backup" })} />
         <Option shape={KeyRound} label={t("settings-passphrase")} detail={t(hasPassphrase.value ? "web-passphrase-set" : "web-passphrase-not-set")} onClick={() => go({ screen: "passphrase" })} />
@@ -73,7 +71,7 @@ export function Settings(): JSX.Element {
         </div>
       ))}
       <Downloads />
-      <Limits />
+      <Details label={t("web-limits")}><Limits /></Details>
       <Option shape={Trash2} label={t("settings-erase")} isDanger onClick={confirmErase} />
       <p class="soft center">{t("settings-version", { version })} · <a href="licences.txt" target="_blank">{t("settings-credits")}</a></p>
     </Screen>
@@ -101,7 +99,6 @@ export function relayUrl(typed: string): string {
 
 export function Relays(): JSX.Element {
   const { relays } = status.value!;
-  const operators = useQuery(() => call("relay_operators"))?.operators;
   const own = relays.filter(({ adopted }) => !adopted);
   const remove = (url: string): void => confirm(t("settings-relay-remove", { url }), [t("settings-relay-remove-means"), ...(relays.length === 1 ? [t("routes-last-relay")] : [])], { [t("settings-relay-remove-now")]: () => call("remove_relay", { url }).then(refresh) });
   const add = async (typed: string): Promise<void> => {
@@ -115,7 +112,7 @@ export function Relays(): JSX.Element {
       {relays.length === 0 && <p class="soft">{t("settings-relays-none")}</p>}
       {relays.map((relay) => {
         const [{ url, state, adopted }, how] = [relay, describeRelay(relay)];
-        const { contact, terms } = operators?.find((operator) => operator.url === url) ?? {};
+        const { contact, terms } = operators.value.find((operator) => operator.url === url) ?? {};
         return (
           <div key={url} class="switch">
             <span>

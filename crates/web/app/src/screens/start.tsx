@@ -1,20 +1,15 @@
-// The screens before the profile runs.
+// The screens before the profile runs, except the first.
 
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
-import { createFromLink } from "../arrival";
 import { Refusal } from "../errors";
-import { INVITE, fragment, setFragment } from "../fragment";
 import { t } from "../i18n";
 import { RequestError, call } from "../node";
-import { NEEDS_INSTALLING } from "../platform";
-import { preference } from "../preferences";
 import type { Failure } from "../protocol";
 import { erase, restore, takeOver, unlock } from "../session";
 import { gateway, groups } from "../state";
-import { Field, Form, Title, Warning, chooseFiles } from "../ui/layout";
-import { confirm, copy, showToast } from "../ui/overlays";
-import { Downloads } from "./off-grid";
+import { Facts, Field, Form, Title, Warning } from "../ui/layout";
+import { confirm, showToast } from "../ui/overlays";
 
 const NAME_BYTES_MAX = 64;
 
@@ -26,57 +21,28 @@ export function checkName(typed: string): string {
   return name;
 }
 
-export function Limits(): JSX.Element {
+export function Logo(): JSX.Element {
   return (
-    <section class="limits">
-      <h2>{t("web-limits")}</h2>
-      <ul>
-        <li>{t("web-limit-page")}</li>
-        <li>{t("web-limit-closed")}</li>
-        <li>{t("web-limit-storage")}</li>
-        {gateway.value !== "none" && <li>{t("web-limit-address")}</li>}
-      </ul>
-    </section>
+    <svg class="logo" viewBox="0 0 72 48" aria-hidden="true">
+      <path opacity="0.3" d="M36 3.2a24 24 0 1 0 0 41.6a24 24 0 1 0 0-41.6" />
+      <path d="M36 3.2a24 24 0 0 0 0 41.6a24 24 0 0 0 0-41.6" />
+    </svg>
   );
+}
+
+/** `more` has the ids of further lines. */
+export function Limits({ more = [] }: { more?: string[] }): JSX.Element {
+  const ids = ["web-limit-page", "web-limit-closed", "web-limit-storage", ...(gateway.value === "none" ? [] : ["web-limit-address"]), ...more];
+  return <Facts lines={ids.map((id) => t(id))} />;
 }
 
 export function confirmErase(): void {
   const owned = [...groups.value.values()].filter(({ needs_user }) => needs_user).map(({ name }) => `\u2068${name}\u2069`);
   const warnings = owned.length > 0 ? [t("view-group-erase-owned", { title: owned.join(", ") })] : [];
-  confirm(t("settings-erase-title"), [...warnings, t("web-erase"), t("settings-erase-contacts")], { [t("settings-erase")]: erase });
+  confirm(t("settings-erase-title"), [...warnings, t("web-erase")], { [t("settings-erase")]: erase }, [t("settings-erase-contacts")]);
 }
 
-export function Start(): JSX.Element {
-  const backup = useSignal<File | undefined>(undefined);
-  if (backup.value) return <Restore file={backup.value} onCancel={() => (backup.value = undefined)} />;
-  const wasErased = preference("had_profile") !== null;
-  const restoreButton = <button type="button" class="button" onClick={() => chooseFiles({}, ([file]) => (backup.value = file))}>{t("backup-restore")}</button>;
-  return (
-    <main class="screen scroll stack padded">
-      <img class="logo" src="icon.png" alt="torTalk" />
-      <Title class="large">{t("people-start-title")}</Title>
-      {wasErased && <Warning>{t("web-evicted")}</Warning>}
-      {wasErased && restoreButton}
-      {NEEDS_INSTALLING && (
-        <Warning>
-          {t("web-install-first")} {fragment.value && t("web-install-link")}{" "}
-          {fragment.value && <button type="button" class="link" onClick={() => copy(`${location.origin}/#${fragment.value}`)}>{t("talk-link-copy")}</button>}
-        </Warning>
-      )}
-      {INVITE.test(fragment.value) && <p>{t("web-invited", { host: location.host })} <button type="button" class="link" onClick={() => setFragment("")}>{t("people-request-ignore")}</button></p>}
-      <Form submit={t("people-start-go")} busy={t("people-start-busy")} onSubmit={async (text) => createFromLink(checkName(text("name")))}>
-        <Field label={t("people-start-name")} name="name" autocomplete="nickname" />
-      </Form>
-      {/* An eviction can take the record of the profile too. */}
-      {!wasErased && <p class="soft">{t("web-maybe-evicted")}</p>}
-      {!wasErased && restoreButton}
-      <Limits />
-      <Downloads />
-    </main>
-  );
-}
-
-function Restore({ file, onCancel }: { file: File; onCancel: () => void }): JSX.Element {
+export function Restore({ file, onCancel }: { file: File; onCancel: () => void }): JSX.Element {
   const hasSafety = useSignal(false);
   const unsent = useSignal<[id: string, to: string, summary: string][] | undefined>(undefined);
   const run = async (text: (name: string) => string): Promise<void> => {
@@ -120,7 +86,7 @@ function Restore({ file, onCancel }: { file: File; onCancel: () => void }): JSX.
 export function Unlock(): JSX.Element {
   return (
     <main class="screen scroll stack padded">
-      <img class="logo" src="icon.png" alt="torTalk" />
+      <Logo />
       <Title class="large">{t("people-lock-title")}</Title>
       <Form submit={t("people-lock-go")} busy={t("people-lock-busy")} onSubmit={(text) => unlock(text("passphrase"))}>
         <Field label={t("people-lock-field")} name="passphrase" type="password" autocomplete="current-password" />
@@ -134,8 +100,9 @@ export function Halted({ error }: { error: Failure }): JSX.Element {
   const isElsewhere = error.kind === "elsewhere";
   return (
     <main class="screen scroll stack padded">
-      <img class="logo" src="icon.png" alt="torTalk" />
+      <Logo />
       <Title class="large">{t(isElsewhere ? "web-elsewhere" : "people-broken-title")}</Title>
+      {isElsewhere && <p class="soft">{t("web-elsewhere-means")}</p>}
       {error.kind === "store_failed" && <p>{t("web-no-storage")}</p>}
       {error.kind === "no_wasm" && <p>{t("web-no-wasm")}</p>}
       {error.message && <p class="soft" dir="ltr">{error.message}</p>}

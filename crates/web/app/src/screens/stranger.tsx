@@ -2,13 +2,13 @@
 
 import type { JSX } from "preact";
 import { Notices, useView } from "../chat/view";
+import { Portrait } from "../group/face";
 import { t } from "../i18n";
 import { back, replace } from "../navigation";
 import { call } from "../node";
 import type { Contact } from "../protocol";
 import { nearby, refresh, requests } from "../state";
-import { Avatar } from "../ui/avatar";
-import { Field, Form, Screen } from "../ui/layout";
+import { Details, Field, Form, Screen } from "../ui/layout";
 import { act } from "../ui/overlays";
 
 /** Opens the chat with a contact who has just been added. */
@@ -23,14 +23,15 @@ export function Stranger({ identity }: { identity: string }): JSX.Element {
   const request = requests.value.find((other) => other.identity === identity);
   const neighbour = nearby.value.find((other) => other.identity === identity);
   const name = request?.own_name ?? neighbour?.own_name ?? "";
+  const face = view?.face;
   const leave = (verb: "decline" | "block") => (): Promise<boolean> => act(() => call(verb, { who: identity }).then(back));
   if (!request && !neighbour) return <Screen title={t("people-request-head")}><p>{t("people-request-gone")}</p></Screen>;
   const [named, nameless] = request ? ["people-request-title", "people-request-title-nameless"] : ["people-hello-title", "people-hello-title-nameless"];
   return (
     <Screen title={t(request ? "people-request-head" : "side-nearby")}>
-      <Avatar identity={identity} name={name} size="large" />
+      <Portrait person={{ identity, name, face }} size="large" />
       <h2 class="center">{t(name ? named : nameless, { name })}</h2>
-      <p class="soft center">{t("people-digits", { digits: identity.slice(0, 8) })}</p>
+      {face?.digits && <p class="soft center">{t("people-digits", { digits: face.digits })}</p>}
       <Notices view={view} />
       {/* No one is accepted before the warnings are known. */}
       {!view ? null : request ? (
@@ -49,6 +50,7 @@ export function Stranger({ identity }: { identity: string }): JSX.Element {
           <p class="soft">{t("people-hello-learn")}</p>
         </Form>
       )}
+      {!face?.digits && <Details>{t("people-digits", { digits: identity.slice(0, 8) })}</Details>}
     </Screen>
   );
 }

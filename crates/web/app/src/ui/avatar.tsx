@@ -8,10 +8,11 @@ import { Refusal } from "../errors";
 import { fromBase64 } from "../files";
 import { t } from "../i18n";
 import { call } from "../node";
-import { prepareAvatar } from "../pictures";
-import { NOTES, chats, status } from "../state";
+import { encodeAvatar, openAvatar } from "../pictures";
+import { NOTES, chats, refresh, status } from "../state";
 import { Option, chooseFiles } from "./layout";
-import { act } from "./overlays";
+import { act, closeSheet, openSheet } from "./overlays";
+import { Positioner } from "./positioner";
 
 const HUES = [5, 28, 52, 140, 165, 190, 215, 240, 265, 290, 315, 340];
 
@@ -19,8 +20,9 @@ function colors(identity: string, given: number | undefined): [string, string, n
   let hash = 0xcbf29ce484222325n;
   for (const character of identity) hash = BigInt.asUintN(64, (hash ^ BigInt(character.charCodeAt(0))) * 0x100000001b3n);
   hash = BigInt.asUintN(64, (hash ^ (hash >> 32n)) * 0x9e3779b97f4a7c15n);
-  const [base, step] = [Number(hash >> 48n) % 12, [1, 2, 10, 11][Number((hash >> 40n) % 4n)]!];
-  const hue = (index: number): number => given ?? HUES[index % 12]!;
+  // The engine's hue is the same, unless the person has changed their key. The second follows from it.
+  const [base, step] = [given !== undefined && HUES.includes(given) ? HUES.indexOf(given) : Number(hash >> 48n) % 12, [1, 2, 10, 11][Number((hash >> 40n) % 4n)]!];
+  const hue = (index: number): number => HUES[index % 12]!;
   const distance = Math.abs(hue(base) - hue(base + step));
   const other = Math.min(distance, 360 - distance) > 60 ? 12 + base - step : base + step;
   return [`oklch(54% 0.12 ${hue(base)})`, `oklch(46% 0.12 ${hue(other)})`, Number((hash >> 16n) & 0xffffn) / 65536];
@@ -43,10 +45,13 @@ function usePicture(who: string, version: string | undefined): string | undefine
   return usePictureUrl(picture.value);
 }
 
-/** Asks for a picture, and passes it on in the form that `set_avatar` takes. */
+/** Asks for a picture and its part, and passes that on in the form that `set_avatar` takes. */
 export function chooseAvatar(onChosen: (data: string) => unknown): void {
-  const prepare = (file: File): Promise<string> => prepareAvatar(file).catch((error: unknown) => Promise.reject(error instanceof Refusal ? error : new Refusal(t("files-undecodable"))));
-  chooseFiles({ accept: "image/*" }, ([file]) => act(() => prepare(file!).then(onChosen)));
+  const position = async (file: File): Promise<void> => {
+    const picture = await openAvatar(file).catch((error: unknown) => Promise.reject(error instanceof Refusal ? error : new Refusal(t("files-undecodable"))));
+    openSheet(t("web-avatar-position"), <Positioner picture={picture} onDone={(square) => encodeAvatar(square).then(onChosen).then(refresh).then(closeSheet)} />);
+  };
+  chooseFiles({ accept: "image/*" }, ([file]) => act(() => position(file!)));
 }
 
 /** The options that change the picture of a group, or without one that of the user. */

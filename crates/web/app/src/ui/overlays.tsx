@@ -1,4 +1,4 @@
-// Sheets, toasts and announcements, which appear above any screen.
+// Sheets and toasts, which appear above any screen.
 
 import { effect, signal } from "@preact/signals";
 import { type IconNode, X } from "lucide";
@@ -9,7 +9,7 @@ import { t } from "../i18n";
 import { currentChat, onBack, route } from "../navigation";
 import { onEvent } from "../node";
 import { phase } from "../session";
-import { chats, refresh } from "../state";
+import { refresh } from "../state";
 import { IconButton } from "./icon";
 import { Details, Facts } from "./layout";
 
@@ -19,7 +19,6 @@ const TOAST_MS_PER_CHARACTER = 80;
 
 const sheet = signal<{ label: string; content: ComponentChildren; kind: string } | undefined>(undefined);
 const toast = signal<{ text: string; chat: string | undefined } | undefined>(undefined);
-const announcement = signal("");
 
 export function openSheet(label: string, content: ComponentChildren, kind: "sheet" | "viewer" = "sheet"): void {
   sheet.value = { label, content, kind };
@@ -124,7 +123,6 @@ export function Overlays(): JSX.Element {
     <>
       {shown && <Dialog key={shown.label} label={shown.label} kind={shown.kind}>{shown.content}</Dialog>}
       <Toast />
-      <div class="unseen" aria-live="polite">{announcement.value}</div>
     </>
   );
 }
@@ -135,16 +133,6 @@ onBack(() => {
   const wasOpen = sheet.value !== undefined;
   closeSheet();
   return wasOpen;
-});
-
-/** The time of the latest notification that was announced. */
-let announcedUntil = Date.now();
-
-effect(() => {
-  for (const { notification, conversation } of chats.value.values()) {
-    if (!notification || notification.reaction || notification.at <= announcedUntil) continue;
-    [announcedUntil, announcement.value] = [notification.at, `${t("notify-new")}: ${conversation.name}`];
-  }
 });
 
 onEvent((event) => {

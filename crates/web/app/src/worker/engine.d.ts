@@ -24,6 +24,7 @@ declare module "engine" {
     load(name: string, sealed: Bytes): void;
     profileState(): "Empty" | "Unprotected" | "Protected";
     setGateway(url: string, secret: string): void;
+    preview(text: string, origin: string): string;
     create(name: string): void;
     unlock(passphrase: string): void;
     setPassphrase(passphrase: string): void;

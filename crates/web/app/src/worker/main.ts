@@ -106,6 +106,8 @@ addEventListener("message", ({ data: request }: MessageEvent<Own>) => {
   switch (request.do) {
     case "gateway":
       return runner.perform(id, () => engine.setGateway(request.url, request.secret));
+    case "preview":
+      return runner.perform(id, () => JSON.parse(engine.preview(request.link, request.origin)));
     case "create":
       return runner.perform(id, () => engine.create(request.name));
     case "unlock":

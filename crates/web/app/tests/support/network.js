@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { execFile, execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readlinkSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
-import { connect } from "node:net";
+import { connect, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { createInterface } from "node:readline";
@@ -55,6 +55,29 @@ function scan(output) {
   const [width, height] = [rows[0].length * SCALE, rows.length * SCALE];
   const isLight = (pixel) => rows[Math.floor(pixel / width / SCALE)][Math.floor((pixel % width) / SCALE)];
   return decodeQR({ width, height, data: Uint8Array.from({ length: width * height * 4 }, (_, at) => (at % 4 === 3 || isLight(at >> 2) ? 255 : 0)) });
+}
+
+/** Forwards connections over one line of 4 Mbit/s each way, with a round trip of 100 ms. Returns Chromium's option for it. */
+export function slowLine(network, { hostname, port }) {
+  const freeAt = [0, 0];
+  const forward = (from, to, way, opensAt) => {
+    let turn = Promise.resolve();
+    const later = (at, work) => (turn = turn.then(() => delay(at - performance.now())).then(work));
+    from.on("error", () => {}).on("close", () => later(0, () => to.destroy()));
+    from.on("data", (bytes) => {
+      freeAt[way] = Math.max(freeAt[way], performance.now()) + bytes.length / 500;
+      later(Math.max(freeAt[way], opensAt) + 50, () => to.write(bytes));
+      from.pause();
+      setTimeout(() => from.resume(), freeAt[way] - performance.now() - 5);
+    });
+  };
+  const server = createServer({ noDelay: true }, (near) => {
+    const far = connect({ host: hostname, port, noDelay: true });
+    forward(near, far, 0, performance.now() + 100);
+    forward(far, near, 1, 0);
+  }).listen(9000, "127.0.0.1");
+  network.atEnd(() => void server.close());
+  return `--host-resolver-rules=MAP ${hostname} 127.0.0.1:9000`;
 }
 
 export class Network {

@@ -47,7 +47,7 @@ export class Phone {
   async follow(node) {
     await this.driver.goto((await node.cli("address", "--web")).address);
     await this.type("Your name", this.name);
-    await this.tap("Start");
+    await this.tap("Say hello");
     this.identity = await node.accept(this.name);
     await this.sees("Reachable");
     return this;
@@ -107,7 +107,7 @@ export class Phone {
   }
 
   async tap(...labels) {
-    for (const label of labels) await this.expect(`the button "${label}"`, () => this.driver.tap(control, "button, label", label).then(() => true));
+    for (const label of labels) await this.expect(`the button "${label}"`, () => this.driver.tap(control, "button, label, summary", label).then(() => true));
   }
 
   /** The card is gone for a moment if both sides have dialled. */
@@ -181,6 +181,12 @@ export class Phone {
   async asks(question) {
     await this.shows("dialog h2, dialog :focus", [question, "Cancel"]);
     assert.equal((await this.all("dialog .danger")).length, 1);
+  }
+
+  /** Waits until the browser shows exactly this notification. Call it on a page of the app's origin. */
+  isNotified(text) {
+    const shown = async () => (await (await navigator.serviceWorker.ready).getNotifications()).map(({ title, body }) => title + body).join();
+    return this.expect(`the notification "${text}"`, async () => (await this.driver.run(shown)) === text);
   }
 
   texts() {

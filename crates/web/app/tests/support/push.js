@@ -77,10 +77,11 @@ export class PushService {
     await session.send("BackgroundService.setRecording", { service: "pushMessaging", shouldRecord: true });
     await context.grantPermissions(["notifications"]);
     const deliver = (body) => session.send("ServiceWorker.deliverPushMessage", { origin, registrationId, data: decrypt(body, own, auth) });
+    let current;
     await context.exposeFunction("pushService", (key) => {
-      if (key) this.subscriptions.clear();
-      if (key?.length) this.subscriptions.set(`https://${PUSH_HOST}/${randomUUID()}`, { key: Buffer.from(key), deliver });
-      return [...this.subscriptions.keys()][0];
+      if (key) this.subscriptions.delete(current);
+      if (key?.length) this.subscriptions.set((current = `https://${PUSH_HOST}/${randomUUID()}`), { key: Buffer.from(key), deliver });
+      return this.subscriptions.has(current) ? current : undefined;
     });
     await context.addInitScript((keys) => {
       const ask = async (key) => {
