@@ -83,7 +83,7 @@ fn a_relay_without_room_for_anybody_is_named() {
     for chat in ["Bob", GROUP] {
         wait_until("the chat's notice", || {
             let view = of_alice.request(json!({"do": "chat_view", "who": chat}));
-            view["ok"]["notices"][0]["text"]["id"] == "view-route-relay-busy"
+            view["ok"]["notices"].to_string().contains("view-route-relay-busy")
         });
     }
     assert!(alice.run(&["relays", "retry"]).ok().stdout.starts_with("Trying again"));

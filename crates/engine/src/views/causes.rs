@@ -6,7 +6,8 @@ use tortalk_api::protocol::ChatAction::{
     self, CarryForEveryone, HowToFix, NetworkSettings, SetClock, TryAgain, UseTor,
 };
 use tortalk_api::protocol::{
-    ClockLine, Notice, NoticeTopic, ProblemKind, RelayState, Severity, Text, Unreached,
+    ClockLine, NoRouteReason, Notice, NoticeTopic, ProblemKind, RelayState, Severity, Text,
+    Unreached,
 };
 
 use super::facts::{Facts, is_on_this_host, is_private};
@@ -38,7 +39,10 @@ impl Facts {
         if kind == Kind::Lasting {
             return Some(delay);
         }
-        let is_stalled = wait.exceeds(wait.unsent, WARNING_AFTER);
+        // The refused message can be hidden among many that the relay has taken.
+        let is_refused = self.no_route == Some(NoRouteReason::RelayFull);
+        let is_stalled =
+            wait.exceeds(if is_refused { wait.unconfirmed } else { wait.unsent }, WARNING_AFTER);
         let is_late = wait.exceeds(wait.unconfirmed, REMARK_AFTER);
         if self.lacks_internet() || self.is_page_cut_off() {
             return is_stalled.then(|| self.blame_clock(self.blame_internet(delay)));
