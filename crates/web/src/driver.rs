@@ -176,6 +176,7 @@ impl PageDriver {
                 self.relays.session(&authority)?.channel.operator.clone(),
                 RelayOperator::default(),
             );
+            operator.moved_to = tortalk_relay_client::new_address(&known, &authority);
             (operator.url, operator.contact, operator.terms) =
                 (line.url, known.contact, known.terms);
             Some(operator)
