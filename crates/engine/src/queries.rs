@@ -144,7 +144,14 @@ impl<D: Driver> Engine<D> {
             }
             Query::Groups => Ok(self.group_lines()?),
             Query::CatchUp { group } => Ok(self.catch_up(group)?),
-            Query::GroupLink { link } => Ok(Response::Join(crate::groups::describe_link(link)?)),
+            Query::GroupLink { link } => {
+                let mut line = crate::groups::describe_link(link)?;
+                // A page cannot use the link's onion service.
+                if self.driver.is_web_page() {
+                    "view-group-join-means".clone_into(&mut line.label.id);
+                }
+                Ok(Response::Join(line))
+            }
             Query::Group { group } => {
                 let id = self.resolve_group(group)?;
                 Ok(self.group_line(&id)?.map_or(Response::Done {}, Response::Group))
