@@ -51,6 +51,7 @@ for (const [locale, sign] of [["en-US", 1], ["fa-IR", -1]]) {
     assert.deepEqual(await ann.all(".composer .quote, dialog"), []);
     await swipe("this one", sign * 90, 0);
     await ann.shows(".composer .quote bdi", ["this one"]);
+    await ann.shows("textarea:focus", [""]);
     await ann.driver.page.keyboard.type("yes");
     await ann.driver.page.locator(".composer [type=submit]").tap();
     await hana.item("Ann", "the reply", ({ reply_to }) => reply_to?.text === "this one");
