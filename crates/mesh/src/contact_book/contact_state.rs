@@ -45,6 +45,8 @@ pub(crate) struct ContactState {
     /// True if a mutual contact or their Tor invite has shown a route for their answer to a
     /// request.
     pub(crate) can_answer_without_relay: bool,
+    /// The `sent_at` of our last request that another one replaces.
+    pub(crate) replaced_request_at: Option<UnixMillis>,
     /// Rate limit on resealing all unconfirmed messages.
     pub(crate) resyncs: TokenBucket,
     /// Their intro card, used for contact requests.
@@ -113,6 +115,7 @@ impl ContactState {
             off_grid: OffGridState::default(),
             key_chains: KeyChains::default(),
             can_answer_without_relay: false,
+            replaced_request_at: None,
             resyncs: TokenBucket::per(DAY / 24, RESYNCS_PER_HOUR),
             clock_offset_ms: None,
             heard_at: None,

@@ -66,8 +66,7 @@ impl Mesh {
             return Ok(());
         }
         if let Some(message) = open {
-            // The new request replaces the open one.
-            self.cancel_delivery(step, &message)?;
+            self.cancel_replaced_request(step, &message)?;
         }
         if text.is_empty() {
             self.request_when_answerable(step, identity, text);
@@ -122,10 +121,17 @@ impl Mesh {
         {
             return Ok(false);
         }
-        let request = self.request_to(to);
-        let message = request.map(|id| step.outgoing(&id)).transpose()?.flatten();
-        Ok(message.is_none_or(|message| message.text.is_empty())
-            && step.store.unfinished(Some(to))?.iter().all(|id| Some(*id) == request))
+        let message = self.request_to(to).map(|id| step.outgoing(&id)).transpose()?.flatten();
+        if message.is_some_and(|message| !message.text.is_empty()) {
+            return Ok(false);
+        }
+        // The greeting must not overtake anything that the user has written.
+        for id in step.store.unfinished(Some(to))? {
+            if step.outgoing(&id)?.is_some_and(|message| message.counter > 0) {
+                return Ok(false);
+            }
+        }
+        Ok(true)
     }
 
     /// Cancels an unanswered request that has left, and returns its text for a new one. If it was
@@ -139,7 +145,7 @@ impl Mesh {
         let has_card = self.contact_book.get(to).is_some_and(|known| known.card.is_some());
         match self.open_request(step, to)? {
             Some(request) if !has_card && !request.evidence.is_empty() => {
-                self.cancel_delivery(step, &request)?;
+                self.cancel_replaced_request(step, &request)?;
                 Ok(request.text)
             }
             _ => Ok(String::new()),

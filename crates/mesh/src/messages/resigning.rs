@@ -77,6 +77,18 @@ impl Mesh {
         self.replace_signed(step, request, signed)
     }
 
+    /// Cancels a request, so that the next one can replace it.
+    pub(crate) fn cancel_replaced_request<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        request: &OutgoingMessage,
+    ) -> Result<(), R::Error> {
+        if let Some(known) = self.contact_book.get_mut(&request.contact) {
+            known.replaced_request_at = signed_of(request).map(|signed| signed.fields().sent_at);
+        }
+        self.cancel_delivery(step, request)
+    }
+
     fn sign_again(
         &self,
         message: &OutgoingMessage,

@@ -145,12 +145,16 @@ impl Mesh {
         (chain_id, counter): (ChainId, u64),
         body: Body,
     ) -> Option<SignedMessage> {
+        // Only a later request replaces a pending one (REQ-15), even if the clock has gone back.
+        let replaced = self.contact_book.get(&to).and_then(|known| known.replaced_request_at);
+        let replaced = replaced.filter(|_| matches!(body, Body::ContactRequest { .. }));
+        let earliest = replaced.map_or(0, |at| at.0.saturating_add(1));
         let draft = Draft {
             audience: to,
             device_id: self.keyring.device_id,
             // req: SEA-09
             nonce: Nonce::from_bytes(entropy::array(&mut *self.entropy)),
-            sent_at: step.now.wall,
+            sent_at: step.now.wall.max(tortalk_model::UnixMillis(earliest)),
             chain_id,
             counter,
             body,

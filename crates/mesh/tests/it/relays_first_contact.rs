@@ -124,7 +124,6 @@ fn the_first_text_of_a_page_travels_with_its_request() {
         Vec::from_iter(from_there.map(|request| request.text.clone()))
     };
     assert_eq!(texts(&net, 0), [""]);
-    net.advance(Duration::from_secs(10));
     let greeting = net.world.send(0, 2, "from the choir");
     net.world.send(0, 2, "and more");
     net.world.send(1, 2, "a node keeps running");
