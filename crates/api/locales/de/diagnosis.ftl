@@ -221,6 +221,9 @@ doctor-tor-starting = Verbindung zu Tor wird aufgebaut: { $percent } %
 doctor-network-not-trusted =
     Der Schutz ist an, deshalb wird in { $interface } niemand gesucht
     Vertrau diesem Netz, wenn es deins ist oder das von Freunden.
+doctor-moved-relay =
+    Dein Relay { $url } meldet, dass es nach { $new } umzieht
+    Füge die neue Adresse hinzu, damit weiter Nachrichten ankommen.
 doctor-local-relay =
     { $url } liegt in einem lokalen Netzwerk, das Tor nicht erreicht
     Vertraue diesem Netzwerk oder verwende ein Relay im Internet. In einem vertrauten Netzwerk muss es mit seiner IP-Adresse angegeben sein.

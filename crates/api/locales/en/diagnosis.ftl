@@ -339,6 +339,10 @@ doctor-network-not-trusted =
     Safety is on, so discovery is disabled on { $interface }
     Trust this network if it is yours or a friend's.
     .cli-remedy = if you trust this network, run `tortalk safety trust { $interface }`
+doctor-moved-relay =
+    Your relay { $url } says that it is moving to { $new }
+    Add the new address, so that messages keep arriving.
+    .cli = relay { $url } { $advice }
 doctor-local-relay =
     { $url } is on a local network, which Tor cannot reach
     Trust that network, or use a relay on the internet. On a trusted network, name it by its IP address.

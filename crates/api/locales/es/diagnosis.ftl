@@ -221,6 +221,9 @@ doctor-tor-starting = Conectando a Tor: { $percent } %
 doctor-network-not-trusted =
     La seguridad está activada, así que no se busca a nadie en { $interface }
     Confía en esta red si es tuya o de amigos.
+doctor-moved-relay =
+    Tu relé { $url } indica que se traslada a { $new }
+    Añade la nueva dirección para seguir recibiendo mensajes.
 doctor-local-relay =
     { $url } está en alguna red local, adonde Tor no llega
     Confía en la red en la que está, o usa un relé de internet. En una red de confianza, indícalo por su dirección IP.

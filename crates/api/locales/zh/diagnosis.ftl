@@ -221,6 +221,9 @@ doctor-tor-starting = 正在连接 Tor：{ $percent } %
 doctor-network-not-trusted =
     防护已开启，所以不会在 { $interface } 上找人
     如果这是你自己或朋友的网络，可以信任它。
+doctor-moved-relay =
+    你的中继 { $url } 表示将迁移到 { $new }
+    请添加新地址，以便继续接收消息。
 doctor-local-relay =
     { $url } 在某个本地网络里，Tor 到不了那里
     请信任它所在的网络，或使用互联网上的中继。在受信任的网络中，请使用其 IP 地址。

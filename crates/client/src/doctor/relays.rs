@@ -52,11 +52,7 @@ pub(super) fn check(settings: &Settings, node: Option<&NodeSnapshot>, found: &mu
         let Some(new) = moved_to else { continue };
         let configured = node.status.relays.iter().find(|own| own.url == *url && !own.adopted);
         let advice = strings::relay_moved(new, configured.map(|own| &*own.url));
-        let said = FindingText {
-            id: "moved-relay",
-            line: format!("relay {url} {advice}"),
-            values: [("url", Value::from(&**url)), ("new", Value::from(&**new))].into(),
-        };
+        let said = says!("moved-relay", url = &**url, new = &**new, advice = &*advice);
         found.note(Check::Relay, said);
     }
 }
