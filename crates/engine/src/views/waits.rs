@@ -114,8 +114,10 @@ impl<D: Driver> Engine<D> {
         };
         let store = &self.core.store;
         let place = store.outgoing(&id)?.as_ref().map(place_of).unwrap_or_default();
-        let has_others =
-            store.oldest_unfinished(&contact.identity, 2)?.iter().any(|one| *one != id);
+        let mut has_others = false;
+        for other in store.oldest_unfinished(&contact.identity, EXAMINED_MAX)? {
+            has_others |= store.outgoing(&other)?.is_some_and(|message| message.counter > 0);
+        }
         Ok(match place {
             RequestPlace::Relay if has_others => RequestPlace::RelayBeforeOthers,
             place => place,
