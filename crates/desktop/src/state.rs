@@ -15,7 +15,7 @@ use tortalk_client::doctor::{self, Value};
 use tortalk_client::strings::first_name;
 use tortalk_client::strings::safety::{SafetySummary, summary};
 use tortalk_node::control::protocol::{
-    DirectLink, NetworkLine, RelayLine, RelayOperator, Request, RequestedLine, Safety,
+    DirectLink, Face, NetworkLine, RelayLine, RelayOperator, Request, RequestedLine, Safety,
     SettingsLine, Status,
 };
 use tortalk_node::profile::Salvaged;
@@ -120,6 +120,8 @@ pub struct State {
     pub mentions: Option<Mentions>,
     /// Linked peers that are not contacts.
     pub nearby: BTreeMap<PersonId, NearbyPeer>,
+    /// The engine's names for those peers and for the senders of requests. An older node has none.
+    pub strangers: BTreeMap<String, Face>,
     /// Incoming contact requests.
     pub requests: Vec<RequestedLine>,
     /// The messages of the open conversation; see [`Self::thread_of`].

@@ -88,15 +88,6 @@ impl<'a> ViewContext<'a> {
         AvatarSeed { key: who.as_str().as_bytes(), name, hue, picture }
     }
 
-    /// True if somebody has no name, or one that looks like another person's.
-    fn could_be_confused(&self, who: &PersonId) -> bool {
-        let name = self.state.name_of(who);
-        let mut notices = self.state.view_of(who).into_iter().flat_map(|view| &view.notices);
-        name.trim().is_empty()
-            || self.names.digits(name, who.as_str()).is_some()
-            || notices.any(|notice| notice.text.id.starts_with("view-namesake"))
-    }
-
     /// Returns the title of a conversation, followed by digits if it looks like another one.
     fn distinct_title_of(&self, who: &PersonId) -> String {
         self.names.disambiguate(&self.title_of(who), who)

@@ -72,7 +72,8 @@ impl State {
                 self.on_composer_target(&who, &item);
             }
             (_, Response::Requests { requests }) => return self.on_requests(requests),
-            (_, Response::Nearby { people }) => self.on_nearby(&people),
+            (_, Response::Strangers { faces }) => self.strangers = faces,
+            (_, Response::Nearby { people }) => return Vec::from_iter(self.on_nearby(&people)),
             (RequestTag::Address(purpose), response) => {
                 return self.on_invite(purpose, Ok(response));
             }

@@ -1,4 +1,4 @@
-//! Tor invites, the consent to Tor, and entered addresses.
+//! Tor invites, the consent to Tor, relays that move, and entered addresses.
 
 use tortalk_node::control::event::NodeEvent;
 use tortalk_node::control::protocol::{Request, Response, Routes, TorConsent};
@@ -30,6 +30,13 @@ pub enum RoutesAction {
     RefuseTor,
     /// Closes the Tor invite with this id.
     CloseInvite(String),
+    /// Replaces a relay with its new address.
+    MoveRelay {
+        /// The URL that is given up.
+        old: String,
+        /// The new URL.
+        new: String,
+    },
     /// Connects to an address from now on.
     AddPeer(String),
     /// Stops that.
@@ -70,6 +77,15 @@ impl State {
                 let has_consent = invite && self.routes.line.tor == TorConsent::On;
                 [(!has_consent).then(|| consent(true)), first].into_iter().flatten().collect()
             }
+            // In this order the mailboxes stay. An adopted relay ends by itself.
+            RoutesAction::MoveRelay { old, new } => {
+                let is_adopted = self.relays().iter().any(|one| one.adopted && one.url == old);
+                let remove = (!is_adopted).then_some(Request::RemoveRelay { url: old });
+                remove
+                    .into_iter()
+                    .chain([Request::AddRelay { url: new, insecure: false }])
+                    .collect()
+            }
             RoutesAction::RefuseTor => vec![consent(false)],
             RoutesAction::CloseInvite(invite) => vec![Request::CloseInvite { invite }],
         };
@@ -80,7 +96,7 @@ impl State {
     pub(super) fn on_route_step(&mut self, response: &Response) -> Vec<Effect> {
         let mut effects = self.next_route_step();
         if matches!(response, Response::Settings(_)) {
-            effects.push(Effect::Request(Request::Settings, RequestTag::SettingsPoll));
+            effects.extend(self.request_status_and_settings());
         }
         effects
     }

@@ -1,8 +1,10 @@
 //! The contact requests and the users nearby.
 
-use tortalk_node::control::protocol::{NearbyLine, RequestedLine};
+use tortalk_node::control::protocol::{NearbyLine, Request, RequestedLine};
 
-use super::{Effect, NearbyPeer, Page, PersonId, State};
+use super::{Effect, NearbyPeer, Page, PersonId, RequestTag, State};
+
+const REQUEST_FACES: Effect = Effect::Request(Request::Strangers, RequestTag::Nearby);
 
 impl State {
     pub(super) fn on_requests(&mut self, requests: Vec<RequestedLine>) -> Vec<Effect> {
@@ -16,6 +18,7 @@ impl State {
                 effects.push(Effect::WithdrawNotification(who));
             }
         }
+        effects.extend((!self.requests.is_empty()).then_some(REQUEST_FACES));
         if let Page::Hello(who) = &self.page
             && self.has_request_from(who)
         {
@@ -24,10 +27,11 @@ impl State {
         effects
     }
 
-    pub(super) fn on_nearby(&mut self, people: &[NearbyLine]) {
+    pub(super) fn on_nearby(&mut self, people: &[NearbyLine]) -> Option<Effect> {
         let strangers = people.iter().filter(|line| line.contact.is_none());
         self.nearby =
             strangers.map(NearbyPeer::from_line).map(|one| (one.id.clone(), one)).collect();
+        (!self.nearby.is_empty()).then_some(REQUEST_FACES)
     }
 
     /// Keeps a new contact from being listed twice until the lists of strangers have followed.

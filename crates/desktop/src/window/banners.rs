@@ -11,7 +11,7 @@ use crate::design::LayoutDirection;
 use crate::design::icons::{Icon, icon};
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{self, ButtonKind};
-use crate::state::{Action, NoticeKind, NoticeScope, RecoveryOutcome};
+use crate::state::{Action, NoticeKind, NoticeScope, RecoveryOutcome, RoutesAction};
 use crate::window::ViewContext;
 
 /// The minimum time for which a confirmation is shown, in seconds.
@@ -154,7 +154,7 @@ fn relay_move(ui: &mut Ui, all: Rect, scene: ViewContext<'_>, out: &mut Vec<Acti
     let (is_clicked, rest) = button_strip(ui, rest, "follow relay", follow);
     if is_clicked {
         super::open_relay_settings(ui, out);
-        out.push(Action::AddRelay { url: new.to_owned(), insecure: false });
+        out.push(Action::Routes(RoutesAction::MoveRelay { old: old.into(), new: new.into() }));
     }
     rest
 }

@@ -26,7 +26,7 @@ fn pending(home: &Path) -> (Window, TestPeer) {
     let (invite, name, text) = (invite_of(&bob), String::new(), "Hello there".into());
     alice.act(Action::Add { invite, name, text });
     bob.wait_for_event(&["contact_request", "Hello there"]);
-    alice.wait_for("Contact request pending");
+    alice.wait_for("Request sent");
     (alice, bob)
 }
 
@@ -42,10 +42,10 @@ fn a_cancelled_request_is_not_called_pending_and_is_sent_again_as_a_request() {
     ignore(&bob);
     alice.choose("to Bob. Hello there", "Cancel sending");
     alice.wait_for("No contact request is being sent to Bob");
-    assert!(!alice.shows("Contact request pending"));
+    assert!(!alice.shows("Request sent"));
     alice.choose("to Bob. Hello there", "Send again");
     bob.wait_for_event(&["contact_request", "Hello there"]);
-    alice.wait_for("Contact request pending");
+    alice.wait_for("Request sent");
 }
 
 #[test]

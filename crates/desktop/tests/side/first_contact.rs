@@ -1,4 +1,4 @@
-//! Previews of links, a relay that moves, and the positioning of a picture.
+//! Previews of links, the names of strangers, a relay that moves, and the positioning of a picture.
 
 use eframe::egui::{Color32, Key};
 use tortalk_desktop::picture::{Frames, Pixels};
@@ -6,7 +6,9 @@ use tortalk_desktop::state::files::{FileCommand, FileEvent};
 use tortalk_desktop::state::{
     Action, BackendEvent, Dialog, Effect, GroupDialog, GroupPicture, PersonId, RequestTag, State,
 };
-use tortalk_node::control::protocol::{LinkCard, RelayOperator, Response, Span, Text};
+use tortalk_node::control::protocol::{
+    Face, LinkCard, RelayOperator, Request, Response, Span, Text,
+};
 
 use crate::fixtures::{self, populated_state};
 use crate::view::{click, open, shows_text};
@@ -28,6 +30,26 @@ fn the_list_shows_a_link_in_words() {
 }
 
 #[test]
+fn strangers_are_listed_with_the_engines_marks() {
+    let mut state = fixtures::empty();
+    let people = [("aa", "Tomás", None), ("bb", "Sam", Some("bb00 1111")), ("cc", "Bob", None)];
+    let near = people.map(|(digits, name, _)| fixtures::near(digits, Some(name), false));
+    fixtures::put_near(&mut state, near.into());
+    let faces = people.map(|(who, name, digits)| {
+        let mut face = Face::default();
+        (face.name, face.digits) = (format!("~{name}"), digits.map(str::to_owned));
+        face.warning = (name == "Bob").then(|| Text::new("view-namesake").with("name", name));
+        (fixtures::id(who).as_str().to_owned(), face)
+    });
+    let faces = Ok(Response::Strangers { faces: faces.into() });
+    state.handle_event(BackendEvent::Response(RequestTag::Nearby, faces));
+    let window = open(state);
+    for row in ["~Tomás, connected", "~Sam bb00 1111, connected", "~Bob (This may not be your"] {
+        assert!(shows_text(&window, row), "{row}");
+    }
+}
+
+#[test]
 fn a_relay_that_moves_is_announced_until_the_user_follows() {
     const NEW: &str = "https://new.example";
     let (mut state, mut operator) = (populated_state(), RelayOperator::default());
@@ -36,9 +58,14 @@ fn a_relay_that_moves_is_announced_until_the_user_follows() {
     state.handle_event(BackendEvent::Response(RequestTag::SettingsPoll, operators));
     let mut window = open(state);
     assert!(shows_text(&window, "is moving to https://new.example"));
-    click(&mut window, "Add the new address");
-    let add = Action::AddRelay { url: NEW.into(), insecure: false };
-    assert_eq!(window.state().actions.last(), Some(&add));
+    click(&mut window, "Use the new address");
+    let (follow, state) = (window.state().actions.last().cloned(), &mut populated_state());
+    let first = state.handle_action(follow.expect("the button acts")).remove(0);
+    let add = Request::AddRelay { url: NEW.into(), insecure: false };
+    assert_eq!(first, Effect::Request(add, RequestTag::RouteStep));
+    let added = BackendEvent::Response(RequestTag::RouteStep, Ok(Response::Done {}));
+    let remove = Request::RemoveRelay { url: state.relays()[0].url.clone() };
+    assert_eq!(state.handle_event(added), [Effect::Request(remove, RequestTag::RouteStep)]);
 
     let (state, mut status) = (&mut window.state_mut().state, fixtures::status());
     let mut added = status.relays[0].clone();

@@ -22,8 +22,8 @@ const SIGN: f32 = 16.0;
 /// The display of a person.
 pub(in crate::window) struct Portrait {
     pub(in crate::window) id: PersonId,
-    pub(super) name: String,
-    digits: Option<String>,
+    pub(in crate::window) name: String,
+    pub(in crate::window) digits: Option<String>,
     pub(in crate::window) warning: Option<String>,
     hue: Option<u16>,
     is_verified: bool,
@@ -64,6 +64,23 @@ impl Portrait {
         Self::new(scene, &author.identity, &author.name, author.face.as_deref())
     }
 
+    /// Somebody who is nearby or has sent a request. An older node sends no face for them.
+    pub(in crate::window) fn of_stranger(scene: ViewContext<'_>, who: &PersonId) -> Self {
+        let name = scene.state.name_of(who);
+        let mut person = match scene.state.strangers.get(who.as_str()) {
+            Some(face) => Self::of_face(scene, who.as_str(), face),
+            None => Self {
+                digits: scene.names.digits(name, who.as_str()).map(str::to_owned),
+                is_plain: false,
+                ..Self::new(scene, who.as_str(), name, None)
+            },
+        };
+        if name.trim().is_empty() {
+            person.name = scene.words.tr("side-somebody").into_owned();
+        }
+        person
+    }
+
     pub(super) fn of_member(scene: ViewContext<'_>, member: &MemberLine) -> Self {
         let person = Self::new(scene, &member.identity, &member.name, member.face.as_ref());
         if !member.is_me {
@@ -99,7 +116,7 @@ impl Portrait {
     }
 
     /// True if they could be taken for somebody else.
-    pub(super) const fn is_look_alike(&self) -> bool {
+    pub(in crate::window) const fn is_look_alike(&self) -> bool {
         self.digits.is_some() || self.warning.is_some()
     }
 

@@ -19,6 +19,7 @@ use crate::state::{Action, Dialog, GroupDialog, Page, Person};
 use crate::tr;
 use crate::window::ViewContext;
 use crate::window::groups::parts::{allocate_row, disc, takes_focus};
+use crate::window::groups::portrait::Portrait;
 
 /// An invite, and what the user has typed for its owner.
 pub(super) struct Confirmation {
@@ -283,7 +284,11 @@ fn heading(ui: &mut Ui, found: &ParsedInvite, owner: InviteOwner<'_>, scene: Vie
         // An invite holds no name.
         _ if name.is_empty() => words.tr("people-add-ask").into_owned(),
         InviteOwner::Blocked => tr!(words, "people-add-ask-named", name = &distinct),
-        _ => tr!(words, "people-add-ask-named", name = &format!("~{distinct}")),
+        _ => tr!(
+            words,
+            "people-add-ask-named",
+            name = &Portrait::of_stranger(scene, &found.who).label()
+        ),
     };
     let line = match owner {
         InviteOwner::Contact(name) if is_pending(found, scene) => {

@@ -14,6 +14,7 @@ use crate::state::{Action, CameraState, NearbyPeer, NoticeKind, Page, PlatformCo
 use crate::window::ViewContext;
 use crate::window::file_input::may_be_files;
 use crate::window::groups::parts::{allocate_row, takes_focus};
+use crate::window::groups::portrait::{NameTag, Portrait};
 
 /// The others are in the chat list.
 const NEARBY_MAX: usize = 5;
@@ -119,15 +120,13 @@ fn nearby(ui: &mut Ui, scene: ViewContext<'_>, out: &mut Vec<Action>) {
 }
 
 fn nearby_row(ui: &mut Ui, peer: &NearbyPeer, scene: ViewContext<'_>) -> bool {
-    let (t, side, row) = (theme::of(ui), LayoutDirection::of(ui), allocate_row(ui, 48.0));
-    let name = match peer.name.trim() {
-        "" => scene.words.tr("side-somebody").into_owned(),
-        name => format!("~{name}"),
-    };
-    let digits = scene.names.digits(&peer.name, peer.id.as_str()).unwrap_or_default();
+    let (t, side) = (theme::of(ui), LayoutDirection::of(ui));
+    let person = Portrait::of_stranger(scene, &peer.id);
     let offer = scene.words.tr(if peer.wants_contact { "side-add-back" } else { "side-say-hello" });
-    let said = format!("{}, {offer}", format!("{name} {digits}").trim_end());
-    let response = widgets::click_area(ui, row, &peer.id, &said);
+    let taken = widgets::galley(ui, Typography::Label, t.accent, &offer, 120.0, 1).size().x;
+    let name = NameTag::in_row(ui, &person, ui.available_width() - 52.0 - taken);
+    let row = allocate_row(ui, (name.size().y + 12.0).max(48.0));
+    let response = widgets::click_area(ui, row, &peer.id, &format!("{}, {offer}", person.label()));
     let back = row.expand2([8.0, 0.0].into());
     ui.painter().rect_filled(
         back,
@@ -135,13 +134,8 @@ fn nearby_row(ui: &mut Ui, peer: &NearbyPeer, scene: ViewContext<'_>) -> bool {
         t.field.gamma_multiply(widgets::hover(ui, &response)),
     );
     widgets::focus_ring(ui, &response, back, R_CONTROL);
-    widgets::avatar(ui, side.start(row, 16.0), 32.0, &scene.face(&peer.id, &peer.name));
-    let at_end = |from: f32, style, ink, text: &str| {
-        from + widgets::line(ui, side.end(row, from), Anchor::End, style, ink, text, 120.0).width()
-    };
-    // Only the name is shortened, or an impostor could push the digits out.
-    let taken = at_end(0.0, Typography::Label, t.accent, &offer) + 8.0;
-    let room = row.width() - 44.0 - at_end(taken, Typography::Small, t.soft, digits) - 8.0;
-    widgets::line(ui, side.start(row, 44.0), Anchor::Start, Typography::Body, t.text, &name, room);
+    person.paint(ui, scene, side.start(row, 16.0), 32.0, t.raised);
+    name.paint_in(ui, row, 44.0);
+    widgets::line(ui, side.end(row, 0.0), Anchor::End, Typography::Label, t.accent, &offer, 120.0);
     response.clicked()
 }

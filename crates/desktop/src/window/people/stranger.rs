@@ -19,6 +19,7 @@ use crate::state::{Action, Dialog, NoticeScope, Person, PersonId};
 use crate::tr;
 use crate::window::ViewContext;
 use crate::window::chat_view;
+use crate::window::groups::portrait::Portrait;
 
 const WIDTH: f32 = 420.0;
 /// Maximum size of the greeting in a contact request.
@@ -274,8 +275,13 @@ fn stranger_avatar(ui: &mut Ui, who: &PersonId, name: &str, here: bool) {
 
 /// Renders the first digits of the identity, if the name does not tell the person from others.
 fn number(ui: &mut Ui, who: &PersonId, scene: ViewContext<'_>) {
-    if scene.could_be_confused(who) {
-        let line = tr!(scene.words, "people-digits", digits = &digits(who));
+    if Portrait::of_stranger(scene, who).is_look_alike()
+        || scene.state.name_of(who).trim().is_empty()
+    {
+        // The engine's digits are longer if a look-alike has the same first ones.
+        let distinct = scene.state.strangers.get(who.as_str()).and_then(|face| face.digits.clone());
+        let digits = distinct.unwrap_or_else(|| digits(who));
+        let line = tr!(scene.words, "people-digits", digits = &digits);
         paragraph(ui, Typography::Small, true, &line, 4.0);
     }
     ui.add_space(16.0);

@@ -409,7 +409,7 @@ fn no_relay_is_promised_from_the_invite_of_somebody_who_has_added_us() {
     state.handle_event(BackendEvent::Invite(INVITE_WITH_RELAY.into()));
     let mut window = window(state, "en", USUAL);
     window.run();
-    assert!(shows_text(&window, "~Bob"));
+    assert!(shows_text(&window, "They will see your name"));
     assert!(!shows_text(&window, "so torTalk will try to receive"));
 }
 

@@ -92,7 +92,8 @@ impl TorQuestion {
         scene: ViewContext<'_>,
         out: &mut Vec<Action>,
     ) {
-        let offers_relay = is_for_invite && scene.state.relays().is_empty();
+        let offers_relay = is_for_invite
+            && scene.state.own_invite().is_some_and(|invite| invite.can_reach_further);
         let (relay, blocked) =
             (scene.words.tr("routes-use-relay"), scene.words.tr("routes-blocked"));
         let all = [offers_relay.then_some(&*relay), self.bridges.is_none().then_some(&*blocked)];

@@ -8,6 +8,7 @@ use crate::state::{Action, Dialog, GroupDialog, Page, PersonId, PlatformCommand}
 use crate::tr;
 use crate::window::ViewContext;
 use crate::window::commands::Command;
+use crate::window::groups::portrait::Portrait;
 use crate::window::matching::{MatchQuality, fold, match_quality};
 use crate::window::names::NameIndex;
 use crate::window::settings::SettingId;
@@ -111,7 +112,8 @@ fn people(scene: ViewContext<'_>, few: bool) -> Vec<PaletteItem> {
         all.extend(named.map(|near| {
             let has_asked = state.requests.iter().any(|one| one.identity == near.id.as_str());
             let page = if has_asked { Page::Request } else { Page::Hello };
-            person_item(scene.names, &near.id, &near.name, page(near.id.clone()))
+            let item = person_item(scene.names, &near.id, &near.name, page(near.id.clone()));
+            PaletteItem { label: Portrait::of_stranger(scene, &near.id).label(), ..item }
         }));
     }
     all

@@ -77,7 +77,8 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, person: &Per
         group(ui, "", |ui| {
             let digits = tr!(scene.words, "people-digits", digits = &people::digits(&person.id));
             let date = time_format::day(scene.words, person.added_at, scene.now);
-            let digits = if scene.could_be_confused(&person.id) { &digits } else { "" };
+            let is_ambiguous = scene.names.digits(&person.name, person.id.as_str()).is_some();
+            let digits = if is_ambiguous { &digits } else { "" };
             row(ui, &tr!(scene.words, "contact-added", date = &date), digits, 0.0);
             if scene.state.is_blocked_by_user(person) {
                 button(ui, &tr("talk-unblock"), "", Action::Unblock(who()));

@@ -159,10 +159,6 @@ fn unread_badge(ui: &mut Ui, at: eframe::egui::Pos2, unread: u64, is_muted: bool
     }
 }
 
-fn name_or_placeholder<'a>(name: &'a str, somebody: &'a str) -> &'a str {
-    if name.trim().is_empty() { somebody } else { name }
-}
-
 /// Renders a name, followed by digits if another user shares it. Returns its end as a distance from
 /// the start, and true if it was truncated.
 fn name(
@@ -378,24 +374,22 @@ fn request_row(ui: &mut Ui, line: &RequestedLine, scene: ViewContext<'_>) -> Res
     let t = theme::of(ui);
     let side = LayoutDirection::of(ui);
     let id = PersonId::new(&line.identity);
-    let somebody = scene.words.tr("side-somebody");
-    let own_name = scene.state.name_of(&id);
-    let shown = name_or_placeholder(own_name, &somebody);
-    let says = scene.words.tr("side-says-hello");
+    let person = Portrait::of_stranger(scene, &id);
     let chosen = scene.state.page == Page::Request(id.clone());
-    let distinct = scene.names.disambiguate(shown, &id);
-    let said = format!("{distinct}, {}", scene.words.tr("side-asks"));
+    let said = format!("{}, {}", person.label(), scene.words.tr("side-asks"));
     let (row, response, fill) = widgets::list_row(ui, 56.0, &said, chosen);
     let at = side.start(row, 30.0);
-    widgets::avatar(ui, at, 36.0, &scene.face(&id, own_name));
+    widgets::avatar(ui, at, 36.0, &scene.face(&id, scene.state.name_of(&id)));
     let hand = at + side.v(13.0, 13.0);
     ui.painter().circle_filled(hand, 10.0, fill);
     icon(ui, hand, 14.0, Icon::Hand, t.accent);
-    let digits = scene.names.digits(own_name, &line.identity);
+    let (shown, digits) = (&*person.name, person.digits.as_deref());
     let room = row.width() - TEXT_OFFSET - 40.0;
     let (_, cut) = name(ui, row, (19.0, room), Typography::Strong, (shown, digits));
     let at = side.at(row, TEXT_OFFSET, 38.0);
-    widgets::line(ui, at, Anchor::Start, Typography::Label, t.accent, &says, room);
+    let says = scene.words.tr("side-says-hello");
+    let (ink, says) = person.warning.as_deref().map_or((t.accent, &*says), |text| (t.warn, text));
+    widgets::line(ui, at, Anchor::Start, Typography::Label, ink, says, room);
     icon(ui, side.end(row, 18.0), 16.0, Icon::ChevronForward, t.soft);
     if cut { widgets::tooltip(response, shown) } else { response }
 }
@@ -425,12 +419,10 @@ fn more_requests_row(ui: &mut Ui, count: usize, scene: ViewContext<'_>) -> Respo
 fn nearby_row(ui: &mut Ui, who: &NearbyPeer, scene: ViewContext<'_>) -> Response {
     let t = theme::of(ui);
     let side = LayoutDirection::of(ui);
-    let somebody = scene.words.tr("side-somebody");
-    let shown = name_or_placeholder(&who.name, &somebody);
+    let person = Portrait::of_stranger(scene, &who.id);
     let does = scene.words.tr(if who.wants_contact { "side-add-back" } else { "side-say-hello" });
     let chosen = scene.state.page == Page::Hello(who.id.clone());
-    let distinct = scene.names.disambiguate(shown, &who.id);
-    let said = format!("{distinct}, {}, {does}", scene.words.tr("side-here"));
+    let said = format!("{}, {}, {does}", person.label(), scene.words.tr("side-here"));
     let (row, response, fill) = widgets::list_row(ui, 48.0, &said, chosen);
     let at = side.start(row, 30.0);
     widgets::avatar(ui, at, 32.0, &scene.face(&who.id, &who.name));
@@ -438,8 +430,13 @@ fn nearby_row(ui: &mut Ui, who: &NearbyPeer, scene: ViewContext<'_>) -> Response
     let at = side.end(row, 12.0);
     let does = widgets::line(ui, at, Anchor::End, Typography::Label, t.accent, &does, 120.0);
     let room = row.width() - TEXT_OFFSET - does.width() - 24.0;
-    let digits = scene.names.digits(&who.name, who.id.as_str());
-    let (_, cut) = name(ui, row, (24.0, room), Typography::Body, (shown, digits));
+    let (shown, digits) = (&*person.name, person.digits.as_deref());
+    let y = if person.warning.is_some() { 16.0 } else { 24.0 };
+    let (_, cut) = name(ui, row, (y, room), Typography::Body, (shown, digits));
+    if let Some(warning) = &person.warning {
+        let at = side.at(row, TEXT_OFFSET, 34.0);
+        widgets::line(ui, at, Anchor::Start, Typography::Label, t.warn, warning, room);
+    }
     if cut { widgets::tooltip(response, shown) } else { response }
 }
 

@@ -108,7 +108,7 @@ fn the_line_follows_tor_and_offers_bridges_when_it_fails() {
 #[test]
 fn somebody_nearby_is_greeted_from_the_dialog() {
     let mut window = sharing(InviteReach::Nearby, "view-invite-near");
-    click(&mut window, "~Dana, Say hello");
+    click(&mut window, "Dana, Say hello");
     assert_eq!(window.state().state.page, Page::Hello(PersonId::new(DANA)));
 }
 
