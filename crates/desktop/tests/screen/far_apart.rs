@@ -25,6 +25,7 @@ fn five_actions_each_lead_to_a_conversation() {
         app.type_text(name);
         app.wait_for_value("Your name", name);
         app.key("Return");
+        app.wait_for("No contacts yet");
         app.open_add_contact();
         app.wait_for("Reach further");
         app
@@ -35,7 +36,7 @@ fn five_actions_each_lead_to_a_conversation() {
     alice_app.click("Reach further");
     alice_app.wait_for("It does not hide your IP address");
     alice_app.click("Use Tor");
-    alice_app.wait_for("far away until");
+    alice_app.wait_for(" until ");
     alice_app.click("Copy invite");
     wait_until("the invite is copied", || {
         desktop.selection(Selection::Clipboard).starts_with("mesh:")

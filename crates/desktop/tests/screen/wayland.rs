@@ -128,6 +128,7 @@ fn dragging_is_not_suggested() {
     // The seat has a keyboard only while wtype runs, so the app may miss the first keys.
     wait_until("the dialog", || {
         desktop.run("wtype", &["-s", "500", "-M", "ctrl", "-k", "n", "-m", "ctrl", "-s", "500"]);
+        desktop.run("wtype", &["-s", "500", "-k", "Return", "-s", "500"]);
         app.shows("Paste image")
     });
     assert!(!app.shows("drop a picture"));
