@@ -9,6 +9,7 @@ use std::time::Duration;
 use eframe::egui::{Rect, Ui, UiBuilder, ViewportCommand};
 
 use self::commands::Command;
+use self::people::avatar_position;
 use crate::design::text::registry;
 use crate::design::widgets::AvatarSeed;
 use crate::design::{LayoutDirection, textures, theme};
@@ -16,7 +17,6 @@ use crate::i18n::{Translator, time_format};
 use crate::prefs::Prefs;
 use crate::state::{Action, Dialog, Page, PersonId, PlatformCommand, ProfileStage, State};
 
-mod avatar_position;
 mod backup;
 mod banners;
 pub mod chat;

@@ -2,6 +2,7 @@
 
 use eframe::egui::{Rect, Ui};
 
+pub(super) use super::people::portrait;
 use super::{ViewContext, group_offers as offers};
 use crate::state::{Action, Dialog, GroupDialog, PersonId};
 
@@ -15,7 +16,6 @@ mod members;
 
 pub(super) mod parts;
 mod picker;
-pub(super) mod portrait;
 pub(super) mod requests;
 
 /// State of these views that persists between frames.

@@ -4,8 +4,8 @@ use eframe::egui::{EventFilter, Key, Modifiers, Rect, Role, ScrollArea, Sense, U
 
 use super::ViewContext;
 use super::groups::parts::{allocate_row, disc, paint_at, takes_focus};
-use super::groups::portrait::{NameTag, Portrait};
 use super::matching::{fold, match_quality};
+use super::people::portrait::{NameTag, Portrait};
 use super::people::{invite_error_id, paragraph};
 use crate::design::LayoutDirection;
 use crate::design::icons::Icon;

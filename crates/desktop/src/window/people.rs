@@ -9,6 +9,7 @@ use super::file_input::drop_hint;
 use crate::state::{Action, Dialog, PersonId, PlatformCommand};
 
 mod add;
+pub(super) mod avatar_position;
 mod confirmation;
 mod contact;
 mod dropped;
@@ -16,6 +17,7 @@ mod enter_invite;
 mod own_invite;
 mod parts;
 mod paste;
+pub(super) mod portrait;
 mod qr_view;
 mod recovery_sheet;
 mod restore;
@@ -27,7 +29,9 @@ mod tor_consent;
 mod tests;
 
 pub(super) use contact::{confirm_dialog, notice};
-pub(super) use parts::{button_responses, buttons, digits, icon_list, paragraph};
+pub(super) use parts::{
+    allocate_row, button_responses, buttons, digits, disc, icon_list, paragraph, takes_focus,
+};
 pub(super) use paste::invite_error_id;
 pub(super) use qr_view::QrView;
 

@@ -38,10 +38,8 @@ fn an_acceptance_and_a_request_to_join_notify() {
     app.wait_for("Bob, connected");
     let (address, name, text) = (bob.status().identity, String::new(), String::new());
     alice.ask(Request::Add { address, name, text });
-    wait_until(
-        "the request",
-        || matches!(bob.ask(Request::Requests), Response::Requests { requests } if !requests.is_empty()),
-    );
+    let none = Response::Requests { requests: Vec::new() };
+    wait_until("the request", || bob.ask(Request::Requests) != none);
     app.wait_for("Bob, Contact request");
     bob.ask(Request::Accept { who: alice.status().identity, name: String::new() });
     let accepted = notifications.wait_for("Bob");

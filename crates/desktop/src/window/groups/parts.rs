@@ -11,10 +11,11 @@ use eframe::egui::{
 
 use super::portrait::{NameTag, Portrait};
 use crate::design::LayoutDirection;
-use crate::design::icons::{Icon, icon};
+use crate::design::icons::Icon;
 use crate::design::theme::{self, R_CONTROL, Typography};
 use crate::design::widgets::{self, Anchor, ButtonKind, galley};
 use crate::window::ViewContext;
+pub(in crate::window) use crate::window::people::{allocate_row, disc, takes_focus};
 use crate::window::people::{button_responses, notice};
 
 pub(super) const ROW_HEIGHT: f32 = 48.0;
@@ -60,10 +61,6 @@ pub(super) fn card(ui: &mut Ui, title: &str, rows: impl FnOnce(&mut Ui)) {
     ui.add_space(20.0);
 }
 
-pub(in crate::window) fn allocate_row(ui: &mut Ui, height: f32) -> Rect {
-    ui.allocate_exact_size(vec2(ui.available_width(), height), Sense::hover()).0
-}
-
 /// Makes a row a button, or else a label, and paints its background.
 pub(super) fn interact(
     ui: &Ui,
@@ -91,13 +88,6 @@ pub(super) fn interact(
 pub(in crate::window) fn paint_at(ui: &Ui, rect: Rect, (x, y): (f32, f32), text: Arc<Galley>) {
     let left = LayoutDirection::of(ui).between(rect, x, x + text.size().x).left();
     widgets::paint(ui, pos2(left, rect.top() + y), text);
-}
-
-/// Paints an icon on a disc, in the place of a face.
-pub(in crate::window) fn disc(ui: &Ui, center: Pos2, size: f32, glyph: Icon) {
-    let t = theme::of(ui);
-    ui.painter().circle_filled(center, size / 2.0, t.selected);
-    icon(ui, center, (size / 2.0).min(20.0), glyph, t.accent);
 }
 
 /// Shows a button that looks like a link. Returns true if it was clicked.
@@ -149,9 +139,4 @@ pub(super) fn dialog_buttons(
     }
     let pressed = responses.iter().position(Response::clicked);
     pressed.filter(|index| *index == 0 || !scene.state.is_group_dialog_busy())
-}
-
-/// Returns true once. A dialog is measured invisibly first, and cannot take the focus then.
-pub(in crate::window) fn takes_focus(ui: &Ui, has_focused: &mut bool) -> bool {
-    ui.is_visible() && !std::mem::replace(has_focused, true)
 }

@@ -6,8 +6,11 @@ use tortalk_node::control::protocol::TorConsent;
 use super::contact::notice;
 use super::dropped;
 use super::enter_invite::scan_status;
-use super::parts::{button_responses, buttons, links, name_error_id, paragraph};
+use super::parts::{
+    allocate_row, button_responses, buttons, disc, links, name_error_id, paragraph, takes_focus,
+};
 use super::paste::{self, InviteOwner, ParsedInvite, Pasted};
+use super::portrait::Portrait;
 use super::stranger::GREETING_BYTES_MAX;
 use super::tor_consent::{Purpose, TorQuestion};
 use crate::design::icons::{Icon, icon};
@@ -18,8 +21,6 @@ use crate::design::widgets::{
 use crate::state::{Action, Dialog, GroupDialog, Page, Person};
 use crate::tr;
 use crate::window::ViewContext;
-use crate::window::groups::parts::{allocate_row, disc, takes_focus};
-use crate::window::groups::portrait::Portrait;
 
 /// An invite, and what the user has typed for its owner.
 pub(super) struct Confirmation {

@@ -3,8 +3,9 @@
 use eframe::egui::{Event, Ui};
 
 use super::dropped;
-use super::parts::{buttons, inline_notice, links, paragraph};
+use super::parts::{allocate_row, buttons, inline_notice, links, paragraph, takes_focus};
 use super::paste::{self, Pasted};
+use super::portrait::{NameTag, Portrait};
 use super::qr_view::CameraPreview;
 use crate::design::LayoutDirection;
 use crate::design::icons::Icon;
@@ -13,8 +14,6 @@ use crate::design::widgets::{self, Anchor, ButtonKind, Field};
 use crate::state::{Action, CameraState, NearbyPeer, NoticeKind, Page, PlatformCommand};
 use crate::window::ViewContext;
 use crate::window::file_input::may_be_files;
-use crate::window::groups::parts::{allocate_row, takes_focus};
-use crate::window::groups::portrait::{NameTag, Portrait};
 
 /// The others are in the chat list.
 const NEARBY_MAX: usize = 5;

@@ -5,7 +5,7 @@ use std::time::Duration;
 use eframe::egui::{Align, Layout, Rect, Ui, UiBuilder, vec2};
 use tortalk_node::control::protocol::{InviteReach, InviteView, TorState};
 
-use super::parts::{link, links, paragraph};
+use super::parts::{allocate_row, link, links, paragraph};
 use super::qr_view::QrView;
 use super::tor_consent::{Purpose, TorQuestion};
 use crate::design::LayoutDirection;
@@ -14,7 +14,6 @@ use crate::design::theme::{self, R_CONTROL, Typography};
 use crate::design::widgets::{self, ButtonKind, MenuIcon, button, dialog, galley, menu_row};
 use crate::state::{Action, Dialog, Page, PersonId, PlatformCommand};
 use crate::tr;
-use crate::window::groups::parts::allocate_row;
 use crate::window::{ViewContext, open_relay_settings, route_text};
 
 /// The height of everything above and below the QR code, with the dialog's and window's margins.
@@ -226,13 +225,14 @@ fn menu(
     let row = |ui: &mut Ui, glyph, id| {
         menu_row(ui, MenuIcon::Icon(glyph), &scene.words.tr(id), "", false).clicked()
     };
-    let exports: [(_, _, fn(String) -> PlatformCommand); 3] = [
-        (Icon::Image, "people-code-as-picture", PlatformCommand::CopyCode),
-        (Icon::Download, "people-code-save", PlatformCommand::SaveCode),
-        (Icon::Printer, "people-code-on-paper", PlatformCommand::PrintCode),
+    let link = || invite.link.clone();
+    let exports = [
+        (Icon::Image, "people-code-as-picture", PlatformCommand::CopyCode(link())),
+        (Icon::Download, "people-code-save", PlatformCommand::SaveCode(link())),
+        (Icon::Printer, "people-code-on-paper", PlatformCommand::PrintCode(link())),
     ];
     for (glyph, id, command) in exports {
-        out.extend(row(ui, glyph, id).then(|| Action::Platform(command(invite.link.clone()))));
+        out.extend(row(ui, glyph, id).then_some(Action::Platform(command)));
     }
     // This is the way around the trust that a web link needs.
     if invite.link != invite.address && row(ui, Icon::Copy, "people-code-copy-plain") {

@@ -1,8 +1,8 @@
 //! Widgets shared by these views.
 
 use eframe::egui::{
-    Align, CursorIcon, Layout, Rect, Response, Role, ScrollArea, Sense, Stroke, Ui, UiBuilder,
-    WidgetInfo, pos2, vec2,
+    Align, CursorIcon, Layout, Pos2, Rect, Response, Role, ScrollArea, Sense, Stroke, Ui,
+    UiBuilder, WidgetInfo, pos2, vec2,
 };
 
 use crate::design::{
@@ -139,6 +139,22 @@ pub(super) fn link(ui: &Ui, rect: Rect, style: Typography, text: &str) -> bool {
     let response = click_area(ui, rect, text, text);
     focus_ring(ui, &response, rect.expand2(vec2(4.0, 0.0)), theme::R_CONTROL);
     is_first_click(&response.on_hover_cursor(CursorIcon::PointingHand))
+}
+
+pub(in crate::window) fn allocate_row(ui: &mut Ui, height: f32) -> Rect {
+    ui.allocate_exact_size(vec2(ui.available_width(), height), Sense::hover()).0
+}
+
+/// Paints an icon on a disc, in the place of a face.
+pub(in crate::window) fn disc(ui: &Ui, center: Pos2, size: f32, glyph: Icon) {
+    let t = theme::of(ui);
+    ui.painter().circle_filled(center, size / 2.0, t.selected);
+    icon(ui, center, (size / 2.0).min(20.0), glyph, t.accent);
+}
+
+/// Returns true once. A dialog is measured invisibly first, and cannot take the focus then.
+pub(in crate::window) fn takes_focus(ui: &Ui, has_focused: &mut bool) -> bool {
+    ui.is_visible() && !std::mem::replace(has_focused, true)
 }
 
 /// Renders a list of statements, each with an icon.

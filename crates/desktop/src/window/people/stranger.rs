@@ -6,6 +6,7 @@ use tortalk_node::control::protocol::RequestedLine;
 
 use super::contact::confirm_dialog;
 use super::parts::{buttons, column, digits, header, inline_notice, paragraph};
+use super::portrait::Portrait;
 use crate::design::{
     LayoutDirection,
     icons::{Icon, icon},
@@ -19,7 +20,6 @@ use crate::state::{Action, Dialog, NoticeScope, Person, PersonId};
 use crate::tr;
 use crate::window::ViewContext;
 use crate::window::chat_view;
-use crate::window::groups::portrait::Portrait;
 
 const WIDTH: f32 = 420.0;
 /// Maximum size of the greeting in a contact request.

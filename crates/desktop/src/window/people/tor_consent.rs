@@ -4,13 +4,12 @@ use eframe::egui::Ui;
 use tortalk_client::doctor;
 use tortalk_node::find_bridges;
 
-use super::parts::{buttons, icon_list, links, paragraph};
+use super::parts::{buttons, icon_list, links, paragraph, takes_focus};
 use crate::design::icons::Icon;
 use crate::design::theme::Typography;
 use crate::design::widgets::{ButtonKind, Field, dialog, is_stray_click};
 use crate::state::{Action, RoutesAction};
 use crate::tr;
-use crate::window::groups::parts::takes_focus;
 use crate::window::{ViewContext, open_relay_settings};
 
 #[derive(Default)]

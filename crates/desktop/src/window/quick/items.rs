@@ -8,9 +8,9 @@ use crate::state::{Action, Dialog, GroupDialog, Page, PersonId, PlatformCommand}
 use crate::tr;
 use crate::window::ViewContext;
 use crate::window::commands::Command;
-use crate::window::groups::portrait::Portrait;
 use crate::window::matching::{MatchQuality, fold, match_quality};
 use crate::window::names::NameIndex;
+use crate::window::people::portrait::Portrait;
 use crate::window::settings::SettingId;
 
 /// Number of people shown before anything is typed.

@@ -20,8 +20,8 @@ use crate::tr;
 use crate::window::chat::steps;
 use crate::window::conversation::timer_change;
 use crate::window::file_text;
-use crate::window::groups::portrait::Portrait;
 use crate::window::matching::excerpt;
+use crate::window::people::portrait::Portrait;
 use crate::window::thumbnail::Thumbnail;
 use crate::window::{preview, settings};
 

@@ -115,7 +115,8 @@ fn somebody_nearby_is_greeted_from_the_dialog() {
 #[test]
 fn a_clicked_pasted_or_scanned_invite_never_shows_the_own_code() {
     let web_link = format!("https://relay.example/#{INVITE}");
-    let ways: [&dyn Fn(&mut Harness<'_, TestWindow>); 3] = [
+    type Way<'a> = &'a dyn Fn(&mut Harness<'_, TestWindow>);
+    let ways: [Way<'_>; 3] = [
         &|window| {
             let state = &mut window.state_mut().state;
             state.handle_action(Action::CloseDialog);

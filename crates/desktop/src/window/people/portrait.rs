@@ -81,7 +81,7 @@ impl Portrait {
         person
     }
 
-    pub(super) fn of_member(scene: ViewContext<'_>, member: &MemberLine) -> Self {
+    pub(in crate::window) fn of_member(scene: ViewContext<'_>, member: &MemberLine) -> Self {
         let person = Self::new(scene, &member.identity, &member.name, member.face.as_ref());
         if !member.is_me {
             return person;

@@ -5,15 +5,14 @@ use eframe::egui::{
     UiBuilder, Vec2, WidgetInfo, vec2,
 };
 
-use super::ViewContext;
-use super::groups::parts::{allocate_row, takes_focus};
-use super::people::{buttons, paragraph};
+use super::parts::{allocate_row, buttons, paragraph, takes_focus};
 use crate::design::icons::Icon;
 use crate::design::textures;
 use crate::design::theme::Typography;
 use crate::design::widgets::{self, ButtonKind, dialog, dialog_title, is_stray_click};
 use crate::picture::{Frames, Pixels};
 use crate::state::Action;
+use crate::window::ViewContext;
 
 const SIDE_MAX: f32 = 320.0;
 const SIDE_MIN: f32 = 120.0;
@@ -31,7 +30,7 @@ const ARROWS: [(Key, Vec2); 4] = [
 ];
 
 /// The square that is kept.
-pub(super) struct Position {
+pub(in crate::window) struct Position {
     /// The distance of its centre from the picture's, in the picture's pixels.
     offset: Vec2,
     /// At 1, its side is the picture's shorter one.
@@ -45,7 +44,7 @@ impl Default for Position {
     }
 }
 
-pub(super) fn show(
+pub(in crate::window) fn show(
     ui: &Ui,
     picture: &Frames,
     scene: ViewContext<'_>,
