@@ -181,3 +181,24 @@ test("a displaced tab resumes when the other closes", async (t) => {
   await hana.call("send", { to: "Ann", text: "back again" });
   await ann.sees("back again");
 });
+
+// req: WEB-23
+test("only the page's own relay can say where to restore a backup", async (t) => {
+  const network = new Network(t);
+  const relay = await network.relay({ more: "--authority new.example:8443 --moved-to https://new.example:8443" });
+  const ann = await Phone.start(network, "Ann", relay.url);
+  await ann.sees("Its new address is new.example:8443");
+  await ann.tap("Move");
+  await ann.sees("restore it at the new address");
+  await ann.isAccessible();
+  assert.equal(await ann.driver.run(() => document.querySelector("dialog a").href), "https://new.example:8443/");
+
+  const bob = await (await ann.newProfile("Bob")).begin(await (await network.node("Hana")).letPhonesJoin());
+  await bob.tap("Settings", "Relays");
+  await bob.type("Relay address", relay.url);
+  await bob.tap("Add", "Back", "Back", "Move");
+  await bob.sees("Use the new address");
+  assert.doesNotMatch(await bob.screen(), /backup/);
+  await bob.tap("Use the new address", "Settings", "Relays");
+  await bob.shows(".switch bdi", ["https://new.example:8443"]);
+});
