@@ -76,12 +76,13 @@ pub struct Page {
     pub(crate) io: Io,
     gateway: Option<GatewayAddress>,
     engine: Option<Engine<PageDriver>>,
+    card_request: Option<preview::CardRequest>,
 }
 
 impl Page {
     /// Creates a locked page. SQLite must keep its files in `records`.
     pub fn new(records: Records, clock: fn() -> Now) -> Self {
-        Self { records, io: Io::new(clock), gateway: None, engine: None }
+        Self { records, io: Io::new(clock), gateway: None, engine: None, card_request: None }
     }
 
     /// Names the gateway's WebSocket and its hexadecimal secret. It applies at once.
@@ -172,6 +173,8 @@ impl Page {
 
     /// Handles a WebSocket's message, or with `None` its end.
     pub fn on_message(&mut self, socket: SocketId, message: Option<&[u8]>) {
+        let request = self.card_request.take();
+        self.card_request = request.and_then(|it| it.on_message(&self.io, socket, message));
         self.engine.iter_mut().for_each(|engine| engine.driver_mut().on_message(socket, message));
     }
 
@@ -245,6 +248,7 @@ impl Page {
     }
 
     fn start(&mut self) -> Result<(), Failure> {
+        self.card_request = None;
         let (keys, store) = self.open_store(DATABASE)?;
         self.io.write(Write::EraseOthers(store.file_names().map_err(Failure::damaged)?));
         let settings = SettingsFile::load(&self.records)?;

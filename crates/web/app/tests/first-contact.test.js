@@ -38,7 +38,7 @@ test("a greeting reaches the inviter's closed page, and the acceptance the newco
 
   await alice.driver.context.addInitScript(() => addEventListener("click", ({ detail }) => (globalThis.taps = (globalThis.taps ?? 0) + Number(detail > 0))));
   await alice.driver.goto(link);
-  await alice.sees("You are invited to chat");
+  await alice.sees("Dana invites you to chat");
   await isShort(t, alice, "from an invite");
   assert.equal(await alice.driver.run(() => location.hash), "");
   for (const [field, text] of [["name", "Alice"], ["greeting", "Hi, it's Alice from the choir"]]) {
@@ -152,7 +152,8 @@ test("the first screen asks no other relay for a name, and refuses a damaged lin
   await isShort(t, ann, "with a relay's code");
   await watchSockets();
   await ann.driver.goto(`${relay.url}/#${address}`);
-  await ann.sees("You are invited to chat");
+  await ann.sees("Rita invites you to chat");
+  assert.ok(await asksRelay());
 });
 
 test("a known person's link says whose it is, and a dismissed one is forgotten", FULL_ONLY, async (t) => {
@@ -209,5 +210,5 @@ test("an iPhone's tab offers installation first, and the app takes the copied li
   await ann.tap("Paste invite");
   await ann.type("Paste an invite or a group link", address);
   await ann.tap("Open");
-  await ann.sees("You are invited to chat");
+  await ann.sees("Rita invites you to chat");
 });
