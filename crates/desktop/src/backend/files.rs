@@ -107,13 +107,7 @@ impl JobContext {
                 self.report(FileEvent::Avatar(who, (version, frames)));
             }
             FileJob::PreviewAvatar(path) => {
-                let frames = decode::avatar_file(&self, path.clone()).await;
-                self.report(FileEvent::AvatarPreview(path, frames));
-            }
-            FileJob::SetAvatar(who, path) => {
-                if let Err(error) = self.set_avatar(&who, path).await {
-                    self.report(FileEvent::Failed(who, error));
-                }
+                self.report(FileEvent::AvatarPreview(decode::avatar_file(&self, path).await));
             }
             FileJob::CheckCopies(mut paths) => {
                 let missing = move |_: &Worker| {
@@ -183,19 +177,6 @@ impl JobContext {
     async fn folder_or_default(&self, folder: Option<PathBuf>) -> Result<PathBuf, NoticeText> {
         let folder = self.blocking(|_| folder.or_else(files::download_folder)).await?;
         folder.ok_or(NoticeText::Message("files-error-no-downloads"))
-    }
-
-    async fn set_avatar(&self, of: &PersonId, path: Option<PathBuf>) -> Result<(), NoticeText> {
-        let prepare =
-            |worker: &Worker| path.map(|path| files::avatar_data(worker, &path)).transpose();
-        let data = self.blocking(prepare).await?.map_err(|error| match error {
-            FileError::Picture(_) => NoticeText::Message("files-undecodable"),
-            error => explain(error),
-        })?;
-        let group = (!of.is_note_to_self()).then(|| of.selector());
-        send_request(&self.session, Request::SetAvatar { group, data: data.unwrap_or_default() })
-            .await?;
-        Ok(())
     }
 
     async fn copy(&self, id: &str) -> Result<(), NoticeText> {

@@ -5,7 +5,7 @@ use crate::backend::EventSender;
 use crate::i18n::Translator;
 use crate::notice_text::NoticeText;
 use crate::state::files::{FileAction, FileCommand, FileEvent, FolderUse, OutboxAction};
-use crate::state::{BackendEvent, DriveUse, GroupPicture, NoticeScope};
+use crate::state::{BackendEvent, DriveUse, NoticeScope};
 use crate::system::files::{self, Picked};
 use crate::system::{file_manager, qr};
 
@@ -53,11 +53,7 @@ pub(super) fn execute(command: FileCommand, words: &Translator, sender: &EventSe
             files::open(titled(words, "files-avatar-choose"), move |picked| match picked {
                 Picked::Cancelled => {}
                 Picked::Unsupported => sender.send(fail("files-error-no-dialog")),
-                Picked::File(path) => {
-                    let action = FileAction::SetAvatar(Some(path));
-                    sender
-                        .send(BackendEvent::File(FileEvent::Chosen(GroupPicture::owner(), action)));
-                }
+                Picked::File(path) => sender.send(BackendEvent::AvatarChosen(path)),
             });
         }
         FileCommand::Show(copy) => files::show(copy.into(), move |is_shown| {

@@ -1,7 +1,5 @@
 //! A new picture for the user or a group, from its file until it is positioned.
 
-use std::path::PathBuf;
-
 use super::{Dialog, Effect, GroupDialog, NoticeScope, PersonId, State};
 use crate::notice_text::NoticeText;
 use crate::picture::Frames;
@@ -20,7 +18,7 @@ impl State {
         self.avatar_choice.whole.as_ref()
     }
 
-    pub(super) fn on_group_picture(&mut self, _: PathBuf, frames: Option<Frames>) {
+    pub(super) fn on_avatar_file(&mut self, frames: Option<Frames>) {
         let is_own = !self.avatar_choice.is_for_group;
         let is_awaited = match &self.dialog {
             None | Some(Dialog::OwnPicture) => is_own,

@@ -58,6 +58,8 @@ pub enum BackendEvent {
     OpenElsewhere(bool),
     /// The user has chosen the file for an export.
     ExportFileChosen(ExportJob),
+    /// The user has chosen the file for an avatar.
+    AvatarChosen(std::path::PathBuf),
     /// The user has chosen a drive.
     DriveChosen(super::DriveUse, std::path::PathBuf),
     /// A conversation was exported.

@@ -76,6 +76,9 @@ impl State {
                 self.follow_successor(&mut job.who);
                 vec![Effect::Export(job)]
             }
+            BackendEvent::AvatarChosen(path) => {
+                vec![Effect::File(super::files::FileJob::PreviewAvatar(path))]
+            }
             BackendEvent::DriveChosen(purpose, folder) => {
                 self.act_off_grid(super::OffGridAction::Use(purpose, folder))
             }

@@ -11,8 +11,8 @@ use tortalk_node::control::protocol::{
 
 use super::retries::Operation;
 use super::{
-    Action, Dialog, Effect, GroupPicture, NoticeScope, Page, PersonId, PlatformCommand,
-    ProfileStage, RequestFailure, RequestTag, State,
+    Action, Dialog, Effect, NoticeScope, Page, PersonId, PlatformCommand, ProfileStage,
+    RequestFailure, RequestTag, State,
 };
 use crate::notice_text::NoticeText;
 use crate::picture::{Frames, Shared};
@@ -134,8 +134,8 @@ pub enum FileAction {
     ListMedia(MediaSection),
     /// Show the chat from this time on.
     JumpTo(u64),
-    /// Set or remove the picture of a group, or with "Note to self" that of the user.
-    SetAvatar(Option<PathBuf>),
+    /// Remove the picture of a group, or with "Note to self" that of the user.
+    RemoveAvatar,
     /// Copy a picture to the clipboard.
     Copy(String),
     /// Erase files from the profile.
@@ -168,10 +168,8 @@ pub enum FileJob {
     },
     /// Decode a chat's picture, which has this version.
     LoadAvatar(PersonId, String),
-    /// Decode the picture that the user has chosen in a group's dialog.
+    /// Decode the picture that the user has chosen as an avatar, to position it.
     PreviewAvatar(PathBuf),
-    /// Prepare and set a picture, or remove it.
-    SetAvatar(PersonId, Option<PathBuf>),
     /// Decode a picture at its full size, and copy it to the clipboard.
     Copy(PersonId, String),
     /// Erase all files of a conversation from the profile.
@@ -240,7 +238,7 @@ pub enum FileEvent {
     /// This version of a chat's picture was decoded, or is damaged.
     Avatar(PersonId, (String, Option<Frames>)),
     /// The file of a [`FileJob::PreviewAvatar`] was decoded, or is no picture.
-    AvatarPreview(PathBuf, Option<Frames>),
+    AvatarPreview(Option<Frames>),
     /// These saved copies were deleted or moved.
     CopiesGone(Vec<PathBuf>),
 }
@@ -446,11 +444,10 @@ impl State {
                 effects.push(Effect::Request(request, RequestTag::Quoted(who)));
                 return effects;
             }
-            FileAction::SetAvatar(Some(path)) if who == GroupPicture::owner() => {
-                return vec![Effect::File(FileJob::PreviewAvatar(path))];
-            }
-            FileAction::SetAvatar(path) => {
-                return vec![Effect::File(FileJob::SetAvatar(who, path))];
+            FileAction::RemoveAvatar => {
+                let group = (!who.is_note_to_self()).then(|| who.selector());
+                let request = Request::SetAvatar { group, data: String::new() };
+                return vec![Effect::Request(request, RequestTag::ConversationChanged)];
             }
             FileAction::Start(id, folder) => {
                 let forget = self.forget_displaced(&who, &id);
@@ -532,7 +529,7 @@ impl State {
             FileEvent::Failed(who, error) => self.show_file_error(who, error),
             FileEvent::Opened(id, result) => return self.on_opened(id, result),
             FileEvent::Avatar(who, loaded) => return Vec::from_iter(self.on_avatar(who, loaded)),
-            FileEvent::AvatarPreview(path, frames) => self.on_group_picture(path, frames),
+            FileEvent::AvatarPreview(frames) => self.on_avatar_file(frames),
             FileEvent::CopiesGone(paths) => self.on_copies_gone(&paths),
             FileEvent::Saved(id, Ok(path)) => {
                 if let Some(saved) = self.files.saved.get_mut(&id) {

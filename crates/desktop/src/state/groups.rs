@@ -48,7 +48,7 @@ pub struct GroupPicture {
 }
 
 impl GroupPicture {
-    /// Returns the id under which a chosen file is decoded, to be positioned. No chat has it.
+    /// Returns the id for which the file chooser is opened. No chat has it.
     pub fn owner() -> PersonId {
         PersonId::new("group picture")
     }

@@ -3,8 +3,7 @@
 use data_encoding::BASE64;
 use eframe::egui::{Key, Modifiers};
 use image::{Rgb, RgbImage};
-use tortalk_desktop::state::files::{FileAction, FileEvent};
-use tortalk_desktop::state::{Action, BackendEvent, Dialog, GroupPicture};
+use tortalk_desktop::state::{Action, BackendEvent, Dialog};
 use tortalk_node::control::protocol::{Request, Response};
 
 use crate::message_actions::chat;
@@ -38,8 +37,7 @@ fn a_contact_gets_the_part_of_the_picture_that_was_chosen() {
     let ((mut alice, bob), path) = (chat(home.path()), home.path().join("me.png"));
     let red_on_the_left = |x, _| Rgb(if x < 250 { [255, 0, 0] } else { [0, 0, 255] });
     RgbImage::from_fn(600, 200, red_on_the_left).save(&path).expect("a picture");
-    let choice = FileEvent::Chosen(GroupPicture::owner(), FileAction::SetAvatar(Some(path)));
-    alice.inject_event(BackendEvent::File(choice));
+    alice.inject_event(BackendEvent::AvatarChosen(path));
     alice.wait_for("Position the picture");
     (0..2).for_each(|_| alice.drag("arrow keys", [0.05, 0.5], [0.95, 0.5]));
     alice.click("Use picture");

@@ -7,7 +7,7 @@ use data_encoding::BASE64;
 use eframe::egui::{Key, Modifiers};
 use image::{Rgb, RgbImage};
 use tortalk_desktop::state::files::{FileAction, OutboxAction};
-use tortalk_desktop::state::{Action, Dialog, Page, PersonId};
+use tortalk_desktop::state::{Action, BackendEvent, Dialog, Page, PersonId};
 use tortalk_node::control::protocol::{FileKind, FileMedia, Request, Response};
 
 use crate::files::{attach, bob_id, photo, received};
@@ -216,10 +216,8 @@ fn a_picture_replaces_the_initial_and_has_no_metadata() {
     let home = tempfile::tempdir().expect("a folder");
     let (mut alice, bob) = chat(home.path());
     let (who, own) = (bob_id(&alice), PersonId::note_to_self());
-    alice.act(Action::File(
-        own.clone(),
-        FileAction::SetAvatar(Some(photo(home.path().join("me.jpg")))),
-    ));
+    alice.inject_event(BackendEvent::AvatarChosen(photo(home.path().join("me.jpg"))));
+    alice.click("Use picture");
     let at_bob = || match bob.request(Request::Avatar { who: "Alice".into() }) {
         Response::FileData { data } => data,
         other => panic!("not a picture: {other:?}"),

@@ -84,7 +84,7 @@ fn choose_picture(state: &mut State, of: PersonId) {
     state.handle_action(FileCommand::ChooseAvatar(of).into());
     let dots = (0..300 * 100).map(|at| if at % 300 < 100 { Color32::RED } else { Color32::BLUE });
     let picture = Frames::still(Pixels::new([300, 100], dots.collect()));
-    state.handle_event(BackendEvent::File(FileEvent::AvatarPreview("a.png".into(), Some(picture))));
+    state.handle_event(BackendEvent::File(FileEvent::AvatarPreview(Some(picture))));
 }
 
 #[test]

@@ -144,7 +144,7 @@ pub(super) fn edit(
     let requests = form.changes(group);
     let picture = match chosen {
         Some(chosen) => Some(Action::SetAvatar(id, chosen.frames.clone())),
-        None => form.removes_picture.then_some(Action::File(id, FileAction::SetAvatar(None))),
+        None => form.removes_picture.then_some(Action::File(id, FileAction::RemoveAvatar)),
     };
     if pressed == Some(0) || close && !is_stray_click(ui, !requests.is_empty() || picture.is_some())
     {

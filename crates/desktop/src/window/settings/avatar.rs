@@ -15,6 +15,6 @@ pub(super) fn rows(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     if desk.scene.state.avatar_of(&of).1.is_some()
         && row_button(ui, &words.tr("files-avatar-remove"), "").clicked()
     {
-        desk.out.push(Action::File(of, FileAction::SetAvatar(None)));
+        desk.out.push(Action::File(of, FileAction::RemoveAvatar));
     }
 }
