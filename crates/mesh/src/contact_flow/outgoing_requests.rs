@@ -114,8 +114,9 @@ impl Mesh {
                 && known.contact.recovery.before.is_none()
                 && known.contact.asking.as_ref().is_none_or(String::is_empty)
         };
-        // A request has no timer.
+        // A request has no timer, and after a change of key its text announces that change.
         if !self.contact_book.is_accepted(to)
+            || !self.keyring.recovery.earlier.is_empty()
             || !self.contact_book.get(to).is_some_and(is_new)
             || self.has_timer(to)
         {
