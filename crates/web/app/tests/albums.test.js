@@ -99,7 +99,7 @@ test("pictures that were not sent are marked in their album, and only they are s
   const { hana, ann, hasAlbums, received } = await start(t);
   await hana.stop();
   await ann.tap("Attach files");
-  await ann.choose("Picture", [path, path, path]);
+  await ann.choose("Picture or video", [path, path, path]);
   await ann.tap("Send");
   await hasAlbums(5, 3);
   await labelled(ann, "Picture, 2 of 3").click({ button: "right" });

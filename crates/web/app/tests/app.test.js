@@ -185,7 +185,7 @@ test("a folder is one zip, its caption is edited, and a PNG photo becomes a JPEG
     return canvas.toDataURL().split(",")[1];
   });
   writeFileSync(at("pasted.png"), png, "base64");
-  await ann.sendFile("Picture", at("pasted.png"), "fog");
+  await ann.sendFile("Picture or video", at("pasted.png"), "fog");
   await hana.item("Ann", "a JPEG", ({ file }) => file?.name === "picture.jpg");
 });
 
@@ -327,7 +327,7 @@ test("stored data is encrypted, a passphrase locks it, and deleting erases it", 
 // req: WEB-15
 test("a backup moves a profile to a new address, to a desktop, and back", async (t) => {
   const { network, hana, ann } = await chat(t);
-  await ann.sendFile("Picture", PHOTO, "keep this");
+  await ann.sendFile("Picture or video", PHOTO, "keep this");
   await hana.item("Ann", "the photo", ({ file }) => file?.readable);
   const old = await hana.letPhonesJoin();
   hana.host.ip("addr flush dev wlan0");

@@ -71,7 +71,7 @@ test("Firefox with resistFingerprinting sends a photo's own pixels, without meta
   const ann = await Phone.join(network, "Ann", hana, { browser: openFirefox, preferences: { "privacy.resistFingerprinting": true } });
   const [path, photo] = [join(network.folder, "tagged.jpg"), readFileSync(PHOTO)];
   writeFileSync(path, Buffer.concat([photo.subarray(0, 2), Buffer.from("\xff\xfe\0\x08secret", "latin1"), photo.subarray(2)]));
-  await ann.sendFile("Picture", path, "no stripes");
+  await ann.sendFile("Picture or video", path, "no stripes");
   await ann.seesPicture("no stripes", "600x800");
   const { message: { message_id }, file } = await hana.item("Ann", "the photo", (item) => item.file?.readable);
   const bytes = readFileSync((await hana.call("save_file", { message_id, to: network.folder })).path);
@@ -79,7 +79,7 @@ test("Firefox with resistFingerprinting sends a photo's own pixels, without meta
   assert.ok(bytes.includes(photo.subarray(-5000)));
   assert.equal(bytes.readUInt16BE(bytes.indexOf("Exif") - 2), 34, "Exif has only the orientation");
   await ann.tap("Attach files");
-  await ann.choose("Picture", PHOTO);
+  await ann.choose("Picture or video", PHOTO);
   await ann.expect("the editor's button", () => ann.driver.tap(() => document.querySelector(".preview")).then(() => true));
   await ann.sees("fingerprinting protection");
 });
@@ -93,7 +93,7 @@ test("photos outlast Back, Send stays above a keyboard in landscape, and a file 
   await ann.hasState("see readme.md or www.example.org", /device/);
   assert.deepEqual(await page.locator(".text a").allTextContents(), ["www.example.org"]);
   await ann.tap("Attach files");
-  await ann.choose("Picture", PHOTO);
+  await ann.choose("Picture or video", PHOTO);
   await ann.type("Add a caption", "1\n2\n3\n4\n5");
   await page.goBack();
   await ann.tap("Hana");

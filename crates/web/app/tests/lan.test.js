@@ -27,7 +27,7 @@ for (const [name, browser] of Object.entries(BROWSERS)) {
 
     await hana.cli("send", "Ann", "a photo for you", "--file", PHOTO);
     await ann.seesPicture("a photo for you", "600x800");
-    await ann.sendFile("Picture", PHOTO, "and one back");
+    await ann.sendFile("Picture or video", PHOTO, "and one back");
     const { message, file } = await hana.item("Ann", "the photo", (item) => item.message.text === "and one back" && item.file.readable);
     assert.deepEqual([file.kind, file.width, file.height], ["picture", 600, 800], "it is turned upright");
     const { path } = await hana.call("save_file", { message_id: message.message_id, to: network.folder });
@@ -56,7 +56,7 @@ for (const [name, browser] of Object.entries(BROWSERS)) {
     await bob.sees("one");
     await bob.send("two");
     await ann.sees("two");
-    await ann.sendFile("Picture", PHOTO, "three");
+    await ann.sendFile("Picture or video", PHOTO, "three");
     await bob.seesPicture("three", "600x800");
 
     await ann.driver.reload();

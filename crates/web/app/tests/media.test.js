@@ -52,7 +52,7 @@ test("the page plays a video, and opens nothing that only claims to be one", asy
   const [clip, fake] = ["clip.webm", "fake.mp4"].map((name) => join(network.folder, name));
   execFileSync("ffmpeg", ["-v", "error", "-f", "lavfi", "-i", "testsrc2=d=2:s=320x180:r=5", clip]);
   writeFileSync(fake, "<svg xmlns='http://www.w3.org/2000/svg' onload='alert(1)'/>");
-  await ann.sendFile("Picture", clip, "Mine");
+  await ann.sendFile("Picture or video", clip, "Mine");
   assert.match(await ann.driver.run(() => document.querySelector("input[type=file]").accept), /video\/\*/);
   const { file } = await hana.item("Ann", "the video", ({ message }) => message.text === "Mine");
   assert.deepEqual([file.duration_ms, file.has_preview, file.width], [2000, true, 320]);
@@ -74,7 +74,7 @@ test("what is covered or cropped is not sent, and a picture replaces the initial
   const white = join(network.folder, "white.png");
   execFileSync("ffmpeg", ["-v", "error", "-f", "lavfi", "-i", "color=white:s=300x200", "-frames:v", "1", white]);
   await ann.tap("Attach files");
-  await ann.choose("Picture", white);
+  await ann.choose("Picture or video", white);
   await ann.tap("Send as file", "Crop or cover: white.png");
   const drag = async (...shares) => {
     const { x, y, width, height } = await page.locator("dialog canvas").boundingBox();
@@ -106,7 +106,7 @@ test("the editor zooms by pinch, wheel and keys, and Ctrl+Z undoes a stroke", as
   const white = join(network.folder, "white.png");
   execFileSync("ffmpeg", ["-v", "error", "-f", "lavfi", "-i", "color=white:s=300x200", "-frames:v", "1", white]);
   await ann.tap("Attach files");
-  await ann.choose("Picture", white);
+  await ann.choose("Picture or video", white);
   await ann.tap("Crop or cover: white.png");
   const box = () => page.locator("dialog canvas").boundingBox();
   const whole = await box();
@@ -153,7 +153,7 @@ test("styles are sent as typed, no link hides its target, and emoji are complete
 test("an album longer than a page is shown, saved and deleted whole", async (t) => {
   const { hana, ann, has, page } = await start(t);
   await ann.tap("Attach files");
-  await ann.choose("Picture", Array.from({ length: 60 }, () => join(FIXTURES, "gps.jpg")));
+  await ann.choose("Picture or video", Array.from({ length: 60 }, () => join(FIXTURES, "gps.jpg")));
   await ann.tap("Back", "Hana", "Send");
   await until("the album", async () => (await hana.call("files", { with: "Ann", limit: 99 })).items.length === 60);
   await ann.tap("Back", "Hana");
@@ -169,6 +169,6 @@ test("an album longer than a page is shown, saved and deleted whole", async (t) 
   await until("the deletion", async () => (await hana.call("files", { with: "Ann" })).items.length === 0);
 
   await ann.tap("Attach files");
-  await ann.choose("Picture", ["gif", "webp", "png"].map((ending) => join(FIXTURES, `animated.${ending}`)));
+  await ann.choose("Picture or video", ["gif", "webp", "png"].map((ending) => join(FIXTURES, `animated.${ending}`)));
   await ann.sees("3 of the files, starting with animated.gif");
 });

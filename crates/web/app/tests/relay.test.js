@@ -29,7 +29,7 @@ for (const [name, browser] of Object.entries(BROWSERS)) {
     await ann.sees("got it");
 
     await rita.cli("send", "Ann", "from afar", "--file", PHOTO, "--wait", "0");
-    await ann.sendFile("Picture", PHOTO, "from the phone");
+    await ann.sendFile("Picture or video", PHOTO, "from the phone");
     await rita.item("Ann", "the photo", ({ message, file }) => message.text === "from the phone" && file.readable);
     await ann.seesPicture("from afar", "600x800");
 

@@ -45,7 +45,7 @@ test("screenshots", async (t) => {
   await hana.cli("send", "Ann", "From the **hut**", ...Array.from({ length: 5 }, () => ["--file", PHOTO]).flat());
   await ann.driver.page.locator(".album img").first().waitFor();
   await ann.tap("Attach files");
-  await ann.choose("Picture", PHOTO);
+  await ann.choose("Picture or video", PHOTO);
   await shoot(ann, "attached");
   await ann.tap("Crop or cover: photo.jpg", "Cover");
   await press("dialog canvas");

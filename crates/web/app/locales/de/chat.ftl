@@ -4,3 +4,5 @@ web-zoom = Zoome mit zwei Fingern oder dem Mausrad.
 web-delete-members = „Für alle löschen“ hinterlässt hier einen Vermerk und bittet das torTalk jedes Mitglieds, dasselbe zu tun. Das lässt sich nicht rückgängig machen.
 
 web-chat-missing = Ein Teil dieser Seite konnte nicht geladen werden.
+
+web-gallery = Bild oder Video

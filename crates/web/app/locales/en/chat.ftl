@@ -6,3 +6,5 @@ web-zoom = Pinch or scroll to zoom.
 web-delete-members = “Delete for everyone” leaves a marker here, and asks each member's torTalk to do the same. It cannot be undone.
 
 web-chat-missing = A part of this page could not be loaded.
+
+web-gallery = Picture or video

@@ -139,7 +139,7 @@ export function Composer({ to, group, name, timer, timeline, target }: Props): J
       t("files-attach"),
       <>
         <Option shape={Camera} label={t("web-take-photo")} onClick={pick({ accept: "image/*", capture: true })} />
-        <Option shape={Image} label={t("files-picture")} onClick={pick({ accept: "image/*,video/*", multiple: true })} />
+        <Option shape={Image} label={t("web-gallery")} onClick={pick({ accept: "image/*,video/*", multiple: true })} />
         <Option shape={FileIcon} label={t("web-file")} onClick={pick({ multiple: true })} />
         {!isBusy.value && <Option shape={Folder} label={t("web-folder")} onClick={pick({ folder: true })} />}
         <button type="button" class="button wide" onClick={closeSheet}>{t("cancel")}</button>

@@ -20,7 +20,7 @@ test("record a profile", async (t) => {
   await hana.call("edit", { message_id, text: "at nine" });
   await ann.actOn("at nine", "Reply");
   await ann.send("a reply");
-  await ann.sendFile("Picture", PHOTO, "a photo");
+  await ann.sendFile("Picture or video", PHOTO, "a photo");
   const path = join(network.folder, "notes.bin");
   writeFileSync(path, Buffer.alloc(100_000, "torTalk"));
   await hana.cli("send", "Ann", "a file", "--file", path);
