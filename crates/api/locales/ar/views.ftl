@@ -10,7 +10,6 @@ view-waits-for-contact = غير متصل · الرسائل تنتظره أو ت�
 view-not-connected = غير متصل
 view-waits-for-tor = غير متصل · تنتظر الرسائل حتى يتصل Tor
 view-no-tor-no-network = غير متصل · لا اتصال بـ Tor ولا شبكة موثوقة
-view-offline = أنت غير متصل · تنتظر الرسائل توفّر شبكة
 view-invisible = إعداد الظهور لديك «لا أحد» · لا تصل الرسائل إلى القريبين منك
 view-unreachable = يتعذّر الوصول
 view-request-pending = طلب الإضافة قيد الانتظار

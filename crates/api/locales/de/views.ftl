@@ -10,7 +10,6 @@ view-waits-for-contact = Nicht verbunden · Nachrichten warten auf sie oder eine
 view-not-connected = Nicht verbunden
 view-waits-for-tor = Nicht verbunden · Nachrichten warten, bis Tor verbunden ist
 view-no-tor-no-network = Nicht verbunden · keine Tor-Verbindung und kein vertrauenswürdiges Netzwerk
-view-offline = Du bist offline · Nachrichten warten auf ein Netzwerk
 view-invisible = Deine Sichtbarkeit ist „Niemand“ · Nachrichten erreichen niemanden in der Nähe
 view-unreachable = Nicht erreichbar
 view-request-pending = Kontaktanfrage ausstehend

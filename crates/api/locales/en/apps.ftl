@@ -133,10 +133,6 @@ people-add-title = Add contact
 # Headings of the dialog's two halves, which become tabs in a narrow window.
 people-add-mine = Your invite
 people-add-theirs = Enter an invite
-people-add-mine-text = Anyone who scans this can send you a contact request.
-# Replaces people-add-mine-text when the user has no relay.
-people-add-mine-near = Anyone who scans this can send you a contact request while you are on the same network.
-people-add-mine-hidden = Nobody can use this invite right now: you have no working relay, and strangers nearby cannot see you.
 # Screen reader label of the QR code.
 people-code-name = Your invite as a QR code
 people-code-wait = Loading…

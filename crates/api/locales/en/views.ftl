@@ -10,7 +10,6 @@ view-waits-for-contact = Not connected · messages wait for them or a mutual con
 view-not-connected = Not connected
 view-waits-for-tor = Not connected · messages wait until Tor is connected
 view-no-tor-no-network = Not connected · no Tor connection and no trusted network
-view-offline = You are offline · messages wait for a network
 view-invisible = Your visibility is Nobody · messages cannot reach people nearby
 view-unreachable = Cannot be reached
 view-request-pending = Contact request pending

@@ -10,7 +10,6 @@ view-waits-for-contact = Sin conexión · los mensajes esperan a esta persona o 
 view-not-connected = Sin conexión
 view-waits-for-tor = Sin conexión · los mensajes esperan a que Tor se conecte
 view-no-tor-no-network = Sin conexión · sin Tor y sin red de confianza
-view-offline = No tienes conexión · los mensajes esperan a que haya red
 view-invisible = Tu visibilidad es «Nadie» · los mensajes no llegan a las personas cercanas
 view-unreachable = No se puede contactar
 view-request-pending = Solicitud de contacto pendiente

@@ -10,7 +10,6 @@ view-waits-for-contact = متصل نیست · پیام‌ها منتظر او ی
 view-not-connected = وصل نیست
 view-waits-for-tor = متصل نیست · پیام‌ها منتظر اتصال Tor می‌مانند
 view-no-tor-no-network = متصل نیست · نه اتصال Tor هست و نه شبکهٔ مورد اعتماد
-view-offline = شما آفلاین هستید · پیام‌ها منتظر شبکه می‌مانند
 view-invisible = نمایانی شما «هیچ‌کس» است · پیام‌ها به افراد نزدیک نمی‌رسند
 view-unreachable = در دسترس نیست
 view-request-pending = درخواست مخاطب در انتظار پاسخ

@@ -10,7 +10,6 @@ view-waits-for-contact = Нет связи · сообщения ждут соб
 view-not-connected = Нет соединения
 view-waits-for-tor = Нет связи · сообщения ждут подключения Tor
 view-no-tor-no-network = Нет связи · нет ни Tor, ни доверенной сети
-view-offline = Вы не в сети · сообщения ждут подключения
 view-invisible = Ваша видимость — «Никто» · сообщения не доходят до людей рядом
 view-unreachable = Недоступен
 view-request-pending = Запрос ещё не принят

@@ -10,7 +10,6 @@ view-waits-for-contact = 未连接 · 消息会等待对方或共同联系人出
 view-not-connected = 未连接
 view-waits-for-tor = 未连接 · 消息将等待 Tor 连接
 view-no-tor-no-network = 未连接 · 没有 Tor 连接，也没有受信任的网络
-view-offline = 你已离线 · 消息将等待网络连接
 view-invisible = 你的可见性为“没有人” · 消息无法送达附近的人
 view-unreachable = 无法联系
 view-request-pending = 联系人请求待接受

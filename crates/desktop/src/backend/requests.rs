@@ -114,6 +114,5 @@ const fn is_snapshot_query(request: &Request) -> bool {
             | Request::RelayOperators
             | Request::UnsavedSettings
             | Request::Files { .. }
-            | Request::Album { .. }
     )
 }

@@ -46,7 +46,7 @@ fn every_text_is_drawn_and_leaves_room_for_the_composer() {
 #[test]
 fn details_open_on_request_unless_there_is_danger() {
     let notice = |severity| {
-        Notice::new(severity, Text::new("view-offline")).with_detail("view-keeps-trying")
+        Notice::new(severity, Text::new("view-unreachable")).with_detail("view-keeps-trying")
     };
     assert!(shows_text(&open(chat_with(notice(Severity::Danger))), "keeps trying"));
     let mut window = open(chat_with(notice(Severity::Warning)));
@@ -59,7 +59,7 @@ fn details_open_on_request_unless_there_is_danger() {
 fn a_remedy_is_a_button() {
     let offering = |action| {
         open(chat_with(
-            Notice::new(Severity::Warning, Text::new("view-offline")).with_action(action),
+            Notice::new(Severity::Warning, Text::new("view-unreachable")).with_action(action),
         ))
     };
     let mut window = offering(ChatAction::Verify);
@@ -87,7 +87,7 @@ fn the_view_names_each_author_and_the_delivery() {
 }
 
 fn notice_with(actions: &[ChatAction]) -> State {
-    let notice = Notice::new(Severity::Warning, Text::new("view-offline"));
+    let notice = Notice::new(Severity::Warning, Text::new("view-unreachable"));
     let notice = notice.with_detail("view-keeps-trying");
     chat_with(actions.iter().fold(notice, |notice, action| notice.with_action(*action)))
 }
