@@ -59,6 +59,8 @@ function collectNews(): Alert[] {
   for (const chat of all) {
     const [{ identity: who, notification, muted, standing }, name] = [chat, nameOf(chat)];
     const target = { screen: "chat", who } as const;
+    // A request to join also leaves a line in its chat.
+    if (notification?.item.kind === "notice" && news.some((alert) => alert.target.who === who)) continue;
     if (notification && notification.at > before.until && !notification.reaction) {
       const { author } = notification.item.view;
       const byline = chat.is_group ? `\u2068${[author.face?.name ?? author.name, author.face?.digits, author.face?.warning && `(${words(author.face.warning)})`].filter(Boolean).join(" ")}\u2069: ` : "";
@@ -94,7 +96,8 @@ effect(() => {
 
 effect(() => {
   if (phase.value !== "running") return;
-  const unread = [...chats.value.values()].reduce((sum, chat) => sum + (chat.muted ? 0 : chat.unread), waiting.value.size);
+  const uncounted = [...waiting.value.values()].filter(({ target }) => !chats.value.get(target.who)?.unread);
+  const unread = [...chats.value.values()].reduce((sum, chat) => sum + (chat.muted ? 0 : chat.unread), uncounted.length);
   document.title = unread > 0 ? t("title-unread", { count: formatNumber(unread) }) : "torTalk";
   navigator.setAppBadge?.(unread).catch(() => {});
 });

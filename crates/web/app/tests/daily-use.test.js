@@ -70,6 +70,34 @@ test("a hidden page notifies without a name, a visible one shows a banner, and a
   await hasShown("New message", "New request", "New message");
 });
 
+// req: PSH-12, WEB-24
+test("sharing a group's link offers notifications, and a request to join causes one", async (t) => {
+  const network = new Network(t);
+  const relay = await network.relay({ more: `--push-host ${PUSH_HOST}` });
+  const [service, rita, olga, ann] = [new PushService(network, relay), await network.nodeAt(relay, "Rita"), await network.nodeAt(relay, "Olga"), await Phone.open(network, "Ann")];
+  await service.serveChromium(ann.driver, relay.url);
+  await ann.begin(relay.url);
+  await ann.tap("New", "New group");
+  await ann.type("Group name", "Choir");
+  await ann.tap("Create group", "More", "Group details", "Group link", "Use a link with approval");
+  await ann.expect("a web link", () => ann.driver.run(() => !!document.querySelector(".sharing + details")));
+  const link = await ann.copy("Copy link");
+  await ann.isAccessible();
+  await ann.tap("Turn on notifications", "Back", "Back", "Settings", "Notifications");
+  await ann.sees("This relay sends notifications");
+
+  await setHidden(ann, true);
+  await rita.call("group_join", { link });
+  await ann.expect("the request", async () => (await ann.driver.page.title()).includes("1"));
+  await ann.isNotified("New request");
+  await setHidden(ann, false);
+  await ann.isNotified("");
+  await ann.driver.goto(`${relay.url}/licences.txt`);
+  await olga.call("group_join", { link });
+  await until("the push", () => service.handled > 0);
+  await ann.isNotified("New request");
+});
+
 // req: WEB-22
 test("a share waits for the user's choice, and reaches neither the host nor a cache", async (t) => {
   const network = new Network(t);
