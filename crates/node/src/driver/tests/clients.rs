@@ -131,6 +131,7 @@ fn live_settings_apply_immediately_and_others_need_a_restart() {
 #[test]
 fn every_settable_key_is_read_back_and_applies_as_declared() {
     let samples = json!({
+        "groups.storage_mib": 512, "groups.total_storage_mib": 2048,
         "network.tcp_port": 5001, "network.interfaces": ["lo"], "network.visibility": "nobody",
         "network.peers": ["127.0.0.1:9"], "network.stun": ["127.0.0.1:3478"],
         "network.trusted": ["wlan0 00:11:22:33:44:55"], "server.url": "https://relay.test:1",
