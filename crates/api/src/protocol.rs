@@ -398,6 +398,14 @@ pub enum Request {
         /// The text.
         text: String,
     } -> Queued,
+    /// Like `send` to a contact, but a first text goes with the pending request if it can. Such a
+    /// text cannot be edited or deleted for everyone.
+    Greet {
+        /// The recipient.
+        to: String,
+        /// The text.
+        text: String,
+    } -> Queued,
     /// Stop trying to deliver a message.
     Cancel {
         /// The message id. Serialised as `message_id`, because `id` is the request id.

@@ -237,6 +237,9 @@ impl<D: Driver> Engine<D> {
             Request::Send { to, text } => {
                 Command::SendText { to: self.resolve_conversation(to)?, text: message_text(text) }
             }
+            Request::Greet { to, text } => {
+                Command::Greet { to: self.resolve_conversation(to)?, text: message_text(text) }
+            }
             Request::Cancel { id } => Command::Cancel { message_id: self.resolve_message(id)? },
             Request::MarkRead { id } => Command::MarkRead { message_id: self.resolve_message(id)? },
             Request::SetAvatar { data, .. } => {

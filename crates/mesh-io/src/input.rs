@@ -219,6 +219,13 @@ pub enum Command {
         /// The text.
         text: String,
     },
+    /// Like [`Self::SendText`], but a first text goes with the contact request if it can (REQ-69).
+    Greet {
+        /// The contact.
+        to: IdentityKey,
+        /// The text.
+        text: String,
+    },
     /// Adds a user as an accepted contact.
     AddContact {
         /// The user to add.
@@ -418,6 +425,7 @@ impl fmt::Debug for Command {
         // Redact the fields: texts, cards and invites are private.
         f.write_str(match self {
             Self::SendText { .. } => "SendText",
+            Self::Greet { .. } => "Greet",
             Self::AddContact { .. } => "AddContact",
             Self::AcceptRequest { .. } => "AcceptRequest",
             Self::DeclineRequest { .. } => "DeclineRequest",

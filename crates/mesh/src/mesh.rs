@@ -405,7 +405,8 @@ impl Mesh {
         command: Command,
     ) -> Result<(), R::Error> {
         let outcome = match command {
-            Command::SendText { to, text } => self.send_or_greet(step, to, text)?,
+            Command::SendText { to, text } => self.send_text(step, to, text),
+            Command::Greet { to, text } => self.greet(step, to, text)?,
             Command::AddContact { identity, name, invite, text } => {
                 self.add_or_accept(step, identity, name, invite, text)?
             }

@@ -63,7 +63,9 @@ impl<D: Driver> Engine<D> {
         command: &Command,
     ) -> Result<Option<(IdentityKey, DraftEnd)>, StoreError> {
         Ok(match command {
-            Command::SendText { to, text } => Some((*to, DraftEnd::Sent(text.clone()))),
+            Command::SendText { to, text } | Command::Greet { to, text } => {
+                Some((*to, DraftEnd::Sent(text.clone())))
+            }
             Command::Reply { target, text } => self
                 .core
                 .store

@@ -80,16 +80,16 @@ impl Mesh {
         Ok(())
     }
 
-    /// Sends a text, as a new request if it would otherwise wait until the page is opened again.
+    /// Sends a text, as a new request if it would otherwise wait for the acceptance.
     // req: REQ-69
-    pub(crate) fn send_or_greet<R: Read>(
+    pub(crate) fn greet<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         to: IdentityKey,
         text: String,
     ) -> Result<CommandResult, R::Error> {
         let fits = !text.trim().is_empty() && Self::check_request_text(&text).is_ok();
-        if !(self.is_web_page && fits && self.awaits_greeting(step, &to)?) {
+        if !(fits && self.awaits_greeting(step, &to)?) {
             return Ok(self.send_text(step, to, text));
         }
         let before = self.request_to(&to);

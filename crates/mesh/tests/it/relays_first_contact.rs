@@ -113,7 +113,6 @@ fn requests_over_the_relay_limit_are_kept_for_later() {
 #[test]
 fn the_first_text_of_a_page_travels_with_its_request() {
     let mut net = RelayNet::new(&[("page", &[0]), ("node", &[0]), ("bob", &[0])], 1);
-    net.world.people[0].mesh.set_web_page(true);
     for from in [0, 1] {
         send_request(&mut net, from, 2, "");
         net.run();
@@ -124,8 +123,13 @@ fn the_first_text_of_a_page_travels_with_its_request() {
         Vec::from_iter(from_there.map(|request| request.text.clone()))
     };
     assert_eq!(texts(&net, 0), [""]);
-    let greeting = net.world.send(0, 2, "from the choir");
-    net.world.send(0, 2, "and more");
+    let [greeting, _] = ["from the choir", "and more"].map(|text| {
+        let greet = Command::Greet { to: net.world.identity(2), text: text.into() };
+        match net.world.command(0, greet) {
+            Ok(tortalk_mesh::Outcome::Queued { message_id, .. }) => message_id,
+            other => panic!("{other:?}"),
+        }
+    });
     net.world.send(1, 2, "a node keeps running");
     net.run();
     assert_eq!([texts(&net, 0), texts(&net, 1)], [["from the choir"], [""]]);

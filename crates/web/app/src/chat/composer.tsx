@@ -14,7 +14,7 @@ import { call } from "../node";
 import { describeVideo, edited as editedPixels, findAnimation, isPicture, preparePicture } from "../pictures";
 import { isCanvasReadable } from "../platform";
 import type { Item } from "../protocol";
-import { selectorOf } from "../state";
+import { chats, selectorOf } from "../state";
 import { Icon, IconButton } from "../ui/icon";
 import { Option, chooseFiles } from "../ui/layout";
 import { closeSheet, openSheet, showToast } from "../ui/overlays";
@@ -159,7 +159,9 @@ export function Composer({ to, group, name, timer, timeline, target }: Props): J
       throw error;
     }
   };
-  const sendText = (): Promise<void> => takeText(aim ? call("reply", { message_id: aim.item.message.message_id, text: text.trim() }) : call("send", { to, text: text.trim() }));
+  // The page is usually closed by the time of the acceptance, for which a text would wait.
+  const isGreeting = !group && [...chats.value.values()].some(({ id, standing }) => `@chat:${id}` === to && standing === "pending");
+  const sendText = (): Promise<void> => takeText(aim ? call("reply", { message_id: aim.item.message.message_id, text: text.trim() }) : call(isGreeting ? "greet" : "send", { to, text: text.trim() }));
   /** The first file takes the text as its caption. A file that fails stays, with the ones after it. */
   const sendFiles = async (): Promise<void> => {
     const album = files.value.length > 1 ? newAlbum() : undefined;
