@@ -118,6 +118,10 @@ fn a_file_is_not_at_the_relay_until_its_content_is() {
         assert_eq!(item.view().delivery.clone().unwrap().label.id, label);
     }
 
+    item.message.state = Some("delivered".into());
+    item.file.as_mut().unwrap().state = FileState::Transferring;
+    assert_eq!(item.view().delivery.clone().unwrap().label.id, "view-file-sending");
+
     for (reason, is_uploading) in [(FileWait::Relay, true), (FileWait::Recipient, false)] {
         let progress = FileInput::Progress(name, Progress::Waiting(reason));
         bench.engine.run_batch_with(Some(EngineInput::File(progress))).unwrap();

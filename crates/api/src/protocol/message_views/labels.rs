@@ -29,6 +29,12 @@ pub(super) fn delivery(item: &TimelineItem) -> Option<Delivery> {
         DeliveryState::Handed => handover(&item.message),
         DeliveryState::AtRelay => missing_content(item)
             .unwrap_or_else(|| (DeliveryIcon::AtRelay, text("view-delivery-at-relay"))),
+        // Only the file's description has arrived.
+        DeliveryState::Delivered | DeliveryState::Read
+            if let Some(mark) = unfinished_upload(item) =>
+        {
+            mark
+        }
         DeliveryState::Delivered => (DeliveryIcon::Delivered, text("view-delivery-on-device")),
         DeliveryState::Read => (DeliveryIcon::Read, text("view-delivery-read")),
         DeliveryState::NotConfirmed => (DeliveryIcon::Failed, text("view-delivery-no-word")),
@@ -43,6 +49,14 @@ pub(super) fn delivery(item: &TimelineItem) -> Option<Delivery> {
         _ => (DeliveryIcon::Waiting, text("view-delivery-waiting")),
     };
     Some(Delivery { icon, label, confirmed: state.is_delivered().into(), recipients: 1 })
+}
+
+/// Returns the mark of a file whose content still needs this device to stay online.
+fn unfinished_upload(item: &TimelineItem) -> Option<(DeliveryIcon, Text)> {
+    let file = item.file.as_ref()?;
+    let is_ours =
+        matches!(file.waiting_for, Some(FileWait::Turn | FileWait::Relay | FileWait::RelayFull));
+    missing_content(item).filter(|_| is_ours || file.state == FileState::Transferring)
 }
 
 /// Returns the mark of a file whose message is at the relay without its content.
