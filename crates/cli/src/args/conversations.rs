@@ -155,6 +155,10 @@ pub(crate) struct Forward {
     /// The recipient, or @self
     pub(crate) who: String,
 
+    /// Forward all pictures and videos of the message's album, as one album
+    #[arg(long)]
+    pub(crate) album: bool,
+
     #[command(flatten)]
     pub(crate) wait: Wait,
 }

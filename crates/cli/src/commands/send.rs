@@ -65,25 +65,45 @@ pub(crate) async fn forward(context: &Context, args: Forward) -> Result<(), Fail
     let work = async |session: &Session| {
         crate::groups::catch_up(session, &args.who, wait).await?;
         crate::groups::state_facts(session, out, &args.who).await?;
-        let source = items::item(session, &args.id).await?;
-        let (id, to) = (source.message.message_id.clone(), args.who.clone());
-        if let Some(file) = source.file.as_ref().filter(|file| file.readable) {
-            let found = message_has_location(session, &Worker::new(), &id).await;
-            files::location_warning(&format!("“{}”", file.name), &found).inspect(|line| warn(line));
-        }
-        let response = items::request(session, Request::Forward { id, to }).await?;
-        // The copy shows the text, so the original counts as read.
-        items::start_timer(session, &source).await?;
-        match response {
-            Response::Queued(queued) if source.file.is_some() => {
-                let conversation = items::conversation(session, &args.who).await?;
-                let queued = vec![transfers::Transfer::new(queued.message_id, None)];
-                transfers::follow(session, out, &conversation, queued, wait).await
+        let sources = to_forward(session, &args).await?;
+        for source in &sources {
+            if let Some(file) = source.file.as_ref().filter(|file| file.readable) {
+                let id = &source.message.message_id;
+                let found = message_has_location(session, &Worker::new(), id).await;
+                files::location_warning(&format!("“{}”", file.name), &found)
+                    .inspect(|line| warn(line));
             }
-            response => report(session, out, wait, (response, None)).await,
         }
+        let mut queued = Vec::new();
+        for source in &sources {
+            let (id, to) = (source.message.message_id.clone(), args.who.clone());
+            let response = items::request(session, Request::Forward { id, to }).await?;
+            // The copy shows the text, so the original counts as read.
+            items::start_timer(session, source).await?;
+            match response {
+                Response::Queued(one) if source.file.is_some() => {
+                    queued.push(transfers::Transfer::new(one.message_id, None));
+                }
+                response => return report(session, out, wait, (response, None)).await,
+            }
+        }
+        let conversation = items::conversation(session, &args.who).await?;
+        transfers::follow(session, out, &conversation, queued, wait).await
     };
     context.with_node(reach_for(&args.who, wait), work).await
+}
+
+async fn to_forward(
+    session: &Session,
+    args: &Forward,
+) -> Result<Vec<tortalk_node::control::protocol::TimelineItem>, Failure> {
+    if !args.album {
+        return Ok(vec![items::item(session, &args.id).await?]);
+    }
+    match items::request(session, Request::Album { id: args.id.clone() }).await? {
+        Response::Timeline { items } => Ok(items),
+        _ => Err(Failure::unexpected_response()),
+    }
 }
 
 fn reach_for(who: &str, wait: u64) -> Reach {

@@ -13,8 +13,11 @@ use crate::{Driver, Engine};
 
 /// The albums that are remembered. One is forwarded to each recipient in turn or to all at once.
 const COPIES_MAX: usize = 64;
-/// The longest pause between two pictures of one copy. It allows for reading a large video.
-const PAUSE_MAX: Duration = Duration::from_secs(300);
+/// The longest time for reading one picture or video of a copy.
+const READING_MAX: Duration = Duration::from_secs(300);
+/// The longest pause after a picture of a copy. A client asks for the next one at once, whereas a
+/// person needs longer to forward something else.
+const PAUSE_MAX: Duration = Duration::from_secs(2);
 
 /// The albums that are being forwarded, the latest last.
 #[derive(Default)]
@@ -27,6 +30,16 @@ struct AlbumCopy {
     id: String,
     pictures: Vec<MessageId>,
     open_until: MonoMillis,
+}
+
+impl ForwardedAlbums {
+    /// Starts the pause after which a picture no longer joins the copy that this file is part of.
+    pub(super) fn record_sent(&mut self, file: &Manifest, now: MonoMillis) {
+        let album = name::split_album(&file.name).0;
+        if let Some(copy) = self.0.iter_mut().find(|copy| Some(&*copy.id) == album) {
+            copy.open_until = now + PAUSE_MAX;
+        }
+    }
 }
 
 impl<D: Driver> Engine<D> {
@@ -66,7 +79,7 @@ impl<D: Driver> Engine<D> {
             AlbumCopy { source, to, id, pictures: Vec::new(), open_until: now }
         });
         copy.pictures.push(picture);
-        copy.open_until = now + PAUSE_MAX;
+        copy.open_until = now + READING_MAX;
         let id = copy.id.clone();
         if copies.len() == COPIES_MAX {
             copies.pop_front();

@@ -138,6 +138,7 @@ impl<D: Driver> Engine<D> {
         (manifest, mut record): (Manifest, Attachment),
         responder: D::Responder,
     ) -> Result<(), StoreError> {
+        self.forwarded_albums.record_sent(&manifest, self.driver.now().mono);
         let id = self.next_request_id();
         batch.commands.insert(id, (PostCommit::Answer, responder));
         self.wake(batch)?;

@@ -44,7 +44,20 @@ fn forwarded_pictures_form_a_new_album_for_each_chat_and_each_time() {
     assert_eq!(forward(1, "@self"), notes);
     let again = forward(0, "p8");
     assert_eq!(forward(1, "p8"), again);
-    bench.engine.driver.advance(Duration::from_secs(600));
+    let contents =
+        tortalk_files::Contents::with_inline(tortalk_files::FileKey::from_bytes([1; 32]), vec![7])
+            .unwrap();
+    let name = tortalk_files::name::in_album(&again, "a.jpg").unwrap();
+    let record = tortalk_records::Attachment::generate(
+        tortalk_files::Role::Sender,
+        contents.layout(),
+        false,
+        &mut OsEntropy,
+    );
+    let file = Box::new((tortalk_files::Manifest::new(name, contents), record));
+    let sent = FileInput::Send(tortalk_mesh::NOTE_TO_SELF, file, TestResponder::new().0);
+    bench.engine.run_batch_with(Some(EngineInput::File(sent))).unwrap();
+    bench.engine.driver.advance(Duration::from_secs(3));
     let later = bench.album_of_forwarded(&ids[2], "p8");
     let all = [format!("{:016x}", 1), first, notes, again, later];
     assert_eq!(std::collections::BTreeSet::from_iter(&all).len(), all.len(), "{all:?}");

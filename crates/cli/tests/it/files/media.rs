@@ -34,7 +34,12 @@ fn several_pictures_are_an_album_and_are_saved_with_dates() {
     // A forwarded picture must not show which others it came with.
     let id = bob.json(&["files"])[0]["message_id"].as_str().unwrap().to_owned();
     bob.run(&["forward", &id, "Alice"]).ok();
-    assert!(bob.json(&["files"])[3]["file"]["album"].is_null());
+    let album_at =
+        |at: usize| bob.json(&["files"])[at]["file"]["album"].as_str().unwrap()[..16].to_owned();
+    assert_ne!(album_at(3), album_at(0));
+    bob.run(&["forward", &id, "Alice", "--album"]).ok();
+    assert_eq!(album_at(4), album_at(5));
+    assert!(![album_at(0), album_at(3)].contains(&album_at(4)));
 }
 
 #[test]
