@@ -63,7 +63,7 @@ pub use media::{FileCategory, FileType, MediaSection};
 pub use message_views::{
     Author, Delivery, DeliveryIcon, MessageAction, MessageOffer, MessageView, ReactionView,
 };
-pub use messages::{ChatLine, EvidenceLine, MessageLine};
+pub use messages::{ChatLine, EvidenceLine, HISTORY_BYTES_MAX, MessageLine};
 pub use off_grid::{BundleLine, PackageLine, PoolLine};
 pub use people::{Face, LineTopic, LineView, MentionChoice, MentionCompletion, MentionRange};
 pub use phones::{PhonesLine, PhonesState};
@@ -85,9 +85,6 @@ pub use views::{
     view_messages,
 };
 pub use visibility::Visible;
-
-/// Maximum text in one response to [`Request::History`]. The rest follows on the next page.
-pub const HISTORY_BYTES_MAX: usize = 4 * 1024 * 1024;
 
 // Each request is listed under its `[RequestClass]`, as `Name { fields } -> Response`.
 requests! {
@@ -165,8 +162,7 @@ pub enum Request {
         /// Only the first messages positioned below this row.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         below: Option<u64>,
-        /// Only the first messages stored after this row, regardless of position. Cannot be
-        /// combined with `below`.
+        /// Only the first messages stored after this row, in any position. Not with `below`.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         after: Option<u64>,
         /// The page size: 50 by default, at most 500.
@@ -398,8 +394,7 @@ pub enum Request {
         /// The text.
         text: String,
     } -> Queued,
-    /// Like `send` to a contact, but a first text goes with the pending request if it can. Such a
-    /// text cannot be edited or deleted for everyone.
+    /// Like `send`, but a first text goes with the pending request, and then cannot be changed.
     Greet {
         /// The recipient.
         to: String,
@@ -551,8 +546,7 @@ pub enum Request {
         /// The message.
         #[serde(rename = "message_id")]
         id: String,
-        /// The absolute path of a folder to download into, instead of the profile. It is ignored if
-        /// the download has begun or the message has a timer.
+        /// A folder's absolute path, to download into. Ignored once begun, or with a timer.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         to: Option<String>,
     } -> Item,
@@ -581,8 +575,7 @@ pub enum Request {
         /// The new setting.
         consent: DirectConsent,
     } -> DirectLink,
-    /// Consent to one attempt at a direct link, which reveals this host's IP address to the
-    /// contact, and start it or accept their request.
+    /// Start or accept one attempt at a direct link. It reveals the IP address to the contact.
     Connect {
         /// The contact.
         who: String,

@@ -2,6 +2,9 @@
 
 use serde::{Deserialize, Serialize};
 
+/// Maximum text in one response to `history`. The rest follows on the next page.
+pub const HISTORY_BYTES_MAX: usize = 4 * 1024 * 1024;
+
 /// A conversation and its latest message.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ChatLine {

@@ -60,6 +60,7 @@ export interface EngineRequests {
   remove: [{ who: string }, object];
   verify: [{ who: string; yes: boolean }, { contact: ContactLine }];
   send: [{ to: string; text: string }, Queued];
+  greet: [{ to: string; text: string }, Queued];
   cancel: [{ message_id: string }, object];
   mark_read: [{ message_id: string }, object];
   set_name: [{ name: string }, object];
