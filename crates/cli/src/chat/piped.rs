@@ -81,6 +81,10 @@ impl Chat<'_, '_> {
                     };
                     happened.map(|()| false).map_err(|failure| (self.lines.read + 1, failure))
                 }
+                () = super::view::expiry(self.view.valid_until) => {
+                    let refreshed = ignore_disconnect(self.refresh_view().await);
+                    refreshed.map(|()| false).map_err(|failure| (self.lines.read + 1, failure))
+                }
                 () = &mut stop => return Ok(InputEnd::Stopped),
             };
             if let Err((from, failure)) = done {
