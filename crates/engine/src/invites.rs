@@ -118,7 +118,7 @@ impl<D: Driver> Engine<D> {
     }
 }
 
-fn host_and_port(url: &str) -> String {
+pub(crate) fn host_and_port(url: &str) -> String {
     let rest = url.split_once("://").map_or(url, |(_, rest)| rest);
     let authority = rest.split(['/', '#']).next().unwrap_or(rest);
     let has_port = authority.rsplit_once(':').is_some_and(|(_, port)| port.parse::<u16>().is_ok());

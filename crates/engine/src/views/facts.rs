@@ -116,10 +116,7 @@ impl<D: Driver> Engine<D> {
             lacks_prekey: needs_prekey && self.core.mesh.lacks_prekey(party),
             is_stuck: stuck_from.is_some_and(|from| from <= now.wall),
             member_request,
-            relays: relays
-                .into_iter()
-                .map(|relay| self.driver.contact_relay_status(&self.core, &relay))
-                .collect(),
+            relays: relays.into_iter().map(|relay| self.status_as_dialled(&relay)).collect(),
             direct: self.direct_link(party)?.state,
             problem: self.problems_of(Some(party), later)?.remove(party),
             no_route: obstacle.map(|(_, obstacle)| routes::reason(obstacle, tor)),
@@ -132,6 +129,15 @@ impl<D: Driver> Engine<D> {
             valid_until: deadlines.filter(|at| *at > now.wall).min(),
             ..self.host_facts()?
         })
+    }
+
+    /// A relay that is also the user's own is dialled at their address for it, which may be outdated.
+    fn status_as_dialled(&self, relay: &tortalk_keys::relay::RelayAddress) -> ContactRelay {
+        let mut status = self.driver.contact_relay_status(&self.core, relay);
+        if let Some(url) = self.driver.relay_url(&relay.key()) {
+            status.address = crate::invites::host_and_port(&url);
+        }
+        status
     }
 
     /// Returns the facts that are the same for every recipient.
