@@ -77,6 +77,12 @@ impl<D: Driver> Engine<D> {
                 (ApplicationState::Waiting, Some(_), TorConsent::On) => {
                     Some("view-group-join-by-tor")
                 }
+                (ApplicationState::Waiting, ..) if self.driver.is_web_page() => {
+                    Some("view-waiting-keep-open")
+                }
+                (ApplicationState::Sent, ..) if self.driver.is_web_page() => {
+                    Some("view-group-join-can-close")
+                }
                 _ => None,
             };
             line.label = label.map_or(line.label, Text::new);

@@ -86,7 +86,7 @@ test("a phone joins by link through a relay, exchanges files, and archives the g
   await ann.sees("Join “Hikers”?");
   await ann.isAccessible();
   await ann.tap("Ask to join");
-  await ann.sees("Request sent");
+  await ann.sees("Request sent. You can close this page.");
   await until("the request", () => hana.call("group_change", { group, action: "approve", who: "Ann" }));
   await ann.tap(group);
   const [path, content] = [`${network.folder}/map.bin`, randomBytes(300_000)];
