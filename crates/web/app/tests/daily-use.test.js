@@ -16,7 +16,7 @@ function setHidden({ driver }, isHidden) {
 }
 
 // req: WEB-24
-test("a hidden page notifies without a name, a visible one shows a banner, and a muted chat does neither", async (t) => {
+test("a hidden page notifies without a name, a visible one shows a banner, and a muted chat or a blocked person does neither", async (t) => {
   const network = new Network(t);
   const relay = await network.relay({ more: `--push-host ${PUSH_HOST}` });
   const [service, rita, olga, ann] = [new PushService(network, relay), await network.nodeAt(relay, "Rita"), await network.nodeAt(relay, "Olga"), await Phone.open(network, "Ann")];
@@ -68,6 +68,14 @@ test("a hidden page notifies without a name, a visible one shows a banner, and a
   await setHidden(ann, true);
   await vera.accept("Ann");
   await hasShown("New message", "New request", "New message");
+
+  await setHidden(ann, false);
+  await ann.tap("Contact details", "Block…", "Block Vera");
+  await ann.sees("Unblock");
+  await setHidden(ann, true);
+  await vera.call("send", { to: "Ann", text: "blocked" });
+  await (await network.nodeAt(relay, "Wim")).call("add", { address: invite });
+  await hasShown("New message", "New request", "New message", "New request");
 });
 
 // req: PSH-12, WEB-24

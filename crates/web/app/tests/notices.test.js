@@ -82,7 +82,11 @@ test("a request shows where it is until it is accepted, and the header stays sho
   assert.match((await ann.all(".waiting > div > h2")).join(), /^Waiting for .* to accept$/);
   await ann.shows("header small", ["Request sent"]);
   await ann.isAccessible();
-  await dana.tap("Back", "Contact request", "Accept");
+  await ann.send("from the choir");
+  await ann.hasState("from the choir", /At the relay/);
+  await dana.tap("Back", "Contact request");
+  await dana.sees("from the choir");
+  await dana.tap("Accept");
   await ann.shows(".waiting", []);
   await ann.shows("header small", ["Reachable when they open torTalk"]);
 });

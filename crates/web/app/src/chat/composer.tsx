@@ -161,7 +161,7 @@ export function Composer({ to, group, name, timer, timeline, target }: Props): J
   };
   // The page is usually closed by the time of the acceptance, for which a text would wait.
   const isGreeting = !group && [...chats.value.values()].some(({ id, standing }) => `@chat:${id}` === to && standing === "pending");
-  const sendText = (): Promise<void> => takeText(aim ? call("reply", { message_id: aim.item.message.message_id, text: text.trim() }) : call(isGreeting ? "greet" : "send", { to, text: text.trim() }));
+  const sendText = (): Promise<void> => takeText(aim ? call("reply", { message_id: aim.item.message.message_id, text: text.trim() }) : isGreeting ? call("greet", { to, text: text.trim() }) : call("send", { to, text: text.trim() }));
   /** The first file takes the text as its caption. A file that fails stays, with the ones after it. */
   const sendFiles = async (): Promise<void> => {
     const album = files.value.length > 1 ? newAlbum() : undefined;
