@@ -173,7 +173,7 @@ fn a_newcomer_is_told_the_timer_and_leaves_by_deleting_the_chat() {
     wait_until("two members", || count() == Some(2));
     app.click("More");
     app.click("Delete chat…");
-    app.wait_for("You stay a member");
+    app.wait_for("You stay in the group");
     app.click("Leave and delete");
     wait_until("one member", || count() == Some(1));
     app.wait_for_absence("Hikers");

@@ -8,7 +8,7 @@ use tortalk_client::profiles;
 use tortalk_node::control::protocol::Request;
 use tortalk_node::recovery::Code;
 
-use crate::harness::{Desktop, Selection, wait_eq, wait_for, wait_until};
+use crate::harness::{Button, Desktop, Selection, wait_eq, wait_for, wait_until};
 
 const INTERRUPTED: &str = "stopped while a new recovery sheet was open";
 
@@ -96,7 +96,9 @@ fn a_recovery_code_counts_only_once_its_sheet_is_confirmed() {
     // The notice moves the buttons.
     app.wait_for("Copied.");
 
-    app.click("Save");
+    // The settings behind the dialog have buttons named "Save" too.
+    let ((left, y), (right, _)) = (app.bounds("Print").center(), app.bounds("Copy").center());
+    app.click_at(Button::Left, (left.midpoint(right), y));
     app.wait_for("Saved to");
     let file = desktop.home().join("torTalk recovery sheet.txt");
     assert_eq!(fs::read_to_string(&file).expect("it was saved"), sheet);
