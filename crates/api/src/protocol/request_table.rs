@@ -43,7 +43,9 @@ macro_rules! requests {
             }
 
             /// Names the variant of the response, and the one that applies if that does not parse.
-            const fn response_variants(&self) -> (&'static str, Option<&'static str>) {
+            pub(super) const fn response_variants(
+                &self,
+            ) -> (&'static str, Option<&'static str>) {
                 match self {$($(
                     Self::$name { .. } => {
                         (requests!(@variant $response), requests!(@fallback $($fallback)?))

@@ -38,7 +38,7 @@ function actions(type) {
 }
 
 function requests() {
-  const [, variants] = /pub enum Request \{(.*?)\n\}/s.exec(readFileSync(join(ROOT, "crates/api/src/protocol.rs"), "utf8"));
+  const [, variants] = /pub enum Request \{(.*?)\n\}/s.exec(readFileSync(join(ROOT, "crates/api/src/protocol/requests.rs"), "utf8"));
   return variants.match(/(?<=^ {4})[A-Z]\w*/gm).map((name) => name.replace(/\B[A-Z]/g, "_$&").toLowerCase());
 }
 
