@@ -131,7 +131,7 @@ impl<D: Driver> Engine<D> {
         })
     }
 
-    /// A relay that is also the user's own is dialled at their address for it, which may be outdated.
+    /// A relay that is also ours is dialled at our address for it, which may be outdated.
     fn status_as_dialled(&self, relay: &tortalk_keys::relay::RelayAddress) -> ContactRelay {
         let mut status = self.driver.contact_relay_status(&self.core, relay);
         if let Some(url) = self.driver.relay_url(&relay.key()) {
