@@ -229,6 +229,9 @@ impl From<DeleteError> for Failure {
     fn from(error: DeleteError) -> Self {
         let exit = match &error {
             DeleteError::Lock(error) => lock_exit(error),
+            DeleteError::StillOpen { dir, pid } => {
+                lock_exit(&LockError::InUse { dir: dir.clone(), pid: *pid })
+            }
             DeleteError::File(_) => Exit::Environment,
             _ => Exit::Profile,
         };

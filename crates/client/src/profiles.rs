@@ -4,16 +4,14 @@ use std::ffi::OsStr;
 use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
-use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
+use std::time::{SystemTime, UNIX_EPOCH};
 
-use tortalk_node::control::client::Client;
-use tortalk_node::control::protocol::Request;
 use tortalk_node::entropy::OsEntropy;
 use tortalk_node::profile::{
     self, Argon2Cost, CreateError, IdentityFault, NewProfile, OpenError, PassphraseError,
     PreparedSuccessor, RecoveryError,
 };
-use tortalk_node::{LockError, SETTINGS_FILE, Settings, UnixMillis};
+use tortalk_node::{SETTINGS_FILE, Settings, UnixMillis};
 
 pub use tortalk_node::profile::{
     DeleteError, Deleted, KeyChangeProgress, Passphrase, Profile, copies_before_restore,
@@ -22,10 +20,9 @@ pub use tortalk_node::profile::{
 #[allow(deprecated, reason = "the re-export of a deprecated alias")]
 pub use crate::compat::{Asked, Known};
 
-/// The time for a node to stop and release a profile that is to be deleted.
-const STOP_TIMEOUT: Duration = Duration::from_secs(15);
-/// The polling interval for that release. A restarting service must not get the lock first.
-const STOP_POLL_INTERVAL: Duration = Duration::from_millis(10);
+mod erasure;
+
+pub use erasure::{delete_everything, erase_keys};
 
 /// A profile in the platform's default directory.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -269,39 +266,6 @@ pub fn unprotected_copies(dir: &Path) -> Vec<PathBuf> {
     let mut copies = copies_before_restore(dir);
     copies.retain(|copy| matches!(profile::needs_passphrase(copy), Ok(false)));
     copies
-}
-
-/// Erases the profile in `dir` and its [`copies_before_restore`], keys first and without the
-/// passphrase. A node that runs on it is stopped. An interrupted call can be repeated.
-///
-/// # Errors
-///
-/// See [`DeleteError`].
-pub async fn delete_everything(dir: &Path) -> Result<Deleted, DeleteError> {
-    let (began, mut is_announced) = (Instant::now(), false);
-    loop {
-        let owned = dir.to_owned();
-        let deleting = tokio::task::spawn_blocking(move || profile::delete_everything(&owned));
-        match deleting.await.unwrap_or_else(|error| std::panic::resume_unwind(error.into_panic())) {
-            Err(DeleteError::Lock(LockError::InUse { dir: held, .. }))
-                if began.elapsed() < STOP_TIMEOUT =>
-            {
-                is_announced = is_announced || profile::announce_deletion(dir);
-                let stop = async { Client::connect(&held).await?.request(Request::Stop).await };
-                // The holder may have no socket, or not respond. The lock decides.
-                let _outcome = tokio::time::timeout(STOP_TIMEOUT, stop).await;
-                tokio::time::sleep(STOP_POLL_INTERVAL).await;
-            }
-            // The process that was stopped has carried out the announced deletion itself.
-            Err(DeleteError::NotThere { .. }) if is_announced => return Ok(Deleted::default()),
-            Err(error @ (DeleteError::Lock(_) | DeleteError::Settings(_))) if is_announced => {
-                // If the mark stays, the next start says that the deletion is unfinished.
-                let _kept = profile::withdraw_deletion(dir);
-                return Err(error);
-            }
-            result => return result,
-        }
-    }
 }
 
 /// Returns a prompt that yields each of these passphrases once.

@@ -8,11 +8,14 @@
 //! 5  finish   erase the settings, then remove the marker, the lock and the directory
 //! ```
 //!
+//! [`destroy_keys`] takes steps 2 and 3 ahead of the others, without waiting for the lock.
+//!
 //! The settings go last because they say where the identity and the database are, which a repeated
 //! run must still know. If foreign files keep the directory from being removed, the marker becomes
 //! `.deleted`, which lets [`crate::create`] use the directory although it is not empty.
 
 mod eraser;
+mod keys_first;
 
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
@@ -27,6 +30,7 @@ use crate::{
     CREATING_FILE, SOCKET_FILE, STORE_FILE, attachments, create, identity_file, key_files, notes,
 };
 use eraser::{Eraser, FileKind, base_name, entries};
+pub use keys_first::destroy_keys;
 
 /// The marker that exists from the start of a deletion to its end.
 pub(crate) const DELETING_FILE: &str = ".deleting";
@@ -39,7 +43,7 @@ const TOR_DATA_FOLDER: &str = "data";
 const TOR_FILES: [&str; 8] =
     ["control", "control-port", "links", "lock", "socks", "torrc", "torrc.defaults", "torrc.more"];
 /// The desktop app's preferences, and the files by which a second start finds the running app.
-const WINDOW_PREFERENCES: [&str; 2] = ["window.toml", "window.new"];
+const WINDOW_PREFERENCES: [&str; 3] = ["window.toml", "window.new", "window.guard"];
 const WINDOW_LOCK: &str = "window.lock";
 const WINDOW_SOCKET: &str = "window.sock";
 
@@ -54,7 +58,8 @@ pub struct Deleted {
     pub hard_linked: Vec<PathBuf>,
 }
 
-/// An error deleting a profile. Except for [`Self::File`], nothing has been deleted.
+/// An error deleting a profile. Except for [`Self::File`] and [`Self::StillOpen`], nothing has been
+/// deleted.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum DeleteError {
@@ -73,6 +78,19 @@ pub enum DeleteError {
     /// A file could not be erased. All others were attempted.
     #[error("{0}; the profile is not completely deleted: run `tortalk delete-everything` again")]
     File(FileError),
+    /// The keys are destroyed, but the process that has the profile open does not stop.
+    #[error(
+        "{}: the keys are erased, but {} still has the profile open: end it, and run `tortalk \
+         delete-everything` again",
+        dir.display(),
+        pid.map_or_else(|| "another process".to_owned(), |pid| format!("process {pid}"))
+    )]
+    StillOpen {
+        /// The folder.
+        dir: PathBuf,
+        /// The id of that process, if it is known.
+        pid: Option<u32>,
+    },
 }
 
 /// Erases the profile in `dir` and its [`copies_before_restore`], keys first. Blocks while the
@@ -90,11 +108,7 @@ pub fn delete_everything(dir: &Path) -> Result<Deleted, DeleteError> {
         targets.push(Target::lock(&copy)?);
     }
     let mut eraser = Eraser::default();
-    // A full disk must not protect the keys. Erasing them frees the space for a second attempt.
-    let unmarked: Vec<_> = targets.iter().filter(|target| target.mark().is_err()).collect();
-    targets.iter().for_each(|target| target.erase_identity(&mut eraser));
-    targets.iter().for_each(|target| target.erase_keys(&mut eraser));
-    unmarked.iter().for_each(|target| eraser.record(target.mark()));
+    mark_and_erase_keys(&targets, &mut eraser);
     targets.iter().for_each(|target| target.erase_data(&mut eraser));
     // The profile itself is last, so that a repeated call still finds the copies through it.
     for target in targets.into_iter().rev() {
@@ -125,14 +139,10 @@ pub fn withdraw_deletion(dir: &Path) -> std::io::Result<()> {
 /// Returns true if `dir` contains a profile or any remains of one.
 pub fn can_be_deleted(dir: &Path) -> bool {
     let has = |name: &str| dir.join(name).exists();
-    let has_keys = || {
-        let names = files::names_in(&dir.join(key_files::FOLDER)).unwrap_or_default();
-        names.iter().any(|name| key_files::is_ours(base_name(name)))
-    };
     let has_own_file = |name, kind: FileKind| kind.matches(&dir.join(name));
     // `settings.toml` and `keys` are common names, so they alone prove nothing.
     is_being_deleted(dir)
-        || has_keys()
+        || has_key_files(dir)
         || has_own_file(identity_file::NAME, FileKind::Identity)
         || has_own_file(STORE_FILE, FileKind::Database)
         || has(CREATING_FILE) && has(LOCK_FILE)
@@ -159,17 +169,34 @@ pub fn copies_before_restore(dir: &Path) -> Vec<PathBuf> {
     entries(parent).unwrap_or_default().into_iter().filter(is_copy).collect()
 }
 
-/// A locked profile directory that is to be deleted.
+fn has_key_files(dir: &Path) -> bool {
+    let names = files::names_in(&dir.join(key_files::FOLDER)).unwrap_or_default();
+    names.iter().any(|name| key_files::is_ours(base_name(name)))
+}
+
+fn mark_and_erase_keys(targets: &[Target], eraser: &mut Eraser) {
+    // A full disk must not protect the keys. Erasing them frees the space for a second attempt.
+    let unmarked: Vec<_> = targets.iter().filter(|target| target.mark().is_err()).collect();
+    targets.iter().for_each(|target| target.erase_identity(eraser));
+    targets.iter().for_each(|target| target.erase_keys(eraser));
+    unmarked.iter().for_each(|target| eraser.record(target.mark()));
+}
+
+/// A profile directory that is to be deleted.
 struct Target {
     dir: PathBuf,
     identity: PathBuf,
     store: PathBuf,
-    lock: DirLock,
+    /// `None` if another process has it open, so that only its keys may be erased.
+    lock: Option<DirLock>,
 }
 
 impl Target {
     fn lock(dir: &Path) -> Result<Self, DeleteError> {
-        let lock = DirLock::acquire(dir)?;
+        Self::locate(dir, Some(DirLock::acquire(dir)?))
+    }
+
+    fn locate(dir: &Path, lock: Option<DirLock>) -> Result<Self, DeleteError> {
         let defaults = (dir.join(identity_file::NAME), dir.join(STORE_FILE));
         let (identity, store) = match Settings::load(&dir.join(SETTINGS_FILE)) {
             Ok(settings) => (settings.identity.path, settings.storage.path),
@@ -208,6 +235,7 @@ impl Target {
     }
 
     fn erase_data(&self, eraser: &mut Eraser) {
+        self.remove_barriers();
         let default = self.dir.join(STORE_FILE);
         for store in [&self.store, &default] {
             eraser.tree(&backup::snapshot_folder(&eraser::follow_links(store)));

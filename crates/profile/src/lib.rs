@@ -97,7 +97,7 @@ pub mod strength;
 pub use create::{NewProfile, PersonSeeds, create};
 pub use deletion::{
     DeleteError, Deleted, announce_deletion, can_be_deleted, copies_before_restore,
-    delete_everything, is_being_deleted, withdraw_deletion,
+    delete_everything, destroy_keys, is_being_deleted, withdraw_deletion,
 };
 pub use error::{
     CreateError, IdentityFault, MisspeltOnion, OpenError, PassphraseError, RecoveryError,

@@ -1,13 +1,14 @@
 //! Tests for `tortalk delete-everything`.
 
 use std::fs;
-use std::process::Command;
+use std::process::{Command, Stdio};
 
+use rustix::process::Signal;
 use serde_json::json;
 use tortalk_testkit::secret_search::contents;
 
 use crate::chat::Terminal;
-use crate::common::{Home, Outcome, Profile, two_contacts, wait_for_exit};
+use crate::common::{ChildGuard, Home, Outcome, Profile, two_contacts, wait_for_exit, wait_until};
 
 #[test]
 fn it_asks_for_a_word_and_refuses_without_a_terminal() {
@@ -55,6 +56,22 @@ fn it_stops_the_node_needs_no_passphrase_and_takes_the_restored_over_copy() {
     assert!(alice.run(&["history"]).stderr.contains("no profile found"));
     let again = home.profile("alice");
     assert!(again.identity() != identity && again.json(&["history"]).is_empty());
+}
+
+#[test]
+fn the_keys_go_before_a_hung_node_has_stopped() {
+    let home = Home::new();
+    let alice = home.profile("alice");
+    let mut node = alice.start();
+    node.signal(Signal::STOP);
+    let mut command = alice.command(&["delete-everything", "--yes"]);
+    let mut deleting = ChildGuard(command.stdout(Stdio::null()).spawn().unwrap());
+    let has = |name| alice.dir.join(name).exists();
+    wait_until("the keys to be erased", || !has("identity.bin") && !has("keys"));
+    assert!(has("store.sqlite"));
+    node.signal(Signal::CONT);
+    assert_eq!((wait_for_exit(&mut deleting.0), node.wait()), (Some(0), Some(0)));
+    assert!(!alice.dir.exists());
 }
 
 #[test]

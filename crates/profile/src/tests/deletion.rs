@@ -41,6 +41,7 @@ fn every_file_of_ours_is_overwritten_and_removed() {
         "tor/torrc",
         "tor/torrc.defaults",
         "tor/torrc.more",
+        "window.guard",
         "window.lock",
         "window.toml",
     ] {
@@ -131,6 +132,38 @@ fn copies_that_restores_moved_aside_go_too_and_one_in_use_stops_everything() {
     assert_eq!(delete_everything(&dir), Ok(Deleted::default()));
     assert!(!dir.exists() && copies.iter().all(|copy| !copy.exists()));
     assert!(others.iter().all(|other| open(other, None).is_ok()));
+}
+
+#[test]
+fn the_keys_of_an_open_profile_are_destroyed_and_cannot_be_written_again() {
+    let (parent, dir) = place();
+    let copy = parent.path().join("alice.before-restore");
+    made(&copy, None);
+    let in_use = make(&dir, None).expect("a profile");
+    assert_eq!(destroy_keys(&dir), Ok(Deleted::default()));
+    for dir in [&dir, &copy] {
+        assert!(!dir.join("identity.bin").exists() && dir.join(STORE_FILE).exists());
+    }
+    assert!(!dir.join("keys").exists() && names(&copy.join("keys")).is_empty());
+    for name in ["identity.bin", "keys/intro.mailbox"] {
+        assert!(files::replace(&dir.join(name), b"a key").is_err(), "{name}");
+    }
+    drop(in_use);
+    assert!(matches!(open(&dir, None), Err(OpenError::Deleting { .. })));
+    assert_eq!(delete_everything(&dir), Ok(Deleted::default()));
+    assert_eq!(fs::read_dir(parent.path()).expect("a folder").count(), 0);
+}
+
+#[test]
+fn destroying_keys_adds_nothing_to_a_folder_that_another_deletion_holds() {
+    let (_parent, dir) = place();
+    made(&dir, None);
+    destroy_keys(&dir).expect("a disk");
+    let _other = tortalk_sqlite::DirLock::acquire(&dir).expect("it is free");
+    let count = || fs::read_dir(&dir).expect("a folder").count();
+    let before = count();
+    assert_eq!(destroy_keys(&dir), Ok(Deleted::default()));
+    assert_eq!(count(), before);
 }
 
 #[test]
