@@ -2,12 +2,15 @@
 
 mod close_prompt;
 mod closing;
+mod erase_input;
 mod focus;
 mod held;
 mod idle;
 pub(crate) mod instance;
+mod locking;
 #[cfg(target_os = "linux")]
 mod primary_selection;
+mod sentinel;
 mod visibility;
 
 use std::sync::{Arc, Mutex, PoisonError, mpsc};
@@ -21,7 +24,7 @@ use crate::design::{self, LayoutDirection};
 use crate::i18n::{Translator, time_format};
 use crate::input::{self, InputQueue};
 use crate::notice_text::NoticeText;
-pub use crate::options::Options;
+pub use crate::options::{Options, Resume};
 use crate::platform::{PlatformServices, Voice, prefs_file};
 use crate::prefs::{Animations, Notifications, Prefs, PrefsFile, Theme};
 use crate::state::{
@@ -35,6 +38,7 @@ use crate::window::{self, ViewState};
 use focus::Focus;
 use held::HeldRequests;
 use idle::Idle;
+use locking::Locking;
 use visibility::Visibility;
 pub(crate) use visibility::{RaiseStrategy, WindowRequest};
 
@@ -59,6 +63,7 @@ pub struct App {
     visibility: Visibility,
     held: HeldRequests,
     idle: Idle,
+    locking: Locking,
     focus: Focus,
     #[cfg(target_os = "linux")]
     primary_selection: primary_selection::PrimarySelection,
@@ -108,6 +113,7 @@ impl App {
             profile,
             folder: options.folder.clone(),
             worker: options.worker.clone(),
+            resume: options.resume,
         };
         let backend = Backend::start(start, sender.clone());
         if let Some(invite) = options.invite {
@@ -127,6 +133,7 @@ impl App {
             visibility: Visibility::new(options.hidden),
             held: HeldRequests::default(),
             idle: Idle::new(),
+            locking: Locking::default(),
             focus: Focus::default(),
             #[cfg(target_os = "linux")]
             primary_selection: Default::default(),
@@ -308,6 +315,8 @@ impl App {
                     }
                 }
                 Effect::WithdrawNotification(who) => self.platform.withdraw(&who),
+                Effect::Lock => self.lock(),
+                Effect::Erase => self.erase(ctx),
                 order => self.backend.submit(order),
             }
         }
@@ -348,6 +357,7 @@ impl App {
                 self.save_prefs(ctx, &prefs);
                 self.apply_prefs(ctx, *prefs);
             }
+            PlatformCommand::Guard(guard) => self.set_guard(ctx, guard),
             PlatformCommand::Quit => self.request_quit(ctx),
             other => self.platform.execute(&self.words, other),
         }
@@ -377,7 +387,8 @@ impl App {
         self.visibility.reopen_if_tray_is_missing(ctx, self.platform.has_tray());
         self.is_in_background =
             went_to_tray || self.is_in_background && !self.state.host.is_attended;
-        if self.is_in_background && self.state.is_not_receiving() {
+        let is_stopped = self.state.is_not_receiving() && !self.state.host.is_relaunching;
+        if self.is_in_background && is_stopped {
             self.is_in_background = false;
             self.platform.notify_not_receiving(&self.words);
         }
@@ -455,8 +466,9 @@ impl App {
                         self.request_quit(ctx);
                     }
                 }
-                BackendEvent::Quit => self.visibility.quit(ctx),
+                BackendEvent::Quit => self.quit_for_good(ctx),
                 news => {
+                    let Some(news) = self.intercept(ctx, news) else { continue };
                     let orders = self.state.handle_event(news);
                     self.execute(ctx, orders);
                 }
@@ -469,6 +481,7 @@ impl App {
         self.save_notes_if_due(ctx);
         self.poll_status_if_due(ctx);
         self.refresh_view_if_due(ctx);
+        self.sync_sentinel(ctx);
     }
 
     /// Renders the UI and applies the user's actions.
@@ -538,6 +551,7 @@ impl Drop for App {
 
 impl eframe::App for App {
     fn raw_input_hook(&mut self, ctx: &Context, raw: &mut egui::RawInput) {
+        self.watch_input(ctx, &raw.events);
         input::announce(ctx, &raw.events);
     }
 

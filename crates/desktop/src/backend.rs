@@ -24,7 +24,7 @@ use tortalk_node::{NodeError, StartError};
 use tortalk_node::{SETTINGS_FILE, SettingsChange};
 
 use crate::notice_text::NoticeText;
-use crate::options::DEFAULT_PROFILE;
+use crate::options::{DEFAULT_PROFILE, Resume};
 use crate::state::{
     BackendEvent, Effect, Finding, ProfileEntry, ProfileStage, RequestFailure, RequestTag, Secret,
 };
@@ -40,6 +40,7 @@ mod key_changes;
 mod migration;
 mod recover;
 mod requests;
+mod resume;
 
 use backup::BackupJobs;
 pub use event_sender::EventSender;
@@ -66,6 +67,8 @@ pub struct BackendConfig {
     pub folder: Option<PathBuf>,
     /// The process that decodes pictures.
     pub worker: tortalk_media::Worker,
+    /// What the process that this one replaces has done with that profile.
+    pub resume: Option<Resume>,
 }
 
 /// Handle to the backend threads.
@@ -116,6 +119,11 @@ impl Backend {
             // The receiver only closes when the app exits.
             let _ended = tasks.send(Task::Effect(order));
         }
+    }
+
+    /// Leaves the threads running, so that [`Self::stop`] waits for nothing.
+    pub(crate) fn abandon(&mut self) {
+        (self.tasks, self.thread) = (None, None);
     }
 
     /// Finishes the submitted work, shuts down the embedded node gracefully and waits for it.
@@ -240,6 +248,7 @@ impl BackendLoop {
                 self.is_locked.store(true, Ordering::Relaxed);
                 self.close_or_log(Closing::Lock).await;
                 (self.passphrase, self.pending) = (None, None);
+                self.sender.send(BackendEvent::LockFinished);
             }
             Effect::Close => self.close_or_log(Closing::Lock).await,
             Effect::Erase => self.erase().await,
@@ -263,7 +272,10 @@ impl BackendLoop {
     async fn find_profile(&mut self) {
         if let Some(dir) = &self.config.profile {
             self.dir.clone_from(dir);
-            return self.open().await;
+            return match self.config.resume.take() {
+                Some(resume) => self.resume(resume).await,
+                None => self.open().await,
+            };
         }
         let known = match &self.config.folder {
             Some(folder) => Ok(vec![(DEFAULT_PROFILE.to_owned(), folder.join(DEFAULT_PROFILE))]),
@@ -303,6 +315,10 @@ impl BackendLoop {
     /// Opens the profile in `dir`, or reports what is needed to open it.
     async fn open(&mut self) {
         self.sender.send(BackendEvent::Opening(self.dir.clone()));
+        // Another process's node may still run on it, with the keys in its memory.
+        if profile::is_being_deleted(&self.dir) {
+            return self.erase().await;
+        }
         let deadline = Instant::now() + TAKEOVER_TIMEOUT;
         while let Err(error) = self.try_open().await {
             if !is_node_stopping(&error) || Instant::now() >= deadline {

@@ -15,6 +15,7 @@
 pub mod app;
 pub mod backend;
 pub mod design;
+pub mod guard;
 pub mod i18n;
 mod input;
 pub mod notice_text;
@@ -23,6 +24,7 @@ pub mod picture;
 mod picture_edits;
 pub mod platform;
 pub mod prefs;
+mod relaunch;
 mod shell;
 mod start;
 pub mod state;

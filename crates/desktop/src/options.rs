@@ -5,6 +5,18 @@ use std::path::PathBuf;
 /// The name of the profile that is used if none is named.
 pub(crate) const DEFAULT_PROFILE: &str = "default";
 
+/// The reason why a fresh process does not simply open its profile.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Resume {
+    /// It was locked.
+    Locked,
+    /// Its keys were destroyed.
+    Erased {
+        /// One of them has another hard link.
+        is_key_linked: bool,
+    },
+}
+
 /// Startup options.
 #[derive(Debug, Clone, Default)]
 pub struct Options {
@@ -16,6 +28,8 @@ pub struct Options {
     pub invite: Option<String>,
     /// Starts in the background.
     pub hidden: bool,
+    /// What the process that this one replaces has done with the profile.
+    pub resume: Option<Resume>,
     /// The directory for profiles and [`Prefs`](crate::prefs::Prefs). Defaults to the platform's.
     pub folder: Option<PathBuf>,
     /// The process that decodes pictures and sound. Defaults to this executable, whose `main` must

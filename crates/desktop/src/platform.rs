@@ -319,6 +319,7 @@ impl PlatformServices {
             PlatformCommand::Copy(_)
             | PlatformCommand::ExportSheet(Export::Copy, _)
             | PlatformCommand::Prefs(_)
+            | PlatformCommand::Guard(_)
             | PlatformCommand::Quit => {}
         }
     }

@@ -12,7 +12,8 @@ use tortalk_client::profiles;
 use crate::app::{App, Options, instance};
 use crate::backend::{EventSender, profiles_dir};
 use crate::i18n::Translator;
-use crate::options::DEFAULT_PROFILE;
+use crate::options::{DEFAULT_PROFILE, Resume};
+use crate::relaunch::Handover;
 use crate::shell::{Shell, ShellError};
 use crate::system::notify;
 use crate::system::single_instance;
@@ -35,6 +36,9 @@ struct Args {
     /// Start in the background
     #[arg(long)]
     hidden: bool,
+    /// Continue from the process that has locked or erased the profile
+    #[arg(long, hide = true, requires = "profile", value_parser = Handover::parse)]
+    relaunched: Option<Handover>,
     /// Invite, or link to a group, to open
     #[arg(value_name = "mesh:…")]
     invite: Option<String>,
@@ -63,7 +67,14 @@ pub fn run() -> ExitCode {
         let all: Vec<PathBuf> = all.into_iter().map(|profile| profile.dir).collect();
         implied_profile(&all, profiles::folder(DEFAULT_PROFILE).ok()?, hidden)
     });
-    let options = Options { profile, implied_profile, invite, hidden, ..Options::default() };
+    let resume = args.relaunched.map(|Handover { is_erased, is_key_linked, .. }| {
+        if is_erased { Resume::Erased { is_key_linked } } else { Resume::Locked }
+    });
+    if let (Some(_), Some(dir)) = (resume, &profile) {
+        single_instance::wait_for_predecessor(dir);
+    }
+    let options =
+        Options { profile, implied_profile, invite, hidden, resume, ..Options::default() };
     let (tell, heard) = EventSender::new();
     // While the user has yet to choose, a single instance serves all profiles.
     let folder = options.profile.as_ref().or(options.implied_profile.as_ref());
@@ -86,8 +97,11 @@ pub fn run() -> ExitCode {
     }
     let outcome = Shell::connect().and_then(|mut shell| {
         let mut app = App::without_window(options, (tell, heard));
+        app.own_process(args.relaunched);
         let outcome = shell.run(&mut app);
-        app.close();
+        if let Some(relaunch) = app.finish() {
+            relaunch.run();
+        }
         outcome
     });
     outcome.map_or_else(|error| report(&error), |()| ExitCode::SUCCESS)

@@ -41,6 +41,7 @@ pub mod files;
 mod groups;
 mod invite;
 mod key_changes;
+mod locking;
 mod mentions;
 mod message_actions;
 mod notes;
@@ -77,6 +78,7 @@ pub use direct_links::DirectLinkAction;
 pub use environment::{HostState, NodeState, PassphraseStatus, ProfileState};
 pub use groups::{GroupDialog, GroupPicture};
 pub use invite::InviteUse;
+pub use locking::{AfterLock, EraseTrigger};
 pub use mentions::{MentionQuery, Mentions};
 pub use message_actions::{Composing, DeleteScope, Edit, MessageAction};
 pub(crate) use notes::KEY as NOTES_KEY;
@@ -361,6 +363,8 @@ pub enum Dialog {
     RemoveFiles(PersonId, files::Removal),
     /// Confirms replacing the user's invite.
     RenewInvite,
+    /// Explains and arms "Erase at once".
+    ArmErase,
     /// Confirms erasing the profile.
     Erase,
     /// Says, with this message id, why an input has ended by itself. It takes the keys that were

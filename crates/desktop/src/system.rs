@@ -29,6 +29,8 @@ mod private_file;
 #[cfg(target_os = "linux")]
 pub(crate) mod selection;
 #[cfg(target_os = "linux")]
+pub(crate) mod session;
+#[cfg(target_os = "linux")]
 pub(crate) mod shading;
 #[cfg(windows)]
 pub(crate) mod url_scheme;

@@ -36,6 +36,6 @@ impl Idle {
 
 /// Excludes events that the desktop also causes by itself, such as the pointer leaving when the
 /// screen locks.
-const fn is_user_input(event: &Event) -> bool {
+pub(super) const fn is_user_input(event: &Event) -> bool {
     !matches!(event, Event::PointerGone | Event::WindowFocused(false) | Event::Ime(_))
 }

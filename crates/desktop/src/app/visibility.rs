@@ -4,6 +4,8 @@ use std::time::{Duration, Instant};
 
 use eframe::egui::{Context, ViewportCommand};
 
+use crate::relaunch::Presence;
+
 /// A hidden app waits this long for a tray, which starts late at login and may restart.
 const TRAY_GRACE: Duration = Duration::from_secs(5);
 
@@ -68,6 +70,24 @@ impl Visibility {
             question: None,
             is_quitting: false,
         }
+    }
+
+    /// Puts the window where that of the replaced process was.
+    pub(super) fn resume(&mut self, presence: Presence) {
+        let minimized = presence == Presence::Minimized;
+        let has_window = minimized || presence == Presence::Shown;
+        self.request = has_window.then_some(WindowRequest { activation_token: None, minimized });
+        self.relies_on_tray = presence == Presence::InTray;
+    }
+
+    pub(super) fn presence(&self, ctx: &Context) -> Presence {
+        let is_minimized = match &self.request {
+            Some(request) => request.minimized,
+            None if self.is_open() => ctx.input(|input| input.viewport().minimized == Some(true)),
+            None if self.relies_on_tray => return Presence::InTray,
+            None => return Presence::Closed,
+        };
+        if is_minimized { Presence::Minimized } else { Presence::Shown }
     }
 
     pub(super) fn opened(&mut self, raising: RaiseStrategy) {

@@ -61,12 +61,19 @@ impl BackendLoop {
     }
 
     pub(super) async fn erase(&mut self) {
+        self.erase_with_warning(None).await;
+    }
+
+    /// `warning` is about the part that an earlier process has erased.
+    pub(super) async fn erase_with_warning(&mut self, warning: Option<NoticeText>) {
         self.send_stage(ProfileStage::Erasing);
         self.close_or_log(super::Closing::Lock).await;
         (self.passphrase, self.pending) = (None, None);
         match profiles::delete_everything(&self.dir).await {
-            Err(DeleteError::NotThere { .. }) => self.sender.send(BackendEvent::Erased(None)),
-            Ok(deleted) => self.sender.send(BackendEvent::Erased(remains(&deleted))),
+            Err(DeleteError::NotThere { .. }) => self.sender.send(BackendEvent::Erased(warning)),
+            Ok(deleted) => {
+                self.sender.send(BackendEvent::Erased(warning.or_else(|| remains(&deleted))))
+            }
             // Trying again opens the profile if it is intact, and otherwise continues erasing.
             Err(error) => {
                 self.send_stage(ProfileStage::Broken(NoticeText::detailed("error-erase", error)))

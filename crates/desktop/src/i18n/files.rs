@@ -16,6 +16,7 @@ macro_rules! files {
                     include_str!(concat!("../../locales/", $code, "/reconnect.ftl")),
                     include_str!(concat!("../../locales/", $code, "/settings.ftl")),
                     include_str!(concat!("../../locales/", $code, "/system.ftl")),
+                    include_str!(concat!("../../locales/", $code, "/lock.ftl")),
                     include_str!(concat!("../../locales/", $code, "/errors.ftl")),
                     include_str!(concat!("../../locales/", $code, "/backup.ftl")),
                     include_str!(concat!("../../locales/", $code, "/files.ftl")),

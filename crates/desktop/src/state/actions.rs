@@ -547,6 +547,9 @@ impl State {
             _ => None,
         });
         let is_covered = !matches!(self.page, Page::Chat(_));
+        if self.host.relaunches {
+            self.note_for_after_lock(chat.as_ref(), is_covered);
+        }
         let locked = ProfileStage::Locked { busy: false, wrong: false };
         let effects = self.close_profile(Effect::Lock, locked);
         (self.profile.chat_before_lock, self.profile.was_chat_covered) = (chat, is_covered);

@@ -47,6 +47,17 @@ pub enum BackendEvent {
     },
     /// The profile was erased. Holds a warning about what remains, if anything does.
     Erased(Option<NoticeText>),
+    /// The user has been away, or the computer is going to sleep.
+    LockDue,
+    /// [`super::Effect::Lock`] has closed the profile.
+    LockFinished,
+    /// The first step of erasing the profile has ended.
+    KeysErased {
+        /// True if the next start will erase the rest.
+        is_marked: bool,
+        /// True if a key has another hard link.
+        is_linked: bool,
+    },
     /// The database was repaired.
     Repaired {
         /// True if the damaged database stays next to the new one.

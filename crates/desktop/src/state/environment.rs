@@ -88,4 +88,12 @@ pub struct HostState {
     pub drop_unsupported: bool,
     /// True if the system's settings can be opened.
     pub has_system_settings: bool,
+    /// The settings of the idle lock and of "Erase at once".
+    pub guard: crate::guard::Guard,
+    /// For each [`super::EraseTrigger`], true if the user has tried it before arming it.
+    pub tried: [bool; 2],
+    /// True if a lock replaces the process.
+    pub relaunches: bool,
+    /// True while the process is about to be replaced.
+    pub is_relaunching: bool,
 }

@@ -71,6 +71,10 @@ impl State {
                 self.remind(Reminder::Repaired { keeps_copy });
                 Vec::new()
             }
+            // These concern the process, so the app handles them.
+            BackendEvent::LockDue
+            | BackendEvent::LockFinished
+            | BackendEvent::KeysErased { .. } => Vec::new(),
             BackendEvent::Erased(remains) => self.on_erased(remains),
             BackendEvent::ExportFileChosen(mut job) => {
                 self.follow_successor(&mut job.who);

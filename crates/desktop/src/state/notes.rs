@@ -40,6 +40,9 @@ pub struct Notes {
     pub forwarding: u32,
     /// True while a new recovery sheet waits for confirmation.
     pub is_sheet_open: bool,
+    /// The state to continue from, while the app is locked.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub after_lock: Option<super::AfterLock>,
     /// Use counts of contacts and commands chosen by typing.
     pub used: BTreeMap<String, u32>,
     /// Recently picked emoji, newest first.

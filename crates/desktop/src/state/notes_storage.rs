@@ -159,7 +159,8 @@ impl State {
             self.notes.changed |= self.notes != stored;
         }
         self.notes.changed |= has_imports || self.list.drafts.differs_from(&self.notes);
-        let lookups = self.follow_key_changes();
+        let mut lookups = self.follow_key_changes();
+        lookups.extend(self.resume_after_lock());
         self.report_interrupted_forwards();
         self.report_interrupted_sheet();
         let mut effects = if is_first { self.resume_unsent_files() } else { Vec::new() };

@@ -47,6 +47,8 @@ pub enum PlatformCommand {
     OpenSettings(crate::system::settings::Panel),
     /// Save and apply these preferences.
     Prefs(Box<Prefs>),
+    /// Save and apply these settings of the idle lock and of "Erase at once".
+    Guard(crate::guard::Guard),
     /// End the pause of notifications.
     ResumeNotifications,
     /// Enable or disable starting at login.

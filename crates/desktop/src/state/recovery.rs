@@ -21,7 +21,7 @@ pub struct Recovery {
 }
 
 /// A result of a recovery operation that the user has to act on.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum RecoveryOutcome {
     /// A new recovery code is in effect.
     CodeCreated,
@@ -115,7 +115,7 @@ impl State {
     pub(super) fn report_interrupted_sheet(&mut self) {
         if self.notes.is_sheet_open && self.recovery.sheet.is_none() {
             self.record_open_sheet(false);
-            // After a lock, unless the app has quit since.
+            // A lock has cancelled it, which has its own text.
             if self.recovery.outcome == Some(RecoveryOutcome::SheetVoid) {
                 return;
             }

@@ -17,6 +17,13 @@ pub enum Reminder {
     },
     /// The relay in an invite was added to the user's relays.
     RelayAdopted,
+    /// A reminder from before a lock.
+    Kept {
+        /// Its text, in the language of that time.
+        text: String,
+        /// True if it reports a problem.
+        is_problem: bool,
+    },
     /// Locking has cancelled a backup.
     BackupCancelled,
     /// Closing the profile has cancelled an export or the saving of a file.
@@ -35,6 +42,7 @@ impl Reminder {
                 ["people-repaired", "people-repaired-aside"].map(NoticeText::Message).into(),
             ),
             Self::RelayAdopted => NoticeText::Message("view-relay-adopted"),
+            Self::Kept { text, .. } => NoticeText::Literal(text.clone()),
             Self::BackupCancelled => NoticeText::Message("backup-cancelled-by-lock"),
             Self::SaveCancelled => NoticeText::Message("error-save-cancelled"),
             Self::ProfileChangeFailed(error) => NoticeText::Several(vec![
@@ -46,6 +54,9 @@ impl Reminder {
 
     /// True if it reports that something has gone wrong.
     pub const fn is_problem(&self) -> bool {
+        if let Self::Kept { is_problem, .. } = self {
+            return *is_problem;
+        }
         !matches!(self, Self::Restored(_) | Self::Repaired { .. } | Self::RelayAdopted)
     }
 }

@@ -104,6 +104,17 @@ pub fn start(
     }
 }
 
+/// Waits briefly for the process that this one replaces to give up the profile in `dir`.
+pub(crate) fn wait_for_predecessor(dir: &Path) {
+    let Ok(lock) = File::open(dir.join(LOCK_FILE)) else { return };
+    let began = Instant::now();
+    while matches!(lock.try_lock(), Err(TryLockError::WouldBlock))
+        && began.elapsed() < RESPONSE_TIMEOUT
+    {
+        thread::sleep(RETRY_INTERVAL);
+    }
+}
+
 /// Marks this process as the primary instance of a profile until dropped.
 pub struct InstanceGuard {
     // Dropped first, so that it cannot remove the socket of the next instance.

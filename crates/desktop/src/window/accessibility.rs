@@ -314,6 +314,7 @@ fn scenes() -> Vec<(&'static str, State)> {
             dialog(Dialog::RemoveFiles(bob.clone(), crate::state::files::Removal::All)),
         ),
         ("new invite", dialog(Dialog::RenewInvite)),
+        ("arm erasing", dialog(Dialog::ArmErase)),
         ("erase", dialog(Dialog::Erase)),
         ("note to self", page(Page::Chat(PersonId::note_to_self()))),
         (

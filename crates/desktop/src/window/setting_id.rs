@@ -47,6 +47,8 @@ pub enum SettingId {
     TotalGroupStorage,
     /// The passphrase.
     Passphrase,
+    /// The idle lock.
+    AutoLock,
     /// Making a backup.
     Backup,
     /// Restoring a backup.
@@ -75,6 +77,8 @@ pub enum SettingId {
     RequestReceipts,
     /// The profile directory.
     Folder,
+    /// The shortcut and the gesture that erase the profile.
+    EraseAtOnce,
     /// Erasing the profile.
     Erase,
     /// The gateway for phones.
@@ -108,6 +112,7 @@ impl SettingId {
         Self::GroupStorage,
         Self::TotalGroupStorage,
         Self::Passphrase,
+        Self::AutoLock,
         Self::Backup,
         Self::Restore,
         Self::Recovery,
@@ -125,6 +130,7 @@ impl SettingId {
         Self::RequestReceipts,
         Self::Folder,
         Self::Erase,
+        Self::EraseAtOnce,
     ];
 
     /// Returns the message id of its title.
@@ -150,6 +156,7 @@ impl SettingId {
             Self::GroupStorage => "group-storage",
             Self::TotalGroupStorage => "group-storage-total",
             Self::Passphrase => "settings-passphrase",
+            Self::AutoLock => "lock-auto",
             Self::Backup => "backup-title",
             Self::Restore => "backup-restore",
             Self::Recovery => "settings-recovery",
@@ -167,6 +174,7 @@ impl SettingId {
             Self::Peers => "settings-peers",
             Self::RequestReceipts => "settings-hello",
             Self::Folder => "settings-folder",
+            Self::EraseAtOnce => "lock-erase",
             Self::Erase => "settings-erase",
         }
     }

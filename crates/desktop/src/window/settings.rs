@@ -20,6 +20,7 @@ mod direct_link;
 mod erase;
 mod far_away;
 mod finding;
+mod guard;
 mod invite;
 mod join_requests;
 mod network;
@@ -37,6 +38,7 @@ mod storage;
 
 pub use super::setting_id::{SettingId, open_at};
 pub use erase::confirm_erase;
+pub use guard::confirm_arming;
 pub use invite::confirm_new_invite;
 pub use join_requests::join_requests_page;
 

@@ -15,6 +15,7 @@ mod accessibility;
 mod app;
 mod desktop;
 mod drag;
+mod login;
 mod nodes;
 mod process;
 mod services;
@@ -27,6 +28,7 @@ pub(crate) use accessibility::{Rect, Widget};
 pub(crate) use app::{App, Button};
 pub(crate) use desktop::{Desktop, Selection};
 pub(crate) use drag::{Drag, uri_list};
+pub(crate) use login::LoginManager;
 pub(crate) use nodes::{Peer, Profile};
 pub(crate) use services::{Notifications, TrayHost};
 

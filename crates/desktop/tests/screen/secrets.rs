@@ -214,5 +214,5 @@ fn a_copied_sheet_that_a_lock_has_cancelled_is_reported_after_a_restart() {
     app.key("ctrl+l");
     app.wait_for_focus("Passphrase");
     app.quit();
-    start().wait_for(INTERRUPTED);
+    start().wait_for("The recovery sheet that you cancelled is not valid.");
 }

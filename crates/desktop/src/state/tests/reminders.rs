@@ -1,6 +1,7 @@
 //! Tests of the notices that stay until they are dismissed.
 
 use super::*;
+use crate::i18n::Translator;
 
 fn lock_and_unlock(state: &mut State) {
     state.handle_event(BackendEvent::HasPassphrase(true));
@@ -92,4 +93,22 @@ fn a_failed_passphrase_change_is_reported_wherever_the_user_has_gone() {
         state.handle_event(BackendEvent::Done(NoticeScope::Page));
         assert_eq!(state.reminders, []);
     }
+}
+
+#[test]
+fn the_process_after_a_lock_finds_the_chat_and_the_reminders_in_the_notes() {
+    let mut state = open();
+    (state.host.relaunches, state.prefs.language) = (true, "en".into());
+    state.handle_action(Action::Navigate(Page::Chat(bob())));
+    state.remind(Reminder::SaveCancelled);
+    let kept = state.handle_action(Action::Lock).into_iter().find_map(|effect| match effect {
+        Effect::Request(Request::Keep { text, .. }, _) => Some(text),
+        _ => None,
+    });
+    let mut next = open_without_notes();
+    let notes = Ok(Response::Kept { text: kept });
+    next.handle_event(BackendEvent::Response(RequestTag::LoadNotes, notes));
+    let text = Reminder::SaveCancelled.text().localize(&Translator::for_language("en"));
+    assert_eq!(next.reminders, [Reminder::Kept { text, is_problem: true }]);
+    assert_eq!((&next.page, &next.notes.after_lock), (&Page::Chat(bob()), &None));
 }

@@ -11,8 +11,8 @@ use crate::design::{
     icons::{self, Icon},
     theme::{self, Typography},
     widgets::{
-        ButtonKind, Field, button, enter_pressed, focus_by_default, group, icon_button, label, mix,
-        progress, row_button,
+        ButtonKind, Field, button, enter_pressed, focus_by_default, galley, group, icon_button,
+        label, mix, progress, row_button, wrapped_label,
     },
 };
 use crate::notice_text::NoticeText;
@@ -58,11 +58,15 @@ pub(super) fn show(
         if let Some(percent) = scene.state.profile.migration {
             return migration(ui, percent, scene);
         }
-        if scene.state.profile.lock_is_pending {
+        let is_leaving = scene.state.host.is_relaunching && *stage != ProfileStage::Erasing;
+        if scene.state.profile.lock_is_pending || is_leaving {
             return paragraph(ui, Typography::Body, true, &scene.words.tr("people-locking"), 0.0);
         }
         if shows_restore {
             return restore::show(ui, scene, &mut memory.restore, out);
+        }
+        if matches!(stage, ProfileStage::Locked { .. }) && scene.state.is_not_receiving() {
+            not_receiving(ui, &scene.words.tr("lock-not-receiving"));
         }
         match stage {
             ProfileStage::Searching | ProfileStage::Open | ProfileStage::Closed => {}
@@ -89,6 +93,19 @@ fn logo(ui: &mut Ui) {
     let (rect, _) = ui.allocate_exact_size(vec2(88.0, 72.0), Sense::hover());
     icons::logo(ui, rect.center(), 88.0, t.accent_fill, mix(t.page, t.accent_fill, 0.22));
     ui.add_space(24.0);
+}
+
+/// Renders the pill that says what a lock costs.
+fn not_receiving(ui: &mut Ui, text: &str) {
+    let (t, side) = (theme::of(ui), LayoutDirection::of(ui));
+    let room = ui.available_width() - 52.0;
+    let size = galley(ui, Typography::Small, t.text, text, room, usize::MAX).size();
+    let (pill, _) = ui.allocate_exact_size(size + vec2(52.0, 14.0), Sense::hover());
+    ui.painter().rect_filled(pill, 15, t.selected);
+    icons::icon(ui, side.start(pill, 20.0), 14.0, Icon::Lock, t.accent);
+    let place = side.between(pill.shrink2(vec2(0.0, 7.0)), 36.0, 37.0 + size.x);
+    wrapped_label(ui, place, Typography::Small, t.text, text);
+    ui.add_space(20.0);
 }
 
 /// Renders the progress of converting the database of an earlier release.

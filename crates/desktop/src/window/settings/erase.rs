@@ -2,7 +2,7 @@
 
 use eframe::egui::Ui;
 
-use super::{SettingId, SettingsContext};
+use super::{SettingId, SettingsContext, guard};
 use crate::design::icons::Icon;
 use crate::design::widgets::{group, row_button};
 use crate::state::{Action, Dialog, ProfileStage};
@@ -47,6 +47,7 @@ pub fn confirm_erase(ui: &Ui, scene: ViewContext<'_>, out: &mut Vec<Action>) {
 pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     let words = desk.scene.words;
     group(ui, "", |ui| {
+        desk.show_setting(ui, SettingId::EraseAtOnce, guard::erase_at_once);
         desk.show_setting(ui, SettingId::Erase, |ui, desk| {
             if row_button(ui, &words.tr("settings-erase"), &words.tr("settings-erase-means"))
                 .clicked()

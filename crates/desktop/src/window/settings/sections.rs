@@ -3,8 +3,8 @@
 use eframe::egui::{Align, Rect, Ui, UiBuilder, vec2};
 
 use super::{
-    SettingId, SettingsContext, backup, computer, off_grid, passphrase, people, phones, recovery,
-    relays, storage,
+    SettingId, SettingsContext, backup, computer, guard, off_grid, passphrase, people, phones,
+    recovery, relays, storage,
 };
 use crate::design::LayoutDirection;
 use crate::design::widgets::{self, ButtonKind, group};
@@ -66,6 +66,7 @@ fn security(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     group(ui, &desk.scene.words.tr("settings-security"), |ui| {
         desk.show_setting(ui, SettingId::Passphrase, passphrase::show);
         passphrase::lock(ui, desk);
+        desk.show_setting(ui, SettingId::AutoLock, guard::auto_lock);
         desk.show_setting(ui, SettingId::Backup, backup::show);
         desk.show_setting(ui, SettingId::Restore, backup::restore_row);
     });

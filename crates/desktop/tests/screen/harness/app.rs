@@ -1,12 +1,14 @@
 //! A running `tortalk-desktop` process: its window, input and widgets.
 
 use std::cell::RefCell;
-use std::fs;
+use std::fs::{self, File};
+use std::os::unix::fs::FileExt as _;
 use std::process::{Command, ExitStatus};
 use std::thread;
 
 use rustix::process::Signal;
 use tempfile::NamedTempFile;
+use tortalk_testkit::contains_bytes;
 
 use super::process::Process;
 use super::{Desktop, Rect, Widget, wait_eq, wait_for, wait_until};
@@ -80,6 +82,27 @@ impl<'a> App<'a> {
     pub(crate) fn peak_memory_mib(&self) -> u64 {
         let field = self.status_field("VmHWM");
         field.trim_end_matches(" kB").parse::<u64>().expect("a size in kB") / 1024
+    }
+
+    /// Dumps the writable memory, and returns those of `secrets` that are in it.
+    pub(crate) fn find_in_memory<'s>(&self, secrets: &'s [Vec<u8>]) -> Vec<&'s [u8]> {
+        let mut regions = Vec::new();
+        self.while_stopped(|| {
+            let maps = fs::read_to_string(format!("/proc/{}/maps", self.pid()));
+            let memory = File::open(format!("/proc/{}/mem", self.pid())).expect("it is our child");
+            for line in maps.expect("the app is running").lines() {
+                let (range, rights) = line.split_once(' ').expect("a range of addresses");
+                let (start, end) = range.split_once('-').expect("two addresses");
+                let [start, end] = [start, end].map(|at| u64::from_str_radix(at, 16).expect("hex"));
+                if rights.starts_with("rw") {
+                    let mut region = vec![0; usize::try_from(end - start).expect("a size")];
+                    memory.read_exact_at(&mut region, start).expect(line);
+                    regions.push(region);
+                }
+            }
+        });
+        let is_found = |secret: &&[u8]| regions.iter().any(|region| contains_bytes(region, secret));
+        secrets.iter().map(Vec::as_slice).filter(is_found).collect()
     }
 
     fn status_field(&self, key: &str) -> String {

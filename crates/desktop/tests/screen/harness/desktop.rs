@@ -14,7 +14,7 @@ use zbus::{Connection, block_on, connection};
 
 use super::accessibility::ScreenReader;
 use super::process::{Process, output};
-use super::{App, Notifications, Profile, TIMEOUT, TrayHost, wait_eq, wait_until};
+use super::{App, LoginManager, Notifications, Profile, TIMEOUT, TrayHost, wait_eq, wait_until};
 
 /// User and group id of `nobody`.
 const NOBODY: u32 = 65534;
@@ -107,6 +107,8 @@ impl Desktop {
     pub(crate) fn app_command(&self, profile: &Profile) -> Command {
         let mut command = self.command(env!("CARGO_BIN_EXE_tortalk-desktop"));
         command.arg("--profile").arg(profile.dir());
+        // The lock must not talk to the host's login manager.
+        command.env("DBUS_SYSTEM_BUS_ADDRESS", &self.session.env["DBUS_SESSION_BUS_ADDRESS"]);
         command
     }
 
@@ -129,6 +131,11 @@ impl Desktop {
     /// Starts a notification daemon that records what it is asked to show.
     pub(crate) fn notifications(&self) -> Notifications {
         Notifications::start(self.session.connect())
+    }
+
+    /// Starts a stand-in for logind and the screen saver.
+    pub(crate) fn login_manager(&self) -> LoginManager {
+        LoginManager::start(self.session.connect())
     }
 
     /// Starts a tray host. Dropping it removes the tray.

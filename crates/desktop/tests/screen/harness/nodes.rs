@@ -4,6 +4,7 @@ use std::cell::RefCell;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
+use std::time::UNIX_EPOCH;
 
 use tokio::runtime::{Builder, Runtime};
 use tortalk_client::profiles::{self, Passphrase};
@@ -12,6 +13,9 @@ use tortalk_node::control::client::Client;
 use tortalk_node::control::protocol::{
     FileLine, MessageLine, Request, Response, Status, TimelineItem,
 };
+use tortalk_node::entropy::OsEntropy;
+use tortalk_node::profile::{self, Argon2Cost, NewProfile};
+use tortalk_node::{Entropy, UnixMillis};
 
 use super::{wait_for, wait_until};
 
@@ -45,6 +49,18 @@ impl Profile {
     pub(crate) fn create(&self, name: &str, passphrase: Option<&str>) {
         self.passphrase.replace(passphrase.map(str::to_owned));
         profiles::create(&self.dir, name, self.passphrase().as_ref()).expect("a new profile");
+    }
+
+    /// Creates the identity with a passphrase that is quick to check. Returns all its keys.
+    pub(crate) fn create_and_reveal_keys(&self, name: &str, passphrase: &str) -> Vec<Vec<u8>> {
+        self.passphrase.replace(Some(passphrase.to_owned()));
+        let (dir, passphrase, cost) = (&self.dir, self.passphrase(), Argon2Cost::MIN);
+        let new = NewProfile { dir, name, passphrase: passphrase.as_ref(), cost, person: None };
+        let now = UNIX_EPOCH.elapsed().expect("a clock").as_millis();
+        let mut keys = KeyRecorder::default();
+        profile::create(&new, UnixMillis(now.try_into().expect("a clock")), &mut keys)
+            .expect("a new profile");
+        keys.0
     }
 
     /// Makes the app's node connect to this loopback port. Rewrites `settings.toml`.
@@ -117,6 +133,17 @@ impl Profile {
         wait_for(&format!("the message {text:?} in the app's node"), || {
             self.history().into_iter().find(|message| message.text.as_deref() == Some(text))
         })
+    }
+}
+
+/// Randomness that remembers every draw of a key's length. Salts, nonces and ids are shorter.
+#[derive(Default)]
+struct KeyRecorder(Vec<Vec<u8>>);
+
+impl Entropy for KeyRecorder {
+    fn fill(&mut self, out: &mut [u8]) {
+        OsEntropy.fill(out);
+        self.0.extend(out.chunks_exact(32).map(<[u8]>::to_vec));
     }
 }
 
