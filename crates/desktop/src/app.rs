@@ -359,6 +359,10 @@ impl App {
             }
             PlatformCommand::Guard(guard) => self.set_guard(ctx, guard),
             PlatformCommand::Quit => self.request_quit(ctx),
+            PlatformCommand::ExportSheet(Export::Print, sheet) => {
+                let dir = self.state.profile.folder.as_deref();
+                self.platform.print_sheet(&self.words, &sheet, dir);
+            }
             other => self.platform.execute(&self.words, other),
         }
     }

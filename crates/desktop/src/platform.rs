@@ -15,7 +15,7 @@ use crate::notice_text::NoticeText;
 use crate::options::Options;
 use crate::prefs::{self, Notifications};
 use crate::state::{
-    BackendEvent, Export, GreyFrame, NoticeScope, PersonId, PlatformCommand, State,
+    BackendEvent, Export, GreyFrame, NoticeScope, PersonId, PlatformCommand, RecoverySheet, State,
 };
 use crate::system::APP_NAME;
 use crate::system::camera::{self, Camera, CameraError, CameraWatch};
@@ -258,6 +258,11 @@ impl PlatformServices {
         }
     }
 
+    /// Prints a profile's recovery sheet.
+    pub fn print_sheet(&mut self, words: &Translator, sheet: &RecoverySheet, dir: Option<&Path>) {
+        self.sheet_folder = sheet::print(sheet, dir, words, &self.sender);
+    }
+
     /// Executes the commands that the app does not handle itself.
     pub fn execute(&mut self, words: &Arc<Translator>, machine: PlatformCommand) {
         match machine {
@@ -309,15 +314,12 @@ impl PlatformServices {
                     }
                 });
             }
-            PlatformCommand::ExportSheet(Export::Print, sheet) => {
-                self.sheet_folder = sheet::print(&sheet, words, &self.sender);
-            }
             PlatformCommand::ExportSheet(Export::Save, sheet) => {
                 sheet::save(&sheet, words, &self.sender)
             }
             PlatformCommand::DiscardSheet => self.sheet_folder = None,
             PlatformCommand::Copy(_)
-            | PlatformCommand::ExportSheet(Export::Copy, _)
+            | PlatformCommand::ExportSheet(Export::Copy | Export::Print, _)
             | PlatformCommand::Prefs(_)
             | PlatformCommand::Guard(_)
             | PlatformCommand::Quit => {}

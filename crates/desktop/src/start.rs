@@ -90,7 +90,7 @@ pub fn run() -> ExitCode {
         Ok(first) => first,
         Err(error) => return fail_visibly(1, &error.to_string()),
     };
-    crate::system::private_folder::remove_abandoned();
+    crate::system::private_folder::erase_abandoned();
     #[cfg(windows)]
     if let Err(error) = crate::system::url_scheme::register() {
         tracing::warn!(%error, "could not register for mesh: links");
@@ -100,10 +100,15 @@ pub fn run() -> ExitCode {
         app.own_process(args.relaunched);
         let outcome = shell.run(&mut app);
         if let Some(relaunch) = app.finish() {
+            // After an erasure nothing may delay the end. The next process erases what is left.
+            if !relaunch.handover.is_erased {
+                crate::system::private_folder::finish_erasing();
+            }
             relaunch.run();
         }
         outcome
     });
+    crate::system::private_folder::finish_erasing();
     outcome.map_or_else(|error| report(&error), |()| ExitCode::SUCCESS)
 }
 

@@ -157,6 +157,9 @@ impl EventLoop {
         config: MeshConfig,
         context: EngineContext,
     ) -> Result<Self, StoreError> {
+        if let Err(error) = tortalk_profile::erase_abandoned_copies(Some(profile.dir())) {
+            tracing::warn!("cannot erase an abandoned copy: {error}");
+        }
         // The files of messages that a repair has lost can be recovered with the old database.
         if !profile.keeps_damaged_store() {
             context.transfers.erase_orphans(|| store.file_names())?;

@@ -4,7 +4,7 @@
 //! 1  lock     the profile, and the copies of it that restores have moved aside
 //! 2  mark     create `.deleting` in each; from here on none of them opens
 //! 3  keys     erase every identity file, then the key files; the rest is now unreadable
-//! 4  data     erase databases, attachments, notes, working folders and Tor's state
+//! 4  data     erase opened copies, databases, attachments, notes, working folders and Tor's state
 //! 5  finish   erase the settings, then remove the marker, the lock and the directory
 //! ```
 //!
@@ -109,6 +109,7 @@ pub fn delete_everything(dir: &Path) -> Result<Deleted, DeleteError> {
     }
     let mut eraser = Eraser::default();
     mark_and_erase_keys(&targets, &mut eraser);
+    targets.iter().for_each(|target| eraser.record(crate::erase_opened_copies(&target.dir)));
     targets.iter().for_each(|target| target.erase_data(&mut eraser));
     // The profile itself is last, so that a repeated call still finds the copies through it.
     for target in targets.into_iter().rev() {

@@ -21,6 +21,7 @@
 //! store.sqlite.damaged a database that was replaced (`repair`)
 //! .<name>.rekey        staged beside each sealed file during a key change (`key_change`)
 //! .store.sqlite.backup/, .restoring/   working folders, while a [`backup`] or restore runs
+//! .opened-<id>         where a plaintext copy for another program is (`opened_copies`)
 //! control.sock         exists while a node runs
 //! lock                 excludes other processes
 //! creating             exists only while `create` or a restore installs files
@@ -69,6 +70,7 @@ mod compat;
 mod create;
 mod deletion;
 pub mod entropy;
+mod erasure;
 mod error;
 mod expiry_timer;
 mod files;
@@ -85,6 +87,7 @@ mod migration;
 mod notes;
 mod onion_keys;
 mod onion_urls;
+mod opened_copies;
 mod passphrase;
 mod recovery;
 mod repair;
@@ -99,6 +102,7 @@ pub use deletion::{
     DeleteError, Deleted, announce_deletion, can_be_deleted, copies_before_restore,
     delete_everything, destroy_keys, is_being_deleted, withdraw_deletion,
 };
+pub use erasure::{erase_file, overwrite_file};
 pub use error::{
     CreateError, IdentityFault, MisspeltOnion, OpenError, PassphraseError, RecoveryError,
     ReservedPath,
@@ -112,6 +116,7 @@ pub use migration::{MigrationProgress, migration_progress};
 pub use notes::NoteError;
 pub use onion_keys::OnionKeys;
 pub use onion_urls::check_onions;
+pub use opened_copies::{CopyFolder, erase_abandoned_copies, erase_opened_copies};
 pub use passphrase::{Argon2Cost, Passphrase};
 pub use recovery::{PreparedSuccessor, generate_code};
 pub use repair::{RepairError, Salvage};

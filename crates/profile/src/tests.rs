@@ -6,6 +6,7 @@ mod key_expiry;
 mod location;
 mod notes;
 mod onion;
+mod opened_copies;
 mod passphrases;
 mod recovery;
 mod renewal;

@@ -5,6 +5,7 @@ use std::process::{Command, Stdio};
 
 use rustix::process::Signal;
 use serde_json::json;
+use tortalk_node::profile::CopyFolder;
 use tortalk_testkit::secret_search::contents;
 
 use crate::chat::Terminal;
@@ -28,6 +29,22 @@ fn it_asks_for_a_word_and_refuses_without_a_terminal() {
     assert!(!alice.dir.exists());
     let line = format!("{}: no profile found, so nothing was deleted", alice.dir.display());
     alice.run(&["delete-everything", "--yes"]).fails(3, &line);
+}
+
+// req: ATT-30
+#[test]
+fn it_erases_an_opened_copy_in_another_sessions_temporary_folder() {
+    let home = Home::new();
+    let alice = home.profile("alice");
+    let folder = CopyFolder::create(Some(&alice.dir), 0).unwrap();
+    let copy = folder.path().join("letter.pdf");
+    fs::write(&copy, "plaintext").unwrap();
+    let blocks = fs::File::open(&copy).unwrap();
+    let mut command = alice.command(&["delete-everything", "--yes"]);
+    command.env("TMPDIR", home.path()).env_remove("XDG_RUNTIME_DIR");
+    Outcome::of(command).ok();
+    assert!(!folder.path().exists() && !alice.dir.exists());
+    assert_eq!(std::io::read_to_string(blocks).unwrap(), "\0".repeat(9));
 }
 
 #[test]

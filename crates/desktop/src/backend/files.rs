@@ -35,6 +35,8 @@ struct JobContext {
     session: Arc<Session>,
     sender: EventSender,
     worker: Worker,
+    /// The profile's folder.
+    dir: PathBuf,
 }
 
 impl BackendLoop {
@@ -57,7 +59,8 @@ impl BackendLoop {
         };
         while open.tasks.try_join_next().is_some() {}
         let (session, sender) = (Arc::clone(&open.session), self.sender.clone());
-        let job_context = JobContext { session, sender, worker: self.config.worker.clone() };
+        let (worker, dir) = (self.config.worker.clone(), self.dir.clone());
+        let job_context = JobContext { session, sender, worker, dir };
         match job {
             FileJob::Send(batch) => open.batches.push(job_context, batch),
             FileJob::Add(who, paths) => {

@@ -1,5 +1,6 @@
 //! Printing and saving the recovery sheet.
 
+use std::path::Path;
 use std::sync::Arc;
 
 use super::{home, titled};
@@ -16,10 +17,11 @@ use crate::tr;
 /// Prints the sheet. The returned folder holds the page for a viewer; dropping it deletes the page.
 pub(super) fn print(
     sheet: &RecoverySheet,
+    profile: Option<&Path>,
     words: &Translator,
     sender: &EventSender,
 ) -> Option<PrivateFolder> {
-    let folder = PrivateFolder::for_printing();
+    let folder = PrivateFolder::create(profile, 0);
     let folder = folder.map_err(|error| NoticeText::detailed("error-print", error));
     let folder =
         folder.map_err(|text| sender.send(BackendEvent::Failed(NoticeScope::Dialog, text))).ok()?;

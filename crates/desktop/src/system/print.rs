@@ -49,7 +49,7 @@ fn print_now(
     #[cfg(target_os = "linux")]
     if let Some(outcome) = dialog::print(title, std::fs::File::open(file)?) {
         // The printer has its own copy.
-        return std::fs::remove_file(file).map(|()| outcome);
+        return tortalk_node::profile::erase_file(file).map(|()| outcome);
     }
     Ok(if open(file) {
         PrintOutcome::Opened(file.into())

@@ -30,7 +30,7 @@ pub(super) async fn copy(
     };
     let file = file.ok_or(NoticeText::Message("files-error-no-file"))?;
     let failed = |error: io::Error| NoticeText::detailed("files-error-file", error);
-    let folder = PrivateFolder::for_bytes(file.size).map_err(failed)?;
+    let folder = PrivateFolder::create(Some(&job.dir), file.size).map_err(failed)?;
     let to = files::prepare_folder(folder.path()).map_err(explain)?;
     let name = Some(found.name_for(&file.name));
     let path = files::copy_to(&job.session, id, to, name).await.map_err(explain)?;

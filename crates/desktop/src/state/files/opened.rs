@@ -1,4 +1,4 @@
-//! The decrypted copies that other programs show. Dropping one deletes it, so none outlasts its
+//! The decrypted copies that other programs show. Dropping one erases it, so none outlasts its
 //! message, a lock or the app.
 
 use std::path::PathBuf;
