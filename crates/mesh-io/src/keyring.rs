@@ -83,6 +83,16 @@ impl Predecessor {
             retired: Vec::new(),
         }
     }
+
+    /// Returns what [`Keyring::author_mark`] returned under this identity.
+    pub fn author_mark(&self, subject: &[u8]) -> u64 {
+        author_mark(&self.identity, subject)
+    }
+}
+
+fn author_mark(identity: &IdentitySecret, subject: &[u8]) -> u64 {
+    let hash = hash::keyed(identity.seed(), hash::label::WRAP_AUTHOR, &[subject]);
+    u64::from_be_bytes(*hash.first_chunk().expect("8 of 32"))
 }
 
 impl fmt::Debug for Predecessor {
@@ -140,8 +150,7 @@ impl Keyring {
     /// Returns a number that only this identity can compute for `subject`, by which it finds its
     /// own wrappers and the files that it has left in a bundle.
     pub fn author_mark(&self, subject: &[u8]) -> u64 {
-        let hash = hash::keyed(self.identity.seed(), hash::label::WRAP_AUTHOR, &[subject]);
-        u64::from_be_bytes(*hash.first_chunk().expect("8 of 32"))
+        author_mark(&self.identity, subject)
     }
 
     /// Returns the secret for an envelope's `key_id`.

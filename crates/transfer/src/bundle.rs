@@ -5,11 +5,13 @@
 //! - `folder`: the files of a bundle, and writing one so that a pulled drive loses nothing
 //! - `leaving`: writing what waits, and deleting what does not
 //! - `pieces`: the parts that hold a file's pieces
+//! - `times`: the constant time of the files
 
 mod envelopes;
 mod folder;
 mod leaving;
 mod pieces;
+mod times;
 
 use std::io::{self, BufReader};
 use std::path::PathBuf;
@@ -18,6 +20,7 @@ use std::sync::{Arc, Mutex};
 use tortalk_api::protocol::{BundleLine, ErrorKind, RequestError, Response};
 use tortalk_engine::files::bundle::{BundleQuery, Contents, ReadKey, Unwrapped};
 use tortalk_engine::files::{FileInput, Reply};
+use tortalk_mesh::Keyring;
 use tortalk_model::wrapper::{PackReader, Wrapper};
 use tortalk_records::FileStatus;
 
@@ -57,20 +60,31 @@ impl Transfers {
                     format!("cannot use {shown}: {}", folder::describe(&error)),
                 )
             })?;
-        let (folder, mut line) = (Arc::new(folder), BundleLine::default());
+        let folder = Arc::new(folder);
         *lock(&self.bundles.current) = Arc::downgrade(&folder);
 
-        let keys = Arc::<[ReadKey]>::from(keys);
+        let exchanged = self.take_and_leave(&folder, (keys.into(), keyring)).await;
+        // Reading has changed times too, even if the exchange has failed.
+        self.context.blocking(move || folder.reset_times()).await;
+        Ok(Response::Bundle(Box::new(exchanged?)))
+    }
+
+    async fn take_and_leave(
+        &self,
+        folder: &Arc<BundleFolder>,
+        (keys, keyring): (Arc<[ReadKey]>, Arc<Keyring>),
+    ) -> Result<BundleLine, RequestError> {
+        let mut line = BundleLine::default();
         for name in
             folder.names().filter(|name| name.kind == Kind::Messages && !name.is_of(&keyring))
         {
-            line.messages_taken += self.take_messages(&folder, name, &keys).await?;
+            line.messages_taken += self.take_messages(folder, name, &keys).await?;
         }
-        self.take_files(&folder, &mut line).await?;
+        self.take_files(folder, &mut line).await?;
         self.hand_in(Vec::new()).await?;
-        self.leave(&folder, keyring, &mut line).await?;
+        self.leave(folder, keyring, &mut line).await?;
         line.damaged = folder.damaged();
-        Ok(Response::Bundle(Box::new(line)))
+        Ok(line)
     }
 
     async fn ask<T: Send + 'static>(

@@ -36,6 +36,8 @@ pub enum BundleQuery {
     Wrappers(Vec<EnvelopeId>, Reply<Vec<Wrapper>>),
     /// The current [`Waiting::envelopes`].
     Envelopes(Reply<Vec<EnvelopeId>>),
+    /// The secrets for the marks of the user's earlier identities.
+    Predecessors(Reply<Vec<tortalk_mesh::Predecessor>>),
 }
 
 /// A node's contribution to a bundle.
@@ -80,6 +82,7 @@ impl<D: Driver> Engine<D> {
             BundleQuery::Keys(reply) => {
                 reply(Ok((core.mesh.bundle_keys(), Arc::clone(&core.keyring))))
             }
+            BundleQuery::Predecessors(reply) => reply(Ok(self.driver.keys().predecessors().into())),
             BundleQuery::Seen(ids, reply) => {
                 let seen = ids.iter().map(|id| core.store.seen(id).map(usize::from));
                 reply(seen.sum::<Result<_, _>>().map_err(failed));

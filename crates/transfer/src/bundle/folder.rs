@@ -7,8 +7,9 @@ use std::path::{Path, PathBuf};
 use std::sync::Mutex;
 
 use data_encoding::HEXLOWER;
-use tortalk_mesh::Keyring;
+use tortalk_mesh::{Keyring, Predecessor};
 
+use super::times;
 use crate::context::lock;
 use crate::disk;
 
@@ -54,6 +55,10 @@ impl Name {
 
     pub(super) fn is_of(&self, author: &Keyring) -> bool {
         self.mark == author.author_mark(&self.id)
+    }
+
+    pub(super) fn was_of(&self, earlier: &[Predecessor]) -> bool {
+        earlier.iter().any(|author| self.mark == author.author_mark(&self.id))
     }
 
     // req: WRP-23
@@ -150,23 +155,35 @@ impl BundleFolder {
 
     pub(super) fn remove(&self, names: &[Name]) -> io::Result<()> {
         for name in names {
-            match fs::remove_file(self.path_of(*name)) {
-                Err(error) if error.kind() != io::ErrorKind::NotFound => return Err(error),
-                _ => {}
-            }
+            erase(&self.path_of(*name))?;
         }
         names.first().map_or(Ok(()), |name| disk::sync_entry(&self.path_of(*name)))
     }
 
+    /// Gives the bundle and all its files the constant time, durably.
+    pub(super) fn reset_times(&self) {
+        for entry in fs::read_dir(&self.path).into_iter().flatten().take(ENTRIES_MAX).flatten() {
+            if let Some(name) = entry.file_name().to_str().and_then(Name::parse) {
+                times::reset(&self.path_of(name));
+            }
+        }
+        times::reset(&self.path);
+        let _only_times_are_lost = disk::sync_entry(&self.path.join(FOLDER));
+    }
+
     pub(super) fn create(&self, name: Name) -> io::Result<NewFile> {
+        let drive = self.path.with_file_name(".");
+        let before = fs::metadata(&drive);
         match fs::create_dir(&self.path) {
             Err(error) if error.kind() == io::ErrorKind::AlreadyExists => {}
             created => {
                 created?;
                 // On a drive with owners, whoever may write beside the bundle has to be able to
                 // use it. FAT32 has none, and may refuse this.
-                let _refused = fs::metadata(self.path.with_file_name("."))
-                    .and_then(|drive| fs::set_permissions(&self.path, drive.permissions()));
+                if let Ok(before) = before {
+                    let _refused = fs::set_permissions(&self.path, before.permissions());
+                    let _refused = times::restore(&drive, &before);
+                }
                 disk::sync_entry(&self.path)?;
             }
         }
@@ -190,7 +207,7 @@ struct Partial(PathBuf);
 impl Drop for Partial {
     fn drop(&mut self) {
         // It has been renamed, or the next exchange removes it.
-        let _gone = fs::remove_file(&self.0);
+        let _gone = erase(&self.0);
     }
 }
 
@@ -208,6 +225,8 @@ impl NewFile {
         let Self { file, partial, path, .. } = self;
         file.sync_all()?;
         drop(file);
+        // FAT keeps the entry of the earlier name, with its times.
+        times::reset(&partial.0);
         fs::rename(&partial.0, &path)?;
         disk::sync_entry(&path)
     }
@@ -220,6 +239,21 @@ impl Write for NewFile {
 
     fn flush(&mut self) -> io::Result<()> {
         Ok(())
+    }
+}
+
+/// Overwrites and removes a file. FAT keeps the entry of a removed file, with its times.
+// req: WRP-31
+fn erase(path: &Path) -> io::Result<()> {
+    let overwritten = tortalk_profile::overwrite_file(path);
+    times::reset(path);
+    match fs::remove_file(path) {
+        Err(error) if error.kind() != io::ErrorKind::NotFound => Err(error),
+        // On a drive with owners, another computer's user may remove a file but not write to it.
+        _ => overwritten.or_else(|error| match error.kind() {
+            io::ErrorKind::PermissionDenied => Ok(()),
+            _ => Err(error),
+        }),
     }
 }
 

@@ -61,7 +61,9 @@ impl Transfers {
             taken.iter().map(|one| Name::new(Kind::Taken, one.id, 0, &keyring)),
         );
         let wanted = BTreeSet::from_iter(parts.iter().flatten());
-        let own = folder.names().filter(|name| name.is_of(&keyring));
+        let earlier = self.ask(BundleQuery::Predecessors).await?;
+        // req: WRP-31
+        let own = folder.names().filter(|name| name.is_of(&keyring) || name.was_of(&earlier));
         let (packs, mut ended): (Vec<_>, Vec<_>) =
             own.partition(|name| name.kind == Kind::Messages);
         ended.retain(|name| !wanted.contains(name) && !signs.remove(name));

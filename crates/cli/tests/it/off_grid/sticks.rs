@@ -303,3 +303,63 @@ fn a_drive_that_reports_no_size_takes_a_file() {
     bundle(&ben, disk.path());
     ben.run(&["files", "save", &ben.last_id(), "--to", disk.path().to_str().unwrap()]).ok();
 }
+
+/// Reads the blocks of a file that was open when it was removed.
+#[cfg(unix)]
+fn is_overwritten(mut file: &File) -> bool {
+    let mut bytes = Vec::new();
+    std::io::Read::read_to_end(&mut file, &mut bytes).unwrap();
+    !bytes.is_empty() && bytes.iter().all(|byte| *byte == 0)
+}
+
+// req: WRP-31, WRP-32
+#[cfg(unix)]
+#[test]
+fn a_stick_keeps_no_times_and_nothing_from_before_a_key_change() {
+    use std::os::unix::fs::MetadataExt as _;
+    let home = Home::new();
+    let stick = home.path().join("stick");
+    let (ana, _) = pair(&home, &stick);
+    let before = files_on(&stick, "messages");
+    send_file(&home, &ana, "Ben", 2 * MIB);
+    bundle(&ana, &stick);
+    let (mut anas, bens): (Vec<_>, Vec<_>) =
+        files_on(&stick, "messages").into_iter().partition(|path| !before.contains(path));
+    anas.extend(files_on(&stick, "pieces"));
+    let opened = Vec::from_iter(anas.iter().map(|path| File::open(path).unwrap()));
+    assert_eq!((opened.len(), bens.len()), (2, 1));
+
+    let code = ana.json(&["recovery", "new", "--replace"])[0]["recovery_code"].take();
+    ana.run_with_input(&["recovery", "stolen"], code.as_str().unwrap().as_bytes()).ok();
+    bundle(&ana, &stick);
+    let folder = stick.join("tortalk-bundle");
+    let times = |path: &Path| path.metadata().map(|found| [found.mtime(), found.atime()]).unwrap();
+    assert_eq!(times(&folder), [86_400; 2]);
+    for entry in fs::read_dir(folder).unwrap() {
+        assert_eq!(times(&entry.unwrap().path()), [86_400; 2]);
+    }
+    assert!(anas.iter().all(|path| !path.exists()) && opened.iter().all(is_overwritten));
+    assert!(bens[0].exists() && files_on(&stick, "messages").len() == 2);
+}
+
+#[cfg(unix)]
+#[test]
+fn a_link_in_place_of_an_own_file_is_removed_and_its_target_is_untouched() {
+    let home = Home::new();
+    let (ana, stick, letter) = (home.profile("Ana"), home.path(), home.path().join("letter"));
+    fs::write(&letter, "kept").unwrap();
+    let written = letter.metadata().unwrap().modified().unwrap();
+    for is_symbolic in [true, false] {
+        bundle(&ana, stick);
+        let pack = files_on(stick, "messages").remove(0);
+        fs::remove_file(&pack).unwrap();
+        match is_symbolic {
+            true => std::os::unix::fs::symlink(&letter, &pack).unwrap(),
+            false => fs::hard_link(&letter, &pack).unwrap(),
+        }
+        bundle(&ana, stick);
+        assert!(!pack.exists());
+        assert_eq!(fs::read(&letter).unwrap(), b"kept");
+        assert_eq!(letter.metadata().unwrap().modified().unwrap(), written);
+    }
+}
