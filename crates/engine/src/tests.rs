@@ -14,6 +14,7 @@ mod invites;
 mod keys;
 mod mentions;
 mod names;
+mod remains;
 mod views;
 
 use std::sync::{Arc, mpsc};

@@ -149,6 +149,7 @@ impl Store {
 
     pub(crate) fn expire_waiting_actions(&mut self, before: i64) -> Result<(), StoreError> {
         let found = self.db.rows(WAITED_TOO_LONG, [before], MessageRow::from_row)?;
+        self.has_erased |= !found.is_empty();
         found.iter().try_for_each(|row| self.delete_row(row))
     }
 

@@ -2,13 +2,16 @@
 
 use tortalk_model::limits::{EXPIRY_TOLERANCE, PROOF_KEPT};
 use tortalk_model::{Envelope, EnvelopeId, IdentityKey, MessageId, PurgeKey, UnixMillis};
-use tortalk_records::{Contact, ContactRequest, HeldEnvelope, Purpose, RepairState, Write};
+use tortalk_records::{
+    Contact, ContactRequest, ContactStatus, HeldEnvelope, Purpose, RepairState, Retirement, Write,
+};
 
 use crate::error::StoreError;
 use crate::messages::{EnvelopeColumns, seen_aad, unopened_aad};
 use crate::reads::column_of_limit;
 use crate::rows;
 use crate::sealed_column::{ColumnAad, Table};
+use crate::stale_rows::StaleTable;
 use crate::store::{
     ADOPTED, CARD_OWED, CARDS, EXPOSED, INVITES, KNOWN_UNTIL, PARTINGS, RELAY_EPOCHS, RELAYS,
     RESTORED, Store,
@@ -89,8 +92,8 @@ impl Store {
             Write::PutRepairState { contact, state } => self.put_contact_meta(contact, state),
             Write::PutConsent { contact, consent } => self.put_contact_meta(contact, consent),
             Write::PutOffGridState { contact, state } => self.put_contact_meta(contact, state),
-            Write::PutOpenInvites(invites) => self.put_meta(INVITES, &rows::open_invites(invites)),
-            Write::PutPartings(all) => self.put_meta(PARTINGS, &rows::partings(all)),
+            Write::PutOpenInvites(invites) => self.put_list(INVITES, &rows::open_invites(invites)),
+            Write::PutPartings(all) => self.put_list(PARTINGS, &rows::partings(all)),
             Write::Group(write) => self.apply_to_group(write),
             Write::Pool(write) => self.apply_to_pool(write),
             Write::KeyChain(write) => self.apply_to_key_chains(write),
@@ -113,16 +116,43 @@ impl Store {
         }
     }
 
+    /// Replaces a row of `meta` from which entries are removed when they end.
+    fn put_list(&mut self, name: &str, plaintext: &[u8]) -> Result<(), StoreError> {
+        let before = crate::store::meta(&self.db, name)?.map_or(0, |sealed| sealed.len());
+        if before > plaintext.len() + crate::vault::SEALED_OVERHEAD {
+            self.mark_erased(StaleTable::Meta);
+        }
+        self.put_meta(name, plaintext)
+    }
+
     fn put_contact(&mut self, contact: &Contact) -> Result<(), StoreError> {
         let person = self.db.intern_person(&contact.identity, &mut *self.entropy)?;
-        let known =
-            self.db.row("SELECT id FROM contact WHERE person = ?1", [person], |row| row.get(0))?;
+        let known = "SELECT id, sealed FROM contact WHERE person = ?1";
+        let known: Option<(i64, Vec<u8>)> =
+            self.db.row(known, [person], |row| Ok((row.get(0)?, row.get(1)?)))?;
         let id = match known {
-            Some(id) => id,
+            Some((id, _)) => id,
             None => self.db.next_id("SELECT ifnull(max(id), 0) + 1 FROM contact")?,
         };
         let place = ColumnAad::new(Table::Contact, id).number(person);
         let sealed = place.seal(&self.db.key, &mut *self.entropy, &rows::contact(contact));
+        // Most writes change only a counter, so the old value is seldom decrypted.
+        if let Some((_, old)) = known.filter(|(_, old)| old.len() != sealed.len()) {
+            let read = |bytes: &[u8]| rows::read_contact(contact.identity, bytes);
+            let greeting = place.open(&self.db.key, &old, read).ok().and_then(|old| old.asking);
+            if greeting.as_ref().is_some_and(|text| !text.is_empty()) && greeting != contact.asking
+            {
+                self.mark_erased(StaleTable::Contact);
+            }
+        }
+        // A contact whose key was revoked keeps a row when they are removed.
+        if contact.standing == ContactStatus::Unwanted
+            && contact.recovery.ended.is_some_and(|end| !matches!(end, Retirement::Moved(_)))
+        {
+            self.mark_erased(StaleTable::Contact);
+            self.drop_avatar(&contact.identity)?;
+            self.drop_draft(&contact.identity)?;
+        }
         self.db.execute(
             "INSERT INTO contact (id, person, sealed) VALUES (?1, ?2, ?3)
              ON CONFLICT (id) DO UPDATE SET sealed = excluded.sealed",
@@ -139,6 +169,9 @@ impl Store {
         self.put_contact_meta(identity, &tortalk_records::OffGridState::default())?;
         let Some(person) = self.db.person(identity)? else { return Ok(()) };
         self.db.execute("DELETE FROM contact WHERE person = ?1", [person])?;
+        self.mark_erased(StaleTable::Contact);
+        // Only the user removes contacts, so large tables need not wait.
+        self.is_rewrite_due = true;
         self.erase_key_chains(Some(person))
     }
 
@@ -171,7 +204,10 @@ impl Store {
         let known =
             self.db.row("SELECT id FROM request WHERE person = ?1", [person], |row| row.get(0))?;
         let id = match known {
-            Some(id) => id,
+            Some(id) => {
+                self.mark_erased(StaleTable::Request);
+                id
+            }
             None => self.db.next_id("SELECT ifnull(max(id), 0) + 1 FROM request")?,
         };
         let place = ColumnAad::new(Table::Request, id).number(person);
@@ -184,9 +220,11 @@ impl Store {
         Ok(())
     }
 
-    fn drop_request(&self, identity: &IdentityKey) -> Result<(), StoreError> {
+    fn drop_request(&mut self, identity: &IdentityKey) -> Result<(), StoreError> {
         let Some(person) = self.db.person(identity)? else { return Ok(()) };
-        self.db.execute("DELETE FROM request WHERE person = ?1", [person])?;
+        if self.db.execute("DELETE FROM request WHERE person = ?1", [person])? > 0 {
+            self.mark_erased(StaleTable::Request);
+        }
         Ok(())
     }
 
@@ -362,7 +400,10 @@ impl Store {
         self.db.execute("DELETE FROM seen WHERE until < ?1", [before])?;
         self.db.execute("DELETE FROM declined WHERE until < ?1", [before])?;
         self.db.execute("DELETE FROM envelope WHERE forget_at < ?1", [before])?;
-        self.db.execute("DELETE FROM unopened WHERE forget_at < ?1", [before])?;
+        if self.db.execute("DELETE FROM unopened WHERE forget_at < ?1", [before])? > 0 {
+            self.mark_erased(StaleTable::Unopened);
+        }
+        self.is_rewrite_due |= self.waiting_tables()? != 0;
         self.expire_waiting_actions(before)
     }
 
@@ -384,8 +425,9 @@ impl Store {
         Ok(())
     }
 
-    fn drop_unopened(&self, id: &EnvelopeId) -> Result<(), StoreError> {
+    fn drop_unopened(&mut self, id: &EnvelopeId) -> Result<(), StoreError> {
         self.db.execute("DELETE FROM unopened WHERE envelope_id = ?1", [id.as_bytes()])?;
+        self.mark_stale(StaleTable::Unopened);
         Ok(())
     }
 }

@@ -24,6 +24,7 @@ use crate::messages::{Direction, MessageRow, message_columns};
 use crate::reads::column_of_limit;
 use crate::rows;
 use crate::sealed_column::{ColumnAad, Table};
+use crate::stale_rows::StaleTable;
 use crate::store::Store;
 use crate::timeline::TimelineEntry;
 
@@ -270,6 +271,7 @@ impl Store {
         if let Some(name) = self.db.attachment_name(row)? {
             self.db.tally_file(row, Tally::Subtract)?;
             self.db.execute("DELETE FROM attachment WHERE message = ?1", [row])?;
+            self.mark_stale(StaleTable::Attachment);
             self.changes.push(Change::File(name));
         }
         Ok(())

@@ -7,6 +7,7 @@ use tortalk_seal::Avatar;
 
 use crate::contact_meta::ContactMeta;
 use crate::rows::{self, MalformedRow, Plaintext};
+use crate::stale_rows::StaleTable;
 use crate::{Store, StoreError};
 
 #[derive(Default, PartialEq)]
@@ -84,7 +85,9 @@ impl Store {
         }
         // req: AVT-03
         let picture = tortalk_files::avatar::strip(&new.picture).unwrap_or_default();
-        self.has_erased |= state.is_shown;
+        if state.is_shown {
+            self.mark_erased(StaleTable::Meta);
+        }
         (state.version, state.is_shown) = (Some((*of, new.revision)), !picture.is_empty());
         self.put_contact_meta(of, &state)?;
         self.put_contact_meta(of, &AvatarPicture(picture))
@@ -100,8 +103,12 @@ impl Store {
     }
 
     pub(crate) fn drop_avatar(&mut self, of: &IdentityKey) -> Result<(), StoreError> {
-        self.has_erased |= !self.contact_meta::<AvatarState>(of).is_ok_and(|old| !old.is_shown);
+        // No later picture of the user's would replace the copy that was sent to this person.
+        if let Ok(AvatarState { sent: Some(sent), .. }) = self.contact_meta(of) {
+            self.delete_message(&sent.message_id)?;
+        }
         self.put_contact_meta(of, &AvatarState::default())?;
+        self.mark_erased(StaleTable::Meta);
         self.put_contact_meta(of, &AvatarPicture::default())
     }
 }

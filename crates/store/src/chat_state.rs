@@ -4,6 +4,7 @@ use tortalk_model::{IdentityKey, MessageId};
 
 use crate::contact_meta::ContactMeta;
 use crate::rows::{self, MalformedRow, Plaintext};
+use crate::stale_rows::StaleTable;
 use crate::{Store, StoreError};
 
 /// A chat's notices, draft and mute. They follow the contact to a new key, and end with their
@@ -108,14 +109,22 @@ impl Store {
         })
     }
 
+    /// Erases a chat's draft, and keeps its notices.
+    pub(crate) fn drop_draft(&mut self, contact: &IdentityKey) -> Result<(), StoreError> {
+        let old = self.chat_state(contact).unwrap_or_default();
+        let state = ChatState { draft: String::new(), draft_reply: None, ..old };
+        self.replace_chat_state(contact, &state)
+    }
+
     pub(crate) fn replace_chat_state(
         &mut self,
         contact: &IdentityKey,
         state: &ChatState,
     ) -> Result<(), StoreError> {
         // A draft that has only grown leaves nothing in the log that the new one lacks.
-        self.has_erased |=
-            !self.chat_state(contact).is_ok_and(|old| state.draft.starts_with(&old.draft));
+        if !self.chat_state(contact).is_ok_and(|old| state.draft.starts_with(&old.draft)) {
+            self.mark_erased(StaleTable::Meta);
+        }
         self.put_contact_meta(contact, state)
     }
 }

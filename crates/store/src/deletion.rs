@@ -54,6 +54,9 @@ impl Store {
         } else if self.db.attachment_name(row.row)?.is_some() {
             self.delete_attachment(row.row)?;
             self.has_erased = true;
+        } else {
+            let opened = row.open(&self.db);
+            self.has_erased |= opened.is_ok_and(|it| it.body_type() == BodyType::AVATAR);
         }
         self.delete_row(row)
     }

@@ -14,6 +14,7 @@ use crate::messages::{Fixed, MessageRow, OpenedRow, message_columns};
 use crate::positions::TAIL;
 use crate::rows::{IncomingFixed, IncomingState};
 use crate::sealed_column::{ColumnAad, Table};
+use crate::stale_rows::StaleTable;
 use crate::vault::ProfileKey;
 use crate::{Change, Direction, Store, StoreError, TimelineEntry};
 
@@ -25,6 +26,13 @@ const MESSAGES: &str = message_columns!(
 );
 /// A late message is placed among at most this many, so a false date cannot bury it.
 const REORDERED_MAX: i64 = 64;
+
+/// The first bytes of some records' keys (`tortalk-groups`, `storage`). A group ends with its
+/// `META`. An `ENTRY` has no content, and one expires for every message.
+const META: u8 = 2;
+const ENTRY: u8 = 5;
+/// The records whose earlier values have content: a link, two kinds of requests, and a picture.
+const REPLACEABLE: core::ops::RangeInclusive<u8> = 6..=9;
 
 /// A key and its value.
 type Record = (Vec<u8>, Vec<u8>);
@@ -87,7 +95,18 @@ impl Store {
     fn put_group_record(&mut self, key: &[u8], value: &[u8]) -> Result<(), StoreError> {
         let tag = record_tag(&self.db.key, key);
         self.db.tally_record(key, &tag, Tally::Subtract)?;
+        let kind = key.first().copied().unwrap_or_default();
+        let exists = "SELECT 1 FROM group_record WHERE tag = ?1";
+        if (value.is_empty() && kind != ENTRY || REPLACEABLE.contains(&kind))
+            && self.db.row(exists, [tag], |_| Ok(()))?.is_some()
+        {
+            self.mark_erased(StaleTable::GroupRecord);
+        }
         if value.is_empty() {
+            if let Some(id) = key.strip_prefix(&[META]).and_then(<[u8]>::first_chunk) {
+                let group = IdentityKey::from_bytes(*id);
+                self.replace_chat_state(&group, &crate::ChatState::default())?;
+            }
             return self.db.execute("DELETE FROM group_record WHERE tag = ?1", [tag]).map(drop);
         }
         let plaintext = Zeroizing::new(Writer::new().bytes8(key).raw(value).into_vec());
@@ -170,6 +189,8 @@ impl Store {
         let Some(row) = self.db.message(id, Direction::Incoming)? else { return Ok(()) };
         let mut message = row.open(&self.db)?;
         let old = core::mem::replace(&mut message.annotations, new.clone());
+        // A purge removes its subject's reactions.
+        self.has_erased |= reactions(new).count() < reactions(&old).count();
         let change = if new.deleted {
             self.erase_content(&row, &mut message, at)?;
             Change::DeletedForEveryone(*id)

@@ -66,6 +66,7 @@ mod rows;
 mod schema;
 mod sealed_column;
 mod search;
+mod stale_rows;
 mod store;
 mod timeline;
 mod timers;

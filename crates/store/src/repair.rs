@@ -161,6 +161,7 @@ impl Store {
             PARTINGS,
             RESTORED,
             PROOFS_DELETED_UP_TO,
+            crate::stale_rows::STALE,
             crate::drive::ON_DRIVE,
             crate::group_usage::FULL_GROUPS,
         ] {

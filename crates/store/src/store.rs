@@ -43,6 +43,10 @@ pub struct Store {
     pub(crate) has_clearing: bool,
     /// True if the write-ahead log may hold deleted content.
     pub(crate) has_erased: bool,
+    /// The bits of the tables from which the open transaction has removed content.
+    pub(crate) stale_tables: i64,
+    /// True if the large tables that have lost content are to be rewritten now.
+    pub(crate) is_rewrite_due: bool,
     /// The changes of the open transaction, or else of the last one.
     pub(crate) changes: Vec<Change>,
     store_id: StoreId,
@@ -80,6 +84,7 @@ impl Store {
         let mut store = Self::from_parts(db, entropy, store_id);
         store.begin()?;
         store.put_meta(STORE, &rows::store_id(&store_id))?;
+        store.put_waiting_tables(0)?;
         store.commit()?;
         Ok(store)
     }
@@ -151,6 +156,7 @@ impl Store {
     /// Returns true if [`Store::work`] has anything to do.
     pub const fn has_work(&self) -> bool {
         self.has_clearing
+            || self.is_rewrite_due
             || self.has_long_proofs
             || self.old_proofs.is_some()
             || self.has_unindexed_texts
@@ -162,10 +168,10 @@ impl Store {
         self.has_unindexed_texts
     }
 
-    /// Performs one step of background work: some tens of milliseconds of clearing a conversation,
-    /// or about a millisecond of indexing messages for [`Store::search`], deduplicating proofs
-    /// stored by an earlier version, or deleting old proofs. Call it outside transactions.
-    /// Interrupted work resumes after a restart.
+    /// Performs one step of background work: rewriting one table, some tens of milliseconds of
+    /// clearing a conversation, or about a millisecond of indexing messages for [`Store::search`],
+    /// deduplicating proofs stored by an earlier version, or deleting old proofs. Call it outside
+    /// transactions. Interrupted work resumes after a restart.
     ///
     /// # Errors
     ///
@@ -175,6 +181,8 @@ impl Store {
         self.changes.clear();
         if core::mem::take(&mut self.has_clearing) {
             self.has_clearing = self.continue_clearing()?;
+        } else if core::mem::take(&mut self.is_rewrite_due) {
+            self.is_rewrite_due = self.rewrite_waiting_table()?;
         } else if core::mem::take(&mut self.has_long_proofs) {
             self.has_long_proofs = self.share_long_proofs()?;
         } else if let Some(before) = self.old_proofs.take() {
@@ -262,7 +270,9 @@ impl Store {
         let outcome = match self.transaction {
             Transaction::None => return Err(StoreError::NoTransaction),
             Transaction::Failed => Err(StoreError::Incomplete),
-            Transaction::Open => self.db.execute("COMMIT", []),
+            Transaction::Open => {
+                self.rewrite_marked_tables().and_then(|()| self.db.execute("COMMIT", []))
+            }
         };
         match outcome {
             Ok(_) => {
@@ -292,6 +302,7 @@ impl Store {
         }
         self.transaction = Transaction::None;
         self.changes.clear();
+        self.stale_tables = 0;
         self.index.rollback();
         self.has_unindexed_texts |= !self.index.is_complete();
         self.conversations.rollback();
@@ -367,6 +378,8 @@ impl Store {
             has_unindexed_texts: false,
             has_clearing: false,
             has_erased: false,
+            stale_tables: 0,
+            is_rewrite_due: false,
             changes: Vec::new(),
             store_id,
             transaction: Transaction::None,

@@ -1,7 +1,8 @@
 //! The pictures of contacts.
 
-use tortalk_records::Write;
+use tortalk_records::{ContactStatus, Retirement, Write};
 use tortalk_seal::{Avatar, Body};
+use tortalk_store::ChatState;
 
 use crate::world::{World, contact, incoming, person};
 
@@ -50,4 +51,23 @@ fn a_picture_ends_with_its_key_or_its_contact() {
     assert_eq!(shown(&world, 1), jpeg(7));
     world.write(&[Write::DropContact(person(1))]);
     assert_eq!(world.store.avatar_revisions().expect("readable"), []);
+}
+
+#[test]
+fn a_removed_contact_whose_key_was_revoked_leaves_no_picture_or_draft() {
+    let mut world = World::new();
+    world.write(&[Write::PutContact(Box::new(contact(0, "Bob")))]);
+    receive(&mut world, (1, 0), 1, 8);
+    let mut state = ChatState::default();
+    state.draft = "unsent".into();
+    world.store.begin().expect("a transaction");
+    world.store.put_chat_state(&person(0), &state).expect("a draft");
+    world.store.commit().expect("a commit");
+
+    let mut removed = contact(0, "");
+    removed.standing = ContactStatus::Unwanted;
+    removed.recovery.ended = Some(Retirement::Revoked);
+    world.write(&[Write::PutContact(Box::new(removed))]);
+    assert!(shown(&world, 0).is_empty());
+    assert_eq!(world.store.chat_state(&person(0)).expect("readable").draft, "");
 }

@@ -1,7 +1,7 @@
 //! Checks the column table in `docs/history-at-rest.md` against real databases, and that a key
 //! change replaces exactly the columns that depend on the key.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::path::Path;
 
@@ -170,6 +170,34 @@ fn documented_kinds() -> BTreeMap<(String, String), Kind> {
 #[test]
 fn the_documented_columns_match_a_real_database() {
     assert_eq!(documented_kinds(), observed_kinds());
+}
+
+/// Returns the value of a string constant in lower case. In this crate, each names rows of `meta`.
+fn meta_name_in(line: &str) -> Option<String> {
+    let (_, value) = line.split_once("const ")?.1.split_once(": &str = \"")?;
+    let name = value.strip_suffix("\";")?;
+    let is_name = name.chars().all(|c| c.is_ascii_lowercase() || " -".contains(c));
+    // A prefix is followed by the row number of a person.
+    is_name.then(|| if name.ends_with(' ') { format!("{name}N") } else { name.to_owned() })
+}
+
+#[test]
+fn every_name_of_a_meta_row_is_documented() {
+    let mut declared = BTreeSet::new();
+    for entry in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/src")).expect("sources") {
+        let path = entry.expect("an entry").path();
+        if path.is_file() {
+            let source = std::fs::read_to_string(path).expect("a source file");
+            declared.extend(source.lines().filter_map(meta_name_in));
+        }
+    }
+    let rows = PAGE.lines().skip_while(|line| *line != "| `meta.name` | reveals |").skip(2);
+    let cells = rows.map_while(|row| row.split('|').nth(1));
+    let names = cells.flat_map(|cell| cell.split('`').skip(1).step_by(2));
+    assert_eq!(BTreeSet::from_iter(names.map(str::to_owned)), declared);
+    for name in &filled_with(key())[&("meta".to_owned(), "name".to_owned())] {
+        assert!(matches!(name, Value::Text(name) if declared.contains(name)), "{name:?}");
+    }
 }
 
 #[test]

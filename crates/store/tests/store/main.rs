@@ -18,6 +18,7 @@ mod random;
 mod repair_state;
 mod schema4;
 mod size;
+mod stale_rows;
 mod upgrade;
 mod visible;
 mod world;
