@@ -242,7 +242,7 @@ fn show(out: Output, safety: &Safety, running: bool) -> Result<(), Failure> {
         (Some(trouble), _) => row("Tor", &out.paint(Style::Bad, &trouble.line))?,
         (None, _) => row("Tor", &words::tor(&safety.tor))?,
     }
-    for way in &safety.ways {
+    for way in &words::shown_ways(safety) {
         let what = match way.what {
             WayTo::Relay | WayTo::OtherRelay => "relay",
             WayTo::Neighbour => "stranger",

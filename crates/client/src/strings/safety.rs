@@ -138,6 +138,16 @@ pub fn tor(tor: &TorLine) -> String {
     }
 }
 
+/// Returns the connections as they are shown. Without Safety, no route is said to hide the user's
+/// IP address, because the other side can learn it from another connection, such as to its relay.
+pub fn shown_ways(safety: &Safety) -> Vec<WayLine> {
+    let mut ways = safety.ways.clone();
+    for line in ways.iter_mut().filter(|line| !safety.on && line.way == Way::Onion) {
+        line.way = Way::Tor;
+    }
+    ways
+}
+
 /// Describes a connection's route. The text follows the remote party's name.
 pub fn way(line: &WayLine) -> String {
     let way = match (line.way, line.what) {
@@ -230,6 +240,15 @@ mod tests {
             assert!(said(TorState::Working).is_some());
             assert_eq!(said(TorState::Starting), None);
         }
+    }
+
+    #[test]
+    fn only_safety_is_said_to_hide_the_address() {
+        let line = WayLine { what: WayTo::Contact, name: String::new(), way: Way::Onion, up: true };
+        let said =
+            |on| way(&shown_ways(&Safety { on, ways: vec![line.clone()], ..Safety::default() })[0]);
+        assert_eq!(said(true), "through Tor, with both ends hidden");
+        assert_eq!(said(false), "through Tor");
     }
 
     #[test]

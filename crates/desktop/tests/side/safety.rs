@@ -114,6 +114,16 @@ fn a_connected_stranger_is_named_as_one() {
 }
 
 #[test]
+fn without_safety_an_onion_link_is_not_said_to_hide_the_address() {
+    let carol = WayLine { what: WayTo::Contact, name: "Carol".into(), way: Way::Onion, up: true };
+    let mut state = populated_state();
+    send_safety_event(&mut state, Safety { ways: vec![carol], ..Safety::default() });
+    state.handle_action(Action::Navigate(Page::Safety));
+    let window = open(state);
+    assert!(shows_text(&window, "Carol. Through Tor") && !shows_text(&window, "neither side"));
+}
+
+#[test]
 fn the_page_has_the_same_facts_as_the_command() {
     let mut safety = on(TorState::Working);
     safety.tor.which = Some(WhichTor::Running);

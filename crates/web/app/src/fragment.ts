@@ -14,7 +14,10 @@ export function setFragment(text: string): void {
   fragment.value = text;
 }
 
-/** A gateway's secret stays in the address, so that a bookmark works. The others leave the history. */
+/**
+ * A gateway's secret stays in the address, so that a bookmark works. The others leave the address
+ * and the tab's entry, but no page can remove them from the browser's list of visits.
+ */
 function take(): void {
   const text = location.hash.slice(1);
   if (!text || (location.protocol === "http:" && !INVITE.test(text))) return;

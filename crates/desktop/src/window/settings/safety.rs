@@ -4,7 +4,7 @@
 use eframe::egui::{Ui, vec2};
 use serde_json::Value;
 use tortalk_client::doctor;
-use tortalk_client::strings::safety::SafetySummary;
+use tortalk_client::strings::safety::{SafetySummary, shown_ways};
 use tortalk_node::control::protocol::{OnionServiceState, TorState, Way, WayLine, WayTo, WhichTor};
 use tortalk_node::find_bridges;
 
@@ -30,8 +30,7 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     if !desk.scene.state.safety.ways.is_empty() {
         let title = desk.scene.words.tr("settings-ways");
         group(ui, &title, |ui| {
-            let ways = &desk.scene.state.safety.ways;
-            for line in ways {
+            for line in &shown_ways(&desk.scene.state.safety) {
                 row(ui, &remote_name(desk, line), &describe_route(desk, line), 0.0);
             }
         });
