@@ -19,7 +19,7 @@ PROGRAMS=(cc:gcc git:git ip:iproute2 nsenter:util-linux strace:strace python3:py
     nginx:nginx-light openbox:openbox wmctrl:wmctrl xwininfo:x11-utils
     /usr/libexec/at-spi-bus-launcher:at-spi2-core sway:sway wtype:wtype wl-paste:wl-clipboard
     pulseaudio:pulseaudio pacat:pulseaudio-utils opusdec:opus-tools heif-convert:libheif-examples
-    ffmpeg:ffmpeg unzip:unzip
+    ffmpeg:ffmpeg unzip:unzip gnome-keyring-daemon:gnome-keyring
     exiftool:libimage-exiftool-perl openssl:openssl node:nodejs npm:npm chromium:chromium
     promtool:prometheus psql:postgresql-client pebble:pebble caddy:caddy)
 # Debian packages that put no program on the PATH: the desktop app's runtime dependencies and

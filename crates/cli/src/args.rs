@@ -342,7 +342,7 @@ slash. A leading // sends a single slash."
         command: Option<Recovery>,
     },
 
-    /// Set or remove the profile's passphrase
+    /// Set or remove the profile's passphrase, or use the system's key store
     #[command(after_help = examples!("tortalk passphrase set", "tortalk passphrase remove"))]
     Passphrase {
         #[command(subcommand)]
@@ -747,7 +747,16 @@ pub(crate) enum Passphrase {
         new_passphrase_file: Option<PathBuf>,
     },
 
-    /// Remove the passphrase, leaving only the folder's permissions to protect the profile
+    /// Use the system's key store instead of a passphrase
+    ///
+    /// The profile then opens in your login session without asking, and elsewhere only with the
+    /// recovery code, which takes the place of the passphrase. You are prompted for that code now,
+    /// to check that you have it. A profile without a code gets one.
+    #[command(after_help = examples!("tortalk passphrase key-store"))]
+    KeyStore,
+
+    /// Remove the passphrase or leave the key store, so that only the folder's permissions protect
+    /// the profile
     #[command(after_help = examples!("tortalk passphrase remove"))]
     Remove,
 }

@@ -100,7 +100,17 @@ impl Context {
     ) -> impl FnMut(PassphraseAttempt) -> Result<Passphrase, NoPassphrase> {
         let mut tries = 0;
         let mut marked = None;
+        let mut name = "Passphrase";
         move |asked| {
+            if let PassphraseAttempt::RecoveryCode(fault) = asked {
+                name = "Recovery code";
+                if self.passphrase_file.is_none() {
+                    if !passphrase::is_interactive() {
+                        return Err(NoPassphrase::None);
+                    }
+                    crate::output::warn(&format!("{fault}: the recovery code opens the profile"));
+                }
+            }
             if asked == PassphraseAttempt::Again {
                 if let Some(marked) = marked.take() {
                     return Ok(marked);
@@ -108,7 +118,7 @@ impl Context {
                 if self.passphrase_file.is_some() || tries == PASSPHRASE_ATTEMPTS {
                     return Err(NoPassphrase::None);
                 }
-                crate::output::warn("the passphrase is wrong: try again");
+                crate::output::warn(&format!("the {} is wrong: try again", name.to_lowercase()));
             }
             tries += 1;
             let passphrase = match &self.passphrase_file {
@@ -116,7 +126,7 @@ impl Context {
                     marked = other;
                     passphrase
                 }),
-                None => passphrase::ask("Passphrase"),
+                None => passphrase::ask(name),
             };
             passphrase.map_err(|failure| NoPassphrase::Failed(failure.line))
         }

@@ -4,7 +4,9 @@ use std::io;
 use std::process::ExitCode;
 
 use tortalk_client::files;
-use tortalk_client::profiles::{CreateProfileError, DeleteError, OpenProfileError};
+use tortalk_client::profiles::{
+    CreateProfileError, DeleteError, KeyStoreFault, OpenProfileError, ProtectError,
+};
 use tortalk_client::session::SessionError;
 use tortalk_node::control::client::ClientError;
 use tortalk_node::control::protocol::{ErrorKind, RequestError};
@@ -157,6 +159,9 @@ impl From<OpenProfileError> for Failure {
     fn from(error: OpenProfileError) -> Self {
         match error {
             OpenProfileError::Open(error) => error.into(),
+            OpenProfileError::KeyStore(KeyStoreFault::Unavailable | KeyStoreFault::Locked) => {
+                Self::environment(error.to_string())
+            }
             error => Self::new(Exit::Passphrase, error.to_string()),
         }
     }
@@ -206,6 +211,15 @@ impl From<PassphraseError> for Failure {
     fn from(error: PassphraseError) -> Self {
         match error {
             PassphraseError::Open(error) => error.into(),
+            error => Self::environment(error.to_string()),
+        }
+    }
+}
+
+impl From<ProtectError> for Failure {
+    fn from(error: ProtectError) -> Self {
+        match error {
+            ProtectError::Change(error) => (*error).into(),
             error => Self::environment(error.to_string()),
         }
     }

@@ -14,13 +14,22 @@ use tortalk_node::profile::{
 use tortalk_node::{SETTINGS_FILE, Settings, UnixMillis};
 
 pub use tortalk_node::profile::{
-    DeleteError, Deleted, KeyChangeProgress, Passphrase, Profile, copies_before_restore,
+    DeleteError, Deleted, KeyChangeProgress, Passphrase, Profile, ProtectedBy,
+    copies_before_restore, protection,
 };
+
+mod erasure;
+pub mod key_store;
+mod protecting;
+
+pub use key_store::KeyStoreFault;
+pub use protecting::{
+    ProtectError, create_in_key_store, key_store_secret, set_recovery, use_key_store,
+};
+use protecting::{UnusedKeys, key_id, new_key};
 
 #[allow(deprecated, reason = "the re-export of a deprecated alias")]
 pub use crate::compat::{Asked, Known};
-
-mod erasure;
 
 pub use erasure::{delete_everything, erase_keys};
 
@@ -86,6 +95,12 @@ pub enum OpenProfileError {
         /// The file that is sealed with it.
         path: PathBuf,
     },
+    /// The system's key store protects it and gave no key, and no recovery code was supplied.
+    #[error("{}: {}", .0, .0.remedy())]
+    KeyStore(KeyStoreFault),
+    /// As [`Self::KeyStore`], but a wrong recovery code was supplied.
+    #[error("{}, and {}", .0, IdentityFault::WrongRecoveryCode)]
+    WrongRecoveryCode(KeyStoreFault),
     /// The passphrase prompt failed with this message.
     #[error("{0}")]
     NotAsked(String),
@@ -113,8 +128,10 @@ impl From<OpenError> for OpenProfileError {
 pub enum PassphraseAttempt {
     /// The first attempt.
     First,
-    /// The previous passphrase was wrong.
+    /// The previous passphrase or recovery code was wrong.
     Again,
+    /// The system's key store gave no key, so the recovery code is needed in place of a passphrase.
+    RecoveryCode(KeyStoreFault),
 }
 
 /// The reason no passphrase is supplied.
@@ -192,7 +209,7 @@ fn all_in(root: &Path) -> io::Result<Vec<ProfileInfo>> {
         let settings = Settings::load(&dir.join(SETTINGS_FILE)).ok();
         known.push(ProfileInfo {
             own_name: settings.and_then(|settings| settings.user.username).unwrap_or_default(),
-            needs_passphrase: profile::needs_passphrase(&dir).unwrap_or(false),
+            needs_passphrase: protection(&dir) == Ok(ProtectedBy::Passphrase),
             name,
             dir,
         });
@@ -212,14 +229,17 @@ pub fn create(
     passphrase: Option<&Passphrase>,
 ) -> Result<Profile, CreateProfileError> {
     let new = NewProfile { dir, name, passphrase, cost: Argon2Cost::DEFAULT, person: None };
-    let since = SystemTime::now().duration_since(UNIX_EPOCH);
-    let since = since.map_err(|_| CreateProfileError::Clock)?;
-    let now = UnixMillis(u64::try_from(since.as_millis()).unwrap_or(u64::MAX));
-    Ok(profile::create(&new, now, &mut OsEntropy)?)
+    Ok(profile::create(&new, now()?, &mut OsEntropy)?)
 }
 
-/// Opens the profile in `dir`, calling `ask` only if it has a passphrase. [`given`] builds `ask`
-/// from known passphrases.
+fn now() -> Result<UnixMillis, CreateProfileError> {
+    let since = SystemTime::now().duration_since(UNIX_EPOCH);
+    let since = since.map_err(|_| CreateProfileError::Clock)?;
+    Ok(UnixMillis(u64::try_from(since.as_millis()).unwrap_or(u64::MAX)))
+}
+
+/// Opens the profile in `dir`, calling `ask` only if it has a passphrase, or if the system's key
+/// store protects it and gives no key. [`given`] builds `ask` from known passphrases.
 ///
 /// Each passphrase attempt takes about half a second of CPU time.
 ///
@@ -234,7 +254,8 @@ pub fn open(
 }
 
 /// Sets, changes or (with `None`) removes the passphrase, and re-encrypts the profile under a
-/// new storage key. Blocks for as long as that takes; `progress` is called on this thread.
+/// new storage key. It leaves the system's key store. Blocks for as long as that takes;
+/// `progress` is called on this thread.
 ///
 /// # Errors
 /// See [`PassphraseError`].
@@ -244,6 +265,7 @@ pub fn change_passphrase(
     new: Option<&Passphrase>,
     mut progress: impl FnMut(KeyChangeProgress),
 ) -> Result<(), PassphraseError> {
+    let _unused = UnusedKeys::of(&profile, None);
     profile.replace_passphrase(new, Argon2Cost::DEFAULT, &mut OsEntropy, &mut progress)
 }
 
@@ -258,13 +280,17 @@ pub fn rotate_identity(
     next: PreparedSuccessor,
     mut progress: impl FnMut(KeyChangeProgress),
 ) -> Result<(), RecoveryError> {
+    let key = key_id(profile.protected_by()).map(|_| new_key(profile.dir()));
+    let key = key.transpose().map_err(|_| RecoveryError::KeyStore)?;
+    let _unused = UnusedKeys::of(&profile, key.as_ref());
+    let next = key.into_iter().fold(next, PreparedSuccessor::with_system_key);
     profile.rotate_identity(next, &mut OsEntropy, &mut progress)
 }
 
 /// Lists the [`copies_before_restore`] of the profile in `dir` that open without a passphrase.
 pub fn unprotected_copies(dir: &Path) -> Vec<PathBuf> {
     let mut copies = copies_before_restore(dir);
-    copies.retain(|copy| matches!(profile::needs_passphrase(copy), Ok(false)));
+    copies.retain(|copy| protection(copy).is_ok_and(|by| by != ProtectedBy::Passphrase));
     copies
 }
 
@@ -292,6 +318,13 @@ pub(crate) fn open_with(
         match &error {
             OpenProfileError::NeedsPassphrase { .. } => {}
             OpenProfileError::WrongPassphrase { .. } => asked = PassphraseAttempt::Again,
+            OpenProfileError::Open(OpenError::Identity {
+                fault: IdentityFault::NeedsKeyStore | IdentityFault::WrongRecoveryCode,
+                ..
+            }) => {
+                *known = Some(key_store_secret(dir, &mut *ask)?.ok_or(error)?);
+                continue;
+            }
             _ => return Err(error),
         }
         *known = None;

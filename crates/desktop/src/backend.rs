@@ -13,7 +13,7 @@ use tokio::sync::mpsc::{UnboundedReceiver, UnboundedSender, unbounded_channel};
 use tokio::task::{JoinHandle, JoinSet};
 use tortalk_client::doctor;
 use tortalk_client::older_node::Adapter;
-use tortalk_client::profiles::{self, OpenProfileError, Passphrase};
+use tortalk_client::profiles::{self, KeyStoreFault, OpenProfileError, Passphrase};
 use tortalk_client::session::{Reach, Session, SessionError};
 use tortalk_client::system::stop_signal;
 use tortalk_node::control::client::ClientError;
@@ -38,6 +38,7 @@ mod export;
 mod files;
 mod key_changes;
 mod migration;
+mod protection;
 mod recover;
 mod requests;
 mod resume;
@@ -45,6 +46,7 @@ mod resume;
 use backup::BackupJobs;
 pub use event_sender::EventSender;
 use files::{Closing, SendQueue};
+use protection::PendingProfile;
 use recover::PendingRecovery;
 use requests::{Requester, send_request};
 
@@ -84,6 +86,8 @@ enum Task {
     NodeStopped(u64),
     /// A backup was restored. The profile has this passphrase.
     Restored(Option<Secret>),
+    /// The system's key store has answered for the profile in this folder.
+    KeyFetched(PathBuf, Result<Secret, KeyStoreFault>),
 }
 
 impl Backend {
@@ -162,10 +166,13 @@ struct BackendLoop {
     sender: EventSender,
     to_self: UnboundedSender<Task>,
     dir: PathBuf,
-    /// The passphrase that opened the profile, kept for restarting the node.
+    /// The passphrase or system key that opened the profile, kept for restarting the node.
     passphrase: Option<Secret>,
     /// The recovery operation whose sheet is on screen.
     pending: Option<PendingRecovery>,
+    first_profile: Option<PendingProfile>,
+    /// The reason why the key store last gave no key.
+    key_store_fault: Option<KeyStoreFault>,
     backups: BackupJobs,
     open: Option<OpenSession>,
     sessions_opened: u64,
@@ -184,6 +191,8 @@ impl BackendLoop {
             dir,
             passphrase: None,
             pending: None,
+            first_profile: None,
+            key_store_fault: None,
             backups: BackupJobs::default(),
             open: None,
             sessions_opened: 0,
@@ -215,6 +224,7 @@ impl BackendLoop {
                 Task::Effect(order) => self.execute(order).await,
                 Task::NodeStopped(u64::MAX) => break,
                 Task::NodeStopped(number) => self.on_node_stopped(number).await,
+                Task::KeyFetched(dir, key) => self.on_key_fetched(dir, key).await,
                 Task::Restored(passphrase) => {
                     self.passphrase = passphrase;
                     self.open().await;
@@ -233,9 +243,11 @@ impl BackendLoop {
                     self.dir = dir;
                 }
                 self.passphrase = passphrase;
-                self.open().await;
+                self.open_in_background().await;
             }
-            Effect::Create { name } => self.create(&name).await,
+            Effect::OpenWithCode(code) => self.open_with_code(code).await,
+            Effect::RecordProtectionOffer => self.record_protection_offer().await,
+            Effect::Create { name, protection } => self.create(name, protection).await,
             Effect::Repair => self.salvage_profile(DamageAction::Repair).await,
             Effect::ResetPort => self.reset_port().await,
             Effect::Restart => self.restart().await,
@@ -274,7 +286,7 @@ impl BackendLoop {
             self.dir.clone_from(dir);
             return match self.config.resume.take() {
                 Some(resume) => self.resume(resume).await,
-                None => self.open().await,
+                None => self.open_in_background().await,
             };
         }
         let known = match &self.config.folder {
@@ -291,7 +303,7 @@ impl BackendLoop {
         };
         if let [(_, dir)] = &known[..] {
             self.dir.clone_from(dir);
-            return self.open().await;
+            return self.open_in_background().await;
         }
         if known.is_empty() {
             match profiles::folder(DEFAULT_PROFILE) {
@@ -308,6 +320,9 @@ impl BackendLoop {
     }
 
     fn send_stage(&self, stage: ProfileStage) {
+        if matches!(stage, ProfileStage::Locked { .. }) {
+            self.report_protection();
+        }
         self.is_locked.store(matches!(stage, ProfileStage::Locked { .. }), Ordering::Relaxed);
         self.sender.send(BackendEvent::Stage(stage));
     }
@@ -334,8 +349,9 @@ impl BackendLoop {
             self.passphrase.is_some(),
             migration::reporter(self.sender.clone(), migration::DISPLAY_DELAY),
         );
-        let ask = profiles::given(self.passphrase.as_ref().and_then(to_passphrase));
-        match Session::open_with_progress(&self.dir, Reach::Network, &mut None, ask, progress).await
+        let (mut known, ask) = (self.held_secret(), profiles::given(None));
+        match Session::open_with_progress(&self.dir, Reach::Network, &mut known, ask, progress)
+            .await
         {
             // Another process has opened the profile, so nothing has checked the passphrase.
             Ok(session) if tried && session.is_running() && !self.is_passphrase_right().await => {
@@ -346,6 +362,7 @@ impl BackendLoop {
             Err(SessionError::Open(OpenProfileError::Open(OpenError::Deleting { .. }))) => {
                 self.erase().await;
             }
+            Err(SessionError::Open(OpenProfileError::KeyStore(fault))) => self.report_no_key(fault),
             Err(SessionError::Open(error)) => {
                 let stage = match error {
                     OpenProfileError::Open(
@@ -410,25 +427,6 @@ impl BackendLoop {
         }
     }
 
-    async fn create(&mut self, name: &str) {
-        let (dir, name) = (self.dir.clone(), name.to_owned());
-        let making = tokio::task::spawn_blocking(move || profiles::create(&dir, &name, None));
-        let trouble = match making.await {
-            Ok(Ok(profile)) => match Session::start(profile, Reach::Network).await {
-                Ok(session) => {
-                    if let Err(error) = self.attach_session(session).await {
-                        self.send_stage(ProfileStage::Broken(error.into()));
-                    }
-                    return;
-                }
-                Err(error) => error.into(),
-            },
-            Ok(Err(error)) => error.into(),
-            Err(error) => error.into(),
-        };
-        self.send_stage(ProfileStage::Welcome { busy: false, trouble: Some(trouble) });
-    }
-
     async fn attach_session(&mut self, session: Session) -> Result<(), SessionError> {
         let mut events = session.events().await?;
         let adapter = Adapter::new(&session).await;
@@ -462,8 +460,11 @@ impl BackendLoop {
             Some(OpenSession { number, session, requester, tasks, writes, writer, batches });
         // A profile without a passphrase opens with any, and another program may have removed it.
         self.passphrase.take_if(|_| matches!(profile::needs_passphrase(&self.dir), Ok(false)));
-        self.sender.send(BackendEvent::HasPassphrase(self.passphrase.is_some()));
+        let has_passphrase = !self.report_protection() && self.passphrase.is_some();
+        self.sender.send(BackendEvent::HasPassphrase(has_passphrase));
         self.report_replaced_profiles();
+        // Before the first frame, so that the bar moves nothing under the pointer.
+        self.offer_protection().await;
         self.sender.send(BackendEvent::Opened { shared });
         if lacks_chat_state {
             self.sender.send(BackendEvent::NodeLacksChatState);

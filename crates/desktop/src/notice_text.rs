@@ -7,7 +7,7 @@
 use std::fmt::Display;
 
 use tokio::task::JoinError;
-use tortalk_client::profiles::{CreateProfileError, OpenProfileError};
+use tortalk_client::profiles::{CreateProfileError, OpenProfileError, ProtectError};
 use tortalk_client::session::SessionError;
 use tortalk_node::control::client::ClientError;
 use tortalk_node::control::protocol::ErrorKind;
@@ -143,6 +143,9 @@ impl From<OpenProfileError> for NoticeText {
             OpenProfileError::NeedsPassphrase { .. } | OpenProfileError::WrongPassphrase { .. } => {
                 Self::Message("error-passphrase")
             }
+            OpenProfileError::KeyStore(_) | OpenProfileError::WrongRecoveryCode(_) => {
+                Self::Message("error-key-store")
+            }
             OpenProfileError::Open(cause) => Self::detailed(open_error_id(cause), &error),
             _ => Self::detailed("error-unexpected", &error),
         }
@@ -172,6 +175,21 @@ impl From<PassphraseError> for NoticeText {
     }
 }
 
+/// Adds to an error that the recovery sheet which the user has just confirmed is not valid.
+pub(crate) fn void_sheet(error: impl Into<NoticeText>) -> NoticeText {
+    NoticeText::Several(vec![error.into(), NoticeText::Message("protect-sheet-void")])
+}
+
+impl From<ProtectError> for NoticeText {
+    fn from(error: ProtectError) -> Self {
+        match error {
+            ProtectError::Create(error) => error.into(),
+            ProtectError::Change(error) => (*error).into(),
+            _ => Self::Message("error-key-store"),
+        }
+    }
+}
+
 impl From<RecoveryError> for NoticeText {
     fn from(error: RecoveryError) -> Self {
         match &error {
@@ -181,6 +199,7 @@ impl From<RecoveryError> for NoticeText {
             RecoveryError::ComesAfterAnother => Self::Message("error-recovery-taken"),
             RecoveryError::Unfinished(cause) => Self::detailed("error-recovery-unfinished", cause),
             RecoveryError::Unchanged(cause) => Self::detailed("error-recovery-unchanged", cause),
+            RecoveryError::KeyStore => void_sheet(Self::Message("error-key-store")),
             RecoveryError::Open(cause) => Self::detailed(open_error_id(cause), &error),
             _ => Self::detailed("error-unexpected", &error),
         }
@@ -224,6 +243,7 @@ fn open_error_id(error: &OpenError) -> &'static str {
             fault: IdentityFault::NeedsPassphrase | IdentityFault::WrongPassphrase,
             ..
         } => "error-passphrase",
+        OpenError::Identity { fault: IdentityFault::NeedsKeyStore, .. } => "error-key-store",
         OpenError::IdentityMissing { .. }
         | OpenError::Identity { .. }
         | OpenError::KeyMissing { .. }

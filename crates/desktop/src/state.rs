@@ -52,6 +52,7 @@ mod paging;
 mod person;
 mod phones;
 mod platform;
+mod protection;
 mod quitting;
 mod reachability;
 mod recovery;
@@ -90,6 +91,7 @@ pub use phones::{PhonesAction, PhonesStatus};
 pub use platform::{
     CameraState, DroppedImage, Export, GreyFrame, ImageContent, PlatformCommand, Scan,
 };
+pub use protection::{ProtectionAction, ProtectionChoice, ProtectionEvent};
 pub use recovery::{Recovery, RecoveryOp, RecoveryOutcome, RecoverySheet};
 pub use reminders::Reminder;
 pub use routes::{RoutesAction, RoutesState};
@@ -361,6 +363,8 @@ pub enum Dialog {
     JumpToDate(PersonId),
     /// Confirms removing files from the profile.
     RemoveFiles(PersonId, files::Removal),
+    /// Chooses what protects the profile.
+    Protect,
     /// Confirms replacing the user's invite.
     RenewInvite,
     /// Explains and arms "Erase at once".
@@ -475,7 +479,13 @@ pub enum Effect {
     Create {
         /// The user's display name.
         name: String,
+        /// What protects it. The key store waits for [`Self::FinishRecovery`].
+        protection: ProtectionChoice,
     },
+    /// Open a profile that the system's key store protects with its recovery code.
+    OpenWithCode(Secret),
+    /// Record that the user has answered the offer to protect the profile.
+    RecordProtectionOffer,
     /// Continue with what can be salvaged from a damaged profile.
     Repair,
     /// Remove the configured port from the settings, and open the profile again.
@@ -683,7 +693,7 @@ impl State {
 
     /// True if locking would protect the profile. It would not if another process has it open.
     pub const fn can_lock(&self) -> bool {
-        self.profile.passphrase.is_set && !self.node.is_shared
+        self.profile.passphrase.is_protected() && !self.node.is_shared
     }
 
     /// Returns the configured relays and their status.

@@ -179,6 +179,9 @@ pub fn show(
             out.push(Action::Lock);
         }
         people::show_startup(ui, all, scene, &mut memory.people, out);
+        if state.dialog == Some(Dialog::Sheet) {
+            people::recovery_sheet(ui, scene, out);
+        }
         if matches!(state.stage, ProfileStage::Locked { .. }) && state.dialog == Some(Dialog::Erase)
         {
             settings::confirm_erase(ui, scene, out);

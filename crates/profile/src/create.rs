@@ -9,7 +9,9 @@ use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
 
-use tortalk_keys::name;
+use tortalk_keys::invite::Invite;
+use tortalk_keys::recovery::Code;
+use tortalk_keys::{IdentitySecret, name};
 use tortalk_model::UnixMillis;
 use tortalk_model::entropy::{self, Entropy};
 use tortalk_settings::{SETTINGS_FILE, Settings, TEMPLATE, Value};
@@ -25,7 +27,7 @@ use super::files::{self, Created, FileError};
 use super::identity_file::{IdentityFile, Protection};
 use super::key_files::{self, KeyFiles};
 use super::passphrase::{Argon2Cost, Passphrase};
-use super::{CREATING_FILE, KeySet, Profile, STORE_FILE, notes, reserved};
+use super::{CREATING_FILE, KeySet, Profile, STORE_FILE, SystemKey, notes, reserved};
 use crate::entropy::OsEntropy;
 
 /// The start of the names of the desktop app's files in a profile directory.
@@ -59,8 +61,13 @@ pub struct PersonSeeds {
 }
 
 impl PersonSeeds {
+    /// The short address of the identity, for a recovery sheet that precedes the profile.
+    pub fn bare_address(&self) -> String {
+        Invite::Bare { identity: IdentitySecret::from_seed(self.identity).public() }.to_text()
+    }
+
     /// Generates random seeds.
-    pub(crate) fn random(entropy: &mut dyn Entropy) -> Self {
+    pub fn random(entropy: &mut dyn Entropy) -> Self {
         Self {
             identity: entropy::array(entropy),
             intro: entropy::array(entropy),
@@ -80,6 +87,31 @@ impl PersonSeeds {
 /// never touched.
 pub fn create(
     new: &NewProfile<'_>,
+    now: UnixMillis,
+    entropy: &mut dyn Entropy,
+) -> Result<Profile, CreateError> {
+    create_with(new, None, now, entropy)
+}
+
+/// As [`create`], but `key` and the recovery code `code` protect the profile, whatever passphrase
+/// is given. The caller has put `key` into the system's key store.
+///
+/// # Errors
+///
+/// As [`create`].
+pub fn create_in_key_store(
+    new: &NewProfile<'_>,
+    key: SystemKey,
+    code: &Code,
+    now: UnixMillis,
+    entropy: &mut dyn Entropy,
+) -> Result<Profile, CreateError> {
+    create_with(new, Some((key, code)), now, entropy)
+}
+
+fn create_with(
+    new: &NewProfile<'_>,
+    key_store: Option<(SystemKey, &Code)>,
     now: UnixMillis,
     entropy: &mut dyn Entropy,
 ) -> Result<Profile, CreateError> {
@@ -111,11 +143,12 @@ pub fn create(
     refuse_other_folders(new.dir)?;
     let settings = settings_origin(new.dir);
     let work = CreationGuard { dir: new.dir, folder, settings, store: None, done: false };
-    build(new, lock, now, entropy, work)
+    build(new, key_store, lock, now, entropy, work)
 }
 
 fn build(
     new: &NewProfile<'_>,
+    key_store: Option<(SystemKey, &Code)>,
     lock: DirLock,
     now: UnixMillis,
     entropy: &mut dyn Entropy,
@@ -137,11 +170,17 @@ fn build(
 
     let key = ProfileKey::from_bytes(entropy::array(entropy));
     files::private_folder(&dir.join(key_files::FOLDER))?;
-    let keys = KeySet::generate(KeyFiles::in_profile(dir), key, new.person, now, entropy)?;
+    let mut keys = KeySet::generate(KeyFiles::in_profile(dir), key, new.person, now, entropy)?;
     work.store = Some(settings.storage.path.clone()).filter(|path| !path.exists());
     drop(Store::create(&settings.storage.path, keys.key.clone(), Box::new(OsEntropy))?);
 
-    let protection = Protection::new(new.passphrase, new.cost, entropy);
+    let protection = match key_store {
+        Some((key, code)) => {
+            keys.set_recovery(code, entropy)?;
+            Protection::key_store(key, code, entropy)
+        }
+        None => Protection::new(new.passphrase, new.cost, entropy),
+    };
     let identity = IdentityFile::new(&keys.key, &keys.secrets, &protection, entropy);
     files::replace(&settings.identity.path, &identity.to_bytes())?;
     work.done = true;

@@ -27,12 +27,14 @@ use crate::backup::{self, RESTORE_FOLDER, name_before_restore};
 use crate::files::{self, FileError};
 use crate::migration::MIGRATING_FILE;
 use crate::{
-    CREATING_FILE, SOCKET_FILE, STORE_FILE, attachments, create, identity_file, key_files, notes,
+    CREATING_FILE, ProtectedBy, SOCKET_FILE, STORE_FILE, SystemKeyId, attachments, create,
+    identity_file, key_files, notes,
 };
 use eraser::{Eraser, FileKind, base_name, entries};
 pub use keys_first::destroy_keys;
 
-/// The marker that exists from the start of a deletion to its end.
+/// The marker that exists from the start of a deletion to its end. It holds the name of the
+/// profile's entry in the system's key store, if any, because the identity file is erased first.
 pub(crate) const DELETING_FILE: &str = ".deleting";
 /// The marker of a directory in which a deletion has left only foreign files.
 pub(crate) const DELETED_FILE: &str = ".deleted";
@@ -56,6 +58,9 @@ pub struct Deleted {
     /// Files that were removed but not overwritten, because they have another hard link, as some
     /// backup programs make. Their content remains under that name.
     pub hard_linked: Vec<PathBuf>,
+    /// True if the profile's key may remain in the system's key store, where it opens only copies
+    /// that were made before. The host that removes the key sets this.
+    pub is_in_key_store: bool,
 }
 
 /// An error deleting a profile. Except for [`Self::File`] and [`Self::StillOpen`], nothing has been
@@ -126,7 +131,7 @@ pub fn announce_deletion(dir: &Path) -> bool {
     let settings = Settings::load(&dir.join(SETTINGS_FILE));
     matches!(settings, Ok(_) | Err(SettingsError::Missing { .. }))
         && !is_being_deleted(dir)
-        && files::write_new(&dir.join(DELETING_FILE), b"").is_ok()
+        && write_marker(dir).is_ok()
 }
 
 /// Undoes [`announce_deletion`], after a failure that has deleted nothing.
@@ -156,6 +161,16 @@ pub fn is_being_deleted(dir: &Path) -> bool {
     dir.join(DELETING_FILE).exists()
 }
 
+/// Returns the entry in the system's key store that the host removes after it has deleted the
+/// profile in `dir`. The deletion may have begun.
+pub fn system_key_to_remove(dir: &Path) -> Option<SystemKeyId> {
+    if let Ok(ProtectedBy::KeyStore(id)) = crate::protection(dir) {
+        return Some(id);
+    }
+    let marker = files::read(&dir.join(DELETING_FILE), size_of::<SystemKeyId>()).ok()??;
+    marker.as_slice().try_into().ok().map(SystemKeyId)
+}
+
 /// Lists the profiles that restores into `dir` have moved aside.
 pub fn copies_before_restore(dir: &Path) -> Vec<PathBuf> {
     let resolved = files::resolve(dir);
@@ -173,6 +188,11 @@ pub fn copies_before_restore(dir: &Path) -> Vec<PathBuf> {
 fn has_key_files(dir: &Path) -> bool {
     let names = files::names_in(&dir.join(key_files::FOLDER)).unwrap_or_default();
     names.iter().any(|name| key_files::is_ours(base_name(name)))
+}
+
+fn write_marker(dir: &Path) -> std::io::Result<()> {
+    let entry = system_key_to_remove(dir);
+    files::write_new(&dir.join(DELETING_FILE), entry.as_ref().map_or(&[][..], |id| &id.0[..]))
 }
 
 fn mark_and_erase_keys(targets: &[Target], eraser: &mut Eraser) {
@@ -212,7 +232,7 @@ impl Target {
 
     fn mark(&self) -> Result<(), FileError> {
         let marker = self.dir.join(DELETING_FILE);
-        let created = if marker.exists() { Ok(()) } else { files::write_new(&marker, b"") };
+        let created = if marker.exists() { Ok(()) } else { write_marker(&self.dir) };
         created
             .and_then(|()| files::sync_folder_of(&marker))
             .map_err(|error| FileError::unwritable(&marker, &error))

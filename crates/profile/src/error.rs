@@ -133,6 +133,12 @@ pub enum IdentityFault {
     /// The passphrase is wrong.
     #[error("the passphrase is wrong: try again")]
     WrongPassphrase,
+    /// The system's key store protects the profile, and neither its key nor a code was given.
+    #[error("the system's key store protects this profile: give its key or the recovery code")]
+    NeedsKeyStore,
+    /// The system's key store protects the profile, and neither its key nor its code was given.
+    #[error("this is not the profile's recovery code: check your latest recovery sheet")]
+    WrongRecoveryCode,
 }
 
 /// An error creating a profile. Partly created files are removed.
@@ -240,6 +246,12 @@ pub enum RecoveryError {
     /// The profile could not be re-encrypted, so it keeps its identity and recovery code.
     #[error("{0}; nothing has changed: keep the old recovery sheet and discard the new one")]
     Unchanged(OpenError),
+    /// The system's key store did not take the new key, so nothing has changed.
+    #[error(
+        "the system's key store did not take the new key, so nothing has changed: keep the old \
+         recovery sheet, and try again or set a passphrase first"
+    )]
+    KeyStore,
     /// A disk error.
     #[error(transparent)]
     Open(#[from] OpenError),

@@ -17,6 +17,7 @@ use std::io;
 use std::path::Path;
 use std::sync::PoisonError;
 
+use tortalk_mesh::OwnRecovery;
 use tortalk_model::entropy::{self, Entropy};
 use tortalk_settings::Settings;
 use tortalk_store::vault::ProfileKey;
@@ -30,7 +31,7 @@ use super::identity_file::{IdentityFile, Protection};
 use super::key_files::{self, KEY_CHANGE_DUE, KeyFiles, LAYOUT};
 use super::notes::{self, Notes};
 use super::passphrase::{Argon2Cost, Passphrase};
-use super::recovery::IdentityRotation;
+use super::recovery::{self, IdentityRotation};
 use super::staging::Staged;
 use crate::entropy::OsEntropy;
 
@@ -69,6 +70,28 @@ pub(crate) enum KeyChangeFailure {
     Unfinished(OpenError),
 }
 
+impl From<KeyChangeFailure> for PassphraseError {
+    fn from(failure: KeyChangeFailure) -> Self {
+        match failure {
+            KeyChangeFailure::Unchanged(OpenError::File(error @ FileError::Unwritable { .. })) => {
+                Self::Write(error)
+            }
+            KeyChangeFailure::Unchanged(error) => Self::Open(error),
+            KeyChangeFailure::Unfinished(error) => Self::Unfinished(error),
+        }
+    }
+}
+
+/// What is committed together with a new profile key.
+#[derive(Clone, Copy)]
+pub(crate) enum Also<'a> {
+    Nothing,
+    /// A new identity, whose secrets must never be on disk under the old key.
+    Successor(&'a IdentityRotation),
+    /// A new recovery code, which must be the one that opens the identity file.
+    Recovery(&'a OwnRecovery),
+}
+
 impl Profile {
     /// Sets, changes or (with `None`) removes the passphrase, and re-encrypts the profile
     /// under a new profile key. Needs free space for a second copy of the database, which
@@ -86,13 +109,7 @@ impl Profile {
         progress: &mut dyn FnMut(KeyChangeProgress),
     ) -> Result<(), PassphraseError> {
         let protection = Protection::new(new, cost, entropy);
-        self.change_key(protection, None, entropy, progress).map_err(|failure| match failure {
-            KeyChangeFailure::Unchanged(OpenError::File(error @ FileError::Unwritable { .. })) => {
-                PassphraseError::Write(error)
-            }
-            KeyChangeFailure::Unchanged(error) => PassphraseError::Open(error),
-            KeyChangeFailure::Unfinished(error) => PassphraseError::Unfinished(error),
-        })
+        Ok(self.change_key(protection, Also::Nothing, entropy, progress)?)
     }
 
     /// Runs a key change that `mark_due` has scheduled. If it cannot be staged, the profile
@@ -104,7 +121,7 @@ impl Profile {
         if !self.keys.files.opens(KEY_CHANGE_DUE, &self.keys.key) {
             return Ok(());
         }
-        match self.change_key(self.protection(), None, &mut OsEntropy, &mut |_| {}) {
+        match self.change_key(self.protection(), Also::Nothing, &mut OsEntropy, &mut |_| {}) {
             Ok(()) => Ok(()),
             Err(KeyChangeFailure::Unchanged(error)) => {
                 tracing::warn!("the profile still uses its old storage key: {error}");
@@ -119,12 +136,11 @@ impl Profile {
         self.protection.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
 
-    /// Changes the profile key. A `successor` is staged with the other files, so that its
-    /// secrets are never on disk under the old key.
+    /// Changes the profile key.
     pub(crate) fn change_key(
         &mut self,
         protection: Protection,
-        successor: Option<&IdentityRotation>,
+        also: Also<'_>,
         entropy: &mut dyn Entropy,
         progress: &mut dyn FnMut(KeyChangeProgress),
     ) -> Result<(), KeyChangeFailure> {
@@ -134,8 +150,10 @@ impl Profile {
         let committed = self.stage_store(&key, progress).and_then(|was_copied| {
             self.keys.files.stage_all(&self.keys.key, &key, entropy)?;
             Notes::in_profile(&self.dir).stage_all(&self.keys.key, &key, entropy)?;
-            if let Some(successor) = successor {
-                successor.stage(&self.keys.files, &key, entropy)?;
+            match also {
+                Also::Nothing => {}
+                Also::Successor(successor) => successor.stage(&self.keys.files, &key, entropy)?,
+                Also::Recovery(known) => recovery::stage(known, &self.keys, &key, entropy)?,
             }
             identity.write(&file.to_bytes())?;
             Ok((identity.rename()?, was_copied))
@@ -155,7 +173,7 @@ impl Profile {
         files::remove_quietly(&self.keys.files.path(KEY_CHANGE_DUE));
         // A successor starts like a restored copy: it asks contacts for missed messages.
         if !was_copied
-            && successor.is_none()
+            && !matches!(also, Also::Successor(_))
             && let Err(error) = self.record_location()
         {
             tracing::debug!(%error, "the next start will treat the profile as a copy");

@@ -4,7 +4,11 @@ use tortalk_keys::recovery::Code;
 use tortalk_mesh::Keyring;
 use tortalk_model::entropy::Entropy;
 use tortalk_model::{IdentityKey, Now, StoreId, UnixMillis};
+use tortalk_sqlite::SqliteError;
 
+use crate::OpenError;
+use crate::identity_file::Protection;
+use crate::key_change::KeyChangeFailure;
 use crate::sealing::Rotation;
 use crate::{Erased, FileError, OnionKeys, PreparedSuccessor, Profile, RecoveryError};
 
@@ -73,16 +77,25 @@ impl Profile {
 
     /// See [`KeySet::make_recovery`](crate::KeySet::make_recovery).
     pub fn make_recovery(&mut self, entropy: &mut dyn Entropy) -> Result<Code, FileError> {
-        self.keys.make_recovery(entropy)
+        let code = crate::generate_code(entropy);
+        self.set_recovery(&code, entropy).map(|()| code)
     }
 
-    /// See [`KeySet::set_recovery`](crate::KeySet::set_recovery).
+    /// See [`KeySet::set_recovery`](crate::KeySet::set_recovery). Under the system's key store the
+    /// code opens the profile, so this re-encrypts it as [`Self::use_key_store`] does.
     pub fn set_recovery(
         &mut self,
         code: &Code,
         entropy: &mut dyn Entropy,
     ) -> Result<(), FileError> {
-        self.keys.set_recovery(code, entropy)
+        let Protection::KeyStore { key, .. } = self.protection() else {
+            return self.keys.set_recovery(code, entropy);
+        };
+        match self.wrap_in_key_store(key, code, entropy, &mut |_| {}) {
+            Ok(()) => Ok(()),
+            Err(KeyChangeFailure::Unchanged(OpenError::File(error))) => Err(error),
+            Err(_) => Err(FileError::Unwritable { path: self.dir.clone(), fault: SqliteError::Io }),
+        }
     }
 
     /// See [`KeySet::claim_succession`](crate::KeySet::claim_succession).

@@ -36,8 +36,8 @@
 //! been read and validated, except to finish a committed change of key or identity. Files with
 //! other names are never changed or removed.
 //!
-//! Without a passphrase, `identity.bin` holds the profile key in plaintext, protected only by the
-//! directory's permissions.
+//! Without a passphrase or a [`SystemKey`], `identity.bin` holds the profile key in plaintext,
+//! protected only by the directory's permissions.
 //!
 //! [`Profile`] is this directory. Its secrets, with their rotation, expiry and recovery, are a
 //! [`KeySet`], which reaches its files only through the [`KeyStore`] trait. The engine needs only
@@ -96,11 +96,12 @@ pub mod sealing;
 mod secure_delete;
 mod staging;
 pub mod strength;
+mod system_key;
 
-pub use create::{NewProfile, PersonSeeds, create};
+pub use create::{NewProfile, PersonSeeds, create, create_in_key_store};
 pub use deletion::{
     DeleteError, Deleted, announce_deletion, can_be_deleted, copies_before_restore,
-    delete_everything, destroy_keys, is_being_deleted, withdraw_deletion,
+    delete_everything, destroy_keys, is_being_deleted, system_key_to_remove, withdraw_deletion,
 };
 pub use erasure::{erase_file, overwrite_file};
 pub use error::{
@@ -120,6 +121,7 @@ pub use opened_copies::{CopyFolder, erase_abandoned_copies, erase_opened_copies}
 pub use passphrase::{Argon2Cost, Passphrase};
 pub use recovery::{PreparedSuccessor, generate_code};
 pub use repair::{RepairError, Salvage};
+pub use system_key::{ProtectedBy, SystemKey, SystemKeyId, protection};
 pub use tortalk_store::{Count, Salvaged};
 
 #[allow(deprecated, reason = "the re-export of a deprecated alias")]
@@ -145,6 +147,7 @@ pub struct Profile {
 
 /// Opens the profile in `dir`.
 ///
+/// Under the system's key store, `passphrase` is [`SystemKey::to_text`] or the recovery code.
 /// An unneeded passphrase is ignored. Existing data is never modified, whatever the outcome, and
 /// leftovers of an interrupted write are removed only after everything has been read. The exception
 /// is an interrupted change of the profile key ([`Profile::replace_passphrase`]) or of the identity
@@ -216,8 +219,8 @@ pub fn exists(dir: &Path) -> bool {
             .is_ok_and(|settings| settings.identity.path.exists())
 }
 
-/// Returns true if the profile in `dir` requires a passphrase. Read-only, so the profile may be in
-/// use.
+/// Returns true if the profile in `dir` requires a passphrase, or a [`SystemKey`] in its place.
+/// Read-only, so the profile may be in use.
 ///
 /// # Errors
 ///
@@ -233,13 +236,15 @@ pub fn needs_passphrase(dir: &Path) -> Result<bool, OpenError> {
 ///
 /// As [`needs_passphrase`].
 pub fn opens_with(dir: &Path, passphrase: Option<&Passphrase>) -> Result<bool, OpenError> {
-    let path = Settings::load(&dir.join(SETTINGS_FILE))?.identity.path;
-    let Some(bytes) = files::read(&path, identity_file::BYTES_MAX)? else {
-        return Err(OpenError::IdentityMissing { path });
-    };
-    match IdentityFile::parse(&bytes).and_then(|file| file.unlock(passphrase)) {
+    let (path, file) = IdentityFile::of_profile(dir)?;
+    match file.unlock(passphrase) {
         Ok(_) => Ok(true),
-        Err(IdentityFault::NeedsPassphrase | IdentityFault::WrongPassphrase) => Ok(false),
+        Err(
+            IdentityFault::NeedsPassphrase
+            | IdentityFault::WrongPassphrase
+            | IdentityFault::NeedsKeyStore
+            | IdentityFault::WrongRecoveryCode,
+        ) => Ok(false),
         Err(fault) => Err(OpenError::Identity { path, fault }),
     }
 }

@@ -37,6 +37,10 @@ impl Passphrase {
         crate::strength::estimate(&self.0) == crate::strength::Strength::Weak
     }
 
+    pub(crate) fn as_str(&self) -> &str {
+        &self.0
+    }
+
     fn composed(&self) -> Zeroizing<String> {
         self.collect(tortalk_textnorm::composed(self.0.chars()))
     }

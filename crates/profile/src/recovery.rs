@@ -44,12 +44,12 @@ use zeroize::Zeroizing;
 
 use super::error::{IdentityFault, OpenError, RecoveryError};
 use super::files::{self, FileError};
-use super::identity_file::{self, IdentityFile};
-use super::key_change::{KeyChangeFailure, KeyChangeProgress};
+use super::identity_file::{self, IdentityFile, Protection};
+use super::key_change::{Also, KeyChangeFailure, KeyChangeProgress};
 use super::key_expiry::KeyExpiry;
 use super::key_files::{self, DecodeError, KeyFiles, LAYOUT, RECOVERY, ROTATION, layout, open};
 use super::mailboxes::{AddressKeys, ContactKeys, Mailboxes};
-use super::{KeySet, Profile, Secrets};
+use super::{KeySet, Profile, Secrets, SystemKey};
 
 /// The most retired mailboxes that are kept for an earlier identity.
 const RETIRED_MAX: usize = 16;
@@ -76,12 +76,22 @@ fn write(
     key: &ProfileKey,
     entropy: &mut dyn Entropy,
 ) -> Result<(), FileError> {
-    let writer = encode_recovery(
-        Writer::with_capacity(key_files::BYTES_MAX).u8(LAYOUT),
-        known,
-        predecessors,
-    );
-    files.write(RECOVERY, &Zeroizing::new(writer.into_vec()), key, entropy)
+    files.write(RECOVERY, &plaintext(known, predecessors), key, entropy)
+}
+
+/// Stages new recovery data under the new profile key.
+pub(crate) fn stage(
+    known: &OwnRecovery,
+    keys: &KeySet,
+    key: &ProfileKey,
+    entropy: &mut dyn Entropy,
+) -> Result<(), FileError> {
+    keys.files.stage(RECOVERY, &plaintext(known, &keys.predecessors), key, entropy)
+}
+
+fn plaintext(known: &OwnRecovery, predecessors: &[Predecessor]) -> Zeroizing<Vec<u8>> {
+    let writer = Writer::with_capacity(key_files::BYTES_MAX).u8(LAYOUT);
+    Zeroizing::new(encode_recovery(writer, known, predecessors).into_vec())
 }
 
 fn encode_recovery(writer: Writer, known: &OwnRecovery, predecessors: &[Predecessor]) -> Writer {
@@ -168,9 +178,17 @@ pub fn generate_code(entropy: &mut dyn Entropy) -> Code {
 pub struct PreparedSuccessor {
     rotation: IdentityRotation,
     code: Code,
+    system_key: Option<SystemKey>,
 }
 
 impl PreparedSuccessor {
+    /// Replaces the key in the system's key store too, which the thief may have. The caller has
+    /// stored `key`. It is ignored if the profile has another protection.
+    #[must_use]
+    pub fn with_system_key(self, key: SystemKey) -> Self {
+        Self { system_key: Some(key), ..self }
+    }
+
     /// Returns the successor's recovery code.
     pub const fn code(&self) -> &Code {
         &self.code
@@ -450,7 +468,7 @@ impl KeySet {
         retired.retired.drain(..retired.retired.len().saturating_sub(RETIRED_MAX));
         let kept = self.predecessors.len().saturating_sub(EARLIER_MAX - 1);
         moving.predecessors = self.predecessors[kept..].iter().cloned().chain([retired]).collect();
-        Ok(PreparedSuccessor { rotation: moving, code: own })
+        Ok(PreparedSuccessor { rotation: moving, code: own, system_key: None })
     }
 }
 
@@ -473,7 +491,14 @@ impl Profile {
         entropy: &mut dyn Entropy,
         progress: &mut dyn FnMut(KeyChangeProgress),
     ) -> Result<(), RecoveryError> {
-        let changed = self.change_key(self.protection(), Some(&next.rotation), entropy, progress);
+        let protection = match self.protection() {
+            Protection::KeyStore { key, .. } => {
+                Protection::key_store(next.system_key.unwrap_or(key), &next.code, entropy)
+            }
+            other => other,
+        };
+        let changed =
+            self.change_key(protection, Also::Successor(&next.rotation), entropy, progress);
         changed.map_err(|failure| match failure {
             KeyChangeFailure::Unchanged(error) => RecoveryError::Unchanged(error),
             KeyChangeFailure::Unfinished(error) => RecoveryError::Unfinished(error),

@@ -10,6 +10,7 @@ mod opened_copies;
 mod passphrases;
 mod recovery;
 mod renewal;
+mod system_key;
 
 use std::fs;
 #[cfg(unix)]
@@ -221,8 +222,8 @@ fn damage_is_distinguished_from_other_files_and_versions() {
     };
     assert_eq!(fault_of(b"-----BEGIN KEY-----"), IdentityFault::NotIdentity);
     let mut newer = good.clone();
-    newer[9] = 2;
-    assert_eq!(fault_of(&newer), IdentityFault::Newer(2));
+    newer[9] = 3;
+    assert_eq!(fault_of(&newer), IdentityFault::Newer(3));
     for length in 0..good.len() {
         assert_eq!(fault_of(&good[..length]), IdentityFault::Damaged, "cut at {length}");
     }

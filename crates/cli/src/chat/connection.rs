@@ -12,7 +12,7 @@ use tortalk_client::session::{EventStream, Reach, Session, SessionError};
 use tortalk_node::control::client::{Client, ClientError};
 use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::protocol::{ChatView, ErrorKind, MessageLine, Request, Response};
-use tortalk_node::profile::needs_passphrase;
+use tortalk_node::profile::{ProtectedBy, protection};
 
 use crate::context::Context;
 use crate::exit::Failure;
@@ -171,7 +171,10 @@ impl<'c> NodeConnection<'c> {
             Some(Node { session, events }) => {
                 drop(events);
                 // Without a passphrase, the other clients can start their own node.
-                if stays && session.listeners() > 0 && needs_passphrase(dir).unwrap_or(false) {
+                if stays
+                    && session.listeners() > 0
+                    && protection(dir) == Ok(ProtectedBy::Passphrase)
+                {
                     wait_for_others(&session).await?;
                 }
                 Ok(session.close().await?)

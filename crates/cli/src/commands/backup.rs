@@ -7,7 +7,9 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use serde_json::{Value, json};
-use tortalk_client::profiles::{NoPassphrase, OpenProfileError, Passphrase, PassphraseAttempt};
+use tortalk_client::profiles::{
+    NoPassphrase, OpenProfileError, Passphrase, PassphraseAttempt, given, key_store_secret,
+};
 use tortalk_client::system::stop_signal;
 use tortalk_client::time_format::day_and_time;
 use tortalk_node::Clock;
@@ -90,8 +92,10 @@ pub(crate) async fn restore(context: &Context, args: &Restore) -> Result<(), Fai
         let line = "torTalk is running on this profile: stop it, then restore the backup";
         return Err(Failure::new(Exit::Profile, line));
     }
+    let stored_key = (!args.check).then(|| key_store_secret(dir, given(None)).ok()?).flatten();
     // The key history of a profile that stays locked cannot be checked.
-    if existing == Existing::Replace && !out.is_json() && needs_passphrase(dir) == Ok(true) {
+    let stays_locked = stored_key.is_none() && needs_passphrase(dir) == Ok(true);
+    if existing == Existing::Replace && !out.is_json() && stays_locked {
         let line = "If you have replaced your key since this backup (`tortalk recovery stolen` or \
                     `lost`), it restores the old key, which your contacts refuse.";
         out.line(&out.paint(Style::Waiting, line))?;
@@ -115,6 +119,8 @@ pub(crate) async fn restore(context: &Context, args: &Restore) -> Result<(), Fai
     }
     let own = of_profile.map(|path| passphrase::from_file(path)).transpose()?;
     let run = |reader: BackupReader<File>, outbox| {
+        let reader =
+            reader.with_existing_passphrase(stored_key.as_ref().map(Passphrase::duplicate));
         with_progress(out, |observer| {
             Ok(reader.with_outbox(outbox).restore(&key, (dir, existing), own.as_ref(), observer))
         })
@@ -270,6 +276,10 @@ fn print_restored(
 /// Unlocks the profile, and returns its passphrase if it has one.
 fn unlock_profile(context: &Context) -> Result<(BackupSource, Option<Passphrase>), Failure> {
     let (mut ask, mut known) = (context.passphrase_source(), None);
+    // The stored key is no passphrase, and must not become the backup's.
+    if let Some(secret) = key_store_secret(&context.dir, &mut ask)? {
+        return Ok((BackupSource::open(&context.dir, Some(&secret))?, None));
+    }
     loop {
         let error = match BackupSource::open(&context.dir, known.as_ref()) {
             Ok(source) => return Ok((source, known)),

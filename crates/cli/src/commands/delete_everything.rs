@@ -3,9 +3,10 @@
 use std::path::{Path, PathBuf};
 
 use serde_json::json;
-use tortalk_client::profiles::{self, DeleteError, NoPassphrase};
+use tortalk_client::profiles::{self, DeleteError, NoPassphrase, ProtectedBy};
 use tortalk_client::session::{Reach, Session};
 use tortalk_client::views::english;
+use tortalk_node::control::client::Client;
 use tortalk_node::control::protocol::{Request, Response, Text};
 use tortalk_node::profile::can_be_deleted;
 
@@ -46,6 +47,12 @@ pub(crate) async fn delete_everything(
         }
     }
     let deleted = profiles::delete_everything(dir).await?;
+    if deleted.is_in_key_store {
+        crate::output::warn(
+            "the system's key store is locked or not available, so the profile's key may remain \
+             there, where it opens earlier copies of the profile: remove the entry “torTalk”",
+        );
+    }
     if out.is_json() {
         let paths = |paths: &[PathBuf]| -> Vec<String> {
             paths.iter().map(|path| path.display().to_string()).collect()
@@ -67,6 +74,13 @@ pub(crate) async fn delete_everything(
 
 /// Names the groups that would lose their owner. Erasing needs no passphrase, so none is asked for.
 async fn describe_owned_groups(context: &Context) -> Option<String> {
+    let unknown = || Some("Any group that you own would be left without an owner.".to_owned());
+    // A locked key store would show its dialog, and delay the deletion.
+    if matches!(profiles::protection(&context.dir), Ok(ProtectedBy::KeyStore(_)))
+        && Client::connect(&context.dir).await.is_err()
+    {
+        return unknown();
+    }
     let mut source = context.passphrase_file.as_ref().map(|_| context.passphrase_source());
     let passphrase = |attempt| source.as_mut().map_or(Err(NoPassphrase::None), |ask| ask(attempt));
     let groups = match Session::open(&context.dir, Reach::Profile, passphrase).await {
@@ -74,7 +88,7 @@ async fn describe_owned_groups(context: &Context) -> Option<String> {
         Err(error) => Err(error),
     };
     let Ok(Response::Groups { groups, .. }) = groups else {
-        return Some("Any group that you own would be left without an owner.".to_owned());
+        return unknown();
     };
     let owned = groups.iter().filter(|group| group.needs_user);
     let names = Vec::from_iter(owned.map(|group| format!("“{}”", group.name))).join(", ");

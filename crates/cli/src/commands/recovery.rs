@@ -3,11 +3,11 @@
 use std::io::{self, IsTerminal as _};
 
 use serde_json::json;
-use tortalk_client::profiles;
+use tortalk_client::profiles::{self, ProtectedBy, key_store};
 use tortalk_node::control::client::Client;
 use tortalk_node::entropy::OsEntropy;
 use tortalk_node::invite::Invite;
-use tortalk_node::profile::{Profile, RecoveryError};
+use tortalk_node::profile::{Profile, RecoveryError, generate_code};
 use tortalk_node::recovery::Code;
 
 use crate::args::Recovery;
@@ -53,11 +53,20 @@ pub(crate) async fn recovery(context: &Context, command: Option<Recovery>) -> Re
                 return Err(Failure::new(Exit::Profile, line));
             }
             let had_code = profile.has_recovery();
-            let code = profile.make_recovery(&mut OsEntropy)?;
-            if out.is_json() {
-                return out.object(&json!({ "recovery_code": *code.to_text() }));
+            if matches!(profile.protected_by(), ProtectedBy::KeyStore(_)) {
+                key_store::check().map_err(profiles::ProtectError::from)?;
+                let code = generate_code(&mut OsEntropy);
+                show_new_code(out, &code, &profile)?;
+                progress::show_key_change(out, |report| {
+                    profiles::set_recovery(profile, &code, report).map_err(Failure::from)
+                })?;
+            } else {
+                let code = profile.make_recovery(&mut OsEntropy)?;
+                print_code(out, &code, &profile)?;
             }
-            print_sheet(out, &code, &profile.bare_address())?;
+            if out.is_json() {
+                return Ok(());
+            }
             out.line(
                 "Earlier backups do not accept this code: make a new one with `tortalk backup`.",
             )?;
@@ -115,6 +124,7 @@ fn replace_stolen_key(out: Output, profile: Profile, text: &str) -> Result<(), F
     }
     let next = profile.prepare_successor(&recovery_code::read()?, text, &mut OsEntropy)?;
     let address = next.bare_address();
+    let uses_key_store = matches!(profile.protected_by(), ProtectedBy::KeyStore(_));
     let printed = if out.is_json() {
         out.object(&json!({
             "identity": next.identity().to_string(),
@@ -144,7 +154,23 @@ fn replace_stolen_key(out: Output, profile: Profile, text: &str) -> Result<(), F
     out.line("one. The others get a contact request: ask them to accept it and to remove the old")?;
     out.line("contact. `tortalk status` lists those who have not answered yet.")?;
     out.line("With Safety on, a contact request needs a relay or a network that you both trust.")?;
+    if uses_key_store {
+        return out.line("The key in the system's key store was replaced too.");
+    }
     out.line("If you have no passphrase, or the thief may know it, run `tortalk passphrase set`.")
+}
+
+/// Shows a code before the profile depends on it, so that no interruption leaves the user without.
+pub(super) fn show_new_code(out: Output, code: &Code, profile: &Profile) -> Result<(), Failure> {
+    let line = "cannot print the new recovery sheet, so nothing has changed";
+    print_code(out, code, profile).map_err(|_| Failure::environment(line))
+}
+
+fn print_code(out: Output, code: &Code, profile: &Profile) -> Result<(), Failure> {
+    if out.is_json() {
+        return out.object(&json!({ "recovery_code": *code.to_text() }));
+    }
+    print_sheet(out, code, &profile.bare_address())
 }
 
 /// Prints the recovery sheet.

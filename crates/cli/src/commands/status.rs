@@ -1,6 +1,7 @@
 //! `tortalk status`
 
 use serde_json::json;
+use tortalk_client::profiles::{self, ProtectedBy};
 use tortalk_client::session::Reach;
 use tortalk_client::{strings, time_format, views};
 use tortalk_node::control::protocol::{Request, Response, Safety, Severity};
@@ -37,9 +38,16 @@ pub(crate) async fn status(context: &Context) -> Result<(), Failure> {
     let Response::Status(status) = status else { return Err(Failure::unexpected_response()) };
     let out = context.out;
     let issues = SettingIssues::find(context, safety.as_ref());
+    let (protection, protection_line) = match profiles::protection(&context.dir) {
+        Ok(ProtectedBy::Nothing) => ("none", "none"),
+        Ok(ProtectedBy::Passphrase) => ("passphrase", "a passphrase"),
+        Ok(ProtectedBy::KeyStore(_)) => ("key_store", "the system's key store"),
+        _ => ("unknown", "unknown"),
+    };
     if out.is_json() {
         let mut line = serde_json::to_value(&status).unwrap_or_default();
         line["running"] = json!(running);
+        line["protection"] = json!(protection);
         if let Some(safety) = &safety {
             line["safety"] = serde_json::to_value(safety).unwrap_or_default();
         }
@@ -91,6 +99,7 @@ pub(crate) async fn status(context: &Context) -> Result<(), Failure> {
     let mut lines = vec![
         ("torTalk", node),
         ("profile", text::one_line(&status.profile)),
+        ("protection", protection_line.to_owned()),
         ("name", name),
         ("number", status.identity.clone()),
         ("visible to", visible_to.to_owned()),

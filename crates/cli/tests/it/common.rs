@@ -90,6 +90,7 @@ impl Home {
             .current_dir(self.path())
             .env("HOME", self.path())
             .env("XDG_DATA_HOME", self.path().join("data"))
+            .env("DBUS_SESSION_BUS_ADDRESS", format!("unix:path={}/bus", self.path().display()))
             .env("TZ", "UTC0")
             .stdin(Stdio::null());
         match &self.clock {

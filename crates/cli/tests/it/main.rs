@@ -22,6 +22,8 @@ mod greetings;
 mod group_incidents;
 mod groups;
 mod key_change;
+#[cfg(target_os = "linux")]
+mod key_store;
 mod latency;
 mod mentions;
 mod moving;

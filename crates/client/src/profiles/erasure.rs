@@ -8,6 +8,8 @@ use tortalk_node::control::client::Client;
 use tortalk_node::control::protocol::Request;
 use tortalk_node::profile::{self, DeleteError, Deleted};
 
+use super::key_store;
+
 /// The time for a node to stop and release a profile that is to be deleted.
 const STOP_TIMEOUT: Duration = Duration::from_secs(15);
 /// The polling interval for that release. A restarting service must not get the lock first.
@@ -15,12 +17,36 @@ const STOP_POLL_INTERVAL: Duration = Duration::from_millis(10);
 
 /// Erases the profile in `dir` and its [`profile::copies_before_restore`], without the passphrase.
 /// The keys go first, as in [`erase_keys`]; then a node that runs on it is stopped. An interrupted
-/// call can be repeated.
+/// call can be repeated. Their entries in the system's key store go last, so that the store delays
+/// nothing.
 ///
 /// # Errors
 ///
 /// See [`DeleteError`].
 pub async fn delete_everything(dir: &Path) -> Result<Deleted, DeleteError> {
+    let all = std::iter::once(dir.to_owned()).chain(profile::copies_before_restore(dir));
+    let entries: Vec<_> = all.filter_map(|dir| profile::system_key_to_remove(&dir)).collect();
+    let mut deleted = delete_files(dir).await;
+    // After any other error the profile is intact.
+    if matches!(deleted, Ok(_) | Err(DeleteError::File(_) | DeleteError::StillOpen { .. })) {
+        let remove = move || entries.into_iter().filter(|id| !key_store::release(*id)).count();
+        let is_removed = matches!(tokio::task::spawn_blocking(remove).await, Ok(0));
+        deleted.iter_mut().for_each(|deleted| deleted.is_in_key_store = !is_removed);
+    }
+    deleted
+}
+
+/// Destroys the keys of the profile in `dir`, without waiting for a process that has it open.
+/// Blocks briefly. The profile then counts as partly deleted until [`delete_everything`] has run.
+///
+/// # Errors
+///
+/// See [`profile::destroy_keys`].
+pub fn erase_keys(dir: &Path) -> Result<Deleted, DeleteError> {
+    profile::destroy_keys(dir)
+}
+
+async fn delete_files(dir: &Path) -> Result<Deleted, DeleteError> {
     let keys = match run_blocking(erase_keys, dir).await {
         // The rest must still go, and that pass tries this file again.
         Err(error @ DeleteError::File(_)) => Err(error),
@@ -50,16 +76,6 @@ pub async fn delete_everything(dir: &Path) -> Result<Deleted, DeleteError> {
         deleted.foreign.dedup();
     }
     Ok(deleted)
-}
-
-/// Destroys the keys of the profile in `dir`, without waiting for a process that has it open.
-/// Blocks briefly. The profile then counts as partly deleted until [`delete_everything`] has run.
-///
-/// # Errors
-///
-/// See [`profile::destroy_keys`].
-pub fn erase_keys(dir: &Path) -> Result<Deleted, DeleteError> {
-    profile::destroy_keys(dir)
 }
 
 async fn run_blocking(

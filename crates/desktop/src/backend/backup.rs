@@ -14,6 +14,7 @@ use tortalk_node::profile::backup::{
 use tortalk_node::profile::{Argon2Cost, FileError};
 use tortalk_node::{Clock, SqliteError};
 
+use super::protection::{current_secret, uses_key_store};
 use super::{BackendLoop, EventSender, Task, to_passphrase};
 use crate::notice_text::NoticeText;
 use crate::state::{
@@ -68,6 +69,7 @@ impl BackendLoop {
                 failed(BackupError::Format { path: job.file, fault: FormatError::WrongPassphrase });
                 return None;
             };
+            let current = current_secret(&dir, current);
             let JobKind::Save(own) = &job.kind else {
                 let restored = restore(&job, &passphrase, (&dir, current), &mut observer)
                     .map_err(failed)
@@ -92,8 +94,8 @@ impl BackendLoop {
                 let _closing = to_self.send(Task::Restored(is_protected.then_some(job.passphrase)));
                 return None;
             };
-            let source =
-                BackupSource::open(&dir, to_passphrase(own).as_ref()).map_err(failed).ok()?;
+            let own = if uses_key_store(&dir) { current } else { to_passphrase(own) };
+            let source = BackupSource::open(&dir, own.as_ref()).map_err(failed).ok()?;
             let (key, now) = ((&passphrase, Argon2Cost::DEFAULT), Clock::system().wall());
             match source.write(&job.file, job.existing, key, now, &mut observer) {
                 Ok(summary) => status(match losses("backup-saved-with-losses", &summary.lost) {

@@ -72,7 +72,11 @@ impl BackendLoop {
         match profiles::delete_everything(&self.dir).await {
             Err(DeleteError::NotThere { .. }) => self.sender.send(BackendEvent::Erased(warning)),
             Ok(deleted) => {
-                self.sender.send(BackendEvent::Erased(warning.or_else(|| remains(&deleted))))
+                let key =
+                    deleted.is_in_key_store.then_some(NoticeText::Message("protect-key-remains"));
+                let all = warning.or_else(|| remains(&deleted)).into_iter().chain(key);
+                let all = all.reduce(|files, key| NoticeText::Several(vec![files, key]));
+                self.sender.send(BackendEvent::Erased(all));
             }
             // Trying again opens the profile if it is intact, and otherwise continues erasing.
             Err(error) => {

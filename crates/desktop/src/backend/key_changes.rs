@@ -3,8 +3,9 @@
 use tortalk_client::profiles::{self, KeyChangeProgress};
 use tortalk_node::control::protocol::{Request, Response};
 use tortalk_node::invite::Invite;
-use tortalk_node::profile::PassphraseError;
+use tortalk_node::profile::{PassphraseError, opens_with};
 
+use super::protection::{record_as_asked, uses_key_store};
 use super::recover::PendingRecovery;
 use super::{BackendLoop, EventSender, to_passphrase};
 use crate::notice_text::NoticeText;
@@ -13,10 +14,12 @@ use crate::state::{BackendEvent, NoticeScope, RecoveryOp, Secret};
 impl BackendLoop {
     pub(super) async fn change_passphrase(&mut self, old: Option<Secret>, new: Option<Secret>) {
         let (dir, old) = (self.dir.clone(), old.as_ref().and_then(to_passphrase));
+        let old = old.or_else(|| self.held_secret().filter(|_| uses_key_store(&dir)));
         let now = new.as_ref().and_then(to_passphrase);
         let progress = key_change_progress(self.sender.clone());
         let changed = self.with_node_closed(move || {
             let profile = profiles::open(&dir, profiles::given(old))?;
+            record_as_asked(&profile);
             match profiles::change_passphrase(profile, now.as_ref(), progress) {
                 Ok(()) => Ok(Ok(())),
                 // The new passphrase applies in spite of this error.
@@ -37,7 +40,12 @@ impl BackendLoop {
             (RecoveryOp::Make, Some(address)) => Ok(PendingRecovery::new_code(address)),
             _ => {
                 let dir = self.dir.clone();
-                let passphrase = self.passphrase.as_ref().and_then(to_passphrase);
+                let passphrase = match &what {
+                    RecoveryOp::UseKeyStore { passphrase, .. } if !uses_key_store(&dir) => {
+                        passphrase.as_ref().and_then(to_passphrase)
+                    }
+                    _ => self.held_secret(),
+                };
                 self.with_node_closed(move || PendingRecovery::prepare(&dir, passphrase, &what))
                     .await
             }
@@ -57,6 +65,9 @@ impl BackendLoop {
 
     /// Commits the operation whose sheet is on screen, or discards it.
     pub(super) async fn finish_recovery(&mut self, confirmed: bool) {
+        if let Some(pending) = self.first_profile.take() {
+            return self.finish_first_sheet(pending, confirmed).await;
+        }
         match self.pending.take().filter(|_| confirmed) {
             Some(pending) => self.commit(pending).await,
             None => self.reopen_and_report(Ok(())).await,
@@ -68,6 +79,12 @@ impl BackendLoop {
         let passphrase = self.passphrase.as_ref().and_then(to_passphrase);
         let progress = key_change_progress(self.sender.clone());
         let done = self.with_node_closed(move || pending.commit(&dir, passphrase, progress)).await;
+        if done.is_ok() && uses_key_store(&self.dir) {
+            // The former passphrase or key opens nothing now, and the store has the new key.
+            let dir = self.dir.clone();
+            self.passphrase
+                .take_if(|held| opens_with(&dir, to_passphrase(held).as_ref()) != Ok(true));
+        }
         self.reopen_and_report(done).await;
     }
 

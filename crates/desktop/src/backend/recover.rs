@@ -2,19 +2,21 @@
 
 use std::path::Path;
 
-use tortalk_client::profiles::{self, KeyChangeProgress, Passphrase};
+use tortalk_client::profiles::{self, KeyChangeProgress, Passphrase, ProtectError, key_store};
 use tortalk_node::entropy::OsEntropy;
 use tortalk_node::invite::Invite;
 use tortalk_node::profile::{self, PreparedSuccessor, RecoveryError};
 use tortalk_node::recovery::Code;
 
-use crate::notice_text::NoticeText;
+use crate::notice_text::{NoticeText, void_sheet};
 use crate::state::{RecoveryOp, RecoverySheet, Secret};
 
 /// A recovery operation that has not changed the profile yet.
 pub(super) enum PendingRecovery {
     /// Store a new recovery code.
     NewCode(Code),
+    /// Use the system's key store, with this recovery code.
+    KeyStore(Code),
     /// Replace the stolen identity.
     Stolen(Box<PreparedSuccessor>),
     /// Succeed the identity of a lost device.
@@ -36,6 +38,18 @@ impl PendingRecovery {
         let profile = profiles::open(dir, profiles::given(passphrase))?;
         Ok(match what {
             RecoveryOp::Make => Self::new_code(profile.bare_address()),
+            RecoveryOp::UseKeyStore { code, .. } => {
+                key_store::check().map_err(ProtectError::from)?;
+                match code.as_ref().map(parse_code).transpose()? {
+                    Some(code) if profile.is_own_code(&code) => (Self::KeyStore(code), None),
+                    None if !profile.has_recovery() => {
+                        let code = profile::generate_code(&mut OsEntropy);
+                        let sheet = sheet(&code, profile.bare_address());
+                        (Self::KeyStore(code), Some(sheet))
+                    }
+                    _ => return Err(NoticeText::Message("protect-code-wrong")),
+                }
+            }
             RecoveryOp::Stolen { code, greeting } => {
                 let code = parse_code(code)?;
                 let next = profile.prepare_successor(&code, greeting, &mut OsEntropy)?;
@@ -73,8 +87,16 @@ impl PendingRecovery {
         progress: impl FnMut(KeyChangeProgress),
     ) -> Result<(), NoticeText> {
         let mut profile = profiles::open(dir, profiles::given(passphrase))?;
+        let has_sheet = !matches!(&self, Self::KeyStore(code) if profile.is_own_code(code));
+        let failed = |error| match error {
+            ProtectError::KeyStore(_) if has_sheet => void_sheet(error),
+            error => error.into(),
+        };
         match self {
-            Self::NewCode(code) => profile.set_recovery(&code, &mut OsEntropy).map_err(Into::into),
+            Self::NewCode(code) => profiles::set_recovery(profile, &code, progress).map_err(failed),
+            Self::KeyStore(code) => {
+                profiles::use_key_store(profile, &code, progress).map_err(failed)
+            }
             Self::Stolen(next) => {
                 profiles::rotate_identity(profile, *next, progress).map_err(Into::into)
             }
@@ -89,7 +111,7 @@ impl PendingRecovery {
     }
 }
 
-fn sheet(code: &Code, address: String) -> RecoverySheet {
+pub(super) fn sheet(code: &Code, address: String) -> RecoverySheet {
     RecoverySheet { code: Secret::new(code.to_text().to_string()), address }
 }
 

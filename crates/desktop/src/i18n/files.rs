@@ -19,6 +19,7 @@ macro_rules! files {
                     include_str!(concat!("../../locales/", $code, "/lock.ftl")),
                     include_str!(concat!("../../locales/", $code, "/errors.ftl")),
                     include_str!(concat!("../../locales/", $code, "/backup.ftl")),
+                    include_str!(concat!("../../locales/", $code, "/protect.ftl")),
                     include_str!(concat!("../../locales/", $code, "/files.ftl")),
                     include_str!(concat!("../../locales/", $code, "/phones.ftl")),
                     include_str!(concat!("../../locales/", $code, "/offgrid.ftl")),

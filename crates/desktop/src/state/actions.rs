@@ -22,8 +22,10 @@ use crate::picture::Frames;
 pub enum Action {
     /// Choose one of several profiles.
     ChooseProfile(PathBuf),
-    /// Create the first profile, with this display name.
-    CreateProfile(String),
+    /// Create the first profile, with this display name and protection.
+    CreateProfile(String, super::ProtectionChoice),
+    /// Change the protection, or open a profile that the system's key store protects.
+    Protection(super::ProtectionAction),
     /// Open the profile with this passphrase.
     Unlock(Secret),
     /// Continue with what can be salvaged from a damaged profile.
@@ -217,10 +219,8 @@ impl State {
                 self.stage = ProfileStage::Opening;
                 vec![Effect::Open(dir, None)]
             }
-            Action::CreateProfile(name) => {
-                self.stage = ProfileStage::Welcome { busy: true, trouble: None };
-                vec![Effect::Create { name: name.trim().to_owned() }]
-            }
+            Action::CreateProfile(name, protection) => self.create_profile(&name, protection),
+            Action::Protection(action) => self.handle_protection_action(action),
             Action::Unlock(passphrase) => {
                 self.node.was_lost = false;
                 self.stage = ProfileStage::Locked { busy: true, wrong: false };
@@ -702,6 +702,7 @@ impl State {
     pub(super) fn on_profile_opened(&mut self) -> Vec<Effect> {
         (self.stage, self.profile.is_open_elsewhere, self.profile.is_restarting) =
             (ProfileStage::Open, false, false);
+        self.profile.key_store_fault = None;
         self.drop_notice(&NoticeScope::Start);
         self.findings = Findings::default();
         *self.safety = Safety::default();

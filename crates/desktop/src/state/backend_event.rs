@@ -26,6 +26,8 @@ pub enum BackendEvent {
     NodeLacksChatState,
     /// True if the profile being opened has a passphrase.
     HasPassphrase(bool),
+    /// News about the system's key store, or the offer to protect the profile.
+    Protection(super::ProtectionEvent),
     /// An event from the node.
     Node(EventLine),
     /// The response to an [`super::Effect::Request`].

@@ -3,6 +3,8 @@
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
+use tortalk_client::profiles::KeyStoreFault;
+
 use super::PersonId;
 
 /// The profile's place and protection, and the operations that close and reopen it.
@@ -12,6 +14,10 @@ pub struct ProfileState {
     pub folder: Option<PathBuf>,
     /// Its passphrase status.
     pub passphrase: PassphraseStatus,
+    /// The reason why the system's key store has not opened it.
+    pub key_store_fault: Option<KeyStoreFault>,
+    /// True until the user answers the offer to protect it.
+    pub(super) is_protection_offered: bool,
     /// True if another program has it open while the app is locked.
     pub is_open_elsewhere: bool,
     /// The percentage done, while a slow migration of the database delays opening.
@@ -40,6 +46,15 @@ pub struct PassphraseStatus {
     pub is_set: bool,
     /// True while the passphrase is being set, changed or removed.
     pub is_changing: bool,
+    /// True if the system's key store protects the profile instead.
+    pub uses_key_store: bool,
+}
+
+impl PassphraseStatus {
+    /// True if a copy of the profile's folder does not open by itself.
+    pub const fn is_protected(self) -> bool {
+        self.is_set || self.uses_key_store
+    }
 }
 
 /// The condition of the node that runs the profile.

@@ -41,7 +41,8 @@ impl State {
             BackendEvent::Stage(stage) => {
                 // A shared node has stopped. The state stays, because it may have unsaved drafts.
                 let is_locked = matches!(stage, ProfileStage::Locked { .. });
-                self.profile.passphrase.is_set |= is_locked;
+                self.profile.passphrase.is_set |=
+                    is_locked && !self.profile.passphrase.uses_key_store;
                 // The profile has not reopened, so they were dropped.
                 self.pending.forwards = 0;
                 self.node.was_lost =
@@ -104,6 +105,10 @@ impl State {
             BackendEvent::Backup(event) => self.on_backup_event(event),
             BackendEvent::HasPassphrase(is_set) => {
                 self.profile.passphrase.is_set = is_set;
+                Vec::new()
+            }
+            BackendEvent::Protection(event) => {
+                self.on_protection_event(event);
                 Vec::new()
             }
             // These were in flight when the profile was locked, closed or erased.
@@ -170,6 +175,14 @@ impl State {
             BackendEvent::Response(why, Err(refusal)) => self.on_request_error(why, refusal),
             BackendEvent::DoctorFindings(all) => {
                 self.findings = Findings { busy: false, all };
+                Vec::new()
+            }
+            // The dialog keeps what the user has typed.
+            BackendEvent::Failed(NoticeScope::Page, line)
+                if self.dialog == Some(Dialog::Protect) && !self.profile.lock_is_pending =>
+            {
+                self.end_profile_change();
+                self.show_error(NoticeScope::Dialog, line);
                 Vec::new()
             }
             BackendEvent::Failed(about, line) => {
@@ -248,6 +261,7 @@ impl State {
                 if about == NoticeScope::Page {
                     self.report_profile_change();
                     self.end_profile_change();
+                    self.dialog.take_if(|dialog| *dialog == Dialog::Protect);
                 }
                 if about == NoticeScope::Dialog {
                     self.dialog = None;
@@ -311,6 +325,8 @@ impl State {
             self.drop_restore_advice("backup-restored-passphrase");
             let line = NoticeText::Message(if self.profile.passphrase.is_set {
                 "settings-passphrase-saved"
+            } else if self.dialog == Some(Dialog::Protect) {
+                "protect-nothing-done"
             } else {
                 "settings-passphrase-removed"
             });

@@ -29,6 +29,8 @@ pub enum RecoveryOutcome {
     SuccessionClaimed,
     /// The stolen key was replaced.
     KeyReplaced,
+    /// The system's key store protects the profile.
+    KeyStoreChosen,
     /// A sheet was cancelled after copies of it were made.
     SheetVoid,
 }
@@ -47,6 +49,13 @@ pub struct RecoverySheet {
 pub enum RecoveryOp {
     /// Generate a recovery code.
     Make,
+    /// Protect the profile with the system's key store, which needs a recovery code.
+    UseKeyStore {
+        /// The current passphrase.
+        passphrase: Option<Secret>,
+        /// The code, if the profile has one. Otherwise it gets one.
+        code: Option<Secret>,
+    },
     /// Replace a stolen key.
     Stolen {
         /// This profile's recovery code.
@@ -87,10 +96,18 @@ impl Recovery {
 }
 
 impl State {
+    /// True if the code on the open sheet also opens the profile.
+    pub(crate) fn sheet_opens_profile(&self) -> bool {
+        matches!(self.stage, super::ProfileStage::Welcome { .. })
+            || self.profile.passphrase.uses_key_store
+            || self.recovery.on_success == Some(RecoveryOutcome::KeyStoreChosen)
+    }
+
     pub(super) fn recover(&mut self, what: RecoveryOp) -> Vec<Effect> {
         self.drop_notice(&NoticeScope::Page);
         let on_success = Some(match what {
             RecoveryOp::Make => RecoveryOutcome::CodeCreated,
+            RecoveryOp::UseKeyStore { .. } => RecoveryOutcome::KeyStoreChosen,
             RecoveryOp::Stolen { .. } => RecoveryOutcome::KeyReplaced,
             RecoveryOp::Lost { .. } => RecoveryOutcome::SuccessionClaimed,
         });

@@ -4,6 +4,7 @@
 use eframe::egui::{Role, Sense, Theme, WidgetInfo, vec2};
 use egui_kittest::Harness;
 use egui_kittest::kittest::NodeT as _;
+use tortalk_client::profiles::KeyStoreFault;
 use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::protocol::{
     ContactLine, DirectLink, DirectState, InviteReach, InviteView, MessageLine, MissingTor,
@@ -316,6 +317,15 @@ fn scenes() -> Vec<(&'static str, State)> {
         ("new invite", dialog(Dialog::RenewInvite)),
         ("arm erasing", dialog(Dialog::ArmErase)),
         ("erase", dialog(Dialog::Erase)),
+        ("protect", dialog(Dialog::Protect)),
+        (
+            "key missing",
+            at(&|state| {
+                state.stage = ProfileStage::Locked { busy: false, wrong: true };
+                state.profile.passphrase.uses_key_store = true;
+                state.profile.key_store_fault = Some(KeyStoreFault::KeyMissing);
+            }),
+        ),
         ("note to self", page(Page::Chat(PersonId::note_to_self()))),
         (
             "migrating",

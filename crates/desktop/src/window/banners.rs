@@ -11,7 +11,9 @@ use crate::design::LayoutDirection;
 use crate::design::icons::{Icon, icon};
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{self, ButtonKind};
-use crate::state::{Action, NoticeKind, NoticeScope, RecoveryOutcome, RoutesAction};
+use crate::state::{
+    Action, NoticeKind, NoticeScope, ProtectionAction, RecoveryOutcome, RoutesAction,
+};
 use crate::window::ViewContext;
 
 /// The minimum time for which a confirmation is shown, in seconds.
@@ -58,6 +60,7 @@ pub(super) fn notices(
     };
     let all = drafts_error(ui, all, scene, out);
     let all = relay_move(ui, all, scene, out);
+    let all = protection_offer(ui, all, scene, out);
     let warnings = [
         scene.state.node.settings_unsaved.then_some("side-settings-unsaved"),
         scene.state.node.is_stalled.then_some("side-node-stalled"),
@@ -88,6 +91,7 @@ pub(super) fn notices(
             RecoveryOutcome::CodeCreated => (NoticeKind::Success, "side-code-created"),
             RecoveryOutcome::SuccessionClaimed => (NoticeKind::Problem, "side-lost-claimed"),
             RecoveryOutcome::KeyReplaced => (NoticeKind::Problem, "side-key-replaced"),
+            RecoveryOutcome::KeyStoreChosen => (NoticeKind::Success, "protect-key-store-done"),
             RecoveryOutcome::SheetVoid => (NoticeKind::Problem, "side-sheet-void"),
         };
         let line = scene.words.tr(id);
@@ -156,6 +160,21 @@ fn relay_move(ui: &mut Ui, all: Rect, scene: ViewContext<'_>, out: &mut Vec<Acti
         super::open_relay_settings(ui, out);
         out.push(Action::Routes(RoutesAction::MoveRelay { old: old.into(), new: new.into() }));
     }
+    rest
+}
+
+/// Renders the bar that offers once to protect the profile, and returns the rest of `all`.
+fn protection_offer(ui: &mut Ui, all: Rect, scene: ViewContext<'_>, out: &mut Vec<Action>) -> Rect {
+    if !scene.state.offers_protection() {
+        return all;
+    }
+    let answer = |accepts| Action::Protection(ProtectionAction::AnswerOffer { accepts });
+    let line = (NoticeKind::Problem, &*scene.words.tr("protect-nothing-means"));
+    let bar = |ui: &mut Ui| closable_bar(ui, all, line, scene, answer(false), out);
+    let rest = ui.push_id("protection", bar).inner;
+    let choose = (ButtonKind::Secondary, &*scene.words.tr("protect-choose"));
+    let (is_clicked, rest) = button_strip(ui, rest, "choose protection", choose);
+    out.extend(is_clicked.then(|| answer(true)));
     rest
 }
 

@@ -1,10 +1,19 @@
 //! Behaviour that forms share.
 
-use eframe::egui::{Align, Response, Ui};
+use eframe::egui::{Align, Response, Sense, Ui, vec2};
+use tortalk_node::profile::strength::{self, Strength};
+use tortalk_node::recovery::CodeError;
 use zeroize::Zeroizing;
 
+use crate::design::LayoutDirection;
 use crate::design::icons::Icon;
-use crate::design::widgets::enter_pressed;
+use crate::design::theme::{self, Typography};
+use crate::design::widgets::{self, enter_pressed};
+use crate::i18n::Translator;
+use crate::tr;
+
+/// The number of characters in a recovery code.
+const CODE_LETTERS: usize = 32;
 
 /// Focuses a field if `wanted`, and keeps the focus in it after Enter. Returns true for Enter.
 pub(super) fn keep_focus(ui: &Ui, field: &Response, wanted: bool) -> bool {
@@ -69,5 +78,35 @@ pub(super) const fn reveal_button(is_shown: bool) -> (Icon, &'static str) {
         (Icon::EyeOff, "settings-passphrase-hide")
     } else {
         (Icon::Eye, "settings-passphrase-show")
+    }
+}
+
+/// Renders the estimated strength of a new passphrase, unless it is empty.
+pub(super) fn strength_meter(ui: &mut Ui, words: &Translator, passphrase: &str) {
+    if passphrase.is_empty() {
+        return;
+    }
+    let t = theme::of(ui);
+    let (id, ink, share) = match strength::estimate(passphrase) {
+        Strength::Weak => ("settings-passphrase-weak", t.warn, 0.25),
+        Strength::Fair => ("settings-passphrase-fair", t.soft, 0.6),
+        _ => ("settings-passphrase-strong", t.good, 1.0),
+    };
+    let (bar, _) = ui.allocate_exact_size(vec2(ui.available_width(), 4.0), Sense::hover());
+    let bar = LayoutDirection::of(ui).between(bar, 0.0, bar.width().min(240.0));
+    widgets::progress(ui, bar, share, &words.tr(id));
+    ui.add_space(4.0);
+    widgets::label(ui, Typography::Small, ink, &words.tr(id));
+    ui.add_space(8.0);
+}
+
+/// Returns the error text for a code, once it has its full length.
+pub(super) fn code_error_text(words: &Translator, error: &CodeError) -> Option<String> {
+    match error {
+        CodeError::Length(..CODE_LETTERS) => None,
+        CodeError::Character { group, .. } | CodeError::Typing { group } => {
+            Some(tr!(words, "settings-recovery-group", group = *group))
+        }
+        _ => Some(words.tr("settings-recovery-wrong").into_owned()),
     }
 }

@@ -14,10 +14,12 @@ mod confirmation;
 mod contact;
 mod dropped;
 mod enter_invite;
+mod key_store;
 mod own_invite;
 mod parts;
 mod paste;
 pub(super) mod portrait;
+mod protection;
 mod qr_view;
 mod recovery_sheet;
 mod restore;
@@ -40,9 +42,10 @@ pub(super) use qr_view::QrView;
 pub struct PeopleViewState {
     startup: startup::StartupState,
     hello: stranger::HelloState,
-    /// The dialog that the next two fields belong to. Opening another dialog resets them.
+    /// The dialog that the next fields belong to. Opening another dialog resets them.
     dialog: Option<Dialog>,
     add: add::AddDialogState,
+    protection: protection::ProtectionForm,
     contact: contact::ContactDialogState,
 }
 
@@ -66,7 +69,7 @@ impl PeopleViewState {
     /// Discards the input of the last dialog once none is open.
     pub fn closed(&mut self) {
         if self.dialog.take().is_some() {
-            (self.add, self.contact) = Default::default();
+            (self.add, self.protection, self.contact) = Default::default();
         }
     }
 }
@@ -120,6 +123,7 @@ pub fn dialog(
     }
     match dialog {
         Dialog::Add => add::show(ui, scene, &mut memory.add, out),
+        Dialog::Protect => protection::dialog(ui, scene, &mut memory.protection, out),
         Dialog::Verify(who) => contact::verify(ui, who, scene, &mut memory.contact, out),
         Dialog::Rename(who) => contact::rename(ui, who, scene, &mut memory.contact, out),
         Dialog::Remove(who) => contact::remove(ui, who, scene, &mut memory.contact, out),

@@ -47,6 +47,8 @@ pub enum SettingId {
     TotalGroupStorage,
     /// The passphrase.
     Passphrase,
+    /// The system's key store.
+    KeyStore,
     /// The idle lock.
     AutoLock,
     /// Making a backup.
@@ -112,6 +114,7 @@ impl SettingId {
         Self::GroupStorage,
         Self::TotalGroupStorage,
         Self::Passphrase,
+        Self::KeyStore,
         Self::AutoLock,
         Self::Backup,
         Self::Restore,
@@ -156,6 +159,7 @@ impl SettingId {
             Self::GroupStorage => "group-storage",
             Self::TotalGroupStorage => "group-storage-total",
             Self::Passphrase => "settings-passphrase",
+            Self::KeyStore => "protect-key-store",
             Self::AutoLock => "lock-auto",
             Self::Backup => "backup-title",
             Self::Restore => "backup-restore",

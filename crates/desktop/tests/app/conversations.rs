@@ -184,8 +184,7 @@ fn delete_everything_leads_to_the_first_start_and_a_new_identity() {
     }
 
     settings(&dir, None);
-    alice.write("Your name", "Alma");
-    alice.click("Start");
+    alice.start_as("Alma");
     alice.until("the new profile", |alice| alice.app().state().me.name == "Alma");
     let state = alice.app().state();
     assert!(state.me.id != before && state.people.is_empty() && state.notes.drafts.is_empty());

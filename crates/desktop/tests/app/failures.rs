@@ -18,8 +18,7 @@ pub(crate) fn friends(home: &Path, profile: &str) -> (Window, TestPeer) {
     let bob = TestPeer::start(home, "Bob", None);
     settings(&home.join(profile), Some(bob.port()));
     let mut alice = Window::open(home, profile);
-    alice.write("Your name", "Alice");
-    alice.click("Start");
+    alice.start_as("Alice");
     alice.click("Bob, connected");
     alice.click("Say hello");
     let asked = bob.wait_for_event(&["contact_request", "Alice"]);
@@ -36,8 +35,7 @@ fn truncate_profile_file(home: &Path, file: &str, bytes: usize) -> (PathBuf, Vec
     let dir = home.join("alice");
     settings(&dir, None);
     let mut alice = Window::open(home, "alice");
-    alice.write("Your name", "Alice");
-    alice.click("Start");
+    alice.start_as("Alice");
     alice.wait_for("No contacts yet");
     alice.close();
 

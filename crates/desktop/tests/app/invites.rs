@@ -15,8 +15,7 @@ fn a_pasted_invite_leads_to_a_greeting_with_one_key() {
     let bob = TestPeer::start(home.path(), "Bob", None);
     settings(&home.path().join("alice"), Some(bob.port()));
     let mut alice = Window::open(home.path(), "alice");
-    alice.write("Your name", "Alice");
-    alice.click("Start");
+    alice.start_as("Alice");
     alice.wait_for("Bob, connected");
     alice.act(Action::OpenDialog(Dialog::Add));
     alice.wait_for("Reach further…");

@@ -12,6 +12,7 @@ mod media;
 mod message_actions;
 mod other_clients;
 mod prefs;
+mod protection;
 mod requests;
 mod sending;
 mod support;

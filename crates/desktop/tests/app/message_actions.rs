@@ -235,8 +235,7 @@ fn a_cancelled_message_offers_no_edit() {
     let bob = TestPeer::start(home.path(), "Bob", None);
     settings(&home.path().join("alice"), Some(bob.port()));
     let mut alice = Window::open(home.path(), "alice");
-    alice.write("Your name", "Alice");
-    alice.click("Start");
+    alice.start_as("Alice");
     alice.click("Bob, connected");
     alice.click("Say hello");
     alice.write("Message Bob", "Anyone there");
@@ -255,8 +254,7 @@ fn actions_are_disabled_with_the_reason_until_the_contact_accepts() {
     let bob = TestPeer::start(home.path(), "Bob", None);
     settings(&home.path().join("alice"), Some(bob.port()));
     let mut alice = Window::open(home.path(), "alice");
-    alice.write("Your name", "Alice");
-    alice.click("Start");
+    alice.start_as("Alice");
     alice.click("Bob, connected");
     alice.click("Say hello");
     alice.write("Message Bob", "Anyone there");

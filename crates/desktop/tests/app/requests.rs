@@ -20,8 +20,7 @@ fn pending(home: &Path) -> (Window, TestPeer) {
     let bob = TestPeer::start(home, "Bob", None);
     settings(&home.join("alice"), Some(bob.port()));
     let mut alice = Window::open(home, "alice");
-    alice.write("Your name", "Alice");
-    alice.click("Start");
+    alice.start_as("Alice");
     alice.wait_for("Bob, connected");
     let (invite, name, text) = (invite_of(&bob), String::new(), "Hello there".into());
     alice.act(Action::Add { invite, name, text });
@@ -122,8 +121,7 @@ fn a_stranger_who_looks_like_a_contact_carries_a_warning() {
     let stranger = TestPeer::start(home.path(), "B\u{43e}b", None);
     settings(&home.path().join("alice"), Some(stranger.port()));
     let mut alice = Window::open(home.path(), "alice");
-    alice.write("Your name", "Alice");
-    alice.click("Start");
+    alice.start_as("Alice");
     alice.wait_for("B\u{43e}b, connected");
     let invite = invite_of(&TestPeer::start(home.path(), "Bob", None));
     alice.act(Action::Add { invite, name: "Bob".into(), text: String::new() });

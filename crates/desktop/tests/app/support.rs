@@ -71,6 +71,14 @@ impl Window {
         Self(builder.build_ui_state(frame, None), tell)
     }
 
+    /// Goes through the first start, and leaves the profile unprotected.
+    #[track_caller]
+    pub(crate) fn start_as(&mut self, name: &str) {
+        self.write("Your name", name);
+        self.click("Start");
+        self.click("No protection");
+    }
+
     /// Runs frames until a condition is true.
     #[track_caller]
     pub(crate) fn until(&mut self, what: &str, holds: impl Fn(&Self) -> bool) {

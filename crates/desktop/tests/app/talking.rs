@@ -14,8 +14,7 @@ fn two_people_meet_and_talk_and_everything_is_there_after_a_restart() {
     settings(&home.path().join("alice"), Some(bob.port()));
 
     let mut alice = Window::open(home.path(), "alice");
-    alice.write("Your name", "Alice");
-    alice.click("Start");
+    alice.start_as("Alice");
     alice.wait_for("Bob");
     alice.click("Bob, connected");
     alice.click("Say hello");

@@ -25,6 +25,7 @@ fn five_actions_each_lead_to_a_conversation() {
         app.type_text(name);
         app.wait_for_value("Your name", name);
         app.key("Return");
+        app.click("No protection");
         app.wait_for("No contacts yet");
         app.open_add_contact();
         app.wait_for("Reach further");

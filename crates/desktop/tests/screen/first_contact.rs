@@ -14,6 +14,7 @@ fn two_windows_find_each_other_and_talk() {
         app.type_text(name);
         app.wait_for_value("Your name", name);
         app.key("Return");
+        app.click("No protection");
         app.wait_for("Add contact");
         app
     };

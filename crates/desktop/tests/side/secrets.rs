@@ -2,7 +2,7 @@
 
 use eframe::egui::{Event, Key, Modifiers, vec2};
 use egui_kittest::kittest::Queryable as _;
-use tortalk_desktop::state::{Action, BackendEvent, Page};
+use tortalk_desktop::state::{Action, BackendEvent, Effect, Page, RecoveryOp, Secret};
 use tortalk_desktop::system::sheet;
 use tortalk_node::control::protocol::Status;
 use tortalk_node::recovery::Code;
@@ -82,4 +82,24 @@ fn a_whole_sheet_in_the_invite_field_moves_its_code_to_the_code_field() {
     assert!(shows_value(&window, INVITE) && shows_value(&window, &code));
     press(&mut window, Modifiers::COMMAND, Key::Z);
     assert!(shows_value(&window, INVITE));
+}
+
+#[test]
+fn the_key_store_is_chosen_only_with_the_passphrase_and_the_code() {
+    let mut window = settings();
+    click(&mut window, "Choose protection…");
+    let card = names(&window, "System key store. ").remove(0);
+    click(&mut window, &card);
+    let changes = |window: &Window| {
+        let effects = window.state().effects.iter();
+        effects.filter(|effect| matches!(effect, Effect::Recover(_))).cloned().collect::<Vec<_>>()
+    };
+    type_into(&mut window, "Current passphrase", SECRET);
+    click(&mut window, "Use the key store");
+    assert_eq!(changes(&window), []);
+    let code = Code::from_bytes([7; 16]).to_text().to_string();
+    type_into(&mut window, "Recovery code", &code);
+    click(&mut window, "Use the key store");
+    let (passphrase, code) = (Some(Secret::new(SECRET.into())), Some(Secret::new(code)));
+    assert_eq!(changes(&window), [Effect::Recover(RecoveryOp::UseKeyStore { passphrase, code })]);
 }

@@ -152,7 +152,11 @@ impl Eraser {
         self.check()?;
         // A link's target may have been erased later, under its own name.
         let foreign = self.foreign.into_iter().filter(|path| path.symlink_metadata().is_ok());
-        Ok(Deleted { foreign: foreign.collect(), hard_linked: self.hard_linked })
+        Ok(Deleted {
+            foreign: foreign.collect(),
+            hard_linked: self.hard_linked,
+            is_in_key_store: false,
+        })
     }
 
     /// Returns false if `path` is something else than a file of this kind or its remains.

@@ -24,6 +24,9 @@ pub(super) fn show(ui: &Ui, scene: ViewContext<'_>, out: &mut Vec<Action>) {
     let _stays_open = dialog(ui, &title, 520.0, |ui| {
         paragraph(ui, Typography::Title, false, &title, 4.0);
         paragraph(ui, Typography::Body, true, &tr("people-sheet-text"), 16.0);
+        if scene.state.sheet_opens_profile() {
+            paragraph(ui, Typography::Body, false, &tr("protect-sheet-text"), 16.0);
+        }
         // In lower case the font draws an x between digits as a multiplication sign.
         let address = sheet.address.to_ascii_uppercase();
         for (name, text, ty) in [

@@ -4,7 +4,9 @@ use eframe::egui::{Rect, Sense, Ui, vec2};
 use tortalk_node::profile::{Count, Salvaged};
 use zeroize::{Zeroize as _, Zeroizing};
 
+use super::key_store::{self, CodeForm};
 use super::parts::{buttons, column, inline_notice, name_error_id, paragraph};
+use super::protection::{self, Current, Outcome, ProtectionForm};
 use super::restore::{self, RestoreForm};
 use crate::design::{
     LayoutDirection,
@@ -32,6 +34,9 @@ pub(super) struct StartupState {
     passphrase_visible: bool,
     /// True once the user has tried to submit the name.
     tried: bool,
+    /// The second step of the first start, once the name is accepted.
+    protection: Option<ProtectionForm>,
+    code: CodeForm,
     restore: RestoreForm,
 }
 
@@ -48,6 +53,10 @@ pub(super) fn show(
     let stage = &scene.state.stage;
     if !matches!(stage, ProfileStage::Locked { .. }) {
         memory.passphrase.zeroize();
+        memory.code = CodeForm::default();
+    }
+    if !matches!(stage, ProfileStage::Welcome { .. }) {
+        memory.protection = None;
     }
     let shows_restore = scene.state.backup.shows_restore;
     if !shows_restore {
@@ -79,7 +88,13 @@ pub(super) fn show(
             ProfileStage::Choosing(known) => choose(ui, known, scene, out),
             ProfileStage::Welcome { busy, trouble } => {
                 let trouble = trouble.as_ref().map(|text| text.localize(scene.words));
-                welcome(ui, *busy, trouble.as_deref(), scene, memory, out);
+                let step = if memory.protection.is_some() { protect } else { welcome };
+                step(ui, *busy, trouble.as_deref(), scene, memory, out);
+            }
+            ProfileStage::Locked { busy, wrong }
+                if scene.state.profile.passphrase.uses_key_store =>
+            {
+                key_store::show(ui, (*busy, *wrong), scene, &mut memory.code, out);
             }
             ProfileStage::Locked { busy, wrong } => locked(ui, *busy, *wrong, scene, memory, out),
             ProfileStage::Damaged { busy, found } => damaged(ui, *busy, found, scene, out),
@@ -152,13 +167,39 @@ fn welcome(
     if !busy && (pressed.inner.clicked() || enter_pressed(ui, &field)) {
         memory.tried = true;
         if !empty && name_error_id(&memory.name).is_none() {
-            out.push(Action::CreateProfile(memory.name.trim().to_owned()));
+            memory.protection = Some(ProtectionForm::default());
         } else {
             field.request_focus();
         }
     }
     ui.add_space(24.0);
     ui.add_enabled_ui(!busy, |ui| restore::offer(ui, scene, out));
+}
+
+/// Renders the second step of the first start, after which the profile is created.
+fn protect(
+    ui: &mut Ui,
+    busy: bool,
+    trouble: Option<&str>,
+    scene: ViewContext<'_>,
+    memory: &mut StartupState,
+    out: &mut Vec<Action>,
+) {
+    let Some(form) = &mut memory.protection else { return };
+    paragraph(ui, Typography::Title, false, &scene.words.tr("protect-title"), 20.0);
+    if let Some(trouble) = trouble {
+        inline_notice(ui, NoticeKind::Problem, trouble);
+        ui.add_space(16.0);
+    }
+    let shown =
+        ui.add_enabled_ui(!busy, |ui| protection::show(ui, scene, Current::default(), form));
+    match shown.inner {
+        Some(Outcome::Chosen(_, choice)) => {
+            out.push(Action::CreateProfile(memory.name.trim().to_owned(), choice));
+        }
+        Some(Outcome::Left) => memory.protection = None,
+        None => {}
+    }
 }
 
 fn choose(ui: &mut Ui, known: &[ProfileEntry], scene: ViewContext<'_>, out: &mut Vec<Action>) {

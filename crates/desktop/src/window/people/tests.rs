@@ -18,6 +18,7 @@ use crate::state::{
 use crate::window::accessibility::*;
 
 mod invites;
+mod protection;
 mod reconnect;
 
 const USUAL: [f32; 2] = [1280.0, 860.0];
@@ -164,22 +165,6 @@ fn a_message_does_not_become_a_passphrase_when_a_shared_node_stops() {
     let is_unlock = |action: &&Action| matches!(action, Action::Unlock(_));
     let attempts: Vec<_> = window.state().actions.iter().filter(is_unlock).collect();
     assert_eq!(attempts, [&Action::Unlock(Secret::new("right".into()))]);
-}
-
-#[test]
-fn the_first_start_takes_a_name_and_enter() {
-    let mut window = window(at(ProfileStage::Welcome { busy: false, trouble: None }), "en", USUAL);
-    window.run();
-    press(&mut window, Key::Enter);
-    assert!(window.state().actions.is_empty());
-    assert!(shows_text(&window, "Enter a name"));
-    write(&mut window, " Ada ");
-    assert!(!shows_text(&window, "Enter a name"));
-    press(&mut window, Key::Enter);
-    assert_eq!(window.state().actions, [Action::CreateProfile("Ada".into())]);
-    // A second Enter does not create a second profile.
-    press(&mut window, Key::Enter);
-    assert_eq!(window.state().actions.len(), 1);
 }
 
 #[test]

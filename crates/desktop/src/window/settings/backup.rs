@@ -9,7 +9,7 @@ use tortalk_node::profile::strength::{self, Strength};
 use zeroize::Zeroizing;
 
 use super::controls::{button_row, group_content};
-use super::{SettingId, SettingsContext, passphrase};
+use super::{SettingId, SettingsContext};
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{self, ButtonKind, Field};
 use crate::state::{
@@ -18,7 +18,7 @@ use crate::state::{
 use crate::tr;
 use crate::window::backup::{self, FileInput};
 use crate::window::commands::Command;
-use crate::window::form::{Confirmation, FieldSequence, keep_focus, reveal_button};
+use crate::window::form::{Confirmation, FieldSequence, keep_focus, reveal_button, strength_meter};
 
 /// The form while it is open.
 #[derive(Default)]
@@ -139,7 +139,7 @@ fn form_fields(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, form: &mut Backu
     let differs = form.again.differs_from(&form.new).then(|| tr("settings-passphrase-differs"));
     let again = secret(ui, &mut form.again.text, "settings-passphrase-again", differs.as_deref());
     form.again.track(ui, &again, fields.enter);
-    passphrase::strength_meter(ui, scene.words, &form.new);
+    strength_meter(ui, scene.words, &form.new);
     if !form.new.is_empty() && strength::estimate(&form.new) == Strength::Weak {
         if widgets::button(ui, ButtonKind::Secondary, None, &tr("backup-generate"), None).clicked()
         {

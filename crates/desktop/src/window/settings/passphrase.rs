@@ -1,19 +1,16 @@
 //! Setting, changing and removing the passphrase.
 
-use eframe::egui::{Sense, Ui, vec2};
-use tortalk_node::profile::strength::{self, Strength};
+use eframe::egui::{Ui, vec2};
 use zeroize::Zeroizing;
 
 use super::controls::{button_row, group_content};
 use crate::window::commands::Command;
 
 use super::{SettingId, SettingsContext};
-use crate::design::LayoutDirection;
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{self, ButtonKind, Field, row};
-use crate::i18n::Translator;
-use crate::state::{Action, Secret};
-use crate::window::form::{Confirmation, FieldSequence, reveal_button};
+use crate::state::{Action, Dialog, Secret};
+use crate::window::form::{Confirmation, FieldSequence, reveal_button, strength_meter};
 
 /// The form while it is open.
 #[derive(Default)]
@@ -43,6 +40,8 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     let set = state.profile.passphrase.is_set;
     let (means, does) = if set {
         ("settings-passphrase-is-set", "settings-passphrase-change")
+    } else if state.profile.passphrase.uses_key_store {
+        ("protect-passphrase-unset", "settings-passphrase-set")
     } else {
         ("settings-passphrase-not-set", "settings-passphrase-set")
     };
@@ -84,6 +83,24 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     }
     let is_closed = form.cancelled || (!busy && Command::Cancel.take(ui, state));
     desk.memory.passphrase = (!is_closed).then_some(form);
+}
+
+/// Renders the row that leads to the choice of a passphrase, the key store or nothing.
+pub(super) fn key_store(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
+    let (state, words) = (desk.scene.state, desk.scene.words);
+    let (title, is_used) = (words.tr("protect-key-store"), state.profile.passphrase.uses_key_store);
+    let means = if is_used { "protect-key-store-on" } else { "protect-key-store-means" };
+    let mut means = words.tr(means).into_owned();
+    for copy in state.profile.unprotected.iter().filter(|_| is_used) {
+        let folder = copy.display().to_string();
+        means =
+            format!("{means}\n{}", crate::tr!(words, "doctor-unprotected-copy", folder = &folder));
+    }
+    if state.node.is_shared {
+        row(ui, &title, &means, 0.0);
+    } else if button_row(ui, &title, &means, &words.tr("protect-choose")) {
+        desk.change(SettingId::KeyStore, Action::OpenDialog(Dialog::Protect));
+    }
 }
 
 /// Renders the row that locks the app, if locking is possible.
@@ -141,25 +158,6 @@ fn form_fields(
     ui.add_space(12.0);
     let clicked = buttons(ui, desk, form, set, ready);
     clicked || (fields.enter && ready)
-}
-
-/// Renders the estimated strength of a new passphrase, unless it is empty.
-pub(super) fn strength_meter(ui: &mut Ui, words: &Translator, passphrase: &str) {
-    if passphrase.is_empty() {
-        return;
-    }
-    let t = theme::of(ui);
-    let (id, ink, share) = match strength::estimate(passphrase) {
-        Strength::Weak => ("settings-passphrase-weak", t.warn, 0.25),
-        Strength::Fair => ("settings-passphrase-fair", t.soft, 0.6),
-        _ => ("settings-passphrase-strong", t.good, 1.0),
-    };
-    let (bar, _) = ui.allocate_exact_size(vec2(ui.available_width(), 4.0), Sense::hover());
-    let bar = LayoutDirection::of(ui).between(bar, 0.0, bar.width().min(240.0));
-    widgets::progress(ui, bar, share, &words.tr(id));
-    ui.add_space(4.0);
-    widgets::label(ui, Typography::Small, ink, &words.tr(id));
-    ui.add_space(8.0);
 }
 
 fn buttons(

@@ -2,7 +2,7 @@
 
 use eframe::egui::{Ui, vec2};
 use tortalk_node::invite::Invite;
-use tortalk_node::recovery::{Code, CodeError};
+use tortalk_node::recovery::Code;
 use zeroize::Zeroizing;
 
 use super::controls::{button_row, group_content};
@@ -11,12 +11,8 @@ use crate::design::theme::{self, Typography};
 use crate::design::widgets::{self, ButtonKind, Field, group, row};
 use crate::i18n::Translator;
 use crate::state::{Action, RecoveryOp, Secret};
-use crate::tr;
 use crate::window::commands::Command;
-use crate::window::form::keep_focus;
-
-/// The number of characters in a recovery code.
-const CODE_LETTERS: usize = 32;
+use crate::window::form::{code_error_text, keep_focus};
 
 /// Input copied from a recovery sheet, while the form is open.
 #[derive(Default)]
@@ -184,15 +180,4 @@ fn form_fields(ui: &mut Ui, words: &Translator, part: SettingId, form: &mut Reco
         form.cancelled = widgets::button(ui, ButtonKind::Secondary, None, &cancel, None).clicked();
     });
     clicked || (enter && ready)
-}
-
-/// Returns the error text for a code, once it has its full length.
-fn code_error_text(words: &Translator, error: &CodeError) -> Option<String> {
-    match error {
-        CodeError::Length(..CODE_LETTERS) => None,
-        CodeError::Character { group, .. } | CodeError::Typing { group } => {
-            Some(tr!(words, "settings-recovery-group", group = *group))
-        }
-        _ => Some(words.tr("settings-recovery-wrong").into_owned()),
-    }
 }

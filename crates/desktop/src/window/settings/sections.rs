@@ -65,6 +65,7 @@ fn connections(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
 fn security(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     group(ui, &desk.scene.words.tr("settings-security"), |ui| {
         desk.show_setting(ui, SettingId::Passphrase, passphrase::show);
+        desk.show_setting(ui, SettingId::KeyStore, passphrase::key_store);
         passphrase::lock(ui, desk);
         desk.show_setting(ui, SettingId::AutoLock, guard::auto_lock);
         desk.show_setting(ui, SettingId::Backup, backup::show);

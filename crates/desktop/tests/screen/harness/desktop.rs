@@ -143,6 +143,26 @@ impl Desktop {
         TrayHost::start(self.session.connect())
     }
 
+    /// Starts an unlocked GNOME Keyring whose files are in the folder `name`. Dropping it stops it.
+    #[track_caller]
+    pub(crate) fn key_store(&self, name: &str) -> impl Sized + use<> {
+        let password = self.session.path("password");
+        fs::write(&password, "login password").expect("the folder is writable");
+        let is_running = || {
+            let mut ask = self.command("dbus-send");
+            ask.args(["--print-reply", "--dest=org.freedesktop.secrets"]);
+            ask.args(["/org/freedesktop/secrets", "org.freedesktop.Secret.Service.ReadAlias"]);
+            output(ask.arg("string:default")).is_some_and(|reply| reply.contains("login"))
+        };
+        wait_until("the earlier key store to leave the bus", || !is_running());
+        let mut daemon = self.command("gnome-keyring-daemon");
+        daemon.args(["--foreground", "--unlock", "--components=secrets"]);
+        daemon.env("XDG_DATA_HOME", self.session.path(name));
+        let daemon = Process::server(daemon.stdin(File::open(password).expect("it was written")));
+        wait_until("the key store", is_running);
+        daemon
+    }
+
     /// The text in a selection; empty if there is none.
     pub(crate) fn selection(&self, selection: Selection) -> String {
         // xclip waits without limit for an owner that does not answer.

@@ -45,10 +45,12 @@ impl Profile {
         &self.dir
     }
 
-    /// Creates the identity in an empty profile.
+    /// Creates the identity in an empty profile, as the app's first start does.
     pub(crate) fn create(&self, name: &str, passphrase: Option<&str>) {
         self.passphrase.replace(passphrase.map(str::to_owned));
-        profiles::create(&self.dir, name, self.passphrase().as_ref()).expect("a new profile");
+        let profile = profiles::create(&self.dir, name, self.passphrase().as_ref());
+        let profile = profile.expect("a new profile");
+        profile.keep_note("window-protection-asked", "yes", &mut OsEntropy).expect("a disk");
     }
 
     /// Creates the identity with a passphrase that is quick to check. Returns all its keys.

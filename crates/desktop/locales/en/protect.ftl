@@ -1,0 +1,30 @@
+# What protects the profile. The key store is the keyring, Credential Manager or Keychain.
+
+protect-title = Protect your chats
+protect-passphrase-means = You type it at every start. The safest choice.
+protect-key-store = System key store
+protect-key-store-means = Opens when you log in. Only as safe as your login.
+protect-nothing = No protection
+protect-nothing-means = Anyone with this computer can read your chats.
+protect-nothing-now = Remove protection
+protect-nothing-done = Your chats are no longer protected.
+protect-choose = Choose protection…
+protect-key-store-now = Use the key store
+protect-key-store-on = In use. If it is ever lost, your recovery code opens your chats.
+protect-key-store-done = The key store now protects your chats. Existing backups still open as before.
+protect-passphrase-unset = Not set: the system key store protects your chats.
+protect-code-text = If the key store is ever lost, only your recovery code opens your chats. Enter it to check that you have it.
+protect-code-lost = Lost your sheet? Replace the recovery code in the settings first.
+protect-code-wrong = This is not the code of this profile. Check your latest sheet.
+protect-sheet-text = This code also opens your chats if the key store is lost.
+protect-sheet-void = The new recovery sheet is not valid. Delete or destroy the copies that you made.
+protect-locked-title = torTalk is locked
+protect-locked-text = While you are logged in, anyone at this computer can unlock it. Only a passphrase prevents that.
+protect-waiting-title = The key store did not open
+protect-waiting-text = It is locked or not running. Your chats are unchanged.
+protect-missing-title = Enter your recovery code
+protect-missing-text = This computer's key store does not have the key to your chats. The code opens them, and puts the key there.
+protect-use-code = Use the recovery code
+protect-no-code = I have lost my recovery code
+protect-key-remains = The key may remain in the system key store, where it opens earlier copies. Remove the entry “torTalk” there.
+error-key-store = The system key store cannot be used. Unlock it and try again, or choose a passphrase.
