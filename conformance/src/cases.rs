@@ -95,6 +95,7 @@ pub fn all() -> Vec<Case> {
         (Role::Node, groups::requests::SCRIPTS),
         (Role::Node, groups::files::SCRIPTS),
         (Role::Node, groups::avatars::SCRIPTS),
+        (Role::Node, groups::daily_keys::SCRIPTS),
         (Role::Node, avatars::SCRIPTS),
         (Role::Node, key_chains::SCRIPTS),
         (Role::Node, wrappers::SCRIPTS),

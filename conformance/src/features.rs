@@ -117,9 +117,8 @@ pub fn groups_of(case: &Case) -> Vec<&'static str> {
         "contacts.md" => Some("requests"),
         "relaying.md" => Some("relays"),
         "tor.md" => Some("tor"),
-        "gossip.md" | "delivery.md" | "actions.md" | "attachments.md" | "groups.md" => {
-            Some("gossip")
-        }
+        "gossip.md" | "delivery.md" | "actions.md" | "attachments.md" | "groups.md"
+        | "group-keys.md" => Some("gossip"),
         _ => None,
     });
     groups.extend(case.needs);

@@ -16,6 +16,7 @@ pub const DOCUMENTS: &[(&str, &str)] = &[
     ("actions.md", include_str!("../../spec/actions.md")),
     ("attachments.md", include_str!("../../spec/attachments.md")),
     ("groups.md", include_str!("../../spec/groups.md")),
+    ("group-keys.md", include_str!("../../spec/group-keys.md")),
     ("avatars.md", include_str!("../../spec/avatars.md")),
     ("key-chains.md", include_str!("../../spec/key-chains.md")),
     ("wrappers.md", include_str!("../../spec/wrappers.md")),

@@ -68,7 +68,7 @@ def _status(reader: Reader) -> None:
 
 
 def _packet(given: Input) -> Output:
-    """GRP-02."""
+    """GRP-02, GKY-04."""
     reader = Reader(_bytes(given))
     group, items = reader.take(32), 0
     while reader.left:
@@ -77,7 +77,8 @@ def _packet(given: Input) -> Output:
             _status(Reader(item))
         _require(code not in (86, 87, 88) or len(item) == 32, "an id or a hash")
         _require(code != 90 or len(item) == 12, "a chain and a number")
-        items += code in (80, 81, 82, 83, 85, 86, 87, 88, 89, 90)
+        _require(code != 91 or len(item) - 17 in (8, 1216), "a daily key or its id")
+        items += code in (80, 81, 82, 83, 85, 86, 87, 88, 89, 90, 91)
     return {"group": group.hex(), "items": items}
 
 

@@ -5,6 +5,7 @@
 
 pub(super) mod accepting;
 pub(super) mod avatars;
+pub(super) mod daily_keys;
 pub(super) mod files;
 pub(super) mod joining;
 pub(super) mod organising;

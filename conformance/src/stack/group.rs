@@ -15,6 +15,7 @@ pub(crate) const FILE_WANTED: u8 = 86;
 pub(crate) const FILE_HERE: u8 = 87;
 pub(crate) const AVATAR_WANTED: u8 = 88;
 pub(crate) const AVATAR: u8 = 89;
+pub(crate) const DAILY_KEY: u8 = 91;
 
 /// A code and its bytes.
 pub(crate) type Item = (u8, Vec<u8>);

@@ -48,6 +48,9 @@ impl<D: Driver> Engine<D> {
         for (to, id) in self.core.groups.held_packets() {
             self.core.mesh.resume_packet(to, id);
         }
+        for id in self.core.groups.packets_for_carriers() {
+            self.core.mesh.keep_from_relays(id);
+        }
         // Contact requests to members may be due at once.
         self.supply_members();
     }
@@ -84,9 +87,15 @@ impl<D: Driver> Engine<D> {
         );
         self.with_groups(batch, |groups, host| {
             writes.iter().for_each(|write| groups.on_write(host, write));
+            let mut sent_at = host.now().wall;
             for one in news {
                 match one {
-                    PacketNews::Received(sender, packet) => groups.receive(host, sender, &packet),
+                    PacketNews::Dated(at) => sent_at = at,
+                    PacketNews::Received(sender, packet) => {
+                        groups.receive_dated(host, (sender, sent_at), &packet);
+                    }
+                    PacketNews::Delayed(to) => groups.on_delayed(&to),
+                    PacketNews::Unopened => groups.on_unopened(),
                     PacketNews::Taken(to, id) => groups.on_taken(host, &to, id),
                     PacketNews::Lost(to, id) => groups.on_lost(host, &to, id),
                     PacketNews::Outdated(to, id) => groups.on_outdated(&to, id),

@@ -186,7 +186,7 @@ impl<D: Driver> Engine<D> {
                 let mut item = self.render_item(&entry)?;
                 item.message.evidence = self.all_evidence(&entry.message)?;
                 item.readers = self.reader_lines(&entry)?;
-                item.protection = crate::views::protection_line(&item, &entry).map(Box::new);
+                item.protection = self.protection_of(&item, &entry).map(Box::new);
                 Ok(Response::Item { item: Box::new(item) })
             }
             Query::Conversations => {

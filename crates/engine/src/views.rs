@@ -40,7 +40,6 @@ pub(crate) use gaps::Gaps;
 pub(crate) use notices::CLAIMED_NOTE;
 pub(crate) use notifications::Reactions;
 pub(crate) use places::Places;
-pub(crate) use protection::protection_line;
 pub(crate) use unread_mentions::UnreadMentions;
 
 impl<D: Driver> Engine<D> {

@@ -96,6 +96,7 @@ impl Group {
             number: self.meta.entry_count,
             until: now + SERVED_FOR.as_secs() * SECOND,
             is_timed: false,
+            avoids_card_keys: author == self.me,
             deletion: Vec::new(),
         };
         let (sent_at, (newest, until)) = (event.stamp.sent_at.0, self.meta.newest);

@@ -95,6 +95,9 @@ pub(crate) struct Entry {
     pub(crate) number: u64,
     pub(crate) until: u64,
     pub(crate) is_timed: bool,
+    /// False if this node has sealed it, or an action on it, to a card's key outside a link. It is
+    /// kept only for the user's timed content.
+    pub(crate) avoids_card_keys: bool,
     /// The event, if it is a deletion. That has no content, and outlives the row.
     pub(crate) deletion: Vec<u8>,
 }

@@ -10,7 +10,7 @@ use std::sync::Arc;
 use tortalk_keys::member_card::MemberCard;
 use tortalk_keys::recovery::Statement;
 use tortalk_model::limits::groups::{ADMITTED_MAX, GROUPS_MAX};
-use tortalk_model::{IdentityKey, MessageId, MonoMillis, RecoveryHash};
+use tortalk_model::{IdentityKey, KeyId, MessageId, MonoMillis, RecoveryHash};
 
 use crate::commands::check_name;
 use crate::host::Context;
@@ -53,7 +53,10 @@ pub(crate) struct Shared {
     pub(crate) urgent_seq: u64,
     /// The same for other people.
     pub(crate) rerouted: BTreeMap<IdentityKey, u64>,
+    /// True if packets may have expired, or have arrived after their key was erased.
     pub(crate) was_absent: bool,
+    /// Our daily key at the last flush.
+    pub(crate) daily_key: Option<KeyId>,
     /// The earliest time to answer another card from a copy of this profile.
     pub(crate) outranks_from: u64,
     pub(crate) has_renewed_chain: bool,
@@ -208,7 +211,12 @@ impl Groups {
     /// Sends the packets that are due, and stores what has changed.
     pub fn flush(&mut self, host: &mut dyn Host) {
         let (cx, mut budget) = (&mut self.shared.context(host), PACKETS_PER_FLUSH);
+        let daily_key = cx.host.daily_key().map(|(_, key)| key.key_id());
+        let has_new_key = core::mem::replace(&mut cx.shared.daily_key, daily_key) != daily_key;
         for group in self.all.values_mut() {
+            if has_new_key {
+                group.supply_daily_key(cx.shared.clock);
+            }
             if group.due() <= cx.shared.clock {
                 group.flush(cx, &mut budget);
             }

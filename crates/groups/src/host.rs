@@ -6,10 +6,11 @@ use tortalk_keys::IdentitySecret;
 use tortalk_keys::invite::GroupLink;
 use tortalk_model::entropy::Entropy;
 use tortalk_model::envelope::Urgency;
-use tortalk_model::{EnvelopeId, IdentityKey, MessageId, Now};
+use tortalk_model::{EnvelopeId, IdentityKey, MessageId, Now, UnixMillis};
 use tortalk_records::{
     Annotations, Contact, ContactStatus, GroupWrite, PacketRoute, Retirement, Write,
 };
+use tortalk_seal::SealingPublic;
 
 use crate::GroupId;
 use crate::groups::Shared;
@@ -82,6 +83,31 @@ pub trait Host {
     /// Returns the messages of a group that a person has written or reacted to, newest first.
     fn messages_touched_by(&mut self, _group: &GroupId, _person: &IdentityKey) -> Vec<MessageId> {
         Vec::new()
+    }
+
+    /// Returns the user's newest daily key, with its `not_before`. A host without one takes no
+    /// daily keys of others.
+    fn daily_key(&self) -> Option<(UnixMillis, &SealingPublic)> {
+        None
+    }
+
+    /// Returns true if the user has a relay, whether or not it works.
+    fn has_relay(&self) -> bool {
+        false
+    }
+
+    /// Leaves a held packet to links and carriers. It is outdated once a relay could take it.
+    fn keep_from_relays(&mut self, _packet: EnvelopeId) {}
+
+    /// Like [`Self::send`], but seals the packet to this public key instead of a card's.
+    fn send_with_key(
+        &mut self,
+        _to: (IdentityKey, &[u8]),
+        _packet: Vec<u8>,
+        _urgency: Urgency,
+        _attempt: u8,
+    ) -> Option<EnvelopeId> {
+        None
     }
 
     /// Returns false if a limit of storage keeps a group from accepting another member's content.

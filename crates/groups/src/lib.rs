@@ -10,8 +10,9 @@
 //! | `receiving`, `control`, `content` | accepting events |
 //! | `readers` | who may read a piece of content |
 //! | `selection`, `sending`, `exchange` | what a person lacks, and when it is sent |
+//! | `daily_keys` | the key to which a packet is sealed |
 //! | `commands`, `organising`, `purging`, `succession` | the events that this node signs |
-//! | `allowance`, `gaps` | telling the user what will not arrive |
+//! | `allowance`, `gaps`, `repeats` | telling the user what will not arrive, or was fetched again |
 //! | `files`, `notes` | finding a member who has a file |
 //! | `applications`, `admission` | joining by link: asking, and answering |
 //! | `storage`, `views` | the stored records, and queries |
@@ -25,6 +26,7 @@ mod avatar;
 mod commands;
 mod content;
 mod control;
+mod daily_keys;
 mod event;
 mod exchange;
 mod files;
@@ -44,6 +46,7 @@ mod purging;
 mod readers;
 mod receiving;
 mod refused;
+mod repeats;
 mod selection;
 mod sending;
 mod sets;
@@ -63,7 +66,7 @@ pub use host::{Host, Stored};
 pub use line::{Line, LineKind};
 pub use log::{Log, Rejection};
 pub use membership::State;
-pub use packet::{Item, Packet, Status};
+pub use packet::{DailyKey, Item, Packet, Status};
 pub use readers::{Origin, Readers};
 pub use settings::{PINS_MAX, Setting};
 pub use views::{Progress, Standing};

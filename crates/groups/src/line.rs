@@ -85,9 +85,11 @@ pub enum LineKind {
     TimerStated,
     /// Newcomers were getting earlier messages when the user came in.
     HistoryStated,
+    /// The subject has asked again for messages that they had confirmed, and gets them.
+    FetchedAgain,
 }
 
-const KINDS: [LineKind; 37] = [
+const KINDS: [LineKind; 38] = [
     LineKind::Created,
     LineKind::Invited,
     LineKind::Joined,
@@ -125,6 +127,7 @@ const KINDS: [LineKind; 37] = [
     LineKind::Continued,
     LineKind::TimerStated,
     LineKind::HistoryStated,
+    LineKind::FetchedAgain,
 ];
 
 /// A line that is shown in place of a message.

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use tortalk_model::MessageId;
 use tortalk_model::bytes::{Reader, Writer};
-use tortalk_model::limits::BODY_BYTES_MAX;
+use tortalk_model::envelope::key_id;
 use tortalk_model::limits::groups::STATUS_ENTRIES_MAX;
+use tortalk_model::limits::{BODY_BYTES_MAX, SUITE_1_PUBLIC_BYTES};
+use tortalk_model::{KeyId, MessageId, UnixMillis};
 
 use crate::event::require;
 use crate::sets::Ranges;
@@ -21,6 +22,7 @@ const FILE_HERE: u8 = 87;
 const AVATAR_WANTED: u8 = 88;
 const AVATAR: u8 = 89;
 const LAPSED: u8 = 90;
+const DAILY_KEY: u8 = 91;
 
 /// The items that one node sends another about one group.
 #[derive(Clone, PartialEq, Eq)]
@@ -57,6 +59,56 @@ pub enum Item {
     Avatar(Vec<u8>),
     /// The sender no longer passes on the message with this chain and number.
     Lapsed([u8; 8], u32),
+    /// The sender's daily key.
+    DailyKey(DailyKey),
+}
+
+/// A sender's newest daily key, and its knowledge of the recipient's (spec/group-keys.md).
+#[derive(Clone, PartialEq, Eq)]
+pub struct DailyKey {
+    pub(crate) not_before: UnixMillis,
+    /// The id of the recipient's key that the sender has.
+    pub(crate) held: [u8; 8],
+    pub(crate) is_wanted: bool,
+    /// The public key, or its id once the recipient has it.
+    pub(crate) key: Vec<u8>,
+}
+
+impl DailyKey {
+    /// Returns the id of the sender's key.
+    pub fn id(&self) -> KeyId {
+        <[u8; 8]>::try_from(&*self.key).map_or_else(|_| key_id(&self.key), KeyId::from_bytes)
+    }
+
+    /// Returns true if the item has the public key, and not only its id.
+    pub const fn is_whole(&self) -> bool {
+        self.key.len() == SUITE_1_PUBLIC_BYTES
+    }
+
+    /// Returns true if the sender asks for each new key of the recipient.
+    pub const fn is_wanted(&self) -> bool {
+        self.is_wanted
+    }
+
+    fn write(&self) -> Writer {
+        let writer = Writer::new().u64(self.not_before.0).raw(&self.held);
+        writer.u8(self.is_wanted.into()).raw(&self.key)
+    }
+
+    fn read(bytes: &[u8]) -> Result<Self, FormatError> {
+        let mut reader = Reader::new(bytes);
+        let item = Self {
+            not_before: UnixMillis(reader.u64("not_before")?),
+            held: reader.array("held")?,
+            is_wanted: reader.u8("flags")? & 1 == 1,
+            key: reader.rest().to_vec(),
+        };
+        // req: GKY-04
+        if item.key.len() != 8 && !item.is_whole() {
+            return Err(FormatError::Field("key"));
+        }
+        Ok(item)
+    }
 }
 
 /// The list of what a node has stored. The default is a full status that lists nothing.
@@ -122,6 +174,7 @@ impl Packet {
                     let lapsed = Item::Lapsed(item.array("chain")?, item.u32("number")?);
                     item.finish().map(|()| lapsed)?
                 }
+                DAILY_KEY => Item::DailyKey(DailyKey::read(item)?),
                 _ => continue,
             });
         }
@@ -155,6 +208,7 @@ impl Item {
             Self::Lapsed(chain, number) => {
                 writer.u8(LAPSED).bytes16(Writer::new().raw(chain).u32(*number).as_slice())
             }
+            Self::DailyKey(key) => writer.u8(DAILY_KEY).bytes16(key.write().as_slice()),
             Self::Status(status) => writer.u8(STATUS).bytes16(status.write().as_slice()),
         }
     }

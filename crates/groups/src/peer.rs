@@ -5,9 +5,11 @@ use std::collections::BTreeSet;
 use tortalk_model::EnvelopeId;
 use tortalk_model::MessageId;
 
+use crate::daily_keys::PeerKeys;
 use crate::host::Context;
 use crate::notes::Note;
 use crate::packet::StatusKind;
+use crate::repeats::LastStatus;
 use crate::sets::{Ranges, Summary};
 
 pub(crate) const SECOND: u64 = 1000;
@@ -30,6 +32,8 @@ pub(crate) struct Peer {
     pub(crate) is_served: bool,
     /// The time at which our unconfirmed events were first due, and the retries since.
     pub(crate) retry: Option<(u64, u8)>,
+    pub(crate) keys: PeerKeys,
+    pub(crate) last_status: LastStatus,
 
     // The rest is not stored.
     /// The time of the next check for a packet to send.
@@ -109,6 +113,7 @@ impl Peer {
             (self.owed, self.is_dirty) = (self.owed.max(flight.status), true);
             self.is_served |= flight.serves;
             self.notes.extend(flight.notes);
+            self.keys.rewind();
         }
     }
 
@@ -116,6 +121,7 @@ impl Peer {
     pub(crate) fn rewind(&mut self, cx: &mut Context<'_>) {
         self.withdraw(cx);
         (self.sent, self.listed, self.is_dirty) = (Summary::default(), None, true);
+        self.keys.rewind();
     }
 
     /// Returns our last status if a packet that arrives now may have crossed it.

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use tortalk_model::limits::groups::STATUS_ENTRIES_MAX;
-use tortalk_model::{ChainId, IdentityKey};
+use tortalk_model::{ChainId, IdentityKey, UnixMillis};
 use tortalk_records::PacketRoute;
 
 use crate::event::chain_name;
@@ -96,7 +96,7 @@ impl Group {
         &mut self,
         cx: &mut Context<'_>,
         sender: IdentityKey,
-        status: &Status,
+        (status, sent_at): (&Status, UnixMillis),
     ) {
         let mut listed = Summary {
             content: status.content.clone(),
@@ -117,7 +117,7 @@ impl Group {
         {
             self.meta.chain_id = [0; 8];
         }
-        let Some(peer) = self.peers.get(&sender) else { return };
+        let Some(peer) = self.peers.get_mut(&sender) else { return };
         // Carriers reorder packets, so a status from before a restore can follow the one after it.
         // req: GRP-42
         let own_seq = listed.card_seq(&sender);
@@ -127,7 +127,16 @@ impl Group {
         {
             return;
         }
-        let new = listed.content.minus(&peer.confirmed.content);
+        let is_newest = peer.last_status.advance(sent_at, own_seq, cx.shared.card_seq(&sender));
+        let confirmed = peer.confirmed.content.clone();
+        if status.kind != StatusKind::Receipt {
+            if !is_newest {
+                listed.content.merge(&confirmed);
+                listed.content.truncate(STATUS_ENTRIES_MAX);
+            }
+            self.report_repeat(cx, sender, &confirmed.minus(&listed.content));
+        }
+        let new = listed.content.minus(&confirmed);
         let own = Vec::from_iter(
             self.entries_in(&new)
                 .filter(|(_, entry)| entry.author == self.me)
@@ -135,7 +144,7 @@ impl Group {
         );
         // req: GRP-18
         for (slot, _) in self
-            .entries_in(&peer.confirmed.content.minus(&listed.content))
+            .entries_in(&confirmed.minus(&listed.content))
             .filter(|_| status.kind != StatusKind::Receipt)
             .filter(|(_, entry)| entry.is_timed)
         {

@@ -39,6 +39,8 @@ pub(crate) enum Part {
     },
     Content(Slot),
     Note(crate::notes::Note),
+    /// Our item about daily keys, which every packet has, is worth one by itself.
+    DailyKey,
 }
 
 impl Part {
@@ -171,14 +173,15 @@ impl Group {
         }
     }
 
-    /// Builds a packet from as many parts as fit. Returns it, its contents, and their number.
+    /// Builds a packet from the first items and as many parts as fit. Returns it, its contents, and
+    /// the number of those parts.
     pub(crate) fn pack(
         &mut self,
         cx: &mut Context<'_>,
-        status: Option<Status>,
+        first: Vec<Item>,
         parts: &[Part],
     ) -> (Packet, Summary, usize) {
-        let mut packet = Packet::new(self.id, Vec::from_iter(status.map(Item::Status)));
+        let mut packet = Packet::new(self.id, first);
         let (mut contents, mut len) = (Summary::default(), packet.to_bytes().len());
         for (count, part) in parts.iter().enumerate() {
             let Some(item) = self.item(cx, part) else { continue };
@@ -193,7 +196,7 @@ impl Group {
                     contents.cards.extend([(prefix(of.as_bytes()), cx.shared.card_seq(of))])
                 }
                 Part::Content(slot) => contents.content.insert(*slot),
-                Part::Note(_) => {}
+                Part::Note(_) | Part::DailyKey => {}
             }
         }
         (packet, contents, parts.len())
@@ -301,6 +304,7 @@ impl Group {
     fn item(&mut self, cx: &mut Context<'_>, part: &Part) -> Option<Item> {
         Some(match part {
             Part::Note(note) => self.note_item(*note)?,
+            Part::DailyKey => return None,
             Part::Control(index) => Item::Event(self.log.nodes[*index].event.as_bytes().to_vec()),
             Part::Card { of, .. } => match cx.shared.statements.get(of) {
                 Some(statement) => Item::Statement(statement.to_bytes().to_vec()),

@@ -12,7 +12,7 @@ use crate::log::Node;
 use crate::packet::StatusKind;
 use crate::peer::{DAY, Flight, HOUR, Listed, Peer, SECOND};
 use crate::selection::{CONTEXT_EVENTS_MAX, Part, Scope};
-use crate::{Group, Operation, Progress};
+use crate::{Group, Item, Operation, Progress};
 
 /// The times of the retries, from the first attempt.
 const RETRIES: [u64; 5] = [HOUR, DAY, 7 * DAY, 14 * DAY, 28 * DAY];
@@ -89,6 +89,7 @@ impl Group {
             let peer = self.peer(to);
             peer.withdraw(cx);
             (peer.due, peer.retry, peer.owed, peer.is_stalled) = (None, None, None, false);
+            (peer.keys.is_awaited, peer.keys.has_drive) = (false, false);
             return false;
         }
         let (now, route) = (cx.shared.clock, cx.host.route(&to));
@@ -96,12 +97,14 @@ impl Group {
         if is_linked {
             self.peer(to).withdraw(cx);
         }
+        let key_route = self.prepare_key_route(cx, &to, route);
         let timers = [self.run_retries(cx, to), self.run_asks(cx, to, route)];
         let timer = timers.into_iter().flatten().min();
         self.peer(to).due = timer;
         let (scope, known) = (self.scope_for(cx, &to, route), self.peer(to).known());
         let parts = self.select(cx, &to, &known, scope);
-        let mut parts = self.with_notes(&to, parts);
+        let parts = self.with_notes(&to, parts);
+        let mut parts = self.with_daily_keys(cx, (&to, key_route), parts);
         let can_wait = route == PacketRoute::Relay && self.is_about_newcomers(&to, &parts);
         let peer = self.peer(to);
         let has_news = parts.iter().any(|part| part.is_urgent() || is_linked || peer.is_served);
@@ -143,8 +146,9 @@ impl Group {
             let known = peer.known();
             parts = self.select(cx, &to, &known, self.scope_for(cx, &to, route));
             parts = self.with_notes(&to, parts);
+            parts = self.with_daily_keys(cx, (&to, key_route), parts);
         }
-        self.send_parts(cx, to, &parts, route)
+        self.send_parts(cx, to, &parts, (route, key_route))
     }
 
     fn send_parts(
@@ -152,7 +156,7 @@ impl Group {
         cx: &mut Context<'_>,
         to: IdentityKey,
         parts: &[Part],
-        route: PacketRoute,
+        (route, key_route): (PacketRoute, PacketRoute),
     ) -> bool {
         let is_on_link = route == PacketRoute::Link;
         let (now, is_member) = (cx.shared.clock, self.is_member(&to));
@@ -162,12 +166,18 @@ impl Group {
         let listing = status.map(|kind| self.status_for(cx, &to, kind));
         let listed =
             Listed { at: now, log_len: self.log.nodes.len(), card_seq: cx.shared.card_seq(&to) };
-        let (packet, contents, count) = self.pack(cx, listing, parts);
+        let key_item = self.daily_key_item(cx, (&to, key_route), listing.as_ref(), parts);
+        let first =
+            listing.map(Item::Status).into_iter().chain(key_item.clone().map(Item::DailyKey));
+        let (packet, contents, count) = self.pack(cx, first.collect(), parts);
+        let daily_key = self.daily_key_for(cx, (&to, key_route), &parts[..count]);
+        let has_key_alone = !parts.iter().any(|part| matches!(part, Part::DailyKey))
+            && matches!(packet.items[..], [Item::DailyKey(_)]);
         let is_news = parts[..count].iter().any(|part| self.is_news(part, &to));
         let urgency = if is_news { Urgency::Normal } else { Urgency::Quiet };
         let is_whole = count == parts.len();
         let (peer, bytes) = (self.peer(to), packet.to_bytes());
-        if packet.items.is_empty() {
+        if packet.items.is_empty() || has_key_alone {
             peer.is_stalled = false;
             return false;
         }
@@ -179,7 +189,11 @@ impl Group {
         // A profile that lacks the group does not read its member mailbox. Odd attempts avoid it.
         let is_doubted = peer.doubted_card == Some(cx.shared.card_seq(&to));
         let attempt = peer.retry.map_or(0, |(_, attempts)| attempts) | u8::from(is_doubted);
-        let Some(id) = cx.host.send(to, bytes, urgency, attempt) else {
+        let sent = match &daily_key {
+            Some(key) => cx.host.send_with_key((to, key), bytes, urgency, attempt),
+            None => cx.host.send(to, bytes, urgency, attempt),
+        };
+        let Some(id) = sent else {
             peer.wake(now + STALL_WAIT);
             return false;
         };
@@ -208,6 +222,13 @@ impl Group {
         (peer.owed, peer.is_stalled, peer.gathers_until) = (None, false, None);
         peer.listed = status.map(|_| listed).or(peer.listed);
         peer.is_dirty |= !is_on_link;
+        peer.keys.is_for_carriers = false;
+        if let Some(item) = &key_item {
+            peer.record_key_item(item, daily_key.is_none(), now);
+        }
+        if !is_on_link && daily_key.is_none() {
+            self.record_card_key(cx, (&to, key_route), id, &parts[..count]);
+        }
         true
     }
 
@@ -232,7 +253,7 @@ impl Group {
             Part::Card { of, is_urgent } => {
                 !is_urgent || self.invitees.contains(of) && !self.readers.is_retired(of)
             }
-            Part::Content(_) | Part::Note(_) => false,
+            Part::Content(_) | Part::Note(_) | Part::DailyKey => false,
         };
         self.is_member(to) && parts.iter().all(is_arrival) && admissions <= CONTEXT_EVENTS_MAX
     }
@@ -245,7 +266,7 @@ impl Group {
             }
             Part::Control(index) => self.log.nodes[*index].operation == Operation::Admit(*to),
             Part::Note(note) => matches!(note, crate::notes::Note::Request(_)),
-            Part::Card { .. } => false,
+            Part::Card { .. } | Part::DailyKey => false,
         }
     }
 
@@ -337,12 +358,14 @@ impl Group {
 
     /// Returns true if erasing our message now would keep it, or its file, from a reader.
     fn is_needed(&self, cx: &mut Context<'_>, message: MessageId) -> bool {
-        let own = self.received_from(&self.me);
+        let (now, own) = (cx.shared.clock, self.received_from(&self.me));
         let mut events = self.entries_in(&own).filter(|(_, entry)| entry.target == message);
         let is_reachable =
             |to| matches!(cx.host.route(&to), PacketRoute::Link | PacketRoute::Relay);
-        events.any(|(slot, entry)| self.waiting_for(*slot, entry).any(is_reachable))
-            || cx.host.is_only_copy(&message)
+        events.any(|(slot, entry)| {
+            let mut waiting = self.waiting_for(*slot, entry);
+            waiting.any(|to| is_reachable(to) && !self.has_given_up_on_key(now, &to, entry))
+        }) || cx.host.is_only_copy(&message)
     }
 
     /// Starts the timers of our messages that one reader has and no reachable reader waits for.
@@ -385,7 +408,7 @@ impl Peer {
 
     /// Ends the waits that gather several events or receipts into one packet.
     pub(crate) fn stop_gathering(&mut self, now: u64) {
-        (self.receipt_at, self.gathers_until) = (0, Some(0));
+        (self.receipt_at, self.gathers_until, self.keys.has_drive) = (0, Some(0), true);
         if let Some(flight) = &mut self.flight
             && flight.replaceable_at <= now + REPLACE_AFTER
         {

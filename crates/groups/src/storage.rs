@@ -1,6 +1,7 @@
 //! The stored records. A key is a kind, the id of a group or person, and the id of an item.
 
 mod joining;
+mod keys;
 
 use std::sync::Arc;
 
@@ -18,7 +19,7 @@ use crate::host::Context;
 use crate::packet::{StatusKind, read_cards, read_ranges, write_cards, write_ranges};
 use crate::peer::{Flight, Peer};
 use crate::readers::Past;
-use crate::sets::{EventSet, Slot, Summary};
+use crate::sets::{EventSet, Slot, Summary, prefix};
 use crate::{Event, FormatError, Group, Groups, Log};
 
 const SHARED: u8 = 0;
@@ -33,11 +34,15 @@ const APPLICATION: u8 = 8;
 const AVATAR: u8 = 9;
 const REROUTED: u8 = 10;
 const LAPSED: u8 = 11;
+const DAILY_KEY: u8 = 12;
+const EXCHANGE: u8 = 13;
 
 /// The bit in a record's flag that announces the fields which its first layout lacks.
 const EXTENDED: u8 = 2;
 /// The bit in an entry's flags for its first past being history. The next is for its second.
 const HISTORY: u8 = 4;
+/// The bit in an entry's flags for [`Entry::avoids_card_keys`].
+const NO_CARD_KEY: u8 = 32;
 
 impl Groups {
     /// Loads the records in the order of their first writes. `earlier` leads from the user's first
@@ -126,6 +131,11 @@ impl Groups {
                     group.peers.insert(person, read_peer(value, &group.log)?);
                 }
             }
+            DAILY_KEY | EXCHANGE => {
+                let person = IdentityKey::from_bytes(value.array("person")?);
+                let read = if kind == DAILY_KEY { keys::read_key } else { keys::read_exchange };
+                read(value, group.peers.get_mut(&person).ok_or(FormatError::Field("person"))?)?;
+            }
             _ => {
                 let slot = (key.array("chain")?, key.u32("counter")?);
                 let flags = value.u8("unsettled")?;
@@ -199,8 +209,13 @@ impl Group {
             self.saved_meta = Some(self.meta.clone());
         }
         for (person, peer) in &mut self.peers {
+            let item = prefix::<8>(person.as_bytes());
+            if core::mem::take(&mut peer.keys.has_new_key) {
+                cx.save(DAILY_KEY, &self.id, &item, keys::write_key(person, peer));
+            }
             if core::mem::take(&mut peer.is_dirty) {
                 cx.save(PEER, &self.id, person.as_bytes(), Some(write_peer(peer, &self.log)));
+                cx.save(EXCHANGE, &self.id, &item, Some(keys::write_exchange(person, peer)));
             }
         }
     }
@@ -211,6 +226,7 @@ impl Group {
             let pasts = entry.pasts.iter().zip([HISTORY, HISTORY << 1]);
             let history: u8 = pasts.map(|(past, bit)| u8::from(past.is_history) * bit).sum();
             let flags = u8::from(self.unsettled.contains(&slot)) | EXTENDED | history;
+            let flags = flags | (u8::from(entry.avoids_card_keys) * NO_CARD_KEY);
             write_entry(Writer::new().u8(flags), entry)
         });
         cx.save(ENTRY, &self.id, Writer::new().raw(&slot.0).u32(slot.1).as_slice(), value);
@@ -233,7 +249,11 @@ impl Group {
             self.save_avatar(cx, None);
             self.lapsed.keys().for_each(|chain| cx.save(LAPSED, &self.id, chain, None));
             self.close_requests(cx, |_, _| true);
-            self.peers.keys().for_each(|person| cx.save(PEER, &self.id, person.as_bytes(), None));
+            for person in self.peers.keys() {
+                cx.save(PEER, &self.id, person.as_bytes(), None);
+                cx.save(DAILY_KEY, &self.id, &prefix::<8>(person.as_bytes()), None);
+                cx.save(EXCHANGE, &self.id, &prefix::<8>(person.as_bytes()), None);
+            }
             self.log
                 .nodes
                 .iter()
@@ -386,6 +406,7 @@ fn read_entry(reader: &mut Reader<'_>, flags: u8) -> Result<Entry, LayoutError> 
         number: reader.u64("number")?,
         until: reader.u64("until")?,
         is_timed: reader.u8("timed")? == 1,
+        avoids_card_keys: flags & NO_CARD_KEY != 0,
         pasts: (0..reader.u8("pasts")?)
             .map(|index| {
                 read_past(reader, (flags & EXTENDED) | ((flags >> index.min(2)) & HISTORY))

@@ -7,8 +7,8 @@ use core::fmt;
 use tortalk_model::bytes::{Reader, Writer};
 use tortalk_model::hash::{self, label};
 use tortalk_model::limits::{
-    CARD_EXT_BYTES_MAX, CARD_EXT_PUSH, CARD_EXT_REQUESTS, CARD_RELAYS_MAX, NAME_BYTES_MAX,
-    SEALING_KEY_LIFE,
+    CARD_EXT_BYTES_MAX, CARD_EXT_DAILY_KEYS, CARD_EXT_PUSH, CARD_EXT_REQUESTS, CARD_RELAYS_MAX,
+    NAME_BYTES_MAX, SEALING_KEY_LIFE,
 };
 use tortalk_model::{DeviceId, IdentityKey, MailboxKey, RecoveryHash, UnixMillis};
 
@@ -38,6 +38,8 @@ pub struct MemberDetails {
     /// True if the user takes contact requests from fellow members in this mailbox. `None` in the
     /// card of an older program, which does not.
     pub takes_requests: Option<bool>,
+    /// True if the user has daily keys (spec/group-keys.md).
+    pub has_daily_keys: bool,
 }
 
 impl MemberDetails {
@@ -51,6 +53,7 @@ impl MemberDetails {
             recovery: None,
             has_push: false,
             takes_requests: None,
+            has_daily_keys: false,
         }
     }
 
@@ -96,12 +99,23 @@ impl MemberCard {
         identity: &IdentitySecret,
         mailbox: &MailboxSecret,
     ) -> Result<Self, CardError> {
-        let MemberDetails { name, key, read_key, relays, recovery, has_push, takes_requests } =
-            details;
+        let MemberDetails {
+            name,
+            key,
+            read_key,
+            relays,
+            recovery,
+            has_push,
+            takes_requests,
+            has_daily_keys,
+        } = details;
         let mut ext =
             if *has_push { Writer::new().u16(CARD_EXT_PUSH).bytes16(&[]) } else { Writer::new() };
         if let Some(takes_requests) = takes_requests {
             ext = ext.u16(CARD_EXT_REQUESTS).bytes16(&[u8::from(*takes_requests)]);
+        }
+        if *has_daily_keys {
+            ext = ext.u16(CARD_EXT_DAILY_KEYS).bytes16(&[]);
         }
         name::check(name)?;
         let writer = Writer::new()
@@ -179,6 +193,7 @@ impl MemberCard {
             .map(RecoveryHash::from_bytes);
         let ext = reader.bytes16("ext", CARD_EXT_BYTES_MAX)?;
         details.has_push = items::find(ext, CARD_EXT_PUSH).is_some();
+        details.has_daily_keys = items::find(ext, CARD_EXT_DAILY_KEYS).is_some();
         // req: REQ-59
         details.takes_requests = items::find(ext, CARD_EXT_REQUESTS).map(|value| value == [1]);
         reader.take("signatures", 128)?;

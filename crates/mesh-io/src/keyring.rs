@@ -37,6 +37,8 @@ pub enum Published {
     ToAll,
     /// Listed in the member card.
     ToMembers,
+    /// Listed in no card, but sent in packets: a daily key of groups.
+    InPackets,
 }
 
 /// A former mailbox that stays in use until all envelopes sealed for it have expired.
@@ -151,6 +153,11 @@ impl Keyring {
     /// own wrappers and the files that it has left in a bundle.
     pub fn author_mark(&self, subject: &[u8]) -> u64 {
         author_mark(&self.identity, subject)
+    }
+
+    /// Returns the newest daily key of groups.
+    pub fn daily_key(&self) -> Option<&SealingKey> {
+        self.sealing.iter().rev().find(|key| key.published == Published::InPackets)
     }
 
     /// Returns the secret for an envelope's `key_id`.

@@ -13,7 +13,8 @@ use tortalk_keys::invite::GroupLink;
 
 use tortalk_keys::card::{Card, CardKind};
 use tortalk_keys::member_card::MemberCard;
-use tortalk_model::{Envelope, EnvelopeId, IdentityKey, MailboxKey, MonoMillis, Now};
+use tortalk_model::limits::groups::REPAIR_INTERVAL;
+use tortalk_model::{Envelope, EnvelopeId, IdentityKey, MailboxKey, MonoMillis, Now, UnixMillis};
 use tortalk_records::PacketRoute;
 use tortalk_seal::{Body, OpenedMessage};
 use tortalk_wire::{Ack, AckResult};
@@ -42,6 +43,12 @@ pub enum PacketNews {
     LinkChanged(IdentityKey),
     /// A drop held this card.
     Card(Box<MemberCard>),
+    /// The `sent_at` of the packet that is [`Self::Received`] next.
+    Dated(UnixMillis),
+    /// A relay has held an envelope for a key that is gone. The next member card is a new one.
+    Unopened,
+    /// A packet for this person is held, and none of their relays works.
+    Delayed(IdentityKey),
 }
 
 pub(crate) struct Packets {
@@ -54,6 +61,8 @@ pub(crate) struct Packets {
     intro_mailbox: Option<MailboxKey>,
     /// True if a relay has lost the member mailbox since the card was signed.
     pub(crate) is_mailbox_lost: bool,
+    /// The earliest time to answer more envelopes without a key, which any member can send.
+    repairs_from: MonoMillis,
     /// The packets that were held or withdrawn since the last batch, in steps of their own.
     pub(crate) held_changes: Vec<EnvelopeId>,
 }
@@ -68,6 +77,7 @@ impl Default for Packets {
             remembered,
             intro_mailbox: None,
             is_mailbox_lost: false,
+            repairs_from: MonoMillis(0),
             held_changes: Vec::new(),
         }
     }
@@ -161,6 +171,14 @@ impl Mesh {
                     .map(|(peer, _)| PacketNews::LinkChanged(*peer)),
             );
             self.packets.links = ready;
+            // req: GKY-13
+            if self.packets.repairs_from <= now.mono
+                && core::mem::take(&mut self.contact_book.members.has_unopened)
+            {
+                self.packets.is_mailbox_lost = true;
+                self.packets.repairs_from = now.mono + REPAIR_INTERVAL;
+                news.push(PacketNews::Unopened);
+            }
         }
         let lost = self.packets.unacked.extract_if(.., |_, (_, link)| {
             self.links.get(link).is_none() && !self.links.invites.links.contains_key(link)
@@ -181,6 +199,12 @@ impl Mesh {
     pub fn resume_packet(&mut self, to: IdentityKey, id: EnvelopeId) {
         self.contact_book.members.held.insert(id, to);
         self.relays.queue_store_scan(to);
+    }
+
+    /// Leaves a held packet to links and carriers. When a relay could take it, it is given up as
+    /// [`PacketNews::Outdated`].
+    pub fn keep_from_relays(&mut self, id: EnvelopeId) {
+        self.contact_book.members.kept_from_relays.insert(id);
     }
 
     /// Deletes a held packet, and has its carriers delete it.
@@ -212,6 +236,7 @@ impl Mesh {
         if !self.contact_book.is_blocked(&sender)
             || self.contact_book.members.fellows.contains(&sender)
         {
+            self.packets.news.push(PacketNews::Dated(opened.sent_at()));
             self.packets.news.push(PacketNews::Received(sender, packet.clone()));
             self.relays.on_contact_active(&sender, step.now.mono);
         }
@@ -253,6 +278,14 @@ impl Mesh {
         self.contact_book.members.outdated.extend(stranded);
     }
 
+    /// Reports the held packets that are left to carriers, after a relay has failed.
+    pub(crate) fn report_delayed_packets(&mut self, now: Now) {
+        let held = self.contact_book.members.held.values();
+        let delayed = held.filter(|to| self.packet_route(to, now) == PacketRoute::Deferred);
+        let delayed = BTreeSet::from_iter(delayed.copied());
+        self.packets.news.extend(delayed.into_iter().map(PacketNews::Delayed));
+    }
+
     /// Reports the held packets whose delivery this step has ended.
     pub(crate) fn track_packet_writes<R: Read>(&mut self, step: &mut Step<'_, R>) {
         let changed = step.ready.writes.iter().filter_map(|write| match write {
@@ -269,6 +302,8 @@ impl Mesh {
                 self.packets.news.push(PacketNews::Outdated(to, id));
             }
         }
+        let members = &mut self.contact_book.members;
+        members.kept_from_relays.retain(|id| members.held.contains_key(id));
         for at in 0..step.ready.writes.len() {
             // After a restore, a contact has no route until their card is checked (REQ-51).
             if let Write::PutRepairState { contact, .. } = step.ready.writes[at]

@@ -6,7 +6,7 @@
 //! minutes to exclude suspend. A check at which the seed is not due subtracts an hour.
 //!
 //! A program that is opened for minutes a day would need months for that. So 20 minutes suffice if
-//! the seed has been due at every check for three days.
+//! the seed has been due at every check for three days. A daily key of groups needs 5 minutes.
 //!
 //! The counters are stored in a file in `keys/`. It is written when a counter starts, ends or has
 //! grown by an hour, at each check of its first 20 minutes, and at shutdown. A crash loses at most
@@ -15,6 +15,8 @@
 use core::time::Duration;
 use std::collections::BTreeMap;
 
+use tortalk_mesh::Published;
+use tortalk_model::limits::groups::DAILY_KEY_DUE;
 use tortalk_model::limits::{SEALING_SEED_DUE, SEALING_SEED_LOOK};
 use tortalk_model::{KeyId, MonoMillis, Now, UnixMillis};
 
@@ -68,7 +70,7 @@ impl ExpiryTimers {
         let ran = ran.min(SEALING_SEED_LOOK);
         let due = sealing.iter().filter_map(|key| {
             let count = self.counts.get(&key.key_id).copied();
-            let count = if now.wall >= key.erased_at() {
+            let count = if key.is_over(now.wall) {
                 count.map_or(Due { ran: Duration::ZERO, since: now.wall }, |due| Due {
                     ran: due.ran.saturating_add(ran),
                     since: due.since.min(now.wall),
@@ -83,8 +85,13 @@ impl ExpiryTimers {
     }
 
     /// Returns true if this seed has been due long enough to be erased.
-    pub(crate) fn is_expired(&self, key_id: KeyId, now: UnixMillis) -> bool {
-        let Some(count) = self.counts.get(&key_id) else { return false };
+    pub(crate) fn is_expired(&self, key: &StoredKey, now: UnixMillis) -> bool {
+        let Some(count) = self.counts.get(&key.key_id) else { return false };
+        // What a wrong clock costs here is sent again (GKY-13).
+        // req: GKY-02, GKY-03
+        if key.published == Published::InPackets {
+            return count.ran >= DAILY_KEY_DUE;
+        }
         // req: SEA-57
         if count.ran >= VISITS_UPTIME && now >= count.since.saturating_add(VISITS_SPAN) {
             return true;

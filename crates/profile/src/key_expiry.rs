@@ -70,7 +70,7 @@ impl KeySet {
 
         let Self { files, sealing, mailboxes, erasing, .. } = self;
         let KeyExpiry { timers: due, leftovers: rest } = erasing;
-        let is_over = |key: &StoredKey| due.is_expired(key.key_id, now.wall);
+        let is_over = |key: &StoredKey| due.is_expired(key, now.wall);
         let erase = |key: &StoredKey| files.erase_sealing(key.key_id);
         let gone = erase_each(sealing, is_over, erase, rest, &mut erased);
         erased.keys.extend(gone.iter().map(|key| key.key_id));

@@ -26,7 +26,8 @@
 //!
 //! Integers are big-endian. The sealing context is the file's name, so no file opens under another
 //! name. A contact mailbox with layout 1 uses the initial deposit key and read key from
-//! `identity.bin`. `published` is an index into `KINDS`, and 0 if absent.
+//! `identity.bin`. `published` is an index into `KINDS`, and 0 if absent. A daily key of groups is
+//! stored as a key of the member card with a short window, which released programs can open.
 
 use core::time::Duration;
 use std::path::{Path, PathBuf};
@@ -499,6 +500,9 @@ fn read_sealing(bytes: &[u8], name: &str, key: &ProfileKey) -> Result<StoredKey,
     let published = if reader.rest().is_empty() { 0 } else { reader.u8("published")? };
     let published = KINDS.get(usize::from(published)).copied().ok_or(DecodeError::Damaged)?;
     reader.finish()?;
+    let is_daily = published == Published::ToMembers
+        && not_after <= not_before.saturating_add(max_lifetime(Published::InPackets));
+    let published = if is_daily { Published::InPackets } else { published };
     let stored = StoredKey::new(number, not_before, not_after, published, seed);
     let window =
         not_before < not_after && not_after <= not_before.saturating_add(max_lifetime(published));
@@ -546,6 +550,8 @@ const KINDS: [Published; 5] = [
 ];
 
 fn number_of(published: Published) -> u8 {
+    let published =
+        if published == Published::InPackets { Published::ToMembers } else { published };
     let number = KINDS.iter().position(|kind| *kind == published);
     number.and_then(|number| u8::try_from(number).ok()).unwrap_or_default()
 }

@@ -145,7 +145,8 @@ impl KeySet {
         )
     }
 
-    /// Like [`Self::rotate_if_due`] for the key of the member card, which only groups need.
+    /// Like [`Self::rotate_if_due`] for the key of the member card and the daily key, which only
+    /// groups need.
     ///
     /// # Errors
     /// If the new key's file cannot be written.
@@ -158,7 +159,7 @@ impl KeySet {
             &mut self.sealing,
             &self.files,
             &self.key,
-            (&[Published::ToMembers], now),
+            (&[Published::ToMembers, Published::InPackets], now),
             entropy,
         )
     }

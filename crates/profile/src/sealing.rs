@@ -12,6 +12,7 @@ use core::time::Duration;
 
 use tortalk_mesh::{Published, SealingKey};
 use tortalk_model::entropy::{self, Entropy};
+use tortalk_model::limits::groups::{DAILY_KEY_KEPT, DAILY_KEY_LIFE};
 use tortalk_model::limits::{
     DAY_KEY_LIFE, DAY_KEY_ROTATION, SEALING_KEY_LIFE, SEALING_KEY_ROTATION, SEALING_SEED_KEPT,
 };
@@ -102,12 +103,25 @@ impl StoredKey {
         self.not_after.saturating_add(SEALING_SEED_KEPT)
     }
 
+    /// Returns true if this reading of the clock says that the seed is due for erasure.
+    pub(crate) fn is_over(&self, now: UnixMillis) -> bool {
+        match self.published {
+            // One that a wrong clock has dated ahead must not stay until that date.
+            // req: GKY-02
+            Published::InPackets => {
+                Duration::from_millis(now.0.abs_diff(self.not_before.0)) >= DAILY_KEY_KEPT
+            }
+            _ => now >= self.erased_at(),
+        }
+    }
+
     /// Returns true if this key is due for rotation.
     fn is_due(&self, now: UnixMillis) -> bool {
         let is_valid = self.not_before <= now && now < self.not_after;
         let made = self.not_before.saturating_add(BACKDATED);
         let lasts = match self.published {
-            Published::ToContactsForDays => DAY_KEY_ROTATION,
+            // req: GKY-01
+            Published::ToContactsForDays | Published::InPackets => DAY_KEY_ROTATION,
             _ => SEALING_KEY_ROTATION,
         };
         !is_valid || now >= made.saturating_add(lasts)
@@ -118,6 +132,7 @@ impl StoredKey {
 pub(crate) const fn max_lifetime(published: Published) -> Duration {
     match published {
         Published::ToContactsForDays => DAY_KEY_LIFE,
+        Published::InPackets => DAILY_KEY_LIFE,
         _ => SEALING_KEY_LIFE,
     }
 }

@@ -122,6 +122,14 @@ pub enum Act {
     Blobs(usize, u32),
     /// Checks that nobody sends a packet for this many milliseconds.
     Idle(u64),
+    /// Leaves every network, until they move to one.
+    Unplug,
+    /// Starts an adversary who records what is deposited at relays.
+    Record,
+    /// Gives that adversary their keys, which must open no timed text that is four days old.
+    Seize,
+    /// Checks that they see this many lines about members who have fetched messages again.
+    Repeats(usize),
 }
 
 /// The people, and what they do.

@@ -23,6 +23,7 @@
 //! - [`direct`]: plans in which they open direct links through NATs
 //! - [`delivery`]: what users expect of each kind of chat, on each route
 //! - [`secrecy`], [`slow_routes`]: what key chains protect, and what they cost
+//! - [`group_secrecy`]: what the daily keys of groups protect
 //! - [`shrink`]: smaller plans that fail likewise
 //!
 //! This crate is for checks. It never ends up in a program that people run, and
@@ -37,6 +38,7 @@ pub mod delivery;
 mod device;
 pub mod direct;
 pub mod files;
+pub mod group_secrecy;
 pub mod groups;
 mod ledger;
 pub mod life;

@@ -5,6 +5,7 @@
 #![forbid(unsafe_code)]
 
 mod delivery_report;
+mod group_secrecy_report;
 mod life_report;
 mod slow_routes_report;
 mod stall_report;
@@ -37,7 +38,7 @@ use life_report::Run;
     group(ArgGroup::new("one").args(["seed", "case"])),
     group(ArgGroup::new("mode")
         .args(["table", "waits", "life", "pairs", "case", "travels", "town", "groups"])
-        .args(["slow_routes", "delivery", "joins"]))
+        .args(["slow_routes", "delivery", "joins", "group_secrecy"]))
 )]
 struct Arguments {
     /// Number of seeds
@@ -97,6 +98,9 @@ struct Arguments {
     /// Sample chats with a timer, with an adversary who records envelopes and copies profiles
     #[arg(long, conflicts_with_all = ["mode", "actions", "files", "direct"])]
     secrecy: bool,
+    /// Sample only the part of --secrecy that is about groups
+    #[arg(long, conflicts_with = "shrink")]
+    group_secrecy: bool,
     /// Compare delivery by carrier and by stick with and without key chains
     #[arg(long, conflicts_with = "seed")]
     slow_routes: bool,
@@ -168,6 +172,10 @@ fn main() -> ExitCode {
             delivery_report::run(&arguments, text.as_deref().unwrap_or_default())
         }
         _ if arguments.groups => run_groups(&arguments),
+        _ if arguments.group_secrecy => group_secrecy_report::run(&arguments),
+        _ if arguments.secrecy => {
+            life_report::run_all(&arguments) & group_secrecy_report::run(&arguments)
+        }
         _ if let Some(people) = arguments.joins => print_join_costs(people, &arguments),
         _ if let Some(plot) = &arguments.town => {
             town_report::run(arguments.seed.unwrap_or(1), plot, arguments.hostile)

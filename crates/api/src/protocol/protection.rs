@@ -27,6 +27,8 @@ pub enum ProtectionKind {
     TooLarge,
     /// The sealing key alone, because the recipient's program is older.
     OldProgram,
+    /// In a group: links and the members' daily keys, which they erase after three days.
+    DailyKey,
     /// A value of a newer node.
     #[default]
     #[serde(other)]

@@ -20,6 +20,7 @@ mod export;
 mod files;
 mod greetings;
 mod group_incidents;
+mod group_keys;
 mod groups;
 mod key_change;
 #[cfg(target_os = "linux")]

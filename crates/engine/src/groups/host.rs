@@ -11,9 +11,10 @@ use tortalk_mesh::{Command, Input, Outcome, Read as _, Ready};
 use tortalk_model::MailboxKey;
 use tortalk_model::entropy::Entropy;
 use tortalk_model::envelope::Urgency;
-use tortalk_model::{EnvelopeId, IdentityKey, MessageId, Now};
+use tortalk_model::{EnvelopeId, IdentityKey, MessageId, Now, UnixMillis};
 use tortalk_records::FileStatus;
 use tortalk_records::{Contact, PacketRoute, Write};
+use tortalk_seal::SealingPublic;
 use tortalk_store::{Rows, StoreError, TimelineEntry};
 
 use crate::{Batch, Driver, Engine};
@@ -55,6 +56,19 @@ impl<D: Driver> GroupHost<'_, D> {
             return None;
         }
         work(self.engine, self.batch).map_err(|error| self.error = Some(error)).ok()
+    }
+
+    fn seal(
+        &mut self,
+        to: (IdentityKey, Option<&[u8]>),
+        packet: Vec<u8>,
+        urgency: Urgency,
+        attempt: u8,
+    ) -> Option<EnvelopeId> {
+        let (now, core) = (self.now(), &mut self.engine.core);
+        let (id, ready) =
+            core.mesh.send_packet_with_key(to, packet, urgency, attempt, now, &core.store)?;
+        self.attempt(|engine, batch| engine.absorb(batch, ready).map(|()| id))
     }
 
     /// Runs a command for which no client waits.
@@ -168,9 +182,29 @@ impl<D: Driver> Host for GroupHost<'_, D> {
         urgency: Urgency,
         attempt: u8,
     ) -> Option<EnvelopeId> {
-        let (now, core) = (self.now(), &mut self.engine.core);
-        let (id, ready) = core.mesh.send_packet(to, packet, urgency, attempt, now, &core.store)?;
-        self.attempt(|engine, batch| engine.absorb(batch, ready).map(|()| id))
+        self.seal((to, None), packet, urgency, attempt)
+    }
+
+    fn send_with_key(
+        &mut self,
+        (to, key): (IdentityKey, &[u8]),
+        packet: Vec<u8>,
+        urgency: Urgency,
+        attempt: u8,
+    ) -> Option<EnvelopeId> {
+        self.seal((to, Some(key)), packet, urgency, attempt)
+    }
+
+    fn daily_key(&self) -> Option<(UnixMillis, &SealingPublic)> {
+        self.engine.core.keyring.daily_key().map(|key| (key.not_before, key.secret.public()))
+    }
+
+    fn has_relay(&self) -> bool {
+        self.engine.core.mesh.has_own_relay()
+    }
+
+    fn keep_from_relays(&mut self, packet: EnvelopeId) {
+        self.engine.core.mesh.keep_from_relays(packet);
     }
 
     fn withdraw(&mut self, packet: EnvelopeId) {

@@ -116,6 +116,10 @@ impl<D: Driver> Engine<D> {
         Some((self.core.groups.get(&entry.message.contact)?, Event::parse(&part.event).ok()?))
     }
 
+    pub(crate) fn had_only_daily_keys(&self, entry: &TimelineEntry) -> bool {
+        self.own_event(entry).is_some_and(|(group, event)| group.had_only_daily_keys(&event))
+    }
+
     pub(crate) fn readers_of(&self, entry: &TimelineEntry) -> Vec<IdentityKey> {
         let progress = self.own_event(entry).map(|(group, event)| group.progress(&event));
         progress.into_iter().flatten().map(|(person, _)| person).collect()
@@ -147,6 +151,7 @@ impl<D: Driver> Engine<D> {
                 }
                 _ if !group.state().members.contains(&person) => "view-group-not-joined",
                 Progress::Sent => "view-group-sent-to",
+                Progress::Waiting if group.awaits_key_of(&person) => "view-group-awaits-key-of",
                 Progress::Waiting => match self.place(group, (entry, &event), &person, &drive) {
                     Some(Place::Drive) => "view-group-on-drive",
                     Some(Place::Pool) => "view-group-in-pool",

@@ -66,7 +66,7 @@ const fn topic(kind: LineKind) -> LineTopic {
         | LineKind::Purged
         | LineKind::AdmissionUndone => LineTopic::Left,
         LineKind::Promoted | LineKind::Demoted | LineKind::Owner => LineTopic::Role,
-        LineKind::Succeeded | LineKind::KeyRetired => LineTopic::Key,
+        LineKind::Succeeded | LineKind::KeyRetired | LineKind::FetchedAgain => LineTopic::Key,
         LineKind::Timer | LineKind::TimerStated | LineKind::TimerUndone => LineTopic::Timer,
         LineKind::Gap => LineTopic::Gap,
         _ => LineTopic::Other,
@@ -147,6 +147,7 @@ fn about_others(line: &Line) -> &'static str {
         LineKind::Blocked => "view-group-blocked",
         LineKind::Unsupported => "view-newer-version",
         LineKind::Gap => "view-group-gap",
+        LineKind::FetchedAgain => "view-group-fetched-again",
         LineKind::UnknownChange => "view-group-unknown-change",
         LineKind::Declined => "view-group-declined",
         LineKind::JoinedByLink => "view-group-joined-by-link",

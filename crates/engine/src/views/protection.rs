@@ -8,10 +8,7 @@ use crate::{Driver, Engine};
 
 /// Returns the protection of an item that shows its delivery.
 // req: KCH-20
-pub(crate) fn protection_line(
-    item: &TimelineItem,
-    entry: &TimelineEntry,
-) -> Option<ProtectionLine> {
+fn protection_line(item: &TimelineItem, entry: &TimelineEntry) -> Option<ProtectionLine> {
     item.view().delivery.as_ref()?;
     let in_group = entry.annotations.group.as_ref().map(|_| Protection::Seal);
     let (kind, id) = match entry.protection.or(in_group)? {
@@ -26,6 +23,20 @@ pub(crate) fn protection_line(
 }
 
 impl<D: Driver> Engine<D> {
+    // req: GKY-16
+    pub(crate) fn protection_of(
+        &self,
+        item: &TimelineItem,
+        entry: &TimelineEntry,
+    ) -> Option<ProtectionLine> {
+        let mut line = protection_line(item, entry)?;
+        if self.had_only_daily_keys(entry) {
+            (line.kind, line.label) =
+                (ProtectionKind::DailyKey, Text::new("view-protection-daily-key"));
+        }
+        Some(line)
+    }
+
     pub(super) fn protection_notice(&self, contact: &Contact) -> Option<Notice> {
         let text = || Text::new("view-no-key-chains").with("name", &*contact.name);
         let is_lacking = self.core.mesh.lacks_key_chains(&contact.identity);

@@ -184,7 +184,15 @@ impl<D: Driver> Engine<D> {
         let id = match route {
             PacketRoute::Missing if !facts.has_no_network() => "view-group-no-key",
             _ if facts.is_unaddressed() && !self.is_accepted(person) => "view-group-no-address",
-            _ => return facts.route_delay().map(|notice| (notice, facts)),
+            _ => {
+                // req: GKY-16
+                let for_key = || {
+                    let notice =
+                        Notice::new(Severity::Neutral, facts.text("view-group-awaits-key"));
+                    group.awaits_key_of(person).then_some(notice)
+                };
+                return facts.route_delay().or_else(for_key).map(|notice| (notice, facts));
+            }
         };
         let mut notice = facts
             .warning(id)

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use tortalk_model::{EnvelopeId, IdentityKey};
+use tortalk_model::{EnvelopeId, IdentityKey, UnixMillis};
 use tortalk_records::{ContactStatus, IncomingMessage, Placement, Write};
 use tortalk_seal::Body;
 
@@ -20,6 +20,17 @@ const CANDIDATES_MAX: usize = 4;
 impl Groups {
     /// Handles a packet. Nothing tells its sender whether the group is known.
     pub fn receive(&mut self, host: &mut dyn Host, sender: IdentityKey, bytes: &[u8]) {
+        let now = host.now().wall;
+        self.receive_dated(host, (sender, now), bytes);
+    }
+
+    /// Like [`Self::receive`], with the `sent_at` of the packet, which orders a sender's statuses.
+    pub fn receive_dated(
+        &mut self,
+        host: &mut dyn Host,
+        (sender, sent_at): (IdentityKey, UnixMillis),
+        bytes: &[u8],
+    ) {
         let Ok(Packet { group: id, items }) = Packet::parse(bytes) else { return };
         let cx = self.shared.context(host);
         // req: GRP-16
@@ -78,15 +89,24 @@ impl Groups {
             .iter()
             .find_map(|item| if let Item::Status(status) = item { Some(status) } else { None })
         {
-            group.receive_status(cx, sender, status);
+            group.receive_status(cx, sender, (status, sent_at));
         }
         group.receive_file_items(cx, sender, &items);
         group.receive_avatar_items(cx, sender, &items);
         self.receive_people(host, &id, sender, &items);
+        if let Some(group) = self.all.get_mut(&id) {
+            group.receive_daily_key(&mut self.shared.context(host), sender, &items);
+        }
         self.receive_requests(host, &id, sender, &items);
         if is_reconnected {
             self.end_application(host, &id);
         }
+    }
+
+    /// Records that an envelope for the user was sealed to a key that is gone. The next card, which
+    /// has to be a new one, makes every author send again.
+    pub const fn on_unopened(&mut self) {
+        self.shared.was_absent = true;
     }
 
     /// Records that a recipient or their relay has taken a packet.

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use tortalk_keys::member_card::MemberCard;
 use tortalk_keys::recovery::Statement;
 use tortalk_model::IdentityKey;
+use tortalk_model::limits::SEALING_KEY_ROTATION;
 
 use crate::packet::StatusKind;
 use crate::peer::HOUR;
@@ -221,6 +222,7 @@ impl Groups {
         // Contacts find each other again. Members who are not may then need us to do so.
         let has_moved =
             cx.is_contact(&person) && old.as_ref().is_some_and(|old| has_moved(old, &card));
+        let is_routine = old.as_ref().is_none_or(|old| is_weekly_renewal(old, &card));
         for group in self
             .all
             .values_mut()
@@ -231,6 +233,8 @@ impl Groups {
                 if old.is_some() {
                     peer.rewind(cx);
                 }
+                // A restored profile has no daily key either.
+                peer.keys.heard_at.take_if(|_| !is_routine);
                 if has_moved && group.state.members.contains(&person) {
                     peer.owe(StatusKind::Ask, 0);
                 }
@@ -241,6 +245,10 @@ impl Groups {
             group.report_change(cx.shared);
         }
     }
+}
+
+fn is_weekly_renewal(old: &MemberCard, new: &MemberCard) -> bool {
+    old.details.key.not_before.saturating_add(SEALING_KEY_ROTATION) <= new.details.key.not_before
 }
 
 fn has_moved(old: &MemberCard, new: &MemberCard) -> bool {

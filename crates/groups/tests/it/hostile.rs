@@ -204,6 +204,26 @@ fn a_member_can_cause_one_line_about_a_gap_per_day() {
     assert_eq!(lines(&node, LineKind::Gap), 2, "that gap is marked already");
 }
 
+// req: GKY-14, GKY-15
+#[test]
+fn asking_again_causes_one_line_a_day_unless_the_status_is_overtaken() {
+    let mut node = Node::new();
+    let text = write(&mut node).unwrap();
+    let chain =
+        labelled(label::GROUP_CHAIN, &[key(OWNER).as_bytes(), text.stamp.chain_id.as_bytes()]);
+    let receipt = Writer::new().u8(1).u16(0).u16(1).raw(&chain[..8]).u32(1).u32(1).u16(0);
+    let empty = Writer::new().u8(2).u16(0).u16(0).u16(0);
+    for (wait_ms, age_ms, expected) in [(0, 1, 0), (1, 0, 1), (1, 0, 1), (24 * HOUR_MS, 0, 2)] {
+        node.wait(wait_ms);
+        for (status, age_ms) in [(&receipt, 0), (&empty, age_ms)] {
+            let packet = Writer::new().raw(node.id.as_bytes()).u8(83).bytes16(status.as_slice());
+            let sent_at = UnixMillis(node.host.now().wall.0 - age_ms);
+            node.groups.receive_dated(&mut node.host, (key(1), sent_at), packet.as_slice());
+        }
+        assert_eq!(lines(&node, LineKind::FetchedAgain), expected);
+    }
+}
+
 // req: GRP-19
 #[test]
 fn the_users_own_limit_ends_after_a_day() {

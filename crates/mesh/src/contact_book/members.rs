@@ -30,6 +30,10 @@ pub(crate) struct Members {
     slow_clocks: BTreeMap<IdentityKey, PeerClock>,
     /// The held packets that have to be sealed again, by such a clock or for another relay.
     pub(crate) outdated: Vec<EnvelopeId>,
+    /// The held packets that no relay may get.
+    pub(crate) kept_from_relays: BTreeSet<EnvelopeId>,
+    /// True if a relay has brought an envelope without a key since the last repair.
+    pub(crate) has_unopened: bool,
     /// True if the user takes no contact requests through groups.
     pub(crate) refuses_requests: bool,
     /// The contacts whose [`ContactBook::member_route`] has changed since the last input. True if

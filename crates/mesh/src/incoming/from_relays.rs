@@ -34,6 +34,7 @@ impl Mesh {
                 }
                 self.relays.on_relay_down(step, relay, why);
                 self.reroute_packets(step.now, |_| true);
+                self.report_delayed_packets(step.now);
                 // Carriers take that relay's place.
                 self.carrying.rescan_offers();
                 self.carrying.drops.rescan();

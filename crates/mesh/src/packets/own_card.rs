@@ -41,6 +41,8 @@ impl Mesh {
         (details.recovery, details.has_push) = (keys.recovery.hash, self.has_push);
         // req: REQ-59
         details.takes_requests = Some(!self.contact_book.members.refuses_requests);
+        // req: GKY-01
+        details.has_daily_keys = true;
         // A relay refuses packets for a mailbox that it has not registered.
         // req: GRP-39
         details.relays =

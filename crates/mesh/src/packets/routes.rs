@@ -42,6 +42,11 @@ impl Mesh {
         self.packet_destination(to, 0, now).map_or(PacketRoute::Missing, |found| found.route)
     }
 
+    /// Returns true if we have a relay, whether or not it works.
+    pub const fn has_own_relay(&self) -> bool {
+        self.relays.has_own()
+    }
+
     /// Looks for a newer card of this person in their drops.
     pub fn fetch_member_card(&mut self, of: &IdentityKey, now: Now) {
         if self.contact_book.is_accepted(of) {
@@ -68,10 +73,23 @@ impl Mesh {
         now: Now,
         store: &R,
     ) -> Option<(EnvelopeId, Ready)> {
+        self.send_packet_with_key((to, None), packet, urgency, attempt, now, store)
+    }
+
+    /// Like [`Self::send_packet`], but a public key that is given takes the place of the card's.
+    pub fn send_packet_with_key<R: Read>(
+        &mut self,
+        (to, daily_key): (IdentityKey, Option<&[u8]>),
+        packet: Vec<u8>,
+        urgency: Urgency,
+        attempt: u8,
+        now: Now,
+        store: &R,
+    ) -> Option<(EnvelopeId, Ready)> {
         let mut step = Step::new(now, store);
         let Destination { route, key, mailbox, way } =
             self.packet_destination(&to, attempt, now)?;
-        let key = SealingPublic::from_bytes(&key.public[..]).ok()?;
+        let key = SealingPublic::from_bytes(daily_key.unwrap_or(&key.public[..])).ok()?;
         let signed =
             self.sign_new(&step, to, (ChainId::from_bytes([0; 8]), 0), Body::Group(packet))?;
         // Expiries are rounded up to the hour.

@@ -488,6 +488,12 @@ impl Mesh {
                 self.update_due_targets(number, step.now.mono);
                 continue;
             }
+            // req: GKY-08
+            if self.contact_book.members.kept_from_relays.contains(&of) {
+                self.contact_book.members.outdated.push(of);
+                self.relays.deposits.forget(&of);
+                continue;
+            }
             let held = self.relays.queued_envelope(step, &contact, &of)?;
             let held = held.filter(|_| self.contact_book.may_send(&contact, &of));
             let Some(HeldEnvelope { envelope, stamp, .. }) = held else {

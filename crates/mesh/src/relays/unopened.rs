@@ -158,6 +158,10 @@ impl Mesh {
         if fate == PullOutcome::Done {
             return;
         }
+        // It may be a packet for an erased daily key.
+        self.contact_book.members.has_unopened |= fate == PullOutcome::NoKey
+            && self.contact_book.members.own.is_some()
+            && envelope.header().mailbox != self.keyring.intro_mailbox.public();
         let until = remember_until(envelope.header().expires_at, step.now.wall);
         let envelope_id = envelope.id();
         let envelope_kept = Box::new(envelope.clone());

@@ -34,3 +34,19 @@ pub const FILE_ITEMS_MAX: usize = 64;
 pub const FAN_OUT_BYTES_MAX: usize = 512 * 1024;
 /// Envelopes opened per minute on a fellow member's link (GRP-19).
 pub const OPENS_PER_MINUTE: u64 = 6000;
+/// Time from its `not_before` for which a daily key is fresh (GKY-07).
+pub const DAILY_KEY_LIFE: Duration = Duration::from_secs(60 * 3600);
+/// The most by which the `not_before` of a fresh daily key is in the future (GKY-07).
+pub const DAILY_KEY_AHEAD_MAX: Duration = Duration::from_secs(12 * 3600);
+/// Time from its `not_before` after which a daily key is due for erasure (GKY-02).
+pub const DAILY_KEY_KEPT: Duration = Duration::from_secs(3 * 24 * 3600);
+/// Running time for which a daily key is due before it is erased (GKY-02).
+pub const DAILY_KEY_DUE: Duration = Duration::from_secs(5 * 60);
+/// Time for which a daily key that its owner has named is tried, whatever its date (GKY-08).
+pub const DAILY_KEY_HEARD_FOR: Duration = Duration::from_secs(24 * 3600);
+/// Time for which a member who waits gets each new daily key (GKY-10).
+pub const DAILY_KEY_SUPPLIED_FOR: Duration = Duration::from_secs(14 * 24 * 3600);
+/// Time for which an author's timer waits for a reader's daily key (GKY-12).
+pub const DAILY_KEY_WAIT: Duration = Duration::from_secs(3 * 24 * 3600);
+/// Time between two repairs after envelopes that do not open (GKY-13).
+pub const REPAIR_INTERVAL: Duration = Duration::from_secs(6 * 3600);

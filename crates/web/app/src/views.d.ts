@@ -740,7 +740,7 @@ export interface PoolLine {
 
 export type ProblemKind = "key_disowned" | "unproved_successor" | "not_accepted" | "relays_unreachable" | "new_key_unconfirmed" | "no_key" | "unanswered" | "no_onion_address" | "key_revoked" | "other";
 
-export type ProtectionKind = "own_key" | "sealing_key" | "too_large" | "old_program" | "other";
+export type ProtectionKind = "own_key" | "sealing_key" | "too_large" | "old_program" | "daily_key" | "other";
 
 export interface ProtectionLine {
   kind: ProtectionKind;

@@ -1,5 +1,6 @@
 //! Runs the history of a group through the users' requests.
 
+mod adversary;
 mod checks;
 mod files;
 mod hostile;
@@ -51,6 +52,7 @@ pub(super) struct Model {
     envelopes: BTreeSet<EnvelopeId>,
     packets: u64,
     compared: u64,
+    recording: Option<adversary::Recording>,
 }
 
 struct Text {
@@ -133,7 +135,14 @@ impl World {
             Act::Counts(members, texts) => self.check_counts(device, (members, texts)),
             Act::Confirmed(count) => self.check_confirmed(device, count),
             Act::Delivered(count, total) => self.check_delivered(device, (count, total)),
-            Act::Gaps(count) => self.check_gaps(device, count),
+            Act::Gaps(count) => self.check_lines(device, "view-group-gap", count),
+            Act::Repeats(count) => self.check_lines(device, checks::FETCHED_AGAIN, count),
+            Act::Record => {
+                self.group.recording.get_or_insert_default();
+                Ok(())
+            }
+            Act::Seize => self.seize_member(device),
+            Act::Unplug => self.incident(Incident::Move { device, place: None }),
             Act::Sees(state) => self.check_file(device, other, state),
             Act::Limits(group, total) => self.limit_storage(device, [group, total]),
             Act::Notice(id) => self.check_notice(device, id),

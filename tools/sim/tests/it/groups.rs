@@ -1,5 +1,6 @@
 //! Fixed histories of a group. Each also ends with the checks of the random ones.
 
+mod daily_keys;
 mod files;
 mod joining;
 mod newcomers;

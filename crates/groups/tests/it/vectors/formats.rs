@@ -18,8 +18,8 @@ use super::person;
 
 const ABOUT: &str = "The formats of groups (groups.md). Validate `bytes` as the member card, \
     packet, event, link or request that `op` names. `items` counts the items with known codes, of \
-    which only a status, a message_id and a lapsed message are validated. `service` is the onion \
-    key of a link that names one. Every error in an event, link or request \
+    which only a status, a message_id, a lapsed message and a daily key's length are validated. \
+    `service` is the onion key of a link that names one. Every error in an event, link or request \
     but a signature has the class `decode`. A request is for the group of 32 bytes 0x07, and \
     `proves` says whether it proves the token of 12 bytes 0x05.";
 const GROUP: [u8; 32] = [7; 32];
@@ -98,6 +98,23 @@ fn packets() -> Vec<Case> {
         ("status-of-kind-4", Decode, packet(83, &status(4, 1))),
         ("reversed-range", Decode, packet(83, &status(2, 6))),
         ("trailing-byte-in-status", Decode, packet(83, &[status(2, 1), vec![0]].concat())),
+    ]
+}
+
+fn daily_keys() -> Vec<Case> {
+    let packet = |flags: u8, key: &[u8]| {
+        let item = Writer::new().u64(1_800_000_000_000).raw(&[1; 8]).u8(flags).raw(key);
+        Writer::new().raw(&GROUP).u8(91).bytes16(item.as_slice()).into_vec()
+    };
+    vec![
+        ("daily-key", Valid, packet(0, &[2; 1216])),
+        ("daily-key-id", Valid, packet(1, &[2; 8])),
+        ("daily-key-with-unknown-flags", Valid, packet(0xfe, &[2; 8])),
+        ("daily-key-without-key", Decode, packet(0, &[])),
+        ("short-daily-key-id", Decode, packet(0, &[2; 7])),
+        ("long-daily-key-id", Decode, packet(0, &[2; 9])),
+        ("short-daily-key", Decode, packet(0, &[2; 1215])),
+        ("long-daily-key", Decode, packet(0, &[2; 1217])),
     ]
 }
 
@@ -287,6 +304,7 @@ fn vectors() {
         ("event", "GRP-03", events()),
         ("link", "GRP-24", links()),
         ("request", "GRP-25", requests()),
+        ("packet", "GKY-04", daily_keys()),
     ] {
         for (id, verdict, bytes) in cases {
             let vector = Vector::refused(

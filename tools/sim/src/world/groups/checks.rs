@@ -19,12 +19,15 @@ use crate::{Invariant, Violation};
 
 pub(super) type Items = BTreeMap<String, TimelineItem>;
 
+pub(super) const FETCHED_AGAIN: &str = "view-group-fetched-again";
+
 impl World {
     /// Opens each new packet with its recipient's key, and checks that they may read its content.
     pub(in crate::world) fn check_packets(&mut self, user: usize, round: &Round) -> CheckResult {
         if self.group.id.is_none() {
             return Ok(());
         }
+        self.record_deposits(round);
         let held = round.writes.iter().filter_map(|write| match write {
             Write::PutEnvelope(held) => Some(held.envelope.clone()),
             _ => None,
@@ -130,6 +133,12 @@ impl World {
         let details = (0..screens.len())
             .map(|user| self.details_at(user, &screens[user]))
             .collect::<Result<Vec<_>, _>>()?;
+        let warned = screens.iter().position(|items| count_lines(items, FETCHED_AGAIN) > 0);
+        let is_false = self.group.restored.is_empty() && self.group.hostile.is_empty();
+        if let Some(user) = warned.filter(|_| is_false) {
+            let seen = "it warns of a member who has lost nothing";
+            return Err(self.violation(user, Invariant::Truth, seen));
+        }
         let screen = |user: usize| (user, &screens[user], details[user].as_ref());
         let honest = || (0..screens.len()).filter(|user| !self.group.hostile.contains(user));
         let mut compared = 0;
@@ -195,11 +204,13 @@ impl World {
         self.check_equal(user, delivery.map(|one| (one.confirmed, one.recipients)), Some(expected))
     }
 
-    pub(super) fn check_gaps(&mut self, user: usize, expected: usize) -> Result<(), Violation> {
-        let is_gap = |item: &TimelineItem| {
-            item.view().placeholder.as_ref().is_some_and(|line| line.id == "view-group-gap")
-        };
-        let found = self.items_at(user)?.into_values().filter(is_gap).count();
+    pub(super) fn check_lines(
+        &mut self,
+        user: usize,
+        id: &str,
+        expected: usize,
+    ) -> Result<(), Violation> {
+        let found = count_lines(&self.items_at(user)?, id);
         self.check_equal(user, found, expected)
     }
 
@@ -360,7 +371,7 @@ impl World {
         Ok(compared)
     }
 
-    fn open_packet(&self, envelope: &Envelope) -> Option<(usize, Packet)> {
+    pub(super) fn open_packet(&self, envelope: &Envelope) -> Option<(usize, Packet)> {
         let (to, secret) = self
             .devices
             .iter()
@@ -369,6 +380,12 @@ impl World {
         let Body::Group(bytes) = opened.body() else { return None };
         Some((to.index, Packet::parse(bytes).ok()?))
     }
+}
+
+fn count_lines(items: &Items, id: &str) -> usize {
+    let is_it =
+        |item: &&TimelineItem| item.view().placeholder.as_ref().is_some_and(|line| line.id == id);
+    items.values().filter(is_it).count()
 }
 
 /// Counts the items of a packet by kind, for the trace.
@@ -385,6 +402,9 @@ fn describe(packet: &Packet) -> String {
             Item::Card(_) => "card",
             Item::Status(_) => "status",
             Item::JoinRequest(_) => "request",
+            Item::DailyKey(key) if key.is_wanted() => "key wanted",
+            Item::DailyKey(key) if key.is_whole() => "key",
+            Item::DailyKey(_) => "key id",
             _ => "other",
         };
         *counts.entry(kind).or_default() += 1;
