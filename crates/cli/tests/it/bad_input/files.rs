@@ -129,9 +129,9 @@ fn identity() {
             ),
             (
                 "newer",
-                Damage::Put(8, &[0, 2]),
+                Damage::Put(8, &[0, 3]),
                 3,
-                "{dir}/identity.bin: written by a newer torTalk (format 2): update torTalk",
+                "{dir}/identity.bin: written by a newer torTalk (format 3): update torTalk",
             ),
         ],
     );
