@@ -134,6 +134,20 @@ async fn prekeys(ctx: &mut Ctx, steps: &[(u8, u8, u32)]) -> CaseResult {
     Ok(())
 }
 
+async fn ordinary(ctx: &mut Ctx) -> CaseResult {
+    let mut user = ctx.own_controlled_target(&json!({})).await?;
+    let (mut ada, ..) = start(ctx).await?;
+    let id = user.control.send(&ada.contact.person, "lasting").await?;
+    expect_key(&ada.expect_chained(id).await?.0, ada.number, 0)
+}
+
+async fn no_wait(ctx: &mut Ctx) -> CaseResult {
+    let mut user = ctx.own_controlled_target(&json!({})).await?;
+    let mut ada = Peer::link(ctx).await?;
+    user.control.send(&ada.contact.person, "lasting").await?;
+    ada.contact.receive(kind::TEXT).await.map(drop)
+}
+
 async fn resealed(ctx: &mut Ctx) -> CaseResult {
     let mut user = ctx.own_controlled_target(&json!({})).await?;
     let (mut ada, id, (first, parcel)) = first_text(ctx, &mut user.control).await?;
@@ -200,4 +214,8 @@ pub(crate) const SCRIPTS: &[Script] = &[
         stale_notice).shim(),
     script!("key-chain.older-program", "KCH-19",
         "Ada's card lacks feature bit 15. Her receipt has no capsule.", older_program).managed(),
+    script!("key-chain.ordinary", "KCH-21", "With Ada's prekey, a text without a timer is chained.",
+        ordinary).shim(),
+    script!("key-chain.no-wait", "KCH-22",
+        "Without Ada's prekey, a text without a timer arrives without a capsule.", no_wait).shim(),
 ];

@@ -1,10 +1,11 @@
-//! Message lifecycle: sending (`sending`, `key_chains`, `sealing`, `precompute`), acknowledgements
-//! in transit (`peer_acks`, `relay_acks`), `receipts`, gaps in incoming messages (`chains`),
-//! answers to resend requests (`resending`), scheduling of undelivered messages (`scheduler`,
-//! `retry`), and the user's `actions`, `deleting`, `timers` and picture (`avatars`).
+//! Message lifecycle: sending (`sending`, `chaining`, `key_chains`, `sealing`, `precompute`),
+//! acknowledgements in transit (`peer_acks`, `relay_acks`), `receipts`, gaps in incoming messages
+//! (`chains`), answers to resend requests (`resending`), scheduling of undelivered messages
+//! (`scheduler`, `retry`), and the user's `actions`, `deleting`, `timers` and picture (`avatars`).
 
 mod actions;
 mod avatars;
+mod chaining;
 mod chains;
 mod deleting;
 mod destination;

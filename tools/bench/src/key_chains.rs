@@ -1,4 +1,7 @@
-//! The CPU time of a message with a timer, and so with a key of its own, against one without.
+//! The CPU time of a message with a timer against one without.
+//!
+//! Both have a key of their own. Release `5a8ccff2` chains only the former, so with its `--binary`
+//! the difference includes the cost of the chains.
 
 use std::time::Duration;
 

@@ -18,6 +18,8 @@ pub(crate) enum Run {
     FileSeed(u64),
     DirectSeed(u64),
     SecrecySeed(u64),
+    /// The same without a timer.
+    UntimedSeed(u64),
     /// A case in a chat with a timer, and the number of a kill.
     Timed(Case, Option<u64>),
 }
@@ -31,6 +33,7 @@ impl Run {
             Self::FileSeed(seed) => files::plan(*seed),
             Self::DirectSeed(seed) => direct::plan(*seed),
             Self::SecrecySeed(seed) => secrecy::plan(*seed),
+            Self::UntimedSeed(seed) => secrecy::untimed_plan(*seed),
             Self::Timed(case, kill) => secrecy::timed(case, *kill),
         }
     }
@@ -44,6 +47,7 @@ impl Run {
             Self::FileSeed(seed) => format!("--files --seed {seed}"),
             Self::DirectSeed(seed) => format!("--direct --seed {seed}"),
             Self::SecrecySeed(seed) => format!("--secrecy --seed {seed}"),
+            Self::UntimedSeed(seed) => format!("--secrecy --untimed --seed {seed}"),
             Self::Timed(case, None) => format!("--case {case} --timed"),
             Self::Timed(case, Some(kill)) => format!("--case {case} --timed --kill {kill}"),
         }
@@ -126,6 +130,9 @@ fn select(arguments: &Arguments) -> Vec<Run> {
         }
         None => arguments.seed_range().map(|seed| arguments.run_of(seed)).collect(),
     };
+    if arguments.secrecy && !arguments.untimed {
+        runs.extend(arguments.seed_range().map(Run::UntimedSeed));
+    }
     if let Some(count) = arguments.sample {
         SimRng::new(arguments.sample_seed).shuffle(&mut runs);
         runs.truncate(count);

@@ -95,9 +95,12 @@ struct Arguments {
     /// Sample attempts at direct links from the seeds, mixed with life events and failures
     #[arg(long, conflicts_with_all = ["mode", "actions", "files"])]
     direct: bool,
-    /// Sample chats with a timer, with an adversary who records envelopes and copies profiles
+    /// Sample private chats, with an adversary who records envelopes and copies profiles
     #[arg(long, conflicts_with_all = ["mode", "actions", "files", "direct"])]
     secrecy: bool,
+    /// With --secrecy: only the chats without a timer. Otherwise --seeds runs each with and without
+    #[arg(long, requires = "secrecy")]
+    untimed: bool,
     /// Sample only the part of --secrecy that is about groups
     #[arg(long, conflicts_with = "shrink")]
     group_secrecy: bool,
@@ -155,6 +158,7 @@ impl Arguments {
 
     const fn run_of(&self, seed: u64) -> Run {
         match (self.files, self.actions) {
+            _ if self.untimed => Run::UntimedSeed(seed),
             _ if self.secrecy => Run::SecrecySeed(seed),
             _ if self.direct => Run::DirectSeed(seed),
             (true, _) => Run::FileSeed(seed),

@@ -1,4 +1,4 @@
-//! Chats with a timer, watched by an adversary who records every envelope and copies profiles.
+//! Private chats, watched by an adversary who records every envelope and copies profiles.
 
 use core::fmt;
 use core::ops::AddAssign;
@@ -18,6 +18,8 @@ pub struct Tally {
     pub copies: u64,
     /// Failed attempts on a message that was deleted before the copy.
     pub deleted: u64,
+    /// Those of them that were on a text without a timer.
+    pub ordinary: u64,
     /// Failed attempts on a message that was sent two round trips after the copy.
     pub later: u64,
     /// Successful attempts on other messages: those that were still stored or under way, or were
@@ -58,6 +60,13 @@ pub fn plan(seed: u64) -> Plan {
     actions::with_failures(seed, &mut dice, (route, users), incidents)
 }
 
+/// Returns the same steps in chats without a timer.
+pub fn untimed_plan(seed: u64) -> Plan {
+    let mut plan = plan(seed);
+    plan.incidents.retain(|(_, it)| !matches!(it, Incident::Life(step) if *step == TIMER_ON));
+    plan
+}
+
 /// Returns the plan for a case in a chat with a timer. `kill` numbers the ways to kill a node:
 /// three for each commit that stores a message, an envelope or evidence.
 pub fn timed(case: &Case, kill: Option<u64>) -> Plan {
@@ -85,6 +94,7 @@ impl AddAssign for Tally {
     fn add_assign(&mut self, other: Self) {
         self.copies += other.copies;
         self.deleted += other.deleted;
+        self.ordinary += other.ordinary;
         self.later += other.later;
         self.opened += other.opened;
         self.stale += other.stale;
@@ -93,11 +103,12 @@ impl AddAssign for Tally {
 
 impl fmt::Display for Tally {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { copies, deleted, later, opened, stale } = self;
+        let Self { copies, deleted, ordinary, later, opened, stale } = self;
         write!(
             f,
-            "{copies} copies of profiles failed {deleted} times on deleted messages and {later} \
-             times on later ones, and succeeded {opened} times on others; {stale} stale reports"
+            "{copies} copies of profiles failed {deleted} times on deleted messages ({ordinary} \
+             on texts without a timer) and {later} times on later ones, and succeeded {opened} \
+             times on others; {stale} stale reports"
         )
     }
 }

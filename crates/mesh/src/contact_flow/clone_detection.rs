@@ -213,6 +213,9 @@ impl Mesh {
             known.contact.next_counter = 1;
             step.write(Write::PutContact(Box::new(known.contact.clone())));
         }
+        for contact in Vec::from_iter(self.contact_book.ids()) {
+            self.abandon_chain(step, &contact);
+        }
         self.doubt_all_cards(step);
         // req: REQ-50
         self.messages.queue_messages(step.store.unfinished(None)?, RetryCause::Copied);

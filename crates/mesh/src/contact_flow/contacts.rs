@@ -254,6 +254,7 @@ impl Mesh {
         let old = old.or_else(|| known.ask_by.take());
         // A contact who has restored a backup may have written to our earlier identity again.
         let may_have_written = old.as_ref().is_some_and(|old| !old.shares_key_with(&card));
+        self.messages.key_chains.restored.extend(may_have_written.then_some(*identity));
         let is_new_contact = old.is_none();
         // They replace their mailbox when they remove somebody, whose picture they then erase.
         // req: AVT-07

@@ -192,7 +192,15 @@ impl Mesh {
         if let Some(prekey) = opened.prekey()
             && !step.seen(&envelope.id())?
         {
-            self.on_prekey(step, &opened.sender(), prekey, &[]);
+            let sender = opened.sender();
+            self.on_prekey(step, &sender, prekey, &[]);
+            // They run from an older copy of their profile, which lacks the key of our chain.
+            if matches!(opened.body(), Body::ResendRequest(request) if request.to == u64::MAX)
+                && let Some(known) = self.contact_book.get(&sender)
+                && known.key_chains.sending.is_ahead_of(prekey)
+            {
+                self.abandon_chain(step, &sender);
+            }
         }
         let verdict = self.deliver(step, opened)?;
         // A replay has no effect, not even on the quota.

@@ -3,10 +3,11 @@
 use tortalk_model::limits::{BODY_BYTES_MAX, CHANGEABLE_FOR, EMOJI_BYTES_MAX};
 use tortalk_model::message_id::message_id;
 use tortalk_model::{IdentityKey, MessageId, Nonce, UnixMillis};
-use tortalk_records::{Annotations, NOTE_TO_SELF, Protection, Revised};
+use tortalk_records::{Annotations, NOTE_TO_SELF, Revised};
 use tortalk_seal::{Body, BodyType, Content, stored_fields};
 
 use super::MessageAction;
+use super::chaining::Chaining;
 use crate::contact_book::ActionSupport;
 use crate::delivery::DeliveryState;
 use crate::mesh::{CommandResult, Mesh};
@@ -27,6 +28,8 @@ pub(super) struct Target {
     pub(super) content: Content,
     annotations: Annotations,
     is_timed: bool,
+    /// True if we have sent it with a key of its own.
+    is_chained: bool,
     /// The message, if we wrote it.
     pub(super) ours: Option<OutgoingMessage>,
 }
@@ -49,7 +52,10 @@ impl Target {
         let content = body.map_or(Some(Content::Deleted), |body| body.content());
         let annotations = step.store.annotations(&id)?;
         let content = content.map(|content| annotations.applied_to(content));
-        Ok(content.map(|content| Self { id, contact, content, annotations, is_timed, ours }))
+        let is_chained = step.protection(&id)?.1.is_some();
+        let target =
+            |content| Self { id, contact, content, annotations, is_timed, is_chained, ours };
+        Ok(content.map(target))
     }
 
     pub(super) fn check(&self, mesh: &Mesh, action: MessageAction) -> Result<(), CommandError> {
@@ -177,8 +183,13 @@ impl Mesh {
         target: &Target,
         body: Body,
     ) {
-        let protection = if target.is_timed { Protection::Chain } else { Protection::Seal };
-        if let Some((action, _)) = self.compose_or_save(step, &target.contact, body, protection) {
+        // An edit or a deletion has the target's nonce, with which its hash confirms a guess.
+        let chaining = match body {
+            _ if target.is_timed => Chaining::Always,
+            Body::Edit { .. } | Body::Delete { .. } if target.is_chained => Chaining::IfReady,
+            _ => Chaining::OnFastRoute,
+        };
+        if let Some((action, _)) = self.compose_or_save(step, &target.contact, body, chaining) {
             step.write(Write::ApplyOwnAction { action, target: target.id });
         }
     }

@@ -1,17 +1,17 @@
-//! The keys of our disappearing messages, and the prekeys and stale notices that go with them
+//! The keys of our messages, and the prekeys and stale notices that go with them
 //! (spec/key-chains.md, section 3).
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use tortalk_model::limits::FEATURE_KEY_CHAINS;
 use tortalk_model::limits::key_chains::STALE_SLOTS_MAX;
-use tortalk_model::message_id::message_id;
 use tortalk_model::{IdentityKey, MessageId, UnixMillis};
 use tortalk_records::{HeldEnvelope, KeyChainWrite, OutgoingMessage, Protection, Purpose, Read};
 use tortalk_seal::capsule::{self, Payload, Slot};
 use tortalk_seal::key_chain::{MessageKey, Prekey};
-use tortalk_seal::{Body, BodyKind, ReceiptEntry, ReceiptKind, SignedMessage};
+use tortalk_seal::{BodyKind, ReceiptEntry, ReceiptKind, SignedMessage};
 
+use super::chaining::Chaining;
 use super::resigning::signed_of;
 use crate::Mesh;
 use crate::delivery::{DeliveryState, RetryCause};
@@ -25,6 +25,8 @@ const WAITING_SLOTS_MAX: usize = 4096;
 pub(crate) struct KeyChainWork {
     /// The contacts for whose prekey a message has begun to wait.
     pub(crate) lacking_prekey: BTreeSet<IdentityKey>,
+    /// The contacts whose new card suggests that they have lost their chains.
+    pub(crate) restored: BTreeSet<IdentityKey>,
     stale: BTreeMap<IdentityKey, Vec<Slot>>,
 }
 
@@ -42,38 +44,65 @@ impl KeyChainWork {
 type Keyed = (Protection, Option<MessageKey>);
 
 impl Mesh {
-    /// Gives a message that should be chained a key, or the reason why it cannot have one. With
+    /// Gives a message that should be chained a key, or the protection that it has instead. With
     /// neither, it waits.
     // req: KCH-10
     pub(super) fn choose_key<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         signed: &SignedMessage,
+        chaining: Chaining,
         (protection, key): Keyed,
     ) -> Keyed {
         let to = signed.fields().audience;
-        let is_due = protection == Protection::Chain && self.can_seal(&to, step.now);
-        let Some(known) = self.contact_book.get_mut(&to).filter(|_| is_due) else {
+        if chaining == Chaining::Never || !self.can_seal(&to, step.now) {
             return (protection, key);
-        };
+        }
+        let is_too_slow = chaining == Chaining::OnFastRoute && !self.has_fast_route(&to);
+        let Some(known) = self.contact_book.get_mut(&to) else { return (protection, key) };
+        // Only a timer makes the user expect a key, and so needs a reason for its lack.
+        let may_wait = chaining == Chaining::Always;
+        let unchained = |reason| (if may_wait { reason } else { Protection::Seal }, None);
         if !known.has_feature(FEATURE_KEY_CHAINS) {
-            return (Protection::OldProgram, None);
+            return unchained(Protection::OldProgram);
         }
         if !capsule::fits(signed) {
-            return (Protection::TooLarge, None);
+            return unchained(Protection::TooLarge);
         }
         // A second key would outlive the message if its envelope were withheld.
         // req: KCH-11
         if key.as_ref().is_some_and(|key| key.is_for(signed)) {
             return (protection, key);
         }
-        if !known.key_chains.sending.is_ready() {
-            self.messages.key_chains.lacking_prekey.insert(to);
-            return (protection, None);
+        if known.key_chains.sending.is_ready() && !is_too_slow {
+            let key = known.key_chains.sending.take_key(signed, &mut *self.entropy);
+            known.store_key_chains(step);
+            if key.is_some() {
+                return (protection, key);
+            }
         }
-        let key = known.key_chains.sending.take_key(signed, &mut *self.entropy);
-        known.store_key_chains(step);
-        (protection, key)
+        // req: KCH-22
+        if !may_wait {
+            return (Protection::Seal, None);
+        }
+        self.messages.key_chains.lacking_prekey.insert(to);
+        (Protection::Chain, None)
+    }
+
+    /// Stores a message's protection and key.
+    pub(super) fn store_protection<R: Read>(
+        &self,
+        step: &mut Step<'_, R>,
+        id: MessageId,
+        signed: &SignedMessage,
+        (protection, key): &Keyed,
+    ) {
+        let fields = signed.fields();
+        if *protection == Protection::Chain {
+            step.write(KeyChainWrite::Protect(id, *protection, key.clone()).into());
+        } else {
+            self.store_unchained(step, (id, &fields.audience), &fields.body, *protection);
+        }
     }
 
     /// Seals a stored message into a new envelope, if it has the keys that it needs.
@@ -89,9 +118,10 @@ impl Mesh {
         let summary =
             |(protection, key): &Keyed| (*protection, key.as_ref().map(|key| *key.slot()));
         let before = step.protection(&id)?;
-        let keyed = self.choose_key(step, &signed, before.clone());
+        let chaining = self.chaining_of(step, message, before.0)?;
+        let keyed = self.choose_key(step, &signed, chaining, before.clone());
         if summary(&keyed) != summary(&before) {
-            store_protection(step, id, &signed, &keyed);
+            self.store_protection(step, id, &signed, &keyed);
         }
         let payload = payload_of(&signed, &keyed);
         Ok(payload.and_then(|it| self.seal_payload(step, to, it, Purpose::Message(id), clock)))
@@ -142,7 +172,7 @@ impl Mesh {
         }
     }
 
-    /// Encrypts the unconfirmed messages again that a contact could not open.
+    /// Sends the messages again that a contact could not open.
     pub(crate) fn on_stale_notice<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -159,16 +189,21 @@ impl Mesh {
             let Some(mut message) = step.outgoing(&id)? else { continue };
             let (protection, key) = step.protection(&id)?;
             // req: KCH-16
-            if message.contact != *from
-                || DeliveryState::of(&message).is_final()
-                || protection != Protection::Chain
-                || key.is_some_and(|key| key.slot() != slot)
-            {
+            if message.contact != *from || key.as_ref().is_some_and(|key| key.slot() != slot) {
+                continue;
+            }
+            let has_ended = DeliveryState::of(&message).is_final();
+            if has_ended && !(key.is_some() && self.may_resend_unchained(step, &message)?) {
                 continue;
             }
             // A slot is small, and must not make us seal large messages without limit.
             let (known, bytes) = (self.contact_book.get_mut(from), message.signed.len());
-            if known.is_some_and(|known| known.charge_quota(step, bytes)) {
+            if !known.is_some_and(|known| known.charge_quota(step, bytes)) {
+                continue;
+            }
+            if has_ended {
+                self.resend_unopened(step, &message)?;
+            } else {
                 step.write(KeyChainWrite::Protect(id, protection, None).into());
                 step.withdraw_storage_receipts(&mut message, |_| true);
                 self.reseal(step, message)?;
@@ -216,25 +251,5 @@ pub(super) fn payload_of<'a>(signed: &'a SignedMessage, keyed: &'a Keyed) -> Opt
     match keyed {
         (Protection::Chain, key) => Some(Payload::Chained(signed, key.as_ref()?)),
         _ => Some(Payload::Plain(signed)),
-    }
-}
-
-/// Stores a message's protection. A weaker one of an edit also applies to the text that it shows.
-pub(super) fn store_protection<R: Read>(
-    step: &mut Step<'_, R>,
-    id: MessageId,
-    signed: &SignedMessage,
-    (protection, key): &Keyed,
-) {
-    if *protection == Protection::Seal {
-        return;
-    }
-    step.write(KeyChainWrite::Protect(id, *protection, key.clone()).into());
-    let fields = signed.fields();
-    if let Body::Edit { nonce, .. } = &fields.body
-        && *protection != Protection::Chain
-    {
-        let target = message_id(&fields.sender, &fields.audience, nonce);
-        step.write(KeyChainWrite::Protect(target, *protection, None).into());
     }
 }

@@ -4,15 +4,16 @@ use core::ops::Range;
 
 use tortalk_keys::Signature;
 use tortalk_model::limits::{
-    CANCELLED_COUNTERS_MAX, RESEAL_FOR, RESEND_ANSWERED_AGAIN_AFTER, RESEND_CONFIRMED_FOR,
-    RESEND_MESSAGES_MAX, RESENDS_OPEN_MAX,
+    CANCELLED_COUNTERS_MAX, FEATURE_KEY_CHAINS, RESEAL_FOR, RESEND_ANSWERED_AGAIN_AFTER,
+    RESEND_CONFIRMED_FOR, RESEND_MESSAGES_MAX, RESENDS_OPEN_MAX,
 };
-use tortalk_model::{ChainId, IdentityKey, MonoMillis, Now, UnixMillis};
-use tortalk_records::ResentMessage;
+use tortalk_model::{ChainId, IdentityKey, MessageId, MonoMillis, Now, UnixMillis};
+use tortalk_records::{Protection, ResentMessage};
+use tortalk_seal::capsule::Payload;
 use tortalk_seal::{BodyType, ResendRequest, SignedMessage, stored_fields};
 
 use super::Messages;
-use super::resigning::signed_of;
+use super::resigning::{is_recently_confirmed, signed_of};
 use crate::delivery::{DeliveryState, RetryCause};
 use crate::mesh::Mesh;
 use crate::ready::Event;
@@ -148,6 +149,7 @@ impl Mesh {
             // Their restore may have lost the key of any unconfirmed message.
             // req: REQ-50
             self.queue_resync(contact, step.now);
+            self.unchain_unconfirmed(step, contact)?;
         }
         if let Some(known) = self.contact_book.get_mut(contact) {
             known.set_open_resend(step, last.map(|_| request), last);
@@ -198,7 +200,8 @@ impl Mesh {
                     .contains(&message.message_id))
             && !self.disappears(step, message)?
             && let Some(signed) = signed_of(message)
-            && let Some(last) = self.resend_confirmed(step, contact, &signed)
+            && let Some(last) =
+                self.resend_confirmed(step, (contact, message.message_id), &signed)?
             && let Some(known) = self.contact_book.get_mut(contact)
         {
             // Their new card may be slower still, and then this copy is sealed to a lost key.
@@ -215,15 +218,58 @@ impl Mesh {
         Ok(())
     }
 
-    /// Sends a message that already has a receipt. No new receipt would end its retries, so it is
-    /// sent like a receipt: until it is taken or expires.
+    /// Returns true if a stale notice brings a confirmed message again.
+    pub(super) fn may_resend_unchained<R: Read>(
+        &self,
+        step: &Step<'_, R>,
+        message: &OutgoingMessage,
+    ) -> Result<bool, R::Error> {
+        let is_cancelled = message.evidence.iter().any(|e| matches!(e, Evidence::Cancelled { .. }));
+        Ok(!is_cancelled
+            && is_recently_confirmed(message, step.now.wall)
+            && !self.disappears(step, message)?)
+    }
+
+    /// Resends a confirmed message whose key the contact has lost.
+    // req: KCH-24
+    pub(super) fn resend_unopened<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        message: &OutgoingMessage,
+    ) -> Result<(), R::Error> {
+        if let Some(signed) = signed_of(message)
+            && self
+                .resend_confirmed(step, (&message.contact, message.message_id), &signed)?
+                .is_some()
+        {
+            report_resent(step, &message.contact, 1);
+        }
+        Ok(())
+    }
+
+    /// Sends a message that already has a receipt, as `signed` and with the seal alone.
     pub(super) fn resend_confirmed<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
-        contact: &IdentityKey,
+        (contact, id): (&IdentityKey, MessageId),
         signed: &SignedMessage,
+    ) -> Result<Option<ResentMessage>, R::Error> {
+        let resent = self.send_again(step, (contact, signed), Payload::Plain(signed));
+        if resent.is_some() && step.protection(&id)?.0 == Protection::Chain {
+            self.store_unchained(step, (id, contact), &signed.fields().body, Protection::Seal);
+        }
+        Ok(resent)
+    }
+
+    /// No new receipt would end the retries of a confirmed message, so it is sent like a receipt:
+    /// until it is taken or expires.
+    fn send_again<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        (contact, signed): (&IdentityKey, &SignedMessage),
+        payload: Payload<'_>,
     ) -> Option<ResentMessage> {
-        let held = self.seal_to_contact(step, contact, signed, Purpose::Receipt)?;
+        let held = self.seal_payload(step, contact, payload, Purpose::Receipt, None)?;
         self.contact_book.get_mut(contact)?.resent.push(held.envelope.id());
         let header = held.envelope.header();
         let resent = ResentMessage::new(signed.message_id(), header.mailbox, header.key_id);
@@ -299,7 +345,7 @@ impl Mesh {
             }
             sent += 1;
             had_come += u64::from(first_receipt(&message).is_some());
-            last = self.resend_message(step, &message, &signed).or(last);
+            last = self.resend_message(step, (&message, &signed), request)?.or(last);
         }
         if is_now {
             cancelled.extend(deleted);
@@ -313,13 +359,25 @@ impl Mesh {
     fn resend_message<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
-        message: &OutgoingMessage,
-        signed: &SignedMessage,
-    ) -> Option<ResentMessage> {
+        (message, signed): (&OutgoingMessage, &SignedMessage),
+        request: ResendRequest,
+    ) -> Result<Option<ResentMessage>, R::Error> {
+        let (id, contact) = (message.message_id, &message.contact);
         if !DeliveryState::of(message).is_final() {
-            self.messages.queue_messages(vec![message.message_id], RetryCause::Time);
-            return None;
+            self.messages.queue_messages(vec![id], RetryCause::Time);
+            return Ok(None);
         }
-        self.resend_confirmed(step, &message.contact, signed)
+        // A relay can delay a message until its gap is reported, and the report until the message
+        // is confirmed. That must not earn it a copy with the seal alone.
+        // req: KCH-23
+        if request.to != u64::MAX
+            && first_receipt(message).is_some()
+            && self.contact_book.get(contact).is_some_and(|it| it.has_feature(FEATURE_KEY_CHAINS))
+            && let (_, Some(key)) = step.protection(&id)?
+            && key.is_for(signed)
+        {
+            return Ok(self.send_again(step, (contact, signed), Payload::Chained(signed, &key)));
+        }
+        self.resend_confirmed(step, (contact, id), signed)
     }
 }

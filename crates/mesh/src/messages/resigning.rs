@@ -13,10 +13,9 @@ use tortalk_model::hash::{self, label};
 use tortalk_model::limits::{EARLIER_MAX, RESEND_CONFIRMED_FOR, RESEND_MESSAGES_MAX};
 use tortalk_model::message_id::message_id;
 use tortalk_model::{ChainId, IdentityKey, MessageId, Nonce, SignedHash, UnixMillis};
-use tortalk_records::{Protection, ResentMessage};
+use tortalk_records::ResentMessage;
 use tortalk_seal::{
-    Body, BodyType, Content, Draft, OpenedMessage, ReceiptEntry, ResendRequest, SignedMessage,
-    stored_fields,
+    Body, Content, Draft, OpenedMessage, ReceiptEntry, ResendRequest, SignedMessage, stored_fields,
 };
 
 use super::resending::report_resent;
@@ -28,7 +27,7 @@ use crate::store_read::Read;
 use crate::store_write::{Evidence, OutgoingMessage, Write};
 
 /// Maximum messages of a conversation that are examined for one receipt or resend request.
-const EXAMINED_MAX: usize = 1024;
+pub(super) const EXAMINED_MAX: usize = 1024;
 const NO_CHAIN: ChainId = ChainId::from_bytes([0; 8]);
 
 impl Mesh {
@@ -269,7 +268,7 @@ impl Mesh {
                 let (message_id, alias) = (message.message_id, signed.message_id());
                 step.write(Write::PutAlias { message_id, alias });
             }
-            last = self.resend_confirmed(step, contact, &signed).or(last);
+            last = self.resend_confirmed(step, (contact, message.message_id), &signed)?.or(last);
             // The answer of DLV-17 has reported those of the requested chain.
             count += u64::from(chain_id != requested);
         }
@@ -296,7 +295,8 @@ impl Mesh {
                 && let Some(signed) =
                     self.sign_again(&message, contact, (NO_CHAIN, 0), message.written_at, body)
             {
-                last = self.resend_confirmed(step, contact, &signed).or(last);
+                last =
+                    self.resend_confirmed(step, (contact, message.message_id), &signed)?.or(last);
             }
         }
         Ok(last)
@@ -335,45 +335,11 @@ pub(super) fn signed_of(message: &OutgoingMessage) -> Option<SignedMessage> {
 
 /// Returns true if the first receipt is recent enough for a resend (DLV-33), and the user has not
 /// cancelled the message.
-fn is_recently_confirmed(message: &OutgoingMessage, now: UnixMillis) -> bool {
+pub(super) fn is_recently_confirmed(message: &OutgoingMessage, now: UnixMillis) -> bool {
     let first = message.evidence.iter().find_map(|evidence| match evidence {
         Evidence::Receipt { at, .. } => Some(Some(*at)),
         Evidence::Cancelled { .. } => Some(None),
         _ => None,
     });
     first.flatten().is_some_and(|at| now <= at.saturating_add(RESEND_CONFIRMED_FOR))
-}
-
-impl Mesh {
-    /// Returns true for a disappearing message, or an edit of or a reaction to one.
-    // req: ACT-24
-    pub(super) fn disappears<R: Read>(
-        &self,
-        step: &Step<'_, R>,
-        message: &OutgoingMessage,
-    ) -> Result<bool, R::Error> {
-        if message.body_type == BodyType::REACTION {
-            return Ok(step.protection(&message.message_id)?.0 == Protection::Chain);
-        }
-        let Some(Body::Edit { nonce, .. }) =
-            signed_of(message).map(|signed| signed.fields().body.clone())
-        else {
-            return Ok(message.body_type == BodyType::TIMED);
-        };
-        // The target is stored under the identities with which it was written. A card lacks those
-        // from before a lost device, so the tombstones are tried instead.
-        let contacts = self.contact_book.all().map(|known| &known.contact);
-        let theirs: Vec<_> = contacts.filter(|contact| contact.recovery.ended.is_some()).collect();
-        for sender in
-            self.keyring.recovery.earlier.iter().map(|one| one.identity).chain([self.me()])
-        {
-            for audience in theirs.iter().map(|one| one.identity).chain([message.contact]) {
-                let id = tortalk_model::message_id::message_id(&sender, &audience, &nonce);
-                if let Some(target) = step.outgoing(&id)? {
-                    return Ok(target.body_type == BodyType::TIMED);
-                }
-            }
-        }
-        Ok(step.store.conversation(&message.contact)?.timer.is_some())
-    }
 }

@@ -189,6 +189,9 @@ impl Mesh {
         &mut self,
         step: &mut Step<'_, R>,
     ) -> Result<(), R::Error> {
+        for contact in core::mem::take(&mut self.messages.key_chains.restored) {
+            self.unchain_unconfirmed(step, &contact)?;
+        }
         self.run_due_retries(step)?;
         let ReviewQueue { contacts, everybody, .. } = &mut self.messages.review_queue;
         let (contacts, everybody) = (core::mem::take(contacts), core::mem::take(everybody));

@@ -7,7 +7,8 @@ use tortalk_records::{NOTE_TO_SELF, Protection};
 use tortalk_seal::{Body, Content, Draft, SignedMessage};
 
 use super::actions::check_text;
-use super::key_chains::{payload_of, store_protection};
+use super::chaining::Chaining;
+use super::key_chains::payload_of;
 use crate::contact_book::ActionSupport;
 use crate::delivery::DeliveryState;
 use crate::mesh::{CommandResult, Mesh};
@@ -82,9 +83,9 @@ impl Mesh {
             Some(seconds) => Body::Timed { seconds, inner: Box::new(body) },
             None => body,
         };
-        let protection = self.messages.timers.protection_for(&to, &body);
+        let chaining = self.chaining_for(&to, &body);
         let (message_id, state) =
-            self.compose_or_save(step, &to, body, protection).ok_or(too_long)?;
+            self.compose_or_save(step, &to, body, chaining).ok_or(too_long)?;
         Ok(Outcome::Queued { message_id, state })
     }
 
@@ -125,10 +126,10 @@ impl Mesh {
         step: &mut Step<'_, R>,
         to: &IdentityKey,
         body: Body,
-        protection: Protection,
+        chaining: Chaining,
     ) -> Option<(MessageId, DeliveryState)> {
         if *to != NOTE_TO_SELF {
-            return self.compose_with(step, *to, body, protection);
+            return self.compose_with(step, *to, body, chaining);
         }
         let signed = self.sign_new(step, *to, (ChainId::from_bytes([0; 8]), 0), body)?;
         let message_id = signed.message_id();
@@ -197,8 +198,8 @@ impl Mesh {
         to: &IdentityKey,
         body: Body,
     ) -> Option<(MessageId, DeliveryState)> {
-        let protection = self.messages.timers.protection_for(to, &body);
-        self.compose_with(step, *to, body, protection)
+        let chaining = self.chaining_for(to, &body);
+        self.compose_with(step, *to, body, chaining)
     }
 
     fn compose_with<R: Read>(
@@ -206,7 +207,7 @@ impl Mesh {
         step: &mut Step<'_, R>,
         to: IdentityKey,
         body: Body,
-        protection: Protection,
+        chaining: Chaining,
     ) -> Option<(MessageId, DeliveryState)> {
         let known = self.contact_book.get(&to)?;
         let visible = body.is_user_visible();
@@ -223,7 +224,8 @@ impl Mesh {
             step.write(Write::PutContact(Box::new(known.contact.clone())));
         }
         let (message_id, mut message) = (signed.message_id(), unsealed(&signed));
-        let keyed = self.choose_key(step, &signed, (protection, None));
+        let wanted = if chaining == Chaining::Never { Protection::Seal } else { Protection::Chain };
+        let keyed = self.choose_key(step, &signed, chaining, (wanted, None));
         let held = payload_of(&signed, &keyed)
             .and_then(|it| self.seal_payload(step, &to, it, Purpose::Message(message_id), None));
         message.envelope_id = held.as_ref().map(|held| held.envelope.id());
@@ -231,7 +233,10 @@ impl Mesh {
         self.messages.record_due(message.next_try);
         let state = DeliveryState::of(&message);
         step.write(Write::PutOutgoing(Box::new(message)));
-        store_protection(step, message_id, &signed, &keyed);
+        // A new row has the seal alone, but an edit can weaken its target.
+        if keyed.0 != Protection::Seal || matches!(signed.fields().body, Body::Edit { .. }) {
+            self.store_protection(step, message_id, &signed, &keyed);
+        }
         step.state_changed(message_id, to, state);
         match held {
             Some(held) => self.hold_and_dispatch(step, held),

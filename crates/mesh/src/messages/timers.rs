@@ -4,10 +4,11 @@ use core::time::Duration;
 use std::collections::BTreeMap;
 
 use tortalk_model::{IdentityKey, MonoMillis, Now, UnixMillis};
-use tortalk_records::{NOTE_TO_SELF, Protection};
+use tortalk_records::NOTE_TO_SELF;
 use tortalk_seal::{Body, TimerSetting};
 
 use super::actions::next_revision;
+use super::chaining::Chaining;
 use crate::contact_book::ActionSupport;
 use crate::mesh::{CommandResult, Mesh};
 use crate::ready::{CommandError, Outcome};
@@ -46,16 +47,9 @@ impl Timers {
         self.settings.get(contact).map(|timer| timer.seconds).filter(|seconds| *seconds != 0)
     }
 
-    /// Returns the protection for a body. An action whose target is not known may be on a
-    /// disappearing message if the conversation has ever had a timer.
-    pub(super) fn protection_for(&self, contact: &IdentityKey, body: &Body) -> Protection {
-        let may_act_on_one =
-            body.body_type().properties().modifies && self.settings.contains_key(contact);
-        if body.lifetime().is_some() || may_act_on_one {
-            Protection::Chain
-        } else {
-            Protection::Seal
-        }
+    /// Returns true if the conversation has or has had a timer.
+    pub(super) fn was_ever_set(&self, contact: &IdentityKey) -> bool {
+        self.settings.contains_key(contact)
     }
 
     /// Adopts a timer if it outranks the current one. Returns true if it does.
@@ -132,7 +126,7 @@ impl Mesh {
 
         self.messages.timers.merge(step, contact, timer);
         if support.is_ok() {
-            self.compose_or_save(step, &contact, Body::TimerChange(timer), Protection::Seal);
+            self.compose_or_save(step, &contact, Body::TimerChange(timer), Chaining::Never);
         }
         Ok(Outcome::Done)
     }

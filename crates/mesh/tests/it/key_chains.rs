@@ -1,5 +1,7 @@
 //! Key chains, against a scripted contact.
 
+mod ordinary;
+
 use core::time::Duration;
 
 use tortalk_mesh::{Command, DeliveryState, LinkAction, LinkId, Read as _};
@@ -15,7 +17,7 @@ use tortalk_wire::{AckResult, Frame, RefusalReason};
 use crate::puppet::{Harness, Puppet, ack, frames, handed, msg, refused};
 use crate::test_node::{START_MS, WEEK_MS};
 
-/// A node with a timer, and its linked contact.
+/// A node, usually with a timer, and its linked contact.
 struct Chat {
     stage: Harness,
     link: LinkId,
@@ -30,11 +32,15 @@ struct Chat {
 impl Chat {
     /// The contact has the node's prekey, but has sent none.
     fn without_prekey() -> Self {
+        Self::after(Body::TimerChange(TimerSetting::new(1, 3600)))
+    }
+
+    /// The same after this message about the timer.
+    fn after(timer: Body) -> Self {
         let mut puppet = Puppet::new(1);
         puppet.features = vec![0, 0x81];
         let (mut stage, link) = Harness::with_contact(&puppet);
-        let timer =
-            puppet.message(stage.person.identity(), Body::TimerChange(TimerSetting::new(1, 3600)));
+        let timer = puppet.message(stage.person.identity(), timer);
         let actions = stage.frame(link, msg(&puppet.seal(&stage.person, &timer)));
         let (sending, receiving) = Default::default();
         let mut chat =
@@ -140,7 +146,9 @@ fn actions_on_a_timed_text_are_chained_after_the_timer_is_off() {
     let target = only_capsule(&chat.user_writes()).slot().expect("chained").message_id;
     let off = Command::SetTimer { contact: chat.puppet.identity.public(), seconds: 0 };
     chat.stage.person.command(off, chat.stage.now).0.expect("a valid timer");
-    assert_eq!(only_type(&chat.user_writes()), BodyType::TEXT);
+    let untimed = only_capsule(&chat.user_writes());
+    let untimed = untimed.open(&mut chat.receiving).expect("valid").expect("its key");
+    assert_eq!(untimed.body().body_type(), BodyType::TEXT);
     for command in [
         Command::Edit { target, text: "top secret".into() },
         Command::React { target, emoji: "👍".into() },

@@ -23,6 +23,11 @@ impl SendingChain {
         self.unused.is_some() || self.chain.is_some()
     }
 
+    /// Returns true if a later prekey than this one has been adopted.
+    pub const fn is_ahead_of(&self, prekey: Prekey) -> bool {
+        self.number > prekey.number
+    }
+
     /// Takes the contact's prekey for the next message if it is newer, or if they cannot open the
     /// current chain, which `stale` then names. Returns true if it does.
     pub fn adopt(&mut self, prekey: Prekey, stale: &[Slot]) -> bool {

@@ -53,7 +53,7 @@ test("notes are selected, forwarded and deleted, and any emoji is a reaction", a
   await hana.item("Ann", "the reaction", ({ view }) => view.reactions[0]?.emoji === "🦊");
   await ann.actOn("one", "More", "Delivery details");
   await ann.sees("You wrote it");
-  await ann.sees("keeps for several weeks");
+  await ann.sees("Encrypted with a key of its own");
   await ann.sees("On Hana's device");
   await ann.isAccessible();
 });

@@ -7,9 +7,10 @@ mod loot;
 use std::collections::{BTreeMap, BTreeSet};
 
 use tortalk_mesh::{Evidence, Read as _, RelayAction, Write};
+use tortalk_model::message_id::message_id;
 use tortalk_model::{Envelope, EnvelopeId, MessageId};
 use tortalk_seal::capsule::ReceivedCapsule;
-use tortalk_seal::{Body, Unsealed, unseal};
+use tortalk_seal::{Body, BodyType, OpenedMessage, Unsealed, unseal};
 
 use super::World;
 use crate::device::{Round, internal_error};
@@ -33,8 +34,12 @@ pub(super) struct Adversary {
     recording: Vec<Recorded>,
     /// The messages that each device has stored.
     received: BTreeSet<(usize, MessageId)>,
-    /// A deletion is sent again without a chain if its sender removes the contact (ACT-26).
-    unchained_deletions: BTreeSet<MessageId>,
+    /// The texts without a timer.
+    ordinary: BTreeSet<MessageId>,
+    /// The messages that were sent with the seal alone, perhaps after a chained version (KCH-24).
+    unchained: BTreeSet<MessageId>,
+    /// Those, and the targets of such edits, with their senders.
+    readable: BTreeSet<(usize, MessageId)>,
     /// The users whose profiles were rolled back or duplicated.
     exempt: BTreeSet<usize>,
     copies: Vec<ProfileCopy>,
@@ -67,6 +72,11 @@ impl World {
         for write in &round.writes {
             match write {
                 Write::PutEnvelope(held) => self.record_envelope(user, &held.envelope)?,
+                Write::PutOutgoing(message)
+                    if [BodyType::TEXT, BodyType::REPLY].contains(&message.body_type) =>
+                {
+                    self.adversary.ordinary.insert(message.message_id);
+                }
                 Write::PutIncoming(message) | Write::PutAction { action: message, .. } => {
                     self.adversary.received.insert((device, message.message_id));
                 }
@@ -96,10 +106,8 @@ impl World {
             Some((_, Unsealed::Message(opened))) if opened.body().lifetime().is_some() => {
                 Err(exposed("a disappearing message has only the seal"))
             }
-            Some((_, Unsealed::Message(opened)))
-                if matches!(opened.body(), Body::Delete { .. }) =>
-            {
-                self.adversary.unchained_deletions.insert(opened.message_id());
+            Some((_, Unsealed::Message(opened))) => {
+                self.adversary.record_unchained(from, &opened);
                 Ok(())
             }
             _ => Ok(()),
@@ -113,10 +121,17 @@ impl World {
         let Some(core) = self.devices[device].core().filter(|_| is_due) else { return Ok(()) };
         let (store, ids) = (core.store(), adversary.recording.iter().map(|one| one.id));
         let loot = Loot::take(store, ids).map_err(|error| internal_error(&*error))?;
+        // The delivery details call a message chained if it has a key.
+        for (_, id) in adversary.readable.iter().filter(|(from, _)| *from == user) {
+            let (_, key) = store.protection(id).map_err(|e| internal_error(&e))?;
+            if key.is_some() && !adversary.exempt.contains(&user) {
+                return Err(exposed("a message is shown as chained, but the seal alone opens it"));
+            }
+        }
         for Recorded { users: (from, to), id, capsule } in &adversary.recording {
             if ![*from, *to].contains(&user)
                 || adversary.is_exempt((*from, *to))
-                || adversary.unchained_deletions.contains(id)
+                || adversary.unchained.contains(id)
             {
                 continue;
             }
@@ -128,7 +143,11 @@ impl World {
             match loot.open(capsule) {
                 Some(_) if is_erased => return Err(exposed("a copy opens an erased message")),
                 Some(_) => adversary.tally.opened += 1,
-                None => adversary.tally.deleted += u64::from(is_erased && is_deleted),
+                None if is_erased && is_deleted => {
+                    adversary.tally.deleted += 1;
+                    adversary.tally.ordinary += u64::from(adversary.ordinary.contains(id));
+                }
+                None => {}
             }
         }
         let (made_at, trips) = (adversary.recording.len(), BTreeMap::new());
@@ -142,6 +161,16 @@ impl World {
 impl Adversary {
     fn is_exempt(&self, (from, to): (usize, usize)) -> bool {
         self.exempt.contains(&from) || self.exempt.contains(&to)
+    }
+
+    fn record_unchained(&mut self, from: usize, opened: &OpenedMessage) {
+        let fields = opened.message().fields();
+        self.unchained.insert(opened.message_id());
+        if let Body::Edit { nonce, .. } = &fields.body {
+            self.readable.insert((from, message_id(&fields.sender, &fields.audience, nonce)));
+        } else if fields.body.is_user_visible() {
+            self.readable.insert((from, opened.message_id()));
+        }
     }
 
     fn record(&mut self, users: (usize, usize), capsule: ReceivedCapsule) -> CheckResult {
@@ -169,9 +198,8 @@ impl Adversary {
 
     /// A round trip is a chained message that was written after the last one, and its receipt.
     fn count_round_trip(&mut self, confirmed: &MessageId) {
-        let Some(sent_at) = self.recording.iter().position(|one| one.id == *confirmed) else {
-            return;
-        };
+        let sent_at = self.recording.iter().position(|one| one.id == *confirmed);
+        let Some(sent_at) = sent_at.filter(|_| !self.unchained.contains(confirmed)) else { return };
         for copy in &mut self.copies {
             let trips =
                 copy.trips.entry(self.recording[sent_at].users).or_insert((0, copy.made_at));

@@ -23,6 +23,17 @@ fn a_copy_opens_neither_deleted_nor_much_later_messages() {
     assert!(tally.deleted > 0 && tally.later > 0 && tally.opened > 0, "{tally}");
 }
 
+// req: KCH-12, KCH-20, KCH-21
+#[test]
+fn a_copy_opens_no_deleted_text_without_a_timer() {
+    let mut tally = Tally::default();
+    for seed in 1..=5 {
+        let options = format!("--secrecy --untimed --seed {seed}");
+        tally += run(&options, &secrecy::untimed_plan(seed)).secrecy;
+    }
+    assert!(tally.ordinary > 0 && tally.later > 0 && tally.opened > 0, "{tally}");
+}
+
 #[test]
 fn a_timer_ends_on_time_in_an_idle_node_whose_clock_is_set_back() {
     run("--secrecy --seed 368", &secrecy::plan(368));
@@ -71,7 +82,7 @@ fn texts_arrive_after_a_restore_and_a_kill() {
     assert!(outcome.secrecy.stale > 0 && !outcome.has_unused_crash, "{}", outcome.secrecy);
 }
 
-/// This is why chats without a timer do not use key chains (spec/rationale.md).
+/// This is why slow routes have key chains only with a timer (spec/rationale.md).
 #[test]
 fn only_a_rollback_costs_further_visits() {
     for courier in [Courier::Carrier, Courier::Stick] {

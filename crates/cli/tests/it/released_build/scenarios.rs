@@ -19,6 +19,8 @@ pub(super) fn over_a_link(commit: &str, protection: &str) {
     let _of_bob = bob.start();
     introduce(&alice, &bob);
     talk(&home, &alice, &bob, PIECES);
+    alice.send("bob", "lasting");
+    assert_eq!(last_protection(&alice) == "own_key", protection == "own_key");
     assert_eq!(send_timed(&alice, &bob), protection);
 }
 
