@@ -76,15 +76,17 @@ fn it_stops_the_node_needs_no_passphrase_and_takes_the_restored_over_copy() {
 }
 
 #[test]
-fn the_keys_go_before_a_hung_node_has_stopped() {
+fn keys_and_opened_copies_go_before_a_hung_node_has_stopped() {
     let home = Home::new();
     let alice = home.profile("alice");
     let mut node = alice.start();
     node.signal(Signal::STOP);
+    let copy = CopyFolder::create(Some(&alice.dir), 0).unwrap();
     let mut command = alice.command(&["delete-everything", "--yes"]);
     let mut deleting = ChildGuard(command.stdout(Stdio::null()).spawn().unwrap());
     let has = |name| alice.dir.join(name).exists();
     wait_until("the keys to be erased", || !has("identity.bin") && !has("keys"));
+    wait_until("the opened copy to be erased", || !copy.path().exists());
     assert!(has("store.sqlite"));
     node.signal(Signal::CONT);
     assert_eq!((wait_for_exit(&mut deleting.0), node.wait()), (Some(0), Some(0)));

@@ -16,9 +16,9 @@ const STOP_TIMEOUT: Duration = Duration::from_secs(15);
 const STOP_POLL_INTERVAL: Duration = Duration::from_millis(10);
 
 /// Erases the profile in `dir` and its [`profile::copies_before_restore`], without the passphrase.
-/// The keys go first, as in [`erase_keys`]; then a node that runs on it is stopped. An interrupted
-/// call can be repeated. Their entries in the system's key store go last, so that the store delays
-/// nothing.
+/// The keys go first, as in [`erase_keys`], and then the opened copies; only then is a node that
+/// runs on it stopped. Entries in the system's key store go last, so that the store delays nothing.
+/// An interrupted call can be repeated.
 ///
 /// # Errors
 ///
@@ -52,6 +52,10 @@ async fn delete_files(dir: &Path) -> Result<Deleted, DeleteError> {
         Err(error @ DeleteError::File(_)) => Err(error),
         keys => Ok(keys?),
     };
+    // A hung node must not keep these. The last pass tries again, and reports what is left.
+    let profile_dir = dir.to_owned();
+    let _left =
+        tokio::task::spawn_blocking(move || profile::erase_opened_copies(&profile_dir)).await;
     let began = Instant::now();
     let mut deleted = loop {
         match run_blocking(profile::delete_everything, dir).await {
