@@ -3,7 +3,7 @@
 use eframe::egui::{Rect, Sense, Shape, Stroke, StrokeKind, Ui, vec2};
 
 use super::controls::{button_row, choice_row, group_content};
-use super::{SettingId, SettingsContext, open_at};
+use super::{SettingId, SettingsContext};
 use crate::design::LayoutDirection;
 use crate::design::icons::{Icon, icon};
 use crate::design::theme::{self, Typography};
@@ -27,8 +27,7 @@ pub(super) fn auto_lock(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     }
     if !state.can_lock() {
         if button_row(ui, &title, &words.tr("lock-auto-unprotected"), &words.tr("lock-protect")) {
-            desk.memory.passphrase.get_or_insert_default();
-            open_at(ui.ctx(), SettingId::Passphrase);
+            desk.out.push(Action::OpenDialog(Dialog::Protect));
         }
         return;
     }
