@@ -245,7 +245,14 @@ fn cookie_file(auth: &str) -> Option<PathBuf> {
     return String::from_utf8(value).ok().map(PathBuf::from);
 }
 
+/// The server chooses the path. It could name any file, to test guesses at its first bytes, or a
+/// pipe, which would block us.
 fn read_cookie(path: &Path) -> io::Result<Zeroizing<[u8; COOKIE_BYTES]>> {
+    let metadata = path.metadata()?;
+    // req: TOR-57
+    if !metadata.is_file() || metadata.len() != COOKIE_BYTES as u64 {
+        return Err(io::Error::other("it is not a file of exactly 32 bytes"));
+    }
     let mut cookie = Zeroizing::new([0; COOKIE_BYTES]);
     File::open(path)?.read_exact(&mut *cookie)?;
     Ok(cookie)

@@ -30,6 +30,7 @@ pub mod socks;
 pub mod state;
 mod supervisor;
 mod tor;
+mod version;
 
 pub use port::{Near, PortAddress};
 pub use private::PersistentService;

@@ -19,8 +19,9 @@ use tokio::time::{self, Instant};
 
 use self::bridges::{Bridges, TransportProvider};
 use self::folder::Folder;
-use crate::PortAddress;
 use crate::control::{Control, ControlError, Events, TorOwnership};
+use crate::state::Missing;
+use crate::{PortAddress, version};
 
 /// The polling interval while waiting for the control port to open.
 const POLL_INTERVAL: Duration = Duration::from_millis(20);
@@ -192,6 +193,18 @@ impl PrivateTor {
         let said = self.last_error.borrow().clone();
         if said.is_empty() { "it exited without any output".into() } else { said }
     }
+}
+
+/// Explains why `program` has not started.
+pub(crate) async fn explain(program: &Path, error: StartError) -> Missing {
+    let said = error.to_string();
+    // A very old Tor rejects the configuration before it opens its control port.
+    if said.contains("Unknown option")
+        && let Err(too_old) = version::check(&bundled::version(program).await.unwrap_or_default())
+    {
+        return too_old;
+    }
+    Missing::DoesNotStart { said }
 }
 
 /// Links transport binaries whose path contains a space into Tor's working directory, because Tor

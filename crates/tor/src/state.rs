@@ -113,4 +113,9 @@ pub enum Missing {
     },
     /// The system allows only its own Tor, which does not respond at the usual SOCKS ports.
     SystemTorNotRunning,
+    /// Tor is older than 0.4.6.
+    TooOld {
+        /// Its version, such as `0.4.5.16`.
+        version: String,
+    },
 }

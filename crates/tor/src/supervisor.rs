@@ -18,11 +18,11 @@ use crate::control::{Control, Events, TorOwnership};
 use crate::private::bridges::{BridgeError, Bridges};
 use crate::private::folder::{Folder, FolderError, Ports};
 use crate::private::program::Programs;
-use crate::private::{PrivateTor, StartError};
+use crate::private::{PrivateTor, explain};
 use crate::service::{PublicService, Service, ServiceState};
 use crate::session::{Session, SessionEnd, Tor, listeners};
 use crate::state::{Missing, NetworkState, StallReason, State, TorInstance};
-use crate::{Options, PortAddress};
+use crate::{Options, PortAddress, version};
 
 /// Tor's own SOCKS port, and that of Tor Browser.
 const SOCKS_PORTS: [u16; 2] = [9050, 9150];
@@ -337,7 +337,7 @@ impl TorSupervisor {
         if self.options.folder.as_os_str().is_empty() {
             return AttemptOutcome::Unavailable(self.system.missing());
         }
-        let missing = match self.run_private(private).await {
+        let mut missing = match self.run_private(private).await {
             Ok(tried) => return tried,
             Err(missing) => missing,
         };
@@ -348,8 +348,10 @@ impl TorSupervisor {
         let needs_private = self.options.entry_setting().is_some() || self.options.kept.is_some();
         if !needs_private || !self.system.may_start {
             for socks in self.system.socks.clone() {
-                if self.use_running(&socks).await.is_ok() {
-                    return AttemptOutcome::Ended;
+                match self.use_running(&socks).await {
+                    Ok(()) => return AttemptOutcome::Ended,
+                    Err(too_old @ Missing::TooOld { .. }) => missing = too_old,
+                    Err(_) => {}
                 }
             }
         }
@@ -388,10 +390,15 @@ impl TorSupervisor {
             }
         };
         self.status.state(State::Starting { percent: 0, held_up: None });
-        let does_not_start = |error: StartError| Missing::DoesNotStart { said: error.to_string() };
-        let private = PrivateTor::start(&program, folder, &mut bridges, kept.as_ref());
-        let private = slot.insert(private.map_err(does_not_start)?);
-        let port = private.control(self.timeouts.reply).await.map_err(does_not_start)?;
+        let private = match PrivateTor::start(&program, folder, &mut bridges, kept.as_ref()) {
+            Ok(private) => slot.insert(private),
+            Err(error) => return Err(explain(&program, error).await),
+        };
+        let port = match private.control(self.timeouts.reply).await {
+            Ok(port) => port,
+            Err(error) => return Err(explain(&program, error).await),
+        };
+        version::check_running(&port.0).await?;
         let kept = kept.as_ref().and_then(|kept| private.name_of(kept));
         let tor = Tor::Private { bridges: &bridges, kept };
         let session = Session::new(tor, port, &self.status, &self.timeouts);
@@ -405,6 +412,7 @@ impl TorSupervisor {
     async fn use_running(&mut self, socks: &PortAddress) -> Result<(), Missing> {
         self.is_tor(socks).await?;
         if let Some(port) = self.control_of(socks).await {
+            version::check_running(&port.0).await?;
             let tor = Tor::Running { socks: socks.clone() };
             let session = Session::new(tor, port, &self.status, &self.timeouts);
             session.run(&mut self.inputs).await;

@@ -212,6 +212,9 @@ doctor-tor-fails =
 doctor-tor-folder =
     يستخدم برنامج آخر نسخة Tor الخاصة بهذا الملف الشخصي
     أغلقه.
+doctor-tor-too-old =
+    إصدار Tor { $version } قديم جدًا
+    نزّل الإصدار 0.4.6 أو أحدث من { $page }
 doctor-tor-settings =
     لا يمكن استخدام Tor بالإعدادات الحالية
     { $error }

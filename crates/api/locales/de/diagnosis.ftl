@@ -212,6 +212,9 @@ doctor-tor-fails =
 doctor-tor-folder =
     Ein anderes Programm verwendet die Tor-Instanz dieses Profils
     Beende es.
+doctor-tor-too-old =
+    Tor { $version } ist zu alt
+    Version 0.4.6 oder neuer gibt es hier: { $page }
 doctor-tor-settings =
     Mit den aktuellen Einstellungen kann Tor nicht verwendet werden
     { $error }

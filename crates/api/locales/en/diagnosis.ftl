@@ -325,6 +325,9 @@ doctor-tor-folder =
     Another program is using this profile's Tor instance
     Quit that program.
     .cli = another program is using this profile's Tor: stop it
+doctor-tor-too-old =
+    Tor { $version } is too old
+    Get version 0.4.6 or later from { $page }
 doctor-tor-settings =
     Tor cannot be used with the current settings
     { $error }

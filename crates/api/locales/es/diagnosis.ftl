@@ -212,6 +212,9 @@ doctor-tor-fails =
 doctor-tor-folder =
     Otro programa usa la instancia de Tor de este perfil
     Ciérralo.
+doctor-tor-too-old =
+    Tor { $version } es demasiado antiguo
+    Descarga la versión 0.4.6 o posterior de { $page }
 doctor-tor-settings =
     No se puede usar Tor con los ajustes actuales
     { $error }

@@ -212,6 +212,9 @@ doctor-tor-fails =
 doctor-tor-folder =
     برنامه دیگری از Tor این نمایه استفاده می‌کند
     آن را ببندید.
+doctor-tor-too-old =
+    نسخه { $version } از Tor بسیار قدیمی است
+    نسخه 0.4.6 یا جدیدتر را از اینجا بگیرید: { $page }
 doctor-tor-settings =
     با این تنظیمات نمی‌شود از Tor استفاده کرد
     { $error }

@@ -212,6 +212,9 @@ doctor-tor-fails =
 doctor-tor-folder =
     အခြားပရိုဂရမ်က ဤပရိုဖိုင်၏ Tor ကို သုံးနေသည်
     ၎င်းကို ပိတ်ပါ။
+doctor-tor-too-old =
+    Tor { $version } သည် ဟောင်းလွန်းသည်
+    ဗားရှင်း 0.4.6 နှင့်အထက်ကို ဤနေရာမှ ရယူပါ - { $page }
 doctor-tor-settings =
     ဆက်တင်များအတိုင်း Tor ကို မသုံးနိုင်ပါ
     { $error }

@@ -212,6 +212,9 @@ doctor-tor-fails =
 doctor-tor-folder =
     Экземпляр Tor этого профиля занят другой программой
     Закройте её.
+doctor-tor-too-old =
+    Tor { $version } устарел
+    Скачайте версию 0.4.6 или новее: { $page }
 doctor-tor-settings =
     С такими настройками Tor не работает
     { $error }

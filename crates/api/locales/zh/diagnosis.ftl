@@ -212,6 +212,9 @@ doctor-tor-fails =
 doctor-tor-folder =
     另一个程序正在使用此个人资料的 Tor 实例
     请退出该程序。
+doctor-tor-too-old =
+    Tor { $version } 版本过旧
+    请从此处获取 0.4.6 或更高版本：{ $page }
 doctor-tor-settings =
     按现在的设置，Tor 不能用
     { $error }

@@ -141,6 +141,8 @@ pub enum MissingTor {
     FolderInUse,
     /// The settings are invalid; `said` has the error.
     Settings,
+    /// Tor is older than 0.4.6; `said` has its version.
+    TooOld,
     /// A state unknown to this version.
     #[serde(other)]
     Other,

@@ -71,6 +71,7 @@ fn missing_finding(tor: &TorLine, missing: MissingTor, by: Option<String>) -> Fi
         MissingTor::NotRunning if tor.socks.is_none() => says!("tor-system-silent"),
         MissingTor::NotRunning => says!("tor-silent", socks = socks),
         MissingTor::FolderInUse => says!("tor-folder"),
+        MissingTor::TooOld => says!("tor-too-old", version = error, page = install::TOR_PAGE),
         MissingTor::Settings => says!("tor-settings", error = error),
         _ => unknown(tor),
     }
@@ -195,6 +196,8 @@ mod tests {
         let said = Some("a\nb\x1b[2J".to_owned());
         let odd = line(&TorLine { said, ..starting(HeldUp::Stalled) });
         assert!(odd.ends_with("it reports: a\u{fffd}b\u{fffd}[2J"), "{odd}");
+        let old = TorLine { said: Some("0.4.5.16".into()), ..missing(MissingTor::TooOld) };
+        assert!(line(&old).starts_with("Tor 0.4.5.16 is too old"), "{}", line(&old));
         assert!(line(&missing(MissingTor::Other)).contains("update"));
     }
 

@@ -279,6 +279,7 @@ fn with_missing(line: TorLine, missing: &Missing) -> TorLine {
         Missing::DoesNotStart { said } => (MissingTor::DoesNotStart, None, Some(said.clone())),
         Missing::FolderInUse => (MissingTor::FolderInUse, None, None),
         Missing::Settings { said } => (MissingTor::Settings, None, Some(said.clone())),
+        Missing::TooOld { version } => (MissingTor::TooOld, None, Some(version.clone())),
         _ => (MissingTor::Other, None, None),
     };
     TorLine { missing: Some(why), socks, said, ..line }

@@ -129,6 +129,9 @@ fn describe_missing(missing: &Missing) -> String {
         }
         Missing::FolderInUse => "another process is using the relay's tor directory".into(),
         Missing::Settings { said } => said.clone(),
+        Missing::TooOld { version } => {
+            format!("Tor {version} is too old: get 0.4.6 or later from {}", install::TOR_PAGE)
+        }
         _ => "tor cannot be used".into(),
     }
 }

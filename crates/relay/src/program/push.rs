@@ -103,7 +103,7 @@ mod tests {
     // req: PSH-08
     #[test]
     fn an_onion_service_pushes_only_if_it_has_a_public_name() {
-        let mut all = ["127.0.0.1:8443", "localhost:1", "10.0.0.2:1"]
+        let mut all = ["127.0.0.1:8443", "localhost:1", "10.0.0.2:1", "pi.lan:1", "pi.home.arpa:1"]
             .map(|it| parse_authority(it).unwrap())
             .to_vec();
         assert_eq!([subject(&[], true), subject(&all, true)], [None, None]);

@@ -53,7 +53,7 @@ pub(super) async fn version(program: &Path) -> Option<Vec<u32>> {
     let output = tokio::time::timeout(VERSION_TIMEOUT, output).await.ok()?.ok()?;
     let text = String::from_utf8_lossy(&output.stdout);
     let (_, version) = text.split_once("Tor version ")?;
-    Some(version.split(['.', '-', ' ']).map_while(|number| number.parse().ok()).collect())
+    Some(crate::version::parse(version))
 }
 
 /// Another user could plant a bundle beside a program that runs from a shared folder.

@@ -645,7 +645,7 @@ export interface MessageView {
   gap?: Text;
 }
 
-export type MissingTor = "not_installed" | "not_tor" | "not_running" | "does_not_start" | "folder_in_use" | "settings" | "other";
+export type MissingTor = "not_installed" | "not_tor" | "not_running" | "does_not_start" | "folder_in_use" | "settings" | "too_old" | "other";
 
 export type Nat = "none" | "cone" | "symmetric" | "no_response" | "no_server" | "unknown";
 

@@ -322,6 +322,18 @@ async fn one_that_hangs_is_ended_and_started_again() {
     reaches_echo(&tor, network).await;
 }
 
+// req: TOR-75
+#[tokio::test]
+async fn a_tor_that_is_too_old_for_the_configuration_is_named() {
+    let place = TorDir::with("");
+    let text = r#"[ "$1" = --version ] && echo 'Tor version 0.3.5.8.' && exit
+        echo "[warn] Failed to parse/validate config: Unknown option 'Dormant'."; exit 1"#;
+    let programs = script(&place.folder(), text);
+    let tor = place.start_with(System { programs, ..system() }, Timeouts::DEFAULT);
+    let state = until(&tor, |state| matches!(state, State::Missing(_))).await;
+    assert_eq!(state, State::Missing(Missing::TooOld { version: "0.3.5.8".into() }));
+}
+
 // req: TOR-32
 #[tokio::test]
 async fn a_failing_start_is_retried_with_backoff() {

@@ -105,6 +105,44 @@ async fn filter(network: &'static TorNetwork, more: &'static [(&str, &str)]) -> 
     address
 }
 
+// req: TOR-75
+#[tokio::test]
+#[ignore = "slow: a Tor network"]
+async fn a_running_tor_that_is_too_old_is_named() {
+    let network = TorNetwork::shared();
+    let old = filter(network, &[("GETINFO version", "250-version=0.4.5.16\r\n250 OK")]).await;
+    let place = TorDir::with("");
+    let options = Options { control: Some(PortAddress::Tcp(old)), ..place.options() };
+    let tor = Tor::start_with(options, machine(&[network.socks()], &[]), Timeouts::DEFAULT);
+    let too_old = State::Missing(Missing::TooOld { version: "0.4.5.16".into() });
+    until(&tor, |state| *state == too_old).await;
+}
+
+// req: TOR-57
+#[tokio::test]
+async fn only_a_file_of_32_bytes_is_used_as_a_cookie() {
+    let folder = tempfile::tempdir().expect("a folder");
+    let cookie = folder.path().join("cookie");
+    for (size, is_used) in [(31, false), (32, true), (33, false)] {
+        fs::write(&cookie, vec![7; size]).expect("the folder is there");
+        let listener = TcpListener::bind("127.0.0.1:0").await.expect("a free port");
+        let port = PortAddress::Tcp(listener.local_addr().expect("it is bound"));
+        let impostor = async {
+            let (from, mut to) = listener.accept().await.expect("it dials").0.into_split();
+            let mut lines = BufReader::new(from).lines();
+            lines.next_line().await.expect("it asks first");
+            let info = format!("250-AUTH METHODS=SAFECOOKIE COOKIEFILE={cookie:?}\r\n250 OK\r\n");
+            to.write_all(info.as_bytes()).await.expect("it listens");
+            lines.next_line().await.expect("a line or the end")
+        };
+        let opening = Control::open(&port, TorOwnership::Shared, None, LONG);
+        let (next, opened) = tokio::join!(impostor, opening);
+        assert_eq!(next.is_some_and(|line| line.starts_with("AUTHCHALLENGE")), is_used, "{size}");
+        let error = opened.expect_err("it has proved nothing").to_string();
+        assert_eq!(error.contains("exactly 32 bytes"), !is_used, "{error}");
+    }
+}
+
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn a_filter_before_the_control_port_is_lived_with() {
