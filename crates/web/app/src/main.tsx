@@ -14,6 +14,7 @@ import { AddContact } from "./screens/add-contact";
 import { Backup, Passphrase } from "./screens/backup";
 import { ContactDetails, NotesDetails, Verify } from "./screens/contact";
 import { Home } from "./screens/home";
+import { LockAndErase } from "./screens/lock";
 import { MediaScreen } from "./screens/media";
 import { New } from "./screens/new";
 import { Notifications } from "./screens/notifications";
@@ -29,7 +30,7 @@ import { NOTES, contactOf, groups, selectorOf } from "./state";
 import "./tabs";
 import { Overlays } from "./ui/overlays";
 
-const PLAIN_SCREENS = { home: Home, new: New, add: AddContact, new_group: NewGroup, settings: Settings, relays: Relays, backup: Backup, passphrase: Passphrase, notifications: Notifications, storage: Storage, recovery: Recovery };
+const PLAIN_SCREENS = { home: Home, new: New, add: AddContact, new_group: NewGroup, settings: Settings, relays: Relays, backup: Backup, passphrase: Passphrase, lock: LockAndErase, notifications: Notifications, storage: Storage, recovery: Recovery };
 
 function Current(): JSX.Element | null {
   const [now, shown] = [phase.value, route.value];

@@ -37,6 +37,11 @@ export function call<Name extends keyof Requests>(name: Name, fields: Requests[N
   });
 }
 
+/** Ends the worker at once, whatever it is doing. No request is answered afterwards. */
+export function stopWorker(): void {
+  worker.terminate();
+}
+
 /** Subscribes to events, and returns the function that unsubscribes. */
 export function onEvent(listener: (event: NodeEvent) => void): () => void {
   listeners.add(listener);

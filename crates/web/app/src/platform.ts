@@ -1,5 +1,7 @@
 // The differences between browsers that the user has to know about, or that the page works around.
 
+import { startErrand } from "./activity";
+
 /** An iPad says that it is a Mac. */
 export const IS_IOS: boolean = /iPhone|iPad|iPod/.test(navigator.userAgent) || (navigator.userAgent.includes("Macintosh") && navigator.maxTouchPoints > 1);
 
@@ -26,5 +28,6 @@ export function isCanvasReadable(): boolean {
 /** Opens the system's share sheet. Resolves with false if there is none for this data. */
 export async function share(data: ShareData): Promise<boolean> {
   if (!navigator.canShare?.(data)) return false;
+  startErrand();
   return navigator.share(data).then(() => true, (error: Error) => error.name === "AbortError");
 }

@@ -94,7 +94,6 @@ export interface WorkerRequests {
   pack_folder: [{ files: Map<string, Blob>; withHidden: boolean }, { hidden: string | null; parts?: (number[] | string)[] } | null];
   lost_files: [object, string];
   restore: [{ file: Blob; passphrase: string; withoutTor: boolean; send?: string[] }, ProfileState];
-  erase: [object, Done];
   is_empty: [object, boolean];
   /** Starts the engine again, which then publishes a changed recovery code. */
   restart: [object, Done];

@@ -4,17 +4,19 @@ import { signal } from "@preact/signals";
 import { importDrafts } from "./chat/drafts";
 import { limits } from "./files";
 import { setFragment } from "./fragment";
-import { RequestError, call, onEvent } from "./node";
+import { RequestError, call, onEvent, stopWorker } from "./node";
 import { registerServiceWorker } from "./platform";
 import { PREFERENCES, preference, setPreference, setTabValue, tabValue } from "./preferences";
 import type { Failure, LinkTarget, ProfileState } from "./protocol";
-import { checkPush, unsubscribe } from "./push/subscription";
+import { checkPush, closeNotifications, unsubscribe } from "./push/subscription";
 import { recordFreedFiles } from "./space";
 import { gateway, hasPassphrase, isPersistent, refresh } from "./state";
+import { Database } from "./worker/database";
 
 /** The status with which a gateway or a relay answers a plain request for its WebSocket. */
 const UPGRADE_REQUIRED = 426;
 const ADOPTION_WAIT_MS = 3000;
+const UNSUBSCRIBE_WAIT_MS = 2000;
 
 let offeredSecret: string | null = null;
 
@@ -32,6 +34,7 @@ let opening: Promise<unknown> = Promise.resolve();
 
 /** `language` resolves once texts can be translated, which the start of a profile needs. */
 export async function open(language: Promise<void>): Promise<void> {
+  if (preference("erasing") !== null) return erase();
   // Apple's Lockdown Mode, and the safer levels of Tor Browser.
   if (typeof WebAssembly === "undefined") return halt({ kind: "no_wasm", message: "" });
   // The tab that takes over starts with a new worker, and so with a reload.
@@ -80,11 +83,24 @@ export async function restore(file: Blob, passphrase: string, withoutTor: boolea
   await start(await call("restore", { file, passphrase, withoutTor, send }));
 }
 
+/** Erases the profile without the worker, which may be busy. The next start finishes an interrupted call. */
+// req: WEB-26
 export async function erase(): Promise<void> {
-  await Promise.all([call("erase"), unsubscribe()]);
-  for (const key of PREFERENCES) setPreference(key, null);
+  document.documentElement.hidden = true;
+  setPreference("erasing", "");
+  stopWorker();
+  try {
+    await new Database().erase();
+  } catch (error) {
+    document.documentElement.hidden = false;
+    phase.value = { kind: "store_failed", message: String(error) };
+    return;
+  }
   setFragment("");
   navigator.clearAppBadge?.().catch(() => {});
+  // The push service may not be reachable. A start without a subscription in its profile tries again.
+  await Promise.race([Promise.all([closeNotifications(), unsubscribe()]), new Promise((done) => setTimeout(done, UNSUBSCRIBE_WAIT_MS))]);
+  for (const key of PREFERENCES) setPreference(key, null);
   history.replaceState(null, "");
   location.reload();
 }
@@ -136,6 +152,13 @@ function wake(): void {
 
 onEvent((event) => event.event === "halted" && halt(event.error));
 onEvent((event) => event.event === "gateway" && onGateway(event.state));
+// Another tab erases the profile, which this one may still show or hold.
+addEventListener("storage", ({ key, newValue }) => {
+  if (key !== "tortalk.erasing" || newValue === null) return;
+  document.documentElement.hidden = true;
+  stopWorker();
+  location.reload();
+});
 addEventListener("hashchange", () => joinGateway());
 addEventListener("online", wake);
 document.addEventListener("visibilitychange", wake);

@@ -7,14 +7,6 @@ import { Network, until } from "./support/network.js";
 import { PHOTO, Phone } from "./support/phone.js";
 import { PUSH_HOST, PushService } from "./support/push.js";
 
-/** A browser under test never hides a page. */
-function setHidden({ driver }, isHidden) {
-  return driver.run((value) => {
-    Object.defineProperty(document, "hidden", { value, configurable: true });
-    document.dispatchEvent(new Event("visibilitychange"));
-  }, isHidden);
-}
-
 // req: WEB-24
 test("a hidden page notifies without a name, a visible one shows a banner, and a muted chat or a blocked person does neither", async (t) => {
   const network = new Network(t);
@@ -45,34 +37,34 @@ test("a hidden page notifies without a name, a visible one shows a banner, and a
   await ann.shows(".banner", []);
   await hasBadge(0);
 
-  await setHidden(ann, true);
+  await ann.setHidden(true);
   await rita.reaches(await rita.call("send", { to: "Ann", text: "a secret" }), "delivered");
   await hasShown("New message");
   await hasBadge(1);
   assert.doesNotMatch(JSON.stringify(await ann.driver.run(() => globalThis.shown)), /Rita|secret|[0-9a-f]{8}/);
-  await setHidden(ann, false);
+  await ann.setHidden(false);
   await ann.tap("Contact details", "Mute");
   await ann.sees("Unmute");
 
-  await setHidden(ann, true);
+  await ann.setHidden(true);
   await rita.reaches(await rita.call("send", { to: "Ann", text: "muted" }), "delivered");
   await olga.call("add", { address: invite });
   await hasShown("New message", "New request");
   await hasBadge(1);
 
-  await setHidden(ann, false);
+  await ann.setHidden(false);
   const vera = await network.nodeAt(relay, "Vera");
   await ann.driver.goto((await vera.cli("address", "--web")).address);
   await ann.tap("Say hello");
   await ann.shows("h1", ["Vera"]);
-  await setHidden(ann, true);
+  await ann.setHidden(true);
   await vera.accept("Ann");
   await hasShown("New message", "New request", "New message");
 
-  await setHidden(ann, false);
+  await ann.setHidden(false);
   await ann.tap("Contact details", "Block…", "Block Vera");
   await ann.sees("Unblock");
-  await setHidden(ann, true);
+  await ann.setHidden(true);
   await vera.call("send", { to: "Ann", text: "blocked" });
   await (await network.nodeAt(relay, "Wim")).call("add", { address: invite });
   await hasShown("New message", "New request", "New message", "New request");
@@ -94,11 +86,11 @@ test("sharing a group's link offers notifications, and a request to join causes 
   await ann.tap("Turn on notifications", "Back", "Back", "Settings", "Notifications");
   await ann.sees("This relay sends notifications");
 
-  await setHidden(ann, true);
+  await ann.setHidden(true);
   await rita.call("group_join", { link });
   await ann.expect("the request", async () => (await ann.driver.page.title()).includes("1"));
   await ann.isNotified("New request");
-  await setHidden(ann, false);
+  await ann.setHidden(false);
   await ann.isNotified("");
   await ann.driver.goto(`${relay.url}/licences.txt`);
   await olga.call("group_join", { link });

@@ -4,6 +4,7 @@ import { useSignal } from "@preact/signals";
 import { ArrowUp, Square, Trash2 } from "lucide";
 import type { JSX } from "preact";
 import { useEffect, useRef } from "preact/hooks";
+import { recordActivity } from "../activity";
 import { Refusal } from "../errors";
 import { type Outgoing, toBase64 } from "../files";
 import { t } from "../i18n";
@@ -49,6 +50,7 @@ export function Recorder({ onEnd }: { onEnd: (recording: File | undefined, sends
       own.start();
       timer = setInterval(() => {
         stayAwake();
+        recordActivity();
         if ((seconds.value = (performance.now() - start) / 1000) >= seconds_max) end("keep");
       }, 200);
       const { data } = await new Promise<BlobEvent>((done) => own.addEventListener("dataavailable", done));

@@ -4,6 +4,7 @@ import { signal } from "@preact/signals";
 import { Pause, Play, X } from "lucide";
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
+import { recordActivity } from "../activity";
 import { readFile } from "../files";
 import { formatNumber, t } from "../i18n";
 import { route } from "../navigation";
@@ -27,6 +28,7 @@ const current = signal<Voice | undefined>(undefined);
 const [position, isPlaying, speed] = [signal(0), signal(false), signal(1)];
 
 audio.addEventListener("timeupdate", () => (position.value = audio.currentTime));
+audio.addEventListener("timeupdate", recordActivity);
 audio.addEventListener("ratechange", () => (speed.value = audio.playbackRate));
 for (const event of ["play", "pause", "emptied"]) audio.addEventListener(event, () => (isPlaying.value = !audio.paused));
 audio.addEventListener("ended", () => void playNext());

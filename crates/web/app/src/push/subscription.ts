@@ -30,6 +30,11 @@ export async function unsubscribe(): Promise<void> {
   await current().then((subscription) => subscription?.unsubscribe()).catch(() => {});
 }
 
+export async function closeNotifications(): Promise<void> {
+  if (!HAS_PUSH) return;
+  await navigator.serviceWorker.getRegistration().then(async (registration) => (await registration?.getNotifications())?.forEach((shown) => shown.close())).catch(() => {});
+}
+
 /** The service worker of an earlier release would show nothing, so wait for its successor. */
 async function newestWorker(): Promise<ServiceWorkerRegistration> {
   const registration = await navigator.serviceWorker.register("service-worker.js");
@@ -79,7 +84,7 @@ export function disablePush(): Promise<void> {
 /** Clears the notifications, and replaces a subscription that the browser has dropped or a relay should not have. */
 export function checkPush(): void {
   if (!HAS_PUSH) return;
-  navigator.serviceWorker.getRegistration().then(async (registration) => document.hidden || (await registration?.getNotifications())?.forEach((shown) => shown.close())).catch(() => {});
+  if (!document.hidden) void closeNotifications();
   inTurn(async () => {
     const state = await call("push_state");
     if (!state) return unsubscribe();

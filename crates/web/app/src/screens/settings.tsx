@@ -1,13 +1,14 @@
 // The settings, and the list of relays.
 
 import { useSignal } from "@preact/signals";
-import { Archive, Bell, Cloud, HardDrive, KeyRound, LifeBuoy, Lock, NotebookPen, Pencil, RefreshCw, Smartphone, Trash2, X } from "lucide";
+import { Archive, Bell, Cloud, HardDrive, KeyRound, LifeBuoy, Lock, NotebookPen, Pencil, RefreshCw, ShieldAlert, Smartphone, Trash2, X } from "lucide";
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
 import { Refusal } from "../errors";
 import { INVITE } from "../fragment";
 import { LANGUAGES, loadLanguage, t } from "../i18n";
 import { canInstall, install } from "../installation";
+import { lock } from "../lock";
 import { go } from "../navigation";
 import { call } from "../node";
 import { preference, setPreference } from "../preferences";
@@ -53,7 +54,8 @@ export function Settings(): JSX.Element {
         <Option shape={HardDrive} label={t("files-storage")} detail={t("files-storage-means")} onClick={() => go({ screen: "storage" })} />
         <Option shape={Archive} label={t("backup-title")} detail={t("backup-means")} onClick={() => go({ screen: "backup" })} />
         <Option shape={KeyRound} label={t("settings-passphrase")} detail={t(hasPassphrase.value ? "web-passphrase-set" : "web-passphrase-not-set")} onClick={() => go({ screen: "passphrase" })} />
-        {hasPassphrase.value && <Option shape={Lock} label={t("settings-lock-now")} detail={t("settings-lock-means")} onClick={() => location.reload()} />}
+        {hasPassphrase.value && <Option shape={Lock} label={t("settings-lock-now")} detail={t("settings-lock-means")} onClick={lock} />}
+        <Option shape={ShieldAlert} label={t("web-lock-and-erase")} onClick={() => go({ screen: "lock" })} />
         <Option shape={LifeBuoy} label={t("settings-recovery")} onClick={() => go({ screen: "recovery" })} />
         <Option shape={RefreshCw} label={t("settings-invite")} detail={t("settings-invite-means")} onClick={replaceInvite} />
         <Option shape={Cloud} label={t("settings-relays")} detail={relays.length > 0 ? t("settings-relays-means", { count: relays.filter(({ state }) => state === "up").length }) : t("settings-relays-none")} onClick={() => go({ screen: "relays" })} />

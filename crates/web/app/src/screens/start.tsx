@@ -91,6 +91,7 @@ export function Unlock(): JSX.Element {
       <Form submit={t("people-lock-go")} busy={t("people-lock-busy")} onSubmit={(text) => unlock(text("passphrase"))}>
         <Field label={t("people-lock-field")} name="passphrase" type="password" autocomplete="current-password" />
       </Form>
+      <p class="soft">{t("settings-lock-means")}</p>
       <button type="button" class="link bad" onClick={confirmErase}>{t("settings-erase")}</button>
     </main>
   );

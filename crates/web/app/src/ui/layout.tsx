@@ -4,6 +4,7 @@ import { useSignal } from "@preact/signals";
 import { ArrowLeft, type IconNode, TriangleAlert } from "lucide";
 import type { ComponentChildren, JSX } from "preact";
 import { useEffect, useRef } from "preact/hooks";
+import { startErrand } from "../activity";
 import { describe } from "../errors";
 import { t } from "../i18n";
 import { back } from "../navigation";
@@ -170,5 +171,6 @@ export function chooseFiles(options: { accept?: string; multiple?: boolean; capt
   // Safari ignores an input that is not in the document, and a modal dialog makes the rest inert.
   document.querySelector("dialog")?.close();
   document.documentElement.append(input);
+  startErrand();
   input.click();
 }

@@ -103,8 +103,16 @@ export class Database {
     return names;
   }
 
-  /** Deletes the whole database. */
+  /** Deletes the records, which hold the keys, and then the database, which waits for other connections. */
   async erase(): Promise<void> {
+    const clear = async (): Promise<void> => {
+      const transaction = await this.begin("readwrite");
+      // Without its token, no worker can write the keys again.
+      for (const name of ["records", "meta"]) transaction.objectStore(name).clear();
+      await finished(transaction);
+    };
+    // A damaged database may not open, but can be deleted.
+    await clear().catch(() => {});
     this.disconnect();
     await result(indexedDB.deleteDatabase(NAME));
   }

@@ -97,10 +97,6 @@ addEventListener("message", ({ data: request }: MessageEvent<Own>) => {
   const { id } = request;
   if (request.do === "is_empty") return answer(id, (peeking = database.isEmpty()));
   if (request.do === "open") return answer(id, openProfile(request.takeOver));
-  if (request.do === "erase") {
-    open?.runner.halt();
-    return answer(id, database.erase());
-  }
   if (!open) return;
   const { engine, runner } = open;
   switch (request.do) {

@@ -68,11 +68,11 @@ export class Runner {
     });
   }
 
-  halt(error?: Failure): void {
+  halt(error: Failure): void {
     if (this.isHalted) return;
     this.isHalted = true;
     this.sockets.closeAll();
-    if (error) post({ event: "halted", error });
+    post({ event: "halted", error });
   }
 
   private enqueue(task: Task): void {

@@ -84,6 +84,14 @@ export class Phone {
     return Object.assign(new Phone(), this, { driver: await this.driver.newTab() });
   }
 
+  /** A browser under test never hides a page. */
+  setHidden(isHidden) {
+    return this.driver.run((value) => {
+      Object.defineProperty(document, "hidden", { value, configurable: true });
+      document.dispatchEvent(new Event("visibilitychange"));
+    }, isHidden);
+  }
+
   async screen() {
     return (await this.driver.run(() => document.body.innerText)).replace(/[\u2066-\u2069]/g, "");
   }

@@ -1,0 +1,53 @@
+// Locks a page that has a passphrase: on request, when it is idle, and when the user leaves it.
+
+import { endErrand, idleMs, recordActivity } from "./activity";
+import { saveDrafts } from "./chat/drafts";
+import { call, stopWorker } from "./node";
+import { preference } from "./preferences";
+import { phase } from "./session";
+import { hasPassphrase } from "./state";
+
+const CHECK_INTERVAL_MS = 2000;
+/** A busy or stuck engine must not keep the keys in memory. */
+const SAVE_WAIT_MS = 2000;
+
+let isLocking = false;
+
+/** The reload discards the page's texts, and the worker takes the keys with it. */
+// req: WEB-25
+export async function lock(): Promise<void> {
+  if (isLocking) return;
+  isLocking = true;
+  document.documentElement.hidden = true;
+  // The worker answers only after it has stored what was asked before.
+  const stored = saveDrafts().then(() => call("status")).catch(() => {});
+  await Promise.race([stored, new Promise((done) => setTimeout(done, SAVE_WAIT_MS))]);
+  stopWorker();
+  location.reload();
+}
+
+/** A page that has halted still holds its keys. */
+function canLock(): boolean {
+  return hasPassphrase.value && phase.value !== "locked";
+}
+
+function lockIfIdle(): void {
+  const minutes = Number(preference("lock_minutes"));
+  if (canLock() && minutes > 0 && idleMs() >= minutes * 60_000) void lock();
+}
+
+/** The timer may not have run while the phone slept, so the first touch must not hide that. */
+function onInput(): void {
+  lockIfIdle();
+  recordActivity();
+}
+
+for (const event of ["pointerdown", "keydown", "wheel", "input", "click"]) addEventListener(event, onInput, { capture: true, passive: true });
+// A chooser that was a dialog of the browser has not hidden the page.
+addEventListener("pointerdown", endErrand, { capture: true, passive: true });
+document.addEventListener("timeupdate", recordActivity, { capture: true });
+document.addEventListener("visibilitychange", () => {
+  if (document.hidden && !endErrand() && canLock() && preference("lock_on_leaving") !== null) void lock();
+  else lockIfIdle();
+});
+setInterval(lockIfIdle, CHECK_INTERVAL_MS);
