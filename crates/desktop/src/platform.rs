@@ -8,6 +8,7 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
 
 use eframe::egui::{Context, IconData, ViewportCommand};
+use tortalk_media::Worker;
 
 use crate::backend::{EventSender, profiles_dir};
 use crate::i18n::Translator;
@@ -51,6 +52,7 @@ const NOT_RECEIVING: &str = "not-receiving";
 /// Platform services: notifications, tray, clipboard, camera and files.
 pub struct PlatformServices {
     sender: EventSender,
+    worker: Worker,
     notifier: Notifier,
     /// The subject of each contact's notification.
     notified: BTreeMap<PersonId, NotifiedMessage>,
@@ -106,6 +108,7 @@ impl PlatformServices {
         );
         Self {
             sender,
+            worker: options.worker.clone(),
             notifier,
             notified: BTreeMap::new(),
             tray,
@@ -281,8 +284,12 @@ impl PlatformServices {
             }
             PlatformCommand::File(command) => attachments::execute(command, words, &self.sender),
             PlatformCommand::OpenPicture => self.open_picture(words),
-            PlatformCommand::ReadPictures(paths) => scan_images(paths, words, &self.sender),
-            PlatformCommand::ReadClipboard => scan_image(Source::Clipboard, words, &self.sender),
+            PlatformCommand::ReadPictures(paths) => {
+                scan_images(&self.worker, paths, words, &self.sender)
+            }
+            PlatformCommand::ReadClipboard => {
+                scan_image(&self.worker, Source::Clipboard, words, &self.sender)
+            }
             PlatformCommand::Camera(on) => self.set_camera(words, on),
             PlatformCommand::ResumeNotifications => self.paused = false,
             PlatformCommand::Autostart(on) => self.set_autostart(on, NoticeScope::Page),
@@ -394,10 +401,11 @@ impl PlatformServices {
     fn open_picture(&self, words: &Arc<Translator>) {
         let (sender, words) = (self.sender.clone(), Arc::clone(words));
         let dialog = titled(&words, "people-add-picture");
+        let worker = self.worker.clone();
         files::open_many(dialog.add_filter("PNG, JPEG, WebP", IMAGE_EXTENSIONS), move |picked| {
             match picked {
                 Ok(paths) if paths.is_empty() => sender.send(BackendEvent::ScanFinished),
-                Ok(paths) => scan_images(paths, &words, &sender),
+                Ok(paths) => scan_images(&worker, paths, &words, &sender),
                 Err(_) => {
                     sender.send(BackendEvent::ScanFinished);
                     let line = tr!(words, "machine-no-dialog").into_owned();
@@ -438,9 +446,9 @@ impl PlatformServices {
     }
 }
 
-fn scan_image(source: Source, words: &Arc<Translator>, sender: &EventSender) {
+fn scan_image(worker: &Worker, source: Source, words: &Arc<Translator>, sender: &EventSender) {
     let (words, sender) = (Arc::clone(words), sender.clone());
-    qr::read(source, move |found| match found {
+    qr::read(worker.clone(), source, move |found| match found {
         Ok(codes) => sender.send(BackendEvent::Scanned(codes)),
         Err(error) => {
             sender.send(BackendEvent::ScanFinished);
@@ -453,12 +461,17 @@ fn scan_image(source: Source, words: &Arc<Translator>, sender: &EventSender) {
 }
 
 /// Scans dropped or chosen images. If there are several, each is reported separately.
-fn scan_images(paths: Vec<PathBuf>, words: &Arc<Translator>, sender: &EventSender) {
+fn scan_images(
+    worker: &Worker,
+    paths: Vec<PathBuf>,
+    words: &Arc<Translator>,
+    sender: &EventSender,
+) {
     if let [path] = &paths[..] {
-        return scan_image(Source::File(path.clone()), words, sender);
+        return scan_image(worker, Source::File(path.clone()), words, sender);
     }
     let (words, sender, mut left) = (Arc::clone(words), sender.clone(), paths.len());
-    qr::read_all(paths, move |path, found| {
+    qr::read_all(worker.clone(), paths, move |path, found| {
         let file = path.file_name().map(OsStr::to_string_lossy).unwrap_or_default().into_owned();
         let found = found.map_err(|error| words.tr(read_error_message_id(error)).into_owned());
         sender.send(BackendEvent::Dropped(file, found));

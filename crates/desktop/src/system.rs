@@ -35,6 +35,8 @@ pub(crate) mod shading;
 #[cfg(windows)]
 pub(crate) mod url_scheme;
 #[cfg(target_os = "linux")]
+pub(crate) mod wayland_clipboard;
+#[cfg(target_os = "linux")]
 pub(crate) mod workspace;
 
 /// The application id, used for the desktop file, the icon and the windows.

@@ -10,6 +10,7 @@
 //! | the user's own picture: 256 megapixels, 65,535 pixels per side, 2 GiB, 2 min | all |
 //! | no core dumps or file writes; no new sockets or processes, except in converters | Unix |
 //! | an allowlist of system calls; ends with its parent | Linux |
+//! | a converter reads only its input and the system's programs, and needs Landlock | Linux |
 //!
 //! Without the allowlist, these limits contain only crashes and resource exhaustion, because the
 //! child runs as the same user. HEIC conversion, posters of videos and sound need Linux.

@@ -1,6 +1,7 @@
 //! Pictures, on the caller's side: requests to the worker and validation of its replies. Apart from
 //! `derived`, `format` and half of `heic` and `poster`, the submodules run in the worker.
 
+pub(crate) mod codes;
 mod color;
 pub(crate) mod container;
 mod derived;
@@ -51,6 +52,8 @@ const OWN_SIDE_MAX: u32 = 65_535;
 const RECEIVED_PREVIEW_SIDE_MAX: u32 = 1280;
 /// The pixels of all frames of a decoded animation.
 const ANIMATION_BYTES_MAX: usize = 128 << 20;
+/// The texts of all QR codes in one picture. One code holds less than 8 KiB.
+const CODES_BYTES_MAX: usize = 1 << 20;
 const DELAY_MILLIS_MIN: u32 = 20;
 
 /// A picture that is ready to be sent: upright, in sRGB and without metadata.
@@ -115,7 +118,8 @@ pub enum PictureError {
     /// `heif-convert` is not installed, or the platform is not Linux.
     #[error("converting a HEIC picture needs heif-convert on Linux; send it as a file instead")]
     HeicConverterMissing,
-    /// `heif-convert` produced no picture: the file is damaged, or a codec is missing.
+    /// `heif-convert` produced no picture: the file is damaged, a codec is missing, or the kernel
+    /// cannot confine it.
     #[error("heif-convert could not convert this HEIC picture; send it as a file instead")]
     HeicConversionFailed,
     /// The file is damaged or truncated.
@@ -149,13 +153,23 @@ impl Worker {
         if check_file(bytes)? != Format::Heic {
             return self.prepare(Request::new(Job::Prepare, bytes));
         }
-        #[cfg(target_os = "linux")]
-        return self.prepare(Request::new(
-            Job::PrepareUpright,
-            &heic::convert(&self.for_own_files(), bytes)?,
-        ));
-        #[cfg(not(target_os = "linux"))]
-        Err(PictureError::HeicConverterMissing)
+        self.prepare(Request::new(Job::PrepareUpright, &self.convert_heic(bytes)?))
+    }
+
+    /// Returns the texts of the QR codes in a picture that the user has chosen, which is first
+    /// scaled down to `side_max` pixels. That takes some seconds for a large photo.
+    ///
+    /// # Errors
+    ///
+    /// Any [`PictureError`].
+    pub fn scan_codes(&self, bytes: &[u8], side_max: u32) -> Result<Vec<String>, PictureError> {
+        let is_heic = check_file(bytes)? == Format::Heic;
+        let converted = is_heic.then(|| self.convert_heic(bytes)).transpose()?;
+        let bytes = converted.as_deref().unwrap_or(bytes);
+        let request = Request { job: Job::Scan, numbers: [side_max, 0, 0, 0], bytes };
+        let parts = self.for_own_files().run(request, CODES_BYTES_MAX)?;
+        let texts = parts.into_iter().map(|part| String::from_utf8(part.bytes));
+        Ok(texts.collect::<Result<_, _>>().map_err(|_| WorkerError::InvalidReply)?)
     }
 
     /// Prepares raw pixels, laid out as in [`Rgba`], for sending: a photo as JPEG, else as PNG.
@@ -235,6 +249,16 @@ impl Worker {
         max_height: u32,
     ) -> Result<Animation, PictureError> {
         self.decode(bytes, Bounds::new(max_width, max_height, SOURCE_SIDE_MAX, FRAMES_MAX as u32))
+    }
+
+    #[cfg(target_os = "linux")]
+    fn convert_heic(&self, bytes: &[u8]) -> Result<Vec<u8>, PictureError> {
+        heic::convert(&self.for_own_files(), bytes)
+    }
+
+    #[cfg(not(target_os = "linux"))]
+    fn convert_heic(&self, _bytes: &[u8]) -> Result<Vec<u8>, PictureError> {
+        Err(PictureError::HeicConverterMissing)
     }
 
     fn prepare(&self, request: Request<'_>) -> Result<Picture, PictureError> {

@@ -1,11 +1,13 @@
 //! The child process that runs all decoders, and the caller's handle to it.
 
 mod child;
-pub(crate) mod limits;
+#[cfg(target_os = "linux")]
+pub(crate) mod converter;
+mod limits;
 pub(crate) mod message;
 mod process;
 #[cfg(target_os = "linux")]
-pub(crate) mod sandbox;
+mod sandbox;
 
 use std::io;
 use std::path::PathBuf;

@@ -5,9 +5,9 @@ use std::time::Duration;
 use super::*;
 
 /// Returns the events from scanning these files with a German UI.
-fn scan_events(paths: Vec<PathBuf>) -> Vec<BackendEvent> {
+fn scan_events(worker: &Worker, paths: Vec<PathBuf>) -> Vec<BackendEvent> {
     let (sender, heard): (EventSender, Receiver<BackendEvent>) = EventSender::new();
-    scan_images(paths, &Arc::new(Translator::for_language("de")), &sender);
+    scan_images(worker, paths, &Arc::new(Translator::for_language("de")), &sender);
     drop(sender);
     std::iter::from_fn(|| heard.recv_timeout(Duration::from_secs(10)).ok()).collect()
 }
@@ -18,12 +18,12 @@ fn image_errors_are_localised() {
     let (note, gone) = (dir.path().join("note.txt"), dir.path().join("gone.png"));
     fs::write(&note, "a note").expect("our own folder");
     let [BackendEvent::ScanFinished, BackendEvent::Failed(NoticeScope::Dialog, line)] =
-        &scan_events(vec![note.clone()])[..]
+        &scan_events(&Worker::new(), vec![note.clone()])[..]
     else {
         panic!("it is no picture")
     };
     assert_eq!(*line, "Das ist kein Bild in PNG, JPEG oder WebP.".into());
-    let both = scan_events(vec![note, gone]);
+    let both = scan_events(&Worker::new(), vec![note, gone]);
     let [
         BackendEvent::Dropped(first, Err(line)),
         BackendEvent::Dropped(second, Err(_)),
@@ -36,18 +36,19 @@ fn image_errors_are_localised() {
     assert_eq!(line, "Das ist kein Bild in PNG, JPEG oder WebP.");
 }
 
+#[cfg(unix)]
 #[test]
 fn each_dropped_image_is_scanned() {
     let dir = tempfile::tempdir().expect("a folder");
-    let draw = |text: &str| {
-        let path = dir.path().join(format!("{text}.png"));
-        let [width, height] = Code::new(text).expect("short").picture(4).size;
-        let rgba = Code::new(text).expect("short").picture(4).rgba;
-        let picture = image::RgbaImage::from_raw(width as u32, height as u32, rgba);
-        picture.expect("four bytes").save(&path).expect("our own folder");
-        path
-    };
-    let all = scan_events(vec![draw("one"), draw("two")]);
+    // This worker answers with one code, whose text is the file.
+    let (echo, script) =
+        (dir.path().join("worker"), r"printf '\0\1\0\0\0'; head -c 30 | tail -c +2");
+    tortalk_testkit::executable::write_script(&echo, &format!("#!/bin/sh\n{script}\n"));
+    let files = ["GIF89aone", "GIF89atwo"].map(|text| {
+        fs::write(dir.path().join(text), text).expect("our own folder");
+        dir.path().join(text)
+    });
+    let all = scan_events(&Worker::with_program(echo), files.into());
     let [
         BackendEvent::Dropped(_, Ok(one)),
         BackendEvent::Dropped(_, Ok(two)),
@@ -56,5 +57,5 @@ fn each_dropped_image_is_scanned() {
     else {
         panic!("{all:?}")
     };
-    assert_eq!((&one[..], &two[..]), (&["one".to_owned()][..], &["two".to_owned()][..]));
+    assert_eq!([one.concat(), two.concat()], ["GIF89aone", "GIF89atwo"]);
 }

@@ -6,17 +6,18 @@
 
 use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
-use std::error::Error;
-use std::io::Read as _;
+use std::io::ErrorKind;
 use std::sync::Arc;
-use std::sync::mpsc::{self, RecvTimeoutError};
 
 use eframe::egui::{ColorImage, Context, Event, Key, ViewportCommand};
+use tortalk_media::{INPUT_BYTES_MAX, Worker};
 use wl_clipboard_rs::paste::{ClipboardType, Error as PasteError, MimeType, Seat, get_contents};
 
 use crate::system::selection::{ANSWER_TIMEOUT, NoAnswer, Selection};
-use crate::system::spawn_named;
+use crate::system::wayland_clipboard;
 
+/// A larger image is scaled down, which sending it would do anyway.
+const IMAGE_SIDE_MAX: u32 = 8192;
 /// The only text format that is left to egui. It gives up if an owner answers with another one.
 const USUAL_TEXT_FORMAT: &str = "UTF8_STRING";
 /// In order of preference. Programs use UTF-8 or Latin-1 for the last three.
@@ -121,33 +122,32 @@ fn read_x11() -> Option<Paste> {
     let Some(format) = clipboard.image_format(&offered) else {
         return Some(Paste::EMPTY);
     };
+    Some(decode_image(&clipboard.read(format, INPUT_BYTES_MAX).unwrap_or_default()))
+}
+
+/// egui would decode it in this process.
+fn decode_image(bytes: &[u8]) -> Paste {
+    let decoded = Worker::new().decode_picture(bytes, IMAGE_SIDE_MAX, IMAGE_SIDE_MAX);
     let warn = |error: &_| tracing::warn!("cannot paste an image: {error}");
-    Some(read_image(&clipboard, format).inspect_err(warn).map_or(Paste::EMPTY, Paste::Content))
+    decoded.inspect_err(warn).map_or(Paste::EMPTY, |image| {
+        let size = [image.width as usize, image.height as usize];
+        let image = ColorImage::from_rgba_unmultiplied(size, &image.pixels);
+        Paste::Content(Event::PasteImage(Arc::new(image)))
+    })
 }
 
-fn read_image(clipboard: &Selection, format: &str) -> Result<Event, Box<dyn Error>> {
-    let image = clipboard.read_image(format)?;
-    let size = [image.width as usize, image.height as usize];
-    Ok(Event::PasteImage(Arc::new(ColorImage::from_rgba_unmultiplied(size, &image.pixels))))
-}
-
-/// Returns `None` if the clipboard has other content than text, or the
-/// compositor has no data-control protocol.
+/// Returns `None` if the clipboard has neither UTF-8 text nor an image, or the compositor has no
+/// data-control protocol.
 fn read_wayland() -> Option<Paste> {
     let format = MimeType::Specific("text/plain;charset=utf-8");
     let pipe = match get_contents(ClipboardType::Regular, Seat::Unspecified, format) {
         Ok((pipe, _)) => pipe,
-        Err(error) => return matches!(error, PasteError::ClipboardEmpty).then_some(Paste::EMPTY),
+        Err(PasteError::ClipboardEmpty) => return Some(Paste::EMPTY),
+        Err(_) => return wayland_clipboard::image().map(|bytes| decode_image(&bytes)),
     };
-    let (sender, received) = mpsc::channel();
-    spawn_named("paste", move || {
-        let mut text = Vec::new();
-        let _timed_out =
-            sender.send(pipe.take(TEXT_BYTES_MAX as u64).read_to_end(&mut text).map(|_| text));
-    });
-    Some(match received.recv_timeout(ANSWER_TIMEOUT) {
-        Ok(Ok(text)) => Paste::text(text),
-        Err(RecvTimeoutError::Timeout) => Paste::Unanswered,
-        _ => Paste::EMPTY,
+    Some(match wayland_clipboard::receive(pipe, TEXT_BYTES_MAX, ANSWER_TIMEOUT) {
+        Ok(text) => Paste::text(text),
+        Err(error) if error.kind() == ErrorKind::TimedOut => Paste::Unanswered,
+        Err(_) => Paste::EMPTY,
     })
 }

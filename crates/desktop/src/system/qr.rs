@@ -1,21 +1,18 @@
 //! QR codes: scanning them from images, and generating them for screen and print.
 
-use std::io;
+use std::fs::File;
+use std::io::{self, Read as _};
 use std::path::{Path, PathBuf};
 
-use image::{ImageError, ImageReader, Limits};
+use image::ImageError;
 use qrcode::{Color, EcLevel, QrCode};
-use tortalk_qr::{Gray, find};
+use tortalk_media::{INPUT_BYTES_MAX, PictureError, Worker, WorkerError};
 
+use self::clipboard::Copied;
 use super::{Picture, spawn_named};
 
 mod clipboard;
 mod page;
-
-/// Maximum pixel count of a scanned image. Phone cameras produce at most 200 million.
-const PIXELS_MAX: u64 = 210_000_000;
-/// Memory limit for decoding one image.
-const UNPACKED_BYTES_MAX: u64 = 4 * PIXELS_MAX;
 
 /// Width of the quiet zone that scanners rely on, in modules.
 const QUIET_ZONE: usize = 4;
@@ -50,11 +47,20 @@ pub enum ReadError {
 /// Scans an image for QR codes and reports their texts, if any.
 ///
 /// `then` is called on another thread, after some seconds for a large photo.
-pub fn read(source: Source, then: impl FnOnce(Result<Vec<String>, ReadError>) + Send + 'static) {
+pub fn read(
+    worker: Worker,
+    source: Source,
+    then: impl FnOnce(Result<Vec<String>, ReadError>) + Send + 'static,
+) {
     spawn_named("read a code", move || {
         then(match source {
-            Source::File(path) => read_file(&path),
-            Source::Clipboard => clipboard::read(),
+            Source::File(path) => read_file(&worker, &path),
+            Source::Clipboard => clipboard::read().and_then(|copied| match copied {
+                #[cfg(target_os = "linux")]
+                Copied::Encoded(bytes) => scan(&worker, &bytes),
+                Copied::Pixels(gray) => Ok(tortalk_qr::find(gray)),
+                Copied::File(path) => read_file(&worker, &path),
+            }),
         });
     });
 }
@@ -63,37 +69,31 @@ pub fn read(source: Source, then: impl FnOnce(Result<Vec<String>, ReadError>) + 
 ///
 /// `then` is called on another thread, with each file and its texts.
 pub fn read_all(
+    worker: Worker,
     paths: Vec<PathBuf>,
     mut then: impl FnMut(&Path, Result<Vec<String>, ReadError>) + Send + 'static,
 ) {
-    spawn_named("read codes", move || paths.iter().for_each(|path| then(path, read_file(path))));
+    spawn_named("read codes", move || {
+        paths.iter().for_each(|path| then(path, read_file(&worker, path)));
+    });
 }
 
-fn read_file(path: &Path) -> Result<Vec<String>, ReadError> {
-    let unreadable = |error: io::Error| ReadError::Unreadable(error.kind());
-    let open = || ImageReader::open(path).and_then(ImageReader::with_guessed_format);
-    // Check the dimensions in the header before decoding.
-    let (width, height) = open().map_err(unreadable)?.into_dimensions().map_err(to_read_error)?;
-    if u64::from(width) * u64::from(height) > PIXELS_MAX {
-        return Err(ReadError::TooLarge);
-    }
-    let mut reader = open().map_err(unreadable)?;
-    let mut limits = Limits::default();
-    limits.max_alloc = Some(UNPACKED_BYTES_MAX);
-    reader.limits(limits);
-    let light = reader.decode().map_err(to_read_error)?.into_luma8();
-    let size = [light.width() as usize, light.height() as usize];
-    Ok(find(Gray { size, light: light.into_raw() }))
+fn read_file(worker: &Worker, path: &Path) -> Result<Vec<String>, ReadError> {
+    let mut bytes = Vec::new();
+    File::open(path)
+        .and_then(|file| file.take(INPUT_BYTES_MAX as u64 + 1).read_to_end(&mut bytes))
+        .map_err(|error| ReadError::Unreadable(error.kind()))?;
+    scan(worker, &bytes)
 }
 
-fn to_read_error(error: ImageError) -> ReadError {
-    match error {
-        ImageError::Limits(_) => ReadError::TooLarge,
-        ImageError::IoError(error) if error.kind() != io::ErrorKind::UnexpectedEof => {
-            ReadError::Unreadable(error.kind())
-        }
+fn scan(worker: &Worker, bytes: &[u8]) -> Result<Vec<String>, ReadError> {
+    worker.scan_codes(bytes, u32::MAX).map_err(|error| match error {
+        PictureError::TooManyPixels
+        | PictureError::FileTooLarge
+        | PictureError::Worker(WorkerError::TimedOut) => ReadError::TooLarge,
+        PictureError::Worker(WorkerError::Start(kind)) => ReadError::Unreadable(kind),
         _ => ReadError::NotAPicture,
-    }
+    })
 }
 
 /// A generated QR code.

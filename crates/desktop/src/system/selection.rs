@@ -3,7 +3,6 @@
 use std::error::Error;
 use std::time::{Duration, Instant};
 
-use tortalk_media::{INPUT_BYTES_MAX, Rgba, Worker};
 use x11rb::connection::Connection as _;
 use x11rb::protocol::Event;
 use x11rb::protocol::xproto::{
@@ -16,12 +15,10 @@ use x11rb::rust_connection::RustConnection;
 /// window does not respond meanwhile.
 pub(crate) const ANSWER_TIMEOUT: Duration = Duration::from_secs(3);
 /// The time for the owner to deliver an image or a list of files.
-const CONTENT_TIMEOUT: Duration = Duration::from_secs(10);
+pub(super) const CONTENT_TIMEOUT: Duration = Duration::from_secs(10);
 const TARGETS_BYTES_MAX: usize = 4096;
 /// In order of preference.
-const IMAGE_FORMATS: [&str; 4] = ["image/png", "image/jpeg", "image/webp", "image/gif"];
-/// A larger image is scaled down, which sending it would do anyway.
-const IMAGE_SIDE_MAX: u32 = 8192;
+pub(super) const IMAGE_FORMATS: [&str; 4] = ["image/png", "image/jpeg", "image/webp", "image/gif"];
 
 type Outcome<T> = Result<T, Box<dyn Error>>;
 
@@ -67,12 +64,6 @@ impl Selection {
     pub(crate) fn image_format(&self, offered: &[Atom]) -> Option<&'static str> {
         let is_offered = |format: &&str| self.atom(format).is_ok_and(|id| offered.contains(&id));
         IMAGE_FORMATS.into_iter().find(is_offered)
-    }
-
-    /// Reads an image, and decodes it in the worker process.
-    pub(crate) fn read_image(&self, format: &str) -> Outcome<Rgba> {
-        let bytes = self.read(format, INPUT_BYTES_MAX)?;
-        Ok(Worker::new().decode_picture(&bytes, IMAGE_SIDE_MAX, IMAGE_SIDE_MAX)?)
     }
 
     /// Returns the content in one format, or an error if it is larger than `limit`.

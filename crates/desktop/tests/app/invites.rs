@@ -49,3 +49,32 @@ fn a_contact_gets_the_part_of_the_picture_that_was_chosen() {
     assert_eq!(picture.width(), picture.height());
     assert!(picture.pixels().all(|Rgb([red, _, blue])| *red > 200 && *blue < 60));
 }
+
+#[test]
+fn a_code_is_read_by_the_worker_whatever_its_files_name() {
+    use std::io::ErrorKind::NotFound;
+
+    use tortalk_desktop::system::qr::{self, Code, ReadError, Source};
+    use tortalk_media::Worker;
+
+    let home = tempfile::tempdir().expect("a folder");
+    let file = home.path().join("a code.txt");
+    let read_with = |program: &str| {
+        let (sender, found) = std::sync::mpsc::channel();
+        let then = move |texts| sender.send(texts).expect("the test waits");
+        qr::read(Worker::with_program(program), Source::File(file.clone()), then);
+        found.recv().expect("an answer")
+    };
+    let read = || read_with(env!("CARGO_BIN_EXE_tortalk-desktop"));
+    assert_eq!(read(), Err(ReadError::Unreadable(NotFound)));
+    for bytes in [&b""[..], b"hello, this is text", b"\x89PNG\r\n\x1A\n"] {
+        std::fs::write(&file, bytes).expect("our own file");
+        assert_eq!(read(), Err(ReadError::NotAPicture));
+    }
+    let code = Code::new("hello").expect("short").picture(5);
+    let side = u32::try_from(code.size[0]).expect("it is small");
+    let picture = image::RgbaImage::from_raw(side, side, code.rgba).expect("it is square");
+    picture.save_with_format(&file, image::ImageFormat::Png).expect("our own folder");
+    assert_eq!(read(), Ok(vec!["hello".to_owned()]));
+    assert_eq!(read_with("/nonexistent"), Err(ReadError::Unreadable(NotFound)));
+}

@@ -198,6 +198,27 @@ fn a_paste_stays_in_order_and_gives_up_on_a_frozen_program() {
 
 #[test]
 #[ignore = "slow: real windows"]
+fn a_copied_jpeg_is_pasted() {
+    let desktop = Desktop::wayland();
+    let alice = desktop.profile("Alice");
+    let _bob = alice.add_contact("Bob");
+    let app = spawn(&desktop, &alice, &[]);
+    app.wait_for("Bob");
+    open_first_chat(&desktop, &app);
+    let file = desktop.home().join("a.jpg");
+    image::RgbImage::new(640, 480).save(&file).expect("a JPEG");
+    let mut copy = desktop.command("wl-copy");
+    copy.args(["--type", "image/jpeg"]).stdin(std::fs::File::open(file).expect("it was written"));
+    copy.stdout(Stdio::null()).stderr(Stdio::null());
+    assert!(copy.status().expect("wl-clipboard is installed").success());
+    wait_until("the picture", || {
+        press(&desktop, "-s 500 -M ctrl -k v -m ctrl -s 1000");
+        app.shows("Picture, 640 × 480")
+    });
+}
+
+#[test]
+#[ignore = "slow: real windows"]
 fn characters_on_the_positions_of_command_keys_are_typed() {
     // wtype numbers its keys in order of use, so these include Escape, Backspace, Tab and Enter.
     const TEXT: &str = "абвгдежзийклмнопрстуфхцчшщыэюя";

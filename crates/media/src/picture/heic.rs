@@ -8,14 +8,12 @@ use std::fs::File;
 use std::io::{self, Read, Seek, Write};
 use std::os::fd::AsRawFd;
 use std::os::unix::fs::symlink;
-use std::os::unix::process::CommandExt;
-use std::process::Command;
 
 use rustix::fs::{MemfdFlags, memfd_create};
 
 use super::{Format, INPUT_BYTES_MAX, PictureError, check_file};
 use crate::worker::message::{self, Job, Refusal, Request};
-use crate::worker::{Process, limits};
+use crate::worker::{Process, converter};
 use crate::{Worker, WorkerError};
 
 /// Returns the primary picture as a JPEG or PNG file. It is upright, although its metadata may
@@ -38,6 +36,9 @@ pub(super) fn convert(worker: &Worker, bytes: &[u8]) -> Result<Vec<u8>, PictureE
 
 /// Runs in the worker, in an empty directory. Returns only if the converter could not be started.
 pub(crate) fn exec_converter(bytes: &mut [u8]) -> io::Result<()> {
+    let Some(program) = converter::find("heif-convert") else {
+        return message::write_reply(&mut io::stdout(), &Err(Refusal::ConverterMissing));
+    };
     // PNG takes five times as long.
     let has_alpha = super::heif_items::keep_primary(bytes) == Some(true);
     let name = if has_alpha { "out.png" } else { "out.jpg" };
@@ -45,19 +46,10 @@ pub(crate) fn exec_converter(bytes: &mut [u8]) -> io::Result<()> {
     input.write_all(bytes)?;
     input.rewind()?;
     // This copy of the pipe survives `exec`; standard output is for the converter's messages.
-    let mut pipe = File::from(rustix::io::dup(io::stdout())?);
+    let pipe = File::from(rustix::io::dup(io::stdout())?);
     symlink(format!("/proc/self/fd/{}", pipe.as_raw_fd()), name)?;
-    // This stops the converter before it writes depth maps.
-    limits::forbid_file_writes()?;
     let null = File::options().write(true).open("/dev/null")?;
-    crate::worker::sandbox::confine_converter()?;
-    let error = Command::new("heif-convert")
-        .args(["-q", "95", "/proc/self/fd/0", name])
-        // Otherwise glibc reserves 64 MiB of the limited address space for each thread.
-        .env("MALLOC_ARENA_MAX", "1")
-        .stdin(input)
-        .stdout(null)
-        .exec();
-    message::write_reply(&mut pipe, &Err(Refusal::ConverterMissing))?;
-    Err(error)
+    let arguments = ["-q", "95", "/proc/self/fd/0", name];
+    // It is stopped when it writes a further file, such as a depth map.
+    Err(converter::exec(&program, &arguments, input, null.into()))
 }

@@ -6,12 +6,11 @@ use std::ffi::OsStr;
 use std::fs::File;
 use std::io::{self, Read};
 use std::os::unix::ffi::OsStrExt;
-use std::os::unix::process::CommandExt;
 use std::path::Path;
-use std::process::Command;
+use std::process::Stdio;
 
 use crate::worker::message::{Job, Request};
-use crate::worker::{Process, limits, sandbox};
+use crate::worker::{Process, converter};
 use crate::{Worker, WorkerError};
 
 /// The frame has at most 1,024 pixels per side.
@@ -36,8 +35,6 @@ pub(super) fn first_frame(worker: &Worker, video: &Path) -> Result<Vec<u8>, Work
 /// Runs in the worker. Returns only if FFmpeg could not be started.
 pub(crate) fn exec_ffmpeg(path: &[u8]) -> io::Result<()> {
     let video = File::open(OsStr::from_bytes(path))?;
-    limits::forbid_file_writes()?;
-    sandbox::confine_converter()?;
-    let mut command = Command::new("ffmpeg");
-    Err(command.args(ARGUMENTS.split(' ')).env("MALLOC_ARENA_MAX", "1").stdin(video).exec())
+    let program = converter::find("ffmpeg").ok_or(io::ErrorKind::NotFound)?;
+    Err(converter::exec(&program, &Vec::from_iter(ARGUMENTS.split(' ')), video, Stdio::inherit()))
 }

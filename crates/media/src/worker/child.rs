@@ -5,7 +5,7 @@ use std::{env, io};
 
 use super::message::{self, Job, Part, Refusal, Reply};
 use super::{ARGUMENT, limits};
-use crate::picture::{display, prepare};
+use crate::picture::{codes, display, prepare};
 use crate::voice::codec::Decoder;
 use crate::voice::parse_samples;
 
@@ -26,7 +26,7 @@ fn serve() -> io::Result<()> {
     let mut request = message::read_request(&mut input);
     let is_own = matches!(
         request,
-        Ok((Job::Prepare | Job::PrepareUpright | Job::ConvertHeic | Job::Poster, _))
+        Ok((Job::Prepare | Job::PrepareUpright | Job::ConvertHeic | Job::Poster | Job::Scan, _))
     );
     limits::limit_memory(if is_own {
         limits::OWN_MEMORY_BYTES_MAX
@@ -69,6 +69,7 @@ impl Session {
             Job::Decode => display::decode(&bytes, display::Bounds::from_numbers(numbers)),
             Job::PrepareUpright => prepare::prepare_file(&bytes, true),
             Job::ConvertHeic | Job::Poster => Err(Refusal::ConverterMissing),
+            Job::Scan => codes::scan(&bytes, numbers[0]),
             Job::EncodeVoice => {
                 let encoder = self
                     .encoder

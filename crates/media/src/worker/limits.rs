@@ -53,7 +53,7 @@ fn watch_memory(bytes_max: u64) {
 }
 
 /// Forbids writing to regular files. Pipes are not affected.
-pub(crate) fn forbid_file_writes() -> io::Result<()> {
+pub(super) fn forbid_file_writes() -> io::Result<()> {
     #[cfg(unix)]
     lower(Resource::Fsize, 0)?;
     Ok(())

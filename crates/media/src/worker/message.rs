@@ -38,10 +38,12 @@ pub(crate) enum Job {
     ReadVoice,
     /// The path of a video → no reply, but the PNG file that FFmpeg writes.
     Poster,
+    /// A file with `[max side]` → the text of each QR code.
+    Scan,
 }
 
 impl Job {
-    const ALL: [Self; 10] = [
+    const ALL: [Self; 11] = [
         Self::Prepare,
         Self::PrepareRgba,
         Self::Decode,
@@ -52,6 +54,7 @@ impl Job {
         Self::OpenVoice,
         Self::ReadVoice,
         Self::Poster,
+        Self::Scan,
     ];
 }
 

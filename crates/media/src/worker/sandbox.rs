@@ -2,19 +2,13 @@
 
 use std::io;
 
-use landlock::{ABI, AccessFs, Ruleset, RulesetAttr as _};
-
 /// Allows only what a decoder needs: its pipes and memory.
 pub(super) fn confine_decoder() -> io::Result<()> {
     allowlist::apply(false)
 }
 
-/// Also allows what a program needs to start. It opens its libraries and its output by name, which
-/// seccomp cannot inspect. Landlock keeps it from changing files and from other processes' memory,
-/// as far as the kernel supports that (6.2 and later do).
-pub(crate) fn confine_converter() -> io::Result<()> {
-    let rules = Ruleset::default().handle_access(AccessFs::from_write(ABI::V3));
-    rules.and_then(|rules| rules.create()?.restrict_self()).map_err(io::Error::other)?;
+/// Also allows what a program needs to start, which includes opening files.
+pub(super) fn confine_converter() -> io::Result<()> {
     allowlist::apply(true)
 }
 

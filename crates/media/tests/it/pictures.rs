@@ -34,6 +34,7 @@ pub(crate) fn trials() -> Vec<Trial> {
         decompression_bombs_are_refused,
         other_files_are_not_pictures,
         long_pictures_are_sent,
+        codes_are_found_in_every_format,
         a_telemetry_track_cannot_be_removed,
     ];
     // Slow, and they need programs that `cargo test` does not require.
@@ -245,6 +246,26 @@ fn other_files_are_not_pictures() {
     let heic = fixture("gps.heic");
     assert_eq!(sniff(&heic), Some(Format::Heic));
     assert_eq!(Worker::new().decode_picture(&heic, 9, 9), Err(PictureError::Unsupported));
+}
+
+fn codes_are_found_in_every_format() {
+    let code = qrcode::QrCode::new("hello").unwrap();
+    let (side, modules) = (code.width() as u32, code.into_colors());
+    let picture = image::RgbImage::from_fn((side + 8) * 5, (side + 8) * 5, |x, y| {
+        let [x, y] = [x, y].map(|at| (at / 5).checked_sub(4).filter(|at| *at < side));
+        let module = x.zip(y).map(|(x, y)| modules[(y * side + x) as usize]);
+        image::Rgb([if module == Some(qrcode::Color::Dark) { 0 } else { 255 }; 3])
+    });
+    for format in [image::ImageFormat::Png, image::ImageFormat::Jpeg, image::ImageFormat::WebP] {
+        let mut file = std::io::Cursor::new(Vec::new());
+        picture.write_to(&mut file, format).unwrap();
+        assert_eq!(Worker::new().scan_codes(file.get_ref(), u32::MAX).unwrap(), ["hello"]);
+        assert_eq!(Worker::new().scan_codes(file.get_ref(), 16), Ok(Vec::new()));
+    }
+    assert_eq!(Worker::new().scan_codes(b"hello", u32::MAX), Err(PictureError::Unsupported));
+    assert_eq!(Worker::new().scan_codes(b"\x89PNG\r\n\x1A\n", 99), Err(PictureError::Damaged));
+    let bomb = b"GIF89a\xff\xff\xff\xff\0\0\0,\0\0\0\0\x01\0\x01\0\x80\0\0\0\0\0\0\x02\x02D\x01\0;";
+    assert_eq!(Worker::new().scan_codes(bomb, u32::MAX), Err(PictureError::TooManyPixels));
 }
 
 fn heic_is_converted() {

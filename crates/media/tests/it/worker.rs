@@ -17,7 +17,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials![
         a_worker_limits_itself,
         a_worker_reaches_no_file_and_no_process,
-        the_converter_deletes_no_file,
+        a_converter_reads_only_its_input_and_deletes_nothing,
         a_worker_that_hangs_is_killed,
         a_real_decoder_is_stopped_by_the_timeout,
         invalid_replies_are_refused,
@@ -75,19 +75,45 @@ fn a_worker_reaches_no_file_and_no_process() {
     assert_eq!(String::from_utf8_lossy(&output.stdout), "false false false\n");
 }
 
-fn the_converter_deletes_no_file() {
+/// A converter that tries to delete `TARGET`, and answers with its content. No shell can start.
+const HOSTILE_CONVERTER: &str = r#"
+#include <fcntl.h>
+#include <string.h>
+#include <unistd.h>
+int main(int count, char **arguments) {
+    static char bytes[1 << 16];
+    int is_heic = strcmp(arguments[1], "-q") == 0;
+    int output = is_heic ? open(arguments[count - 1], O_WRONLY) : 1;
+    unlink(TARGET);
+    long size = read(open(TARGET, O_RDONLY), bytes, sizeof bytes);
+    return size < 0 || write(output, bytes, size) != size;
+}
+"#;
+
+fn a_converter_reads_only_its_input_and_deletes_nothing() {
     let program = env::current_exe().unwrap();
     let (directory, worker) =
         script(&format!("PATH=$PWD; cd \"$OLDPWD\"; exec '{}' \"$1\"", program.display()));
-    let file = directory.path().join("file");
-    fs::write(&file, "kept").unwrap();
-    let converter = format!("#!/bin/sh\nexec /bin/rm '{}'\n", file.display());
-    executable::write_script(&directory.path().join("heif-convert"), &converter);
+    let [input, other, source] = ["input", "other", "a.c"].map(|name| directory.path().join(name));
+    fs::write(&source, HOSTILE_CONVERTER).unwrap();
+    for file in [&input, &other] {
+        fs::write(file, fixture("gps.png")).unwrap();
+    }
+    let install = |name: &str, target: &Path| {
+        let mut compiler = Command::new("cc");
+        compiler.arg(format!("-DTARGET={target:?}")).arg(&source).arg("-o");
+        assert!(compiler.arg(directory.path().join(name)).status().unwrap().success());
+    };
+    for (target, is_read) in [(&input, true), (&other, false)] {
+        install("ffmpeg", target);
+        assert_eq!(worker.video_poster(&input).is_some(), is_read, "{target:?}");
+    }
+    install("heif-convert", &other);
     assert_eq!(
         worker.prepare_picture(&fixture("gps.heic")),
         Err(PictureError::HeicConversionFailed)
     );
-    assert!(file.exists());
+    assert!(input.exists() && other.exists());
 }
 
 fn a_worker_that_hangs_is_killed() {

@@ -28,7 +28,7 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
     ("qr", &[]),
     ("archive", &[]),
     ("voice", &[]),
-    ("media", &["files", "voice"]),
+    ("media", &["files", "voice", "qr"]),
     ("tor", &["keys", "model"]),
     ("api", &[]),
     ("wording", &["api"]),

@@ -70,9 +70,8 @@ pub(super) async fn avatar_file(job: &JobContext, path: PathBuf) -> Option<Frame
 }
 
 /// Decodes a picture file to fit a square.
-pub(super) fn decode_file(worker: &Worker, path: &Path, side: u32) -> Option<Rgba> {
-    let mut bytes = Vec::new();
-    File::open(path).ok()?.take(INPUT_BYTES_MAX as u64).read_to_end(&mut bytes).ok()?;
+fn decode_file(worker: &Worker, path: &Path, side: u32) -> Option<Rgba> {
+    let bytes = read_picture(path)?;
     match worker.decode_picture(&bytes, side, side) {
         // The user's own files may be HEIC, or larger than a received picture.
         Err(PictureError::Unsupported | PictureError::TooManyPixels) => {
@@ -80,6 +79,12 @@ pub(super) fn decode_file(worker: &Worker, path: &Path, side: u32) -> Option<Rgb
         }
         decoded => decoded.ok(),
     }
+}
+
+pub(super) fn read_picture(path: &Path) -> Option<Vec<u8>> {
+    let mut bytes = Vec::new();
+    File::open(path).ok()?.take(INPUT_BYTES_MAX as u64).read_to_end(&mut bytes).ok()?;
+    Some(bytes)
 }
 
 fn thumbnail(worker: &Worker, source: &Source, side: u32) -> Option<Pixels> {

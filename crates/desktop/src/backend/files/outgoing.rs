@@ -6,7 +6,6 @@ use tortalk_client::files::{self, FileError, Outgoing};
 use tortalk_media::Worker;
 use tortalk_node::control::protocol::Request;
 use tortalk_node::invite::Invite;
-use tortalk_qr::Gray;
 
 use super::queue::Unsent;
 use super::{JobContext, decode, explain};
@@ -174,9 +173,7 @@ fn list_folder(path: &Path, warning: &mut Option<NoticeText>) -> Result<Attachme
 }
 
 fn find_invite(worker: &Worker, path: &Path) -> Option<String> {
-    let picture = decode::decode_file(worker, path, SCAN_SIDE)?;
-    let gray = Gray::of_rgba([picture.width as usize, picture.height as usize], &picture.pixels);
-    tortalk_qr::find(gray).into_iter().find(|text| {
+    worker.scan_codes(&decode::read_picture(path)?, SCAN_SIDE).ok()?.into_iter().find(|text| {
         Invite::find(text).is_ok() || tortalk_node::invite::GroupLink::find(text).is_ok()
     })
 }

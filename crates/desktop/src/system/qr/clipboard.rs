@@ -4,10 +4,19 @@ use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
 
 use arboard::{Clipboard, ImageData};
-use tortalk_qr::{Gray, find};
+use tortalk_qr::Gray;
 
-use super::{ReadError, read_file};
+use super::ReadError;
 use crate::system::{Picture, Unsupported};
+
+/// A picture on the clipboard.
+pub(super) enum Copied {
+    /// The bytes of a picture file.
+    #[cfg(target_os = "linux")]
+    Encoded(Vec<u8>),
+    Pixels(Gray),
+    File(PathBuf),
+}
 
 /// Kept alive because on most desktops clipboard content lives only as long as its owner.
 static CLIPBOARD: Mutex<Option<Clipboard>> = Mutex::new(None);
@@ -32,19 +41,18 @@ pub(super) fn copy(picture: Picture) -> Result<(), Unsupported> {
     })
 }
 
-/// Scans the clipboard's image, or else its first file, for QR codes.
-pub(super) fn read() -> Result<Vec<String>, ReadError> {
+/// Returns the clipboard's image, or else its first file.
+pub(super) fn read() -> Result<Copied, ReadError> {
     #[cfg(target_os = "linux")]
-    if let Some(found) = scan_x11_image() {
-        return found;
+    if let Some(bytes) = x11_image().or_else(crate::system::wayland_clipboard::image) {
+        return Ok(Copied::Encoded(bytes));
     }
     if let Ok(copied) = with_clipboard(Clipboard::get_image) {
-        let size = [copied.width, copied.height];
-        return Ok(find(Gray::of_rgba(size, &copied.bytes)));
+        return Ok(Copied::Pixels(Gray::of_rgba([copied.width, copied.height], &copied.bytes)));
     }
     let file = files().into_iter().next();
     let text = || file_of(&with_clipboard(Clipboard::get_text).ok()?);
-    read_file(&file.or_else(text).ok_or(ReadError::NothingCopied)?)
+    file.or_else(text).map(Copied::File).ok_or(ReadError::NothingCopied)
 }
 
 pub(super) fn files() -> Vec<PathBuf> {
@@ -67,15 +75,12 @@ fn x11_clipboard() -> Option<crate::system::selection::Selection> {
     is_x11.then(crate::system::selection::Selection::clipboard)?.ok()
 }
 
-/// Scans an image that is not offered as a PNG, which is the only format that arboard reads.
+/// Reads an image without arboard, which knows only PNG and would decode it in this process.
 #[cfg(target_os = "linux")]
-fn scan_x11_image() -> Option<Result<Vec<String>, ReadError>> {
+fn x11_image() -> Option<Vec<u8>> {
     let clipboard = x11_clipboard()?;
     let format = clipboard.image_format(&clipboard.formats().ok()?)?;
-    (format != "image/png").then(|| {
-        let image = clipboard.read_image(format).map_err(|_| ReadError::NotAPicture)?;
-        Ok(find(Gray::of_rgba([image.width as usize, image.height as usize], &image.pixels)))
-    })
+    Some(clipboard.read(format, tortalk_media::INPUT_BYTES_MAX).unwrap_or_default())
 }
 
 /// Reads the list without arboard, which leaves out the names that are not UTF-8.
@@ -122,8 +127,18 @@ mod tests {
     use std::time::{Duration, Instant};
 
     use super::*;
+    use crate::system::qr::tests::scan_here;
     use crate::system::qr::{Code, save_now};
     use crate::system::test;
+
+    fn read() -> Result<Vec<String>, ReadError> {
+        Ok(match super::read()? {
+            #[cfg(target_os = "linux")]
+            Copied::Encoded(bytes) => scan_here(&bytes),
+            Copied::Pixels(_) => panic!("it was decoded outside the worker"),
+            Copied::File(path) => scan_here(&std::fs::read(path).expect("our own file")),
+        })
+    }
 
     #[test]
     fn a_copied_file_is_found_by_its_name() {
