@@ -72,6 +72,9 @@ impl<D: Driver> Engine<D> {
         // A link may have closed later in the same batch.
         links.retain(|action| self.core.links.contains_key(&link_of(action)));
         self.driver.apply_links(links);
+        if !ready.relays.is_empty() {
+            self.driver.set_intro_mailbox(self.core.keyring().intro_mailbox.public());
+        }
         self.driver.apply_relays(ready.relays);
         for Answer { request, outcome } in ready.answers {
             match commands.remove(&request) {

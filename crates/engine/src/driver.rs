@@ -11,7 +11,7 @@ use tortalk_mesh::{
     RelayAction, RelayInput, Transport,
 };
 use tortalk_model::entropy::Entropy;
-use tortalk_model::{IdentityKey, InstanceId, Now};
+use tortalk_model::{IdentityKey, InstanceId, MailboxKey, Now};
 use tortalk_profile::KeySet;
 use tortalk_store::{Store, StoreError};
 use tortalk_wire::Frame;
@@ -65,6 +65,10 @@ pub trait Driver: Host {
 
     /// Executes actions on relay connections, in order.
     fn apply_relays(&mut self, actions: Vec<RelayAction>);
+
+    /// Names the intro mailbox before [`Driver::apply_relays`], to keep it on a connection of its
+    /// own (RLC-42).
+    fn set_intro_mailbox(&mut self, _mailbox: MailboxKey) {}
 
     /// Closes all relay connections and discards their pending inputs.
     fn disconnect_relays(&mut self);

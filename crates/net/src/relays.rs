@@ -9,7 +9,8 @@
 //! engine ◄─ RelayReport ───────────────────────────────┴─────────────┴──────────────┘
 //! ```
 //!
-//! Through Tor a relay has several connections (`isolation`), which the state machine sees as one.
+//! A relay has several connections, which the state machine sees as one: up to three without Tor
+//! (`direct`), and one for each mailbox and purpose through Tor (`isolation`).
 //!
 //! Both directions are bounded. Reports are limited in number and bytes, so a slow store applies
 //! backpressure to the relay. The state machine keeps at most one window of actions outstanding. If
@@ -26,6 +27,7 @@ pub(crate) mod bulk;
 mod calls;
 mod connection;
 mod dial;
+mod direct;
 mod error;
 mod isolation;
 mod names;
@@ -53,7 +55,7 @@ use tortalk_mesh::RelayAction;
 use tortalk_mesh::relay_io::{RelayDown, RelayInput};
 use tortalk_model::limits::relay::DEPOSIT_TIMEOUT;
 use tortalk_model::{MailboxKey, PurgeKey, RelayKey, UnixMillis};
-use tortalk_relay_client::Timing;
+use tortalk_relay_client::{Lane, LaneRouter, Timing};
 use tortalk_settings::Settings;
 
 use crate::blobs::Blobs;
@@ -223,6 +225,7 @@ pub struct Relays {
     alive: mpsc::Sender<()>,
     last_task_id: u64,
     wanted: BTreeMap<RelayKey, RelayEntry>,
+    router: LaneRouter,
     pinning: Vec<Pinning>,
     tried_again_at: Option<Instant>,
 }
@@ -244,6 +247,8 @@ struct RelayEntry {
 /// An action for one connection.
 struct RelayCommand {
     connection: u64,
+    /// Its lane, unless the relay is reached through Tor.
+    lane: Lane,
     action: RelayAction,
 }
 
@@ -293,6 +298,7 @@ impl Relays {
                 alive,
                 last_task_id,
                 wanted,
+                router: LaneRouter::default(),
                 pinning,
                 tried_again_at,
             },
@@ -327,6 +333,11 @@ impl Relays {
         }
     }
 
+    /// Names the intro mailbox, which gets a connection of its own.
+    pub fn set_intro_mailbox(&mut self, mailbox: MailboxKey) {
+        self.router.set_intro_mailbox(mailbox);
+    }
+
     /// Executes an action of the state machine. Never blocks.
     pub fn apply(&mut self, action: RelayAction) {
         let relay = match action {
@@ -346,9 +357,11 @@ impl Relays {
         };
         let Some(wanted) = self.wanted.get(&relay) else { return };
         let Some(connection) = wanted.up else { return };
-        if let Err(mpsc::error::TrySendError::Full(_)) =
-            wanted.orders.try_send(RelayCommand { connection, action })
-        {
+        if let Err(mpsc::error::TrySendError::Full(_)) = wanted.orders.try_send(RelayCommand {
+            connection,
+            lane: self.router.lane(&action),
+            action,
+        }) {
             tracing::info!(relay = wanted.task_id, "the relay is not keeping up");
             wanted.reconnect.notify_one();
         }

@@ -15,6 +15,7 @@
 
 mod backoff;
 mod handshake;
+mod lane;
 mod relocation;
 mod session;
 mod status;
@@ -22,6 +23,7 @@ mod transport;
 
 pub use backoff::{ReconnectBackoff, Timing};
 pub use handshake::{Handshake, VerifiedRelay};
+pub use lane::{Lane, LaneRouter};
 pub use relocation::new_address;
 pub use session::{Event, Refusal, Session};
 pub use status::{Status, code, explain};

@@ -126,6 +126,11 @@ impl Session {
         self.pulls.deadlines().chain(self.unary.deadlines()).min()
     }
 
+    /// Returns true if no call is open or waiting, so that the end of the connection loses nothing.
+    pub fn is_idle(&self) -> bool {
+        self.deposits.is_idle() && self.pulls.is_idle() && self.next_deadline().is_none()
+    }
+
     /// Half-closes all streams, so that acknowledgements take effect. Deposits and other calls are
     /// still completed while the driver keeps the connection.
     pub fn close(&mut self, now: MonoMillis, transport: &mut dyn Transport) {

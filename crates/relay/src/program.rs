@@ -42,7 +42,7 @@ pub use storage::StoreOptions;
 pub use crate::compat::say;
 
 /// The default limit for one address, which lets a school share it.
-const CONNECTIONS_PER_SOURCE: usize = 1_024;
+const CONNECTIONS_PER_SOURCE: usize = 3_072;
 
 /// Why a program has ended, in a line for people.
 pub type Failure = Box<dyn Error>;
@@ -106,8 +106,8 @@ pub struct Run {
     #[arg(long, value_name = "COUNT", default_value_t = 65_536)]
     #[arg(env = "TORTALK_RELAY_MAILBOXES", hide_env_values = true)]
     pub mailboxes: u64,
-    /// Maximum number of concurrent connections. Each person online has one
-    #[arg(long, value_name = "COUNT", default_value_t = 16_384)]
+    /// Maximum number of concurrent connections. Each person online has up to three
+    #[arg(long, value_name = "COUNT", default_value_t = 49_152)]
     #[arg(env = "TORTALK_RELAY_CONNECTIONS", hide_env_values = true)]
     pub connections: usize,
     /// Maximum number of concurrent connections from one address

@@ -22,7 +22,7 @@ use tortalk_mesh::{
 };
 use tortalk_model::entropy::{self, Entropy};
 use tortalk_model::limits::INVITE_RELAYS_MAX;
-use tortalk_model::{InstanceId, MonoMillis, Now, RelayKey};
+use tortalk_model::{InstanceId, MailboxKey, MonoMillis, Now, RelayKey};
 use tortalk_profile::KeySet;
 use tortalk_profile::entropy::OsEntropy;
 use tortalk_relay_client::Timing;
@@ -386,6 +386,10 @@ impl Driver for PageDriver {
 
     fn apply_relays(&mut self, actions: Vec<RelayAction>) {
         actions.into_iter().for_each(|action| self.relays.apply(action));
+    }
+
+    fn set_intro_mailbox(&mut self, mailbox: MailboxKey) {
+        self.relays.router.set_intro_mailbox(mailbox);
     }
 
     fn disconnect_relays(&mut self) {

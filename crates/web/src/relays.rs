@@ -1,6 +1,7 @@
 //! The page's relays: connecting, reconnecting, and pinning the keys of the user's own.
 
 pub(crate) mod channel;
+mod lanes;
 mod session;
 
 use core::time::Duration;
@@ -14,7 +15,7 @@ use tortalk_mesh::relay_io::RelayDown;
 use tortalk_mesh::{RelayAction, RelayInput};
 use tortalk_model::{MailboxKey, MonoMillis, RelayKey};
 use tortalk_profile::entropy::OsEntropy;
-use tortalk_relay_client::{ReconnectBackoff, Timing, explain};
+use tortalk_relay_client::{LaneRouter, ReconnectBackoff, Timing, explain};
 use tortalk_rpc::admission::RefusalReason;
 
 use crate::driver::Inputs;
@@ -22,7 +23,8 @@ use crate::io::Io;
 use crate::push::Subscriptions;
 use crate::settings::SettingsFile;
 use crate::{Output, SocketId};
-use channel::{Channel, ChannelEvent};
+use channel::Channel;
+use lanes::Lanes;
 use session::Session;
 
 /// Relays whose last state is remembered. Contacts choose their relays, so this is bounded.
@@ -34,13 +36,15 @@ pub(crate) struct Relays {
     connections: Vec<Connection>,
     states: BTreeMap<Vec<u8>, RelayState>,
     pub(crate) subscriptions: Subscriptions,
+    pub(crate) router: LaneRouter,
 }
 
 struct Connection {
     authority: Authority,
     /// `None` while the key is fetched on first use.
     key: Option<RelayKey>,
-    session: Option<(Session, MonoMillis)>,
+    /// The open connections, and the start of the first.
+    lanes: Option<(Lanes, MonoMillis)>,
     backoff: ReconnectBackoff,
     /// The earliest time for the next attempt.
     not_before: MonoMillis,
@@ -55,6 +59,7 @@ impl Relays {
             connections: Vec::new(),
             states: BTreeMap::new(),
             subscriptions: Subscriptions::new(),
+            router: LaneRouter::default(),
         }
     }
 
@@ -62,24 +67,27 @@ impl Relays {
         self.states.get(&authority.to_bytes()).copied()
     }
 
-    /// Returns the session with a relay that has proved its key.
+    /// Returns a session with a relay that has proved its key.
     pub(crate) fn session(&self, authority: &Authority) -> Option<&Session> {
+        self.lanes(authority)?.main()
+    }
+
+    fn lanes(&self, authority: &Authority) -> Option<&Lanes> {
         let known = self.connections.iter().filter(|known| known.authority == *authority);
-        known
-            .filter_map(|known| Some(&known.session.as_ref()?.0))
-            .find(|session| session.channel.is_up())
+        known.filter_map(|known| Some(&known.lanes.as_ref()?.0)).find(|lanes| lanes.is_up())
     }
 
     /// Returns the reason that a relay has given for not serving us.
     pub(crate) fn refusal(&self, authority: &Authority) -> Option<Unreached> {
-        let of_session =
-            || self.connections.iter().find(|known| known.authority == *authority)?.refusal;
-        explain(self.session(authority).map_or_else(of_session, Session::refusal)?)
+        explain(match self.lanes(authority) {
+            Some(lanes) => lanes.all().find_map(Session::refusal)?,
+            None => self.connections.iter().find(|known| known.authority == *authority)?.refusal?,
+        })
     }
 
     pub(crate) fn test_push(&mut self, mailbox: &MailboxKey) {
-        let sessions = self.connections.iter_mut().filter_map(|known| known.session.as_mut());
-        sessions.for_each(|(session, _)| session.test_push(mailbox));
+        let open = self.connections.iter_mut().filter_map(|known| known.lanes.as_mut());
+        open.flat_map(|(lanes, _)| lanes.all_mut()).for_each(|session| session.test_push(mailbox));
     }
 
     /// Returns true if the state has changed.
@@ -132,8 +140,9 @@ impl Relays {
             (RelayAction::Disconnect(_), _) => {
                 self.connections.retain(|connection| connection.key != key)
             }
-            (action, Some(Connection { session: Some((session, _)), .. })) => {
-                session.apply(action, self.io.now().mono, &self.subscriptions)
+            (action, Some(Connection { lanes: Some((lanes, _)), .. })) => {
+                let lane = self.router.lane(&action);
+                lanes.apply(lane, action, self.io.now().mono, &self.subscriptions);
             }
             _ => {}
         }
@@ -153,24 +162,30 @@ impl Relays {
         }
         let now = self.io.now().mono;
         for index in 0..self.connections.len() {
-            let Connection { authority, key, session, not_before, .. } =
-                &mut self.connections[index];
+            let Connection { authority, key, lanes, not_before, .. } = &mut self.connections[index];
             let code = settings.invite_code(authority);
-            let result = match session {
-                // The engine waits a long time after a refusal, but not after a reconnection.
-                Some((session, _)) if session.invite_code.as_ref() != code => {
-                    session.invite_code = code.cloned();
-                    session
-                        .refusal()
-                        .map_or_else(|| Ok(Vec::new()), |_| Err(RelayDown::Unreachable))
+            let open = || {
+                let channel = Channel::open(&self.io, authority.clone(), *key, settings)?;
+                Ok(Session::new(channel, code.cloned()))
+            };
+            let result = match lanes {
+                Some((lanes, _)) => {
+                    let mut is_worth_retrying = false;
+                    for session in lanes.all_mut().filter(|it| it.invite_code.as_ref() != code) {
+                        session.invite_code = code.cloned();
+                        is_worth_retrying |= session.refusal().is_some();
+                    }
+                    // The engine waits a long time after a refusal, but not after a reconnection.
+                    if is_worth_retrying {
+                        Err(RelayDown::Unreachable)
+                    } else {
+                        lanes.poll(now, &self.subscriptions, open)
+                    }
                 }
-                Some((session, _)) => session.poll(now, &self.subscriptions),
-                None if now >= *not_before => {
-                    Channel::open(&self.io, authority.clone(), *key, settings).map(|channel| {
-                        *session = Some((Session::new(channel, code.cloned()), now));
-                        Vec::new()
-                    })
-                }
+                None if now >= *not_before => open().map(|first| {
+                    *lanes = Some((Lanes::new(first), now));
+                    Vec::new()
+                }),
                 None => Ok(Vec::new()),
             };
             self.report(index, result, 0, inputs);
@@ -186,19 +201,19 @@ impl Relays {
     ) {
         let now = self.io.now().mono;
         for index in 0..self.connections.len() {
-            let Connection { authority, key, session, .. } = &mut self.connections[index];
-            let Some((session, _)) = session else { continue };
-            let result = match (session.channel.on_message(socket, bytes), *key) {
-                (Ok(Some(event)), Some(_)) => session.on_event(event, now),
-                (Ok(Some(ChannelEvent::Up(relay))), None) => {
-                    let own = settings.relays.iter().find(|own| own.authority == *authority);
-                    let url = own.map(|own| own.url.clone());
-                    let pinned = url.map(|url| settings.pin(&url, &relay.key));
-                    pinned.and_then(Result::ok).map(|()| Vec::new()).ok_or(RelayDown::Protocol)
-                }
-                (other, _) => other.map(|_| Vec::new()),
-            };
-            if core::mem::take(&mut session.has_push_news) {
+            let Connection { authority, key, lanes, .. } = &mut self.connections[index];
+            let Some((lanes, _)) = lanes else { continue };
+            let mut result = lanes.on_message(socket, bytes, now, &self.subscriptions);
+            // The engine has not asked for this connection, which only fetches the key.
+            if let (None, Ok([RelayInput::Up { relay, .. }])) = (*key, result.as_deref()) {
+                let own = settings.relays.iter().find(|own| own.authority == *authority);
+                let url = own.map(|own| own.url.clone());
+                let pinned = url.map(|url| settings.pin(&url, relay));
+                result =
+                    pinned.and_then(Result::ok).map(|()| Vec::new()).ok_or(RelayDown::Protocol);
+            }
+            let news = lanes.all_mut().map(|session| core::mem::take(&mut session.has_push_news));
+            if news.fold(false, |any, has_news| any | has_news) {
                 self.announce_change();
             }
             self.report(index, result, bytes.map_or(0, <[u8]>::len), inputs);
@@ -223,12 +238,10 @@ impl Relays {
 
     fn fail(&mut self, index: usize, why: RelayDown, inputs: &mut Inputs) {
         let (connection, now) = (&mut self.connections[index], self.io.now());
-        connection.refusal = connection
-            .session
-            .as_ref()
-            .filter(|(it, _)| !it.channel.is_up())
-            .and_then(|(it, _)| it.channel.reason);
-        let up = connection.session.take().filter(|(session, _)| session.channel.is_up());
+        let lanes = connection.lanes.take();
+        let unproved = lanes.iter().flat_map(|(lanes, _)| lanes.all()).map(|it| &it.channel);
+        connection.refusal = unproved.filter(|it| !it.is_up()).find_map(|it| it.reason);
+        let up = lanes.filter(|(lanes, _)| lanes.is_up());
         let uptime = up.map_or(Duration::ZERO, |(_, since)| now.mono.since(since));
         connection.not_before = now.mono + connection.backoff.delay_after(uptime, &mut OsEntropy);
         let authority = connection.authority.clone();
@@ -251,6 +264,6 @@ impl Relays {
 impl Connection {
     fn new(authority: Authority, key: Option<RelayKey>) -> Self {
         let backoff = ReconnectBackoff::for_direct_connection(&Timing::DEFAULT);
-        Self { authority, key, session: None, backoff, not_before: MonoMillis(0), refusal: None }
+        Self { authority, key, lanes: None, backoff, not_before: MonoMillis(0), refusal: None }
     }
 }

@@ -33,6 +33,7 @@ mod organisers;
 mod reconnecting;
 mod recovery;
 #[cfg(unix)]
+mod relay_connections;
 mod relay_move;
 mod relay_program;
 mod relays;

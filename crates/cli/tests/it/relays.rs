@@ -62,6 +62,10 @@ impl TestRelay {
         Self::with(SECRET, Some(BlobQuotas::default()), |address| path.proxy(address))
     }
 
+    pub(crate) fn with_front(front: impl FnOnce(SocketAddr) -> SocketAddr) -> Self {
+        Self::with(SECRET, None, front)
+    }
+
     /// `front` returns the address at which clients reach the relay's listener.
     fn with(
         secret: [u8; 32],

@@ -20,6 +20,8 @@ pub(super) struct Connection {
     calls: GrpcCalls,
     gone: oneshot::Receiver<()>,
     close_timeout: Duration,
+    /// True once it has ended without a call that was open or had failed.
+    pub(super) has_ended_idle: bool,
 }
 
 impl Connection {
@@ -28,7 +30,7 @@ impl Connection {
         let session = Session::new(&relay, times.timing());
         let shared = Arc::new(Shared::new(session, reporter.clone(), admission));
         let calls = GrpcCalls::new(Arc::clone(&shared), channel);
-        Self { shared, calls, gone, close_timeout: times.close }
+        Self { shared, calls, gone, close_timeout: times.close, has_ended_idle: false }
     }
 
     /// Drives the session until the connection fails, and returns the reason. Cancel safe, but must
@@ -45,7 +47,11 @@ impl Connection {
                     Err(RelayTaskError::Down(why)) => return Ok(why),
                     Err(RelayTaskError::EngineGone) => return Err(EngineGone),
                 },
-                _ = &mut self.gone => return Ok(RelayDown::Unreachable),
+                _ = &mut self.gone => {
+                    self.has_ended_idle =
+                        self.calls.tasks.is_empty() && self.shared.session().is_idle();
+                    return Ok(RelayDown::Unreachable);
+                }
             }
         }
     }

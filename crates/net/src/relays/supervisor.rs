@@ -8,7 +8,7 @@ use tortalk_mesh::relay_io::{RelayDown, RelayInput};
 use tortalk_profile::entropy::OsEntropy;
 use tortalk_relay_client::ReconnectBackoff;
 
-use super::connection::Connection;
+use super::direct::DirectRelay;
 use super::isolation::{IsolatedRelay, LaneState, Streams};
 use super::names::OnionAttempts;
 use super::open::{RelayChannel, RelayOpenError};
@@ -31,6 +31,15 @@ pub(super) enum SessionEnd {
     Broken(RelayDown),
     /// The route has changed between direct and Tor.
     RouteChanged,
+}
+
+impl From<RelayOpenError> for SessionEnd {
+    fn from(error: RelayOpenError) -> Self {
+        match error {
+            RelayOpenError::Down(why) => Self::Broken(why),
+            RelayOpenError::RouteChanged => Self::RouteChanged,
+        }
+    }
 }
 
 /// The state that a supervisor keeps between attempts on one path.
@@ -129,10 +138,7 @@ impl RelaySupervisor {
         let first = Mutex::new(LaneState::new(&self.common.tor_timeouts, attempts.onion));
         let opened = tokio::select! {
             opened = open(&self.common, &self.target, through_tor, &first) => {
-                opened.map_err(|error| match error {
-                    RelayOpenError::Down(why) => SessionEnd::Broken(why),
-                    RelayOpenError::RouteChanged => SessionEnd::RouteChanged,
-                })
+                opened.map_err(SessionEnd::from)
             }
             () = wait_until_released(&mut self.commands) => Err(SessionEnd::Unwanted),
         };
@@ -146,13 +152,15 @@ impl RelaySupervisor {
         let up_since = Instant::now();
         self.report_up(&opened, through_tor).await?;
         *reported = Reported::Up;
+        let (common, target) = (Arc::clone(&self.common), Arc::clone(&self.target));
+        let reporter = self.reporter.clone();
         let ended = if through_tor {
-            let (common, target) = (Arc::clone(&self.common), Arc::clone(&self.target));
-            let (reporter, streams) = (self.reporter.clone(), &mut attempts.streams);
+            let streams = &mut attempts.streams;
             let isolated = IsolatedRelay::new(common, target, reporter, streams, (opened, first));
             isolated.run(&mut self.commands, &self.reconnect).await?
         } else {
-            self.run_direct(opened).await?
+            let direct = DirectRelay::new(common, target, reporter, opened);
+            direct.run(&mut self.commands, &self.reconnect).await?
         };
         Ok((ended, up_since.elapsed()))
     }
@@ -161,33 +169,6 @@ impl RelaySupervisor {
         let (now, epoch) = (opened.relay.info.now, opened.relay.info.epoch);
         let relay = self.reporter.relay;
         self.reporter.send(RelayInput::Up { relay, now, epoch, through_tor }).await
-    }
-
-    /// Serves a direct connection until either side ends it. No reports follow afterwards.
-    async fn run_direct(&mut self, opened: RelayChannel) -> Result<SessionEnd, EngineGone> {
-        let mut connection = Connection::new(&self.common.timeouts, &self.reporter, opened);
-        let ended = loop {
-            tokio::select! {
-                biased;
-                why = connection.ended() => break SessionEnd::Broken(why?),
-                () = self.reconnect.notified() => break SessionEnd::Broken(RelayDown::Unreachable),
-                order = self.commands.recv() => match order {
-                    None => break SessionEnd::Unwanted,
-                    // Stale: the command was issued for an earlier connection.
-                    Some(order) if order.connection != self.reporter.connection => {}
-                    Some(order) => {
-                        if let Some(why) = connection.execute(order.action).await? {
-                            break SessionEnd::Broken(why);
-                        }
-                    }
-                },
-            }
-        };
-        match ended {
-            SessionEnd::Unwanted => connection.close_gracefully().await,
-            _ => connection.abort().await,
-        }
-        Ok(ended)
     }
 
     async fn report_down(&self, why: RelayDown) -> Result<(), EngineGone> {

@@ -3,6 +3,7 @@
 
 mod blobs;
 mod blobs_hostile;
+mod direct;
 mod failures;
 mod hostile;
 mod isolation;

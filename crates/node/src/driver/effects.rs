@@ -8,8 +8,8 @@ use tortalk_keys::acquaintance::Acquaintances;
 use tortalk_mesh::{
     Access, Dial, Input, LinkAction, OnionDial, OpenInvite, RelayAction, Transport,
 };
-use tortalk_model::Now;
 use tortalk_model::entropy::Entropy;
+use tortalk_model::{MailboxKey, Now};
 use tortalk_net::event::NetEvent;
 use tortalk_net::links::onion::Onion;
 use tortalk_net::links::{DialError, LinkCommand};
@@ -71,6 +71,10 @@ impl Driver for NodeDriver {
         for action in actions {
             relays.apply(action);
         }
+    }
+
+    fn set_intro_mailbox(&mut self, mailbox: MailboxKey) {
+        self.context.relays.iter_mut().for_each(|relays| relays.set_intro_mailbox(mailbox));
     }
 
     fn disconnect_relays(&mut self) {

@@ -48,6 +48,10 @@ impl Deposits {
         Ok(())
     }
 
+    pub(super) fn is_idle(&self) -> bool {
+        self.call.is_none() && self.waiting.is_empty()
+    }
+
     /// Ends the stream once all deposits are answered.
     pub(super) const fn close(&mut self) {
         self.is_closing = true;

@@ -199,6 +199,10 @@ impl Pulls {
         }
     }
 
+    pub(super) fn is_idle(&self) -> bool {
+        self.streams.is_empty()
+    }
+
     pub(super) fn deadlines(&self) -> impl Iterator<Item = MonoMillis> {
         let streams = self.streams.values().filter_map(|stream| match stream.phase {
             Phase::Open(..) => stream.push.retry_at,

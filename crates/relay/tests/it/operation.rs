@@ -222,7 +222,7 @@ fn the_file_limit_is_raised_and_a_low_one_is_named() {
     let output = shell.args(["-c", script, env!("CARGO_BIN_EXE_tortalk-relay")]).arg(folder.path());
     let log = output.output().expect("it starts").stderr;
     assert!(
-        text(&log).contains("open files is 2000, so --connections is reduced from 16384 to 1488")
+        text(&log).contains("open files is 2000, so --connections is reduced from 49152 to 1488")
     );
 }
 

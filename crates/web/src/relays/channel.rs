@@ -73,6 +73,10 @@ impl Channel {
         self.handshake.is_none()
     }
 
+    pub(crate) fn owns(&self, socket: SocketId) -> bool {
+        socket == self.socket.id
+    }
+
     pub(crate) fn is_silent(&self) -> bool {
         self.socket.is_silent()
     }
@@ -115,7 +119,7 @@ impl Channel {
         socket: SocketId,
         bytes: Option<&'a [u8]>,
     ) -> Result<Option<ChannelEvent<'a>>, RelayDown> {
-        if socket != self.socket.id {
+        if !self.owns(socket) {
             return Ok(None);
         }
         let message = CallMessage::parse(bytes.ok_or(RelayDown::Unreachable)?);

@@ -22,7 +22,7 @@ const TIMING: Timing = {
     timing
 };
 
-type Reports = Result<Vec<RelayInput>, RelayDown>;
+pub(super) type Reports = Result<Vec<RelayInput>, RelayDown>;
 
 pub(crate) struct Session {
     pub(crate) channel: Channel,
@@ -43,6 +43,12 @@ impl Session {
     /// Returns the reason for which the relay has refused one of our mailboxes.
     pub(super) fn refusal(&self) -> Option<RefusalReason> {
         self.client.as_ref()?.refusal()
+    }
+
+    /// Returns true if it is up, and its end would lose nothing.
+    pub(super) fn is_idle(&self) -> bool {
+        let has_reported = self.applied.as_ref().is_ok_and(Vec::is_empty);
+        has_reported && self.client.as_ref().is_some_and(|client| client.is_idle())
     }
 
     pub(crate) fn push_result(&self, mailbox: &MailboxKey) -> Option<PushResult> {

@@ -20,6 +20,7 @@ use crate::relays::dial::{Dialling, Waiting};
 pub(super) struct FakeTor(Arc<Inner>);
 
 struct Inner {
+    is_used: bool,
     relay: SocketAddr,
     /// The target of onion services. Defaults to the relay.
     onions: Mutex<Option<SocketAddr>>,
@@ -84,7 +85,17 @@ impl Drop for NodesEnd {
 
 impl FakeTor {
     pub(super) fn new(relay: SocketAddr) -> Self {
+        Self::with(relay, true)
+    }
+
+    /// Only records the connections, which the node takes for direct ones.
+    pub(super) fn bypassed(relay: SocketAddr) -> Self {
+        Self::with(relay, false)
+    }
+
+    fn with(relay: SocketAddr, is_used: bool) -> Self {
         Self(Arc::new(Inner {
+            is_used,
             relay,
             onions: Mutex::default(),
             streams: Mutex::default(),
@@ -130,7 +141,7 @@ impl FakeTor {
 
 impl Dialler for FakeTor {
     fn is_through_tor(&self, _: &Authority) -> bool {
-        true
+        self.0.is_used
     }
 
     fn connect<'a>(
