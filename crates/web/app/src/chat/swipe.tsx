@@ -29,11 +29,15 @@ export function SwipeRow({ onSwipe, children, ...attributes }: Props): JSX.Eleme
     const isFree = touches.length === 1 && !(target as Element).closest("input") && (visualViewport?.scale ?? 1) < 1.01;
     if (onSwipe && isFree && x > EDGE_PX && x < innerWidth - EDGE_PX) start.current = { x, y };
   };
-  const follow = ({ touches }: TouchEvent): void => {
+  const follow = (event: TouchEvent): void => {
     if (!start.current) return;
+    const { touches } = event;
     const [along, across] = [sign * (touches[0]!.clientX - start.current.x), Math.abs(touches[0]!.clientY - start.current.y)];
     if (Math.hypot(along, across) > SLOP_PX) start.current.isSwipe ??= along > 2 * across;
-    if (start.current.isSwipe) pull.value = Math.max(0, Math.min(along, REPLY_PX));
+    if (!start.current.isSwipe) return;
+    // The browser could take the same movement for "Back".
+    if (event.cancelable) event.preventDefault();
+    pull.value = Math.max(0, Math.min(along, REPLY_PX));
   };
   const end = (): void => {
     if (pull.value >= REPLY_PX) onSwipe?.();
