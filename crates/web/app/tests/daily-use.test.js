@@ -7,22 +7,28 @@ import { Network, until } from "./support/network.js";
 import { PHOTO, Phone } from "./support/phone.js";
 import { PUSH_HOST, PushService } from "./support/push.js";
 
+/** Returns a function that waits until the page itself has shown notifications with these titles. */
+async function recordNotifications(phone) {
+  await phone.driver.context.addInitScript(() => {
+    const { showNotification } = ServiceWorkerRegistration.prototype;
+    globalThis.shown = [];
+    ServiceWorkerRegistration.prototype.showNotification = async function (...values) {
+      await showNotification.apply(this, values);
+      globalThis.shown.push(values);
+    };
+    navigator.setAppBadge = async (count) => (globalThis.badge = count);
+  });
+  return (...titles) => phone.expect(titles.join(), async () => (assert.deepEqual(await phone.driver.run(() => globalThis.shown.map(([title]) => title)), titles), true));
+}
+
 // req: WEB-24
 test("a hidden page notifies without a name, a visible one shows a banner, and a muted chat or a blocked person does neither", async (t) => {
   const network = new Network(t);
   const relay = await network.relay({ more: `--push-host ${PUSH_HOST}` });
   const [service, rita, olga, ann] = [new PushService(network, relay), await network.nodeAt(relay, "Rita"), await network.nodeAt(relay, "Olga"), await Phone.open(network, "Ann")];
   await service.serveChromium(ann.driver, relay.url);
-  await ann.driver.context.addInitScript(() => {
-    const { showNotification } = ServiceWorkerRegistration.prototype;
-    ServiceWorkerRegistration.prototype.showNotification = function (...values) {
-      (globalThis.shown ??= []).push(values);
-      return showNotification.apply(this, values);
-    };
-    navigator.setAppBadge = async (count) => (globalThis.badge = count);
-  });
+  const hasShown = await recordNotifications(ann);
   const hasBadge = (count) => ann.expect(`the badge ${count}`, async () => (await ann.driver.run(() => globalThis.badge)) === count);
-  const hasShown = (...titles) => ann.expect(titles.join(), async () => (assert.deepEqual(await ann.driver.run(() => globalThis.shown.map(([title]) => title)), titles), true));
   await ann.follow(rita);
   await ann.tap("Back");
   const invite = await ann.ownInvite();
@@ -76,6 +82,7 @@ test("sharing a group's link offers notifications, and a request to join causes 
   const relay = await network.relay({ more: `--push-host ${PUSH_HOST}` });
   const [service, rita, olga, ann] = [new PushService(network, relay), await network.nodeAt(relay, "Rita"), await network.nodeAt(relay, "Olga"), await Phone.open(network, "Ann")];
   await service.serveChromium(ann.driver, relay.url);
+  const hasShown = await recordNotifications(ann);
   await ann.begin(relay.url);
   await ann.tap("New", "New group");
   await ann.type("Group name", "Choir");
@@ -89,6 +96,8 @@ test("sharing a group's link offers notifications, and a request to join causes 
   await ann.setHidden(true);
   await rita.call("group_join", { link });
   await ann.expect("the request", async () => (await ann.driver.page.title()).includes("1"));
+  // Listing the notifications while one is being shown can make Chromium forget it.
+  await hasShown("New request");
   await ann.isNotified("New request");
   await ann.setHidden(false);
   await ann.isNotified("");
