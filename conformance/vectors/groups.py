@@ -167,4 +167,31 @@ def _request(given: Input) -> Output:
     return {"proves": proof == labelled_hash("join-proof", token + group + card[1:33] + nonce)}
 
 
-OPERATIONS = {"card": _card, "packet": _packet, "event": _event, "link": _link, "request": _request}
+def _relays(given: Input) -> Output:
+    """GRP-70."""
+    reader = Reader(_bytes(given))
+    reader.take(73)
+    reader.counted(1, 64)
+    reader.take(1240)
+    read_key, relays = reader.take(32), read_relays(reader, 4)
+    reader.take(32)
+    ext, value = reader.counted(2, 1024), b""
+    while len(ext) >= 4 and not value:
+        kind, end = int.from_bytes(ext[:2], "big"), 4 + int.from_bytes(ext[2:4], "big")
+        value, ext = ext[4:end] if kind == 8 else b"", ext[end:]
+    tag, reserved, shared = keyed_hash(read_key, "member-group", b"\7" * 32)[:4], 0, 0
+    for at in range(0, len(value) - 4, 5):
+        reserved |= value[at]
+        shared |= value[at] if value[at + 1 : at + 5] == tag else 0
+    barred = reserved & ~shared
+    return {"ports": [one["port"] for bit, one in enumerate(relays) if not barred >> bit & 1]}
+
+
+OPERATIONS = {
+    "card": _card,
+    "packet": _packet,
+    "event": _event,
+    "link": _link,
+    "request": _request,
+    "relays": _relays,
+}

@@ -174,7 +174,7 @@ pub enum NodeEvent {
         offset_ms: i64,
     },
     /// No relay is configured, so replies will arrive at this relay, taken from the invite of an
-    /// added contact.
+    /// added contact, or kept from a group's link.
     RelayAdopted {
         /// The relay's address.
         relay: String,

@@ -71,7 +71,7 @@ pub use responses::{
     Address, CarriedLine, ContactLine, ContactRelay, Dialled, Elsewhere, NearbyLine, OwnCard,
     Queued, RelayLine, RelayOperator, RelayState, RequestedLine, Response, SafetyNumber, Status,
 };
-pub use routes::{NoRoute, NoRouteReason, Routes, TorConsent, TorInvite};
+pub use routes::{GroupRelay, NoRoute, NoRouteReason, Routes, TorConsent, TorInvite};
 pub use safety::{
     HeldUp, MissingTor, NetworkLine, OnionServiceState, Safety, TorLine, TorState, Way, WayLine,
     WayTo, WhichTor,

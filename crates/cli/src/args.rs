@@ -134,6 +134,9 @@ pub(crate) enum Command {
     ///
     /// The request is delivered over the local network or through the relay in their invite. If
     /// they have already sent you a request, it is accepted.
+    ///
+    /// If you have no relay, the invite's becomes yours, and all your contacts use it. It ends if
+    /// you withdraw the request or it expires.
     #[command(after_help = examples!(
         "tortalk add mesh:…",
         "tortalk add mesh:… --name Bob --text 'we met on the ferry'"
@@ -547,6 +550,16 @@ pub(crate) enum Relays {
     /// Connect now to the relays that are down, including those of contacts
     #[command(after_help = examples!("tortalk relays retry"))]
     Retry,
+
+    /// Make the relay of a group's link your own
+    ///
+    /// All your contacts then leave their messages there, and its operator can see their IP
+    /// addresses. It stays until you remove it.
+    #[command(after_help = examples!("tortalk relays keep relay.example:8443"))]
+    Keep {
+        /// The relay's address, as shown by `tortalk relays`
+        url: String,
+    },
 
     /// Remove a relay
     #[command(after_help = examples!("tortalk relays remove https://relay.example:8443"))]

@@ -139,6 +139,7 @@ const fn command(action: ChatAction) -> Option<&'static str> {
         ChatAction::TrustNetwork => "`tortalk safety trust INTERFACE`",
         ChatAction::TryAgain => "`tortalk relays retry`",
         ChatAction::AddRelay => "`tortalk relays add`",
+        ChatAction::KeepRelay => "`tortalk relays keep ADDRESS`",
         ChatAction::ChangeVisibility => "`network.visibility` in settings.toml",
         ChatAction::OpenSuccessor => "`tortalk groups` lists it",
         ChatAction::ShowGroup => "`tortalk groups show GROUP`",

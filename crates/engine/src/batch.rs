@@ -135,6 +135,7 @@ impl<D: Driver> Engine<D> {
             self.core.mesh.set_push(self.driver.has_push());
             self.core.mesh.set_retired_read_keys(self.driver.keys().retired_read_keys());
             self.core.groups = crate::groups::load(&self.core.store, &self.core.keyring)?;
+            self.core.loans = crate::relay_loans::RelayLoans::load(&self.core.store)?;
             self.core.state.mark_rebuilt();
         }
         self.core.mesh.set_member_requests(self.driver.group_settings().member_requests);

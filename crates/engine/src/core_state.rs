@@ -4,12 +4,15 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use tortalk_keys::link_auth::Role;
-use tortalk_mesh::{ClockOwner, Contact, Keyring, LinkId, Mesh, MeshConfig, Nearby, Transport};
+use tortalk_mesh::{
+    BorrowedRelay, ClockOwner, Contact, Keyring, LinkId, Mesh, MeshConfig, Nearby, Transport,
+};
 use tortalk_model::{IdentityKey, InstanceId, MonoMillis, Now};
 use tortalk_store::{Store, StoreError};
 
 use crate::contacts::ContactCache;
 use crate::groups::Appearances;
+use crate::relay_loans::RelayLoans;
 use crate::render::stranger_name;
 use crate::state::EngineHealth;
 
@@ -25,6 +28,7 @@ pub struct Core {
     /// Loaded lazily.
     pub(crate) contacts: Option<ContactCache>,
     pub(crate) appearances: Appearances,
+    pub(crate) loans: RelayLoans,
     pub(crate) state: EngineHealth,
 }
 
@@ -53,6 +57,11 @@ impl Core {
     /// The groups.
     pub const fn groups(&self) -> &tortalk_groups::Groups {
         &self.groups
+    }
+
+    /// The relays from links, which serve only their groups and are not the user's own.
+    pub fn group_relays(&self) -> impl Iterator<Item = &BorrowedRelay> {
+        self.mesh.borrowed_relays()
     }
 
     /// The profile's database.

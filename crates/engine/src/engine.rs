@@ -76,6 +76,7 @@ impl<D: Driver> Engine<D> {
             key_looks.secrets_exposed();
         }
         let groups = crate::groups::load(&store, &keyring)?;
+        let loans = crate::relay_loans::RelayLoans::load(&store)?;
         let (links, state) = (BTreeMap::new(), EngineHealth::new());
         let (contacts, appearances) = (None, Appearances::default());
         Ok(Self {
@@ -88,6 +89,7 @@ impl<D: Driver> Engine<D> {
                 links,
                 contacts,
                 appearances,
+                loans,
                 state,
             },
             driver,

@@ -108,6 +108,7 @@ impl<D: Driver> Engine<D> {
         })?;
         self.use_new_room(batch)?;
         self.follow_file_news(batch)?;
+        self.review_relay_loans(batch)?;
         if self.core.groups.needs_card() {
             self.refresh_member_card(batch)?;
         }
@@ -117,7 +118,7 @@ impl<D: Driver> Engine<D> {
 
     fn supply_members(&mut self) {
         if let Some(fellows) = self.core.groups.take_fellows() {
-            self.core.mesh.set_members(self.core.groups.cards().clone(), fellows);
+            self.core.mesh.set_members(self.core.groups.usable_cards(), fellows);
             self.core.mesh.set_join_links(self.core.groups.applications().map(|one| &one.link));
         }
     }

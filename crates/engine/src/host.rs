@@ -96,6 +96,13 @@ pub trait Host {
         ContactRelay::new(format_relay_address(relay), None, None)
     }
 
+    /// The connection status of a relay that serves only groups.
+    fn group_relay_status(&self, core: &Core, relay: &RelayAddress) -> RelayLine {
+        let ContactRelay { address, state, reason, .. } = self.contact_relay_status(core, relay);
+        let state = state.unwrap_or(RelayState::Connecting);
+        RelayLine { url: address, state, reason, adopted: false }
+    }
+
     /// The URL of a configured relay, as written in the settings.
     fn relay_url(&self, _relay: &RelayKey) -> Option<String> {
         None

@@ -52,6 +52,7 @@ mod network_change;
 mod problems;
 mod queries;
 mod query_queue;
+mod relay_loans;
 mod relays;
 mod render;
 mod requests;

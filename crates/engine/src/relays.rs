@@ -45,11 +45,14 @@ impl<D: Driver> Engine<D> {
         if self.driver.has_configured_relay(address) {
             return Ok(None);
         }
-        let address = address.split_once("://").map_or(address, |(_, rest)| rest);
-        let address = address.trim().trim_end_matches('/');
-        let is_named = |relay: &&RelayAddress| format_relay_address(relay) == address;
-        Ok(adopted.iter().find(is_named).map(RelayAddress::key))
+        Ok(adopted.iter().find(|relay| is_named_by(relay, address)).map(RelayAddress::key))
     }
+}
+
+/// Returns true if a typed address, with or without a scheme, is that of this relay.
+pub(crate) fn is_named_by(relay: &RelayAddress, address: &str) -> bool {
+    let address = address.split_once("://").map_or(address, |(_, rest)| rest);
+    format_relay_address(relay) == address.trim().trim_end_matches('/')
 }
 
 /// Formats the address of a relay that is not in the settings.

@@ -126,6 +126,9 @@ impl<D: Driver> Engine<D> {
         ) {
             return self.handle_group_request(batch, &request, responder);
         }
+        let Some(responder) = self.handle_loan_request(batch, &request, responder)? else {
+            return Ok(());
+        };
         let Some(responder) = self.handle_file_request(batch, &request, responder)? else {
             return Ok(());
         };

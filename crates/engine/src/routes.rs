@@ -18,6 +18,7 @@ impl<D: Driver> Engine<D> {
         routes.addresses = self.driver.own_addresses();
         routes.invite_page = self.invite_page(self.own_invite()?.relays());
         routes.has_relay = self.has_relay()?;
+        routes.group_relays = self.group_relays();
         for invite in self.core.store.open_invites()? {
             routes.invites.push(self.tor_invite(&invite)?);
         }

@@ -233,7 +233,8 @@ impl Application {
     fn send(&mut self, cx: &mut Context<'_>, me: &IdentityKey) -> Option<()> {
         let (admin, now) = (self.link.admin, cx.shared.clock);
         let (card, route) = (MemberCard::clone(cx.shared.cards.get(me)?), cx.host.route(&admin));
-        let can_be_answered = !card.details.relays.is_empty() || cx.is_contact(&admin);
+        let can_be_answered =
+            !card.details.relays_for([self.link.group]).is_empty() || cx.is_contact(&admin);
         let request = JoinRequest::sign(&self.link, self.nonce, card, &*cx.host.secret(me)?);
         let packet =
             Packet::new(self.link.group, vec![Item::JoinRequest(request.to_bytes())]).to_bytes();

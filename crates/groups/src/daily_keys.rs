@@ -305,7 +305,8 @@ impl Group {
     /// A relay of the user's counts even if it refuses the mailbox, or it could end the waiting.
     fn has_relay(&self, cx: &Context<'_>) -> bool {
         cx.host.has_relay()
-            || cx.shared.cards.get(&self.me).is_some_and(|own| !own.details.relays.is_empty())
+            || (cx.shared.cards.get(&self.me))
+                .is_some_and(|own| !own.details.relays_for([self.id]).is_empty())
     }
 
     fn lacks_fresh_key(&self, cx: &Context<'_>, to: &IdentityKey, route: PacketRoute) -> bool {

@@ -3,6 +3,7 @@
 mod inputs;
 mod invitations;
 mod people;
+mod relays;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

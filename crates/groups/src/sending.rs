@@ -322,11 +322,30 @@ impl Group {
             while at(attempts).is_some_and(|at| at <= now) {
                 attempts += 1;
             }
+            // req: GRP-73
+            if self.is_last_word(cx, to) {
+                let peer = self.peer(to);
+                (peer.retry, peer.is_dirty) = (Some((since, RETRIES.len() as u8)), true);
+                return None;
+            }
+            let peer = self.peer(to);
             peer.retry = Some((since, attempts));
             peer.rewind(cx);
             cx.host.fetch_card(&to);
         }
         at(attempts)
+    }
+
+    /// Returns true if a relay has taken all that we owe a person in a group that has ended for us,
+    /// and no receipt can come back. A retry would only show that relay our address again.
+    fn is_last_word(&mut self, cx: &mut Context<'_>, to: IdentityKey) -> bool {
+        let (known, is_under_way) = (self.peer(to).known(), self.peer(to).flight.is_some());
+        let own = cx.shared.cards.get(&self.me);
+        (self.state.is_closed || !self.state.admitted.contains(&self.me))
+            && own.is_some_and(|card| card.details.relays_for([self.id]).is_empty())
+            && cx.host.route(&to) == PacketRoute::Relay
+            && !is_under_way
+            && !self.select(cx, &to, &known, Scope::Own).iter().any(Part::is_urgent)
     }
 
     /// Asks a linked member for their status until it arrives. Returns when to ask next.

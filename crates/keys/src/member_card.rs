@@ -7,8 +7,8 @@ use core::fmt;
 use tortalk_model::bytes::{Reader, Writer};
 use tortalk_model::hash::{self, label};
 use tortalk_model::limits::{
-    CARD_EXT_BYTES_MAX, CARD_EXT_DAILY_KEYS, CARD_EXT_PUSH, CARD_EXT_REQUESTS, CARD_RELAYS_MAX,
-    NAME_BYTES_MAX, SEALING_KEY_LIFE,
+    CARD_EXT_BYTES_MAX, CARD_EXT_DAILY_KEYS, CARD_EXT_GROUP_RELAYS, CARD_EXT_PUSH,
+    CARD_EXT_REQUESTS, CARD_RELAYS_MAX, NAME_BYTES_MAX, SEALING_KEY_LIFE,
 };
 use tortalk_model::{DeviceId, IdentityKey, MailboxKey, RecoveryHash, UnixMillis};
 
@@ -38,9 +38,16 @@ pub struct MemberDetails {
     /// True if the user takes contact requests from fellow members in this mailbox. `None` in the
     /// card of an older program, which does not.
     pub takes_requests: Option<bool>,
+    /// The relays that serve only certain groups.
+    pub reservations: Vec<Reservation>,
     /// True if the user has daily keys (spec/group-keys.md).
     pub has_daily_keys: bool,
 }
+
+/// Reserves some relays of a member card for a group: `mask u8 ‖ tag 4`. Bit n of the mask stands
+/// for the relay at index n, and only somebody who knows the group's id recognises the tag.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Reservation([u8; 5]);
 
 impl MemberDetails {
     /// Creates details without relays or a recovery hash.
@@ -53,8 +60,34 @@ impl MemberDetails {
             recovery: None,
             has_push: false,
             takes_requests: None,
+            reservations: Vec::new(),
             has_daily_keys: false,
         }
+    }
+
+    /// Reserves those of [`Self::relays`] that `serves` selects for a group.
+    pub fn reserve(&mut self, group: &IdentityKey, serves: impl Fn(&RelayAddress) -> bool) {
+        let bits = self.relays.iter().zip(0..u8::BITS).filter(|(relay, _)| serves(relay));
+        let (mask, [a, b, c, d]) = (bits.map(|(_, bit)| 1 << bit).sum(), self.tag_of(group));
+        self.reservations.extend((mask != 0).then_some(Reservation([mask, a, b, c, d])));
+    }
+
+    /// Returns the relays for somebody who shares these groups with the card's owner.
+    // req: GRP-70
+    pub fn relays_for(&self, groups: impl IntoIterator<Item = IdentityKey>) -> Vec<RelayAddress> {
+        let mut barred = self.reservations.iter().fold(0, |all, one| all | one.0[0]);
+        for tag in groups.into_iter().map(|group| self.tag_of(&group)) {
+            let shared = self.reservations.iter().filter(|one| one.0[1..] == tag);
+            barred = shared.fold(barred, |barred, one| barred & !one.0[0]);
+        }
+        let open = self.relays.iter().zip(0..u8::BITS).filter(|(_, bit)| barred >> bit & 1 == 0);
+        open.map(|(relay, _)| relay.clone()).collect()
+    }
+
+    fn tag_of(&self, group: &IdentityKey) -> [u8; 4] {
+        let [a, b, c, d, ..] =
+            hash::keyed(&self.read_key, label::MEMBER_GROUP, &[group.as_bytes()]);
+        [a, b, c, d]
     }
 
     /// Returns the key that stamps envelopes for the mailbox.
@@ -107,12 +140,17 @@ impl MemberCard {
             recovery,
             has_push,
             takes_requests,
+            reservations,
             has_daily_keys,
         } = details;
         let mut ext =
             if *has_push { Writer::new().u16(CARD_EXT_PUSH).bytes16(&[]) } else { Writer::new() };
         if let Some(takes_requests) = takes_requests {
             ext = ext.u16(CARD_EXT_REQUESTS).bytes16(&[u8::from(*takes_requests)]);
+        }
+        if !reservations.is_empty() {
+            let value = Vec::from_iter(reservations.iter().flat_map(|one| one.0));
+            ext = ext.u16(CARD_EXT_GROUP_RELAYS).bytes16(&value);
         }
         if *has_daily_keys {
             ext = ext.u16(CARD_EXT_DAILY_KEYS).bytes16(&[]);
@@ -196,6 +234,8 @@ impl MemberCard {
         details.has_daily_keys = items::find(ext, CARD_EXT_DAILY_KEYS).is_some();
         // req: REQ-59
         details.takes_requests = items::find(ext, CARD_EXT_REQUESTS).map(|value| value == [1]);
+        let reserved = items::find(ext, CARD_EXT_GROUP_RELAYS).unwrap_or_default();
+        details.reservations = reserved.as_chunks().0.iter().copied().map(Reservation).collect();
         reader.take("signatures", 128)?;
         reader.finish()?;
         Ok(Self { identity, seq, mailbox, details, bytes: bytes.to_vec() })

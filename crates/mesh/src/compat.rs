@@ -1,8 +1,9 @@
 //! Deprecated paths exported by released versions.
 
-use tortalk_model::{InstanceId, RelayKey};
+use tortalk_keys::invite::GroupLink;
+use tortalk_model::{InstanceId, Now, RelayKey};
 
-use crate::{Instances, StorageProof};
+use crate::{Instances, Mesh, Read, Ready, StorageProof};
 
 /// The former path of the chain records.
 #[deprecated(note = "import these types from the crate root")]
@@ -74,5 +75,16 @@ impl StorageProof {
     #[deprecated(note = "renamed to `is_signed_by`")]
     pub fn holds_for(&self, relay: &RelayKey) -> bool {
         self.is_signed_by(relay)
+    }
+}
+
+impl Mesh {
+    /// Makes a link's relays the user's own, if they have none or its admin is a fellow member.
+    #[deprecated(note = "a link's relay serves only its group: use `set_borrowed_relays`")]
+    pub fn adopt_link_relays<R: Read>(&mut self, link: &GroupLink, now: Now, store: &R) -> Ready {
+        if self.relays.has_own() && !self.contact_book.members.fellows.contains(&link.admin) {
+            return Ready::default();
+        }
+        self.adopt(&link.relays, now, store)
     }
 }

@@ -1,6 +1,7 @@
 //! Contact lifecycle (spec/contacts.md): adding, updating and removing contacts, and distributing
 //! our cards to them.
 
+mod adoption;
 mod card_broadcast;
 mod clone_detection;
 mod contacts;

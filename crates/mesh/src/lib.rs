@@ -84,7 +84,7 @@ pub use records::{
     RequestSource, Retirement, StorageProof,
 };
 pub use relay_io::{RelayAction, RelayInput};
-pub use relays::ClockOwner;
+pub use relays::{BorrowedRelay, ClockOwner};
 pub use store_read::{Carried, Read};
 pub use store_write::{
     CardOwed, Contact, ContactStatus, Evidence, HeldEnvelope, IncomingMessage, OutgoingMessage,

@@ -141,18 +141,6 @@ impl Mesh {
         }
     }
 
-    /// Adopts a link's relays if the user has none, so that an answer can arrive (REQ-29). The
-    /// adopted relays of a member who needs a link may be gone (REQ-48).
-    pub fn adopt_link_relays<R: Read>(&mut self, link: &GroupLink, now: Now, store: &R) -> Ready {
-        let mut step = Step::new(now, store);
-        if self.contact_book.members.fellows.contains(&link.admin) {
-            self.adopt_more_relays(&mut step, &link.admin_invite());
-        } else {
-            self.adopt_relays(&mut step, &link.relays);
-        }
-        step.ready
-    }
-
     /// Returns the links that are ready for packets, as of the last [`Self::take_packet_news`].
     pub fn packet_links(&self) -> impl Iterator<Item = (IdentityKey, LinkId)> + Clone {
         self.packets.links.iter().copied()

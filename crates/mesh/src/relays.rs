@@ -25,6 +25,7 @@ use crate::store_read::Read;
 use crate::store_write::{HeldEnvelope, Purpose, RegisteredMailbox};
 
 mod answers;
+mod borrowed;
 mod card_fetch;
 mod clock;
 mod connections;
@@ -38,6 +39,7 @@ mod signals;
 mod unopened;
 
 pub(crate) use answers::RelayRefusal;
+pub use borrowed::BorrowedRelay;
 use card_fetch::CardFetches;
 pub use clock::ClockOwner;
 use deposit::{DepositQueue, ScanQueue};
@@ -55,6 +57,8 @@ pub(crate) struct Relays {
     configured_count: usize,
     /// Relays adopted from an invite while the user had configured none.
     adopted: Vec<RelayAddress>,
+    /// Relays from the links of groups, which host only the member mailbox.
+    borrowed: Vec<BorrowedRelay>,
     /// Our mailbox registrations, mirroring the store.
     registered: BTreeSet<RegisteredMailbox>,
     /// Our own relays, and other users' relays while they are in use.
@@ -87,6 +91,7 @@ struct RelayState {
     first_address: RelayAddress,
     /// Alternative addresses: from the settings for our own relays, otherwise from contacts.
     alternative_addresses: VecDeque<RelayAddress>,
+    /// True if it hosts a mailbox of ours.
     own: bool,
     /// When the driver was told to connect.
     connect_requested_at: Option<MonoMillis>,
@@ -216,6 +221,7 @@ impl Relays {
             configured_count: own.iter().filter(is_set).count(),
             own,
             adopted,
+            borrowed: Vec::new(),
             registered: store.own_relays()?.into_iter().collect(),
             known,
             deposits: DepositQueue::default(),

@@ -114,6 +114,8 @@ pub mod label {
     pub const GROUP_AVATAR: &[u8] = b"tortalk/v1/group-avatar\0";
     /// Keyed hash: deposit key of a member mailbox.
     pub const MEMBER_DEPOSIT: &[u8] = b"tortalk/v1/member-deposit\0";
+    /// Keyed hash: the tag of a group in a member card.
+    pub const MEMBER_GROUP: &[u8] = b"tortalk/v1/member-group\0";
     /// Keyed hash: seed of a member mailbox.
     pub const MEMBER_MAILBOX: &[u8] = b"tortalk/v1/member-mailbox\0";
     /// Signature: identity over a member card.
@@ -188,6 +190,7 @@ pub mod label {
         GROUP_CHAIN,
         GROUP_AVATAR,
         MEMBER_DEPOSIT,
+        MEMBER_GROUP,
         MEMBER_MAILBOX,
         SIGN_MEMBER_CARD,
         SIGN_MEMBER_MAILBOX,

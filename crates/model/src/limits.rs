@@ -286,6 +286,8 @@ pub const CARD_EXT_PUSH: u16 = 6;
 /// The type of the `ext` item of a member card that says whether its owner takes contact requests
 /// in the member mailbox.
 pub const CARD_EXT_REQUESTS: u16 = 7;
+/// The `ext` item of a member card that reserves relays for the members of certain groups.
+pub const CARD_EXT_GROUP_RELAYS: u16 = 8;
 /// The type of the `ext` item of a member card whose owner has daily keys.
 pub const CARD_EXT_DAILY_KEYS: u16 = 9;
 /// Maximum requests in the member mailbox that wait in memory for their senders to be known.

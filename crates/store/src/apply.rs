@@ -117,7 +117,7 @@ impl Store {
     }
 
     /// Replaces a row of `meta` from which entries are removed when they end.
-    fn put_list(&mut self, name: &str, plaintext: &[u8]) -> Result<(), StoreError> {
+    pub(crate) fn put_list(&mut self, name: &str, plaintext: &[u8]) -> Result<(), StoreError> {
         let before = crate::store::meta(&self.db, name)?.map_or(0, |sealed| sealed.len());
         if before > plaintext.len() + crate::vault::SEALED_OVERHEAD {
             self.mark_erased(StaleTable::Meta);

@@ -153,6 +153,7 @@ impl Store {
             CARDS,
             RELAYS,
             ADOPTED,
+            crate::relay_loans::RELAY_LOANS,
             RELAY_EPOCHS,
             KNOWN_UNTIL,
             CARD_OWED,

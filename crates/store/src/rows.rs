@@ -11,6 +11,7 @@ mod conversations;
 mod key_chains;
 mod messages;
 mod reach;
+mod relay_loans;
 
 use core::net::IpAddr;
 
@@ -44,6 +45,7 @@ pub(crate) use messages::{
 pub(crate) use reach::{
     off_grid_state, open_invites, partings, read_off_grid_state, read_open_invites, read_partings,
 };
+pub(crate) use relay_loans::{read_relay_loans, relay_loans};
 
 /// The version of every layout in this file.
 const ROW_LAYOUT: u8 = 1;

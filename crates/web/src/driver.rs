@@ -161,7 +161,8 @@ impl PageDriver {
     /// Tells the relays' sessions which mailboxes have a subscription now.
     pub(crate) fn assign_push(&mut self, core: &Core) -> Result<(), StoreError> {
         let own = if self.push.is_some() { self.own_relays(core)? } else { Vec::new() };
-        let relays = own.iter().map(|(_, authority)| format_authority(authority));
+        let borrowed = core.group_relays().map(|one| format_relay_address(&one.address));
+        let relays = own.iter().map(|(_, authority)| format_authority(authority)).chain(borrowed);
         self.relays.subscriptions = self
             .push
             .as_mut()
@@ -286,8 +287,9 @@ impl Host for PageDriver {
     fn network_state(&self, core: &Core) -> Result<NetworkState, StoreError> {
         let own = Vec::from_iter(self.own_relays(core)?.into_iter().map(|(line, _)| line));
         let mut state = NetworkState::default();
-        state.is_offline =
-            !self.links.has_joined() && own.iter().all(|relay| relay.state != RelayState::Up);
+        let borrowed = core.group_relays().map(|one| self.group_relay_status(core, &one.address));
+        let mut hosts = own.iter().map(|line| line.state).chain(borrowed.map(|line| line.state));
+        state.is_offline = !self.links.has_joined() && hosts.all(|state| state != RelayState::Up);
         (state.needs_relays, state.own_relays) = (!self.links.has_gateway(), own);
         Ok(state)
     }

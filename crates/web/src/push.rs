@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
-use tortalk_engine::Core;
+use tortalk_engine::{Core, format_relay_address};
 use tortalk_model::MailboxKey;
 use tortalk_model::limits::relay::PUSH_ENDPOINT_BYTES_MAX;
 use tortalk_rpc::v1::{PushResult, SetPush};
@@ -99,9 +99,13 @@ impl Page {
         let Some(PushSetting { endpoint, language, request, is_exposed, .. }) = &driver.push else {
             return Ok(Value::Null.to_string());
         };
-        let mailbox = core.keyring().contact_mailbox.public();
-        let relays =
-            driver.own_relays(core).map_err(Failure::damaged)?.into_iter().map(|(line, at)| {
+        let (contact, member) = (core.keyring().contact_mailbox.public(), member_mailbox(core));
+        let own = driver.own_relays(core).map_err(Failure::damaged)?.into_iter();
+        let borrowed = core.group_relays().filter_map(|one| {
+            Some((format_relay_address(&one.address), one.address.authority(), member?))
+        });
+        let relays = own.map(|(line, at)| (line.url, at, contact)).chain(borrowed).map(
+            |(url, at, mailbox)| {
                 let session = driver.relays.session(&at);
                 let state = match session
                     .map(|it| (it.channel.operator.has_push, it.push_result(&mailbox)))
@@ -114,8 +118,9 @@ impl Page {
                     Some((_, Some(PushResult::Gone))) => "gone",
                     Some(_) => "failed",
                 };
-                json!({ "url": line.url, "state": state })
-            });
+                json!({ "url": url, "state": state })
+            },
+        );
         let state = json!({
             "endpoint": endpoint,
             "language": language,
@@ -129,12 +134,19 @@ impl Page {
     /// Asks each connected relay for a push.
     ///
     /// # Errors
-    /// `locked`.
+    /// `locked` or `damaged`.
     pub fn test_push(&mut self) -> Result<(), Failure> {
         let (driver, core) = self.running()?.parts_mut();
-        driver.relays.test_push(&core.keyring().contact_mailbox.public());
+        let has_own = !driver.own_relays(core).map_err(Failure::damaged)?.is_empty();
+        let member = member_mailbox(core).filter(|_| !has_own);
+        driver.relays.test_push(&member.unwrap_or_else(|| core.keyring().contact_mailbox.public()));
         Ok(())
     }
+}
+
+/// Returns the only mailbox that the relay of a group's link has.
+fn member_mailbox(core: &Core) -> Option<MailboxKey> {
+    core.groups().cards().get(&core.mesh().me()).map(|card| card.mailbox)
 }
 
 fn store(setting: Option<&PushSetting>, records: &Records) -> Result<(), Failure> {

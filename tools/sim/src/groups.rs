@@ -1,5 +1,7 @@
 //! Histories of one group, which person 0 creates.
 
+mod guests;
+
 use tortalk_api::protocol::{FileState, GroupAction};
 
 use crate::measured::quiet;
@@ -21,6 +23,8 @@ pub enum Network {
     Tor,
     /// On local networks, and half of them have a relay. They meet in the end.
     Mixed,
+    /// Only the creator has a relay, and is far from everybody. They meet in the end.
+    Guests,
 }
 
 /// Something that one person does. A node may refuse it.
@@ -62,6 +66,12 @@ pub enum Act {
     RemoveFile,
     /// Asks to join with the last link that the other person has made.
     Ask,
+    /// Makes the relay of a link their own.
+    KeepRelay,
+    /// Writes to the other person privately.
+    Tell,
+    /// Starts another group with the other person, in which both write.
+    OtherGroup,
     /// Replies to the other person's last text.
     Reply,
     /// Reacts to it.
@@ -120,6 +130,8 @@ pub enum Act {
     Requests(usize),
     /// Checks the blobs at all relays, and the pieces that were ever uploaded.
     Blobs(usize, u32),
+    /// Checks whether they are connected to a relay.
+    AtRelay(bool),
     /// Checks that nobody sends a packet for this many milliseconds.
     Idle(u64),
     /// Leaves every network, until they move to one.
@@ -178,8 +190,11 @@ impl History {
         Self { contacts: Vec::new(), steps, ..Self::star(Network::Relays, people, 1) }
     }
 
-    /// Draws a history of four to six people, up to two of them hostile.
+    /// Draws a history of four to six people, up to two of them hostile, or one of guests.
     pub fn random(seed: u64) -> Self {
+        if SimRng::branch(seed, 85).chance(150) {
+            return Self::random_guests(seed);
+        }
         let mut dice = SimRng::branch(seed, 70);
         let (people, network) = (
             4 + dice.index(3),
@@ -278,13 +293,14 @@ impl History {
 
     pub(crate) fn plan(&self) -> Plan {
         let person = |one: usize| Person {
-            place: Some(if matches!(self.network, Network::Relays | Network::Tor) {
-                10 + one
-            } else {
-                0
+            place: Some(match self.network {
+                Network::Guests if one > 0 => one % 2,
+                Network::Relays | Network::Tor | Network::Guests => 10 + one,
+                Network::Local | Network::Mixed => 0,
             }),
             relays: match (self.network, one % 2) {
                 (Network::Relays, relay) | (Network::Mixed, relay @ 0) => vec![relay],
+                (Network::Guests, _) if one == 0 => vec![0],
                 _ => Vec::new(),
             },
             tor: self.network == Network::Tor,

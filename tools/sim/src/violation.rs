@@ -69,6 +69,9 @@ pub enum Invariant {
     Truthful,
     /// A chat in which a message waits offers a remedy, and following it delivers the message.
     Advice,
+    /// The relay of a link sees neither a private mailbox nor a contact who did not share the group
+    /// (GRP-68, GRP-70).
+    Exposure,
 }
 
 impl Invariant {
@@ -99,6 +102,7 @@ impl Invariant {
             Self::Prompt => "prompt",
             Self::Truthful => "truthful",
             Self::Advice => "advice",
+            Self::Exposure => "exposure",
         }
     }
 }

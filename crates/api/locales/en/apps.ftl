@@ -381,7 +381,9 @@ settings-relay-remove = Remove { $url }
 settings-relay-remove-means = You will no longer receive messages through this relay. Invites that you have already shared may stop working.
 settings-relay-remove-now = Remove relay
 # $how is one of the relay states in diagnosis.ftl.
-settings-relay-adopted = { $how }. Added automatically from someone's invite.
+settings-relay-adopted = { $how }. From someone's invite or link.
+settings-relay-of-groups = Only for { $title }. It ends when you leave.
+settings-relay-keep = Make it my relay
 settings-relay-contact = Operator: { $text }
 settings-relay-terms = Terms: { $text }
 settings-version = Version { $version }

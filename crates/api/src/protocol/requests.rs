@@ -376,6 +376,11 @@ pub enum Request {
         /// The URL as written in the settings.
         url: String,
     } -> Settings,
+    /// Make a relay that serves only groups the user's own, so that all contacts use it.
+    KeepRelay {
+        /// The relay's address, as in `routes`.
+        url: String,
+    } -> Done,
     /// Switch Safety on or off and persist the choice. The response has the state at that moment.
     /// Connections are closed afterwards, and an event signals completion.
     SetSafety {

@@ -27,6 +27,28 @@ pub struct Routes {
     /// relay of the invite has said that it serves the web app.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub invite_page: Option<String>,
+    /// The relays from links, which serve only their groups and are not the user's own.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub group_relays: Vec<GroupRelay>,
+}
+
+/// A relay from a link. It holds the user's messages in certain groups, and ends with them.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct GroupRelay {
+    /// Its address and state.
+    pub relay: super::RelayLine,
+    /// The names of the groups, including those that the user asks to join.
+    pub groups: Vec<String>,
+    /// True if `keep_relay` can make it the user's own.
+    pub can_keep: bool,
+}
+
+impl GroupRelay {
+    /// Creates the entry of a relay.
+    pub const fn new(relay: super::RelayLine, groups: Vec<String>, can_keep: bool) -> Self {
+        Self { relay, groups, can_keep }
+    }
 }
 
 /// The user's consent to Tor for people who are far away.

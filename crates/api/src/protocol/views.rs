@@ -152,6 +152,7 @@ impl Notice {
             ChatAction::UseTor => "view-action-use-tor",
             ChatAction::ShowTor => "view-action-show-tor",
             ChatAction::AddRelay => "view-action-add-relay",
+            ChatAction::KeepRelay => "view-action-keep-relay",
             ChatAction::ShowRelays => "view-action-show-relays",
             ChatAction::ChangeVisibility => "view-action-visibility",
             ChatAction::CarryForEveryone => "view-action-carry",
@@ -219,6 +220,8 @@ pub enum ChatAction {
     SetClock,
     /// Show the notice's details.
     HowToFix,
+    /// Explain and offer making a group's relay one's own.
+    KeepRelay,
     /// A value of a newer node.
     #[default]
     #[serde(other)]

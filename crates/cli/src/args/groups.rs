@@ -176,8 +176,8 @@ pub(crate) enum GroupsCommand {
     Link(GroupLink),
     /// Ask to join the group of a link. Members learn your name and your relays
     ///
-    /// If you have no relay, you take the link's. If its admin is out of reach, your connected
-    /// contacts get the request, to pass it on.
+    /// If you have no relay, you use the link's, for this group only. If its admin is out of reach,
+    /// your connected contacts get the request, to pass it on.
     #[command(after_help = examples!("tortalk groups join -"))]
     Join {
         /// The link, or `-` to read it from standard input

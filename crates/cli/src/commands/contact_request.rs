@@ -104,7 +104,7 @@ pub(super) async fn follow(
     Ok(Added { contact, request, adopted: Vec::new(), no_route })
 }
 
-pub(super) async fn adopted_relays(session: &Session) -> Result<Vec<String>, Failure> {
+async fn adopted_relays(session: &Session) -> Result<Vec<String>, Failure> {
     let Response::Status(status) = session.request(Request::Status).await? else {
         return Err(Failure::unexpected_response());
     };

@@ -143,7 +143,8 @@ pub(super) fn print_added(out: Output, added: Added) -> Result<(), Failure> {
             false => " With Safety off, it sees your IP address.",
         };
         out.line(&format!(
-            "You have no relay, so the invite's was added: {}.{exposure} `tortalk relays` shows \
+            "You have no relay, so the invite's was added: {}.{exposure} All your contacts will \
+             use it. It ends if you withdraw the request or it expires. `tortalk relays` shows \
              whether it works. After `tortalk relays remove`, it no longer holds messages for you, \
              but yours to {name} still go through it.",
             text::one_line(&url)

@@ -6,7 +6,10 @@ use std::time::Duration;
 use serde_json::json;
 use tortalk_client::session::{Reach, Session};
 use tortalk_client::strings;
-use tortalk_node::control::protocol::{RelayLine, RelayOperator, RelayState, Request, Response};
+use tortalk_client::views::english;
+use tortalk_node::control::protocol::{
+    GroupRelay, RelayLine, RelayOperator, RelayState, Request, Response, Text,
+};
 use tortalk_node::{RelayUrl, Scheme};
 
 use super::address;
@@ -39,6 +42,16 @@ pub(crate) async fn relays(context: &Context, command: Option<Relays>) -> Result
                 (false, out) => out.line("Nothing is being retried: start `tortalk run`."),
             }
         }
+        Relays::Keep { url } => {
+            let keep =
+                async |session: &Session| Ok(session.request(Request::KeepRelay { url }).await?);
+            context.with_node(Reach::Profile, keep).await?;
+            let out = context.out;
+            if out.is_json() {
+                return out.object(&json!({}));
+            }
+            out.line(&format!("It is your relay. {}", english(&Text::new("view-keep-relay-means"))))
+        }
         Relays::Remove { url } => {
             let remove = async |session: &Session| {
                 session.request(Request::RemoveRelay { url }).await?;
@@ -62,14 +75,30 @@ pub(crate) async fn relays(context: &Context, command: Option<Relays>) -> Result
 async fn list(context: &Context) -> Result<(), Failure> {
     let asked = context.with_node(Reach::Profile, async |session| {
         let status = session.request(Request::Status).await?;
-        Ok((status, operators(session).await, session.is_running()))
+        Ok((status, operators(session).await, group_relays(session).await?, session.is_running()))
     });
-    let (Response::Status(status), operators, running) = asked.await? else {
+    let (Response::Status(status), operators, borrowed, running) = asked.await? else {
         return Err(Failure::unexpected_response());
     };
     let out = context.out;
     if out.is_json() {
-        return status.relays.iter().try_for_each(|relay| out.object(relay));
+        status.relays.iter().try_for_each(|relay| out.object(relay))?;
+        return borrowed.iter().try_for_each(|one| {
+            let mut line = json!(one.relay);
+            line["groups"] = json!(one.groups);
+            out.object(&line)
+        });
+    }
+    for GroupRelay { relay, groups, can_keep, .. } in &borrowed {
+        let (url, groups) = (text::one_line(&relay.url), text::one_line(&groups.join(", ")));
+        let state = if running { relay_status(out, relay) } else { String::new() };
+        out.line(format!("{url} (only for {groups}) {state}").trim_end())?;
+        if *can_keep {
+            out.line(&format!("  `tortalk relays keep {url}` makes it yours, for all contacts"))?;
+        }
+    }
+    if status.relays.is_empty() && !borrowed.is_empty() {
+        return out.line("You have no relay of your own.");
     }
     if status.relays.is_empty() {
         return out
@@ -86,6 +115,11 @@ async fn list(context: &Context) -> Result<(), Failure> {
     }
     let line = "Relay status is available only while torTalk is running: `tortalk run`";
     out.line(&out.paint(Style::Faint, line))
+}
+
+/// Returns the relays that serve only groups.
+pub(super) async fn group_relays(session: &Session) -> Result<Vec<GroupRelay>, Failure> {
+    Ok(session.routes().await?.map(|routes| routes.group_relays).unwrap_or_default())
 }
 
 /// Returns the details of the relays' operators. A released node does not know the request.
@@ -121,7 +155,7 @@ pub(super) fn relay_status(out: Output, relay: &RelayLine) -> String {
         _ => Style::Bad,
     };
     let words = strings::relay(relay.state, relay.reason);
-    let whose = if relay.adopted { "(from an invite you added) " } else { "" };
+    let whose = if relay.adopted { "(from an invite or a link) " } else { "" };
     out.paint(style, &format!("{whose}{words}"))
 }
 

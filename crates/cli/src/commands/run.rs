@@ -290,7 +290,7 @@ fn event_line(out: Output, line: &EventLine, carriers: &[EvidenceLine]) -> Optio
         }
         NodeEvent::RelayAdopted { relay } => format!(
             "you have no relay of your own, so replies will arrive through {}, the relay in the \
-             invite you added",
+             invite you added or in a group's link",
             text::one_line(relay)
         ),
         NodeEvent::RelayClockDiffers { url, offset_ms } => {

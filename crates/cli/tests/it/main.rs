@@ -26,6 +26,7 @@ mod key_change;
 #[cfg(target_os = "linux")]
 mod key_store;
 mod latency;
+mod link_relays;
 mod mentions;
 mod moving;
 mod off_grid;

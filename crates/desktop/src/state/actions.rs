@@ -475,7 +475,9 @@ impl State {
                 if self.relays().iter().any(|relay| relay.adopted && relay.url == url) {
                     self.dismiss_reminder(&Reminder::RelayAdopted);
                 }
-                vec![Effect::Request(Request::RemoveRelay { url }, RequestTag::Settings)]
+                let of_group = self.routes.line.group_relays.iter().any(|one| one.relay.url == url);
+                let remove = Effect::Request(Request::RemoveRelay { url }, RequestTag::Settings);
+                [remove].into_iter().chain(of_group.then(super::routes::request)).collect()
             }
             _ => Vec::new(),
         }
@@ -497,6 +499,7 @@ impl State {
             }
             _ => {}
         }
+        orders.extend(self.routes.refresh().filter(|_| page == Page::Settings));
         orders.extend(self.enter_page(page));
         orders
     }

@@ -37,6 +37,8 @@ pub enum RoutesAction {
         /// The new URL.
         new: String,
     },
+    /// Makes the relay of a group, which has this address, the user's own.
+    KeepRelay(String),
     /// Connects to an address from now on.
     AddPeer(String),
     /// Stops that.
@@ -86,6 +88,7 @@ impl State {
                     .chain([Request::AddRelay { url: new, insecure: false }])
                     .collect()
             }
+            RoutesAction::KeepRelay(url) => vec![Request::KeepRelay { url }],
             RoutesAction::RefuseTor => vec![consent(false)],
             RoutesAction::CloseInvite(invite) => vec![Request::CloseInvite { invite }],
         };
@@ -116,6 +119,10 @@ impl State {
             | NodeEvent::ContactRelay {}
             | NodeEvent::RelayUp { .. }
             | NodeEvent::RelayDown { .. } => true,
+            // The relay of a link comes and goes with its group.
+            NodeEvent::Group { .. } => {
+                self.page == super::Page::Settings && !self.routes.line.group_relays.is_empty()
+            }
             NodeEvent::ViewsChanged { .. } => self.page == super::Page::OffGrid,
             NodeEvent::PeerUp { identity, .. } | NodeEvent::PeerDown { identity, .. } => {
                 !self.people.contains_key(&PersonId::new(identity))

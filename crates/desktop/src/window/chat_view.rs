@@ -113,7 +113,7 @@ fn remedy(
         ChatAction::ShowTor if scene.state.safety.on => page(Page::Safety),
         ChatAction::TrustNetwork => page(Page::Safety),
         ChatAction::UseTor | ChatAction::ShowTor => setting(SettingId::Tor),
-        ChatAction::AddRelay => setting(SettingId::Relays),
+        ChatAction::AddRelay | ChatAction::KeepRelay => setting(SettingId::Relays),
         ChatAction::CarryForEveryone | ChatAction::UseDrive => page(Page::OffGrid),
         ChatAction::ShowRelays => page(Page::Contact(who.clone())),
         ChatAction::ShowGroup => page(Page::Contact(who.clone())),

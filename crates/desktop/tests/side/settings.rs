@@ -227,6 +227,33 @@ fn an_adopted_relay_shows_its_refusal_and_its_operator_and_can_be_removed() {
     assert!(matches!(last_request(&window), Some(Request::RemoveRelay { url: it }) if *it == url));
 }
 
+// req: GRP-72
+#[test]
+fn the_relay_of_a_group_becomes_ones_own_only_by_its_button() {
+    use tortalk_node::control::protocol::GroupRelay;
+    for can_keep in [false, true] {
+        let (mut state, url) = (populated_state(), "hikers.example:443".to_owned());
+        let line =
+            RelayLine { url: url.clone(), state: RelayState::Up, reason: None, adopted: false };
+        state.routes.line.group_relays = vec![GroupRelay::new(line, vec!["Hut".into()], can_keep)];
+        let mut window = settings(state);
+        window.get_by_label_contains("Relays store").click();
+        window.run();
+        assert!(shows_text(&window, "It ends when you leave"));
+        assert_eq!(shows_text(&window, "can see their IP addresses"), can_keep);
+        let expected = if can_keep {
+            click(&mut window, "Make it my relay");
+            Request::KeepRelay { url }
+        } else {
+            click(&mut window, "Remove hikers.example:443");
+            click(&mut window, "Remove relay");
+            Request::RemoveRelay { url }
+        };
+        let is_sent = |it: &Effect| matches!(it, Effect::Request(sent, _) if *sent == expected);
+        assert!(window.state().effects.iter().any(is_sent));
+    }
+}
+
 #[test]
 fn a_finished_recovery_operation_advises_a_new_backup() {
     let code = || Secret::new(CODE.into());

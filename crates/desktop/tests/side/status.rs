@@ -162,7 +162,7 @@ fn the_state_of_a_relay_from_an_invite_ends_with_one_full_stop() {
     let mut window = sized(state, vec2(1280.0, 4000.0));
     window.get_by_label_contains("Relays store messages").click();
     window.run();
-    assert!(shows_text(&window, "by its IP address. Added automatically"));
+    assert!(shows_text(&window, "by its IP address. From someone's invite"));
 }
 
 #[test]

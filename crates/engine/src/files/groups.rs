@@ -236,7 +236,7 @@ pub(super) fn route(core: &crate::Core, group: &Group) -> Route {
     let own = cards.get(&mesh.me());
     let mut route = Route {
         mailbox: own.map(|card| (card.mailbox, card.details.deposit_key())),
-        their_relays: own.map(|card| card.details.relays.clone()).unwrap_or_default(),
+        their_relays: own.map(|card| card.details.relays_for([group.id()])).unwrap_or_default(),
         ..Route::default()
     };
     if group.standing() == Standing::Member {

@@ -59,7 +59,8 @@ impl<D: Driver> Engine<D> {
     }
 
     fn has_usable_relay(&self) -> Result<bool, PlanError> {
-        let relays = self.driver.network_state(&self.core)?.own_relays;
+        let mut relays = self.driver.network_state(&self.core)?.own_relays;
+        relays.extend(self.group_relays().into_iter().map(|one| one.relay));
         Ok(relays.iter().any(|one| matches!(one.state, RelayState::Connecting | RelayState::Up)))
     }
 }

@@ -26,8 +26,7 @@ impl<D: Driver> Engine<D> {
             self.apply_implied_consent()?;
         }
         self.with_groups(batch, |groups, host| groups.apply(host, link.clone()))??;
-        let ready = self.core.mesh.adopt_link_relays(&link, self.driver.now(), &self.core.store);
-        Ok(self.absorb(batch, ready)?)
+        Ok(self.borrow_link_relays(batch, &link)?)
     }
 
     /// Returns false if the action concerns no link and no request to join.
@@ -72,6 +71,9 @@ impl<D: Driver> Engine<D> {
             let is_member = (self.core.groups.get(&one.link.group))
                 .is_some_and(|group| group.standing() == Standing::Member);
             let label = match (one.state, &one.link.service, self.driver.tor_consent()) {
+                _ if self.core.loans.is_crowded_out(&one.link.group) && !self.has_relay()? => {
+                    Some("view-group-too-many-relays")
+                }
                 _ if lacks_mailbox => Some("view-group-no-mailbox"),
                 (ApplicationState::Sent, ..) if is_member => Some("view-group-reconnecting"),
                 (ApplicationState::Waiting, Some(_), TorConsent::On) => {

@@ -139,6 +139,11 @@ impl<D: Driver> Engine<D> {
                 Severity::Warning,
                 "view-group-no-mailbox",
             ),
+            (
+                self.core.loans.is_crowded_out(&group.id()) && !self.has_relay()?,
+                Severity::Warning,
+                "view-group-too-many-relays",
+            ),
             (group.applicants().next().is_some(), Severity::Neutral, "view-group-requests"),
         ];
         view.notices.extend(self.storage_notice(&group.id()));

@@ -1,7 +1,8 @@
 //! The notice that says why messages may not arrive, and what would help.
 
 use tortalk_api::protocol::ChatAction::{
-    AddRelay, CarryForEveryone, ExchangeInvites, ShowRelays, TrustNetwork, UseDrive, UseTor,
+    AddRelay, CarryForEveryone, ExchangeInvites, KeepRelay, ShowRelays, TrustNetwork, UseDrive,
+    UseTor,
 };
 use tortalk_api::protocol::{
     NoRouteReason, Notice, ProblemKind, RelayState, Severity, Text, TorConsent, Unreached,
@@ -34,6 +35,7 @@ impl Facts {
             Some(kind @ (ProblemKind::NewKeyUnconfirmed | ProblemKind::NoKey)) => {
                 self.off_grid_if_cut_off(kind.notice(&self.name))
             }
+            _ if let Some(notice) = self.group_relay_offer() => notice,
             // A missing route is the cause of the remaining problems.
             _ if let Some(notice) = self.route_delay() => notice,
             _ if self.lacks_mailbox() => self.warning("view-no-mailbox").with_action(AddRelay),
@@ -54,6 +56,16 @@ impl Facts {
             MemberRequest::NoGroup => Some("view-member-request-no-group"),
             _ => None,
         }
+    }
+
+    /// Offers the relay of a common group, if nothing else can bring an answer.
+    // req: GRP-72
+    fn group_relay_offer(&self) -> Option<Notice> {
+        let is_needed = self.is_waiting && !self.is_linked && !self.is_offline();
+        let address = self.group_relay.as_deref().filter(|_| is_needed && !self.waits_for_tor())?;
+        let text = self.text("view-group-relay-only").with("address", address);
+        let notice = Notice::new(Severity::Warning, text).with_detail("view-keep-relay-means");
+        Some(self.with_off_grid(notice.with_action(KeepRelay).with_action(AddRelay)))
     }
 
     /// Returns the notice about a missing route, to a contact or to anybody else.

@@ -47,6 +47,8 @@ pub(super) struct Facts {
     pub(super) lacks_prekey: bool,
     /// The relays in their card or invite.
     pub(super) relays: Vec<ContactRelay>,
+    /// A relay that serves a group with them, if only it could bring their answers from afar.
+    pub(super) group_relay: Option<String>,
     pub(super) direct: DirectState,
     pub(super) problem: Option<ProblemKind>,
     pub(super) no_route: Option<NoRouteReason>,
@@ -98,10 +100,13 @@ impl<D: Driver> Engine<D> {
         let deadlines = deadlines.chain(wait.deadlines());
         let card = self.core.mesh.file_peer(party).and_then(|peer| peer.card);
         let has_web_page = card.is_some_and(|card| card.has_feature(FEATURE_WEB));
+        let has_onion = card.and_then(|card| card.contact()).is_some_and(|it| it.onion.is_some());
+        let group_relay =
+            self.relay_shared_with(party)?.filter(|_| !(has_onion && tor == TorConsent::On));
         let member_request = self.core.mesh.member_request(party, store)?;
         let relays = match (member_request, self.core.groups.cards().get(party)) {
             (Some(_), Some(card)) if self.core.groups.is_fellow(party) => {
-                card.details.relays.clone()
+                self.core.groups.usable_relays(card)
             }
             _ => relays_of(contact),
         };
@@ -116,6 +121,7 @@ impl<D: Driver> Engine<D> {
             lacks_prekey: needs_prekey && self.core.mesh.lacks_prekey(party),
             is_stuck: stuck_from.is_some_and(|from| from <= now.wall),
             member_request,
+            group_relay,
             relays: relays.into_iter().map(|relay| self.status_as_dialled(&relay)).collect(),
             direct: self.direct_link(party)?.state,
             problem: self.problems_of(Some(party), later)?.remove(party),

@@ -67,6 +67,7 @@ impl<D: Driver> Engine<D> {
         let Some(inviter) = contacts.max_by_key(|one| (one.card.is_none(), one.added_at)) else {
             return Ok(());
         };
+        self.tie_to_request(batch, relay, &inviter)?;
         self.change_chat(batch, &inviter.identity, |state| add(state, StoredNotice::RelayAdopted))
     }
 

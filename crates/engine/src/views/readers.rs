@@ -179,8 +179,8 @@ impl<D: Driver> Engine<D> {
             return None;
         }
         let card = self.core.groups.cards().get(person);
-        let facts =
-            self.recipient_facts(person, card.map_or(&[], |card| &card.details.relays), host);
+        let relays = card.map(|card| self.core.groups.usable_relays(card)).unwrap_or_default();
+        let facts = self.recipient_facts(person, &relays, host);
         let id = match route {
             PacketRoute::Missing if !facts.has_no_network() => "view-group-no-key",
             _ if facts.is_unaddressed() && !self.is_accepted(person) => "view-group-no-address",

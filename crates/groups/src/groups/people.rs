@@ -260,5 +260,6 @@ fn is_rerouted(old: &MemberCard, new: &MemberCard) -> bool {
     // A key that starts earlier than the last one follows a correction of the clock.
     old.mailbox != new.mailbox
         || old.details.relays != new.details.relays
+        || old.details.reservations != new.details.reservations
         || new.details.key.not_before < old.details.key.not_before
 }

@@ -39,7 +39,7 @@ impl Mesh {
         };
         if added.is_ok() {
             if let Some(invite) = parsed.filter(|_| is_known) {
-                self.adopt_more_relays(step, &invite);
+                self.adopt_more_relays(step, invite.relays());
             }
             if had_card {
                 self.reintroduce(step, &identity)?;

@@ -26,9 +26,10 @@ impl Mesh {
             public: Box::new(newest.secret.public().as_bytes().try_into().ok()?),
         };
         // A relay that the user has removed knows the mailbox and its deposit key (RLC-32).
+        let hosts = self.relays.hosts();
         let kept = last.filter(|card| {
             self.config.awaits_relays
-                || card.details.relays.iter().all(|relay| self.relays.is_own(&relay.key()))
+                || card.details.relays.iter().all(|relay| hosts.contains(&relay.key()))
         });
         let intro = keys.intro_mailbox.public();
         let is_checked = in_use == last && self.packets.intro_mailbox == Some(intro);
@@ -45,8 +46,9 @@ impl Mesh {
         details.has_daily_keys = true;
         // A relay refuses packets for a mailbox that it has not registered.
         // req: GRP-39
-        details.relays =
-            kept.map(|card| self.relays.own_relays_with(card.mailbox)).unwrap_or_default();
+        if let Some(card) = kept {
+            self.relays.name_in_member_card(&mut details, card.mailbox);
+        }
         // A new card makes the members send again what they have left there.
         let is_lost = core::mem::take(&mut self.packets.is_mailbox_lost);
         let current = kept.filter(|card| card.details == details && !is_lost);

@@ -112,7 +112,7 @@ impl Mesh {
         known.up = Some(PeerClock { reported: now, at: step.now.mono });
         self.record_relay_epoch(step, relay, epoch, now)?;
         // The mailbox may have been re-registered before the change was noticed.
-        let mailbox = self.keyring.contact_mailbox.public();
+        let mailbox = self.main_mailbox(&relay);
         let Some(known) = self.relays.up(&relay) else { return Ok(false) };
         let stream = known.pulls.get(&mailbox).map(|fetching| fetching.stream);
         Ok(matches!(stream, Some(StreamState::Open { .. }))

@@ -166,20 +166,21 @@ impl Mesh {
 
     /// Returns true if our relays know us, but all of them refuse the member mailbox.
     pub fn is_member_mailbox_refused(&self) -> bool {
-        self.relays.has_own()
-            && self.relays.own.iter().all(|relay| self.refuses_member_mailbox(relay))
+        let hosts = self.relays.hosts();
+        !hosts.is_empty() && hosts.iter().all(|relay| self.refuses_member_mailbox(relay))
     }
 
     /// Returns true if our member card names no relay yet, and one is about to register it.
     pub fn is_member_mailbox_pending(&self) -> bool {
-        let may_register =
-            |relay| !self.relays.has_failed(relay) && !self.refuses_member_mailbox(relay);
+        let may_register = |relay: &RelayKey| {
+            !self.relays.has_failed(relay) && !self.refuses_member_mailbox(relay)
+        };
         self.contact_book
             .members
             .own
             .as_ref()
             .is_some_and(|(card, _)| card.details.relays.is_empty())
-            && self.relays.own.iter().any(may_register)
+            && self.relays.hosts().iter().any(may_register)
     }
 
     fn refuses_member_mailbox(&self, relay: &RelayKey) -> bool {

@@ -1,7 +1,6 @@
 //! Mailbox registration and card upload at our own relays.
 
 use tortalk_keys::card::{Card, CardKind};
-use tortalk_keys::invite::Invite;
 use tortalk_keys::relay::{Authority, RelayAddress};
 use tortalk_keys::relay_proof::pull::{self, PullClaim};
 use tortalk_keys::{MailboxSecret, relay_proof};
@@ -122,8 +121,11 @@ impl Mesh {
     /// Adopts the relays of a contact's fresh invite, unless the user has configured any. Those
     /// that were adopted earlier may be gone.
     // req: REQ-48
-    pub(crate) fn adopt_more_relays<R: Read>(&mut self, step: &mut Step<'_, R>, invite: &Invite) {
-        let relays = invite.relays();
+    pub(crate) fn adopt_more_relays<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        relays: &[RelayAddress],
+    ) {
         if !self.config.awaits_relays
             && self.relays.configured_count == 0
             && !relays.iter().all(|relay| self.relays.is_own(&relay.key()))
@@ -162,11 +164,7 @@ impl Mesh {
                 continue;
             }
             self.relays.learn_relay(address);
-            let is_kept = self.relays.own.len() < OWN_RELAYS_MAX;
-            if let Some(known) = self.relays.known.get_mut(&key) {
-                known.own = is_kept;
-            }
-            if is_kept {
+            if self.relays.own.len() < OWN_RELAYS_MAX {
                 self.relays.own.push(key);
                 self.relays.adopted.push(address.clone());
             }
@@ -175,7 +173,7 @@ impl Mesh {
             }
         }
         step.write(Write::PutAdoptedRelays(self.relays.adopted.clone()));
-        self.relays.mark_changed();
+        self.relays.follow_hosts(step);
     }
 
     /// Returns true if we expect to have a relay but none has registered our mailbox yet, so a peer
@@ -293,6 +291,7 @@ impl Mesh {
         relay: RelayKey,
         mailbox: MailboxKey,
     ) -> Registration {
+        let (main, is_own) = (self.main_mailbox(&relay), self.relays.is_own(&relay));
         let Some(known) = self.relays.up(&relay) else { return Registration::default() };
         let Some(fetching) = known.pulls.get_mut(&mailbox) else {
             return Registration::default();
@@ -303,12 +302,11 @@ impl Mesh {
         fetching.stream = StreamState::Open { since: step.now.mono };
         fetching.uploaded_card_seq = None;
         fetching.is_refused = false;
-        let is_for_contacts = mailbox == self.keyring.contact_mailbox.public();
-        let is_back = is_for_contacts && core::mem::take(&mut known.epoch_changed);
+        let is_back = mailbox == main && core::mem::take(&mut known.epoch_changed);
         // The relay serves us only with both mailboxes, and may answer for them in either order.
         let both = [self.keyring.intro_mailbox.public(), self.keyring.contact_mailbox.public()];
         let is_refused = |own| known.pulls.get(own).is_some_and(|pull| pull.is_refused);
-        let has_room = both.contains(&mailbox) && !both.iter().any(is_refused);
+        let has_room = !is_own || both.contains(&mailbox) && !both.iter().any(is_refused);
         if has_room && core::mem::take(&mut known.full) {
             step.ready.events.push(Event::RelayUp { relay });
         }
@@ -325,7 +323,7 @@ impl Mesh {
     /// no card lists.
     fn forget_old_registrations(&mut self, now: Now) {
         let mailboxes = self.own_mailboxes(now);
-        let own = &self.relays.own;
+        let own = self.relays.hosts();
         self.relays.registered.retain(|registered| {
             own.contains(&registered.relay) && mailboxes.contains(&registered.mailbox)
         });

@@ -137,7 +137,7 @@ impl Relays {
     /// Sends one acknowledgement per stream for everything that this commit makes durable.
     // req: RLY-40, RLC-12
     pub(super) fn acknowledge_pulled<R: Read>(&mut self, step: &mut Step<'_, R>) {
-        for key in &self.own {
+        for key in &self.hosts() {
             let Some(relay) = self.known.get_mut(key) else { continue };
             for (mailbox, fetching) in &mut relay.pulls {
                 if fetching.processed > fetching.acknowledged {
@@ -157,10 +157,13 @@ impl Mesh {
         let all = self.own_mailboxes(step.now);
         let now = step.now.mono;
         let mut wake = MonoMillis(u64::MAX);
-        for key in &self.relays.own {
+        let member = self.contact_book.members.own.as_ref().map(|(card, _)| card.mailbox);
+        for key in &self.relays.hosts() {
+            // req: GRP-68
+            let mut mailboxes =
+                if self.relays.is_own(key) { all.clone() } else { Vec::from_iter(member) };
             let up = self.relays.known.get_mut(key).filter(|relay| relay.up.is_some());
             let Some(relay) = up else { continue };
-            let mut mailboxes = all.clone();
             // Through Tor, each mailbox has a connection of its own.
             if mailboxes.len() > PULLS_MAX && !relay.through_tor {
                 wake = wake.min(share_last_stream(&mut mailboxes, now));

@@ -1,6 +1,6 @@
 //! The node's implementation of [`Host`]: routes requests to settings, notes, Safety and relays.
 
-use tortalk_api::protocol::TorConsent;
+use tortalk_api::protocol::{RelayLine, TorConsent};
 use tortalk_engine::settings::GroupSettings;
 use tortalk_engine::{Core, Host, NetworkState, NotedWarnings, QueryError};
 use tortalk_keys::relay::RelayAddress;
@@ -105,6 +105,10 @@ impl Host for NodeDriver {
         state: RelayState,
     ) -> Option<NodeEvent> {
         self.update_relay_state(core, relay, state)
+    }
+
+    fn group_relay_status(&self, core: &Core, relay: &RelayAddress) -> RelayLine {
+        self.relay_line(core, relay)
     }
 
     fn contact_relay_status(&self, core: &Core, relay: &RelayAddress) -> ContactRelay {

@@ -92,7 +92,7 @@ impl NodeDriver {
         Some(own.url.to_string())
     }
 
-    /// Returns the newly configured relays that have worked as adopted ones, with their keys.
+    /// Returns the newly configured relays that have worked for an invite or link, with their keys.
     /// Asking for such a key again would fail under a self-signed certificate.
     pub(super) fn keys_of_adopted(
         &self,
@@ -100,6 +100,7 @@ impl NodeDriver {
         settings: &Settings,
     ) -> Result<Vec<(RelayUrl, RelayKey)>, StoreError> {
         let (mut adopted, registered) = (self.adopted_relays(core)?, core.store().own_relays()?);
+        adopted.extend(core.group_relays().map(|one| one.address.clone()));
         adopted.retain(|relay| {
             let state = self.context.relays.as_ref().and_then(|all| all.condition(&relay.key()));
             registered.iter().any(|mailbox| mailbox.relay == relay.key())
@@ -254,41 +255,52 @@ impl NodeDriver {
     /// Returns the state of the configured relays, followed by those adopted from invites.
     pub(super) fn own_relays(&self, core: &Core) -> Result<Vec<RelayLine>, StoreError> {
         let relays = self.context.relays.as_ref();
-        let is_unconfirmed = |(key, relays): (RelayKey, &Relays)| relays.is_unconfirmed(&key);
-        let state = |at: &Authority, key: Option<RelayKey>, trouble: Option<RelayDown>| {
-            let known = key.and_then(|key| relays?.condition(&key));
-            let unknown = trouble.map_or(RelayConnState::Connecting, RelayConnState::Down);
-            match state_of(known.unwrap_or(unknown)) {
-                RelayState::Up if key.is_some_and(|key| core.mesh().is_full(&key)) => {
-                    RelayState::Full
-                }
-                RelayState::Up if key.zip(relays).is_some_and(is_unconfirmed) => {
-                    RelayState::Connecting
-                }
-                RelayState::Connecting if self.is_beyond_tor(at) => RelayState::Unreachable,
-                state => state,
-            }
-        };
         let set = self.context.own_relays.iter().map(|own| {
             let in_use = own.key.and_then(|key| relays?.address_in_use(&key));
             let (state, reason) = match in_use {
                 Some(address) if address.authority() != own.authority => {
                     (RelayState::Unreachable, Some(Unreached::Standby))
                 }
-                _ => {
-                    (state(&own.authority, own.key, own.trouble), self.reason(core, &own.authority))
-                }
+                _ => (
+                    self.host_state(core, &own.authority, own.key, own.trouble),
+                    self.reason(core, &own.authority),
+                ),
             };
             RelayLine { url: own.url.to_string(), state, reason, adopted: false }
         });
         let adopted = self.adopted_relays(core)?;
-        let adopted = adopted.iter().map(|relay| RelayLine {
-            url: format_relay_address(relay),
-            state: state(&relay.authority(), Some(relay.key()), None),
-            reason: self.reason(core, &relay.authority()),
-            adopted: true,
-        });
+        let adopted =
+            adopted.iter().map(|relay| RelayLine { adopted: true, ..self.relay_line(core, relay) });
         Ok(set.chain(adopted).collect())
+    }
+
+    /// Returns the state of a relay that has a mailbox of ours, but is not in the settings.
+    pub(super) fn relay_line(&self, core: &Core, relay: &RelayAddress) -> RelayLine {
+        RelayLine {
+            url: format_relay_address(relay),
+            state: self.host_state(core, &relay.authority(), Some(relay.key()), None),
+            reason: self.reason(core, &relay.authority()),
+            adopted: false,
+        }
+    }
+
+    fn host_state(
+        &self,
+        core: &Core,
+        at: &Authority,
+        key: Option<RelayKey>,
+        trouble: Option<RelayDown>,
+    ) -> RelayState {
+        let relays = self.context.relays.as_ref();
+        let is_unconfirmed = |(key, relays): (RelayKey, &Relays)| relays.is_unconfirmed(&key);
+        let known = key.and_then(|key| relays?.condition(&key));
+        let unknown = trouble.map_or(RelayConnState::Connecting, RelayConnState::Down);
+        match state_of(known.unwrap_or(unknown)) {
+            RelayState::Up if key.is_some_and(|key| core.mesh().is_full(&key)) => RelayState::Full,
+            RelayState::Up if key.zip(relays).is_some_and(is_unconfirmed) => RelayState::Connecting,
+            RelayState::Connecting if self.is_beyond_tor(at) => RelayState::Unreachable,
+            state => state,
+        }
     }
 }
 

@@ -5,7 +5,7 @@ import { t } from "./i18n";
 import { replace, route } from "./navigation";
 import { call, coalesced, onEvent } from "./node";
 import type { Contact, ContactRequest, Group, Neighbour, Pool, PushState, Status, StoreState } from "./protocol";
-import type { ChatSummary, Face, JoinLine, MemberLine, RelayOperator } from "./views";
+import type { ChatSummary, Face, GroupRelay, JoinLine, MemberLine, RelayOperator } from "./views";
 
 /** The identity of "Note to self". */
 export const NOTES = "0".repeat(64);
@@ -36,8 +36,10 @@ export const isPersistent = signal(false);
 /** Null while notifications are off. */
 export const push = signal<PushState | null>(null);
 export const operators = signal<RelayOperator[]>([]);
+/** The relays from links, which serve only their groups. */
+export const groupRelays = signal<GroupRelay[]>([]);
 export const hasPassphrase = signal(false);
-export const isOnline = computed(() => gateway.value === "up" || !!status.value?.relays.some(({ state }) => state === "up"));
+export const isOnline = computed(() => gateway.value === "up" || !!status.value?.relays.some(({ state }) => state === "up") || groupRelays.value.some(({ relay }) => relay.state === "up"));
 
 export function nameOf({ identity, conversation }: ChatSummary): string {
   return identity === NOTES ? t("chat-note-to-self") : conversation.name;
@@ -71,6 +73,7 @@ export const refresh: () => Promise<void> = coalesced(async () => {
     chats.value = new Map(list.chats.map((chat) => [chat.identity, chat]));
     isCrowded.value = routes.nearby_incomplete;
     pool.value = routes.pool;
+    groupRelays.value = routes.group_relays ?? [];
     operators.value = relays.operators;
     push.value = pushState;
   });

@@ -69,6 +69,7 @@ export interface EngineRequests {
   set: [{ key: string; value: unknown }, SettingsLine];
   add_relay: [{ url: string; insecure?: boolean }, SettingsLine];
   remove_relay: [{ url: string }, SettingsLine];
+  keep_relay: [{ url: string }, object];
   set_safety: [{ on: boolean }, Safety];
   new_circuits: [object, Safety];
   trust: [{ interface: string; yes: boolean }, Safety];
@@ -211,7 +212,7 @@ export interface CarriedLine {
   bytes: number;
 }
 
-export type ChatAction = "verify" | "block" | "exchange_invites" | "use_tor" | "show_tor" | "add_relay" | "show_relays" | "change_visibility" | "carry_for_everyone" | "use_drive" | "trust_network" | "open_successor" | "show_group" | "try_again" | "network_settings" | "set_clock" | "how_to_fix" | "other";
+export type ChatAction = "verify" | "block" | "exchange_invites" | "use_tor" | "show_tor" | "add_relay" | "show_relays" | "change_visibility" | "carry_for_everyone" | "use_drive" | "trust_network" | "open_successor" | "show_group" | "try_again" | "network_settings" | "set_clock" | "how_to_fix" | "keep_relay" | "other";
 
 export interface ChatDelay {
   identity: string;
@@ -514,6 +515,12 @@ export interface GroupOffer {
   label: Text;
   hint?: Text;
   confirmation?: Confirmation;
+}
+
+export interface GroupRelay {
+  relay: RelayLine;
+  groups: string[];
+  can_keep: boolean;
 }
 
 export type GroupRole = "owner" | "admin" | "member" | "invited" | "out" | "other";
@@ -823,6 +830,7 @@ export interface Routes {
   nearby_incomplete: boolean;
   pool: PoolLine | null;
   invite_page?: string;
+  group_relays?: GroupRelay[];
 }
 
 export interface Safety {

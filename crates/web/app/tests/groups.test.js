@@ -99,3 +99,27 @@ test("a phone joins by link through a relay, exchanges files, and archives the g
   await ann.tap("More", "Archive chat", "Back");
   await ann.sees("Archived (");
 });
+
+// req: GRP-68, GRP-72
+test("a phone without a relay uses a link's for that group, until it makes it its own", async (t) => {
+  const network = new Network(t);
+  const relay = await network.relay();
+  const hana = await network.nodeAt(relay, "Hana");
+  await hana.call("group_create", { name: group });
+  const { address } = await hana.cli("groups", "link", group, "--open");
+  const ann = await Phone.start(network, "Ann", relay.url);
+  await ann.tap("Settings", "Relays", `Remove ${relay.url}`, "Remove relay");
+  await ann.doesNotSee(relay.url);
+  await ann.tap("Back", "Back", "New");
+  await ann.type("Search contacts, or paste an invite", address);
+  await ann.tap("Ask to join");
+  await until("the admission", async () => (await hana.call("group", { group })).members.some(({ role }) => role === "member"));
+  await hana.call("send", { to, text: "welcome" });
+  await ann.sees("welcome");
+  await ann.tap("Settings", "Relays");
+  await ann.sees("Only for Hikers");
+  await ann.isAccessible();
+  await ann.tap("Make it my relay");
+  await ann.doesNotSee("Only for Hikers");
+  await ann.sees("invite or link");
+});

@@ -3,6 +3,7 @@
 mod adversary;
 mod checks;
 mod files;
+mod guests;
 mod hostile;
 mod organising;
 pub(crate) mod stage;
@@ -47,6 +48,7 @@ pub(super) struct Model {
     /// The users whose nodes had history on before their current batch.
     sharing: BTreeSet<usize>,
     promises: organising::Promises,
+    guests: Option<guests::Guests>,
     /// Every state of every log, as its heads.
     pasts: Vec<Vec<SignedHash>>,
     envelopes: BTreeSet<EnvelopeId>,
@@ -90,6 +92,7 @@ pub(crate) fn run(plan: &Plan, history: &History, keep: TraceRetention) -> (Outc
 impl World {
     fn run_history(&mut self, history: &History) -> Result<(), Violation> {
         (self.transfers.is_active, self.transfers.is_calm) = (true, !history.loses_blobs);
+        self.group.guests = (history.network == Network::Guests).then(Default::default);
         for user in 0..history.people {
             let code = self.on_device(user, super::life::new_code)?;
             self.group.codes.insert(user, code);
@@ -155,6 +158,13 @@ impl World {
                 count,
             ),
             Act::Idle(ms) => self.check_idle(ms),
+            Act::AtRelay(is_so) => self.check_equal(device, self.calls.has_call(device), is_so),
+            Act::KeepRelay => self.keep_link_relay(device),
+            Act::OtherGroup => self.start_other_group(device, other),
+            Act::Tell => {
+                let to = self.devices[other].identity().to_string();
+                self.call(device, Request::Send { to, text: "private".to_owned() }).map(drop)
+            }
             Act::Move => self.incident(Incident::Move { device, place: Some(other) }),
             Act::Crash(point, gone_ms) => self.incident(Incident::Crash { device, point, gone_ms }),
             Act::Clock(offset_ms) => {
@@ -333,6 +343,7 @@ impl World {
 
     /// Returns the response, unless the node is off, crashes or refuses.
     fn call(&mut self, user: usize, request: Request) -> Result<Option<Response>, Violation> {
+        self.record_guest_request(user, &request);
         self.devices[user].submit(request, PendingCommand::Awaited);
         self.wake(user)?;
         Ok(self.life.response.take().and_then(|result| {

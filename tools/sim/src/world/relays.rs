@@ -28,6 +28,13 @@ pub(super) struct Calls {
     next: u64,
 }
 
+impl Calls {
+    /// Returns true if the device is connected to any relay.
+    pub(super) fn has_call(&self, device: usize) -> bool {
+        self.up.values().any(|call| call.device == device)
+    }
+}
+
 struct ConnectRequest {
     relay: usize,
     call: Option<CallId>,
@@ -148,6 +155,7 @@ impl World {
         let Some(call) = self.calls.up.get(&id) else { return Ok(()) };
         let (device, number) = (call.device, call.relay);
         self.routes_dirty = true;
+        self.check_exposure(device, &action)?;
         let lies = self.relays[number].lies;
         if let RelayAction::Deposit { envelope, .. } = &action {
             self.relays[number].lies = lies || self.is_withheld(&envelope.id());

@@ -2,6 +2,7 @@
 
 mod daily_keys;
 mod files;
+mod guests;
 mod joining;
 mod newcomers;
 mod organising;

@@ -5,13 +5,13 @@ use std::time::{Duration, Instant};
 use tortalk_client::session::{Reach, Session};
 use tortalk_client::views::english;
 use tortalk_node::control::protocol::{
-    GroupAction, GroupRole, JoinLine, JoinState, Request, Response, Text, Unreached,
+    GroupAction, GroupRelay, GroupRole, JoinLine, JoinState, Request, Response, Text, Unreached,
 };
 
 use super::{all, done, show};
 use crate::args::GroupLink;
-use crate::commands::relays::relay_status;
-use crate::commands::{contact_request, text_argument};
+use crate::commands::relays::{group_relays, relay_status};
+use crate::commands::text_argument;
 use crate::context::Context;
 use crate::exit::{Exit, Failure};
 use crate::groups::{POLL_INTERVAL, fetch, wait_until_sent};
@@ -66,20 +66,19 @@ pub(super) async fn join(context: &Context, words: &[String], seconds: u64) -> R
         else {
             return Err(Failure::unexpected_response());
         };
-        let earlier = contact_request::adopted_relays(session).await?;
+        let earlier = group_relays(session).await?;
         session.request(Request::GroupJoin { link }).await?;
         if !out.is_json() {
             out.line(&english(&Text::new("view-group-exposure")))?;
             out.line(&english(&target.label))?;
-            for url in contact_request::adopted_relays(session)
-                .await?
-                .iter()
-                .filter(|url| !earlier.contains(url))
-            {
-                out.line(&format!(
-                    "You have no relay, so the link's was added: {}",
-                    text::one_line(url)
-                ))?;
+            for GroupRelay { relay, .. } in group_relays(session).await? {
+                if earlier.iter().all(|known| known.relay.url != relay.url) {
+                    out.line(&format!(
+                        "The link's relay {} serves only this group, and ends with your request \
+                         or the group.",
+                        text::one_line(&relay.url)
+                    ))?;
+                }
             }
         }
         follow(session, out, &target.identity, seconds).await
@@ -161,7 +160,10 @@ async fn print_missing_codes(session: &Session, out: Output) -> Result<(), Failu
     let Response::Status(status) = session.request(Request::Status).await? else {
         return Err(Failure::unexpected_response());
     };
-    for relay in status.relays.iter().filter(|_| !out.is_json()) {
+    let borrowed = group_relays(session).await?;
+    for relay in
+        status.relays.iter().chain(borrowed.iter().map(|one| &one.relay)).filter(|_| !out.is_json())
+    {
         if matches!(relay.reason, Some(Unreached::InviteRequired | Unreached::InviteInvalid)) {
             out.line(&format!(
                 "Relay {} {}",

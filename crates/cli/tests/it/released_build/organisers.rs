@@ -133,3 +133,28 @@ fn the_new_commands_say_that_a_running_released_node_is_too_old() {
     let shown = alice.run(&["groups", "set", "Hikers", "--name", "Walkers"]).ok().stdout;
     assert!(shown.starts_with("Walkers") && !shown.contains("History"), "{shown}");
 }
+
+// req: GRP-69
+#[test]
+#[ignore = "slow: needs a build of the released commit"]
+fn the_relay_of_a_link_serves_a_group_with_a_released_admin_and_member() {
+    let home = Home::new();
+    let relay = RelayProcess::start(&home, &[]);
+    let [alice, bob] = ["alice", "bob"].map(|name| released_user(&home, NEWEST, name));
+    let dave = home.profile("dave");
+    alice.run(&["relays", "add", &relay.url]).ok();
+    alice.run(&["groups", "create", "Hikers"]).ok();
+    let [_of_alice, mut of_bob, _of_dave] = [&alice, &bob, &dave].map(Profile::start);
+    for user in [&bob, &dave] {
+        user.run(&["groups", "join", &link_of(&alice)]).ok();
+        wait_until("the admission", || user.json(&["groups"])[0]["role"] == "member");
+    }
+    talk(GROUP, &[&alice, &bob, &dave], "guests");
+    assert_eq!(dave.json(&["relays"])[0]["adopted"], false);
+
+    // Bob's contacts may depend on the relay that his old program has adopted.
+    of_bob.stop();
+    let updated = Profile::of(&home, bob.dir.clone());
+    updated.run(&["groups", "leave", "Hikers"]).ok();
+    assert_eq!(updated.json(&["relays"])[0]["adopted"], true);
+}

@@ -1,7 +1,7 @@
 //! Connectivity settings: relays, and links to the Safety and diagnostics pages.
 
 use eframe::egui::{Ui, vec2};
-use tortalk_node::control::protocol::{RelayLine, RelaySetting, RelayState, Unreached};
+use tortalk_node::control::protocol::{GroupRelay, RelayLine, RelaySetting, RelayState, Unreached};
 use tortalk_node::{RELAYS_MAX, RelayUrl, Scheme};
 
 use super::controls::{FieldLabels, field, group_content, is_not_blank};
@@ -10,7 +10,7 @@ use crate::design::LayoutDirection;
 use crate::design::icons::{Icon, icon};
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{self, ButtonKind, group, row, row_button, switch_row};
-use crate::state::{Action, Page};
+use crate::state::{Action, Page, RoutesAction};
 use crate::tr;
 use crate::window::relay_status;
 use crate::window::safety::SafetyIndicator;
@@ -79,6 +79,9 @@ fn relays(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
             }
         });
     }
+    for one in &state.routes.line.group_relays {
+        ui.push_id(&one.relay.url, |ui| group_relay_row(ui, desk, one));
+    }
     // A code is entered by adding its relay again.
     let needs_code = |line: &RelayLine| {
         matches!(line.reason, Some(Unreached::InviteRequired | Unreached::InviteInvalid))
@@ -92,6 +95,26 @@ fn relays(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
             widgets::label(ui, Typography::Small, theme::of(ui).soft, &words);
         });
     }
+}
+
+/// Renders a relay that serves only groups, with the choice to make it the user's own.
+fn group_relay_row(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, one: &GroupRelay) {
+    let (line, words) = (&one.relay, desk.scene.words);
+    let (how, glyph) = relay_status::describe(desk.scene, Some((line.state, line.reason)));
+    let only = tr!(words, "settings-relay-of-groups", title = &one.groups.join(", "));
+    removable_row(ui, desk, &line.url, vec![how, only], glyph);
+    if one.can_keep {
+        group_content(ui, |ui| {
+            let means = words.tr("view-keep-relay-means");
+            widgets::label(ui, Typography::Small, theme::of(ui).soft, &means);
+            ui.add_space(8.0);
+            let label = words.tr("settings-relay-keep");
+            if widgets::button(ui, ButtonKind::Secondary, None, &label, None).clicked() {
+                desk.out.push(Action::Routes(RoutesAction::KeepRelay(line.url.clone())));
+            }
+        });
+    }
+    offer_address(ui, desk, line);
 }
 
 /// Offers to fill in the form for an adopted relay that needs Tor or an unencrypted connection. An
@@ -162,7 +185,7 @@ fn confirm_removal(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>, url: &str) {
     let words = desk.scene.words;
     let means = words.tr("settings-relay-remove-means");
     widgets::label(ui, Typography::Small, theme::of(ui).warn, &means);
-    if desk.scene.state.relays().len() <= 1 {
+    if matches!(desk.scene.state.relays(), [only] if only.url == url) {
         widgets::label(ui, Typography::Small, theme::of(ui).warn, &words.tr("routes-last-relay"));
     }
     ui.add_space(8.0);

@@ -21,7 +21,8 @@ const ABOUT: &str = "The formats of groups (groups.md). Validate `bytes` as the 
     which only a status, a message_id, a lapsed message and a daily key's length are validated. \
     `service` is the onion key of a link that names one. Every error in an event, link or request \
     but a signature has the class `decode`. A request is for the group of 32 bytes 0x07, and \
-    `proves` says whether it proves the token of 12 bytes 0x05.";
+    `proves` says whether it proves the token of 12 bytes 0x05. The op `relays` gives the ports of \
+    those relays of a member card that somebody may use who shares only that group.";
 const GROUP: [u8; 32] = [7; 32];
 
 /// An id, the verdict and the bytes.
@@ -59,6 +60,28 @@ fn cards() -> Vec<Case> {
         ("long-window", Rule, changed(card, 96, 1)),
         ("wrong-ownership", Signature, changed(card, len - 96, 1)),
         ("wrong-signature", Signature, changed(card, len - 32, 1)),
+    ]
+}
+
+/// Cards with the relays at the ports 1 to 3, and the ports that each reserves for a group.
+fn reservations() -> Vec<Case> {
+    let sign = |reserved: &[([u8; 32], &[u16])]| {
+        let mut details = MemberCard::parse(&cards()[0].2).unwrap().details;
+        let key = RelayKey::from_bytes(*person(2).public().as_bytes());
+        let relay = |port| RelayAddress::new(RelayHost::Name("relay.example".into()), port, key);
+        details.relays = (1..=3).map(|port| relay(port).unwrap()).collect();
+        for (group, ports) in reserved {
+            let serves = |relay: &RelayAddress| ports.contains(&relay.authority().port());
+            details.reserve(&IdentityKey::from_bytes(*group), serves);
+        }
+        let card = MemberCard::sign(&details, 9, &person(0), &MailboxSecret::from_seed([4; 32]));
+        card.unwrap().as_bytes().to_vec()
+    };
+    vec![
+        ("unreserved", Valid, sign(&[])),
+        ("for-this-group", Valid, sign(&[(GROUP, &[1])])),
+        ("for-another-group", Valid, sign(&[([8; 32], &[1, 3])])),
+        ("for-both-groups", Valid, sign(&[(GROUP, &[2]), ([8; 32], &[1, 2])])),
     ]
 }
 
@@ -272,6 +295,12 @@ fn run(vector: &Vector) -> Outcome {
                 .value("name", link.name),
             Err(_) => Decode.into(),
         },
+        "relays" => {
+            let card = MemberCard::parse(&bytes).unwrap();
+            let relays = card.details.relays_for([IdentityKey::from_bytes(GROUP)]);
+            let ports = Vec::from_iter(relays.iter().map(|relay| relay.authority().port()));
+            Outcome::ok().value("ports", ports)
+        }
         "request" => match (JoinRequest::parse(&bytes), IdentityKey::from_bytes(GROUP)) {
             (Ok(request), group) if request.is_authentic(&group) => {
                 Outcome::ok().value("proves", request.proves(&group, &[5; 12]))
@@ -305,6 +334,7 @@ fn vectors() {
         ("link", "GRP-24", links()),
         ("request", "GRP-25", requests()),
         ("packet", "GKY-04", daily_keys()),
+        ("relays", "GRP-70", reservations()),
     ] {
         for (id, verdict, bytes) in cases {
             let vector = Vector::refused(

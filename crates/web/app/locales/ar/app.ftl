@@ -140,6 +140,7 @@ web-install-title = تثبيت torTalk
 web-install-means = افتحه من شاشتك الرئيسية.
 web-install-skip = المتابعة في المتصفح
 web-add-title = هل تريد إضافة هذا الشخص؟
+web-add-relay = ليس لديك مرحّل. إن ذكرت هذه الدعوة مرحّلًا فسيصير مرحّلك، وتستخدمه كل جهات اتصالك.
 web-share-mine = شارك دعوتك
 web-enter-theirs = أدخل دعوة الطرف الآخر
 web-paste = الصق دعوة أو رابط مجموعة

@@ -140,6 +140,7 @@ web-install-title = torTalk installieren
 web-install-means = Öffne es vom Home-Bildschirm aus.
 web-install-skip = Im Browser fortfahren
 web-add-title = Diese Person hinzufügen?
+web-add-relay = Du hast kein Relay. Nennt diese Einladung eines, wird es deines, und alle deine Kontakte nutzen es.
 web-share-mine = Teile deine Einladung
 web-enter-theirs = Gib eine Einladung ein
 web-paste = Einladung oder Gruppenlink einfügen

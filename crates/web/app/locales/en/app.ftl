@@ -139,6 +139,7 @@ web-install-title = Install torTalk
 web-install-means = Open it from your Home Screen.
 web-install-skip = Continue in the browser
 web-add-title = Add this person?
+web-add-relay = You have no relay. If this invite names one, it becomes yours, and all your contacts use it.
 web-share-mine = Share your invite
 web-enter-theirs = Enter their invite
 web-paste = Paste an invite or a group link

@@ -140,6 +140,7 @@ web-install-title = Instalar torTalk
 web-install-means = Ábrelo desde tu pantalla de inicio.
 web-install-skip = Continuar en el navegador
 web-add-title = ¿Añadir a esta persona?
+web-add-relay = No tienes relé. Si esta invitación indica uno, pasa a ser tuyo y lo usan todos tus contactos.
 web-share-mine = Comparte tu invitación
 web-enter-theirs = Introduce su invitación
 web-paste = Pega una invitación o un enlace de grupo

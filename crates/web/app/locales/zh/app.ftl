@@ -140,6 +140,7 @@ web-install-title = 安装 torTalk
 web-install-means = 从主屏幕直接打开。
 web-install-skip = 在浏览器中继续
 web-add-title = 添加此人？
+web-add-relay = 你没有中继。如果此邀请码包含中继，它将成为你的中继，你的所有联系人都会使用它。
 web-share-mine = 分享你的邀请码
 web-enter-theirs = 输入对方的邀请码
 web-paste = 粘贴邀请码或群组链接

@@ -62,6 +62,7 @@ function remedies(who: string, showDetails: (() => void) | undefined): Partial<R
     block: { screen: "contact", who },
     exchange_invites: { screen: "add" },
     add_relay: { screen: "relays" },
+    keep_relay: { screen: "relays" },
     show_relays: { screen: "relays" },
     change_visibility: { screen: "settings" },
     carry_for_everyone: { screen: "settings" },

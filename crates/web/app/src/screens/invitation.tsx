@@ -72,6 +72,7 @@ function NewPerson({ link, identity, greeting }: { link: string; identity: strin
         <Avatar identity={identity} name="" size="large" />
         <h2>{t("web-add-title")}</h2>
         <p class="soft">{t("people-add-learn")}</p>
+        {status.value?.relays.length === 0 && <p class="soft">{t("web-add-relay")}</p>}
       </div>
       <Field label={t("web-greeting")} name="text" value={greeting} isOptional />
       <Details label={t("web-more")}><Field label={t("people-add-name-hint")} name="name" isOptional /></Details>

@@ -9,7 +9,7 @@ import { NEEDS_INSTALLING } from "../platform";
 import { preference, setPreference } from "../preferences";
 import type { PushRelay } from "../protocol";
 import { HAS_PUSH, disablePush, enablePush, isPushLost } from "../push/subscription";
-import { push, status } from "../state";
+import { groupRelays, push, status } from "../state";
 import { Icon } from "../ui/icon";
 import { Details, Screen, Switch, Warning } from "../ui/layout";
 import { act, closeSheet } from "../ui/overlays";
@@ -36,7 +36,7 @@ export function declineNotifications(): void {
 
 /** True if notifications are off and could work, and the user has not declined them lately. */
 export function offersNotifications(): boolean {
-  return HAS_PUSH && !push.value && Notification.permission !== "denied" && !!status.value?.relays.length && Date.now() - declinedAt.value > DECLINED_MS;
+  return HAS_PUSH && !push.value && Notification.permission !== "denied" && !!(status.value?.relays.length || groupRelays.value.length) && Date.now() - declinedAt.value > DECLINED_MS;
 }
 
 /** Offers notifications while the user waits for an answer: that of `name`, or the one that `title` describes. */

@@ -13,7 +13,7 @@ import { go } from "../navigation";
 import { call } from "../node";
 import { preference, setPreference } from "../preferences";
 import { checkPush } from "../push/subscription";
-import { NOTES, contacts, gateway, hasPassphrase, operators, refresh, status } from "../state";
+import { NOTES, contacts, gateway, groupRelays, hasPassphrase, operators, refresh, status } from "../state";
 import { Avatar, AvatarOptions } from "../ui/avatar";
 import { describeRelay } from "../ui/connection";
 import { IconButton } from "../ui/icon";
@@ -102,7 +102,7 @@ export function relayUrl(typed: string): string {
 export function Relays(): JSX.Element {
   const { relays } = status.value!;
   const own = relays.filter(({ adopted }) => !adopted);
-  const remove = (url: string): void => confirm(t("settings-relay-remove", { url }), [t("settings-relay-remove-means"), ...(relays.length === 1 ? [t("routes-last-relay")] : [])], { [t("settings-relay-remove-now")]: () => call("remove_relay", { url }).then(refresh) });
+  const remove = (url: string): void => confirm(t("settings-relay-remove", { url }), [t("settings-relay-remove-means"), ...(relays.length === 1 && relays[0]?.url === url ? [t("routes-last-relay")] : [])], { [t("settings-relay-remove-now")]: () => call("remove_relay", { url }).then(refresh) });
   const add = async (typed: string): Promise<void> => {
     const url = relayUrl(typed);
     if (own.some((relay) => relay.url === url || relay.url === `${url}:443`)) throw new Refusal(t("settings-relay-twice"));
@@ -127,6 +127,20 @@ export function Relays(): JSX.Element {
           </div>
         );
       })}
+      {groupRelays.value.map(({ relay, groups, can_keep }) => (
+        <div key={relay.url} class="stack">
+          <div class="switch">
+            <span>
+              <bdi>{relay.url}</bdi>
+              <small class={relay.state === "up" ? "good" : ""}>{describeRelay(relay)}</small>
+              <small>{t("settings-relay-of-groups", { title: groups.join(", ") })}</small>
+            </span>
+            <IconButton shape={X} label={t("settings-relay-remove", { url: relay.url })} onClick={() => remove(relay.url)} />
+          </div>
+          {can_keep && <p class="soft">{t("view-keep-relay-means")}</p>}
+          {can_keep && <button type="button" class="button" onClick={() => act(() => call("keep_relay", { url: relay.url }).then(refresh))}>{t("settings-relay-keep")}</button>}
+        </div>
+      ))}
       {own.length >= RELAYS_MAX ? (
         <p class="soft">{t("settings-relays-most")}</p>
       ) : (

@@ -5,7 +5,7 @@ import { hasUnsentFiles } from "../chat/outbox";
 import { t } from "../i18n";
 import { go } from "../navigation";
 import type { Relay } from "../protocol";
-import { gateway, isOnline, status, store } from "../state";
+import { gateway, groupRelays, isOnline, status, store } from "../state";
 import { RELAY_TEXTS } from "../texts";
 import { hasUpdate, update } from "../updates";
 import { Warning } from "./layout";
@@ -57,7 +57,7 @@ function Obstacle(): JSX.Element | null {
     );
   }
   if (status.value?.elsewhere) return <Warning>{t("side-elsewhere-before")}</Warning>;
-  const relays = status.value?.relays ?? [];
+  const relays = [...(status.value?.relays ?? []), ...groupRelays.value.map(({ relay }) => relay)];
   if (gateway.value !== "none" || isOnline.value || relays.some(({ state }) => state === "connecting")) return null;
   return (
     <Warning>

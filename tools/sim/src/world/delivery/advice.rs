@@ -143,7 +143,7 @@ impl Trial {
             let says = |end: &str| notice.details.iter().any(|detail| detail.id.ends_with(end));
             // Nobody gets a relay or a Tor invite without the internet.
             let is_possible = |action: &ChatAction| match action {
-                ChatAction::AddRelay => self.has_internet(),
+                ChatAction::AddRelay | ChatAction::KeepRelay => self.has_internet(),
                 ChatAction::ExchangeInvites => self.has_internet() || !says("no-address-advice"),
                 ChatAction::UseTor | ChatAction::CarryForEveryone | ChatAction::UseDrive => true,
                 _ => false,
@@ -164,6 +164,7 @@ impl Trial {
         let readers = BTreeSet::from_iter(waiting.map(|(_, reader)| reader));
         match action {
             ChatAction::AddRelay => self.take_new_relay(user)?,
+            ChatAction::KeepRelay => self.world.keep_link_relay(user)?,
             ChatAction::UseTor => {
                 self.stop_all()?;
                 self.users().for_each(|user| self.world.devices[user].tor = true);

@@ -46,6 +46,7 @@ impl Stage {
     /// # Errors
     /// The node's refusal.
     pub fn call(&mut self, user: usize, request: Request) -> Result<Response, RequestError> {
+        self.0.record_guest_request(user, &request);
         self.0.devices[user].submit(request, PendingCommand::Awaited);
         self.0.wake(user).expect("the request breaks no invariant");
         self.0.life.response.take().expect("the node answers")
