@@ -41,6 +41,7 @@ pub use storage::StoreOptions;
 #[allow(deprecated, reason = "the re-export of a deprecated alias")]
 pub use crate::compat::say;
 
+const CONNECTIONS: usize = 49_152;
 /// The default limit for one address, which lets a school share it.
 const CONNECTIONS_PER_SOURCE: usize = 3_072;
 
@@ -107,7 +108,7 @@ pub struct Run {
     #[arg(env = "TORTALK_RELAY_MAILBOXES", hide_env_values = true)]
     pub mailboxes: u64,
     /// Maximum number of concurrent connections. Each person online has up to three
-    #[arg(long, value_name = "COUNT", default_value_t = 49_152)]
+    #[arg(long, value_name = "COUNT", default_value_t = CONNECTIONS)]
     #[arg(env = "TORTALK_RELAY_CONNECTIONS", hide_env_values = true)]
     pub connections: usize,
     /// Maximum number of concurrent connections from one address

@@ -8,6 +8,7 @@ use crate::store::sqlite::disk::free_and_size;
 
 /// Descriptors for everything but served connections: stores, attachments and refused connections.
 const SPARE_DESCRIPTORS: u64 = 512;
+const AMPLE_CONNECTIONS: u64 = 16_384;
 /// A file that is deleted when the relay has to start on a full disk.
 const RESERVE_FILE: &str = "relay.reserve";
 /// Its size: enough for SQLite's shared memory and the log of a few transactions.
@@ -19,6 +20,10 @@ pub(super) fn connections_within_file_limit(wanted: usize) -> usize {
     let possible = limit.saturating_sub(SPARE_DESCRIPTORS).max(limit / 2);
     if wanted as u64 <= possible {
         return wanted;
+    }
+    // Many hosts allow fewer files than the default, and still enough for thousands of people.
+    if wanted == super::CONNECTIONS && possible >= AMPLE_CONNECTIONS {
+        return possible as usize;
     }
     let needed = wanted as u64 + SPARE_DESCRIPTORS;
     tracing::warn!(
