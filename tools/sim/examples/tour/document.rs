@@ -150,7 +150,8 @@ Before sealing, the message is padded to the smallest of nine size buckets that 
 ([seal.md, section 1](../spec/seal.md#1-objects), SEA-03 and SEA-06): here {} bytes.
 
 {drawing}
-An observer therefore learns only the bucket: all texts of up to {} bytes look the same. Anyone
+An observer therefore learns only the bucket: all texts of up to {} bytes look the same, unless
+they have a [key of their own](../spec/key-chains.md), which takes the next bucket. Anyone
 who presents the *purge key* can have the envelope deleted. Until the envelope is opened, only
 Alice knows that key.
 ",

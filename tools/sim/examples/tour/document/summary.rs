@@ -69,8 +69,8 @@ const OBSERVERS: [[&str; 3]; 5] = [
     ],
     [
         "a relay",
-        "the mailbox key, the size bucket, the hour of expiry, and IP addresses unless Tor \
-         hides them",
+        "the mailbox key, the size bucket, the hour of expiry, and IP addresses unless Safety \
+         is on",
         "the identities, the text",
     ],
     ["Bob", "everything, and he can prove to others that Alice wrote it", ""],
