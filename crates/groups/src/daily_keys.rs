@@ -9,7 +9,7 @@ use tortalk_model::{EnvelopeId, IdentityKey, KeyId, UnixMillis};
 use tortalk_records::PacketRoute;
 use tortalk_seal::SealingPublic;
 
-use crate::group::Entry;
+use crate::group::{Doubt, Entry};
 use crate::host::Context;
 use crate::packet::DailyKey;
 use crate::peer::{Peer, SECOND};
@@ -119,6 +119,7 @@ impl Group {
         };
         let (was_fresh, keys) = (peer.keys.is_fresh(wall), &mut peer.keys);
         keys.confirmed = item.held;
+        let starts_asking = item.is_wanted && keys.supplies_until <= now;
         // req: GKY-10
         keys.supplies_until = if item.is_wanted { now + millis(DAILY_KEY_SUPPLIED_FOR) } else { 0 };
         keys.supplied = if item.held == own { own } else { NO_KEY };
@@ -140,6 +141,11 @@ impl Group {
         }
         peer.is_dirty = true;
         peer.wake(0);
+        // They may have gone offline since, while others have the content.
+        // req: GKY-17
+        if starts_asking && !self.doubt.is_some_and(|(_, doubt)| self.is_open(cx, doubt)) {
+            self.record_doubt(cx, sender, Doubt::Withheld(sender));
+        }
     }
 
     /// Returns the route that decides the key of the next packet. On a slow one, takes back timed

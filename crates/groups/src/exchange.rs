@@ -35,6 +35,9 @@ impl Group {
             Doubt::Early(hash) => self.early.iter().any(|(_, event)| event.hash == hash),
             Doubt::Gap(slot) => !self.meta.received.contains(slot),
             Doubt::After(id) => matches!(cx.host.message(&id), Stored::Unknown),
+            Doubt::Withheld(by) => {
+                self.peers.get(&by).is_some_and(|peer| cx.shared.clock < peer.keys.supplies_until)
+            }
         }
     }
 
@@ -45,7 +48,11 @@ impl Group {
             self.doubt = None;
             return self.record_activity(cx);
         }
-        let mut chosen = self.doubt.filter(|_| round == 0).map(|(sender, _)| sender);
+        // A member who waits for our key has been answered already.
+        let answered = self.doubt.and_then(|(by, doubt)| {
+            (round < FIRST_ROUTINE && matches!(doubt, Doubt::Withheld(_))).then_some(by)
+        });
+        let mut chosen = self.doubt.filter(|_| round == 0 && answered.is_none()).map(|(by, _)| by);
         if self.is_member(&self.me) {
             self.meta.exchange =
                 WAITS.get(usize::from(round) + 1).map(|wait| (now + wait, round + 1));
@@ -56,7 +63,8 @@ impl Group {
                 .members
                 .range(self.me..)
                 .skip(1)
-                .chain(self.state.members.range(..self.me));
+                .chain(self.state.members.range(..self.me))
+                .filter(|one| Some(**one) != answered);
             let reachable =
                 Vec::from_iter(ring.filter(|one| cx.host.route(one) != PacketRoute::Missing));
             chosen = chosen.or_else(|| {

@@ -82,6 +82,8 @@ pub(crate) enum Doubt {
     Early(SignedHash),
     Gap(Slot),
     After(MessageId),
+    /// The member holds timed content back until they have our daily key.
+    Withheld(IdentityKey),
 }
 
 /// The index entry of an event with content. The event itself is in its message's row.

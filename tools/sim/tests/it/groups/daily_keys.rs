@@ -59,6 +59,24 @@ fn a_timed_text_waits_for_members_who_are_never_online_together() {
     );
 }
 
+// req: GKY-17
+#[test]
+fn another_member_passes_on_a_timed_text_whose_author_has_left_before_the_key_came() {
+    play(
+        timed_group(3),
+        &[
+            off(1, 3 * DAY + 2 * HOUR),
+            wait(3 * DAY),
+            (2, Write, 0),
+            SETTLE,
+            (2, AWAITS_KEY, 0),
+            off(2, DAY),
+            wait(2 * HOUR + 3 * MINUTE),
+            (1, Counts(3, 1), 0),
+        ],
+    );
+}
+
 // req: GKY-03
 #[test]
 fn a_device_that_was_off_fetches_before_it_erases() {
