@@ -158,7 +158,9 @@ test("the list keeps its position, a colour stays, and deleting takes three line
   await ann.sees("Contact request");
   const before = await colour();
   assert.doesNotMatch(await ann.screen(), /[0-9a-f]{4} ?[0-9a-f]{4}/);
-  await ann.tap("Contact request", "Accept", "Back");
+  await ann.tap("Contact request", "Accept");
+  await ann.shows(".entry textarea", [""]);
+  await ann.tap("Back");
   await ann.shows(".row .name", ["Hana"]);
   assert.equal(await colour(), before);
 
