@@ -544,6 +544,10 @@ impl State {
         if self.backup.is_running() {
             self.remind(Reminder::BackupCancelled);
         }
+        let mut edits = self.composing.values().filter_map(|one| one.edit.as_ref());
+        if edits.any(|edit| edit.text != edit.original) {
+            self.remind(Reminder::EditDiscarded);
+        }
         // "Lock now" is in the settings, where the chat is on the back stack.
         let chat = self.back_stack.iter().chain([&self.page]).rev().find_map(|page| match page {
             Page::Chat(who) => Some(who.clone()),

@@ -26,6 +26,8 @@ pub enum Reminder {
     },
     /// Locking has cancelled a backup.
     BackupCancelled,
+    /// Locking has discarded an edit that was not sent.
+    EditDiscarded,
     /// Closing the profile has cancelled an export or the saving of a file.
     SaveCancelled,
     /// A passphrase change or a recovery operation has failed, with this error.
@@ -44,6 +46,7 @@ impl Reminder {
             Self::RelayAdopted => NoticeText::Message("view-relay-adopted"),
             Self::Kept { text, .. } => NoticeText::Literal(text.clone()),
             Self::BackupCancelled => NoticeText::Message("backup-cancelled-by-lock"),
+            Self::EditDiscarded => NoticeText::Message("settings-lock-discarded"),
             Self::SaveCancelled => NoticeText::Message("error-save-cancelled"),
             Self::ProfileChangeFailed(error) => NoticeText::Several(vec![
                 NoticeText::Message("error-profile-change"),

@@ -2,10 +2,13 @@
 
 import { endErrand, idleMs, recordActivity } from "./activity";
 import { saveDrafts } from "./chat/drafts";
+import { hasUnsentEdit, hasUnsentFiles } from "./chat/outbox";
+import { t } from "./i18n";
 import { call, stopWorker } from "./node";
-import { preference } from "./preferences";
+import { preference, setTabValue, tabValue } from "./preferences";
 import { phase } from "./session";
 import { hasPassphrase } from "./state";
+import { showToast } from "./ui/overlays";
 
 const CHECK_INTERVAL_MS = 2000;
 /** A busy or stuck engine must not keep the keys in memory. */
@@ -19,6 +22,7 @@ export async function lock(): Promise<void> {
   if (isLocking) return;
   isLocking = true;
   document.documentElement.hidden = true;
+  if (hasUnsentFiles() || hasUnsentEdit.value) setTabValue("lock_discarded", "");
   // The worker answers only after it has stored what was asked before.
   const stored = saveDrafts().then(() => call("status")).catch(() => {});
   await Promise.race([stored, new Promise((done) => setTimeout(done, SAVE_WAIT_MS))]);
@@ -49,5 +53,10 @@ document.addEventListener("timeupdate", recordActivity, { capture: true });
 document.addEventListener("visibilitychange", () => {
   if (document.hidden && !endErrand() && canLock() && preference("lock_on_leaving") !== null) void lock();
   else lockIfIdle();
+});
+phase.subscribe((now) => {
+  if (now !== "running" || tabValue("lock_discarded") === null) return;
+  setTabValue("lock_discarded", null);
+  showToast(t("settings-lock-discarded"));
 });
 setInterval(lockIfIdle, CHECK_INTERVAL_MS);

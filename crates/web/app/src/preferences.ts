@@ -3,7 +3,7 @@
 export const PREFERENCES = ["language", "gateway", "backup_reminder", "had_profile", "push_offered", "install_offered", "lock_minutes", "lock_on_leaving", "erase_armed", "erasing"] as const;
 
 type Key = (typeof PREFERENCES)[number];
-type TabKey = "take_over" | "fragment" | "freed_files";
+type TabKey = "take_over" | "fragment" | "freed_files" | "lock_discarded";
 type Area = "localStorage" | "sessionStorage";
 
 /** Returns null if the value is not set, or if the browser denies access. */

@@ -81,9 +81,14 @@ test("the page locks when it is idle or left, keeps the draft, and then receives
   await ann.sees("while it was locked");
   assert.equal(await ann.driver.page.locator(".entry textarea").inputValue(), "half a thought");
 
+  await ann.doesNotSee("Locking has discarded");
+  await ann.tap("Attach files", "Picture or video");
+  await ann.driver.chooseFile(PHOTO);
+  await ann.expect("the attachment", () => ann.driver.run(() => !!document.querySelector(".composer :is(img, canvas)")));
   await sleep(ann, 5);
   await ann.sees(LOCKED);
   await unlock(ann);
+  await ann.sees("Locking has discarded");
 
   await ann.tap("Back", "Settings", "Lock and erase", "Lock when I leave the page or turn off the screen", "Back", "Back", "Hana");
   // A phone's chooser hides the page, and must not lose the choice.

@@ -63,6 +63,18 @@ fn a_backup_that_locking_cancels_is_reported_until_one_is_saved() {
 }
 
 #[test]
+fn an_edit_that_locking_discards_is_reported() {
+    use crate::state::message_actions::Edit;
+    for (text, reminders) in [("at eight", &[][..]), ("at nine", &[Reminder::EditDiscarded])] {
+        let (mut state, original) = (open(), "at eight".into());
+        let edit = Edit { message_id: "1".into(), original, text: text.into() };
+        state.composing.entry(bob()).or_default().edit = Some(edit);
+        lock_and_unlock(&mut state);
+        assert_eq!(state.reminders, reminders);
+    }
+}
+
+#[test]
 fn a_save_that_locking_cancels_is_reported_after_unlocking() {
     let mut state = open();
     state.handle_action(Action::Lock);

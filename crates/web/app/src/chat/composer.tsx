@@ -24,7 +24,7 @@ import { hasContent, useDeletion } from "./deletion";
 import { clearDraft, draftOf, setDraft } from "./drafts";
 import { Preview } from "./editor";
 import { permits, summary } from "./labels";
-import { outboxOf, recordings } from "./outbox";
+import { hasUnsentEdit, outboxOf, recordings } from "./outbox";
 import { CAN_RECORD, Recorder, prepareVoice } from "./recorder";
 import { Thumbnail } from "./thumbnail";
 import type { Timeline } from "./timeline";
@@ -92,6 +92,10 @@ export function Composer({ to, group, name, timer, timeline, target }: Props): J
   const chat = currentChat();
   const refuse = (error: unknown): void => showToast(describe(error), chat);
 
+  useEffect(() => {
+    hasUnsentEdit.value = isEditing && text !== aim.item.message.text;
+    return () => void (hasUnsentEdit.value = false);
+  });
   useEffect(() => {
     if (aim) field.current?.focus();
   }, [aim]);

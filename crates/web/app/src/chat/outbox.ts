@@ -14,6 +14,8 @@ interface Outbox {
 /** The files that are recordings in the browser's own format, with their lengths in seconds. */
 export const recordings = new WeakMap<File, number>();
 
+export const hasUnsentEdit = signal(false);
+
 const outboxes = new Map<string, Outbox>();
 /** The ids of the user's messages whose files are being sent. */
 const uploads = new Set<string>();
@@ -46,5 +48,7 @@ onEvent((event) => {
 });
 
 addEventListener("beforeunload", (event) => {
+  // Locking and erasing have hidden the page, and must not ask.
+  if (document.documentElement.hidden) return;
   if (uploads.size > 0 || [...outboxes.values()].some(({ isBusy }) => isBusy.value)) event.preventDefault();
 });
