@@ -69,7 +69,7 @@ pub struct BackendConfig {
     pub folder: Option<PathBuf>,
     /// The process that decodes pictures.
     pub worker: tortalk_media::Worker,
-    /// What the process that this one replaces has done with that profile.
+    /// The previous process's last action on that profile.
     pub resume: Option<Resume>,
 }
 

@@ -28,7 +28,7 @@ pub struct Options {
     pub invite: Option<String>,
     /// Starts in the background.
     pub hidden: bool,
-    /// What the process that this one replaces has done with the profile.
+    /// The previous process's last action on the profile.
     pub resume: Option<Resume>,
     /// The directory for profiles and [`Prefs`](crate::prefs::Prefs). Defaults to the platform's.
     pub folder: Option<PathBuf>,

@@ -15,7 +15,7 @@ use serde::{Deserialize, Serialize};
 const DROPPED_VARIABLES: [&str; 3] =
     ["DESKTOP_STARTUP_ID", "XDG_ACTIVATION_TOKEN", "TORTALK_PASSPHRASE_FILE"];
 
-/// What the fresh process is told. Other users can read it in the list of processes, and a session
+/// The fresh process's argument. Other users can read it in the list of processes, and a session
 /// manager may repeat it, so it holds no secret and orders no erasure.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]

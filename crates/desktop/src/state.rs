@@ -479,7 +479,7 @@ pub enum Effect {
     Create {
         /// The user's display name.
         name: String,
-        /// What protects it. The key store waits for [`Self::FinishRecovery`].
+        /// Its protection. The key store waits for [`Self::FinishRecovery`].
         protection: ProtectionChoice,
     },
     /// Open a profile that the system's key store protects with its recovery code.

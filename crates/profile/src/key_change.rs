@@ -82,7 +82,7 @@ impl From<KeyChangeFailure> for PassphraseError {
     }
 }
 
-/// What is committed together with a new profile key.
+/// The data that is committed together with a new profile key.
 #[derive(Clone, Copy)]
 pub(crate) enum Also<'a> {
     Nothing,

@@ -19,7 +19,7 @@ use crate::identity_file::{IdentityFile, Protection};
 use crate::key_change::KeyChangeFailure;
 use crate::{KeyChangeProgress, OpenError, Passphrase, PassphraseError, Profile};
 
-/// What a profile needs in order to open.
+/// The kind of secret that opens a profile.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum ProtectedBy {

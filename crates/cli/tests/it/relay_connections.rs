@@ -1,4 +1,4 @@
-//! What a relay can see on each connection of a node without Tor.
+//! Tests of the mailboxes that each connection shows to a relay without Tor.
 
 use std::io::{self, Read as _, Write as _};
 use std::net::{Shutdown, SocketAddr, TcpListener, TcpStream};

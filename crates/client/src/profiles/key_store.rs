@@ -43,7 +43,7 @@ pub enum KeyStoreFault {
 }
 
 impl KeyStoreFault {
-    /// What the user can do to open the profile.
+    /// The user's remedy for opening the profile.
     pub const fn remedy(self) -> &'static str {
         match self {
             Self::Unavailable => "try again, or give the recovery code with --passphrase-file",

@@ -1,4 +1,4 @@
-//! What a lock has to remove, and what the user finds again after it.
+//! The state that a lock removes, and the state that it restores.
 
 use serde::{Deserialize, Serialize};
 

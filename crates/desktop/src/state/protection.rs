@@ -8,7 +8,7 @@ use super::{
     Action, Dialog, Effect, NoticeScope, ProfileStage, Recovery, RecoveryOp, Secret, State,
 };
 
-/// What is to protect a profile.
+/// The chosen protection of a profile.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ProtectionChoice {
     /// Nothing.
@@ -19,7 +19,7 @@ pub enum ProtectionChoice {
     KeyStore(Option<Secret>),
 }
 
-/// What the user does about the protection.
+/// A user action on the protection.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ProtectionAction {
     /// Change it.
@@ -40,7 +40,7 @@ pub enum ProtectionAction {
     UseCode(Secret),
 }
 
-/// What the backend reports about the protection.
+/// A report of the backend about the protection.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ProtectionEvent {
     /// True if the system's key store protects the profile.

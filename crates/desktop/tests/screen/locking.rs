@@ -1,4 +1,4 @@
-//! What a locked app still knows, and when it locks by itself.
+//! Tests of a locked app's memory, and of the automatic lock.
 
 use std::time::{Duration, Instant};
 

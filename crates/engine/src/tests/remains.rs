@@ -1,4 +1,4 @@
-//! What somebody with a profile and its key finds in the database's files after each deletion.
+//! Searches the database's files with the profile key after each kind of deletion.
 
 use std::collections::BTreeMap;
 

@@ -28,7 +28,7 @@ pub(super) struct DirectRelay {
     tasks: JoinSet<Result<LaneEnd, EngineGone>>,
 }
 
-/// What a lane's task needs to open and serve a connection.
+/// The state with which a lane's task opens and serves a connection.
 #[derive(Clone)]
 struct Dial {
     common: Arc<RelayContext>,

@@ -55,7 +55,7 @@ pub(super) enum Outcome {
     Chosen(Option<Secret>, ProtectionChoice),
 }
 
-/// What the profile has now. A first start has no profile.
+/// The profile's current protection. A first start has no profile.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Current {
     kind: Option<Kind>,

@@ -1,4 +1,4 @@
-//! What the relay of a link gets to see of people who have none.
+//! The exposure of people without a relay to the relay of a link.
 
 use std::collections::BTreeSet;
 
@@ -9,7 +9,7 @@ use crate::Violation;
 use crate::violation::Invariant;
 use crate::world::World;
 
-/// What the users of a [`Network::Guests`](crate::groups::Network::Guests) have chosen.
+/// The choices of the users of a [`Network::Guests`](crate::groups::Network::Guests).
 #[derive(Default)]
 pub(super) struct Guests {
     /// Those who have used the link.
