@@ -1,4 +1,4 @@
-//! Backup files (docs/backup-format.md).
+//! Backup files (docs/reference/backup-format.md).
 
 use std::ops::ControlFlow;
 use std::path::Path;

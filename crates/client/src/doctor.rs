@@ -4,8 +4,8 @@
 //! interrupted key change or migrate the database.
 //!
 //! Each check runs independently and reports what it observed. [`Check`] orders the findings so
-//! that causes precede their effects. The messages for the problems in docs/doctor.md are repeated
-//! there, and a test compares them.
+//! that causes precede their effects. The messages for the problems in
+//! docs/guide/troubleshooting.md are repeated there, and a test compares them.
 
 use std::collections::BTreeMap;
 use std::path::Path;

@@ -1,4 +1,5 @@
-//! Backups: a whole profile in one encrypted file. docs/backup-format.md specifies the format.
+//! Backups: a whole profile in one encrypted file. docs/reference/backup-format.md specifies the
+//! format.
 //!
 //! - [`BackupSource`] writes one. It takes no lock on the profile, so a node may be running.
 //! - [`BackupReader`] checks or restores one.

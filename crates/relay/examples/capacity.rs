@@ -1,4 +1,4 @@
-//! Simulates how mailboxes spread over database clusters, for `docs/relay-capacity.md`.
+//! Simulates how mailboxes spread over database clusters, for `docs/relay/sizing.md`.
 //!
 //! `cargo run --release -p tortalk-relay --example capacity`
 //!

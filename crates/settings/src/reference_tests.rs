@@ -1,4 +1,4 @@
-//! Compares the node settings in `docs/settings.md` with the parser.
+//! Compares the node settings in `docs/reference/settings.md` with the parser.
 
 use std::collections::BTreeSet;
 
@@ -7,7 +7,7 @@ use crate::{AllSettings, Applies, Settings, Visibility, relays};
 
 /// The rows of the table below a heading, without backticks around the cells.
 fn rows(heading: &str) -> Vec<Vec<&'static str>> {
-    let page = include_str!("../../../docs/settings.md");
+    let page = include_str!("../../../docs/reference/settings.md");
     let (_, section) = page.split_once(&format!("\n## {heading}\n")).expect(heading);
     let lines = section.lines().take_while(|line| !line.starts_with('#'));
     let rows = lines.filter(|line| line.starts_with("| `"));

@@ -8,7 +8,8 @@
 //! belong to the same user or mailbox; which are carried for others and may be copied; which are
 //! stored at a relay; which messages one receipt covered; their sizes; the order of messages; retry
 //! times; and expiry times. Names, identities, texts, cards and envelopes are sealed, each bound to
-//! its row. Message ids are hashed with a key. `docs/history-at-rest.md` lists every column.
+//! its row. Message ids are hashed with a key. `docs/reference/encryption-at-rest.md` lists every
+//! column.
 //!
 //! - [`vault`]: the profile's key, which also seals the other files in the profile
 //! - `schema`, `sealed_column`, `rows`: the tables, the binding of sealed values to their rows, and

@@ -1,4 +1,4 @@
-//! Backups in the format of the desktop app (docs/backup-format.md).
+//! Backups in the format of the desktop app (docs/reference/backup-format.md).
 
 use std::io::{self, Read};
 use std::path::Path;

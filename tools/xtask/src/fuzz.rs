@@ -1,5 +1,5 @@
-//! `cargo xtask fuzz`: runs the fuzz targets for a while, adds their statistics to docs/fuzzing.md,
-//! and minimises the corpus.
+//! `cargo xtask fuzz`: runs the fuzz targets for a while, adds their statistics to
+//! docs/development/fuzzing.md, and minimises the corpus.
 //!
 //! It installs nothing: a missing tool is reported with the command that installs it.
 
@@ -22,7 +22,7 @@ use table::Table;
 /// The cargo-fuzz version known to work.
 const CARGO_FUZZ: &str = "0.13.1";
 /// The document that holds the statistics.
-const STATISTICS_FILE: &str = "docs/fuzzing.md";
+const STATISTICS_FILE: &str = "docs/development/fuzzing.md";
 
 #[derive(Args)]
 pub(crate) struct Options {

@@ -47,9 +47,9 @@ enum Command {
     DropChecks(drop_checks::Options),
     /// Simulate many nodes and relays in virtual time, with seeded failure injection
     Sim(sim::Options),
-    /// Generate docs/protocol-tour.md, which follows one message through every layer
+    /// Generate docs/development/protocol-tour.md, which follows one message through every layer
     Tour(tour::Options),
-    /// Run the fuzz targets and add the results to docs/fuzzing.md
+    /// Run the fuzz targets and add the results to docs/development/fuzzing.md
     Fuzz(fuzz::Options),
     /// Check or run the mutants that the conformance suite must detect
     Mutants(mutants::Options),

@@ -1,5 +1,5 @@
-//! Generates `docs/protocol-tour.md` by running a separate program, because xtask depends on none
-//! of our crates.
+//! Generates `docs/development/protocol-tour.md` by running a separate program, because xtask
+//! depends on none of our crates.
 
 use std::process::ExitCode;
 

@@ -1,5 +1,5 @@
-//! Generates the tables of `docs/json.md` and the web app's types, and compares the rest of that
-//! page with the code. `UPDATE_VECTORS=1` writes the generated files.
+//! Generates the tables of `docs/reference/json.md` and the web app's types, and compares the rest
+//! of that page with the code. `UPDATE_VECTORS=1` writes the generated files.
 //!
 //! The code is read as source, because serde cannot enumerate the fields of tagged enums.
 
@@ -32,7 +32,8 @@ fn assert_documented(code: &Lines, page: &Lines) {
     let stale: Vec<_> = page.difference(code).collect();
     assert!(
         undocumented.is_empty() && stale.is_empty(),
-        "missing from docs/json.md: {undocumented:#?}\nonly in docs/json.md: {stale:#?}"
+        "missing from docs/reference/json.md: {undocumented:#?}\n\
+         only in docs/reference/json.md: {stale:#?}"
     );
 }
 
@@ -49,7 +50,7 @@ fn assert_generated(path: &str, expected: &str) {
 
 #[test]
 fn the_tables_are_current() {
-    assert_generated("../../docs/json.md", tables::page());
+    assert_generated("../../docs/reference/json.md", tables::page());
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Parser for the tables in `docs/json.md`.
+//! Parser for the tables in `docs/reference/json.md`.
 
 use std::collections::BTreeMap;
 
@@ -92,7 +92,9 @@ impl Page {
     }
 
     fn table(&self, heading: &str) -> &[Row] {
-        self.0.get(heading).unwrap_or_else(|| panic!("docs/json.md has no table for {heading}"))
+        self.0
+            .get(heading)
+            .unwrap_or_else(|| panic!("docs/reference/json.md has no table for {heading}"))
     }
 
     fn section(&self, heading: &str) -> Kind {

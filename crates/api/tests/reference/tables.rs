@@ -1,4 +1,4 @@
-//! Generates the tables of `docs/json.md`.
+//! Generates the tables of `docs/reference/json.md`.
 //!
 //! A section with a comment such as `<!-- api::Status -->` gets the rows and types of that Rust
 //! type. The page keeps its headings, its prose, and the order and descriptions of its rows,
@@ -16,8 +16,8 @@ const EVENTS: &str = "api::NodeEvent";
 /// Returns the page with current tables.
 pub(crate) fn page() -> &'static str {
     static PAGE: LazyLock<String> = LazyLock::new(|| {
-        let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/json.md");
-        update(&std::fs::read_to_string(path).expect("docs/json.md"), &Schema::read())
+        let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/reference/json.md");
+        update(&std::fs::read_to_string(path).expect("docs/reference/json.md"), &Schema::read())
     });
     &PAGE
 }
@@ -66,7 +66,10 @@ fn add_section(sections: &mut Vec<String>, key: &str, definition: &Definition) {
     let suffix = if key.contains("::Response::") { " result" } else { "" };
     let heading = format!("{}{}{suffix}", &name[..1], &snake_case(name).replace('_', " ")[1..]);
     let is_free = sections.iter().all(|section| heading_of(section) != heading);
-    assert!(is_free, "\"{heading}\" is taken: add a section with <!-- {key} --> to docs/json.md");
+    assert!(
+        is_free,
+        "\"{heading}\" is taken: add a section with <!-- {key} --> to docs/reference/json.md"
+    );
     let (next, header) = match definition {
         Definition::Object(_) => ("Enumerations", "| field | type | description |\n|---|---|---|"),
         Definition::Enum(_) => ("Command output", "| value | meaning |\n|---|---|"),

@@ -34,7 +34,8 @@ pub(crate) fn declarations(schema: &Schema) -> String {
         })
     });
     format!(
-        "// Generated from crates/api/src by that crate's tests. docs/json.md has the meanings.\n\n\
+        "// Generated from crates/api/src by that crate's tests.\n\
+         // docs/reference/json.md has the meanings.\n\n\
          /** Each request with its fields and its response. */\n\
          export interface EngineRequests {{\n{}}}\n\nexport type EngineEvent ={};\n{}",
         requests.collect::<String>(),

@@ -1,4 +1,4 @@
-//! Runs the commands of docs/moving.md verbatim.
+//! Runs the commands of docs/guide/backup.md verbatim.
 
 use std::fs;
 use std::path::Path;
@@ -10,7 +10,7 @@ use crate::common::{Home, Outcome, Profile};
 
 /// Returns the commands under a heading, one script per computer.
 fn commands(heading: &str) -> Vec<String> {
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/moving.md");
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/guide/backup.md");
     let text = fs::read_to_string(path).unwrap();
     let (_, below) = text.split_once(&format!("\n## {heading}\n")).unwrap();
     let part = below.split("\n## ").next().unwrap();

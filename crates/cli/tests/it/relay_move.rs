@@ -1,4 +1,5 @@
-//! A relay changes its address by the steps of docs/relay.md, and its users follow its advice.
+//! A relay changes its address by the steps of docs/relay/quick-start.md, and its users follow its
+//! advice.
 
 use std::fs;
 use std::io::{BufRead as _, BufReader};

@@ -1,7 +1,7 @@
 //! Checks how far nearby peers get: discovered, dialled, linked.
 //!
-//! One host cannot always tell where packets are lost. docs/doctor.md gives the evidence for each
-//! message. If two causes look the same from here, the message names both.
+//! One host cannot always tell where packets are lost. docs/guide/troubleshooting.md gives the
+//! evidence for each message. If two causes look the same from here, the message names both.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::{IpAddr, SocketAddr};

@@ -1,5 +1,5 @@
-//! Checks the column table in `docs/history-at-rest.md` against real databases, and that a key
-//! change replaces exactly the columns that depend on the key.
+//! Checks the column table in `docs/reference/encryption-at-rest.md` against real databases, and
+//! that a key change replaces exactly the columns that depend on the key.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -21,7 +21,7 @@ use crate::world::{
     person, purge_key, request,
 };
 
-const PAGE: &str = include_str!("../../../../docs/history-at-rest.md");
+const PAGE: &str = include_str!("../../../../docs/reference/encryption-at-rest.md");
 const NOW: UnixMillis = UnixMillis(500_000 * HOUR);
 /// Integers in this range are times: nothing else in the test data comes near it.
 const TIMES: Range<i64> = 1_700_000_000_000..1_900_000_000_000;

@@ -1,4 +1,5 @@
-// Generated from crates/api/src by that crate's tests. docs/json.md has the meanings.
+// Generated from crates/api/src by that crate's tests.
+// docs/reference/json.md has the meanings.
 
 /** Each request with its fields and its response. */
 export interface EngineRequests {

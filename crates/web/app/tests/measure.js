@@ -1,4 +1,5 @@
-// npm run measure: prints the figures in docs/phones.md. Set TORTALK_PROGRAMS to a release build.
+// npm run measure: prints the figures in docs/guide/phones.md. Set TORTALK_PROGRAMS to a release
+// build.
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -47,7 +47,7 @@ fn opening(journey: &Exchange) -> String {
 
 Alice sends a message to Bob. They are on the same network and have accepted each other as
 contacts. This page follows the bytes from the text to the *delivered* state on Alice's screen,
-and explains what each layer adds and why. The [specification](../spec/README.md) is
+and explains what each layer adds and why. The [specification](../../spec/README.md) is
 authoritative, and each step links to it.
 
 The bytes are real. `cargo xtask tour` generates this page with the production crates, using
@@ -59,7 +59,7 @@ the page is out of date. **These keys are public: never use them for anything el
 {rows}
 The identity key identifies the person. The mailbox key is the only address that an envelope
 reveals. Messages are sealed to the sealing key, which rotates every week. Alice has all three of
-Bob's keys from his card ([identity.md, section 6](../spec/identity.md#6-card)).
+Bob's keys from his card ([identity.md, section 6](../../spec/identity.md#6-card)).
 
 Integers are big-endian. In the hex dumps, the first column is the offset and long fields are
 truncated.
@@ -71,7 +71,7 @@ truncated.
 ```
 
 These {} bytes of UTF-8 are the whole body of a message of type 1
-([seal.md, section 1](../spec/seal.md#1-objects)).
+([seal.md, section 1](../../spec/seal.md#1-objects)).
 ",
         TEXT.len()
     )
@@ -102,7 +102,7 @@ fn signed(journey: &Exchange) -> String {
         "## 2. Signed bytes
 
 Alice's node puts the text into a specified byte layout and signs it
-([seal.md, section 1](../spec/seal.md#1-objects), SEA-07 to SEA-10):
+([seal.md, section 1](../../spec/seal.md#1-objects), SEA-07 to SEA-10):
 
 {}
 The *audience* is signed too. Otherwise Bob could reseal Alice's message to Carol, as if Alice
@@ -147,11 +147,11 @@ fn plaintext(journey: &Exchange) -> String {
         "## 3. The plaintext
 
 Before sealing, the message is padded to the smallest of nine size buckets that fits
-([seal.md, section 1](../spec/seal.md#1-objects), SEA-03 and SEA-06): here {} bytes.
+([seal.md, section 1](../../spec/seal.md#1-objects), SEA-03 and SEA-06): here {} bytes.
 
 {drawing}
 An observer therefore learns only the bucket: all texts of up to {} bytes look the same, unless
-they have a [key of their own](../spec/key-chains.md), which takes the next bucket. Anyone
+they have a [key of their own](../../spec/key-chains.md), which takes the next bucket. Anyone
 who presents the *purge key* can have the envelope deleted. Until the envelope is opened, only
 Alice knows that key.
 ",
@@ -189,7 +189,7 @@ Sealing is HPKE with a hybrid classical and post-quantum key exchange, so an att
 the envelope must break both. HPKE's `info` is the label `seal` followed by the envelope's
 header, which binds the ciphertext to that header (SEA-01, SEA-02). The resulting envelope is the
 only object that is stored and forwarded
-([envelope.md, section 1](../spec/envelope.md#1-objects)):
+([envelope.md, section 1](../../spec/envelope.md#1-objects)):
 
 {}
 Nothing here identifies Alice, and Bob appears only as a mailbox key. `expires_at` is rounded up
@@ -226,8 +226,8 @@ fn link(journey: &Exchange) -> String {
         "## 5. A link
 
 Alice's node discovers Bob's through a beacon, which reveals only that a torTalk node is
-listening on a port ([discovery.md](../spec/discovery.md)). She dials, and the nodes run a Noise
-handshake with only ephemeral keys ([link.md, sections 1 and 2](../spec/link.md#1-objects),
+listening on a port ([discovery.md](../../spec/discovery.md)). She dials, and the nodes run a Noise
+handshake with only ephemeral keys ([link.md, sections 1 and 2](../../spec/link.md#1-objects),
 LNK-01):
 
 {first_drawing}
@@ -238,7 +238,7 @@ LNK-08, LNK-09). A passive eavesdropper learns neither identity. A man in the mi
 two different handshakes, and no signature is valid for both.
 
 This page omits `Hello`, the mailbox proofs, and the `Pull` with which Bob signals that he is
-ready ([gossip.md, sections 3 and 4](../spec/gossip.md#3-initial-exchange)). Alice hands over
+ready ([gossip.md, sections 3 and 4](../../spec/gossip.md#3-initial-exchange)). Alice hands over
 nothing for a mailbox until Bob has proved that he owns it (GSP-35), so a card cannot divert
 messages.
 ",
@@ -261,8 +261,8 @@ fn frame(journey: &Exchange) -> String {
         "## 6. The frame
 
 On the link the envelope travels in a frame of type `Msg`
-([link.md, section 1](../spec/link.md#1-objects);
-[gossip.md, section 4](../spec/gossip.md#4-envelope-transfer)):
+([link.md, section 1](../../spec/link.md#1-objects);
+[gossip.md, section 4](../../spec/gossip.md#4-envelope-transfer)):
 
 {drawing}
 The body is protobuf, which omits empty fields. Two fields are empty here because the peer is the
@@ -286,7 +286,7 @@ fn record(journey: &Exchange) -> String {
         "## 7. The record on the wire
 
 The stream of frames is split into records. Each is encrypted with the key for its direction and
-its sequence number ([link.md, section 1](../spec/link.md#1-objects)). This is all that a network
+its sequence number ([link.md, section 1](../../spec/link.md#1-objects)). This is all that a network
 observer sees of the message:
 
 {drawing}
@@ -360,7 +360,7 @@ fn receipt(journey: &Exchange) -> String {
         "## 10. The receipt
 
 Only Bob can confirm delivery. His node sends a message of body type 2
-([delivery.md, sections 2 and 3](../spec/delivery.md#2-sending-receipts)), with this body:
+([delivery.md, sections 2 and 3](../../spec/delivery.md#2-sending-receipts)), with this body:
 
 {body}
 The signed bytes have the layout of step 2, from Bob to Alice, and total {} bytes. Receipts are
@@ -374,7 +374,7 @@ The state becomes **{}**, and Bob's signature is kept as proof.
 
 Any carrier or relay that holds a copy of the envelope is then sent the purge key from step 3. It
 checks the key against the hash in the header and deletes its copy
-([carrying.md, section 6](../spec/carrying.md#6-purging)).
+([carrying.md, section 6](../../spec/carrying.md#6-purging)).
 ",
         grouped(receipt.bytes().len()),
         grouped(receipt_sealed.envelope.as_bytes().len()),

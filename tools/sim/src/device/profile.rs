@@ -43,7 +43,7 @@ pub(crate) struct ProfileCopy {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum SealingKeys {
     Included,
-    /// As `docs/moving.md` describes.
+    /// As `docs/guide/backup.md` describes.
     Omitted,
 }
 

@@ -1,4 +1,4 @@
-//! Parses and updates the table in docs/fuzzing.md.
+//! Parses and updates the table in docs/development/fuzzing.md.
 
 use std::collections::BTreeMap;
 
@@ -33,8 +33,9 @@ pub(super) struct Table {
 impl Table {
     /// Parses the whole document.
     pub(super) fn parse(text: &str) -> Result<Self, String> {
-        let (before, rest) =
-            text.split_once(HEAD).ok_or("the results table is missing from docs/fuzzing.md")?;
+        let (before, rest) = text
+            .split_once(HEAD)
+            .ok_or("the results table is missing from docs/development/fuzzing.md")?;
         let mut rows = BTreeMap::new();
         let mut after = String::new();
         let mut inside = true;
@@ -91,7 +92,7 @@ fn read_row(line: &str) -> Result<Option<(String, Row)>, String> {
     let Some(name) = cells[0].strip_prefix('`').and_then(|name| name.strip_suffix('`')) else {
         return Ok(None);
     };
-    let bad = || format!("docs/fuzzing.md: cannot parse the row for {name}");
+    let bad = || format!("docs/development/fuzzing.md: cannot parse the row for {name}");
     let number = |at: usize| cells.get(at).and_then(|cell| cell.parse().ok()).ok_or_else(bad);
     let minutes = cells.get(2).and_then(|cell| cell.parse().ok()).ok_or_else(bad)?;
     let row = Row {

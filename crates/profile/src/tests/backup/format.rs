@@ -1,4 +1,4 @@
-//! The file format, with an encoder and a decoder that follow docs/backup-format.md.
+//! The file format, with an encoder and a decoder that follow docs/reference/backup-format.md.
 
 use tortalk_model::bytes::{Reader, Writer};
 use tortalk_model::hash;

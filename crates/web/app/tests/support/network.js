@@ -176,7 +176,8 @@ export class Network {
     copyFileSync(join(PROGRAMS, "tortalk-relay"), program);
     symlinkSync(WEB, join(folder, "share/tortalk-relay/web"));
     writeFileSync(join(folder, "chain.pem"), "none");
-    const [line, documented] = /OPTIONS="(.*)"/.exec(readFileSync(join(ROOT, "docs/relay.md"), "utf8"));
+    const page = readFileSync(join(ROOT, "docs/relay/quick-start.md"), "utf8");
+    const [line, documented] = /OPTIONS="(.*)"/.exec(page);
     assert.ok(readFileSync(join(packaged, "etc/default/tortalk-relay"), "utf8").includes(line));
     const options = `${documented} ${await this.#pebble(enter, folder, address)}`.split(" ");
     const env = { PATH: `${join(folder, "bin")}:${process.env.PATH}`, STATE_DIRECTORY: data, CREDENTIALS_DIRECTORY: folder };

@@ -19,9 +19,9 @@ pub(super) fn states(journey: &Exchange) -> String {
 |---|---|---|
 {rows}
 A state is derived only from stored evidence, so it never claims more than is known
-([delivery.md, section 1](../spec/delivery.md#1-states), DLV-01, DLV-02). Users see these states
+([delivery.md, section 1](../../spec/delivery.md#1-states), DLV-01, DLV-02). Users see these states
 as *Waiting for Bob*, *Bob's device took it* and *On Bob's device*
-([cli.md](cli.md#delivery-states)).
+([cli.md](../guide/cli.md#delivery-states)).
 "
     )
 }
@@ -89,7 +89,7 @@ pub(super) fn observers() -> String {
 | observer | sees | does not see |
 |---|---|---|
 {rows}
-[SECURITY.md](../SECURITY.md) has the full list, including what is not protected.
+[SECURITY.md](../../SECURITY.md) has the full list, including what is not protected.
 "
     )
 }
