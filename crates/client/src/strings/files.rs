@@ -44,7 +44,7 @@ fn waiting(file: &FileLine, is_incoming: bool, contact: &str) -> String {
     match file.waiting_for.unwrap_or(FileWait::Other) {
         FileWait::Member if is_incoming => "waiting for a member who has it".to_owned(),
         FileWait::Turn => "queued".to_owned(),
-        FileWait::Link => format!("waiting for a direct connection to {contact}"),
+        FileWait::Link => format!("waiting until you and {contact} are connected"),
         FileWait::Upload => {
             format!("waiting for {contact} to connect, or to upload it if your relay accepts it")
         }
@@ -55,7 +55,9 @@ fn waiting(file: &FileLine, is_incoming: bool, contact: &str) -> String {
         FileWait::Contact => format!("waiting until you and {contact} are contacts"),
         FileWait::RelayLimit => {
             let limit = file.limit.map(|limit| format!(" of {}", size(limit))).unwrap_or_default();
-            format!("waiting for a direct connection: over the limit{limit} of {relay}")
+            format!(
+                "waiting until you are connected to each other: over the limit{limit} of {relay}"
+            )
         }
         FileWait::RelayFull => format!("waiting: {relay} has no room for it"),
         FileWait::Relay => format!("waiting: {relay} is not available"),

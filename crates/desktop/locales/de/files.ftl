@@ -16,12 +16,12 @@ files-caption-too-long = Die Beschriftung ist zu lang. Überzählige Zeichen: { 
 files-old-version = { $name } braucht eine neuere Version von torTalk, um Dateien zu empfangen. Sie warten bis dahin.
 files-limit-checking = Größenbeschränkung des Relays wird geprüft…
 files-may-wait = Das muss vielleicht warten, bis { $name } verbunden ist.
-files-limit-over = Das Relay von { $name } nimmt Dateien bis { $limit } an. Größere warten auf eine direkte Verbindung.
+files-limit-over = Das Relay von { $name } nimmt Dateien bis { $limit } an. Größere warten, bis ihr miteinander verbunden seid.
 
 files-speed = { $speed }/s · noch { $time }
 files-advice-keep = Verschiebe, ändere oder lösche das Original nicht, bis { $name } die Datei hat.
 files-advice-restore = Stelle sie als { $path } wieder her und übertrage sie erneut, oder sende sie neu.
-files-advice-upload = Das Hochladen geht nur, wenn dein Relay eine Datei dieser Größe annimmt. Sonst braucht sie eine direkte Verbindung.
+files-advice-upload = Das Hochladen geht nur, wenn dein Relay eine Datei dieser Größe annimmt. Sonst müsst ihr miteinander verbunden sein.
 files-advice-deleted = Sie kommt nicht an, falls { $name } die Nachricht gelöscht hat.
 files-advice-connect = Öffne in den Kontaktdetails eine Direktverbindung, oder nutzt dasselbe lokale Netzwerk.
 files-advice-never = Direktverbindungen mit { $name } stehen auf „Nie“. Ändere das in den Kontaktdetails, oder nutzt dasselbe lokale Netzwerk.

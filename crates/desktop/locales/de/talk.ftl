@@ -53,7 +53,7 @@ talk-too-long = { $count ->
 talk-not-sent = Nicht gesendet
 talk-not-sent-long = Zu lang zum Senden
 
-talk-no-own-relay = Sie ist vielleicht schon angekommen. Du hast kein funktionierendes Relay, daher erreichen dich Bestätigungen und Antworten nur direkt oder über einen gemeinsamen Kontakt. Prüfe deine Relays in den Einstellungen.
+talk-no-own-relay = Sie ist vielleicht schon angekommen. Du hast kein funktionierendes Relay, daher erreichen dich Bestätigungen und Antworten nur, während ihr miteinander verbunden seid, oder über einen gemeinsamen Kontakt. Prüfe deine Relays in den Einstellungen.
 
 talk-shorten = Kürzen und noch einmal senden
 

@@ -21,14 +21,14 @@ files-caption-too-long = The caption is too long. Characters over the limit: { $
 files-old-version = { $name } needs a newer version of torTalk to receive files. They wait until then.
 files-limit-checking = Checking the relay's size limit…
 files-may-wait = This may have to wait until { $name } is connected.
-files-limit-over = { $name }'s relay accepts files up to { $limit }. Larger ones wait for a direct connection.
+files-limit-over = { $name }'s relay accepts files up to { $limit }. Larger ones wait until you are connected to each other.
 
 ## Transfers
 
 files-speed = { $speed }/s · { $time } left
 files-advice-keep = Do not move, change or delete the original until { $name } has the file.
 files-advice-restore = Restore it as { $path } and retry, or send it again.
-files-advice-upload = An upload works only if your relay accepts a file of this size. Otherwise it needs a direct connection.
+files-advice-upload = An upload works only if your relay accepts a file of this size. Otherwise you must be connected to each other.
 files-advice-deleted = It will not arrive if { $name } has deleted the message.
 files-advice-connect = Open a direct link on the contact's page, or join the same local network.
 files-advice-never = Direct links with { $name } are set to “Never”. Change that on the contact's page, or join the same local network.

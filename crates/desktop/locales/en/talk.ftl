@@ -1,6 +1,6 @@
 # The chat view: header, messages, message field and delivery details.
 
-# Status line below the contact's name. "Not connected" means that there is no direct connection.
+# Status line below the contact's name. "Not connected" means that the two nodes have no link.
 # The contact may well be online at a relay, so do not say "away" or "offline".
 # A relay is a server that stores messages until the recipient is online.
 talk-verified = { $name } is verified
@@ -65,7 +65,7 @@ talk-not-sent-long = Too long to send
 # Summarises the carriers after the first three.
 
 # Last line of the delivery details: the step that is still pending.
-talk-no-own-relay = It may have arrived already. You have no working relay, so receipts and replies reach you only directly or through a mutual contact. Check your relays in Settings.
+talk-no-own-relay = It may have arrived already. You have no working relay, so receipts and replies reach you only while you are connected to each other, or through a mutual contact. Check your relays in Settings.
 # The recipient may have turned read receipts off, so do not say "unread".
 
 talk-shorten = Shorten and send again

@@ -16,12 +16,12 @@ files-caption-too-long = El comentario es demasiado largo. Caracteres de más: {
 files-old-version = { $name } necesita una versión más reciente de torTalk para recibir archivos. Esperarán hasta entonces.
 files-limit-checking = Comprobando el límite de tamaño del relé…
 files-may-wait = Puede que esto deba esperar hasta que { $name } se conecte.
-files-limit-over = El relé de { $name } acepta archivos de hasta { $limit }. Los más grandes esperarán una conexión directa.
+files-limit-over = El relé de { $name } acepta archivos de hasta { $limit }. Los más grandes esperarán a que haya conexión entre ambos.
 
 files-speed = { $speed }/s · tiempo restante: { $time }
 files-advice-keep = No muevas, modifiques ni elimines el original hasta que { $name } tenga el archivo.
 files-advice-restore = Restáuralo como { $path } y reintenta, o envíalo de nuevo.
-files-advice-upload = Solo se puede subir si tu relé acepta un archivo de este tamaño. Si no, necesita una conexión directa.
+files-advice-upload = Solo se puede subir si tu relé acepta un archivo de este tamaño. Si no, hace falta conexión entre ambos.
 files-advice-deleted = No llegará si { $name } ha eliminado el mensaje.
 files-advice-connect = Abre un enlace directo en los datos del contacto, o conéctate a su misma red local.
 files-advice-never = Los enlaces directos con { $name } están en «Nunca». Cámbialo en los datos del contacto, o conéctate a su misma red local.

@@ -53,7 +53,7 @@ talk-too-long = { $count ->
 talk-not-sent = No enviado
 talk-not-sent-long = Demasiado largo para enviarlo
 
-talk-no-own-relay = Puede que ya haya llegado. No tienes ningún relé que funcione, así que las confirmaciones y respuestas solo te llegan directamente o por un contacto común. Revisa tus relés en Ajustes.
+talk-no-own-relay = Puede que ya haya llegado. No tienes ningún relé que funcione, así que las confirmaciones y respuestas solo te llegan mientras hay conexión entre ambos, o por un contacto común. Revisa tus relés en Ajustes.
 
 talk-shorten = Acortar y enviar de nuevo
 

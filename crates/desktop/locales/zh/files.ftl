@@ -16,12 +16,12 @@ files-caption-too-long = 说明太长。超出的字符数：{ $count }
 files-old-version = { $name } 需要更新版本的 torTalk 才能接收文件。在此之前文件会等待。
 files-limit-checking = 正在检查中继的大小上限…
 files-may-wait = 可能要等到 { $name } 连接后才能送达。
-files-limit-over = { $name } 的中继接受不超过 { $limit } 的文件。更大的文件将等待直接连接。
+files-limit-over = { $name } 的中继接受不超过 { $limit } 的文件。更大的文件将等待双方互相连接。
 
 files-speed = { $speed }/秒 · 剩余 { $time }
 files-advice-keep = 在 { $name } 收到文件之前，请勿移动、更改或删除原文件。
 files-advice-restore = 请将其恢复到 { $path } 后重试，或重新发送。
-files-advice-upload = 只有你的中继接受这个大小的文件时才能上传，否则需要直接连接。
+files-advice-upload = 只有你的中继接受这个大小的文件时才能上传，否则需要双方互相连接。
 files-advice-deleted = 如果 { $name } 已删除这条消息，文件将不会送达。
 files-advice-connect = 请在联系人页面发起直连，或加入同一局域网。
 files-advice-never = 与 { $name } 的直连已设为“从不”。请在联系人页面更改，或加入同一局域网。

@@ -51,7 +51,7 @@ talk-too-long = { $count ->
 talk-not-sent = 没有发出
 talk-not-sent-long = 太长了，发不出去
 
-talk-no-own-relay = 它可能已经送达。你没有可用的中继，因此回执和回复只能直接送达或经由共同联系人送达。请在设置中检查中继。
+talk-no-own-relay = 它可能已经送达。你没有可用的中继，因此回执和回复只能在双方互相连接时送达，或经由共同联系人送达。请在设置中检查中继。
 
 talk-shorten = 改短后重新发送
 

@@ -229,7 +229,7 @@ fn a_blocked_contact_is_not_said_to_be_reachable_or_offered_for_blocking() {
         view.status.severity = if blocked { Severity::Danger } else { Severity::Neutral };
         fixtures::put_view(&mut state, BOB, view);
         let window = open(state);
-        assert_eq!(shows_text(&window, "Messages arrive directly"), !blocked);
+        assert_eq!(shows_text(&window, "Messages arrive while you are connected"), !blocked);
         assert_eq!(
             [shows_text(&window, "Unblock"), shows_text(&window, "Block…")],
             [blocked, !blocked]

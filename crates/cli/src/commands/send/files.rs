@@ -266,11 +266,11 @@ fn explain(obstacle: Obstacle, file: &str, name: &str) -> String {
             format!("{name} uses an older version of torTalk, and gets files only after updating")
         }
         Obstacle::RelayLimit { limit } => format!(
-            "{name}'s relay accepts files up to {}, so {file} needs a direct connection or a stick",
+            "{name}'s relay accepts files up to {}, so {file} needs a live connection or a stick",
             size(limit)
         ),
         _ => format!(
-            "{name} has no relay that stores files, so {file} needs a direct connection or a stick"
+            "{name} has no relay that stores files, so {file} needs a live connection or a stick"
         ),
     }
 }

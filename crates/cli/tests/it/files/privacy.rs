@@ -159,7 +159,7 @@ fn a_relay_without_blobs_takes_small_files_and_the_sender_is_told() {
     alice.run(&["send", "bob", "--file", "small", "--wait", "100"]).ok();
     create(&home, "large", 56 * 1024 + 1);
     let (_, warning) = send_queued(&alice, "bob", "large");
-    let line = "bob has no relay that stores files, so large needs a direct connection or a stick";
+    let line = "bob has no relay that stores files, so large needs a live connection or a stick";
     assert_eq!(warning, format!("tortalk: {line}\n"));
 }
 
