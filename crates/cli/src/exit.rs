@@ -18,7 +18,7 @@ use tortalk_node::{DatabaseError, LockError, NodeError, SqliteError, StartError,
 
 use crate::text;
 
-/// The exit codes, documented in `tortalk --help` and docs/guide/cli.md.
+/// The exit codes, documented in `tortalk --help` and docs/reference/commands.md.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[repr(u8)]
 pub(crate) enum Exit {

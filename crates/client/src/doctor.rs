@@ -5,7 +5,7 @@
 //!
 //! Each check runs independently and reports what it observed. [`Check`] orders the findings so
 //! that causes precede their effects. The messages for the problems in
-//! docs/guide/troubleshooting.md are repeated there, and a test compares them.
+//! docs/reference/doctor.md are repeated there, and a test compares them.
 
 use std::collections::BTreeMap;
 use std::path::Path;

@@ -1,4 +1,4 @@
-//! Runs the commands of docs/guide/backup.md verbatim.
+//! Runs the commands of docs/guide/backup.md and docs/reference/profile.md verbatim.
 
 use std::fs;
 use std::path::Path;
@@ -8,9 +8,9 @@ use serde_json::Value;
 
 use crate::common::{Home, Outcome, Profile};
 
-/// Returns the commands under a heading, one script per computer.
-fn commands(heading: &str) -> Vec<String> {
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/guide/backup.md");
+/// Returns the commands under a heading of a page in `docs/`, one script per computer.
+fn commands(page: &str, heading: &str) -> Vec<String> {
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs").join(page);
     let text = fs::read_to_string(path).unwrap();
     let (_, below) = text.split_once(&format!("\n## {heading}\n")).unwrap();
     let part = below.split("\n## ").next().unwrap();
@@ -47,14 +47,16 @@ fn texts(profile: &Profile<'_>) -> Vec<Value> {
 
 #[test]
 fn the_documented_commands_restore_and_move_a_profile() {
-    let [pack, unpack, clean] = &commands("Moving to another computer")[..] else { panic!() };
-    let (back_up, restore) = (commands("Backup").concat(), commands("Restore").concat());
+    let guide = |heading| commands("guide/backup.md", heading);
+    let [pack, unpack, clean] = &guide("Moving to another computer")[..] else { panic!() };
+    let (back_up, restore) = (guide("Making a backup").concat(), guide("Restore").concat());
     restore_and_move([&back_up, &restore], [pack, unpack, clean], "move.tortalk");
 }
 
 #[test]
 fn the_tar_recipe_restores_and_moves_a_profile() {
-    let [pack, aside, unpack] = &commands("Copying the directory with `tar`")[..] else { panic!() };
+    let recipe = commands("reference/profile.md", "Copying the folder with `tar`");
+    let [pack, aside, unpack] = &recipe[..] else { panic!() };
     let with_seeds = pack.replace("--exclude='sealing-*.seed' ", "");
     let (file, status) = ("torTalk-backup.tar.gz", format!("{unpack}tortalk status"));
     let clean = format!("rm -r ~/.local/share/torTalk/default ~/{file}");

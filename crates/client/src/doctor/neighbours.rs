@@ -1,6 +1,6 @@
 //! Checks how far nearby peers get: discovered, dialled, linked.
 //!
-//! One host cannot always tell where packets are lost. docs/guide/troubleshooting.md gives the
+//! One host cannot always tell where packets are lost. docs/reference/doctor.md gives the
 //! evidence for each message. If two causes look the same from here, the message names both.
 
 use std::collections::{BTreeMap, BTreeSet};

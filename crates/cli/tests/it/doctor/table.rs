@@ -1,4 +1,4 @@
-//! Parses the table in docs/guide/troubleshooting.md, so that the documented lines are the tested
+//! Parses the table in docs/reference/doctor.md, so that the documented lines are the tested
 //! ones.
 
 use std::fs;
@@ -39,7 +39,7 @@ struct Row {
 }
 
 fn rows() -> Vec<Row> {
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/guide/troubleshooting.md");
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/reference/doctor.md");
     let text = fs::read_to_string(path).unwrap();
     let rows = text.lines().filter_map(|line| {
         let mut cells = line.strip_prefix("| ")?.strip_suffix(" |")?.split(" | ");
@@ -58,7 +58,7 @@ pub(crate) fn first_line(fault: &str, values: &[(&str, &str)]) -> String {
     let rows = rows();
     let row = rows.iter().find(|row| row.fault == fault);
     let mut line =
-        row.unwrap_or_else(|| panic!("docs/guide/troubleshooting.md has no {fault}")).line.clone();
+        row.unwrap_or_else(|| panic!("docs/reference/doctor.md has no {fault}")).line.clone();
     for (name, value) in values {
         let name = format!("{{{name}}}");
         assert!(line.contains(&name), "{fault}: no {name} in {line}");

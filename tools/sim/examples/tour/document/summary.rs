@@ -21,7 +21,7 @@ pub(super) fn states(journey: &Exchange) -> String {
 A state is derived only from stored evidence, so it never claims more than is known
 ([delivery.md, section 1](../../spec/delivery.md#1-states), DLV-01, DLV-02). Users see these states
 as *Waiting for Bob*, *Bob's device took it* and *On Bob's device*
-([cli.md](../guide/cli.md#delivery-states)).
+([Delivery states](../guide/delivery.md)).
 "
     )
 }
