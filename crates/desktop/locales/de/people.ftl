@@ -100,7 +100,7 @@ people-remove-revoked = Der Chat verschwindet für immer aus der Liste, denn ein
 people-remove-draft = Dein nicht gesendeter Entwurf wird gelöscht.
 
 people-block-sent = Bereits gesendete Nachrichten werden nicht zurückgeholt und können { $name } noch erreichen. Die Person trägt vielleicht auch noch deine verschlüsselten Nachrichten an andere, kann diese aber nicht lesen.
-people-block-waiting = Deine nicht zugestellten Nachrichten und Löschungen für alle warten, bis du die Blockierung aufhebst.
+people-block-waiting = Deine nicht zugestellten Nachrichten warten, bis du die Blockierung aufhebst. „Für alle löschen“ wird weiterhin gesendet, daher kann die Person dich online sehen.
 people-block-stranger = Diese Person blockieren?
 people-block-request = Die Kontaktanfrage wird gelöscht. Das Aufheben der Blockierung stellt sie nicht wieder her.
 

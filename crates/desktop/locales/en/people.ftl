@@ -116,7 +116,7 @@ people-remove-revoked = The chat leaves the list for good, because a revoked key
 people-remove-draft = Your unsent draft is deleted.
 
 people-block-sent = Messages already sent are not recalled. They may still reach { $name }, who may also still carry your encrypted messages to others, but cannot read those.
-people-block-waiting = Your undelivered messages and deletions for everyone wait until you unblock them.
+people-block-waiting = Your undelivered messages wait until you unblock them. A deletion for everyone is still sent, so they may see you online.
 people-block-stranger = Block this person?
 people-block-request = Their contact request is deleted. Unblocking does not restore it.
 

@@ -100,7 +100,7 @@ people-remove-revoked = El chat sale de la lista para siempre, porque una clave 
 people-remove-draft = Se eliminará tu borrador sin enviar.
 
 people-block-sent = Los mensajes ya enviados no se retiran. Aún pueden llegar a { $name }, que quizá también siga llevando tus mensajes cifrados para otras personas, aunque no puede leerlos.
-people-block-waiting = Tus mensajes y eliminaciones para todos sin entregar esperan hasta que quites el bloqueo.
+people-block-waiting = Tus mensajes sin entregar esperan hasta que quites el bloqueo. Las eliminaciones para todos se siguen enviando, así que puede verte en línea.
 people-block-stranger = ¿Bloquear a esta persona?
 people-block-request = Su solicitud de contacto se elimina. Desbloquear no la restaura.
 

@@ -100,7 +100,7 @@ people-remove-revoked = 此聊天将永久离开列表，因为已撤销的密�
 people-remove-draft = 未发送的草稿将被删除。
 
 people-block-sent = 已发出的消息不会被撤回，仍可能送达 { $name }。对方也可能仍在转交你发给别人的加密消息，但无法读取这些消息。
-people-block-waiting = 你未送达的消息和“为所有人删除”会等到你解除屏蔽后再发送。
+people-block-waiting = 你未送达的消息会等到你解除屏蔽后再发送。“为所有人删除”仍会发送，因此对方可能看到你在线。
 people-block-stranger = 要屏蔽此人吗？
 people-block-request = 对方的联系人请求将被删除，取消屏蔽不会将其恢复。
 
