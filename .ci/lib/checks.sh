@@ -67,6 +67,28 @@ api_docs() {
     RUSTDOCFLAGS='-D warnings' cargo doc --workspace --no-deps --locked
 }
 
+# --- The manual
+
+# check_links FILE…: checks the links to other files, and their anchors.
+check_links() {
+    lychee --offline --include-fragments --no-progress "$@"
+}
+
+markdown_links() {
+    git -c safe.directory='*' ls-files '*.md' | check_links --files-from -
+}
+
+# A second build must give the same bytes, because the packages are reproducible.
+check_manual() (
+    first=$(mktemp -d)
+    trap 'rm -rf "$first"' EXIT
+    xtask manual
+    mv target/manual "$first"
+    xtask manual
+    diff --recursive --brief "$first/manual" target/manual
+    find target/manual -name '*.html' | check_links --files-from -
+)
+
 # --- Tests
 
 # slow_tests [FILTERSET [OPTION…]]: runs the tests that `cargo test` ignores.

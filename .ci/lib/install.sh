@@ -7,7 +7,8 @@ export TORTALK_RELEASED=$CACHE
 # The conda-forge toolchain whose sources provide the standard library of other targets.
 CONDA_RUST_VERSION=1.95.0
 # Tools that Debian lacks, or whose verdicts depend on their version.
-TOOLS=(actionlint=1.7.12 cargo-deny=0.19.0 cargo-nextest=0.9.132 seaweedfs=4.18 shellcheck=0.11.0)
+TOOLS=(actionlint=1.7.12 cargo-deny=0.19.0 cargo-nextest=0.9.132 lychee=0.23.0 mdbook=0.5.2
+    seaweedfs=4.18 shellcheck=0.11.0)
 TOOLS_ENTRY=tools-$(sha256sum <<<"${TOOLS[*]}" | cut -c1-12)
 PATH=$CACHE/$TOOLS_ENTRY/commands:$PATH
 
@@ -109,7 +110,7 @@ install_tools() {
 link_tools() {
     conda_install "${TOOLS[*]}" "$1"
     mkdir "$1/commands"
-    ln -s "$1"/bin/{actionlint,cargo-deny,cargo-nextest,shellcheck,weed} "$1/commands"
+    ln -s "$1"/bin/{actionlint,cargo-deny,cargo-nextest,lychee,mdbook,shellcheck,weed} "$1/commands"
 }
 
 # conda_install 'PACKAGE…' FOLDER

@@ -112,6 +112,7 @@ jobs:
           brew install llvm
           echo "CC_wasm32_unknown_unknown=$(brew --prefix llvm)/bin/clang" >>"$GITHUB_ENV"
           ln -s "$(brew --prefix llvm)/bin/llvm-ar" "$HOME/.cargo/bin"
+      - run: cargo install mdbook@0.5.2 --locked
       - run: packaging/fetch-tor ${{ matrix.system }}-"$(uname -m | sed s/arm64/aarch64/)" target/tor
       - run: cargo xtask package --for ${{ matrix.system }} --tor target/tor
       - uses: actions/upload-artifact@v4

@@ -5,6 +5,7 @@
 #![forbid(unsafe_code)]
 
 mod api;
+mod book;
 mod drop_checks;
 mod fuzz;
 mod mutants;
@@ -57,6 +58,8 @@ enum Command {
     Shots(screenshots::Options),
     /// Build the web app for phones into target/web
     Web(web::Options),
+    /// Build the manual for offline reading into target/manual
+    Manual,
     /// Build a .deb for each program and an archive of all, with stripped binaries
     Package(package::Options),
     /// Run a benchmark or demonstration of one of torTalk's claims
@@ -76,6 +79,7 @@ fn main() -> ExitCode {
         Command::Mutants(options) => mutants::run(&options),
         Command::Shots(options) => screenshots::run(&options),
         Command::Web(options) => web::run(&options),
+        Command::Manual => book::run(),
         Command::Package(options) => package::run(&options),
         Command::Show(options) => show::run(&options),
     };

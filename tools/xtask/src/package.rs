@@ -21,7 +21,7 @@ use std::process::{Command, ExitCode};
 use std::{env, fs};
 
 use crate::report::Outcome;
-use crate::{repo, web};
+use crate::{book, repo, web};
 
 #[derive(clap::Args)]
 pub(crate) struct Options {
@@ -91,6 +91,7 @@ pub(crate) fn run(options: &Options) -> Outcome {
         Some(folder) => std::path::absolute(folder).map_err(|e| at(folder, &e))?,
         None => web::build(&release.root).and_then(|_| programs::build(&release.root, target))?,
     };
+    book::build(&release.root)?;
     let zip = match options.system {
         System::Linux => return package_for_linux(&built, &release, options.check),
         System::Windows => windows::make(&built, &release)?,
@@ -138,6 +139,14 @@ impl Release {
         names
             .iter()
             .try_for_each(|name| staging.copy(&built.join(name), &format!("{folder}/{name}")))
+    }
+
+    /// Copies the built manual to `manual` in this folder of a staging directory.
+    fn stage_book(&self, staging: &staging::Staging, parent: &str) -> Outcome<()> {
+        let built = self.root.join(book::OUTPUT);
+        staging::files(&built)?.iter().try_for_each(|name| {
+            staging.copy(&built.join(name), &format!("{parent}/manual/{name}"))
+        })
     }
 
     /// Copies the licences of torTalk and its libraries to `folder` in a staging directory.
@@ -203,7 +212,7 @@ fn debian_architecture() -> Outcome<String> {
 }
 
 /// Runs a command and returns its standard output without the trailing newline.
-fn command_output(command: &mut Command) -> Outcome<String> {
+pub(crate) fn command_output(command: &mut Command) -> Outcome<String> {
     let name = command.get_program().to_string_lossy().into_owned();
     let output = command.output().map_err(|error| format!("cannot start {name}: {error}"))?;
     if !output.status.success() {
@@ -216,7 +225,7 @@ fn command_output(command: &mut Command) -> Outcome<String> {
 }
 
 /// Formats an error with its path.
-fn at(path: &Path, problem: &dyn std::fmt::Display) -> String {
+pub(crate) fn at(path: &Path, problem: &dyn std::fmt::Display) -> String {
     format!("{}: {problem}", path.display())
 }
 

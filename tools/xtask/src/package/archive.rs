@@ -25,6 +25,7 @@ pub(super) fn make(
     }
     staging.copy(&release.root.join("packaging/archive/README"), &format!("{folder}/README"))?;
     release.stage_web_app(&staging, &format!("{folder}/web"))?;
+    release.stage_book(&staging, &folder)?;
     super::tor::stage_for_linux(&staging, &folder, release)?;
     release.stage_licences(&staging, &folder, libraries)?;
 

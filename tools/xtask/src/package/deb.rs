@@ -75,6 +75,7 @@ pub(super) fn make(
     (package.extras)(&staging, programs, release)?;
 
     let documents = format!("usr/share/doc/{name}");
+    release.stage_book(&staging, &documents)?;
     let notices = libraries.notices(package.crates)?;
     let copyright = release.root.join("packaging/copyright");
     let text = fs::read_to_string(&copyright).map_err(|error| at(&copyright, &error))?;

@@ -28,6 +28,7 @@ pub(super) fn make(built: &Path, release: &Release) -> Outcome<PathBuf> {
     staging.write(&format!("{BUNDLE}/Contents/Info.plist"), plist.as_bytes(), Kind::Data)?;
     staging.write(&format!("{resources}/torTalk.icns"), &icns(release)?, Kind::Data)?;
     release.stage_web_app(&staging, &format!("{resources}/web"))?;
+    release.stage_book(&staging, &resources)?;
     super::tor::stage_bundle(&staging, &resources, release)?;
     release.stage_licences(&staging, &resources, &Libraries::read(&release.root)?)?;
     // An ad hoc signature needs no certificate. Without one, macOS shows no notifications.

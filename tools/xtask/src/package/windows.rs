@@ -34,6 +34,7 @@ pub(super) fn make(built: &Path, release: &Release) -> Outcome<PathBuf> {
     let readme = release.root.join("packaging/windows/README.txt");
     staging.copy(&readme, &format!("{folder}/README.txt"))?;
     release.stage_web_app(&staging, &format!("{folder}/web"))?;
+    release.stage_book(&staging, &folder)?;
     let libraries = Libraries::read_for(&release.root, "--workspace", TARGET)?;
     super::tor::stage_bundle(&staging, &folder, release)?;
     release.stage_licences(&staging, &folder, &libraries)?;
