@@ -1,4 +1,4 @@
-//! Simulates how mailboxes spread over database clusters, for `docs/relay/sizing.md`.
+//! Simulates how mailboxes spread over database clusters, for `docs/development/scaling.md`.
 //!
 //! `cargo run --release -p tortalk-relay --example capacity`
 //!

@@ -189,7 +189,7 @@ mod tests {
 
     #[test]
     fn the_settings_reference_lists_every_option() {
-        let page = include_str!("../../../docs/reference/settings.md");
+        let page = include_str!("../../../docs/relay/options.md");
         let rows = page.lines().filter(|line| line.starts_with("| `--"));
         let documented: Vec<_> =
             rows.map(|row| row.rsplit_once(" | ").expect("a meaning").0).collect();

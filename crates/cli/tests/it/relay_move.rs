@@ -1,4 +1,4 @@
-//! A relay changes its address by the steps of docs/relay/quick-start.md, and its users follow its
+//! A relay changes its address by the steps of docs/relay/backup.md, and its users follow its
 //! advice.
 
 use std::fs;

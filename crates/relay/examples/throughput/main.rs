@@ -4,7 +4,7 @@
 //!
 //! Each round measures both on a fresh copy of an aged store, one directly after the other, so that
 //! a temporarily slow disk affects both. Each is a process of its own behind loopback TCP, and
-//! shares the CPUs with the clients in this process. `docs/relay/sizing.md` describes the
+//! shares the CPUs with the clients in this process. `docs/development/benchmarks.md` describes the
 //! workloads.
 
 use std::error::Error;

@@ -1,4 +1,4 @@
-//! A relay behind Caddy, configured as in docs/relay/quick-start.md.
+//! A relay behind Caddy, configured as in docs/relay/certificates.md.
 
 use std::fs;
 use std::process::Command;
@@ -27,7 +27,7 @@ async fn the_documented_caddy_carries_calls_and_browsers_and_logs_no_client() {
     let options: Vec<_> = options.split(' ').chain(web.to_str()).collect();
     let relay = Process::start(&data, &options);
 
-    let page = include_str!("../../../../docs/relay/quick-start.md");
+    let page = include_str!("../../../../docs/relay/certificates.md");
     let documented = page.split("```caddyfile\n").nth(1).and_then(|rest| rest.split("```").next());
     let (ip, port) = (address.ip(), address.port());
     let site = format!("{NAME}:{port} {{\nbind {ip}\ntls {TLS}/relay.pem {TLS}/relay-key.pem");

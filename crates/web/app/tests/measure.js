@@ -1,4 +1,4 @@
-// npm run measure: prints the figures in docs/guide/phones.md. Set TORTALK_PROGRAMS to a release
+// npm run measure: prints the figures in docs/development/benchmarks.md. Set TORTALK_PROGRAMS to a release
 // build.
 
 import { readFileSync } from "node:fs";

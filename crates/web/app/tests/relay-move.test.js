@@ -1,4 +1,4 @@
-// A relay changes its name by the steps of docs/relay/renaming.md, and a phone follows it.
+// A relay changes its name by the steps of docs/relay/backup.md, and a phone follows it.
 
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";

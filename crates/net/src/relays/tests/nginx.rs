@@ -1,4 +1,4 @@
-//! A relay behind nginx, configured as in docs/relay/quick-start.md.
+//! A relay behind nginx, configured as in docs/relay/certificates.md.
 
 use std::fs;
 use std::net::SocketAddr;
@@ -36,7 +36,7 @@ struct Nginx {
 impl Nginx {
     fn start(relay: &TestRelay) -> Self {
         let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
-        let page = fs::read_to_string(root.join("docs/relay/quick-start.md")).unwrap();
+        let page = fs::read_to_string(root.join("docs/relay/certificates.md")).unwrap();
         let documented = page.split("```nginx\n").nth(1).and_then(|rest| rest.split("```").next());
         let mut server = documented.expect("the page has the configuration").to_owned();
         let free = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
@@ -49,7 +49,7 @@ impl Nginx {
             ("server_name relay.example", "server_name relay.test".to_owned()),
             ("grpc://127.0.0.1:8443", format!("grpc://{}", relay.socket)),
         ] {
-            assert!(server.contains(there), "{there} is not in docs/relay/quick-start.md");
+            assert!(server.contains(there), "{there} is not in docs/relay/certificates.md");
             server = server.replace(there, &here);
         }
         let folder = tempfile::tempdir().unwrap();

@@ -147,7 +147,7 @@ export class Network {
 
   /** Starts nginx on port 443 with the configuration that the manual gives. */
   async #nginx(enter, folder) {
-    const [server, location] = ["relay", "phones"].map((page) => /```nginx\n([^`]*)/.exec(readFileSync(join(ROOT, `docs/${page}.md`), "utf8"))[1]);
+    const [server, location] = ["relay/certificates", "relay/web-app"].map((page) => /```nginx\n([^`]*)/.exec(readFileSync(join(ROOT, `docs/${page}.md`), "utf8"))[1]);
     const site = server.replace(/\S*fullchain.pem/, "chain.pem").replace(/\S*privkey.pem/, "key.pem").replace("    location / {", (rest) => location + rest);
     const temporary = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"].map((kind) => `${kind}_temp_path ${kind};`).join("");
     writeFileSync(join(folder, "nginx.conf"), `daemon off; master_process off; user root; pid nginx.pid; events {} http { access_log off; ${temporary} ${site} }`);

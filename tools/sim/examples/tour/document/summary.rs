@@ -19,9 +19,8 @@ pub(super) fn states(journey: &Exchange) -> String {
 |---|---|---|
 {rows}
 A state is derived only from stored evidence, so it never claims more than is known
-([delivery.md, section 1](../../spec/delivery.md#1-states), DLV-01, DLV-02). Users see these states
-as *Waiting for Bob*, *Bob's device took it* and *On Bob's device*
-([Delivery states](../guide/delivery.md)).
+([delivery.md, section 1](../../spec/delivery.md#1-states), DLV-01, DLV-02). The guide's
+[Delivery states](../guide/delivery.md) lists them as users see them.
 "
     )
 }
