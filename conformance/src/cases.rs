@@ -73,6 +73,7 @@ pub fn all() -> Vec<Case> {
         (Role::Node, contacts::answering::SCRIPTS),
         (Role::Node, contacts::succession::SCRIPTS),
         (Role::Node, gossip::SCRIPTS),
+        (Role::Node, gossip::exchange::SCRIPTS),
         (Role::Node, gossip::duplicate_links::SCRIPTS),
         (Role::Node, gossip::origin::SCRIPTS),
         (Role::Node, gossip::clocks::SCRIPTS),

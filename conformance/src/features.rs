@@ -114,11 +114,11 @@ pub fn groups_of(case: &Case) -> Vec<&'static str> {
         "discovery.md" => Some("discovery"),
         "carrying.md" => Some("carrying"),
         "wrappers.md" => Some("wrappers"),
-        "contacts.md" => Some("requests"),
+        "contacts.md" | "recovery.md" => Some("requests"),
         "relaying.md" => Some("relays"),
         "tor.md" => Some("tor"),
         "gossip.md" | "delivery.md" | "actions.md" | "attachments.md" | "groups.md"
-        | "group-keys.md" => Some("gossip"),
+        | "history.md" | "clocks.md" | "restores.md" | "group-keys.md" => Some("gossip"),
         _ => None,
     });
     groups.extend(case.needs);

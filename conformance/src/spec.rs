@@ -28,6 +28,11 @@ pub const DOCUMENTS: &[(&str, &str)] = &[
     ("limits.md", include_str!("../../spec/limits.md")),
     ("tor.md", include_str!("../../spec/tor.md")),
     ("invites.md", include_str!("../../spec/invites.md")),
+    ("hybrid-links.md", include_str!("../../spec/hybrid-links.md")),
+    ("history.md", include_str!("../../spec/history.md")),
+    ("clocks.md", include_str!("../../spec/clocks.md")),
+    ("restores.md", include_str!("../../spec/restores.md")),
+    ("recovery.md", include_str!("../../spec/recovery.md")),
     ("versioning.md", include_str!("../../spec/versioning.md")),
 ];
 

@@ -1,4 +1,4 @@
-"""spec/identity.md, section 6: the card."""
+"""spec/identity.md, section 4: the card."""
 
 from __future__ import annotations
 

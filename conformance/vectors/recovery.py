@@ -1,4 +1,4 @@
-"""spec/identity.md, section 7: recovery codes, statements, and cards that contain them."""
+"""spec/recovery.md: recovery codes, statements, and cards that contain them."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""spec/link.md, section 2: the tags by which contacts recognise a responder."""
+"""spec/discovery.md, section 4: the tags by which contacts recognise a responder."""
 
 from __future__ import annotations
 

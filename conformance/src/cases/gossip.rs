@@ -3,6 +3,7 @@
 
 pub mod clocks;
 pub mod duplicate_links;
+pub mod exchange;
 pub mod origin;
 
 use serde_json::json;

@@ -1,4 +1,4 @@
-//! Invalid cards that a stranger presents on a link (`spec/identity.md` 6.2, in that order;
+//! Invalid cards that a stranger presents on a link (`spec/identity.md` 4.2, in that order;
 //! `spec/README.md` for the rules common to all layouts). The receiver ends the link with
 //! `Bye{PROTOCOL}` (GSP-11). The control is the same card without the defect.
 

@@ -1,5 +1,5 @@
 //! Recognition tags: who can recognise the target before identifying themselves, and to whom it
-//! reveals its identity (`spec/link.md` section 2, `spec/discovery.md`, "Visibility").
+//! reveals its identity (`spec/discovery.md`, "Visibility").
 
 use serde_json::json;
 

@@ -30,7 +30,7 @@ impl Dissector<'_> {
         Some(())
     }
 
-    /// identity.md, section 6.
+    /// identity.md, section 4.
     pub(super) fn card(&mut self) {
         let _cut = self.card_fields();
     }
@@ -80,7 +80,7 @@ impl Dissector<'_> {
         Some(())
     }
 
-    /// identity.md, section 5.1, without the key.
+    /// identity.md, section 4.1, without the key.
     pub(super) fn authority(&mut self) {
         let _cut = self.authority_fields();
     }

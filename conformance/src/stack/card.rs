@@ -1,4 +1,4 @@
-//! Cards (`spec/identity.md` section 6).
+//! Cards (`spec/identity.md` section 4).
 
 use super::bytes::{Reader, bytes8, bytes16, join};
 use super::crypto::{sign, valid_key, verify};

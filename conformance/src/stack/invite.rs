@@ -1,4 +1,4 @@
-//! The invite (`spec/identity.md` section 5).
+//! The invite (`spec/contacts.md` section 7).
 
 use data_encoding::BASE32_NOPAD;
 

@@ -1,4 +1,4 @@
-//! Recovery codes, and statements signed with their keys (`spec/identity.md` section 7).
+//! Recovery codes, and statements signed with their keys (`spec/recovery.md`).
 
 use data_encoding::BASE32_NOPAD;
 

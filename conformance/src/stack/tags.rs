@@ -1,4 +1,4 @@
-//! Tags by which contacts recognise a responder (`spec/link.md` section 2).
+//! Tags by which contacts recognise a responder (`spec/discovery.md`, section 4).
 
 use ed25519_dalek::SigningKey;
 

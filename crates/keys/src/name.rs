@@ -71,7 +71,7 @@ pub fn strip_invisible_but_joiners(name: &str) -> String {
 }
 
 /// Returns true if an invisible character shapes the preceding one, per the table in
-/// spec/identity.md, section 6.6.
+/// spec/contacts.md, section 1.
 fn shapes_previous(before: Option<char>, character: char, after: Option<char>) -> bool {
     let Some(before) = before else { return false };
     match character {

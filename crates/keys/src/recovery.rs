@@ -1,4 +1,4 @@
-//! Recovery from a lost or stolen identity key (spec/identity.md, section 7).
+//! Recovery from a lost or stolen identity key (spec/recovery.md).
 //!
 //! A recovery key is derived from the [`Code`] on the recovery sheet. The profile stores only the
 //! hash of the public key, which cards publish; the key itself exists only while the user enters

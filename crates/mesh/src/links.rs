@@ -370,6 +370,7 @@ impl Mesh {
                 self.links.beacons.neighbourhood_changed(step.now.mono);
             }
         }
+        // req: GSP-56, GSP-57
         self.prove_mailboxes(step, id);
         self.send_hello(step, id);
         step.ready.links.push(LinkAction::Send(id, Frame::Pull));

@@ -137,7 +137,7 @@ byte_id!(
 
 byte_id!(
     /// An Ed25519 public key whose secret exists only on the recovery sheet. It signs statements
-    /// about a lost identity (spec/identity.md, section 7).
+    /// about a lost identity (spec/recovery.md).
     RecoveryKey, 32
 );
 byte_id!(

@@ -1,5 +1,5 @@
 //! Recovery from a lost or stolen identity: the recovery data in the profile, and identity rotation
-//! (spec/identity.md, section 7).
+//! (spec/recovery.md).
 //!
 //! The code exists only on the recovery sheet. The profile holds the hash of its key, and the
 //! statements by which this identity succeeds earlier ones:

@@ -1,4 +1,4 @@
-//! Placement of incoming messages in their conversation (spec/delivery.md, section 5).
+//! Placement of incoming messages in their conversation (spec/history.md, section 4).
 //!
 //! Outgoing messages are always appended. For incoming ones, the pure function [`insertion_index`]
 //! decides once per message, based on what is stored at that moment.

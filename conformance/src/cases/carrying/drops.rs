@@ -46,6 +46,12 @@ async fn is_found(reader: &mut Link, drop: &v1::DropFound) -> Result<bool, Verdi
     Ok(reader.skipped_frames.contains(&Frame::DropFound(drop.clone())))
 }
 
+async fn found(ctx: &mut Ctx) -> CaseResult {
+    let [mut owner, mut reader] = pair(ctx).await?;
+    let drop = put(ctx, &mut owner).await?;
+    check(is_found(&mut reader, &drop).await?, || "the drop is not returned".to_owned())
+}
+
 async fn replaced(ctx: &mut Ctx) -> CaseResult {
     let [mut owner, mut reader] = pair(ctx).await?;
     let (old, new) = (put(ctx, &mut owner).await?, put(ctx, &mut owner).await?);
@@ -78,6 +84,8 @@ async fn rate(ctx: &mut Ctx) -> CaseResult {
 /// The cases of this module.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
+    script!("carry.drop-found", "CAR-52",
+        "A contact hands over a card drop, and another asks for its token. It is returned.", found),
     script!("carry.drop-replaced", "CAR-42",
         "A contact hands over a card drop, and then another. Only the second is returned.",
         replaced),

@@ -418,6 +418,8 @@ pub const SCRIPTS: &[Script] = &[
     script!("carry.only-on-want", "CAR-07",
         "Two envelopes are offered and one is wanted. Only that one arrives; then the other.",
         only_on_want),
+    script!("carry.wanted-stamp", "CAR-49",
+        "A stamped envelope is offered and wanted. It arrives with that stamp.", stamp_intact),
     script!("carry.want-unoffered", "CAR-08",
         "A Want that arrives before the offer is ignored; after the offer it is answered.",
         want_unoffered),

@@ -1,4 +1,4 @@
-//! Identity changes of contacts whose key was lost or stolen (`spec/contacts.md`, section 7). Each
+//! Identity changes of contacts whose key was lost or stolen (`spec/recovery.md`, section 4). Each
 //! case has its own target, because statements about Ada are permanent.
 
 use serde_json::json;

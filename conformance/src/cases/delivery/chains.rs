@@ -1,4 +1,4 @@
-//! Message chains: gap detection and resend requests (`spec/delivery.md`, section 4; SEA-52).
+//! Message chains: gap detection and resend requests (`spec/history.md`; SEA-52).
 
 use serde_json::json;
 

@@ -1,4 +1,4 @@
-//! Which of a contact's cards the target uses (`spec/identity.md`, section 6.3), as seen in its
+//! Which of a contact's cards the target uses (`spec/identity.md`, section 4.3), as seen in its
 //! next `Hello` and in the key it seals to.
 
 use serde_json::json;

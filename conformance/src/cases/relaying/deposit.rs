@@ -14,6 +14,7 @@ use crate::people::Person;
 use crate::stack::card::Card;
 use crate::stack::crypto::public;
 use crate::stack::envelope::{Envelope, HOUR_MS};
+use crate::stack::proofs::stamp;
 use crate::stack::v1::{AckResult, DepositRefusal, Msg};
 use crate::stage::{
     LinkOptions, Receipt, Text, answer, connect_contact, connect_contact_with_card, drain,
@@ -129,6 +130,23 @@ async fn first_relay(ctx: &mut Ctx) -> CaseResult {
     check(early.is_empty(), || {
         "the envelope is also deposited at the second relay immediately".to_owned()
     })
+}
+
+async fn stamped(ctx: &mut Ctx) -> CaseResult {
+    let (relay, ada) = (MockRelay::start(ctx, "relay-1").await?, Person::contact(0));
+    let (mut link, card) = connect_without_pull(ctx, &ada, &[&relay]).await?;
+    let text = send_text(ctx, &ada, &mut link, &card).await?;
+    let key = ada.card(1, ctx.now()).contact.expect("a contact card").deposit_key;
+    let receipt = receipt_of(&ada, &text);
+    let is_stamped = |call: &Call| match call {
+        Call::Deposit { request, .. } => {
+            Some(request.stamp == stamp(&key, &receipt(call)?.parcel().id))
+        }
+        _ => None,
+    };
+    let found = relay.first("the receipt is not deposited", RELAY_TIMEOUT, is_stamped).await;
+    clean_up(ctx).await?;
+    check(found?.1, || "the receipt is deposited without its stamp".to_owned())
 }
 
 /// The first relay never responds. Checks when the second is tried, or whether the first is
@@ -330,6 +348,8 @@ pub const SCRIPTS: &[Script] = &[
         "Ada is linked and names a relay. Her receipt is not deposited there within 2 s; Ben's \
          is.",
         linked_alone),
+    script!("relays.stamped", "RLC-44",
+        "Ada names a relay. Her receipt is deposited with the stamp of her deposit key.", stamped),
     script!("relays.first", "RLC-15",
         "Ada names two relays. Her receipt is deposited at the first immediately, and not at the \
          second.",

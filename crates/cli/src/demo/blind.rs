@@ -110,7 +110,7 @@ fn find_canaries(stage: Narrator, folder: &Path, needles: &[Needle]) -> Result<(
     stage.step(&format!("control: planted {planted} canaries and found them all"))
 }
 
-/// Extracts the intro mailbox from the text of a full invite (spec/identity.md, 5.1).
+/// Extracts the intro mailbox from the text of a full invite (spec/contacts.md, section 7.1).
 fn intro_mailbox(address: &str) -> Result<Vec<u8>, Problem> {
     let text = address.strip_prefix("mesh:").unwrap_or(address).to_uppercase();
     let bytes = data_encoding::BASE32_NOPAD.decode(text.as_bytes());

@@ -168,7 +168,7 @@ fn a_card_travels_as_a_file() {
     alice
         .run(&["contacts", "export-card", "alice.card"])
         .fails(65, "alice.card: the file already exists: choose another name");
-    // Lines of any length are accepted (spec/identity.md, section 6.5).
+    // Lines of any length are accepted (spec/identity.md, section 4.5).
     let printed = alice.run(&["contacts", "export-card"]).ok().stdout.replace('\n', "");
     let lines: Vec<&[u8]> = printed.as_bytes().chunks(9).collect();
     let carol = home.profile("carol");

@@ -1,5 +1,5 @@
 //! Names whose rendering needs characters that the `name` field forbids. The field holds the name
-//! without them, and an `ext` item holds the full spelling (spec/identity.md, section 6.6).
+//! without them, and an `ext` item holds the full spelling (spec/contacts.md, section 1).
 
 use tortalk_model::limits::CARD_EXT_SPELLING;
 

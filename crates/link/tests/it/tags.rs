@@ -1,5 +1,5 @@
 //! Tests of the tags by which contacts recognise a responder before identifying themselves
-//! (spec/link.md, section 2).
+//! (spec/discovery.md, section 4).
 
 use std::sync::Arc;
 

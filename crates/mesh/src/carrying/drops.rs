@@ -288,6 +288,7 @@ impl Mesh {
         });
     }
 
+    // req: CAR-52
     fn answer_queries<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,

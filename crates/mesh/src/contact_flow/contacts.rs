@@ -226,6 +226,7 @@ impl Mesh {
     }
 
     /// Stores a contact's card if it is the newest, and seals the messages waiting for it.
+    // req: GSP-62
     pub(crate) fn handle_contact_card<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,

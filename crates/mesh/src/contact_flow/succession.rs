@@ -1,4 +1,4 @@
-//! Succession and revocation of lost or stolen identities (spec/contacts.md, section 7). A contact
+//! Succession and revocation of lost or stolen identities (spec/recovery.md, section 4). A contact
 //! with a new identity remains the same contact, and the contacts of our earlier identity are asked
 //! to accept the new one.
 

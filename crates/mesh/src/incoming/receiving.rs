@@ -31,6 +31,7 @@ pub(super) const OVER_QUOTA: Verdict = Verdict::refused_for(RefusalReason::Quota
 impl Mesh {
     /// Handles an envelope received on a link. The acknowledgement is queued in the same step as
     /// the writes it confirms.
+    // req: GSP-61
     pub(super) fn receive<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,

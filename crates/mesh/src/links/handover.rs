@@ -115,6 +115,7 @@ impl Mesh {
 
     /// Hands over as many stored envelopes as the link's window allows and answers its pull.
     /// Returns the ids of envelopes for unproved mailboxes.
+    // req: GSP-59, GSP-60
     pub(crate) fn hand_over_backlog<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,

@@ -59,6 +59,7 @@ impl Mesh {
     }
 
     /// Sends the card that this peer is entitled to, unless it already has it.
+    // req: GSP-58
     pub(crate) fn send_own_card<R: Read>(&mut self, step: &mut Step<'_, R>, id: LinkId, held: u64) {
         let Some(identity) = self.links.get(&id).map(|link| link.peer.identity) else { return };
         let accepted = self.contact_book.is_accepted(&identity);

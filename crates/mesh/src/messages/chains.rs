@@ -1,5 +1,5 @@
 //! Gap detection in a contact's numbered messages, requests to fill the gaps, and cancellation
-//! notices (spec/delivery.md, section 4).
+//! notices (spec/history.md).
 
 use tortalk_keys::Signature;
 use tortalk_keys::card::Card;

@@ -1,4 +1,4 @@
-//! Answering a contact's resend requests (spec/delivery.md, section 4).
+//! Answering a contact's resend requests (spec/history.md).
 
 use core::ops::Range;
 

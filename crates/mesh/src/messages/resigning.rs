@@ -1,4 +1,4 @@
-//! Messages across an identity change (spec/contacts.md, section 7).
+//! Messages across an identity change (spec/recovery.md, section 4).
 //!
 //! A signature names the sender and the recipient, so a text has to be signed again when either has
 //! a new identity. It keeps its nonce. The recipient can therefore compute the id that it had

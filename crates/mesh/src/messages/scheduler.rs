@@ -77,7 +77,7 @@ pub(crate) enum NextAction {
     End,
 }
 
-/// Decides the next action for a message (gossip.md, section 5).
+/// Decides the next action for a message (the table in spec/rationale.md).
 pub(crate) fn next_action(facts: MessageFacts) -> NextAction {
     match facts.efforts {
         DeliveryEffort::Full => {}

@@ -227,6 +227,7 @@ impl Mesh {
     }
 
     /// Returns the mailboxes to pull: the current ones and the retired ones still in use.
+    // req: RLC-43
     pub(super) fn own_mailboxes(&self, now: Now) -> Vec<MailboxKey> {
         let keys = &self.keyring;
         let retired = keys.retired_mailboxes.iter().filter(|retired| now.wall < retired.until);

@@ -23,7 +23,7 @@ fn cards(actions: &[LinkAction]) -> Vec<Card> {
     cards.collect()
 }
 
-// req: GSP-08
+// req: GSP-08, GSP-58
 #[test]
 fn strangers_get_the_intro_card_and_contacts_the_contact_card() {
     let puppet = Puppet::new(1);
@@ -102,7 +102,7 @@ fn cards_are_rate_limited_to_two_per_second() {
     assert_eq!(closed(&stage.frame(link, broken), link), Some(ByeReason::Protocol));
 }
 
-// req: IDN-45, IDN-46
+// req: IDN-45, IDN-46, GSP-62
 #[test]
 fn future_card_replaces_only_if_sent_by_its_owner() {
     const HOUR_MS: u64 = 3_600_000;

@@ -199,7 +199,7 @@ fn all_three_at_once_deliver_once() {
     assert_eq!(carried(&world, 1), 0);
 }
 
-// req: CAR-03, CAR-04, CAR-05, CAR-06, CAR-07, CAR-10
+// req: CAR-03, CAR-04, CAR-05, CAR-06, CAR-07, CAR-10, CAR-49
 #[test]
 fn copies_are_made_one_after_another_until_the_ttl_is_used_up() {
     let bob = Puppet::new(1);

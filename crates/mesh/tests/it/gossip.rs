@@ -116,7 +116,20 @@ fn a_proof_of_another_handshake_role_or_key_closes_the_link() {
     }
 }
 
-// req: GSP-07
+// req: GSP-57
+#[test]
+fn hello_and_pull_are_sent_before_the_peer_speaks() {
+    for role in [Role::Initiator, Role::Responder] {
+        let (_, actions) = Harness::new().link(&Puppet::new(1), role);
+        let sent: Vec<&Frame> = frames(&actions).collect();
+        assert!(
+            matches!(sent[..], [Frame::Mailboxes(_), Frame::Hello(_), Frame::Pull]),
+            "{sent:?}"
+        );
+    }
+}
+
+// req: GSP-07, GSP-56
 #[test]
 fn only_contacts_see_the_contact_mailbox() {
     let puppet = Puppet::new(1);
@@ -159,7 +172,7 @@ fn a_contact_with_a_new_store_gets_everything_again() {
     assert_eq!(handed(&stage.frame(link, Frame::Pull)).len(), 1, "another store has not");
 }
 
-// req: GSP-12, GSP-35
+// req: GSP-12, GSP-35, GSP-60
 #[test]
 fn nothing_is_handed_over_without_a_pull_and_a_proof() {
     let puppet = Puppet::new(1);
@@ -179,6 +192,7 @@ fn nothing_is_handed_over_without_a_pull_and_a_proof() {
     assert_eq!(handed(&stage.frame(link, puppet.proofs(Role::Initiator))).len(), 1);
 }
 
+// req: GSP-59
 #[test]
 fn a_pull_is_answered_by_push_messages_and_end() {
     let puppet = Puppet::new(1);

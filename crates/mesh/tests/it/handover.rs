@@ -67,7 +67,7 @@ fn a_card_that_comes_after_the_refusal_leads_to_sealing_again() {
     assert_eq!(opened.body(), &Body::Text("for the old key".into()));
 }
 
-// req: GSP-39
+// req: GSP-39, SEA-58
 #[test]
 fn a_contact_with_a_new_mailbox_gets_what_was_sealed_for_the_old_one() {
     let mut puppet = Puppet::new(1);

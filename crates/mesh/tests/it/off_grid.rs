@@ -143,7 +143,7 @@ fn an_origin_gives_at_most_32_copies() {
     }
 }
 
-// req: CAR-40, CAR-42, CAR-43
+// req: CAR-40, CAR-42, CAR-43, CAR-52
 #[test]
 fn a_holder_answers_only_contacts_and_within_its_limits() {
     let mut node = Harness::new();

@@ -27,7 +27,7 @@ fn a_good_message_is_stored_and_shown() {
     assert_eq!(stored.expect("it was said to be stored").body, Body::Text("hello".into()));
 }
 
-// req: GSP-23
+// req: GSP-23, GSP-61
 #[test]
 fn malformed_envelope_is_rejected_by_the_id_of_its_bytes() {
     let mut puppet = Puppet::new(1);

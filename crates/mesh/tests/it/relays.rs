@@ -22,7 +22,7 @@ fn envelope_of(net: &RelayNet, person: usize, id: &MessageId) -> EnvelopeId {
     message.expect("ours").envelope_id.expect("sealed")
 }
 
-// req: RLC-01, RLC-02, RLC-04, RLC-12, RLY-26, RLY-40, DLV-15, DLV-16
+// req: RLC-01, RLC-02, RLC-04, RLC-12, RLC-43, RLC-44, RLY-26, RLY-40, DLV-15, DLV-16
 #[test]
 fn people_who_are_never_linked_talk_through_one_relay() {
     let mut net = RelayNet::pair([&[0], &[0]], 1);

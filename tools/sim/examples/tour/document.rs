@@ -59,7 +59,7 @@ the page is out of date. **These keys are public: never use them for anything el
 {rows}
 The identity key identifies the person. The mailbox key is the only address that an envelope
 reveals. Messages are sealed to the sealing key, which rotates every week. Alice has all three of
-Bob's keys from his card ([identity.md, section 6](../../spec/identity.md#6-card)).
+Bob's keys from his card ([identity.md, section 4](../../spec/identity.md#4-card)).
 
 Integers are big-endian. In the hex dumps, the first column is the offset and long fields are
 truncated.

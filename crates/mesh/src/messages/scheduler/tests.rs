@@ -8,7 +8,7 @@ fn facts(sealed: Option<EnvelopeFacts>, cause: RetryCause) -> MessageFacts {
     MessageFacts { efforts: DeliveryEffort::Full, has_key: true, sealed, cause }
 }
 
-/// The table of gossip.md, section 5.
+/// The table of actions in spec/rationale.md.
 // req: GSP-39
 #[test]
 fn each_row_of_the_table_holds() {
