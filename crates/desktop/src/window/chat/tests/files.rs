@@ -62,7 +62,12 @@ fn each_state_has_its_description_and_its_controls() {
             "100 MiB",
             &["Open", "Save to Downloads"],
         ),
-        ("out", over, "limit of 64 MiB. Waiting until you are connected", &["Open", pause, cancel]),
+        (
+            "out",
+            over,
+            "limit of 64 MiB. Waiting until you are connected to each other",
+            &["Open", pause, cancel],
+        ),
         (
             "out",
             wait("old_version"),
