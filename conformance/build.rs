@@ -1,4 +1,5 @@
-//! Compiles `proto/` without needing `protoc`, and lists its fields for reports.
+//! Compiles `proto/` without needing `protoc`, lists its fields for reports, and lists the files of
+//! `spec/`.
 
 use std::fmt::Write as _;
 use std::path::Path;
@@ -35,9 +36,29 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
     let out = std::env::var("OUT_DIR")?;
     std::fs::write(Path::new(&out).join("fields.rs"), text)?;
 
+    println!("cargo:rerun-if-changed=../spec");
+    for (name, folder, suffix) in [("pages", "spec", ".md"), ("vectors", "spec/vectors", ".json")] {
+        std::fs::write(Path::new(&out).join(format!("{name}.rs")), embed(folder, suffix)?)?;
+    }
+
     tonic_prost_build::configure()
         .build_transport(false)
         .codec_path("crate::peer::Codec")
         .compile_fds(files)?;
     Ok(())
+}
+
+/// Returns an expression for the name and the content of each matching file, sorted by name.
+fn embed(folder: &str, suffix: &str) -> Result<String, Box<dyn std::error::Error>> {
+    let mut names = Vec::new();
+    for entry in std::fs::read_dir(Path::new("..").join(folder))? {
+        names.extend(entry?.file_name().into_string().ok().filter(|name| name.ends_with(suffix)));
+    }
+    names.sort();
+    let mut text = String::from("&[\n");
+    for name in names {
+        let path = format!("concat!(env!(\"CARGO_MANIFEST_DIR\"), \"/../{folder}/{name}\")");
+        writeln!(text, "({name:?}, include_str!({path})),")?;
+    }
+    Ok(text + "]")
 }

@@ -44,7 +44,7 @@ lint_scripts() {
 
 # New Python files are added to this list.
 lint_python() {
-    local files=(conformance/vectors/{group_settings,groups,key_chains,membership,wrappers}.py)
+    local files=(conformance/vectors/{group_settings,groups,key_chains,membership,push,wrappers}.py)
     local ruff=0.17.8 mypy=2.5.0 cryptography=50.0.2
     local tools=python-lints-$ruff-$mypy-$cryptography
     cached "$tools" python_packages "ruff==$ruff" "mypy==$mypy" "cryptography==$cryptography"

@@ -61,8 +61,8 @@ pub struct Case {
     pub company: Isolation,
     /// Incremented when a change to the case can change its verdict.
     pub version: u16,
-    /// Feature groups (annex-targets.md, section 6) that it needs, beyond those implied by its id
-    /// and requirement.
+    /// Classes or feature groups (annex-targets.md, section 6) that it needs, beyond those implied
+    /// by its id and requirement.
     pub needs: &'static [&'static str],
     /// A description of the case and its pass condition.
     pub about: &'static str,

@@ -3,15 +3,16 @@
 use std::io::Write;
 use std::path::Path;
 
+use conformance::classes::{self, Selection};
 use conformance::role::Role;
-use conformance::runner::{self, matches};
+use conformance::runner::matches;
 use conformance::target::write_cards;
 use conformance::uncovered::{self, Coverage};
-use conformance::vectors::program;
+use conformance::vectors::{self, own, program};
 use conformance::verdict::Exit;
 use conformance::{cases, nulls, spec, steady};
 
-use crate::{Cli, CommandResult, VectorsArgs, usage};
+use crate::{Cli, CommandResult, VectorsArgs, claimed, usage};
 
 pub(crate) fn cards(out: &Path) -> CommandResult {
     let paths = write_cards(out).map_err(|e| usage(format!("{}: {e}", out.display())))?;
@@ -19,26 +20,56 @@ pub(crate) fn cards(out: &Path) -> CommandResult {
     Ok(Exit::Passed)
 }
 
-pub(crate) async fn vectors(of: &VectorsArgs) -> CommandResult {
+pub(crate) async fn vectors(of: &VectorsArgs, classes: &Selection) -> CommandResult {
     if of.answer {
         return answer();
     }
+    if let Some(out) = &of.out {
+        return write_vectors(out, classes).map_err(|e| usage(format!("{}: {e}", out.display())));
+    }
     if let Some(command) = &of.program {
-        let tally = program::run(command).await.map_err(|text| (Exit::Unreachable, text))?;
+        let tally = program::run(command, classes).await;
+        let tally = tally.map_err(|text| (Exit::Unreachable, text))?;
         tally.differing.iter().for_each(|line| say!("{line}"));
         say!("{}", tally.summary());
         return Ok(tally.exit());
     }
-    match runner::self_check(false) {
-        Ok(count) => {
-            say!("{count} vectors, none differs");
-            Ok(Exit::Passed)
-        }
-        Err(differing) => {
-            differing.iter().for_each(|line| say!("{line}"));
-            Ok(Exit::SelfCheck)
+    let mut chosen = vectors::all();
+    chosen.retain(|vector| classes.has_vector(vector.object, &vector.id));
+    let differing = own::differing(&chosen);
+    if differing.is_empty() {
+        say!("{} vectors, none differs", chosen.len());
+        return Ok(Exit::Passed);
+    }
+    differing.iter().for_each(|line| say!("{line}"));
+    Ok(Exit::SelfCheck)
+}
+
+/// Writes each published file with only the vectors of these classes, unless it has none of them.
+fn write_vectors(out: &Path, classes: &Selection) -> std::io::Result<Exit> {
+    std::fs::create_dir_all(out)?;
+    for (name, text) in vectors::PUBLISHED {
+        let mut file: serde_json::Value = serde_json::from_str(text)?;
+        let Some(all) = file["vectors"].as_array_mut() else { continue };
+        let object = name.trim_end_matches(".json");
+        all.retain(|one| one["id"].as_str().is_some_and(|id| classes.has_vector(object, id)));
+        if !all.is_empty() {
+            let path = out.join(name);
+            std::fs::write(&path, format!("{file:#}\n"))?;
+            say!("{}", path.display());
         }
     }
+    Ok(Exit::Passed)
+}
+
+pub(crate) fn classes(selection: &Selection) -> CommandResult {
+    let (cases, vectors) = (cases::all(), vectors::published());
+    for class in classes::all().iter().filter(|class| selection.has_class(&class.name)) {
+        say!("{}", classes::describe(class, &cases, &vectors));
+    }
+    let errors = classes::check(classes::all(), &cases, &vectors);
+    errors.iter().for_each(|line| say!("classes.toml: {line}"));
+    Ok(if errors.is_empty() { Exit::Passed } else { Exit::Failed })
 }
 
 /// Answers queries from standard input until it closes.
@@ -95,8 +126,9 @@ pub(crate) fn steady(runs: u64, busy: u64, arguments: &[String]) -> CommandResul
 pub(crate) fn list(cli: &Cli) -> CommandResult {
     let role = crate::testing::role_given(cli);
     let wanted = |id: &str| cli.run.is_empty() || cli.run.iter().any(|glob| matches(glob, id));
+    let classes = claimed(&cli.class)?;
     let mut count = 0;
-    for case in cases::all() {
+    for case in cases::all().into_iter().filter(|case| classes.has_case(case)) {
         if !wanted(case.id) || role.is_some_and(|role| role != case.role) {
             continue;
         }
@@ -118,7 +150,8 @@ pub(crate) fn explain(id: &str) -> CommandResult {
     say!("{} ({}, {})\n  {}", found.id, found.document, found.level.keyword(), found.sentence);
     for case in &chosen {
         let (version, profile) = (case.version, case.profile.name());
-        say!("{} (version {version}, {profile})\n  {}", case.id, case.about);
+        let classes = classes::of_case(case).join(" and ");
+        say!("{} (version {version}, {profile}, {classes})\n  {}", case.id, case.about);
     }
     if chosen.is_empty() {
         let reasons = uncovered::reasons(uncovered::REASONS).unwrap_or_default();

@@ -55,7 +55,7 @@ impl ControlError {
     #[must_use]
     pub fn verdict(&self, what: &str) -> Verdict {
         match self.error.as_str() {
-            "unsupported" => Verdict::NotTested(format!("the target cannot {what}")),
+            "unsupported" => Verdict::lacks_request(what),
             error => Verdict::Fail(format!("{what}: {error}: {}", self.why)),
         }
     }

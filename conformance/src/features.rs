@@ -23,6 +23,7 @@ pub const GROUPS: &[&str] = &[
     "blobs",
     "websocket",
     "stun",
+    "push",
 ];
 
 /// A features file. Without one, a target is assumed to implement everything.
@@ -92,6 +93,9 @@ pub fn groups_of(case: &Case) -> Vec<&'static str> {
     }
     if case.id.starts_with("relay-stun.") {
         return vec!["relay", "stun"];
+    }
+    if case.id.starts_with("push.") {
+        return vec!["relay", "push"];
     }
     if case.role == Role::Relay {
         return if case.req.starts_with("BLB-") { vec!["relay", "blobs"] } else { vec!["relay"] };
@@ -221,7 +225,6 @@ mod tests {
             assert!(!id.starts_with("carry.") || carrying.contains(id), "{id}");
             assert!(!id.starts_with("link.") || !gossip.contains(id), "{id}");
             assert_eq!(case.role == Role::Relay, relay.contains(id), "{id}");
-            assert!(case.needs.iter().all(|group| GROUPS.contains(group)), "{id}");
         }
     }
 }

@@ -11,10 +11,13 @@
 pub mod attack;
 pub mod case;
 pub mod cases;
+pub mod classes;
 pub mod control;
 pub mod ctx;
 pub mod dissect;
 pub mod features;
+mod glob;
+mod mock_push;
 pub mod mock_relay;
 pub mod mutants;
 pub mod nearby;

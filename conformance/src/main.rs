@@ -16,6 +16,7 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 
 use clap::{Parser, Subcommand, ValueEnum};
+use conformance::classes::Selection;
 use conformance::mutants;
 use conformance::verdict::Exit;
 
@@ -47,6 +48,12 @@ struct Cli {
     /// {control}
     #[arg(long)]
     profile: Option<ProfileArg>,
+    /// The classes that the target claims: run their cases and those of the classes that they need
+    #[arg(long, value_name = "NAME,…", value_delimiter = ',')]
+    class: Vec<String>,
+    /// Check spec/classes.toml, and list the classes with their requirements and vectors
+    #[arg(long)]
+    classes: bool,
     /// Run only cases whose id matches; `*` is a wildcard
     #[arg(long, value_name = "GLOB")]
     run: Vec<String>,
@@ -106,7 +113,13 @@ enum Command {
         out: PathBuf,
     },
     /// Run the test vectors in spec/vectors
-    Vectors(VectorsArgs),
+    Vectors {
+        #[command(flatten)]
+        of: VectorsArgs,
+        /// Use only the vectors of these classes and of the classes that they need
+        #[arg(long, value_name = "NAME,…", value_delimiter = ',', conflicts_with = "answer")]
+        class: Vec<String>,
+    },
     /// Run all cases against targets that implement nothing; none may pass
     NullTargets {
         /// Use only null targets whose name matches
@@ -139,6 +152,9 @@ struct VectorsArgs {
     /// Act as such a program, using the suite's own stack
     #[arg(long)]
     answer: bool,
+    /// Write the vector files into a directory
+    #[arg(long, value_name = "DIR")]
+    out: Option<PathBuf>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
@@ -180,10 +196,16 @@ fn usage(text: impl Into<String>) -> (Exit, String) {
     (Exit::Usage, text.into())
 }
 
+fn claimed(names: &[String]) -> Result<Selection, (Exit, String)> {
+    Selection::new(names).map_err(|text| usage(format!("--class: {text}")))
+}
+
 async fn execute(cli: Cli) -> CommandResult {
     match &cli.command {
         Some(Command::Cards { out }) => return commands::cards(out),
-        Some(Command::Vectors(of)) => return commands::vectors(of).await,
+        Some(Command::Vectors { of, class }) => {
+            return commands::vectors(of, &claimed(class)?).await;
+        }
         Some(Command::NullTargets { only }) => return commands::null_targets(only).await,
         Some(Command::Steady { runs, busy, arguments }) => {
             return commands::steady(*runs, *busy, arguments);
@@ -201,6 +223,9 @@ async fn execute(cli: Cli) -> CommandResult {
     }
     if cli.requirements || cli.uncovered {
         return commands::requirements(&cli);
+    }
+    if cli.classes {
+        return commands::classes(&claimed(&cli.class)?);
     }
     if cli.list {
         return commands::list(&cli);

@@ -28,6 +28,7 @@ pub const DECLARED: &[&str] = &[
     include_str!("../mutants/relay.toml"),
     include_str!("../mutants/relaying.toml"),
     include_str!("../mutants/blobs.toml"),
+    include_str!("../mutants/push.toml"),
     include_str!("../mutants/nat.toml"),
     include_str!("../mutants/tor.toml"),
     include_str!("../mutants/limits.toml"),

@@ -359,6 +359,14 @@ impl Client {
         &mut self,
         first: impl FnOnce(&Self, &v1::PullChallenge) -> v1::PullRequest,
     ) -> Result<PullStream, Status> {
+        self.pull_with(|client, challenge| vec![first(client, challenge)]).await
+    }
+
+    /// The same with several requests.
+    pub(crate) async fn pull_with(
+        &mut self,
+        requests: impl FnOnce(&Self, &v1::PullChallenge) -> Vec<v1::PullRequest>,
+    ) -> Result<PullStream, Status> {
         pace(self).await;
         let (send, receive) = mpsc::channel(16);
         let answers = self.calls.pull(ReceiverStream::new(receive)).await?.into_inner();
@@ -371,7 +379,9 @@ impl Client {
             return Err(Status::unknown("RLY-27: the length of challenge or epoch"));
         }
         pulling.epoch.clone_from(&challenge.epoch);
-        pulling.send(first(self, &challenge)).await;
+        for request in requests(self, &challenge) {
+            pulling.send(request).await;
+        }
         match pulling.next().await? {
             Some(pull_response::Step::Opened(opened)) => {
                 pulling.registered_until = opened.registered_until;

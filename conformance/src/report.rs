@@ -1,5 +1,6 @@
 //! Report output: terminal, JSON, JUnit, TAP and HTML.
 
+mod classes;
 mod html;
 
 use std::collections::BTreeSet;
@@ -268,6 +269,11 @@ pub fn claim(report: &Report) -> String {
         text += &format!("{title}:\n");
         texts.iter().for_each(|line| text += &format!("  {line}\n"));
     }
+    let classes = classes::lines(report);
+    if !classes.is_empty() {
+        text += "Claimed classes:\n";
+        classes.iter().for_each(|line| text += &format!("  {line}\n"));
+    }
     text += &claim.headline();
     if let Some(remark) = &report.remark {
         text += &format!("\n{remark}");
@@ -310,6 +316,7 @@ pub fn json(report: &Report) -> Value {
         "profile": report.options.profile.name(),
         "exit": report.exit.code(),
         "remark": report.remark,
+        "classes": classes::json(report),
         "cases": cases,
     })
 }

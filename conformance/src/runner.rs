@@ -12,8 +12,10 @@ use tokio::task::LocalSet;
 
 use self::scheduler::Scheduler;
 use crate::case::{Case, Run};
+use crate::classes::Selection;
 use crate::ctx::Ctx;
 use crate::features::Features;
+pub use crate::glob::matches;
 use crate::peer::Entry;
 use crate::role::{Profile, Role};
 use crate::spec::Level;
@@ -28,6 +30,8 @@ pub struct Options {
     pub role: Role,
     /// The level of control over the target.
     pub profile: Profile,
+    /// The classes that the target claims. If there are none, cases of all classes run.
+    pub classes: Selection,
     /// Patterns that select cases; an empty list selects all.
     pub globs: Vec<String>,
     /// Patterns of cases to leave out.
@@ -93,22 +97,12 @@ pub struct Report {
     pub options: Options,
 }
 
-/// Returns true if `id` matches a pattern in which `*` is a wildcard.
-#[must_use]
-pub fn matches(glob: &str, id: &str) -> bool {
-    match glob.split_once('*') {
-        None => glob == id,
-        Some((head, tail)) => id.strip_prefix(head).is_some_and(|rest| {
-            (0..=rest.len()).any(|at| rest.is_char_boundary(at) && matches(tail, &rest[at..]))
-        }),
-    }
-}
-
 /// Returns the selected cases.
 #[must_use]
 pub fn selected(options: &Options) -> Vec<Case> {
     let wanted = |case: &Case| {
         case.role == options.role
+            && options.classes.has_case(case)
             && (!options.only_profile || case.profile == options.profile)
             && (options.globs.is_empty() || options.globs.iter().any(|g| matches(g, case.id)))
             && !options.skipped.iter().any(|g| matches(g, case.id))
@@ -126,14 +120,7 @@ pub fn self_check(wrong_vector: bool) -> Result<usize, Vec<String>> {
     if wrong_vector {
         all.iter_mut().take(1).for_each(|vector| vector.expect.push('?'));
     }
-    let differing: Vec<String> = all
-        .iter()
-        .filter_map(|vector| {
-            let answer = vectors::own::answer(vector.object, &vector.input);
-            let difference = vectors::difference(vector, &answer)?;
-            Some(format!("{}/{}: {difference}", vector.object, vector.id))
-        })
-        .collect();
+    let differing = vectors::own::differing(&all);
     if differing.is_empty() { Ok(all.len()) } else { Err(differing) }
 }
 
@@ -266,6 +253,12 @@ pub async fn run_case(ctx: &mut Ctx, case: &Case) -> Verdict {
 /// Adjusts a verdict for the requirement's level and the list of known failures.
 #[must_use]
 pub fn adjust_verdict(found: Verdict, case: &Case, options: &Options) -> Verdict {
+    let found = match found {
+        found if found.is_omission() && !options.classes.is_empty() => {
+            Verdict::Fail(format!("{}, although its class is claimed", found.detail()))
+        }
+        other => other,
+    };
     let found = match found {
         Verdict::Fail(text) if case.level() != Level::Must && !options.strict => {
             Verdict::Warn(text)

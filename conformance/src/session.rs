@@ -87,10 +87,7 @@ impl Session {
         introduce(&mut link, &person, 1, ctx.now()).await;
         let card = match expect_card(&mut link, 1).await {
             Ok(card) => card,
-            Err(ReadError::TimedOut) => {
-                let text = format!("the target has not accepted {}: see `cards`", person.name);
-                return Err(Verdict::NotTested(text));
-            }
+            Err(ReadError::TimedOut) => return Err(Verdict::lacks_contact(&person.name)),
             Err(ended) => {
                 return Err(unserved_verdict(&format!("no contact card arrived: {ended}"), &ended));
             }

@@ -24,6 +24,7 @@ pub const DOCUMENTS: &[(&str, &str)] = &[
     ("relay.md", include_str!("../../spec/relay.md")),
     ("relaying.md", include_str!("../../spec/relaying.md")),
     ("blobs.md", include_str!("../../spec/blobs.md")),
+    ("push.md", include_str!("../../spec/push.md")),
     ("nat.md", include_str!("../../spec/nat.md")),
     ("limits.md", include_str!("../../spec/limits.md")),
     ("tor.md", include_str!("../../spec/tor.md")),
@@ -35,6 +36,9 @@ pub const DOCUMENTS: &[(&str, &str)] = &[
     ("recovery.md", include_str!("../../spec/recovery.md")),
     ("versioning.md", include_str!("../../spec/versioning.md")),
 ];
+
+/// Every page of `spec/`, by file name, including those whose requirements have no cases.
+pub const PAGES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/pages.rs"));
 
 /// A requirement's level, from its first BCP 14 keyword.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -75,13 +79,15 @@ pub struct Requirement {
 /// Returns all requirements, in document order.
 #[must_use]
 pub fn requirements() -> &'static [Requirement] {
-    static ALL: LazyLock<Vec<Requirement>> = LazyLock::new(read);
+    static ALL: LazyLock<Vec<Requirement>> = LazyLock::new(|| read(DOCUMENTS));
     &ALL
 }
 
-fn read() -> Vec<Requirement> {
+/// Returns the requirements in these documents, in their order.
+#[must_use]
+pub fn read(documents: &[(&'static str, &str)]) -> Vec<Requirement> {
     let mut all = Vec::new();
-    for (document, text) in DOCUMENTS {
+    for (document, text) in documents {
         for line in text.lines() {
             let Some((_, marked)) = line.split_once("**[") else { continue };
             let Some((id, sentence)) = marked.split_once("]**") else { continue };

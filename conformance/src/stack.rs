@@ -20,6 +20,7 @@ pub mod link;
 pub mod nat;
 pub mod noise;
 pub mod proofs;
+pub(crate) mod push;
 pub mod recovery;
 pub mod relay;
 pub mod seal;

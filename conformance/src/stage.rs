@@ -112,10 +112,7 @@ pub async fn connect_contact_with_card(
             })?;
             Ok((link, card))
         }
-        Err(ReadError::TimedOut) => {
-            let text = format!("the target has not accepted {}: see `cards`", person.name);
-            Err(Verdict::NotTested(text))
-        }
+        Err(ReadError::TimedOut) => Err(Verdict::lacks_contact(&person.name)),
         Err(ended) => Err(unserved_verdict(&format!("no contact card arrived: {ended}"), &ended)),
     }
 }

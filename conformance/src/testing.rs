@@ -13,7 +13,7 @@ use conformance::target::TargetLauncher;
 use conformance::verdict::Exit;
 use conformance::{cases, probe, report};
 
-use crate::{Cli, CommandResult, ProfileArg, RoleArg, usage};
+use crate::{Cli, CommandResult, ProfileArg, RoleArg, claimed, usage};
 
 /// Timeout for detecting a target's role.
 const ROLE_DEADLINE: Duration = Duration::from_secs(5);
@@ -26,7 +26,8 @@ pub(crate) async fn test(cli: &Cli) -> CommandResult {
         Some(path) => known_failing(path)?,
         None => BTreeMap::new(),
     };
-    let said = role_given(cli).or(features.role);
+    let classes = claimed(&cli.class)?;
+    let said = classes.role(role_given(cli).or(features.role)).map_err(usage)?;
     let (address, process) = target(cli, said).await?;
     let role = match said {
         Some(role) => role,
@@ -38,6 +39,7 @@ pub(crate) async fn test(cli: &Cli) -> CommandResult {
     let options = Options {
         role,
         profile,
+        classes,
         globs: cli.run.clone(),
         skipped: cli.skip.clone(),
         known_failing,
@@ -186,6 +188,9 @@ fn rerun_command(cli: &Cli, role: Role) -> String {
         (None, None) => {}
     }
     option("role", role.name());
+    if !cli.class.is_empty() {
+        option("class", &cli.class.join(","));
+    }
     if let Some(features) = &cli.features {
         option("features", &features.to_string_lossy());
     }

@@ -8,7 +8,10 @@ pub mod program;
 
 use serde_json::{Map, Value};
 
-/// Object and content of each file.
+/// Name and content of every file in `spec/vectors`.
+pub const PUBLISHED: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/vectors.rs"));
+
+/// Object and content of each file that the suite's own stack answers.
 pub const FILES: &[(&str, &str)] = &[
     ("actions", include_str!("../../spec/vectors/actions.json")),
     ("attachments", include_str!("../../spec/vectors/attachments.json")),
@@ -30,6 +33,7 @@ pub const FILES: &[(&str, &str)] = &[
     ("link", include_str!("../../spec/vectors/link.json")),
     ("link-hybrid", include_str!("../../spec/vectors/link-hybrid.json")),
     ("proof", include_str!("../../spec/vectors/proof.json")),
+    ("push", include_str!("../../spec/vectors/push.json")),
     ("recovery", include_str!("../../spec/vectors/recovery.json")),
     ("relay", include_str!("../../spec/vectors/relay.json")),
     ("rpc", include_str!("../../spec/vectors/rpc.json")),
@@ -63,15 +67,22 @@ pub struct Answer {
     pub output: Map<String, Value>,
 }
 
-/// Returns all vectors, in file order.
-///
-/// # Panics
-///
-/// Never with this repository's files, which a test parses.
+/// Returns the vectors of [`FILES`], in file order.
 #[must_use]
 pub fn all() -> Vec<Vector> {
+    parse(FILES)
+}
+
+/// Returns the vectors of [`PUBLISHED`], in file order.
+#[must_use]
+pub fn published() -> Vec<Vector> {
+    parse(PUBLISHED)
+}
+
+fn parse(files: &[(&'static str, &str)]) -> Vec<Vector> {
     let mut all = Vec::new();
-    for (object, text) in FILES {
+    for (name, text) in files {
+        let object = name.trim_end_matches(".json");
         let file: Value = serde_json::from_str(text).expect("the files are JSON");
         for vector in file["vectors"].as_array().expect("with a list of vectors") {
             let text = |name: &str| vector[name].as_str().unwrap_or_default().to_owned();

@@ -25,7 +25,34 @@ pub enum Verdict {
     Error(String),
 }
 
+const LACKS_REQUEST: &str = "the target cannot ";
+const LACKS_CONTACT: &str = "the target has not accepted ";
+
 impl Verdict {
+    /// Returns the verdict for a control request that the target does not support.
+    #[must_use]
+    pub fn lacks_request(request: &str) -> Self {
+        Self::NotTested(format!("{LACKS_REQUEST}{request}"))
+    }
+
+    /// Returns the verdict for a target that does not treat a test identity as a contact.
+    #[must_use]
+    pub fn lacks_contact(name: &str) -> Self {
+        Self::NotTested(format!("{LACKS_CONTACT}{name}: see `cards`"))
+    }
+
+    /// True if the case did not run because the target itself lacks something.
+    #[must_use]
+    pub fn is_omission(&self) -> bool {
+        match self {
+            Self::Unsupported(_) => true,
+            Self::NotTested(text) => {
+                text.starts_with(LACKS_REQUEST) || text.starts_with(LACKS_CONTACT)
+            }
+            _ => false,
+        }
+    }
+
     /// Returns its name, which is the same in every report.
     #[must_use]
     pub fn name(&self) -> &'static str {

@@ -1,6 +1,9 @@
 # shellcheck shell=sh disable=SC2154
 # Prepares the data directory $data for the binary $relay, according to the file $settings.
 [ -d "$data" ] || "$relay" init --data "$data" >/dev/null
+# rustls-native-certs reads the trusted root certificates from here.
+trusts=$(sed -n 's/.*"trusts": *"\([^"]*\)".*/\1/p' ${settings:+"$settings"} </dev/null)
+[ -z "$trusts" ] || export SSL_CERT_FILE="$trusts"
 is_restored=$([ -z "$settings" ] || grep -o '"restored": *true' "$settings" || true)
 if [ -n "${RELAY_POSTGRES:-}" ]; then
     # Each start works on a copy of the database that the directory names, so that an earlier copy

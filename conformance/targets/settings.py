@@ -45,7 +45,7 @@ def node(port, settings):
     return lines
 
 
-def relay(_port, settings):
+def relay(port, settings):
     names = {"mailboxes": "mailboxes", "connections": "connections",
              "connections_per_source": "connections-per-source"}
     settings.pop("restored", None)  # handled by tortalk-relay.sh
@@ -56,6 +56,10 @@ def relay(_port, settings):
     for name, option in (("mailbox_bytes", "mailbox-mib"), ("total_bytes", "total-mib")):
         if name in settings:
             options.append(f"--{option}={-(-settings.pop(name) // MIB)}")
+    settings.pop("trusts", None)  # handled by relay-data.sh
+    options += [f"--push-host={host}" for host in settings.pop("push_hosts", [])]
+    if "onion" in settings:
+        options += [f"--authority=127.0.0.1:{port}", f"--authority={settings.pop('onion')}"]
     options += ["--stun-listen=127.0.0.1:0"] * settings.pop("stun_ports", 0)
     return options + ["--calls=1024", "--calls-per-source=16",
                       "--new-mailboxes=4096", "--new-mailboxes-per-source=64"]

@@ -19,6 +19,7 @@ import key_chains
 import link
 import membership
 import nat
+import push
 import recovery
 import relay
 import seal
@@ -63,6 +64,7 @@ OBJECTS: dict[str, Operation] = {
     "link": link.run_link,
     "link-hybrid": link.run_hybrid,
     "proof": by("proof", identity.PROOFS),
+    "push": by("op", push.OPERATIONS),
     "recovery": by("op", recovery.OPERATIONS),
     "relay": by("proof", relay.PROOFS),
     "rpc": frames.run_rpc,

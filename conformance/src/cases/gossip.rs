@@ -5,6 +5,7 @@ pub mod clocks;
 pub mod duplicate_links;
 pub mod exchange;
 pub mod origin;
+pub mod transfer;
 
 use serde_json::json;
 

@@ -9,6 +9,7 @@ pub mod expiry;
 pub mod fetching;
 pub mod kills;
 pub mod proofs;
+pub mod push;
 pub mod shares;
 pub mod slots;
 pub mod stops;

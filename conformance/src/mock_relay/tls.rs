@@ -11,12 +11,12 @@ use rcgen::{
 use tokio::io::AsyncBufReadExt;
 use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::mpsc;
-use tokio_rustls::LazyConfigAcceptor;
 use tokio_rustls::rustls::ServerConfig;
 use tokio_rustls::rustls::crypto::ring;
 use tokio_rustls::rustls::pki_types::PrivateKeyDer;
 use tokio_rustls::rustls::server::Acceptor;
 use tokio_rustls::server::TlsStream;
+use tokio_rustls::{LazyConfigAcceptor, TlsAcceptor};
 use tokio_stream::{Stream, wrappers::ReceiverStream};
 
 use super::counted::{Connection, Connections};
@@ -94,6 +94,13 @@ impl Signer {
 pub struct Certificate(Arc<ServerConfig>);
 
 impl Certificate {
+    /// Returns an acceptor for a server of HTTP/1.1 with this certificate.
+    pub(crate) fn for_http1(self) -> TlsAcceptor {
+        let mut config = Arc::unwrap_or_clone(self.0);
+        config.alpn_protocols = vec![b"http/1.1".to_vec()];
+        Arc::new(config).into()
+    }
+
     /// Yields the connections on which the target sends data inside TLS. The others are recorded as
     /// calls too.
     pub(super) fn accept(

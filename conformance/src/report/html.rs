@@ -78,6 +78,7 @@ fn head(page: &mut String, report: &Report, claim: &Claim) {
     }
     page.push_str("</dl>\n<div class=\"claims\">\n<section><h2>What this run claims</h2>\n");
     paragraphs(page, &claim.claims(report));
+    paragraphs(page, &super::classes::lines(report));
     page.push_str("</section>\n<section><h2>What it does not claim</h2>\n");
     paragraphs(page, &claim.disclaims(report));
     page.push_str("</section>\n</div>\n</header>\n");

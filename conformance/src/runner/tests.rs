@@ -6,6 +6,7 @@ fn options() -> Options {
     Options {
         role: Role::Node,
         profile: Profile::Wire,
+        classes: Selection::default(),
         globs: Vec::new(),
         skipped: Vec::new(),
         known_failing: BTreeMap::new(),
@@ -81,4 +82,41 @@ fn declared_unmet_requirements_are_known_but_not_excused() {
     report.exit = Exit::Passed;
     flag_unneeded_excuses(&mut report);
     assert_eq!(report.exit, Exit::Passed);
+}
+
+fn claiming(names: &[&str]) -> Options {
+    Options { classes: Selection::new(names).expect("they exist"), ..options() }
+}
+
+#[test]
+fn a_claim_selects_no_case_that_uses_another_class() {
+    let has = |names: &[&str], id: &str| selected(&claiming(names)).iter().any(|c| c.id == id);
+    assert!(has(&["core"], "gossip.duplicate") && has(&["groups"], "gossip.duplicate"));
+    // The requirements of these cases are in the Core.
+    for (id, class) in [
+        ("dialled.first-record", "discovery"),
+        ("carry.window", "carrying"),
+        ("origin.life-bound", "carrying"),
+        ("cards.own-sequence", "requests"),
+    ] {
+        assert!(!has(&["core"], id) && has(&[class, "clocks"], id), "{id}");
+    }
+    let id = "group.avatar-other";
+    assert!(!has(&["groups"], id) && !has(&["avatars"], id) && has(&["groups", "avatars"], id));
+}
+
+#[test]
+fn an_omission_fails_only_in_a_claimed_class() {
+    let case = cases::all()[0];
+    let name = |found: &Verdict, options| adjust_verdict(found.clone(), &case, &options).name();
+    for found in [
+        Verdict::Unsupported("no feature bit".to_owned()),
+        Verdict::lacks_request("send"),
+        Verdict::lacks_contact("ada"),
+    ] {
+        assert_eq!(name(&found, options()), found.name());
+        assert_eq!(name(&found, claiming(&["core"])), "fail");
+    }
+    let slow = Verdict::NotTested("waits more than 5 s".to_owned());
+    assert_eq!(name(&slow, claiming(&["core"])), "not-tested");
 }

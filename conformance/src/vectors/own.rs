@@ -4,6 +4,7 @@ mod files;
 mod frames;
 mod key_chains;
 mod nat;
+mod push;
 mod sealed;
 mod wrappers;
 
@@ -21,6 +22,16 @@ use crate::stack::relay::{Authority, Info, PullProof, RelayEntry};
 use crate::stack::{
     StackResult, beacon, crypto, decode, drop, proofs, recovery, relay, rule, tags, v1,
 };
+
+/// Returns one line for each vector that the stack answers differently.
+#[must_use]
+pub fn differing(vectors: &[super::Vector]) -> Vec<String> {
+    let line = |vector: &super::Vector| {
+        let difference = super::difference(vector, &answer(vector.object, &vector.input))?;
+        Some(format!("{}/{}: {difference}", vector.object, vector.id))
+    };
+    vectors.iter().filter_map(line).collect()
+}
 
 /// Returns the stack's result for a vector's input.
 #[must_use]
@@ -45,6 +56,7 @@ pub fn answer(object: &str, input: &Value) -> Answer {
         "link" => link(&input),
         "link-hybrid" => link_hybrid(&input),
         "proof" => proof(&input),
+        "push" => push::answer(&input),
         "recovery" => recovery(&input),
         "relay" => relay_object(&input),
         "rpc" => rpc(&input),

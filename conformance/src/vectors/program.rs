@@ -10,7 +10,8 @@ use tokio::io::{AsyncBufReadExt, AsyncWriteExt, BufReader, Lines};
 use tokio::process::{Child, ChildStdin, ChildStdout, Command};
 use tokio::time::timeout;
 
-use super::{Answer, FILES, Vector, all, difference, own};
+use super::{Answer, FILES, Vector, difference, own};
+use crate::classes::Selection;
 use crate::verdict::Exit;
 
 /// A program's answer for an object or operation that it does not implement.
@@ -63,23 +64,26 @@ struct ExternalProgram {
     count: u64,
 }
 
-/// Runs all vectors against a program.
+/// Runs the vectors of the claimed classes against a program, or all vectors if it claims none.
 ///
 /// # Errors
 ///
 /// A one-line message if it cannot be started, exits early, or gives a malformed answer.
-pub async fn run(command: &str) -> Result<Tally, String> {
+pub async fn run(command: &str, classes: &Selection) -> Result<Tally, String> {
     let mut asked = ExternalProgram::start(command)?;
     // Probe with a nonexistent object. If the program claims to know it, its "unsupported" answers
     // are not trusted.
     let probe = asked.ask("no-such-object-5f0c", &json!({})).await?;
     let honest = probe.verdict == UNSUPPORTED;
     let mut tally = Tally::default();
-    for vector in all() {
+    for vector in classes.vectors() {
         let answer = asked.ask(vector.object, &vector.input).await?;
         let name = format!("{}/{}", vector.object, vector.id);
         match difference(&vector, &answer) {
             None => tally.agreed += 1,
+            Some(_) if answer.verdict == UNSUPPORTED && !classes.is_empty() => tally
+                .differing
+                .push(format!("{name}: \"unsupported\", although its class is claimed")),
             Some(_) if answer.verdict == UNSUPPORTED && honest => tally.unsupported += 1,
             Some(_) if answer.verdict == UNSUPPORTED => tally.differing.push(format!(
                 "{name}: \"unsupported\" is not trusted, because the program did not give that \

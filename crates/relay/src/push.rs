@@ -91,3 +91,6 @@ impl Push {
         result
     }
 }
+
+#[cfg(test)]
+mod tests;

@@ -326,6 +326,7 @@ impl RelayService for Relay {
             .map(|info| {
                 let mut response = Response::new(info.into());
                 let mut operator = shared.access.operator.clone();
+                // req: PSH-17
                 operator.has_push = shared.push.get().is_some();
                 operator.has_page = shared.web_app.get().is_some()
                     && shared.access.registration == Registration::Open;

@@ -7,6 +7,7 @@ use ipnet::IpNet;
 use url::Url;
 
 /// The services of Chrome, Chromium and Chrome's previews, Safari, Firefox and Edge.
+// req: PSH-23
 pub(crate) const DEFAULT_HOSTS: [&str; 5] = [
     "fcm.googleapis.com",
     "jmt17.google.com",
@@ -109,7 +110,7 @@ mod tests {
         hosts.iter().any(|host| host.parse::<PushHost>().unwrap().permits(&endpoint))
     }
 
-    // req: PSH-03
+    // req: PSH-03, PSH-23
     #[test]
     fn hosts_match_on_label_boundaries_with_scheme_and_port() {
         for endpoint in [

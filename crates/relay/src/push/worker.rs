@@ -104,6 +104,7 @@ impl Worker {
         }
     }
 
+    // req: PSH-19, PSH-20, PSH-21, PSH-22
     fn apply(&mut self, (mailbox, change, reply): Command) -> Result<(), StoreError> {
         let result = match change.subscription.map(|it| (self.sender_for(&it), *it)) {
             None => self.store.unsubscribe(&mailbox, None).map(|()| PushResult::Accepted)?,

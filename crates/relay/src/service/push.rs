@@ -20,6 +20,7 @@ pub(super) struct PushChanges {
 
 impl PushChanges {
     /// Submits a change for a mailbox that the stream has proved.
+    // req: PSH-18
     pub(super) fn submit(
         &mut self,
         push: Option<&Push>,

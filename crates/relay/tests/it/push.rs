@@ -156,7 +156,7 @@ fn holds(folder: &Path, text: &str) -> bool {
         .any(|bytes| String::from_utf8_lossy(&bytes).contains(text))
 }
 
-// req: PSH-02, PSH-04, PSH-07
+// req: PSH-02, PSH-04, PSH-07, PSH-19, PSH-21
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "slow: waits for a claim to run out"]
 async fn only_unacknowledged_news_is_pushed_and_a_kill_loses_none() {
@@ -166,7 +166,7 @@ async fn only_unacknowledged_news_is_pushed_and_a_kill_loses_none() {
     assert!(holds(folder.path(), "/secret/hundred"));
 }
 
-// req: PSH-01, PSH-03, PSH-05, PSH-15
+// req: PSH-01, PSH-03, PSH-05, PSH-15, PSH-20, PSH-22
 #[tokio::test(flavor = "multi_thread")]
 async fn a_test_push_is_signed_and_each_refusal_is_told() {
     let (folder, service) = (tempfile::tempdir().unwrap(), PushService::start());
@@ -210,4 +210,28 @@ async fn a_test_push_is_signed_and_each_refusal_is_told() {
 
     let told = relay.counters() + &relay.stop();
     assert!(told.contains("status 403") && !told.contains("secret"), "{told}");
+}
+
+// req: PSH-17, PSH-18
+#[tokio::test(flavor = "multi_thread")]
+async fn push_is_announced_and_sixteen_changes_are_answered_in_order() {
+    let (folder, service) = (tempfile::tempdir().unwrap(), PushService::start());
+    init(folder.path());
+    let (relay, other) = (start(folder.path(), &service), PushService::start());
+    let question = v1::GetInfoRequest { nonce: vec![1; 32], authority: relay.authority.to_bytes() };
+    let info = relay.client().await.get_info(question).await.unwrap();
+    assert_eq!(info.metadata().get("tortalk-features").unwrap(), "push");
+
+    let (mut stream, first) = subscribe(&relay, &Owner::new(1), SetPush::default()).await;
+    assert_eq!(first, Ok(PushResult::Accepted));
+    let changes = [(&other, PushResult::Forbidden), (&service, PushResult::Accepted)];
+    let changes = Vec::from_iter(changes.into_iter().cycle().take(15));
+    for (host, _) in &changes {
+        send(&stream, subscription(host, "good")).await;
+    }
+    for (_, expected) in changes {
+        assert_eq!(result(&mut stream).await, Ok(expected));
+    }
+    send(&stream, SetPush::default()).await;
+    assert_eq!(result(&mut stream).await, Err(tonic::Code::ResourceExhausted));
 }
