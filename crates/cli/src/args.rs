@@ -352,6 +352,10 @@ slash. A leading // sends a single slash."
         command: Passphrase,
     },
 
+    /// Print the path of the manual, which a browser opens without a network
+    #[command(after_help = examples!("tortalk manual", "xdg-open \"$(tortalk manual)\""))]
+    Manual,
+
     /// Print a shell completion script
     #[command(after_help = examples!(
         "tortalk completions bash > ~/.local/share/bash-completion/completions/tortalk",

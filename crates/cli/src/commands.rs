@@ -82,6 +82,7 @@ pub(crate) async fn run(context: &Context, command: Command) -> Result<(), Failu
         Command::Repair(args) => repair::repair(context, &args),
         Command::Recovery { command } => recovery::recovery(context, command).await,
         Command::Passphrase { command } => passphrase::passphrase(context, command).await,
+        Command::Manual => manual(context.out),
         Command::Completions { shell } => completions(shell),
     }
 }
@@ -105,6 +106,13 @@ async fn run_on_conversation(
             delete_everything::delete_everything(context, confirmation).await
         }
     }
+}
+
+fn manual(out: Output) -> Result<(), Failure> {
+    let page = tortalk_client::manual::front_page()
+        .map_err(|error| Failure::environment(format!("cannot save the guide ({error})")))?;
+    let path = page.display().to_string();
+    if out.is_json() { out.object(&serde_json::json!({ "path": path })) } else { out.line(&path) }
 }
 
 pub(crate) fn completions(shell: Shell) -> Result<(), Failure> {

@@ -6,6 +6,7 @@
 //! - [`files`]: sending, reading and saving attachments
 //! - [`export`]: a conversation as text, JSON or HTML
 //! - [`doctor`]: diagnostics for a profile and its environment
+//! - [`manual`]: the installed manual, or the built-in guide
 //! - [`process`]: process hardening for a binary that holds keys
 //! - [`strings`], [`time_format`] and [`text`]: human-readable formatting of a node's data
 //! - [`system`]: platform differences
@@ -19,6 +20,7 @@ mod compat;
 pub mod doctor;
 pub mod export;
 pub mod files;
+pub mod manual;
 pub mod older_node;
 pub mod process;
 pub mod profiles;

@@ -321,6 +321,7 @@ impl PlatformServices {
                     }
                 });
             }
+            PlatformCommand::OpenManual => self.open_manual(),
             PlatformCommand::ExportSheet(Export::Save, sheet) => {
                 sheet::save(&sheet, words, &self.sender)
             }
@@ -396,6 +397,22 @@ impl PlatformServices {
                 ),
             });
         });
+    }
+
+    fn open_manual(&self) {
+        let sender = self.sender.clone();
+        let fail = move |line| sender.send(BackendEvent::Failed(NoticeScope::App, line));
+        match tortalk_client::manual::front_page() {
+            Ok(page) => {
+                let line = NoticeText::detailed("error-open-manual", page.display());
+                files::show(page.into(), move |shown| {
+                    if !shown {
+                        fail(line);
+                    }
+                });
+            }
+            Err(error) => fail(NoticeText::detailed("error-open-manual", error)),
+        }
     }
 
     fn open_picture(&self, words: &Arc<Translator>) {

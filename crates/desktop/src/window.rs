@@ -338,6 +338,9 @@ fn handle_shortcuts(
     if pressed(Command::Settings) {
         navigate(Page::Settings, out);
     }
+    if pressed(Command::Help) {
+        out.push(Action::Platform(PlatformCommand::OpenManual));
+    }
     if pressed(Command::Lock) {
         // The first passphrase may be about to take effect.
         if scene.state.can_lock() || scene.state.profile.passphrase.is_changing {

@@ -105,6 +105,7 @@ for (const [name, source] of Object.entries(ICONS)) files.set(name, readFileSync
 define.CACHED_FILES = JSON.stringify([...files.keys()].filter((name) => name !== "index.html"));
 define.BUILD_ID = JSON.stringify(hash(Buffer.concat([...files.values()])));
 await bundle("src/service-worker.ts", { format: "iife", entryNames: "[name]" });
+for (const name of ["help.html", "help.css"]) files.set(name, readFileSync(join(engine, name)));
 files.set("licences.txt", Buffer.from(licences()));
 
 rmSync(out, { recursive: true, force: true });

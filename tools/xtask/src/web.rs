@@ -81,6 +81,10 @@ pub(crate) fn build(root: &Path) -> Outcome<PathBuf> {
     ]);
     bindgen.arg("--target-dir").arg(&work).arg("--");
     execute(bindgen.arg(work.join(TARGET).join("web/tortalk_web.wasm")).arg(work.join("engine")))?;
+    let mut guide = repo::cargo();
+    guide.current_dir(root).args(["run", "--locked", "-p", "tortalk-guide"]);
+    guide.args(["--example", "write_guide", "--target-dir"]).arg(&work);
+    execute(guide.arg("--").arg(work.join("engine")))?;
     let notices = package::notices(root, "tortalk-web", TARGET)?;
     fs::write(work.join("engine/licences.txt"), notices)
         .map_err(|error| format!("licences.txt: {error}"))?;

@@ -357,6 +357,7 @@ fn every_command_explains_itself_with_examples() {
         "passphrase",
         "passphrase set",
         "passphrase remove",
+        "manual",
         "completions",
     ] {
         let mut arguments: Vec<&str> = command.split(' ').collect();

@@ -27,6 +27,7 @@ mod key_change;
 mod key_store;
 mod latency;
 mod link_relays;
+mod manual;
 mod mentions;
 mod moving;
 mod off_grid;

@@ -20,6 +20,7 @@ error-recovery-unchanged = لم يتغيّر مفتاحك. احتفظ بورقة
 error-save-file = تعذّر حفظ الملف.
 error-clipboard-frozen = لم يُلصق شيء لأن البرنامج الذي نسخت منه لا يستجيب.
 error-print = فشلت الطباعة.
+error-open-manual = تعذّر فتح الدليل.
 error-open-folder = تعذّر فتح المجلد.
 error-autostart = تعذّر تغيير إعداد «الفتح عند تسجيل الدخول».
 

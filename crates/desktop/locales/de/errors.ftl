@@ -20,6 +20,7 @@ error-recovery-unchanged = Dein Schlüssel wurde nicht geändert. Behalte das al
 error-save-file = Die Datei konnte nicht gespeichert werden.
 error-clipboard-frozen = Es wurde nichts eingefügt, weil das Programm, aus dem du kopiert hast, nicht antwortet.
 error-print = Das Drucken ist fehlgeschlagen.
+error-open-manual = Das Handbuch konnte nicht geöffnet werden.
 error-open-folder = Der Ordner konnte nicht geöffnet werden.
 error-autostart = Die Einstellung „Bei der Anmeldung öffnen“ konnte nicht geändert werden.
 

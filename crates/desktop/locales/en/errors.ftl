@@ -37,6 +37,7 @@ error-recovery-unchanged = Your key was not changed. Keep the old recovery sheet
 error-save-file = The file could not be saved.
 error-clipboard-frozen = Nothing was pasted, because the program that you copied from does not respond.
 error-print = Printing failed.
+error-open-manual = The manual could not be opened.
 error-open-folder = The folder could not be opened.
 error-autostart = The “Open at login” setting could not be changed.
 

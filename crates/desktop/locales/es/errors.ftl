@@ -20,6 +20,7 @@ error-recovery-unchanged = Tu clave no ha cambiado. Conserva la hoja de recupera
 error-save-file = No se pudo guardar el archivo.
 error-clipboard-frozen = No se pegó nada porque el programa del que copiaste no responde.
 error-print = No se pudo imprimir.
+error-open-manual = No se pudo abrir el manual.
 error-open-folder = No se pudo abrir la carpeta.
 error-autostart = No se pudo cambiar el ajuste «Abrir al iniciar sesión».
 

@@ -20,6 +20,7 @@ error-recovery-unchanged = کلید شما تغییر نکرد. برگه باز�
 error-save-file = فایل ذخیره نشد.
 error-clipboard-frozen = چیزی چسبانده نشد، چون برنامه‌ای که از آن کپی کرده‌اید پاسخ نمی‌دهد.
 error-print = چاپ انجام نشد.
+error-open-manual = راهنما باز نشد.
 error-open-folder = پوشه باز نشد.
 error-autostart = تنظیم «اجرا هنگام ورود به سیستم» تغییر نکرد.
 

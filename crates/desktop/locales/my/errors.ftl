@@ -20,6 +20,7 @@ error-recovery-unchanged = သင့်သော့ မပြောင်းပ�
 error-save-file = ဖိုင်ကို သိမ်း၍ မရပါ။
 error-clipboard-frozen = ကူးယူခဲ့သည့် ပရိုဂရမ်က တုံ့ပြန်မှုမရှိသဖြင့် ဘာမှ မထည့်ရသေးပါ။
 error-print = ပရင့်ထုတ်၍ မရပါ။
+error-open-manual = လမ်းညွှန်ကို ဖွင့်၍ မရပါ။
 error-open-folder = ဖိုင်တွဲကို ဖွင့်၍ မရပါ။
 error-autostart = “အကောင့်ဝင်ချိန်တွင် ဖွင့်ရန်” ဆက်တင်ကို ပြောင်း၍ မရပါ။
 

@@ -20,6 +20,7 @@ error-recovery-unchanged = 密钥未更改。请保留旧恢复单，销毁新�
 error-save-file = 无法保存文件。
 error-clipboard-frozen = 未粘贴任何内容，因为你复制内容的那个程序没有响应。
 error-print = 打印失败。
+error-open-manual = 无法打开手册。
 error-open-folder = 无法打开文件夹。
 error-autostart = 无法更改“登录时打开”设置。
 

@@ -59,6 +59,8 @@ pub enum PlatformCommand {
     Show(PathBuf),
     /// Quit, including the background process.
     Quit,
+    /// Open the manual in the browser.
+    OpenManual,
 }
 
 /// A destination for the recovery sheet.

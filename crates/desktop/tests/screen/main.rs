@@ -15,6 +15,7 @@ mod files;
 mod first_contact;
 mod groups;
 mod harness;
+mod help;
 mod key_store;
 mod locking;
 mod message_actions;

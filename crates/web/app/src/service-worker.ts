@@ -7,6 +7,7 @@ const SHARE_KEPT_MS = 240_000;
 const SHARED_FILES_MAX = 100;
 const SHARED_TEXT_LENGTH_MAX = 65_536;
 const CACHE = `tortalk ${BUILD_ID}`;
+const HELP = /\/help\.(html|css)\b/;
 const scope = self as unknown as ServiceWorkerScope;
 
 function on(name: string, handle: (event: ServiceWorkerEvent) => void): void {
@@ -27,7 +28,17 @@ async function dropOlder(): Promise<void> {
   await scope.clients.claim();
 }
 
+/** The guide is not part of the first download. Once it has been read, it stays available offline. */
+async function answerWithHelp(request: Request): Promise<Response> {
+  const cache = await caches.open(CACHE);
+  const response = await fetch(request).catch(() => undefined);
+  if (!response?.ok) return (await caches.match(request, { ignoreSearch: true, ignoreVary: true })) ?? response ?? Response.error();
+  await cache.put(request, response.clone()).catch(() => {});
+  return response;
+}
+
 async function answer(request: Request): Promise<Response> {
+  if (HELP.test(request.url)) return answerWithHelp(request);
   const [url, options] = [request.url.replace(/index\.html/, ""), { ignoreSearch: true, ignoreVary: true }];
   return (await caches.match(url, { ...options, cacheName: CACHE })) ?? (await caches.match(url, options)) ?? fetch(request);
 }
@@ -76,7 +87,7 @@ function notify({ data }: ServiceWorkerEvent): Promise<void> {
 
 async function openPage({ notification }: ServiceWorkerEvent): Promise<unknown> {
   notification.close();
-  const page = (await scope.clients.matchAll({ type: "window" })).find(({ url }) => !url.endsWith(".txt"));
+  const page = (await scope.clients.matchAll({ type: "window" })).find(({ url }) => !url.endsWith(".txt") && !HELP.test(url));
   // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a client has no target
   page?.postMessage("clicked");
   return page ? page.focus() : scope.clients.openWindow("./");

@@ -206,6 +206,8 @@ fn actions(scene: ViewContext<'_>) -> Vec<PaletteItem> {
         let words = format!("{}: {name}", scene.words.tr(id));
         all.push(about(icon, id, words, Action::Mute(who.clone(), !muted)));
     }
+    let open_manual = Action::Platform(PlatformCommand::OpenManual);
+    all.push(thing(Icon::CircleQuestionMark, "settings-help", Some(Command::Help), open_manual));
     all.push(thing(
         Icon::HeartHandshake,
         "settings-credits",

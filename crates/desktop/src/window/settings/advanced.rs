@@ -42,6 +42,10 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     });
     let title = desk.scene.words.tr("settings-about");
     group(ui, &title, |ui| {
+        let words = desk.scene.words;
+        if row_button(ui, &words.tr("settings-help"), &words.tr("settings-help-means")).clicked() {
+            desk.act(Action::Platform(PlatformCommand::OpenManual));
+        }
         desk.show_setting(ui, SettingId::Folder, folder);
         let version =
             tr!(desk.scene.words, "settings-version", version = env!("CARGO_PKG_VERSION"));

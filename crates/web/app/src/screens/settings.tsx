@@ -1,7 +1,7 @@
 // The settings, and the list of relays.
 
 import { useSignal } from "@preact/signals";
-import { Archive, Bell, Cloud, HardDrive, KeyRound, LifeBuoy, Lock, NotebookPen, Pencil, RefreshCw, ShieldAlert, Smartphone, Trash2, X } from "lucide";
+import { Archive, Bell, CircleQuestionMark, Cloud, HardDrive, KeyRound, LifeBuoy, Lock, NotebookPen, Pencil, RefreshCw, ShieldAlert, Smartphone, Trash2, X } from "lucide";
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
 import { Refusal } from "../errors";
@@ -59,6 +59,7 @@ export function Settings(): JSX.Element {
         <Option shape={LifeBuoy} label={t("settings-recovery")} onClick={() => go({ screen: "recovery" })} />
         <Option shape={RefreshCw} label={t("settings-invite")} detail={t("settings-invite-means")} onClick={replaceInvite} />
         <Option shape={Cloud} label={t("settings-relays")} detail={relays.length > 0 ? t("settings-relays-means", { count: relays.filter(({ state }) => state === "up").length }) : t("settings-relays-none")} onClick={() => go({ screen: "relays" })} />
+        <Option shape={CircleQuestionMark} label={t("settings-help")} detail={t("settings-help-means")} onClick={() => openHelp(version)} />
       </div>
       {gateway.value !== "none" && <Choice label={t("settings-visible")} value={visibility} options={visibilities} onChange={(value) => act(() => call("visibility", { value }))} />}
       <Choice label={t("settings-language")} value={preference("language") ?? ""} options={{ "": t("settings-language-system"), ...LANGUAGES }} onChange={(code) => act(() => (setPreference("language", code || null), loadLanguage(code || null).then(checkPush)))} />
@@ -78,6 +79,11 @@ export function Settings(): JSX.Element {
       <p class="soft center">{t("settings-version", { version })} · <a href="licences.txt" target="_blank">{t("settings-credits")}</a></p>
     </Screen>
   );
+}
+
+/** A gateway lets browsers cache its files for good, so each version has its own address. */
+function openHelp(version: string): void {
+  open(`help.html?${version}`, "_blank", "noopener");
 }
 
 /** Accepts a host name, or an address that was copied from the browser, with an invite code or without. */
