@@ -170,11 +170,9 @@ mod tests {
 
     use super::Arguments;
 
-    /// The cells `option`, `environment variable`, `value` and `default` of an option's row.
+    /// The cells `option`, `value` and `default` of an option's row.
     fn row_start(option: &Arg) -> String {
         let name = option.get_long().expect("a long option");
-        let variable =
-            option.get_env().map_or_else(|| "–".into(), |name| format!("`{}`", name.display()));
         let value = match option.get_value_names() {
             Some([value]) if option.get_action().takes_values() => format!("`{value}`"),
             _ => "flag".to_owned(),
@@ -184,7 +182,7 @@ mod tests {
             _ if option.is_required_set() => "required".to_owned(),
             _ => "unset".to_owned(),
         };
-        format!("| `--{name}` | {variable} | {value} | {default}")
+        format!("| `--{name}` | {value} | {default}")
     }
 
     #[test]
@@ -196,5 +194,16 @@ mod tests {
         let command = Arguments::command();
         let run = command.find_subcommand("run").expect("the run command");
         assert_eq!(documented, run.get_arguments().map(row_start).collect::<Vec<_>>());
+        for option in run.get_arguments() {
+            let name = option.get_long().expect("a long option");
+            let usual = format!("TORTALK_RELAY_{}", name.to_uppercase().replace('-', "_"));
+            let exception = match option.get_env() {
+                Some(variable) if *variable == *usual => continue,
+                Some(variable) => format!("Its variable is `{}` |", variable.display()),
+                None => "It has no variable |".to_owned(),
+            };
+            let mut rows = page.lines().filter(|line| line.starts_with(&row_start(option)));
+            assert!(rows.any(|row| row.ends_with(&exception)), "--{name}: {exception}");
+        }
     }
 }
