@@ -18,6 +18,7 @@ mod demo;
 mod doctor;
 mod exit;
 mod groups;
+mod help;
 mod items;
 mod lines;
 mod near;
@@ -87,11 +88,13 @@ fn run(cli: Cli) -> Result<(), Failure> {
     result
 }
 
-/// Reports a usage error in one line. Help and version output is printed unchanged.
+/// Reports a usage error in one line. Help and version output is printed in full.
 fn usage(error: &clap::Error) -> ExitCode {
     if matches!(error.kind(), ErrorKind::DisplayHelp | ErrorKind::DisplayVersion) {
+        // The same arguments ask for the same text, now with the commands in groups.
+        let grouped = help::grouped().try_get_matches().err();
         // A closed stdout is not an error here.
-        let _gone = error.print();
+        let _gone = grouped.as_ref().unwrap_or(error).print();
         return Exit::Done.into();
     }
     let json = std::env::args_os().any(|argument| argument == "--json");

@@ -74,7 +74,18 @@ fn head(name: &str, parts: &[Part<'_>]) -> String {
     let mut page = format!(".SH NAME\n{} \\- {}\n", escape(name), escape(about));
     let (usage, others): (Vec<_>, Vec<_>) =
         parts.iter().partition(|(heading, _)| *heading == "Usage");
+    let lists = command_lists(parts);
     for (heading, text) in usage.into_iter().chain(others) {
+        if let Some(index) = lists.iter().position(|(other, _)| other == heading) {
+            if index == 0 {
+                page += ".SH COMMANDS\n";
+            }
+            if lists.len() > 1 {
+                page += &format!(".SS {heading}\n");
+            }
+            page += &to_roff(heading, text);
+            continue;
+        }
         let title = match *heading {
             "" => "DESCRIPTION".to_owned(),
             "Usage" => "SYNOPSIS".to_owned(),
@@ -106,10 +117,19 @@ fn command(page: &mut String, program: &Path, path: &[&str]) -> Outcome<()> {
     Ok(())
 }
 
-/// Returns the names under `Commands:`, except `help`.
+/// Returns the sections that list commands: `Commands`, or the groups in its place.
+fn command_lists<'a>(parts: &'a [Part<'a>]) -> Vec<&'a Part<'a>> {
+    let from_usage = parts.iter().skip_while(|(heading, _)| *heading != "Usage");
+    let has_commands = from_usage.clone().next().is_some_and(|(_, text)| text.contains("COMMAND"));
+    let is_list = |heading| has_commands && !["Arguments", "Options"].contains(&heading);
+    from_usage.skip(1).take_while(|(heading, _)| is_list(*heading)).collect()
+}
+
+/// Returns the names of the commands, except `help`.
 fn commands<'a>(parts: &'a [Part<'_>]) -> impl Iterator<Item = &'a str> {
-    let list = parts.iter().filter(|(heading, _)| *heading == "Commands");
-    list.flat_map(|(_, text)| text.lines())
+    command_lists(parts)
+        .into_iter()
+        .flat_map(|(_, text)| text.lines())
         .filter_map(|line| line.split_whitespace().next())
         .filter(|name| *name != "help")
 }
@@ -170,6 +190,15 @@ mod tests {
     fn commands_are_found_in_the_help() {
         assert_eq!(commands(&parts(THING)).collect::<Vec<_>>(), ["init", "run"]);
         assert_eq!(commands(&parts("Usage: window\n\nOptions:\n  -h")).count(), 0);
+    }
+
+    #[test]
+    fn groups_of_commands_become_subsections() {
+        let help = THING.replace("Commands:", "Starting:").replace("  run ", "\nServing:\n  run ");
+        assert_eq!(commands(&parts(&help)).collect::<Vec<_>>(), ["init", "run"]);
+        let page = head("thing", &parts(&help));
+        let lists = ".SH COMMANDS\n.SS Starting\n.TP\n.B init\nMake it\n.SS Serving\n.TP\n.B run\n";
+        assert!(page.contains(lists), "{page}");
     }
 
     #[test]
