@@ -495,10 +495,10 @@ pub(crate) enum Contacts {
 
     /// Remove a contact
     ///
-    /// Undelivered messages are cancelled, and so are undelivered deletions for everyone. Your
-    /// contact details are replaced, so the removed person can no longer use them. Your other
-    /// contacts get the new ones automatically. On a terminal you are asked whether to delete the
-    /// history too; otherwise it is kept.
+    /// Undelivered messages are cancelled. A deletion for everyone is still sent, so they may see
+    /// you online. Your contact details are replaced, so the removed person can no longer use them.
+    /// Your other contacts get the new ones automatically. On a terminal you are asked whether to
+    /// delete the history too; otherwise it is kept.
     #[command(after_help = examples!(
         "tortalk contacts remove Bob",
         "tortalk contacts remove Bob --delete-history"
