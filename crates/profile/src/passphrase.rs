@@ -46,7 +46,7 @@ impl Passphrase {
     }
 
     /// The distinct spellings from which an existing key may have been derived. Versions up to
-    /// 0.1.0 used the text as it was typed.
+    /// 0.1.1 used the text as it was typed.
     fn spellings(&self) -> Vec<Zeroizing<String>> {
         let mut all = vec![self.composed()];
         for other in [self.0.clone(), self.collect(tortalk_textnorm::decomposed(self.0.chars()))] {

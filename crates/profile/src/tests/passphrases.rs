@@ -7,7 +7,7 @@ const COMPOSED: &str = "d\u{e9}j\u{e0} \u{d55c}";
 const DECOMPOSED: &str = "de\u{301}ja\u{300} \u{1112}\u{1161}\u{11ab}";
 const MIXED: &str = "d\u{e9}ja\u{300} \u{d55c}";
 
-/// Protects a profile as versions up to 0.1.0 did: with the bytes that were typed.
+/// Protects a profile as versions up to 0.1.1 did: with the bytes that were typed.
 fn made_without_normalising(dir: &Path, typed: &str) {
     let profile = make(dir, None).expect("a new profile");
     let (cost, salt) = (Argon2Cost::MIN, [5; 16]);
