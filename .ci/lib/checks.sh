@@ -27,7 +27,7 @@ build_web() {
 
 # Link-time optimisation only makes the engine smaller. `.ci/full` tests the build that ships.
 build_web_for_gate() {
-    CARGO_PROFILE_WEB_LTO=false build_web --lint
+    build_web --quick --lint
 }
 
 xtask() {
@@ -38,7 +38,7 @@ xtask() {
 
 lint_scripts() {
     shellcheck --external-sources --check-sourced .ci/{run,full,step,self-test,doc-examples} \
-        crates/cli/tests/it/released/make-segments packaging/fetch-tor spec/models/run
+        crates/cli/tests/it/released/make-segments packaging/{compare,fetch-tor} spec/models/run
     actionlint .github/workflows/*.yml
 }
 

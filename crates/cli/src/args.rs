@@ -35,7 +35,7 @@ pub(crate) use routes::*;
 #[derive(Debug, Parser)]
 #[command(
     name = "tortalk",
-    version,
+    version = env!("TORTALK_VERSION"),
     after_help = EXIT_CODES,
     after_long_help = examples!(
         "tortalk init --name Alice    create a profile and print your invite",

@@ -26,7 +26,7 @@ const LOG_FILTER: &str = "warn,quinn=off,quinn_proto=off,quinn_udp=off,stun_type
 #[derive(Debug, Parser)]
 #[command(
     name = "tortalk-desktop",
-    version,
+    version = env!("TORTALK_VERSION"),
     after_help = "For the command-line client, run: tortalk"
 )]
 struct Args {

@@ -9,7 +9,7 @@ use tortalk_relay::program::{Folder, Options, Run, StoreOptions};
 
 /// Store and forward encrypted torTalk messages and contact cards, without reading them
 #[derive(Debug, Parser)]
-#[command(name = "tortalk-relay", version, after_help = EXAMPLES)]
+#[command(name = "tortalk-relay", version = env!("TORTALK_VERSION"), after_help = EXAMPLES)]
 pub(crate) struct Arguments {
     #[command(subcommand)]
     pub(crate) command: Command,

@@ -1,5 +1,5 @@
 // @ts-check
-// node build.js ENGINE OUT: bundles the app with the engine in ENGINE into the flat folder OUT.
+// node build.js ENGINE OUT [COMMIT]: bundles the app with the engine in ENGINE into the flat folder OUT.
 // A name with a `-` contains a hash, and servers let browsers cache it for good.
 
 import { createHash } from "node:crypto";
@@ -12,13 +12,13 @@ const CATALOGUE = "../../api/locales";
 const DESKTOP = "../../desktop";
 const ICONS = { "icon.png": "128.png", "icon256.png": "256.png", "icon512.png": "512.png" };
 
-const [engine, out] = process.argv.slice(2);
-if (!engine || !out) throw new Error("usage: node build.js ENGINE OUT");
+const [engine, out, commit = "development build"] = process.argv.slice(2);
+if (!engine || !out) throw new Error("usage: node build.js ENGINE OUT [COMMIT]");
 
 /** @type {Map<string, Buffer>} */
 const files = new Map();
 /** @type {Record<string, string>} */
-const define = { "import.meta.url": '""' };
+const define = { "import.meta.url": '""', COMMIT: JSON.stringify(commit) };
 
 /** @type {(content: Buffer | string) => string} */
 const hash = (content) => createHash("sha256").update(content).digest("hex").slice(0, 12);

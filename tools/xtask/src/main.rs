@@ -6,6 +6,11 @@
 
 mod api;
 mod book;
+#[path = "../../../packaging/version/commit.rs"]
+#[cfg_attr(not(test), expect(dead_code, reason = "only the build script watches files"))]
+mod commit;
+#[cfg(test)]
+mod commit_tests;
 mod drop_checks;
 mod fuzz;
 mod mutants;
@@ -14,6 +19,7 @@ mod package;
 mod parallel;
 mod repo;
 mod report;
+mod reproducible;
 mod rust;
 mod screenshots;
 mod show;

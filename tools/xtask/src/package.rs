@@ -2,10 +2,11 @@
 //! information, which would otherwise multiply the binaries' size. For Windows and macOS there is
 //! one zip each.
 //!
-//! The packages' other files are in `packaging/`, at their install paths. The output is
-//! reproducible: the same binaries and commit give the same bytes.
+//! The packages' other files are in `packaging/`, at their install paths. The output for Linux is
+//! reproducible: the same commit and tools give the same bytes.
 
 mod archive;
+mod build_info;
 mod check;
 mod deb;
 mod licences;
@@ -21,7 +22,7 @@ use std::process::{Command, ExitCode};
 use std::{env, fs};
 
 use crate::report::Outcome;
-use crate::{book, repo, web};
+use crate::{book, commit, repo, web};
 
 #[derive(clap::Args)]
 pub(crate) struct Options {
@@ -89,7 +90,8 @@ pub(crate) fn run(options: &Options) -> Outcome {
     let target = (options.system == System::Windows).then_some(windows::TARGET);
     let built = match &options.built {
         Some(folder) => std::path::absolute(folder).map_err(|e| at(folder, &e))?,
-        None => web::build(&release.root).and_then(|_| programs::build(&release.root, target))?,
+        None => web::build(&release.root, web::Mode::Reproducible)
+            .and_then(|_| programs::build(&release.root, target))?,
     };
     book::build(&release.root)?;
     let zip = match options.system {
@@ -176,23 +178,14 @@ impl Release {
             manifest.parse().map_err(|error| format!("Cargo.toml: {error}"))?;
         let version = manifest["workspace"]["package"]["version"].as_str();
         let version = version.ok_or("Cargo.toml has no version")?.to_owned();
-        // The builder may not own the directory, which git rejects by default.
-        let git = |format: &str| {
-            let format = format!("--format={format}");
-            let mut git = Command::new("git");
-            git.current_dir(&root).args(["-c", "safe.directory=*", "log", "-1", &format]);
-            command_output(&mut git)
-        };
-        let epoch = match env::var("SOURCE_DATE_EPOCH") {
-            Ok(seconds) => seconds,
-            Err(_) => git("%ct")?,
-        };
+        let commit = commit::find(&root)
+            .ok_or("the commit is unknown: package a git checkout or a tree from `git archive`")?;
         Ok(Self {
             out,
             version,
-            epoch,
-            maintainer: git("%an <%ae>")?,
-            commit: git("%H")?,
+            epoch: env::var("SOURCE_DATE_EPOCH").unwrap_or_else(|_| commit.time.to_string()),
+            maintainer: commit.author,
+            commit: commit.hash,
             root,
             level,
             tor: None,

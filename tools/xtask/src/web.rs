@@ -8,13 +8,15 @@ use std::process::{Command, ExitCode};
 use std::{env, fs};
 
 use crate::report::Outcome;
-use crate::{package, repo};
+use crate::{commit, package, repo, reproducible};
 
 const TARGET: &str = "wasm32-unknown-unknown";
 /// The directory of the front end.
 const APP: &str = "crates/web/app";
 /// The directory of the result, where the programs in `target/*/` look for it.
 pub(crate) const OUTPUT: &str = "target/web";
+/// The file that names the tools which built [`OUTPUT`].
+pub(crate) const TOOLS: &str = "target/wasm/tools.txt";
 /// The compilers that are tried for SQLite, unless `CC_wasm32_unknown_unknown` names one.
 const CLANGS: [&str; 5] = ["clang", "clang-21", "clang-20", "clang-19", "clang-18"];
 const NODE_MAJOR_MIN: u32 = 20;
@@ -44,14 +46,24 @@ pub(crate) struct Options {
     /// Also lint the engine for WebAssembly, and lint and type-check the front end
     #[arg(long)]
     lint: bool,
+    /// Skip link-time optimisation and keep this machine's paths, so that cached builds are reused
+    #[arg(long)]
+    quick: bool,
     /// Also install it for the programs of `cargo install`, or of `cargo install --root ROOT`
     #[arg(long, value_name = "ROOT")]
     install: Option<Option<PathBuf>>,
 }
 
+/// The kind of build.
+#[derive(Clone, Copy)]
+pub(crate) enum Mode {
+    Reproducible,
+    Quick,
+}
+
 pub(crate) fn run(options: &Options) -> Outcome {
     let root = repo::root()?;
-    let built = build(&root)?;
+    let built = build(&root, if options.quick { Mode::Quick } else { Mode::Reproducible })?;
     if let Some(prefix) = &options.install {
         let folder = install::copy(&built, prefix.as_deref())?;
         println!("Installed the web app in {}", folder.display());
@@ -66,9 +78,14 @@ pub(crate) fn run(options: &Options) -> Outcome {
 }
 
 /// Builds the web app and returns its directory.
-pub(crate) fn build(root: &Path) -> Outcome<PathBuf> {
+pub(crate) fn build(root: &Path, mode: Mode) -> Outcome<PathBuf> {
     let toolchain = Toolchain::find()?;
-    execute(toolchain.cargo(root, "rustc").args(["--crate-type", "cdylib"]))?;
+    let mut engine = toolchain.cargo(root, "rustc");
+    match mode {
+        Mode::Reproducible => reproducible::configure(&mut engine, root)?,
+        Mode::Quick => _ = engine.env("CARGO_PROFILE_WEB_LTO", "false"),
+    }
+    execute(engine.args(["--crate-type", "cdylib"]))?;
     let (work, output) = (root.join("target/wasm"), root.join(OUTPUT));
     let mut bindgen = repo::cargo();
     bindgen.current_dir(root).args([
@@ -89,9 +106,11 @@ pub(crate) fn build(root: &Path) -> Outcome<PathBuf> {
     fs::write(work.join("engine/licences.txt"), notices)
         .map_err(|error| format!("licences.txt: {error}"))?;
     execute(npm(root).args(["ci", "--ignore-scripts", "--no-audit", "--no-fund"]))?;
-    execute(
-        npm(root).args(["run", "--silent", "build", "--"]).arg(work.join("engine")).arg(&output),
-    )?;
+    let mut bundle = npm(root);
+    bundle.args(["run", "--silent", "build", "--"]).arg(work.join("engine")).arg(&output);
+    execute(bundle.arg(commit::describe(commit::find(root).as_ref())))?;
+    fs::write(root.join(TOOLS), toolchain.describe())
+        .map_err(|error| format!("{TOOLS}: {error}"))?;
     Ok(output)
 }
 
@@ -128,6 +147,20 @@ impl Toolchain {
             Some(clang) => Ok(Self { clang, has_target }),
             None => Err(format!("to build the web app, install\n  - {}", missing.join("\n  - "))),
         }
+    }
+
+    /// Returns a line for each tool on which the result depends.
+    fn describe(&self) -> String {
+        let version = |program: &str| {
+            let output = output_of(program, "--version").unwrap_or_default();
+            output.lines().next().unwrap_or_default().to_owned()
+        };
+        let library = if self.has_target { "prebuilt" } else { "compiled from rust-src" };
+        format!(
+            "standard library for WebAssembly: {library}\nclang: {}\nnode: {}\n",
+            version(&self.clang.to_string_lossy()),
+            version("node")
+        )
     }
 
     fn cargo(&self, root: &Path, subcommand: &str) -> Command {

@@ -371,7 +371,11 @@ fn every_command_explains_itself_with_examples() {
         assert!(help.contains(&format!("\n  {code}")), "{code}: {help}");
     }
     assert!(home.run(&["completions", "bash"]).ok().stdout.contains("tortalk"));
-    assert!(home.run(&["--version"]).ok().stdout.starts_with("tortalk "));
+    assert!(help.contains("\nMessages:\n  chat "), "{help}");
+    assert_eq!(home.run(&["help"]).ok().stdout, help);
+    assert_eq!(home.run(&["help", "send"]).ok().stdout, home.run(&["send", "--help"]).ok().stdout);
+    let version = home.run(&["--version"]).ok().stdout;
+    assert!(version.starts_with(concat!("tortalk ", env!("CARGO_PKG_VERSION"), " (")), "{version}");
 }
 
 #[test]

@@ -4,6 +4,8 @@ declare const WORKER_FILE: string;
 declare const LOCALE_FILES: Record<string, string>;
 declare const CACHED_FILES: string[];
 declare const BUILD_ID: string;
+/** The commit of the build, as `tortalk --version` describes it. */
+declare const COMMIT: string;
 
 // TypeScript cannot load its libraries for pages and for workers together.
 declare class FileReaderSync {

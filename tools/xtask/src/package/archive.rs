@@ -6,7 +6,7 @@ use std::process::Command;
 use super::licences::Libraries;
 use super::programs::{NAMES, Programs};
 use super::staging::{Kind, Staging};
-use super::{Release, command_output, manual};
+use super::{Release, build_info, command_output, manual};
 use crate::report::Outcome;
 
 /// Builds `tortalk-VERSION-ARCHITECTURE.tar.gz`.
@@ -28,10 +28,13 @@ pub(super) fn make(
     release.stage_book(&staging, &folder)?;
     super::tor::stage_for_linux(&staging, &folder, release)?;
     release.stage_licences(&staging, &folder, libraries)?;
+    let info = build_info::text(release)?;
+    staging.write(&format!("{folder}/BUILD-INFO"), info.as_bytes(), Kind::Data)?;
 
     let name = format!("{folder}-linux-{}.tar.gz", super::debian_architecture()?);
     let file = release.out.join(name);
     let mut tar = Command::new("tar");
+    tar.env_remove("TAR_OPTIONS").env_remove("GZIP");
     tar.current_dir(staging.path()).args([
         "--create",
         "--format=gnu",

@@ -5,8 +5,8 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use super::{Release, at, command_output, megabytes, staging};
-use crate::repo;
 use crate::report::Outcome;
+use crate::{repo, reproducible};
 
 pub(super) const NAMES: [&str; 3] = ["tortalk", "tortalk-desktop", "tortalk-relay"];
 
@@ -22,6 +22,7 @@ pub(super) struct Programs {
 pub(super) fn build(root: &Path, target: Option<&str>) -> Outcome<PathBuf> {
     let mut cargo = repo::cargo();
     cargo.current_dir(root).args(["build", "--locked", "--profile", PROFILE]);
+    reproducible::configure(&mut cargo, root)?;
     cargo.args(target.map(|target| format!("--target={target}")));
     for name in NAMES {
         cargo.args(["--bin", name]);

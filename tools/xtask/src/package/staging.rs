@@ -60,7 +60,7 @@ impl Staging {
     pub(super) fn write_gz(&self, path: &str, text: &str) -> Outcome<()> {
         let failed = |error| format!("gzip: {error}");
         let mut gzip = Command::new("gzip");
-        gzip.args(["-9", "-n"]).stdin(Stdio::piped()).stdout(Stdio::piped());
+        gzip.env_remove("GZIP").args(["-9", "-n"]).stdin(Stdio::piped()).stdout(Stdio::piped());
         let mut gzip = gzip.spawn().map_err(failed)?;
         let stdin = gzip.stdin.take();
         let bytes = std::thread::scope(|scope| {

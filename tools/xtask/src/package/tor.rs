@@ -37,8 +37,10 @@ pub(super) fn stage_for_linux(staging: &Staging, parent: &str, release: &Release
     let folder = format!("{parent}/{FOLDER}");
     let mut files = BTreeSet::new();
     for program in ["/usr/bin/tor", "/usr/bin/obfs4proxy"] {
-        let libraries = command_output(Command::new("ldd").arg(program))
-            .map_err(|error| format!("{error}: install tor and obfs4proxy, or use --tor"))?;
+        // The builder's search path could lead to libraries that are not the system's.
+        let libraries =
+            command_output(Command::new("ldd").env_remove("LD_LIBRARY_PATH").arg(program))
+                .map_err(|error| format!("{error}: install tor and obfs4proxy, or use --tor"))?;
         let libraries =
             libraries.lines().filter_map(|line| line.split("=> ").nth(1)?.split(' ').next());
         files.extend(libraries.chain([program]).map(PathBuf::from));

@@ -47,8 +47,7 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
             desk.act(Action::Platform(PlatformCommand::OpenManual));
         }
         desk.show_setting(ui, SettingId::Folder, folder);
-        let version =
-            tr!(desk.scene.words, "settings-version", version = env!("CARGO_PKG_VERSION"));
+        let version = tr!(desk.scene.words, "settings-version", version = env!("TORTALK_VERSION"));
         row(ui, "torTalk", &version, 0.0);
         if row_button(ui, &desk.scene.words.tr("settings-credits"), "").clicked() {
             desk.out.push(Action::Navigate(Page::Credits));

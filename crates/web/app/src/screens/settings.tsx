@@ -76,7 +76,7 @@ export function Settings(): JSX.Element {
       <Downloads />
       <Details label={t("web-limits")}><Limits /></Details>
       <Option shape={Trash2} label={t("settings-erase")} isDanger onClick={confirmErase} />
-      <p class="soft center">{t("settings-version", { version })} · <a href="licences.txt" target="_blank">{t("settings-credits")}</a></p>
+      <p class="soft center">{t("settings-version", { version: `${version} (${COMMIT})` })} · <a href="licences.txt" target="_blank">{t("settings-credits")}</a></p>
     </Screen>
   );
 }
