@@ -13,6 +13,7 @@ mod layers;
 mod link_version;
 mod lock;
 mod product;
+mod releases;
 mod roots;
 mod sans_io;
 mod sizes;
@@ -46,6 +47,7 @@ fn check(tree: &Tree, report: &mut Report) {
     sizes::check(tree, report);
     egress::check(tree, report);
     words::check(tree, report);
+    releases::check(tree, report);
     roots::check(tree, report);
     lock::check(tree, report);
 }

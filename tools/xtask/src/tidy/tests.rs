@@ -510,3 +510,14 @@ fn development_crates_are_checked_and_belong_in_tools() {
         "belongs",
     );
 }
+
+#[test]
+fn only_commands_and_the_table_name_released_commits() {
+    let table = ("docs/reference/releases.md", "| commit | `1a2b3c4d` | not released yet |");
+    let commands = "Run `git checkout 1a2b3c4d`.\n```sh\n1a2b3c4d/tortalk\n```\nPeer `5f0c2a91`.\n";
+    assert_clean(releases::check, &[table, ("spec/a.md", commands)]);
+    for prose in ["Since `1a2b3c4d`, run `a b`.", "Since 1a2b3c4."] {
+        let page = format!("{commands}{prose}");
+        assert_one_error(releases::check, &[table, ("spec/a.md", &page)], "spec/a.md:6", "1a2b3c4");
+    }
+}
