@@ -8,8 +8,16 @@ use std::process::Command;
 const ARCHIVED: &str = "packaging/version/archived";
 const FORMAT: &str = "--format=%H %ct %an <%ae>";
 /// The sources of the programs and the web app. A change elsewhere does not modify them.
-const SOURCES: [&str; 7] =
-    [".cargo", "Cargo.lock", "Cargo.toml", "crates", "docs/guide", "packaging/version", "proto"];
+const SOURCES: [&str; 8] = [
+    ".cargo",
+    "Cargo.lock",
+    "Cargo.toml",
+    "crates",
+    "docs/SUMMARY.md",
+    "docs/guide",
+    "packaging/version",
+    "proto",
+];
 /// The places in which git can store what is checked out.
 const REFERENCES: [&str; 4] = ["HEAD", "refs/heads", "packed-refs", "reftable"];
 const SHOWN_DIGITS: usize = 8;

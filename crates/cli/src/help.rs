@@ -22,7 +22,7 @@ const GROUPS: [(&str, &[&str]); 8] = [
         "Protecting your profile",
         &["passphrase", "backup", "restore", "recovery", "repair", "delete-everything"],
     ),
-    ("Getting help", &["doctor", "completions", "help"]),
+    ("Getting help", &["manual", "doctor", "completions", "help"]),
 ];
 
 /// clap's usual layout, with the groups in the place of its list.
