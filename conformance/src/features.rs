@@ -122,7 +122,8 @@ pub fn groups_of(case: &Case) -> Vec<&'static str> {
         "relaying.md" => Some("relays"),
         "tor.md" => Some("tor"),
         "gossip.md" | "delivery.md" | "actions.md" | "attachments.md" | "groups.md"
-        | "history.md" | "clocks.md" | "restores.md" | "group-keys.md" => Some("gossip"),
+        | "history.md" | "clocks.md" | "restores.md" | "group-keys.md" | "group-delivery.md"
+        | "group-files.md" | "group-links.md" | "group-settings.md" => Some("gossip"),
         _ => None,
     });
     groups.extend(case.needs);

@@ -5,8 +5,12 @@
 
 pub(super) mod accepting;
 pub(super) mod avatars;
+pub(super) mod cards;
 pub(super) mod daily_keys;
+pub(super) mod delivery;
+pub(super) mod events;
 pub(super) mod files;
+pub(super) mod invitations;
 pub(super) mod joining;
 pub(super) mod organising;
 pub(super) mod requests;

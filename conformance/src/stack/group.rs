@@ -65,6 +65,7 @@ pub(crate) struct MemberAddress {
     pub(crate) identity: [u8; 32],
     pub(crate) mailbox: [u8; 32],
     pub(crate) key: SealingEntry,
+    pub(crate) read_key: [u8; 32],
 }
 
 impl MemberAddress {
@@ -84,7 +85,7 @@ impl MemberAddress {
             not_after: reader.u64()?,
             public: reader.take(PUBLIC_LEN)?.to_vec(),
         };
-        Ok(Self { identity, mailbox, key })
+        Ok(Self { identity, mailbox, key, read_key: reader.array()? })
     }
 }
 

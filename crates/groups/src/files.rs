@@ -1,4 +1,4 @@
-//! Finding a member who has a file (spec/groups.md, section 8). The engine moves the pieces.
+//! Finding a member who has a file (spec/group-files.md). The engine moves the pieces.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;

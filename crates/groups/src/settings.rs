@@ -1,5 +1,5 @@
 //! The fields of `set` that the first programs with groups take for unknown ones
-//! (spec/groups.md, section 11). They accept any value, so a malformed one changes nothing here.
+//! (spec/group-settings.md). They accept any value, so a malformed one changes nothing here.
 
 use tortalk_model::bytes::Writer;
 use tortalk_model::{IdentityKey, MessageId};

@@ -1,4 +1,4 @@
-//! Following key changes and restores (spec/groups.md, section 7).
+//! Following key changes and restores (spec/group-delivery.md, section 6).
 
 use std::collections::BTreeSet;
 

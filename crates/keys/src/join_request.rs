@@ -1,4 +1,4 @@
-//! The request to join a group (spec/groups.md, section 9). Others may pass it on, so it is signed,
+//! The request to join a group (spec/group-links.md). Others may pass it on, so it is signed,
 //! and proves the link's token without revealing it.
 
 use subtle::ConstantTimeEq as _;

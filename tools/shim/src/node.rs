@@ -247,6 +247,9 @@ impl Target for NodeTarget {
             ControlRequest::Group { group } => self.group(group).await,
             ControlRequest::GroupCreate { identity } => self.create_group(identity).await,
             ControlRequest::GroupAccept { group } => self.accept_group(group).await,
+            ControlRequest::GroupRemove { group, identity } => {
+                self.remove_member(group, identity).await
+            }
             ControlRequest::GroupLink { group, open } => self.group_link(group, open).await,
             ControlRequest::GroupJoin { link } => self.execute(Request::GroupJoin { link }).await,
             ControlRequest::GroupSend { group, text } => {

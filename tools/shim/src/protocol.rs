@@ -84,6 +84,8 @@ pub(crate) enum ControlRequest {
     GroupCreate { identity: String },
     #[serde(rename = "group.accept")]
     GroupAccept { group: String },
+    #[serde(rename = "group.remove")]
+    GroupRemove { group: String, identity: String },
     #[serde(rename = "group.link")]
     GroupLink { group: String, open: bool },
     #[serde(rename = "group.join")]

@@ -1,4 +1,4 @@
-//! The limits on the space that groups take (`spec/groups.md`, section 10).
+//! The limits on the space that groups take (`spec/groups.md`, section 6).
 
 use serde_json::json;
 

@@ -1,4 +1,4 @@
-//! The records of a group's files (spec/groups.md, section 8).
+//! The records of a group's files (spec/group-files.md).
 
 use core::time::Duration;
 use std::collections::BTreeMap;

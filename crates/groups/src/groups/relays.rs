@@ -1,4 +1,4 @@
-//! The relays that serve only one group (spec/groups.md, section 9).
+//! The relays that serve only one group (spec/group-links.md).
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -151,7 +151,7 @@ fn lines(node: &Node, kind: LineKind) -> usize {
     parts.filter_map(Line::of).filter(|line| line.kind == kind).count()
 }
 
-// req: GRP-30
+// req: GRP-30, GRP-82
 #[test]
 fn only_the_present_owners_unknown_operation_stops_the_writing() {
     let unknown = Payload::Control(Operation::Unknown(99));

@@ -65,6 +65,7 @@ impl Node {
             recipients: BTreeSet::new(),
             records: BTreeMap::new(),
             held: None,
+            outbox: None,
         };
         let id = groups.create(&mut host, "Hikers", &BTreeSet::new()).unwrap();
         let mut node = Self { groups, host, id, counters: BTreeMap::new() };
@@ -151,6 +152,8 @@ pub(crate) struct Memory {
     records: BTreeMap<Vec<u8>, Vec<u8>>,
     /// If set, there are no links, and these packets wait for relays.
     pub(crate) held: Option<BTreeMap<EnvelopeId, Vec<u8>>>,
+    /// If set, the links take packets, which are listed here with their recipients.
+    pub(crate) outbox: Option<Vec<(IdentityKey, EnvelopeId, Vec<u8>)>>,
 }
 
 impl Memory {
@@ -219,9 +222,14 @@ impl Host for Memory {
         if self.held.is_some() { PacketRoute::Relay } else { PacketRoute::Link }
     }
 
-    // A link does not take the packet, so that nothing waits for its acknowledgement.
+    // By default a link does not take the packet, so that nothing waits for its acknowledgement.
     fn send(&mut self, to: IdentityKey, packet: Vec<u8>, _: Urgency, _: u8) -> Option<EnvelopeId> {
         self.recipients.insert(to);
+        if let Some(outbox) = &mut self.outbox {
+            let id = EnvelopeId::from_bytes(array(&mut self.random));
+            outbox.push((to, id, packet));
+            return Some(id);
+        }
         let (held, id) = (self.held.as_mut()?, EnvelopeId::from_bytes(array(&mut self.random)));
         held.insert(id, packet);
         Some(id)

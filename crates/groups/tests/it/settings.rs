@@ -1,4 +1,4 @@
-//! The fields of section 11, as members whose programs do not follow the rules use them.
+//! The fields of spec/group-settings.md, as members who do not follow the rules use them.
 
 use tortalk_groups::{Event, Item, Operation, Packet, Payload, Setting};
 use tortalk_seal::Body;

@@ -1,4 +1,4 @@
-//! The link with which a person asks an admin to join a group (spec/groups.md, section 9).
+//! The link with which a person asks an admin to join a group (spec/group-links.md).
 
 use core::fmt;
 

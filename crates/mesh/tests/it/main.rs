@@ -31,6 +31,7 @@ mod networks;
 mod off_grid;
 mod onions;
 mod order;
+mod packets;
 mod pool;
 mod promises;
 mod punching_consent;

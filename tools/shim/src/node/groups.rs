@@ -20,6 +20,11 @@ impl NodeTarget {
         self.execute(Request::GroupChange { group, action: GroupAction::Accept, who: None }).await
     }
 
+    pub(super) async fn remove_member(&self, group: String, person: String) -> ControlResult {
+        let (action, who) = (GroupAction::Remove, Some(person));
+        self.execute(Request::GroupChange { group, action, who }).await
+    }
+
     pub(super) async fn group_link(&self, group: String, is_open: bool) -> ControlResult {
         let action = if is_open { GroupAction::OpenLink } else { GroupAction::Link };
         self.execute(Request::GroupChange { group: group.clone(), action, who: None }).await?;

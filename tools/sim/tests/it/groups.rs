@@ -390,6 +390,7 @@ fn a_second_invitation_arrives_at_once() {
     );
 }
 
+// req: GRP-78, GRP-93
 #[test]
 fn strangers_find_new_keys_after_six_silent_weeks() {
     play(
