@@ -78,7 +78,7 @@ impl Readers {
             && admissions.any(|admit| admit.at <= origin.at.saturating_add(SERVED_FOR))
     }
 
-    fn was_addressed(&self, person: &IdentityKey, origin: &Origin) -> bool {
+    pub(crate) fn was_addressed(&self, person: &IdentityKey, origin: &Origin) -> bool {
         [*person]
             .into_iter()
             .chain(self.earlier_keys(person))
@@ -202,7 +202,7 @@ impl Group {
         stored.unwrap_or_else(|| Past::of(event, event.stamp.sent_at))
     }
 
-    fn origin(&self, past: &Past) -> Option<Origin> {
+    pub(crate) fn origin(&self, past: &Past) -> Option<Origin> {
         let (at, is_history) = (past.at, past.is_history);
         Some(Origin { past: self.log.state_at(&past.heads).ok()?, at, is_history })
     }

@@ -125,8 +125,13 @@ impl Group {
     }
 
     /// Returns the number of people who have confirmed an event, whether or not they have left.
+    /// Newcomers who have it only as history are not counted.
+    // req: GRP-14
     pub fn confirmations(&self, event: &Event) -> usize {
-        self.peers.values().filter(|peer| peer.confirmed.content.contains(event.slot())).count()
+        let Some(origin) = self.origin(&self.stored_past(event)) else { return 0 };
+        let has_it =
+            self.peers.iter().filter(|(_, one)| one.confirmed.content.contains(event.slot()));
+        has_it.filter(|(person, _)| self.readers.was_addressed(person, &origin)).count()
     }
 
     /// Returns true if earlier content of this event's author has arrived. The message that the

@@ -1,7 +1,7 @@
 //! The packets on which other members depend (spec/groups.md, spec/group-delivery.md).
 
 use tortalk_groups::{
-    Event, Item, Line, LineKind, Operation, Packet, Payload, Post, Stamp,
+    Event, Item, Line, LineKind, Operation, Packet, Payload, Post, Setting, Stamp,
 };
 use tortalk_keys::MailboxSecret;
 use tortalk_keys::member_card::MemberCard;
@@ -346,4 +346,20 @@ fn news_is_passed_on_to_a_linked_member() {
     node.receive(1, news.clone());
     let items = node.items_for(2);
     assert!(news.iter().all(|one| items.contains(one)));
+}
+
+// req: GRP-14
+#[test]
+fn a_newcomer_who_gets_history_is_not_counted() {
+    let mut node = Node::new();
+    node.change(Operation::Set(Setting::History(true)));
+    let text = write(&mut node).unwrap();
+    node.add(3);
+    let chain =
+        labelled(label::GROUP_CHAIN, &[key(OWNER).as_bytes(), text.stamp.chain_id.as_bytes()]);
+    let receipt = Writer::new().u8(RECEIPT).u16(0).u16(1).raw(&chain[..8]).u32(1).u32(1).u16(0);
+    let packet = Writer::new().raw(node.id.as_bytes()).u8(83).bytes16(receipt.as_slice());
+    [1, 3].iter().for_each(|person| node.receive_bytes(*person, packet.as_slice()));
+    node.change(Operation::Remove(key(1)));
+    assert_eq!(node.group().confirmations(&text), 1);
 }
