@@ -14,6 +14,7 @@ mod fixtures;
 pub mod gossip;
 mod groups;
 pub mod identity;
+mod invites;
 mod key_chains;
 pub mod limits;
 pub mod link;
@@ -89,6 +90,7 @@ pub fn all() -> Vec<Case> {
         (Role::Node, actions::bodies::SCRIPTS),
         (Role::Node, actions::targets::SCRIPTS),
         (Role::Node, actions::deleting::SCRIPTS),
+        (Role::Node, actions::sending::SCRIPTS),
         (Role::Node, actions::timers::SCRIPTS),
         (Role::Node, groups::accepting::SCRIPTS),
         (Role::Node, groups::serving::SCRIPTS),
@@ -109,6 +111,7 @@ pub fn all() -> Vec<Case> {
         (Role::Node, files::formats::SCRIPTS),
         (Role::Node, files::receiving::SCRIPTS),
         (Role::Node, files::sending::SCRIPTS),
+        (Role::Node, files::uploading::SCRIPTS),
         (Role::Node, limits::SCRIPTS),
         (Role::Node, carrying::forwarding::SCRIPTS),
         (Role::Node, carrying::accepting::SCRIPTS),
@@ -122,6 +125,7 @@ pub fn all() -> Vec<Case> {
         (Role::Node, nat::consent::SCRIPTS),
         (Role::Node, nat::attempts::SCRIPTS),
         (Role::Node, safety::SCRIPTS),
+        (Role::Node, invites::SCRIPTS),
         (Role::Node, attacks::links::SCRIPTS),
         (Role::Relay, relay::SCRIPTS),
         (Role::Relay, relay::depositing::SCRIPTS),

@@ -37,6 +37,7 @@ pub mod stack;
 pub mod stage;
 pub mod steady;
 pub mod target;
+mod tor_control;
 pub mod uncovered;
 pub mod vectors;
 pub mod verdict;

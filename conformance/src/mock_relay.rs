@@ -1,6 +1,7 @@
 //! A mock relay for testing the target as a relay client (`spec/relaying.md`). It records all
 //! calls, and can be made to lie, refuse or stay silent.
 
+mod blobs;
 mod counted;
 mod service;
 mod tls;
@@ -26,6 +27,7 @@ use crate::nearby::own_address;
 use crate::peer::{Direction, Log};
 use crate::stack::crypto::public;
 use crate::stack::relay::{Authority, RelayEntry};
+use crate::stack::v1::blob_service_server::BlobServiceServer;
 use crate::stack::v1::relay_service_server::RelayServiceServer;
 use crate::stack::v1::{self, PullEndReason};
 use crate::verdict::Verdict;
@@ -64,6 +66,8 @@ pub enum Call {
     PutCard(v1::PutCardRequest),
     /// It requested a card.
     GetCard(Vec<u8>),
+    /// It finished the upload of a blob.
+    Upload(v1::BlobOpen, Vec<v1::BlobPiece>),
 }
 
 /// The mock relay's response to deposits.
@@ -98,6 +102,8 @@ pub struct RelayBehaviour {
     pub lie: Option<InfoDefect>,
     /// If set, the relay announces this UDP port for STUN (NAT-20).
     pub stun_port: Option<u16>,
+    /// True to offer the blob service.
+    pub takes_blobs: bool,
 }
 
 /// A defect in a relay's proof of its key.
@@ -225,13 +231,15 @@ impl MockRelay {
             ends: None,
             lie: None,
             stun_port: None,
+            takes_blobs: false,
         };
         let state =
             State { manner, calls: Vec::new(), queues: BTreeMap::new(), drops: BTreeMap::new() };
         let (state, more, name) = (Mutex::new(state), Notify::new(), name.to_owned());
         let shared = Arc::new(Shared { seed, epoch, name, state, more, log });
         let service = RelayServiceServer::new(service::Service(Arc::clone(&shared)));
-        let server = Server::builder().add_service(service);
+        let blobs = BlobServiceServer::new(service::Service(Arc::clone(&shared)));
+        let server = Server::builder().add_service(service).add_service(blobs);
         let scheme = if certificate.is_some() { "https" } else { "http" };
         let (counts, calls) = (connections.clone(), Arc::clone(&shared));
         // A server error shows up in the target's behaviour.

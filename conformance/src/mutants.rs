@@ -32,6 +32,7 @@ pub const DECLARED: &[&str] = &[
     include_str!("../mutants/push.toml"),
     include_str!("../mutants/nat.toml"),
     include_str!("../mutants/tor.toml"),
+    include_str!("../mutants/invites.toml"),
     include_str!("../mutants/limits.toml"),
     include_str!("../mutants/versioning.toml"),
 ];

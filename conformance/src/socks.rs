@@ -19,9 +19,9 @@ use crate::stack::relay::Authority;
 use crate::verdict::Verdict;
 
 /// Key of the relay's onion service. It is plain text, since no real Tor ever sees it.
-const KEY: &[u8; 32] = b"an onion service of the suite   ";
+pub(crate) const KEY: &[u8; 32] = b"an onion service of the suite   ";
 /// Its name.
-const ONION: &str = "mfxca33onfxw4idtmvzhm2ldmuqg6zraorugkidtovuxizjaeaqk7sid.onion";
+pub(crate) const ONION: &str = "mfxca33onfxw4idtmvzhm2ldmuqg6zraorugkidtovuxizjaeaqk7sid.onion";
 /// Its port.
 const ONION_PORT: u16 = 80;
 /// Maximum bytes recorded per stream.
@@ -108,7 +108,7 @@ impl Shared {
 #[derive(Debug)]
 pub struct Socks {
     shared: Arc<Shared>,
-    address: SocketAddr,
+    pub(crate) address: SocketAddr,
     task: AbortHandle,
 }
 
@@ -125,10 +125,18 @@ impl Socks {
     ///
     /// If no port can be bound.
     pub async fn start(relay: &MockRelay, manner: ProxyBehaviour) -> Result<Self, Verdict> {
+        Self::forwarding_to(relay.address, manner).await
+    }
+
+    /// The same, for any listener.
+    pub(crate) async fn forwarding_to(
+        to: SocketAddr,
+        manner: ProxyBehaviour,
+    ) -> Result<Self, Verdict> {
         let broken = |error: io::Error| Verdict::Error(error.to_string());
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await.map_err(broken)?;
         let address = listener.local_addr().map_err(broken)?;
-        let (shared, to) = (Arc::new(Shared::default()), relay.address);
+        let shared = Arc::new(Shared::default());
         let seen = Arc::clone(&shared);
         let task = tokio::spawn(async move {
             let mut streams = tokio::task::JoinSet::new();

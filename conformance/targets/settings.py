@@ -38,6 +38,8 @@ def node(port, settings):
         lines += ["[server]", f"safety_mode = {json.dumps(settings.pop('safety'))}"]
         if "tor_socks" in settings:
             lines.append(f'tor_socks = "socks5h://{settings.pop("tor_socks")}"')
+    if "tor_control" in settings:
+        lines += ["[tor]", f"control = {value('tor_control', None)}"]
     settings.pop("trusts", None)  # handled by the shell scripts
     for relay in settings.pop("relays", []):
         lines.append("[[relays]]")

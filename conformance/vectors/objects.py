@@ -15,6 +15,8 @@ import frames
 import group_settings
 import groups
 import identity
+import invite_exchange
+import key_chain_sender
 import key_chains
 import link
 import membership
@@ -54,6 +56,7 @@ OBJECTS: dict[str, Operation] = {
     "drop-frame": frames.run_drop_frame,
     "pool-frame": frames.run_pool_frame,
     "key-chains": key_chains.run_key_chains,
+    "key-chain-sender": key_chain_sender.run_sender,
     "wrapper": wrappers.run_wrapper,
     "frame": frames.run_frame,
     "groups": by("op", groups.OPERATIONS),
@@ -61,6 +64,7 @@ OBJECTS: dict[str, Operation] = {
     "membership": membership.run_history,
     "invite": identity.run_invite,
     "tor-invite": identity.run_invite,
+    "invite-exchange": invite_exchange.run_exchange,
     "link": link.run_link,
     "link-hybrid": link.run_hybrid,
     "proof": by("proof", identity.PROOFS),

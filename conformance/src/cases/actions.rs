@@ -5,6 +5,7 @@
 
 pub mod bodies;
 pub mod deleting;
+pub(super) mod sending;
 pub mod targets;
 pub mod timers;
 

@@ -91,6 +91,20 @@ async fn sent(ctx: &mut Ctx) -> CaseResult {
     .await
 }
 
+async fn own_revisions(ctx: &mut Ctx) -> CaseResult {
+    let mut user = ctx.own_controlled_target(&json!({})).await?;
+    let (mut ada, mut found) = (link(ctx, 0, WITH_AVATARS).await?, Vec::new());
+    for (side, ahead) in [(8, 0), (7, -3_600_000)] {
+        user.control.set_clock(ctx, ahead).await?;
+        let picture = BASE64.encode(&jpeg(side, &[]));
+        user.control.execute("avatar.set", json!({ "picture": picture })).await?;
+        let body = ada.receive_and_confirm(ctx, kind::AVATAR).await?.opened.body;
+        let Body::Avatar { revision, .. } = body else { unreachable!("it has that type") };
+        found.push(revision);
+    }
+    check(found[0] < found[1], || format!("the revisions are {found:?}"))
+}
+
 #[rustfmt::skip]
 pub(crate) const SCRIPTS: &[Script] = &[
     script!("avatar.too-long", "AVT-01", "A picture of 12,289 bytes. MALFORMED.", too_long),
@@ -105,4 +119,7 @@ pub(crate) const SCRIPTS: &[Script] = &[
     script!("avatar.older-program", "AVT-06",
         "The user chooses a picture. Ben, whose card lacks feature bit 13, does not get it.",
         sent).shim(),
+    script!("avatar.own-revisions", "AVT-10",
+        "The user chooses two pictures, and the clock is set back in between. The revision grows.",
+        own_revisions).shim(),
 ];

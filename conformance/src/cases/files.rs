@@ -6,6 +6,7 @@
 pub mod formats;
 pub mod receiving;
 pub mod sending;
+pub(super) mod uploading;
 
 use std::ops::Range;
 

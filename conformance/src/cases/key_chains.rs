@@ -173,6 +173,32 @@ async fn stale_notice(ctx: &mut Ctx) -> CaseResult {
     expect_key(&ada.expect_chained(id).await?.0, 2, 0)
 }
 
+async fn receipt(ctx: &mut Ctx) -> CaseResult {
+    let _target = ctx.own_target(&json!({})).await?;
+    let mut ada = Peer::link(ctx).await?;
+    let text = ada.contact.send(ctx, kind::TEXT, b"hello").await?;
+    ada.expect_receipt(text.id()).await.map(drop)
+}
+
+async fn notice_again(ctx: &mut Ctx) -> CaseResult {
+    let _target = ctx.own_target(&json!({})).await?;
+    let mut ada = Peer::link(ctx).await?;
+    let notice = ada.seal(ctx, STALE, &[9; SLOT_LEN])?;
+    send_expecting(&mut ada.contact.link, &notice, 0, AckResult::Stored).await?;
+    send_expecting(&mut ada.contact.link, &notice, 0, AckResult::Duplicate).await
+}
+
+async fn old_chain(ctx: &mut Ctx) -> CaseResult {
+    let _target = ctx.own_target(&json!({})).await?;
+    let (mut ada, _, first) = start(ctx).await?;
+    let mut chain = first;
+    for _ in 0..16 {
+        let (_, receipt) = ada.expect_opened(ctx, chain, 0).await?;
+        chain = ada.start_chain(ctx, receipt.prekey);
+    }
+    ada.expect_opened(ctx, first, 1).await.map(drop)
+}
+
 #[rustfmt::skip]
 pub(crate) const SCRIPTS: &[Script] = &[
     script!("key-chain.signature", "KCH-01", "A capsule that Ada has signed for Ben. MALFORMED.",
@@ -218,4 +244,16 @@ pub(crate) const SCRIPTS: &[Script] = &[
         ordinary).shim(),
     script!("key-chain.no-wait", "KCH-22",
         "Without Ada's prekey, a text without a timer arrives without a capsule.", no_wait).shim(),
+    script!("key-chain.receipt", "KCH-26",
+        "Ada sends a text without a capsule. Its receipt is in one.", receipt).managed(),
+    script!("key-chain.card", "KCH-28", "The card that asks for Ada's prekey has no capsule.",
+        prekeys, &[]).shim(),
+    script!("key-chain.notice-again", "KCH-29",
+        "Ada sends a stale notice twice in one envelope. STORED, then DUPLICATE.",
+        notice_again).managed(),
+    script!("key-chain.chains-16", "KCH-31",
+        "Ada starts 16 chains. A second text in the first is confirmed.", old_chain).managed(),
+    script!("key-chain.seeds-2000", "KCH-32",
+        "A text at index 2,000 overtakes the one at index 0. Both are confirmed.",
+        indices, (&[2000, 0], &[])).managed(),
 ];

@@ -6,7 +6,10 @@ use std::time::Duration;
 use crate::cases::{Script, script};
 use crate::ctx::Ctx;
 use crate::mock_relay::{Call, MockRelay};
-use crate::socks::{ProxyBehaviour, Socks, SocksRequest};
+use crate::people::Person;
+use crate::socks::{ONION, ProxyBehaviour, Socks, SocksRequest};
+use crate::stack::relay::RelayEntry;
+use crate::stage::{LinkOptions, connect_contact, settle};
 use crate::target::SpawnedTarget;
 use crate::verdict::{CaseResult, Verdict, check};
 
@@ -172,6 +175,24 @@ async fn authority(ctx: &mut Ctx) -> CaseResult {
     })
 }
 
+async fn onion_name(ctx: &mut Ctx) -> CaseResult {
+    let relay = MockRelay::start(ctx, "relay-1").await?;
+    let socks = Socks::start(&relay, ProxyBehaviour::Tor).await?;
+    let mut settings = socks.settings(&relay);
+    settings["relays"] = serde_json::json!([]);
+    let (mut user, ada) = (ctx.own_controlled_target(&settings).await?, Person::contact(0));
+    let mut card = ada.card(1, ctx.now());
+    let entry = RelayEntry { authority: Socks::authority(), ..relay.entry() };
+    card.contact.iter_mut().for_each(|part| part.relays = vec![entry.clone()]);
+    let options =
+        LinkOptions { card: Some(card.signed(&ada.identity_seed)), ..LinkOptions::quiet() };
+    settle(&mut *connect_contact(ctx, &ada, &options).await?).await?;
+    user.control.send(&ada, "hello").await?;
+    let is_named = |one: &SocksRequest| one.connects() && one.address == ONION.as_bytes();
+    let asked = socks.wait(TOR_TIMEOUT, |all| all.iter().any(is_named)).await;
+    check(asked.iter().any(is_named), || "the target never asks Tor for that name".to_owned())
+}
+
 /// The cases of this module.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
@@ -204,4 +225,7 @@ pub const SCRIPTS: &[Script] = &[
         cut).managed().slow(),
     script!("tor.authority", "TOR-39",
         "A relay behind an onion service: pull proofs name that service.", authority).managed(),
+    script!("tor.onion-name", "TOR-76",
+        "Ada's card has the key of her relay's onion service. The target asks Tor for its name.",
+        onion_name).shim(),
 ];

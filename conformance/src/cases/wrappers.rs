@@ -1,6 +1,7 @@
 //! Pool links and bundles (`spec/wrappers.md`).
 
 mod bundles;
+mod exchange;
 mod peer;
 
 use serde_json::json;
@@ -221,5 +222,27 @@ pub(crate) const SCRIPTS: &[Script] = &[
         bundles::exchange, "0", true).shim(),
     script!("bundle.damaged", "WRP-26",
         "A damaged wrapper precedes a text. The text is confirmed.",
+        bundles::exchange, "0", true).shim(),
+    script!("pool.own-work", "WRP-33", "The target's first wrapper has the least work.",
+        exchange::own_work).managed(),
+    script!("pool.read-key", "WRP-34",
+        "The receipt for Ada's text is wrapped under the read key in her contact card.",
+        delivered, 48, &[]).managed(),
+    script!("pool.versions", "WRP-35",
+        "The target lists only version 1024 on a pool link, and not on an ordinary link.",
+        exchange::versions).managed(),
+    script!("pool.pulls", "WRP-36",
+        "The target requests an offered wrapper, and then nothing, with the last token.",
+        exchange::pulls).managed(),
+    script!("pool.unknown-id", "WRP-37",
+        "A request for an unknown id is answered without a wrapper.",
+        exchange::unknown_id).managed(),
+    script!("pool.long-poll", "WRP-38", "A request for nothing is answered only with an offer.",
+        exchange::long_poll).managed(),
+    script!("pool.offered-later", "WRP-39",
+        "Wrappers that arrive on other links are offered on a link that is open already.",
+        exchange::long_poll).managed(),
+    script!("bundle.written", "WRP-40",
+        "The target's receipt is in a `messages` file, with the trailer of a bundle.",
         bundles::exchange, "0", true).shim(),
 ];

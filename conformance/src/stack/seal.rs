@@ -350,7 +350,7 @@ pub(super) fn unseal(
 }
 
 /// Follows section 5 from SEA-23.
-pub(super) fn check_message(
+pub(crate) fn check_message(
     purge_key: [u8; 32],
     signed_bytes: &[u8],
     signature: &[u8; 64],

@@ -2,6 +2,7 @@
 
 mod files;
 mod frames;
+mod invites;
 mod key_chains;
 mod nat;
 mod push;
@@ -52,6 +53,8 @@ pub fn answer(object: &str, input: &Value) -> Answer {
             frames::answer(&input.bytes("stream").repeat(times))
         }
         "invite" | "tor-invite" => invite(&input),
+        "invite-exchange" => invites::answer(&input),
+        "key-chain-sender" => key_chains::send(&input),
         "key-chains" => key_chains::answer(&input),
         "link" => link(&input),
         "link-hybrid" => link_hybrid(&input),

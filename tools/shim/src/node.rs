@@ -164,6 +164,10 @@ impl Target for NodeTarget {
                 let name = DEFAULT_CONTACT_NAME.to_owned();
                 self.execute(Request::Add { address: invite, name, text }).await
             }
+            ControlRequest::InviteOpen => match self.request(Request::OpenInvite).await? {
+                Response::TorInvite(invite) => Ok(json!({"invite": invite.address})),
+                _ => Err(ControlError::Unsupported),
+            },
             ControlRequest::ContactsImport { card } => {
                 let bytes = HEXLOWER.decode(card.as_bytes());
                 let bytes = bytes.map_err(|error| ControlError::Refused(error.to_string()))?;

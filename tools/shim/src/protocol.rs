@@ -32,6 +32,8 @@ pub(crate) enum ControlRequest {
     ContactsBlock { identity: String },
     #[serde(rename = "contacts.unblock")]
     ContactsUnblock { identity: String },
+    #[serde(rename = "invite.open")]
+    InviteOpen,
     #[serde(rename = "requests.list")]
     RequestsList,
     #[serde(rename = "requests.accept")]

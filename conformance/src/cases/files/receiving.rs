@@ -140,6 +140,47 @@ async fn early_report(ctx: &mut Ctx) -> CaseResult {
     expect_state(&mut user.control, message.id(), "cancelled").await
 }
 
+/// Returns the revision of the target's next report with this code.
+async fn reported(ctx: &mut Ctx, ada: &mut Contact, code: u8) -> Result<u64, Verdict> {
+    for _ in 0..REQUESTS_MAX {
+        if let Body::FileReport(report) =
+            ada.receive_and_confirm(ctx, kind::FILE_REPORT).await?.opened.body
+            && report.code == code
+        {
+            return Ok(report.revision);
+        }
+    }
+    Err(Verdict::Fail(format!("no report has the code {code}")))
+}
+
+async fn revisions(ctx: &mut Ctx) -> CaseResult {
+    let (mut user, mut ada) = start(ctx).await?;
+    let offer = Offer::send(ctx, &mut user.control, &mut ada).await?;
+    user.control.execute("file.cancel", json!({"message_id": hex(&offer.message_id)})).await?;
+    let declined = reported(ctx, &mut ada, code::DECLINED).await?;
+    user.control.set_clock(ctx, -3_600_000).await?;
+    offer.fetch(&mut user.control).await?;
+    let wanted = reported(ctx, &mut ada, code::WANT).await?;
+    check(declined < wanted, || format!("revision {wanted} follows {declined}"))
+}
+
+async fn complete_reported(ctx: &mut Ctx) -> CaseResult {
+    let (mut user, mut ada) = start(ctx).await?;
+    let offer = Offer::send(ctx, &mut user.control, &mut ada).await?;
+    let mut missing = Vec::from_iter((0..).zip(&offer.pieces));
+    while !missing.is_empty() {
+        let want = offer.next_want(&mut ada).await.map_err(on_link_end("no request"))?;
+        let want = want.ok_or_else(|| Verdict::Fail("COMPLETE comes too early".to_owned()))?;
+        let wanted = want.first..want.first + want.count;
+        let pieces = Vec::from_iter(missing.extract_if(.., |(at, _)| wanted.contains(at)));
+        check(pieces.len() == wanted.len(), || format!("no such pieces are missing: {want:?}"))?;
+        for (index, data) in pieces {
+            ada.link.send(&piece(offer.file_id, index, data)).await;
+        }
+    }
+    reported(ctx, &mut ada, code::COMPLETE).await.map(drop)
+}
+
 /// The cases of this module.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
@@ -161,4 +202,10 @@ pub const SCRIPTS: &[Script] = &[
     script!("file.asks-again", "ATT-26",
         "Ada answers with FileStop. The target asks for those pieces again by itself.",
         asks_again).shim(),
+    script!("file.revisions", "ATT-32",
+        "The user declines a file, and wants it after the clock is set back. The revision grows.",
+        revisions).shim(),
+    script!("file.complete-reported", "ATT-33",
+        "Ada sends every piece that the target requests. It reports COMPLETE.",
+        complete_reported).shim(),
 ];

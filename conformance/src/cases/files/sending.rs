@@ -154,6 +154,11 @@ async fn older_program(ctx: &mut Ctx) -> CaseResult {
     .await
 }
 
+async fn hashes(ctx: &mut Ctx) -> CaseResult {
+    let (mut user, mut ada) = start(ctx).await?;
+    SentFile::send(ctx, &mut user.control, &mut ada).await.map(drop)
+}
+
 /// The cases of this module.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
@@ -185,4 +190,10 @@ pub const SCRIPTS: &[Script] = &[
     script!("file.wanted-again", "ATT-27",
         "Ada declines a file and then reports WANT. The target serves it.",
         wanted_again).shim(),
+    script!("file.hashes", "ATT-31",
+        "The user sends a file of four chunks. The manifest has the hash of its page.",
+        hashes).shim(),
+    script!("file.pieces-sent", "ATT-35",
+        "Ada requests the pieces of a file that was sent to her, and gets them all.",
+        served).shim(),
 ];

@@ -53,4 +53,6 @@ pub(crate) const SCRIPTS: &[Script] = &[
     script!("group.avatar-other", "AVT-09",
         "Ada sends a picture with another hash, and one that is too wide. Neither is shown.",
         other_picture).shim(),
+    script!("group.avatar-wanted", "AVT-13", "A member asks for the picture, and gets it.",
+        members_only).shim(),
 ];

@@ -130,7 +130,7 @@ impl Peer {
         self.take("no stale notice arrives", names_it).await.map(drop)
     }
 
-    async fn expect_receipt(&mut self, id: [u8; 32]) -> Result<Capsule, Verdict> {
+    pub(super) async fn expect_receipt(&mut self, id: [u8; 32]) -> Result<Capsule, Verdict> {
         let confirms = |found: &Capsule| {
             matches!(found.check(&found.payload).map(|opened| opened.body),
                 Ok(Body::Receipt(entries)) if entries.iter().any(|entry| entry.message_id == id))

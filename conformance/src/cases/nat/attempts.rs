@@ -89,6 +89,21 @@ async fn foreign_stun(ctx: &mut Ctx) -> CaseResult {
     Ok(())
 }
 
+async fn answerer(ctx: &mut Ctx) -> CaseResult {
+    let mut fixture = Fixture::new(ctx, "always").await?;
+    let session = fixture.reach_ready(ctx).await?;
+    fixture.send(ctx, OFFER, session).await?;
+    fixture.expect(ANSWER, session).await.map(drop)
+}
+
+async fn offerer(ctx: &mut Ctx) -> CaseResult {
+    let mut fixture = Fixture::new(ctx, "ask").await?;
+    fixture.connect().await?;
+    let session = fixture.receive(REQUEST).await?.0.session;
+    fixture.send(ctx, READY, session).await?;
+    fixture.expect(OFFER, session).await.map(drop)
+}
+
 /// The cases of this module.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
@@ -116,4 +131,10 @@ pub const SCRIPTS: &[Script] = &[
     script!("nat.foreign-stun", "NAT-22",
         "Both sides' relays announce a STUN port. The target queries only that of its own.",
         foreign_stun).shim(),
+    script!("nat.answerer", "NAT-26",
+        "The user's setting is always. Ada's Request gets Ready, and her Offer gets an Answer.",
+        answerer).shim(),
+    script!("nat.offerer", "NAT-26",
+        "The user starts an attempt. Ada gets a Request, and an Offer after her Ready.",
+        offerer).shim(),
 ];

@@ -265,6 +265,16 @@ async fn killed(ctx: &mut Ctx) -> CaseResult {
     blob.expect_pieces(0xff, &[piece(2, 1)]).await
 }
 
+async fn named_limit(ctx: &mut Ctx) -> CaseResult {
+    let mut blob = Blob::new(ctx, 1).await?;
+    let limit = blob.limits().await?.blob_pieces;
+    blob.count = limit.saturating_add(1);
+    let answers = blob.send(blob.open(), &[]).await.map_err(on_status("an upload"))?;
+    check(answers.refused.is_some_and(|refused| refused.blob_pieces == limit), || {
+        format!("GetBlobLimits says {limit}, and an upload of one more gets {answers:?}")
+    })
+}
+
 /// The cases of this module.
 #[rustfmt::skip] // a table
 pub const SCRIPTS: &[Script] = &[
@@ -305,4 +315,8 @@ pub const SCRIPTS: &[Script] = &[
         "DropBlob with other values, then with the token. Only the token deletes.", dropped),
     script!("blob.kept", "BLB-27",
         "A finished blob with missing pieces, after a restart. It is served.", killed).managed(),
+    script!("blob.limits", "BLB-31",
+        "The largest count in GetBlobLimits is the limit that TOO_LARGE names.", named_limit),
+    script!("blob.opened", "BLB-32",
+        "A blob is opened again. The relay's answer lists the piece that it holds.", resumed),
 ];

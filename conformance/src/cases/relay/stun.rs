@@ -145,4 +145,6 @@ pub const SCRIPTS: &[Script] = &[
     script!("relay-stun.rate", "NAT-23",
         "One address sends 512 requests and gets no more responses than its limit allows. Another \
          address is served meanwhile.", rate).managed(),
+    script!("relay-stun.answered", "NAT-28",
+        "A binding request gets a success response with only its source address.", ports).managed(),
 ];

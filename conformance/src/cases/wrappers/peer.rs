@@ -86,7 +86,7 @@ impl PoolPeer {
         check(matches!(ended, ReadError::Closed), || format!("the link is not closed: {ended}"))
     }
 
-    async fn answer(&mut self) -> Result<v1::PoolGive, Verdict> {
+    pub(super) async fn answer(&mut self) -> Result<v1::PoolGive, Verdict> {
         let pick = |frame: &Frame| {
             if let Frame::PoolGive(give) = frame { Some(give.clone()) } else { None }
         };

@@ -26,7 +26,7 @@ fn to_pool(random: &mut Seeded) -> Link {
     Link::to_pool(AUTH_TIMEOUT, START, random)
 }
 
-// req: WRP-10
+// req: WRP-10, WRP-35
 #[test]
 fn neither_end_can_be_recognised() {
     let random = &mut Seeded::new(1);
@@ -43,7 +43,7 @@ fn neither_end_can_be_recognised() {
     }
 }
 
-// req: WRP-12
+// req: WRP-12, WRP-35
 #[test]
 fn a_node_that_does_not_carry_has_no_common_version() {
     let random = &mut Seeded::new(1);

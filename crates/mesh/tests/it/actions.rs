@@ -123,7 +123,7 @@ fn invalid_commands_change_nothing() {
     assert_both_show(&world, &["noon"]);
 }
 
-// req: ACT-11, ACT-12
+// req: ACT-11, ACT-12, ACT-29
 #[test]
 fn a_text_that_is_deleted_or_cancelled_before_delivery_is_never_sent_and_leaves_no_gap() {
     let for_me = |message_id| Command::Delete { message_id };
@@ -353,6 +353,35 @@ fn an_older_program_gets_plain_texts_and_no_actions() {
     let (_, actions) =
         stage.person.command(Command::Reply { target: id, text: "re".into() }, stage.now);
     assert_eq!(puppet.open(&handed(&actions)[0].0), Body::Text("re".into()));
+}
+
+// req: ACT-27, AVT-10
+#[test]
+fn revisions_grow_while_the_clock_stands_still() {
+    let mut puppet = Puppet::new(1);
+    puppet.features = vec![0, 1 | 1 << (FEATURE_AVATARS - 8)];
+    let (mut stage, _) = Harness::with_contact(&puppet);
+    stage.send_text(&puppet, "first");
+    let target = stage.person.store.newest().expect("readable")[0].message_id;
+    let contact = puppet.identity.public();
+    let mut revisions = Vec::new();
+    for (text, side) in [("👍", 1), ("🎉", 2)] {
+        let picture = vec![0xff, 0xd8, 0xff, 0xc0, 0, 7, 8, 0, side, 0, side, 0xff, 0xd9];
+        let timer = Command::SetTimer { contact, seconds: 60 * u32::from(side) };
+        for command in
+            [edit(target, text), react(target, text), timer, Command::SetAvatar { picture }]
+        {
+            let (_, mut actions) = stage.person.command(command, stage.now);
+            actions.extend(stage.wait(Duration::ZERO));
+            revisions.extend(handed(&actions).iter().map(|(msg, _)| match puppet.open(msg) {
+                Body::Edit { revision, .. } | Body::Reaction { revision, .. } => revision,
+                Body::TimerChange(timer) => timer.revision,
+                Body::Avatar(avatar) => avatar.revision,
+                other => panic!("{other:?}"),
+            }));
+        }
+    }
+    assert_eq!(revisions, [[stage.now.wall.0; 4], [stage.now.wall.0 + 1; 4]].concat());
 }
 
 // req: AVT-06

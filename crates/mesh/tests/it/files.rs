@@ -31,7 +31,7 @@ fn stored_files(world: &World) -> [usize; 2] {
     [ALICE, BOB].map(|person| world.people[person].store.file_names().expect("readable").len())
 }
 
-// req: ATT-09
+// req: ATT-09, ACT-08
 #[test]
 fn a_file_can_be_a_reply_and_be_answered_edited_and_deleted() {
     let mut world = World::pair();
@@ -93,6 +93,7 @@ fn a_contact_card_has_the_feature_bit() {
     assert!(peer.card.is_some_and(|card| card.has_feature(FEATURE_FILES)));
 }
 
+// req: ACT-28
 #[test]
 fn a_caption_is_not_edited_for_a_program_that_would_ignore_it() {
     let mut released = Puppet::new(1);

@@ -1,5 +1,7 @@
 //! Tor invites (spec/invites.md).
 
+mod exchange;
+
 use std::time::Duration;
 
 use tortalk_keys::invite::{Invite, InviteService};
@@ -194,7 +196,7 @@ fn invites_have_sixteen_slots() {
     }
 }
 
-// req: INV-08, INV-09
+// req: INV-08, INV-09, INV-20
 #[test]
 fn a_request_goes_to_the_service_also_for_a_known_contact() {
     for is_known in [false, true] {
@@ -213,9 +215,11 @@ fn a_request_goes_to_the_service_also_for_a_known_contact() {
         assert_eq!((dials(&node), obstacle(&node)), (1, Some(Obstacle::InviteSilent)));
         let (id, actions) = link(&mut node, &Puppet::new(101), Role::Initiator);
         assert!(dropped(&actions, id));
-        let (id, _) = link(&mut node, &bob, Role::Initiator);
+        let (id, first) = link(&mut node, &bob, Role::Initiator);
+        assert_eq!(frames(&first).count(), 0);
         let (sent, envelope_id) = handed(&node.frame(id, as_frame(&bob.card(2, false)))).remove(0);
         assert!(matches!(bob.open(&sent), Body::ContactRequest { .. }));
+        assert!(sent.ttl == 0 && sent.stamp.is_empty());
         node.frame(id, ack(envelope_id, AckResult::Stored));
         assert_eq!(obstacle(&node), None);
         node.frame(

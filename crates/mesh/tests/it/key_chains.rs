@@ -66,6 +66,11 @@ impl Chat {
 
     /// Sends a capsule, and returns what the node hands over in response.
     fn send(&mut self, payload: Payload<'_>) -> Vec<Unsealed> {
+        let envelope = self.seal(payload);
+        self.deliver(&envelope)
+    }
+
+    fn seal(&mut self, payload: Payload<'_>) -> Envelope {
         let (node, random) = (&self.stage.person, &mut self.random);
         let prekey = self.receiving.ensure_prekey(UnixMillis(0), random);
         let capsule = Capsule::new(&self.puppet.identity, node.identity(), &prekey, payload);
@@ -74,7 +79,11 @@ impl Chat {
         let to = (node.keyring.contact_mailbox.public(), Urgency::Normal);
         let sealed =
             capsule.expect("it fits").seal(to, ahead, UnixMillis(START_MS + WEEK_MS), random);
-        let actions = self.stage.frame(self.link, msg(&sealed.envelope));
+        sealed.envelope
+    }
+
+    fn deliver(&mut self, envelope: &Envelope) -> Vec<Unsealed> {
+        let actions = self.stage.frame(self.link, msg(envelope));
         self.answer = frames(&actions).find_map(|frame| match frame {
             Frame::Ack(ack) => Some(ack.result),
             _ => None,
@@ -111,11 +120,13 @@ fn only_type(all: &[Unsealed]) -> BodyType {
     opened.body().body_type()
 }
 
-// req: KCH-10
+// req: KCH-10, KCH-28
 #[test]
 fn texts_wait_for_a_prekey_and_one_card_asks_for_it() {
     let mut chat = Chat::without_prekey();
-    assert_eq!(only_type(&chat.user_writes()), BodyType::CARD);
+    let sent = chat.user_writes();
+    assert_eq!(only_type(&sent), BodyType::CARD);
+    assert!(matches!(&sent[0], Unsealed::Message(card) if card.prekey().is_none()));
     assert!(chat.user_writes().is_empty());
     chat.stage.wait(Duration::from_secs(2 * 24 * 3600));
     let newest = chat.stage.person.store.newest().expect("readable").remove(0);
@@ -199,6 +210,29 @@ fn a_deleted_text_is_confirmed_again_and_another_with_its_index_is_stale() {
     let notice = only_capsule(&chat.send(Payload::Chained(&other, &repeated)));
     assert_eq!(notice.stale_slots(), [*repeated.slot()]);
     assert_eq!(chat.stage.person.received(), ["b"]);
+}
+
+// req: KCH-26
+#[test]
+fn the_receipt_for_a_text_without_a_capsule_has_a_prekey() {
+    let mut chat = Chat::without_prekey();
+    let text = chat.puppet.text(&chat.stage.person, "hello");
+    let envelope = chat.puppet.seal(&chat.stage.person, &text);
+    let sent = chat.deliver(&envelope);
+    assert_eq!(only_type(&sent), BodyType::RECEIPT);
+    assert!(matches!(&sent[0], Unsealed::Message(receipt) if receipt.prekey().is_some()));
+}
+
+// req: KCH-29
+#[test]
+fn a_stale_notice_counts_once_and_gets_no_receipt() {
+    let mut chat = Chat::new();
+    let slot = *only_capsule(&chat.user_writes()).slot().expect("chained");
+    let notice = chat.seal(Payload::Stale(&[slot]));
+    assert!(only_capsule(&chat.deliver(&notice)).slot().is_some());
+    assert_eq!(chat.answer, Some(AckResult::Stored));
+    assert!(chat.deliver(&notice).is_empty());
+    assert_eq!(chat.answer, Some(AckResult::Duplicate));
 }
 
 // req: GSP-26

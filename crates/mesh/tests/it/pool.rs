@@ -267,6 +267,31 @@ fn a_request_must_follow_the_last_answer() {
     }
 }
 
+// req: WRP-38, WRP-39
+#[test]
+fn a_request_for_nothing_is_answered_by_the_next_wrapper() {
+    let mut node = carrier(0, 64);
+    let (reader, _) = link(&mut node, 1);
+    let offers = |actions: Vec<LinkAction>| {
+        Vec::from_iter(actions.into_iter().filter_map(|action| match action {
+            LinkAction::Send(to, Frame::Pool(PoolFrame::Give { offers, .. })) if to == reader => {
+                Some(offers)
+            }
+            _ => None,
+        }))
+    };
+    let want = PoolFrame::Want { token: 0, ids: Vec::new(), summary: vec![0; 256] };
+    let mut actions = node.frame(reader, Frame::Pool(want));
+    actions.extend(node.wait(Duration::from_secs(60)));
+    assert!(offers(actions).is_empty());
+    let ((giver, _), wrapper) = (link(&mut node, 2), junk(1, 48, 0));
+    give(&mut node, giver, &[], vec![wrapper.id()]);
+    node.wait(Duration::from_secs(1));
+    let mut actions = give(&mut node, giver, std::slice::from_ref(&wrapper), Vec::new());
+    actions.extend(node.wait(Duration::from_secs(1)));
+    assert_eq!(offers(actions), [[wrapper.id()]]);
+}
+
 // req: WRP-15
 #[test]
 fn an_answer_must_have_the_requested_wrapper_with_its_work() {
@@ -405,7 +430,7 @@ fn after_a_restore_a_pooled_card_counts_once_the_relays_have_failed() {
     }
 }
 
-// req: WRP-07, WRP-08
+// req: WRP-07, WRP-08, WRP-34
 #[test]
 fn a_waiting_text_is_wrapped_again_until_it_is_cancelled() {
     let (mut node, puppet, message_id) = author("hello");
@@ -424,7 +449,7 @@ fn a_waiting_text_is_wrapped_again_until_it_is_cancelled() {
     assert_eq!(theirs(&node), 0);
 }
 
-// req: WRP-09, WRP-22
+// req: WRP-09, WRP-22, WRP-33
 #[test]
 fn an_author_outbids_a_full_pool_within_its_hourly_budget() {
     let (mut node, puppet, _) = author("hello");
@@ -441,7 +466,7 @@ fn an_author_outbids_a_full_pool_within_its_hourly_budget() {
     assert_eq!(waiting, 7, "2 MiB pay for 63 texts at 16 times the work, after three wrappers");
 }
 
-// req: WRP-13
+// req: WRP-13, WRP-36, WRP-37, WRP-39
 #[test]
 fn full_pools_that_differ_by_ten_wrappers_agree_within_64_kib() {
     let wrappers = Vec::from_iter(

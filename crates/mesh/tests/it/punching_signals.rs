@@ -60,7 +60,7 @@ fn a_signal_goes_only_to_the_relay_and_expires_within_two_hours() {
     assert!(!rig.alice().store.holds(&envelope.id()).unwrap());
 }
 
-// req: NAT-07
+// req: NAT-07, NAT-26
 #[test]
 fn a_signal_of_another_session_or_state_is_ignored() {
     let all = || [Ready, Offer(endpoint(&[PUBLIC])), Answer(endpoint(&[PUBLIC]))];

@@ -22,7 +22,7 @@ pub(crate) fn with_quotas(edit: fn(&mut BlobQuotas)) -> Options {
     Options { edit_blobs: Some(edit), ..Options::default() }
 }
 
-// req: BLB-04, BLB-07
+// req: BLB-04, BLB-07, BLB-31
 #[tokio::test]
 async fn held_pieces_are_charged_until_the_blob_is_gone() {
     let small = |quotas: &mut BlobQuotas| (quotas.blob_pieces, quotas.mailbox_pieces) = (6, 10);

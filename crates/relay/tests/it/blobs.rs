@@ -56,7 +56,7 @@ async fn the_wanted_pieces_that_are_held_come_back_in_order() {
     }
 }
 
-// req: BLB-06, BLB-11
+// req: BLB-06, BLB-11, BLB-32
 #[tokio::test]
 async fn an_upload_resumes_and_never_overwrites() {
     let (test, mut client, owner) = start(Options::default()).await;

@@ -70,7 +70,7 @@ async fn by_default_no_udp_port_is_open_or_announced() {
     assert_eq!((udp_sockets(&relay), relay.stun.len()), (0, 0));
 }
 
-// req: NAT-20
+// req: NAT-20, NAT-28
 #[tokio::test(flavor = "multi_thread")]
 async fn each_stun_port_is_announced_and_reports_the_source_address() {
     for (addresses, count) in [("127.0.0.1:0", 1), ("127.0.0.1:0,127.0.0.1:0", 2)] {

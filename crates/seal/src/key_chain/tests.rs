@@ -49,7 +49,7 @@ impl Pair {
     }
 }
 
-// req: KCH-05, KCH-12
+// req: KCH-05, KCH-12, KCH-32
 #[test]
 fn only_the_newest_skipped_seeds_are_kept_and_each_opens_once() {
     let mut pair = Pair::new();
@@ -61,6 +61,7 @@ fn only_the_newest_skipped_seeds_are_kept_and_each_opens_once() {
     );
 }
 
+// req: KCH-31
 #[test]
 fn only_the_chains_that_were_used_last_are_kept() {
     let (mut pair, mut late) = (Pair::new(), Vec::new());

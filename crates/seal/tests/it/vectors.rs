@@ -7,6 +7,7 @@ mod body;
 mod draft;
 mod drop;
 mod forge;
+mod key_chain_sender;
 mod key_chains;
 mod sealed;
 mod signal;

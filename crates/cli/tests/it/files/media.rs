@@ -71,7 +71,7 @@ fn a_video_has_its_duration_and_a_poster() {
     assert_eq!(bob.json(&["files"]).pop().unwrap()["file"]["has_preview"], false);
 }
 
-// req: AVT-02, AVT-06, AVT-07, AVT-08
+// req: AVT-02, AVT-06, AVT-07, AVT-08, AVT-13
 #[test]
 fn pictures_reach_contacts_and_members_only() {
     let home = Home::new();

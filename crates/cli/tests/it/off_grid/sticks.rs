@@ -63,7 +63,7 @@ fn troubled(profile: &Profile<'_>, stick: &Path) -> Value {
     serde_json::from_str(&outcome.stdout).unwrap()
 }
 
-// req: WRP-24, WRP-25
+// req: WRP-24, WRP-25, WRP-40
 #[test]
 fn two_computers_become_contacts_by_stick_and_exchange_a_large_file() {
     let home = Home::new();

@@ -5,7 +5,7 @@ use tortalk_node::control::protocol::{FileState, FileWait};
 
 use super::{Cable, KIB, MIB, Pair, content, names, stored, until};
 
-// req: ATT-13, ATT-14
+// req: ATT-13, ATT-14, ATT-33, ATT-35
 #[tokio::test(flavor = "multi_thread")]
 async fn sizes_around_each_boundary_arrive_intact() {
     let (pair, mut sent) = (Pair::linked().await, Vec::new());
@@ -138,6 +138,7 @@ async fn a_source_that_changes_or_disappears_is_not_sent_until_it_is_back() {
     pair.expect_received(&id, &bytes).await;
 }
 
+// req: ATT-32
 #[tokio::test(flavor = "multi_thread")]
 async fn a_removed_file_can_be_fetched_again_and_forwarded() {
     let pair = Pair::linked().await;

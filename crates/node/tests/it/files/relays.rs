@@ -64,6 +64,7 @@ async fn relay_limit(pair: &Pair) -> Option<u64> {
     limits.relay_bytes
 }
 
+// req: ATT-36, ATT-37
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "slow: waits for the upload to start"]
 async fn a_file_waits_at_the_relay_and_is_dropped_when_it_has_arrived() {
@@ -100,6 +101,7 @@ async fn only_what_the_link_did_not_carry_is_uploaded() {
     pair.expect_received(&id, &bytes).await;
 }
 
+// req: ATT-38
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "slow: waits for the upload to start"]
 async fn a_blob_that_has_expired_is_uploaded_again() {

@@ -30,6 +30,7 @@ const SIZE_MAX: u64 = 64 << 30;
 type Row = (&'static str, &'static str, &'static str, u16, Vec<u8>);
 
 /// These are in a file of their own, because only nodes that set the feature bit have to pass them.
+// req: ATT-31
 #[test]
 fn attachments() {
     let tables =

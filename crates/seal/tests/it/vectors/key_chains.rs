@@ -19,7 +19,7 @@ const ABOUT: &str = "The identity `me`, with the sealing key of `recipient_seed`
     `no key`, or the number of slots and `stale`. `prekey` and `number` are those of the last \
     capsule. The construction has had no outside review.";
 
-const PREKEY_SECRET: [u8; 32] = [0x50; 32];
+pub(super) const PREKEY_SECRET: [u8; 32] = [0x50; 32];
 const ALICES_PREKEY: [u8; 32] = [0x41; 32];
 const HELLO: &str = "68656c6c6f";
 const NO_KEY: &str = "no key";
@@ -42,17 +42,17 @@ fn capsule_for(recipient: [u8; 32], mode: u8, payload: &[u8]) -> Forge {
     forge
 }
 
-fn capsule(mode: u8, payload: &[u8]) -> Forge {
+pub(super) fn capsule(mode: u8, payload: &[u8]) -> Forge {
     capsule_for(BOB, mode, payload)
 }
 
-fn whole(signed: &RawSigned, signer: [u8; 32]) -> Vec<u8> {
+pub(super) fn whole(signed: &RawSigned, signer: [u8; 32]) -> Vec<u8> {
     let signature = message::sign(&IdentitySecret::from_seed(signer), &signed.bytes());
     [&signed.bytes()[..], signature.as_bytes()].concat()
 }
 
 /// Encrypts `inside` under the slot of `announced`. Chain 0 has a share of small order.
-fn chained(chain: u8, index: u32, announced: &RawSigned, inside: &[u8]) -> Forge {
+pub(super) fn chained(chain: u8, index: u32, announced: &RawSigned, inside: &[u8]) -> Forge {
     let share = if chain == 0 { [0; 32] } else { x25519([chain; 32], BASE) };
     let (prekey, alice, bob) = (x25519(PREKEY_SECRET, BASE), identity(ALICE), identity(BOB));
     let keys = [share, prekey, *alice.as_bytes(), *bob.as_bytes()].concat();

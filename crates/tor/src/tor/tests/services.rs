@@ -204,6 +204,7 @@ fn files(folder: &Path) -> Vec<(PathBuf, Vec<u8>)> {
 }
 
 /// A relay's setup: no client authorisation, and a distinct source address per circuit.
+// req: TOR-76
 #[tokio::test]
 #[ignore = "slow: a Tor network"]
 async fn a_persistent_service_keeps_its_address_and_distinguishes_circuits() {
