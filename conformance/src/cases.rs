@@ -99,6 +99,8 @@ pub fn all() -> Vec<Case> {
         (Role::Node, groups::invitations::SCRIPTS),
         (Role::Node, groups::delivery::SCRIPTS),
         (Role::Node, groups::organising::SCRIPTS),
+        (Role::Node, groups::limits::SCRIPTS),
+        (Role::Node, groups::whole_invitation::SCRIPTS),
         (Role::Node, groups::storage::SCRIPTS),
         (Role::Node, groups::requests::SCRIPTS),
         (Role::Node, groups::files::SCRIPTS),
@@ -154,6 +156,7 @@ pub fn all() -> Vec<Case> {
             ..wire(s.id, s.req, s.about, s.company, Run::Script(s.script))
         }));
     }
+    all.extend(groups::histories::cases());
     all
 }
 

@@ -21,6 +21,7 @@ pub const DECLARED: &[&str] = &[
     include_str!("../mutants/attachments.toml"),
     include_str!("../mutants/groups.toml"),
     include_str!("../mutants/group-delivery.toml"),
+    include_str!("../mutants/group-permissions.toml"),
     include_str!("../mutants/group-keys.toml"),
     include_str!("../mutants/avatars.toml"),
     include_str!("../mutants/key-chains.toml"),

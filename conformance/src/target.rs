@@ -4,8 +4,8 @@ use std::hash::{BuildHasher, Hasher};
 use std::net::{Ipv4Addr, SocketAddr, TcpListener};
 use std::path::{Path, PathBuf};
 use std::process::{ExitStatus, Stdio};
-use std::sync::OnceLock;
 use std::sync::atomic::{AtomicU32, Ordering};
+use std::sync::{Mutex, OnceLock};
 use std::time::Duration;
 use std::{fs, io};
 
@@ -65,6 +65,8 @@ pub struct TargetLauncher {
     work: PathBuf,
     patience: Duration,
     count: AtomicU32,
+    /// Targets that a case has left for the next row of its table, each with its number of uses.
+    pub(crate) spare: Mutex<Vec<(SpawnedTarget, usize)>>,
     /// The role of its targets, once known.
     pub role: OnceLock<Role>,
 }
@@ -75,7 +77,8 @@ impl TargetLauncher {
     #[must_use]
     pub fn new(template: &str, work: &Path, patience: Duration) -> Self {
         let (template, work) = (template.to_owned(), work.to_path_buf());
-        Self { template, work, patience, count: AtomicU32::new(0), role: OnceLock::new() }
+        let (count, spare) = (AtomicU32::new(0), Mutex::default());
+        Self { template, work, patience, count, spare, role: OnceLock::new() }
     }
 
     /// Returns true if the command line has a placeholder, such as `settings`.

@@ -1,4 +1,4 @@
-"""spec/groups.md, section 11: the description, pins, history and the end of a group."""
+"""spec/group-settings.md: the description, pins, history and the end of a group."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ def _part(arguments: bytes) -> tuple[int, str] | None:
         return None
 
 
-def _description(events: list[tuple[int, bytes]]) -> str | None:
+def description_of(events: list[tuple[int, bytes]]) -> str | None:
     """Returns the description that the last of these events completes."""
     author, arguments = events[-1]
     last = _part(arguments)
@@ -47,7 +47,7 @@ def run_settings(given: Input) -> Output:
             raise Refused("rule", "the author has no rank")
         events.append((author, arguments))
         field, value = arguments[0], arguments[1:]
-        if (text := _description(events)) is not None:
+        if (text := description_of(events)) is not None:
             description = text
         elif field == PIN and len(value) == 33 and value[0] <= 1:
             others = [pinned for pinned in pins if pinned != value[1:]]

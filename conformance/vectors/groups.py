@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
+from typing import Any
+
 from bodies import BODIES, read_body
 from card import FORBIDDEN, WINDOW_MAX_MS
 from ed25519 import must_be_signed
@@ -11,6 +14,34 @@ from layouts import Input, Output, Reader, Refused, keyed_hash, labelled_hash, u
 CONTROL = 18
 ADMIN_DELETION = 0x8017
 CONTENT = (1, 8, 9, 11, 16, 0x8007, 0x8013, 0x8014)
+
+
+@dataclass(frozen=True)
+class MemberCard:
+    """The fields of a valid member card that vectors name."""
+
+    identity: bytes
+    seq: int
+    mailbox: bytes
+    name: str
+    read_key: bytes
+    relays: list[dict[str, Any]]
+    recovery_hash: bytes
+
+
+@dataclass(frozen=True)
+class SignedEvent:
+    """A well-formed event. `op` is None for content, whose `rest` begins with `after`."""
+
+    digest: bytes
+    audience: bytes
+    author: bytes
+    chain_id: bytes
+    counter: int
+    body_type: int
+    heads: list[bytes]
+    op: int | None
+    rest: bytes
 
 
 def _require(holds: bool, why: str, expect: str = "decode") -> None:
@@ -32,10 +63,12 @@ def _name(data: bytes, expect: str) -> str:
 
 
 def _card(given: Input) -> Output:
-    return _read_card(_bytes(given))
+    card = read_card(_bytes(given))
+    deposit_key = keyed_hash(card.read_key, "member-deposit").hex()
+    return {"name": card.name, "seq": card.seq, "deposit_key": deposit_key}
 
 
-def _read_card(data: bytes) -> Output:
+def read_card(data: bytes) -> MemberCard:
     """GRP-01."""
     reader = Reader(data)
     _require(reader.uint(1) == 1, "layout")
@@ -46,40 +79,51 @@ def _read_card(data: bytes) -> Output:
     _require(0 < end - start <= WINDOW_MAX_MS, "window", "rule")
     reader.take(1216)
     read_key = reader.take(32)
-    read_relays(reader, 4)
-    reader.take(32)
+    relays, recovery_hash = read_relays(reader, 4), reader.take(32)
     reader.counted(2, 1024)
     signed, ownership, signature = reader.before, reader.take(64), reader.take(64)
     reader.end()
     must_be_signed(mailbox, "sign/member-mailbox", signed, ownership)
     must_be_signed(identity, "sign/member-card", signed, signature)
-    return {"name": name, "seq": seq, "deposit_key": keyed_hash(read_key, "member-deposit").hex()}
+    return MemberCard(identity, seq, mailbox, name, read_key, relays, recovery_hash)
 
 
-def _status(reader: Reader) -> None:
-    _require(reader.uint(1) in (1, 2, 3), "kind")
-    reader.take(16 * reader.count(2, 1024))
+def read_status(data: bytes) -> dict[str, Any]:
+    """GRP-02: the lists of a status, as the vectors write them."""
+    reader = Reader(data)
+    kind = reader.uint(1)
+    _require(kind in (1, 2, 3), "kind")
+    control = [reader.take(16).hex() for _ in range(reader.count(2, 1024))]
+    content = []
     for _ in range(reader.count(2, 1024)):
-        reader.take(8)
-        first, last = reader.uint(4), reader.uint(4)
+        chain, first, last = reader.take(8), reader.uint(4), reader.uint(4)
         _require(first <= last, "range")
-    reader.take(16 * reader.count(2, 1024))
+        content.append(f"{chain.hex()} {first} {last}")
+    cards = [f"{reader.take(8).hex()} {reader.uint(8)}" for _ in range(reader.count(2, 1024))]
     reader.end()
+    return {"kind": kind, "control": control, "content": content, "cards": cards}
 
 
-def _packet(given: Input) -> Output:
-    """GRP-02, GKY-04."""
-    reader = Reader(_bytes(given))
-    group, items = reader.take(32), 0
+def read_packet(data: bytes) -> tuple[bytes, list[tuple[int, bytes]]]:
+    """GRP-02, GKY-04: the group, and the items with known codes."""
+    reader = Reader(data)
+    group, items = reader.take(32), []
     while reader.left:
         code, item = reader.uint(1), reader.counted(2, 65_320)
         if code == 83:
-            _status(Reader(item))
+            read_status(item)
         _require(code not in (86, 87, 88) or len(item) == 32, "an id or a hash")
         _require(code != 90 or len(item) == 12, "a chain and a number")
         _require(code != 91 or len(item) - 17 in (8, 1216), "a daily key or its id")
-        items += code in (80, 81, 82, 83, 85, 86, 87, 88, 89, 90, 91)
-    return {"group": group.hex(), "items": items}
+        if code in (80, 81, 82, 83, 85, 86, 87, 88, 89, 90, 91):
+            items.append((code, item))
+    return group, items
+
+
+def _packet(given: Input) -> Output:
+    zeros = bytes(given.number("zeros") if "zeros" in given else 0)
+    group, items = read_packet(_bytes(given) + zeros)
+    return {"group": group.hex(), "items": len(items)}
 
 
 def _arguments(op: int, reader: Reader) -> None:
@@ -111,26 +155,37 @@ def _content(body_type: int, body: bytes) -> None:
         raise Refused("decode", "body") from refused
 
 
-def _event(given: Input) -> Output:
-    """GRP-03."""
-    data = _bytes(given)
-    signed, signature = data[:-64], data[-64:]
+def read_signed(signed: bytes) -> SignedEvent:
+    """GRP-03, without the signature."""
     reader = Reader(signed)
     _require(reader.take(2) == b"\1\1", "layout or audience kind")
     audience, author = reader.take(32), reader.take(32)
-    reader.take(8 + 16 + 8 + 8)
-    counter, body_type = reader.count(8, 2**32 - 1), reader.uint(2)
-    heads = reader.take(32 * reader.uint(1))
+    reader.take(8 + 16 + 8)
+    chain_id, counter, body_type = reader.take(8), reader.count(8, 2**32 - 1), reader.uint(2)
+    heads = [reader.take(32) for _ in range(reader.uint(1))]
     _require((body_type == CONTROL) == (counter == 0), "counter")
     op = reader.uint(1) if body_type == CONTROL else None
+    rest = signed[len(reader.before) :]
     if op is None:
         reader.take(32)
         _content(body_type, reader.rest())
     else:
         _arguments(op, reader)
     _require((op == 64) == (not heads) == (not any(audience)), "heads or audience")
-    must_be_signed(author, "sign/message", signed, signature)
-    return {"signed_hash": labelled_hash("signed-hash", signed).hex()}
+    digest = labelled_hash("signed-hash", signed)
+    return SignedEvent(digest, audience, author, chain_id, counter, body_type, heads, op, rest)
+
+
+def read_event(data: bytes) -> SignedEvent:
+    """GRP-03."""
+    signed, signature = data[:-64], data[-64:]
+    event = read_signed(signed)
+    must_be_signed(event.author, "sign/message", signed, signature)
+    return event
+
+
+def _event(given: Input) -> Output:
+    return {"signed_hash": read_event(_bytes(given)).digest.hex()}
 
 
 def _link(given: Input) -> Output:
@@ -162,7 +217,7 @@ def _request(given: Input) -> Output:
     reader, group, token = Reader(_bytes(given)), b"\7" * 32, b"\5" * 12
     admin, nonce, proof = reader.take(32), reader.take(16), reader.take(32)
     signature, card = reader.take(64), reader.rest()
-    _read_card(card)
+    read_card(card)
     must_be_signed(card[1:33], "sign/join-request", group + admin + nonce + proof, signature)
     return {"proves": proof == labelled_hash("join-proof", token + group + card[1:33] + nonce)}
 

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from functools import cache
+from functools import cache, cached_property
 
 from layouts import Input, Output, Reader, Refused, labelled_hash
 
 CREATE, ADMIT, REMOVE, PROMOTE, DEMOTE, HANDOVER, RENAME, JOIN, LEAVE = range(64, 73)
+ADMITTED_MAX = 200
 GRANTS = (CREATE, PROMOTE, HANDOVER)
 
 
@@ -24,7 +25,7 @@ class Event:
     digest: bytes
     by_owner: bool
 
-    @property
+    @cached_property
     def term(self) -> int:
         """The number of handovers in its past."""
         return sum(e.op == HANDOVER for e in self.past)
@@ -36,7 +37,7 @@ class State:
     def __init__(self, events: frozenset[Event]) -> None:
         chain = sorted((e for e in events if e.op == HANDOVER), key=lambda e: e.term)
         acts = [e for e in events if e.op not in (JOIN, LEAVE)]
-        self.owner = chain[-1].target if chain else 0
+        self.owner = chain[-1].target if chain else next(e.author for e in acts if not e.past)
         self._of_owners = [
             e
             for e in acts
@@ -57,16 +58,21 @@ class State:
         self.admins = {
             e.target for e in counted if e.op == PROMOTE and self._demotions(e.target) <= e.past
         } - {self.owner}
-        self.name = max((e.depth, e.digest, e.number) for e in counted if e.op in (CREATE, RENAME))[
-            2
+        #: The numbers of the counted events that set a field, the winner last (rule 5).
+        self.settings = [
+            e.number
+            for e in sorted(counted, key=lambda e: (e.depth, e.digest))
+            if e.op in (CREATE, RENAME)
         ]
 
     def allows(self, op: int, author: int, target: int) -> bool:
         """GRP-04."""
         owner, admin = author == self.owner, author in self.admins
         other = target in self.admitted and target != self.owner
+        has_room = len(self.admitted) < ADMITTED_MAX
         allowed = {
-            ADMIT: (owner or admin) and target not in self.admitted,
+            CREATE: False,
+            ADMIT: (owner or admin) and target not in self.admitted and has_room,
             REMOVE: other and (owner or (admin and target not in self.admins)),
             PROMOTE: owner and other,
             DEMOTE: owner and target in self.admins,
@@ -75,7 +81,7 @@ class State:
             JOIN: True,
             LEAVE: not owner,
         }
-        return author in self.admitted and allowed.get(op, False)
+        return author in self.admitted and allowed.get(op, owner or admin)
 
     def _grants(self, person: int) -> list[Event]:
         return [e for e in self._of_owners if e.op in GRANTS and e.target == person]
@@ -127,7 +133,7 @@ def _play(people: bytes, script: bytes) -> bytes:
         log[number] = event
         state = State(frozenset(log.values()))
         masks = [sum(1 << one for one in s) for s in (state.admins, state.admitted, state.members)]
-        states += bytes([state.owner, *masks, state.name])
+        states += bytes([state.owner, *masks, state.settings[-1]])
     return states
 
 

@@ -12,6 +12,7 @@ import bodies
 import card
 import envelope
 import frames
+import group_histories
 import group_settings
 import groups
 import identity
@@ -60,6 +61,9 @@ OBJECTS: dict[str, Operation] = {
     "wrapper": wrappers.run_wrapper,
     "frame": frames.run_frame,
     "groups": by("op", groups.OPERATIONS),
+    "group-examples": by("op", group_histories.OPERATIONS),
+    "group-limits": by("op", group_histories.OPERATIONS),
+    "group-permissions": by("op", group_histories.OPERATIONS),
     "group-settings": group_settings.run_settings,
     "membership": membership.run_history,
     "invite": identity.run_invite,

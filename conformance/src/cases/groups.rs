@@ -10,12 +10,15 @@ pub(super) mod daily_keys;
 pub(super) mod delivery;
 pub(super) mod events;
 pub(super) mod files;
+pub(super) mod histories;
 pub(super) mod invitations;
 pub(super) mod joining;
+pub(super) mod limits;
 pub(super) mod organising;
 pub(super) mod requests;
 pub(super) mod serving;
 pub(super) mod storage;
+pub(super) mod whole_invitation;
 
 use serde_json::{Value, json};
 
@@ -27,6 +30,9 @@ use crate::people::{CONTACTS, Person};
 use crate::stack::body::kind;
 use crate::stack::bytes::{bytes8, bytes16, join};
 use crate::stack::crypto::{public, sign};
+use crate::stack::group::membership::{
+    ADMIT, CREATE, DEMOTE, HANDOVER, JOIN, PROMOTE, REMOVE, SET,
+};
 use crate::stack::group::{CARD, Event, Item, ask, is_listed, packet, read_items};
 use crate::stack::relay::RelayEntry;
 use crate::stack::seal::Signed;
@@ -40,17 +46,9 @@ const CYR: usize = 2;
 const EVE: usize = 3;
 const FAY: usize = 4;
 
-const CREATE: u8 = 64;
-const ADMIT: u8 = 65;
-const REMOVE: u8 = 66;
-const PROMOTE: u8 = 67;
-const DEMOTE: u8 = 68;
-const HANDOVER: u8 = 69;
-const SET: u8 = 70;
-const JOIN: u8 = 71;
-
 /// The packets within which an expected item has to arrive.
 const PACKETS_MAX: usize = 32;
+const PACKET_BYTES_MAX: usize = 65_320;
 
 /// A group of Ada's, as she sees it, and her link to the target.
 struct Group {
@@ -70,13 +68,11 @@ impl Group {
 
     async fn start_with(ctx: &mut Ctx, settings: &Value) -> Result<Self, Verdict> {
         let user = ctx.own_controlled_target(settings).await?;
-        Ok(Self {
-            user,
-            ada: link(ctx, ADA).await?,
-            id: [0; 32],
-            heads: Vec::new(),
-            counters: [0; 5],
-        })
+        Ok(Self::on(user, link(ctx, ADA).await?))
+    }
+
+    const fn on(user: ControlledTarget, ada: Contact) -> Self {
+        Self { user, ada, id: [0; 32], heads: Vec::new(), counters: [0; 5] }
     }
 
     /// Starts a group with Ada, Ben and the target's user as members.
@@ -181,6 +177,34 @@ impl Group {
         self.ada.send(ctx, kind::GROUP, &packet(&self.id, items)).await.map(drop)
     }
 
+    /// Sends items in as few packets as they fit into.
+    async fn send_in_packets(&mut self, ctx: &mut Ctx, mut items: Vec<Item>) -> CaseResult {
+        while !items.is_empty() {
+            let mut length = self.id.len();
+            let fitting = items.iter().take_while(|item| {
+                length += 3 + item.1.len();
+                length <= PACKET_BYTES_MAX
+            });
+            let rest = items.split_off(fitting.count().max(1));
+            self.send(ctx, &core::mem::replace(&mut items, rest)).await?;
+        }
+        Ok(())
+    }
+
+    /// Returns a full status of the target that is newer than everything sent so far.
+    async fn full_status(&mut self, ctx: &mut Ctx) -> Result<Item, Verdict> {
+        let marker = self.control(ctx, ADA, SET, &[0]);
+        self.send(ctx, &[marker.item(), ask()]).await?;
+        let is_answer = |item: &Item| item.1.first() != Some(&1) && is_listed(item, &marker);
+        let items = receive_until(&mut self.ada, is_answer).await?;
+        Ok(items.into_iter().find(is_answer).expect("it ended the wait"))
+    }
+
+    /// Returns the roles of the admitted people as the user sees them, by identity.
+    async fn roles(&mut self) -> Result<Value, Verdict> {
+        Ok(self.user.control.execute("groups", json!({})).await?[hex(&self.id)].take())
+    }
+
     /// Asks for everything as `reader`, and returns what arrives up to the packet with `last`.
     async fn fetch(
         &self,
@@ -194,12 +218,7 @@ impl Group {
 
     /// Checks whether the target's answer to an ask lists this content.
     async fn expect_confirmed(&mut self, ctx: &mut Ctx, event: &Event, is_so: bool) -> CaseResult {
-        // A status that is older than the marker would say nothing about the event.
-        let marker = self.control(ctx, ADA, SET, &[0]);
-        self.send(ctx, &[marker.item(), ask()]).await?;
-        let is_answer = |item: &Item| item.1.first() != Some(&1) && is_listed(item, &marker);
-        let items = receive_until(&mut self.ada, is_answer).await?;
-        let found = items.iter().any(|item| is_listed(item, event));
+        let found = is_listed(&self.full_status(ctx).await?, event);
         check(found == is_so, || format!("the content is confirmed: {found}"))
     }
 

@@ -315,7 +315,7 @@ const HIDDEN: &[(u32, u32)] = &[
     (0xe0000, 0xe0fff),
 ];
 
-fn hidden(c: char) -> bool {
+pub(super) fn hidden(c: char) -> bool {
     let code = u32::from(c);
     HIDDEN.iter().any(|(first, last)| (*first..=*last).contains(&code))
 }

@@ -1,5 +1,9 @@
 //! The formats of groups (`spec/groups.md`), as far as the cases write and read them.
 
+pub(crate) mod formats;
+pub(crate) mod membership;
+pub(crate) mod script;
+
 use super::StackResult;
 use super::bytes::{Reader, bytes16, join};
 use super::card::SealingEntry;
@@ -50,7 +54,7 @@ impl Event {
     }
 
     fn chain(&self) -> Vec<u8> {
-        hash("group-chain", &[&self.signed.sender, &self.signed.chain_id])[..8].to_vec()
+        chain_of(&self.signed).to_vec()
     }
 
     /// Returns a full status that lists this event's chain up to a number.
@@ -105,6 +109,12 @@ pub(crate) fn is_listed((code, bytes): &Item, event: &Event) -> bool {
         Ok(is_found)
     };
     *code == STATUS && find().unwrap_or(false)
+}
+
+/// Returns the name that a status has for the chain of this content.
+pub(crate) fn chain_of(content: &Signed) -> [u8; 8] {
+    let hash = hash("group-chain", &[&content.sender, &content.chain_id]);
+    core::array::from_fn(|at| hash[at])
 }
 
 /// Returns an ask that lists nothing.

@@ -2,6 +2,7 @@
 
 mod files;
 mod frames;
+mod groups;
 mod invites;
 mod key_chains;
 mod nat;
@@ -52,6 +53,7 @@ pub fn answer(object: &str, input: &Value) -> Answer {
             let times = input.0.get("times").map_or(1, |_| input.number("times") as usize);
             frames::answer(&input.bytes("stream").repeat(times))
         }
+        "group-examples" | "group-limits" | "group-permissions" => groups::answer(&input),
         "invite" | "tor-invite" => invite(&input),
         "invite-exchange" => invites::answer(&input),
         "key-chain-sender" => key_chains::send(&input),

@@ -9,6 +9,7 @@ mod declared;
 mod edits;
 mod mutated;
 mod run;
+mod vectors;
 
 use crate::repo::{self, Tree};
 use crate::report::{Outcome, Report};

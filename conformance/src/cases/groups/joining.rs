@@ -3,7 +3,7 @@
 use data_encoding::BASE32_NOPAD;
 use serde_json::json;
 
-use super::{ADA, BEN, CYR, Group, PROMOTE, Person, REMOVE, member_card, receive_until};
+use super::{ADA, BEN, CYR, Group, PROMOTE, Person, REMOVE, member_card, person, receive_until};
 use crate::cases::{Script, script};
 use crate::control::hex;
 use crate::ctx::Ctx;
@@ -39,7 +39,7 @@ pub(super) async fn token(group: &mut Group, is_open: bool) -> Result<Vec<u8>, V
 }
 
 pub(super) fn request(ctx: &mut Ctx, group: &Group, who: usize, token: &[u8]) -> Item {
-    let (person, nonce) = (Person::contact(who), ctx.fresh.array::<16>());
+    let (person, nonce) = (person(who), ctx.fresh.array::<16>());
     let proof = hash("join-proof", &[token, &group.id, &person.identity(), &nonce]);
     let head = join(&[&group.ada.card.identity, &nonce, &proof]);
     let signature = sign(&person.identity_seed, "sign/join-request", &[&group.id, &head]);

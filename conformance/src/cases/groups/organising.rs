@@ -1,4 +1,4 @@
-//! Descriptions, pins, history, purging and closing (`spec/groups.md`, section 11).
+//! Descriptions, pins, history, purging and closing (`spec/group-settings.md`).
 
 use serde_json::{Value, json};
 
@@ -26,7 +26,7 @@ impl Group {
         self.set(ctx, PIN, &join(&[&[is_pinned.into()], &event.signed.message_id()])).await
     }
 
-    async fn expect_setting(&mut self, name: &str, expected: Value) -> CaseResult {
+    pub(super) async fn expect_setting(&mut self, name: &str, expected: Value) -> CaseResult {
         let shown = self.user.control.execute("group", json!({"group": hex(&self.id)})).await?;
         check(shown[name] == expected, || format!("expected {name} {expected}, got {shown}"))
     }

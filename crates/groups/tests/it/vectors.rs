@@ -1,7 +1,12 @@
 //! Generates and runs the vectors of spec/groups.md.
 
+mod examples;
 mod formats;
+mod limits;
 mod membership;
+mod objects;
+mod permissions;
+mod script;
 mod settings;
 
 use tortalk_groups::Stamp;

@@ -20,7 +20,7 @@ pub(super) struct Mutant {
     /// The requirement it violates, or the file it changes.
     pub(super) req: String,
     pub(super) target: Target,
-    /// Cases or commands, each of which must fail.
+    /// Cases, commands or vectors, each of which must fail.
     pub(super) kills: Vec<String>,
 }
 
@@ -32,6 +32,8 @@ pub(super) enum Target {
     Relay,
     /// The demo, the simulator and other commands that must detect a broken binary
     Program,
+    /// The test vectors of groups
+    Vectors,
 }
 
 impl Target {
@@ -40,6 +42,7 @@ impl Target {
             Self::Node => "node",
             Self::Relay => "relay",
             Self::Program => "program",
+            Self::Vectors => "vectors",
         }
     }
 }
@@ -72,9 +75,9 @@ pub(super) fn read(tree: &Tree, report: &mut Report) -> Declared {
     for (path, text) in tree.matching(FOLDER, ".toml") {
         if path.starts_with(EDITS) {
             for (name, edit) in parsed::<Edit>(path, text, report) {
-                if !edit.noticed.is_empty() {
-                    let (kills, req) = (edit.noticed.clone(), edit.path());
-                    let (name, target) = (name.clone(), Target::Program);
+                let checks = [(Target::Program, &edit.noticed), (Target::Vectors, &edit.vectors)];
+                for (target, kills) in checks.into_iter().filter(|(_, kills)| !kills.is_empty()) {
+                    let (name, req, kills) = (name.clone(), edit.path(), kills.clone());
                     declared.mutants.push(Mutant { name, req, target, kills });
                 }
                 let line = line_of(text, &format!("[{name}]"));
@@ -94,7 +97,7 @@ pub(super) fn read(tree: &Tree, report: &mut Report) -> Declared {
                     if declared
                         .mutants
                         .iter()
-                        .any(|m| m.name == name && m.target != Target::Program)
+                        .any(|m| m.name == name && matches!(m.target, Target::Node | Target::Relay))
                     {
                         report.error(
                             path,

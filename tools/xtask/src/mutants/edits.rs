@@ -28,6 +28,9 @@ pub(super) struct Edit {
     /// Commands that must exit with code 1, for behaviour that no conformance case covers.
     #[serde(default)]
     pub(super) noticed: Vec<String>,
+    /// Vectors of groups that must fail, each as `object/id`.
+    #[serde(default)]
+    pub(super) vectors: Vec<String>,
 }
 
 /// A replacement in a file's text.
@@ -187,7 +190,8 @@ mod tests {
 
     fn edit(code: &str, fault: &str) -> Edit {
         let text = |text: &str| text.to_owned();
-        Edit { file: text("a/src/b.rs"), code: text(code), fault: text(fault), noticed: Vec::new() }
+        let (noticed, vectors) = (Vec::new(), Vec::new());
+        Edit { file: text("a/src/b.rs"), code: text(code), fault: text(fault), noticed, vectors }
     }
 
     /// Applies the edits and returns the text without whitespace, with each mutant's name as its

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
-use std::process::Stdio;
+use std::process::{Command, Stdio};
 use std::{fs, io};
 
 use super::declared::{Declared, Target};
@@ -78,10 +78,9 @@ pub(super) fn texts(
     texts
 }
 
-/// Builds the mutated programs and returns their directory.
-pub(super) fn build(root: &Path, texts: &BTreeMap<String, String>, all: bool) -> Outcome<PathBuf> {
-    let folder = root.join(FOLDER);
-    let tree = folder.join("tree");
+/// Writes the mutated tree and returns its directory.
+pub(super) fn write_tree(root: &Path, texts: &BTreeMap<String, String>) -> Outcome<PathBuf> {
+    let tree = root.join(FOLDER).join("tree");
     let mut texts = texts.clone();
     for (path, mark) in [("Cargo.toml", "[workspace.package]"), ("Cargo.lock", "name = \"")] {
         let text =
@@ -89,7 +88,12 @@ pub(super) fn build(root: &Path, texts: &BTreeMap<String, String>, all: bool) ->
         texts.insert(path.to_owned(), with_changed_version(&text, mark));
     }
     repo::mirror(root, &tree, &texts).map_err(|error| format!("cannot copy the tree: {error}"))?;
-    let built = repo::target(root);
+    Ok(tree)
+}
+
+/// Builds the mutated programs and returns their directory.
+pub(super) fn build(root: &Path, tree: &Path, all: bool) -> Outcome<PathBuf> {
+    let (folder, built) = (root.join(FOLDER), repo::target(root));
     let bins = if all { &PROGRAMS[..] } else { &PROGRAMS[..2] };
     let examples = if all { &EXAMPLES[..] } else { &[] };
     let mut files: Vec<PathBuf> = bins.iter().map(|name| Path::new("debug").join(name)).collect();
@@ -103,7 +107,7 @@ pub(super) fn build(root: &Path, texts: &BTreeMap<String, String>, all: bool) ->
         fs::rename(&from, to).map_err(|error| format!("{}: {error}", from.display()))
     };
     kept.iter().try_for_each(|file| moved(built.join(file), aside(file)))?;
-    let done = compile(&tree, &built, bins, examples).and_then(|()| {
+    let done = compile(tree, &built, bins, examples).and_then(|()| {
         let copied = files.iter().try_for_each(|file| copy(&built.join(file), &folder));
         copied.map_err(|error| format!("{FOLDER}: {error}"))
     });
@@ -143,10 +147,15 @@ fn compile(tree: &Path, built: &Path, bins: &[&str], examples: &[&str]) -> Outco
     cargo.args(["build", "--locked", "--quiet"]).args(repo::AS_TESTED);
     cargo.args(bins.iter().flat_map(|name| ["--bin", name]));
     cargo.args(examples.iter().flat_map(|name| ["--example", name]));
+    run_cargo(cargo, tree).map(drop)
+}
+
+/// Runs a build of the mutated tree, and returns its standard output.
+pub(super) fn run_cargo(mut cargo: Command, tree: &Path) -> Outcome<Vec<u8>> {
     let output = cargo.stderr(Stdio::piped()).output();
     let output = output.map_err(|error| format!("cannot start cargo: {error}"))?;
     if output.status.success() {
-        return Ok(());
+        return Ok(output.stdout);
     }
     // Mutants cause hundreds of warnings, which would bury the errors.
     let said = String::from_utf8_lossy(&output.stderr);

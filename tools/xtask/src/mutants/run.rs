@@ -10,7 +10,7 @@ use serde::Deserialize;
 
 use super::MUTANT_ENV_VAR;
 use super::declared::{Mutant, Target};
-use super::mutated;
+use super::{mutated, vectors};
 use crate::drop_checks::shuffle;
 use crate::repo;
 use crate::report::Outcome;
@@ -101,18 +101,45 @@ pub(super) fn run(
     if chosen.is_empty() {
         return Err("no mutant selected".to_owned());
     }
+    let tree = mutated::write_tree(root, texts)?;
+    let (of_vectors, others): (Vec<&Mutant>, Vec<&Mutant>) =
+        chosen.iter().partition(|mutant| mutant.target == Target::Vectors);
+    let mut rows = Vec::new();
+    if !of_vectors.is_empty() {
+        let tests = vectors::Tests::build(root, &tree)?;
+        for mutant in of_vectors {
+            let row = Row { mutant, failed: tests.failing(mutant)? };
+            row.print();
+            rows.push(row);
+        }
+    }
+    if !others.is_empty() {
+        rows.extend(run_programs(root, &tree, &others, how)?);
+    }
+    let count = rows.iter().filter(|row| row.surviving_cases().is_empty()).count();
+    println!("{} mutants, {count} killed by all their listed cases", rows.len());
+    Ok(if count == rows.len() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+}
+
+/// Runs the mutants that cases or commands must kill.
+fn run_programs<'a>(
+    root: &Path,
+    tree: &Path,
+    chosen: &[&'a Mutant],
+    how: &RunOptions,
+) -> Outcome<Vec<Row<'a>>> {
     let all = chosen.iter().any(|mutant| mutant.target.needs_all());
-    let suite = Suite { root: root.to_owned(), programs: mutated::build(root, texts, all)? };
+    let suite = Suite { root: root.to_owned(), programs: mutated::build(root, tree, all)? };
     suite.build()?;
     for target in [Target::Node, Target::Relay] {
-        check_baseline(&suite, target, &chosen)?;
+        check_baseline(&suite, target, chosen)?;
     }
     // Commands load the whole host and are timing-sensitive, so each runs alone.
     let (commands, cases): (Vec<&Mutant>, Vec<&Mutant>) =
         chosen.iter().partition(|mutant| mutant.target == Target::Program);
     let waiting = Mutex::new(cases.into_iter());
     let next = || waiting.lock().ok().and_then(|mut left| left.next());
-    let work = || -> Outcome<Vec<Row<'_>>> {
+    let work = || -> Outcome<Vec<Row<'a>>> {
         let mut rows = Vec::new();
         while let Some(mutant) = next() {
             let mut row = Row { mutant, failed: BTreeSet::new() };
@@ -152,9 +179,7 @@ pub(super) fn run(
             row.print();
         }
     }
-    let count = rows.iter().filter(|row| row.surviving_cases().is_empty()).count();
-    println!("{} mutants, {count} killed by all their listed cases", rows.len());
-    Ok(if count == rows.len() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+    Ok(rows)
 }
 
 /// Returns the selected mutants.
@@ -223,7 +248,7 @@ impl Suite {
         let report = tempfile::NamedTempFile::new().map_err(|error| error.to_string())?;
         let template = match target {
             Target::Relay => "conformance/targets/shim.sh relay {port} {dir} {settings} {control}",
-            Target::Node | Target::Program => {
+            Target::Node | Target::Program | Target::Vectors => {
                 "conformance/targets/shim.sh node {port} {dir} {cards} {settings} {control}"
             }
         };

@@ -31,6 +31,12 @@ const VOIDED_DEMOTION: [[u8; 5]; 7] = [
     [69, 0, 1, 1, 4],
 ];
 
+/// The start of the worked conflicts: persons 1 and 2 are members, and person 1 is an admin.
+const START: [[u8; 5]; 5] =
+    [[65, 0, 1, 1, 0], [65, 0, 2, 1, 1], [71, 1, 1, 1, 2], [71, 2, 2, 1, 2], [67, 0, 1, 1, 2]];
+const START_STATES: [[u8; 5]; 5] =
+    [[0, 0, 3, 1, 0], [0, 0, 7, 1, 0], [0, 0, 7, 3, 0], [0, 0, 7, 7, 0], [0, 2, 7, 7, 0]];
+
 struct History {
     people: Vec<IdentitySecret>,
     log: Log,
@@ -147,6 +153,59 @@ fn random(seed: u8) -> (History, Vec<u8>, Vec<u8>) {
     (history, script, refused)
 }
 
+/// Returns the worked conflicts of groups.md, and three events that cannot follow their start.
+fn conflicts() -> Vec<Vector> {
+    let script = |steps: &[[u8; 5]]| [START.as_flattened(), steps.as_flattened()].concat();
+    let worked = |id, comment, steps: &[[u8; 5]], states: &[[u8; 5]]| {
+        Vector::ok(id, &["GRP-06"], comment)
+            .hex("script", script(steps))
+            .gives_hex("states", [START_STATES.as_flattened(), states.as_flattened()].concat())
+    };
+    let refused = |id, req, comment, steps: &[[u8; 5]]| {
+        Vector::refused(id, &[req], comment, Verdict::Rule).hex("script", script(steps))
+    };
+    let people = Vec::from_iter((0..PEOPLE).flat_map(|one| *person(one).public().as_bytes()));
+    let vectors = [
+        worked(
+            "conflict-demotion",
+            "an admin removes a member while being demoted, and the removal is void",
+            &[[66, 1, 2, 1, 5], [68, 0, 1, 1, 5]],
+            &[[0, 2, 3, 3, 0], [0, 0, 7, 7, 0]],
+        ),
+        worked(
+            "conflict-promotion",
+            "an admin removes a member who is being promoted, and the removal is void",
+            &[[66, 1, 2, 1, 5], [67, 0, 2, 1, 5]],
+            &[[0, 2, 3, 3, 0], [0, 6, 7, 7, 0]],
+        ),
+        worked(
+            "conflict-handover",
+            "the owner hands over to a member who leaves, and the handover voids a removal",
+            &[[72, 2, 2, 1, 5], [69, 0, 2, 1, 5], [66, 0, 1, 1, 5]],
+            &[[0, 2, 3, 3, 0], [2, 2, 7, 3, 0], [2, 2, 7, 3, 0]],
+        ),
+        refused(
+            "removal-after-demotion",
+            "GRP-04",
+            "a removal follows its author's demotion",
+            &[[68, 0, 1, 1, 5], [66, 1, 2, 1, 6]],
+        ),
+        refused(
+            "removal-after-promotion",
+            "GRP-04",
+            "an admin's removal follows the promotion of its target",
+            &[[67, 0, 2, 1, 5], [66, 1, 2, 1, 6]],
+        ),
+        refused(
+            "removal-after-handover",
+            "GRP-04",
+            "a removal follows its author's handover",
+            &[[69, 0, 2, 1, 5], [66, 0, 1, 1, 6]],
+        ),
+    ];
+    vectors.map(|vector| vector.hex("people", &people)).into()
+}
+
 #[test]
 fn vectors() {
     let vectors = (0..64).flat_map(|seed| {
@@ -166,7 +225,7 @@ fn vectors() {
         ]
         .map(|vector| vector.hex("people", &people))
     });
-    check("membership.json", ABOUT, vectors.collect(), |vector| {
+    check("membership.json", ABOUT, vectors.chain(conflicts()).collect(), |vector| {
         let (mut history, mut script) = (History::new(), vector.bytes("script"));
         while !script.is_empty() {
             if history.play(script.drain(..4 + usize::from(script[3])).as_slice()).is_err() {

@@ -1,4 +1,4 @@
-//! The fields of section 11, which `conformance/vectors/group_settings.py` evaluates independently.
+//! The optional fields, which `conformance/vectors/group_settings.py` evaluates independently.
 
 use tortalk_groups::{Event, Log, Operation, Payload, State};
 use tortalk_model::bytes::{Reader, Writer};
@@ -6,7 +6,7 @@ use tortalk_testkit::vectors::{Outcome, Vector, Verdict, check};
 
 use super::{NO_GROUP, person, stamp};
 
-const ABOUT: &str = "The fields 5 to 10 of `set` (groups.md, section 11). Person 0 owns a group \
+const ABOUT: &str = "The fields 5 to 10 of `set` (group-settings.md). Person 0 owns a group \
     whose admin is person 1, and in which person 2 is admitted. \
     `script` has further events, each the only head of the next, as \
     author u8 and bytes16(the arguments of `set`). `state` is history u8, closed u8, \
