@@ -155,10 +155,16 @@ impl Claim {
     pub fn facts(&self, report: &Report) -> Vec<(&'static str, String)> {
         let counts: Vec<String> = self.verdicts.iter().map(|(w, n)| format!("{n} {w}")).collect();
         let options = &report.options;
+        let musts = match classes::musts(report) {
+            _ if options.classes.is_empty() => {
+                format!("{} of {}", self.passed_musts, self.testable)
+            }
+            (passed, all) => format!("{passed} of the {all} in the claimed classes"),
+        };
         vec![
             ("target", options.target.clone()),
             ("verdicts", counts.join(", ")),
-            ("MUSTs tested here", format!("{} of {}", self.passed_musts, self.testable)),
+            ("MUSTs tested here", musts),
             ("spec", spec::fingerprint()),
             ("seed", options.seed.to_string()),
             ("round trip", format!("{:.1} ms", report.rtt.as_secs_f64() * 1000.0)),

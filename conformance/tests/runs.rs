@@ -10,6 +10,7 @@ use std::time::Duration;
 use conformance::nulls::{self, Kind};
 use conformance::stack::link::{EndpointIdentity, LinkEndpoint};
 use conformance::stack::noise::Role;
+use conformance::vectors;
 
 /// Serves each connection in its own thread until the test process exits.
 fn serve(each: fn(TcpStream)) -> SocketAddr {
@@ -239,16 +240,39 @@ fn a_program_that_lies_on_one_vector_is_noticed() {
         let output = conformance(&["vectors", "--impl", &format!("sh {}", path.display())]);
         (code(&output), String::from_utf8_lossy(&output.stdout).into_owned())
     };
+    let lacking = vectors::published().len() - vectors::all().len();
+    let counts = |unsupported: usize| format!(" 0 differ, {unsupported} not supported");
     let (exit, text) = run("honest", "");
-    assert!(exit == 0 && text.contains(" 0 differ, 0 not supported"), "{exit}: {text}");
+    assert!(exit == 0 && text.contains(&counts(lacking)), "{exit}: {text}");
     let (exit, text) = run("liar", "40s/\"verdict\":\"[a-z]*\"/\"verdict\":\"seal\"/");
     assert!(exit == 1 && text.contains(" 1 differ"), "{exit}: {text}");
     let (exit, text) = run("small", "40s/\"verdict\":\"[a-z]*\"/\"verdict\":\"unsupported\"/");
-    assert!(exit == 0 && text.contains(" 1 not supported"), "{exit}: {text}");
+    assert!(exit == 0 && text.contains(&counts(lacking + 1)), "{exit}: {text}");
     // It claims to know a nonexistent object, so its "unsupported" is not trusted.
     let all = "1s/unsupported/ok/;40s/\"verdict\":\"[a-z]*\"/\"verdict\":\"unsupported\"/";
     assert_eq!(run("boaster", all).0, 1);
     assert_eq!(code(&conformance(&["vectors", "--impl", "false"])), 4);
+}
+
+#[test]
+fn a_claim_limits_the_vectors_and_allows_no_omission() {
+    let folder = tempfile::tempdir().expect("a folder for the test");
+    let (own, queries) = (env!("CARGO_BIN_EXE_conformance"), folder.path().join("queries"));
+    let run = |change: &str| {
+        let (path, log) = (folder.path().join("program"), queries.display());
+        let text = format!("sed -u 'w {log}' | sed -u '{change}' | '{own}' vectors --answer\n");
+        std::fs::write(&path, text).expect("the folder is there");
+        let program = format!("sh {}", path.display());
+        let output = conformance(&["vectors", "--class", "core", "--impl", &program]);
+        (code(&output), String::from_utf8_lossy(&output.stdout).into_owned())
+    };
+    let (exit, text) = run("/\"aad\":\"[0-9a-f]/s/\"sealed\"/\"none\"/");
+    assert!(exit == 0 && !text.contains(" 0 not supported"), "{exit}: {text}");
+    let asked = std::fs::read_to_string(&queries).expect("it was written");
+    assert!(!asked.contains("\"beacon\"") && !asked.contains("link-tag"));
+    assert!(asked.lines().all(|line| line.contains("\"eseed\"") == line.contains("\"ct_m\"")));
+    let (exit, text) = run("s/\"object\":\"frame\"/\"object\":\"none\"/");
+    assert!(exit == 1 && text.contains("its class is claimed"), "{exit}: {text}");
 }
 
 #[test]

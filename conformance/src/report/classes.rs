@@ -48,12 +48,16 @@ impl Tally {
         Self { name, verdicts, left_out, musts, failed, untested }
     }
 
+    fn passed(&self) -> usize {
+        self.musts - self.failed.len() - self.untested.len()
+    }
+
     fn line(&self) -> String {
         let Self { name, verdicts, left_out, musts, failed, untested } = self;
         let mut cases = Vec::from_iter(verdicts.iter().map(|(word, n)| format!("{n} {word}")));
         cases.extend((*left_out > 0).then(|| format!("{left_out} left out")));
         let cases = if cases.is_empty() { "none".to_owned() } else { cases.join(", ") };
-        let passed = musts - failed.len() - untested.len();
+        let passed = self.passed();
         let mut text = format!("{name}: cases: {cases}. {passed} of its {musts} MUSTs passed.");
         for (title, ids) in [("Not passed", failed), ("Not tested", untested)] {
             if !ids.is_empty() {
@@ -66,6 +70,12 @@ impl Tally {
 
 fn tallies(report: &Report) -> impl Iterator<Item = Tally> {
     report.options.classes.classes().iter().map(move |class| Tally::of(class, report))
+}
+
+/// Returns the number of the claimed classes' MUSTs that passed, and the number of all of them.
+pub(super) fn musts(report: &Report) -> (usize, usize) {
+    tallies(report)
+        .fold((0, 0), |(passed, all), tally| (passed + tally.passed(), all + tally.musts))
 }
 
 /// Returns one line for each claimed class.

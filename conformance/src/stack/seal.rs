@@ -150,18 +150,24 @@ impl Encapsulation {
     ///
     /// According to SEA-04.
     pub fn with_share(public: &[u8], eseed: &[u8; 64], share: &[u8; 32]) -> StackResult<Self> {
-        check_public(public)?;
-        let (m, e) = eseed.split_at(32);
-        let key =
-            EncapsulationKey::try_from(&public[..1184]).map_err(|_| rule("SEA-04: not reduced"))?;
-        let m = ExplicitRandom::try_from(m).expect("32 bytes");
-        let (ss_m, ct_m) = key.encap_deterministic(&m).map_err(|_| rule("SEA-04: invalid key"))?;
+        let ((ss_m, ct_m), e) = (Self::mlkem(public, eseed)?, &eseed[32..]);
         let pk_x: [u8; 32] = public[1184..].try_into().expect("its length was checked");
         let low = share != &x25519_public(&e.try_into().expect("half of 64"));
         // The sender of a low-order share knows that the result is all zeros.
         let ss_x = if low { [0; 32] } else { x25519(&e.try_into().expect("half of 64"), &pk_x) };
-        let shared = combine(ss_m.unprotected_as_ref(), &ss_x, share, &pk_x);
-        Ok(Self { enc: join(&[ct_m.as_ref(), share]), shared })
+        let shared = combine(&ss_m, &ss_x, share, &pk_x);
+        Ok(Self { enc: join(&[ct_m.as_slice(), share]), shared })
+    }
+
+    /// Returns `ss_m` and `ct_m`, the ML-KEM half of an encapsulation.
+    pub(crate) fn mlkem(public: &[u8], eseed: &[u8; 64]) -> StackResult<(Vec<u8>, Vec<u8>)> {
+        check_public(public)?;
+        let key =
+            EncapsulationKey::try_from(&public[..1184]).map_err(|_| rule("SEA-04: not reduced"))?;
+        let m = ExplicitRandom::try_from(&eseed[..32]).expect("32 bytes");
+        let (ss_m, ct_m) = key.encap_deterministic(&m).map_err(|_| rule("SEA-04: invalid key"))?;
+        let (ss_m, ct_m): (&[u8], &[u8]) = (ss_m.unprotected_as_ref(), ct_m.as_ref());
+        Ok((ss_m.to_vec(), ct_m.to_vec()))
     }
 
     /// Encrypts, returning ciphertext and tag.

@@ -21,6 +21,7 @@ use crate::stack::invite::Invite;
 use crate::stack::link::{EndpointIdentity, LinkEndpoint};
 use crate::stack::noise::Role;
 use crate::stack::relay::{Authority, Info, PullProof, RelayEntry};
+use crate::stack::seal::{Encapsulation, SealingKey};
 use crate::stack::{
     StackResult, beacon, crypto, decode, drop, proofs, recovery, relay, rule, tags, v1,
 };
@@ -33,6 +34,15 @@ pub fn differing(vectors: &[super::Vector]) -> Vec<String> {
         Some(format!("{}/{}: {difference}", vector.object, vector.id))
     };
     vectors.iter().filter_map(line).collect()
+}
+
+/// Returns `ss_m` and `ct_m` for an input that gives the randomness of a seal.
+pub(super) fn mlkem_results(input: &Value) -> Option<Value> {
+    input.get("eseed").and(input.get("recipient_seed"))?;
+    let input = Input(input);
+    let key = SealingKey::new(&input.array("recipient_seed"));
+    let (ss_m, ct_m) = Encapsulation::mlkem(&key.public, &input.array("eseed")).ok()?;
+    Some(json!({"ss_m": hex(&ss_m), "ct_m": hex(&ct_m)}))
 }
 
 /// Returns the stack's result for a vector's input.

@@ -73,15 +73,20 @@ pub async fn run(command: &str, classes: &Selection) -> Result<Tally, String> {
     let mut asked = ExternalProgram::start(command)?;
     // Probe with a nonexistent object. If the program claims to know it, its "unsupported" answers
     // are not trusted.
-    let probe = asked.ask("no-such-object-5f0c", &json!({})).await?;
+    let probe = asked.ask("no-such-object-5f0c", &json!({}), None).await?;
     let honest = probe.verdict == UNSUPPORTED;
     let mut tally = Tally::default();
     for vector in classes.vectors() {
-        let answer = asked.ask(vector.object, &vector.input).await?;
+        // A program that claims no class may be older than this field.
+        let mlkem = own::mlkem_results(&vector.input).filter(|_| !classes.is_empty());
+        let answer = asked.ask(vector.object, &vector.input, mlkem).await?;
+        // The protocol has no `aad`, so an HPKE library may lack it.
+        let has_aad = vector.input["aad"].as_str().is_some_and(|aad| !aad.is_empty());
+        let is_claimed = !classes.is_empty() && !has_aad;
         let name = format!("{}/{}", vector.object, vector.id);
         match difference(&vector, &answer) {
             None => tally.agreed += 1,
-            Some(_) if answer.verdict == UNSUPPORTED && !classes.is_empty() => tally
+            Some(_) if answer.verdict == UNSUPPORTED && is_claimed => tally
                 .differing
                 .push(format!("{name}: \"unsupported\", although its class is claimed")),
             Some(_) if answer.verdict == UNSUPPORTED && honest => tally.unsupported += 1,
@@ -118,10 +123,18 @@ impl ExternalProgram {
         Ok(Self { _child: child, questions, answers, count: 0 })
     }
 
-    async fn ask(&mut self, object: &str, input: &Value) -> Result<Answer, String> {
+    async fn ask(
+        &mut self,
+        object: &str,
+        input: &Value,
+        mlkem: Option<Value>,
+    ) -> Result<Answer, String> {
         self.count += 1;
         let number = self.count;
-        let question = json!({"n": number, "object": object, "input": input});
+        let mut question = json!({"n": number, "object": object, "input": input});
+        if let Some(results) = mlkem {
+            question["mlkem"] = results;
+        }
         let ended = |error: std::io::Error| format!("question {number}: {error}");
         self.questions.write_all(format!("{question}\n").as_bytes()).await.map_err(ended)?;
         self.questions.flush().await.map_err(ended)?;
