@@ -80,7 +80,7 @@ async fn stored_once(ctx: &mut Ctx) -> CaseResult {
     check(copies_received(&link, &ada, &id) == 0, || "a stored envelope is sent again".to_owned())
 }
 
-/// A receipt is not kept as a message, so only the id of its envelope shows that it is a duplicate.
+/// Uses a receipt, because a text is also recognised by its stored message (GSP-27).
 async fn id_survives(ctx: &mut Ctx) -> CaseResult {
     let mut target = ctx.own_target(&json!({})).await?;
     let ada = Person::contact(0);
