@@ -224,7 +224,9 @@ def _request(given: Input) -> Output:
 
 def _relays(given: Input) -> Output:
     """GRP-70."""
-    reader = Reader(_bytes(given))
+    data = _bytes(given)
+    read_card(data)
+    reader = Reader(data)
     reader.take(73)
     reader.counted(1, 64)
     reader.take(1240)
