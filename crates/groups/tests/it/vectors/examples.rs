@@ -94,25 +94,26 @@ fn conflicts() -> Vec<Vector> {
     ]
 }
 
-/// In these scripts, event 1 admits the receiver and event 2 is their join.
+/// In these scripts, events 1 and 3 are admits, and event 2 is the join of person 2. A target of
+/// the suite signs the receiver's join itself, so it would not know that one as a head.
 fn unusual_events() -> Vec<Vector> {
-    let group = || Script::with_members(&[]);
+    let group = || Script::with_members(&[2]);
     let rename = |heads| group().on(heads).control(OWNER, b"\x46\x01Walkers");
     let text = |script: Script, text| script.content(OWNER, TEXT, 0, text);
     let no_key = |script: Script, op| script.control(OWNER, &[&[op][..], &[0; 32]].concat());
     let chains = text(text(text(group(), b"one"), b"two"), b"three")
         .with(|step| (step.chain, step.counter) = (2, 1));
     let cases = [
-        ("control-with-chain", "GRP-81", Valid, rename(&[1]).with(|step| step.chain = 1)),
-        ("head-twice", "GRP-81", Valid, rename(&[1, 1])),
-        ("head-and-its-ancestor", "GRP-81", Valid, rename(&[0, 1])),
+        ("control-with-chain", "GRP-81", Valid, rename(&[3]).with(|step| step.chain = 1)),
+        ("head-twice", "GRP-81", Valid, rename(&[3, 3])),
+        ("head-and-its-ancestor", "GRP-81", Valid, rename(&[0, 3])),
         (
             "target-that-is-no-key",
             "GRP-81",
             Valid,
             [ADMIT, REMOVE].into_iter().fold(group(), no_key),
         ),
-        ("unknown-flags", "GRP-81", Valid, rename(&[1]).with(|step| step.flags = 0xfc)),
+        ("unknown-flags", "GRP-81", Valid, rename(&[3]).with(|step| step.flags = 0xfc)),
         (
             "two-texts-with-one-counter",
             "GRP-81",
@@ -120,9 +121,9 @@ fn unusual_events() -> Vec<Vector> {
             text(text(group(), b"one"), b"two").with(|step| step.counter = 1),
         ),
         ("two-chains", "GRP-95", Valid, chains),
-        ("control-with-counter", "GRP-03", Decode, rename(&[1]).with(|step| step.counter = 1)),
+        ("control-with-counter", "GRP-03", Decode, rename(&[3]).with(|step| step.counter = 1)),
         ("control-on-a-join", "GRP-04", Rule, rename(&[2])),
-        ("control-on-a-join-too", "GRP-04", Rule, rename(&[1, 2])),
+        ("control-on-a-join-too", "GRP-04", Rule, rename(&[3, 2])),
         ("text-on-a-join", "GRP-09", Rule, text(group().on(&[2]), b"one")),
         ("text-without-heads", "GRP-03", Decode, text(group().on(&[]), b"one")),
         ("second-create", "GRP-03", Decode, group().control(OWNER, &[CREATE, b'a'])),
