@@ -156,9 +156,13 @@ async fn a_relay_that_has_filled_its_disk_frees_itself() {
     let test = TestRelay::with(options(folder)).await;
     let (owner, mut maker) = (Owner::new(1), EnvelopeFactory::new(1));
     prove(&test, &owner).await;
+    let foreign = disk.path().join("foreign");
+    fs::write(&foreign, vec![1; 2 * MIB as usize]).expect("room");
     let first = deposit_until_full(&test, &owner, &mut maker).await;
     assert!(first > 2_000, "only {first} fit in");
 
+    // With a little room again, the relay must not wait for its next refusal.
+    fs::remove_file(foreign).expect("our own file");
     fetch_and_acknowledge(&test, &owner, first * 9 / 10).await;
     test.relay().sweep().await;
     let second = deposit_until_full(&test, &owner, &mut maker).await;

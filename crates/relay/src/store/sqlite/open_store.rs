@@ -215,6 +215,7 @@ impl OpenStore {
         let (is_full, reserve, frames) =
             (space.is_full(), space.journal_reserve(), state.end.number);
         let has_closed_segment = state.indexed.segment != state.end.segment;
+        let needs_dead_segments = space.needs_dead_segments();
         drop(state);
         turn.appender.reserve(reserve);
         let (_, previous) = std::mem::replace(&mut turn.upkeep, (Instant::now(), frames));
@@ -227,8 +228,8 @@ impl OpenStore {
             turn.cursors.resume_eviction();
         }
         drop(turn);
-        // Senders are refused until this is done, so it cannot delay them.
-        if is_full && (has_closed_segment || has_evicted) {
+        // Senders are refused until this is done, or would be before a background thread finishes.
+        if needs_dead_segments || is_full && (has_closed_segment || has_evicted) {
             return self.checkpoint();
         }
         let is_indexing = self.read().checkpoint.is_some();

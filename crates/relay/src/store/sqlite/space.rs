@@ -48,6 +48,12 @@ impl<'s> Space<'s> {
         !self.room().has(MIB)
     }
 
+    /// True if room is short while a closed segment only waits to be indexed and removed.
+    pub(super) fn needs_dead_segments(&self) -> bool {
+        let mut closed = self.state.segments.range(..self.state.end.segment);
+        self.room_bytes() < self.margin() && closed.any(|(_, segment)| segment.live == 0)
+    }
+
     /// Returns the size at which the newest segment is closed.
     pub(super) fn segment_bytes(&self) -> u64 {
         let largest = SEGMENT_BYTES_MAX.min(self.capacity() / 16);
