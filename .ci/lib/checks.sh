@@ -47,10 +47,14 @@ lint_python() {
     local files=(conformance/vectors/{group_settings,groups,key_chains,membership,push,wrappers}.py)
     files+=(conformance/vectors/{group_histories,invite_exchange,key_chain_sender}.py)
     local ruff=0.17.8 mypy=2.5.0 cryptography=50.0.2
-    local tools=python-lints-$ruff-$mypy-$cryptography
-    cached "$tools" python_packages "ruff==$ruff" "mypy==$mypy" "cryptography==$cryptography"
+    local tools=python-lints-2-$ruff-$mypy-$cryptography
+    cached "$tools" python_packages "ruff==$ruff" "mypy==$mypy" "cryptography==$cryptography" \
+        PyNaCl==1.6.2 protobuf==7.36.2 grpcio-tools==1.85.1
     "$CACHE/$tools/bin/ruff" check --no-cache "${files[@]}"
     "$CACHE/$tools/bin/python" -m mypy --strict --follow-imports=silent --cache-dir=/dev/null "${files[@]}"
+    # Its modules have the same names as those of the vectors.
+    "$CACHE/$tools/bin/ruff" check --no-cache conformance/core-node
+    "$CACHE/$tools/bin/python" -m mypy --strict --cache-dir=/dev/null conformance/core-node
 }
 
 # python_packages REQUIREMENT… FOLDER
@@ -170,6 +174,16 @@ readme_build() {
 TIMED_CASES=(
     discovery.{quick,unprovoked,apart,dials-16,one-source} 'link.half-open-*'
     limits.openings-all relays.linked-alone
+)
+
+# The example has nothing but the Core, so it fails a Core case that depends on an optional part.
+core_node() (
+    export PYTHONDONTWRITEBYTECODE=1 TORTALK=target/debug/tortalk
+    python=target/vectors-venv/bin/python node=conformance/core-node
+    target/debug/conformance vectors --class core --impl "$python $node/vectors.py"
+    target/debug/conformance --class core --jobs 2 "${TIMED_CASES[@]/#/--skip=}" \
+        --spawn "$python $node/target.py {port} {dir} {cards} {control}"
+    unshare --net --map-root-user sh -c "ip link set lo up && $python $node/interop.py 1"
 )
 
 gate_conformance() {
