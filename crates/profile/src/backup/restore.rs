@@ -313,8 +313,9 @@ fn store_error(error: StoreError, backup: &Path, dir: &Path) -> BackupError {
     }
 }
 
-/// Points the staged settings at the restored files, and keeps Safety on if the settings in `dir`
-/// have it on or cannot be read. Returns `(paths_reset, safety_kept)` of [`Restored`].
+/// Points the staged settings at the restored files, keeps the bridges of the settings in `dir`,
+/// and keeps Safety on if those have it on or cannot be read. Returns `(paths_reset, safety_kept)`
+/// of [`Restored`].
 fn adapt_settings(staged: &Path, dir: &Path) -> Result<(bool, bool), SetError> {
     let file = staged.join(SETTINGS_FILE);
     let settings = Settings::load(&file)?;
@@ -335,6 +336,12 @@ fn adapt_settings(staged: &Path, dir: &Path) -> Result<(bool, bool), SetError> {
     let has_profile =
         [SETTINGS_FILE, identity_file::NAME, STORE_FILE].iter().any(|name| dir.join(name).exists());
     let old = Settings::load(&dir.join(SETTINGS_FILE));
+    // Without them, Tor would show itself to a network from which the user has hidden it since.
+    if let Some(bridges) = old.as_ref().ok().map(|old| &old.tor.bridges)
+        && !bridges.is_empty()
+    {
+        tortalk_settings::set(&file, "tor", "bridges", &Value::List(bridges.clone()))?;
+    }
     let was_on = old.map_or(has_profile, |old| old.server.safety_mode);
     let safety_kept = was_on && !settings.server.safety_mode;
     if safety_kept {

@@ -327,6 +327,16 @@ fn mistyped_or_lost_settings_do_not_turn_safety_off() {
 }
 
 #[test]
+fn bridges_that_are_newer_than_the_backup_stay_in_use() {
+    let (_parent, dir) = place();
+    drop(filled(&dir, None));
+    back_up(&dir).expect("a backup");
+    fs::write(dir.join(SETTINGS_FILE), "[tor]\nbridges = [\"192.0.2.1:443\"]\n").expect("a disk");
+    restore(&saved(&dir), &dir, Existing::Replace).expect("a restore");
+    assert_eq!(open(&dir, None).expect("it opens").settings().tor.bridges, ["192.0.2.1:443"]);
+}
+
+#[test]
 fn a_folder_keeps_its_settings_and_unrelated_files() {
     let (parent, dir) = place();
     made(&dir, None);
