@@ -282,6 +282,8 @@ impl<D: Driver> Engine<D> {
             self.absorb(batch, ready)?;
         }
         if batch.open {
+            let changes = self.core.store.changes().to_vec();
+            self.record_withdrawals(batch, &changes)?;
             self.driver.commit(&mut self.core.store)?;
         }
         Ok(())

@@ -15,6 +15,7 @@ mod render;
 mod requests;
 pub mod scheduler;
 pub mod window;
+mod withdrawals;
 
 use core::ops::Range;
 use std::collections::BTreeMap;
@@ -25,7 +26,7 @@ use tortalk_api::protocol::{FileRoute, FileWait, RequestError};
 use tortalk_files::{Contents, Manifest};
 use tortalk_keys::relay::RelayAddress;
 use tortalk_mesh::LinkId;
-use tortalk_model::{IdentityKey, MailboxKey, MessageId, RelayKey, UnixMillis};
+use tortalk_model::{IdentityKey, MailboxKey, MessageId, MonoMillis, RelayKey, UnixMillis};
 use tortalk_records::{Attachment, StorageName};
 
 pub(crate) use forwarding::ForwardedAlbums;
@@ -56,6 +57,8 @@ pub enum TransferUpdate {
     /// The user's file in a group is no longer pending, and its blob is to be dropped. Otherwise
     /// the blob stays for the members who have not fetched it.
     Withdrawn(StorageName),
+    /// The blob of a file that has ended is to be dropped, unless it expires first, at that time.
+    Unwanted(Arc<FileJob>, MonoMillis),
 }
 
 /// A pending transfer.
@@ -72,6 +75,17 @@ pub struct FileJob {
     pub record: Attachment,
     pub(crate) group: Option<GroupFile>,
     pub(crate) is_picture: bool,
+    pub(crate) withdrawn: Option<Withdrawn>,
+}
+
+/// The blob for which a job stands in place of a file.
+#[derive(Clone)]
+pub(crate) struct Withdrawn(Arc<tortalk_store::WithdrawnBlob>);
+
+impl core::fmt::Debug for Withdrawn {
+    fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
+        f.write_str("Withdrawn")
+    }
 }
 
 /// The facts about a group's file that its record lacks.
@@ -268,6 +282,8 @@ pub enum TransferEvent {
     NoRoom,
     /// A group's file needs no upload for the WANT with this revision, or 0.
     NotUploaded(u64),
+    /// The blob of a withdrawn file has left this relay.
+    Dropped(RelayKey),
 }
 
 /// The momentary state of a pending transfer.

@@ -61,6 +61,7 @@ impl<D: Driver> Engine<D> {
             tracing::error!("{error}");
         }
         let changes = self.core.store.take_changes();
+        self.commit_withdrawals(&changes);
         let files = self.update_transfers(&changes);
         if !changes.is_empty() {
             self.views.invalidate_all();

@@ -6,7 +6,7 @@ use zeroize::Zeroizing;
 use crate::rows;
 
 /// Number of layouts that [`row_again`] supports.
-pub const ROWS: u8 = 25;
+pub const ROWS: u8 = 26;
 
 /// Parses the plaintext of a row of the given kind and re-encodes it. Returns `None` if it does not
 /// parse.
@@ -60,6 +60,7 @@ pub fn row_again(kind: u8, bytes: &[u8]) -> Option<Zeroizing<Vec<u8>>> {
         22 => rows::chat_state(&rows::read_chat_state(bytes).ok()?),
         23 => rows::key_chains(&rows::read_key_chains(bytes).ok()?),
         24 => rows::relay_loans(&rows::read_relay_loans(bytes).ok()?),
+        25 => rows::withdrawn_blobs(&rows::read_withdrawn_blobs(bytes).ok()?),
         _ => return None,
     })
 }

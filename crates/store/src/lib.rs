@@ -75,6 +75,7 @@ mod timers;
 mod unread;
 mod upgrade;
 pub mod vault;
+mod withdrawn_blobs;
 
 pub use attachments::{FileUsage, StoredFile};
 pub use changes::Change;
@@ -90,3 +91,4 @@ pub use repair::{Count, Salvaged, salvage};
 pub use store::Store;
 pub use timeline::{Quoted, TimelineEntry};
 pub use timers::MessageTimer;
+pub use withdrawn_blobs::WithdrawnBlob;

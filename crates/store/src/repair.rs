@@ -154,6 +154,7 @@ impl Store {
             RELAYS,
             ADOPTED,
             crate::relay_loans::RELAY_LOANS,
+            crate::withdrawn_blobs::WITHDRAWN_BLOBS,
             RELAY_EPOCHS,
             KNOWN_UNTIL,
             CARD_OWED,

@@ -12,6 +12,7 @@ mod key_chains;
 mod messages;
 mod reach;
 mod relay_loans;
+mod withdrawn_blobs;
 
 use core::net::IpAddr;
 
@@ -46,6 +47,7 @@ pub(crate) use reach::{
     off_grid_state, open_invites, partings, read_off_grid_state, read_open_invites, read_partings,
 };
 pub(crate) use relay_loans::{read_relay_loans, relay_loans};
+pub(crate) use withdrawn_blobs::{read_withdrawn_blobs, withdrawn_blobs};
 
 /// The version of every layout in this file.
 const ROW_LAYOUT: u8 = 1;

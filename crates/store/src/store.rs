@@ -314,6 +314,11 @@ impl Store {
         Ok(())
     }
 
+    /// Returns the changes that the open transaction has made so far.
+    pub fn changes(&self) -> &[Change] {
+        &self.changes
+    }
+
     /// Returns the changes to conversations that the last transaction has made, once.
     pub fn take_changes(&mut self) -> Vec<Change> {
         core::mem::take(&mut self.changes)

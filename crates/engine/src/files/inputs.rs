@@ -164,6 +164,9 @@ impl<D: Driver> Engine<D> {
         event: TransferEvent,
     ) -> Result<(), StoreError> {
         use FileStatus::{Active, Complete, Lost, Paused, Removed, Undecided};
+        if let TransferEvent::Dropped(relay) = event {
+            return self.end_withdrawal(batch, name, relay);
+        }
         let Some(mut file) = self.core.store.file(name)? else { return Ok(()) };
         match (&event, &file.group) {
             (TransferEvent::Missing(_), Some(_)) => return self.ask_members(batch, &file),

@@ -13,7 +13,7 @@ use tortalk_model::limits::FEATURE_FILES;
 use tortalk_model::limits::nat::LARGE_FILE_BYTES;
 use tortalk_model::{IdentityKey, MessageId};
 use tortalk_records::{FileStatus, StorageName};
-use tortalk_store::{Change, StoreError};
+use tortalk_store::{Change, StoreError, WithdrawnBlob};
 
 use super::budget::{AutoDownload, sealed_bytes};
 use super::{FileJob, Progress, Route, Support, TransferUpdate};
@@ -35,6 +35,8 @@ pub(crate) struct JobTable {
     served: VecDeque<StorageName>,
     /// The files whose jobs the current batch has changed without changing their records.
     touched: Vec<StorageName>,
+    /// True if the store has withdrawn blobs that the service lacks.
+    pub(super) has_new_withdrawals: bool,
 }
 
 struct Tracked {
@@ -47,6 +49,9 @@ struct Tracked {
     blob: Option<(UnixMillis, UnixMillis)>,
     /// The space that it needs, if it is small enough to be fetched automatically but has no room.
     held_back: Option<u64>,
+    is_in_group: bool,
+    /// The means to drop its blob, if the user has uploaded it.
+    uploaded: Option<WithdrawnBlob>,
 }
 
 #[derive(Default)]
@@ -100,6 +105,18 @@ impl JobTable {
         self.jobs.iter().filter_map(|(name, job)| Some((job.blob?, *name))).collect()
     }
 
+    pub(super) fn uploaded(&self, name: StorageName) -> Option<&WithdrawnBlob> {
+        self.jobs.get(&name)?.uploaded.as_ref()
+    }
+
+    pub(super) fn uploaded_with(&self, message: &MessageId) -> Option<WithdrawnBlob> {
+        self.jobs.values().find(|job| job.message_id == *message)?.uploaded.clone()
+    }
+
+    pub(super) fn is_in_group(&self, name: StorageName) -> bool {
+        self.jobs.get(&name).is_some_and(|job| job.is_in_group)
+    }
+
     pub(super) fn progress(&self, name: StorageName) -> Option<Progress> {
         self.jobs.get(&name)?.progress
     }
@@ -115,7 +132,7 @@ impl JobTable {
         self.parties.iter().filter(|(_, party)| party.large_jobs > 0).map(|(identity, _)| *identity)
     }
 
-    fn insert(&mut self, job: &FileJob, message_id: MessageId) {
+    fn insert(&mut self, job: &FileJob, message_id: MessageId, uploaded: Option<WithdrawnBlob>) {
         let (name, party, is_large) = (job.record.name, job.party, wants_direct_link(job));
         let entry = self.parties.entry(party).or_default();
         entry.jobs += 1;
@@ -135,6 +152,8 @@ impl JobTable {
                 is_large,
                 blob,
                 held_back,
+                is_in_group: job.record.is_in_group,
+                uploaded,
             },
         );
     }
@@ -226,12 +245,16 @@ impl<D: Driver> Engine<D> {
     ) -> Result<(), StoreError> {
         if !core::mem::replace(&mut self.transfers.is_loaded, true) {
             self.transfers.parties.values_mut().for_each(|party| party.route = None);
+            self.transfers.has_new_withdrawals = true;
             for name in self.core.store.pending_files()? {
                 self.update_job(name, updates)?;
             }
         }
         for name in names {
             changed.extend(self.update_job(*name, updates)?);
+        }
+        if core::mem::take(&mut self.transfers.has_new_withdrawals) {
+            updates.extend(self.withdrawal_updates()?);
         }
         Ok(())
     }
@@ -260,7 +283,8 @@ impl<D: Driver> Engine<D> {
             super::groups::is_offered(&file.record) && self.transfers.served.contains(&name);
         if (file.record.is_pending() || is_served) && !file.is_cancelled {
             let job = self.job_of(&file);
-            self.transfers.insert(&job, file.message_id);
+            let uploaded = self.blob_to_withdraw(&job);
+            self.transfers.insert(&job, file.message_id, uploaded);
             updates.push(TransferUpdate::Job(Arc::new(job)));
         } else if self.transfers.remove(name).is_some() {
             updates.push(TransferUpdate::Finished(name));
@@ -276,6 +300,7 @@ impl<D: Driver> Engine<D> {
             file_name: tortalk_files::name::sanitize(&file.manifest.name),
             contents: file.manifest.contents.clone(),
             record: file.record.clone(),
+            withdrawn: None,
         }
     }
 

@@ -140,6 +140,9 @@ impl FileJob {
     /// Returns the token that deletes the file's blob at a relay.
     // req: GRP-23
     pub fn drop_token(&self, relay: &RelayKey) -> [u8; 32] {
+        if let Some(withdrawn) = &self.withdrawn {
+            return *withdrawn.0.drop_token;
+        }
         let key = self.contents.key();
         *if self.record.is_in_group {
             key.author_drop_token(relay, &self.record.salt)

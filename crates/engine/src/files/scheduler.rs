@@ -21,13 +21,13 @@ use std::sync::Arc;
 use tortalk_files::{ReportState, Role};
 use tortalk_keys::relay::RelayAddress;
 use tortalk_mesh::LinkId;
-use tortalk_model::{FileId, IdentityKey, MonoMillis};
+use tortalk_model::{Backoff, FileId, IdentityKey, MonoMillis};
 use tortalk_records::{FileStatus, StorageName};
 use tortalk_wire::{FileStopReason, FileWant};
 
 use self::holders::Holders;
 use super::budget::{AUTO_BYTES_PER_DAY, AutoDownload, DailyBudget};
-use super::{FileJob, Route, Support, TransferUpdate};
+use super::{FileJob, Route, Support, TransferEvent, TransferUpdate};
 use download::Download;
 pub use io::{Action, Failure, Feedback, LinkScope, Source, TransferId};
 use slots::Slots;
@@ -39,6 +39,8 @@ const UNLINKED_PEERS_MAX: usize = 1024;
 /// The delays between attempts to drop a blob. After the last, the blob is left to expire.
 const DROP_DELAYS: [Duration; 3] =
     [Duration::from_secs(5), Duration::from_secs(60), Duration::from_secs(900)];
+/// The delays between attempts to drop a withdrawn blob, which go on until it expires.
+const WITHDRAWAL_RETRY: Backoff = Backoff::new(Duration::from_secs(5), Duration::from_secs(300));
 const AT_ONCE: Option<MonoMillis> = Some(MonoMillis(0));
 
 /// The abilities and settings of a host.
@@ -80,6 +82,12 @@ enum Side {
     Author(sharing::Sharing),
     /// The job has ended, and this many attempts to drop its blob have failed.
     Dropping(RelayAddress, usize),
+    /// The same for a blob that the engine remembers until it is told of the end.
+    Withdrawing {
+        relay: RelayAddress,
+        expires: MonoMillis,
+        delay: Option<Duration>,
+    },
 }
 
 impl Scheduler {
@@ -140,6 +148,7 @@ impl Scheduler {
                     self.hint(*name, |holders| holders.is_awaited = true)
                 }
                 TransferUpdate::Withdrawn(name) => self.end_job(*name, &active, true),
+                TransferUpdate::Unwanted(job, expires) => self.withdraw(job, *expires),
                 TransferUpdate::Finished(name) | TransferUpdate::Erased(name) => {
                     self.end_job(*name, &active, false);
                 }
@@ -230,7 +239,15 @@ impl Scheduler {
             (Side::Dropping(..), Feedback::Done | Feedback::Failed(_)) => {
                 return drop(self.tasks.remove(&id));
             }
-            (Side::Dropping(..), _) => return,
+            (Side::Withdrawing { expires, delay, .. }, Feedback::Failed(_)) if now < *expires => {
+                due = Some(now + *delay.insert(WITHDRAWAL_RETRY.after(*delay)));
+            }
+            (Side::Withdrawing { relay, .. }, Feedback::Done | Feedback::Failed(_)) => {
+                let dropped = Action::Commit(TransferEvent::Dropped(relay.key()));
+                self.actions.push((id, Arc::clone(&task.job), dropped));
+                return drop(self.tasks.remove(&id));
+            }
+            (Side::Dropping(..) | Side::Withdrawing { .. }, _) => return,
         }
         self.schedule(id, due);
     }
@@ -312,7 +329,7 @@ impl Scheduler {
             }
             Side::Author(sharing) => sharing.step(task, &conditions),
             Side::Sender(upload) => upload.step(task, &conditions),
-            Side::Dropping(relay, _) => {
+            Side::Dropping(relay, _) | Side::Withdrawing { relay, .. } => {
                 task.actions.push(Action::DropBlob(relay.clone()));
                 Next::Idle(None)
             }
@@ -410,6 +427,29 @@ impl Scheduler {
         for relay in relays {
             self.insert(&job, Side::Dropping(relay, 0));
         }
+    }
+
+    /// Starts to drop a withdrawn blob, in place of the attempt that the end of its job has planned.
+    fn withdraw(&mut self, job: &Arc<FileJob>, expires: MonoMillis) {
+        let Some(relay) = job.withdrawn.as_ref().map(|blob| blob.0.relay.clone()) else { return };
+        let same =
+            self.tasks.iter().filter(|(_, (task, _))| task.job.record.name == job.record.name);
+        let mut planned = None;
+        for (id, (task, side)) in same {
+            match side {
+                Side::Withdrawing { relay: other, .. } if other.key() == relay.key() => return,
+                Side::Dropping(other, _) if other.key() == relay.key() && task.due.is_some() => {
+                    planned = Some(*id);
+                }
+                _ => {}
+            }
+        }
+        if let Some(id) = planned {
+            self.schedule(id, None);
+            self.tasks.remove(&id);
+        }
+        self.routes.entry(job.party).or_default();
+        self.insert(job, Side::Withdrawing { relay, expires, delay: None });
     }
 
     fn release(&mut self, id: TransferId, job: &FileJob) {

@@ -275,6 +275,10 @@ impl BlobDrop {
         if let Some(ChannelEvent::Up(_)) = event {
             self.channel.call("BlobService/DropBlob", &v1::DropBlobRequest::from(&self.token));
         }
-        Ok(matches!(event, Some(ChannelEvent::Status(..))).then_some(Feedback::Done))
+        match event {
+            Some(ChannelEvent::Status(_, code::OK)) => Ok(Some(Feedback::Done)),
+            Some(ChannelEvent::Status(_, status)) => Err(from_status(status)),
+            _ => Ok(None),
+        }
     }
 }

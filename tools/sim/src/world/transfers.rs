@@ -286,6 +286,7 @@ fn describe(event: &TransferEvent) -> String {
         TransferEvent::Uploaded { .. } => "is uploaded",
         TransferEvent::Unavailable => "is unavailable",
         TransferEvent::Repeat => "repeats its final state",
+        TransferEvent::Dropped(_) => "has left the relay",
         _ => "has an unknown event",
     }
     .to_owned()

@@ -40,6 +40,7 @@ fn scheduler(role: Role, sizes: &[u64]) -> Scheduler {
         let mut record = Attachment::generate(role, contents.layout(), false, entropy);
         record.status = FileStatus::Active;
         let job = FileJob {
+            withdrawn: None,
             group: None,
             is_picture: false,
             party: PEER,

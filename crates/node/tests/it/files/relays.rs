@@ -6,14 +6,14 @@ use data_encoding::BASE64;
 use serde_json::json;
 use tempfile::TempDir;
 use tortalk_keys::card::Card;
-use tortalk_node::SETTINGS_FILE;
 use tortalk_node::control::event::NodeEvent;
 use tortalk_node::control::protocol::{FileState, FileWait, Response};
+use tortalk_node::{Network, SETTINGS_FILE};
 use tortalk_relay::blobs::BlobQuotas;
 
 use super::{Cable, KIB, MIB, Pair, until};
 use crate::relays::{invite_with_a_relay, relay_with};
-use crate::support::{DEADLINE, Person, Running};
+use crate::support::{DEADLINE, Person, Room, Running};
 
 /// Returns a pair that uses a new relay, and that relay's folder.
 async fn pair(blobs: Option<BlobQuotas>) -> (Pair, TempDir) {
@@ -81,6 +81,31 @@ async fn a_file_waits_at_the_relay_and_is_dropped_when_it_has_arrived() {
     until("the blob to be dropped", || blob_bytes(relay.path()) < 64 * KIB).await;
     pair.alice = pair.people[0].start_quiet().await;
     pair.expect_received(&id, &bytes).await;
+}
+
+// req: ATT-39
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "slow: waits for the upload to start"]
+async fn files_that_are_withdrawn_offline_leave_the_relay_after_a_restart() {
+    let (pair, relay) = pair(Some(BlobQuotas::default())).await;
+    // They are too large for Bob to fetch them unasked.
+    let size = 2 * MIB;
+    let (cancelled, deleted) = (pair.send(size).await.0, pair.send(size).await.0);
+    for id in [&cancelled, &deleted] {
+        pair.alice.until_state(id, FileState::AtRelay).await;
+    }
+    pair.bob.stop().await;
+    pair.alice.stop().await;
+
+    let offline =
+        pair.people[0].start_with(Room::new(), |options| options.network = Network::Off).await;
+    offline.act("cancel_file", &cancelled).await;
+    offline.act("delete_for_everyone", &deleted).await;
+    offline.stop().await;
+    assert!(blob_bytes(relay.path()) >= 2 * size);
+
+    let _alice = pair.people[0].start_quiet().await;
+    until("the blobs to be dropped", || blob_bytes(relay.path()) < 64 * KIB).await;
 }
 
 // req: ATT-20

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use tortalk_engine::files::scheduler::Failure;
-use tortalk_model::{FileId, RelayKey};
+use tortalk_model::RelayKey;
 
 use super::Task;
 use crate::time::{DAY, MINUTE, Moment, SECOND};
@@ -16,7 +16,7 @@ const GRANTED_MS: [u64; 4] = [30 * SECOND, 2 * MINUTE, LIFETIME_MS, LIFETIME_MS]
 
 pub(super) struct Blob {
     relay: RelayKey,
-    file_id: FileId,
+    drop_token: [u8; 32],
     pub(super) pieces: BTreeSet<u32>,
     pub(super) expires: Moment,
 }
@@ -45,16 +45,16 @@ impl World {
         if self.blob(&id).is_none() {
             let granted = *self.net.pick(&GRANTED_MS);
             let expires = self.now + if self.transfers.is_calm { LIFETIME_MS } else { granted };
-            let (file_id, pieces) = (task.job.contents.file_id(), BTreeSet::new());
-            self.transfers.blobs.insert(id, Blob { relay, file_id, pieces, expires });
+            let (drop_token, pieces) = (task.job.drop_token(&relay), BTreeSet::new());
+            self.transfers.blobs.insert(id, Blob { relay, drop_token, pieces, expires });
         }
         id
     }
 
     pub(super) fn drop_blob(&mut self, task: &Task, relay: RelayKey) -> Result<(), Failure> {
         self.reach_relay(task, relay)?;
-        let file_id = task.job.contents.file_id();
-        self.transfers.blobs.retain(|_, blob| (blob.relay, blob.file_id) != (relay, file_id));
+        let token = task.job.drop_token(&relay);
+        self.transfers.blobs.retain(|_, blob| (blob.relay, blob.drop_token) != (relay, token));
         Ok(())
     }
 }
