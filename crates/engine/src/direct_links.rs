@@ -74,6 +74,7 @@ impl<D: Driver> Engine<D> {
             Consent::Always => DirectConsent::Always,
         };
         (line.own_nat, line.their_nat) = (status.own_nat.map(nat), status.their_nat.map(nat));
+        line.withdrawing = status.is_withdrawing;
         (line.state, line.reason) = match status.state {
             DirectState::Unavailable(obstacle) => {
                 (api::DirectState::Unavailable, Some(self.obstacle_reason(obstacle)))

@@ -75,6 +75,8 @@ pub struct DirectStatus {
     pub own_nat: Option<NatKind>,
     /// Theirs, as they reported it.
     pub their_nat: Option<NatKind>,
+    /// True while the withdrawal of our request has yet to reach their relay.
+    pub is_withdrawing: bool,
 }
 
 /// The stage of a direct link.

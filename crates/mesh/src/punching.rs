@@ -156,6 +156,9 @@ impl Mesh {
         (status.consent, status.state) = (self.consent(contact), self.direct_state(contact, peer));
         (status.own_nat, status.their_nat) =
             peer.map_or((None, None), |peer| (peer.own_nat, peer.their_nat));
+        // Every other signal ends with its attempt.
+        status.is_withdrawing =
+            self.punching.attempt(contact).is_none() && self.relays.has_unsent_signal(contact);
         status
     }
 

@@ -23,6 +23,9 @@ pub struct DirectLink {
     /// The contact's, as they reported it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub their_nat: Option<Nat>,
+    /// True while the withdrawal of a request has yet to reach the contact's relay.
+    #[serde(default, skip_serializing_if = "core::ops::Not::not")]
+    pub withdrawing: bool,
 }
 
 /// Permission to reveal this host's IP address to a contact.

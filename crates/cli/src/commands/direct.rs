@@ -1,8 +1,9 @@
 //! `tortalk connect`, `disconnect` and `direct`
 
+use std::pin::pin;
 use std::time::Duration;
 
-use tokio::time::{Instant, timeout_at};
+use tokio::time::{Instant, timeout, timeout_at};
 use tortalk_client::files;
 use tortalk_client::session::{EventStream, Reach, Session};
 use tortalk_client::strings::direct as words;
@@ -19,6 +20,9 @@ use crate::lines::direct_link_line;
 use crate::output::{Output, Style};
 use crate::system::stop_signal;
 use crate::text;
+
+/// The time that a command's own node gets to withdraw its request before it stops.
+const WITHDRAWAL_TIME: Duration = Duration::from_secs(3);
 
 pub(crate) async fn run(context: &Context, command: DirectCommand) -> Result<(), Failure> {
     let out = context.out;
@@ -93,6 +97,10 @@ async fn connect(session: &Session, out: Output, args: Connect) -> Result<(), Fa
     let mut events = session.events().await?;
     let mut link = request(session, Request::Connect { who: link.identity }).await?;
     let deadline = Instant::now() + Duration::from_secs(args.wait.into());
+    let mut stop = pin!(async {
+        stop_signal()?.await;
+        Ok::<_, Failure>(())
+    });
     while matches!(link.state, DirectState::Waiting | DirectState::Connecting) {
         if args.wait == 0 && session.is_running() {
             return show(out, &link);
@@ -100,16 +108,43 @@ async fn connect(session: &Session, out: Output, args: Connect) -> Result<(), Fa
         if !out.is_json() {
             out.line(&direct_link_line(out, &link))?;
         }
-        match timeout_at(deadline, next_state(session, &mut events, &link)).await {
-            Ok(changed) => link = changed?,
-            Err(_) => return Err(timed_out(session, &link, args.wait).await),
+        let next = timeout_at(deadline, next_state(session, &mut events, &link));
+        let failure = tokio::select! {
+            changed = next => match changed {
+                Ok(changed) => {
+                    link = changed?;
+                    continue;
+                }
+                Err(_) => timed_out(session, &link, args.wait).await,
+            },
+            stopped = &mut stop, if !session.is_running() => {
+                stopped?;
+                Failure::environment("interrupted: no direct link was opened")
+            }
+        };
+        if !session.is_running() {
+            let _left_to_expire = timeout(WITHDRAWAL_TIME, withdraw(session, events, link)).await;
         }
+        return Err(failure);
     }
     if !matches!(link.state, DirectState::Up | DirectState::Linked) {
         return Err(failure(Exit::Environment, &link));
     }
     show(out, &link)?;
     if session.is_running() { Ok(()) } else { keep_running(session, out, events, link).await }
+}
+
+/// Takes the request off the contact's screen, because no node would be left to answer them.
+async fn withdraw(
+    session: &Session,
+    mut events: EventStream,
+    link: DirectLink,
+) -> Result<(), Failure> {
+    let mut link = request(session, Request::Disconnect { who: link.identity }).await?;
+    while link.withdrawing && events.next().await.is_some() {
+        link = request(session, Request::DirectLink { who: link.identity }).await?;
+    }
+    Ok(())
 }
 
 /// Keeps this command's own node, and with it the link, until the link closes or the user stops.

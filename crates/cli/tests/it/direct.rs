@@ -118,6 +118,25 @@ fn a_failure_is_explained() {
     assert!(outcome.stderr.contains("none of your relays is reachable"), "{outcome:?}");
 }
 
+// req: NAT-29, NAT-30
+#[test]
+fn a_request_leaves_the_screen_when_it_is_withdrawn_or_its_command_ends() {
+    let (home, relay) = (Home::new(), TestRelay::start());
+    let ([alice, bob], [of_alice, _of_bob]) = remote_contacts(&home, [&relay.url(), &relay.url()]);
+    alice.run(&["connect", "Bob", "--yes", "--wait", "0"]).ok();
+    wait_for_state(&bob, "asked");
+    alice.run(&["disconnect", "Bob"]).ok();
+    wait_for_state(&bob, "idle");
+
+    drop(of_alice);
+    let mut waiting = alice.command(&["connect", "Bob", "--yes"]).spawn().unwrap();
+    wait_for_state(&bob, "asked");
+    let pid = rustix::process::Pid::from_child(&waiting);
+    rustix::process::kill_process(pid, rustix::process::Signal::INT).unwrap();
+    assert_eq!(wait_for_exit(&mut waiting), Some(1));
+    wait_for_state(&bob, "idle");
+}
+
 #[test]
 fn the_setting_is_kept_and_a_local_link_needs_no_consent() {
     let home = Home::new();

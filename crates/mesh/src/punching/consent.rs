@@ -35,7 +35,7 @@ impl Mesh {
             self.accept_if_asked(step, contact);
         } else if was_always || consent == Consent::Never {
             // req: NAT-01
-            self.end_attempt(step, contact);
+            self.abandon_attempt(step, contact);
         }
         Ok(Outcome::Done)
     }
@@ -75,7 +75,7 @@ impl Mesh {
         contact: &IdentityKey,
     ) -> CommandResult {
         self.contact_book.get(contact).ok_or(CommandError::NotAContact)?;
-        self.end_attempt(step, contact);
+        self.abandon_attempt(step, contact);
         self.close_punched_links(step, contact);
         let peer = self.punching.peer(contact);
         (peer.is_declined, peer.failure) = (true, None);

@@ -83,7 +83,7 @@ impl Mesh {
     pub(crate) fn end_all_attempts<R: Read>(&mut self, step: &mut Step<'_, R>) {
         for contact in self.punching.peers.keys().copied().collect::<Vec<_>>() {
             if self.punching.attempt(&contact).is_some_and(|ours| ours.stage != Stage::Asked) {
-                self.end_attempt(step, &contact);
+                self.abandon_attempt(step, &contact);
             }
         }
     }
@@ -116,6 +116,10 @@ impl Mesh {
         if obstacle.is_some() {
             self.end_attempt(step, contact);
         }
+        // Only the user's own setting still lets a withdrawal out.
+        if obstacle.is_some_and(|obstacle| obstacle != DirectObstacle::Never) {
+            self.relays.withdraw_signal(contact);
+        }
         // req: NAT-18
         if matches!(obstacle, Some(DirectObstacle::Disabled | DirectObstacle::Never)) {
             self.close_punched_links(step, contact);
@@ -124,7 +128,7 @@ impl Mesh {
         let Some(attempt) = peer.attempt else { return };
         let is_needless = attempt.is_automatic && peer.demand.is_none();
         match attempt.stage {
-            Stage::Requested if is_needless => self.end_attempt(step, contact),
+            Stage::Requested if is_needless => self.abandon_attempt(step, contact),
             _ if step.now.mono < attempt.until => {}
             Stage::Asked => self.end_attempt(step, contact),
             Stage::Requested | Stage::Ready | Stage::Offered => {

@@ -5,7 +5,7 @@ use core::time::Duration;
 use tortalk_model::limits::nat::{
     ATTEMPTS_MAX, OFFER_LIFE, READY_LIFE, REQUEST_AGE_MAX, REQUEST_LIFE,
 };
-use tortalk_model::nat::{Endpoint, Signal, SignalKind, is_public};
+use tortalk_model::nat::{Endpoint, NatKind, Signal, SignalKind, is_public};
 use tortalk_model::{IdentityKey, MonoMillis, SessionId, UnixMillis, entropy};
 
 use super::{Attempt, Stage};
@@ -38,6 +38,14 @@ impl Mesh {
         // req: NAT-07
         if attempt.session != signal.session || step.now.mono >= attempt.until {
             return;
+        }
+        // req: NAT-30
+        if signal.kind == withdrawal() {
+            return match attempt.stage {
+                Stage::Asked => self.end_attempt(step, contact),
+                Stage::Ready => self.fail_attempt(step, contact, DirectFailure::NoAnswer),
+                _ => {}
+            };
         }
         let (contact, session) = (*contact, signal.session);
         let (stage, endpoint) = match (&signal.kind, attempt.stage) {
@@ -139,6 +147,20 @@ impl Mesh {
         Ok(())
     }
 
+    /// Ends the attempt with a contact, and takes our unanswered request off their screen.
+    // req: NAT-29
+    pub(super) fn abandon_attempt<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        contact: &IdentityKey,
+    ) {
+        let request = self.punching.attempt(contact).filter(|ours| ours.stage == Stage::Requested);
+        self.end_attempt(step, contact);
+        if let Some(request) = request {
+            self.send_signal(step, contact, Signal::new(request.session, withdrawal()));
+        }
+    }
+
     pub(super) fn send_ready<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -203,4 +225,9 @@ impl Mesh {
             self.deposit_signal(held, step.now.mono);
         }
     }
+}
+
+/// An offerer sends no other Answer, and a node that does not know this one ignores it (NAT-07).
+fn withdrawal() -> SignalKind {
+    SignalKind::Answer(Box::new(Endpoint::new([0; 32], [0; 32], NatKind::UNKNOWN, Vec::new())))
 }

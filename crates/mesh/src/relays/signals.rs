@@ -17,6 +17,11 @@ impl Relays {
         }
     }
 
+    /// Returns true if the latest signal to a contact is still to be deposited.
+    pub(crate) fn has_unsent_signal(&self, contact: &IdentityKey) -> bool {
+        self.signals.get(contact).is_some_and(|held| self.deposits.contains(&held.envelope.id()))
+    }
+
     pub(super) fn signal(&self, contact: &IdentityKey, id: &EnvelopeId) -> Option<&HeldEnvelope> {
         self.signals.get(contact).filter(|held| held.envelope.id() == *id)
     }

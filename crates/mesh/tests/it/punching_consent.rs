@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use tortalk_mesh::punch_io::{DirectFailure, DirectObstacle, DirectState};
 use tortalk_mesh::{Command, CommandError, Consent, Input, PunchAction, PunchInput, Read as _};
 use tortalk_model::InstanceId;
-use tortalk_model::nat::Signal;
 use tortalk_model::nat::SignalKind::{Answer, Offer, Ready, Request};
+use tortalk_model::nat::{Endpoint, NatKind, Signal, SignalKind};
 use tortalk_wire::ByeReason;
 
 use crate::puppet::closed;
@@ -32,6 +32,56 @@ fn a_request_waits_for_the_user() {
     rig.signal(BOB, session(1), Offer(endpoint(&[PUBLIC])));
     let (contact, offer) = (rig.identity(BOB), Some(endpoint(&[PUBLIC])));
     assert_eq!(rig.take_actions(), [PunchAction::Start { contact, session: session(1), offer }]);
+}
+
+fn withdrawal() -> SignalKind {
+    Answer(Box::new(Endpoint::new([0; 32], [0; 32], NatKind::UNKNOWN, Vec::new())))
+}
+
+// req: NAT-29
+#[test]
+fn the_contact_is_told_of_a_withdrawn_request() {
+    type Ending = fn(&mut Signalling);
+    let endings: [(&str, Ending); 3] = [
+        ("disconnect", |rig| drop(rig.disconnect(BOB))),
+        ("never", |rig| drop(rig.set_consent(BOB, Consent::Never))),
+        ("uplink", |rig| drop(rig.drive(PunchInput::NetworkChanged))),
+    ];
+    for (name, end) in endings {
+        let mut rig = Signalling::new();
+        rig.connect(BOB).unwrap();
+        let session = rig.take_request(BOB);
+        end(&mut rig);
+        assert_eq!(rig.take_signals(BOB), [Signal::new(session, withdrawal())], "{name}");
+    }
+}
+
+// req: NAT-02
+#[test]
+fn safety_stops_a_withdrawal_that_has_not_left() {
+    let mut rig = Signalling::new();
+    rig.connect(BOB).unwrap();
+    rig.take_request(BOB);
+    rig.net.relays[0].behaviour.unreachable = true;
+    rig.net.break_connections(0);
+    rig.disconnect(BOB);
+    rig.drive(PunchInput::Allowed(false));
+    rig.net.relays[0].behaviour.unreachable = false;
+    rig.net.connect_again();
+    rig.wait(5);
+    assert_eq!(rig.take_signals(BOB), []);
+}
+
+// req: NAT-30
+#[test]
+fn a_withdrawn_request_is_no_longer_shown() {
+    let mut rig = Signalling::new();
+    rig.signal(BOB, session(1), Request);
+    rig.signal(BOB, session(2), withdrawal());
+    assert_eq!(rig.state(BOB), DirectState::Asked, "another session");
+    rig.signal(BOB, session(1), withdrawal());
+    assert_eq!(rig.state(BOB), DirectState::Idle);
+    rig.assert_silent();
 }
 
 // req: NAT-01

@@ -119,7 +119,7 @@ impl DepositQueue {
         self.entries.get(self.numbers.get(id)?)
     }
 
-    pub(super) fn contains(&self, id: &EnvelopeId) -> bool {
+    pub(in crate::relays) fn contains(&self, id: &EnvelopeId) -> bool {
         self.numbers.contains_key(id)
     }
 

@@ -117,6 +117,15 @@ impl World {
 
     // req: NAT-05
     fn check_signal(&self, device: usize, contact: &IdentityKey, signal: &Signal) -> CheckResult {
+        if is_withdrawal(signal) {
+            if self.devices[device].direct.is_safety_on {
+                return Err(CheckFailure::new(
+                    Invariant::Consent,
+                    "a signal is sent with Safety on",
+                ));
+            }
+            return Ok(());
+        }
         self.check_consent(device, contact, "sends a signal")?;
         let peer = self.devices[device].core().and_then(|core| core.mesh().file_peer(contact));
         if !peer.and_then(|peer| peer.card).is_some_and(|card: &Card| card.has_feature(FEATURE_NAT))
@@ -152,7 +161,8 @@ impl World {
     fn disturb_signal(&mut self, sent: &mut SentSignal, opened: &OpenedMessage) -> CheckResult {
         use DirectAction::{DelaySignal, LoseSignal, OfferPrivate, RepeatSignal};
         let mut envelope = sent.envelope.clone();
-        let has_endpoint = matches!(sent.signal.kind, SignalKind::Offer(_) | SignalKind::Answer(_));
+        let has_endpoint = matches!(sent.signal.kind, SignalKind::Offer(_) | SignalKind::Answer(_))
+            && !is_withdrawal(&sent.signal);
         let fault = match self.punching.faults.get_mut(&sent.from) {
             Some((OfferPrivate, _)) if has_endpoint => self.take_fault(sent.from, &[OfferPrivate]),
             Some((_, passed @ 1..)) => {
@@ -220,4 +230,8 @@ impl World {
 fn pulled(relay: RelayKey, envelope: &Envelope) -> Input {
     let (mailbox, envelope) = (envelope.header().mailbox, envelope.as_bytes().to_vec());
     Input::Relay(RelayInput::Pulled { relay, mailbox, seq: 0, envelope })
+}
+
+fn is_withdrawal(signal: &Signal) -> bool {
+    matches!(&signal.kind, SignalKind::Answer(answer) if *answer.secret == [0; 32])
 }
