@@ -107,7 +107,7 @@ impl Selection {
     ///
     /// A one-line message if they disagree.
     pub fn role(&self, given: Option<Role>) -> Result<Option<Role>, String> {
-        let role = given.or(self.0.first().map(|class| class.role));
+        let role = given.or_else(|| self.0.first().map(|class| class.role));
         match (role, self.0.iter().find(|class| Some(class.role) != role)) {
             (Some(role), Some(other)) => {
                 Err(format!("the class {} is not for a {}", other.name, role.name()))

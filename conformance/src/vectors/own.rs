@@ -38,7 +38,7 @@ pub fn differing(vectors: &[super::Vector]) -> Vec<String> {
 
 /// Returns `ss_m` and `ct_m` for an input that gives the randomness of a seal.
 pub(super) fn mlkem_results(input: &Value) -> Option<Value> {
-    input.get("eseed").and(input.get("recipient_seed"))?;
+    input.get("eseed").and_then(|_| input.get("recipient_seed"))?;
     let input = Input(input);
     let key = SealingKey::new(&input.array("recipient_seed"));
     let (ss_m, ct_m) = Encapsulation::mlkem(&key.public, &input.array("eseed")).ok()?;

@@ -367,6 +367,7 @@ export interface DirectLink {
   reason?: DirectReason;
   own_nat?: Nat;
   their_nat?: Nat;
+  withdrawing?: boolean;
 }
 
 export type DirectReason = "safety" | "offline" | "never" | "not_accepted" | "old_version" | "no_own_relay" | "no_peer_relay" | "no_answer" | "no_path" | "busy" | "other";

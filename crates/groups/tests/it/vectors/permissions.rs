@@ -142,7 +142,8 @@ fn on_content(is_restricted: bool) -> Vec<Vector> {
     let one = 1_u64.to_be_bytes();
 
     let writers = if is_restricted { STAFF } else { ADMITTED };
-    let rows: [(&str, Row, &dyn Fn(u8) -> Script); 13] = [
+    type ScriptOf<'a> = &'a dyn Fn(u8) -> Script;
+    let rows: [(&str, Row, ScriptOf<'_>); 13] = [
         ("text", writers, &|by| after_text(by, TEXT, 0, &[b"again"])),
         ("reply", writers, &|by| after_text(by, 11, 0, &[&[9; 32], b"again"])),
         ("timed", writers, &|by| after_text(by, 0x8007, 0, &[&[0, 0, 14, 16, 0, 1], b"again"])),
