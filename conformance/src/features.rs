@@ -214,7 +214,7 @@ mod tests {
         assert_eq!(areas("blobs"), ["blob"].into());
         assert_eq!(areas("stun"), ["relay-stun"].into());
         assert_eq!(areas("tor"), ["nat", "tor"].into());
-        assert_eq!(areas("relays"), ["nat", "relays", "request", "tor"].into());
+        assert_eq!(areas("relays"), ["file", "nat", "relays", "request", "tor"].into());
         assert_eq!(areas("discovery"), ["dialled", "discovery", "gossip", "link"].into());
         assert_eq!(areas("carrying"), ["ask", "carry", "gossip", "origin", "request"].into());
         let [relays, carrying, gossip, relay] =

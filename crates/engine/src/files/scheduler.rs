@@ -429,7 +429,7 @@ impl Scheduler {
         }
     }
 
-    /// Starts to drop a withdrawn blob, in place of the attempt that the end of its job has planned.
+    /// Starts to drop a withdrawn blob, in place of the attempt that its job has planned.
     fn withdraw(&mut self, job: &Arc<FileJob>, expires: MonoMillis) {
         let Some(relay) = job.withdrawn.as_ref().map(|blob| blob.0.relay.clone()) else { return };
         let same =

@@ -202,6 +202,7 @@ fn attempts_and_requests_are_rate_limited() {
         rig.connect(BOB).unwrap();
         rig.take_request(BOB);
         rig.disconnect(BOB);
+        assert_eq!(rig.take_signals(BOB).len(), 1, "its withdrawal");
     }
     assert_eq!(rig.connect(BOB), Err(CommandError::TooManyAttempts));
     rig.assert_silent();
