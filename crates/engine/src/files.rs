@@ -78,7 +78,7 @@ pub struct FileJob {
     pub(crate) withdrawn: Option<Withdrawn>,
 }
 
-/// The blob for which a job stands in place of a file.
+/// The blob that a job has to drop after its file is gone.
 #[derive(Clone)]
 pub(crate) struct Withdrawn(Arc<tortalk_store::WithdrawnBlob>);
 
