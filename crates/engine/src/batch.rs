@@ -153,6 +153,7 @@ impl<D: Driver> Engine<D> {
         if fresh || self.restore_state == RestoreState::Renewed {
             self.apply_restore(batch)?;
         }
+        self.load_transfers()?;
         self.sync_punching(batch)?;
         // The switch may have been turned off while no node ran, which leaves a pool to delete.
         if fresh || self.is_pool_outdated() {

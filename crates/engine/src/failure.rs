@@ -34,6 +34,7 @@ impl<D: Driver> Engine<D> {
         // req: GSP-02
         self.reset_connections(ByeReason::Unspecified);
         self.core.contacts = None;
+        self.transfers.roll_back();
         (self.core.appearances, self.unread_mentions) = Default::default();
         // Queries must not show what was rolled back. If this fails, so do they.
         if let Ok(groups) = crate::groups::load(&self.core.store, &self.core.keyring) {

@@ -27,6 +27,8 @@ const SERVED_MAX: usize = 4096;
 pub(crate) struct JobTable {
     /// False until the pending transfers have been read from the store.
     is_loaded: bool,
+    /// The jobs that were read then, until the next commit passes them on.
+    loaded: Vec<TransferUpdate>,
     jobs: BTreeMap<StorageName, Tracked>,
     parties: BTreeMap<IdentityKey, Party>,
     /// The updates of the current batch that follow from no record.
@@ -73,6 +75,11 @@ impl JobTable {
     /// Makes the next batch read all pending transfers again, because a party has a new identity.
     pub(crate) const fn invalidate(&mut self) {
         self.is_loaded = false;
+    }
+
+    /// Forgets the jobs that were read within a transaction that has failed.
+    pub(crate) fn roll_back(&mut self) {
+        self.is_loaded &= core::mem::take(&mut self.loaded).is_empty();
     }
 
     /// Sends the routes of groups again, because the groups were loaded again.
@@ -199,6 +206,7 @@ impl<D: Driver> Engine<D> {
         }
         updates.append(&mut self.transfers.hints);
         let mut routes = self.changed_routes();
+        routes.append(&mut self.transfers.loaded);
         routes.append(&mut updates);
         if !routes.is_empty() {
             self.driver.update_transfers(routes);
@@ -237,19 +245,29 @@ impl<D: Driver> Engine<D> {
         (tracked.progress.replace(new) != Some(new)).then_some(tracked.message_id)
     }
 
+    /// Reads the pending transfers unless they are known. This precedes a batch's inputs, because
+    /// a file that one of them withdraws no longer says where its blob is.
+    pub(crate) fn load_transfers(&mut self) -> Result<(), StoreError> {
+        if self.transfers.is_loaded {
+            return Ok(());
+        }
+        self.transfers.parties.values_mut().for_each(|party| party.route = None);
+        self.transfers.has_new_withdrawals = true;
+        let mut loaded = Vec::new();
+        for name in self.core.store.pending_files()? {
+            self.update_job(name, &mut loaded)?;
+        }
+        (self.transfers.loaded, self.transfers.is_loaded) = (loaded, true);
+        Ok(())
+    }
+
     fn collect_updates(
         &mut self,
         names: &[StorageName],
         updates: &mut Vec<TransferUpdate>,
         changed: &mut Vec<MessageId>,
     ) -> Result<(), StoreError> {
-        if !core::mem::replace(&mut self.transfers.is_loaded, true) {
-            self.transfers.parties.values_mut().for_each(|party| party.route = None);
-            self.transfers.has_new_withdrawals = true;
-            for name in self.core.store.pending_files()? {
-                self.update_job(name, updates)?;
-            }
-        }
+        self.load_transfers()?;
         for name in names {
             changed.extend(self.update_job(*name, updates)?);
         }

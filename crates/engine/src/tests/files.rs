@@ -2,6 +2,9 @@
 
 use tortalk_api::protocol::{FileState, FileWait};
 use tortalk_files::{Contents, FileKey, Manifest};
+use tortalk_keys::card::{Card, CardDraft, ContactPart, MailboxKind, MailboxSigner};
+use tortalk_keys::relay::{RelayAddress, RelayHost};
+use tortalk_keys::{IdentitySecret, MailboxSecret};
 use tortalk_records::{Attachment, StorageName};
 
 use super::*;
@@ -50,6 +53,38 @@ impl Bench {
         }
     }
 
+    /// Imports the card of a contact who takes files and has this relay.
+    fn add_with_relay(&mut self, relay: RelayAddress) -> IdentityKey {
+        let own = self.engine.core.mesh.own_contact_card().unwrap();
+        let (device_id, identity) = (own.device_id(), IdentitySecret::from_seed([7; 32]));
+        let part = ContactPart { relays: vec![relay], ..own.contact().unwrap().clone() };
+        let draft = CardDraft {
+            device_id,
+            seq: own.seq(),
+            name: "p7".into(),
+            sealing_keys: own.sealing_keys().to_vec(),
+            contact: Some(part),
+            features: own.features().to_vec(),
+            ext: Vec::new(),
+        };
+        let secrets = [8, 9].map(|seed| MailboxSecret::from_seed([seed; 32]));
+        let signers = [(MailboxKind::Intro, &secrets[0]), (MailboxKind::Contact, &secrets[1])]
+            .map(|(kind, secret)| MailboxSigner { kind, device_id, secret });
+        let card = Card::sign(draft, &identity, &signers).unwrap();
+        let card = data_encoding::BASE64.encode(card.as_bytes());
+        self.ask(Request::Import { card, name: String::new() }).unwrap();
+        identity.public()
+    }
+
+    /// Starts the engine again, without running its first batch.
+    fn restart(self) -> Self {
+        let (config, Self { engine, _dir }) = (self.engine.core.config.clone(), self);
+        let driver = engine.shut_down();
+        let (path, key) = (driver.profile.store_path(), driver.profile.key().clone());
+        let store = Store::open(path, key, Box::new(OsEntropy)).unwrap();
+        Self { engine: Engine::new(store, config, driver).unwrap(), _dir }
+    }
+
     fn drain_transfers(&mut self) -> Vec<TransferUpdate> {
         core::mem::take(&mut self.engine.driver.transfers)
     }
@@ -95,6 +130,39 @@ fn an_event_that_cannot_be_stored_has_no_effect_until_it_is_repeated() {
     assert_eq!(bench.file_states(), [FileState::Gone]);
     let updates = bench.drain_transfers();
     assert!(matches!(updates[..], [TransferUpdate::Finished(ended)] if ended == name));
+}
+
+// req: ATT-39
+#[test]
+fn a_file_that_the_first_request_withdraws_is_dropped_from_its_relay() {
+    let requests: [fn(String) -> Request; 3] = [
+        |id| Request::CancelFile { id },
+        |id| Request::DeleteForEveryone { id },
+        |id| Request::Delete { id },
+    ];
+    for withdraw in requests {
+        let mut bench = Bench::new();
+        let key = IdentitySecret::from_seed([3; 32]).public();
+        let key = tortalk_model::RelayKey::from_bytes(*key.as_bytes());
+        let host = RelayHost::Name("relay.example".into());
+        let peer = bench.add_with_relay(RelayAddress::new(host, 443, key).unwrap());
+        let (name, sent) = bench.offer_file(peer);
+        let Ok(Response::Queued(queued)) = sent else { panic!("{sent:?}") };
+        let expires = START.saturating_add(Duration::from_secs(86_400));
+        let event = TransferEvent::Uploaded { relay: key, blob_id: [1; 32], answered: 0, expires };
+        bench.submit(|responder| FileInput::Event(name, event, responder)).unwrap();
+
+        let mut bench = bench.restart();
+        bench.ask(withdraw(queued.message_id)).unwrap();
+        let mut bench = bench.restart();
+        bench.drain_transfers();
+        bench.engine.run_batch().unwrap();
+        let is_dropped = |update: &TransferUpdate| match update {
+            TransferUpdate::Unwanted(job, _) => job.record.name == name,
+            _ => false,
+        };
+        assert!(bench.drain_transfers().iter().any(is_dropped), "{:?}", withdraw(String::new()));
+    }
 }
 
 // req: INV-16
