@@ -289,6 +289,8 @@ pub enum NodeEvent {
         /// The message.
         item: Box<TimelineItem>,
     },
+    /// The response to `devices` has changed.
+    Devices {},
     /// A message of a group was deleted on this device.
     GroupItemDeleted {
         /// The group's id.

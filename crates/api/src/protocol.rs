@@ -4,6 +4,7 @@ mod chat_list;
 mod conversations;
 mod delays;
 mod delivery;
+mod devices;
 mod diagnosis;
 mod direct;
 mod errors;
@@ -37,6 +38,7 @@ pub use conversations::{
 };
 pub use delays::ChatDelay;
 pub use delivery::DeliveryState;
+pub use devices::{DeviceLine, DeviceOffer, DeviceRole, DevicesView};
 pub use diagnosis::{
     BeaconLine, ClockLine, Diagnosis, DialLine, DialOutcome, LinkLine, NeighbourLine, Unreached,
 };

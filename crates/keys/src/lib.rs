@@ -23,6 +23,7 @@
 pub mod acquaintance;
 pub mod card;
 mod compat;
+pub mod device;
 #[cfg(fuzzing)]
 pub mod fuzzing;
 pub mod invite;

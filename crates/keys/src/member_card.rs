@@ -7,13 +7,14 @@ use core::fmt;
 use tortalk_model::bytes::{Reader, Writer};
 use tortalk_model::hash::{self, label};
 use tortalk_model::limits::{
-    CARD_EXT_BYTES_MAX, CARD_EXT_DAILY_KEYS, CARD_EXT_GROUP_RELAYS, CARD_EXT_PUSH,
+    CARD_EXT_BYTES_MAX, CARD_EXT_DAILY_KEYS, CARD_EXT_DEVICES, CARD_EXT_GROUP_RELAYS, CARD_EXT_PUSH,
     CARD_EXT_REQUESTS, CARD_RELAYS_MAX, NAME_BYTES_MAX, SEALING_KEY_LIFE,
 };
 use tortalk_model::{DeviceId, IdentityKey, MailboxKey, RecoveryHash, UnixMillis};
 
 use crate::card::{CardError, SealingKeyEntry, items};
 use crate::name::{self, NameError};
+use crate::device::DeviceAddress;
 use crate::relay::RelayAddress;
 use crate::{IdentitySecret, MailboxSecret, Signature, crypto};
 
@@ -42,6 +43,9 @@ pub struct MemberDetails {
     pub reservations: Vec<Reservation>,
     /// True if the user has daily keys (spec/group-keys.md).
     pub has_daily_keys: bool,
+    /// The linked devices with the drops of their member cards, or `None` if the program does not
+    /// know linked devices.
+    pub devices: Option<Vec<DeviceAddress>>,
 }
 
 /// Reserves some relays of a member card for a group: `mask u8 ‖ tag 4`. Bit n of the mask stands
@@ -62,6 +66,7 @@ impl MemberDetails {
             takes_requests: None,
             reservations: Vec::new(),
             has_daily_keys: false,
+            devices: None,
         }
     }
 
@@ -142,6 +147,7 @@ impl MemberCard {
             takes_requests,
             reservations,
             has_daily_keys,
+            devices,
         } = details;
         let mut ext =
             if *has_push { Writer::new().u16(CARD_EXT_PUSH).bytes16(&[]) } else { Writer::new() };
@@ -154,6 +160,10 @@ impl MemberCard {
         }
         if *has_daily_keys {
             ext = ext.u16(CARD_EXT_DAILY_KEYS).bytes16(&[]);
+        }
+        if let Some(devices) = devices {
+            let value = Vec::from_iter(devices.iter().flat_map(DeviceAddress::to_bytes));
+            ext = ext.u16(CARD_EXT_DEVICES).bytes16(&value);
         }
         name::check(name)?;
         let writer = Writer::new()
@@ -232,6 +242,8 @@ impl MemberCard {
         let ext = reader.bytes16("ext", CARD_EXT_BYTES_MAX)?;
         details.has_push = items::find(ext, CARD_EXT_PUSH).is_some();
         details.has_daily_keys = items::find(ext, CARD_EXT_DAILY_KEYS).is_some();
+        // req: DEV-04
+        details.devices = items::find(ext, CARD_EXT_DEVICES).map(DeviceAddress::parse_list);
         // req: REQ-59
         details.takes_requests = items::find(ext, CARD_EXT_REQUESTS).map(|value| value == [1]);
         let reserved = items::find(ext, CARD_EXT_GROUP_RELAYS).unwrap_or_default();

@@ -423,6 +423,16 @@ pub enum Event {
     ServePool(bool),
     /// For the driver: dial a pool link, if this address is on the local network.
     DialPool(SocketAddr),
+    /// A contact's card lists a new device.
+    DeviceLinked {
+        /// The contact.
+        contact: IdentityKey,
+    },
+    /// A contact's card has stopped listing a device, which knows our contact secrets.
+    DeviceUnlinked {
+        /// The contact.
+        contact: IdentityKey,
+    },
 }
 
 /// The access list of our onion service.

@@ -2,6 +2,7 @@
 //! change it are in `contact_flow`.
 
 mod contact_state;
+mod devices;
 mod features;
 mod index;
 mod members;
@@ -20,6 +21,7 @@ use crate::records::{ContactRequest, Retirement};
 use crate::store_read::Read;
 use crate::store_write::{Contact, ContactStatus};
 pub(crate) use contact_state::{CardSource, ContactState};
+pub use devices::{DeviceNews, DeviceRole};
 pub use features::ActionSupport;
 use index::ContactIndex;
 pub(crate) use routes::DropAddress;
@@ -43,6 +45,9 @@ pub(crate) struct ContactBook {
     pub(crate) former_selves: Vec<IdentityKey>,
     pub(crate) partings: BTreeMap<IdentityKey, partings::PartingState>,
     pub(crate) members: members::Members,
+    pub(crate) devices: devices::DeviceBook,
+    /// This node's key.
+    pub(crate) me: Option<IdentityKey>,
 }
 
 impl ContactBook {
@@ -58,7 +63,13 @@ impl ContactBook {
             former_selves: Vec::new(),
             partings: BTreeMap::new(),
             members: members::Members::default(),
+            devices: devices::DeviceBook::default(),
+            me: None,
         };
+        for peer in store.device_peers()? {
+            let (identity, known) = ContactState::load(peer.into_record());
+            book.insert(identity, known);
+        }
         for (identity, repair) in store.repair_states()? {
             if let Some(known) = book.get_mut(&identity) {
                 known.repair = repair;
@@ -128,10 +139,17 @@ impl ContactBook {
 
     /// Inserts or replaces an entry.
     pub(crate) fn insert(&mut self, identity: IdentityKey, known: ContactState) {
+        if known.device_of.is_some() {
+            self.devices.peers.insert(identity);
+        } else if self.devices.peers.remove(&identity) {
+            self.devices.removed.insert(identity);
+        }
         self.contacts.insert(identity, known);
     }
 
     pub(crate) fn remove(&mut self, identity: &IdentityKey) -> Option<ContactState> {
+        self.devices.removed.extend(self.devices.peers.take(identity));
+        self.devices.needs_review = true;
         self.contacts.remove(identity)
     }
 
@@ -204,14 +222,15 @@ impl ContactBook {
 }
 
 impl Mesh {
-    /// Returns our identity.
+    /// Returns this node's key. See also [`Self::person`].
     pub fn me(&self) -> IdentityKey {
         self.keyring.identity.public()
     }
 
-    /// Returns the current in-memory state of a contact.
+    /// Returns the current in-memory state of a contact, and never that of a device.
     pub fn contact(&self, identity: &IdentityKey) -> Option<&Contact> {
-        self.contact_book.get(identity).map(|known| &known.contact)
+        let known = self.contact_book.get(identity);
+        known.filter(|known| known.device_of.is_none()).map(|known| &known.contact)
     }
 
     /// Returns all pending contact requests.

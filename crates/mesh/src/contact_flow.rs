@@ -5,6 +5,7 @@ mod adoption;
 mod card_broadcast;
 mod clone_detection;
 mod contacts;
+mod devices;
 mod key_updates;
 mod member_requests;
 mod obstacles;

@@ -9,6 +9,7 @@
 
 mod actions;
 mod capsules;
+mod devices;
 mod early_requests;
 mod fetched;
 mod from_invites;
@@ -19,3 +20,4 @@ mod requests;
 mod wrapped;
 
 pub(crate) use early_requests::EarlyRequests;
+pub use devices::LINK_REQUEST_MARK;

@@ -31,6 +31,7 @@
 //! | `packets` | packets on links | seals and routes the packets of groups |
 //! | `pool` | wrappers carried for everyone | wraps, exchanges and recognises them |
 //! | `incoming` | none | dispatches input from links and relays |
+//! | `devices` | none | runs the driver's commands for linked devices |
 //!
 //! They build on the state machine's four interfaces ([`input`], [`ready`], [`mod@write`] and
 //! [`store_read`], plus [`relay_io`] for relay traffic), the context of one input (`step`),
@@ -44,6 +45,7 @@ mod compat;
 mod contact_book;
 mod contact_flow;
 pub mod delivery;
+mod devices;
 mod incoming;
 mod links;
 mod mesh;
@@ -63,9 +65,11 @@ pub use tortalk_records::{store_read, store_write};
 
 pub use tortalk_records::{Consent, Conversation, NOTE_TO_SELF, OpenInvite, Party, Placement};
 
-pub use contact_book::ActionSupport;
+pub use contact_book::{ActionSupport, DeviceNews, DeviceRole};
 pub use contact_flow::{MemberRequest, Obstacle, Problem};
 pub use delivery::DeliveryState;
+pub use devices::DeviceCommand;
+pub use incoming::LINK_REQUEST_MARK;
 pub use input::{Command, Input, LinkId, PeerAuth, RequestId, Transport, Visibility};
 pub use keyring::{Keyring, Predecessor, Published, RetiredMailbox, SealingKey};
 pub use links::Nearby;

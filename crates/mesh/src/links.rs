@@ -317,7 +317,14 @@ impl Mesh {
     pub fn nearby(&self) -> Vec<Nearby> {
         let mut people = BTreeMap::new();
         for link in self.links.values() {
-            let identity = link.peer.identity;
+            let is_device = self.is_device(&link.peer.identity)
+                || link.card.as_ref().is_some_and(tortalk_keys::card::Card::is_of_device);
+            // A contact is here if one of their devices is.
+            let identity = match self.person_of(&link.peer.identity) {
+                Some(person) if person != self.person() => person,
+                _ if is_device => continue,
+                _ => link.peer.identity,
+            };
             let contact = self.contact_book.is_accepted(&identity);
             let card = link.card.as_ref();
             let name = match self.contact_book.get(&identity) {

@@ -102,6 +102,7 @@ impl Mesh {
         store: &R,
     ) -> Result<Self, R::Error> {
         let mut contact_book = ContactBook::load(store)?;
+        contact_book.me = Some(keyring.identity.public());
         let earlier = keyring.recovery.earlier.iter();
         contact_book.former_selves = earlier.map(|statement| statement.identity).collect();
         let contact_flow = ContactFlow::load(store, &mut contact_book, keyring.identity.public())?;
@@ -264,19 +265,27 @@ impl Mesh {
             let cards = self.find_pooled_cards(&step)?;
             self.receive_unwrapped(&mut step, cards)?;
         }
+        self.finish_step(&mut step, is_woken)?;
+        Ok(step.ready)
+    }
+
+    /// Does the work that any input can cause.
+    pub(crate) fn finish_step<R: Read>(&mut self, step: &mut Step<'_, R>, is_woken: bool) -> Result<(), R::Error> {
+        self.review_devices(step)?;
         // Do this before the driver settles, so that store queries there include what is sealed
         // here.
-        self.run_card_broadcast(&mut step, is_woken)?;
-        self.receive_early_requests(&mut step)?;
-        self.review_member_requests(&mut step);
-        self.advance_messages(&mut step)?;
-        self.send_avatars(&mut step)?;
-        self.track_onion_writes(&step);
-        self.track_acquaintance_writes(&step);
-        self.track_packet_writes(&mut step);
-        self.carrying.drops.track_writes(&step);
-        self.track_pool_writes(&mut step);
-        Ok(step.ready)
+        self.run_card_broadcast(step, is_woken)?;
+        self.receive_early_requests(step)?;
+        self.review_member_requests(step);
+        self.advance_messages(step)?;
+        self.send_avatars(step)?;
+        self.track_onion_writes(step);
+        self.track_acquaintance_writes(step);
+        self.track_packet_writes(step);
+        self.carrying.drops.track_writes(step);
+        self.track_pool_writes(step);
+        self.conceal_devices(&mut step.ready);
+        Ok(())
     }
 
     /// Performs the work that is batched across inputs: receipts, handovers and beacons.
@@ -318,6 +327,7 @@ impl Mesh {
         self.track_packet_writes(&mut step);
         self.track_pool_writes(&mut step);
         self.serve_pool(&mut step)?;
+        self.conceal_devices(&mut step.ready);
         step.ready.beacon = self.config.visibility != Visibility::Nobody
             && self.links.is_beacon_due(now.mono, &mut *self.entropy);
         Ok(step.ready)
@@ -360,6 +370,9 @@ impl Mesh {
     }
 
     fn started<R: Read>(&mut self, step: &mut Step<'_, R>) -> Result<(), R::Error> {
+        // A device of an earlier identity must not get the new card.
+        self.contact_book.devices.needs_review = true;
+        self.review_devices(step)?;
         self.learn_names(step);
         self.start_as_successor(step)?;
         self.refresh_own_cards(step);
@@ -405,6 +418,7 @@ impl Mesh {
         command: Command,
     ) -> Result<(), R::Error> {
         let outcome = match command {
+            _ if self.names_device(&command) => Err(CommandError::NotAContact),
             Command::SendText { to, text } => self.send_text(step, to, text),
             Command::Greet { to, text } => self.greet(step, to, text)?,
             Command::AddContact { identity, name, invite, text } => {

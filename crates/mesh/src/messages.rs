@@ -9,6 +9,7 @@ mod chaining;
 mod chains;
 mod deleting;
 mod destination;
+mod devices;
 mod files;
 mod key_chains;
 mod partings;

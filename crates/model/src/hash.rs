@@ -118,6 +118,14 @@ pub mod label {
     pub const MEMBER_GROUP: &[u8] = b"tortalk/v1/member-group\0";
     /// Keyed hash: seed of a member mailbox.
     pub const MEMBER_MAILBOX: &[u8] = b"tortalk/v1/member-mailbox\0";
+    /// Signature: identity over a device certificate.
+    pub const SIGN_DEVICE: &[u8] = b"tortalk/v1/sign/device\0";
+    /// Hash: the purge key of a bell.
+    pub const DEVICE_BELL: &[u8] = b"tortalk/v1/device-bell\0";
+    /// Hash: the checksum of a linking code.
+    pub const DEVICE_CODE: &[u8] = b"tortalk/v1/device-code\0";
+    /// Hash: the id of an item that is sent in parts.
+    pub const DEVICE_ITEM: &[u8] = b"tortalk/v1/device-item\0";
     /// Signature: identity over a member card.
     pub const SIGN_MEMBER_CARD: &[u8] = b"tortalk/v1/sign/member-card\0";
     /// Signature: mailbox key over a member card.
@@ -192,6 +200,10 @@ pub mod label {
         MEMBER_DEPOSIT,
         MEMBER_GROUP,
         MEMBER_MAILBOX,
+        SIGN_DEVICE,
+        DEVICE_BELL,
+        DEVICE_CODE,
+        DEVICE_ITEM,
         SIGN_MEMBER_CARD,
         SIGN_MEMBER_MAILBOX,
         JOIN_PROOF,

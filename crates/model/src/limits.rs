@@ -4,6 +4,7 @@
 
 use core::time::Duration;
 
+pub mod devices;
 pub mod files;
 pub mod groups;
 pub mod key_chains;
@@ -261,6 +262,8 @@ pub const CANCELLED_COUNTERS_MAX: usize = 256;
 pub const FEATURE_FILES: usize = 0;
 /// Feature bit: the node takes part in groups.
 pub const FEATURE_GROUPS: usize = 1;
+/// The feature bit for linked devices. It is the only one that intro cards have.
+pub const FEATURE_DEVICES: usize = 2;
 /// The feature bit of a card whose owner understands cancellation notices.
 pub const FEATURE_CANCELLATION: usize = 5;
 /// The feature bit of a card whose owner runs in a web page.
@@ -290,6 +293,10 @@ pub const CARD_EXT_REQUESTS: u16 = 7;
 pub const CARD_EXT_GROUP_RELAYS: u16 = 8;
 /// The type of the `ext` item of a member card whose owner has daily keys.
 pub const CARD_EXT_DAILY_KEYS: u16 = 9;
+/// The type of the `ext` item of a contact card or a member card that lists the linked devices.
+pub const CARD_EXT_DEVICES: u16 = 10;
+/// The type of the `ext` item with a linked device's certificate.
+pub const CARD_EXT_DEVICE_OF: u16 = 11;
 /// Maximum requests in the member mailbox that wait in memory for their senders to be known.
 pub const EARLY_REQUESTS_MAX: usize = 16;
 /// The type of the `ext` item of an envelope that needs no notification.

@@ -95,6 +95,18 @@ impl Annotations {
         }
     }
 
+    /// Adds the effects that another device has recorded, apart from those in a group.
+    // req: DEV-22
+    pub fn merge(&mut self, other: &Self) {
+        if self.deleted || other.deleted {
+            *self = Self { deleted: true, group: self.group.take(), ..Self::default() };
+            return;
+        }
+        self.edit = self.edit.take().max(other.edit.clone());
+        self.own_reaction = self.own_reaction.take().max(other.own_reaction.clone());
+        self.their_reaction = self.their_reaction.take().max(other.their_reaction.clone());
+    }
+
     /// Returns the content to display for a message with this original content.
     pub fn applied_to(&self, content: Content) -> Content {
         match (content, &self.edit) {

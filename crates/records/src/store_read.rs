@@ -40,6 +40,16 @@ pub trait Read {
     /// If the store cannot be read.
     fn contacts(&self) -> Result<Vec<Contact>, Self::Error>;
 
+    /// Returns the devices with which this node exchanges device messages, which
+    /// [`Self::contacts`] omits.
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn device_peers(&self) -> Result<Vec<crate::DevicePeer>, Self::Error> {
+        Ok(Vec::new())
+    }
+
     /// Returns all pending contact requests, in order of first arrival.
     ///
     /// # Errors

@@ -284,6 +284,8 @@ pub enum Write {
     Pool(Box<crate::PoolWrite>),
     /// Changes key chains.
     KeyChain(Box<crate::KeyChainWrite>),
+    /// Changes the state of linked devices, or stores what one of them has sent.
+    Device(Box<crate::DeviceWrite>),
 }
 
 /// Our own signed cards, encoded.

@@ -2,6 +2,7 @@
 
 mod actions;
 mod avatar;
+mod device;
 mod kind;
 mod signal;
 
@@ -18,6 +19,7 @@ use tortalk_model::{ChainId, MessageId, Nonce, SignedHash};
 
 pub use actions::TimerSetting;
 pub use avatar::Avatar;
+pub use device::DeviceBody;
 pub use kind::{BodyKind, BodyProperties};
 
 /// Error from parsing or encoding a body.
@@ -98,6 +100,8 @@ impl BodyType {
     pub const FILE: Self = Self(16);
     /// A packet of a group.
     pub const GROUP: Self = Self(18);
+    /// A message between devices.
+    pub const DEVICE: Self = Self(22);
     /// A disappearing message.
     pub const TIMED: Self = Self(0x8007);
     /// A new text for one of the sender's messages.
@@ -220,6 +224,8 @@ pub enum Body {
     Group(Vec<u8>),
     /// The sender's picture.
     Avatar(Avatar),
+    /// A message between devices.
+    Device(DeviceBody),
 }
 
 /// One message that a receipt confirms.
@@ -281,6 +287,7 @@ impl Body {
             BodyKind::Signal => signal::parse(bytes).map(Self::Signal),
             BodyKind::Group => Ok(Self::Group(bytes.to_vec())),
             BodyKind::Avatar => Avatar::parse(bytes).map(Self::Avatar),
+            BodyKind::Device => DeviceBody::parse(bytes).map(Self::Device),
             // req: SEA-36
             BodyKind::Unknown => Ok(Self::Unknown { body_type, bytes: bytes.to_vec() }),
         }
@@ -344,6 +351,7 @@ impl Body {
             Self::Signal(signal) => signal::to_bytes(signal)?,
             Self::Group(packet) => packet.clone(),
             Self::Avatar(avatar) => avatar.to_bytes()?,
+            Self::Device(body) => body.to_bytes()?,
             Self::Unknown { body_type, bytes } => {
                 if body_type.is_known() {
                     return Err(BodyError::KnownType(*body_type));
@@ -376,6 +384,7 @@ impl Body {
             Self::Signal(_) => BodyType::SIGNAL,
             Self::Group(_) => BodyType::GROUP,
             Self::Avatar(_) => BodyType::AVATAR,
+            Self::Device(_) => BodyType::DEVICE,
             Self::Unknown { body_type, .. } => *body_type,
         }
     }
@@ -395,6 +404,7 @@ impl Body {
     pub const fn wants_receipt(&self) -> bool {
         match self {
             Self::Timed { inner, .. } => inner.wants_receipt(),
+            Self::Device(body) => !body.has(DeviceBody::ONCE),
             body => body.body_type().properties().acknowledged,
         }
     }

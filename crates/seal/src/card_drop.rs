@@ -12,6 +12,7 @@
 
 use orion::hazardous::aead::xchacha20poly1305::{Nonce, SecretKey, XChaCha20Poly1305};
 use tortalk_keys::card::{Card, CardError, CardKind};
+use tortalk_keys::device::DeviceAddress;
 use tortalk_keys::member_card::MemberCard;
 use tortalk_model::bytes::{LayoutError, Reader, Writer};
 use tortalk_model::entropy::{Entropy, array};
@@ -129,13 +130,20 @@ pub fn seal_member(card: &MemberCard, entropy: &mut dyn Entropy) -> Vec<u8> {
 /// If the blob does not hold a valid member card of the same identity.
 pub fn open_member(blob: &[u8], seq: u64, known: &MemberCard) -> Result<MemberCard, CardDropError> {
     let MemberCard { identity, mailbox, .. } = *known;
-    let expected = Expected {
-        identity,
-        kind: CardKind::Contact,
-        mailbox,
-        seq,
-        read_key: &known.details.read_key,
-    };
+    open_member_at(blob, seq, &DeviceAddress::new(identity, mailbox, known.details.read_key))
+}
+
+/// Like [`open_member`], for the drop at this address.
+///
+/// # Errors
+/// As [`open_member`].
+pub fn open_member_at(
+    blob: &[u8],
+    seq: u64,
+    address: &DeviceAddress,
+) -> Result<MemberCard, CardDropError> {
+    let (identity, mailbox, read_key) = (address.device, address.mailbox, &address.read_key);
+    let expected = Expected { identity, kind: CardKind::Contact, mailbox, seq, read_key };
     Some(decrypt(blob, &expected, MemberCard::parse)?)
         .filter(|card| card.identity == identity)
         .ok_or(CardDropError::Identity)

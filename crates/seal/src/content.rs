@@ -119,6 +119,7 @@ impl Body {
             | Self::Signal(_)
             | Self::Group(_)
             | Self::Avatar(_)
+            | Self::Device(_)
             | Self::TimerState(_) => None,
         }
     }
@@ -142,6 +143,7 @@ impl Body {
             | Self::Signal(_)
             | Self::Group(_)
             | Self::Avatar(_)
+            | Self::Device(_)
             | Self::Receipt(_)
             | Self::ContactAccept { .. }
             | Self::Card { .. }

@@ -114,6 +114,18 @@ pub fn seal_marked(
     build(message.bytes(), |_| *message.signature(), to, ahead, expires_at, purge_key)
 }
 
+/// Like [`seal_with`] for a bell, whose purge key the recipient's other devices must know.
+pub fn seal_bell(
+    message: &SignedMessage,
+    mailbox: MailboxKey,
+    ahead: Encapsulation,
+    expires_at: UnixMillis,
+    purge_key: PurgeKey,
+) -> Sealed {
+    let to = (mailbox, Urgency::Normal);
+    build(message.bytes(), |_| *message.signature(), to, ahead, expires_at, purge_key)
+}
+
 // req: SEA-03
 pub(crate) fn new_purge_key(entropy: &mut dyn Entropy) -> PurgeKey {
     PurgeKey::from_bytes(array(entropy))

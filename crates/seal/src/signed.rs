@@ -117,6 +117,24 @@ impl SignedMessage {
     ///
     /// If the body is too large or invalid, or has a chain position without being user-visible.
     pub fn sign(secret: &IdentitySecret, draft: Draft) -> Result<Self, DraftError> {
+        // req: SEA-10
+        Self::encode(secret.public(), draft, |bytes| message::sign(secret, bytes))
+    }
+
+    /// Encodes what a linked device writes for its person. The signature is zero, so the message
+    /// cannot be sealed until the main device has signed it.
+    ///
+    /// # Errors
+    /// As [`Self::sign`].
+    pub fn unsigned(person: IdentityKey, draft: Draft) -> Result<Self, DraftError> {
+        Self::encode(person, draft, |_| Signature::from_bytes([0; 64]))
+    }
+
+    fn encode(
+        sender: IdentityKey,
+        draft: Draft,
+        sign: impl FnOnce(&[u8]) -> Signature,
+    ) -> Result<Self, DraftError> {
         let Draft { audience, device_id, nonce, sent_at, chain_id, counter, body } = draft;
         let body_bytes = body.to_bytes()?;
         let (len, limit) = (body_bytes.len(), BODY_BYTES_MAX);
@@ -127,7 +145,6 @@ impl SignedMessage {
         if breaks_chain_rule(&body, &chain_id, counter) {
             return Err(DraftError::Chained);
         }
-        let sender = secret.public();
         let fields =
             MessageFields { audience, sender, device_id, nonce, sent_at, chain_id, counter, body };
         // req: SEA-07, SEA-08
@@ -144,8 +161,7 @@ impl SignedMessage {
             .u16(fields.body.body_type().0)
             .raw(&body_bytes)
             .into_vec();
-        // req: SEA-10
-        let signature = message::sign(secret, &bytes);
+        let signature = sign(&bytes);
         Ok(Self::assemble(bytes, signature, fields))
     }
 
@@ -301,6 +317,20 @@ impl<'a> SignedParts<'a> {
 
 fn breaks_chain_rule(body: &Body, chain_id: &ChainId, counter: u64) -> bool {
     !body.is_user_visible() && (chain_id.as_bytes() != &[0; 8] || counter != 0)
+}
+
+/// Parses the signed bytes in a copy, whose author the device that has sent it vouches for.
+// req: DEV-17
+pub fn parse_copy(bytes: &[u8]) -> Option<SignedMessage> {
+    let parts = SignedParts::parse(bytes).ok()?;
+    let body = parts.body().ok()?;
+    let properties = body.body_type().properties();
+    let is_valid = (parts.layout, parts.audience_kind) == (SIGNED_LAYOUT, AUDIENCE_PERSON)
+        && bytes.len() <= SIGNED_HEADER_BYTES + BODY_BYTES_MAX
+        && (properties.shown || properties.modifies)
+        && !parts.breaks_chain_rule(&body);
+    let (fields, signature) = (parts.into_fields(body), Signature::from_bytes([0; 64]));
+    is_valid.then(|| SignedMessage::assemble(bytes.to_vec(), signature, fields))
 }
 
 #[cfg(test)]

@@ -97,6 +97,7 @@ impl Store {
             Write::Group(write) => self.apply_to_group(write),
             Write::Pool(write) => self.apply_to_pool(write),
             Write::KeyChain(write) => self.apply_to_key_chains(write),
+            Write::Device(write) => self.apply_to_devices(write),
             Write::MailboxExposed(mailbox) => self.put_meta(EXPOSED, &rows::mailbox(mailbox)),
             Write::RestoredAt(at) => self.put_meta(RESTORED, &rows::time(*at)),
             Write::PutAction { action, targets } => self.put_action(action, targets),

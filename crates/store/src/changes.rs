@@ -17,6 +17,8 @@ pub enum Change {
     DeletedForEveryone(MessageId),
     /// A disappearing message's timer has started.
     TimerStarted(MessageId),
+    /// Another device reports that the user's message has reached a member of its group.
+    Confirmed(MessageId),
     /// The user has read a message.
     Read(MessageId),
     /// A visible message was deleted from the conversation with this party.

@@ -45,6 +45,10 @@ pub enum StoredNotice {
     },
     /// The node has begun to use a relay from the contact's invite.
     RelayAdopted,
+    /// The contact has linked a device.
+    DeviceLinked,
+    /// The contact has unlinked a device.
+    DeviceUnlinked,
 }
 
 impl ContactMeta for ChatState {

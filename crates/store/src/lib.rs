@@ -20,6 +20,7 @@
 //!   disappearing messages, and erasure
 //! - `attachments`: the state of each message's file
 //! - `groups`, `group_usage`: the rows of groups, and the space that they take
+//! - `devices`, `replicas`: the state of linked devices, and the messages that they exchange
 //! - `evidence`: delivery evidence, with deduplicated proofs
 //! - `history`, `timeline`, `search`: user queries
 //! - `order`, `positions`: the position of a message in its conversation
@@ -43,6 +44,7 @@ mod contact_meta;
 mod conversations;
 mod db;
 mod deletion;
+mod devices;
 mod drive;
 mod error;
 mod evidence;
@@ -64,6 +66,7 @@ mod reads;
 mod rekey;
 mod relay_loans;
 mod repair;
+mod replicas;
 mod rows;
 mod schema;
 mod sealed_column;

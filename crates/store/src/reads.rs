@@ -7,7 +7,7 @@ use tortalk_model::{
     ChainId, Envelope, EnvelopeId, IdentityKey, MailboxKey, MessageId, PurgeHash, PurgeKey,
     UnixMillis,
 };
-use tortalk_records::{
+use tortalk_records::{DevicePeer, 
     Annotations, CardOwed, Carried, Contact, ContactRequest, Conversation, HeldEnvelope,
     IncomingMessage, OutgoingMessage, Read, RegisteredMailbox, RelayEpoch, RepairState,
     WaitingActions,
@@ -87,10 +87,8 @@ impl Store {
     }
 }
 
-impl Read for Store {
-    type Error = StoreError;
-
-    fn contacts(&self) -> Result<Vec<Contact>, StoreError> {
+impl Store {
+    fn contact_rows(&self) -> Result<Vec<Contact>, StoreError> {
         let found =
             self.db.rows("SELECT id, person, sealed FROM contact ORDER BY id", [], |row| {
                 Ok((row.get(0)?, row.get(1)?, row.get::<_, Vec<u8>>(2)?))
@@ -103,6 +101,18 @@ impl Read for Store {
                 place.open(&self.db.key, &sealed, |bytes| rows::read_contact(identity, bytes))
             })
             .collect()
+    }
+}
+
+impl Read for Store {
+    type Error = StoreError;
+
+    fn contacts(&self) -> Result<Vec<Contact>, StoreError> {
+        Ok(DevicePeer::separate(self.contact_rows()?).0)
+    }
+
+    fn device_peers(&self) -> Result<Vec<DevicePeer>, StoreError> {
+        Ok(DevicePeer::separate(self.contact_rows()?).1)
     }
 
     fn requests(&self) -> Result<Vec<ContactRequest>, StoreError> {

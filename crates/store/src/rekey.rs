@@ -173,6 +173,7 @@ impl Copier<'_> {
                 return self.reseal_detached(&aad, &self.old.sealed_key_chains(number("id")?)?);
             }
             "group_record" => return self.group_record(row),
+            "device_record" => return self.device_record(row),
             "seen" => seen_aad(&column(row, "tag")?),
             "unopened" => unopened_aad(number("id")?, &envelope_id()?, number("forget_at")?),
             // A table that a migration added has to be listed above.
@@ -202,6 +203,13 @@ impl Copier<'_> {
     }
 
     fn group_record(&mut self, row: &Row<'_>) -> Result<Changes, StoreError> {
+        let sealed: Vec<u8> = column(row, "sealed")?;
+        let (key, _) = open_record(&self.old.key, &column(row, "tag")?, &sealed)?;
+        self.retag(row, record_tag(&self.new.key, &key), record_aad)
+    }
+
+    fn device_record(&mut self, row: &Row<'_>) -> Result<Changes, StoreError> {
+        use crate::devices::{open_record, record_aad, record_tag};
         let sealed: Vec<u8> = column(row, "sealed")?;
         let (key, _) = open_record(&self.old.key, &column(row, "tag")?, &sealed)?;
         self.retag(row, record_tag(&self.new.key, &key), record_aad)

@@ -202,6 +202,7 @@ impl Store {
         self.drop_damaged_contact_meta::<tortalk_records::OffGridState>()?;
         self.drop_damaged_rows(|store| store.requests().map(drop))?;
         self.drop_damaged_rows(|store| store.group_records().map(drop))?;
+        self.drop_damaged_rows(|store| store.device_records().map(drop))?;
         self.drop_damaged_rows(|store| store.key_chains().map(drop))?;
         let came = self.drop_damaged_messages()?;
         for message in self.ids("SELECT message FROM attachment")? {

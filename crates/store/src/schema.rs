@@ -25,4 +25,5 @@ const MIGRATIONS: &[Migration] = &[
     Migration { number: 9, sql: include_str!("../migrations/0009_groups.sql") },
     Migration { number: 10, sql: include_str!("../migrations/0010_pool.sql") },
     Migration { number: 11, sql: include_str!("../migrations/0011_key_chains.sql") },
+    Migration { number: 12, sql: include_str!("../migrations/0012_devices.sql") },
 ];

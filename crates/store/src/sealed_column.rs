@@ -28,6 +28,7 @@ pub(crate) enum Table {
     Attachment,
     GroupRecord,
     KeyChain,
+    DeviceRecord,
 }
 
 impl Table {
@@ -51,6 +52,7 @@ impl Table {
             Self::Attachment => "store/attachment",
             Self::GroupRecord => "store/group-record",
             Self::KeyChain => "store/key-chain",
+            Self::DeviceRecord => "store/device-record",
         }
     }
 
@@ -74,6 +76,7 @@ impl Table {
             Self::Attachment => "attachment",
             Self::GroupRecord => "group_record",
             Self::KeyChain => "key_chain",
+            Self::DeviceRecord => "device_record",
         }
     }
 

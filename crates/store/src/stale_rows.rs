@@ -26,10 +26,11 @@ pub(crate) enum StaleTable {
     GroupRecord,
     Attachment,
     Unopened,
+    DeviceRecord,
 }
 
 /// The names of [`StaleTable`], by bit.
-const TABLES: [&str; 6] = ["meta", "contact", "request", "group_record", "attachment", "unopened"];
+const TABLES: [&str; 7] = ["meta", "contact", "request", "group_record", "attachment", "unopened", "device_record"];
 const ALL: i64 = (1 << TABLES.len()) - 1;
 
 impl Store {

@@ -526,3 +526,32 @@ view-card-group-of = Link to { $name }
 view-card-add = Add contact
 view-card-view = View group
 view-card-open = Open chat
+
+## Linked devices
+
+view-device-main = Main device
+view-device-named = { $name }
+view-device-page = Phone or browser
+view-device-computer = Computer
+view-device-main-only = Only your main device can do this.
+view-device-unlinked = This device is not linked. You can read what it has, and erase it.
+view-device-wrong-digits = These are not the digits that the new device shows.
+view-device-bad-code = This is not a complete linking code. Choose “Link a device” on your main device, and scan or copy it again.
+view-device-no-tor = Your main device has Safety on, but this page cannot use Tor. Relays will see this device's address.
+view-device-page-cannot-link = A browser can erase this page, so it cannot be the main device for others. Move your profile to a computer first.
+view-device-full = You have linked { $count } devices, which is the limit. Unlink or replace one.
+view-device-expired = The main device has not linked this one. Its code may have expired: start again with a new one.
+view-device-no-relay = You have no relay, so your devices exchange messages only on the same network.
+view-device-needs-update = Another of your devices has sent something that this version cannot read. Update torTalk here.
+view-device-statement-dropped = Your card has no room left for your oldest key change. Contacts who still have that key must add you again.
+view-device-contact-waits = { $name } has an older torTalk. Messages between you pass through your main device, and wait while it is off.
+view-device-members-wait = Messages to and from { $count } of the members pass through your main device, and wait while it is off.
+view-device-commands-wait = Changes that wait for your main device: { $count }
+view-device-refused = Your main device could not make a change: { $reason }
+view-device-request-waits = Requests from older programs wait for your main device.
+view-delivery-waits-for-main = Waits for your main device
+view-delivery-with-main = With your main device
+view-group-sent-from-device = Sent
+view-group-reached = On a member's device
+view-device-linked-by = { $name } has linked a device, which can read this chat.
+view-device-unlinked-by = { $name } has unlinked a device.

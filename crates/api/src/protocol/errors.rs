@@ -100,6 +100,16 @@ pub enum ErrorKind {
     BadPicture,
     /// A file was meant to disappear, and the chat's timer has changed since.
     TimerChanged,
+    /// Only the user's main device can do this.
+    MainDeviceOnly,
+    /// This device was unlinked, or is not linked yet.
+    Unlinked,
+    /// The digits are not those that the new device shows.
+    WrongDigits,
+    /// The text is no linking code.
+    BadCode,
+    /// A web page has no Tor, and the user has not agreed to that.
+    NeedsConsent,
     /// A kind unknown to this version.
     #[serde(other)]
     Other,
@@ -138,6 +148,11 @@ impl ErrorKind {
             Self::FileFailed => "files-error-file",
             Self::NoWebApp => "phones-not-built",
             Self::NoFile => "files-error-no-file",
+            Self::MainDeviceOnly => "view-device-main-only",
+            Self::Unlinked => "view-device-unlinked",
+            Self::WrongDigits => "view-device-wrong-digits",
+            Self::BadCode => "view-device-bad-code",
+            Self::NeedsConsent => "view-device-no-tor",
             _ => "error-unexpected",
         }
     }

@@ -247,6 +247,8 @@ pub enum Request {
         /// The number of Unicode scalar values before the cursor.
         cursor: usize,
     } -> Mentions,
+    /// Lists the user's devices, and tells the state of a linking.
+    Devices -> Devices,
 
     [Command]
     /// Replace the local address, invalidating those already shared.
@@ -559,7 +561,37 @@ pub enum Request {
         /// True to mute it.
         yes: bool,
     } -> Done,
-    /// Creates a group.
+    /// Shows a code with which another device can be linked to this one, in place of an earlier
+    /// code. A client asks for the profile's passphrase first.
+    OpenDeviceLink -> Devices,
+    /// Ends a linking that is not complete, on either device.
+    CancelDeviceLink -> Devices,
+    /// Links the device that shows these digits. It will read everything.
+    ConfirmDeviceLink {
+        /// The six digits.
+        digits: String,
+        /// A linked device that is unlinked in its place.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        replace: Option<String>,
+    } -> Devices,
+    /// Asks for this empty profile to become a linked device.
+    LinkDevice {
+        /// The code that the main device shows.
+        code: String,
+        /// A name for this device.
+        #[serde(default)]
+        name: String,
+        /// The user's consent to link a web page although the main device has Safety on. Without
+        /// it, the error is `needs_consent`.
+        #[serde(default)]
+        without_tor: bool,
+    } -> Devices,
+    /// Unlinks a device, also while it is offline. A linked device can unlink only itself.
+    Unlink {
+        /// Its id, at least 8 of its first digits, or its name.
+        device: String,
+    } -> Devices,
+    /// Creates a group. A linked device leaves that to the main one, and answers `Done`.
     GroupCreate {
         /// Its name.
         name: String,
@@ -569,7 +601,7 @@ pub enum Request {
         /// A group whose members are invited too, and whose timer is kept.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         from: Option<String>,
-    } -> Group,
+    } -> Group | Done,
     /// Changes the standing of the user or of another person in a group.
     GroupChange {
         /// Its name or id.

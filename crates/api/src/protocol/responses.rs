@@ -200,6 +200,8 @@ responses! {
         TorInvite(TorInvite),
         /// Response to `invite`.
         Invite(Box<super::InviteView>),
+        /// Response to `devices` and the requests that link or unlink one.
+        Devices(Box<super::DevicesView>),
         /// The view of a chat.
         ChatView(Box<super::ChatView>),
         /// Response to `chat_list`.

@@ -56,7 +56,7 @@ impl Items {
     }
 
     #[must_use]
-    pub(super) fn with(mut self, kind: u16, value: Vec<u8>) -> Self {
+    pub(crate) fn with(mut self, kind: u16, value: Vec<u8>) -> Self {
         self.0.insert(kind, value);
         self
     }

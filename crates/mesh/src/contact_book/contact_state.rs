@@ -7,7 +7,7 @@ use tortalk_model::limits::{
     CONTACT_BYTES_PER_DAY, IDENTITY_CHANGES_BURST, PLACE_TAKEN_AGAIN_AFTER,
 };
 use tortalk_model::{EnvelopeId, IdentityKey, MonoMillis, Now, UnixMillis};
-use tortalk_records::{Consent, KeyChainWrite, KeyChains, OffGridState};
+use tortalk_records::{Consent, DevicePeer, KeyChainWrite, KeyChains, OffGridState};
 
 use crate::rate_limit::TokenBucket;
 use crate::ready::Event;
@@ -28,6 +28,8 @@ const STORAGE_OVERHEAD_BYTES: usize = 512;
 /// A stored contact, plus parsed and transient state.
 pub(crate) struct ContactState {
     pub(crate) contact: Contact,
+    /// The person, if this is the entry of a device.
+    pub(crate) device_of: Option<IdentityKey>,
     /// The normalised name, for comparison.
     pub(super) normalised_name: String,
     /// The parsed form of `contact.card`.
@@ -105,6 +107,7 @@ impl ContactState {
         let (card, ask_by) = (reread(&contact.card), reread(&contact.recovery.ask_by));
         let mut known = Self {
             normalised_name: tortalk_textnorm::name(&contact.name),
+            device_of: DevicePeer::person_of(&contact),
             contact,
             card: None,
             intro_card: ask_by.clone(),

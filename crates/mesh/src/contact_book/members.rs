@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use tortalk_keys::MailboxSecret;
 use tortalk_keys::card::Card;
+use tortalk_keys::device::DeviceAddress;
 use tortalk_keys::invite::GroupLink;
 use tortalk_keys::member_card::MemberCard;
 use tortalk_keys::relay::RelayAddress;
@@ -22,6 +23,10 @@ pub(crate) struct Members {
     pub(crate) cards: BTreeMap<IdentityKey, Arc<MemberCard>>,
     /// The current members of our groups.
     pub(crate) fellows: BTreeSet<IdentityKey>,
+    /// The drops of the members' devices whose cards were asked for.
+    pub(crate) wanted: BTreeMap<IdentityKey, DeviceAddress>,
+    /// The user's devices, for our card.
+    pub(crate) own_devices: Vec<DeviceAddress>,
     /// The admins whom we ask to let us join, each with their link and their intro card.
     pub(crate) admins: BTreeMap<IdentityKey, (GroupLink, Option<Card>)>,
     /// The held envelopes that are packets, with their recipients.

@@ -92,7 +92,7 @@ impl Mesh {
         is_restored || !self.keyring.recovery.earlier.is_empty()
     }
 
-    pub(super) fn new_contact<R: Read>(
+    pub(crate) fn new_contact<R: Read>(
         &mut self,
         step: &Step<'_, R>,
         identity: IdentityKey,
@@ -262,7 +262,7 @@ impl Mesh {
         if old.as_ref().is_some_and(|old| old.contact_mailbox() != card.contact_mailbox()) {
             self.messages.avatars.repeat(*identity);
         }
-        known.remember_former_card(step, old, &card);
+        known.remember_former_card(step, old.clone(), &card);
         let kept = known.relays(MailboxKind::Contact);
         let has_left_relay = !first && relays.iter().any(|relay| !kept.contains(relay));
         let is_awaited = known.repair.unchecked;
@@ -271,6 +271,7 @@ impl Mesh {
         let anew = core::mem::take(&mut known.store_is_new) || has_restored;
         self.contact_book.learn_name(step, identity);
         self.contact_changed(step, identity);
+        self.compare_devices(step, old.as_ref(), &card);
         if first {
             self.links.clear_backoff_for(identity);
             // req: ACT-19
@@ -304,7 +305,7 @@ impl Mesh {
         self.send_deferred_text(step, identity);
     }
 
-    pub(super) fn contact_changed<R: Read>(
+    pub(crate) fn contact_changed<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         identity: &IdentityKey,
@@ -316,6 +317,7 @@ impl Mesh {
             step.ready.events.push(Event::ContactChanged(Box::new(known.contact.clone())));
             self.relays.mark_contact_changed(*identity);
             self.contact_flow.are_requests_examined = false;
+            self.contact_book.devices.needs_review = true;
         }
     }
 

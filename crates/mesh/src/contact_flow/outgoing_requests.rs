@@ -94,6 +94,9 @@ impl Mesh {
         }
         let before = self.request_to(&to);
         self.request_contact(step, &to, text.clone())?;
+        if self.contact_book.is_linked_device() {
+            return Ok(self.send_text(step, to, text));
+        }
         Ok(match self.open_request(step, &to)?.filter(|one| Some(one.message_id) != before) {
             Some(request) => {
                 let state = DeliveryState::of(&request);
@@ -283,6 +286,7 @@ impl Mesh {
             let is_kept = known.intro_card.as_ref().is_some_and(|held| held.shares_key_with(&card));
             let cause = if is_kept { RetryCause::Change } else { RetryCause::NewStore };
             known.intro_card = Some(card);
+            self.contact_book.devices.needs_review = true;
             if self.contact_book.learn_name(step, identity) || has_learned {
                 self.contact_changed(step, identity);
             }
@@ -345,7 +349,7 @@ impl Mesh {
         let sender = opened.sender();
         // A request that they have not seen stays in flight and gets an ordinary receipt.
         // req: REQ-33
-        if self.request_to(&sender) != Some(*answered) {
+        if self.request_to(&sender) != Some(*answered) || self.contact_book.is_between_devices(&sender) {
             return Ok(());
         }
         let message_id = *answered;

@@ -6,11 +6,10 @@ use tortalk_keys::card::{
     Card, CardDraft, CardKind, ContactPart, MailboxKind, MailboxSigner, SealingKeyEntry,
 };
 use tortalk_keys::{card, name};
-use tortalk_model::limits::CARD_EXT_BYTES_MAX;
 use tortalk_model::limits::relay::CARD_AGAIN_AFTER;
 use tortalk_model::limits::{
     CARD_AHEAD_MAX, FEATURE_ACTIONS, FEATURE_AVATARS, FEATURE_CANCELLATION, FEATURE_CAPTION_EDITS,
-    FEATURE_DROPS, FEATURE_FILES, FEATURE_GROUPS, FEATURE_KEY_CHAINS, FEATURE_LARGE_PREVIEW,
+    FEATURE_DEVICES, FEATURE_DROPS, FEATURE_FILES, FEATURE_GROUPS, FEATURE_KEY_CHAINS, FEATURE_LARGE_PREVIEW,
     FEATURE_NAT, FEATURE_PUSH, FEATURE_WEB,
 };
 use tortalk_model::{MonoMillis, Now, UnixMillis, entropy, envelope};
@@ -55,10 +54,10 @@ impl CardSigning {
     }
 }
 
-/// Returns the feature bytes of our cards. Strangers have no use for them, and could tell versions
-/// apart by them.
+/// Returns the feature bytes of our cards. Strangers could tell versions apart by them, and get
+/// only the one that a linked device needs for its request.
 fn features(kind: CardKind, is_web_page: bool, has_push: bool) -> Vec<u8> {
-    const FIRST: u8 = 1 << FEATURE_FILES | 1 << FEATURE_GROUPS | 1 << FEATURE_CANCELLATION;
+    const FIRST: u8 = 1 << FEATURE_FILES | 1 << FEATURE_DEVICES | 1 << FEATURE_GROUPS | 1 << FEATURE_CANCELLATION;
     const SECOND: u8 = 1 << (FEATURE_ACTIONS - 8)
         | 1 << (FEATURE_DROPS - 8)
         | 1 << (FEATURE_LARGE_PREVIEW - 8)
@@ -67,7 +66,8 @@ fn features(kind: CardKind, is_web_page: bool, has_push: bool) -> Vec<u8> {
         | 1 << (FEATURE_KEY_CHAINS - 8);
     let second = SECOND | u8::from(has_push) << (FEATURE_PUSH - 8);
     match kind {
-        CardKind::Intro => Vec::new(),
+        // req: DEV-01
+        CardKind::Intro => vec![1 << FEATURE_DEVICES],
         // req: WEB-14
         CardKind::Contact if is_web_page => vec![FIRST | 1 << FEATURE_WEB, second],
         CardKind::Contact => vec![FIRST, second | 1 << (FEATURE_NAT - 8)],
@@ -201,6 +201,7 @@ impl Mesh {
                 card.predecessors(),
                 // req: ACT-22
                 card.features().to_vec(),
+                (card.devices(), card.is_of_device()),
             )
         };
         let is_now = way(&contact);
@@ -293,7 +294,7 @@ impl Mesh {
     /// Returns true if a newly signed card would have the same contents as `card`.
     fn is_card_current(&self, card: &Card) -> bool {
         let keys = &self.keyring;
-        let (name, ext) = self.name_and_ext();
+        let (name, ext) = self.name_and_ext(card.kind());
         let published = keys.published(card.kind()).into_iter().map(|key| key.secret.key_id());
         let named = card.sealing_keys().iter().map(|key| envelope::key_id(&key.public[..]));
         let for_contacts = |part: &ContactPart| {
@@ -306,19 +307,23 @@ impl Mesh {
         };
         card.identity() == self.me()
             && (card.name(), card.ext()) == (name.as_str(), ext.as_slice())
-            && card.features() == features(card.kind(), self.is_web_page, self.has_push)
+            && card.features() == self.own_features(card.kind())
             && named.eq(published)
             && card.intro_mailbox() == keys.intro_mailbox.public()
             && card.contact().is_none_or(for_contacts)
     }
 
     /// With all recovery items there is no room for the name's exact spelling, which matters less.
-    fn name_and_ext(&self) -> (String, Vec<u8>) {
-        let ((name, spelling), recovery) =
-            (card::spell(self.config.name.trim()), &self.keyring.recovery);
-        let whole =
-            Some(recovery.added_to(&spelling)).filter(|ext| ext.len() <= CARD_EXT_BYTES_MAX);
-        (name, whole.unwrap_or_else(|| recovery.added_to(&[])))
+    fn name_and_ext(&self, kind: CardKind) -> (String, Vec<u8>) {
+        let (name, spelling) = card::spell(self.config.name.trim());
+        let ext = self.ext_with(kind, &spelling).or_else(|| self.ext_with(kind, &[]));
+        (name, ext.unwrap_or_else(|| self.shortened_ext(kind)))
+    }
+
+    fn own_features(&self, kind: CardKind) -> Vec<u8> {
+        let mut bytes = features(kind, self.is_web_page, self.has_push);
+        bytes[0] |= u8::from(kind == CardKind::Contact && self.lists_web_page()) << FEATURE_WEB;
+        bytes
     }
 
     fn sign_card(&self, kind: CardKind, seq: u64) -> Option<Card> {
@@ -329,7 +334,7 @@ impl Mesh {
                 (keys.device_id, key.not_before, key.not_after);
             Some(SealingKeyEntry { device_id, not_before, not_after, public })
         };
-        let (name, ext) = self.name_and_ext();
+        let (name, ext) = self.name_and_ext(kind);
         let draft = CardDraft {
             device_id: keys.device_id,
             seq,
@@ -345,7 +350,7 @@ impl Mesh {
                     onion: self.links.own_onion().cloned(),
                 }),
             },
-            features: features(kind, self.is_web_page, self.has_push),
+            features: self.own_features(kind),
             ext,
         };
         let device_id = keys.device_id;

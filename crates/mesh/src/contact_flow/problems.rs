@@ -66,7 +66,7 @@ impl Mesh {
         let statements = self.applicant_cards().flat_map(|card| card.predecessors());
         let claimed: BTreeSet<_> = statements.map(|statement| statement.identity).collect();
         let mut problems = Vec::new();
-        for known in self.contact_book.one_or_all(only) {
+        for known in self.contact_book.one_or_all(only).filter(|known| known.device_of.is_none()) {
             let identity = known.contact.identity;
             let problem = match known.contact.standing {
                 _ if known.repair.disowned => Some(Problem::KeyDisowned),
@@ -88,7 +88,7 @@ impl Mesh {
         let linked = self.links.values().filter_map(|link| link.card.as_ref()).filter(|card| {
             card.contact().is_some() && self.contact_book.get(&card.identity()).is_none()
         });
-        requests.chain(linked.cloned())
+        requests.chain(linked.cloned()).filter(|card| !card.is_of_device())
     }
 
     /// Returns true if the owner of this contact card presents their intro card on a link.

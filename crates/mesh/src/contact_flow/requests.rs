@@ -7,6 +7,7 @@ use tortalk_model::limits::REQUEST_KEPT;
 use tortalk_model::{ChainId, IdentityKey};
 use tortalk_seal::Body;
 
+use crate::contact_book::DeviceNews;
 use crate::mesh::{CommandResult, Mesh};
 use crate::ready::{CommandError, Outcome};
 use crate::records::ContactRequest;
@@ -41,10 +42,19 @@ impl Mesh {
             if let Some(invite) = parsed.filter(|_| is_known) {
                 self.adopt_more_relays(step, invite.relays());
             }
-            if had_card {
+            if had_card && self.contact_book.is_linked_device() {
+                self.repeat_settings(step, &identity);
+            } else if had_card {
                 self.reintroduce(step, &identity)?;
             } else if is_fresh && text.is_empty() {
                 text = self.withdraw_sent_request(step, &identity)?;
+            }
+            // The text of a linked device's request is only a preview.
+            if self.contact_book.is_linked_device()
+                && !text.is_empty()
+                && self.endpoint_card(&identity).is_none()
+            {
+                self.send_or_keep_text(step, identity, text.clone());
             }
             self.request_contact(step, &identity, text)?;
         }
@@ -77,7 +87,7 @@ impl Mesh {
         }
         // They may have presented a newer card on a link since.
         let shown = self.links.contact_card_shown_by(&identity);
-        let asked = Card::parse(&request.card).ok();
+        let asked = Card::parse(&request.card).ok().filter(|card| card.identity() == identity);
         let card = match (shown, asked) {
             (Some(shown), Some(asked)) if asked.supersedes(&shown) => Some(asked),
             (shown, asked) => shown.or(asked),
@@ -100,7 +110,15 @@ impl Mesh {
         self.relays.on_request_slot_freed();
         step.write(Write::DropRequest(*identity));
         let message_id = request.message_id;
-        step.write(Write::PutIncoming(Box::new(as_message(request))));
+        // A device's greeting follows as a text, and a linked device gets the request as a record.
+        // req: DEV-32
+        if let Some(card) = Card::parse_trusted(&request.card).ok().filter(Card::is_of_device) {
+            let news = DeviceNews::RequestCard(*identity, Box::new(card));
+            return self.contact_book.devices.news.push(news);
+        }
+        if !self.contact_book.is_linked_device() {
+            step.write(Write::PutIncoming(Box::new(as_message(request))));
+        }
         // req: REQ-20
         self.send_accept(step, identity, message_id);
     }
@@ -118,7 +136,7 @@ impl Mesh {
     }
 
     /// Deletes a request, keeping only its id. Returns true if there was one.
-    pub(super) fn discard_request<R: Read>(
+    pub(crate) fn discard_request<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         identity: &IdentityKey,

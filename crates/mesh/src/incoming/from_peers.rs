@@ -165,7 +165,9 @@ impl Mesh {
         if link.card.as_ref().is_none_or(|held| card.supersedes(held)) {
             link.card = Some(card.clone());
         }
-        step.ready.events.push(Event::PeerNamed { identity, name: name.clone() });
+        if !card.is_of_device() {
+            step.ready.events.push(Event::PeerNamed { identity, name: name.clone() });
+        }
         let members = &self.contact_book.members;
         // req: REQ-64
         let is_unwanted = members.refuses_requests && members.fellows.contains(&identity);
@@ -175,6 +177,8 @@ impl Mesh {
             } else {
                 self.handle_intro_card(step, &identity, card, CardSource::Owner);
             }
+        } else if card.is_of_device() {
+            self.learn_endpoint_card(step, card, CardSource::Owner)?;
         } else if for_contacts && !is_unwanted {
             step.ready.events.push(Event::WantsContact { identity, name });
         }

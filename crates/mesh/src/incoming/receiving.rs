@@ -4,6 +4,7 @@ use tortalk_keys::card::Card;
 use tortalk_model::envelope::Envelope;
 use tortalk_model::limits::RECEIPT_AGAIN_AFTER;
 use tortalk_model::{EnvelopeId, IdentityKey, Now, PurgeKey, UnixMillis};
+use tortalk_records::DeviceWrite;
 use tortalk_seal::capsule::ReceivedCapsule;
 use tortalk_seal::{Body, OpenError, OpenedMessage, Unsealed, unseal};
 use tortalk_wire::{Ack, AckResult, Frame, Msg, RefusalReason};
@@ -206,6 +207,7 @@ impl Mesh {
         let verdict = self.deliver(step, opened)?;
         // A replay has no effect, not even on the quota.
         if let Body::Signal(signal) = opened.body()
+            && !verdict.is_refusal()
             && !step.seen(&envelope.id())?
         {
             if !self.charge_storage_quota(step, opened) {
@@ -263,6 +265,10 @@ impl Mesh {
         step: &mut Step<'_, R>,
         opened: &OpenedMessage,
     ) -> Result<Verdict, R::Error> {
+        // req: DEV-08
+        if self.contact_book.bars_type(&opened.sender(), opened.body().body_type()) {
+            return Ok(Verdict::refused(RefusalReason::NotForMe));
+        }
         self.record_activity(&opened.sender(), step.now);
         if let Body::Receipt(entries) = opened.body() {
             self.handle_receipts(step, opened, entries)?;
@@ -288,13 +294,16 @@ impl Mesh {
                 self.messages.queue_receipt(opened);
             }
             if known.body == *opened.body() {
-                self.apply_body(step, opened);
+                self.apply_body(step, opened.message());
             }
             return Ok(Verdict::DUPLICATE);
         }
         // req: ACT-13
         if step.store.is_deleted(&opened.message_id())? {
             return self.confirm_deleted(step, opened);
+        }
+        if let Body::Device(body) = opened.body() {
+            return self.receive_device_message(step, opened, body);
         }
         // req: REQ-54
         if let Some(message_id) = self.find_resigned_original(step, opened)? {
@@ -306,7 +315,7 @@ impl Mesh {
             self.messages.queue_receipt(opened);
             return Ok(Verdict::DUPLICATE);
         }
-        if !self.admit_action(step, opened)? {
+        if !self.admit_action(step, opened.message())? {
             return Ok(OVER_QUOTA);
         }
         // req: GSP-52
@@ -322,7 +331,12 @@ impl Mesh {
         {
             self.handle_sealed_card(step, &opened.sender(), card)?;
         }
-        self.store_message(step, opened);
+        // req: DEV-32
+        if self.contact_book.is_between_devices(&opened.sender()) {
+            step.write(DeviceWrite::Tombstone(opened.message_id()).into());
+        } else {
+            self.store_message(step, opened.message());
+        }
         self.record_in_chain(step, opened)?;
         self.messages.queue_receipt(opened);
         // A requester lacks our card, even if they had it before.
@@ -358,7 +372,7 @@ impl Mesh {
         if let Body::ContactRequest { card, .. } = opened.body() {
             self.handle_refreshed_request(step, opened, card)?;
         }
-        if self.charge_storage_quota(step, opened) {
+        if self.is_own_device(&opened.sender()) || self.charge_storage_quota(step, opened) {
             self.messages.queue_receipt(opened);
         }
         Ok(Verdict::DUPLICATE)
@@ -394,7 +408,7 @@ impl Mesh {
 
     /// Charges the message to its sender's storage quota and returns true if it fits. The sender's
     /// device retries rejected messages.
-    fn charge_storage_quota<R: Read>(
+    pub(super) fn charge_storage_quota<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         opened: &OpenedMessage,

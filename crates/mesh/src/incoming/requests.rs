@@ -13,7 +13,9 @@ use tortalk_model::{IdentityKey, RelayKey};
 use tortalk_seal::{Body, OpenedMessage, ReceiptEntry, ReceiptKind};
 use tortalk_wire::RefusalReason;
 
+use super::LINK_REQUEST_MARK;
 use crate::clocks::has_passed;
+use crate::contact_book::{CardSource, DeviceNews};
 use crate::delivery::remember_until;
 use crate::mesh::Mesh;
 use crate::ready::Event;
@@ -62,6 +64,14 @@ impl Mesh {
                 return self.deliver_and_mark_seen(step, envelope, opened);
             }
         }
+        // The cards that introduce a device are in its first messages.
+        // req: DEV-06
+        if let Body::Device(body) = opened.body() {
+            self.learn_cards_in(step, sender, body)?;
+            if self.contact_book.is_accepted(&sender) {
+                return self.deliver_and_mark_seen(step, envelope, opened);
+            }
+        }
         let mailbox = envelope.header().mailbox;
         let is_through_group = self.is_member_mailbox(&mailbox);
         // req: REQ-10
@@ -103,23 +113,46 @@ impl Mesh {
         let Some(card) = card.filter(|card| card.contact().is_some()) else {
             return Ok(Verdict::refused(RefusalReason::Malformed));
         };
-        // The sender may be an existing contact with a new identity, who needs no request.
+        let message_id = opened.message_id();
+        // req: DEV-11
+        if text.starts_with(LINK_REQUEST_MARK) {
+            let news = DeviceNews::LinkRequest(Box::new(card), message_id, text.clone());
+            self.contact_book.devices.news.push(news);
+            return Ok(Verdict::STORED);
+        }
+        // The sender may be an existing contact with a new identity or device, who needs no
+        // request.
         // req: REQ-40
-        self.apply_card_statements(step, &card)?;
+        self.learn_endpoint_card(step, card.clone(), CardSource::Owner)?;
         if self.contact_book.is_accepted(&sender) {
             return self.deliver_and_mark_seen(step, envelope, opened);
         }
+        let is_stranger = |person: &IdentityKey| {
+            !self.contact_book.is_blocked(person) && !self.contact_book.is_accepted(person)
+        };
         // req: REQ-09
-        if self.contact_book.is_blocked(&sender) {
+        let Some(sender) = self.requester(step, &card).filter(is_stranger) else {
             return Ok(Verdict::refused(RefusalReason::NotForMe));
-        }
-        let message_id = opened.message_id();
+        };
         let known = step.incoming(&message_id)?.is_some();
         // req: REQ-14
         if known || step.store.declined(&message_id)? {
             return Ok(Verdict::DUPLICATE);
         }
-        let before = self.contact_book.request_of(&sender);
+        let before = self.contact_book.request_of(&sender).cloned();
+        let before = before.as_ref();
+        // Each device of the requester needs the answer, but the user decides once.
+        // req: DEV-33
+        if let Some(other) = before.and_then(|before| Card::parse_trusted(&before.card).ok())
+            && other.identity() != card.identity()
+        {
+            let is_kept = card.is_of_device() || text.is_empty();
+            let further = Box::new(if is_kept { card.clone() } else { other });
+            self.contact_book.devices.news.push(DeviceNews::RequestCard(sender, further));
+            if is_kept {
+                return Ok(Verdict::STORED);
+            }
+        }
         // req: REQ-15
         if before.is_some_and(|before| opened.sent_at() <= before.sent_at) {
             return Ok(Verdict::DUPLICATE);

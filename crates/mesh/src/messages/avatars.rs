@@ -80,11 +80,19 @@ impl Mesh {
         let before = avatars.own.as_ref();
         if before.map_or(&[][..], |own| &own.picture) != picture {
             let revision = next_revision(before.map(|own| own.revision), step.now.wall);
-            let own = avatars.own.insert(Avatar::new(revision, picture));
-            step.write(Write::PutOwnAvatar(own.clone()));
-            self.contact_book.ids().for_each(|contact| avatars.review(contact));
+            self.merge_avatar(step, Avatar::new(revision, picture));
         }
         Ok(Outcome::Done)
+    }
+
+    /// Makes a picture the user's, unless theirs is newer.
+    pub(crate) fn merge_avatar<R: Read>(&mut self, step: &mut Step<'_, R>, new: Avatar) {
+        let avatars = &mut self.messages.avatars;
+        let rank = |avatar: &Avatar| (avatar.revision, avatar.picture.clone());
+        if avatars.own.as_ref().map(rank) < Some(rank(&new)) {
+            step.write(Write::PutOwnAvatar(avatars.own.insert(new).clone()));
+            self.contact_book.ids().for_each(|contact| avatars.review(contact));
+        }
     }
 
     pub(crate) fn send_avatars<R: Read>(&mut self, step: &mut Step<'_, R>) -> Result<(), R::Error> {
@@ -118,7 +126,7 @@ impl Mesh {
             step.write(Write::DeleteMessage(sent.message_id));
         }
         // req: AVT-06
-        if self.contact_book.support(&to, FEATURE_AVATARS) != ActionSupport::Available {
+        if self.contact_book.is_between_devices(&to) || self.contact_book.support(&to, FEATURE_AVATARS) != ActionSupport::Available {
             return Ok(());
         }
         let revision = own.revision;

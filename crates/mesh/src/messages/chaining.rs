@@ -4,7 +4,7 @@ use tortalk_model::message_id::message_id;
 use tortalk_model::{IdentityKey, MessageId, Nonce};
 use tortalk_records::{KeyChainWrite, OutgoingMessage, Protection, Read};
 use tortalk_seal::key_chain::SendingChain;
-use tortalk_seal::{Body, BodyKind, BodyType, stored_fields};
+use tortalk_seal::{Body, BodyKind, BodyType, DeviceBody, stored_fields};
 
 use super::resigning::EXAMINED_MAX;
 use crate::Mesh;
@@ -30,7 +30,11 @@ impl Mesh {
     /// Returns the rule for a new message whose target, if it has one, is not known.
     pub(super) fn chaining_for(&self, to: &IdentityKey, body: &Body) -> Chaining {
         use BodyKind::{Delete, Edit, File, Reaction, Reply, Text, Timed};
+        let has = |flag| matches!(body, Body::Device(body) if body.has(flag));
         match body.body_type().kind() {
+            // req: DEV-25
+            _ if has(DeviceBody::TIMED) => Chaining::Always,
+            _ if has(DeviceBody::CONTENT) => Chaining::OnFastRoute,
             Timed => Chaining::Always,
             Reaction | Edit | Delete if self.messages.timers.was_ever_set(to) => Chaining::Always,
             Text | Reply | File | Reaction | Edit | Delete => Chaining::OnFastRoute,
@@ -142,6 +146,7 @@ impl Mesh {
                 Some(theirs) => return Ok(theirs.body.lifetime().is_some()),
                 None => vec![Self::local_id(step, &message.contact, target)?],
             },
+            Some(Body::Device(body)) => return Ok(body.has(DeviceBody::TIMED)),
             _ => return Ok(message.body_type == BodyType::TIMED),
         };
         for id in targets {

@@ -3,6 +3,7 @@
 
 use tortalk_keys::Signature;
 use tortalk_keys::card::Card;
+use tortalk_model::ChainId;
 use tortalk_model::IdentityKey;
 use tortalk_model::limits::{
     CANCELLED_COUNTERS_MAX, CHAIN_GAP_SHOWN_AFTER, FEATURE_CANCELLATION, RESEND_ASKED_AGAIN_AFTER,
@@ -26,19 +27,33 @@ impl Mesh {
         step: &mut Step<'_, R>,
         opened: &OpenedMessage,
     ) -> Result<(), R::Error> {
-        let own_counter = [opened.counter()];
-        let (chain_id, counters) = match opened.body() {
+        let position = (opened.chain_id(), opened.counter());
+        self.record_position(step, opened.sender(), opened.body(), position)
+    }
+
+    /// Like [`Self::record_in_chain`], for a message that another device may have brought.
+    pub(crate) fn record_position<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        sender: IdentityKey,
+        body: &Body,
+        (own_chain, own_counter): (ChainId, u64),
+    ) -> Result<(), R::Error> {
+        let own_counter = [own_counter];
+        let (chain_id, counters) = match body {
+            // Only a main device can ask for what is missing.
+            _ if self.contact_book.is_linked_device() => return Ok(()),
             // req: DLV-37
             Body::Cancellation { chain_id, counters } => (*chain_id, counters.as_slice()),
             // req: ACT-11
             Body::Delete { chain_id, counter, .. } => (*chain_id, core::slice::from_ref(counter)),
-            body if body.is_user_visible() => (opened.chain_id(), own_counter.as_slice()),
+            body if body.is_user_visible() => (own_chain, own_counter.as_slice()),
             _ => return Ok(()),
         };
         // Counter 0 is not part of a chain.
         let mut counters = counters.iter().copied().filter(|counter| *counter != 0);
         let Some(counter) = counters.next() else { return Ok(()) };
-        let Some(known) = self.contact_book.get_mut(&opened.sender()) else { return Ok(()) };
+        let Some(known) = self.contact_book.get_mut(&sender) else { return Ok(()) };
         let now = step.now.wall;
         let before = known.contact.their_chain.clone();
         // req: DLV-23
@@ -55,7 +70,7 @@ impl Mesh {
                 let mut chain = PeerChain::new(chain_id, earlier, counter, now);
                 // A re-added contact's earlier messages are still in the store.
                 if !chain.missing.is_empty() {
-                    let heard = step.store.heard(&opened.sender(), &chain_id)?;
+                    let heard = step.store.heard(&sender, &chain_id)?;
                     heard.into_iter().for_each(|counter| chain.record(counter, now));
                 }
                 chain
@@ -65,7 +80,6 @@ impl Mesh {
         if before.as_ref() == Some(&chain) {
             return Ok(());
         }
-        let sender = opened.sender();
         if !chain.missing.is_empty() {
             self.messages.with_gaps.insert(sender);
         }

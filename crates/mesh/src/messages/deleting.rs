@@ -162,6 +162,7 @@ const fn outlives_deletion(body_type: BodyType) -> bool {
         | Kind::TimerState
         | Kind::FileReport
         | Kind::Avatar
+        | Kind::Device
         | Kind::Receipt
         | Kind::ContactRequest
         | Kind::ContactAccept

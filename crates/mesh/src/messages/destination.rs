@@ -25,7 +25,7 @@ impl<'a> Destination<'a> {
         to: &IdentityKey,
         body_type: BodyType,
     ) -> Option<Self> {
-        let known = book.get(to)?;
+        let known = book.get(to).filter(|_| book.may_seal_to(to))?;
         let by_card = known.destination(body_type).map(|(card, kind)| Self::Card(card, kind));
         let Some(member) = book.member_route(to).filter(|_| body_type == BodyType::CONTACT_REQUEST)
         else {

@@ -33,8 +33,7 @@ pub struct FilePeer<'a> {
 impl Mesh {
     /// Returns `None` unless the party is an accepted contact.
     pub fn file_peer(&self, party: &IdentityKey) -> Option<FilePeer<'_>> {
-        let known =
-            self.contact_book.get(party).filter(|_| self.contact_book.is_accepted(party))?;
+        let known = self.contact_book.accepted(party).filter(|known| known.device_of.is_none())?;
         Some(FilePeer {
             link: self.links.open_ids_for(party).pop(),
             card: known.card.as_ref(),

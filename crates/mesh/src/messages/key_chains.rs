@@ -135,7 +135,7 @@ impl Mesh {
         to: &IdentityKey,
         payload: Payload<'_>,
     ) -> Option<Prekey> {
-        use BodyKind::{ContactAccept, Receipt, ResendRequest, TimerChange, TimerState};
+        use BodyKind::{ContactAccept, Device, Receipt, ResendRequest, TimerChange, TimerState};
         let known = self.contact_book.get_mut(to)?;
         if let Payload::Plain(signed) = payload {
             let kind = signed.fields().body.body_type().kind();
@@ -143,7 +143,7 @@ impl Mesh {
             if !known.has_feature(FEATURE_KEY_CHAINS) {
                 return None;
             }
-            if !matches!(kind, Receipt | ContactAccept | ResendRequest | TimerChange | TimerState) {
+            if !matches!(kind, Receipt | ContactAccept | Device | ResendRequest | TimerChange | TimerState) {
                 return None;
             }
         }

@@ -205,10 +205,13 @@ impl Mesh {
         let theirs =
             theirs.map(|statement| statement.identity).chain(known.contact.recovery.before);
         let senders: BTreeSet<_> = theirs.chain([*sender]).collect();
-        let ours = self.keyring.recovery.earlier.iter().map(|statement| statement.identity);
+        // A linked device finds the earlier identities in its person's card.
+        let (me, mut ours) = (self.person(), self.keyring.recovery.earlier.clone());
+        ours.extend(self.endpoint_card(&me).into_iter().flat_map(Card::predecessors));
+        let ours = ours.into_iter().map(|statement| statement.identity);
         let pairs =
-            ours.chain([self.me()]).flat_map(|to| senders.iter().map(move |from| (*from, to)));
-        let earlier = pairs.filter(|pair| *pair != (*sender, self.me()));
+            ours.chain([me]).flat_map(|to| senders.iter().map(move |from| (*from, to)));
+        let earlier = pairs.filter(|pair| *pair != (*sender, me));
         earlier.map(|(from, to)| message_id(&from, &to, nonce)).collect()
     }
 

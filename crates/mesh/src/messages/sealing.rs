@@ -8,10 +8,10 @@ use tortalk_model::entropy::{self, Entropy};
 use tortalk_model::envelope::{Urgency, key_id};
 use tortalk_model::limits::nat::REQUEST_LIFE;
 use tortalk_model::limits::reach::TTL_OFF_GRID;
-use tortalk_model::limits::{ENVELOPE_LIFE_MAX, TTL_AGAIN};
-use tortalk_model::{IdentityKey, KeyId, MailboxKey, Now, UnixMillis};
+use tortalk_model::limits::{ENVELOPE_LIFE_MAX, FEATURE_DEVICES, TTL_AGAIN};
+use tortalk_model::{IdentityKey, KeyId, MailboxKey, Now, PurgeKey, UnixMillis};
 use tortalk_seal::capsule::{Capsule, Payload};
-use tortalk_seal::{BodyType, SignedMessage, seal_marked};
+use tortalk_seal::{Body, BodyType, DeviceBody, SignedMessage, seal_bell, seal_marked};
 
 use super::destination::Destination;
 use super::precompute::Precomputed;
@@ -29,11 +29,12 @@ const REQUEST_NEWS_FOR: Duration = Duration::from_secs(1800);
 enum Contents<'a> {
     Message(&'a SignedMessage),
     Capsule(Capsule<'a>),
+    Bell(&'a SignedMessage, PurgeKey),
 }
 
 impl Mesh {
     /// Seals to a contact's newest valid key, if there is one.
-    pub(super) fn seal_to_contact<R: Read>(
+    pub(crate) fn seal_to_contact<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         to: &IdentityKey,
@@ -61,7 +62,7 @@ impl Mesh {
             // A stale notice takes the route of a receipt.
             _ => (*to, BodyType::RECEIPT),
         };
-        if self.waits_for_own_relay(to, body_type) {
+        if self.waits_for_own_relay(to, body_type) || self.contact_book.bars_type(to, body_type) {
             return None;
         }
         // A message addressed to the contact's former identity would not open for the new one.
@@ -75,19 +76,13 @@ impl Mesh {
             }
         };
         let destination = Destination::find((&self.contact_book, &self.links), to, body_type)?;
-        // req: REQ-62
-        let is_repeated = match (destination, payload) {
-            (Destination::Member(_), Payload::Plain(signed)) => {
-                signed.fields().sent_at.saturating_add(REQUEST_NEWS_FOR) < step.now.wall
-            }
-            _ => false,
-        };
+        let is_news = self.is_news(destination, payload, step.now.wall);
         let newest = destination.keys().iter().max_by_key(|key| key.not_before);
         let has_ended = newest.is_some_and(|key| key.not_after <= their_now);
         let held = seal_to_card(
             destination,
             (their_now, clock),
-            (contents, body_type, is_repeated),
+            (contents, body_type, is_news),
             purpose,
             &mut self.messages.precomputed,
             &mut *self.entropy,
@@ -104,6 +99,47 @@ impl Mesh {
         Some(held)
     }
 
+    /// Returns true if an envelope may cause a push.
+    fn is_news(&self, to: Destination<'_>, payload: Payload<'_>, now: UnixMillis) -> bool {
+        let (Payload::Plain(signed) | Payload::Chained(signed, _)) = payload else { return false };
+        let fields = signed.fields();
+        match (&fields.body, to) {
+            // req: REQ-62
+            (_, Destination::Member(_)) => now <= fields.sent_at.saturating_add(REQUEST_NEWS_FOR),
+            (Body::Device(body), _) => body.has(DeviceBody::NEWS),
+            // The copy from the device that has written it was the news.
+            // req: DEV-27
+            (_, Destination::Card(card, _))
+                if fields.device_id != self.keyring.device_id
+                    && card.has_feature(FEATURE_DEVICES)
+                    && !self.devices_of(&self.me()).is_empty() =>
+            {
+                false
+            }
+            (Body::ContactAccept { .. }, _) => !self.is_own_device(&fields.audience),
+            (body, _) => body.body_type().properties().shown,
+        }
+    }
+
+    /// Seals a bell with its purge key.
+    pub(super) fn seal_bell_to<R: Read>(
+        &mut self,
+        step: &Step<'_, R>,
+        to: &IdentityKey,
+        signed: &SignedMessage,
+        key: PurgeKey,
+    ) -> Option<HeldEnvelope> {
+        let their_now = self.their_now(to, step.now);
+        seal_to_card(
+            Destination::find((&self.contact_book, &self.links), to, BodyType::DEVICE)?,
+            (their_now, None),
+            (Contents::Bell(signed, key), BodyType::DEVICE, true),
+            Purpose::Receipt,
+            &mut self.messages.precomputed,
+            &mut *self.entropy,
+        )
+    }
+
     /// Seals to the card of a user who is not a contact yet.
     pub(super) fn seal_to_stranger<R: Read>(
         &mut self,
@@ -113,10 +149,12 @@ impl Mesh {
         purpose: Purpose,
     ) -> Option<HeldEnvelope> {
         let their_now = self.their_now(&card.identity(), step.now);
+        let destination = Destination::Card(card, MailboxKind::Contact);
+        let is_news = self.is_news(destination, Payload::Plain(signed), step.now.wall);
         seal_to_card(
-            Destination::Card(card, MailboxKind::Contact),
+            destination,
             (their_now, None),
-            (Contents::Message(signed), signed.fields().body.body_type(), false),
+            (Contents::Message(signed), signed.fields().body.body_type(), is_news),
             purpose,
             &mut self.messages.precomputed,
             &mut *self.entropy,
@@ -205,7 +243,7 @@ impl Mesh {
 fn seal_to_card(
     destination: Destination<'_>,
     (their_now, clock): (UnixMillis, Option<UnixMillis>),
-    (contents, body_type, is_repeated): (Contents<'_>, BodyType, bool),
+    (contents, body_type, is_news): (Contents<'_>, BodyType, bool),
     purpose: Purpose,
     ahead: &mut Precomputed,
     entropy: &mut dyn Entropy,
@@ -221,9 +259,8 @@ fn seal_to_card(
     // req: NAT-06
     let life = if body_type == BodyType::SIGNAL { REQUEST_LIFE } else { life };
     let expires_at = clock.unwrap_or(their_now).saturating_add(life).min(latest);
-    let is_news = body_type.properties().shown || body_type == BodyType::CONTACT_ACCEPT;
     // req: PSH-11
-    let urgency = if destination.has_push() && (is_repeated || !is_news) {
+    let urgency = if destination.has_push() && !is_news {
         Urgency::Quiet
     } else {
         Urgency::Normal
@@ -233,6 +270,7 @@ fn seal_to_card(
             seal_marked(signed, (mailbox, urgency), key, expires_at, entropy)
         }
         Contents::Capsule(capsule) => capsule.seal((mailbox, urgency), key, expires_at, entropy),
+        Contents::Bell(signed, purge_key) => seal_bell(signed, mailbox, key, expires_at, purge_key),
     };
     let [random] = entropy::array::<1>(entropy);
     let (stamp, ttl) = match destination.deposit_key() {

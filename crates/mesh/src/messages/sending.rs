@@ -111,6 +111,7 @@ impl Mesh {
     pub fn check_recipient(&self, to: &IdentityKey) -> Result<(), CommandError> {
         match self.contact_book.get(to).map(|known| known.contact.standing) {
             _ if *to == NOTE_TO_SELF => Ok(()),
+            _ if self.contact_book.is_device(to) => Err(CommandError::NotAContact),
             Some(ContactStatus::Accepted) => Ok(()),
             Some(ContactStatus::Blocked) if self.contact_book.retirement(to).is_some() => {
                 Err(CommandError::GivenUp)
@@ -143,14 +144,25 @@ impl Mesh {
         &mut self,
         step: &Step<'_, R>,
         to: IdentityKey,
-        (chain_id, counter): (ChainId, u64),
+        position: (ChainId, u64),
         body: Body,
     ) -> Option<SignedMessage> {
+        let draft = self.draft(step, to, position, body);
+        SignedMessage::sign(&self.keyring.identity, draft).ok()
+    }
+
+    pub(super) fn draft<R: Read>(
+        &mut self,
+        step: &Step<'_, R>,
+        to: IdentityKey,
+        (chain_id, counter): (ChainId, u64),
+        body: Body,
+    ) -> Draft {
         // Only a later request replaces a pending one (REQ-15), even if the clock has gone back.
         let replaced = self.contact_book.get(&to).and_then(|known| known.replaced_request_at);
         let replaced = replaced.filter(|_| matches!(body, Body::ContactRequest { .. }));
         let earliest = replaced.map_or(0, |at| at.0.saturating_add(1));
-        let draft = Draft {
+        Draft {
             audience: to,
             device_id: self.keyring.device_id,
             // req: SEA-09
@@ -159,8 +171,7 @@ impl Mesh {
             chain_id,
             counter,
             body,
-        };
-        SignedMessage::sign(&self.keyring.identity, draft).ok()
+        }
     }
 
     /// Signs and seals a signal of NAT traversal, if the contact has a valid key.
@@ -209,8 +220,15 @@ impl Mesh {
         body: Body,
         chaining: Chaining,
     ) -> Option<(MessageId, DeliveryState)> {
-        let known = self.contact_book.get(&to)?;
+        let (known, body_type) = (self.contact_book.get(&to)?, body.body_type());
         let visible = body.is_user_visible();
+        if self.contact_book.is_linked_device() && (visible || body_type.properties().modifies) {
+            return self.write_unsigned(step, to, body);
+        }
+        let is_left_to_main = known.card.is_some() && self.contact_book.lacks_devices(&to);
+        if self.contact_book.bars_type(&to, body_type) || is_left_to_main {
+            return None;
+        }
         // req: SEA-52
         let (chain_id, counter) = if visible {
             (known.contact.chain_id, known.contact.next_counter)
@@ -223,19 +241,33 @@ impl Mesh {
             known.contact.next_counter += 1;
             step.write(Write::PutContact(Box::new(known.contact.clone())));
         }
-        let (message_id, mut message) = (signed.message_id(), unsealed(&signed));
+        let state =
+            self.start_delivery(step, &signed, chaining, unsealed(&signed), Write::PutOutgoing);
+        Some((signed.message_id(), state))
+    }
+
+    /// Seals a message if it can, stores its record with `write`, and starts its delivery.
+    pub(super) fn start_delivery<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        signed: &SignedMessage,
+        chaining: Chaining,
+        mut message: OutgoingMessage,
+        write: fn(Box<OutgoingMessage>) -> Write,
+    ) -> DeliveryState {
+        let (message_id, to) = (message.message_id, message.contact);
         let wanted = if chaining == Chaining::Never { Protection::Seal } else { Protection::Chain };
-        let keyed = self.choose_key(step, &signed, chaining, (wanted, None));
-        let held = payload_of(&signed, &keyed)
+        let keyed = self.choose_key(step, signed, chaining, (wanted, None));
+        let held = payload_of(signed, &keyed)
             .and_then(|it| self.seal_payload(step, &to, it, Purpose::Message(message_id), None));
         message.envelope_id = held.as_ref().map(|held| held.envelope.id());
         message.next_try = Some(self.next_check_at(step.now, &message, held.as_ref()));
         self.messages.record_due(message.next_try);
         let state = DeliveryState::of(&message);
-        step.write(Write::PutOutgoing(Box::new(message)));
+        step.write(write(Box::new(message)));
         // A new row has the seal alone, but an edit can weaken its target.
         if keyed.0 != Protection::Seal || matches!(signed.fields().body, Body::Edit { .. }) {
-            self.store_protection(step, message_id, &signed, &keyed);
+            self.store_protection(step, message_id, signed, &keyed);
         }
         step.state_changed(message_id, to, state);
         match held {
@@ -246,7 +278,7 @@ impl Mesh {
                 self.relays.expect_receipt(to, step.now.mono);
             }
         }
-        Some((message_id, state))
+        state
     }
 
     /// Stores an envelope and starts its delivery, handing it over at once if the recipient is
@@ -338,7 +370,7 @@ const fn text_limit(is_reply: bool, is_timed: bool) -> usize {
 }
 
 /// Returns the record of a new message that has no envelope and no retry.
-fn unsealed(signed: &SignedMessage) -> OutgoingMessage {
+pub(super) fn unsealed(signed: &SignedMessage) -> OutgoingMessage {
     let fields = signed.fields();
     let content = fields.body.content();
     OutgoingMessage {

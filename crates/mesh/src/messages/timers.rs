@@ -135,6 +135,7 @@ impl Mesh {
     pub(crate) fn repeat_settings<R: Read>(&mut self, step: &mut Step<'_, R>, to: &IdentityKey) {
         self.send_timer_state(step, to);
         self.messages.avatars.repeat(*to);
+        self.contact_book.devices.news.push(crate::contact_book::DeviceNews::Changed(*to));
     }
 
     /// Repeats the conversation's timer for a contact who may have lost it.

@@ -44,6 +44,8 @@ impl Mesh {
         details.takes_requests = Some(!self.contact_book.members.refuses_requests);
         // req: GKY-01
         details.has_daily_keys = true;
+        // req: DEV-04
+        details.devices = Some(self.contact_book.members.own_devices.clone());
         // A relay refuses packets for a mailbox that it has not registered.
         // req: GRP-39
         if let Some(card) = kept {

@@ -8,9 +8,9 @@ use tortalk_keys::stamp;
 use tortalk_model::envelope::Urgency;
 use tortalk_model::limits::reach::TTL_OFF_GRID;
 use tortalk_model::limits::{ENVELOPE_LIFE_MAX, FEATURE_GROUPS, FEATURE_PUSH, TTL_AGAIN};
-use tortalk_model::{ChainId, EnvelopeId, IdentityKey, MailboxKey, Now, entropy};
+use tortalk_model::{ChainId, EnvelopeId, IdentityKey, MailboxKey, Now, PurgeKey, entropy};
 use tortalk_records::PacketRoute;
-use tortalk_seal::{Body, BodyType, Encapsulation, SealingPublic, seal_marked};
+use tortalk_seal::{Body, BodyType, Encapsulation, SealingPublic, seal_bell, seal_marked};
 use tortalk_wire::{EnvelopeBytes, Frame, Msg, StampBytes};
 
 use crate::links::Link;
@@ -79,14 +79,36 @@ impl Mesh {
     /// Like [`Self::send_packet`], but a public key that is given takes the place of the card's.
     pub fn send_packet_with_key<R: Read>(
         &mut self,
-        (to, daily_key): (IdentityKey, Option<&[u8]>),
+        to: (IdentityKey, Option<&[u8]>),
         packet: Vec<u8>,
         urgency: Urgency,
         attempt: u8,
         now: Now,
         store: &R,
     ) -> Option<(EnvelopeId, Ready)> {
-        let mut step = Step::new(now, store);
+        self.seal_packet(Step::new(now, store), to, packet, (urgency, None), attempt)
+    }
+
+    /// Sends a packet that causes a push, unless it is purged with this key first.
+    pub fn send_bell_packet<R: Read>(
+        &mut self,
+        to: IdentityKey,
+        (packet, key): (Vec<u8>, PurgeKey),
+        now: Now,
+        store: &R,
+    ) -> Option<(EnvelopeId, Ready)> {
+        self.seal_packet(Step::new(now, store), (to, None), packet, (Urgency::Normal, Some(key)), 0)
+    }
+
+    fn seal_packet<R: Read>(
+        &mut self,
+        mut step: Step<'_, R>,
+        (to, daily_key): (IdentityKey, Option<&[u8]>),
+        packet: Vec<u8>,
+        (urgency, bell): (Urgency, Option<PurgeKey>),
+        attempt: u8,
+    ) -> Option<(EnvelopeId, Ready)> {
+        let now = step.now;
         let Destination { route, key, mailbox, way } =
             self.packet_destination(&to, attempt, now)?;
         let key = SealingPublic::from_bytes(daily_key.unwrap_or(&key.public[..])).ok()?;
@@ -103,7 +125,10 @@ impl Mesh {
         // req: PSH-11
         let urgency = if has_push { urgency } else { Urgency::Normal };
         let key = Encapsulation::new(&key, &mut *self.entropy).ok()?;
-        let sealed = seal_marked(&signed, (mailbox, urgency), key, expires_at, &mut *self.entropy);
+        let sealed = match bell {
+            Some(purge_key) => seal_bell(&signed, mailbox, key, expires_at, purge_key),
+            None => seal_marked(&signed, (mailbox, urgency), key, expires_at, &mut *self.entropy),
+        };
         let id = sealed.envelope.id();
         let mut held = HeldEnvelope {
             envelope: sealed.envelope,

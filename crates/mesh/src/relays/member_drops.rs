@@ -44,7 +44,21 @@ pub(super) struct Fetch {
 impl Relays {
     /// Reads the drop that a card names, unless that was tried lately.
     pub(crate) fn fetch_member_card(&mut self, card: &MemberCard, now: MonoMillis) {
-        self.fetch_drop((card.identity, card.mailbox), &card.details.relays, now, DropKind::Member);
+        self.fetch_member_drop((card.identity, card.mailbox), &card.details.relays, now);
+    }
+
+    pub(crate) fn fetch_member_drop(
+        &mut self,
+        drop: (IdentityKey, MailboxKey),
+        relays: &[RelayAddress],
+        now: MonoMillis,
+    ) {
+        // The owner has moved, so the reads of the old drop do not count.
+        let key = (drop.0, DropKind::Member);
+        if self.member_fetches.get(&key).is_some_and(|last| last.mailbox != drop.1) {
+            self.member_fetches.remove(&key);
+        }
+        self.fetch_drop(drop, relays, now, DropKind::Member);
     }
 
     pub(crate) fn fetch_admin_card(&mut self, link: &GroupLink, now: MonoMillis) {
@@ -122,6 +136,10 @@ impl Mesh {
     ) -> Option<MemberCard> {
         let ((owner, _), _) =
             self.relays.member_fetches.iter().find(|(_, fetch)| fetch.mailbox == mailbox)?;
+        let wanted = self.contact_book.members.wanted.get(owner);
+        if let Some(address) = wanted.filter(|address| address.mailbox == mailbox) {
+            return card_drop::open_member_at(&drop.blob, drop.seq, address).ok();
+        }
         card_drop::open_member(&drop.blob, drop.seq, self.contact_book.members.cards.get(owner)?)
             .ok()
     }

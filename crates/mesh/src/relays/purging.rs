@@ -3,7 +3,7 @@
 use core::time::Duration;
 
 use tortalk_model::limits::relay::PURGE_KEYS_MAX;
-use tortalk_model::{MessageId, MonoMillis};
+use tortalk_model::{MailboxKey, PurgeKey, RelayKey, MessageId, MonoMillis};
 
 use super::Relays;
 use crate::relay_io::RelayAction;
@@ -16,6 +16,14 @@ use crate::store_write::Evidence;
 const PURGE_EVERY: Duration = Duration::from_secs(2);
 
 impl Relays {
+    /// Purges the envelopes with these keys from their mailboxes, if the relay is connected.
+    pub(crate) fn queue_purges(&mut self, relay: &RelayKey, keys: &[(MailboxKey, PurgeKey)]) {
+        if let Some(relay) = self.up(relay) {
+            relay.purges.extend_from_slice(keys);
+            self.changed = true;
+        }
+    }
+
     /// Queues a purge of a confirmed message's envelope at each relay that holds it and is up. A
     /// lost purge only wastes relay storage until expiry.
     pub(crate) fn queue_relay_purges<R: Read>(

@@ -45,6 +45,8 @@ pub enum BodyKind {
     Group,
     /// [`BodyType::AVATAR`].
     Avatar,
+    /// [`BodyType::DEVICE`].
+    Device,
 }
 
 /// How a node treats the bodies of one type.
@@ -84,6 +86,7 @@ impl BodyType {
             Self::SIGNAL => BodyKind::Signal,
             Self::GROUP => BodyKind::Group,
             Self::AVATAR => BodyKind::Avatar,
+            Self::DEVICE => BodyKind::Device,
             _ => BodyKind::Unknown,
         }
     }
@@ -105,6 +108,7 @@ impl BodyType {
             | Kind::Cancellation
             | Kind::FileReport
             | Kind::Avatar
+            | Kind::Device
             | Kind::TimerState => (false, true, false, false),
             // req: SEA-36, SEA-37
             Kind::Unknown => (true, !self.is_critical(), true, false),

@@ -16,6 +16,8 @@ pub(crate) fn chat_state(state: &ChatState) -> Plaintext {
         StoredNotice::Resent(count) => writer.u64(*id).u8(0).u64(*count),
         StoredNotice::Claimed => writer.u64(*id).u8(1),
         StoredNotice::RelayAdopted => writer.u64(*id).u8(4),
+        StoredNotice::DeviceLinked => writer.u64(*id).u8(8),
+        StoredNotice::DeviceUnlinked => writer.u64(*id).u8(9),
         StoredNotice::Throttled => writer.u64(*id).u8(2),
         StoredNotice::NameTaken { wanted, given } => {
             writer.u64(*id).u8(3).bytes32(wanted.as_bytes()).bytes32(given.as_bytes())
@@ -58,6 +60,8 @@ pub(crate) fn read_chat_state(bytes: &[u8]) -> Result<ChatState, MalformedRow> {
                     given: text(reader, "given")?,
                 }),
                 4 => add(StoredNotice::RelayAdopted),
+                8 => add(StoredNotice::DeviceLinked),
+                9 => add(StoredNotice::DeviceUnlinked),
                 5 => state.is_muted = true,
                 6 => state.draft_reply = Some(MessageId::from_bytes(reader.array("reply")?)),
                 7 => state.draft = text(reader, "draft")?,
