@@ -68,7 +68,11 @@ impl LinkCode {
     pub fn find(text: &str) -> Result<Self, CodeError> {
         let text = normalise(text);
         let Some((_, rest)) = text.split_once(SCHEME) else {
-            return Err(if Invite::find(&text).is_ok() { CodeError::Invite } else { CodeError::Missing });
+            return Err(if Invite::find(&text).is_ok() {
+                CodeError::Invite
+            } else {
+                CodeError::Missing
+            });
         };
         let mut bytes = candidates(rest).filter_map(|mut bytes| {
             let checksum = bytes.split_off(bytes.len().checked_sub(CHECKSUM_BYTES)?);

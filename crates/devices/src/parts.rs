@@ -41,7 +41,8 @@ impl Parts {
 
     /// Splits encoded items into encoded parts. There are none if they are too large even for that.
     pub fn split(items: &[u8]) -> Vec<Vec<u8>> {
-        let (hash, count) = (labelled(label::DEVICE_ITEM, &[items]), items.len().div_ceil(PART_BYTES));
+        let (hash, count) =
+            (labelled(label::DEVICE_ITEM, &[items]), items.len().div_ceil(PART_BYTES));
         let part = |(bytes, index): (&[u8], u16)| {
             Item::Part(Part { hash, index, count: count as u16, bytes: bytes.to_vec() }).to_bytes()
         };

@@ -83,7 +83,8 @@ impl<T: Codec + Clone + PartialEq> Field<T> {
     /// Takes another device's choice if it wins. Returns true if it does.
     // req: DEV-21
     pub fn merge(&mut self, other: &Self) -> bool {
-        let wins = other.encode() > self.encode();
+        // No later choice could outrank the highest revisions.
+        let wins = other.revision < 1 << 63 && other.encode() > self.encode();
         if wins {
             self.clone_from(other);
         }

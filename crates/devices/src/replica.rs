@@ -126,8 +126,10 @@ fn write_theirs(message: &IncomingMessage, writer: Writer) -> Writer {
         Body::Unknown { bytes, .. } => bytes.clone(),
         body => body.to_bytes().unwrap_or_default(),
     };
-    let writer = message.received_at.write(message.sent_at.write(message.signed_hash.write(writer)));
-    let writer = message.chain_id.write(writer).u64(message.counter).u16(message.body.body_type().0);
+    let writer =
+        message.received_at.write(message.sent_at.write(message.signed_hash.write(writer)));
+    let writer =
+        message.chain_id.write(writer).u64(message.counter).u16(message.body.body_type().0);
     message.read.write(message.receipt_at.write(body.write(writer)))
 }
 

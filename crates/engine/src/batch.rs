@@ -6,6 +6,7 @@ use std::sync::Arc;
 use tortalk_api::protocol::{Request, RequestError};
 use tortalk_mesh::{CommandError, Input, LinkAction, Mesh, Outcome, Ready, RequestId, Write};
 use tortalk_model::MessageId;
+use tortalk_records::DevicePeer;
 use tortalk_store::StoreError;
 use tortalk_wire::ByeReason;
 
@@ -134,7 +135,11 @@ impl<D: Driver> Engine<D> {
             self.core.mesh.set_web_page(self.driver.is_web_page());
             self.core.mesh.set_push(self.driver.has_push());
             self.core.mesh.set_retired_read_keys(self.driver.keys().retired_read_keys());
-            self.core.groups = crate::groups::load(&self.core.store, &self.core.keyring)?;
+            self.core.devices =
+                crate::devices::DeviceState::load(&self.core.store, self.core.mesh.me())?;
+            self.core.devices.supply(&mut self.core.mesh);
+            self.core.groups =
+                crate::groups::load(&self.core.store, &self.core.keyring, &self.core.devices)?;
             self.core.loans = crate::relay_loans::RelayLoans::load(&self.core.store)?;
             self.core.state.mark_rebuilt();
         }
@@ -254,7 +259,9 @@ impl<D: Driver> Engine<D> {
             self.begin(batch)?;
         }
         self.follow_edited_mentions(&ready.writes)?;
+        let first_change = self.before_writes(&ready.writes)?;
         self.driver.apply(&mut self.core.store, &mut ready)?;
+        self.after_writes(&ready.writes, &ready.events, first_change);
         self.core.appearances.record_writes(&ready.writes);
         self.gaps.record_writes(&ready.writes);
         self.views.record_output(&ready);
@@ -267,7 +274,9 @@ impl<D: Driver> Engine<D> {
         let Some(contacts) = &mut self.core.contacts else { return Ok(()) };
         for write in writes {
             match write {
-                Write::PutContact(contact) => contacts.put(*contact),
+                Write::PutContact(contact) if DevicePeer::person_of(&contact).is_none() => {
+                    contacts.put(*contact)
+                }
                 Write::DropContact(identity) => contacts.remove(&identity),
                 _ => {}
             }
@@ -278,7 +287,10 @@ impl<D: Driver> Engine<D> {
     // req: GSP-01
     pub(crate) fn commit_batch(&mut self, batch: &mut Batch<D>) -> Result<(), StoreError> {
         if batch.awake {
+            self.receive_from_devices(batch)?;
             self.settle_groups(batch)?;
+            self.follow_group_changes(batch)?;
+            self.settle_devices(batch)?;
             let ready = self.core.mesh.settle(self.driver.now(), &self.core.store)?;
             self.absorb(batch, ready)?;
         }

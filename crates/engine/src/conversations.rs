@@ -368,6 +368,7 @@ impl<D: Driver> Engine<D> {
             Change::DeletedForEveryone(id) => (id, MessageChange::Deleted),
             Change::TimerStarted(id) => (id, MessageChange::TimerStarted),
             Change::Read(id) => (id, MessageChange::Read),
+            Change::Confirmed(id) => (id, MessageChange::Delivery),
             Change::Deleted(party, id) => {
                 let (identity, message_id) = (party.to_string(), id.to_string());
                 return Ok(Some(NodeEvent::MessageDeleted { identity, message_id }));

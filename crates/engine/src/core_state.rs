@@ -20,6 +20,7 @@ use crate::state::EngineHealth;
 pub struct Core {
     pub(crate) mesh: Mesh,
     pub(crate) groups: tortalk_groups::Groups,
+    pub(crate) devices: crate::devices::DeviceState,
     pub(crate) store: Store,
     pub(crate) keyring: Arc<Keyring>,
     pub(crate) config: MeshConfig,

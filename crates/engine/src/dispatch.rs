@@ -36,6 +36,7 @@ impl<D: Driver> Engine<D> {
         self.emit_group_changes();
         self.emit_changes(changes);
         self.emit_place_changes();
+        self.emit_device_changes();
         files.append(&mut batch.progressed);
         files.dedup();
         self.emit_file_changes(files);

@@ -75,7 +75,9 @@ impl<D: Driver> Engine<D> {
         if mesh.are_secrets_exposed() {
             key_looks.secrets_exposed();
         }
-        let groups = crate::groups::load(&store, &keyring)?;
+        let devices = crate::devices::DeviceState::load(&store, mesh.me())?;
+        devices.supply(&mut mesh);
+        let groups = crate::groups::load(&store, &keyring, &devices)?;
         let loans = crate::relay_loans::RelayLoans::load(&store)?;
         let (links, state) = (BTreeMap::new(), EngineHealth::new());
         let (contacts, appearances) = (None, Appearances::default());
@@ -83,6 +85,7 @@ impl<D: Driver> Engine<D> {
             core: Core {
                 mesh,
                 groups,
+                devices,
                 store,
                 keyring,
                 config,
@@ -146,7 +149,12 @@ impl<D: Driver> Engine<D> {
                 != self.driver.group_settings().member_requests
         {
             true => now.mono,
-            false => self.core.mesh.next_deadline(now).min(self.groups_deadline(now.mono)),
+            false => self
+                .core
+                .mesh
+                .next_deadline(now)
+                .min(self.groups_deadline(now.mono))
+                .min(self.devices_deadline(now.mono)),
         };
         let due = self.core.state.next_try(now.mono).unwrap_or_else(running);
         due.min(self.key_schedule.next)

@@ -37,7 +37,14 @@ impl<D: Driver> Engine<D> {
         self.transfers.roll_back();
         (self.core.appearances, self.unread_mentions) = Default::default();
         // Queries must not show what was rolled back. If this fails, so do they.
-        if let Ok(groups) = crate::groups::load(&self.core.store, &self.core.keyring) {
+        if let Ok(devices) =
+            crate::devices::DeviceState::load(&self.core.store, self.core.mesh.me())
+        {
+            self.core.devices = devices;
+        }
+        if let Ok(groups) =
+            crate::groups::load(&self.core.store, &self.core.keyring, &self.core.devices)
+        {
             self.core.groups = groups;
         }
         if self.core.state.store_failed(&line, self.driver.now().mono) {

@@ -28,6 +28,7 @@ use tortalk_records::Write;
 use tortalk_seal::Body;
 use tortalk_store::{Change, Store, StoreError};
 
+use crate::devices::DeviceState;
 use crate::{Batch, Driver, Engine};
 
 pub(crate) use appearances::{Appearances, Look};
@@ -37,8 +38,16 @@ pub(crate) use joining::{describe_link, link_title};
 pub(crate) use mentions::replace;
 pub(crate) use requests::answer;
 
-pub(crate) fn load(store: &Store, keyring: &Keyring) -> Result<Groups, StoreError> {
-    Ok(Groups::load(keyring.identity.public(), &keyring.recovery.earlier, &store.group_records()?))
+pub(crate) fn load(
+    store: &Store,
+    keyring: &Keyring,
+    devices: &DeviceState,
+) -> Result<Groups, StoreError> {
+    let records = store.group_records()?;
+    Ok(match devices.role() {
+        Some(role) => Groups::load(role.person, &[], &records).into_replica(),
+        None => Groups::load(keyring.identity.public(), &keyring.recovery.earlier, &records),
+    })
 }
 
 impl<D: Driver> Engine<D> {
@@ -81,10 +90,9 @@ impl<D: Driver> Engine<D> {
 
     /// Hands the groups the batch's packets and writes, and sends what they have to say.
     pub(crate) fn settle_groups(&mut self, batch: &mut Batch<D>) -> Result<(), StoreError> {
-        let (news, writes) = (
-            self.core.mesh.take_packet_news(self.driver.now()),
-            core::mem::take(&mut batch.for_groups),
-        );
+        let news = self.core.mesh.take_packet_news(self.driver.now());
+        let news = self.without_device_packets(batch, news)?;
+        let writes = core::mem::take(&mut batch.for_groups);
         self.with_groups(batch, |groups, host| {
             writes.iter().for_each(|write| groups.on_write(host, write));
             let mut sent_at = host.now().wall;
@@ -106,19 +114,51 @@ impl<D: Driver> Engine<D> {
             }
             groups.keep_up(host);
         })?;
+        self.retry_early_packets(batch)?;
         self.use_new_room(batch)?;
         self.follow_file_news(batch)?;
         self.review_relay_loans(batch)?;
-        if self.core.groups.needs_card() {
+        if self.core.groups.needs_card() && self.check_linked().is_ok() {
             self.refresh_member_card(batch)?;
         }
         self.supply_members();
         self.with_groups(batch, |groups, host| groups.flush(host))
     }
 
+    /// Handles the news that concerns linked devices, and returns the rest.
+    fn without_device_packets(
+        &mut self,
+        batch: &mut Batch<D>,
+        news: Vec<PacketNews>,
+    ) -> Result<Vec<PacketNews>, StoreError> {
+        let mut rest = Vec::new();
+        for one in news {
+            match &one {
+                PacketNews::Received(sender, packet)
+                    if self.receive_device_packet(batch, *sender, packet)? =>
+                {
+                    continue;
+                }
+                PacketNews::Card(card) if self.learn_device_card(card) => continue,
+                PacketNews::Taken(_, id) => self.on_packet_taken(id),
+                PacketNews::Lost(_, id) | PacketNews::Outdated(_, id) => self.on_packet_lost(id),
+                PacketNews::LinkChanged(peer) => self.core.devices.wake(*peer),
+                _ => {}
+            }
+            rest.push(one);
+        }
+        Ok(rest)
+    }
+
     fn supply_members(&mut self) {
-        if let Some(fellows) = self.core.groups.take_fellows() {
-            self.core.mesh.set_members(self.core.groups.usable_cards(), fellows);
+        let has_new_cards = self.core.devices.take_new_cards();
+        let fellows = self.core.groups.take_fellows();
+        if let Some(mut fellows) =
+            fellows.or_else(|| has_new_cards.then(|| self.core.groups.fellows()))
+        {
+            let mut cards = self.core.groups.usable_cards();
+            self.add_member_devices(&mut cards, &mut fellows);
+            self.core.mesh.set_members(cards, fellows);
             self.core.mesh.set_join_links(self.core.groups.applications().map(|one| &one.link));
         }
     }
@@ -126,7 +166,7 @@ impl<D: Driver> Engine<D> {
     pub(crate) fn emit_group_changes(&mut self) {
         let changes = self.core.groups.take_changes();
         self.emit_changes(changes.groups.into_iter().map(Change::Conversation).collect());
-        for id in changes.messages {
+        for id in changes.messages.into_iter().chain(self.core.devices.take_relabelled()) {
             match self.item(&id) {
                 Ok(Some(item)) => self.emit(NodeEvent::GroupItem {
                     change: MessageChange::Delivery,
@@ -163,12 +203,19 @@ impl<D: Driver> Engine<D> {
             self.reload_keyring();
             self.step(batch, Input::KeyringChanged(Arc::clone(&self.core.keyring)))?;
         }
-        let last = self.core.groups.cards().get(&self.core.mesh.me()).map(Arc::as_ref);
+        let (me, core) = (self.core.mesh.me(), &self.core);
+        let of_device = core.devices.role().and_then(|_| core.devices.member_card(&me));
+        let last =
+            of_device.as_ref().or_else(|| self.core.groups.cards().get(&me).map(Arc::as_ref));
         let Some((card, ready)) = self.core.mesh.refresh_member_card(last, now, &self.core.store)
         else {
             return Ok(());
         };
         self.absorb(batch, ready)?;
+        if self.is_linked_device() {
+            self.set_own_device_card(&card);
+            return Ok(());
+        }
         self.with_groups(batch, |groups, host| groups.set_own_card(host, card))
     }
 }

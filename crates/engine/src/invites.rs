@@ -39,12 +39,13 @@ impl<D: Driver> Engine<D> {
     }
 
     pub(crate) fn invite_view(&mut self, with_tor: bool) -> Result<Response, StoreError> {
-        let (invite, mut view) = (self.own_invite()?, InviteView::default());
+        let ((invite, suffix), mut view) = (self.shared_invite()?, InviteView::default());
         let tor = match self.shares_tor_invite(with_tor)? {
             true => self.reusable_tor_invite()?,
             false => None,
         };
-        view.address = tor.as_ref().map_or_else(|| invite.to_text(), |tor| tor.address.clone());
+        view.address =
+            tor.as_ref().map_or_else(|| invite.to_text() + &suffix, |tor| tor.address.clone());
         view.link = self.invite_page(invite.relays()).unwrap_or_default() + &view.address;
         (view.reach, view.line) = self.invite_line(&invite, tor.as_ref())?;
         view.can_reach_further = matches!(view.reach, InviteReach::Nearby | InviteReach::Nowhere);
@@ -57,6 +58,7 @@ impl<D: Driver> Engine<D> {
         let own = self.driver.network_state(&self.core)?.own_relays;
         let has_far_relay = own.iter().any(|relay| !is_local(host_and_port(&relay.url)));
         Ok(self.driver.tor_consent() == TorConsent::On
+            && !self.is_linked_device()
             && self.core.config.visibility != Visibility::Nobody
             && (is_asked || !has_far_relay))
     }

@@ -34,6 +34,7 @@ pub mod connection;
 mod contacts;
 mod conversations;
 mod core_state;
+mod devices;
 mod direct_links;
 mod dispatch;
 mod driver;

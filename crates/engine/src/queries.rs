@@ -110,6 +110,7 @@ impl<D: Driver> Engine<D> {
     fn query(&mut self, query: Query<'_>, request: &Request) -> Result<Response, QueryError> {
         match query {
             Query::Status => self.status(),
+            Query::Devices => Ok(Response::Devices(Box::new(self.devices_view()?))),
             Query::Address => Ok(self.address()?),
             Query::OwnCard => self.own_card(),
             Query::Contacts => Ok(Response::Contacts { contacts: self.contact_lines()? }),
@@ -283,11 +284,11 @@ impl<D: Driver> Engine<D> {
 
     fn address(&self) -> Result<Response, StoreError> {
         let identity = self.me();
-        let invite = self.own_invite()?;
+        let (invite, suffix) = self.shared_invite()?;
         let named = invite.relays().iter().map(crate::relays::format_relay_address).collect();
         let lacks = self.driver.relays_missing_from_invite(invite.relays());
         Ok(Response::Address(Address {
-            address: invite.to_text(),
+            address: invite.to_text() + &suffix,
             bare: Invite::Bare { identity }.to_text(),
             identity: identity.to_string(),
             relays: named,
@@ -312,7 +313,8 @@ impl<D: Driver> Engine<D> {
             let message = "your contact card is not ready yet: try again in a moment";
             QueryError::Refused(RequestError::new(ErrorKind::Other, message))
         })?;
-        let (_, contact) = cards;
+        let of_person = self.core.mesh.endpoint_card(&self.me());
+        let contact = of_person.map_or(cards.1, |card| card.as_bytes().to_vec());
         Ok(Response::OwnCard(OwnCard { card: BASE64.encode(&contact) }))
     }
 
@@ -449,7 +451,7 @@ impl<D: Driver> Engine<D> {
     }
 
     fn me(&self) -> IdentityKey {
-        self.core.keyring.identity.public()
+        self.core.mesh.person()
     }
 }
 

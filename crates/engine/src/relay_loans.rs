@@ -295,7 +295,8 @@ impl<D: Driver> Engine<D> {
             if self.core.loans.all.iter().any(|loan| loan.reason == reason) {
                 continue;
             }
-            let others = group.state().members.iter().filter(|one| **one != self.core.mesh.me());
+            let others =
+                group.state().members.iter().filter(|one| **one != self.core.mesh.person());
             let cards = others.filter_map(|one| groups.cards().get(one));
             let used = Vec::from_iter(cards.flat_map(|card| card.details.relays_for([])));
             let shared = self.core.loans.for_groups().into_iter().map(|one| one.address);

@@ -99,6 +99,27 @@ impl<D: Driver> Engine<D> {
             self.query_queue.add(asker, (request, responder));
             return Ok(());
         }
+        if let Err(PlanError::Refused(error)) = self.check_role(&request) {
+            batch.refused.push((error, responder));
+            return Ok(());
+        }
+        if let Request::OpenDeviceLink
+        | Request::CancelDeviceLink
+        | Request::ConfirmDeviceLink { .. }
+        | Request::LinkDevice { .. }
+        | Request::Unlink { .. } = request
+        {
+            let result = self.change_devices(batch, &request);
+            match result {
+                Err(PlanError::Refused(error)) => batch.refused.push((error, responder)),
+                Ok(()) => batch.deferred.push((Request::Devices, responder)),
+                Err(PlanError::Store(error)) => {
+                    batch.confirmations.push(responder);
+                    return Err(error);
+                }
+            }
+            return Ok(());
+        }
         if let Request::DismissNotice { who, .. }
         | Request::SetDraft { who, .. }
         | Request::SetMuted { who, .. } = &request
@@ -147,6 +168,11 @@ impl<D: Driver> Engine<D> {
                 }
                 if let (Some(draft), Some(Ok(_))) = (draft, batch.outcome_of(id)) {
                     self.end_draft(batch, draft)?;
+                }
+                if let (Request::Add { address, text, .. }, Some(Ok(_))) =
+                    (&request, batch.outcome_of(id))
+                {
+                    self.ask_named_device(batch, address, text)?;
                 }
                 if let Some(contact) = verified {
                     self.settle_claim(batch, &contact)?;
@@ -261,8 +287,7 @@ impl<D: Driver> Engine<D> {
             }
             Request::Remove { who } => {
                 let identity = self.resolve_identity(who)?;
-                let remove = Command::RemoveContact { identity };
-                return self.plan_revocation(identity, remove, "removed").map(Some);
+                return self.plan_removal(identity).map(Some);
             }
             Request::RemoveRelay { url } if let Some(key) = self.adopted_relay(url)? => {
                 let command = Command::RemoveAdoptedRelay(key);
@@ -297,6 +322,13 @@ impl<D: Driver> Engine<D> {
         identity: IdentityKey,
     ) -> Result<PlannedCommand<D::SettingsChange>, PlanError> {
         self.plan_revocation(identity, Command::SetBlocked { identity, blocked: true }, "blocked")
+    }
+
+    pub(crate) fn plan_removal(
+        &mut self,
+        identity: IdentityKey,
+    ) -> Result<PlannedCommand<D::SettingsChange>, PlanError> {
+        self.plan_revocation(identity, Command::RemoveContact { identity }, "removed")
     }
 
     /// Plans removing or blocking a contact. The contact secrets they know are first rotated on

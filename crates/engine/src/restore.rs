@@ -59,6 +59,7 @@ impl<D: Driver> Engine<D> {
     /// that a restart repeats either both or neither.
     pub(crate) fn apply_restore(&mut self, batch: &mut Batch<D>) -> Result<(), StoreError> {
         if self.restore_state == RestoreState::Renewed {
+            self.unlink_after_restore(batch)?;
             self.step(batch, Input::Copied(Arc::clone(&self.core.keyring)))?;
             self.with_groups(batch, |groups, host| groups.start_as_copy(host))?;
         }

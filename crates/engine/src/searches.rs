@@ -31,7 +31,7 @@ impl<D: Driver> Engine<D> {
         limit: usize,
     ) -> Result<Vec<TimelineEntry>, StoreError> {
         let groups = self.core.groups.iter().filter(|one| chat.is_none_or(|id| *id == one.id()));
-        let people = groups.flat_map(|one| one.people().copied().chain([self.core.mesh.me()]));
+        let people = groups.flat_map(|one| one.people().copied().chain([self.core.mesh.person()]));
         let people = BTreeSet::from_iter(people).into_iter();
         let names = Vec::from_iter(people.map(|one| (one, self.member_name(&one))));
         self.core.store.search_with_names(words, &names, chat, rows, limit)

@@ -80,6 +80,7 @@ impl<D: Driver> Engine<D> {
                 view.notices.extend(self.shared_group_notice(&party));
             }
         }
+        view.notices.extend(self.device_notices(Some(&party)));
         if self.driver.is_web_page() {
             if self.is_uploading(&party)? {
                 view.notices.push(Notice::new(Severity::Neutral, Text::new("view-file-keep-open")));

@@ -64,11 +64,19 @@ impl Group {
         self.state.avatar.filter(|_| self.avatar().is_none())
     }
 
-    /// Erases a picture that was replaced, and asks for one that is missing.
-    pub(crate) fn review_avatar(&mut self, cx: &mut Context<'_>) {
+    pub(crate) fn wants_avatar(&self, picture: &[u8]) -> bool {
+        is_named(self.state.avatar, picture)
+    }
+
+    pub(crate) fn erase_old_avatar(&mut self, cx: &mut Context<'_>) {
         if self.avatar().is_none() && self.avatar.held.take().is_some() {
             self.save_avatar(cx, None);
         }
+    }
+
+    /// Erases a picture that was replaced, and asks for one that is missing.
+    pub(crate) fn review_avatar(&mut self, cx: &mut Context<'_>) {
+        self.erase_old_avatar(cx);
         let missing = self.missing_avatar().filter(|_| self.is_member(&self.me));
         if core::mem::replace(&mut self.avatar.asked, missing) == missing || missing.is_none() {
             return;
@@ -116,7 +124,8 @@ impl Group {
         }
     }
 
-    fn keep_avatar(&mut self, cx: &mut Context<'_>, picture: &[u8]) {
+    pub(crate) fn keep_avatar(&mut self, cx: &mut Context<'_>, picture: &[u8]) {
+        cx.shared.device_news.push(crate::DeviceNews::Picture(self.id));
         self.avatar.hold(picture);
         self.save_avatar(cx, Some(picture));
         self.report_change(cx.shared);

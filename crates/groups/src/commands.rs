@@ -286,19 +286,50 @@ impl Group {
         if is_limited && now < until {
             return Err(GroupError::DailyLimit((until - now).div_ceil(HOUR)));
         }
-        let secret = cx.host.secret(&me).ok_or(GroupError::NotAMember)?;
         if self.state.is_staff(&me) && self.log.heads().len() > HEADS_UNMERGED_MAX {
             let _is_optional = self.sign_control(cx, me, Operation::Merge);
         }
+        let mut stamp = self.stamp(cx);
+        stamp.is_history = is_history;
+        stamp.after = reported.or_else(|| cx.host.last_message(&self.id)).unwrap_or(stamp.after);
+        let event = match cx.shared.is_replica {
+            true => self.write_copy(cx, stamp, &payload)?,
+            false => self.sign_content(cx, stamp, &payload)?,
+        };
+        let (id, shown) = (event.id(), self.target_of(cx, &event));
+        cx.shared.device_news.push(crate::DeviceNews::Written(event, shown));
+        Ok(id)
+    }
+
+    /// Stores what the user writes on a linked device. Each copy is a chain of its own.
+    fn write_copy(
+        &mut self,
+        cx: &mut Context<'_>,
+        mut stamp: Stamp,
+        payload: &Payload,
+    ) -> Result<Event, GroupError> {
+        (stamp.chain_id, stamp.counter) = (ChainId::from_bytes(cx.random()), 1);
+        let event = Event::copy(self.me, &stamp, payload).map_err(|_| GroupError::BadEmoji)?;
+        self.accept_unrecorded(cx, &event.author, &event).map_err(|_| GroupError::NotAMember)?;
+        self.meta.allowance.charge(&event, cx.shared.clock);
+        Ok(event)
+    }
+
+    /// Gives content the next number of our chain, signs it and starts its delivery.
+    pub(crate) fn sign_content(
+        &mut self,
+        cx: &mut Context<'_>,
+        mut stamp: Stamp,
+        payload: &Payload,
+    ) -> Result<Event, GroupError> {
+        let (me, now) = (self.me, cx.shared.clock);
+        let secret = cx.host.secret(&me).ok_or(GroupError::NotAMember)?;
         if self.meta.chain_id == [0; 8] || self.meta.counter == u32::MAX {
             (self.meta.chain_id, self.meta.counter) = (cx.random(), 0);
         }
-        let mut stamp = self.stamp(cx);
         (stamp.chain_id, stamp.counter) =
             (ChainId::from_bytes(self.meta.chain_id), self.meta.counter + 1);
-        stamp.is_history = is_history;
-        stamp.after = reported.or_else(|| cx.host.last_message(&self.id)).unwrap_or(stamp.after);
-        let event = Event::sign(&secret, &stamp, &payload).map_err(|_| GroupError::BadEmoji)?;
+        let event = Event::sign(&secret, &stamp, payload).map_err(|_| GroupError::BadEmoji)?;
         self.accept_content(cx, &me, &event).map_err(|_| GroupError::NotAMember)?;
         self.meta.counter += 1;
         self.meta.allowance.charge(&event, now);
@@ -306,7 +337,7 @@ impl Group {
             self.report_change(cx.shared);
         }
         self.publish(cx);
-        Ok(event.id())
+        Ok(event)
     }
 
     /// An edit or a report goes wherever its message may, or a newcomer would get a stale one.

@@ -34,6 +34,18 @@ impl Group {
         sender: &IdentityKey,
         event: &Event,
     ) -> Result<(), Rejection> {
+        let entry = self.accept_unrecorded(cx, sender, event)?;
+        self.record(cx, event, entry);
+        Ok(())
+    }
+
+    /// Applies content to its message, and returns the entry with which it would be passed on.
+    pub(crate) fn accept_unrecorded(
+        &mut self,
+        cx: &mut Context<'_>,
+        sender: &IdentityKey,
+        event: &Event,
+    ) -> Result<Option<Entry>, Rejection> {
         let (author, payload, now) = (event.author, &event.payload, cx.shared.clock);
         let past = self.log.state_at(&event.stamp.heads)?;
         // req: GRP-09
@@ -110,6 +122,10 @@ impl Group {
                 Some(self.apply_deletion(cx, event, entry, stored))
             }
             (Payload::Content(body), Stored::Unknown) => self.store_message(cx, event, body, entry),
+            (Payload::Content(body), Stored::Found(_, annotations)) if target == event.id() => {
+                let is_replaced = Self::replace_copy(cx, event, annotations);
+                is_replaced.then(|| self.limit_to_lifetime(cx, entry, body))
+            }
             (_, Stored::Found(_, annotations)) => self.apply_action(cx, event, entry, annotations),
             // req: GRP-15
             _ => None,
@@ -118,8 +134,7 @@ impl Group {
         {
             cx.write(GroupWrite::Tombstone(target));
         }
-        self.record(cx, event, entry);
-        Ok(())
+        Ok(entry)
     }
 
     /// Returns true if a person has the rank for this content in a state. A new key needs none to
@@ -157,7 +172,7 @@ impl Group {
         }
     }
 
-    fn target_of(&self, cx: &mut Context<'_>, event: &Event) -> MessageId {
+    pub(crate) fn target_of(&self, cx: &mut Context<'_>, event: &Event) -> MessageId {
         match &event.payload {
             Payload::AdminDelete(author, nonce) => message_id(author, &self.id, nonce),
             Payload::Content(Body::Delete { nonce, .. }) => {
@@ -291,7 +306,9 @@ impl Group {
             })
             .next();
         if let Some(replaced) = replaced.and_then(|one| Event::parse(&one.event).ok()) {
-            if revision_of(&replaced) >= new {
+            // A linked device may have brought this action before its author did.
+            let is_same = replaced.id() == event.id() && !event.is_copy();
+            if revision_of(&replaced) >= new && !is_same {
                 return None;
             }
             let id = replaced.id();
@@ -359,7 +376,7 @@ impl Entry {
 }
 
 /// Returns the value by which an action replaces its author's earlier one.
-fn revision_of(event: &Event) -> Option<Revised> {
+pub(crate) fn revision_of(event: &Event) -> Option<Revised> {
     match &event.payload {
         Payload::Content(
             Body::Reaction { revision, emoji: text, .. } | Body::Edit { revision, text, .. },

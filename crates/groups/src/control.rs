@@ -143,7 +143,8 @@ impl Group {
     }
 
     fn store_line(&self, cx: &mut Context<'_>, author: IdentityKey, at: UnixMillis, line: &Line) {
-        if self.meta.is_discarded {
+        // A replica gets its lines from the main device.
+        if self.meta.is_discarded || cx.shared.is_replica {
             return;
         }
         let (now, mut part) =

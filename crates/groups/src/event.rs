@@ -155,6 +155,31 @@ impl Event {
         stamp: &Stamp,
         payload: &Payload,
     ) -> Result<Self, FormatError> {
+        Self::encode(author.public(), stamp, payload, |bytes| {
+            *tortalk_keys::message::sign(author, bytes).as_bytes()
+        })
+    }
+
+    /// Encodes what a linked device writes for its person, with a signature of zeros.
+    pub(crate) fn copy(
+        author: IdentityKey,
+        stamp: &Stamp,
+        payload: &Payload,
+    ) -> Result<Self, FormatError> {
+        Self::encode(author, stamp, payload, |_| [0; 64])
+    }
+
+    /// Returns true if it has no signature, because a linked device has written it.
+    pub fn is_copy(&self) -> bool {
+        self.bytes.ends_with(&[0; 64])
+    }
+
+    fn encode(
+        author: IdentityKey,
+        stamp: &Stamp,
+        payload: &Payload,
+        sign: impl FnOnce(&[u8]) -> [u8; 64],
+    ) -> Result<Self, FormatError> {
         let after = Writer::new().raw(stamp.after.as_bytes());
         let (body_type, body) = match payload {
             Payload::Control(operation) => (BodyType::GROUP, operation.write()),
@@ -171,7 +196,7 @@ impl Event {
             .u8(LAYOUT)
             .u8(AUDIENCE_GROUP)
             .raw(stamp.group.as_bytes())
-            .raw(author.public().as_bytes())
+            .raw(author.as_bytes())
             .u8((u8::from(stamp.is_history) * HISTORY) | (u8::from(stamp.is_requested) * REQUESTED))
             .raw(&[0; 7])
             .raw(stamp.nonce.as_bytes())
@@ -185,8 +210,8 @@ impl Event {
             .iter()
             .fold(writer, |writer, head| writer.raw(head.as_bytes()))
             .raw(body.as_slice());
-        let signature = tortalk_keys::message::sign(author, writer.as_slice());
-        Self::parse(writer.raw(signature.as_bytes()).as_slice())
+        let signature = sign(writer.as_slice());
+        Self::parse(writer.raw(&signature).as_slice())
     }
 
     /// Parses signed bytes that are followed by their signature (GRP-03).
@@ -264,7 +289,8 @@ impl Event {
         matches!(self.payload, Payload::Content(Body::FileReport(_)))
     }
 
-    pub(crate) const fn is_deletion(&self) -> bool {
+    /// Returns true if it deletes a message for everyone.
+    pub const fn is_deletion(&self) -> bool {
         matches!(self.payload, Payload::AdminDelete(..) | Payload::Content(Body::Delete { .. }))
     }
 

@@ -65,6 +65,9 @@ pub(crate) struct Shared {
     pub(crate) changes: Changes,
     pub(crate) file_news: Vec<(MessageId, crate::FileNews)>,
     pub(crate) revision: u64,
+    /// True on a linked device.
+    pub(crate) is_replica: bool,
+    pub(crate) device_news: Vec<crate::DeviceNews>,
 }
 
 /// The changes that the store's own do not show.
@@ -191,6 +194,10 @@ impl Groups {
 
     /// Signs the events that follow from the inputs so far. [`Self::needs_card`] may change.
     pub fn keep_up(&mut self, host: &mut dyn Host) {
+        if self.shared.is_replica {
+            let cx = &mut self.shared.context(host);
+            return self.all.values_mut().for_each(|group| group.erase_old_avatar(cx));
+        }
         self.review_applications(host);
         self.join_successors(host);
         self.accept_applicants_as_contacts(host);
@@ -212,6 +219,9 @@ impl Groups {
     /// Sends the packets that are due, and stores what has changed.
     pub fn flush(&mut self, host: &mut dyn Host) {
         let (cx, mut budget) = (&mut self.shared.context(host), PACKETS_PER_FLUSH);
+        if cx.shared.is_replica {
+            return self.all.values_mut().for_each(|group| group.save(cx));
+        }
         let daily_key = cx.host.daily_key().map(|(_, key)| key.key_id());
         let has_new_key = core::mem::replace(&mut cx.shared.daily_key, daily_key) != daily_key;
         for group in self.all.values_mut() {
@@ -253,6 +263,7 @@ impl Groups {
             .map(Group::due)
             .chain(self.applications().map(|one| one.due))
             .min()
+            .filter(|_| !self.shared.is_replica)
             .unwrap_or(u64::MAX);
         MonoMillis(
             self.shared
@@ -266,6 +277,11 @@ impl Groups {
     /// Returns a number that grows when members, their cards or their standing as contacts change.
     pub const fn revision(&self) -> u64 {
         self.shared.revision
+    }
+
+    /// Returns the changes that [`Self::take_changes`] will.
+    pub const fn changes(&self) -> &Changes {
+        &self.shared.changes
     }
 
     /// Returns the changes since the last call.

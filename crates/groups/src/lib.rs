@@ -15,6 +15,7 @@
 //! | `allowance`, `gaps`, `repeats` | telling the user what will not arrive, or was fetched again |
 //! | `files`, `notes` | finding a member who has a file |
 //! | `applications`, `admission` | joining by link: asking, and answering |
+//! | `copies` | the replica on a linked device, and what such a device writes |
 //! | `storage`, `views` | the stored records, and queries |
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
@@ -26,6 +27,7 @@ mod avatar;
 mod commands;
 mod content;
 mod control;
+mod copies;
 mod daily_keys;
 mod event;
 mod exchange;
@@ -58,6 +60,7 @@ mod views;
 pub use admission::{LinkMode, OwnLink};
 pub use applications::{Application, ApplicationState};
 pub use commands::{GroupError, Post};
+pub use copies::{DeviceNews, Reception, merge_annotations};
 pub use event::{Event, FormatError, Operation, Payload, Stamp};
 pub use files::FileNews;
 pub use group::Group;

@@ -23,6 +23,7 @@ const AVATAR_WANTED: u8 = 88;
 const AVATAR: u8 = 89;
 const LAPSED: u8 = 90;
 const DAILY_KEY: u8 = 91;
+const DEVICE: u8 = 96;
 
 /// The items that one node sends another about one group.
 #[derive(Clone, PartialEq, Eq)]
@@ -61,6 +62,8 @@ pub enum Item {
     Lapsed([u8; 8], u32),
     /// The sender's daily key.
     DailyKey(DailyKey),
+    /// The items of a device message. A packet that starts with it has nothing else.
+    Device(Vec<u8>),
 }
 
 /// A sender's newest daily key, and its knowledge of the recipient's (spec/group-keys.md).
@@ -181,6 +184,12 @@ impl Packet {
         Ok(packet)
     }
 
+    /// Returns the contents of [`Item::Device`], if an encoded packet starts with it.
+    pub fn device_items(bytes: &[u8]) -> Option<&[u8]> {
+        let item = bytes.get(GroupId::LEN..)?.strip_prefix(&[DEVICE])?;
+        Reader::new(item).bytes16("item", BODY_BYTES_MAX).ok()
+    }
+
     /// Encodes it.
     pub fn to_bytes(&self) -> Vec<u8> {
         self.items
@@ -209,6 +218,7 @@ impl Item {
                 writer.u8(LAPSED).bytes16(Writer::new().raw(chain).u32(*number).as_slice())
             }
             Self::DailyKey(key) => writer.u8(DAILY_KEY).bytes16(key.write().as_slice()),
+            Self::Device(items) => writer.u8(DEVICE).bytes16(items),
             Self::Status(status) => writer.u8(STATUS).bytes16(status.write().as_slice()),
         }
     }

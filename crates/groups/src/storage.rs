@@ -165,6 +165,7 @@ impl Context<'_> {
             .get(person)
             .map(|card| Writer::new().bytes8(pin).bytes8(&statement).raw(card.as_bytes()));
         self.shared.has_new_people = true;
+        self.shared.device_news.push(crate::DeviceNews::Person(*person));
         self.save(PERSON, person, &[], value);
     }
 
@@ -196,6 +197,12 @@ impl Group {
             return;
         }
         for node in &self.log.nodes[self.saved_events..] {
+            let is_own = node.event.author == self.me;
+            cx.shared.device_news.push(crate::DeviceNews::Control(
+                self.id,
+                node.event.hash,
+                is_own,
+            ));
             cx.save(
                 CONTROL,
                 &self.id,

@@ -110,6 +110,12 @@ impl Card {
         items::find(self.ext(), CARD_EXT_DEVICE_OF).is_some()
     }
 
+    /// Returns the person in a linked device's certificate, without verifying that.
+    pub fn claimed_person(&self) -> Option<IdentityKey> {
+        let value = items::find(self.ext(), CARD_EXT_DEVICE_OF)?;
+        value.first_chunk().copied().map(IdentityKey::from_bytes)
+    }
+
     /// Returns the certificate in a linked device's card, if its signature is valid.
     // req: DEV-03
     pub fn certificate(&self) -> Option<Certificate> {

@@ -7,14 +7,14 @@ use core::fmt;
 use tortalk_model::bytes::{Reader, Writer};
 use tortalk_model::hash::{self, label};
 use tortalk_model::limits::{
-    CARD_EXT_BYTES_MAX, CARD_EXT_DAILY_KEYS, CARD_EXT_DEVICES, CARD_EXT_GROUP_RELAYS, CARD_EXT_PUSH,
-    CARD_EXT_REQUESTS, CARD_RELAYS_MAX, NAME_BYTES_MAX, SEALING_KEY_LIFE,
+    CARD_EXT_BYTES_MAX, CARD_EXT_DAILY_KEYS, CARD_EXT_DEVICES, CARD_EXT_GROUP_RELAYS,
+    CARD_EXT_PUSH, CARD_EXT_REQUESTS, CARD_RELAYS_MAX, NAME_BYTES_MAX, SEALING_KEY_LIFE,
 };
 use tortalk_model::{DeviceId, IdentityKey, MailboxKey, RecoveryHash, UnixMillis};
 
 use crate::card::{CardError, SealingKeyEntry, items};
-use crate::name::{self, NameError};
 use crate::device::DeviceAddress;
+use crate::name::{self, NameError};
 use crate::relay::RelayAddress;
 use crate::{IdentitySecret, MailboxSecret, Signature, crypto};
 

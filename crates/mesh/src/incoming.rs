@@ -19,5 +19,5 @@ mod receiving;
 mod requests;
 mod wrapped;
 
-pub(crate) use early_requests::EarlyRequests;
 pub use devices::LINK_REQUEST_MARK;
+pub(crate) use early_requests::EarlyRequests;

@@ -270,7 +270,11 @@ impl Mesh {
     }
 
     /// Does the work that any input can cause.
-    pub(crate) fn finish_step<R: Read>(&mut self, step: &mut Step<'_, R>, is_woken: bool) -> Result<(), R::Error> {
+    pub(crate) fn finish_step<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        is_woken: bool,
+    ) -> Result<(), R::Error> {
         self.review_devices(step)?;
         // Do this before the driver settles, so that store queries there include what is sealed
         // here.
@@ -417,6 +421,12 @@ impl Mesh {
         request: RequestId,
         command: Command,
     ) -> Result<(), R::Error> {
+        // An invite can name anybody's key as a device, which must not keep them from being added.
+        if let Command::AddContact { identity, .. } = &command
+            && self.person_of(identity).is_none()
+        {
+            self.remove_peer(step, *identity)?;
+        }
         let outcome = match command {
             _ if self.names_device(&command) => Err(CommandError::NotAContact),
             Command::SendText { to, text } => self.send_text(step, to, text),

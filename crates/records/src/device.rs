@@ -1,6 +1,7 @@
 //! The records of linked devices (spec/devices.md).
 
 use core::fmt;
+use core::time::Duration;
 
 use tortalk_model::{EnvelopeId, IdentityKey, MessageId, RelayKey, UnixMillis};
 use tortalk_seal::{Body, BodyType, Content, ReceiptKind, stored_fields};
@@ -160,14 +161,18 @@ impl Replica {
         Self { party, message_id, original, annotations: Annotations::default(), expires_at: None }
     }
 
+    /// Returns the lifetime of a message that disappears, unless it was deleted for everyone.
+    pub fn lifetime(&self) -> Option<Duration> {
+        let seconds = match &self.original {
+            Original::Ours { signed, .. } => stored_fields(signed)?.body.lifetime(),
+            Original::Theirs(message) => message.body.lifetime(),
+        };
+        seconds.map(|seconds| Duration::from_secs(seconds.into()))
+    }
+
     /// Returns true if the message disappears.
     pub fn is_timed(&self) -> bool {
-        self.expires_at.is_some()
-            || match &self.original {
-                Original::Ours { signed, .. } => stored_fields(signed)
-                    .is_some_and(|fields| fields.body.lifetime().is_some()),
-                Original::Theirs(message) => message.body.lifetime().is_some(),
-            }
+        self.expires_at.is_some() || self.lifetime().is_some()
     }
 }
 

@@ -32,13 +32,16 @@ use fuzzing as crypto;
 use hpke as crypto;
 
 pub use body::{
-    Avatar, Body, BodyError, BodyKind, BodyProperties, BodyType, DeviceBody, ReceiptEntry, ReceiptKind,
-    ResendRequest, TimerSetting,
+    Avatar, Body, BodyError, BodyKind, BodyProperties, BodyType, DeviceBody, ReceiptEntry,
+    ReceiptKind, ResendRequest, TimerSetting,
 };
 pub use content::{Action, Content};
 pub use key::{SealingKeyError, SealingPublic, SealingSecret};
 pub use opening::{OpenError, OpenedMessage, Unsealed, open, unseal};
-pub use sealing::{Encapsulation, Recipient, SealError, Sealed, seal, seal_bell, seal_marked, seal_with};
-pub use signed::{ parse_copy,
-    Draft, DraftError, MessageFields, SignedMessage, StoredError, stored_fields, stored_sent_at,
+pub use sealing::{
+    Encapsulation, Recipient, SealError, Sealed, seal, seal_bell, seal_marked, seal_with,
+};
+pub use signed::{
+    Draft, DraftError, MessageFields, SignedMessage, StoredError, parse_copy, stored_fields,
+    stored_sent_at,
 };

@@ -7,10 +7,10 @@ use tortalk_model::{
     ChainId, Envelope, EnvelopeId, IdentityKey, MailboxKey, MessageId, PurgeHash, PurgeKey,
     UnixMillis,
 };
-use tortalk_records::{DevicePeer, 
-    Annotations, CardOwed, Carried, Contact, ContactRequest, Conversation, HeldEnvelope,
-    IncomingMessage, OutgoingMessage, Read, RegisteredMailbox, RelayEpoch, RepairState,
-    WaitingActions,
+use tortalk_records::{
+    Annotations, CardOwed, Carried, Contact, ContactRequest, Conversation, DevicePeer,
+    HeldEnvelope, IncomingMessage, OutgoingMessage, Read, RegisteredMailbox, RelayEpoch,
+    RepairState, WaitingActions,
 };
 use tortalk_seal::TimerSetting;
 

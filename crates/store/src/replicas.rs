@@ -4,9 +4,7 @@ use core::ops::ControlFlow;
 
 use tortalk_model::message_id::message_id;
 use tortalk_model::{IdentityKey, MessageId, UnixMillis};
-use tortalk_records::{
-    Annotations, Original, OutgoingMessage, Party, Progress, Replica,
-};
+use tortalk_records::{Annotations, Original, OutgoingMessage, Party, Progress, Replica};
 use tortalk_seal::stored_fields;
 
 use crate::apply::column_of_time;
@@ -78,7 +76,7 @@ impl Store {
     }
 
     pub(crate) fn merge_replica(&mut self, new: &Replica, is_news: bool) -> Result<(), StoreError> {
-        let (id, mark) = (new.message_id, self.changes.len());
+        let id = new.message_id;
         let row = match self.db.any_message(&id)? {
             Some(row) if row.is_shown() => {
                 self.update_from(&row, new)?;
@@ -87,9 +85,7 @@ impl Store {
             // req: ACT-13
             _ if self.db.is_known(&id)? => return Ok(()),
             _ => {
-                let row = self.insert_replica(new)?;
-                let added = self.changes.split_off(mark).into_iter();
-                self.changes.extend(added.filter(|one| !matches!(one, Change::Conversation(_))));
+                let row = self.insert_replica(new, is_news)?;
                 self.changes.extend(is_news.then_some(Change::Added(id)));
                 row
             }
@@ -105,7 +101,7 @@ impl Store {
         Ok(())
     }
 
-    fn insert_replica(&mut self, new: &Replica) -> Result<i64, StoreError> {
+    fn insert_replica(&mut self, new: &Replica, is_news: bool) -> Result<i64, StoreError> {
         let (id, conversation) = (new.message_id, self.intern_conversation(&new.party)?);
         if new.annotations.group.is_some() {
             self.db.execute(crate::groups::MARK, [conversation])?;
@@ -121,10 +117,12 @@ impl Store {
         };
         let opened = OpenedRow { id, annotations: new.annotations.clone(), fixed };
         let (row, place) = (self.db.next_message_row()?, self.place_of(conversation, &opened)?);
-        // The device that has seen it arrive says where the chat is listed.
         let placement = self.db.conversation(conversation)?.settings.placement;
         self.write_row((row, conversation, direction), None, Some(place), &opened)?;
-        self.change_conversation(conversation, |stored| stored.settings.placement = placement)?;
+        // The user may have archived the chat after reading or writing the message elsewhere.
+        if !(is_news && matches!(&new.original, Original::Theirs(message) if !message.read)) {
+            self.change_conversation(conversation, |stored| stored.settings.placement = placement)?;
+        }
         self.conversations.forget(conversation);
         match &new.original {
             Original::Theirs(message) => {
@@ -140,7 +138,10 @@ impl Store {
                     OutgoingState { envelope_id, attempts: 0, next_try: None, receipted: false };
                 self.put_outgoing_state(row, conversation, &state)?;
                 if let Some(fields) = stored_fields(signed) {
-                    self.put_alias(&id, &message_id(&fields.sender, &fields.audience, &fields.nonce))?;
+                    self.put_alias(
+                        &id,
+                        &message_id(&fields.sender, &fields.audience, &fields.nonce),
+                    )?;
                 }
             }
         }

@@ -30,7 +30,8 @@ pub(crate) enum StaleTable {
 }
 
 /// The names of [`StaleTable`], by bit.
-const TABLES: [&str; 7] = ["meta", "contact", "request", "group_record", "attachment", "unopened", "device_record"];
+const TABLES: [&str; 7] =
+    ["meta", "contact", "request", "group_record", "attachment", "unopened", "device_record"];
 const ALL: i64 = (1 << TABLES.len()) - 1;
 
 impl Store {

@@ -66,7 +66,7 @@ impl Core {
             self.index_contacts(&mut indexes);
             self.index_members(&mut indexes);
             let own = YOU.into_iter().chain([&*self.config.name]);
-            indexes.user.set(self.mesh.me(), &Vec::from_iter(own));
+            indexes.user.set(self.mesh.person(), &Vec::from_iter(own));
         }
         self.appearances.0.borrow()
     }

@@ -79,7 +79,7 @@ impl Core {
         let (mut face, contact) = (Face::default(), self.present_contact(person));
         let is_me = self.is_me(person);
         let present = contact.map_or(*person, |contact| contact.identity);
-        face.hue = hue_of(&if is_me { self.mesh.me() } else { present });
+        face.hue = hue_of(&if is_me { self.mesh.person() } else { present });
         face.is_contact = contact.is_some_and(|one| one.standing != ContactStatus::Unwanted);
         face.verified = contact.is_some_and(|one| one.verified && one.identity == *person);
         let given = if is_me { Some(&*self.config.name) } else { self.nickname(person) };
@@ -114,7 +114,7 @@ impl Core {
         if rivals.is_empty() && face.warning.is_none() {
             return Marked { plain: face.name.clone(), face };
         }
-        let me = self.mesh.me();
+        let me = self.mesh.person();
         let others = contacts.iter().map(|(one, _)| *one).chain(is_like_user.then_some(&me));
         let digits = digits_among(person, others.chain(rivals.iter().copied()));
         let plain = format!("{} {digits}", face.name);
@@ -123,8 +123,10 @@ impl Core {
     }
 
     pub(super) fn is_me(&self, person: &IdentityKey) -> bool {
-        *person == self.mesh.me()
+        *person == self.mesh.person()
             || self.keyring.recovery.earlier.iter().any(|one| one.identity == *person)
+            || (self.mesh.endpoint_card(&self.mesh.person()))
+                .is_some_and(|card| card.predecessors().iter().any(|one| one.identity == *person))
     }
 
     /// Returns the user's private name for a person, whose key may have changed since.

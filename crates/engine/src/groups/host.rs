@@ -39,7 +39,7 @@ impl<D: Driver> Engine<D> {
         call: impl FnOnce(&mut Groups, &mut dyn Host) -> T,
     ) -> Result<T, StoreError> {
         let mut groups =
-            core::mem::replace(&mut self.core.groups, Groups::new(self.core.mesh.me()));
+            core::mem::replace(&mut self.core.groups, Groups::new(self.core.mesh.person()));
         let mut host = GroupHost { engine: self, batch, error: None };
         let (result, error) = (call(&mut groups, &mut host), host.error);
         self.core.groups = groups;
@@ -167,6 +167,12 @@ impl<D: Driver> Host for GroupHost<'_, D> {
 
     fn write(&mut self, write: Write) {
         self.attempt(|engine, batch| {
+            // A member has confirmed one of the user's messages.
+            if let Write::ReceiptMade { message_id, .. } = write
+                && engine.core.mesh.has_device_peers()
+            {
+                engine.touch([crate::devices::Touch::Message(message_id)]);
+            }
             engine.absorb(batch, Ready { writes: vec![write], ..Ready::default() })
         });
     }

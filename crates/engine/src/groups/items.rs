@@ -78,10 +78,10 @@ impl<D: Driver> Engine<D> {
         };
         self.add_reactions(item, &mut view, part);
         if let Some(group) = self.core.groups.get(party) {
-            view.change = change(group, entry, part, &self.core.mesh.me());
+            view.change = change(group, entry, part, &self.core.mesh.person());
             item.action_state = view.change.as_ref().map(|_| DeliveryState::Queued);
             if view.author.is_me && matches!(item.kind, ContentKind::Text | ContentKind::File) {
-                let has_old_key = part.author != self.core.mesh.me();
+                let has_old_key = part.author != self.core.mesh.person();
                 add_delivery(group, item, &mut view, (part, has_old_key));
                 self.add_place(item, &mut view, entry)?;
             }

@@ -119,7 +119,7 @@ impl<D: Driver> Engine<D> {
         };
         // Several keys of the user or of a contact would make their name ambiguous.
         let others = group.people().filter(|one| !self.is_me(one));
-        let mut keys = Vec::from_iter(others.copied().chain([self.core.mesh.me()]));
+        let mut keys = Vec::from_iter(others.copied().chain([self.core.mesh.person()]));
         let holder = |one| self.current_contact(&one).map_or(one, |contact| contact.identity);
         keys.sort_by_cached_key(|one| (holder(*one), !is_present(one), holder(*one) != *one));
         keys.dedup_by_key(|one| holder(*one));

@@ -58,7 +58,7 @@ impl<D: Driver> Engine<D> {
     }
 
     /// Like [`Self::resolve_member`], but also finds a person who is no longer in the group.
-    pub(super) fn resolve_author(
+    pub(crate) fn resolve_author(
         &self,
         group: &IdentityKey,
         who: &str,

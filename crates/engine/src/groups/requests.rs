@@ -104,12 +104,15 @@ impl<D: Driver> Engine<D> {
     }
 
     /// Returns the id of the group if it is new.
-    fn change_group(
+    pub(crate) fn change_group(
         &mut self,
         batch: &mut Batch<D>,
         request: &Request,
     ) -> Result<Option<IdentityKey>, PlanError> {
         self.wake(batch)?;
+        if self.forward_group_request(request)? {
+            return Ok(None);
+        }
         match request {
             Request::GroupCreate { name, people, from } => {
                 let mut invited = people
@@ -200,12 +203,15 @@ impl<D: Driver> Engine<D> {
         Ok(None)
     }
 
-    fn operate(
+    pub(crate) fn operate(
         &mut self,
         batch: &mut Batch<D>,
         id: &IdentityKey,
         operation: Operation,
     ) -> Result<(), PlanError> {
+        if self.is_linked_device() {
+            return self.forward_operation(id, &operation);
+        }
         Ok(self.with_groups(batch, |groups, host| groups.change(host, id, operation))??)
     }
 
@@ -240,7 +246,7 @@ impl<D: Driver> Engine<D> {
         Ok(people)
     }
 
-    fn resolve_invitee(&mut self, who: &str) -> Result<IdentityKey, PlanError> {
+    pub(crate) fn resolve_invitee(&mut self, who: &str) -> Result<IdentityKey, PlanError> {
         let person = self.resolve_identity(who)?;
         self.check_invitee(&person).map(|()| person)
     }
@@ -258,7 +264,7 @@ impl<D: Driver> Engine<D> {
     fn check_invitee(&self, person: &IdentityKey) -> Result<(), PlanError> {
         let (mesh, groups) = (&self.core.mesh, &self.core.groups);
         let error = match mesh.check_recipient(person) {
-            _ if *person == mesh.me() => CommandError::Yourself,
+            _ if *person == mesh.person() => CommandError::Yourself,
             _ if groups.is_retired(person) => CommandError::GivenUp,
             Ok(()) if groups.is_fellow(person) => return Ok(()),
             Err(_) if groups.is_fellow(person) && mesh.contact(person).is_none() => return Ok(()),

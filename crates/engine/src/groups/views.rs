@@ -50,7 +50,7 @@ impl<D: Driver> Engine<D> {
         let (state, store) = (group.state(), &self.core.store);
         (line.identity, line.name, line.announcements) =
             (id.to_string(), state.name.clone(), state.is_announcement_only);
-        line.role = role_of(group, &self.core.mesh.me());
+        line.role = role_of(group, &self.core.mesh.person());
         line.can_write = group.check_post(&Post::Text(String::new(), None), None).is_ok();
         line.actions = match line.role {
             GroupRole::Invited => {
@@ -187,7 +187,7 @@ impl<D: Driver> Engine<D> {
         (line.identity, line.name, line.is_me, line.role) = (
             person.to_string(),
             self.member_name(person),
-            *person == mesh.me(),
+            *person == mesh.person(),
             role_of(group, person),
         );
         line.face = Some(self.face(person, ""));

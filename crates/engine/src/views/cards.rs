@@ -51,7 +51,7 @@ impl<D: Driver> Engine<D> {
 
     fn group_card(&mut self, link: &GroupLink) -> LinkCard {
         let group = self.core.groups.get(&link.group);
-        let group = group.filter(|group| group.state().admitted.contains(&self.core.mesh.me()));
+        let group = group.filter(|group| group.state().admitted.contains(&self.core.mesh.person()));
         let mut card = LinkCard::default();
         card.name = group.map_or_else(|| link_title(link), |group| group.state().name.clone());
         (card.identity, card.hue) = (link.group.to_string(), hue_of(&link.group));

@@ -93,6 +93,7 @@ impl<D: Driver> Engine<D> {
 
     /// Checks that a chat accepts a new message.
     pub(crate) fn check_writing(&self, party: &IdentityKey) -> Result<(), PlanError> {
+        self.check_linked()?;
         match self.core.groups.get(party) {
             Some(group) => {
                 Ok(group.check_post(&Post::Text(String::new(), None), None).map(drop)?)

@@ -21,6 +21,7 @@ impl<D: Driver> Engine<D> {
             None => self.private_view(item, entry)?,
         };
         self.correct_mark(&mut view, item, &entry.message.contact)?;
+        self.label_on_linked_device(item, &mut view, entry)?;
         view.actions.retain_mut(|offer| {
             use MessageAction::{CancelFile, Download, Pause, RemoveFile, Resume, Retry};
             match (offer.action, part) {

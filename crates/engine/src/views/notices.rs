@@ -32,6 +32,8 @@ impl<D: Driver> Engine<D> {
         for event in events {
             let (contact, notice) = match event {
                 Event::SentAgain { contact, count } => (contact, StoredNotice::Resent(*count)),
+                Event::DeviceLinked { contact } => (contact, StoredNotice::DeviceLinked),
+                Event::DeviceUnlinked { contact } => (contact, StoredNotice::DeviceUnlinked),
                 Event::TooMuch { contact } => (contact, StoredNotice::Throttled),
                 Event::NameTaken { identity, name, wanted } => (
                     identity,
@@ -171,6 +173,12 @@ impl<D: Driver> Engine<D> {
                 }
                 StoredNotice::RelayAdopted if !self.core.store.adopted_relays()?.is_empty() => {
                     Notice::new(Severity::Neutral, Text::new("view-relay-adopted"))
+                }
+                StoredNotice::DeviceLinked if is_accepted => {
+                    Notice::new(Severity::Neutral, text("view-device-linked-by"))
+                }
+                StoredNotice::DeviceUnlinked if is_accepted => {
+                    Notice::new(Severity::Neutral, text("view-device-unlinked-by"))
                 }
                 StoredNotice::Throttled if is_accepted => {
                     Notice::new(Severity::Warning, text("view-throttled"))

@@ -32,14 +32,17 @@ impl Groups {
 
     /// Returns those people if they or the cards have changed since the last call.
     pub fn take_fellows(&mut self) -> Option<BTreeSet<IdentityKey>> {
-        core::mem::take(&mut self.shared.has_new_people).then(|| {
-            self.iter()
-                .filter(|group| group.is_member(&self.me))
-                .flat_map(|group| &group.state.members)
-                .filter(|one| !self.is_retired(one))
-                .copied()
-                .collect()
-        })
+        core::mem::take(&mut self.shared.has_new_people).then(|| self.fellows())
+    }
+
+    /// Returns the current members of the user's groups.
+    pub fn fellows(&self) -> BTreeSet<IdentityKey> {
+        self.iter()
+            .filter(|group| group.is_member(&self.me))
+            .flat_map(|group| &group.state.members)
+            .filter(|one| !self.is_retired(one))
+            .copied()
+            .collect()
     }
 
     /// Returns true if the user needs a member card. An invitation alone does not call for one.
@@ -62,6 +65,7 @@ impl Groups {
                     || old.details.name != card.details.name
                     || old.details.has_push != card.details.has_push
                     || old.details.recovery != card.details.recovery
+                    || old.details.devices.iter().flatten().ne(card.details.devices.iter().flatten())
             })
         {
             (self.shared.urgent_seq, self.shared.saved_clock) = (card.seq, None);
@@ -150,7 +154,7 @@ impl Groups {
         }
     }
 
-    pub(super) fn learn_statement(&mut self, host: &mut dyn Host, statement: Statement) {
+    pub(crate) fn learn_statement(&mut self, host: &mut dyn Host, statement: Statement) {
         let (person, cx) = (statement.identity, &mut self.shared.context(host));
         if cx.shared.statements.contains_key(&person) || person == self.me {
             return;
@@ -187,7 +191,7 @@ impl Groups {
     }
 
     /// Erases the records of the people whom no group names.
-    pub(super) fn erase_strangers(&mut self, host: &mut dyn Host) {
+    pub(crate) fn erase_strangers(&mut self, host: &mut dyn Host) {
         let cx = &mut self.shared.context(host);
         for person in
             BTreeSet::from_iter(cx.shared.cards.keys().chain(cx.shared.pins.keys()).copied())
@@ -205,7 +209,7 @@ impl Groups {
         }
     }
 
-    fn store_card(&mut self, host: &mut dyn Host, card: MemberCard) {
+    pub(crate) fn store_card(&mut self, host: &mut dyn Host, card: MemberCard) {
         let (person, card, cx) = (card.identity, Arc::new(card), &mut self.shared.context(host));
         let old = cx.shared.cards.insert(person, Arc::clone(&card));
         if old.as_ref() == Some(&card) {

@@ -86,11 +86,16 @@ impl ContactBook {
     // req: DEV-07
     pub(crate) fn person_of(&self, endpoint: &IdentityKey) -> Option<IdentityKey> {
         let known = self.accepted(endpoint)?;
-        let Some(person) = known.device_of.filter(|person| person != endpoint) else {
-            return Some(*endpoint);
-        };
+        let Some(person) = known.device_of else { return Some(*endpoint) };
         let is_valid = match self.accepted(&person).map(|theirs| &theirs.card) {
-            Some(Some(card)) => card.devices().contains(endpoint),
+            _ if person == *endpoint => {
+                matches!(self.devices.role, DeviceRole::Linked(of, _) if of == person)
+            }
+            // A card can list any key, so the device has to confirm it.
+            Some(Some(card)) => {
+                card.devices().contains(endpoint)
+                    && known.any_card()?.claimed_person() == Some(person)
+            }
             Some(None) => known.any_card()?.certificate()?.person == person,
             None => Some(person) == self.me,
         };
@@ -139,6 +144,21 @@ impl Mesh {
     /// Returns true for a device of the user or of a contact, apart from a contact's main device.
     pub fn is_device(&self, identity: &IdentityKey) -> bool {
         self.contact_book.is_device(identity)
+    }
+
+    /// Returns true if the user or a contact has a linked device that is known here.
+    pub fn has_device_peers(&self) -> bool {
+        !self.contact_book.devices.peers.is_empty()
+    }
+
+    /// Returns true if this is a linked device, and a contact's program does not know those.
+    pub fn lacks_devices(&self, contact: &IdentityKey) -> bool {
+        self.contact_book.lacks_devices(contact)
+    }
+
+    /// Returns the user's name in our cards.
+    pub fn own_name(&self) -> &str {
+        &self.config.name
     }
 
     /// Returns the person of a main or linked device, if that is the user or an accepted contact.

@@ -110,7 +110,8 @@ impl Mesh {
     ) -> Result<(), R::Error> {
         let body = Body::Device(DeviceBody::new(DeviceBody::ONCE, Vec::new(), items));
         if let Some(card) = self.endpoint_card(&device).cloned()
-            && let Some(signed) = self.sign_new(step, device, (ChainId::from_bytes([0; 8]), 0), body)
+            && let Some(signed) =
+                self.sign_new(step, device, (ChainId::from_bytes([0; 8]), 0), body)
             && let Some(held) = self.seal_to_contact(step, &device, &signed, Purpose::Receipt)
         {
             self.contact_book.insert_parting(card, vec![held.envelope.id()]);
@@ -159,7 +160,8 @@ impl Mesh {
             return Ok(());
         }
         let role = self.contact_book.devices.role;
-        if matches!(role, DeviceRole::Linked(person, _) if !self.contact_book.is_accepted(&person)) {
+        if matches!(role, DeviceRole::Linked(person, _) if !self.contact_book.is_accepted(&person))
+        {
             self.contact_book.devices.news.push(DeviceNews::Unlinked);
         }
         for device in self.contact_book.devices.peers.clone() {
@@ -202,7 +204,9 @@ impl Mesh {
         }
         // req: DEV-36
         if before.iter().any(|device| !after.contains(device)) {
-            step.ready.events.extend(is_contact.then_some(Event::DeviceUnlinked { contact: identity }));
+            step.ready
+                .events
+                .extend(is_contact.then_some(Event::DeviceUnlinked { contact: identity }));
             self.record_exposure(step);
         }
         if identity == self.person() && before.contains(&self.me()) && !after.contains(&self.me()) {

@@ -349,7 +349,9 @@ impl Mesh {
         let sender = opened.sender();
         // A request that they have not seen stays in flight and gets an ordinary receipt.
         // req: REQ-33
-        if self.request_to(&sender) != Some(*answered) || self.contact_book.is_between_devices(&sender) {
+        if self.request_to(&sender) != Some(*answered)
+            || self.contact_book.is_between_devices(&sender)
+        {
             return Ok(());
         }
         let message_id = *answered;

@@ -9,8 +9,8 @@ use tortalk_keys::{card, name};
 use tortalk_model::limits::relay::CARD_AGAIN_AFTER;
 use tortalk_model::limits::{
     CARD_AHEAD_MAX, FEATURE_ACTIONS, FEATURE_AVATARS, FEATURE_CANCELLATION, FEATURE_CAPTION_EDITS,
-    FEATURE_DEVICES, FEATURE_DROPS, FEATURE_FILES, FEATURE_GROUPS, FEATURE_KEY_CHAINS, FEATURE_LARGE_PREVIEW,
-    FEATURE_NAT, FEATURE_PUSH, FEATURE_WEB,
+    FEATURE_DEVICES, FEATURE_DROPS, FEATURE_FILES, FEATURE_GROUPS, FEATURE_KEY_CHAINS,
+    FEATURE_LARGE_PREVIEW, FEATURE_NAT, FEATURE_PUSH, FEATURE_WEB,
 };
 use tortalk_model::{MonoMillis, Now, UnixMillis, entropy, envelope};
 
@@ -57,7 +57,8 @@ impl CardSigning {
 /// Returns the feature bytes of our cards. Strangers could tell versions apart by them, and get
 /// only the one that a linked device needs for its request.
 fn features(kind: CardKind, is_web_page: bool, has_push: bool) -> Vec<u8> {
-    const FIRST: u8 = 1 << FEATURE_FILES | 1 << FEATURE_DEVICES | 1 << FEATURE_GROUPS | 1 << FEATURE_CANCELLATION;
+    const FIRST: u8 =
+        1 << FEATURE_FILES | 1 << FEATURE_DEVICES | 1 << FEATURE_GROUPS | 1 << FEATURE_CANCELLATION;
     const SECOND: u8 = 1 << (FEATURE_ACTIONS - 8)
         | 1 << (FEATURE_DROPS - 8)
         | 1 << (FEATURE_LARGE_PREVIEW - 8)

@@ -26,7 +26,8 @@ impl Mesh {
                 return Ok(true);
             }
         }
-        let (sender, size) = (message.fields().sender, message.fields().body.to_bytes().map_or(0, |b| b.len()));
+        let (sender, size) =
+            (message.fields().sender, message.fields().body.to_bytes().map_or(0, |b| b.len()));
         let added = step.waiting.get(&sender).copied().unwrap_or_default().plus(1, size as u64);
         let total = step.store.waiting_actions(&sender)?.plus(added.count, added.bytes);
         // req: ACT-07
@@ -92,7 +93,10 @@ impl Mesh {
             // req: ACT-05
             Body::Edit { nonce, .. } | Body::Delete { nonce, .. } => {
                 let current = message_id(&message.fields().sender, &self.person(), nonce);
-                [current].into_iter().chain(self.earlier_ids(&message.fields().sender, nonce)).collect()
+                [current]
+                    .into_iter()
+                    .chain(self.earlier_ids(&message.fields().sender, nonce))
+                    .collect()
             }
             _ => Vec::new(),
         }

@@ -67,7 +67,11 @@ impl Mesh {
 
     /// Returns the person who asks with this card, unless a device lacks their valid certificate.
     // req: DEV-31
-    pub(super) fn requester<R: Read>(&self, step: &Step<'_, R>, card: &Card) -> Option<IdentityKey> {
+    pub(super) fn requester<R: Read>(
+        &self,
+        step: &Step<'_, R>,
+        card: &Card,
+    ) -> Option<IdentityKey> {
         if !card.is_of_device() {
             return Some(card.identity());
         }
@@ -119,8 +123,15 @@ impl Mesh {
                 stored_fields(signed).map(|fields| fields.body)
             }
             Original::Theirs(message) => {
-                self.record_position(step, party, &message.body, (message.chain_id, message.counter))?;
-                step.ready.events.extend((is_new && !is_history).then(|| Event::Received(message.clone())));
+                self.record_position(
+                    step,
+                    party,
+                    &message.body,
+                    (message.chain_id, message.counter),
+                )?;
+                step.ready
+                    .events
+                    .extend((is_new && !is_history).then(|| Event::Received(message.clone())));
                 Some(message.body.clone())
             }
         };

@@ -331,6 +331,11 @@ impl Mesh {
         {
             self.handle_sealed_card(step, &opened.sender(), card)?;
         }
+        // Its card has not confirmed the invite that has named it as a device.
+        // req: DEV-07
+        if self.is_device(&opened.sender()) && self.person_of(&opened.sender()).is_none() {
+            return Ok(Verdict::refused(RefusalReason::NotForMe));
+        }
         // req: DEV-32
         if self.contact_book.is_between_devices(&opened.sender()) {
             step.write(DeviceWrite::Tombstone(opened.message_id()).into());

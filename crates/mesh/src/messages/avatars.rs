@@ -126,7 +126,9 @@ impl Mesh {
             step.write(Write::DeleteMessage(sent.message_id));
         }
         // req: AVT-06
-        if self.contact_book.is_between_devices(&to) || self.contact_book.support(&to, FEATURE_AVATARS) != ActionSupport::Available {
+        if self.contact_book.is_between_devices(&to)
+            || self.contact_book.support(&to, FEATURE_AVATARS) != ActionSupport::Available
+        {
             return Ok(());
         }
         let revision = own.revision;

@@ -92,7 +92,7 @@ impl Mesh {
         Ok(())
     }
 
-    fn sign_again<R: Read>(
+    fn sign_copy<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         audience: IdentityKey,
@@ -171,7 +171,9 @@ impl Mesh {
     ) -> Result<(), R::Error> {
         if let Some(message) = step.incoming(&message_id)? {
             let (signed_hash, kind) = (message.signed_hash, ReceiptKind::Read);
-            self.messages.receipts.add(message.contact, ReceiptEntry { message_id, signed_hash, kind });
+            self.messages
+                .receipts
+                .add(message.contact, ReceiptEntry { message_id, signed_hash, kind });
         }
         Ok(())
     }

@@ -143,7 +143,10 @@ impl Mesh {
             if !known.has_feature(FEATURE_KEY_CHAINS) {
                 return None;
             }
-            if !matches!(kind, Receipt | ContactAccept | Device | ResendRequest | TimerChange | TimerState) {
+            if !matches!(
+                kind,
+                Receipt | ContactAccept | Device | ResendRequest | TimerChange | TimerState
+            ) {
                 return None;
             }
         }

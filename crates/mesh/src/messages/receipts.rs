@@ -305,7 +305,10 @@ impl Mesh {
             step.write(Write::StartTimer { message_id, at: step.now.wall });
         }
         // req: DLV-10
-        if self.config.read_receipts && needs_receipt(&message.body) {
+        if self.config.read_receipts
+            && needs_receipt(&message.body)
+            && !self.contact_book.is_linked_device()
+        {
             let kind = ReceiptKind::Read;
             let signed_hash = message.signed_hash;
             self.messages

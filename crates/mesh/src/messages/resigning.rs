@@ -209,8 +209,7 @@ impl Mesh {
         let (me, mut ours) = (self.person(), self.keyring.recovery.earlier.clone());
         ours.extend(self.endpoint_card(&me).into_iter().flat_map(Card::predecessors));
         let ours = ours.into_iter().map(|statement| statement.identity);
-        let pairs =
-            ours.chain([me]).flat_map(|to| senders.iter().map(move |from| (*from, to)));
+        let pairs = ours.chain([me]).flat_map(|to| senders.iter().map(move |from| (*from, to)));
         let earlier = pairs.filter(|pair| *pair != (*sender, me));
         earlier.map(|(from, to)| message_id(&from, &to, nonce)).collect()
     }

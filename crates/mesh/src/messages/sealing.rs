@@ -260,11 +260,7 @@ fn seal_to_card(
     let life = if body_type == BodyType::SIGNAL { REQUEST_LIFE } else { life };
     let expires_at = clock.unwrap_or(their_now).saturating_add(life).min(latest);
     // req: PSH-11
-    let urgency = if destination.has_push() && !is_news {
-        Urgency::Quiet
-    } else {
-        Urgency::Normal
-    };
+    let urgency = if destination.has_push() && !is_news { Urgency::Quiet } else { Urgency::Normal };
     let sealed = match contents {
         Contents::Message(signed) => {
             seal_marked(signed, (mailbox, urgency), key, expires_at, entropy)

@@ -3,7 +3,7 @@
 use core::time::Duration;
 
 use tortalk_model::limits::relay::PURGE_KEYS_MAX;
-use tortalk_model::{MailboxKey, PurgeKey, RelayKey, MessageId, MonoMillis};
+use tortalk_model::{MailboxKey, MessageId, MonoMillis, PurgeKey, RelayKey};
 
 use super::Relays;
 use crate::relay_io::RelayAction;
