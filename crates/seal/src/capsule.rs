@@ -181,12 +181,12 @@ impl ReceivedCapsule {
     }
 
     fn check_chained(&self, slot: &Slot, plaintext: &[u8]) -> Result<OpenedMessage, OpenError> {
-        use BodyKind::{Delete, Edit, File, Reaction, Reply, Text, Timed};
+        use BodyKind::{Delete, Device, Edit, File, Reaction, Reply, Text, Timed};
         let opened = self.check_message(plaintext)?;
         let kind = opened.body().body_type().kind();
         // req: KCH-04
         if !opened.message().matches_receipt(&slot.message_id, &slot.signed_hash)
-            || !matches!(kind, Text | Reply | File | Timed | Reaction | Edit | Delete)
+            || !matches!(kind, Text | Reply | File | Timed | Reaction | Edit | Delete | Device)
         {
             return Err(OpenError::Capsule);
         }
