@@ -90,7 +90,12 @@ impl<D: Driver> Engine<D> {
         for event in ready.events {
             let Some(event) = self.pass_to_driver(event) else { continue };
             // The holder of the old key has every secret that we shared with its owner.
-            if matches!(event, Event::ContactMoved { .. } | Event::ContactRevoked { .. }) {
+            if matches!(
+                event,
+                Event::ContactMoved { .. }
+                    | Event::ContactRevoked { .. }
+                    | Event::DeviceUnlinked { .. }
+            ) {
                 self.key_schedule.secrets_exposed();
             }
             match &event {

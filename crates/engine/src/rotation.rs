@@ -63,6 +63,11 @@ impl KeySchedule {
         self.next = MonoMillis(0);
     }
 
+    /// Like [`Self::secrets_exposed`] for the user's own action, which no interval holds back.
+    pub(crate) const fn device_unlinked(&mut self) {
+        (self.next, self.renew_from) = (MonoMillis(0), MonoMillis(0));
+    }
+
     /// Returns true if the interval has passed or the wall clock has jumped.
     fn is_due(&self, now: Now) -> bool {
         let expected = self.checked_at.wall.saturating_add(now.mono.since(self.checked_at.mono));

@@ -18,6 +18,9 @@ pub struct Link {
 /// Minimum length after `mesh:` to count as an invite. No word is that long.
 const INVITE_CHARS_MIN: usize = 32;
 
+/// Continues the invite that a linked device shows.
+const DEVICE_SUFFIX: &str = ".via:";
+
 /// The start of a web link without a scheme.
 const WWW: &str = "www.";
 
@@ -50,7 +53,12 @@ pub fn find(text: &str) -> Vec<Link> {
     while let Some(at) = find_ignoring_case(&text[from..], "mesh:") {
         let start = from + at;
         let code = &text[start + 5..];
-        let len = code.find(|c: char| !c.is_ascii_alphanumeric()).unwrap_or(code.len());
+        let letters =
+            |text: &str| text.find(|c: char| !c.is_ascii_alphanumeric()).unwrap_or(text.len());
+        let mut len = letters(code);
+        if starts_with(&code[len..], DEVICE_SUFFIX) {
+            len += DEVICE_SUFFIX.len() + letters(&code[len + DEVICE_SUFFIX.len()..]);
+        }
         let inside = links.iter().any(|link| link.range.contains(&start));
         let word = text[..start].chars().next_back().is_some_and(char::is_alphanumeric);
         if len >= INVITE_CHARS_MIN && !inside && !word {
@@ -186,6 +194,8 @@ mod tests {
         assert_eq!(found(&text), [(invite.as_str(), true)]);
         let text = format!("é{invite} https://example.org/{invite}");
         assert_eq!(found(&text).len(), 1, "neither behind a letter nor inside of an address");
+        let of_device = format!("{invite}.via:ABC234");
+        assert_eq!(found(&format!("{of_device}. Hi")), [(of_device.as_str(), true)]);
         let link = format!("https://relay.example/#{invite}");
         assert_eq!(found(&format!("Join: {link}.")), [(link.as_str(), true)]);
     }

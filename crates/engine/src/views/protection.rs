@@ -1,6 +1,7 @@
 //! Tells the user which messages have a key of their own (spec/key-chains.md).
 
 use tortalk_api::protocol::{Notice, ProtectionKind, ProtectionLine, Severity, Text, TimelineItem};
+use tortalk_model::IdentityKey;
 use tortalk_records::{Contact, Protection};
 use tortalk_store::TimelineEntry;
 
@@ -34,7 +35,22 @@ impl<D: Driver> Engine<D> {
             (line.kind, line.label) =
                 (ProtectionKind::DailyKey, Text::new("view-protection-daily-key"));
         }
+        // Only with a timer does a copy or a record always wait for a key of its own.
+        if matches!(line.kind, ProtectionKind::OwnKey | ProtectionKind::DailyKey)
+            && entry.timer.is_none()
+            && self.has_copies(&entry.message.contact)
+        {
+            (line.kind, line.label) =
+                (ProtectionKind::SealingKey, Text::new("view-protection-sealing-key"));
+        }
         Some(line)
+    }
+
+    /// Returns true if the messages of a chat also travel to or from a linked device.
+    fn has_copies(&self, party: &IdentityKey) -> bool {
+        let members = self.core.groups.get(party).into_iter().flat_map(|it| &it.state().members);
+        !self.own_devices().is_empty()
+            || members.chain([party]).any(|person| !self.member_endpoints(person).is_empty())
     }
 
     pub(super) fn protection_notice(&self, contact: &Contact) -> Option<Notice> {
