@@ -539,7 +539,7 @@ impl App {
     /// Saves unsaved notes and stops the embedded node.
     pub fn close(&mut self) {
         self.state.files.opened.clear();
-        if let Some(order) = self.state.write_notes() {
+        for order in self.state.devices.end_linking().into_iter().chain(self.state.write_notes()) {
             self.backend.submit(order);
         }
         self.backend.stop();

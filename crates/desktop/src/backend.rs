@@ -32,6 +32,7 @@ use crate::state::{
 mod abort_guard;
 mod avatars;
 mod backup;
+mod devices;
 mod erase;
 mod event_sender;
 mod export;
@@ -248,6 +249,10 @@ impl BackendLoop {
             Effect::OpenWithCode(code) => self.open_with_code(code).await,
             Effect::RecordProtectionOffer => self.record_protection_offer().await,
             Effect::Create { name, protection } => self.create(name, protection).await,
+            Effect::CreateForLinking { code, passphrase } => {
+                self.create_for_linking(code, passphrase).await;
+            }
+            Effect::CheckPassphrase(typed) => self.check_passphrase(&typed),
             Effect::Repair => self.salvage_profile(DamageAction::Repair).await,
             Effect::ResetPort => self.reset_port().await,
             Effect::Restart => self.restart().await,

@@ -33,6 +33,7 @@ mod backup;
 mod chat_list;
 mod conversations;
 mod deletions;
+mod devices;
 mod direct_links;
 mod drafts;
 mod environment;
@@ -71,10 +72,11 @@ mod tests;
 pub use actions::Action;
 pub use backend_event::{BackendEvent, RequestFailure, RequestTag};
 pub use backup::{
-    Backup, BackupAction, BackupEvent, BackupFailure, BackupJob, BackupStatus, FailureCause,
-    JobKind,
+    Backup, BackupAction, BackupEvent, BackupFailure, BackupJob, BackupOrigin, BackupStatus,
+    FailureCause, JobKind,
 };
 pub use conversations::{ConversationAction, ExportFormat, ExportJob};
+pub use devices::{DeviceAction, DeviceTag, Devices, LinkStep};
 pub use direct_links::DirectLinkAction;
 pub use environment::{HostState, NodeState, PassphraseStatus, ProfileState};
 pub use groups::{GroupDialog, GroupPicture};
@@ -110,6 +112,8 @@ pub struct State {
     pub recovery: Recovery,
     /// The backup or restore in progress, or its result.
     pub backup: Backup,
+    /// The user's devices.
+    pub devices: Devices,
     /// The local user.
     pub me: LocalUser,
     invite: invite::OwnInvite,
@@ -291,7 +295,8 @@ pub enum Page {
     Phones,
     /// Carrying for everyone, drives, and passing the program on.
     OffGrid,
-
+    /// The user's devices.
+    Devices,
     /// The user's requests to join groups.
     JoinRequests,
 }
@@ -308,6 +313,7 @@ impl Page {
                 | Self::Storage
                 | Self::Phones
                 | Self::OffGrid
+                | Self::Devices
                 | Self::Contact(_)
                 | Self::Media(_)
         )
@@ -367,6 +373,10 @@ pub enum Dialog {
     Protect,
     /// Confirms replacing the user's invite.
     RenewInvite,
+    /// Links another device to this one.
+    LinkDevice,
+    /// Confirms unlinking the device with this id.
+    UnlinkDevice(String),
     /// Explains and arms "Erase at once".
     ArmErase,
     /// Confirms erasing the profile.
@@ -482,6 +492,15 @@ pub enum Effect {
         /// Its protection. The key store waits for [`Self::FinishRecovery`].
         protection: ProtectionChoice,
     },
+    /// Create the empty profile of a device that is about to be linked, and open it.
+    CreateForLinking {
+        /// The main device's code.
+        code: Secret,
+        /// The profile's passphrase.
+        passphrase: Option<Secret>,
+    },
+    /// Check that this is the passphrase of the open profile.
+    CheckPassphrase(Secret),
     /// Open a profile that the system's key store protects with its recovery code.
     OpenWithCode(Secret),
     /// Record that the user has answered the offer to protect the profile.

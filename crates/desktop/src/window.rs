@@ -23,6 +23,7 @@ pub mod chat;
 mod chat_view;
 mod commands;
 mod conversation;
+mod devices;
 mod edit_menu;
 mod file_input;
 pub(crate) mod file_text;
@@ -103,6 +104,7 @@ pub struct ViewState {
     chat_dialogs: chat::dialogs::DialogState,
     people: people::PeopleViewState,
     groups: groups::GroupViewState,
+    devices: devices::DeviceDialogState,
     position: avatar_position::Position,
     new: new::NewDialogState,
     settings: settings::SettingsViewState,
@@ -152,7 +154,8 @@ pub fn show(
     if Command::CloseWindow.take(ui, state) {
         ui.ctx().send_viewport_cmd(ViewportCommand::Close);
     }
-    if state.stage == ProfileStage::Open && !state.profile.lock_is_pending {
+    let is_linking = state.stage == ProfileStage::Open && state.devices.covers_chats();
+    if state.stage == ProfileStage::Open && !state.profile.lock_is_pending && !is_linking {
         show_profile(ui, all, scene, memory, out);
         // "Today" must change in an idle window too. egui wakes slightly early.
         if let Some(left) = time_format::until_tomorrow(now) {
@@ -171,7 +174,7 @@ pub fn show(
                 | ProfileStage::Broken(_)
                 | ProfileStage::Damaged { busy: false, .. }
         );
-        if holds_passphrase
+        if (holds_passphrase || is_linking)
             && state.can_lock()
             && !state.backup.is_running()
             && Command::Lock.take(ui, state)
@@ -248,6 +251,7 @@ fn show_profile(
             Page::Safety => settings::safety(ui, page, scene, &mut memory.settings, out),
             Page::Phones => settings::phones(ui, page, scene, &mut memory.settings, out),
             Page::OffGrid => settings::off_grid(ui, page, scene, &mut memory.settings, out),
+            Page::Devices => settings::devices(ui, page, scene, out),
             Page::Storage => settings::storage(ui, page, scene, out),
             Page::Credits => settings::credits(ui, page, scene, out),
         });
@@ -266,6 +270,7 @@ fn show_profile(
         memory.position = avatar_position::Position::default();
         groups::dialog(ui, scene, &mut memory.groups, out);
     }
+    devices::show_dialog(ui, scene, &mut memory.devices, out);
     new::show(ui, scene, &mut memory.new, out);
     match &state.dialog {
         None => {}

@@ -548,3 +548,62 @@ offgrid-carry-invisible = Nothing is exchanged while you are visible to nobody.
 
 routes-last-relay = This is your last relay. People who are far away will reach you only through mutual contacts, or through Tor while both of you are online.
 routes-crowded = This network is crowded, so some people may be missing. Their invites still work.
+
+## Linked devices
+# In this section, $name is the name of one of the user's devices.
+
+devices-title = Devices
+devices-means = Use the same chats on your phone and your other computers.
+devices-linked-means = Your main device holds your key, and links other devices.
+devices-this = This device
+# $time is a day and a time, such as "Yesterday 15:57".
+devices-synced = Last sync: { $time }
+devices-never-synced = Not synced yet
+devices-waiting = Changes waiting: { $count }
+devices-unlink = Unlink
+devices-unlink-title = Unlink “{ $name }”?
+devices-unlink-this-title = Unlink this device?
+devices-unlink-stops = It stops getting your messages and writing as you, once your contacts have heard of it.
+devices-unlink-no-wipe = Nothing is erased on it: there is no remote wipe. Whoever has it can read what it already holds.
+devices-unlink-this-keeps = Its chats stay readable until you erase them.
+devices-unlink-number = Your safety numbers stay the same.
+devices-erase = Erase this device…
+# On the main device.
+devices-link = Link a device
+devices-passphrase = Enter your passphrase to link a device.
+devices-continue = Continue
+devices-code = QR code for linking a device
+devices-code-phone = On a phone, scan this code.
+devices-code-computer = On a computer, choose “Link to my main device” at the first start, and paste the code.
+devices-code-secret = Use it only on a device of your own.
+# $time is minutes and seconds, such as 9:41.
+devices-code-left = Valid for { $time }
+devices-code-copy = Copy code
+devices-code-ended = This code no longer works.
+devices-code-new = Show a new code
+devices-digits-title = Enter the six digits
+devices-digits-asking = Asking to be linked: { $name }
+devices-digits-warning = That device will read all your chats and write as you. Enter only digits that you see on a device of your own, never digits that somebody sends or tells you.
+devices-digits = Six digits
+devices-digits-tries = Tries left: { $count }
+devices-replace = Replace “{ $name }”, which is then unlinked
+devices-confirm = Link device
+devices-finishing = Waiting for the new device to finish. Keep torTalk open on both.
+devices-done-title = “{ $name }” is linked
+devices-done = Your contacts, groups and recent messages are being copied to it. Keep torTalk open on both for now.
+devices-ok = Done
+# On the new device.
+devices-join = Link to my main device
+devices-join-text = On your main device, open Settings, then Devices, and choose “Link a device”.
+devices-join-paste = Paste the linking code
+devices-join-name = Name of this device
+devices-join-digits = Enter these digits on your main device
+devices-join-waiting = Waiting for your main device…
+devices-join-again = Start again
+devices-not-invite = This is a code for linking a device, not an invite. It works only on a new device, under “Link to my main device”.
+devices-group-waits = Your main device will create the group. It then appears here.
+# Before a backup is restored.
+devices-restore-title = Do you still use the device that made the backup?
+devices-restore-text = A restored profile must not run on two devices: each would miss messages. Linked devices both get everything.
+devices-restore-link = Yes, link this device to it
+devices-restore-go = No, restore the backup

@@ -69,7 +69,7 @@ impl BackendLoop {
         .await;
     }
 
-    async fn start_new(
+    pub(super) async fn start_new(
         &mut self,
         create: impl FnOnce() -> Result<Profile, NoticeText> + Send + 'static,
     ) {

@@ -5,7 +5,7 @@ use std::path::Path;
 use tortalk_client::profiles::{self, KeyChangeProgress, Passphrase, ProtectError, key_store};
 use tortalk_node::entropy::OsEntropy;
 use tortalk_node::invite::Invite;
-use tortalk_node::profile::{self, PreparedSuccessor, RecoveryError};
+use tortalk_node::profile::{self, Owner, PreparedSuccessor, RecoveryError};
 use tortalk_node::recovery::Code;
 
 use crate::notice_text::{NoticeText, void_sheet};
@@ -59,6 +59,12 @@ impl PendingRecovery {
             RecoveryOp::Lost { address, code } => {
                 let earlier =
                     Invite::find(address).map_err(|_| NoticeText::Message("people-invite-none"))?;
+                let owner = profile
+                    .owner()
+                    .map_err(|error| NoticeText::detailed("error-database", error))?;
+                if let Some(owner) = owner {
+                    return Self::succeed_main_device(&owner, &earlier, &parse_code(code)?);
+                }
                 // Checked now, because `commit` stores a new recovery code before it claims.
                 let bare = Invite::Bare { identity: earlier.identity() };
                 if bare.to_text() == profile.bare_address() {
@@ -70,6 +76,20 @@ impl PendingRecovery {
                 (Self::Lost { earlier: Box::new(earlier), code, own }, sheet)
             }
         })
+    }
+
+    /// Prepares a linked device to take the place of its lost main device, with a new key.
+    fn succeed_main_device(
+        owner: &Owner,
+        lost: &Invite,
+        code: &Code,
+    ) -> Result<(Self, Option<RecoverySheet>), NoticeText> {
+        if lost.identity() != owner.identity {
+            return Err(NoticeText::Message("devices-recover-other"));
+        }
+        let next = owner.prepare_successor(code, &mut OsEntropy)?;
+        let sheet = sheet(next.code(), next.bare_address());
+        Ok((Self::Stolen(Box::new(next)), Some(sheet)))
     }
 
     /// Prepares a new code for the identity at `address`. This needs no access to the profile.

@@ -26,6 +26,7 @@ macro_rules! files {
                     include_str!(concat!("../../locales/", $code, "/direct.ftl")),
                     include_str!(concat!("../../locales/", $code, "/routes.ftl")),
                     include_str!(concat!("../../locales/", $code, "/groups.ftl")),
+                    include_str!(concat!("../../locales/", $code, "/devices.ftl")),
                 ],)+
                 _ => &[],
             }

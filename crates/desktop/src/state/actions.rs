@@ -58,6 +58,8 @@ pub enum Action {
     ListFiles(StorageQuery),
     /// Decide about direct links with a contact.
     DirectLink(PersonId, super::DirectLinkAction),
+    /// Link or unlink a device.
+    Devices(super::DeviceAction),
     /// Changes the gateway for phones.
     Phones(super::PhonesAction),
     /// Carries for everyone, or uses a drive.
@@ -113,7 +115,7 @@ pub enum Action {
     },
     /// Add a contact by invite, with an optional name.
     Add {
-        /// `mesh:…`
+        /// The whole text that holds the invite, or an identity.
         invite: String,
         /// The local name for the contact; may be empty.
         name: String,
@@ -208,7 +210,8 @@ impl State {
     /// Handles a user action and returns the resulting effects.
     pub fn handle_action(&mut self, action: Action) -> Vec<Effect> {
         self.begin_attempt(&action);
-        let effects = self.apply_action(action);
+        let mut effects = self.apply_action(action);
+        effects.extend(self.end_closed_linking());
         self.drop_closed_chats();
         effects
     }
@@ -318,6 +321,7 @@ impl State {
             }
             Action::DirectLink(who, action) => self.handle_direct_link_action(who, action),
             Action::Routes(action) => self.change_routes(action),
+            Action::Devices(action) => self.handle_device_action(action),
             Action::Phones(action) => self.change_phones(action),
             Action::OffGrid(action) => self.act_off_grid(action),
             Action::ListFiles(query) => self.show_stored_files(query),
@@ -492,6 +496,7 @@ impl State {
                 Effect::Request(Request::Status, RequestTag::Status),
                 super::phones::request(),
             ]),
+            Page::Devices => orders.extend(self.devices.refresh()),
             Page::Phones => orders.push(super::phones::request()),
             Page::Safety => orders.push(Effect::Request(Request::Safety, RequestTag::Safety)),
             Page::Network if !self.findings.busy => {
@@ -567,7 +572,9 @@ impl State {
     /// recovery operation and the fact that it has a passphrase are remembered.
     pub(super) fn close_profile(&mut self, close: Effect, stage: ProfileStage) -> Vec<Effect> {
         self.record_open_sheet(self.recovery.has_unconfirmed_copies());
-        let mut effects = self.after_saving_notes(close);
+        // A node that another process runs would keep the code.
+        let mut effects = Vec::from_iter(self.devices.end_linking());
+        effects.extend(self.after_saving_notes(close));
         self.release_batches();
         let kept = (
             self.profile.passphrase,
@@ -648,6 +655,7 @@ impl State {
             }
             Dialog::DeleteConversation(who) => orders.extend(self.request_group(who)),
             Dialog::Group(dialog) => orders.extend(self.begin_group_dialog(dialog)),
+            Dialog::LinkDevice => orders.extend(self.begin_linking()),
             Dialog::Add => orders.extend(self.routes.refresh()),
             _ => {}
         }
@@ -719,6 +727,7 @@ impl State {
         self.node = NodeState { is_shared: self.node.is_shared, ..NodeState::default() };
         (self.views, self.groups, self.search.refresh) = Default::default();
         self.list.reset();
+        self.reset_device_query();
         self.pending.texts = 0;
         self.notes_storage.reset();
         self.thread.switch(None, Thread::default());
@@ -726,6 +735,7 @@ impl State {
         let mut orders = Vec::from_iter(open.and_then(|who| self.open_thread(&who)));
         orders.extend(self.refresh_all());
         orders.extend(resume_phones);
+        orders.extend(self.resume_linking());
         orders
     }
 
@@ -746,6 +756,7 @@ impl State {
             Effect::Request(Request::Safety, RequestTag::Safety),
             REQUEST_OPERATORS,
         ];
+        orders.extend(self.devices.refresh());
         // Any missed event may have been a deletion.
         self.files.forget_content();
         orders.extend(self.on_views_changed());

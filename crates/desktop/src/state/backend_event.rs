@@ -26,6 +26,8 @@ pub enum BackendEvent {
     NodeLacksChatState,
     /// True if the profile being opened has a passphrase.
     HasPassphrase(bool),
+    /// The result of [`super::Effect::CheckPassphrase`].
+    PassphraseChecked(Result<(), NoticeText>),
     /// News about the system's key store, or the offer to protect the profile.
     Protection(super::ProtectionEvent),
     /// An event from the node.
@@ -165,6 +167,8 @@ pub enum RequestTag {
     SafetyToggled(bool),
     /// The trusted networks or the Tor circuits were changed.
     RoutesChanged,
+    /// A request about the user's devices.
+    Devices(super::DeviceTag),
     /// The state of the gateway for phones.
     Phones,
     /// A change of that gateway.

@@ -18,6 +18,17 @@ pub struct Backup {
     pub picked: Option<PathBuf>,
     /// True while the restore form replaces the start screen.
     pub shows_restore: bool,
+    /// The user's answer about the device that made the backup.
+    pub origin: Option<BackupOrigin>,
+}
+
+/// The fate of the device whose backup is restored at a first start.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum BackupOrigin {
+    /// It is no longer used.
+    Retired,
+    /// It is a phone, which is linked to this device next.
+    Phone,
 }
 
 /// The state of a backup or restore.
@@ -93,6 +104,8 @@ pub enum BackupAction {
     Cancel,
     /// Open the restore form, after closing the profile if it is open.
     OpenRestore,
+    /// Answer the question about the device that made the backup.
+    SetOrigin(BackupOrigin),
     /// Forget the last result, and close the restore form.
     Reset,
 }
@@ -133,6 +146,7 @@ impl State {
                 return self.after_saving_notes(Effect::Backup(job));
             }
             BackupAction::OpenRestore => return self.open_restore_form(),
+            BackupAction::SetOrigin(origin) => self.backup.origin = Some(origin),
             BackupAction::Reset => {
                 self.backup = Backup::default();
                 if self.stage == ProfileStage::Closed {
@@ -178,6 +192,7 @@ impl State {
             }
             BackupEvent::Picked(file) => self.backup.picked = Some(file),
             BackupEvent::Restored(line) => {
+                self.devices.links_next = self.backup.origin == Some(BackupOrigin::Phone);
                 (self.backup, self.stage) = (Backup::default(), ProfileStage::Opening);
                 (self.notes, self.notes_storage.is_loaded) = (Notes::default(), false);
                 // What was reported about the replaced profile does not apply to this one.

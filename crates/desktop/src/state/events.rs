@@ -1,12 +1,14 @@
 //! Handling of events from the node and the platform.
 
 use tortalk_node::control::event::{EventLine, NodeEvent};
-use tortalk_node::control::protocol::{ErrorKind, MessageChange, Request, TimelineItem};
+use tortalk_node::control::protocol::{
+    DeviceRole, ErrorKind, MessageChange, Request, TimelineItem,
+};
 
 use super::{
-    Action, BackendEvent, Backup, CameraState, Dialog, Effect, Findings, Notice, NoticeKind,
-    NoticeScope, Page, PersonId, PlatformCommand, ProfileStage, RecoveryOutcome, Reminder,
-    RequestTag, State, direct_links,
+    Action, BackendEvent, Backup, CameraState, DeviceTag, Dialog, Effect, Findings, Notice,
+    NoticeKind, NoticeScope, Page, PersonId, PlatformCommand, ProfileStage, RecoveryOutcome,
+    Reminder, RequestTag, State, direct_links,
 };
 use crate::notice_text::NoticeText;
 
@@ -14,6 +16,7 @@ impl State {
     /// Handles a backend event and returns the resulting effects.
     pub fn handle_event(&mut self, news: BackendEvent) -> Vec<Effect> {
         let mut effects = self.apply_event(news);
+        effects.extend(self.end_closed_linking());
         self.drop_closed_chats();
         effects.extend(self.take_notifications(false));
         self.record_replies();
@@ -107,6 +110,7 @@ impl State {
                 self.profile.passphrase.is_set = is_set;
                 Vec::new()
             }
+            BackendEvent::PassphraseChecked(result) => self.on_passphrase_checked(result),
             BackendEvent::Protection(event) => {
                 self.on_protection_event(event);
                 Vec::new()
@@ -158,6 +162,9 @@ impl State {
             }
             BackendEvent::Response(RequestTag::Invite(purpose), outcome) => {
                 self.on_invite(purpose, outcome)
+            }
+            BackendEvent::Response(RequestTag::Devices(tag), outcome) => {
+                self.on_devices(tag, outcome)
             }
             BackendEvent::Response(RequestTag::RouteStep, Ok(response)) => {
                 self.on_route_step(&response)
@@ -413,6 +420,7 @@ impl State {
                 });
                 Vec::new()
             }
+            NodeEvent::Devices {} => Vec::from_iter(self.devices.refresh()),
             NodeEvent::Phones {} => vec![super::phones::request()],
             NodeEvent::DirectLink { link } => self.on_direct_link(link),
             NodeEvent::Missed { .. } => self.refresh_all(),
@@ -441,6 +449,10 @@ impl State {
         // No event says that a relay has registered a new invite, or that Tor has published one.
         if let Some(request) = self.refresh_invite() {
             return vec![request];
+        }
+        // Nor does one say that the main device's code has expired.
+        if self.stage == ProfileStage::Open && self.devices.role() == DeviceRole::Linking {
+            return vec![Effect::Request(Request::Devices, RequestTag::Devices(DeviceTag::View))];
         }
         if self.page == Page::Storage {
             return self.request_storage();

@@ -10,6 +10,7 @@ use tortalk_node::invite::{GroupLink, Invite};
 use super::{
     Action, Dialog, Effect, NoticeScope, Page, PersonId, RequestFailure, RequestTag, State,
 };
+use crate::notice_text::NoticeText;
 use crate::picture::Frames;
 
 pub(super) const REQUEST_ALL: Effect = Effect::Request(Request::Groups, RequestTag::Groups);
@@ -186,6 +187,12 @@ impl State {
             effects.extend(picture.map(|one| Effect::SetAvatar(who.clone(), one.frames)));
             effects.extend(self.handle_action(Action::CloseDialog));
             effects.extend(self.open_new_chat(who));
+        } else if *dialog == GroupDialog::Create {
+            // A linked device leaves it to the main device, and has no group to give a picture.
+            let picture = self.groups.picture.take().map(|_| "devices-group-picture");
+            let parts = ["devices-group-waits"].into_iter().chain(picture).map(NoticeText::Message);
+            effects.extend(if is_open { self.handle_action(Action::CloseDialog) } else { vec![] });
+            self.announce(NoticeText::Several(parts.collect()));
         } else if matches!(dialog, GroupDialog::Link(_)) {
             effects.extend(self.request_groups_in_view());
         } else if is_open && !has_failed && self.groups.pending == 0 {

@@ -225,9 +225,10 @@ impl State {
     }
 }
 
-/// A damaged invite counts too, so that its fault is explained.
+/// A damaged invite and a linking code count too, so that each is explained.
 fn is_invite(text: &str) -> bool {
     text.trim().get(..5).is_some_and(|start| start.eq_ignore_ascii_case("mesh:"))
         || Invite::find(text).is_ok()
         || GroupLink::find(text).is_ok()
+        || tortalk_client::devices::has_linking_code(text)
 }

@@ -278,6 +278,9 @@ fn scenes() -> Vec<(&'static str, State)> {
             state
         }),
         ("credits", page(Page::Credits)),
+        ("devices", page(Page::Devices)),
+        ("link a device", dialog(Dialog::LinkDevice)),
+        ("link to my main device", at(&|state| state.devices.shows_form = true)),
         ("phones", page(Page::Phones)),
         ("off-grid", page(Page::OffGrid)),
         ("new", dialog(Dialog::New)),

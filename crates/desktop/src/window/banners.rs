@@ -12,7 +12,7 @@ use crate::design::icons::{Icon, icon};
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{self, ButtonKind};
 use crate::state::{
-    Action, NoticeKind, NoticeScope, ProtectionAction, RecoveryOutcome, RoutesAction,
+    Action, Dialog, NoticeKind, NoticeScope, ProtectionAction, RecoveryOutcome, RoutesAction,
 };
 use crate::window::ViewContext;
 
@@ -58,6 +58,7 @@ pub(super) fn notices(
         Some(Elsewhere::Card) => warning_bar(ui, all, &scene.words.tr("side-elsewhere-before")).1,
         Some(_) => warning_bar(ui, all, &scene.words.tr("side-elsewhere")).1,
     };
+    let all = unlinked(ui, all, scene, out);
     let all = drafts_error(ui, all, scene, out);
     let all = relay_move(ui, all, scene, out);
     let all = protection_offer(ui, all, scene, out);
@@ -128,6 +129,18 @@ pub(super) fn notices(
         }
     }
     all
+}
+
+/// Renders the bar of a device that was unlinked, and returns the rest of `all`.
+fn unlinked(ui: &mut Ui, all: Rect, scene: ViewContext<'_>, out: &mut Vec<Action>) -> Rect {
+    if !scene.state.devices.is_read_only() {
+        return all;
+    }
+    let rest = warning_bar(ui, all, &scene.words.tr("view-device-unlinked")).1;
+    let erase = (ButtonKind::Danger, &*scene.words.tr("devices-erase"));
+    let (is_clicked, rest) = button_strip(ui, rest, "unlinked", erase);
+    out.extend(is_clicked.then_some(Action::OpenDialog(Dialog::Erase)));
+    rest
 }
 
 /// Renders the bar for drafts that cannot be loaded or saved, and returns the rest of `all`.

@@ -272,8 +272,12 @@ pub fn show(
     }
     memory.compose.focus |= searching && !memory.find.open;
     let selection = scene.state.selection.as_ref();
-    let foot =
-        selection.map_or_else(|| compose::height(ui, rect, &talk), |_| multi_select::BAR_HEIGHT);
+    let is_read_only = scene.state.devices.is_read_only();
+    let foot = match selection {
+        Some(_) => multi_select::BAR_HEIGHT,
+        None if is_read_only => 0.0,
+        None => compose::height(ui, rect, &talk),
+    };
     let (messages, foot) = middle.split_top_bottom_at_y((middle.bottom() - foot).max(middle.top()));
     let messages = waiting::show(ui, messages, &talk);
     view::show(ui, messages, &talk, &mut memory.view, out);
@@ -282,7 +286,9 @@ pub fn show(
         multi_select::bar(ui, foot, &talk, selection, out);
         // The composer takes the focus when it returns.
         memory.compose.focus = true;
-    } else if compose::show(ui, foot, &talk, &mut memory.compose, out) == compose::Sent::Yes {
+    } else if !is_read_only
+        && compose::show(ui, foot, &talk, &mut memory.compose, out) == compose::Sent::Yes
+    {
         (memory.view.selection, memory.view.reaction_picker) = (None, None);
         memory.view.scroll_to_latest(&talk, out);
     }

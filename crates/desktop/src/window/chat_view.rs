@@ -70,13 +70,31 @@ pub(super) fn notice_cards(
     any
 }
 
+/// Draws notices that belong to no chat, with a margin below them.
+pub(super) fn notice_list(
+    ui: &mut Ui,
+    all: &[Notice],
+    scene: ViewContext<'_>,
+    out: &mut Vec<Action>,
+) {
+    let (column, own) = (LayoutDirection::of(ui).column(), PersonId::note_to_self());
+    ui.allocate_ui_with_layout(vec2(ui.available_width(), 0.0), column, |ui| {
+        for (index, notice) in all.iter().enumerate() {
+            ui.push_id((index, &notice.text.id), |ui| bar::show(ui, notice, &own, scene, out));
+        }
+    });
+    ui.add_space(if all.is_empty() { 0.0 } else { 16.0 });
+}
+
 fn notices(ui: &mut Ui, who: &PersonId, scene: ViewContext<'_>, out: &mut Vec<Action>) -> bool {
     let all = scene.state.view_of(who).map_or(&[][..], |view| &view.notices);
     // A group's details list the requests themselves.
     let is_listed = |notice: &Notice| {
         notice.text.id == "view-group-requests" && scene.state.open_chat().is_none()
     };
-    let all = Vec::from_iter(all.iter().filter(|notice| !is_listed(notice)));
+    // The window's own bar says this, with its remedy.
+    let is_in_bar = |notice: &Notice| notice.text.id == "view-device-unlinked";
+    let all = Vec::from_iter(all.iter().filter(|notice| !is_listed(notice) && !is_in_bar(notice)));
     for (index, notice) in all.iter().enumerate() {
         ui.push_id((index, who, &notice.text.id), |ui| bar::show(ui, notice, who, scene, out));
     }

@@ -76,7 +76,9 @@ pub(super) fn target<'a>(scene: ViewContext<'a>) -> Option<&'a PersonId> {
     let state = scene.state;
     let who =
         state.open_chat().filter(|who| state.person(who).is_some_and(|one| !one.is_blocked()));
-    who.filter(|_| !matches!(state.dialog, Some(Dialog::Add | Dialog::Sheet)))
+    who.filter(|_| {
+        !state.devices.is_read_only() && !matches!(state.dialog, Some(Dialog::Add | Dialog::Sheet))
+    })
 }
 
 fn read_paste(ui: &Ui, memory: &mut FileInput) -> Option<Pasted> {

@@ -15,6 +15,7 @@ mod contact;
 mod dropped;
 mod enter_invite;
 mod key_store;
+mod linking;
 mod own_invite;
 mod parts;
 mod paste;
@@ -32,7 +33,8 @@ mod tests;
 
 pub(super) use contact::{confirm_dialog, notice};
 pub(super) use parts::{
-    allocate_row, button_responses, buttons, digits, disc, icon_list, paragraph, takes_focus,
+    allocate_row, button_responses, buttons, digits, disc, icon_list, inline_notice, paragraph,
+    takes_focus,
 };
 pub(super) use paste::invite_error_id;
 pub(super) use qr_view::QrView;

@@ -9,6 +9,8 @@ use crate::state::Page;
 pub enum SettingId {
     /// The user's display name.
     Name,
+    /// The user's devices.
+    Devices,
     /// The user's visibility.
     Visible,
     /// Replacing the invite.
@@ -95,6 +97,7 @@ impl SettingId {
     /// All searchable settings.
     pub const ALL: &'static [Self] = &[
         Self::Name,
+        Self::Devices,
         Self::Visible,
         Self::NewInvite,
         Self::Carry,
@@ -140,6 +143,7 @@ impl SettingId {
     pub const fn title(self) -> &'static str {
         match self {
             Self::Name => "settings-name",
+            Self::Devices => "devices-title",
             Self::Visible => "settings-visible",
             Self::NewInvite => "settings-invite",
             Self::Carry => "settings-carry",
@@ -186,6 +190,7 @@ impl SettingId {
     /// Returns the message id of its search keywords.
     pub const fn keywords(self) -> Option<&'static str> {
         Some(match self {
+            Self::Devices => "devices-link",
             Self::Visible => "settings-visible-also",
             Self::Theme => "settings-theme-also",
             Self::Animations => "settings-animations-also",

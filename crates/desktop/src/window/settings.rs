@@ -260,6 +260,15 @@ pub fn storage(ui: &mut Ui, rect: Rect, scene: ViewContext<'_>, out: &mut Vec<Ac
     page::show(ui, rect, &scene.words.tr("files-storage"), &mut desk, storage::show);
 }
 
+/// Renders the user's devices.
+pub(super) fn devices(ui: &mut Ui, rect: Rect, scene: ViewContext<'_>, out: &mut Vec<Action>) {
+    let mut memory = SettingsViewState::default();
+    let mut desk = SettingsContext { scene, memory: &mut memory, out };
+    page::show(ui, rect, &scene.words.tr("devices-title"), &mut desk, |ui, desk| {
+        super::devices::page(ui, scene, desk.out);
+    });
+}
+
 /// Renders the third-party works and their licences.
 pub fn credits(ui: &mut Ui, rect: Rect, scene: ViewContext<'_>, out: &mut Vec<Action>) {
     let mut memory = SettingsViewState::default();

@@ -42,7 +42,12 @@ fn fill_backup_form(window: &mut Window, file: &Path) {
 }
 
 /// Writes a backup with the lowest Argon2 cost.
-fn write_cheap_backup(dir: &Path, own: Option<&Passphrase>, file: &Path, passphrase: &str) {
+pub(crate) fn write_cheap_backup(
+    dir: &Path,
+    own: Option<&Passphrase>,
+    file: &Path,
+    passphrase: &str,
+) {
     let passphrase = Passphrase::new(passphrase.to_owned()).expect("not empty");
     let source = BackupSource::open(dir, own).expect("a profile");
     let (key, carry_on) = ((&passphrase, Argon2Cost::MIN), &mut |_| ControlFlow::Continue(()));
@@ -83,6 +88,7 @@ fn a_backup_from_the_settings_is_restored_at_a_first_start() {
 
     let mut alice = Window::open(home.path(), "new");
     alice.click("Restore from a backup");
+    alice.click("No, restore the backup");
     alice.write("Backup file", home.path().join("window.toml").to_str().expect("text"));
     alice.write("Backup passphrase", "tin kettle");
     alice.click("Restore");
@@ -331,6 +337,7 @@ fn a_restore_sends_only_what_is_chosen_in_the_review() {
 
     let mut alice = Window::open(home.path(), "new");
     alice.click("Restore from a backup");
+    alice.click("No, restore the backup");
     alice.write("Backup file", file.to_str().expect("text"));
     alice.write("Backup passphrase", "tin kettle moon");
     alice.click("Restore");

@@ -4,6 +4,7 @@
 
 mod backup;
 mod conversations;
+mod devices;
 mod failures;
 mod files;
 mod invites;

@@ -3,8 +3,8 @@
 use eframe::egui::{Event, Key, Role};
 use egui_kittest::kittest::{NodeT as _, Queryable as _};
 use tortalk_desktop::state::{
-    Action, BackendEvent, Dialog, Effect, MessageAction, Page, PersonId, RequestFailure,
-    RequestTag, State,
+    Action, BackendEvent, Dialog, Effect, GroupDialog, MessageAction, Page, PersonId,
+    RequestFailure, RequestTag, State,
 };
 use tortalk_node::control::protocol::{
     ChatSummary, ChatView, ContactLine, ErrorKind, GroupAction, GroupLine, GroupRole, Request,
@@ -263,4 +263,13 @@ fn the_settings_for_groups_are_shown_if_the_node_has_them() {
         Action::Set("groups.total_storage_mib", 40_960.into()),
     ];
     assert_eq!(window.state().actions, expected);
+}
+
+#[test]
+fn a_linked_device_says_that_its_new_group_comes_later() {
+    let mut state = empty();
+    state.handle_action(Action::OpenDialog(Dialog::Group(GroupDialog::Create)));
+    answer(&mut state, RequestTag::GroupDialog(GroupDialog::Create), Response::Done {});
+    assert_eq!(state.dialog, None);
+    assert!(shows_text(&open(state), "Your main device will create the group."));
 }

@@ -4,6 +4,7 @@
 mod chat_view;
 #[path = "../../src/tests/chats.rs"]
 mod chats;
+mod devices;
 mod direct_links;
 mod first_contact;
 mod fixtures;

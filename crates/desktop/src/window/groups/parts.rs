@@ -62,7 +62,7 @@ pub(super) fn card(ui: &mut Ui, title: &str, rows: impl FnOnce(&mut Ui)) {
 }
 
 /// Makes a row a button, or else a label, and paints its background.
-pub(super) fn interact(
+pub(in crate::window) fn interact(
     ui: &Ui,
     rect: Rect,
     key: impl Hash + Debug,
@@ -123,7 +123,7 @@ pub(super) fn choice_row(
 
 /// Shows a dialog's error, and Cancel before its other buttons. Returns the index of the pressed
 /// one, where Cancel is 0. Cancel takes the focus unless `has_focused`, which is then set.
-pub(super) fn dialog_buttons(
+pub(in crate::window) fn dialog_buttons(
     ui: &mut Ui,
     scene: ViewContext<'_>,
     others: &[(ButtonKind, &str)],

@@ -174,7 +174,7 @@ pub(in crate::window) fn icon_list(ui: &mut Ui, all: &[(Icon, String)]) {
 }
 
 /// Renders an inline success or error message.
-pub(super) fn inline_notice(ui: &mut Ui, tone: NoticeKind, text: &str) {
+pub(in crate::window) fn inline_notice(ui: &mut Ui, tone: NoticeKind, text: &str) {
     let t = theme::of(ui);
     let (ink, glyph, role) = match tone {
         NoticeKind::Problem => (t.warn, Icon::Info, Role::Alert),

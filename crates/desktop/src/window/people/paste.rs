@@ -1,5 +1,6 @@
 //! Finds an invite in pasted text, classifies its owner and explains parse errors.
 
+use tortalk_client::devices::has_linking_code;
 use tortalk_node::RelayHost;
 use tortalk_node::invite::{GroupLink, Invite, InviteError};
 
@@ -21,7 +22,7 @@ pub(super) enum Pasted {
 /// An invite that was found.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct ParsedInvite {
-    /// Only the `mesh:…` text.
+    /// The whole text, because a linked device's own address follows its user's invite.
     pub(super) text: String,
     /// The owner's identity.
     pub(super) who: PersonId,
@@ -75,9 +76,12 @@ pub(super) fn find(text: &str) -> Pasted {
     if text.chars().all(is_unseen) {
         return Pasted::Nothing;
     }
+    if has_linking_code(text) {
+        return Pasted::Invalid("devices-not-invite");
+    }
     match Invite::find(text) {
         Ok(invite) => Pasted::Invite(ParsedInvite {
-            text: invite.to_text(),
+            text: text.trim().to_owned(),
             who: PersonId::new(&invite.identity().to_string()),
             near_only: matches!(invite, Invite::Bare { .. }),
             has_relay: !invite.relays().is_empty(),
@@ -131,7 +135,7 @@ mod tests {
         // `invite::pasted` has the table of all forms.
         for text in [FULL.to_owned(), format!("> “{}”, see you", FULL.replace(':', "%3A"))] {
             let Pasted::Invite(found) = find(&text) else { panic!("{text}") };
-            assert_eq!(found.text, FULL);
+            assert_eq!((found.who.as_str(), &found.text), (WHO, &text));
         }
     }
 

@@ -2,6 +2,7 @@
 //! start, and a dialog afterwards.
 
 use eframe::egui::{Rect, Response, Role, Sense, Stroke, StrokeKind, Ui, WidgetInfo, pos2, vec2};
+use tortalk_node::control::protocol::DeviceRole;
 use tortalk_node::recovery::Code;
 use zeroize::Zeroizing;
 
@@ -60,6 +61,14 @@ pub(super) enum Outcome {
 pub(super) struct Current {
     kind: Option<Kind>,
     has_code: bool,
+    /// True if the key store is not offered.
+    omits_key_store: bool,
+}
+
+impl Current {
+    /// The key store comes with a recovery sheet, which for a linked device would recover nothing.
+    pub(super) const BEFORE_LINKING: Self =
+        Self { kind: None, has_code: false, omits_key_store: true };
 }
 
 /// Renders the dialog for an open profile.
@@ -76,12 +85,13 @@ pub(super) fn dialog(
         _ => Kind::Nothing,
     });
     let has_code = state.status.as_ref().is_some_and(|status| status.recovery == Some(true));
+    let omits_key_store = state.devices.role() != DeviceRole::Main;
     let (is_busy, mut outcome) = (state.is_reopening(), None);
     let closes = widgets::dialog(ui, &title, 440.0, |ui| {
         paragraph(ui, Typography::Title, false, &title, 16.0);
         notice(ui, scene);
         ui.add_enabled_ui(!is_busy, |ui| {
-            outcome = show(ui, scene, Current { kind, has_code }, form)
+            outcome = show(ui, scene, Current { kind, has_code, omits_key_store }, form)
         });
     });
     match outcome {
@@ -111,6 +121,9 @@ pub(super) fn show(
     let tr = |id| scene.words.tr(id);
     let mut clicked = None;
     for (kind, glyph, title, means) in CARDS {
+        if kind == Kind::KeyStore && current.omits_key_store {
+            continue;
+        }
         let response = card(ui, glyph, (&tr(title), &tr(means)), current.kind == Some(kind));
         if kind == Kind::Passphrase && ui.is_visible() && ui.is_enabled() {
             focus_by_default(&response);
@@ -217,7 +230,12 @@ fn fields(
 }
 
 /// Renders one choice as a large button.
-fn card(ui: &mut Ui, glyph: Icon, (title, means): (&str, &str), is_current: bool) -> Response {
+pub(super) fn card(
+    ui: &mut Ui,
+    glyph: Icon,
+    (title, means): (&str, &str),
+    is_current: bool,
+) -> Response {
     let (t, side, width) = (theme::of(ui), LayoutDirection::of(ui), ui.available_width());
     let room = width - ICON_ROOM - MARK_ROOM;
     let lines = [

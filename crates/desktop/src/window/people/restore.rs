@@ -7,12 +7,14 @@ use tortalk_node::profile::backup::{Existing, Outbox, Unsent};
 use zeroize::{Zeroize as _, Zeroizing};
 
 use super::parts::{buttons, paragraph};
+use super::protection::card;
 use super::startup::in_column;
+use crate::design::icons::Icon;
 use crate::design::theme::Typography;
-use crate::design::widgets::{ButtonKind, Field};
+use crate::design::widgets::{ButtonKind, Field, is_first_click};
 use crate::state::{
-    Action, BackupAction, BackupJob, BackupStatus, FailureCause, JobKind, PlatformCommand,
-    ProfileStage, Secret,
+    Action, BackupAction, BackupJob, BackupOrigin, BackupStatus, DeviceAction, FailureCause,
+    JobKind, PlatformCommand, ProfileStage, Secret,
 };
 use crate::window::ViewContext;
 use crate::window::backup::{self, FileInput};
@@ -51,6 +53,10 @@ pub(super) fn show(
 ) {
     let tr = |id| scene.words.tr(id);
     let is_first_start = matches!(scene.state.stage, ProfileStage::Welcome { .. });
+    // A restore over a profile is taken to be on the device that made the backup.
+    if is_first_start && scene.state.backup.origin.is_none() {
+        return ask_origin(ui, scene, out);
+    }
     let existing = if is_first_start { Existing::Keep } else { Existing::Replace };
     paragraph(ui, Typography::Title, false, &tr("backup-restore"), 8.0);
     // Only the unlocked profile that has replaced the key can confirm this.
@@ -58,7 +64,9 @@ pub(super) fn show(
     if !is_first_start {
         paragraph(ui, Typography::Body, true, &tr("backup-restore-aside"), 8.0);
     }
-    paragraph(ui, Typography::Body, true, &tr("backup-restore-text"), 28.0);
+    let is_move = scene.state.backup.origin == Some(BackupOrigin::Phone);
+    let advice = if is_move { "devices-move-text" } else { "backup-restore-text" };
+    paragraph(ui, Typography::Body, true, &tr(advice), 28.0);
     if scene.state.backup.is_running() {
         return backup::progress(ui, scene, out);
     }
@@ -115,6 +123,34 @@ pub(super) fn show(
         Some(0) => out.push(Action::Backup(BackupAction::Reset)),
         Some(_) => form.shown = !form.shown,
         None => {}
+    }
+}
+
+/// Offers linking first, because two copies of a profile would each get only some messages.
+fn ask_origin(ui: &mut Ui, scene: ViewContext<'_>, out: &mut Vec<Action>) {
+    let tr = |id| scene.words.tr(id);
+    paragraph(ui, Typography::Title, false, &tr("devices-restore-title"), 8.0);
+    paragraph(ui, Typography::Body, true, &tr("devices-restore-text"), 20.0);
+    let restore = |origin| Action::Backup(BackupAction::SetOrigin(origin));
+    let link = Action::Devices(DeviceAction::ShowForm(true));
+    for (glyph, title, means, action) in [
+        (Icon::Link, "devices-restore-link", "devices-restore-link-means", link),
+        (Icon::Smartphone, "devices-move", "devices-move-means", restore(BackupOrigin::Phone)),
+        (
+            Icon::History,
+            "devices-restore-go",
+            "devices-restore-go-means",
+            restore(BackupOrigin::Retired),
+        ),
+    ] {
+        let response = card(ui, glyph, (&tr(title), &tr(means)), false);
+        out.extend(is_first_click(&response).then_some(action));
+        ui.add_space(8.0);
+    }
+    ui.add_space(8.0);
+    let is_left = buttons(ui, &[(ButtonKind::Secondary, None, &tr("back"))]).is_some();
+    if is_left || Command::Cancel.take(ui, scene.state) {
+        out.push(Action::Backup(BackupAction::Reset));
     }
 }
 

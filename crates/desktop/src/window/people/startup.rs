@@ -5,6 +5,7 @@ use tortalk_node::profile::{Count, Salvaged};
 use zeroize::{Zeroize as _, Zeroizing};
 
 use super::key_store::{self, CodeForm};
+use super::linking::{self, LinkingForm};
 use super::parts::{buttons, column, inline_notice, name_error_id, paragraph};
 use super::protection::{self, Current, Outcome, ProtectionForm};
 use super::restore::{self, RestoreForm};
@@ -38,6 +39,7 @@ pub(super) struct StartupState {
     protection: Option<ProtectionForm>,
     code: CodeForm,
     restore: RestoreForm,
+    linking: LinkingForm,
 }
 
 /// Renders the screen for the current stage.
@@ -62,6 +64,11 @@ pub(super) fn show(
     if !shows_restore {
         memory.restore = RestoreForm::default();
     }
+    let is_linking = scene.state.devices.covers_chats()
+        && matches!(stage, ProfileStage::Welcome { .. } | ProfileStage::Open);
+    if !is_linking {
+        memory.linking = LinkingForm::default();
+    }
     column(ui, rect, WIDTH, top, |ui| {
         logo(ui);
         if let Some(percent) = scene.state.profile.migration {
@@ -70,6 +77,9 @@ pub(super) fn show(
         let is_leaving = scene.state.host.is_relaunching && *stage != ProfileStage::Erasing;
         if scene.state.profile.lock_is_pending || is_leaving {
             return paragraph(ui, Typography::Body, true, &scene.words.tr("people-locking"), 0.0);
+        }
+        if is_linking {
+            return linking::show(ui, scene, &mut memory.linking, out);
         }
         if shows_restore {
             return restore::show(ui, scene, &mut memory.restore, out);
@@ -173,7 +183,11 @@ fn welcome(
         }
     }
     ui.add_space(24.0);
-    ui.add_enabled_ui(!busy, |ui| restore::offer(ui, scene, out));
+    ui.add_enabled_ui(!busy, |ui| {
+        linking::offer(ui, scene, out);
+        ui.add_space(8.0);
+        restore::offer(ui, scene, out);
+    });
 }
 
 /// Renders the second step of the first start, after which the profile is created.

@@ -11,7 +11,7 @@ use crate::design::LayoutDirection;
 use crate::design::icons::Icon;
 use crate::design::theme::{self, Typography};
 use crate::design::widgets::{self, Anchor, group, row_button, switch_row};
-use crate::state::{Action, PersonId};
+use crate::state::{Action, Page, PersonId};
 use crate::tr;
 use crate::window::commands::Command;
 use crate::window::people::digits;
@@ -30,6 +30,15 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
         let (words, digits) = (desk.scene.words, digits(&desk.scene.state.me.id));
         let own_id = tr!(words, "settings-own-id", digits = &digits);
         widgets::row(ui, &own_id, &words.tr("settings-own-id-means"), 0.0);
+        // An older node has no devices.
+        if desk.scene.state.devices.view.is_some() {
+            desk.show_setting(ui, SettingId::Devices, |ui, desk| {
+                if row_button(ui, &words.tr("devices-title"), &words.tr("devices-means")).clicked()
+                {
+                    desk.out.push(Action::Navigate(Page::Devices));
+                }
+            });
+        }
     });
     let Some(settings) = &desk.scene.state.settings else { return };
     let title = desk.scene.words.tr("settings-people");

@@ -1,6 +1,7 @@
 //! Recovery settings: the recovery code, and the forms for a lost device or stolen key.
 
 use eframe::egui::{Ui, vec2};
+use tortalk_node::control::protocol::DeviceRole;
 use tortalk_node::invite::Invite;
 use tortalk_node::recovery::Code;
 use zeroize::Zeroizing;
@@ -37,6 +38,12 @@ pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
             let title = words.tr(SettingId::Recovery.title());
             row(ui, &title, &words.tr("settings-recovery-other"), 0.0);
             return;
+        }
+        if state.devices.role() != DeviceRole::Main {
+            let title = words.tr(SettingId::Recovery.title());
+            row(ui, &title, &words.tr("view-device-main-only"), 0.0);
+            return desk
+                .show_setting(ui, SettingId::Lost, |ui, desk| form(ui, desk, SettingId::Lost));
         }
         desk.show_setting(ui, SettingId::Recovery, |ui, desk| recovery_code_row(ui, desk, has_one));
         desk.show_setting(ui, SettingId::Stolen, |ui, desk| {

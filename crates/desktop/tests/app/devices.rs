@@ -1,0 +1,84 @@
+//! Linking and unlinking, with a window and a real node for each device.
+
+use eframe::egui::{Key, Modifiers};
+use tortalk_client::profiles::{self, Passphrase};
+use tortalk_desktop::state::{Action, Page};
+use tortalk_node::control::protocol::DevicesView;
+
+use crate::backup::write_cheap_backup;
+use crate::failures::friends;
+use crate::support::{Window, protect, settings};
+
+fn devices(window: &Window) -> DevicesView {
+    window.app().state().devices.view.clone().unwrap_or_default()
+}
+
+// req: DEV-12
+#[test]
+fn a_new_computer_is_linked_by_its_digits_and_later_unlinked() {
+    let home = tempfile::tempdir().expect("a folder");
+    let (mut main, bob) = friends(home.path(), "main");
+    bob.send("The lighthouse is open");
+    main.wait_for("The lighthouse is open");
+    main.act(Action::Navigate(Page::Settings));
+    main.click("Devices. ");
+    main.click("Link a device");
+    main.wait_for("Valid for");
+    let code = devices(&main).offer.expect("it is shown").link;
+
+    let port = main.app().state().status.as_ref().expect("it has arrived").port;
+    settings(&home.path().join("laptop"), Some(port));
+    let mut laptop = Window::open(home.path(), "laptop");
+    laptop.click("Restore from a backup");
+    laptop.click("Yes, link this device to it");
+    laptop.paste(&code[..60]);
+    laptop.wait_for("This is not a complete linking code.");
+    laptop.paste(&code[60..]);
+    laptop.write("Name of this device", "Laptop");
+    laptop.click("Continue");
+    laptop.click("No protection");
+    laptop.wait_for("Enter these digits on your main device");
+    let digits = devices(&laptop).digits.expect("they are shown");
+    assert!(laptop.shows(&digits));
+
+    main.wait_for("Asking to be linked: Laptop");
+    main.write("Six digits", if digits == "000000" { "000001" } else { "000000" });
+    main.press(Modifiers::NONE, Key::Enter);
+    main.wait_for("These are not the digits");
+    main.wait_for("Tries left: 2");
+    main.write("Six digits", &digits);
+    main.press(Modifiers::NONE, Key::Enter);
+    main.wait_for("“Laptop” is linked");
+    main.click("Done");
+    laptop.click("The lighthouse is open");
+    laptop.wait_for("Message Bob");
+
+    main.click("Unlink: Laptop");
+    main.click("Unlink");
+    main.wait_for_absence("Laptop");
+    laptop.wait_for("This device is not linked.");
+    assert!(laptop.shows("The lighthouse is open") && !laptop.shows("Message Bob"));
+}
+
+#[test]
+fn a_profile_that_is_moved_from_a_phone_goes_on_to_link_it() {
+    let home = tempfile::tempdir().expect("a folder");
+    let (dir, file) = (home.path().join("phone"), home.path().join("saved"));
+    settings(&dir, None);
+    let own = Passphrase::new("own".to_owned());
+    protect(profiles::create(&dir, "Alice", None).expect("a profile"), own.as_ref());
+    write_cheap_backup(&dir, own.as_ref(), &file, "tin kettle");
+    let mut alice = Window::open(home.path(), "computer");
+    alice.click("Restore from a backup");
+    alice.click("It is a phone");
+    alice.write("Backup file", file.to_str().expect("text"));
+    alice.write("Backup passphrase", "tin kettle");
+    alice.click("Restore");
+    alice.wait_for("Enter your passphrase to link a device.");
+    alice.write("Passphrase", "tin");
+    alice.press(Modifiers::NONE, Key::Enter);
+    alice.wait_for("Wrong passphrase");
+    alice.write("Passphrase", "tin kettle");
+    alice.press(Modifiers::NONE, Key::Enter);
+    alice.wait_for("Valid for");
+}
