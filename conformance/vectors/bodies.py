@@ -120,6 +120,14 @@ def _timed(reader: Reader, fields: dict[str, Any]) -> None:
     fields.update(read_body(inner, reader.rest()), seconds=seconds, inner_type=inner)
 
 
+def _device(reader: Reader, fields: dict[str, Any]) -> None:
+    fields["flags"] = reader.uint(1)
+    cards = [reader.counted(2, CARD_MAX) for _ in range(reader.count(1, 4))]  # DEV-05
+    if not all(cards):
+        raise Refused("decode", "an empty card")
+    fields.update(cards=[card.hex() for card in cards], items=reader.rest().hex())
+
+
 def _unknown(reader: Reader, fields: dict[str, Any]) -> None:
     fields["unknown"] = reader.rest().hex()
 
@@ -148,6 +156,7 @@ BODIES = {
     12: BodyType((_revision, _picture), visible=False, receipt=True),
     MANIFEST: BodyType((read_manifest,), visible=True, receipt=True),
     18: BodyType((_unknown,), visible=False, receipt=False),  # parsed in groups.py
+    22: BodyType((_device,), visible=False, receipt=True),  # flags and items: devices.py
     0x8007: BodyType((_timed,), visible=True, receipt=True),
     0x8013: BodyType((_nonce, _revision, _text), visible=False, receipt=True),
     0x8014: BodyType((_nonce, _position), visible=False, receipt=True),

@@ -10,6 +10,7 @@ from typing import Any
 import attachments
 import bodies
 import card
+import devices
 import envelope
 import frames
 import group_histories
@@ -50,6 +51,7 @@ OBJECTS: dict[str, Operation] = {
     "cancellation": bodies.run_body,
     "avatars": bodies.run_body,
     "card": card.run_card,
+    "devices": by("op", devices.OPERATIONS),
     "drop": relay.run_drop,
     "entered": by("op", recovery.OPERATIONS),
     "envelope": by("op", envelope.OPERATIONS),

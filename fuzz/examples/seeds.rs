@@ -37,6 +37,7 @@ fn main() -> io::Result<()> {
     let mut seeds = Seeds { folder, written: 0 };
     seeds.wire()?;
     seeds.messages()?;
+    seeds.devices()?;
     seeds.files()?;
     seeds.people()?;
     seeds.relays()?;
@@ -63,6 +64,19 @@ impl Seeds {
         fs::create_dir_all(&folder)?;
         self.written += 1;
         fs::write(folder.join(name), bytes)
+    }
+
+    fn devices(&mut self) -> io::Result<()> {
+        for body in inputs("devices", "bytes") {
+            self.add("device_message", &[&body])?;
+        }
+        for items in ["item", "items"].into_iter().flat_map(|field| inputs("devices", field)) {
+            self.add("device_message", &[&[0, 0], &items])?;
+        }
+        for text in vectors("devices").iter().filter_map(|vector| vector["text"].as_str()) {
+            self.add("device_text", &[text.as_bytes()])?;
+        }
+        Ok(())
     }
 
     fn wire(&mut self) -> io::Result<()> {

@@ -14,6 +14,7 @@ compile_error!("cfg(fuzzing) is missing: start `cargo xtask fuzz`, which sets it
 
 mod backup;
 mod blobs;
+mod devices;
 mod files;
 mod groups;
 mod journal;
@@ -34,6 +35,7 @@ mod wrappers;
 
 pub use backup::{backup, backup_seeds};
 pub use blobs::{message as blob_message, preface, record as blob_record};
+pub use devices::{device_message, device_text};
 pub use files::{avatar, file_name, file_report, file_type, manifest};
 pub use groups::group_packet;
 pub use journal::journal;
@@ -75,6 +77,8 @@ pub const TARGETS: &[Target] = &[
     ("opened", opened),
     ("body", body),
     ("group_packet", group_packet),
+    ("device_message", device_message),
+    ("device_text", device_text),
     ("manifest", manifest),
     ("file_report", file_report),
     ("file_name", file_name),

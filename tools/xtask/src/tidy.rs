@@ -62,6 +62,7 @@ const SANS_IO: &[&str] = &[
     "records",
     "mesh-io",
     "groups",
+    "devices",
     "mesh",
     "textnorm",
     "api",

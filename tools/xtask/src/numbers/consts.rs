@@ -16,6 +16,7 @@ pub(super) const LIMITS: &str = "crates/model/src/limits.rs";
 const RELAY_LIMITS: &str = "crates/model/src/limits/relay.rs";
 const FILE_LIMITS: &str = "crates/model/src/limits/files.rs";
 const GROUP_LIMITS: &str = "crates/model/src/limits/groups.rs";
+const DEVICE_LIMITS: &str = "crates/model/src/limits/devices.rs";
 const NAT_LIMITS: &str = "crates/model/src/limits/nat.rs";
 const KEY_CHAIN_LIMITS: &str = "crates/model/src/limits/key_chains.rs";
 const POOL_LIMITS: &str = "crates/model/src/limits/pool.rs";
@@ -66,6 +67,7 @@ impl Constants {
             ("files::", FILE_LIMITS),
             ("nat::", NAT_LIMITS),
             ("groups::", GROUP_LIMITS),
+            ("devices::", DEVICE_LIMITS),
             ("pool::", POOL_LIMITS),
             ("key_chains::", KEY_CHAIN_LIMITS),
             ("reach::", REACH_LIMITS),

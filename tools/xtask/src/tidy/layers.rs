@@ -34,7 +34,7 @@ const CRATES: &[Layers] = &[
             "pool",
             "incoming",
         ],
-        joining: &["lib", "mesh", "compat"],
+        joining: &["lib", "mesh", "devices", "compat"],
         shared: Some("Mesh"),
     },
     Layers {
@@ -51,7 +51,7 @@ const CRATES: &[Layers] = &[
     },
     Layers {
         folder: "crates/desktop/src/window/",
-        parts: &["people", "groups", "new", "settings", "chat", "sidebar", "quick"],
+        parts: &["people", "groups", "devices", "new", "settings", "chat", "sidebar", "quick"],
         joining: &["accessibility"],
         shared: None,
     },
