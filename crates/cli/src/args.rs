@@ -14,6 +14,7 @@ macro_rules! examples {
 }
 
 mod conversations;
+mod devices;
 mod direct;
 mod files;
 mod groups;
@@ -23,6 +24,7 @@ mod picture;
 mod routes;
 
 pub(crate) use conversations::*;
+pub(crate) use devices::*;
 pub(crate) use direct::*;
 pub(crate) use files::*;
 pub(crate) use groups::*;
@@ -45,7 +47,8 @@ pub(crate) use routes::*;
         "Exit codes:
   0   success
   1   disk, network or peer error
-  3   profile missing, damaged, in use or from a newer version; invalid settings
+  3   profile missing, damaged, in use or from a newer version; invalid settings;
+      a linked or unlinked device cannot do this
   4   wrong or missing passphrase
   5   the name or message id matches nothing, or is ambiguous
   6   message, file or change saved, but not delivered within --wait;
@@ -54,7 +57,7 @@ pub(crate) use routes::*;
       except to a local network that you trust
   64  invalid command line
   65  invalid input: invite, contact card or backup file, name, text, emoji,
-      timer or attachment; an action that this message does not allow
+      timer, attachment or linking code; an action that a message does not allow
 
 Each error is printed as one line on standard error. With --json it is also
 printed as {\"error\":{\"kind\":…,\"message\":…}} on standard output.
@@ -268,6 +271,7 @@ slash. A leading // sends a single slash."
     #[command(flatten)]
     DirectLink(DirectCommand),
 
+    Devices(Devices),
     Groups(Groups),
     Phones(Phones),
     Picture(Picture),
@@ -302,7 +306,8 @@ slash. A leading // sends a single slash."
     ///
     /// Only the backup's passphrase is needed. If the profile had a passphrase, it opens with the
     /// backup's afterwards. An existing profile is never deleted. Contacts are then asked to resend
-    /// what they wrote since the backup, up to 7 days back.
+    /// what they wrote since the backup, up to 7 days back. A restore unlinks all linked devices.
+    /// If the old device is still in use, link this one with `tortalk devices join` instead.
     #[command(after_help = examples!(
         "tortalk restore alice.tortalk",
         "tortalk restore alice.tortalk --replace      move the existing profile aside",
@@ -724,7 +729,8 @@ pub(crate) enum Recovery {
 
     /// Take over from a lost device, so that your contacts recognise you on this one
     ///
-    /// Like `tortalk init --lost`, but for an existing profile on the new device.
+    /// Like `tortalk init --lost`, but for an existing profile on the new device. A linked device
+    /// keeps its contacts and messages, and becomes the main one.
     #[command(after_help = examples!("tortalk recovery lost mesh:…"))]
     Lost {
         /// The invite on the lost device's recovery sheet

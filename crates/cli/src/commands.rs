@@ -21,6 +21,7 @@ mod contact_request;
 mod contacts;
 mod conversations;
 mod delete_everything;
+pub(crate) mod devices;
 mod direct;
 mod export;
 mod files;
@@ -68,6 +69,7 @@ pub(crate) async fn run(context: &Context, command: Command) -> Result<(), Failu
         Command::DirectLink(command) => direct::run(context, command).await,
         Command::Tor(args) => tor::tor(context, args.command).await,
         Command::Invites(args) => invites::invites(context, args.command).await,
+        Command::Devices(args) => devices::devices(context, args.command).await,
         Command::Groups(args) => groups::groups(context, args.command).await,
         Command::Peers(args) => peers::peers(context, args.command).await,
         Command::Carry(args) => off_grid::carry(context, args.switch).await,

@@ -120,7 +120,10 @@ impl From<RequestError> for Failure {
             | ErrorKind::LocationRemains
             | ErrorKind::TimerChanged
             | ErrorKind::NoFile
+            | ErrorKind::WrongDigits
+            | ErrorKind::BadCode
             | ErrorKind::CardOutdated => Exit::Data,
+            ErrorKind::MainDeviceOnly | ErrorKind::Unlinked => Exit::Profile,
             _ => Exit::Environment,
         };
         let kind = serde_json::to_value(error.kind).ok();
@@ -313,6 +316,12 @@ impl From<StartError> for Failure {
             _ => Exit::Environment,
         };
         Self::new(exit, error.to_string())
+    }
+}
+
+impl From<StoreError> for Failure {
+    fn from(error: StoreError) -> Self {
+        Self::new(store_exit(&error), error.to_string())
     }
 }
 

@@ -9,7 +9,7 @@ use crate::args::Cli;
 
 /// Each heading with its commands, in the order shown.
 const GROUPS: [(&str, &[&str]); 8] = [
-    ("Getting started", &["init", "run", "status", "demo"]),
+    ("Getting started", &["init", "run", "status", "devices", "demo"]),
     ("People", &["address", "invites", "add", "requests", "contacts", "nearby", "picture"]),
     ("Messages", &["chat", "send", "history", "files", "react", "edit", "forward", "delete"]),
     ("Conversations", &["conversations", "groups", "timer", "export"]),

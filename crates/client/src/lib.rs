@@ -3,6 +3,7 @@
 //! - [`session`]: access to a node, either already running or started in this process
 //! - [`older_node`]: a running node of an earlier release, presented as a current one
 //! - [`profiles`]: locating, creating, opening and deleting profiles
+//! - [`devices`]: the steps around linking a device
 //! - [`files`]: sending, reading and saving attachments
 //! - [`export`]: a conversation as text, JSON or HTML
 //! - [`doctor`]: diagnostics for a profile and its environment
@@ -17,6 +18,7 @@
 #![deny(missing_docs)]
 
 mod compat;
+pub mod devices;
 pub mod doctor;
 pub mod export;
 pub mod files;

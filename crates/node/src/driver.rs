@@ -24,7 +24,7 @@ use std::time::{Duration, Instant};
 use tokio::sync::{OwnedSemaphorePermit, broadcast, mpsc, watch};
 use tortalk_engine::{ClientId, Engine};
 use tortalk_mesh::{Input, MeshConfig};
-use tortalk_model::{InstanceId, RelayKey};
+use tortalk_model::{IdentityKey, InstanceId, RelayKey};
 use tortalk_net::clock::Clock;
 use tortalk_net::event::NetEvent;
 use tortalk_net::links::Links;
@@ -99,6 +99,8 @@ pub(crate) struct EngineContext {
     pub(crate) onions: Arc<Onions>,
     /// Publishes the addresses in `network.peers`.
     pub(crate) peers: watch::Sender<Vec<tortalk_settings::HostPort>>,
+    /// Publishes the user's identity, which on a linked device is not the node's key.
+    pub(crate) person: watch::Sender<IdentityKey>,
     pub(crate) transfers: Transfers,
     pub(crate) about: NodeInfo,
 }
@@ -178,7 +180,10 @@ impl EventLoop {
             room: None,
         };
         driver.apply_extra_settings();
-        Ok(Self { engine: Engine::new(store, config, driver)?, earliest_wake: Instant::now() })
+        let engine = Engine::new(store, config, driver)?;
+        let event_loop = Self { engine, earliest_wake: Instant::now() };
+        event_loop.publish_person();
+        Ok(event_loop)
     }
 
     /// Runs until shutdown or a fatal store error. Returns the profile once everything else is
@@ -227,7 +232,12 @@ impl EventLoop {
         self.engine.set_relays(known, configured);
         let (driver, core) = self.engine.parts_mut();
         driver.poll_safety(core);
+        self.publish_person();
         self.engine.maintain()
+    }
+
+    fn publish_person(&self) {
+        self.engine.driver().context.person.send_replace(self.engine.core().mesh().person());
     }
 
     /// Answers queries for this long, and at least one.

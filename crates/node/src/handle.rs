@@ -5,6 +5,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 
 use tokio::sync::{broadcast, mpsc, oneshot, watch};
 use tortalk_engine::ClientId;
+use tortalk_model::{IdentityKey, InstanceId};
 pub(crate) use tortalk_net::Phase;
 pub(crate) use tortalk_net::clock::unix_now;
 use tortalk_net::links::Links;
@@ -31,7 +32,9 @@ pub(crate) struct Shared {
     pub(crate) to_engine: mpsc::Sender<DriverEvent>,
     pub(crate) events: broadcast::Sender<EventLine>,
     pub(crate) phase: watch::Sender<Phase>,
-    pub(crate) ready: NodeEvent,
+    pub(crate) port: u16,
+    pub(crate) instance_id: InstanceId,
+    pub(crate) person: watch::Receiver<IdentityKey>,
     pub(crate) links: Option<Arc<Links>>,
     pub(crate) transfers: Transfers,
     pub(crate) phones: Phones,
@@ -93,7 +96,13 @@ impl Handle {
 
     /// Subscribes to events, starting with `ready`.
     pub fn events(&self) -> Events {
-        Events::new(self.shared.ready.clone(), self.shared.events.subscribe())
+        Events::new(self.ready(), self.shared.events.subscribe())
+    }
+
+    pub(crate) fn ready(&self) -> NodeEvent {
+        let Shared { port, instance_id, person, .. } = &*self.shared;
+        let identity = person.borrow().to_string();
+        NodeEvent::Ready { port: *port, identity, instance: instance_id.to_string() }
     }
 
     /// Starts a graceful shutdown: links are flushed and peers notified. [`crate::Node::wait`]

@@ -27,6 +27,7 @@ mod phones;
 
 pub use handle::{Events, Handle, Pending};
 pub use node::{Control, Network, Node, NodeError, NodeOptions, StartError};
+pub use tortalk_devices::{CodeError as LinkCodeError, LinkCode};
 pub use tortalk_discovery as discovery;
 pub use tortalk_keys::relay::RelayHost;
 pub use tortalk_keys::{card, invite, name, recovery};
@@ -40,7 +41,7 @@ pub use tortalk_profile as profile;
 pub use tortalk_profile::entropy;
 pub use tortalk_settings::{
     Change as SettingsChange, Encoding, ExtraSettings, HostPort, RELAYS_MAX, RelayUrl,
-    SETTINGS_FILE, Scheme, Settings, Visibility,
+    SETTINGS_FILE, Scheme, Settings, Value as SettingsValue, Visibility,
 };
 pub use tortalk_sqlite::{LockError, OpenError as DatabaseError, SqliteError};
 pub use tortalk_store::StoreError;

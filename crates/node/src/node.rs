@@ -207,6 +207,7 @@ impl Node {
         let (clock, phase) = (context.clock.clone(), context.phase.clone());
         helpers.push(tokio::spawn(tick_on_clock_jumps(clock, context.to_self.clone(), phase)));
         let engine_ended = start_engine(store, profile, config, context)?;
+        let from_start = Events::new(handle.ready(), from_start);
         if let Some(control) = control {
             helpers.push(tokio::spawn(control.serve(handle.clone())));
         }
@@ -274,7 +275,7 @@ struct Parts {
     context: EngineContext,
     config: MeshConfig,
     gone: mpsc::Receiver<()>,
-    from_start: Events,
+    from_start: broadcast::Receiver<EventLine>,
 }
 
 impl Parts {
@@ -290,7 +291,7 @@ impl Parts {
         let keyring = profile.keyring(store_id);
         let (to_engine, inputs) = mpsc::channel(INPUTS_WAITING_MAX);
         let (phase_sender, phase) = watch::channel(Phase::Running);
-        let (events, first_listener) = broadcast::channel(EVENT_BUFFER_LEN);
+        let (events, from_start) = broadcast::channel(EVENT_BUFFER_LEN);
         let me = LinkSelf {
             identity: Arc::clone(&keyring.identity),
             device_id: keyring.device_id,
@@ -310,11 +311,7 @@ impl Parts {
         };
         let (transfers, file_inputs) = Transfers::new(profile.dir().to_owned(), clock.clone());
         tokio::spawn(forward_file_inputs(file_inputs, to_engine.clone()));
-        let ready = NodeEvent::Ready {
-            port,
-            identity: keyring.identity.public().to_string(),
-            instance: instance_id.to_string(),
-        };
+        let (person_sender, person) = watch::channel(keyring.identity.public());
         let started_at = clock.wall().0;
         let context = EngineContext {
             inputs,
@@ -334,16 +331,18 @@ impl Parts {
             networks: None,
             onions: Arc::default(),
             peers: watch::channel(settings.network.peers.clone()).0,
+            person: person_sender,
             transfers: transfers.clone(),
             about: NodeInfo { dir: profile.dir().to_owned(), port, started_at },
         };
-        let from_start = Events::new(ready.clone(), first_listener);
         let (phase, askers) = (phase_sender, AtomicU64::default());
         let handle = Handle::new(Shared {
             to_engine,
             events,
             phase,
-            ready,
+            port,
+            instance_id,
+            person,
             links,
             transfers,
             phones: Default::default(),

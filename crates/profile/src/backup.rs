@@ -71,6 +71,9 @@ pub struct Summary {
     pub bytes: u64,
     /// The attachments that it lacks. [`BackupReader::check`] cannot tell, and leaves this empty.
     pub lost: Vec<LostFile>,
+    /// True if it is of a linked device, which can only be read after a restore.
+    /// [`BackupReader::check`] cannot tell, and leaves this false.
+    pub is_of_linked_device: bool,
 }
 
 /// The progress of a backup or restore.

@@ -31,6 +31,7 @@
 
 use std::path::Path;
 
+use tortalk_keys::card::Card;
 use tortalk_keys::invite::Invite;
 use tortalk_keys::recovery::{Code, Statement, Successor, hash_of};
 use tortalk_keys::{IdentitySecret, MailboxSecret};
@@ -49,7 +50,7 @@ use super::key_change::{Also, KeyChangeFailure, KeyChangeProgress};
 use super::key_expiry::KeyExpiry;
 use super::key_files::{self, DecodeError, KeyFiles, LAYOUT, RECOVERY, ROTATION, layout, open};
 use super::mailboxes::{AddressKeys, ContactKeys, Mailboxes};
-use super::{KeySet, Profile, Secrets, SystemKey};
+use super::{KeySet, Owner, Profile, Secrets, SystemKey};
 
 /// The most retired mailboxes that are kept for an earlier identity.
 const RETIRED_MAX: usize = 16;
@@ -469,6 +470,32 @@ impl KeySet {
         let kept = self.predecessors.len().saturating_sub(EARLIER_MAX - 1);
         moving.predecessors = self.predecessors[kept..].iter().cloned().chain([retired]).collect();
         Ok(PreparedSuccessor { rotation: moving, code: own, system_key: None })
+    }
+}
+
+impl Owner {
+    /// Prepares this person's successor, for [`Profile::rotate_identity`] on their linked device.
+    /// That device needs a new identity, because contacts remove its key with the person's old one.
+    ///
+    /// # Errors
+    ///
+    /// [`RecoveryError::OtherCode`] if [`Self::has_code`] is false.
+    pub fn prepare_successor(
+        &self,
+        code: &Code,
+        entropy: &mut dyn Entropy,
+    ) -> Result<PreparedSuccessor, RecoveryError> {
+        if self.has_code(code) == Some(false) {
+            return Err(RecoveryError::OtherCode);
+        }
+        let (own, recovery) = new_code(entropy);
+        let mut rotation = IdentityRotation::generate(entropy);
+        let heir = Successor { identity: rotation.secrets.identity.public(), recovery };
+        let mut earlier = self.card.as_ref().map(Card::predecessors).unwrap_or_default();
+        earlier.push(Statement::sign(&code.secret(), self.identity, Some(heir)));
+        earlier.drain(..earlier.len().saturating_sub(EARLIER_MAX));
+        rotation.recovery = OwnRecovery { hash: Some(recovery), earlier, ..OwnRecovery::default() };
+        Ok(PreparedSuccessor { rotation, code: own, system_key: None })
     }
 }
 

@@ -7,6 +7,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use serde_json::{Value, json};
+use tortalk_client::devices;
 use tortalk_client::profiles::{
     NoPassphrase, OpenProfileError, Passphrase, PassphraseAttempt, given, key_store_secret,
 };
@@ -36,6 +37,9 @@ const PERCENT_STEP: u8 = 10;
 const WEAK: &str = "This passphrase is easy to guess, and anyone who guesses it can read the \
                     backup and act as you. Use several unrelated words.";
 
+const OF_LINKED_DEVICE: &str = "This backup is of a linked device, so a restored profile can only \
+                                be read. Only a backup of your main device has your key.";
+
 pub(crate) fn backup(context: &Context, args: &Backup) -> Result<(), Failure> {
     let (file, existing) = (args.file.as_path(), existing(args.replace));
     refuse_stream(file)?;
@@ -58,11 +62,15 @@ pub(crate) fn backup(context: &Context, args: &Backup) -> Result<(), Failure> {
         let mut object = object(file, &summary);
         object["weak_passphrase"] = json!(passphrase.is_weak());
         object["lost"] = lost_json(&summary);
+        mark_linked_device(&mut object, &summary);
         return out.object(&object);
     }
     let result = if summary.lost.is_empty() { "Saved and verified" } else { "Saved, with losses," };
     out.line(&format!("{result} {} ({})", shown(file), size(summary.bytes)))?;
     warn_of_losses(&summary);
+    if summary.is_of_linked_device {
+        out.line(&out.paint(Style::Waiting, OF_LINKED_DEVICE))?;
+    }
     if passphrase.is_weak() {
         out.line(&out.paint(Style::Waiting, WEAK))?;
     }
@@ -91,6 +99,12 @@ pub(crate) async fn restore(context: &Context, args: &Restore) -> Result<(), Fai
     {
         let line = "torTalk is running on this profile: stop it, then restore the backup";
         return Err(Failure::new(Exit::Profile, line));
+    }
+    if !args.check && devices::restore_offers_linking(dir) && prefers_linking(out)? {
+        return out.line(
+            "Nothing was restored. Run `tortalk devices link` on that device, or choose “Link a \
+             device” in its settings. Then run `tortalk devices join` here.",
+        );
     }
     let stored_key = (!args.check).then(|| key_store_secret(dir, given(None)).ok()?).flatten();
     // The key history of a profile that stays locked cannot be checked.
@@ -142,6 +156,7 @@ pub(crate) async fn restore(context: &Context, args: &Restore) -> Result<(), Fai
         let mut object = object(file, &restored.summary);
         object["passphrase"] = json!(restored.has_passphrase);
         object["lost"] = lost_json(&restored.summary);
+        mark_linked_device(&mut object, &restored.summary);
         object["unsent"] = restored.unsent.iter().map(|one| one.message_id.to_string()).collect();
         object["undone"] = json!(["blocks", "invite", "timers"]);
         object["profile"] = json!(dir.display().to_string());
@@ -149,6 +164,14 @@ pub(crate) async fn restore(context: &Context, args: &Restore) -> Result<(), Fai
         return out.object(&object);
     }
     print_restored(out, dir, &restored, own.as_ref())
+}
+
+/// Asks on a terminal whether the device that made the backup is still in use.
+fn prefers_linking(out: Output) -> Result<bool, Failure> {
+    let question = "A restored profile must not run on two devices, because each would miss \
+                    messages. Linked devices both get everything.\nWill you keep using the device \
+                    that made this backup? [y/N] ";
+    Ok(matches!(super::ask(out, question)?.as_deref(), Some("y" | "yes")))
 }
 
 /// Offers a generated passphrase in place of a weak one.
@@ -205,6 +228,12 @@ fn warn_of_losses(summary: &Summary) {
     }
 }
 
+fn mark_linked_device(object: &mut Value, summary: &Summary) {
+    if summary.is_of_linked_device {
+        object["linked_device"] = json!(true);
+    }
+}
+
 fn lost_json(summary: &Summary) -> Value {
     summary
         .lost
@@ -244,6 +273,11 @@ fn print_restored(
              or could not be read.",
         )?;
     }
+    if restored.summary.is_of_linked_device {
+        warn_of_losses(&restored.summary);
+        return out.line(OF_LINKED_DEVICE);
+    }
+    out.line("A restore unlinks all devices: link them again with `tortalk devices link`.")?;
     out.line(
         "Later changes are undone: repeat any block or removal of a contact, and run `tortalk \
          address --new` if you had replaced your invite. A newer recovery sheet does not match \

@@ -11,7 +11,7 @@ use tortalk_node::control::protocol::{
     ErrorKind, GroupAction, GroupLine, GroupRole, JoinLine, Request, RequestError, Response,
 };
 
-use super::text_argument;
+use super::{devices, text_argument};
 use crate::args::{Confirmation, GroupsCommand, InGroup, OfMember, OfMessage, Wait};
 use crate::context::Context;
 use crate::exit::Failure;
@@ -19,6 +19,8 @@ use crate::groups::{fetch, how_to_leave, wait_until_sent};
 use crate::items;
 use crate::output::Output;
 use listing::{list, show};
+
+const WAITS_FOR_MAIN: &str = "The change waits for your main device";
 
 /// A request that changes a group.
 struct Change {
@@ -153,7 +155,16 @@ impl Change {
                 questions::confirm(out, group, action, person)?;
             }
         }
+        let creates = matches!(self.request, Request::GroupCreate { .. });
         let response = session.request(self.request).await.map_err(Failure::from);
+        if response.is_ok() && devices::is_linked(session).await {
+            if !devices::wait_for_main(session, self.wait.seconds).await? {
+                return done(out, WAITS_FOR_MAIN);
+            }
+            // The main device's answer can arrive before its record of the change.
+            let made = if creates { "created the group" } else { "made the change" };
+            return done(out, &format!("Your main device has {made}"));
+        }
         let id = match (response, &named) {
             (Err(failure), Ok(group)) if action == Some(GroupAction::Leave) => {
                 let remedy = how_to_leave(group).filter(|_| group.role == GroupRole::Owner);

@@ -5,9 +5,10 @@ use std::io::{self, IsTerminal as _};
 use serde_json::json;
 use tortalk_client::profiles::{self, ProtectedBy, key_store};
 use tortalk_node::control::client::Client;
+use tortalk_node::control::protocol::{ErrorKind, RequestError};
 use tortalk_node::entropy::OsEntropy;
 use tortalk_node::invite::Invite;
-use tortalk_node::profile::{Profile, RecoveryError, generate_code};
+use tortalk_node::profile::{Owner, PreparedSuccessor, Profile, RecoveryError, generate_code};
 use tortalk_node::recovery::Code;
 
 use crate::args::Recovery;
@@ -32,7 +33,14 @@ pub(crate) async fn recovery(context: &Context, command: Option<Recovery>) -> Re
     }
     let out = context.out;
     let mut profile = profiles::open(&context.dir, context.passphrase_source())?;
-    match command.unwrap_or(Recovery::Status) {
+    let command = command.unwrap_or(Recovery::Status);
+    match profile.owner() {
+        Ok(Some(owner)) => return on_linked_device(out, profile, &owner, command),
+        // The other commands have no effect on the person if this is a linked device after all.
+        Err(error) if matches!(command, Recovery::Lost { .. }) => return Err(error.into()),
+        _ => {}
+    }
+    match command {
         Recovery::Status if out.is_json() => {
             out.object(&json!({ "recovery": profile.has_recovery() }))
         }
@@ -109,8 +117,80 @@ pub(crate) async fn recovery(context: &Context, command: Option<Recovery>) -> Re
     }
 }
 
-/// Replaces a stolen key. The new sheet is printed before anything changes, so that an interruption
-/// cannot leave the user without one.
+/// Runs a command on a linked or unlinked device, where it concerns the person's recovery code.
+fn on_linked_device(
+    out: Output,
+    profile: Profile,
+    owner: &Owner,
+    command: Recovery,
+) -> Result<(), Failure> {
+    let main_only = |line: &str| Err(RequestError::new(ErrorKind::MainDeviceOnly, line).into());
+    let has_code = owner.card.as_ref().is_some_and(|card| card.recovery().is_some());
+    match command {
+        Recovery::Status if out.is_json() => out.object(&json!({ "recovery": has_code })),
+        Recovery::Status => out.line(if has_code {
+            "Your main device has a recovery code. If you lose that device, run `tortalk recovery \
+             lost` here."
+        } else {
+            "This device knows of no recovery code. Check with `tortalk recovery` on your main \
+             device."
+        }),
+        Recovery::Check => match owner.has_code(&recovery_code::read()?) {
+            Some(is_right) if out.is_json() => out.object(&json!({ "right": is_right })),
+            Some(true) => out.line("The recovery code matches your main device."),
+            Some(false) => Err(other_code()),
+            None => main_only("this device cannot check the code: check it on your main device"),
+        },
+        Recovery::New { .. } => {
+            main_only("only your main device can create a recovery code: run this there")
+        }
+        Recovery::Stolen { .. } => main_only(
+            "only your main device can replace your key: run this there, or `tortalk recovery \
+             lost` here if that device is gone",
+        ),
+        Recovery::Lost { address } => take_over(out, profile, owner, &address),
+    }
+}
+
+fn other_code() -> Failure {
+    let line = "this is not the recovery code of your main device: check that you have its latest \
+                recovery sheet";
+    Failure::new(Exit::Data, line)
+}
+
+/// Makes a linked device the successor of its lost main device.
+fn take_over(out: Output, profile: Profile, owner: &Owner, address: &str) -> Result<(), Failure> {
+    if io::stdin().is_terminal() && !out.is_json() {
+        out.line(
+            "This makes this device your main one, with a new key. Your contacts then refuse the \
+             old main device and all others. Press Ctrl-C to cancel.",
+        )?;
+    }
+    let (lost, code) = read_lost_identity(address)?;
+    if lost.identity() != owner.identity {
+        let line = "this is not the invite of this device's main device: give the one on its \
+                    recovery sheet";
+        return Err(Failure::new(Exit::Data, line));
+    }
+    let next = owner.prepare_successor(&code, &mut OsEntropy).map_err(|_| other_code())?;
+    install_successor(out, profile, next)?;
+    if out.is_json() {
+        return Ok(());
+    }
+    out.line(
+        "This is now your main device, with its contacts and messages. Start torTalk, for example \
+         with `tortalk run`, to notify your contacts. Then link your other devices again, and make \
+         a backup with `tortalk backup`.",
+    )?;
+    out.line(match owner.has_code(&code) {
+        Some(_) => "Destroy the old recovery sheet: it is no longer valid.",
+        None => {
+            "Only your contacts can check the code. If they see you as a stranger, it was wrong: \
+             run this again with the right one."
+        }
+    })
+}
+
 fn replace_stolen_key(out: Output, profile: Profile, text: &str) -> Result<(), Failure> {
     if !profile.has_recovery() {
         return Err(RecoveryError::None.into());
@@ -123,8 +203,35 @@ fn replace_stolen_key(out: Output, profile: Profile, text: &str) -> Result<(), F
         out.line("Press Ctrl-C to cancel.")?;
     }
     let next = profile.prepare_successor(&recovery_code::read()?, text, &mut OsEntropy)?;
-    let address = next.bare_address();
     let uses_key_store = matches!(profile.protected_by(), ProtectedBy::KeyStore(_));
+    install_successor(out, profile, next)?;
+    if out.is_json() {
+        return Ok(());
+    }
+    out.line("Your key has been replaced. Destroy the old recovery sheet: it is no longer valid.")?;
+    out.line("Any linked devices are unlinked: link them again with `tortalk devices link`.")?;
+    out.line("Earlier backups hold the old key: make a new one with `tortalk backup`.")?;
+    out.line(
+        "Now start torTalk as usual, for example with `tortalk run`, to notify your contacts.",
+    )?;
+    out.line("Those who know the code that you entered switch to the new key and reject the old")?;
+    out.line("one. The others get a contact request: ask them to accept it and to remove the old")?;
+    out.line("contact. `tortalk status` lists those who have not answered yet.")?;
+    out.line("With Safety on, a contact request needs a relay or a network that you both trust.")?;
+    if uses_key_store {
+        return out.line("The key in the system's key store was replaced too.");
+    }
+    out.line("If you have no passphrase, or the thief may know it, run `tortalk passphrase set`.")
+}
+
+/// Prints the new sheet before anything changes, so that an interruption cannot leave the user
+/// without one, and then replaces the key.
+fn install_successor(
+    out: Output,
+    profile: Profile,
+    next: PreparedSuccessor,
+) -> Result<(), Failure> {
+    let address = next.bare_address();
     let printed = if out.is_json() {
         out.object(&json!({
             "identity": next.identity().to_string(),
@@ -141,23 +248,7 @@ fn replace_stolen_key(out: Output, profile: Profile, text: &str) -> Result<(), F
     })?;
     progress::show_key_change(out, |report| {
         profiles::rotate_identity(profile, next, report).map_err(Failure::from)
-    })?;
-    if out.is_json() {
-        return Ok(());
-    }
-    out.line("Your key has been replaced. Destroy the old recovery sheet: it is no longer valid.")?;
-    out.line("Earlier backups hold the old key: make a new one with `tortalk backup`.")?;
-    out.line(
-        "Now start torTalk as usual, for example with `tortalk run`, to notify your contacts.",
-    )?;
-    out.line("Those who know the code that you entered switch to the new key and reject the old")?;
-    out.line("one. The others get a contact request: ask them to accept it and to remove the old")?;
-    out.line("contact. `tortalk status` lists those who have not answered yet.")?;
-    out.line("With Safety on, a contact request needs a relay or a network that you both trust.")?;
-    if uses_key_store {
-        return out.line("The key in the system's key store was replaced too.");
-    }
-    out.line("If you have no passphrase, or the thief may know it, run `tortalk passphrase set`.")
+    })
 }
 
 /// Shows a code before the profile depends on it, so that no interruption leaves the user without.
@@ -169,6 +260,12 @@ pub(super) fn show_new_code(out: Output, code: &Code, profile: &Profile) -> Resu
 fn print_code(out: Output, code: &Code, profile: &Profile) -> Result<(), Failure> {
     if out.is_json() {
         return out.object(&json!({ "recovery_code": *code.to_text() }));
+    }
+    if matches!(profile.owner(), Ok(Some(_))) {
+        out.line(
+            "Write this code down. It opens only this device, and is not your recovery sheet:",
+        )?;
+        return out.line(&format!("  {}", *code.to_text()));
     }
     print_sheet(out, code, &profile.bare_address())
 }

@@ -3,7 +3,7 @@
 use serde_json::json;
 use tortalk_client::profiles::{self, ProtectedBy};
 use tortalk_client::session::Reach;
-use tortalk_client::{strings, time_format, views};
+use tortalk_client::{devices, strings, time_format, views};
 use tortalk_node::control::protocol::{Request, Response, Safety, Severity};
 
 use super::relays::relay_status;
@@ -19,7 +19,7 @@ use crate::text;
 const DELAYS_SHOWN_MAX: usize = 5;
 
 pub(crate) async fn status(context: &Context) -> Result<(), Failure> {
-    let (status, safety, (problems, delays), claimed, direct, pool, running) = context
+    let (status, safety, (problems, delays), claimed, direct, (pool, devices), running) = context
         .with_node(Reach::Profile, async |session| {
             let status = session.request(Request::Status).await?;
             let (safety, problems) = (session.safety().await?, session.problems().await?);
@@ -32,7 +32,8 @@ pub(crate) async fn status(context: &Context) -> Result<(), Failure> {
             direct.retain(strings::direct::is_noteworthy);
             // An older node does not know the request.
             let pool = super::tor::routes(session).await.ok().and_then(|routes| routes.pool);
-            Ok((status, safety, problems, claimed, direct, pool, session.is_running()))
+            let devices = devices::request(session, Request::Devices).await.ok().flatten();
+            Ok((status, safety, problems, claimed, direct, (pool, devices), session.is_running()))
         })
         .await?;
     let Response::Status(status) = status else { return Err(Failure::unexpected_response()) };
@@ -107,6 +108,8 @@ pub(crate) async fn status(context: &Context) -> Result<(), Failure> {
         ("unread", status.unread.to_string()),
         ("carrying", carrying),
     ];
+    let about_devices = devices.iter().flat_map(|view| super::devices::status_lines(out, view));
+    lines.extend(about_devices.map(|line| ("devices", line)));
     if status.waiting > 0 {
         lines.push(("waiting", strings::waiting(status.waiting)));
     }

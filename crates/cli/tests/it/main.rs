@@ -13,6 +13,7 @@ mod conversations;
 #[cfg(target_os = "linux")]
 mod core_dumps;
 mod delete_everything;
+mod devices;
 #[cfg(target_os = "linux")]
 mod direct;
 mod doctor;

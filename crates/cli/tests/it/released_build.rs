@@ -2,6 +2,7 @@
 //! builds. The tests in this file use `b7452f4`, which has neither actions nor files.
 
 mod before_groups;
+mod devices;
 mod newest;
 mod organisers;
 mod scenarios;

@@ -72,6 +72,7 @@ impl Bench {
             safety: SafetySwitch::offline(&Settings::default()),
             networks: None,
             peers: Default::default(),
+            person: watch::channel(tortalk_keys::IdentitySecret::from_seed([1; 32]).public()).0,
             onions: Arc::default(),
             transfers,
             about: NodeInfo { dir: path, port: 0, started_at: unix_now() },

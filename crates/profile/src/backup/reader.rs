@@ -141,6 +141,7 @@ impl<R: Read> BackupReader<R> {
             report(observer, step, total - payload.remaining(), total)?;
         }
         let summary = Summary {
+            is_of_linked_device: false,
             lost: Vec::new(),
             created: contents.created,
             identity: keys.secrets.identity.public(),

@@ -25,6 +25,7 @@ use crate::entropy::OsEntropy;
 use crate::files::{self, Created};
 use crate::identity_file::{self, IdentityFile, Protection};
 use crate::key_files::KeyFiles;
+use crate::owner::Owner;
 use crate::{
     CREATING_FILE, CreateError, FileError, KeySet, OpenError, Passphrase, Profile, STORE_FILE,
     attachments, create, key_change, key_files, notes, recovery,
@@ -287,6 +288,7 @@ fn prepare_database(
     // A damaged row must not make the rest of the backup unusable.
     let open = |name| fs::File::open(attachments::path(staged, name)).ok();
     summary.lost = find_lost_files(&store, open).or_else(empty_if_damaged)?;
+    summary.is_of_linked_device = matches!(Owner::read(&store, summary.identity), Ok(Some(_)));
     let unsent = match outbox {
         Outbox::SendOnly(_) => outbox.apply(&mut store, summary.created)?,
         _ => outbox.apply(&mut store, summary.created).or_else(empty_if_damaged)?,

@@ -25,7 +25,7 @@ use crate::identity_file::{self, IdentityFile, Protection};
 use crate::key_files::{self, ROTATION};
 use crate::key_set::Secrets;
 use crate::staging::Staged;
-use crate::{FileError, OpenError, Passphrase, STORE_FILE, files, notes};
+use crate::{FileError, OpenError, Owner, Passphrase, STORE_FILE, files, notes};
 
 /// Attempts at a snapshot. One fails if the node writes 4 MiB, or a key file, while it runs.
 const ATTEMPTS_MAX: usize = 32;
@@ -52,6 +52,7 @@ pub(super) struct Snapshot {
     pub(super) database: PathBuf,
     pub(super) attached: AttachedFiles,
     pub(super) lost: Vec<LostFile>,
+    pub(super) is_of_linked_device: bool,
     _scratch: Scratch,
 }
 
@@ -110,11 +111,12 @@ impl BackupSource {
         files.insert(identity_file::NAME.to_owned(), identity.to_bytes());
         let contents = Contents { created: now, had_passphrase: self.has_passphrase, files };
         report(observer, Step::Checking, 0, database.metadata().map_or(0, |file| file.len()))?;
-        let (names, lost) = self.check(&contents, &database).map_err(|error| {
+        let checked = self.check(&contents, &database);
+        let (names, lost, is_of_linked_device) = checked.map_err(|error| {
             if self.has_key_changed() { BackupError::KeyChanging } else { error }
         })?;
         let attached = AttachedFiles::list(&self.dir, names)?;
-        Ok(Snapshot { contents, database, attached, lost, _scratch: scratch })
+        Ok(Snapshot { contents, database, attached, lost, is_of_linked_device, _scratch: scratch })
     }
 
     /// Copies the database and returns the other files, or `None` if something changed meanwhile.
@@ -172,12 +174,12 @@ impl BackupSource {
     }
 
     /// Checks everything that a restore will check, and removes the disappearing messages. Returns
-    /// the attachments of the others, and those of them that are lost.
+    /// the attachments of the others, those of them that are lost, and true for a linked device.
     fn check(
         &self,
         contents: &Contents,
         database: &Path,
-    ) -> Result<(Vec<StorageName>, Vec<LostFile>), BackupError> {
+    ) -> Result<(Vec<StorageName>, Vec<LostFile>, bool), BackupError> {
         if contents.settings().is_none() {
             // The file was edited since `open`. Loading it gives the line of the error.
             Settings::load(&self.dir.join(SETTINGS_FILE)).map_err(OpenError::from)?;
@@ -188,7 +190,8 @@ impl BackupSource {
         let opened = opened.and_then(|mut store| {
             store.delete_timed_messages()?;
             let open = |name| std::fs::File::open(crate::attachments::path(&self.dir, name)).ok();
-            Ok((store.file_names()?, find_lost_files(&store, open)?))
+            let owner = Owner::read(&store, self.secrets.identity.public());
+            Ok((store.file_names()?, find_lost_files(&store, open)?, matches!(owner, Ok(Some(_)))))
         });
         opened.and_then(|names| Ok(consolidate(database).map(|()| names)?)).map_err(|error| {
             match error {

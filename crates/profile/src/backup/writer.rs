@@ -76,6 +76,7 @@ impl BackupSource {
             snapshot = self.snapshot(now, &mut OsEntropy, observer)?;
         }
         let lost = std::mem::take(&mut snapshot.lost);
+        let is_of_linked_device = snapshot.is_of_linked_device;
         if !lost.is_empty() && target.metadata().is_ok_and(|earlier| earlier.len() > 0) {
             return Err(BackupError::FilesLost(lost));
         }
@@ -98,7 +99,7 @@ impl BackupSource {
             io::ErrorKind::AlreadyExists => BackupError::BackupExists { path: file.to_owned() },
             _ => unwritable(error),
         })?;
-        Ok(Summary { lost, ..summary })
+        Ok(Summary { lost, is_of_linked_device, ..summary })
     }
 }
 

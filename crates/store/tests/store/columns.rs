@@ -82,6 +82,7 @@ fn fill(path: &Path, key: ProfileKey) -> Store {
         Write::PutEnvelope(Box::new(HeldEnvelope { envelope: held, ..own })),
         Write::HandedOver { peer, envelope_id },
         Write::Group(Box::new(tortalk_records::GroupWrite::Record(vec![1], vec![2]))),
+        tortalk_records::DeviceWrite::Record(vec![1], vec![2]).into(),
         pooled(),
         tortalk_records::KeyChainWrite::Put(peer, Default::default()).into(),
         Write::Seen { envelope_id, until: NOW, purge_key: Some(purge_key(1)) },

@@ -8,10 +8,10 @@ use tortalk_node::control::protocol::{
     GroupAction, GroupRelay, GroupRole, JoinLine, JoinState, Request, Response, Text, Unreached,
 };
 
-use super::{all, done, show};
+use super::{WAITS_FOR_MAIN, all, done, show};
 use crate::args::GroupLink;
 use crate::commands::relays::{group_relays, relay_status};
-use crate::commands::text_argument;
+use crate::commands::{devices, text_argument};
 use crate::context::Context;
 use crate::exit::{Exit, Failure};
 use crate::groups::{POLL_INTERVAL, fetch, wait_until_sent};
@@ -60,6 +60,7 @@ pub(super) async fn link(context: &Context, args: &GroupLink) -> Result<(), Fail
 
 pub(super) async fn join(context: &Context, words: &[String], seconds: u64) -> Result<(), Failure> {
     let (out, link) = (context.out, text_argument(words)?);
+    devices::refuse_linking_code(&link)?;
     let work = async |session: &Session| {
         let Response::Join(target) =
             session.request(Request::GroupLink { link: link.clone() }).await?
@@ -68,6 +69,13 @@ pub(super) async fn join(context: &Context, words: &[String], seconds: u64) -> R
         };
         let earlier = group_relays(session).await?;
         session.request(Request::GroupJoin { link }).await?;
+        if devices::is_linked(session).await {
+            let line = match devices::wait_for_main(session, seconds).await? {
+                true => "Your main device asks to join. The group appears here once you are in it.",
+                false => WAITS_FOR_MAIN,
+            };
+            return done(out, line);
+        }
         if !out.is_json() {
             out.line(&english(&Text::new("view-group-exposure")))?;
             out.line(&english(&target.label))?;

@@ -198,7 +198,7 @@ fn database() {
                 Damage::Put(60, &999_u32.to_be_bytes()),
                 3,
                 "the profile was written by a newer torTalk (schema 999; this version supports \
-                 11): update torTalk",
+                 12): update torTalk",
             ),
         ],
     );
