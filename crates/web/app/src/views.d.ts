@@ -50,6 +50,7 @@ export interface EngineRequests {
   avatar: [{ who: string }, { data: string }];
   complete_emoji: [{ text: string }, EmojiCompletion];
   complete_mention: [{ group: string; text: string; cursor: number }, MentionCompletion];
+  devices: [object, DevicesView];
   renew_address: [object, Address];
   add: [{ address: string; name?: string; text?: string }, { contact: ContactLine }];
   accept: [{ who: string; name?: string }, { contact: ContactLine }];
@@ -100,7 +101,12 @@ export interface EngineRequests {
   dismiss_notice: [{ who: string; notice: number }, object];
   set_draft: [{ who: string; draft: Draft }, object];
   set_muted: [{ who: string; yes: boolean }, object];
-  group_create: [{ name: string; people?: string[]; from?: string }, GroupLine];
+  open_device_link: [object, DevicesView];
+  cancel_device_link: [object, DevicesView];
+  confirm_device_link: [{ digits: string; replace?: string }, DevicesView];
+  link_device: [{ code: string; name?: string; without_tor?: boolean }, DevicesView];
+  unlink: [{ device: string }, DevicesView];
+  group_create: [{ name: string; people?: string[]; from?: string }, GroupLine | object];
   group_change: [{ group: string; action: GroupAction; who?: string }, object];
   group_set: [{ group: string; name?: string; announcements?: boolean }, object];
   group_describe: [{ group: string; description: string }, object];
@@ -165,6 +171,7 @@ export type EngineEvent =
   | { event: "views_changed"; chats?: number[] }
   | { event: "group"; identity: string; group?: GroupLine }
   | { event: "group_item"; change: MessageChange; item: TimelineItem }
+  | { event: "devices" }
   | { event: "group_item_deleted"; identity: string; message_id?: string };
 
 export type ActionSupport = "available" | "old_version" | "not_accepted" | "not_a_contact" | "other";
@@ -333,6 +340,39 @@ export type DeliveryIcon = "waiting" | "carried" | "sent" | "at_relay" | "delive
 
 export type DeliveryState = "queued" | "waiting for key" | "handed" | "at relay" | "delivered" | "read" | "not confirmed" | "cancelled" | "saved" | "other";
 
+export interface DeviceLine {
+  id: string;
+  name: string;
+  label: Text;
+  is_main: boolean;
+  is_this: boolean;
+  is_page: boolean;
+  linked_at?: number;
+  synced_at?: number;
+  waiting: number;
+  can_unlink: boolean;
+}
+
+export interface DeviceOffer {
+  link: string;
+  code: string;
+  expires_at: number;
+  asking: string[];
+  tries_left: number;
+}
+
+export type DeviceRole = "main" | "linking" | "linked" | "unlinked" | "other";
+
+export interface DevicesView {
+  role: DeviceRole;
+  devices: DeviceLine[];
+  offer?: DeviceOffer;
+  digits?: string;
+  cannot_link?: Text;
+  can_be_linked: boolean;
+  notices: Notice[];
+}
+
 export interface Diagnosis {
   beacons: BeaconLine[];
   neighbours: NeighbourLine[];
@@ -392,7 +432,7 @@ export interface EmojiCompletion {
   closed: boolean;
 }
 
-export type ErrorKind = "bad_request" | "too_long" | "unknown_who" | "ambiguous_who" | "bad_address" | "not_a_contact" | "yourself" | "blocked" | "text_too_long" | "text_empty" | "bad_name" | "bad_card" | "card_outdated" | "no_such_message" | "no_such_request" | "not_reached" | "offline" | "no_such_network" | "store_failed" | "keys_failed" | "settings_failed" | "bad_setting" | "note_failed" | "stopping" | "busy" | "ambiguous_message" | "not_allowed" | "unsupported" | "bad_emoji" | "bad_timer" | "file_too_large" | "file_failed" | "no_file" | "no_web_app" | "location_remains" | "group_refused" | "bad_picture" | "timer_changed" | "other";
+export type ErrorKind = "bad_request" | "too_long" | "unknown_who" | "ambiguous_who" | "bad_address" | "not_a_contact" | "yourself" | "blocked" | "text_too_long" | "text_empty" | "bad_name" | "bad_card" | "card_outdated" | "no_such_message" | "no_such_request" | "not_reached" | "offline" | "no_such_network" | "store_failed" | "keys_failed" | "settings_failed" | "bad_setting" | "note_failed" | "stopping" | "busy" | "ambiguous_message" | "not_allowed" | "unsupported" | "bad_emoji" | "bad_timer" | "file_too_large" | "file_failed" | "no_file" | "no_web_app" | "location_remains" | "group_refused" | "bad_picture" | "timer_changed" | "main_device_only" | "unlinked" | "wrong_digits" | "bad_code" | "needs_consent" | "other";
 
 export interface EvidenceLine {
   kind: string;
@@ -444,6 +484,7 @@ export interface FileLine {
   done: number;
   bytes_per_s?: number;
   readable: boolean;
+  sent_elsewhere?: boolean;
   stored_bytes: number;
   path?: string;
 }
@@ -473,7 +514,7 @@ export interface FileType {
   media_type: string;
 }
 
-export type FileWait = "turn" | "link" | "upload" | "recipient" | "peer_paused" | "peer_disk_full" | "old_version" | "contact" | "relay_limit" | "relay_full" | "relay" | "not_offered" | "bad_data" | "disk_full" | "disk_error" | "member" | "other";
+export type FileWait = "turn" | "link" | "upload" | "recipient" | "peer_paused" | "peer_disk_full" | "old_version" | "contact" | "relay_limit" | "relay_full" | "relay" | "not_offered" | "bad_data" | "disk_full" | "disk_error" | "member" | "device" | "other";
 
 export type GroupAction = "accept" | "decline" | "leave" | "add" | "remove" | "promote" | "demote" | "handover" | "link" | "open_link" | "revoke_link" | "approve" | "reject" | "withdraw" | "message" | "block" | "purge" | "hand_over_and_leave" | "close" | "continue" | "share_history" | "stop_sharing_history" | "other";
 
