@@ -11,3 +11,4 @@ devices-move = Es ist ein Telefon: Profil hierher umziehen
 devices-move-means = Dieser Computer wird dein Hauptgerät, und danach verknüpfst du das Telefon mit ihm.
 devices-move-text = Öffne auf dem Telefon „Geräte“ in den Einstellungen und zieh dein Profil um. Das speichert die Sicherung und hält die Seite an.
 devices-recover-other = Dieses Blatt gehört nicht zu deinem Hauptgerät. Erstelle ein neues Profil, um es wiederherzustellen.
+devices-code-page = Öffne auf einem Telefon die torTalk-Seite, wähle „Mit meinem Hauptgerät verknüpfen“ und scanne diesen Code.

@@ -12,3 +12,4 @@ devices-move = It is a phone: move my profile here
 devices-move-means = This computer becomes your main device, and you then link the phone to it.
 devices-move-text = On the phone, open Devices in the settings and move your profile. That saves the backup and stops the page.
 devices-recover-other = This sheet is not that of your main device. Create a new profile to recover it.
+devices-code-page = On a phone, open the torTalk page, choose “Link to my main device”, and scan this code.

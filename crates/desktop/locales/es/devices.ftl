@@ -11,3 +11,4 @@ devices-move = Es un teléfono: trasladar mi perfil aquí
 devices-move-means = Este ordenador pasa a ser tu dispositivo principal, y después le vinculas el teléfono.
 devices-move-text = En el teléfono, abre Dispositivos en los ajustes y traslada tu perfil. Así se guarda la copia y se detiene la página.
 devices-recover-other = Esta hoja no es la de tu dispositivo principal. Crea un perfil nuevo para recuperarla.
+devices-code-page = En un teléfono, abre la página de torTalk, elige «Vincular a mi dispositivo principal» y escanea este código.

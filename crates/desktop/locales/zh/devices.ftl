@@ -11,3 +11,4 @@ devices-move = 它是手机：把个人资料迁移到这里
 devices-move-means = 这台电脑将成为你的主设备，然后你再把手机关联到它。
 devices-move-text = 在手机的设置中打开“设备”并迁移个人资料。这会保存备份并停止该页面。
 devices-recover-other = 这张恢复单不属于你的主设备。请新建个人资料来恢复它。
+devices-code-page = 在手机上，打开 torTalk 页面，选择“关联到我的主设备”，然后扫描此二维码。

@@ -202,7 +202,7 @@ fn button_strip(
     ui.painter().rect_filled(strip, 0, bar_fill(ui, theme::of(ui).warn));
     let side = LayoutDirection::of(ui);
     let place = side.between(strip, ICON_ROOM, strip.width() - CLOSE_ROOM);
-    let mut row = ui.new_child(UiBuilder::new().id_salt(key).max_rect(place));
+    let mut row = ui.new_child(UiBuilder::new().id_salt(key).max_rect(place).layout(side.column()));
     (widgets::button(&mut row, kind, None, text, None).clicked(), rest.with_min_y(strip.bottom()))
 }
 

@@ -77,7 +77,11 @@ pub(super) fn show_dialog(
 
 fn introduction(ui: &mut Ui, view: &DevicesView, scene: ViewContext<'_>) {
     let (t, side) = (theme::of(ui), LayoutDirection::of(ui));
-    let id = if view.role == DeviceRole::Main { "devices-means" } else { "devices-linked-means" };
+    let id = match view.role {
+        DeviceRole::Main => "devices-means",
+        DeviceRole::Unlinked => "view-device-unlinked",
+        _ => "devices-linked-means",
+    };
     let (text, room) = (scene.words.tr(id), ui.available_width() - 92.0);
     let lines = galley(ui, Typography::Heading, t.text, &text, room, usize::MAX);
     let rect = allocate_row(ui, lines.size().y.max(72.0));

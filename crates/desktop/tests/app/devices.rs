@@ -2,7 +2,7 @@
 
 use eframe::egui::{Key, Modifiers};
 use tortalk_client::profiles::{self, Passphrase};
-use tortalk_desktop::state::{Action, Page};
+use tortalk_desktop::state::{Action, Page, RecoveryOp, RecoverySheet};
 use tortalk_node::control::protocol::DevicesView;
 
 use crate::backup::write_cheap_backup;
@@ -13,6 +13,15 @@ fn devices(window: &Window) -> DevicesView {
     window.app().state().devices.view.clone().unwrap_or_default()
 }
 
+/// Confirms a new recovery sheet, and waits until the profile is open again.
+fn confirm_sheet(window: &mut Window) -> RecoverySheet {
+    window.until("the sheet", |window| window.app().state().recovery.sheet.is_some());
+    let sheet = window.app().state().recovery.sheet.clone().expect("it is shown");
+    window.act(Action::ConfirmSheet);
+    window.until("the result", |window| window.app().state().recovery.outcome.is_some());
+    sheet
+}
+
 // req: DEV-12
 #[test]
 fn a_new_computer_is_linked_by_its_digits_and_later_unlinked() {
@@ -20,6 +29,8 @@ fn a_new_computer_is_linked_by_its_digits_and_later_unlinked() {
     let (mut main, bob) = friends(home.path(), "main");
     bob.send("The lighthouse is open");
     main.wait_for("The lighthouse is open");
+    main.act(Action::Recover(RecoveryOp::Make));
+    let sheet = confirm_sheet(&mut main);
     main.act(Action::Navigate(Page::Settings));
     main.click("Devices. ");
     main.click("Link a device");
@@ -38,26 +49,40 @@ fn a_new_computer_is_linked_by_its_digits_and_later_unlinked() {
     laptop.click("Continue");
     laptop.click("No protection");
     laptop.wait_for("Enter these digits on your main device");
+    laptop.click("Start again");
+    laptop.write("Paste the linking code", &code);
+    laptop.write("Name of this device", "");
+    laptop.press(Modifiers::COMMAND, Key::A);
+    laptop.paste("New laptop");
+    laptop.click("Continue");
+    laptop.wait_for("Enter these digits on your main device");
     let digits = devices(&laptop).digits.expect("they are shown");
     assert!(laptop.shows(&digits));
 
-    main.wait_for("Asking to be linked: Laptop");
+    // A request that has arrived replaces the withdrawn one, which had other digits.
+    main.wait_for("Asking to be linked: New laptop");
     main.write("Six digits", if digits == "000000" { "000001" } else { "000000" });
     main.press(Modifiers::NONE, Key::Enter);
     main.wait_for("These are not the digits");
     main.wait_for("Tries left: 2");
     main.write("Six digits", &digits);
     main.press(Modifiers::NONE, Key::Enter);
-    main.wait_for("“Laptop” is linked");
+    main.wait_for("“New laptop” is linked");
     main.click("Done");
     laptop.click("The lighthouse is open");
     laptop.wait_for("Message Bob");
 
-    main.click("Unlink: Laptop");
+    main.click("Unlink: New laptop");
     main.click("Unlink");
-    main.wait_for_absence("Laptop");
+    main.wait_for_absence("New laptop");
     laptop.wait_for("This device is not linked.");
     assert!(laptop.shows("The lighthouse is open") && !laptop.shows("Message Bob"));
+
+    // The sheet of the main device makes this one its successor, with the history.
+    laptop.act(Action::Recover(RecoveryOp::Lost { address: sheet.address, code: sheet.code }));
+    confirm_sheet(&mut laptop);
+    laptop.wait_for_absence("This device is not linked.");
+    laptop.wait_for("The lighthouse is open");
 }
 
 #[test]

@@ -104,9 +104,11 @@ fn code(
     let (t, side, words) = (theme::of(ui), LayoutDirection::of(ui), scene.words);
     (input.digits, input.has_focused) = Default::default();
     dialog_title(ui, &words.tr("devices-link"), 16.0);
+    // A camera app opens only a web link.
+    let is_plain = offer.is_none_or(|offer| offer.link == offer.code);
     let mut steps = Vec::from_iter(
         [
-            (Icon::Smartphone, "devices-code-phone"),
+            (Icon::Smartphone, if is_plain { "devices-code-page" } else { "devices-code-phone" }),
             (Icon::Laptop, "devices-code-computer"),
             (Icon::ShieldAlert, "devices-code-secret"),
         ]
