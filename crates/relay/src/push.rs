@@ -40,7 +40,7 @@ pub(crate) trait PushStore: Send {
     /// Returns a reader of the mailboxes.
     fn reader(&mut self) -> &mut dyn Reader;
 
-    /// True if the envelope with this sequence number had a valid stamp.
+    /// True if the envelope with this sequence number had a valid stamp, and is not purged.
     fn is_stamped(&mut self, mailbox: &MailboxKey, seq: u64) -> Result<bool, StoreError>;
 
     /// Returns a mailbox's subscription.

@@ -91,6 +91,21 @@ impl Backlog {
             && (self.cursor >= awaited || has_passed(paused_until, PAUSE_HORIZON))
     }
 
+    /// Returns the unacknowledged envelope that caused the last push, and the progress if it has
+    /// been purged since: the pause is then the first one, and so is the next.
+    // req: PSH-06
+    pub(super) fn if_purged(&self) -> Option<(u64, Progress)> {
+        let before = self.progress();
+        let Progress { awaited, pushes, paused_until, held_until, .. } = before;
+        // A change during a claim would repeat its push.
+        if self.cursor >= awaited || awaited == u64::MAX || held_until != 0 {
+            return None;
+        }
+        let excess = PAUSES.get(pushes.checked_sub(1)? as usize)?.saturating_sub(PAUSES[0]);
+        let paused_until = paused_until.saturating_sub(excess.as_millis() as u64);
+        Some((awaited, Progress { pushes: 0, paused_until, ..before }))
+    }
+
     /// Returns the progress if the envelopes up to `examined` need no push.
     pub(super) fn skipped(&self, examined: u64) -> Progress {
         Progress { examined, ..self.progress() }
@@ -179,6 +194,23 @@ mod tests {
             }
         };
         assert_eq!(minutes(false, restore), [0, 1, 6, 20, 21, 26, 56]);
+    }
+
+    // req: PSH-06
+    #[test]
+    fn a_purge_cuts_the_pause_to_a_minute() {
+        let purge_at = |at| {
+            move |minute, backlog: &mut Backlog| {
+                if let Some((_, next)) = backlog.if_purged().filter(|_| minute == at) {
+                    store(backlog, next);
+                    assert!(backlog.if_purged().is_none());
+                    assert!(!backlog.is_due(START.saturating_add(Duration::from_secs(419))));
+                }
+            }
+        };
+        assert_eq!(minutes(false, purge_at(7)), [0, 1, 6, 7, 8, 13, 43]);
+        assert_eq!(minutes(false, purge_at(20)), [0, 1, 6, 20, 21, 26, 56]);
+        assert_eq!(minutes(true, purge_at(7)), [0, 1, 2, 3, 4, 60]);
     }
 
     // req: PSH-06

@@ -21,6 +21,8 @@ const POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// A poll is followed by a pause at least this many times as long.
 const POLL_PAUSE_FACTOR: u32 = 10;
 const SWEEP_INTERVAL: Duration = Duration::from_hours(1);
+/// Looking for a purge costs a read for each paused mailbox that has news.
+const PURGE_CHECK_INTERVAL: Duration = Duration::from_secs(5);
 const LOG_INTERVAL: Duration = Duration::from_mins(1);
 /// Another process, or this one after a restart, repeats a push that has no result by then.
 const CLAIM_LIFE: Duration = TIMEOUT.saturating_add(Duration::from_secs(5));
@@ -36,6 +38,7 @@ pub(crate) struct Worker {
     metrics: Arc<Metrics>,
     /// The last envelope that each mailbox had at a time, from which its delay counts.
     watched: BTreeMap<MailboxKey, (u64, Instant)>,
+    next_purge_check: Instant,
     finished: (mpsc::Sender<Finished>, Receiver<Finished>),
     logged_at: Option<Instant>,
 }
@@ -66,6 +69,7 @@ impl Worker {
             clock,
             metrics,
             watched: BTreeMap::new(),
+            next_purge_check: Instant::now(),
             finished: mpsc::channel(),
             logged_at: None,
         }
@@ -144,12 +148,35 @@ impl Worker {
             self.watched.insert(backlog.mailbox, known.unwrap_or((backlog.last, started)));
         }
         backlogs.sort_by_cached_key(|backlog| self.watched[&backlog.mailbox].1);
-        for backlog in backlogs {
+        let checks_all = self.next_purge_check <= started;
+        for mut backlog in backlogs {
+            if checks_all || backlog.is_due(self.clock.now().wall) {
+                let cut = self.cut_pause(&mut backlog);
+                self.report(cut);
+            }
             if backlog.is_due(self.clock.now().wall) {
                 let served = self.serve_one(&backlog, started + POLL_INTERVAL);
                 self.report(served);
             }
         }
+        if checks_all {
+            let pause = PURGE_CHECK_INTERVAL.max(started.elapsed() * POLL_PAUSE_FACTOR);
+            self.next_purge_check = started + pause;
+        }
+    }
+
+    /// Shortens the pause if the envelope that caused the last push is gone. Its owner has read the
+    /// message on another device, and may never acknowledge it here.
+    fn cut_pause(&mut self, backlog: &mut Backlog) -> Result<(), StoreError> {
+        let Some((cause, cut)) = backlog.if_purged() else { return Ok(()) };
+        let Backlog { mailbox, stored, .. } = *backlog;
+        // req: PSH-06
+        if !self.store.is_stamped(&mailbox, cause)?
+            && self.store.advance(&mailbox, &stored, &cut)?
+        {
+            backlog.stored = cut;
+        }
+        Ok(())
     }
 
     /// Waits for a free request only until `deadline`, so that a silent service delays no other.

@@ -197,3 +197,19 @@ async fn one_process_of_a_cluster_sends_each_push() {
     let cluster = Cluster::start(0);
     crate::push::check_pushes(&[0, 1].map(|process| cluster.configure(process, ""))).await;
 }
+
+// req: PSH-06
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "slow: needs PostgreSQL"]
+async fn a_purge_cuts_the_pause_of_pushes_in_a_cluster() {
+    let cluster = Cluster::start(0);
+    let sql = |text: &str| cluster.postgres.sql(0, "relay", text);
+    let count = "SELECT count(*) FROM push WHERE substr(progress, 17, 8) <> int8send(0)";
+    let replace = |tail: &str| {
+        sql(&format!(
+            "UPDATE push SET progress = substr(progress, 1, 24) || decode('{tail}', 'hex')"
+        ));
+    };
+    let count = || sql(count).trim().parse().unwrap();
+    crate::push::pauses::check_purge(&cluster.configure(0, ""), count, replace).await;
+}

@@ -1,5 +1,6 @@
 //! Web Push from real relay processes.
 
+pub(crate) mod pauses;
 mod retries;
 mod service;
 
