@@ -2,7 +2,7 @@
 
 use tortalk_keys::device::DeviceAddress;
 use tortalk_model::bytes::{Reader, Writer};
-use tortalk_model::{ChainId, IdentityKey, MessageId, RelayKey, SignedHash, UnixMillis};
+use tortalk_model::{ChainId, FileId, IdentityKey, MessageId, RelayKey, SignedHash, UnixMillis};
 
 /// A value with one encoding.
 pub trait Codec: Sized {
@@ -68,7 +68,7 @@ macro_rules! ids {
         }
     )*};
 }
-ids!(ChainId, IdentityKey, MessageId, RelayKey, SignedHash);
+ids!(ChainId, FileId, IdentityKey, MessageId, RelayKey, SignedHash);
 
 impl<const N: usize> Codec for [u8; N] {
     fn write(&self, writer: Writer) -> Writer {

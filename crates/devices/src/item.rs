@@ -7,7 +7,7 @@ use tortalk_model::{IdentityKey, MessageId, PurgeKey, SignedHash, UnixMillis};
 use tortalk_records::{Progress, Replica};
 
 use crate::codec::{Codec, fields};
-use crate::{Part, PersonRecord};
+use crate::{FileNote, Part, PersonRecord};
 
 /// Declares `Item` with the code of each variant.
 macro_rules! items {
@@ -73,6 +73,8 @@ items! {
     111 Commands(Vec<Command>),
     /// A piece of an item that is too large for one message.
     112 Part(Part),
+    /// The sender's state for a file.
+    113 File(FileNote),
 }
 
 impl Item {

@@ -2,12 +2,13 @@
 //!
 //! The engine decides what happens to a message or a contact. This crate encodes the [`Item`]s that
 //! devices exchange, remembers what each still lacks ([`Outbox`]), and keeps the rest of the stored
-//! state ([`Devices`]). It neither seals nor routes anything.
+//! state ([`Devices`]). It never seals, routes or stores anything itself.
 //!
 //! | modules | responsibility |
 //! |---|---|
 //! | `codec`, `item`, `replica`, `code` | formats |
 //! | `outbox`, `parts` | what is due or unconfirmed, and large items |
+//! | `files` | what two devices have told each other about a file |
 //! | `person` | merging the user's choices about a person |
 //! | `state`, `table` | the stored records |
 #![forbid(unsafe_code)]
@@ -15,6 +16,7 @@
 
 mod code;
 mod codec;
+mod files;
 mod item;
 mod outbox;
 mod parts;
@@ -24,6 +26,7 @@ mod state;
 mod table;
 
 pub use code::{CodeError, LinkCode, LinkRequest, device_in_invite, invite_suffix};
+pub use files::{FileExchange, FileNote};
 pub use item::{Command, Item, ListedDevice, OwnRecord, bell_key};
 pub use outbox::{Carrier, Key, Mark, Outbox};
 pub use parts::{Part, Parts};

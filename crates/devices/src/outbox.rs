@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use tortalk_model::bytes::{Reader, Writer};
 use tortalk_model::limits::devices::DEVICE_WINDOW_BYTES;
-use tortalk_model::{IdentityKey, MessageId};
+use tortalk_model::{FileId, IdentityKey, MessageId};
 
 use crate::Table;
 use crate::codec::{Codec, fields};
@@ -73,6 +73,8 @@ keys! {
     15 Heads(IdentityKey),
     /// The deletion of a group.
     16 Gone(IdentityKey),
+    /// The last note on a file.
+    32 File(FileId),
 }
 
 impl Key {
@@ -180,12 +182,11 @@ impl Outbox {
         let before = self.marks.get(&(key, to));
         queue.marks += usize::from(before.is_none());
         let mut mark = before.cloned().unwrap_or_default();
+        self.last_turn += 1;
+        let turn = *mark.turn.get_or_insert(self.last_turn);
+        queue.due.remove(&(mark.is_history, turn));
         change(&mut mark);
-        if mark.turn.is_none() {
-            self.last_turn += 1;
-            mark.turn = Some(self.last_turn);
-            queue.due.insert((mark.is_history, self.last_turn), key);
-        }
+        queue.due.insert((mark.is_history, turn), key);
         if before != Some(&mark) {
             self.marks.put((key, to), mark);
         }

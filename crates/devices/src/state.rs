@@ -1,11 +1,11 @@
 //! Everything that a node stores about linked devices, besides their entries in the contact book.
 
 use tortalk_keys::device::DeviceAddress;
-use tortalk_model::{IdentityKey, MessageId, UnixMillis};
+use tortalk_model::{FileId, IdentityKey, MessageId, UnixMillis};
 
 use crate::codec::fields;
 use crate::table::Record;
-use crate::{Choices, Command, ListedDevice, Outbox, OwnRecord, Parts, Table};
+use crate::{Choices, Command, FileExchange, ListedDevice, Outbox, OwnRecord, Parts, Table};
 
 /// The state of a device that is or was linked, or has asked for it.
 #[derive(Clone, PartialEq, Eq)]
@@ -127,6 +127,8 @@ pub struct Devices {
     pub request_cards: Table<(IdentityKey, IdentityKey), Vec<u8>>,
     /// The member cards of this device and of the devices of fellow members.
     pub member_cards: Table<IdentityKey, Vec<u8>>,
+    /// The notes on each file that were exchanged with each device.
+    pub files: Table<(FileId, IdentityKey), FileExchange>,
     /// What each device lacks.
     pub outbox: Outbox,
     /// The received parts.
@@ -146,6 +148,7 @@ impl Devices {
             parts: Parts::load(13, records),
             heard: Table::load(2, records),
             digests: Table::load(4, records),
+            files: Table::load(32, records),
             outbox: Outbox::load(6, records),
         }
     }
@@ -162,6 +165,7 @@ impl Devices {
         self.parts.save(&mut records);
         self.heard.save(&mut records);
         self.digests.save(&mut records);
+        self.files.save(&mut records);
         self.outbox.save(&mut records);
         records
     }

@@ -288,6 +288,8 @@ impl<D: Driver> Engine<D> {
     pub(crate) fn commit_batch(&mut self, batch: &mut Batch<D>) -> Result<(), StoreError> {
         if batch.awake {
             self.receive_from_devices(batch)?;
+            // A note can make this device report to a group.
+            self.follow_device_files(batch)?;
             self.settle_groups(batch)?;
             self.follow_group_changes(batch)?;
             self.settle_devices(batch)?;

@@ -6,6 +6,8 @@
 
 pub mod budget;
 pub mod bundle;
+mod device_jobs;
+mod devices;
 mod forwarding;
 mod groups;
 mod inputs;
@@ -76,6 +78,7 @@ pub struct FileJob {
     pub(crate) group: Option<GroupFile>,
     pub(crate) is_picture: bool,
     pub(crate) withdrawn: Option<Withdrawn>,
+    pub(crate) devices: device_jobs::DeviceFile,
 }
 
 /// The blob that a job has to drop after its file is gone.
@@ -125,13 +128,16 @@ pub struct Route {
     pub(crate) readers: Arc<tortalk_groups::Readers>,
     /// The member cards of those whom a group names. An author's blob outlasts their membership.
     pub(crate) cards: BTreeMap<IdentityKey, Arc<MemberCard>>,
+    /// The links with the devices that can offer the party's files.
+    pub(crate) devices: BTreeMap<IdentityKey, LinkId>,
 }
 
 impl Route {
-    /// Returns the links with the party or with its members, each with its peer.
+    /// Returns the links with the party, its members and linked devices, each with its peer.
     pub fn links(&self, party: IdentityKey) -> impl Iterator<Item = (IdentityKey, LinkId)> {
         let members = self.members.iter().filter_map(|(peer, link)| Some((*peer, (*link)?)));
-        self.link.map(|link| (party, link)).into_iter().chain(members)
+        let devices = self.devices.iter().map(|(peer, link)| (*peer, *link));
+        self.link.map(|link| (party, link)).into_iter().chain(members).chain(devices)
     }
 }
 
@@ -169,7 +175,8 @@ pub enum FileInput<R> {
     Locate(String, Reply<LocatedFile>),
     /// Sends a manifest whose pieces are durable as the record describes. Answered like `send`.
     Send(IdentityKey, Box<(Manifest, Attachment)>, R),
-    /// Changes a record. Answered with an empty response after the commit.
+    /// Changes the record of the job with this [`FileJob::key`]. Answered with an empty response
+    /// after the commit.
     Event(StorageName, TransferEvent, R),
     /// Updates the displayed state, which is not stored.
     Progress(StorageName, Progress),

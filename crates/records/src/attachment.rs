@@ -78,8 +78,11 @@ pub struct Attachment {
     /// True if the message is a group's. Only its author sends reports, and notes a reader's wish
     /// for an upload as their WANT.
     pub is_in_group: bool,
-    /// True if a member has said that they have the whole of this outgoing file.
+    /// True if a member, or any device of the contact, has said that it has the whole of the user's
+    /// file.
     pub is_passed_on: bool,
+    /// True if its blob also serves linked devices, so that only this node can drop it.
+    pub is_shared: bool,
 }
 
 impl Attachment {
@@ -121,6 +124,7 @@ impl Attachment {
             theirs,
             is_in_group: false,
             is_passed_on: false,
+            is_shared: false,
         }
     }
 

@@ -57,6 +57,8 @@ pub struct StoredFile {
     pub is_cancelled: bool,
     /// True if the message has a timer.
     pub is_timed: bool,
+    /// True if the user has written the message, on whichever device.
+    pub is_own: bool,
     /// The author and the event, if the message is a group's.
     pub group: Option<Box<tortalk_records::GroupPart>>,
 }
@@ -79,6 +81,16 @@ impl Store {
     pub fn file(&self, name: StorageName) -> Result<Option<StoredFile>, StoreError> {
         let row = self.db.row(BY_NAME, [name.0], MessageRow::from_row)?;
         row.map_or(Ok(None), |row| self.db.stored_file(&row))
+    }
+
+    /// Returns the files whose manifests have this id, oldest first.
+    ///
+    /// # Errors
+    /// If the store cannot be read.
+    pub fn files_with_id(&self, id: &FileId) -> Result<Vec<StoredFile>, StoreError> {
+        let mut rows = self.db.rows(BY_TAG, [self.db.ids.file(id)], MessageRow::from_row)?;
+        rows.sort_by_key(|row| row.row);
+        rows.iter().filter_map(|row| self.db.stored_file(row).transpose()).collect()
     }
 
     /// Returns a message's file in the open transaction, and creates its record if it has none:
@@ -219,7 +231,7 @@ impl Store {
             && let Some((earlier, mut taken)) = self.db.attachment_by_tag(tag, role, within)?
         {
             self.db.execute("DELETE FROM attachment WHERE message = ?1", [earlier])?;
-            if role == Role::Sender {
+            if taken.role == Role::Sender {
                 (taken.held, taken.upload, taken.theirs) = (0, None, None);
             }
             record = taken;
@@ -239,6 +251,27 @@ impl Store {
         )?;
         self.changes.push(Change::File(record.name));
         Ok(())
+    }
+
+    /// Inserts a message from another device with `write`. A file that the user has sent there has
+    /// to be fetched, unless the new row has taken over its pieces.
+    pub(crate) fn attach_elsewhere(
+        &mut self,
+        (row, content): (i64, &Content),
+        write: impl FnOnce(&mut Self) -> Result<(), StoreError>,
+    ) -> Result<(), StoreError> {
+        let Content::File(manifest) = content else { return write(self) };
+        let tag = self.db.ids.file(&manifest.contents.file_id());
+        let is_here = self.db.attachment_by_tag(tag, Role::Sender, None)?.is_some();
+        write(self)?;
+        match self.db.attachment(row)? {
+            Some(made) if made.role == Role::Sender && !made.is_inline && !is_here => {
+                let storage = (made.name, made.salt);
+                let record = Attachment::new(Role::Recipient, made.layout, false, storage);
+                self.update_attachment(row, &record)
+            }
+            _ => Ok(()),
+        }
     }
 
     /// Applies a received report. Only its id is kept, unless it has to wait for its manifest.
@@ -368,6 +401,8 @@ impl Db {
                 && DeliveryState::of(&self.outgoing_of(row, Proofs::Omitted)?)
                     == DeliveryState::Cancelled,
             is_timed: self.timer(row.row)?.is_some(),
+            is_own: row.direction == Direction::Outgoing
+                || opened.annotations.group.as_ref().is_some_and(|part| part.is_own),
             group: opened.annotations.group,
         }))
     }

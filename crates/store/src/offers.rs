@@ -7,7 +7,7 @@
 use core::time::Duration;
 use std::sync::Arc;
 
-use tortalk_files::Manifest;
+use tortalk_files::{Manifest, Role};
 use tortalk_keys::IdentitySecret;
 use tortalk_model::{ChainId, DeviceId, Nonce, entropy};
 use tortalk_records::{Evidence, FileStatus, OutgoingMessage};
@@ -25,7 +25,8 @@ impl Store {
     // req: ATT-24
     pub(crate) fn keep_offering(&mut self, row: &MessageRow) -> Result<(), StoreError> {
         let Some(mut file) = self.db.stored_file(row)? else { return Ok(()) };
-        if row.direction == Direction::Incoming || file.is_cancelled || !file.record.is_pending() {
+        let is_sent_here = row.direction == Direction::Outgoing && file.record.role == Role::Sender;
+        if !is_sent_here || file.is_cancelled || !file.record.is_pending() {
             return Ok(());
         }
         let original = self.db.outgoing_of(row, Proofs::Omitted)?;

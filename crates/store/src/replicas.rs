@@ -48,6 +48,14 @@ impl Store {
         Ok(Some((replica, row.row.cast_unsigned())))
     }
 
+    /// Returns true if a message of either direction is shown in a conversation.
+    ///
+    /// # Errors
+    /// If the database cannot be read.
+    pub fn has_replica(&self, id: &MessageId) -> Result<bool, StoreError> {
+        Ok(self.db.any_message(id)?.is_some_and(|row| row.is_shown()))
+    }
+
     /// Returns the row that the next message will get.
     ///
     /// # Errors
@@ -118,7 +126,9 @@ impl Store {
         let opened = OpenedRow { id, annotations: new.annotations.clone(), fixed };
         let (row, place) = (self.db.next_message_row()?, self.place_of(conversation, &opened)?);
         let placement = self.db.conversation(conversation)?.settings.placement;
-        self.write_row((row, conversation, direction), None, Some(place), &opened)?;
+        self.attach_elsewhere((row, &opened.content()), |store| {
+            store.write_row((row, conversation, direction), None, Some(place), &opened)
+        })?;
         // The user may have archived the chat after reading or writing the message elsewhere.
         if !(is_news && matches!(&new.original, Original::Theirs(message) if !message.read)) {
             self.change_conversation(conversation, |stored| stored.settings.placement = placement)?;

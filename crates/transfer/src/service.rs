@@ -230,7 +230,7 @@ impl Transfers {
     }
 
     fn perform(&self, table: &mut Table, task: Task, action: Action) {
-        let (id, name) = (task.id, task.job.record.name);
+        let (id, name) = (task.id, task.job.key());
         match (action, table.attempts.get(&id)) {
             (Action::Show(progress), _) => {
                 drop(table.outbox.send(FileInput::Progress(name, progress)))

@@ -22,7 +22,7 @@ pub(crate) async fn run(
 ) -> Result<Feedback, Failure> {
     let (context, job) = (task.context(), &task.job);
     let (key, count) = (job.contents.key(), job.record.layout.pieces());
-    let token = WriteToken::from_bytes(*key.write_token(&relay.key(), &job.record.salt));
+    let token = WriteToken::from_bytes(job.write_token(&relay.key()));
     let drop_hash = DropToken::from_bytes(job.drop_token(&relay.key())).hash();
     let (blob_id, expires) = (token.blob_id(), blob_expiry(context.clock.wall()));
     let cipher = Arc::new(PieceCipher::new(key.blob_key(&relay.key())));

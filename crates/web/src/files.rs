@@ -201,9 +201,9 @@ impl Files {
             }
             let mut push = |input| inputs.push_back(EngineInput::File(input));
             match action {
-                Action::Show(progress) => push(FileInput::Progress(job.record.name, progress)),
+                Action::Show(progress) => push(FileInput::Progress(job.key(), progress)),
                 Action::Commit(event) => {
-                    push(FileInput::Event(job.record.name, event, Reply(self.io.clone(), None)));
+                    push(FileInput::Event(job.key(), event, Reply(self.io.clone(), None)));
                     self.committing.push(id);
                 }
                 Action::Download(_) | Action::Upload(..) | Action::DropBlob(_) => {

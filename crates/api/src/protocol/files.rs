@@ -59,6 +59,9 @@ pub struct FileLine {
     pub bytes_per_s: Option<u64>,
     /// True if this node has the content, so that it can be read, saved and forwarded.
     pub readable: bool,
+    /// True if the user has sent it from another device, so that this one has to download it.
+    #[serde(default, skip_serializing_if = "core::ops::Not::not")]
+    pub sent_elsewhere: bool,
     /// The space that it takes in the profile, in bytes.
     pub stored_bytes: u64,
     /// The location of content that is kept outside the profile: the source of a large outgoing
@@ -154,6 +157,8 @@ pub enum FileWait {
     DiskError,
     /// No member of the group offers an incoming file, or has fetched an outgoing one.
     Member,
+    /// The file has to come from another of the user's devices, or pass through it.
+    Device,
     /// A value unknown to this version.
     #[serde(other)]
     Other,

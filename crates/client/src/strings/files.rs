@@ -6,19 +6,20 @@ pub use tortalk_wording::units::{size, summary};
 /// Describes the state of a file that we send to `contact`, or that we get from them.
 pub fn state(file: &FileLine, direction: &str, contact: &str) -> String {
     let is_incoming = direction == "in";
+    let downloads = is_incoming || file.sent_elsewhere && !file.readable;
     let percent = (u128::from(file.done) * 100).checked_div(file.size.into()).unwrap_or(0);
     match (file.state, is_incoming) {
         (FileState::Available, _) => "not downloaded".to_owned(),
-        (FileState::Waiting, _) => waiting(file, is_incoming, contact),
-        (FileState::Transferring, true) => format!("downloading, {percent} %"),
-        (FileState::Transferring, false) => format!("sending, {percent} %"),
+        (FileState::Waiting, _) => waiting(file, downloads, contact),
+        (FileState::Transferring, _) if downloads => format!("downloading, {percent} %"),
+        (FileState::Transferring, _) => format!("sending, {percent} %"),
         (FileState::Paused, _) => format!("paused at {percent} %"),
         (FileState::AtRelay, _) => format!("at {contact}'s relay"),
         (FileState::Shared, _) => "a member has it".to_owned(),
         (FileState::Complete, true) => "downloaded".to_owned(),
         (FileState::Complete, false) => "received".to_owned(),
-        (FileState::Declined, true) => "declined".to_owned(),
-        (FileState::Declined, false) => format!("declined by {contact}"),
+        (FileState::Declined, _) if downloads => "declined".to_owned(),
+        (FileState::Declined, _) => format!("declined by {contact}"),
         (FileState::Cancelled, true) => format!("cancelled by {contact}"),
         (FileState::Cancelled, false) => "cancelled".to_owned(),
         (FileState::Gone, true) => format!("{contact} no longer has the file"),
@@ -43,6 +44,7 @@ fn waiting(file: &FileLine, is_incoming: bool, contact: &str) -> String {
     let relay = if is_incoming { "your relay".to_owned() } else { format!("{contact}'s relay") };
     match file.waiting_for.unwrap_or(FileWait::Other) {
         FileWait::Member if is_incoming => "waiting for a member who has it".to_owned(),
+        FileWait::Device => "waiting for your other device".to_owned(),
         FileWait::Turn => "queued".to_owned(),
         FileWait::Link => format!("waiting until you and {contact} are connected"),
         FileWait::Upload => {

@@ -58,6 +58,7 @@ impl<D: Driver> Engine<D> {
             Key::Erased(id) => Some(Item::Erased(id)),
             Key::Cleared(party) => Some(Item::Cleared(party)),
             Key::Seen(id) => Some(Item::Seen(id)),
+            Key::File(id) => self.file_item(&to, id),
             _ => return Ok(self.build_group_state(to, key).unwrap_or_default()),
         };
         Ok(item.as_ref().map(Built::of).unwrap_or_default())

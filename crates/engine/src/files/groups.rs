@@ -49,6 +49,7 @@ impl<D: Driver> Engine<D> {
         let message_id = self.with_groups(batch, |groups, host| groups.post(host, to, post))??;
         record.is_in_group = true;
         self.core.store.put_attachment(&message_id, &record)?;
+        self.offer_to_devices(&record)?;
         self.transfers.serve(record.name);
         self.free_blobs(batch, 0)?;
         Ok(Outcome::Queued { message_id, state: tortalk_mesh::DeliveryState::Queued })
@@ -102,6 +103,11 @@ impl<D: Driver> Engine<D> {
             return Ok(());
         };
         self.wake(batch)?;
+        self.tell_devices(file, &super::devices::want_all(&file.record));
+        // Only the main device is known to the members.
+        if super::devices::is_linked(&self.core.mesh) {
+            return Ok(());
+        }
         self.with_groups(batch, |groups, host| {
             groups.ask_for_file(host, &file.party, file.message_id, part.author)
         })

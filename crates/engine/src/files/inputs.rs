@@ -8,6 +8,7 @@ use tortalk_records::{Attachment, FileStatus, StorageName};
 use tortalk_seal::Content;
 use tortalk_store::{StoreError, StoredFile};
 
+use super::devices::is_linked;
 use super::jobs::{route, support};
 use super::{FileInput, LocatedFile, Recipient, Support, TransferEvent};
 use crate::requests::{PlanError, PostCommit, command_error};
@@ -63,6 +64,9 @@ impl<D: Driver> Engine<D> {
     ) -> Result<(), StoreError> {
         self.wake(batch)?;
         self.begin(batch)?;
+        if let Some(state) = &state {
+            self.tell_devices(&file, state);
+        }
         if file.record.is_in_group {
             return self.store_group_file(batch, file, state);
         }
@@ -78,11 +82,24 @@ impl<D: Driver> Engine<D> {
                 record.upload = Some((answered, UnixMillis(0)));
             }
             let report = next_report(record, &file.manifest, state, self.driver.now().wall);
-            let command = Command::ReportFile { to: file.party, report };
-            let id = self.next_request_id();
-            self.step(batch, Input::Command(id, command))?;
+            if !is_linked(&self.core.mesh) && file.is_own == (record.role == Role::Sender) {
+                let command = Command::ReportFile { to: file.party, report };
+                let id = self.next_request_id();
+                self.step(batch, Input::Command(id, command))?;
+            }
         }
         self.core.store.put_attachment(&file.message_id, record)
+    }
+
+    /// Offers a file that the user has just sent to the devices of both people.
+    pub(super) fn offer_to_devices(&mut self, record: &Attachment) -> Result<(), StoreError> {
+        let Some(mut file) = self.core.store.file(record.name)? else { return Ok(()) };
+        if self.file_endpoints(&file).is_empty() {
+            return Ok(());
+        }
+        file.record.is_shared = !file.record.is_in_group;
+        self.tell_devices(&file, &ReportState::Offered);
+        self.core.store.put_attachment(&file.message_id, &file.record)
     }
 
     fn find_recipient(
@@ -154,7 +171,8 @@ impl<D: Driver> Engine<D> {
         if to == NOTE_TO_SELF {
             record.status = FileStatus::Complete;
         }
-        self.core.store.put_attachment(&message_id, &record)
+        self.core.store.put_attachment(&message_id, &record)?;
+        self.offer_to_devices(&record)
     }
 
     fn apply_event(
@@ -166,6 +184,9 @@ impl<D: Driver> Engine<D> {
         use FileStatus::{Active, Complete, Lost, Paused, Removed, Undecided};
         if let TransferEvent::Dropped(relay) = event {
             return self.end_withdrawal(batch, name, relay);
+        }
+        if let Some(job) = self.transfers.device_jobs.get(&name) {
+            return self.apply_device_event(batch, *job, &event);
         }
         let Some(mut file) = self.core.store.file(name)? else { return Ok(()) };
         match (&event, &file.group) {
@@ -233,11 +254,12 @@ impl<D: Driver> Engine<D> {
             }),
             _ => return Ok(()),
         };
-        if file.is_timed && record.role == Role::Recipient && record.held > held {
+        if file.is_timed && !file.is_own && record.role == Role::Recipient && record.held > held {
             self.wake(batch)?;
             self.begin(batch)?;
             self.core.store.restart_timer(&file.message_id, self.driver.now().wall)?;
         }
+        let state = state.map(|state| self.take_over(&mut file, state));
         self.store_file_record(batch, file, state)
     }
 }

@@ -11,11 +11,12 @@ use tortalk_mesh::{FilePeer, LinkId, Mesh};
 use tortalk_model::UnixMillis;
 use tortalk_model::limits::FEATURE_FILES;
 use tortalk_model::limits::nat::LARGE_FILE_BYTES;
-use tortalk_model::{IdentityKey, MessageId};
+use tortalk_model::{FileId, IdentityKey, MessageId};
 use tortalk_records::{FileStatus, StorageName};
 use tortalk_store::{Change, StoreError, WithdrawnBlob};
 
 use super::budget::{AutoDownload, sealed_bytes};
+use super::device_jobs::{DeviceJob, extend_route, suppliers};
 use super::{FileJob, Progress, Route, Support, TransferUpdate};
 use crate::{Driver, Engine};
 
@@ -39,9 +40,13 @@ pub(crate) struct JobTable {
     touched: Vec<StorageName>,
     /// True if the store has withdrawn blobs that the service lacks.
     pub(super) has_new_withdrawals: bool,
+    /// The jobs that send a file to a linked device, by their keys.
+    pub(super) device_jobs: BTreeMap<StorageName, DeviceJob>,
+    /// The files on which devices have sent notes in the current batch.
+    pub(super) noted: BTreeSet<FileId>,
 }
 
-struct Tracked {
+pub(super) struct Tracked {
     party: IdentityKey,
     message_id: MessageId,
     role: Role,
@@ -62,6 +67,8 @@ struct Party {
     /// The jobs that would gain from a direct link.
     large_jobs: usize,
     route: Option<RouteVersion>,
+    /// The link with each device that can offer its files, and the sequence of our card.
+    devices: Vec<(Option<LinkId>, Option<u64>)>,
 }
 
 /// Changes whenever the route does, and is cheap enough to compare after every batch.
@@ -99,7 +106,9 @@ impl JobTable {
 
     /// Gives the service a file's job again after the commit.
     pub(super) fn renew(&mut self, name: StorageName) {
-        self.touched.push(name);
+        if self.touched.last() != Some(&name) {
+            self.touched.push(name);
+        }
     }
 
     /// Returns the bytes of the smallest file in a group that a limit of storage has held back.
@@ -116,8 +125,9 @@ impl JobTable {
         self.jobs.get(&name)?.uploaded.as_ref()
     }
 
-    pub(super) fn uploaded_with(&self, message: &MessageId) -> Option<WithdrawnBlob> {
-        self.jobs.values().find(|job| job.message_id == *message)?.uploaded.clone()
+    pub(super) fn uploaded_with(&self, message: &MessageId) -> Vec<WithdrawnBlob> {
+        let jobs = self.jobs.values().filter(|job| job.message_id == *message);
+        jobs.filter_map(|job| job.uploaded.clone()).collect()
     }
 
     pub(super) fn is_in_group(&self, name: StorageName) -> bool {
@@ -126,6 +136,13 @@ impl JobTable {
 
     pub(super) fn progress(&self, name: StorageName) -> Option<Progress> {
         self.jobs.get(&name)?.progress
+    }
+
+    /// Returns the progress of the jobs that send a file to devices.
+    pub(super) fn device_progress(&self, name: StorageName) -> Vec<Progress> {
+        let jobs = self.device_jobs.iter().filter(|(_, job)| job.file == name);
+        let waiting = Progress::Waiting(FileWait::Turn);
+        jobs.map(|(key, _)| self.progress(*key).unwrap_or(waiting)).collect()
     }
 
     /// Returns true if a transfer with this party, in which we have this role, found a relay full.
@@ -139,8 +156,13 @@ impl JobTable {
         self.parties.iter().filter(|(_, party)| party.large_jobs > 0).map(|(identity, _)| *identity)
     }
 
-    fn insert(&mut self, job: &FileJob, message_id: MessageId, uploaded: Option<WithdrawnBlob>) {
-        let (name, party, is_large) = (job.record.name, job.party, wants_direct_link(job));
+    pub(super) fn insert(
+        &mut self,
+        job: &FileJob,
+        message_id: MessageId,
+        uploaded: Option<WithdrawnBlob>,
+    ) {
+        let (name, party, is_large) = (job.key(), job.party, wants_direct_link(job));
         let entry = self.parties.entry(party).or_default();
         entry.jobs += 1;
         entry.large_jobs += usize::from(is_large);
@@ -165,7 +187,7 @@ impl JobTable {
         );
     }
 
-    fn remove(&mut self, name: StorageName) -> Option<Tracked> {
+    pub(super) fn remove(&mut self, name: StorageName) -> Option<Tracked> {
         let tracked = self.jobs.remove(&name)?;
         if let Entry::Occupied(mut party) = self.parties.entry(tracked.party) {
             party.get_mut().jobs -= 1;
@@ -254,7 +276,10 @@ impl<D: Driver> Engine<D> {
         self.transfers.parties.values_mut().for_each(|party| party.route = None);
         self.transfers.has_new_withdrawals = true;
         let mut loaded = Vec::new();
-        for name in self.core.store.pending_files()? {
+        let (pending, mut offered) =
+            (self.core.store.pending_files()?, self.files_offered_to_devices()?);
+        offered.retain(|name| !pending.contains(name));
+        for name in pending.into_iter().chain(offered) {
             self.update_job(name, &mut loaded)?;
         }
         (self.transfers.loaded, self.transfers.is_loaded) = (loaded, true);
@@ -283,6 +308,7 @@ impl<D: Driver> Engine<D> {
         updates: &mut Vec<TransferUpdate>,
     ) -> Result<Option<MessageId>, StoreError> {
         let Some(file) = self.core.store.file(name)? else {
+            self.update_device_jobs(name, None, updates);
             self.transfers.remove(name);
             updates.push(TransferUpdate::Erased(name));
             return Ok(None);
@@ -297,6 +323,11 @@ impl<D: Driver> Engine<D> {
             self.transfers.remove(name);
             updates.push(TransferUpdate::Withdrawn(name));
         }
+        // The main device has taken over the file of a linked one.
+        if self.transfers.jobs.get(&name).is_some_and(|job| job.role != file.record.role) {
+            self.transfers.remove(name);
+            updates.push(TransferUpdate::Finished(name));
+        }
         let is_served =
             super::groups::is_offered(&file.record) && self.transfers.served.contains(&name);
         if (file.record.is_pending() || is_served) && !file.is_cancelled {
@@ -307,6 +338,7 @@ impl<D: Driver> Engine<D> {
         } else if self.transfers.remove(name).is_some() {
             updates.push(TransferUpdate::Finished(name));
         }
+        self.update_device_jobs(name, Some(&file), updates);
         Ok(Some(file.message_id))
     }
 
@@ -319,6 +351,7 @@ impl<D: Driver> Engine<D> {
             contents: file.manifest.contents.clone(),
             record: file.record.clone(),
             withdrawn: None,
+            devices: self.device_file(file),
         }
     }
 
@@ -335,12 +368,16 @@ impl<D: Driver> Engine<D> {
                         .collect(),
                 ),
                 None => RouteVersion::Contact(
-                    mesh.file_peer(identity).map(|peer| (peer.link, seqs(peer))),
+                    mesh.endpoint_file_peer(identity).map(|peer| (peer.link, seqs(peer))),
                 ),
             };
-            if party.route.replace(version) != party.route {
-                updates
-                    .push(TransferUpdate::Route(*identity, Arc::new(route(&self.core, identity))));
+            let devices = suppliers(mesh, identity).into_iter();
+            let devices = devices.filter_map(|device| mesh.endpoint_file_peer(&device));
+            let devices = devices.map(|peer| (peer.link, peer.own_card.map(Card::seq))).collect();
+            let have_changed = core::mem::replace(&mut party.devices, devices) != party.devices;
+            if party.route.replace(version) != party.route || have_changed {
+                let route = extend_route(mesh, identity, route(&self.core, identity));
+                updates.push(TransferUpdate::Route(*identity, Arc::new(route)));
             }
         }
         updates
@@ -351,7 +388,7 @@ impl<D: Driver> Engine<D> {
 fn wants_direct_link(job: &FileJob) -> bool {
     let record = &job.record;
     let needs_sender = match record.role {
-        _ if record.is_in_group => false,
+        _ if record.is_in_group || job.devices.key.is_some() => false,
         Role::Sender => !job.is_uploaded(),
         Role::Recipient => !matches!(
             record.their_state(),
@@ -362,7 +399,7 @@ fn wants_direct_link(job: &FileJob) -> bool {
 }
 
 pub(super) fn support(mesh: &Mesh, party: &IdentityKey) -> Support {
-    match mesh.file_peer(party).map(|peer| peer.card) {
+    match mesh.endpoint_file_peer(party).map(|peer| peer.card) {
         None => Support::NotAContact,
         Some(None) => Support::NotAccepted,
         Some(Some(card)) if card.has_feature(FEATURE_FILES) => Support::Available,
@@ -375,7 +412,7 @@ pub(super) fn route(core: &crate::Core, party: &IdentityKey) -> Route {
         return super::groups::route(core, group);
     }
     let mesh = &core.mesh;
-    let Some(peer) = mesh.file_peer(party) else { return Route::default() };
+    let Some(peer) = mesh.endpoint_file_peer(party) else { return Route::default() };
     let relays = |card: Option<&Card>| Some(card?.contact()?.relays.clone());
     let mailbox = |card: &Card| Some((card.contact_mailbox()?, card.contact()?.deposit_key));
     Route {

@@ -9,6 +9,7 @@ use tortalk_files::location::Findings;
 use tortalk_files::{Contents, FileKey, FileKind, Manifest, ReportState, name};
 use tortalk_model::UnixMillis;
 use tortalk_model::limits::files::{CAPTION_BYTES_MAX, INLINE_BYTES_MAX};
+use tortalk_records::StorageName;
 
 use super::FileJob;
 use super::Recipient;
@@ -137,6 +138,17 @@ impl Recipient {
 }
 
 impl FileJob {
+    /// Returns the name of the job in updates and inputs. It differs from the name of its file if
+    /// it is one of several that send the file to linked devices.
+    pub fn key(&self) -> StorageName {
+        self.devices.key.unwrap_or(self.record.name)
+    }
+
+    /// Returns the token that writes the file's blob at a relay.
+    pub fn write_token(&self, relay: &RelayKey) -> [u8; 32] {
+        *self.contents.key().write_token(relay, &self.blob_salt())
+    }
+
     /// Returns the token that deletes the file's blob at a relay.
     // req: GRP-23
     pub fn drop_token(&self, relay: &RelayKey) -> [u8; 32] {
@@ -144,8 +156,9 @@ impl FileJob {
             return *withdrawn.0.drop_token;
         }
         let key = self.contents.key();
-        *if self.record.is_in_group {
-            key.author_drop_token(relay, &self.record.salt)
+        // req: DEV-42
+        *if self.record.is_in_group || self.record.is_shared {
+            key.author_drop_token(relay, &self.blob_salt())
         } else {
             key.drop_token(relay)
         }
@@ -174,5 +187,10 @@ impl FileJob {
                 .collect(),
             _ => vec![rest],
         }
+    }
+
+    /// The jobs for devices share one blob per relay, which outlasts any other of the file.
+    fn blob_salt(&self) -> [u8; 32] {
+        self.record.salt.map(|byte| if self.record.is_shared { !byte } else { byte })
     }
 }

@@ -12,6 +12,7 @@ use tortalk_model::IdentityKey;
 use tortalk_records::{Attachment, FileStatus};
 use tortalk_store::{Direction, StoreError, TimelineEntry};
 
+use super::devices::{is_linked, knows_devices};
 use super::jobs::support;
 use super::{Progress, Support};
 use crate::render::direction_name;
@@ -29,7 +30,16 @@ impl<D: Driver> Engine<D> {
     pub(crate) fn render_file(&self, entry: &TimelineEntry, manifest: &Manifest) -> FileLine {
         let mut line = describe(manifest);
         let (record, is_inline) = (entry.attachment.as_ref(), manifest.contents.inline().is_some());
+        let (mesh, party) = (&self.core.mesh, &entry.message.contact);
+        let download = record.filter(|record| record.role == Role::Recipient && !is_inline);
+        line.sent_elsewhere = download.is_some() && entry.message.direction == Direction::Outgoing;
+        let is_gone = download.is_some_and(|record| {
+            (record.status, &record.theirs) == (FileStatus::Active, &None)
+                && self.is_gone_from_devices(manifest.contents.file_id())
+        });
         let stored = match (entry.message.direction, record) {
+            _ if is_gone => Stored::Final(FileState::Gone),
+            (_, Some(record)) if line.sent_elsewhere => fetched_state(entry, record),
             (_, Some(record)) if record.is_in_group && record.role == Role::Sender => {
                 self.author_state(record)
             }
@@ -75,7 +85,7 @@ impl<D: Driver> Engine<D> {
             let is_uploading = line.waiting_for == Some(FileWait::Turn);
             if self.is_at_relay(record) {
                 (line.state, line.waiting_for, line.limit) = (FileState::AtRelay, None, None);
-            } else if record.is_passed_on && !is_uploading {
+            } else if record.is_in_group && record.is_passed_on && !is_uploading {
                 (line.state, line.waiting_for, line.limit) = (FileState::Shared, None, None);
             } else if record.is_in_group
                 && matches!(line.waiting_for, Some(FileWait::Link | FileWait::Recipient))
@@ -83,10 +93,47 @@ impl<D: Driver> Engine<D> {
                 line.waiting_for = Some(FileWait::Member);
             }
         }
+        let needs_main = is_linked(mesh)
+            && record.is_some_and(|record| !record.is_in_group && !is_inline)
+            && support(mesh, party) == Support::Available
+            && !knows_devices(mesh, party);
+        if let Some(reason) = &mut line.waiting_for {
+            use FileWait::{Contact, Link, NotOffered, Upload};
+            if needs_main && matches!(reason, Contact | Link | Upload | NotOffered)
+                || line.sent_elsewhere && matches!(reason, Link | Upload | NotOffered)
+            {
+                *reason = FileWait::Device;
+            }
+        }
+        if let Some(record) = record.filter(|record| record.role == Role::Sender) {
+            self.show_device_jobs(&mut line, record);
+        }
         if matches!(line.state, FileState::Complete | FileState::AtRelay | FileState::Shared) {
             line.done = line.size;
         }
         line
+    }
+
+    /// The user may close the program once a file is shown as having left, so the devices that
+    /// still need this one count too.
+    fn show_device_jobs(&self, line: &mut FileLine, record: &Attachment) {
+        let is_due = |state| matches!(state, FileState::AtRelay | FileState::Waiting);
+        for progress in self.transfers.device_progress(record.name) {
+            match progress {
+                Progress::Moving { route, pieces, bytes_per_s } if is_due(line.state) => {
+                    (line.state, line.waiting_for) = (FileState::Transferring, None);
+                    (line.route, line.bytes_per_s) = (Some(route), Some(bytes_per_s));
+                    (line.done, line.limit) = (record.layout.progress(pieces), None);
+                }
+                Progress::Waiting(FileWait::Turn)
+                    if line.state == FileState::AtRelay
+                        || line.waiting_for == Some(FileWait::Device) =>
+                {
+                    (line.state, line.waiting_for) = (FileState::Waiting, Some(FileWait::Turn));
+                }
+                _ => {}
+            }
+        }
     }
 
     /// Returns true if a file for this party is on its way out, or would be with a connection.
@@ -151,6 +198,7 @@ impl<D: Driver> Engine<D> {
             (Some(FileStatus::Removed), _) if delivery == Some(Saved) => FileState::Removed,
             _ if delivery == Some(Saved) => FileState::Complete,
             (_, Some(ReportState::Complete)) => FileState::Complete,
+            _ if record.is_some_and(|record| record.is_passed_on) => FileState::Complete,
             _ if delivery == Some(Cancelled) => FileState::Cancelled,
             _ if is_inline && matches!(delivery, Some(Delivered | Read)) => match obstacle {
                 Some(FileWait::OldVersion) => return Stored::Waiting(FileWait::OldVersion),
@@ -179,6 +227,21 @@ impl<D: Driver> Engine<D> {
                 })
         })
     }
+}
+
+/// Returns the state of a file that the user has sent from another device.
+// req: ATT-14
+fn fetched_state(entry: &TimelineEntry, record: &Attachment) -> Stored {
+    let (delivery, is_here) = (entry.message.state, record.is_readable());
+    Stored::Final(match record.their_state() {
+        _ if is_here && (record.is_passed_on || delivery == Some(DeliveryState::Saved)) => {
+            FileState::Complete
+        }
+        _ if delivery == Some(DeliveryState::Cancelled) => FileState::Cancelled,
+        Some(ReportState::Cancelled) => FileState::Cancelled,
+        _ if is_here => return Stored::Waiting(FileWait::Recipient),
+        _ => return incoming_state(record),
+    })
 }
 
 fn incoming_state(record: &Attachment) -> Stored {

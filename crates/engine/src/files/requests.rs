@@ -220,8 +220,9 @@ fn control_offer(
     entropy: &mut dyn Entropy,
 ) -> Transition {
     use FileStatus::{Active, Cancelled, Complete, Lost, Paused, Removed};
-    let is_received =
-        record.status == Complete || record.their_state() == Some(&ReportState::Complete);
+    let is_received = record.status == Complete
+        || record.their_state() == Some(&ReportState::Complete)
+        || record.is_passed_on && !record.is_in_group;
     let is_declined = record.their_state() == Some(&ReportState::Declined);
     let is_told = record.our_state() == Some(&ReportState::Cancelled);
     match (control, record.status) {
@@ -253,7 +254,7 @@ fn control_offer(
     }
 }
 
-fn offer_again(record: &mut Attachment) -> ReportState {
+pub(super) fn offer_again(record: &mut Attachment) -> ReportState {
     use ReportState::{DiskFull, Paused, Want};
     // The recipient has discarded its download, and with it the state that it reported.
     if record.status == FileStatus::Cancelled {

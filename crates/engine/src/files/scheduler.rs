@@ -67,6 +67,9 @@ pub struct Scheduler {
     offers: BTreeMap<(IdentityKey, FileId), TransferId>,
     /// The jobs of groups, by file.
     shared: BTreeSet<(FileId, TransferId)>,
+    /// The jobs that share their blobs, by file, and the one that is uploading each file.
+    siblings: BTreeSet<(FileId, TransferId)>,
+    uploading: BTreeMap<FileId, TransferId>,
     routes: BTreeMap<IdentityKey, Arc<Route>>,
     links: BTreeMap<LinkId, (IdentityKey, LinkScope)>,
     /// When each peer's last link closed.
@@ -102,6 +105,8 @@ impl Scheduler {
             started_at: now,
             last_id: 0,
             shared: BTreeSet::new(),
+            siblings: BTreeSet::new(),
+            uploading: BTreeMap::new(),
             tasks,
             ids,
             offers,
@@ -139,7 +144,7 @@ impl Scheduler {
                 TransferUpdate::Job(job) => self.put_job(now, job),
                 TransferUpdate::Retry(name) => {
                     self.hint(*name, Holders::restart);
-                    self.refresh(|job| job.record.name == *name);
+                    self.refresh(|job| job.key() == *name);
                 }
                 TransferUpdate::Holder(name, member) => {
                     self.hint(*name, |holders| holders.add(*member))
@@ -307,18 +312,25 @@ impl Scheduler {
         let (route, queue) = (&*self.routes[&job.party], self.slots.of(&job));
         queue.remove(id);
         let open = |link| Some((link, self.links.get(&link)?.1));
-        let link = match side {
+        let mut offers = job.devices.offers.iter();
+        let offered = offers.find_map(|(device, _)| open(*route.devices.get(device)?));
+        let link = offered.or_else(|| match side {
             Side::Recipient(Download { holders: Some(holders), .. }) => {
                 holders.links(route).find_map(open)
             }
+            Side::Recipient(_) if job.devices.needs_offer => None,
             _ => route.link.and_then(open),
-        };
+        });
+        let shared = job.record.is_shared.then(|| job.contents.file_id());
         let conditions = Conditions {
             now,
             route,
             link,
             unlinked_at: self.unlinked.get(&job.party).copied().unwrap_or(self.started_at),
             has_slot: queue.has_room_for(&job),
+            is_blob_busy: shared
+                .and_then(|file| self.uploading.get(&file))
+                .is_some_and(|it| *it != id),
             options: self.options,
         };
         let next = match side {
@@ -337,8 +349,48 @@ impl Scheduler {
         queue.insert(id, &job, next);
         let due = next.deadline().into_iter().chain(task.flush(now)).min();
         self.actions.extend(task.actions.drain(..).map(|action| (id, Arc::clone(&job), action)));
+        let is_uploading = matches!(side, Side::Sender(upload) if upload.is_running());
         self.schedule(id, due);
         self.pass_turn(&job);
+        match shared {
+            Some(file) if is_uploading => _ = self.uploading.insert(file, id),
+            Some(file) => self.release_blob(id, file),
+            None => {}
+        }
+    }
+
+    fn siblings(&self, file: FileId) -> Vec<TransferId> {
+        let all = (file, TransferId(0))..=(file, TransferId(u64::MAX));
+        self.siblings.range(all).map(|(_, id)| *id).collect()
+    }
+
+    /// Lets the next job upload a file. It finds the pieces there if its device has the same relay.
+    fn release_blob(&mut self, id: TransferId, file: FileId) {
+        if self.uploading.get(&file) == Some(&id) {
+            self.uploading.remove(&file);
+            for other in self.siblings(file) {
+                self.schedule(other, AT_ONCE);
+            }
+        }
+    }
+
+    /// Leaves the dropping of a shared blob to a job that may still need it, if there is one.
+    // req: DEV-42
+    fn hand_over_blob(&mut self, job: &FileJob, relay: &RelayAddress) -> bool {
+        self.siblings(job.contents.file_id()).into_iter().any(|id| {
+            let Some((task, Side::Sender(upload))) = self.tasks.get_mut(&id) else { return false };
+            let needs_it = match task.job.record.our_state() {
+                Some(ReportState::AtRelay { relay: at, .. }) if *at == relay.key() => true,
+                _ => {
+                    let theirs = &self.routes[&task.job.party].their_relays;
+                    !task.job.is_uploaded() && theirs.iter().any(|one| one.key() == relay.key())
+                }
+            };
+            if needs_it && !upload.used.contains(relay) {
+                upload.used.push(relay.clone());
+            }
+            needs_it
+        })
     }
 
     fn schedule(&mut self, id: TransferId, due: Option<MonoMillis>) {
@@ -377,7 +429,7 @@ impl Scheduler {
 
     fn put_job(&mut self, now: MonoMillis, job: &Arc<FileJob>) {
         self.routes.entry(job.party).or_default();
-        let id = match (self.ids.get(&job.record.name), job.record.role) {
+        let id = match (self.ids.get(&job.key()), job.record.role) {
             (Some(id), _) => *id,
             (None, Role::Sender) if job.group.is_some() => {
                 self.insert(job, Side::Author(sharing::Sharing::default()))
@@ -385,7 +437,7 @@ impl Scheduler {
             (None, Role::Sender) => self.insert(job, Side::Sender(Upload::default())),
             (None, Role::Recipient) => self.insert(job, Side::Recipient(Download::new(job, now))),
         };
-        self.ids.insert(job.record.name, id);
+        self.ids.insert(job.key(), id);
         let before = self.tasks.get_mut(&id).map(|(task, _)| task.replace_job(Arc::clone(job)));
         if let Some(before) = before.filter(|before| key(before) != key(job)) {
             self.release(id, &before);
@@ -394,6 +446,7 @@ impl Scheduler {
             self.shared.insert((job.contents.file_id(), id));
         } else if job.record.role == Role::Sender {
             self.offers.insert(key(job), id);
+            self.siblings.extend(job.record.is_shared.then(|| (job.contents.file_id(), id)));
         }
         self.schedule(id, AT_ONCE);
     }
@@ -425,15 +478,16 @@ impl Scheduler {
             relays.extend(reported.cloned());
         }
         for relay in relays {
-            self.insert(&job, Side::Dropping(relay, 0));
+            if !job.record.is_shared || !self.hand_over_blob(&job, &relay) {
+                self.insert(&job, Side::Dropping(relay, 0));
+            }
         }
     }
 
     /// Starts to drop a withdrawn blob, in place of the attempt that its job has planned.
     fn withdraw(&mut self, job: &Arc<FileJob>, expires: MonoMillis) {
         let Some(relay) = job.withdrawn.as_ref().map(|blob| blob.0.relay.clone()) else { return };
-        let same =
-            self.tasks.iter().filter(|(_, (task, _))| task.job.record.name == job.record.name);
+        let same = self.tasks.iter().filter(|(_, (task, _))| task.job.key() == job.key());
         let mut planned = None;
         for (id, (task, side)) in same {
             match side {
@@ -453,7 +507,10 @@ impl Scheduler {
     }
 
     fn release(&mut self, id: TransferId, job: &FileJob) {
-        self.shared.remove(&(job.contents.file_id(), id));
+        let file = job.contents.file_id();
+        self.shared.remove(&(file, id));
+        self.siblings.remove(&(file, id));
+        self.release_blob(id, file);
         if self.offers.get(&key(job)) == Some(&id) {
             self.offers.remove(&key(job));
         }

@@ -32,6 +32,7 @@ impl FileJob {
             group: None,
             is_picture: false,
             withdrawn: Some(super::Withdrawn(Arc::new(blob.clone()))),
+            devices: super::device_jobs::DeviceFile::default(),
         }
     }
 }
@@ -41,9 +42,9 @@ impl<D: Driver> Engine<D> {
     pub(super) fn blob_to_withdraw(&self, job: &FileJob) -> Option<WithdrawnBlob> {
         let FileJob { record, party, .. } = job;
         let Some(ReportState::AtRelay { relay: key, .. }) = record.our_state() else { return None };
-        let before = self.transfers.uploaded(record.name).map(|blob| blob.relay.clone());
+        let before = self.transfers.uploaded(job.key()).map(|blob| blob.relay.clone());
         let relay = self.upload_relays(party).into_iter().chain(before).find(|it| it.key() == *key);
-        Some(WithdrawnBlob::new(record.name, relay?, job.drop_token(key), record.upload?.1))
+        Some(WithdrawnBlob::new(job.key(), relay?, job.drop_token(key), record.upload?.1))
     }
 
     /// Stores the blobs of the files that these changes withdraw.

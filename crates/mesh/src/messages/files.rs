@@ -33,7 +33,13 @@ pub struct FilePeer<'a> {
 impl Mesh {
     /// Returns `None` unless the party is an accepted contact.
     pub fn file_peer(&self, party: &IdentityKey) -> Option<FilePeer<'_>> {
-        let known = self.contact_book.accepted(party).filter(|known| known.device_of.is_none())?;
+        self.contact_book.accepted(party).filter(|known| known.device_of.is_none())?;
+        self.endpoint_file_peer(party)
+    }
+
+    /// Like [`Self::file_peer`], but also for a valid device of the user or of a contact.
+    pub fn endpoint_file_peer(&self, party: &IdentityKey) -> Option<FilePeer<'_>> {
+        let known = self.person_of(party).and(self.contact_book.accepted(party))?;
         Some(FilePeer {
             link: self.links.open_ids_for(party).pop(),
             card: known.card.as_ref(),

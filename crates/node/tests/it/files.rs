@@ -1,6 +1,7 @@
 //! Attachments between real nodes.
 
 mod care;
+mod devices;
 mod links;
 mod offers;
 mod relays;

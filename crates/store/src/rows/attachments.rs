@@ -38,7 +38,11 @@ pub(crate) fn attachment(record: &Attachment) -> Plaintext {
         writer.u64(revision).u64(expiry.0)
     });
     let writer = report(report(writer, record.ours.as_ref()), record.theirs.as_ref());
-    finish(if record.is_in_group { writer.u8(1 + u8::from(record.is_passed_on)) } else { writer })
+    let flags = match (record.is_in_group, u8::from(record.is_passed_on)) {
+        (true, passed_on) => 1 + passed_on,
+        (false, passed_on) => 4 * passed_on + 8 * u8::from(record.is_shared),
+    };
+    finish(if flags == 0 { writer } else { writer.u8(flags) })
 }
 
 pub(crate) fn read_attachment(bytes: &[u8]) -> Result<Attachment, MalformedRow> {
@@ -55,8 +59,10 @@ pub(crate) fn read_attachment(bytes: &[u8]) -> Result<Attachment, MalformedRow> 
             Ok((reader.u64("revision")?, UnixMillis(reader.u64("expiry")?)))
         })?;
         (record.ours, record.theirs) = (read_report(reader)?, read_report(reader)?);
-        if matches!(reader.rest(), [1 | 2]) {
-            (record.is_in_group, record.is_passed_on) = (true, reader.u8("group")? == 2);
+        if matches!(reader.rest(), [1 | 2 | 4 | 8 | 12]) {
+            let flags = reader.u8("flags")?;
+            (record.is_in_group, record.is_passed_on) = (flags < 4, flags & 6 != 0);
+            record.is_shared = flags >= 8;
         }
         Ok(record)
     })

@@ -135,7 +135,7 @@ impl BlobPut {
         settings: &SettingsFile,
     ) -> Result<Self, Failure> {
         let (key, relay) = (job.contents.key(), address.key());
-        let token = WriteToken::from_bytes(*key.write_token(&relay, &job.record.salt));
+        let token = WriteToken::from_bytes(job.write_token(&relay));
         let drop_hash = DropToken::from_bytes(job.drop_token(&relay)).hash();
         let expires = blob_expiry(io.now().wall);
         let mut open =

@@ -158,7 +158,7 @@ impl World {
     pub(super) fn deliver_transfer_event(&mut self, transit: EventInTransit) {
         let EventInTransit { task: Task { device, id, job }, run, event } = transit;
         if self.service(device).is_some_and(|service| service.run == run) {
-            let name = job.record.name;
+            let name = job.key();
             self.record_trace(format_args!("n{device} file {} {}", short(name), describe(&event)));
             let input = |responder| EngineInput::File(FileInput::Event(name, event, responder));
             self.devices[device].submit_input(PendingCommand::Transfer(id), input);
@@ -203,8 +203,9 @@ impl World {
         if let Some(name) = self.devices[device].attachments.keys().find(|n| !names.contains(n)) {
             return fail(Invariant::Erasure, name, "is stored without a record");
         }
-        let jobs: BTreeMap<_, _> =
-            service.scheduler.jobs().map(|one| (one.0.record.name, one)).collect();
+        // A job that sends a file to a linked device has no record of its own.
+        let jobs = service.scheduler.jobs().filter(|(job, _)| job.key() == job.record.name);
+        let jobs: BTreeMap<_, _> = jobs.map(|one| (one.0.record.name, one)).collect();
         for name in names.iter().chain(jobs.keys().filter(|n| !names.contains(n))) {
             let file = core.store().file(*name).map_err(|e| internal_error(&e))?;
             let pending = file.filter(|file| file.record.is_pending() && !file.is_cancelled);
@@ -262,7 +263,7 @@ impl World {
             _ => true,
         };
         if is_shown {
-            let input = EngineInput::File(FileInput::Progress(task.job.record.name, progress));
+            let input = EngineInput::File(FileInput::Progress(task.job.key(), progress));
             self.devices[task.device].submit_input(PendingCommand::Other, |_| input);
             self.wake_soon(task.device);
         }

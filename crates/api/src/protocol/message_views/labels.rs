@@ -90,8 +90,8 @@ pub(super) fn change(item: &TimelineItem) -> Option<ChatStatus> {
 pub(super) fn transfer(item: &TimelineItem) -> Option<Text> {
     let (file, is_incoming) = (item.file.as_ref()?, !item.is_mine());
     let id = match (file.state, is_incoming) {
-        (FileState::Transferring, true) => "view-file-receiving",
-        (FileState::Transferring, false) => "view-file-sending",
+        (FileState::Transferring, _) if is_incoming || file.sent_elsewhere => "view-file-receiving",
+        (FileState::Transferring, _) => "view-file-sending",
         (FileState::Complete, true) => return None,
         (FileState::Complete, false) if item.message.state.as_deref() == Some("saved") => {
             return None;
@@ -102,8 +102,8 @@ pub(super) fn transfer(item: &TimelineItem) -> Option<Text> {
         (FileState::Shared, _) => "view-file-shared",
         (FileState::Paused, _) => "view-file-paused",
         (FileState::AtRelay, _) => "view-file-at-relay",
-        (FileState::Declined, false) => "view-file-declined",
-        (FileState::Declined, true) | (FileState::Cancelled, false) => "view-file-cancelled",
+        (FileState::Declined, false) if !file.sent_elsewhere => "view-file-declined",
+        (FileState::Declined, _) | (FileState::Cancelled, false) => "view-file-cancelled",
         (FileState::Cancelled, true) => "view-file-withdrawn",
         (FileState::Gone, true) => "view-file-gone-theirs",
         (FileState::Gone, false) => "view-file-gone",
@@ -153,6 +153,7 @@ const fn wait_id(reason: Option<FileWait>, is_incoming: bool) -> &'static str {
         Some(FileWait::DiskError) => "view-file-wait-disk-read",
         Some(FileWait::Member) if is_incoming => "view-file-wait-holder",
         Some(FileWait::Member) => "view-file-wait-member",
+        Some(FileWait::Device) => "view-file-wait-device",
         _ => "view-file-wait",
     }
 }

@@ -39,7 +39,8 @@ pub(super) fn applicable(item: &TimelineItem) -> Vec<MessageOffer> {
             .filter(|_| matches!(action, Action::Edit | Action::DeleteForEveryone));
         MessageOffer { action, disabled: None, until }
     };
-    all.chain(transfer.and_then(|file| start_or_pause(file, item.is_mine()))).map(offer).collect()
+    let control = |file: &FileLine| start_or_pause(file, item.is_mine() && !file.sent_elsewhere);
+    all.chain(transfer.and_then(control)).map(offer).collect()
 }
 
 const fn start_or_pause(file: &FileLine, is_mine: bool) -> Option<Action> {

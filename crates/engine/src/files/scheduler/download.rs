@@ -1,11 +1,12 @@
 //! The recipient's decisions: whether and where to fetch, and when to report what is missing.
 
 use core::time::Duration;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use tortalk_api::protocol::{FileRoute, FileWait};
 use tortalk_files::ReportState;
-use tortalk_model::{Backoff, MonoMillis};
+use tortalk_model::{Backoff, IdentityKey, MonoMillis};
 use tortalk_records::FileStatus;
 use tortalk_wire::FileStopReason;
 
@@ -13,7 +14,7 @@ use super::holders::Holders;
 use super::task::{Basis, CHECKPOINT_INTERVAL, Conditions, Next, Retry, Task, UNREACHABLE};
 use super::{Action, Failure, Feedback, LinkScope, Source};
 use crate::files::budget::{AutoDownload, DailyBudget, sealed_bytes};
-use crate::files::{FileJob, Progress, Support, TransferEvent};
+use crate::files::{FileJob, Progress, Route, Support, TransferEvent};
 
 /// After a link has closed, the missing pieces are reported this much later: after a quick
 /// reconnect, and before the sender starts its upload.
@@ -44,6 +45,8 @@ pub(super) struct Download {
     asked_after: Option<Duration>,
     /// The revision of an AT_RELAY whose blob has nothing more.
     exhausted: Option<u64>,
+    /// The same for the offer of each device.
+    exhausted_offers: BTreeMap<IdentityKey, u64>,
     attempt: Option<Attempt>,
     pub(super) drive: Option<DriveTurn>,
 }
@@ -68,6 +71,8 @@ struct Attempt {
     basis: Basis,
     /// The revision of the sender's last report at the start.
     revision: Option<u64>,
+    /// The device whose blob is fetched, and the revision of its offer.
+    offer: Option<(IdentityKey, u64)>,
     heard_at: MonoMillis,
     /// The number of pieces and the time at the last checkpoint.
     checkpoint: (u32, MonoMillis),
@@ -112,7 +117,9 @@ impl Download {
             {
                 task.conclude(TransferEvent::Repeat)
             }
-            (_, Some(ReportState::Gone)) => task.wait(FileWait::Turn, None),
+            (_, Some(ReportState::Gone)) if job.devices.offers.is_empty() => {
+                task.wait(FileWait::Turn, None)
+            }
             (FileStatus::Undecided, _) if admit(&job, conditions, self, budget) => {
                 task.conclude(TransferEvent::Started)
             }
@@ -185,7 +192,8 @@ impl Download {
                 Some(delay) => delays.push(delay),
             }
         }
-        if let Some(source) = self.find_blob(&task.job, conditions) {
+        let offered = self.find_offer(&task.job, route).map(|(_, source)| source);
+        if let Some(source) = offered.or_else(|| self.find_blob(&task.job, conditions)) {
             match self.retries.relay.pending(now) {
                 None => return self.start(task, conditions, Some(source)),
                 Some(delay) => delays.push(delay),
@@ -209,6 +217,17 @@ impl Download {
         };
         task.show(delays.first().map_or(Progress::Waiting(idle), |(_, shown)| *shown));
         Next::Idle(delays.iter().map(|(until, _)| *until).chain(self.report_at).min())
+    }
+
+    /// Returns a blob that a device has offered at one of our relays, with the offer.
+    // req: ATT-19
+    fn find_offer(&self, job: &FileJob, route: &Route) -> Option<((IdentityKey, u64), Source)> {
+        job.devices.offers.iter().find_map(|(device, report)| {
+            let ReportState::AtRelay { relay, blob_id } = report.state else { return None };
+            let own = route.own_relays.iter().find(|own| own.key() == relay)?;
+            let is_untried = self.exhausted_offers.get(device) != Some(&report.revision);
+            is_untried.then(|| ((*device, report.revision), Source::Relay(own.clone(), blob_id)))
+        })
     }
 
     /// A report names a relay only by its key, so that a sender cannot direct us to another server.
@@ -250,7 +269,9 @@ impl Download {
         } else if let Some(holders) = &mut self.holders {
             holders.on_started(conditions.route, conditions.link.map(|(link, _)| link));
         }
+        let offer = self.find_offer(&task.job, conditions.route).map(|(offer, _)| offer);
         let attempt = self.attempt.insert(Attempt {
+            offer,
             route: source.as_ref().map(|source| match source {
                 Source::Link(_) => FileRoute::Link,
                 Source::Relay(..) => FileRoute::Relay,
@@ -269,7 +290,9 @@ impl Download {
 
     // req: ATT-26
     fn on_failure(&mut self, task: &mut Task, now: MonoMillis, failure: Failure) {
-        let Some(Attempt { route, revision, stop, .. }) = self.attempt.take() else { return };
+        let Some(Attempt { route, revision, offer, stop, .. }) = self.attempt.take() else {
+            return;
+        };
         let failure = stop.filter(|_| failure == Failure::Interrupted).unwrap_or(failure);
         if route == Some(FileRoute::Drive)
             && !matches!(failure, Failure::DiskFull | Failure::DiskError)
@@ -290,7 +313,10 @@ impl Download {
                 return;
             }
             Failure::Incomplete | Failure::NoService => {
-                self.exhausted = revision;
+                match offer {
+                    Some((device, revision)) => _ = self.exhausted_offers.insert(device, revision),
+                    None => self.exhausted = revision,
+                }
                 return self.ask_again(now);
             }
             Failure::DiskFull => return self.on_disk_failure(task, now, FileWait::DiskFull),
@@ -370,6 +396,10 @@ fn admit(
         _ if is_local || job.is_picture => auto.local_bytes,
         _ => auto.remote_bytes,
     };
+    // A new device does not fetch the files of its whole history.
+    if job.devices.needs_offer && job.devices.offers.is_empty() && job.record.theirs.is_none() {
+        return false;
+    }
     // req: ATT-08
     if conditions.route.support == Support::NotAContact || layout.size() > limit {
         return false;

@@ -33,6 +33,8 @@ pub(super) struct Conditions<'a> {
     /// When the last link closed, or the node started.
     pub(super) unlinked_at: MonoMillis,
     pub(super) has_slot: bool,
+    /// True while the file is being uploaded for another device.
+    pub(super) is_blob_busy: bool,
     pub(super) options: Options,
 }
 
@@ -114,8 +116,8 @@ impl Task {
     }
 
     pub(super) fn replace_job(&mut self, job: Arc<FileJob>) -> Arc<FileJob> {
-        self.is_refreshed |=
-            (job.party, &job.record.theirs) != (self.job.party, &self.job.record.theirs);
+        self.is_refreshed |= (job.party, &job.record.theirs, &job.devices.offers)
+            != (self.job.party, &self.job.record.theirs, &self.job.devices.offers);
         self.awaits_record = false;
         core::mem::replace(&mut self.job, job)
     }

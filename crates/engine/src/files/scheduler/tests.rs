@@ -41,6 +41,7 @@ fn scheduler(role: Role, sizes: &[u64]) -> Scheduler {
         record.status = FileStatus::Active;
         let job = FileJob {
             withdrawn: None,
+            devices: crate::files::device_jobs::DeviceFile::default(),
             group: None,
             is_picture: false,
             party: PEER,

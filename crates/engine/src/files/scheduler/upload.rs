@@ -166,6 +166,9 @@ impl Upload {
         if start_at > Some(now) {
             return task.wait(FileWait::Turn, start_at);
         }
+        if conditions.is_blob_busy {
+            return task.wait(FileWait::Turn, None);
+        }
         if !conditions.has_slot {
             return task.wait_for_slot();
         }

@@ -16,7 +16,7 @@ use crate::relays::{invite_with_a_relay, relay_with};
 use crate::support::{DEADLINE, Person, Room, Running};
 
 /// Returns a pair that uses a new relay, and that relay's folder.
-async fn pair(blobs: Option<BlobQuotas>) -> (Pair, TempDir) {
+pub(super) async fn pair(blobs: Option<BlobQuotas>) -> (Pair, TempDir) {
     let (address, folder) = relay_with(blobs).await;
     let people = [Person::new("alice"), Person::new("bob")];
     let settings = format!("[[relays]]\nurl = \"http://{address}\"\n");
@@ -48,7 +48,7 @@ async fn until_card_names_a_relay(running: &Running) {
 }
 
 /// The bytes that are not zero in a relay's blobs. The files may be sparse.
-fn blob_bytes(relay: &Path) -> usize {
+pub(super) fn blob_bytes(relay: &Path) -> usize {
     let files = tortalk_testkit::secret_search::contents(&relay.join("blobs"));
     files
         .values()

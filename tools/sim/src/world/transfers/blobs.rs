@@ -41,7 +41,7 @@ impl World {
 
     /// Creates the blob for a task's file unless it exists, and returns its id.
     pub(super) fn open_blob(&mut self, task: &Task, relay: RelayKey) -> [u8; 32] {
-        let id = *task.job.contents.key().write_token(&relay, &task.job.record.salt);
+        let id = task.job.write_token(&relay);
         if self.blob(&id).is_none() {
             let granted = *self.net.pick(&GRANTED_MS);
             let expires = self.now + if self.transfers.is_calm { LIFETIME_MS } else { granted };
