@@ -6,6 +6,7 @@ mod avatars;
 pub mod carrying;
 pub mod contacts;
 pub mod delivery;
+mod devices;
 pub mod dialled;
 pub mod discovery;
 pub mod envelopes;
@@ -108,6 +109,13 @@ pub fn all() -> Vec<Case> {
         (Role::Node, groups::daily_keys::SCRIPTS),
         (Role::Node, avatars::SCRIPTS),
         (Role::Node, key_chains::SCRIPTS),
+        (Role::Node, devices::validity::SCRIPTS),
+        (Role::Node, devices::copies::SCRIPTS),
+        (Role::Node, devices::requests::SCRIPTS),
+        (Role::Node, devices::linking::SCRIPTS),
+        (Role::Node, devices::syncing::SCRIPTS),
+        (Role::Node, devices::linked::SCRIPTS),
+        (Role::Node, groups::devices::SCRIPTS),
         (Role::Node, wrappers::SCRIPTS),
         (Role::Node, groups::joining::SCRIPTS),
         (Role::Node, files::formats::SCRIPTS),

@@ -108,7 +108,7 @@ pub fn groups_of(case: &Case) -> Vec<&'static str> {
         "dialled" | "discovery" => vec!["discovery"],
         "mdns" => vec!["mdns"],
         "carry" => vec!["carrying"],
-        "request" | "ask" | "contacts" => vec!["requests"],
+        "request" | "ask" | "contacts" | "device" => vec!["requests"],
         "relays" | "nat" => vec!["relays"],
         // Traffic through Tor goes to a relay.
         "tor" => vec!["tor", "relays"],

@@ -25,6 +25,7 @@ pub const DECLARED: &[&str] = &[
     include_str!("../mutants/group-keys.toml"),
     include_str!("../mutants/avatars.toml"),
     include_str!("../mutants/key-chains.toml"),
+    include_str!("../mutants/devices.toml"),
     include_str!("../mutants/wrappers.toml"),
     include_str!("../mutants/contacts.toml"),
     include_str!("../mutants/relay.toml"),

@@ -23,6 +23,7 @@ pub const DOCUMENTS: &[(&str, &str)] = &[
     ("group-keys.md", include_str!("../../spec/group-keys.md")),
     ("avatars.md", include_str!("../../spec/avatars.md")),
     ("key-chains.md", include_str!("../../spec/key-chains.md")),
+    ("devices.md", include_str!("../../spec/devices.md")),
     ("wrappers.md", include_str!("../../spec/wrappers.md")),
     ("contacts.md", include_str!("../../spec/contacts.md")),
     ("relay.md", include_str!("../../spec/relay.md")),

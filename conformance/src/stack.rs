@@ -10,6 +10,7 @@ pub mod bytes;
 pub(crate) mod capsule;
 pub mod card;
 pub mod crypto;
+pub(crate) mod device;
 pub mod drop;
 pub mod envelope;
 pub mod file;

@@ -82,8 +82,20 @@ impl Contact {
         bytes: &[u8],
         change: impl FnOnce(&mut Signed),
     ) -> Result<Message, Verdict> {
+        self.write_as(ctx, &self.person, body_type, bytes, change)
+    }
+
+    /// The same for another sender.
+    pub(super) fn write_as(
+        &self,
+        ctx: &mut Ctx,
+        sender: &Person,
+        body_type: u16,
+        bytes: &[u8],
+        change: impl FnOnce(&mut Signed),
+    ) -> Result<Message, Verdict> {
         let mut signed = None;
-        let text = text_changed(ctx, &self.person, &self.card, |draft: &mut MessageDraft| {
+        let text = text_changed(ctx, sender, &self.card, |draft: &mut MessageDraft| {
             if body::visible(body_type) {
                 (draft.signed.body_type, draft.signed.body) = (body_type, bytes.to_vec());
             } else {

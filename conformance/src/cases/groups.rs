@@ -8,6 +8,7 @@ pub(super) mod avatars;
 pub(super) mod cards;
 pub(super) mod daily_keys;
 pub(super) mod delivery;
+pub(super) mod devices;
 pub(super) mod events;
 pub(super) mod files;
 pub(super) mod histories;

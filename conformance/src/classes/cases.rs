@@ -33,6 +33,7 @@ const USES: &[(&str, &[&str])] = &[
         "ask.member-*", "group.*", "relays.ask-member", "relays.stuck-*", "request.of-invitee",
         "request.of-outsider", "request.of-removed", "request.through-group-off",
     ]),
+    ("devices", &["device.*"]),
     ("wrappers", &["bundle.*", "pool.*"]),
     ("nat", &["nat.*", "signal.*"]),
     ("tor", &["tor.*"]),

@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 use super::bytes::{Reader, bytes16, join};
 use super::file::{Manifest, Report};
 use super::nat::Signal;
-use super::{StackResult, decode, rule};
+use super::{StackResult, decode, device, rule};
 
 /// The body types of version 1.
 #[allow(missing_docs)] // named as registry.md names them
@@ -24,6 +24,7 @@ pub mod kind {
     pub const AVATAR: u16 = 12;
     pub const FILE: u16 = 16;
     pub const GROUP: u16 = 18;
+    pub const DEVICE: u16 = 22;
     pub const TIMED: u16 = 0x8007;
     pub const EDIT: u16 = 0x8013;
     pub const DELETION: u16 = 0x8014;
@@ -147,6 +148,15 @@ pub enum Body {
         /// Its bytes, which are not examined here.
         picture: Vec<u8>,
     },
+    /// A message between devices.
+    Device {
+        /// Its flags.
+        flags: u8,
+        /// The cards that introduce the sender, which are not parsed here.
+        cards: Vec<Vec<u8>>,
+        /// Its items, which are not parsed here.
+        items: Vec<u8>,
+    },
     /// The bytes of a type from a later version.
     Unknown(Vec<u8>),
 }
@@ -218,6 +228,7 @@ impl Body {
             kind::FILE => Self::File(Box::new(Manifest::read(bytes)?)),
             kind::FILE_REPORT => Self::FileReport(Report::read(bytes)?),
             kind::SIGNAL => Self::Signal(Signal::read(bytes)?),
+            kind::DEVICE => device::read_body(bytes)?,
             kind::AVATAR => {
                 let (revision, picture) = (reader.u64()?, reader.rest());
                 Reader::bounded(picture.len(), 12_288)?;
@@ -233,6 +244,7 @@ impl Body {
         match self {
             Self::Receipt(_) | Self::ContactRequest { .. } | Self::Signal(_) => false,
             Self::Timed { inner_type, inner, .. } => inner.is_confirmed(*inner_type),
+            Self::Device { flags, .. } => flags & device::ONCE == 0,
             Self::Unknown(_) => kind < 0x8000 && kind != kind::GROUP,
             _ => true,
         }
@@ -292,6 +304,7 @@ pub fn visible(kind: u16) -> bool {
             ..=kind::SIGNAL
                 | kind::AVATAR
                 | kind::GROUP
+                | kind::DEVICE
                 | kind::EDIT
                 | kind::DELETION
                 | kind::TIMER_STATE

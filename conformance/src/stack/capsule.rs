@@ -94,7 +94,7 @@ impl Recipient {
 
     /// Returns the message in a chained capsule, or `None` if there is no key for it.
     pub(crate) fn open(&mut self, capsule: &Capsule) -> StackResult<Option<Opened>> {
-        use kind::{DELETION, EDIT, FILE, REACTION, REPLY, TEXT, TIMED};
+        use kind::{DELETION, DEVICE, EDIT, FILE, REACTION, REPLY, TEXT, TIMED};
         let (share, index) = capsule.position()?;
         let start = || {
             let secret = self.prekey_secret?;
@@ -115,7 +115,7 @@ impl Recipient {
         let key = message_key(first, index, claimed);
         let Ok(plain) = aead_open(&key, &[0; 12], &[], ciphertext) else { return Ok(None) };
         let opened = capsule.check(&plain)?;
-        let types = [TEXT, REPLY, FILE, TIMED, REACTION, EDIT, DELETION];
+        let types = [TEXT, REPLY, FILE, TIMED, REACTION, EDIT, DELETION, DEVICE];
         if slot(&opened.signed, &share, index) != claimed
             || !types.contains(&opened.signed.body_type)
         {

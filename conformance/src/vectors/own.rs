@@ -188,6 +188,9 @@ fn body_fields(body: Body) -> Value {
         Body::Avatar { revision, picture } => {
             json!({"revision": revision, "picture_len": picture.len()})
         }
+        Body::Device { flags, cards, items } => {
+            json!({"flags": flags, "card_count": cards.len(), "items": hex(&items)})
+        }
         Body::Unknown(bytes) => json!({"unknown": hex(&bytes)}),
     }
 }

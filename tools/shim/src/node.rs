@@ -1,6 +1,7 @@
 //! The node as a conformance target.
 
 mod actions;
+mod devices;
 mod files;
 mod groups;
 
@@ -58,11 +59,15 @@ struct NodePaths {
 }
 
 impl NodePaths {
-    /// Creates a profile with its accepted and blocked contacts.
-    async fn create_profile(&self, person: Option<&PersonSeeds>) -> Result<(), Failure> {
+    fn create_empty_profile(&self, person: Option<&PersonSeeds>) -> Result<Profile, Failure> {
         let cost = Argon2Cost::DEFAULT;
         let new = NewProfile { dir: &self.profile, name: "Target", passphrase: None, cost, person };
-        let profile = profile::create(&new, now(), &mut OsEntropy)?;
+        Ok(profile::create(&new, now(), &mut OsEntropy)?)
+    }
+
+    /// Creates a profile with its accepted and blocked contacts.
+    async fn create_profile(&self, person: Option<&PersonSeeds>) -> Result<(), Failure> {
+        let profile = self.create_empty_profile(person)?;
         let options =
             NodeOptions { network: Network::Off, control: Control::Off, ..NodeOptions::default() };
         let node = Node::start(profile, options).await?;
@@ -259,6 +264,16 @@ impl Target for NodeTarget {
             ControlRequest::GroupSend { group, text } => {
                 self.queue(Request::Send { to: format!("group:{group}"), text }).await
             }
+            ControlRequest::ContactsList => self.contacts().await,
+            ControlRequest::Devices => self.devices().await,
+            ControlRequest::DeviceOpen => self.open_device_link().await,
+            ControlRequest::DeviceConfirm { digits } => {
+                self.execute(Request::ConfirmDeviceLink { digits, replace: None }).await
+            }
+            ControlRequest::DeviceLink { code } => self.link_device(code).await,
+            ControlRequest::DeviceUnlink { identity: device } => {
+                self.execute(Request::Unlink { device }).await
+            }
             ControlRequest::Counters => self.counters().await,
             ControlRequest::Hello
             | ControlRequest::IdentityImport { .. }
@@ -278,13 +293,17 @@ impl NodeTarget {
         let failed = |error: Failure| ControlError::Refused(error.to_string());
         let [identity, intro, contact, sealing] = seeds.each_ref().map(|seed| seed.0);
         let seeds = PersonSeeds { identity, intro, contact, sealing };
-        self.node.handle().stop();
-        self.node.wait().await.map_err(|error| failed(error.into()))?;
-        self.places.clear().map_err(|error| failed(error.into()))?;
+        self.erase_profile().await.map_err(failed)?;
         self.places.create_profile(Some(&seeds)).await.map_err(failed)?;
         self.node = self.places.start(&self.clock).await.map_err(failed)?;
         self.fresh = false;
         Ok(json!({"identity": self.status().await?.identity}))
+    }
+
+    async fn erase_profile(&mut self) -> Result<(), Failure> {
+        self.node.handle().stop();
+        self.node.wait().await?;
+        Ok(self.places.clear()?)
     }
 
     async fn request(&self, request: Request) -> Result<Response, ControlError> {

@@ -106,6 +106,18 @@ pub(crate) enum ControlRequest {
     DirectConsent { identity: String, consent: DirectConsent },
     #[serde(rename = "direct.connect")]
     DirectConnect { identity: String },
+    #[serde(rename = "contacts.list")]
+    ContactsList,
+    #[serde(rename = "devices")]
+    Devices,
+    #[serde(rename = "device.open")]
+    DeviceOpen,
+    #[serde(rename = "device.confirm")]
+    DeviceConfirm { digits: String },
+    #[serde(rename = "device.link")]
+    DeviceLink { code: String },
+    #[serde(rename = "device.unlink")]
+    DeviceUnlink { identity: String },
     #[serde(rename = "counters")]
     Counters,
     /// A request that is not in the annex, or only in a newer version of it.
