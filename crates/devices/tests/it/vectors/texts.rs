@@ -16,7 +16,7 @@ pub(super) fn vectors() -> Vec<Vector> {
 
 pub(super) fn run_code(vector: &Vector) -> Outcome {
     LinkCode::find(vector.str("text")).map_or_else(
-        || Verdict::Decode.into(),
+        |_| Verdict::Decode.into(),
         |code| {
             let outcome = Outcome::ok().hex("secret", code.secret).value("safety", code.has_safety);
             outcome.hex("invite", code.invite.to_bytes()).value("text", code.to_text())
