@@ -93,7 +93,9 @@ fn notices(ui: &mut Ui, who: &PersonId, scene: ViewContext<'_>, out: &mut Vec<Ac
         notice.text.id == "view-group-requests" && scene.state.open_chat().is_none()
     };
     // The window's own bar says this, with its remedy.
-    let is_in_bar = |notice: &Notice| notice.text.id == "view-device-unlinked";
+    let is_in_bar = |notice: &Notice| {
+        notice.text.id == "view-device-unlinked" && scene.state.devices.is_read_only()
+    };
     let all = Vec::from_iter(all.iter().filter(|notice| !is_listed(notice) && !is_in_bar(notice)));
     for (index, notice) in all.iter().enumerate() {
         ui.push_id((index, who, &notice.text.id), |ui| bar::show(ui, notice, who, scene, out));
