@@ -16,6 +16,9 @@ use tortalk_wire::{AckResult, Frame};
 use crate::device::{Owners, internal_error};
 use crate::violation::{CheckFailure, CheckResult, Invariant};
 
+/// The first byte of the key under which a main device stores its linking code.
+const LINK_OFFER_RECORD: u8 = 3;
+
 /// Checks one state machine step against its store, for any driver: output is backed by the store,
 /// gossip is permitted, and carried envelopes are within quota. `owners` maps mailboxes to devices,
 /// and `peers` maps links to devices.
@@ -111,7 +114,12 @@ fn check_frame(frame: &Frame, store: &Store) -> CheckResult {
         Frame::Ack(ack) if ack.result == AckResult::Stored => {
             let seen = store.seen(&ack.id).map_err(|e| internal_error(&e))?;
             let held = store.envelope(&ack.id).map_err(|e| internal_error(&e))?.is_some();
-            ensure(seen || held, "acknowledged but not stored")
+            // A request to be linked is stored in the record of the open linking code.
+            let has_offer = || {
+                let records = store.device_records().unwrap_or_default();
+                records.iter().any(|(key, _)| key.first() == Some(&LINK_OFFER_RECORD))
+            };
+            ensure(seen || held || has_offer(), "acknowledged but not stored")
         }
         Frame::Msg(msg) => {
             let id = Envelope::id_of(msg.envelope.as_slice());
@@ -151,8 +159,9 @@ fn check_event(event: &Event, ready: &Ready, store: &Store) -> CheckResult {
         Event::Received(message) => {
             let stored = store.incoming(&message.message_id).map_err(|e| internal_error(&e))?;
             // A later input of the same transaction may have replaced the sender with a successor.
-            let stored =
-                stored.map(|stored| IncomingMessage { contact: message.contact, ..stored });
+            // The time of the receipt is that of the device which has made it.
+            let IncomingMessage { contact, receipt_at, .. } = **message;
+            let stored = stored.map(|stored| IncomingMessage { contact, receipt_at, ..stored });
             // A deletion that arrived first has erased the body, so only a marker is shown.
             let annotations = store.annotations(&message.message_id);
             let is_marker = annotations.map_err(|e| internal_error(&e))?.deleted;

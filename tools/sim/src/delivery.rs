@@ -50,6 +50,8 @@ pub enum Situation {
     RelayLoss,
     /// One has a wrong clock.
     WrongClock,
+    /// One writes and reads on a linked device, and their main device stays off.
+    Linked,
 }
 
 /// A cell of the table. Its name has the form `group/stick/restore`.
@@ -95,7 +97,7 @@ impl Route {
 
 impl Situation {
     /// All situations.
-    pub const ALL: [Self; 7] = [
+    pub const ALL: [Self; 8] = [
         Self::FirstContact,
         Self::Established,
         Self::Restore,
@@ -103,6 +105,7 @@ impl Situation {
         Self::Block,
         Self::RelayLoss,
         Self::WrongClock,
+        Self::Linked,
     ];
 
     /// Returns its part of a cell's name.
@@ -115,6 +118,7 @@ impl Situation {
             Self::Block => "block",
             Self::RelayLoss => "relay-loss",
             Self::WrongClock => "wrong-clock",
+            Self::Linked => "linked",
         }
     }
 }
@@ -137,8 +141,15 @@ impl Cell {
         rows.flat_map(|(chat, route)| {
             Situation::ALL.map(|situation| Self { chat, route, situation })
         })
-        .filter(|cell| cell.to_string().contains(text))
+        .filter(|cell| cell.is_promised() && cell.to_string().contains(text))
         .collect()
+    }
+
+    /// Without a relay, members who are not contacts reach a linked device only through its main
+    /// one, and the chat says so.
+    fn is_promised(self) -> bool {
+        (self.chat, self.situation) != (Chat::Group, Situation::Linked)
+            || self.route == Route::Relay
     }
 
     /// Runs the cell, and returns the first failure of each expectation.

@@ -65,6 +65,8 @@ pub(crate) struct Device {
     pub(crate) index: usize,
     /// The user whose profile it runs. It differs from `index` only on a thief's device.
     pub(crate) user: usize,
+    /// The identity of its user, if it has taken the place of their main device.
+    pub(crate) acts_for: Option<IdentityKey>,
     running: Option<Engine<SimDriver>>,
     pub(crate) clock: Clock,
     pub(crate) place: Option<usize>,
@@ -82,6 +84,8 @@ pub(crate) struct Device {
     /// The terms on which it carries for everyone, if it does.
     pub(crate) pool: Option<tortalk_mesh::PoolTerms>,
     pub(crate) has_push: bool,
+    /// True if it is a web page whatever its number.
+    pub(crate) is_page: bool,
     pub(crate) group_settings: tortalk_engine::settings::GroupSettings,
     /// True if it answers each request on a pool link without the wrappers.
     pub(crate) withholds_wrappers: bool,
@@ -156,6 +160,7 @@ impl Device {
         Ok(Self {
             index,
             user: index,
+            acts_for: None,
             running: None,
             clock,
             place: person.place,
@@ -168,6 +173,7 @@ impl Device {
             drops_envelopes: false,
             pool: None,
             has_push: false,
+            is_page: false,
             group_settings: Default::default(),
             withholds_wrappers: false,
             peers: BTreeMap::new(),
@@ -218,9 +224,10 @@ impl Device {
     /// page. Runs with direct links have fewer, because a page has no such links.
     pub(crate) const fn is_web_page(&self) -> bool {
         let turn = self.index as u64 + self.location;
-        !self.tor
-            && !self.reports_network
-            && if self.direct.is_simulated { turn % 4 == 3 } else { turn % 3 == 1 }
+        self.is_page
+            || !self.tor
+                && !self.reports_network
+                && if self.direct.is_simulated { turn % 4 == 3 } else { turn % 3 == 1 }
     }
 
     /// The keyring that the engine had last.

@@ -22,6 +22,7 @@
 //! - [`files`]: plans in which they also send files and control the transfers
 //! - [`direct`]: plans in which they open direct links through NATs
 //! - [`delivery`]: what users expect of each kind of chat, on each route
+//! - [`linked`]: scenes and histories of people with several devices
 //! - [`secrecy`], [`slow_routes`]: what key chains protect, and what they cost
 //! - [`group_secrecy`]: what the daily keys of groups protect
 //! - [`shrink`]: smaller plans that fail likewise
@@ -42,6 +43,7 @@ pub mod group_secrecy;
 pub mod groups;
 mod ledger;
 pub mod life;
+pub mod linked;
 pub mod measured;
 pub mod outcome;
 pub mod plan;

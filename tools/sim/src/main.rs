@@ -7,6 +7,7 @@
 mod delivery_report;
 mod group_secrecy_report;
 mod life_report;
+mod linked_report;
 mod slow_routes_report;
 mod stall_report;
 mod table;
@@ -38,7 +39,7 @@ use life_report::Run;
     group(ArgGroup::new("one").args(["seed", "case"])),
     group(ArgGroup::new("mode")
         .args(["table", "waits", "life", "pairs", "case", "travels", "town", "groups"])
-        .args(["slow_routes", "delivery", "joins", "group_secrecy"]))
+        .args(["slow_routes", "delivery", "joins", "group_secrecy", "devices", "device_histories"]))
 )]
 struct Arguments {
     /// Number of seeds
@@ -85,6 +86,12 @@ struct Arguments {
     /// this text, such as group/stick
     #[arg(long, value_name = "TEXT", conflicts_with_all = ["shrink", "actions"])]
     delivery: Option<Option<String>>,
+    /// Play the scenes of linked devices, or those whose name contains this text
+    #[arg(long, value_name = "TEXT", conflicts_with_all = ["shrink", "actions"])]
+    devices: Option<Option<String>>,
+    /// Sample histories of people with linked devices, with crashes and life events
+    #[arg(long, conflicts_with_all = ["shrink", "actions"])]
+    device_histories: bool,
     /// Sample message actions from the seeds, mixed with life events and failures. With --pairs:
     /// run the pairs that have an action
     #[arg(long, conflicts_with_all = ["table", "waits", "life", "case"])]
@@ -175,6 +182,10 @@ fn main() -> ExitCode {
         _ if let Some(text) = &arguments.delivery => {
             delivery_report::run(&arguments, text.as_deref().unwrap_or_default())
         }
+        _ if let Some(text) = &arguments.devices => {
+            linked_report::run_scenes(&arguments, text.as_deref().unwrap_or_default())
+        }
+        _ if arguments.device_histories => linked_report::run_histories(&arguments),
         _ if arguments.groups => run_groups(&arguments),
         _ if arguments.group_secrecy => group_secrecy_report::run(&arguments),
         _ if arguments.secrecy => {

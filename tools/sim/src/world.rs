@@ -6,6 +6,7 @@ mod effects;
 pub(crate) mod groups;
 mod incidents;
 mod life;
+pub(crate) mod linked;
 mod links;
 mod off_grid;
 mod profiles;
@@ -24,7 +25,7 @@ use tortalk_mesh::{
     StorageProof, Write,
 };
 use tortalk_model::limits::EXPIRY_TOLERANCE;
-use tortalk_model::{IdentityKey, InstanceId, MessageId, RelayKey, UnixMillis};
+use tortalk_model::{Envelope, IdentityKey, InstanceId, MessageId, RelayKey, UnixMillis};
 
 use crate::checks;
 use crate::device::{Device, Owners, PendingCommand, ViewObserver, internal_error, is_significant};
@@ -82,6 +83,8 @@ enum SimEvent {
     TransferEvent(Box<EventInTransit>),
     /// A device's sockets for direct links are checked.
     CheckSockets(usize),
+    /// A relay pushes for this envelope if it still has it.
+    PushDue(usize, Box<Envelope>),
     /// A crashed process restarts.
     Start(usize),
     /// A device resumes after a suspend of `ms` milliseconds.
@@ -119,6 +122,8 @@ pub(crate) struct World {
     transfers: Transfers,
     punching: Punching,
     adversary: adversary::Adversary,
+    /// The checks of a run with linked devices.
+    watch: Option<linked::Watch>,
     /// The commits that remain of an [`Incident::CrashLater`].
     later_crash: Option<(u64, CrashPoint)>,
     /// True if an event may have changed the available routes.
@@ -191,6 +196,7 @@ impl World {
             transfers: Transfers::default(),
             punching: Punching::default(),
             adversary: adversary::Adversary::default(),
+            watch: None,
             later_crash: None,
             routes_dirty: false,
             shown_keys: BTreeMap::new(),
@@ -325,6 +331,10 @@ impl World {
             SimEvent::CheckSockets(device) => self
                 .check_sockets_closed(device)
                 .map_err(|broken| broken.into_violation(self.now, Some(device))),
+            SimEvent::PushDue(relay, envelope) => {
+                self.push_if_waiting(relay, &envelope);
+                Ok(())
+            }
             SimEvent::Audit => self.audit(),
             SimEvent::Incident(number) => {
                 let incident = self.plan.incidents[number].1.clone();
@@ -391,6 +401,7 @@ impl World {
             self.committed(device, &round.writes).map_err(by)?;
             self.check_packets(device, &round).map_err(by)?;
             self.eavesdrop(device, &round).map_err(by)?;
+            self.watch_round(device, &round).map_err(by)?;
             self.execute(device, round).map_err(by)?;
         }
         self.record_members(device);
@@ -445,6 +456,8 @@ impl World {
             if let Write::HandedOver { peer, envelope_id } = write
                 && let Some(&peer) = self.people.get(peer)
                 && self.devices[peer].liar.is_none()
+                // The ledger does not see that a request to be linked is stored.
+                && self.watch.is_none()
             {
                 self.ledger.check_peer_stored(peer, envelope_id)?;
             }
@@ -465,6 +478,10 @@ impl World {
                 "the evidence names an unknown relay",
             ));
         };
+        // A linked device's copy is at the relay, or another device holds the proof.
+        if proof.is_empty() && self.watch.is_some() {
+            return Ok(());
+        }
         let relay = &self.relays[number];
         let proof = StorageProof::parse(proof).ok().filter(|proof| proof.is_signed_by(key));
         let has = proof.as_ref().is_some_and(|p| relay.committed.contains(&p.envelope_id));

@@ -273,6 +273,7 @@ pub(crate) const fn is_significant(write: &Write) -> bool {
             | Write::PutEnvelope(_)
             | Write::AddEvidence { .. }
             | Write::Group(_)
+            | Write::Device(_)
             | Write::HandedOver { .. }
     )
 }

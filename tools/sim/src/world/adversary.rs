@@ -2,7 +2,7 @@
 //!
 //! It has every sealing key, so only the key chains stand between it and a message.
 
-mod loot;
+pub(super) mod loot;
 
 use std::collections::{BTreeMap, BTreeSet};
 

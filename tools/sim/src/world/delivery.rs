@@ -6,6 +6,7 @@
 //! protocol.
 
 mod advice;
+mod linking;
 mod meetings;
 mod organising;
 mod record;
@@ -193,7 +194,8 @@ impl Trial {
 }
 
 impl World {
-    fn identity_text(&self, device: usize) -> String {
-        self.devices[device].identity().to_string()
+    pub(super) fn identity_text(&self, device: usize) -> String {
+        let device = &self.devices[device];
+        device.acts_for.unwrap_or_else(|| device.identity()).to_string()
     }
 }

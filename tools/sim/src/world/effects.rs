@@ -23,7 +23,11 @@ impl World {
         }
         // A thief's screen is not checked.
         for event in round.events.iter().filter(|_| !is_thief) {
-            self.show(device, event)?;
+            if self.watch.is_some() {
+                self.watch_event(device, event)?;
+            } else {
+                self.show(device, event)?;
+            }
             self.observe_event(device, event)?;
             self.check_file_event(device, event)?;
             self.check_no_removed_text(device, event)?;

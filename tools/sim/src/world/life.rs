@@ -417,7 +417,7 @@ impl World {
     }
 
     /// Adds a stopped device with a new profile, and returns its index.
-    fn add_device(&mut self, place: usize) -> Result<usize, Violation> {
+    pub(super) fn add_device(&mut self, place: usize) -> Result<usize, Violation> {
         let (index, tor) = (self.devices.len(), self.plan.people.iter().all(|person| person.tor));
         let person = Person { place: Some(place), tor, ..Person::default() };
         let device = Device::new(index, self.plan.seed, &person, Vec::new(), self.dir.path());

@@ -156,6 +156,11 @@ impl World {
         let (device, number) = (call.device, call.relay);
         self.routes_dirty = true;
         self.check_exposure(device, &action)?;
+        self.watch_deposit(number, &action);
+        // Only its own requests show the member mailbox of a linked device.
+        if let (Some(_), RelayAction::Pull { mailbox, .. }) = (&self.watch, &action) {
+            self.owners.entry(*mailbox).or_insert(device);
+        }
         let lies = self.relays[number].lies;
         if let RelayAction::Deposit { envelope, .. } = &action {
             self.relays[number].lies = lies || self.is_withheld(&envelope.id());

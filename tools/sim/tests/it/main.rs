@@ -7,6 +7,7 @@ mod direct;
 mod files;
 mod groups;
 mod life;
+mod linked;
 mod secrecy;
 mod town;
 mod travels;

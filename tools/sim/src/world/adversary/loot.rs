@@ -14,7 +14,7 @@ use tortalk_seal::key_chain::{MessageKey, ReceivingChains};
 use tortalk_store::Store;
 
 #[derive(Default)]
-pub(super) struct Loot {
+pub(in crate::world) struct Loot {
     /// Each is `public 32 ‖ number u64 ‖ secret 32`.
     prekeys: Vec<[u8; 72]>,
     /// The chain keys and seeds of both directions. Each is `share 32 ‖ index u32 ‖ secret 32`.
@@ -23,7 +23,7 @@ pub(super) struct Loot {
 }
 
 impl Loot {
-    pub(super) fn take(
+    pub(in crate::world) fn take(
         store: &Store,
         messages: impl Iterator<Item = MessageId>,
     ) -> Result<Self, Box<dyn Error>> {
@@ -46,7 +46,7 @@ impl Loot {
         Ok(loot)
     }
 
-    pub(super) fn open(&self, capsule: &ReceivedCapsule) -> Option<OpenedMessage> {
+    pub(in crate::world) fn open(&self, capsule: &ReceivedCapsule) -> Option<OpenedMessage> {
         let slot = capsule.slot()?;
         let mut states = Vec::from_iter(self.prekeys.iter().map(|key| state([key, &[], &[]])));
         for position in self.positions.iter().filter(|position| position.starts_with(&slot.share)) {

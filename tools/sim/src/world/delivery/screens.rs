@@ -251,7 +251,9 @@ impl Trial {
         };
         let is_owed = !readers.is_empty() || self.refused.contains_key(&id);
         let item = self.screens[*author].messages.get(text).filter(|_| is_owed)?;
-        item.view().delivery.clone()
+        // A linked device does not count the members of a group.
+        let is_linked = self.world.devices[*author].acts_for.is_some();
+        item.view().delivery.clone().filter(|one| !is_linked || one.recipients > 0)
     }
 
     /// Checks that each author comes to see that a message has reached everybody, or never will.

@@ -14,7 +14,7 @@ use crate::device::{SealingKeys, internal_error};
 use crate::time::{DAY, HOUR, MINUTE, SECOND};
 
 /// Time in which programs on one network register at their relays, or become contacts.
-const INTRODUCTION_MS: u64 = 8 * SECOND;
+pub(super) const INTRODUCTION_MS: u64 = 8 * SECOND;
 /// The errors of a wrong clock. Each is used in both directions.
 const CLOCK_ERRORS_MS: [u64; 4] = [20 * MINUTE, 3 * HOUR, 2 * DAY, 2 * DAY];
 
@@ -28,11 +28,14 @@ impl Trial {
         if !is_first {
             self.establish()?;
         }
+        if cell.situation == Situation::Linked {
+            self.change_to_linked_device()?;
+        }
         self.switch_route(Some(cell.route))?;
         match (cell.situation, cell.chat) {
             (Situation::FirstContact, Chat::Private) => self.request_contact()?,
             (Situation::FirstContact, Chat::Group) => self.found_group(joins_by_link)?,
-            (Situation::Established, _) => self.talk()?,
+            (Situation::Established | Situation::Linked, _) => self.talk()?,
             (Situation::Restore, _) => self.restore()?,
             (Situation::KeyChange, _) => self.change_key()?,
             (Situation::Block, Chat::Group) if self.dice.chance(600) => self.remove_member()?,
@@ -52,6 +55,7 @@ impl Trial {
         self.check_history()?;
         match (cell.situation, cell.chat) {
             (Situation::Established, _) => self.lose_route(),
+            (Situation::Linked, _) => Ok(()),
             (_, Chat::Group) => self.end_group_story(),
             _ => Ok(()),
         }
