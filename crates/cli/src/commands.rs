@@ -21,7 +21,7 @@ mod contact_request;
 mod contacts;
 mod conversations;
 mod delete_everything;
-pub(crate) mod devices;
+mod devices;
 mod direct;
 mod export;
 mod files;

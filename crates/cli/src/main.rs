@@ -21,6 +21,7 @@ mod groups;
 mod help;
 mod items;
 mod lines;
+mod linking_code;
 mod near;
 mod notices;
 mod output;

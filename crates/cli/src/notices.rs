@@ -10,9 +10,28 @@ use crate::output::{Output, Style};
 
 pub(crate) use tortalk_client::views::notice_line as line;
 
+const MEMBERS_WAIT: &str = "view-device-members-wait";
+
 /// Returns the reasons why messages wait in one chat. A failure to ask must not hide that they do.
 pub(crate) async fn delays(session: &Session, identity: &str) -> Vec<ChatDelay> {
-    views::delays(session, Some(identity)).await.unwrap_or_default()
+    let mut delays = views::delays(session, Some(identity)).await.unwrap_or_default();
+    // The apps keep this notice above the chat, which a command does not show.
+    let notices = views::fetch(session, identity).await.map(|view| view.notices);
+    for notice in notices.unwrap_or_default().into_iter().filter(waits_for_main) {
+        let mut delay = ChatDelay::default();
+        delay.is_group = notice.text.id == MEMBERS_WAIT;
+        if let Ok(chat) = crate::items::conversation(session, identity).await {
+            delay.name = chat.name;
+        }
+        (delay.identity, delay.notice) = (identity.to_owned(), notice);
+        delays.push(delay);
+    }
+    delays
+}
+
+/// Returns true if a notice says that messages pass through the user's main device.
+pub(crate) fn waits_for_main(notice: &Notice) -> bool {
+    ["view-device-contact-waits", MEMBERS_WAIT].contains(&&*notice.text.id)
 }
 
 /// Formats delays as the end of an error line.

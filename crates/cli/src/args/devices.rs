@@ -42,8 +42,8 @@ pub(crate) enum DevicesCommand {
 
     /// Make this a linked device, with the code that your main device shows
     ///
-    /// Creates a profile, or uses an empty one. Then shows six digits, and waits until you have
-    /// typed them on the main device.
+    /// Creates the profile, so do not run `tortalk init` first. Then shows six digits, and waits
+    /// until you have typed them on the main device.
     #[command(after_help = examples!(
         "tortalk devices join --name Laptop --passphrase",
         "tortalk devices join mesh-link:…"

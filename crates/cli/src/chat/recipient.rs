@@ -20,7 +20,7 @@ pub(super) async fn resolve_recipient(
     sink: &mut ChatSink,
     who: &str,
 ) -> Result<ContactLine, RequestFailure> {
-    crate::commands::devices::refuse_linking_code(who)?;
+    crate::linking_code::refuse(who)?;
     if who.trim().eq_ignore_ascii_case(NOTE_TO_SELF) {
         return stand_in(link, NOTE_TO_SELF).await;
     }

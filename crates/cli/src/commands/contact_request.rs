@@ -47,7 +47,7 @@ pub(super) struct Added {
 
 /// Adds a contact. One given by digits must be nearby, and is searched for.
 pub(super) async fn add(context: &Context, add: &Add) -> Result<Added, Failure> {
-    super::devices::refuse_linking_code(&add.address)?;
+    crate::linking_code::refuse(&add.address)?;
     let added = context.with_network_if_needed(async |session, reach| {
         // Subscribe first, so that no event is missed.
         let mut events = session.events().await?;

@@ -41,16 +41,6 @@ pub(crate) async fn devices(
     }
 }
 
-/// Fails if a linking code was given in place of an invite or a group's link.
-pub(crate) fn refuse_linking_code(text: &str) -> Result<(), Failure> {
-    let line = "this is a code for linking a device, not an invite: use it only on a new device of \
-                your own, with `tortalk devices join`";
-    match devices::has_linking_code(text) {
-        true => Err(RequestError::new(ErrorKind::BadAddress, line).into()),
-        false => Ok(()),
-    }
-}
-
 /// Returns true if the node leaves the changes of groups to its main device.
 pub(super) async fn is_linked(session: &Session) -> bool {
     fetch(session).await.is_ok_and(|view| view.role == DeviceRole::Linked)

@@ -153,7 +153,8 @@ async fn report(
     let delivered = state.is_delivered() || state == DeliveryState::Saved;
     let mut delays = recipient.delays.clone();
     // Without a wait, no route has been looked for.
-    delays.retain(|delay| !delivered && (wait > 0 || delay.problem.is_some()));
+    let is_known = |it: &ChatDelay| it.problem.is_some() || notices::waits_for_main(&it.notice);
+    delays.retain(|delay| !delivered && (wait > 0 || is_known(delay)));
     recipient.warn(out)?;
     if let Some(reason) = plain_text.filter(|_| !out.is_json()) {
         let name = text::one_line(&recipient.name);

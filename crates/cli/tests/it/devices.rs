@@ -147,9 +147,8 @@ fn a_linked_device_shares_the_chats_until_it_is_unlinked() {
     refused(laptop, &["devices", "link"], 3, "main_device_only");
 
     drop(of_laptop);
-    let ready = laptop.run_with_input(&["run", "--json", "--until-eof"], b"").stdout;
-    assert!(ready.lines().next().unwrap().contains(&alice.identity()), "{ready}");
-    let _of_laptop = laptop.start();
+    let mut of_laptop = Dialogue::start(laptop, &["run"]);
+    assert_eq!(of_laptop.read()["identity"], alice.identity(), "`ready` names the person");
     refused(alice, &["devices", "unlink", "Phone"], 5, "unknown_who");
     alice.run(&["devices", "unlink", "laptop"]).ok();
     wait_until("the unlinking", || laptop.json(&["devices"])[0]["role"] == "unlinked");
@@ -287,6 +286,9 @@ fn a_restore_offers_linking_and_unlinks_all_devices() {
     let copy = home.folder("copy");
     assert!(copy.run(&with_secret(&["restore", "linked"])).ok().stdout.contains("only be read"));
     assert_eq!(copy.json(&["devices"])[0]["role"], "unlinked");
+    copy.run_with_input(&["recovery", "lost", &alice.address()], pair.recovery_code.as_bytes())
+        .ok();
+    assert_eq!(copy.json(&["devices"])[0]["role"], "main");
 }
 
 // req: DEV-16, DEV-19, DEV-28, DEV-30, DEV-34

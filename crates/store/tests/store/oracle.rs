@@ -189,6 +189,7 @@ impl Oracle {
             | Write::PutOpenInvites(_)
             | Write::PutPartings(_)
             | Write::Group(_)
+            | Write::Device(_)
             | Write::Pool(_)
             | Write::KeyChain(_)
             | Write::PutOwnAvatar(_)

@@ -247,7 +247,7 @@ async fn open_empty_profile(
             view = request(session, Request::CancelDeviceLink).await?;
         }
         if !view.can_be_linked {
-            let line = "only an empty profile can become a linked device: choose a new one with \
+            let line = "only a new, empty profile can be linked: choose another one with \
                         --profile NAME, or erase this one with `tortalk delete-everything`";
             return Err(Failure::new(Exit::Profile, line));
         }

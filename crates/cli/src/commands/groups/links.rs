@@ -60,7 +60,7 @@ pub(super) async fn link(context: &Context, args: &GroupLink) -> Result<(), Fail
 
 pub(super) async fn join(context: &Context, words: &[String], seconds: u64) -> Result<(), Failure> {
     let (out, link) = (context.out, text_argument(words)?);
-    devices::refuse_linking_code(&link)?;
+    crate::linking_code::refuse(&link)?;
     let work = async |session: &Session| {
         let Response::Join(target) =
             session.request(Request::GroupLink { link: link.clone() }).await?
