@@ -9,7 +9,7 @@ use tortalk_files::{Report, ReportState, Role};
 use tortalk_mesh::{Mesh, NOTE_TO_SELF};
 use tortalk_model::{FileId, IdentityKey, UnixMillis};
 use tortalk_records::{FileStatus, StorageName};
-use tortalk_store::{StoreError, StoredFile};
+use tortalk_store::{StoreError, StoredFile, WithdrawnBlob};
 
 use super::budget::AutoDownload;
 use super::devices::{
@@ -111,6 +111,32 @@ impl<D: Driver> Engine<D> {
         };
         self.tell_device(&file, job.device, state);
         Ok(())
+    }
+
+    /// Returns the shared blobs of a file whose last transfer this batch has ended. Their readers
+    /// cannot drop them, so the attempt has to outlast a restart.
+    // req: DEV-42
+    pub(super) fn unneeded_blobs(&self, id: FileId) -> Result<Vec<WithdrawnBlob>, StoreError> {
+        let jobs = self.transfers.device_jobs.iter().filter(|(_, job)| job.id == id);
+        let mut keys = Vec::from_iter(jobs.map(|(key, _)| *key));
+        for file in self.core.store.files_with_id(&id)? {
+            let mut jobs = self.exchanges(id).filter_map(|(to, it)| self.device_job(&file, to, it));
+            let needs_blob = |job: FileJob| {
+                !job.is_uploaded() || job.record.our_state() != Some(&ReportState::Offered)
+            };
+            let is_shared = file.record.is_shared;
+            if holds(&file) && (is_shared && file.record.is_pending() || jobs.any(needs_blob)) {
+                return Ok(Vec::new());
+            }
+            keys.extend(is_shared.then_some(file.record.name));
+        }
+        let mut blobs = Vec::<WithdrawnBlob>::new();
+        for blob in keys.into_iter().filter_map(|key| self.transfers.uploaded(key)) {
+            if blobs.iter().all(|other| other.relay.key() != blob.relay.key()) {
+                blobs.push(blob.clone());
+            }
+        }
+        Ok(blobs)
     }
 
     /// Returns true if the devices that were asked for a file have all answered that they lack it.

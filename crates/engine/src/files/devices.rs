@@ -49,7 +49,7 @@ impl<D: Driver> Engine<D> {
     /// Applies and answers the notes on the files that this batch has changed or heard about.
     pub(crate) fn follow_device_files(&mut self, batch: &mut Batch<D>) -> Result<(), StoreError> {
         let mut ids = core::mem::take(&mut self.transfers.noted);
-        if self.core.devices.stored.files.is_empty() {
+        if self.core.devices.stored.files.is_empty() && own_endpoints(&self.core.mesh).is_empty() {
             return Ok(());
         }
         let names = self.core.store.changes().iter().filter_map(|change| match change {
@@ -57,7 +57,9 @@ impl<D: Driver> Engine<D> {
             _ => None,
         });
         for name in BTreeSet::from_iter(names) {
-            ids.extend(self.core.store.file(name)?.map(|file| file_id(&file)));
+            let Some(file) = self.core.store.file(name)? else { continue };
+            self.pass_on_withdrawal(&file)?;
+            ids.insert(file_id(&file));
         }
         self.forget_exchanges(!ids.is_empty());
         for id in ids {
@@ -66,6 +68,8 @@ impl<D: Driver> Engine<D> {
                     self.follow_exchange(batch, file, device)?;
                 }
             }
+            let unneeded = self.unneeded_blobs(id)?;
+            self.store_withdrawals(batch, unneeded)?;
         }
         Ok(())
     }
@@ -216,6 +220,24 @@ impl<D: Driver> Engine<D> {
         for name in ended {
             self.transfers.renew(name);
         }
+    }
+
+    /// Tells the linked devices that have not heard of a file that its sender has withdrawn it.
+    // req: DEV-44
+    fn pass_on_withdrawal(&mut self, file: &StoredFile) -> Result<(), StoreError> {
+        let (mesh, id) = (&self.core.mesh, file_id(file));
+        let is_due = !is_linked(mesh) && !file.is_own && !knows_devices(mesh, &file.party);
+        if !is_due || !is_withdrawn(&file.record) {
+            return Ok(());
+        }
+        for device in own_endpoints(mesh) {
+            if !self.core.devices.stored.files.contains_key(&(id, device))
+                && self.file_for(id, &device)?.is_some_and(|it| it.message_id == file.message_id)
+            {
+                self.tell_device(file, device, ReportState::Cancelled);
+            }
+        }
+        Ok(())
     }
 
     fn follow_exchange(

@@ -239,12 +239,21 @@ pub(super) fn blob_of(record: &Attachment) -> Option<(UnixMillis, UnixMillis)> {
 
 pub(super) fn route(core: &crate::Core, group: &Group) -> Route {
     let (mesh, cards) = (&core.mesh, core.groups.cards());
-    let own = cards.get(&mesh.me());
+    let own = cards.get(&mesh.person());
     let mut route = Route {
         mailbox: own.map(|card| (card.mailbox, card.details.deposit_key())),
         their_relays: own.map(|card| card.details.relays_for([group.id()])).unwrap_or_default(),
         ..Route::default()
     };
+    let is_linked = super::devices::is_linked(mesh);
+    // Readers look for the blob at the person's relays, where this device has mailboxes of its own.
+    if is_linked {
+        let card = mesh.own_contact_card();
+        let details = card.and_then(|card| Some((card.contact_mailbox()?, card.contact()?)));
+        route.mailbox = details.map(|(mailbox, details)| (mailbox, details.deposit_key));
+        let ours = details.map_or(&[][..], |(_, details)| &details.relays);
+        route.their_relays.retain(|relay| ours.iter().any(|one| one.key() == relay.key()));
+    }
     if group.standing() == Standing::Member {
         let is_welcome = |person: &IdentityKey| {
             !core.groups.is_retired(person)
@@ -252,13 +261,14 @@ pub(super) fn route(core: &crate::Core, group: &Group) -> Route {
                     one.standing == ContactStatus::Accepted && one.recovery.ended.is_none()
                 })
         };
-        let (links, members) =
-            (BTreeMap::from_iter(mesh.packet_links()), group.state().members.iter());
+        // Members exchange pieces only with main devices.
+        let links = BTreeMap::from_iter(mesh.packet_links().filter(|_| !is_linked));
+        let members = group.state().members.iter();
         route.support = Support::Available;
         route.admitted = group.state().admitted.iter().copied().collect();
         route.readers = Arc::clone(group.readers());
         route.members = members
-            .filter(|one| **one != mesh.me() && is_welcome(one))
+            .filter(|one| **one != mesh.person() && is_welcome(one))
             .map(|one| (*one, links.get(one).copied()))
             .collect();
         route.cards = cards

@@ -102,7 +102,11 @@ impl<D: Driver> Engine<D> {
             if needs_main && matches!(reason, Contact | Link | Upload | NotOffered)
                 || line.sent_elsewhere && matches!(reason, Link | Upload | NotOffered)
             {
-                *reason = FileWait::Device;
+                let main = self.exchanges(manifest.contents.file_id());
+                let mut main = main.filter(|(device, _)| *device == mesh.person());
+                let has_passed = download.is_none()
+                    && main.any(|(_, it)| it.their_state() == Some(&ReportState::Complete));
+                *reason = if has_passed { FileWait::Recipient } else { FileWait::Device };
             }
         }
         if let Some(record) = record.filter(|record| record.role == Role::Sender) {

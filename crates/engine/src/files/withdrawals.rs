@@ -68,6 +68,14 @@ impl<D: Driver> Engine<D> {
                 _ => {}
             }
         }
+        self.store_withdrawals(batch, new)
+    }
+
+    pub(super) fn store_withdrawals(
+        &mut self,
+        batch: &mut Batch<D>,
+        new: Vec<WithdrawnBlob>,
+    ) -> Result<(), StoreError> {
         if new.is_empty() {
             return Ok(());
         }

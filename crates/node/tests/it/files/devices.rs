@@ -187,11 +187,11 @@ async fn a_phone_exchanges_files_through_one_blob_while_the_computer_is_off() {
     until("the blobs to be dropped", || blob_bytes(relay.path()) < 64 * KIB).await;
 }
 
-// req: DEV-43
+// req: DEV-41, DEV-43
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "slow: waits for the upload to start"]
 async fn files_in_groups_and_notes_reach_every_device_through_a_relay() {
-    let (pair, _relay, _person, phone) = with_relay().await;
+    let (mut pair, _relay, _person, phone) = with_relay().await;
     create_group(&pair, &phone).await;
     let (folder, all) = (pair.outbox.path(), [&pair.alice, &phone, &pair.bob]);
     let mut files = Vec::new();
@@ -203,17 +203,10 @@ async fn files_in_groups_and_notes_reach_every_device_through_a_relay() {
         device.expect_content(file).await;
     }
     phone.expect_content(&note).await;
-}
 
-// req: DEV-41
-#[tokio::test(flavor = "multi_thread")]
-#[ignore = "slow: waits for the upload to start"]
-async fn a_phone_exchanges_a_groups_files_while_the_computer_is_off() {
-    let (mut pair, _relay, _person, phone) = with_relay().await;
-    create_group(&pair, &phone).await;
     pair.alice.stop().await;
-    let sent = phone.send_file(pair.outbox.path(), GROUP, SMALL).await;
-    let received = pair.bob.send_file(pair.outbox.path(), GROUP, SMALL + 1).await;
+    let sent = phone.send_file(pair.outbox.path(), GROUP, SMALL + 4).await;
+    let received = pair.bob.send_file(pair.outbox.path(), GROUP, SMALL + 5).await;
     pair.bob.expect_content(&sent).await;
     phone.expect_content(&received).await;
     pair.alice = pair.people[0].start_quiet().await;
