@@ -96,6 +96,11 @@ impl Engine {
         self.page.preview(text, origin).map_err(Failure::into_json)
     }
 
+    #[wasm_bindgen(js_name = linkCodeOwner)]
+    pub fn link_code_owner(&self, text: &str) -> Result<String, String> {
+        Page::link_code_owner(text).map_err(Failure::into_json)
+    }
+
     pub fn create(&mut self, name: String) -> Result<(), String> {
         self.page.create(name).map_err(Failure::into_json)
     }

@@ -146,7 +146,8 @@ impl Page {
 
 /// Returns the only mailbox that the relay of a group's link has.
 fn member_mailbox(core: &Core) -> Option<MailboxKey> {
-    core.groups().cards().get(&core.mesh().me()).map(|card| card.mailbox)
+    let contact = core.keyring().contact_mailbox.public();
+    core.mesh().notifying_mailboxes().find(|mailbox| *mailbox != contact)
 }
 
 fn store(setting: Option<&PushSetting>, records: &Records) -> Result<(), Failure> {

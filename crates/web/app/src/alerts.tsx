@@ -9,12 +9,15 @@ import { summary } from "./chat/labels";
 import { words } from "./chat/view";
 import { formatNumber, t } from "./i18n";
 import { type Route, currentChat, go, route } from "./navigation";
+import { closeNotifications } from "./push/subscription";
 import { phase } from "./session";
-import { chats, groups, joinRequests, nameOf, push, requests, strangers } from "./state";
+import { chats, groups, joinRequests, nameOf, push, requests, role, strangers } from "./state";
 import { Avatar } from "./ui/avatar";
 import { IconButton } from "./ui/icon";
 
 const BANNER_MS = 6000;
+/** The time for another of the user's devices to say that a message is being read there. */
+const READ_ELSEWHERE_MS = 3000;
 
 interface Alert {
   target: Extract<Route, { who: string }>;
@@ -30,6 +33,8 @@ const banner = signal<Alert | undefined>(undefined);
 const announcement = signal("");
 /** Where a tap on the notification leads. The notification does not hold it, because the browser writes that to its disk. */
 let notified: Route | undefined;
+/** What the notifications have told since the page was hidden. */
+let unseen: Alert[] = [];
 
 /** The requests and invitations that wait for the user, by a key that lasts as long as they do. */
 const waiting = computed(() => {
@@ -72,16 +77,29 @@ function collectNews(): Alert[] {
   return news;
 }
 
+function tagOf({ isRequest }: Alert): string {
+  return isRequest ? "request" : "message";
+}
+
+/** True if the user has read the message or answered the request, on any device. */
+function isSettled({ target: { who }, isMessage, isRequest }: Alert): boolean {
+  if (isRequest) return ![...waiting.value.values()].some(({ target }) => target.who === who);
+  return !!isMessage && !chats.value.get(who)?.notification;
+}
+
 /** Like a push, it shows neither a name nor a text. The page has confirmed the message, so the relay sends none. */
 // req: WEB-24
-function notify({ target, isRequest }: Alert): void {
+function notify(alert: Alert): void {
+  const { target, isRequest } = alert;
   if (!push.value || (isRequest && !push.value.requests)) return;
   notified = target;
-  const options = { tag: isRequest ? "request" : "message", renotify: true, icon: "icon256.png", lang: document.documentElement.lang };
+  if (role.value === "linked") unseen = [...unseen.filter((other) => other.target.who !== target.who || tagOf(other) !== tagOf(alert)), alert];
+  const options = { tag: tagOf(alert), renotify: true, icon: "icon256.png", lang: document.documentElement.lang };
   navigator.serviceWorker?.ready.then((registration) => registration.showNotification(t(isRequest ? "web-notify-request" : "notify-new"), options)).catch(() => {});
 }
 
 function present(alert: Alert): void {
+  if (document.hidden && role.value === "linked") return void setTimeout(() => document.hidden && !isSettled(alert) && notify(alert), READ_ELSEWHERE_MS);
   if (document.hidden) return notify(alert);
   announcement.value = `${alert.isMessage ? t("notify-new") : alert.text}: ${alert.name}`;
   // The list shows it already.
@@ -92,6 +110,10 @@ effect(() => {
   if (phase.value !== "running") return;
   const news = collectNews();
   untracked(() => news.forEach(present));
+  // One notification stands for all chats, so it ends with the last of them.
+  const tags = new Set(unseen.map(tagOf));
+  unseen = unseen.filter((alert) => document.hidden && !isSettled(alert));
+  for (const tag of tags) if (!unseen.some((alert) => tagOf(alert) === tag)) void closeNotifications(tag);
 });
 
 effect(() => {

@@ -2,7 +2,8 @@
 // once the profile runs.
 
 import { effect, signal } from "@preact/signals";
-import { INVITE, fragment, setFragment } from "./fragment";
+import { isInUse } from "./devices/linking";
+import { INVITE, LINK_CODE, fragment, setFragment } from "./fragment";
 import { t } from "./i18n";
 import { leaveRepeat } from "./navigation";
 import { RequestError, call, onEvent } from "./node";
@@ -46,7 +47,7 @@ effect(() => {
     const show = (target: LinkTarget | "invalid"): unknown => link === fragment.value && (linkTarget.value = target);
     previewLink(link).then(show, (error: unknown) => error instanceof RequestError && error.kind === "bad_address" && show("invalid"));
   }
-  if (phase.value !== "running" || !link) return;
+  if (!isInUse.value || !link || LINK_CODE.test(link)) return;
   setFragment("");
   // After the other effects of the start, one of which closes any sheet.
   queueMicrotask(() => void follow(link));

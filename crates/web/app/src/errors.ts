@@ -15,6 +15,7 @@ const MESSAGES: Record<string, string> = {
   bad_address: "people-invite-typo",
   bad_code: "settings-recovery-wrong",
   bad_emoji: "web-one-emoji",
+  bad_link_code: "view-device-bad-code",
   no_room_for_files: "web-no-room",
   recovery_itself: "error-recovery-itself",
   recovery_taken: "error-recovery-taken",

@@ -1,11 +1,13 @@
-// Reads the part of the address after the `#`: an invite, a relay's code or a gateway's secret.
+// Reads the part of the address after the `#`: an invite, a linking code, a relay's code or a
+// gateway's secret.
 
 import { signal } from "@preact/signals";
 import { setTabValue, tabValue } from "./preferences";
 
 export const INVITE = /mesh(:|%3a)/i;
+export const LINK_CODE = /mesh-link(:|%3a)/i;
 
-/** The invite or the relay's code that has not been used yet. It outlasts a reload. */
+/** The invite or the code that has not been used yet. It outlasts a reload. */
 export const fragment = signal(tabValue("fragment") ?? "");
 
 export function setFragment(text: string): void {
@@ -20,7 +22,7 @@ export function setFragment(text: string): void {
  */
 function take(): void {
   const text = location.hash.slice(1);
-  if (!text || (location.protocol === "http:" && !INVITE.test(text))) return;
+  if (!text || (location.protocol === "http:" && !INVITE.test(text) && !LINK_CODE.test(text))) return;
   history.replaceState(history.state, "", location.pathname + location.search);
   setFragment(text.replace(/%3a/i, ":"));
 }

@@ -6,6 +6,10 @@ import { useErrorBoundary } from "preact/hooks";
 import { Alerts } from "./alerts";
 import { Chat } from "./chat/chat";
 import { PlaybackBar } from "./chat/voice";
+import { Link } from "./devices/link";
+import { isInUse, isLinking, isStopped } from "./devices/linking";
+import { Devices } from "./devices/list";
+import { MoveCosts, StoppedForMove } from "./devices/move";
 import { GroupDetails } from "./group/details";
 import { EditGroup, NewGroup } from "./group/forms";
 import { loadLanguage, t } from "./i18n";
@@ -24,22 +28,24 @@ import { receiveShare } from "./screens/share-target";
 import { Halted, Unlock } from "./screens/start";
 import { Storage, StoredFiles } from "./screens/storage";
 import { Stranger } from "./screens/stranger";
-import { Welcome } from "./screens/welcome";
+import { Welcome, asksToInstall } from "./screens/welcome";
 import { open, phase } from "./session";
-import { NOTES, contactOf, groups, selectorOf } from "./state";
+import { NOTES, contactOf, groups, move, selectorOf } from "./state";
 import "./tabs";
 import { Overlays } from "./ui/overlays";
 
-const PLAIN_SCREENS = { home: Home, new: New, add: AddContact, new_group: NewGroup, settings: Settings, relays: Relays, backup: Backup, passphrase: Passphrase, lock: LockAndErase, notifications: Notifications, storage: Storage, recovery: Recovery };
+const PLAIN_SCREENS = { home: Home, new: New, add: AddContact, new_group: NewGroup, settings: Settings, relays: Relays, backup: Backup, passphrase: Passphrase, lock: LockAndErase, notifications: Notifications, storage: Storage, recovery: Recovery, devices: Devices, move: MoveCosts };
 
 function Current(): JSX.Element | null {
   const [now, shown] = [phase.value, route.value];
   const [failure] = useErrorBoundary((error) => reportError(error));
   if (failure) return <Halted error={{ kind: "crashed", message: String(failure) }} />;
   if (now === "opening") return <p class="splash" role="status">{t("people-opening")}</p>;
+  if (isLinking.value && (now !== "new" || move.value || !asksToInstall.value)) return <Link />;
   if (now === "new") return <Welcome />;
   if (now === "locked") return <Unlock />;
   if (now !== "running") return <Halted error={now} />;
+  if (isStopped.value) return <StoppedForMove />;
   if (!("who" in shown)) {
     const Plain = PLAIN_SCREENS[shown.screen];
     return <Plain key={`${shown.depth} ${shown.isRepeat}`} />;
@@ -74,7 +80,7 @@ async function main(): Promise<void> {
   render(<><Playback /><Current /><Alerts /><Overlays /></>, document.body);
   effect(() => {
     // The service worker has sent the page here with a share, which it keeps until the profile runs.
-    if (phase.value !== "running" || location.search !== "?shared") return;
+    if (!isInUse.value || location.search !== "?shared") return;
     history.replaceState(history.state, "", location.pathname);
     void receiveShare();
   });

@@ -1,6 +1,6 @@
 // Settings of this browser that are needed before the profile is unlocked.
 
-export const PREFERENCES = ["language", "gateway", "backup_reminder", "had_profile", "push_offered", "install_offered", "lock_minutes", "lock_on_leaving", "erase_armed", "erasing"] as const;
+export const PREFERENCES = ["language", "gateway", "backup_reminder", "had_profile", "push_offered", "install_offered", "lock_minutes", "lock_on_leaving", "erase_armed", "linking", "erasing"] as const;
 
 type Key = (typeof PREFERENCES)[number];
 type TabKey = "take_over" | "fragment" | "freed_files" | "lock_discarded";

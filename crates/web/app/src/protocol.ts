@@ -72,6 +72,18 @@ export interface PreviewPlan {
   attempts: [side: number, quality: Quality][];
 }
 
+/** The move of the profile to a computer. It is stored without encryption. */
+export interface Move {
+  /** In the first two, the profile is open but makes no connection. In `linking`, it is set aside. */
+  step: "stopped" | "saved" | "linking";
+  /** The start of the identity: enough to notice a wrong code, and too little to name a person. */
+  owner: string;
+  hadContacts: boolean;
+  hadPassphrase: boolean;
+  /** Null if notifications were off. */
+  push: { requests: boolean } | null;
+}
+
 type Target = { message_id: string };
 type Done = unknown;
 export type ProfileState = "Empty" | "Unprotected" | "Protected";
@@ -81,6 +93,12 @@ export interface WorkerRequests {
   open: [{ takeOver: boolean }, ProfileState];
   gateway: [{ url: string; secret: string }, Done];
   preview: [{ link: string; origin: string }, LinkTarget];
+  link_code_owner: [{ code: string }, string];
+  move: [object, Move | null];
+  /** Entering or leaving `linking` exchanges the profile, and so reloads the page. Null ends the move, and keeps the open profile. */
+  set_move: [{ move: Move | null }, Done];
+  /** Deletes a profile that was created only to be linked, and reloads the page. */
+  discard_profile: [object, Done];
   create: [{ name: string }, Done];
   unlock: [{ passphrase: string }, Done];
   set_passphrase: [{ passphrase: string }, Done];

@@ -10,7 +10,7 @@ import { PREFERENCES, preference, setPreference, setTabValue, tabValue } from ".
 import type { Failure, LinkTarget, ProfileState } from "./protocol";
 import { checkPush, closeNotifications, unsubscribe } from "./push/subscription";
 import { recordFreedFiles } from "./space";
-import { gateway, hasPassphrase, isPersistent, refresh } from "./state";
+import { gateway, hasPassphrase, isPersistent, move, refresh } from "./state";
 import { Database } from "./worker/database";
 
 /** The status with which a gateway or a relay answers a plain request for its WebSocket. */
@@ -45,6 +45,7 @@ export async function open(language: Promise<void>): Promise<void> {
   try {
     const state = await (opening = call("open", { takeOver }));
     joinGateway();
+    move.value = await call("move");
     await language;
     if (state === "Unprotected") await unlock("");
     else phase.value = state === "Empty" ? "new" : "locked";
@@ -69,6 +70,18 @@ export async function create(name: string): Promise<void> {
   await call("create", { name });
   // Otherwise the first screen would briefly warn that there is no relay.
   await Promise.race([adoptServingRelay(), new Promise((done) => setTimeout(done, ADOPTION_WAIT_MS))]);
+  await start("Unprotected");
+}
+
+/** Returns the identity of the person whose main device has shown a code, or rejects if it is incomplete. */
+export async function linkCodeOwner(code: string): Promise<string> {
+  await opening;
+  return call("link_code_owner", { code });
+}
+
+/** Creates a profile without relays, because a linked device uses those of its person. */
+export async function createForLinking(name: string): Promise<void> {
+  await call("create", { name });
   await start("Unprotected");
 }
 

@@ -4,8 +4,8 @@ import { batch, computed, signal } from "@preact/signals";
 import { t } from "./i18n";
 import { replace, route } from "./navigation";
 import { call, coalesced, onEvent } from "./node";
-import type { Contact, ContactRequest, Group, Neighbour, Pool, PushState, Status, StoreState } from "./protocol";
-import type { ChatSummary, Face, GroupRelay, JoinLine, MemberLine, RelayOperator } from "./views";
+import type { Contact, ContactRequest, Group, Move, Neighbour, Pool, PushState, Status, StoreState } from "./protocol";
+import type { ChatSummary, DevicesView, Face, GroupRelay, JoinLine, MemberLine, RelayOperator } from "./views";
 
 /** The identity of "Note to self". */
 export const NOTES = "0".repeat(64);
@@ -38,6 +38,9 @@ export const push = signal<PushState | null>(null);
 export const operators = signal<RelayOperator[]>([]);
 /** The relays from links, which serve only their groups. */
 export const groupRelays = signal<GroupRelay[]>([]);
+export const devices = signal<DevicesView | undefined>(undefined);
+export const role = computed(() => devices.value?.role ?? "main");
+export const move = signal<Move | null>(null);
 export const hasPassphrase = signal(false);
 export const isOnline = computed(() => gateway.value === "up" || !!status.value?.relays.some(({ state }) => state === "up") || groupRelays.value.some(({ relay }) => relay.state === "up"));
 
@@ -57,7 +60,7 @@ export function selectorOf(identity: string): string {
 }
 
 export const refresh: () => Promise<void> = coalesced(async () => {
-  const [ownStatus, list, asking, around, routes, memberships, pushState, relays, { faces }] = await Promise.all([call("status"), call("chat_list"), call("requests"), call("nearby"), call("routes"), call("groups"), call("push_state"), call("relay_operators"), call("strangers")]);
+  const [ownStatus, list, asking, around, routes, memberships, pushState, relays, { faces }, ownDevices] = await Promise.all([call("status"), call("chat_list"), call("requests"), call("nearby"), call("routes"), call("groups"), call("push_state"), call("relay_operators"), call("strangers"), call("devices")]);
   batch(() => {
     status.value = { relays: [], ...ownStatus };
     groups.value = new Map(memberships.groups.map((group) => [group.identity, group]));
@@ -76,6 +79,7 @@ export const refresh: () => Promise<void> = coalesced(async () => {
     groupRelays.value = routes.group_relays ?? [];
     operators.value = relays.operators;
     push.value = pushState;
+    devices.value = ownDevices;
   });
 });
 

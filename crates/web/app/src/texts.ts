@@ -34,6 +34,11 @@ export const ERROR_TEXTS: Record<string, [string, boolean]> = {
   location_remains: ["files-error-location", false],
   group_refused: ["view-group-refused", true],
   timer_changed: ["files-error-timer", false],
+  main_device_only: ["view-device-main-only", true],
+  unlinked: ["view-device-unlinked", true],
+  wrong_digits: ["view-device-wrong-digits", true],
+  bad_code: ["view-device-bad-code", true],
+  needs_consent: ["view-device-no-tor", true],
 };
 
 /** The message for each state of a relay, and for a state with a reason. */

@@ -345,7 +345,7 @@ test("a backup moves a profile to a new address, to a desktop, and back", async 
   const backup = await ann.download(/\.tortalk$/, (bytes) => bytes.length > 100_000);
   const restore = async (phone, file) => {
     await phone.driver.goto(moved.url);
-    await phone.choose("Restore from a backup", file);
+    await phone.chooseBackup(file);
     await phone.type("Backup passphrase", "moving day");
     await phone.tap("Restore");
   };

@@ -10,6 +10,7 @@ const IMPOSSIBLE = {
   "a browser has no Tor": "use_tor show_tor trust_network safety set_safety new_circuits trust open_invite close_invite",
   "a browser has no sockets": "dial add_peer remove_peer direct_links direct_link set_direct_consent connect disconnect phones set_phones diagnose login_page",
   "a page cannot open the system's settings": "network_settings set_clock",
+  "a browser may erase a page, so it links no other device": "open_device_link confirm_device_link",
   "a page has no folders": "use_drive bundle packages save_file",
   "a page is no process with clients and a settings file": "events stop unsaved_settings",
   "a page stays open, and shows the news as it arrives": "catch_up",

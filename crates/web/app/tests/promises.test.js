@@ -46,7 +46,7 @@ test("a backup and its restore name a lost file, and the restore sends only what
   await hana.start();
   const again = await Phone.open(network, "Again");
   await again.driver.goto(await hana.letPhonesJoin());
-  await again.choose("Restore from a backup", backup);
+  await again.chooseBackup(backup);
   await again.type("Backup passphrase", "a");
   await again.tap("Restore", "still wanted", "Restore");
   await again.sees("map.bin");

@@ -31,7 +31,7 @@ test("a page is told of its relay's new name, moves there, and still gets messag
   const backup = await ann.download(/\.tortalk$/, (bytes) => bytes.length > 10_000);
 
   await ann.driver.goto(relay.url);
-  await ann.choose("Restore from a backup", backup);
+  await ann.chooseBackup(backup);
   await ann.type("Backup passphrase", "moving day");
   await ann.tap("Restore", "Move", "Use the new address");
   await ann.doesNotSee("is moving");

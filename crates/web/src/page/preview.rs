@@ -1,6 +1,7 @@
 //! Describes the link with which a page was opened, before it has a profile.
 
 use serde_json::json;
+use tortalk_devices::LinkCode;
 use tortalk_engine::{format_authority, inviter_name};
 use tortalk_keys::invite::{GroupLink, Invite};
 use tortalk_mesh::relay_io::CardDrop;
@@ -37,6 +38,15 @@ impl Page {
         let person = json!({ "identity": invite.identity().to_string(), "name": "" });
         self.card_request = self.request_card(invite, origin);
         Ok(person.to_string())
+    }
+
+    /// Returns the identity, in hex, of the person whose main device has shown a linking code.
+    ///
+    /// # Errors
+    /// `bad_link_code`.
+    pub fn link_code_owner(text: &str) -> Result<String, Failure> {
+        let code = LinkCode::find(text).map_err(|error| Failure::new("bad_link_code", error))?;
+        Ok(code.invite.identity().to_string())
     }
 
     fn request_card(&self, invite: Invite, origin: &str) -> Option<CardRequest> {

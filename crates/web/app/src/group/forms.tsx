@@ -9,19 +9,21 @@ import { back, replace } from "../navigation";
 import { call } from "../node";
 import type { Group } from "../protocol";
 import { checkName } from "../screens/start";
-import { invitable, refresh } from "../state";
+import { invitable, refresh, role } from "../state";
 import { Avatar, AvatarOptions, chooseAvatar, usePictureUrl } from "../ui/avatar";
 import { Icon } from "../ui/icon";
 import { Field, Form, Screen } from "../ui/layout";
-import { act } from "../ui/overlays";
+import { act, showToast } from "../ui/overlays";
 import { PeoplePicker } from "./people";
 
 export function NewGroup(): JSX.Element {
   const [people, picture] = [useSignal<string[]>([]), useSignal("")];
   const url = usePictureUrl(picture.value);
   const create = async (name: string): Promise<void> => {
-    const { identity: group } = await call("group_create", { name: checkName(name), people: people.value });
+    const created = await call("group_create", { name: checkName(name), people: people.value });
     await refresh();
+    if (!("identity" in created)) return (back(), showToast(t("devices-group-waits")));
+    const group = created.identity;
     replace({ screen: "chat", who: group });
     // The group exists by now, so a failure here must not lead to a second one.
     if (picture.value) await act(() => call("set_avatar", { group, data: picture.value }));
@@ -30,9 +32,12 @@ export function NewGroup(): JSX.Element {
     <Screen title={t("view-group-new")}>
       <Form submit={t("view-group-create")} onSubmit={(text) => create(text("name"))} onCancel={back}>
         <div class="naming field">
-          <button type="button" class="disc" aria-label={t("files-avatar-choose")} onClick={() => chooseAvatar((data) => (picture.value = data))}>
-            {url ? <img src={url} alt="" /> : <Icon shape={Camera} />}
-          </button>
+          {/* A linked device has no group yet to give the picture to. */}
+          {role.value === "main" && (
+            <button type="button" class="disc" aria-label={t("files-avatar-choose")} onClick={() => chooseAvatar((data) => (picture.value = data))}>
+              {url ? <img src={url} alt="" /> : <Icon shape={Camera} />}
+            </button>
+          )}
           <input type="text" name="name" required autocomplete="off" aria-label={t("view-group-name")} placeholder={t("view-group-name")} />
         </div>
         <PeoplePicker people={invitable.value} chosen={people} />

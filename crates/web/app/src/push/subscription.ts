@@ -30,9 +30,9 @@ export async function unsubscribe(): Promise<void> {
   await current().then((subscription) => subscription?.unsubscribe()).catch(() => {});
 }
 
-export async function closeNotifications(): Promise<void> {
+export async function closeNotifications(tag?: string): Promise<void> {
   if (!HAS_PUSH) return;
-  await navigator.serviceWorker.getRegistration().then(async (registration) => (await registration?.getNotifications())?.forEach((shown) => shown.close())).catch(() => {});
+  await navigator.serviceWorker.getRegistration().then(async (registration) => (await registration?.getNotifications({ tag }))?.forEach((shown) => shown.close())).catch(() => {});
 }
 
 /** The service worker of an earlier release would show nothing, so wait for its successor. */

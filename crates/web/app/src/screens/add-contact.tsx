@@ -6,7 +6,7 @@ import type { JSX } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import { words } from "../chat/view";
 import { Refusal, describe } from "../errors";
-import { INVITE } from "../fragment";
+import { INVITE, LINK_CODE } from "../fragment";
 import { t } from "../i18n";
 import { go, route } from "../navigation";
 import { call } from "../node";
@@ -25,6 +25,8 @@ import { NotificationOffer } from "./notifications";
 export { showInvite };
 
 const FRAME_INTERVAL_MS = 120;
+/** A linking code is found too, so that the user learns what it is. */
+const ANY_CODE = new RegExp(`${INVITE.source}|${LINK_CODE.source}`, "i");
 const REACH_ICONS: Partial<Record<InviteReach, IconNode>> = { far: Globe, nearby: Wifi, nowhere: TriangleAlert };
 
 export function replaceInvite(): void {
@@ -69,20 +71,9 @@ function TheirInvite(): JSX.Element {
   const problem = useSignal("");
   const read = (field: HTMLInputElement, isFinished: boolean): void => {
     const text = field.value;
-    problem.value = isFinished && !INVITE.test(text) ? t("people-invite-none") : "";
-    if (INVITE.test(text)) askAbout(text).then(() => (field.value = ""), (error: unknown) => text === field.value && (problem.value = describe(error)));
+    problem.value = isFinished && !ANY_CODE.test(text) ? t("people-invite-none") : "";
+    if (ANY_CODE.test(text)) askAbout(text).then(() => (field.value = ""), (error: unknown) => text === field.value && (problem.value = describe(error)));
   };
-  const readPhoto = ([file]: File[]): Promise<boolean> => act(async () => {
-    requireCanvas();
-    showToast(t("people-add-reading"));
-    const text = await (await import("../scanner")).scanPhoto(file!).catch(() => undefined);
-    if (!text || !INVITE.test(text)) throw new Refusal(t("people-add-nothing"));
-    showToast(t("people-dropped-invite"));
-    await askAbout(text);
-  });
-  const onScanned = (text: string): void => (closeSheet(), showInvite(text));
-  // Only a page on https may use the camera itself.
-  const scan = (): void => (!isCanvasReadable() ? showToast(t("web-no-canvas")) : navigator.mediaDevices ? openSheet(t("people-add-camera"), <Camera onFound={onScanned} />) : chooseFiles({ accept: "image/*", capture: true }, readPhoto));
   return (
     <>
       <label class="search">
@@ -90,15 +81,43 @@ function TheirInvite(): JSX.Element {
         <input type="text" autocomplete="off" autocapitalize="none" spellcheck={false} aria-label={t("people-add-invite")} placeholder={t("web-paste")} onInput={(event) => read(event.currentTarget, false)} onKeyDown={(event) => event.key === "Enter" && read(event.currentTarget, true)} />
       </label>
       {problem.value && <p class="bad" role="alert">{problem.value}</p>}
-      <div class="pair">
-        <button type="button" class="button" onClick={scan}>{t("people-add-camera")}</button>
-        <button type="button" class="button" onClick={() => chooseFiles({ accept: "image/*" }, readPhoto)}>{t("people-add-picture")}</button>
-      </div>
+      <ScanButtons wanted={ANY_CODE} hint={t("people-add-camera-text")} missing={t("people-add-nothing")} found={t("people-dropped-invite")} onFound={askAbout} />
     </>
   );
 }
 
-function Camera({ onFound }: { onFound: (text: string) => void }): JSX.Element {
+interface ScanProps {
+  wanted: RegExp;
+  /** The line below the camera's picture. */
+  hint: string;
+  /** What is said of a photo without such a code, and of one with it. */
+  missing: string;
+  found?: string;
+  onFound: (text: string) => Promise<unknown>;
+}
+
+/** Reads a QR code with the live camera, or from a photo. */
+export function ScanButtons({ wanted, hint, missing, found, onFound }: ScanProps): JSX.Element {
+  const readPhoto = ([file]: File[]): Promise<boolean> => act(async () => {
+    requireCanvas();
+    showToast(t("people-add-reading"));
+    const text = await (await import("../scanner")).scanPhoto(file!).catch(() => undefined);
+    if (!text || !wanted.test(text)) throw new Refusal(missing);
+    if (found) showToast(found);
+    await onFound(text);
+  });
+  const onScanned = (text: string): void => void (wanted.test(text) && act(() => onFound(text)));
+  // Only a page on https may use the camera itself.
+  const scan = (): void => (!isCanvasReadable() ? showToast(t("web-no-canvas")) : navigator.mediaDevices ? openSheet(t("people-add-camera"), <Camera hint={hint} onFound={onScanned} />) : chooseFiles({ accept: "image/*", capture: true }, readPhoto));
+  return (
+    <div class="pair">
+      <button type="button" class="button" onClick={scan}>{t("people-add-camera")}</button>
+      <button type="button" class="button" onClick={() => chooseFiles({ accept: "image/*" }, readPhoto)}>{t("people-add-picture")}</button>
+    </div>
+  );
+}
+
+function Camera({ hint, onFound }: { hint: string; onFound: (text: string) => void }): JSX.Element {
   const video = useRef<HTMLVideoElement>(null);
   useEffect(() => {
     let timer: number | undefined;
@@ -108,7 +127,7 @@ function Camera({ onFound }: { onFound: (text: string) => void }): JSX.Element {
       video.current.srcObject = stream;
       timer = setInterval(() => {
         const text = video.current && scanFrame(video.current);
-        if (text && INVITE.test(text)) onFound(text);
+        if (text) onFound(text);
       }, FRAME_INTERVAL_MS);
     };
     Promise.all([opening, import("../scanner")]).then(watch, (error: Error) => {
@@ -123,7 +142,7 @@ function Camera({ onFound }: { onFound: (text: string) => void }): JSX.Element {
   return (
     <div class="stack">
       <video ref={video} class="camera" autoplay muted playsInline aria-label={t("people-add-camera-name")} />
-      <p class="soft">{t("people-add-camera-text")}</p>
+      <p class="soft">{hint}</p>
       <button type="button" class="button" onClick={closeSheet}>{t("people-add-camera-stop")}</button>
     </div>
   );

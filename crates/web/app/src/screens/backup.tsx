@@ -12,7 +12,7 @@ import { Details, Field, Form, Screen, Warning } from "../ui/layout";
 import { act, showToast } from "../ui/overlays";
 import { dismissBackupReminder } from "./reminders";
 
-function PassphraseFields({ label }: { label: string }): JSX.Element {
+export function PassphraseFields({ label }: { label: string }): JSX.Element {
   const [offer, isShown] = [useSignal<string | undefined>(undefined), useSignal(false)];
   const rate = async ({ target }: Event): Promise<void> => {
     const typed = (target as HTMLInputElement).value;
@@ -32,39 +32,43 @@ function PassphraseFields({ label }: { label: string }): JSX.Element {
   );
 }
 
-function confirmed(text: (name: string) => string): string {
+export function confirmed(text: (name: string) => string): string {
   if (text("new") !== text("again")) throw new Refusal(t("settings-passphrase-differs"));
   return text("new");
 }
 
 export function Backup(): JSX.Element {
-  const made = useSignal<File | undefined>(undefined);
-  const losses = useSignal("");
-  const backUp = async (text: (name: string) => string): Promise<void> => {
-    const { content, lost } = await call("back_up", { passphrase: confirmed(text) });
-    losses.value = lost;
-    made.value = new File([content], `tortalk-${new Date().toISOString().slice(0, 10)}.tortalk`);
-    save(made.value, made.value.name);
-    dismissBackupReminder();
-  };
   return (
     <Screen title={t("backup-title")}>
       <p>{t("backup-means")}</p>
       <p class="soft">{t("web-backup-keep")}</p>
       <Details>{t(gateway.value !== "none" ? "web-limit-address" : isPersistent.value ? "web-limit-storage" : "web-not-persistent")}</Details>
-      {made.value ? (
-        <>
-          <p role="status">{t("web-backup-made", { file: made.value.name })}</p>
-          {losses.value && <Warning>{t("backup-saved-with-losses")} <bdi>{losses.value}</bdi></Warning>}
-          {/* Safari may block a download that starts long after the tap. */}
-          <button type="button" class="button" onClick={() => save(made.value!, made.value!.name)}>{t("backup-now")}</button>
-        </>
-      ) : (
-        <Form submit={t("backup-now")} busy={t("backup-writing")} onSubmit={backUp}>
-          <PassphraseFields label={t("backup-passphrase")} />
-        </Form>
-      )}
+      <BackupForm onSaved={dismissBackupReminder} />
     </Screen>
+  );
+}
+
+export function BackupForm({ onSaved }: { onSaved: () => unknown }): JSX.Element {
+  const made = useSignal<File | undefined>(undefined);
+  const losses = useSignal("");
+  const backUp = async (text: (name: string) => string): Promise<void> => {
+    const { content, lost } = await call("back_up", { passphrase: confirmed(text) });
+    const file = new File([content], `tortalk-${new Date().toISOString().slice(0, 10)}.tortalk`);
+    save(file, file.name);
+    await onSaved();
+    [losses.value, made.value] = [lost, file];
+  };
+  return made.value ? (
+    <>
+      <p role="status">{t("web-backup-made", { file: made.value.name })}</p>
+      {losses.value && <Warning>{t("backup-saved-with-losses")} <bdi>{losses.value}</bdi></Warning>}
+      {/* Safari may block a download that starts long after the tap. */}
+      <button type="button" class="button" onClick={() => save(made.value!, made.value!.name)}>{t("backup-now")}</button>
+    </>
+  ) : (
+    <Form submit={t("backup-now")} busy={t("backup-writing")} onSubmit={backUp}>
+      <PassphraseFields label={t("backup-passphrase")} />
+    </Form>
   );
 }
 

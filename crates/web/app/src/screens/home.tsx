@@ -8,13 +8,14 @@ import { draftOf } from "../chat/drafts";
 import { StateIcon, summary } from "../chat/labels";
 import { Thumbnail } from "../chat/thumbnail";
 import { words as wordsOf } from "../chat/view";
+import { DeviceNotices } from "../devices/list";
 import { LookAlikeWarning, Name, Portrait } from "../group/face";
 import { JoinRequests } from "../group/link";
 import { formatNumber, formatRecent, t } from "../i18n";
 import { go } from "../navigation";
 import { call } from "../node";
 import type { Item } from "../protocol";
-import { chats as summaries, contactOf, contacts, gateway, groups, host, isCrowded, joinRequests, nameOf, nearby, requests, selectorOf, status, strangers as faces } from "../state";
+import { chats as summaries, contactOf, contacts, gateway, groups, host, isCrowded, joinRequests, nameOf, nearby, requests, role, selectorOf, status, strangers as faces } from "../state";
 import { Avatar } from "../ui/avatar";
 import { ConnectionWarning } from "../ui/connection";
 import { Icon } from "../ui/icon";
@@ -49,9 +50,10 @@ export function Home(): JSX.Element {
           <Icon shape={Search} />
           <input type="search" dir={query.value ? "auto" : undefined} aria-label={t("search")} placeholder={t("search")} value={query.value} onInput={(event) => (query.value = event.currentTarget.value)} />
         </label>
-        <button type="button" class="new" onClick={() => go({ screen: "new" })}><Icon shape={Plus} />{t("web-new")}</button>
+        {role.value !== "unlinked" && <button type="button" class="new" onClick={() => go({ screen: "new" })}><Icon shape={Plus} />{t("web-new")}</button>}
       </header>
-      <ConnectionWarning />
+      {role.value !== "unlinked" && <ConnectionWarning />}
+      {role.value !== "main" && <DeviceNotices isAboveChats />}
       <div ref={list} class="scroll" onScroll={({ currentTarget }) => (position = { words, top: currentTarget.scrollTop })}>{words ? <Results words={words} /> : <Lists />}</div>
     </main>
   );

@@ -3,6 +3,7 @@
 import type { JSX } from "preact";
 import { Refusal, describe } from "../errors";
 import { words } from "../chat/view";
+import { LINK_CODE } from "../fragment";
 import { t } from "../i18n";
 import { go, goHome, replace, route } from "../navigation";
 import { call } from "../node";
@@ -20,6 +21,7 @@ export function showInvite(link: string, greeting = ""): void {
 
 /** As `showInvite`, but rejects with the reason if the text has no usable link. */
 export async function askAbout(link: string, greeting = ""): Promise<void> {
+  if (LINK_CODE.test(link)) throw new Refusal(t("devices-not-invite"));
   const group = await call("group_link", { link }).catch(() => undefined);
   if (group) return openSheet(t("view-group-join-title", { title: group.name }), <Joining link={link} target={group} />);
   const { identity } = await call("chat_view", { who: link }).catch(() => Promise.reject(new Refusal(t("people-invite-typo"))));

@@ -3,7 +3,7 @@
 import { useSignal } from "@preact/signals";
 import { type IconNode, Search, UserPlus, Users } from "lucide";
 import type { JSX } from "preact";
-import { INVITE } from "../fragment";
+import { INVITE, LINK_CODE } from "../fragment";
 import { Identity } from "../group/face";
 import { matches } from "../group/people";
 import { t } from "../i18n";
@@ -27,7 +27,7 @@ export function New(): JSX.Element {
   const query = useSignal("");
   const found = contacts.value.filter(({ name, standing }) => standing === "accepted" && matches(name, query.value)).toSorted((one, other) => one.name.localeCompare(other.name));
   const onInput = (input: HTMLInputElement): void => {
-    if (INVITE.test(input.value)) {
+    if (INVITE.test(input.value) || LINK_CODE.test(input.value)) {
       showInvite(input.value);
       input.value = "";
     }

@@ -3,16 +3,17 @@
 import { signal } from "@preact/signals";
 import { Bell, BellOff, HardDriveDownload, type IconNode, Signpost, Smartphone, X } from "lucide";
 import type { JSX } from "preact";
+import { isNewlyLinked } from "../devices/linking";
 import { t } from "../i18n";
 import { canInstall, install } from "../installation";
 import { go } from "../navigation";
 import { call } from "../node";
 import { preference, setPreference } from "../preferences";
-import { isPersistent, joinRequests, operators, status } from "../state";
+import { isPersistent, joinRequests, operators, role, status } from "../state";
 import { Icon, IconButton } from "../ui/icon";
 import { Facts } from "../ui/layout";
 import { SheetTitle, confirm, openSheet } from "../ui/overlays";
-import { declineNotifications, isPushBroken, offersNotifications } from "./notifications";
+import { NotificationOffer, declineNotifications, isPushBroken, offersNotifications } from "./notifications";
 
 const DAY_MS = 86_400_000;
 
@@ -51,8 +52,8 @@ function explainMove(title: string, newUrl: string): void {
     title,
     <div class="stack">
       <SheetTitle>{title}</SheetTitle>
-      <Facts lines={[t("web-moved-steps")]} />
-      <button type="button" class="button primary" onClick={() => go({ screen: "backup" })}>{t("backup-begin")}</button>
+      <Facts lines={[t(role.value === "main" ? "web-moved-steps" : "web-moved-link")]} />
+      {role.value === "main" && <button type="button" class="button primary" onClick={() => go({ screen: "backup" })}>{t("backup-begin")}</button>}
       <a class="button" href={newUrl} target="_blank" rel="noreferrer" dir="ltr">{hostOf(newUrl)}</a>
     </div>,
   );
@@ -79,7 +80,8 @@ function mostUrgent(hasChats: boolean): Content | undefined {
   if (isPushBroken()) return { ...notifications, shape: BellOff, text: t("web-push-broken"), action: t("view-action-how-to-fix") };
   // A request to join has an offer of its own.
   if (joinRequests.value.length > 0 && offersNotifications()) return undefined;
-  if ((hasChats || !isPersistent.value) && Date.now() - remindedAt.value > (isPersistent.value ? 90 : 7) * DAY_MS) {
+  // The main device has a linked one's chats.
+  if (role.value === "main" && (hasChats || !isPersistent.value) && Date.now() - remindedAt.value > (isPersistent.value ? 90 : 7) * DAY_MS) {
     const text = t(isPersistent.value ? "web-remind-only-here" : "web-remind-erased");
     return { shape: HardDriveDownload, title: t("web-remind-backup"), text, action: t("backup-begin"), onAct: () => go({ screen: "backup" }), onClose: dismissBackupReminder };
   }
@@ -88,6 +90,8 @@ function mostUrgent(hasChats: boolean): Content | undefined {
 }
 
 export function Reminder({ hasChats }: { hasChats: boolean }): JSX.Element | null {
+  if (role.value === "unlinked") return null;
+  if (isNewlyLinked.value && offersNotifications()) return <NotificationOffer title={t("web-offer-linked")} />;
   const content = mostUrgent(hasChats);
   if (!content) return null;
   const { shape, title, text, action, onAct, onClose } = content;

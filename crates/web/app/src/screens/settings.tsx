@@ -1,7 +1,7 @@
 // The settings, and the list of relays.
 
 import { useSignal } from "@preact/signals";
-import { Archive, Bell, CircleQuestionMark, Cloud, HardDrive, KeyRound, LifeBuoy, Lock, NotebookPen, Pencil, RefreshCw, ShieldAlert, Smartphone, Trash2, X } from "lucide";
+import { Archive, Bell, CircleQuestionMark, Cloud, HardDrive, KeyRound, LifeBuoy, Lock, MonitorSmartphone, NotebookPen, Pencil, RefreshCw, ShieldAlert, Smartphone, Trash2, X } from "lucide";
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
 import { Refusal } from "../errors";
@@ -50,6 +50,7 @@ export function Settings(): JSX.Element {
         <AvatarOptions />
         <Option shape={NotebookPen} label={t("chat-note-to-self")} onClick={() => go({ screen: "chat", who: NOTES })} />
         <Option shape={Bell} label={t("settings-notifications")} onClick={() => go({ screen: "notifications" })} />
+        <Option shape={MonitorSmartphone} label={t("devices-title")} detail={t("devices-means")} onClick={() => go({ screen: "devices" })} />
         {canInstall.value && <Option shape={Smartphone} label={t("web-install-title")} detail={t("web-install-means")} onClick={install} />}
         <Option shape={HardDrive} label={t("files-storage")} detail={t("files-storage-means")} onClick={() => go({ screen: "storage" })} />
         <Option shape={Archive} label={t("backup-title")} detail={t("backup-means")} onClick={() => go({ screen: "backup" })} />

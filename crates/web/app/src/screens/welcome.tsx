@@ -1,11 +1,12 @@
 // The first screen of a browser without a profile: plain, or for the link that has opened it.
 
-import { useSignal } from "@preact/signals";
+import { signal, useSignal } from "@preact/signals";
 import { Lock, Smartphone, UserRound } from "lucide";
 import type { JSX } from "preact";
 import { createFromLink, linkTarget } from "../arrival";
+import { beginLinking } from "../devices/linking";
 import { Refusal } from "../errors";
-import { INVITE, fragment, setFragment } from "../fragment";
+import { INVITE, LINK_CODE, fragment, setFragment } from "../fragment";
 import { t } from "../i18n";
 import { IS_IOS, NEEDS_INSTALLING } from "../platform";
 import { preference } from "../preferences";
@@ -17,18 +18,21 @@ import { SheetTitle, closeSheet, copy, openSheet } from "../ui/overlays";
 import { Downloads } from "./off-grid";
 import { Limits, Logo, Restore, checkName } from "./start";
 
+/** True until the user chooses to stay in a tab of Safari. */
+export const asksToInstall = signal(NEEDS_INSTALLING);
+
 function copyLink(): void {
   copy(`${location.origin}${location.pathname}#${fragment.value}`);
 }
 
 export function Welcome(): JSX.Element {
-  const [backup, staysInTab] = [useSignal<File | undefined>(undefined), useSignal(false)];
+  const backup = useSignal<File | undefined>(undefined);
   if (backup.value) return <Restore file={backup.value} onCancel={() => (backup.value = undefined)} />;
-  if (NEEDS_INSTALLING && !staysInTab.value) return <InstallFirst onSkip={() => (staysInTab.value = true)} />;
+  if (asksToInstall.value) return <InstallFirst onSkip={() => (asksToInstall.value = false)} />;
   const target = linkTarget.value === "invalid" ? undefined : linkTarget.value;
   const isInvited = INVITE.test(fragment.value) && linkTarget.value !== "invalid";
   const greets = isInvited && !target?.is_group;
-  const restore = (): void => (closeSheet(), chooseFiles({}, ([file]) => (backup.value = file)));
+  const restore = (): void => askBeforeRestore(() => (closeSheet(), chooseFiles({}, ([file]) => (backup.value = file))));
   const restoreButton = <button type="button" class="link" onClick={restore}>{t("backup-restore")}</button>;
   const start = async (text: (name: string) => string): Promise<void> => {
     if (linkTarget.value === "invalid") setFragment("");
@@ -45,16 +49,35 @@ export function Welcome(): JSX.Element {
       </Form>
       <div class="links">
         {isInvited ? <button type="button" class="link" onClick={() => showExisting(restoreButton)}>{t("web-existing")}</button> : restoreButton}
+        {!isInvited && <button type="button" class="link" onClick={beginLinking}>{t("devices-join")}</button>}
         {isInvited && <button type="button" class="link" onClick={() => setFragment("")}>{t("web-ignore-invite")}</button>}
         {/* A link never opens an iPhone's installed app. */}
         {!fragment.value && IS_IOS && isSecureContext && <button type="button" class="link" onClick={askForLink}>{t("web-have-invite")}</button>}
       </div>
       {!isInvited && <Downloads isFolded />}
-      <footer>
-        {t(isSecureContext ? "web-host-warning" : "web-host-warning-http", { host: location.host })}{" "}
-        <button type="button" class="link" onClick={() => showLimits(isInvited)}>{t("web-limits")}</button>
-      </footer>
+      <HostWarning isInvited={isInvited} />
     </main>
+  );
+}
+
+export function HostWarning({ isInvited = false }: { isInvited?: boolean }): JSX.Element {
+  return (
+    <footer>
+      {t(isSecureContext ? "web-host-warning" : "web-host-warning-http", { host: location.host })}{" "}
+      <button type="button" class="link" onClick={() => showLimits(isInvited)}>{t("web-limits")}</button>
+    </footer>
+  );
+}
+
+function askBeforeRestore(restore: () => void): void {
+  openSheet(
+    t("devices-restore-title"),
+    <div class="stack">
+      <SheetTitle>{t("devices-restore-title")}</SheetTitle>
+      <p>{t("devices-restore-text")}</p>
+      <button type="button" class="button primary" onClick={() => (closeSheet(), beginLinking())}>{t("devices-restore-link")}</button>
+      <button type="button" class="button" onClick={restore}>{t("devices-restore-go")}</button>
+    </div>,
   );
 }
 
@@ -120,7 +143,7 @@ function showExisting(restoreButton: JSX.Element): void {
 
 function askForLink(): void {
   const take = async (typed: string): Promise<void> => {
-    const link = INVITE.test(typed) ? typed.replace(/%3a/i, ":") : typed.startsWith(location.origin) && typed.split("#")[1];
+    const link = INVITE.test(typed) || LINK_CODE.test(typed) ? typed.replace(/%3a/i, ":") : typed.startsWith(location.origin) && typed.split("#")[1];
     if (!link) throw new Refusal(t("people-invite-none"));
     closeSheet();
     setFragment(link);

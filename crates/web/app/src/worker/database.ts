@@ -1,6 +1,8 @@
-// The IndexedDB database. The engine encrypts everything in it but the owner's token.
+// The IndexedDB database. The engine encrypts everything in it but the owner's token and the
+// state of a move.
 
 import type { Bytes } from "engine";
+import type { Move } from "../protocol";
 
 const NAME = "tortalk";
 const STORES = ["meta", "records", "pieces"];
@@ -8,7 +10,7 @@ const STORES = ["meta", "records", "pieces"];
 const PROBE_BYTES = 256 * 1024;
 
 /** A change that is applied inside a transaction. */
-export type Write = (stores: { records: IDBObjectStore; pieces: IDBObjectStore }) => void;
+export type Write = (stores: { meta: IDBObjectStore; records: IDBObjectStore; pieces: IDBObjectStore }) => void;
 
 /** This worker may not write: another tab has claimed the database, or the browser has erased it. */
 export class NotOwner extends Error {
@@ -28,7 +30,9 @@ export class Database {
       if (mode === "readwrite") transaction.objectStore("meta").put(this.token, "owner");
       const records = transaction.objectStore("records");
       const [names, values] = [records.getAllKeys(), records.getAll()];
+      const move = transaction.objectStore("meta").get("move");
       await finished(transaction);
+      this.move = move.result ?? null;
       names.result.forEach((name, at) => onRecord(String(name), values.result[at]));
       this.isClaimed = mode === "readwrite";
     };
@@ -38,6 +42,8 @@ export class Database {
 
   /** False if the claim could not be written. */
   isClaimed = false;
+  /** As it is stored. */
+  move: Move | null = null;
 
   /** Applies all writes or none, and resolves once they are on disk. */
   async commit(writes: Write[]): Promise<void> {
@@ -51,7 +57,7 @@ export class Database {
       refusal = new NotOwner(owner.result === undefined ? "erased" : "elsewhere");
       transaction.abort();
     });
-    const stores = { records: transaction.objectStore("records"), pieces: transaction.objectStore("pieces") };
+    const stores = { meta: transaction.objectStore("meta"), records: transaction.objectStore("records"), pieces: transaction.objectStore("pieces") };
     try {
       for (const write of writes) write(stores);
     } catch (error) {
@@ -62,7 +68,9 @@ export class Database {
   }
 
   async isEmpty(): Promise<boolean> {
-    return (await result((await this.begin("readonly")).objectStore("records").getKey("header"))) === undefined;
+    const transaction = await this.begin("readonly");
+    const keys = [transaction.objectStore("records").getKey("header"), transaction.objectStore("meta").getKey("move")];
+    return (await Promise.all(keys.map(result))).every((key) => key === undefined);
   }
 
   /** A browser that is over its quota still permits a transaction that only deletes. */
@@ -132,6 +140,30 @@ export class Database {
     }
     return this.connection.transaction(STORES, mode, { durability: "strict" });
   }
+}
+
+/**
+ * Takes a move from one step to another in one transaction, so that a crash leaves one of the two.
+ * The files of both profiles share `pieces`, and the first start after the move erases the orphans.
+ */
+export function changeMove(from: Move | null, to: Move | null): Write {
+  const [wasAside, isAside] = [from?.step === "linking", to?.step === "linking"];
+  return ({ meta, records }) => {
+    if (to) meta.put(to, "move");
+    else meta.delete("move");
+    if (isAside && !wasAside) {
+      const [names, values] = [records.getAllKeys(), records.getAll()];
+      values.addEventListener("success", () => meta.put([names.result, values.result], "former"));
+      records.clear();
+    } else if (wasAside && !isAside) {
+      if (to) {
+        const former: IDBRequest<[string[], Bytes[]]> = meta.get("former");
+        former.addEventListener("success", () => former.result[0].forEach((name, at) => records.put(former.result[1][at], name)));
+        records.clear();
+      }
+      meta.delete("former");
+    }
+  };
 }
 
 export function piecesOf(name: string): IDBKeyRange {

@@ -25,6 +25,7 @@ declare module "engine" {
     profileState(): "Empty" | "Unprotected" | "Protected";
     setGateway(url: string, secret: string): void;
     preview(text: string, origin: string): string;
+    linkCodeOwner(text: string): string;
     create(name: string): void;
     unlock(passphrase: string): void;
     setPassphrase(passphrase: string): void;

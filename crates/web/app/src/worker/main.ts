@@ -104,6 +104,14 @@ addEventListener("message", ({ data: request }: MessageEvent<Own>) => {
       return runner.perform(id, () => engine.setGateway(request.url, request.secret));
     case "preview":
       return runner.perform(id, () => JSON.parse(engine.preview(request.link, request.origin)));
+    case "link_code_owner":
+      return runner.perform(id, () => engine.linkCodeOwner(request.code));
+    case "move":
+      return post({ id, ok: database.move });
+    case "set_move":
+      return runner.setMove(id, request.move);
+    case "discard_profile":
+      return runner.discardProfile(id);
     case "create":
       return runner.perform(id, () => engine.create(request.name));
     case "unlock":

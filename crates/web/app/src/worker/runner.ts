@@ -1,8 +1,8 @@
 // Runs the engine: tasks, a step, its writes, and only then its outputs.
 
 import type { Bytes, Effects, Engine } from "engine";
-import type { Answer, Failure, NodeEvent, StoreState } from "../protocol";
-import { type Database, NotOwner, type Write, forEachAttachment, piecesOf } from "./database";
+import type { Answer, Failure, Move, NodeEvent, StoreState } from "../protocol";
+import { type Database, NotOwner, type Write, changeMove, forEachAttachment, piecesOf } from "./database";
 import { Sockets } from "./sockets";
 
 const PROBE_INTERVAL_MS = 3000;
@@ -68,11 +68,46 @@ export class Runner {
     });
   }
 
+  setMove(id: number, to: Move | null): void {
+    this.enqueue(async () => {
+      const [from, wasStopped] = [this.database.move, this.isStopped()];
+      if (!(await this.commitAlone(id, changeMove(from, to)))) return;
+      this.database.move = to;
+      if (to && (from?.step === "linking") !== (to.step === "linking")) return this.halt({ kind: "outdated", message: "" });
+      if (wasStopped !== this.isStopped() && !this.isFailing) this.recover("works");
+      post({ id });
+    });
+  }
+
+  discardProfile(id: number): void {
+    this.enqueue(async () => {
+      if (await this.commitAlone(id, ({ records }) => records.clear())) this.halt({ kind: "outdated", message: "" });
+    });
+  }
+
   halt(error: Failure): void {
     if (this.isHalted) return;
     this.isHalted = true;
     this.sockets.closeAll();
     post({ event: "halted", error });
+  }
+
+  /** A profile that a computer may have restored must not take its messages. */
+  private isStopped(): boolean {
+    return !!this.database.move && this.database.move.step !== "linking";
+  }
+
+  /** Stores a change after what the engine has done so far. If that fails, it answers the request. */
+  private async commitAlone(id: number, write: Write): Promise<boolean> {
+    await this.step();
+    try {
+      await this.commit([write]);
+      return true;
+    } catch (error) {
+      if (error instanceof NotOwner) throw error;
+      post({ id, error: { kind: "store_failed", message: String(error) } });
+      return false;
+    }
   }
 
   private enqueue(task: Task): void {
@@ -161,12 +196,14 @@ export class Runner {
       },
       erase: (name) => writes.push(({ pieces }) => pieces.delete(piecesOf(name))),
       eraseOthers: (list) => {
+        // The others may belong to the profile that is set aside.
+        if (this.database.move?.step === "linking") return;
         const kept = new Set(list.split(" "));
         // The cursor runs after the step's other writes, which may belong to a new file.
         const isOrphan = (name: string): boolean => !kept.has(name) && !written.has(name);
         writes.push(({ pieces }) => forEachAttachment(pieces, (name) => isOrphan(name) && pieces.delete(piecesOf(name))));
       },
-      connect: (id, url) => outputs.push(() => this.sockets.connect(id, url)),
+      connect: (id, url) => outputs.push(() => void (this.isStopped() || this.sockets.connect(id, url))),
       send: (id, message) => outputs.push(() => this.sockets.send(id, message)),
       close: (id) => outputs.push(() => this.sockets.close(id)),
       line: (json) => outputs.push(() => this.emit(JSON.parse(json) as Answer | NodeEvent)),

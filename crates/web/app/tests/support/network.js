@@ -80,10 +80,32 @@ export function slowLine(network, { hostname, port }) {
   return `--host-resolver-rules=MAP ${hostname} 127.0.0.1:9000`;
 }
 
+/** Forwards the connections to port 8443 of the bridge, and delays each direction by half of `roundTripMs`. */
+function distantLine(network, host, roundTripMs) {
+  const sockets = [];
+  const forward = (from, to, opensAt) => {
+    let turn = Promise.resolve();
+    const later = (work) => {
+      const at = Math.max(performance.now(), opensAt) + roundTripMs / 2;
+      turn = turn.then(() => at > performance.now() && delay(at - performance.now())).then(work);
+    };
+    from.on("error", () => {}).on("close", () => later(() => to.end())).on("data", (bytes) => later(() => to.write(bytes)));
+  };
+  const server = createServer({ noDelay: true }, (near) => {
+    const far = connect({ host, port: 8443, noDelay: true });
+    forward(near, far, performance.now() + roundTripMs);
+    forward(far, near, 0);
+    sockets.push(near, far);
+  }).listen(8443, "10.77.0.1");
+  network.atEnd(() => (server.close(), sockets.forEach((socket) => socket.destroy())));
+}
+
 export class Network {
   folder = mkdtempSync(join(tmpdir(), "tortalk-web-"));
   #cleanups = [];
   #hosts = 1;
+  /** If true, the computers that are added reach the bridge, but not each other. */
+  isolatesHosts = false;
 
   /** `test` takes the function that removes everything. */
   constructor(test) {
@@ -120,6 +142,7 @@ export class Network {
     this.atEnd(() => ip(`link del port${number}`));
     ip(`link set port${number} addrgenmode none`);
     ip(`link set port${number} master lan up`);
+    if (this.isolatesHosts) ip(`link set port${number} type bridge_slave isolated on`);
     ["link set lo up", `addr add ${address}/24 dev wlan0`, "link set wlan0 up"].forEach(inside);
     // Chromium cancels its requests when an interface changes.
     await until("the carrier", () => links().every(({ ifname, operstate }) => !/^(lan|port)/.test(ifname) || operstate === "UP"));
@@ -189,7 +212,7 @@ export class Network {
   }
 
   /** Starts a relay that serves the page over https, with a certificate of its own authority. */
-  async relay({ isProxied = false, more = "", web = WEB } = {}) {
+  async relay({ isProxied = false, more = "", web = WEB, roundTripMs = 0 } = {}) {
     const { address, enter } = await this.host();
     const folder = join(this.folder, "relay");
     mkdirSync(folder);
@@ -198,8 +221,9 @@ export class Network {
     openssl(`-subj /CN=relay -keyout key.pem -out chain.pem -CA ca.pem -CAkey ca.key -addext subjectAltName=IP:${address},IP:10.77.0.1 -addext basicConstraints=CA:FALSE`);
     const program = join(PROGRAMS, "tortalk-relay");
     execFileSync(program, ["init", "--data", "data"], { cwd: folder });
-    const authority = `${address}:${isProxied ? 443 : 8443}`;
-    const listen = isProxied ? "127.0.0.1:8443 --shared-source 127.0.0.1" : `${authority} --tls-cert chain.pem --tls-key key.pem`;
+    const authority = `${roundTripMs ? "10.77.0.1" : address}:${isProxied ? 443 : 8443}`;
+    const listen = isProxied ? "127.0.0.1:8443 --shared-source 127.0.0.1" : `${address}:8443 --tls-cert chain.pem --tls-key key.pem${roundTripMs ? " --shared-source 10.77.0.1" : ""}`;
+    if (roundTripMs) distantLine(this, address, roundTripMs);
     const options = `run --data data --authority ${authority} --listen ${listen} ${more}`.trim();
     const env = { SSL_CERT_FILE: join(folder, "ca.pem") };
     if (isProxied) await this.#nginx(enter, folder);

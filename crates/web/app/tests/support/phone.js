@@ -151,6 +151,11 @@ export class Phone {
     await this.driver.chooseFile(path);
   }
 
+  async chooseBackup(path) {
+    await this.tap("Restore from a backup");
+    await this.choose("No, restore the backup", path);
+  }
+
   async send(text) {
     await this.expect("a chat", () => this.driver.fill(text, () => document.querySelector(".entry textarea")).then(() => true));
     await this.tap("Send");
