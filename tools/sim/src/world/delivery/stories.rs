@@ -51,6 +51,10 @@ impl Trial {
             self.intents[OWNER].push(*self.dice.pick(&changes[..if is_first { 3 } else { 4 }]));
         }
         self.deliver_all()?;
+        if (cell.situation, cell.chat) == (Situation::Linked, Chat::Group) {
+            // "On n of m" counts main devices.
+            self.start(self.carrier() + 1)?;
+        }
         self.check_confirmations()?;
         self.check_history()?;
         match (cell.situation, cell.chat) {
