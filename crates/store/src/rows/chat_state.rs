@@ -45,11 +45,12 @@ pub(crate) fn read_chat_state(bytes: &[u8]) -> Result<ChatState, MalformedRow> {
         let mut previous = 0;
         while !reader.rest().is_empty() {
             let (id, kind) = (reader.u64("id")?, reader.u8("kind")?);
-            let is_in_place = if kind < 5 { previous < 5 } else { previous < kind && id == 0 };
+            let is_notice = !(5..=7).contains(&kind);
+            let is_in_place = if is_notice { previous == 0 } else { previous < kind && id == 0 };
             if !is_in_place {
                 return Err(MalformedRow);
             }
-            previous = kind;
+            previous = if is_notice { 0 } else { kind };
             let mut add = |notice| state.notices.push((id, notice));
             match kind {
                 0 => add(StoredNotice::Resent(reader.u64("count")?)),
