@@ -32,6 +32,8 @@ pub enum DeviceCommand {
     Admit(Box<Card>, MessageId),
     /// Removes one of the user's devices, after sealing these last items to it.
     Part(IdentityKey, Vec<u8>),
+    /// Does so with all linked devices at once, so that none gets the card without the others.
+    PartAll(Vec<u8>),
     /// Takes the contact card of a known person or of one of their devices.
     Learn(Box<Card>),
     /// Sends a device message, whose id is returned.
@@ -95,6 +97,11 @@ impl Mesh {
             }
             DeviceCommand::Admit(card, request) => self.admit_device(step, *card, request),
             DeviceCommand::Part(device, items) => self.part_with_device(step, device, items)?,
+            DeviceCommand::PartAll(items) => {
+                for device in self.listed_devices() {
+                    self.part_with_device(step, device, items.clone())?;
+                }
+            }
             DeviceCommand::Learn(card) => {
                 self.learn_endpoint_card(step, *card, CardSource::ThirdParty)?;
             }

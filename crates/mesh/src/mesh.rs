@@ -374,9 +374,7 @@ impl Mesh {
     }
 
     fn started<R: Read>(&mut self, step: &mut Step<'_, R>) -> Result<(), R::Error> {
-        // A device of an earlier identity must not get the new card.
-        self.contact_book.devices.needs_review = true;
-        self.review_devices(step)?;
+        self.start_devices(step)?;
         self.learn_names(step);
         self.start_as_successor(step)?;
         self.refresh_own_cards(step);

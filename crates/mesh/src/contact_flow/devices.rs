@@ -1,15 +1,19 @@
 //! Adding and removing the devices of the user and of contacts (spec/devices.md).
 
 use tortalk_keys::card::{Card, CardKind, Items};
+use tortalk_model::bytes::Writer;
 use tortalk_model::limits::devices::LINKED_DEVICES_MAX;
-use tortalk_model::limits::{CARD_EXT_BYTES_MAX, FEATURE_WEB};
+use tortalk_model::limits::{CARD_EXT_BYTES_MAX, CARD_EXT_DEVICE_OF, FEATURE_WEB};
 use tortalk_model::{ChainId, IdentityKey, MessageId};
 use tortalk_records::{Contact, ContactStatus, DevicePeer, Purpose, Read};
-use tortalk_seal::{Body, DeviceBody};
+use tortalk_seal::{Body, DeviceBody, SignedMessage};
 
 use crate::contact_book::{CardSource, ContactState, DeviceNews, DeviceRole};
 use crate::step::Step;
 use crate::{Event, Mesh};
+
+/// The item that ends a linking: its code, and the length of its empty value.
+const UNLINK_ITEM: [u8; 5] = [98, 0, 0, 0, 0];
 
 impl Mesh {
     /// Takes a contact card that is a known endpoint's, or that of a device which its person lists.
@@ -74,6 +78,7 @@ impl Mesh {
     ) -> Result<(), R::Error> {
         let is_new = self.contact_book.get(&device).is_none() && device != self.me();
         if is_new && (device == person || self.may_add_device(person, &device)) {
+            self.refresh_own_cards(step);
             self.insert_peer(step, device, person, Some(invite));
             self.introduce_ourselves(step, &device);
             self.request_contact(step, &device, text)?;
@@ -124,6 +129,37 @@ impl Mesh {
         }
         self.refresh_own_cards(step);
         Ok(())
+    }
+
+    /// Removes the devices of our earlier identities, which must not get the new card. Each is told
+    /// with the earlier key, because it knows no other.
+    // req: DEV-37
+    pub(crate) fn start_devices<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+    ) -> Result<(), R::Error> {
+        for earlier in Vec::from_iter(self.predecessors.iter().map(|it| it.identity.clone())) {
+            let devices = self.contact_book.peers_of(earlier.public());
+            for card in Vec::from_iter(devices.filter_map(|known| known.card.clone())) {
+                let body = DeviceBody::new(DeviceBody::ONCE, Vec::new(), UNLINK_ITEM.to_vec());
+                let position = (ChainId::from_bytes([0; 8]), 0);
+                let draft = self.draft(step, card.identity(), position, Body::Device(body));
+                if let Ok(signed) = SignedMessage::sign(&earlier, draft)
+                    && let Some(held) =
+                        self.seal_to_stranger(step, &card, &signed, Purpose::Receipt)
+                {
+                    self.contact_book.insert_parting(card, vec![held.envelope.id()]);
+                    step.write(self.contact_book.partings_write());
+                    self.hold_and_dispatch(step, held);
+                }
+            }
+        }
+        // A main device that has restored an older backup cannot tell us, but its card does.
+        if let DeviceRole::Linked(person, Some(_)) = self.contact_book.devices.role {
+            self.relays.fetch_card_soon(person);
+        }
+        self.contact_book.devices.needs_review = true;
+        self.review_devices(step)
     }
 
     pub(crate) fn remove_peer<R: Read>(
@@ -189,7 +225,7 @@ impl Mesh {
         let identity = new.identity();
         let route = |card: &Card| {
             let relays = card.contact().map(|part| part.relays.clone());
-            (card.contact_mailbox(), relays, card.features().to_vec(), card.is_of_device())
+            (card.contact_mailbox(), relays, card.features().to_vec(), card.claimed_person())
         };
         if old.is_none_or(|old| route(old) != route(new) || !old.shares_key_with(new)) {
             self.contact_book.devices.news.push(DeviceNews::Changed(identity));
@@ -230,10 +266,16 @@ impl Mesh {
         let mut items = Items::of(ext);
         match self.contact_book.devices.role {
             DeviceRole::Linked(_, Some(certificate)) => items = items.device_of(&certificate),
+            // Without a certificate it must not be offered to anybody as a person either.
+            DeviceRole::Linked(_, None) | DeviceRole::Unlinked(_) => {
+                items = Items::of(
+                    Writer::new().raw(ext).u16(CARD_EXT_DEVICE_OF).bytes16(&[]).as_slice(),
+                );
+            }
             DeviceRole::Main if kind == CardKind::Contact => {
                 items = items.devices(&self.listed_devices());
             }
-            _ => {}
+            DeviceRole::Main => {}
         }
         items.to_ext()
     }

@@ -140,8 +140,8 @@ impl Mesh {
         )
     }
 
-    /// Seals to the card of a user who is not a contact yet.
-    pub(super) fn seal_to_stranger<R: Read>(
+    /// Seals to the card of a user who is not a contact yet, or of a device that is none any more.
+    pub(crate) fn seal_to_stranger<R: Read>(
         &mut self,
         step: &Step<'_, R>,
         card: &Card,

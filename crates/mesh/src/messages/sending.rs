@@ -151,7 +151,7 @@ impl Mesh {
         SignedMessage::sign(&self.keyring.identity, draft).ok()
     }
 
-    pub(super) fn draft<R: Read>(
+    pub(crate) fn draft<R: Read>(
         &mut self,
         step: &Step<'_, R>,
         to: IdentityKey,
