@@ -10,7 +10,10 @@ mod building;
 mod changes;
 mod commands;
 mod groups;
+mod linked;
 mod linking;
+mod members;
+mod packets;
 mod people;
 mod receiving;
 mod sending;
@@ -47,7 +50,7 @@ pub(crate) struct DeviceState {
     /// When each device's unconfirmed messages were last packed into fewer.
     repacked: BTreeMap<IdentityKey, MonoMillis>,
     silences: bells::Silences,
-    exchange: groups::Exchange,
+    exchange: packets::Exchange,
     /// True if an own device has sent an item that this version cannot read.
     needs_update: bool,
     /// True if the response to `devices` has changed since the last event.
@@ -68,7 +71,7 @@ impl DeviceState {
             stalled: BTreeMap::new(),
             repacked: BTreeMap::new(),
             silences: bells::Silences::default(),
-            exchange: groups::Exchange::default(),
+            exchange: packets::Exchange::default(),
             needs_update: false,
             has_changed: false,
         })
@@ -97,7 +100,7 @@ impl DeviceState {
     }
 
     /// Notes that a device lacks a thing.
-    fn mark(&mut self, to: IdentityKey, key: Key) {
+    pub(crate) fn mark(&mut self, to: IdentityKey, key: Key) {
         self.stored.outbox.mark(to, key, |_| {});
         self.awake.insert(to);
     }
@@ -123,7 +126,7 @@ impl<D: Driver> Engine<D> {
     pub(crate) fn copy_recipients(&self, contact: &IdentityKey) -> Vec<IdentityKey> {
         let mesh = &self.core.mesh;
         let main = self.is_linked_device() && !mesh.lacks_devices(contact);
-        let main = mesh.contact(contact).and(mesh.person_of(contact)).filter(|_| main);
+        let main = mesh.person_of(contact).filter(|_| main && mesh.contact(contact).is_some());
         main.into_iter().chain(mesh.devices_of(contact)).collect()
     }
 
@@ -154,6 +157,7 @@ impl<D: Driver> Engine<D> {
             self.review_linked(batch)?;
         }
         self.follow_group_news(batch)?;
+        self.follow_device_files(batch)?;
         self.follow_changes(batch)?;
         self.keep_linking_up();
         self.send_silences(batch)?;

@@ -16,6 +16,7 @@ use crate::{Event, Group, GroupId, Groups, Host, Item, Packet, Payload, Rejectio
 
 /// A change that the user's devices or those of the members have to learn.
 #[non_exhaustive]
+#[expect(clippy::large_enum_variant, reason = "content is the most frequent change")]
 pub enum DeviceNews {
     /// The user has written this content here. It is, or acts on, this message.
     Written(Event, MessageId),

@@ -121,7 +121,7 @@ impl<D: Driver> Engine<D> {
         source: Option<IdentityKey>,
     ) -> Result<(), StoreError> {
         match touch {
-            Touch::Message(id) if self.core.store.is_shown(&id)? => {
+            Touch::Message(id) if self.core.store.has_replica(&id)? => {
                 self.mark_own(Key::Record(id), source);
             }
             Touch::Written(party, ids, is_news) if source.is_none() && party != NOTE_TO_SELF => {
@@ -193,7 +193,7 @@ impl<D: Driver> Engine<D> {
         if self.own_devices().is_empty() {
             return Ok(());
         }
-        if self.core.store.is_shown(&id)? {
+        if self.core.store.has_replica(&id)? {
             self.mark_own(Key::Record(id), source);
         } else if !self.is_linked_device()
             && let Some(action) = self.core.store.outgoing(&id)?

@@ -202,7 +202,13 @@ impl<D: Driver> Engine<D> {
                 };
             }
         };
-        self.run_silently(batch, command).map(|()| false)
+        let request = self.request_of(&identity).map(|request| request.message_id);
+        self.run_silently(batch, command)?;
+        // The device on which the user has accepted a request does not store it as a message.
+        if let Some(id) = request.filter(|_| !self.is_linked_device()) {
+            self.mark_own(Key::Record(id), None);
+        }
+        Ok(false)
     }
 
     fn put_request(

@@ -24,19 +24,16 @@ impl<D: Driver> Engine<D> {
                 self.follow_news(batch, news)?;
             }
         }
-        if self.core.mesh.are_secrets_exposed() {
-            self.key_schedule.secrets_exposed();
-        }
         Ok(())
     }
 
     fn follow_news(&mut self, batch: &mut Batch<D>, news: DeviceNews) -> Result<(), StoreError> {
         match news {
             // A later input of the batch may have unlinked it.
-            DeviceNews::Items { sender, person, items } => {
-                if self.core.mesh.person_of(&sender) == Some(person) {
-                    self.receive_items(batch, (sender, person), &items, true)?;
-                }
+            DeviceNews::Items { sender, person, items }
+                if self.core.mesh.person_of(&sender) == Some(person) =>
+            {
+                self.receive_items(batch, (sender, person), &items, true)?;
             }
             DeviceNews::LinkRequest(card, request, text) => {
                 self.add_candidate(&card, request, &text)
@@ -46,6 +43,7 @@ impl<D: Driver> Engine<D> {
             }
             DeviceNews::Changed(endpoint) => self.introduce_to(batch, endpoint)?,
             DeviceNews::Removed(device) => {
+                self.key_schedule.secrets_exposed();
                 self.forget_device(batch, &device)?;
                 self.review_linked(batch)?;
             }
@@ -61,7 +59,7 @@ impl<D: Driver> Engine<D> {
         let Some(person) = mesh.person_of(&to).filter(|_| mesh.has_device_peers()) else {
             return Ok(());
         };
-        let is_certified = mesh.endpoint_card(&to).is_some_and(Card::is_of_device);
+        let is_certified = mesh.endpoint_card(&to).and_then(Card::claimed_person).is_some();
         if mesh.is_device(&to) || !self.own_devices().is_empty() {
             self.core.devices.mark(to, Key::Hello(()));
         }
@@ -132,6 +130,7 @@ impl<D: Driver> Engine<D> {
                         self.receive_items(batch, (sender, person), &whole, false)?;
                     }
                 }
+                Some(Item::File(note)) => self.receive_file_note(sender, note)?,
                 Some(item) if !is_own => {
                     self.receive_from_contact(batch, (sender, person), item)?
                 }
@@ -289,7 +288,7 @@ impl<D: Driver> Engine<D> {
         batch: &mut Batch<D>,
         message_id: MessageId,
     ) -> Result<(), StoreError> {
-        if self.core.store.is_shown(&message_id)? {
+        if self.core.store.has_replica(&message_id)? {
             return self.run_silently(batch, Command::Delete { message_id });
         }
         if !self.core.store.is_known(&message_id)? {

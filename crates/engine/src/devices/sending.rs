@@ -93,7 +93,7 @@ impl<D: Driver> Engine<D> {
 
     fn next_load(&mut self, batch: &mut Batch<D>, to: IdentityKey) -> Result<Load, StoreError> {
         let due = Vec::from_iter(self.core.devices.stored.outbox.due(&to).take(MARKS_PER_MESSAGE));
-        // It travels alone and without a chain, which a device that has forgotten us could not open.
+        // It travels alone and unchained, so that a device that has forgotten us can open it.
         if due.contains(&Key::Hello(())) {
             return Ok(Load { keys: vec![Key::Hello(())], ..Load::default() });
         }
@@ -130,7 +130,9 @@ impl<D: Driver> Engine<D> {
         if keys == [hello] && !self.is_linked_device() {
             let others = self.own_devices().into_iter().filter(|device| device != to);
             cards.extend(
-                others.filter_map(|one| mesh.endpoint_card(&one)).filter(|it| it.is_of_device()),
+                others
+                    .filter_map(|one| mesh.endpoint_card(&one))
+                    .filter(|it| it.claimed_person().is_some()),
             );
         }
         cards.into_iter().map(|card| card.as_bytes().to_vec()).collect()

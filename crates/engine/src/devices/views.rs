@@ -194,7 +194,12 @@ impl<D: Driver> Engine<D> {
     fn members_through_main(&self, id: &IdentityKey, is_timed: bool) -> (usize, usize) {
         let members = self.core.groups.get(id).into_iter().flat_map(|group| &group.state().members);
         let others = Vec::from_iter(members.filter(|one| **one != self.core.mesh.person()));
-        (others.iter().filter(|one| !self.gets_copies_from(one, is_timed)).count(), others.len())
+        // A member who is no contact finds this device only through a relay.
+        let is_found = self.own_address().is_some();
+        let is_reached = |one: &IdentityKey| {
+            self.gets_copies_from(one, is_timed) && (is_found || self.takes_messages(one))
+        };
+        (others.iter().filter(|one| !is_reached(one)).count(), others.len())
     }
 
     /// Corrects the label of one of the user's messages on a linked device, which has no

@@ -185,7 +185,7 @@ impl<D: Driver> Engine<D> {
         (record.is_in_group, record.is_shared) = (false, true);
         record.ours = exchange.ours.clone().map(|note| note.report);
         record.theirs = exchange.theirs.clone().map(|note| note.report);
-        record.upload = exchange.upload.or((!is_pushed).then_some((0, UnixMillis(0))));
+        record.upload = exchange.upload.or_else(|| (!is_pushed).then_some((0, UnixMillis(0))));
         Some(job)
     }
 }

@@ -57,6 +57,7 @@ impl Groups {
     /// Records the card that the user has in use.
     pub fn set_own_card(&mut self, host: &mut dyn Host, card: MemberCard) {
         let old = self.shared.cards.get(&self.me);
+        let devices = |card: &MemberCard| card.details.devices.clone().unwrap_or_default();
         if self.shared.urgent_seq == u64::MAX
             || old.is_none_or(|old| {
                 is_rerouted(old, &card)
@@ -65,7 +66,7 @@ impl Groups {
                     || old.details.name != card.details.name
                     || old.details.has_push != card.details.has_push
                     || old.details.recovery != card.details.recovery
-                    || old.details.devices.iter().flatten().ne(card.details.devices.iter().flatten())
+                    || devices(old) != devices(&card)
             })
         {
             (self.shared.urgent_seq, self.shared.saved_clock) = (card.seq, None);

@@ -202,7 +202,7 @@ impl Mesh {
                 card.predecessors(),
                 // req: ACT-22
                 card.features().to_vec(),
-                (card.devices(), card.is_of_device()),
+                (card.devices(), card.claimed_person()),
             )
         };
         let is_now = way(&contact);

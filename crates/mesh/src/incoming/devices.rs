@@ -25,7 +25,8 @@ impl Mesh {
         body: &DeviceBody,
     ) -> Result<(), R::Error> {
         let cards = Vec::from_iter(body.cards.iter().filter_map(|card| Card::parse(card).ok()));
-        let owner = |card: &Card| card.certificate().map_or(card.identity(), |it| it.person);
+        let owner =
+            |card: &Card| card.certificate().map_or_else(|| card.identity(), |it| it.person);
         let claimed = cards.iter().find(|card| card.identity() == sender).map(owner);
         let known = self.contact_book.get(&sender).map(|it| it.device_of.unwrap_or(sender));
         let Some(person) = known.or(claimed) else { return Ok(()) };

@@ -39,7 +39,7 @@ impl Mesh {
 
     /// Like [`Self::file_peer`], but also for a valid device of the user or of a contact.
     pub fn endpoint_file_peer(&self, party: &IdentityKey) -> Option<FilePeer<'_>> {
-        let known = self.person_of(party).and(self.contact_book.accepted(party))?;
+        let known = self.person_of(party).and_then(|_| self.contact_book.accepted(party))?;
         Some(FilePeer {
             link: self.links.open_ids_for(party).pop(),
             card: known.card.as_ref(),

@@ -134,7 +134,7 @@ impl BlobPut {
         (address, (mailbox, deposit_key)): (&RelayAddress, (MailboxKey, [u8; 32])),
         settings: &SettingsFile,
     ) -> Result<Self, Failure> {
-        let (key, relay) = (job.contents.key(), address.key());
+        let relay = address.key();
         let token = WriteToken::from_bytes(job.write_token(&relay));
         let drop_hash = DropToken::from_bytes(job.drop_token(&relay)).hash();
         let expires = blob_expiry(io.now().wall);

@@ -51,7 +51,7 @@ fn meet(stage: &mut Stage, alice_asks: bool) -> Step {
     stage.cast(2, &[])?;
     stage.watch().involved.insert(BOB);
     let phone = stage.link(ALICE, Kind::Phone)?;
-    let bob = if stage.seed % 2 == 0 { stage.link(BOB, Kind::Phone)? } else { BOB };
+    let bob = if stage.seed.is_multiple_of(2) { stage.link(BOB, Kind::Phone)? } else { BOB };
     stage.wait(15 * SECOND)?;
     stage.stop(ALICE);
     if bob != BOB {
@@ -99,7 +99,7 @@ fn group(stage: &mut Stage, further_contacts: &[(usize, usize)]) -> Step {
     stage.cast(3, &[&[(ALICE, BOB), (ALICE, CAROL)], further_contacts].concat())?;
     stage.watch().involved.extend(EVERYBODY);
     let mut texts = Vec::new();
-    if stage.seed % 2 == 0 {
+    if stage.seed.is_multiple_of(2) {
         stage.found_group(ALICE, &[BOB, CAROL])?;
         texts = stage.write_in_group()?;
     }

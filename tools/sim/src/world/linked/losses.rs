@@ -63,7 +63,7 @@ fn unlinking(stage: &mut Stage) -> Step {
     let kept = stage.write_on_all(ALICE, BOB)?;
     stage.expect_texts(15, "texts right after linking", BOTH, &kept)?;
     stage.wait(15 * SECOND)?;
-    if stage.seed % 2 == 0 {
+    if stage.seed.is_multiple_of(2) {
         stage.stop(BOB);
     }
     stage.unlink(phone)?;

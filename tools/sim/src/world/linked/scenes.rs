@@ -128,7 +128,7 @@ fn history(stage: &mut Stage, messages: usize) -> Step {
 fn first_texts(stage: &mut Stage) -> Step {
     stage.cast(2, &[(ALICE, BOB)])?;
     stage.watch().involved.insert(BOB);
-    if stage.seed % 2 == 0 {
+    if stage.seed.is_multiple_of(2) {
         stage.link(BOB, Kind::Computer)?;
     }
     let phone = stage.begin_link(ALICE, Kind::Phone)?;
@@ -153,7 +153,7 @@ fn later(stage: &mut Stage, limit_s: u64) -> Step {
         (0..stage.owners.len()).for_each(|device| stage.world.move_device(device, Some(ALICE)));
     }
     stage.wait(30 * SECOND)?;
-    let actor = if stage.seed % 2 == 0 { laptop } else { ALICE };
+    let actor = if stage.seed.is_multiple_of(2) { laptop } else { ALICE };
     let (own, theirs) =
         (stage.write(actor, Chat::With(BOB))?, stage.write(BOB, Chat::With(ALICE))?);
     stage.expect_texts(limit_s, "a text", BOTH, &[own.clone(), theirs.clone()])?;
@@ -200,7 +200,7 @@ fn later(stage: &mut Stage, limit_s: u64) -> Step {
 /// The computer is off and the page closed.
 fn closed_page(stage: &mut Stage) -> Step {
     let phone = stage.couple()?;
-    if stage.seed % 2 == 0 {
+    if stage.seed.is_multiple_of(2) {
         stage.set_timer(ALICE, BOB, 3_600)?;
     }
     stage.stop(ALICE);
@@ -242,7 +242,7 @@ fn open_chat(stage: &mut Stage) -> Step {
 /// The phone writes with the computer off, and is closed as soon as the text is at the relay.
 fn write_and_close(stage: &mut Stage) -> Step {
     let phone = stage.couple()?;
-    if stage.seed % 2 == 0 {
+    if stage.seed.is_multiple_of(2) {
         stage.set_timer(phone, BOB, 3_600)?;
     }
     stage.stop(ALICE);
@@ -290,7 +290,7 @@ fn timed(stage: &mut Stage) -> Step {
     stage.set_timer(BOB, ALICE, 30)?;
     let mut texts = vec![stage.write(phone, Chat::With(BOB))?];
     stage.expect_texts(5, "a timed text", BOTH, &texts)?;
-    if stage.seed % 2 == 0 {
+    if stage.seed.is_multiple_of(2) {
         stage.stop(phone);
     }
     texts.extend([stage.write(ALICE, Chat::With(BOB))?, stage.write(BOB, Chat::With(ALICE))?]);

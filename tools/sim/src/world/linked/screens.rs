@@ -200,9 +200,10 @@ impl Stage {
         for device in self.running(people) {
             let item = self.find(device, text)?;
             if !is_expected(item.as_ref()) {
-                let state = item.map_or("missing".to_owned(), |item| {
-                    format!("{}, {:?}", content_of(&item), item.message.state)
-                });
+                let state = item.map_or_else(
+                    || "missing".to_owned(),
+                    |item| format!("{}, {:?}", content_of(&item), item.message.state),
+                );
                 return Ok(Some((device, format!("{text} is {state}"))));
             }
         }

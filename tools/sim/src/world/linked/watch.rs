@@ -76,7 +76,7 @@ impl World {
         watch.messages.insert(message.message_id);
         let what = stored_fields(&message.signed).map(|fields| describe(&fields.body));
         let (what, id) = (what.unwrap_or_default(), &message.message_id.to_string()[..4]);
-        let to = self.people.get(&message.contact).map_or("?".to_owned(), usize::to_string);
+        let to = self.people.get(&message.contact).map_or_else(|| "?".to_owned(), usize::to_string);
         self.record_trace(format_args!("n{device} composes #{id} for n{to}: {what}"));
         check_involved(watch, device, message.body_type)
     }
@@ -92,12 +92,13 @@ impl World {
             Some(Unsealed::Message(opened)) => Some(opened.body().clone()),
             _ => None,
         };
-        let what = body.as_ref().map_or("a capsule or packet".to_owned(), describe);
+        let what = body.as_ref().map_or_else(|| "a capsule or packet".to_owned(), describe);
         let name = self.ledger.envelope_name(&envelope.id());
         self.record_trace(format_args!("n{device} seals {name} to n{to}: {what}"));
         if let Some(left) = watch.farewells.get_mut(&(device, to)) {
             let seen = format!("{what} is sealed to the unlinked n{to}");
-            *left = left.checked_sub(1).ok_or(CheckFailure::new(Invariant::Safety, seen))?;
+            *left =
+                left.checked_sub(1).ok_or_else(|| CheckFailure::new(Invariant::Safety, seen))?;
         }
         body.map_or(Ok(()), |body| check_involved(watch, device, body.body_type()))
     }
