@@ -131,7 +131,7 @@ async function everydayUse(t) {
   await open();
   await phone.tap("Choir", "Back", "Rita");
   const texts = ["before the phone", ...first, "ring me", "are you there", "on my way"].toSorted();
-  await has(computer, "Rita", "on my way");
+  await Promise.all([has(computer, "Rita", "on my way"), phone.sees("on my way")]);
   assert.deepEqual([(await phone.texts()).toSorted(), (await computer.texts("Rita")).toSorted(), (await rita.texts("Ann")).toSorted()], [texts, texts, [...texts, "later"].toSorted()]);
 
   await phone.tap("Back", "Settings", "Devices");
