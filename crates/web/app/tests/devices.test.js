@@ -276,10 +276,11 @@ test("a code changes no profile that is in use, and a restore first offers linki
 test("linking to a computer with Safety on needs consent", FULL_ONLY, async (t) => {
   const { relay, computer, phone } = await sceneWithComputer(t);
   await computer.cli("safety", "on", "--wait", "0");
+  assert.equal((await computer.call("settings")).safety_mode, true);
   await phone.driver.goto(`${relay.url}/#${(await showCode(computer)).code}`);
   await phone.tap("Link device");
   await phone.sees("this page cannot use Tor");
-  await phone.tap("Link without Tor");
+  await phone.tap("Link without Tor", "Link device");
   await readDigits(phone);
 });
 

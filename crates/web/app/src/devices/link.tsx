@@ -49,7 +49,7 @@ function Code(): JSX.Element {
   const [hasCode, needsConsent] = [LINK_CODE.test(fragment.value), useSignal(false)];
   const submit = async (text: (name: string) => string): Promise<void> => {
     try {
-      await link(hasCode ? fragment.value : text("code"), checkName(text("name").trim() || defaultName()), needsConsent.value);
+      await link(hasCode ? fragment.value : text("code"), checkName(text("name").trim() || defaultName()), text("consent") === "on");
     } catch (error) {
       if (error instanceof RequestError && error.kind === "needs_consent") return void (needsConsent.value = true);
       // Makes room for another code.
@@ -62,10 +62,12 @@ function Code(): JSX.Element {
     <>
       <p class="soft center">{t(hasCode ? "web-link-about" : "devices-join-text")}</p>
       {!hasCode && <ScanButtons wanted={LINK_CODE} hint={t("devices-code")} missing={t("view-device-bad-code")} onFound={async (code) => setFragment(code)} />}
-      <Form submit={t(needsConsent.value ? "web-link-without-tor" : "devices-confirm")} onSubmit={submit}>
+      <Form submit={t("devices-confirm")} onSubmit={submit}>
         {!hasCode && <Field key="code" label={t("devices-join-paste")} name="code" type="url" />}
         <Field key="name" label={t("devices-join-name")} name="name" value={defaultName()} />
         {needsConsent.value && <Warning>{t("view-device-no-tor")}</Warning>}
+        {/* A second tap on the button must not count as consent. */}
+        {needsConsent.value && <label class="switch"><span>{t("web-link-without-tor")}</span><input type="checkbox" name="consent" required /></label>}
       </Form>
     </>
   );
