@@ -105,7 +105,9 @@ impl<D: Driver> Engine<D> {
         };
         let (invite, mut view) = (self.own_invite()?, DeviceOffer::default());
         let page = self.invite_page(invite.relays()).unwrap_or_default();
-        let has_safety = self.driver.network_state(&self.core)?.has_safety;
+        let network = self.driver.network_state(&self.core)?;
+        // The user has chosen Safety before the last direct connection has closed.
+        let has_safety = network.has_safety || network.is_closing_connections;
         view.code = LinkCode::new(invite, offer.secret, has_safety).to_text();
         (view.link, view.expires_at) =
             (page + &view.code, offer.opened_at.saturating_add(LINK_CODE_LIFE).0);
