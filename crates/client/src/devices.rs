@@ -13,7 +13,7 @@ use crate::profiles::{
 };
 use crate::session::{Session, SessionError};
 
-pub use tortalk_node::{LinkCode, LinkCodeError as CodeError};
+pub use tortalk_node::{LinkCode, LinkCodeError as CodeError, clean_invite};
 
 /// An error creating the profile of a new device.
 #[derive(Debug, thiserror::Error)]

@@ -138,6 +138,11 @@ pub fn device_in_invite(text: &str) -> Option<DeviceAddress> {
     candidates(text.split_once(SUFFIX)?.1).find_map(|bytes| DeviceAddress::parse(&bytes))
 }
 
+/// Returns the invite that was found in `text`, in its usual form and with the device it names.
+pub fn clean_invite(invite: &Invite, text: &str) -> String {
+    invite.to_text() + &device_in_invite(text).as_ref().map(invite_suffix).unwrap_or_default()
+}
+
 fn normalise(text: &str) -> String {
     let is_seen = |c: &char| c.is_ascii() || c.is_alphanumeric() || c.is_whitespace();
     let text: String = text.chars().take(SCANNED_CHARS_MAX).filter(is_seen).collect();

@@ -25,7 +25,7 @@ mod replica;
 mod state;
 mod table;
 
-pub use code::{CodeError, LinkCode, LinkRequest, device_in_invite, invite_suffix};
+pub use code::{CodeError, LinkCode, LinkRequest, clean_invite, device_in_invite, invite_suffix};
 pub use files::{FileExchange, FileNote};
 pub use item::{Command, Item, ListedDevice, OwnRecord, bell_key};
 pub use outbox::{Carrier, Key, Mark, Outbox};

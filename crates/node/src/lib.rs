@@ -27,7 +27,7 @@ mod phones;
 
 pub use handle::{Events, Handle, Pending};
 pub use node::{Control, Network, Node, NodeError, NodeOptions, StartError};
-pub use tortalk_devices::{CodeError as LinkCodeError, LinkCode};
+pub use tortalk_devices::{CodeError as LinkCodeError, LinkCode, clean_invite};
 pub use tortalk_discovery as discovery;
 pub use tortalk_keys::relay::RelayHost;
 pub use tortalk_keys::{card, invite, name, recovery};

@@ -56,6 +56,9 @@ impl<D: Driver> Engine<D> {
 
     /// Notes the effects of applied writes, which have caused the store's changes from `first` on.
     pub(crate) fn after_writes(&mut self, writes: &[Write], events: &[Event], first: usize) {
+        // A linking code names the relays that have registered us.
+        self.core.devices.has_changed |= !self.core.devices.stored.offer.is_empty()
+            && writes.iter().any(|write| matches!(write, Write::PutOwnRelays(_)));
         if !self.core.mesh.has_device_peers() {
             return;
         }

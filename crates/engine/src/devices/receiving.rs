@@ -46,6 +46,12 @@ impl<D: Driver> Engine<D> {
                 self.key_schedule.secrets_exposed();
                 self.forget_device(batch, &device)?;
                 self.review_linked(batch)?;
+                // The main device refuses the last changes that this one may have taken from it.
+                if self.is_linked_device() {
+                    for party in self.all_parties()? {
+                        self.mark_for_main(Key::Person(party));
+                    }
+                }
             }
             DeviceNews::Unlinked => self.end_linking(batch)?,
             _ => {}

@@ -24,6 +24,11 @@ fn a_seed_determines_a_history() {
     assert_eq!(hash(1), hash(1));
 }
 
+#[test]
+fn a_block_just_before_an_unlinking_reaches_every_device() {
+    assert_eq!(run_history(200, TraceRetention::Last).violation, None);
+}
+
 // req: DEV-11, DEV-12
 #[test]
 fn only_the_right_digits_link_a_device() {

@@ -1,6 +1,6 @@
 //! Finds an invite in pasted text, classifies its owner and explains parse errors.
 
-use tortalk_client::devices::has_linking_code;
+use tortalk_client::devices::{clean_invite, has_linking_code};
 use tortalk_node::RelayHost;
 use tortalk_node::invite::{GroupLink, Invite, InviteError};
 
@@ -22,7 +22,7 @@ pub(super) enum Pasted {
 /// An invite that was found.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct ParsedInvite {
-    /// The whole text, because a linked device's own address follows its user's invite.
+    /// Only the `mesh:…` text, with the address of the linked device that has shown it.
     pub(super) text: String,
     /// The owner's identity.
     pub(super) who: PersonId,
@@ -81,7 +81,7 @@ pub(super) fn find(text: &str) -> Pasted {
     }
     match Invite::find(text) {
         Ok(invite) => Pasted::Invite(ParsedInvite {
-            text: text.trim().to_owned(),
+            text: clean_invite(&invite, text),
             who: PersonId::new(&invite.identity().to_string()),
             near_only: matches!(invite, Invite::Bare { .. }),
             has_relay: !invite.relays().is_empty(),
@@ -135,7 +135,7 @@ mod tests {
         // `invite::pasted` has the table of all forms.
         for text in [FULL.to_owned(), format!("> “{}”, see you", FULL.replace(':', "%3A"))] {
             let Pasted::Invite(found) = find(&text) else { panic!("{text}") };
-            assert_eq!((found.who.as_str(), &found.text), (WHO, &text));
+            assert_eq!(found.text, FULL);
         }
     }
 
