@@ -22,6 +22,7 @@ fn the_fixture_has_every_text() {
             .with("time", 60)
             .with("limit", 1024)
             .with("date", 1_799_668_800_000_u64)
+            .with("reason", "no such member")
             .with("address", "relay.example:443");
         serde_json::to_string(&Notice::new(Severity::Warning, text)).unwrap()
     });

@@ -76,7 +76,8 @@ fn a_new_computer_is_linked_by_its_digits_and_later_unlinked() {
     main.click("Unlink");
     main.wait_for_absence("New laptop");
     laptop.wait_for("This device is not linked.");
-    assert!(laptop.shows("The lighthouse is open") && !laptop.shows("Message Bob"));
+    laptop.wait_for_absence("Message Bob");
+    assert!(laptop.shows("The lighthouse is open"));
 
     // The sheet of the main device makes this one its successor, with the history.
     laptop.act(Action::Recover(RecoveryOp::Lost { address: sheet.address, code: sheet.code }));
