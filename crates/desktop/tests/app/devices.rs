@@ -1,5 +1,7 @@
 //! Linking and unlinking, with a window and a real node for each device.
 
+use std::time::Duration;
+
 use eframe::egui::{Key, Modifiers};
 use tortalk_client::profiles::{self, Passphrase};
 use tortalk_desktop::state::{Action, Page, RecoveryOp, RecoverySheet};
@@ -60,7 +62,9 @@ fn a_new_computer_is_linked_by_its_digits_and_later_unlinked() {
     assert!(laptop.shows(&digits));
 
     // A request that has arrived replaces the withdrawn one, which had other digits.
-    main.wait_for("Asking to be linked: New laptop");
+    // Starting again has closed the link, and without discovery a peer is dialled every 30 s.
+    let asks = |window: &Window| window.shows("Asking to be linked: New laptop");
+    main.until_within(Duration::from_secs(60), "second request", asks);
     main.write("Six digits", if digits == "000000" { "000001" } else { "000000" });
     main.press(Modifiers::NONE, Key::Enter);
     main.wait_for("These are not the digits");
