@@ -45,7 +45,7 @@ lint_scripts() {
 # New Python files are added to this list.
 lint_python() {
     local files=(conformance/vectors/{group_settings,groups,key_chains,membership,push,wrappers}.py)
-    files+=(conformance/vectors/{group_histories,invite_exchange,key_chain_sender}.py)
+    files+=(conformance/vectors/{devices,group_histories,invite_exchange,key_chain_sender}.py)
     local ruff=0.17.8 mypy=2.5.0 cryptography=50.0.2
     local tools=python-lints-2-$ruff-$mypy-$cryptography
     cached "$tools" python_packages "ruff==$ruff" "mypy==$mypy" "cryptography==$cryptography" \
