@@ -208,7 +208,8 @@ def _copy(given: Input) -> Output:
     try:
         _require(reader.take(2) == b"\1\0", "the layout or the audience kind")
         head = _all(ID, ID, _fixed(8), _fixed(16), U64, _fixed(8), U64, U16)(reader)
-        copy = Signed(*head, reader.rest())
+        fields: list[Any] = [*head, reader.rest()]
+        copy = Signed(*fields)
         read_body(copy.body_type, copy.body)
         is_action = copy.body_type in ACTIONS and not any(copy.chain_id) and not copy.counter
         _require(body_type(copy.body_type).visible or is_action, "another body")
@@ -223,7 +224,7 @@ def _merge(given: Input) -> Output:
     if code == 99:  # DEV-21
         values = [max(pair, key=_choice_rank)[1] for pair in zip(one[1], other[1], strict=True)]
         standing, name, verified, placement = values
-        return dict(standing=standing, name=name, verified=bool(verified), placement=placement)
+        return {"standing": standing, "name": name, "verified": bool(verified), "placement": placement}
     deleted = bool(one[0] or other[0])  # DEV-22
     names, texts = ("edit", "own_reaction", "their_reaction"), {}
     for name, *pair in zip(names, one[1], other[1], strict=True):
@@ -288,7 +289,7 @@ def _code(given: Input) -> Output:
             safety, secret, invite = reader.uint(1) & 1, reader.take(16), reader.rest()
             read_invite(invite)
             text = _code_text(bytes([1, safety]) + secret + invite)
-            return dict(secret=secret.hex(), safety=bool(safety), invite=invite.hex(), text=text)
+            return {"secret": secret.hex(), "safety": bool(safety), "invite": invite.hex(), "text": text}
     raise Refused("decode", "no code")
 
 
@@ -309,7 +310,7 @@ def _suffix(given: Input) -> Output:
         if len(data) == 96:
             device, mailbox, read_key = (data[at : at + 32].hex() for at in (0, 32, 64))
             suffix = ".via:" + _letters(data)
-            return dict(device=device, mailbox=mailbox, read_key=read_key, suffix=suffix)
+            return {"device": device, "mailbox": mailbox, "read_key": read_key, "suffix": suffix}
     raise Refused("decode", "no suffix")
 
 
