@@ -95,7 +95,7 @@ def _all(*fields: Field) -> Field:
     return lambda reader: tuple(field(reader) for field in fields)
 
 
-FLAG, ID, U16, U64 = _below(2), _fixed(32), _uint(2), _uint(8)
+FLAG, ID, U16, U32, U64 = _below(2), _fixed(32), _uint(2), _uint(4), _uint(8)
 REVISED = _optional(_all(U64, _text))
 CHOICES = _all(*(_all(U64, value) for value in (_below(5), _text, FLAG, _below(4))))
 REQUEST = _all(ID, ID, U64, _text, _text, _blob)
@@ -147,6 +147,8 @@ ITEMS: dict[int, Field] = {
     111: _list(_all(U64, _text, _optional(ID), _list(ID), _text)),
     112: _all(ID, U16, U16, _blob),
     113: _all(lambda reader: read_body(9, _blob(reader)), FLAG),
+    114: _all(ID, _text, _optional(ID), _optional(ID), FLAG),
+    115: _all(ID, _list(_all(ID, _list(_all(U64, U32, U32))))),
 }
 
 

@@ -291,6 +291,15 @@ pub enum NodeEvent {
     },
     /// The response to `devices` has changed.
     Devices {},
+    /// A contact has linked or unlinked a device.
+    ContactDevices {
+        /// The contact's identity.
+        identity: String,
+        /// Their name.
+        name: String,
+        /// True if they have linked one, which can read the chat.
+        linked: bool,
+    },
     /// A message of a group was deleted on this device.
     GroupItemDeleted {
         /// The group's id.

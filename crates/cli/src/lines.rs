@@ -63,7 +63,9 @@ pub(crate) fn message_lines(out: Output, margin: &str, item: &TimelineItem) -> V
         let (what, id) = (strings::files::summary(file), short_id(&message.message_id));
         let state = out.paint(style, &format!("[{state}]"));
         let mut line = format!("{:>columns$}  {}  {state}", "↳", text::one_line(&what));
-        if is_incoming(item) && (file.readable || file.state == FileState::Available) {
+        if tortalk_client::files::is_download(item)
+            && (file.readable || file.state == FileState::Available)
+        {
             line += &out.paint(Style::Faint, &format!("  tortalk files save {id}"));
         }
         lines.push(line);

@@ -198,7 +198,7 @@ pub async fn save(
     progress: impl FnMut(&FileLine),
 ) -> Result<PathBuf, FileError> {
     let item = item_of(session, Request::Item { id: message_id.to_owned() }).await?;
-    let (to, is_incoming) = (prepare_folder(folder)?, item.message.direction == "in");
+    let (to, is_incoming) = (prepare_folder(folder)?, is_download(&item));
     let file = download(session, item, Some(&to), progress).await?;
     // This or an earlier call has had it downloaded into that folder.
     if let Some(path) = file.path.map(PathBuf::from)
@@ -252,6 +252,11 @@ pub async fn copy_to(
     }
 }
 
+/// Returns true if a message's file comes from somebody else, or from another of the user's devices.
+pub fn is_download(item: &TimelineItem) -> bool {
+    item.message.direction == "in" || item.file.as_ref().is_some_and(|file| file.sent_elsewhere)
+}
+
 /// Waits until the node has a message's file.
 async fn download(
     session: &Session,
@@ -260,8 +265,8 @@ async fn download(
     mut progress: impl FnMut(&FileLine),
 ) -> Result<FileLine, FileError> {
     let id = || item.message.message_id.clone();
-    let (mut file, is_incoming) =
-        (*item.file.ok_or(FileError::NoFile)?, item.message.direction == "in");
+    let is_incoming = is_download(&item);
+    let mut file = *item.file.ok_or(FileError::NoFile)?;
     if is_incoming && is_displaced(&file) {
         file = file_of(session, Request::RemoveFile { id: id() }).await?;
     }

@@ -7,7 +7,7 @@ use tortalk_model::{IdentityKey, MessageId, PurgeKey, SignedHash, UnixMillis};
 use tortalk_records::{Progress, Replica};
 
 use crate::codec::{Codec, fields};
-use crate::{FileNote, Part, PersonRecord};
+use crate::{EndedKey, FileNote, Part, PersonRecord};
 
 /// Declares `Item` with the code of each variant.
 macro_rules! items {
@@ -76,6 +76,10 @@ items! {
     112 Part(Part),
     /// The sender's state for a file.
     113 File(FileNote),
+    /// A person's key that has been replaced or revoked.
+    114 Ended(EndedKey),
+    /// A group, and the ranges of the user's content that each of its people has confirmed.
+    115 Confirmed((IdentityKey, Vec<(IdentityKey, Vec<(([u8; 8], u32), u32)>)>)),
 }
 
 impl Item {

@@ -30,6 +30,6 @@ pub use files::{FileExchange, FileNote};
 pub use item::{Command, Item, ListedDevice, OwnRecord, bell_key};
 pub use outbox::{Carrier, Key, Mark, Outbox};
 pub use parts::{Part, Parts};
-pub use person::{Choices, Field, PendingRequest, PersonRecord, Standing};
+pub use person::{Choices, EndedKey, Field, PendingRequest, PersonRecord, Standing};
 pub use state::{Candidate, Devices, Linked, Offer, Role};
 pub use table::Table;

@@ -73,6 +73,8 @@ keys! {
     15 Heads(IdentityKey),
     /// The deletion of a group.
     16 Gone(IdentityKey),
+    /// The confirmations in a group.
+    17 Confirmed(IdentityKey),
     /// The last note on a file.
     32 File(FileId),
 }
@@ -201,6 +203,13 @@ impl Outbox {
     pub fn lacking(&self, key: Key) -> impl Iterator<Item = (IdentityKey, &Mark)> {
         let same = self.marks.range((key, LOWEST)..).take_while(move |((one, _), _)| *one == key);
         same.map(|((_, to), mark)| (*to, mark))
+    }
+
+    /// Returns the marks of all copies, each with its device.
+    pub fn copies(&self) -> impl Iterator<Item = (IdentityKey, &Mark)> {
+        let lowest = MessageId::from_bytes([0; 32]);
+        let from = self.marks.range((Key::Copy((lowest, lowest)), LOWEST)..);
+        from.map_while(|((key, to), mark)| matches!(key, Key::Copy(_)).then_some((*to, mark)))
     }
 
     /// Returns the marks whose items have a message's text.

@@ -2,7 +2,7 @@
 
 use tortalk_model::bytes::{Reader, Writer};
 use tortalk_model::{IdentityKey, MessageId, SignedHash, UnixMillis};
-use tortalk_records::Placement;
+use tortalk_records::{Placement, Retirement};
 
 use crate::codec::{Codec, fields};
 
@@ -157,5 +157,35 @@ impl PersonRecord {
     /// Creates a record with nothing but choices.
     pub const fn new(party: IdentityKey, choices: Choices) -> Self {
         Self { party, choices, timer: None, invite: None, request: None, cards: Vec::new() }
+    }
+}
+
+/// The value of [`crate::Item::Ended`].
+#[derive(Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct EndedKey {
+    /// The key.
+    pub party: IdentityKey,
+    /// The name of the chat that remains under it, or nothing.
+    pub name: String,
+    /// Its successor, if it has one.
+    pub heir: Option<IdentityKey>,
+    /// The successor's recovery hash, if the chat has moved to them.
+    pub recovery: Option<[u8; 32]>,
+    /// True if only the key itself has revoked it, so that a successor can still follow (REQ-52).
+    pub is_disowned: bool,
+}
+fields!(EndedKey: party, name, heir, recovery, is_disowned);
+
+impl EndedKey {
+    /// Describes a key that has ended.
+    pub fn new(party: IdentityKey, name: String, how: Retirement, is_disowned: bool) -> Self {
+        let heir = if let Retirement::Moved(heir) = how { Some(heir) } else { None };
+        Self { party, name, heir, recovery: None, is_disowned }
+    }
+
+    /// Returns how it has ended.
+    pub fn retirement(&self) -> Retirement {
+        self.heir.map_or(Retirement::Revoked, Retirement::Moved)
     }
 }

@@ -212,13 +212,13 @@ impl<D: Driver> Engine<D> {
                 for frame in frames {
                     // A link from before the state machine was rebuilt is closing.
                     if self.core.links.contains_key(&link) {
-                        self.step(batch, Input::Frame { link, frame })?;
+                        self.receive(batch, Input::Frame { link, frame })?;
                     }
                 }
                 Ok(())
             }
             EngineInput::Relay { input, .. } if !self.is_broken() => {
-                self.step(batch, Input::Relay(input))
+                self.receive(batch, Input::Relay(input))
             }
             EngineInput::Relay { .. } | EngineInput::Handled { .. } => Ok(()),
             EngineInput::LinkDown { link } => {
@@ -228,6 +228,12 @@ impl<D: Driver> Engine<D> {
                 Ok(())
             }
         }
+    }
+
+    /// Handles an input from the network. A block or an unlinking in it holds for the next one.
+    fn receive(&mut self, batch: &mut Batch<D>, input: Input) -> Result<(), StoreError> {
+        self.step(batch, input)?;
+        if self.core.mesh.has_device_news() { self.receive_from_devices(batch) } else { Ok(()) }
     }
 
     /// Handles one input and applies its writes before the next.

@@ -275,7 +275,7 @@ impl<D: Driver> Engine<D> {
             waiting: self.core.store.waiting()?,
             store_failed: self.core.state.failure().map(str::to_owned),
             elsewhere: self.core.mesh.elsewhere().map(crate::restore::elsewhere_to_protocol),
-            recovery: Some(self.driver.keys().has_recovery()),
+            recovery: (!self.is_linked_device()).then(|| self.driver.keys().has_recovery()),
             relays: Vec::new(),
         };
         self.driver.complete_status(&self.core, &mut status)?;

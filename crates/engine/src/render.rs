@@ -81,6 +81,11 @@ impl<D: Driver> Engine<D> {
                 let identity = contact.to_string();
                 NodeEvent::TooMuch { identity, name: self.core.name_of(&contact)? }
             }
+            Event::DeviceLinked { contact } | Event::DeviceUnlinked { contact } => {
+                let (identity, name) = (contact.to_string(), self.core.name_of(&contact)?);
+                let linked = matches!(event, Event::DeviceLinked { .. });
+                NodeEvent::ContactDevices { identity, name, linked }
+            }
             Event::ContactRemoved { identity } => {
                 NodeEvent::ContactRemoved { identity: identity.to_string() }
             }

@@ -60,7 +60,7 @@ mod views;
 pub use admission::{LinkMode, OwnLink};
 pub use applications::{Application, ApplicationState};
 pub use commands::{GroupError, Post};
-pub use copies::{DeviceNews, Reception, merge_annotations};
+pub use copies::{Confirmations, DeviceNews, Reception, merge_annotations};
 pub use event::{Event, FormatError, Operation, Payload, Stamp};
 pub use files::FileNews;
 pub use group::Group;

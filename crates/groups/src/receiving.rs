@@ -154,6 +154,7 @@ impl Group {
         let was_synced = peer.link.is_synced;
         if !own.is_empty() {
             peer.retry = None;
+            cx.shared.device_news.push(crate::DeviceNews::Confirmed(self.id));
         }
         cx.shared.changes.messages.extend(own);
         if status.kind == StatusKind::Receipt {

@@ -16,6 +16,7 @@ mod removal;
 mod repair;
 mod requests;
 mod succession;
+mod unlinking;
 
 use tortalk_keys::card::CardKind;
 use tortalk_model::{IdentityKey, MailboxKey, MonoMillis, UnixMillis};

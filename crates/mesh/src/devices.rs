@@ -4,13 +4,19 @@
 use tortalk_keys::card::Card;
 use tortalk_keys::device::DeviceAddress;
 use tortalk_keys::relay::RelayAddress;
-use tortalk_model::{IdentityKey, MailboxKey, MessageId, Now, PurgeKey};
-use tortalk_records::{Contact, ContactRequest, ContactStatus, DeviceWrite, Progress, Replica};
+use tortalk_model::{IdentityKey, MailboxKey, MessageId, Now, PurgeKey, RecoveryHash, SignedHash};
+use tortalk_records::{
+    Contact, ContactRequest, ContactStatus, DeviceWrite, Progress, Replica, Retirement,
+};
 use tortalk_seal::{Avatar, Body, BodyType, DeviceBody, SignedMessage, TimerSetting};
 
 use crate::contact_book::{CardSource, ContactState, DeviceRole};
 use crate::step::Step;
 use crate::{Command, Event, Mesh, Read, Ready, Write};
+
+/// The hash with which a main device keeps a request that was addressed to a linked device. The
+/// requester sends it another, which is the one that it stores as a message.
+pub(crate) const FORWARDED_REQUEST: SignedHash = SignedHash::from_bytes([0; 32]);
 
 /// A step of the rules for linked devices.
 #[non_exhaustive]
@@ -66,6 +72,19 @@ pub enum DeviceCommand {
     PutRequest(Box<ContactRequest>),
     /// Stores a person whom the user has blocked on another device, with their name and card.
     PutBlocked(IdentityKey, String, Option<Box<Card>>),
+    /// Ends a person's key as the main device has.
+    EndKey {
+        /// The key.
+        party: IdentityKey,
+        /// The name of the chat that remains under it, or nothing.
+        name: String,
+        /// How it has ended.
+        how: Retirement,
+        /// The recovery hash of the successor, if the chat has moved to them.
+        recovery: Option<RecoveryHash>,
+        /// True if only the key itself has revoked it.
+        is_disowned: bool,
+    },
 }
 
 impl Mesh {
@@ -128,7 +147,10 @@ impl Mesh {
                 self.messages.timers.merge(step, party, timer.capped(now.wall));
             }
             DeviceCommand::MergeAvatar(avatar) => self.merge_avatar(step, avatar),
-            DeviceCommand::PutRequest(request) => {
+            DeviceCommand::PutRequest(mut request) => {
+                if !self.contact_book.is_linked_device() {
+                    request.signed_hash = FORWARDED_REQUEST;
+                }
                 step.write(Write::PutRequest(request.clone()));
                 step.ready.events.push(Event::ContactRequest(request.clone()));
                 self.contact_book.put_request(*request);
@@ -140,6 +162,9 @@ impl Mesh {
                 self.contact_book.insert(identity, ContactState::new(Contact { card, ..record }));
                 self.discard_request(step, &identity);
                 self.contact_changed(step, &identity);
+            }
+            DeviceCommand::EndKey { party, name, how, recovery, is_disowned } => {
+                self.adopt_retirement(step, (party, &name), (how, recovery), is_disowned)?;
             }
         }
         self.finish_step(step, false)?;
@@ -155,6 +180,11 @@ impl Mesh {
     /// Supplies the addresses that our next member card lists.
     pub fn set_device_addresses(&mut self, addresses: Vec<DeviceAddress>) {
         self.contact_book.members.own_devices = addresses;
+    }
+
+    /// Returns true if a contact's key has only revoked itself, and can still get a successor.
+    pub fn is_disowned(&self, identity: &IdentityKey) -> bool {
+        self.contact_book.get(identity).is_some_and(|known| known.repair.disowned)
     }
 
     /// Returns true if a command for a person names a device.

@@ -470,9 +470,9 @@ view-group-offer-continue = Carry on without the owner…
 view-group-continue-title = Carry “{ $title }” on in a new group?
 view-group-continue-text = You become the owner of a new group with the same settings, admins and members. Earlier messages stay in this chat, which points to the new one. The present owner is invited only under a new key.
 view-group-continue-button = Carry on
-view-group-delete-member = Its messages are erased on this device only. You stay a member, and the chat returns with the next message.
+view-group-delete-member = Its messages are erased only for you. You stay a member, and the chat returns with the next message.
 view-group-delete-invited = The invitation stays open until you decline it.
-view-group-delete-ended = Its messages are erased on this device only.
+view-group-delete-ended = Its messages are erased only for you.
 view-group-delete-and-leave = Leave and delete
 
 ## The screens of groups
@@ -543,6 +543,7 @@ view-device-page-cannot-link = A browser can erase this page, so it cannot be th
 view-device-full = You have linked { $count } devices, which is the limit. Unlink or replace one.
 view-device-expired = The main device has not linked this one. Its code may have expired: start again with a new one.
 view-device-no-relay = You have no relay, so your devices exchange messages only on the same network.
+view-device-hidden = The new device cannot find this one until you set “Who can see me nearby” to “Everybody”.
 view-device-needs-update = Another of your devices has sent something that this version cannot read. Update torTalk here.
 view-device-statement-dropped = Your card has no room left for your oldest key change. Contacts who still have that key must add you again.
 view-device-contact-waits = { $name } has an older torTalk. Messages between you pass through your main device, and wait while it is off.
@@ -552,6 +553,5 @@ view-device-refused = Your main device could not make a change: { $reason }
 view-delivery-waits-for-main = Waits for your main device
 view-delivery-with-main = With your main device
 view-group-sent-from-device = Sent
-view-group-reached = On a member's device
 view-device-linked-by = { $name } has linked a device, which can read this chat.
 view-device-unlinked-by = { $name } has unlinked a device.

@@ -98,3 +98,10 @@ impl fmt::Debug for DeviceOffer {
         write!(f, "DeviceOffer({} asking)", self.asking.len())
     }
 }
+
+impl DevicesView {
+    /// Returns true if the user has another device, which repeats what is deleted on this one.
+    pub fn has_others(&self) -> bool {
+        self.devices.iter().any(|device| !device.is_this)
+    }
+}

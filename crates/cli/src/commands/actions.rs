@@ -1,6 +1,6 @@
 //! `tortalk react`, `edit`, `delete` and `timer`: actions that travel to the contact.
 
-use std::cell::OnceCell;
+use std::cell::{Cell, OnceCell};
 use std::time::Duration;
 
 use serde_json::json;
@@ -62,10 +62,11 @@ pub(crate) async fn edit(context: &Context, args: Edit) -> Result<(), Failure> {
 
 pub(crate) async fn delete(context: &Context, args: Delete) -> Result<(), Failure> {
     let out = context.out;
-    let deleted = OnceCell::new();
+    let (deleted, place) = (OnceCell::new(), Cell::new(""));
     let delivery = deliver(context, args.wait, async |session| {
         let targets = deletion_targets(session, &args).await?;
-        let whose = if args.for_everyone { "for everyone" } else { "from this profile" };
+        place.set(super::devices::deletion_place(session).await);
+        let whose = if args.for_everyone { "for everyone" } else { place.get() };
         let mut question: Vec<String> = targets.iter().map(describe_target).collect();
         question.push(format!("Delete {} {whose}?", counted(targets.len() as u64, "message")));
         confirm(out, args.confirmation, &question)?;
@@ -85,16 +86,16 @@ pub(crate) async fn delete(context: &Context, args: Delete) -> Result<(), Failur
         Ok(markers)
     })
     .await?;
-    let deleted = deleted.into_inner().unwrap_or_default();
+    let (deleted, place) = (deleted.into_inner().unwrap_or_default(), place.get());
     if args.for_everyone {
         if !out.is_json() {
-            out.line("Deleted from this profile. The request to delete for everyone:")?;
+            out.line(&format!("Deleted {place}. The request to delete for everyone:"))?;
         }
         delivery.report(out)
     } else if out.is_json() {
         deleted.iter().try_for_each(|id| out.object(&json!({ "message_id": id })))
     } else {
-        out.line(&format!("Deleted {} from this profile", counted(deleted.len() as u64, "message")))
+        out.line(&format!("Deleted {} {place}", counted(deleted.len() as u64, "message")))
     }
 }
 

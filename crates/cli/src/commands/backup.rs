@@ -170,7 +170,8 @@ pub(crate) async fn restore(context: &Context, args: &Restore) -> Result<(), Fai
 fn prefers_linking(out: Output) -> Result<bool, Failure> {
     let question = "A restored profile must not run on two devices, because each would miss \
                     messages. Linked devices both get everything.\nWill you keep using the device \
-                    that made this backup? [y/N] ";
+                    that made this backup? Answer no if a phone has saved it under “Add a \
+                    computer”. [y/N] ";
     Ok(matches!(super::ask(out, question)?.as_deref(), Some("y" | "yes")))
 }
 

@@ -113,14 +113,14 @@ async fn remove(
         if deletes == Some(true) {
             session.request(Request::DeleteConversation { who }).await?;
         }
-        Ok(deletes == Some(true))
+        Ok((deletes == Some(true), super::devices::deletion_place(session).await))
     };
-    let has_deleted = context.with_node(Reach::Profile, remove).await?;
+    let (has_deleted, place) = context.with_node(Reach::Profile, remove).await?;
     if out.is_json() {
         return out.object(&json!({}));
     }
     out.line("Contact removed. The details they had for reaching you no longer work.")?;
-    if has_deleted { out.line("Deleted your conversation from this profile") } else { Ok(()) }
+    if has_deleted { out.line(&format!("Deleted your conversation {place}")) } else { Ok(()) }
 }
 
 /// Adds a contact and explains what must happen before the two can talk.

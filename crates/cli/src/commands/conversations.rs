@@ -112,17 +112,18 @@ async fn remove(
             notes.extend(group.deletion.iter().map(views::english));
             notes.extend(groups::how_to_leave(&group));
         }
-        let question = format!("Delete all messages of “{name}” from this profile?");
+        let place = super::devices::deletion_place(session).await;
+        let question = format!("Delete all messages of “{name}” {place}?");
         confirm(out, args.confirmation, &[&notes[..], &[question]].concat())?;
         // Use the identity: the name could have been reassigned in the meantime.
         items::request(session, request(conversation.identity)).await?;
-        Ok((name, notes))
+        Ok((name, notes, place))
     };
-    let (name, notes) = context.with_node(Reach::Profile, remove).await?;
+    let (name, notes, place) = context.with_node(Reach::Profile, remove).await?;
     if out.is_json() {
         return out.object(&json!({}));
     }
-    out.line(&format!("Deleted the messages of “{name}” from this profile"))?;
+    out.line(&format!("Deleted the messages of “{name}” {place}"))?;
     notes.iter().filter(|_| args.confirmation.yes).try_for_each(|note| out.line(note))
 }
 

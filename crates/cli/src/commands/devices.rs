@@ -10,7 +10,7 @@ use tortalk_client::session::{Reach, Session};
 use tortalk_client::time_format::day_and_time;
 use tortalk_client::views::english;
 use tortalk_node::control::protocol::{
-    DeviceLine, DeviceRole, DevicesView, ErrorKind, Notice, Request, RequestError,
+    DeviceLine, DeviceRole, DevicesView, ErrorKind, Notice, Request, RequestError, Response, Text,
 };
 use tortalk_node::textnorm;
 
@@ -101,7 +101,14 @@ async fn unlink(session: &Session, out: Output, device: &str, yes: bool) -> Resu
     let before = fetch(session).await?;
     let target = find(&before, device)?;
     let name = if target.is_this { "this device".to_owned() } else { english(&target.label) };
-    let question = format!("Unlink {name}? To use it again, you must erase it and link it anew.");
+    let mut question =
+        format!("Unlink {name}? To use it again, you must erase it and link it again.");
+    let unsynced = english(&Text::new("devices-unlink-unsynced"));
+    if !target.is_this {
+        let hint = " To get them, first run `tortalk run`.";
+        let hint = if session.is_running() { "" } else { hint };
+        question = format!("{unsynced}{hint}\n{question}");
+    }
     if target.can_unlink
         && !yes
         && super::can_ask(out)
@@ -120,6 +127,9 @@ async fn unlink(session: &Session, out: Output, device: &str, yes: bool) -> Resu
         );
     }
     out.line(&format!("Unlinked {name}. Nothing is erased on it."))?;
+    if yes {
+        out.line(&unsynced)?;
+    }
     out.line(match session.is_running() {
         true => "Each contact stops writing to it as soon as torTalk reaches them.",
         false => "Your contacts write to it until they are told: start `tortalk run` now.",
@@ -180,4 +190,12 @@ fn state(device: &DeviceLine) -> String {
 
 fn notice_line(out: Output, notice: &Notice) -> String {
     out.paint(notices::style(notice), &notices::line(notice))
+}
+
+/// Names the place from which messages are deleted. An older node has no other devices.
+pub(super) async fn deletion_place(session: &Session) -> &'static str {
+    match session.request(Request::Devices).await {
+        Ok(Response::Devices(view)) if view.has_others() => "from all your devices",
+        _ => "from this profile",
+    }
 }

@@ -76,7 +76,7 @@ async fn change(
         }
         let mut is_waiting = false;
         for target in targets {
-            let is_lost = items::is_incoming(&target)
+            let is_lost = tortalk_client::files::is_download(&target)
                 && target.file.as_deref().is_some_and(tortalk_client::files::is_displaced);
             let request = request(target.message.message_id);
             // The node believes that it has the file until it is told otherwise.

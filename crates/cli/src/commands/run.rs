@@ -11,7 +11,7 @@ use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::lines::{self, AtEnd, EventsFrom};
 use tortalk_node::control::protocol::{
     ContactLine, DeliveryState, EvidenceLine, MessageChange, Request, RequestedLine, Response,
-    Safety,
+    Safety, Text,
 };
 use tortalk_node::{Events, Handle, Node, NodeOptions};
 
@@ -226,6 +226,10 @@ fn event_line(out: Output, line: &EventLine, carriers: &[EvidenceLine]) -> Optio
         NodeEvent::PeerNamed { own_name, .. } if own_name.is_empty() => return None,
         NodeEvent::PeerNamed { identity, own_name } => {
             format!("{} {}", short(identity), describe_own_name(own_name))
+        }
+        NodeEvent::ContactDevices { name, linked, .. } => {
+            let id = if *linked { "view-device-linked-by" } else { "view-device-unlinked-by" };
+            text::one_line(&tortalk_client::views::english(&Text::new(id).with("name", &**name)))
         }
         NodeEvent::NameTaken { name, wanted, .. } => name_taken(wanted, name),
         NodeEvent::ContactMoved { name: of, .. } => {

@@ -113,6 +113,12 @@ impl Devices {
         self.view.as_ref().map_or(&[], |view| &view.devices)
     }
 
+    /// Returns the id of the text that says where a deletion applies. `alone` is for one device.
+    pub fn deletion_text(&self, alone: &'static str) -> &'static str {
+        let has_others = self.view.as_ref().is_some_and(DevicesView::has_others);
+        if has_others { "devices-deletes-on-all" } else { alone }
+    }
+
     /// Returns the device that the open dialog has linked, once the engine lists it.
     pub fn newly_linked(&self) -> Option<&DeviceLine> {
         let is_new = |one: &&DeviceLine| !one.is_main && !self.earlier.contains(&one.id);

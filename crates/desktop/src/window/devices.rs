@@ -164,15 +164,17 @@ fn unlink(
         let name = words.text(&device.label);
         (tr!(words, "devices-unlink-title", name = &name), "devices-unlink-no-wipe")
     };
-    let facts = [
+    let mut facts = vec![
         (Icon::Unplug, "devices-unlink-stops"),
         (Icon::HardDrive, remains),
         (Icon::ShieldCheck, "devices-unlink-number"),
     ];
+    facts.extend((!device.is_this).then_some((Icon::Clock, "devices-unlink-unsynced")));
+    let facts = Vec::from_iter(facts.iter().map(|(glyph, id)| (*glyph, words.tr(id).into_owned())));
     let mut pressed = None;
     let close = dialog(ui, &title, 464.0, |ui| {
         widgets::dialog_title(ui, &title, 12.0);
-        icon_list(ui, &facts.map(|(glyph, id)| (glyph, words.tr(id).into_owned())));
+        icon_list(ui, &facts);
         ui.add_space(16.0);
         let answer = [(ButtonKind::Destructive, &*words.tr("devices-unlink"))];
         pressed = parts::dialog_buttons(ui, scene, &answer, has_focused);

@@ -41,7 +41,10 @@ impl<D: Driver> Engine<D> {
             Key::Commands(()) => {
                 self.core.devices.role().map(|role| Item::Commands(role.commands.clone()))
             }
-            Key::Person(party) => self.person_record(party)?.map(Item::Person),
+            Key::Person(party) => {
+                let items = self.person_items(party, self.person_record(party)?);
+                return Ok(Built { items, ..Built::default() });
+            }
             Key::Avatar(party) => {
                 let avatar = if party == NOTE_TO_SELF {
                     store.own_avatar()?

@@ -100,11 +100,13 @@ impl<D: Driver> Engine<D> {
     /// Marks a thing for the user's devices that do not have it from its source.
     // req: DEV-13
     pub(super) fn mark_own(&mut self, key: Key, source: Option<IdentityKey>) {
-        // The device that was the first to know tells the main one, which tells the rest.
         if source.is_none() || !self.is_linked_device() {
             for device in self.own_devices().into_iter().filter(|one| Some(*one) != source) {
                 self.core.devices.mark(device, key);
             }
+        } else if source != Some(self.core.mesh.person()) {
+            // The main device refuses the source once it has unlinked it, which we learn later.
+            self.mark_for_main(key);
         }
     }
 
@@ -150,7 +152,10 @@ impl<D: Driver> Engine<D> {
             Touch::Cleared(party) if source.is_none() && self.is_linked_device() => {
                 self.mark_for_main(Key::Cleared(party));
             }
-            Touch::Party(party) => self.review_party(party, source)?,
+            Touch::Party(party) => {
+                self.decline_if_answered(batch, party)?;
+                self.review_party(party, source)?;
+            }
             Touch::Avatar(party) => self.mark_own(Key::Avatar(party), source),
             Touch::Invite => self.review_own_invite()?,
             Touch::Carrier(id) => self.review_carrier(batch, id)?,

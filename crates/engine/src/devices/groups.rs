@@ -37,7 +37,7 @@ impl<D: Driver> Engine<D> {
         let people = group.people().copied().chain([self.core.mesh.person()]);
         let people = people.filter(|one| is_own || group.state().members.contains(one));
         keys.extend(people.map(|one| Key::Member((if is_own { NO_GROUP } else { id }, one))));
-        keys.extend(is_own.then_some(Key::Picture(id)));
+        keys.extend([Key::Picture(id), Key::Confirmed(id)].into_iter().filter(|_| is_own));
         keys.into_iter().for_each(|key| self.core.devices.mark(to, key));
     }
 
@@ -63,10 +63,23 @@ impl<D: Driver> Engine<D> {
                     self.mark_own(Key::Member((NO_GROUP, person)), None)
                 }
                 DeviceNews::Picture(id) if is_main => self.mark_own(Key::Picture(id), None),
+                DeviceNews::Confirmed(id) if is_main => self.mark_confirmed(id),
                 _ => {}
             }
         }
         Ok(())
+    }
+
+    /// Keeps one item under way at most, or a large group would fill a closed phone's window.
+    // req: DEV-46
+    fn mark_confirmed(&mut self, id: IdentityKey) {
+        for device in self.own_devices() {
+            let state = &mut self.core.devices;
+            state.exchange.confirmations_sent.remove(&(device, id));
+            if state.stored.outbox.get(&device, Key::Confirmed(id)).is_none() {
+                state.mark(device, Key::Confirmed(id));
+            }
+        }
     }
 
     /// Marks the groups that are gone, and rings for the messages whose authors cannot.
@@ -193,6 +206,10 @@ impl<D: Driver> Engine<D> {
             }
             Key::Picture(id) => {
                 packet_item(*id, vec![GroupItem::Avatar(groups.get(id)?.avatar()?.to_vec())])
+            }
+            Key::Confirmed(id) if is_own => {
+                let all = Some(groups.get(id)?.own_confirmations()).filter(|it| !it.is_empty())?;
+                Built::of(&Item::Confirmed((*id, all)))
             }
             Key::Heads(id) => {
                 let heads = groups.get(id).map(Group::heads).unwrap_or_default();

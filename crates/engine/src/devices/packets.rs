@@ -4,13 +4,13 @@ use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use tortalk_devices::{Carrier, Item, Key, bell_key};
-use tortalk_groups::{Item as GroupItem, Packet, Reception};
+use tortalk_groups::{Confirmations, Event, Item as GroupItem, Packet, Reception};
 use tortalk_model::envelope::Urgency;
 use tortalk_model::limits::devices::{DEVICE_ITEMS_BYTES_MAX, DEVICE_MESSAGE_COST};
 use tortalk_model::{EnvelopeId, IdentityKey, MessageId, MonoMillis};
 use tortalk_records::PacketRoute;
 use tortalk_seal::DeviceBody;
-use tortalk_store::StoreError;
+use tortalk_store::{Rows, StoreError};
 
 use super::DeviceState;
 use super::groups::NO_GROUP;
@@ -24,6 +24,8 @@ const PATIENCE: Duration = Duration::from_secs(600);
 const ROUTE_RETRY: Duration = Duration::from_secs(5);
 /// A device is asked for missing events, and answered, at most this often.
 const ASK_EVERY: Duration = Duration::from_secs(10);
+/// The newest messages of a group whose new label is announced. Others get it when they are read.
+const RELABELLED_MAX: usize = 200;
 
 /// What this run knows about the exchange of copies.
 #[derive(Default)]
@@ -37,6 +39,8 @@ pub(super) struct Exchange {
     asked: BTreeMap<(IdentityKey, IdentityKey, bool), MonoMillis>,
     /// The user's messages whose label has changed.
     relabelled: BTreeSet<MessageId>,
+    /// The own devices and the groups whose confirmations have not changed since they were sent.
+    pub(super) confirmations_sent: BTreeSet<(IdentityKey, IdentityKey)>,
     /// True if the state machine lacks a member card of a device.
     pub(super) has_new_cards: bool,
 }
@@ -170,6 +174,29 @@ impl<D: Driver> Engine<D> {
 
     pub(super) fn report_group_delivery(&mut self, message: MessageId) {
         self.core.devices.exchange.relabelled.insert(message);
+    }
+
+    /// Takes a group's confirmations from the main device, and shows the labels that they change.
+    pub(super) fn merge_confirmations(
+        &mut self,
+        id: IdentityKey,
+        all: &[Confirmations],
+    ) -> Result<(), StoreError> {
+        let mut own = Vec::new();
+        for entry in self.core.store.timeline(Some(&id), Rows::ALL, RELABELLED_MAX)? {
+            let part = entry.annotations.group.filter(|part| part.is_own);
+            own.extend(part.and_then(|part| Event::parse(&part.event).ok()));
+        }
+        let progress = |engine: &Self| {
+            let group = engine.core.groups.get(&id);
+            Vec::from_iter(own.iter().map(|event| group.map(|group| group.progress(event))))
+        };
+        let before = progress(self);
+        self.core.groups.merge_confirmations(&id, all);
+        let changed = own.iter().zip(before).zip(progress(self)).filter(|((_, a), b)| a != b);
+        self.core.devices.exchange.relabelled.extend(changed.map(|((event, _), _)| event.id()));
+        self.views.invalidate_all();
+        Ok(())
     }
 
     /// Handles a packet and returns true, if it is one from or for a linked device.

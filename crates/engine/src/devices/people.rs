@@ -1,8 +1,8 @@
 //! Keeps contacts, requests and the places of chats the same on the user's devices.
 
-use tortalk_devices::{Choices, Key, PendingRequest, PersonRecord, Standing};
+use tortalk_devices::{Choices, EndedKey, Item, Key, PendingRequest, PersonRecord, Standing};
 use tortalk_keys::card::Card;
-use tortalk_mesh::{Command, ContactRequest, DeviceCommand, Read as _, RequestSource};
+use tortalk_mesh::{Command, ContactRequest, DeviceCommand, Event, Read as _, RequestSource};
 use tortalk_model::hash::unlabelled;
 use tortalk_model::limits::devices::LINKED_DEVICES_MAX;
 use tortalk_model::{IdentityKey, UnixMillis};
@@ -42,6 +42,28 @@ impl<D: Driver> Engine<D> {
         self.core.mesh.contact(party).is_some_and(|contact| contact.recovery.ended.is_some())
     }
 
+    /// Drops a request that the user has declined on another device before it has arrived here.
+    // req: DEV-33
+    pub(super) fn decline_if_answered(
+        &mut self,
+        batch: &mut Batch<D>,
+        identity: IdentityKey,
+    ) -> Result<(), StoreError> {
+        let choices = self.core.devices.stored.choices.get(&identity);
+        let is_answered =
+            choices.zip(self.request_of(&identity)).is_some_and(|(choices, request)| {
+                let standing = &choices.0.standing;
+                standing.value == Standing::Stranger && request.sent_at.0 < standing.revision
+            });
+        if !is_answered {
+            return Ok(());
+        }
+        let is_its =
+            |event: &Event| matches!(event, Event::ContactRequest(it) if it.identity == identity);
+        batch.ready.events.retain(|event| !is_its(event));
+        self.run_silently(batch, Command::DeclineRequest { identity })
+    }
+
     /// Gives a new revision to each choice that has changed here, and marks what is new.
     // req: DEV-21
     pub(super) fn review_party(
@@ -77,14 +99,42 @@ impl<D: Driver> Engine<D> {
                 self.mark_own(Key::Person(party), None);
             }
         }
-        let Some(mut rest) = self.person_record(party)? else { return Ok(()) };
-        rest.choices = Choices::default();
-        let digest = unlabelled(&[&tortalk_devices::Item::Person(rest).to_bytes()]);
+        let mut rest = self.person_record(party)?;
+        rest.iter_mut().for_each(|record| record.choices = Choices::default());
+        let rest = self.person_items(party, rest);
+        if rest.is_empty() {
+            return Ok(());
+        }
+        let digest = unlabelled(&[&rest]);
         if self.core.devices.stored.digests.get(&party) != Some(&digest) {
             self.core.devices.stored.digests.put(party, digest);
             self.mark_own(Key::Person(party), source);
         }
         Ok(())
+    }
+
+    /// Encodes a party's record, after the end of their previous key and of this one.
+    pub(super) fn person_items(&self, party: IdentityKey, record: Option<PersonRecord>) -> Vec<u8> {
+        let before = self.core.mesh.contact(&party).and_then(|contact| contact.recovery.before);
+        let ended = before.into_iter().chain([party]).filter_map(|key| self.ended_key(key));
+        let items = ended.map(Item::Ended).chain(record.map(Item::Person));
+        items.flat_map(|item| item.to_bytes()).collect()
+    }
+
+    // req: DEV-45
+    fn ended_key(&self, key: IdentityKey) -> Option<EndedKey> {
+        let contact = self.core.mesh.contact(&key).filter(|_| !self.is_linked_device())?;
+        let (how, is_disowned) = (contact.recovery.ended?, self.core.mesh.is_disowned(&key));
+        let mut ended = EndedKey::new(key, String::new(), how, is_disowned);
+        match self.current_contact(&key) {
+            Some(heir) if heir.identity != key => {
+                let recovery = heir.recovery.hash.map(|hash| *hash.as_bytes());
+                (ended.heir, ended.recovery) = (Some(heir.identity), recovery);
+            }
+            Some(_) => ended.name.clone_from(&contact.name),
+            None => {}
+        }
+        Some(ended)
     }
 
     pub(super) fn person_record(
@@ -94,6 +144,11 @@ impl<D: Driver> Engine<D> {
         let (mesh, stored) = (&self.core.mesh, &self.core.devices.stored);
         let choices = stored.choices.get(&party).map(|(agreed, _)| agreed.clone());
         let mut record = PersonRecord::new(party, choices.unwrap_or_default());
+        // A device that does not know of the end would make the key a contact again.
+        if self.has_ended(&party) {
+            let placement = core::mem::take(&mut record.choices).placement;
+            record.choices.placement = placement;
+        }
         record.timer =
             self.core.store.conversation(&party)?.timer.map(|it| (it.revision, it.seconds));
         record.request = self.request_of(&party).map(PendingRequest::from);

@@ -1,10 +1,11 @@
 //! Applies what other devices have sent.
 
-use tortalk_devices::{Item, Key};
+use tortalk_devices::{EndedKey, Item, Key};
+use tortalk_groups::Event;
 use tortalk_keys::card::Card;
 use tortalk_mesh::{Command, DeviceCommand, DeviceNews, Read as _};
-use tortalk_model::{IdentityKey, MessageId, UnixMillis};
-use tortalk_records::{DeviceWrite, NOTE_TO_SELF, Original, Progress, Replica, Write};
+use tortalk_model::{IdentityKey, MessageId, RecoveryHash, UnixMillis};
+use tortalk_records::{Annotations, DeviceWrite, NOTE_TO_SELF, Original, Progress, Replica, Write};
 use tortalk_seal::{Avatar, parse_copy};
 use tortalk_store::StoreError;
 
@@ -29,7 +30,7 @@ impl<D: Driver> Engine<D> {
 
     fn follow_news(&mut self, batch: &mut Batch<D>, news: DeviceNews) -> Result<(), StoreError> {
         match news {
-            // A later input of the batch may have unlinked it.
+            // Earlier news may have unlinked it.
             DeviceNews::Items { sender, person, items }
                 if self.core.mesh.person_of(&sender) == Some(person) =>
             {
@@ -46,12 +47,6 @@ impl<D: Driver> Engine<D> {
                 self.key_schedule.secrets_exposed();
                 self.forget_device(batch, &device)?;
                 self.review_linked(batch)?;
-                // The main device refuses the last changes that this one may have taken from it.
-                if self.is_linked_device() {
-                    for party in self.all_parties()? {
-                        self.mark_for_main(Key::Person(party));
-                    }
-                }
             }
             DeviceNews::Unlinked => self.end_linking(batch)?,
             _ => {}
@@ -192,6 +187,7 @@ impl<D: Driver> Engine<D> {
                 return self.run_commands(batch, sender, &commands);
             }
             Item::Person(record) => return self.merge_person(batch, &record),
+            Item::Ended(key) if is_from_main => self.ending_of(key),
             Item::Avatar((party, (revision, picture))) => {
                 return self.merge_avatar(batch, party, Avatar::new(revision, picture));
             }
@@ -206,12 +202,27 @@ impl<D: Driver> Engine<D> {
                 Some(DeviceCommand::Progress(id, progress))
             }
             Item::Seen(id) if is_main => Some(DeviceCommand::ConfirmReading(id)),
+            Item::Confirmed((id, all)) if is_from_main => {
+                return self.merge_confirmations(id, &all);
+            }
             Item::Gone(group) if is_from_main => {
                 return self.with_groups(batch, |groups, host| groups.erase_replica(host, &group));
             }
             item => return self.receive_group_item(batch, sender, item),
         };
         command.map_or(Ok(()), |command| self.run_device_command(batch, command).map(drop))
+    }
+
+    fn ending_of(&self, key: EndedKey) -> Option<DeviceCommand> {
+        let mesh = &self.core.mesh;
+        let is_other = |party: &IdentityKey| {
+            ![NOTE_TO_SELF, mesh.person(), mesh.me()].contains(party) && !mesh.is_device(party)
+        };
+        let is_valid =
+            is_other(&key.party) && key.heir.is_none_or(|it| it != key.party && is_other(&it));
+        let (how, recovery) = (key.retirement(), key.recovery.map(RecoveryHash::from_bytes));
+        let EndedKey { party, name, is_disowned, .. } = key;
+        is_valid.then_some(DeviceCommand::EndKey { party, name, how, recovery, is_disowned })
     }
 
     fn merge_avatar(
@@ -254,7 +265,11 @@ impl<D: Driver> Engine<D> {
         let is_in_group = replica.annotations.group.is_some();
         let stored = self.core.store.replica(&id)?.map(|(stored, _)| stored);
         if let Some(mut annotations) = stored.as_ref().map(|stored| stored.annotations.clone()) {
+            let before = event_of(&annotations).filter(Event::is_copy);
             tortalk_groups::merge_annotations(&mut annotations, &replica.annotations);
+            if let Some((copy, event)) = before.zip(event_of(&annotations)) {
+                self.core.groups.inherit_confirmations(&copy, &event);
+            }
             replica.annotations = annotations;
         } else if is_in_group
             && is_main
@@ -318,4 +333,8 @@ impl<D: Driver> Engine<D> {
         self.core.devices.source = None;
         self.write(batch, ids.into_iter().map(Write::DeleteMessage).collect())
     }
+}
+
+fn event_of(annotations: &Annotations) -> Option<Event> {
+    Event::parse(&annotations.group.as_ref()?.event).ok()
 }

@@ -3,12 +3,13 @@
 use core::time::Duration;
 
 use tortalk_devices::{Carrier, Key, Parts};
+use tortalk_groups::Event;
 use tortalk_mesh::{DeviceCommand, DeviceRole, Read as _};
 use tortalk_model::limits::FEATURE_DEVICES;
 use tortalk_model::limits::devices::{DEVICE_ITEMS_BYTES_MAX, DEVICE_MESSAGE_COST};
 use tortalk_model::{EnvelopeId, IdentityKey, MessageId};
 use tortalk_records::{Progress, Write};
-use tortalk_seal::{Body, DeviceBody, ReceiptKind, stored_fields};
+use tortalk_seal::{Body, DeviceBody, stored_fields};
 use tortalk_store::StoreError;
 
 use super::Touch;
@@ -86,6 +87,9 @@ impl<D: Driver> Engine<D> {
             carriers.extend(sent.map(|id| Carrier::new(*id.as_bytes(), false, cost)));
         }
         for key in load.keys {
+            if let Key::Confirmed(id) = key {
+                self.core.devices.exchange.confirmations_sent.insert((to, id));
+            }
             self.core.devices.stored.outbox.sent(to, key, &carriers);
         }
         Ok(true)
@@ -255,7 +259,7 @@ impl<D: Driver> Engine<D> {
             _ => None,
         });
         for copy in Vec::from_iter(copies) {
-            self.record_copy_progress(batch, copy, progress.min(Progress::Delivered))?;
+            self.record_copy_progress(batch, (copy, to), progress.min(Progress::Delivered))?;
         }
         if is_own {
             self.views.invalidate_all();
@@ -264,10 +268,10 @@ impl<D: Driver> Engine<D> {
             return Ok(());
         }
         let state = &mut self.core.devices;
-        state
-            .stored
-            .outbox
-            .land(id.as_bytes(), |key| !is_confirmed && (is_own || *key == Key::Hello(())));
+        state.stored.outbox.land(id.as_bytes(), |key| match key {
+            Key::Confirmed(id) if !state.exchange.confirmations_sent.contains(&(to, *id)) => true,
+            _ => !is_confirmed && (is_own || *key == Key::Hello(())),
+        });
         state.awake.insert(to);
         if is_own && is_confirmed {
             state.has_changed |= state.stored.outbox.count(&to) == 0;
@@ -279,7 +283,7 @@ impl<D: Driver> Engine<D> {
     fn record_copy_progress(
         &mut self,
         batch: &mut Batch<D>,
-        message_id: MessageId,
+        (message_id, to): (MessageId, IdentityKey),
         progress: Progress,
     ) -> Result<(), StoreError> {
         if self.core.store.outgoing(&message_id)?.is_some() {
@@ -287,11 +291,20 @@ impl<D: Driver> Engine<D> {
                 .run_device_command(batch, DeviceCommand::Progress(message_id, progress))
                 .map(drop);
         }
-        // The main device counts the members who have a message of a group.
         self.report_group_delivery(message_id);
-        if progress == Progress::Delivered && self.is_linked_device() {
-            let (kind, at) = (ReceiptKind::Delivered, self.driver.now().wall);
-            self.write(batch, vec![Write::ReceiptMade { message_id, kind, at }])?;
+        let part = self.core.store.annotations(&message_id)?.group;
+        let event = part.and_then(|part| Event::parse(&part.event).ok());
+        if let Some((event, person)) = event.zip(self.core.mesh.person_of(&to))
+            && progress == Progress::Delivered
+        {
+            self.with_groups(batch, |groups, host| {
+                groups.confirm_copy(&event, &person);
+                groups.save_replicas(host);
+            })?;
+        }
+        if self.may_start_group_timer(message_id)? {
+            let at = self.driver.now().wall;
+            self.write(batch, vec![Write::StartTimer { message_id, at }])?;
         }
         Ok(())
     }

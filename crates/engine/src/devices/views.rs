@@ -1,17 +1,21 @@
 //! What the user is told about their devices, and about what waits for one of them.
 
+use std::collections::BTreeSet;
+
 use tortalk_api::protocol::{
     Delivery, DeliveryIcon, DeliveryState, DeviceLine, DeviceOffer, DeviceRole, DevicesView,
     ErrorKind, MessageView, Notice, Severity, Text, TimelineItem,
 };
-use tortalk_devices::{Key, LinkCode, ListedDevice, invite_suffix};
+use tortalk_devices::{Key, LinkCode, ListedDevice, Mark, invite_suffix};
+use tortalk_groups::{Event, Group};
 use tortalk_keys::device::DeviceAddress;
 use tortalk_keys::invite::Invite;
-use tortalk_mesh::Read as _;
+use tortalk_mesh::{Read as _, Visibility};
 use tortalk_model::limits::EARLIER_MAX;
 use tortalk_model::limits::devices::{LINK_CODE_LIFE, LINK_TRIES_MAX, LINKED_DEVICES_MAX};
 use tortalk_model::{IdentityKey, MessageId};
-use tortalk_records::Progress;
+use tortalk_records::{Original, Progress};
+use tortalk_seal::Content;
 use tortalk_store::{StoreError, TimelineEntry};
 
 use super::linking::is_open;
@@ -52,7 +56,14 @@ impl<D: Driver> Engine<D> {
         add(is_late, Severity::Warning, Text::new("view-device-expired"));
         let is_linking = self.core.devices.stored.offer.contains_key(&());
         let is_used = is_linking || !listed.is_empty();
-        add(is_used && !self.has_relay()?, Severity::Warning, Text::new("view-device-no-relay"));
+        let lacks_relay = is_used && !self.has_relay()?;
+        add(lacks_relay, Severity::Warning, Text::new("view-device-no-relay"));
+        let is_hidden = self.core.config.visibility != Visibility::Everyone;
+        add(
+            is_linking && lacks_relay && is_hidden,
+            Severity::Warning,
+            Text::new("view-device-hidden"),
+        );
         let full = Text::new("view-device-full").with("count", LINKED_DEVICES_MAX as u64);
         add(is_linking && listed.len() >= LINKED_DEVICES_MAX, Severity::Neutral, full);
         let (earlier, card) =
@@ -227,10 +238,10 @@ impl<D: Driver> Engine<D> {
             if is_with_main { "view-delivery-with-main" } else { "view-delivery-waits-for-main" };
         let (state, icon, label) = if let Some(part) = &entry.annotations.group {
             let (unreached, all) = self.members_through_main(party, entry.timer.is_some());
-            let is_copy = tortalk_groups::Event::parse(&part.event).is_ok_and(|it| it.is_copy());
+            let is_copy = Event::parse(&part.event).is_ok_and(|it| it.is_copy());
             (view.change, item.action_state) = (None, None);
-            if self.core.store.incoming(&id)?.is_some_and(|it| it.receipt_at.is_some()) && all > 0 {
-                (DeliveryState::Handed, DeliveryIcon::Sent, "view-group-reached")
+            if view.delivery.as_ref().is_some_and(|delivery| delivery.confirmed > 0) {
+                return Ok(());
             } else if self.is_copy_under_way(id)? {
                 (DeliveryState::Queued, DeliveryIcon::Waiting, "view-delivery-waiting")
             } else if is_copy && unreached < all && self.check_linked().is_ok() {
@@ -254,14 +265,50 @@ impl<D: Driver> Engine<D> {
     /// Returns true if a copy of a message has not reached its device or a relay yet.
     fn is_copy_under_way(&self, id: MessageId) -> Result<bool, StoreError> {
         for (_, mark) in self.core.devices.stored.outbox.lacking(Key::Copy((id, id))) {
-            let Some(carrier) = mark.carriers().last().filter(|_| !mark.is_due()) else {
-                return Ok(true);
-            };
-            let message = self.core.store.outgoing(&MessageId::from_bytes(carrier.id))?;
-            if !matches!(message.as_ref().map(Progress::of), Some(Progress::AtRelay(_))) {
+            if self.is_under_way(mark)? {
                 return Ok(true);
             }
         }
         Ok(false)
+    }
+
+    /// Returns true if a timed text of this linked device has reached a member, and no other member
+    /// depends on it. A file waits for the main device, which knows who still needs it.
+    // req: DEV-46
+    pub(super) fn may_start_group_timer(&self, id: MessageId) -> Result<bool, StoreError> {
+        let Some((replica, _)) = self.core.store.replica(&id)? else { return Ok(false) };
+        let event = replica.annotations.group.as_ref().and_then(|it| Event::parse(&it.event).ok());
+        let is_confirmed = event
+            .zip(self.core.groups.get(&replica.party))
+            .is_some_and(|(event, group)| group.confirmations(&event) > 0);
+        let is_text = matches!(&replica.original, Original::Theirs(message)
+            if matches!(message.body.content(), Some(Content::Text { .. })));
+        Ok(self.is_linked_device()
+            && replica.is_timed()
+            && is_text
+            && is_confirmed
+            && self.members_through_main(&replica.party, true).0 == 0
+            && !self.is_copy_under_way(id)?)
+    }
+
+    /// Counts the members for whose devices something has yet to leave this linked device.
+    pub(crate) fn count_awaiting_copies(&self, group: &Group) -> Result<u32, StoreError> {
+        let mut people = BTreeSet::new();
+        for (to, mark) in self.core.devices.stored.outbox.copies() {
+            if self.is_under_way(mark)? {
+                people.extend(self.owners_of(&to));
+            }
+        }
+        people.remove(&self.core.mesh.person());
+        Ok(people.intersection(&group.state().members).count() as u32)
+    }
+
+    fn is_under_way(&self, mark: &Mark) -> Result<bool, StoreError> {
+        let Some(carrier) = mark.carriers().last().filter(|_| !mark.is_due()) else {
+            return Ok(true);
+        };
+        let message = self.core.store.outgoing(&MessageId::from_bytes(carrier.id))?;
+        let progress = message.as_ref().map(Progress::of);
+        Ok(!matches!(progress, Some(Progress::AtRelay(_) | Progress::Delivered | Progress::Read)))
     }
 }

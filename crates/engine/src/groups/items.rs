@@ -139,7 +139,9 @@ impl<D: Driver> Engine<D> {
                     "view-group-offered-to"
                 }
                 Progress::Confirmed => "view-delivery-on-device",
-                _ if !group.is_sending(&event) => "view-delivery-no-word",
+                _ if !group.is_sending(&event) && !self.is_linked_device() => {
+                    "view-delivery-no-word"
+                }
                 _ if self.core.groups.is_retired(&person) => "view-group-key-retired",
                 _ if self
                     .core

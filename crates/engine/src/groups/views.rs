@@ -73,8 +73,12 @@ impl<D: Driver> Engine<D> {
         line.offers = self.group_offers(group, &line);
         line.sending = group.awaited().filter(|person| self.is_within_reach(person)).count() as u32;
         (line.waiting, line.unread) = (group.awaited().count() as u32, store.unread_from(id)?);
+        if self.is_linked_device() {
+            line.waiting = self.count_awaiting_copies(group)?;
+            line.sending = line.waiting;
         // The members have yet to get the card that names the user's relay.
-        if self.core.mesh.is_member_mailbox_pending() && group.standing() == Standing::Member {
+        } else if self.core.mesh.is_member_mailbox_pending() && group.standing() == Standing::Member
+        {
             let others = group.people().filter(|one| state.members.contains(one));
             let reachable = others.filter(|one| self.is_within_reach(one)).count() as u32;
             (line.waiting, line.sending) =
@@ -101,7 +105,8 @@ impl<D: Driver> Engine<D> {
             Standing::Invited if has_others => "view-group-delete-invited",
             _ => "view-group-delete-ended",
         }));
-        line.needs_user = line.role == GroupRole::Owner && has_others && state.members.len() > 1;
+        let is_owner = line.role == GroupRole::Owner && !self.is_linked_device();
+        line.needs_user = is_owner && has_others && state.members.len() > 1;
     }
 
     pub(crate) fn describe_group(

@@ -4,16 +4,12 @@ use tortalk_keys::card::{Card, CardKind, Items};
 use tortalk_model::bytes::Writer;
 use tortalk_model::limits::devices::LINKED_DEVICES_MAX;
 use tortalk_model::limits::{CARD_EXT_BYTES_MAX, CARD_EXT_DEVICE_OF, FEATURE_WEB};
-use tortalk_model::{ChainId, IdentityKey, MessageId};
-use tortalk_records::{Contact, ContactStatus, DevicePeer, Purpose, Read};
-use tortalk_seal::{Body, DeviceBody, SignedMessage};
+use tortalk_model::{IdentityKey, MessageId};
+use tortalk_records::{Contact, ContactStatus, DevicePeer, Read};
 
 use crate::contact_book::{CardSource, ContactState, DeviceNews, DeviceRole};
 use crate::step::Step;
 use crate::{Event, Mesh};
-
-/// The item that ends a linking: its code, and the length of its empty value.
-const UNLINK_ITEM: [u8; 5] = [98, 0, 0, 0, 0];
 
 impl Mesh {
     /// Takes a contact card that is a known endpoint's, or that of a device which its person lists.
@@ -103,63 +99,6 @@ impl Mesh {
         self.refresh_own_cards(step);
         self.introduce_ourselves(step, &device);
         self.send_accept(step, &device, request);
-    }
-
-    /// Removes a device, after sealing these last items to it.
-    // req: DEV-35
-    pub(crate) fn part_with_device<R: Read>(
-        &mut self,
-        step: &mut Step<'_, R>,
-        device: IdentityKey,
-        items: Vec<u8>,
-    ) -> Result<(), R::Error> {
-        let body = Body::Device(DeviceBody::new(DeviceBody::ONCE, Vec::new(), items));
-        if let Some(card) = self.endpoint_card(&device).cloned()
-            && let Some(signed) =
-                self.sign_new(step, device, (ChainId::from_bytes([0; 8]), 0), body)
-            && let Some(held) = self.seal_to_contact(step, &device, &signed, Purpose::Receipt)
-        {
-            self.contact_book.insert_parting(card, vec![held.envelope.id()]);
-            step.write(self.contact_book.partings_write());
-            self.hold_and_dispatch(step, held);
-        }
-        self.remove_peer(step, device)?;
-        if !self.contact_book.is_linked_device() {
-            self.record_exposure(step);
-        }
-        self.refresh_own_cards(step);
-        Ok(())
-    }
-
-    /// Removes the devices of our earlier identities, which must not get the new card. Each is told
-    /// with the earlier key, because it knows no other.
-    // req: DEV-37
-    pub(crate) fn start_devices<R: Read>(
-        &mut self,
-        step: &mut Step<'_, R>,
-    ) -> Result<(), R::Error> {
-        for earlier in Vec::from_iter(self.predecessors.iter().map(|it| it.identity.clone())) {
-            let devices = self.contact_book.peers_of(earlier.public());
-            for card in Vec::from_iter(devices.filter_map(|known| known.card.clone())) {
-                let body = DeviceBody::new(DeviceBody::ONCE, Vec::new(), UNLINK_ITEM.to_vec());
-                let position = (ChainId::from_bytes([0; 8]), 0);
-                let draft = self.draft(step, card.identity(), position, Body::Device(body));
-                if let Ok(signed) = SignedMessage::sign(&earlier, draft)
-                    && let Some(held) =
-                        self.seal_to_stranger(step, &card, &signed, Purpose::Receipt)
-                {
-                    self.contact_book.insert_parting(card, vec![held.envelope.id()]);
-                    step.write(self.contact_book.partings_write());
-                    self.hold_and_dispatch(step, held);
-                }
-            }
-        }
-        // A main device that has restored an older backup cannot tell us, but its card does.
-        if let DeviceRole::Linked(person, Some(_)) = self.contact_book.devices.role {
-            self.relays.fetch_card_soon(person);
-        }
-        self.contact_book.devices.needs_review = true;
-        self.review_devices(step)
     }
 
     pub(crate) fn remove_peer<R: Read>(

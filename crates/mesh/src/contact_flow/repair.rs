@@ -135,6 +135,9 @@ impl Mesh {
     ) -> Result<(), R::Error> {
         let identity = card.identity();
         let is_accepted = self.contact_book.is_accepted(&identity);
+        if is_accepted && self.is_main_device(&identity) && card.contact().is_none() {
+            self.ask_whether_linked(step, &card)?;
+        }
         let Some(known) = self.contact_book.get_mut(&identity) else { return Ok(()) };
         if known.uses_invite() {
             self.handle_intro_card(step, &identity, card, CardSource::ThirdParty);

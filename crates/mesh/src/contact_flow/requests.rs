@@ -8,6 +8,7 @@ use tortalk_model::{ChainId, IdentityKey};
 use tortalk_seal::Body;
 
 use crate::contact_book::DeviceNews;
+use crate::devices::FORWARDED_REQUEST;
 use crate::mesh::{CommandResult, Mesh};
 use crate::ready::{CommandError, Outcome};
 use crate::records::ContactRequest;
@@ -116,7 +117,7 @@ impl Mesh {
             let news = DeviceNews::RequestCard(*identity, Box::new(card));
             return self.contact_book.devices.news.push(news);
         }
-        if !self.contact_book.is_linked_device() {
+        if !self.contact_book.is_linked_device() && request.signed_hash != FORWARDED_REQUEST {
             step.write(Write::PutIncoming(Box::new(as_message(request))));
         }
         // req: REQ-20

@@ -300,6 +300,40 @@ impl Mesh {
         Ok(unsaid)
     }
 
+    /// Ends a key on the word of our main device, whose statement we may never see.
+    // req: DEV-45
+    pub(crate) fn adopt_retirement<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        (identity, name): (IdentityKey, &str),
+        (ended, recovery): (Retirement, Option<RecoveryHash>),
+        is_disowned: bool,
+    ) -> Result<(), R::Error> {
+        match self.contact_book.get(&identity) {
+            None if name.is_empty() => self.tombstone(step, identity, (None, ended)),
+            None => {
+                let name = self.contact_book.unique_name(&identity, name).name;
+                let mut contact = self.new_contact(step, identity, name, ContactStatus::Blocked);
+                contact.recovery.ended = Some(ended);
+                self.contact_book.insert(identity, ContactState::new(contact));
+                self.contact_changed(step, &identity);
+            }
+            Some(known) if known.contact.recovery.ended.is_some() && !known.repair.disowned => {
+                return Ok(());
+            }
+            Some(_) if let (Retirement::Moved(heir), Some(recovery)) = (ended, recovery) => {
+                return self.replace_with_successor(step, identity, (heir, recovery), None);
+            }
+            Some(known) if known.contact.recovery.ended == Some(ended) => {}
+            Some(_) => drop(self.retire_contact(step, identity, ended)?),
+        }
+        self.discard_request(step, &identity);
+        if let Some(known) = self.contact_book.get_mut(&identity) {
+            known.update_repair(step, |repair| repair.disowned = is_disowned);
+        }
+        Ok(())
+    }
+
     /// Stores a tombstone for a retired identity. Anyone who uses it is rejected and cannot even
     /// send requests.
     // req: REQ-41

@@ -130,9 +130,8 @@ impl Mesh {
                     &message.body,
                     (message.chain_id, message.counter),
                 )?;
-                step.ready
-                    .events
-                    .extend((is_new && !is_history).then(|| Event::Received(message.clone())));
+                let is_news = is_new && !is_history && !self.contact_book.is_blocked(&party);
+                step.ready.events.extend(is_news.then(|| Event::Received(message.clone())));
                 Some(message.body.clone())
             }
         };

@@ -17,6 +17,7 @@ use super::LINK_REQUEST_MARK;
 use crate::clocks::has_passed;
 use crate::contact_book::{CardSource, DeviceNews};
 use crate::delivery::remember_until;
+use crate::devices::FORWARDED_REQUEST;
 use crate::mesh::Mesh;
 use crate::ready::Event;
 use crate::records::{ContactRequest, RequestSource};
@@ -71,6 +72,7 @@ impl Mesh {
             if self.contact_book.is_accepted(&sender) {
                 return self.deliver_and_mark_seen(step, envelope, opened);
             }
+            self.tell_former_device(step, sender, body)?;
         }
         let mailbox = envelope.header().mailbox;
         let is_through_group = self.is_member_mailbox(&mailbox);
@@ -153,11 +155,12 @@ impl Mesh {
                 return Ok(Verdict::STORED);
             }
         }
+        let earlier = before.filter(|before| before.signed_hash != FORWARDED_REQUEST);
         // req: REQ-15
-        if before.is_some_and(|before| opened.sent_at() <= before.sent_at) {
+        if earlier.is_some_and(|before| opened.sent_at() <= before.sent_at) {
             return Ok(Verdict::DUPLICATE);
         }
-        let lately = before.is_some_and(|before| {
+        let lately = earlier.is_some_and(|before| {
             let adds_text = before.text.is_empty() && !text.is_empty();
             !adds_text && !has_passed(before.received_at, REQUEST_AGAIN_AFTER, step.now.wall)
         });

@@ -5,7 +5,7 @@ use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use tortalk_keys::card::Card;
+use tortalk_keys::card::{Card, MailboxKind};
 use tortalk_model::hash::{self, label};
 use tortalk_model::limits::{RECEIPT_IDS_MAX, RESEND_MESSAGES_MAX};
 use tortalk_model::{
@@ -176,7 +176,9 @@ impl Mesh {
         entry: ReceiptEntry,
     ) {
         let Some(signed) = self.sign_receipt(step, &card.identity(), &[entry]) else { return };
-        if let Some(held) = self.seal_to_stranger(step, card, &signed, Purpose::Receipt) {
+        if let Some(held) =
+            self.seal_to_stranger(step, (card, MailboxKind::Contact), &signed, Purpose::Receipt)
+        {
             self.hold_and_dispatch(step, held);
         }
     }

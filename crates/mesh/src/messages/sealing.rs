@@ -144,12 +144,12 @@ impl Mesh {
     pub(crate) fn seal_to_stranger<R: Read>(
         &mut self,
         step: &Step<'_, R>,
-        card: &Card,
+        (card, mailbox): (&Card, MailboxKind),
         signed: &SignedMessage,
         purpose: Purpose,
     ) -> Option<HeldEnvelope> {
         let their_now = self.their_now(&card.identity(), step.now);
-        let destination = Destination::Card(card, MailboxKind::Contact);
+        let destination = Destination::Card(card, mailbox);
         let is_news = self.is_news(destination, Payload::Plain(signed), step.now.wall);
         seal_to_card(
             destination,

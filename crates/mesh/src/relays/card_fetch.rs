@@ -304,9 +304,13 @@ impl Mesh {
     }
 
     /// Returns true if this contact would return to our lost identity by restoring a backup.
-    /// Without that identity's mailbox key, we cannot leave a forwarding card for them.
+    /// Without that identity's mailbox key, we cannot leave a forwarding card for them. Our main
+    /// device can forget us in the same way.
     // req: RLC-38
     fn watches_for_restore(&self, known: &ContactState, now: Now) -> bool {
+        if self.is_main_device(&known.contact.identity) {
+            return true;
+        }
         let mut earlier = self.keyring.recovery.earlier.iter();
         now.wall < known.contact.added_at.saturating_add(RESTORE_WATCHED_FOR)
             && earlier.any(|statement| {

@@ -40,6 +40,12 @@ export const operators = signal<RelayOperator[]>([]);
 export const groupRelays = signal<GroupRelay[]>([]);
 export const devices = signal<DevicesView | undefined>(undefined);
 export const role = computed(() => devices.value?.role ?? "main");
+
+/** Returns the id of the text that says where a deletion applies. `alone` is for one device. */
+export function deletionText(alone: string): string {
+  return devices.value?.devices.some((device) => !device.is_this) ? "devices-deletes-on-all" : alone;
+}
+
 export const move = signal<Move | null>(null);
 export const hasPassphrase = signal(false);
 export const isOnline = computed(() => gateway.value === "up" || !!status.value?.relays.some(({ state }) => state === "up") || groupRelays.value.some(({ relay }) => relay.state === "up"));

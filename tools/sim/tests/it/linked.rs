@@ -25,8 +25,29 @@ fn a_seed_determines_a_history() {
 }
 
 #[test]
-fn a_block_just_before_an_unlinking_reaches_every_device() {
-    assert_eq!(run_history(200, TraceRetention::Last).violation, None);
+fn a_change_just_before_an_unlinking_reaches_every_device() {
+    for seed in [200, 724] {
+        assert_eq!(run_history(seed, TraceRetention::Last).violation, None, "{seed}");
+    }
+}
+
+// req: DEV-39
+#[test]
+fn a_device_learns_of_an_unlinking_that_could_not_reach_it() {
+    passes("missed-unlinking");
+    assert_eq!(run_history(215, TraceRetention::Last).violation, None);
+}
+
+// req: DEV-45
+#[test]
+fn a_new_device_does_not_revive_a_replaced_key() {
+    passes("contact-with-new-key");
+}
+
+// req: DEV-46
+#[test]
+fn every_device_shows_who_has_a_groups_text() {
+    passes("group-confirmations");
 }
 
 // req: DEV-11, DEV-12

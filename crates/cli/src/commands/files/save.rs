@@ -109,14 +109,14 @@ async fn choose(session: &Session, args: &Save) -> Result<(Vec<TimelineItem>, u6
             return false;
         };
         let is_offered = matches!(file.state, Available | Waiting | Transferring | Paused);
-        file.readable || items::is_incoming(item) && is_offered
+        file.readable || files::is_download(item) && is_offered
     });
     let left_out = (count - all.len()) as u64;
     Ok((all, left_out))
 }
 
 fn needs_download(item: &TimelineItem) -> bool {
-    items::is_incoming(item)
+    files::is_download(item)
         && item.file.as_ref().is_some_and(|file| !file.readable || files::is_displaced(file))
 }
 

@@ -2,6 +2,7 @@
 
 use std::path::PathBuf;
 
+use tortalk_client::files::is_download;
 use tortalk_node::control::protocol::{Request, TimelineItem};
 
 use super::{FileJob, Saved};
@@ -37,6 +38,6 @@ impl State {
 
 /// Returns the location of a complete download that bypassed the profile.
 fn download_path(item: &TimelineItem) -> Option<PathBuf> {
-    let file = item.file.as_ref().filter(|file| file.readable && !item.is_mine())?;
+    let file = item.file.as_ref().filter(|file| file.readable && is_download(item))?;
     file.path.as_ref().map(PathBuf::from)
 }

@@ -36,7 +36,7 @@ pub(in crate::window) fn for_transfer(
     if !item.is_mine() && file.state == FileState::Waiting && awaits_sender {
         lines.push(tr!(words, "files-advice-deleted", name = name));
     }
-    match &file.path {
+    match file.path.as_ref().filter(|_| !file.sent_elsewhere) {
         Some(path) if item.is_mine() && file.state == FileState::Gone => {
             lines.push(tr!(words, "files-advice-restore", path = path));
         }

@@ -1,6 +1,7 @@
 //! Contact dialogs: verify, rename, remove and block.
 
 use eframe::egui::{Align, Layout, Rect, Role, Sense, Ui, WidgetInfo, pos2, vec2};
+use tortalk_node::control::protocol::Text;
 use tortalk_node::textnorm;
 
 use super::parts::{buttons, icon_list, inline_notice, name_error_id, paragraph};
@@ -242,7 +243,8 @@ pub(super) fn remove(
         ]);
     }
     says.push(if memory.deletes_history {
-        (Icon::Trash, tr!(words, "chat-remove-history-means", name = name))
+        let id = scene.state.devices.deletion_text("chat-remove-history-means");
+        (Icon::Trash, words.text(&Text::new(id).with("name", name)))
     } else if is_revoked {
         (Icon::History, words.tr("people-remove-revoked").into_owned())
     } else {

@@ -3,6 +3,7 @@
 use std::path::PathBuf;
 
 use eframe::egui::{Align, Ui, vec2};
+use tortalk_node::control::protocol::DeviceRole;
 use tortalk_node::entropy::OsEntropy;
 use tortalk_node::profile::backup::Existing;
 use tortalk_node::profile::strength::{self, Strength};
@@ -42,7 +43,9 @@ pub(super) struct BackupForm {
 pub(super) fn show(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
     let (scene, words) = (desk.scene, desk.scene.words);
     let status = &scene.state.backup.status;
-    let (title, means) = (words.tr(SettingId::Backup.title()), words.tr("backup-means"));
+    let is_main = scene.state.devices.role() == DeviceRole::Main;
+    let means = words.tr(if is_main { "backup-means" } else { "devices-backup-means" });
+    let title = words.tr(SettingId::Backup.title());
     if button_row(ui, &title, &means, &words.tr("backup-begin")) {
         let open = desk.memory.backup.take();
         desk.memory.backup = open.is_none().then(|| new_form(scene.now));

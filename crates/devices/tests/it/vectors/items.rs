@@ -19,7 +19,7 @@ pub(super) fn run_item(vector: &Vector) -> Outcome {
     let bytes = vector.bytes("item");
     match &Item::parse_all(&bytes)[..] {
         [Some(item)] => Outcome::ok().hex("read", &item.to_bytes()[5..]),
-        _ if (96..=113).contains(&bytes[0]) => Verdict::Decode.into(),
+        _ if (96..=115).contains(&bytes[0]) => Verdict::Decode.into(),
         _ => Verdict::Policy.into(),
     }
 }
@@ -117,6 +117,8 @@ fn values() -> Vec<(&'static str, u8, Vec<u8>)> {
     let asking = asking.bytes32(b"Ben").bytes32(b"hi").bytes32(&[0xcc]).u16(1).bytes32(&[0xcd]);
     let command = new().u16(1).u64(1).bytes32(b"invite").u8(1).raw(&[9; 32]).u16(1).raw(&key(4));
     let actions = [Some((1, "ho")), None, Some((2, "👍"))];
+    let ended = new().raw(&key(4)).bytes32(b"").u8(1).raw(&key(5));
+    let confirmed = new().raw(&[9; 32]).u16(1).raw(&key(4));
     vec![
         ("own", 96, own.into_vec()),
         ("address", 97, new().raw(&key(7)).raw(&key(2)).raw(&[9; 32]).u64(NOW).into_vec()),
@@ -141,6 +143,8 @@ fn values() -> Vec<(&'static str, u8, Vec<u8>)> {
             113,
             new().bytes32(new().raw(&[4; 32]).u64(NOW).u8(8).as_slice()).u8(1).into_vec(),
         ),
+        ("ended", 114, ended.u8(1).raw(&[6; 32]).u8(0).into_vec()),
+        ("confirmed", 115, confirmed.u16(1).raw(&[6; 8]).u32(1).u32(3).into_vec()),
     ]
 }
 

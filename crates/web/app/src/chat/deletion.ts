@@ -4,7 +4,7 @@ import { useEffect } from "preact/hooks";
 import { t } from "../i18n";
 import { RequestError, call, coalesced, onEvent } from "../node";
 import type { Item } from "../protocol";
-import { groups } from "../state";
+import { deletionText, groups } from "../state";
 import { closeSheet, confirm } from "../ui/overlays";
 import { permits } from "./labels";
 
@@ -15,10 +15,10 @@ export function confirmDeletion(items: Item[], onDone?: () => void): void {
   const each = (request: "delete" | "delete_for_everyone") => (): Promise<unknown> => Promise.all(ids.map((message_id) => call(request, { message_id }).catch((error: unknown) => isMissing(error) || Promise.reject(error)))).then(onDone);
   const title = t("chat-delete-title", { count: items.length });
   const own = { [t("chat-delete-me")]: each("delete") };
-  if (!isChangeable) return confirm(title, [t("web-delete")], own);
+  if (!isChangeable) return confirm(title, [t(deletionText("web-delete"))], own);
   const { identity, name } = items[0]!.message;
   const means = t(groups.value.has(identity) ? "web-delete-members" : "chat-delete-everyone-means", { name });
-  confirm(title, [t("web-delete"), t("chat-delete-copies")], { ...own, [t("chat-delete-everyone")]: each("delete_for_everyone") }, [means]);
+  confirm(title, [t(deletionText("web-delete")), t("chat-delete-copies")], { ...own, [t("chat-delete-everyone")]: each("delete_for_everyone") }, [means]);
 }
 
 export function hasContent({ kind }: Item): boolean {

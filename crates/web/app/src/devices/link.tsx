@@ -23,7 +23,8 @@ function defaultName(): string {
 }
 
 export function Link(): JSX.Element {
-  const isWaiting = role.value === "linking";
+  // A newer code replaces the attempt that is waiting.
+  const isWaiting = role.value === "linking" && !LINK_CODE.test(fragment.value);
   const needsPassphrase = move.value?.hadPassphrase && !hasPassphrase.value;
   return (
     <main class="screen scroll stack welcome">

@@ -7,7 +7,7 @@ import { save } from "../files";
 import { t } from "../i18n";
 import { back } from "../navigation";
 import { call } from "../node";
-import { gateway, hasPassphrase, isPersistent } from "../state";
+import { gateway, hasPassphrase, isPersistent, role } from "../state";
 import { Details, Field, Form, Screen, Warning } from "../ui/layout";
 import { act, showToast } from "../ui/overlays";
 import { dismissBackupReminder } from "./reminders";
@@ -40,7 +40,7 @@ export function confirmed(text: (name: string) => string): string {
 export function Backup(): JSX.Element {
   return (
     <Screen title={t("backup-title")}>
-      <p>{t("backup-means")}</p>
+      <p>{t(role.value === "main" ? "backup-means" : "devices-backup-means")}</p>
       <p class="soft">{t("web-backup-keep")}</p>
       <Details>{t(gateway.value !== "none" ? "web-limit-address" : isPersistent.value ? "web-limit-storage" : "web-not-persistent")}</Details>
       <BackupForm onSaved={dismissBackupReminder} />

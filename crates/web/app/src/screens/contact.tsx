@@ -11,7 +11,7 @@ import { formatDuration, t } from "../i18n";
 import { back, go } from "../navigation";
 import { call } from "../node";
 import type { Contact } from "../protocol";
-import { NOTES, chats, groups, push, refresh, selectorOf } from "../state";
+import { NOTES, chats, deletionText, groups, push, refresh, selectorOf } from "../state";
 import { Avatar } from "../ui/avatar";
 import { Details, Field, Form, Option, Screen } from "../ui/layout";
 import { act, closeSheet, confirm, openSheet, showToast } from "../ui/overlays";
@@ -69,7 +69,7 @@ export function ListOptions({ who }: { who: string }): JSX.Element {
 /** The lines of "Clear chat" and "Delete chat" about the messages and their other copies. */
 export function erasureLines({ identity, name }: { identity: string; name: string }): [IconNode, string][] {
   const others: [IconNode, string][] = identity === NOTES ? [] : [[Users, t(groups.value.has(identity) ? "chat-kept-by-members" : "chat-kept-by-contact", { name })]];
-  return [[Smartphone, t("chat-erased-here")], ...others];
+  return [[Smartphone, t(deletionText("chat-erased-here"))], ...others];
 }
 
 export function erasureDetails({ identity, name }: { identity: string; name: string }): string[] {

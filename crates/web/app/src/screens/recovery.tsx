@@ -6,6 +6,7 @@ import { save } from "../files";
 import { t } from "../i18n";
 import { call } from "../node";
 import type { RecoverySheet } from "../protocol";
+import { role } from "../state";
 import { Field, Form, Screen } from "../ui/layout";
 import { act, confirm, showToast } from "../ui/overlays";
 import { useQuery } from "../ui/query";
@@ -20,6 +21,7 @@ export function Recovery(): JSX.Element {
     await call("restart");
     confirm(t("settings-lost"), [t("web-recovery-claimed")], {});
   };
+  if (role.value !== "main") return <Screen title={t("settings-recovery")}><p>{t("view-device-main-only")}</p></Screen>;
   if (sheet.value) return <Sheet sheet={sheet.value} onEnd={() => (sheet.value = undefined)} />;
   return (
     <Screen title={t("settings-recovery")}>

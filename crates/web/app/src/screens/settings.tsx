@@ -13,7 +13,7 @@ import { go } from "../navigation";
 import { call } from "../node";
 import { preference, setPreference } from "../preferences";
 import { checkPush } from "../push/subscription";
-import { NOTES, contacts, gateway, groupRelays, hasPassphrase, operators, refresh, status } from "../state";
+import { NOTES, contacts, gateway, groupRelays, hasPassphrase, operators, refresh, role, status } from "../state";
 import { Avatar, AvatarOptions } from "../ui/avatar";
 import { describeRelay } from "../ui/connection";
 import { IconButton } from "../ui/icon";
@@ -53,7 +53,7 @@ export function Settings(): JSX.Element {
         <Option shape={MonitorSmartphone} label={t("devices-title")} detail={t("devices-means")} onClick={() => go({ screen: "devices" })} />
         {canInstall.value && <Option shape={Smartphone} label={t("web-install-title")} detail={t("web-install-means")} onClick={install} />}
         <Option shape={HardDrive} label={t("files-storage")} detail={t("files-storage-means")} onClick={() => go({ screen: "storage" })} />
-        <Option shape={Archive} label={t("backup-title")} detail={t("backup-means")} onClick={() => go({ screen: "backup" })} />
+        <Option shape={Archive} label={t("backup-title")} detail={t(role.value === "main" ? "backup-means" : "devices-backup-means")} onClick={() => go({ screen: "backup" })} />
         <Option shape={KeyRound} label={t("settings-passphrase")} detail={t(hasPassphrase.value ? "web-passphrase-set" : "web-passphrase-not-set")} onClick={() => go({ screen: "passphrase" })} />
         {hasPassphrase.value && <Option shape={Lock} label={t("settings-lock-now")} detail={t("settings-lock-means")} onClick={lock} />}
         <Option shape={ShieldAlert} label={t("web-lock-and-erase")} onClick={() => go({ screen: "lock" })} />

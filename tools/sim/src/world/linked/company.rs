@@ -1,6 +1,6 @@
 //! Scenes in which a linked device meets new people and writes in groups.
 
-use tortalk_api::protocol::{ChatStanding, ErrorKind, Request};
+use tortalk_api::protocol::{ChatStanding, DeliveryState, ErrorKind, Request};
 
 use super::scenes::BOTH;
 use super::screens::Chat;
@@ -12,7 +12,10 @@ use crate::time::{MINUTE, SECOND};
 pub(super) const ALL: &[Scene] = &[
     Scene::new("phone-adds", 2, |stage| meet(stage, true)),
     Scene::new("phone-is-added", 2, |stage| meet(stage, false)),
+    Scene::new("phone-answers", 2, phone_answers),
+    Scene::new("phone-blocks", 1, phone_blocks),
     Scene::new("main-adds", 1, main_adds),
+    Scene::new("group-confirmations", 1, confirmations),
     Scene::new("group-of-contacts", 2, |stage| group(stage, &[(BOB, CAROL)])),
     Scene::new("group-of-strangers", 2, |stage| group(stage, &[])),
     Scene::new("group-joining", 1, joining),
@@ -76,6 +79,75 @@ fn meet(stage: &mut Stage, alice_asks: bool) -> Step {
         stage.ensure(is_accepted && screen.requests.is_empty(), person, "a request is left")?;
     }
     stage.expect_agreement(0, "the same chats")
+}
+
+/// Bob asks both of Alice's devices while her computer is off. In even seeds she declines.
+fn phone_answers(stage: &mut Stage) -> Step {
+    stage.cast(2, &[])?;
+    stage.watch().involved.insert(BOB);
+    let phone = stage.link(ALICE, Kind::Phone)?;
+    stage.wait(15 * SECOND)?;
+    stage.stop(ALICE);
+    let greeting = stage.next_text();
+    stage.add(BOB, phone, &greeting)?;
+    stage.wait(15 * SECOND)?;
+    let (who, declines) = (stage.world.identity_text(BOB), stage.seed.is_multiple_of(2));
+    if declines {
+        stage.command(phone, Request::Decline { who })?;
+    } else {
+        stage.accept_request(phone, BOB)?;
+    }
+    stage.wait(15 * SECOND)?;
+    stage.start(ALICE)?;
+    stage.wait(MINUTE)?;
+    let is_asked = !stage.screen(ALICE)?.requests.is_empty();
+    stage.ensure(!is_asked, ALICE, "the computer asks again")?;
+    let is_shown = stage.find(ALICE, &greeting)?.is_some();
+    stage.ensure(is_shown != declines, ALICE, "the greeting does not match the answer")?;
+    stage.expect_agreement(0, "the same chats")
+}
+
+/// Bob writes after Alice has blocked him on her phone, and before her computer starts.
+fn phone_blocks(stage: &mut Stage) -> Step {
+    let phone = stage.couple()?;
+    stage.stop(ALICE);
+    stage.command(phone, Request::Block { who: stage.world.identity_text(BOB) })?;
+    stage.wait(5 * SECOND)?;
+    let text = stage.write(BOB, Chat::With(ALICE))?;
+    stage.wait(5 * SECOND)?;
+    stage.start(ALICE)?;
+    stage.wait(MINUTE)?;
+    stage
+        .within(0, "his text is refused", |stage| stage.lack_of(&[ALICE], &text, |it| it.is_none()))
+}
+
+/// Every device of Alice shows who has her texts, and a timed one ends without the computer.
+fn confirmations(stage: &mut Stage) -> Step {
+    let phone = stage.couple()?;
+    stage.found_group(ALICE, &[BOB])?;
+    stage.wait(15 * SECOND)?;
+    let expect_delivered = |stage: &mut Stage, limit_s, text: &str| {
+        stage.within(limit_s, "a group's text is shown as delivered", |stage| {
+            stage.lack_of(&[ALICE], text, |item| {
+                item.is_some_and(|it| it.message.delivery_state() == Some(DeliveryState::Delivered))
+            })
+        })
+    };
+    let first = stage.write(ALICE, Chat::Group)?;
+    expect_delivered(stage, 10, &first)?;
+    stage.stop(ALICE);
+    let second = stage.write(phone, Chat::Group)?;
+    expect_delivered(stage, 5, &second)?;
+    stage.start(ALICE)?;
+    expect_delivered(stage, 10, &second)?;
+    let who = stage.selector(ALICE, Chat::Group)?;
+    stage.command(ALICE, Request::SetTimer { who, seconds: 30 })?;
+    stage.link(ALICE, Kind::Computer)?;
+    expect_delivered(stage, 10, &first)?;
+    stage.stop(ALICE);
+    let timed = stage.write(phone, Chat::Group)?;
+    stage.expect_texts(5, "a timed text in a group", BOTH, std::slice::from_ref(&timed))?;
+    stage.within(40, "it ends", |stage| stage.lack_of(&[ALICE], &timed, |item| item.is_none()))
 }
 
 /// Bob asks Alice's computer, and she accepts on her phone.

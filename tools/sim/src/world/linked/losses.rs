@@ -8,7 +8,7 @@ use super::users::Kind;
 use super::{ALICE, BOB, Stage, Step, lack_unless};
 use crate::linked::Scene;
 use crate::plan::CrashPoint;
-use crate::time::{MINUTE, SECOND};
+use crate::time::{DAY, MINUTE, SECOND};
 
 pub(super) const ALL: &[Scene] = &[
     Scene::new("unlinking", 2, unlinking),
@@ -17,6 +17,8 @@ pub(super) const ALL: &[Scene] = &[
     Scene::new("crash-while-linking", 9 * LINKING_COMMITS, crash_while_linking),
     Scene::new("restore", 2, restore),
     Scene::new("key-change", 1, key_change),
+    Scene::new("missed-unlinking", 1, missed_unlinking),
+    Scene::new("contact-with-new-key", 2, contact_with_new_key),
 ];
 
 pub(super) const CRASH_POINTS: [CrashPoint; 3] =
@@ -165,4 +167,33 @@ fn key_change(stage: &mut Stage) -> Step {
     stage.expect_unlinked(phone, 0)?;
     stage.expect_new_link()?;
     stage.expect_agreement(15, "the same chats")
+}
+
+/// The phone stays closed until the relay has dropped the notice of its unlinking.
+fn missed_unlinking(stage: &mut Stage) -> Step {
+    let phone = stage.couple()?;
+    stage.stop(phone);
+    stage.unlink(phone)?;
+    stage.wait(MINUTE)?;
+    BOTH.iter().for_each(|device| stage.stop(*device));
+    stage.wait(20 * DAY)?;
+    stage.start(ALICE)?;
+    stage.wait(MINUTE)?;
+    stage.watch().farewells.insert((ALICE, phone), 1);
+    stage.expect_unlinked(phone, 15)
+}
+
+/// Bob replaces his key before Alice links her second device. In even seeds she has blocked him.
+fn contact_with_new_key(stage: &mut Stage) -> Step {
+    stage.couple()?;
+    let code = stage.make_code(BOB)?;
+    stage.wait(15 * SECOND)?;
+    if stage.seed.is_multiple_of(2) {
+        stage.command(ALICE, Request::Block { who: stage.world.identity_text(BOB) })?;
+    }
+    stage.change_key(BOB, &code)?;
+    stage.wait(15 * SECOND)?;
+    stage.link(ALICE, Kind::Computer)?;
+    stage.wait(MINUTE)?;
+    stage.expect_agreement(0, "the same chats")
 }

@@ -130,9 +130,18 @@ impl Stage {
         self.command(person, Request::Unlink { device: self.world.identity_text(device) }).map(drop)
     }
 
-    /// Records that these devices must know by now that another is unlinked.
+    /// Records that these devices must know by now that another is unlinked. Its main device keeps
+    /// its one farewell, because a restored backup hears of the device only when that asks.
     pub(super) fn forbid_sealing(&mut self, devices: &[usize], unlinked: usize) {
-        self.watch().farewells.extend(devices.iter().map(|device| ((*device, unlinked), 0)));
+        let main = self.owners[unlinked];
+        for device in devices {
+            let left = self.watch().farewells.entry((*device, unlinked));
+            if *device == main {
+                left.or_insert(1);
+            } else {
+                left.insert_entry(0);
+            }
+        }
     }
 
     /// Adds the invite that another device shows.

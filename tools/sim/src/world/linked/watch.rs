@@ -1,4 +1,4 @@
-//! Checks every event and envelope, and stands in for the relay's push worker.
+//! Checks every event and envelope, and pushes in place of the relay's worker.
 
 use std::collections::{BTreeMap, BTreeSet};
 

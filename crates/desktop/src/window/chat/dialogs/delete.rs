@@ -50,7 +50,8 @@ pub(super) fn messages(
     let mut answer =
         |label, action| ask.answers.push((label, Action::Message(who.clone(), action)));
     if scope != DeleteScope::Everyone {
-        ask.lines.push((Icon::Laptop, tr("chat-delete-me-means")));
+        ask.lines
+            .push((Icon::Laptop, tr(scene.state.devices.deletion_text("chat-delete-me-means"))));
         let may_be_outgoing =
             |id: &String| scene.state.find_item(who, id).is_none_or(|item| item.is_mine());
         let may_be_undelivered = |id: &String| {
@@ -149,7 +150,8 @@ impl Question {
     ) -> Self {
         let (words, name) = (scene.words, scene.state.name_of(who));
         let tr = |id| words.tr(id).into_owned();
-        let mut lines = vec![(Icon::Laptop, tr("chat-erased-here"))];
+        let mut lines =
+            vec![(Icon::Laptop, tr(scene.state.devices.deletion_text("chat-erased-here")))];
         let mut details = vec![(Icon::Folder, tr("chat-kept-in-backups"))];
         if scene.state.group(who).is_some() {
             lines.push((Icon::Users, tr("chat-kept-by-members")));
