@@ -288,10 +288,10 @@ def _code(given: Input) -> Output:
         if labelled_hash("device-code", data[:-4])[:4] == data[-4:]:
             reader = Reader(data[:-4])
             _require(reader.uint(1) == 1, "layout")
-            safety, secret, invite = reader.uint(1) & 1, reader.take(16), reader.rest()
+            flags, secret, invite = reader.uint(1) & 7, reader.take(16), reader.rest()
             read_invite(invite)
-            text = _code_text(bytes([1, safety]) + secret + invite)
-            return {"secret": secret.hex(), "safety": bool(safety), "invite": invite.hex(), "text": text}
+            text = _code_text(bytes([1, flags]) + secret + invite)
+            return {"secret": secret.hex(), "safety": bool(flags & 1), "invite": invite.hex(), "text": text}
     raise Refused("decode", "no code")
 
 

@@ -511,7 +511,7 @@ pub(crate) enum Contacts {
     Remove {
         /// A contact's name, an invite, or a torTalk number (a hexadecimal ID such as 5f0c2a91)
         who: String,
-        /// Also delete the conversation from this profile, without asking
+        /// Also delete the conversation from your devices, without asking
         #[arg(long)]
         delete_history: bool,
         /// Keep the conversation, without asking

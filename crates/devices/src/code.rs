@@ -10,6 +10,8 @@ const SCHEME: &str = "mesh-link:";
 const SUFFIX: &str = ".via:";
 const LAYOUT: u8 = 1;
 const HAS_SAFETY: u8 = 1;
+const HIDES_FROM_STRANGERS: u8 = 2;
+const HIDES_FROM_CONTACTS: u8 = 4;
 const CHECKSUM_BYTES: usize = 4;
 /// Pasted text beyond this is not searched.
 const SCANNED_CHARS_MAX: usize = 16 * 1024;
@@ -44,17 +46,24 @@ pub struct LinkCode {
     pub secret: [u8; 16],
     /// True if the main device has Safety on.
     pub has_safety: bool,
+    /// True if strangers nearby cannot see it.
+    pub hides_from_strangers: bool,
+    /// True if contacts nearby cannot either.
+    pub hides_from_contacts: bool,
 }
 
 impl LinkCode {
     /// Creates a code.
     pub const fn new(invite: Invite, secret: [u8; 16], has_safety: bool) -> Self {
-        Self { invite, secret, has_safety }
+        Self { invite, secret, has_safety, hides_from_strangers: false, hides_from_contacts: false }
     }
 
     /// Returns its text.
     pub fn to_text(&self) -> String {
-        let writer = Writer::new().u8(LAYOUT).u8(u8::from(self.has_safety) * HAS_SAFETY);
+        let flags = u8::from(self.has_safety) * HAS_SAFETY
+            + u8::from(self.hides_from_strangers) * HIDES_FROM_STRANGERS
+            + u8::from(self.hides_from_contacts) * HIDES_FROM_CONTACTS;
+        let writer = Writer::new().u8(LAYOUT).u8(flags);
         let writer = writer.raw(&self.secret).raw(&self.invite.to_bytes());
         let checksum = labelled(label::DEVICE_CODE, &[writer.as_slice()]);
         format!("{SCHEME}{}", letters(writer.raw(&checksum[..CHECKSUM_BYTES]).as_slice()))
@@ -85,7 +94,11 @@ impl LinkCode {
             return Err(CodeError::Newer);
         };
         let invite = Invite::parse(reader.rest()).map_err(|_| CodeError::Newer)?;
-        Ok(Self::new(invite, secret, flags & HAS_SAFETY != 0))
+        Ok(Self {
+            hides_from_strangers: flags & HIDES_FROM_STRANGERS != 0,
+            hides_from_contacts: flags & HIDES_FROM_CONTACTS != 0,
+            ..Self::new(invite, secret, flags & HAS_SAFETY != 0)
+        })
     }
 }
 

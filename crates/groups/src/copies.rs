@@ -5,20 +5,14 @@
 
 use tortalk_keys::member_card::MemberCard;
 use tortalk_keys::recovery::Statement;
-use tortalk_model::limits::groups::STATUS_ENTRIES_MAX;
 use tortalk_model::{IdentityKey, MessageId, SignedHash};
 use tortalk_records::{Annotations, GroupAction, GroupWrite, Revised};
 use tortalk_seal::Content;
 
 use crate::content::revision_of;
 use crate::host::Context;
-use crate::peer::Peer;
 use crate::readers::Past;
-use crate::sets::Slot;
 use crate::{Event, Group, GroupId, Groups, Host, Item, Packet, Payload, Rejection, Stored};
-
-/// The ranges of one person that a linked device is sent at a time. It keeps the earlier ones.
-const CONFIRMED_RANGES_MAX: usize = 16;
 
 /// A change that the user's devices or those of the members have to learn.
 #[non_exhaustive]
@@ -35,9 +29,6 @@ pub enum DeviceNews {
     /// Somebody in a group has confirmed more of the user's content.
     Confirmed(GroupId),
 }
-
-/// The content that a person has confirmed: the chain and first number of each range, and its last.
-pub type Confirmations = (IdentityKey, Vec<(([u8; 8], u32), u32)>);
 
 /// The result of [`Groups::receive_copies`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -130,46 +121,6 @@ impl Groups {
         }
     }
 
-    /// Adds the confirmations that the main device has received.
-    // req: DEV-46
-    pub fn merge_confirmations(&mut self, id: &GroupId, all: &[Confirmations]) {
-        let Some(group) = self.all.get_mut(id).filter(|_| self.shared.is_replica) else { return };
-        for (person, ranges) in all {
-            let ranges = ranges.iter().filter(|((_, first), last)| first <= last);
-            group.confirm(person, ranges.take(STATUS_ENTRIES_MAX).copied());
-        }
-        self.shared.changes.groups.insert(*id);
-    }
-
-    /// Notes on a linked device that a device of `person` has one of the user's events.
-    // req: DEV-46
-    pub fn confirm_copy(&mut self, event: &Event, person: &IdentityKey) {
-        if let Some(group) = self.all.get_mut(&event.group()).filter(|_| self.shared.is_replica) {
-            group.confirm(person, [(event.slot(), event.slot().1)]);
-        }
-    }
-
-    /// Passes the confirmations of a copy to the signed event that replaces it.
-    pub fn inherit_confirmations(&mut self, copy: &Event, signed: &Event) {
-        let Some(group) = self.all.get_mut(&copy.group()).filter(|_| self.shared.is_replica) else {
-            return;
-        };
-        for peer in group.peers.values_mut() {
-            if peer.confirmed.content.0.remove(&copy.slot()).is_some() {
-                peer.confirmed.content.insert(signed.slot());
-                peer.is_dirty = true;
-            }
-        }
-    }
-
-    /// Stores what has changed on a linked device.
-    pub fn save_replicas(&mut self, host: &mut dyn Host) {
-        if self.shared.is_replica {
-            let cx = &mut self.shared.context(host);
-            self.all.values_mut().for_each(|group| group.save(cx));
-        }
-    }
-
     /// Deletes the replica of a group that the main device has deleted.
     pub fn erase_replica(&mut self, host: &mut dyn Host, id: &GroupId) {
         if self.shared.is_replica
@@ -240,26 +191,6 @@ impl Group {
         let known = Vec::from_iter(heads.iter().filter_map(|head| self.log.node(head)));
         let is_new = |index| !known.iter().any(|head| head.closure.contains(index));
         self.log.nodes.iter().filter(|node| is_new(node.index)).map(|it| it.event.hash).collect()
-    }
-
-    /// Returns the latest ranges of the user's content that each person has confirmed.
-    pub fn own_confirmations(&self) -> Vec<Confirmations> {
-        let own = self.received_from(&self.me);
-        let of = |(person, peer): (&IdentityKey, &Peer)| {
-            let mut ranges = own.minus(&own.minus(&peer.confirmed.content));
-            ranges.truncate(CONFIRMED_RANGES_MAX);
-            (!ranges.0.is_empty()).then(|| (*person, ranges.0.into_iter().collect()))
-        };
-        self.peers.iter().filter_map(of).collect()
-    }
-
-    fn confirm(&mut self, person: &IdentityKey, ranges: impl IntoIterator<Item = (Slot, u32)>) {
-        let Some(peer) = self.peers.get_mut(person) else { return };
-        ranges
-            .into_iter()
-            .for_each(|(first, last)| peer.confirmed.content.insert_range(first, last));
-        peer.confirmed.content.truncate(STATUS_ENTRIES_MAX);
-        peer.is_dirty = true;
     }
 
     /// Returns the control events that no other follows.

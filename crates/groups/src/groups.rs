@@ -218,10 +218,10 @@ impl Groups {
 
     /// Sends the packets that are due, and stores what has changed.
     pub fn flush(&mut self, host: &mut dyn Host) {
-        if self.shared.is_replica {
-            return self.save_replicas(host);
-        }
         let (cx, mut budget) = (&mut self.shared.context(host), PACKETS_PER_FLUSH);
+        if cx.shared.is_replica {
+            return self.all.values_mut().for_each(|group| group.save(cx));
+        }
         let daily_key = cx.host.daily_key().map(|(_, key)| key.key_id());
         let has_new_key = core::mem::replace(&mut cx.shared.daily_key, daily_key) != daily_key;
         for group in self.all.values_mut() {

@@ -23,6 +23,9 @@ const CROSSING_MS: u64 = 60 * SECOND;
 pub(crate) struct Peer {
     /// The events and cards that they have confirmed.
     pub(crate) confirmed: Summary,
+    /// The user's content of which one of their devices has confirmed a copy. It is only shown,
+    /// because their main device still needs the events.
+    pub(crate) copied: Ranges,
     /// Those that they or their relay have taken since, or that they have sent us.
     pub(crate) sent: Summary,
     /// The one packet that is under way.

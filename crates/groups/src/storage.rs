@@ -36,6 +36,7 @@ const REROUTED: u8 = 10;
 const LAPSED: u8 = 11;
 const DAILY_KEY: u8 = 12;
 const EXCHANGE: u8 = 13;
+const COPIED: u8 = 14;
 
 /// The bit in a record's flag that announces the fields which its first layout lacks.
 const EXTENDED: u8 = 2;
@@ -130,6 +131,10 @@ impl Groups {
                 if person != self.me {
                     group.peers.insert(person, read_peer(value, &group.log)?);
                 }
+            }
+            COPIED => {
+                let peer = group.peers.get_mut(&IdentityKey::from_bytes(key.array("person")?));
+                peer.ok_or(FormatError::Field("person"))?.copied = read_ranges(value)?;
             }
             DAILY_KEY | EXCHANGE => {
                 let person = IdentityKey::from_bytes(value.array("person")?);
@@ -227,6 +232,11 @@ impl Group {
         }
     }
 
+    pub(crate) fn save_copied(&self, cx: &mut Context<'_>, person: &IdentityKey) {
+        let value = self.peers.get(person).map(|peer| write_ranges(Writer::new(), &peer.copied));
+        cx.save(COPIED, &self.id, person.as_bytes(), value);
+    }
+
     /// Stores the entry of a slot, or that it has none.
     pub(crate) fn save_entry(&self, cx: &mut Context<'_>, slot: Slot) {
         let value = self.entries.get(&slot).map(|entry| {
@@ -256,7 +266,10 @@ impl Group {
             self.save_avatar(cx, None);
             self.lapsed.keys().for_each(|chain| cx.save(LAPSED, &self.id, chain, None));
             self.close_requests(cx, |_, _| true);
-            for person in self.peers.keys() {
+            for (person, peer) in &self.peers {
+                if !peer.copied.0.is_empty() {
+                    cx.save(COPIED, &self.id, person.as_bytes(), None);
+                }
                 cx.save(PEER, &self.id, person.as_bytes(), None);
                 cx.save(DAILY_KEY, &self.id, &prefix::<8>(person.as_bytes()), None);
                 cx.save(EXCHANGE, &self.id, &prefix::<8>(person.as_bytes()), None);

@@ -121,7 +121,13 @@ impl Group {
     /// Returns the readers of one of the user's events, each with its progress. They include those
     /// who have not answered their invitation.
     pub fn progress(&self, event: &Event) -> Vec<(IdentityKey, Progress)> {
-        self.progress_at(event.slot(), &self.stored_past(event))
+        let mut all = self.progress_at(event.slot(), &self.stored_past(event));
+        for (person, progress) in &mut all {
+            if self.peers.get(person).is_some_and(|peer| peer.copied.contains(event.slot())) {
+                *progress = Progress::Confirmed;
+            }
+        }
+        all
     }
 
     /// Returns the number of people who have confirmed an event, whether or not they have left.
@@ -129,8 +135,9 @@ impl Group {
     // req: GRP-14
     pub fn confirmations(&self, event: &Event) -> usize {
         let Some(origin) = self.origin(&self.stored_past(event)) else { return 0 };
-        let has_it =
-            self.peers.iter().filter(|(_, one)| one.confirmed.content.contains(event.slot()));
+        let has_it = self.peers.iter().filter(|(_, one)| {
+            one.confirmed.content.contains(event.slot()) || one.copied.contains(event.slot())
+        });
         has_it.filter(|(person, _)| self.readers.was_addressed(person, &origin)).count()
     }
 

@@ -41,7 +41,7 @@ pub(crate) enum ConversationCommand {
     ))]
     Forward(Forward),
 
-    /// Delete messages from this profile, or for everyone
+    /// Delete messages from your devices, or for everyone
     ///
     /// A message that has not been delivered yet is no longer sent.
     #[command(after_help = examples!(
@@ -261,7 +261,7 @@ pub(crate) enum Conversations {
         text: Option<String>,
     },
 
-    /// Delete all messages of a conversation from this profile
+    /// Delete all messages of a conversation from your devices
     #[command(after_help = examples!("tortalk conversations clear Bob --yes"))]
     Clear(Removal),
 

@@ -166,12 +166,12 @@ pub(crate) async fn restore(context: &Context, args: &Restore) -> Result<(), Fai
     print_restored(out, dir, &restored, own.as_ref())
 }
 
-/// Asks on a terminal whether the device that made the backup is still in use.
+/// Asks on a terminal whether the device that made the backup is still in use. A phone cannot link
+/// others, so its profile moves here.
 fn prefers_linking(out: Output) -> Result<bool, Failure> {
     let question = "A restored profile must not run on two devices, because each would miss \
                     messages. Linked devices both get everything.\nWill you keep using the device \
-                    that made this backup? Answer no if a phone has saved it under “Add a \
-                    computer”. [y/N] ";
+                    that made this backup? If it is a phone, answer “phone”. [y/N] ";
     Ok(matches!(super::ask(out, question)?.as_deref(), Some("y" | "yes")))
 }
 
@@ -278,7 +278,9 @@ fn print_restored(
         warn_of_losses(&restored.summary);
         return out.line(OF_LINKED_DEVICE);
     }
-    out.line("A restore unlinks all devices: link them again with `tortalk devices link`.")?;
+    out.line(
+        "A restore unlinks all devices. Link them, or your phone, with `tortalk devices link`.",
+    )?;
     out.line(
         "Later changes are undone: repeat any block or removal of a contact, and run `tortalk \
          address --new` if you had replaced your invite. A newer recovery sheet does not match \

@@ -108,6 +108,8 @@ async fn unlink(session: &Session, out: Output, device: &str, yes: bool) -> Resu
         let hint = " To get them, first run `tortalk run`.";
         let hint = if session.is_running() { "" } else { hint };
         question = format!("{unsynced}{hint}\n{question}");
+    } else if before.devices.iter().any(|other| other.waiting > 0) {
+        question = format!("{}\n{question}", english(&Text::new("devices-unlink-unsent")));
     }
     if target.can_unlink
         && !yes

@@ -124,6 +124,27 @@ fn with_secret<'a>(arguments: &[&'a str]) -> Vec<&'a str> {
     [arguments, &["--backup-passphrase-file", "secret"]].concat()
 }
 
+#[test]
+fn a_linked_device_hides_like_the_main_one_and_says_where_it_deletes() {
+    let (home, relay) = (Home::new(), distant_relay());
+    let (main, laptop) = (home.profile("alice"), home.folder("laptop"));
+    main.settings("visibility = \"nobody\"\n");
+    main.run(&["relays", "add", &relay.url()]).ok();
+    std::fs::write(home.path().join("map"), vec![7; 200_000]).unwrap();
+    main.run(&["send", "@self", "--file", "map"]).ok();
+    let _main = main.start();
+    link(&main, &laptop, &["--wait", "0"]);
+    let _laptop = laptop.start();
+    assert_eq!(laptop.json(&["status"])[0]["visibility"], "nobody");
+
+    wait_until("the note", || !laptop.json(&["files"]).is_empty());
+    let id = laptop.json(&["files"])[0]["message_id"].take();
+    laptop.run(&["files", "save", id.as_str().unwrap(), "--to", "saved"]).ok();
+    assert_eq!(std::fs::read(home.path().join("saved/map")).unwrap().len(), 200_000);
+    let cleared = laptop.run(&["conversations", "clear", "@self", "--yes"]).ok().stdout;
+    assert!(cleared.contains("from all your devices"), "{cleared}");
+}
+
 // req: DEV-13, DEV-18, DEV-35
 #[test]
 fn a_linked_device_shares_the_chats_until_it_is_unlinked() {

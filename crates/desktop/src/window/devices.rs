@@ -169,7 +169,11 @@ fn unlink(
         (Icon::HardDrive, remains),
         (Icon::ShieldCheck, "devices-unlink-number"),
     ];
-    facts.extend((!device.is_this).then_some((Icon::Clock, "devices-unlink-unsynced")));
+    if !device.is_this {
+        facts.push((Icon::Clock, "devices-unlink-unsynced"));
+    } else if scene.state.devices.all().iter().any(|other| other.waiting > 0) {
+        facts.push((Icon::Clock, "devices-unlink-unsent"));
+    }
     let facts = Vec::from_iter(facts.iter().map(|(glyph, id)| (*glyph, words.tr(id).into_owned())));
     let mut pressed = None;
     let close = dialog(ui, &title, 464.0, |ui| {

@@ -138,7 +138,8 @@ impl<D: Driver> Engine<D> {
         );
         let kept = if event.is_deletion() { event.as_bytes().to_vec() } else { Vec::new() };
         for to in all {
-            if !self.takes_messages(&to) && self.core.devices.exchange.greeted.insert(to) {
+            // The main devices may not have exchanged the card, which names a file's relay.
+            if to != self.core.mesh.person() && self.core.devices.exchange.greeted.insert(to) {
                 self.core.devices.mark(to, Key::Member((id, self.core.mesh.person())));
             }
             self.core.devices.stored.outbox.mark(to, key, |mark| mark.event.clone_from(&kept));

@@ -96,7 +96,6 @@ impl<D: Driver> Engine<D> {
         batch: &mut Batch<D>,
         device: IdentityKey,
     ) -> Result<(), StoreError> {
-        self.record_heard(device);
         let role = self.core.devices.role();
         if role.is_some_and(|role| role.person == device && role.digits.is_some()) {
             self.reset_own_name(batch)?;

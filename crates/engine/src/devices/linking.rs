@@ -7,7 +7,7 @@ use tortalk_devices::{
 };
 use tortalk_keys::card::Card;
 use tortalk_keys::invite::Invite;
-use tortalk_mesh::{DeviceCommand, DeviceRole, Read as _};
+use tortalk_mesh::{Command, DeviceCommand, DeviceRole, Read as _, Visibility};
 use tortalk_model::hash::unlabelled;
 use tortalk_model::limits::FEATURE_WEB;
 use tortalk_model::limits::devices::{
@@ -128,6 +128,7 @@ impl<D: Driver> Engine<D> {
                 .handle_request(&mut self.core, &Request::SetSafety { on: true })
                 .map_err(plan_error)?;
         }
+        self.inherit_visibility(batch, &code)?;
         self.cancel_linking(batch)?;
         let number = u64::from_be_bytes(entropy::array(&mut *self.entropy)) % 1_000_000;
         let request = LinkRequest::new(code.secret, format!("{number:06}"), name.to_owned());
@@ -140,6 +141,22 @@ impl<D: Driver> Engine<D> {
             DeviceCommand::Ask { device: person, person, invite, text },
         )?;
         Ok(self.apply_role(batch)?)
+    }
+
+    /// Hides this device as the main one hides, before it has the user's name.
+    fn inherit_visibility(
+        &mut self,
+        batch: &mut Batch<D>,
+        code: &LinkCode,
+    ) -> Result<(), PlanError> {
+        let visibility = match self.core.config.visibility {
+            _ if code.hides_from_contacts => Visibility::Nobody,
+            Visibility::Everyone if code.hides_from_strangers => Visibility::Contacts,
+            _ => return Ok(()),
+        };
+        self.driver.save_visibility(visibility).map_err(PlanError::Refused)?;
+        self.core.config.visibility = visibility;
+        Ok(self.run_silently(batch, Command::SetVisibility(visibility))?)
     }
 
     /// Gives the state machine and the groups this device's role.
@@ -260,7 +277,7 @@ impl<D: Driver> Engine<D> {
         self.core.devices.stored.linked.put(device, linked);
         self.run_device_command(batch, DeviceCommand::Admit(Box::new(card), candidate.request))?;
         self.core.devices.mark(device, Key::Hello(()));
-        self.record_heard(device);
+        self.record_heard(device, self.driver.now().wall);
         self.announce_linked();
         for party in self.all_parties()? {
             self.review_party(party, None)?;

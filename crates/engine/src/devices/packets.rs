@@ -179,6 +179,7 @@ impl<D: Driver> Engine<D> {
     /// Takes a group's confirmations from the main device, and shows the labels that they change.
     pub(super) fn merge_confirmations(
         &mut self,
+        batch: &mut Batch<D>,
         id: IdentityKey,
         all: &[Confirmations],
     ) -> Result<(), StoreError> {
@@ -192,7 +193,7 @@ impl<D: Driver> Engine<D> {
             Vec::from_iter(own.iter().map(|event| group.map(|group| group.progress(event))))
         };
         let before = progress(self);
-        self.core.groups.merge_confirmations(&id, all);
+        self.with_groups(batch, |groups, host| groups.merge_confirmations(host, &id, all))?;
         let changed = own.iter().zip(before).zip(progress(self)).filter(|((_, a), b)| a != b);
         self.core.devices.exchange.relabelled.extend(changed.map(|((event, _), _)| event.id()));
         self.views.invalidate_all();

@@ -31,9 +31,13 @@ impl<D: Driver> Engine<D> {
     fn follow_news(&mut self, batch: &mut Batch<D>, news: DeviceNews) -> Result<(), StoreError> {
         match news {
             // Earlier news may have unlinked it.
-            DeviceNews::Items { sender, person, items }
+            DeviceNews::Items { sender, person, items, sent_at }
                 if self.core.mesh.person_of(&sender) == Some(person) =>
             {
+                if person == self.core.mesh.person() {
+                    self.record_heard(sender, sent_at);
+                    self.on_own_device_heard(batch, sender)?;
+                }
                 self.receive_items(batch, (sender, person), &items, true)?;
             }
             DeviceNews::LinkRequest(card, request, text) => {
@@ -102,10 +106,12 @@ impl<D: Driver> Engine<D> {
         Ok(())
     }
 
-    pub(super) fn record_heard(&mut self, device: IdentityKey) {
-        let (state, now) = (&mut self.core.devices, self.driver.now().wall.0);
-        let minute = UnixMillis(now - now % MINUTE_MS);
-        if state.stored.heard.get(&device) != Some(&minute) {
+    /// Takes the time at which a device has written, or a lost one would seem to be in use when its
+    /// old messages are fetched.
+    pub(super) fn record_heard(&mut self, device: IdentityKey, sent_at: UnixMillis) {
+        let (state, now) = (&mut self.core.devices, self.driver.now().wall);
+        let minute = UnixMillis(sent_at.min(now).0 / MINUTE_MS * MINUTE_MS);
+        if state.stored.heard.get(&device).is_none_or(|last| *last < minute || now < *last) {
             state.stored.heard.put(device, minute);
             state.has_changed = true;
         }
@@ -119,9 +125,6 @@ impl<D: Driver> Engine<D> {
         may_have_parts: bool,
     ) -> Result<(), StoreError> {
         let is_own = person == self.core.mesh.person();
-        if is_own {
-            self.on_own_device_heard(batch, sender)?;
-        }
         for item in Item::parse_all(bytes) {
             match item {
                 None => self.core.devices.needs_update |= is_own,
@@ -203,7 +206,7 @@ impl<D: Driver> Engine<D> {
             }
             Item::Seen(id) if is_main => Some(DeviceCommand::ConfirmReading(id)),
             Item::Confirmed((id, all)) if is_from_main => {
-                return self.merge_confirmations(id, &all);
+                return self.merge_confirmations(batch, id, &all);
             }
             Item::Gone(group) if is_from_main => {
                 return self.with_groups(batch, |groups, host| groups.erase_replica(host, &group));
@@ -268,7 +271,9 @@ impl<D: Driver> Engine<D> {
             let before = event_of(&annotations).filter(Event::is_copy);
             tortalk_groups::merge_annotations(&mut annotations, &replica.annotations);
             if let Some((copy, event)) = before.zip(event_of(&annotations)) {
-                self.core.groups.inherit_confirmations(&copy, &event);
+                self.with_groups(batch, |groups, host| {
+                    groups.inherit_confirmations(host, &copy, &event)
+                })?;
             }
             replica.annotations = annotations;
         } else if is_in_group

@@ -7,8 +7,8 @@ use tortalk_groups::Event;
 use tortalk_mesh::{DeviceCommand, DeviceRole, Read as _};
 use tortalk_model::limits::FEATURE_DEVICES;
 use tortalk_model::limits::devices::{DEVICE_ITEMS_BYTES_MAX, DEVICE_MESSAGE_COST};
-use tortalk_model::{EnvelopeId, IdentityKey, MessageId};
-use tortalk_records::{Progress, Write};
+use tortalk_model::{EnvelopeId, IdentityKey, MessageId, UnixMillis};
+use tortalk_records::{Evidence, OutgoingMessage, Progress, Write};
 use tortalk_seal::{Body, DeviceBody, stored_fields};
 use tortalk_store::StoreError;
 
@@ -219,8 +219,10 @@ impl<D: Driver> Engine<D> {
         state.stored.heard.take(to);
         state.stalled.remove(to);
         state.repacked.remove(to);
+        // What a device has sent before its own end may still arrive.
+        let purges = state.role().is_none_or(|role| !role.has_ended && role.person != *to);
         for carrier in state.stored.outbox.forget(to) {
-            self.withdraw_carrier(batch, carrier, true)?;
+            self.withdraw_carrier(batch, carrier, purges)?;
         }
         Ok(())
     }
@@ -246,8 +248,8 @@ impl<D: Driver> Engine<D> {
     ) -> Result<(), StoreError> {
         let outbox = &self.core.devices.stored.outbox;
         let Some((to, keys)) = outbox.flight(id.as_bytes()) else { return Ok(()) };
-        let progress =
-            self.core.store.outgoing(&id)?.map_or(Progress::GaveUp, |it| Progress::of(&it));
+        let message = self.core.store.outgoing(&id)?;
+        let progress = message.as_ref().map_or(Progress::GaveUp, Progress::of);
         let (is_own, is_confirmed) =
             (self.own_devices().contains(&to), progress >= Progress::Delivered);
         let says_something =
@@ -275,7 +277,9 @@ impl<D: Driver> Engine<D> {
         state.awake.insert(to);
         if is_own && is_confirmed {
             state.has_changed |= state.stored.outbox.count(&to) == 0;
-            self.record_heard(to);
+            if let Some(sent_at) = message.as_ref().and_then(receipt_time) {
+                self.record_heard(to, sent_at);
+            }
         }
         self.run_device_command(batch, DeviceCommand::Forget(id)).map(drop)
     }
@@ -297,10 +301,8 @@ impl<D: Driver> Engine<D> {
         if let Some((event, person)) = event.zip(self.core.mesh.person_of(&to))
             && progress == Progress::Delivered
         {
-            self.with_groups(batch, |groups, host| {
-                groups.confirm_copy(&event, &person);
-                groups.save_replicas(host);
-            })?;
+            self.with_groups(batch, |groups, host| groups.confirm_copy(host, &event, &person))?;
+            self.follow_group_news(batch)?;
         }
         if self.may_start_group_timer(message_id)? {
             let at = self.driver.now().wall;
@@ -308,4 +310,13 @@ impl<D: Driver> Engine<D> {
         }
         Ok(())
     }
+}
+
+/// Returns the time at which the recipient has signed the receipt for a message.
+fn receipt_time(message: &OutgoingMessage) -> Option<UnixMillis> {
+    message.evidence.iter().find_map(|evidence| {
+        let Evidence::Receipt { proof, .. } = evidence else { return None };
+        let (signed, _signature) = proof.split_last_chunk::<64>()?;
+        Some(stored_fields(signed)?.sent_at)
+    })
 }

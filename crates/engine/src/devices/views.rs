@@ -119,7 +119,10 @@ impl<D: Driver> Engine<D> {
         let network = self.driver.network_state(&self.core)?;
         // The user has chosen Safety before the last direct connection has closed.
         let has_safety = network.has_safety || network.is_closing_connections;
-        view.code = LinkCode::new(invite, offer.secret, has_safety).to_text();
+        let mut code = LinkCode::new(invite, offer.secret, has_safety);
+        code.hides_from_strangers = self.core.config.visibility != Visibility::Everyone;
+        code.hides_from_contacts = self.core.config.visibility == Visibility::Nobody;
+        view.code = code.to_text();
         (view.link, view.expires_at) =
             (page + &view.code, offer.opened_at.saturating_add(LINK_CODE_LIFE).0);
         view.asking = offer.candidates.iter().map(|one| one.name.clone()).collect();

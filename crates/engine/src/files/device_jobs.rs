@@ -36,6 +36,8 @@ pub(crate) struct DeviceFile {
     pub(super) offers: Vec<(IdentityKey, Report)>,
     /// True if the party's main device does not send the file here unasked.
     pub(super) needs_offer: bool,
+    /// True if only own devices offer a contact's file. They upload it only when they are asked.
+    pub(super) needs_asking: bool,
 }
 
 impl<D: Driver> Engine<D> {
@@ -49,7 +51,12 @@ impl<D: Driver> Engine<D> {
         // After a restore, the user fetches their own file from the members of its group.
         let is_from_device = file.is_own && !file.record.is_in_group;
         let needs_offer = is_from_device || is_linked(&self.core.mesh);
-        DeviceFile { key: None, offers: offers.collect(), needs_offer }
+        let (mesh, offers) = (&self.core.mesh, Vec::from_iter(offers));
+        let needs_asking = !file.is_own
+            && knows_devices(mesh, &file.party)
+            && !offers.is_empty()
+            && offers.iter().all(|(device, _)| is_own_endpoint(mesh, device));
+        DeviceFile { key: None, offers, needs_offer, needs_asking }
     }
 
     /// Returns the files that may have a job for a device.

@@ -90,7 +90,9 @@ impl<D: Driver> Engine<D> {
             } else if record.is_in_group
                 && matches!(line.waiting_for, Some(FileWait::Link | FileWait::Recipient))
             {
-                line.waiting_for = Some(FileWait::Member);
+                // Members exchange pieces only with main devices.
+                let reason = if is_linked(mesh) { FileWait::Device } else { FileWait::Member };
+                line.waiting_for = Some(reason);
             }
         }
         let needs_main = is_linked(mesh)

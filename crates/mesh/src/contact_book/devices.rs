@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use tortalk_keys::card::Card;
 use tortalk_keys::device::Certificate;
 use tortalk_model::limits::FEATURE_DEVICES;
-use tortalk_model::{IdentityKey, MessageId};
+use tortalk_model::{IdentityKey, MessageId, UnixMillis};
 use tortalk_seal::{BodyKind, BodyType};
 
 use super::{ContactBook, ContactState};
@@ -35,6 +35,8 @@ pub enum DeviceNews {
         person: IdentityKey,
         /// The items, not yet parsed.
         items: Vec<u8>,
+        /// When it has sent them, by its clock.
+        sent_at: UnixMillis,
     },
     /// A stranger with this card has sent this request to be linked, with this text.
     LinkRequest(Box<Card>, MessageId, String),

@@ -110,8 +110,11 @@ impl Mesh {
             return Ok(());
         }
         let request = self.contact_book.get(&device).and_then(|known| known.contact.requested);
+        // What a device has sent before its own end may still arrive.
+        let has_ended = matches!(self.contact_book.devices.role, DeviceRole::Unlinked(_));
+        let purges = !has_ended && !self.is_main_device(&device);
         for id in step.store.unfinished(Some(&device))?.into_iter().chain(request) {
-            self.withdraw_hidden(step, id, true)?;
+            self.withdraw_hidden(step, id, purges)?;
         }
         let _is_known = self.remove_contact(step, device)?;
         self.contact_book.devices.news.push(DeviceNews::Removed(device));

@@ -61,8 +61,8 @@ impl Mesh {
             step.write(DeviceWrite::Tombstone(opened.message_id()).into());
             self.messages.queue_receipt(opened);
         }
-        let items = body.items.clone();
-        self.contact_book.devices.news.push(DeviceNews::Items { sender, person, items });
+        let (items, sent_at) = (body.items.clone(), opened.sent_at());
+        self.contact_book.devices.news.push(DeviceNews::Items { sender, person, items, sent_at });
         Ok(Verdict::STORED)
     }
 

@@ -284,6 +284,17 @@ test("linking to a computer with Safety on needs consent", FULL_ONLY, async (t) 
   await readDigits(phone);
 });
 
+test("a newer code replaces the waiting attempt, and a linked page makes no recovery sheet", FULL_ONLY, async (t) => {
+  const all = await sceneWithComputer(t);
+  const { computer, phone } = all;
+  await ask(all);
+  await computer.call("cancel_device_link");
+  await (await ask(all))();
+  await phone.sees("before the phone");
+  await phone.tap("Settings", "Recovery code");
+  await phone.sees("Only your main device can do this");
+});
+
 // req: DEV-34, DEV-35
 test("a linked page's invite works without the computer, and the page can unlink itself", FULL_ONLY, async (t) => {
   const { computer, phone } = await linked(t);

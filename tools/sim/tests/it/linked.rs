@@ -38,6 +38,11 @@ fn a_device_learns_of_an_unlinking_that_could_not_reach_it() {
     assert_eq!(run_history(215, TraceRetention::Last).violation, None);
 }
 
+#[test]
+fn the_last_sync_is_when_a_device_last_ran() {
+    passes("last-sync");
+}
+
 // req: DEV-45
 #[test]
 fn a_new_device_does_not_revive_a_replaced_key() {

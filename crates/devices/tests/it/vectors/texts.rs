@@ -73,10 +73,10 @@ fn codes() -> Vec<Vector> {
         let vector = Vector::refused(&format!("code-{id}"), &["DEV-10"], comment, expect);
         vector.text("op", "code").text("text", text)
     };
-    let valid = |id, comment, text: &str, safety: u8| {
+    let valid = |id, comment, text: &str, flags: u8| {
         let vector = case(id, comment, Verdict::Ok, text).gives_hex("secret", SECRET);
-        let vector = vector.gives("safety", safety == 1).gives_hex("invite", invite());
-        vector.gives("text", code(1, safety, &invite()))
+        let vector = vector.gives("safety", flags & 1 == 1).gives_hex("invite", invite());
+        vector.gives("text", code(1, flags, &invite()))
     };
     let refused = |id, comment, text: &str| case(id, comment, Verdict::Decode, text);
     let good = code(1, 0, &invite());
@@ -84,6 +84,7 @@ fn codes() -> Vec<Vector> {
     vec![
         valid("plain", "As it is shown.", &good, 0),
         valid("safety", "Other flags are ignored.", &code(1, 0x81, &invite()), 1),
+        valid("hidden", "The main device is visible to nobody.", &code(1, 6, &invite()), 6),
         valid("qr", "In capitals.", &good.to_ascii_uppercase(), 0),
         valid("web", "In a web link.", &format!("https://relay.example/#{good}"), 0),
         valid("wrapped", "Across lines, among other words.", &wrapped, 0),

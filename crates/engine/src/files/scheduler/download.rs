@@ -207,7 +207,8 @@ impl Download {
                 delays.iter().map(|(until, _)| *until).chain(holders.ask(task, conditions)).min(),
             );
         }
-        if self.report_at.is_some_and(|at| at <= now) {
+        let asks_at_once = task.job.devices.needs_asking && task.job.record.ours.is_none();
+        if self.report_at.is_some_and(|at| at <= now || asks_at_once) {
             return self.start(task, conditions, None);
         }
         let idle = match task.job.record.their_state() {

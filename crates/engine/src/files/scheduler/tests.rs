@@ -224,3 +224,18 @@ fn a_photo_is_fetched_from_afar_without_a_request() {
     let cases = [(2, true, on), (2, false, on), (17, true, on), (2, true, off)];
     assert_eq!(cases.map(starts), [true, false, false, false]);
 }
+
+// req: DEV-41
+#[test]
+fn a_file_that_only_an_own_device_offers_is_asked_for_at_once() {
+    for needs_asking in [false, true] {
+        let mut scheduler = scheduler(Role::Recipient, &[1]);
+        let mut job = FileJob::clone(&scheduler.tasks[&TransferId(1)].0.job);
+        job.devices.needs_asking = needs_asking;
+        let route = Route { support: Support::Available, ..Route::default() };
+        let route = TransferUpdate::Route(PEER, Arc::new(route));
+        scheduler.update(START, &[route, TransferUpdate::Job(Arc::new(job))]);
+        let started = actions(&mut scheduler, START);
+        assert_eq!(started.iter().any(|one| matches!(one, Action::Download(None))), needs_asking);
+    }
+}

@@ -187,6 +187,25 @@ async fn a_phone_exchanges_files_through_one_blob_while_the_computer_is_off() {
     until("the blobs to be dropped", || blob_bytes(relay.path()) < 64 * KIB).await;
 }
 
+// req: DEV-28
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "slow: waits for the upload to start"]
+async fn files_pass_in_a_group_whose_members_have_joined_after_the_computer_stopped() {
+    let (pair, _relay, _person, phone) = with_relay().await;
+    let (alice, bob, outbox) = (pair.alice, &pair.bob, &pair.outbox);
+    alice.run(json!({"do": "group_create", "name": "hikers", "people": ["bob"]})).await;
+    let group = json!({"do": "group", "group": "hikers"});
+    alice.until_answer(group.clone(), |it| field(it, "waiting") == Some(&json!(0))).await;
+    let synced = |it: &Value| field(it, "devices").is_some_and(|all| all[1]["waiting"] == 0);
+    alice.until_answer(json!({"do": "devices"}), synced).await;
+    bob.until_answer(group, |it| !it.is_null()).await;
+    alice.stop().await;
+    bob.run(json!({"do": "group_change", "group": "hikers", "action": "accept"})).await;
+    let received = bob.send_file(outbox.path(), GROUP, SMALL).await;
+    phone.expect_content(&received).await;
+    bob.expect_content(&phone.send_file(outbox.path(), GROUP, SMALL + 1).await).await;
+}
+
 // req: DEV-41, DEV-43
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "slow: waits for the upload to start"]

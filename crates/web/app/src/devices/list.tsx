@@ -20,7 +20,8 @@ const ABOVE_CHATS = new Set(["view-device-unlinked", "view-device-commands-wait"
 export function Devices(): JSX.Element {
   const { devices: all, can_be_linked: canBeLinked } = devices.value!;
   const own = all.find(({ is_this, can_unlink }) => is_this && can_unlink);
-  const unlink = (device: string): void => confirm(t("devices-unlink-this-title"), [t("devices-unlink-stops"), t("devices-unlink-this-keeps"), t("devices-unlink-number")], { [t("devices-unlink")]: () => call("unlink", { device }) });
+  const last = all.some(({ waiting }) => waiting > 0) ? "devices-unlink-unsent" : "devices-unlink-number";
+  const unlink = (device: string): void => confirm(t("devices-unlink-this-title"), [t("devices-unlink-stops"), t("devices-unlink-this-keeps"), t(last)], { [t("devices-unlink")]: () => call("unlink", { device }) });
   return (
     <Screen title={t("devices-title")}>
       {role.value !== "unlinked" && <p class="soft">{t(role.value === "main" ? "devices-means" : "devices-linked-means")}</p>}

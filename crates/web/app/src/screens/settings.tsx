@@ -58,7 +58,7 @@ export function Settings(): JSX.Element {
         {hasPassphrase.value && <Option shape={Lock} label={t("settings-lock-now")} detail={t("settings-lock-means")} onClick={lock} />}
         <Option shape={ShieldAlert} label={t("web-lock-and-erase")} onClick={() => go({ screen: "lock" })} />
         <Option shape={LifeBuoy} label={t("settings-recovery")} onClick={() => go({ screen: "recovery" })} />
-        <Option shape={RefreshCw} label={t("settings-invite")} detail={t("settings-invite-means")} onClick={replaceInvite} />
+        {role.value === "main" && <Option shape={RefreshCw} label={t("settings-invite")} detail={t("settings-invite-means")} onClick={replaceInvite} />}
         <Option shape={Cloud} label={t("settings-relays")} detail={relays.length > 0 ? t("settings-relays-means", { count: relays.filter(({ state }) => state === "up").length }) : t("settings-relays-none")} onClick={() => go({ screen: "relays" })} />
         <Option shape={CircleQuestionMark} label={t("settings-help")} detail={t("settings-help-means")} onClick={() => openHelp(version)} />
       </div>

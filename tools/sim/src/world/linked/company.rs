@@ -144,6 +144,11 @@ fn confirmations(stage: &mut Stage) -> Step {
     stage.command(ALICE, Request::SetTimer { who, seconds: 30 })?;
     stage.link(ALICE, Kind::Computer)?;
     expect_delivered(stage, 10, &first)?;
+    stage.link(BOB, Kind::Phone)?;
+    stage.wait(5 * SECOND)?;
+    stage.stop(BOB);
+    let third = stage.write(ALICE, Chat::Group)?;
+    expect_delivered(stage, 5, &third)?;
     stage.stop(ALICE);
     let timed = stage.write(phone, Chat::Group)?;
     stage.expect_texts(5, "a timed text in a group", BOTH, std::slice::from_ref(&timed))?;

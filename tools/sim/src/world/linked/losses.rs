@@ -17,6 +17,7 @@ pub(super) const ALL: &[Scene] = &[
     Scene::new("crash-while-linking", 9 * LINKING_COMMITS, crash_while_linking),
     Scene::new("restore", 2, restore),
     Scene::new("key-change", 1, key_change),
+    Scene::new("last-sync", 1, last_sync),
     Scene::new("missed-unlinking", 1, missed_unlinking),
     Scene::new("contact-with-new-key", 2, contact_with_new_key),
 ];
@@ -100,12 +101,18 @@ fn stolen_phone(stage: &mut Stage) -> Step {
     stage.expect_texts(0, "its deletion is refused", BOTH, &[kept])
 }
 
-/// The phone unlinks itself.
+/// The phone unlinks itself, after writing while the computer is off.
 fn leaving(stage: &mut Stage) -> Step {
     let phone = stage.couple()?;
+    stage.stop(ALICE);
+    let last = stage.write(phone, Chat::With(BOB))?;
+    stage.wait(5 * SECOND)?;
     stage.command(phone, Request::Unlink { device: stage.world.identity_text(phone) })?;
     stage.linked.clear();
     stage.expect_unlinked(phone, 0)?;
+    stage.wait(5 * SECOND)?;
+    stage.start(ALICE)?;
+    stage.expect_texts(5, "its last text", BOTH, &[last])?;
     stage.expect_excluded(phone)?;
     let is_alone = stage.devices_view(ALICE)?.devices.iter().all(|line| line.is_main);
     stage.ensure(is_alone, ALICE, "the phone is still listed")?;
@@ -196,4 +203,24 @@ fn contact_with_new_key(stage: &mut Stage) -> Step {
     stage.link(ALICE, Kind::Computer)?;
     stage.wait(MINUTE)?;
     stage.expect_agreement(0, "the same chats")
+}
+
+/// The phone confirms and writes, and is lost an hour before the computer fetches that.
+fn last_sync(stage: &mut Stage) -> Step {
+    let phone = stage.couple()?;
+    stage.stop(phone);
+    stage.write(ALICE, Chat::Notes)?;
+    stage.wait(5 * SECOND)?;
+    stage.stop(ALICE);
+    stage.wait(10 * MINUTE)?;
+    stage.write(phone, Chat::Notes)?;
+    stage.wait(5 * SECOND)?;
+    stage.stop(phone);
+    let lost_at = stage.world.now.wall().0;
+    stage.wait(60 * MINUTE)?;
+    stage.start(ALICE)?;
+    stage.wait(15 * SECOND)?;
+    let synced_at = stage.devices_view(ALICE)?.devices.last().and_then(|line| line.synced_at);
+    let is_true = synced_at.is_some_and(|at| at.abs_diff(lost_at) <= 2 * MINUTE);
+    stage.ensure(is_true, ALICE, "the last sync is not when the phone last ran")
 }
