@@ -252,7 +252,7 @@ pub async fn copy_to(
     }
 }
 
-/// Returns true if a message's file comes from somebody else, or from another of the user's devices.
+/// Returns true if a message's file comes from somebody else or from another own device.
 pub fn is_download(item: &TimelineItem) -> bool {
     item.message.direction == "in" || item.file.as_ref().is_some_and(|file| file.sent_elsewhere)
 }

@@ -182,7 +182,7 @@ fn an_invite_keeps_its_suffix_and_a_linking_code_is_explained() {
         window
     };
     assert!(shows_text(&pasting(CODE), "a code for linking a device, not an invite"));
-    let address = format!("{INVITE}.via:abcdef");
+    let address = format!("{INVITE}.via:{}", "a".repeat(154));
     let mut window = pasting(&address);
     click(&mut window, "Say hello");
     let (name, text) = Default::default();

@@ -190,6 +190,11 @@ impl Mesh {
         !self.contact_book.devices.news.is_empty()
     }
 
+    /// Returns true if this is a linked device, and `identity` is its person.
+    pub(crate) fn is_main_device(&self, identity: &IdentityKey) -> bool {
+        matches!(self.contact_book.devices.role, DeviceRole::Linked(of, Some(_)) if of == *identity)
+    }
+
     pub(crate) fn is_own_device(&self, endpoint: &IdentityKey) -> bool {
         self.is_device(endpoint) && self.person_of(endpoint) == Some(self.person())
     }

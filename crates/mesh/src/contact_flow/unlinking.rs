@@ -9,7 +9,6 @@ use tortalk_records::{DeviceWrite, HeldEnvelope, Purpose, Read};
 use tortalk_seal::{Body, DeviceBody, SignedMessage};
 
 use crate::Mesh;
-use crate::contact_book::DeviceRole;
 use crate::step::Step;
 
 /// The item that ends a linking: its code, and the length of its empty value.
@@ -69,11 +68,6 @@ impl Mesh {
         }
         self.contact_book.devices.needs_review = true;
         self.review_devices(step)
-    }
-
-    /// Returns true if this is a linked device, and `identity` is its person.
-    pub(crate) fn is_main_device(&self, identity: &IdentityKey) -> bool {
-        matches!(self.contact_book.devices.role, DeviceRole::Linked(of, Some(_)) if of == *identity)
     }
 
     /// Shows our certificate at the main device's intro mailbox, once for each of its intro cards.

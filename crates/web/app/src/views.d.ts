@@ -172,6 +172,7 @@ export type EngineEvent =
   | { event: "group"; identity: string; group?: GroupLine }
   | { event: "group_item"; change: MessageChange; item: TimelineItem }
   | { event: "devices" }
+  | { event: "contact_devices"; identity: string; name: string; linked: boolean }
   | { event: "group_item_deleted"; identity: string; message_id?: string };
 
 export type ActionSupport = "available" | "old_version" | "not_accepted" | "not_a_contact" | "other";

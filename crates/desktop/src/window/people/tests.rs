@@ -274,15 +274,13 @@ fn somebody_is_added_by_the_keyboard_alone() {
     window.event(Event::Paste(format!("Here is mine:\n<{INVITE}>\nSee you")));
     window.run();
     assert_eq!(window.state().state.dialog, Some(Dialog::Add));
-    let invite = window.state().state.scan.invite.clone().expect("the pasted text");
-    assert!(invite.contains(INVITE) && invite.ends_with("See you"), "{invite}");
     tab_to(&mut window, "Give them a nickname");
     press(&mut window, Key::Enter);
     write(&mut window, "Eve");
     tab_to(&mut window, "Message");
     write(&mut window, "Hi");
     press(&mut window, Key::Enter);
-    let add = Action::Add { invite, name: "Eve".into(), text: "Hi".into() };
+    let add = Action::Add { invite: INVITE.into(), name: "Eve".into(), text: "Hi".into() };
     assert_eq!(window.state().actions.last(), Some(&add));
     // A second Enter sends no duplicate request; after an error the user can retry.
     press(&mut window, Key::Enter);

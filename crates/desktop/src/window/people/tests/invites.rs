@@ -127,14 +127,14 @@ fn a_clicked_pasted_or_scanned_invite_never_shows_the_own_code() {
             _ = window.state_mut().state.handle_event(BackendEvent::Scanned(vec![web_link.clone()]))
         },
     ];
-    for (enter, invite) in ways.into_iter().zip([INVITE, INVITE, &web_link]) {
+    for enter in ways {
         let mut window = sharing(InviteReach::Nearby, "view-invite-near");
         enter(&mut window);
         window.run();
         assert!(shows_text(&window, "Add this person?") && !shows_text(&window, CODE));
         write(&mut window, "Hi");
         press(&mut window, Key::Enter);
-        let add = Action::Add { invite: invite.into(), name: String::new(), text: "Hi".into() };
+        let add = Action::Add { invite: INVITE.into(), name: String::new(), text: "Hi".into() };
         assert_eq!(last(&window), Some(add));
     }
 }
