@@ -15,7 +15,6 @@ macro_rules! items {
         /// One statement of a device to another.
         #[derive(Clone, PartialEq)]
         #[non_exhaustive]
-        #[expect(clippy::large_enum_variant, reason = "records are the most frequent item")]
         pub enum Item {
             $($(#[$doc])* $name($value),)*
         }
