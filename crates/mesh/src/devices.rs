@@ -117,6 +117,7 @@ impl Mesh {
             DeviceCommand::Admit(card, request) => self.admit_device(step, *card, request),
             DeviceCommand::Part(device, items) => self.part_with_device(step, device, items)?,
             DeviceCommand::PartAll(items) => {
+                self.contact_book.devices.is_restored = true;
                 for device in self.listed_devices() {
                     self.part_with_device(step, device, items.clone())?;
                 }

@@ -52,6 +52,7 @@ impl<D: Driver> Engine<D> {
                 self.forget_device(batch, &device)?;
                 self.review_linked(batch)?;
             }
+            DeviceNews::Exposed => self.key_schedule.secrets_exposed(),
             DeviceNews::Unlinked => self.end_linking(batch)?,
             _ => {}
         }

@@ -46,6 +46,8 @@ pub enum DeviceNews {
     Changed(IdentityKey),
     /// This device is no peer any more.
     Removed(IdentityKey),
+    /// The contact secrets that an unlinked device knows can be replaced now.
+    Exposed,
     /// The user's card has stopped listing this device, or their key has ended.
     Unlinked,
 }
@@ -62,6 +64,10 @@ pub(crate) struct DeviceBook {
     pub(crate) answered: BTreeSet<IdentityKey>,
     /// True if a peer may have lost its person or its place in their card.
     pub(crate) needs_review: bool,
+    /// True if a restore has unlinked devices in this run.
+    pub(crate) is_restored: bool,
+    /// True once a relay has stored our contact card in this run.
+    pub(crate) is_card_stored: bool,
 }
 
 impl ContactBook {

@@ -184,5 +184,6 @@ impl Mesh {
     // req: REQ-46
     pub fn are_secrets_exposed(&self) -> bool {
         self.contact_flow.exposed_mailbox == Some(self.keyring.contact_mailbox.public())
+            && !self.awaits_restored_card()
     }
 }

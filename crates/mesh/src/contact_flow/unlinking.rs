@@ -9,6 +9,7 @@ use tortalk_records::{DeviceWrite, HeldEnvelope, Purpose, Read};
 use tortalk_seal::{Body, DeviceBody, SignedMessage};
 
 use crate::Mesh;
+use crate::contact_book::DeviceNews;
 use crate::step::Step;
 
 /// The item that ends a linking: its code, and the length of its empty value.
@@ -68,6 +69,25 @@ impl Mesh {
         }
         self.contact_book.devices.needs_review = true;
         self.review_devices(step)
+    }
+
+    /// Returns true while the drop has a card whose keys a restore has lost. A contact who misses
+    /// our new card could never write again if the drop were given up in that state.
+    // req: DEV-37
+    pub(super) fn awaits_restored_card(&self) -> bool {
+        let (book, card) = (&self.contact_book, self.own_contact_card().and_then(Card::contact));
+        !book.devices.is_card_stored
+            && card.is_some_and(|card| !card.relays.is_empty())
+            && (book.devices.is_restored || book.all().any(|known| known.repair.unchecked))
+    }
+
+    /// Lets a rotation go that has waited for our card to reach its drop.
+    pub(crate) fn on_card_stored(&mut self) {
+        let was_due = self.are_secrets_exposed();
+        self.contact_book.devices.is_card_stored = true;
+        if !was_due && self.are_secrets_exposed() {
+            self.contact_book.devices.news.push(DeviceNews::Exposed);
+        }
     }
 
     /// Shows our certificate at the main device's intro mailbox, once for each of its intro cards.

@@ -129,6 +129,7 @@ impl Mesh {
         let is_for_contacts = mailbox == self.keyring.contact_mailbox.public();
         if result == CardPutResult::Stored && is_for_contacts {
             self.on_card_published(step);
+            self.on_card_stored();
         }
         let is_forwarding =
             self.predecessors.iter().any(|earlier| earlier.contact_mailbox.public() == mailbox);

@@ -147,6 +147,10 @@ fn linking_survives_a_crash() {
 fn a_restore_or_a_key_change_unlinks_every_device() {
     passes("restore");
     passes("key-change");
+    // A contact misses the restored card, because they restore too or have blocked its owner.
+    for seed in [1051, 1409] {
+        assert_eq!(run_history(seed, TraceRetention::Last).violation, None, "{seed}");
+    }
 }
 
 // req: DEV-08, DEV-17, DEV-29
