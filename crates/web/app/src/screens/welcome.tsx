@@ -49,7 +49,7 @@ export function Welcome(): JSX.Element {
       </Form>
       <div class="links">
         {isInvited ? <button type="button" class="link" onClick={() => showExisting(restoreButton)}>{t("web-existing")}</button> : restoreButton}
-        {!isInvited && <button type="button" class="link" onClick={beginLinking}>{t("devices-join")}</button>}
+        {!isInvited && <button type="button" class="link" onClick={beginLinking}>{t("devices-confirm")}</button>}
         {isInvited && <button type="button" class="link" onClick={() => setFragment("")}>{t("web-ignore-invite")}</button>}
         {/* A link never opens an iPhone's installed app. */}
         {!fragment.value && IS_IOS && isSecureContext && <button type="button" class="link" onClick={askForLink}>{t("web-have-invite")}</button>}
