@@ -137,10 +137,12 @@ impl<D: Driver> Engine<D> {
             (event.is_deletion() && self.is_linked_device()).then(|| self.core.mesh.person()),
         );
         let kept = if event.is_deletion() { event.as_bytes().to_vec() } else { Vec::new() };
+        let me = self.core.mesh.person();
+        let seq = self.core.groups.cards().get(&me).map(|card| card.seq);
         for to in all {
             // The main devices may not have exchanged the card, which names a file's relay.
-            if to != self.core.mesh.person() && self.core.devices.exchange.greeted.insert(to) {
-                self.core.devices.mark(to, Key::Member((id, self.core.mesh.person())));
+            if to != me && self.core.devices.exchange.greeted.insert(to, seq) != Some(seq) {
+                self.core.devices.mark(to, Key::Member((id, me)));
             }
             self.core.devices.stored.outbox.mark(to, key, |mark| mark.event.clone_from(&kept));
             self.core.devices.awake.insert(to);

@@ -33,8 +33,8 @@ pub(super) struct Exchange {
     early: VecDeque<(MonoMillis, IdentityKey, Packet)>,
     /// True if an event or a card has arrived since they were last tried.
     pub(super) has_progress: bool,
-    /// The devices that were sent the user's member card.
-    pub(super) greeted: BTreeSet<IdentityKey>,
+    /// The sequence of the user's member card that each device was last sent.
+    pub(super) greeted: BTreeMap<IdentityKey, Option<u64>>,
     /// When each device was last asked (true) or answered (false) about a group.
     asked: BTreeMap<(IdentityKey, IdentityKey, bool), MonoMillis>,
     /// The user's messages whose label has changed.
