@@ -79,7 +79,9 @@ impl<D: Driver> Engine<D> {
         };
         self.run_device_command(batch, DeviceCommand::Part(person, Item::Unlink(()).to_bytes()))?;
         self.core.devices.stored.role.take(&());
-        self.apply_role(batch)
+        self.apply_role(batch)?;
+        // The news of this parting must not end an attempt that follows in the same batch.
+        self.receive_from_devices(batch)
     }
 
     /// Returns true if the profile has nothing that linking it would mix with the person's data.
