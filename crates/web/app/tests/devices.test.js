@@ -378,6 +378,6 @@ test("5,000 messages arrive within a minute of the digits", FULL_ONLY, async (t)
     await phone.sees("note 4999.");
     await until("the last record", async () => (await computer.call("devices")).devices.every(({ waiting }) => waiting === 0), 120_000);
   });
-  await phone.type("Search", "note 10.");
-  await phone.shows(".row .cut", ["note 10."]);
+  await phone.type("Search", "note 500.");
+  await phone.shows(".row .cut", ["note 500."]);
 });
