@@ -20,6 +20,7 @@ const DEVICE_LIMITS: &str = "crates/model/src/limits/devices.rs";
 const NAT_LIMITS: &str = "crates/model/src/limits/nat.rs";
 const KEY_CHAIN_LIMITS: &str = "crates/model/src/limits/key_chains.rs";
 const POOL_LIMITS: &str = "crates/model/src/limits/pool.rs";
+const ERRAND_LIMITS: &str = "crates/model/src/limits/errands.rs";
 const REACH_LIMITS: &str = "crates/model/src/limits/reach.rs";
 const LABELS: &str = "crates/model/src/hash.rs";
 
@@ -69,6 +70,7 @@ impl Constants {
             ("groups::", GROUP_LIMITS),
             ("devices::", DEVICE_LIMITS),
             ("pool::", POOL_LIMITS),
+            ("errands::", ERRAND_LIMITS),
             ("key_chains::", KEY_CHAIN_LIMITS),
             ("reach::", REACH_LIMITS),
             ("label::", LABELS),
