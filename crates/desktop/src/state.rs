@@ -87,7 +87,7 @@ pub use message_actions::{Composing, DeleteScope, Edit, MessageAction};
 pub(crate) use notes::KEY as NOTES_KEY;
 pub use notes::{Notes, Unsent};
 pub use notifications::InviteNews;
-pub use off_grid::{DriveUse, OffGridAction, OffGridState};
+pub use off_grid::{DriveUse, OffGridAction, OffGridState, UplinkDial};
 pub use person::{NearbyPeer, Person, PersonId};
 pub use phones::{PhonesAction, PhonesStatus};
 pub use platform::{
@@ -384,6 +384,10 @@ pub enum Dialog {
     /// Says, with this message id, why an input has ended by itself. It takes the keys that were
     /// meant for that input, which the composer would otherwise send.
     Interrupted(&'static str),
+    /// Confirms sharing the internet with neighbours.
+    ShareInternet,
+    /// Confirms dialling any relay for neighbours without Tor.
+    DialAnyRelay,
 }
 
 /// The results of `doctor`.

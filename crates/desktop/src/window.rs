@@ -277,6 +277,8 @@ fn show_profile(
         Some(Dialog::Palette | Dialog::Shortcuts) => quick::show(ui, scene, &mut memory.quick, out),
         Some(Dialog::Link(url)) => chat::confirm_link(ui, url, scene, out),
         Some(Dialog::RenewInvite) => settings::confirm_new_invite(ui, scene, out),
+        Some(Dialog::ShareInternet) => settings::confirm_sharing(ui, scene, out),
+        Some(Dialog::DialAnyRelay) => settings::confirm_any_relay(ui, scene, out),
         Some(Dialog::ArmErase) => settings::confirm_arming(ui, scene, out),
         Some(Dialog::Erase) => settings::confirm_erase(ui, scene, out),
         Some(Dialog::Sheet) => people::recovery_sheet(ui, scene, out),

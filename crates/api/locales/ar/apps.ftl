@@ -529,6 +529,20 @@ offgrid-carry = تمرير رسائل الجميع
 offgrid-carry-means = تبادل رسائل مشفّرة مع الغرباء القريبين الذين فعّلوا هذا الخيار، لتواصل رسائلك ورسائلهم طريقها. يحتاج المستلم إلى تفعيله أيضًا. لا يستطيع الوسطاء قراءة الرسائل، وهي لا تذكر اسم أحد. يمكن لمن في شبكتك معرفة أنك تمرّر الرسائل. يشغل ذلك حتى 70 ميبيبايت وبعض المعالجة لكل رسالة ترسلها.
 offgrid-carry-status = المخزَّن: { $count } ({ $size }). الوسطاء القريبون: { $nearby }.
 offgrid-carry-invisible = لا يجري أي تبادل ما دمت غير مرئي لأحد.
+offgrid-neighbours = الإرسال عبر الجيران
+offgrid-neighbours-means = تصل النصوص والإيصالات ورسائل المجموعات إلى المرحّلات عبر جار يشارك اتصاله بالإنترنت. أما الملفات الكبيرة فلا.
+offgrid-neighbours-seen = يرى الوسطاء وذلك الجار المرحّل الذي تستخدمه وحجم كل رسالة، ولا يستطيعون قراءتها.
+offgrid-also-carries = يؤدي هذا أيضًا إلى تشغيل «تمرير رسائل الجميع».
+offgrid-neighbours-idle = غير مستخدم الآن. يبدأ عندما يتعذّر الوصول إلى مرحّل.
+offgrid-neighbours-unanswered = لم يصل أي رد عبر الجيران بعد.
+offgrid-neighbours-answered = وصلت ردود عبر الجيران خلال الأيام الثلاثة الماضية.
+offgrid-neighbours-waiting = الرسائل والإيصالات التي تنتظر تأكيد مرحّل: { $count }
+offgrid-neighbours-no-relay = ليس لديك مرحّل، لذا لا يمكن أن تصلك الردود بهذه الطريقة.
+offgrid-neighbours-old-relay = مرحّلك { $url } أقدم من أن يدعم هذا. اطلب من مشغّله تحديثه.
+offgrid-stop-you = أنت
+offgrid-stop-neighbours = الجيران
+offgrid-stop-uplink = إنترنت مشترك
+offgrid-stop-relay = المرحّل
 
 ## Routes
 

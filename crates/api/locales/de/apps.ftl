@@ -505,6 +505,20 @@ offgrid-carry = Für alle weiterleiten
 offgrid-carry-means = Verschlüsselte Nachrichten mit Fremden in der Nähe austauschen, die das eingeschaltet haben, damit deine und ihre weiterreisen. Auch der Empfänger braucht es. Wer weiterleitet, kann die Nachrichten nicht lesen, und sie nennen niemanden. Andere in deinem Netz können erkennen, dass du weiterleitest. Das braucht bis zu 70 MiB und etwas Rechenzeit für jede Nachricht, die du sendest.
 offgrid-carry-status = Gespeichert: { $count } ({ $size }). Weiterleitende in der Nähe: { $nearby }.
 offgrid-carry-invisible = Solange du für niemanden sichtbar bist, wird nichts ausgetauscht.
+offgrid-neighbours = Über Nachbarn senden
+offgrid-neighbours-means = Texte, Bestätigungen und Gruppennachrichten erreichen Relays über Nachbarn, die ihr Internet teilen. Große Dateien nicht.
+offgrid-neighbours-seen = Weiterleitende und diese Nachbarn sehen, welches Relay du nutzt und wie groß jede Nachricht ist. Lesen können sie sie nicht.
+offgrid-also-carries = Das schaltet auch „Für alle weiterleiten“ ein.
+offgrid-neighbours-idle = Gerade nicht in Gebrauch. Es beginnt, wenn ein Relay nicht erreichbar ist.
+offgrid-neighbours-unanswered = Noch keine Antwort über Nachbarn.
+offgrid-neighbours-answered = In den letzten drei Tagen kamen Antworten über Nachbarn zurück.
+offgrid-neighbours-waiting = Nachrichten und Bestätigungen, die noch kein Relay quittiert hat: { $count }
+offgrid-neighbours-no-relay = Du hast kein Relay, deshalb erreichen dich Antworten auf diesem Weg nicht.
+offgrid-neighbours-old-relay = Dein Relay { $url } ist dafür zu alt. Bitte den Betreiber, es zu aktualisieren.
+offgrid-stop-you = Du
+offgrid-stop-neighbours = Nachbarn
+offgrid-stop-uplink = Geteiltes Internet
+offgrid-stop-relay = Relay
 
 ## Routes
 

@@ -543,6 +543,20 @@ offgrid-carry = Carry for everyone
 offgrid-carry-means = Exchange encrypted messages with strangers nearby who have this on, so that yours and theirs travel on. The recipient needs it too. Carriers cannot read the messages, which name nobody. People on your network can tell that you carry. It takes up to 70 MiB, and some computing for each message that you send.
 offgrid-carry-status = Carried: { $count } ({ $size }). Carriers nearby: { $nearby }.
 offgrid-carry-invisible = Nothing is exchanged while you are visible to nobody.
+offgrid-neighbours = Send through neighbours
+offgrid-neighbours-means = Texts, receipts and group messages reach relays through a neighbour who shares their internet. Large files do not.
+offgrid-neighbours-seen = Carriers and that neighbour see which relay you use and the size of each message. They cannot read it.
+offgrid-also-carries = This also turns on “Carry for everyone”.
+offgrid-neighbours-idle = Not in use now. It starts when a relay cannot be reached.
+offgrid-neighbours-unanswered = No answer through neighbours yet.
+offgrid-neighbours-answered = Answers have come back through neighbours in the last three days.
+offgrid-neighbours-waiting = Messages and receipts that wait for a relay's confirmation: { $count }
+offgrid-neighbours-no-relay = You have no relay, so replies cannot reach you this way.
+offgrid-neighbours-old-relay = Your relay { $url } is too old for this. Ask its operator to update it.
+offgrid-stop-you = You
+offgrid-stop-neighbours = Neighbours
+offgrid-stop-uplink = Shared internet
+offgrid-stop-relay = Relay
 
 ## Routes
 

@@ -505,6 +505,20 @@ offgrid-carry = Llevar mensajes de todos
 offgrid-carry-means = Intercambia mensajes cifrados con desconocidos cercanos que lo tengan activado, para que los tuyos y los suyos sigan viajando. El destinatario también lo necesita. Quienes los llevan no pueden leerlos, y los mensajes no nombran a nadie. En tu red se puede saber que llevas mensajes. Ocupa hasta 70 MiB y algo de cálculo por cada mensaje que envías.
 offgrid-carry-status = Guardados: { $count } ({ $size }). Portadores cerca: { $nearby }.
 offgrid-carry-invisible = No se intercambia nada mientras no seas visible para nadie.
+offgrid-neighbours = Enviar a través de vecinos
+offgrid-neighbours-means = Los textos, las confirmaciones y los mensajes de grupo llegan a los relés a través de un vecino que comparte su internet. Los archivos grandes, no.
+offgrid-neighbours-seen = Los portadores y ese vecino ven qué relé usas y el tamaño de cada mensaje. No pueden leerlo.
+offgrid-also-carries = Esto también activa «Llevar mensajes de todos».
+offgrid-neighbours-idle = Ahora no se usa. Empieza cuando no se puede llegar a un relé.
+offgrid-neighbours-unanswered = Aún no hay respuesta a través de los vecinos.
+offgrid-neighbours-answered = Han llegado respuestas a través de los vecinos en los últimos tres días.
+offgrid-neighbours-waiting = Mensajes y confirmaciones que esperan el acuse de un relé: { $count }
+offgrid-neighbours-no-relay = No tienes relé, así que las respuestas no pueden llegarte por esta vía.
+offgrid-neighbours-old-relay = Tu relé { $url } es demasiado antiguo para esto. Pide a su operador que lo actualice.
+offgrid-stop-you = Tú
+offgrid-stop-neighbours = Vecinos
+offgrid-stop-uplink = Internet compartido
+offgrid-stop-relay = Relé
 
 ## Routes
 

@@ -480,6 +480,20 @@ offgrid-carry = 为所有人转发
 offgrid-carry-means = 与附近同样开启此功能的陌生人交换加密消息，让你和他们的消息继续传递。收件人也需要开启。转发者无法阅读消息，消息也不会显示任何人的身份。同一网络上的人能看出你在转发。最多占用 70 MiB，你每发一条消息都需要少量计算。
 offgrid-carry-status = 已存储：{ $count }（{ $size }）。附近的转发者：{ $nearby }。
 offgrid-carry-invisible = 当你对所有人不可见时，不会交换任何内容。
+offgrid-neighbours = 通过邻居发送
+offgrid-neighbours-means = 文字、回执和群消息通过共享网络的邻居到达中继。大文件不行。
+offgrid-neighbours-seen = 转发者和这位邻居能看到你使用哪个中继以及每条消息的大小，但无法阅读消息。
+offgrid-also-carries = 这也会开启“为所有人转发”。
+offgrid-neighbours-idle = 目前未使用。无法连接中继时会启用。
+offgrid-neighbours-unanswered = 尚未通过邻居收到答复。
+offgrid-neighbours-answered = 最近三天内已通过邻居收到答复。
+offgrid-neighbours-waiting = 等待中继确认的消息和回执：{ $count }
+offgrid-neighbours-no-relay = 你没有中继，因此回复无法通过这种方式到达。
+offgrid-neighbours-old-relay = 你的中继 { $url } 版本太旧，不支持此功能。请让运营者更新。
+offgrid-stop-you = 你
+offgrid-stop-neighbours = 邻居
+offgrid-stop-uplink = 共享的网络
+offgrid-stop-relay = 中继
 
 ## Routes
 

@@ -10,10 +10,10 @@ use tortalk_desktop::state::{
 use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::protocol::{
     CarriedLine, ChatStatus, ChatSummary, ChatView, ContentKind, DeliveryState, DirectLink,
-    DirectReason, DirectState, HeldUp, InviteReach, InviteView, Nat, NetworkLine, Notice,
-    OnionServiceState, RelayLine, RelaySetting, RelayState, Request, Response, Safety,
-    SafetyNumber, SettingsLine, Severity, Status, Text, TimelineItem, TorConsent, TorLine,
-    TorState, Visible, Way, WayLine, WayTo, WhichTor,
+    DirectReason, DirectState, ErrandLine, HeldUp, InviteReach, InviteView, Nat, NetworkLine,
+    Notice, OnionServiceState, PoolLine, RelayLine, RelaySetting, RelayState, Request, Response,
+    Safety, SafetyNumber, SettingsLine, Severity, Status, Text, TimelineItem, TorConsent, TorLine,
+    TorState, UplinkLine, Visible, Way, WayLine, WayTo, WhichTor,
 };
 
 use crate::chats::{chat_list, summary};
@@ -181,6 +181,20 @@ impl Scene {
             };
             self.answer(why, response);
         }
+    }
+
+    /// Opens the page "Without internet" with every switch on.
+    fn open_off_grid(&mut self) {
+        let (mut pool, mut errands, mut uplink) =
+            (PoolLine::default(), ErrandLine::default(), UplinkLine::default());
+        (pool.wrappers, pool.bytes, pool.neighbours) = (1840, 4_300_000, 3);
+        (errands.in_use, errands.answered, errands.waiting) = (true, true, 2);
+        (uplink.used_bytes, uplink.daily_bytes) = (23_400_000, 100_000_000);
+        (uplink.errands, uplink.answers, uplink.waiting) = (412, 367, 5);
+        let routes = &mut self.state.routes.line;
+        (routes.pool, routes.errands, routes.uplink) = (Some(pool), Some(errands), Some(uplink));
+        self.state.setting_values.insert("uplink.daily_mb".to_owned(), 100.into());
+        self.act(Action::Navigate(Page::OffGrid));
     }
 
     /// Turns Safety on with the given Tor status.
@@ -449,6 +463,13 @@ pub(crate) fn all() -> Vec<Scene> {
                 found(Verdict::Good, "disk-free", &[("free_mib", "20480")]),
                 found(Verdict::Good, "clock-right", &[("time", "2026-03-12 15:59")]),
             ]));
+        }),
+        Scene::new("off-grid", Scene::open_off_grid),
+        Scene::new("share-internet-dark", |scene| {
+            scene.dark = true;
+            scene.open_off_grid();
+            scene.state.routes.line.uplink = None;
+            scene.act(Action::OpenDialog(Dialog::ShareInternet));
         }),
         Scene::new("safety", |scene| {
             let which = Some(WhichTor::Private);

@@ -457,12 +457,15 @@ impl State {
         if self.page == Page::Storage {
             return self.request_storage();
         }
-        let is_polled = matches!(self.page, Page::Settings | Page::Network | Page::Safety);
+        let is_polled =
+            matches!(self.page, Page::Settings | Page::Network | Page::Safety | Page::OffGrid);
         if !is_polled || self.stage != ProfileStage::Open {
             return Vec::new();
         }
         let mut effects = self.request_status_and_settings();
         effects.extend(self.refresh_routes());
+        // No event reports an uplink's traffic.
+        effects.extend(self.routes.refresh().filter(|_| self.page == Page::OffGrid));
         effects.extend(self.request_relay_operators());
         // The settings ask the user to delete them.
         if !self.profile.replaced.is_empty() {

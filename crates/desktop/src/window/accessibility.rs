@@ -282,7 +282,13 @@ fn scenes() -> Vec<(&'static str, State)> {
         ("link a device", dialog(Dialog::LinkDevice)),
         ("link to my main device", at(&|state| state.devices.shows_form = true)),
         ("phones", page(Page::Phones)),
-        ("off-grid", page(Page::OffGrid)),
+        ("off-grid", {
+            let mut state = page(Page::OffGrid);
+            state.setting_values.insert("uplink.daily_mb".to_owned(), 100.into());
+            state.routes.line.errands = Some(Default::default());
+            state.routes.line.uplink = Some(Default::default());
+            state
+        }),
         ("new", dialog(Dialog::New)),
         ("new group", dialog(Dialog::Group(crate::state::GroupDialog::Create))),
         ("add", dialog(Dialog::Add)),
@@ -318,6 +324,8 @@ fn scenes() -> Vec<(&'static str, State)> {
             dialog(Dialog::RemoveFiles(bob.clone(), crate::state::files::Removal::All)),
         ),
         ("new invite", dialog(Dialog::RenewInvite)),
+        ("share internet", dialog(Dialog::ShareInternet)),
+        ("dial any relay", dialog(Dialog::DialAnyRelay)),
         ("arm erasing", dialog(Dialog::ArmErase)),
         ("erase", dialog(Dialog::Erase)),
         ("protect", dialog(Dialog::Protect)),

@@ -134,7 +134,9 @@ fn remedy(
         ChatAction::TrustNetwork => page(Page::Safety),
         ChatAction::UseTor | ChatAction::ShowTor => setting(SettingId::Tor),
         ChatAction::AddRelay | ChatAction::KeepRelay => setting(SettingId::Relays),
-        ChatAction::CarryForEveryone | ChatAction::UseDrive => page(Page::OffGrid),
+        ChatAction::CarryForEveryone | ChatAction::SendThroughNeighbours | ChatAction::UseDrive => {
+            page(Page::OffGrid)
+        }
         ChatAction::ShowRelays => page(Page::Contact(who.clone())),
         ChatAction::ShowGroup => page(Page::Contact(who.clone())),
         ChatAction::OpenSuccessor => {

@@ -41,6 +41,7 @@ pub use erase::confirm_erase;
 pub use guard::confirm_arming;
 pub use invite::confirm_new_invite;
 pub use join_requests::join_requests_page;
+pub(super) use off_grid::uplink::{confirm_any_relay, confirm_sharing};
 
 /// State of these pages that persists between frames.
 #[derive(Default)]
@@ -68,6 +69,7 @@ pub struct SettingsViewState {
     /// The URL of the relay whose removal waits for confirmation.
     relay_to_remove: Option<String>,
     network: network::NetworkPageState,
+    uplink: off_grid::uplink::UplinkForm,
     phones_code: super::people::QrView,
 }
 
@@ -204,7 +206,7 @@ pub(super) fn off_grid(
     memory: &mut SettingsViewState,
     out: &mut Vec<Action>,
 ) {
-    memory.changed = None;
+    memory.changed.take_if(|part| *part != SettingId::OffGrid);
     let mut desk = SettingsContext { scene, memory, out };
     page::show(ui, rect, &scene.words.tr("offgrid-title"), &mut desk, off_grid::show);
 }

@@ -261,6 +261,16 @@ fn the_suggestion_says_whether_the_file_needs_the_link() {
 }
 
 #[test]
+fn a_carried_photo_names_the_stick_instead_of_a_direct_link() {
+    let mut window = chat_with_waiting_file("in", FileWait::Link);
+    let item = window.state_mut().state.thread.messages.back_mut().expect("the message");
+    item.file.as_mut().expect("its file").large_preview = true;
+    report(&mut window, json!({ "state": "idle" }));
+    assert!(shows_text(&window, "A USB stick can carry"));
+    assert!(!shows_text(&window, "Open a direct link"));
+}
+
+#[test]
 fn a_file_that_waits_for_a_connection_says_what_would_help() {
     let unavailable = |reason| json!({ "state": "unavailable", "reason": reason });
     for (direction, reason) in

@@ -22,7 +22,10 @@ pub(in crate::window) fn for_transfer(
     let (words, mut lines) = (scene.words, Vec::new());
     let Some(file) = item.file.as_deref() else { return lines };
     let awaits_upload = file.waiting_for == Some(FileWait::Upload);
-    if may_need_link(file)
+    if may_need_link(file) && file.large_preview {
+        // The sender includes a large preview only if it has no route that could arrange a link.
+        lines.push(words.tr("view-no-network-drive").into_owned());
+    } else if may_need_link(file)
         && item.author.is_none()
         && (!awaits_upload || file.size > LARGE_BYTES)
         && (scene.state.safety.on || scene.state.direct_link(who).is_some())
