@@ -121,6 +121,7 @@ doctor-interface-missing =
     Die Netzwerkschnittstelle { $name } ist nicht verfügbar
     Verbinde sie oder wähle in den Einstellungen eine andere.
 doctor-interfaces-used = Gewählte Netzwerkschnittstellen: { $names }
+doctor-interfaces-modem = Über ein Modem verbunden ({ $name }). Dort wird nicht nach Leuten in der Nähe gesucht
 doctor-interfaces-none =
     Dieser Computer ist in keinem Netz
     Jedes WLAN genügt, auch der Hotspot eines Telefons ohne Internet. Verbindet euch beide damit. Auch ein Netzwerkkabel zwischen zwei Computern genügt, ohne Router. Ein USB-Stick kann Nachrichten und Dateien zwischen euch transportieren.
@@ -254,6 +255,24 @@ doctor-captive-portal =
 doctor-portal-unknown =
     Auch ein Netzwerk mit Anmeldepflicht blockiert Tor, und mit eingeschaltetem Schutz kann torTalk das nicht prüfen
     Falls dieses Netzwerk eine Anmeldeseite hat, melde dich zuerst in einem Browser an.
+doctor-errands-offer =
+    Keines deiner Relays ist erreichbar
+    Wenn Nachbarn Internet haben und es teilen, können deine Nachrichten über sie gehen. Schalte „Über Nachbarn senden“ in den Einstellungen ein.
+doctor-errands-answered = Ein Relay hat in den letzten drei Tagen über Nachbarn geantwortet
+doctor-errands-unanswered =
+    Über Nachbarn kam noch keine Antwort zurück
+    Jemand, den Weiterleitende oder ein USB-Stick erreichen, muss sein Internet teilen, und das Relay braucht eine aktuelle Version.
+doctor-errands-old-relay =
+    Das Relay { $url } ist zu alt, um über Nachbarn erreichbar zu sein
+    Bitte den Betreiber, es zu aktualisieren, solange du noch online bist.
+doctor-uplink-on = Du teilst dein Internet mit Nachbarn
+doctor-uplink-no-tor =
+    Die Nachrichten deiner Nachbarn warten, weil Tor nicht funktioniert
+    Bring Tor zum Laufen, oder trage in den Einstellungen die Relays ein, die ohne Tor angewählt werden dürfen.
+doctor-uplink-limited =
+    Die Nachrichten deiner Nachbarn warten wegen des Limits für das Teilen deines Internets
+    Im Lauf des Tages wird mehr freigegeben.
+doctor-uplink-unreachable = Du teilst dein Internet, aber das zuletzt versuchte Relay war nicht nutzbar
 doctor-phones-waiting =
     Telefone können nicht beitreten
     { $error }

@@ -121,6 +121,7 @@ doctor-interface-missing =
     La interfaz de red { $name } no está disponible
     Conéctala o elige otra en los ajustes.
 doctor-interfaces-used = Interfaces de red seleccionadas: { $names }
+doctor-interfaces-modem = Conectado por módem ({ $name }). En él no se buscan personas cercanas
 doctor-interfaces-none =
     Este equipo no está en ninguna red
     Sirve cualquier wifi, incluso el punto de acceso de un teléfono sin internet. Ambos deben conectarse a él. También sirve un cable de red entre dos equipos, sin router. Una memoria USB puede llevar mensajes y archivos entre ambos.
@@ -254,6 +255,24 @@ doctor-captive-portal =
 doctor-portal-unknown =
     Una red que exige iniciar sesión también bloquea Tor, y con la seguridad activada torTalk no puede comprobarlo
     Si esta red tiene página de acceso, inicia sesión primero desde un navegador.
+doctor-errands-offer =
+    No se puede llegar a ninguno de tus relés
+    Si un vecino tiene internet y lo comparte, tus mensajes pueden pasar por él. Activa «Enviar a través de vecinos» en los ajustes.
+doctor-errands-answered = Un relé ha respondido a través de los vecinos en los últimos tres días
+doctor-errands-unanswered =
+    Aún no ha llegado ninguna respuesta a través de los vecinos
+    Alguien a quien lleguen los portadores o una memoria USB tiene que compartir su internet, y el relé necesita una versión actual.
+doctor-errands-old-relay =
+    El relé { $url } es demasiado antiguo para llegar a él a través de los vecinos
+    Pide a su operador que lo actualice mientras aún tienes conexión.
+doctor-uplink-on = Compartes tu internet con los vecinos
+doctor-uplink-no-tor =
+    Los mensajes de tus vecinos esperan porque Tor no funciona
+    Haz que Tor se conecte, o indica en los ajustes los relés a los que se puede conectar sin él.
+doctor-uplink-limited =
+    Los mensajes de tus vecinos esperan por el límite para compartir tu internet
+    Se libera más a lo largo del día.
+doctor-uplink-unreachable = Compartes tu internet, pero no se pudo usar el último relé que se intentó
 doctor-phones-waiting =
     Los teléfonos no pueden unirse
     { $error }

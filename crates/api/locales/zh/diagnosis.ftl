@@ -121,6 +121,7 @@ doctor-interface-missing =
     网络接口 { $name } 不可用
     请连接它，或在设置中选择其他接口。
 doctor-interfaces-used = 已选的网络接口：{ $names }
+doctor-interfaces-modem = 已通过调制解调器（{ $name }）连接。不会在其上寻找附近的人
 doctor-interfaces-none =
     这台电脑没有连上任何网络
     任何 Wi-Fi 都可以，即使是没有互联网的手机热点。双方都连接它即可。 用一根网线连接两台电脑也可以，无需路由器。 U 盘可以在你们之间传递消息和文件。
@@ -254,6 +255,24 @@ doctor-captive-portal =
 doctor-portal-unknown =
     需要登录的网络也会阻断 Tor，而开启防护时 torTalk 无法检查这一点
     如果此网络有登录页面，请先用浏览器登录。
+doctor-errands-offer =
+    你的中继都无法连接
+    如果有邻居能上网并共享网络，你的消息可以通过他们发送。请在设置中开启“通过邻居发送”。
+doctor-errands-answered = 最近三天内有中继通过邻居作出了答复
+doctor-errands-unanswered =
+    尚未通过邻居收到答复
+    需要有转发者或 U 盘能到达的人共享网络，中继也需要是较新的版本。
+doctor-errands-old-relay =
+    中继 { $url } 版本太旧，无法通过邻居连接
+    趁还能上网，请让运营者更新。
+doctor-uplink-on = 你正在与邻居共享网络
+doctor-uplink-no-tor =
+    Tor 无法工作，邻居的消息正在等待
+    请让 Tor 连接成功，或在设置中列出可以不用 Tor 连接的中继。
+doctor-uplink-limited =
+    由于共享网络已达上限，邻居的消息正在等待
+    额度会在一天中逐步放出。
+doctor-uplink-unreachable = 你正在共享网络，但最近尝试的中继无法使用
 doctor-phones-waiting =
     手机无法加入
     { $error }
