@@ -6,30 +6,39 @@
 //! - `wrapping`: our own wrappers
 //! - `clock`: what neighbours' wrappers show about the time
 //! - `keys`: the read keys, and recognising wrappers by them
+//! - `drive`: the pool on a drive
+//! - `errands`: our requests to relays that we cannot reach
+//! - `uplink`: running the errands of neighbours
 
 mod clock;
+mod drive;
+mod errands;
 mod exchange;
 mod index;
 mod keys;
 mod neighbours;
+mod uplink;
 mod wrapping;
 
 use core::net::IpAddr;
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
-use tortalk_model::MonoMillis;
+use tortalk_model::{MonoMillis, Now};
 use tortalk_records::PoolWrite;
 use tortalk_seal::wrapping::ReadKey;
 use tortalk_wire::ByeReason;
 
+use crate::errand_io::{ErrandReport, ErrandTerms, UplinkAction, UplinkStatus};
 use crate::step::Step;
 use crate::{
     Event, Input, LinkAction, LinkId, Mesh, PoolStatus, PoolTerms, Read, RelayInput, Visibility,
     Write,
 };
+pub(crate) use errands::{Task, Topic};
 use exchange::Exchange;
 use index::Index;
+use uplink::Uplink;
 
 /// The interval between reviews of what is due, while nothing changes.
 const REVIEW_INTERVAL: Duration = Duration::from_secs(60);
@@ -44,6 +53,7 @@ pub(crate) struct Pooling {
     /// True if the driver has been told to accept pool links.
     is_served: bool,
     retired_keys: Vec<ReadKey>,
+    errand_terms: ErrandTerms,
 }
 
 struct Pool {
@@ -52,11 +62,14 @@ struct Pool {
     own: wrapping::OwnWrappers,
     cards: keys::CardSearch,
     clocks: clock::NeighbourClocks,
+    errands: errands::OwnErrands,
+    /// `None` unless the user shares their internet.
+    uplink: Option<Uplink>,
     next_review: MonoMillis,
 }
 
 impl Pooling {
-    pub(crate) fn set_terms<R: Read>(
+    fn set_terms<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         terms: Option<PoolTerms>,
@@ -72,6 +85,8 @@ impl Pooling {
             own: wrapping::OwnWrappers::default(),
             cards: keys::CardSearch::default(),
             clocks: clock::NeighbourClocks::default(),
+            errands: errands::OwnErrands::default(),
+            uplink: None,
             next_review: step.now.mono,
         });
         Ok(())
@@ -86,11 +101,19 @@ impl Pooling {
             Input::Neighbour { address } | Input::Named { address } => {
                 self.neighbours.hear(address, None, now)
             }
+            Input::Announced { address } => self.neighbours.hear_announced(address, now),
+            Input::SlowHandshake { ip } => self.neighbours.on_slow_handshake(ip, now),
             Input::LinkDown { link } => {
                 self.pool.as_mut().and_then(|pool| pool.links.remove(&link));
                 self.review_soon(now);
             }
-            Input::Relay(RelayInput::Down { .. }) | Input::Command(..) => self.review_soon(now),
+            Input::Relay(RelayInput::Down { .. } | RelayInput::Up { .. }) | Input::Command(..) => {
+                self.review_soon(now);
+            }
+            Input::AddressUp | Input::Tor { works: true } => {
+                let uplink = self.pool.as_mut().and_then(|pool| pool.uplink.as_mut());
+                uplink.into_iter().for_each(|uplink| uplink.on_network_change(now));
+            }
             _ => {}
         }
     }
@@ -102,9 +125,12 @@ impl Pooling {
     pub(crate) fn deadline(&self) -> Option<MonoMillis> {
         let pool = self.pool.as_ref()?;
         let links = pool.links.values().filter_map(Exchange::deadline);
-        let is_due = pool.own.is_mined() || pool.cards.is_searching();
+        let is_due =
+            pool.own.is_mined() || pool.cards.is_searching() || pool.errands.is_searching();
         let dial = self.neighbours.deadline().filter(|_| self.is_served);
-        links.chain(dial).chain([if is_due { MonoMillis(0) } else { pool.next_review }]).min()
+        let others = dial.into_iter().chain(pool.uplink.as_ref().map(Uplink::deadline));
+        let others = others.chain(pool.errands.deadline());
+        links.chain(others).chain([if is_due { MonoMillis(0) } else { pool.next_review }]).min()
     }
 
     pub(crate) fn review_soon(&mut self, now: MonoMillis) {
@@ -123,6 +149,16 @@ impl Mesh {
     /// Returns the terms of the last [`Input::Pool`].
     pub fn pool_terms(&self) -> Option<PoolTerms> {
         self.pool.pool.as_ref().map(|pool| pool.index.terms)
+    }
+
+    /// Returns the terms of the last [`Input::Errands`].
+    pub const fn errand_terms(&self) -> &ErrandTerms {
+        &self.pool.errand_terms
+    }
+
+    /// Returns the state of the uplink, if this node is one.
+    pub fn uplink_status(&self, now: Now) -> Option<UplinkStatus> {
+        Some(self.pool.pool.as_ref()?.uplink.as_ref()?.status(now))
     }
 
     /// Returns the state of the pool, if this node carries for everyone.
@@ -147,6 +183,56 @@ impl Mesh {
         self.pool.pool.as_ref().is_some_and(|pool| pool.index.marked(mark()).next().is_some())
     }
 
+    pub(crate) fn set_pool_terms<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        terms: Option<PoolTerms>,
+    ) -> Result<(), R::Error> {
+        self.stop_uplink(step);
+        self.pool.set_terms(step, terms)?;
+        self.start_uplink(step)
+    }
+
+    pub(crate) fn set_errand_terms<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        terms: ErrandTerms,
+    ) -> Result<(), R::Error> {
+        let before = core::mem::replace(&mut self.pool.errand_terms, terms);
+        self.pool.pool.iter_mut().for_each(|pool| pool.next_review = step.now.mono);
+        if before.uplink == self.pool.errand_terms.uplink {
+            return Ok(());
+        }
+        self.stop_uplink(step);
+        self.start_uplink(step)
+    }
+
+    pub(crate) fn on_errand_report<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        report: ErrandReport,
+    ) -> Result<(), R::Error> {
+        let Some(Pool { index, uplink: Some(uplink), .. }) = &mut self.pool.pool else {
+            return Ok(());
+        };
+        uplink.on_report(step, index, report)
+    }
+
+    fn stop_uplink<R: Read>(&mut self, step: &mut Step<'_, R>) {
+        if self.pool.pool.as_mut().and_then(|pool| pool.uplink.take()).is_some() {
+            step.ready.events.push(Event::Uplink(UplinkAction::Stop));
+        }
+    }
+
+    // req: ERD-20
+    fn start_uplink<R: Read>(&mut self, step: &Step<'_, R>) -> Result<(), R::Error> {
+        if let (Some(pool), Some(terms)) = (&mut self.pool.pool, &self.pool.errand_terms.uplink) {
+            let usage = step.store.uplink_usage()?;
+            pool.uplink = Some(Uplink::load(terms.clone(), (&pool.index, &self.keyring), usage));
+        }
+        Ok(())
+    }
+
     /// Does the pool's work for this batch.
     pub(crate) fn serve_pool<R: Read>(&mut self, step: &mut Step<'_, R>) -> Result<(), R::Error> {
         // req: WRP-12
@@ -157,9 +243,15 @@ impl Mesh {
             self.pool.neighbours.forget_failures();
         }
         let Some(pool) = &mut self.pool.pool else { return Ok(()) };
+        pool.errands.resume_early(step.now.mono);
         // A wrapper that is added below can be read only in the next step.
         pool.serve_links(step, &mut *self.entropy)?;
+        if let Some(uplink) = &mut pool.uplink {
+            uplink.serve(step, &pool.index, &mut *self.entropy)?;
+        }
         if is_served {
+            let own = self.links.own_instance_id();
+            self.pool.neighbours.close_crossed(step, own, &mut pool.links);
             self.pool.neighbours.dial(step, &pool.links);
         }
         if pool.next_review <= step.now.mono {

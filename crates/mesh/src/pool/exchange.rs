@@ -3,7 +3,7 @@
 //! Each end pulls from the other, one request at a time. A request has to echo a number from the
 //! last answer, so a peer that does not read cannot make us queue more than one frame.
 
-use core::net::SocketAddr;
+use core::net::{IpAddr, SocketAddr};
 use core::time::Duration;
 use std::collections::VecDeque;
 
@@ -199,14 +199,27 @@ impl Exchange {
 }
 
 impl Pool {
-    /// Queues an offer on every link but the one that brought the wrapper.
-    pub(super) fn offer(&mut self, id: WrapperId, from: Option<LinkId>) {
+    /// Keeps a wrapper if the rules allow it, and then offers it on every link but the one that
+    /// brought it. Returns true if so. `sender` is `None` for an own one.
+    pub(super) fn admit<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        (wrapper, mark): (Wrapper, u64),
+        sender: Option<IpAddr>,
+        from: Option<LinkId>,
+    ) -> bool {
+        let (id, head) = (wrapper.id(), *wrapper.head());
+        if !self.index.admit(step, (wrapper, mark), sender) {
+            return false;
+        }
+        self.uplink.iter_mut().for_each(|uplink| uplink.on_wrapper(id, &head));
         let others = self.links.iter_mut().filter(|(link, _)| Some(**link) != from);
         for queued in others.filter_map(|(_, link)| link.to_offer.as_mut()) {
             let is_full = queued.len() >= QUEUED_MAX;
             queued.pop_front_if(|_| is_full);
             queued.push_back(id);
         }
+        true
     }
 
     pub(super) fn serve_links<R: Read>(
@@ -287,12 +300,10 @@ impl Mesh {
             }
             // Opening a wrapper and keeping it are independent decisions.
             // req: WRP-21
-            let opened =
-                own_keys.iter().chain(pool.cards.keys()).find_map(|key| key.open(&wrapper));
+            let keys = own_keys.iter().chain(pool.cards.keys()).chain(pool.errands.keys());
+            let opened = { keys }.find_map(|key| key.open(&wrapper));
             let mark = u64::from_be_bytes(array(&mut *self.entropy));
-            if pool.index.admit(step, (wrapper, mark), Some(from)) {
-                pool.offer(wrapper_id, Some(id));
-            } else {
+            if !pool.admit(step, (wrapper, mark), Some(from), Some(id)) {
                 // It can be sent again and again. A longer pause for ours alone would reveal them.
                 bytes += OPENING_COST;
             }

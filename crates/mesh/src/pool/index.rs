@@ -1,6 +1,7 @@
 //! Which wrappers a pool holds. All nodes rank them alike, so full pools settle on the same set.
 
 use core::net::IpAddr;
+use core::ops::RangeInclusive;
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -22,6 +23,8 @@ const HOUR: Duration = Duration::from_secs(3600);
 const ADDRESSES_MAX: usize = 1024;
 /// In a full pool, an author does up to this many times the least work.
 const EFFORT_MAX: u64 = 16;
+/// The wrappers with one head that are compared.
+const COPIES_MAX: usize = 4;
 
 pub(super) struct Index {
     pub(super) terms: PoolTerms,
@@ -53,8 +56,7 @@ struct Rank {
 
 impl Rank {
     fn of(entry: &PoolEntry, now: Now) -> Self {
-        let is_timely = expires_within(entry.head.expires_at(), WRAPPER_AHEAD_MAX, now);
-        Self { is_timely, work: entry.work, id: entry.id }
+        Self { is_timely: is_timely(entry.head.expires_at(), now), work: entry.work, id: entry.id }
     }
 }
 
@@ -92,8 +94,38 @@ impl Index {
     }
 
     pub(super) fn marked(&self, mark: u64) -> impl Iterator<Item = &Held> {
-        let marked = self.by_mark.range((mark, WrapperId(0))..=(mark, WrapperId(u64::MAX)));
-        marked.map(|(_, id)| &self.held[id])
+        self.marked_within(mark..=mark)
+    }
+
+    pub(super) fn marked_within(&self, marks: RangeInclusive<u64>) -> impl Iterator<Item = &Held> {
+        let (first, last) = ((*marks.start(), WrapperId(0)), (*marks.end(), WrapperId(u64::MAX)));
+        self.by_mark.range(first..=last).map(|(_, id)| &self.held[id])
+    }
+
+    pub(super) fn set_mark<R: Read>(&mut self, step: &mut Step<'_, R>, id: WrapperId, mark: u64) {
+        let Some(held) = self.held.get_mut(&id) else { return };
+        self.by_mark.remove(&(core::mem::replace(&mut held.entry.mark, mark), id));
+        self.by_mark.insert((mark, id));
+        write(step, PoolWrite::Mark(id, mark));
+    }
+
+    /// Returns true if the pool has this wrapper with any trailer. A head alone is easily copied.
+    // req: ERD-28
+    pub(super) fn has_copy<R: Read>(
+        &self,
+        step: &Step<'_, R>,
+        wrapper: &Wrapper,
+    ) -> Result<bool, R::Error> {
+        for entry in self.entries().filter(|entry| entry.head == *wrapper.head()).take(COPIES_MAX) {
+            if step
+                .store
+                .pooled(entry.id)?
+                .is_some_and(|held| held.ciphertext() == wrapper.ciphertext())
+            {
+                return Ok(true);
+            }
+        }
+        Ok(false)
     }
 
     /// Returns the ids whose first byte is `bucket`, in order.
@@ -123,6 +155,11 @@ impl Index {
             .filter(|rank| is_full && rank.is_timely)
             .map_or(0, |rank| rank.work);
         weakest.saturating_mul(2).clamp(self.terms.work_min, self.terms.work_min * EFFORT_MAX)
+    }
+
+    /// Returns this work as a multiple of the least.
+    pub(super) fn effort_of(&self, work: u64) -> u64 {
+        (work / self.terms.work_min.max(1)).max(1)
     }
 
     /// Keeps a wrapper with enough work if the rules allow it, and returns true if so. `from` is
@@ -211,6 +248,11 @@ impl Index {
 /// Returns true if a pool keeps a wrapper with this expiry, given room.
 pub(super) fn is_keepable(expires_at: UnixMillis, now: Now) -> bool {
     expires_within(expires_at, WRAPPER_EARLY_MAX, now)
+}
+
+/// Returns true if a wrapper with this expiry is neither expired nor early.
+pub(super) fn is_timely(expires_at: UnixMillis, now: Now) -> bool {
+    expires_within(expires_at, WRAPPER_AHEAD_MAX, now)
 }
 
 /// An unattended board without a battery starts in 1970, and a shutdown leaves it no time server.

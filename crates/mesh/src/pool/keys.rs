@@ -41,7 +41,9 @@ impl Mesh {
         let accepted = self.contact_book.ids().filter_map(|id| self.contact_book.accepted(&id));
         let of_contacts =
             accepted.flat_map(|known| known.card_drops()).map(|drop| ReadKey::new(&drop.read_key));
-        self.own_read_keys().into_iter().chain(self.admin_keys()).chain(of_contacts).collect()
+        let of_errands = self.pool.pool.iter().flat_map(|pool| pool.errands.keys()).cloned();
+        let others = self.admin_keys().chain(of_contacts).chain(of_errands);
+        self.own_read_keys().into_iter().chain(others).collect()
     }
 
     pub(crate) fn own_read_keys(&self) -> Vec<ReadKey> {
@@ -94,21 +96,24 @@ impl Mesh {
         Ok(())
     }
 
-    /// Tries one new key with the wrappers in the pool, and returns the cards that it opens.
-    pub(crate) fn find_pooled_cards<R: Read>(
+    /// Tries one new key with the wrappers in the pool, and returns the cards and answers that it
+    /// opens.
+    pub(crate) fn search_pool<R: Read>(
         &mut self,
         step: &Step<'_, R>,
     ) -> Result<Vec<Unwrapped>, R::Error> {
         let Some(pool) = &mut self.pool.pool else { return Ok(Vec::new()) };
-        let Some(key) = pool.cards.new.pop() else { return Ok(Vec::new()) };
+        let of_card = pool.cards.new.pop().inspect(|key| pool.cards.searched.push(key.clone()));
+        let Some(key) = of_card.or_else(|| pool.errands.next_search()) else {
+            return Ok(Vec::new());
+        };
         let mut found = Vec::new();
         for entry in
             pool.index.entries().filter(|entry| key.recognises(&entry.head)).take(SEARCHED_MAX)
         {
             let opened = step.store.pooled(entry.id)?.and_then(|wrapper| key.open(&wrapper));
-            found.extend(opened.filter(|one| matches!(one.contents, Contents::Card(_))));
+            found.extend(opened.filter(|one| !matches!(one.contents, Contents::Envelope(_))));
         }
-        pool.cards.searched.push(key);
         Ok(found)
     }
 

@@ -1,5 +1,6 @@
 //! Our own wrappers: what is due for the pool, its proof of work, and what goes into a bundle.
 
+use core::ops::RangeInclusive;
 use core::time::Duration;
 use std::collections::{BTreeMap, VecDeque};
 
@@ -12,6 +13,7 @@ use tortalk_model::{EnvelopeId, IdentityKey, MonoMillis, Now, UnixMillis};
 use tortalk_records::PacketRoute;
 use tortalk_seal::wrapping::{Contents, ReadKey};
 
+use super::errands::{Task, Topic};
 use super::index::is_keepable;
 use super::{Pool, Pooling};
 use crate::contact_book::KINDS;
@@ -19,11 +21,11 @@ use crate::rate_limit::TokenBucket;
 use crate::step::Step;
 use crate::{HeldEnvelope, Mesh, Purpose, Read};
 
-const HOUR: Duration = Duration::from_secs(3600);
+pub(super) const HOUR: Duration = Duration::from_secs(3600);
 /// Maximum own envelopes that are considered, oldest first.
 const PENDING_MAX: usize = 4096;
 /// A wrapper's life is shortened by up to this many hours, so that a new one does not stand out.
-const JITTER_HOURS: u8 = 12;
+pub(super) const JITTER_HOURS: u8 = 12;
 /// A waiting envelope is wrapped again when its wrapper has less than this left.
 pub(super) const RENEW_WITHIN: Duration = Duration::from_secs(24 * 3600);
 /// Carriers keep a wrapper whose author's clock is wrong by less than this.
@@ -74,6 +76,9 @@ struct Pending {
 enum Subject {
     Envelope(EnvelopeId),
     Card(CardKind),
+    Errand(Task),
+    /// A relay's answer to a neighbour.
+    Answer,
 }
 
 /// The clock by which a wrapper expires.
@@ -97,7 +102,21 @@ impl OwnWrappers {
     }
 
     pub(super) fn waiting(&self) -> usize {
-        self.due.len() + usize::from(self.job.is_some())
+        self.due.len() + self.job.iter().filter(|job| job.subject != Subject::Answer).count()
+    }
+
+    /// What is due without a job waits for the next hour's budget.
+    pub(super) const fn is_working(&self) -> bool {
+        self.job.is_some()
+    }
+
+    /// Returns the least age of an envelope of the last review, by its recipient's clock.
+    pub(super) fn age_of(&self, id: &EnvelopeId, their_now: UnixMillis) -> Option<Duration> {
+        Some(Duration::from_millis(their_now.0.saturating_sub(self.pending.get(id)?.sealed_at.0)))
+    }
+
+    pub(super) fn has_written_through_pool(&self, contact: &IdentityKey) -> bool {
+        self.wrapping_contacts.contains(contact)
     }
 }
 
@@ -111,15 +130,21 @@ impl Pending {
 
 impl Pool {
     /// Returns true if a wrapper with this mark has enough life left for a carrier at `time`.
-    fn has_wrapper(&self, mark: u64, time: UnixMillis) -> bool {
+    pub(super) fn has_wrapper(&self, mark: u64, time: UnixMillis) -> bool {
         let wanted = time.saturating_add(RENEW_WITHIN)..=time.saturating_add(WRAPPER_AHEAD_MAX);
+        self.expiries(mark).any(|at| wanted.contains(&at))
+    }
+
+    pub(super) fn newest_expiry(&self, mark: u64) -> Option<UnixMillis> {
+        self.expiries(mark).max()
+    }
+
+    /// Returns the expiries of the wrappers with this mark that are held, being mined or just made.
+    fn expiries(&self, mark: u64) -> impl Iterator<Item = UnixMillis> {
         let held = self.index.marked(mark).map(|held| held.entry.head.expires_at());
-        let job = self.own.job.iter().filter(|job| job.mark == mark);
-        let mut made = self.own.made_at.range((mark, *wanted.start())..=(mark, *wanted.end()));
-        made.next().is_some()
-            || held
-                .chain(job.map(|job| job.wrapper.head().expires_at()))
-                .any(|at| wanted.contains(&at))
+        let job = self.own.job.iter().filter(move |job| job.mark == mark);
+        let made = self.own.made_at.range((mark, UnixMillis(0))..=(mark, UnixMillis(u64::MAX)));
+        held.chain(job.map(|job| job.wrapper.head().expires_at())).chain(made.map(|(at, _)| at.1))
     }
 }
 
@@ -184,7 +209,7 @@ impl Mesh {
     // req: WRP-07
     pub(super) fn review_own_wrappers<R: Read>(
         &mut self,
-        step: &Step<'_, R>,
+        step: &mut Step<'_, R>,
     ) -> Result<(), R::Error> {
         let Some(pool) = &mut self.pool.pool else { return Ok(()) };
         pool.own.made_at.retain(|_, at| step.now.mono.since(*at) < HOUR);
@@ -203,16 +228,25 @@ impl Mesh {
             }
             pending.insert(id, known);
         }
-        due.sort_by_key(|(len, _)| *len);
+        self.pool.pool.iter_mut().for_each(|pool| pool.own.pending = core::mem::take(&mut pending));
+        self.review_errands(step);
+        let Some(pool) = &self.pool.pool else { return Ok(()) };
         let is_due = |&(subject, dating): &(Subject, Dating)| {
             self.mark_of(subject)
                 .is_some_and(|mark| !pool.has_wrapper(mark, self.time_by(dating, now)))
         };
-        let cards = KINDS.map(|kind| (Subject::Card(kind), Dating::Own));
-        let due = due.into_iter().map(|(_, task)| task).chain(cards);
-        let due = due.filter(is_due).collect();
+        due.extend(KINDS.map(|kind| (usize::MAX, (Subject::Card(kind), Dating::Own))));
+        due.retain(|(_, task)| is_due(task));
+        due.extend(self.due_errands(pool, now).into_iter().map(|task| {
+            let len = match task.topic {
+                Topic::Deposit(id) => pool.own.pending.get(&id).map_or(0, |known| known.len),
+                _ => 0,
+            };
+            (len, (Subject::Errand(task), Dating::Own))
+        }));
+        due.sort_by_key(|(len, _)| *len);
         if let Some(pool) = &mut self.pool.pool {
-            (pool.own.pending, pool.own.due) = (pending, due);
+            pool.own.due = due.into_iter().map(|(_, task)| task).collect();
         }
         Ok(())
     }
@@ -223,11 +257,11 @@ impl Mesh {
         step: &mut Step<'_, R>,
     ) -> Result<(), R::Error> {
         let Some(pool) = &mut self.pool.pool else { return Ok(()) };
-        if let Some(Job { wrapper, mark, .. }) = pool.own.job.take_if(|job| job.is_mined) {
-            let id = wrapper.id();
-            pool.own.made_at.insert((mark, wrapper.head().expires_at()), step.now.mono);
-            if pool.index.admit(step, (wrapper, mark), None) {
-                pool.offer(id, None);
+        if let Some(Job { subject, wrapper, mark, .. }) = pool.own.job.take_if(|job| job.is_mined) {
+            let head = *wrapper.head();
+            pool.own.made_at.insert((mark, head.expires_at()), step.now.mono);
+            if pool.admit(step, (wrapper, mark), None, None) && subject == Subject::Answer {
+                pool.errands.on_mined(&head);
             }
         }
         while let Some(own) = self.pool.pool.as_mut().map(|pool| &mut pool.own)
@@ -238,6 +272,21 @@ impl Mesh {
                 break;
             }
         }
+        self.begin_answer(step)
+    }
+
+    /// Mines what the uplink has brought, once the user's own wrappers are made.
+    fn begin_answer<R: Read>(&mut self, step: &mut Step<'_, R>) -> Result<(), R::Error> {
+        let idle = self.pool.pool.as_mut().filter(|pool| pool.own.job.is_none());
+        let Some(Pool { index, own, uplink: Some(uplink), .. }) = idle else { return Ok(()) };
+        match uplink.next_answer(step, index)? {
+            Some((wrapper, work)) => {
+                let (subject, mark) =
+                    (Subject::Answer, u64::from_be_bytes(array(&mut *self.entropy)));
+                own.job = Some(Job { subject, wrapper, mark, work, is_mined: false });
+            }
+            None => uplink.mark_finished(step, (index, &self.keyring)),
+        }
         Ok(())
     }
 
@@ -246,11 +295,21 @@ impl Mesh {
     // req: WRP-08
     pub(super) fn withdraw_wrappers<R: Read>(&mut self, step: &mut Step<'_, R>, id: EnvelopeId) {
         let mark = self.keyring.author_mark(id.as_bytes());
+        self.withdraw_marked(step, mark..=mark);
+        self.withdraw_marked(step, self.errand_marks(Topic::Deposit(id)));
+    }
+
+    pub(super) fn withdraw_marked<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        marks: RangeInclusive<u64>,
+    ) {
         let Some(pool) = &mut self.pool.pool else { return };
-        pool.own.job.take_if(|job| job.subject == Subject::Envelope(id));
-        let kept = pool.index.marked(mark).filter(|held| !held.is_given);
-        for wrapper in Vec::from_iter(kept.map(|held| held.entry.id)) {
-            pool.index.remove(step, wrapper);
+        pool.own.job.take_if(|job| marks.contains(&job.mark));
+        let kept = pool.index.marked_within(marks).filter(|held| !held.is_given);
+        for entry in Vec::from_iter(kept.map(|held| held.entry)) {
+            pool.own.made_at.remove(&(entry.mark, entry.head.expires_at()));
+            pool.index.remove(step, entry.id);
         }
     }
 
@@ -298,18 +357,22 @@ impl Mesh {
         (subject, dating): (Subject, Dating),
     ) -> Result<bool, R::Error> {
         let time = self.time_by(dating, step.now);
-        let parts = match subject {
-            Subject::Envelope(id) => step.envelope(&id)?.and_then(|held| self.envelope_parts(held)),
-            Subject::Card(kind) => self.card_parts(kind),
+        let wrapper = match subject {
+            Subject::Envelope(id) => {
+                let parts = step.envelope(&id)?.and_then(|held| self.envelope_parts(held));
+                parts.map(|parts| self.wrap_for_pool(parts, time))
+            }
+            Subject::Card(kind) => {
+                self.card_parts(kind).map(|parts| self.wrap_for_pool(parts, time))
+            }
+            Subject::Errand(task) => self.wrap_errand(step, task)?,
+            Subject::Answer => None,
         };
-        let (Some((key, contents)), Some(mark), Some(pool)) =
-            (parts, self.mark_of(subject), &mut self.pool.pool)
+        let (Some(wrapper), Some(mark), Some(pool)) =
+            (wrapper, self.mark_of(subject), &mut self.pool.pool)
         else {
             return Ok(true);
         };
-        let [random] = array(&mut *self.entropy);
-        let life = WRAPPER_LIFE - HOUR * u32::from(random % JITTER_HOURS);
-        let wrapper = key.wrap(&contents, time.saturating_add(life), &mut *self.entropy);
         let work = pool.index.work_needed();
         let cost = wrapper.head().size() as u64 * work / pool.index.terms.work_min.max(1);
         // req: WRP-09
@@ -325,6 +388,8 @@ impl Mesh {
     fn mark_of(&self, subject: Subject) -> Option<u64> {
         Some(match subject {
             Subject::Envelope(id) => self.keyring.author_mark(id.as_bytes()),
+            Subject::Errand(task) => self.errand_mark(task),
+            Subject::Answer => return None,
             Subject::Card(kind) => {
                 let card = self.published_card(kind)?;
                 let key = card.sealing_keys().iter().max_by_key(|key| key.not_after)?;
@@ -349,6 +414,12 @@ impl Mesh {
     fn envelope_parts(&self, held: HeldEnvelope) -> Option<(ReadKey, Contents)> {
         let key = self.read_key_of(&held.contact, held.envelope.header().mailbox)?;
         Some((key, Contents::Envelope(Box::new(held.envelope))))
+    }
+
+    fn wrap_for_pool(&mut self, (key, contents): (ReadKey, Contents), time: UnixMillis) -> Wrapper {
+        let [random] = array(&mut *self.entropy);
+        let life = WRAPPER_LIFE - HOUR * u32::from(random % JITTER_HOURS);
+        key.wrap(&contents, time.saturating_add(life), &mut *self.entropy)
     }
 
     fn wrap_for_bundle(&mut self, (key, contents): (ReadKey, Contents)) -> Wrapper {
