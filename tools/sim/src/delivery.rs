@@ -30,6 +30,10 @@ pub enum Route {
     Strangers,
     /// A stick that they pass on.
     Stick,
+    /// Relays, which one user reaches only through a stranger who shares their internet.
+    Uplink,
+    /// A stick with the pools of two strangers, each in one neighbourhood.
+    Courier,
 }
 
 /// The event that occurs while the users write.
@@ -79,8 +83,20 @@ pub(crate) struct Variation {
 
 impl Route {
     /// All routes.
-    pub const ALL: [Self; 6] =
-        [Self::Lan, Self::Relay, Self::Tor, Self::Friends, Self::Strangers, Self::Stick];
+    pub const ALL: [Self; 8] = [
+        Self::Lan,
+        Self::Relay,
+        Self::Tor,
+        Self::Friends,
+        Self::Strangers,
+        Self::Stick,
+        Self::Uplink,
+        Self::Courier,
+    ];
+
+    pub(crate) const fn has_relays(self) -> bool {
+        matches!(self, Self::Relay | Self::Uplink)
+    }
 
     /// Returns its part of a cell's name.
     pub const fn name(self) -> &'static str {
@@ -91,6 +107,8 @@ impl Route {
             Self::Friends => "friends",
             Self::Strangers => "strangers",
             Self::Stick => "stick",
+            Self::Uplink => "uplink",
+            Self::Courier => "courier",
         }
     }
 }

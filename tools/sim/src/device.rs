@@ -83,6 +83,7 @@ pub(crate) struct Device {
     pub(crate) drops_envelopes: bool,
     /// The terms on which it carries for everyone, if it does.
     pub(crate) pool: Option<tortalk_mesh::PoolTerms>,
+    pub(crate) errands: tortalk_mesh::errand_io::ErrandTerms,
     pub(crate) has_push: bool,
     /// True if it is a web page whatever its number.
     pub(crate) is_page: bool,
@@ -172,6 +173,7 @@ impl Device {
             asleep: false,
             drops_envelopes: false,
             pool: None,
+            errands: Default::default(),
             has_push: false,
             is_page: false,
             group_settings: Default::default(),
@@ -295,6 +297,10 @@ impl Device {
         self.place.filter(|_| !self.asleep)
     }
 
+    pub(crate) fn has_internet(&self) -> bool {
+        self.network().is_some() && !self.lacks_internet
+    }
+
     /// Returns its address, if it is in a network.
     pub(crate) fn address(&self) -> Option<SocketAddr> {
         self.network().map(|place| address_of(self.index, place, self.lease))
@@ -342,6 +348,7 @@ impl Device {
             outbox: Rc::default(),
             disk: self.disk,
             pool: self.pool,
+            errands: self.errands.clone(),
             has_push: self.has_push,
             group_settings: self.group_settings,
             crash_point: None,
@@ -446,6 +453,7 @@ impl Device {
         let driver = engine.driver_mut();
         (driver.now, driver.disk, driver.pool) = (now, self.disk, self.pool);
         (driver.has_push, driver.group_settings) = (self.has_push, self.group_settings);
+        driver.errands.clone_from(&self.errands);
         driver.direct_link_obstacle = self.direct.obstacle(driver.is_web_page);
         driver.crash_point = self.crash.map(|(point, _)| point);
         // The driver borrows these for the duration of the run.

@@ -25,6 +25,7 @@
 //! - [`linked`]: scenes and histories of people with several devices
 //! - [`secrecy`], [`slow_routes`]: what key chains protect, and what they cost
 //! - [`group_secrecy`]: what the daily keys of groups protect
+//! - [`uplink`]: people without internet who reach their relays through a neighbour
 //! - [`shrink`]: smaller plans that fail likewise
 //!
 //! This crate is for checks. It never ends up in a program that people run, and
@@ -60,6 +61,7 @@ pub mod time;
 pub mod town;
 mod trace;
 pub mod travels;
+pub mod uplink;
 mod violation;
 mod world;
 

@@ -354,7 +354,8 @@ pub fn plan(seed: u64) -> Plan {
     plan
 }
 
-/// In one plan in four, users switch carrying for everyone and share a stick.
+/// In one plan in four, users switch carrying for everyone, sending through neighbours and sharing
+/// their internet, and share a stick.
 pub(crate) fn off_grid_incidents(
     seed: u64,
     users: usize,
@@ -374,7 +375,15 @@ pub(crate) fn off_grid_incidents(
             },
         )
     };
-    (0..count).map(incident).collect()
+    let mut incidents = Vec::from_iter((0..count).map(incident));
+    incidents.extend((0..count / 2).map(|_| {
+        let (at, device) = (Moment(dice.between(FIRST_EVENT_MS..=until.0)), dice.index(users));
+        match (dice.chance(500), dice.chance(800)) {
+            (true, is_on) => (at, Incident::UseNeighbours { device, is_on }),
+            (false, is_on) => (at, Incident::ShareInternet { device, is_on }),
+        }
+    }));
+    incidents
 }
 
 /// Returns every ordered triple of life events, each with random actors and a random route. Half of

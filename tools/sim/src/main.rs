@@ -39,7 +39,8 @@ use life_report::Run;
     group(ArgGroup::new("one").args(["seed", "case"])),
     group(ArgGroup::new("mode")
         .args(["table", "waits", "life", "pairs", "case", "travels", "town", "groups"])
-        .args(["slow_routes", "delivery", "joins", "group_secrecy", "devices", "device_histories"]))
+        .args(["slow_routes", "delivery", "joins", "group_secrecy", "devices", "device_histories"])
+        .arg("uplink_town"))
 )]
 struct Arguments {
     /// Number of seeds
@@ -76,6 +77,13 @@ struct Arguments {
     /// With --town: also run it with carriers that withhold wrappers, and under two floods
     #[arg(long, requires = "town")]
     hostile: bool,
+    /// Measure how many texts reach and leave the town through uplinks
+    #[arg(long, value_enum, value_name = "LAYOUT")]
+    uplink_town: Option<tortalk_sim::uplink::Layout>,
+    /// With --uplink-town: the number of places, each with five people
+    #[arg(long, value_name = "N", default_value_t = 20, requires = "uplink_town")]
+    #[arg(value_parser = clap::value_parser!(u8).range(3..=30))]
+    places: u8,
     /// Sample histories of a group, with partitions, failures, life events and hostile members
     #[arg(long)]
     groups: bool,
@@ -194,6 +202,9 @@ fn main() -> ExitCode {
         _ if let Some(people) = arguments.joins => print_join_costs(people, &arguments),
         _ if let Some(plot) = &arguments.town => {
             town_report::run(arguments.seed.unwrap_or(1), plot, arguments.hostile)
+        }
+        _ if let Some(layout) = arguments.uplink_town => {
+            town_report::run_connected(arguments.seed.unwrap_or(1), arguments.places.into(), layout)
         }
         _ if arguments.slow_routes => slow_routes_report::run(&arguments),
         _ if arguments.travels => run_travels(&arguments),

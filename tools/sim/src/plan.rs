@@ -131,6 +131,20 @@ pub enum Incident {
         /// The size of its pool in KiB, or `None` for off.
         pool_kib: Option<usize>,
     },
+    /// A user switches sending through neighbours.
+    UseNeighbours {
+        /// The device.
+        device: usize,
+        /// The new setting.
+        is_on: bool,
+    },
+    /// A user switches sharing their internet.
+    ShareInternet {
+        /// The device.
+        device: usize,
+        /// The new setting.
+        is_on: bool,
+    },
     /// A device turns into a carrier that offers wrappers and never gives them.
     Withhold {
         /// The device.

@@ -2,6 +2,7 @@
 //!
 //! Callers pass the true time, which the relay converts to its own clock.
 
+mod errands;
 mod losses;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -18,7 +19,9 @@ use tortalk_model::limits::relay::STREAM_LIFE_MAX;
 use tortalk_model::{Envelope, EnvelopeId, Epoch, MailboxKey, PurgeKey, RelayKey, UnixMillis};
 use tortalk_relay::engine::{Batch, Registered, Sweep, check_card};
 use tortalk_relay::rules::config::Quotas;
-use tortalk_relay::rules::pull::{Proved, SendWindow, check_proof};
+use tortalk_relay::rules::errand::Position;
+use tortalk_relay::rules::pull::{SendWindow, check_proof};
+use tortalk_relay::rules::quota::DepositKey;
 use tortalk_relay::rules::sync::{self, Incoming, Outcome, Window};
 use tortalk_relay::store::{Reader as _, StoreError, Writer as _};
 use tortalk_relay_memory::MemoryBackend;
@@ -76,7 +79,8 @@ struct PullState {
 #[derive(Clone)]
 enum StoreOp {
     Deposit(Box<Incoming>),
-    Register(Proved),
+    Register(MailboxKey, Option<DepositKey>),
+    Fetch(MailboxKey, Vec<Position>),
     Acknowledge(MailboxKey, u64),
     Purge(Vec<PurgeKey>),
     PutCard(PutCard),
@@ -88,6 +92,7 @@ enum StoreOpResult {
     Deposited(Outcome),
     Registered(Registered),
     Card(CardPutResult),
+    Copied(Vec<u64>),
     Nothing,
 }
 
@@ -316,7 +321,7 @@ impl Relay {
         let Ok(proved) = check_proof(&proof, &challenge, relay, &self.authorities) else {
             return Ok(vec![(call, end(PullEnd::Again))]);
         };
-        let registered = self.apply(now, StoreOp::Register(proved))?;
+        let registered = self.apply(now, StoreOp::Register(proved.mailbox, proved.deposit_key))?;
         let StoreOpResult::Registered(Registered::New(until) | Registered::Again(until)) =
             registered
         else {
@@ -417,10 +422,11 @@ impl Relay {
         let mut batch = Batch::new(self.backend.group()?, clock, self.quotas)?;
         let done = match deed {
             StoreOp::Deposit(incoming) => StoreOpResult::Deposited(batch.deposit(incoming)?),
-            StoreOp::Register(proved) => {
-                let done = batch.register(&proved.mailbox, proved.deposit_key.clone())?;
+            StoreOp::Fetch(mailbox, oldest) => StoreOpResult::Copied(batch.fetch(mailbox, oldest)?),
+            StoreOp::Register(mailbox, deposit_key) => {
+                let done = batch.register(mailbox, deposit_key.clone())?;
                 if let Registered::New(until) | Registered::Again(until) = done {
-                    self.registered.insert(proved.mailbox, until);
+                    self.registered.insert(*mailbox, until);
                 }
                 StoreOpResult::Registered(done)
             }

@@ -1,8 +1,9 @@
-//! `--town`: runs the town under each condition, and prints the results.
+//! `--town` and `--uplink-town`: runs the town, and prints the results.
 
 use std::path::Path;
 
 use tortalk_sim::town::{Conditions, Town, plot, share};
+use tortalk_sim::uplink::{ConnectedTown, Layout};
 
 const DAYS: usize = 7;
 
@@ -39,5 +40,15 @@ pub(crate) fn run(seed: u64, plot_file: &Path, is_hostile: bool) -> bool {
     ];
     std::fs::write(plot_file, plot(&series, DAYS))
         .inspect_err(|error| println!("cannot write the plot: {error}"))
+        .is_ok()
+}
+
+pub(crate) fn run_connected(seed: u64, places: usize, layout: Layout) -> bool {
+    let town = ConnectedTown::generate(seed, places, layout);
+    let flooding = town.flooding();
+    println!("flooding delivers {} of {} texts within a day", flooding.possible, flooding.texts);
+    town.run(seed)
+        .inspect(|figures| println!("{figures}"))
+        .inspect_err(|violation| println!("{violation}"))
         .is_ok()
 }

@@ -14,6 +14,7 @@ mod punching;
 mod relays;
 mod routes;
 mod transfers;
+pub(crate) mod uplinks;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -85,6 +86,8 @@ enum SimEvent {
     CheckSockets(usize),
     /// A relay pushes for this envelope if it still has it.
     PushDue(usize, Box<Envelope>),
+    /// A device writes its pool to the stick once that is idle, and at this time at the latest.
+    LeavePool(usize, Moment),
     /// A crashed process restarts.
     Start(usize),
     /// A device resumes after a suspend of `ms` milliseconds.
@@ -110,6 +113,9 @@ pub(crate) struct World {
     next_cable: u64,
     /// The wrappers that each device has left on the shared stick.
     stick: BTreeMap<usize, Vec<tortalk_model::wrapper::Wrapper>>,
+    /// The pools on it.
+    stick_pools: BTreeMap<usize, Vec<tortalk_model::wrapper::Wrapper>>,
+    uplinks: uplinks::Uplinks,
     /// One-way partitions, as (sender, receiver).
     partitions: BTreeSet<(usize, usize)>,
     /// True while all devices must stay off.
@@ -187,6 +193,8 @@ impl World {
             cables: BTreeMap::new(),
             next_cable: 1,
             stick: BTreeMap::new(),
+            stick_pools: BTreeMap::new(),
+            uplinks: uplinks::Uplinks::default(),
             partitions: BTreeSet::new(),
             all_off: false,
             net: SimRng::branch(plan.seed, 1),
@@ -335,6 +343,7 @@ impl World {
                 self.push_if_waiting(relay, &envelope);
                 Ok(())
             }
+            SimEvent::LeavePool(device, deadline) => self.leave_pool(device, deadline),
             SimEvent::Audit => self.audit(),
             SimEvent::Incident(number) => {
                 let incident = self.plan.incidents[number].1.clone();

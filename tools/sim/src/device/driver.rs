@@ -15,6 +15,7 @@ use tortalk_engine::settings::GroupSettings;
 use tortalk_engine::{Core, Driver, EngineInput, Host, NetworkState};
 use tortalk_keys::acquaintance::Acquaintances;
 use tortalk_keys::relay::RelayAddress;
+use tortalk_mesh::errand_io::{ErrandTerms, UplinkAction};
 use tortalk_mesh::{
     Access, Dial, LinkAction, LinkId, OnionDial, PunchAction, Ready, RelayAction, Write,
 };
@@ -46,6 +47,7 @@ pub(crate) struct SimDriver {
     pub(super) has_push: bool,
     pub(super) group_settings: GroupSettings,
     pub(super) pool: Option<tortalk_mesh::PoolTerms>,
+    pub(super) errands: ErrandTerms,
     pub(super) direct_link_obstacle: Option<DirectReason>,
     pub(super) network: Option<NetworkReport>,
     pub(super) acquaintances: Arc<Acquaintances>,
@@ -113,6 +115,10 @@ impl Host for SimDriver {
 
     fn pool_terms(&self) -> Option<tortalk_mesh::PoolTerms> {
         self.pool
+    }
+
+    fn errand_terms(&self) -> ErrandTerms {
+        self.errands.clone()
     }
 
     fn group_settings(&self) -> GroupSettings {
@@ -216,6 +222,13 @@ impl Driver for SimDriver {
 
     fn dial_pool(&mut self, address: core::net::SocketAddr) {
         self.outbox.borrow_mut().record(|round| round.pool_dials.push(address));
+    }
+
+    /// A stop needs no action, since a report for an unknown batch is ignored.
+    fn run_errands(&mut self, action: UplinkAction) {
+        if let UplinkAction::Run(batch) = action {
+            self.outbox.borrow_mut().record(|round| round.errands.push(*batch));
+        }
     }
 
     fn dial_onion(&mut self, dial: OnionDial) {

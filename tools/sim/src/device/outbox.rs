@@ -28,6 +28,7 @@ pub(crate) struct Round {
     pub(crate) onion_dials: Vec<OnionDial>,
     pub(crate) invite_dials: Vec<OnionDial>,
     pub(crate) pool_dials: Vec<core::net::SocketAddr>,
+    pub(crate) errands: Vec<tortalk_mesh::errand_io::ErrandBatch>,
     pub(crate) invites: Option<Vec<[u8; 32]>>,
     pub(crate) access: Option<Access>,
     pub(crate) beacon: bool,

@@ -99,8 +99,10 @@ pub(crate) fn run(cell: Cell, seed: u64, keep: TraceRetention) -> (Outcome, Vec<
     if variation.is_slow {
         plan.latency_ms = (140, 160);
     }
-    if cell.route == Route::Relay || cell.situation == Situation::RelayLoss {
-        plan.relays = 1 + usize::from(cell.route == Route::Relay && dice.chance(500));
+    // People who lose their only relay have to exchange invites, for which both need the internet.
+    let needs_second = (cell.route, cell.situation) == (Route::Uplink, Situation::RelayLoss);
+    if cell.route.has_relays() || cell.situation == Situation::RelayLoss {
+        plan.relays = 1 + usize::from(needs_second || cell.route.has_relays() && dice.chance(500));
     }
     let person = |user: usize| Person {
         place: Some(0),
@@ -110,7 +112,7 @@ pub(crate) fn run(cell: Cell, seed: u64, keep: TraceRetention) -> (Outcome, Vec<
         ),
         ..Person::default()
     };
-    plan.people = (0..=people).map(person).collect();
+    plan.people = (0..=people + usize::from(cell.route == Route::Courier)).map(person).collect();
     let mut world = match World::new(&plan, keep) {
         Ok(world) => world,
         Err(broken) => {
@@ -190,6 +192,11 @@ impl Trial {
 
     const fn carrier(&self) -> usize {
         self.people
+    }
+
+    /// Returns the carrier who visits a user. A courier's two neighbourhoods each have their own.
+    fn carrier_of(&self, user: usize) -> usize {
+        self.carrier() + if self.route == Some(Route::Courier) { user % 2 } else { 0 }
     }
 }
 

@@ -55,6 +55,9 @@ impl World {
         for address in round.pool_dials {
             self.dial_pool(device, address);
         }
+        for batch in round.errands {
+            self.run_errands(device, batch)?;
+        }
         for dial in round.invite_dials {
             self.dial_invite(device, dial);
         }

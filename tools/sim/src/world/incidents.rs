@@ -40,6 +40,10 @@ impl World {
                 );
             }
             Incident::Carry { device, pool_kib } => self.switch_pool(device, pool_kib),
+            Incident::UseNeighbours { device, is_on } => self.use_neighbours(device, is_on),
+            Incident::ShareInternet { device, is_on } => {
+                self.share_internet(device, is_on.then(super::uplinks::usual_terms));
+            }
             Incident::Withhold { device } => self.devices[device].withholds_wrappers = true,
             Incident::Flood { device, effort } => self.flood_pool(device, effort)?,
             Incident::Stick { device } => self.use_stick(device)?,

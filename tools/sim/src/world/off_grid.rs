@@ -1,6 +1,7 @@
 //! Pools, floods and the shared stick.
 
 use core::time::Duration;
+use std::collections::BTreeMap;
 
 use tortalk_engine::EngineInput;
 use tortalk_engine::files::FileInput;
@@ -11,12 +12,15 @@ use tortalk_model::entropy::Entropy as _;
 use tortalk_model::wrapper::{Head, Wrapper};
 use tortalk_records::{PoolEntry, PoolWrite};
 
-use super::World;
+use super::{SimEvent, World};
 use crate::device::{PendingCommand, internal_error};
+use crate::time::{MINUTE, Moment};
 use crate::violation::Violation;
 
 /// Real proofs of work would take days. Ranking and outbidding work alike at any level.
 const WORK_MIN: u64 = 16;
+const BUSY_WAIT_MAX_MS: u64 = MINUTE;
+const BUSY_POLL_INTERVAL_MS: u64 = 250;
 
 impl World {
     pub(super) fn switch_pool(&mut self, device: usize, pool_kib: Option<usize>) {
@@ -25,6 +29,9 @@ impl World {
             (terms.work_min, terms.bytes_max) = (WORK_MIN, kib * 1024);
             terms
         });
+        if pool_kib.is_none() {
+            self.devices[device].errands = Default::default();
+        }
         self.wake_soon(device);
     }
 
@@ -36,15 +43,28 @@ impl World {
             self.net.fill(&mut nonce);
             let mut bytes = Head::new(0, expires_at, nonce, nonce)?.as_bytes().to_vec();
             bytes.resize(Wrapper::LEN_MIN, 0);
-            let mut wrapper = Wrapper::parse(bytes).ok()?;
+            Wrapper::parse(bytes).ok()
+        });
+        let junk = Vec::from_iter(junk);
+        self.replace_pool(device, junk, effort)
+    }
+
+    /// Mines these wrappers, and makes them the pool of a device that is off.
+    pub(super) fn replace_pool(
+        &mut self,
+        device: usize,
+        all: Vec<Wrapper>,
+        effort: u64,
+    ) -> Result<(), Violation> {
+        let puts = all.into_iter().map(|mut wrapper| {
             wrapper.mine(WORK_MIN * effort, u64::MAX);
-            Some(PoolWrite::Put(
+            PoolWrite::Put(
                 PoolEntry::new(wrapper.id(), *wrapper.head(), wrapper.work(), 0),
                 wrapper,
-            ))
+            )
         });
         let writes = Vec::from_iter(
-            [PoolWrite::Clear].into_iter().chain(junk).map(|write| Write::Pool(Box::new(write))),
+            [PoolWrite::Clear].into_iter().chain(puts).map(|write| Write::Pool(Box::new(write))),
         );
         self.on_device(device, |device| {
             let mut store = device.open_store()?;
@@ -59,11 +79,18 @@ impl World {
         let Some((keys, _)) = self.ask_about_bundle(device, BundleQuery::Keys)? else {
             return Ok(());
         };
-        let others =
-            self.stick.iter().filter(|(author, _)| **author != device).flat_map(|(_, all)| all);
-        let opened = Vec::from_iter(
-            others.filter_map(|wrapper| keys.iter().find_map(|key| key.open(wrapper))),
-        );
+        let of_others = |files: &BTreeMap<usize, Vec<Wrapper>>| {
+            let others = files.iter().filter(|(author, _)| **author != device);
+            Vec::from_iter(others.flat_map(|(_, all)| all).cloned())
+        };
+        let (bundled, pooled) = (of_others(&self.stick), of_others(&self.stick_pools));
+        let open = |wrapper| keys.iter().find_map(|key| key.open(wrapper));
+        let opened = Vec::from_iter(bundled.iter().chain(&pooled).filter_map(open));
+        if self.devices[device].pool.is_some() {
+            self.devices[device].submit_input(PendingCommand::Other, |answer| {
+                EngineInput::File(FileInput::Pooled(pooled, answer))
+            });
+        }
         self.record_trace(format_args!("n{device} opens {} wrappers on the stick", opened.len()));
         self.devices[device].submit_input(PendingCommand::Other, |answer| {
             EngineInput::File(FileInput::Unwrapped(opened, answer))
@@ -75,6 +102,25 @@ impl World {
         let wrappers =
             self.ask_about_bundle(device, |reply| BundleQuery::Wrappers(waiting.envelopes, reply))?;
         self.stick.extend(wrappers.map(|wrappers| (device, [waiting.cards, wrappers].concat())));
+        self.leave_pool(device, self.now + BUSY_WAIT_MAX_MS)
+    }
+
+    pub(super) fn leave_pool(&mut self, device: usize, deadline: Moment) -> Result<(), Violation> {
+        if self.devices[device].pool.is_none() {
+            return Ok(());
+        }
+        match self.ask_about_bundle(device, BundleQuery::Pool)?.flatten() {
+            Some(listing) if listing.is_busy && self.now < deadline => {
+                let at = self.now + BUSY_POLL_INTERVAL_MS;
+                self.queue.add(at, SimEvent::LeavePool(device, deadline));
+            }
+            Some(listing) => {
+                let all =
+                    self.ask_about_bundle(device, |reply| BundleQuery::Pooled(listing.ids, reply))?;
+                self.stick_pools.extend(all.map(|all| (device, all)));
+            }
+            None => {}
+        }
         Ok(())
     }
 

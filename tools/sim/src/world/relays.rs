@@ -99,7 +99,7 @@ impl World {
 
     /// Attempts to connect a device to a relay.
     pub(super) fn call_relay(&mut self, device: usize, key: RelayKey, tries: u64) {
-        let reachable = self.devices[device].network().is_some();
+        let reachable = self.devices[device].has_internet();
         let Some(wanted) = self.calls.wanted.get_mut(&(device, key)) else { return };
         if wanted.tries != tries || wanted.call.is_some() {
             return;

@@ -43,6 +43,18 @@ fn a_packet_lost_with_a_duplicate_link_follows_at_once() {
     passes("group/tor/established", &[17]);
 }
 
+#[test]
+fn a_packet_that_overtakes_its_senders_admission_at_an_uplink_is_not_lost() {
+    passes("group/uplink/first-contact", &[8, 12]);
+    passes("group/uplink/key-change", &[6]);
+}
+
+// req: WRP-41, WRP-43
+#[test]
+fn a_stick_with_pools_joins_two_neighbourhoods() {
+    passes("private/courier/first-contact", &[4]);
+}
+
 // req: CAR-44
 #[test]
 fn a_friend_outside_the_group_carries_a_request_to_join() {

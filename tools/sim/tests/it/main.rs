@@ -11,4 +11,5 @@ mod linked;
 mod secrecy;
 mod town;
 mod travels;
+mod uplink;
 mod ways;

@@ -37,7 +37,7 @@ impl Trial {
     pub(super) fn lose_route(&mut self) -> Step {
         let with_internet = match (self.cell.route, self.cell.chat) {
             (Route::Tor, Chat::Group) => Outage::NoOwner,
-            (Route::Tor | Route::Relay, _) => Outage::NoInternet,
+            (Route::Tor | Route::Relay | Route::Uplink, _) => Outage::NoInternet,
             _ => Outage::FarApart,
         };
         let outage =
@@ -45,6 +45,8 @@ impl Trial {
         self.trace(format_args!("outage: {outage:?}"));
         self.switch_route(None)?;
         self.outage = outage;
+        // The neighbour who has shared their internet is gone.
+        self.world.share_internet(self.carrier(), None);
         if outage == Outage::NoOwner {
             self.absent = Some(OWNER);
         }
@@ -146,6 +148,7 @@ impl Trial {
                 ChatAction::AddRelay | ChatAction::KeepRelay => self.has_internet(),
                 ChatAction::ExchangeInvites => self.has_internet() || !says("no-address-advice"),
                 ChatAction::UseTor | ChatAction::CarryForEveryone | ChatAction::UseDrive => true,
+                ChatAction::SendThroughNeighbours => true,
                 _ => false,
             };
             actions.extend(notice.actions.iter().map(|offer| offer.action).filter(is_possible));
@@ -173,6 +176,7 @@ impl Trial {
                 readers.iter().try_for_each(|reader| self.exchange_invites(user, *reader))?;
             }
             ChatAction::CarryForEveryone => self.switch_route(Some(Route::Strangers))?,
+            ChatAction::SendThroughNeighbours => self.switch_route(Some(Route::Uplink))?,
             _ => self.switch_route(Some(Route::Stick))?,
         }
         let is_done = |trial: &Self| {

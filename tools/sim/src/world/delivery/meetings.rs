@@ -7,8 +7,9 @@ use tortalk_model::entropy::Entropy as _;
 
 use super::record::Hops;
 use super::{OWNER, Step, Trial};
-use crate::delivery::Route;
+use crate::delivery::{Chat, Route, Situation};
 use crate::time::{DAY, HOUR, MINUTE, SECOND};
+use crate::world::uplinks::usual_terms;
 
 /// The time within which a possible hop must be made, on a network without delay.
 const HOP_MS: u64 = 10 * SECOND;
@@ -16,6 +17,10 @@ const HOP_MS: u64 = 10 * SECOND;
 const ROUND_TRIPS: u64 = 10;
 /// A dial that comes before the other's onion service is up is repeated after this time (TOR-49).
 const TOR_SETUP_MS: u64 = 20 * SECOND;
+/// An uplink asks a relay for new envelopes at this interval, and reviews that once a minute.
+const POLL_MS: u64 = 11 * MINUTE;
+/// Time for a computer to write its pool to the stick.
+const STICK_MS: u64 = SECOND;
 /// The rounds in which nothing can move, after which the users look for advice.
 const IDLE_ROUNDS_MAX: usize = 3;
 /// More rounds than any story needs.
@@ -44,10 +49,32 @@ impl Trial {
             let device = &mut self.world.devices[user];
             device.place = device.place.and(Some(place));
         }
-        if route == Some(Route::Strangers) {
-            (0..=self.carrier()).for_each(|device| self.world.switch_pool(device, Some(1024)));
+        if matches!(route, Some(Route::Strangers | Route::Courier)) {
+            (0..=self.carrier_of(1)).for_each(|device| self.world.switch_pool(device, Some(1024)));
+        }
+        if route == Some(Route::Uplink) {
+            self.open_uplink();
         }
         Ok(())
+    }
+
+    /// Lets the carrier share its internet with the users who have none, or else cuts one off.
+    fn open_uplink(&mut self) {
+        if self.users().all(|user| !self.world.devices[user].lacks_internet) {
+            let user = match (self.cell.situation, self.cell.chat) {
+                // Errands fetch no requests, so the one who is cut off has to ask.
+                (Situation::FirstContact, Chat::Private) => OWNER,
+                (Situation::FirstContact, Chat::Group) => 1 + self.dice.index(self.people - 1),
+                _ => self.dice.index(self.people),
+            };
+            self.trace(format_args!("n{user} loses the internet"));
+            self.world.devices[user].lacks_internet = true;
+        }
+        for user in self.users() {
+            self.world.use_neighbours(user, self.world.devices[user].lacks_internet);
+        }
+        (0..self.world.relays.len()).for_each(|relay| self.world.switch_relay(relay, true));
+        self.world.share_internet(self.carrier(), Some(usual_terms()));
     }
 
     /// Holds rounds until everything has arrived. Returns false if the route cannot bring it.
@@ -107,6 +134,7 @@ impl Trial {
         self.dice.shuffle(&mut alone);
         match self.route {
             Some(Route::Friends | Route::Strangers | Route::Stick) => alone,
+            Some(Route::Uplink | Route::Courier) => alone,
             _ if !self.variation.is_apart => vec![all],
             Some(Route::Relay) | None => alone,
             Some(Route::Lan | Route::Tor) => {
@@ -145,10 +173,12 @@ impl Trial {
             if self.route == Some(Route::Stick) {
                 present.iter().try_for_each(|user| self.world.use_stick(*user))?;
             }
+            self.bring_courier(present)?;
             // An earlier remedy may have opened another way beside the stick.
             if self.route != Some(Route::Stick) || !self.is_timed {
-                self.wait(self.hop_ms())?;
+                self.wait(self.hop_ms() + if self.needs_uplink(present) { POLL_MS } else { 0 })?;
             }
+            self.bring_courier(present)?;
             for user in self.users() {
                 if self.world.devices[user].is_on() {
                     self.look(user)?;
@@ -167,13 +197,28 @@ impl Trial {
 
     /// Starts the programs of a meeting, and brings the carrier.
     fn gather(&mut self, present: &[usize]) -> Step {
-        if matches!(self.route, Some(Route::Friends | Route::Strangers)) {
-            self.move_to(self.carrier(), HOMES + present[0]);
-            self.start(self.carrier())?;
+        if matches!(self.route, Some(Route::Friends | Route::Strangers | Route::Courier))
+            || self.needs_uplink(present)
+        {
+            self.move_to(self.carrier_of(present[0]), HOMES + present[0]);
+            self.start(self.carrier_of(present[0]))?;
         }
         let stay_on = !self.variation.is_apart && !self.variation.is_brief && self.absent.is_none();
         for user in self.users().filter(|user| stay_on || present.contains(user)) {
             self.start(user)?;
+        }
+        Ok(())
+    }
+
+    fn needs_uplink(&self, present: &[usize]) -> bool {
+        self.route == Some(Route::Uplink) && self.world.devices[present[0]].lacks_internet
+    }
+
+    /// Puts the stick into the stranger's computer. The users never see it.
+    fn bring_courier(&mut self, present: &[usize]) -> Step {
+        if self.route == Some(Route::Courier) {
+            self.world.use_stick(self.carrier_of(present[0]))?;
+            self.wait(STICK_MS)?;
         }
         Ok(())
     }
@@ -222,7 +267,7 @@ impl Trial {
     }
 
     pub(super) fn stop_all(&mut self) -> Step {
-        (0..=self.carrier()).try_for_each(|device| self.stop(device))?;
+        (0..self.world.plan.people.len()).try_for_each(|device| self.stop(device))?;
         self.wait(RESTART_MS)
     }
 }

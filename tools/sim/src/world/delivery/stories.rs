@@ -292,7 +292,10 @@ impl Trial {
         let user = self.actor.max(usize::from(self.cell.chat == Chat::Group));
         let other = if user == self.people - 1 { user - 1 } else { user + 1 };
         let who = self.world.identity_text(other);
-        let removes = self.cell.chat == Chat::Private && self.dice.chance(500);
+        // Errands fetch no contact requests, so nobody can add again a user who is cut off.
+        let removes = self.cell.chat == Chat::Private
+            && self.dice.chance(500)
+            && !self.world.devices[other].lacks_internet;
         self.talk()?;
         self.trace(format_args!("n{user} {} n{other}", if removes { "removes" } else { "blocks" }));
         let (remove, block) =
@@ -334,13 +337,13 @@ impl Trial {
     /// Ends the actor's relay. On the route through relays, its users take a new one.
     fn lose_relay(&mut self) -> Step {
         let lost = self.world.relays.len() - 1;
-        if self.cell.route == Route::Relay {
+        if self.cell.route.has_relays() {
             self.begin_talking()?;
         }
         self.trace(format_args!("r{lost} is gone"));
         self.world.relays[lost].gone = Some(RelayDown::Unreachable);
         self.world.switch_relay(lost, false);
-        if self.cell.route != Route::Relay {
+        if !self.cell.route.has_relays() {
             return self.talk();
         }
         let is_shared = lost == 0;
@@ -360,6 +363,9 @@ impl Trial {
         let error = self.dice.pick(&CLOCK_ERRORS_MS).cast_signed();
         let offset_ms = if self.dice.chance(500) { error } else { -error };
         let user = self.actor;
+        // A relay refuses envelopes from further ahead, and an errand cannot report that.
+        let is_cut_off = self.world.devices[user].lacks_internet;
+        let offset_ms = if is_cut_off { offset_ms.min(DAY.cast_signed()) } else { offset_ms };
         self.trace(format_args!("the clock of n{user} is off by {} minutes", offset_ms / 60_000));
         self.world.devices[user].clock.set(self.world.now, offset_ms);
         match self.talk() {
