@@ -122,6 +122,7 @@ pub fn all() -> Vec<Case> {
         (Role::Node, files::receiving::SCRIPTS),
         (Role::Node, files::sending::SCRIPTS),
         (Role::Node, files::uploading::SCRIPTS),
+        (Role::Node, files::fragments::SCRIPTS),
         (Role::Node, limits::SCRIPTS),
         (Role::Node, carrying::forwarding::SCRIPTS),
         (Role::Node, carrying::accepting::SCRIPTS),
@@ -154,6 +155,7 @@ pub fn all() -> Vec<Case> {
         (Role::Relay, relay::push::news::SCRIPTS),
         (Role::Relay, relay::websocket::SCRIPTS),
         (Role::Relay, relay::stun::SCRIPTS),
+        (Role::Relay, relay::errands::SCRIPTS),
         (Role::Relay, attacks::calls::SCRIPTS),
     ] {
         all.extend(scripts.iter().map(|s| Case {

@@ -24,6 +24,7 @@ pub const GROUPS: &[&str] = &[
     "websocket",
     "stun",
     "push",
+    "errands",
 ];
 
 /// A features file. Without one, a target is assumed to implement everything.
@@ -96,6 +97,9 @@ pub fn groups_of(case: &Case) -> Vec<&'static str> {
     }
     if case.id.starts_with("push.") {
         return vec!["relay", "push"];
+    }
+    if case.id.starts_with("errand.") {
+        return vec!["relay", "errands"];
     }
     if case.role == Role::Relay {
         return if case.req.starts_with("BLB-") { vec!["relay", "blobs"] } else { vec!["relay"] };
@@ -213,6 +217,7 @@ mod tests {
         };
         assert_eq!(areas("blobs"), ["blob"].into());
         assert_eq!(areas("stun"), ["relay-stun"].into());
+        assert_eq!(areas("errands"), ["errand"].into());
         assert_eq!(areas("tor"), ["nat", "tor"].into());
         assert_eq!(areas("relays"), ["file", "nat", "relays", "request", "tor"].into());
         assert_eq!(areas("discovery"), ["dialled", "discovery", "gossip", "link"].into());

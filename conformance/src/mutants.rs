@@ -27,6 +27,8 @@ pub const DECLARED: &[&str] = &[
     include_str!("../mutants/key-chains.toml"),
     include_str!("../mutants/devices.toml"),
     include_str!("../mutants/wrappers.toml"),
+    include_str!("../mutants/errands.toml"),
+    include_str!("../mutants/thin-links.toml"),
     include_str!("../mutants/contacts.toml"),
     include_str!("../mutants/relay.toml"),
     include_str!("../mutants/relaying.toml"),

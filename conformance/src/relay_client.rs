@@ -20,6 +20,7 @@ use crate::stack::crypto::{Rng, public};
 use crate::stack::envelope::{Envelope, HOUR_MS, purge_hash};
 use crate::stack::relay::{Authority, Info, PullProof, verify_receipt};
 use crate::stack::v1::blob_service_client::BlobServiceClient;
+use crate::stack::v1::errand_service_client::ErrandServiceClient;
 use crate::stack::v1::relay_service_client::RelayServiceClient;
 use crate::stack::v1::{self, pull_request, pull_response};
 use crate::verdict::Verdict;
@@ -212,6 +213,8 @@ pub struct Client {
     pub calls: RelayServiceClient<Channel>,
     /// The generated client of the blob service, on the same connection.
     pub blobs: BlobServiceClient<Channel>,
+    /// The same for the errand service.
+    pub errands: ErrandServiceClient<Channel>,
     /// The key that the relay proved.
     pub relay_key: [u8; 32],
     /// The encoded authority that was dialled.
@@ -256,10 +259,12 @@ impl Client {
             .map_err(|error| Verdict::Fail(format!("cannot connect: {error}")))?;
         let authority = Authority::host(&host, port).bytes();
         let blobs = BlobServiceClient::new(channel.clone());
+        let errands = ErrandServiceClient::new(channel.clone());
         let calls = RelayServiceClient::new(channel);
         let (relay_key, deadline) = ([0; 32], ctx.deadline);
         let target = ctx.target;
-        let mut client = Self { calls, blobs, relay_key, authority, target, source, deadline };
+        let mut client =
+            Self { calls, blobs, errands, relay_key, authority, target, source, deadline };
         let nonce: [u8; 32] = ctx.fresh.array();
         let authority = client.authority.clone();
         let info = client
@@ -285,6 +290,16 @@ impl Client {
         pace(self).await;
         let request = v1::GetInfoRequest { nonce: nonce.to_vec(), authority: authority.to_vec() };
         Ok(self.calls.get_info(request).await?.into_inner())
+    }
+
+    /// Returns true if the relay lists this name in `tortalk-features`.
+    pub(crate) async fn lists(&mut self, feature: &str) -> Result<bool, Verdict> {
+        pace(self).await;
+        let question = v1::GetInfoRequest { nonce: vec![1; 32], authority: self.authority.clone() };
+        let info = self.calls.get_info(question).await;
+        let info = info.map_err(|status| unexpected("GetInfo", &status))?;
+        let list = info.metadata().get("tortalk-features").and_then(|value| value.to_str().ok());
+        Ok(list.is_some_and(|list| list.split(',').any(|name| name.trim() == feature)))
     }
 
     /// Deposits the envelopes with their stamps on one stream. Returns each result by envelope id,

@@ -25,6 +25,8 @@ pub const DOCUMENTS: &[(&str, &str)] = &[
     ("key-chains.md", include_str!("../../spec/key-chains.md")),
     ("devices.md", include_str!("../../spec/devices.md")),
     ("wrappers.md", include_str!("../../spec/wrappers.md")),
+    ("errands.md", include_str!("../../spec/errands.md")),
+    ("thin-links.md", include_str!("../../spec/thin-links.md")),
     ("contacts.md", include_str!("../../spec/contacts.md")),
     ("relay.md", include_str!("../../spec/relay.md")),
     ("relaying.md", include_str!("../../spec/relaying.md")),

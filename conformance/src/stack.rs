@@ -13,6 +13,7 @@ pub mod crypto;
 pub(crate) mod device;
 pub mod drop;
 pub mod envelope;
+pub mod errand;
 pub mod file;
 pub mod frame;
 pub(crate) mod group;

@@ -4,6 +4,7 @@
 //! feature bit 0.
 
 pub mod formats;
+pub mod fragments;
 pub mod receiving;
 pub mod sending;
 pub(super) mod uploading;
@@ -53,7 +54,8 @@ async fn report(
 
 pub(super) fn want(file_id: [u8; 32], pieces: Range<u32>) -> Frame {
     let (first, count) = (pieces.start, pieces.end - pieces.start);
-    Frame::FileWant(v1::FileWant { file_id: file_id.to_vec(), first, count, held: 0 })
+    let file_id = file_id.to_vec();
+    Frame::FileWant(v1::FileWant { file_id, first, count, ..Default::default() })
 }
 
 pub(super) fn piece(file_id: [u8; 32], index: u32, data: &[u8]) -> Frame {

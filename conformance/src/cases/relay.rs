@@ -5,6 +5,7 @@ pub mod blobs;
 pub mod boundaries;
 pub mod depositing;
 pub mod drops;
+pub mod errands;
 pub mod expiry;
 pub mod fetching;
 pub mod kills;

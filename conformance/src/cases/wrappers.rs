@@ -245,4 +245,8 @@ pub(crate) const SCRIPTS: &[Script] = &[
     script!("bundle.written", "WRP-40",
         "The target's receipt is in a `messages` file, with the trailer of a bundle.",
         bundles::exchange, "0", true).shim(),
+    script!("bundle.pool-no-work", "WRP-42",
+        "A `pool` file has two texts from Ada, the first without work. Only the second is \
+         confirmed.",
+        bundles::pool_without_work).shim(),
 ];

@@ -26,7 +26,7 @@ const USES: &[(&str, &[&str])] = &[
     ("carrying", &["carry.*", "origin.life-bound"]),
     ("relaying", &["relays.*"]),
     ("actions", &["action.*", "timer.*"]),
-    ("attachments", &["file.*"]),
+    ("attachments", &["file.*", "fragment.*"]),
     ("avatars", &["avatar.*"]),
     ("key-chains", &["key-chain.*"]),
     ("groups", &[

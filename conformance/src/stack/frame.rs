@@ -12,6 +12,9 @@ pub const FRAME_MAX: usize = 131_072;
 /// Maximum total size of frames of unknown type on one link.
 pub const UNKNOWN_MAX: usize = 1_048_576;
 
+/// Maximum size of the data of one fragment.
+pub const FRAGMENT_MAX: usize = 16_384;
+
 /// A parsed frame.
 #[derive(Debug, Clone, PartialEq)]
 #[allow(missing_docs)] // named as proto/ names them
@@ -34,6 +37,8 @@ pub enum Frame {
     FileWant(v1::FileWant),
     FilePiece(v1::FilePiece),
     FileStop(v1::FileStop),
+    Fragment(v1::Fragment),
+    FragmentAck(v1::FragmentAck),
     DropPut(v1::DropPut),
     DropWant(v1::DropWant),
     DropFound(v1::DropFound),
@@ -64,6 +69,8 @@ impl Frame {
             Self::FileWant(_) => "FileWant",
             Self::FilePiece(_) => "FilePiece",
             Self::FileStop(_) => "FileStop",
+            Self::Fragment(_) => "Fragment",
+            Self::FragmentAck(_) => "FragmentAck",
             Self::DropPut(_) => "DropPut",
             Self::DropWant(_) => "DropWant",
             Self::DropFound(_) => "DropFound",
@@ -94,6 +101,8 @@ impl Frame {
             Self::FileWant(m) => (FrameType::FileWant, m.encode_to_vec()),
             Self::FilePiece(m) => (FrameType::FilePiece, m.encode_to_vec()),
             Self::FileStop(m) => (FrameType::FileStop, m.encode_to_vec()),
+            Self::Fragment(m) => (FrameType::Fragment, m.encode_to_vec()),
+            Self::FragmentAck(m) => (FrameType::FragmentAck, m.encode_to_vec()),
             Self::DropPut(m) => (FrameType::DropPut, m.encode_to_vec()),
             Self::DropWant(m) => (FrameType::DropWant, m.encode_to_vec()),
             Self::DropFound(m) => (FrameType::DropFound, m.encode_to_vec()),
@@ -116,11 +125,18 @@ pub fn raw(kind: u16, body: &[u8]) -> Vec<u8> {
 pub struct Frames {
     stream: Vec<u8>,
     unknown: usize,
+    is_in_fragments: bool,
     /// The last frame that was skipped.
     pub skipped: Option<Vec<u8>>,
 }
 
 impl Frames {
+    /// Creates the decoder of the stream inside fragments.
+    #[must_use]
+    pub fn in_fragments() -> Self {
+        Self { is_in_fragments: true, ..Self::default() }
+    }
+
     /// Appends stream data.
     pub fn put(&mut self, bytes: &[u8]) {
         self.stream.extend_from_slice(bytes);
@@ -161,6 +177,9 @@ impl Frames {
             }
             let frame: Vec<u8> = self.stream.drain(..4 + length).collect();
             match known {
+                Some(kind @ FrameType::FilePiece) if self.is_in_fragments => {
+                    return parse(kind, &with_whole_page(&frame[6..])?).map(Some);
+                }
                 Some(kind) => return parse(kind, &frame[6..]).map(Some),
                 None => {
                     self.unknown += length + 4;
@@ -169,6 +188,15 @@ impl Frames {
             }
         }
     }
+}
+
+/// Restores the zeros that the body of a `FilePiece` may lack (THN-12).
+fn with_whole_page(body: &[u8]) -> StackResult<Vec<u8>> {
+    let mut piece: v1::FilePiece = message(body)?;
+    if piece.index == 0 && piece.data.len() <= PIECE_BYTES / 2 {
+        piece.data.resize(PIECE_BYTES, 0);
+    }
+    Ok(piece.encode_to_vec())
 }
 
 fn message<M: Message + Default>(body: &[u8]) -> StackResult<M> {
@@ -267,6 +295,12 @@ pub fn parse(kind: FrameType, body: &[u8]) -> StackResult<Frame> {
             fits(m.file_id.len() == 32)?;
             Frame::FileStop(m)
         }
+        FrameType::Fragment => {
+            let m: v1::Fragment = message(body)?;
+            fits((1..=FRAGMENT_MAX).contains(&m.data.len()))?;
+            Frame::Fragment(m)
+        }
+        FrameType::FragmentAck => Frame::FragmentAck(message(body)?),
         FrameType::DropPut => {
             let m: v1::DropPut = message(body)?;
             fits((1..=2).contains(&m.drops.len()) && m.drops.iter().all(is_drop))?;

@@ -93,7 +93,13 @@ pub fn mined(wrapper: &[u8]) -> Vec<u8> {
 #[must_use]
 pub fn pack(wrappers: &[Vec<u8>]) -> Vec<u8> {
     let checked = |one: &Vec<u8>| join(&[&one[..one.len() - 8], &digest(one)[..8]]);
-    let all = Vec::from_iter(wrappers.iter().flat_map(checked));
+    pack_unchanged(&Vec::from_iter(wrappers.iter().map(checked)))
+}
+
+/// Returns a `pool` file, whose wrappers keep their trailers.
+#[must_use]
+pub fn pack_unchanged(wrappers: &[Vec<u8>]) -> Vec<u8> {
+    let all = wrappers.concat();
     join(&[MAGIC, &(24 + all.len() as u64).to_be_bytes(), &all])
 }
 
@@ -119,7 +125,7 @@ fn size(bytes: &[u8]) -> Option<usize> {
     }
 }
 
-fn digest(wrapper: &[u8]) -> [u8; 32] {
+pub(super) fn digest(wrapper: &[u8]) -> [u8; 32] {
     hash("wrap-digest", &[&wrapper[..wrapper.len() - 8]])
 }
 

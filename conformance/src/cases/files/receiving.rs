@@ -19,15 +19,19 @@ use crate::verdict::{CaseResult, Verdict, check};
 const REQUESTS_MAX: usize = 64;
 
 /// A file that Ada has sent.
-struct Offer {
+pub(super) struct Offer {
     message_id: [u8; 32],
-    file_id: [u8; 32],
-    pieces: Vec<Vec<u8>>,
+    pub(super) file_id: [u8; 32],
+    pub(super) pieces: Vec<Vec<u8>>,
 }
 
 impl Offer {
     /// Sends a manifest, and makes the user download its file.
-    async fn send(ctx: &mut Ctx, user: &mut Control, ada: &mut Contact) -> Result<Self, Verdict> {
+    pub(super) async fn send(
+        ctx: &mut Ctx,
+        user: &mut Control,
+        ada: &mut Contact,
+    ) -> Result<Self, Verdict> {
         let (manifest, pieces) = Manifest::with_pieces(ctx.fresh.array(), &pattern(SIZE));
         let message_id = ada.send(ctx, kind::FILE, &manifest.bytes()).await?.id();
         let offer = Self { message_id, file_id: manifest.file_id(), pieces };
@@ -40,7 +44,7 @@ impl Offer {
     }
 
     /// Returns the target's next request, or `None` once it reports COMPLETE.
-    async fn next_want(&self, ada: &mut Contact) -> Result<Option<FileWant>, ReadError> {
+    pub(super) async fn next_want(&self, ada: &mut Contact) -> Result<Option<FileWant>, ReadError> {
         let (key, me) = (ada.person.sealing_key(), ada.person.identity());
         let pick = |frame: &Frame| match frame {
             Frame::FileWant(want) => Some(Some(want.clone())),

@@ -17,15 +17,19 @@ use crate::stage::{LinkOptions, send_initial_frames};
 use crate::verdict::{CaseResult, Verdict, check};
 
 /// A file that the user has sent, and whose manifest its recipient has confirmed.
-struct SentFile {
+pub(super) struct SentFile {
     message_id: [u8; 32],
     file_key: [u8; 32],
-    file_id: [u8; 32],
+    pub(super) file_id: [u8; 32],
     pieces: Vec<Vec<u8>>,
 }
 
 impl SentFile {
-    async fn send(ctx: &mut Ctx, user: &mut Control, to: &mut Contact) -> Result<Self, Verdict> {
+    pub(super) async fn send(
+        ctx: &mut Ctx,
+        user: &mut Control,
+        to: &mut Contact,
+    ) -> Result<Self, Verdict> {
         user.execute("file.send", json!({"identity": to.identity(), "size": SIZE})).await?;
         let message = to.receive_and_confirm(ctx, kind::FILE).await?;
         let Body::File(manifest) = &message.opened.body else { unreachable!("it has that type") };
@@ -35,7 +39,7 @@ impl SentFile {
         Ok(Self { message_id: message.id(), file_key, file_id, pieces })
     }
 
-    fn piece(&self, index: u32) -> Frame {
+    pub(super) fn piece(&self, index: u32) -> Frame {
         piece(self.file_id, index, &self.pieces[index as usize])
     }
 

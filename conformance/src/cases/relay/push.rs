@@ -7,7 +7,7 @@ mod scene;
 use serde_json::json;
 use tonic::Code;
 
-use self::scene::{Scene, expect_result, lists_push, open, request, result, subscription};
+use self::scene::{Scene, expect_result, open, request, result, subscription};
 use super::{expect_code, on_status, registered};
 use crate::cases::{Script, script};
 use crate::ctx::Ctx;
@@ -29,7 +29,7 @@ async fn announced(ctx: &mut Ctx) -> CaseResult {
     let stream = client.pull(&owner, ProofDefect::None, &mut ctx.fresh).await;
     let mut stream = stream.map_err(on_status("a valid proof"))?;
     stream.send(request(SetPush::default())).await;
-    match (result(&mut stream).await, lists_push(&mut client).await?) {
+    match (result(&mut stream).await, client.lists("push").await?) {
         (Ok(_), true) => Ok(()),
         (Ok(_), false) => Err(Verdict::Fail("it answers SetPush but does not list push".into())),
         (Err(status), true) => Err(on_status("it lists push but does not answer SetPush")(status)),

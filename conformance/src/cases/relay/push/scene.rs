@@ -10,7 +10,7 @@ use crate::cases::relay::{good_deposit, on_status};
 use crate::ctx::Ctx;
 use crate::mock_push::MockPush;
 use crate::mock_relay::Signer;
-use crate::relay_client::{Client, Owner, ProofDefect, PullStream, pace};
+use crate::relay_client::{Client, Owner, ProofDefect, PullStream};
 use crate::stack::v1::{self, PushResult, SetPush, pull_request, pull_response};
 use crate::target::SpawnedTarget;
 use crate::verdict::{CaseResult, Verdict, check};
@@ -37,7 +37,7 @@ impl Scene {
     }
 
     pub(super) async fn with_settings(ctx: &mut Ctx, mut settings: Value) -> Result<Self, Verdict> {
-        if !lists_push(&mut Client::connect(ctx).await?).await? {
+        if !Client::connect(ctx).await?.lists("push").await? {
             return Err(Verdict::Unsupported("the relay does not list push".to_owned()));
         }
         let broken = |error| Verdict::Error(format!("cannot start a push service: {error}"));
@@ -123,14 +123,6 @@ pub(super) fn subscription(endpoint: &str) -> SetPush {
 
 pub(super) fn request(message: SetPush) -> v1::PullRequest {
     v1::PullRequest { step: Some(pull_request::Step::SetPush(message)) }
-}
-
-pub(super) async fn lists_push(client: &mut Client) -> Result<bool, Verdict> {
-    pace(client).await;
-    let question = v1::GetInfoRequest { nonce: vec![1; 32], authority: client.authority.clone() };
-    let info = client.calls.get_info(question).await.map_err(on_status("GetInfo"))?;
-    let list = info.metadata().get("tortalk-features").and_then(|value| value.to_str().ok());
-    Ok(list.is_some_and(|list| list.split(',').any(|name| name.trim() == "push")))
 }
 
 /// Opens a `Pull` with a `SetPush` before its proof.
