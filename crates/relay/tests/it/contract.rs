@@ -71,7 +71,7 @@ fn postgres_if_asked() -> Option<Postgres> {
 #[test]
 #[ignore = "slow: needs PostgreSQL"]
 fn the_tests_of_each_store_pass_on_postgres() {
-    for module in ["contract::", "engine::", "shares::"] {
+    for module in ["contract::", "engine::", "errands::", "shares::"] {
         let mut again = std::process::Command::new(std::env::current_exe().expect("this program"));
         again.args([module, "--show-output", "--test-threads=2"]).env(WITH_POSTGRES, "1");
         let output = again.output().expect("it runs");

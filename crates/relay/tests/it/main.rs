@@ -15,6 +15,7 @@ mod costs;
 mod crash;
 mod disk;
 mod engine;
+mod errands;
 mod faults;
 mod https;
 mod limits;
