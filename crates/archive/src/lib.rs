@@ -1,7 +1,7 @@
 //! Lays out the zip archive in which a folder is sent.
 //!
-//! Nothing is compressed, so the archive is the files with headers between them. Only the headers
-//! are kept. The crate never opens or copies a file.
+//! The archive is the files with headers between them. Only the headers are kept, and the files
+//! that the caller asks to compress (feature `deflate`). The crate never opens a file.
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
 
@@ -23,7 +23,7 @@ pub fn is_hidden(name: &str) -> bool {
 
 /// A stretch of an archive.
 pub enum Part {
-    /// Headers.
+    /// Headers and compressed files.
     Bytes(Vec<u8>),
     /// The content of a file, by the order in which they were added.
     File(usize),
@@ -73,11 +73,7 @@ impl Packer {
         is_executable: bool,
         content: impl Read,
     ) -> io::Result<()> {
-        let options = options(path)?.large_file(size >= u32::MAX.into());
-        self.zip.start_file(
-            path,
-            options.unix_permissions(if is_executable { 0o755 } else { 0o644 }),
-        )?;
+        self.zip.start_file(path, file_options(path, size, is_executable)?)?;
         self.files += 1;
         if size == 0 {
             return Ok(());
@@ -93,6 +89,35 @@ impl Packer {
             return Err(io::ErrorKind::UnexpectedEof.into());
         }
         layout.parts.insert(start, Part::File(self.files - 1));
+        Ok(())
+    }
+
+    /// Adds a file and keeps it in memory, compressed. Equal content gives equal bytes.
+    ///
+    /// # Errors
+    /// As for [`Self::add_file`].
+    #[cfg(feature = "deflate")]
+    pub fn add_compressed_file(
+        &mut self,
+        path: &str,
+        size: u64,
+        is_executable: bool,
+        content: impl Read,
+    ) -> io::Result<()> {
+        let options = file_options(path, size, is_executable)?
+            .compression_method(CompressionMethod::Deflated)
+            .compression_level(Some(flate2::Compression::default().level().into()));
+        self.zip.start_file(path, options)?;
+        self.files += 1;
+        // The compressor's output may depend on the sizes of the writes, so they are fixed.
+        let (mut content, mut chunk) = (content.take(size), Vec::new());
+        while content.by_ref().take(READ_BYTES).read_to_end(&mut chunk)? > 0 {
+            self.zip.write_all(&chunk)?;
+            chunk.clear();
+        }
+        if content.limit() > 0 {
+            return Err(io::ErrorKind::UnexpectedEof.into());
+        }
         Ok(())
     }
 
@@ -112,6 +137,11 @@ fn options(path: &str) -> io::Result<SimpleFileOptions> {
         return Err(io::Error::other("a name in a zip cannot have a backslash: rename it"));
     }
     Ok(SimpleFileOptions::DEFAULT.compression_method(CompressionMethod::Stored))
+}
+
+fn file_options(path: &str, size: u64, is_executable: bool) -> io::Result<SimpleFileOptions> {
+    let permissions = if is_executable { 0o755 } else { 0o644 };
+    Ok(options(path)?.large_file(size >= u32::MAX.into()).unix_permissions(permissions))
 }
 
 impl Write for Recorder {

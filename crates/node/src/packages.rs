@@ -100,7 +100,8 @@ impl Packages {
 
 impl Downloads for Packages {
     fn list(&self) -> Vec<(String, u64)> {
-        Installation::size()
+        self.own
+            .size()
             .map(|size| (Installation::name(), size))
             .into_iter()
             .chain(self.stored().into_iter().map(|(name, (_, size))| (name, size)))

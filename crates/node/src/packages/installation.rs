@@ -16,6 +16,8 @@ use tortalk_gateway::Site;
 
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 const PROGRAMS: [&str; 2] = ["tortalk-desktop", "tortalk"];
+/// Of no use alone, but with it the recipient can run a relay for their neighbourhood.
+const RELAY: &str = "tortalk-relay";
 /// The files that accompany the programs, with their relative paths in an archive and a package.
 const COMPANIONS: [(&str, &[&str]); 5] = [
     ("tortalk-tor", &["tortalk-tor", "../lib/tortalk-tor"]),
@@ -26,17 +28,26 @@ const COMPANIONS: [(&str, &[&str]); 5] = [
 ];
 /// Bounds the walk through a folder, which a link could make endless.
 const DEPTH_MAX: usize = 6;
+/// A larger file, such as a program with debug information, is not compressed: that would delay
+/// the first byte by many seconds, and the result would stay in memory.
+const COMPRESSED_BYTES_MAX: u64 = 100 * 1024 * 1024;
 
 #[derive(Default)]
 pub(super) struct Installation {
-    /// Laying the zip out reads every file, so that is repeated only after an update.
+    /// Packing reads and compresses every file, so that is repeated only after an update.
     packed: Mutex<Option<Arc<Packed>>>,
 }
 
 struct Packed {
     entries: Vec<Entry>,
-    parts: Vec<Part>,
+    parts: Vec<SharedPart>,
     size: u64,
+}
+
+/// A [`Part`] that several downloads read without copying it.
+enum SharedPart {
+    Bytes(Arc<[u8]>),
+    File(usize),
 }
 
 #[derive(PartialEq)]
@@ -53,9 +64,15 @@ impl Installation {
         format!("tortalk-{VERSION}-{OS}-{ARCH}.zip")
     }
 
-    /// Returns the size without the zip's headers, or `None` if no program was found.
-    pub(super) fn size() -> Option<u64> {
-        Some(entries().ok()?.iter().map(|entry| entry.size).sum())
+    /// Returns the zip's size, or that of its files until it has been packed, because a list must
+    /// not wait for that. `None` if no program was found.
+    pub(super) fn size(&self) -> Option<u64> {
+        let entries = entries().ok()?;
+        let known = self.packed.try_lock().ok().and_then(|known| known.clone());
+        Some(match known.filter(|packed| packed.entries == entries) {
+            Some(packed) => packed.size,
+            None => entries.iter().map(|entry| entry.size).sum(),
+        })
     }
 
     pub(super) fn open(&self) -> io::Result<(u64, Box<dyn Read + Send>)> {
@@ -66,14 +83,16 @@ impl Installation {
             None => Arc::new(pack(entries)?),
         };
         let packed = Arc::clone(known.insert(packed));
-        let parts = (0..packed.parts.len()).collect();
-        Ok((packed.size, Box::new(ZipReader { packed, parts, current: Box::new(io::empty()) })))
+        Ok((packed.size, Box::new(ZipReader::new(packed))))
     }
 }
 
 fn entries() -> io::Result<Vec<Entry>> {
-    let (program, mut entries) = (std::env::current_exe()?, Vec::new());
-    let home = program.parent().ok_or(io::ErrorKind::NotFound)?;
+    entries_in(std::env::current_exe()?.parent().ok_or(io::ErrorKind::NotFound)?)
+}
+
+fn entries_in(home: &Path) -> io::Result<Vec<Entry>> {
+    let mut entries = Vec::new();
     let bundle = home.ancestors().nth(2).filter(|_| home.ends_with("Contents/MacOS"));
     if let Some(bundle) = bundle {
         // Its signature covers all of it.
@@ -88,6 +107,10 @@ fn entries() -> io::Result<Vec<Entry>> {
     }
     if entries.is_empty() {
         return Err(io::ErrorKind::NotFound.into());
+    }
+    let relay = format!("{RELAY}{EXE_SUFFIX}");
+    if home.join(&relay).is_file() {
+        collect(&home.join(&relay), format!("{top}/{relay}"), 0, &mut entries)?;
     }
     // Only a folder that really is the web app is passed on.
     for path in Site::find_files().unwrap_or_default() {
@@ -124,13 +147,20 @@ fn collect(path: &Path, name: String, depth: usize, entries: &mut Vec<Entry>) ->
 
 fn pack(entries: Vec<Entry>) -> io::Result<Packed> {
     let mut packer = Packer::default();
-    for entry in &entries {
-        packer.add_file(&entry.name, entry.size, entry.is_executable, File::open(&entry.path)?)?;
+    for Entry { name, path, size, is_executable, .. } in &entries {
+        if *size <= COMPRESSED_BYTES_MAX {
+            packer.add_compressed_file(name, *size, *is_executable, File::open(path)?)?;
+        } else {
+            packer.add_file(name, *size, *is_executable, File::open(path)?)?;
+        }
     }
-    let parts = Vec::from_iter(packer.finish()?.into_values());
+    let parts = Vec::from_iter(packer.finish()?.into_values().map(|part| match part {
+        Part::Bytes(bytes) => SharedPart::Bytes(bytes.into()),
+        Part::File(index) => SharedPart::File(index),
+    }));
     let size = parts.iter().map(|part| match part {
-        Part::Bytes(bytes) => bytes.len() as u64,
-        Part::File(index) => entries[*index].size,
+        SharedPart::Bytes(bytes) => bytes.len() as u64,
+        SharedPart::File(index) => entries[*index].size,
     });
     Ok(Packed { size: size.sum(), entries, parts })
 }
@@ -142,6 +172,12 @@ struct ZipReader {
     current: Box<dyn Read + Send>,
 }
 
+impl ZipReader {
+    fn new(packed: Arc<Packed>) -> Self {
+        Self { parts: (0..packed.parts.len()).collect(), packed, current: Box::new(io::empty()) }
+    }
+}
+
 impl Read for ZipReader {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         loop {
@@ -150,12 +186,46 @@ impl Read for ZipReader {
                 return Ok(len);
             };
             self.current = match &self.packed.parts[next] {
-                Part::Bytes(bytes) => Box::new(Cursor::new(bytes.clone())),
-                Part::File(index) => {
+                SharedPart::Bytes(bytes) => Box::new(Cursor::new(Arc::clone(bytes))),
+                SharedPart::File(index) => {
                     let entry = &self.packed.entries[*index];
                     Box::new(File::open(&entry.path)?.take(entry.size))
                 }
             };
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Returns the zip of a new folder with these programs, which have 600 kB each.
+    fn zip_of(programs: &[&str]) -> io::Result<Vec<u8>> {
+        let (home, mut bytes) = (tempfile::tempdir()?, Vec::new());
+        for name in programs {
+            fs::write(home.path().join(format!("{name}{EXE_SUFFIX}")), "words ".repeat(100_000))?;
+        }
+        let mut entries = entries_in(home.path())?;
+        entries.retain(|entry| entry.path.starts_with(home.path()));
+        let packed = Arc::new(pack(entries)?);
+        ZipReader::new(Arc::clone(&packed)).read_to_end(&mut bytes)?;
+        assert_eq!(bytes.len() as u64, packed.size);
+        Ok(bytes)
+    }
+
+    #[test]
+    fn equal_installations_give_the_same_compressed_zip() {
+        let [one, other] = [(); 2].map(|()| zip_of(&["tortalk", RELAY]).unwrap());
+        assert!(one == other && one.len() < 20_000, "{} bytes", one.len());
+    }
+
+    #[test]
+    fn the_relay_is_included_only_beside_a_program() {
+        let names_relay =
+            |zip: Vec<u8>| zip.windows(RELAY.len()).any(|name| name == RELAY.as_bytes());
+        assert!(names_relay(zip_of(&["tortalk", RELAY]).unwrap()));
+        assert!(!names_relay(zip_of(&["tortalk"]).unwrap()));
+        assert_eq!(zip_of(&[RELAY]).unwrap_err().kind(), io::ErrorKind::NotFound);
     }
 }
