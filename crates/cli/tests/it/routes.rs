@@ -109,6 +109,9 @@ fn a_carried_photo_is_readable_and_the_full_one_follows() {
         let saved = bob.json(&[&["files", "save", &bob.last_id(), "--to", "out"], more].concat());
         image::image_dimensions(home.path().join(saved[0]["path"].as_str().unwrap())).unwrap().0
     };
+    let stalled = bob.run(&["files", "save", &bob.last_id(), "--to", "out", "--wait", "1"]).stderr;
+    assert!(stalled.contains("--preview") && stalled.contains("`tortalk bundle"), "{stalled}");
+    assert!(!stalled.contains("tortalk connect") && !stalled.contains("direct link"), "{stalled}");
     assert_eq!(width(&["--preview"]), 1024);
     bob.run(&["peers", "add", &format!("127.0.0.1:{}", sender.port)]).ok();
     assert_eq!(width(&[]), 1600);

@@ -9,7 +9,9 @@ use serde_json::json;
 use tortalk_client::files::{self, FileError};
 use tortalk_client::session::{Reach, Session};
 use tortalk_client::strings;
-use tortalk_node::control::protocol::{FileLine, FileState, FileWait, Request, TimelineItem};
+use tortalk_node::control::protocol::{
+    FileKind, FileLine, FileState, FileWait, Request, TimelineItem,
+};
 
 use super::{latest, resolve};
 use crate::args::Save;
@@ -209,8 +211,7 @@ impl Saver<'_> {
                     self.moved_at.set(Instant::now());
                 } else if self.time_left().is_zero() {
                     let mut failure = self.stalled(&state);
-                    let who = &item.message.identity;
-                    failure.line.extend(direct::remedy_clause(self.session, who, &file).await);
+                    failure.line += &self.remedies(item, &file).await;
                     break failure;
                 }
                 match file.state {
@@ -230,6 +231,25 @@ impl Saver<'_> {
             saved = saving => Ok(saved?),
             failure = supervise => Err(failure),
         }
+    }
+
+    /// Returns the clauses that name other ways to the content of a stalled download.
+    async fn remedies(&self, item: &TimelineItem, file: &FileLine) -> String {
+        let mut clauses = String::new();
+        if file.has_preview && matches!(file.kind, FileKind::Picture | FileKind::Animation) {
+            clauses += "; add --preview to save the smaller picture that came with the message";
+        }
+        // The sender includes a large preview only if it has no route that could arrange a link.
+        if !file.large_preview {
+            clauses.extend(direct::remedy_clause(self.session, &item.message.identity, file).await);
+        }
+        let lacks_route = files::may_need_link(file)
+            || matches!(file.waiting_for, Some(FileWait::Relay | FileWait::Member));
+        if lacks_route && !file.sent_elsewhere {
+            clauses += "; a USB stick can bring the file: the sender and then you run `tortalk \
+                        bundle FOLDER`";
+        }
+        clauses
     }
 
     fn time_left(&self) -> Duration {
