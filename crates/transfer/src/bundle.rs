@@ -5,12 +5,14 @@
 //! - `folder`: the files of a bundle, and writing one so that a pulled drive loses nothing
 //! - `leaving`: writing what waits, and deleting what does not
 //! - `pieces`: the parts that hold a file's pieces
+//! - `pool`: the wrappers that are carried for everyone
 //! - `times`: the constant time of the files
 
 mod envelopes;
 mod folder;
 mod leaving;
 mod pieces;
+mod pool;
 mod times;
 
 use std::io::{self, BufReader};
@@ -18,9 +20,10 @@ use std::path::PathBuf;
 use std::sync::{Arc, Mutex};
 
 use tortalk_api::protocol::{BundleLine, ErrorKind, RequestError, Response};
-use tortalk_engine::files::bundle::{BundleQuery, Contents, ReadKey, Unwrapped};
+use tortalk_engine::files::bundle::{BundleQuery, ReadKey, Unwrapped};
 use tortalk_engine::files::{FileInput, Reply};
 use tortalk_mesh::Keyring;
+use tortalk_model::limits::pool::{POOL_BYTES_MAX, WORK_MIN};
 use tortalk_model::wrapper::{PackReader, Wrapper};
 use tortalk_records::FileStatus;
 
@@ -75,10 +78,19 @@ impl Transfers {
         (keys, keyring): (Arc<[ReadKey]>, Arc<Keyring>),
     ) -> Result<BundleLine, RequestError> {
         let mut line = BundleLine::default();
-        for name in
-            folder.names().filter(|name| name.kind == Kind::Messages && !name.is_of(&keyring))
-        {
-            line.messages_taken += self.take_messages(folder, name, &keys).await?;
+        let held_before = self.pooled_ids().await?;
+        for name in folder.names().filter(|name| !name.is_of(&keyring)) {
+            let reader = match name.kind {
+                Kind::Messages => PackReader::default(),
+                Kind::Pool => PackReader::of_pool(WORK_MIN),
+                _ => continue,
+            };
+            let keeps_wrappers = name.kind == Kind::Pool && held_before.is_some();
+            line.messages_taken +=
+                self.take_messages(folder, name, (reader, keeps_wrappers), &keys).await?;
+        }
+        if let Some(before) = held_before {
+            line.pool = Some(self.finish_taking_pools(&before).await?);
         }
         self.take_files(folder, &mut line).await?;
         self.hand_in(Vec::new()).await?;
@@ -103,6 +115,7 @@ impl Transfers {
         &self,
         folder: &BundleFolder,
         name: Name,
+        (reader, keeps_wrappers): (PackReader, bool),
         keys: &Arc<[ReadKey]>,
     ) -> Result<u64, RequestError> {
         let path = folder.path_of(name);
@@ -110,15 +123,16 @@ impl Transfers {
             folder.record_damage(name);
             return Ok(0);
         };
-        let (mut pack, mut taken) = (Pack::new(file), 0);
+        let (mut pack, mut taken) = (Pack::new(file, name.kind, reader), 0);
         while !pack.has_ended {
             let keys = Arc::clone(keys);
-            let opened;
-            (opened, pack) = self.context.blocking(move || (pack.open_next(&keys), pack)).await;
-            let ids = Vec::from_iter(opened.iter().filter_map(|one| match &one.contents {
-                Contents::Envelope(envelope) => Some(envelope.id()),
-                _ => None,
-            }));
+            let (wrappers, opened);
+            ((wrappers, opened), pack) =
+                self.context.blocking(move || (pack.read_next(&keys), pack)).await;
+            let ids = Vec::from_iter(opened.iter().filter_map(|one| Some(one.envelope()?.id())));
+            if keeps_wrappers && !wrappers.is_empty() {
+                self.hand_to_pool(wrappers).await?;
+            }
             if !opened.is_empty() {
                 let before = self.ask(|reply| BundleQuery::Seen(ids.clone(), reply)).await?;
                 self.hand_in(opened).await?;
@@ -156,26 +170,27 @@ impl Transfers {
     }
 }
 
-/// A file of messages that is being read.
+/// A file of wrappers that is being read.
 struct Pack {
-    file: BufReader<std::fs::File>,
+    file: BufReader<io::Take<std::fs::File>>,
     reader: PackReader,
     has_ended: bool,
 }
 
 impl Pack {
-    fn new(file: std::fs::File) -> Self {
-        Self {
-            file: BufReader::with_capacity(Wrapper::LEN_MAX, file),
-            reader: PackReader::default(),
-            has_ended: false,
-        }
+    fn new(file: std::fs::File, kind: Kind, reader: PackReader) -> Self {
+        let bytes_max =
+            if kind == Kind::Pool { POOL_BYTES_MAX + Wrapper::LEN_MAX } else { usize::MAX };
+        let file =
+            BufReader::with_capacity(Wrapper::LEN_MAX, io::Read::take(file, bytes_max as u64));
+        Self { file, reader, has_ended: false }
     }
 
-    /// Reads on for a bounded time, and returns what the keys open. A read error ends the file.
-    fn open_next(&mut self, keys: &[ReadKey]) -> Vec<Unwrapped> {
+    /// Reads on for a bounded time. Returns the wrappers, and what the keys open of them. A read
+    /// error ends the file.
+    fn read_next(&mut self, keys: &[ReadKey]) -> (Vec<Wrapper>, Vec<Unwrapped>) {
         use io::BufRead as _;
-        let mut opened = Vec::new();
+        let (mut all, mut opened) = (Vec::new(), Vec::new());
         for _ in 0..BATCH_WRAPPERS {
             let bytes = self.file.fill_buf().unwrap_or_default();
             let len = bytes.len();
@@ -186,10 +201,11 @@ impl Pack {
             opened.extend(
                 wrappers.iter().filter_map(|one| keys.iter().find_map(|key| key.open(one))),
             );
+            all.extend(wrappers);
             if self.has_ended || opened.len() >= BATCH_WRAPPERS {
                 break;
             }
         }
-        opened
+        (all, opened)
     }
 }

@@ -3,11 +3,13 @@
 mod sink;
 
 use core::ops::Range;
+use core::time::Duration;
 use std::collections::VecDeque;
 use std::sync::{Arc, Mutex};
 
 use tokio::sync::{Notify, mpsc};
 use tokio::task::JoinSet;
+use tokio::time::interval;
 use tortalk_engine::files::scheduler::{Failure, Feedback, Source};
 use tortalk_files::PieceCipher;
 use tortalk_keys::relay::RelayAddress;
@@ -20,6 +22,10 @@ use crate::link::{Answer, Fetcher};
 use crate::task::{Task, relay_failure};
 pub(crate) use sink::part_path;
 use sink::{Holding, Sink, target_folder};
+
+/// A link makes progress if it brings this many bytes in this time, which is 1 kbit/s.
+const PROGRESS_BYTES_MIN: u64 = 4096;
+const PROGRESS_INTERVAL: Duration = Duration::from_secs(30);
 
 /// The scheduler's instructions for a running attempt.
 #[derive(Default)]
@@ -106,6 +112,7 @@ impl Attempt<'_> {
     ) -> Result<(), Failure> {
         let (answers, mut answered) = mpsc::unbounded_channel::<Answer>();
         let (file_id, mut outstanding) = (self.task.job.contents.file_id(), 0_u32);
+        let (mut checks, mut received) = (interval(PROGRESS_INTERVAL), link.received_bytes());
         while outstanding > 0 || !missing.is_empty() {
             let want = (file_id, missing.front().cloned().unwrap_or_default(), self.holding.prefix);
             tokio::select! {
@@ -127,6 +134,13 @@ impl Attempt<'_> {
                     }
                     if let Some(reason) = answer.stop {
                         return Err(Failure::Stopped(reason));
+                    }
+                }
+                // On a slow link, one piece can take longer than the scheduler waits for progress.
+                _ = checks.tick() => {
+                    let before = core::mem::replace(&mut received, link.received_bytes());
+                    if received >= before + PROGRESS_BYTES_MIN {
+                        self.task.report(Feedback::Moved(self.holding.count));
                     }
                 }
             }

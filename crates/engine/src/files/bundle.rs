@@ -6,7 +6,7 @@ use std::sync::Arc;
 use tortalk_files::Role;
 use tortalk_mesh::{DeliveryState, Input, Keyring, Mesh, Read as _};
 use tortalk_model::limits::groups::SERVED_FOR;
-use tortalk_model::wrapper::Wrapper;
+use tortalk_model::wrapper::{Wrapper, WrapperId};
 use tortalk_model::{EnvelopeId, IdentityKey};
 use tortalk_records::{FileStatus, StorageName};
 use tortalk_store::{StoreError, StoredFile, TimelineEntry};
@@ -38,6 +38,19 @@ pub enum BundleQuery {
     Envelopes(Reply<Vec<EnvelopeId>>),
     /// The secrets for the marks of the user's earlier identities.
     Predecessors(Reply<Vec<tortalk_mesh::Predecessor>>),
+    /// The state of the pool, if this node carries for everyone.
+    Pool(Reply<Option<PoolListing>>),
+    /// Those of these wrappers that the pool still holds.
+    Pooled(Vec<WrapperId>, Reply<Vec<Wrapper>>),
+}
+
+/// The pool of a node that carries for everyone.
+#[non_exhaustive]
+pub struct PoolListing {
+    /// The ids of its wrappers, in order.
+    pub ids: Vec<WrapperId>,
+    /// True if the node is about to add wrappers of its own, or answers to errands.
+    pub is_busy: bool,
 }
 
 /// A node's contribution to a bundle.
@@ -99,6 +112,15 @@ impl<D: Driver> Engine<D> {
             BundleQuery::Waiting(reply) => reply(self.waiting_for_bundle().map_err(failed)),
             BundleQuery::Envelopes(reply) => {
                 reply(Mesh::waiting_envelopes(&core.store).map_err(failed));
+            }
+            BundleQuery::Pool(reply) => reply(Ok(core.mesh.pool_terms().map(|_| {
+                let is_busy = core.mesh.is_pool_busy(self.driver.now());
+                PoolListing { ids: core.mesh.pooled_ids(), is_busy }
+            }))),
+            BundleQuery::Pooled(ids, reply) => {
+                let all =
+                    ids.iter().filter_map(|id| core.mesh.give_pooled(*id, &core.store).transpose());
+                reply(all.collect::<Result<_, _>>().map_err(failed));
             }
             BundleQuery::Wrappers(ids, reply) => {
                 let all = ids

@@ -22,6 +22,8 @@ const DAMAGED_NAMED_MAX: usize = 100;
 pub(super) enum Kind {
     Messages,
     Pieces,
+    /// The wrappers that its author carries for everyone.
+    Pool,
     /// Empty. Its author has received or declined a file.
     Taken,
     /// Still being written, or left by a pulled drive.
@@ -33,6 +35,7 @@ impl Kind {
         match self {
             Self::Messages => "messages",
             Self::Pieces => "pieces",
+            Self::Pool => "pool",
             Self::Taken => "taken",
             Self::Partial => "partial",
         }
@@ -64,7 +67,7 @@ impl Name {
     // req: WRP-23
     fn parse(text: &str) -> Option<Self> {
         let (stem, extension) = text.split_once('.')?;
-        let kind = [Kind::Messages, Kind::Pieces, Kind::Taken, Kind::Partial]
+        let kind = [Kind::Messages, Kind::Pieces, Kind::Pool, Kind::Taken, Kind::Partial]
             .into_iter()
             .find(|kind| kind.extension() == extension)?;
         let [id, mark, number] = stem.splitn(3, '-').collect::<Vec<_>>().try_into().ok()?;

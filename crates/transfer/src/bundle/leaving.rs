@@ -66,6 +66,7 @@ impl Transfers {
         let own = folder.names().filter(|name| name.is_of(&keyring) || name.was_of(&earlier));
         let (packs, mut ended): (Vec<_>, Vec<_>) =
             own.partition(|name| name.kind == Kind::Messages);
+        // The earlier pool goes too, since its room is needed first for messages and files.
         ended.retain(|name| !wanted.contains(name) && !signs.remove(name));
 
         let writer = Arc::clone(folder);
@@ -123,7 +124,7 @@ impl Transfers {
                 }
             }
         }
-        Ok(())
+        self.leave_pool(folder, &keyring, line).await
     }
 
     /// Replaces the `earlier` files of messages. Returns the number of envelopes that were written,

@@ -15,8 +15,9 @@ use tortalk_records::SEALED_PIECE_BYTES;
 use super::folder::{BundleFolder, Kind, Name};
 use crate::disk::{self, DiskError, PieceStore};
 
-/// Files leave this much free, so that the others who share the drive can still leave messages.
-const RESERVED_BYTES: u64 = 4 * 1024 * 1024;
+/// Files and pools leave this much free, so that the others who share the drive can still leave
+/// messages.
+pub(super) const RESERVED_BYTES: u64 = 4 * 1024 * 1024;
 
 /// Returns the parts with a piece that the recipient lacks. A file that is larger than the drive
 /// therefore crosses in several trips.

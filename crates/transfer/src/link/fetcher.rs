@@ -7,6 +7,7 @@ use tokio::sync::{Notify, mpsc};
 use tokio::time::Instant;
 use tortalk_engine::files::window::Window;
 use tortalk_model::FileId;
+use tortalk_model::limits::files::PIECE_BYTES;
 use tortalk_wire::{FileFrame, FileStopReason, FileWant, PieceBytes};
 
 use crate::context::lock;
@@ -40,6 +41,8 @@ pub(crate) struct Fetcher {
 struct State {
     window: Window<Request>,
     unwritten: u32,
+    /// The pieces that have arrived on this link, and the bytes of the next.
+    received: (u64, usize),
     is_closed: bool,
 }
 
@@ -82,6 +85,7 @@ impl Fetcher {
         let answered = self.change(|state| {
             state.window.front()?.pieces.push((index, data.into_vec()));
             state.unwritten += 1;
+            state.received = (state.received.0 + 1, 0);
             state.window.on_piece(self.epoch.elapsed())
         });
         answered.into_iter().for_each(|request| self.answer(request, None));
@@ -89,7 +93,16 @@ impl Fetcher {
 
     /// Records how much of the next piece has arrived. It follows every piece and stop.
     pub(super) fn on_partial_piece(&self, bytes: usize) {
-        self.change(|state| state.window.on_partial_piece(self.epoch.elapsed(), bytes));
+        self.change(|state| {
+            state.received.1 = bytes;
+            state.window.on_partial_piece(self.epoch.elapsed(), bytes);
+        });
+    }
+
+    /// Returns the bytes of all pieces that have arrived, whole or in part.
+    pub(crate) fn received_bytes(&self) -> u64 {
+        let (pieces, partial_bytes) = lock(&self.state).received;
+        pieces * PIECE_BYTES as u64 + partial_bytes as u64
     }
 
     pub(super) fn on_stop(self: &Arc<Self>, reason: FileStopReason) {

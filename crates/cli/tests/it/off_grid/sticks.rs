@@ -13,16 +13,16 @@ use crate::common::{ChildGuard, Home, Profile, wait_until};
 use crate::relays::TestRelay;
 use crate::released_build::import_cards;
 
-const MIB: usize = 1024 * 1024;
+pub(super) const MIB: usize = 1024 * 1024;
 
-fn pair<'h>(home: &'h Home, stick: &Path) -> (Profile<'h>, Profile<'h>) {
+pub(super) fn pair<'h>(home: &'h Home, stick: &Path) -> (Profile<'h>, Profile<'h>) {
     fs::create_dir_all(stick).unwrap();
     let (ana, ben) = (home.profile("Ana"), home.profile("Ben"));
     introduce(&ana, &ben, stick);
     (ana, ben)
 }
 
-fn files_on(stick: &Path, extension: &str) -> Vec<PathBuf> {
+pub(super) fn files_on(stick: &Path, extension: &str) -> Vec<PathBuf> {
     let all =
         fs::read_dir(stick.join("tortalk-bundle")).unwrap().map(|entry| entry.unwrap().path());
     let mut found =
@@ -31,12 +31,12 @@ fn files_on(stick: &Path, extension: &str) -> Vec<PathBuf> {
     found
 }
 
-fn queue(from: &Profile<'_>, arguments: &[&str]) {
+pub(super) fn queue(from: &Profile<'_>, arguments: &[&str]) {
     let outcome = from.run(&[&["send", "--wait", "0"], arguments].concat());
     assert_eq!(outcome.code, Some(0), "{}", outcome.stderr);
 }
 
-fn send_file(home: &Home, from: &Profile<'_>, to: &str, size: usize) -> Vec<u8> {
+pub(super) fn send_file(home: &Home, from: &Profile<'_>, to: &str, size: usize) -> Vec<u8> {
     let mut content = vec![0; size];
     Seeded::new(size as u64).fill(&mut content[..MIB]);
     for at in (MIB..size).step_by(MIB) {
@@ -47,7 +47,7 @@ fn send_file(home: &Home, from: &Profile<'_>, to: &str, size: usize) -> Vec<u8> 
     content
 }
 
-fn assert_has_file(home: &Home, profile: &Profile<'_>, chat: &str, content: &[u8]) {
+pub(super) fn assert_has_file(home: &Home, profile: &Profile<'_>, chat: &str, content: &[u8]) {
     let id = profile.json(&["files", "list", chat]).remove(0)["message_id"].take();
     let folder = tempfile::tempdir_in(home.path()).unwrap();
     profile
@@ -57,7 +57,7 @@ fn assert_has_file(home: &Home, profile: &Profile<'_>, chat: &str, content: &[u8
 }
 
 /// Exchanges with a stick that has a fault, and returns the report.
-fn troubled(profile: &Profile<'_>, stick: &Path) -> Value {
+pub(super) fn troubled(profile: &Profile<'_>, stick: &Path) -> Value {
     let outcome = profile.run(&["--json", "bundle", stick.to_str().unwrap()]);
     assert_eq!(outcome.code, Some(1), "{}{}", outcome.stdout, outcome.stderr);
     serde_json::from_str(&outcome.stdout).unwrap()
