@@ -16,6 +16,7 @@ mod outgoing;
 mod render;
 mod requests;
 pub mod scheduler;
+mod timers;
 pub mod window;
 mod withdrawals;
 
@@ -185,6 +186,9 @@ pub enum FileInput<R> {
     /// Processes what a bundle's wrappers hold, and seals all that is then due. Answered with an
     /// empty response after the commit.
     Unwrapped(Vec<tortalk_seal::wrapping::Unwrapped>, R),
+    /// Offers the pool the wrappers from a drive's pools. Answered with an empty response after the
+    /// commit.
+    Pooled(Vec<tortalk_model::wrapper::Wrapper>, R),
     /// Records that a drive now holds these envelopes of this node, and no others. Answered with an
     /// empty response after the commit.
     LeftOnDrive(Vec<tortalk_model::EnvelopeId>, R),
@@ -219,6 +223,7 @@ impl<R> FileInput<R> {
             Self::Progress(name, progress) => FileInput::Progress(name, progress),
             Self::Bundle(query) => FileInput::Bundle(query),
             Self::Unwrapped(all, responder) => FileInput::Unwrapped(all, convert(responder)),
+            Self::Pooled(all, responder) => FileInput::Pooled(all, convert(responder)),
             Self::LeftOnDrive(ids, responder) => FileInput::LeftOnDrive(ids, convert(responder)),
         }
     }

@@ -44,6 +44,11 @@ impl<D: Driver> Engine<D> {
                 batch.confirmations.push(responder);
                 self.receive_bundle(batch, all)?;
             }
+            FileInput::Pooled(all, responder) => {
+                batch.confirmations.push(responder);
+                self.wake(batch)?;
+                self.step(batch, tortalk_mesh::Input::Pooled(all))?;
+            }
             FileInput::LeftOnDrive(ids, responder) => {
                 batch.confirmations.push(responder);
                 self.record_left_on_drive(batch, &ids)?;
@@ -256,8 +261,7 @@ impl<D: Driver> Engine<D> {
         };
         if file.is_timed && !file.is_own && record.role == Role::Recipient && record.held > held {
             self.wake(batch)?;
-            self.begin(batch)?;
-            self.core.store.restart_timer(&file.message_id, self.driver.now().wall)?;
+            self.restart_timer(batch, &file, self.driver.now().wall)?;
         }
         let state = state.map(|state| self.take_over(&mut file, state));
         self.store_file_record(batch, file, state)
