@@ -42,9 +42,10 @@ use crate::{Output, Records, SocketId};
 /// The longest note of the front end.
 const NOTE_BYTES_MAX: usize = 256 * 1024;
 /// The keys that `set` accepts. The others have no effect in a page, or a request of their own.
-pub(crate) const SETTABLE_KEYS: [&str; 6] = [
+pub(crate) const SETTABLE_KEYS: [&str; 7] = [
     "messages.read_receipts",
     "network.carry_for_everyone",
+    "network.through_neighbours",
     "files.auto_download",
     "groups.member_requests",
     "groups.storage_mib",
@@ -330,6 +331,13 @@ impl Host for PageDriver {
 
     fn pool_terms(&self) -> Option<tortalk_mesh::PoolTerms> {
         self.settings.extra.carry_for_everyone.then(Default::default)
+    }
+
+    /// A restored profile may have sharing on, but a page cannot dial for others.
+    fn errand_terms(&self) -> tortalk_mesh::errand_io::ErrandTerms {
+        let mut terms = tortalk_engine::settings::errand_terms(&self.settings.extra);
+        terms.uplink = None;
+        terms
     }
 
     fn group_settings(&self) -> tortalk_engine::settings::GroupSettings {

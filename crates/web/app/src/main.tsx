@@ -23,6 +23,7 @@ import { MediaScreen } from "./screens/media";
 import { New } from "./screens/new";
 import { Notifications } from "./screens/notifications";
 import { Recovery } from "./screens/recovery";
+import { Neighbours } from "./screens/off-grid";
 import { Relays, Settings } from "./screens/settings";
 import { receiveShare } from "./screens/share-target";
 import { Halted, Unlock } from "./screens/start";
@@ -34,7 +35,7 @@ import { NOTES, contactOf, groups, move, selectorOf } from "./state";
 import "./tabs";
 import { Overlays } from "./ui/overlays";
 
-const PLAIN_SCREENS = { home: Home, new: New, add: AddContact, new_group: NewGroup, settings: Settings, relays: Relays, backup: Backup, passphrase: Passphrase, lock: LockAndErase, notifications: Notifications, storage: Storage, recovery: Recovery, devices: Devices, move: MoveCosts };
+const PLAIN_SCREENS = { home: Home, new: New, add: AddContact, new_group: NewGroup, settings: Settings, relays: Relays, neighbours: Neighbours, backup: Backup, passphrase: Passphrase, lock: LockAndErase, notifications: Notifications, storage: Storage, recovery: Recovery, devices: Devices, move: MoveCosts };
 
 function Current(): JSX.Element | null {
   const [now, shown] = [phase.value, route.value];

@@ -3,7 +3,7 @@
 import { signal } from "@preact/signals";
 
 export type Route =
-  | { screen: "home" | "new" | "add" | "new_group" | "settings" | "relays" | "backup" | "passphrase" | "lock" | "notifications" | "storage" | "recovery" | "devices" | "move" }
+  | { screen: "home" | "new" | "add" | "new_group" | "settings" | "relays" | "neighbours" | "backup" | "passphrase" | "lock" | "notifications" | "storage" | "recovery" | "devices" | "move" }
   | { screen: "chat"; who: string; around?: string }
   | { screen: "contact" | "edit_group" | "media" | "files" | "verify" | "stranger"; who: string };
 

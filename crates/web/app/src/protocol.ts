@@ -6,6 +6,7 @@ import type { ContactLine, EngineEvent, EngineRequests, FileMedia, MessageLine, 
 export type {
   Address as Invite,
   ConversationLine as Conversation,
+  ErrandLine as Errands,
   FileLine as Attachment,
   GroupLine as Group,
   MessageLine as Message,

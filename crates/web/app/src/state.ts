@@ -4,7 +4,7 @@ import { batch, computed, signal } from "@preact/signals";
 import { t } from "./i18n";
 import { replace, route } from "./navigation";
 import { call, coalesced, onEvent } from "./node";
-import type { Contact, ContactRequest, Group, Move, Neighbour, Pool, PushState, Status, StoreState } from "./protocol";
+import type { Contact, ContactRequest, Errands, Group, Move, Neighbour, Pool, PushState, Status, StoreState } from "./protocol";
 import type { ChatSummary, DevicesView, Face, GroupRelay, JoinLine, MemberLine, RelayOperator } from "./views";
 
 /** The identity of "Note to self". */
@@ -26,6 +26,8 @@ export const contacts = computed(() => [...chats.value.values()].flatMap(({ cont
 export const isCrowded = signal(false);
 /** What is carried for everyone, if that is switched on. */
 export const pool = signal<Pool | null>(null);
+/** The state of sending through neighbours, if that is switched on. */
+export const errands = signal<Errands | null>(null);
 /** `none` if no gateway serves this page. */
 export const gateway = signal<"none" | "connecting" | "up" | "down" | "refused" | "outdated" | "full">("none");
 /** The identity of the gateway's owner. */
@@ -82,6 +84,7 @@ export const refresh: () => Promise<void> = coalesced(async () => {
     chats.value = new Map(list.chats.map((chat) => [chat.identity, chat]));
     isCrowded.value = routes.nearby_incomplete;
     pool.value = routes.pool;
+    errands.value = routes.errands ?? null;
     groupRelays.value = routes.group_relays ?? [];
     operators.value = relays.operators;
     push.value = pushState;

@@ -212,6 +212,14 @@ export interface BundleLine {
   awaited: string[];
   damaged: string[];
   failure: string | null;
+  pool?: BundlePool;
+}
+
+export interface BundlePool {
+  taken: number;
+  left: number;
+  is_unfinished: boolean;
+  failure: string | null;
 }
 
 export type CardAction = "add_contact" | "view_group" | "open_chat" | "other";
@@ -221,7 +229,7 @@ export interface CarriedLine {
   bytes: number;
 }
 
-export type ChatAction = "verify" | "block" | "exchange_invites" | "use_tor" | "show_tor" | "add_relay" | "show_relays" | "change_visibility" | "carry_for_everyone" | "use_drive" | "trust_network" | "open_successor" | "show_group" | "try_again" | "network_settings" | "set_clock" | "how_to_fix" | "keep_relay" | "other";
+export type ChatAction = "verify" | "block" | "exchange_invites" | "use_tor" | "show_tor" | "add_relay" | "show_relays" | "change_visibility" | "carry_for_everyone" | "use_drive" | "trust_network" | "open_successor" | "show_group" | "try_again" | "network_settings" | "set_clock" | "how_to_fix" | "keep_relay" | "send_through_neighbours" | "other";
 
 export interface ChatDelay {
   identity: string;
@@ -431,6 +439,13 @@ export interface EmojiCompletion {
   typed: number;
   choices: EmojiChoice[];
   closed: boolean;
+}
+
+export interface ErrandLine {
+  in_use: boolean;
+  waiting: number;
+  answered: boolean;
+  old_relays?: string[];
 }
 
 export type ErrorKind = "bad_request" | "too_long" | "unknown_who" | "ambiguous_who" | "bad_address" | "not_a_contact" | "yourself" | "blocked" | "text_too_long" | "text_empty" | "bad_name" | "bad_card" | "card_outdated" | "no_such_message" | "no_such_request" | "not_reached" | "offline" | "no_such_network" | "store_failed" | "keys_failed" | "settings_failed" | "bad_setting" | "note_failed" | "stopping" | "busy" | "ambiguous_message" | "not_allowed" | "unsupported" | "bad_emoji" | "bad_timer" | "file_too_large" | "file_failed" | "no_file" | "no_web_app" | "location_remains" | "group_refused" | "bad_picture" | "timer_changed" | "main_device_only" | "unlinked" | "wrong_digits" | "bad_code" | "needs_consent" | "other";
@@ -875,6 +890,9 @@ export interface Routes {
   pool: PoolLine | null;
   invite_page?: string;
   group_relays?: GroupRelay[];
+  cut_off?: boolean;
+  errands?: ErrandLine;
+  uplink?: UplinkLine;
 }
 
 export interface Safety {
@@ -1004,6 +1022,17 @@ export interface TorLine {
 export type TorState = "off" | "looking" | "starting" | "working" | "missing" | "other";
 
 export type Unreached = "refused" | "timed_out" | "no_route" | "no_address" | "not_dialled" | "no_tor" | "clock" | "expired" | "not_yet_valid" | "other_name" | "unknown_issuer" | "no_tls" | "other_tls" | "in_the_clear" | "no_authorities" | "private_address" | "captive_portal" | "address_limit" | "overloaded" | "invite_required" | "invite_invalid" | "registration_closed" | "standby" | "other";
+
+export interface UplinkLine {
+  state: UplinkState;
+  used_bytes: number;
+  daily_bytes: number;
+  errands: number;
+  answers: number;
+  waiting: number;
+}
+
+export type UplinkState = "ready" | "limited" | "no_tor" | "unreachable" | "other";
 
 export type Visible = "everyone" | "contacts" | "nobody";
 

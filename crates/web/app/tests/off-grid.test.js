@@ -23,3 +23,22 @@ test("a phone exchanges wrappers, and its page offers the program that the host 
   await ann.driver.tap((name) => document.querySelector(`a[download="${name}"]`), name);
   await ann.download(/^tortalk-.*\.zip$/, (bytes) => createHash("sha256").update(bytes).digest("hex") === sha256);
 });
+
+test("sending through neighbours says what it reveals, and ends with carrying", async (t) => {
+  const network = new Network(t);
+  const ann = await Phone.join(network, "Ann", await network.node("Hana"));
+  await ann.tap("Back", "Settings", "Send through neighbours");
+  for (const text of ["which relay you use", "roughly where you are", "cannot share"]) await ann.sees(text);
+  const toggle = ann.driver.page.getByRole("switch");
+  await toggle.tap();
+  await ann.sees("Not in use now");
+  await ann.sees("You have no relay");
+  await ann.isAccessible();
+
+  await ann.tap("Back");
+  await ann.sees("Carried:");
+  await ann.tap("Carry for everyone");
+  await ann.expect("both to be off", async () => !/Carried:|Not in use now/.test(await ann.screen()));
+  await ann.tap("Send through neighbours");
+  assert.equal(await toggle.isChecked(), false);
+});

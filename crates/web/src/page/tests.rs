@@ -50,6 +50,7 @@ fn every_settable_key_is_read_back_and_applied() {
     let engine = page.running().unwrap();
     assert!(engine.core().config().read_receipts);
     assert!(tortalk_engine::Host::pool_terms(engine.driver()).is_some());
+    assert!(tortalk_engine::Host::errand_terms(engine.driver()).uses_neighbours);
     let groups = tortalk_engine::Host::group_settings(engine.driver());
     assert!(!groups.member_requests);
     assert_eq!([groups.storage_bytes_max, groups.total_storage_bytes_max], [2 << 20; 2]);

@@ -66,6 +66,7 @@ function remedies(who: string, showDetails: (() => void) | undefined): Partial<R
     show_relays: { screen: "relays" },
     change_visibility: { screen: "settings" },
     carry_for_everyone: { screen: "settings" },
+    send_through_neighbours: { screen: "neighbours" },
     show_group: { screen: "contact", who },
     open_successor: { screen: "chat", who: groups.value.get(who)?.continued_in ?? who },
     try_again: () => act(() => call("try_again")),

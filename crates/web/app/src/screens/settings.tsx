@@ -21,7 +21,7 @@ import { Choice, Details, Field, Form, Option, Screen, Switch } from "../ui/layo
 import { act, closeSheet, confirm, openSheet } from "../ui/overlays";
 import { useSettings } from "../ui/query";
 import { replaceInvite } from "./add-contact";
-import { CarrySwitch, Downloads } from "./off-grid";
+import { CarrySwitch, Downloads, NeighboursOption } from "./off-grid";
 import { Limits, checkName, confirmErase } from "./start";
 
 const RELAYS_MAX = 4;
@@ -67,6 +67,7 @@ export function Settings(): JSX.Element {
       <Switch label={t("settings-read")} detail={t(receipts.value ? "settings-read-on" : "settings-read-off")} isOn={receipts.value} onChange={setReceipts} />
       <Switch label={t("web-member-requests")} detail={t("web-member-requests-means")} isOn={!!values["groups.member_requests"]} onChange={(isOn) => set("groups.member_requests", isOn)} />
       <CarrySwitch />
+      <NeighboursOption />
       {blocked.length > 0 && <h2>{t("settings-blocked")}</h2>}
       {blocked.map((contact) => (
         <div key={contact.identity} class="switch">
