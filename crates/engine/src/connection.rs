@@ -106,7 +106,9 @@ impl Connection {
     /// # Errors
     /// The link has ended, or too much output is pending.
     pub fn poll(&mut self, now: MonoMillis) -> Result<MonoMillis, CloseReason> {
-        if self.output().len() + self.link.output_len() > OUTPUT_BYTES_MAX {
+        self.link.pace(now);
+        let queued = self.link.output_len() + self.link.withheld_bytes();
+        if self.output().len() + queued > OUTPUT_BYTES_MAX {
             return Err(CloseReason::Stalled);
         }
         if self.output.is_empty() && self.link.has_output() {
@@ -206,6 +208,11 @@ impl Connection {
     /// Queues a `Bye`. The driver then sends [`Self::take_output`] and closes the socket.
     pub fn close(&mut self, reason: ByeReason) {
         self.link.send(&Frame::Bye(Bye { reason }));
+    }
+
+    /// True if further pieces would not only wait in a buffer.
+    pub fn has_room_for_pieces(&self) -> bool {
+        self.output.is_empty() && self.link.withheld_bytes() < PIECE_BYTES
     }
 
     /// The bytes to write next.

@@ -17,10 +17,12 @@ mod auth;
 mod compat;
 mod deframer;
 mod error;
+mod fragments;
 #[cfg(fuzzing)]
 pub mod fuzzing;
 mod handshake;
 mod hybrid;
+mod keepalive;
 mod link;
 #[cfg_attr(fuzzing, allow(dead_code))]
 mod primitives;

@@ -1,5 +1,6 @@
 //! The state machine of one link.
 
+mod established;
 mod purpose;
 
 use core::fmt;
@@ -12,7 +13,7 @@ use tortalk_keys::link_auth::Role;
 use tortalk_model::MonoMillis;
 use tortalk_model::entropy::Entropy;
 use tortalk_model::limits::{
-    HANDSHAKE_BYTES_MAX, LINK_DEAD_AFTER, LINK_LIFE_MAX, PING_AFTER, SUITE_1_PUBLIC_BYTES,
+    HANDSHAKE_BYTES_MAX, KEY_EXCHANGE_TIMEOUT, LINK_LIFE_MAX, SUITE_1_PUBLIC_BYTES,
     UNAUTHENTICATED_BYTES_MAX,
 };
 use tortalk_wire::{Auth, Bye, ByeReason, Frame, FrameDecoder, Ping, Pong};
@@ -22,10 +23,12 @@ use crate::deframer::Deframer;
 use crate::error::{LinkError, PeerViolation};
 use crate::handshake::Handshake;
 use crate::hybrid::{KemKey, KemSeed};
+use crate::keepalive::Keepalive;
 use crate::requests::FileRequests;
 use crate::session::{Session, TAG, written_len};
 use crate::tags;
 use crate::versions;
+use established::Pacing;
 use purpose::Purpose;
 
 /// An event reported by a link to its owner.
@@ -73,6 +76,8 @@ pub struct Link {
     handshake_hash: Option<[u8; 64]>,
     peer: Option<PeerAuth>,
     timers: Timers,
+    keepalive: Keepalive,
+    pacing: Pacing,
 }
 
 enum Phase {
@@ -96,9 +101,6 @@ struct Timers {
     started: MonoMillis,
     /// Time allowed for mutual authentication, from the start.
     auth_timeout: Duration,
-    last_received: MonoMillis,
-    last_ping: MonoMillis,
-    pings: u64,
     age_reported: bool,
 }
 
@@ -177,14 +179,9 @@ impl Link {
             events: VecDeque::new(),
             handshake_hash: None,
             peer: None,
-            timers: Timers {
-                started: now,
-                auth_timeout: auth_within,
-                last_received: now,
-                last_ping: now,
-                pings: 0,
-                age_reported: false,
-            },
+            timers: Timers { started: now, auth_timeout: auth_within, age_reported: false },
+            keepalive: Keepalive::new(now),
+            pacing: Pacing::default(),
         }
     }
 
@@ -280,7 +277,7 @@ impl Link {
         if let Frame::File(frame) = frame {
             self.file_requests.on_sent(frame);
         }
-        frame.encode_to(&mut self.frames);
+        self.queue(frame);
         self.bye_sent = matches!(frame, Frame::Bye(_));
     }
 
@@ -302,7 +299,10 @@ impl Link {
     /// Returns how much of the piece that is now arriving has been received, in bytes.
     pub fn partial_piece_bytes(&self) -> usize {
         match &self.phase {
-            Phase::Up(session) => session.decoder.partial_piece_bytes(),
+            Phase::Up(session) => session
+                .decoder
+                .partial_piece_bytes()
+                .max(self.pacing.receiver.partial_piece_bytes()),
             _ => 0,
         }
     }
@@ -319,7 +319,7 @@ impl Link {
             return self.out.len();
         }
         let pong = self.pong().map_or(0, |pong| pong.encode().len());
-        self.out.len() + written_len(self.frames.len() + pong)
+        self.out.len() + written_len(self.frames.len() + pong, self.pacing.record_bytes())
     }
 
     /// Runs the timers: closes the link on an authentication or idle timeout, and queues pings.
@@ -337,14 +337,13 @@ impl Link {
             return Ok(());
         }
         // req: LNK-49
-        if now >= self.timers.last_received + LINK_DEAD_AFTER {
+        if now >= self.keepalive.dead_at() {
             return Err(self.fail(LinkError::Dead));
         }
         // req: LNK-46
-        if now >= self.ping_at() {
-            self.timers.pings += 1;
-            self.timers.last_ping = now;
-            self.send(&Frame::Ping(Ping { nonce: self.timers.pings }));
+        if now >= self.keepalive.ping_at() {
+            let nonce = self.keepalive.next_ping(now);
+            self.send(&Frame::Ping(Ping { nonce }));
         }
         // req: LNK-50
         if !self.timers.age_reported && now >= self.timers.started + LINK_LIFE_MAX {
@@ -361,15 +360,15 @@ impl Link {
             Phase::Closed => None,
             Phase::Up(_) => {
                 let life = (!timers.age_reported).then(|| timers.started + LINK_LIFE_MAX);
-                let dead = timers.last_received + LINK_DEAD_AFTER;
-                life.into_iter().chain([dead, self.ping_at()]).min()
+                life.into_iter().chain([self.keepalive.dead_at(), self.keepalive.ping_at()]).min()
             }
             _ => Some(timers.started + timers.auth_timeout),
         }
     }
 
-    fn ping_at(&self) -> MonoMillis {
-        self.timers.last_received.max(self.timers.last_ping) + PING_AFTER
+    // req: LNK-45
+    fn allow_for_key_exchange(&mut self) {
+        self.timers.auth_timeout = self.timers.auth_timeout.max(KEY_EXCHANGE_TIMEOUT);
     }
 
     fn check_auth_timeout(&mut self, now: MonoMillis) -> Result<(), LinkError> {
@@ -499,6 +498,7 @@ impl Link {
             auth::write(&self.me, self.role, &self.statements, &mut session, &mut self.out);
             if let Some(key) = self.kem_seed.take().map(KemSeed::into_key) {
                 session.cipher.write(key.public(), &mut self.out);
+                self.allow_for_key_exchange();
                 self.phase = Phase::KemCiphertext(session, key);
                 return Ok(());
             }
@@ -521,7 +521,10 @@ impl Link {
             (Role::Responder, None) => {
                 self.report_peer(peer, Phase::Policy(session, Vec::new()), now)
             }
-            (Role::Responder, Some(seed)) => self.phase = Phase::KemKey(session, peer, seed),
+            (Role::Responder, Some(seed)) => {
+                self.allow_for_key_exchange();
+                self.phase = Phase::KemKey(session, peer, seed);
+            }
         }
         Ok(())
     }
@@ -545,47 +548,7 @@ impl Link {
     fn report_peer(&mut self, peer: PeerAuth, next: Phase, now: MonoMillis) {
         (self.peer, self.phase) = (Some(peer), next);
         self.events.push_back(LinkEvent::Authenticated(peer));
-        (self.timers.last_received, self.timers.last_ping) = (now, now);
-    }
-
-    fn on_record(
-        &mut self,
-        mut session: Box<Session>,
-        record: &mut [u8],
-        now: MonoMillis,
-    ) -> Result<(), LinkError> {
-        // req: LNK-26
-        let plain = session.cipher.read(record).ok_or(PeerViolation::Record)?;
-        self.timers.last_received = now;
-        let mut rest = plain;
-        let result = loop {
-            match session.decoder.next(&mut rest) {
-                Ok(None) => break Ok(()),
-                Ok(Some(Frame::Ping(ping))) => self.pong_owed = Some(ping.nonce),
-                Ok(Some(Frame::Pong(_))) => {}
-                // req: LNK-33
-                Ok(Some(Frame::Auth(_))) => {
-                    break Err(PeerViolation::SecondAuth.into());
-                }
-                // req: LNK-44
-                Ok(Some(frame @ Frame::Bye(_))) => {
-                    self.events.push_back(LinkEvent::Frame(frame));
-                    return Ok(()); // The phase stays closed.
-                }
-                // req: WRP-11
-                Ok(Some(frame)) if self.is_pool() != matches!(frame, Frame::Pool(_)) => {
-                    break Err(PeerViolation::WrongLink.into());
-                }
-                Ok(Some(Frame::File(frame))) => match self.file_requests.on_received(&frame) {
-                    Ok(()) => self.events.push_back(LinkEvent::Frame(Frame::File(frame))),
-                    Err(violation) => break Err(violation.into()),
-                },
-                Ok(Some(frame)) => self.events.push_back(LinkEvent::Frame(frame)),
-                Err(error) => break Err(error.into()),
-            }
-        };
-        self.phase = Phase::Up(session);
-        result
+        self.keepalive = Keepalive::new(now);
     }
 
     /// Closes the link, keeping only output that the peer is allowed to see.
@@ -621,7 +584,10 @@ impl Link {
                 self.pong_owed = None;
                 pong.encode_to(&mut self.frames);
             }
-            session.cipher.write(&self.frames, &mut self.out);
+            if !self.frames.is_empty() {
+                self.keepalive.on_output();
+            }
+            session.cipher.write_in(self.pacing.record_bytes(), &self.frames, &mut self.out);
             self.frames.clear();
         }
     }

@@ -66,10 +66,15 @@ impl Cipher {
 
     /// Encrypts `plain` and appends the records to `out`.
     pub(crate) fn write(&mut self, plain: &[u8], out: &mut Vec<u8>) {
-        out.reserve(written_len(plain.len()));
+        self.write_in(RECORD_PLAINTEXT_BYTES_SENT, plain, out);
+    }
+
+    /// Like [`Self::write`], with at most `record_bytes` of plaintext in a record.
+    pub(crate) fn write_in(&mut self, record_bytes: usize, plain: &[u8], out: &mut Vec<u8>) {
+        out.reserve(written_len(plain.len(), record_bytes));
         // `chunks` never yields an empty slice, so no record is empty.
         // req: LNK-11, LNK-12
-        for piece in plain.chunks(RECORD_PLAINTEXT_BYTES_SENT) {
+        for piece in plain.chunks(record_bytes) {
             let len = piece.len() + TAG;
             out.extend_from_slice(&u16::try_from(len).expect("a short record").to_be_bytes());
             let (start, nonce) = (out.len(), self.sending.next_nonce());
@@ -90,7 +95,7 @@ impl Cipher {
     }
 }
 
-/// Returns the size of [`Cipher::write`]'s output for `plain` bytes.
-pub(crate) const fn written_len(plain: usize) -> usize {
-    plain + plain.div_ceil(RECORD_PLAINTEXT_BYTES_SENT) * (2 + TAG)
+/// Returns the size of [`Cipher::write_in`]'s output for `plain` bytes.
+pub(crate) const fn written_len(plain: usize, record_bytes: usize) -> usize {
+    plain + plain.div_ceil(record_bytes) * (2 + TAG)
 }

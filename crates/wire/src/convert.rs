@@ -7,6 +7,7 @@ use tortalk_model::UnixMillis;
 
 use crate::drops::DropFrame;
 use crate::files::FileFrame;
+use crate::fragments::FragmentFrame;
 use crate::frame::{Frame, FrameType};
 use crate::frames::{
     Ack, AckResult, Auth, Bye, ByeReason, Card, EnvelopeIds, Hello, MailboxProof, Mailboxes, Msg,
@@ -110,6 +111,7 @@ pub(crate) fn encode_body(frame: &Frame, out: &mut Vec<u8>) {
         Frame::File(frame) => frame.encode_body(out),
         Frame::Drop(frame) => frame.encode_body(out),
         Frame::Pool(frame) => frame.encode_body(out),
+        Frame::Fragment(frame) => frame.encode_body(out),
     };
     done.expect("a vector grows as far as it must");
 }
@@ -163,6 +165,7 @@ pub(crate) fn decode_body(kind: FrameType, body: &[u8]) -> Option<Result<Frame, 
         FrameType::PURGE => read("Purge", body, purge).map(Frame::Purge),
         _ if let Some(frame) = DropFrame::decode_body(kind, body) => frame.map(Frame::Drop),
         _ if let Some(frame) = PoolFrame::decode_body(kind, body) => frame.map(Frame::Pool),
+        _ if let Some(frame) = FragmentFrame::decode_body(kind, body) => frame.map(Frame::Fragment),
         _ => FileFrame::decode_body(kind, body)?.map(Frame::File),
     };
     Some(frame)

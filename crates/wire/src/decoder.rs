@@ -51,6 +51,7 @@ pub struct FrameDecoder {
     piece: Vec<u8>,
     /// Remaining bytes of an unknown frame to discard.
     skip: usize,
+    takes_short_pages: bool,
     failed: Option<FrameError>,
 }
 
@@ -69,8 +70,15 @@ impl FrameDecoder {
             partial: Vec::new(),
             piece: Vec::new(),
             skip: 0,
+            takes_short_pages: false,
             failed: None,
         }
+    }
+
+    /// Creates a decoder for the stream inside fragments, which has no unknown frames, and can have
+    /// the short pages of [`Frame::encode_for_fragments`].
+    pub fn for_fragments() -> Self {
+        Self { takes_short_pages: true, ..Self::with_limits(FRAME_BYTES_MAX, 0) }
     }
 
     /// Consumes bytes from `input` until a frame is complete. Returns `None` if `input` runs out
@@ -132,8 +140,13 @@ impl FrameDecoder {
             if !self.fill(4 + length, input) {
                 return Ok(None);
             }
-            let frame = convert::decode_body(kind, &self.partial[HEADER..])
-                .expect("only types of the registry come this far")?;
+            let body = &self.partial[HEADER..];
+            let frame = if self.takes_short_pages && kind == FrameType::FILE_PIECE {
+                FileFrame::decode_short_page(body)?.into()
+            } else {
+                convert::decode_body(kind, body)
+                    .expect("only types of the registry come this far")?
+            };
             self.partial.clear();
             return Ok(Some(frame));
         }

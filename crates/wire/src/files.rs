@@ -47,6 +47,7 @@ pub struct FileWant {
     file_id: FileId,
     pieces: Range<u32>,
     held: u32,
+    takes_fragments: bool,
 }
 
 /// The reason that pieces are not sent.
@@ -64,7 +65,18 @@ impl FileWant {
     /// is empty or too long.
     pub fn new(file_id: FileId, pieces: Range<u32>, held: u32) -> Option<Self> {
         let is_valid = (1..=OUTSTANDING_PIECES_MAX as usize).contains(&pieces.len());
-        is_valid.then_some(Self { file_id, pieces, held })
+        is_valid.then_some(Self { file_id, pieces, held, takes_fragments: false })
+    }
+
+    /// Sets if the answers may come in fragments. A link does that itself.
+    #[must_use]
+    pub fn taking_fragments(self, takes_fragments: bool) -> Self {
+        Self { takes_fragments, ..self }
+    }
+
+    /// True if the answers may come in fragments.
+    pub const fn takes_fragments(&self) -> bool {
+        self.takes_fragments
     }
 
     /// The file.
@@ -95,11 +107,12 @@ impl FileFrame {
     pub(crate) fn encode_body(&self, out: &mut Vec<u8>) -> Result<(), prost::EncodeError> {
         let id = |file_id: &FileId| file_id.as_bytes().to_vec();
         match self {
-            Self::Want(FileWant { file_id, pieces, held }) => proto::FileWant {
+            Self::Want(FileWant { file_id, pieces, held, takes_fragments }) => proto::FileWant {
                 file_id: id(file_id),
                 first: pieces.start,
                 count: pieces.end - pieces.start,
                 held: *held,
+                takes_fragments: *takes_fragments,
             }
             .encode(out),
             Self::Piece { file_id, index, data } => {
@@ -129,6 +142,29 @@ impl FileFrame {
         }
     }
 
+    /// Returns the body of a `FilePiece` without the zeros at its end, if it is a short first page.
+    /// Its length shows only the number of chunks, whereas that of a chunk would undo the padding.
+    // req: THN-12
+    pub(crate) fn encode_short_page(&self) -> Option<Vec<u8>> {
+        let Self::Piece { file_id, index: 0, data } = self else { return None };
+        let len = data.iter().rposition(|byte| *byte != 0).map_or(0, |last| last + 1);
+        (len <= SHORT_PAGE_BYTES_MAX).then(|| {
+            let (file_id, data) = (file_id.as_bytes().to_vec(), data[..len].to_vec());
+            proto::FilePiece { file_id, index: 0, data }.encode_to_vec()
+        })
+    }
+
+    /// Decodes the result of [`Self::encode_short_page`].
+    pub(crate) fn decode_short_page(body: &[u8]) -> Result<Self, BodyError> {
+        read("FilePiece", body, |mut page: proto::FilePiece| {
+            // req: THN-12
+            if page.index == 0 && page.data.len() <= SHORT_PAGE_BYTES_MAX {
+                page.data.resize(PIECE_BYTES, 0);
+            }
+            piece(page)
+        })
+    }
+
     /// Returns `None` if the type is not that of a file frame.
     pub(crate) fn decode_body(kind: FrameType, body: &[u8]) -> Option<Result<Self, BodyError>> {
         Some(match kind {
@@ -140,13 +176,16 @@ impl FileFrame {
     }
 }
 
+/// The longest first page that fragments carry without its zeros.
+const SHORT_PAGE_BYTES_MAX: usize = PIECE_BYTES / 2;
+
 fn want(want: proto::FileWant) -> Result<FileFrame, BodyError> {
     const M: &str = "FileWant";
     let file_id = fixed(M, "file_id", &want.file_id)?;
     let end = want.first.checked_add(want.count);
     let parsed = end.and_then(|end| FileWant::new(file_id, want.first..end, want.held));
     let error = body_error(M, "count", FieldError::Range(want.count.into()));
-    parsed.map(FileFrame::Want).ok_or(error)
+    Ok(FileFrame::Want(parsed.ok_or(error)?.taking_fragments(want.takes_fragments)))
 }
 
 fn piece(piece: proto::FilePiece) -> Result<FileFrame, BodyError> {

@@ -5,6 +5,7 @@ use core::fmt;
 use crate::convert;
 use crate::drops::DropFrame;
 use crate::files::FileFrame;
+use crate::fragments::FragmentFrame;
 use crate::frames::{
     Ack, Auth, Bye, Card, EnvelopeIds, Hello, Mailboxes, Msg, Ping, Pong, PurgeKeys, Push,
 };
@@ -51,6 +52,10 @@ impl FrameType {
     pub const FILE_PIECE: Self = Self(0x8061);
     /// Ends a request for pieces.
     pub const FILE_STOP: Self = Self(0x8062);
+    /// A part of the answers to requests for pieces.
+    pub const FRAGMENT: Self = Self(0x8063);
+    /// Acknowledges those parts.
+    pub const FRAGMENT_ACK: Self = Self(0x8064);
     /// The sender's card drops, for the receiver to hold.
     pub const DROP_PUT: Self = Self(0x0011);
     /// Asks for card drops.
@@ -66,6 +71,10 @@ impl FrameType {
     /// The types of a pool link, with their names.
     pub const POOL: [(Self, &'static str); 2] =
         [(Self::POOL_WANT, "PoolWant"), (Self::POOL_GIVE, "PoolGive")];
+
+    /// The types that a `FileWant` can ask for, with their names.
+    pub const FRAGMENTS: [(Self, &'static str); 2] =
+        [(Self::FRAGMENT, "Fragment"), (Self::FRAGMENT_ACK, "FragmentAck")];
 
     /// The types that need the feature bit for card drops, with their names.
     pub const DROPS: [(Self, &'static str); 3] = [
@@ -112,6 +121,7 @@ impl FrameType {
             .chain(Self::FILES)
             .chain(Self::DROPS)
             .chain(Self::POOL)
+            .chain(Self::FRAGMENTS)
             .find(|&(kind, _)| kind == self)
             .map(|(_, name)| name)
     }
@@ -171,6 +181,8 @@ pub enum Frame {
     Drop(DropFrame),
     /// About the wrappers that strangers carry.
     Pool(PoolFrame),
+    /// Part of a file transfer on a slow link.
+    Fragment(FragmentFrame),
 }
 
 impl Frame {
@@ -195,6 +207,7 @@ impl Frame {
             Self::File(frame) => frame.frame_type(),
             Self::Drop(frame) => frame.frame_type(),
             Self::Pool(frame) => frame.frame_type(),
+            Self::Fragment(frame) => frame.frame_type(),
         }
     }
 
@@ -214,12 +227,29 @@ impl Frame {
     }
 
     /// Like [`Frame::encode`], but appends to `out`.
-    // req: LNK-13
     pub fn encode_to(&self, out: &mut Vec<u8>) {
+        self.encode_with(out, |out| convert::encode_body(self, out));
+    }
+
+    /// Like [`Frame::encode`], for the stream inside fragments. There, the first page of a small
+    /// file travels without the zeros that fill it.
+    pub fn encode_for_fragments(&self) -> Vec<u8> {
+        let mut out = Vec::new();
+        match self {
+            Self::File(frame) if let Some(body) = frame.encode_short_page() => {
+                self.encode_with(&mut out, |out| out.extend(body));
+            }
+            _ => self.encode_to(&mut out),
+        }
+        out
+    }
+
+    // req: LNK-13
+    fn encode_with(&self, out: &mut Vec<u8>, encode_body: impl FnOnce(&mut Vec<u8>)) {
         let start = out.len();
         out.extend_from_slice(&[0; 4]);
         out.extend_from_slice(&self.frame_type().0.to_be_bytes());
-        convert::encode_body(self, out);
+        encode_body(out);
         let length = u32::try_from(out.len() - start - 4).expect("every field has a limit");
         out[start..start + 4].copy_from_slice(&length.to_be_bytes());
     }

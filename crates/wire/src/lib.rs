@@ -16,6 +16,7 @@ mod convert;
 mod decoder;
 mod drops;
 mod files;
+mod fragments;
 pub mod frame;
 mod frames;
 pub mod gateway;
@@ -27,6 +28,7 @@ pub use convert::{BodyError, FieldError};
 pub use decoder::{FrameDecoder, FrameError};
 pub use drops::{DropFrame, TokenDrop};
 pub use files::{FileFrame, FileStopReason, FileWant, PieceBytes};
+pub use fragments::{FragmentBytes, FragmentFrame};
 pub use frame::{Frame, FrameType};
 pub use frames::{
     Ack, AckResult, Auth, Bye, ByeReason, Card, CardBytes, Entries, EnvelopeBytes, EnvelopeIds,

@@ -2,6 +2,7 @@
 
 mod files;
 mod hybrid;
+mod thin;
 
 use std::time::Duration;
 

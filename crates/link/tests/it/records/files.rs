@@ -14,20 +14,24 @@ fn id(file: u8) -> FileId {
     FileId::from_bytes([file; 32])
 }
 
-fn want(file: u8, pieces: Range<u32>) -> Frame {
+pub(super) fn want(file: u8, pieces: Range<u32>) -> Frame {
     FileFrame::Want(FileWant::new(id(file), pieces, 0).expect("1 to 128 pieces")).into()
 }
 
-fn piece(file: u8, index: u32) -> Frame {
+pub(super) fn piece(file: u8, index: u32) -> Frame {
     let data = vec![index as u8; 65_536].try_into().expect("a piece");
     FileFrame::Piece { file_id: id(file), index, data }.into()
 }
 
-fn stop(file: u8) -> Frame {
+pub(super) fn stop(file: u8) -> Frame {
     FileFrame::Stop { file_id: id(file), reason: FileStopReason::Unavailable }.into()
 }
 
-fn receive(link: &mut Link, raw: &mut RawPeer, frames: &[Frame]) -> Result<(), LinkError> {
+pub(super) fn receive(
+    link: &mut Link,
+    raw: &mut RawPeer,
+    frames: &[Frame],
+) -> Result<(), LinkError> {
     let stream: Vec<u8> = frames.iter().flat_map(Frame::encode).collect();
     stream.chunks(60_000).try_for_each(|plain| link.receive(&raw.record(plain), START))
 }

@@ -2,8 +2,8 @@
 
 use orion::KP;
 use orion::hazardous::kem::xwing;
-use tortalk_link::{Link, PeerViolation, Role};
-use tortalk_model::limits::AUTH_TIMEOUT;
+use tortalk_link::{Link, LinkError, PeerViolation, Role};
+use tortalk_model::limits::{AUTH_TIMEOUT, KEY_EXCHANGE_TIMEOUT};
 use tortalk_testkit::Seeded;
 use tortalk_testkit::vectors::{Outcome, Vector, Verdict, check};
 use tortalk_wire::Frame;
@@ -57,6 +57,28 @@ fn anything_but_a_valid_key_closes_the_link() {
             Err(PeerViolation::KeyExchange.into())
         );
         assert!(!link.has_output() && link.next_event().is_none());
+    }
+}
+
+// req: LNK-45
+#[test]
+fn the_limit_grows_to_twenty_seconds_only_once_the_key_exchange_has_begun() {
+    let (short, long) = (Some(START + AUTH_TIMEOUT), Some(START + KEY_EXCHANGE_TIMEOUT));
+    let (mut a, mut b) = (hybrid(Role::Initiator, 1), hybrid(Role::Responder, 2));
+    pass(&mut a, &mut b, 99).unwrap();
+    assert_eq!([a.next_deadline(), b.next_deadline()], [short, short]);
+    pass(&mut b, &mut a, 99).unwrap();
+    assert_eq!(a.next_deadline(), long);
+    let output = a.take_output();
+    let (auth, _key) = output.split_at(2 + messages(&output)[0].len());
+    let (most, last) = auth.split_at(auth.len() - 1);
+    b.receive(most, START).unwrap();
+    assert_eq!(b.next_deadline(), short);
+    b.receive(last, START).unwrap();
+    assert_eq!(b.next_deadline(), long);
+    for mut link in [a, b] {
+        assert_eq!(link.tick(START + AUTH_TIMEOUT), Ok(()));
+        assert_eq!(link.tick(START + KEY_EXCHANGE_TIMEOUT), Err(LinkError::Timeout));
     }
 }
 
