@@ -68,6 +68,11 @@ impl BeaconSender {
         }))
     }
 
+    /// Returns true if another node's beacon has arrived on this network within the last minute.
+    pub(crate) fn hears(&self, key: &SocketKey) -> bool {
+        self.0.counts.snapshot(key).heard_ago.is_some_and(|ago| ago.as_secs() < 60)
+    }
+
     /// Sends one beacon on every socket and returns the number of successful sends.
     ///
     /// Never blocks. An interface that cannot send right now is skipped, since the next beacon

@@ -118,12 +118,14 @@ struct ActiveDrivers {
 impl DiscoveryOptions {
     fn start_mdns(
         &self,
-        watch: &InterfaceWatch,
+        (watch, beacons): (&InterfaceWatch, &BeaconSender),
         events: &mpsc::Sender<DiscoveryEvent>,
     ) -> Option<Mdns> {
         // req: DSC-31
-        (self.mdns == Use::Always)
-            .then(|| Mdns::start(self.tcp_port, watch.subscribe(), events.clone()))
+        (self.mdns == Use::Always).then(|| {
+            let beacons = Some(beacons.clone());
+            Mdns::start_beside(beacons, self.tcp_port, watch.subscribe(), events.clone())
+        })
     }
 }
 
@@ -149,7 +151,7 @@ impl Discovery {
         let beacons = (self.options.beacons == Use::Always).then(|| {
             Beacons::start(self.sender.clone(), self.watch.subscribe(), self.events.clone())
         });
-        let mdns = self.options.start_mdns(&self.watch, &self.events);
+        let mdns = self.options.start_mdns((&self.watch, &self.sender), &self.events);
         let moves = *self.networks().moves().borrow();
         self.active = Some(ActiveDrivers { _beacons: beacons, mdns, moves });
     }
@@ -166,7 +168,7 @@ impl Discovery {
             // Stop the old responder first, or both would answer each query.
             shown.mdns = None;
             shown.moves = *self.watch.networks().moves().borrow();
-            shown.mdns = self.options.start_mdns(&self.watch, &self.events);
+            shown.mdns = self.options.start_mdns((&self.watch, &self.sender), &self.events);
         }
     }
 

@@ -23,7 +23,7 @@ use super::DiscoveryEvent;
 use super::beacon::emit_hint;
 use super::interfaces::{Interface, InterfaceKind, Usable, is_link_local_v6, is_on_link};
 use super::multicast::{AbortOnDrop, Groups, RETRY_AFTER, SocketKey, sync_sockets};
-use crate::random;
+use crate::{BeaconSender, random};
 use message::{AnnouncedAddress, MdnsCodec, MdnsMessage, Question, generate_peer_id};
 use schedule::{Multicast, Schedule};
 
@@ -69,10 +69,21 @@ impl Mdns {
         interfaces: watch::Receiver<Usable>,
         events: mpsc::Sender<DiscoveryEvent>,
     ) -> Self {
+        Self::start_beside(None, tcp_port, interfaces, events)
+    }
+
+    /// Like [`Self::start`], but seldom queries a network on which these beacons are heard.
+    pub(crate) fn start_beside(
+        beacons: Option<BeaconSender>,
+        tcp_port: u16,
+        interfaces: watch::Receiver<Usable>,
+        events: mpsc::Sender<DiscoveryEvent>,
+    ) -> Self {
         let leaving = watch::Sender::new(false);
         let shared = Arc::new(Shared {
             peer_id: generate_peer_id(),
             leaving: leaving.clone(),
+            beacons,
             tcp_port,
             interfaces: interfaces.clone(),
             neighbours: Mutex::default(),
@@ -92,6 +103,7 @@ impl Mdns {
 /// State shared by the per-network tasks.
 struct Shared {
     peer_id: String,
+    beacons: Option<BeaconSender>,
     /// Set at shutdown. The task of each socket holds a receiver until it has sent its goodbye.
     leaving: watch::Sender<bool>,
     tcp_port: u16,
@@ -175,7 +187,11 @@ impl Endpoint {
         // Wait until the socket is writable, so that the first send succeeds.
         let _ready = self.socket.writable().await;
         loop {
-            match self.schedule.poll(Instant::now()) {
+            let now = Instant::now();
+            if self.shared.beacons.as_ref().is_some_and(|beacons| beacons.hears(&self.key)) {
+                self.schedule.defer_to_beacons(now);
+            }
+            match self.schedule.poll(now) {
                 Some(Multicast::Query) => self.multicast(&self.speaker.encode_query()),
                 Some(Multicast::Answer) => {
                     self.multicast(

@@ -28,7 +28,6 @@ use tortalk_wire::Frame;
 
 use crate::clocks::PeerClock;
 use crate::input::{LinkId, PeerAuth, Transport};
-use crate::links::admission::ACK_TIMEOUT;
 use crate::links::handover::Unacked;
 use crate::mesh::Mesh;
 use crate::rate_limit::TokenBucket;
@@ -44,6 +43,7 @@ use onions::Onions;
 pub(crate) struct Links {
     open: BTreeMap<LinkId, Link>,
     dials: Dials,
+    pub(crate) postponed: hints::Postponed,
     beacons: Beacons,
     instances: Instances,
     acquainted: AcquaintanceCache,
@@ -59,6 +59,7 @@ impl Links {
         Self {
             open: BTreeMap::new(),
             dials: Dials::default(),
+            postponed: hints::Postponed::default(),
             beacons: Beacons::default(),
             instances: Instances::new(own),
             acquainted: AcquaintanceCache::default(),
@@ -286,8 +287,7 @@ impl Link {
             LinkState::Retiring { until } => Some(until),
             LinkState::Active | LinkState::Closing => None,
         };
-        let silent = self.awaiting_ack_since.map(|since| since + ACK_TIMEOUT);
-        [retire, silent, self.retry_at].into_iter().flatten().min()
+        [retire, self.silent_at(), self.retry_at].into_iter().flatten().min()
     }
 
     /// Returns the initiator's instance id.

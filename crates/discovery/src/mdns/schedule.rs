@@ -11,6 +11,8 @@ const QUERY_INTERVAL_MAX: Duration = Duration::from_secs(60);
 /// The intervals between queries while no peer answers (RFC 6762, section 5.2).
 // req: DSC-41
 const QUERY_BACKOFF: Backoff = Backoff::new(Duration::from_secs(1), QUERY_INTERVAL_MAX);
+/// The interval between queries on a network where beacons find the neighbours.
+const QUERY_INTERVAL_WITH_BEACONS: Duration = Duration::from_secs(1800);
 /// The shortest interval between two multicast answers (RFC 6762, section 6).
 const MULTICAST_INTERVAL: Duration = Duration::from_secs(1);
 /// The most unicast replies in any period of [`UNICAST_WINDOW`].
@@ -29,6 +31,8 @@ pub(super) enum Multicast {
 pub(super) struct Schedule {
     query_at: Instant,
     query_interval: Option<Duration>,
+    /// The last query or answer, after which every neighbour was known.
+    refreshed_at: Option<Instant>,
     answer_at: Option<Instant>,
     answered_at: Option<Instant>,
     /// The times of the unicast replies within the last [`UNICAST_WINDOW`].
@@ -41,6 +45,7 @@ impl Schedule {
         Self {
             query_at: now,
             query_interval: None,
+            refreshed_at: None,
             answer_at: None,
             answered_at: None,
             unicast_replies: VecDeque::new(),
@@ -63,6 +68,7 @@ impl Schedule {
         }
         let interval = QUERY_BACKOFF.after(self.query_interval);
         (self.query_at, self.query_interval) = (now + interval, Some(interval));
+        self.refreshed_at = Some(now);
         // A node answers its own query, so peers learn of it without having to ask.
         self.answer_from(now);
         Some(Multicast::Query)
@@ -78,6 +84,17 @@ impl Schedule {
     /// Postpones the next query, because a peer has answered.
     pub(super) fn on_answer(&mut self, now: Instant) {
         (self.query_at, self.query_interval) = (now + QUERY_INTERVAL_MAX, Some(QUERY_INTERVAL_MAX));
+        self.refreshed_at = Some(now);
+    }
+
+    /// Skips a query that is due, because beacons arrive on this network. Each query makes every
+    /// neighbour answer.
+    // req: THN-11
+    pub(super) fn defer_to_beacons(&mut self, now: Instant) {
+        let is_fresh = self.refreshed_at.is_some_and(|at| now < at + QUERY_INTERVAL_WITH_BEACONS);
+        if is_fresh && self.query_at <= now {
+            self.query_at = now + QUERY_INTERVAL_MAX;
+        }
     }
 
     /// Counts a unicast reply against the rate limit. Returns false if it must be dropped.
@@ -138,6 +155,22 @@ mod tests {
             }
         });
         assert_eq!(queries, [0, 60_500, 120_500]);
+    }
+
+    // req: THN-11
+    #[test]
+    fn queries_are_half_an_hour_apart_while_beacons_are_heard() {
+        let start = Instant::now();
+        let (mut schedule, mut queries) = (Schedule::new(start), Vec::new());
+        while let now = schedule.deadline()
+            && let seconds @ ..2100 = (now - start).as_secs()
+        {
+            if seconds < 2000 {
+                schedule.defer_to_beacons(now);
+            }
+            queries.extend((schedule.poll(now) == Some(Multicast::Query)).then_some(seconds));
+        }
+        assert_eq!(queries[..3], [0, 1801, 2043]);
     }
 
     // req: DSC-42

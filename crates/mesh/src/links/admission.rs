@@ -4,7 +4,9 @@ use core::time::Duration;
 
 use tortalk_keys::link_auth::Role;
 use tortalk_model::MonoMillis;
-use tortalk_model::limits::{LINK_YOUNG, LINK_YOUNG_OVER_TOR, LINKS_PER_PERSON_MAX};
+use tortalk_model::limits::{
+    ENVELOPE_BYTES_MAX, LINK_YOUNG, LINK_YOUNG_OVER_TOR, LINKS_PER_PERSON_MAX,
+};
 use tortalk_wire::ByeReason;
 
 use super::{Link, LinkState, Links};
@@ -21,7 +23,19 @@ const RETIRE_MAX: Duration = Duration::from_secs(5);
 const REPLACED_MAX: Duration = Duration::from_secs(1);
 
 /// Timeout for a peer that acknowledges none of its outstanding envelopes.
-pub(crate) const ACK_TIMEOUT: Duration = Duration::from_secs(60);
+const ACK_TIMEOUT: Duration = Duration::from_secs(60);
+/// The bytes that this time allows for.
+const ACK_TIMEOUT_BYTES: usize = 8 * 1024;
+/// The time for each further byte of the first envelope, which is that of a 4 kbit/s link.
+const BYTE_TIME: Duration = Duration::from_millis(2);
+
+impl Link {
+    /// Returns when the peer has gone too long without acknowledging anything.
+    pub(super) fn silent_at(&self) -> Option<MonoMillis> {
+        let bytes = self.unacked_bytes.min(ENVELOPE_BYTES_MAX).saturating_sub(ACK_TIMEOUT_BYTES);
+        Some(self.awaiting_ack_since? + (ACK_TIMEOUT + BYTE_TIME * bytes as u32))
+    }
+}
 
 impl Links {
     /// Retires one of two links to the same device of the same user.
@@ -77,8 +91,7 @@ impl Links {
     // req: GSP-45
     pub(crate) fn close_silent_links<R: Read>(&mut self, step: &mut Step<'_, R>) {
         let now = step.now.mono;
-        let silent =
-            |link: &&mut Link| link.awaiting_ack_since.is_some_and(|at| now >= at + ACK_TIMEOUT);
+        let silent = |link: &&mut Link| link.silent_at().is_some_and(|at| now >= at);
         for link in self.values_mut().filter(silent) {
             link.close(step, ByeReason::Unspecified);
         }

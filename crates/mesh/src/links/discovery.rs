@@ -81,6 +81,12 @@ impl Beacons {
         self.request_extra(now + EXTRA_INTERVAL);
     }
 
+    /// Returns true if a beacon of the burst is still to be sent.
+    pub(super) fn is_in_burst(&self) -> bool {
+        let last = BURST_OFFSETS[BURST_OFFSETS.len() - 1];
+        self.burst_start.is_some_and(|from| self.next <= from + last)
+    }
+
     /// Returns true if a local address became usable in the last few seconds.
     pub(super) fn is_address_new(&self, now: MonoMillis) -> bool {
         self.burst_start.is_some_and(|from| now < from + INTERVAL_MIN)
@@ -130,6 +136,8 @@ pub(crate) struct Dials {
     last: BTreeMap<SocketAddr, MonoMillis>,
     in_flight: BTreeSet<SocketAddr>,
     answered: BTreeMap<SocketAddr, InstanceId>,
+    /// The instance in the last beacon from each address.
+    heard: BTreeMap<SocketAddr, InstanceId>,
     /// Known listening addresses of linked peers.
     peer_addresses: BTreeMap<InstanceId, SocketAddr>,
     /// Recently lost peers, with their address and the time of loss.
@@ -249,6 +257,19 @@ impl Dials {
         }
         self.unrecognised.insert(address, now);
         true
+    }
+
+    /// Records the instance in a beacon.
+    pub(super) fn heard(&mut self, address: SocketAddr, instance_id: InstanceId) {
+        if self.heard.len() >= REMEMBERED_MAX {
+            self.heard.clear();
+        }
+        self.heard.insert(address, instance_id);
+    }
+
+    /// Returns the instance in the last beacon from `address`.
+    pub(super) fn last_heard(&self, address: &SocketAddr) -> Option<InstanceId> {
+        self.heard.get(address).copied()
     }
 
     /// Returns the instance that last answered at `address`.

@@ -12,8 +12,10 @@ use crate::step::Step;
 use crate::store_read::Read;
 
 mod acquaintances;
+mod postponed;
 
 pub(crate) use acquaintances::AcquaintanceCache;
+pub(crate) use postponed::Postponed;
 
 /// The source of an address to dial.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -34,6 +36,12 @@ impl Links {
         links.find(|link| link.peer.instance_id == instance_id)
     }
 
+    /// Returns true if the instance that was last heard or reached at this address is linked.
+    fn is_linked_at(&self, address: SocketAddr) -> bool {
+        let known = [self.dials.last_responder(&address), self.dials.last_heard(&address)];
+        known.into_iter().flatten().any(|instance| self.local_link(instance).is_some())
+    }
+
     /// Requests an unscheduled beacon.
     pub(crate) fn request_beacon(&mut self, now: MonoMillis) {
         self.beacons.request_extra(now);
@@ -46,8 +54,11 @@ impl Links {
         reached: bool,
     ) {
         self.dials.ended(address);
-        if !reached {
-            // The peer may be able to reach us even if we cannot reach it, so send a beacon.
+        let was_heard = self.postponed.on_dial_finished(address, step.now.mono);
+        // The peer may be able to reach us even if we cannot reach it. One that we have reached
+        // needs a beacon to recognise our addresses in its mDNS hints.
+        // req: THN-09
+        if !reached || was_heard {
             self.beacons.request_extra(step.now.mono);
         }
     }
@@ -56,6 +67,7 @@ impl Links {
     /// contact without tag support, or whose tags omitted us this time, can dial us.
     pub(crate) fn on_unrecognised<R: Read>(&mut self, step: &Step<'_, R>, address: SocketAddr) {
         self.dials.ended(address);
+        self.postponed.on_dial_finished(address, step.now.mono);
         if self.dials.unrecognised(address, step.now.mono) {
             self.beacons.request_extra(step.now.mono);
         }
@@ -77,10 +89,57 @@ impl Mesh {
         if is_linked {
             self.links.dials.record_peer_address(instance_id, address);
         }
+        self.links.dials.heard(address, instance_id);
+        self.links.postponed.identify(address, instance_id);
         if self.links.instances.is_own(instance_id) || is_linked {
             return;
         }
+        let (links, now) = (&mut self.links, step.now.mono);
+        // The peer is about to hear us too, and only one of the two needs to dial.
+        let is_their_turn = links.beacons.is_in_burst() && instance_id < links.instances.now();
+        let should_wait = is_their_turn || links.postponed.is_reaching((address, instance_id), now);
+        // req: THN-09
+        if should_wait && links.postponed.add((address, Some(instance_id)), now) {
+            return;
+        }
+        self.dial_hint(step, address, Some(instance_id));
+    }
+
+    /// Handles an mDNS hint, which names no instance, where a beacon may still do so.
+    // req: THN-09
+    pub(crate) fn on_announced<R: Read>(&mut self, step: &mut Step<'_, R>, address: SocketAddr) {
+        if !self.links.is_linked_at(address)
+            && !self.links.postponed.add((address, None), step.now.mono)
+        {
+            self.on_peer_address(step, address, AddressSource::Hint);
+        }
+    }
+
+    pub(crate) fn dial_postponed<R: Read>(&mut self, step: &mut Step<'_, R>) {
+        while let Some((address, instance)) = self.links.postponed.take_due(step.now.mono) {
+            let is_linked = match instance {
+                Some(instance) => self.links.local_link(instance).is_some(),
+                None => self.links.is_linked_at(address),
+            };
+            if !is_linked && self.config.visibility != Visibility::Nobody {
+                self.dial_hint(step, address, instance);
+            } else if let Some(instance) = instance.filter(|_| is_linked) {
+                self.links.dials.record_peer_address(instance, address);
+            }
+        }
+    }
+
+    fn dial_hint<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        address: SocketAddr,
+        instance: Option<InstanceId>,
+    ) {
+        let before = step.ready.dials.len();
         self.dial(step, address, AddressSource::Hint);
+        if step.ready.dials.len() > before {
+            self.links.postponed.on_dial(address, instance);
+        }
     }
 
     fn dial<R: Read>(&mut self, step: &mut Step<'_, R>, address: SocketAddr, by: AddressSource) {

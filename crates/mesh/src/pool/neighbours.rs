@@ -2,11 +2,12 @@
 //!
 //! A beacon does not say whether its sender carries, so every neighbour is tried.
 
-use core::net::SocketAddr;
+use core::net::{IpAddr, SocketAddr};
 use core::time::Duration;
 use std::collections::BTreeMap;
 
 use tortalk_keys::link_auth::Role;
+use tortalk_model::limits::KEY_EXCHANGE_TIMEOUT;
 use tortalk_model::limits::pool::POOL_LINKS_MAX;
 use tortalk_model::{Backoff, InstanceId, MonoMillis};
 use tortalk_wire::ByeReason;
@@ -25,6 +26,10 @@ const DIAL_INTERVAL: Duration = Duration::from_millis(250);
 /// The links to one address. Those with an earlier instance there may be dead, but only a beacon
 /// says so, and anybody can forge that.
 const LINKS_PER_ADDRESS_MAX: usize = 3;
+/// Two dials within this time of each other were made without knowing of the other.
+const CROSSING: Duration = Duration::from_secs(5);
+/// The time in which a beacon says whose address an mDNS hint is.
+const BEACON_WAIT: Duration = Duration::from_secs(5);
 const ACCEPTS_PER_S: u32 = 8;
 /// A link may be replaced once it is this old, so that everybody in a crowd gets a turn.
 const TURN: Duration = Duration::from_secs(60);
@@ -33,12 +38,13 @@ pub(super) struct Neighbours {
     known: BTreeMap<SocketAddr, Neighbour>,
     next_dial: MonoMillis,
     accepts: TokenBucket,
+    has_new_link: bool,
 }
 
 impl Default for Neighbours {
     fn default() -> Self {
         let accepts = TokenBucket::per_second(ACCEPTS_PER_S);
-        Self { known: BTreeMap::new(), next_dial: MonoMillis(0), accepts }
+        Self { known: BTreeMap::new(), next_dial: MonoMillis(0), accepts, has_new_link: false }
     }
 }
 
@@ -51,6 +57,21 @@ struct Neighbour {
     /// The time of the last dial, and the wait after it.
     dialled: Option<(MonoMillis, Duration)>,
     is_due: bool,
+    pause: Option<Pause>,
+}
+
+/// A time before which a neighbour is not dialled, because a link may be on its way.
+#[derive(Clone, Copy)]
+enum Pause {
+    ForBeacon(MonoMillis),
+    ForHandshake(MonoMillis),
+}
+
+impl Neighbour {
+    fn due_at(&self) -> Option<MonoMillis> {
+        let until = self.pause.map(|(Pause::ForBeacon(at) | Pause::ForHandshake(at))| at);
+        self.is_due.then_some(until.unwrap_or(MonoMillis(0)))
+    }
 }
 
 impl Neighbours {
@@ -69,8 +90,39 @@ impl Neighbours {
             known.replaced_at = core::mem::replace(&mut known.instance, instance).map(|_| now);
             known.dialled = None;
         }
+        known.pause.take_if(|pause| matches!(pause, Pause::ForBeacon(_)) && instance.is_some());
         known.heard_at = Some(now);
         known.is_due = known.dialled.is_none_or(|(at, wait)| now >= at + wait);
+    }
+
+    /// Notes an mDNS hint, which does not say which addresses belong to one neighbour.
+    // req: THN-10
+    pub(super) fn hear_announced(&mut self, address: SocketAddr, now: MonoMillis) {
+        let is_new = !self.known.contains_key(&address);
+        self.hear(address, None, now);
+        if let Some(known) = self.known.get_mut(&address).filter(|_| is_new) {
+            known.pause = Some(Pause::ForBeacon(now + BEACON_WAIT));
+        }
+    }
+
+    /// Gives a pool link with this host as long as its ordinary link may need. A second link would
+    /// fetch the same wrappers over the same slow path.
+    // req: THN-10
+    pub(super) fn on_slow_handshake(&mut self, ip: IpAddr, now: MonoMillis) {
+        let there = self.known.keys().find(|at| at.ip().to_canonical() == ip.to_canonical());
+        let theirs = there.into_iter().flat_map(|at| self.addresses_of(*at));
+        let theirs = Vec::from_iter(theirs.map(|(at, _)| at));
+        for (address, known) in &mut self.known {
+            let should_pause = match known.pause {
+                Some(Pause::ForBeacon(until)) => now < until,
+                // Renewing it would let a stream of handshakes prevent the dial.
+                Some(Pause::ForHandshake(_)) => false,
+                None => theirs.contains(address),
+            };
+            if should_pause {
+                known.pause = Some(Pause::ForHandshake(now + KEY_EXCHANGE_TIMEOUT));
+            }
+        }
     }
 
     pub(super) fn forget_failures(&mut self) {
@@ -78,7 +130,7 @@ impl Neighbours {
     }
 
     pub(super) fn deadline(&self) -> Option<MonoMillis> {
-        self.known.values().any(|known| known.is_due).then_some(self.next_dial)
+        self.known.values().filter_map(Neighbour::due_at).min().map(|at| at.max(self.next_dial))
     }
 
     pub(super) fn dial<R: Read>(
@@ -91,23 +143,88 @@ impl Neighbours {
             return;
         }
         let has_room = place_among(links, true, now).is_some();
-        for (address, known) in self.known.iter_mut().filter(|(_, known)| known.is_due) {
-            known.is_due = false;
-            let theirs = links.values().filter(|link| link.is_dialled && link.address == *address);
-            let is_current = |link: &Exchange| known.replaced_at.is_none_or(|at| at <= link.since);
-            // req: WRP-30
-            let is_linked =
-                theirs.clone().any(is_current) || theirs.count() >= LINKS_PER_ADDRESS_MAX;
-            if has_room
-                && known.heard_at.is_some_and(|at| now.since(at) <= HEARD_WITHIN)
-                && !is_linked
-            {
+        let is_due = |known: &Neighbour| known.due_at().is_some_and(|at| at <= now);
+        while let Some((&address, _)) = self.known.iter().find(|(_, known)| is_due(known)) {
+            let is_wanted = has_room && !self.is_reached(address, links, now);
+            let known = self.known.entry(address).or_default();
+            (known.is_due, known.pause) = (false, None);
+            if is_wanted && known.heard_at.is_some_and(|at| now.since(at) <= HEARD_WITHIN) {
                 known.dialled =
                     Some((now, DIAL_BACKOFF.after(known.dialled.map(|(_, wait)| wait))));
                 self.next_dial = now + DIAL_INTERVAL;
-                return step.ready.events.push(Event::DialPool(*address));
+                return step.ready.events.push(Event::DialPool(address));
             }
         }
+    }
+
+    /// Closes our half of a pair of links that both ends dialled at once.
+    // req: THN-10
+    pub(super) fn close_crossed<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        own: InstanceId,
+        links: &mut BTreeMap<LinkId, Exchange>,
+    ) {
+        if !core::mem::take(&mut self.has_new_link) {
+            return;
+        }
+        let is_crossed = |ours: &Exchange| {
+            let is_theirs = |link: &Exchange| {
+                let gap = link.since.since(ours.since).max(ours.since.since(link.since));
+                gap < CROSSING && self.is_accepted_from(ours.address, link)
+            };
+            let instance = self.known.get(&ours.address).and_then(|known| known.instance);
+            instance.is_some_and(|theirs| theirs < own) && links.values().any(is_theirs)
+        };
+        let crossed = links.iter().filter(|(_, link)| link.is_dialled && is_crossed(link));
+        for id in Vec::from_iter(crossed.map(|(id, _)| *id)) {
+            links.remove(&id);
+            step.ready.links.push(LinkAction::Close(id, ByeReason::Duplicate));
+        }
+    }
+
+    /// Returns true if the neighbour at this address has a link, or is being dialled at another.
+    // req: THN-10
+    fn is_reached(
+        &self,
+        address: SocketAddr,
+        links: &BTreeMap<LinkId, Exchange>,
+        now: MonoMillis,
+    ) -> bool {
+        let dialled = |at| links.values().filter(move |link| link.is_dialled && link.address == at);
+        let is_linked = |at, known: &Neighbour| {
+            // req: WRP-30
+            let is_current = |link: &&Exchange| known.replaced_at.is_none_or(|at| at <= link.since);
+            let accepted = links.values().filter(|link| self.is_accepted_from(at, link));
+            dialled(at).chain(accepted).any(|link| is_current(&link))
+        };
+        let is_dialling =
+            |known: &Neighbour| known.dialled.is_some_and(|(at, _)| now.since(at) < CROSSING);
+        dialled(address).count() >= LINKS_PER_ADDRESS_MAX
+            || self.addresses_of(address).any(|(at, known)| {
+                // Beacons can be forged, so another IPv4 address is no reason to skip one.
+                let counts = at == address || address.is_ipv6() || at.is_ipv6();
+                counts && (is_linked(at, known) || at != address && is_dialling(known))
+            })
+    }
+
+    /// Returns true if the neighbour who listens at `address` has probably dialled this link.
+    fn is_accepted_from(&self, address: SocketAddr, link: &Exchange) -> bool {
+        let ip = link.address.ip().to_canonical();
+        let there = || self.known.keys().filter(|at| at.ip().to_canonical() == ip);
+        !link.is_dialled
+            && !ip.is_loopback()
+            && self.addresses_of(address).any(|(at, _)| at.ip().to_canonical() == ip)
+            && there().count() == 1
+    }
+
+    /// Returns `address`, and the others at which its instance has been heard.
+    fn addresses_of(&self, address: SocketAddr) -> impl Iterator<Item = (SocketAddr, &Neighbour)> {
+        let instance = self.known.get(&address).and_then(|known| known.instance);
+        let all = self.known.iter().map(|(at, known)| (*at, known));
+        all.filter(move |(at, known)| {
+            *at == address || instance.is_some() && known.instance == instance
+        })
     }
 }
 
@@ -136,6 +253,8 @@ impl Pooling {
             Some(known) => known.dialled = None,
             None => {}
         }
+        pool.uplink.iter_mut().for_each(|uplink| uplink.on_visitor(now));
+        self.neighbours.has_new_link = true;
         pool.links.insert(id, Exchange::new(address, is_dialled, handshake_hash, now));
     }
 }

@@ -140,6 +140,19 @@ fn a_link_that_takes_envelopes_and_never_answers_is_ended_after_a_minute() {
     assert_eq!(closed(&stage.wait(SECOND), link), Some(ByeReason::Unspecified));
 }
 
+// req: GSP-45
+#[test]
+fn a_large_envelope_has_the_time_that_a_slow_link_needs() {
+    let puppet = Puppet::new(1);
+    let (mut stage, link) = Harness::with_contact(&puppet);
+    let [(msg, _)] = &handed(&stage.send_text(&puppet, &"x".repeat(30_000)))[..] else {
+        panic!("not one envelope")
+    };
+    let further = Duration::from_millis(2) * (msg.envelope.len() as u32 - 8192);
+    assert_eq!(closed(&stage.wait(59 * SECOND + further), link), None);
+    assert_eq!(closed(&stage.wait(SECOND), link), Some(ByeReason::Unspecified));
+}
+
 #[test]
 fn full_recipient_mailbox_is_reported() {
     let mut net = RelayNet::pair([&[], &[0]], 1);

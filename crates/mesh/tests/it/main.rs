@@ -56,5 +56,6 @@ mod signalling;
 mod strangers;
 mod succession;
 mod test_node;
+mod thin_links;
 mod timers;
 mod world;
