@@ -23,6 +23,7 @@ pub(crate) mod nat;
 pub(crate) mod roaming;
 pub(crate) mod safety;
 pub(crate) mod store_and_forward;
+pub(crate) mod thin;
 mod tor;
 mod tor_invite;
 

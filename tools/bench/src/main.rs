@@ -77,6 +77,8 @@ enum Show {
     Nat(hosts::nat::Options),
     /// Measure bytes on the wire per delivered message, and copies while a recipient is offline
     Bytes(hosts::bytes::Options),
+    /// Measure files and texts on a slow, lossy link, and the traffic of idle nodes
+    Thin(hosts::thin::Options),
     /// Measure file transfers beside scp, rsync and curl
     Transfer(transfer::Options),
     /// Interrupt file transfers at random and check that each continues where it stopped
@@ -118,6 +120,7 @@ fn run(show: &Show) -> Result<ExitCode, Problem> {
         Show::Leaks(options) => hosts::leaks::run(options)?,
         Show::Nat(options) => hosts::nat::run(options)?,
         Show::Bytes(options) => hosts::bytes::run(options)?,
+        Show::Thin(options) => hosts::thin::run(options)?,
         Show::Transfer(options) => transfer::run(options)?,
         Show::Resume(options) => resume::run(options)?,
     };
@@ -132,6 +135,7 @@ fn run(show: &Show) -> Result<ExitCode, Problem> {
         | Show::Idle(_)
         | Show::Transfer(_) => TARGET_MISSED.into(),
         Show::Nat(options) if options.measures_only_speed() => TARGET_MISSED.into(),
+        Show::Thin(options) if options.measures_only_targets() => TARGET_MISSED.into(),
         _ => ExitCode::FAILURE,
     })
 }
