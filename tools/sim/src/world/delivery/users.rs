@@ -43,6 +43,11 @@ impl Trial {
                 for intent in core::mem::take(&mut self.intents[user]) {
                     self.follow(user, intent)?;
                 }
+            } else if !self.record.members.contains(&user)
+                && self.record.find(&Kind::Removal(user)).is_some()
+            {
+                // They have heard of their removal before they got to write.
+                self.intents[user].clear();
             }
         }
         Ok(self.record.ids().count() > items_before)
