@@ -25,6 +25,7 @@ pub const FILES: &[(&str, &str)] = &[
     ("file-frame", include_str!("../../spec/vectors/file-frame.json")),
     ("drop-frame", include_str!("../../spec/vectors/drop-frame.json")),
     ("pool-frame", include_str!("../../spec/vectors/pool-frame.json")),
+    ("fragment-frame", include_str!("../../spec/vectors/fragment-frame.json")),
     ("wrapper", include_str!("../../spec/vectors/wrapper.json")),
     ("key-chains", include_str!("../../spec/vectors/key-chains.json")),
     ("key-chain-sender", include_str!("../../spec/vectors/key-chain-sender.json")),

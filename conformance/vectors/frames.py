@@ -22,7 +22,7 @@ CRITICAL = 0x8000
 UNKNOWN_BYTES_MAX = 1_048_576
 BEACON_MAX = 64
 #: Fields that the vectors do not list.
-OMITTED = {"tortalk.v1.Auth.earlier"}
+OMITTED = {"tortalk.v1.Auth.earlier", "tortalk.v1.FileWant.takes_fragments"}
 
 
 def _compile(*names: str) -> list[Any]:
@@ -96,6 +96,7 @@ RULES: dict[str, dict[str, Rule]] = {
     "FileWant": {"file_id": _length(32), "count": _number(1, 128)},
     "FilePiece": {"file_id": _length(32), "data": _length(65_536)},
     "FileStop": {"file_id": _length(32)},
+    "Fragment": {"data": _length(1, 16_384)},
     "DropPut": {"drops": _each(_drop, 2)},
     "DropWant": {"tokens": _each(_length(32), 64)},
     "DropFound": {"token": _length(32), "blob": _length(1, 8192), "signature": _length(64)},
@@ -255,6 +256,21 @@ def run_file_frame(given: Input) -> Output:
             frame["data_start"] = frame.pop("data")[:8]
         if frame.get("reason") == "UNSPECIFIED":
             frame["reason"] = "UNAVAILABLE"
+    return {"frames": frames}
+
+
+def run_fragment_frame(given: Input) -> Output:
+    """fragment-frame.json: spec/thin-links.md, section 2."""
+    stream = given.hex("stream") + bytes(given.number("zeros"))
+    given.done()
+    frames = []
+    for name, message in FrameReader().frames(stream):
+        fields = shown(message)
+        if name == "Fragment":
+            fields = {"length": len(message.data), "data_start": message.data[:4].hex()}
+        if name == "FileWant" and message.takes_fragments:
+            fields["takes_fragments"] = True
+        frames.append({"frame": name, **fields})
     return {"frames": frames}
 
 

@@ -12,6 +12,7 @@ import bodies
 import card
 import devices
 import envelope
+import errands
 import frames
 import group_histories
 import group_settings
@@ -55,6 +56,8 @@ OBJECTS: dict[str, Operation] = {
     "drop": relay.run_drop,
     "entered": by("op", recovery.OPERATIONS),
     "envelope": by("op", envelope.OPERATIONS),
+    "errand": by("op", errands.OPERATIONS),
+    "fragment-frame": frames.run_fragment_frame,
     "file-frame": frames.run_file_frame,
     "drop-frame": frames.run_drop_frame,
     "pool-frame": frames.run_pool_frame,

@@ -13,13 +13,17 @@ FIELD_PRIME = 2**255 - 19
 COUNT, LENGTH = 48, 8
 
 
-def pair_secret(seed: bytes, other: bytes) -> bytes:
-    """`pair`: X25519 between two identity keys, each converted to Montgomery form."""
+def agree(seed: bytes, other: bytes) -> bytes:
+    """X25519 between two Ed25519 keys, each converted to Montgomery form."""
     y = int.from_bytes(other, "little") & (2**255 - 1)
     u = (1 + y) * pow(1 - y, -1, FIELD_PRIME) % FIELD_PRIME
     secret = X25519PrivateKey.from_private_bytes(hashlib.sha512(seed).digest()[:32])
-    shared = secret.exchange(X25519PublicKey.from_public_bytes(u.to_bytes(32, "little")))
-    return labelled_hash("link-pair", shared, *sorted((public_key(seed), other)))
+    return secret.exchange(X25519PublicKey.from_public_bytes(u.to_bytes(32, "little")))
+
+
+def pair_secret(seed: bytes, other: bytes) -> bytes:
+    """`pair`: the secret of two identities."""
+    return labelled_hash("link-pair", agree(seed, other), *sorted((public_key(seed), other)))
 
 
 def link_tag(pair: bytes, initiator_share: bytes, responder_share: bytes) -> bytes:

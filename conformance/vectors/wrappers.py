@@ -24,6 +24,21 @@ def _proof(wrapper: bytes) -> bytes:
     return labelled_hash("wrap-work", _digest(wrapper), wrapper[-8:])
 
 
+def wrap(read_key: bytes, kind: int, payload: bytes, expiry: int, nonce: bytes) -> bytes:
+    """A wrapper of the smallest class (WRP-02), with a trailer of zeros."""
+    plain = uint(kind, 1) + uint(len(payload), 4) + payload
+    size = next(size for size in SIZES if len(plain) <= size - 62)
+    tag = keyed_hash(read_key, "wrap-tag", nonce)[:16]
+    head = bytes([1, SIZES.index(size)]) + uint(expiry, 4) + nonce + tag
+    cipher = ChaCha20Poly1305(keyed_hash(read_key, "wrap-key", nonce))
+    return head + cipher.encrypt(bytes(12), plain.ljust(size - 62, b"\0"), head) + bytes(8)
+
+
+def fingerprint(wrapper: bytes) -> bytes:
+    """The start of the digest."""
+    return _digest(wrapper)[:8]
+
+
 def _envelope(wrapper: bytes, read_key: bytes) -> bytes:
     """Opens a wrapper that holds an envelope (WRP-03)."""
     head, nonce = wrapper[:38], wrapper[6:22]

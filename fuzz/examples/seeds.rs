@@ -36,6 +36,7 @@ fn main() -> io::Result<()> {
     let folder = env::args_os().nth(1).expect("the folder of the corpora").into();
     let mut seeds = Seeds { folder, written: 0 };
     seeds.wire()?;
+    seeds.errands()?;
     seeds.messages()?;
     seeds.devices()?;
     seeds.files()?;
@@ -102,6 +103,7 @@ impl Seeds {
                 self.add("wrapper", &[&hex(&vector["wrapper"])])?;
             } else if vector["op"] == "pack" {
                 self.add("bundle", &[&[9], &hex(&vector["file"])])?;
+                self.add("pool_file", &[&[9], &hex(&vector["file"])])?;
             }
         }
         for envelope in inputs("envelope", "envelope").into_iter().filter(|one| one.len() < 300) {
@@ -110,7 +112,9 @@ impl Seeds {
         for datagram in inputs("stun", "datagram") {
             self.add("stun", &[&datagram])?;
         }
-        for stream in inputs("frame", "stream") {
+        for stream in
+            ["frame", "fragment-frame"].into_iter().flat_map(|name| inputs(name, "stream"))
+        {
             for cut in [0, 6, 255] {
                 self.add("frame", &[&[cut], &stream])?;
             }
@@ -126,6 +130,21 @@ impl Seeds {
         }
         for said in conversations() {
             self.add("link", &[&said])?;
+        }
+        self.add("fragments", &[&[0, 0, 0, 0, 1, 0, 1, 0, 0, 1, 1, 1], &[3, 255, 255].repeat(5)])?;
+        self.add("fragments", &[&[4, 0, 0].repeat(4), &[6, 1, 0, 5, 0, 0].repeat(12), &[5, 0, 1]])?;
+        Ok(())
+    }
+
+    fn errands(&mut self) -> io::Result<()> {
+        for errand in inputs("errand", "errand") {
+            self.add("errand", &[&errand])?;
+        }
+        for vector in vectors("errand").iter().filter(|it| it["output"]["request"].is_string()) {
+            self.add("errand", &[&hex(&vector["output"]["request"])])?;
+        }
+        for payload in inputs("errand", "payload") {
+            self.add("answer", &[&payload])?;
         }
         Ok(())
     }

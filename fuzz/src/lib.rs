@@ -15,7 +15,9 @@ compile_error!("cfg(fuzzing) is missing: start `cargo xtask fuzz`, which sets it
 mod backup;
 mod blobs;
 mod devices;
+mod errands;
 mod files;
+mod fragments;
 mod groups;
 mod journal;
 mod keys;
@@ -36,7 +38,9 @@ mod wrappers;
 pub use backup::{backup, backup_seeds};
 pub use blobs::{message as blob_message, preface, record as blob_record};
 pub use devices::{device_message, device_text};
+pub use errands::{answer, errand};
 pub use files::{avatar, file_name, file_report, file_type, manifest};
+pub use fragments::fragments;
 pub use groups::group_packet;
 pub use journal::journal;
 pub use keys::{authority, card, card_drop, invite, invite_text, recovery};
@@ -52,7 +56,7 @@ pub use stun::stun;
 pub use text::markup;
 pub use wire::{beacon, call_message, frame, frame_body, frame_types, gateway_message};
 pub use world::world as mesh_world;
-pub use wrappers::{bundle, wrapper};
+pub use wrappers::{bundle, pool_file, wrapper};
 
 /// A target's name and function.
 pub type Target = (&'static str, fn(&[u8]));
@@ -65,11 +69,15 @@ pub const TARGETS: &[Target] = &[
     ("stun", stun),
     ("wrapper", wrapper),
     ("bundle", bundle),
+    ("pool_file", pool_file),
+    ("errand", errand),
+    ("answer", answer),
     ("journal", journal),
     ("versions", versions),
     ("link", link),
     ("records", records),
     ("file_requests", file_requests),
+    ("fragments", fragments),
     ("frame", frame),
     ("frame_body", frame_body),
     ("envelope", envelope),

@@ -10,7 +10,7 @@ use tortalk_model::entropy::Entropy;
 use tortalk_model::limits::files::{OUTSTANDING_PIECES_MAX, PIECE_BYTES};
 use tortalk_model::limits::{AUTH_TIMEOUT, UNAUTHENTICATED_BYTES_MAX, VERSIONS_MAX};
 use tortalk_model::{DeviceId, FileId, InstanceId, MonoMillis};
-use tortalk_wire::{FileFrame, FileStopReason, FileWant, Frame};
+use tortalk_wire::{FileFrame, FileStopReason, FileWant, FragmentFrame, Frame};
 
 use crate::wire;
 
@@ -36,6 +36,7 @@ fn hostile(bytes: &[u8]) {
     let (mut heard, mut admitted) = (0, false);
     for piece in stream.chunks(usize::from(choice >> 1) * 4 + 1) {
         now = MonoMillis(now.0 + 1);
+        link.pace(now);
         let result = link.receive(piece, now);
         while let Some(event) = link.next_event() {
             match event {
@@ -65,7 +66,7 @@ fn hostile(bytes: &[u8]) {
 }
 
 /// Checks that an authenticated peer's frames match those of the plain decoder, up to the first
-/// that ends the link.
+/// that ends the link. The link is paced if the first byte is odd.
 pub fn records(bytes: &[u8]) {
     let Some((&cut, plain)) = bytes.split_first() else { return };
     let (mut us, mut they) = pair();
@@ -73,6 +74,9 @@ pub fn records(bytes: &[u8]) {
     let mut heard = Vec::new();
     let mut ended = false;
     for piece in plain.chunks(usize::from(cut) * 64 + 1) {
+        if cut & 1 == 1 {
+            us.pace(now);
+        }
         ended = us.receive(&record(piece), now).is_err();
         while let Some(event) = us.next_event() {
             match event {
@@ -87,7 +91,7 @@ pub fn records(bytes: &[u8]) {
     let said = us.take_output();
     they.receive(&said, now).expect("what we say is always right");
     let (frames, error) = wire::decode(&[plain]);
-    let own = |frame: &Frame| matches!(frame, Frame::Ping(_) | Frame::Pong(_));
+    let own = |frame: &Frame| matches!(frame, Frame::Ping(_) | Frame::Pong(_) | Frame::Fragment(_));
     // We have requested nothing, and answer nothing.
     let mut outstanding = 0;
     let violation = frames.iter().position(|frame| match frame {
@@ -95,12 +99,18 @@ pub fn records(bytes: &[u8]) {
             outstanding += want.pieces().len();
             outstanding > OUTSTANDING_PIECES_MAX as usize
         }
+        Frame::Fragment(fragment) => *fragment != FragmentFrame::Ack(0),
         other => matches!(other, Frame::Auth(_) | Frame::File(_) | Frame::Pool(_)),
     });
     let valid = &frames[..violation.unwrap_or(frames.len())];
     let bye = valid.iter().position(|frame| matches!(frame, Frame::Bye(_)));
     let mut expected = valid[..bye.map_or(valid.len(), |at| at + 1)].to_vec();
     expected.retain(|frame| !own(frame));
+    for frame in &mut expected {
+        if let Frame::File(FileFrame::Want(want)) = frame {
+            *want = want.clone().taking_fragments(false);
+        }
+    }
     assert_eq!(heard, expected);
     let is_faulty = error.is_some() || violation.is_some();
     assert!(ended || bye.is_some() || !is_faulty, "a fault was passed over");
@@ -152,7 +162,7 @@ fn record(plain: &[u8]) -> Vec<u8> {
 }
 
 /// Returns two endpoints that have completed the handshake.
-fn pair() -> (Link, Link) {
+pub(crate) fn pair() -> (Link, Link) {
     let (mut us, mut they) = (end(1, true), end(2, false));
     let now = MonoMillis(0);
     for _ in 0..3 {

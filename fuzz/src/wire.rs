@@ -41,7 +41,8 @@ pub fn frame_body(bytes: &[u8]) {
 
 /// Returns the types among which the first byte of [`frame_body`] selects.
 pub fn frame_types() -> Vec<FrameType> {
-    FrameType::ALL.into_iter().chain(FrameType::FILES).map(|(kind, _)| kind).collect()
+    let all = FrameType::ALL.into_iter().chain(FrameType::FILES).chain(FrameType::FRAGMENTS);
+    all.map(|(kind, _)| kind).collect()
 }
 
 /// Decodes a stream that arrives in these pieces. Returns its frames and the error that ended it,

@@ -7,6 +7,8 @@ use tortalk_seal::wrapping::{Contents, ReadKey};
 
 /// The key of `wrapper.json`, so that its wrappers are authentic seeds.
 const READ_KEY: [u8; 32] = [0x21; 32];
+/// About half of the smallest wrappers prove this much work, so mutations find both outcomes.
+const WORK_MIN: u64 = 1;
 
 /// Checks the input as a wrapper, and as the plaintext of one.
 pub fn wrapper(bytes: &[u8]) {
@@ -32,15 +34,24 @@ pub fn wrapper(bytes: &[u8]) {
 
 /// Reads a `messages` file at once and in parts, whose size is the first byte.
 pub fn bundle(bytes: &[u8]) {
+    read_pack(bytes, PackReader::default, Wrapper::has_checksum);
+}
+
+/// Reads a `pool` file in the same way.
+pub fn pool_file(bytes: &[u8]) {
+    read_pack(bytes, || PackReader::of_pool(WORK_MIN), |wrapper| wrapper.work() >= WORK_MIN);
+}
+
+fn read_pack(bytes: &[u8], new_reader: fn() -> PackReader, is_intact: fn(&Wrapper) -> bool) {
     let Some((part, file)) = bytes.split_first() else { return };
     let read = |part| {
-        let mut reader = PackReader::default();
+        let mut reader = new_reader();
         let mut found = Vec::from_iter(file.chunks(part).flat_map(|bytes| reader.push(bytes)));
         found.extend(reader.finish());
         (found, reader.is_whole())
     };
     let (found, is_whole) = read(usize::MAX);
     let len = 24 + found.iter().map(|one| one.as_bytes().len()).sum::<usize>();
-    assert!(found.iter().all(Wrapper::has_checksum) && (!is_whole || len == file.len()));
+    assert!(found.iter().all(is_intact) && (!is_whole || len == file.len()));
     assert!(read(1 + 37 * usize::from(*part)) == (found, is_whole));
 }

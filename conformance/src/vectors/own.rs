@@ -58,7 +58,9 @@ pub fn answer(object: &str, input: &Value) -> Answer {
         "card" => card(&input),
         "drop" => card_drop(&input),
         "envelope" => envelope(&input),
-        "file-frame" | "drop-frame" | "pool-frame" => frames::answer(&input.with_zeros("stream")),
+        "file-frame" | "drop-frame" | "pool-frame" | "fragment-frame" => {
+            frames::answer(&input.with_zeros("stream"))
+        }
         "frame" => {
             let times = input.0.get("times").map_or(1, |_| input.number("times") as usize);
             frames::answer(&input.bytes("stream").repeat(times))

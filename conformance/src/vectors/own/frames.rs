@@ -83,7 +83,13 @@ fn written(frame: &Frame) -> Value {
         Frame::Want(m) => json!({"ids": ids(&m.ids)}),
         Frame::Purge(m) => json!({"keys": ids(&m.keys)}),
         Frame::FileWant(m) => {
-            json!({"file_id": hex(&m.file_id), "first": m.first, "count": m.count, "held": m.held})
+            let mut fields = json!({
+                "file_id": hex(&m.file_id), "first": m.first, "count": m.count, "held": m.held,
+            });
+            if m.takes_fragments {
+                fields["takes_fragments"] = true.into();
+            }
+            fields
         }
         Frame::FilePiece(m) => {
             json!({"file_id": hex(&m.file_id), "index": m.index, "data_start": hex(&m.data[..4])})
@@ -101,6 +107,10 @@ fn written(frame: &Frame) -> Value {
             json!({"token": m.token, "counts": [m.wrappers.len(), m.offers.len() / 8]})
         }
         Frame::DropFound(m) => json!({"tokens": [hex(&m.token)]}),
+        Frame::Fragment(m) => {
+            json!({"length": m.data.len(), "data_start": hex(&m.data[..m.data.len().min(4)])})
+        }
+        Frame::FragmentAck(m) => json!({"received": m.received.to_string()}),
         Frame::FileStop(m) => {
             let is_paused = m.reason() == FileStopReason::Paused;
             let reason = if is_paused { "PAUSED" } else { "UNAVAILABLE" };

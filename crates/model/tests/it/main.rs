@@ -1,4 +1,6 @@
-//! Test vectors and property tests of envelopes.
+//! Tests of envelopes, addresses and the files of a pool.
 
+mod addresses;
 mod laws;
+mod pool_file;
 mod vectors;

@@ -2,6 +2,7 @@
 
 mod drops;
 mod files;
+mod fragments;
 mod pool;
 
 use core::num::NonZeroU16;
@@ -148,6 +149,7 @@ fn describe(frame: &Frame) -> Value {
         Frame::File(frame) => files::describe(frame),
         Frame::Drop(frame) => drops::describe(frame),
         Frame::Pool(frame) => pool::describe(frame),
+        Frame::Fragment(frame) => fragments::describe(frame),
         Frame::Pull | Frame::End => json!({}),
     };
     fields["frame"] = frame.frame_type().name().into();

@@ -68,12 +68,18 @@ pub(crate) fn check_table<const N: usize>(
 
 pub(crate) fn describe(frame: &FileFrame) -> Value {
     match frame {
-        FileFrame::Want(want) => json!({
-            "file_id": hex::encode(want.file_id().as_bytes()),
-            "first": want.pieces().start,
-            "count": want.pieces().len(),
-            "held": want.held(),
-        }),
+        FileFrame::Want(want) => {
+            let mut fields = json!({
+                "file_id": hex::encode(want.file_id().as_bytes()),
+                "first": want.pieces().start,
+                "count": want.pieces().len(),
+                "held": want.held(),
+            });
+            if want.takes_fragments() {
+                fields["takes_fragments"] = true.into();
+            }
+            fields
+        }
         FileFrame::Piece { file_id, index, data } => json!({
             "file_id": hex::encode(file_id.as_bytes()),
             "index": index,
