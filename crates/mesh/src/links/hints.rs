@@ -54,7 +54,7 @@ impl Links {
         reached: bool,
     ) {
         self.dials.ended(address);
-        let was_heard = self.postponed.on_dial_finished(address, step.now.mono);
+        let was_heard = self.postponed.on_dial_finished(address, reached, step.now.mono);
         // The peer may be able to reach us even if we cannot reach it. One that we have reached
         // needs a beacon to recognise our addresses in its mDNS hints.
         // req: THN-09
@@ -67,7 +67,7 @@ impl Links {
     /// contact without tag support, or whose tags omitted us this time, can dial us.
     pub(crate) fn on_unrecognised<R: Read>(&mut self, step: &Step<'_, R>, address: SocketAddr) {
         self.dials.ended(address);
-        self.postponed.on_dial_finished(address, step.now.mono);
+        self.postponed.on_dial_finished(address, false, step.now.mono);
         if self.dials.unrecognised(address, step.now.mono) {
             self.beacons.request_extra(step.now.mono);
         }

@@ -61,6 +61,8 @@ fn visibility_nobody_neither_beacons_nor_dials() {
         stage.person.command(Command::SetVisibility(Visibility::Everyone), stage.now);
     outcome.expect("always possible");
     stage.feed(beacon(2000, 1));
+    // A node that has just appeared lets a lower instance dial first (THN-09).
+    stage.wait(Duration::from_secs(2));
     assert!(stage.person.beacons > 0 && stage.person.dials.len() == 1);
 }
 

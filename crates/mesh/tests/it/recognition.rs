@@ -48,6 +48,8 @@ fn contacts_only_node_reveals_itself_only_to_contacts_on_hints() {
     stage.feed(Input::Named { address: at(2002) });
     seen_by(&mut stage, Visibility::Everyone);
     stage.feed(Input::Heard { address: at(2003), instance_id });
+    // The dial of its first address has a head start (THN-09).
+    stage.wait(core::time::Duration::from_secs(2));
     let audiences: Vec<_> = stage.person.dials.iter().map(|dial| dial.audience).collect();
     let (contacts, anyone) = (Audience::Contacts, Audience::Anyone);
     assert_eq!(audiences, [contacts, contacts, anyone, anyone], "beacon, mDNS, by hand");

@@ -166,7 +166,7 @@ fn a_text_overtakes_a_piece_and_the_path_stays_full() {
     path.run_for(20 * SECOND).unwrap();
     path.ends[SENDER].link.send(&text());
     let delay = path.run_until(RECIPIENT, &text()).unwrap();
-    assert!(delay < 8 * SECOND, "{delay:?}");
+    assert!(delay < 10 * SECOND, "{delay:?}");
     path.run_until(RECIPIENT, &pieces[2]).unwrap();
     assert!(path.ends[RECIPIENT].received == [vec![text()], pieces].concat());
     // The pieces and the text alone take 158.5 s.

@@ -71,12 +71,20 @@ impl Postponed {
         self.dialling.extend(instance.map(|instance| (address, instance)));
     }
 
-    /// Lets the instance's next address be tried at once, in case this dial has failed. Returns
+    /// Lets the instance's next address be tried at once, if this dial has failed. Returns
     /// true if the address came from a beacon.
-    pub(super) fn on_dial_finished(&mut self, address: SocketAddr, now: MonoMillis) -> bool {
+    pub(super) fn on_dial_finished(
+        &mut self,
+        address: SocketAddr,
+        reached: bool,
+        now: MonoMillis,
+    ) -> bool {
         self.slow.remove(&address.ip().to_canonical());
         let Some(instance) = self.dialling.remove(&address) else { return false };
-        if let Some(next) = self.waiting.values_mut().find(|hint| hint.instance == Some(instance)) {
+        if !reached
+            && let Some(next) =
+                self.waiting.values_mut().find(|hint| hint.instance == Some(instance))
+        {
             next.due = now;
         }
         true
