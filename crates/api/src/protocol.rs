@@ -62,7 +62,9 @@ pub use message_views::{
     Author, Delivery, DeliveryIcon, MessageAction, MessageOffer, MessageView, ReactionView,
 };
 pub use messages::{ChatLine, EvidenceLine, HISTORY_BYTES_MAX, MessageLine};
-pub use off_grid::{BundleLine, PackageLine, PoolLine};
+pub use off_grid::{
+    BundleLine, BundlePool, ErrandLine, PackageLine, PoolLine, UplinkLine, UplinkState,
+};
 pub use people::{Face, LineTopic, LineView, MentionChoice, MentionCompletion, MentionRange};
 pub use phones::{PhonesLine, PhonesState};
 pub use problems::{ContactProblem, ProblemKind};

@@ -279,6 +279,8 @@ slash. A leading // sends a single slash."
     Invites(Invites),
     Peers(Peers),
     Carry(Carry),
+    Neighbours(Neighbours),
+    Uplink(Uplink),
     Bundle(Bundle),
     Share(Share),
 

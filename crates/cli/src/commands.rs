@@ -45,6 +45,7 @@ mod send;
 mod setting_issues;
 mod status;
 mod tor;
+mod uplink;
 
 /// Maximum size of an input that is read whole. Larger ones are rejected without being read in
 /// full.
@@ -73,6 +74,8 @@ pub(crate) async fn run(context: &Context, command: Command) -> Result<(), Failu
         Command::Groups(args) => groups::groups(context, args.command).await,
         Command::Peers(args) => peers::peers(context, args.command).await,
         Command::Carry(args) => off_grid::carry(context, args.switch).await,
+        Command::Neighbours(args) => uplink::neighbours(context, args.switch).await,
+        Command::Uplink(args) => uplink::uplink(context, &args).await,
         Command::Bundle(args) => off_grid::bundle(context, &args.folder).await,
         Command::Share(args) => off_grid::share(context, args.folder.as_deref()).await,
         Command::Phones(args) => phones::phones(context, args).await,

@@ -17,7 +17,7 @@ const GROUPS: [(&str, &[&str]); 8] = [
         "Reaching people on other networks",
         &["relays", "tor", "safety", "connect", "disconnect", "direct", "peers"],
     ),
-    ("Without the internet", &["carry", "bundle", "phones", "share"]),
+    ("Without the internet", &["carry", "neighbours", "uplink", "bundle", "phones", "share"]),
     (
         "Protecting your profile",
         &["passphrase", "backup", "restore", "recovery", "repair", "delete-everything"],

@@ -135,6 +135,7 @@ const fn command(action: ChatAction) -> Option<&'static str> {
         ChatAction::UseTor => "`tortalk tor on`",
         ChatAction::ShowTor => "`tortalk tor`",
         ChatAction::CarryForEveryone => "`tortalk carry on`",
+        ChatAction::SendThroughNeighbours => "`tortalk neighbours`",
         ChatAction::UseDrive => "`tortalk bundle FOLDER`",
         ChatAction::TrustNetwork => "`tortalk safety trust INTERFACE`",
         ChatAction::TryAgain => "`tortalk relays retry`",

@@ -164,6 +164,9 @@ impl<D: Driver> Engine<D> {
         if fresh || self.is_pool_outdated() {
             self.step(batch, Input::Pool(self.driver.pool_terms()))?;
         }
+        if self.are_errands_outdated() {
+            self.step(batch, Input::Errands(self.driver.errand_terms()))?;
+        }
         if self.is_push_outdated() {
             self.step(batch, Input::Push(self.driver.has_push()))?;
         }
@@ -242,6 +245,9 @@ impl<D: Driver> Engine<D> {
         let now = self.driver.now();
         if self.core.mesh.has_clock_jumped(now) {
             self.views.invalidate_all();
+        }
+        if matches!(input, Input::Tick) {
+            self.spare_arriving_files(batch, now.wall)?;
         }
         let ready = self.core.mesh.handle(input, now, &self.core.store)?;
         self.absorb(batch, ready)

@@ -140,6 +140,7 @@ impl<D: Driver> Engine<D> {
             Event::DialInvite(dial) => self.driver.dial_invite(dial),
             Event::ServePool(is_served) => self.driver.serve_pool(is_served),
             Event::DialPool(address) => self.driver.dial_pool(address),
+            Event::Uplink(action) => self.driver.run_errands(action),
             event => return Some(event),
         }
         None
@@ -157,6 +158,7 @@ impl<D: Driver> Engine<D> {
         }
         self.close_links(reason);
         self.driver.disconnect_relays();
+        self.driver.run_errands(tortalk_mesh::errand_io::UplinkAction::Stop);
         self.driver.serve_invites(Vec::new());
         self.driver.serve_pool(false);
         self.core.state.mark_stale();

@@ -97,6 +97,9 @@ pub trait Driver: Host {
     /// Dials a pool link, if the address is on the local network. A failure is not reported.
     fn dial_pool(&mut self, _address: core::net::SocketAddr) {}
 
+    /// Runs neighbours' errands. Each batch is answered with [`tortalk_mesh::Input::Uplink`].
+    fn run_errands(&mut self, _action: tortalk_mesh::errand_io::UplinkAction) {}
+
     /// Announces this node on the local network.
     fn send_beacon(&mut self);
 

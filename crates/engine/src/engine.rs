@@ -144,6 +144,7 @@ impl<D: Driver> Engine<D> {
         let now = self.driver.now();
         let running = || match self.is_punching_outdated()
             || self.is_pool_outdated()
+            || self.are_errands_outdated()
             || self.is_push_outdated()
             || self.core.mesh.takes_member_requests()
                 != self.driver.group_settings().member_requests
@@ -210,5 +211,9 @@ impl<D: Driver> Engine<D> {
 
     pub(crate) fn is_pool_outdated(&self) -> bool {
         self.core.mesh.pool_terms() != self.driver.pool_terms()
+    }
+
+    pub(crate) fn are_errands_outdated(&self) -> bool {
+        *self.core.mesh.errand_terms() != self.driver.errand_terms()
     }
 }

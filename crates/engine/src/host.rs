@@ -123,6 +123,21 @@ pub trait Host {
         None
     }
 
+    /// The user's settings for sending through neighbours and for sharing the internet.
+    fn errand_terms(&self) -> tortalk_mesh::errand_io::ErrandTerms {
+        tortalk_mesh::errand_io::ErrandTerms::default()
+    }
+
+    /// Whether a relay runs errands, if it has been connected to in this run.
+    fn runs_errands(&self, _relay: &RelayAddress) -> Option<bool> {
+        None
+    }
+
+    /// True if neighbours' errands have to go through Tor, which does not work now.
+    fn lacks_tor_for_uplink(&self) -> bool {
+        false
+    }
+
     /// The user's settings for groups.
     fn group_settings(&self) -> GroupSettings {
         GroupSettings::default()

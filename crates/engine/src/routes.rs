@@ -2,9 +2,11 @@
 
 use data_encoding::HEXLOWER;
 use tortalk_api::protocol::{
-    ErrorKind, NoRoute, NoRouteReason, PoolLine, RequestError, Routes, TorConsent, TorInvite,
+    ErrandLine, ErrorKind, NoRoute, NoRouteReason, PoolLine, RequestError, Routes, TorConsent,
+    TorInvite, UplinkLine, UplinkState,
 };
 use tortalk_keys::invite::Invite;
+use tortalk_mesh::errand_io::UplinkFailure;
 use tortalk_mesh::{Command, Obstacle, OpenInvite, Read as _};
 use tortalk_store::StoreError;
 
@@ -33,6 +35,8 @@ impl<D: Driver> Engine<D> {
             line.clock_offset_ms = status.clock_offset_ms;
             line
         });
+        routes.cut_off = self.core.mesh.is_beyond_reach(None);
+        (routes.errands, routes.uplink) = (self.errand_line(), self.uplink_line());
         for (identity, obstacle) in self.core.mesh.obstacles(now, &self.core.store)? {
             let name = self.core.name_of(&identity)?;
             routes.waiting.push(NoRoute::new(
@@ -42,6 +46,31 @@ impl<D: Driver> Engine<D> {
             ));
         }
         Ok(routes)
+    }
+
+    fn errand_line(&self) -> Option<ErrandLine> {
+        let (status, mut line) = (self.core.mesh.errand_status(self.driver.now())?, ErrandLine::default());
+        (line.in_use, line.waiting) = (status.is_in_use, status.waiting as u64);
+        line.answered = status.has_answer;
+        let own = self.core.config.relays.iter().chain(self.core.mesh.adopted_relays());
+        let old = own.filter(|relay| self.driver.runs_errands(relay) == Some(false));
+        line.old_relays = old.map(crate::relays::format_relay_address).collect();
+        Some(line)
+    }
+
+    fn uplink_line(&self) -> Option<UplinkLine> {
+        let (status, mut line) = (self.core.mesh.uplink_status(self.driver.now())?, UplinkLine::default());
+        line.daily_bytes = self.core.mesh.errand_terms().uplink.as_ref()?.daily_bytes;
+        (line.used_bytes, line.waiting) = (status.usage.bytes, status.waiting as u64);
+        (line.errands, line.answers) = (status.usage.errands, status.usage.answers);
+        line.state = match status.failure {
+            _ if status.is_limited => UplinkState::Limited,
+            _ if self.driver.lacks_tor_for_uplink() => UplinkState::NoTor,
+            Some(UplinkFailure::NoTor) => UplinkState::NoTor,
+            Some(_) => UplinkState::Unreachable,
+            None => UplinkState::Ready,
+        };
+        Some(line)
     }
 
     pub(crate) fn has_relay(&self) -> Result<bool, StoreError> {

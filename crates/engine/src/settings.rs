@@ -2,9 +2,11 @@
 //! the file, and applies the keys that concern only itself.
 
 use tortalk_api::protocol::{ErrorKind, Request, RequestError, Response};
+use tortalk_keys::relay::{Authority, RelayHost};
+use tortalk_mesh::errand_io::{ErrandTerms, UplinkDial, UplinkTerms};
 use tortalk_mesh::{Command, MeshConfig, Visibility};
 use tortalk_model::InstanceId;
-use tortalk_settings::{AllSettings, Applies, Change, ExtraSettings, Settings, Value};
+use tortalk_settings::{AllSettings, Applies, Change, ExtraSettings, HostPort, Settings, UplinkDial as Dial, Value};
 
 /// The settings under `[groups]`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -32,6 +34,21 @@ impl Default for GroupSettings {
     fn default() -> Self {
         Self::from(&ExtraSettings::default())
     }
+}
+
+/// Returns the terms for sending through neighbours and for sharing the internet.
+pub fn errand_terms(settings: &ExtraSettings) -> ErrandTerms {
+    let authority = |at: &HostPort| Authority::new(RelayHost::Name(at.host.clone()), at.port).ok();
+    let dial = match settings.dial {
+        Dial::Listed => UplinkDial::Listed(settings.listed_relays.iter().filter_map(authority).collect()),
+        Dial::Any => UplinkDial::Any,
+        _ => UplinkDial::Tor,
+    };
+    let mut terms = ErrandTerms::default();
+    terms.uses_neighbours = settings.carry_for_everyone && settings.through_neighbours;
+    terms.uplink = (settings.carry_for_everyone && settings.share_internet)
+        .then(|| UplinkTerms::new(u64::from(settings.daily_mb) * 1_000_000, dial));
+    terms
 }
 
 /// Returns the state machine's configuration, without relays.

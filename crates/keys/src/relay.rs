@@ -104,6 +104,18 @@ impl RelayAddress {
         Authority::from_address(self)
     }
 
+    /// Returns false if the host is known, without resolving it, not to be on the public internet.
+    pub fn may_be_public(&self) -> bool {
+        let RelayHost::Name(name) = &self.host else { return true };
+        if let Ok(ip) = name.parse() {
+            return tortalk_model::address::is_public(ip);
+        }
+        // Public DNS resolves none of these (RFC 6761, RFC 6762, RFC 8375).
+        let (name, local) =
+            (name.trim_end_matches('.'), [".localhost", ".local", ".home.arpa", ".internal"]);
+        name.contains('.') && !local.iter().any(|end| name.ends_with(end))
+    }
+
     /// Parses the output of [`RelayAddress::to_bytes`].
     ///
     /// # Errors

@@ -56,9 +56,19 @@ secret_key!(
 impl IdentitySecret {
     /// Performs X25519 with another identity key, converting both keys to Montgomery form.
     pub(crate) fn agree(&self, other: &VerifyingKey) -> Zeroizing<[u8; 32]> {
-        let secret = Zeroizing::new(self.0.to_scalar_bytes());
-        Zeroizing::new(other.to_montgomery().mul_clamped(*secret).to_bytes())
+        agree(&self.0, other)
     }
+}
+
+impl RelaySecret {
+    pub(crate) fn agree(&self, other: &VerifyingKey) -> Zeroizing<[u8; 32]> {
+        agree(&self.0, other)
+    }
+}
+
+fn agree(own: &SigningKey, other: &VerifyingKey) -> Zeroizing<[u8; 32]> {
+    let secret = Zeroizing::new(own.to_scalar_bytes());
+    Zeroizing::new(other.to_montgomery().mul_clamped(*secret).to_bytes())
 }
 
 secret_key!(

@@ -207,6 +207,22 @@ pub enum Input {
     Unwrapped(Vec<tortalk_seal::wrapping::Unwrapped>),
     /// The user has switched Web Push on or off, which our cards announce.
     Push(bool),
+    /// Like [`Self::Neighbour`], where beacons are used too. A beacon says more, so it waits for one.
+    Announced {
+        /// The peer's address.
+        address: SocketAddr,
+    },
+    /// A handshake, in either direction, is under way and takes long.
+    SlowHandshake {
+        /// The peer's address.
+        ip: IpAddr,
+    },
+    /// Changes the settings of errands.
+    Errands(crate::errand_io::ErrandTerms),
+    /// A batch of errands has ended.
+    Uplink(Box<crate::errand_io::ErrandReport>),
+    /// Wrappers from the pools on a drive.
+    Pooled(Vec<tortalk_model::wrapper::Wrapper>),
 }
 
 /// A command from the user.

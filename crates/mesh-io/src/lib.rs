@@ -8,6 +8,7 @@
 #![deny(missing_docs)]
 
 mod compat;
+pub mod errand_io;
 pub mod input;
 pub mod keyring;
 pub mod pool_io;

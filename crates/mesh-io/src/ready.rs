@@ -423,6 +423,8 @@ pub enum Event {
     ServePool(bool),
     /// For the driver: dial a pool link, if this address is on the local network.
     DialPool(SocketAddr),
+    /// An action for the driver, which runs neighbours' errands.
+    Uplink(crate::errand_io::UplinkAction),
     /// A contact's card lists a new device.
     DeviceLinked {
         /// The contact.

@@ -7,6 +7,7 @@
 //! - `requests`: messages from senders who are not contacts
 //! - `early_requests`: requests from people who are not yet known to be fellow members
 
+mod answered;
 mod actions;
 mod capsules;
 mod devices;

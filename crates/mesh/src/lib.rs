@@ -60,7 +60,7 @@ mod step;
 mod storage_proof;
 mod verdict;
 
-pub use tortalk_mesh_io::{input, keyring, pool_io, punch_io, ready, relay_io};
+pub use tortalk_mesh_io::{errand_io, input, keyring, pool_io, punch_io, ready, relay_io};
 pub use tortalk_records::{store_read, store_write};
 
 pub use tortalk_records::{Consent, Conversation, NOTE_TO_SELF, OpenInvite, Party, Placement};

@@ -168,6 +168,11 @@ impl Mesh {
         [self.keyring.contact_mailbox.public()].into_iter().chain(member)
     }
 
+    /// Returns true if relays that have failed are asked through neighbours.
+    pub(crate) fn uses_neighbours(&self) -> bool {
+        self.errand_terms().uses_neighbours && self.pool_terms().is_some()
+    }
+
     /// Handles one input.
     ///
     /// # Errors
@@ -223,6 +228,8 @@ impl Mesh {
             Input::Neighbour { address } => {
                 self.on_peer_address(&mut step, address, AddressSource::Hint)
             }
+            Input::Announced { address } => self.on_announced(&mut step, address),
+            Input::SlowHandshake { ip } => self.links.postponed.on_slow_handshake(ip, now.mono),
             Input::Named { address } => {
                 self.on_peer_address(&mut step, address, AddressSource::User)
             }
@@ -254,7 +261,10 @@ impl Mesh {
             Input::Command(request, command) => self.command(&mut step, request, command)?,
             Input::Punch(input) => self.on_punch_input(&mut step, input),
             Input::Networks(network) => self.on_networks(&mut step, network)?,
-            Input::Pool(terms) => self.pool.set_terms(&mut step, terms)?,
+            Input::Pool(terms) => self.set_pool_terms(&mut step, terms)?,
+            Input::Errands(terms) => self.set_errand_terms(&mut step, terms)?,
+            Input::Uplink(report) => self.on_errand_report(&mut step, *report)?,
+            Input::Pooled(all) => self.admit_from_drive(&mut step, all),
             Input::Push(has_push) => {
                 self.has_push = has_push;
                 self.refresh_own_cards(&mut step);
@@ -262,8 +272,8 @@ impl Mesh {
             Input::Unwrapped(all) => self.receive_bundled(&mut step, all)?,
         }
         if is_woken {
-            let cards = self.find_pooled_cards(&step)?;
-            self.receive_unwrapped(&mut step, cards)?;
+            let found = self.search_pool(&step)?;
+            self.receive_unwrapped(&mut step, found)?;
         }
         self.finish_step(&mut step, is_woken)?;
         Ok(step.ready)
@@ -323,6 +333,7 @@ impl Mesh {
         self.serve_onions(&mut step, Self::can_seal)?;
         self.serve_invites(&mut step);
         self.send_invite_requests(&mut step)?;
+        self.dial_postponed(&mut step);
         self.remember_addresses(&mut step);
         self.links.crowd.close_overdue(&mut step);
         self.links.close_retired_links(&mut step);
@@ -358,8 +369,8 @@ impl Mesh {
             Visibility::Everyone | Visibility::Contacts => self.links.next_beacon(),
         };
         let links = self.links.values().filter_map(Link::deadline);
-        let links = links.chain(self.invites_deadline()).chain(self.links.crowd.deadline()).min();
-        let links = links.unwrap_or(MonoMillis(u64::MAX));
+        let links = links.chain(self.invites_deadline()).chain(self.links.crowd.deadline());
+        let links = links.chain(self.links.postponed.deadline()).min().unwrap_or(MonoMillis(u64::MAX));
         let others = self.carrying_deadline().min(self.relays.deadline(now.mono));
         let others = self.punching.deadline().map_or(others, |due| due.min(others));
         let others = self.pool.deadline().map_or(others, |due| due.min(others));

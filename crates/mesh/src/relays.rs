@@ -4,6 +4,7 @@
 //! `pulls`, `unopened`). At contacts' relays we deposit envelopes and fetch their cards
 //! (`deposits`, `answers`, `card_fetches`). `epochs` detects relays that have lost their data,
 //! `connections` decides which relays to connect to, and `purging` tells them what to delete.
+//! `stranded` lists what waits for relays that cannot be reached.
 //!
 //! Events, such as an envelope being held or dropped, only update the state in `Relays`. Once
 //! before each commit, `serve_relays` examines that state and emits the actions.
@@ -36,6 +37,7 @@ pub(crate) mod own;
 mod pull;
 mod purging;
 mod signals;
+mod stranded;
 mod unopened;
 
 pub(crate) use answers::RelayRefusal;

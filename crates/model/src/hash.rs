@@ -147,6 +147,21 @@ pub mod label {
     /// Hash: the id under which an opened chained message is remembered.
     pub const CHAIN_OPENED: &[u8] = b"tortalk/v1/chain-opened\0";
 
+    /// Hash: the key that encrypts an errand to its relay.
+    pub const ERRAND_KEY: &[u8] = b"tortalk/v1/errand-key\0";
+    /// Hash: the published read key of errands.
+    pub const ERRAND_READ: &[u8] = b"tortalk/v1/errand-read\0";
+    /// The key under which a relay answers an errand (keyed).
+    pub const ERRAND_REPLY: &[u8] = b"tortalk/v1/errand-reply\0";
+    /// The nonce of an answer (keyed).
+    pub const ERRAND_NONCE: &[u8] = b"tortalk/v1/errand-nonce\0";
+    /// The offset of an answer's periods (keyed).
+    pub const ERRAND_PERIOD: &[u8] = b"tortalk/v1/errand-period\0";
+    /// The number that all fetches with one reply key share (keyed).
+    pub const ERRAND_SLOT: &[u8] = b"tortalk/v1/errand-slot\0";
+    /// Signature: mailbox key over a fetch.
+    pub const SIGN_ERRAND_FETCH: &[u8] = b"tortalk/v1/sign/errand-fetch\0";
+
     /// All labels, for testing that the set is prefix-free.
     pub const ALL: &[&[u8]] = &[
         ENVELOPE_ID,
@@ -214,6 +229,13 @@ pub mod label {
         CHAIN_SEED,
         CHAIN_KEY,
         CHAIN_OPENED,
+        ERRAND_KEY,
+        ERRAND_READ,
+        ERRAND_REPLY,
+        ERRAND_NONCE,
+        ERRAND_PERIOD,
+        ERRAND_SLOT,
+        SIGN_ERRAND_FETCH,
     ];
 }
 

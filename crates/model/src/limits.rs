@@ -5,6 +5,7 @@
 use core::time::Duration;
 
 pub mod devices;
+pub mod errands;
 pub mod files;
 pub mod groups;
 pub mod key_chains;
@@ -174,12 +175,16 @@ pub const FRAME_BYTES_MAX: usize = 128 * 1024;
 pub const UNAUTHENTICATED_BYTES_MAX: usize = 2 * 1024;
 /// Time allowed for mutual authentication before the link is closed.
 pub const AUTH_TIMEOUT: Duration = Duration::from_secs(5);
+/// The same once a hybrid key exchange has begun, which takes seconds on a slow path.
+pub const KEY_EXCHANGE_TIMEOUT: Duration = Duration::from_secs(20);
 /// Authentication timeout for links over Tor.
 pub const AUTH_TIMEOUT_OVER_TOR: Duration = Duration::from_secs(30);
 /// Maximum age of a link before it is closed and re-established.
 pub const LINK_LIFE_MAX: Duration = Duration::from_secs(24 * 3600);
 /// A ping is sent when nothing was received for this time.
 pub const PING_AFTER: Duration = Duration::from_secs(15);
+/// The longest that this time grows on an idle link between strangers.
+pub const PING_AFTER_MAX: Duration = Duration::from_secs(120);
 /// A link is considered dead when nothing was received for this time.
 pub const LINK_DEAD_AFTER: Duration = Duration::from_secs(45);
 /// Duplicate links to one peer that are younger than this are tie-broken by instance id.

@@ -157,6 +157,18 @@ impl Wrapper {
         self.work_with(self.trailer())
     }
 
+    /// The start of the digest, which is the same whatever the trailer.
+    pub const fn fingerprint(&self) -> u64 {
+        self.checksum()
+    }
+
+    /// Sets the trailer to zero, from where everybody who mines finds the same proof.
+    #[must_use]
+    pub fn without_work(mut self) -> Self {
+        self.set_trailer(0);
+        self
+    }
+
     /// Tries the next `tries` trailers, and stops at one that proves `work`. Returns true if so.
     pub fn mine(&mut self, work: u64, tries: u64) -> bool {
         let (mut trailer, mut is_found) = (self.trailer(), false);

@@ -31,6 +31,7 @@ use tokio::sync::watch;
 use tortalk_api::protocol::{NetworkLine, Way};
 use tortalk_discovery::interfaces::{self, Usable};
 use tortalk_keys::relay::{Authority, RelayHost};
+use tortalk_model::address::is_public;
 use tortalk_tor::socks::{ConnectError, Credentials, Destination};
 use tortalk_tor::{Options, Tor, onion_name, socks};
 use zeroize::Zeroizing;
@@ -49,6 +50,8 @@ use tor_lifecycle::TorStatus;
 pub(crate) const LOCALHOST: &str = "localhost";
 /// Maximum addresses tried per name.
 const ADDRESSES_MAX: usize = 8;
+/// The receive buffer for a stranger's server, which Linux doubles.
+const STRANGER_BUFFER_BYTES: usize = 32 * 1024;
 
 /// A bidirectional byte stream.
 pub(crate) trait Duplex: AsyncRead + AsyncWrite + Send + Unpin {}
@@ -96,6 +99,8 @@ pub struct Egress {
     onion_relay: watch::Sender<bool>,
     /// True if the user wants Tor for people who are far away.
     far_contacts: watch::Sender<bool>,
+    /// True if neighbours' errands go through Tor.
+    tor_uplink: watch::Sender<bool>,
     tor: watch::Sender<Option<Tor>>,
     tor_status: watch::Sender<TorStatus>,
     circuits: watch::Sender<u64>,
@@ -124,6 +129,7 @@ impl Egress {
             options: watch::channel(options).0,
             onion_relay: watch::channel(false).0,
             far_contacts: watch::channel(false).0,
+            tor_uplink: watch::channel(false).0,
             tor: watch::channel(None).0,
             tor_status: watch::channel(TorStatus::default()).0,
             circuits: watch::channel(0).0,
@@ -328,6 +334,43 @@ impl Egress {
                 Ok(Box::new(DirectStream::new(stream, LeaseGuard::new(lease, entry))))
             }
         }
+    }
+
+    /// Connects to a server that a stranger has named: through Tor if that is asked for or Safety
+    /// is on, and otherwise only at a public address outside this host's networks.
+    ///
+    /// # Errors
+    ///
+    /// `PermissionDenied` if the name has no such address.
+    pub(crate) async fn connect_for_stranger(
+        self: &Arc<Self>,
+        authority: &Authority,
+        through_tor: bool,
+    ) -> io::Result<Stream> {
+        // req: ERD-21
+        if through_tor || self.is_strict() {
+            let host = match authority.host() {
+                RelayHost::Onion(public) => onion_name::of_key(public),
+                RelayHost::Name(name) => name.clone(),
+            };
+            let to = Destination { host, port: authority.port() };
+            return Ok(Box::new(self.connect_through_tor(&to, &Credentials::generate()).await?));
+        }
+        let (mut addresses, own) = (self.resolve(authority).await?, interfaces::all()?);
+        // req: ERD-22
+        addresses.retain(|address| {
+            let ip = address.ip().to_canonical();
+            is_public(ip) && !own.iter().any(|own| own.ip == ip || own.contains(ip))
+        });
+        if addresses.is_empty() {
+            return Err(io::ErrorKind::PermissionDenied.into());
+        }
+        let connect = |address| self.connect_directly(address, Segments::Clamped);
+        let (stream, lease) = happy_eyeballs::race_connect(addresses, connect).await?;
+        // A growing buffer would take in traffic that nobody counts.
+        socket2::SockRef::from(&stream).set_recv_buffer_size(STRANGER_BUFFER_BYTES)?;
+        let entry = self.record_open(authority, self.direct_route(&stream.peer_addr()?));
+        Ok(Box::new(DirectStream::new(stream, LeaseGuard::new(lease, entry))))
     }
 
     /// Connects to a node's address, through Tor if it is remote and Safety is on.

@@ -281,6 +281,11 @@ impl Links {
         &self.net_stats
     }
 
+    /// Returns the sender through which links report to the engine.
+    pub fn event_sender(&self) -> EventSender {
+        self.to_engine.clone()
+    }
+
     /// Returns the egress point for connections.
     pub const fn egress(&self) -> &Arc<Egress> {
         &self.egress

@@ -28,6 +28,7 @@ mod calls;
 mod connection;
 mod dial;
 mod direct;
+mod errands;
 mod error;
 mod isolation;
 mod names;
@@ -64,6 +65,7 @@ use crate::event::{EventSender, NetEvent};
 use crate::links::WAITING_BYTES_MAX;
 pub(crate) use admission::Admissions;
 pub(crate) use dial::Dialler;
+pub use errands::Errands;
 use isolation::InFlight;
 use own::Pinning;
 pub use own::{OwnRelay, authority, has_onion, own_relays};
@@ -119,8 +121,8 @@ impl Timeouts {
         connect: Duration::from_secs(10),
         proof: Duration::from_secs(10),
         call: Timing::DEFAULT.call,
-        ping_every: Duration::from_secs(20),
-        ping: Duration::from_secs(10),
+        ping_every: Duration::from_secs(30),
+        ping: Duration::from_secs(15),
         backoff_min: Timing::DEFAULT.backoff_min,
         backoff_max: Timing::DEFAULT.backoff_max,
         stable_after: Timing::DEFAULT.stable_after,
@@ -136,7 +138,6 @@ impl Timeouts {
         connect: Duration::from_secs(125),
         proof: Duration::from_secs(60),
         call: Duration::from_secs(90),
-        ping_every: Duration::from_secs(30),
         ping: Duration::from_secs(30),
         backoff_max: Duration::from_secs(15 * 60),
         ..Self::DIRECT
@@ -410,6 +411,11 @@ impl Relays {
     /// Returns the address at which a requested relay is dialled.
     pub fn address_in_use(&self, relay: &RelayKey) -> Option<&RelayAddress> {
         self.wanted.get(relay).map(|wanted| &wanted.address)
+    }
+
+    /// Returns whether a relay runs errands, if it has been connected to.
+    pub fn runs_errands(&self, authority: &Authority) -> Option<bool> {
+        self.common.admissions.runs_errands(authority)
     }
 
     /// Returns the reason the last attempt to use a relay failed, if known. `time` is the current

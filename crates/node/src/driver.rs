@@ -126,6 +126,8 @@ pub(crate) struct NodeDriver {
     tor_change_pending: bool,
     table: LinkTable,
     attempts: tortalk_net::punch::Attempts,
+    /// Created when neighbours' errands are first run.
+    errands: Option<tortalk_net::relays::Errands>,
     /// The input that ended the wait, until the engine takes it.
     received: Option<DriverEvent>,
     /// The buffer quota of the frames that the engine is handling.
@@ -176,6 +178,7 @@ impl EventLoop {
             tor_change_pending: false,
             table: LinkTable::default(),
             attempts: Default::default(),
+            errands: None,
             received: None,
             room: None,
         };

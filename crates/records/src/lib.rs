@@ -43,7 +43,7 @@ pub use key_chains::{KeyChainWrite, KeyChains, Protection};
 pub use off_grid::{HeldDrop, OffGridState};
 pub use open_invite::OpenInvite;
 pub use parting::Parting;
-pub use pool::{PoolEntry, PoolWrite};
+pub use pool::{PoolEntry, PoolWrite, UplinkUsage};
 pub use recovery::{OwnRecovery, Recovery, Retirement};
 pub use relay_epoch::RelayEpoch;
 pub use repair_state::{RepairState, ResentMessage};

@@ -33,4 +33,24 @@ pub enum PoolWrite {
     Drop(WrapperId),
     /// Deletes all.
     Clear,
+    /// Replaces the mark of one.
+    Mark(WrapperId, u64),
+    /// Replaces the record of what the uplink has used.
+    Usage(UplinkUsage),
+}
+
+/// The use that neighbours have made of this node's internet on one day (spec/errands.md).
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct UplinkUsage {
+    /// The day, counted in UTC since 1970.
+    pub day: u64,
+    /// The traffic, including what is reserved for open connections.
+    pub bytes: u64,
+    /// The size of the answers that were mined, each multiplied by its effort.
+    pub mined_bytes: u64,
+    /// The errands that relays have executed.
+    pub errands: u64,
+    /// The answers that came back.
+    pub answers: u64,
 }

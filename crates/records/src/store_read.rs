@@ -410,6 +410,15 @@ pub trait Read {
         Ok(None)
     }
 
+    /// Returns the last [`crate::PoolWrite::Usage`].
+    ///
+    /// # Errors
+    ///
+    /// If the store cannot be read.
+    fn uplink_usage(&self) -> Result<crate::UplinkUsage, Self::Error> {
+        Ok(crate::UplinkUsage::default())
+    }
+
     /// Returns the value last written by [`crate::Write::MailboxExposed`].
     ///
     /// # Errors

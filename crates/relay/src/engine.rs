@@ -18,11 +18,12 @@ use crate::rules::limit::Limit;
 use crate::rules::origin::{Origin, onion_share};
 use crate::rules::quota::{DepositKey, Mailbox, cost_of};
 use crate::rules::sync::{Incoming, Outcome};
-use crate::store::{Group, MailboxId, Room, StoreError, StoredCard, Totals};
+use crate::store::{Group, MailboxId, Room, Row, StoreError, StoredCard, Totals};
 use shares::Ledger;
 use sweep::SWEPT_MAX;
 
 mod admission;
+mod fetching;
 mod shares;
 mod sweep;
 
@@ -284,26 +285,29 @@ impl<'g> Batch<'g> {
             // req: RLY-44
             let rows = self.group.with_purge_hash(&purge_hash(key), PURGED_PER_KEY_MAX)?;
             for row in rows {
-                let mailbox = self.load(row.mailbox)?;
-                let Some(class) = row.class else { continue };
-                if row.seq <= mailbox.cursor {
-                    continue;
-                }
-                let held = mailbox.held_mut(class);
-                held.count = held.count.saturating_sub(1);
-                held.bytes = held.bytes.saturating_sub(row.cost);
-                // req: RLY-66
-                if mailbox.purged >= PURGED_REMEMBERED_MAX {
-                    self.group.forget(row.mailbox, row.seq)?;
-                } else {
-                    mailbox.purged += 1;
-                    self.group.forget_content(row.mailbox, row.seq)?;
-                }
-                self.update_share(row.mailbox);
-                self.waiting -= 1;
-                self.release(row.cost);
+                self.delete(row)?;
             }
         }
+        Ok(())
+    }
+
+    /// Deletes an envelope that has not been acknowledged.
+    fn delete(&mut self, row: Row) -> Result<(), StoreError> {
+        let mailbox = self.load(row.mailbox)?;
+        let Some(class) = row.class.filter(|_| row.seq > mailbox.cursor) else { return Ok(()) };
+        let held = mailbox.held_mut(class);
+        held.count = held.count.saturating_sub(1);
+        held.bytes = held.bytes.saturating_sub(row.cost);
+        // req: RLY-66
+        if mailbox.purged >= PURGED_REMEMBERED_MAX {
+            self.group.forget(row.mailbox, row.seq)?;
+        } else {
+            mailbox.purged += 1;
+            self.group.forget_content(row.mailbox, row.seq)?;
+        }
+        self.update_share(row.mailbox);
+        self.waiting -= 1;
+        self.release(row.cost);
         Ok(())
     }
 

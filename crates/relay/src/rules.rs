@@ -9,12 +9,14 @@
 //! - [`sync`]: accepting a stream of envelopes and responding to it
 //! - [`pull`]: an owner's stream: proof, window and acknowledgements
 //! - [`info`]: the relay's self-description
+//! - [`errand`]: which envelopes a fetch concerns, and which answers an uplink gets
 //! - [`origin`]: classification of clients for limits
 //! - [`rate`], [`connections`]: rate and connection limits for unauthenticated clients
 
 pub mod access;
 pub mod config;
 pub mod connections;
+pub mod errand;
 pub mod info;
 pub(crate) mod limit;
 pub mod origin;

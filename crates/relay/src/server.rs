@@ -21,6 +21,7 @@ use tortalk_model::limits::relay::CALLS_PER_CONNECTION_MAX;
 use tortalk_rpc::DESCRIPTORS;
 use tortalk_rpc::blobs::BLOB_WINDOW_BYTES;
 use tortalk_rpc::v1::blob_service_server::BlobServiceServer;
+use tortalk_rpc::v1::errand_service_server::ErrandServiceServer;
 use tortalk_rpc::v1::relay_service_server::RelayServiceServer;
 use tortalk_webserver::Policy;
 
@@ -55,9 +56,10 @@ const STREAM_WINDOW_BYTES: u32 = 256 * 1024;
 const CONNECTION_WINDOW_BYTES: u32 = 512 * 1024;
 /// Maximum size of a request's header names and values.
 const HEADER_BYTES_MAX: u32 = 8 * 1024;
-/// Keepalive interval and timeout: a silent connection is pinged after this long, and is dead if
-/// the same time passes without a reply.
-const KEEPALIVE: Duration = Duration::from_secs(30);
+/// A silent connection is pinged after this long. Nodes send their own pings sooner.
+const KEEPALIVE_INTERVAL: Duration = Duration::from_secs(150);
+/// The connection is dead if this time passes without a reply.
+const KEEPALIVE_TIMEOUT: Duration = Duration::from_secs(30);
 /// The keepalive timeout of a blob connection, where a ping may wait behind a whole window.
 const BULK_KEEPALIVE_TIMEOUT: Duration = Duration::from_secs(300);
 /// Deadline for unary calls.
@@ -144,7 +146,10 @@ pub(crate) async fn serve_all(
         .map_err(ServeError::Reflection)?;
     let service =
         RelayServiceServer::new(relay.clone()).max_decoding_message_size(MESSAGE_BYTES_MAX);
-    let mut routes = Routes::new(health_service).add_service(reflection).add_service(service);
+    let errands =
+        ErrandServiceServer::new(relay.clone()).max_decoding_message_size(MESSAGE_BYTES_MAX);
+    let routes = Routes::new(health_service).add_service(reflection);
+    let mut routes = routes.add_service(service).add_service(errands);
     let mut bulk_slots = None;
     if let Some(blobs) = relay.blob_server() {
         let service = BlobServiceServer::new(blobs).max_decoding_message_size(MESSAGE_BYTES_MAX);
@@ -243,8 +248,8 @@ fn server() -> Server {
         // req: RLY-60
         .max_concurrent_streams(CALLS_PER_CONNECTION_MAX)
         .http2_max_header_list_size(HEADER_BYTES_MAX)
-        .http2_keepalive_interval(Some(KEEPALIVE))
-        .http2_keepalive_timeout(Some(KEEPALIVE))
+        .http2_keepalive_interval(Some(KEEPALIVE_INTERVAL))
+        .http2_keepalive_timeout(Some(KEEPALIVE_TIMEOUT))
         .timeout(CALL_TIMEOUT)
 }
 

@@ -39,6 +39,7 @@ use crate::writer::{self, Context, Job, Jobs, RemoteChanges, Unavailable};
 
 pub(crate) mod blobs;
 mod cluster;
+mod errands;
 mod limits;
 mod outbox;
 pub(crate) mod peer;
@@ -330,6 +331,8 @@ impl RelayService for Relay {
                 operator.has_push = shared.push.get().is_some();
                 operator.has_page = shared.web_app.get().is_some()
                     && shared.access.registration == Registration::Open;
+                // req: ERD-15
+                operator.has_errands = true;
                 operator.write(response.metadata_mut());
                 // req: RLY-96
                 if let Some(certificate) = shared.tls.get().map(Tls::certificate) {

@@ -108,6 +108,8 @@ pub struct Operator {
     pub has_push: bool,
     /// True if anybody can open the web app at the relay's address, and register there.
     pub has_page: bool,
+    /// True if the relay runs errands (spec/errands.md).
+    pub has_errands: bool,
 }
 
 impl Operator {
@@ -131,10 +133,10 @@ impl Operator {
         let ports = ports.unwrap_or_default().split(',').filter_map(|port| port.parse().ok());
         let stun_ports = ports.filter(|port| *port != 0).take(STUN_PORTS_MAX).collect();
         let features = metadata.get(FEATURES_KEY).and_then(|features| features.to_str().ok());
-        let [has_push, has_page] = ["push", "page"]
+        let [has_push, has_page, has_errands] = ["push", "page", "errands"]
             .map(|name| features.unwrap_or_default().split(',').any(|it| it == name));
         let [contact, terms, moved_to] = [CONTACT_KEY, TERMS_KEY, MOVED_TO_KEY].map(text);
-        Self { contact, terms, moved_to, stun_ports, has_push, has_page }
+        Self { contact, terms, moved_to, stun_ports, has_push, has_page, has_errands }
     }
 
     /// Adds the details to a response.
@@ -143,8 +145,10 @@ impl Operator {
         if !ports.is_empty() {
             metadata.insert(STUN_PORTS_KEY, ports.join(",").parse().expect("digits and commas"));
         }
-        let features = [self.has_push.then_some("push"), self.has_page.then_some("page")];
-        let features = Vec::from_iter(features.into_iter().flatten()).join(",");
+        let features =
+            [(self.has_push, "push"), (self.has_page, "page"), (self.has_errands, "errands")];
+        let features = features.into_iter().filter_map(|(has, name)| has.then_some(name));
+        let features = Vec::from_iter(features).join(",");
         if !features.is_empty() {
             metadata.insert(FEATURES_KEY, features.parse().expect("letters and commas"));
         }

@@ -5,19 +5,18 @@
 //! seal and the card's signature do.
 
 use core::fmt;
+use std::borrow::Cow;
 
-use orion::hazardous::aead::chacha20poly1305::{ChaCha20Poly1305, Nonce, SecretKey};
+use tortalk_errands::Answer;
+use tortalk_errands::cipher::{self, KIND_ANSWER};
 use tortalk_keys::card::Card;
-use tortalk_model::bytes::{Reader, Writer};
 use tortalk_model::entropy::{Entropy, array};
-use tortalk_model::hash::{self, label};
 use tortalk_model::wrapper::{Head, Wrapper};
 use tortalk_model::{Envelope, UnixMillis};
 use zeroize::Zeroizing;
 
 const KIND_ENVELOPE: u8 = 1;
 const KIND_CARD: u8 = 2;
-const MAC_BYTES: usize = 16;
 
 /// The payload of a wrapper.
 #[derive(Clone)]
@@ -27,6 +26,8 @@ pub enum Contents {
     Envelope(Box<Envelope>),
     /// A card of that owner, with a valid signature.
     Card(Box<Card>),
+    /// A relay's answer to an errand, under its reply key.
+    Answer(Answer),
 }
 
 /// The contents of a wrapper, with the key that opened it.
@@ -64,65 +65,40 @@ impl ReadKey {
         entropy: &mut dyn Entropy,
     ) -> Wrapper {
         let (kind, payload) = match contents {
-            Contents::Envelope(envelope) => (KIND_ENVELOPE, envelope.as_bytes()),
-            Contents::Card(card) => (KIND_CARD, card.as_bytes()),
+            Contents::Envelope(envelope) => (KIND_ENVELOPE, Cow::from(envelope.as_bytes())),
+            Contents::Card(card) => (KIND_CARD, card.as_bytes().into()),
+            Contents::Answer(answer) => (KIND_ANSWER, answer.to_bytes().into()),
         };
-        let writer = Writer::with_capacity(Wrapper::LEN_MAX).u8(kind).bytes32(payload);
-        let (mut plain, nonce) = (Zeroizing::new(writer.into_vec()), array(entropy));
-        let head = Head::new(plain.len() + MAC_BYTES, expires_at, nonce, self.tag(&nonce));
-        let head = head.expect("every envelope and card fits the largest wrapper");
-        let end = head.size() - Wrapper::TRAILER_LEN;
-        plain.resize(end - Head::LEN - MAC_BYTES, 0);
-        let mut bytes = head.as_bytes().to_vec();
-        bytes.resize(head.size(), 0);
-        let (key, aad) = (self.cipher_key(&head), Some(head.as_bytes()));
-        ChaCha20Poly1305::seal(
-            &key,
-            &Nonce::from([0; 12]),
-            &plain,
-            aad,
-            &mut bytes[Head::LEN..end],
-        )
-        .expect("the output has room for the plaintext and the MAC");
-        Wrapper::parse(bytes).expect("it has the length of its head")
+        let wrapper = cipher::wrap(&self.0, (kind, &payload), expires_at, array(entropy));
+        wrapper.expect("every envelope and card fits the largest wrapper")
     }
 
     /// Returns true if the wrapper with this head was made with this key. It costs one hash.
     pub fn recognises(&self, head: &Head) -> bool {
-        let differences = self.tag(head.nonce()).into_iter().zip(head.tag()).map(|(a, b)| a ^ b);
-        differences.fold(0, |all, one| all | one) == 0
+        cipher::recognises(&self.0, head)
     }
 
     /// Opens a wrapper. Returns `None` if it is for another key or violates a rule.
     pub fn open(&self, wrapper: &Wrapper) -> Option<Unwrapped> {
-        let (head, sealed) = (wrapper.head(), wrapper.ciphertext());
-        // req: WRP-03
-        if !self.recognises(head) {
-            return None;
-        }
-        let mut plain = Zeroizing::new(vec![0; sealed.len() - MAC_BYTES]);
-        let (key, aad) = (self.cipher_key(head), Some(head.as_bytes()));
-        ChaCha20Poly1305::open(&key, &Nonce::from([0; 12]), sealed, aad, &mut plain).ok()?;
-        let mut reader = Reader::new(&plain);
-        let kind = reader.u8("kind").ok()?;
-        let payload = reader.bytes32("payload", Wrapper::LEN_MAX).ok()?;
-        // req: WRP-03
-        if reader.rest().iter().any(|byte| *byte != 0) {
-            return None;
-        }
+        let (kind, payload) = cipher::open(&self.0, wrapper)?;
         let contents = match kind {
             KIND_ENVELOPE => Contents::Envelope(Box::new(Envelope::parse(payload.to_vec()).ok()?)),
-            KIND_CARD => Contents::Card(Box::new(Card::parse(payload).ok()?)),
+            KIND_CARD => Contents::Card(Box::new(Card::parse(&payload).ok()?)),
+            KIND_ANSWER => Contents::Answer(Answer::parse(&payload)?),
             _ => return None,
         };
         Some(Unwrapped { contents, read_key: self.clone() })
     }
+}
 
-    fn tag(&self, nonce: &[u8]) -> [u8; 16] {
-        *hash::keyed(&self.0, label::WRAP_TAG, &[nonce]).first_chunk().expect("16 of 32")
-    }
-
-    fn cipher_key(&self, head: &Head) -> SecretKey {
-        SecretKey::from(hash::keyed(&self.0, label::WRAP_KEY, &[head.nonce()]))
+impl Unwrapped {
+    /// Returns the envelope in the contents, if they have one.
+    pub fn envelope(&self) -> Option<&Envelope> {
+        match &self.contents {
+            Contents::Envelope(envelope) | Contents::Answer(Answer::Envelope(envelope)) => {
+                Some(envelope)
+            }
+            _ => None,
+        }
     }
 }

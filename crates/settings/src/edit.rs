@@ -1,6 +1,7 @@
 //! Format-preserving edits of the settings file.
 
 mod examples;
+mod implied;
 mod relays;
 mod trusted;
 
@@ -34,7 +35,8 @@ pub enum Value {
 /// One change to the file.
 ///
 /// Every other byte is preserved, including comments, order and blank lines. The exception is a
-/// key's example line from [`TEMPLATE`](crate::TEMPLATE), which the key replaces.
+/// key's example line from [`TEMPLATE`](crate::TEMPLATE), which the key replaces. The two
+/// switches that need carrying for everyone also switch it on, and end with it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Change {
     /// Sets a value.
@@ -116,6 +118,10 @@ impl Change {
 
     /// Returns the file's text with the change applied.
     fn text(&self, old: &str) -> Result<String, SetError> {
+        implied::with_implied(self, self.text_alone(old)?)
+    }
+
+    fn text_alone(&self, old: &str) -> Result<String, SetError> {
         match self {
             Self::Set { section, key, value } => with_value(old, section, key, value),
             Self::Reset { section, key } => without_value(old, section, key),

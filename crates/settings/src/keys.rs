@@ -5,7 +5,8 @@ use std::path::PathBuf;
 use crate::document::{Document, Schema};
 use crate::syntax::{self, ToValue as _};
 use crate::{
-    AllSettings, HostPort, InviteCode, RelayUrl, TorPort, TrustedNetwork, Value, Visibility,
+    AllSettings, HostPort, InviteCode, RelayUrl, TorPort, TrustedNetwork, UplinkDial, Value,
+    Visibility,
 };
 
 /// The time at which a change through a running node takes effect.
@@ -154,8 +155,22 @@ keys! {
     extra {
         /// `carry_for_everyone` under `[network]`: exchange wrappers with strangers nearby.
         carry_for_everyone: bool = false, Immediately, FLAG;
+        /// `through_neighbours` under `[network]`: reach relays through a neighbour's internet.
+        through_neighbours: bool = false, Immediately, FLAG;
         /// `stun` under `[network]`: STUN servers to ask besides those of the user's relays.
         stun: Vec<HostPort> = Vec::new(), Immediately, STUN;
+    }
+
+    [uplink]
+    extra {
+        /// `share_internet` under `[uplink]`: take neighbours' messages to relays and back.
+        share_internet: bool = false, Immediately, FLAG;
+        /// `dial` under `[uplink]`: which relays are dialled for them, and how.
+        dial: UplinkDial = UplinkDial::Tor, Immediately, DIAL;
+        /// `listed_relays` under `[uplink]`: the relays of [`UplinkDial::Listed`].
+        listed_relays: Vec<HostPort> = Vec::new(), Immediately, RELAY_HOSTS;
+        /// `daily_mb` under `[uplink]`: the limit for that traffic, in millions of bytes.
+        daily_mb: u32 = 100, Immediately, MEGABYTES;
     }
 
     [server]

@@ -42,4 +42,4 @@ pub use safety_marker::SAFETY_MARKER_FILE;
 pub use settings::{
     AllSettings, SETTINGS_BYTES_MAX, SETTINGS_FILE, Settings, TEMPLATE, TRUSTED_MAX, Visibility,
 };
-pub use values::{HostPort, HostPortError, TorPort, USERNAME_BYTES_MAX};
+pub use values::{HostPort, HostPortError, TorPort, USERNAME_BYTES_MAX, UplinkDial};

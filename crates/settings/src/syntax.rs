@@ -9,7 +9,9 @@ use crate::document::{
 };
 use crate::networks::trusted;
 use crate::values::{interface, path, peer, server_url, tor_line, tor_port, tor_socks, username};
-use crate::{Hint, HostPort, TRUSTED_MAX, TorPort, TrustedNetwork, Value, Visibility};
+use crate::{
+    Hint, HostPort, RelayUrl, TRUSTED_MAX, TorPort, TrustedNetwork, UplinkDial, Value, Visibility,
+};
 
 /// Maximum entries in a list.
 pub(crate) const LIST_MAX: usize = 64;
@@ -50,13 +52,25 @@ pub(crate) const MEBIBYTES: Syntax<u32> = Syntax {
     allowed: "a whole number of MiB from 1 to 1048576",
     read: |value| u32::try_from(integer(value, 1..1_048_577)?).or(Err(Hint::None)),
 };
+pub(crate) const MEGABYTES: Syntax<u32> = Syntax {
+    allowed: "a whole number of MB from 1 to 100000",
+    read: |value| u32::try_from(integer(value, 1..100_001)?).or(Err(Hint::None)),
+};
+pub(crate) const DIAL: Syntax<UplinkDial> = Syntax {
+    allowed: "\"tor\", \"listed\" or \"any\"",
+    read: |value| word(value, |text| one_of(&DIALS, text)),
+};
+pub(crate) const RELAY_HOSTS: Syntax<Vec<HostPort>> = Syntax {
+    allowed: "a list of host:port such as [\"relay.example:443\"]",
+    read: |value| or_none(value, |value| list(value, LIST_MAX, relay_host)),
+};
 pub(crate) const INTERFACES: Syntax<Option<Vec<String>>> = Syntax {
     allowed: "a list of names such as [\"wlan0\", \"lo\"]",
     read: |value| list(value, LIST_MAX, interface).map(Some),
 };
 pub(crate) const VISIBILITY: Syntax<Visibility> = Syntax {
     allowed: "\"everyone\", \"contacts\" or \"nobody\"",
-    read: |value| word(value, visibility),
+    read: |value| word(value, |text| one_of(&VISIBILITIES, text)),
 };
 pub(crate) const PEERS: Syntax<Vec<HostPort>> = Syntax {
     allowed: "a list of host:port such as [\"192.168.1.7:45454\"]",
@@ -110,13 +124,23 @@ const VISIBILITIES: [(&str, Visibility); 3] = [
     ("nobody", Visibility::Nobody),
 ];
 
-fn visibility(text: &str) -> Result<Visibility, Hint> {
+const DIALS: [(&str, UplinkDial); 3] =
+    [("tor", UplinkDial::Tor), ("listed", UplinkDial::Listed), ("any", UplinkDial::Any)];
+
+fn one_of<T: Copy>(words: &[(&'static str, T)], text: &str) -> Result<T, Hint> {
     let text = text.to_lowercase();
-    let known = VISIBILITIES.iter().find(|(name, _)| *name == text);
-    known.map(|(_, visibility)| *visibility).ok_or_else(|| {
-        nearest(&text, VISIBILITIES.iter().map(|(name, _)| *name))
+    let known = words.iter().find(|(name, _)| *name == text);
+    known.map(|(_, value)| *value).ok_or_else(|| {
+        nearest(&text, words.iter().map(|(name, _)| *name))
             .map_or(Hint::None, |near| Hint::DidYouMean(near.to_owned()))
     })
+}
+
+/// People copy a relay's address with its scheme, or leave out the usual port.
+fn relay_host(text: &str) -> Result<HostPort, Hint> {
+    let text = text.trim();
+    let url = if text.contains("://") { text.to_owned() } else { format!("https://{text}") };
+    url.parse::<RelayUrl>().map(|url| url.at).or(Err(Hint::None))
 }
 
 /// Converts a parsed value to one that parses to it again. `None` means unset.
@@ -145,6 +169,13 @@ to_value! {
 impl ToValue for Visibility {
     fn to_value(&self) -> Option<Value> {
         let (name, _) = VISIBILITIES.iter().find(|(_, visibility)| visibility == self)?;
+        Some(Value::Text((*name).to_owned()))
+    }
+}
+
+impl ToValue for UplinkDial {
+    fn to_value(&self) -> Option<Value> {
+        let (name, _) = DIALS.iter().find(|(_, dial)| dial == self)?;
         Some(Value::Text((*name).to_owned()))
     }
 }

@@ -27,6 +27,18 @@ pub struct HostPort {
     pub port: u16,
 }
 
+/// The relays that a node dials for its neighbours.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum UplinkDial {
+    /// Any, through Tor.
+    Tor,
+    /// Only the listed ones, directly.
+    Listed,
+    /// Any, directly, so that anybody nearby can learn the node's address.
+    Any,
+}
+
 /// The text is not a valid host and port.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("expected a host and a port, such as 192.168.1.7:45454 or [fe80::1]:45454")]

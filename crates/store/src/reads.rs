@@ -482,6 +482,10 @@ impl Read for Store {
         self.pool_wrapper(id)
     }
 
+    fn uplink_usage(&self) -> Result<tortalk_records::UplinkUsage, StoreError> {
+        self.read_uplink_usage()
+    }
+
     fn exposed_mailbox(&self) -> Result<Option<MailboxKey>, StoreError> {
         let Some(sealed) = meta(&self.db, EXPOSED)? else { return Ok(None) };
         meta_aad(EXPOSED).open(&self.db.key, &sealed, rows::read_mailbox).map(Some)

@@ -165,6 +165,7 @@ impl Store {
             PROOFS_DELETED_UP_TO,
             crate::stale_rows::STALE,
             crate::drive::ON_DRIVE,
+            crate::pool::UPLINK,
             crate::group_usage::FULL_GROUPS,
         ] {
             let sealed = meta(&self.db, name)?;

@@ -56,6 +56,7 @@ fn check(tree: &Tree, report: &mut Report) {
 const SANS_IO: &[&str] = &[
     "model",
     "keys",
+    "errands",
     "seal",
     "wire",
     "link",

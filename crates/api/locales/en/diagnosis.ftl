@@ -198,6 +198,7 @@ doctor-interface-missing =
     .cli = interface `{ $name }` from settings.toml is not up: connect it or remove it from the list
 doctor-interfaces-used = Selected network interfaces: { $names }
     .cli = { $names }
+doctor-interfaces-modem = Connected by modem ({ $name }). People nearby are not looked for on it
 doctor-interfaces-none =
     This computer is not connected to a network
     Any Wi-Fi will do, even a phone's hotspot without internet. Both of you join it. A network cable between two computers works too, without a router. A USB stick can carry messages and files between you.
@@ -380,6 +381,26 @@ doctor-captive-portal =
 doctor-portal-unknown =
     A network that requires a login also blocks Tor, and with Safety on torTalk cannot check for that
     If this one has a login page, log in with a web browser first.
+doctor-errands-offer =
+    None of your relays can be reached
+    If a neighbour has internet and shares it, your messages can go through them. Switch on sending through neighbours in Settings.
+    .cli-remedy = if a neighbour has internet and shares it, your messages can go through them: see `tortalk neighbours`
+doctor-errands-answered = A relay has answered through neighbours in the last three days
+doctor-errands-unanswered =
+    No answer has come back through neighbours yet
+    Somebody whom carriers or a USB stick can reach has to share their internet, and the relay needs a current version.
+doctor-errands-old-relay =
+    The relay { $url } is too old to be reached through neighbours
+    Ask its operator to update it while you are still online.
+doctor-uplink-on = You share your internet with neighbours
+doctor-uplink-no-tor =
+    Your neighbours' messages wait, because Tor does not work
+    Get Tor to connect, or list the relays that may be dialled without it in Settings.
+    .cli-remedy = see `tortalk tor`, or list the relays that may be dialled without it: `tortalk uplink --relay HOST:PORT`
+doctor-uplink-limited =
+    Your neighbours' messages wait for the limit on sharing your internet
+    More is released during the day.
+doctor-uplink-unreachable = You share your internet, but the last relay that was tried could not be used
 doctor-phones-waiting =
     Phones cannot join
     { $error }

@@ -1,4 +1,4 @@
-//! Carrying for everyone, bundles on drives, and passing the program on.
+//! Carrying for everyone, neighbours' internet, bundles on drives, and passing the program on.
 
 use serde::{Deserialize, Serialize};
 
@@ -17,6 +17,72 @@ pub struct PoolLine {
     /// The least by which most neighbours' clocks are ahead of ours, or behind if it is negative.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub clock_offset_ms: Option<i64>,
+}
+
+/// Sending through neighbours, one of whom shares their internet.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct ErrandLine {
+    /// True while it is used, because a relay cannot be reached.
+    pub in_use: bool,
+    /// The messages and receipts that no relay has confirmed yet.
+    pub waiting: u64,
+    /// True if a relay has answered that way within about three days.
+    pub answered: bool,
+    /// The user's relays that are too old to serve them that way.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub old_relays: Vec<String>,
+}
+
+/// The use that neighbours have made of this node's internet since midnight UTC.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct UplinkLine {
+    /// Its state.
+    pub state: UplinkState,
+    /// The traffic in bytes.
+    pub used_bytes: u64,
+    /// Its limit for the day.
+    pub daily_bytes: u64,
+    /// The messages, receipts and requests for keys that were taken to relays.
+    pub errands: u64,
+    /// The messages, receipts and other answers that were brought back.
+    pub answers: u64,
+    /// What waits to be taken to a relay.
+    pub waiting: u64,
+}
+
+/// The state of sharing the internet.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum UplinkState {
+    /// No obstacle is known.
+    #[default]
+    Ready,
+    /// The limit holds traffic back. It is released in the course of the day.
+    Limited,
+    /// Tor is needed, and does not work.
+    NoTor,
+    /// The last relay that was tried could not be used.
+    Unreachable,
+    /// A value unknown to this version.
+    #[serde(other)]
+    Other,
+}
+
+/// The wrappers for other people that were exchanged with a drive.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct BundlePool {
+    /// The new ones that were taken.
+    pub taken: u64,
+    /// Those that the drive now holds from this node.
+    pub left: u64,
+    /// True if this node was still preparing more.
+    pub is_unfinished: bool,
+    /// The reason that none were left, if so.
+    pub failure: Option<String>,
 }
 
 /// The result of an exchange with a drive. Messages include requests and receipts.
@@ -43,6 +109,9 @@ pub struct BundleLine {
     pub damaged: Vec<String>,
     /// The reason that not everything was left, if so.
     pub failure: Option<String>,
+    /// The exchange of pools, if this node carries for everyone.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub pool: Option<BundlePool>,
 }
 
 /// A file that this node offers to people who lack torTalk.

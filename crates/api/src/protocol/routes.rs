@@ -30,6 +30,15 @@ pub struct Routes {
     /// The relays from links, which serve only their groups and are not the user's own.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub group_relays: Vec<GroupRelay>,
+    /// True if none of the user's relays can be reached, and a neighbour's internet could help.
+    #[serde(default, skip_serializing_if = "core::ops::Not::not")]
+    pub cut_off: bool,
+    /// Sending through neighbours, if that is switched on.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub errands: Option<super::ErrandLine>,
+    /// Sharing the internet, if that is switched on.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub uplink: Option<super::UplinkLine>,
 }
 
 /// A relay from a link. It holds the user's messages in certain groups, and ends with them.

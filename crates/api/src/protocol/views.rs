@@ -156,6 +156,7 @@ impl Notice {
             ChatAction::ShowRelays => "view-action-show-relays",
             ChatAction::ChangeVisibility => "view-action-visibility",
             ChatAction::CarryForEveryone => "view-action-carry",
+            ChatAction::SendThroughNeighbours => "view-action-neighbours",
             ChatAction::UseDrive => "view-action-drive",
             ChatAction::TrustNetwork => "view-action-trust",
             ChatAction::OpenSuccessor => "view-action-open-successor",
@@ -222,6 +223,8 @@ pub enum ChatAction {
     HowToFix,
     /// Explain and offer making a group's relay one's own.
     KeepRelay,
+    /// Explain and offer sending through neighbours.
+    SendThroughNeighbours,
     /// A value of a newer node.
     #[default]
     #[serde(other)]

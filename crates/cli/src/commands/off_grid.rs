@@ -59,7 +59,8 @@ pub(super) async fn bundle(context: &Context, folder: &Path) -> Result<(), Failu
     } else {
         describe(&line).iter().try_for_each(|line| context.out.line(line))?;
     }
-    match line.failure.is_none() && line.damaged.is_empty() {
+    let has_left_pool = line.pool.iter().all(|pool| pool.failure.is_none());
+    match line.failure.is_none() && line.damaged.is_empty() && has_left_pool {
         true => Ok(()),
         false => Err(Failure::quiet(Exit::Environment)),
     }
@@ -110,6 +111,12 @@ fn describe(line: &BundleLine) -> Vec<String> {
         format!("Taken  {}", counts(line.messages_taken, line.files_taken)),
         format!("Left   {}", counts(line.messages_left, line.files_left)),
     ];
+    if let Some(pool) = &line.pool {
+        lines.push(format!("Carried for others  taken: {}, left: {}", pool.taken, pool.left));
+        lines.extend(pool.failure.iter().map(|why| format!("Nothing was left for others: {why}")));
+        let again = "More is being prepared. Keep torTalk running, and use the stick again later.";
+        lines.extend(pool.is_unfinished.then(|| again.to_owned()));
+    }
     let mut count = |count: u64, what: &str, advice: &str| {
         lines.extend((count > 0).then(|| format!("{what}: {count}. {advice}")));
     };

@@ -4,9 +4,15 @@
 mod clocks;
 #[cfg(target_os = "linux")]
 mod flood;
+#[cfg(target_os = "linux")]
+mod stick_pools;
+#[cfg(target_os = "linux")]
+mod stick_timers;
 mod sticks;
 #[cfg(target_os = "linux")]
 mod strangers;
+#[cfg(target_os = "linux")]
+mod uplink;
 
 use std::fs;
 use std::path::Path;
@@ -59,6 +65,7 @@ fn texts_in(profile: &Profile<'_>, chat: &str) -> Vec<String> {
 fn the_copy_on_a_drive_has_the_shown_checksum_and_runs_without_a_network() {
     let home = Home::new();
     let (giver, drive) = (home.profile("Ana"), home.path().join("drive"));
+    let relay = crate::relay_program::relay_program();
     fs::create_dir_all(giver.dir.join("packages")).unwrap();
     fs::write(giver.dir.join("packages/other system.zip"), "other").unwrap();
     let missing = giver.run(&["share", "drive"]);
@@ -84,6 +91,9 @@ fn the_copy_on_a_drive_has_the_shown_checksum_and_runs_without_a_network() {
         "unzip -q {name} && cd tortalk-*/ && ./tortalk init --name Ben && \
          ./tortalk share; ./tortalk doctor; true"
     ));
+    run(format!("cmp tortalk-*/tortalk-relay '{}'", relay.display()));
+    let listed = run(format!("unzip -v {name} '*/tortalk-relay'"));
+    assert!(listed.contains("Defl"), "{listed}");
     assert!(said.contains(sum), "the copy passes on the same bytes: {said}");
     assert!(
         ["hotspot", "cable", "tortalk bundle"].iter().all(|word| said.contains(word)),

@@ -150,6 +150,9 @@ fn check_interfaces(choice: &InterfaceChoice, found: &mut Findings) -> Vec<Inter
                 found.good(Check::Interfaces, used(&here));
             } else if others.is_empty() {
                 found.wrong(Check::Interfaces, says!("interfaces-none"));
+            } else if let Some(modem) = others.iter().find(|name| name.starts_with("ppp")) {
+                // It leads to relays, although no neighbour is looked for on it.
+                found.good(Check::Interfaces, says!("interfaces-modem", name = &**modem));
             } else {
                 found.wrong(Check::Interfaces, says!("interfaces-virtual", names = named(&others)));
             }

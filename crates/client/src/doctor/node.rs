@@ -8,7 +8,7 @@ use tortalk_node::LockError;
 use tortalk_node::control::client::{Client, ClientError};
 use tortalk_node::control::protocol::{
     Diagnosis, DirectLink, Elsewhere, ErrorKind, PhonesLine, RelayOperator, Request, Response,
-    Safety, Status,
+    Routes, Safety, Status,
 };
 use tortalk_node::profile::{self, OpenError};
 
@@ -53,6 +53,8 @@ pub(super) struct NodeSnapshot {
     pub(super) direct_links: Vec<DirectLink>,
     /// The least offset of the clocks of the strangers who carry, if they differ from ours.
     pub(super) carriers_offset_ms: Option<i64>,
+    /// `None` from an older node.
+    pub(super) routes: Option<Routes>,
 }
 
 pub(super) async fn check(dir: &Path, found: &mut Findings) -> NodePresence {
@@ -141,10 +143,11 @@ async fn query_node(session: &Session) -> Result<NodeSnapshot, SessionError> {
         Ok(Response::Phones(line)) => *line,
         _ => PhonesLine::default(),
     };
-    let carriers_offset_ms = match session.request(Request::Routes).await {
-        Ok(Response::Routes(routes)) => routes.pool.and_then(|pool| pool.clock_offset_ms),
+    let routes = match session.request(Request::Routes).await {
+        Ok(Response::Routes(routes)) => Some(routes),
         _ => None,
     };
+    let carriers_offset_ms = routes.as_ref().and_then(|routes| routes.pool?.clock_offset_ms);
     let (status, direct_links) = (*status, session.direct_links().await?);
     Ok(NodeSnapshot {
         status,
@@ -157,6 +160,7 @@ async fn query_node(session: &Session) -> Result<NodeSnapshot, SessionError> {
         phones,
         direct_links,
         carriers_offset_ms,
+        routes,
     })
 }
 

@@ -1,7 +1,9 @@
 //! Reports the relay states of the running node.
 
 use tortalk_node::Settings;
-use tortalk_node::control::protocol::{RelayLine, RelayOperator, RelayState, Unreached};
+use tortalk_node::control::protocol::{
+    RelayLine, RelayOperator, RelayState, Routes, Unreached, UplinkState,
+};
 
 use super::node::NodeSnapshot;
 use super::{Check, Finding, FindingText, Findings, Value, Verdict, says};
@@ -54,6 +56,31 @@ pub(super) fn check(settings: &Settings, node: Option<&NodeSnapshot>, found: &mu
         let advice = strings::relay_moved(new, configured.map(|own| &*own.url));
         let said = says!("moved-relay", url = &**url, new = &**new, advice = &*advice);
         found.note(Check::Relay, said);
+    }
+    if let Some(routes) = &node.routes {
+        check_neighbours(routes, found);
+    }
+}
+
+/// Reports on sending through neighbours and on sharing the internet.
+fn check_neighbours(routes: &Routes, found: &mut Findings) {
+    match &routes.errands {
+        None if routes.cut_off => found.note(Check::Relay, says!("errands-offer")),
+        Some(errands) if errands.in_use && errands.answered => {
+            found.good(Check::Relay, says!("errands-answered"));
+        }
+        Some(errands) if errands.in_use => found.note(Check::Relay, says!("errands-unanswered")),
+        _ => {}
+    }
+    for url in routes.errands.iter().flat_map(|errands| &errands.old_relays) {
+        found.note(Check::Relay, says!("errands-old-relay", url = &**url));
+    }
+    match routes.uplink.map(|uplink| uplink.state) {
+        Some(UplinkState::NoTor) => found.wrong(Check::Relay, says!("uplink-no-tor")),
+        Some(UplinkState::Limited) => found.note(Check::Relay, says!("uplink-limited")),
+        Some(UplinkState::Unreachable) => found.note(Check::Relay, says!("uplink-unreachable")),
+        Some(_) => found.good(Check::Relay, says!("uplink-on")),
+        None => {}
     }
 }
 

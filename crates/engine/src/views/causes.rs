@@ -3,7 +3,8 @@
 use std::collections::BTreeSet;
 
 use tortalk_api::protocol::ChatAction::{
-    self, CarryForEveryone, HowToFix, NetworkSettings, SetClock, TryAgain, UseTor,
+    self, CarryForEveryone, HowToFix, NetworkSettings, SendThroughNeighbours, SetClock, TryAgain,
+    UseTor,
 };
 use tortalk_api::protocol::{
     ClockLine, NoRouteReason, Notice, NoticeTopic, ProblemKind, RelayState, Severity, Text,
@@ -246,9 +247,10 @@ fn remark(mut notice: Notice) -> Notice {
     without_carrying_first(notice)
 }
 
-/// Carrying for everyone needs its explanation, so it is never a notice's button.
+/// Carrying for everyone and sending through neighbours need their explanation, so neither is a
+/// notice's button.
 fn without_carrying_first(notice: Notice) -> Notice {
-    if notice.actions.first().is_some_and(|offer| offer.action == CarryForEveryone) {
+    if notice.actions.first().is_some_and(|it| matches!(it.action, CarryForEveryone | SendThroughNeighbours)) {
         let text = notice.text.clone();
         return lead(notice, text, &[HowToFix]);
     }

@@ -46,6 +46,8 @@ impl ViewChanges {
             Input::Tick
                 | Input::Heard { .. }
                 | Input::Neighbour { .. }
+                | Input::Announced { .. }
+                | Input::SlowHandshake { .. }
                 | Input::Named { .. }
                 | Input::Dialled { .. }
         );

@@ -1,8 +1,8 @@
 //! The notice that says why messages may not arrive, and what would help.
 
 use tortalk_api::protocol::ChatAction::{
-    AddRelay, CarryForEveryone, ExchangeInvites, KeepRelay, ShowRelays, TrustNetwork, UseDrive,
-    UseTor,
+    AddRelay, CarryForEveryone, ExchangeInvites, KeepRelay, SendThroughNeighbours, ShowRelays,
+    TrustNetwork, UseDrive, UseTor,
 };
 use tortalk_api::protocol::{
     NoRouteReason, Notice, ProblemKind, RelayState, Severity, Text, TorConsent, Unreached,
@@ -112,9 +112,18 @@ impl Facts {
                 notice.with_detail("view-trust-advice").with_action(TrustNetwork)
             }
             _ if is_untrusted => notice,
-            true => notice.with_detail("view-carried-by-strangers"),
-            false => notice.with_action(CarryForEveryone),
+            true => self.with_neighbours(notice.with_detail("view-carried-by-strangers")),
+            false => self.with_neighbours(notice.with_action(CarryForEveryone)),
         })
+    }
+
+    fn with_neighbours(&self, notice: Notice) -> Notice {
+        match self.errands {
+            _ if !self.is_beyond_reach => notice,
+            None => notice.with_action(SendThroughNeighbours),
+            Some(status) if status.has_answer => notice.with_detail("view-neighbours-answering"),
+            Some(_) => notice.with_detail("view-neighbours-waiting"),
+        }
     }
 
     fn with_drive(&self, notice: Notice) -> Notice {

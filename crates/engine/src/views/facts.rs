@@ -6,6 +6,7 @@ use core::time::Duration;
 use tortalk_api::protocol::{
     ClockLine, ContactRelay, DirectState, NoRouteReason, ProblemKind, RelayState, TorConsent,
 };
+use tortalk_mesh::errand_io::ErrandStatus;
 use tortalk_mesh::relay_io::DepositRefusal;
 use tortalk_mesh::{Contact, ContactStatus, DeliveryState, MemberRequest, Read as _, Visibility};
 use tortalk_model::limits::FEATURE_WEB;
@@ -60,6 +61,10 @@ pub(super) struct Facts {
     pub(super) has_carrier: bool,
     /// The user carries for everyone.
     pub(super) has_pool: bool,
+    /// The state of sending through neighbours, if that is on.
+    pub(super) errands: Option<ErrandStatus>,
+    /// A neighbour's internet could reach the relay that we cannot.
+    pub(super) is_beyond_reach: bool,
     /// A message or a request has not been confirmed.
     pub(super) is_waiting: bool,
     pub(super) wait: Wait,
@@ -127,6 +132,7 @@ impl<D: Driver> Engine<D> {
             problem: self.problems_of(Some(party), later)?.remove(party),
             no_route: obstacle.map(|(_, obstacle)| routes::reason(obstacle, tor)),
             is_relay_busy: self.core.mesh.relay_refusal(party) == Some(DepositRefusal::Busy),
+            is_beyond_reach: self.core.mesh.is_beyond_reach(Some(party)),
             has_carrier: nearby.iter().any(|peer| peer.contact && peer.accepted_us),
             is_waiting,
             wait,
@@ -154,6 +160,8 @@ impl<D: Driver> Engine<D> {
             is_clock_unset: now.wall.0 < ClockLine::EARLIEST_MS,
             is_invisible: self.core.config.visibility == Visibility::Nobody,
             has_pool: self.driver.pool_terms().is_some(),
+            errands: self.core.mesh.errand_status(now),
+            is_beyond_reach: self.core.mesh.is_beyond_reach(None),
             is_web_page: self.driver.is_web_page(),
             tor: self.driver.tor_consent(),
             network: self.driver.network_state(&self.core)?,

@@ -5,7 +5,7 @@ use tortalk_model::{IdentityKey, MailboxKey, RelayKey};
 
 use crate::mesh::Mesh;
 use crate::packets::PacketNews;
-use crate::relay_io::{CardPutResult, RelayDown, RelayInput};
+use crate::relay_io::{CardDrop, CardPutResult, RelayDown, RelayInput};
 use crate::relays::{Registration, RelayRefusal};
 use crate::step::Step;
 use crate::store_read::Read;
@@ -70,14 +70,7 @@ impl Mesh {
                 self.on_card_put(step, relay, mailbox, result);
             }
             RelayInput::CardFound { relay, mailbox, drop } => {
-                self.relays.on_member_drop_read(relay, mailbox);
-                if let Some(card) =
-                    drop.as_ref().and_then(|drop| self.open_member_drop(mailbox, drop))
-                {
-                    self.packets.news.push(PacketNews::Card(Box::new(card)));
-                }
-                let admin = drop.as_ref().and_then(|drop| self.open_admin_drop(mailbox, drop));
-                self.packets.news.extend(admin.map(PacketNews::LinkChanged));
+                self.receive_member_drop(relay, mailbox, drop.as_ref());
                 if let Some((card, owner)) = self.on_card_found(relay, mailbox, drop, step.now.mono)
                 {
                     self.on_fetched_card(step, card, owner)?;
@@ -85,6 +78,21 @@ impl Mesh {
             }
         }
         Ok(())
+    }
+
+    /// Handles the contents of a drop, in case a group has asked for it.
+    pub(super) fn receive_member_drop(
+        &mut self,
+        relay: RelayKey,
+        mailbox: MailboxKey,
+        drop: Option<&CardDrop>,
+    ) {
+        self.relays.on_member_drop_read(relay, mailbox);
+        if let Some(card) = drop.and_then(|drop| self.open_member_drop(mailbox, drop)) {
+            self.packets.news.push(PacketNews::Card(Box::new(card)));
+        }
+        let admin = drop.and_then(|drop| self.open_admin_drop(mailbox, drop));
+        self.packets.news.extend(admin.map(PacketNews::LinkChanged));
     }
 
     fn on_pull_opened<R: Read>(

@@ -51,6 +51,7 @@ impl Mesh {
                 Contents::Card(card) => {
                     owners.extend(self.receive_wrapped_card(step, *card, &read_key)?);
                 }
+                Contents::Answer(answer) => self.receive_answer(step, answer, &read_key)?,
                 _ => {}
             }
         }

@@ -1,6 +1,6 @@
 //! Handling of relays' responses to deposits and their effect on messages.
 
-use tortalk_model::{EnvelopeId, RelayKey, UnixMillis};
+use tortalk_model::{EnvelopeId, IdentityKey, RelayKey, UnixMillis};
 use tortalk_seal::BodyType;
 
 use crate::delivery::{DeliveryState, is_acknowledged};
@@ -21,40 +21,52 @@ impl Mesh {
         word: &StorageReceipt,
     ) -> Result<(), R::Error> {
         for (left, envelope_id) in self.relays.handle_storage_receipt(step, relay, word) {
-            if self.contact_book.members.held.contains_key(&envelope_id) {
-                continue;
-            }
-            // The recipient has left this relay while the deposit was under way.
-            // req: DLV-38
-            if !self.relay_keys_of(&left.contact).contains(&relay) {
-                step.write(Write::LeaveAgain { contact: left.contact });
-                self.relays.queue_store_scan(left.contact);
-                continue;
-            }
-            let Purpose::Message(message_id) = left.purpose else { continue };
-            let Some(mut message) = step.outgoing(&message_id)? else { continue };
-            let known = message.evidence.iter().any(|evidence| evidence.is_at_relay(&relay));
-            if DeliveryState::of(&message).is_final() || known {
-                continue;
-            }
-            if !is_acknowledged(&message) {
-                self.messages.schedule_retry_after_ack(step, &message);
-            }
-            // req: DLV-15, DLV-16
-            let evidence = Evidence::AtRelay {
-                relay,
-                at: step.now.wall,
-                store_until: word.store_until,
-                proof: StorageProof { envelope_id, receipt: word.clone() }.to_bytes().into(),
-            };
-            step.add_evidence(&mut message, evidence);
-            let known = self.contact_book.get(&message.contact);
-            // A card broadcast must not make us read the drops of all contacts.
-            if message.body_type != BodyType::CARD
-                || known.is_some_and(|known| !known.repair.former_cards.is_empty())
-            {
-                self.relays.expect_receipt(message.contact, step.now.mono);
-            }
+            self.record_stored_at_relay(step, (relay, word), (left.contact, left.purpose), envelope_id)?;
+        }
+        Ok(())
+    }
+
+    /// Records one envelope of a verified storage receipt.
+    pub(crate) fn record_stored_at_relay<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        (relay, word): (RelayKey, &StorageReceipt),
+        (contact, purpose): (IdentityKey, Purpose),
+        envelope_id: EnvelopeId,
+    ) -> Result<(), R::Error> {
+        if self.contact_book.members.held.contains_key(&envelope_id) {
+            return Ok(());
+        }
+        // The recipient has left this relay while the deposit was under way.
+        // req: DLV-38
+        if !self.relay_keys_of(&contact).contains(&relay) {
+            step.write(Write::LeaveAgain { contact });
+            self.relays.queue_store_scan(contact);
+            return Ok(());
+        }
+        let Purpose::Message(message_id) = purpose else { return Ok(()) };
+        let Some(mut message) = step.outgoing(&message_id)? else { return Ok(()) };
+        let known = message.evidence.iter().any(|evidence| evidence.is_at_relay(&relay));
+        if DeliveryState::of(&message).is_final() || known {
+            return Ok(());
+        }
+        if !is_acknowledged(&message) {
+            self.messages.schedule_retry_after_ack(step, &message);
+        }
+        // req: DLV-15, DLV-16
+        let evidence = Evidence::AtRelay {
+            relay,
+            at: step.now.wall,
+            store_until: word.store_until,
+            proof: StorageProof { envelope_id, receipt: word.clone() }.to_bytes().into(),
+        };
+        step.add_evidence(&mut message, evidence);
+        let known = self.contact_book.get(&message.contact);
+        // A card broadcast must not make us read the drops of all contacts.
+        if message.body_type != BodyType::CARD
+            || known.is_some_and(|known| !known.repair.former_cards.is_empty())
+        {
+            self.relays.expect_receipt(message.contact, step.now.mono);
         }
         Ok(())
     }

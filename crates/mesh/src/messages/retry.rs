@@ -2,6 +2,7 @@
 
 use core::time::Duration;
 
+use tortalk_model::limits::pool::WRAPPER_LIFE;
 use tortalk_model::limits::reach::TTL_OFF_GRID;
 use tortalk_model::limits::{ENVELOPE_LIFE_MAX, RECEIPT_AGAIN_AFTER, TTL_AGAIN};
 use tortalk_model::{IdentityKey, MessageId, Now, UnixMillis};
@@ -135,8 +136,14 @@ impl Mesh {
         let over = is_past_delivery_deadline(step.now, &message);
         message.attempts = message.attempts.saturating_add(u32::from(acknowledged));
         let attempts = message.attempts;
+        // Neighbours bring the recipient's receipt in days, and the relay stays out of reach.
+        let is_recent = |evidence: &Evidence| {
+            matches!(evidence, Evidence::AtRelay { at, .. } if now < at.saturating_add(WRAPPER_LIFE))
+        };
+        let is_patient = self.uses_neighbours() && message.evidence.iter().any(is_recent);
+        let is_stale = |relay: &_| !is_patient && self.relays.has_failed(relay);
         // req: DLV-38
-        if step.withdraw_storage_receipts(&mut message, |relay| self.relays.has_failed(relay)) {
+        if step.withdraw_storage_receipts(&mut message, is_stale) {
             step.write(Write::LeaveAgain { contact });
         }
         let held = match (next, held) {

@@ -288,6 +288,24 @@ impl Mesh {
         mailboxes.into_iter().flatten().collect()
     }
 
+    /// Returns the drops that may have a newer card of a contact, in the order of their use.
+    pub(super) fn drops_of(&self, contact: &IdentityKey, now: Now) -> Vec<(RelayAddress, MailboxKey)> {
+        let sources = self.card_sources(contact, 0, false, now).into_iter();
+        sources.map(|source| (source.relay, source.mailbox)).collect()
+    }
+
+    /// Returns the card in one of those drops, and the identity that has named the mailbox.
+    pub(crate) fn open_drop_of(
+        &self,
+        (contact, mailbox): (&IdentityKey, MailboxKey),
+        drop: &CardDrop,
+        now: Now,
+    ) -> Option<(Card, IdentityKey)> {
+        let sources = self.card_sources(contact, 0, false, now);
+        let source = sources.iter().find(|source| source.mailbox == mailbox)?;
+        Some((open_drop(drop, source, contact)?, source.owner))
+    }
+
     /// Returns true if we have no card, all its keys expire within a week, or it is in doubt.
     pub(crate) fn needs_newer_card(&self, contact: &IdentityKey, now: Now) -> bool {
         let Some(known) = self.contact_book.get(contact) else { return false };

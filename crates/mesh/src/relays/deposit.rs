@@ -124,6 +124,34 @@ impl Relays {
         targets.any(|target| !self.has_failed(&target.relay))
     }
 
+    /// Returns the own envelopes whose relays have all failed, each with its recipient and the
+    /// relays that have yet to store it.
+    pub(crate) fn stranded_deposits(
+        &self,
+    ) -> impl Iterator<Item = (EnvelopeId, IdentityKey, Vec<RelayKey>)> {
+        self.deposits.entries.values().filter_map(|entry| {
+            let open = entry.targets.iter().filter(|place| place.state != TargetState::Done);
+            let relays = Vec::from_iter(open.map(|place| place.relay));
+            let is_own =
+                entry.purpose != Purpose::Carried && self.signal(&entry.contact, &entry.id).is_none();
+            (is_own && relays.iter().all(|relay| self.has_failed(relay)))
+                .then_some((entry.id, entry.contact, relays))
+        })
+    }
+
+    /// Ends a deposit for which a neighbour has brought the storage receipt. Returns its recipient
+    /// and purpose, if it was still waiting.
+    pub(crate) fn finish_stranded_deposit(
+        &mut self,
+        id: &EnvelopeId,
+        relay: &RelayKey,
+    ) -> Option<(IdentityKey, Purpose)> {
+        let entry = self.deposits.get(id).map(|entry| (entry.contact, entry.purpose))?;
+        self.deposits.record_stored(id, relay);
+        self.changed = true;
+        Some(entry)
+    }
+
     /// Schedules a store scan for envelopes to deposit for this contact.
     pub(crate) fn queue_store_scan(&mut self, contact: IdentityKey) {
         self.unread.add(contact);

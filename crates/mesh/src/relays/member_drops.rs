@@ -91,6 +91,12 @@ impl Relays {
         self.member_fetches.remove(&(admin, DropKind::Admin));
     }
 
+    /// Returns the drops that were wanted lately, at the relays that have not answered.
+    pub(super) fn unread_member_drops(&self) -> impl Iterator<Item = (RelayAddress, MailboxKey)> {
+        let fetches = self.member_fetches.values();
+        fetches.flat_map(|fetch| fetch.relays.iter().map(|(relay, _)| (relay.clone(), fetch.mailbox)))
+    }
+
     pub(crate) fn on_member_drop_read(&mut self, relay: RelayKey, mailbox: MailboxKey) {
         for fetch in self.member_fetches.values_mut().filter(|fetch| fetch.mailbox == mailbox) {
             fetch.relays.retain(|(address, is_asked)| !is_asked || address.key() != relay);

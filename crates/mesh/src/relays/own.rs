@@ -236,7 +236,16 @@ impl Mesh {
         all.chain(self.contact_book.members.own_mailbox()).map(MailboxSecret::public).collect()
     }
 
-    fn mailbox_secret(&self, mailbox: MailboxKey) -> Option<&MailboxSecret> {
+    /// Returns the key with which a relay verifies the stamps for one of our mailboxes.
+    // req: RLC-04
+    pub(crate) fn deposit_key_of(&self, mailbox: MailboxKey) -> Option<[u8; 32]> {
+        let member = self.contact_book.members.own.iter().find(|(card, _)| card.mailbox == mailbox);
+        let is_for_contacts = mailbox == self.keyring.contact_mailbox.public();
+        let of_member = member.map(|(card, _)| card.details.deposit_key());
+        is_for_contacts.then_some(self.keyring.deposit_key).or(of_member)
+    }
+
+    pub(crate) fn mailbox_secret(&self, mailbox: MailboxKey) -> Option<&MailboxSecret> {
         let keys = &self.keyring;
         let retired = keys.retired_mailboxes.iter().map(|retired| &retired.secret);
         let all = [&keys.intro_mailbox, &keys.contact_mailbox].into_iter().chain(retired);
@@ -260,13 +269,7 @@ impl Mesh {
             return;
         }
         fetching.stream = StreamState::Proved;
-        // req: RLC-04
-        let deposit_key =
-            (mailbox == self.keyring.contact_mailbox.public()).then_some(self.keyring.deposit_key);
-        let member =
-            self.contact_book.members.own.as_ref().filter(|(card, _)| card.mailbox == mailbox);
-        let deposit_key =
-            deposit_key.or_else(|| member.map(|(card, _)| card.details.deposit_key()));
+        let deposit_key = self.deposit_key_of(mailbox);
         let Some(secret) = self.mailbox_secret(mailbox) else { return };
         let consumer = [0; 8];
         let claim = PullClaim {
@@ -311,13 +314,23 @@ impl Mesh {
         if has_room && core::mem::take(&mut known.full) {
             step.ready.events.push(Event::RelayUp { relay });
         }
+        Registration { is_first: self.record_registration(step, relay, mailbox), is_restored: is_back }
+    }
+
+    /// Returns true if the mailbox was not registered at that relay before.
+    pub(crate) fn record_registration<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        relay: RelayKey,
+        mailbox: MailboxKey,
+    ) -> bool {
         let is_first = self.relays.registered.insert(RegisteredMailbox { relay, mailbox });
         if is_first {
             self.forget_old_registrations(step.now);
             let registered = self.relays.registered.iter().copied().collect();
             step.write(Write::PutOwnRelays(registered));
         }
-        Registration { is_first, is_restored: is_back }
+        is_first
     }
 
     /// Drops the registrations of former mailboxes and of relays no longer in the settings, which

@@ -2,6 +2,8 @@
 
 /// Size of a piece.
 pub const PIECE_BYTES: usize = 64 * 1024;
+/// Maximum size of a fragment.
+pub const FRAGMENT_BYTES_MAX: usize = 16 * 1024;
 /// Number of chunk hashes in a page.
 pub const PAGE_HASHES: u32 = 2048;
 /// Maximum size of a file.

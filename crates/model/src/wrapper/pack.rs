@@ -24,9 +24,16 @@ pub struct PackReader {
     buffer: Vec<u8>,
     len: u64,
     has_skipped: bool,
+    /// The least work of an intact wrapper, if its trailer is no checksum.
+    work_min: Option<u64>,
 }
 
 impl PackReader {
+    /// Creates the reader of a pool, whose wrappers are intact if they prove this much work.
+    pub fn of_pool(work_min: u64) -> Self {
+        Self { work_min: Some(work_min), ..Self::default() }
+    }
+
     /// Takes the next bytes, and returns the wrappers that they complete.
     pub fn push(&mut self, bytes: &[u8]) -> Vec<Wrapper> {
         self.buffer.extend_from_slice(bytes);
@@ -59,7 +66,11 @@ impl PackReader {
                 break;
             }
             let wrapper = rest.get(..size).and_then(|bytes| Wrapper::parse(bytes.to_vec()).ok());
-            let wrapper = wrapper.filter(Wrapper::has_checksum);
+            let wrapper = wrapper.filter(|wrapper| match self.work_min {
+                // req: WRP-42
+                Some(work_min) => wrapper.work() >= work_min,
+                None => wrapper.has_checksum(),
+            });
             self.has_skipped |= wrapper.is_none();
             rest = &rest[if wrapper.is_some() { size } else { Wrapper::LEN_MIN }..];
             found.extend(wrapper);

@@ -46,6 +46,23 @@ impl Egress {
         }
     }
 
+    /// Sets if Tor runs for the errands of neighbours. The user's own traffic is not affected.
+    ///
+    /// # Panics
+    ///
+    /// Outside a tokio runtime.
+    pub fn set_tor_uplink(&self, on: bool) {
+        if self.tor_uplink.send_if_modified(|known| core::mem::replace(known, on) != on) {
+            self.maintain_tor();
+        }
+    }
+
+    /// Returns true if those errands need Tor, and it does not work.
+    pub fn lacks_tor_for_uplink(&self) -> bool {
+        (*self.tor_uplink.borrow() || self.is_strict())
+            && !matches!(self.tor_status.borrow().state, State::Working { .. })
+    }
+
     /// Returns true if the onion service of a Tor invite is published.
     pub fn is_invite_online(&self, public: &[u8; 32]) -> bool {
         self.current_tor().is_some_and(|tor| tor.is_published(public))
@@ -98,7 +115,7 @@ impl Egress {
             return;
         }
         // req: TOR-54
-        let wanted = self.may_use_tor();
+        let wanted = self.may_use_tor() || *self.tor_uplink.borrow();
         let mut old = None;
         self.tor.send_if_modified(|tor| {
             if wanted && tor.is_none() {

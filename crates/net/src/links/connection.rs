@@ -33,6 +33,8 @@ const READ_BYTES: usize = 64 * 1024;
 const BULK_READ_BYTES: usize = 256 * 1024;
 /// The timeout for flushing queued output when a link closes.
 const FLUSH_MAX: Duration = Duration::from_secs(2);
+/// A handshake that takes this long is reported, so that no second one competes with it.
+const SLOW_HANDSHAKE: Duration = Duration::from_millis(500);
 /// While data is being saved, an onion link is closed after this long without a frame.
 pub(super) const ONION_IDLE_MAX: Duration = Duration::from_secs(120);
 
@@ -265,6 +267,8 @@ impl Driver {
     async fn authenticate(&mut self) -> Result<PeerAuth, DialError> {
         let mut buffer = vec![0; FIRST_READ_BYTES];
         let mut moves = self.links.clock.subscribe_jumps();
+        let (slow, mut is_reported) = (tokio::time::sleep(SLOW_HANDSHAKE), false);
+        tokio::pin!(slow);
         loop {
             let deadline = self.connection.poll(self.links.clock.mono()).map_err(dial_error)?;
             let deadline = self.links.clock.instant(deadline);
@@ -289,6 +293,15 @@ impl Driver {
                 }
                 () = sleep_until(deadline.into()) => {
                     self.connection.tick(self.links.clock.mono()).map_err(dial_error)?;
+                }
+                () = &mut slow, if !is_reported => {
+                    is_reported = true;
+                    if let Transport::Address(peer) = self.way
+                        && !self.connection.link().is_pool()
+                    {
+                        let input = Input::SlowHandshake { ip: peer.ip() };
+                        let _stopped = self.links.to_engine.send(NetEvent::Mesh(input)).await;
+                    }
                 }
                 Ok(()) = moves.changed() => {}
                 () = self.links.stopping() => return Err(DialError::Stopping),
@@ -351,6 +364,7 @@ impl Driver {
             };
             let writing = !self.connection.output().is_empty();
             let reading = self.handing.is_none();
+            let has_room = self.connection.has_room_for_pieces();
             tokio::select! {
                 biased;
                 order = orders.recv() => {
@@ -371,7 +385,7 @@ impl Driver {
                     return CloseMode::Now;
                 }
                 // Before reading, so that a stream of pieces cannot hold back our requests.
-                frames = next_frames(&mut self.files, !writing) => {
+                frames = next_frames(&mut self.files, has_room) => {
                     self.last_frame = self.links.clock.mono();
                     frames.into_iter().for_each(|frame| self.connection.send(&frame.into()));
                 }
@@ -391,6 +405,11 @@ impl Driver {
                     }
                 }
                 () = sleep_until(deadline.into()) => {
+                    // A kernel reports room only when much of its buffer is free, which takes
+                    // minutes on a slow path.
+                    if let Some(written) = self.stream.write_now(self.connection.output()) {
+                        self.connection.advance(written, self.links.clock.mono());
+                    }
                     if let Err(reason) = self.connection.tick(self.links.clock.mono()) {
                         return self.on_close(reason);
                     }

@@ -56,6 +56,15 @@ impl LinkStream {
         }
     }
 
+    /// Writes as much as a socket takes without waiting, whether or not it has reported room.
+    pub(super) fn write_now(&self, bytes: &[u8]) -> Option<usize> {
+        let Self::Socket(socket) = self else { return None };
+        if bytes.is_empty() {
+            return None;
+        }
+        SockRef::from(socket).send(bytes).ok()
+    }
+
     /// Writes the last bytes and shuts down the write side.
     pub(super) async fn finish(&mut self, bytes: &[u8]) -> io::Result<()> {
         match self {

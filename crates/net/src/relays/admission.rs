@@ -65,6 +65,10 @@ impl Admissions {
         self.lock().operators.get(relay).is_some_and(|known| known.has_page)
     }
 
+    pub(super) fn runs_errands(&self, relay: &Authority) -> Option<bool> {
+        self.lock().operators.get(relay).map(|known| known.has_errands)
+    }
+
     pub(super) fn stun_ports(&self, relay: &Authority) -> Vec<u16> {
         self.lock().operators.get(relay).map(|known| known.stun_ports.clone()).unwrap_or_default()
     }

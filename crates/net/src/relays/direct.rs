@@ -15,7 +15,7 @@ use tortalk_model::Epoch;
 use tortalk_relay_client::Lane;
 
 use super::connection::Connection;
-use super::open::{RelayChannel, RelayOpenError};
+use super::open::{RelayChannel, RelayOpenError, Traffic};
 use super::supervisor::SessionEnd;
 use super::target::RelayTarget;
 use super::{COMMANDS_WAITING_MAX, EngineGone, RelayCommand, RelayContext, Reporter};
@@ -133,7 +133,7 @@ impl Dial {
     ) -> Result<LaneEnd, EngineGone> {
         let opened = match given {
             Some(opened) => opened,
-            None => match self.open().await {
+            None => match self.open(lane).await {
                 Ok(opened) => opened,
                 Err(error) => return Ok(LaneEnd::Session(error.into())),
             },
@@ -160,8 +160,9 @@ impl Dial {
         Ok(ended)
     }
 
-    async fn open(&self) -> Result<RelayChannel, RelayOpenError> {
-        let opened = self.target.open_directly(&self.common).await?;
+    async fn open(&self, lane: Lane) -> Result<RelayChannel, RelayOpenError> {
+        let traffic = if lane == Lane::Intro { Traffic::Secondary } else { Traffic::Envelopes };
+        let opened = self.target.open_directly(&self.common, traffic).await?;
         // The state machine learns of a new database (RLC-29) when the relay comes up again.
         let is_same = opened.relay.info.epoch == self.epoch;
         is_same.then_some(opened).ok_or(RelayOpenError::Down(RelayDown::Unreachable))

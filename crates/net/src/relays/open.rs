@@ -39,6 +39,8 @@ const STREAM_WINDOW_BYTES: u32 = 256 * 1024;
 const CONNECTION_WINDOW_BYTES: u32 = 16 * STREAM_WINDOW_BYTES;
 /// The maximum size of a response's headers.
 const HEADER_BYTES_MAX: u32 = 8 * 1024;
+/// A secondary connection is pinged this many times less often.
+const SECONDARY_PING_FACTOR: u32 = 4;
 /// The maximum backoff while Tor is unavailable, since such attempts never leave this host.
 const BACKOFF_WITHOUT_TOR_MAX: Duration = Duration::from_secs(60);
 
@@ -54,6 +56,8 @@ pub(super) struct RelayChannel {
 /// The purpose of a connection.
 pub(super) enum Traffic {
     Envelopes,
+    /// Envelopes, beside a connection that shows sooner if the relay is lost.
+    Secondary,
     /// One blob transfer, which this guard can end.
     Blobs(CloseGuard),
 }
@@ -132,6 +136,11 @@ pub(super) async fn open_for(
     })??;
     let (stream, endpoint) = match traffic {
         Traffic::Envelopes => (stream, envelope_endpoint(times, endpoint(to.dialled, way)?)),
+        Traffic::Secondary => {
+            let ping_every = times.ping_every * SECONDARY_PING_FACTOR;
+            let times = Timeouts { ping_every, ..*times };
+            (stream, envelope_endpoint(&times, endpoint(to.dialled, way)?))
+        }
         // There are no pings, because they could wait behind a whole window on a slow path.
         Traffic::Blobs(guard) => {
             let endpoint = endpoint(to.dialled, way)?

@@ -203,7 +203,7 @@ async fn open(
     if through_tor {
         target.open_through_tor(common, first).await
     } else {
-        target.open_directly(common).await
+        target.open_directly(common, super::open::Traffic::Envelopes).await
     }
 }
 

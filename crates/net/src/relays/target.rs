@@ -9,7 +9,7 @@ use tortalk_tor::socks::Credentials;
 
 use super::isolation::{LaneState, StreamKey, sample_between};
 use super::names::RelayNames;
-use super::open::{DialParams, RelayChannel, RelayOpenError, open};
+use super::open::{DialParams, RelayChannel, RelayOpenError, Traffic, open_for};
 use super::slots::TorSlot;
 use super::{RelayContext, Timeouts};
 
@@ -38,9 +38,10 @@ impl RelayTarget {
     pub(super) async fn open_directly(
         &self,
         common: &RelayContext,
+        traffic: Traffic,
     ) -> Result<RelayChannel, RelayOpenError> {
         let (authority, credentials) = (self.address.authority(), Credentials::generate());
-        self.open(common, &authority, &credentials, None, false).await
+        self.open(common, &authority, &credentials, (None, traffic), false).await
     }
 
     /// Connects through Tor with the credentials in `kept`, which may not have a stream key yet.
@@ -54,7 +55,8 @@ impl RelayTarget {
         let circuits = *common.dialler.circuits().borrow();
         let credentials = lock().credentials(&common.tor_timeouts, circuits);
         let dialled = self.names().next(&lock().tries);
-        let opened = self.open(common, &dialled, &credentials, place, true).await;
+        let opened =
+            self.open(common, &dialled, &credentials, (place, Traffic::Envelopes), true).await;
         lock().tries.record(&dialled, opened.is_ok());
         opened
     }
@@ -64,13 +66,13 @@ impl RelayTarget {
         common: &RelayContext,
         dialled: &Authority,
         credentials: &Credentials,
-        place: Option<TorSlot>,
+        (place, traffic): (Option<TorSlot>, Traffic),
         through_tor: bool,
     ) -> Result<RelayChannel, RelayOpenError> {
         let (named, pinned) = (self.address.authority(), self.address.key());
         let to =
             DialParams { named: &named, dialled, credentials, through_tor, pinned: Some(&pinned) };
-        open(common, &to, place).await
+        open_for(common, &to, place, traffic).await
     }
 
     /// Handles the relay's info received on this stream key's connection.

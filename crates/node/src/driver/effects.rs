@@ -5,6 +5,7 @@ use std::sync::Arc;
 use tortalk_engine::files::TransferUpdate;
 use tortalk_engine::{Core, Driver, EngineInput, Responder};
 use tortalk_keys::acquaintance::Acquaintances;
+use tortalk_mesh::errand_io::UplinkAction;
 use tortalk_mesh::{
     Access, Dial, Input, LinkAction, OnionDial, OpenInvite, RelayAction, Transport,
 };
@@ -142,6 +143,18 @@ impl Driver for NodeDriver {
         if let Some(links) = self.context.links.clone() {
             self.context.runtime.spawn(links.dial_pool(address));
         }
+    }
+
+    fn run_errands(&mut self, action: UplinkAction) {
+        let Some(links) = &self.context.links else { return };
+        if action == UplinkAction::Stop {
+            self.errands = None;
+            return;
+        }
+        let (egress, runtime) =
+            (std::sync::Arc::clone(links.egress()), self.context.runtime.clone());
+        let new = || tortalk_net::relays::Errands::new(egress, links.event_sender(), runtime);
+        self.errands.get_or_insert_with(new).apply(action);
     }
 
     fn send_beacon(&mut self) {

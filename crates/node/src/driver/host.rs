@@ -1,9 +1,10 @@
 //! The node's implementation of [`Host`]: routes requests to settings, notes, Safety and relays.
 
 use tortalk_api::protocol::{RelayLine, TorConsent};
-use tortalk_engine::settings::GroupSettings;
+use tortalk_engine::settings::{GroupSettings, errand_terms};
 use tortalk_engine::{Core, Host, NetworkState, NotedWarnings, QueryError};
 use tortalk_keys::relay::RelayAddress;
+use tortalk_mesh::errand_io::ErrandTerms;
 use tortalk_mesh::{Command, PoolTerms, Visibility};
 use tortalk_model::RelayKey;
 use tortalk_net::relays::{Relays, has_onion};
@@ -136,6 +137,18 @@ impl Host for NodeDriver {
 
     fn pool_terms(&self) -> Option<PoolTerms> {
         self.extra_settings.carry_for_everyone.then(PoolTerms::default)
+    }
+
+    fn errand_terms(&self) -> ErrandTerms {
+        errand_terms(&self.extra_settings)
+    }
+
+    fn runs_errands(&self, relay: &RelayAddress) -> Option<bool> {
+        self.context.relays.as_ref()?.runs_errands(&relay.authority())
+    }
+
+    fn lacks_tor_for_uplink(&self) -> bool {
+        self.context.links.as_ref().is_some_and(|links| links.egress().lacks_tor_for_uplink())
     }
 
     fn group_settings(&self) -> GroupSettings {

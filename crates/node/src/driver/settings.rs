@@ -3,8 +3,9 @@
 use std::path::PathBuf;
 use std::time::Instant;
 
-use tortalk_engine::settings::{change_of, command_for, configure, setting_values};
+use tortalk_engine::settings::{change_of, command_for, configure, errand_terms, setting_values};
 use tortalk_engine::{Core, Host, QueryError};
+use tortalk_mesh::errand_io::UplinkDial;
 use tortalk_mesh::{Command, Visibility};
 use tortalk_net::tor_settings::tor_options;
 use tortalk_settings::{
@@ -133,6 +134,8 @@ impl NodeDriver {
             links.set_save_data(extra.save_data && !self.context.own_relays.is_empty());
             let _runtime = self.context.runtime.enter();
             links.egress().set_far_contacts(extra.far_contacts == Some(true));
+            let uplink = errand_terms(&extra).uplink;
+            links.egress().set_tor_uplink(uplink.is_some_and(|it| it.dial == UplinkDial::Tor));
         }
         self.extra_settings = extra;
     }

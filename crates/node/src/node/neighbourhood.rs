@@ -35,6 +35,7 @@ pub(super) struct Neighbourhood {
     to_engine: mpsc::Sender<DriverEvent>,
     beacon: Arc<Notify>,
     visibility: watch::Receiver<Visibility>,
+    has_beacons: bool,
 }
 
 impl Neighbourhood {
@@ -69,6 +70,7 @@ impl Neighbourhood {
             to_engine: context.to_self.clone(),
             beacon: Arc::clone(&context.beacon),
             visibility: context.visibility.subscribe(),
+            has_beacons: network.beacons,
         }
     }
 
@@ -151,6 +153,9 @@ impl Neighbourhood {
                         DiscoveryEvent::Heard { address, instance_id } => {
                             links.net_stats().record_beacon(address, instance_id);
                             Input::Heard { address, instance_id }
+                        }
+                        DiscoveryEvent::Neighbour { address } if self.has_beacons => {
+                            Input::Announced { address }
                         }
                         DiscoveryEvent::Neighbour { address } => Input::Neighbour { address },
                         DiscoveryEvent::AddressUp => Input::AddressUp,

@@ -1,9 +1,8 @@
 //! The allow-list. Anybody can register a mailbox, and must not make the relay call other servers.
 
-use std::net::IpAddr;
 use std::str::FromStr;
 
-use ipnet::IpNet;
+pub(crate) use tortalk_model::address::is_public;
 use url::Url;
 
 /// The services of Chrome, Chromium and Chrome's previews, Safari, Firefox and Edge.
@@ -14,26 +13,6 @@ pub(crate) const DEFAULT_HOSTS: [&str; 5] = [
     "*.push.apple.com",
     "updates.push.services.mozilla.com",
     "*.notify.windows.com",
-];
-
-/// Special-purpose networks. IPv6 addresses outside 2000::/3 are refused as a whole.
-const NOT_PUBLIC: [&str; 16] = [
-    "0.0.0.0/8",
-    "10.0.0.0/8",
-    "100.64.0.0/10",
-    "127.0.0.0/8",
-    "169.254.0.0/16",
-    "172.16.0.0/12",
-    "192.0.0.0/24",
-    "192.0.2.0/24",
-    "192.168.0.0/16",
-    "198.18.0.0/15",
-    "198.51.100.0/24",
-    "203.0.113.0/24",
-    "224.0.0.0/3",
-    "2001::/23",
-    "2001:db8::/32",
-    "2002::/16",
 ];
 
 /// An entry of the allow-list.
@@ -86,19 +65,6 @@ impl std::fmt::Display for PushHost {
 
 fn is_plain_https(url: &Url) -> bool {
     url.scheme() == "https" && url.username().is_empty() && url.password().is_none()
-}
-
-// req: PSH-03
-pub(crate) fn is_public(address: IpAddr) -> bool {
-    let address = match address.to_canonical() {
-        // NAT64, on a host without IPv4.
-        IpAddr::V6(v6) if v6.segments()[..6] == [0x64, 0xff9b, 0, 0, 0, 0] => {
-            IpAddr::V4((v6.to_bits() as u32).into())
-        }
-        other => other,
-    };
-    let is_in = |network: &str| network.parse::<IpNet>().expect("a constant").contains(&address);
-    (address.is_ipv4() || is_in("2000::/3")) && !NOT_PUBLIC.into_iter().any(is_in)
 }
 
 #[cfg(test)]

@@ -9,8 +9,9 @@ use tortalk_model::{EnvelopeId, Epoch, MailboxKey, PurgeKey, UnixMillis};
 use tortalk_rpc::{DepositRefusal, PutCard, PutCardAnswer};
 
 use super::Unavailable;
-use crate::engine::{Admitted, Batch, FoundMailbox, Proof, Sweep};
+use crate::engine::{Admitted, Batch, FoundMailbox, Proof, Registered, Sweep};
 use crate::metrics::Metrics;
+use crate::rules::errand::Position;
 use crate::rules::sync::{Incoming, Outcome};
 use crate::store::{StoreError, Wants};
 
@@ -24,6 +25,8 @@ pub(crate) enum Job {
     Acknowledge(MailboxKey, (Epoch, u64), Reply<()>),
     Purge(Vec<PurgeKey>, Reply<()>),
     PutCard(PutCard, Reply<PutCardAnswer>),
+    /// The positions are valid only in this epoch. The result lists the envelopes to copy.
+    Fetch(Proof, (Epoch, Vec<Position>), Reply<(Registered, Vec<u64>)>),
     Sweep(Reply<Sweep>),
     /// Only reads. It goes through the writer, which alone knows the origins of mailboxes.
     FindMailbox(MailboxKey, Reply<Option<FoundMailbox>>),
@@ -57,6 +60,7 @@ pub(super) enum JobResult {
     Admitted(Admitted),
     Nothing,
     PutCard(PutCardAnswer),
+    Fetched(Registered, Vec<u64>),
     Sweep(Sweep),
     Mailbox(Option<FoundMailbox>),
     /// The job had no effect.
@@ -68,6 +72,7 @@ impl Job {
         match self {
             Self::Deposits(deposits) => deposits.items.len(),
             Self::Purge(keys, _) => keys.len(),
+            Self::Fetch(_, (_, oldest), _) => 1 + oldest.len() / 4,
             Self::Sweep(_) => GROUP_MAX / 4,
             Self::Register(..) | Self::Acknowledge(..) | Self::PutCard(..) => 1,
             Self::FindMailbox(..) => 1,
@@ -104,6 +109,10 @@ impl Job {
                 JobResult::PutCard(batch.put_card(put)?)
             }
             Self::PutCard(..) => JobResult::Failed,
+            Self::Fetch(_, (epoch, _), _) if !batch.has_epoch(*epoch) => JobResult::Failed,
+            Self::Fetch(proof, (_, oldest), _) => {
+                JobResult::Fetched(batch.admit_fetch(proof)?, batch.fetch(&proof.mailbox, oldest)?)
+            }
             Self::Sweep(_) => JobResult::Sweep(batch.sweep()?),
             Self::FindMailbox(key, _) => JobResult::Mailbox(batch.peek(key)?),
         })
@@ -122,6 +131,7 @@ pub(super) fn wants(jobs: &[Job]) -> Wants {
                 }
             }
             Job::Register(Proof { mailbox, .. }, _)
+            | Job::Fetch(Proof { mailbox, .. }, ..)
             | Job::PutCard(PutCard { mailbox, .. }, _)
             | Job::FindMailbox(mailbox, _) => wants.mailboxes.push(*mailbox),
             Job::Acknowledge(mailbox, (_, up_to), _) => {
@@ -166,6 +176,9 @@ pub(super) fn send_replies(
                 answer(reply, ());
             }
             (Job::PutCard(_, reply), JobResult::PutCard(stored)) => answer(reply, stored),
+            (Job::Fetch(.., reply), JobResult::Fetched(registered, copied)) => {
+                answer(reply, (registered, copied));
+            }
             (Job::Sweep(reply), JobResult::Sweep(sweep)) => answer(reply, sweep),
             (Job::FindMailbox(_, reply), JobResult::Mailbox(found)) => answer(reply, found),
             // A dropped reply reads as `Unavailable`.

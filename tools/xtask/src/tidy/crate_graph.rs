@@ -13,13 +13,14 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
     ("model", &[]),
     ("keys", &["model"]),
     ("files", &["keys", "model"]),
-    ("seal", &["files", "keys", "model"]),
+    ("errands", &["keys", "model"]),
+    ("seal", &["errands", "files", "keys", "model"]),
     ("wire", &["model"]),
     ("stun", &["model"]),
     ("link", &["wire", "keys", "model"]),
     ("records", &["files", "seal", "keys", "model"]),
     ("mesh-io", &["files", "records", "wire", "seal", "keys", "model"]),
-    ("mesh", &["files", "mesh-io", "records", "wire", "seal", "keys", "model", "textnorm"]),
+    ("mesh", &["errands", "files", "mesh-io", "records", "wire", "seal", "keys", "model", "textnorm"]),
     ("groups", &["records", "seal", "files", "keys", "model"]),
     ("devices", &["records", "seal", "files", "keys", "model"]),
     ("rpc", &["wire", "model"]),
@@ -128,11 +129,12 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
             "records", "wire",
         ],
     ),
-    ("relay", &["rpc", "wire", "keys", "model", "sqlite", "stun", "tor", "webserver"]),
+    ("relay", &["errands", "rpc", "wire", "keys", "model", "sqlite", "stun", "tor", "webserver"]),
     ("relay-memory", &["relay", "rpc", "sqlite", "model"]),
     (
         "sim",
         &[
+            "errands",
             "groups",
             "mesh",
             "link",
@@ -174,7 +176,7 @@ const EXTRA_DEV_DEPENDENCIES: &[(&str, &[&str])] = &[
     ("net", &["relay"]),
     ("node", &["relay"]),
     // So are the doctor's relay checks.
-    ("cli", &["relay", "keys", "link", "model", "wire"]),
+    ("cli", &["relay", "errands", "keys", "link", "model", "wire"]),
 ];
 
 /// All libraries that each sans-IO crate may depend on.
@@ -194,6 +196,7 @@ const SANS_IO_LIBRARIES: &[(&str, &[&str])] = &[
         ],
     ),
     ("files", &["blake3", "memchr", "ring", "thiserror", "zeroize"]),
+    ("errands", &["ring", "zeroize"]),
     ("seal", &["orion", "subtle", "thiserror", "x25519-dalek", "zeroize"]),
     ("wire", &["prost", "thiserror"]),
     (
@@ -219,7 +222,7 @@ const RESTRICTED_LIBRARIES: &[(&str, &[&str])] = &[
     ("x25519-dalek", &["link", "seal"]),
     ("snow", &["link"]),
     ("orion", &["link", "seal", "store"]),
-    ("ring", &["link", "files", "relay"]),
+    ("ring", &["link", "files", "errands", "relay"]),
     ("blake3", &["files"]),
     ("prost*", &["wire", "rpc", "relay-client", "web"]),
     ("protox", &["wire", "rpc", "xtask"]),
