@@ -15,13 +15,13 @@ build_release() {
     cargo build --release --locked --workspace --bin tortalk --bin tortalk-relay --bin tortalk-sim
 }
 
-# Without Rust for WebAssembly, the standard library is compiled from source.
-use_wasm_sources() {
-    [ -d "$(rustc --print target-libdir --target wasm32-unknown-unknown)" ] || use_rust_sources
+use_wasm_target() {
+    local target=wasm32-unknown-unknown
+    [ -d "$(rustc --print target-libdir --target $target)" ] || rustup target add $target
 }
 
 build_web() {
-    use_wasm_sources
+    use_wasm_target
     xtask web "$@"
 }
 

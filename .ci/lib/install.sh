@@ -4,8 +4,6 @@
 DISK_GB_MIN=16
 RELEASED_COMMITS=(0751eda b7452f4 41e3284e 5a8ccff2)
 export TORTALK_RELEASED=$CACHE
-# The conda-forge toolchain whose sources provide the standard library of other targets.
-CONDA_RUST_VERSION=1.95.0
 # Tools that Debian lacks, or whose verdicts depend on their version.
 TOOLS=(actionlint=1.7.12 cargo-deny=0.19.0 cargo-nextest=0.9.132 lychee=0.23.0 mdbook=0.5.2
     seaweedfs=4.18 shellcheck=0.11.0)
@@ -127,12 +125,9 @@ conda_install() (
         -c conda-forge "${packages[@]}"
 )
 
-# Puts a toolchain with the standard library's sources on the PATH.
+# Installs the standard library's sources, from which it is compiled for other systems.
 use_rust_sources() {
-    [ ! -d "$(rustc --print sysroot)/lib/rustlib/src/rust" ] || return 0
-    local version=$CONDA_RUST_VERSION
-    cached "rust-$version" conda_install "rust=$version rust-src=$version"
-    PATH=$CACHE/rust-$version/bin:$PATH
+    [ -d "$(rustc --print sysroot)/lib/rustlib/src/rust" ] || rustup component add rust-src
 }
 
 # released_programs [COMMIT…]: provides the CLI and the relay of these released commits, or of all,
@@ -166,7 +161,8 @@ unpack_released() {
     mkdir -p target "$tree/target"
     # CI may run as root in a clone that another user owns, which git refuses by default.
     git -c safe.directory='*' archive "$1" | tar -x -C "$tree"
-    # With our profiles and features, cargo reuses our builds of the dependencies that are the same.
+    # With our toolchain, profiles and features, cargo reuses our builds of the same dependencies.
+    cp rust-toolchain.toml "$tree"
     archive_dependencies | tar -x -C "$tree/target"
     sed -i '/^\[profile/,$d' "$tree/Cargo.toml"
     sed -n '/^\[profile/,$p' Cargo.toml | grep -v ^tortalk- >>"$tree/Cargo.toml"
@@ -174,7 +170,7 @@ unpack_released() {
 
 build_released_page() {
     unpack_released "$1" "$2/tree"
-    use_wasm_sources
+    use_wasm_target
     env -C "$2/tree" cargo xtask web
     mv "$2/tree/target/web" "$2"
     rm -rf "$2/tree"
@@ -193,6 +189,7 @@ build_optimised_release() {
     local tree=$2/tree
     mkdir -p "$tree"
     git -c safe.directory='*' archive "$1" | tar -x -C "$tree"
+    cp rust-toolchain.toml "$tree"
     env -C "$tree" cargo build --locked --release --bin tortalk --bin tortalk-relay
     env -C "$tree" cargo build --locked -p tortalk-node --example large_profile
     mv "$tree"/target/release/tortalk{,-relay} "$tree/target/debug/examples/large_profile" "$2"

@@ -13,7 +13,7 @@ reproducible() {
         echo "this check needs root, because it builds as another user"
         return 1
     fi
-    use_wasm_sources
+    use_wasm_target
     mkdir -p "$1"
     local work
     work=$(realpath "$1")

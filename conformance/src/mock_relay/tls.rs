@@ -68,6 +68,7 @@ impl Signer {
         self.certify_at(host, SystemTime::now() - 2 * DAY)
     }
 
+    #[expect(deprecated, reason = "a local test connection needs no post-quantum key exchange")]
     fn certify_at(&self, host: &str, now: SystemTime) -> io::Result<Certificate> {
         let key = KeyPair::generate().map_err(io::Error::other)?;
         let mut params = CertificateParams::new([host.to_owned()]).map_err(io::Error::other)?;

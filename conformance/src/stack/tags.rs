@@ -35,5 +35,5 @@ pub fn tag(pair: &[u8; 32], shares: [&[u8; 32]; 2]) -> [u8; BYTES] {
 pub fn is_in(payload: &[u8], tag: &[u8; BYTES]) -> bool {
     let list = payload.first().map_or(0, |count| 1 + 2 * usize::from(*count));
     let tags = payload.get(list..list + COUNT * BYTES);
-    tags.is_some_and(|tags| tags.chunks_exact(BYTES).any(|found| found == tag))
+    tags.is_some_and(|tags| tags.as_chunks::<BYTES>().0.iter().any(|found| found == tag))
 }

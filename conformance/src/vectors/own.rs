@@ -441,7 +441,9 @@ fn relay_object(input: &Input<'_>) -> StackResult<Value> {
         "relay-info" => {
             let versions: Vec<u16> = input
                 .bytes("versions")
-                .chunks_exact(2)
+                .as_chunks::<2>()
+                .0
+                .iter()
                 .map(|pair| u16::from_be_bytes([pair[0], pair[1]]))
                 .collect();
             let onion = input.bytes("onion");

@@ -1,7 +1,7 @@
 //! Lays out the zip archive in which a folder is sent.
 //!
 //! The archive is the files with headers between them. Only the headers are kept, and the files
-//! that the caller asks to compress (feature `deflate`). The crate never opens a file.
+//! that the caller asks to compress. The crate never opens a file.
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
 
@@ -96,7 +96,6 @@ impl Packer {
     ///
     /// # Errors
     /// As for [`Self::add_file`].
-    #[cfg(feature = "deflate")]
     pub fn add_compressed_file(
         &mut self,
         path: &str,

@@ -79,7 +79,7 @@ pub(crate) fn with_offset(unix_ms: u64) -> String {
 fn format_timestamp(unix_ms: u64, format: &str) -> String {
     let at = i64::try_from(unix_ms).ok().and_then(|ms| Timestamp::from_millisecond(ms).ok());
     match at {
-        Some(at) => at.to_zoned(TimeZone::system()).strftime(format).to_string(),
+        Some(at) => at.to_zoned_datetime(TimeZone::system()).strftime(format).to_string(),
         None => "?".to_owned(),
     }
 }

@@ -23,7 +23,7 @@ impl PictureEdit {
                 let (min, max) = bounds(pixels, *rect);
                 if min[0] < max[0] && min[1] < max[1] {
                     let kept = pixels.region_by_pixels(min, [max[0] - min[0], max[1] - min[1]]);
-                    *pixels = Pixels::new(kept.size, kept.pixels);
+                    *pixels = Pixels::new(kept.resolution(), kept.pixels().to_vec());
                 }
             }
         }
@@ -63,8 +63,8 @@ mod tests {
         assert!((0..32).all(|x| pixels[(x, 8)] == Color32::BLACK));
         assert_eq!([pixels[(5, 5)], pixels[(36, 10)]], [Color32::TRANSPARENT; 2]);
         PictureEdit::Crop(Rect::from_two_pos(pos2(99.0, 8.0), pos2(25.0, 12.0))).apply(&mut pixels);
-        assert_eq!((pixels.size, pixels[(0, 0)]), ([15, 4], Color32::BLACK));
+        assert_eq!((pixels.resolution(), pixels[(0, 0)]), ([15, 4], Color32::BLACK));
         PictureEdit::Crop(Rect::from_two_pos(pos2(50.0, 0.0), pos2(60.0, 9.0))).apply(&mut pixels);
-        assert_eq!(pixels.size, [15, 4]);
+        assert_eq!(pixels.resolution(), [15, 4]);
     }
 }

@@ -523,11 +523,11 @@ const fn camera_error_message_id(fault: CameraError) -> &'static str {
 
 fn to_greyscale(picture: &crate::system::Picture) -> GreyFrame {
     let [width, height] = picture.size;
-    let light = |dot: &[u8]| {
+    let light = |dot: &[u8; 4]| {
         let sum: u16 = dot[..3].iter().map(|&part| u16::from(part)).sum();
         u8::try_from(sum / 3).unwrap_or(u8::MAX)
     };
-    GreyFrame { width, height, grey: picture.rgba.chunks_exact(4).map(light).collect() }
+    GreyFrame { width, height, grey: picture.rgba.as_chunks::<4>().0.iter().map(light).collect() }
 }
 
 /// Returns a file dialog that is named after the control which opens it.

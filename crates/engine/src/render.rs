@@ -338,7 +338,7 @@ pub(crate) fn history_line(entry: &HistoryEntry, name: String, greeting: &str) -
         direction: direction_name(entry.direction).to_owned(),
         identity: entry.contact.to_string(),
         name,
-        request: is_request(&entry.body, Some(greeting).filter(|_| !incoming)),
+        request: is_request(&entry.body, (!incoming).then_some(greeting)),
         text: body_text(&entry.body),
         sent_at: entry.sent_at.0,
         stored_at: entry.at.0,

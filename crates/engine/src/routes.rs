@@ -49,7 +49,8 @@ impl<D: Driver> Engine<D> {
     }
 
     fn errand_line(&self) -> Option<ErrandLine> {
-        let (status, mut line) = (self.core.mesh.errand_status(self.driver.now())?, ErrandLine::default());
+        let (status, mut line) =
+            (self.core.mesh.errand_status(self.driver.now())?, ErrandLine::default());
         (line.in_use, line.waiting) = (status.is_in_use, status.waiting as u64);
         line.answered = status.has_answer;
         let own = self.core.config.relays.iter().chain(self.core.mesh.adopted_relays());
@@ -59,7 +60,8 @@ impl<D: Driver> Engine<D> {
     }
 
     fn uplink_line(&self) -> Option<UplinkLine> {
-        let (status, mut line) = (self.core.mesh.uplink_status(self.driver.now())?, UplinkLine::default());
+        let (status, mut line) =
+            (self.core.mesh.uplink_status(self.driver.now())?, UplinkLine::default());
         line.daily_bytes = self.core.mesh.errand_terms().uplink.as_ref()?.daily_bytes;
         (line.used_bytes, line.waiting) = (status.usage.bytes, status.waiting as u64);
         (line.errands, line.answers) = (status.usage.errands, status.usage.answers);

@@ -6,7 +6,9 @@ use tortalk_keys::relay::{Authority, RelayHost};
 use tortalk_mesh::errand_io::{ErrandTerms, UplinkDial, UplinkTerms};
 use tortalk_mesh::{Command, MeshConfig, Visibility};
 use tortalk_model::InstanceId;
-use tortalk_settings::{AllSettings, Applies, Change, ExtraSettings, HostPort, Settings, UplinkDial as Dial, Value};
+use tortalk_settings::{
+    AllSettings, Applies, Change, ExtraSettings, HostPort, Settings, UplinkDial as Dial, Value,
+};
 
 /// The settings under `[groups]`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -40,7 +42,9 @@ impl Default for GroupSettings {
 pub fn errand_terms(settings: &ExtraSettings) -> ErrandTerms {
     let authority = |at: &HostPort| Authority::new(RelayHost::Name(at.host.clone()), at.port).ok();
     let dial = match settings.dial {
-        Dial::Listed => UplinkDial::Listed(settings.listed_relays.iter().filter_map(authority).collect()),
+        Dial::Listed => {
+            UplinkDial::Listed(settings.listed_relays.iter().filter_map(authority).collect())
+        }
         Dial::Any => UplinkDial::Any,
         _ => UplinkDial::Tor,
     };

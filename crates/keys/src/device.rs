@@ -86,7 +86,13 @@ impl DeviceAddress {
     }
 
     pub(crate) fn parse_list(bytes: &[u8]) -> Vec<Self> {
-        bytes.chunks_exact(Self::LEN).take(LINKED_DEVICES_MAX).filter_map(Self::parse).collect()
+        bytes
+            .as_chunks::<{ Self::LEN }>()
+            .0
+            .iter()
+            .take(LINKED_DEVICES_MAX)
+            .filter_map(|one| Self::parse(one))
+            .collect()
     }
 }
 

@@ -18,7 +18,7 @@ pub fn safety_number(a: &IdentityKey, b: &IdentityKey) -> String {
         |i: u8| hash::labelled(label::SAFETY_NUMBER, &[&[i], low.as_bytes(), high.as_bytes()]);
     let hash = [half(0), half(1)].concat();
     let mut text = String::with_capacity(71);
-    for (i, group) in hash.chunks_exact(5).take(12).enumerate() {
+    for (i, group) in hash.as_chunks::<5>().0.iter().take(12).enumerate() {
         let number = group.iter().fold(0u64, |number, &byte| number << 8 | u64::from(byte));
         let gap = if i == 0 { "" } else { " " };
         write!(text, "{gap}{:05}", number % 100_000).expect("a String grows");

@@ -50,7 +50,8 @@ macro_rules! secret_key {
 
 secret_key!(
     /// A secret identity key. Anyone who holds it can act as the user.
-    IdentitySecret, IdentityKey
+    IdentitySecret,
+    IdentityKey
 );
 
 impl IdentitySecret {
@@ -73,15 +74,18 @@ fn agree(own: &SigningKey, other: &VerifyingKey) -> Zeroizing<[u8; 32]> {
 
 secret_key!(
     /// A secret mailbox key.
-    MailboxSecret, MailboxKey
+    MailboxSecret,
+    MailboxKey
 );
 secret_key!(
     /// A relay's secret key.
-    RelaySecret, RelayKey
+    RelaySecret,
+    RelayKey
 );
 secret_key!(
     /// A secret recovery key. Derived from the recovery code on demand and never stored.
-    RecoverySecret, RecoveryKey
+    RecoverySecret,
+    RecoveryKey
 );
 
 #[cfg(test)]

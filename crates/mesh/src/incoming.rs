@@ -7,8 +7,8 @@
 //! - `requests`: messages from senders who are not contacts
 //! - `early_requests`: requests from people who are not yet known to be fellow members
 
-mod answered;
 mod actions;
+mod answered;
 mod capsules;
 mod devices;
 mod early_requests;

@@ -370,7 +370,8 @@ impl Mesh {
         };
         let links = self.links.values().filter_map(Link::deadline);
         let links = links.chain(self.invites_deadline()).chain(self.links.crowd.deadline());
-        let links = links.chain(self.links.postponed.deadline()).min().unwrap_or(MonoMillis(u64::MAX));
+        let links =
+            links.chain(self.links.postponed.deadline()).min().unwrap_or(MonoMillis(u64::MAX));
         let others = self.carrying_deadline().min(self.relays.deadline(now.mono));
         let others = self.punching.deadline().map_or(others, |due| due.min(others));
         let others = self.pool.deadline().map_or(others, |due| due.min(others));

@@ -13,7 +13,7 @@ fn write_hex(bytes: &[u8], f: &mut fmt::Formatter<'_>) -> fmt::Result {
     const DIGITS: &[u8; 16] = b"0123456789abcdef";
     for part in bytes.chunks(32) {
         let mut text = [0; 64];
-        for (pair, byte) in text.chunks_exact_mut(2).zip(part) {
+        for (pair, byte) in text.as_chunks_mut::<2>().0.iter_mut().zip(part) {
             pair[0] = DIGITS[usize::from(byte >> 4)];
             pair[1] = DIGITS[usize::from(byte & 15)];
         }
@@ -71,78 +71,96 @@ macro_rules! byte_id {
 
 byte_id!(
     /// The Ed25519 public key that identifies a user (spec/identity.md).
-    IdentityKey, 32
+    IdentityKey,
+    32
 );
 byte_id!(
     /// The Ed25519 public key that identifies a mailbox. It is the only recipient identifier
     /// visible in envelopes and to relays (spec/identity.md).
-    MailboxKey, 32
+    MailboxKey,
+    32
 );
 byte_id!(
     /// The Ed25519 public key that identifies a relay (spec/identity.md).
-    RelayKey, 32
+    RelayKey,
+    32
 );
 byte_id!(
     /// Random id of one of a user's devices, generated with the profile.
-    DeviceId, 8
+    DeviceId,
+    8
 );
 byte_id!(
     /// Random id of one run of a node. Never stored.
-    InstanceId, 16
+    InstanceId,
+    16
 );
 byte_id!(
     /// Id of a node's database. A new id means that the previous contents are lost.
-    StoreId, 16
+    StoreId,
+    16
 );
 byte_id!(
     /// Epoch of a relay's database. Sequence numbers are scoped to one epoch.
-    Epoch, 16
+    Epoch,
+    16
 );
 byte_id!(
     /// The first eight bytes of the hash of a sealing key (ENV-05).
-    KeyId, 8
+    KeyId,
+    8
 );
 byte_id!(
     /// The hash of an envelope's bytes, recomputed at every hop (ENV-07).
-    EnvelopeId, 32
+    EnvelopeId,
+    32
 );
 byte_id!(
     /// The id of a message, stable across resealing (SEA-11).
-    MessageId, 32
+    MessageId,
+    32
 );
 byte_id!(
     /// The hash of a message's signed bytes, as carried in receipts (DLV-06).
-    SignedHash, 32
+    SignedHash,
+    32
 );
 byte_id!(
     /// The commitment to a [`PurgeKey`] in an envelope's header (ENV-06).
-    PurgeHash, 32
+    PurgeHash,
+    32
 );
 byte_id!(
     /// Nonce that distinguishes two messages with the same text.
-    Nonce, 16
+    Nonce,
+    16
 );
 byte_id!(
     /// Id of a numbered sequence of messages from one device to one contact.
-    ChainId, 8
+    ChainId,
+    8
 );
 byte_id!(
     /// Random id of one attempt at a direct link (spec/nat.md).
-    SessionId, 16
+    SessionId,
+    16
 );
 byte_id!(
     /// The id of an attachment, derived from its key and its hashes (spec/attachments.md).
-    FileId, 32
+    FileId,
+    32
 );
 
 byte_id!(
     /// An Ed25519 public key whose secret exists only on the recovery sheet. It signs statements
     /// about a lost identity (spec/recovery.md).
-    RecoveryKey, 32
+    RecoveryKey,
+    32
 );
 byte_id!(
     /// The hash of a [`RecoveryKey`], which commits to the key before it is used.
-    RecoveryHash, 32
+    RecoveryHash,
+    32
 );
 
 /// The key that, once published, lets holders delete an envelope (ENV-06).

@@ -28,6 +28,7 @@ pub mod onions;
 pub mod punch;
 pub mod relays;
 pub mod safety;
+mod tls_crypto;
 pub mod tor_settings;
 
 /// A node's shutdown phase.

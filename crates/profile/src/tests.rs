@@ -133,7 +133,7 @@ fn no_secret_is_on_disk_in_clear_under_a_passphrase() {
     let (secrets, _) = identity_of(&profile);
     let key = *profile.key().as_bytes();
     let files = contents(&dir);
-    for secret in secrets.chunks_exact(32).chain([&key[..]]) {
+    for secret in secrets.chunks(32).chain([&key[..]]) {
         for (path, bytes) in &files {
             assert!(!contains_bytes(bytes, secret), "{}", path.display());
         }

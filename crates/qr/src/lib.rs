@@ -93,11 +93,11 @@ pub fn scan_frame(picture: &Gray, turn: usize) -> Vec<String> {
 impl Gray {
     /// Converts RGBA pixels, given row by row from the top.
     pub fn of_rgba(size: [usize; 2], rgba: &[u8]) -> Self {
-        let light = |dot: &[u8]| {
+        let light = |dot: &[u8; 4]| {
             let [red, green, blue] = [dot[0], dot[1], dot[2]].map(u32::from);
             u8::try_from((red * 77 + green * 150 + blue * 29) >> 8).unwrap_or(u8::MAX)
         };
-        Self { size, light: rgba.chunks_exact(4).map(light).collect() }
+        Self { size, light: rgba.as_chunks::<4>().0.iter().map(light).collect() }
     }
 
     /// Runs `rqrr`'s own detector, which reads clean images however small their modules are.
@@ -125,7 +125,9 @@ impl Gray {
         let mut light = Vec::with_capacity(width * height);
         for lines in self.light.chunks_exact(2 * self.size[0]).take(height) {
             let (upper, lower) = lines.split_at(self.size[0]);
-            for (upper, lower) in upper.chunks_exact(2).zip(lower.chunks_exact(2)) {
+            for (upper, lower) in
+                upper.as_chunks::<2>().0.iter().zip(lower.as_chunks::<2>().0.iter())
+            {
                 let sum: u16 = upper.iter().chain(lower).copied().map(u16::from).sum();
                 light.push(u8::try_from((sum + 2) / 4).unwrap_or(u8::MAX));
             }

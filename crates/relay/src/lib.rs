@@ -32,5 +32,6 @@ mod hub;
 mod notices;
 mod push;
 mod readers;
+mod tls_crypto;
 mod trust;
 mod writer;

@@ -146,7 +146,7 @@ impl Metrics {
         let is_logged = !matches!(limit, Limit::TotalBytes | Limit::Disk);
         let postpone = |until| (until <= now.0).then_some((now + LIMIT_LOG_INTERVAL).0);
         if is_logged
-            && quiet_until.fetch_update(Ordering::Relaxed, Ordering::Relaxed, postpone).is_ok()
+            && quiet_until.try_update(Ordering::Relaxed, Ordering::Relaxed, postpone).is_ok()
         {
             let (limit, option) = limit.names();
             tracing::warn!(limit, count, "a limit was reached: {option}");

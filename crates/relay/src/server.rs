@@ -57,7 +57,7 @@ const CONNECTION_WINDOW_BYTES: u32 = 512 * 1024;
 /// Maximum size of a request's header names and values.
 const HEADER_BYTES_MAX: u32 = 8 * 1024;
 /// A silent connection is pinged after this long. Nodes send their own pings sooner.
-const KEEPALIVE_INTERVAL: Duration = Duration::from_secs(150);
+const KEEPALIVE_INTERVAL: Duration = Duration::from_secs(300);
 /// The connection is dead if this time passes without a reply.
 const KEEPALIVE_TIMEOUT: Duration = Duration::from_secs(30);
 /// The keepalive timeout of a blob connection, where a ping may wait behind a whole window.

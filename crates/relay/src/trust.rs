@@ -3,7 +3,6 @@
 use std::path::Path;
 use std::sync::Arc;
 
-use tokio_rustls::rustls::crypto::ring;
 use tokio_rustls::rustls::pki_types::CertificateDer;
 use tokio_rustls::rustls::pki_types::pem::PemObject as _;
 use ureq::config::ConfigBuilder;
@@ -33,7 +32,7 @@ pub(crate) fn agent_config(ca_file: Option<&Path>) -> Result<ConfigBuilder<Agent
     let roots: Vec<_> = roots.iter().map(|root| Certificate::from_der(root).to_owned()).collect();
     let tls = TlsConfig::builder()
         .root_certs(RootCerts::new_with_certs(&roots))
-        .unversioned_rustls_crypto_provider(Arc::new(ring::default_provider()));
+        .unversioned_rustls_crypto_provider(Arc::new(crate::tls_crypto::provider()));
     let config = ureq::Agent::config_builder().tls_config(tls.build());
     Ok(config.http_status_as_error(false).max_redirects(0).proxy(None))
 }

@@ -34,7 +34,7 @@ impl Encoding {
             Self::Utf16Le => false,
             Self::Utf16Be => true,
         };
-        let units = rest.chunks_exact(2).map(|unit| {
+        let units = rest.as_chunks::<2>().0.iter().map(|unit| {
             let unit = [unit[0], unit[1]];
             if big_endian { u16::from_be_bytes(unit) } else { u16::from_le_bytes(unit) }
         });

@@ -40,7 +40,7 @@ impl IdKey {
     /// Derives the key of a database that has always had this profile key.
     pub(crate) fn derive(key: &ProfileKey) -> Self {
         let mut bytes = Zeroizing::new([0; ProfileKey::LEN]);
-        for (half, index) in bytes.chunks_exact_mut(16).zip(0..) {
+        for (half, index) in bytes.as_chunks_mut::<16>().0.iter_mut().zip(0..) {
             half.copy_from_slice(&key.tag("store/id-key", &[index]));
         }
         Self(ProfileKey::from_bytes(*bytes))

@@ -19,7 +19,7 @@ pub(crate) const OUTPUT: &str = "target/web";
 pub(crate) const TOOLS: &str = "target/wasm/tools.txt";
 /// The compilers that are tried for SQLite, unless `CC_wasm32_unknown_unknown` names one.
 const CLANGS: [&str; 5] = ["clang", "clang-21", "clang-20", "clang-19", "clang-18"];
-const NODE_MAJOR_MIN: u32 = 20;
+const NODE_MAJOR_MIN: u32 = 26;
 /// SQLite's extensions that the store does not use. They would double the download.
 const SQLITE_FEATURES_OFF: [&str; 13] = [
     "API_ARMOR",
@@ -138,7 +138,7 @@ impl Toolchain {
             (
                 node_major().is_some_and(|major| major >= NODE_MAJOR_MIN)
                     && output_of("npm", "--version").is_some(),
-                "Node.js 20 or later with npm: see https://nodejs.org (Debian 12's is too old)",
+                "Node.js 26 or later with npm: see https://nodejs.org (Debian 12's is too old)",
             ),
         ];
         let missing: Vec<_> =

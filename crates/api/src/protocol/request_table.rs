@@ -80,7 +80,7 @@ macro_rules! requests {
     };
     // The pattern makes a misspelt variant a compile error.
     (@variant $name:ident) => {{
-        let _ = |response: &Response| matches!(response, Response::$name { .. });
+        let _checked = |response: &Response| matches!(response, Response::$name { .. });
         stringify!($name)
     }};
     (@fallback) => { None };

@@ -91,7 +91,11 @@ impl Visit<'_> for Scan {
         if invocation.path.is_ident("json") {
             let tokens = invocation.tokens.to_string();
             let parts: Vec<_> = tokens.split('"').skip(1).collect();
-            let keys = parts.chunks_exact(2).filter(|pair| pair[1].trim_start().starts_with(':'));
+            let keys = parts
+                .as_chunks::<2>()
+                .0
+                .iter()
+                .filter(|pair| pair[1].trim_start().starts_with(':'));
             self.keys.extend(keys.map(|pair| pair[0].to_owned()));
         }
     }

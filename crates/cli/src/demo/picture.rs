@@ -45,7 +45,7 @@ impl DemoPicture {
             Needle::new("the picture's caption", CAPTION.as_bytes()),
         ];
         for (what, bytes) in [("the picture", self.content()), ("its preview", &self.preview)] {
-            let excerpts = bytes.chunks_exact(EXCERPT_BYTES);
+            let excerpts = bytes.as_chunks::<EXCERPT_BYTES>().0.iter();
             // The first quarter is left out, because headers are not specific to this picture.
             let step = (excerpts.len() / 4).max(1);
             let excerpts = excerpts.skip(step).step_by(step);

@@ -118,14 +118,14 @@ impl eframe::App for Shots {
 }
 
 fn save(folder: &Path, name: &str, shot: &ColorImage) -> Result<(), String> {
-    let mut colours: Vec<Color32> = shot.pixels.clone();
+    let mut colours: Vec<Color32> = shot.pixels().to_vec();
     colours.sort_unstable_by_key(|colour| colour.to_array());
     colours.dedup();
     if colours.len() < COLOURS_MIN {
         return Err(format!("the picture is blank: {} colours", colours.len()));
     }
-    let bytes: Vec<u8> = shot.pixels.iter().flat_map(|dot| [dot.r(), dot.g(), dot.b()]).collect();
-    let [width, height] = shot.size.map(|side| u32::try_from(side).unwrap_or(0));
+    let bytes: Vec<u8> = shot.pixels().iter().flat_map(|dot| [dot.r(), dot.g(), dot.b()]).collect();
+    let [width, height] = shot.resolution().map(|side| u32::try_from(side).unwrap_or(0));
     let picture = image::RgbImage::from_raw(width, height, bytes).ok_or("it has another size")?;
     picture.save(folder.join(format!("{name}.png"))).map_err(|error| error.to_string())
 }

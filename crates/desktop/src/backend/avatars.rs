@@ -41,7 +41,7 @@ async fn set(
 fn encode(worker: &Worker, square: &Frames) -> Option<Vec<u8>> {
     let (pixels, _) = square.0.first()?;
     // JPEG has no transparency, so the premultiplied colours go on white.
-    let opaque = pixels.pixels.iter().flat_map(|dot| {
+    let opaque = pixels.pixels().iter().flat_map(|dot| {
         let on_white = |value: u8| value.saturating_add(u8::MAX - dot.a());
         [on_white(dot.r()), on_white(dot.g()), on_white(dot.b()), u8::MAX]
     });

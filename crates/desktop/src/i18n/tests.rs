@@ -274,7 +274,9 @@ fn a_language_is_found_by_its_locale_name() {
 #[test]
 fn times_and_dates_follow_the_locale() {
     // 12 March 2026, 15:57 in the time zone of the test.
-    let at = jiff::civil::date(2026, 3, 12).at(15, 57, 0, 0).to_zoned(jiff::tz::TimeZone::system());
+    let at = jiff::civil::date(2026, 3, 12)
+        .at(15, 57, 0, 0)
+        .to_zoned_datetime(jiff::tz::TimeZone::system());
     let at = at.expect("a valid time").timestamp().as_millisecond().unsigned_abs();
     let later = at + 40 * 86_400_000;
     for (language, system, clock, expected) in [

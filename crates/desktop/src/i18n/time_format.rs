@@ -11,7 +11,7 @@ use icu_datetime::{DateTimeFormatter, DateTimeFormatterPreferences, NoCalendarFo
 use icu_locale_core::Locale;
 use jiff::civil::{Date, DateTime};
 use jiff::tz::TimeZone;
-use jiff::{Timestamp, ToSpan as _, Zoned};
+use jiff::{Timestamp, ToSpan as _, ZonedDateTime};
 
 use super::Translator;
 use crate::prefs::Clock;
@@ -154,7 +154,8 @@ pub(crate) fn month(words: &Translator, unix_ms: u64) -> Option<Month> {
     let week = first.checked_sub(offset.days()).ok()?.series(1.day()).take(7);
     let weekdays = week.filter_map(|day| Some(formats.weekday.format(&to_icu(day)?).to_string()));
     let days = first.series(1.day()).take(own.days_in_month().into()).filter_map(|day| {
-        let start = day.to_zoned(at.time_zone().clone()).ok()?.timestamp().as_millisecond();
+        let start =
+            day.to_zoned_datetime(at.time_zone().clone()).ok()?.timestamp().as_millisecond();
         Some((start.try_into().ok()?, formats.date_with_year.format(&to_icu(day)?).to_string()))
     });
     let title = formats.month.format(&to_icu(first)?).to_string();
@@ -174,7 +175,7 @@ pub fn same_day(one: u64, other: u64) -> bool {
 /// Returns the time until the next local day begins.
 pub(crate) fn until_tomorrow(now: u64) -> Option<Duration> {
     let now = local(now)?;
-    let tomorrow = now.date().tomorrow().ok()?.to_zoned(now.time_zone().clone()).ok()?;
+    let tomorrow = now.date().tomorrow().ok()?.to_zoned_datetime(now.time_zone().clone()).ok()?;
     now.duration_until(&tomorrow).try_into().ok()
 }
 
@@ -213,7 +214,7 @@ fn days(unix_ms: u64, now: u64) -> Option<(Date, Date)> {
     Some((local(unix_ms)?.date(), local(now)?.date()))
 }
 
-fn local(unix_ms: u64) -> Option<Zoned> {
+fn local(unix_ms: u64) -> Option<ZonedDateTime> {
     let at = Timestamp::from_millisecond(i64::try_from(unix_ms).ok()?).ok()?;
-    Some(at.to_zoned(TimeZone::system()))
+    Some(at.to_zoned_datetime(TimeZone::system()))
 }

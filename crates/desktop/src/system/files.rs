@@ -92,14 +92,14 @@ mod tests {
 
     use zbus::Connection;
     use zbus::message::Header;
-    use zbus::zvariant::{OwnedObjectPath, OwnedValue, Value};
+    use zbus::{OwnedObjectPath, OwnedVariant, Variant};
 
     use super::*;
     use crate::system::{portal, test};
 
     struct MockFileChooser;
 
-    type PortalOptions = HashMap<String, OwnedValue>;
+    type PortalOptions = HashMap<String, OwnedVariant>;
 
     #[zbus::interface(name = "org.freedesktop.portal.FileChooser")]
     impl MockFileChooser {
@@ -116,7 +116,7 @@ mod tests {
             title: String,
             options: PortalOptions,
         ) -> OwnedObjectPath {
-            let files = HashMap::from([("uris", Value::from(vec!["file:///tmp/a%20b.png"]))]);
+            let files = HashMap::from([("uris", Variant::from(vec!["file:///tmp/a%20b.png"]))]);
             let answer = (u32::from(title == "no"), files);
             portal::tests::answer(bus, &header, &options, answer).await
         }

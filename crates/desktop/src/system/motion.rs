@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use futures_lite::StreamExt as _;
-use zbus::zvariant::{OwnedValue, Value};
 use zbus::{Connection, MatchRule, MessageStream, block_on, message};
+use zbus::{OwnedVariant, Variant};
 
 use super::{portal, spawn_named};
 
@@ -27,16 +27,16 @@ async fn listen(then: impl Fn(bool)) -> zbus::Result<()> {
     let bus = Connection::session().await?;
     let rule = MatchRule::builder()
         .msg_type(message::Type::Signal)
-        .sender(portal::SERVICE)?
-        .interface(SETTINGS)?
-        .member("SettingChanged")?
-        .path(portal::PATH)?
-        .build();
+        .sender(portal::SERVICE)
+        .interface(SETTINGS)
+        .member("SettingChanged")
+        .path(portal::PATH)
+        .build()?;
     let mut changes = MessageStream::for_match_rule(rule, &bus, None).await?;
     let spaces = vec![APPEARANCE, GNOME];
     let service = Some(portal::SERVICE);
     let all = bus.call_method(service, portal::PATH, Some(SETTINGS), "ReadAll", &(spaces,)).await?;
-    let all: BTreeMap<String, BTreeMap<String, OwnedValue>> = all.body().deserialize()?;
+    let all: BTreeMap<String, BTreeMap<String, OwnedVariant>> = all.body().deserialize()?;
     let mut wish = MotionSettings::default();
     for (space, settings) in &all {
         settings.iter().for_each(|(key, value)| wish.update(space, key, value));
@@ -44,7 +44,7 @@ async fn listen(then: impl Fn(bool)) -> zbus::Result<()> {
     then(wish.is_reduced());
     while let Some(change) = changes.next().await {
         let change = change?;
-        let (space, key, value): (String, String, OwnedValue) = change.body().deserialize()?;
+        let (space, key, value): (String, String, OwnedVariant) = change.body().deserialize()?;
         let before = wish;
         wish.update(&space, &key, &value);
         if wish != before {
@@ -63,10 +63,10 @@ struct MotionSettings {
 }
 
 impl MotionSettings {
-    fn update(&mut self, space: &str, key: &str, value: &Value<'_>) {
+    fn update(&mut self, space: &str, key: &str, value: &Variant<'_>) {
         match (space, key, value) {
-            (APPEARANCE, "reduced-motion", Value::U32(wish)) => self.reduced = *wish == 1,
-            (GNOME, "enable-animations", Value::Bool(on)) => self.off = !on,
+            (APPEARANCE, "reduced-motion", Variant::U32(wish)) => self.reduced = *wish == 1,
+            (GNOME, "enable-animations", Variant::Bool(on)) => self.off = !on,
             _ => {}
         }
     }
@@ -92,8 +92,8 @@ mod tests {
         fn read_all(
             &self,
             spaces: Vec<String>,
-        ) -> HashMap<String, HashMap<String, Value<'static>>> {
-            let settings = || HashMap::from([("enable-animations".into(), Value::from(false))]);
+        ) -> HashMap<String, HashMap<String, Variant<'static>>> {
+            let settings = || HashMap::from([("enable-animations".into(), Variant::from(false))]);
             let known = spaces.into_iter().filter(|space| space == GNOME);
             known.map(|space| (space, settings())).collect()
         }
@@ -111,16 +111,16 @@ mod tests {
         watch_reduced_motion(move |less| told.send(less).expect("the test listens"));
         let next = || heard.recv_timeout(Duration::from_secs(10)).expect("it comes");
         assert!(next());
-        let change = |space: &str, key: &str, value: Value<'_>| {
+        let change = |space: &str, key: &str, value: Variant<'_>| {
             let what = (space, key, value);
             let sent =
                 bus.emit_signal(None::<&str>, portal::PATH, SETTINGS, "SettingChanged", &what);
             block_on(sent).expect("the bus is there");
         };
-        change(APPEARANCE, "color-scheme", Value::from(1_u32));
-        change(GNOME, "enable-animations", Value::from(true));
+        change(APPEARANCE, "color-scheme", Variant::from(1_u32));
+        change(GNOME, "enable-animations", Variant::from(true));
         assert!(!next(), "what has nothing to do with it is not told");
-        change(APPEARANCE, "reduced-motion", Value::from(1_u32));
+        change(APPEARANCE, "reduced-motion", Variant::from(1_u32));
         assert!(next());
     }
 }

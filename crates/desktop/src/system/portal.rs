@@ -3,20 +3,20 @@
 use std::collections::HashMap;
 
 use futures_lite::StreamExt as _;
-use zbus::zvariant::{DynamicType, OwnedObjectPath, OwnedValue, Value};
 use zbus::{Connection, MatchRule, MessageStream, message};
+use zbus::{DynamicType, OwnedObjectPath, OwnedVariant, Variant};
 
 pub(super) const SERVICE: &str = "org.freedesktop.portal.Desktop";
 pub(super) const PATH: &str = "/org/freedesktop/portal/desktop";
 const REQUEST: &str = "org.freedesktop.portal.Request";
 
 /// The options dictionary of a portal request.
-pub(super) type Options = HashMap<&'static str, Value<'static>>;
+pub(super) type Options = HashMap<&'static str, Variant<'static>>;
 
 /// The response to a portal request.
 pub(super) enum PortalResponse {
     /// The user responded, with these results.
-    Accepted(HashMap<String, OwnedValue>),
+    Accepted(HashMap<String, OwnedVariant>),
     /// The user cancelled the dialog.
     Cancelled,
 }
@@ -49,13 +49,13 @@ where
     let place = format!("{PATH}/request/{}/{word}", asker.unwrap_or_default());
     let rule = MatchRule::builder()
         .msg_type(message::Type::Signal)
-        .sender(SERVICE)?
-        .interface(REQUEST)?
-        .member("Response")?
-        .path(place)?
-        .build();
+        .sender(SERVICE)
+        .interface(REQUEST)
+        .member("Response")
+        .path(place)
+        .build()?;
     let mut answers = MessageStream::for_match_rule(rule, bus, None).await?;
-    let options = Options::from([("handle_token", Value::from(word))]);
+    let options = Options::from([("handle_token", Variant::from(word))]);
     let asked = bus.call_method(Some(SERVICE), PATH, Some(kind), question, &body(options)).await?;
     let _place: OwnedObjectPath = asked.body().deserialize()?;
     let answer = answers.next().await.ok_or(zbus::Error::InvalidReply)??;
@@ -77,7 +77,7 @@ pub(super) mod tests {
     /// Serves `service` under the portal's name and path.
     pub(in crate::system) fn serve(service: impl zbus::object_server::Interface) -> Connection {
         let build = async {
-            connection::Builder::session()?.serve_at(PATH, service)?.name(SERVICE)?.build().await
+            connection::Builder::session().serve_at(PATH, service).name(SERVICE).build().await
         };
         block_on(build).expect("the bus is ours")
     }
@@ -86,8 +86,8 @@ pub(super) mod tests {
     pub(in crate::system) async fn answer(
         bus: &Connection,
         header: &message::Header<'_>,
-        options: &HashMap<String, OwnedValue>,
-        answer: (u32, HashMap<&str, Value<'_>>),
+        options: &HashMap<String, OwnedVariant>,
+        answer: (u32, HashMap<&str, Variant<'_>>),
     ) -> OwnedObjectPath {
         let sender = header.sender().expect("the bus adds it").as_str();
         let asker = sender.trim_start_matches(':').replace('.', "_");

@@ -132,7 +132,7 @@ impl Code {
     pub fn picture(&self, scale: usize) -> Picture {
         let side = self.modules() * scale;
         let mut rgba = vec![u8::MAX; side * side * 4];
-        for (at, dot) in rgba.chunks_exact_mut(4).enumerate() {
+        for (at, dot) in rgba.as_chunks_mut::<4>().0.iter_mut().enumerate() {
             if self.is_dark(at % side / scale, at / side / scale) {
                 dot[..3].fill(0);
             }

@@ -5,8 +5,8 @@ use std::env;
 
 use futures_lite::{StreamExt as _, future, stream};
 use tokio::sync::oneshot;
-use zbus::zvariant::{OwnedFd, OwnedObjectPath, OwnedValue};
 use zbus::{Connection, MatchRule, Message, MessageStream, block_on, message};
+use zbus::{OwnedFd, OwnedObjectPath, OwnedVariant};
 
 use super::{APP_NAME, spawn_named};
 
@@ -57,14 +57,14 @@ async fn listen(then: impl Fn(SessionEvent)) {
 
 /// Each desktop has its own interface name, such as `org.gnome.ScreenSaver`.
 async fn watch_screen_savers() -> zbus::Result<MessageStream> {
-    let rule = MatchRule::builder().msg_type(message::Type::Signal).member("ActiveChanged")?;
-    MessageStream::for_match_rule(rule.build(), &Connection::session().await?, None).await
+    let rule = MatchRule::builder().msg_type(message::Type::Signal).member("ActiveChanged");
+    MessageStream::for_match_rule(rule.build()?, &Connection::session().await?, None).await
 }
 
 async fn watch_logind() -> zbus::Result<(Connection, MessageStream)> {
     let bus = Connection::system().await?;
-    let rule = MatchRule::builder().msg_type(message::Type::Signal).sender(LOGIND)?;
-    let rule = rule.path_namespace(MANAGER_PATH)?.build();
+    let rule = MatchRule::builder().msg_type(message::Type::Signal).sender(LOGIND);
+    let rule = rule.path_namespace(MANAGER_PATH).build()?;
     let signals = MessageStream::for_match_rule(rule, &bus, None).await?;
     Ok((bus, signals))
 }
@@ -87,7 +87,7 @@ async fn delay_sleep(bus: &Connection) -> zbus::Result<OwnedFd> {
 }
 
 fn classify(signal: &Message, session: Option<&OwnedObjectPath>) -> Option<SessionEvent> {
-    type Changes = (String, HashMap<String, OwnedValue>, Vec<String>);
+    type Changes = (String, HashMap<String, OwnedVariant>, Vec<String>);
     let (header, body) = (signal.header(), signal.body());
     let is_true = || body.deserialize::<bool>().unwrap_or(false);
     let path = header.path()?.as_str();

@@ -100,8 +100,8 @@ fn the_own_picture_is_moved_and_zoomed_before_it_is_set() {
         panic!("{:?}", window.state().actions)
     };
     let pixels = &square.0[0].0;
-    assert_eq!(pixels.size, [80, 80]);
-    assert!(pixels.pixels.iter().all(|dot| *dot == Color32::RED));
+    assert_eq!(pixels.resolution(), [80, 80]);
+    assert!(pixels.pixels().iter().all(|dot| *dot == Color32::RED));
 
     let (square, state) = (square.clone(), &mut populated_state());
     choose_picture(state, PersonId::note_to_self());
@@ -121,5 +121,5 @@ fn a_groups_picture_is_positioned_within_its_dialog() {
     click(&mut window, "Use picture");
     assert!(shows_text(&window, "Create group"));
     let kept = window.state().state.group_picture().expect("it waits for the group");
-    assert_eq!(kept.frames.0[0].0.size, [100, 100]);
+    assert_eq!(kept.frames.0[0].0.resolution(), [100, 100]);
 }

@@ -79,40 +79,40 @@ impl MdnsCodec {
 
     /// Encodes a query for peers.
     pub(super) fn encode_query(&self) -> Vec<u8> {
-        let mut message = Message::new();
-        message.set_id(self.id);
+        let mut message = query_with_id(self.id);
         message.add_query(Query::query(self.service.clone(), RecordType::PTR));
         message.to_vec().expect("a short message")
     }
 
     /// Encodes a response with this node's addresses.
     pub(super) fn encode_response(&self, addresses: &[SocketAddr]) -> Vec<u8> {
-        self.response(Message::new(), addresses, self.ttl)
+        self.response(query_with_id(0), addresses, self.ttl)
     }
 
     /// Encodes a goodbye packet: the answer with a TTL of 0 (RFC 6762, section 10.1).
     pub(super) fn goodbye(&self, addresses: &[SocketAddr]) -> Vec<u8> {
-        self.response(Message::new(), addresses, 0)
+        self.response(query_with_id(0), addresses, 0)
     }
 
     /// Encodes the reply for a conventional DNS resolver (RFC 6762, section 6.7). It repeats only
     /// the question that it answers, so the querier cannot inflate it.
     // req: DSC-44
     pub(super) fn legacy_reply(&self, question: Question, addresses: &[SocketAddr]) -> Vec<u8> {
-        let mut message = Message::new();
-        message.set_id(question.id).add_query(question.query);
+        let mut message = query_with_id(question.id);
+        message.add_query(question.query);
         self.response(message, addresses, self.ttl.min(LEGACY_TTL_MAX))
     }
 
     fn response(&self, mut message: Message, addresses: &[SocketAddr], ttl: u32) -> Vec<u8> {
-        message.set_message_type(MessageType::Response).set_authoritative(true);
+        message.metadata.message_type = MessageType::Response;
+        message.metadata.authoritative = true;
         let pointer = RData::PTR(PTR(self.name.clone()));
         message.add_answer(Record::from_rdata(self.service.clone(), ttl, pointer));
         for address in addresses {
             let family = if address.is_ipv4() { "ip4" } else { "ip6" };
             let (ip, port, peer) = (address.ip(), address.port(), &self.peer);
             let text = format!("{ADDRESS_PREFIX}/{family}/{ip}/tcp/{port}/p2p/{peer}");
-            let text = RData::TXT(TXT::new(vec![text]));
+            let text = RData::TXT(TXT::try_from(text).expect("a short text"));
             message.add_additional(Record::from_rdata(self.name.clone(), ttl, text));
         }
         message.to_vec().expect("a short message")
@@ -122,20 +122,20 @@ impl MdnsCodec {
     pub(super) fn decode(&self, bytes: &[u8]) -> Option<MdnsMessage> {
         let message = Message::from_vec(bytes).ok()?;
         // RFC 6762, sections 18.3 and 18.11.
-        if message.op_code() != OpCode::Query || message.response_code() != ResponseCode::NoError {
+        if message.op_code != OpCode::Query || message.response_code != ResponseCode::NoError {
             return None;
         }
-        if message.message_type() == MessageType::Query {
+        if message.message_type == MessageType::Query {
             return self.question_in(&message).map(MdnsMessage::Query);
         }
         let mut named = Vec::new();
-        let answers = message.answers().iter().filter(|answer| *answer.name() == self.service);
+        let answers = message.answers.iter().filter(|answer| answer.name == self.service);
         for answer in answers.take(ANSWERS_MAX) {
-            let RData::PTR(PTR(name)) = answer.data() else { continue };
-            let ttl = Duration::from_secs(answer.ttl().into());
-            let records = message.additionals().iter().filter(|record| record.name() == name);
-            let texts = records.filter_map(|record| match record.data() {
-                RData::TXT(text) => Some(text.iter()),
+            let RData::PTR(PTR(name)) = &answer.data else { continue };
+            let ttl = Duration::from_secs(answer.ttl.into());
+            let records = message.additionals.iter().filter(|record| record.name == *name);
+            let texts = records.filter_map(|record| match &record.data {
+                RData::TXT(text) => Some(text.txt_data.iter()),
                 _ => None,
             });
             for (peer, address) in
@@ -151,24 +151,28 @@ impl MdnsCodec {
 
     /// The question to answer in a query, if there is one.
     fn question_in(&self, message: &Message) -> Option<Question> {
-        let query = message.queries().iter().find(|query| {
+        let query = message.queries.iter().find(|query| {
             *query.name() == self.service
                 && matches!(query.query_type(), RecordType::PTR | RecordType::ANY)
         })?;
         // req: DSC-43
-        if message.answers().iter().any(|known| self.is_suppressed_by(known)) {
+        if message.answers.iter().any(|known| self.is_suppressed_by(known)) {
             return None;
         }
-        (message.id() != self.id).then(|| Question { id: message.id(), query: query.clone() })
+        (message.id != self.id).then(|| Question { id: message.id, query: query.clone() })
     }
 
     /// True if a known answer is this node's PTR record with at least half its TTL left
     /// (RFC 6762, section 7.1).
     fn is_suppressed_by(&self, known: &Record) -> bool {
-        *known.name() == self.service
-            && matches!(known.data(), RData::PTR(PTR(name)) if *name == self.name)
-            && known.ttl() >= self.ttl.div_ceil(2)
+        known.name == self.service
+            && matches!(&known.data, RData::PTR(PTR(name)) if *name == self.name)
+            && known.ttl >= self.ttl.div_ceil(2)
     }
+}
+
+fn query_with_id(id: u16) -> Message {
+    Message::new(id, MessageType::Query, OpCode::Query)
 }
 
 fn name(text: &str) -> Name {
@@ -203,7 +207,8 @@ mod tests {
     /// The question that `speaker` finds in a PTR query after `change` is applied to it.
     fn question(speaker: &MdnsCodec, change: impl FnOnce(&mut Message)) -> Option<Question> {
         let mut message = Message::from_vec(&speaker.encode_query()).expect("a query");
-        change(message.set_id(!speaker.id));
+        message.metadata.id = !speaker.id;
+        change(&mut message);
         match speaker.decode(&message.to_vec().expect("a short message"))? {
             MdnsMessage::Query(question) => Some(question),
             MdnsMessage::Response(_) => panic!("a query is not an answer"),
@@ -223,7 +228,7 @@ mod tests {
         let question = bytes(&format!("f8f8 0000 0001 0000 0000 0000 {service} 000c 0001"));
         assert!(matches!(speaker.decode(&question), Some(MdnsMessage::Query(_))));
 
-        let name = format!("08 736f6d65626f6479 {}", &service);
+        let name = format!("08 736f6d65626f6479 {service}");
         let name_bytes = bytes(&name).len();
         let peer = "12D3KooWJWEKvSFbben74C7H4YtKjhPMTDxd7gP7zxWSUEeF27st";
         let text = format!("dnsaddr=/ip4/192.168.1.7/tcp/45454/p2p/{peer}");
@@ -276,15 +281,15 @@ mod tests {
         let ours = speaker();
         for (kind, is_answered) in [(RecordType::ANY, true), (RecordType::A, false)] {
             let found = question(&ours, |query| {
-                query.queries_mut()[0].set_query_type(kind);
+                query.queries[0].set_query_type(kind);
             });
             assert_eq!(found.is_some(), is_answered, "{kind}");
         }
         let update = question(&ours, |query| {
-            query.set_op_code(OpCode::Update);
+            query.metadata.op_code = OpCode::Update;
         });
         let failure = question(&ours, |query| {
-            query.set_response_code(ResponseCode::ServFail);
+            query.metadata.response_code = ResponseCode::ServFail;
         });
         assert_eq!((update, failure), (None, None));
     }
@@ -300,9 +305,9 @@ mod tests {
         let address = "10.0.0.1:45454".parse().expect("an address");
         let reply = ours.legacy_reply(found.expect("a question"), &[address]);
         let reply = Message::from_vec(&reply).expect("a message");
-        assert_eq!((reply.id(), reply.queries()), (!ours.id, &[asked][..]));
-        let records = reply.answers().iter().chain(reply.additionals());
-        let records: Vec<_> = records.map(|one| (one.ttl(), one.mdns_cache_flush())).collect();
+        assert_eq!((reply.id, &reply.queries[..]), (!ours.id, &[asked][..]));
+        let records = reply.answers.iter().chain(&reply.additionals);
+        let records: Vec<_> = records.map(|one| (one.ttl, one.mdns_cache_flush)).collect();
         assert_eq!(records, [(10, false); 2]);
     }
 

@@ -145,7 +145,7 @@ impl Index {
 
     fn set_contact(&mut self, contact: &Contact) {
         let card = contact.card.as_deref().and_then(|card| Card::parse_trusted(card).ok());
-        let given = Some(&*contact.name).filter(|_| !is_placeholder(contact));
+        let given = (!is_placeholder(contact)).then_some(&*contact.name);
         let names = given.into_iter().chain(card.as_ref().map(Card::display_name));
         self.set(contact.identity, &Vec::from_iter(names.filter(|_| !is_tombstone(contact))));
     }

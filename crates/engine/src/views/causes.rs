@@ -250,7 +250,11 @@ fn remark(mut notice: Notice) -> Notice {
 /// Carrying for everyone and sending through neighbours need their explanation, so neither is a
 /// notice's button.
 fn without_carrying_first(notice: Notice) -> Notice {
-    if notice.actions.first().is_some_and(|it| matches!(it.action, CarryForEveryone | SendThroughNeighbours)) {
+    if notice
+        .actions
+        .first()
+        .is_some_and(|it| matches!(it.action, CarryForEveryone | SendThroughNeighbours))
+    {
         let text = notice.text.clone();
         return lead(notice, text, &[HowToFix]);
     }

@@ -121,6 +121,8 @@ impl Facts {
         match self.errands {
             _ if !self.is_beyond_reach => notice,
             None => notice.with_action(SendThroughNeighbours),
+            // A relay refuses what is dated too far ahead, and cannot say so through neighbours.
+            Some(_) if self.differs_from_carriers => notice.with_detail("view-check-clock"),
             Some(status) if status.has_answer => notice.with_detail("view-neighbours-answering"),
             Some(_) => notice.with_detail("view-neighbours-waiting"),
         }

@@ -63,6 +63,8 @@ pub(super) struct Facts {
     pub(super) has_pool: bool,
     /// The state of sending through neighbours, if that is on.
     pub(super) errands: Option<ErrandStatus>,
+    /// The wrappers of most neighbours do not fit our clock.
+    pub(super) differs_from_carriers: bool,
     /// A neighbour's internet could reach the relay that we cannot.
     pub(super) is_beyond_reach: bool,
     /// A message or a request has not been confirmed.
@@ -161,6 +163,11 @@ impl<D: Driver> Engine<D> {
             is_invisible: self.core.config.visibility == Visibility::Nobody,
             has_pool: self.driver.pool_terms().is_some(),
             errands: self.core.mesh.errand_status(now),
+            differs_from_carriers: self
+                .core
+                .mesh
+                .pool_status()
+                .is_some_and(|pool| pool.clock_offset_ms.is_some()),
             is_beyond_reach: self.core.mesh.is_beyond_reach(None),
             is_web_page: self.driver.is_web_page(),
             tor: self.driver.tor_consent(),

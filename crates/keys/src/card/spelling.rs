@@ -21,5 +21,5 @@ pub(super) fn read<'a>(field: &str, ext: &'a [u8]) -> Option<&'a str> {
     let called = core::str::from_utf8(items::find(ext, CARD_EXT_SPELLING)?).ok()?;
     // req: IDN-49
     let is_same = name::check(called).is_ok() && name::strip_invisible(called) == field;
-    Some(called).filter(|_| is_same)
+    is_same.then_some(called)
 }

@@ -233,7 +233,7 @@ fn tone(seconds: u32) -> Vec<u8> {
 /// Returns for how long the samples are loud and at a frequency, judged by their zero crossings.
 fn tone_millis(bytes: &[u8], hertz: usize) -> usize {
     let samples: Vec<i16> = bytes.as_chunks().0.iter().copied().map(i16::from_le_bytes).collect();
-    let windows = samples.chunks_exact(320).filter(|window| {
+    let windows = samples.as_chunks::<320>().0.iter().filter(|window| {
         let crossings = window.windows(2).filter(|pair| (pair[0] < 0) != (pair[1] < 0)).count();
         window.iter().any(|sample| *sample > 4000) && crossings.abs_diff(hertz / 25) <= 2
     });

@@ -21,7 +21,12 @@ impl Mesh {
         word: &StorageReceipt,
     ) -> Result<(), R::Error> {
         for (left, envelope_id) in self.relays.handle_storage_receipt(step, relay, word) {
-            self.record_stored_at_relay(step, (relay, word), (left.contact, left.purpose), envelope_id)?;
+            self.record_stored_at_relay(
+                step,
+                (relay, word),
+                (left.contact, left.purpose),
+                envelope_id,
+            )?;
         }
         Ok(())
     }

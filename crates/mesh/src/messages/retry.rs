@@ -137,9 +137,7 @@ impl Mesh {
         message.attempts = message.attempts.saturating_add(u32::from(acknowledged));
         let attempts = message.attempts;
         // Neighbours bring the recipient's receipt in days, and the relay stays out of reach.
-        let is_recent = |evidence: &Evidence| {
-            matches!(evidence, Evidence::AtRelay { at, .. } if now < at.saturating_add(WRAPPER_LIFE))
-        };
+        let is_recent = |evidence: &Evidence| matches!(evidence, Evidence::AtRelay { at, .. } if now < at.saturating_add(WRAPPER_LIFE));
         let is_patient = self.uses_neighbours() && message.evidence.iter().any(is_recent);
         let is_stale = |relay: &_| !is_patient && self.relays.has_failed(relay);
         // req: DLV-38

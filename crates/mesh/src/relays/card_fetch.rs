@@ -289,7 +289,11 @@ impl Mesh {
     }
 
     /// Returns the drops that may have a newer card of a contact, in the order of their use.
-    pub(super) fn drops_of(&self, contact: &IdentityKey, now: Now) -> Vec<(RelayAddress, MailboxKey)> {
+    pub(super) fn drops_of(
+        &self,
+        contact: &IdentityKey,
+        now: Now,
+    ) -> Vec<(RelayAddress, MailboxKey)> {
         let sources = self.card_sources(contact, 0, false, now).into_iter();
         sources.map(|source| (source.relay, source.mailbox)).collect()
     }

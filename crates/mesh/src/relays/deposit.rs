@@ -132,10 +132,13 @@ impl Relays {
         self.deposits.entries.values().filter_map(|entry| {
             let open = entry.targets.iter().filter(|place| place.state != TargetState::Done);
             let relays = Vec::from_iter(open.map(|place| place.relay));
-            let is_own =
-                entry.purpose != Purpose::Carried && self.signal(&entry.contact, &entry.id).is_none();
-            (is_own && relays.iter().all(|relay| self.has_failed(relay)))
-                .then_some((entry.id, entry.contact, relays))
+            let is_own = entry.purpose != Purpose::Carried
+                && self.signal(&entry.contact, &entry.id).is_none();
+            (is_own && relays.iter().all(|relay| self.has_failed(relay))).then_some((
+                entry.id,
+                entry.contact,
+                relays,
+            ))
         })
     }
 
@@ -265,8 +268,8 @@ impl Mesh {
         };
         let kind = if held.is_for_stranger() { MailboxKind::Intro } else { MailboxKind::Contact };
         // A request to a member mailbox has relays only while its recipient is a fellow member.
-        let members = Some(&self.contact_book.members)
-            .filter(|_| !matches!(held.purpose, Purpose::Message(_)))
+        let members = (!matches!(held.purpose, Purpose::Message(_)))
+            .then_some(&self.contact_book.members)
             .filter(|members| kind == MailboxKind::Contact || members.held.contains_key(&id));
         let relays = members
             .and_then(|members| members.relays_of(&contact, held.envelope.header().mailbox))

@@ -94,7 +94,8 @@ impl Relays {
     /// Returns the drops that were wanted lately, at the relays that have not answered.
     pub(super) fn unread_member_drops(&self) -> impl Iterator<Item = (RelayAddress, MailboxKey)> {
         let fetches = self.member_fetches.values();
-        fetches.flat_map(|fetch| fetch.relays.iter().map(|(relay, _)| (relay.clone(), fetch.mailbox)))
+        fetches
+            .flat_map(|fetch| fetch.relays.iter().map(|(relay, _)| (relay.clone(), fetch.mailbox)))
     }
 
     pub(crate) fn on_member_drop_read(&mut self, relay: RelayKey, mailbox: MailboxKey) {

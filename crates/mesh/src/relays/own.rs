@@ -314,7 +314,10 @@ impl Mesh {
         if has_room && core::mem::take(&mut known.full) {
             step.ready.events.push(Event::RelayUp { relay });
         }
-        Registration { is_first: self.record_registration(step, relay, mailbox), is_restored: is_back }
+        Registration {
+            is_first: self.record_registration(step, relay, mailbox),
+            is_restored: is_back,
+        }
     }
 
     /// Returns true if the mailbox was not registered at that relay before.

@@ -255,9 +255,9 @@ impl Scenario {
 
     /// Removes all injected failures.
     fn clear_failures(&mut self) {
-        for who in 0..3 {
-            self.world.people[who].fails_next = false;
-            self.world.people[who].clock_offset_ms = 0;
+        for person in &mut self.world.people {
+            person.fails_next = false;
+            person.clock_offset_ms = 0;
         }
         for who in 0..2 {
             self.block(who, false);
@@ -341,8 +341,8 @@ impl Scenario {
             self.world.pace = Duration::from_secs(6 * 3600);
             self.world.advance(Duration::from_secs(6 * 3600));
         }
-        for who in 0..3 {
-            let carried = self.world.people[who].store.carried();
+        for (who, person) in self.world.people.iter().enumerate() {
+            let carried = person.store.carried();
             prop_assert_eq!(carried, Ok(vec![]), "{} carries", who);
         }
         Ok(())

@@ -7,7 +7,7 @@ use quinn::crypto::rustls::{QuicClientConfig, QuicServerConfig};
 use tokio_rustls::rustls::client::danger::{
     HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier,
 };
-use tokio_rustls::rustls::crypto::{ring, verify_tls13_signature};
+use tokio_rustls::rustls::crypto::verify_tls13_signature;
 use tokio_rustls::rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName, UnixTime};
 use tokio_rustls::rustls::server::danger::{ClientCertVerified, ClientCertVerifier};
 use tokio_rustls::rustls::version::TLS13;
@@ -38,24 +38,26 @@ impl Certificate {
     }
 
     pub(super) fn client(self, peer_hash: [u8; 32]) -> io::Result<QuicClientConfig> {
-        let mut config = ClientConfig::builder_with_provider(Arc::new(ring::default_provider()))
-            .with_protocol_versions(&[&TLS13])
-            .map_err(io::Error::other)?
-            .dangerous()
-            .with_custom_certificate_verifier(Arc::new(Pinned(peer_hash)))
-            .with_client_auth_cert(vec![self.der], self.key)
-            .map_err(io::Error::other)?;
+        let mut config =
+            ClientConfig::builder_with_provider(Arc::new(crate::tls_crypto::provider()))
+                .with_protocol_versions(&[&TLS13])
+                .map_err(io::Error::other)?
+                .dangerous()
+                .with_custom_certificate_verifier(Arc::new(Pinned(peer_hash)))
+                .with_client_auth_cert(vec![self.der], self.key)
+                .map_err(io::Error::other)?;
         config.alpn_protocols = vec![ALPN.to_vec()];
         config.try_into().map_err(io::Error::other)
     }
 
     pub(super) fn server(self, peer_hash: [u8; 32]) -> io::Result<QuicServerConfig> {
-        let mut config = ServerConfig::builder_with_provider(Arc::new(ring::default_provider()))
-            .with_protocol_versions(&[&TLS13])
-            .map_err(io::Error::other)?
-            .with_client_cert_verifier(Arc::new(Pinned(peer_hash)))
-            .with_single_cert(vec![self.der], self.key)
-            .map_err(io::Error::other)?;
+        let mut config =
+            ServerConfig::builder_with_provider(Arc::new(crate::tls_crypto::provider()))
+                .with_protocol_versions(&[&TLS13])
+                .map_err(io::Error::other)?
+                .with_client_cert_verifier(Arc::new(Pinned(peer_hash)))
+                .with_single_cert(vec![self.der], self.key)
+                .map_err(io::Error::other)?;
         (config.alpn_protocols, config.send_tls13_tickets) = (vec![ALPN.to_vec()], 0);
         config.try_into().map_err(io::Error::other)
     }
@@ -97,7 +99,7 @@ macro_rules! signature_checks {
             certificate: &CertificateDer<'_>,
             signature: &DigitallySignedStruct,
         ) -> Result<HandshakeSignatureValid, Error> {
-            let algorithms = ring::default_provider().signature_verification_algorithms;
+            let algorithms = crate::tls_crypto::provider().signature_verification_algorithms;
             verify_tls13_signature(message, certificate, signature, &algorithms)
         }
 

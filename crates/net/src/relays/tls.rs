@@ -10,7 +10,7 @@ use tokio_rustls::rustls::client::WebPkiServerVerifier;
 use tokio_rustls::rustls::client::danger::{
     HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier,
 };
-use tokio_rustls::rustls::crypto::{CryptoProvider, ring, verify_tls13_signature};
+use tokio_rustls::rustls::crypto::{CryptoProvider, verify_tls13_signature};
 use tokio_rustls::rustls::pki_types::{CertificateDer, ServerName, UnixTime};
 use tokio_rustls::rustls::version::TLS13;
 use tokio_rustls::rustls::{
@@ -98,7 +98,7 @@ fn check_chain(
     others: &[CertificateDer<'_>],
 ) -> io::Result<()> {
     let verifier =
-        WebPkiServerVerifier::builder_with_provider(roots, Arc::new(ring::default_provider()));
+        WebPkiServerVerifier::builder_with_provider(roots, Arc::new(crate::tls_crypto::provider()));
     let name = server_name(host)?;
     // Building fails only without roots.
     let verifier = verifier.build().map_err(|_| CertificateError::UnknownIssuer.into());
@@ -122,7 +122,7 @@ fn is_self_signed(host: &str, own: &CertificateDer<'_>) -> bool {
 }
 
 fn accept_any() -> io::Result<ClientConfig> {
-    let verifier = Arc::new(AnyCertificate(Arc::new(ring::default_provider())));
+    let verifier = Arc::new(AnyCertificate(Arc::new(crate::tls_crypto::provider())));
     Ok(builder()?.dangerous().with_custom_certificate_verifier(verifier).with_no_client_auth())
 }
 
@@ -130,7 +130,7 @@ type Builder =
     tokio_rustls::rustls::ConfigBuilder<ClientConfig, tokio_rustls::rustls::WantsVerifier>;
 
 fn builder() -> io::Result<Builder> {
-    ClientConfig::builder_with_provider(Arc::new(ring::default_provider()))
+    ClientConfig::builder_with_provider(Arc::new(crate::tls_crypto::provider()))
         .with_protocol_versions(&[&TLS13])
         .map_err(io::Error::other)
 }

@@ -58,13 +58,13 @@ impl Served {
 impl CertificateSummary {
     pub(super) fn of(der: &[u8]) -> Self {
         let Ok(certificate) = Certificate::from_der(der) else { return Self::Missing };
-        let certificate = certificate.tbs_certificate;
-        let names = certificate.get::<SubjectAltName>().ok().flatten();
+        let certificate = certificate.tbs_certificate();
+        let names = certificate.get_extension::<SubjectAltName>().ok().flatten();
         let names = names.iter().flat_map(|(_, names)| &names.0).filter_map(name_of);
         Self::Issued {
             names: names.filter(|name| is_one_word(name)).collect(),
-            from: certificate.validity.not_before.to_unix_duration().as_secs(),
-            until: certificate.validity.not_after.to_unix_duration().as_secs(),
+            from: certificate.validity().not_before.to_unix_duration().as_secs(),
+            until: certificate.validity().not_after.to_unix_duration().as_secs(),
         }
     }
 

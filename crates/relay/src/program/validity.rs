@@ -2,7 +2,6 @@
 
 use tokio_rustls::rustls::RootCertStore;
 use tokio_rustls::rustls::client::{verify_server_cert_signed_by_trust_anchor, verify_server_name};
-use tokio_rustls::rustls::crypto::ring;
 use tokio_rustls::rustls::pki_types::pem::PemObject as _;
 use tokio_rustls::rustls::pki_types::{CertificateDer, ServerName, UnixTime};
 use tokio_rustls::rustls::server::ParsedCertificate;
@@ -43,11 +42,11 @@ impl Validity {
         let chain = CertificateDer::pem_slice_iter(files.certificate.as_bytes());
         let chain: Vec<_> = chain.collect::<Result<_, _>>().or(Err(invalid))?;
         let (der, others) = chain.split_first().ok_or(invalid)?;
-        let leaf = Certificate::from_der(der).or(Err(invalid))?.tbs_certificate;
+        let leaf = Certificate::from_der(der).or(Err(invalid))?.tbs_certificate().clone();
         let parsed = ParsedCertificate::try_from(der).or(Err(invalid))?;
         Ok(Self {
-            from: leaf.validity.not_before.to_unix_duration().as_secs(),
-            until: leaf.validity.not_after.to_unix_duration().as_secs(),
+            from: leaf.validity().not_before.to_unix_duration().as_secs(),
+            until: leaf.validity().not_after.to_unix_duration().as_secs(),
             covers: names.iter().map(|name| verify_server_name(&parsed, name).is_ok()).collect(),
             issuers: Issuers::of(&leaf, others),
             chain,
@@ -99,7 +98,7 @@ impl Validity {
 
     fn is_trusted(&self, roots: &RootCertStore, now: u64) -> bool {
         let now = UnixTime::since_unix_epoch(std::time::Duration::from_secs(now));
-        let algorithms = ring::default_provider().signature_verification_algorithms.all;
+        let algorithms = crate::tls_crypto::provider().signature_verification_algorithms.all;
         ParsedCertificate::try_from(&self.chain[0]).is_ok_and(|leaf| {
             let others = &self.chain[1..];
             verify_server_cert_signed_by_trust_anchor(&leaf, roots, others, now, algorithms).is_ok()
@@ -110,14 +109,19 @@ impl Validity {
 impl Issuers {
     fn of(leaf: &TbsCertificate, others: &[CertificateDer<'_>]) -> Self {
         let others = others.iter().filter_map(|der| Certificate::from_der(der).ok());
-        let mut others: Vec<_> = others.map(|other| other.tbs_certificate).collect();
-        others.retain(|other| other.subject != other.issuer);
-        let (mut anchor, mut intermediates) = (leaf.issuer.clone(), 0);
-        while let Some(index) = others.iter().position(|other| other.subject == anchor) {
-            (anchor, intermediates) = (others.remove(index).issuer, intermediates + 1);
+        let mut others: Vec<_> = others.map(|other| other.tbs_certificate().clone()).collect();
+        others.retain(|other| other.subject() != other.issuer());
+        let (mut anchor, mut intermediates) = (leaf.issuer().clone(), 0);
+        while let Some(index) = others.iter().position(|other| *other.subject() == anchor) {
+            (anchor, intermediates) = (others.remove(index).issuer().clone(), intermediates + 1);
         }
-        let is_published = matches!(leaf.get::<AuthorityInfoAccessSyntax>(), Ok(Some(_)));
-        Self { intermediates, anchor, is_self_issued: leaf.subject == leaf.issuer, is_published }
+        let is_published = matches!(leaf.get_extension::<AuthorityInfoAccessSyntax>(), Ok(Some(_)));
+        Self {
+            intermediates,
+            anchor,
+            is_self_issued: leaf.subject() == leaf.issuer(),
+            is_published,
+        }
     }
 }
 

@@ -9,7 +9,6 @@ use tokio::io::{AsyncRead, AsyncWrite, AsyncWriteExt as _};
 use tokio::time::timeout;
 use tokio_rustls::TlsAcceptor;
 use tokio_rustls::rustls::ServerConfig;
-use tokio_rustls::rustls::crypto::ring;
 use tokio_rustls::rustls::pki_types::pem::PemObject as _;
 use tokio_rustls::rustls::pki_types::{CertificateDer, PrivateKeyDer};
 use tokio_rustls::rustls::server::{ClientHello, ResolvesServerCert};
@@ -86,11 +85,12 @@ impl Tls {
 
     fn with_protocols(protocols: &[&[u8]]) -> Result<Self, TlsError> {
         let shown = Arc::new(CertResolver::default());
-        let mut config = ServerConfig::builder_with_provider(Arc::new(ring::default_provider()))
-            .with_safe_default_protocol_versions()
-            .map_err(|error| TlsError::Unusable(error.to_string()))?
-            .with_no_client_auth()
-            .with_cert_resolver(Arc::clone(&shown) as _);
+        let mut config =
+            ServerConfig::builder_with_provider(Arc::new(crate::tls_crypto::provider()))
+                .with_safe_default_protocol_versions()
+                .map_err(|error| TlsError::Unusable(error.to_string()))?
+                .with_no_client_auth()
+                .with_cert_resolver(Arc::clone(&shown) as _);
         config.alpn_protocols = protocols.iter().map(|id| id.to_vec()).collect();
         Ok(Self { config: Arc::new(config), resolver: shown })
     }
@@ -113,7 +113,9 @@ impl Tls {
         params.custom_extensions.push(rcgen::CustomExtension::new_acme_identifier(digest));
         let key = rcgen::KeyPair::generate().map_err(unusable)?;
         let certificate = params.self_signed(&key).map_err(unusable)?.der().clone();
-        let key = ring::sign::any_supported_type(&PrivateKeyDer::Pkcs8(key.serialize_der().into()));
+        let key = crate::tls_crypto::provider()
+            .key_provider
+            .load_private_key(PrivateKeyDer::Pkcs8(key.serialize_der().into()));
         let key = key.map_err(|error| TlsError::Unusable(error.to_string()))?;
         // `CertifiedKey::from_der` would refuse the critical extension.
         let answer = Arc::new(CertifiedKey::new(vec![certificate], key));
@@ -183,7 +185,7 @@ fn parse(files: &TlsFiles) -> Result<Arc<CertifiedKey>, TlsError> {
     }
     // The parse error is omitted, because it could quote part of the key.
     let key = PrivateKeyDer::from_pem_slice(files.key.as_bytes()).map_err(|_| TlsError::NoKey)?;
-    CertifiedKey::from_der(chain, key, &ring::default_provider())
+    CertifiedKey::from_der(chain, key, &crate::tls_crypto::provider())
         .map(Arc::new)
         .map_err(|error| TlsError::Unusable(error.to_string()))
 }

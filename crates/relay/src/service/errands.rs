@@ -82,8 +82,10 @@ impl Shared {
     /// Returns false if the mailbox is not registered yet.
     async fn put_errand(&self, mailbox: MailboxKey, drop: SignedDrop) -> Result<bool, Status> {
         let blob = drop.blob.try_into().map_err(|_| invalid())?;
-        let put = PutCard { mailbox, card: CardDrop { seq: drop.seq, blob, signature: drop.signature } };
-        let answer = self.jobs.submit(|reply| Job::PutCard(put, reply)).await.map_err(unavailable)?;
+        let put =
+            PutCard { mailbox, card: CardDrop { seq: drop.seq, blob, signature: drop.signature } };
+        let answer =
+            self.jobs.submit(|reply| Job::PutCard(put, reply)).await.map_err(unavailable)?;
         Ok(answer.result != PutCardResult::Unregistered)
     }
 
@@ -93,9 +95,14 @@ impl Shared {
     }
 
     /// Returns `None` if there is no place for the mailbox.
-    async fn fetch_errand(&self, peer: &Peer, fetch: &Fetch) -> Result<Option<Vec<Answer>>, Status> {
+    async fn fetch_errand(
+        &self,
+        peer: &Peer,
+        fetch: &Fetch,
+    ) -> Result<Option<Vec<Answer>>, Status> {
         let (mailbox, origin, epoch) = (fetch.mailbox(), peer.origin(), self.follower.epoch());
-        let read = self.readers.read(move |it| it.queued(&mailbox, 0, FETCHED_MAX, FETCHED_BYTES_MAX));
+        let read =
+            self.readers.read(move |it| it.queued(&mailbox, 0, FETCHED_MAX, FETCHED_BYTES_MAX));
         let queued = read.await.map_err(unavailable)?;
         let bytes: usize = queued.iter().map(|one| one.envelope.len()).sum();
         self.admit(peer, (bytes / BYTES_PER_CALL) as u32)?;
@@ -103,9 +110,11 @@ impl Shared {
 
         // An errand has no invite code.
         // req: ERD-11
-        let (permit, has_token) = (self.access.registration.admit(None), self.admit_mailbox(origin));
-        let permit = permit
-            .and_then(|code| if has_token { Ok(code) } else { Err(self.mailbox_rate_limit(origin)) });
+        let (permit, has_token) =
+            (self.access.registration.admit(None), self.admit_mailbox(origin));
+        let permit = permit.and_then(|code| {
+            if has_token { Ok(code) } else { Err(self.mailbox_rate_limit(origin)) }
+        });
         let deposit_key = fetch.deposit_key().copied().map(DepositKey::from_bytes);
         let (proof, oldest) = (Proof { mailbox, deposit_key, origin, permit }, fetched.positions());
         let result = self.jobs.submit(|reply| Job::Fetch(proof, (epoch, oldest), reply)).await;

@@ -34,7 +34,7 @@ struct Faulty {
 }
 
 fn panic_if_due(left: &AtomicUsize) {
-    let due = left.fetch_update(Ordering::SeqCst, Ordering::SeqCst, |left| left.checked_sub(1));
+    let due = left.try_update(Ordering::SeqCst, Ordering::SeqCst, |left| left.checked_sub(1));
     assert!(due.is_err(), "a mistake that a test makes");
 }
 

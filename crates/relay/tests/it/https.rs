@@ -83,6 +83,7 @@ impl Drop for Program {
 }
 
 /// Connects, trusting only `root`.
+#[expect(deprecated, reason = "a local test connection needs no post-quantum key exchange")]
 pub(crate) async fn connect(
     address: SocketAddr,
     name: &str,

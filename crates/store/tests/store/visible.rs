@@ -43,7 +43,9 @@ fn in_form(needle: &[u8], form: &str) -> Vec<u8> {
 fn base64(needle: &[u8], skip: usize) -> Vec<u8> {
     const ALPHABET: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
     needle[skip..]
-        .chunks_exact(3)
+        .as_chunks::<3>()
+        .0
+        .iter()
         .flat_map(|group| {
             let word = u32::from_be_bytes([0, group[0], group[1], group[2]]);
             [18, 12, 6, 0].map(|shift| ALPHABET[(word >> shift) as usize & 63])

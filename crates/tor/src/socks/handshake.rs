@@ -78,7 +78,11 @@ impl Handshake {
     /// True if the proxy selected another method, rejected the credentials, or is not SOCKS5.
     fn is_refused(&self) -> bool {
         let head = self.0.borrow();
-        head.chunks_exact(2).zip(AUTHENTICATED.chunks(2)).any(|(got, wanted)| got != wanted)
+        head.as_chunks::<2>()
+            .0
+            .iter()
+            .zip(AUTHENTICATED.chunks(2))
+            .any(|(got, wanted)| got != wanted)
     }
 
     /// The version and code of the reply, once both have arrived.

@@ -45,7 +45,7 @@ fn set_constant(file: &File) -> io::Result<()> {
         return outcome;
     }
     // Drivers convert every date with today's offset.
-    set(file, fat_epoch_at(jiff::Zoned::now().offset().seconds()))
+    set(file, fat_epoch_at(jiff::ZonedDateTime::now().offset().seconds()))
 }
 
 /// Returns the instant that FAT stores as its earliest, this many seconds east of UTC.

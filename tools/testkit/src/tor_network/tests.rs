@@ -1,5 +1,4 @@
 use std::env;
-use std::io::{Read as _, Write as _};
 use std::net::TcpStream;
 use std::time::{Duration, Instant};
 

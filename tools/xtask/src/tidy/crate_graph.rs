@@ -20,7 +20,10 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
     ("link", &["wire", "keys", "model"]),
     ("records", &["files", "seal", "keys", "model"]),
     ("mesh-io", &["files", "records", "wire", "seal", "keys", "model"]),
-    ("mesh", &["errands", "files", "mesh-io", "records", "wire", "seal", "keys", "model", "textnorm"]),
+    (
+        "mesh",
+        &["errands", "files", "mesh-io", "records", "wire", "seal", "keys", "model", "textnorm"],
+    ),
     ("groups", &["records", "seal", "files", "keys", "model"]),
     ("devices", &["records", "seal", "files", "keys", "model"]),
     ("rpc", &["wire", "model"]),

@@ -158,7 +158,7 @@ impl Saver<'_> {
 
     /// Lets the downloads overlap. A refusal recurs when that file is saved, and is reported then.
     async fn start_downloads(&self, chosen: &[TimelineItem]) -> Result<(), Failure> {
-        let to = Some(files::prepare_folder(self.folder)?).filter(|_| !self.is_dated);
+        let to = (!self.is_dated).then_some(files::prepare_folder(self.folder)?);
         for item in chosen.iter().filter(|item| needs_download(item)) {
             let (id, to) = (item.message.message_id.clone(), to.clone());
             let _reported_later = self.session.request(Request::StartFile { id, to }).await;

@@ -91,7 +91,7 @@ fn thumbnail(worker: &Worker, source: &Source, side: u32) -> Option<Pixels> {
     match source {
         Source::Path(path) => decode_file(worker, path, side).as_ref().map(to_pixels),
         Source::Pasted(pixels) => {
-            let [width, height] = pixels.size.map(|side| u32::try_from(side).unwrap_or(0));
+            let [width, height] = pixels.resolution().map(|side| u32::try_from(side).unwrap_or(0));
             let whole = RgbaImage::from_raw(width, height, pixels.as_raw().to_vec())?;
             let step = width.max(height).div_ceil(side).max(1);
             let small =

@@ -123,9 +123,10 @@ fn prepare(worker: &Worker, item: &Attachment, as_file: bool) -> Result<Outgoing
         Source::Path(path) => Outgoing::file(path),
         Source::Folder { path, with_hidden, .. } => Ok(Outgoing::folder(path, *with_hidden)?.0),
         Source::Pasted(pixels) => {
-            let [width, height] = pixels.size.map(|side| u32::try_from(side).unwrap_or(u32::MAX));
+            let [width, height] =
+                pixels.resolution().map(|side| u32::try_from(side).unwrap_or(u32::MAX));
             let rgba: Vec<u8> =
-                pixels.pixels.iter().flat_map(|one| one.to_srgba_unmultiplied()).collect();
+                pixels.pixels().iter().flat_map(|one| one.to_srgba_unmultiplied()).collect();
             worker
                 .prepare_rgba(width, height, &rgba)
                 .map(Outgoing::picture)

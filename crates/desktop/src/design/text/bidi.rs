@@ -249,11 +249,10 @@ fn sub_job(job: &LayoutJob, range: Range<usize>, text: Option<&str>, wrap: f32) 
             let piece = text.unwrap_or_else(|| &job.text[from..to]);
             let start = out.text.len();
             out.text.push_str(piece);
-            out.sections.push(LayoutSection {
-                leading_space: 0.0,
-                byte_range: ByteIndex(start)..ByteIndex(out.text.len()),
-                format: section.format.clone(),
-            });
+            out.sections.push(LayoutSection::new(
+                ByteIndex(start)..ByteIndex(out.text.len()),
+                section.format.clone(),
+            ));
         }
     }
     out

@@ -83,7 +83,7 @@ pub(super) fn preview(picture: &Picture) -> Picture {
     let size = [width / step, height / step];
     let mut rgba = Vec::with_capacity(size[0] * size[1] * 4);
     for line in picture.rgba.chunks_exact((width * 4).max(1)).step_by(step).take(size[1]) {
-        rgba.extend(line.chunks_exact(4).step_by(step).take(size[0]).flatten());
+        rgba.extend(line.as_chunks::<4>().0.iter().step_by(step).take(size[0]).flatten());
     }
     Picture { size, rgba }
 }

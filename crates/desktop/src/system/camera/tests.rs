@@ -47,7 +47,13 @@ fn without_tables(jpeg: &[u8]) -> Vec<u8> {
 
 fn yuyv(picture: &Picture) -> Vec<u8> {
     let light = |dot: &[u8]| (16 + u32::from(dot[1]) * 219 / 255) as u8;
-    picture.rgba.chunks_exact(8).flat_map(|two| [light(two), 128, light(&two[4..]), 128]).collect()
+    picture
+        .rgba
+        .as_chunks::<8>()
+        .0
+        .iter()
+        .flat_map(|two| [light(two), 128, light(&two[4..]), 128])
+        .collect()
 }
 
 /// Returns the events after scanning the same frame several times.
@@ -94,7 +100,7 @@ fn colours_are_those_of_the_standard() {
     let frame = Frame { format: Format::Yuyv, size: [10, 1], bytes: bytes.as_flattened() };
     let picture = pixels::picture(&frame).expect("whole");
     let wanted = [[255, 255, 255], [0, 0, 0], [255, 0, 0], [0, 255, 0], [0, 0, 255]];
-    for (two, wanted) in picture.rgba.chunks_exact(8).zip(wanted) {
+    for (two, wanted) in picture.rgba.as_chunks::<8>().0.iter().zip(wanted) {
         assert_eq!(two[..4], two[4..]);
         assert!(two.iter().zip(wanted).all(|(is, wanted)| is.abs_diff(wanted) <= 2), "{two:?}");
     }

@@ -5,7 +5,7 @@ use std::sync::mpsc::{self, Sender};
 use std::time::{Duration, Instant};
 
 use futures_lite::StreamExt as _;
-use zbus::zvariant::Value;
+use zbus::Variant;
 use zbus::{Connection, MatchRule, Message, MessageStream, block_on, connection, message};
 
 use super::{Click, Notification, line, truncate};
@@ -70,8 +70,8 @@ impl Drop for Notifier {
 /// Shows an error that stays after the process has exited. Blocks until the service answers.
 pub fn show_error(text: &str) {
     let show = async {
-        let service = connection::Builder::session()?.method_timeout(CALL_TIMEOUT).build().await?;
-        let hints = HashMap::from([("desktop-entry", Value::from(APP_ID))]);
+        let service = connection::Builder::session().method_timeout(CALL_TIMEOUT).build().await?;
+        let hints = HashMap::from([("desktop-entry", Variant::from(APP_ID))]);
         let actions: &[&str] = &[];
         let whole = (APP_NAME, 0_u32, APP_ID, APP_NAME, text, actions, hints, -1_i32);
         call(&service, "Notify", &whole).await
@@ -84,7 +84,7 @@ pub fn show_error(text: &str) {
 /// Asks if the desktop has a notification service. `then` is called on another thread.
 pub fn probe(then: impl FnOnce(bool) + Send + 'static) {
     let ask = async {
-        let service = connection::Builder::session()?.method_timeout(CALL_TIMEOUT).build().await?;
+        let service = connection::Builder::session().method_timeout(CALL_TIMEOUT).build().await?;
         call(&service, "GetCapabilities", &()).await
     };
     spawn_named("probe notifications", move || then(block_on(ask).is_ok()));
@@ -239,11 +239,11 @@ impl<F: Fn(Click)> Worker<F> {
             actions.extend(note.actions.iter().flat_map(|(name, words)| [&**name, &**words]));
         }
         let hints = HashMap::from([
-            ("desktop-entry", Value::from(APP_ID)),
-            ("category", Value::from("im.received")),
+            ("desktop-entry", Variant::from(APP_ID)),
+            ("category", Variant::from("im.received")),
             match alert {
-                Alert::Sound => ("sound-name", Value::from(SOUND)),
-                Alert::Silent => ("suppress-sound", Value::from(true)),
+                Alert::Sound => ("sound-name", Variant::from(SOUND)),
+                Alert::Silent => ("suppress-sound", Variant::from(true)),
             },
         ]);
         let replaces = self.shown.get(chat).copied().unwrap_or(0);
@@ -268,20 +268,20 @@ impl<F: Fn(Click)> Worker<F> {
 
 async fn call<B>(service: &Connection, method: &str, body: &B) -> zbus::Result<Message>
 where
-    B: serde::Serialize + zbus::zvariant::DynamicType,
+    B: serde::Serialize + zbus::DynamicType,
 {
     service.call_method(Some(SERVICE), PATH, Some(SERVICE), method, body).await
 }
 
 /// Connects to the service and forwards its signals from then on.
 async fn connect(orders: Sender<NotifierCommand>) -> zbus::Result<Connection> {
-    let service = connection::Builder::session()?.method_timeout(CALL_TIMEOUT).build().await?;
+    let service = connection::Builder::session().method_timeout(CALL_TIMEOUT).build().await?;
     let rule = MatchRule::builder()
         .msg_type(message::Type::Signal)
-        .sender(SERVICE)?
-        .interface(SERVICE)?
-        .path(PATH)?
-        .build();
+        .sender(SERVICE)
+        .interface(SERVICE)
+        .path(PATH)
+        .build()?;
     let mut signals = MessageStream::for_match_rule(rule, &service, None).await?;
     let listen = async move {
         while let Some(Ok(signal)) = signals.next().await {
@@ -293,7 +293,7 @@ async fn connect(orders: Sender<NotifierCommand>) -> zbus::Result<Connection> {
         }
         let _ended = orders.send(NotifierCommand::Disconnected);
     };
-    service.executor().spawn(listen, "notifications").detach();
+    std::thread::Builder::new().name("notification signals".into()).spawn(|| block_on(listen))?;
     Ok(service)
 }
 

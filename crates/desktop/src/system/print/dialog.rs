@@ -3,8 +3,8 @@
 use std::collections::HashMap;
 use std::fs::File;
 
-use zbus::zvariant::{Fd, OwnedValue, Value};
 use zbus::{Connection, block_on};
+use zbus::{Fd, OwnedVariant, Variant};
 
 use super::PrintOutcome;
 use crate::system::portal;
@@ -27,16 +27,16 @@ async fn print_via_portal(title: &str, page: File) -> zbus::Result<portal::Porta
     let bus = Connection::session().await?;
     // No parent window is given.
     let window = "";
-    let nothing = HashMap::<&str, Value<'_>>::new;
+    let nothing = HashMap::<&str, Variant<'_>>::new;
     let settings = portal::request(&bus, PRINT, "PreparePrint", |options| {
         (window, title, nothing(), nothing(), options)
     });
     let portal::PortalResponse::Accepted(settings) = settings.await? else {
         return Ok(portal::PortalResponse::Cancelled);
     };
-    let token = settings.get("token").map(OwnedValue::try_clone).transpose()?;
+    let token = settings.get("token").map(OwnedVariant::try_clone).transpose()?;
     portal::request(&bus, PRINT, "Print", |mut options| {
-        options.extend(token.map(|token| ("token", Value::from(token))));
+        options.extend(token.map(|token| ("token", Variant::from(token))));
         (window, title, Fd::from(std::os::fd::OwnedFd::from(page)), options)
     })
     .await

@@ -5,12 +5,12 @@ use std::sync::mpsc::{self, Sender};
 
 use zbus::Connection;
 use zbus::message::Header;
-use zbus::zvariant::{OwnedFd, OwnedObjectPath, OwnedValue, Value};
+use zbus::{OwnedFd, OwnedObjectPath, OwnedVariant, Variant};
 
 use super::*;
 use crate::system::{portal, test};
 
-type PortalOptions = HashMap<String, OwnedValue>;
+type PortalOptions = HashMap<String, OwnedVariant>;
 
 /// A mock print portal that accepts every job except one titled "no".
 struct Printer(Sender<(u32, String)>);
@@ -28,7 +28,7 @@ impl Printer {
         _page: PortalOptions,
         options: PortalOptions,
     ) -> OwnedObjectPath {
-        let answer = (u32::from(title == "no"), HashMap::from([("token", Value::from(41_u32))]));
+        let answer = (u32::from(title == "no"), HashMap::from([("token", Variant::from(41_u32))]));
         portal::tests::answer(bus, &header, &options, answer).await
     }
 

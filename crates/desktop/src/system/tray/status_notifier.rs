@@ -205,7 +205,7 @@ fn paint(mark: Badge) -> Vec<ksni::Icon> {
     let paint = |&side: &usize| {
         let mut data = icon(side, mark).rgba;
         // Trays expect ARGB order.
-        data.chunks_exact_mut(4).for_each(|dot| dot.rotate_right(1));
+        data.as_chunks_mut::<4>().0.iter_mut().for_each(|dot| dot.rotate_right(1));
         let side = i32::try_from(side).unwrap_or_default();
         ksni::Icon { width: side, height: side, data }
     };

@@ -128,7 +128,7 @@ pub(super) fn show(
     let mut chosen = None;
     let close = menu(ui, "talk message", from, |ui| chosen = open.show_rows(ui, talk, &rows));
     match chosen.map(|index| rows.swap_remove(index).choice) {
-        None => memory.menu = Some(open).filter(|_| !close),
+        None => memory.menu = (!close).then_some(open),
         Some(Choice::React) => memory.reaction_picker = Some(ReactionPicker::new(key, from)),
         Some(Choice::Delivery) => {
             out.push(memory.show_delivery(list.key(list.find(key)), from, items));

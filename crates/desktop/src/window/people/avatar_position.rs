@@ -123,13 +123,13 @@ impl Position {
     }
 
     fn crop(&mut self, picture: &Frames) -> Option<Frames> {
-        let (pixels, _) = picture.0.first().filter(|(pixels, _)| !pixels.pixels.is_empty())?;
+        let (pixels, _) = picture.0.first().filter(|(pixels, _)| !pixels.pixels().is_empty())?;
         let square = self.square(textures::size_of(picture));
         let side = square.width().round() as usize;
         let x = (square.left() as usize).min(pixels.width() - side);
         let y = (square.top() as usize).min(pixels.height() - side);
         let kept = pixels.region_by_pixels([x, y], [side, side]);
-        Some(Frames::still(Pixels::new(kept.size, kept.pixels)))
+        Some(Frames::still(Pixels::new(kept.resolution(), kept.pixels().to_vec())))
     }
 }
 

@@ -48,7 +48,7 @@ impl EnterPane {
                     None
                 }
                 // An invite that is typed by hand is incomplete until the end.
-                Pasted::Invalid(id) => Some(id).filter(|_| self.text.trim().len() > 5),
+                Pasted::Invalid(id) => (self.text.trim().len() > 5).then_some(id),
                 Pasted::Nothing => None,
             };
         }

@@ -101,7 +101,7 @@ pub(super) fn restore_row(ui: &mut Ui, desk: &mut SettingsContext<'_, '_>) {
 /// Suggests a file in the home folder that is named after the day of `now`.
 fn new_form(now: u64) -> BackupForm {
     let now = jiff::Timestamp::from_millisecond(now.cast_signed()).unwrap_or_default();
-    let day = now.to_zoned(jiff::tz::TimeZone::system()).date();
+    let day = now.to_zoned_datetime(jiff::tz::TimeZone::system()).date();
     let mut form = BackupForm::default();
     form.file.text = format!("~/backup-{day}.tortalk");
     form

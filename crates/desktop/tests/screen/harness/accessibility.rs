@@ -2,8 +2,8 @@
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;
-use zbus::zvariant::{DynamicType, OwnedObjectPath, Type, Value};
 use zbus::{Connection, block_on};
+use zbus::{DynamicType, OwnedObjectPath, Type, Variant};
 
 use super::desktop::connect;
 use super::wait_for;
@@ -86,7 +86,7 @@ impl ScreenReader {
         let address: String = wait_for("the accessibility bus", || {
             call(session, &launcher, "org.a11y.Bus.GetAddress", &())
         });
-        let enabled = ("org.a11y.Status", "IsEnabled", Value::from(true));
+        let enabled = ("org.a11y.Status", "IsEnabled", Variant::from(true));
         call::<()>(session, &launcher, "org.freedesktop.DBus.Properties.Set", &enabled)
             .expect("accessibility can be enabled");
         Self { bus: connect(&address) }

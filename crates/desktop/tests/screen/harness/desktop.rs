@@ -358,6 +358,6 @@ impl Drop for Session {
 
 /// Connects to the bus at `address`.
 pub(super) fn connect(address: &str) -> Connection {
-    let builder = connection::Builder::address(address).expect("a bus address");
+    let builder = connection::Builder::address(address);
     block_on(builder.method_timeout(TIMEOUT / 6).build()).expect("the bus is running")
 }

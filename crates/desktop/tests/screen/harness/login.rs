@@ -5,8 +5,8 @@ use std::os::unix::net::UnixStream;
 use std::sync::mpsc::{self, Receiver, Sender};
 
 use serde::Serialize;
-use zbus::zvariant::{DynamicType, OwnedFd, OwnedObjectPath};
 use zbus::{Connection, block_on};
+use zbus::{DynamicType, OwnedFd, OwnedObjectPath};
 
 use super::TIMEOUT;
 

@@ -145,7 +145,7 @@ struct KeyRecorder(Vec<Vec<u8>>);
 impl Entropy for KeyRecorder {
     fn fill(&mut self, out: &mut [u8]) {
         OsEntropy.fill(out);
-        self.0.extend(out.chunks_exact(32).map(<[u8]>::to_vec));
+        self.0.extend(out.as_chunks::<32>().0.iter().map(Vec::from));
     }
 }
 

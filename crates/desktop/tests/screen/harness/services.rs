@@ -3,8 +3,8 @@
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use zbus::zvariant::{OwnedValue, Value};
 use zbus::{Connection, block_on};
+use zbus::{OwnedVariant, Variant};
 
 use super::accessibility::{call, object};
 use super::wait_for;
@@ -83,7 +83,7 @@ impl Daemon {
         title: String,
         body: String,
         _actions: Vec<String>,
-        hints: HashMap<String, OwnedValue>,
+        hints: HashMap<String, OwnedVariant>,
         _timeout: i32,
     ) -> u32 {
         let mut log = self.0.lock();
@@ -107,7 +107,7 @@ pub(crate) struct TrayHost {
 }
 
 /// Id, properties and children of a `com.canonical.dbusmenu` entry.
-type MenuEntry = (i32, HashMap<String, OwnedValue>, Vec<OwnedValue>);
+type MenuEntry = (i32, HashMap<String, OwnedVariant>, Vec<OwnedVariant>);
 
 impl TrayHost {
     pub(super) fn start(bus: Connection) -> Self {
@@ -144,7 +144,7 @@ impl TrayHost {
         self.property("Title").try_into().expect("a text")
     }
 
-    fn property(&self, name: &str) -> OwnedValue {
+    fn property(&self, name: &str) -> OwnedVariant {
         let item = object(&self.wait_for_icon(), "/StatusNotifierItem");
         let property = ("org.kde.StatusNotifierItem", name);
         call(&self.bus, &item, "org.freedesktop.DBus.Properties.Get", &property)
@@ -165,7 +165,7 @@ impl TrayHost {
         let mut entries = entries.into_iter().filter_map(|entry| MenuEntry::try_from(entry).ok());
         let (id, ..) = entries.find(has_label).expect("the menu has this entry");
         // After "Quit" the app may exit before it replies.
-        let event = (id, "clicked", Value::from(0), 0_u32);
+        let event = (id, "clicked", Variant::from(0), 0_u32);
         call::<()>(&self.bus, &menu, "com.canonical.dbusmenu.Event", &event);
     }
 }

@@ -1,6 +1,6 @@
 //! The packets that a running responder sends, observed in a network namespace.
 
-use hickory_proto::op::{Message, MessageType, Query};
+use hickory_proto::op::{Message, MessageType, OpCode, Query};
 use hickory_proto::rr::{Name, Record, RecordType};
 use tokio::time::timeout;
 use tortalk_model::InstanceId;
@@ -59,8 +59,8 @@ fn start_discovery() -> Discovery {
 
 fn query(id: u16, known: Option<Record>) -> Vec<u8> {
     let service = Name::from_ascii("_p2p._udp.local.").expect("a name");
-    let mut message = Message::new();
-    message.set_id(id).add_query(Query::query(service, RecordType::PTR)).add_answers(known);
+    let mut message = Message::new(id, MessageType::Query, OpCode::Query);
+    message.add_query(Query::query(service, RecordType::PTR)).add_answers(known);
     message.to_vec().expect("a short message")
 }
 
@@ -74,7 +74,7 @@ async fn receive(socket: &UdpSocket) -> Vec<u8> {
 /// The PTR record of a response.
 fn pointer(datagram: &[u8]) -> Option<Record> {
     let mut message = Message::from_vec(datagram).ok()?;
-    (message.message_type() == MessageType::Response).then(|| message.take_answers().remove(0))
+    (message.message_type == MessageType::Response).then(|| message.answers.remove(0))
 }
 
 struct Observer(UdpSocket);
@@ -104,7 +104,7 @@ impl Observer {
             if datagram == MARKER {
                 return count;
             }
-            count += usize::from(pointer(&datagram).is_some_and(|record| record.ttl() == 0));
+            count += usize::from(pointer(&datagram).is_some_and(|record| record.ttl == 0));
         }
     }
 }
@@ -138,8 +138,8 @@ fn legacy_queries_get_unicast_replies() {
 
         // Queries are handled in order, so the first two have been ignored.
         let reply = Message::from_vec(&receive(&near).await).expect("a message");
-        assert!(reply.id() >= 3, "the known answer did not suppress the reply");
-        assert_eq!((reply.answers()[0].data(), reply.answers()[0].ttl()), (known.data(), 10));
+        assert!(reply.id >= 3, "the known answer did not suppress the reply");
+        assert_eq!((&reply.answers[0].data, reply.answers[0].ttl), (&known.data, 10));
         let far = far.into_std().expect("a socket");
         assert!(far.recv(&mut [0; 512]).is_err(), "an off-link source got a reply");
     });
@@ -176,11 +176,11 @@ fn shutting_down_sends_one_goodbye() {
         discovery.shut_down().await;
         let goodbye = loop {
             let record = observer.answer().await;
-            if record.ttl() == 0 {
+            if record.ttl == 0 {
                 break record;
             }
         };
-        assert_eq!(goodbye.data(), announced.data());
+        assert_eq!(goodbye.data, announced.data);
         assert_eq!(observer.goodbyes().await, 0);
     });
 }

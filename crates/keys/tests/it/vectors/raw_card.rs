@@ -151,7 +151,7 @@ pub(crate) fn relay(kind: u8, address: &[u8], port: u16) -> Vec<u8> {
 pub(crate) fn sealing_key(seed: u8) -> Vec<u8> {
     let bytes = (0..1216u32).map(|i| (i.wrapping_mul(167) >> 3) as u8 ^ seed);
     let mut bytes: Vec<u8> = bytes.collect();
-    for three in bytes[..1152].chunks_exact_mut(3) {
+    for three in bytes[..1152].as_chunks_mut::<3>().0.iter_mut() {
         three[1] &= 0xf7;
         three[2] &= 0x7f;
     }

@@ -308,7 +308,7 @@ async fn accept_tls(
     certificate: CertificateDer<'static>,
     key: PrivateKeyDer<'static>,
 ) -> tokio_rustls::server::TlsStream<tokio::net::TcpStream> {
-    let provider = Arc::new(tokio_rustls::rustls::crypto::ring::default_provider());
+    let provider = Arc::new(crate::tls_crypto::provider());
     let mut config = ServerConfig::builder_with_provider(provider)
         .with_safe_default_protocol_versions()
         .unwrap()

@@ -119,7 +119,7 @@ impl Bucket {
             objects.extend(page.contents.into_iter().filter_map(|object| {
                 let key = object.key.replace("%2F", "/");
                 let key = key.splitn(depth + 1, '/').nth(depth)?.to_owned();
-                Some(Object { key, modified: object.last_modified.as_deref().and_then(parse_time) })
+                Some(Object { key, modified: object.last_modified.and_then(to_millis) })
             }));
             token = page.next_continuation_token;
             if token.is_none() {
@@ -207,8 +207,8 @@ fn locate(name: &str, endpoint: Option<&str>, region: &str) -> Option<rusty_s3::
     rusty_s3::Bucket::new(endpoint, style, name.to_owned(), region.to_owned()).ok()
 }
 
-fn parse_time(text: &str) -> Option<UnixMillis> {
-    text.parse::<Timestamp>().ok()?.as_millisecond().try_into().ok().map(UnixMillis)
+fn to_millis(time: Timestamp) -> Option<UnixMillis> {
+    time.as_millisecond().try_into().ok().map(UnixMillis)
 }
 
 #[cfg(test)]

@@ -92,7 +92,10 @@ impl Advice {
 /// Returns the identifier of a chain's first certificate, if it names its issuer's key.
 pub(super) fn identify(chain: &str) -> Option<CertificateIdentifier<'static>> {
     let der = CertificateDer::from_pem_slice(chain.as_bytes()).ok()?;
-    let leaf = Certificate::from_der(&der).ok()?.tbs_certificate;
-    let issuer = leaf.get::<AuthorityKeyIdentifier>().ok()??.1.key_identifier?;
-    Some(CertificateIdentifier::new(issuer.as_bytes().into(), leaf.serial_number.as_bytes().into()))
+    let leaf = Certificate::from_der(&der).ok()?.tbs_certificate().clone();
+    let issuer = leaf.get_extension::<AuthorityKeyIdentifier>().ok()??.1.key_identifier?;
+    Some(CertificateIdentifier::new(
+        issuer.as_bytes().into(),
+        leaf.serial_number().as_bytes().into(),
+    ))
 }

@@ -8,7 +8,7 @@ use tokio_rustls::rustls::client::danger::{
     HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier,
 };
 use tokio_rustls::rustls::client::{WebPkiServerVerifier, verify_server_name};
-use tokio_rustls::rustls::crypto::{CryptoProvider, ring};
+use tokio_rustls::rustls::crypto::CryptoProvider;
 use tokio_rustls::rustls::pki_types::pem::PemObject;
 use tokio_rustls::rustls::pki_types::{
     CertificateDer, CertificateRevocationListDer, PrivateKeyDer, ServerName, UnixTime,
@@ -46,7 +46,7 @@ pub(super) struct TlsSettings {
 impl TlsSettings {
     /// Reads the files. An error is a line that names the file.
     pub(super) fn connector(&self) -> Result<MakeRustlsConnect, String> {
-        let provider = Arc::new(ring::default_provider());
+        let provider = Arc::new(crate::tls_crypto::provider());
         let versions = [(&TLS12, self.excludes_tls12), (&TLS13, self.excludes_tls13)];
         let versions = versions.iter().filter(|(_, is_excluded)| !is_excluded);
         let builder = ClientConfig::builder_with_provider(Arc::clone(&provider))
@@ -108,14 +108,15 @@ impl ServerCertVerifier for Verifier {
         now: UnixTime,
     ) -> Result<ServerCertVerified, Error> {
         let pinned = self.pinned.iter().find(|pinned| pinned[..] == presented[..]);
-        let fields = pinned.and_then(|der| Some(Certificate::from_der(der).ok()?.tbs_certificate));
-        let Some(fields) = fields.filter(|fields| fields.issuer == fields.subject) else {
+        let fields =
+            pinned.and_then(|der| Some(Certificate::from_der(der).ok()?.tbs_certificate().clone()));
+        let Some(fields) = fields.filter(|fields| fields.issuer() == fields.subject()) else {
             return self.issued.verify_server_cert(presented, intermediates, name, ocsp, now);
         };
-        if now.as_secs() < fields.validity.not_before.to_unix_duration().as_secs() {
+        if now.as_secs() < fields.validity().not_before.to_unix_duration().as_secs() {
             return Err(CertificateError::NotValidYet.into());
         }
-        if now.as_secs() > fields.validity.not_after.to_unix_duration().as_secs() {
+        if now.as_secs() > fields.validity().not_after.to_unix_duration().as_secs() {
             return Err(CertificateError::Expired.into());
         }
         if !self.ignores_name && !has_only_common_name(&fields, name) {
@@ -149,8 +150,8 @@ impl ServerCertVerifier for Verifier {
 
 /// Like libpq, falls back on the common name in a certificate without alternative names.
 fn has_only_common_name(fields: &TbsCertificate, name: &ServerName<'_>) -> bool {
-    let mut extensions = fields.extensions.iter().flatten();
-    let mut attributes = fields.subject.0.iter().flat_map(|part| part.0.iter());
+    let mut extensions = fields.extensions().into_iter().flatten();
+    let mut attributes = fields.subject().iter();
     !extensions.any(|extension| extension.extn_id == ID_CE_SUBJECT_ALT_NAME)
         && attributes.any(|attribute| {
             attribute.oid == COMMON_NAME

@@ -54,6 +54,7 @@ pub(super) fn problem(status: u16, kind: &str, detail: &str, headers: &str) -> R
 
 impl MockCa {
     /// Listens in the place of a pebble that is not started.
+    #[expect(deprecated, reason = "a local test connection needs no post-quantum key exchange")]
     pub(super) fn start(place: &Pebble) -> Self {
         let [certificate, key] = place.identity();
         let chain = vec![CertificateDer::from_pem_slice(&certificate).expect("PEM")];

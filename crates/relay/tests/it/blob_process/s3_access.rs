@@ -23,6 +23,7 @@ fn accept_only(s3: &MockS3, name: &'static str) {
 }
 
 /// Returns a self-signed certificate for loopback, and a server that presents it.
+#[expect(deprecated, reason = "a local test connection needs no post-quantum key exchange")]
 fn issue(name: &str) -> (String, Arc<ServerConfig>) {
     let mut params = rcgen::CertificateParams::new(["127.0.0.1".to_owned()]).expect("a name");
     params.distinguished_name.push(rcgen::DnType::CommonName, name);

@@ -20,6 +20,7 @@ pub(super) struct PushService {
 }
 
 impl PushService {
+    #[expect(deprecated, reason = "a local test connection needs no post-quantum key exchange")]
     pub(super) fn start() -> Self {
         let chain =
             vec![CertificateDer::from_pem_slice(include_bytes!("../tls/relay.pem")).expect("PEM")];

@@ -172,7 +172,7 @@ fn send_file(stage: &Stage, shape: Shape) -> Result<Transfer, Problem> {
             }
             let file = files::file_in_event(&line).filter(|(id, _)| **id == message);
             if file.is_some_and(|(_, file)| file["state"] == "complete") {
-                time.get_or_insert(started.elapsed());
+                time.get_or_insert_with(|| started.elapsed());
             }
         }
     }

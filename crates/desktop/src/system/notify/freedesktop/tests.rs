@@ -2,7 +2,7 @@ use std::collections::HashMap;
 use std::sync::mpsc::{self, Receiver, Sender};
 use std::time::Duration;
 
-use zbus::zvariant::OwnedValue;
+use zbus::OwnedVariant;
 
 use super::*;
 use crate::system::notify::TEXT_CHARS_MAX;
@@ -36,7 +36,7 @@ impl Service {
         title: String,
         text: String,
         actions: Vec<String>,
-        hints: HashMap<String, OwnedValue>,
+        hints: HashMap<String, OwnedVariant>,
         _stands: i32,
     ) -> u32 {
         let app = hints["desktop-entry"].downcast_ref().expect("a text");
@@ -60,7 +60,7 @@ impl Service {
         let able = able.iter().map(ToString::to_string).collect();
         let service = Self { asked, able, last: 0 };
         let build = async {
-            connection::Builder::session()?.serve_at(PATH, service)?.name(SERVICE)?.build().await
+            connection::Builder::session().serve_at(PATH, service).name(SERVICE).build().await
         };
         (block_on(build).expect("the bus is ours"), received)
     }

@@ -24,9 +24,9 @@ fn watcher() -> (Connection, Receiver<String>) {
     let (items, received) = mpsc::channel();
     let build = async {
         let path = "/StatusNotifierWatcher";
-        connection::Builder::session()?
-            .serve_at(path, Watcher(items))?
-            .name(WATCHER_NAME)?
+        connection::Builder::session()
+            .serve_at(path, Watcher(items))
+            .name(WATCHER_NAME)
             .build()
             .await
     };
@@ -55,7 +55,7 @@ fn status(bus: &Connection, item: &str) -> String {
     let properties = Some("org.freedesktop.DBus.Properties");
     let answer = bus.call_method(Some(item), "/StatusNotifierItem", properties, "Get", &ask);
     let answer = block_on(answer).expect("the item is there");
-    let value: zbus::zvariant::OwnedValue = answer.body().deserialize().expect("a value");
+    let value: zbus::OwnedVariant = answer.body().deserialize().expect("a value");
     value.downcast_ref().expect("a text")
 }
 
@@ -91,15 +91,12 @@ fn the_icon_comes_with_the_tray() {
     let what = (0, -1, Vec::<String>::new());
     let menu = bus.call_method(Some(&*item), path, name, "GetLayout", &what);
     let menu = block_on(menu).expect("there is a menu");
-    type Entry = (
-        i32,
-        std::collections::HashMap<String, zbus::zvariant::OwnedValue>,
-        Vec<zbus::zvariant::OwnedValue>,
-    );
+    type Entry =
+        (i32, std::collections::HashMap<String, zbus::OwnedVariant>, Vec<zbus::OwnedVariant>);
     let (_, (_, _, entries)): (u32, Entry) = menu.body().deserialize().expect("a menu");
     let last = entries.into_iter().next_back().expect("four entries");
     let (id, _, _) = Entry::try_from(last).expect("an entry");
-    let event = (id, "clicked", zbus::zvariant::Value::from(0), 0_u32);
+    let event = (id, "clicked", zbus::Variant::from(0), 0_u32);
     block_on(bus.call_method(Some(&*item), path, name, "Event", &event)).expect("it is clicked");
     assert_eq!(next(&happened), Event::Quit);
 

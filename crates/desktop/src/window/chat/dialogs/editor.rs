@@ -126,7 +126,8 @@ pub(super) fn show(
         let (all, _) = ui.allocate_exact_size(window.size(), Sense::hover());
         let (top, rest) = all.split_top_bottom_at_y(all.top() + BAR_HEIGHT);
         let (middle, bottom) = rest.split_top_bottom_at_y(all.bottom() - BAR_HEIGHT);
-        let size = |memory: &EditorState| memory.canvas.as_ref().map(|one| one.current.size);
+        let size =
+            |memory: &EditorState| memory.canvas.as_ref().map(|one| one.current.resolution());
         let before = size(memory);
         let drawn = canvas(ui, middle, scene, memory);
         let change = toolbar(ui, top, scene, memory, out).or(drawn);
