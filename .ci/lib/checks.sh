@@ -45,11 +45,11 @@ lint_scripts() {
 # New Python files are added to this list.
 lint_python() {
     local files=(conformance/vectors/{group_settings,groups,key_chains,membership,push,wrappers}.py)
-    files+=(conformance/vectors/{devices,group_histories,invite_exchange,key_chain_sender}.py)
-    local ruff=0.17.8 mypy=2.5.0 cryptography=50.0.2
+    files+=(conformance/vectors/{devices,errands,group_histories,invite_exchange,key_chain_sender}.py)
+    local ruff=0.17.9 mypy=2.5.0 cryptography=51.0.1
     local tools=python-lints-2-$ruff-$mypy-$cryptography
     cached "$tools" python_packages "ruff==$ruff" "mypy==$mypy" "cryptography==$cryptography" \
-        PyNaCl==1.6.2 protobuf==7.36.2 grpcio-tools==1.85.1
+        PyNaCl==1.6.2 protobuf==7.37.1 grpcio-tools==1.86.1
     "$CACHE/$tools/bin/ruff" check --no-cache "${files[@]}"
     "$CACHE/$tools/bin/python" -m mypy --strict --follow-imports=silent --cache-dir=/dev/null "${files[@]}"
     # Its modules have the same names as those of the vectors.

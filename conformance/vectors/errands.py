@@ -7,7 +7,6 @@ from contextlib import contextmanager
 
 from cryptography.exceptions import InvalidTag
 from cryptography.hazmat.primitives.ciphers.aead import ChaCha20Poly1305
-
 from ed25519 import must_be_signed, public_key, sign
 from envelope import envelope_id, read_envelope
 from identity import check_key, read_relay_address

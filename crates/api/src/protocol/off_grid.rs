@@ -48,7 +48,7 @@ pub struct UplinkLine {
     pub errands: u64,
     /// The messages, receipts and other answers that were brought back.
     pub answers: u64,
-    /// What waits to be taken to a relay.
+    /// The items that wait for a relay.
     pub waiting: u64,
 }
 

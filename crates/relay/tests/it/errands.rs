@@ -1,7 +1,9 @@
-//! Fetches that an uplink brings: their effect on each store, and who may register with one.
+//! Errands that an uplink brings: their effect on each store, and the relay's responses.
 
-use tortalk_errands::{Answer, Errand, Fetch, ReplyKey, Request, cipher};
+use tonic::Code;
+use tortalk_errands::{Answer, Errand, Fetch, ReplyKey, Request, SignedDrop, cipher};
 use tortalk_keys::relay::RelayAddress;
+use tortalk_keys::relay_proof::card_drop;
 use tortalk_model::limits::errands::{FETCHED_BYTES_MAX, FETCHED_MAX};
 use tortalk_model::wrapper::Wrapper;
 use tortalk_model::{Envelope, RelayKey, UnixMillis};
@@ -10,12 +12,13 @@ use tortalk_relay::rules::quota::{Held, cost_of};
 use tortalk_relay::rules::sync::{Incoming, Outcome};
 use tortalk_relay::store::{Reader, Writer};
 use tortalk_rpc::v1::errand_service_client::ErrandServiceClient;
-use tortalk_rpc::v1::{RunErrandRequest, RunErrandResponse};
+use tortalk_rpc::v1::{GetInfoRequest, RunErrandRequest, RunErrandResponse};
 use tortalk_testkit::Seeded;
 
 use crate::contract::{AnyBackend, at, on_each, queued, register};
+use crate::limits::NEVER;
 use crate::process::{Process, current_envelopes, init, now};
-use crate::support::{DAY, EnvelopeFactory, Owner, START};
+use crate::support::{DAY, EnvelopeFactory, Options, Owner, START, TestRelay};
 
 const REPLY_KEY: [u8; 32] = [9; 32];
 
@@ -158,17 +161,29 @@ fn an_envelope_of_a_stranger_is_not_copied_when_it_was_deleted_after_the_read() 
     });
 }
 
-async fn run_fetch(relay: &Process, owner: &Owner) -> RunErrandResponse {
+async fn connect(address: std::net::SocketAddr) -> ErrandServiceClient<tonic::transport::Channel> {
+    let endpoint = tonic::transport::Endpoint::from_shared(format!("http://{address}"));
+    let channel = endpoint.expect("a URI").connect().await.expect("a relay that listens");
+    ErrandServiceClient::new(channel)
+}
+
+async fn run(
+    relay: &Process,
+    request: impl FnOnce(UnixMillis) -> Request,
+    (room, known): (u32, Vec<u64>),
+) -> RunErrandResponse {
     let address = [relay.authority.to_bytes(), relay.key.as_bytes().to_vec()].concat();
     let address = RelayAddress::parse(&address).expect("a relay's address");
     let expiry = now().saturating_add(DAY);
-    let request = Request::Fetch(signed(owner, &[], relay.key, expiry));
-    let inside = (&ReplyKey::new(REPLY_KEY), &request);
+    let inside = (&ReplyKey::new(REPLY_KEY), &request(expiry));
     let errand = Errand::seal(&address, expiry, inside, &mut Seeded::new(1)).expect("a valid key");
-    let endpoint = tonic::transport::Endpoint::from_shared(format!("http://{}", relay.address));
-    let channel = endpoint.expect("a URI").connect().await.expect("a relay that listens");
-    let call = RunErrandRequest { errand: errand.as_bytes().to_vec(), room: 65_536, known: vec![] };
-    ErrandServiceClient::new(channel).run_errand(call).await.expect("a response").into_inner()
+    let call = RunErrandRequest { errand: errand.as_bytes().to_vec(), room, known };
+    connect(relay.address).await.run_errand(call).await.expect("a response").into_inner()
+}
+
+async fn run_fetch(relay: &Process, owner: &Owner) -> RunErrandResponse {
+    let fetch = |expiry| Request::Fetch(signed(owner, &[], relay.key, expiry));
+    run(relay, fetch, (65_536, vec![])).await
 }
 
 fn payload(answer: &[u8]) -> Vec<u8> {
@@ -199,4 +214,84 @@ async fn a_fetch_registers_a_new_mailbox_only_where_registration_is_open() {
         assert_eq!(found, expected.each_ref().map(Answer::to_bytes), "{registration}");
         relay.kill();
     }
+}
+
+// req: ERD-14
+#[tokio::test(flavor = "multi_thread")]
+async fn small_answers_come_first_as_far_as_there_is_room() {
+    let folder = tempfile::tempdir().expect("a folder");
+    init(folder.path());
+    let (relay, owner) = (Process::start(folder.path(), &[]), Owner::new(1));
+    run_fetch(&relay, &owner).await;
+    let mut factory = current_envelopes(1);
+    let envelopes = [16_384, 256, 4096].map(|bucket| factory.of_bucket(owner.mailbox(), bucket));
+    relay.deposit(&owner, &envelopes).await;
+    let fetch = |expiry| Request::Fetch(signed(&owner, &[], relay.key, expiry));
+    let payloads = |response: &RunErrandResponse| {
+        Vec::from_iter(response.answers.iter().map(|answer| payload(answer)))
+    };
+    let [large, small, medium] = envelopes.map(|one| Answer::Envelope(Box::new(one)).to_bytes());
+    let registered = Answer::Registered { drop_seq: 0 }.to_bytes();
+
+    let first = run(&relay, fetch, (16_384, vec![])).await;
+    assert_eq!(payloads(&first), [registered, small, medium]);
+    assert_eq!((first.has_more, first.slot), (true, ReplyKey::new(REPLY_KEY).slot()));
+    let wrappers = first.answers.into_iter().map(|bytes| Wrapper::parse(bytes).expect("a wrapper"));
+    let known = wrappers.map(|wrapper| wrapper.fingerprint()).collect();
+    let rest = run(&relay, fetch, (u32::MAX, known)).await;
+    assert_eq!((payloads(&rest), rest.has_more), (vec![large], false));
+}
+
+// req: ERD-30
+#[tokio::test(flavor = "multi_thread")]
+async fn a_card_is_put_once_its_mailbox_is_registered_and_can_then_be_read() {
+    let folder = tempfile::tempdir().expect("a folder");
+    init(folder.path());
+    let (relay, owner) = (Process::start(folder.path(), &[]), Owner::new(1));
+    let card = |seq| {
+        let signature = card_drop::sign(&owner.secret, seq, b"card");
+        SignedDrop::new(seq, *signature.as_bytes(), b"card".to_vec())
+    };
+    let ask = async |request| run(&relay, |_| request, (65_536, vec![])).await;
+    let put = |seq| Request::Put(owner.mailbox(), card(seq));
+    assert!(ask(put(7)).await.again);
+    run_fetch(&relay, &owner).await;
+    let empty = RunErrandResponse::default();
+    assert_eq!(ask(Request::Get(owner.mailbox())).await, empty);
+    assert_eq!([ask(put(7)).await, ask(put(6)).await], [empty.clone(), empty]);
+    let read = ask(Request::Get(owner.mailbox())).await;
+    let found = Vec::from_iter(read.answers.iter().map(|answer| payload(answer)));
+    assert_eq!(found, [Answer::Drop(card(7)).to_bytes()]);
+}
+
+// req: ERD-09
+#[tokio::test]
+async fn errands_that_do_not_decrypt_count_as_calls() {
+    let options = Options {
+        edit: Some(|config| config.bounds.calls_per_source = NEVER),
+        ..Options::default()
+    };
+    let test = TestRelay::with(options).await;
+    let mut client = connect(test.address).await;
+    let mut codes = Vec::new();
+    for _ in 0..6 {
+        let call = RunErrandRequest { errand: vec![0; 300], room: 0, known: vec![] };
+        codes.push(client.run_errand(call).await.expect_err("no errand").code());
+    }
+    assert_eq!(codes[..5], [Code::InvalidArgument; 5]);
+    assert_eq!(codes[5], Code::ResourceExhausted);
+    drop(client);
+    test.stop().await;
+}
+
+// req: ERD-15
+#[tokio::test]
+async fn the_relay_lists_errands_among_its_features() {
+    let test = TestRelay::start().await;
+    let authority = test.authority.to_bytes();
+    let question = GetInfoRequest { nonce: vec![1; 32], authority };
+    let info = test.client().await.get_info(question).await.expect("a response");
+    let features = info.metadata().get("tortalk-features").expect("a list");
+    assert!(features.to_str().expect("text").split([',', ' ']).any(|name| name == "errands"));
+    test.stop().await;
 }

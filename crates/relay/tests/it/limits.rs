@@ -187,7 +187,7 @@ async fn a_seventeenth_call_on_a_connection_waits() {
     }
 }
 
-const NEVER: Rate = Rate { burst: 5, refill: 1, per: Duration::from_secs(3600) };
+pub(crate) const NEVER: Rate = Rate { burst: 5, refill: 1, per: Duration::from_secs(3600) };
 
 async fn calls_until_refused(client: &mut Client) -> usize {
     for i in 0..100 {

@@ -19,6 +19,8 @@ use crate::world::{SimEvent, World};
 
 /// The time for which a relay lets news wait before it pushes (PSH-04).
 const PUSH_DELAY_MS: u64 = 5 * SECOND;
+/// The item that tells a device of its unlinking.
+const UNLINK_CODE: u8 = 98;
 
 #[derive(Default)]
 pub(in crate::world) struct Watch {
@@ -28,7 +30,7 @@ pub(in crate::world) struct Watch {
     pub(super) device_keys: Vec<String>,
     /// The texts that each device has reported as received.
     pub(super) reported: BTreeSet<(usize, String)>,
-    /// For a device and an unlinked one that it knows of, the envelopes that it may still seal.
+    /// For a device and an unlinked one that it knows of, the farewells that it may still seal.
     pub(super) farewells: BTreeMap<(usize, usize), u32>,
     /// The devices that have, or know somebody who has, anything to do with linked devices.
     pub(super) involved: BTreeSet<usize>,
@@ -97,8 +99,9 @@ impl World {
         self.record_trace(format_args!("n{device} seals {name} to n{to}: {what}"));
         if let Some(left) = watch.farewells.get_mut(&(device, to)) {
             let seen = format!("{what} is sealed to the unlinked n{to}");
-            *left =
-                left.checked_sub(1).ok_or_else(|| CheckFailure::new(Invariant::Safety, seen))?;
+            let is_farewell = body.as_ref().is_some_and(|body| item_codes(body) == [UNLINK_CODE]);
+            let after = left.checked_sub(1).filter(|_| is_farewell);
+            *left = after.ok_or_else(|| CheckFailure::new(Invariant::Safety, seen))?;
         }
         body.map_or(Ok(()), |body| check_involved(watch, device, body.body_type()))
     }
@@ -236,15 +239,21 @@ fn check_involved(watch: &Watch, device: usize, body_type: BodyType) -> CheckRes
 
 /// Names a body for the trace, and a device message by the codes of its items.
 fn describe(body: &Body) -> String {
+    let codes = item_codes(body);
     let Body::Device(body) = body else {
         let text = body.content().and_then(|content| content.text().map(str::to_owned));
         return format!("{:?} {}", body.body_type().kind(), text.unwrap_or_default());
     };
+    format!("items {codes:?}, {} cards, flags {}", body.cards.len(), body.flags)
+}
+
+/// Returns the codes of the first items in a message between devices.
+fn item_codes(body: &Body) -> Vec<u8> {
+    let Body::Device(body) = body else { return Vec::new() };
     let mut reader = Reader::new(&body.items);
     let codes = core::iter::from_fn(|| {
         let code = reader.u8("code").ok()?;
         reader.bytes32("item", usize::MAX).ok().map(|_| code)
     });
-    let codes = Vec::from_iter(codes.take(16));
-    format!("items {codes:?}, {} cards, flags {}", body.cards.len(), body.flags)
+    codes.take(16).collect()
 }

@@ -1,4 +1,4 @@
-//! What a neighbour cannot make an uplink do, as seen from outside it.
+//! The limits of an uplink against a neighbour, observed from outside.
 
 use std::io::{Read as _, Write as _};
 use std::net::{IpAddr, TcpListener, TcpStream};
