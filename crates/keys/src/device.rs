@@ -86,13 +86,8 @@ impl DeviceAddress {
     }
 
     pub(crate) fn parse_list(bytes: &[u8]) -> Vec<Self> {
-        bytes
-            .as_chunks::<{ Self::LEN }>()
-            .0
-            .iter()
-            .take(LINKED_DEVICES_MAX)
-            .filter_map(|one| Self::parse(one))
-            .collect()
+        let entries = bytes.as_chunks::<{ Self::LEN }>().0.iter().map(|entry| &entry[..]);
+        entries.take(LINKED_DEVICES_MAX).filter_map(Self::parse).collect()
     }
 }
 

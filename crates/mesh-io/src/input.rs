@@ -207,7 +207,7 @@ pub enum Input {
     Unwrapped(Vec<tortalk_seal::wrapping::Unwrapped>),
     /// The user has switched Web Push on or off, which our cards announce.
     Push(bool),
-    /// Like [`Self::Neighbour`], where beacons are used too. A beacon says more, so it waits for one.
+    /// Like [`Self::Neighbour`], where beacons are used too. It waits for one, which says more.
     Announced {
         /// The peer's address.
         address: SocketAddr,

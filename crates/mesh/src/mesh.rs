@@ -168,11 +168,6 @@ impl Mesh {
         [self.keyring.contact_mailbox.public()].into_iter().chain(member)
     }
 
-    /// Returns true if relays that have failed are asked through neighbours.
-    pub(crate) fn uses_neighbours(&self) -> bool {
-        self.errand_terms().uses_neighbours && self.pool_terms().is_some()
-    }
-
     /// Handles one input.
     ///
     /// # Errors

@@ -69,6 +69,10 @@ struct Pool {
 }
 
 impl Pooling {
+    const fn uses_neighbours(&self) -> bool {
+        self.errand_terms.uses_neighbours && self.pool.is_some()
+    }
+
     fn set_terms<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
@@ -190,6 +194,7 @@ impl Mesh {
     ) -> Result<(), R::Error> {
         self.stop_uplink(step);
         self.pool.set_terms(step, terms)?;
+        self.relays.uses_neighbours = self.pool.uses_neighbours();
         self.start_uplink(step)
     }
 
@@ -199,6 +204,7 @@ impl Mesh {
         terms: ErrandTerms,
     ) -> Result<(), R::Error> {
         let before = core::mem::replace(&mut self.pool.errand_terms, terms);
+        self.relays.uses_neighbours = self.pool.uses_neighbours();
         self.pool.pool.iter_mut().for_each(|pool| pool.next_review = step.now.mono);
         if before.uplink == self.pool.errand_terms.uplink {
             return Ok(());

@@ -57,6 +57,8 @@ pub(crate) struct Relays {
     own: Vec<RelayKey>,
     /// Number of own relays that come from the settings.
     configured_count: usize,
+    /// True if relays that have failed are asked through neighbours. The pool sets it.
+    pub(crate) uses_neighbours: bool,
     /// Relays adopted from an invite while the user had configured none.
     adopted: Vec<RelayAddress>,
     /// Relays from the links of groups, which host only the member mailbox.
@@ -221,6 +223,7 @@ impl Relays {
         let is_set = |key: &&RelayKey| configured.iter().any(|address| address.key() == **key);
         Ok(Self {
             configured_count: own.iter().filter(is_set).count(),
+            uses_neighbours: false,
             own,
             adopted,
             borrowed: Vec::new(),

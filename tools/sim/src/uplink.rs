@@ -1,7 +1,7 @@
 //! People without internet who reach their relays through a neighbour.
 //!
-//! Tests direct a [`Stage`]. The measurement uses the people of the [`Town`] who carry for everyone,
-//! each with a relative abroad.
+//! Tests direct a [`Stage`]. The measurement uses the people of the [`Town`] who carry for
+//! everyone, each with a relative abroad.
 
 use core::fmt;
 use core::ops::Range;

@@ -137,8 +137,11 @@ impl Mesh {
         message.attempts = message.attempts.saturating_add(u32::from(acknowledged));
         let attempts = message.attempts;
         // Neighbours bring the recipient's receipt in days, and the relay stays out of reach.
-        let is_recent = |evidence: &Evidence| matches!(evidence, Evidence::AtRelay { at, .. } if now < at.saturating_add(WRAPPER_LIFE));
-        let is_patient = self.uses_neighbours() && message.evidence.iter().any(is_recent);
+        let is_recent = |evidence: &Evidence| match evidence {
+            Evidence::AtRelay { at, .. } => now < at.saturating_add(WRAPPER_LIFE),
+            _ => false,
+        };
+        let is_patient = self.relays.uses_neighbours && message.evidence.iter().any(is_recent);
         let is_stale = |relay: &_| !is_patient && self.relays.has_failed(relay);
         // req: DLV-38
         if step.withdraw_storage_receipts(&mut message, is_stale) {

@@ -41,7 +41,7 @@ impl Mesh {
                 || pool.next_review <= now.mono + REVIEW_DELAY
                 || pool.errands.is_searching()
                 || pool.errands.deadline().is_some()
-                || self.uses_neighbours() && self.relays.is_connecting()
+                || self.relays.uses_neighbours && self.relays.is_connecting()
                 || pool.uplink.as_ref().is_some_and(super::Uplink::is_busy)
         })
     }

@@ -128,7 +128,7 @@ impl OwnErrands {
 impl Mesh {
     /// Returns the state of sending through neighbours, if that is switched on.
     pub fn errand_status(&self, now: Now) -> Option<ErrandStatus> {
-        let errands = &self.pool.pool.as_ref().filter(|_| self.uses_neighbours())?.errands;
+        let errands = &self.pool.pool.as_ref().filter(|_| self.relays.uses_neighbours)?.errands;
         let mut deposits =
             Vec::from_iter(errands.wanted.keys().filter_map(|task| match task.topic {
                 Topic::Deposit(id) => Some(id),
@@ -185,7 +185,8 @@ impl Mesh {
     /// Brings the tasks up to date. It follows the review of the own envelopes.
     pub(super) fn review_errands<R: Read>(&mut self, step: &mut Step<'_, R>) {
         // req: ERD-16
-        let found = if self.uses_neighbours() { self.find_tasks(step.now) } else { Vec::new() };
+        let found =
+            if self.relays.uses_neighbours { self.find_tasks(step.now) } else { Vec::new() };
         let Some(pool) = &mut self.pool.pool else { return };
         let mut before = core::mem::take(&mut pool.errands.wanted);
         let (mut wanted, mut new_keys, mut ended) = (BTreeMap::new(), Vec::new(), Vec::new());

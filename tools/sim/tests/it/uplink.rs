@@ -250,7 +250,7 @@ fn few_new_addresses_are_dialled_per_hour() -> Step {
     Ok(())
 }
 
-/// Runs the uplink for the rest of the day under a flood of errands, with a restart every two hours.
+/// Runs the uplink for the rest of the day under a flood of errands, and restarts it every 2 h.
 fn flood_for_a_day(daily_bytes: u64) -> Step<Stage> {
     let mut stage = shutdown()?;
     stage.share_internet(UPLINK, Some(UplinkTerms::new(daily_bytes, UplinkDial::Any)));
