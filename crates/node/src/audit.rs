@@ -10,7 +10,9 @@ use std::path::Path;
 use serde::Serialize;
 use tortalk_net::relays;
 use tortalk_net::tor_settings::{listen_address, port_address, tor_options};
-use tortalk_settings::{ExtraSettings, HostPort, RelayUrl, SETTINGS_FILE, Settings, Visibility};
+use tortalk_settings::{
+    ExtraSettings, HostPort, RelayUrl, SETTINGS_FILE, Settings, UplinkDial, Visibility,
+};
 
 use crate::control::protocol::{TorLine, WhichTor};
 use crate::discovery::interfaces::{self, Interface, InterfaceKind};
@@ -163,10 +165,16 @@ impl Audit<'_> {
         if server.safety_mode {
             return;
         }
-        let effect = if extra.far_contacts == Some(true) {
+        let is_tor_uplink = extra.share_internet && extra.dial == UplinkDial::Tor;
+        let has_onion_relay = relays::has_onion(&relays::own_relays(self.settings));
+        let effect = if is_tor_uplink && (extra.far_contacts == Some(true) || has_onion_relay) {
+            "applies only to onion services and neighbours' messages"
+        } else if extra.far_contacts == Some(true) {
             "applies only to onion services"
-        } else if relays::has_onion(&relays::own_relays(self.settings)) {
+        } else if has_onion_relay {
             "applies only to onion relays"
+        } else if is_tor_uplink {
+            "applies only to neighbours' messages"
         } else {
             "has no effect"
         };

@@ -92,3 +92,14 @@ fn a_control_port_is_judged_by_what_the_running_node_found() {
     assert_eq!(issues(&[ON, CONTROL], "", Some(&running(true))), []);
     assert_eq!(issues(&[ON, SOCKS, CONTROL], "", Some(&running(false))), [("tor.control", Error)]);
 }
+
+#[test]
+fn bridges_are_not_called_useless_when_an_uplink_dials_through_them() {
+    let dir = tempfile::tempdir().expect("a temporary folder");
+    for (dial, effect) in [("tor", "only to neighbours' messages"), ("any", "no effect")] {
+        let toml = format!("{BRIDGE}[uplink]\nshare_internet = true\ndial = '{dial}'\n");
+        fs::write(dir.path().join(SETTINGS_FILE), &toml).expect("written");
+        let found = check(&Settings::parse(&toml).expect("valid"), dir.path(), None);
+        assert!(found.iter().any(|issue| issue.message.contains(effect)), "{found:?}");
+    }
+}

@@ -45,7 +45,7 @@ fn start_relay(home: &Home) -> (ChildGuard, String) {
     openssl.current_dir(home.path()).args(["req", "-x509", "-newkey", "ed25519", "-nodes"]);
     openssl.args(["-subj", "/CN=relay", "-addext", &format!("subjectAltName=IP:{RELAY_IP}")]);
     openssl.args(["-keyout", "key.pem", "-out", "cert.pem"]);
-    Outcome::of(openssl).ok();
+    assert!(openssl.output().unwrap().status.success());
     let relay = |arguments: &[&str]| home.command_of(&relay_program(), arguments);
     Outcome::of(relay(&["init", "--data", "relay"])).ok();
     let key = Outcome::of(relay(&["key", "--data", "relay"])).ok().stdout;

@@ -1,7 +1,7 @@
 //! The limits of an uplink against a neighbour, observed from outside.
 
 use std::io::{Read as _, Write as _};
-use std::net::{IpAddr, TcpListener, TcpStream};
+use std::net::{IpAddr, Ipv4Addr, TcpListener, TcpStream};
 use std::sync::{Arc, Mutex};
 use std::time::SystemTime;
 use std::{fs, thread};
@@ -133,7 +133,15 @@ fn by_default_nothing_leaves_outside_tor() {
             let mut request = [0; 600];
             let len = stream.read(&mut request).unwrap_or(0);
             heard.lock().unwrap().extend(&request[..len]);
-            drop(stream.write_all(answer));
+            // Tor is recognised by its answer to RESOLVE with an IPv4 address.
+            let answer = match &request[..len] {
+                [5, 0xf0, 0, 3, _, name @ .., _, _] => {
+                    let ip: Ipv4Addr = str::from_utf8(name).unwrap().parse().unwrap();
+                    [&[5, 0, 0, 1][..], &ip.octets(), &[0, 0]].concat()
+                }
+                _ => answer.to_vec(),
+            };
+            drop(stream.write_all(&answer));
         }
     });
     let uplink = home.profile("uplink");
