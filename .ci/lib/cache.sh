@@ -47,11 +47,10 @@ save_dependencies() {
 
 # Writes the third-party builds in target/ to standard output.
 archive_dependencies() {
-    local own='.*/(\.fingerprint|build|deps)/(lib)?(tortalk|conformance)[^/]*'
-    local test_programs='.*/deps/[^./]*'
-    local builds='\./(debug|wasm)/(.*/)?(\.fingerprint|build|deps)/.*'
+    local own='.*/build/(tortalk|conformance)[^/]*'
+    local builds='\./(debug|wasm)/(.*/)?build/.*'
     # Cargo compares times to the nanosecond, which tar's default format rounds.
-    env -C target find . -regextype posix-extended -regex "$own|$test_programs" -prune -o \
+    env -C target find . -regextype posix-extended -regex "$own" -prune -o \
         -regex "$builds" -print0 | tar -C target --format=posix --no-recursion --null -T - -c
 }
 

@@ -25,7 +25,7 @@ build_sysroot() (
     printf '[package]\nname = "empty"\nedition = "2024"\n' >"$work/Cargo.toml"
     export RUSTC_BOOTSTRAP=1 CARGO_PROFILE_RELEASE_OPT_LEVEL=0
     env -C "$work" cargo "$2" --quiet --release --target "$1" -Zbuild-std=std,panic_unwind,test
-    find "$work/target/$1/release/deps" -name 'lib*.r*' ! -name 'libempty*' -exec mv -t "$lib" {} +
+    find "$work/target/$1/release/build" -name 'lib*.r*' ! -name 'libempty*' -exec mv -t "$lib" {} +
     if [ "$2" = build ]; then
         # mingw-w64 programs are linked between these two.
         for object in rsbegin rsend; do

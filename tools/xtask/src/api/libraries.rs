@@ -1,7 +1,7 @@
 //! The compiled libraries of the working tree. The probes use the build of the tests, so that the
 //! check compiles no dependency again.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
@@ -12,7 +12,11 @@ use super::surface::{list, text};
 use crate::repo;
 use crate::report::Outcome;
 
-pub(super) struct Libraries(Vec<Library>);
+pub(super) struct Libraries {
+    linked: Vec<Library>,
+    /// Cargo gives each library and each procedural macro a folder of its own.
+    folders: BTreeSet<PathBuf>,
+}
 
 struct Library {
     name: String,
@@ -44,22 +48,21 @@ impl Libraries {
             let stem = library.path.file_stem().unwrap_or_default().to_string_lossy();
             library.is_own() || stem.strip_prefix("lib").is_some_and(|id| linked.contains(id))
         });
-        Ok(Self(all))
+        Ok(Self { linked: all, folders: messages.lines().flat_map(output_folders).collect() })
     }
 
     /// Returns a compiler that can use our crates, and those of `third_party` that still have a
     /// compatible version.
     pub(super) fn compiler(&self, third_party: &BTreeMap<String, String>) -> Command {
         let mut rustc = Command::new("rustc");
-        for library @ Library { name, version, path } in &self.0 {
+        for library @ Library { name, version, path } in &self.linked {
             if library.is_own()
                 || third_party.get(name).is_some_and(|old| series(old) == series(version))
             {
                 rustc.arg(format!("--extern={name}={}", path.display()));
             }
         }
-        let folder = self.0.first().and_then(|library| library.path.parent());
-        rustc.args(folder.map(|folder| format!("-Ldependency={}", folder.display())));
+        rustc.args(self.folders.iter().map(|folder| format!("-Ldependency={}", folder.display())));
         rustc
     }
 }
@@ -76,6 +79,12 @@ impl Library {
     fn is_own(&self) -> bool {
         self.name.starts_with("tortalk_")
     }
+}
+
+fn output_folders(message: &str) -> Vec<PathBuf> {
+    let message: Value = serde_json::from_str(message).unwrap_or_default();
+    let files = list(&message["filenames"]).iter().map(|file| Path::new(text(file)));
+    files.filter_map(Path::parent).map(Path::to_owned).collect()
 }
 
 /// Returns the numbers that all versions compatible with this one share.

@@ -7,7 +7,7 @@ use serde_json::Value;
 use crate::report::Outcome;
 
 /// The version of rustdoc's JSON format that this module and its siblings read.
-const FORMAT_VERSION: u64 = 57;
+const FORMAT_VERSION: u64 = 61;
 
 /// rustdoc names a third-party item by the module that defines it, which may be private or belong
 /// to an indirect dependency. Each entry maps such a module to one that exports its items.
