@@ -70,6 +70,7 @@ impl<D: Driver> Engine<D> {
             _ if self.driver.lacks_tor_for_uplink() => UplinkState::NoTor,
             Some(UplinkFailure::NoTor) => UplinkState::NoTor,
             Some(_) => UplinkState::Unreachable,
+            None if status.has_unlisted => UplinkState::Unlisted,
             None => UplinkState::Ready,
         };
         Some(line)

@@ -139,12 +139,14 @@ pub struct ErrandStatus {
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct UplinkStatus {
-    /// Today's use.
+    /// Today's use, without the traffic that is reserved for running batches.
     pub usage: UplinkUsage,
     /// The errands that no relay has executed yet.
     pub waiting: usize,
     /// True if the limits hold errands back.
     pub is_limited: bool,
-    /// The last failure, unless a relay has been reached within the past half hour.
+    /// True if the pool holds errands for relays that the user has not listed.
+    pub has_unlisted: bool,
+    /// The last failure. That of a relay which has never answered is left out while another works.
     pub failure: Option<UplinkFailure>,
 }

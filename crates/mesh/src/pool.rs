@@ -181,10 +181,11 @@ impl Mesh {
         Some(status)
     }
 
-    /// Returns true if the pool holds a wrapper of one of our envelopes.
+    /// Returns true if a wrapper of one of our envelopes is on offer, or has been passed on.
     pub fn is_pooled(&self, id: &tortalk_model::EnvelopeId) -> bool {
         let mark = || self.keyring.author_mark(id.as_bytes());
-        self.pool.pool.as_ref().is_some_and(|pool| pool.index.marked(mark()).next().is_some())
+        let mut held = self.pool.pool.iter().flat_map(|pool| pool.index.marked(mark()));
+        held.any(|held| self.pool.is_served || held.is_given)
     }
 
     pub(crate) fn set_pool_terms<R: Read>(
@@ -206,7 +207,15 @@ impl Mesh {
         let before = core::mem::replace(&mut self.pool.errand_terms, terms);
         self.relays.uses_neighbours = self.pool.uses_neighbours();
         self.pool.pool.iter_mut().for_each(|pool| pool.next_review = step.now.mono);
-        if before.uplink == self.pool.errand_terms.uplink {
+        let after = &self.pool.errand_terms.uplink;
+        if before.uplink == *after {
+            return Ok(());
+        }
+        if let (Some(before), Some(after)) = (&before.uplink, after)
+            && before.dial == after.dial
+        {
+            let uplink = self.pool.pool.iter_mut().filter_map(|pool| pool.uplink.as_mut());
+            uplink.for_each(|uplink| uplink.set_limit(after.daily_bytes, step.now.mono));
             return Ok(());
         }
         self.stop_uplink(step);

@@ -271,7 +271,10 @@ doctor-uplink-no-tor =
     Bring Tor zum Laufen, oder trage in den Einstellungen die Relays ein, die ohne Tor angewählt werden dürfen.
 doctor-uplink-limited =
     Die Nachrichten deiner Nachbarn warten wegen des Limits für das Teilen deines Internets
-    Im Lauf des Tages wird mehr freigegeben.
+    Sie gehen hinaus, sobald es mehr erlaubt, spätestens nach Mitternacht UTC.
+doctor-uplink-unlisted =
+    Nachbarn fragen nach Relays, die nicht auf deiner Liste stehen
+    Diese Nachrichten gehen nicht über dich hinaus. Prüfe die Namen und Ports.
 doctor-uplink-unreachable = Du teilst dein Internet, aber das zuletzt versuchte Relay war nicht nutzbar
 doctor-phones-waiting =
     Telefone können nicht beitreten

@@ -399,7 +399,10 @@ doctor-uplink-no-tor =
     .cli-remedy = see `tortalk tor`, or list the relays that may be dialled without it: `tortalk uplink --relay HOST:PORT`
 doctor-uplink-limited =
     Your neighbours' messages wait for the limit on sharing your internet
-    More is released during the day.
+    They go out when it allows more, at the latest after midnight UTC.
+doctor-uplink-unlisted =
+    Neighbours ask for relays that are not on your list
+    Those messages do not go out through you. Check the names and ports.
 doctor-uplink-unreachable = You share your internet, but the last relay that was tried could not be used
 doctor-phones-waiting =
     Phones cannot join

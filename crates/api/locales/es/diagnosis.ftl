@@ -271,7 +271,10 @@ doctor-uplink-no-tor =
     Haz que Tor se conecte, o indica en los ajustes los relés a los que se puede conectar sin él.
 doctor-uplink-limited =
     Los mensajes de tus vecinos esperan por el límite para compartir tu internet
-    Se libera más a lo largo del día.
+    Saldrán cuando permita más, como tarde después de la medianoche UTC.
+doctor-uplink-unlisted =
+    Tus vecinos piden relés que no están en tu lista
+    Esos mensajes no salen a través de ti. Comprueba los nombres y los puertos.
 doctor-uplink-unreachable = Compartes tu internet, pero no se pudo usar el último relé que se intentó
 doctor-phones-waiting =
     Los teléfonos no pueden unirse

@@ -271,7 +271,10 @@ doctor-uplink-no-tor =
     请让 Tor 连接成功，或在设置中列出可以不用 Tor 连接的中继。
 doctor-uplink-limited =
     由于共享网络已达上限，邻居的消息正在等待
-    额度会在一天中逐步放出。
+    有额度后即会发出，最迟在 UTC 午夜之后。
+doctor-uplink-unlisted =
+    邻居需要的中继不在你的列表中
+    这些消息不会通过你发出。请检查名称和端口。
 doctor-uplink-unreachable = 你正在共享网络，但最近尝试的中继无法使用
 doctor-phones-waiting =
     手机无法加入

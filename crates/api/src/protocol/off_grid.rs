@@ -60,12 +60,14 @@ pub enum UplinkState {
     /// No obstacle is known.
     #[default]
     Ready,
-    /// The limit holds traffic back. It is released in the course of the day.
+    /// The limit holds traffic back. It allows more later, at the latest at midnight UTC.
     Limited,
     /// Tor is needed, and does not work.
     NoTor,
     /// The last relay that was tried could not be used.
     Unreachable,
+    /// Neighbours ask for relays that are not listed. The listed ones are served.
+    Unlisted,
     /// A value unknown to this version.
     #[serde(other)]
     Other,

@@ -56,7 +56,7 @@ pub(crate) struct Uplink {
     #[arg(long = "relay", value_name = "HOST:PORT")]
     pub(crate) relays: Vec<String>,
     /// The most traffic per day, in millions of bytes; 100 at first
-    #[arg(long, value_name = "MB")]
+    #[arg(long, value_name = "MB", value_parser = clap::value_parser!(u32).range(1..=100_000))]
     pub(crate) daily_mb: Option<u32>,
 }
 

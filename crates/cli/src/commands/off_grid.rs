@@ -6,6 +6,7 @@ use serde_json::json;
 use tortalk_client::session::{Reach, Session};
 use tortalk_client::strings::files::size;
 use tortalk_node::control::protocol::{BundleLine, Request, Response, Visible};
+use tortalk_node::{ExtraSettings, SETTINGS_FILE};
 
 use super::tor;
 use crate::args::CarrySwitch;
@@ -49,9 +50,13 @@ pub(super) async fn carry(context: &Context, switch: Option<CarrySwitch>) -> Res
 }
 
 pub(super) async fn bundle(context: &Context, folder: &Path) -> Result<(), Failure> {
-    let Response::Bundle(line) =
-        context.request(Request::Bundle { folder: absolute(folder)? }).await?
-    else {
+    // Errands are made only for relays that have failed, and an uplink has to dial.
+    let extra = ExtraSettings::load(&context.dir.join(SETTINGS_FILE)).unwrap_or_default();
+    let has_errands = extra.through_neighbours || extra.share_internet;
+    let reach = if has_errands { Reach::Network } else { Reach::Profile };
+    let request = Request::Bundle { folder: absolute(folder)? };
+    let work = async |session: &Session| Ok(session.request(request).await?);
+    let Response::Bundle(line) = context.with_node(reach, work).await? else {
         return Err(Failure::unexpected_response());
     };
     if context.out.is_json() {

@@ -16,7 +16,7 @@ const NEIGHBOURS_MEAN: &str = "While a relay cannot be reached, texts, receipts 
     go to it through a neighbour who shares their internet, and replies come back. Carriers see \
     which relays you use, but not who you are or what you write. The relay learns roughly where \
     you are, also with Safety on. Large files, and requests from new people, do not come that \
-    way. You also carry for everyone.";
+    way. Sharing also switches on carrying for everyone.";
 const UPLINK_MEANS: &str = "Neighbours' encrypted messages go out to relays over your internet, \
     and replies come back. A neighbour can find out which computer has the link, and Tor does not \
     prevent that. To stay hidden, keep it off their network and exchange by USB stick: `tortalk \
@@ -190,10 +190,13 @@ fn describe_use(line: &UplinkLine, is_running: bool) -> Vec<String> {
         lines.push(format!("waiting       {}", line.waiting));
         let state = match line.state {
             UplinkState::Limited => {
-                "The limit holds traffic back. More is released during the day."
+                "The limit holds traffic back until it allows more, at the latest at midnight UTC."
             }
             UplinkState::NoTor => "Nothing goes out until Tor works: see `tortalk tor`.",
             UplinkState::Unreachable => "The last relay that was tried could not be used.",
+            UplinkState::Unlisted => {
+                "Neighbours ask for relays that are not on your list. Check the names and ports."
+            }
             _ => return lines,
         };
         lines.push(state.to_owned());

@@ -79,6 +79,7 @@ fn check_neighbours(routes: &Routes, found: &mut Findings) {
         Some(UplinkState::NoTor) => found.wrong(Check::Relay, says!("uplink-no-tor")),
         Some(UplinkState::Limited) => found.note(Check::Relay, says!("uplink-limited")),
         Some(UplinkState::Unreachable) => found.note(Check::Relay, says!("uplink-unreachable")),
+        Some(UplinkState::Unlisted) => found.note(Check::Relay, says!("uplink-unlisted")),
         Some(_) => found.good(Check::Relay, says!("uplink-on")),
         None => {}
     }

@@ -9,7 +9,7 @@ use super::ViewContext;
 use super::finding_text::answer;
 use crate::design::icons::Icon;
 use crate::design::theme::Tokens;
-use crate::state::{Action, Page};
+use crate::state::{Action, Page, UplinkDial};
 
 /// The Safety status as presented to the user.
 pub(super) struct SafetyIndicator {
@@ -31,7 +31,10 @@ impl SafetyIndicator {
                 (id, Icon::Shield, t.soft)
             }
             SafetySummary::Off
-                if scene.state.has_onion_relay() || scene.state.routes.line.tor.is_given() =>
+                if scene.state.has_onion_relay()
+                    || scene.state.routes.line.tor.is_given()
+                    || scene.state.routes.line.uplink.is_some()
+                        && scene.state.uplink_dial() == UplinkDial::Tor =>
             {
                 ("onion", Icon::Shield, t.soft)
             }

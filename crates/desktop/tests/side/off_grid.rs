@@ -169,6 +169,7 @@ fn an_uplink_shows_its_use_and_what_stops_it() {
         (UplinkState::Limited, "A limit is reached"),
         (UplinkState::NoTor, "Tor is not working"),
         (UplinkState::Unreachable, "could not be reached"),
+        (UplinkState::Unlisted, "not on your list"),
     ];
     for (shown, _) in states {
         let mut line = UplinkLine::default();

@@ -5,8 +5,8 @@ use tortalk_desktop::state::{
 use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::protocol::{
     ContactLine, ErrorKind, HeldUp, MissingTor, NetworkLine, RelayLine, RelayState, Request,
-    Response, Safety, SettingsLine, Status, TorLine, TorState, Visible, Way, WayLine, WayTo,
-    WhichTor,
+    Response, Safety, SettingsLine, Status, TorLine, TorState, UplinkLine, Visible, Way, WayLine,
+    WayTo, WhichTor,
 };
 
 use crate::fixtures::{
@@ -378,6 +378,19 @@ fn the_footer_distinguishes_own_adopted_and_other_relays() {
             shows_text(&open(with_relay(ONION, RelayState::Up, adopted, state)), line),
             "{line}"
         );
+    }
+}
+
+#[test]
+fn the_footer_admits_that_an_uplink_uses_tor() {
+    for (dial, line) in
+        [("tor", "Off · some connections use Tor"), ("any", "Off · Tor is not used")]
+    {
+        let mut state = empty();
+        state.routes.line.uplink = Some(UplinkLine::default());
+        state.setting_values.insert("uplink.dial".to_owned(), dial.into());
+        put_status(&mut state, Status { relays: Vec::new(), ..status() });
+        assert!(shows_text(&open(state), line), "{line}");
     }
 }
 

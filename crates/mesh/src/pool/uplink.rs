@@ -8,7 +8,7 @@ mod budget;
 mod queue;
 
 use core::time::Duration;
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use tortalk_errands::{Errand, cipher, published_key};
 use tortalk_keys::relay::{RelayAddress, RelayHost};
@@ -45,7 +45,7 @@ const CONNECTION_BYTES: u64 = 32 * 1024;
 const CALL_BYTES: u64 = 1024;
 /// The room of a call while little is left, which suffices for texts.
 const SMALL_ROOM: usize = 8 * 1024;
-/// A failure is not shown for this long after another relay has answered.
+/// The failure of a relay that has never answered is not shown for this long after another one has.
 const WORKING_FOR: Duration = Duration::from_secs(1800);
 
 pub(super) struct Uplink {
@@ -54,6 +54,8 @@ pub(super) struct Uplink {
     /// The wrappers under the published key that have yet to be read.
     unread: VecDeque<WrapperId>,
     relays: BTreeMap<RelayAddress, RelayQueue>,
+    /// The errands for public relays that the user has not listed.
+    unlisted: BTreeSet<WrapperId>,
     running: BTreeMap<u64, Running>,
     /// The answers that wait to be mined, each with the work that has been counted for it.
     answers: VecDeque<(Wrapper, u64)>,
@@ -91,6 +93,7 @@ impl Uplink {
             budget: Budget::new(terms.daily_bytes, usage),
             unread: unread.map(|entry| entry.id).collect(),
             relays: BTreeMap::new(),
+            unlisted: BTreeSet::new(),
             running: BTreeMap::new(),
             answers: VecDeque::new(),
             finished: Vec::new(),
@@ -107,10 +110,19 @@ impl Uplink {
         let mut status = UplinkStatus::default();
         let is_working = self.reached_at.is_some_and(|at| now.mono.since(at) < WORKING_FOR);
         status.usage = self.budget.usage_at(now);
+        let reserved = self.running.values().map(|batch| batch.reservation.bytes_on(&status.usage));
+        status.usage.bytes = status.usage.bytes.saturating_sub(reserved.sum());
+        status.has_unlisted = !self.unlisted.is_empty();
         status.waiting = self.relays.values().map(RelayQueue::waiting).sum();
         (status.is_limited, status.failure) =
             (self.is_limited, self.failure.filter(|_| !is_working));
         status
+    }
+
+    /// Changes the daily limit. The running batches go on, since their traffic is recorded.
+    pub(super) fn set_limit(&mut self, daily_bytes: u64, now: MonoMillis) {
+        self.budget.set_limit(daily_bytes);
+        self.review_soon(now);
     }
 
     /// Returns true if the pool is about to get answers.
@@ -172,11 +184,15 @@ impl Uplink {
         let now = step.now.mono;
         for _ in 0..READS_PER_STEP {
             let Some(id) = self.unread.pop_front() else { break };
-            let errand = step.store.pooled(id)?.as_ref().and_then(Errand::unwrap);
-            if let Some(errand) = errand.filter(|errand| self.may_dial(errand.relay())) {
+            let Some(errand) = step.store.pooled(id)?.as_ref().and_then(Errand::unwrap) else {
+                continue;
+            };
+            if self.may_dial(errand.relay()) {
                 let task = Task::new(errand.as_bytes().len(), errand.expires_at(), now);
                 self.relays.entry(errand.relay().clone()).or_default().tasks.insert(id, task);
                 self.review_soon(now);
+            } else if errand.relay().may_be_public() {
+                self.unlisted.insert(id);
             }
         }
         if now >= self.next_review {
@@ -199,11 +215,13 @@ impl Uplink {
         let now = step.now;
         self.budget.usage = self.budget.usage_at(now);
         self.budget.settle(reservation, report.bytes);
+        let queue = self.relays.entry(relay).or_default();
         if !report.replies.is_empty() {
-            self.reached_at = Some(now.mono);
+            (self.reached_at, queue.has_answered) = (Some(now.mono), true);
+        } else if queue.has_answered && report.failure.is_some() {
+            self.reached_at = None;
         }
         self.failure = report.failure;
-        let queue = self.relays.entry(relay).or_default();
         for (id, mut reply) in calls.into_iter().zip(report.replies) {
             let all = core::mem::take(&mut reply.answers).into_iter();
             let answers =
@@ -253,6 +271,7 @@ impl Uplink {
     ) -> Result<(), R::Error> {
         let now = step.now;
         (self.budget.usage, self.is_limited) = (self.budget.usage_at(now), false);
+        self.unlisted.retain(|id| index.contains(*id));
         self.relays.retain(|_, queue| {
             queue.tasks.retain(|id, task| index.contains(*id) && now.wall < task.expires_at);
             queue.start_poll(&mut self.budget, now);

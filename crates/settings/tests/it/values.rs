@@ -49,7 +49,7 @@ fn every_line_of_the_template_can_be_switched_on() {
     assert_eq!(settings.relays.len(), 1);
     settings.relays.clear();
     assert_eq!(settings, Settings::default());
-    assert_eq!(on.lines().filter(|line| line.contains(" = ")).count(), 32);
+    assert_eq!(on.lines().filter(|line| line.contains(" = ")).count(), 37);
 }
 
 #[test]

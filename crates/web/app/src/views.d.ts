@@ -1032,7 +1032,7 @@ export interface UplinkLine {
   waiting: number;
 }
 
-export type UplinkState = "ready" | "limited" | "no_tor" | "unreachable" | "other";
+export type UplinkState = "ready" | "limited" | "no_tor" | "unreachable" | "unlisted" | "other";
 
 export type Visible = "everyone" | "contacts" | "nobody";
 

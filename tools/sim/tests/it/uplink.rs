@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use tortalk_api::protocol::{GroupAction, Request, Response};
+use tortalk_api::protocol::{GroupAction, Request, Response, UplinkLine, UplinkState};
 use tortalk_errands::Errand;
 use tortalk_keys::relay::RelayHost;
 use tortalk_mesh::DeliveryState;
@@ -221,6 +221,43 @@ fn only_listed_relays_are_dialled() -> Step {
         (arrived(&stage), dialled_hosts(&stage)),
         (1, [stage.relay(1).host().clone()].into())
     );
+    Ok(())
+}
+
+fn shown(stage: &mut Stage) -> Step<UplinkLine> {
+    let Response::Routes(routes) = stage.command(UPLINK, Request::Routes)? else { panic!() };
+    Ok(routes.uplink.expect("an uplink"))
+}
+
+#[test]
+fn the_owner_is_told_of_unlisted_relays_and_of_a_lost_internet() -> Step {
+    let mut stage = shutdown()?;
+    let dial = UplinkDial::Listed(vec![stage.relay(1).authority()]);
+    stage.share_internet(UPLINK, Some(UplinkTerms::new(100_000_000, dial)));
+    bring_errands(&mut stage, &["junk.example".to_owned()])?;
+    stage.gather(&[BEN, UPLINK])?;
+    stage.write(BEN, SISTER, 16)?;
+    stage.wait(MINUTE)?;
+    let line = shown(&mut stage)?;
+    assert_eq!((line.state, line.errands > 0), (UplinkState::Unlisted, true));
+    stage.cut_off(UPLINK);
+    stage.write(BEN, SISTER, 16)?;
+    stage.wait(2 * MINUTE)?;
+    assert_eq!(shown(&mut stage)?.state, UplinkState::Unreachable);
+    Ok(())
+}
+
+#[test]
+fn the_use_that_is_shown_never_exceeds_the_traffic() -> Step {
+    let mut stage = shutdown()?;
+    stage.gather(&[BEN, UPLINK])?;
+    stage.write(BEN, SISTER, 16)?;
+    for _ in 0..1000 {
+        stage.wait(20)?;
+        let traffic: u64 = stage.dialled().iter().map(|one| one.bytes).sum();
+        assert!(shown(&mut stage)?.used_bytes <= traffic);
+    }
+    assert!(shown(&mut stage)?.used_bytes > 0);
     Ok(())
 }
 

@@ -120,6 +120,42 @@ impl Town {
     }
 }
 
+#[test]
+#[ignore = "needs network namespaces and openssl"]
+fn one_stick_takes_a_text_abroad_while_neither_computer_runs() {
+    if !namespace::is_inside() {
+        return namespace::run(
+            "off_grid::uplink::one_stick_takes_a_text_abroad_while_neither_computer_runs",
+        );
+    }
+    let home = Home::new();
+    let (_relay, relay_entry) = start_relay(&home);
+    let [ben, sister, uplink] = ["ben", "sister", "uplink"].map(|name| home.profile(name));
+    [&ben, &sister].iter().for_each(|one| one.settings(&relay_entry));
+    let (mut at_home, _abroad) = (ben.start(), sister.start());
+    wait_until("the mailboxes", || {
+        [&ben, &sister].iter().all(|one| !card_of(one).contact().unwrap().relays.is_empty())
+    });
+    import_cards(&ben, &sister);
+    at_home.stop();
+    ben.run(&["neighbours", "on"]).ok();
+    uplink.run(&["uplink", "on", "--relay", RELAY]).ok();
+
+    let (cut_off, shared) = (Host::start(1, "eth0"), Host::start(2, "eth0"));
+    ip(&["link", "del", "to1"]);
+    let run_on = |host: &Host, profile: &Profile<'_>, arguments: &[&str]| {
+        let command = profile.command(arguments);
+        Outcome::of(host.wrap(command.get_program().as_ref(), &command)).stdout
+    };
+    run_on(&cut_off, &ben, &["send", "--wait", "0", "sister", "we are safe"]);
+    let stick = tempfile::tempdir().unwrap();
+    for (host, profile) in [(&cut_off, &ben), (&shared, &uplink)] {
+        let said = run_on(host, profile, &["--json", "bundle", stick.path().to_str().unwrap()]);
+        assert_eq!(serde_json::from_str::<Value>(&said).unwrap()["pool"]["is_unfinished"], false);
+    }
+    wait_until("the text", || texts_in(&sister, "ben") == ["we are safe"]);
+}
+
 // req: ERD-16, ERD-20, ERD-29
 #[test]
 #[ignore = "needs network namespaces, openssl and a build of the released commit"]

@@ -118,14 +118,16 @@ pub(super) fn label_within(
 
 /// Scrolls the result of an action into view, in the frame in which it appears with this text.
 pub fn reveal(ui: &Ui, response: &Response, text: &str) {
-    let (key, now) = (response.id.with("revealed"), ui.ctx().cumulative_pass_nr());
-    let shown = Id::unique(text);
-    let before = ui.data_mut(|data| {
-        let before = data.get_temp::<(Id, u64)>(key);
-        data.insert_temp(key, (shown, now));
-        before
+    // A widget's id changes with the rows above it, so results are recognised by their text.
+    let (shown, now) = (Id::unique(text), ui.ctx().cumulative_pass_nr());
+    let is_new = ui.data_mut(|data| {
+        let recent = data.get_temp_mut_or_default::<Vec<(Id, u64)>>(Id::unique("revealed"));
+        recent.retain(|(_, pass)| now <= pass + 1);
+        let is_new = recent.iter().all(|(known, _)| *known != shown);
+        recent.push((shown, now));
+        is_new
     });
-    if before.is_none_or(|(known, pass)| known != shown || pass + 1 < now) {
+    if is_new {
         response.scroll_to_me(None);
     }
 }

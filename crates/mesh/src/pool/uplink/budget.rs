@@ -34,10 +34,21 @@ pub(super) struct Reservation {
     room: u64,
 }
 
+impl Reservation {
+    /// Returns the traffic that it adds to the use of this day.
+    pub(super) const fn bytes_on(&self, usage: &UplinkUsage) -> u64 {
+        if self.day == usage.day { self.bytes } else { 0 }
+    }
+}
+
 impl Budget {
     pub(super) fn new(daily_bytes: u64, usage: UplinkUsage) -> Self {
         let quick = TokenBucket::per(Duration::from_secs(3600), daily_bytes / QUICK_DIVISOR);
         Self { daily_bytes, usage, promised_room: 0, quick }
+    }
+
+    pub(super) fn set_limit(&mut self, daily_bytes: u64) {
+        *self = Self { promised_room: self.promised_room, ..Self::new(daily_bytes, self.usage) };
     }
 
     /// Returns the use on the day of `now`. A clock that is set back starts no new day.
@@ -76,7 +87,7 @@ impl Budget {
     }
 
     pub(super) const fn settle(&mut self, reserved: Reservation, bytes: u64) {
-        let refund = if reserved.day == self.usage.day { reserved.bytes } else { 0 };
+        let refund = reserved.bytes_on(&self.usage);
         self.usage.bytes = self.usage.bytes.saturating_sub(refund).saturating_add(bytes);
         self.promised_room -= reserved.room;
     }

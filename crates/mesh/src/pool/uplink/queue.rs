@@ -27,6 +27,7 @@ pub(super) struct RelayQueue {
     /// For each slot, the fingerprint and the expiry of the answers that it has brought.
     known: BTreeMap<u64, VecDeque<(u64, UnixMillis)>>,
     pub(super) is_running: bool,
+    pub(super) has_answered: bool,
     /// The start of the last batch.
     pub(super) served_at: Option<MonoMillis>,
     not_before: Option<MonoMillis>,

@@ -138,6 +138,7 @@ fn every_settable_key_is_read_back_and_applies_as_declared() {
         "server.tor_socks": "127.0.0.1:9", "tor.control": "127.0.0.1:9",
         "tor.listen": "127.0.0.1:9", "tor.bridges": ["192.0.2.1:443"],
         "tor.transports": ["obfs4 exec /none"], "tor.far_contacts": false, "user.username": "Ann",
+        "uplink.dial": "any", "uplink.listed_relays": ["relay.test:443"], "uplink.daily_mb": 5,
     });
     let values = |bench: &mut Bench| match bench.ask(Request::SettingValues) {
         Ok(Response::SettingValues { values }) => values,
@@ -157,9 +158,17 @@ fn every_settable_key_is_read_back_and_applies_as_declared() {
         let restart = bench.set(key, new.clone()).restart;
         let mut expected = before.clone();
         expected.insert(key.clone(), new);
+        let carrying = "network.carry_for_everyone";
+        let implies_carrying =
+            ["network.through_neighbours", "uplink.share_internet"].contains(&&**key);
+        expected.extend(implies_carrying.then(|| (carrying.to_owned(), json!(true))));
         assert_eq!(values(&mut bench), expected, "{key}");
         if applies != Applies::TorIdle {
             assert_eq!(restart, applies == Applies::Restart, "{key}");
+        }
+        if implies_carrying {
+            bench.set(carrying, json!(false));
+            assert_eq!(values(&mut bench), before, "{key} ends with carrying");
         }
         assert!(!bench.set(key, old.clone()).restart, "{key}");
     }

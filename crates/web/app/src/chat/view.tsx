@@ -80,7 +80,9 @@ export function Bar({ who, notice: { id, severity, topic, text, details, actions
   const toggle = (): void => void (isAsked.value = !isAsked.value);
   const effects = remedies(who, details.length > 0 ? toggle : undefined);
   const [first, ...rest] = actions.filter(({ action }) => effects[action]);
-  const others = rest.filter(({ action }) => action !== "how_to_fix");
+  // Without the internet, this may be the only remedy that works, so it is not folded away.
+  const detour = rest.find(({ action }) => action === "send_through_neighbours");
+  const others = rest.filter((offer) => offer.action !== "how_to_fix" && offer !== detour);
   const [sentence, isOpen] = [words(text), severity === "danger" || isAsked.value];
   const hasMore = severity !== "danger" && details.length + others.length > 0;
   const button = ({ action, label }: Offer, kind: string): JSX.Element => {
@@ -93,6 +95,7 @@ export function Bar({ who, notice: { id, severity, topic, text, details, actions
       <div>
         <p onClick={hasMore ? toggle : undefined}>{sentence} {hasMore && <button type="button" class="link disclose" aria-expanded={isOpen}>{t("side-safety-details")}</button>}</p>
         {first && button(first, "button")}
+        {detour && button(detour, "button")}
         {isOpen && details.length + others.length > 0 && (
           <div>
             {details.map((line) => <p key={line.id}>{words(line)}</p>)}

@@ -120,6 +120,7 @@ fn status(ui: &mut Ui, words: &Translator, state: &State, line: &UplinkLine) {
         UplinkState::Limited => ((t.warn, Icon::Clock), "offgrid-share-limited"),
         UplinkState::NoTor => ((t.warn, Icon::ShieldAlert), "offgrid-share-no-tor"),
         UplinkState::Unreachable => ((t.warn, Icon::CloudOff), "offgrid-share-unreachable"),
+        UplinkState::Unlisted => ((t.warn, Icon::CircleAlert), "offgrid-share-unlisted"),
         _ => return,
     };
     status_line(ui, look, &words.tr(id), None);
