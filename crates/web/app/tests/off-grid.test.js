@@ -42,3 +42,24 @@ test("sending through neighbours says what it reveals, and ends with carrying", 
   await ann.tap("Send through neighbours");
   assert.equal(await toggle.isChecked(), false);
 });
+
+test("a chat whose relay is out of reach offers sending through neighbours", async (t) => {
+  const network = new Network(t);
+  const relay = await network.relay({ isPublic: true });
+  const bob = await network.node("Bob", { env: relay.env });
+  bob.host.ip("route add default dev wlan0");
+  await bob.cli("relays", "add", relay.url);
+  const ann = await Phone.start(network, "Ann", await (await network.node("Hana")).letPhonesJoin());
+  await ann.openAddContact();
+  await ann.type("Their invite", (await bob.cli("address")).address);
+  await ann.driver.page.keyboard.press("Enter");
+  await ann.tap("Say hello");
+  await bob.accept("Ann");
+  await ann.sees("Connected");
+  await Promise.all([relay.stop(), bob.stop()]);
+  await ann.send("we are safe");
+  await ann.sees("Send through neighbours");
+  await ann.isAccessible();
+  await ann.tap("Send through neighbours");
+  await ann.sees("which relay you use");
+});

@@ -18,6 +18,8 @@ const PROGRAMS = process.env.TORTALK_PROGRAMS ?? join(ROOT, "target/debug");
 export const TORTALK = join(PROGRAMS, "tortalk");
 export const WEB = process.env.TORTALK_WEB ?? join(ROOT, "target/web");
 const PATIENCE_MS = Number(process.env.PATIENCE_MS ?? 45_000);
+/** It looks public, and exists only in the test's namespaces. */
+const PUBLIC_ADDRESS = "11.0.0.1";
 
 /** Polls until `probe` returns something true, and returns that. */
 export async function until(what, probe, patience = PATIENCE_MS) {
@@ -212,8 +214,10 @@ export class Network {
   }
 
   /** Starts a relay that serves the page over https, with a certificate of its own authority. */
-  async relay({ isProxied = false, more = "", web = WEB, roundTripMs = 0 } = {}) {
-    const { address, enter } = await this.host();
+  async relay({ isProxied = false, isPublic = false, more = "", web = WEB, roundTripMs = 0 } = {}) {
+    const host = await this.host();
+    const { address, enter } = isPublic ? { ...host, address: PUBLIC_ADDRESS } : host;
+    if (isPublic) host.ip(`addr add ${address} dev wlan0`);
     const folder = join(this.folder, "relay");
     mkdirSync(folder);
     const openssl = (line) => execFileSync("openssl", `req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2 ${line}`.split(" "), { cwd: folder, stdio: "ignore" });
