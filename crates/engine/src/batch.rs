@@ -148,6 +148,7 @@ impl<D: Driver> Engine<D> {
         if fresh {
             self.import_noted_warnings(batch)?;
             self.resume_packets();
+            self.core.mesh.expect_errand_terms(&self.driver.errand_terms());
             self.step(batch, Input::Started)?;
             if self.addresses_up {
                 // Replay: the address came up before this state machine was built.

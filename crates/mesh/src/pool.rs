@@ -160,6 +160,11 @@ impl Mesh {
         &self.pool.errand_terms
     }
 
+    /// Announces the terms that will follow [`Input::Started`], for the retries that it runs.
+    pub const fn expect_errand_terms(&mut self, terms: &ErrandTerms) {
+        self.relays.uses_neighbours = terms.uses_neighbours;
+    }
+
     /// Returns the state of the uplink, if this node is one.
     pub fn uplink_status(&self, now: Now) -> Option<UplinkStatus> {
         Some(self.pool.pool.as_ref()?.uplink.as_ref()?.status(now))
@@ -181,11 +186,11 @@ impl Mesh {
         Some(status)
     }
 
-    /// Returns true if a wrapper of one of our envelopes is on offer, or has been passed on.
+    /// Returns true if a wrapper of one of our envelopes is on offer to neighbours.
     pub fn is_pooled(&self, id: &tortalk_model::EnvelopeId) -> bool {
         let mark = || self.keyring.author_mark(id.as_bytes());
         let mut held = self.pool.pool.iter().flat_map(|pool| pool.index.marked(mark()));
-        held.any(|held| self.pool.is_served || held.is_given)
+        self.config.visibility != Visibility::Nobody && held.next().is_some()
     }
 
     pub(crate) fn set_pool_terms<R: Read>(

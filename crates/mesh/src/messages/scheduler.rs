@@ -260,6 +260,9 @@ impl Mesh {
             // A relay would not deliver the same envelope again, so no receipt would follow.
             // req: REQ-50
             NextAction::Resend if facts.has_key && self.was_fetched(&message) => NextAction::Seal,
+            NextAction::Resend if facts.has_key && self.needs_new_errand(&message) => {
+                NextAction::Seal
+            }
             next => next,
         };
         match next {
@@ -317,6 +320,13 @@ impl Mesh {
         message.evidence.iter().any(
             |evidence| matches!(evidence, Evidence::AtRelay { at, .. } if Some(*at) < heard_at),
         )
+    }
+
+    /// Returns true for the first of the daily retries, and then for one a week, if they go through
+    /// neighbours. The pool answers any other with the storage receipt that it still holds, and
+    /// errands overtake each other, so that a receipt may have been sealed to a lost key.
+    const fn needs_new_errand(&self, message: &OutgoingMessage) -> bool {
+        self.relays.uses_neighbours && message.attempts % 7 == 2
     }
 
     fn efforts(&self, now: Now, message: &OutgoingMessage) -> DeliveryEffort {
