@@ -16,11 +16,11 @@ const NEIGHBOURS_MEAN: &str = "While a relay cannot be reached, texts, receipts 
     go to it through a neighbour who shares their internet, and replies come back. Carriers see \
     which relays you use, but not who you are or what you write. The relay learns roughly where \
     you are, also with Safety on. Large files, and requests from new people, do not come that \
-    way. Sharing also switches on carrying for everyone.";
+    way. Switching it on also switches on carrying for everyone.";
 const UPLINK_MEANS: &str = "Neighbours' encrypted messages go out to relays over your internet, \
     and replies come back. A neighbour can find out which computer has the link, and Tor does not \
     prevent that. To stay hidden, keep it off their network and exchange by USB stick: `tortalk \
-    bundle`. You also carry for everyone.";
+    bundle`. Switching it on also switches on carrying for everyone.";
 
 pub(super) async fn neighbours(
     context: &Context,

@@ -322,9 +322,10 @@ impl Mesh {
         )
     }
 
-    /// Returns true for the first of the daily retries, and then for one a week, if they go through
-    /// neighbours. The pool answers any other with the storage receipt that it still holds, and
-    /// errands overtake each other, so that a receipt may have been sealed to a lost key.
+    /// Returns true for the third retry, and then for one a week, while sending through neighbours
+    /// is switched on. The pool answers any other with the storage receipt that it still holds,
+    /// although the recipient's receipt may be lost. Retries run at the start, before a relay can
+    /// have failed, so its state is not considered.
     const fn needs_new_errand(&self, message: &OutgoingMessage) -> bool {
         self.relays.uses_neighbours && message.attempts % 7 == 2
     }
