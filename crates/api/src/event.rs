@@ -308,6 +308,11 @@ pub enum NodeEvent {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         message_id: Option<String>,
     },
+    /// A call has begun, changed or ended.
+    Call {
+        /// The call.
+        call: Box<super::protocol::CallView>,
+    },
     /// An event unknown to this version.
     #[serde(other)]
     Other,

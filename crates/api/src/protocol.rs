@@ -1,5 +1,6 @@
 //! Requests, responses and errors of the control socket.
 
+mod calls;
 mod chat_list;
 mod conversations;
 mod delays;
@@ -31,6 +32,10 @@ mod settings;
 mod views;
 mod visibility;
 
+pub use calls::{
+    AudioFrame, CallAudio, CallButton, CallOutcome, CallResult, CallRoute, CallRow, CallState,
+    CallView,
+};
 pub use chat_list::{ChatStanding, ChatSummary, Draft, Notification};
 pub use conversations::{
     ActionSupport, ContentKind, ConversationLine, MessageChange, NOTE_TO_SELF,

@@ -35,6 +35,8 @@ pub(crate) struct Batch<D: Driver> {
     pub(crate) refused: Vec<(RequestError, D::Responder)>,
     /// Inputs that get an empty response after the commit.
     pub(crate) confirmations: Vec<D::Responder>,
+    /// The call that the user has placed.
+    pub(crate) call: Option<(crate::calls::Placed, D::Responder)>,
     /// Messages whose files have made progress.
     pub(crate) progressed: Vec<MessageId>,
     /// The applied writes that the groups have yet to follow.
@@ -55,6 +57,7 @@ impl<D: Driver> Default for Batch<D> {
             deferred: Vec::new(),
             refused: Vec::new(),
             confirmations: Vec::new(),
+            call: None,
             progressed: Vec::new(),
             for_groups: Vec::new(),
         }
@@ -134,6 +137,7 @@ impl<D: Driver> Engine<D> {
             self.core.mesh.set_predecessors(self.driver.keys().predecessors().to_vec());
             self.core.mesh.set_web_page(self.driver.is_web_page());
             self.core.mesh.set_push(self.driver.has_push());
+            self.core.mesh.set_calls(self.driver.takes_calls());
             self.core.mesh.set_retired_read_keys(self.driver.keys().retired_read_keys());
             self.core.devices =
                 crate::devices::DeviceState::load(&self.core.store, self.core.mesh.me())?;
@@ -189,6 +193,7 @@ impl<D: Driver> Engine<D> {
                 self.handle_request(batch, asker, *request, responder)
             }
             EngineInput::File(input) => self.handle_file_input(batch, input),
+            EngineInput::Call(report) => self.handle_call_report(batch, report),
             // Reject a link that began under the previous instance id, because the two ends would
             // use different ids to decide which duplicate link to keep.
             EngineInput::LinkUp { link, own, .. }

@@ -5,11 +5,12 @@
 //! age. The driver supplies bytes and time, and owns the socket.
 
 use core::time::Duration;
+use std::collections::VecDeque;
 
 use tortalk_link::{Link, LinkError, LinkEvent, PeerAuth};
 use tortalk_model::MonoMillis;
 use tortalk_model::limits::files::PIECE_BYTES;
-use tortalk_wire::{Bye, ByeReason, FileFrame, Frame};
+use tortalk_wire::{Bye, ByeReason, CallBytes, FileFrame, Frame};
 
 /// The usual stall timeout: the time for which a peer may accept none of the pending output.
 pub const STALL_TIMEOUT: Duration = Duration::from_secs(30);
@@ -17,6 +18,10 @@ pub const STALL_TIMEOUT: Duration = Duration::from_secs(30);
 const OUTPUT_BYTES_MAX: usize = 16 * 1024 * 1024;
 /// The largest output buffer that is kept for reuse.
 const SPARE_BYTES_MAX: usize = 2 * 1024 * 1024;
+/// The joins and packets of calls that wait for the driver. One read can hold many after a stall.
+const CALL_DATA_MAX: usize = 64;
+/// The packets of a call are dropped while the peer has taken nothing for this long.
+const CALL_DELAY_MAX: Duration = Duration::from_millis(400);
 
 /// The reason for which a connection has to be closed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
@@ -77,6 +82,7 @@ pub struct Connection {
     is_authenticated: bool,
     /// Bounded by the link, which admits only requested pieces.
     file_frames: Vec<FileFrame>,
+    call_data: VecDeque<CallBytes>,
 }
 
 impl Connection {
@@ -92,6 +98,7 @@ impl Connection {
             undelivered_bytes: 0,
             is_authenticated: false,
             file_frames: Vec::new(),
+            call_data: VecDeque::new(),
         }
     }
 
@@ -174,6 +181,11 @@ impl Connection {
                     self.undelivered_bytes = self.undelivered_bytes.saturating_sub(bytes);
                     self.file_frames.push(frame);
                 }
+                Err(Frame::Call(data)) => {
+                    self.undelivered_bytes = self.undelivered_bytes.saturating_sub(data.len());
+                    self.call_data.drain(..self.call_data.len().saturating_sub(CALL_DATA_MAX - 1));
+                    self.call_data.push_back(data);
+                }
                 Err(frame) => frames.push(frame),
             }
         }
@@ -184,6 +196,19 @@ impl Connection {
     /// Returns the frames of file transfers, which [`Self::take_frames`] has set aside.
     pub fn take_file_frames(&mut self) -> Vec<FileFrame> {
         core::mem::take(&mut self.file_frames)
+    }
+
+    /// Returns the joins and packets of calls, which [`Self::take_frames`] has set aside.
+    pub fn take_call_data(&mut self) -> impl Iterator<Item = CallBytes> + use<> {
+        core::mem::take(&mut self.call_data).into_iter()
+    }
+
+    /// Queues a join or a packet of a call, unless it would arrive too late to be of use.
+    pub fn send_call_data(&mut self, data: Vec<u8>, now: MonoMillis) {
+        let is_congested = !self.output.is_empty() && now.since(self.progress_at) >= CALL_DELAY_MAX;
+        if let (Ok(data), false) = (data.try_into(), is_congested) {
+            self.link.send(&Frame::Call(data));
+        }
     }
 
     /// Admits the authenticated peer of a responder. `unread` holds bytes that are waiting in the

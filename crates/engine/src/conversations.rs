@@ -199,13 +199,14 @@ impl<D: Driver> Engine<D> {
                 (item.kind, item.timer_s) = (ContentKind::Timer, Some(*seconds));
             }
             Content::Deleted => item.kind = ContentKind::Deleted,
+            Content::Call => item.kind = ContentKind::Call,
             Content::Request(_) | Content::Unsupported => {}
         }
         if let Content::File(manifest) = &entry.content {
             (item.kind, item.message.text) = (ContentKind::File, Some(manifest.caption.clone()));
             item.file = Some(Box::new(self.render_file(entry, manifest)));
         }
-        item.edited = annotations.edit.is_some();
+        item.edited = annotations.edit.is_some() && entry.content != Content::Call;
         for (direction, reaction) in
             [("in", &annotations.their_reaction), ("out", &annotations.own_reaction)]
         {

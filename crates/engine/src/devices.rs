@@ -140,8 +140,12 @@ impl<D: Driver> Engine<D> {
         self.absorb(batch, ready).map(|()| sent)
     }
 
-    /// Runs a command for another device, which cannot be told of a refusal.
-    fn run_silently(&mut self, batch: &mut Batch<D>, command: Command) -> Result<(), StoreError> {
+    /// Runs a command for which nobody waits, such as that of another device.
+    pub(crate) fn run_silently(
+        &mut self,
+        batch: &mut Batch<D>,
+        command: Command,
+    ) -> Result<(), StoreError> {
         let id = self.next_request_id();
         self.step(batch, Input::Command(id, command))
     }

@@ -17,7 +17,7 @@ impl<D: Driver> Engine<D> {
         self.punching_inputs().next().is_some()
     }
 
-    /// Passes on changes of Safety and of the large transfers.
+    /// Passes on changes of Safety, of the large transfers and of the call.
     pub(crate) fn sync_punching(&mut self, batch: &mut Batch<D>) -> Result<(), StoreError> {
         for input in self.punching_inputs().collect::<Vec<_>>() {
             self.step(batch, Input::Punch(input))?;
@@ -28,7 +28,8 @@ impl<D: Driver> Engine<D> {
     fn punching_inputs(&self) -> impl Iterator<Item = PunchInput> {
         let (mesh, is_allowed) = (&self.core.mesh, self.driver.direct_link_obstacle().is_none());
         let allowed = (mesh.is_punching_allowed() != is_allowed).then_some(is_allowed);
-        let wanted = self.transfers.large_parties().filter(|_| is_allowed).collect();
+        let wanted = self.transfers.large_parties().chain(self.call_for_direct_link());
+        let wanted = wanted.filter(|_| is_allowed).collect();
         let wanted = Some(wanted).filter(|wanted: &std::collections::BTreeSet<_>| {
             !mesh.wanted_direct_links().eq(wanted.iter().copied())
         });

@@ -25,6 +25,7 @@ impl<D: Driver> Engine<D> {
             tracing::info!("storage has recovered");
             self.emit(NodeEvent::StoreWorks);
         }
+        self.start_calls(&mut batch);
         for (error, responder) in batch.refused {
             responder.respond(Err(error));
         }

@@ -106,6 +106,10 @@ pub trait Driver: Host {
     /// Passes changes to the transfer service, in order. Without one, only inline files work.
     fn update_transfers(&mut self, _updates: Vec<TransferUpdate>) {}
 
+    /// Passes an order to the switchboard, which a host has if it [takes calls](Host::takes_calls).
+    /// Its reports come back as [`EngineInput::Call`].
+    fn order_call(&mut self, _order: tortalk_call::Order) {}
+
     /// Executes an action of NAT traversal. Attempts start only on a host that allows them
     /// ([`Host::direct_link_obstacle`]).
     fn punch(&mut self, _action: PunchAction) {}
@@ -174,6 +178,8 @@ pub enum EngineInput<R> {
     Request(ClientId, Box<Request>, R),
     /// An input from the transfer service.
     File(FileInput<R>),
+    /// A report of the switchboard.
+    Call(tortalk_call::Report),
     /// The driver has handled or discarded an event itself. It only counts towards the batch
     /// limits, so that a flood of such events cannot delay the commit.
     Handled {

@@ -45,6 +45,7 @@ pub struct Engine<D: Driver> {
     /// The fields `actions` and `web` that clients were last told for each conversation.
     pub(crate) reported_support: BTreeMap<IdentityKey, (ActionSupport, bool)>,
     pub(crate) transfers: JobTable,
+    pub(crate) calls: crate::calls::Calls,
     pub(crate) forwarded_albums: ForwardedAlbums,
     /// True if an adopted relay was removed, and the state machine still uses it.
     pub(crate) has_removed_relay: bool,
@@ -71,6 +72,7 @@ impl<D: Driver> Engine<D> {
         mesh.set_predecessors(driver.keys().predecessors().to_vec());
         mesh.set_web_page(driver.is_web_page());
         mesh.set_push(driver.has_push());
+        mesh.set_calls(driver.takes_calls());
         mesh.set_retired_read_keys(driver.keys().retired_read_keys());
         if mesh.are_secrets_exposed() {
             key_looks.secrets_exposed();
@@ -108,6 +110,7 @@ impl<D: Driver> Engine<D> {
             clears: Vec::new(),
             reported_support: BTreeMap::new(),
             transfers: JobTable::default(),
+            calls: crate::calls::Calls::default(),
             forwarded_albums: ForwardedAlbums::default(),
             has_removed_relay: false,
             views: ViewChanges::default(),
@@ -178,6 +181,9 @@ impl<D: Driver> Engine<D> {
             self.key_schedule.secrets_exposed();
         }
         self.check_outdated_copy()?;
+        if let Err(error) = self.review_calls() {
+            self.on_read_error(error);
+        }
         self.announce_view_changes();
         Ok(())
     }

@@ -24,7 +24,8 @@ impl<D: Driver> Engine<D> {
         let refusal = store_failed(&error);
         let commands = batch.commands.into_values().map(|(_, responder)| responder);
         let deferred = batch.deferred.into_iter().map(|(_, responder)| responder);
-        for responder in commands.chain(deferred).chain(batch.confirmations) {
+        let call = batch.call.map(|(_, responder)| responder);
+        for responder in commands.chain(deferred).chain(batch.confirmations).chain(call) {
             responder.respond(Err(refusal.clone()));
         }
         for (error, responder) in batch.refused {

@@ -62,6 +62,8 @@ pub enum TransferUpdate {
     Withdrawn(StorageName),
     /// The blob of a file that has ended is to be dropped, unless it expires first, at that time.
     Unwanted(Arc<FileJob>, MonoMillis),
+    /// True while the user talks. Only files on the local network move then.
+    InCall(bool),
 }
 
 /// A pending transfer.

@@ -195,6 +195,11 @@ pub trait Host {
         false
     }
 
+    /// True if the host runs a switchboard and can have a microphone, which contacts are told.
+    fn takes_calls(&self) -> bool {
+        false
+    }
+
     /// True if the user has switched Web Push on, which contacts and fellow members are told.
     fn has_push(&self) -> bool {
         false

@@ -30,6 +30,7 @@
 
 mod avatars;
 mod batch;
+mod calls;
 pub mod connection;
 mod contacts;
 mod conversations;

@@ -110,6 +110,7 @@ impl<D: Driver> Engine<D> {
     fn query(&mut self, query: Query<'_>, request: &Request) -> Result<Response, QueryError> {
         match query {
             Query::Status => self.status(),
+            Query::CurrentCall => Ok(Response::Call { call: self.current_call()?.map(Box::new) }),
             Query::Devices => Ok(Response::Devices(Box::new(self.devices_view()?))),
             Query::Address => Ok(self.address()?),
             Query::OwnCard => self.own_card(),

@@ -17,6 +17,11 @@ impl ClientId {
     pub const fn new(id: u64) -> Self {
         Self(id)
     }
+
+    /// Returns that number.
+    pub const fn number(self) -> u64 {
+        self.0
+    }
 }
 
 /// Pending queries per client. Each client bounds its own queue.

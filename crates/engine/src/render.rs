@@ -29,7 +29,10 @@ impl<D: Driver> Engine<D> {
                 // Read it back, because an action may already have changed or erased its text.
                 match self.item(&message.message_id)? {
                     Some(item)
-                        if !matches!(item.kind, ContentKind::Timer | ContentKind::Deleted) =>
+                        if !matches!(
+                            item.kind,
+                            ContentKind::Timer | ContentKind::Deleted | ContentKind::Call
+                        ) =>
                     {
                         NodeEvent::Received { message: Box::new(item.message) }
                     }

@@ -120,6 +120,17 @@ impl<D: Driver> Engine<D> {
             }
             return Ok(());
         }
+        if let Request::Call { who } = &request {
+            match self.place_call(batch, asker, who) {
+                Ok(placed) => batch.call = Some((placed, responder)),
+                Err(PlanError::Refused(error)) => batch.refused.push((error, responder)),
+                Err(PlanError::Store(error)) => {
+                    batch.confirmations.push(responder);
+                    return Err(error);
+                }
+            }
+            return Ok(());
+        }
         if let Request::DismissNotice { who, .. }
         | Request::SetDraft { who, .. }
         | Request::SetMuted { who, .. } = &request
@@ -447,7 +458,7 @@ impl<D: Driver> Engine<D> {
         })
     }
 
-    fn unreadable_result(&mut self, error: StoreError) -> RequestError {
+    pub(crate) fn unreadable_result(&mut self, error: StoreError) -> RequestError {
         let message = format!("the change was saved, but the database cannot be read: {error}");
         self.on_read_error(error);
         RequestError::new(ErrorKind::StoreFailed, message)

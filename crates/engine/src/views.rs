@@ -61,6 +61,7 @@ impl<D: Driver> Engine<D> {
                 view.notices.extend(facts.delay().and_then(|delay| facts.chat_notice(delay)));
                 view.notices.extend(self.transfer_notices(&contact));
                 view.notices.extend(self.protection_notice(&contact));
+                view.call = self.call_button(&contact.identity)?;
                 view.valid_until = facts.valid_until.map(|at| at.0);
             }
             None if let Some(group) = self.core.groups.get(&party) => {

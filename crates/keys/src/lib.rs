@@ -21,6 +21,7 @@
 #![deny(missing_docs)]
 
 pub mod acquaintance;
+pub mod call;
 pub mod card;
 mod compat;
 pub mod device;

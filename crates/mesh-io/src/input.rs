@@ -434,6 +434,15 @@ pub enum Command {
         /// The port.
         port: u16,
     },
+    /// Sends the offer of a call.
+    Call {
+        /// The contact.
+        to: IdentityKey,
+        /// The offer.
+        offer: tortalk_seal::CallOffer,
+    },
+    /// Seeks a new link to a device with which a call has lost its routes.
+    Redial(IdentityKey),
 }
 
 impl fmt::Debug for Command {
@@ -475,6 +484,8 @@ impl fmt::Debug for Command {
             Self::OpenInvite => "OpenInvite",
             Self::CloseInvite(_) => "CloseInvite",
             Self::ForgetAddress { .. } => "ForgetAddress",
+            Self::Call { .. } => "Call",
+            Self::Redial(_) => "Redial",
         })
     }
 }

@@ -32,6 +32,7 @@
 //! | `pool` | wrappers carried for everyone | wraps, exchanges and recognises them |
 //! | `incoming` | none | dispatches input from links and relays |
 //! | `devices` | none | runs the driver's commands for linked devices |
+//! | `calls` | none | sends the offers of calls, and tells where a device can be met |
 //!
 //! They build on the state machine's four interfaces ([`input`], [`ready`], [`mod@write`] and
 //! [`store_read`], plus [`relay_io`] for relay traffic), the context of one input (`step`),
@@ -39,6 +40,7 @@
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
 
+mod calls;
 mod carrying;
 mod clocks;
 mod compat;
@@ -62,6 +64,8 @@ mod verdict;
 
 pub use tortalk_mesh_io::{errand_io, input, keyring, pool_io, punch_io, ready, relay_io};
 pub use tortalk_records::{store_read, store_write};
+
+pub use calls::CallRoutes;
 
 pub use tortalk_records::{Consent, Conversation, NOTE_TO_SELF, OpenInvite, Party, Placement};
 

@@ -267,6 +267,12 @@ impl Relays {
         self.own.contains(relay)
     }
 
+    /// Replaces each of our own relays with the address at which we use it.
+    pub(crate) fn current_addresses(&self, relays: &[RelayAddress]) -> Vec<RelayAddress> {
+        let own = |relay: &RelayAddress| self.known.get(&relay.key()).filter(|known| known.own);
+        relays.iter().map(|relay| own(relay).map_or(relay, |own| &own.address).clone()).collect()
+    }
+
     /// Returns true if the last attempt to connect to the relay has failed.
     pub(crate) fn has_failed(&self, relay: &RelayKey) -> bool {
         self.known.get(relay).is_some_and(|known| known.failed)

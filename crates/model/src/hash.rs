@@ -162,6 +162,17 @@ pub mod label {
     /// Signature: mailbox key over a fetch.
     pub const SIGN_ERRAND_FETCH: &[u8] = b"tortalk/v1/sign/errand-fetch\0";
 
+    /// Hash: binds the keys of a call to its offer and its two people.
+    pub const CALL_ID: &[u8] = b"tortalk/v1/call-id\0";
+    /// The key of one side's packets in a call (keyed).
+    pub const CALL_KEY: &[u8] = b"tortalk/v1/call-key\0";
+    /// The token of a call's bridge at one relay (keyed).
+    pub const CALL_BRIDGE: &[u8] = b"tortalk/v1/call-bridge\0";
+    /// A contact's stamp on that token (keyed).
+    pub const CALL_STAMP: &[u8] = b"tortalk/v1/call-stamp\0";
+    /// Signature: a device over its join of a call.
+    pub const SIGN_CALL_JOIN: &[u8] = b"tortalk/v1/sign/call-join\0";
+
     /// All labels, for testing that the set is prefix-free.
     pub const ALL: &[&[u8]] = &[
         ENVELOPE_ID,
@@ -236,6 +247,11 @@ pub mod label {
         ERRAND_PERIOD,
         ERRAND_SLOT,
         SIGN_ERRAND_FETCH,
+        CALL_ID,
+        CALL_KEY,
+        CALL_BRIDGE,
+        CALL_STAMP,
+        SIGN_CALL_JOIN,
     ];
 }
 

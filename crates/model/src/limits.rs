@@ -4,6 +4,7 @@
 
 use core::time::Duration;
 
+pub mod calls;
 pub mod devices;
 pub mod errands;
 pub mod files;
@@ -289,6 +290,8 @@ pub const FEATURE_AVATARS: usize = 13;
 pub const FEATURE_PUSH: usize = 14;
 /// The feature bit of key chains.
 pub const FEATURE_KEY_CHAINS: usize = 15;
+/// The feature bit of voice calls.
+pub const FEATURE_CALLS: usize = 16;
 /// The type of the `ext` item of a member card that stands for [`FEATURE_PUSH`].
 pub const CARD_EXT_PUSH: u16 = 6;
 /// The type of the `ext` item of a member card that says whether its owner takes contact requests

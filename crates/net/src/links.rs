@@ -6,6 +6,7 @@
 //!
 //! Logs identify a peer only by its link id.
 
+mod call_port;
 mod connection;
 mod file_port;
 mod handshake_limiter;
@@ -34,6 +35,7 @@ use crate::egress::{Connected, Egress, Lease};
 use crate::event::EventSender;
 use crate::net_stats::NetStats;
 use crate::punch::QuicStream;
+pub use call_port::CallPort;
 pub use file_port::FilePort;
 use handshake_limiter::HandshakeLimiter;
 
@@ -83,6 +85,10 @@ pub enum LinkCommand {
     Drop,
     /// Exchange the frames of file transfers through this port.
     Files(FilePort),
+    /// Hand the joins and packets of calls to this port.
+    Calls(CallPort),
+    /// Send a join or a packet of a call, unless the link is congested.
+    SendCall(Vec<u8>),
 }
 
 /// The engine's command channel to a connection. Dropping it closes the link.

@@ -64,6 +64,8 @@ pub(crate) enum DriverEvent {
     Request(ClientId, Box<Request>, ResponseSender),
     /// An input from the transfer service.
     File(EngineRequest),
+    /// A report of the switchboard.
+    Call(tortalk_call::Report),
 }
 
 impl From<NetEvent> for DriverEvent {
@@ -102,6 +104,7 @@ pub(crate) struct EngineContext {
     /// Publishes the user's identity, which on a linked device is not the node's key.
     pub(crate) person: watch::Sender<IdentityKey>,
     pub(crate) transfers: Transfers,
+    pub(crate) calls: crate::calls::Calls,
     pub(crate) about: NodeInfo,
 }
 
@@ -222,10 +225,24 @@ impl EventLoop {
                 }
                 WakeReason::Query | WakeReason::Safety => {}
                 WakeReason::Idle => self.engine.do_background_work(),
-                // Answer pending queries within a short grace period.
-                WakeReason::Stop => return self.answer(FINAL_QUERY_SLICE),
+                WakeReason::Stop => {
+                    self.end_calls()?;
+                    // Answer pending queries within a short grace period.
+                    return self.answer(FINAL_QUERY_SLICE);
+                }
             }
         }
+    }
+
+    /// Tells the other side while the links are still up, and stores the outcome.
+    fn end_calls(&mut self) -> Result<(), StoreError> {
+        let mut reports = self.engine.driver().context.calls.shut_down();
+        while let Ok(report) = reports.try_recv() {
+            self.engine.driver_mut().received = Some(DriverEvent::Call(report));
+            self.engine.run_batch()?;
+            self.engine.maintain()?;
+        }
+        Ok(())
     }
 
     /// Passes on changes of the user's relays and of Safety, then lets the engine maintain itself.

@@ -11,8 +11,9 @@ pub(crate) use tortalk_net::clock::unix_now;
 use tortalk_net::links::Links;
 use tortalk_transfer::{Submitted, Transfers};
 
+use crate::calls::{Calls, Client};
 use crate::control::event::{EventLine, NodeEvent};
-use crate::control::protocol::{Dialled, ErrorKind, Request, RequestError, Response};
+use crate::control::protocol::{Dialled, ErrorKind, Request, RequestClass, RequestError, Response};
 use crate::discovery::interfaces::expand_ip_literal;
 use crate::driver::DriverEvent;
 use crate::phones::Phones;
@@ -24,7 +25,7 @@ pub(crate) const EVENT_BUFFER_LEN: usize = 1024;
 #[derive(Clone)]
 pub struct Handle {
     pub(crate) shared: Arc<Shared>,
-    client_id: ClientId,
+    client: Arc<Client>,
 }
 
 /// State shared by all handles of a node.
@@ -37,6 +38,7 @@ pub(crate) struct Shared {
     pub(crate) person: watch::Receiver<IdentityKey>,
     pub(crate) links: Option<Arc<Links>>,
     pub(crate) transfers: Transfers,
+    pub(crate) calls: Calls,
     pub(crate) phones: Phones,
     pub(crate) packages: Arc<crate::packages::Packages>,
     pub(crate) last_client_id: AtomicU64,
@@ -44,15 +46,15 @@ pub(crate) struct Shared {
 
 impl Handle {
     pub(crate) fn new(shared: Shared) -> Self {
-        Self { shared: Arc::new(shared), client_id: ClientId::new(0) }
+        Self { client: shared.calls.client(ClientId::new(0)), shared: Arc::new(shared) }
     }
 
     /// Returns a handle for a separate client. Queries are answered round-robin across clients,
-    /// however many each has queued.
+    /// however many each has queued. A client's call ends when its last handle is dropped.
     #[must_use]
     pub fn for_another(&self) -> Self {
         let asker = ClientId::new(self.shared.last_client_id.fetch_add(1, Ordering::Relaxed) + 1);
-        Self { shared: Arc::clone(&self.shared), client_id: asker }
+        Self { shared: Arc::clone(&self.shared), client: self.shared.calls.client(asker) }
     }
 
     /// Sends a request and waits for the response.
@@ -79,6 +81,11 @@ impl Handle {
             Request::SetPhones { on, interface, renew } => {
                 Pending::ready(self.set_phones(on, interface, renew).await)
             }
+            request if request.class() == RequestClass::Call => {
+                let (answer, answered) = oneshot::channel();
+                self.shared.calls.request(self.client.id, &request, answer);
+                Pending(answered)
+            }
             request => match self.shared.transfers.submit(request).await {
                 Submitted::Accepted(answered) => Pending(answered),
                 Submitted::Passed(request) => self.ask_engine(request).await,
@@ -88,7 +95,7 @@ impl Handle {
 
     pub(crate) async fn ask_engine(&self, request: Request) -> Pending {
         let (answer, answered) = oneshot::channel();
-        let input = DriverEvent::Request(self.client_id, Box::new(request), answer);
+        let input = DriverEvent::Request(self.client.id, Box::new(request), answer);
         // If the engine has stopped, the dropped responder signals the error.
         let _stopped = self.shared.to_engine.send(input).await;
         Pending(answered)

@@ -17,6 +17,7 @@
 #![deny(missing_docs)]
 
 pub mod audit;
+mod calls;
 mod compat;
 pub mod control;
 mod driver;

@@ -311,6 +311,7 @@ impl Parts {
         };
         let (transfers, file_inputs) = Transfers::new(profile.dir().to_owned(), clock.clone());
         tokio::spawn(forward_file_inputs(file_inputs, to_engine.clone()));
+        let calls = crate::calls::Calls::start(clock.clone(), to_engine.clone(), phase.clone());
         let (person_sender, person) = watch::channel(keyring.identity.public());
         let started_at = clock.wall().0;
         let context = EngineContext {
@@ -333,6 +334,7 @@ impl Parts {
             peers: watch::channel(settings.network.peers.clone()).0,
             person: person_sender,
             transfers: transfers.clone(),
+            calls: calls.clone(),
             about: NodeInfo { dir: profile.dir().to_owned(), port, started_at },
         };
         let (phase, askers) = (phase_sender, AtomicU64::default());
@@ -345,6 +347,7 @@ impl Parts {
             person,
             links,
             transfers,
+            calls,
             phones: Default::default(),
             packages: Arc::new(crate::packages::Packages::new(profile.dir())),
             last_client_id: askers,
@@ -367,6 +370,7 @@ fn start_relays(
         Relays::start(settings, file.clone(), Arc::clone(outlet), to_engine, runtime);
     relays.pin(&context.own_relays, &file);
     context.transfers.use_relays(relays.blobs());
+    context.calls.use_relays(relays.call_bridges());
     context.relays = Some(relays);
     gone
 }

@@ -2,6 +2,7 @@
 
 mod actions;
 mod avatar;
+mod call;
 mod device;
 mod kind;
 mod signal;
@@ -19,6 +20,7 @@ use tortalk_model::{ChainId, MessageId, Nonce, SignedHash};
 
 pub use actions::TimerSetting;
 pub use avatar::Avatar;
+pub use call::CallOffer;
 pub use device::DeviceBody;
 pub use kind::{BodyKind, BodyProperties};
 
@@ -102,6 +104,8 @@ impl BodyType {
     pub const GROUP: Self = Self(18);
     /// A message between devices.
     pub const DEVICE: Self = Self(22);
+    /// The offer of a call.
+    pub const CALL: Self = Self(23);
     /// A disappearing message.
     pub const TIMED: Self = Self(0x8007);
     /// A new text for one of the sender's messages.
@@ -207,7 +211,7 @@ pub enum Body {
     Timed {
         /// Its lifetime.
         seconds: u32,
-        /// A text, a reply, a file or an unknown body.
+        /// A text, a reply, a file, a call or an unknown body.
         inner: Box<Self>,
     },
     /// A change of the conversation's timer.
@@ -226,6 +230,8 @@ pub enum Body {
     Avatar(Avatar),
     /// A message between devices.
     Device(DeviceBody),
+    /// The offer of a call.
+    Call(CallOffer),
 }
 
 /// One message that a receipt confirms.
@@ -288,6 +294,7 @@ impl Body {
             BodyKind::Group => Ok(Self::Group(bytes.to_vec())),
             BodyKind::Avatar => Avatar::parse(bytes).map(Self::Avatar),
             BodyKind::Device => DeviceBody::parse(bytes).map(Self::Device),
+            BodyKind::Call => CallOffer::parse(bytes).map(Self::Call),
             // req: SEA-36
             BodyKind::Unknown => Ok(Self::Unknown { body_type, bytes: bytes.to_vec() }),
         }
@@ -352,6 +359,7 @@ impl Body {
             Self::Group(packet) => packet.clone(),
             Self::Avatar(avatar) => avatar.to_bytes()?,
             Self::Device(body) => body.to_bytes()?,
+            Self::Call(offer) => offer.as_bytes().to_vec(),
             Self::Unknown { body_type, bytes } => {
                 if body_type.is_known() {
                     return Err(BodyError::KnownType(*body_type));
@@ -385,6 +393,7 @@ impl Body {
             Self::Group(_) => BodyType::GROUP,
             Self::Avatar(_) => BodyType::AVATAR,
             Self::Device(_) => BodyType::DEVICE,
+            Self::Call(_) => BodyType::CALL,
             Self::Unknown { body_type, .. } => *body_type,
         }
     }

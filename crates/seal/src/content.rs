@@ -6,7 +6,7 @@ use std::sync::Arc;
 use tortalk_files::Manifest;
 use tortalk_model::MessageId;
 
-use crate::Body;
+use crate::{Body, CallOffer};
 
 /// The displayed content of a message.
 ///
@@ -30,6 +30,8 @@ pub enum Content {
     Unsupported,
     /// A file, picture or voice message.
     File(Arc<Manifest>),
+    /// A call.
+    Call,
 }
 
 impl Content {
@@ -38,7 +40,7 @@ impl Content {
         match self {
             Self::Text { text, .. } | Self::Request(text) => Some(text),
             Self::File(manifest) => Some(&manifest.caption),
-            Self::TimerChange(_) | Self::Deleted | Self::Unsupported => None,
+            Self::TimerChange(_) | Self::Deleted | Self::Unsupported | Self::Call => None,
         }
     }
 
@@ -47,7 +49,11 @@ impl Content {
         match self {
             Self::Text { reply_to, .. } => *reply_to,
             Self::File(manifest) => manifest.reply_to,
-            Self::Request(_) | Self::TimerChange(_) | Self::Deleted | Self::Unsupported => None,
+            Self::Request(_)
+            | Self::TimerChange(_)
+            | Self::Deleted
+            | Self::Unsupported
+            | Self::Call => None,
         }
     }
 
@@ -55,7 +61,7 @@ impl Content {
     pub const fn can_be_answered(&self) -> bool {
         match self {
             Self::Text { .. } | Self::File(_) | Self::Request(_) | Self::Unsupported => true,
-            Self::TimerChange(_) | Self::Deleted => false,
+            Self::TimerChange(_) | Self::Deleted | Self::Call => false,
         }
     }
 }
@@ -69,6 +75,7 @@ impl fmt::Debug for Content {
             Self::File(manifest) => manifest.fmt(f),
             Self::Deleted => f.write_str("Deleted"),
             Self::Unsupported => f.write_str("Unsupported"),
+            Self::Call => f.write_str("Call"),
         }
     }
 }
@@ -106,6 +113,7 @@ impl Body {
             Self::ContactRequest { text, .. } => Some(Content::Request(text.clone())),
             Self::TimerChange(timer) => Some(Content::TimerChange(timer.seconds)),
             Self::File(manifest) => Some(Content::File(Arc::clone(manifest))),
+            Self::Call(_) => Some(Content::Call),
             Self::Unknown { .. } => Some(Content::Unsupported),
             Self::Receipt(_)
             | Self::ContactAccept { .. }
@@ -139,6 +147,7 @@ impl Body {
             | Self::TimerChange(_)
             | Self::Unknown { .. }
             | Self::File(_)
+            | Self::Call(_)
             | Self::FileReport(_)
             | Self::Signal(_)
             | Self::Group(_)
@@ -150,6 +159,15 @@ impl Body {
             | Self::ResendRequest(_)
             | Self::Cancellation { .. }
             | Self::TimerState(_) => None,
+        }
+    }
+
+    /// Returns the offer of a call, which may be timed.
+    pub fn call_offer(&self) -> Option<&CallOffer> {
+        match self {
+            Self::Timed { inner, .. } => inner.call_offer(),
+            Self::Call(offer) => Some(offer),
+            _ => None,
         }
     }
 

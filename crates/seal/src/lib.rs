@@ -32,8 +32,8 @@ use fuzzing as crypto;
 use hpke as crypto;
 
 pub use body::{
-    Avatar, Body, BodyError, BodyKind, BodyProperties, BodyType, DeviceBody, ReceiptEntry,
-    ReceiptKind, ResendRequest, TimerSetting,
+    Avatar, Body, BodyError, BodyKind, BodyProperties, BodyType, CallOffer, DeviceBody,
+    ReceiptEntry, ReceiptKind, ResendRequest, TimerSetting,
 };
 pub use content::{Action, Content};
 pub use key::{SealingKeyError, SealingPublic, SealingSecret};

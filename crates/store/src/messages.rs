@@ -173,7 +173,9 @@ impl OpenedRow {
                 let (_, name) = tortalk_files::name::split_album(&manifest.name);
                 format!("{name}\n{}", manifest.caption)
             }
-            Content::TimerChange(_) | Content::Deleted | Content::Unsupported => String::new(),
+            Content::TimerChange(_) | Content::Deleted | Content::Unsupported | Content::Call => {
+                String::new()
+            }
         })
     }
 

@@ -186,6 +186,7 @@ fn with_content(message: HistoryEntry, content: &Content) -> HistoryEntry {
         Content::Request(_) | Content::Unsupported => message.body,
         Content::TimerChange(_) => unknown(BodyType::TIMER_CHANGE),
         Content::File(_) => unknown(BodyType::FILE),
+        Content::Call => unknown(BodyType::CALL),
         Content::Deleted => unknown(BodyType::DELETE),
     };
     HistoryEntry { body, ..message }

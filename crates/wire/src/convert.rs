@@ -112,6 +112,7 @@ pub(crate) fn encode_body(frame: &Frame, out: &mut Vec<u8>) {
         Frame::Drop(frame) => frame.encode_body(out),
         Frame::Pool(frame) => frame.encode_body(out),
         Frame::Fragment(frame) => frame.encode_body(out),
+        Frame::Call(data) => proto::Call { data: data.to_vec() }.encode(out),
     };
     done.expect("a vector grows as far as it must");
 }
@@ -163,6 +164,9 @@ pub(crate) fn decode_body(kind: FrameType, body: &[u8]) -> Option<Result<Frame, 
             read("Want", body, |p: proto::Want| envelope_ids("Want", &p.ids)).map(Frame::Want)
         }
         FrameType::PURGE => read("Purge", body, purge).map(Frame::Purge),
+        FrameType::CALL => {
+            read("Call", body, |p: proto::Call| bounded("Call", "data", p.data)).map(Frame::Call)
+        }
         _ if let Some(frame) = DropFrame::decode_body(kind, body) => frame.map(Frame::Drop),
         _ if let Some(frame) = PoolFrame::decode_body(kind, body) => frame.map(Frame::Pool),
         _ if let Some(frame) = FragmentFrame::decode_body(kind, body) => frame.map(Frame::Fragment),

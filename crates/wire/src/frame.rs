@@ -7,7 +7,8 @@ use crate::drops::DropFrame;
 use crate::files::FileFrame;
 use crate::fragments::FragmentFrame;
 use crate::frames::{
-    Ack, Auth, Bye, Card, EnvelopeIds, Hello, Mailboxes, Msg, Ping, Pong, PurgeKeys, Push,
+    Ack, Auth, Bye, CallBytes, Card, EnvelopeIds, Hello, Mailboxes, Msg, Ping, Pong, PurgeKeys,
+    Push,
 };
 use crate::pool::PoolFrame;
 
@@ -62,6 +63,8 @@ impl FrameType {
     pub const DROP_WANT: Self = Self(0x0012);
     /// One card drop that was asked for.
     pub const DROP_FOUND: Self = Self(0x0013);
+    /// A join or a packet of a voice call.
+    pub const CALL: Self = Self(0x0014);
 
     /// Requests wrappers and offers.
     pub const POOL_WANT: Self = Self(0x8030);
@@ -122,6 +125,7 @@ impl FrameType {
             .chain(Self::DROPS)
             .chain(Self::POOL)
             .chain(Self::FRAGMENTS)
+            .chain([(Self::CALL, "Call")])
             .find(|&(kind, _)| kind == self)
             .map(|(_, name)| name)
     }
@@ -183,6 +187,8 @@ pub enum Frame {
     Pool(PoolFrame),
     /// Part of a file transfer on a slow link.
     Fragment(FragmentFrame),
+    /// A join or a packet of a voice call, not yet parsed.
+    Call(CallBytes),
 }
 
 impl Frame {
@@ -208,6 +214,7 @@ impl Frame {
             Self::Drop(frame) => frame.frame_type(),
             Self::Pool(frame) => frame.frame_type(),
             Self::Fragment(frame) => frame.frame_type(),
+            Self::Call(_) => FrameType::CALL,
         }
     }
 

@@ -15,6 +15,8 @@ use crate::bounded::{BoundedBytes, LengthError};
 
 /// An encoded card of 1..=8,128 bytes. Only the length is validated.
 pub type CardBytes = BoundedBytes<1, CARD_BYTES_MAX>;
+/// A join or a packet of a voice call.
+pub type CallBytes = BoundedBytes<1, { tortalk_model::limits::calls::CALL_DATA_BYTES_MAX }>;
 /// An encoded envelope of 1..=67,017 bytes. Only the length is validated.
 pub type EnvelopeBytes = BoundedBytes<1, ENVELOPE_BYTES_MAX>;
 /// A stamp, 0..=64 bytes; empty when there is none.

@@ -31,9 +31,9 @@ pub use files::{FileFrame, FileStopReason, FileWant, PieceBytes};
 pub use fragments::{FragmentBytes, FragmentFrame};
 pub use frame::{Frame, FrameType};
 pub use frames::{
-    Ack, AckResult, Auth, Bye, ByeReason, Card, CardBytes, Entries, EnvelopeBytes, EnvelopeIds,
-    FeatureBytes, Hello, MailboxProof, Mailboxes, Msg, Ping, Pong, PurgeKeys, Push, RefusalReason,
-    StampBytes,
+    Ack, AckResult, Auth, Bye, ByeReason, CallBytes, Card, CardBytes, Entries, EnvelopeBytes,
+    EnvelopeIds, FeatureBytes, Hello, MailboxProof, Mailboxes, Msg, Ping, Pong, PurgeKeys, Push,
+    RefusalReason, StampBytes,
 };
 pub use pool::PoolFrame;
 

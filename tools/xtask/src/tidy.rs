@@ -57,6 +57,7 @@ const SANS_IO: &[&str] = &[
     "model",
     "keys",
     "errands",
+    "call",
     "seal",
     "wire",
     "link",

@@ -603,3 +603,16 @@ devices-restore-link = نعم، اربط هذا الجهاز به
 devices-restore-go = لا، استعد النسخة الاحتياطية
 devices-deletes-on-all = يتم الحذف من جميع أجهزتك، ولا يمكن التراجع عنه.
 devices-backup-means = يحفظ رسائل هذا الجهاز وملفاته للقراءة. مفتاحك موجود فقط في النسخة الاحتياطية لجهازك الرئيسي.
+
+## Calls
+call-start = اتصال
+call-answer = رد
+call-decline = رفض
+call-end = إنهاء
+call-mute = كتم
+call-unmute = إلغاء الكتم
+call-back = معاودة الاتصال
+call-again = اتصل مجددًا
+call-microphone = الميكروفون
+call-speaker = مكبر الصوت
+call-default-device = الافتراضي للنظام

@@ -579,3 +579,16 @@ devices-restore-link = Ja, dieses Gerät damit verknüpfen
 devices-restore-go = Nein, Sicherung wiederherstellen
 devices-deletes-on-all = Das löscht auf allen deinen Geräten und lässt sich nicht rückgängig machen.
 devices-backup-means = Sichert die Nachrichten und Dateien dieses Geräts zum Lesen. Nur eine Sicherung deines Hauptgeräts enthält deinen Schlüssel.
+
+## Calls
+call-start = Anrufen
+call-answer = Annehmen
+call-decline = Ablehnen
+call-end = Auflegen
+call-mute = Stumm
+call-unmute = Ton an
+call-back = Zurückrufen
+call-again = Erneut anrufen
+call-microphone = Mikrofon
+call-speaker = Lautsprecher
+call-default-device = Systemstandard

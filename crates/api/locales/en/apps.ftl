@@ -625,3 +625,16 @@ devices-restore-link = Yes, link this device to it
 devices-restore-go = No, restore the backup
 devices-deletes-on-all = This deletes from all your devices, and cannot be undone.
 devices-backup-means = Saves this device's messages and files for reading. Only a backup of your main device has your key.
+
+## Calls
+call-start = Call
+call-answer = Answer
+call-decline = Decline
+call-end = End
+call-mute = Mute
+call-unmute = Unmute
+call-back = Call back
+call-again = Call again
+call-microphone = Microphone
+call-speaker = Speaker
+call-default-device = System default

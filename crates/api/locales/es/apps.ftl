@@ -579,3 +579,16 @@ devices-restore-link = Sí, vincular este dispositivo a él
 devices-restore-go = No, restaurar la copia
 devices-deletes-on-all = Esto elimina en todos tus dispositivos y no se puede deshacer.
 devices-backup-means = Guarda los mensajes y archivos de este dispositivo para leerlos. Solo una copia de tu dispositivo principal contiene tu clave.
+
+## Calls
+call-start = Llamar
+call-answer = Contestar
+call-decline = Rechazar
+call-end = Colgar
+call-mute = Silenciar
+call-unmute = Activar
+call-back = Devolver llamada
+call-again = Volver a llamar
+call-microphone = Micrófono
+call-speaker = Altavoz
+call-default-device = Predeterminado del sistema

@@ -556,3 +556,16 @@ devices-restore-link = بله، این دستگاه به آن پیوند داد�
 devices-restore-go = نه، پشتیبان بازگردانده شود
 devices-deletes-on-all = این کار از همهٔ دستگاه‌های شما حذف می‌کند و برگشت‌پذیر نیست.
 devices-backup-means = پیام‌ها و فایل‌های این دستگاه را برای خواندن ذخیره می‌کند. کلید شما فقط در پشتیبان دستگاه اصلی است.
+
+## Calls
+call-start = تماس
+call-answer = پاسخ
+call-decline = رد کردن
+call-end = پایان
+call-mute = قطع صدا
+call-unmute = وصل صدا
+call-back = تماس دوباره
+call-again = دوباره تماس بگیرید
+call-microphone = میکروفون
+call-speaker = بلندگو
+call-default-device = پیش‌فرض سیستم

@@ -554,3 +554,16 @@ devices-restore-link = သုံးဆဲ၊ ဤစက်ကို ထိုစ�
 devices-restore-go = မသုံးတော့ပါ၊ အရန်ဖိုင်မှ ပြန်ယူရန်
 devices-deletes-on-all = သင့်စက်အားလုံးမှ ဖျက်မည်။ ပြန်ယူ၍မရပါ။
 devices-backup-means = ဤစက်၏ စာများနှင့် ဖိုင်များကို ဖတ်ရန် သိမ်းသည်။ သင့်သော့သည် ပင်မစက်၏ အရန်ဖိုင်တွင်သာ ပါသည်။
+
+## Calls
+call-start = ခေါ်မည်
+call-answer = ကိုင်မည်
+call-decline = ငြင်းမည်
+call-end = ချမည်
+call-mute = အသံပိတ်မည်
+call-unmute = အသံဖွင့်မည်
+call-back = ပြန်ခေါ်မည်
+call-again = ထပ်ခေါ်မည်
+call-microphone = မိုက်ခရိုဖုန်း
+call-speaker = စပီကာ
+call-default-device = စနစ်၏ မူလသတ်မှတ်ချက်

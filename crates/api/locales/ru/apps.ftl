@@ -591,3 +591,16 @@ devices-restore-link = Да, привязать к нему это устрой�
 devices-restore-go = Нет, восстановить из копии
 devices-deletes-on-all = Удаление произойдёт на всех ваших устройствах. Отменить это нельзя.
 devices-backup-means = Сохраняет сообщения и файлы этого устройства для чтения. Ваш ключ есть только в резервной копии основного устройства.
+
+## Calls
+call-start = Позвонить
+call-answer = Ответить
+call-decline = Отклонить
+call-end = Завершить
+call-mute = Выкл. микрофон
+call-unmute = Вкл. микрофон
+call-back = Перезвонить
+call-again = Позвонить снова
+call-microphone = Микрофон
+call-speaker = Динамик
+call-default-device = По умолчанию

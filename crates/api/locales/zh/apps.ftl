@@ -554,3 +554,16 @@ devices-restore-link = 是，将此设备关联到它
 devices-restore-go = 否，恢复备份
 devices-deletes-on-all = 这会从你的所有设备上删除，且无法撤销。
 devices-backup-means = 保存本设备的消息和文件以供阅读。只有主设备的备份才包含你的密钥。
+
+## Calls
+call-start = 呼叫
+call-answer = 接听
+call-decline = 拒绝
+call-end = 挂断
+call-mute = 静音
+call-unmute = 取消静音
+call-back = 回拨
+call-again = 再次呼叫
+call-microphone = 麦克风
+call-speaker = 扬声器
+call-default-device = 系统默认

@@ -186,6 +186,8 @@ pub enum ContentKind {
     File,
     /// A line about a group's members or settings.
     Notice,
+    /// A voice call.
+    Call,
     /// A value unknown to this version.
     #[serde(other)]
     Other,

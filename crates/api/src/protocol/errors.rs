@@ -110,6 +110,14 @@ pub enum ErrorKind {
     BadCode,
     /// A web page has no Tor, and the user has not agreed to that.
     NeedsConsent,
+    /// The contact's program does not take calls.
+    NoCallSupport,
+    /// The contact is not linked, and cannot be reached through a relay or Tor now.
+    NoCallRoute,
+    /// Another call is in progress.
+    InCall,
+    /// The call has ended, or belongs to another connection.
+    NoSuchCall,
     /// A kind unknown to this version.
     #[serde(other)]
     Other,
@@ -153,6 +161,10 @@ impl ErrorKind {
             Self::WrongDigits => "view-device-wrong-digits",
             Self::BadCode => "view-device-bad-code",
             Self::NeedsConsent => "view-device-no-tor",
+            Self::NoCallSupport => "view-call-unsupported",
+            Self::NoCallRoute => "view-call-no-route",
+            Self::InCall => "view-call-in-call",
+            Self::NoSuchCall => "view-call-ended",
             _ => "error-unexpected",
         }
     }
@@ -177,6 +189,10 @@ impl ErrorKind {
                 | Self::LocationRemains
                 | Self::NoWebApp
                 | Self::NoFile
+                | Self::NoCallSupport
+                | Self::NoCallRoute
+                | Self::InCall
+                | Self::NoSuchCall
         )
     }
 }

@@ -63,6 +63,9 @@ pub struct MessageView {
     /// The words for messages that are missing directly above it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub gap: Option<Text>,
+    /// Present if it is a call. `placeholder` has its title.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub call: Option<Box<super::CallRow>>,
 }
 
 /// The author of a message or a reaction.

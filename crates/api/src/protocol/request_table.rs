@@ -14,6 +14,9 @@ pub enum RequestClass {
     File,
     /// Concerns the process or the connection, and bypasses the engine. It can take long too.
     Host,
+    /// Concerns the call in progress, and bypasses the engine so that sound never waits for the
+    /// store. Such requests take effect in the order of their arrival.
+    Call,
 }
 
 /// Declares `Request` with its classes and responses, and `Query` from the first class.

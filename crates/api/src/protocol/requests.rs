@@ -249,6 +249,8 @@ pub enum Request {
     } -> Mentions,
     /// Lists the user's devices, and tells the state of a linking.
     Devices -> Devices,
+    /// Get the call in progress.
+    CurrentCall -> Call,
 
     [Command]
     /// Replace the local address, invalidating those already shared.
@@ -655,6 +657,11 @@ pub enum Request {
         /// A JPEG in base64, from which the node removes all metadata. Empty removes the picture.
         data: String,
     } -> Done,
+    /// Calls a contact. The call ends when this connection closes.
+    Call {
+        /// The contact.
+        who: String,
+    } -> Call,
 
     [File]
     /// Get the size limits for a recipient, which may ask their relays.
@@ -755,5 +762,38 @@ pub enum Request {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         copy_to: Option<String>,
     } -> Packages,
+
+    [Call]
+    /// Lets calls ring for as long as this connection is open.
+    TakeCalls -> Done,
+    /// Answers the incoming call, which then ends when this connection closes.
+    Answer {
+        /// The call's id.
+        call: u64,
+    } -> Done,
+    /// Ends or declines a call. The response follows once the other side knows, or after 2 s.
+    HangUp {
+        /// The call's id.
+        call: u64,
+    } -> Done,
+    /// Mutes or unmutes the microphone.
+    Mute {
+        /// The call's id.
+        call: u64,
+        /// False unmutes it.
+        yes: bool,
+    } -> Done,
+    /// Sends sound, on the connection that has called or answered. It is dropped until both talk.
+    SendAudio {
+        /// The call's id.
+        call: u64,
+        /// 1 to 16 frames of 60 bytes, in base64.
+        data: String,
+    } -> Done,
+    /// Waits up to a second for sound, on the connection that has called or answered.
+    ReceiveAudio {
+        /// The call's id.
+        call: u64,
+    } -> Audio,
 }
 }

@@ -202,6 +202,13 @@ responses! {
         Invite(Box<super::InviteView>),
         /// Response to `devices` and the requests that link or unlink one.
         Devices(Box<super::DevicesView>),
+        /// Response to `call` and `current_call`.
+        Call {
+            /// The call, unless there is none.
+            call: Option<Box<super::CallView>>,
+        },
+        /// Response to `receive_audio`.
+        Audio(super::CallAudio),
         /// The view of a chat.
         ChatView(Box<super::ChatView>),
         /// Response to `chat_list`.

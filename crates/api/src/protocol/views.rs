@@ -62,6 +62,9 @@ pub struct ChatView {
     /// A stranger's name, with the marks that tell look-alikes apart.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub face: Option<super::Face>,
+    /// The call button, in a chat with an accepted contact.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub call: Option<super::CallButton>,
 }
 
 /// The progress of the user's contact request.

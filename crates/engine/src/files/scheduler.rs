@@ -59,6 +59,7 @@ pub struct Options {
 pub struct Scheduler {
     options: Options,
     budget: DailyBudget,
+    is_in_call: bool,
     started_at: MonoMillis,
     last_id: u64,
     tasks: BTreeMap<TransferId, (Task, Side)>,
@@ -102,6 +103,7 @@ impl Scheduler {
         Self {
             options,
             budget,
+            is_in_call: false,
             started_at: now,
             last_id: 0,
             shared: BTreeSet::new(),
@@ -140,6 +142,10 @@ impl Scheduler {
                 TransferUpdate::Route(party, route) => {
                     self.routes.insert(*party, Arc::clone(route));
                     self.refresh(|job| job.party == *party);
+                }
+                TransferUpdate::InCall(is_in_call) => {
+                    self.is_in_call = *is_in_call;
+                    self.refresh(|_| true);
                 }
                 TransferUpdate::Job(job) => self.put_job(now, job),
                 TransferUpdate::Retry(name) => {
@@ -186,6 +192,16 @@ impl Scheduler {
     /// The reason to send instead of the pieces.
     // req: ATT-18
     pub fn offer(
+        &self,
+        peer: IdentityKey,
+        want: &FileWant,
+    ) -> Result<(TransferId, Arc<FileJob>), FileStopReason> {
+        let is_local = || self.links.values().any(|link| *link == (peer, LinkScope::Local));
+        let found = self.find_offer(peer, want)?;
+        if self.is_in_call && !is_local() { Err(FileStopReason::Paused) } else { Ok(found) }
+    }
+
+    fn find_offer(
         &self,
         peer: IdentityKey,
         want: &FileWant,
@@ -328,6 +344,7 @@ impl Scheduler {
             link,
             unlinked_at: self.unlinked.get(&job.party).copied().unwrap_or(self.started_at),
             has_slot: queue.has_room_for(&job),
+            is_held: self.is_in_call && !matches!(link, Some((_, LinkScope::Local))),
             is_blob_busy: shared
                 .and_then(|file| self.uploading.get(&file))
                 .is_some_and(|it| *it != id),

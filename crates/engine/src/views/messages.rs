@@ -22,6 +22,9 @@ impl<D: Driver> Engine<D> {
         };
         self.correct_mark(&mut view, item, &entry.message.contact)?;
         self.label_on_linked_device(item, &mut view, entry)?;
+        if entry.content == tortalk_seal::Content::Call {
+            self.describe_call(&mut view, entry);
+        }
         view.actions.retain_mut(|offer| {
             use MessageAction::{CancelFile, Download, Pause, RemoveFile, Resume, Retry};
             match (offer.action, part) {

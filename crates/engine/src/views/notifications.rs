@@ -106,6 +106,7 @@ impl<D: Driver> Engine<D> {
         !entry.message.read
             && !entry.annotations.deleted
             && !matches!(entry.content, Content::TimerChange(_) | Content::Deleted)
+            && (entry.content != Content::Call || self.is_missed_call(entry))
             && part.is_none_or(|part| !self.is_me(&part.author))
     }
 

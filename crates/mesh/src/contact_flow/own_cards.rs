@@ -8,9 +8,9 @@ use tortalk_keys::card::{
 use tortalk_keys::{card, name};
 use tortalk_model::limits::relay::CARD_AGAIN_AFTER;
 use tortalk_model::limits::{
-    CARD_AHEAD_MAX, FEATURE_ACTIONS, FEATURE_AVATARS, FEATURE_CANCELLATION, FEATURE_CAPTION_EDITS,
-    FEATURE_DEVICES, FEATURE_DROPS, FEATURE_FILES, FEATURE_GROUPS, FEATURE_KEY_CHAINS,
-    FEATURE_LARGE_PREVIEW, FEATURE_NAT, FEATURE_PUSH, FEATURE_WEB,
+    CARD_AHEAD_MAX, FEATURE_ACTIONS, FEATURE_AVATARS, FEATURE_CALLS, FEATURE_CANCELLATION,
+    FEATURE_CAPTION_EDITS, FEATURE_DEVICES, FEATURE_DROPS, FEATURE_FILES, FEATURE_GROUPS,
+    FEATURE_KEY_CHAINS, FEATURE_LARGE_PREVIEW, FEATURE_NAT, FEATURE_PUSH, FEATURE_WEB,
 };
 use tortalk_model::{MonoMillis, Now, UnixMillis, entropy, envelope};
 
@@ -324,6 +324,10 @@ impl Mesh {
     fn own_features(&self, kind: CardKind) -> Vec<u8> {
         let mut bytes = features(kind, self.is_web_page, self.has_push);
         bytes[0] |= u8::from(kind == CardKind::Contact && self.lists_web_page()) << FEATURE_WEB;
+        // req: CAL-01
+        bytes.extend(
+            (kind == CardKind::Contact && self.takes_calls).then_some(1 << (FEATURE_CALLS - 16)),
+        );
         bytes
     }
 

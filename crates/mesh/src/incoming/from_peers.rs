@@ -105,7 +105,7 @@ impl Mesh {
             Frame::Bye(_) => {}
             Frame::Auth(_) | Frame::Ping(_) | Frame::Pong(_) => {} // Handled by link.
             Frame::Pool(_) | Frame::Fragment(_) => self.close_for_protocol_error(step, link),
-            Frame::File(_) => {} // Handled by the driver.
+            Frame::File(_) | Frame::Call(_) => {} // Handled by the driver.
         }
         Ok(())
     }

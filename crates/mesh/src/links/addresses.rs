@@ -5,8 +5,8 @@ use core::time::Duration;
 use std::collections::BTreeSet;
 
 use tortalk_keys::link_auth::Role;
-use tortalk_model::MonoMillis;
 use tortalk_model::limits::FEATURE_DROPS;
+use tortalk_model::{IdentityKey, MonoMillis};
 
 use super::hints::AddressSource;
 use crate::step::Step;
@@ -92,6 +92,21 @@ impl Mesh {
             self.links.addresses.next_redial = MonoMillis(0);
         }
         self.redial_remembered(step)
+    }
+
+    /// Dials a contact where they last answered on this network.
+    pub(crate) fn dial_remembered<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        contact: &IdentityKey,
+    ) {
+        let network = self.links.addresses.network;
+        let known =
+            self.contact_book.get(contact).filter(|_| self.contact_book.is_accepted(contact));
+        let here = known.filter(|known| network.is_some() && known.off_grid.network == network);
+        if let Some(address) = here.and_then(|known| known.off_grid.address) {
+            self.on_peer_address(step, address, AddressSource::Memory);
+        }
     }
 
     /// Dials the contacts for whom something waits, where they last answered on this network.

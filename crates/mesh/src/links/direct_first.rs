@@ -14,6 +14,8 @@ pub(super) struct DirectFirst {
     since: BTreeMap<EnvelopeId, MonoMillis>,
     /// Periods in time order. An entry is stale unless it is also in `since`.
     queue: VecDeque<(MonoMillis, EnvelopeId)>,
+    /// The devices that the user has just called, and the end of their exemption.
+    called: (Vec<IdentityKey>, MonoMillis),
 }
 
 impl DirectFirst {
@@ -63,6 +65,19 @@ impl Links {
         let since = self.direct_first.since.get(id);
         let until = since.map_or(ready, |since| ready.max(*since)) + DIRECT_FIRST;
         (now < until).then_some(until)
+    }
+
+    /// Lets the offer of a call go to these devices' relays at once, unless they are near. A link
+    /// through Tor or a NAT may be slow or dead.
+    pub(crate) fn hurry_to(&mut self, devices: Vec<IdentityKey>, now: MonoMillis) {
+        self.direct_first.called = (devices, now + DIRECT_FIRST);
+    }
+
+    /// Returns true if [`Self::hurry_to`] exempts this device now.
+    pub(crate) fn is_hurried(&self, device: &IdentityKey, now: MonoMillis) -> bool {
+        let (called, until) = &self.direct_first.called;
+        let mut links = self.values().filter(|link| link.peer.identity == *device);
+        now < *until && called.contains(device) && !links.any(|link| link.may_be_near())
     }
 
     /// Starts the direct-first period of one of our envelopes if its recipient is linked. Called

@@ -119,7 +119,7 @@ impl Links {
 impl Mesh {
     /// Schedules a dial to an accepted contact as soon as allowed, with `tries` attempts even if
     /// nothing is pending. Strangers are not tracked, since their number is unbounded.
-    fn queue_onion_dial(&mut self, contact: IdentityKey, tries: u8) {
+    pub(crate) fn queue_onion_dial(&mut self, contact: IdentityKey, tries: u8) {
         if self.contact_book.may_link(&contact) {
             let tries = if self.links.onions.on_demand { 0 } else { tries };
             self.links.onions.dial_queue.add(contact, tries);

@@ -152,6 +152,7 @@ const fn outlives_deletion(body_type: BodyType) -> bool {
         | Kind::Reply
         | Kind::File
         | Kind::Timed
+        | Kind::Call
         | Kind::Reaction
         | Kind::Edit
         | Kind::Signal

@@ -69,7 +69,7 @@ impl Mesh {
     }
 
     /// Sends a visible body, with a timer if the conversation has one.
-    pub(super) fn send_content<R: Read>(
+    pub(crate) fn send_content<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
         to: IdentityKey,

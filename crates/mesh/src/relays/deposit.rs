@@ -456,7 +456,9 @@ impl Mesh {
         if purpose == Purpose::Carried || self.relays.signal(contact, id).is_some() {
             return None;
         }
-        self.links.goes_direct_until(id, contact, now)
+        self.links
+            .goes_direct_until(id, contact, now)
+            .filter(|_| !self.links.is_hurried(contact, now))
     }
 
     /// Returns the relay of an entry's target at `index`, and the earliest deposit time if it is

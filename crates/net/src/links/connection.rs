@@ -21,7 +21,7 @@ use tortalk_wire::ByeReason;
 use super::file_port::{FilePort, next_frames};
 use super::handshake_limiter::HandshakeSlot;
 use super::stream::{LeasedStream, LinkStream};
-use super::{DialError, LinkCommand, LinkCommandSender, Links, WAITING_BYTES_MAX};
+use super::{CallPort, DialError, LinkCommand, LinkCommandSender, Links, WAITING_BYTES_MAX};
 use crate::egress::{Connected, Lease};
 use crate::event::NetEvent;
 
@@ -145,6 +145,7 @@ fn start(
         way,
         handing: None,
         files: None,
+        calls: None,
         faulty: false,
         last_frame: links.clock.mono(),
     };
@@ -170,6 +171,7 @@ struct Driver {
     /// A pending delivery to the engine. Reading pauses until it completes.
     handing: Option<PendingDelivery>,
     files: Option<FilePort>,
+    calls: Option<CallPort>,
     /// The peer sent a malformed frame.
     faulty: bool,
     /// The time of the last frame in either direction, not counting keepalives.
@@ -248,8 +250,8 @@ impl Driver {
             () = egress.onion_links_withdrawn(), if is_over_tor => CloseMode::Now,
             end = self.run_established(&mut from_engine) => end,
         };
-        // Transfers move to another route while the socket is flushed.
-        self.files = None;
+        // Transfers and calls move to another route while the socket is flushed.
+        (self.files, self.calls) = (None, None);
         if let CloseMode::Silent = end {
             tracing::info!(link = self.id.0, "closing a link that is no longer permitted");
             self.stream.abort_on_close();
@@ -451,6 +453,11 @@ impl Driver {
                     self.files = Some(port);
                     self.deliver_file_frames();
                 }
+                Some(LinkCommand::Calls(port)) => self.calls = Some(port),
+                Some(LinkCommand::SendCall(data)) => {
+                    self.last_frame = self.links.clock.mono();
+                    self.connection.send_call_data(data, self.last_frame);
+                }
                 Some(LinkCommand::Drop) => return Some(CloseMode::Now),
                 Some(LinkCommand::Close(reason)) => {
                     self.connection.close(reason);
@@ -495,6 +502,9 @@ impl Driver {
     fn deliver_frames(&mut self) {
         let received = self.connection.take_frames();
         self.deliver_file_frames();
+        if let Some(CallPort(deliver)) = &mut self.calls {
+            self.connection.take_call_data().for_each(|data| deliver(&data));
+        }
         let Some(received) = received else { return };
         self.last_frame = self.links.clock.mono();
         let (frames, weight) = (received.frames, received.bytes.clamp(1, WAITING_BYTES_MAX));

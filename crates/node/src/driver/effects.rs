@@ -21,7 +21,7 @@ use tortalk_transfer::{LinkScope, ResponseSender};
 use super::{DriverEvent, NodeDriver};
 
 use crate::control::event::{EventLine, NodeEvent};
-use crate::control::protocol::{RequestError, Response};
+use crate::control::protocol::{CallRoute, RequestError, Response};
 use crate::entropy::OsEntropy;
 use crate::profile::{FileError, KeySet};
 
@@ -165,6 +165,10 @@ impl Driver for NodeDriver {
         self.context.transfers.update(updates);
     }
 
+    fn order_call(&mut self, order: tortalk_call::Order) {
+        self.context.calls.order(order);
+    }
+
     fn punch(&mut self, action: tortalk_mesh::PunchAction) {
         self.apply_punch(action);
     }
@@ -191,6 +195,7 @@ impl NodeDriver {
                 EngineInput::Request(asker, request, ChannelResponder(answer))
             }
             DriverEvent::File(input) => EngineInput::File(input.map_responder(ChannelResponder)),
+            DriverEvent::Call(report) => EngineInput::Call(report),
             DriverEvent::Mesh(input) | DriverEvent::Net(NetEvent::Mesh(input)) => {
                 if matches!(input, Input::AddressUp) {
                     self.context.relays.iter().for_each(Relays::try_now);
@@ -211,6 +216,7 @@ impl NodeDriver {
                         self.context.transfers.connect(link, peer.identity, self.scope_of(way));
                     // The link may have just closed. Its LinkDown follows.
                     let _ended = orders.send(LinkCommand::Files(port));
+                    self.context.calls.connect(link, (peer.identity, self.route_of(way)), &orders);
                 }
                 self.table.insert(link, orders);
                 EngineInput::LinkUp { link, own, role, peer, handshake_hash, way }
@@ -261,6 +267,17 @@ impl NodeDriver {
                 LinkScope::Local
             }
             _ => LinkScope::Remote,
+        }
+    }
+
+    fn route_of(&self, transport: Transport) -> CallRoute {
+        let has_safety = self.context.links.as_ref().is_some_and(|it| it.egress().is_strict());
+        match (transport, self.scope_of(transport)) {
+            (_, LinkScope::Local) => CallRoute::Local,
+            (Transport::Onion, _) => CallRoute::Tor,
+            // With Safety on, any other address is reached through an exit.
+            (Transport::Address(_), _) if has_safety => CallRoute::Tor,
+            _ => CallRoute::Direct,
         }
     }
 

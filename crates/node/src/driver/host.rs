@@ -222,6 +222,10 @@ impl Host for NodeDriver {
         self.listening_addresses()
     }
 
+    fn takes_calls(&self) -> bool {
+        true
+    }
+
     fn dials_onion_services(&self) -> bool {
         let shown = self.context.safety.status();
         shown.on && matches!(shown.tor, State::Working { .. })

@@ -142,7 +142,9 @@ fn check_lifetime(seconds: u32) -> Result<(), BodyError> {
 
 const fn check_inner_type(inner: BodyType) -> Result<(), BodyError> {
     // req: ACT-04
-    if inner.is_known() && !matches!(inner, BodyType::TEXT | BodyType::REPLY | BodyType::FILE) {
+    if inner.is_known()
+        && !matches!(inner, BodyType::TEXT | BodyType::REPLY | BodyType::FILE | BodyType::CALL)
+    {
         return Err(BodyError::InnerType(inner));
     }
     Ok(())

@@ -47,6 +47,8 @@ pub enum BodyKind {
     Avatar,
     /// [`BodyType::DEVICE`].
     Device,
+    /// [`BodyType::CALL`].
+    Call,
 }
 
 /// How a node treats the bodies of one type.
@@ -87,6 +89,7 @@ impl BodyType {
             Self::GROUP => BodyKind::Group,
             Self::AVATAR => BodyKind::Avatar,
             Self::DEVICE => BodyKind::Device,
+            Self::CALL => BodyKind::Call,
             _ => BodyKind::Unknown,
         }
     }
@@ -95,9 +98,12 @@ impl BodyType {
     pub const fn properties(self) -> BodyProperties {
         use BodyKind as Kind;
         let (sequenced, acknowledged, shown, modifies) = match self.kind() {
-            Kind::Text | Kind::Reply | Kind::File | Kind::Timed | Kind::TimerChange => {
-                (true, true, true, false)
-            }
+            Kind::Text
+            | Kind::Reply
+            | Kind::File
+            | Kind::Timed
+            | Kind::TimerChange
+            | Kind::Call => (true, true, true, false),
             Kind::Reaction | Kind::Edit | Kind::Delete => (false, true, false, true),
             Kind::Receipt | Kind::Signal | Kind::Group => (false, false, false, false),
             // It precedes the chain, and its acceptance confirms it.

@@ -149,6 +149,7 @@ fn describe(frame: &Frame) -> Value {
         Frame::File(frame) => files::describe(frame),
         Frame::Drop(frame) => drops::describe(frame),
         Frame::Pool(frame) => pool::describe(frame),
+        Frame::Call(data) => json!({"length": data.len()}),
         Frame::Fragment(frame) => fragments::describe(frame),
         Frame::Pull | Frame::End => json!({}),
     };

@@ -17,6 +17,7 @@ const RELAY_LIMITS: &str = "crates/model/src/limits/relay.rs";
 const FILE_LIMITS: &str = "crates/model/src/limits/files.rs";
 const GROUP_LIMITS: &str = "crates/model/src/limits/groups.rs";
 const DEVICE_LIMITS: &str = "crates/model/src/limits/devices.rs";
+const CALL_LIMITS: &str = "crates/model/src/limits/calls.rs";
 const NAT_LIMITS: &str = "crates/model/src/limits/nat.rs";
 const KEY_CHAIN_LIMITS: &str = "crates/model/src/limits/key_chains.rs";
 const POOL_LIMITS: &str = "crates/model/src/limits/pool.rs";
@@ -69,6 +70,7 @@ impl Constants {
             ("nat::", NAT_LIMITS),
             ("groups::", GROUP_LIMITS),
             ("devices::", DEVICE_LIMITS),
+            ("calls::", CALL_LIMITS),
             ("pool::", POOL_LIMITS),
             ("errands::", ERRAND_LIMITS),
             ("key_chains::", KEY_CHAIN_LIMITS),

@@ -26,8 +26,9 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
     ),
     ("groups", &["records", "seal", "files", "keys", "model"]),
     ("devices", &["records", "seal", "files", "keys", "model"]),
+    ("call", &["api", "seal", "keys", "model"]),
     ("rpc", &["wire", "model"]),
-    ("relay-client", &["api", "keys", "mesh-io", "model", "rpc"]),
+    ("relay-client", &["api", "call", "keys", "mesh-io", "model", "rpc"]),
     ("sqlite", &[]),
     ("settings", &[]),
     ("qr", &[]),
@@ -50,6 +51,7 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
     (
         "net",
         &[
+            "call",
             "discovery",
             "engine",
             "api",
@@ -70,7 +72,7 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
         "engine",
         &[
             "groups", "files", "records", "api", "profile", "store", "mesh", "link", "sqlite",
-            "wire", "seal", "keys", "model", "textnorm", "markup", "settings", "devices",
+            "wire", "seal", "keys", "model", "textnorm", "markup", "settings", "devices", "call",
         ],
     ),
     (
@@ -96,6 +98,7 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
             "engine",
             "transfer",
             "gateway",
+            "call",
             "devices",
         ],
     ),
@@ -104,6 +107,7 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
     (
         "web",
         &[
+            "call",
             "voice",
             "wording",
             "api",
@@ -125,6 +129,7 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
             "wire",
         ],
     ),
+    ("web-sound", &["voice"]),
     (
         "transfer",
         &[
@@ -137,6 +142,7 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
     (
         "sim",
         &[
+            "call",
             "errands",
             "groups",
             "mesh",
@@ -199,6 +205,7 @@ const SANS_IO_LIBRARIES: &[(&str, &[&str])] = &[
         ],
     ),
     ("files", &["blake3", "memchr", "ring", "thiserror", "zeroize"]),
+    ("call", &["data-encoding", "ring", "zeroize"]),
     ("errands", &["ring", "zeroize"]),
     ("seal", &["orion", "subtle", "thiserror", "x25519-dalek", "zeroize"]),
     ("wire", &["prost", "thiserror"]),
@@ -225,7 +232,7 @@ const RESTRICTED_LIBRARIES: &[(&str, &[&str])] = &[
     ("x25519-dalek", &["link", "seal"]),
     ("snow", &["link"]),
     ("orion", &["link", "seal", "store"]),
-    ("ring", &["link", "files", "errands", "relay"]),
+    ("ring", &["link", "files", "errands", "call", "relay"]),
     ("blake3", &["files"]),
     ("prost*", &["wire", "rpc", "relay-client", "web"]),
     ("protox", &["wire", "rpc", "xtask"]),
@@ -264,6 +271,7 @@ const RESTRICTED_LIBRARIES: &[(&str, &[&str])] = &[
     ("rqrr", &["qr"]),
     ("opus-rs", &["media", "voice"]),
     ("pulseaudio", &["media"]),
+    ("sonora", &["media"]),
 ];
 
 pub(super) fn check(tree: &Tree, report: &mut Report) {

@@ -34,7 +34,7 @@ const CRATES: &[Layers] = &[
             "pool",
             "incoming",
         ],
-        joining: &["lib", "mesh", "devices", "compat"],
+        joining: &["lib", "mesh", "devices", "calls", "compat"],
         shared: Some("Mesh"),
     },
     Layers {

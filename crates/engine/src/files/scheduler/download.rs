@@ -260,6 +260,9 @@ impl Download {
         source: Option<Source>,
     ) -> Next {
         let (now, record) = (conditions.now, &task.job.record);
+        if conditions.is_held && matches!(source, Some(Source::Link(_) | Source::Relay(..))) {
+            return task.wait(FileWait::Turn, None);
+        }
         if !conditions.has_slot {
             // The route may end before the file's turn comes.
             self.report_at.get_or_insert(now + REPORT_AFTER);

@@ -33,6 +33,8 @@ pub(super) struct Conditions<'a> {
     /// When the last link closed, or the node started.
     pub(super) unlinked_at: MonoMillis,
     pub(super) has_slot: bool,
+    /// True if the file would delay the packets of the user's call.
+    pub(super) is_held: bool,
     /// True while the file is being uploaded for another device.
     pub(super) is_blob_busy: bool,
     pub(super) options: Options,
@@ -45,6 +47,7 @@ pub(super) struct Basis {
     link: Option<(LinkId, LinkScope)>,
     support: Support,
     is_withdrawn: bool,
+    is_held: bool,
 }
 
 /// A job's state after a step, with the time of its next one.
@@ -127,7 +130,7 @@ impl Task {
         let is_withdrawn =
             matches!(record.their_state(), Some(ReportState::Cancelled | ReportState::Gone));
         let (link, support) = (conditions.link, conditions.route.support);
-        Basis { status: record.status, link, support, is_withdrawn }
+        Basis { status: record.status, link, support, is_withdrawn, is_held: conditions.is_held }
     }
 
     /// Returns true if the record lacks some of this task's events, and is no basis for a plan.

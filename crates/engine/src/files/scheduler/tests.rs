@@ -77,6 +77,28 @@ fn a_small_file_passes_the_large_ones_that_wait() {
 }
 
 #[test]
+fn only_local_files_move_during_a_call() {
+    let now = MonoMillis(10_000);
+    for (role, scope) in [(Role::Recipient, LinkScope::Remote), (Role::Sender, LinkScope::Local)] {
+        let mut scheduler = scheduler(role, &[1]);
+        scheduler.add_link(LinkId(1), PEER, scope);
+        let moves =
+            |action: &Action| matches!(action, Action::Download(Some(_)) | Action::Upload(..));
+        assert!(actions(&mut scheduler, now).iter().any(moves));
+        scheduler.update(now, &[TransferUpdate::InCall(true)]);
+        assert!(matches!(actions(&mut scheduler, now)[..], [Action::Stop]));
+        scheduler.handle(now, TransferId(1), Feedback::Failed(Failure::Interrupted));
+        assert!(!actions(&mut scheduler, now).iter().any(moves));
+        scheduler.update(now, &[TransferUpdate::InCall(false)]);
+        assert!(actions(&mut scheduler, now).iter().any(moves));
+    }
+    let mut local = scheduler(Role::Recipient, &[1]);
+    actions(&mut local, now);
+    local.update(now, &[TransferUpdate::InCall(true)]);
+    assert!(actions(&mut local, now).is_empty());
+}
+
+#[test]
 fn a_silent_sender_is_given_up_and_asked_again() {
     let mut scheduler = scheduler(Role::Recipient, &[1]);
     actions(&mut scheduler, START);

@@ -166,7 +166,7 @@ impl Upload {
         if start_at > Some(now) {
             return task.wait(FileWait::Turn, start_at);
         }
-        if conditions.is_blob_busy {
+        if conditions.is_blob_busy || conditions.is_held {
             return task.wait(FileWait::Turn, None);
         }
         if !conditions.has_slot {

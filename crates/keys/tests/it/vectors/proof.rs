@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use tortalk_keys::acquaintance::{Acquaintance, LinkTag, Shares};
+use tortalk_keys::call::{bridge_stamp, bridge_stamp_matches};
 use tortalk_keys::card::MailboxKind;
 use tortalk_keys::link_auth::{self, AuthClaim, LinkTranscript, Role};
 use tortalk_keys::{
@@ -10,7 +11,7 @@ use tortalk_keys::{
     message, safety_number, stamp, stamp_matches,
 };
 use tortalk_model::hash;
-use tortalk_model::{DeviceId, EnvelopeId, IdentityKey, InstanceId, MailboxKey};
+use tortalk_model::{DeviceId, EnvelopeId, IdentityKey, InstanceId, MailboxKey, RelayKey};
 use tortalk_testkit::vectors::{Outcome, Vector, Verdict, check};
 
 use super::edge::{self, EdgeCase};
@@ -18,7 +19,8 @@ use super::edge::{self, EdgeCase};
 const ABOUT: &str = "input.proof says what is checked: key (32 bytes are a public key), hash \
     (BLAKE2b-256 of label and data, keyed when there is a key), message, link-auth, mailbox-proof \
     and mailbox-owner (a signature is valid for the other inputs), stamp, safety-number, link-tag \
-    (the tag by which the owners of identity_seed and key recognise each other on a link).";
+    (the tag by which the owners of identity_seed and key recognise each other on a link), \
+    call-stamp (the stamp of a call bridge).";
 
 #[test]
 fn proof_vectors() {
@@ -55,6 +57,11 @@ fn run(vector: &Vector) -> Outcome {
         "stamp" => {
             let (key, id) = (vector.array("deposit_key"), vector.array("envelope_id"));
             stamp_matches(&key, &EnvelopeId::from_bytes(id), &vector.bytes("stamp"))
+        }
+        "call-stamp" => {
+            let (key, relay) = (vector.array("deposit_key"), vector.array("relay"));
+            let (token, stamp) = (vector.array("token"), vector.bytes("stamp"));
+            bridge_stamp_matches(&key, &RelayKey::from_bytes(relay), &token, &stamp)
         }
         "message" => {
             let key = IdentityKey::from_bytes(vector.array("key"));
@@ -122,6 +129,7 @@ fn vectors() -> Vec<Vector> {
     vectors.extend(stamps());
     vectors.extend(safety_numbers());
     vectors.extend(link_tags());
+    vectors.extend(call_stamps());
     vectors
 }
 
@@ -428,6 +436,25 @@ fn stamps() -> Vec<Vector> {
         refused("stamp-key-as-data", "the key hashed as data", &key_as_data[..16]),
         refused("stamp-other-key", "another contact's key", &good).hex("deposit_key", [0xdd; 32]),
         refused("stamp-other-envelope", "used again", &good).hex("envelope_id", [0xe2; 32]),
+    ]
+}
+
+fn call_stamps() -> Vec<Vector> {
+    let (key, relay, token) = ([0xd1; 32], [0xd2; 32], [0xd3; 32]);
+    let good = bridge_stamp(&key, &RelayKey::from_bytes(relay), &token);
+    let base = |vector: Vector| {
+        let vector = vector.text("proof", "call-stamp").hex("deposit_key", key);
+        vector.hex("relay", relay).hex("token", token).hex("stamp", good)
+    };
+    let refused = |id, comment| base(Vector::refused(id, &["BRG-04"], comment, Verdict::Signature));
+    vec![
+        base(Vector::ok("call-stamp", &["BRG-04"], "the stamp of a call bridge")),
+        refused("call-stamp-15", "a byte short").hex("stamp", &good[..15]),
+        refused("call-stamp-other-key", "another mailbox's key").hex("deposit_key", [0xdd; 32]),
+        refused("call-stamp-other-relay", "shown at another relay").hex("relay", [0xdd; 32]),
+        refused("call-stamp-other-token", "shown for another bridge").hex("token", [0xdd; 32]),
+        refused("call-stamp-of-envelope", "the stamp of an envelope whose id is the token")
+            .hex("stamp", stamp(&key, &EnvelopeId::from_bytes(token))),
     ]
 }
 

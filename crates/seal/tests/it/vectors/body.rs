@@ -108,6 +108,7 @@ fn with_fields(outcome: Outcome, body: &Body) -> Outcome {
         Body::Avatar(avatar) => {
             outcome.value("revision", avatar.revision).value("picture_len", avatar.picture.len())
         }
+        Body::Call(_) => unreachable!("the vectors of offers are in call.json"),
         Body::Device(_) => outcome.hex("unknown", body.to_bytes().expect("it was parsed")),
         Body::Group(bytes) | Body::Unknown { bytes, .. } => outcome.hex("unknown", bytes),
         Body::Reply { target, text } => {

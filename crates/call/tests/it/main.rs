@@ -1,0 +1,6 @@
+//! Test vectors of calls, and switchboards that talk in virtual time.
+
+mod routes;
+mod states;
+mod vectors;
+mod world;
