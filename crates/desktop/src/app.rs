@@ -1,5 +1,6 @@
 //! The application loop: processes backend events, executes the resulting effects and renders.
 
+mod calls;
 mod close_prompt;
 mod closing;
 mod erase_input;
@@ -35,6 +36,7 @@ use crate::system::sheet;
 use crate::system::single_instance::InstanceGuard;
 use crate::tr;
 use crate::window::{self, ViewState};
+use calls::CallSound;
 use focus::Focus;
 use held::HeldRequests;
 use idle::Idle;
@@ -56,6 +58,7 @@ pub struct App {
     backend: Backend,
     platform: PlatformServices,
     voice: Voice,
+    call_sound: CallSound,
     prefs_file: Option<PrefsFile>,
     events: mpsc::Receiver<BackendEvent>,
     notes_saved_at: Instant,
@@ -125,6 +128,7 @@ impl App {
             words: Arc::new(Translator::for_language("")),
             backend,
             platform: around,
+            call_sound: CallSound::new(options.worker.clone()),
             voice: Voice::new(options.worker),
             prefs_file,
             events: news,
@@ -299,13 +303,10 @@ impl App {
                     self.platform.notify(&self.words, Notifications::All, (&who, id), title, &text);
                 }
                 Effect::NotifyInvite { who, name, news, message_id } => {
-                    let title = match self.refresh_notification_setting() {
-                        Notifications::All | Notifications::Names => self.sender_title(&who, &name),
-                        Notifications::Hidden => "torTalk".to_owned(),
-                        Notifications::Off => continue,
-                    };
-                    let (text, subject) = (self.words.tr(news.text_id()), (&who, &*message_id));
-                    self.platform.notify(&self.words, Notifications::All, subject, &title, &text);
+                    self.notify_of_event((&who, &message_id), &name, news.text_id());
+                }
+                Effect::NotifyMissedCall { who, name, message_id } => {
+                    self.notify_of_event((&who, &message_id), &name, "view-call-missed");
                 }
                 Effect::ReviseNotification { who, message_id, text } => {
                     let shows_text = self.refresh_notification_setting() == Notifications::All;
@@ -319,6 +320,24 @@ impl App {
                 Effect::Erase => self.erase(ctx),
                 order => self.backend.submit(order),
             }
+        }
+    }
+
+    /// Shows a notification whose text, which has the message id `id`, names nobody.
+    fn notify_of_event(&mut self, subject: (&PersonId, &str), name: &str, id: &str) {
+        self.refresh_notification_setting();
+        if let Some(title) = self.event_title(subject.0, name) {
+            let text = self.words.tr(id);
+            self.platform.notify(&self.words, Notifications::All, subject, &title, &text);
+        }
+    }
+
+    /// Returns the title that the notification setting allows, or `None` if they are off.
+    fn event_title(&mut self, who: &PersonId, name: &str) -> Option<String> {
+        match self.state.prefs.notifications {
+            Notifications::All | Notifications::Names => Some(self.sender_title(who, name)),
+            Notifications::Hidden => Some("torTalk".to_owned()),
+            Notifications::Off => None,
         }
     }
 
@@ -482,6 +501,7 @@ impl App {
         #[cfg(target_os = "linux")]
         self.primary_selection.clear_if_outdated(&self.state);
         self.sync_voice(ctx);
+        self.sync_call();
         self.save_notes_if_due(ctx);
         self.poll_status_if_due(ctx);
         self.refresh_view_if_due(ctx);
@@ -538,6 +558,7 @@ impl App {
 
     /// Saves unsaved notes and stops the embedded node.
     pub fn close(&mut self) {
+        self.call_sound.stop();
         self.state.files.opened.clear();
         for order in self.state.devices.end_linking().into_iter().chain(self.state.write_notes()) {
             self.backend.submit(order);

@@ -10,7 +10,9 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use tokio::sync::mpsc::{UnboundedReceiver, UnboundedSender, unbounded_channel};
+use tokio::sync::watch;
 use tokio::task::{JoinHandle, JoinSet};
+use tortalk_client::call::DeviceChoice;
 use tortalk_client::doctor;
 use tortalk_client::older_node::Adapter;
 use tortalk_client::profiles::{self, KeyStoreFault, OpenProfileError, Passphrase};
@@ -26,12 +28,14 @@ use tortalk_node::{SETTINGS_FILE, SettingsChange};
 use crate::notice_text::NoticeText;
 use crate::options::{DEFAULT_PROFILE, Resume};
 use crate::state::{
-    BackendEvent, Effect, Finding, ProfileEntry, ProfileStage, RequestFailure, RequestTag, Secret,
+    BackendEvent, Effect, Finding, OwnCall, ProfileEntry, ProfileStage, RequestFailure, RequestTag,
+    Secret,
 };
 
 mod abort_guard;
 mod avatars;
 mod backup;
+mod calls;
 mod devices;
 mod erase;
 mod event_sender;
@@ -45,6 +49,8 @@ mod requests;
 mod resume;
 
 use backup::BackupJobs;
+pub(crate) use calls::CallHandle;
+use calls::CallTasks;
 pub use event_sender::EventSender;
 use files::{Closing, SendQueue};
 use protection::PendingProfile;
@@ -83,6 +89,8 @@ pub struct Backend {
 #[allow(clippy::large_enum_variant, reason = "nearly every task is an effect")]
 enum Task {
     Effect(Effect),
+    /// Place or answer a call, which lasts as long as the sender of its devices.
+    Call(OwnCall, watch::Receiver<DeviceChoice>),
     /// The node of the session with this number has stopped.
     NodeStopped(u64),
     /// A backup was restored. The profile has this passphrase.
@@ -159,6 +167,7 @@ struct OpenSession {
     writes: UnboundedSender<(Request, RequestTag)>,
     writer: JoinHandle<()>,
     batches: SendQueue,
+    calls: CallTasks,
 }
 
 /// The backend's main loop and its state.
@@ -223,6 +232,7 @@ impl BackendLoop {
             };
             match task {
                 Task::Effect(order) => self.execute(order).await,
+                Task::Call(call, devices) => self.start_call(call, devices),
                 Task::NodeStopped(u64::MAX) => break,
                 Task::NodeStopped(number) => self.on_node_stopped(number).await,
                 Task::KeyFetched(dir, key) => self.on_key_fetched(dir, key).await,
@@ -274,11 +284,13 @@ impl BackendLoop {
             Effect::File(job) => self.start_file_job(job),
             Effect::ListReplacedProfiles => self.report_replaced_profiles(),
             Effect::RunDoctor => self.run_doctor(),
+            Effect::ListSoundDevices => self.list_sound_devices(),
             // The UI thread executes these.
             Effect::Notify { .. }
             | Effect::NotifyReaction { .. }
             | Effect::NotifyDirectRequest { .. }
             | Effect::NotifyInvite { .. }
+            | Effect::NotifyMissedCall { .. }
             | Effect::ReviseNotification { .. }
             | Effect::WithdrawNotification(_)
             | Effect::Platform(_) => {}
@@ -460,9 +472,9 @@ impl BackendLoop {
                 if shared { report_stall(write, &sender).await } else { write.await }
             }
         });
-        let batches = SendQueue::default();
+        let (batches, calls) = (SendQueue::default(), CallTasks::default());
         self.open =
-            Some(OpenSession { number, session, requester, tasks, writes, writer, batches });
+            Some(OpenSession { number, session, requester, tasks, writes, writer, batches, calls });
         // A profile without a passphrase opens with any, and another program may have removed it.
         self.passphrase.take_if(|_| matches!(profile::needs_passphrase(&self.dir), Ok(false)));
         let has_passphrase = !self.report_protection() && self.passphrase.is_some();
@@ -542,6 +554,9 @@ impl BackendLoop {
 
     /// Finishes queued writes and closes the profile.
     async fn close(&mut self, why: Closing) -> Result<(), SessionError> {
+        if let Some(open) = &mut self.open {
+            std::mem::take(&mut open.calls).hang_up().await;
+        }
         let _sources = self.backups.finish().await;
         let Some(open) = self.open.take() else { return Ok(()) };
         let OpenSession { session, mut tasks, writes, writer, batches, .. } = open;

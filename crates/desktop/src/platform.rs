@@ -22,7 +22,7 @@ use crate::system::APP_NAME;
 use crate::system::camera::{self, Camera, CameraError, CameraWatch};
 use crate::system::files::{self, Dialog, Picked};
 use crate::system::icon::{self, Badge};
-use crate::system::notify::{Notification, Notifier};
+use crate::system::notify::{INCOMING_CALL, Notification, Notifier};
 use crate::system::print::{self, PrintOutcome};
 use crate::system::private_folder::PrivateFolder;
 use crate::system::qr::{self, Code, ReadError, Source};
@@ -46,7 +46,7 @@ const CODE_SCALE: usize = 12;
 /// File extensions of images that can be scanned for QR codes.
 const IMAGE_EXTENSIONS: &[&str] = &["png", "jpg", "jpeg", "webp"];
 
-/// Key of the notification that no profile is open. All other keys are identities.
+/// Key of the notification that no profile is open. A chat's key is its identity.
 const NOT_RECEIVING: &str = "not-receiving";
 
 /// Platform services: notifications, tray, clipboard, camera and files.
@@ -62,6 +62,8 @@ pub struct PlatformServices {
     paused: bool,
     /// True while the notification that no profile is open may be on screen.
     is_not_receiving_shown: bool,
+    /// The id of the call that a notification announces, and its title.
+    announced_call: Option<(u64, String)>,
     autostart: ProfileAutostart,
     camera: Arc<Mutex<Option<Camera>>>,
     /// Watches for cameras while the user may need one.
@@ -89,7 +91,7 @@ impl PlatformServices {
         sender.send(BackendEvent::Autostart(autostart.is_on()));
         let clicked = sender.clone();
         let notifier = Notifier::start(move |click| {
-            if click.chat != NOT_RECEIVING {
+            if ![NOT_RECEIVING, INCOMING_CALL].contains(&&*click.chat) {
                 clicked.send(BackendEvent::ShowChat(PersonId::new(&click.chat)));
             }
             clicked.send(BackendEvent::Raise(click.activation_token));
@@ -115,6 +117,7 @@ impl PlatformServices {
             tray_shown: false,
             paused: false,
             is_not_receiving_shown: false,
+            announced_call: None,
             autostart,
             camera: Arc::default(),
             camera_watch: None,
@@ -192,6 +195,24 @@ impl PlatformServices {
             }
             (Some(_), None) => {}
         }
+    }
+
+    /// Announces the call with this id under this title, or withdraws the announcement.
+    pub fn announce_call(&mut self, words: &Translator, call: Option<(u64, String)>) {
+        let call = call.filter(|_| !self.paused);
+        if call == self.announced_call {
+            return;
+        }
+        match call.clone() {
+            // No button answers, because the system's lock screen may show it.
+            Some((_, title)) => {
+                let text = words.tr("view-call-incoming").into_owned();
+                self.notifier
+                    .show(INCOMING_CALL, Notification { title, text, actions: Vec::new() });
+            }
+            None => self.notifier.withdraw(INCOMING_CALL),
+        }
+        self.announced_call = call;
     }
 
     /// Reports that the app, which is out of sight, is at a passphrase prompt or an error.

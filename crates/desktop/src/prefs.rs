@@ -30,6 +30,10 @@ pub struct Prefs {
     pub notifications: Notifications,
     /// Keeps torTalk running when the window is closed.
     pub background: bool,
+    /// The id of the microphone for calls; empty for the system's default.
+    pub microphone: String,
+    /// The same for the speaker.
+    pub speaker: String,
     /// Width and height of the window, in points.
     pub size: Option<[f32; 2]>,
     /// Position of the window, in points.
@@ -105,6 +109,8 @@ impl Default for Prefs {
             clock: Clock::System,
             notifications: Notifications::Names,
             background: true,
+            microphone: String::new(),
+            speaker: String::new(),
             size: None,
             place: None,
             maximized: false,
@@ -178,6 +184,8 @@ impl Prefs {
             clock: pick(self.clock, old.clock, new.clock),
             notifications: pick(self.notifications, old.notifications, new.notifications),
             background: pick(self.background, old.background, new.background),
+            microphone: pick(&self.microphone, &old.microphone, &new.microphone).clone(),
+            speaker: pick(&self.speaker, &old.speaker, &new.speaker).clone(),
             size,
             place,
             maximized,

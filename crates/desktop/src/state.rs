@@ -30,6 +30,7 @@ mod avatar_choice;
 mod avatars;
 mod backend_event;
 mod backup;
+mod calls;
 mod chat_list;
 mod conversations;
 mod deletions;
@@ -75,6 +76,7 @@ pub use backup::{
     Backup, BackupAction, BackupEvent, BackupFailure, BackupJob, BackupOrigin, BackupStatus,
     FailureCause, JobKind,
 };
+pub use calls::{CallAction, CallEvent, Calls, OwnCall, SoundDevices};
 pub use conversations::{ConversationAction, ExportFormat, ExportJob};
 pub use devices::{DeviceAction, DeviceTag, Devices, LinkStep};
 pub use direct_links::DirectLinkAction;
@@ -148,6 +150,8 @@ pub struct State {
     pub selection: Option<BTreeSet<String>>,
     /// Attachments and their pictures and sound.
     pub files: files::Files,
+    /// The voice call.
+    pub calls: Calls,
     /// Drafts, muted contacts and unsent messages. The node stores them encrypted.
     pub notes: Notes,
     /// The progress of loading and saving them.
@@ -550,6 +554,8 @@ pub enum Effect {
     ListReplacedProfiles,
     /// Run the `doctor` checks.
     RunDoctor,
+    /// Find the microphones and speakers.
+    ListSoundDevices,
     /// Show a desktop notification.
     Notify {
         /// The sender of the message or contact request.
@@ -590,6 +596,15 @@ pub enum Effect {
         /// The event.
         news: InviteNews,
         /// The line in the chat; empty if there is none.
+        message_id: String,
+    },
+    /// Show a desktop notification for a missed call.
+    NotifyMissedCall {
+        /// The contact.
+        who: PersonId,
+        /// The contact's name.
+        name: String,
+        /// The call's row in the chat.
         message_id: String,
     },
     /// Update a contact's notification if it is about this message.

@@ -19,6 +19,7 @@ use crate::state::{Action, Dialog, Page, PersonId, PlatformCommand, ProfileStage
 
 mod backup;
 mod banners;
+mod call;
 pub mod chat;
 mod chat_view;
 mod commands;
@@ -100,6 +101,7 @@ impl<'a> ViewContext<'a> {
 pub struct ViewState {
     names: names::NameIndex,
     sidebar: sidebar::SidebarState,
+    call_bar: call::BarState,
     chat: chat::ChatViewState,
     chat_dialogs: chat::dialogs::DialogState,
     people: people::PeopleViewState,
@@ -211,6 +213,7 @@ fn show_profile(
         memory.chat.restore_focus();
     }
     handle_shortcuts(ui, scene, &memory.sidebar, out);
+    call::handle_keys(ui, scene, out);
     if !matches!(state.page, Page::Hello(_)) {
         memory.people.leave();
     }
@@ -221,6 +224,8 @@ fn show_profile(
     let all = playback::bar(ui, all, scene, out);
     let list_only = narrow && state.page == Page::Empty;
     let (side, page) = columns(ui, all, narrow);
+    let page = call::bar(ui, page, scene, &mut memory.call_bar, out);
+    let side = if narrow { page } else { side };
     if !narrow || list_only {
         within(ui, "side", side, |ui| sidebar::show(ui, side, scene, &mut memory.sidebar, out));
     }
@@ -284,6 +289,7 @@ fn show_profile(
         Some(Dialog::Sheet) => people::recovery_sheet(ui, scene, out),
         Some(dialog) => people::dialog(ui, dialog, scene, &mut memory.people, out),
     }
+    call::card(ui, scene, out);
     if file_input::target(scene).is_none() {
         people::handle_dropped_files(ui, scene, out);
     }

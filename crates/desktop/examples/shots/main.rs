@@ -2,6 +2,8 @@
 //! `cargo xtask shots` runs it on a virtual display.
 #![forbid(unsafe_code)]
 
+#[path = "../../src/tests/calls.rs"]
+mod calls;
 #[path = "../../src/tests/chats.rs"]
 mod chats;
 mod files;

@@ -4,20 +4,21 @@ use tortalk_desktop::state::files::{
     FileAction, FileEvent, FileJob, Media, MediaKey, OutboxAction, StorageQuery, Variant,
 };
 use tortalk_desktop::state::{
-    Action, BackendEvent, Dialog, Effect, Finding, MessageAction, Page, PersonId, ProfileStage,
-    RequestTag, State, Unsent, Verdict,
+    Action, BackendEvent, CallAction, Dialog, Effect, Finding, MessageAction, Page, PersonId,
+    ProfileStage, RequestTag, State, Unsent, Verdict,
 };
 use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::protocol::{
-    CarriedLine, ChatStatus, ChatSummary, ChatView, ContentKind, DeliveryState, DirectLink,
-    DirectReason, DirectState, ErrandLine, HeldUp, InviteReach, InviteView, Nat, NetworkLine,
-    Notice, OnionServiceState, PoolLine, RelayLine, RelaySetting, RelayState, Request, Response,
-    Safety, SafetyNumber, SettingsLine, Severity, Status, Text, TimelineItem, TorConsent, TorLine,
-    TorState, UplinkLine, Visible, Way, WayLine, WayTo, WhichTor,
+    CallButton, CallRoute, CallState, CarriedLine, ChatStatus, ChatSummary, ChatView, ContentKind,
+    DeliveryState, DirectLink, DirectReason, DirectState, ErrandLine, HeldUp, InviteReach,
+    InviteView, Nat, NetworkLine, Notice, OnionServiceState, PoolLine, RelayLine, RelaySetting,
+    RelayState, Request, Response, Safety, SafetyNumber, SettingsLine, Severity, Status, Text,
+    TimelineItem, TorConsent, TorLine, TorState, UplinkLine, Visible, Way, WayLine, WayTo,
+    WhichTor,
 };
 
 use crate::chats::{chat_list, summary};
-use crate::{files, group, people};
+use crate::{calls, files, group, people};
 
 /// Default screenshot size.
 pub(crate) const SIZE: eframe::egui::Vec2 = eframe::egui::vec2(1280.0, 860.0);
@@ -104,6 +105,7 @@ impl Scene {
             }
             None => {}
         }
+        view.call = self.state.person(who).filter(|it| !it.is_group).map(|_| CallButton::default());
         view
     }
 
@@ -244,6 +246,39 @@ impl Scene {
         self.open_chat_with_bob();
     }
 
+    /// Opens Bob's chat with the rows of earlier calls.
+    fn open_chat_with_calls(&mut self) {
+        let line = |text, minutes, state| people::message_line(people::BOB, text, minutes, state);
+        let lines = vec![
+            line("", 298, Some("read")),
+            line("", 210, None),
+            line("Sorry, I was on the train", 199, Some("delivered")),
+            line("", 195, None),
+            line("Here is the gate code: 4711", 1, None),
+        ];
+        self.messages = people::numbered(lines, 1_000);
+        let minutes = calls::text("minutes").map(|text| text.with("count", 6));
+        for (at, title, detail) in [
+            (0, "outgoing", calls::text("no-answer")),
+            (1, "missed", None),
+            (3, "incoming", minutes),
+        ] {
+            self.messages[at] = calls::row(self.messages[at].message.clone(), title, detail);
+        }
+        if let Some(bob) = self.state.people.get_mut(&PersonId::new(people::BOB)) {
+            (bob.chat.last, bob.unread) = (self.messages.last().cloned(), 0);
+        }
+        self.open_chat_with_bob();
+    }
+
+    fn talk_to_bob(&mut self) {
+        self.open_chat_with_calls();
+        self.act(Action::Call(CallAction::Place(PersonId::new(people::BOB))));
+        let mut call = calls::call(people::BOB, CallState::Talking, "", "relay");
+        (call.route, call.since) = (Some(CallRoute::Relay), Some(people::NOW - 252_000));
+        self.handle_event(BackendEvent::Node(calls::event(call, people::NOW)));
+    }
+
     fn open_group(&mut self) {
         self.messages = group::timeline();
         let mut list = chat_list(Self::chats().into_iter().chain([group::summary()]));
@@ -369,6 +404,7 @@ pub(crate) fn all() -> Vec<Scene> {
             scene.open_chat_with_bob();
         }),
         Scene::new("files", Scene::open_chat_with_files),
+        Scene::new("call", Scene::talk_to_bob),
         Scene::new("group", Scene::open_group),
         Scene::new("group-details", |scene| {
             scene.open_group();

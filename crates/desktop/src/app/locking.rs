@@ -131,6 +131,7 @@ impl App {
         self.locking.opened_copies = std::mem::take(&mut self.state.files.opened);
         let effects = self.state.handle_event(BackendEvent::Stage(ProfileStage::Erasing));
         self.execute(ctx, effects);
+        self.sync_call();
         self.sync_sentinel(ctx);
         ctx.request_repaint();
     }
@@ -247,7 +248,9 @@ impl App {
         let is_locking = is_ending && !self.locking.handover.is_erased;
         sentinel.set_orders(Orders {
             lock_after: state.host.guard.lock_after().filter(|_| is_lockable || is_locking),
-            is_busy: state.backup.is_running() || self.voice.next_poll().is_some(),
+            is_busy: state.backup.is_running()
+                || state.call().is_some()
+                || self.voice.next_poll().is_some(),
             is_changing: state.is_reopening() || state.profile.migration.is_some(),
             relaunch: self
                 .relaunch()

@@ -26,7 +26,7 @@ pub(super) const URGENT_GRACE: Duration = Duration::from_secs(3);
 pub(super) struct Orders {
     /// `None` while the app does not lock by itself.
     pub(super) lock_after: Option<Duration>,
-    /// The user is recording, listening, or waiting for a backup.
+    /// The user is in a call, recording, listening, or waiting for a backup.
     pub(super) is_busy: bool,
     /// The profile is being re-encrypted or migrated, which only sleep interrupts.
     pub(super) is_changing: bool,

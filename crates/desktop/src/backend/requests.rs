@@ -109,6 +109,7 @@ const fn is_snapshot_query(request: &Request) -> bool {
     matches!(
         request,
         Request::Status
+            | Request::CurrentCall
             | Request::DirectLinks
             | Request::DirectLink { .. }
             | Request::RelayOperators

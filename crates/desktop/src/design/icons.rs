@@ -6,8 +6,8 @@ mod lucide;
 use std::{f32::consts::TAU, sync::Arc};
 
 use eframe::egui::{
-    Color32, FontFamily, FontId, Galley, Painter, Pos2, Shape, Stroke, Ui, epaint::TextShape, pos2,
-    vec2,
+    Align2, Color32, FontFamily, FontId, Galley, Painter, Pos2, Shape, Stroke, Ui,
+    epaint::TextShape, pos2, vec2,
 };
 
 use super::{direction::LayoutDirection, fonts, theme::Tokens};
@@ -39,6 +39,16 @@ impl Icon {
 
 /// Paints an icon into a square of `size` around `center`.
 pub fn icon(ui: &Ui, center: Pos2, size: f32, icon: Icon, color: Color32) {
+    ui.painter().add(shape(ui, center, size, icon, color));
+}
+
+/// Paints a handset that lies on its cradle, which the font lacks.
+pub fn hang_up_icon(ui: &Ui, center: Pos2, size: f32, color: Color32) {
+    let handset = shape(ui, center + vec2(0.0, size / 8.0), size, Icon::Phone, color);
+    ui.painter().add(handset.with_angle_and_anchor(TAU * 0.375, Align2::CENTER_CENTER));
+}
+
+fn shape(ui: &Ui, center: Pos2, size: f32, icon: Icon, color: Color32) -> TextShape {
     let font = FontId::new(size, FontFamily::Name(fonts::ICONS.into()));
     let glyph = char::from_u32(icon as u32).unwrap_or_default().to_string();
     let mut galley = ui.painter().layout_no_wrap(glyph, font, Color32::PLACEHOLDER);
@@ -47,7 +57,7 @@ pub fn icon(ui: &Ui, center: Pos2, size: f32, icon: Icon, color: Color32) {
     }
     // The font's line box is taller than its square: centre the square, not the line.
     let min = center - galley.size() / 2.0;
-    ui.painter().add(TextShape::new(min, galley, color));
+    TextShape::new(min, galley, color)
 }
 
 fn mirrored(mut galley: Arc<Galley>) -> Arc<Galley> {

@@ -23,7 +23,7 @@ pub use surface::{card, close_button, dialog, is_stray_click, menu, popup, toolb
 pub(crate) use surface::{dialog_title, is_menu_open};
 
 use eframe::egui::{
-    Color32, CornerRadius, Rect, Response, Role, Sense, Stroke, StrokeKind, Ui, WidgetInfo,
+    Color32, CornerRadius, Id, Rect, Response, Role, Sense, Stroke, StrokeKind, Ui, WidgetInfo,
 };
 
 use super::theme;
@@ -66,6 +66,17 @@ pub fn focus_ring(ui: &Ui, response: &Response, rect: Rect, radius: u8) {
 /// Returns the hover animation's progress, from 0 to 1.
 pub fn hover(ui: &Ui, response: &Response) -> f32 {
     theme::animate(ui, response.id.with("hover"), response.hovered(), 0.1)
+}
+
+/// Returns the time for which this has been called in every pass.
+pub(crate) fn seconds_shown(ui: &Ui, id: Id) -> f64 {
+    let (now, pass) = (ui.input(|input| input.time), ui.ctx().cumulative_pass_nr());
+    ui.data_mut(|data| {
+        let shown = data.get_temp::<(f64, u64)>(id).filter(|(_, last)| last + 1 >= pass);
+        let since = shown.map_or(now, |(since, _)| since);
+        data.insert_temp(id, (since, pass));
+        now - since
+    })
 }
 
 /// Interpolates between two colours.

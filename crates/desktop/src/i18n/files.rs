@@ -27,6 +27,7 @@ macro_rules! files {
                     include_str!(concat!("../../locales/", $code, "/routes.ftl")),
                     include_str!(concat!("../../locales/", $code, "/groups.ftl")),
                     include_str!(concat!("../../locales/", $code, "/devices.ftl")),
+                    include_str!(concat!("../../locales/", $code, "/calls.ftl")),
                 ],)+
                 _ => &[],
             }

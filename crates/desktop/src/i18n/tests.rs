@@ -141,7 +141,8 @@ fn used_ids() -> UsedIds {
 #[test]
 fn every_used_message_id_exists() {
     // Message ids start with the name of their UI area: `talk-send`.
-    const PARTS: [&str; 11] = [
+    const PARTS: [&str; 12] = [
+        "call-",
         "chat-",
         "contact-",
         "direct-",

@@ -58,6 +58,8 @@ pub enum Action {
     ListFiles(StorageQuery),
     /// Decide about direct links with a contact.
     DirectLink(PersonId, super::DirectLinkAction),
+    /// Place, answer or control a call.
+    Call(super::CallAction),
     /// Link or unlink a device.
     Devices(super::DeviceAction),
     /// Changes the gateway for phones.
@@ -303,6 +305,7 @@ impl State {
                 self.after_saving_notes(Effect::Restart)
             }
             Action::Lock if self.is_reopening() => {
+                self.reset_calls();
                 self.profile.lock_is_pending = true;
                 Vec::new()
             }
@@ -320,6 +323,7 @@ impl State {
                 effects
             }
             Action::DirectLink(who, action) => self.handle_direct_link_action(who, action),
+            Action::Call(action) => self.handle_call_action(action),
             Action::Routes(action) => self.change_routes(action),
             Action::Devices(action) => self.handle_device_action(action),
             Action::Phones(action) => self.change_phones(action),
@@ -757,6 +761,7 @@ impl State {
             REQUEST_OPERATORS,
         ];
         orders.extend(self.devices.refresh());
+        orders.extend(super::calls::REQUESTS);
         // Any missed event may have been a deletion.
         self.files.forget_content();
         orders.extend(self.on_views_changed());

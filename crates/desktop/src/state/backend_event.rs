@@ -85,6 +85,8 @@ pub enum BackendEvent {
     Backup(BackupEvent),
     /// The result of work on files.
     File(super::files::FileEvent),
+    /// News about the sound of calls.
+    Call(super::CallEvent),
     /// A success message.
     Succeeded(NoticeScope, String),
     /// A new recovery sheet for the user to store.
@@ -181,6 +183,8 @@ pub enum RequestTag {
     DirectLinks,
     /// A decision about direct links with this contact.
     DirectLinkChanged(PersonId),
+    /// A request about calls.
+    Call,
     /// The notes were loaded.
     LoadNotes,
     /// The notes were saved.

@@ -43,6 +43,7 @@ impl State {
             }
             BackendEvent::Stage(stage) => {
                 // A shared node has stopped. The state stays, because it may have unsaved drafts.
+                self.reset_calls();
                 let is_locked = matches!(stage, ProfileStage::Locked { .. });
                 self.profile.passphrase.is_set |=
                     is_locked && !self.profile.passphrase.uses_key_store;
@@ -105,6 +106,10 @@ impl State {
                 Vec::new()
             }
             BackendEvent::File(event) => self.on_file_event(event),
+            BackendEvent::Call(event) => {
+                self.on_call_event(event);
+                Vec::new()
+            }
             BackendEvent::Backup(event) => self.on_backup_event(event),
             BackendEvent::HasPassphrase(is_set) => {
                 self.profile.passphrase.is_set = is_set;
@@ -130,6 +135,7 @@ impl State {
                 Vec::new()
             }
             BackendEvent::Opening(folder) => {
+                self.reset_calls();
                 self.profile.folder = Some(folder);
                 Vec::new()
             }
@@ -423,6 +429,10 @@ impl State {
             NodeEvent::Devices {} => Vec::from_iter(self.devices.refresh()),
             NodeEvent::Phones {} => vec![super::phones::request()],
             NodeEvent::DirectLink { link } => self.on_direct_link(link),
+            NodeEvent::Call { call } => {
+                self.on_call(*call, line.at);
+                Vec::new()
+            }
             NodeEvent::Missed { .. } => self.refresh_all(),
             _ => Vec::new(),
         }

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeSet;
 
-use tortalk_node::control::protocol::{ChatStanding, Notification, RequestedLine};
+use tortalk_node::control::protocol::{ChatStanding, Notification, RequestedLine, TimelineItem};
 
 use super::thread::is_unread;
 use super::views::Refresh;
@@ -126,6 +126,9 @@ impl State {
                 None if let Some(news) = InviteNews::of(new) => {
                     Effect::NotifyInvite { who, name, news, message_id }
                 }
+                None if is_missed_call(&new.item) => {
+                    Effect::NotifyMissedCall { who, name, message_id }
+                }
                 None => Effect::Notify { who, name, text: text(new, person), message_id },
             });
         }
@@ -173,10 +176,21 @@ impl State {
 
 /// False for an earlier message that has been uncovered, for example by a deletion or by unmuting.
 fn is_news(new: &Notification, before: &Person) -> bool {
+    // A call has its row from the first ring.
+    let has_rung = before
+        .chat
+        .last
+        .as_ref()
+        .is_some_and(|last| last.message.row == new.item.message.row && !is_missed_call(last));
     let last = before.chat.last.as_ref().map(|last| &last.message);
     // Several messages can share a millisecond, and the clock can be set back.
     new.reaction.is_some()
+        || has_rung && is_missed_call(&new.item)
         || last.is_none_or(|last| new.at > last.stored_at || new.item.message.row > last.row)
+}
+
+fn is_missed_call(item: &TimelineItem) -> bool {
+    item.view.as_ref().and_then(|view| view.call.as_ref()).is_some_and(|row| row.missed)
 }
 
 fn subject(notification: &Notification) -> (&str, Option<&str>) {

@@ -47,6 +47,7 @@ impl State {
                 self.files.auto_download = value.and_then(serde_json::Value::as_bool);
                 self.setting_values = values.into_iter().collect();
             }
+            (RequestTag::Call, response) => self.on_call_response(response),
             (_, Response::ChatList { chats }) => return self.on_chat_list(Ok(chats)),
             (RequestTag::Successor(before), Response::Contact { contact }) => {
                 self.on_successor(&before, Some(PersonId::new(&contact.identity)));
@@ -272,6 +273,8 @@ impl State {
                 self.show_error(NoticeScope::Page, refusal.into());
                 return orders;
             }
+            // The node is too old for calls, or the call has just ended.
+            RequestTag::Call => {}
             // The user has not asked for these, and the next refresh repeats them.
             RequestTag::Groups
             | RequestTag::Group

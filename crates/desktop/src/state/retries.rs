@@ -3,9 +3,10 @@
 
 use super::files::{FileAction, OutboxAction};
 use super::{
-    Action, BackupAction, MessageAction, Notice, NoticeKind, NoticeScope, PlatformCommand,
-    RequestFailure, State,
+    Action, BackupAction, CallAction, MessageAction, Notice, NoticeKind, NoticeScope,
+    PlatformCommand, RequestFailure, State,
 };
+use crate::notice_text::NoticeText;
 
 /// An operation whose error is shown in a place that unrelated errors share.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -16,6 +17,7 @@ pub(super) enum Operation {
     Browse,
     UseFile,
     Backup,
+    Call,
 }
 
 /// Attributes errors to operations, because a failure event does not name its cause.
@@ -49,7 +51,12 @@ impl State {
 
     /// Shows a refusal about a chat that need not be in view. It ends when the user moves on.
     pub(super) fn show_refusal(&mut self, refusal: RequestFailure) {
-        self.show_error(NoticeScope::App, refusal.into());
+        self.show_passing_error(refusal.into());
+    }
+
+    /// Like [`Self::show_refusal`], for any error.
+    pub(super) fn show_passing_error(&mut self, error: NoticeText) {
+        self.show_error(NoticeScope::App, error);
         self.attempts.refusal.clone_from(&self.notice);
     }
 
@@ -76,6 +83,7 @@ const fn operation_of(action: &Action) -> Option<Operation> {
         Action::File(_, FileAction::Outbox(OutboxAction::Stop)) => None,
         Action::File(..) | Action::Platform(PlatformCommand::File(_)) => Some(Operation::UseFile),
         Action::Backup(BackupAction::Start(_)) => Some(Operation::Backup),
+        Action::Call(CallAction::Place(_) | CallAction::Answer(_)) => Some(Operation::Call),
         _ => None,
     }
 }

@@ -22,6 +22,9 @@ pub use freedesktop::{Notifier, probe, show_error};
 #[cfg(not(target_os = "linux"))]
 pub use worker::{Notifier, show_error};
 
+/// The key of the notification for a call that rings. It has no sound, because the app rings.
+pub const INCOMING_CALL: &str = "incoming-call";
+
 /// Maximum length of the message preview. Services become slow with much longer texts.
 const TEXT_CHARS_MAX: usize = 240;
 

@@ -221,7 +221,7 @@ impl<'a> ChatContext<'a> {
 impl ViewContext<'_> {
     /// Returns the digits that tell a chat from another one with a similar title. A stranger who
     /// takes a contact's name gets the mark, and the contact does not.
-    fn chat_digits<'b>(&self, title: &str, who: &'b PersonId) -> Option<&'b str> {
+    pub(super) fn chat_digits<'b>(&self, title: &str, who: &'b PersonId) -> Option<&'b str> {
         let is_chat = |other: &str| {
             let other = PersonId::new(other);
             other.is_note_to_self() || self.state.people.contains_key(&other)

@@ -12,6 +12,10 @@ pub(super) enum Command {
     Find,
     Emoji,
     Attach,
+    Call,
+    Answer,
+    HangUp,
+    Mute,
     Lock,
     CloseWindow,
     Quit,
@@ -59,6 +63,7 @@ pub(super) struct Binding {
 }
 
 const CTRL: Modifiers = Modifiers::COMMAND;
+const CTRL_SHIFT: Modifiers = CTRL.plus(Modifiers::SHIFT);
 const PLAIN: Modifiers = Modifiers::NONE;
 const DIGITS: &[Key] = &[
     Key::Num1,
@@ -81,6 +86,10 @@ pub(super) const BINDINGS: &[Binding] = {
         bind(Command::Find, Page, CTRL, &[Key::F]).listed("side-keys-search"),
         bind(Command::Emoji, Page, CTRL, &[Key::E]).listed("talk-emoji"),
         bind(Command::Attach, Page, CTRL, &[Key::O]).listed("files-attach"),
+        bind(Command::Call, Page, CTRL_SHIFT, &[Key::Y]).listed("call-start"),
+        bind(Command::Answer, Everywhere, CTRL_SHIFT, &[Key::S]).listed("call-keys-answer"),
+        bind(Command::HangUp, Everywhere, CTRL_SHIFT, &[Key::H]).listed("call-keys-end"),
+        bind(Command::Mute, Everywhere, CTRL_SHIFT, &[Key::M]).listed("call-keys-mute"),
         bind(Command::Lock, Everywhere, CTRL, &[Key::L]).listed("settings-lock-now"),
         bind(Command::CloseWindow, Everywhere, CTRL, &[Key::W]).listed("side-keys-close-window"),
         bind(Command::Quit, Everywhere, CTRL, &[Key::Q]).listed("side-palette-quit"),
@@ -104,7 +113,7 @@ pub(super) const BINDINGS: &[Binding] = {
         bind(Command::ZoomIn, Viewer, PLAIN, &[Key::Plus, Key::Equals]),
         bind(Command::ZoomOut, Viewer, PLAIN, &[Key::Minus]),
         bind(Command::Undo, Viewer, CTRL, &[Key::Z]),
-        bind(Command::Redo, Viewer, CTRL.plus(Modifiers::SHIFT), &[Key::Z]),
+        bind(Command::Redo, Viewer, CTRL_SHIFT, &[Key::Z]),
     ]
 };
 
@@ -131,8 +140,12 @@ impl Command {
             [Key::Escape] => "Esc",
             _ => keys[0].symbol_or_name(),
         };
-        let held = [(modifiers.command, "Ctrl "), (modifiers.alt, "Alt ")].into_iter();
-        held.filter_map(|(is_held, name)| is_held.then_some(name)).chain([key]).collect()
+        let held =
+            [(modifiers.command, "Ctrl "), (modifiers.alt, "Alt "), (modifiers.shift, "Shift ")];
+        held.into_iter()
+            .filter_map(|(is_held, name)| is_held.then_some(name))
+            .chain([key])
+            .collect()
     }
 }
 

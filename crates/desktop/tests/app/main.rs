@@ -3,6 +3,7 @@
 #![forbid(unsafe_code)]
 
 mod backup;
+mod calls;
 mod conversations;
 mod devices;
 mod failures;

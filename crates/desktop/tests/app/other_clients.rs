@@ -12,7 +12,7 @@ use crate::failures::friends;
 use crate::support::{TestPeer, Window, settings};
 
 /// Sends a request to the app's node through its control socket.
-fn request(dir: &Path, request: Request) -> Response {
+pub(crate) fn request(dir: &Path, request: Request) -> Response {
     try_request(dir, request).expect("it is accepted")
 }
 

@@ -7,6 +7,7 @@
 mod autostart;
 mod background;
 mod backlog;
+mod calls;
 mod clipboard;
 mod erasing;
 mod far_apart;

@@ -1,6 +1,9 @@
 //! UI tests of the sidebar, Safety, the palette and the settings, driven through the accessibility
 //! tree, clicks and keys.
 
+#[path = "../../src/tests/calls.rs"]
+mod call_views;
+mod calls;
 mod chat_view;
 #[path = "../../src/tests/chats.rs"]
 mod chats;

@@ -66,6 +66,7 @@ icons! {
     Globe = 0xE0E8, "globe";
     Hand = 0xE1D7, "hand";
     HardDrive = 0xE0ED, "hard-drive";
+    Headphones = 0xE0F1, "headphones";
     HeartHandshake = 0xE2D7, "heart-handshake";
     History = 0xE1F5, "history";
     House = 0xE0F5, "house";
@@ -90,6 +91,7 @@ icons! {
     MessageSquare = 0xE117, "message-square";
     MessageSquareText = 0xE575, "message-square-text";
     Mic = 0xE118, "mic";
+    MicOff = 0xE119, "mic-off";
     Minus = 0xE11C, "minus";
     Monitor = 0xE11D, "monitor";
     Moon = 0xE11E, "moon";
@@ -100,6 +102,11 @@ icons! {
     Paperclip = 0xE12D, "paperclip";
     Pause = 0xE12E, "pause";
     Pencil = 0xE1F9, "pencil";
+    Phone = 0xE133, "phone";
+    PhoneIncoming = 0xE136, "phone-incoming";
+    PhoneMissed = 0xE137, "phone-missed";
+    PhoneOff = 0xE138, "phone-off";
+    PhoneOutgoing = 0xE139, "phone-outgoing";
     Pin = 0xE259, "pin";
     PinOff = 0xE2B6, "pin-off";
     Play = 0xE13C, "play";

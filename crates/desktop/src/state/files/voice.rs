@@ -81,6 +81,11 @@ impl State {
         action: VoiceAction,
     ) -> Vec<Effect> {
         let (id, position) = match action {
+            // The other person would hear it.
+            VoiceAction::Record | VoiceAction::Toggle(_) if self.call().is_some() => {
+                self.show_file_error(who, NoticeText::Message("view-call-in-call"));
+                return Vec::new();
+            }
             VoiceAction::Toggle(id) => (id, None),
             VoiceAction::Seek(id, position) => (id, Some(position)),
             VoiceAction::Record => {

@@ -8,7 +8,7 @@ use futures_lite::StreamExt as _;
 use zbus::Variant;
 use zbus::{Connection, MatchRule, Message, MessageStream, block_on, connection, message};
 
-use super::{Click, Notification, line, truncate};
+use super::{Click, INCOMING_CALL, Notification, line, truncate};
 use crate::system::{APP_ID, APP_NAME, spawn_named};
 
 const SERVICE: &str = "org.freedesktop.Notifications";
@@ -149,7 +149,8 @@ impl<F: Fn(Click)> Worker<F> {
             self.forget_ids_of_earlier_service();
             match order {
                 NotifierCommand::Show { chat, note } => {
-                    let alert = self.next_alert();
+                    let alert =
+                        if chat == INCOMING_CALL { Alert::Silent } else { self.next_alert() };
                     match block_on(self.show(&chat, &note, alert)) {
                         Ok(id) => {
                             // Otherwise the older text could not be withdrawn when it is deleted.
@@ -238,9 +239,12 @@ impl<F: Fn(Click)> Worker<F> {
             actions.extend([BODY, ""]);
             actions.extend(note.actions.iter().flat_map(|(name, words)| [&**name, &**words]));
         }
+        // A call stays until it is withdrawn. Otherwise the desktop chooses the timeout.
+        let (category, stands) =
+            if chat == INCOMING_CALL { ("call.incoming", 0_i32) } else { ("im.received", -1) };
         let hints = HashMap::from([
             ("desktop-entry", Variant::from(APP_ID)),
-            ("category", Variant::from("im.received")),
+            ("category", Variant::from(category)),
             match alert {
                 Alert::Sound => ("sound-name", Variant::from(SOUND)),
                 Alert::Silent => ("suppress-sound", Variant::from(true)),
@@ -249,8 +253,6 @@ impl<F: Fn(Click)> Worker<F> {
         let replaces = self.shown.get(chat).copied().unwrap_or(0);
         let title = line(&note.title);
         let text = body(&note.text, able);
-        // Let the desktop choose the timeout.
-        let stands = -1_i32;
         let whole = (APP_NAME, replaces, APP_ID, title, text, actions, hints, stands);
         let reply = call(service, "Notify", &whole).await?;
         self.issuer = reply.header().sender().map(ToString::to_string);

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::sync::mpsc::{self, Receiver, Sender};
 
 use super::center::Center;
-use super::{Click, Notification, WorkerThread, line, truncate};
+use super::{Click, INCOMING_CALL, Notification, WorkerThread, line, truncate};
 use crate::system::APP_NAME;
 
 /// The receiver of clicks.
@@ -35,7 +35,8 @@ impl Notifier {
 
     /// Shows `note`, replacing the notification for `chat`.
     pub fn show(&self, chat: &str, note: Notification) {
-        self.send(chat, Some((note, Alert::Sound)));
+        let alert = if chat == INCOMING_CALL { Alert::Silent } else { Alert::Sound };
+        self.send(chat, Some((note, alert)));
     }
 
     /// Silently replaces the notification for `chat`, unless the user has dismissed it.
@@ -73,7 +74,7 @@ fn run(changes: Receiver<(String, Option<(Notification, Alert)>)>, on_click: OnC
             }
             continue;
         };
-        if alert == Alert::Silent && !center.is_shown(&chat) {
+        if alert == Alert::Silent && chat != INCOMING_CALL && !center.is_shown(&chat) {
             continue;
         }
         if let Err(error) = center.show(&chat, &line(&note.title), &truncate(&note.text), alert) {

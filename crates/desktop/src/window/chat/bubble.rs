@@ -27,12 +27,14 @@ use crate::window::conversation::timer_change;
 use crate::window::file_text;
 
 pub(super) mod annex;
+mod call;
 mod card;
 mod group_parts;
 mod paint;
 mod styles;
 
 use annex::Annex;
+use call::CallParts;
 use group_parts::{Byline, FACE_ROOM};
 pub(super) use paint::{BubbleHighlight, BubbleResponse};
 
@@ -76,6 +78,7 @@ pub(super) struct Bubble<'a> {
     unfold: Option<Arc<Galley>>,
     quote: Option<QuoteBlock>,
     attachment: Option<Block<'a>>,
+    call: Option<CallParts>,
     annex: Annex,
     links: Vec<Link>,
     /// The parts of its text, if it was laid out from them.
@@ -120,6 +123,9 @@ impl<'a> Bubble<'a> {
         let attachment = Block::new(ui, talk, &items, room);
         // The file sets the width, so that the bubble keeps it while the state changes.
         let room = attachment.as_ref().map_or(room, |block| block.size().x);
+        let call = entry.item().and_then(|item| CallParts::new(ui, talk, item, column));
+        let room = call.as_ref().map_or(room, |call| call.room);
+        let row = entry.item().and_then(call::row_of);
         let content = Content::new(entry, &items);
         let above = list.above(index);
         let fold = list.fold(index).map(|fold| talk.scene.words.text(&fold));
@@ -132,6 +138,9 @@ impl<'a> Bubble<'a> {
             Some(fold) => {
                 galley(ui, Typography::Small, soft, &fold, room - unfold_width, usize::MAX)
             }
+            None if let Some(row) = row => {
+                galley(ui, Typography::Strong, theme::of(ui).text, &talk.text(&row.title), room, 1)
+            }
             None => text_of(ui, talk, (entry, &content), room),
         };
         let head =
@@ -141,9 +150,11 @@ impl<'a> Bubble<'a> {
         let quote = entry.item().and_then(|item| QuoteBlock::of_reply(ui, talk, item, room));
         let annex = Annex::new(ui, talk, &items, column);
         let time = time(talk, entry, above.at);
-        let time = match items.iter().any(|item| item.edited && item.kind != ContentKind::Deleted) {
-            true => tr!(talk.scene.words, "chat-edited", time = &time),
-            false => time,
+        let is_edited = items.iter().any(|item| item.edited && item.kind != ContentKind::Deleted);
+        let time = match row.map(|row| &row.detail) {
+            Some(Some(detail)) => format!("{time} · {}", talk.text(detail)),
+            None if is_edited => tr!(talk.scene.words, "chat-edited", time = &time),
+            _ => time,
         };
         let slowest = least_delivered(&items).map_or(entry, ChatEntry::Message);
         let foot = BubbleFooter::new(ui, talk, slowest, &time, room);
@@ -169,7 +180,9 @@ impl<'a> Bubble<'a> {
             }
         };
         let below = if fits { 0.0 } else { foot.time.size().y + 2.0 };
-        let size = if entry.is_timer_change() {
+        let size = if let Some(call) = &call {
+            call.size(&text, &foot)
+        } else if entry.is_timer_change() {
             text.size() + vec2(TIMER_WIDTH + 24.0 + unfold_width, 8.0)
         } else {
             vec2(width + 24.0, top.y + body + below + 16.0)
@@ -185,6 +198,7 @@ impl<'a> Bubble<'a> {
             unfold,
             quote,
             attachment,
+            call,
             annex,
             text,
             items,
@@ -210,7 +224,7 @@ impl<'a> Bubble<'a> {
             _ => self.entry.item().and_then(|item| file_text::description(words, item)),
         };
         let text = summary.as_deref().unwrap_or(text);
-        if self.entry.is_timer_change() {
+        if self.entry.is_timer_change() || self.call.is_some() {
             return format!("{text}, {}", self.foot.time.text());
         }
         let head = request(talk, self.entry).map(|head| format!("{head}. ")).unwrap_or_default();

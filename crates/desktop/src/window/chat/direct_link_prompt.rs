@@ -7,8 +7,8 @@ use super::ChatContext;
 use crate::design::LayoutDirection;
 use crate::design::icons::{Icon, icon};
 use crate::design::theme::{self, Typography};
-use crate::design::widgets::{self, ButtonKind};
-use crate::state::{Action, DirectLinkAction};
+use crate::design::widgets::{self, ButtonKind, seconds_shown};
+use crate::state::{Action, CallAction, DirectLinkAction};
 use crate::tr;
 
 const MARGIN: f32 = 12.0;
@@ -24,8 +24,11 @@ const CHOICES: [(&str, DirectLinkAction); 4] = [
 /// Renders the bar at the top of `all` if the user has to decide, and returns the rest.
 pub(super) fn show(ui: &mut Ui, all: Rect, talk: &ChatContext<'_>, out: &mut Vec<Action>) -> Rect {
     let (words, name) = (talk.scene.words, talk.short_name);
-    let occasion = match talk.scene.state.direct_link(talk.who).map(|link| link.state) {
+    let state = talk.scene.state.direct_link(talk.who).map(|link| link.state);
+    let is_for_call = talk.scene.state.wants_direct_call(talk.who);
+    let occasion = match state {
         Some(DirectState::Asked) => tr!(words, "direct-asked", name = name),
+        _ if is_for_call => words.tr("call-direct").into_owned(),
         Some(DirectState::Suggested) if is_required(talk) => {
             words.tr("direct-required").into_owned()
         }
@@ -49,6 +52,7 @@ pub(super) fn show(ui: &mut Ui, all: Rect, talk: &ChatContext<'_>, out: &mut Vec
             // None is primary, so that the design does not nudge the user to consent.
             let button = widgets::button(ui, ButtonKind::Secondary, None, &words.tr(id), None);
             if button.clicked() && is_armed {
+                out.extend(is_for_call.then_some(Action::Call(CallAction::AskDirect(false))));
                 out.push(Action::DirectLink(talk.who.clone(), action));
             }
         }
@@ -66,15 +70,4 @@ fn is_required(talk: &ChatContext<'_>) -> bool {
     let items = thread.into_iter().flat_map(|thread| &thread.messages);
     let mut reasons = items.filter_map(|item| item.file.as_ref()?.waiting_for);
     reasons.any(|reason| matches!(reason, FileWait::Link | FileWait::RelayLimit))
-}
-
-/// Returns the time for which this has been called in every pass.
-fn seconds_shown(ui: &Ui, id: Id) -> f64 {
-    let (now, pass) = (ui.input(|input| input.time), ui.ctx().cumulative_pass_nr());
-    ui.data_mut(|data| {
-        let shown = data.get_temp::<(f64, u64)>(id).filter(|(_, last)| last + 1 >= pass);
-        let since = shown.map_or(now, |(since, _)| since);
-        data.insert_temp(id, (since, pass));
-        now - since
-    })
 }

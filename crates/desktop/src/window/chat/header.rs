@@ -11,7 +11,7 @@ use crate::design::widgets::{
     tooltip,
 };
 use crate::i18n::units::duration;
-use crate::state::{Action, Dialog, Page};
+use crate::state::{Action, CallAction, Dialog, Page};
 use crate::tr;
 use crate::window::chat_view;
 use crate::window::commands::Command;
@@ -78,6 +78,15 @@ pub(super) fn show(
         end += 40.0;
         if icon_button(ui, side.end(rect, end), Icon::Images, &tr.tr("files-media")).clicked() {
             out.push(Action::Navigate(Page::Media(person.id.clone())));
+        }
+    }
+    // During the call with this contact, the bar above has its controls.
+    let is_in_call = scene.state.call().is_some_and(|call| call.identity == talk.who.as_str());
+    if scene.state.offers_call(talk.who) && !is_in_call {
+        end += 40.0;
+        let call = icon_button(ui, side.end(rect, end), Icon::Phone, &tr.tr("call-start"));
+        if widgets::is_first_click(&call) {
+            out.push(Action::Call(CallAction::Place(talk.who.clone())));
         }
     }
 

@@ -4,7 +4,7 @@ use tortalk_client::strings::safety::SafetySummary;
 
 use crate::design::icons::Icon;
 use crate::design::widgets::MenuIcon;
-use crate::state::{Action, Dialog, GroupDialog, Page, PersonId, PlatformCommand};
+use crate::state::{Action, CallAction, Dialog, GroupDialog, Page, PersonId, PlatformCommand};
 use crate::tr;
 use crate::window::ViewContext;
 use crate::window::commands::Command;
@@ -205,6 +205,17 @@ fn actions(scene: ViewContext<'_>) -> Vec<PaletteItem> {
             if muted { ("side-unmute", Icon::Bell) } else { ("side-mute", Icon::BellOff) };
         let words = format!("{}: {name}", scene.words.tr(id));
         all.push(about(icon, id, words, Action::Mute(who.clone(), !muted)));
+        if state.offers_call(who) {
+            let (keys, call) = (Some(Command::Call), Action::Call(CallAction::Place(who.clone())));
+            let label = format!("{}: {name}", scene.words.tr("call-start"));
+            all.push(PaletteItem { label, ..thing(Icon::Phone, "call-start", keys, call) });
+        }
+    }
+    // Not "Answer": typing and Enter must never open the microphone to a caller.
+    if let Some(call) = state.call() {
+        let (mute, end) = (CallAction::Mute(!call.muted), CallAction::HangUp);
+        all.push(thing(Icon::MicOff, "call-keys-mute", Some(Command::Mute), Action::Call(mute)));
+        all.push(thing(Icon::PhoneOff, "call-keys-end", Some(Command::HangUp), Action::Call(end)));
     }
     let open_manual = Action::Platform(PlatformCommand::OpenManual);
     all.push(thing(Icon::CircleQuestionMark, "settings-help", Some(Command::Help), open_manual));

@@ -239,6 +239,10 @@ fn chat(ui: &mut Ui, person: &Person, scene: ViewContext<'_>) -> Response {
         icon(ui, at, 13.0, Icon::AtSign, t.on_accent);
         end += 24.0;
     }
+    if is_in_call(person, scene) {
+        icon(ui, side.at_end(row, end + 8.0, bottom), 16.0, Icon::Phone, t.accent);
+        end += 24.0;
+    }
     // Also beside a badge, because it marks the preview as the user's own message.
     if let Some(state) = last.state {
         let at = side.at_end(row, end + 8.0, bottom);
@@ -274,11 +278,19 @@ fn previewed_unsent<'a>(person: &'a Person, scene: ViewContext<'a>) -> Option<&'
     scene.state.notes.unsent_to(&person.id).last().filter(|_| person.unread == 0)
 }
 
+fn is_in_call(person: &Person, scene: ViewContext<'_>) -> bool {
+    scene.state.call().is_some_and(|call| call.identity == person.id.as_str())
+}
+
 impl ChatPreview {
     fn of(t: &theme::Tokens, person: &Person, scene: ViewContext<'_>) -> Self {
         let tr = |id| scene.words.tr(id).into_owned();
         if scene.state.is_revoked(person) {
             return Self { lead: None, text: tr("view-revoked"), state: None };
+        }
+        if is_in_call(person, scene) {
+            let lead = Some((tr("view-call-in-progress"), t.accent));
+            return Self { lead, text: String::new(), state: None };
         }
         if scene.state.asks_for_direct_link(&person.id) {
             let lead = Some((tr("direct-preview-lead"), t.accent));
@@ -348,7 +360,7 @@ fn chat_accessible_name(
     let tr = |id| scene.words.tr(id).into_owned();
     let mut said = vec![scene.distinct_title_of(&person.id)];
     let lead = last.lead.as_ref().map(|(lead, _)| format!("{lead} ")).unwrap_or_default();
-    said.push(format!("{lead}{}", last.text));
+    said.push(format!("{lead}{}", last.text).trim_end().to_owned());
     said.extend(time.map(str::to_owned));
     if person.unread > 0 {
         said.push(tr!(scene.words, "side-unread", count = person.unread));

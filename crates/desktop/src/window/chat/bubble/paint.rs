@@ -98,6 +98,9 @@ impl Bubble<'_> {
                 .unfold
                 .as_ref()
                 .is_some_and(|link| group_parts::unfold_link(ui, self.key, rect, link));
+        } else if let Some(parts) = &self.call {
+            ui.painter().rect_filled(rect, side.corners(self.corners(mine)), fill);
+            self.paint_call(ui, talk, (rect, fill), parts, out);
         } else {
             ui.painter().rect_filled(rect, side.corners(self.corners(mine)), fill);
             self.paint_content(ui, talk, fill, &mut done, out);
@@ -281,7 +284,7 @@ impl Bubble<'_> {
     }
 
     /// Paints the time and delivery state in the bottom end corner.
-    fn foot(&self, ui: &Ui, rect: Rect, fill: Color32, open: bool) -> Option<Response> {
+    pub(super) fn foot(&self, ui: &Ui, rect: Rect, fill: Color32, open: bool) -> Option<Response> {
         let (t, side, foot) = (theme::of(ui), LayoutDirection::of(ui), &self.foot);
         let inner = rect.shrink2(vec2(12.0, 9.0));
         let row = inner.with_min_y(inner.bottom() - foot.time.size().y);
