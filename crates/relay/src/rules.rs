@@ -10,10 +10,12 @@
 //! - [`pull`]: an owner's stream: proof, window and acknowledgements
 //! - [`info`]: the relay's self-description
 //! - [`errand`]: which envelopes a fetch concerns, and which answers an uplink gets
+//! - [`call_bridges`]: pairing the two streams of a voice call
 //! - [`origin`]: classification of clients for limits
 //! - [`rate`], [`connections`]: rate and connection limits for unauthenticated clients
 
 pub mod access;
+pub mod call_bridges;
 pub mod config;
 pub mod connections;
 pub mod errand;

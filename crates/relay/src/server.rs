@@ -21,6 +21,7 @@ use tortalk_model::limits::relay::CALLS_PER_CONNECTION_MAX;
 use tortalk_rpc::DESCRIPTORS;
 use tortalk_rpc::blobs::BLOB_WINDOW_BYTES;
 use tortalk_rpc::v1::blob_service_server::BlobServiceServer;
+use tortalk_rpc::v1::call_bridge_service_server::CallBridgeServiceServer;
 use tortalk_rpc::v1::errand_service_server::ErrandServiceServer;
 use tortalk_rpc::v1::relay_service_server::RelayServiceServer;
 use tortalk_webserver::Policy;
@@ -148,7 +149,9 @@ pub(crate) async fn serve_all(
         RelayServiceServer::new(relay.clone()).max_decoding_message_size(MESSAGE_BYTES_MAX);
     let errands =
         ErrandServiceServer::new(relay.clone()).max_decoding_message_size(MESSAGE_BYTES_MAX);
-    let routes = Routes::new(health_service).add_service(reflection);
+    let call_bridges =
+        CallBridgeServiceServer::new(relay.clone()).max_decoding_message_size(MESSAGE_BYTES_MAX);
+    let routes = Routes::new(health_service).add_service(reflection).add_service(call_bridges);
     let mut routes = routes.add_service(service).add_service(errands);
     let mut bulk_slots = None;
     if let Some(blobs) = relay.blob_server() {
@@ -287,7 +290,7 @@ fn listen_on(socket: TcpSocket, address: SocketAddr) -> io::Result<TcpListener> 
     socket.listen(BACKLOG)
 }
 
-/// Sweeps envelopes and blobs and follows the store's state, each without waiting for the others.
+/// Runs the sweeps and follows the store's state, each without waiting for the others.
 async fn sweep(relay: Relay, health: HealthReporter) {
     let is_reported_ready = AtomicBool::new(true);
     let follow_readiness = || async {
@@ -300,6 +303,7 @@ async fn sweep(relay: Relay, health: HealthReporter) {
     tokio::join!(
         repeat(|| relay.sweep()),
         repeat(|| relay.sweep_blobs()),
+        repeat(|| async { relay.sweep_call_bridges() }),
         repeat(follow_readiness)
     );
 }

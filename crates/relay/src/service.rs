@@ -38,6 +38,7 @@ use crate::store::{Backend, Reader, StoreError, Writer as _};
 use crate::writer::{self, Context, Job, Jobs, RemoteChanges, Unavailable};
 
 pub(crate) mod blobs;
+mod call_bridges;
 mod cluster;
 mod errands;
 mod limits;
@@ -96,6 +97,7 @@ pub(crate) struct Shared {
     /// Byte budget for outgoing envelopes.
     sending: Arc<Semaphore>,
     blobs: OnceLock<Arc<blobs::Blobs>>,
+    call_bridges: call_bridges::CallBridges,
     web_app: OnceLock<Arc<Site>>,
     tls: OnceLock<Tls>,
     push: OnceLock<Push>,
@@ -192,6 +194,7 @@ impl Relay {
             waiting: semaphore(bounds.waiting_bytes),
             sending: semaphore(SENDING_BYTES),
             blobs: OnceLock::new(),
+            call_bridges: call_bridges::CallBridges::new(),
             web_app: OnceLock::new(),
             tls: OnceLock::new(),
             push: OnceLock::new(),
@@ -333,6 +336,7 @@ impl RelayService for Relay {
                     && shared.access.registration == Registration::Open;
                 // req: ERD-15
                 operator.has_errands = true;
+                shared.call_bridges.announce(&mut operator);
                 operator.write(response.metadata_mut());
                 // req: RLY-96
                 if let Some(certificate) = shared.tls.get().map(Tls::certificate) {

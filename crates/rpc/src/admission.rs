@@ -12,10 +12,18 @@ const TERMS_KEY: &str = "tortalk-terms-bin";
 const MOVED_TO_KEY: &str = "tortalk-moved-to-bin";
 const STUN_PORTS_KEY: &str = "tortalk-stun-ports";
 const FEATURES_KEY: &str = "tortalk-features";
+const CALL_PORT_KEY: &str = "tortalk-call-port";
 const TLS_PROOF_KEY: &str = "tortalk-tls-proof-bin";
 /// The keys that the WebSocket binding carries. Any other could pass for a proxy's header.
-const SOCKET_KEYS: [&str; 6] =
-    [REASON_KEY, INVITE_CODE_KEY, CONTACT_KEY, TERMS_KEY, MOVED_TO_KEY, FEATURES_KEY];
+const SOCKET_KEYS: [&str; 7] = [
+    REASON_KEY,
+    INVITE_CODE_KEY,
+    CONTACT_KEY,
+    TERMS_KEY,
+    MOVED_TO_KEY,
+    FEATURES_KEY,
+    CALL_PORT_KEY,
+];
 
 /// Maximum length of the operator's contact details, and of the terms.
 pub const OPERATOR_TEXT_BYTES_MAX: usize = 512;
@@ -110,6 +118,10 @@ pub struct Operator {
     pub has_page: bool,
     /// True if the relay runs errands (spec/errands.md).
     pub has_errands: bool,
+    /// True if the relay has call bridges (spec/call-bridges.md).
+    pub has_calls: bool,
+    /// The TCP port on the relay's host at which both sides of a call reach the same process.
+    pub call_port: Option<u16>,
 }
 
 impl Operator {
@@ -133,10 +145,22 @@ impl Operator {
         let ports = ports.unwrap_or_default().split(',').filter_map(|port| port.parse().ok());
         let stun_ports = ports.filter(|port| *port != 0).take(STUN_PORTS_MAX).collect();
         let features = metadata.get(FEATURES_KEY).and_then(|features| features.to_str().ok());
-        let [has_push, has_page, has_errands] = ["push", "page", "errands"]
+        let [has_push, has_page, has_errands, has_calls] = ["push", "page", "errands", "calls"]
             .map(|name| features.unwrap_or_default().split(',').any(|it| it == name));
         let [contact, terms, moved_to] = [CONTACT_KEY, TERMS_KEY, MOVED_TO_KEY].map(text);
-        Self { contact, terms, moved_to, stun_ports, has_push, has_page, has_errands }
+        let call_port = metadata.get(CALL_PORT_KEY).and_then(|it| it.to_str().ok()?.parse().ok());
+        let call_port = call_port.filter(|port| *port != 0);
+        Self {
+            contact,
+            terms,
+            moved_to,
+            stun_ports,
+            has_push,
+            has_page,
+            has_errands,
+            has_calls,
+            call_port,
+        }
     }
 
     /// Adds the details to a response.
@@ -145,8 +169,15 @@ impl Operator {
         if !ports.is_empty() {
             metadata.insert(STUN_PORTS_KEY, ports.join(",").parse().expect("digits and commas"));
         }
-        let features =
-            [(self.has_push, "push"), (self.has_page, "page"), (self.has_errands, "errands")];
+        if let Some(port) = self.call_port {
+            metadata.insert(CALL_PORT_KEY, port.into());
+        }
+        let features = [
+            (self.has_push, "push"),
+            (self.has_page, "page"),
+            (self.has_errands, "errands"),
+            (self.has_calls, "calls"),
+        ];
         let features = features.into_iter().filter_map(|(has, name)| has.then_some(name));
         let features = Vec::from_iter(features).join(",");
         if !features.is_empty() {

@@ -9,6 +9,7 @@
 
 pub mod admission;
 pub mod blobs;
+pub mod call_bridges;
 mod cards;
 mod codec;
 mod compat;

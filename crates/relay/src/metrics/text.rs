@@ -104,6 +104,11 @@ impl Metrics {
             ("blob_bytes_uploaded_total", &self.blob_bytes_uploaded, "Attachment bytes written."),
             ("blob_bytes_downloaded_total", &self.blob_bytes_downloaded, "Attachment bytes read."),
             ("blob_errors_total", &self.blob_errors, "Errors of the attachment storage."),
+            ("call_bridges", &self.call_bridges, "Open call bridges."),
+            ("call_bridges_max", &self.call_bridges_max, "Limit on open call bridges."),
+            ("call_bridges_paired", &self.call_bridges_paired, "Call bridges with both sides."),
+            ("call_bridge_bytes_total", &self.call_bridge_bytes, "Bytes copied across them."),
+            ("call_bridge_dropped_total", &self.call_bridge_dropped, "Packets that they dropped."),
             ("pushes_sent_total", &self.pushes_sent, "Pushes that a push service took."),
             ("pushes_gone_total", &self.pushes_gone, "Pushes to subscriptions that had ended."),
             ("pushes_failed_total", &self.pushes_failed, "Pushes that failed otherwise."),
@@ -143,6 +148,13 @@ impl Metrics {
                 ("too_large", load(&self.blobs_refused_too_large)),
                 ("full", load(&self.blobs_refused_full)),
                 ("invalid", load(&self.blobs_refused_invalid)),
+            ],
+        );
+        page.labelled(
+            ("call_bridges_refused_total", "reason", "Refused streams of call bridges."),
+            [
+                ("stamp", load(&self.call_bridges_refused_stamp)),
+                ("limit", load(&self.call_bridges_refused_limit)),
             ],
         );
         page.labelled(

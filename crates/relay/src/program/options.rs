@@ -19,6 +19,7 @@ use crate::authority_text::parse_authority;
 use crate::rules::access::{
     Access, Forwarding, Registration, Sources, UPLOADS_MAX, UPLOADS_PER_SOURCE_MAX,
 };
+use crate::rules::call_bridges::BridgeConfig;
 use crate::rules::config::{Bounds, Rate};
 
 /// `Sync` streams allowed per permitted connection by default. A client needs one.
@@ -47,6 +48,27 @@ pub struct Options {
     pub(super) store: StoreOptions,
     #[command(flatten)]
     pub(super) push: PushOptions,
+    #[command(flatten)]
+    calls: CallOptions,
+}
+
+#[derive(Debug, Args)]
+#[command(next_help_heading = "Voice calls")]
+struct CallOptions {
+    /// Maximum number of call bridges, each of which carries one voice call. 0 turns them off
+    #[arg(long, value_name = "COUNT", default_value_t = BridgeConfig::default().max)]
+    #[arg(value_parser = RangedU64ValueParser::<usize>::new().range(0..=100_000_000))]
+    #[arg(env = "TORTALK_RELAY_CALL_BRIDGES", hide_env_values = true)]
+    call_bridges: usize,
+    /// The same for one address
+    #[arg(long, value_name = "COUNT", default_value_t = BridgeConfig::default().max_per_source)]
+    #[arg(value_parser = count())]
+    #[arg(env = "TORTALK_RELAY_CALL_BRIDGES_PER_SOURCE", hide_env_values = true)]
+    call_bridges_per_source: usize,
+    /// In a cluster, the port that the load balancer forwards to one process for call bridges
+    #[arg(long, value_name = "PORT", value_parser = clap::value_parser!(u16).range(1..))]
+    #[arg(env = "TORTALK_RELAY_CALL_PORT", hide_env_values = true)]
+    call_port: Option<u16>,
 }
 
 #[derive(Debug, Args)]
@@ -187,6 +209,11 @@ impl Options {
             // Peers are compared in canonical form, so `::ffff:192.0.2.1` would never match.
             shared_sources: run.shared_source.iter().map(IpAddr::to_canonical).collect(),
         }
+    }
+
+    pub(super) const fn call_bridges(&self) -> BridgeConfig {
+        let CallOptions { call_bridges, call_bridges_per_source, call_port } = self.calls;
+        BridgeConfig { max: call_bridges, max_per_source: call_bridges_per_source, port: call_port }
     }
 
     /// Returns the rules of access.

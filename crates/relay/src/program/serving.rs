@@ -208,6 +208,7 @@ impl<'o> Prepared<'o> {
         }
         blobs::enable(&relay, self.blob_storage, self.blob_quotas);
         self.options.push.enable(&relay, store, subject);
+        relay.configure_call_bridges(self.options.call_bridges());
         started(&relay)?;
         if let Some(listener) = listen(run.metrics).await? {
             print_line(&format!("metrics {}", listener.local_addr()?))?;

@@ -25,13 +25,16 @@ pub(crate) enum Limit {
     BlobBytes,
     BlobQuota,
     BlobDownloads,
+    CallBridges,
+    CallBridgesPerSource,
+    CallBridgesPerMailbox,
     InviteRequired,
     InviteInvalid,
     RegistrationClosed,
 }
 
 impl Limit {
-    pub(crate) const ALL: [Self; 25] = [
+    pub(crate) const ALL: [Self; 28] = [
         Self::Connections,
         Self::ConnectionsPerSource,
         Self::SyncStreams,
@@ -54,6 +57,9 @@ impl Limit {
         Self::BlobBytes,
         Self::BlobQuota,
         Self::BlobDownloads,
+        Self::CallBridges,
+        Self::CallBridgesPerSource,
+        Self::CallBridgesPerMailbox,
         Self::InviteRequired,
         Self::InviteInvalid,
         Self::RegistrationClosed,
@@ -86,6 +92,9 @@ impl Limit {
             Self::BlobBytes => ("blob_bytes", "--blob-mib"),
             Self::BlobQuota => ("blob_quota", "--blob-mailbox-mib or --blob-total-mib"),
             Self::BlobDownloads => ("blob_downloads", "--blob-downloads"),
+            Self::CallBridges => ("call_bridges", "--call-bridges"),
+            Self::CallBridgesPerSource => ("call_bridges_per_source", "--call-bridges-per-source"),
+            Self::CallBridgesPerMailbox => ("call_bridges_per_mailbox", "four calls to one user"),
             Self::InviteRequired => ("invite_required", "--registration invite"),
             Self::InviteInvalid => ("invite_invalid", "an unknown, revoked or used-up code"),
             Self::RegistrationClosed => ("registration_closed", "--registration closed"),

@@ -128,15 +128,21 @@ impl SourceBuckets {
 }
 
 #[derive(Debug, Clone, Copy)]
-struct TokenBucket {
+pub(super) struct TokenBucket {
     rate: Rate,
     tokens: u64,
     at: MonoMillis,
 }
 
 impl TokenBucket {
-    const fn full(rate: Rate, now: MonoMillis) -> Self {
+    pub(super) const fn full(rate: Rate, now: MonoMillis) -> Self {
         Self { rate, tokens: rate.burst as u64 * UNIT, at: now }
+    }
+
+    /// Takes `count` tokens, or returns false if there are fewer.
+    pub(super) fn take(&mut self, count: u32, now: MonoMillis) -> bool {
+        let left = self.refilled(now).checked_sub(u64::from(count) * UNIT);
+        left.inspect(|left| self.tokens = *left).is_some()
     }
 
     /// Returns the capacity.

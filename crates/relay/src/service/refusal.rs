@@ -15,6 +15,7 @@ impl Limit {
             | Self::CallsPerSource
             | Self::NewMailboxesPerSource
             | Self::MailboxesPerSource
+            | Self::CallBridgesPerSource
             | Self::BlobStreamsPerSource => (RefusalReason::AddressLimit, "limit for one address"),
             Self::Mailboxes | Self::Disk => (RefusalReason::Full, "the relay is full"),
             Self::InviteRequired => (RefusalReason::InviteRequired, "an invite code is required"),

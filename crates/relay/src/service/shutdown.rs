@@ -71,6 +71,11 @@ impl ShutdownListener {
         self.state.borrow().resets != self.resets
     }
 
+    /// Completes when the relay stops, for a stream that needs neither the store nor the time.
+    pub(crate) async fn wait_for_stop(&mut self) {
+        drop(self.state.wait_for(|state| state.is_stopping).await);
+    }
+
     /// Completes when the stream should end.
     pub(crate) async fn wait(&mut self) {
         let resets = self.resets;

@@ -4,9 +4,11 @@ use std::fs;
 use std::path::PathBuf;
 
 use tempfile::TempDir;
+use tortalk_rpc::call_bridges::BridgeSide;
 use tortalk_rpc::{DepositRefusal, PullEndReason};
 use tortalk_testkit::postgres::{PASSWORD, Postgres};
 
+use crate::call_bridges::{self, Side};
 use crate::process::{Process, current_envelopes, fails, init, succeeds};
 use crate::support::client::DepositReply;
 use crate::support::load::Load;
@@ -212,4 +214,17 @@ async fn a_purge_cuts_the_pause_of_pushes_in_a_cluster() {
     };
     let count = || sql(count).trim().parse().unwrap();
     crate::push::pauses::check_purge(&cluster.configure(0, ""), count, replace).await;
+}
+
+// req: BRG-04
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "slow: needs PostgreSQL"]
+async fn one_process_bridges_calls_for_a_mailbox_of_another() {
+    let (cluster, owner) = (Cluster::start(0), Owner::new(1));
+    let [a, b] = [0, 1].map(|process| cluster.relay(process, ""));
+    a.pull(&owner).await.expect("it is registered");
+    let join = |side| Side::join(b.address, call_bridges::open(&owner, b.key, 1, side));
+    let (caller, mut callee) = (join(BridgeSide::Caller).await, join(BridgeSide::Callee).await);
+    caller.send(b"hello");
+    assert_eq!(callee.receive().await, Ok(b"hello".to_vec()));
 }

@@ -8,6 +8,7 @@ mod blob_limits;
 mod blob_process;
 mod blobs;
 mod caddy;
+mod call_bridges;
 mod cards;
 mod cluster;
 mod contract;

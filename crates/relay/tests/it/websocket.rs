@@ -9,10 +9,13 @@ use tokio_tungstenite::WebSocketStream;
 use tokio_tungstenite::tungstenite::Message;
 use tonic::Code;
 use tortalk_relay::rules::config::Rate;
+use tortalk_rpc::call_bridges::BridgeSide;
 use tortalk_rpc::v1;
 use tortalk_wire::call::{CallMessage, SOCKET_PATH};
 
-use crate::support::{Options, TEST_TIMEOUT, TestRelay};
+use crate::call_bridges::{self, Side};
+use crate::support::client::register;
+use crate::support::{Options, Owner, TEST_TIMEOUT, TestRelay};
 
 type Socket = WebSocketStream<TcpStream>;
 
@@ -69,4 +72,40 @@ async fn a_seventeenth_call_is_refused_and_a_repeated_id_closes() {
     socket.send(Message::binary(trailing)).await.expect("it is open");
     assert_eq!(status_after(&mut socket, &[]).await, None);
     test.stop().await;
+}
+
+// req: RLY-85, BRG-06, BRG-08
+#[tokio::test]
+async fn a_page_and_a_grpc_client_share_a_call_bridge() {
+    let (test, owner) = (TestRelay::start().await, Owner::new(1));
+    register(&test, &owner).await;
+    let request = call_bridges::open(&owner, test.key, 1, BridgeSide::Caller);
+    // The example of spec/call-bridges.md.
+    let fields: [&[u8]; 6] = [
+        b"\x0a\x58\x0a\x20",
+        request.mailbox.as_bytes(),
+        b"\x12\x20",
+        &request.token,
+        b"\x18\x01\x22\x10",
+        &request.stamp,
+    ];
+    let first = fields.concat();
+    let (mut caller, mut socket) = (Side::join(test.address, request).await, open(&test).await);
+    caller.send(b"to");
+    let start = CallMessage::Start(1, b"CallBridgeService/JoinBridge");
+    for message in [start, CallMessage::Message(1, &first)] {
+        socket.send(Message::binary(message.to_bytes())).await.expect("it is open");
+    }
+    let mut received = Vec::new();
+    while received.len() < 2 {
+        let next = timeout(TEST_TIMEOUT, socket.next()).await.expect("an answer");
+        let bytes = next.expect("it is open").expect("it is open").into_data();
+        if let Ok(CallMessage::Message(1, message)) = CallMessage::parse(&bytes) {
+            received.push(message.to_vec());
+        }
+    }
+    assert_eq!(received, [&b"\x0a\x00"[..], b"\x12\x02to"]);
+    let last = [CallMessage::Message(1, b"\x12\x03fro"), CallMessage::End(1)];
+    assert_eq!(status_after(&mut socket, &last).await, Some((1, Code::Ok)));
+    assert_eq!(caller.receive().await, Ok(b"fro".to_vec()));
 }
