@@ -24,6 +24,7 @@
 
 mod admission;
 pub(crate) mod bulk;
+mod call_bridges;
 mod calls;
 mod connection;
 mod dial;
@@ -64,9 +65,10 @@ use crate::egress::Egress;
 use crate::event::{EventSender, NetEvent};
 use crate::links::WAITING_BYTES_MAX;
 pub(crate) use admission::Admissions;
+pub use call_bridges::{BridgeEvent, CallBridge, CallBridges};
 pub(crate) use dial::Dialler;
 pub use errands::Errands;
-use isolation::InFlight;
+use isolation::{InFlight, LaneDirectory};
 use own::Pinning;
 pub use own::{OwnRelay, authority, has_onion, own_relays};
 pub(crate) use portals::Portals;
@@ -166,6 +168,7 @@ pub(crate) struct RelayContext {
     pub(crate) tor_timeouts: Timeouts,
     /// Connection slots shared by all relays.
     pub(crate) slots: TorSlots,
+    pub(crate) lanes: LaneDirectory,
     /// Notified when this host regains a network.
     pub(crate) network_recovered: Notify,
     /// The file in which the onion addresses of the user's relays are saved.
@@ -273,6 +276,7 @@ impl Relays {
             timeouts: Timeouts::DIRECT,
             tor_timeouts: Timeouts::THROUGH_TOR,
             slots: TorSlots::default(),
+            lanes: LaneDirectory::default(),
             network_recovered: Notify::new(),
             settings_file,
         };

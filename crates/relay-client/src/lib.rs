@@ -14,6 +14,7 @@
 #![deny(missing_docs)]
 
 mod backoff;
+pub mod call_bridge;
 mod handshake;
 mod lane;
 mod relocation;

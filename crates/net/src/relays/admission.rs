@@ -69,6 +69,10 @@ impl Admissions {
         self.lock().operators.get(relay).map(|known| known.has_errands)
     }
 
+    pub(super) fn call_port(&self, relay: &Authority) -> Option<u16> {
+        self.lock().operators.get(relay)?.call_port.filter(|port| *port != relay.port())
+    }
+
     pub(super) fn stun_ports(&self, relay: &Authority) -> Vec<u16> {
         self.lock().operators.get(relay).map(|known| known.stun_ports.clone()).unwrap_or_default()
     }

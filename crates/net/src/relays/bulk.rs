@@ -33,6 +33,20 @@ pub(crate) struct BlobConnection {
 /// Ends a stream when a future completes.
 pub(super) struct CloseGuard(Option<Pin<Box<dyn Future<Output = ()> + Send>>>);
 
+impl CloseGuard {
+    /// Returns a guard that ends its stream when the sender is dropped, the path to the relay
+    /// changes, or the user asks for new circuits.
+    pub(super) fn new(
+        context: &Arc<RelayContext>,
+        relay: Authority,
+        through_tor: bool,
+    ) -> (Self, oneshot::Sender<()>) {
+        let (close_on_drop, dropped) = oneshot::channel();
+        let closed = wait_for_close(Arc::clone(context), relay, through_tor, dropped);
+        (Self(Some(Box::pin(closed))), close_on_drop)
+    }
+}
+
 impl StreamGuard<Stream> for CloseGuard {
     fn poll_allowed(&mut self, _: &Stream, cx: &mut Context<'_>) -> io::Result<()> {
         if self.0.as_mut().is_some_and(|closed| closed.as_mut().poll(cx).is_pending()) {
@@ -102,10 +116,8 @@ async fn open_at(
     let credentials = &Credentials::generate();
     // req: BLB-23
     let to = DialParams { named: &named, dialled, pinned: Some(&key), credentials, through_tor };
-    let (close_on_drop, dropped) = oneshot::channel();
-    let closed = wait_for_close(Arc::clone(context), named.clone(), through_tor, dropped);
-    let traffic = Traffic::Blobs(CloseGuard(Some(Box::pin(closed))));
-    let channel = open_for(context, &to, slot, traffic).await?.channel;
+    let (guard, close_on_drop) = CloseGuard::new(context, named.clone(), through_tor);
+    let channel = open_for(context, &to, slot, Traffic::Blobs(guard)).await?.channel;
     Ok(BlobConnection {
         client: BlobServiceClient::new(channel).max_decoding_message_size(MESSAGE_BYTES_MAX),
         stall: 2 * context.timeouts_for(through_tor).call,

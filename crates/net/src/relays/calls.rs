@@ -9,6 +9,7 @@ use std::time::Duration;
 use tokio::sync::{Notify, mpsc, oneshot};
 use tokio::task::JoinSet;
 use tokio::time::Instant;
+use tokio_stream::Stream;
 use tokio_stream::wrappers::ReceiverStream;
 use tonic::client::Grpc;
 use tonic::codegen::Bytes;
@@ -182,10 +183,10 @@ impl Shared {
 
 /// Starts a call and waits for the headers of its response. The relay may delay them until its
 /// first message, so requests do not wait for them.
-async fn open(
+pub(super) async fn open(
     channel: Channel,
     method: &'static str,
-    request: Request<ReceiverStream<Vec<u8>>>,
+    request: Request<impl Stream<Item = Vec<u8>> + Send + 'static>,
 ) -> Result<Streaming<Bytes>, tonic::Status> {
     let mut grpc = Grpc::new(channel).max_decoding_message_size(MESSAGE_BYTES_MAX);
     grpc.ready().await.map_err(|_| tonic::Status::unavailable("the connection is closed"))?;
@@ -193,7 +194,7 @@ async fn open(
     Ok(grpc.streaming(request, path, EncodedCodec::default()).await?.into_inner())
 }
 
-fn convert_status(status: &tonic::Status) -> Response<'static> {
+pub(super) fn convert_status(status: &tonic::Status) -> Response<'static> {
     // Only an error of the transport has a source.
     let is_broken = status.code() == Code::Internal && status.source().is_some();
     let code = if is_broken { code::UNAVAILABLE } else { status.code() as u8 };

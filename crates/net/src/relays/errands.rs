@@ -98,6 +98,7 @@ async fn run(batch: ErrandBatch, egress: Arc<Egress>) -> ErrandReport {
         timeouts: times,
         tor_timeouts: times,
         slots: super::TorSlots::default(),
+        lanes: Default::default(),
         network_recovered: Notify::new(),
         settings_file: PathBuf::new(),
     };

@@ -11,6 +11,7 @@
 //! ends because another did: each lane reconnects on its own schedule. A claim that the relay makes
 //! on only one connection is not trusted either.
 
+mod directory;
 mod health;
 mod in_flight;
 mod lane;
@@ -27,6 +28,7 @@ use tortalk_mesh::RelayAction;
 use tortalk_mesh::relay_io::{RelayDown, RelayInput};
 use tortalk_model::Epoch;
 
+pub(crate) use directory::LaneDirectory;
 use health::RelayHealth;
 pub(super) use in_flight::InFlight;
 use lane::{Lane, LaneEvent};
@@ -243,6 +245,7 @@ impl<'a> IsolatedRelay<'a> {
         }
         let new = || Arc::new(Mutex::new(LaneState::new(&self.common.tor_timeouts, self.tries)));
         let kept = Arc::clone(self.streams.entry(key).or_insert_with(new));
+        self.common.lanes.insert(&self.target, key, &kept);
         let given = self.spare.take().map(|spare| {
             kept.lock().unwrap_or_else(PoisonError::into_inner).take_over(spare.kept);
             Box::new(spare.opened)

@@ -60,6 +60,8 @@ pub(super) enum Traffic {
     Secondary,
     /// One blob transfer, which this guard can end.
     Blobs(CloseGuard),
+    /// One call bridge, and the port that replaces that of a host name (BRG-14).
+    Call(CloseGuard, Option<u16>),
 }
 
 /// The parameters of a connection attempt.
@@ -129,7 +131,8 @@ pub(super) async fn open_for(
     let way = common.tls_policies.mode_for(to.dialled, to.through_tor).inspect_err(|_| {
         common.failure_reasons.record(to.named, to.explain(Unreached::InTheClear));
     })?;
-    let connecting = timeout(times.connect, connect(common, to, way));
+    let port = if let Traffic::Call(_, port) = traffic { port } else { None };
+    let connecting = timeout(times.connect, connect(common, to, way, port));
     let (stream, untrusted) = connecting.await.map_err(|_| {
         common.failure_reasons.record(to.named, to.explain(Unreached::TimedOut));
         RelayDown::Unreachable
@@ -146,6 +149,10 @@ pub(super) async fn open_for(
             let endpoint = endpoint(to.dialled, way)?
                 .initial_stream_window_size(BLOB_WINDOW_BYTES)
                 .initial_connection_window_size(BLOB_WINDOW_BYTES);
+            (Box::new(Guarded::new(stream, guard)) as Stream, endpoint)
+        }
+        Traffic::Call(guard, _) => {
+            let endpoint = envelope_endpoint(times, endpoint(to.dialled, way)?);
             (Box::new(Guarded::new(stream, guard)) as Stream, endpoint)
         }
     };
@@ -174,12 +181,15 @@ async fn connect(
     common: &RelayContext,
     to: &DialParams<'_>,
     way: TlsMode,
+    port: Option<u16>,
 ) -> Result<(Stream, Option<Untrusted>), RelayOpenError> {
     let is_as_before = || common.dialler.is_through_tor(to.named) == to.through_tor;
     if !is_as_before() {
         return Err(RelayOpenError::RouteChanged);
     }
-    let authority = to.dialled;
+    let port = port.filter(|_| matches!(to.dialled.host(), RelayHost::Name(_)));
+    let at_port = port.and_then(|port| Authority::new(to.dialled.host().clone(), port).ok());
+    let authority = at_port.as_ref().unwrap_or(to.dialled);
     let dialled = common.dialler.connect(to.named, authority, to.credentials).await;
     let stream = dialled.map_err(|error| {
         tracing::debug!(kind = %error.kind(), "a relay is unreachable");

@@ -50,13 +50,22 @@ impl RelayTarget {
         common: &RelayContext,
         kept: &Mutex<LaneState>,
     ) -> Result<RelayChannel, RelayOpenError> {
+        self.open_through_tor_for(common, kept, Traffic::Envelopes).await
+    }
+
+    /// Like [`Self::open_through_tor`], for any traffic.
+    pub(super) async fn open_through_tor_for(
+        &self,
+        common: &RelayContext,
+        kept: &Mutex<LaneState>,
+        traffic: Traffic,
+    ) -> Result<RelayChannel, RelayOpenError> {
         let place = if self.own { None } else { Some(common.slots.acquire().await) };
         let lock = || kept.lock().unwrap_or_else(PoisonError::into_inner);
         let circuits = *common.dialler.circuits().borrow();
         let credentials = lock().credentials(&common.tor_timeouts, circuits);
         let dialled = self.names().next(&lock().tries);
-        let opened =
-            self.open(common, &dialled, &credentials, (place, Traffic::Envelopes), true).await;
+        let opened = self.open(common, &dialled, &credentials, (place, traffic), true).await;
         lock().tries.record(&dialled, opened.is_ok());
         opened
     }

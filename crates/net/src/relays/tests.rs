@@ -3,6 +3,7 @@
 
 mod blobs;
 mod blobs_hostile;
+mod call_bridges;
 mod direct;
 mod failures;
 mod hostile;

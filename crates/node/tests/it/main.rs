@@ -1,6 +1,7 @@
 //! Integration tests: complete nodes with real profiles, sockets and files, on loopback.
 #![allow(clippy::unwrap_used, reason = "a failed unwrap is a failed test")]
 
+mod call_bridges;
 mod control;
 mod copies;
 mod files;

@@ -331,7 +331,7 @@ async fn an_adopted_relay_is_listed_once_whatever_keys_invites_give_for_it() {
 }
 
 /// Returns a node's contact card once it includes a relay, which can be later than in its invite.
-async fn card_with_a_relay(running: &Running) -> String {
+pub(crate) async fn card_with_a_relay(running: &Running) -> String {
     let named = async {
         loop {
             let answer = running.ask(Request::OwnCard).await;

@@ -104,7 +104,7 @@ impl LaneState {
     }
 
     /// Returns the time at which connections with this password must close.
-    pub(super) fn expires_at(&self) -> Instant {
+    pub(in crate::relays) fn expires_at(&self) -> Instant {
         self.password.as_ref().map_or_else(Instant::now, |password| password.expires_at)
     }
 

@@ -211,7 +211,7 @@ async fn the_pin_and_the_tls_policy_apply() {
 }
 
 /// Takes its routes from a real egress, but always connects to one socket.
-struct RoutedDialler(Arc<Egress>, FixedDialler);
+pub(super) struct RoutedDialler(pub(super) Arc<Egress>, pub(super) FixedDialler);
 
 impl Dialler for RoutedDialler {
     fn is_through_tor(&self, authority: &Authority) -> bool {

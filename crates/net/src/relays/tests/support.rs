@@ -61,6 +61,7 @@ pub(in crate::relays) const SECRET: [u8; 32] = [0x77; 32];
 pub(in crate::relays) struct TestRelay {
     runtime: Option<Runtime>,
     thread: Option<WriterThread>,
+    relay: Option<Relay>,
     pub(in crate::relays) socket: SocketAddr,
     pub(in crate::relays) address: RelayAddress,
     pub(in crate::relays) folder: Arc<TempDir>,
@@ -132,17 +133,23 @@ impl TestRelay {
             if let Some(quotas) = blobs {
                 relay.enable_blobs(DiskStorage::new(path.join("blobs")), quotas).unwrap();
             }
-            tokio::spawn(serve(relay, listener, tls, Duration::ZERO, std::future::pending()));
-            (socket, address(&authority, key), thread)
+            let stop = std::future::pending();
+            tokio::spawn(serve(relay.clone(), listener, tls, Duration::ZERO, stop));
+            (socket, address(&authority, key), thread, relay)
         });
-        let (socket, address, thread) = starting.await.unwrap();
+        let (socket, address, thread, relay) = starting.await.unwrap();
         let (runtime, thread) = (Some(runtime), Some(thread));
-        Self { runtime, thread, socket, address, folder }
+        Self { runtime, thread, relay: Some(relay), socket, address, folder }
+    }
+
+    pub(in crate::relays) fn relay(&self) -> &Relay {
+        self.relay.as_ref().unwrap()
     }
 
     /// Kills the relay abruptly.
     pub(in crate::relays) async fn kill(mut self) -> (Arc<TempDir>, SocketAddr) {
         let (runtime, thread) = (self.runtime.take().unwrap(), self.thread.take().unwrap());
+        self.relay = None;
         let ending = tokio::task::spawn_blocking(move || {
             runtime.shutdown_timeout(DEADLINE);
             thread.join();
@@ -229,6 +236,7 @@ pub(in crate::relays) fn common(times: Timeouts) -> RelayContext {
         timeouts: times,
         tor_timeouts: times,
         slots: TorSlots::default(),
+        lanes: Default::default(),
         network_recovered: Notify::new(),
         settings_file: PathBuf::new(),
     }
