@@ -8,7 +8,7 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
     println!("cargo:rerun-if-changed=../proto");
     let mut compiler = protox::Compiler::new(["../proto"])?;
     compiler.include_imports(true);
-    for file in ["link", "beacon", "relay", "blob", "errand"] {
+    for file in ["link", "beacon", "relay", "blob", "errand", "call_bridge"] {
         compiler.open_file(format!("tortalk/v1/{file}.proto"))?;
     }
     let files = compiler.file_descriptor_set();

@@ -20,6 +20,7 @@ use crate::stack::crypto::{Rng, public};
 use crate::stack::envelope::{Envelope, HOUR_MS, purge_hash};
 use crate::stack::relay::{Authority, Info, PullProof, verify_receipt};
 use crate::stack::v1::blob_service_client::BlobServiceClient;
+use crate::stack::v1::call_bridge_service_client::CallBridgeServiceClient;
 use crate::stack::v1::errand_service_client::ErrandServiceClient;
 use crate::stack::v1::relay_service_client::RelayServiceClient;
 use crate::stack::v1::{self, pull_request, pull_response};
@@ -215,6 +216,8 @@ pub struct Client {
     pub blobs: BlobServiceClient<Channel>,
     /// The same for the errand service.
     pub errands: ErrandServiceClient<Channel>,
+    /// The same for call bridges.
+    pub bridges: CallBridgeServiceClient<Channel>,
     /// The key that the relay proved.
     pub relay_key: [u8; 32],
     /// The encoded authority that was dialled.
@@ -260,11 +263,12 @@ impl Client {
         let authority = Authority::host(&host, port).bytes();
         let blobs = BlobServiceClient::new(channel.clone());
         let errands = ErrandServiceClient::new(channel.clone());
+        let bridges = CallBridgeServiceClient::new(channel.clone());
         let calls = RelayServiceClient::new(channel);
         let (relay_key, deadline) = ([0; 32], ctx.deadline);
         let target = ctx.target;
         let mut client =
-            Self { calls, blobs, errands, relay_key, authority, target, source, deadline };
+            Self { calls, blobs, errands, bridges, relay_key, authority, target, source, deadline };
         let nonce: [u8; 32] = ctx.fresh.array();
         let authority = client.authority.clone();
         let info = client

@@ -258,6 +258,15 @@ def _stamp(given: Input) -> Output:
     return None
 
 
+def _call_stamp(given: Input) -> Output:
+    deposit_key, shown = given.hex("deposit_key", 32), given.hex("stamp")
+    data = given.hex("relay", 32) + given.hex("token", 32)
+    given.done()
+    if shown != keyed_hash(deposit_key, "call-stamp", data)[:16]:  # BRG-04
+        raise Refused("signature", "another stamp")
+    return None
+
+
 def _safety_number(given: Input) -> Output:
     a, b = given.hex("a", 32), given.hex("b", 32)
     given.done()
@@ -281,5 +290,6 @@ PROOFS = {
     "mailbox-proof": _mailbox_proof,
     "mailbox-owner": _mailbox_owner,
     "stamp": _stamp,
+    "call-stamp": _call_stamp,
     "safety-number": _safety_number,
 }

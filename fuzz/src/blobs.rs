@@ -56,7 +56,7 @@ fn check_set(set: &PieceSet) {
 }
 
 /// Compares encodings, because messages that hold a secret cannot be compared.
-fn round_trip<P, T>(bytes: &[u8]) -> Option<T>
+pub(crate) fn round_trip<P, T>(bytes: &[u8]) -> Option<T>
 where
     P: Message + Default + From<T>,
     T: TryFrom<P> + Clone,

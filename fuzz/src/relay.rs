@@ -14,16 +14,27 @@ use tortalk_relay::rules::access::forwarded_client;
 use tortalk_relay::rules::origin::Origin;
 use tortalk_relay::rules::pull::{SendWindow, check_proof};
 use tortalk_relay::rules::sync::Window;
+use tortalk_rpc::call_bridges::{BRIDGE_DATA_BYTES_MAX, BridgeRequest, BridgeResponse};
 use tortalk_rpc::{
     BodyError, CardDrop, Deposit, Info, InfoQuestion, PullAnswer, PullStep, PurgeKeys, PutCard,
     PutCardAnswer, SyncAnswer, mailbox_asked, v1,
 };
+
+use crate::blobs::round_trip;
+
+/// The first byte of a call bridge's message.
+const CALL_BRIDGE: u8 = 6;
 
 /// The first byte selects the request. Checks that an accepted one round-trips, and that the
 /// stateless rules do not panic on it.
 pub fn request(bytes: &[u8]) {
     let Some((&kind, bytes)) = bytes.split_first() else { return };
     match kind % 6 {
+        _ if kind == CALL_BRIDGE => {
+            if let Some(BridgeRequest::Data(data)) = round_trip::<v1::JoinBridgeRequest, _>(bytes) {
+                assert!((1..=BRIDGE_DATA_BYTES_MAX).contains(&data.len()));
+            }
+        }
         0 => drop(check_round_trip::<v1::GetInfoRequest, InfoQuestion>(bytes)),
         1 => with_any_signature(|| deposit(bytes)),
         2 => with_any_signature(|| pull(bytes)),
@@ -43,6 +54,9 @@ pub fn request(bytes: &[u8]) {
 pub fn response(bytes: &[u8]) {
     let Some((&kind, bytes)) = bytes.split_first() else { return };
     match kind % 5 {
+        _ if kind == CALL_BRIDGE => {
+            drop(check_round_trip::<v1::JoinBridgeResponse, BridgeResponse>(bytes));
+        }
         0 => drop(check_round_trip::<v1::GetInfoResponse, Info>(bytes)),
         1 => {
             let Some(answer) = check_round_trip::<v1::SyncResponse, SyncAnswer>(bytes) else {

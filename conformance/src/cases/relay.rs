@@ -3,6 +3,7 @@
 
 pub mod blobs;
 pub mod boundaries;
+pub mod call_bridges;
 pub mod depositing;
 pub mod drops;
 pub mod errands;

@@ -109,6 +109,26 @@ pub fn check_stamp(
     Err(signature_error("IDN-08: wrong stamp"))
 }
 
+/// Computes the stamp of a call bridge (BRG-04).
+#[must_use]
+pub fn bridge_stamp(deposit_key: &[u8; 32], relay: &[u8; 32], token: &[u8; 32]) -> [u8; 16] {
+    keyed(deposit_key, &[&label("call-stamp"), relay, token])[..16].try_into().expect("half of 32")
+}
+
+/// Verifies the stamp of a call bridge (BRG-04).
+///
+/// # Errors
+///
+/// `signature`.
+pub fn check_bridge_stamp(
+    deposit_key: &[u8; 32],
+    (relay, token): (&[u8; 32], &[u8; 32]),
+    bytes: &[u8],
+) -> StackResult<()> {
+    let is_valid = bytes == bridge_stamp(deposit_key, relay, token);
+    is_valid.then_some(()).ok_or_else(|| signature_error("BRG-04: wrong stamp"))
+}
+
 /// Returns the safety number that two users compare (IDN-10).
 #[must_use]
 pub fn safety_number(a: &[u8; 32], b: &[u8; 32]) -> String {
