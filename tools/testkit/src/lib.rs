@@ -13,6 +13,7 @@
 //! - `postgres`, `s3`: a PostgreSQL cluster and an S3 server
 //! - [`folder_in_memory`]: files whose syncs cost nothing
 //! - [`proxy`]: a network path with latency and a limited rate
+//! - [`speech`], `sound_server`: speech, its intelligibility, and devices to play and record it
 //! - [`resident_bytes`]: the memory that a process uses
 //! - [`contains_bytes`]: whether some bytes are anywhere in others
 //! - [`secret_search`]: finds a secret in a directory, in any common encoding
@@ -38,6 +39,9 @@ pub mod s3;
 mod search;
 pub mod secret_search;
 mod seeded;
+#[cfg(target_os = "linux")]
+pub mod sound_server;
+pub mod speech;
 pub mod tor_network;
 pub mod vectors;
 
