@@ -1,8 +1,11 @@
-//! Encodes a voice message as Ogg Opus (RFC 7845), for the desktop app and the web app.
+//! Encodes a voice message as Ogg Opus (RFC 7845), and has the sound of a [`call`], for the native
+//! programs and the web app.
 //!
-//! This crate never opens a microphone, and never decodes.
+//! This crate never opens a microphone or a speaker, and never reads a clock.
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
+
+pub mod call;
 
 use core::time::Duration;
 
