@@ -6,6 +6,8 @@ use crate::voice::codec::Stream;
 use crate::worker::message::read_reply;
 use crate::{Animation, Picture, sniff};
 
+pub use tortalk_voice::call::JitterBuffer;
+
 /// Parses a worker's reply to a request to prepare a picture.
 pub fn picture_reply(mut bytes: &[u8], bytes_max: usize) -> Option<Picture> {
     validate_picture(read_reply(&mut bytes, bytes_max).ok()?.ok()?).ok()

@@ -1,4 +1,4 @@
-//! Pictures and voice messages: preparing them for sending, and decoding them for the user.
+//! Pictures, voice messages and calls: preparing them for sending, and decoding them for the user.
 //!
 //! Decoders are complex and their input comes from other people, so they run in a child process
 //! that [`Worker`] starts and kills. The child is the calling program, whose `main` calls
@@ -33,6 +33,8 @@ pub use picture::{
 };
 pub use tortalk_files::location::{Findings as LocationFindings, is_searched as may_have_location};
 pub use tortalk_files::opening;
+pub use tortalk_voice::call::{FRAME_BYTES as CALL_FRAME_BYTES, Tone};
+pub use voice::call::{CallSound, Device, DeviceChoice, Devices};
 pub use voice::{
     Audio, Player, Recorder, Recording, VOICE_DURATION_MAX, VOICE_EXTENSION, VOICE_MEDIA_TYPE,
     VoiceError, WAVEFORM_BYTES_MAX,

@@ -3,6 +3,7 @@
 //! A recorder or player has one thread, which talks to the sound server, and one worker process,
 //! which runs the codec. Samples are mono, 16 bits and little-endian on both connections.
 
+pub(crate) mod call;
 pub(crate) mod codec;
 mod player;
 mod recorder;
@@ -38,7 +39,7 @@ pub const WAVEFORM_BYTES_MAX: usize = tortalk_voice::BARS_MAX;
 /// The size of a voice message. Ours have under 2 MiB, but others may use a higher bit rate.
 const VOICE_BYTES_MAX: usize = 16 << 20;
 
-/// Access to the default microphone and speaker. On Linux they are those of a PulseAudio or
+/// Access to the microphones and speakers. On Linux they are those of a PulseAudio or
 /// PipeWire server on a local socket, never of one on the network.
 #[derive(Clone, Debug)]
 pub struct Audio {
@@ -47,15 +48,15 @@ pub struct Audio {
     server: Option<PathBuf>,
 }
 
-/// The reason why a voice message could not be recorded or played.
+/// The reason why a voice message or a call could not be recorded or played.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum VoiceError {
     /// The platform is not Linux, Windows or macOS.
-    #[error("recording and playing voice messages is not supported on this system")]
+    #[error("recording and playing sound is not supported on this system")]
     UnsupportedPlatform,
     /// No local sound server accepted the connection.
-    #[error("no sound server is available; voice messages need PulseAudio or PipeWire")]
+    #[error("no sound server is available; voice messages and calls need PulseAudio or PipeWire")]
     NoSoundServer,
     /// The sound server refused to record.
     #[error("no microphone is available")]

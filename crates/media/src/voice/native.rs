@@ -1,4 +1,4 @@
-//! The default sound devices of Windows (WASAPI) and macOS (Core Audio). Both mix in 32-bit floats
+//! The sound devices of Windows (WASAPI) and macOS (Core Audio). Both mix in 32-bit floats
 //! at the device's own rate and channel count, so samples are converted here.
 
 use std::collections::VecDeque;
@@ -12,14 +12,38 @@ use cpal::{ErrorKind, OutputCallbackInfo, Sample as _, Stream, StreamConfig};
 use resampler::{Attenuation, Latency, ResamplerFir};
 
 use super::VoiceError::{self, NoMicrophone, NoSpeaker, SoundServerLost};
+use super::call::{self, Device, Devices};
 use super::{PLAYBACK_RATE, RECORDING_RATE, parse_samples, to_duration, to_samples};
 use crate::worker::lock;
 
 const DEVICE_TIMEOUT: Duration = Duration::from_secs(5);
 /// The sound that is queued for playback.
 const PLAYBACK_BUFFER: Duration = Duration::from_millis(300);
+/// The interval at which a call looks for room in the queue.
+const POLL_INTERVAL: Duration = Duration::from_millis(2);
 
-/// A stream from the default input device.
+pub(super) fn devices(_server: Option<&Path>) -> Result<Devices, VoiceError> {
+    let host = cpal::default_host();
+    let inputs = host.input_devices().map_err(|_| SoundServerLost)?;
+    let outputs = host.output_devices().map_err(|_| SoundServerLost)?;
+    let microphones = describe(inputs, host.default_input_device());
+    Ok(Devices { microphones, speakers: describe(outputs, host.default_output_device()) })
+}
+
+fn describe(all: impl Iterator<Item = cpal::Device>, default: Option<cpal::Device>) -> Vec<Device> {
+    let default = default.and_then(|device| device.id().ok());
+    let convert = |device: cpal::Device| {
+        let (id, name) = (device.id().ok()?, device.description().ok()?.name().to_owned());
+        Some(Device { is_default: default.as_ref() == Some(&id), id: id.to_string(), name })
+    };
+    all.filter_map(convert).collect()
+}
+
+fn find_device(id: &str) -> Option<cpal::Device> {
+    cpal::default_host().device_by_id(&id.parse::<cpal::DeviceId>().ok()?)
+}
+
+/// A stream from an input device.
 pub(super) struct Microphone {
     _stream: Stream,
     /// Mono fragments, or `None` once the device is lost.
@@ -29,7 +53,14 @@ pub(super) struct Microphone {
 
 impl Microphone {
     pub(super) fn open(_server: Option<&Path>) -> Result<Self, VoiceError> {
-        let device = cpal::default_host().default_input_device().ok_or(NoMicrophone)?;
+        Self::connect(&cpal::default_host().default_input_device().ok_or(NoMicrophone)?)
+    }
+
+    pub(super) fn open_for_call(_server: Option<&Path>, id: &str) -> Result<Self, VoiceError> {
+        Self::connect(&find_device(id).ok_or(NoMicrophone)?)
+    }
+
+    fn connect(device: &cpal::Device) -> Result<Self, VoiceError> {
         let config: StreamConfig = device.default_input_config().map_err(|_| NoMicrophone)?.into();
         let converter =
             RateConverter::new(config.sample_rate, RECORDING_RATE).ok_or(NoMicrophone)?;
@@ -58,12 +89,15 @@ impl Microphone {
     }
 }
 
-/// A stream to the default output device.
+/// A stream to an output device.
 pub(super) struct Speaker {
     _stream: Stream,
     queue: Arc<Mutex<Queue>>,
     converter: RateConverter,
     rate: u32,
+    /// The rate of the samples that are written, and the sound that is queued.
+    source_rate: u32,
+    buffer: Duration,
     is_draining: bool,
 }
 
@@ -71,6 +105,10 @@ pub(super) struct Speaker {
 struct Queue {
     samples: VecDeque<f32>,
     consumed: u32,
+    /// The samples that the device asked for last.
+    period: u32,
+    /// True if it has asked for more than was queued.
+    has_run_dry: bool,
     /// The time at which the last consumed sample is heard.
     heard_at: Instant,
     is_lost: bool,
@@ -79,16 +117,38 @@ struct Queue {
 impl Speaker {
     pub(super) fn open(_server: Option<&Path>) -> Result<Self, VoiceError> {
         let device = cpal::default_host().default_output_device().ok_or(NoSpeaker)?;
+        Self::connect(&device, PLAYBACK_RATE, PLAYBACK_BUFFER)
+    }
+
+    /// A call is played at the rate at which it is recorded.
+    pub(super) fn open_for_call(_server: Option<&Path>, id: &str) -> Result<Self, VoiceError> {
+        Self::connect(&find_device(id).ok_or(NoSpeaker)?, RECORDING_RATE, call::PLAYBACK_BUFFER)
+    }
+
+    fn connect(
+        device: &cpal::Device,
+        source_rate: u32,
+        buffer: Duration,
+    ) -> Result<Self, VoiceError> {
         let config: StreamConfig = device.default_output_config().map_err(|_| NoSpeaker)?.into();
         let (rate, channels) = (config.sample_rate, usize::from(config.channels.max(1)));
-        let converter = RateConverter::new(PLAYBACK_RATE, rate).ok_or(NoSpeaker)?;
+        let converter = RateConverter::new(source_rate, rate).ok_or(NoSpeaker)?;
         let heard_at = Instant::now();
-        let queue = Queue { samples: VecDeque::new(), consumed: 0, heard_at, is_lost: false };
+        let queue = Queue {
+            samples: VecDeque::new(),
+            consumed: 0,
+            period: 0,
+            has_run_dry: false,
+            heard_at,
+            is_lost: false,
+        };
         let queue = Arc::new(Mutex::new(queue));
         let (data_queue, error_queue) = (Arc::clone(&queue), Arc::clone(&queue));
         let on_data = move |data: &mut [f32], info: &OutputCallbackInfo| {
             let mut queue = lock(&data_queue);
+            queue.period = (data.len() / channels) as u32;
             let taken = queue.samples.len().min(data.len() / channels) as u32;
+            queue.has_run_dry |= queue.consumed > 0 && taken < queue.period;
             for frame in data.chunks_mut(channels) {
                 frame.fill(queue.samples.pop_front().unwrap_or(0.0));
             }
@@ -103,13 +163,37 @@ impl Speaker {
         let stream = device.build_output_stream(config, on_data, on_error, Some(DEVICE_TIMEOUT));
         let stream = stream.and_then(|stream| stream.play().map(|()| stream));
         let _stream = stream.map_err(|_| NoSpeaker)?;
-        Ok(Self { _stream, queue, converter, rate, is_draining: false })
+        Ok(Self { _stream, queue, converter, rate, source_rate, buffer, is_draining: false })
     }
 
     /// The bytes that the queue has room for.
     pub(super) fn requested_bytes(&self) -> usize {
-        let queued = to_duration(lock(&self.queue).samples.len() as u32, self.rate);
-        to_samples(PLAYBACK_BUFFER.saturating_sub(queued), PLAYBACK_RATE) as usize * 2
+        let queue = lock(&self.queue);
+        let queued = to_duration(queue.samples.len() as u32, self.rate);
+        // Some devices take more at once than a call would queue.
+        let buffer = self.buffer.max(to_duration(queue.period, self.rate) * 2);
+        to_samples(buffer.saturating_sub(queued), self.source_rate) as usize * 2
+    }
+
+    pub(super) fn wait_for_room(&mut self, bytes: usize) -> Result<(), VoiceError> {
+        let started = Instant::now();
+        while self.requested_bytes() < bytes {
+            if lock(&self.queue).is_lost || started.elapsed() > DEVICE_TIMEOUT {
+                return Err(SoundServerLost);
+            }
+            std::thread::sleep(POLL_INTERVAL);
+        }
+        Ok(())
+    }
+
+    /// Returns true if the device has lacked samples since the last call.
+    pub(super) fn take_underrun(&mut self) -> bool {
+        std::mem::take(&mut lock(&self.queue).has_run_dry)
+    }
+
+    pub(super) const fn set_buffer(&mut self, buffer: Duration) -> Result<(), VoiceError> {
+        self.buffer = buffer;
+        Ok(())
     }
 
     pub(super) fn write(&mut self, samples: &[u8]) -> Result<(), VoiceError> {

@@ -1,7 +1,7 @@
 //! A blocking client for the PulseAudio protocol, which PipeWire also speaks. Each stream has its
 //! own connection, and dropping it releases the device.
 
-use std::ffi::OsString;
+use std::ffi::{CString, OsString};
 use std::io::{BufReader, Read};
 use std::os::unix::net::UnixStream;
 use std::path::{Path, PathBuf};
@@ -12,10 +12,12 @@ use pulseaudio::protocol::stream::{BufferAttr, StreamFlags};
 use pulseaudio::protocol::{
     self, AuthParams, AuthReply, ChannelMap, Command, CommandReply, CreatePlaybackStreamReply,
     CreateRecordStreamReply, LatencyParams, PlaybackLatency, PlaybackStreamParams, Prop, Props,
-    RecordStreamParams, SampleFormat, SampleSpec, SetClientNameReply, TagStructReader,
+    RecordStreamParams, SampleFormat, SampleSpec, ServerInfo, SetClientNameReply,
+    SetPlaybackStreamBufferAttrParams, SinkInfoList, SourceInfoList, TagStructReader,
 };
 
 use super::VoiceError::{self, NoMicrophone, NoSoundServer, NoSpeaker, SoundServerLost};
+use super::call::{self, Device, Devices};
 use super::{PLAYBACK_RATE, RECORDING_RATE, to_samples};
 
 const SERVER_TIMEOUT: Duration = Duration::from_secs(5);
@@ -23,23 +25,58 @@ const SERVER_TIMEOUT: Duration = Duration::from_secs(5);
 const FRAGMENT: Duration = Duration::from_millis(40);
 /// The sound that the server buffers for playback.
 const PLAYBACK_BUFFER: Duration = Duration::from_millis(300);
+/// The recorded sound that the server keeps for a call that has stalled: 300 ms.
+const CALL_BACKLOG_BYTES: u32 = 30 * call::PIECE_BYTES as u32;
 const COOKIE_BYTES: usize = 256;
 /// The channel of commands and replies; all others carry samples.
 const CONTROL_CHANNEL: u32 = u32::MAX;
 
-/// A stream from the default source.
+pub(super) fn devices(server: Option<&Path>) -> Result<Devices, VoiceError> {
+    let mut connection = Connection::open(server)?;
+    let info: ServerInfo = connection.call(&Command::GetServerInfo, SoundServerLost)?;
+    let sources: SourceInfoList = connection.call(&Command::GetSourceInfoList, SoundServerLost)?;
+    let sinks: SinkInfoList = connection.call(&Command::GetSinkInfoList, SoundServerLost)?;
+    let device = |id: CString, name: Option<CString>, default: &Option<CString>| Device {
+        is_default: default.as_ref() == Some(&id),
+        name: name.as_ref().unwrap_or(&id).to_string_lossy().into_owned(),
+        id: id.to_string_lossy().into_owned(),
+    };
+    let sources = sources.into_iter().filter(|source| source.monitor_of_sink_index.is_none());
+    let microphones = sources.map(|it| device(it.name, it.description, &info.default_source_name));
+    let speakers =
+        sinks.into_iter().map(|it| device(it.name, it.description, &info.default_sink_name));
+    Ok(Devices { microphones: microphones.collect(), speakers: speakers.collect() })
+}
+
+/// A stream from a source.
 pub(super) struct Microphone(Connection);
 
 impl Microphone {
     pub(super) fn open(server: Option<&Path>) -> Result<Self, VoiceError> {
-        let mut connection = Connection::open(server)?;
         let fragment_size = to_samples(FRAGMENT, RECORDING_RATE) * 2;
+        Self::connect(server, None, BufferAttr { fragment_size, ..BufferAttr::default() })
+    }
+
+    pub(super) fn open_for_call(server: Option<&Path>, id: &str) -> Result<Self, VoiceError> {
+        let (fragment_size, max_length) = (call::PIECE_BYTES as u32, CALL_BACKLOG_BYTES);
+        let buffer = BufferAttr { fragment_size, max_length, ..BufferAttr::default() };
+        Self::connect(server, Some(CString::new(id).map_err(|_| NoMicrophone)?), buffer)
+    }
+
+    fn connect(
+        server: Option<&Path>,
+        call_device: Option<CString>,
+        buffer_attr: BufferAttr,
+    ) -> Result<Self, VoiceError> {
+        let mut connection = Connection::open(server)?;
+        let (flags, props) = stream_options(call_device.as_ref());
         let command = Command::CreateRecordStream(RecordStreamParams {
             sample_spec: sample_spec(RECORDING_RATE),
             channel_map: ChannelMap::mono(),
-            buffer_attr: BufferAttr { fragment_size, ..BufferAttr::default() },
-            flags: StreamFlags { adjust_latency: true, ..StreamFlags::default() },
-            props: stream_properties(),
+            source_name: call_device,
+            buffer_attr,
+            flags,
+            props,
             ..RecordStreamParams::default()
         });
         connection.call::<CreateRecordStreamReply>(&command, NoMicrophone)?;
@@ -56,7 +93,7 @@ impl Microphone {
     }
 }
 
-/// A stream to the default sink.
+/// A stream to a sink.
 pub(super) struct Speaker {
     connection: Connection,
     channel: u32,
@@ -66,14 +103,37 @@ pub(super) struct Speaker {
 
 impl Speaker {
     pub(super) fn open(server: Option<&Path>) -> Result<Self, VoiceError> {
-        let mut connection = Connection::open(server)?;
         let target_length = to_samples(PLAYBACK_BUFFER, PLAYBACK_RATE) * 2;
+        let buffer = BufferAttr { target_length, ..BufferAttr::default() };
+        Self::connect(server, None, PLAYBACK_RATE, buffer)
+    }
+
+    /// A call is played at the rate at which it is recorded.
+    pub(super) fn open_for_call(server: Option<&Path>, id: &str) -> Result<Self, VoiceError> {
+        let buffer = call_buffer(call::PLAYBACK_BUFFER);
+        Self::connect(
+            server,
+            Some(CString::new(id).map_err(|_| NoSpeaker)?),
+            RECORDING_RATE,
+            buffer,
+        )
+    }
+
+    fn connect(
+        server: Option<&Path>,
+        call_device: Option<CString>,
+        rate: u32,
+        buffer_attr: BufferAttr,
+    ) -> Result<Self, VoiceError> {
+        let mut connection = Connection::open(server)?;
+        let (flags, props) = stream_options(call_device.as_ref());
         let command = Command::CreatePlaybackStream(PlaybackStreamParams {
-            sample_spec: sample_spec(PLAYBACK_RATE),
+            sample_spec: sample_spec(rate),
             channel_map: ChannelMap::mono(),
-            buffer_attr: BufferAttr { target_length, ..BufferAttr::default() },
-            flags: StreamFlags { adjust_latency: true, ..StreamFlags::default() },
-            props: stream_properties(),
+            sink_name: call_device,
+            buffer_attr,
+            flags,
+            props,
             ..PlaybackStreamParams::default()
         });
         let stream: CreatePlaybackStreamReply = connection.call(&command, NoSpeaker)?;
@@ -84,6 +144,30 @@ impl Speaker {
     /// The bytes that the server has room for.
     pub(super) fn requested_bytes(&self) -> usize {
         self.connection.requested_bytes
+    }
+
+    pub(super) fn wait_for_room(&mut self, bytes: usize) -> Result<(), VoiceError> {
+        while self.requested_bytes() < bytes {
+            self.connection.receive()?;
+        }
+        Ok(())
+    }
+
+    /// Returns true if the server has lacked samples since the last call.
+    pub(super) fn take_underrun(&mut self) -> bool {
+        std::mem::take(&mut self.connection.has_run_dry)
+    }
+
+    /// Changes the length of a call's queue.
+    pub(super) fn set_buffer(&mut self, buffer: Duration) -> Result<(), VoiceError> {
+        // Early requests keep the pieces small, however long the queue is.
+        let command = Command::SetPlaybackStreamBufferAttr(SetPlaybackStreamBufferAttrParams {
+            index: self.channel,
+            buffer_attr: call_buffer(buffer),
+            adjust_latency: false,
+            early_requests: true,
+        });
+        self.connection.send(&command).map(drop)
     }
 
     pub(super) fn write(&mut self, samples: &[u8]) -> Result<(), VoiceError> {
@@ -119,6 +203,7 @@ struct Connection {
     version: u16,
     sequence: u32,
     requested_bytes: usize,
+    has_run_dry: bool,
     /// The last command whose reply arrived while another was awaited.
     deferred_reply: Option<u32>,
 }
@@ -142,6 +227,7 @@ impl Connection {
             version: protocol::MAX_VERSION,
             sequence: 0,
             requested_bytes: 0,
+            has_run_dry: false,
             deferred_reply: None,
         };
         // PipeWire ignores the cookie, but it must have the right length.
@@ -212,6 +298,10 @@ impl Connection {
                 self.requested_bytes = self.requested_bytes.saturating_add(request.length as usize);
                 Event::Other
             }
+            Ok((_, Command::Underflow(_))) => {
+                self.has_run_dry = true;
+                Event::Other
+            }
             Ok((_, Command::PlaybackStreamKilled(_) | Command::RecordStreamKilled(_))) => {
                 return Err(SoundServerLost);
             }
@@ -231,14 +321,21 @@ fn socket_path(servers: Option<OsString>, runtime_directory: Option<OsString>) -
     paths.find(|path| path.starts_with('/')).map(PathBuf::from)
 }
 
+fn call_buffer(length: Duration) -> BufferAttr {
+    let target_length = to_samples(length, RECORDING_RATE) * 2;
+    let minimum_request_length = call::PIECE_BYTES as u32;
+    BufferAttr { target_length, minimum_request_length, ..BufferAttr::default() }
+}
+
 fn sample_spec(sample_rate: u32) -> SampleSpec {
     SampleSpec { format: SampleFormat::S16Le, channels: 1, sample_rate }
 }
 
-fn stream_properties() -> Props {
-    let mut properties = Props::new();
-    properties.set(Prop::MediaName, c"Voice message");
-    properties
+/// A call replaces a lost device itself, because the server might move it to a speaker's monitor.
+fn stream_options(call_device: Option<&CString>) -> (StreamFlags, Props) {
+    let (is_call, mut properties) = (call_device.is_some(), Props::new());
+    properties.set(Prop::MediaName, if is_call { c"Call" } else { c"Voice message" });
+    (StreamFlags { adjust_latency: true, no_move: is_call, ..StreamFlags::default() }, properties)
 }
 
 #[cfg(test)]

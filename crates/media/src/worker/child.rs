@@ -6,6 +6,7 @@ use std::{env, io};
 use super::message::{self, Job, Part, Refusal, Reply};
 use super::{ARGUMENT, limits};
 use crate::picture::{codes, display, prepare};
+use crate::voice::call::processor::Processor;
 use crate::voice::codec::Decoder;
 use crate::voice::parse_samples;
 
@@ -24,6 +25,10 @@ fn serve() -> io::Result<()> {
     limits::limit_resources()?;
     let (mut input, mut output) = (io::stdin().lock(), io::stdout().lock());
     let mut request = message::read_request(&mut input);
+    limits::limit_cpu(match request {
+        Ok((Job::PlayCall | Job::RecordCall, _)) => limits::CALL_CPU_SECONDS_MAX,
+        _ => limits::CPU_SECONDS_MAX,
+    })?;
     let is_own = matches!(
         request,
         Ok((Job::Prepare | Job::PrepareUpright | Job::ConvertHeic | Job::Poster | Job::Scan, _))
@@ -59,6 +64,7 @@ fn serve() -> io::Result<()> {
 struct Session {
     encoder: Option<tortalk_voice::Encoder>,
     decoder: Option<Decoder>,
+    call: Option<Processor>,
 }
 
 impl Session {
@@ -85,6 +91,16 @@ impl Session {
             Job::FinishVoice => {
                 let encoder = self.encoder.take().ok_or(Refusal::Unsupported)?;
                 Ok(vec![Part::from_bytes(encoder.finish().ok_or(Refusal::Damaged)?)])
+            }
+            Job::PlayCall | Job::RecordCall => {
+                if self.call.is_none() {
+                    self.call = Processor::new();
+                }
+                let call = self.call.as_mut().ok_or(Refusal::Unsupported)?;
+                let is_playing = job == Job::PlayCall;
+                let sound =
+                    if is_playing { call.play(numbers[0], &bytes) } else { call.record(&bytes) };
+                Ok(vec![Part::from_bytes(sound.ok_or(Refusal::Damaged)?)])
             }
             Job::OpenVoice => {
                 let decoder = self.decoder.insert(Decoder::open(&bytes)?);

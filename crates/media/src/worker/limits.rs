@@ -10,22 +10,29 @@ pub(super) const MEMORY_BYTES_MAX: u64 = 1 << 30;
 /// The limit for the user's own pictures.
 pub(super) const OWN_MEMORY_BYTES_MAX: u64 = 2 << 30;
 
-/// Limits CPU time and disables core dumps.
+/// Ends a worker whose parent died before it could enforce the timeout. It is far above the
+/// timeout because one worker encodes a whole recording.
+pub(super) const CPU_SECONDS_MAX: u64 = 600;
+/// The same for a call, which then lasts a day even on a processor that it keeps half busy.
+pub(super) const CALL_CPU_SECONDS_MAX: u64 = 12 * 3600;
+
+/// Disables core dumps, and ties the worker to its parent.
 pub(super) fn limit_resources() -> io::Result<()> {
     #[cfg(unix)]
-    {
-        /// Ends a worker whose parent died before it could enforce the timeout. It is far above the
-        /// timeout because one worker encodes a whole recording.
-        const CPU_SECONDS_MAX: u64 = 600;
-        lower(Resource::Cpu, CPU_SECONDS_MAX)?;
-        lower(Resource::Core, 0)?;
-    }
+    lower(Resource::Core, 0)?;
     #[cfg(target_os = "linux")]
     {
         // The core size limit does not apply if the system pipes core dumps to a program.
         process::set_dumpable_behavior(process::DumpableBehavior::NotDumpable)?;
         process::set_parent_process_death_signal(Some(process::Signal::KILL))?;
     }
+    Ok(())
+}
+
+#[cfg_attr(not(unix), expect(unused_variables, reason = "only Unix has the limit"))]
+pub(super) fn limit_cpu(seconds_max: u64) -> io::Result<()> {
+    #[cfg(unix)]
+    lower(Resource::Cpu, seconds_max)?;
     Ok(())
 }
 

@@ -40,10 +40,15 @@ pub(crate) enum Job {
     Poster,
     /// A file with `[max side]` → the text of each QR code.
     Scan,
+    /// The frames that have arrived, each after its path and number, with `[tone]` → 10 ms of
+    /// samples for the speaker.
+    PlayCall,
+    /// 10 ms of samples from the microphone → a frame, or no bytes if half of it is still missing.
+    RecordCall,
 }
 
 impl Job {
-    const ALL: [Self; 11] = [
+    const ALL: [Self; 13] = [
         Self::Prepare,
         Self::PrepareRgba,
         Self::Decode,
@@ -55,6 +60,8 @@ impl Job {
         Self::ReadVoice,
         Self::Poster,
         Self::Scan,
+        Self::PlayCall,
+        Self::RecordCall,
     ];
 }
 

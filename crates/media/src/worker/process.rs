@@ -1,7 +1,7 @@
 //! A running worker, as its parent sees it.
 
 use std::path::{Path, PathBuf};
-use std::process::{Child, ChildStdout, Command, Stdio};
+use std::process::{Child, ChildStdin, ChildStdout, Command, Stdio};
 use std::sync::mpsc::{self, RecvTimeoutError};
 use std::time::Duration;
 use std::{env, io, thread};
@@ -64,8 +64,7 @@ impl Process {
         request: Request<'_>,
         read: impl FnOnce(&mut ChildStdout) -> Result<T, WorkerError> + Send,
     ) -> Result<T, WorkerError> {
-        let pipes = self.child.stdin.take().zip(self.child.stdout.take());
-        let (mut input, mut output) = pipes.ok_or(WorkerError::Crashed)?;
+        let (mut input, mut output) = self.take_pipes()?;
         let (sender, receiver) = mpsc::channel();
         // Pipes have no portable timeout, so another thread blocks on them. Killing the worker
         // closes them and releases that thread.
@@ -87,6 +86,15 @@ impl Process {
         })?;
         (self.child.stdin, self.child.stdout) = (Some(input), Some(output));
         Ok(value)
+    }
+
+    /// Hands over the pipes, to a caller that then has to enforce [`Self::timeout`].
+    pub(crate) fn take_pipes(&mut self) -> Result<(ChildStdin, ChildStdout), WorkerError> {
+        self.child.stdin.take().zip(self.child.stdout.take()).ok_or(WorkerError::Crashed)
+    }
+
+    pub(crate) const fn timeout(&self) -> Duration {
+        self.timeout
     }
 }
 
