@@ -184,7 +184,10 @@ async fn write_with(
             };
             exported.files += u64::from(copy.is_some());
             exported.files_missing += u64::from(item.file.is_some() && copy.is_none());
-            let placeholder = item.view().placeholder.as_ref().map(crate::views::english);
+            let placeholder = match &item.view().call {
+                Some(row) => Some(crate::views::call_line(row)),
+                None => item.view().placeholder.as_ref().map(crate::views::english),
+            };
             let mut entry = Entry::new(crate::time_format::with_offset(item.message.sent_at), item);
             (entry.placeholder, entry.copy) = (placeholder, copy);
             put(document.item(&entry, exported.messages))?;

@@ -5,6 +5,7 @@
 //! - [`profiles`]: locating, creating, opening and deleting profiles
 //! - [`devices`]: the steps around linking a device
 //! - [`files`]: sending, reading and saving attachments
+//! - [`call`]: the microphone and the speaker of a voice call
 //! - [`export`]: a conversation as text, JSON or HTML
 //! - [`doctor`]: diagnostics for a profile and its environment
 //! - [`manual`]: the installed manual, or the built-in guide
@@ -17,6 +18,7 @@
 #![forbid(unsafe_code)]
 #![deny(missing_docs)]
 
+pub mod call;
 mod compat;
 pub mod devices;
 pub mod doctor;

@@ -6,8 +6,8 @@ use fluent_bundle::concurrent::FluentBundle;
 use fluent_bundle::{FluentArgs, FluentResource, FluentValue};
 use tortalk_node::Clock;
 use tortalk_node::control::protocol::{
-    ChatAction, ChatDelay, ChatSummary, ChatView, ErrorKind, Notice, Request, Response, Severity,
-    Text, view_messages,
+    CallRow, ChatAction, ChatDelay, ChatSummary, ChatView, ErrorKind, Notice, Request, Response,
+    Severity, Text, view_messages,
 };
 
 use crate::session::{Session, SessionError};
@@ -116,6 +116,11 @@ pub async fn delays(
     });
     let is_meant = |delay: &ChatDelay| identity.is_none_or(|who| who == delay.identity);
     Ok(routes.chain(problems).filter(is_meant).collect())
+}
+
+/// Formats the row of a call, such as "Outgoing call · 2 min".
+pub fn call_line(row: &CallRow) -> String {
+    Vec::from_iter([&row.title].into_iter().chain(&row.detail).map(english)).join(" · ")
 }
 
 /// Formats a delay for a list of all chats, in which a group needs its name.

@@ -202,6 +202,9 @@ impl<'a> Document<'a> {
                     None => format!("Attached {what}, not included"),
                 }
             }),
+            (ContentKind::Call, _) => {
+                return vec![self.inline(entry.placeholder.as_deref().unwrap_or("Call"))];
+            }
             (ContentKind::Request, _) => Some("Contact request".to_owned()),
             (ContentKind::Deleted, _) => Some("This message was deleted".to_owned()),
             (ContentKind::Timer, 0) => Some("Disappearing messages turned off".to_owned()),
