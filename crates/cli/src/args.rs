@@ -13,7 +13,9 @@ macro_rules! examples {
     };
 }
 
+mod calls;
 mod conversations;
+mod demo;
 mod devices;
 mod direct;
 mod files;
@@ -23,7 +25,9 @@ mod phones;
 mod picture;
 mod routes;
 
+pub(crate) use calls::*;
 pub(crate) use conversations::*;
+pub(crate) use demo::*;
 pub(crate) use devices::*;
 pub(crate) use direct::*;
 pub(crate) use files::*;
@@ -46,13 +50,13 @@ pub(crate) use routes::*;
         "tortalk nearby               list the people nearby";
         "Exit codes:
   0   success
-  1   disk, network or peer error
+  1   disk, network, sound or peer error
   3   profile missing, damaged, in use or from a newer version; invalid settings;
       a linked or unlinked device cannot do this
   4   wrong or missing passphrase
   5   the name or message id matches nothing, or is ambiguous
   6   message, file or change saved, but not delivered within --wait;
-      no direct link within --wait
+      no direct link within --wait; a call was not answered
   7   Safety is on but Tor is not working: no message leaves this computer,
       except to a local network that you trust
   64  invalid command line
@@ -271,6 +275,8 @@ slash. A leading // sends a single slash."
     #[command(flatten)]
     DirectLink(DirectCommand),
 
+    Call(Call),
+    Answer(Answer),
     Devices(Devices),
     Groups(Groups),
     Phones(Phones),
@@ -787,11 +793,3 @@ pub(crate) enum Passphrase {
 }
 
 const EXIT_CODES: &str = "See `tortalk --help` for exit codes and examples.";
-
-/// Arguments of `tortalk demo`.
-#[derive(Debug, Args)]
-pub(crate) struct DemoArgs {
-    /// Run only the first part: two users on one network, without a relay
-    #[arg(long)]
-    pub(crate) lan: bool,
-}

@@ -10,8 +10,8 @@ use tokio::time::{Instant, timeout_at};
 use tortalk_client::strings;
 use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::protocol::{
-    ChatView, ContactLine, DirectState, MessageChange, MessageLine, Queued, Request, Response,
-    TimelineItem,
+    ChatView, ContactLine, ContentKind, DirectState, MessageChange, MessageLine, Queued, Request,
+    Response, TimelineItem,
 };
 
 use crate::args;
@@ -26,6 +26,7 @@ use editor::{Action, Editor};
 use piped::LineReport;
 use sink::ChatSink;
 
+mod calls;
 mod changes;
 mod connection;
 mod editor;
@@ -84,6 +85,7 @@ async fn run_chat(
         safety_warning: None,
         unknown_command: None,
         lines: LineReport::default(),
+        ringing: on_terminal.then(calls::Ringing::default),
     };
     if !on_terminal {
         return chat.run_piped().await;
@@ -120,6 +122,8 @@ struct Chat<'l, 'c> {
     unknown_command: Option<String>,
     /// Counts of read and unsent lines, for piped input.
     lines: LineReport,
+    /// `None` with piped input, where nobody may be there to answer a call.
+    ringing: Option<calls::Ringing>,
 }
 
 /// A text entered while no node was available.
@@ -213,6 +217,7 @@ impl Chat<'_, '_> {
     /// Shows the contact's status and the recent history.
     async fn greet(&mut self) -> Result<(), RequestFailure> {
         self.show_presence()?;
+        self.take_calls().await?;
         if self.contact.missing > 0 {
             self.show_gap(self.contact.missing)?;
         }
@@ -362,6 +367,9 @@ impl Chat<'_, '_> {
     /// Handles an event from the node connection. If the node exits meanwhile, the chat waits for
     /// the next one.
     async fn on_link_event(&mut self, news: ConnectionEvent) -> Result<(), Failure> {
+        if !matches!(news, ConnectionEvent::Event(_)) {
+            self.take_calls().await?;
+        }
         let done = match news {
             ConnectionEvent::Event(line) => self.on_node_event(line).await,
             ConnectionEvent::Reconnected => self.on_reconnected().await,
@@ -459,7 +467,9 @@ impl Chat<'_, '_> {
                 self.sink.notice(&format!("{}: {}", link.name, strings::direct::state(&link)))?;
             }
             NodeEvent::Safety(safety) => self.on_safety(&safety)?,
+            NodeEvent::Call { call } => self.on_call(&call)?,
             NodeEvent::Missed { .. } => {
+                self.take_calls().await?;
                 self.check_safety().await?;
                 self.catch_up().await?;
                 self.refresh_view().await?;
@@ -507,6 +517,7 @@ impl Chat<'_, '_> {
         }
         self.sink.message(&item)?;
         if !self.is_group
+            && item.kind != ContentKind::Call
             && item.message.state.as_deref().is_some_and(|state| !strings::is_final(state))
         {
             self.pending_outgoing.insert(item.message.message_id.clone(), item.clone());

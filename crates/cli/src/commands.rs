@@ -17,6 +17,7 @@ use crate::{chat, demo, doctor};
 mod actions;
 mod address;
 mod backup;
+mod calls;
 mod contact_request;
 mod contacts;
 mod conversations;
@@ -61,6 +62,8 @@ pub(crate) async fn run(context: &Context, command: Command) -> Result<(), Failu
         Command::Nearby(args) => nearby::nearby(context, &args).await,
         Command::Send(args) => send::send(context, args).await,
         Command::Chat(args) => chat::chat(context, args).await,
+        Command::Call(args) => calls::call(context, args).await,
+        Command::Answer(args) => calls::answer(context, args).await,
         Command::History(args) => history::history(context, args).await,
         Command::Conversation(command) => run_on_conversation(context, command).await,
         Command::Run(args) => run::run(context, &args).await,

@@ -3,10 +3,12 @@
 use std::ffi::OsStr;
 use std::path::PathBuf;
 
+use tortalk_client::call::Phone;
 use tortalk_client::profiles::{
     self, FolderError, NoPassphrase, Passphrase, PassphraseAttempt, Profile, given,
 };
 use tortalk_client::session::{Reach, Session};
+use tortalk_media::{Audio, Worker};
 use tortalk_node::control::protocol::{Request, Response};
 
 use crate::args::Global;
@@ -42,6 +44,11 @@ impl Context {
             out: Output::new(format, global.color),
             passphrase_file: global.passphrase_file.clone(),
         })
+    }
+
+    /// Returns the profile's phone, with the system's default devices.
+    pub(crate) fn phone(&self) -> Phone {
+        Phone::new(&self.dir, Audio::new(Worker::new()))
     }
 
     /// Opens the profile, with its passphrase if it has one.

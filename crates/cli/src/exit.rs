@@ -3,11 +3,13 @@
 use std::io;
 use std::process::ExitCode;
 
+use tortalk_client::call::CallError;
 use tortalk_client::files;
 use tortalk_client::profiles::{
     CreateProfileError, DeleteError, KeyStoreFault, OpenProfileError, ProtectError,
 };
 use tortalk_client::session::SessionError;
+use tortalk_media::VoiceError;
 use tortalk_node::control::client::ClientError;
 use tortalk_node::control::protocol::{ErrorKind, RequestError};
 use tortalk_node::profile::backup::{BackupError, FormatError};
@@ -142,6 +144,27 @@ impl From<SessionError> for Failure {
             SessionError::Ended(error) => error.into(),
             error => Self::environment(error.to_string()),
         }
+    }
+}
+
+impl From<CallError> for Failure {
+    fn from(error: CallError) -> Self {
+        match error {
+            CallError::Sound(error) => error.into(),
+            CallError::Session(error) => error.into(),
+            error => Self::environment(error.to_string()),
+        }
+    }
+}
+
+impl From<VoiceError> for Failure {
+    fn from(error: VoiceError) -> Self {
+        let (kind, remedy) = match error {
+            VoiceError::NoMicrophone => ("no_microphone", ": connect one, and allow its use"),
+            VoiceError::NoSpeaker => ("no_speaker", ": connect some"),
+            _ => ("no_sound", ""),
+        };
+        Self { kind: kind.to_owned(), ..Self::environment(format!("{error}{remedy}")) }
     }
 }
 

@@ -8,10 +8,11 @@ use clap::{Command, CommandFactory as _};
 use crate::args::Cli;
 
 /// Each heading with its commands, in the order shown.
-const GROUPS: [(&str, &[&str]); 8] = [
+const GROUPS: [(&str, &[&str]); 9] = [
     ("Getting started", &["init", "run", "status", "devices", "demo"]),
     ("People", &["address", "invites", "add", "requests", "contacts", "nearby", "picture"]),
     ("Messages", &["chat", "send", "history", "files", "react", "edit", "forward", "delete"]),
+    ("Calls", &["call", "answer"]),
     ("Conversations", &["conversations", "groups", "timer", "export"]),
     (
         "Reaching people on other networks",

@@ -4,8 +4,9 @@ use serde::Serialize;
 use tortalk_client::session::{Session, SessionError};
 use tortalk_node::control::client::ClientError;
 use tortalk_node::control::protocol::{
-    ContentKind, ConversationLine, DeliveryState, ErrorKind, FileLine, MessageLine, NOTE_TO_SELF,
-    ProtectionLine, Quote, ReactionLine, Request, Response, SHORT_ID_DIGITS, TimelineItem,
+    CallRow, ContentKind, ConversationLine, DeliveryState, ErrorKind, FileLine, MessageLine,
+    NOTE_TO_SELF, ProtectionLine, Quote, ReactionLine, Request, Response, SHORT_ID_DIGITS,
+    TimelineItem,
 };
 
 use crate::exit::Failure;
@@ -39,6 +40,8 @@ pub(crate) struct FlatItem<'a> {
     author: Option<&'a str>,
     #[serde(skip_serializing_if = "Option::is_none")]
     protection: Option<&'a ProtectionLine>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    call: Option<&'a CallRow>,
 }
 
 impl<'a> FlatItem<'a> {
@@ -59,6 +62,7 @@ impl<'a> FlatItem<'a> {
             file: item.file.as_deref(),
             author: item.author.as_deref(),
             protection: item.protection.as_deref(),
+            call: call_row(item),
         }
     }
 }
@@ -155,6 +159,10 @@ pub(crate) async fn hide_disappearing(session: &Session, listed: &mut TimelineIt
 
 pub(crate) fn disappears(item: &TimelineItem) -> bool {
     item.timer_s.is_some() && item.kind != ContentKind::Timer
+}
+
+pub(crate) fn call_row(item: &TimelineItem) -> Option<&CallRow> {
+    item.view.as_ref()?.call.as_deref()
 }
 
 pub(crate) fn is_incoming(item: &TimelineItem) -> bool {

@@ -2,14 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use tortalk_client::views::english;
+use tortalk_client::views::{call_line, english};
 use tortalk_client::{strings, time_format};
 use tortalk_node::control::protocol::{
     Author, ContentKind, DeliveryState, DirectLink, DirectState, FileState, FileWait, LineView,
     MessageLine, Quote, Request, RequestedLine, TimelineItem,
 };
 
-use crate::items::{disappears, is_incoming, short_id};
+use crate::items::{call_row, disappears, is_incoming, short_id};
 use crate::output::{Output, Style};
 use crate::{clock, text};
 
@@ -37,6 +37,9 @@ pub(crate) fn message_lines(out: Output, margin: &str, item: &TimelineItem) -> V
             vec![out.paint(Style::Faint, &placeholder(item))]
         }
         (Some(text), _) => text::lines(text),
+        (None, _) if call_row(item).is_some_and(|row| !row.missed) => {
+            vec![out.paint(Style::Faint, &placeholder(item))]
+        }
         (None, ContentKind::Deleted) => vec![out.paint(Style::Faint, &placeholder(item))],
         (None, _) => vec![out.paint(Style::Waiting, &placeholder(item))],
     };
@@ -181,6 +184,8 @@ fn placeholder(item: &TimelineItem) -> String {
         _ if let (Some(_), Some(line)) = (&item.author, &item.view().placeholder) => {
             format!("({})", text::one_line(&english(line)))
         }
+        _ if let Some(row) = call_row(item) => format!("({})", call_line(row)),
+        (ContentKind::Call, _) => "(call)".to_owned(),
         (ContentKind::Deleted, _) => "(deleted this message)".to_owned(),
         (ContentKind::File, _) => "(attachment)".to_owned(),
         (ContentKind::Timer, 0) => "(turned off disappearing messages)".to_owned(),

@@ -9,7 +9,7 @@ use tortalk_node::control::protocol::{
 use super::Chat;
 use super::connection::RequestFailure;
 use crate::exit::{Exit, Failure};
-use crate::items::is_incoming;
+use crate::items::{call_row, is_incoming};
 use crate::lines::{preview, settled_file_state};
 use crate::text;
 
@@ -121,6 +121,10 @@ impl Chat<'_, '_> {
                 None => format!("{who} removed a reaction to: {}", preview(&item)),
             };
         let notice = match change {
+            // A call's row changes at the answer too, but has nothing new to say until its end.
+            MessageChange::Edited if call_row(&item).is_some_and(|row| row.result.is_none()) => {
+                return Ok(());
+            }
             MessageChange::Edited => return self.show_message(item).await,
             MessageChange::Reacted | MessageChange::Deleted if self.is_group => {
                 return self.show_message(item).await;

@@ -30,7 +30,7 @@ const POLL_INTERVAL: Duration = Duration::from_millis(50);
 const SLOW_POLL_INTERVAL: Duration = Duration::from_millis(500);
 
 pub(super) struct NodeConnection<'c> {
-    context: &'c Context,
+    pub(super) context: &'c Context,
     node: Option<Node>,
     /// The reconnection task, while there is no node.
     opening: Option<JoinHandle<Result<Node, SessionError>>>,

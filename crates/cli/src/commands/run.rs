@@ -10,8 +10,8 @@ use tortalk_client::{strings, time_format};
 use tortalk_node::control::event::{EventLine, NodeEvent};
 use tortalk_node::control::lines::{self, AtEnd, EventsFrom};
 use tortalk_node::control::protocol::{
-    ContactLine, DeliveryState, EvidenceLine, MessageChange, Request, RequestedLine, Response,
-    Safety, Text,
+    ContactLine, ContentKind, DeliveryState, EvidenceLine, MessageChange, Request, RequestedLine,
+    Response, Safety, Text,
 };
 use tortalk_node::{Events, Handle, Node, NodeOptions};
 
@@ -91,6 +91,8 @@ async fn show(out: Output, handle: &Handle, mut events: Events) -> Result<(), Fa
     let mut safety = safety_line(&Safety::default());
     // The last message logged as new, which up to two events announce.
     let mut last_added = String::new();
+    // The last offer of a call, whose delivery is not that of a message.
+    let mut last_call = String::new();
     let mut direct_links = DirectLinkChanges::default();
     while let Some(event) = events.next().await {
         let event = with_details(handle, event).await;
@@ -110,8 +112,12 @@ async fn show(out: Output, handle: &Handle, mut events: Events) -> Result<(), Fa
             }
             NodeEvent::MessageChanged { change: MessageChange::Added, item } => {
                 let id = &item.message.message_id;
+                if item.kind == ContentKind::Call {
+                    last_call.clone_from(id);
+                }
                 std::mem::replace(&mut last_added, id.clone()) != *id
             }
+            NodeEvent::State { message_id, .. } => *message_id != last_call,
             NodeEvent::DirectLink { link } => direct_links.is_news(link),
             // A contact's name is already known.
             NodeEvent::PeerNamed { identity, .. } => !stand.contains_key(identity),

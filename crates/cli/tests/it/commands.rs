@@ -345,6 +345,8 @@ fn every_command_explains_itself_with_examples() {
         "files",
         "files save",
         "picture",
+        "call",
+        "answer",
         "conversations",
         "conversations clear",
         "delete-everything",

@@ -6,6 +6,8 @@ mod advice;
 mod backup;
 mod bad_input;
 mod bad_networks;
+#[cfg(target_os = "linux")]
+mod calls;
 mod chat;
 mod commands;
 mod common;

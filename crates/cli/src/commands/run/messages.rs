@@ -1,10 +1,10 @@
 //! The log lines for new and changed messages. They contain no text, emoji or file name.
 
-use tortalk_client::views::english;
+use tortalk_client::views::{call_line, english};
 use tortalk_client::{strings, time_format};
 use tortalk_node::control::protocol::{ContentKind, MessageChange, TimelineItem};
 
-use crate::items::{disappears, is_incoming, short_id};
+use crate::items::{call_row, disappears, is_incoming, short_id};
 use crate::lines::settled_file_state;
 use crate::output::{Output, Style};
 use crate::text;
@@ -18,6 +18,8 @@ pub(super) fn added_line(out: Output, item: &TimelineItem) -> Option<String> {
         (ContentKind::Timer, false) => {
             format!("you set disappearing messages with {name} to {timer}")
         }
+        (ContentKind::Call, true) => format!("call from {name}"),
+        (ContentKind::Call, false) => format!("call to {name}"),
         (_, false) => return None,
         (ContentKind::Deleted, true) => format!("{name} deleted a message before it arrived"),
         (ContentKind::File, true) => {
@@ -62,6 +64,10 @@ pub(super) fn change_line(
         MessageChange::File => {
             let id = short_id(&item.message.message_id);
             return settled_file_state(item).map(|state| format!("file {id}: {state}"));
+        }
+        MessageChange::Edited if item.kind == ContentKind::Call => {
+            let row = call_row(item).filter(|row| row.result.is_some())?;
+            return Some(format!("{name}: {}", call_line(row)));
         }
         MessageChange::Edited => (author, "edited"),
         MessageChange::Deleted => (author, "deleted"),
