@@ -42,7 +42,7 @@ async function bundle(entry, options) {
     metafile: true,
     target: ["chrome111", "firefox114", "safari16"],
     legalComments: "none",
-    alias: { engine: resolve(engine, "engine.js") },
+    alias: { engine: resolve(engine, "engine.js"), sound: resolve(engine, "sound.js") },
     define,
     ...options,
   });
@@ -95,6 +95,9 @@ function licences() {
 }
 
 define.WASM_FILE = JSON.stringify(addHashed("engine", "wasm", readFileSync(join(engine, "engine_bg.wasm"))));
+// Only a call fetches these two.
+const forCalls = [addHashed("sound", "wasm", readFileSync(join(engine, "sound_bg.wasm"))), await bundle("src/call/worklet.ts", { format: "esm" })];
+[define.SOUND_FILE, define.WORKLET_FILE] = forCalls.map((name) => JSON.stringify(name));
 define.LOCALE_FILES = JSON.stringify(addLocales());
 define.WORKER_FILE = JSON.stringify(await bundle("src/worker/main.ts", { format: "iife", entryNames: "worker-[hash]" }));
 const main = await bundle("src/main.tsx", { format: "esm", splitting: true });
@@ -102,7 +105,7 @@ const style = await bundle("src/style.css", {});
 files.set("index.html", Buffer.from(readFileSync("static/index.html", "utf8").replace("{main}", main).replace("{style}", style)));
 files.set("app.webmanifest", readFileSync("static/app.webmanifest"));
 for (const [name, source] of Object.entries(ICONS)) files.set(name, readFileSync(`${DESKTOP}/assets/icons/${source}`));
-define.CACHED_FILES = JSON.stringify([...files.keys()].filter((name) => name !== "index.html"));
+define.CACHED_FILES = JSON.stringify([...files.keys()].filter((name) => name !== "index.html" && !forCalls.includes(name)));
 define.BUILD_ID = JSON.stringify(hash(Buffer.concat([...files.values()])));
 await bundle("src/service-worker.ts", { format: "iife", entryNames: "[name]" });
 for (const name of ["help.html", "help.css"]) files.set(name, readFileSync(join(engine, name)));

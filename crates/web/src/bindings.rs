@@ -256,6 +256,34 @@ impl Engine {
         self.page.on_message(socket, message.as_deref());
     }
 
+    #[wasm_bindgen(js_name = enableCalls)]
+    pub fn enable_calls(&mut self) {
+        self.page.enable_calls();
+    }
+
+    #[wasm_bindgen(js_name = callRequest)]
+    pub fn call_request(&mut self, line: &str) {
+        self.page.call_request(line.as_bytes());
+    }
+
+    #[wasm_bindgen(js_name = onCallMessage)]
+    pub fn on_call_message(&mut self, socket: SocketId, message: Option<Vec<u8>>) {
+        self.page.on_call_message(socket, message.as_deref());
+    }
+
+    /// Returns the milliseconds until it is due again, unless there is no call.
+    #[wasm_bindgen(js_name = stepCalls)]
+    pub fn step_calls(&mut self, effects: &Effects) -> Option<f64> {
+        let (outputs, delay) = self.page.step_calls();
+        perform(outputs, effects);
+        delay.map(|delay| delay.as_millis() as f64)
+    }
+
+    #[wasm_bindgen(js_name = hasCallInputs)]
+    pub fn has_call_inputs(&self) -> bool {
+        self.page.has_call_inputs()
+    }
+
     #[wasm_bindgen(js_name = onPieces)]
     pub fn on_pieces(&mut self, token: u32, sealed: Vec<u8>) {
         self.page.on_pieces(token, sealed);
@@ -281,17 +309,7 @@ impl Engine {
                 }
             }
         }
-        for output in outputs {
-            match output {
-                Output::Connect(socket, url) => effects.connect(socket, &url),
-                Output::Send(socket, message) => effects.send(socket, message),
-                Output::Close(socket) => effects.close(socket),
-                Output::Line(json) => effects.line(&String::from_utf8_lossy(&json)),
-                Output::Load(token, name, pieces) => {
-                    effects.load(token, &name.to_string(), pieces.start, pieces.end);
-                }
-            }
-        }
+        perform(outputs, effects);
         Ok(delay.as_millis() as f64)
     }
 
@@ -302,6 +320,20 @@ impl Engine {
 
     pub fn recover(&mut self, is_failing: bool, lacks_room_for_files: bool) -> Result<(), String> {
         self.page.recover(is_failing, lacks_room_for_files).map_err(Failure::into_json)
+    }
+}
+
+fn perform(outputs: Vec<Output>, effects: &Effects) {
+    for output in outputs {
+        match output {
+            Output::Connect(socket, url) => effects.connect(socket, &url),
+            Output::Send(socket, message) => effects.send(socket, message),
+            Output::Close(socket) => effects.close(socket),
+            Output::Line(json) => effects.line(&String::from_utf8_lossy(&json)),
+            Output::Load(token, name, pieces) => {
+                effects.load(token, &name.to_string(), pieces.start, pieces.end);
+            }
+        }
     }
 }
 

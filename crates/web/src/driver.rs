@@ -30,6 +30,7 @@ use tortalk_settings::{Change, Value};
 use tortalk_sqlite::SqliteError;
 use tortalk_store::{Store, StoreError};
 
+use crate::calls::Calls;
 use crate::files::Files;
 use crate::gateway::GatewayAddress;
 use crate::io::{Io, Reply};
@@ -39,6 +40,8 @@ use crate::relays::Relays;
 use crate::settings::SettingsFile;
 use crate::{Output, Records, SocketId};
 
+/// The page is its engine's only client.
+pub(crate) const CLIENT: ClientId = ClientId::new(0);
 /// The longest note of the front end.
 const NOTE_BYTES_MAX: usize = 256 * 1024;
 /// The keys that `set` accepts. The others have no effect in a page, or a request of their own.
@@ -69,6 +72,8 @@ pub(crate) struct PageDriver {
     next_try_again: MonoMillis,
     pub(crate) settings: SettingsFile,
     pub(crate) files: Files,
+    pub(crate) calls: Calls,
+    pub(crate) takes_calls: bool,
 }
 
 impl PageDriver {
@@ -96,6 +101,8 @@ impl PageDriver {
             next_try_again: MonoMillis(0),
             files: Files::new(io, settings.extra.auto_download),
             settings,
+            calls: Calls::new(io.separate()),
+            takes_calls: false,
         };
         (driver, config)
     }
@@ -106,7 +113,7 @@ impl PageDriver {
 
     pub(crate) fn submit(&mut self, request: Request, reply: Reply) {
         if let Some((request, reply)) = self.files.submit(request, reply, &mut self.inputs) {
-            self.inputs.push_back(EngineInput::Request(ClientId::new(0), Box::new(request), reply));
+            self.inputs.push_back(EngineInput::Request(CLIENT, Box::new(request), reply));
         }
     }
 
@@ -124,6 +131,7 @@ impl PageDriver {
     /// Lets every part check its timers and act on what the engine has done.
     pub(crate) fn poll(&mut self) {
         self.files.answer_requests(&mut self.inputs);
+        self.calls.exchange(&mut self.links, &mut self.inputs);
         // Without storage, nothing could be received or acknowledged.
         if !self.records.is_failing() {
             self.relays.poll(&self.settings, &mut self.inputs);
@@ -344,6 +352,10 @@ impl Host for PageDriver {
         (&self.settings.extra).into()
     }
 
+    fn takes_calls(&self) -> bool {
+        self.takes_calls
+    }
+
     fn has_push(&self) -> bool {
         self.push.is_some()
     }
@@ -434,6 +446,10 @@ impl Driver for PageDriver {
 
     fn update_transfers(&mut self, updates: Vec<TransferUpdate>) {
         self.files.update(&updates);
+    }
+
+    fn order_call(&mut self, order: tortalk_call::Order) {
+        self.calls.orders.push(order);
     }
 
     fn emit(&mut self, event: EventLine) {

@@ -66,6 +66,11 @@ impl Io {
         Self { queue: Rc::default(), clock }
     }
 
+    /// Returns a handle with the same clock and a queue of its own.
+    pub(crate) fn separate(&self) -> Self {
+        Self::new(self.clock)
+    }
+
     pub(crate) fn now(&self) -> Now {
         (self.clock)()
     }

@@ -13,6 +13,7 @@
 //! - `relays`: relays over WebSockets
 //! - `push`: the subscription that they get
 //! - `files`: attachments
+//! - `calls`: voice calls, whose packets depend on no write and so wait for none
 //!
 //! All but `vfs` and `bindings` is portable. This crate never opens a socket or touches IndexedDB.
 #![deny(unsafe_code)]
@@ -21,6 +22,7 @@
 mod backup;
 #[cfg(target_arch = "wasm32")]
 mod bindings;
+mod calls;
 mod driver;
 mod files;
 mod gateway;

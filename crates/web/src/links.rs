@@ -11,8 +11,8 @@ use tortalk_mesh::{Audience, Dial, Input, LinkAction, LinkId, PeerAuth, Transpor
 use tortalk_model::IdentityKey;
 use tortalk_model::limits::{AUTH_TIMEOUT, HANDSHAKES_MAX, HANDSHAKES_PER_ADDRESS_MAX};
 use tortalk_profile::entropy::OsEntropy;
-use tortalk_wire::FileFrame;
 use tortalk_wire::gateway::{DATA_BYTES_MAX, GatewayMessage};
+use tortalk_wire::{CallBytes, FileFrame};
 
 use crate::SocketId;
 use crate::driver::Inputs;
@@ -28,6 +28,14 @@ pub(crate) struct Links {
     streams: BTreeMap<LinkId, Stream>,
     /// The frames of file transfers, with their links and peers.
     pub(crate) file_frames: Vec<(LinkId, IdentityKey, FileFrame)>,
+    pub(crate) call_events: Vec<(LinkId, CallEvent)>,
+}
+
+/// News of a link for the switchboard.
+pub(crate) enum CallEvent {
+    Up(IdentityKey),
+    Data(CallBytes),
+    Down,
 }
 
 struct Stream {
@@ -40,7 +48,7 @@ struct Stream {
 
 impl Links {
     pub(crate) fn new(io: &Io, me: LinkSelf) -> Self {
-        let (acquaintances, streams, file_frames) = Default::default();
+        let (acquaintances, streams, file_frames, call_events) = Default::default();
         Self {
             io: io.clone(),
             me,
@@ -49,6 +57,7 @@ impl Links {
             gateway: None,
             streams,
             file_frames,
+            call_events,
         }
     }
 
@@ -80,6 +89,12 @@ impl Links {
     pub(crate) fn send_file_frame(&mut self, link: LinkId, frame: FileFrame) {
         if let Some(stream) = self.streams.get_mut(&link) {
             stream.connection.send(&frame.into());
+        }
+    }
+
+    pub(crate) fn send_call_data(&mut self, link: LinkId, data: Vec<u8>) {
+        if let Some(stream) = self.streams.get_mut(&link) {
+            stream.connection.send_call_data(data, self.io.now().mono);
         }
     }
 
@@ -236,6 +251,7 @@ impl Links {
             let is_pool = connection.link().is_pool();
             if let Some(gateway) = self.gateway.as_ref().filter(|_| !is_pool) {
                 gateway.on_link(stream.address, peer.instance_id, identity);
+                self.call_events.push((link, CallEvent::Up(identity)));
             }
             let statements = connection.link().peer_statements().to_vec();
             if !statements.is_empty() {
@@ -267,6 +283,8 @@ impl Links {
         if let Some(peer) = stream.peer {
             let frames = connection.take_file_frames().into_iter();
             self.file_frames.extend(frames.map(|frame| (link, peer, frame)));
+            let data = connection.take_call_data();
+            self.call_events.extend(data.map(|data| (link, CallEvent::Data(data))));
         }
         result
     }
@@ -284,6 +302,7 @@ impl Links {
                 inputs.push_back(EngineInput::Mesh(Input::PeerFault { link }));
             }
             inputs.push_back(EngineInput::LinkDown { link });
+            self.call_events.push((link, CallEvent::Down));
         } else if stream.connection.link().role() == Role::Initiator
             && !stream.connection.link().is_pool()
         {

@@ -1,7 +1,9 @@
 //! The life of a page's profile, and the loop that runs its engine.
 
+mod calls;
 mod preview;
 
+use core::cell::Cell;
 use core::fmt::Display;
 use core::time::Duration;
 use std::path::Path;
@@ -77,12 +79,17 @@ pub struct Page {
     gateway: Option<GatewayAddress>,
     engine: Option<Engine<PageDriver>>,
     card_request: Option<preview::CardRequest>,
+    takes_calls: bool,
+    /// True from a step until its writes are durable.
+    awaits_commit: Cell<bool>,
 }
 
 impl Page {
     /// Creates a locked page. SQLite must keep its files in `records`.
     pub fn new(records: Records, clock: fn() -> Now) -> Self {
-        Self { records, io: Io::new(clock), gateway: None, engine: None, card_request: None }
+        let (gateway, engine, card_request, takes_calls, awaits_commit) = Default::default();
+        let io = Io::new(clock);
+        Self { records, io, gateway, engine, card_request, takes_calls, awaits_commit }
     }
 
     /// Names the gateway's WebSocket and its hexadecimal secret. It applies at once.
@@ -191,11 +198,12 @@ impl Page {
     }
 
     /// Processes what is pending. Returns its writes and outputs, and the time until the next step.
-    /// Nothing else may be called until [`Self::mark_stored`] or [`Self::recover`].
+    /// Only the methods for calls may be used until [`Self::mark_stored`] or [`Self::recover`].
     ///
     /// # Errors
     /// `damaged`.
     pub fn step(&mut self) -> Result<(Vec<Write>, Vec<Output>, Duration), Failure> {
+        self.awaits_commit.set(true);
         let delay = match &mut self.engine {
             Some(engine) => run(engine, &self.io).map_err(Failure::damaged)?,
             None => POLL_INTERVAL,
@@ -210,6 +218,7 @@ impl Page {
 
     /// Records that the last step's writes are durable.
     pub fn mark_stored(&self) {
+        self.awaits_commit.set(false);
         if !self.records.is_failing() {
             self.records.mark_stored();
         }
@@ -255,6 +264,7 @@ impl Page {
         let (mut driver, config) =
             PageDriver::new(&self.io, &self.records, (keys, &store), settings);
         driver.set_gateway(self.gateway.clone());
+        driver.takes_calls = self.takes_calls;
         self.engine = Some(Engine::new(store, config, driver).map_err(Failure::damaged)?);
         Ok(())
     }

@@ -11,6 +11,8 @@ use crate::report::Outcome;
 use crate::{commit, package, repo, reproducible};
 
 const TARGET: &str = "wasm32-unknown-unknown";
+/// The packages that become WebAssembly modules, and their names in the front end.
+const MODULES: [(&str, &str); 2] = [("tortalk-web", "engine"), ("tortalk-web-sound", "sound")];
 /// The directory of the front end.
 const APP: &str = "crates/web/app";
 /// The directory of the result, where the programs in `target/*/` look for it.
@@ -69,9 +71,11 @@ pub(crate) fn run(options: &Options) -> Outcome {
         println!("Installed the web app in {}", folder.display());
     }
     if options.lint {
-        let mut clippy = Toolchain::find()?.cargo(&root, "clippy");
-        // On this target `File` has no destructor, so closing one would be reported.
-        execute(clippy.args(["--", "-D", "warnings", "-A", "clippy::drop_non_drop"]))?;
+        for (package, _) in MODULES {
+            let mut clippy = Toolchain::find()?.cargo(&root, "clippy", package);
+            // On this target `File` has no destructor, so closing one would be reported.
+            execute(clippy.args(["--", "-D", "warnings", "-A", "clippy::drop_non_drop"]))?;
+        }
         execute(npm(&root).args(["run", "--silent", "check"]))?;
     }
     Ok(ExitCode::SUCCESS)
@@ -80,28 +84,25 @@ pub(crate) fn run(options: &Options) -> Outcome {
 /// Builds the web app and returns its directory.
 pub(crate) fn build(root: &Path, mode: Mode) -> Outcome<PathBuf> {
     let toolchain = Toolchain::find()?;
-    let mut engine = toolchain.cargo(root, "rustc");
-    match mode {
-        Mode::Reproducible => reproducible::configure(&mut engine, root)?,
-        Mode::Quick => _ = engine.env("CARGO_PROFILE_WEB_LTO", "false"),
-    }
-    execute(engine.args(["--crate-type", "cdylib"]))?;
     let (work, output) = (root.join("target/wasm"), root.join(OUTPUT));
-    let mut bindgen = repo::cargo();
-    bindgen.current_dir(root).args([
-        "run",
-        "--locked",
-        "-p",
-        "tortalk-bindgen",
-        "--features",
-        "tool",
-    ]);
-    bindgen.arg("--target-dir").arg(&work).arg("--");
-    execute(bindgen.arg(work.join(TARGET).join("web/tortalk_web.wasm")).arg(work.join("engine")))?;
+    for (package, name) in MODULES {
+        let mut module = toolchain.cargo(root, "rustc", package);
+        match mode {
+            Mode::Reproducible => reproducible::configure(&mut module, root)?,
+            Mode::Quick => _ = module.env("CARGO_PROFILE_WEB_LTO", "false"),
+        }
+        execute(module.args(["--crate-type", "cdylib"]))?;
+        let built = work.join(TARGET).join(format!("web/{}.wasm", package.replace('-', "_")));
+        let mut bindgen = repo::cargo();
+        bindgen.current_dir(root).args(["run", "--locked", "-p", "tortalk-bindgen"]);
+        bindgen.args(["--features", "tool", "--target-dir"]).arg(&work).arg("--");
+        execute(bindgen.arg(built).arg(work.join("engine")).arg(name))?;
+    }
     let mut guide = repo::cargo();
     guide.current_dir(root).args(["run", "--locked", "-p", "tortalk-guide"]);
     guide.args(["--example", "write_guide", "--target-dir"]).arg(&work);
     execute(guide.arg("--").arg(work.join("engine")))?;
+    // The engine has every library of the sound module too.
     let notices = package::notices(root, "tortalk-web", TARGET)?;
     fs::write(work.join("engine/licences.txt"), notices)
         .map_err(|error| format!("licences.txt: {error}"))?;
@@ -163,16 +164,9 @@ impl Toolchain {
         )
     }
 
-    fn cargo(&self, root: &Path, subcommand: &str) -> Command {
+    fn cargo(&self, root: &Path, subcommand: &str, package: &str) -> Command {
         let mut cargo = repo::cargo();
-        cargo.current_dir(root).args([
-            subcommand,
-            "--locked",
-            "-p",
-            "tortalk-web",
-            "--profile",
-            "web",
-        ]);
+        cargo.current_dir(root).args([subcommand, "--locked", "-p", package, "--profile", "web"]);
         cargo.args(["--target", TARGET, "--target-dir", "target/wasm"]);
         let off = SQLITE_FEATURES_OFF.map(|feature| format!("-USQLITE_ENABLE_{feature}")).join(" ");
         cargo.env("SQLITE_WASM_RS_FLAGS", format!("{off} {SQLITE_FLAGS}"));

@@ -1,6 +1,8 @@
 // The names of built files, which `build.js` substitutes.
 declare const WASM_FILE: string;
 declare const WORKER_FILE: string;
+declare const SOUND_FILE: string;
+declare const WORKLET_FILE: string;
 declare const LOCALE_FILES: Record<string, string>;
 declare const CACHED_FILES: string[];
 declare const BUILD_ID: string;

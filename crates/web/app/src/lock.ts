@@ -1,6 +1,7 @@
 // Locks a page that has a passphrase: on request, when it is idle, and when the user leaves it.
 
 import { endErrand, idleMs, recordActivity } from "./activity";
+import { leave } from "./call/state";
 import { saveDrafts } from "./chat/drafts";
 import { hasUnsentEdit, hasUnsentFiles } from "./chat/outbox";
 import { t } from "./i18n";
@@ -25,7 +26,7 @@ export async function lock(): Promise<void> {
   if (hasUnsentFiles() || hasUnsentEdit.value) setTabValue("lock_discarded", "");
   // The worker answers only after it has stored what was asked before.
   const stored = saveDrafts().then(() => call("status")).catch(() => {});
-  await Promise.race([stored, new Promise((done) => setTimeout(done, SAVE_WAIT_MS))]);
+  await Promise.race([Promise.all([stored, leave()]), new Promise((done) => setTimeout(done, SAVE_WAIT_MS))]);
   stopWorker();
   location.reload();
 }

@@ -4,6 +4,8 @@ import { effect } from "@preact/signals";
 import { type JSX, render } from "preact";
 import { useErrorBoundary } from "preact/hooks";
 import { Alerts } from "./alerts";
+import { CallAnnouncement, CallBar, CallScreen } from "./call/screen";
+import { current } from "./call/state";
 import { Chat } from "./chat/chat";
 import { PlaybackBar } from "./chat/voice";
 import { Link } from "./devices/link";
@@ -33,7 +35,7 @@ import { Welcome, asksToInstall } from "./screens/welcome";
 import { open, phase } from "./session";
 import { NOTES, contactOf, groups, move, selectorOf } from "./state";
 import "./tabs";
-import { Overlays } from "./ui/overlays";
+import { Overlays, hasSheet } from "./ui/overlays";
 
 const PLAIN_SCREENS = { home: Home, new: New, add: AddContact, new_group: NewGroup, settings: Settings, relays: Relays, neighbours: Neighbours, backup: Backup, passphrase: Passphrase, lock: LockAndErase, notifications: Notifications, storage: Storage, recovery: Recovery, devices: Devices, move: MoveCosts };
 
@@ -67,6 +69,13 @@ function Playback(): JSX.Element | null {
   return phase.value === "running" ? <PlaybackBar /> : null;
 }
 
+/** A call that rings must be above an open sheet too, which makes the rest of the page inert. */
+function Layers(): JSX.Element {
+  const call = <><CallAnnouncement /><CallScreen /></>;
+  const isInSheet = current.value?.state === "incoming" && hasSheet.value;
+  return <>{!isInSheet && call}<Overlays>{isInSheet && call}</Overlays></>;
+}
+
 /** iOS covers the page with its keyboard instead of resizing it. */
 function followKeyboard(): void {
   if (!visualViewport || visualViewport.scale > 1.01) return;
@@ -78,7 +87,7 @@ async function main(): Promise<void> {
   void open(language);
   await language;
   document.body.replaceChildren();
-  render(<><Playback /><Current /><Alerts /><Overlays /></>, document.body);
+  render(<><CallBar /><Playback /><Current /><Alerts /><Layers /></>, document.body);
   effect(() => {
     // The service worker has sent the page here with a share, which it keeps until the profile runs.
     if (!isInUse.value || location.search !== "?shared") return;

@@ -28,12 +28,11 @@ worker.addEventListener("message", ({ data }: MessageEvent<Answer | NodeEvent>) 
 worker.addEventListener("error", (event) => emit({ event: "halted", error: { kind: "crashed", message: event.message ?? "" } }));
 
 /** Sends a request, and resolves with its result or rejects with a `RequestError`. */
-export function call<Name extends keyof Requests>(name: Name, fields: Requests[Name][0] = {}): Promise<Requests[Name][1]> {
+export function call<Name extends keyof Requests>(name: Name, fields: Requests[Name][0] = {}, transfer: Transferable[] = []): Promise<Requests[Name][1]> {
   return new Promise((resolve, reject) => {
     lastId += 1;
     waiting.set(lastId, ({ ok, error }) => (error ? reject(new RequestError(error)) : resolve(ok as Requests[Name][1])));
-    // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a worker has no target
-    worker.postMessage({ id: lastId, do: name, ...fields });
+    worker.postMessage({ id: lastId, do: name, ...fields }, transfer);
   });
 }
 

@@ -8,6 +8,10 @@ export const IS_IOS: boolean = /iPhone|iPad|iPod/.test(navigator.userAgent) || (
 /** On iOS, only a Home Screen app gets notifications, and its storage is not the browser's. */
 export const NEEDS_INSTALLING: boolean = IS_IOS && isSecureContext && !matchMedia("(display-mode: standalone)").matches;
 
+/** A page on plain http has neither. */
+// req: CAL-01
+export const CAN_CALL: boolean = isSecureContext && !!navigator.mediaDevices && "AudioWorkletNode" in window;
+
 export function registerServiceWorker(): void {
   if (location.protocol === "https:") navigator.serviceWorker?.register("service-worker.js").catch(() => {});
 }

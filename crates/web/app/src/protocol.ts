@@ -91,7 +91,7 @@ export type ProfileState = "Empty" | "Unprotected" | "Protected";
 
 /** The requests that the worker answers itself, each with its arguments and its result. */
 export interface WorkerRequests {
-  open: [{ takeOver: boolean }, ProfileState];
+  open: [{ takeOver: boolean; takesCalls: boolean }, ProfileState];
   gateway: [{ url: string; secret: string }, Done];
   preview: [{ link: string; origin: string }, LinkTarget];
   link_code_owner: [{ code: string }, string];
@@ -129,6 +129,8 @@ export interface WorkerRequests {
   draft_recovery: [object, RecoverySheet];
   set_recovery: [{ code: string }, Done];
   claim_identity: [{ address: string; code: string }, Done];
+  /** Exchanges a call's sound with the worklet at this port, and is answered when the call has ended. */
+  connect_sound: [{ call: number; port: MessagePort }, Done];
   wake: [object, Done];
 }
 

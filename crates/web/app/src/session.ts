@@ -5,7 +5,7 @@ import { importDrafts } from "./chat/drafts";
 import { limits } from "./files";
 import { setFragment } from "./fragment";
 import { RequestError, call, onEvent, stopWorker } from "./node";
-import { registerServiceWorker } from "./platform";
+import { CAN_CALL, registerServiceWorker } from "./platform";
 import { PREFERENCES, preference, setPreference, setTabValue, tabValue } from "./preferences";
 import type { Failure, LinkTarget, ProfileState } from "./protocol";
 import { checkPush, closeNotifications, unsubscribe } from "./push/subscription";
@@ -43,7 +43,7 @@ export async function open(language: Promise<void>): Promise<void> {
   // A new user can enter their name while the engine loads.
   call("is_empty").then((isEmpty) => isEmpty && phase.value === "opening" && (phase.value = "new"), () => {});
   try {
-    const state = await (opening = call("open", { takeOver }));
+    const state = await (opening = call("open", { takeOver, takesCalls: CAN_CALL }));
     joinGateway();
     move.value = await call("move");
     await language;

@@ -13,6 +13,7 @@ const IMPOSSIBLE = {
   "a browser may erase a page, so it links no other device": "open_device_link confirm_device_link",
   "a page has no folders": "use_drive bundle packages save_file",
   "a page is no process with clients and a settings file": "events stop unsaved_settings",
+  "a page is its engine's only client, which takes calls and hears of each": "take_calls current_call",
   "a page stays open, and shows the news as it arrives": "catch_up",
 };
 /** Requests for scripts and older clients, by the one that gives the page the same. */
@@ -26,6 +27,7 @@ const EQUIVALENT = {
   file_bytes_max: "file_limits",
   invite: "address own_card",
   add: "import",
+  connect_sound: "send_audio receive_audio",
 };
 
 const SOURCE = join(ROOT, "crates/web/app/src");

@@ -6,6 +6,7 @@ import { test } from "node:test";
 import { Hikers, group, to } from "./support/hikers.js";
 import { Network, ROOT } from "./support/network.js";
 import { PHOTO, Phone } from "./support/phone.js";
+import { twoCallers } from "./support/sound.js";
 
 const OUT = join(ROOT, "target/web-screenshots");
 const SIZES = [{ width: 360, height: 640 }, { width: 412, height: 915 }];
@@ -146,4 +147,42 @@ test("screenshots of a group", async (t) => {
     await back();
     await ann.tap(group);
   }
+});
+
+test("screenshots of calls", async (t) => {
+  mkdirSync(OUT, { recursive: true });
+  const network = new Network(t);
+  const [ann, ben] = await twoCallers(network, await network.relay(), { viewport: { width: 390, height: 780 } });
+  const shoot = ({ driver: { page } }, name) => page.screenshot({ path: join(OUT, `call-${name}.png`) });
+  await ben.tap("Call");
+  await ann.sees("Incoming call");
+  await ann.driver.page.locator(".call").waitFor();
+  await shoot(ann, "incoming");
+  await ben.tap("End");
+  await ann.tap("Call back");
+  await ben.tap("Decline");
+  await ann.sees("Call again");
+  await shoot(ann, "failed");
+  await ann.tap("Call again");
+  await ben.tap("Answer");
+  await ann.sees("Through a relay");
+  await ann.tap("Mute");
+  await ann.sees("You are muted");
+  await shoot(ann, "muted");
+  await ann.tap("Microphone and speaker");
+  await shoot(ann, "devices");
+  await ann.tap("Close", "Unmute", "Minimise the call");
+  await shoot(ann, "chat");
+  await ann.tap("Back");
+  await shoot(ann, "list");
+  await ann.tap("End");
+  await ben.driver.run(() => localStorage.setItem("tortalk.language", "fa"));
+  await ben.driver.reload();
+  await ben.driver.page.locator("header [aria-label] + [aria-label]").waitFor();
+  await ann.tap("Ben", "Call");
+  await ben.driver.page.locator(".pick-up").tap();
+  await ben.driver.page.locator("[role=timer]").waitFor();
+  await shoot(ben, "fa-talking");
+  await ben.driver.page.locator(".call .top button").first().tap();
+  await shoot(ben, "fa-chat");
 });

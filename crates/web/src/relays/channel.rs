@@ -46,6 +46,17 @@ impl Channel {
         pinned: Option<RelayKey>,
         settings: &SettingsFile,
     ) -> Result<Self, RelayDown> {
+        let port = authority.port();
+        Self::open_at(io, (authority, port), pinned, settings)
+    }
+
+    /// Dials this port of the authority's host. The proof still names the authority.
+    pub(crate) fn open_at(
+        io: &Io,
+        (authority, port): (Authority, u16),
+        pinned: Option<RelayKey>,
+        settings: &SettingsFile,
+    ) -> Result<Self, RelayDown> {
         let RelayHost::Name(name) = authority.host() else { return Err(RelayDown::NoTor) };
         let ip = name.parse::<IpAddr>().ok();
         let is_plain = match settings.relays.iter().find(|own| own.authority == authority) {
@@ -57,8 +68,7 @@ impl Channel {
         let scheme = if is_plain { "ws" } else { "wss" };
         let host =
             if ip.is_some_and(|ip| ip.is_ipv6()) { format!("[{name}]") } else { name.clone() };
-        let socket =
-            Socket::open(io, format!("{scheme}://{host}:{}{SOCKET_PATH}", authority.port()));
+        let socket = Socket::open(io, format!("{scheme}://{host}:{port}{SOCKET_PATH}"));
         let handshake = Handshake::new(authority, pinned, &mut OsEntropy);
         let (request, handshake) = (handshake.request(), Some(handshake));
         let (operator, reasons, reason) = Default::default();

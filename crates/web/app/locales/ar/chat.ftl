@@ -6,3 +6,9 @@ web-delete-members = يترك «حذف لدى الجميع» علامة هنا،
 web-chat-missing = تعذّر تحميل جزء من هذه الصفحة.
 
 web-gallery = صورة أو فيديو
+
+web-call-experimental = المكالمات في المتصفح تجريبية
+web-call-keep-open = أبقِ هذه الصفحة مفتوحة أثناء المكالمة.
+web-call-minimise = تصغير المكالمة
+web-call-devices = الميكروفون ومكبر الصوت
+web-microphone-busy = تعذّر فتح الميكروفون. ربما يستخدمه تطبيق آخر.

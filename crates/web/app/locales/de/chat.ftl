@@ -6,3 +6,9 @@ web-delete-members = „Für alle löschen“ hinterlässt hier einen Vermerk un
 web-chat-missing = Ein Teil dieser Seite konnte nicht geladen werden.
 
 web-gallery = Bild oder Video
+
+web-call-experimental = Anrufe im Browser sind experimentell
+web-call-keep-open = Lass diese Seite während des Anrufs geöffnet.
+web-call-minimise = Anruf verkleinern
+web-call-devices = Mikrofon und Lautsprecher
+web-microphone-busy = Das Mikrofon ließ sich nicht öffnen. Vielleicht verwendet es eine andere App.

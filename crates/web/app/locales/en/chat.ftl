@@ -8,3 +8,9 @@ web-delete-members = “Delete for everyone” leaves a marker here, and asks ea
 web-chat-missing = A part of this page could not be loaded.
 
 web-gallery = Picture or video
+
+web-call-experimental = Calls in a browser are experimental
+web-call-keep-open = Keep this page open during the call.
+web-call-minimise = Minimise the call
+web-call-devices = Microphone and speaker
+web-microphone-busy = The microphone could not be opened. Another app may be using it.

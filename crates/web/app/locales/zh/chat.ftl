@@ -6,3 +6,9 @@ web-delete-members = “为所有人删除”会在此留下标记，并请求�
 web-chat-missing = 此页面的一部分未能加载。
 
 web-gallery = 图片或视频
+
+web-call-experimental = 浏览器通话为实验性功能
+web-call-keep-open = 通话期间请保持此页面打开。
+web-call-minimise = 最小化通话
+web-call-devices = 麦克风和扬声器
+web-microphone-busy = 无法打开麦克风。可能有其他应用正在使用它。

@@ -4,6 +4,7 @@ import { useSignal } from "@preact/signals";
 import { Timer } from "lucide";
 import type { JSX } from "preact";
 import { useEffect, useMemo } from "preact/hooks";
+import { CallRow } from "../call/screen";
 import { INVITE } from "../fragment";
 import { LookAlikeWarning, Name, Portrait } from "../group/face";
 import { LineContent } from "../group/lines";
@@ -112,7 +113,7 @@ function Content({ items, day, isMarked, startsRun, endsRun, onOpen, onReply, on
         ) : (
           <small class="unseen"><bdi>{author.is_me ? t("talk-you") : author.name}</bdi>: </small>
         )}
-        <div class="content">
+        {item.view.call ? <CallRow item={item} time={timeOf(item, day)} onOpen={() => onOpen(items)} /> : <div class="content">
           {[...quotes].map(([id, quote]) => <Quotation key={id} quote={quote} onJump={onJump} />)}
           {items.length > 1 ? <Album tiles={items} onMore={onMore} /> : file && <AttachmentView item={item} file={file} onMore={onMore} />}
           {items.length === 1 && (message.text ? <Text item={item} /> : !file && <p class="text soft">{summary(item)}</p>)}
@@ -123,7 +124,7 @@ function Content({ items, day, isMarked, startsRun, endsRun, onOpen, onReply, on
             <span>{time}</span>
             <StateIcon item={slowest} />
           </button>
-        </div>
+        </div>}
       </div>
       <Reactions item={item} />
       {[...changes].map((change) => <small key={change}>{change}</small>)}

@@ -4,6 +4,7 @@ import { type Signal, useSignal } from "@preact/signals";
 import { ArrowDown, Hourglass } from "lucide";
 import { Fragment, type JSX } from "preact";
 import { useEffect, useLayoutEffect, useMemo, useRef } from "preact/hooks";
+import { coversScreen } from "../call/state";
 import { FoldedLines, Gap } from "../group/lines";
 import { t } from "../i18n";
 import { call } from "../node";
@@ -51,13 +52,14 @@ export function Messages({ contact, timeline, around, target, waiting }: Props):
     const first = bubbles().find((bubble) => bubble.offsetTop + bubble.offsetHeight > top);
     held.current = first && { id: first.dataset.id!.split(" ")[0]!, offset: first.offsetTop - top };
     isAtBottom.value = view.scrollHeight - bottom < BOTTOM_PX && !timeline.hasNewer;
-    if (isAtBottom.value && !document.hidden && hasUnreadAbove.current) {
+    const isHidden = document.hidden || coversScreen.peek();
+    if (isAtBottom.value && !isHidden && hasUnreadAbove.current) {
       hasUnreadAbove.current = false;
       void timeline.markOlderRead();
     }
     if (top < PRELOAD_PX) timeline.extend("older");
     if (view.scrollHeight - bottom < PRELOAD_PX) timeline.extend("newer");
-    const seen = document.hidden ? [] : bubbles().filter(({ offsetTop }) => offsetTop < bottom);
+    const seen = isHidden ? [] : bubbles().filter(({ offsetTop }) => offsetTop < bottom);
     const unread = new Set(seen.flatMap(({ dataset }) => dataset.unread?.split(" ") ?? []));
     // An edit that mentions the user makes a message unread again.
     for (const id of reported.current) if (!unread.has(id)) reported.current.delete(id);
@@ -78,7 +80,7 @@ export function Messages({ contact, timeline, around, target, waiting }: Props):
     if (Math.abs(view.scrollTop - top) > 1) view.scrollTop = top;
     observe();
   };
-  useLayoutEffect(position, [items]);
+  useLayoutEffect(position, [items, coversScreen.value]);
   useEffect(() => {
     // The keyboard and the composer change the height.
     const sizes = new ResizeObserver(position);

@@ -1,9 +1,10 @@
 // The screen of one conversation.
 
 import { useSignal } from "@preact/signals";
-import { BadgeCheck, Ellipsis, Timer } from "lucide";
+import { BadgeCheck, Ellipsis, Phone, Timer } from "lucide";
 import type { JSX } from "preact";
 import { useEffect, useMemo } from "preact/hooks";
+import { current, isLive, place } from "../call/state";
 import { GroupBars, Invitation } from "../group/bars";
 import { showGroupMenu } from "../group/menu";
 import { formatDuration, t } from "../i18n";
@@ -58,6 +59,7 @@ export function ChatScreen({ contact, around }: { contact: Contact; around?: str
             {timer > 0 && group && <> · <Icon shape={Timer} label={t("chat-timer")} />{formatDuration(timer)}</>}
           </small>
         </div>
+        {view?.call && !(isLive(current.value) && current.value.identity === who) && <IconButton shape={Phone} label={t("call-start")} onClick={() => place(who, view.call)} />}
         <IconButton shape={Ellipsis} label={t(group ? "web-more" : "contact-title")} onClick={group ? () => showGroupMenu(group) : details} />
       </header>
       {(knowsCause || !view?.notices.some(({ topic }) => topic)) && <ConnectionWarning />}

@@ -1,9 +1,10 @@
 // The list of requests, chats and people nearby, and the search.
 
 import { signal, useSignal } from "@preact/signals";
-import { AtSign, BadgeCheck, BellOff, Pin, Plus, Search, TriangleAlert } from "lucide";
+import { AtSign, BadgeCheck, BellOff, Phone, Pin, Plus, Search, TriangleAlert } from "lucide";
 import type { ComponentChildren, JSX } from "preact";
 import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
+import { current, isLive } from "../call/state";
 import { draftOf } from "../chat/drafts";
 import { StateIcon, summary } from "../chat/labels";
 import { Thumbnail } from "../chat/thumbnail";
@@ -162,14 +163,16 @@ function Byline({ item: { message, view: { author, line } } }: { item: Item }): 
 function ChatRow({ chat }: { chat: ChatSummary }): JSX.Element {
   const { identity, unread, standing, contact, conversation } = chat;
   const [last, draft] = [conversation.final_item ?? conversation.last, draftOf(selectorOf(identity)).text];
+  const common = { identity, name: nameOf(chat), isOnline: contact?.linked, isVerified: contact?.verified, at: last?.view.time, onClick: () => go({ screen: "chat", who: identity }) };
   const badge = (
     <>
       {chat.mentioned && <span class="badge at"><Icon shape={AtSign} label={t("web-mentioned")} /></span>}
       <span class={`badge ${chat.muted ? "muted" : ""}`} role="img" aria-label={t("side-unread", { count: unread })}>{formatNumber(unread)}</span>
     </>
   );
+  if (isLive(current.value) && current.value.identity === identity) return <Row {...common} end={unread > 0 ? badge : <Icon shape={Phone} class="accent" />}><span class="accent">{t("view-call-in-progress")}</span></Row>;
   return (
-    <Row identity={identity} name={nameOf(chat)} isOnline={contact?.linked} isVerified={contact?.verified} at={last?.view.time} end={unread > 0 ? badge : last && <StateIcon item={last} />} onClick={() => go({ screen: "chat", who: identity })}>
+    <Row {...common} end={unread > 0 ? badge : last && <StateIcon item={last} />}>
       {draft && unread === 0 && <span class="accent">{t("side-draft")} </span>}
       {last && !(draft && unread === 0) && <Byline item={last} />}
       <bdi>{standing === "revoked" ? t("view-revoked") : standing === "blocked" ? t("people-request-blocked") : draft && unread === 0 ? draft : standing === "pending" ? t("side-not-accepted") : last ? summary(last) : t("side-nothing-yet")}</bdi>

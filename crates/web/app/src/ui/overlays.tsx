@@ -1,6 +1,6 @@
 // Sheets and toasts, which appear above any screen.
 
-import { effect, signal } from "@preact/signals";
+import { computed, effect, signal } from "@preact/signals";
 import { type IconNode, X } from "lucide";
 import type { ComponentChildren, JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
@@ -19,6 +19,8 @@ const TOAST_MS_PER_CHARACTER = 80;
 
 const sheet = signal<{ label: string; content: ComponentChildren; kind: string } | undefined>(undefined);
 const toast = signal<{ text: string; chat: string | undefined } | undefined>(undefined);
+
+export const hasSheet = computed(() => !!sheet.value);
 
 export function openSheet(label: string, content: ComponentChildren, kind: "sheet" | "viewer" = "sheet"): void {
   sheet.value = { label, content, kind };
@@ -117,11 +119,12 @@ function Toast(): JSX.Element {
   return <div role="status">{shown && <p class="toast">{shown.text}</p>}</div>;
 }
 
-export function Overlays(): JSX.Element {
+/** `children` are added to an open sheet. */
+export function Overlays({ children }: { children: ComponentChildren }): JSX.Element {
   const shown = sheet.value;
   return (
     <>
-      {shown && <Dialog key={shown.label} label={shown.label} kind={shown.kind}>{shown.content}</Dialog>}
+      {shown && <Dialog key={shown.label} label={shown.label} kind={shown.kind}>{shown.content}{children}</Dialog>}
       <Toast />
     </>
   );

@@ -48,6 +48,11 @@ declare module "engine" {
     claimIdentity(address: string, code: string): void;
     request(line: string): void;
     onMessage(socket: number, message: Bytes | undefined): void;
+    enableCalls(): void;
+    callRequest(line: string): void;
+    onCallMessage(socket: number, message: Bytes | undefined): void;
+    stepCalls(effects: Pick<Effects, "connect" | "send" | "close" | "line">): number | undefined;
+    hasCallInputs(): boolean;
     onPieces(token: number, sealed: Bytes): void;
     wake(): void;
     step(effects: Effects): number;

@@ -9,7 +9,7 @@ import { Runner, post, toFailure } from "./runner";
 const TAB_REPLY_MS = 150;
 const VOICE_PART_SAMPLES = 32_000;
 
-type Own = { [Name in keyof WorkerRequests]: { id: number; do: Name } & WorkerRequests[Name][0] }[keyof WorkerRequests];
+type Own = { [Name in keyof WorkerRequests]: { id: number; do: Name } & WorkerRequests[Name][0] }[keyof WorkerRequests] | { id: number; do: "answer" | "hang_up" | "mute" };
 
 const database = new Database();
 const tabs = new BroadcastChannel("tortalk");
@@ -36,12 +36,13 @@ function runsElsewhere(): Promise<boolean> {
   });
 }
 
-async function openProfile(takeOver: boolean): Promise<ProfileState> {
+async function openProfile({ takeOver, takesCalls }: WorkerRequests["open"][0]): Promise<ProfileState> {
   if (!takeOver && (await runsElsewhere())) throw JSON.stringify({ kind: "elsewhere", message: "" });
   await loading;
   // A second connection would block the deletion of the database.
   await peeking?.catch(() => {});
   const engine = new Engine();
+  if (takesCalls) engine.enableCalls();
   await database.claim((name, sealed) => engine.load(name, sealed));
   tell("claimed");
   open = { engine, runner: new Runner(engine, database) };
@@ -96,7 +97,7 @@ function answer(id: number, work: Promise<unknown>): void {
 addEventListener("message", ({ data: request }: MessageEvent<Own>) => {
   const { id } = request;
   if (request.do === "is_empty") return answer(id, (peeking = database.isEmpty()));
-  if (request.do === "open") return answer(id, openProfile(request.takeOver));
+  if (request.do === "open") return answer(id, openProfile(request));
   if (!open) return;
   const { engine, runner } = open;
   switch (request.do) {
@@ -167,6 +168,12 @@ addEventListener("message", ({ data: request }: MessageEvent<Own>) => {
       return runner.perform(id, () => engine.setRecovery(request.code));
     case "claim_identity":
       return runner.perform(id, () => engine.claimIdentity(request.address, request.code));
+    case "answer":
+    case "hang_up":
+    case "mute":
+      return void runner.calls.request(request).then((result) => post({ ...result, id }));
+    case "connect_sound":
+      return answer(id, runner.calls.connectSound(request.call, request.port));
     case "wake":
       return runner.perform(id, () => engine.wake());
     default:

@@ -2,6 +2,7 @@
 
 import type { Bytes, Effects, Engine } from "engine";
 import type { Answer, Failure, Move, NodeEvent, StoreState } from "../protocol";
+import { Calls } from "./calls";
 import { type Database, NotOwner, type Write, changeMove, forEachAttachment, piecesOf } from "./database";
 import { Sockets } from "./sockets";
 
@@ -32,11 +33,14 @@ export class Runner {
   /** The answers that wait for the next commit. */
   private answers: Answer[] = [];
   isHalted = false;
+  readonly calls: Calls;
 
   constructor(
     private readonly engine: Engine,
     private readonly database: Database,
-  ) {}
+  ) {
+    this.calls = new Calls(engine, () => this.enqueue(() => {}), (error) => this.halt(toFailure(error)));
+  }
 
   /** Passes a request of the JSON protocol to the engine. */
   request(id: number, line: string): void {
@@ -89,6 +93,7 @@ export class Runner {
     if (this.isHalted) return;
     this.isHalted = true;
     this.sockets.closeAll();
+    this.calls.halt(error);
     post({ event: "halted", error });
   }
 
@@ -149,6 +154,7 @@ export class Runner {
     this.engine.markStored();
     for (const output of outputs) output();
     this.answers.splice(0).forEach(post);
+    this.calls.run();
     return delay;
   }
 
@@ -168,6 +174,7 @@ export class Runner {
     const error = { kind: state === "no_room_for_files" ? state : "store_failed", message: "" };
     for (const id of [...this.unanswered, ...this.answers.splice(0).map((answer) => answer.id)]) post({ id, error });
     this.unanswered.clear();
+    this.calls.reset(error);
     this.isFailing = state === "fails";
     this.engine.recover(this.isFailing, state === "no_room_for_files");
     post({ event: "store", state });

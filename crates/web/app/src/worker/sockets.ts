@@ -17,8 +17,11 @@ interface Entry {
 export class Sockets {
   private readonly entries = new Map<number, Entry>();
 
-  /** `deliver` receives each message, and `undefined` at the end. */
-  constructor(private readonly deliver: (id: number, message: Bytes | undefined) => void) {}
+  /** `deliver` receives each message, and `undefined` at the end. A message is dropped while more than `unsentBytesMax` wait to be sent. */
+  constructor(
+    private readonly deliver: (id: number, message: Bytes | undefined) => void,
+    private readonly unsentBytesMax = Infinity,
+  ) {}
 
   connect(id: number, url: string): void {
     let socket: WebSocket;
@@ -48,7 +51,7 @@ export class Sockets {
   send(id: number, message: Bytes): void {
     const entry = this.entries.get(id);
     if (entry?.socket.readyState === WebSocket.CONNECTING) entry.unsent.push(message);
-    else if (entry?.socket.readyState === WebSocket.OPEN) entry.socket.send(message);
+    else if (entry?.socket.readyState === WebSocket.OPEN && entry.socket.bufferedAmount <= this.unsentBytesMax) entry.socket.send(message);
   }
 
   close(id: number): void {
