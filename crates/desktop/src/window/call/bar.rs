@@ -41,9 +41,9 @@ pub(in crate::window) fn show(
 ) -> Rect {
     let ended = scene.state.ended_call(scene.now);
     memory.menu &= scene.state.own_call().is_some();
-    let Some(call) = scene.state.call().or(ended.map(|(call, _)| call)) else { return all };
+    let Some(call) = scene.state.call().or_else(|| Some(ended?.0)) else { return all };
     let elapsed = call.since.map(|since| scene.now.saturating_sub(since));
-    let change = ended.map(|(_, until)| until - scene.now).or(elapsed.map(|ms| 1000 - ms % 1000));
+    let change = ended.map(|(_, until)| until - scene.now).or_else(|| Some(1000 - elapsed? % 1000));
     if let Some(ms) = change {
         ui.ctx().request_repaint_after(Duration::from_millis(ms));
     }
