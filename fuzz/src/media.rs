@@ -1,6 +1,21 @@
 //! The media crate's own parsers: a worker's replies, and the containers of pictures and sound.
 
-use tortalk_media::{PREVIEW_BYTES_MAX, SENT_SIDE_MAX, SNIFF_BYTES, fuzzing, sniff};
+use tortalk_media::{
+    CALL_FRAME_BYTES, PREVIEW_BYTES_MAX, SENT_SIDE_MAX, SNIFF_BYTES, fuzzing, sniff,
+};
+
+/// Plays a call's frames. Each follows a byte for its path and the samples to pull, and one for the
+/// step of its number.
+pub fn call_sound(bytes: &[u8]) {
+    let (mut buffer, mut number) = (fuzzing::JitterBuffer::new().expect("the codec"), 0_u32);
+    for [pace, step, frame @ ..] in bytes.as_chunks::<{ 2 + CALL_FRAME_BYTES }>().0 {
+        number = number.wrapping_add_signed(i32::from(step.cast_signed()).pow(3));
+        buffer.push(u32::from(pace >> 7), number, frame);
+        let mut samples = vec![0.0; usize::from(pace & 0x7f) * 16];
+        buffer.pull(&mut samples);
+        assert!(samples.iter().all(|sample| sample.abs() <= 1.0));
+    }
+}
 
 /// Parses the input as a worker's reply and as each kind of file.
 pub fn media(bytes: &[u8]) {
