@@ -32,6 +32,8 @@ pub(crate) enum Phase {
     Joining,
     /// The caller is there, and the switchboard has yet to decide if the call rings.
     Live,
+    /// The callee's device cannot ring, and waits to hear if another one answers.
+    Unable,
     Ringing,
     /// The callee waits for the caller to confirm that this device has the call.
     Answered,
@@ -181,7 +183,9 @@ impl Call {
         let (leg, now) = (&mut self.legs[at], network.now);
         let packet = leg.receive(route, bytes, self.offer.as_deref(), network);
         let Some(packet) = packet.filter(|_| !leg.has_ended()) else { return };
-        if packet.state.is_ending() {
+        // req: CAL-11
+        let is_waiting = (self.phase, packet.state) == (Phase::Calling, State::Unavailable);
+        if packet.state.is_ending() && !is_waiting {
             leg.end(State::HungUp, now);
         }
         match (self.phase, packet.state) {
@@ -225,10 +229,13 @@ impl Call {
             Phase::Calling => {
                 let is_lost =
                     |leg: &Leg| leg.hopeless_since.is_some_and(|at| now.since(at) >= HOPELESS_MAX);
-                is_unanswered || self.legs.iter().all(|leg| leg.has_ended() || is_lost(leg))
+                let is_out = |leg: &Leg| leg.has_ended() || leg.theirs == Some(State::Unavailable);
+                is_unanswered || self.legs.iter().all(|leg| is_out(leg) || is_lost(leg))
             }
             Phase::Joining => is_silent_for(JOINING_MAX),
-            Phase::Live | Phase::Ringing => is_unanswered || is_silent_for(RINGING_SILENCE_MAX),
+            Phase::Live | Phase::Unable | Phase::Ringing => {
+                is_unanswered || is_silent_for(RINGING_SILENCE_MAX)
+            }
             Phase::Answered | Phase::Talking if is_silent_for(TALKING_SILENCE_MAX) => {
                 return self.end(State::HungUp, CallOutcome::Lost, now);
             }
@@ -243,6 +250,7 @@ impl Call {
     pub(crate) fn transmit(&mut self, network: &mut Network) {
         let (now, flags) = (network.now, self.own_flags(network.now));
         let state = match self.phase {
+            Phase::Unable => State::Unavailable,
             Phase::Ringing => State::Ringing,
             Phase::Answered | Phase::Talking => State::Talking,
             _ => State::Waiting,
@@ -299,7 +307,9 @@ impl Call {
         let (state, leg) = match self.phase {
             Phase::Calling if ringing.is_some() => (CallState::Ringing, ringing),
             Phase::Calling => (CallState::Calling, None),
-            Phase::Joining | Phase::Live | Phase::Ringing => (CallState::Incoming, self.leg()),
+            Phase::Joining | Phase::Live | Phase::Unable | Phase::Ringing => {
+                (CallState::Incoming, self.leg())
+            }
             Phase::Answered => (CallState::Connecting, self.leg()),
             Phase::Talking if self.is_silent(now) => (CallState::Reconnecting, None),
             Phase::Talking => (CallState::Talking, self.leg()),

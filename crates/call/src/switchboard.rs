@@ -181,7 +181,7 @@ impl<R> Switchboard<R> {
             if has_takers {
                 (call.phase, call.is_shown) = (Phase::Ringing, true);
             } else if now.since(self.started_at) >= CLIENT_START_TIME {
-                call.end(State::Unavailable, CallOutcome::Missed, now);
+                call.phase = Phase::Unable;
             }
             return;
         };

@@ -308,7 +308,9 @@ impl<D: Driver> Engine<D> {
         result: CallResult,
     ) -> Result<(), StoreError> {
         let Some((mut replica, _)) = self.core.store.replica(message)? else { return Ok(()) };
-        replica.annotations.edit = Some(Revised::new(outcome::to_revision(result), ""));
+        // Another device may already have told of a greater one.
+        let own = Some(Revised::new(outcome::to_revision(result), ""));
+        replica.annotations.edit = replica.annotations.edit.take().max(own);
         self.run_device_command(batch, DeviceCommand::Merge(Box::new(replica), false)).map(drop)
     }
 }
