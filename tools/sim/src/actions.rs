@@ -110,6 +110,7 @@ pub fn plan(seed: u64) -> Plan {
         let target = dice.chance(400).then(|| dice.next());
         incidents.push((at, Incident::Life(LifeStep { actor, contact, event, presence, target })));
     }
+    life::add_calls(seed, &mut incidents);
     with_failures(seed, &mut dice, (route, users), incidents)
 }
 
@@ -149,7 +150,10 @@ pub(crate) fn unedited(text: &str) -> &str {
 pub(crate) fn sample_life_event(dice: &mut SimRng) -> LifeEvent {
     use LifeEvent::{Add, Backup, Lost, Restore, Stolen, StolenThief, Unblock};
     let likely = [Backup, Restore, Restore, Stolen, StolenThief, Lost, Add, Unblock];
-    let events = if dice.chance(500) { &likely } else { LifeEvent::value_variants() };
+    // Calls have their own dice.
+    let mut all = LifeEvent::value_variants().to_vec();
+    all.retain(|event| *event != LifeEvent::Call);
+    let events = if dice.chance(500) { &likely[..] } else { &all };
     *dice.pick(events)
 }
 

@@ -85,6 +85,8 @@ pub(crate) struct Device {
     pub(crate) pool: Option<tortalk_mesh::PoolTerms>,
     pub(crate) errands: tortalk_mesh::errand_io::ErrandTerms,
     pub(crate) has_push: bool,
+    /// False for a program that is older than calls. It applies from the next start.
+    pub(crate) takes_calls: bool,
     /// True if it is a web page whatever its number.
     pub(crate) is_page: bool,
     pub(crate) group_settings: tortalk_engine::settings::GroupSettings,
@@ -175,6 +177,7 @@ impl Device {
             pool: None,
             errands: Default::default(),
             has_push: false,
+            takes_calls: false,
             is_page: false,
             group_settings: Default::default(),
             withholds_wrappers: false,
@@ -341,6 +344,7 @@ impl Device {
                 is_offline: self.place.is_none(),
                 lacks_internet: self.lacks_internet,
                 has_tor: self.tor,
+                has_safety: self.direct.is_safety_on,
                 relays: BTreeMap::new(),
             }),
             acquaintances: Arc::default(),
@@ -350,6 +354,7 @@ impl Device {
             pool: self.pool,
             errands: self.errands.clone(),
             has_push: self.has_push,
+            takes_calls: self.takes_calls,
             group_settings: self.group_settings,
             crash_point: None,
             has_crashed: false,

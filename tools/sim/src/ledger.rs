@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use tortalk_mesh::{DeliveryState, IncomingMessage, NOTE_TO_SELF, OutgoingMessage, Purpose, Write};
 use tortalk_model::limits::TTL_MAX;
 use tortalk_model::{EnvelopeId, MessageId, UnixMillis};
-use tortalk_seal::{BodyType, Content};
+use tortalk_seal::{BodyType, Content, stored_fields};
 
 use crate::actions::unedited;
 use crate::stalls::StallTracker;
@@ -169,7 +169,9 @@ impl Ledger {
             message.body_type,
             BodyType::TEXT | BodyType::REPLY | BodyType::TIMED | BodyType::FILE
         );
-        if !is_text || message.contact == NOTE_TO_SELF {
+        let is_timed_call = message.body_type == BodyType::TIMED
+            && stored_fields(&message.signed).is_some_and(|it| it.body.call_offer().is_some());
+        if !is_text || is_timed_call || message.contact == NOTE_TO_SELF {
             return;
         }
         let fate = MessageRecord {

@@ -23,6 +23,7 @@
 //! - [`direct`]: plans in which they open direct links through NATs
 //! - [`delivery`]: what users expect of each kind of chat, on each route
 //! - [`linked`]: scenes and histories of people with several devices
+//! - [`calls`]: scenes and histories of voice calls
 //! - [`secrecy`], [`slow_routes`]: what key chains protect, and what they cost
 //! - [`group_secrecy`]: what the daily keys of groups protect
 //! - [`uplink`]: people without internet who reach their relays through a neighbour
@@ -35,6 +36,7 @@
 
 pub mod actions;
 mod byzantine;
+pub mod calls;
 pub mod checks;
 pub mod delivery;
 mod device;

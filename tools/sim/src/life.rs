@@ -94,6 +94,8 @@ pub enum LifeEvent {
     Picture,
     /// The actor switches Web Push on or off, and so gets quiet envelopes or stops getting them.
     Push,
+    /// The actor calls the contact, who mostly answers. The call may last until the next event.
+    Call,
 }
 
 /// The users who are online during an event, and until the next one.
@@ -126,7 +128,7 @@ pub enum Route {
 
 /// The events that contacts can follow over Tor alone. The others need a contact request from a
 /// stranger, whom an onion service does not admit, or they add a route.
-const EVENTS_OVER_TOR: [LifeEvent; 13] = [
+const EVENTS_OVER_TOR: [LifeEvent; 14] = [
     LifeEvent::NewInvite,
     LifeEvent::Block,
     LifeEvent::Unblock,
@@ -140,6 +142,7 @@ const EVENTS_OVER_TOR: [LifeEvent; 13] = [
     LifeEvent::Resend,
     LifeEvent::Passphrase,
     LifeEvent::Picture,
+    LifeEvent::Call,
 ];
 
 /// A life event or an action.
@@ -299,11 +302,11 @@ pub(crate) fn pairs_of(events: &[Event]) -> Vec<Case> {
 /// Samples three to eight life events among two or three users, at intervals from a second to two
 /// hours. Half of the plans also have crashes, broken links, new addresses and relay outages.
 pub fn plan(seed: u64) -> Plan {
-    // Two events have their own dice, so that the seeds that tests have selected keep the others.
+    // Three events have their own dice, so that the seeds that tests have selected keep the others.
     let mut push_dice = SimRng::branch(seed, 67);
     let (mut dice, mut picture_dice) = (SimRng::branch(seed, 30), SimRng::branch(seed, 39));
     let mut events = LifeEvent::value_variants().to_vec();
-    events.retain(|event| !matches!(event, LifeEvent::Picture | LifeEvent::Push));
+    events.retain(|event| !matches!(event, LifeEvent::Picture | LifeEvent::Push | LifeEvent::Call));
     let route = *dice.pick(&Route::GENERAL);
     let users = if dice.chance(300) { 3 } else { 2 };
     let mut incidents = Vec::new();
@@ -328,6 +331,7 @@ pub fn plan(seed: u64) -> Plan {
         let longest = *dice.pick(&[5 * SECOND, MINUTE, MINUTE, 10 * MINUTE, 2 * HOUR]);
         at = at + dice.between(SECOND..=longest);
     }
+    add_calls(seed, &mut incidents);
     incidents.extend(off_grid_incidents(seed, users, at));
     let failures = if dice.chance(500) { dice.between(1..=6) } else { 0 };
     for _ in 0..failures {
@@ -352,6 +356,23 @@ pub fn plan(seed: u64) -> Plan {
         plan.heal_at = plan.heal_at + FAILURES_FADE_MS;
     }
     plan
+}
+
+/// In one plan in four, a call precedes a third of the steps between two users.
+pub(crate) fn add_calls(seed: u64, incidents: &mut Vec<(Moment, Incident)>) {
+    let mut dice = SimRng::branch(seed, 89);
+    let chance = if dice.chance(250) { 333 } else { 0 };
+    for (at, incident) in core::mem::take(incidents) {
+        if let Incident::Life(step) = incident
+            && step.actor != step.contact
+            && dice.chance(chance)
+        {
+            let call = LifeStep { event: Event::Life(LifeEvent::Call), ..step };
+            let back = LifeStep { actor: step.contact, contact: step.actor, ..call };
+            incidents.push((at, Incident::Life(*dice.pick(&[call, back]))));
+        }
+        incidents.push((at, incident));
+    }
 }
 
 /// In one plan in four, users switch carrying for everyone, sending through neighbours and sharing

@@ -1,4 +1,4 @@
-//! Runs the scenes and the histories of linked devices, and prints their results.
+//! Runs the scenes and the histories of linked devices and of calls, and prints their results.
 
 use std::collections::BTreeMap;
 use std::io::Write as _;
@@ -6,28 +6,28 @@ use std::ops::Range;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-use tortalk_sim::linked::{Scene, run_history};
+use tortalk_sim::linked::Scene;
 use tortalk_sim::{Outcome, TraceRetention};
 
 use crate::{Arguments, in_parallel, lock};
 
-/// Plays the scenes whose name contains `text`. Returns true if there are any, and all pass.
-pub(crate) fn run_scenes(arguments: &Arguments, text: &str) -> bool {
-    let (scenes, failed) = (Scene::matching(text), AtomicU64::new(0));
-    for scene in &scenes {
+/// Plays the scenes that `option` has selected. Returns true if there are any, and all pass.
+pub(crate) fn run_scenes(arguments: &Arguments, option: &str, scenes: &[Scene]) -> bool {
+    let failed = AtomicU64::new(0);
+    for scene in scenes {
         let longest = Mutex::new(BTreeMap::new());
         in_parallel(seeds(arguments, scene.variants), arguments.jobs, |seed| {
             let (outcome, timings) = scene.run(seed, retention(arguments));
             let mut longest = lock(&longest);
             for timing in timings {
-                let most = longest.entry((timing.what, timing.limit_ms)).or_insert(0);
-                *most = timing.took_ms.max(*most);
+                let most = longest.entry(timing.what).or_insert((0, 0));
+                *most = (timing.took_ms, timing.limit_ms).max(*most);
             }
-            let has_failed = report(&outcome, &format!("--devices {} --seed {seed}", scene.name));
+            let has_failed = report(&outcome, &format!("{option} {} --seed {seed}", scene.name));
             failed.fetch_add(has_failed.into(), Ordering::Relaxed);
             true
         });
-        for ((what, limit_ms), took_ms) in &*lock(&longest) {
+        for (what, (took_ms, limit_ms)) in &*lock(&longest) {
             let (took, limit) = (*took_ms as f64 / 1e3, limit_ms / 1_000);
             println!("{:<22}{what:<44}{took:>5.1} s of {limit}", scene.name);
         }
@@ -38,11 +38,15 @@ pub(crate) fn run_scenes(arguments: &Arguments, text: &str) -> bool {
 }
 
 /// Runs the histories of the seeds. Returns true if all pass.
-pub(crate) fn run_histories(arguments: &Arguments) -> bool {
+pub(crate) fn run_histories(
+    arguments: &Arguments,
+    option: &str,
+    run_history: fn(u64, TraceRetention) -> Outcome,
+) -> bool {
     let (seeds, failed) = (seeds(arguments, 1), AtomicU64::new(0));
     in_parallel(seeds.clone(), arguments.jobs, |seed| {
         let outcome = run_history(seed, retention(arguments));
-        let has_failed = report(&outcome, &format!("--device-histories --seed {seed}"));
+        let has_failed = report(&outcome, &format!("{option} --seed {seed}"));
         failed.fetch_add(has_failed.into(), Ordering::Relaxed);
         true
     });

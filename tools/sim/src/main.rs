@@ -26,7 +26,7 @@ use tortalk_sim::life::Case;
 use tortalk_sim::scenarios::Scenario;
 use tortalk_sim::time::MINUTE;
 use tortalk_sim::travels::{Tally, Travels};
-use tortalk_sim::{Outcome, Plan, TraceRetention, measured, shrink, swarm};
+use tortalk_sim::{Outcome, Plan, TraceRetention, calls, linked, measured, shrink, swarm};
 
 use life_report::Run;
 
@@ -40,7 +40,7 @@ use life_report::Run;
     group(ArgGroup::new("mode")
         .args(["table", "waits", "life", "pairs", "case", "travels", "town", "groups"])
         .args(["slow_routes", "delivery", "joins", "group_secrecy", "devices", "device_histories"])
-        .arg("uplink_town"))
+        .args(["uplink_town", "calls", "call_scenes"]))
 )]
 struct Arguments {
     /// Number of seeds
@@ -100,6 +100,12 @@ struct Arguments {
     /// Sample histories of people with linked devices, with crashes and life events
     #[arg(long, conflicts_with_all = ["shrink", "actions"])]
     device_histories: bool,
+    /// Sample histories of voice calls, with failures, linked devices and life events
+    #[arg(long, conflicts_with_all = ["shrink", "actions"])]
+    calls: bool,
+    /// Play the scenes of voice calls, or those whose name contains this text
+    #[arg(long, value_name = "TEXT", conflicts_with_all = ["shrink", "actions"])]
+    call_scenes: Option<Option<String>>,
     /// Sample message actions from the seeds, mixed with life events and failures. With --pairs:
     /// run the pairs that have an action
     #[arg(long, conflicts_with_all = ["table", "waits", "life", "case"])]
@@ -191,9 +197,19 @@ fn main() -> ExitCode {
             delivery_report::run(&arguments, text.as_deref().unwrap_or_default())
         }
         _ if let Some(text) = &arguments.devices => {
-            linked_report::run_scenes(&arguments, text.as_deref().unwrap_or_default())
+            let scenes = linked::Scene::matching(text.as_deref().unwrap_or_default());
+            linked_report::run_scenes(&arguments, "--devices", &scenes)
         }
-        _ if arguments.device_histories => linked_report::run_histories(&arguments),
+        _ if arguments.device_histories => {
+            linked_report::run_histories(&arguments, "--device-histories", linked::run_history)
+        }
+        _ if let Some(text) = &arguments.call_scenes => {
+            let scenes = calls::scenes_matching(text.as_deref().unwrap_or_default());
+            linked_report::run_scenes(&arguments, "--call-scenes", &scenes)
+        }
+        _ if arguments.calls => {
+            linked_report::run_histories(&arguments, "--calls", calls::run_history)
+        }
         _ if arguments.groups => run_groups(&arguments),
         _ if arguments.group_secrecy => group_secrecy_report::run(&arguments),
         _ if arguments.secrecy => {

@@ -2,6 +2,7 @@
 //!
 //! Callers pass the true time, which the relay converts to its own clock.
 
+mod bridges;
 mod errands;
 mod losses;
 
@@ -54,6 +55,9 @@ pub(crate) struct Relay {
     pub(crate) clock_offset_ms: i64,
     /// All envelopes it has ever committed.
     pub(crate) committed: BTreeSet<EnvelopeId>,
+    /// False if it is older than calls.
+    pub(crate) has_bridges: bool,
+    bridges: bridges::Bridges,
     secret: RelaySecret,
     authorities: Vec<Authority>,
     backend: MemoryBackend,
@@ -118,6 +122,8 @@ impl Relay {
             has_lied: false,
             clock_offset_ms: 0,
             committed: BTreeSet::new(),
+            has_bridges: true,
+            bridges: bridges::Bridges::default(),
             secret,
             backend: MemoryBackend::new(epoch),
             epoch,
@@ -153,6 +159,7 @@ impl Relay {
     pub(crate) fn stop(&mut self) {
         self.is_up = false;
         self.calls.clear();
+        self.bridges = bridges::Bridges::default();
     }
 
     /// Returns the quota cost of all stored envelopes, in bytes.

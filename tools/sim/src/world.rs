@@ -9,6 +9,7 @@ mod life;
 pub(crate) mod linked;
 mod links;
 mod off_grid;
+mod phones;
 mod profiles;
 mod punching;
 mod relays;
@@ -88,6 +89,8 @@ enum SimEvent {
     PushDue(usize, Box<Envelope>),
     /// A device writes its pool to the stick once that is idle, and at this time at the latest.
     LeavePool(usize, Moment),
+    /// Something is due in a call.
+    Phone(phones::PhoneEvent),
     /// A crashed process restarts.
     Start(usize),
     /// A device resumes after a suspend of `ms` milliseconds.
@@ -127,6 +130,7 @@ pub(crate) struct World {
     group: groups::Model,
     transfers: Transfers,
     punching: Punching,
+    phones: phones::Phones,
     adversary: adversary::Adversary,
     /// The checks of a run with linked devices.
     watch: Option<linked::Watch>,
@@ -203,6 +207,7 @@ impl World {
             group: groups::Model::default(),
             transfers: Transfers::default(),
             punching: Punching::default(),
+            phones: phones::Phones::default(),
             adversary: adversary::Adversary::default(),
             watch: None,
             later_crash: None,
@@ -275,6 +280,7 @@ impl World {
                 return Err(broken.into_violation(self.now, None));
             }
             self.handle_event(happening)?;
+            self.phones.failure.take().map_or(Ok(()), Err)?;
             if core::mem::take(&mut self.routes_dirty) && self.plan.waits != StallPolicy::Ignored {
                 self.update_open_routes();
             }
@@ -344,6 +350,10 @@ impl World {
                 Ok(())
             }
             SimEvent::LeavePool(device, deadline) => self.leave_pool(device, deadline),
+            SimEvent::Phone(event) => {
+                self.handle_phone_event(event);
+                Ok(())
+            }
             SimEvent::Audit => self.audit(),
             SimEvent::Incident(number) => {
                 let incident = self.plan.incidents[number].1.clone();
@@ -553,6 +563,7 @@ impl World {
         self.start_transfers(device).map_err(|broken| broken.into_violation(at, Some(device)))?;
         self.model_start(device);
         self.reset_punching(device);
+        self.start_phone(device);
         self.wake(device)
     }
 
@@ -560,6 +571,7 @@ impl World {
         self.record_trace(format_args!("n{device} crashes"));
         self.routes_dirty = true;
         let how = if self.net.chance(500) { Loss::Notified } else { Loss::Silent };
+        self.crash_phone(device);
         self.devices[device].stop();
         self.lose_links(device, how);
         self.end_calls(device);

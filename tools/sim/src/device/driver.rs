@@ -45,6 +45,7 @@ pub(crate) struct SimDriver {
     pub(super) location: u64,
     pub(super) is_web_page: bool,
     pub(super) has_push: bool,
+    pub(super) takes_calls: bool,
     pub(super) group_settings: GroupSettings,
     pub(super) pool: Option<tortalk_mesh::PoolTerms>,
     pub(super) errands: ErrandTerms,
@@ -127,6 +128,10 @@ impl Host for SimDriver {
 
     fn has_push(&self) -> bool {
         self.has_push
+    }
+
+    fn takes_calls(&self) -> bool {
+        self.takes_calls
     }
 
     fn is_web_page(&self) -> bool {
@@ -258,6 +263,10 @@ impl Driver for SimDriver {
 
     fn update_transfers(&mut self, updates: Vec<TransferUpdate>) {
         self.outbox.borrow_mut().record(|round| round.transfers.extend(updates));
+    }
+
+    fn order_call(&mut self, order: tortalk_call::Order) {
+        self.outbox.borrow_mut().record(|round| round.calls.push(order));
     }
 
     fn punch(&mut self, action: PunchAction) {

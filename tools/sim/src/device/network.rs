@@ -13,6 +13,7 @@ pub(super) struct NetworkReport {
     pub(super) is_offline: bool,
     pub(super) lacks_internet: bool,
     pub(super) has_tor: bool,
+    pub(super) has_safety: bool,
     pub(super) relays: BTreeMap<RelayKey, RelayState>,
 }
 
@@ -25,7 +26,7 @@ impl NetworkReport {
             adopted: false,
         };
         let mut state = NetworkState::default();
-        state.is_offline = self.is_offline;
+        (state.is_offline, state.has_safety) = (self.is_offline, self.has_safety);
         state.own_relays = core.config().relays.iter().map(line).collect();
         state
     }

@@ -19,6 +19,7 @@ pub(crate) struct Round {
     pub(crate) answers: Vec<(PendingCommand, Result<Response, RequestError>)>,
     pub(crate) events: Vec<NodeEvent>,
     pub(crate) transfers: Vec<TransferUpdate>,
+    pub(crate) calls: Vec<tortalk_call::Order>,
     pub(crate) links: Vec<LinkAction>,
     /// All relay connections end before `relays` applies.
     pub(crate) disconnects_relays: bool,

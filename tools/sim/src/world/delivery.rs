@@ -6,6 +6,7 @@
 //! protocol.
 
 mod advice;
+mod calls;
 mod linking;
 mod meetings;
 mod organising;
@@ -121,6 +122,9 @@ pub(crate) fn run(cell: Cell, seed: u64, keep: TraceRetention) -> (Outcome, Vec<
         }
     };
     world.devices.iter_mut().for_each(|device| device.reports_network = true);
+    if cell.chat == Chat::Private {
+        world.enable_calls();
+    }
     world.record_trace(format_args!("--- {cell}, {people} people, actor n{actor}, {variation:?}"));
     let mut trial = Trial {
         identities: (0..people).map(|user| (world.identity_text(user), user)).collect(),

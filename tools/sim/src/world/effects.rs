@@ -18,6 +18,7 @@ impl World {
             self.record_trace(format_args!("n{device} disk full"));
         }
         self.update_transfers(device, &round.transfers);
+        round.calls.into_iter().for_each(|order| self.order_call(device, order));
         for (asked, result) in round.answers {
             self.answered(device, asked, result)?;
         }
@@ -28,6 +29,7 @@ impl World {
             } else {
                 self.show(device, event)?;
             }
+            self.show_call_event(device, event);
             self.observe_event(device, event)?;
             self.check_file_event(device, event)?;
             self.check_no_removed_text(device, event)?;

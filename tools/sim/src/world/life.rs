@@ -4,6 +4,7 @@
 //! `exceptions` has the cases that it allows. `checks` has the checks of safety and truth.
 //! `conversations` performs and checks actions, and `direct` those on direct links.
 
+mod calls;
 mod checks;
 mod conversations;
 mod direct;
@@ -24,7 +25,7 @@ use tortalk_model::{IdentityKey, KeyId, RecoveryHash};
 use super::{Loss, SimEvent, WARM_UP_MS, World};
 use crate::device::{Device, internal_error};
 use crate::direct::DirectAction;
-use crate::life::{Event, LifeStep, Presence, Route};
+use crate::life::{Event, LifeEvent, LifeStep, Presence, Route};
 use crate::plan::{Incident, Person};
 use crate::time::{Moment, SECOND};
 use crate::violation::{CheckFailure, Invariant, Violation};
@@ -133,6 +134,9 @@ impl World {
             matches!(event, Event::File(_) | Event::Direct(DirectAction::SendHuge))
         });
         self.punching.is_active = has_event(|event| matches!(event, Event::Direct(_)));
+        if has_event(|event| event == Event::Life(LifeEvent::Call)) {
+            self.enable_calls();
+        }
         for device in &mut self.devices {
             device.direct.is_simulated = self.punching.is_active;
         }
@@ -369,7 +373,7 @@ impl World {
     }
 
     /// Runs a device's engine, and returns the response to an awaited command.
-    fn await_response(
+    pub(super) fn await_response(
         &mut self,
         device: usize,
     ) -> Result<Option<Result<Response, RequestError>>, Violation> {
@@ -399,6 +403,7 @@ impl World {
 
     pub(super) fn stop_node(&mut self, device: usize) {
         self.record_trace(format_args!("n{device} quits"));
+        self.shut_down_phone(device);
         self.devices[device].stop();
         self.lose_links(device, Loss::Notified);
         self.end_calls(device);
@@ -421,7 +426,8 @@ impl World {
         let (index, tor) = (self.devices.len(), self.plan.people.iter().all(|person| person.tor));
         let person = Person { place: Some(place), tor, ..Person::default() };
         let device = Device::new(index, self.plan.seed, &person, Vec::new(), self.dir.path());
-        let device = device.map_err(|failure| failure.into_violation(self.now, Some(index)))?;
+        let mut device = device.map_err(|failure| failure.into_violation(self.now, Some(index)))?;
+        device.takes_calls = self.phones.is_active;
         self.people.insert(device.identity(), index);
         self.devices.push(device);
         Ok(index)

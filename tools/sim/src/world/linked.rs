@@ -2,8 +2,9 @@
 //!
 //! `users` has what people do and `screens` what they see, both through the requests of a front
 //! end. `watch` checks every event and envelope. `scenes`, `company`, `losses` and `guards` are the
-//! scripts, and `history` draws one from a seed.
+//! scripts, and `history` draws one from a seed. `calls` has the same for voice calls.
 
+pub(crate) mod calls;
 mod company;
 mod guards;
 pub(crate) mod history;

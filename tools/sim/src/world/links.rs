@@ -1,5 +1,8 @@
 //! Simulated connections: packets in flight and connection failures.
 
+mod call_data;
+mod cuts;
+
 use core::net::SocketAddr;
 use core::time::Duration;
 use std::collections::VecDeque;
@@ -84,8 +87,8 @@ struct Endpoint {
     gone: bool,
     /// Time of the link state machine's next tick.
     tick: Moment,
-    /// The remote instance, once known.
-    peer: Option<InstanceId>,
+    /// The remote end, once known.
+    peer: Option<PeerAuth>,
 }
 
 enum Wire {
@@ -441,7 +444,7 @@ impl World {
         let Some(mut packet) = way.packets.pop_front() else { return Ok(()) };
         let cut = match &mut cable.cut_after {
             Some(0) => {
-                halve(&mut packet);
+                cuts::halve(&mut packet);
                 true
             }
             Some(left) => {
@@ -482,6 +485,7 @@ impl World {
         let Wire::Bytes(connection) = &mut cable.ends[side].wire else { return };
         let result = connection.receive(bytes, mono);
         let (peer, received) = (connection.take_peer(), connection.take_frames());
+        let call_data = connection.take_call_data().map(Frame::Call);
         let hash = connection.link().handshake_hash().copied();
         let statements = connection.link().peer_statements().to_vec();
         let device = cable.ends[side].device;
@@ -500,7 +504,7 @@ impl World {
             };
             self.link_up(id, side, peer, hash);
         }
-        for frame in received.into_iter().flat_map(|received| received.frames) {
+        for frame in received.into_iter().flat_map(|received| received.frames).chain(call_data) {
             self.handle_frame(id, side, frame);
         }
         self.flush(id, side);
@@ -531,7 +535,7 @@ impl World {
         };
         let other = self.devices[cable.ends[1 - side].device].user;
         let end = &mut cable.ends[side];
-        (end.up, end.peer) = (true, Some(peer.instance_id));
+        (end.up, end.peer) = (true, Some(peer));
         self.routes_dirty = true;
         let device = end.device;
         // Devices linked only over Tor still receive each other's beacons.
@@ -566,8 +570,10 @@ impl World {
         }
         let Some(end) = self.cables.get(&id).map(|cable| &cable.ends[side]) else { return };
         let swallowed = self.devices[end.device].drops_envelopes && matches!(frame, Frame::Msg(_));
-        if end.up && !end.gone && !swallowed {
-            self.enqueue_input(end.device, Input::Frame { link: LinkId(id), frame });
+        match frame {
+            _ if !end.up || end.gone || swallowed => {}
+            Frame::Call(data) => self.deliver_call_data(id, side, data.as_slice()),
+            frame => self.enqueue_input(end.device, Input::Frame { link: LinkId(id), frame }),
         }
     }
 
@@ -585,7 +591,7 @@ impl World {
         if core::mem::replace(&mut end.gone, true) {
             return;
         }
-        let (device, was_up, peer) = (end.device, end.up, end.peer);
+        let (device, was_up, peer) = (end.device, end.up, end.peer.map(|it| it.instance_id));
         self.routes_dirty = true;
         if was_up {
             self.record_trace(format_args!("n{device} c{id} down"));
@@ -736,16 +742,6 @@ impl World {
         }
     }
 
-    /// Makes the `nth` connection break after `after` more packets.
-    pub(super) fn cut(&mut self, nth: u64, after: u32) {
-        let count = self.cables.len() as u64;
-        let Some(nth) = nth.checked_rem(count) else { return };
-        let nth = usize::try_from(nth).unwrap_or(0);
-        if let Some(cable) = self.cables.values_mut().nth(nth) {
-            cable.cut_after.get_or_insert(after);
-        }
-    }
-
     /// Returns true if two devices have an established connection that passes packets.
     pub(super) fn is_linked(&self, a: usize, b: usize) -> bool {
         self.cables.values().any(|cable| {
@@ -779,13 +775,4 @@ pub(super) enum Loss {
     Notified,
     /// Peers are not notified.
     Silent,
-}
-
-/// Truncates a packet to the half that gets through on a breaking connection.
-fn halve(packet: &mut Packet) {
-    match packet {
-        Packet::Frames(frames) => frames.truncate(frames.len() / 2),
-        Packet::Bytes(bytes) => bytes.truncate(bytes.len() / 2),
-        Packet::Hello(_) | Packet::Welcome(_) | Packet::Fin => {}
-    }
 }

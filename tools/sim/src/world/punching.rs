@@ -62,6 +62,7 @@ impl World {
                     if actions[index..].contains(&PunchAction::Stop(*contact)) => {}
                 PunchAction::Start { contact, session, offer } => {
                     self.use_consent(device, contact)?;
+                    self.check_punch_follows_answer(device);
                     offer.as_deref().map(check_candidates).transpose()?;
                     let offer = offer.as_ref().map(|offer| offer.certificate_hash);
                     self.open_socket(device, *contact, *session, offer)?;

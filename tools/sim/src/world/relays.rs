@@ -214,6 +214,7 @@ impl World {
 
     /// Drops the relay connections of a device that lost its network. The device then retries.
     pub(super) fn lose_calls(&mut self, device: usize) {
+        self.lose_streams(device);
         let lost: Vec<CallId> = self
             .calls
             .up
@@ -239,6 +240,7 @@ impl World {
 
     /// Drops all connections to a relay.
     pub(super) fn drop_relay_clients(&mut self, relay: usize) {
+        self.drop_relay_streams(relay);
         let lost: Vec<CallId> = self
             .calls
             .up

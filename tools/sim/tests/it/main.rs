@@ -1,6 +1,7 @@
 //! Fixed histories and small samples of the simulator's scenarios.
 
 mod actions;
+mod calls;
 mod delivery;
 mod determinism;
 mod direct;

@@ -29,6 +29,8 @@ pub(super) enum Kind {
     Removal(usize),
     /// A text, or the caption of a file.
     Message(String),
+    /// The offer with this id, which shows as a missed call.
+    Call(String),
     Edit(String),
     Deletion(String),
     /// An earlier message that the inviter gives to a newcomer.

@@ -28,6 +28,8 @@ pub(super) struct Screen {
     pub(super) applicants: Users,
     /// The messages, by their original text.
     pub(super) messages: BTreeMap<String, TimelineItem>,
+    /// The ids of the calls that are shown as missed.
+    missed_calls: Vec<String>,
     /// The group, and the one that carries it on.
     pub(super) line: Option<Box<GroupLine>>,
     pub(super) successor: Option<Box<GroupLine>>,
@@ -57,6 +59,9 @@ impl Trial {
                 Request::Timeline { with, before, below, after, limit: Some(200), search };
             let Response::Timeline { items } = self.command(user, request)? else { return Ok(()) };
             for item in items {
+                if item.view().call.as_ref().is_some_and(|row| row.missed) {
+                    screen.missed_calls.push(item.message.message_id.clone());
+                }
                 let Some(text) = item.message.text.as_deref().map(unedited) else { continue };
                 let (text, is_written) = (text.to_owned(), Kind::Message(text.to_owned()));
                 if self.record.find(&is_written).is_some()
@@ -189,6 +194,7 @@ impl Trial {
             Kind::Acceptance => is_listed(author) && screen.roles[author] != GroupRole::Invited,
             Kind::Removal(removed) => !is_listed(removed),
             Kind::Message(text) | Kind::History(text) => screen.messages.contains_key(text),
+            Kind::Call(offer) => screen.missed_calls.contains(offer),
             Kind::Edit(text) => screen.messages.get(text).is_some_and(|item| item.edited),
             Kind::Deletion(text) => !screen.messages.contains_key(text),
             Kind::Change(change) => self.shows_change(user, change),

@@ -57,6 +57,9 @@ impl Trial {
         }
         self.check_confirmations()?;
         self.check_history()?;
+        if cell.chat == Chat::Private {
+            self.call()?;
+        }
         match (cell.situation, cell.chat) {
             (Situation::Established, _) => self.lose_route(),
             (Situation::Linked, _) => Ok(()),

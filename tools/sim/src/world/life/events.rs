@@ -97,6 +97,7 @@ impl World {
             }
             LifeEvent::Resend => self.cancel_and_resend(actor, contact),
             LifeEvent::Picture => self.change_picture(actor),
+            LifeEvent::Call => self.call_contact(actor, contact),
             LifeEvent::Push => {
                 self.devices[actor].has_push ^= true;
                 self.command(actor, Request::Status).map(drop)

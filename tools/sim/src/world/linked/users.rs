@@ -47,6 +47,11 @@ impl Stage {
         let mut device = Device::new(index, self.seed, &settings, relays, world.dir.path())
             .map_err(|failure| failure.into_violation(world.now, Some(index)))?;
         (device.reports_network, device.is_page, device.has_push) = (true, is_phone, is_phone);
+        if let Some(main) = world.devices.get(person).filter(|main| main.takes_calls) {
+            (device.takes_calls, device.tor) = (true, main.tor);
+            // Without a relay, the two have to be in one room.
+            device.place = if main.relays().is_empty() { main.place } else { device.place };
+        }
         world.people.insert(device.identity(), index);
         world.owners.extend(device.mailboxes().map(|mailbox| (mailbox, index)));
         world.devices.push(device);
@@ -78,7 +83,7 @@ impl Stage {
         let (actor, request) = match (main.offer, new.digits) {
             (None, _) => (person, Request::OpenDeviceLink),
             // Just after a start, the code names no relay yet.
-            (Some(_), None) if !self.has_relay(person)? => {
+            (Some(_), None) if !self.is_registered(person)? => {
                 return Ok(false);
             }
             (Some(offer), None) => {
@@ -97,9 +102,10 @@ impl Stage {
         }
     }
 
-    fn has_relay(&mut self, device: usize) -> Step<bool> {
+    fn is_registered(&mut self, device: usize) -> Step<bool> {
         let response = self.query(device, Request::Address)?;
-        Ok(matches!(response, Response::Address(invite) if !invite.relays.is_empty()))
+        Ok(self.world.devices[device].relays().is_empty()
+            || matches!(response, Response::Address(invite) if !invite.relays.is_empty()))
     }
 
     /// Links a new device, and waits until it shows the chats.

@@ -125,6 +125,10 @@ impl World {
                     return Err(CheckFailure::new(Invariant::OnceOnly, seen));
                 }
             }
+            // On a LAN, a device is also a neighbour, who is known only by its key.
+            NodeEvent::PeerUp { .. } | NodeEvent::PeerDown { .. } if self.phones.is_active => {
+                return Ok(());
+            }
             _ => {}
         }
         watch.check_no_device(event)

@@ -56,7 +56,10 @@ impl World {
         for item in self.timeline(user, None)? {
             match self.life.model.name_of(&item.message.message_id) {
                 Some(name) => texts.push(Shown { name: name.clone(), item }),
-                None if matches!(item.kind, ContentKind::Request | ContentKind::Timer) => {}
+                None if matches!(
+                    item.kind,
+                    ContentKind::Request | ContentKind::Timer | ContentKind::Call
+                ) => {}
                 None => {
                     let seen = format!("an item was never written: {item:?}");
                     return Err(self.violation(user, Invariant::Authentic, seen));
