@@ -41,8 +41,7 @@ impl CallSound {
 
     /// Returns the frames that these samples complete, if there are any.
     pub fn record(&mut self, samples: &[f32]) -> Option<Vec<u8>> {
-        self.from_microphone
-            .convert(samples, |sample| self.recorded.push(sample));
+        self.from_microphone.convert(samples, |sample| self.recorded.push(sample));
         let (whole, rest) = self.recorded.as_chunks();
         let frames = Vec::from_iter(whole.iter().flat_map(|frame| self.encoder.encode(frame)));
         self.recorded.drain(..self.recorded.len() - rest.len());
@@ -61,15 +60,13 @@ impl CallSound {
             let mut piece = [0.0; PULL_SAMPLES];
             self.buffer.pull(&mut piece);
             self.tones.mix(&mut piece);
-            self.to_speaker
-                .convert(&piece, |sample| self.pending.push(sample));
+            self.to_speaker.convert(&piece, |sample| self.pending.push(sample));
         }
         samples.copy_from_slice(self.pending.drain(..samples.len()).as_slice());
     }
 
     #[wasm_bindgen(js_name = setTone)]
     pub fn set_tone(&mut self, tone: Option<usize>) {
-        self.tones
-            .set(tone.and_then(|number| TONES.get(number).copied()));
+        self.tones.set(tone.and_then(|number| TONES.get(number).copied()));
     }
 }

@@ -31,24 +31,10 @@ impl Resampler {
             let phase = (index / taps) as f32 / PHASES as f32;
             let distance = (index % taps + 1) as f32 - taps as f32 / 2.0 - phase;
             let (angle, window) = (PI * width * distance, (PI * distance / taps as f32).cos());
-            width
-                * window
-                * window
-                * if angle == 0.0 {
-                    1.0
-                } else {
-                    angle.sin() / angle
-                }
+            width * window * window * if angle == 0.0 { 1.0 } else { angle.sin() / angle }
         };
         let filters = (0..PHASES * taps).map(coefficient).collect();
-        Self {
-            from,
-            to,
-            filters,
-            taps,
-            input: vec![0.0; taps - 1],
-            position: 0,
-        }
+        Self { from, to, filters, taps, input: vec![0.0; taps - 1], position: 0 }
     }
 
     /// Takes any number of samples, and passes on each that they complete.
@@ -56,13 +42,7 @@ impl Resampler {
         self.input.extend(samples);
         while let Some(input) = self.input[self.position / self.to..].get(..self.taps) {
             let filter = &self.filters[self.position % self.to * PHASES / self.to * self.taps..];
-            emit(
-                input
-                    .iter()
-                    .zip(filter)
-                    .map(|(sample, weight)| sample * weight)
-                    .sum(),
-            );
+            emit(input.iter().zip(filter).map(|(sample, weight)| sample * weight).sum());
             self.position += self.from;
         }
         self.input.drain(..self.position / self.to);
@@ -114,10 +94,7 @@ mod tests {
     #[test]
     fn a_tone_above_the_lower_rate_is_removed() {
         for from in [44_100, 48_000] {
-            assert!(
-                power(&convert(9000.0, from, 16_000)[100..]) < 1e-5,
-                "{from}"
-            );
+            assert!(power(&convert(9000.0, from, 16_000)[100..]) < 1e-5, "{from}");
         }
     }
 }
