@@ -44,7 +44,7 @@ lint_scripts() {
 
 # New Python files are added to this list.
 lint_python() {
-    local files=(conformance/vectors/{group_settings,groups,key_chains,membership,push,wrappers}.py)
+    local files=(conformance/vectors/{calls,group_settings,groups,key_chains,membership,push,wrappers}.py)
     files+=(conformance/vectors/{devices,errands,group_histories,invite_exchange,key_chain_sender}.py)
     local ruff=0.17.9 mypy=2.5.0 cryptography=51.0.1
     local tools=python-lints-2-$ruff-$mypy-$cryptography

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from attachments import read_manifest, read_report
+from calls import read_offer
 from layouts import Input, Output, Reader, Refused, utf8
 from nat import read_signal
 
@@ -17,7 +18,7 @@ CRITICAL = 0x8000
 EMOJI_MAX = 64
 AVATAR_MAX = 12_288
 TIMER_SECONDS = range(30, 2_419_200 + 1)
-TEXT, REPLY, MANIFEST = 1, 11, 16
+TEXT, REPLY, MANIFEST, OFFER = 1, 11, 16, 23
 
 #: One part of a body, read into the names of the vectors.
 Part = Callable[[Reader, dict[str, Any]], None]
@@ -115,7 +116,7 @@ def _timed(reader: Reader, fields: dict[str, Any]) -> None:
     seconds, inner = reader.uint(4), reader.uint(2)
     if seconds not in TIMER_SECONDS:  # ACT-03
         raise Refused("rule", f"a lifetime of {seconds} s")
-    if inner in BODIES and inner not in (TEXT, REPLY, MANIFEST):  # ACT-04
+    if inner in BODIES and inner not in (TEXT, REPLY, MANIFEST, OFFER):  # ACT-04
         raise Refused("rule", f"a timed body of type {inner}")
     fields.update(read_body(inner, reader.rest()), seconds=seconds, inner_type=inner)
 
@@ -126,6 +127,10 @@ def _device(reader: Reader, fields: dict[str, Any]) -> None:
     if not all(cards):
         raise Refused("decode", "an empty card")
     fields.update(cards=[card.hex() for card in cards], items=reader.rest().hex())
+
+
+def _offer(reader: Reader, fields: dict[str, Any]) -> None:
+    fields["media"] = read_offer(reader.rest()).media
 
 
 def _unknown(reader: Reader, fields: dict[str, Any]) -> None:
@@ -157,6 +162,7 @@ BODIES = {
     MANIFEST: BodyType((read_manifest,), visible=True, receipt=True),
     18: BodyType((_unknown,), visible=False, receipt=False),  # parsed in groups.py
     22: BodyType((_device,), visible=False, receipt=True),  # flags and items: devices.py
+    OFFER: BodyType((_offer,), visible=True, receipt=True),
     0x8007: BodyType((_timed,), visible=True, receipt=True),
     0x8013: BodyType((_nonce, _revision, _text), visible=False, receipt=True),
     0x8014: BodyType((_nonce, _position), visible=False, receipt=True),

@@ -97,6 +97,7 @@ RULES: dict[str, dict[str, Rule]] = {
     "FilePiece": {"file_id": _length(32), "data": _length(65_536)},
     "FileStop": {"file_id": _length(32)},
     "Fragment": {"data": _length(1, 16_384)},
+    "Call": {"data": _length(1, 1280)},
     "DropPut": {"drops": _each(_drop, 2)},
     "DropWant": {"tokens": _each(_length(32), 64)},
     "DropFound": {"token": _length(32), "blob": _length(1, 8192), "signature": _length(64)},

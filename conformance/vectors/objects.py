@@ -9,6 +9,7 @@ from typing import Any
 
 import attachments
 import bodies
+import calls
 import card
 import devices
 import envelope
@@ -51,6 +52,7 @@ OBJECTS: dict[str, Operation] = {
     "body": bodies.run_body,
     "cancellation": bodies.run_body,
     "avatars": bodies.run_body,
+    "call": by("op", calls.OPERATIONS),
     "card": card.run_card,
     "devices": by("op", devices.OPERATIONS),
     "drop": relay.run_drop,

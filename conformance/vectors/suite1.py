@@ -67,6 +67,15 @@ def encapsulation(recipient: KeyPair, eseed: bytes) -> bytes:
     return ct_m + share.public_bytes_raw()
 
 
+def encapsulate(public: bytes, eseed: bytes) -> tuple[bytes, bytes]:
+    """The encapsulation and the shared secret, for a key whose secret is not known."""
+    check_public(public)
+    ek, m, e = public[:ML_KEM_PUBLIC], eseed[:32], X25519PrivateKey.from_private_bytes(eseed[32:])
+    ct_x = e.public_key().public_bytes_raw()
+    secret = _combine(_ml_kem_secret(ek, m), x25519(e, public[ML_KEM_PUBLIC:]), ct_x, public)
+    return mlkem.ciphertext(ek, m) + ct_x, secret
+
+
 def check_encapsulation(recipient: KeyPair, eseed: bytes, enc: bytes) -> bytes:
     """Returns the shared secret, if the library agrees that `eseed` produces `enc`.
 
@@ -75,8 +84,7 @@ def check_encapsulation(recipient: KeyPair, eseed: bytes, enc: bytes) -> bytes:
     """
     m, e = eseed[:32], X25519PrivateKey.from_private_bytes(eseed[32:])
     ct_m, ct_x = enc[:ML_KEM_CIPHERTEXT], enc[ML_KEM_CIPHERTEXT:]
-    ek = recipient.public[:ML_KEM_PUBLIC]
-    ss_m = hashlib.sha3_512(m + hashlib.sha3_256(ek).digest()).digest()[:32]
+    ss_m = _ml_kem_secret(recipient.public[:ML_KEM_PUBLIC], m)
     if len(enc) != ENCAPSULATION or recipient.ml_kem.decapsulate(ct_m) != ss_m:
         raise Disagreement("the ML-KEM ciphertext is not the one of `m`")
     if e.public_key().public_bytes_raw() != ct_x:
@@ -126,6 +134,10 @@ def _open_by_library(recipient: KeyPair, info: bytes, sealed: bytes) -> bytes | 
         return LIBRARY.decrypt(sealed, private, info)
     except (InvalidTag, ValueError):
         return None
+
+
+def _ml_kem_secret(ek: bytes, m: bytes) -> bytes:
+    return hashlib.sha3_512(m + hashlib.sha3_256(ek).digest()).digest()[:32]
 
 
 def _combine(ss_m: bytes, ss_x: bytes, ct_x: bytes, public: bytes) -> bytes:
