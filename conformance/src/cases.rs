@@ -3,6 +3,7 @@
 pub mod actions;
 pub mod attacks;
 mod avatars;
+mod calls;
 pub mod carrying;
 pub mod contacts;
 pub mod delivery;
@@ -135,6 +136,10 @@ pub fn all() -> Vec<Case> {
         (Role::Node, nat::bodies::SCRIPTS),
         (Role::Node, nat::consent::SCRIPTS),
         (Role::Node, nat::attempts::SCRIPTS),
+        (Role::Node, calls::offers::SCRIPTS),
+        (Role::Node, calls::answering::SCRIPTS),
+        (Role::Node, calls::calling::SCRIPTS),
+        (Role::Node, calls::bridges::SCRIPTS),
         (Role::Node, safety::SCRIPTS),
         (Role::Node, invites::SCRIPTS),
         (Role::Node, attacks::links::SCRIPTS),
@@ -156,6 +161,7 @@ pub fn all() -> Vec<Case> {
         (Role::Relay, relay::websocket::SCRIPTS),
         (Role::Relay, relay::stun::SCRIPTS),
         (Role::Relay, relay::errands::SCRIPTS),
+        (Role::Relay, relay::call_bridges::SCRIPTS),
         (Role::Relay, attacks::calls::SCRIPTS),
     ] {
         all.extend(scripts.iter().map(|s| Case {

@@ -25,6 +25,7 @@ pub const GROUPS: &[&str] = &[
     "stun",
     "push",
     "errands",
+    "call-bridges",
 ];
 
 /// A features file. Without one, a target is assumed to implement everything.
@@ -100,6 +101,9 @@ pub fn groups_of(case: &Case) -> Vec<&'static str> {
     }
     if case.id.starts_with("errand.") {
         return vec!["relay", "errands"];
+    }
+    if case.id.starts_with("call-bridge.") {
+        return vec!["relay", "call-bridges"];
     }
     if case.role == Role::Relay {
         return if case.req.starts_with("BLB-") { vec!["relay", "blobs"] } else { vec!["relay"] };
@@ -219,7 +223,7 @@ mod tests {
         assert_eq!(areas("stun"), ["relay-stun"].into());
         assert_eq!(areas("errands"), ["errand"].into());
         assert_eq!(areas("tor"), ["nat", "tor"].into());
-        assert_eq!(areas("relays"), ["file", "nat", "relays", "request", "tor"].into());
+        assert_eq!(areas("relays"), ["call", "file", "nat", "relays", "request", "tor"].into());
         assert_eq!(areas("discovery"), ["dialled", "discovery", "gossip", "link"].into());
         assert_eq!(areas("carrying"), ["ask", "carry", "gossip", "origin", "request"].into());
         let [relays, carrying, gossip, relay] =

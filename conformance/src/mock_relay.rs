@@ -2,6 +2,7 @@
 //! calls, and can be made to lie, refuse or stay silent.
 
 mod blobs;
+mod bridges;
 mod counted;
 mod service;
 mod tls;
@@ -28,6 +29,7 @@ use crate::peer::{Direction, Log};
 use crate::stack::crypto::public;
 use crate::stack::relay::{Authority, RelayEntry};
 use crate::stack::v1::blob_service_server::BlobServiceServer;
+use crate::stack::v1::call_bridge_service_server::CallBridgeServiceServer;
 use crate::stack::v1::relay_service_server::RelayServiceServer;
 use crate::stack::v1::{self, PullEndReason};
 use crate::verdict::Verdict;
@@ -68,6 +70,8 @@ pub enum Call {
     GetCard(Vec<u8>),
     /// It finished the upload of a blob.
     Upload(v1::BlobOpen, Vec<v1::BlobPiece>),
+    /// It opened a bridge for a voice call.
+    Bridge(v1::BridgeOpen),
 }
 
 /// The mock relay's response to deposits.
@@ -104,6 +108,8 @@ pub struct RelayBehaviour {
     pub stun_port: Option<u16>,
     /// True to offer the blob service.
     pub takes_blobs: bool,
+    /// True to offer call bridges.
+    pub has_bridges: bool,
 }
 
 /// A defect in a relay's proof of its key.
@@ -232,6 +238,7 @@ impl MockRelay {
             lie: None,
             stun_port: None,
             takes_blobs: false,
+            has_bridges: false,
         };
         let state =
             State { manner, calls: Vec::new(), queues: BTreeMap::new(), drops: BTreeMap::new() };
@@ -239,7 +246,8 @@ impl MockRelay {
         let shared = Arc::new(Shared { seed, epoch, name, state, more, log });
         let service = RelayServiceServer::new(service::Service(Arc::clone(&shared)));
         let blobs = BlobServiceServer::new(service::Service(Arc::clone(&shared)));
-        let server = Server::builder().add_service(service).add_service(blobs);
+        let bridges = CallBridgeServiceServer::new(service::Service(Arc::clone(&shared)));
+        let server = Server::builder().add_service(service).add_service(blobs).add_service(bridges);
         let scheme = if certificate.is_some() { "https" } else { "http" };
         let (counts, calls) = (connections.clone(), Arc::clone(&shared));
         // A server error shows up in the target's behaviour.

@@ -7,6 +7,7 @@
 pub mod beacon;
 pub mod body;
 pub mod bytes;
+pub mod call;
 pub(crate) mod capsule;
 pub mod card;
 pub mod crypto;

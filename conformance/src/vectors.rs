@@ -19,6 +19,7 @@ pub const FILES: &[(&str, &str)] = &[
     ("body", include_str!("../../spec/vectors/body.json")),
     ("cancellation", include_str!("../../spec/vectors/cancellation.json")),
     ("avatars", include_str!("../../spec/vectors/avatars.json")),
+    ("call", include_str!("../../spec/vectors/call.json")),
     ("card", include_str!("../../spec/vectors/card.json")),
     ("drop", include_str!("../../spec/vectors/drop.json")),
     ("envelope", include_str!("../../spec/vectors/envelope.json")),

@@ -194,10 +194,20 @@ async fn link_contact(ctx: &mut Ctx, number: usize, features: &[u8]) -> Result<D
 
 /// Links as a new device of a contact, after the contact has listed it.
 pub(super) async fn link_device_of(ctx: &mut Ctx, number: usize) -> Result<[Device; 2], Verdict> {
-    let mut main = link_contact(ctx, number, WITH_DEVICES).await?;
+    link_device_with(ctx, number, WITH_DEVICES).await
+}
+
+/// The same, with these features in both cards.
+pub(super) async fn link_device_with(
+    ctx: &mut Ctx,
+    number: usize,
+    features: &[u8],
+) -> Result<[Device; 2], Verdict> {
+    let mut main = link_contact(ctx, number, features).await?;
     let (owner, phone) = (Person::contact(number), Person::stranger(&mut ctx.fresh));
-    main.present(main_card(ctx, &owner, &[&phone]), ctx).await?;
-    let card = certified_card(ctx, &phone, &owner, WITH_DEVICES);
+    let listed = recovery::item(EXT_DEVICES, &phone.identity());
+    main.present(card_with(ctx, &owner, features, listed), ctx).await?;
+    let card = certified_card(ctx, &phone, &owner, features);
     Ok([main, Device::connect(ctx, &phone, card, 1).await?])
 }
 

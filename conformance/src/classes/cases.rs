@@ -34,6 +34,7 @@ const USES: &[(&str, &[&str])] = &[
         "request.of-outsider", "request.of-removed", "request.through-group-off",
     ]),
     ("devices", &["device.*"]),
+    ("calls", &["call.*"]),
     ("wrappers", &["bundle.*", "pool.*"]),
     ("nat", &["nat.*", "signal.*"]),
     ("tor", &["tor.*"]),

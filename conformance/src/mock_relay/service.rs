@@ -6,6 +6,7 @@ use std::time::{SystemTime, UNIX_EPOCH};
 use prost::Message;
 use tokio::sync::mpsc;
 use tokio_stream::wrappers::ReceiverStream;
+use tonic::metadata::MetadataValue;
 use tonic::{Request, Response, Status, Streaming};
 
 use super::{Call, DepositBehaviour, InfoDefect, Shared};
@@ -199,6 +200,10 @@ impl RelayService for Service {
         });
         if let Some(port) = self.0.state().manner.stun_port {
             response.metadata_mut().insert(PORTS_KEY, port.into());
+        }
+        if self.0.state().manner.has_bridges {
+            let features = MetadataValue::from_static("calls");
+            response.metadata_mut().insert("tortalk-features", features);
         }
         Ok(response)
     }

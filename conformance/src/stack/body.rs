@@ -3,6 +3,7 @@
 use std::ops::RangeInclusive;
 
 use super::bytes::{Reader, bytes16, join};
+use super::call::Offer;
 use super::file::{Manifest, Report};
 use super::nat::Signal;
 use super::{StackResult, decode, device, rule};
@@ -25,6 +26,7 @@ pub mod kind {
     pub const FILE: u16 = 16;
     pub const GROUP: u16 = 18;
     pub const DEVICE: u16 = 22;
+    pub const CALL: u16 = 23;
     pub const TIMED: u16 = 0x8007;
     pub const EDIT: u16 = 0x8013;
     pub const DELETION: u16 = 0x8014;
@@ -157,6 +159,8 @@ pub enum Body {
         /// Its items, which are not parsed here.
         items: Vec<u8>,
     },
+    /// The offer of a voice call.
+    Call(Offer),
     /// The bytes of a type from a later version.
     Unknown(Vec<u8>),
 }
@@ -229,6 +233,7 @@ impl Body {
             kind::FILE_REPORT => Self::FileReport(Report::read(bytes)?),
             kind::SIGNAL => Self::Signal(Signal::read(bytes)?),
             kind::DEVICE => device::read_body(bytes)?,
+            kind::CALL => Self::Call(Offer::read(bytes)?),
             kind::AVATAR => {
                 let (revision, picture) = (reader.u64()?, reader.rest());
                 Reader::bounded(picture.len(), 12_288)?;
@@ -267,7 +272,7 @@ impl Body {
                     return Err(rule("ACT-03: invalid lifetime"));
                 }
                 if !visible(inner_type) || matches!(inner_type, kind::TIMED | kind::TIMER_CHANGE) {
-                    return Err(rule("ACT-04: a known inner type other than text, reply or file"));
+                    return Err(rule("ACT-04: a known inner type that cannot be timed"));
                 }
                 let inner = Box::new(Self::read(inner_type, reader.rest())?);
                 Self::Timed { seconds, inner_type, inner }

@@ -47,7 +47,8 @@ impl SealingKey {
         Self { pair, x_secret, public }
     }
 
-    fn decapsulate(&self, enc: &[u8]) -> StackResult<[u8; 32]> {
+    /// Returns the shared secret of an encapsulation.
+    pub(crate) fn decapsulate(&self, enc: &[u8]) -> StackResult<[u8; 32]> {
         let fault = seal_error("SEA-18: invalid encapsulation");
         let (ct_m, ct_x) = enc.split_at_checked(CT_M).ok_or(fault)?;
         let ct_x: [u8; 32] = ct_x.try_into().map_err(|_| fault)?;
@@ -157,6 +158,17 @@ impl Encapsulation {
         let ss_x = if low { [0; 32] } else { x25519(&e.try_into().expect("half of 64"), &pk_x) };
         let shared = combine(&ss_m, &ss_x, share, &pk_x);
         Ok(Self { enc: join(&[ct_m.as_slice(), share]), shared })
+    }
+
+    /// As [`Self::new`], but rejects a low-order key (SEA-05).
+    pub(crate) fn checked(public: &[u8], eseed: &[u8; 64]) -> StackResult<Self> {
+        let encapsulation = Self::new(public, eseed)?;
+        let pk_x: [u8; 32] = public[1184..].try_into().expect("its length was checked");
+        let e: [u8; 32] = eseed[32..].try_into().expect("half of 64");
+        if x25519(&e, &pk_x) == [0; 32] {
+            return Err(rule("SEA-05: all-zero X25519 result"));
+        }
+        Ok(encapsulation)
     }
 
     /// Returns `ss_m` and `ct_m`, the ML-KEM half of an encapsulation.
@@ -286,12 +298,7 @@ pub fn seal_into(
     eseed: &[u8; 64],
     plain: &[u8],
 ) -> StackResult<()> {
-    let encapsulation = Encapsulation::new(public, eseed)?;
-    let pk_x: [u8; 32] = public[1184..].try_into().expect("its length was checked");
-    let e: [u8; 32] = eseed[32..].try_into().expect("half of 64");
-    if x25519(&e, &pk_x) == [0; 32] {
-        return Err(rule("SEA-05: all-zero X25519 result"));
-    }
+    let encapsulation = Encapsulation::checked(public, eseed)?;
     let body = encapsulation.seal(&info(&envelope.header()), &[], plain);
     envelope.sealed = join(&[&encapsulation.enc, &body]);
     Ok(())

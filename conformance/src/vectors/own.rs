@@ -1,5 +1,6 @@
 //! Answers vectors with the suite's own stack.
 
+mod calls;
 mod files;
 mod frames;
 mod groups;
@@ -15,6 +16,7 @@ use serde_json::{Map, Value, json};
 
 use super::Answer;
 use crate::stack::body::{self, Body};
+use crate::stack::call::Offer;
 use crate::stack::card::Card;
 use crate::stack::envelope::{Envelope, envelope_id, key_id, purge_hash};
 use crate::stack::invite::Invite;
@@ -36,12 +38,15 @@ pub fn differing(vectors: &[super::Vector]) -> Vec<String> {
     vectors.iter().filter_map(line).collect()
 }
 
-/// Returns `ss_m` and `ct_m` for an input that gives the randomness of a seal.
+/// Returns `ss_m` and `ct_m` for an input that gives the randomness of a seal or of a join.
 pub(super) fn mlkem_results(input: &Value) -> Option<Value> {
-    input.get("eseed").and_then(|_| input.get("recipient_seed"))?;
+    input.get("eseed")?;
     let input = Input(input);
-    let key = SealingKey::new(&input.array("recipient_seed"));
-    let (ss_m, ct_m) = Encapsulation::mlkem(&key.public, &input.array("eseed")).ok()?;
+    let public = match input.0.get("recipient_seed") {
+        Some(_) => SealingKey::new(&input.array("recipient_seed")).public,
+        None => Offer::read(&input.bytes("body")).ok()?.public_key,
+    };
+    let (ss_m, ct_m) = Encapsulation::mlkem(&public, &input.array("eseed")).ok()?;
     Some(json!({"ss_m": hex(&ss_m), "ct_m": hex(&ct_m)}))
 }
 
@@ -55,6 +60,7 @@ pub fn answer(object: &str, input: &Value) -> Answer {
         "attachments" => files::answer(&input),
         "beacon" => beacon(&input),
         "body" | "cancellation" | "avatars" => body(&input),
+        "call" => calls::answer(&input),
         "card" => card(&input),
         "drop" => card_drop(&input),
         "envelope" => envelope(&input),
@@ -193,6 +199,7 @@ fn body_fields(body: Body) -> Value {
         Body::Device { flags, cards, items } => {
             json!({"flags": flags, "card_count": cards.len(), "items": hex(&items)})
         }
+        Body::Call(offer) => json!({"media": offer.media}),
         Body::Unknown(bytes) => json!({"unknown": hex(&bytes)}),
     }
 }
@@ -392,6 +399,11 @@ fn proof(input: &Input<'_>) -> StackResult<Value> {
         "stamp" => {
             let (deposit_key, id) = (input.array("deposit_key"), input.array("envelope_id"));
             proofs::check_stamp(&deposit_key, &id, &input.bytes("stamp")).map(nothing)
+        }
+        "call-stamp" => {
+            let (deposit_key, stamp) = (input.array("deposit_key"), input.bytes("stamp"));
+            let bridge = (&input.array("relay"), &input.array("token"));
+            proofs::check_bridge_stamp(&deposit_key, bridge, &stamp).map(nothing)
         }
         "link-tag" => {
             let pair = tags::pair(&input.array("identity_seed"), &key)?;

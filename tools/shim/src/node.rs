@@ -1,6 +1,7 @@
 //! The node as a conformance target.
 
 mod actions;
+mod calls;
 mod devices;
 mod files;
 mod groups;
@@ -274,6 +275,18 @@ impl Target for NodeTarget {
             ControlRequest::DeviceUnlink { identity: device } => {
                 self.execute(Request::Unlink { device }).await
             }
+            ControlRequest::CallsTake => self.execute(Request::TakeCalls).await,
+            ControlRequest::Call => self.call_state().await,
+            ControlRequest::CallStart { identity: who } => {
+                self.execute(Request::Call { who }).await
+            }
+            ControlRequest::CallAnswer => self.in_call(|call| Request::Answer { call }).await,
+            ControlRequest::CallHangUp => self.in_call(|call| Request::HangUp { call }).await,
+            ControlRequest::CallMute { muted: yes } => {
+                self.in_call(|call| Request::Mute { call, yes }).await
+            }
+            ControlRequest::CallRecord { frame } => self.record(&frame).await,
+            ControlRequest::CallPlayed => self.played().await,
             ControlRequest::Counters => self.counters().await,
             ControlRequest::Hello
             | ControlRequest::IdentityImport { .. }
@@ -404,6 +417,7 @@ fn refusal(error: RequestError) -> ControlError {
         ErrorKind::UnknownWho
         | ErrorKind::NotAContact
         | ErrorKind::NoSuchMessage
+        | ErrorKind::NoSuchCall
         | ErrorKind::NoSuchRequest => ControlError::Unknown,
         _ => ControlError::Refused(error.message),
     }

@@ -118,6 +118,22 @@ pub(crate) enum ControlRequest {
     DeviceLink { code: String },
     #[serde(rename = "device.unlink")]
     DeviceUnlink { identity: String },
+    #[serde(rename = "calls.take")]
+    CallsTake,
+    #[serde(rename = "call")]
+    Call,
+    #[serde(rename = "call.start")]
+    CallStart { identity: String },
+    #[serde(rename = "call.answer")]
+    CallAnswer,
+    #[serde(rename = "call.hang_up")]
+    CallHangUp,
+    #[serde(rename = "call.mute")]
+    CallMute { muted: bool },
+    #[serde(rename = "call.record")]
+    CallRecord { frame: String },
+    #[serde(rename = "call.played")]
+    CallPlayed,
     #[serde(rename = "counters")]
     Counters,
     /// A request that is not in the annex, or only in a newer version of it.
