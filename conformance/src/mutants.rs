@@ -28,6 +28,8 @@ pub const DECLARED: &[&str] = &[
     include_str!("../mutants/devices.toml"),
     include_str!("../mutants/wrappers.toml"),
     include_str!("../mutants/errands.toml"),
+    include_str!("../mutants/calls.toml"),
+    include_str!("../mutants/call-bridges.toml"),
     include_str!("../mutants/thin-links.toml"),
     include_str!("../mutants/contacts.toml"),
     include_str!("../mutants/relay.toml"),

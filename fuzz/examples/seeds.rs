@@ -36,6 +36,7 @@ fn main() -> io::Result<()> {
     let folder = env::args_os().nth(1).expect("the folder of the corpora").into();
     let mut seeds = Seeds { folder, written: 0 };
     seeds.wire()?;
+    seeds.calls()?;
     seeds.errands()?;
     seeds.messages()?;
     seeds.devices()?;
@@ -134,6 +135,18 @@ impl Seeds {
         self.add("fragments", &[&[0, 0, 0, 0, 1, 0, 1, 0, 0, 1, 1, 1], &[3, 255, 255].repeat(5)])?;
         self.add("fragments", &[&[4, 0, 0].repeat(4), &[6, 1, 0, 5, 0, 0].repeat(12), &[5, 0, 1]])?;
         Ok(())
+    }
+
+    fn calls(&mut self) -> io::Result<()> {
+        for join in inputs("call", "join").into_iter().take(1) {
+            self.add("call_packet", &[&join])?;
+        }
+        for offer in inputs("call", "body").into_iter().take(1) {
+            self.add("body", &[&23_u16.to_be_bytes(), &offer])?;
+        }
+        self.add("call_packet", &[&[3, 4, 0, 0, 0, 17], &[0x5a; 60]])?;
+        // Ring, answer, talk, mute, talk and hang up.
+        self.add("call_states", &[&[0, 1, 1, 0, 0, 3, 3, 1, 2, 1, 3, 1, 5, 9, 0, 16]])
     }
 
     fn errands(&mut self) -> io::Result<()> {
@@ -361,6 +374,12 @@ impl Seeds {
         }
         let asked = v1::GetCardRequest { mailbox: vec![1; 32] };
         self.add("rpc_request", &[&[5], &asked.encode_to_vec()])?;
+        let open: [&[u8]; 6] =
+            [b"\x06\x0a\x56\x0a\x20", &[1; 32], b"\x12\x20", &[2; 32], b"\x22\x10", &[3; 16]];
+        self.add("rpc_request", &open)?;
+        for target in ["rpc_request", "rpc_response"] {
+            self.add(target, &[b"\x06\x12\x01\x07"])?;
+        }
         let purge = v1::PurgeRequest { keys: vec![vec![1; 32], vec![2; 32]] };
         self.add("rpc_request", &[&[3], &purge.encode_to_vec()])?;
         let step = v1::PullAck { epoch: vec![1; 16], up_to: 5 };

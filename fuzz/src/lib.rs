@@ -14,6 +14,7 @@ compile_error!("cfg(fuzzing) is missing: start `cargo xtask fuzz`, which sets it
 
 mod backup;
 mod blobs;
+mod calls;
 mod devices;
 mod errands;
 mod files;
@@ -37,6 +38,7 @@ mod wrappers;
 
 pub use backup::{backup, backup_seeds};
 pub use blobs::{message as blob_message, preface, record as blob_record};
+pub use calls::{call_packet, call_states};
 pub use devices::{device_message, device_text};
 pub use errands::{answer, errand};
 pub use files::{avatar, file_name, file_report, file_type, manifest};
@@ -46,7 +48,7 @@ pub use journal::journal;
 pub use keys::{authority, card, card_drop, invite, invite_text, recovery};
 pub use link::{conversations, file_requests, link, records, versions};
 pub use local::{control, row, settings, socks_reply, tor_control};
-pub use media::media;
+pub use media::{call_sound, media};
 pub use mesh::{actions as mesh_actions, events as mesh_events};
 pub use pasted::{bridges, code_text};
 pub use relay::{circuit, forwarded, request as rpc_request, response as rpc_response};
@@ -87,6 +89,8 @@ pub const TARGETS: &[Target] = &[
     ("group_packet", group_packet),
     ("device_message", device_message),
     ("device_text", device_text),
+    ("call_packet", call_packet),
+    ("call_states", call_states),
     ("manifest", manifest),
     ("file_report", file_report),
     ("file_name", file_name),
@@ -117,6 +121,7 @@ pub const TARGETS: &[Target] = &[
     ("bridges", bridges),
     ("backup", backup),
     ("media", media),
+    ("call_sound", call_sound),
     ("mesh_actions", mesh_actions),
     ("mesh_events", mesh_events),
     ("mesh_world", mesh_world),

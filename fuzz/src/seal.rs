@@ -150,7 +150,11 @@ pub fn body(bytes: &[u8]) {
             assert!(is_lifetime(*seconds));
             assert!(matches!(
                 **inner,
-                Body::Text(_) | Body::Reply { .. } | Body::File(_) | Body::Unknown { .. }
+                Body::Text(_)
+                    | Body::Reply { .. }
+                    | Body::File(_)
+                    | Body::Call(_)
+                    | Body::Unknown { .. }
             ));
             assert_eq!(body.wants_receipt(), inner.wants_receipt());
         }

@@ -42,7 +42,7 @@ pub fn frame_body(bytes: &[u8]) {
 /// Returns the types among which the first byte of [`frame_body`] selects.
 pub fn frame_types() -> Vec<FrameType> {
     let all = FrameType::ALL.into_iter().chain(FrameType::FILES).chain(FrameType::FRAGMENTS);
-    all.map(|(kind, _)| kind).collect()
+    all.map(|(kind, _)| kind).chain([FrameType::CALL]).collect()
 }
 
 /// Decodes a stream that arrives in these pieces. Returns its frames and the error that ended it,

@@ -44,6 +44,7 @@ pub enum Frame {
     DropFound(v1::DropFound),
     PoolWant(v1::PoolWant),
     PoolGive(v1::PoolGive),
+    Call(v1::Call),
 }
 
 impl Frame {
@@ -76,6 +77,7 @@ impl Frame {
             Self::DropFound(_) => "DropFound",
             Self::PoolWant(_) => "PoolWant",
             Self::PoolGive(_) => "PoolGive",
+            Self::Call(_) => "Call",
         }
     }
 
@@ -108,6 +110,7 @@ impl Frame {
             Self::DropFound(m) => (FrameType::DropFound, m.encode_to_vec()),
             Self::PoolWant(m) => (FrameType::PoolWant, m.encode_to_vec()),
             Self::PoolGive(m) => (FrameType::PoolGive, m.encode_to_vec()),
+            Self::Call(m) => (FrameType::Call, m.encode_to_vec()),
         };
         raw(kind as u16, &body)
     }
@@ -326,6 +329,11 @@ pub fn parse(kind: FrameType, body: &[u8]) -> StackResult<Frame> {
             fits(m.wrappers.iter().all(|wrapper| (2048..=67_584).contains(&wrapper.len())))?;
             fits(m.offers.len().is_multiple_of(8) && m.offers.len() <= 8192)?;
             Frame::PoolGive(m)
+        }
+        FrameType::Call => {
+            let m: v1::Call = message(body)?;
+            fits((1..=1280).contains(&m.data.len()))?;
+            Frame::Call(m)
         }
         FrameType::DropFound => {
             let m: v1::DropFound = message(body)?;

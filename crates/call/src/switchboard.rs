@@ -196,7 +196,7 @@ impl<R> Switchboard<R> {
         } else if device(current) != device(call) {
             call.end(State::Busy, CallOutcome::Missed, now);
         } else if current.is_silent(now) {
-            // The device has lost that call. While it is heard, this is a crossed call's last packet.
+            // The device has lost that call. Were it heard, this would be a crossed call.
             current.give_up(CallOutcome::Lost, now);
         }
     }

@@ -3,8 +3,6 @@
 //! Samples are mono, at [`RATE`], and from -1 to 1. Nothing here reads a clock or waits.
 
 mod buffer;
-#[cfg(test)]
-mod tests;
 
 use core::f32::consts::TAU;
 

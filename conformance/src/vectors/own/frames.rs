@@ -110,6 +110,7 @@ fn written(frame: &Frame) -> Value {
         Frame::Fragment(m) => {
             json!({"length": m.data.len(), "data_start": hex(&m.data[..m.data.len().min(4)])})
         }
+        Frame::Call(m) => json!({"length": m.data.len()}),
         Frame::FragmentAck(m) => json!({"received": m.received.to_string()}),
         Frame::FileStop(m) => {
             let is_paused = m.reason() == FileStopReason::Paused;

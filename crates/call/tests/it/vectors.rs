@@ -147,7 +147,6 @@ fn acceptances() -> Vec<Vector> {
     let session = secret_for(people(), [KEY_SEED, TOKEN]).accept(&device, &good).expect("valid");
     let accepted = accepting(Vector::ok("accept", &["CAL-04"], "the join of `join`"), &good);
     let mut vectors = vec![accepted.gives_hex("packet", first_packet(session))];
-    #[rustfmt::skip] // a table
     let rows = [
         ("accept-kind", "the first byte is 2", with(&good, 0, &[2])),
         ("accept-short", "a byte is missing", good[..good.len() - 1].to_vec()),
@@ -155,9 +154,21 @@ fn acceptances() -> Vec<Vector> {
         ("accept-enc", "a changed encapsulation", flipped(&good, 1)),
         ("accept-signature", "a changed signature", flipped(&good, 1121)),
         ("accept-device", "signed by another device", join(&offer, people(), [0xb1; 32])),
-        ("accept-offer", "for an offer with another token", join(&flipped(&offer, 33), people(), DEVICE_SEED)),
-        ("accept-caller", "for the same offer from another person", join(&offer, (identity(0xc1), callee), DEVICE_SEED)),
-        ("accept-callee", "for the same offer to another person", join(&offer, (caller, identity(0xc1)), DEVICE_SEED)),
+        (
+            "accept-offer",
+            "for an offer with another token",
+            join(&flipped(&offer, 33), people(), DEVICE_SEED),
+        ),
+        (
+            "accept-caller",
+            "for the same offer from another person",
+            join(&offer, (identity(0xc1), callee), DEVICE_SEED),
+        ),
+        (
+            "accept-callee",
+            "for the same offer to another person",
+            join(&offer, (caller, identity(0xc1)), DEVICE_SEED),
+        ),
     ];
     vectors.extend(rows.map(|(id, comment, join)| {
         accepting(Vector::refused(id, &["CAL-04"], comment, Verdict::Rule), &join)
@@ -179,7 +190,10 @@ fn forge(key: [u8; 32], counter: u32, plaintext: &[u8]) -> Vec<u8> {
 fn packets() -> Vec<Vector> {
     let plain =
         |state: u8, sound: usize| [&[state, 4, 0, 0, 0, 17][..], &vec![0x5a; sound]].concat();
-    let used = |state: u8, sound: usize, arrival: &str| json!({"arrival": arrival, "state": state, "flags": 4, "newest": 17, "frames": hex::encode(vec![0x5a; sound])});
+    let used = |state: u8, sound: usize, arrival: &str| {
+        let frames = hex::encode(vec![0x5a; sound]);
+        json!({"arrival": arrival, "state": state, "flags": 4, "newest": 17, "frames": frames})
+    };
     let sized = |sound| forge(KEY, 42, &plain(3, sound));
     let counted = |counters: &[(u32, &str)]| -> Vec<_> {
         counters
@@ -191,23 +205,80 @@ fn packets() -> Vec<Vector> {
         (forge(KEY, counter, &plain(code, 0)), used(counts_as, 0, "latest"))
     };
     let ignored = |bytes: Vec<u8>| vec![(bytes, Value::Null)];
-    #[rustfmt::skip] // a table
     let rows = [
         ("packet", "CAL-05", "the example of calls.md", vec![(sized(60), used(3, 60, "latest"))]),
         ("packet-longest", "CAL-05", "16 frames", vec![(sized(960), used(3, 960, "latest"))]),
-        ("packet-states", "CAL-05", "unknown states", vec![state(0, 0, 1), state(1, 15, 1), state(2, 21, 21), state(3, 22, 16), state(4, 255, 16)]),
+        (
+            "packet-states",
+            "CAL-05",
+            "unknown states",
+            vec![
+                state(0, 0, 1),
+                state(1, 15, 1),
+                state(2, 21, 21),
+                state(3, 22, 16),
+                state(4, 255, 16),
+            ],
+        ),
         ("packet-empty", "CAL-05", "no bytes", ignored(Vec::new())),
         ("packet-kind", "CAL-05", "the first byte is 3", ignored(with(&sized(60), 0, &[3]))),
-        ("packet-key", "CAL-05", "another key, as that of a reflected packet", ignored(forge([0x4c; 32], 42, &plain(3, 60)))),
+        (
+            "packet-key",
+            "CAL-05",
+            "another key, as that of a reflected packet",
+            ignored(forge([0x4c; 32], 42, &plain(3, 60))),
+        ),
         ("packet-counter", "CAL-05", "a changed counter", ignored(flipped(&sized(60), 1))),
         ("packet-tag", "CAL-05", "a changed tag", ignored(flipped(&sized(60), 86))),
-        ("packet-cut", "CAL-05", "a plaintext of 5 bytes", ignored(forge(KEY, 42, &plain(3, 0)[..5]))),
+        (
+            "packet-cut",
+            "CAL-05",
+            "a plaintext of 5 bytes",
+            ignored(forge(KEY, 42, &plain(3, 0)[..5])),
+        ),
         ("packet-part", "CAL-05", "a frame of 59 bytes", ignored(sized(59))),
         ("packet-17", "CAL-05", "17 frames", ignored(sized(1020))),
-        ("window-forged", "CAL-05", "ignored messages do not use their counter", [ignored(sized(59)), ignored(flipped(&sized(60), 86)), vec![(sized(60), used(3, 60, "latest"))]].concat()),
-        ("window-repeat", "CAL-06", "repetitions", counted(&[(0, "latest"), (0, "repeated"), (2, "latest"), (1, "late"), (1, "repeated"), (0, "repeated")])),
-        ("window-edge", "CAL-06", "63 and 64 below the highest", counted(&[(100, "latest"), (37, "late"), (36, "repeated")])),
-        ("window-jump", "CAL-06", "a jump to the last counter", counted(&[(5, "latest"), (u32::MAX, "latest"), (u32::MAX - 1, "late"), (6, "repeated")])),
+        (
+            "window-forged",
+            "CAL-05",
+            "ignored messages do not use their counter",
+            [
+                ignored(sized(59)),
+                ignored(flipped(&sized(60), 86)),
+                vec![(sized(60), used(3, 60, "latest"))],
+            ]
+            .concat(),
+        ),
+        (
+            "window-repeat",
+            "CAL-06",
+            "repetitions",
+            counted(&[
+                (0, "latest"),
+                (0, "repeated"),
+                (2, "latest"),
+                (1, "late"),
+                (1, "repeated"),
+                (0, "repeated"),
+            ]),
+        ),
+        (
+            "window-edge",
+            "CAL-06",
+            "63 and 64 below the highest",
+            counted(&[(100, "latest"), (37, "late"), (36, "repeated")]),
+        ),
+        (
+            "window-jump",
+            "CAL-06",
+            "a jump to the last counter",
+            counted(&[
+                (5, "latest"),
+                (u32::MAX, "latest"),
+                (u32::MAX - 1, "late"),
+                (6, "repeated"),
+            ]),
+        ),
     ];
     let vectors = rows.map(|(id, req, comment, steps)| {
         let (messages, results): (Vec<_>, Vec<_>) = steps.into_iter().unzip();
@@ -279,7 +350,10 @@ fn receive(vector: &Vector) -> Vec<Value> {
         };
         let Packet { state, flags, newest, frames, .. } = packet;
         let frames = hex::encode(frames.as_flattened());
-        Some(json!({"arrival": arrival, "state": state as u8, "flags": flags, "newest": newest, "frames": frames}))
+        Some(json!({
+            "arrival": arrival, "state": state as u8, "flags": flags, "newest": newest,
+            "frames": frames,
+        }))
     });
     results.map(Option::unwrap_or_default).collect()
 }

@@ -111,7 +111,8 @@ async fn wait_for_call(
                     None | Some(NodeEvent::Stopped) => return Err(node_stopped()),
                     Some(NodeEvent::Call { call }) => news = Some(*call),
                     Some(NodeEvent::Missed { .. }) => {
-                        (news, ringing, ringer) = (take_calls(session).await?, None, Ringer::default());
+                        news = take_calls(session).await?;
+                        (ringing, ringer) = (None, Ringer::default());
                     }
                     Some(_) => {}
                 },

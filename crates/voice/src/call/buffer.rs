@@ -204,9 +204,4 @@ fn pitch_period(samples: &[f32; FRAME_SAMPLES]) -> usize {
 }
 
 #[cfg(test)]
-impl JitterBuffer {
-    /// Returns the offset in ms, and the frames that wait.
-    pub(super) fn measure(&self) -> (i64, usize) {
-        ((self.now + self.decoded.len() as i64 - self.next * FRAME) / MS, self.waiting.len())
-    }
-}
+mod tests;

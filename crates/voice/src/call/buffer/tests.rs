@@ -4,7 +4,8 @@ use std::sync::LazyLock;
 
 use tortalk_testkit::speech::{Noise, babble, intelligibility, level};
 
-use super::*;
+use super::{FRAME, MS};
+use crate::call::*;
 
 static SPEECH: LazyLock<Vec<f32>> = LazyLock::new(|| babble(1, 6));
 static FRAMES: LazyLock<Vec<[u8; FRAME_BYTES]>> = LazyLock::new(|| encode(&SPEECH));
@@ -197,5 +198,12 @@ fn a_tone_repeats_without_clicks_until_it_is_stopped() {
         player.set(None);
         player.mix(&mut after);
         assert_eq!(after, [0.0; 1600]);
+    }
+}
+
+impl JitterBuffer {
+    /// Returns the offset in ms, and the frames that wait.
+    fn measure(&self) -> (i64, usize) {
+        ((self.now + self.decoded.len() as i64 - self.next * FRAME) / MS, self.waiting.len())
     }
 }
