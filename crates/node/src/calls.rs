@@ -5,7 +5,7 @@
 
 mod bridges;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, PoisonError};
 
 use tokio::sync::{Notify, mpsc, watch};
@@ -35,6 +35,7 @@ struct Shared {
 
 struct State {
     switchboard: Switchboard<ResponseSender>,
+    clients: BTreeSet<u64>,
     /// They are weak because a link closes when the engine drops its sender.
     links: BTreeMap<u64, mpsc::WeakUnboundedSender<LinkCommand>>,
     bridges: Bridges,
@@ -51,7 +52,10 @@ pub(crate) struct Client {
 
 impl Drop for Client {
     fn drop(&mut self) {
-        self.calls.update(|state, now| state.switchboard.remove_client(self.id.number(), now));
+        self.calls.update(|state, now| {
+            state.clients.remove(&self.id.number());
+            state.switchboard.remove_client(self.id.number(), now);
+        });
     }
 }
 
@@ -77,7 +81,14 @@ impl Calls {
         let (reports, mut to_pass_on) = mpsc::unbounded_channel();
         let switchboard = Switchboard::new(clock.mono());
         let (links, bridges) = Default::default();
-        let state = State { switchboard, links, bridges, reports, deadline: None };
+        let state = State {
+            switchboard,
+            clients: BTreeSet::new(),
+            links,
+            bridges,
+            reports,
+            deadline: None,
+        };
         let calls =
             Self(Arc::new(Shared { state: Mutex::new(state), clock, timer: Notify::new() }));
         let pass_on = async move {
@@ -97,11 +108,19 @@ impl Calls {
     }
 
     pub(crate) fn client(&self, id: ClientId) -> Arc<Client> {
+        self.update(|state, _| _ = state.clients.insert(id.number()));
         Arc::new(Client { id, calls: self.clone() })
     }
 
     pub(crate) fn order(&self, order: Order) {
-        self.update(|state, now| state.switchboard.order(order, now));
+        let caller = if let Order::Place(_, _, client, _) = order { Some(client) } else { None };
+        self.update(|state, now| {
+            state.switchboard.order(order, now);
+            // It has left while its offer was committed.
+            if let Some(client) = caller.filter(|client| !state.clients.contains(client)) {
+                state.switchboard.remove_client(client, now);
+            }
+        });
     }
 
     pub(crate) fn request(&self, client: ClientId, request: &Request, responder: ResponseSender) {
@@ -197,6 +216,39 @@ impl State {
                 let _stopped = self.reports.send(report);
             }
             _ => {}
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use tortalk_call::keys::OfferSecret;
+    use tortalk_call::{Peer, Reach, Setup};
+    use tortalk_model::{MailboxKey, MessageId};
+
+    use super::*;
+    use crate::control::protocol::CallState;
+    use crate::entropy::OsEntropy;
+
+    #[tokio::test]
+    async fn a_call_ends_if_its_client_has_left_before_the_commit() {
+        let ((to_engine, mut inputs), (_running, phase)) =
+            (mpsc::channel(8), watch::channel(Phase::Running));
+        let calls = Calls::start(Clock::system(), to_engine, phase);
+        let [me, other] = [1, 2].map(|byte| IdentityKey::from_bytes([byte; 32]));
+        let mut reach = Reach::default();
+        reach.peers.push(Peer::new(other, (MailboxKey::from_bytes([3; 32]), [4; 32])));
+        let (left, stays) = (calls.client(ClientId::new(1)), calls.client(ClientId::new(2)));
+        drop(left);
+        for (client, expected) in [(1, CallState::Ended), (stays.id.number(), CallState::Calling)] {
+            let setup =
+                Setup::new(client, MessageId::from_bytes([client as u8; 32]), other, reach.clone());
+            let secret = Box::new(OfferSecret::new(&me, (&me, &other), &mut OsEntropy));
+            calls.order(Order::Place(setup, secret, client, me));
+            let Some(DriverEvent::Call(Report::Status(status))) = inputs.recv().await else {
+                panic!("no status")
+            };
+            assert_eq!(status.state, expected);
         }
     }
 }

@@ -55,6 +55,10 @@ impl Bench {
         let (to_engine, inputs) = mpsc::channel(INPUTS_WAITING_MAX);
         let (sender, events) = broadcast::channel(1024);
         let transfers = runtime.block_on(async { Transfers::new(path.clone(), Clock::system()).0 });
+        let calls = runtime.block_on(async {
+            let phase = watch::channel(Phase::Running).1;
+            crate::calls::Calls::start(Clock::system(), to_engine.clone(), phase)
+        });
         let context = EngineContext {
             inputs,
             to_self: to_engine.clone(),
@@ -75,6 +79,7 @@ impl Bench {
             person: watch::channel(tortalk_keys::IdentitySecret::from_seed([1; 32]).public()).0,
             onions: Arc::default(),
             transfers,
+            calls,
             about: NodeInfo { dir: path, port: 0, started_at: unix_now() },
         };
         let node = EventLoop::new(store, profile, config, context).unwrap();

@@ -51,6 +51,7 @@ export interface EngineRequests {
   complete_emoji: [{ text: string }, EmojiCompletion];
   complete_mention: [{ group: string; text: string; cursor: number }, MentionCompletion];
   devices: [object, DevicesView];
+  current_call: [object, { call: CallView | null }];
   renew_address: [object, Address];
   add: [{ address: string; name?: string; text?: string }, { contact: ContactLine }];
   accept: [{ who: string; name?: string }, { contact: ContactLine }];
@@ -114,6 +115,7 @@ export interface EngineRequests {
   group_continue: [{ group: string }, GroupLine];
   group_join: [{ link: string }, object];
   set_avatar: [{ group?: string; data: string }, object];
+  call: [{ who: string }, { call: CallView | null }];
   file_limits: [{ who: string }, FileLimits];
   stage_file: [{ stage?: number; data: string }, { stage: number }];
   send_file: [{ to: string; path?: string; stage?: number; name?: string; caption?: string; reply_to?: string; media?: FileMedia }, Queued];
@@ -127,6 +129,12 @@ export interface EngineRequests {
   phones: [object, PhonesLine];
   set_phones: [{ on: boolean; interface?: string; renew?: boolean }, PhonesLine];
   packages: [{ copy_to?: string }, { packages: PackageLine[] }];
+  take_calls: [object, object];
+  answer: [{ call: number }, object];
+  hang_up: [{ call: number }, object];
+  mute: [{ call: number; yes: boolean }, object];
+  send_audio: [{ call: number; data: string }, object];
+  receive_audio: [{ call: number }, CallAudio];
 }
 
 export type EngineEvent =
@@ -173,7 +181,8 @@ export type EngineEvent =
   | { event: "group_item"; change: MessageChange; item: TimelineItem }
   | { event: "devices" }
   | { event: "contact_devices"; identity: string; name: string; linked: boolean }
-  | { event: "group_item_deleted"; identity: string; message_id?: string };
+  | { event: "group_item_deleted"; identity: string; message_id?: string }
+  | { event: "call"; call: CallView };
 
 export type ActionSupport = "available" | "old_version" | "not_accepted" | "not_a_contact" | "other";
 
@@ -183,6 +192,11 @@ export interface Address {
   identity: string;
   relays?: string[];
   lacks?: string[];
+}
+
+export interface AudioFrame {
+  number: number;
+  data: string;
 }
 
 export interface Author {
@@ -220,6 +234,49 @@ export interface BundlePool {
   left: number;
   is_unfinished: boolean;
   failure: string | null;
+}
+
+export interface CallAudio {
+  frames: AudioFrame[];
+  path: number;
+}
+
+export interface CallButton {
+  obstacle?: Text;
+}
+
+export type CallOutcome = "missed" | "not_reached" | "no_answer" | "cancelled" | "unavailable" | "busy" | "no_bridge" | "crossed" | "elsewhere" | "declined" | "answered" | "lost" | "other";
+
+export interface CallResult {
+  outcome: CallOutcome;
+  seconds: number;
+}
+
+export type CallRoute = "local" | "direct" | "relay" | "tor" | "other";
+
+export interface CallRow {
+  title: Text;
+  detail?: Text;
+  missed?: boolean;
+  result?: CallResult;
+}
+
+export type CallState = "calling" | "ringing" | "incoming" | "connecting" | "talking" | "reconnecting" | "ended" | "other";
+
+export interface CallView {
+  id: number;
+  identity: string;
+  name: string;
+  chat?: number;
+  state: CallState;
+  status?: Text;
+  detail?: Text;
+  route?: CallRoute;
+  since?: number;
+  muted?: boolean;
+  silent?: boolean;
+  offers_direct?: boolean;
+  result?: CallResult;
 }
 
 export type CardAction = "add_contact" | "view_group" | "open_chat" | "other";
@@ -279,6 +336,7 @@ export interface ChatView {
   pins?: PinLine[];
   waiting?: Waiting;
   face?: Face;
+  call?: CallButton;
 }
 
 export interface ClockLine {
@@ -321,7 +379,7 @@ export interface ContactRelay {
   reason?: Unreached;
 }
 
-export type ContentKind = "text" | "request" | "timer" | "deleted" | "unsupported" | "file" | "notice" | "other";
+export type ContentKind = "text" | "request" | "timer" | "deleted" | "unsupported" | "file" | "notice" | "call" | "other";
 
 export interface ConversationLine {
   identity: string;
@@ -448,7 +506,7 @@ export interface ErrandLine {
   old_relays?: string[];
 }
 
-export type ErrorKind = "bad_request" | "too_long" | "unknown_who" | "ambiguous_who" | "bad_address" | "not_a_contact" | "yourself" | "blocked" | "text_too_long" | "text_empty" | "bad_name" | "bad_card" | "card_outdated" | "no_such_message" | "no_such_request" | "not_reached" | "offline" | "no_such_network" | "store_failed" | "keys_failed" | "settings_failed" | "bad_setting" | "note_failed" | "stopping" | "busy" | "ambiguous_message" | "not_allowed" | "unsupported" | "bad_emoji" | "bad_timer" | "file_too_large" | "file_failed" | "no_file" | "no_web_app" | "location_remains" | "group_refused" | "bad_picture" | "timer_changed" | "main_device_only" | "unlinked" | "wrong_digits" | "bad_code" | "needs_consent" | "other";
+export type ErrorKind = "bad_request" | "too_long" | "unknown_who" | "ambiguous_who" | "bad_address" | "not_a_contact" | "yourself" | "blocked" | "text_too_long" | "text_empty" | "bad_name" | "bad_card" | "card_outdated" | "no_such_message" | "no_such_request" | "not_reached" | "offline" | "no_such_network" | "store_failed" | "keys_failed" | "settings_failed" | "bad_setting" | "note_failed" | "stopping" | "busy" | "ambiguous_message" | "not_allowed" | "unsupported" | "bad_emoji" | "bad_timer" | "file_too_large" | "file_failed" | "no_file" | "no_web_app" | "location_remains" | "group_refused" | "bad_picture" | "timer_changed" | "main_device_only" | "unlinked" | "wrong_digits" | "bad_code" | "needs_consent" | "no_call_support" | "no_call_route" | "in_call" | "no_such_call" | "other";
 
 export interface EvidenceLine {
   kind: string;
@@ -709,6 +767,7 @@ export interface MessageView {
   notifies?: boolean;
   line?: LineView;
   gap?: Text;
+  call?: CallRow;
 }
 
 export type MissingTor = "not_installed" | "not_tor" | "not_running" | "does_not_start" | "folder_in_use" | "settings" | "too_old" | "other";
