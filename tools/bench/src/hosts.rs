@@ -15,6 +15,7 @@ use super::Problem;
 use super::child::{parent_bound_command, spawn_parent_bound};
 
 pub(crate) mod bytes;
+mod calls;
 mod capture;
 mod holders;
 pub(crate) mod idle;

@@ -21,7 +21,7 @@ use super::safety::TOR_TIMEOUT;
 use super::tor::{
     IsolatedHost, TOR_START_TIMEOUT as TOR_PATIENCE, TorTestbed, wait_for_tor, wait_tor_working,
 };
-use super::{Host, nat, tor_invite};
+use super::{Host, calls, nat, tor_invite};
 
 #[derive(Args)]
 pub(crate) struct Options {
@@ -66,7 +66,7 @@ pub(crate) fn run(options: &Options) -> Result<bool, Problem> {
         holds &= watch.report(what, &left);
     }
     let left = watch.direct_link_requested(&compared.host, &relay)?;
-    holds &= watch.report("a contact asks for a direct link", &left);
+    holds &= watch.report("a contact asks for a direct link, calls and is called", &left);
     holds &= watch.report(
         "a Tor invite is used with Safety on",
         &tor_invite::run(&stage, &alone.host, &compared.host)?,
@@ -211,6 +211,7 @@ impl LeakTest<'_> {
     }
 
     /// A contact with Safety off asks for a direct link, to which the user has always consented.
+    /// Then each calls the other.
     fn direct_link_requested(
         &self,
         remote: &Host,
@@ -241,6 +242,11 @@ impl LeakTest<'_> {
         if link["link"]["state"] != "waiting" {
             return Err(format!("the request was answered with Safety on: {link}"));
         }
+        calls::ring(&mut contact, &mut node)?;
+        calls::talk(&mut contact, &mut node, "tor")?;
+        calls::hang_up(&mut node, &mut contact)?;
+        calls::ring(&mut node, &mut contact)?;
+        calls::talk(&mut node, &mut contact, "tor")?;
         node.stop()?;
         contact.stop()?;
         require_tor_traffic(capture.collect()?)

@@ -5,6 +5,7 @@ use std::time::{Duration, SystemTime};
 
 use serde_json::{Value, json};
 
+use super::super::calls;
 use super::super::capture::{Capture, OutgoingPackets};
 use super::internet::{RELAY_IP, RELAY_PORT, STUN_PORTS};
 use super::pair::{HOME_ROUTERS, Pair};
@@ -18,7 +19,7 @@ use crate::system::poll;
 const OBSERVATION_TIME: Duration = Duration::from_secs(12);
 const NEW_ADDRESS: &str = "192.168.1.99";
 
-const SCENARIOS: [Scenario; 7] = [
+const SCENARIOS: [Scenario; 10] = [
     ("direct link with consent, for comparison", control),
     ("direct link requested, no decision", |internet| without_consent(internet, ask)),
     ("direct link declined despite \"always\"", |internet| {
@@ -41,6 +42,26 @@ const SCENARIOS: [Scenario; 7] = [
             pair.start_transfer()?;
             pair.bob.await_state(&["asked"]).map(drop)
         })
+    }),
+    ("a call rings, and both have always consented", |internet| {
+        without_consent(internet, |pair| {
+            pair.allow_always()?;
+            calls::ring(&mut pair.alice.node, &mut pair.bob.node)
+        })
+    }),
+    ("a call is answered, and only the caller has consented", |internet| {
+        without_consent(internet, |pair| {
+            pair.alice.set_consent("always")?;
+            calls::ring(&mut pair.alice.node, &mut pair.bob.node)?;
+            calls::talk(&mut pair.alice.node, &mut pair.bob.node, "relay")
+        })
+    }),
+    ("a call is answered, and both have always consented", |internet| {
+        let mut pair = Pair::start(internet, HOME_ROUTERS)?;
+        pair.allow_always()?;
+        calls::ring(&mut pair.alice.node, &mut pair.bob.node)?;
+        calls::talk(&mut pair.alice.node, &mut pair.bob.node, "direct")?;
+        Ok("it moves to a direct link".to_owned())
     }),
     ("Safety switched on while a direct link is up", switched_on),
     ("the local address changes under a direct link", address_changed),
