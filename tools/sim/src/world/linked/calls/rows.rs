@@ -67,7 +67,8 @@ impl Callers<'_> {
                         _ => Some("is not shown"),
                     };
                     let differs = row(&main).is_some_and(|main| Some(main) != row(&rows));
-                    if let Some(fault) = fault.or(differs.then_some("differs on the main device")) {
+                    let difference = differs.then_some("differs on the main device");
+                    if let Some(fault) = fault.or(difference) {
                         let result = row(&rows).and_then(|row| row.result);
                         return Ok(Some((device, format!("call {index} {fault}: {result:?}"))));
                     }
