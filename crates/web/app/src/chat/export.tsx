@@ -45,7 +45,7 @@ async function exportChat(who: string, format: string): Promise<void> {
     const copy = content && `files/${message.message_id.slice(0, 8)}-${file!.name}`;
     if (content) contents.set(copy!, content);
     room -= content?.size ?? 0;
-    entries.push({ item, copy, time: withOffset(message.sent_at), placeholder: view.placeholder && words(view.placeholder) });
+    entries.push({ item, copy, time: withOffset(message.sent_at), placeholder: view.placeholder && [view.placeholder, ...(view.call?.detail ? [view.call.detail] : [])].map((text) => words(text)).join(" · ") });
   }
   const exported = await call("export", { chat: { conversation, format, entries } });
   if (!exported) throw new Refusal(t("error-unexpected"));
