@@ -106,9 +106,12 @@ archive_tests() {
 }
 
 # browser_tests [gate]: the gate leaves out WebKitGTK, Firefox, the older releases and the
-# slowest tests.
+# slowest tests and files.
 browser_tests() {
-    TORTALK_CHECKS=${1:-full} npm --prefix crates/web/app test
+    local slow='albums|browser-limits|daily-use|group-details|groups|notices|off-grid|relay-move'
+    local files=
+    [ "${1:-}" != gate ] || files=$(env -C crates/web/app find tests -name '*.test.js' | sort | grep -vE "/($slow)\.")
+    FILES=$files TORTALK_CHECKS=${1:-full} npm --prefix crates/web/app test
 }
 
 # show debug|release NAME [OPTION…]: `cargo xtask show` with the CLI and the relay of that build.
