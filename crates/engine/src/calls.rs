@@ -63,7 +63,7 @@ impl<D: Driver> Engine<D> {
         self.wake(batch)?;
         let person = self.resolve_conversation(who)?;
         if let Some(kind) =
-            self.call_obstacle(&person)?.or(batch.call.as_ref().map(|_| ErrorKind::InCall))
+            self.call_obstacle(&person)?.or_else(|| batch.call.as_ref().map(|_| ErrorKind::InCall))
         {
             return Err(PlanError::Refused(refusal(kind, &self.core.name_of(&person)?)));
         }

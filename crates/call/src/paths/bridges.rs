@@ -186,6 +186,6 @@ impl Stream {
         let Some((kind, opened_at)) = self.opened else { return false };
         let limit = if kind == CallRoute::Tor { 5 * SILENT_MAX } else { SILENT_MAX };
         // The other side may need a while to come back to a new one.
-        self.heard_at.map_or(now.since(opened_at) >= 3 * limit, |at| now.since(at) >= limit)
+        now >= self.heard_at.unwrap_or(opened_at + 2 * limit) + limit
     }
 }

@@ -16,6 +16,8 @@ const SIGNAL_BYTES: usize = 27;
 const SOUND_BYTES: usize = 87;
 const JOIN_BYTES: usize = 1185;
 
+type Ending<'a> = &'a dyn Fn(&mut World);
+
 // req: CAL-07
 #[test]
 fn no_sound_leaves_before_the_answer() {
@@ -101,7 +103,7 @@ fn each_ending_gives_both_sides_its_outcome() {
             world.devices[device].board.remove_client(CLIENT, MonoMillis(world.now))
         }
     };
-    let cases: [(&dyn Fn(&mut World), _, _); 6] = [
+    let cases: [(Ending<'_>, _, _); 6] = [
         (&hang_up(ADA), Cancelled, Missed),
         (&hang_up(BEN), Declined, Declined),
         (&exit(ADA), Cancelled, Missed),

@@ -39,6 +39,10 @@ export const ERROR_TEXTS: Record<string, [string, boolean]> = {
   wrong_digits: ["view-device-wrong-digits", true],
   bad_code: ["view-device-bad-code", true],
   needs_consent: ["view-device-no-tor", true],
+  no_call_support: ["view-call-unsupported", false],
+  no_call_route: ["view-call-no-route", false],
+  in_call: ["view-call-in-call", false],
+  no_such_call: ["view-call-ended", false],
 };
 
 /** The message for each state of a relay, and for a state with a reason. */
