@@ -284,6 +284,7 @@ impl Call {
         let is_due = match &self.reported {
             Some((last, _)) if last.result.is_some() => false,
             _ if status.result.is_some() => true,
+            Some((last, _)) if self.is_shown && last.number != status.number => true,
             Some((last, at)) => {
                 self.is_shown && *last != status && now.since(*at) >= REPORT_INTERVAL
             }

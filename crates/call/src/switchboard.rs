@@ -56,11 +56,13 @@ impl<R> Switchboard<R> {
                 (call.owner, call.yields) = (Some(client), me > setup.person);
                 // The engine had not heard of the current call yet.
                 match self.current() {
-                    Some(current) if current.phase == Phase::Ringing => {
-                        current.phase = Phase::Live;
-                        current.is_shown = false;
+                    Some(current) if current.phase != Phase::Ringing => call.hang_up(now),
+                    Some(current) if current.person == call.person => {
+                        core::mem::swap(&mut call.number, &mut current.number);
+                        (current.phase, current.owner) = (Phase::Answered, call.owner);
+                        call.end(State::Crossed, CallOutcome::Crossed, now);
                     }
-                    Some(_) => call.hang_up(now),
+                    Some(current) => current.end(State::Busy, CallOutcome::Missed, now),
                     None => {}
                 }
                 self.calls.push(call);

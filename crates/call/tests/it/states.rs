@@ -208,6 +208,23 @@ fn crossing_calls_become_one_without_ringing() {
     }
 }
 
+#[test]
+fn a_call_that_is_placed_as_another_begins_to_ring_ends_the_ringing() {
+    for (caller, state, outcome) in [(ADA, Talking, Crossed), (CLEO, Ringing, Missed)] {
+        let mut world = World::linked();
+        world.ring(caller, &[BEN]);
+        let ringing = world.shown(BEN).unwrap().number;
+        let placed = world.ring(BEN, &[ADA]);
+        let statuses = &world.devices[BEN].statuses;
+        assert!(
+            statuses.iter().any(|it| (it.number, it.state, it.is_shown) == (ringing, Ended, true))
+        );
+        let shown = world.shown(BEN).unwrap();
+        assert_eq!((shown.number, shown.state), (placed.0.as_bytes()[0].into(), state));
+        assert_eq!(world.outcomes(BEN), [outcome]);
+    }
+}
+
 // req: CAL-12
 #[test]
 fn a_device_that_has_lost_its_call_can_call_again() {
