@@ -109,9 +109,9 @@ archive_tests() {
 # slowest tests and files.
 browser_tests() {
     local slow='albums|browser-limits|daily-use|group-details|groups|notices|off-grid|relay-move'
-    local files=
-    [ "${1:-}" != gate ] || files=$(env -C crates/web/app find tests -name '*.test.js' | sort | grep -vE "/($slow)\.")
-    FILES=$files TORTALK_CHECKS=${1:-full} npm --prefix crates/web/app test
+    local chosen=
+    [ "${1:-}" != gate ] || chosen=$(env -C crates/web/app find tests -name '*.test.js' | sort | grep -vE "/($slow)\.")
+    FILES=$chosen TORTALK_CHECKS=${1:-full} npm --prefix crates/web/app test
 }
 
 # show debug|release NAME [OPTION…]: `cargo xtask show` with the CLI and the relay of that build.
