@@ -135,6 +135,15 @@ impl Program {
             None => Command::new(&self.path),
         };
         command.arg("--profile").arg(&profile.dir).args(["--json", "run"]);
+        let mut child = Child::spawn(&mut command)?;
+        child.wait_for("ready", |event| event["event"] == "ready")?;
+        Ok(child)
+    }
+}
+
+impl Child {
+    /// Starts any program that reads and writes lines of JSON.
+    pub(crate) fn spawn(command: &mut Command) -> Result<Self, Problem> {
         command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::inherit());
         let started = Instant::now();
         let mut process = command.spawn().map_err(|error| format!("cannot start: {error}"))?;
@@ -150,14 +159,9 @@ impl Program {
                 }
             }
         });
-        let mut child =
-            Child { process, stdin, lines, events: VecDeque::new(), next_id: 1, started };
-        child.wait_for("ready", |event| event["event"] == "ready")?;
-        Ok(child)
+        Ok(Self { process, stdin, lines, events: VecDeque::new(), next_id: 1, started })
     }
-}
 
-impl Child {
     pub(crate) fn pid(&self) -> u32 {
         self.process.id()
     }

@@ -27,6 +27,9 @@ pub(crate) mod store_and_forward;
 pub(crate) mod thin;
 mod tor;
 mod tor_invite;
+#[cfg(target_os = "linux")]
+pub(crate) mod voice;
+mod wire;
 
 /// A virtual switch for the subnet 10.77.`number`.0/24.
 pub(crate) struct Bridge {

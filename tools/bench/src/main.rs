@@ -79,6 +79,9 @@ enum Show {
     Bytes(hosts::bytes::Options),
     /// Measure files and texts on a slow, lossy link, and the traffic of idle nodes
     Thin(hosts::thin::Options),
+    /// Measure the delay, intelligibility and traffic of voice calls beside Chromium's WebRTC
+    #[cfg(target_os = "linux")]
+    Calls(hosts::voice::Options),
     /// Measure file transfers beside scp, rsync and curl
     Transfer(transfer::Options),
     /// Interrupt file transfers at random and check that each continues where it stopped
@@ -121,6 +124,8 @@ fn run(show: &Show) -> Result<ExitCode, Problem> {
         Show::Nat(options) => hosts::nat::run(options)?,
         Show::Bytes(options) => hosts::bytes::run(options)?,
         Show::Thin(options) => hosts::thin::run(options)?,
+        #[cfg(target_os = "linux")]
+        Show::Calls(options) => hosts::voice::run(options)?,
         Show::Transfer(options) => transfer::run(options)?,
         Show::Resume(options) => resume::run(options)?,
     };
@@ -134,6 +139,8 @@ fn run(show: &Show) -> Result<ExitCode, Problem> {
         | Show::Roaming(_)
         | Show::Idle(_)
         | Show::Transfer(_) => TARGET_MISSED.into(),
+        #[cfg(target_os = "linux")]
+        Show::Calls(_) => TARGET_MISSED.into(),
         Show::Nat(options) if options.measures_only_speed() => TARGET_MISSED.into(),
         Show::Thin(options) if options.measures_only_targets() => TARGET_MISSED.into(),
         _ => ExitCode::FAILURE,

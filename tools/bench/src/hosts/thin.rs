@@ -5,7 +5,6 @@
 
 mod bulk;
 mod quiet;
-mod wire;
 
 use std::path::PathBuf;
 use std::sync::atomic::{AtomicUsize, Ordering};

@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
 
-use super::wire::{ADDRESSES, Shape, Tally, Wire};
+use super::super::wire::{ADDRESSES, Shape, Tally, Wire};
 use super::{CARRYING, Host, MEETING_TIME, Stage, all_at_once, kilobytes, median, report};
 use crate::child::{Child, Profile, parent_bound_command};
 use crate::system::{Server, output};

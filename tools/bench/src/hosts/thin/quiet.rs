@@ -6,8 +6,8 @@ use std::time::Duration;
 
 use serde_json::json;
 
+use super::super::wire::{ADDRESSES, Shape, Wire};
 use super::super::{Bridge, Host, Traffic};
-use super::wire::{ADDRESSES, Shape, Wire};
 use super::{CARRYING, MEETING_TIME, Stage, all_at_once, kilobytes, median, report};
 use crate::Problem;
 use crate::child::wait_registered;

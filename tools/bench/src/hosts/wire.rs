@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 
-use super::super::{Host, wait_until_stable};
+use super::{Host, ip, wait_until_stable};
 use crate::Problem;
 
 /// The addresses of the two hosts.
@@ -23,8 +23,12 @@ pub(super) struct Shape {
 }
 
 impl Shape {
-    pub(super) const LAN: Self =
-        Self { kbit: 100_000, delay: Duration::from_millis(1), loss_percent: 0, seed: 0 };
+    pub(super) const LAN: Self = Self::fast(Duration::from_millis(1), 0, 0);
+
+    /// 100 Mbit/s.
+    pub(super) const fn fast(delay: Duration, loss_percent: usize, seed: u64) -> Self {
+        Self { kbit: 100_000, delay, loss_percent, seed }
+    }
 
     /// A round trip of 600 ms, and 5 % loss.
     pub(super) const fn thin(kbit: u64, seed: u64) -> Self {
@@ -76,31 +80,50 @@ fn tcp_segment(frame: &[u8]) -> Option<&[u8]> {
 /// Two hosts and the cable between them.
 pub(super) struct Wire {
     pub(super) hosts: [Host; 2],
-    tally: Arc<Mutex<Tally>>,
+    cable: Cable,
 }
 
 impl Wire {
-    /// Returns once both hosts can use their IPv4 and IPv6 addresses.
     pub(super) fn new(shape: Shape) -> Result<Self, Problem> {
-        let wire = Self { hosts: [Host::new()?, Host::new()?], tally: Arc::default() };
-        let devices = connect(shape, &wire.tally)?;
-        for ((host, device), address) in wire.hosts.iter().zip(&devices).zip(ADDRESSES) {
-            super::super::ip(&["link", "set", device, "netns", &host.pid().to_string()])?;
-            host.shell(&format!(
-                "ip link set {device} name lan0 && ip addr add {address}/24 dev lan0 && \
-                 ip link set lan0 up"
-            ))?;
-        }
-        for host in &wire.hosts {
-            let look = || host.shell("ip -6 addr show dev lan0 tentative");
-            wait_until_stable("an IPv6 address", Duration::from_secs(1), look, String::is_empty)?;
-        }
-        Ok(wire)
+        let hosts = [Host::new()?, Host::new()?];
+        Ok(Self { cable: Cable::lay(shape, "lan0", hosts.each_ref(), ADDRESSES)?, hosts })
     }
 
     /// Returns the traffic since the last call.
     pub(super) fn take_tally(&self) -> Tally {
-        std::mem::take(&mut lock(&self.tally))
+        self.cable.take_tally()
+    }
+}
+
+/// A cable, which lasts as long as its hosts.
+pub(super) struct Cable(Arc<Mutex<Tally>>);
+
+impl Cable {
+    /// Gives both hosts the interface `name`. Returns once they can use IPv4 and IPv6 on it.
+    pub(super) fn lay(
+        shape: Shape,
+        name: &str,
+        hosts: [&Host; 2],
+        addresses: [&str; 2],
+    ) -> Result<Self, Problem> {
+        let tally = Arc::default();
+        for ((host, device), address) in hosts.iter().zip(connect(shape, &tally)?).zip(addresses) {
+            ip(&["link", "set", &device, "netns", &host.pid().to_string()])?;
+            host.shell(&format!(
+                "ip link set {device} name {name} && ip addr add {address}/24 dev {name} && \
+                 ip link set {name} up"
+            ))?;
+        }
+        for host in hosts {
+            let look = || host.shell(&format!("ip -6 addr show dev {name} tentative"));
+            wait_until_stable("an IPv6 address", Duration::from_secs(1), look, String::is_empty)?;
+        }
+        Ok(Self(tally))
+    }
+
+    /// Returns the traffic since the last call.
+    pub(super) fn take_tally(&self) -> Tally {
+        std::mem::take(&mut lock(&self.0))
     }
 }
 
