@@ -221,7 +221,7 @@ async fn push_is_announced_and_sixteen_changes_are_answered_in_order() {
     let (relay, other) = (start(folder.path(), &service), PushService::start());
     let question = v1::GetInfoRequest { nonce: vec![1; 32], authority: relay.authority.to_bytes() };
     let info = relay.client().await.get_info(question).await.unwrap();
-    assert_eq!(info.metadata().get("tortalk-features").unwrap(), "push,errands");
+    assert_eq!(info.metadata().get("tortalk-features").unwrap(), "push,errands,calls");
 
     let (mut stream, first) = subscribe(&relay, &Owner::new(1), SetPush::default()).await;
     assert_eq!(first, Ok(PushResult::Accepted));
