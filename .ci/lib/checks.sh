@@ -108,7 +108,8 @@ archive_tests() {
 # browser_tests [gate]: the gate leaves out WebKitGTK, Firefox, the older releases and the
 # slowest tests and files.
 browser_tests() {
-    local slow='albums|browser-limits|daily-use|group-details|groups|notices|off-grid|relay-move'
+    local slow='albums|browser-limits|daily-use|devices|first-contact|group-chat|group-details|groups'
+    slow+='|media|notices|off-grid|relay-move|views'
     local chosen=
     [ "${1:-}" != gate ] || chosen=$(env -C crates/web/app find tests -name '*.test.js' | sort | grep -vE "/($slow)\.")
     FILES=$chosen TORTALK_CHECKS=${1:-full} npm --prefix crates/web/app test
