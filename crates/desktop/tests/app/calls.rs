@@ -19,7 +19,7 @@ fn current_call(peer: &TestPeer) -> u64 {
 fn an_incoming_call_is_declined_and_another_is_missed() {
     let home = tempfile::tempdir().expect("a folder");
     let (mut alice, bob) = friends(home.path(), "alice");
-    // Otherwise it would ring on the speakers of whoever runs the tests.
+    // Otherwise it would ring on the developer's speakers.
     request(&home.path().join("alice"), Request::SetMuted { who: "Bob".into(), yes: true });
 
     bob.request(Request::Call { who: "Alice".into() });

@@ -51,7 +51,7 @@ pub(super) struct Phones {
     pub(super) failure: Option<Violation>,
 }
 
-/// What has really happened to one offer. A person has the number of their main device.
+/// The true history of one offer. A person has the number of their main device.
 pub(super) struct Call {
     pub(super) offer: MessageId,
     /// The device that calls.

@@ -194,7 +194,7 @@ fn device_menu(ui: &Ui, from: Rect, scene: ViewContext<'_>, out: &mut Vec<Action
         let (rect, _) = ui.allocate_exact_size([ui.available_width(), 28.0].into(), Sense::hover());
         let (at, soft) = (LayoutDirection::of(ui).start(rect, 12.0), theme::of(ui).soft);
         widgets::line_label(ui, at, Anchor::Start, Typography::Label, soft, &title, rect.width());
-        // The system's default stands in for a device that is unplugged.
+        // The system's default replaces a device that is unplugged.
         let stored = field(&mut changed).clone();
         let current = if all.iter().any(|(id, _)| *id == stored) { &*stored } else { "" };
         let default = [(String::new(), words.tr("call-default-device").into_owned())];

@@ -46,7 +46,7 @@ pub(super) struct Studio {
     conversation: [Vec<f32>; 2],
 }
 
-/// What was spoken and what was heard, for each direction.
+/// The spoken and the heard sound, for each direction.
 pub(super) struct Recording {
     directions: Vec<(Vec<f32>, Vec<f32>)>,
     kbit_per_s: f64,

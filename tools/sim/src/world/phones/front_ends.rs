@@ -26,7 +26,7 @@ const LAG_MAX_MS: u64 = 4 * SECOND;
 const SPOKEN: u8 = 1;
 const PRIVATE: u8 = 2;
 
-/// What a user can do with the call on their screen.
+/// A user's action on the call on their screen.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(in crate::world) enum Button {
     Answer,

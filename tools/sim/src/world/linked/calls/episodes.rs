@@ -1,4 +1,4 @@
-//! What people do around a call, and what they expect of it on a healthy route.
+//! People's actions around a call, and their expectations of it on a healthy route.
 
 use tortalk_api::protocol::{CallOutcome, CallState, Request, RequestError};
 use tortalk_model::InstanceId;
