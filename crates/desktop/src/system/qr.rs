@@ -58,6 +58,7 @@ pub fn read(
             Source::Clipboard => clipboard::read().and_then(|copied| match copied {
                 #[cfg(target_os = "linux")]
                 Copied::Encoded(bytes) => scan(&worker, &bytes),
+                #[cfg(not(target_os = "linux"))]
                 Copied::Pixels(gray) => Ok(tortalk_qr::find(gray)),
                 Copied::File(path) => read_file(&worker, &path),
             }),

@@ -4,7 +4,6 @@ use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
 
 use arboard::{Clipboard, ImageData};
-use tortalk_qr::Gray;
 
 use super::ReadError;
 use crate::system::{Picture, Unsupported};
@@ -14,7 +13,8 @@ pub(super) enum Copied {
     /// The bytes of a picture file.
     #[cfg(target_os = "linux")]
     Encoded(Vec<u8>),
-    Pixels(Gray),
+    #[cfg(not(target_os = "linux"))]
+    Pixels(tortalk_qr::Gray),
     File(PathBuf),
 }
 
@@ -43,12 +43,8 @@ pub(super) fn copy(picture: Picture) -> Result<(), Unsupported> {
 
 /// Returns the clipboard's image, or else its first file.
 pub(super) fn read() -> Result<Copied, ReadError> {
-    #[cfg(target_os = "linux")]
-    if let Some(bytes) = x11_image().or_else(crate::system::wayland_clipboard::image) {
-        return Ok(Copied::Encoded(bytes));
-    }
-    if let Ok(copied) = with_clipboard(Clipboard::get_image) {
-        return Ok(Copied::Pixels(Gray::of_rgba([copied.width, copied.height], &copied.bytes)));
+    if let Some(image) = image() {
+        return Ok(image);
     }
     let file = files().into_iter().next();
     let text = || file_of(&with_clipboard(Clipboard::get_text).ok()?);
@@ -69,16 +65,22 @@ pub(super) fn files() -> Vec<PathBuf> {
     paths.into_iter().map(without_host).collect()
 }
 
+/// Never asks arboard, which knows only PNG and would decode it in this process. A Wayland
+/// compositor without a data-control protocol still shares its clipboard through Xwayland.
 #[cfg(target_os = "linux")]
-fn x11_clipboard() -> Option<crate::system::selection::Selection> {
-    let is_x11 = std::env::var_os("WAYLAND_DISPLAY").is_none();
-    is_x11.then(crate::system::selection::Selection::clipboard)?.ok()
+fn image() -> Option<Copied> {
+    crate::system::wayland_clipboard::image().or_else(x11_image).map(Copied::Encoded)
 }
 
-/// Reads an image without arboard, which knows only PNG and would decode it in this process.
+#[cfg(not(target_os = "linux"))]
+fn image() -> Option<Copied> {
+    let image = with_clipboard(Clipboard::get_image).ok()?;
+    Some(Copied::Pixels(tortalk_qr::Gray::of_rgba([image.width, image.height], &image.bytes)))
+}
+
 #[cfg(target_os = "linux")]
 fn x11_image() -> Option<Vec<u8>> {
-    let clipboard = x11_clipboard()?;
+    let clipboard = crate::system::selection::Selection::clipboard().ok()?;
     let format = clipboard.image_format(&clipboard.formats().ok()?)?;
     Some(clipboard.read(format, tortalk_media::INPUT_BYTES_MAX).unwrap_or_default())
 }
@@ -88,7 +90,8 @@ fn x11_image() -> Option<Vec<u8>> {
 fn x11_files() -> Option<Vec<PathBuf>> {
     const FORMAT: &str = "text/uri-list";
     const BYTES_MAX: usize = 16 << 20;
-    let clipboard = x11_clipboard()?;
+    let is_x11 = std::env::var_os("WAYLAND_DISPLAY").is_none();
+    let clipboard = is_x11.then(crate::system::selection::Selection::clipboard)?.ok()?;
     clipboard.formats().ok()?.contains(&clipboard.atom(FORMAT).ok()?).then_some(())?;
     let list = String::from_utf8(clipboard.read(FORMAT, BYTES_MAX).ok()?).ok()?;
     Some(list.lines().filter(|uri| uri.starts_with("file://")).filter_map(file_of).collect())
@@ -135,7 +138,8 @@ mod tests {
         Ok(match super::read()? {
             #[cfg(target_os = "linux")]
             Copied::Encoded(bytes) => scan_here(&bytes),
-            Copied::Pixels(_) => panic!("it was decoded outside the worker"),
+            #[cfg(not(target_os = "linux"))]
+            Copied::Pixels(gray) => tortalk_qr::find(gray),
             Copied::File(path) => scan_here(&std::fs::read(path).expect("our own file")),
         })
     }
