@@ -9,6 +9,7 @@
 //! connections. Then existing forbidden connections are closed without sending another packet. Only
 //! then is Safety reported as on.
 
+mod closing;
 mod direct;
 mod guarded;
 mod happy_eyeballs;

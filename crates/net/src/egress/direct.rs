@@ -87,7 +87,7 @@ pub(crate) struct LeaseGuard {
     _route: RouteEntry,
     revoked: Revoked,
     is_cut: bool,
-    _lease: Arc<Lease>,
+    lease: Arc<Lease>,
 }
 
 impl LeaseGuard {
@@ -95,7 +95,7 @@ impl LeaseGuard {
         let lease = Arc::new(lease);
         let watched = Arc::clone(&lease);
         let revoked = Box::pin(async move { watched.revoked().await });
-        Self { _route: route, revoked, is_cut: false, _lease: lease }
+        Self { _route: route, revoked, is_cut: false, lease }
     }
 }
 
@@ -113,5 +113,11 @@ impl StreamGuard<TcpStream> for LeaseGuard {
 
     fn is_revoked(&self) -> bool {
         self.is_cut
+    }
+
+    fn on_close(&mut self, stream: &TcpStream) {
+        if !self.is_cut {
+            self.lease.close(&SockRef::from(stream));
+        }
     }
 }

@@ -22,6 +22,9 @@ pub(crate) trait StreamGuard<S>: Unpin {
     fn is_revoked(&self) -> bool {
         false
     }
+
+    /// Called just before the stream is dropped.
+    fn on_close(&mut self, _stream: &S) {}
 }
 
 /// A stream with its guard.
@@ -42,6 +45,7 @@ impl<S, G: StreamGuard<S>> Drop for Guarded<S, G> {
     /// discard the data that is still unsent.
     fn drop(&mut self) {
         drop(self.guard.poll_allowed(&self.stream, &mut Context::from_waker(Waker::noop())));
+        self.guard.on_close(&self.stream);
     }
 }
 

@@ -10,7 +10,7 @@ use tokio::net::{TcpListener, TcpStream};
 use tortalk_discovery::interfaces::Interface;
 
 use super::direct::Segments;
-use super::{Egress, Endpoints, Lease, set_abortive_close};
+use super::{Egress, Endpoints, Lease};
 use crate::links::listener::listen_on;
 
 /// The delay before accepting again when the system is out of file descriptors.
@@ -29,14 +29,13 @@ pub struct LanListener {
 pub struct LanConnection {
     stream: TcpStream,
     peer: SocketAddr,
-    guard: ResetGuard,
+    guard: CloseGuard,
 }
 
-/// Closes a connection that is no longer allowed with a reset, so that buffered data is not sent.
-struct ResetGuard {
+/// Closes a connection through its lease, so that no buffered data is sent against the rules.
+struct CloseGuard {
     /// A second handle, which keeps the socket open until the guard has looked.
     socket: Socket,
-    egress: Arc<Egress>,
     lease: Lease,
 }
 
@@ -71,7 +70,7 @@ impl Egress {
             return Err(io::ErrorKind::Unsupported.into());
         }
         let (stream, lease) = self.connect_directly(peer, Segments::Full).await?;
-        LanConnection::new(stream, peer, self, lease)
+        LanConnection::new(stream, peer, lease)
     }
 }
 
@@ -101,7 +100,7 @@ impl LanListener {
             if self.interface.contains(peer.ip())
                 && let Some(lease) = self.egress.admit(&stream, peer)
                 && stream.set_nodelay(true).is_ok()
-                && let Ok(connection) = LanConnection::new(stream, peer, &self.egress, lease)
+                && let Ok(connection) = LanConnection::new(stream, peer, lease)
             {
                 return Some(connection);
             }
@@ -110,14 +109,9 @@ impl LanListener {
 }
 
 impl LanConnection {
-    fn new(
-        stream: TcpStream,
-        peer: SocketAddr,
-        egress: &Arc<Egress>,
-        lease: Lease,
-    ) -> io::Result<Self> {
+    fn new(stream: TcpStream, peer: SocketAddr, lease: Lease) -> io::Result<Self> {
         let socket = SockRef::from(&stream).try_clone()?;
-        Ok(Self { stream, peer, guard: ResetGuard { socket, egress: Arc::clone(egress), lease } })
+        Ok(Self { stream, peer, guard: CloseGuard { socket, lease } })
     }
 
     /// The other end's address.
@@ -136,10 +130,8 @@ impl LanConnection {
     }
 }
 
-impl Drop for ResetGuard {
+impl Drop for CloseGuard {
     fn drop(&mut self) {
-        if !self.egress.allows(self.lease.endpoints()) {
-            set_abortive_close(&SockRef::from(&self.socket));
-        }
+        self.lease.close(&SockRef::from(&self.socket));
     }
 }

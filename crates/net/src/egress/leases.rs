@@ -72,6 +72,11 @@ impl Lease {
         &self.ends
     }
 
+    /// Returns another lease for the same connection, unless the rules forbid it by now.
+    pub(super) fn renew(&self) -> Option<Self> {
+        self.egress.lease(self.ends.clone())
+    }
+
     /// Records the source address chosen by the OS.
     pub(super) fn set_local_ip(&mut self, ip: IpAddr) {
         if let Endpoints::Addresses { local, .. } = &mut self.ends {

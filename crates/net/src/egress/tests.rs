@@ -253,6 +253,46 @@ fn what_is_open_is_cut_before_safety_is_on() {
     });
 }
 
+// req: TOR-08
+#[test]
+#[ignore = "needs network namespaces"]
+fn a_closed_connection_delivers_its_last_bytes_unless_safety_comes_first() {
+    const NAME: &str =
+        "egress::tests::a_closed_connection_delivers_its_last_bytes_unless_safety_comes_first";
+    if !namespace::is_inside() {
+        return namespace::run(NAME);
+    }
+    run(async {
+        let (outlet, usable) = in_namespace(false);
+        let listener = TcpListener::bind("10.77.0.1:0").await.unwrap();
+        let port = listener.local_addr().unwrap().port();
+        let authority = Authority::new(RelayHost::Name("10.77.0.1".into()), port).unwrap();
+        // The peer does not read, so most of what was written is still in our kernel.
+        let close_with_backlog = async || {
+            let connected = outlet.connect(&authority, &authority, &Credentials::generate()).await;
+            let (mut ours, mut written) = (connected.unwrap(), 0);
+            while let Ok(count) = timeout(Duration::from_secs(1), ours.write(&[7; 65_536])).await {
+                written += count.unwrap();
+            }
+            (listener.accept().await.unwrap().0, written)
+        };
+
+        let (mut peer, written) = close_with_backlog().await;
+        assert_eq!(peer.read_to_end(&mut Vec::new()).await.unwrap(), written);
+        drop(peer);
+        let released = outlet.leases.wait_until_none(|_| true);
+        timeout(DEADLINE / 2, released).await.expect("the peer's close ends it");
+
+        let ((mut peer, written), mut received) = (close_with_backlog().await, Vec::new());
+        let interfaces = tortalk_discovery::interfaces::all().expect("interfaces");
+        usable.send_replace(Usable::with_safety(interfaces, |_| false));
+        timeout(DEADLINE / 2, outlet.switch(true)).await.unwrap();
+        let end = peer.read_to_end(&mut received).await.unwrap_err();
+        assert_eq!(end.kind(), io::ErrorKind::ConnectionReset);
+        assert!(received.len() < written);
+    });
+}
+
 // req: TOR-12
 #[test]
 #[ignore = "needs network namespaces"]

@@ -227,7 +227,7 @@ impl Driver {
             Err(error) => {
                 tracing::debug!(link = self.id.0, %error, "link setup failed");
                 up.map(|up| up.send(Err(error)));
-                return;
+                return self.stream.close(lease);
             }
         };
         drop(ticket);
@@ -263,6 +263,7 @@ impl Driver {
         if let CloseMode::Flush = end {
             let _slow = tokio::time::timeout(FLUSH_MAX, self.flush()).await;
         }
+        self.stream.close(lease);
     }
 
     /// Runs the handshake, bounded by the link state machine's timeout.

@@ -94,6 +94,13 @@ impl LinkStream {
         }
     }
 
+    /// Closes it in the usual way, but within the reach of Safety.
+    pub(super) fn close(self, lease: Option<&Lease>) {
+        if let (Self::Socket(socket), Some(lease)) = (&self, lease) {
+            lease.close(&SockRef::from(socket));
+        }
+    }
+
     pub(super) fn local_ip(&self) -> Option<IpAddr> {
         match self {
             Self::Socket(socket) => socket.local_ip(),
