@@ -50,6 +50,10 @@ impl App {
             Some(call) => sound.ringer.follow(&sound.phone, call),
             None => sound.ringer = Ringer::default(),
         }
+        // The user needs a way to end a call, and to answer one if there is no tray icon to click.
+        if own.is_some() || state.incoming_call().is_some() && !self.platform.has_tray() {
+            self.visibility.open_minimized();
+        }
         self.announce_call();
     }
 

@@ -42,6 +42,9 @@ impl App {
             self.request_quit(ctx);
         } else if self.state.refuse_to_close() {
             self.visibility.keep_open(ctx, None);
+        } else if self.state.own_call().is_some() {
+            // Without a window, nothing would show that the microphone is open.
+            self.visibility.minimize(ctx);
         } else if self.platform.has_tray() {
             self.visibility.hide_in_tray(ctx);
             return true;

@@ -181,6 +181,20 @@ impl Visibility {
         self.raise(ctx, None);
     }
 
+    /// Minimises the window instead of closing it.
+    pub(super) fn minimize(&mut self, ctx: &Context) {
+        self.question = None;
+        ctx.send_viewport_cmd(ViewportCommand::CancelClose);
+        ctx.send_viewport_cmd(ViewportCommand::Minimized(true));
+    }
+
+    /// Gives a hidden app a place in the taskbar, without showing what is in its window.
+    pub(super) fn open_minimized(&mut self) {
+        if self.is_hidden() {
+            self.request = Some(WindowRequest { activation_token: None, minimized: true });
+        }
+    }
+
     pub(super) fn hide_in_tray(&mut self, ctx: &Context) {
         (self.question, self.relies_on_tray) = (None, true);
         self.close(ctx);
@@ -194,7 +208,7 @@ impl Visibility {
         let missing_for = self.tray_missing_since.get_or_insert_with(Instant::now).elapsed();
         match TRAY_GRACE.checked_sub(missing_for) {
             Some(left) => ctx.request_repaint_after(left),
-            None => self.request = Some(WindowRequest { activation_token: None, minimized: true }),
+            None => self.open_minimized(),
         }
     }
 }

@@ -11,10 +11,6 @@ fn spawn_hidden<'a>(desktop: &'a Desktop, profile: &Profile) -> App<'a> {
     desktop.spawn(desktop.app_command(profile).arg("--hidden"))
 }
 
-fn is_minimized(app: &App<'_>) -> bool {
-    app.window_property("_NET_WM_STATE").contains("_NET_WM_STATE_HIDDEN")
-}
-
 /// Opens the settings and waits until the app knows of the tray.
 fn wait_for_tray(app: &App<'_>) {
     app.wait_for("Settings");
@@ -47,7 +43,7 @@ fn hidden_without_a_tray_starts_minimized() {
     let desktop = Desktop::new();
     let alice = desktop.profile("Alice");
     let app = spawn_hidden(&desktop, &alice);
-    wait_until("a minimised window", || is_minimized(&app) && !app.is_mapped());
+    wait_until("a minimised window", || app.is_minimized() && !app.is_mapped());
 
     assert!(desktop.spawn(&mut desktop.app_command(&alice)).wait_for_exit().success());
     wait_until("the window to be raised", || app.is_mapped() && app.is_active());
@@ -91,7 +87,7 @@ fn a_minimized_window_does_not_withdraw_the_notification_that_nothing_arrives() 
     alice.create("Alice", Some("correct horse battery"));
     let app = spawn_hidden(&desktop, &alice);
     let notification = notifications.wait_for("No messages can arrive yet");
-    wait_until("a minimised window", || is_minimized(&app) && !app.is_mapped());
+    wait_until("a minimised window", || app.is_minimized() && !app.is_mapped());
     assert!(!notifications.all()[0].closed);
 
     notifications.click(&notification, None);
@@ -180,7 +176,7 @@ fn the_window_returns_when_the_tray_disappears() {
     app.close_window();
     wait_eq(|| app.window(), None);
     drop(tray);
-    wait_until("a minimised window", || is_minimized(&app));
+    wait_until("a minimised window", || app.is_minimized());
 }
 
 #[test]

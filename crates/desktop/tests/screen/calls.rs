@@ -80,7 +80,7 @@ fn a_call_rings_in_the_tray_carries_sound_and_releases_the_microphone() {
     });
 
     app.close_window();
-    wait_eq(|| app.window(), None);
+    wait_until("a minimised window", || app.is_minimized());
     assert_eq!(current_call(&bob).map(|call| call.state), Some(CallState::Talking));
     wait_eq(|| streams("source-outputs"), 1);
     bob.ask(Request::HangUp { call });
@@ -95,4 +95,20 @@ fn a_call_rings_in_the_tray_carries_sound_and_releases_the_microphone() {
     assert_eq!(streams("source-outputs"), 1);
     app.quit();
     wait_eq(|| (current_call(&bob), streams("source-outputs")), (None, 0));
+}
+
+#[test]
+#[ignore = "slow: real windows"]
+fn without_a_tray_a_call_brings_the_window_back_minimized() {
+    let desktop = Desktop::new();
+    let alice = desktop.profile("Alice");
+    let bob = alice.add_contact("Bob");
+    let app = desktop.launch(&alice);
+    app.wait_for("Bob");
+    app.close_window();
+    app.click("Keep running");
+    wait_eq(|| app.window(), None);
+    wait_until("the link", || bob.status().contacts_linked == 1);
+    bob.ask(Request::Call { who: alice.status().identity });
+    wait_until("a minimised window", || app.is_minimized());
 }

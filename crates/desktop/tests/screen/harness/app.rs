@@ -127,6 +127,10 @@ impl App<'_> {
         self.window_info().is_some_and(|info| field(&info, "Map State") == Some("IsViewable"))
     }
 
+    pub(crate) fn is_minimized(&self) -> bool {
+        self.window_property("_NET_WM_STATE").contains("_NET_WM_STATE_HIDDEN")
+    }
+
     /// True if the window has the keyboard focus.
     pub(crate) fn is_active(&self) -> bool {
         let pid = self.desktop.run("xdotool", &["getwindowfocus", "getwindowpid"]);
