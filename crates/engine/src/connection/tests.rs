@@ -144,3 +144,31 @@ fn a_link_says_bye_at_its_maximum_age() {
     let bye = Frame::Bye(Bye { reason: ByeReason::Age });
     assert_eq!(peer.take_frames().expect("a frame").frames, [bye]);
 }
+
+/// Returns the first byte of each packet of a call that has arrived.
+fn call_data(receiver: &mut Connection) -> Vec<u8> {
+    assert!(receiver.take_frames().is_none(), "the packets of calls bypass the engine");
+    receiver.take_call_data().map(|data| data[0]).collect()
+}
+
+#[test]
+fn a_congested_link_drops_the_packets_of_a_call() {
+    let (mut sender, mut receiver) = linked();
+    let late = START + Duration::from_millis(400);
+    sender.send_call_data(vec![1], START);
+    sender.poll(START).expect("it is open");
+    sender.send_call_data(vec![2], MonoMillis(late.0 - 1));
+    sender.send_call_data(vec![3], late);
+    deliver(&mut sender, &mut receiver, late);
+    sender.send_call_data(vec![4], late);
+    deliver(&mut sender, &mut receiver, late);
+    assert_eq!(call_data(&mut receiver), [1, 2, 4]);
+}
+
+#[test]
+fn only_the_newest_packets_of_a_burst_are_kept() {
+    let (mut sender, mut receiver) = linked();
+    (0..100).for_each(|number| sender.send_call_data(vec![number], START));
+    deliver(&mut sender, &mut receiver, START);
+    assert_eq!(call_data(&mut receiver), Vec::from_iter(36..100));
+}
