@@ -16,6 +16,8 @@ use crate::{Action, Reach, Report, Route, Setup, Side, Status};
 /// Each pair has the time without a packet that ends a state, without Tor and with it.
 const JOINING_MAX: [Duration; 2] = [Duration::from_secs(10), Duration::from_secs(30)];
 const RINGING_SILENCE_MAX: [Duration; 2] = [Duration::from_secs(5), Duration::from_secs(15)];
+/// A device that has joined and is silent for this long has stopped ringing, and cannot join again.
+const CALLING_SILENCE_MAX: [Duration; 2] = [Duration::from_secs(15), Duration::from_secs(30)];
 const TALKING_SILENCE_MAX: [Duration; 2] = [Duration::from_secs(30), Duration::from_secs(60)];
 /// The silence that the user is told of, and the interval at which a new link is then sought.
 const RECONNECTING_AFTER: Duration = Duration::from_secs(2);
@@ -229,7 +231,11 @@ impl Call {
             Phase::Calling => {
                 let is_lost =
                     |leg: &Leg| leg.hopeless_since.is_some_and(|at| now.since(at) >= HOPELESS_MAX);
-                let is_out = |leg: &Leg| leg.has_ended() || leg.theirs == Some(State::Unavailable);
+                let is_out = |leg: &Leg| {
+                    leg.has_ended()
+                        || leg.theirs == Some(State::Unavailable)
+                        || leg.is_joined() && self.is_overdue(leg, CALLING_SILENCE_MAX, now)
+                };
                 is_unanswered || self.legs.iter().all(|leg| is_out(leg) || is_lost(leg))
             }
             Phase::Joining => is_silent_for(JOINING_MAX),

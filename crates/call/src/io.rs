@@ -110,6 +110,8 @@ pub struct BridgeTarget {
 pub enum BridgeFailure {
     /// The relay has no bridges, and is not asked again in this call.
     Unsupported,
+    /// The relay has no room for another bridge now.
+    Full,
     /// Anything else, which a new attempt may overcome.
     Temporary,
 }

@@ -132,7 +132,7 @@ impl Paths {
     }
 
     pub(crate) fn lacks_bridges(&self) -> bool {
-        self.bridges.are_unsupported()
+        self.bridges.are_refused()
     }
 
     /// Returns the time since the last packet, or since the start.

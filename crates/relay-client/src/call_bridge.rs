@@ -75,6 +75,9 @@ impl BridgeReader {
             Response::Status(status) if status.code == code::UNIMPLEMENTED => {
                 return Some(BridgeEvent::Closed(BridgeFailure::Unsupported));
             }
+            Response::Status(status) if status.code == code::RESOURCE_EXHAUSTED => {
+                return Some(BridgeEvent::Closed(BridgeFailure::Full));
+            }
             Response::Status(_) => return Some(BridgeEvent::Closed(BridgeFailure::Temporary)),
         };
         match decode::<v1::JoinBridgeResponse, _>(bytes) {
@@ -112,11 +115,11 @@ mod tests {
     }
 
     #[test]
-    fn only_an_unknown_method_means_no_bridges() {
+    fn a_missing_method_and_a_limit_are_told_from_other_failures() {
         let read = |code| BridgeReader::default().read(Response::Status(Status::new(code, None)));
         let unsupported = Some(BridgeEvent::Closed(BridgeFailure::Unsupported));
         assert_eq!(read(code::UNIMPLEMENTED), unsupported);
         assert_eq!(read(code::OK), FAILED);
-        assert_eq!(read(code::RESOURCE_EXHAUSTED), FAILED);
+        assert_eq!(read(code::RESOURCE_EXHAUSTED), Some(BridgeEvent::Closed(BridgeFailure::Full)));
     }
 }

@@ -123,7 +123,7 @@ pub enum CallOutcome {
     Unavailable,
     /// The other person is in another call.
     Busy,
-    /// The other person's relays do not carry calls.
+    /// The other person's relays do not carry calls, or are at their limit.
     NoBridge,
     /// Both called at once, and the other call was used.
     Crossed,

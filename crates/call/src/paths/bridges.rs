@@ -38,7 +38,8 @@ struct Bridge {
     stream: Option<Stream>,
     retry_at: MonoMillis,
     failures: u8,
-    is_unsupported: bool,
+    /// The reason that the latest attempt has ended.
+    failure: Option<BridgeFailure>,
 }
 
 struct Stream {
@@ -105,7 +106,7 @@ impl Bridges {
         let has_worked = bridge.stream.take().is_some_and(|stream| stream.heard_at.is_some());
         bridge.retry_at = if has_worked { now } else { now + RETRY_AFTER };
         bridge.failures = bridge.failures.saturating_add(1);
-        bridge.is_unsupported = failure == BridgeFailure::Unsupported;
+        bridge.failure = Some(failure);
     }
 
     /// Returns true if every relay has failed, or there is none.
@@ -113,9 +114,12 @@ impl Bridges {
         self.all.iter().all(Bridge::has_failed)
     }
 
-    /// Returns true if there are relays, and none of them has bridges.
-    pub(super) fn are_unsupported(&self) -> bool {
-        !self.all.is_empty() && self.all.iter().all(|bridge| bridge.is_unsupported)
+    /// Returns true if there are relays, and each of them has no bridges or none to spare.
+    pub(super) fn are_refused(&self) -> bool {
+        let is_refused = |bridge: &Bridge| {
+            matches!(bridge.failure, Some(BridgeFailure::Unsupported | BridgeFailure::Full))
+        };
+        !self.all.is_empty() && self.all.iter().all(is_refused)
     }
 
     // req: CAL-14, CAL-15
@@ -138,7 +142,7 @@ impl Bridges {
             let retry_at =
                 bridge.retry_at + if is_spare { SPARE_RETRY_AFTER } else { Duration::ZERO };
             if bridge.stream.is_none()
-                && !bridge.is_unsupported
+                && !bridge.is_unsupported()
                 && due.is_some_and(|due| due.max(retry_at) <= now)
                 && let Some(id) =
                     network.new_bridge(self.side == Side::Callee && need == Need::First)
@@ -169,11 +173,15 @@ impl Bridges {
 impl Bridge {
     fn new(relay: &RelayAddress) -> Self {
         let (relay, retry_at) = (relay.clone(), MonoMillis(0));
-        Self { relay, stream: None, retry_at, failures: 0, is_unsupported: false }
+        Self { relay, stream: None, retry_at, failures: 0, failure: None }
+    }
+
+    const fn is_unsupported(&self) -> bool {
+        matches!(self.failure, Some(BridgeFailure::Unsupported))
     }
 
     const fn has_failed(&self) -> bool {
-        self.is_unsupported || self.failures >= FAILURES_MAX
+        self.is_unsupported() || self.failures >= FAILURES_MAX
     }
 
     fn close(&mut self, network: &mut Network) {

@@ -53,9 +53,11 @@ fn a_caller_passes_over_a_relay_that_fails() {
 
 #[test]
 fn a_call_without_a_working_relay_ends_with_the_reason() {
-    for (failure, outcome) in
-        [(BridgeFailure::Unsupported, NoBridge), (BridgeFailure::Temporary, NotReached)]
-    {
+    for (failure, outcome) in [
+        (BridgeFailure::Unsupported, NoBridge),
+        (BridgeFailure::Full, NoBridge),
+        (BridgeFailure::Temporary, NotReached),
+    ] {
         let mut world = with_relays(World::new());
         world.failing.extend([(11, failure), (12, failure)]);
         world.place(ADA, &[BEN]);

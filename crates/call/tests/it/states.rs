@@ -93,6 +93,17 @@ fn stale_offers_do_not_displace_the_live_one() {
     assert_eq!(world.shown(BEN).map(|it| (it.message, it.state)), Some((live.0, Incoming)));
 }
 
+#[test]
+fn a_caller_stops_waiting_for_a_device_that_has_vanished() {
+    let mut world = World::linked();
+    world.ring(ADA, &[BEN]);
+    world.link_delay = None;
+    world.run(14_000);
+    assert_eq!(world.outcomes(ADA), []);
+    world.run(2_000);
+    assert_eq!(world.outcomes(ADA), [NoAnswer]);
+}
+
 // req: CAL-11
 #[test]
 fn each_ending_gives_both_sides_its_outcome() {

@@ -175,6 +175,9 @@ async fn talk(session: &Session, console: &mut Console, mut call: Call) -> Resul
     let (exit, line) = match outcome {
         CallOutcome::Answered | CallOutcome::Cancelled => return Ok(()),
         CallOutcome::Lost => (Exit::Environment, "the connection was lost: call again"),
+        CallOutcome::Elsewhere => {
+            (Exit::NotDelivered, "another of your devices has answered or declined the call")
+        }
         _ => (Exit::NotDelivered, "the call did not take place: try later, or send a message"),
     };
     let kind = json!(outcome).as_str().unwrap_or_default().to_owned();

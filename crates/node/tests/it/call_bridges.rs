@@ -144,7 +144,18 @@ async fn a_bridged_call_survives_a_restart_of_the_relay() {
 async fn a_relay_without_bridges_ends_the_call_with_that_reason() {
     let mut off = BridgeConfig::default();
     off.max = 0;
-    let (relay, people) = (SlowRelay::start(off).await, ["ada", "ben"].map(Person::new));
+    expect_no_bridge(off).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_relay_at_its_limit_ends_the_call_with_that_reason() {
+    let mut full = BridgeConfig::default();
+    full.max_per_source = 0;
+    expect_no_bridge(full).await;
+}
+
+async fn expect_no_bridge(config: BridgeConfig) {
+    let (relay, people) = (SlowRelay::start(config).await, ["ada", "ben"].map(Person::new));
     let [mut ada, ben] = call(&people, &relay).await;
     // Far less than the minute for which a call waits for an answer.
     ada.deadline = Duration::from_secs(20);

@@ -47,7 +47,7 @@ impl Relay {
         let origin = Origin::of_address([192, 0, 2, 1].into(), &[]);
         self.bridges.table.expire(now.mono());
         let id = self.bridges.table.join(&open, origin, now.mono());
-        self.bridges.streams.insert(stream, id.map_err(|_| BridgeFailure::Temporary)?);
+        self.bridges.streams.insert(stream, id.map_err(|_| BridgeFailure::Full)?);
         Ok(())
     }
 
