@@ -48,7 +48,8 @@ fn a_call_rings_in_the_tray_carries_sound_and_releases_the_microphone() {
     app.key("ctrl+shift+s");
     app.wait_for("No microphone was found");
     pactl(&["load-module", "module-sine-source"]);
-    app.click("Answer");
+    // The card may be so new that it still ignores clicks.
+    app.key("ctrl+shift+s");
     app.wait_for("Bob, Call in progress, On this network");
     wait_until("the withdrawal", || notifications.all().iter().all(|one| one.closed));
     wait_until("the end of the ringtone", || !is_audible());
