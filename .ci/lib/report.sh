@@ -24,6 +24,32 @@ require() {
     [ "$failures" -eq "$before" ] || finish
 }
 
+# Like `step`, but it runs in the background until `await`. Only one step can do so at a time.
+start() {
+    started=$(mktemp -d)
+    # shellcheck disable=SC2030  # `await` reads the subshell's results from the files
+    (
+        excerpts=()
+        step "$@" >"$started/output"
+        printf '%s\n' "${results[-1]}" >"$started/result"
+        printf '%s' "${excerpts[@]}" >"$started/excerpt"
+    ) &
+    started_id=$!
+}
+
+# Waits for the step in the background, and reports it.
+# shellcheck disable=SC2031
+await() {
+    wait "$started_id"
+    cat "$started/output"
+    results+=("$(<"$started/result")")
+    if [ -s "$started/excerpt" ]; then
+        failures=$((failures + 1))
+        excerpts+=("$(<"$started/excerpt")")
+    fi
+    rm -r "$started"
+}
+
 # Prints the results, and exits with a failure if any step has failed.
 finish() {
     printf '\n%-34s %7s %7s  %s\n' step 'wall s' 'CPU s' result

@@ -32,6 +32,7 @@ fn the_first_seeds_pass() {
 
 // req: ACT-15
 #[test]
+#[ignore = "slow: a long simulation"]
 fn each_action_survives_a_restore_by_the_contact() {
     for action in Action::value_variants() {
         let name = action.to_possible_value().expect("no variant is skipped");

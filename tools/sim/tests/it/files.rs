@@ -65,6 +65,7 @@ fn a_file_arrives_on_a_link_without_an_upload_and_otherwise_through_the_relay() 
 }
 
 #[test]
+#[ignore = "slow: a long simulation"]
 fn each_action_on_either_side_meets_a_file_at_the_relay() {
     for action in FileAction::value_variants() {
         let name = action.to_possible_value().expect("no variant is skipped");

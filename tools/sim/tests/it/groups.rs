@@ -408,6 +408,7 @@ fn strangers_find_new_keys_after_six_silent_weeks() {
 }
 
 #[test]
+#[ignore = "slow: a long simulation"]
 fn an_idle_group_sends_nothing_when_keys_rotate() {
     play(History::star(Relays, 2, 2), &[(0, Wait(8 * DAY), 0), (0, Idle(8 * DAY), 0)]);
 }

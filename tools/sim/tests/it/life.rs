@@ -140,6 +140,7 @@ fn a_deposit_that_crosses_a_change_of_relays_is_repeated() {
 
 /// Each of these seeds needs a rule that no pair of events needs.
 #[test]
+#[ignore = "slow: a long simulation"]
 fn selected_seeds_pass() {
     let seeds =
         [43, 59, 83, 84, 121, 138, 167, 186, 191, 360, 378, 437, 444, 472, 642, 745, 944, 961];
@@ -166,6 +167,7 @@ fn a_new_key_reaches_contacts_over_tor_alone() {
 }
 
 #[test]
+#[ignore = "slow: a long simulation"]
 fn a_sample_of_pairs_passes_over_tor() {
     assert_pass(life::pairs_over_tor().iter().step_by(23).map(of_case));
 }

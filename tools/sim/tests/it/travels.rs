@@ -67,6 +67,7 @@ fn texts_and_receipts_cross_up_to_five_carriers() {
 
 // req: CAR-39
 #[test]
+#[ignore = "slow: a long simulation"]
 fn keys_cross_a_chain_for_90_days() {
     assert_all_confirmed(&Travels { texts: vec![(42, 0, 4), (84, 0, 4)], ..chain(3, 91) });
 }

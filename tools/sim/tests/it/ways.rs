@@ -94,6 +94,7 @@ fn assert_in_time(cases: impl IntoIterator<Item = Option<String>>) {
 }
 
 #[test]
+#[ignore = "slow: a long simulation"]
 fn recipient_returns_after_forty_days() {
     let back = 40 * DAY;
     let case = |name, away: u64, texts: &[u64]| {
@@ -229,6 +230,7 @@ fn profile_is_restored_from_a_backup() {
 }
 
 #[test]
+#[ignore = "slow: a long simulation"]
 fn key_rotates_during_a_suspend() {
     // Keys are rotated after seven days.
     let (asleep, ms) = (7 * DAY - 3 * HOUR, 9 * HOUR);

@@ -23,6 +23,7 @@ fn timed_group(people: usize) -> History {
 
 // req: GKY-01, GKY-02, GKY-08
 #[test]
+#[ignore = "slow: a long simulation"]
 fn a_seized_member_opens_no_timed_text_four_days_on() {
     let mut tally = Tally::default();
     for seed in 1..=2 {
@@ -86,6 +87,7 @@ fn a_device_that_was_off_fetches_before_it_erases() {
 
 // req: GKY-11, GKY-13
 #[test]
+#[ignore = "slow: a long simulation"]
 fn a_packet_for_an_erased_key_is_sent_again() {
     for mut history in [timed_group(2), History::star(Relays, 2, 2)] {
         history.steps.extend([(1, Write, 0), SETTLE, (1, Unplug, 0), (0, Write, 0)]);
@@ -105,6 +107,7 @@ fn no_relay_gets_the_packet_that_was_sealed_offline() {
 }
 
 #[test]
+#[ignore = "slow: a long simulation"]
 fn a_stick_needs_no_daily_key_while_the_relays_are_down() {
     // After two weeks without a packet, no key is fresh. The stick may leave before a relay fails.
     for (quiet_ms, stick_after_ms) in [(0, 0), (0, MINUTE), (14 * DAY, 0), (14 * DAY, MINUTE)] {
@@ -123,6 +126,7 @@ fn a_stick_needs_no_daily_key_while_the_relays_are_down() {
 }
 
 #[test]
+#[ignore = "slow: a long simulation"]
 fn timed_texts_arrive_although_a_clock_is_wrong() {
     for days in [-5, 5] {
         let mut history = timed_group(2);
@@ -146,6 +150,7 @@ fn an_authors_timer_waits_three_days_for_a_key() {
 
 // req: GKY-05, GKY-06, GKY-07
 #[test]
+#[ignore = "slow: a long simulation"]
 fn a_timer_adds_no_envelope_to_a_daily_chat() {
     let deposits = [0, 3600].map(|seconds| {
         let mut history = History::star(Relays, 3, 3);

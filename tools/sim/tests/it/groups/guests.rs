@@ -54,6 +54,7 @@ fn add_owner(stage: &mut Stage, user: usize) {
 
 // req: GRP-68, GRP-71, GRP-73
 #[test]
+#[ignore = "slow: a long simulation"]
 fn the_relay_of_a_link_ends_with_the_request_or_the_group() {
     let asked = [(ANN, Ask, 0), SETTLE, (OWNER, Change(Reject), ANN), SETTLE];
     for (start, end) in [

@@ -180,6 +180,7 @@ fn a_link_brings_back_a_group_that_a_backup_lacks() {
 }
 
 #[test]
+#[ignore = "slow: a long simulation"]
 fn thirty_people_join_with_few_envelopes() {
     for (gap, envelopes, bytes) in [(0, 1100, 7_500_000), (3 * MINUTE, 1450, 8_000_000)] {
         let (outcome, _) = History::crowd(30, gap).run(TraceRetention::Last);

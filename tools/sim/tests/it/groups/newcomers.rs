@@ -114,6 +114,7 @@ fn a_file_reaches_an_invitee_of_whom_its_author_did_not_know() {
 
 // req: GRP-33, GRP-34, GRP-35
 #[test]
+#[ignore = "slow: a long simulation"]
 fn one_line_marks_what_has_lapsed_during_an_absence() {
     for (days, texts, gaps) in [(35, 1, 1), (29, 3, 0)] {
         play(

@@ -196,6 +196,7 @@ fn three_messages_can_be_pinned_and_each_pin_ends_with_its_message() {
 
 // req: GRP-07, GRP-46
 #[test]
+#[ignore = "slow: a long simulation"]
 fn a_newcomer_gets_only_the_recent_untimed_messages_from_while_history_was_on() {
     for network in [Local, Relays] {
         let mut club = Club::new(network, 5, 3);

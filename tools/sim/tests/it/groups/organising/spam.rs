@@ -4,6 +4,7 @@ use super::*;
 
 // req: GRP-26, GRP-47, GRP-48
 #[test]
+#[ignore = "slow: a long simulation"]
 fn one_action_removes_a_spammer_with_their_messages_and_their_link() {
     for has_left in [false, true] {
         let mut club = Club::new(Relays, 5, 3);
