@@ -29,11 +29,11 @@ pub struct LanListener {
 pub struct LanConnection {
     stream: TcpStream,
     peer: SocketAddr,
-    guard: CloseGuard,
+    guard: LeasedSocket,
 }
 
 /// Closes a connection through its lease, so that no buffered data is sent against the rules.
-struct CloseGuard {
+struct LeasedSocket {
     /// A second handle, which keeps the socket open until the guard has looked.
     socket: Socket,
     lease: Lease,
@@ -111,7 +111,7 @@ impl LanListener {
 impl LanConnection {
     fn new(stream: TcpStream, peer: SocketAddr, lease: Lease) -> io::Result<Self> {
         let socket = SockRef::from(&stream).try_clone()?;
-        Ok(Self { stream, peer, guard: CloseGuard { socket, lease } })
+        Ok(Self { stream, peer, guard: LeasedSocket { socket, lease } })
     }
 
     /// The other end's address.
@@ -130,7 +130,7 @@ impl LanConnection {
     }
 }
 
-impl Drop for CloseGuard {
+impl Drop for LeasedSocket {
     fn drop(&mut self) {
         self.lease.close(&SockRef::from(&self.socket));
     }

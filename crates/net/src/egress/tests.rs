@@ -293,6 +293,27 @@ fn a_closed_connection_delivers_its_last_bytes_unless_safety_comes_first() {
     });
 }
 
+// req: TOR-08
+#[tokio::test]
+#[ignore = "needs network namespaces"]
+async fn safety_resets_a_lan_connection_that_is_still_closing() {
+    const NAME: &str = "egress::tests::safety_resets_a_lan_connection_that_is_still_closing";
+    if !namespace::is_inside() {
+        return namespace::run(NAME);
+    }
+    let (outlet, usable) = in_namespace(false);
+    let listener = TcpListener::bind("10.77.0.1:0").await.unwrap();
+    drop(outlet.connect_on_lan(listener.local_addr().unwrap()).await.unwrap());
+    let (mut peer, _) = listener.accept().await.unwrap();
+    assert_eq!(peer.read(&mut [0]).await.unwrap(), 0, "an orderly close");
+
+    let interfaces = tortalk_discovery::interfaces::all().expect("interfaces");
+    usable.send_replace(Usable::with_safety(interfaces, |_| false));
+    timeout(DEADLINE, outlet.switch(true)).await.unwrap();
+    let reset = timeout(DEADLINE, peer.ready(tokio::io::Interest::ERROR)).await;
+    reset.expect("the kernel has not been left with the socket").unwrap();
+}
+
 // req: TOR-12
 #[test]
 #[ignore = "needs network namespaces"]

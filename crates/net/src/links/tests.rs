@@ -1,4 +1,4 @@
-use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
+use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _, Interest};
 use tokio::net::{TcpListener, TcpStream};
 use tortalk_keys::IdentitySecret;
 use tortalk_keys::link_auth::Role;
@@ -7,6 +7,7 @@ use tortalk_mesh::Transport;
 use tortalk_model::limits::{AUTH_TIMEOUT, AUTH_TIMEOUT_OVER_TOR};
 use tortalk_model::{DeviceId, InstanceId, MonoMillis};
 use tortalk_profile::entropy::OsEntropy;
+use tortalk_testkit::namespace;
 use tortalk_tor::socks::Stream;
 use tortalk_wire::{Bye, Card, CardBytes, Ping};
 
@@ -73,7 +74,11 @@ impl Side {
 
 /// Listens for `side` like a node, on any interface.
 async fn listen(side: &Side) -> SocketAddr {
-    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    listen_at(side, "127.0.0.1:0").await
+}
+
+async fn listen_at(side: &Side, address: &str) -> SocketAddr {
+    let listener = TcpListener::bind(address).await.unwrap();
     let address = listener.local_addr().unwrap();
     let links = Arc::clone(&side.links);
     tokio::spawn(async move {
@@ -220,6 +225,38 @@ async fn a_link_closes_when_its_local_address_is_removed() {
     assert!(matches!(b.frame().await, Frame::Card(_)));
     interfaces.send_replace(Usable::default());
     a.is_down().await;
+}
+
+// req: TOR-08
+#[tokio::test]
+#[ignore = "needs network namespaces"]
+async fn safety_resets_the_links_and_handshakes_that_are_still_closing() {
+    const NAME: &str =
+        "links::tests::safety_resets_the_links_and_handshakes_that_are_still_closing";
+    if !namespace::is_inside() {
+        return namespace::run(NAME);
+    }
+    namespace::wait_until_up();
+    let (mut side, all) = (Side::new(2), tortalk_discovery::interfaces::all().unwrap());
+    let (usable, followed) = watch::channel(Usable::from(all.clone()));
+    side.links.egress().set_interfaces(followed);
+    let address = listen_at(&side, "10.77.0.1:0").await;
+    let mut linked = Puppet::dial(address).await.stream;
+    side.up().await.send(LinkCommand::Drop).unwrap();
+    side.is_down().await;
+    let mut refused = TcpStream::connect(address).await.unwrap();
+    refused.write_all(&[0, 0]).await.unwrap();
+    for peer in [&mut linked, &mut refused] {
+        let end = tokio::time::timeout(DEADLINE, peer.read_to_end(&mut Vec::new())).await;
+        end.unwrap().expect("an orderly close");
+    }
+
+    usable.send_replace(Usable::with_safety(all, |_| false));
+    tokio::time::timeout(DEADLINE, side.links.egress().switch(true)).await.unwrap();
+    for peer in [linked, refused] {
+        let reset = tokio::time::timeout(DEADLINE, peer.ready(Interest::ERROR)).await;
+        reset.expect("the kernel has not been left with the socket").unwrap();
+    }
 }
 
 #[tokio::test]
