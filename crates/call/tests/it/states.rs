@@ -95,13 +95,17 @@ fn stale_offers_do_not_displace_the_live_one() {
 
 #[test]
 fn a_caller_stops_waiting_for_a_device_that_has_vanished() {
-    let mut world = World::linked();
-    world.ring(ADA, &[BEN]);
-    world.link_delay = None;
-    world.run(14_000);
-    assert_eq!(world.outcomes(ADA), []);
-    world.run(2_000);
-    assert_eq!(world.outcomes(ADA), [NoAnswer]);
+    for (uses_tor, limit) in [(false, 15_000), (true, 30_000)] {
+        let mut world = World::linked();
+        let (offer, mut reach) = (world.ring(ADA, &[BEN]), world.reach(&[BEN], None));
+        reach.uses_tor = uses_tor;
+        world.order(ADA, Order::Reach(offer.0, reach));
+        world.link_delay = None;
+        world.run(limit - 1_000);
+        assert_eq!(world.outcomes(ADA), []);
+        world.run(2_000);
+        assert_eq!(world.outcomes(ADA), [NoAnswer]);
+    }
 }
 
 // req: CAL-11

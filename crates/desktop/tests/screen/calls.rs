@@ -2,11 +2,14 @@
 
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread;
+use std::time::{Duration, Instant};
 
 use tortalk_node::control::protocol::{CallState, CallView, Request, Response};
 
 use crate::harness::{Desktop, Peer, wait_eq, wait_until};
 
+/// The time for which a new card ignores clicks, rounded up.
+const CLICK_GUARD: Duration = Duration::from_secs(1);
 /// Prints a quarter of a second of what the speaker plays, as numbers.
 const LISTEN: &str = "parec -d null.monitor --format=s16le --rate=16000 --channels=1 \
     --latency-msec=50 | head -c 8000 | od -An -v -td2";
@@ -44,12 +47,14 @@ fn a_call_rings_in_the_tray_carries_sound_and_releases_the_microphone() {
 
     // A speaker's monitor is no microphone, and the call keeps ringing.
     app.wait_for("Incoming call: Bob");
+    let shown_at = Instant::now();
     app.focus();
     app.key("ctrl+shift+s");
     app.wait_for("No microphone was found");
     pactl(&["load-module", "module-sine-source"]);
-    // The card may be so new that it still ignores clicks.
-    app.key("ctrl+shift+s");
+    // A new card ignores clicks, and nothing on the screen tells when that time is over.
+    thread::sleep(CLICK_GUARD.saturating_sub(shown_at.elapsed()));
+    app.click("Answer");
     app.wait_for("Bob, Call in progress, On this network");
     wait_until("the withdrawal", || notifications.all().iter().all(|one| one.closed));
     wait_until("the end of the ringtone", || !is_audible());
