@@ -10,7 +10,7 @@ use netdev::interface::types::InterfaceType;
 use super::{Interface, InterfaceKind};
 
 pub(super) fn list() -> io::Result<Vec<Interface>> {
-    let adapters = netdev::get_interfaces();
+    let adapters = Vec::from_iter(netdev::interfaces());
     // The library drops the error, but every host has a loopback adapter.
     if adapters.is_empty() {
         return Err(io::Error::other("Windows did not list the network adapters"));

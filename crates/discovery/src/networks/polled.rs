@@ -33,7 +33,7 @@ fn gateways() -> io::Result<BTreeMap<u32, Gateway>> {
 
 #[cfg(target_os = "macos")]
 fn gateways() -> io::Result<BTreeMap<u32, Gateway>> {
-    let interfaces = netdev::get_interfaces().into_iter().filter(netdev::Interface::is_broadcast);
+    let interfaces = netdev::interfaces().filter(netdev::Interface::is_broadcast);
     let gateways = interfaces.filter_map(|interface| {
         // If macOS hides the neighbour table, it may report the interface's own address.
         let address = Some(interface.gateway?.mac_addr).filter(|a| Some(*a) != interface.mac_addr);
