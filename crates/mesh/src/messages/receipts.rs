@@ -2,15 +2,16 @@
 
 use core::time::Duration;
 use std::collections::btree_map::Entry;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 
 use tortalk_keys::card::{Card, MailboxKind};
 use tortalk_model::hash::{self, label};
 use tortalk_model::limits::{RECEIPT_IDS_MAX, RESEND_MESSAGES_MAX};
 use tortalk_model::{
-    ChainId, IdentityKey, MessageId, MonoMillis, Nonce, SignedHash, UnixMillis, entropy,
+    ChainId, EnvelopeId, IdentityKey, MessageId, MonoMillis, Nonce, SignedHash, UnixMillis, entropy,
 };
+use tortalk_seal::capsule::Payload;
 use tortalk_seal::{
     Body, BodyType, Draft, OpenedMessage, ReceiptEntry, ReceiptKind, SignedMessage,
 };
@@ -21,13 +22,15 @@ use crate::mesh::{CommandResult, Mesh};
 use crate::ready::{CommandError, Outcome};
 use crate::step::Step;
 use crate::store_read::Read;
-use crate::store_write::{Evidence, Purpose, Write};
+use crate::store_write::{Evidence, HeldEnvelope, Purpose, Write};
 
 /// Maximum receipts queued while waiting for a contact's key. Dropped ones are regenerated when a
 /// duplicate arrives.
 const WAITING_MAX: usize = 4096;
 /// How many of those are also stored, to outlast a restart.
 const STORED_MAX: usize = 255;
+/// The sealed receipts whose entries are remembered, in case a relay refuses their expiry.
+const SEALED_MAX: usize = 256;
 /// Polling interval for key validity. Keys become valid by their owner's clock, which no event
 /// signals.
 const KEY_POLL_INTERVAL: Duration = Duration::from_secs(10);
@@ -60,6 +63,8 @@ pub(crate) struct Receipts {
     changed: BTreeSet<IdentityKey>,
     /// Time of the next check of all recipients.
     next_full_check: MonoMillis,
+    /// The entries of the latest envelopes, oldest first.
+    sealed: VecDeque<(EnvelopeId, Vec<ReceiptEntry>)>,
 }
 
 impl Receipts {
@@ -198,7 +203,25 @@ impl Mesh {
         for &ReceiptEntry { message_id, kind, .. } in entries {
             step.write(Write::ReceiptMade { message_id, kind, at });
         }
+        let sealed = &mut self.messages.receipts.sealed;
+        if sealed.len() >= SEALED_MAX {
+            sealed.pop_front();
+        }
+        sealed.push_back((held.envelope.id(), entries.to_vec()));
         self.hold_and_dispatch(step, held);
+    }
+
+    /// Makes a new receipt with the entries of this envelope, and an expiry by a relay's clock.
+    pub(super) fn repeat_receipt<R: Read>(
+        &mut self,
+        step: &mut Step<'_, R>,
+        (contact, id): (&IdentityKey, &EnvelopeId),
+        relay_now: UnixMillis,
+    ) -> Option<HeldEnvelope> {
+        let (_, entries) = self.messages.receipts.sealed.iter().find(|(it, _)| it == id)?;
+        let entries = self.contact_book.is_accepted(contact).then(|| entries.clone())?;
+        let signed = self.sign_receipt(step, contact, &entries)?;
+        self.seal_payload(step, contact, Payload::Plain(&signed), Purpose::Receipt, Some(relay_now))
     }
 
     fn sign_receipt<R: Read>(

@@ -1,13 +1,13 @@
 //! Handling of relays' responses to deposits and their effect on messages.
 
-use tortalk_model::{EnvelopeId, IdentityKey, RelayKey, UnixMillis};
+use tortalk_model::{EnvelopeId, IdentityKey, MessageId, RelayKey, UnixMillis};
 use tortalk_seal::BodyType;
 
 use crate::delivery::{DeliveryState, is_acknowledged};
 use crate::mesh::Mesh;
 use crate::records::StorageProof;
 use crate::relay_io::StorageReceipt;
-use crate::relays::{InFlightDeposit, RelayRefusal};
+use crate::relays::RelayRefusal;
 use crate::step::Step;
 use crate::store_read::Read;
 use crate::store_write::{Evidence, HeldEnvelope, Purpose, Write};
@@ -89,7 +89,12 @@ impl Mesh {
                 let members = &mut self.contact_book.members;
                 members.record_expiry_refusal(&held.envelope, refusal.now, step.now);
             }
-            let sealed = self.reseal_for_relay_clock(step, &left, refusal.now)?;
+            let sealed = match left.purpose {
+                _ if left.resealed => None,
+                Purpose::Message(id) => self.reseal_for_relay_clock(step, &id, refusal.now)?,
+                Purpose::Receipt => self.repeat_receipt(step, (&left.contact, &id), refusal.now),
+                Purpose::Carried => None,
+            };
             self.relays.deposit_resealed(step, relay, left, sealed);
         }
         Ok(())
@@ -101,13 +106,12 @@ impl Mesh {
     fn reseal_for_relay_clock<R: Read>(
         &mut self,
         step: &mut Step<'_, R>,
-        left: &InFlightDeposit,
+        message_id: &MessageId,
         relay_now: UnixMillis,
     ) -> Result<Option<HeldEnvelope>, R::Error> {
-        let Purpose::Message(message_id) = left.purpose else { return Ok(None) };
-        let message = step.outgoing(&message_id)?;
+        let message = step.outgoing(message_id)?;
         let open = message.filter(|message| !DeliveryState::of(message).is_final());
-        let (Some(message), false) = (open, left.resealed) else { return Ok(None) };
+        let Some(message) = open else { return Ok(None) };
         self.seal_stored(step, &message, Some(relay_now))
     }
 }

@@ -277,6 +277,15 @@ fn a_refusal_for_expiry_seals_again_by_the_relays_clock_and_for_it_alone() {
     }
 }
 
+#[test]
+fn a_receipt_that_is_refused_for_its_expiry_is_made_again() {
+    let mut net = RelayNet::pair([&[0], &[0]], 1);
+    net.relays[0].clock_offset_ms = -2 * 24 * 3_600_000;
+    let id = net.world.send(0, 1, "did it arrive?");
+    net.run();
+    assert_eq!(net.world.state(0, &id), DeliveryState::Delivered);
+}
+
 fn refused_for_expiry(offset: i64) {
     let mut net = RelayNet::pair([&[], &[0]], 1);
     net.relays[0].clock_offset_ms = offset;
