@@ -134,6 +134,9 @@ pub(crate) struct World {
     adversary: adversary::Adversary,
     /// The checks of a run with linked devices.
     watch: Option<linked::Watch>,
+    /// True if beacons also reach linked peers, who learn from them where to dial after an outage
+    /// (DSC-38). Runs that last for days leave them out to save time.
+    hears_linked_peers: bool,
     /// The commits that remain of an [`Incident::CrashLater`].
     later_crash: Option<(u64, CrashPoint)>,
     /// True if an event may have changed the available routes.
@@ -210,6 +213,7 @@ impl World {
             phones: phones::Phones::default(),
             adversary: adversary::Adversary::default(),
             watch: None,
+            hears_linked_peers: false,
             later_crash: None,
             routes_dirty: false,
             shown_keys: BTreeMap::new(),
@@ -540,9 +544,8 @@ impl World {
 
     fn receives_beacon(&self, hearer: usize, sender: usize, instance_id: InstanceId) -> bool {
         let other = &self.devices[hearer];
-        other.is_on()
-            && (other.pool.is_some() || !other.linked.contains_key(&instance_id))
-            && !self.is_blocked(sender, hearer)
+        let is_needed = other.pool.is_some() || !other.linked.contains_key(&instance_id);
+        other.is_on() && (is_needed || self.hears_linked_peers) && !self.is_blocked(sender, hearer)
     }
 
     /// Returns true if no packets get from one device to the other.

@@ -96,6 +96,16 @@ pub(super) enum PhoneEvent {
     Stream(u64, StreamEvent),
 }
 
+impl Call {
+    /// Notes in the calls that still wait for a person that this person has the one at `index`.
+    fn note_busy(calls: &mut [Self], index: usize, person: usize) {
+        for (other, call) in calls.iter_mut().enumerate() {
+            call.has_met_another |=
+                other != index && call.callee == person && !call.ended.contains_key(&call.device);
+        }
+    }
+}
+
 impl Phones {
     /// Returns true if the callee has called the caller at the same time.
     pub(super) fn is_crossing(&self, call: &Call) -> bool {
@@ -341,6 +351,9 @@ impl World {
         };
         if status.is_shown {
             phone.numbers.insert(status.number, index);
+        }
+        if status.is_shown && status.result.is_none() {
+            Call::note_busy(&mut self.phones.calls, index, phone.person);
         }
         if let Some(result) = status.result {
             let (call, shown) = (&mut self.phones.calls[index], &phone.front_end.view);

@@ -85,6 +85,8 @@ struct Callers<'a> {
     /// The calls that were placed in a chat with a timer.
     timed: Vec<usize>,
     has_timer: bool,
+    /// The people who have a device with a wrong clock.
+    wrong_clocks: Vec<usize>,
 }
 
 impl<'a> Callers<'a> {
@@ -92,6 +94,7 @@ impl<'a> Callers<'a> {
         let (layout, people) = (setting.layout, 2 + usize::from(setting.has_carol));
         stage.trace(format_args!("{setting:?}"));
         stage.world.enable_calls();
+        stage.world.hears_linked_peers = true;
         stage.world.watch = Some(Watch::among(0..people + setting.linked.len()));
         let dice = |number| SimRng::branch(stage.seed, 500 + number as u64);
         stage.world.relays.extend((1..4).filter_map(|number| Relay::new(number, dice(number))));
@@ -101,8 +104,8 @@ impl<'a> Callers<'a> {
             Layout::Tor => (150, 350),
             _ => *stage.dice.pick(&[(5, 20), (30, 50), (70, 160)]),
         };
-        let (disturbed, timed) = Default::default();
-        let mut callers = Self { stage, layout, disturbed, timed, has_timer: false };
+        let (disturbed, timed, wrong_clocks) = Default::default();
+        let mut callers = Self { stage, layout, disturbed, timed, has_timer: false, wrong_clocks };
         (0..people).try_for_each(|person| callers.create_person(person, setting))?;
         callers.introduce(people)?;
         setting.linked.iter().try_for_each(|person| callers.link(*person))?;

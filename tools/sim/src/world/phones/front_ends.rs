@@ -242,10 +242,7 @@ impl World {
             _ => now.since(front_end.waits_since) > WAIT_MAX_MS,
         };
         let is_done = front_end.hangs_up_at.take_if(|at| *at <= now).is_some();
-        for (other, call) in self.phones.calls.iter_mut().enumerate() {
-            call.has_met_another |=
-                other != index && call.callee == person && !call.ended.contains_key(&call.device);
-        }
+        Call::note_busy(&mut self.phones.calls, index, person);
         if is_endless {
             self.fail_call(device, Invariant::Bounded, format!("call {index} stays {state:?}"));
         } else if is_done {

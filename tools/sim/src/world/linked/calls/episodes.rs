@@ -283,6 +283,7 @@ impl Callers<'_> {
 
     pub(super) fn set_clock(&mut self, device: usize, offset_ms: i64) {
         self.stage.trace(format_args!("the clock of n{device} is off by {offset_ms} ms"));
+        self.wrong_clocks.push(self.stage.owners[device]);
         let world = &mut self.stage.world;
         world.devices[device].clock.set(world.now, offset_ms);
         world.wake_soon(device);

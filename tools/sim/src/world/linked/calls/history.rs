@@ -157,6 +157,9 @@ impl Callers<'_> {
                 16 => world.devices[device].crash = Some((*dice.pick(&CRASH_POINTS), SECOND)),
                 17 => {
                     let home = Some(self.home(device));
+                    let one = &mut self.stage.world.devices[device];
+                    // A start is expected to succeed.
+                    one.crash = one.crash.filter(|_| one.is_on());
                     self.stage.world.move_device(device, home);
                     self.stage.start(device)?;
                 }

@@ -45,6 +45,8 @@ impl Callers<'_> {
     fn find_fault(&mut self) -> Step<Option<(usize, String)>> {
         for person in self.stage.people() {
             let (main, devices) = (self.rows(person)?, self.stage.devices_of(person));
+            // The device whose clock is ahead deletes a timed row early, and adds nothing to it.
+            let deletes_early = devices.len() > 1 && self.wrong_clocks.contains(&person);
             for device in devices {
                 let rows = if device == person { main.clone() } else { self.rows(device)? };
                 let phones = &self.stage.world.phones;
@@ -57,6 +59,7 @@ impl Callers<'_> {
                     let id = call.offer.to_string();
                     let is_disturbed =
                         self.disturbed.iter().any(|one| [call.caller, call.callee].contains(one));
+                    let is_disturbed = is_disturbed || deletes_early && self.timed.contains(&index);
                     let row = |rows: &Rows| rows.get(&id).and_then(|it| it.view().call.clone());
                     let fault = match (rows.get(&id), row(&rows)) {
                         (Some(item), Some(row)) if person == call.callee => {
