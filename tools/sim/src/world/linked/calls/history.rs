@@ -154,12 +154,13 @@ impl Callers<'_> {
                 13 => world.change_address(device),
                 14 => world.cut(dice.next(), 0),
                 15 => world.switch_relay(dice.index(2), dice.chance(400)),
-                16 => world.devices[device].crash = Some((*dice.pick(&CRASH_POINTS), SECOND)),
+                16 => {
+                    let (point, one) = (*dice.pick(&CRASH_POINTS), &mut world.devices[device]);
+                    // A start is expected to succeed.
+                    one.crash = one.is_on().then_some((point, SECOND));
+                }
                 17 => {
                     let home = Some(self.home(device));
-                    let one = &mut self.stage.world.devices[device];
-                    // A start is expected to succeed.
-                    one.crash = one.crash.filter(|_| one.is_on());
                     self.stage.world.move_device(device, home);
                     self.stage.start(device)?;
                 }
