@@ -220,7 +220,9 @@ impl Dials {
     /// Records that the last link to this instance has closed.
     pub(crate) fn lost(&mut self, instance_id: InstanceId, now: MonoMillis) {
         self.lost.retain(|&(_, _, at)| now < at + LOST_PEER_RETENTION);
-        if let Some(address) = self.peer_addresses.remove(&instance_id) {
+        // A peer that has dialled us may have sent its last beacon before the link was up.
+        let heard = || self.heard.iter().find(|(_, it)| **it == instance_id).map(|(at, _)| *at);
+        if let Some(address) = self.peer_addresses.remove(&instance_id).or_else(heard) {
             self.lost.push((instance_id, address, now));
         }
     }

@@ -134,6 +134,22 @@ fn protocol_violator_is_dialled_with_backoff() {
 
 // req: DSC-38
 #[test]
+fn a_lost_peer_is_redialled_where_it_was_heard_before_the_link() {
+    let (mut stage, puppet) = (Harness::new(), Puppet::new(1));
+    let home = SocketAddr::from(([192, 0, 2, 9], 3000));
+    stage.wait(Duration::from_secs(10));
+    stage.feed(Input::Heard { address: home, instance_id: puppet.instance_id });
+    stage.feed(Input::Dialled { address: home, reached: false });
+    let (link, _) = stage.link(&puppet, Role::Responder);
+    stage.wait(Duration::from_secs(10));
+    stage.person.dials.clear();
+    stage.feed(Input::LinkDown { link });
+    stage.feed(Input::AddressUp);
+    assert_eq!(Vec::from_iter(stage.person.dials.iter().map(|dial| dial.address)), [home]);
+}
+
+// req: DSC-38
+#[test]
 fn lost_peers_are_redialled_after_address_change_or_suspend() {
     let mut stage = Harness::new();
     let puppet = Puppet::new(1);
