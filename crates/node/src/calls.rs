@@ -5,7 +5,7 @@
 
 mod bridges;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::{Arc, Mutex, PoisonError};
 
 use tokio::sync::{Notify, mpsc, watch};
@@ -21,6 +21,9 @@ use crate::control::protocol::{CallRoute, Request};
 use crate::driver::DriverEvent;
 use crate::handle::Phase;
 use bridges::Bridges;
+
+/// More calls than this do not end while the engine handles one batch.
+const ENDINGS_MAX: usize = 16;
 
 /// A handle to the node's calls.
 #[derive(Clone)]
@@ -41,6 +44,8 @@ struct State {
     bridges: Bridges,
     /// The switchboard limits their rate.
     reports: mpsc::UnboundedSender<Report>,
+    /// The latest reports with a result, which a stopping engine may not have taken.
+    endings: VecDeque<Report>,
     deadline: Option<MonoMillis>,
 }
 
@@ -87,6 +92,7 @@ impl Calls {
             links,
             bridges,
             reports,
+            endings: VecDeque::new(),
             deadline: None,
         };
         let calls =
@@ -148,10 +154,12 @@ impl Calls {
         let _closed = orders.send(LinkCommand::Calls(port));
     }
 
-    /// Ends every call, and returns the last reports for the engine to store.
+    /// Ends every call, and returns the last reports for the engine to store. It ignores those that
+    /// it already has.
     pub(crate) fn shut_down(&self) -> mpsc::UnboundedReceiver<Report> {
         let (reports, last) = mpsc::unbounded_channel();
         self.update(|state, now| {
+            state.endings.drain(..).rev().for_each(|report| _ = reports.send(report));
             state.reports = reports;
             state.switchboard.shut_down(now);
         });
@@ -213,6 +221,10 @@ impl State {
             Action::OpenBridge(id, target) => self.open_bridge(calls, id, *target, now),
             Action::CloseBridge(id) => drop(self.bridges.open.remove(&id)),
             Action::Report(report) => {
+                if matches!(&report, Report::Status(status) if status.result.is_some()) {
+                    self.endings.push_front(report.clone());
+                    self.endings.truncate(ENDINGS_MAX);
+                }
                 let _stopped = self.reports.send(report);
             }
             _ => {}
@@ -230,21 +242,37 @@ mod tests {
     use crate::control::protocol::CallState;
     use crate::entropy::OsEntropy;
 
+    /// Returns the order with which this client calls somebody.
+    fn place(client: u64) -> Order {
+        let [me, other] = [1, 2].map(|byte| IdentityKey::from_bytes([byte; 32]));
+        let mut reach = Reach::default();
+        reach.peers.push(Peer::new(other, (MailboxKey::from_bytes([3; 32]), [4; 32])));
+        let setup = Setup::new(client, MessageId::from_bytes([client as u8; 32]), other, reach);
+        let secret = Box::new(OfferSecret::new(&me, (&me, &other), &mut OsEntropy));
+        Order::Place(setup, secret, client, me)
+    }
+
+    #[tokio::test]
+    async fn the_end_of_a_call_is_stored_if_the_node_stops_right_after_it() {
+        let ((to_engine, _unread), (_running, phase)) =
+            (mpsc::channel(8), watch::channel(Phase::Running));
+        let calls = Calls::start(Clock::system(), to_engine, phase);
+        let client = calls.client(ClientId::new(1));
+        calls.order(place(1));
+        drop(client);
+        let Ok(Report::Status(status)) = calls.shut_down().try_recv() else { panic!("no status") };
+        assert_eq!(status.state, CallState::Ended);
+    }
+
     #[tokio::test]
     async fn a_call_ends_if_its_client_has_left_before_the_commit() {
         let ((to_engine, mut inputs), (_running, phase)) =
             (mpsc::channel(8), watch::channel(Phase::Running));
         let calls = Calls::start(Clock::system(), to_engine, phase);
-        let [me, other] = [1, 2].map(|byte| IdentityKey::from_bytes([byte; 32]));
-        let mut reach = Reach::default();
-        reach.peers.push(Peer::new(other, (MailboxKey::from_bytes([3; 32]), [4; 32])));
         let (left, stays) = (calls.client(ClientId::new(1)), calls.client(ClientId::new(2)));
         drop(left);
         for (client, expected) in [(1, CallState::Ended), (stays.id.number(), CallState::Calling)] {
-            let setup =
-                Setup::new(client, MessageId::from_bytes([client as u8; 32]), other, reach.clone());
-            let secret = Box::new(OfferSecret::new(&me, (&me, &other), &mut OsEntropy));
-            calls.order(Order::Place(setup, secret, client, me));
+            calls.order(place(client));
             let Some(DriverEvent::Call(Report::Status(status))) = inputs.recv().await else {
                 panic!("no status")
             };

@@ -8,7 +8,7 @@ mod front_ends;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use tortalk_api::protocol::{CallRoute, Request};
+use tortalk_api::protocol::{CallRoute, CallState, Request};
 use tortalk_call::{Action, Order, Report, Route, Status, Switchboard};
 use tortalk_engine::EngineInput;
 use tortalk_model::{MessageId, MonoMillis};
@@ -63,6 +63,8 @@ pub(super) struct Call {
     pub(super) is_cancelled: bool,
     /// True if a device of the callee had another call during it.
     pub(super) has_met_another: bool,
+    /// True if a device has started to ring, although its client may not have shown that.
+    pub(super) has_rung: bool,
     pub(super) rung: BTreeSet<usize>,
     /// The devices on which the callee has answered, and those on which they have declined.
     pub(super) answered: BTreeSet<usize>,
@@ -156,7 +158,13 @@ impl World {
 
     /// Ends the calls of a node that is about to stop, and lets it store their outcomes.
     pub(super) fn shut_down_phone(&mut self, device: usize) {
-        if self.phones.running.get(&device).is_some_and(|it| it.switchboard.deadline().is_some()) {
+        let has_just_ended = |call: &Call| {
+            call.ended.get(&device).is_some_and(|at| self.now.since(*at) <= STORING_MS)
+        };
+        let has_work = |it: &Phone| {
+            it.switchboard.deadline().is_some() || self.phones.calls.iter().any(has_just_ended)
+        };
+        if self.phones.running.get(&device).is_some_and(has_work) {
             self.operate(device, Switchboard::shut_down);
             self.devices[device].crash = None;
             if let Err(violation) = self.wake(device) {
@@ -202,6 +210,7 @@ impl World {
                 placed_at: self.now,
                 is_cancelled: false,
                 has_met_another: false,
+                has_rung: false,
                 rung,
                 answered,
                 declined,
@@ -354,6 +363,7 @@ impl World {
         }
         if status.is_shown && status.result.is_none() {
             Call::note_busy(&mut self.phones.calls, index, phone.person);
+            self.phones.calls[index].has_rung |= status.state == CallState::Incoming;
         }
         if let Some(result) = status.result {
             let (call, shown) = (&mut self.phones.calls[index], &phone.front_end.view);

@@ -136,7 +136,7 @@ fn judge_outgoing(
         CallOutcome::Declined => !call.declined.is_empty(),
         CallOutcome::Cancelled => call.is_cancelled || call.has_met_another,
         CallOutcome::Busy => call.has_met_another,
-        CallOutcome::NoAnswer => !call.rung.is_empty(),
+        CallOutcome::NoAnswer => call.has_rung,
         CallOutcome::Crossed => phones.is_crossing(call),
         CallOutcome::NotReached | CallOutcome::Unavailable | CallOutcome::NoBridge => true,
         _ => false,
